@@ -20,6 +20,10 @@ const Database = "raft.db"
 // snapshotsKept is the number in raft's own examples.
 const snapshotsKept = 2
 
+// pageSize is the size of a page in a new database. bbolt's default is the system's page size, so
+// the same run would give larger files on some computers.
+const pageSize = 4096
+
 // Open opens or creates the database in a folder. It fails at once if another process has
 // locked the file: bbolt would wait for the lock in virtual time, which could be forever.
 //
@@ -27,7 +31,8 @@ const snapshotsKept = 2
 // stored.
 func Open(dir string) (*raftboltdb.BoltStore, error) {
 	path := filepath.Join(dir, Database)
-	db, err := raftboltdb.New(raftboltdb.Options{Path: path, NoSync: true, BoltOptions: &bbolt.Options{Timeout: time.Millisecond, NoSync: true}})
+	options := &bbolt.Options{Timeout: time.Millisecond, NoSync: true, PageSize: pageSize}
+	db, err := raftboltdb.New(raftboltdb.Options{Path: path, NoSync: true, BoltOptions: options})
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
