@@ -24,6 +24,7 @@ type config struct {
 	Pipelined bool // disk-mode=pipelined
 	InFlight  int
 	ShowQuiet bool
+	FileSize  bool
 	Start     bool        // start the nodes at once
 	Raft      raft.Config // without LocalID and Logger, which differ per node
 }
@@ -33,7 +34,7 @@ func configOf(c grammar.Cluster) config {
 	return config{
 		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Seed: c.Seed, Schedule: c.Schedule,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
-		Pipelined: c.Pipelined, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, Start: c.Start,
+		Pipelined: c.Pipelined, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
 		Raft: raft.Config{
 			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),
 			HeartbeatTimeout:         c.HeartbeatTimeout,

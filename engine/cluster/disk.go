@@ -47,6 +47,8 @@ type disk struct {
 	seed   func()              // called last before returning into raft
 	host   func(error)         // reports that this computer's disk failed
 	queue  diskQueue
+
+	measure func(probe.Op) error // called after a successful real call; nil without file-size=on
 }
 
 // Do implements probe.Device. If the node dies first, the real call is never made, and Do ends the
@@ -126,6 +128,9 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 // real makes the real call. If it fails, that is an error of this computer, not an injected fault.
 func (d *disk) real(op probe.Op, call func() error) error {
 	err := call()
+	if err == nil && d.measure != nil {
+		err = d.measure(op)
+	}
 	if err != nil && !op.Reads {
 		d.host(err)
 	}

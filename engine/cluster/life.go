@@ -124,6 +124,9 @@ func (l *life) disk() *disk {
 	w := l.world
 	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed}
 	d.queue.pipelined = w.cfg.Pipelined
+	if w.cfg.FileSize {
+		d.measure = l.measureFile
+	}
 	return d
 }
 

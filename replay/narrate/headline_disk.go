@@ -56,7 +56,7 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 		return found(node+" went down before it had "+a.done+" "+a.what, "")
 	case state == catalog.Done:
 		_, took := m.Motion()
-		return found(node+" "+a.did+" "+a.what+" in "+latency.Duration(took), "")
+		return found(node+" "+a.did+" "+a.what+" in "+latency.Duration(took)+fileAfter(m), "")
 	case state == catalog.Failed:
 		reason, _, _ := m.Failure()
 		return found(node+" could not "+a.do+" "+a.what+colon(replay.Clip(reason, reasonMax)), "")
@@ -68,6 +68,16 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 		f.why = "Its disk is still busy " + working(other) + "."
 	}
 	return f
+}
+
+// fileAfter is a second sentence about the database after a disk operation, or "" if the run did not
+// measure it.
+func fileAfter(m replay.MachineView) string {
+	size, free := m.Number(catalog.AttrFileSize), m.Number(catalog.AttrFreePages)
+	if size == 0 {
+		return ""
+	}
+	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + itoa(free) + plural(int(free), " free page", " free pages")
 }
 
 // working is what a disk does: "writing entries 4–6 to disk".

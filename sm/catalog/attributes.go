@@ -26,6 +26,8 @@ const (
 	AttrWrote     = "wrote"      // how many entries a failed write left on the disk
 	AttrBlocks    = "blocks"     // flag of a barrier: later writes wait for the removal
 	AttrRollsBack = "rolls-back" // configurations that a truncation rolls back
+	AttrFileSize  = "file-size"  // of raft.db after the operation; only with file-size=on
+	AttrFreePages = "free-pages" // how many pages of that file bbolt has freed and not yet reused
 	AttrWhy       = "why"        // reason for a snapshot or a restore
 
 	// Of messages and their handling.
