@@ -20,6 +20,7 @@ var Topics = []Topic{
 	{"Begin here", []string{
 		"election",
 		"leader-write",
+		"replicated-write",
 		"lost-write",
 		"truncation",
 		"figure8-overwritten",
@@ -39,6 +40,8 @@ var Topics = []Topic{
 		"told-error-applied",
 		"background",
 		"linearizable",
+		"stale-read",
+		"batching",
 	}},
 	{"Elections", []string{
 		"split-vote",
