@@ -70,6 +70,7 @@ var Topics = []Topic{
 		"snapshot-install",
 		"snapshot-errors",
 		"snapshot-twice",
+		"file-growth",
 	}},
 	{"Membership and leadership transfer", []string{
 		"new-node",
