@@ -74,9 +74,13 @@ var Topics = []Topic{
 	}},
 	{"Membership and leadership transfer", []string{
 		"new-node",
+		"nonvoter",
 		"remove-leader",
 		"config-rollback",
+		"change-after-election",
 		"even-cluster",
+		"two-nodes",
+		"transfer-idle",
 		"transfer",
 		"transfer-fails",
 	}},
