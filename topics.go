@@ -96,6 +96,7 @@ var Topics = []Topic{
 		"stuck-transfer",
 		"snapshot-loop",
 		"leader-overwrites",
+		"phantom-configuration",
 	}},
 	{"Using raftscope", []string{
 		"breakpoints",
