@@ -54,6 +54,14 @@ func (d *Digest) Add(e *Event) {
 	*d = Digest(mix(mix(mix(uint64(*d), when), rest), head))
 }
 
+// SameEvent reports whether two events are equal in everything that a Digest covers.
+func SameEvent(a, b Event) bool {
+	var x, y Digest
+	x.Add(&a)
+	y.Add(&b)
+	return x == y
+}
+
 // String returns the digest as 16 hexadecimal digits.
 func (d Digest) String() string { return fmt.Sprintf("%016x", uint64(d)) }
 

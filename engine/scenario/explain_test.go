@@ -44,7 +44,7 @@ func TestExplained(t *testing.T) {
 				t.Fatal(r.err)
 			}
 			checkSentences(t, r.verdict.Kept)
-			if !slices.Contains(explained, name) {
+			if !slices.Contains(explained, name) || isLesson(path) {
 				return
 			}
 			var out bytes.Buffer

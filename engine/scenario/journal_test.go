@@ -3,50 +3,31 @@ package scenario
 import (
 	"context"
 	"errors"
-	"math"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"raftscope/engine"
-	"raftscope/engine/cluster"
 	"raftscope/engine/grammar"
 	"raftscope/internal/golden"
 	"raftscope/internal/race"
 	"raftscope/replay"
-	"raftscope/sm"
 )
 
-// again runs the journal of a run, with the start of each command as the limit of the one before.
-// The last command must not have been interrupted.
+// again runs the journal of a run.
 func again(t *testing.T, kept *replay.Timeline) *engine.Session {
 	t.Helper()
-	var cmds []grammar.Command
-	var limits []cluster.Moment
-	for i := range kept.Events() {
-		e := kept.Event(i)
-		if e.Type != sm.Command {
-			continue
-		}
-		all, err := grammar.ParseLine(1, e.Text)
-		if err != nil || len(all) != 1 {
-			t.Fatalf("journal: %q: %v", e.Text, err)
-		}
-		cmds, limits = append(cmds, all[0]), append(limits, cluster.Moment{At: e.At, Events: i})
+	j, err := engine.JournalOf(kept.View())
+	if err != nil {
+		t.Fatal(err)
 	}
-	limits = append(limits, cluster.Moment{At: math.MaxInt64})
-	s, err := engine.Start(cmds[0].(grammar.Cluster), engine.SessionOptions{})
+	s, err := engine.Resume(t.Context(), j, engine.SessionOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.Close() })
-	var refused *engine.CommandError
-	for i, cmd := range cmds[1:] {
-		if err := s.DoUntil(cmd, limits[i+2]); err != nil && !errors.As(err, &refused) && !errors.Is(err, engine.ErrInterrupted) {
-			t.Fatalf("%s: %v", cmd, err)
-		}
-	}
 	return s
 }
 
@@ -56,7 +37,7 @@ func TestJournalsRunAgain(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
-	for _, path := range golden.Scenarios(t) {
+	for _, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
 			first := runOnce(t, path).verdict
 			s := again(t, first.Kept)
@@ -101,9 +82,6 @@ func TestInterruptedJournalsRunAgain(t *testing.T) {
 			case err != nil && !errors.As(err, &refused):
 				t.Fatalf("%s: %v", cmd, err)
 			}
-		}
-		if err := s.Do(grammar.Note{Text: "the end"}); err != nil {
-			t.Fatal(err)
 		}
 		if other := again(t, s.Timeline()); other.Digest() != s.Digest() {
 			t.Errorf("round %d: the journal's run parts at %s", round, difference(s.Timeline(), other.Timeline()))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"math/rand/v2"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -88,7 +89,7 @@ func forest(v replay.View) string {
 // TestRecordingsAreTheRun: a recording shows the same as the live run, now and at any earlier
 // event.
 func TestRecordingsAreTheRun(t *testing.T) {
-	for _, path := range golden.Scenarios(t) {
+	for _, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework record those
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
 			if race.Enabled {
 				t.Skip("a scenario's expectations hold only without the race detector")

@@ -58,10 +58,15 @@ func runOnce(t *testing.T, path string) ran {
 	return r
 }
 
+func isLesson(path string) bool { return filepath.Base(filepath.Dir(path)) == "lessons" }
+
 // TestScenarios compares the transcript of each scenario with its golden file.
 func TestScenarios(t *testing.T) {
 	for _, path := range golden.Scenarios(t) {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			if race.Enabled && isLesson(path) {
+				t.Skip("lessons need their seed, and use nothing that the scenarios do not")
+			}
 			r := runOnce(t, path)
 			v, err := r.verdict, r.err
 			if race.Enabled {

@@ -44,7 +44,7 @@ func Verify(ctx context.Context, f *grammar.File, n int, first, out io.Writer, o
 // difference describes the first event that differs between two runs.
 func difference(a, b *replay.Timeline) string {
 	i := 1
-	for i < a.Events() && i < b.Events() && sameEvent(a.Event(i), b.Event(i)) {
+	for i < a.Events() && i < b.Events() && sm.SameEvent(a.Event(i), b.Event(i)) {
 		i++
 	}
 	in := func(t *replay.Timeline) string {
@@ -54,12 +54,4 @@ func difference(a, b *replay.Timeline) string {
 		return strings.TrimSpace(replay.Seconds(t.Event(i).At)) + " " + t.Describe(i, false)
 	}
 	return fmt.Sprintf("event %d: %s, instead of %s", i+1, in(b), in(a))
-}
-
-// sameEvent compares two events like a digest, without real durations.
-func sameEvent(a, b sm.Event) bool {
-	var x, y sm.Digest
-	x.Add(&a)
-	y.Add(&b)
-	return x == y
 }
