@@ -10,9 +10,9 @@ import (
 
 // spentOn says which part of a write's time each phase belongs to.
 var spentOn = map[string]string{
-	PhaseExecute: cond.Computing, PhaseFSM: cond.Computing, PhaseReply: cond.Computing,
+	PhaseExecute: cond.Execute, PhaseFSM: cond.FSM, PhaseReply: cond.FSM,
 	PhaseLeaderDisk: cond.LeaderDisk, PhaseFollowerDisk: cond.FollowerDisk, PhaseNetwork: cond.Network,
-	PhaseQueue: cond.Waiting, PhaseFollower: cond.Waiting, PhaseNoAnswer: cond.Waiting, PhaseQuorum: cond.Waiting,
+	PhaseQueue: cond.Queue, PhaseFollower: cond.Queue, PhaseNoAnswer: cond.Quorum, PhaseQuorum: cond.Quorum,
 }
 
 func (v View) holdsSpent(c cond.Spent) bool {
@@ -43,7 +43,7 @@ func (v View) spent(write MachineView, part string) (took sm.Time, node string) 
 
 var spentWords = map[string]string{
 	cond.LeaderDisk: "on the leader's disk", cond.FollowerDisk: "on a follower's disk", cond.Network: "on the network",
-	cond.Computing: "computing", cond.Waiting: "waiting",
+	cond.Execute: "being executed", cond.FSM: "being applied", cond.Queue: "in queues", cond.Quorum: "waiting for a majority",
 }
 
 func (v View) sawSpent(m MachineView, part string) string {

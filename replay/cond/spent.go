@@ -7,13 +7,15 @@ import (
 	"raftscope/replay/cond/words"
 )
 
-// The parts of a write's time, by what is busy.
+// The parts of a write's time, in the order in which it gets there.
 const (
+	Execute      = "execute"
+	Queue        = "queue"
 	LeaderDisk   = "leader-disk"
-	FollowerDisk = "follower-disk"
+	Quorum       = "quorum"
 	Network      = "network"
-	Computing    = "computing"
-	Waiting      = "waiting"
+	FollowerDisk = "follower-disk"
+	FSM          = "fsm"
 )
 
 // Spent compares how long a write has spent in a part of its time, up to now or to its answer. It never holds for other machines.
@@ -34,11 +36,13 @@ func (Spent) isCond() {}
 // SpentParts returns the possible parts of Spent, with explanations.
 func SpentParts() []words.Choice {
 	return []words.Choice{
+		{Text: Execute, Doc: "the leader executes the command"},
+		{Text: Queue, Doc: "the write waits until raft takes it, on the leader or the follower"},
 		{Text: LeaderDisk, Doc: "the leader's disk stores the entry"},
-		{Text: FollowerDisk, Doc: "the disk of the follower that completes the majority"},
-		{Text: Network, Doc: "the message to this follower, and its answer"},
-		{Text: Computing, Doc: "raft executes the write, applies it and answers"},
-		{Text: Waiting, Doc: "the write is in a queue, or waits for a majority"},
+		{Text: Quorum, Doc: "the leader waits to send, to retry, or for a majority"},
+		{Text: Network, Doc: "the message to the follower that completes the majority, and its answer"},
+		{Text: FollowerDisk, Doc: "the disk of this follower stores the entry"},
+		{Text: FSM, Doc: "the leader applies the entry, and answers"},
 	}
 }
 

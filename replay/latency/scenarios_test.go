@@ -1,6 +1,7 @@
 package latency_test
 
 import (
+	"cmp"
 	"math"
 	"math/rand/v2"
 	"os"
@@ -190,7 +191,10 @@ write leader set x 1 wait`).View()
 // TestSpent: the condition "spent" says the same as the screen, at any moment of a run.
 func TestSpent(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
-	parts := map[latency.Class]string{latency.Disk: cond.FollowerDisk, latency.Network: cond.Network, latency.Computing: cond.Computing, latency.Waiting: cond.Waiting}
+	parts := map[latency.Stage]string{
+		latency.Executing: cond.Execute, latency.Queue: cond.Queue, latency.FollowerQueue: cond.Queue, latency.LeaderDisk: cond.LeaderDisk,
+		latency.FollowerDisk: cond.FollowerDisk, latency.Applying: cond.FSM, latency.Answering: cond.FSM,
+	}
 	for _, name := range []string{"clients", "hold-quorum"} {
 		tl := scenariotest.Run(t, name)
 		for range 20 {
@@ -198,9 +202,9 @@ func TestSpent(t *testing.T) {
 			for _, exec := range v.ByKind(catalog.Exec) {
 				took := map[string]sm.Time{}
 				for _, p := range latency.Parts(v, exec) {
-					part := parts[p.Stage.Class()]
-					if p.Stage == latency.LeaderDisk {
-						part = cond.LeaderDisk
+					part := cmp.Or(parts[p.Stage], cond.Quorum)
+					if p.Stage.Class() == latency.Network {
+						part = cond.Network
 					}
 					took[part] += p.Took
 				}
@@ -226,12 +230,12 @@ write n3 set x 1 wait
 read n3 get x
 expect told exec@last ok and spent exec@last leader-disk >= 1s and spent exec@last network < 10ms
 run until answered
-expect not spent read@last waiting >= 0s
+expect not spent read@last queue >= 0s
 `).View()
 	for _, test := range [][2]string{
 		{"spent exec@last leader-disk >= 1s", "exec#32 has spent 1.002265s on n3's disk"},
 		{"spent exec@last follower-disk >= 1s", "exec#32 has spent 1.355ms on n1's disk"},
-		{"spent read@last waiting >= 0s", "read#52 is not a write"},
+		{"spent read@last queue >= 0s", "read#52 is not a write"},
 	} {
 		c, err := cond.Parse(1, test[0], cond.Scope{})
 		if err != nil {
