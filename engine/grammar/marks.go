@@ -1,6 +1,10 @@
 package grammar
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+	"unicode/utf8"
+)
 
 // Mark says what a comment on a line of its own is when a scenario is read as a lesson. When it runs, all of them are
 // comments.
@@ -15,14 +19,20 @@ const (
 
 // Comment returns the text of a line without commands. It is empty for a blank line.
 func (l Line) Comment() (mark Mark, text string) {
-	text = strings.TrimSpace(strings.TrimSpace(l.Text))
-	for m, prefix := range [...]string{Question: "#? ", Task: "#! "} {
-		if prefix != "" && strings.HasPrefix(text+" ", prefix) {
-			return Mark(m), strings.TrimSpace(text[len(prefix)-1:])
-		}
+	text = strings.TrimSpace(l.Text)
+	switch {
+	case strings.HasPrefix(text, "#?"):
+		return Question, strings.TrimSpace(text[2:])
+	case strings.HasPrefix(text, "#!/"): // it names the program that runs a script
+		return Text, ""
+	case strings.HasPrefix(text, "#!"):
+		return Task, strings.TrimSpace(text[2:])
 	}
 	return Text, strings.TrimSpace(strings.TrimLeft(text, "#"))
 }
+
+// markAfterCommand matches a line up to a comment that begins with a mark. It skips quoted text, and names like exec#7.
+var markAfterCommand = regexp.MustCompile(`^(?:"(?:[^"\\]|\\.)*"|[^\s"#]#|[^"#])*\s#[?!]`)
 
 // checkMarks checks that each question and each task is followed by an expect, and has a line of its own.
 func checkMarks(lines []Line) error {
@@ -30,10 +40,9 @@ func checkMarks(lines []Line) error {
 	last := Text  // the mark of the previous line
 	for _, l := range lines {
 		if len(l.Commands) > 0 {
-			for _, mark := range []string{" #? ", " #! "} {
-				if at := strings.Index(l.Text, mark); at >= 0 && !strings.Contains(l.Text[:at], `"`) {
-					return &Error{Line: l.Number, Column: len([]rune(l.Text[:at])) + 2, Problem: "a question or a task needs a line of its own"}
-				}
+			_, note := l.Commands[len(l.Commands)-1].(Note) // it takes the rest of the line
+			if found := markAfterCommand.FindString(l.Text); found != "" && !note {
+				return &Error{Line: l.Number, Column: utf8.RuneCountInString(found) - 1, Problem: "a question or a task needs a line of its own"}
 			}
 			for _, c := range l.Commands {
 				if _, ok := c.(Expect); ok {

@@ -37,7 +37,7 @@ func (r *Reader) sides() (left, right []string, oneWay bool) {
 		if oneWay = r.Word(arrow, "only this direction"); oneWay {
 			break
 		}
-		if r.Done() {
+		if r.Done() || len(left) == len(r.script.scope.Nodes)-1 { // the other side needs a node too
 			r.Fail(r.Peek(), "| or >, and the nodes on the other side")
 		}
 	}
