@@ -39,7 +39,7 @@ func TestMessagesTitle(t *testing.T) {
 		{0, 0, "n1 removed its entry 5. set x newer is lost."},
 		{5300 * time.Millisecond, 5500 * time.Millisecond, "n1 removed its entry 5"}, // without the lost write
 		{2200 * time.Millisecond, 3700 * time.Millisecond, "n1 won the election of term 3 in 26.0 ms, with 2 of 3 votes"},
-		{3 * time.Second, 3200 * time.Millisecond, "n2 is asking whether the others would vote for it. 1 of 3 would; 2 are needed."},
+		{3 * time.Second, 3200 * time.Millisecond, "n2 is asking whether the others would vote for it. 1 of 3 said yes, and 2 are needed."},
 		{3200 * time.Millisecond, 3300 * time.Millisecond, "Nothing happened between the nodes"},
 	} {
 		if got := draw.Messages(v, sm.Time(test.from), sm.Time(test.to), draw.Options{}).Title; got != test.want {

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"slices"
 	"strings"
 
 	"raftscope/replay"
@@ -144,6 +145,9 @@ func lostWrites(v replay.View, truncate replay.MachineView) string {
 	}
 	if len(lost) == 0 {
 		return ""
+	}
+	if len(lost) > 1 && !slices.ContainsFunc(lost, func(name string) bool { return name != lost[0] }) {
+		return "The writes " + lost[0] + " are lost."
 	}
 	return list(lost) + plural(len(lost), " is lost.", " are lost.")
 }

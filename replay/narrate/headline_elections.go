@@ -32,11 +32,13 @@ func electionFinding(v replay.View, m replay.MachineView) finding {
 			f.More = "It no longer leads."
 		}
 		return f
+	case m.StateName() == catalog.Lost && kind == catalog.PreVoteRPC:
+		return found(node+" gave up during its pre-vote", whyGivenUp(s, m))
 	case m.StateName() == catalog.Lost:
 		return found(node+" gave up its election of "+term, whyGivenUp(s, m))
 	case !m.Open() && kind == catalog.PreVoteRPC:
 		f := found(node+" found no majority that would vote for it", s.firstDenial(m, kind))
-		f.More = b.share() + " would; " + b.needs() + " are needed."
+		f.More = b.share() + " said yes, and " + b.needs() + " are needed."
 		return f
 	case !m.Open():
 		f := found(node+" did not win "+term+": it got "+b.share()+" votes and needed "+b.needs(), "It tries again in a new term. Election timeouts are random, so two candidates rarely collide twice.")
@@ -57,7 +59,7 @@ func campaign(s *scene, m replay.MachineView, kind *sm.Kind, b ballot) finding {
 	switch {
 	case kind == catalog.PreVoteRPC:
 		f.Text = node + " is asking whether the others would vote for it."
-		f.More = b.share() + " would; " + b.needs() + " are needed."
+		f.More = b.share() + " said yes, and " + b.needs() + " are needed."
 		if f.why == "" {
 			f.why = "It has heard from no leader for its HeartbeatTimeout. If a majority would vote for it, it starts a real election, of " + term + "."
 		}
@@ -95,8 +97,9 @@ func (s *scene) whyNoVote(vote replay.MachineView) string {
 	from, to := ends(vote)
 	why := s.denial(vote)
 	if who, ok := diskVote(vote); ok {
-		why = to + " has already voted for " + who
-	} else if strings.HasPrefix(vote.Text(catalog.AttrReason), "node is not in configuration") {
+		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
+	}
+	if strings.HasPrefix(vote.Text(catalog.AttrReason), "node is not in configuration") {
 		why = to + " does not know " + from + " as a member"
 	}
 	if rest, ok := strings.CutPrefix(why, to+" "); ok {
@@ -142,6 +145,7 @@ func voteFinding(v replay.View, m replay.MachineView) finding {
 	f := found(inPast(to+" "+voteWords(m))+term, "")
 	if m.StateName() == catalog.Rejected {
 		f.why = moment(v).whyNoVote(m)
+		f.More = f.why // a narrow screen has no other room for it
 	}
 	return f
 }

@@ -65,7 +65,7 @@ func (c *coming) news(pending []replay.Pending) {
 	for _, peer := range c.after.Nodes() {
 		p := c.after.Progress(name, peer)
 		switch n := c.after.Node(peer); {
-		case peer == name, !n.Up, n.Frozen, p.Next == 0, !c.reaches(name, peer), waits[peer]:
+		case peer == name, !n.Up, n.Frozen, p.Next == 0, !c.reaches(name, peer), waits[peer], c.after.Suffrage(peer) == replay.Outside:
 		case p.Next <= last:
 			behind, next = append(behind, peer), min(next, p.Next)
 		case n.Commit < leader.Commit:
@@ -177,6 +177,8 @@ func (c *coming) heartbeats() {
 	switch {
 	case len(c.after.Nodes()) == 0:
 		c.say(nil, "nothing: no node has started")
+	case !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up }):
+		c.say(nil, "nothing: all nodes are down")
 	case leader == "" || !r.Known() || r.Number(catalog.AttrHeartbeatEvery) == 0:
 		c.say(nil, "only heartbeats and timers")
 	default: // each wait is random, up to twice the interval
