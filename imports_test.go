@@ -34,7 +34,7 @@ var rules = []rule{
 	{"raftscope/engine/grammar", []string{"cmd", "engine", "internal", "lesson", "tui"}, "the language is for those who let users speak it"},
 	{"raftscope/engine", []string{"cmd", "engine", "internal/scenariotest"}, "the screen and the readers of recordings do not know the engine"},
 	{"raftscope/replay", []string{"cmd", "draw", "engine", "internal", "lesson", "replay", "tui"}, "sm and recorder know no reader"},
-	{"raftscope/lesson", []string{"cmd", "engine", "lesson", "tui"}, "lessons are for those who run scenarios"},
+	{"raftscope/lesson", []string{"cmd", "lesson", "tui"}, "to the engine, a lesson is a scenario with comments"},
 	{"raftscope/recorder", []string{"cmd", "engine", "recorder", "replay", "tui"}, "sm knows no recording"},
 }
 

@@ -1,4 +1,4 @@
-// Package raftscope holds the scenarios that ship with the program.
+// Package raftscope holds the scenarios and lessons that ship with the program.
 package raftscope
 
 import (
@@ -13,9 +13,17 @@ import (
 var testdata embed.FS
 
 // Scenarios are the scenarios that ship with the program, NAME.txt each, without
-// folders. Those in the folder findings show how unmodified raft breaks a rule. Those in
-// the folder lessons belong to the first topic.
-var Scenarios fs.FS = flat{sub("testdata/scenarios"), sub("testdata/scenarios/findings"), sub("testdata/scenarios/lessons")}
+// folders. Those in the folder findings show how unmodified raft breaks a rule.
+var Scenarios fs.FS = flat{sub("testdata/scenarios"), sub("testdata/scenarios/findings")}
+
+// Lessons are the lessons that ship with the program, NAME.txt each. Some have the
+// name of a scenario.
+var Lessons = sub("testdata/scenarios/lessons")
+
+// Course lists the Lessons in order, as a lecturer's own course would.
+//
+//go:embed testdata/course.txt
+var Course string
 
 func sub(folder string) fs.FS {
 	files, err := fs.Sub(testdata, folder)

@@ -11,12 +11,9 @@ type Topic struct {
 	Scenarios []string // names, without .txt
 }
 
-// Topics has every scenario that ships with the program once. The first topic is
-// the course of raftscope learn.
+// Topics has every scenario that ships with the program once. Newcomers begin
+// with the first topic.
 var Topics = []Topic{
-	{"Lessons", []string{
-		"two-facts",
-	}},
 	{"Begin here", []string{
 		"election",
 		"leader-write",

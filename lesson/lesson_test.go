@@ -2,11 +2,17 @@ package lesson_test
 
 import (
 	"fmt"
+	"io/fs"
+	"os"
+	"reflect"
 	"strings"
 	"testing"
 
+	"raftscope"
+	"raftscope/engine"
 	"raftscope/engine/grammar"
 	"raftscope/internal/golden"
+	"raftscope/internal/scenariotest"
 	"raftscope/lesson"
 )
 
@@ -44,33 +50,137 @@ expect told exec@last ok
 # The cluster is yours.
 `
 
-// A lesson is divided into pages, and each question has its choices.
-func TestPages(t *testing.T) {
-	f, err := grammar.ParseFile("lessons/example.txt", strings.NewReader(example))
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+func parse(t testing.TB, text string) *lesson.Lesson {
+	t.Helper()
+	f, err := grammar.ParseFile("lessons/example.txt", strings.NewReader(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := lesson.Of(f)
+	return lesson.Of(f)
+}
+
+func TestPages(t *testing.T) {
+	l := parse(t, example)
 	var b strings.Builder
-	questions, tasks := l.Count()
-	fmt.Fprintf(&b, "%s: %s (%d questions, %d tasks)\n", l.Name, l.Title, questions, tasks)
+	fmt.Fprintf(&b, "%s: %s\n", l.Name, l.Title)
 	for i, p := range l.Pages {
-		fmt.Fprintf(&b, "\npage %d\n", i+1)
-		if p.Solves != nil {
-			fmt.Fprintf(&b, "solves line %d\n", p.Solves.Line)
+		fmt.Fprintf(&b, "\npage %d, explains: %v\n", i+1, p.Explains())
+		for _, text := range p.Text {
+			fmt.Fprintln(&b, text)
 		}
 		for _, c := range p.Commands {
-			fmt.Fprintf(&b, "> %s\n", c)
+			fmt.Fprintln(&b, ">", c)
 		}
-		for _, text := range p.Text {
-			fmt.Fprintf(&b, "%s\n", text)
+		if q := p.Question; q != nil {
+			fmt.Fprintf(&b, "question %d: %s %q\n", q.N, q.Text, q.Choices)
 		}
-		if a := p.Ask; a != nil {
-			fmt.Fprintf(&b, "%v %d: %s\n", map[bool]string{true: "task", false: "question"}[a.Task], a.N, a.Text)
-			for _, answer := range a.Answers() {
-				fmt.Fprintf(&b, "- %s: %s\n", answer.Text, answer.Cond)
-			}
+		if task := p.Task; task != nil {
+			fmt.Fprintf(&b, "task %d: %s Goal: %s, par %d\n", task.N, task.Text, task.Goal, task.Par())
 		}
 	}
 	golden.Same(t, "testdata/pages.golden", b.String())
+}
+
+// The run decides which answer is right, even if the author expects another one.
+func TestQuestions(t *testing.T) {
+	run := scenariotest.Lines(t, "cluster seed=2\nrun until leader n3\nwrite n3 set x 7 wait\nrun until states equal\nread n3 get x stale wait")
+	for _, c := range []struct{ expect, choices, right string }{
+		{"told exec@1 error", "ok|an error|nothing", "ok"},
+		{"fate exec@1 truncated", "committed|lost|still undecided|never stored", "committed"},
+		{"leader n1 and idle", "n1|n2|n3|nobody", "n3"},
+		{"not state n1 leader", "follower|candidate|leader", "follower"},
+		{"state n1 CRASHED", "yes|no", "no"},
+		{"not leader", "yes|no", "yes"},
+		{"not (leader n3 and leader n1)", "yes|no", "no"},
+		{"commit n3 >= 3", "yes|no", "yes"},
+		{"commit n3 = 99", "", "3"},
+		{"count truncate = 1", "", "0"},
+		{"attr read@last result = 7", "", "7"},
+		{"told exec@9 ok", "ok|an error|nothing", ""},
+		{"order exec@1 DONE < entry n3:2/3 stored", "n3 stores entry 3|the client is told ok", "n3 stores entry 3, then the client is told ok"},
+		{"order exec@1 FAILED < append@n1 DONE", "n1 stores the entry|the client is told an error", ""},
+	} {
+		q := parse(t, "#? Well?\nexpect "+c.expect).Questions[0]
+		if choices, right := strings.Join(q.Choices, "|"), q.Say(q.Right(run.View(), nil)); choices != c.choices || right != c.right {
+			t.Errorf("%s: the choices are %q, and %q is right", c.expect, choices, right)
+		}
+	}
+}
+
+// The course has each lesson that ships with raftscope, and each is short enough for ten minutes.
+func TestCourse(t *testing.T) {
+	course, err := lesson.ParseCourse("course", raftscope.Course, func(name string) (*grammar.File, error) {
+		text, err := fs.ReadFile(raftscope.Lessons, name+".txt")
+		return parse(t, string(text)).File, err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if files, _ := fs.Glob(raftscope.Lessons, "*.txt"); len(files) != len(course.Lessons) {
+		t.Errorf("%d files, and %d lessons in testdata/course.txt", len(files), len(course.Lessons))
+	}
+	for i, l := range course.Lessons {
+		if l.Title == "" || len(l.Pages) > 10 || len(l.Questions) < 1 || len(l.Questions) > 3 || len(l.Tasks) != 1 {
+			t.Errorf("lesson %d, %q, has %d pages, %d questions and %d tasks", i+1, l.Title, len(l.Pages), len(l.Questions), len(l.Tasks))
+		}
+	}
+}
+
+func TestProgress(t *testing.T) {
+	l, p := parse(t, example), lesson.Progress{}
+	keep := func(r lesson.Result, want string) {
+		t.Helper()
+		p.Keep(l, r)
+		var err error
+		if p, err = lesson.ParseProgress(p.Lines()); err != nil || p.Of(l).Summary(l) != want {
+			t.Fatalf("%q, %v, expected %q", p.Of(l).Summary(l), err, want)
+		}
+	}
+	r := lesson.Result{Pages: 3}
+	r.Answered(1, false)
+	keep(r, "page 3 of 7")
+	r.Answered(1, true) // the first answer counts
+	r.Answered(2, true)
+	r.Pages = 7
+	keep(r, "1 of 2 right, task open")
+	again := lesson.Result{Pages: 6}
+	again.Solved(1, 4)
+	keep(again, "1 of 2 right, task solved")
+	if edited := parse(t, example+"# More.\n"); p.Of(edited).Pages != 0 {
+		t.Error("an edited lesson is not new")
+	}
+}
+
+// FuzzFiles reads a text as a lesson, as a course and as progress.
+func FuzzFiles(f *testing.F) {
+	for _, text := range []string{example, "#! a\n#!\n#! b\nexpect idle\nstep", "#? a\ncluster\nexpect leader n1", "# Title\n\"a b\" c\n\"", "a 0123abcd pages=1 question1=right task2=0"} {
+		f.Add(text)
+	}
+	some := parse(f, example).File
+	f.Fuzz(func(t *testing.T, text string) {
+		lesson.ParseCourse("course", text, func(string) (*grammar.File, error) { return some, nil })
+		if p, err := lesson.ParseProgress(strings.Split(text, "\n")); err == nil {
+			if again, err := lesson.ParseProgress(p.Lines()); err != nil || !reflect.DeepEqual(p, again) {
+				t.Errorf("%v became %v, %v", p, again, err)
+			}
+		}
+		file, err := grammar.ParseFile("lesson", strings.NewReader(text))
+		if err != nil {
+			return
+		}
+		pages := lesson.Of(file).Pages
+		for i, p := range pages {
+			if q := p.Question; q != nil && (q.Expect.Line == 0 || pages[i+1].Answers != q) {
+				t.Errorf("question %d has no answer", q.N)
+			}
+			if task := p.Task; task != nil && (task.Goal == nil || pages[i+1].Solves != task) {
+				t.Errorf("task %d has no goal", task.N)
+			}
+		}
+	})
 }

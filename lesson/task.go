@@ -2,56 +2,108 @@ package lesson
 
 import (
 	"fmt"
+	"iter"
+	"slices"
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
 )
 
-// Met returns the first moment at which the goal of a task holds, as a number of events. It looks at the end of each instant
-// after from, up to the moment to.
-func (a *Ask) Met(t *replay.Timeline, from, to int) (events int, ok bool) {
-	for at := from; at < to; {
-		at = min(t.EndOfInstant(at), to)
-		if t.At(at).Holds(a.Cond) {
-			return at, true
+// Task asks the learner to make something happen, with any commands.
+type Task struct {
+	N        int // its number in the lesson, from 1
+	Text     string
+	Hint     string // how to do it in the cockpit, or empty
+	Goal     cond.Cond
+	Solution []grammar.Command      // the author's; empty in a copy for students
+	Remarks  map[grammar.Pos]string // the comments above commands of the solution
+}
+
+// Met returns the first moment after from, and up to to, at which the goal holds. Moments are numbers of events. Only
+// those count at which a learner can see the cluster: the ends of instants and of commands. Nothing counts after
+// a forbidden command.
+func (task *Task) Met(t *replay.Timeline, from, to int) (events int, ok bool) {
+	to, _ = task.Forbidden(t, from, to)
+	for n := from + 1; n <= to; n++ {
+		visible := n == to || t.Event(n).Type == sm.Command || t.Event(n).At != t.Event(n-1).At
+		if visible && t.At(n).Holds(task.Goal) {
+			return n, true
 		}
 	}
 	return 0, false
 }
 
-// SolutionNote is the note in a run after which the cluster carries out the author's solution, not the learner's.
-func (a *Ask) SolutionNote() grammar.Note {
-	return grammar.Note{Text: fmt.Sprintf("the solution of task %d follows", a.N)}
-}
-
-// Acts reports whether a command changes something. The other ones only let time pass, or look at the cluster.
-func Acts(c grammar.Command) bool {
-	switch c.(type) {
-	case grammar.Run, grammar.RunUntil, grammar.Step, grammar.Finish, grammar.Advance, grammar.Note,
-		grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
-		return false
+// Forbidden returns the position of the first forge between two moments, or else to. Forged logs can reach almost any
+// goal, so they are only allowed if the author needs them too.
+func (task *Task) Forbidden(t *replay.Timeline, from, to int) (at int, found bool) {
+	forges := func(c grammar.Command) bool { _, ok := c.(grammar.Forge); return ok }
+	for at, c := range commands(t, from, to) {
+		if forges(c) && !slices.ContainsFunc(task.Solution, forges) {
+			return at, true
+		}
 	}
-	return !Silent(c)
+	return to, false
 }
 
-// Par returns how many commands the author needs for the task that the page solves.
-func (p *Page) Par() (n int) {
-	for _, c := range p.Commands {
-		if Acts(c) {
+// Steps returns the commands of the solution, without those that only look at the cluster.
+func (task *Task) Steps() []grammar.Command {
+	return slices.DeleteFunc(slices.Clone(task.Solution), Silent)
+}
+
+// Par returns the number of actions in the solution.
+func (task *Task) Par() (n int) {
+	for _, c := range task.Solution {
+		if acts(c) {
 			n++
 		}
 	}
 	return n
 }
 
-// Before returns the commands that lead to a page, without those that only look at the cluster. Pages count from 0.
-func (l *Lesson) Before(page int) (all []grammar.Command) {
-	for _, p := range l.Pages[:page] {
-		for _, c := range p.Commands {
-			if !Silent(c) {
-				all = append(all, c)
-			}
+// Score compares the number of actions that solved the task with the author's.
+func (task *Task) Score(actions int) string {
+	score := "with " + replay.Plural(actions, "action") + "."
+	if par := task.Par(); par > 0 {
+		score += fmt.Sprintf(" The author needed %d.", par)
+	}
+	return score
+}
+
+// GiveUp returns the note that tells Check that the author's solution follows, not the learner's.
+func (task *Task) GiveUp() grammar.Note {
+	return grammar.Note{Text: fmt.Sprintf("the solution of task %d follows", task.N)}
+}
+
+// Actions returns the commands between two moments that do more than let time pass.
+func Actions(t *replay.Timeline, from, to int) (all []string) {
+	for _, c := range commands(t, from, to) {
+		if acts(c) {
+			all = append(all, c.String())
 		}
 	}
 	return all
+}
+
+// commands yields the commands between two moments, with the positions of their events.
+func commands(t *replay.Timeline, from, to int) iter.Seq2[int, grammar.Command] {
+	return func(yield func(int, grammar.Command) bool) {
+		for i := from; i < to; i++ {
+			if e := t.Event(i); e.Type == sm.Command {
+				if all, _ := grammar.ParseLine(1, e.Text); len(all) == 1 && !yield(i, all[0]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func acts(c grammar.Command) bool {
+	switch c.(type) {
+	case grammar.Run, grammar.RunUntil, grammar.Step, grammar.Finish, grammar.Advance, grammar.Note,
+		grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
+		return false
+	}
+	return !Silent(c)
 }

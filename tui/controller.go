@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/engine/grammar"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -35,6 +36,8 @@ type Report struct {
 	// Unrecorded is why the recording stopped early, or empty.
 	Unrecorded string
 	At         sm.Time // virtual time, which may be later than the last event
+
+	Timeline *replay.Timeline // of the new cluster after Source.Rewind, else nil
 
 	// Measurements of the cluster's process.
 	Goroutines int

@@ -21,7 +21,12 @@ func (m *Model) quit() tea.Cmd {
 		return nil
 	}
 	m.pace.on = false
-	m.open(dialog.NewQuit(unusedName(fmt.Sprintf("run-%d.rsc", m.src.Seed))))
+	d := dialog.NewQuit(unusedName(fmt.Sprintf("run-%d.rsc", m.src.Seed)))
+	if m.lesson() != nil {
+		d = dialog.NewQuit(unusedName(m.src.Lesson.Name + ".rsc"))
+		d.About = "You only need to save this run if you hand it in."
+	}
+	m.open(d)
 	return nil
 }
 
@@ -56,6 +61,9 @@ func (m *Model) completion() complete.Scope {
 	s.Without = []string{"cluster"} // the cluster is already running
 	if m.src.Controller == nil {
 		s.Without = clusterVerbs()
+	}
+	if m.src.Lesson == nil {
+		s.Without = append(s.Without, command.Again{}.String(), command.Solution{}.String())
 	}
 	return s
 }

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -121,6 +122,10 @@ func (m *Model) onSaved(msg savedMsg) tea.Cmd {
 func (m *Model) unsaved() bool {
 	recorded := m.src.Recording != "" && m.last.Unrecorded == ""
 	done := m.timeline().Events() > m.savedAt || m.work.busy // a running command will add events
+	if w := m.lesson(); w != nil {                           // only work on a task is worth keeping
+		solved := slices.ContainsFunc(w.pages, func(p page) bool { return p.solved && p.end > m.savedAt })
+		done = done && (solved || m.task() != nil && w.changed)
+	}
 	return m.src.Controller != nil && !recorded && m.src.Save != nil && done
 }
 

@@ -78,7 +78,7 @@ func (m *Model) likelyKeys() []keys.Binding {
 	run := binding(verbRun)
 	w := m.walk()
 	switch {
-	case m.pace.on && m.pace.page != (hurry{}):
+	case m.playing():
 		run.Short = "skip to the end"
 		return []keys.Binding{run, bothWays}
 	case m.pace.on:
@@ -88,6 +88,8 @@ func (m *Model) likelyKeys() []keys.Binding {
 			all = append(all, bindings(verbWrite, verbFaults)...)
 		}
 		return append(all, bindings(verbFocus, verbPrompt)...)
+	case m.lesson() != nil:
+		return m.lessonKeys()
 	case w != nil && m.live() && !(w.over() && m.moment.end):
 		run.Short = "continue"
 		all := []keys.Binding{run}
@@ -109,6 +111,46 @@ func (m *Model) likelyKeys() []keys.Binding {
 	}
 	all = append(all, binding(verbFaults), bothWays)
 	return append(all, bindings(verbFocus, verbPrompt)...)
+}
+
+// lessonKeys returns the keys for the last row in a lesson.
+func (m *Model) lessonKeys() (all []keys.Binding) {
+	as := func(v keys.Verb, does string) keys.Binding {
+		b := binding(v)
+		b.Short = does
+		return b
+	}
+	w := m.lesson()
+	switch {
+	case !m.live() || m.message.text == errChanged.Error():
+		return bindings(verbAgain, verbQuit)
+	case m.answering():
+		all = append(answerKeys(m.question()), as(verbFocus, "look around"))
+	case m.question() != nil:
+		all = append(all, as(verbRun, "back to the question"), binding(verbFocus))
+	case m.task() != nil:
+		solution := keys.Binding{Verb: verbSolution, Keys: []string{":solution"}, Short: "(give up)"}
+		return append(bindings(verbWrite, verbFaults, verbStep, verbRun), as(verbAgain, "again"), solution,
+			as(verbLater, "skip"), binding(verbFocus), binding(verbWords))
+	case w.stepwise:
+		all = append(all, as(verbRun, "next command"))
+	case m.offersNext():
+		all = append(all, keys.Binding{Verb: verbNextLesson, Keys: []string{"enter"}, Short: "next lesson"})
+		fallthrough
+	case w.over() && m.waiting() != nil:
+		quit := binding(verbQuit)
+		if m.unsaved() {
+			quit.Short = "save or quit"
+		}
+		return append(append(all, quit), bindings(verbWrite, verbFaults, verbRun, verbStep, verbWords)...)
+	default:
+		all = append(all, as(verbRun, "continue"))
+	}
+	all = append(all, binding(verbWords))
+	if w.open > 1 {
+		all = append(all, turnPage)
+	}
+	return append(all, bindings(verbQuit, verbAgain, verbWrite, verbFaults)...)
 }
 
 func bindings(verbs ...keys.Verb) []keys.Binding {

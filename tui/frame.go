@@ -75,7 +75,7 @@ func (m *Model) shape() shape {
 	s := shape{w: m.size.W, h: m.size.H, view: m.view, nodes: m.frame.nodes, explain: m.explain, zoom: m.zoom, noRoles: !m.timeline().HasRoles()}
 	if !s.tooSmall() {
 		s.headline = m.headline().height()
-		s.page = len(m.pageLines())
+		s.page, s.reading = len(m.pageRows()), m.reading()
 	}
 	return s
 }
@@ -121,9 +121,11 @@ func (m *Model) drawAll(c grid.Canvas) {
 		if r == regionWords {
 			at.H = max(0, at.H-len(m.messageLines()))
 		}
-		m.drawPane(&m.frame.regions[r], m.panes.of(r, m.view), at, r == m.focus)
+		m.drawPane(&m.frame.regions[r], m.panes.of(r, m.view), at, r == m.focus && !m.answering())
 	}
-	m.drawPane(&m.frame.explain, m.panes.explain, l.explain, false)
+	if !m.reading() || m.explain || m.scene.Selected != m.scene.Subject {
+		m.drawPane(&m.frame.explain, m.panes.explain, l.explain, false)
+	}
 	m.drawPane(&m.frame.messages, m.panes.views[viewMessages], l.messages, false)
 	m.drawPage(c)
 	m.drawMessage(c)
@@ -143,6 +145,9 @@ func (m *Model) drawAll(c grid.Canvas) {
 			m.frame.cursor = tea.NewCursor(x, y)
 			m.frame.cursor.Blink = false // each blink would need a frame
 		}
+	}
+	if m.lesson() != nil {
+		m.liftPage(c)
 	}
 }
 

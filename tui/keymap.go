@@ -42,6 +42,10 @@ const (
 	verbEvents      keys.Verb = "view 5"
 	verbCopy        keys.Verb = "copy"
 	verbHelp        keys.Verb = "help"
+	verbWords       keys.Verb = "words"
+	verbAgain       keys.Verb = "again"
+	verbSolution    keys.Verb = "solution"
+	verbNextLesson  keys.Verb = "next lesson"
 	verbClose       keys.Verb = "close"
 	verbQuit        keys.Verb = "quit"
 	verbInterrupt   keys.Verb = "interrupt"
@@ -59,7 +63,7 @@ var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbBack, Keys: []string{"["}, Short: "back", Help: "go back one step"},
 	{Verb: verbForward, Keys: []string{"]"}, Short: "forward", Help: "go forward one step, up to the present"},
 	{Verb: verbEarlier, Keys: []string{"{"}, Help: "go to the previous write or read, or to the previous page of a scenario"},
-	{Verb: verbLater, Keys: []string{"}"}, Help: "go to the next write or read, or to the next page of a scenario"},
+	{Verb: verbLater, Keys: []string{"}"}, Help: "go to the next write or read, or to the next page of a scenario. In a lesson, it skips a question or a task"},
 	{Verb: verbNotable, Keys: []string{"e"}, Short: "next event that matters", Help: "go to the next event that matters: a new leader, a rejection, a truncation, an error, a crash. At the present, run until then"},
 	{Verb: verbNotableBack, Keys: []string{"E"}, Help: "go to the previous event that matters"},
 	{Verb: verbGoTo, Keys: []string{"t"}, Help: "go to a time (1.5s) or an event (412)"},
@@ -75,6 +79,7 @@ var actKeys = keys.Map{Name: "cluster", Bindings: []keys.Binding{
 	{Verb: verbTruncate, Keys: []string{"X"}, Short: "truncate", Help: "make the selected node truncate its log, step by step"},
 	{Verb: verbBreak, Keys: []string{"b"}, Help: "set a breakpoint on machines like the selected one"},
 	{Verb: verbBreaks, Keys: []string{"B"}, Help: "list the breakpoints, to switch, delete or add them"},
+	{Verb: verbAgain, Keys: []string{"r"}, Short: "page again", Help: "in a scenario or a lesson: undo what you did, and start the page again"},
 	{Verb: verbPrompt, Keys: []string{":"}, Short: "command", Help: "type any command, with completion"},
 }}
 
@@ -96,6 +101,7 @@ var lookKeys = keys.Map{Name: "view", Bindings: []keys.Binding{
 	{Verb: verbPrevious, Keys: []string{"N"}, Help: "go to the previous hit"},
 	{Verb: verbCopy, Keys: []string{"y"}, Help: "copy the selection as text"},
 	{Verb: verbHelp, Keys: []string{"?", "f1"}, Short: "help", Help: "explain keys, signs and words"},
+	{Verb: verbWords, Keys: []string{"W"}, Short: "raft's words", Help: "explain raft's words: term, quorum, commit index and so on"},
 	{Verb: verbClose, Keys: []string{"esc"}, Help: "close a dialog, stop what is running, end a search, or return to the present"},
 	{Verb: verbQuit, Keys: []string{"q"}, Short: "quit", Help: "quit. Asks first if the run is not saved"},
 	{Verb: verbInterrupt, Keys: []string{"ctrl+c"}, Help: "stop what is running. If nothing is, quit"},

@@ -41,6 +41,7 @@ type shape struct {
 	nodes    int
 	headline int  // rows that the headline needs
 	page     int  // rows of the text of a scenario
+	reading  bool // there are no words below it
 	explain  bool // show the explanation instead of the view if there is no room next to it
 	zoom     bool // show only the subject
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
@@ -85,9 +86,9 @@ func arrange(s shape) layout {
 	}
 	words := s.wordsHeight()
 	if s.page > 0 {
-		words = s.page
-		if s.h >= heightTall {
-			words += gap + pageWords + gap
+		words = s.page + gap
+		if s.h >= heightTall && !s.reading {
+			words += pageWords + gap
 		}
 	}
 	words = min(words, s.h-others)

@@ -122,6 +122,10 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 		return m.save(c.File, c.Force, then), true
 	case command.Draw:
 		return m.drawPicture(c, then), true
+	case command.Again:
+		return m.again(), true
+	case command.Solution:
+		return m.solve(true), true
 	case command.Find:
 		return m.find(c.What, 1, then), true
 	}

@@ -85,8 +85,11 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	m.panes = newPanes()
 	m.pace.step = paceDefault
 	m.readSettings()
-	if src.Scenario != nil {
-		m.walks = append(m.walks, newWalk(src.Name, src.Scenario))
+	if src.Lesson != nil {
+		m.walks = append(m.walks, newWalk(src))
+	}
+	if src.Cover != nil {
+		m.open(src.Cover)
 	}
 	if src.Controller != nil {
 		m.last = src.Controller.State()
@@ -146,9 +149,22 @@ func (p *panes) withoutRoles() bool {
 }
 
 // Init implements tea.Model.
-func (m *Model) Init() tea.Cmd { return tea.Batch(m.load(), tea.RequestBackgroundColor) }
+func (m *Model) Init() tea.Cmd {
+	return tea.Batch(m.load(), m.beginLesson(), tea.RequestBackgroundColor)
+}
 
 func (m *Model) timeline() *replay.Timeline { return m.src.Timeline }
+
+// adopt shows another run, and forgets everything about the old one.
+func (m *Model) adopt(t *replay.Timeline) {
+	m.src.Timeline, m.savedAt = t, 0
+	m.scene = pane.Scene{Names: m.scene.Names, Theme: m.scene.Theme, Version: m.scene.Version + 1}
+	m.panes, m.hits, m.dialogs = newPanes(), &hits{}, nil
+	m.moment, m.view, m.trail = moment{end: true}, viewTree, nil
+	m.pick(0)
+	m.search.stop()
+	m.look()
+}
 
 // live reports whether there is a running cluster.
 func (m *Model) live() bool { return m.src.Controller != nil && m.last.Dead == nil }

@@ -35,6 +35,11 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 			}
 		}
 		return nil
+	case l.page.Contains(at.X, at.Y):
+		if choice, ok := m.choiceAt(at.X, at.Y-l.page.Y); ok {
+			return m.pickChoice(choice)
+		}
+		return nil
 	case l.keys.Contains(at.X, at.Y):
 		for _, k := range m.frame.keys {
 			if at.X >= k.from && at.X < k.to {
@@ -47,6 +52,7 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	if !ok {
 		return nil
 	}
+	m.leaveQuestion()
 	m.focus = r
 	in := l.region(r)
 	cmd := m.act(m.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))

@@ -25,6 +25,9 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 		m.message = message{}
 		return m.result(top.Key(key, text))
 	}
+	if cmd, ok := m.lessonKey(key); ok {
+		return cmd
+	}
 	p := m.focused()
 	for _, keyMap := range []*keys.Map{p.Keys(), &pane.Motion} {
 		if v := keyMap.Verb(key); v != "" {
@@ -168,6 +171,15 @@ func (m *Model) verb(v keys.Verb) tea.Cmd {
 		return m.copy()
 	case verbHelp:
 		m.help("")
+	case verbWords:
+		m.help(dialog.WordsPage)
+	case verbAgain:
+		return m.again()
+	case verbSolution:
+		return m.solve(true)
+	case verbNextLesson:
+		m.src.Course.Next()
+		m.quits = true
 	case verbClose:
 		return m.close()
 	case verbQuit:
@@ -220,6 +232,12 @@ func (m *Model) show(v view) {
 
 // moveFocus moves the cursor to another visible region.
 func (m *Model) moveFocus(by int) {
+	if m.leaveQuestion() {
+		return
+	}
+	if m.lesson() != nil { // the nodes come first, as on a low screen, where a lesson has no words
+		by = -by
+	}
 	l := arrange(m.shape())
 	to := m.focus
 	for range regionsEnd {

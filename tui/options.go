@@ -9,6 +9,7 @@ import (
 	"raftscope/engine/grammar"
 	"raftscope/lesson"
 	"raftscope/replay"
+	"raftscope/tui/dialog"
 	"raftscope/tui/theme"
 )
 
@@ -20,8 +21,15 @@ type Source struct {
 	Name      string // of the recording or the scenario, for the header
 	Seed      uint64
 	Cluster   grammar.Cluster
-	Scenario  *grammar.File // to run page by page, or nil
-	Recording string        // file of --record, or empty
+	Recording string // file of --record, or empty
+
+	Lesson *lesson.Lesson // a scenario to run page by page, or nil
+	Course Course         // zero unless the lesson belongs to one
+	Cover  dialog.Dialog  // is open from the start, and may fill the screen; or nil
+
+	// Rewind replaces the Controller's cluster with a new one at a moment of its run. The zero
+	// View is the beginning. If it succeeds, the report has the new Timeline. It may be nil.
+	Rewind func(ctx context.Context, to replay.View) Report
 
 	// Load reads a recording into Timeline, until its end or until ctx ends.
 	// Loading returns the progress, and may be called from any goroutine. Both are
@@ -30,26 +38,18 @@ type Source struct {
 	Loading func() Loading
 	Follow  bool // stay at the newest event while more are read
 
-	Lesson Lesson // for a scenario
-
 	// Save writes the whole run as a recording. Without force, it fails with
 	// fs.ErrExist if the file exists. It is nil for a recording.
 	Save func(ctx context.Context, path string, force bool) error
 }
 
-// Lesson says how to read a scenario as a lesson.
-type Lesson struct {
-	Number, Of int           // its place in a course; 0 if there is none
-	Next       string        // the title of the next lesson, or empty
-	Ran        []int         // the number of events after each page that has run before the cockpit opened
-	Solve      bool          // begin with the author's solution of the next task
-	Result     lesson.Result // what the learner has done before
+// Course connects a lesson with its course.
+type Course struct {
+	Number, Of int           // the lesson's place, from 1
+	From       lesson.Result // what the learner has done before; the lesson continues there
 
-	// Go starts another cluster and runs it up to a page. If it succeeds, the cockpit ends, and the caller shows that
-	// cluster. It is nil if this is not possible.
-	Go func(ctx context.Context, to lesson.Place) error
-	// Learned is called when the learner's result has changed. It may be nil.
-	Learned func(lesson.Result)
+	Learned func(lesson.Result) error // called after each page; may be nil
+	Next    func()                    // called if the learner leaves for the next lesson; nil if there is none
 }
 
 // Options configure the cockpit.

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/command"
 )
 
@@ -25,6 +26,9 @@ type pace struct {
 	gen  int           // number of the run; ticks of older runs are ignored
 	far  time.Duration // virtual time per command at full speed
 	page hurry
+
+	least int     // steps per second, until the user changes the pace
+	until sm.Time // when the run stops by itself; 0: never
 }
 
 // hurry is how fast a page of a scenario is played, so that it does not take too long.
@@ -52,7 +56,7 @@ func (p *pace) rate() int {
 	if paces[p.step] == 0 {
 		return 0
 	}
-	return max(paces[p.step], p.page.rate)
+	return max(paces[p.step], p.page.rate, p.least)
 }
 
 // goOn starts or stops a run. In a scenario, it continues to the next page: it runs the
@@ -62,16 +66,30 @@ func (m *Model) goOn() tea.Cmd {
 	switch {
 	case w != nil && w.over() && m.moment.end && !m.pace.on && m.readOn():
 		return nil
-	case m.pace.on && m.pace.page != (hurry{}): // a plan ends before its last page has played
+	case m.playing(): // a plan ends before its last page has played
 		m.moveTo(moment{end: true})
 		return nil
-	case w == nil || w.over() || !m.live() || m.pace.on || !m.moment.end:
+	case m.lesson() != nil && !m.pace.on && m.readOn():
+		return nil
+	case m.lesson() != nil && !m.pace.on && w.shown(m.scene.View.Events()) < w.open-1:
+		m.turnPage(1)
+		return nil
+	case m.answering():
+		m.sayHowToAnswer()
+		return nil
+	case m.question() != nil:
+		w.reply.aside, m.zoom = false, false
+		return nil
+	case w == nil || w.over() || m.task() != nil || !m.live() || m.pace.on || !m.moment.end:
 		return m.run()
 	case m.readOn():
 		return nil
 	}
 	return m.nextPage()
 }
+
+// playing reports whether the screen plays what happened on a page.
+func (m *Model) playing() bool { return m.pace.on && m.pace.page != (hurry{}) }
 
 // A page of a scenario plays in pageSeconds or less, in up to pageRate steps per second.
 const (
@@ -99,7 +117,7 @@ func hurryFrom(t *replay.Timeline, events int) hurry {
 	if n > steps {
 		return hurry{rate: pageRate, events: (t.Events()-events)/steps + 1}
 	}
-	return hurry{rate: (n + pageSeconds - 1) / pageSeconds}
+	return hurry{rate: max(1, (n+pageSeconds-1)/pageSeconds)}
 }
 
 // run starts or stops a run.
@@ -118,12 +136,22 @@ func (m *Model) run() tea.Cmd {
 func (m *Model) start(page hurry) tea.Cmd {
 	m.pace.on, m.pace.live, m.pace.page = true, m.atNow(), page
 	m.pace.gen++
-	m.pace.far = farMin
+	m.pace.far, m.pace.least, m.pace.until = farMin, 0, 0
+	if m.task() != nil && m.pace.live {
+		m.pace.until = m.scene.Last.Now() + taskPatience
+		if m.pace.step == paceDefault {
+			m.pace.least = taskRate * m.frame.nodes * (m.frame.nodes - 1) / 2
+		}
+	}
 	return m.onPace(paceMsg{m.pace.gen})
 }
 
 // changePace changes the speed of the current run and of later ones.
 func (m *Model) changePace(by int) {
+	if m.pace.on && m.pace.least > 0 {
+		m.setPace(m.pace.least)
+	}
+	m.pace.least = 0
 	m.pace.step = max(0, min(m.pace.step+by, len(paces)-1))
 	m.settings.keep(command.Pace{PerSecond: paces[m.pace.step]})
 	if !m.pace.on { // else the header shows it
@@ -153,6 +181,11 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	}
 	if time.Since(m.message.since) > messageShown {
 		m.message = message{}
+	}
+	if m.pace.until > 0 && m.scene.Last.Now() > m.pace.until {
+		m.pace.on = false
+		m.say("waiting does not seem to help. Try something else, or press r to start over")
+		return nil
 	}
 	rate := m.pace.rate()
 	if rate == 0 {

@@ -3,39 +3,10 @@ package tui
 import (
 	"fmt"
 
+	"raftscope/tui/dialog"
 	"raftscope/tui/grid"
-	"raftscope/tui/pane"
 	"raftscope/tui/theme"
 )
-
-// pageLines returns the text of the current page, wrapped. Paragraphs have a blank row between them,
-// if there is room for that.
-func (m *Model) pageLines() (lines []string) {
-	w := m.walk()
-	if w == nil || len(w.pages) == 0 {
-		return nil
-	}
-	p := &w.pages[w.shown(m.scene.View.Events())]
-	small := m.size.H < heightSmall || m.size.H < heightTall && p.printed != nil // no room for blank rows
-	gap := func() {
-		if !small && len(lines) > 0 {
-			lines = append(lines, "")
-		}
-	}
-	for _, paragraph := range p.text {
-		gap()
-		lines = append(lines, grid.Wrap(grid.Clean(paragraph), min(pane.ProseWidth, m.size.W-2), 100)...)
-	}
-	if p.printed != nil && m.scene.View.Events() >= p.end {
-		gap()
-		lines = append(lines, p.printed...)
-	}
-	if w.over() && m.moment.end && p == &w.pages[len(w.pages)-1] {
-		gap()
-		lines = append(lines, "This was the last page. The cluster is yours.")
-	}
-	return lines
-}
 
 // pageWords is how many rows of words there are below a page.
 const pageWords = 2
@@ -46,6 +17,34 @@ func (m *Model) drawPage(c grid.Canvas) {
 	if at.Empty() {
 		return
 	}
+	lines, more := m.unread(at.H)
+	m.drawPageRows(c, at, lines)
+	if more {
+		c.Sub(at).Text(1, at.H-1, theme.Soft, "space shows the rest")
+	}
+}
+
+// liftPage draws the page of a lesson again, above the prompt or menu that hides it. Learners need
+// to read a task while they solve it. Without room, it leaves out the first rows.
+func (m *Model) liftPage(c grid.Canvas) {
+	top := m.layout.timeline.Y + 2
+	switch m.top().(type) {
+	case *dialog.Prompt:
+	case *dialog.Menu: // it acts on the selected node, so that must stay visible
+		top = m.layout.headline.Y
+	default:
+		return
+	}
+	end, lines := dialog.BandTop(c), m.pageRows()
+	const rowsMin = 3
+	if rows := min(len(lines), end-top); rows >= min(len(lines), rowsMin) && end < m.layout.page.Y+m.layout.page.H {
+		c.Sub(grid.Rect{Y: end - rows - 1, W: m.size.W, H: rows + 1}).Clear()
+		c.Fill(0, end-rows-1, m.size.W, theme.Line, theme.Shaft)
+		m.drawPageRows(c, grid.Rect{Y: end - rows, W: m.size.W, H: rows}, lines[len(lines)-rows:])
+	}
+}
+
+func (m *Model) drawPageRows(c grid.Canvas, at grid.Rect, lines [][]span) {
 	w := m.walk()
 	number := w.shown(m.scene.View.Events())
 	where := fmt.Sprintf(" page %d of %d ", number+1, len(w.pages))
@@ -54,28 +53,31 @@ func (m *Model) drawPage(c grid.Canvas) {
 	}
 	end := at.W - grid.Width(where) - 5
 	x := c.Cut(2, at.Y-1, end-2, theme.Strong, " "+grid.Clean(w.name)+" ")
-	if question := w.question(); number > 0 && question != "" && end-x > 10 {
-		x = c.Cut(x, at.Y-1, end-x-1, theme.Ink, " "+grid.Clean(question))
+	if (number > 0 || w.lesson) && w.title != "" && end-x > 10 {
+		x = c.Cut(x, at.Y-1, end-x-1, theme.Ink, " "+grid.Clean(w.title))
 		c.Text(x, at.Y-1, theme.Ink, " ")
 	}
 	c.Right(at.W-2, at.Y-1, theme.Soft, where)
-	lines, more := m.unread(at.H)
 	for y, line := range lines {
-		c.Sub(at).Cut(1, y, at.W-2, theme.Ink, line)
-	}
-	if more {
-		c.Sub(at).Text(1, at.H-1, theme.Soft, "space shows the rest")
+		x := 1
+		for _, s := range line {
+			x = c.Sub(at).Cut(x, y, at.W-1-x, s.style, s.text)
+		}
 	}
 }
 
 // unread returns the part of the page that fits into a number of rows. If more is true, the
 // last row is left for a hint.
-func (m *Model) unread(rows int) (lines []string, more bool) {
-	lines = m.pageLines()
+func (m *Model) unread(rows int) (lines [][]span, more bool) {
+	lines = m.pageRows()
 	if len(lines) <= rows {
 		return lines, false
 	}
-	lines = lines[min(m.walk().read, len(lines)-1):]
+	last := len(lines) - 1
+	if m.question() != nil || m.task() != nil { // as much of it as possible stays on the screen
+		last = len(lines) - rows
+	}
+	lines = lines[min(m.walk().read, last):]
 	if len(lines) <= rows {
 		return lines, false
 	}
@@ -90,4 +92,18 @@ func (m *Model) readOn() bool {
 		m.walk().read += max(1, len(lines))
 	}
 	return more
+}
+
+// choiceAt returns the choice of a question at a cell of the page.
+func (m *Model) choiceAt(x, y int) (choice int, ok bool) {
+	lines, _ := m.unread(m.layout.page.H)
+	if y >= len(lines) {
+		return 0, false
+	}
+	for _, s := range lines[y] {
+		if x -= grid.Width(s.text); x < 1 {
+			return s.choice - 1, s.choice > 0
+		}
+	}
+	return 0, false
 }

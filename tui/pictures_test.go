@@ -24,12 +24,14 @@ type picture struct {
 	part        func(layout) (from, to int) // the rows to show, from 0, without the last one
 	look        string                      // a command of the prompt that shows the right thing
 	run         []string                    // the cluster, then what happens to it
+	lesson      string                      // instead of a run: the lesson whose first question to show
 }
 
 // pictureCols is the width of all pictures, so that their text has the same size.
 const pictureCols = 110
 
 var pictures = []picture{
+	{name: "lesson", title: "A lesson of raftscope asks what will happen to a write", rows: 33, part: allRows, lesson: "two-facts"},
 	{
 		name: "cockpit", title: "raftscope follows a write to the disks of two nodes, while a third one is cut off",
 		rows: 32, part: allRows, look: "select exec@last",
@@ -82,10 +84,20 @@ func subjectOnly(l layout) (from, to int) {
 	return l.headline.Y, l.subject.Y + l.subject.H
 }
 
+func (p picture) source(t *testing.T) Source {
+	if p.lesson != "" {
+		return lessonSource(t, shippedLesson(t, p.lesson))
+	}
+	return liveSource(t, p.run[0], p.run[1:]...)
+}
+
 // draw returns the picture, as a terminal shows it.
 func (p picture) draw(t *testing.T, src Source, name string) string {
 	t.Helper()
 	c := newCockpit(t, src, Options{Theme: name}, pictureCols, p.rows)
+	for p.lesson != "" && c.m.question() == nil {
+		c.page()
+	}
 	c.command(p.look)
 	terminal := tuitest.NewEmulator(pictureCols, p.rows, tuitest.Features{}, io.Discard)
 	io.WriteString(terminal, strings.ReplaceAll(c.m.View().Content, "\n", "\r\n"))
@@ -101,10 +113,9 @@ func (p picture) draw(t *testing.T, src Source, name string) string {
 func TestPictures(t *testing.T) {
 	for _, p := range pictures {
 		t.Run(p.name, func(t *testing.T) {
-			src := liveSource(t, p.run[0], p.run[1:]...)
 			for _, name := range []string{theme.Dark, theme.Light} {
 				path := filepath.Join(picturesFolder, p.name+"-"+name+".svg")
-				golden.Same(t, path, p.draw(t, src, name))
+				golden.Same(t, path, p.draw(t, p.source(t), name))
 			}
 		})
 	}

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine/grammar"
+	"raftscope/lesson"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"
@@ -44,11 +45,12 @@ func newPlanWalk(t *replay.Timeline, node string, plan catalog.Plan) *walk {
 			words := planWords(c)
 			if n := len(w.pages); words == "" && n > 0 { // it belongs to the step before
 				last := &w.pages[n-1]
-				last.commands = append(last.commands, c)
-				last.text[1] += " ; " + c.String()
+				last.Commands = append(last.Commands, c)
+				last.Text[1] += " ; " + c.String()
 				continue
 			}
-			w.pages = append(w.pages, page{text: []string{words, "The command is: " + c.String()}, commands: []grammar.Command{c}, begin: t.Events()})
+			step := lesson.Page{Text: []string{words, "The command is: " + c.String()}, Commands: []grammar.Command{c}}
+			w.pages = append(w.pages, page{Page: step, begin: t.Events()})
 		}
 	}
 	return w

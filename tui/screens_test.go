@@ -12,6 +12,7 @@ import (
 	"raftscope/engine"
 	"raftscope/engine/grammar"
 	"raftscope/internal/golden"
+	"raftscope/lesson"
 	"raftscope/recorder"
 	"raftscope/replay/load"
 	"raftscope/replay/save"
@@ -142,7 +143,7 @@ func scenarioSource(t testing.TB, name string) Source {
 		t.Fatal(err)
 	}
 	src := liveSource(t, file.Cluster.String())
-	src.Name, src.Scenario = name, file
+	src.Name, src.Lesson = name, lesson.Of(file)
 	return src
 }
 

@@ -74,6 +74,9 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return m, nil
 	}
 	m.look()
+	if !m.work.busy { // a plan may have hidden the task until now
+		cmd = tea.Batch(cmd, m.checkGoal())
+	}
 	if m.quits {
 		return m, tea.Quit
 	}

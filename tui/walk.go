@@ -8,7 +8,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine/grammar"
+	"raftscope/lesson"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/command"
 	"raftscope/tui/grid"
 )
@@ -16,15 +18,20 @@ import (
 // walk runs a scenario, or the plan of a truncation, page by page.
 type walk struct {
 	name  string
+	title string
 	pages []page
 	at    int            // the next page to run
 	open  int            // how many pages were shown
 	done  int            // how many of its commands have run
+	began int            // number of events before the commands that run now
 	busy  bool           // its commands are running
 	print *grammar.Print // what the page prints, unless the screen shows that anyway
 	read  int            // rows of its text that were read, if it is too long for the screen
 
 	turned int // the page that the user turned to, until the cursor moves; open if none
+
+	lesson bool // it has questions or tasks, or belongs to a course
+	learning
 
 	plan bool   // remove the walk when it ends
 	node string // the one that the plan is for; empty: any
@@ -35,62 +42,32 @@ type walk struct {
 // do, so it appears when they run. It stays until the next page, and comes back when the user
 // goes back to its time.
 type page struct {
-	text     []string // paragraphs
-	commands []command.Command
-	begin    int // number of events when the page appeared
+	lesson.Page
+	begin int // number of events when the page appeared
 
 	end     int      // number of events when its commands had run
 	subject sm.ID    // what the user had chosen to see then
 	printed []string // what its commands printed, shown below the text
+	logs    bool     // it shows the view of the logs
+
+	said    lesson.Answer // to the question that it answers, or nil
+	solved  bool          // the learner has solved its task
+	unfit   bool          // an expectation has failed, so its explanation is about another run
+	verdict verdict
 }
 
-// newWalk returns the walk through a scenario. It leaves out the cluster line, because the
-// cluster is already running.
-func newWalk(name string, f *grammar.File) *walk {
-	w := &walk{name: name, open: 1}
-	var p page
-	next := func() {
-		if len(p.text)+len(p.commands) > 0 {
-			w.pages = append(w.pages, p)
-		}
-		p = page{}
+// newWalk returns the walk through the scenario of a source.
+func newWalk(src Source) *walk {
+	c := src.Course
+	w := &walk{name: src.Name, title: src.Lesson.Title, open: 1, lesson: src.Lesson.Asks() || c.Of > 0}
+	if c.Of > 1 {
+		w.name = fmt.Sprintf("lesson %d of %d", c.Number, c.Of)
 	}
-	fresh := true // the next comment begins a paragraph
-	for _, l := range f.Lines {
-		if len(l.Commands) == 0 {
-			text := strings.TrimSpace(strings.TrimLeft(strings.TrimSpace(l.Text), "#"))
-			switch {
-			case text == "":
-				fresh = true
-				continue
-			case len(p.commands) > 0:
-				next()
-				fresh = true
-			}
-			if fresh {
-				p.text = append(p.text, text)
-			} else {
-				p.text[len(p.text)-1] += " " + text
-			}
-			fresh = false
-			continue
-		}
-		for _, c := range l.Commands {
-			if _, cluster := c.(grammar.Cluster); !cluster {
-				p.commands = append(p.commands, c)
-			}
-		}
+	w.result, w.events = c.From, src.Timeline.Events()
+	for _, p := range src.Lesson.Pages {
+		w.pages = append(w.pages, page{Page: p})
 	}
-	next()
 	return w
-}
-
-// question returns the question that a scenario answers, if it begins with one.
-func (w *walk) question() string {
-	if text := w.pages[0].text; len(text) > 1 && strings.HasSuffix(text[0], "?") {
-		return text[0]
-	}
-	return ""
 }
 
 // over reports whether the last page has run.
@@ -123,11 +100,36 @@ func (m *Model) nextPage() tea.Cmd {
 	case m.work.busy:
 		m.failBusy()
 		return nil
-	case w.open <= w.at:
-		w.turn(m.timeline().Events())
 	}
-	w.busy = true
-	return m.runPage(w)
+	p, events := &w.pages[w.at], m.timeline().Events()
+	w.busy, w.began, w.changed = true, events, w.changed || events != w.events
+	if w.open > w.at {
+		return m.runPage(w)
+	}
+	w.turn(events)
+	if w.lesson && p.Solves == nil {
+		m.showPage(p)
+	}
+	if p.Solves == nil || p.solved {
+		return m.runPage(w)
+	}
+	return m.do(job{cmd: p.Solves.GiveUp(), after: func(Report) tea.Cmd {
+		if w.events = m.timeline().Events(); w.stepwise {
+			return nil
+		}
+		return m.runPage(w)
+	}})
+}
+
+// showPage shows the view that a page of a lesson talks about.
+func (m *Model) showPage(p *page) {
+	v := viewTree
+	if p.logs {
+		v = viewLogs
+	}
+	if m.view != v {
+		m.show(v)
+	}
 }
 
 // turn shows the next page from a moment on.
@@ -140,43 +142,71 @@ func (w *walk) turn(events int) {
 // call tries it again. A failed expectation does not stop the walk, as in a run of the
 // scenario.
 func (m *Model) runPage(w *walk) tea.Cmd {
-	all := w.pages[w.at].commands
-	if w.done == len(all) {
-		return m.pageDone(w)
-	}
-	next := func() tea.Cmd {
-		w.done++
-		if m.work.stopped && w.done < len(all) {
-			w.busy = false
-			return nil
+	p := &w.pages[w.at]
+	w.events = m.timeline().Events()
+	for ; w.done < len(p.Commands); w.done++ {
+		switch c := p.Commands[w.done].(type) {
+		case grammar.Expect:
+			m.pageExpects(w, p, c)
+		case grammar.Print:
+			m.pagePrints(w, p, c)
+		default:
+			if m.work.stopped {
+				return nil
+			}
+			if w.stepwise && w.events > w.began && w.done < len(p.Solves.Solution) {
+				return m.playFrom(w.began)
+			}
+			return m.carryOut([]command.Command{c}, true, func() tea.Cmd { w.done++; return m.runPage(w) })
 		}
-		return m.runPage(w)
 	}
-	switch c := all[w.done].(type) {
-	case grammar.Expect:
-		if v := m.scene.Last; !v.Holds(c.Cond) {
-			m.fail(fmt.Errorf("%s: no, %s", c, v.Saw(c.Cond)))
-		}
-		return next()
-	case grammar.Print:
-		switch at := m.scene.Last.Find(c.Machine); {
-		case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory:
-			w.print = &c
-		case c.What == grammar.PrintTree && at.Known():
-			m.openSubject(at.ID())
-		} // the screen shows the rest anyway
-		return next()
-	default:
-		return m.carryOut([]command.Command{c}, true, next)
+	return m.pageDone(w)
+}
+
+func (m *Model) pageExpects(w *walk, p *page, c grammar.Expect) {
+	if p.Answers != nil && p.Answers.Expect == c.Position() {
+		m.judge(w, p)
+	}
+	if p.solved || p.Solves != nil && len(p.Solves.Solution) == 0 {
+		return // it is about the author's solution, which has not run
+	}
+	if v := m.scene.Last; !v.Holds(c.Cond) {
+		p.unfit = w.changed
+		m.fail(m.pageError(w, fmt.Errorf("%s: no, %s", c, v.Saw(c.Cond))))
+	}
+}
+
+// pagePrints points at what a page prints, unless the screen shows that anyway.
+func (m *Model) pagePrints(w *walk, p *page, c grammar.Print) {
+	switch at := m.scene.Last.Find(c.Machine); {
+	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory:
+		w.print = &c
+	case c.What == grammar.PrintTree && at.Known():
+		p.logs, m.awaited = false, awaited{}
+		m.openSubject(at.ID())
+	case c.What == grammar.PrintLogs && w.lesson:
+		p.logs = true
+		m.showPage(p)
 	}
 }
 
 // pageDone plays what happened on a page, or shows what the page printed.
 func (m *Model) pageDone(w *walk) tea.Cmd {
 	p := &w.pages[w.at]
-	began := p.begin
 	p.end, p.subject = m.timeline().Events(), m.chosen
-	w.at, w.done, w.busy = w.at+1, 0, false
+	w.at, w.done, w.busy, w.stepwise = w.at+1, 0, false, false
+	if p.Task != nil { // the old subject says nothing about what the learner causes
+		m.awaited = awaited{catalog.Election, p.end}
+	}
+	if p.Task != nil && m.scene.Last.Holds(p.Task.Goal) {
+		m.fail(m.pageError(w, fmt.Errorf("the goal of this task holds before it begins: %s", p.Task.Goal)))
+	}
+	if p.solved {
+		w.checkpoint, w.changed = checkpoint{w.at, m.scene.Last}, false
+	}
+	if w.at > w.ahead {
+		m.learned(w)
+	}
 	switch {
 	case w.plan && !w.over(): // its text says what comes next
 		w.turn(m.timeline().Events())
@@ -187,20 +217,32 @@ func (m *Model) pageDone(w *walk) tea.Cmd {
 	case w.print != nil:
 		c := *w.print
 		w.print = nil
-		return m.print(c, m.scene.Last, func(text string) tea.Cmd {
+		return tea.Batch(m.print(c, m.scene.Last, func(text string) tea.Cmd {
 			p.printed = printedLines(c, text)
-			return m.playPage(began)
-		})
+			return nil
+		}), m.playPage(w))
 	}
-	return m.playPage(began)
+	return m.playPage(w)
 }
 
-// playPage plays what happened on a page, unless there is an error to read.
-func (m *Model) playPage(began int) tea.Cmd {
-	if m.message.bad {
-		return nil
+// playPage plays what happened on a page, unless there is an error to read, or the walk is on
+// its way to a later page.
+func (m *Model) playPage(w *walk) tea.Cmd {
+	switch ahead, arrived := w.ahead, w.arrived; {
+	case w.at < ahead:
+		return m.nextPage()
+	case ahead > 0:
+		w.ahead, w.arrived = 0, nil
+		if w.over() {
+			m.learned(w)
+		}
+		if arrived != nil && !m.message.bad {
+			return arrived()
+		}
+	case !m.message.bad:
+		return m.playFrom(w.began)
 	}
-	return m.playFrom(began)
+	return nil
 }
 
 // printedLines returns the output of a print command for a page. It leaves out the columns of
@@ -241,5 +283,9 @@ func (m *Model) turnPage(dir int) {
 		p := &w.pages[to]
 		m.jump(p.end)
 		m.chosen, m.roots, w.turned = p.subject, false, to
+		if w.lesson {
+			m.look()
+			m.showPage(p)
+		}
 	}
 }

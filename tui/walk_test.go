@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
+
+	"raftscope/lesson"
 )
 
 const walkedStory = `cluster seed=7
@@ -101,7 +103,9 @@ func TestPageTime(t *testing.T) {
 // A plan whose last line fails is not finished. If you drop it, the scenario continues.
 func TestPlanThatFails(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory)
-	w := newWalk("truncate n2", mustParse(t, "cluster seed=7\n# The next step is: step 4\nstep 4\n"))
+	src := c.m.src
+	src.Lesson = lesson.Of(mustParse(t, "cluster seed=7\n# The next step is: step 4\nstep 4\n"))
+	w := newWalk(src)
 	w.plan, w.open = true, 1
 	c.m.walks = append(c.m.walks, w)
 	g.fail["step 4"] = errors.New("refused")

@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine/grammar"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/keys"
 	"raftscope/tui/pane"
@@ -23,6 +24,7 @@ type job struct {
 	after  func(Report) tea.Cmd // called after success; may be nil
 	pace   bool                 // part of a run
 	events int                  // of the run when it began
+	rewind *replay.View         // where Source.Rewind goes, in place of running cmd; or nil
 	late   string               // message if the command waits too long; empty: its error
 }
 
@@ -49,7 +51,7 @@ func (m *Model) do(j job) tea.Cmd {
 	case m.src.Controller == nil:
 		m.fail(fmt.Errorf("%s: this is a recording, which cannot change", firstWord(j.cmd.String())))
 		return nil
-	case m.last.Dead != nil:
+	case m.last.Dead != nil && j.rewind == nil:
 		m.fail(errDead)
 		return nil
 	case m.work.busy && len(m.work.queue) >= queueMax:
@@ -65,6 +67,9 @@ func (m *Model) do(j job) tea.Cmd {
 	m.work.busy, m.work.job, m.work.cancel, m.work.since = true, j, cancel, time.Now()
 	return tea.Batch(guarded(func() tea.Msg {
 		defer cancel()
+		if j.rewind != nil {
+			return doneMsg{m.src.Rewind(ctx, *j.rewind)}
+		}
 		return doneMsg{m.src.Controller.Do(ctx, j.cmd)}
 	}), m.frames())
 }
@@ -77,10 +82,14 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 		m.message = message{}
 	}
 	m.last = r
+	if r.Timeline != nil {
+		m.adopt(r.Timeline)
+	}
 	m.syncBreaks()
 	m.look()
 	if r.Err == nil {
 		m.finished(j)
+		m.confirm(j.cmd)
 	}
 	var cmd tea.Cmd
 	switch {
@@ -99,6 +108,9 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 	case r.Err != nil:
 		m.halt()
 		m.refused()
+		if w := m.walk(); w != nil && w.busy {
+			r.Err = m.pageError(w, r.Err)
+		}
 		m.fail(r.Err)
 	default:
 		if r.Stop != nil && r.Stop.Break > 0 {
@@ -112,7 +124,11 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 			cmd = j.after(r)
 		}
 	}
+	if w := m.walk(); w != nil && !m.work.busy {
+		w.busy = false
+	}
 	m.work.stopped = false
+	cmd = tea.Batch(cmd, m.checkGoal())
 	m.work.seeking = m.work.seeking && m.work.busy
 	if later := m.work.later; !m.work.busy && later != nil {
 		m.work.later = nil

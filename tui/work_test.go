@@ -10,6 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine/grammar"
+	"raftscope/lesson"
 	"raftscope/sm"
 )
 
@@ -56,7 +57,7 @@ func gatedCockpit(t *testing.T, scenario string, first ...string) (*cockpit, *ga
 		if err != nil {
 			t.Fatal(err)
 		}
-		src.Scenario, src.Name = f, "story"
+		src.Lesson, src.Name = lesson.Of(f), "story"
 	}
 	return newCockpit(t, src, Options{}, 120, 36), g
 }

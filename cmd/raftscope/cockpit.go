@@ -15,6 +15,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/engine/grammar"
+	"raftscope/lesson"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -97,19 +98,33 @@ func (p *cockpit) show(parent context.Context, src tui.Source) error {
 
 // liveRun is a cluster to show in the cockpit.
 type liveRun struct {
-	cluster  grammar.Cluster
-	scenario *grammar.File     // to walk through, or nil
-	name     string            // of the scenario
-	first    []grammar.Command // run before the cockpit opens
-	record   recordFlags
+	cluster grammar.Cluster
+	lesson  *lesson.Lesson // the scenario to walk through, or nil
+	course  tui.Course
+	name    string            // of the scenario
+	first   []grammar.Command // run before the cockpit opens
+	record  recordFlags
 }
 
 // base is the folder for relative paths in its commands.
 func (r liveRun) base() string {
-	if r.scenario == nil {
+	if r.lesson == nil {
 		return ""
 	}
-	return filepath.Dir(r.scenario.Name)
+	return filepath.Dir(r.lesson.File.Name)
+}
+
+// resume returns a new session at a moment of the run. The zero View is its beginning.
+func (r liveRun) resume(ctx context.Context, to replay.View) (*engine.Session, error) {
+	opt := engine.SessionOptions{Base: r.base()}
+	if to.Events() == 0 {
+		return engine.Start(r.cluster, opt)
+	}
+	j, err := engine.JournalOf(to)
+	if err != nil {
+		return nil, err
+	}
+	return engine.Resume(ctx, j, opt)
 }
 
 // showLive starts a cluster and shows it until the user quits. Then it stops the cluster
@@ -139,18 +154,23 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		}
 	}
 	var saved atomic.Pointer[string]
-	save := saver(session.Timeline(), header, run.record.payload)
-	err = p.show(ctx, tui.Source{
+	src := tui.Source{
 		Timeline: session.Timeline(), Controller: l, Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster,
-		Scenario: run.scenario, Recording: run.record.path,
+		Lesson: run.lesson, Course: run.course, Recording: run.record.path,
 		Save: func(ctx context.Context, path string, force bool) error {
-			err := save(ctx, path, force)
+			err := saver(l.session.Load().Timeline(), header, run.record.payload)(ctx, path, force)
 			if err == nil {
 				saved.Store(&path)
 			}
 			return err
 		},
-	})
+	}
+	if record == nil { // a recording holds one run
+		src.Rewind = func(ctx context.Context, to replay.View) tui.Report {
+			return l.rewind(ctx, func() (*engine.Session, error) { return run.resume(ctx, to) })
+		}
+	}
+	err = p.show(ctx, src)
 	if path := saved.Load(); path != nil { // the message in the cockpit is gone
 		fmt.Fprintf(p.s.out, "Saved. To open the recording, type: raftscope replay %s\n", shellWord(*path))
 	}

@@ -81,7 +81,7 @@ func TestFirstScreen(t *testing.T) {
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		t.Logf("the cockpit is there after %v", time.Since(began))
 		r := src.Controller.State()
-		if r.Err != nil || r.Dead != nil || len(src.Timeline.View().Nodes()) != 3 || src.Scenario != nil || src.Recording != "" || src.Load != nil {
+		if r.Err != nil || r.Dead != nil || len(src.Timeline.View().Nodes()) != 3 || src.Lesson != nil || src.Recording != "" || src.Load != nil {
 			t.Errorf("source %+v, report %+v", src, r)
 		}
 		if r.At == 0 || r.Stop == nil || r.Stop.Cond != "leader" {
@@ -123,7 +123,7 @@ func TestOpen(t *testing.T) {
 	} {
 		record := filepath.Join(t.TempDir(), "run.rsc")
 		status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
-			if src.Name != c.name || src.Seed != c.seed || src.Scenario == nil || len(src.Scenario.Lines) < c.lines || src.Recording != record {
+			if src.Name != c.name || src.Seed != c.seed || src.Lesson == nil || len(src.Lesson.File.Lines) < c.lines || src.Recording != record {
 				t.Errorf("%s: name %q, seed %d, recording %q", c.arg, src.Name, src.Seed, src.Recording)
 			}
 			if src.Timeline.Now() != 0 || src.Controller.State().At != 0 {

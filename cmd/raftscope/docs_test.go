@@ -52,9 +52,10 @@ func readDoc(t *testing.T, page string) string {
 //	<!-- keys -->, <!-- prompt -->                  the cockpit's keys, and its own commands of the prompt
 //	<!-- commands -->                               the commands of the command line
 //	<!-- scenarios -->                              the scenarios by topic
+//	<!-- lessons -->                                the lessons of the course
 //	<!-- families -->                               the families of random faults
 //	<!-- packages -->                               the packages, with the first sentence of their documentation
-var generated = regexp.MustCompile("(?ms)^(<!-- (transcript|screen|signs|keys|prompt|commands|scenarios|families|packages)\\b([^\n]*) -->\n)(.*?)^(```|<!-- end of \\w+ -->)$")
+var generated = regexp.MustCompile("(?ms)^(<!-- (transcript|screen|signs|keys|prompt|commands|scenarios|lessons|families|packages)\\b([^\n]*) -->\n)(.*?)^(```|<!-- end of \\w+ -->)$")
 
 // versioned matches code like `github.com/hashicorp/raft v1.7.3`.
 var versioned = regexp.MustCompile("`(\\S+) (v[0-9][^` ]*)`")
@@ -130,17 +131,23 @@ func generate(marker, args string) (string, error) {
 		for _, topic := range raftscope.Topics {
 			fmt.Fprintf(&b, "\n## %s\n\n| scenario | question |\n|---|---|\n", topic.Title)
 			for _, name := range topic.Scenarios {
-				file := ""
-				for _, folder := range []string{"", "findings/", "lessons/"} {
-					path := "../testdata/scenarios/" + folder + name + ".txt"
-					if _, err := os.Stat("../" + path); err == nil {
-						file = path
-					}
+				file := "../testdata/scenarios/" + name + ".txt"
+				if _, err := os.Stat("../" + file); err != nil {
+					file = "../testdata/scenarios/findings/" + name + ".txt"
 				}
 				fmt.Fprintf(&b, "| [%s](%s) | %s |\n", name, file, raftscope.Question(name))
 			}
 		}
 		b.WriteByte('\n')
+	case "lessons":
+		course, _, err := readCourse(nil)
+		if err != nil {
+			return "", err
+		}
+		b.WriteString("| | lesson | question |\n|--:|---|---|\n")
+		for i, l := range course.Lessons {
+			fmt.Fprintf(&b, "| %d | [%s](../testdata/scenarios/lessons/%[2]s.txt) | %s |\n", i+1, l.Name, l.Title)
+		}
 	case "families":
 		b.WriteString("| family | what goes wrong |\n|---|---|\n")
 		for _, f := range random.Families() {
@@ -281,9 +288,9 @@ func TestDocsPictures(t *testing.T) {
 	}
 }
 
-// TestDocsGuide runs the scenarios that the guide shows.
+// TestDocsGuide runs the scenarios that the guides show.
 func TestDocsGuide(t *testing.T) {
-	scenarios := regexp.MustCompile("(?ms)^```raftscope\n(.*?)^```$").FindAllStringSubmatch(readDoc(t, "../../docs/guide.md"), -1)
+	scenarios := regexp.MustCompile("(?ms)^```raftscope\n(.*?)^```$").FindAllStringSubmatch(readDoc(t, "../../docs/guide.md")+readDoc(t, "../../docs/teaching.md"), -1)
 	if len(scenarios) == 0 {
 		t.Error("the guide shows no scenario")
 	}

@@ -24,8 +24,8 @@ const stdinName = "-"
 const scenarioEnd = ".txt"
 
 // readScenario reads the file with the given name. If there is none, it reads the scenario
-// with this name that ships with the program. So a shipped scenario never hides a file of
-// the user.
+// or else the lesson with this name that ships with the program. So these never hide a file
+// of the user.
 func readScenario(name string, in io.Reader) (*grammar.File, error) {
 	if name == stdinName {
 		return grammar.ParseFile("stdin", in)
@@ -34,6 +34,9 @@ func readScenario(name string, in io.Reader) (*grammar.File, error) {
 	if info, err := os.Stat(name); err != nil || info.IsDir() {
 		if text, err := fs.ReadFile(raftscope.Scenarios, short+scenarioEnd); err == nil {
 			return grammar.ParseFile(short, bytes.NewReader(text))
+		}
+		if f, err := shippedLesson(name); err == nil {
+			return f, nil
 		}
 	}
 	f, err := os.Open(name)
@@ -58,4 +61,14 @@ func readScenario(name string, in io.Reader) (*grammar.File, error) {
 		return nil, fmt.Errorf("%s is a database, expected a scenario. To start a node from it, write in a scenario: forge n1 from=%s", name, words.Quote(name))
 	}
 	return grammar.ParseFile(name, text)
+}
+
+// filesRead returns the paths of the files that commands read.
+func filesRead(all []grammar.Command) (paths []string) {
+	for _, c := range all {
+		if forge, ok := c.(grammar.Forge); ok && forge.From != "" {
+			paths = append(paths, forge.From)
+		}
+	}
+	return paths
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"raftscope/engine"
@@ -19,8 +20,8 @@ import (
 
 // live controls the cluster of a session for the cockpit. It implements tui.Controller.
 type live struct {
-	session *engine.Session
-	record  *liveRecording // nil: the run is not recorded
+	session atomic.Pointer[engine.Session] // rewind replaces it
+	record  *liveRecording                 // nil: the run is not recorded
 
 	mu    sync.Mutex // held while a command runs, and by end
 	rules []tui.Rule // including cleared ones
@@ -31,7 +32,8 @@ type live struct {
 }
 
 func newLive(s *engine.Session, record *liveRecording) *live {
-	l := &live{session: s, record: record}
+	l := &live{record: record}
+	l.session.Store(s)
 	l.report(nil)
 	return l
 }
@@ -40,7 +42,28 @@ func newLive(s *engine.Session, record *liveRecording) *live {
 func (l *live) Do(ctx context.Context, cmd grammar.Command) tui.Report {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.report(l.session.DoContext(ctx, cmd))
+	return l.report(l.session.Load().DoContext(ctx, cmd))
+}
+
+// rewind replaces the session with a new one. If start fails, the old one stays.
+func (l *live) rewind(ctx context.Context, start func() (*engine.Session, error)) tui.Report {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var s *engine.Session
+	err := ctx.Err() // after end, nobody would close a new session
+	if err == nil {
+		s, err = start()
+	}
+	if err != nil {
+		r := l.report(nil)
+		r.Err, r.Interrupted = plainError(err), ctx.Err() != nil
+		return r
+	}
+	l.session.Swap(s).Close() // if its folder stays, the next run removes it
+	l.rules, l.dead = nil, nil
+	r := l.report(nil)
+	r.Timeline = s.Timeline()
+	return r
 }
 
 // State implements tui.Controller.
@@ -51,28 +74,28 @@ func (l *live) State() tui.Report {
 }
 
 // Now implements tui.Controller.
-func (l *live) Now() sm.Time { return l.session.Now() }
+func (l *live) Now() sm.Time { return l.session.Load().Now() }
 
 // endAfter is how long end waits for an interrupted command before it kills the cluster.
 const endAfter = 2 * time.Second
 
 // end interrupts the running command and closes the session.
 func (l *live) end() error {
-	l.session.Interrupt()
-	kill := time.AfterFunc(endAfter, l.session.Kill)
+	l.session.Load().Interrupt()
+	kill := time.AfterFunc(endAfter, l.session.Load().Kill)
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	kill.Stop()
-	return l.session.Close()
+	return l.session.Load().Close()
 }
 
 // report returns the result of a command. After a refused command, the cluster can still be
 // used. After any other error, it is dead.
 func (l *live) report(err error) tui.Report {
-	status := l.session.Status()
+	status := l.session.Load().Status()
 	l.keepRules(status.Rules)
 	r := tui.Report{
-		Rules: slices.Clone(l.rules), Breaks: breaksOf(l.session.Breaks()), Stop: stopOf(l.session.Stop()),
+		Rules: slices.Clone(l.rules), Breaks: breaksOf(l.session.Load().Breaks()), Stop: stopOf(l.session.Load().Stop()),
 		At: status.At, Goroutines: status.Stats.Goroutines, Heap: status.Stats.Heap,
 	}
 	var refused *engine.CommandError
@@ -106,7 +129,7 @@ func (l *live) die(err error) {
 		return
 	}
 	l.dead = &tui.Death{Reason: oneLine(err)}
-	if d := l.session.Death(); d != nil {
+	if d := l.session.Load().Death(); d != nil {
 		l.dead.Reason, l.dead.Stacks = frames.Clean(d.Reason), cleanLines(d.Stacks)
 	}
 }

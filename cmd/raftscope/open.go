@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope"
+	"raftscope/lesson"
 )
 
 func newOpen(s streams) *cobra.Command {
@@ -49,7 +50,7 @@ func newOpen(s streams) *cobra.Command {
 			}
 			p := &cockpit{s: s, term: term, flags: look}
 			return cleanly(c, s, func() error {
-				return p.showLive(c.Context(), liveRun{cluster: file.Cluster, scenario: file, name: file.Name, record: record})
+				return p.showLive(c.Context(), liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: file.Name, record: record})
 			})
 		},
 		ValidArgsFunction: completeScenario,
@@ -60,8 +61,10 @@ func newOpen(s streams) *cobra.Command {
 }
 
 // scenarioNames returns the names of the scenarios that ship with the program.
-func scenarioNames() (names []string) {
-	files, _ := fs.ReadDir(raftscope.Scenarios, ".") // it is in memory
+func scenarioNames() []string { return namesIn(raftscope.Scenarios) }
+
+func namesIn(shipped fs.FS) (names []string) {
+	files, _ := fs.ReadDir(shipped, ".") // it is in memory
 	for _, f := range files {
 		names = append(names, strings.TrimSuffix(f.Name(), scenarioEnd))
 	}

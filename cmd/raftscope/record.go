@@ -67,10 +67,8 @@ func (f *recordFlags) checkInputs(scenario *grammar.File) error {
 		return nil // nothing to overwrite; create reports other problems
 	}
 	reads := []string{scenario.Name}
-	for _, cmd := range scenario.Commands() {
-		if forge, ok := cmd.(grammar.Forge); ok && forge.From != "" {
-			reads = append(reads, forge.From, filepath.Join(filepath.Dir(scenario.Name), forge.From))
-		}
+	for _, path := range filesRead(scenario.Commands()) {
+		reads = append(reads, path, filepath.Join(filepath.Dir(scenario.Name), path))
 	}
 	for _, path := range reads {
 		if info, err := os.Stat(path); err == nil && os.SameFile(old, info) {

@@ -57,7 +57,7 @@ func execute(ctx context.Context, args []string, s streams) int {
 		s.signals = func(ctx context.Context) (context.Context, func()) { return ctx, func() {} }
 	}
 	root := newRoot(s)
-	root.SetArgs(args)
+	root.SetArgs(append([]string{}, args...)) // with nil, cobra would read os.Args
 	root.SetIn(s.in)
 	root.SetOut(s.out)
 	root.SetErr(s.err)
@@ -113,14 +113,15 @@ func newRoot(s streams) *cobra.Command {
 			"cockpit. Press ? there for help.",
 		Example: "  raftscope                    start 3 nodes\n" +
 			"  raftscope --nodes 5          start 5 nodes\n" +
-			"  raftscope open truncation    step through a scenario",
+			"  raftscope open truncation    step through a scenario\n" +
+			"  raftscope learn              take a course on raft",
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
 	root.CompletionOptions.DisableDefaultCmd = true
 	root.SetUsageFunc(func(c *cobra.Command) error { return writeUsage(c.OutOrStderr(), c, columns(s.out)) })
 	root.SetFlagErrorFunc(flagError)
-	addGroup(root, "Run a cluster", newOpen(s), newRun(s))
+	addGroup(root, "Run a cluster", newLearn(s), newOpen(s), newRun(s))
 	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDraw(s), newEvents(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newNodes(s), newReport(s), newSlow(s), newTree(s))
 	help := newHelp(s)
 	root.SetHelpCommand(help)

@@ -15,6 +15,12 @@ type Command = grammar.Command
 // Quit quits the cockpit. If the run is not saved, it asks first.
 type Quit struct{ grammar.Pos }
 
+// Again starts the page of a scenario again, on a new cluster.
+type Again struct{ grammar.Pos }
+
+// Solution runs the author's solution of a lesson's task.
+type Solution struct{ grammar.Pos }
+
 // Save writes the run to a file.
 type Save struct {
 	grammar.Pos
@@ -210,3 +216,9 @@ func (c Help) String() string {
 	}
 	return "help " + c.About
 }
+
+// String returns the command as text.
+func (Again) String() string { return "again" }
+
+// String returns the command as text.
+func (Solution) String() string { return "solution" }

@@ -35,7 +35,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 	exec := cond.Ref{Form: cond.ByID, Kind: "exec", ID: 12}
 	entry := cond.Ref{Form: cond.EntryAt, Kind: "entry", Node: "n2", Term: 2, Index: 5}
 	all := []Command{
-		Quit{}, Save{File: "run.rsc"}, Save{File: "a b;c", Force: true}, Save{File: "force"},
+		Quit{}, Again{}, Solution{}, Save{File: "run.rsc"}, Save{File: "a b;c", Force: true}, Save{File: "force"},
 		Draw{}, Draw{File: "a.svg"}, Draw{File: "a b.png", View: "logs", Force: true}, Draw{Force: true},
 		GoTo{Place: Place{Form: AtTime, Time: 1318420 * 1000}}, GoTo{Place: Place{Form: AtEvent, Seq: 412}},
 		GoTo{Place: Place{Form: ByTime, Time: sm.Time(-3200 * time.Microsecond)}}, GoTo{Place: Place{Form: ByTime, Time: 5}}, GoTo{Place: Place{Form: ByTime}},

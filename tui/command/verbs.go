@@ -31,6 +31,8 @@ func init() {
 		{"labels", "labels words | names", "how the tree names machines: in words, or like append#94", labels},
 		{"draw", "draw [FILE] [tree | messages | logs] [force]", "draw the current view, or another one, as SVG or PNG. In the views time and events, draw the tree. force replaces an existing file", drawing},
 		{"save", "save FILE [force]", "save the run to a file. force replaces an existing one", save},
+		{"again", "again", "in a scenario or a lesson: start the page again", func(r *grammar.Reader) Command { return Again{r.At} }},
+		{"solution", "solution", "in a lesson: run the solution of the task, command by command", func(r *grammar.Reader) Command { return Solution{r.At} }},
 		{"help", "help [KEYS | COMMAND]", "explain the keys, or a command", help},
 		{"quit", "quit", "quit", func(r *grammar.Reader) Command { return Quit{r.At} }},
 	}

@@ -36,6 +36,16 @@ func band(c grid.Canvas, title, about string, h int) (grid.Canvas, grid.Rect) {
 	return c.Sub(r), r
 }
 
+// BandTop returns the row of the hairline of the band that was drawn last.
+func BandTop(c grid.Canvas) int {
+	_, h := c.Size()
+	y := h - 2
+	for y > bandAbove && c.At(0, y) != theme.Shaft { // nothing else in a band uses the first column
+		y--
+	}
+	return y
+}
+
 // hidden says in the hairline of a band how many rows are hidden. The band shows rows from
 // top on, and all is the total number.
 func hidden(c grid.Canvas, band grid.Rect, top, shown, all int) {

@@ -68,11 +68,12 @@ func TestGoldens(t *testing.T) {
 		"breaks-no": func() Dialog { return NewBreaks(nil) },
 		"help-keys": func() Dialog { return NewHelp(command.KeysTopic, someMaps()) },
 		"help-word": func() Dialog { return NewHelp("hold", someMaps()) },
-		"help-way":  func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab"); return d },
-		"help-kind": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab"); return d },
-		"help-mark": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab", "l"); return d },
+		"help-way":  func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab"); return d },
+		"help-raft": func() Dialog { return NewHelp(WordsPage, someMaps()) },
+		"help-kind": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab", "tab"); return d },
+		"help-mark": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab", "l", "l"); return d },
 		"help-cmds": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "shift+tab"); return d },
-		"help-find": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "tab", "/", "'fsm appl"); return d },
+		"help-find": func() Dialog { d := NewHelp("", someMaps()); press(t, d, "tab", "l", "l", "/", "'fsm appl"); return d },
 	} {
 		t.Run(name, func(t *testing.T) { golden.Same(t, "testdata/"+name+".golden", allSizes(make)) })
 	}

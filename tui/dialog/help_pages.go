@@ -16,8 +16,9 @@ import (
 func helpPages(about string, maps []keys.Map) []helpPage {
 	pages := []helpPage{
 		{name: "keys", blocks: keyBlocks(maps)},
+		{name: WordsPage, narrow: true, blocks: raftWords},
 		{name: "path of a write", narrow: true, blocks: stages},
-		{name: "words", narrow: true, blocks: kindBlocks()},
+		{name: "machines", narrow: true, blocks: kindBlocks()},
 		{name: marksPage, blocks: signBlocks()},
 		{name: CommandsPage, narrow: true, blocks: commandBlocks()},
 	}
@@ -69,17 +70,6 @@ var stages = []helpBlock{
 		},
 	},
 	{
-		head: "leaders",
-		entries: []helpEntry{
-			{"term", theme.Ink, "A number that only grows. Each term has at most one leader. Nodes reject messages of older terms."},
-			{"election", theme.Ink, "A follower that hears from no leader for HeartbeatTimeout first asks whether it would win (pre-vote). " +
-				"Then it starts the next term and asks for votes. Machines: election, prevote-rpc, vote-rpc, vote, meta."},
-			{"heartbeat", theme.Ink, "An empty AppendEntries, which tells followers that the leader is alive. Heartbeats without an effect are hidden."},
-			{"lease", theme.Ink, "A leader that has not heard from a majority for LeaderLeaseTimeout steps down."},
-			{"conflict", theme.Bad, "Two logs have entries of different terms at the same index. The other node truncates its log from there on, and takes the leader's entries."},
-		},
-	},
-	{
 		head: "time",
 		entries: []helpEntry{
 			{"instant", theme.Soft, "A moment of virtual time at which something visible happened. Each step goes to the next one."},
@@ -108,7 +98,7 @@ func commandBlocks() []helpBlock {
 	for _, v := range grammar.Verbs() {
 		scenario.entries = append(scenario.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
 	}
-	viewer := helpBlock{head: "commands for the cockpit", stacked: true, about: "They only change the view."}
+	viewer := helpBlock{head: "commands for the cockpit", stacked: true, about: "Scenarios cannot contain them."}
 	for _, v := range command.Verbs() {
 		viewer.entries = append(viewer.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
 	}
@@ -160,7 +150,7 @@ var placeholders = []helpEntry{
 		"node:n2 kind:append state:writing slow>5ms text:\"lost\". Combine conditions with and, or, not and parentheses"},
 	{"DURATION", theme.Soft, "a duration in virtual time: 500ms, 1.5s, 100us"},
 	{"TIME", theme.Soft, "virtual time since the start of the run: 1.318s"},
-	{"KIND", theme.Ink, "a kind of machine, see the page words. message, disk and fsm mean several kinds"},
+	{"KIND", theme.Ink, "a kind of machine, see the page machines. message, disk and fsm mean several kinds"},
 	{"FROM", theme.Strong, "the node that sends a request, or all"},
 	{"TO", theme.Strong, "the node that receives it, or all"},
 	{"OPTION", theme.Ink, "an option of a rule: skip=N ignores the first N matches, count=N acts at most N times, p=P acts with probability P. Completion lists all options"},

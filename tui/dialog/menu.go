@@ -222,11 +222,19 @@ func (d *Menu) Wheel(lines int) Result {
 
 // Keys implements Dialog.
 func (d *Menu) Keys() *keys.Map {
+	if d.asked {
+		return &askedKeys
+	}
 	if len(d.pages) == 1 {
 		return &onePageKeys
 	}
 	return &menuKeys
 }
+
+// askedKeys are shown while an item waits for its second press.
+var askedKeys = keys.Map{Name: menuKeys.Name, Bindings: []keys.Binding{
+	{Verb: "do", Keys: []string{"enter"}, Short: "yes, do it", Help: "do the marked one"}, menuKeys.Bindings[2],
+}}
 
 // onePageKeys are menuKeys without those that need several pages.
 var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}

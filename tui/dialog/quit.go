@@ -10,6 +10,8 @@ import (
 
 // Quit asks whether to save the run before quitting.
 type Quit struct {
+	About string // why it asks
+
 	file string
 	area grid.Rect // of the choices when they were last drawn
 }
@@ -23,7 +25,7 @@ var quitKeys = keys.Map{Name: "quit", Bindings: []keys.Binding{
 }}
 
 // NewQuit returns the question. file is the name that it suggests.
-func NewQuit(file string) *Quit { return &Quit{file: file} }
+func NewQuit(file string) *Quit { return &Quit{About: "This run is not saved.", file: file} }
 
 // Key implements Dialog.
 func (d *Quit) Key(key, _ string) Result {
@@ -59,7 +61,7 @@ func (d *Quit) Keys() *keys.Map { return &quitKeys }
 
 // Draw implements Dialog.
 func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
-	in, area := band(c, "quit", "This run is not saved.", len(quitKeys.Bindings))
+	in, area := band(c, "quit", d.About, len(quitKeys.Bindings))
 	d.area = area
 	for i, b := range quitKeys.Bindings {
 		text := b.Help

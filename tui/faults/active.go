@@ -52,7 +52,7 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 			clear = append(clear, grammar.Release{All: true}.String())
 			released = true
 		}
-		add(h.Machine.Name()+" held", grammar.Release{Machine: h.Machine.Ref()}, "It continues.")
+		add(h.Machine.Name()+" held on "+grid.Clean(h.Machine.Node()), grammar.Release{Machine: h.Machine.Ref()}, "It continues.")
 	}
 	for _, r := range b.rules {
 		add(grid.Clean(replay.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The rule ends, and what it holds continues.")

@@ -1,0 +1,102 @@
+package lesson
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/engine/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Grade says whether a run solves a task.
+type Grade struct {
+	Solved bool
+	Text   string // one line with the reason
+}
+
+// Check grades a learner's run, with one Grade for each task. It trusts the events, so the caller must verify them.
+// It fails if the run belongs to another lesson.
+//
+// A task begins when the run has had all of the lesson's commands before it, in order. The learner's own commands may
+// be in between. So the run can come from the cockpit, or from a copy of the lesson with another solution.
+func (l *Lesson) Check(t *replay.Timeline) (grades []Grade, err error) {
+	r := &homework{t: t}
+	if r.follow([]grammar.Command{l.File.Cluster}); r.lacks != nil {
+		return nil, fmt.Errorf("this is not a run of the lesson %s, which begins with: %s", l.Name, r.lacks)
+	}
+	for i, p := range l.Pages {
+		if p.Solves != nil {
+			p.Commands = p.Commands[len(p.Solves.Solution):]
+		}
+		if r.follow(p.Commands); r.lacks != nil && i == 0 {
+			return nil, fmt.Errorf("this is not a run of the lesson %s, whose first page has: %s", l.Name, r.lacks)
+		}
+		if p.Task != nil {
+			grades = append(grades, r.grade(p.Task))
+		}
+	}
+	return grades, nil
+}
+
+// actionsMax is how much of the learner's actions a grade quotes.
+const actionsMax = 300
+
+// homework reads a run from its beginning to its end.
+type homework struct {
+	t     *replay.Timeline
+	at    int             // events that were read
+	lacks grammar.Command // the lesson's first command that the run does not have, or nil
+}
+
+// next returns the position of the next command c, or of any command if c is nil. If there is none, it returns the end
+// of the run.
+func (r *homework) next(c grammar.Command) (at int, ok bool) {
+	for at = r.at; at < r.t.Events(); at++ {
+		if e := r.t.Event(at); e.Type == sm.Command && (c == nil || e.Text == c.String()) {
+			return at, true
+		}
+	}
+	return at, false
+}
+
+// follow reads on until the run has had some commands of the lesson.
+func (r *homework) follow(commands []grammar.Command) {
+	for _, c := range commands {
+		if _, planned := c.(grammar.Truncate); planned || Silent(c) || r.lacks != nil { // a run has the plan instead
+			continue
+		}
+		if at, ok := r.next(c); ok {
+			r.at = at + 1
+		} else {
+			r.lacks = c
+		}
+	}
+}
+
+func (r *homework) grade(task *Task) Grade {
+	if r.lacks != nil {
+		return Grade{Text: fmt.Sprintf("not reached. The run lacks line %d of the lesson: %s", r.lacks.Position().Line, r.lacks)}
+	}
+	from, _ := r.next(nil)
+	to, gaveUp := r.next(task.GiveUp())
+	met, ok := task.Met(r.t, from, to)
+	switch {
+	case ok:
+		r.at = met
+		actions := Actions(r.t, from, met)
+		return Grade{Solved: true, Text: fmt.Sprintf("solved %s [%s]", task.Score(len(actions)), replay.Clip(strings.Join(actions, " ; "), actionsMax))}
+	case gaveUp:
+		r.follow(append([]grammar.Command{task.GiveUp()}, task.Solution...))
+		return Grade{Text: "not solved. The run shows the author's solution."}
+	case from == to:
+		return Grade{Text: "not solved. The run ends where the task begins."}
+	}
+	if _, found := task.Forbidden(r.t, from, to); found {
+		return Grade{Text: "not solved. Forged logs do not count."}
+	}
+	if missing := task.Missing(r.t.View(), from); missing != "" {
+		return Grade{Text: "not solved. At the end, " + missing + "."}
+	}
+	return Grade{Text: fmt.Sprintf("not solved. This never held: %s", task.Goal)}
+}

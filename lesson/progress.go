@@ -1,0 +1,143 @@
+package lesson
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"net/url"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Result is what a learner has done in a lesson.
+type Result struct {
+	Pages   int          // how many pages the learner has seen
+	Right   map[int]bool // by the number of a question: whether the first answer was right
+	Actions map[int]int  // by the number of a solved task: the fewest actions that solved it
+}
+
+// Answered records an answer, unless the question already has one.
+func (r *Result) Answered(question int, right bool) {
+	if r.Right == nil {
+		r.Right = map[int]bool{}
+	}
+	if _, ok := r.Right[question]; !ok {
+		r.Right[question] = right
+	}
+}
+
+// Solved records a solution, unless the task already has a shorter one.
+func (r *Result) Solved(task, actions int) {
+	if r.Actions == nil {
+		r.Actions = map[int]int{}
+	}
+	if best, ok := r.Actions[task]; !ok || actions < best {
+		r.Actions[task] = actions
+	}
+}
+
+// Done reports whether the learner has seen the last page.
+func (r Result) Done(l *Lesson) bool { return r.Pages >= len(l.Pages) }
+
+// Summary returns a result in a few words: "page 3 of 8", or "1 of 2 right, task solved". It is empty if the learner
+// has not begun.
+func (r Result) Summary(l *Lesson) string {
+	switch {
+	case r.Pages == 0:
+		return ""
+	case !r.Done(l):
+		return fmt.Sprintf("page %d of %d", r.Pages, len(l.Pages))
+	}
+	var parts []string
+	if n := len(l.Questions); n > 0 {
+		right := 0
+		for _, q := range l.Questions {
+			if r.Right[q.N] {
+				right++
+			}
+		}
+		parts = append(parts, fmt.Sprintf("%d of %d right", right, n))
+	}
+	switch n := len(l.Tasks); {
+	case n > 1:
+		parts = append(parts, fmt.Sprintf("%d of %d tasks", len(r.Actions), n))
+	case n == 1 && len(r.Actions) > 0:
+		parts = append(parts, "task solved")
+	case n == 1:
+		parts = append(parts, "task open")
+	}
+	return strings.Join(parts, ", ")
+}
+
+// Progress has a learner's results. In a file, each lesson has a line with its name and a hash of its text. So an
+// edited lesson counts as new.
+//
+//	two-facts 5f1c09ab pages=8 question1=right question2=wrong task1=3
+type Progress map[string]Result
+
+var progressLine = regexp.MustCompile(`^(\S+ [0-9a-f]{8}) pages=(\d{1,9})((?: question\d{1,9}=(?:right|wrong)| task\d{1,9}=\d{1,9})*)$`)
+
+// ParseProgress reads the lines of a file. The error names the first wrong line.
+func ParseProgress(lines []string) (Progress, error) {
+	number := func(digits string) int { n, _ := strconv.Atoi(digits); return n }
+	p := Progress{}
+	for i, line := range lines {
+		if line == "" {
+			continue
+		}
+		found := progressLine.FindStringSubmatch(line)
+		if found == nil {
+			return nil, fmt.Errorf("line %d is not the result of a lesson", i+1)
+		}
+		r := Result{Pages: number(found[2])}
+		for field := range strings.FieldsSeq(found[3]) {
+			name, value, _ := strings.Cut(field, "=")
+			if n, ok := strings.CutPrefix(name, "task"); ok {
+				r.Solved(number(n), number(value))
+			} else {
+				r.Answered(number(strings.TrimPrefix(name, "question")), value == "right")
+			}
+		}
+		p[found[1]] = r
+	}
+	return p, nil
+}
+
+// Lines returns the lines that ParseProgress reads.
+func (p Progress) Lines() (lines []string) {
+	for _, key := range slices.Sorted(maps.Keys(p)) {
+		r := p[key]
+		line := fmt.Sprintf("%s pages=%d", key, r.Pages)
+		for _, n := range slices.Sorted(maps.Keys(r.Right)) {
+			answer := "wrong"
+			if r.Right[n] {
+				answer = "right"
+			}
+			line += fmt.Sprintf(" question%d=%s", n, answer)
+		}
+		for _, n := range slices.Sorted(maps.Keys(r.Actions)) {
+			line += fmt.Sprintf(" task%d=%d", n, r.Actions[n])
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// Of returns the result of a lesson.
+func (p Progress) Of(l *Lesson) Result { return p[progressKey(l)] }
+
+// Keep records a result. If a learner repeats a lesson, it stays done, and its tasks stay solved.
+func (p Progress) Keep(l *Lesson, r Result) {
+	kept := p.Of(l)
+	if r.Done(l) || !kept.Done(l) {
+		kept.Pages, kept.Right = r.Pages, r.Right
+	}
+	for task, actions := range r.Actions {
+		kept.Solved(task, actions)
+	}
+	p[progressKey(l)] = kept
+}
+
+func progressKey(l *Lesson) string { return url.PathEscape(cmp.Or(l.Name, "-")) + " " + l.edition() }

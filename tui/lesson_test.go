@@ -1,0 +1,329 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope"
+	"raftscope/engine"
+	"raftscope/engine/grammar"
+	"raftscope/internal/golden"
+	"raftscope/lesson"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// replaceable is a cluster that Source.Rewind can replace.
+type replaceable struct{ atomic.Pointer[engine.Session] }
+
+func (r *replaceable) State() Report { return session{r.Load()}.State() }
+func (r *replaceable) Now() sm.Time  { return r.Load().Now() }
+func (r *replaceable) Do(ctx context.Context, c grammar.Command) Report {
+	return session{r.Load()}.Do(ctx, c)
+}
+
+func lessonSource(t *testing.T, l *lesson.Lesson) Source {
+	src := liveSource(t, l.File.Cluster.String())
+	cluster, beginning := &replaceable{}, src.Timeline.View()
+	cluster.Store(src.Controller.(session).s)
+	t.Cleanup(func() { cluster.Load().Close() })
+	src.Name, src.Lesson, src.Controller = l.Name, l, cluster
+	src.Rewind = func(ctx context.Context, to replay.View) Report {
+		if to.Events() == 0 {
+			to = beginning
+		}
+		j, err := engine.JournalOf(to)
+		if err != nil {
+			return Report{Err: err}
+		}
+		s, err := engine.Resume(ctx, j, engine.SessionOptions{})
+		if err != nil {
+			return Report{Err: err}
+		}
+		cluster.Swap(s).Close()
+		r := cluster.State()
+		r.Timeline = s.Timeline()
+		return r
+	}
+	return src
+}
+
+func shippedLesson(t *testing.T, name string) *lesson.Lesson {
+	text, err := fs.ReadFile(raftscope.Lessons, name+".txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := mustParse(t, string(text))
+	f.Name = name
+	return lesson.Of(f)
+}
+
+// played presses keys, and skips what each one plays.
+func (c *cockpit) played(keys ...string) *cockpit {
+	c.t.Helper()
+	for _, key := range keys {
+		if c.keys(key); c.m.playing() {
+			c.keys("space")
+		}
+	}
+	return c
+}
+
+// rightAnswers has the keys that answer each question. They are written by hand, so that they test the verdicts.
+var rightAnswers = map[string][]string{
+	"one-write":     {"2", "231"},
+	"election":      {"4", "2"},
+	"majority":      {"1", "3"},
+	"three-crashes": {"2", "3", "2"},
+	"two-facts":     {"3", "2"},
+	"figure7":       {"11", "7"},
+	"figure8":       {"2", "2"},
+	"pre-vote":      {"1", "3"},
+	"reads":         {"1", "2"},
+	"restart":       {"0", "3"},
+	"members":       {"4", "3"},
+	"torn-vote":     {"2", "4"},
+}
+
+// wrongAnswer returns the keys of another answer.
+func wrongAnswer(q *lesson.Question, right string) string {
+	switch {
+	case q.Form == lesson.Number:
+		return "9" + right
+	case q.Form == lesson.Order:
+		return right[1:] + right[:1]
+	case right == "1":
+		return "2"
+	}
+	return "1"
+}
+
+// TestEveryLesson plays each lesson as a learner who gets everything right, and as one who gets everything wrong. With -v,
+// it prints all pages.
+func TestEveryLesson(t *testing.T) {
+	files, _ := fs.Glob(raftscope.Lessons, "*.txt")
+	var all sync.WaitGroup // they mostly wait for frames, so more of them can run than t.Parallel allows
+	for _, size := range [][2]int{{80, 24}, {120, 36}} {
+		for _, right := range []bool{true, false} {
+			all.Go(func() {
+				for _, file := range files {
+					name := strings.TrimSuffix(file, ".txt")
+					t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
+						playLesson(newCockpit(t, lessonSource(t, shippedLesson(t, name)), Options{}, size[0], size[1]), right)
+					})
+				}
+			})
+		}
+	}
+	all.Wait()
+}
+
+func playLesson(c *cockpit, right bool) {
+	l, w := c.m.src.Lesson, c.m.lesson()
+	c.m.setPace(0)
+	for number, p := range l.Pages {
+		c.t.Logf("\n%s", c.screen())
+		c.shows(fmt.Sprintf("page %d of %d", number+1, len(l.Pages)))
+		c.hides("space shows the rest")
+		wholeFrame(c.t.(*testing.T), c.m)
+		if c.m.message.text != "" || c.m.view == viewTree && c.m.layout.cluster.H <= l.File.Cluster.Nodes {
+			c.t.Fatalf("there is a message, or a node is hidden:\n%s", c.screen())
+		}
+		switch q := p.Question; {
+		case q != nil:
+			c.shows(q.Choices...)
+			keys, verdict := rightAnswers[l.Name][q.N-1], "\n ✓ Right: "
+			if !right {
+				keys, verdict = wrongAnswer(q, keys), "\n ✗ "
+			}
+			if c.played(keys); q.Form == lesson.Number {
+				c.played("enter")
+			}
+			c.shows(verdict)
+		case p.Task != nil && right:
+			for _, step := range p.Task.Steps() {
+				c.command(step.String())
+			}
+			c.shows("✓ Solved")
+		case p.Task != nil:
+			c.command("advance 20s") // waiting solves nothing
+			c.shows("Not solved yet")
+			c.t.Logf("\n%s", c.screen())
+			c.played("}").shows("the author's solution")
+		case !w.over():
+			c.played("space")
+		}
+	}
+	c.shows("Remember: ", "Try next: ", "Lesson done: ")
+	if grades, err := l.Check(c.m.timeline()); err != nil || grades[0].Solved != right {
+		c.t.Errorf("as homework: %v, %v", grades, err)
+	}
+}
+
+const smallLesson = `# How many nodes does a write need?
+#
+# n3 leads.
+cluster nodes=3 seed=2
+run until leader n3 ; run until idle
+
+#? What is the client told?
+write n3 set x 1 wait
+expect told exec@last ok
+# A majority has it.
+
+#? What is the last entry after ten more?
+write n3 set x 2 x10 wait
+expect last n3 = 13
+
+#? What happens first?
+write n3 set x 3 ; run until commit all = 14
+expect order entry n3:2/14 stored < exec@last DONE < entry n1:2/14 committed
+
+#! Crash a follower.
+crash n1
+expect state n1 CRASHED or state n2 CRASHED
+# Two are left.
+
+#! Make a write fail.
+crash n2
+write n3 set x 4 wait
+expect told exec@last error
+# One is not enough.
+`
+
+// smallCockpit opens smallLesson at a page.
+func smallCockpit(t *testing.T, page int) *cockpit {
+	src := lessonSource(t, lesson.Of(mustParse(t, smallLesson)))
+	src.Course.From.Pages = page
+	return newCockpit(t, src, Options{}, 80, 24)
+}
+
+func TestLessonScreens(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 0)
+	var b strings.Builder
+	for _, keys := range [][]string{
+		{}, {"space"}, {"tab"}, {"space", "down", "enter"}, {"space", "1", "2", "backspace"}, {"3", "enter"},
+		{"space", "2", "2", "1", "backspace", "3"}, {"1"}, {"space", "w"}, {"enter"}, {":", "crash n2", "enter"},
+		{"space", ":", "solution", "enter"},
+	} {
+		lines := strings.SplitAfter(c.played(keys...).screen(), "\n")
+		from := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "── test") })
+		fmt.Fprintf(&b, "keys %v, message %q\n%s\n", keys, c.m.message.text, strings.Join(lines[from:], ""))
+	}
+	golden.Same(t, "testdata/screens/lesson.txt", b.String())
+}
+
+func TestLearnerCrashesEveryNode(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 2)
+	before := digest(c.m)
+	c.command("crash n1 ; crash n2 ; crash n3")
+	c.played("space", "13", "enter").shows("Press r")
+	c.played("r").shows("page 3 of", "Type a number")
+	if digest(c.m) != before {
+		t.Error("the page begins with another run")
+	}
+	c.played("13", "enter").shows("Right: 13.")
+}
+
+// The run decides which answer is right. The author's explanation is then about another run.
+func TestLearnerChangesTheAnswer(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 1)
+	c.command("cut n3 | n1 n2")
+	c.played("2").shows("Right: an error.", "Press r")
+	c.hides("A majority has it.")
+}
+
+func TestAnswerWhileRunning(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 1)
+	c.begin(c.m.line("advance 24h"))
+	c.press("1")
+	c.shows("advance 24h is still running", "page 1 of")
+	c.keys("esc", "1", "2").shows("still running", "You expect: ok.")
+	c.hides("A majority has it.")
+}
+
+func TestClickOnAChoice(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 1)
+	before, _, _ := strings.Cut(c.line(22), "nothing")
+	c.tell(tea.MouseClickMsg{X: len([]rune(before)), Y: 22, Button: tea.MouseLeft})
+	c.shows("You expect: nothing.")
+}
+
+// Starting a page again keeps earlier solutions in the run, and a run stops at the goal.
+func TestTwoTasks(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 7)
+	c.command("crash n2")
+	c.played("space").command("crash n3")
+	c.played("r").command("crash n1 ; write n3 set y 1 ; pace max")
+	for c.keys("space"); c.m.pace.on; {
+		c.one(nil)
+	}
+	c.shows("Solved with 2 actions")
+	grades, err := c.m.src.Lesson.Check(c.m.timeline())
+	if err != nil || !grades[0].Solved || !grades[1].Solved {
+		t.Errorf("as homework: %v, %v", grades, err)
+	}
+	c.keys("q").shows("save it as test.rsc")
+}
+
+// If the author's commands do not work after the learner's solution, the lesson can continue from the author's.
+func TestSolutionThatDoesNotFit(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 7)
+	c.command("crash n2")
+	c.played("space", "}").shows("does not fit your solution")
+	c.played("r", "}").shows("One is not enough.")
+}
+
+func TestProgressCannotBeSaved(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 1)
+	c.m.src.Course.Learned = func(lesson.Result) error { return errors.New("the disk is full") }
+	c.played("1").shows("the disk is full", "Right: ok.")
+	c.played("space").hides("the disk is full")
+}
+
+// Whatever a learner presses, and however fast, the page can be started again and the lesson finished.
+func TestImpatientLearner(t *testing.T) {
+	keys := strings.Fields("space space space space 1 2 3 enter enter r { } } [ home end esc tab s w x p X z W backspace down e")
+	lines := []string{"solution", "crash n1", "crash n3", "break kind:append", "again ; step"}
+	seeds := 4
+	if *long {
+		seeds = 40
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), smallCockpit(t, seed*3%10)
+			c.m.setPace(0)
+			for range 150 {
+				if r.IntN(15) == 0 {
+					c.begin(c.m.line(lines[r.IntN(len(lines))]))
+				}
+				c.press(keys[r.IntN(len(keys))])
+				for n := r.IntN(6); n > 0 && c.m.work.busy; n-- {
+					c.one(nil)
+				}
+				wholeFrame(t, c.m)
+			}
+			c.keys("esc", "esc", "esc", "esc", "esc", "esc", "home", "r")
+			c.played("1", "space", "13", "enter", "space", "231", "space", "}", "space", "}").shows("Lesson done")
+		})
+	}
+}
