@@ -7,6 +7,7 @@ import (
 	"raftscope/engine/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Grade says whether a run solves a task.
@@ -63,14 +64,34 @@ func (r *homework) next(c grammar.Command) (at int, ok bool) {
 // follow reads on until the run has had some commands of the lesson.
 func (r *homework) follow(commands []grammar.Command) {
 	for _, c := range commands {
-		if _, planned := c.(grammar.Truncate); planned || Silent(c) || r.lacks != nil { // a run has the plan instead
+		if Silent(c) || r.lacks != nil {
 			continue
 		}
-		if at, ok := r.next(c); ok {
+		if truncate, ok := c.(grammar.Truncate); ok {
+			r.followPlan(truncate)
+		} else if at, ok := r.next(c); ok {
 			r.at = at + 1
 		} else {
 			r.lacks = c
 		}
+	}
+}
+
+// followPlan is follow for truncate. In its place, a run has notes with plans, and the commands of these plans.
+func (r *homework) followPlan(c grammar.Truncate) {
+	left, more := 0, true // commands of the current plan; another plan follows
+	for ; r.at < r.t.Events() && (left > 0 || more); r.at++ {
+		e := r.t.Event(r.at)
+		if plan, ok := catalog.ParsePlan(e.Text); ok && e.Type == sm.Note && c.Plan {
+			more = false
+		} else if ok && e.Type == sm.Note {
+			left, more = len(plan.Lines), plan.Depends
+		} else if e.Type == sm.Command && left > 0 {
+			left--
+		}
+	}
+	if left > 0 || more {
+		r.lacks = c
 	}
 }
 
@@ -82,13 +103,20 @@ func (r *homework) grade(task *Task) Grade {
 	to, gaveUp := r.next(task.GiveUp())
 	met, ok := task.Met(r.t, from, to)
 	switch {
+	case task.Spoiled(r.t.At(from)):
+		return Grade{Text: "not solved. Before the task began, its goal already held, or a log was forged."}
 	case ok:
 		r.at = met
 		actions := Actions(r.t, from, met)
 		return Grade{Solved: true, Text: fmt.Sprintf("solved %s [%s]", task.Score(len(actions)), replay.Clip(strings.Join(actions, " ; "), actionsMax))}
 	case gaveUp:
-		r.follow(append([]grammar.Command{task.GiveUp()}, task.Solution...))
-		return Grade{Text: "not solved. The run shows the author's solution."}
+		r.at = to + 1
+		for _, c := range task.Steps() { // the learner's copy of the lesson may lack them
+			if at, ok := r.next(nil); ok && r.t.Event(at).Text == c.String() {
+				r.at = at + 1
+			}
+		}
+		return Grade{Text: "not solved. The learner skipped it, or asked for the solution."}
 	case from == to:
 		return Grade{Text: "not solved. The run ends where the task begins."}
 	}

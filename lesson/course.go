@@ -33,7 +33,7 @@ var courseLine = regexp.MustCompile(`^(?:"([^"]+)"|(\S+))\s*(.*)$`)
 // ParseCourse reads the text of a file. Each line names a lesson, which open reads. The rest of the line replaces the
 // lesson's title. A comment in the first line is the title of the course. Errors name the file and the line.
 func ParseCourse(file, text string, open func(name string) (*grammar.File, error)) (*Course, error) {
-	c := &Course{Title: file}
+	c, lines := &Course{Title: file}, 0
 	for i, line := range strings.Split(strings.TrimPrefix(text, "\ufeff"), "\n") {
 		line = strings.TrimSpace(line)
 		if comment, ok := strings.CutPrefix(line, "#"); ok || line == "" {
@@ -49,6 +49,9 @@ func ParseCourse(file, text string, open func(name string) (*grammar.File, error
 		f, err := open(found[1] + found[2])
 		if err != nil {
 			return nil, fmt.Errorf("%s:%d: %w", file, i+1, err)
+		}
+		if lines += len(f.Lines) + len(f.Commands()); lines > grammar.LinesMax {
+			return nil, fmt.Errorf("%s:%d: the lessons have more than %d lines and commands in all", file, i+1, grammar.LinesMax)
 		}
 		l := Of(f)
 		if len(l.Pages) == 0 {

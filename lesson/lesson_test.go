@@ -131,6 +131,25 @@ func TestCourse(t *testing.T) {
 	}
 }
 
+// A task begins after the lesson's own commands, and only what the learner does from then on counts.
+func TestWhereTasksBegin(t *testing.T) {
+	const start = "cluster seed=2\nrun until leader\n"
+	const crashes = "#! One.\ncrash n1\nexpect state n1 CRASHED\n#! Two.\ncrash n2\nexpect state n2 CRASHED"
+	for _, c := range []struct{ lesson, run, last string }{
+		{"truncate n1\n#! Cause an election.\nexpect not leader", "truncate n1", "not solved. The run ends where"},
+		{"truncate n1\n" + crashes, "truncate n1 ; crash n1 ; crash n2", "solved with 1 action."},
+		{crashes, "note the solution of task 1 follows\ncrash n2", "solved with 1 action."},
+		{crashes, "note the solution of task 1 follows\ncrash n1 ; crash n2", "solved with 1 action."},
+		{"step\n" + crashes, "crash n2 ; step ; crash n1 ; step", "not solved. Before the task"},
+		{"step\n" + crashes, "crash n1 ; forge n1 term=2 ; restart n1 ; step ; crash n2", "not solved. Before the task"},
+	} {
+		grades, err := parse(t, start+c.lesson).Check(scenariotest.Lines(t, start+c.run))
+		if err != nil || !strings.HasPrefix(grades[len(grades)-1].Text, c.last) {
+			t.Errorf("%q: %v, %v", c.run, grades, err)
+		}
+	}
+}
+
 func TestProgress(t *testing.T) {
 	l, p := parse(t, example), lesson.Progress{}
 	keep := func(r lesson.Result, want string) {

@@ -39,8 +39,9 @@ func paragraphsOf(lines []grammar.Line) (all []paragraph) {
 type divider struct {
 	*Lesson
 	page   Page
-	open   bool   // the page answers or solves something, and its expect is still to come
-	remark string // about the next command of a solution
+	open   bool     // the page answers or solves something, and its expect is still to come
+	remark string   // about the next command of a solution
+	forged []string // the forge commands so far
 }
 
 func (l *Lesson) divide(all []paragraph) {
@@ -91,7 +92,7 @@ func (d *divider) ask(mark grammar.Mark, lines []string) {
 		d.Questions = append(d.Questions, d.page.Question)
 	} else {
 		hint := slices.Index(append(lines, ""), "")
-		d.page.Task = &Task{N: len(d.Tasks) + 1, Text: join(lines[:hint]), Hint: join(lines[hint:]), Remarks: map[grammar.Pos]string{}}
+		d.page.Task = &Task{N: len(d.Tasks) + 1, Text: join(lines[:hint]), Hint: join(lines[hint:]), Remarks: map[grammar.Pos]string{}, forged: d.forged}
 		d.Tasks = append(d.Tasks, d.page.Task)
 	}
 	d.turn()
@@ -104,6 +105,9 @@ func (d *divider) command(c grammar.Command) {
 	p := &d.page
 	if p.Explains() && p.Text != nil && !Silent(c) { // the screen must stay as the explanation describes it
 		d.turn()
+	}
+	if forges(c) {
+		d.forged = append(d.forged, c.String())
 	}
 	if d.remark != "" {
 		p.Solves.Remarks[c.Position()], d.remark = d.remark, ""

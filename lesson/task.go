@@ -19,6 +19,8 @@ type Task struct {
 	Goal     cond.Cond
 	Solution []grammar.Command      // the author's; empty in a copy for students
 	Remarks  map[grammar.Pos]string // the comments above commands of the solution
+
+	forged []string // the forge commands of the lesson before it
 }
 
 // Met returns the first moment after from, and up to to, at which the goal holds. Moments are numbers of events. Only
@@ -35,16 +37,26 @@ func (task *Task) Met(t *replay.Timeline, from, to int) (events int, ok bool) {
 	return 0, false
 }
 
-// Forbidden returns the position of the first forge between two moments, or else to. Forged logs can reach almost any
-// goal, so they are only allowed if the author needs them too.
+// Forbidden returns the position of the learner's first forge between two moments, or else to. Forged logs can reach
+// almost any goal, so they are only allowed if the author needs them too.
 func (task *Task) Forbidden(t *replay.Timeline, from, to int) (at int, found bool) {
-	forges := func(c grammar.Command) bool { _, ok := c.(grammar.Forge); return ok }
+	if slices.ContainsFunc(task.Solution, forges) {
+		return to, false
+	}
 	for at, c := range commands(t, from, to) {
-		if forges(c) && !slices.ContainsFunc(task.Solution, forges) {
+		if forges(c) && !slices.Contains(task.forged, c.String()) {
 			return at, true
 		}
 	}
 	return to, false
+}
+
+func forges(c grammar.Command) bool { _, ok := c.(grammar.Forge); return ok }
+
+// Spoiled reports whether a task cannot begin at a moment: its goal already holds, or the learner has forged a log.
+func (task *Task) Spoiled(v replay.View) bool {
+	_, forged := task.Forbidden(v.Timeline(), 0, v.Events())
+	return forged || v.Holds(task.Goal)
 }
 
 // Steps returns the commands of the solution, without those that only look at the cluster.

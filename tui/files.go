@@ -124,7 +124,7 @@ func (m *Model) unsaved() bool {
 	done := m.timeline().Events() > m.savedAt || m.work.busy // a running command will add events
 	if w := m.lesson(); w != nil {                           // only work on a task is worth keeping
 		solved := slices.ContainsFunc(w.pages, func(p page) bool { return p.solved && p.end > m.savedAt })
-		done = done && (solved || m.task() != nil && w.changed)
+		done = done && (solved || !w.over() && w.pages[w.at].Solves != nil && w.changed)
 	}
 	return m.src.Controller != nil && !recorded && m.src.Save != nil && done
 }

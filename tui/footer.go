@@ -124,14 +124,16 @@ func (m *Model) lessonKeys() (all []keys.Binding) {
 	switch {
 	case !m.live() || m.message.text == errChanged.Error():
 		return bindings(verbAgain, verbQuit)
+	case w.ahead > 0 && m.work.busy:
+		return bindings(verbQuit)
 	case m.answering():
 		all = append(answerKeys(m.question()), as(verbFocus, "look around"))
 	case m.question() != nil:
 		all = append(all, as(verbRun, "back to the question"), binding(verbFocus))
 	case m.task() != nil:
 		solution := keys.Binding{Verb: verbSolution, Keys: []string{":solution"}, Short: "(give up)"}
-		return append(bindings(verbWrite, verbFaults, verbStep, verbRun), as(verbAgain, "again"), solution,
-			as(verbLater, "skip"), binding(verbFocus), binding(verbWords))
+		return append(bindings(verbWrite, verbFaults, verbRun), as(verbAgain, "again"), solution,
+			binding(verbStep), as(verbLater, "skip"), binding(verbFocus), binding(verbWords))
 	case w.stepwise:
 		all = append(all, as(verbRun, "next command"))
 	case m.offersNext():

@@ -8,8 +8,6 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/lesson"
-	"raftscope/replay"
-	"raftscope/tui/command"
 )
 
 // learning is the part of a walk that depends on what the learner does.
@@ -17,21 +15,14 @@ type learning struct {
 	result lesson.Result
 	reply  reply
 
-	events   int  // of the run when the walk last ran a command, or last looked at the goal of a task
-	changed  bool // the learner has run commands since the checkpoint
-	forged   bool // one of them is forbidden in the open task
-	stepwise bool // a solution runs one command at a time
+	events   int    // of the run when the walk last ran a command, or last looked at the goal of a task
+	changed  bool   // the learner has run commands since the checkpoint
+	spoiled  string // why the open task can no longer be solved, or empty
+	stepwise bool   // a solution runs one command at a time
 
 	checkpoint checkpoint
 	ahead      int            // the pages before this one run without waiting for the learner
 	arrived    func() tea.Cmd // called after them; may be nil
-}
-
-// checkpoint is where a restart of a page begins. It is after the last solved task, so that the
-// solution stays in the run. The zero value is the beginning of the lesson.
-type checkpoint struct {
-	pages int // that have run
-	view  replay.View
 }
 
 var errChanged = errors.New("you changed the cluster, so this page no longer fits. Press r to start it again")
@@ -60,51 +51,37 @@ func (m *Model) beginLesson() tea.Cmd {
 		return nil
 	}
 	w.ahead = max(1, min(w.result.Pages, len(w.pages)))
+	for i, p := range w.pages[:w.ahead] {
+		if p.Task != nil && len(w.result.Actions) > 0 { // the new run would lack the learner's solution
+			w.ahead = i + 1
+			break
+		}
+	}
 	return m.nextPage()
 }
 
-// again starts the page on the screen again. From an explanation, it goes back to its question or task.
-func (m *Model) again() tea.Cmd {
-	if m.src.Lesson == nil || len(m.walks[0].pages) == 0 {
-		m.say("only a scenario or a lesson has pages to start again")
-		return nil
+// nextLesson ends the cockpit, so that the course opens its next lesson.
+func (m *Model) nextLesson() {
+	if !m.unsaved() || m.insists("if this is homework, press q to save it. Otherwise, press enter again") {
+		m.src.Course.Next()
+		m.quits = true
 	}
-	w := m.walks[0]
-	number := w.shown(m.scene.View.Events())
-	if w.pages[number].Explains() {
-		number--
-	}
-	return m.restart(number, func() tea.Cmd {
-		m.say("the cluster is back to how this page left it")
-		return nil
-	})
 }
 
-// restart replaces the cluster, and runs the pages up to and including one. Then it calls then.
-func (m *Model) restart(number int, then func() tea.Cmd) tea.Cmd {
-	w := m.walks[0]
-	switch {
-	case m.src.Rewind == nil:
-		m.fail(errors.New("this needs a new cluster, but --record can only record one. Start without it, and save the run at the end"))
-		return nil
-	case m.work.busy && !m.work.job.pace:
-		m.failBusy()
-		return nil
+// skip goes to the next page of a lesson without an answer or a solution. ok is false in the past,
+// and on the last page.
+func (m *Model) skip() (cmd tea.Cmd, ok bool) {
+	switch w := m.lesson(); {
+	case w == nil || w.over() || !m.atNow():
+	case m.question() != nil:
+		return m.answer(nil), true
+	case m.task() != nil:
+		return m.solve(false), true
+	case m.waiting() != nil || w.stepwise:
+		w.stepwise = false
+		return m.nextPage(), true
 	}
-	m.halt()
-	from := w.checkpoint
-	if number < from.pages {
-		from = checkpoint{}
-	}
-	return m.do(job{cmd: command.Again{}, rewind: &from.view, after: func(Report) tea.Cmd {
-		m.walks = m.walks[:1]
-		for i := from.pages; i < len(w.pages); i++ {
-			w.pages[i] = page{Page: w.pages[i].Page}
-		}
-		w.at, w.open, w.done, w.print = from.pages, max(1, from.pages), 0, nil
-		w.learning = learning{result: w.result, events: m.timeline().Events(), checkpoint: from, ahead: number + 1, arrived: then}
-		return m.nextPage()
-	}})
+	return nil, false
 }
 
 // pageError returns what to say if a command or an expectation of a page has failed.
@@ -135,7 +112,7 @@ func (m *Model) reading() bool {
 // confirm says that a learner's command has worked, if nothing else on the screen does.
 func (m *Model) confirm(cmd grammar.Command) {
 	switch cmd.(type) {
-	case grammar.Fault, grammar.Elect, grammar.Clear, grammar.Release:
+	case grammar.Fault, grammar.Elect, grammar.Clear, grammar.Release, grammar.Restart:
 		if w := m.lesson(); w != nil && !w.busy && !m.pace.on && m.size.H < heightTall {
 			m.say(cmd.String() + ": you will see the effect when the clock runs")
 		}

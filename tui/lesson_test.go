@@ -156,8 +156,9 @@ func playLesson(c *cockpit, right bool) {
 			}
 			c.shows("✓ Solved")
 		case p.Task != nil:
-			c.command("advance 20s") // waiting solves nothing
-			c.shows("Not solved yet")
+			c.command("write leader set q 1") // neither a plain write nor waiting solves a task
+			c.command("advance 20s")
+			c.shows("Not solved yet", ":solution")
 			c.t.Logf("\n%s", c.screen())
 			c.played("}").shows("the author's solution")
 		case !w.over():
@@ -279,6 +280,9 @@ func TestTwoTasks(t *testing.T) {
 	if err != nil || !grades[0].Solved || !grades[1].Solved {
 		t.Errorf("as homework: %v, %v", grades, err)
 	}
+	c.keys("r").shows("this discards your solution", "Solved with")
+	c.m.src.Course.Next = func() {}
+	c.keys("enter").shows("press q to save it")
 	c.keys("q").shows("save it as test.rsc")
 }
 
@@ -289,6 +293,18 @@ func TestSolutionThatDoesNotFit(t *testing.T) {
 	c.command("crash n2")
 	c.played("space", "}").shows("does not fit your solution")
 	c.played("r", "}").shows("One is not enough.")
+}
+
+func TestSolvedTooEarly(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 6)
+	c.command("crash n1")
+	c.played("space", "s").shows("You changed too much before the task began.")
+}
+
+func TestScenarioWithoutPages(t *testing.T) {
+	c, _ := gatedCockpit(t, "cluster seed=7")
+	wholeFrame(t, c.keys("{", "}", "r").m)
 }
 
 func TestProgressCannotBeSaved(t *testing.T) {
@@ -322,7 +338,7 @@ func TestImpatientLearner(t *testing.T) {
 				}
 				wholeFrame(t, c.m)
 			}
-			c.keys("esc", "esc", "esc", "esc", "esc", "esc", "home", "r")
+			c.keys("esc", "esc", "esc", "esc", "esc", "esc", "home", "r", "r")
 			c.played("1", "space", "13", "enter", "space", "231", "space", "}", "space", "}").shows("Lesson done")
 		})
 	}

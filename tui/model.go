@@ -58,6 +58,7 @@ type Model struct {
 	local    breakpoints
 	last     Report // the newest one
 	message  message
+	warned   warning
 	clicked  clicked
 	stats    stats
 	memory   memory

@@ -178,8 +178,7 @@ func (m *Model) verb(v keys.Verb) tea.Cmd {
 	case verbSolution:
 		return m.solve(true)
 	case verbNextLesson:
-		m.src.Course.Next()
-		m.quits = true
+		m.nextLesson()
 	case verbClose:
 		return m.close()
 	case verbQuit:

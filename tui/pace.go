@@ -184,7 +184,7 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	}
 	if m.pace.until > 0 && m.scene.Last.Now() > m.pace.until {
 		m.pace.on = false
-		m.say("waiting does not seem to help. Try something else, or press r to start over")
+		m.say("the clock has stopped, because waiting alone does not reach the goal")
 		return nil
 	}
 	rate := m.pace.rate()

@@ -120,8 +120,8 @@ func (m *Model) layTask(t *pageText, p *page) {
 	if missing := p.Task.Missing(m.scene.Last, p.end); missing != "" {
 		text = "Not solved yet: " + missing + "."
 	}
-	if m.lesson().forged {
-		text = "Forged logs do not count. Press `r` to start over."
+	if why := m.lesson().spoiled; why != "" {
+		text = why + " Press `r` to start over."
 	}
 	if m.pace.on {
 		text += " The clock is running."

@@ -38,9 +38,10 @@ func (m *Model) checkGoal() tea.Cmd {
 	}
 	p := &w.pages[w.at]
 	met, ok := p.Solves.Met(t, w.events, t.Events())
-	if !ok || w.forged {
-		_, forged := p.Solves.Forbidden(t, w.events, t.Events())
-		w.forged = w.forged || forged
+	if !ok || w.spoiled != "" {
+		if _, forged := p.Solves.Forbidden(t, w.events, t.Events()); forged {
+			w.spoiled = "Forged logs do not count."
+		}
 		w.events, w.changed = t.Events(), true
 		return nil
 	}

@@ -67,14 +67,8 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	case verbEarlier:
 		m.jumpToWrite(-1)
 	case verbLater:
-		if m.question() != nil && m.moment.end {
-			return m.answer(nil), true
-		}
-		if m.task() != nil && m.moment.end {
-			return m.solve(false), true
-		}
-		if m.waiting() != nil && m.atNow() && !m.lesson().over() {
-			return m.nextPage(), true
+		if cmd, ok := m.skip(); ok {
+			return cmd, true
 		}
 		m.jumpToWrite(1)
 	case verbNotable:

@@ -77,6 +77,9 @@ func (w *walk) over() bool { return w.at >= len(w.pages) }
 // also the beginning of the next one. There, it is the one that the user turned to, or else the
 // last one.
 func (w *walk) shown(events int) int {
+	if len(w.pages) == 0 {
+		return 0
+	}
 	if w.turned < w.open && w.pages[w.turned].end == events {
 		return w.turned
 	}
@@ -107,6 +110,7 @@ func (m *Model) nextPage() tea.Cmd {
 		return m.runPage(w)
 	}
 	w.turn(events)
+	w.spoiled = ""
 	if w.lesson && p.Solves == nil {
 		m.showPage(p)
 	}
@@ -198,7 +202,8 @@ func (m *Model) pageDone(w *walk) tea.Cmd {
 	if p.Task != nil { // the old subject says nothing about what the learner causes
 		m.awaited = awaited{catalog.Election, p.end}
 	}
-	if p.Task != nil && m.scene.Last.Holds(p.Task.Goal) {
+	if p.Task != nil && p.Task.Spoiled(m.scene.Last) {
+		w.spoiled = "You changed too much before the task began."
 		m.fail(m.pageError(w, fmt.Errorf("the goal of this task holds before it begins: %s", p.Task.Goal)))
 	}
 	if p.solved {
