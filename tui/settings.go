@@ -12,7 +12,7 @@ import (
 	"raftscope/tui/userfile"
 )
 
-// settingsBytesMax is how much of the file with the settings is read.
+// settingsBytesMax is the largest size of the file with the settings.
 const settingsBytesMax = 64 << 10
 
 // settings are commands that last: theme, pace and labels. They are kept in a file as the

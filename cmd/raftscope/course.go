@@ -99,7 +99,7 @@ func shippedLesson(name string) (*grammar.File, error) {
 	return grammar.ParseFile(lessonName(name), f)
 }
 
-// The file with the learner's progress, and how much of it is read.
+// The file with the learner's progress, and its largest size.
 const (
 	progressFile     = "learn"
 	progressBytesMax = 1 << 20

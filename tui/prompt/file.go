@@ -41,7 +41,7 @@ func (h *History) Save() error {
 
 // readLines reads the lines of a file that are safe to show.
 func readLines(file string) (lines []string, err error) {
-	all, err := userfile.Read(file, fileBytesMax)
+	all, err := userfile.Tail(file, fileBytesMax)
 	for _, line := range all {
 		if keeps(line) {
 			lines = append(lines, line)

@@ -5,6 +5,7 @@ package userfile
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -38,8 +39,17 @@ func Config(name string) string {
 // ErrNoFile means that a path is empty, or that something other than a file is there.
 var ErrNoFile = errors.New("not a regular file")
 
-// Read returns the lines in the last bytes of a file, without blanks around them.
+// Read returns all lines of a file, without blanks around them. A file of more than bytesMax is an error, because a
+// caller that wrote back a part of it would lose the rest.
 func Read(path string, bytesMax int64) ([]string, error) {
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Size() > bytesMax {
+		return nil, fmt.Errorf("%s has %d bytes, expected at most %d", path, info.Size(), bytesMax)
+	}
+	return Tail(path, bytesMax)
+}
+
+// Tail returns the lines in the last bytes of a file, without blanks around them.
+func Tail(path string, bytesMax int64) ([]string, error) {
 	if path == "" {
 		return nil, ErrNoFile
 	}

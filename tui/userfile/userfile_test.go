@@ -38,9 +38,12 @@ func TestReadWrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	for bytes, want := range map[int64]string{100: "four five six", 8: "six"} {
-		if got, err := Read(file, bytes); err != nil || strings.Join(got, " ") != want {
+		if got, err := Tail(file, bytes); err != nil || strings.Join(got, " ") != want {
 			t.Errorf("the last %d bytes are %q, %v, expected %q", bytes, got, err, want)
 		}
+	}
+	if got, err := Read(file, 8); err == nil {
+		t.Errorf("a part of the file was read as all of it: %q", got)
 	}
 	if _, err := Read(t.TempDir(), 10); err == nil {
 		t.Error("a folder was read")
