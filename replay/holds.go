@@ -78,9 +78,17 @@ func (v View) holdsIndex(c cond.Index) bool {
 	return any
 }
 
+// compared returns the value that a condition about an attribute compares.
+func (m MachineView) compared(key string) (a Value, ok bool) {
+	if a, ok = m.Attr(key); !ok && key == cond.Label {
+		return Value{IsText: true, Text: m.Label()}, true
+	}
+	return a, ok
+}
+
 // attrCompares reports whether the machine has the attribute and the comparison holds.
 func (m MachineView) attrCompares(key string, op cond.Op, with cond.Value) bool {
-	a, ok := m.Attr(key)
+	a, ok := m.compared(key)
 	switch {
 	case !ok:
 		return false

@@ -43,6 +43,7 @@ func TestHolds(t *testing.T) {
 		{"attr truncate@n1 bytes != 5", false, "truncate#30 has no attribute bytes"},
 		{`attr append-rpc@1 reason = "previous entry 3/5 missing"`, true, "append-rpc#27 has reason previous entry 3/5 missing"},
 		{"attr append-rpc@1 reason != x", true, "append-rpc#27 has reason previous entry 3/5 missing"},
+		{`attr truncate@n1 label = "3 entries"`, true, "truncate#30 has label 3 entries"},
 		{"attr node@n3 term = x", false, "node#9 has term 3"},
 		{"count entry n1 TRUNCATED = 3", true, "there are 3"},
 		{"count append > 2", false, "there are 2"},

@@ -40,7 +40,7 @@ func (v View) saw(r cond.Ref, say func(MachineView) string) string {
 }
 
 func (m MachineView) sawAttr(key string) string {
-	a, ok := m.Attr(key)
+	a, ok := m.compared(key)
 	if !ok {
 		return fmt.Sprintf("%s has no attribute %s", m.Name(), key)
 	}

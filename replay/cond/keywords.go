@@ -197,6 +197,9 @@ func (c Count) String() string {
 	return join("count", c.Kind, c.Node, c.State, c.Op.String(), decimal(c.N))
 }
 
+// Label is the key under which a condition finds the label of any machine, such as "set x 1".
+const Label = "label"
+
 // Attr compares an attribute of a machine. It does not hold if the machine does not have it.
 type Attr struct {
 	Machine Ref
