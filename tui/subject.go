@@ -54,6 +54,9 @@ func (m *Model) follow() {
 			m.pick(w.ID())
 		}
 	}
+	if s.Node != "" { // each life of a node is another machine
+		m.choose(pane.SelectNode(s.View, s.Node))
+	}
 	id := sm.ID(0)
 	switch {
 	case m.roots:

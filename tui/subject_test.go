@@ -34,6 +34,15 @@ func TestNewestSubject(t *testing.T) {
 	c.shows("election of term")
 }
 
+// The explanation is about the selected node as it is at the moment on the screen.
+func TestSelectedNodeRestarts(t *testing.T) {
+	c := seven(t, 120, 36)
+	c.command("crash n1")
+	c.keys("tab", "tab").shows("›n1", "n1 crashed.")
+	c.command("restart n1")
+	c.shows("›n1", "n1 is waiting for a leader.")
+}
+
 // Looking at the other views does not change what is selected in the tree. Moving their cursor does.
 func TestSelectionInAllViews(t *testing.T) {
 	c := seven(t, 120, 36)
