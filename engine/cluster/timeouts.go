@@ -8,17 +8,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/engine/probe"
-)
-
-// Attributes of a node's machine that show changes by the user.
-const (
-	forgedAttr        = "forged"         // how its files were forged, in words
-	forgedEntriesAttr = "forged-entries" // the number of forged entries
-	timeoutsAttr      = "timeouts"       // the factor of its timeouts
-
-	// forgedSnapshotAttr is the last entry that a forged snapshot covers. Such a snapshot has the
-	// keys index1, index2 and so on.
-	forgedSnapshotAttr = "forged-snapshot"
+	"raftscope/sm/catalog"
 )
 
 // config returns the cluster's configuration with the node's scaled timeouts. Raft requires that
@@ -57,17 +47,17 @@ func scaled(d time.Duration, factor float64) time.Duration {
 // showChanges shows in a new life what the user has changed.
 func (n *node) showChanges(p *probe.Probe) {
 	if f := n.forged; f != nil {
-		p.Machine().AttrText(forgedAttr, f.Text)
+		p.Machine().AttrText(catalog.AttrForged, f.Text)
 		if !f.SameLog {
-			p.Machine().Attr(forgedEntriesAttr, int64(f.Entries))
+			p.Machine().Attr(catalog.AttrForgedEntries, int64(f.Entries))
 			if f.Snapshot > 0 {
-				p.Machine().Attr(forgedSnapshotAttr, int64(f.Snapshot))
+				p.Machine().Attr(catalog.AttrForgedSnapshot, int64(f.Snapshot))
 			}
 		}
 		n.forged = nil
 	}
 	if scale := n.factor(); scale != 0 {
-		p.Machine().AttrText(timeoutsAttr, fmt.Sprintf("x%v", scale))
+		p.Machine().AttrText(catalog.AttrTimeouts, fmt.Sprintf("x%v", scale))
 	}
 }
 
@@ -91,7 +81,7 @@ func (w *World) scaleTimeouts(c grammar.Timeouts) error {
 		return refuse("the heartbeat timeout of %s would be %s, which is below its LeaderLeaseTimeout of %s. Raft cannot change that one while it runs: stop %s first",
 			n.name, cfg.HeartbeatTimeout, lease, n.name)
 	}
-	l.probe.Machine().AttrText(timeoutsAttr, fmt.Sprintf("x%v", c.Factor))
+	l.probe.Machine().AttrText(catalog.AttrTimeouts, fmt.Sprintf("x%v", c.Factor))
 	go func() {
 		r, ok := l.running()
 		if !ok {

@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"fmt"
 	"strings"
 
 	"raftscope/replay"
@@ -27,15 +26,11 @@ func (l *Logs) Removed(earlier *Logs, node string) catalog.Range {
 	return catalog.Range{First: first, Last: last}
 }
 
-// Contents returns what an entry holds, as short as it can be said: "x=10", "no-op", "config". It is empty
-// for forged entries like "index5=term2", which only repeat their position.
+// Contents is narrate.Holds, as short as it can be said: "x=10", "no-op", "config".
 func Contents(e *replay.Machine) string {
-	text := strings.TrimPrefix(e.Label(), "set ")
+	text := narrate.Holds(e)
 	if strings.HasPrefix(text, "configuration") {
 		return "config"
-	}
-	if term, index, _ := e.Position(); strings.HasPrefix(text, "index") && text == fmt.Sprintf("index%d=term%d", index, term) {
-		return ""
 	}
 	return text
 }

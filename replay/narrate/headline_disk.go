@@ -147,7 +147,7 @@ func lostWrites(v replay.View, truncate replay.MachineView) string {
 		return ""
 	}
 	if len(lost) > 1 && !slices.ContainsFunc(lost, func(name string) bool { return name != lost[0] }) {
-		return "The writes " + lost[0] + " are lost."
+		return "Several writes of " + lost[0] + " are lost."
 	}
 	return list(lost) + plural(len(lost), " is lost.", " are lost.")
 }

@@ -99,15 +99,17 @@ func entryLabel(m replay.MachineView) Label {
 	if !ok {
 		return Label{"entry", m.Label()}
 	}
-	return Label{"entry " + itoa(index), holds(m)}
+	return Label{"entry " + itoa(index), Holds(m.Machine)}
 }
 
-// holds is what an entry holds: "x=10", "no-op".
-func holds(m replay.MachineView) string {
-	if text, ok := strings.CutPrefix(m.Label(), "set "); ok {
-		return text
+// Holds returns what an entry holds: "x=10", "no-op". It is empty for forged entries like "index5=term2", which only
+// repeat their position.
+func Holds(e *replay.Machine) string {
+	text := strings.TrimPrefix(e.Label(), "set ")
+	if term, index, _ := e.Position(); strings.HasPrefix(text, "index") && text == "index"+itoa(index)+"=term"+itoa(term) {
+		return ""
 	}
-	return m.Label()
+	return text
 }
 
 func diskLabel(m replay.MachineView) Label {

@@ -142,7 +142,11 @@ func (c *coming) elections() {
 		}
 	}
 	if len(silent) > 0 && !campaigns {
-		c.say(nil, strings.Replace(list(silent), " and ", " or ", 1), " starts an election, because it hears from no leader")
+		scaled := ""
+		if factor := c.after.Newest(catalog.Node, silent[0]).Text(catalog.AttrTimeouts); factor != "" && len(silent) == 1 {
+			scaled = ". Its timeouts are " + replay.Clip(factor, labelMax)
+		}
+		c.say(nil, strings.Replace(list(silent), " and ", " or ", 1), " starts an election, because it hears from no leader", scaled)
 	}
 }
 

@@ -58,12 +58,12 @@ const (
 	AttrSnapshot        = "snapshot"
 	AttrConfig          = "config" // newest configuration in the log
 	AttrConfigCommitted = "config-committed"
-	AttrTimeouts        = "timeouts"
+	AttrTimeouts        = "timeouts"        // the factor of its timeouts, like "x0.5"
 	AttrRaftLastIndex   = "raft-last-index" // end of the log in raft's memory, if it differs from the store
 	AttrRaftLastTerm    = "raft-last-term"
 	AttrForged          = "forged" // contents of files that were made by forge
 	AttrForgedEntries   = "forged-entries"
-	AttrForgedSnapshot  = "forged-snapshot"
+	AttrForgedSnapshot  = "forged-snapshot" // the last entry that it covers; it has the keys index1, index2 and so on
 
 	// Of faults and holds.
 	AttrHeld       = "held"       // flag: the operation is paused
