@@ -39,6 +39,10 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 			break
 		}
 		at, end, told := x, min(w, x+width-2), told(s.View, e)
+		contents := entries.Contents(e.Machine, width)
+		if contents == "" && told == "" { // a forged entry
+			continue
+		}
 		anyTold = anyTold || told != ""
 		if i == len(all)-1 || !all[i+1].Known() {
 			end = w
@@ -47,7 +51,7 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 			at = c.Rune(at, y, theme.Bad, theme.Removed) + 1
 		}
 		if short || told != "" && all[1].Known() {
-			at = c.Cut(at, y, end-at, theme.Ink, entries.Contents(e.Machine, width)) + 2
+			at = c.Cut(at, y, end-at, theme.Ink, contents) + 2
 		}
 		if !grid.Fits(told, end-at) { // an answer is never cut; the explanation of the write has all of it
 			told, _, _ = strings.Cut(strings.TrimSuffix(told, " yet"), ", ")

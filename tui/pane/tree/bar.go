@@ -12,7 +12,7 @@ import (
 
 // bar draws what a machine did along the axis.
 type bar struct {
-	c    grid.Canvas // one row, only the columns of the axis
+	c    grid.Canvas // one row, from the first column of the axis on
 	a    *axis
 	v    replay.View
 	m    replay.MachineView
@@ -150,7 +150,8 @@ const textMin = 8
 
 // text draws a text in the rest of the row, if there is room for enough of it.
 func (b *bar) text(x int, text string) {
-	if w := b.a.w + 1 - x; w >= textMin {
+	end, _ := b.c.Size()
+	if w := end - 1 - x; w >= textMin { // the last column is for a mark
 		b.c.Cut(x, 0, w, theme.Soft, grid.CleanFor(text, w))
 	}
 }

@@ -100,16 +100,21 @@ func (t *Tree) drawRows(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 func (t *Tree) drawTime(c grid.Canvas, cols columns, a *axis, y, at int) {
 	r := &t.rows[at]
 	marked := r.Open()
+	motion, took := t.v.Motion(r.MachineView)
+	timeless := motion == replay.NeverMoved || took == 0
 	if cols.barW > 0 {
 		if a.now >= 0 {
 			c.Rune(cols.bar+a.now, y, theme.Line, theme.Edge)
 		}
-		b := bar{c: c.Sub(grid.Rect{X: cols.bar, Y: y, W: cols.barW + 1, H: 1}), a: a, v: t.v, m: r.MachineView}
+		room := grid.Rect{X: cols.bar, Y: y, W: cols.barW + 1, H: 1}
+		if timeless { // without a number, there is more room for a reason
+			room.W = cols.took + 2 - cols.bar
+		}
+		b := bar{c: c.Sub(room), a: a, v: t.v, m: r.MachineView}
 		b.parts = latency.InOrder(t.v, r.Machine)
 		marked = b.draw(t.next(at, b.parts)) || marked
 	}
-	motion, took := t.v.Motion(r.MachineView)
-	if motion == replay.NeverMoved || took == 0 {
+	if timeless {
 		return
 	}
 	c.Right(cols.took, y, theme.Ink, a.unit.Text(took))
