@@ -34,20 +34,24 @@ func (l *Lesson) Check(t *replay.Timeline) (grades []Grade, err error) {
 			return nil, fmt.Errorf("this is not a run of the lesson %s, whose first page has: %s", l.Name, r.lacks)
 		}
 		if p.Task != nil {
-			grades = append(grades, r.grade(p.Task))
+			grades, r.extra = append(grades, r.grade(p.Task)), nil
 		}
 	}
 	return grades, nil
 }
 
-// actionsMax is how much of the learner's actions a grade quotes.
-const actionsMax = 300
+// quote lists a learner's actions.
+func quote(actions []string) string {
+	const bytesMax = 300
+	return "[" + replay.Clip(strings.Join(actions, " ; "), bytesMax) + "]"
+}
 
 // homework reads a run from its beginning to its end.
 type homework struct {
 	t     *replay.Timeline
 	at    int             // events that were read
 	lacks grammar.Command // the lesson's first command that the run does not have, or nil
+	extra []string        // the learner's actions between the lesson's commands, since the last task
 }
 
 // next returns the position of the next command c, or of any command if c is nil. If there is none, it returns the end
@@ -70,6 +74,7 @@ func (r *homework) follow(commands []grammar.Command) {
 		if truncate, ok := c.(grammar.Truncate); ok {
 			r.followPlan(truncate)
 		} else if at, ok := r.next(c); ok {
+			r.extra = append(r.extra, Actions(r.t, r.at, at)...)
 			r.at = at + 1
 		} else {
 			r.lacks = c
@@ -108,7 +113,11 @@ func (r *homework) grade(task *Task) Grade {
 	case ok:
 		r.at = met
 		actions := Actions(r.t, from, met)
-		return Grade{Solved: true, Text: fmt.Sprintf("solved %s [%s]", task.Score(len(actions)), replay.Clip(strings.Join(actions, " ; "), actionsMax))}
+		text := fmt.Sprintf("solved %s %s", task.Score(len(actions)), quote(actions))
+		if r.extra != nil { // they may have done a part of the work
+			text += " Before the task: " + quote(r.extra)
+		}
+		return Grade{Solved: true, Text: text}
 	case gaveUp:
 		r.at = to + 1
 		for _, c := range task.Steps() { // the learner's copy of the lesson may lack them

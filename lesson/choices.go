@@ -26,7 +26,7 @@ func (q *Question) about(e grammar.Expect, nodes []string) {
 		q.offer("nothing", cond.Told{Machine: c.Machine, What: cond.ToldNothing})
 	case cond.Fate: // an applied entry is committed too, so these must not be two choices
 		q.offer("committed", fates(c.Machine, replay.FateCommitted, replay.FateApplied))
-		q.offer("lost", fates(c.Machine, replay.FateLost, replay.FateTruncated, replay.FateOverwritten, replay.FateReplaced))
+		q.offer("lost", lost(c.Machine))
 		q.offer("still undecided", fates(c.Machine, replay.FateUndecided))
 		q.offer("never stored", fates(c.Machine, replay.FateNeverStored))
 	case cond.NodeState:
@@ -63,13 +63,14 @@ func (q *Question) offer(text string, right cond.Cond) {
 
 // offerSteps lists steps alphabetically, unless that is the right order.
 func (q *Question) offerSteps(steps []cond.Step) {
-	byText := func(a, b cond.Step) int { return strings.Compare(stepText(a), stepText(b)) }
+	texts := stepTexts(steps)
+	byText := func(a, b cond.Step) int { return strings.Compare(texts[a], texts[b]) }
 	q.Form, q.steps = Order, slices.SortedStableFunc(slices.Values(steps), byText)
 	if len(steps) > 2 && slices.IsSortedFunc(steps, byText) {
 		q.steps = append(q.steps[1:], q.steps[0])
 	}
 	for _, s := range q.steps {
-		q.Choices = append(q.Choices, stepText(s))
+		q.Choices = append(q.Choices, texts[s])
 	}
 }
 
@@ -85,6 +86,11 @@ func subject(c cond.Cond) cond.Cond {
 		return subject(c.A)
 	}
 	return c
+}
+
+// lost holds if a write can never be committed.
+func lost(write cond.Ref) cond.Cond {
+	return fates(write, replay.FateLost, replay.FateTruncated, replay.FateOverwritten, replay.FateReplaced)
 }
 
 func fates(write cond.Ref, names ...string) cond.Cond {
@@ -124,6 +130,25 @@ func compared(c cond.Cond, op cond.Op, n int) cond.Cond {
 	return nil
 }
 
+// stepTexts says what happens at each step. Where that is the same for several, it adds the machine's name.
+func stepTexts(steps []cond.Step) map[cond.Step]string {
+	texts := map[cond.Step]string{}
+	for _, s := range steps {
+		texts[s] = stepText(s)
+		if slices.ContainsFunc(steps, func(other cond.Step) bool { return other != s && stepText(other) == texts[s] }) {
+			texts[s] += " (" + machineText(s.Machine) + ")"
+		}
+	}
+	return texts
+}
+
+func machineText(m cond.Ref) string {
+	if m.Form == cond.Nth && requests[m.Kind] != "" {
+		return fmt.Sprint(requests[m.Kind], " ", m.N)
+	}
+	return m.String()
+}
+
 // stepText says what happens at a step. Package narrate cannot say it, because the machine does not exist yet.
 func stepText(s cond.Step) string {
 	m := s.Machine
@@ -141,6 +166,8 @@ func stepText(s cond.Step) string {
 		return "the client is told an error"
 	case is(catalog.Read, catalog.Done):
 		return "the read returns"
+	case is(catalog.Read, catalog.Read.StateName(catalog.ReadStart)):
+		return "the read begins"
 	case m.Node == "":
 	case is(catalog.Append, catalog.Done), is(catalog.Entry, catalog.Stored):
 		return m.Node + " stores " + entry

@@ -42,7 +42,7 @@ func (h *Handout) Markdown(l *Lesson) (string, error) {
 			front = append(front, blocks...)
 		}
 	}
-	if l.Asks() {
+	if len(back) > 1 {
 		front = append(front, back...)
 	}
 	return strings.Join(front, "\n\n") + "\n", nil
@@ -50,6 +50,9 @@ func (h *Handout) Markdown(l *Lesson) (string, error) {
 
 // page runs a page and returns its blocks of Markdown.
 func (h *Handout) page(p Page) (blocks []string, err error) {
+	if p.Unsolved() { // its text would give the solution away
+		return nil, nil
+	}
 	for _, c := range p.Commands {
 		if err := h.Do(c); err != nil {
 			return nil, err

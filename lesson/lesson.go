@@ -59,6 +59,10 @@ func (l *Lesson) edition() string {
 // have run.
 func (p *Page) Explains() bool { return p.Answers != nil || p.Solves != nil }
 
+// Unsolved reports whether the page belongs to a task without a solution, as in a copy for students. Its expectations
+// are about a solution that has not run.
+func (p *Page) Unsolved() bool { return p.Solves != nil && len(p.Solves.Solution) == 0 }
+
 // Silent reports whether a command only looks at the cluster.
 func Silent(c grammar.Command) bool {
 	switch c.(type) {

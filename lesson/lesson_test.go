@@ -103,6 +103,7 @@ func TestQuestions(t *testing.T) {
 		{"attr read@last result = 7", "", "7"},
 		{"told exec@9 ok", "ok|an error|nothing", ""},
 		{"order exec@1 DONE < entry n3:2/3 stored", "n3 stores entry 3|the client is told ok", "n3 stores entry 3, then the client is told ok"},
+		{"order exec@1 DONE < exec@3 DONE", "the client is told ok (write 1)|the client is told ok (write 3)", ""},
 		{"order exec@1 FAILED < append@n1 DONE", "n1 stores the entry|the client is told an error", ""},
 	} {
 		q := parse(t, "#? Well?\nexpect "+c.expect).Questions[0]
@@ -142,6 +143,8 @@ func TestWhereTasksBegin(t *testing.T) {
 		{crashes, "note the solution of task 1 follows\ncrash n1 ; crash n2", "solved with 1 action."},
 		{"step\n" + crashes, "crash n2 ; step ; crash n1 ; step", "not solved. Before the task"},
 		{"step\n" + crashes, "crash n1 ; forge n1 term=2 ; restart n1 ; step ; crash n2", "not solved. Before the task"},
+		{"step\n#! Both.\nexpect state n1 CRASHED and state n2 CRASHED", "crash n1 ; step ; crash n2", "solved with 1 action. [crash n2] Before the task: [crash n1]"},
+		{"crash n1\n#! Use `:forge`.\nexpect term n1 = 5\n#! Two.\nexpect state n2 CRASHED", "crash n1 ; forge n1 term=5 ; restart n1 ; advance 1s ; crash n2", "solved"},
 	} {
 		grades, err := parse(t, start+c.lesson).Check(scenariotest.Lines(t, start+c.run))
 		if err != nil || !strings.HasPrefix(grades[len(grades)-1].Text, c.last) {

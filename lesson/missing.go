@@ -1,12 +1,15 @@
 package lesson
 
 import (
+	"cmp"
 	"fmt"
+	"reflect"
 	"strings"
 
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/narrate"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -20,7 +23,7 @@ func (task *Task) Missing(v replay.View, from int) string {
 			return "there is no new " + request
 		}
 		if !v.Holds(c) {
-			return instead(v, c, m)
+			return cmp.Or(notYet(v.Timeline().At(from), v, c), instead(v, c, m))
 		}
 	}
 	return ""
@@ -29,6 +32,42 @@ func (task *Task) Missing(v replay.View, from int) string {
 // requests has words for the machines that a learner starts.
 var requests = map[string]string{
 	catalog.Exec.Name(): "write", catalog.Read.Name(): "read", catalog.ConfigChange.Name(): "membership change",
+}
+
+// achievements has words for a machine that a node has brought into a state.
+var achievements = []struct {
+	kind         *sm.Kind
+	state, words string
+}{
+	{catalog.Election, catalog.Won, "won an election"},
+	{catalog.Vote, catalog.Rejected, "refused a vote"},
+	{catalog.Entry, catalog.Truncated, "removed an entry"},
+	{catalog.Truncate, catalog.Done, "removed an entry"},
+	{catalog.Snapshot, catalog.Done, "taken a snapshot"},
+	{catalog.Restore, catalog.Done, "loaded a snapshot"},
+}
+
+// notYet says that what a condition counts or waits for has not happened between two moments. It is empty if it has,
+// or if there are no words for it.
+func notYet(began, now replay.View, c cond.Cond) string {
+	var kind, node, state string
+	switch c := c.(type) {
+	case cond.Count:
+		kind, node, state = c.Kind, c.Node, c.State
+	case cond.MachineIs:
+		kind, node, state = c.Machine.Kind, c.Machine.Node, c.State
+	}
+	for _, a := range achievements {
+		switch {
+		case a.kind.Name() != kind || !strings.EqualFold(a.state, state):
+		case now.CountOn(a.kind, node, a.state) > began.CountOn(a.kind, node, a.state):
+		case node == "":
+			return "no node has " + a.words + " since the task began"
+		default:
+			return node + " has not " + a.words + " since the task began"
+		}
+	}
+	return ""
 }
 
 // parts splits a condition at each "and".
@@ -65,14 +104,14 @@ func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
 		return instead(v, c.C, m)
 	case cond.Or:
 		a, b := instead(v, c.A, v.Find(machineOf(c.A))), instead(v, c.B, v.Find(machineOf(c.B)))
-		if a == b || a == "" || b == "" {
+		if a == b || a == "" || b == "" || reflect.TypeOf(c.A) != reflect.TypeOf(c.B) { // the first one is the usual way
 			return a
 		}
 		return a + ", and " + b
 	case cond.Order:
 		var steps []string
 		for _, s := range c.Steps {
-			steps = append(steps, stepText(s))
+			steps = append(steps, stepTexts(c.Steps)[s])
 		}
 		return "the order must be that " + strings.Join(steps, ", then ")
 	case cond.Index, cond.Leader, cond.NodeState, cond.LogsEqual, cond.StatesEqual:
@@ -82,6 +121,12 @@ func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
 		return ""
 	}
 	name := narrate.LabelOf(v, m.Machine).What
+	if attr, ok := c.(cond.Attr); ok && attr.Key == cond.Label && requests[m.Kind().Name()] != "" {
+		return fmt.Sprintf("the newest %s is %s", requests[m.Kind().Name()], name)
+	}
+	if fate, ok := c.(cond.Fate); ok && v.Holds(lost(fate.Machine)) {
+		return name + " is lost"
+	}
 	if requests[m.Kind().Name()] == "" {
 		name += " on " + m.Node()
 	} else if m.Open() {

@@ -92,7 +92,10 @@ func (d *divider) ask(mark grammar.Mark, lines []string) {
 		d.Questions = append(d.Questions, d.page.Question)
 	} else {
 		hint := slices.Index(append(lines, ""), "")
-		d.page.Task = &Task{N: len(d.Tasks) + 1, Text: join(lines[:hint]), Hint: join(lines[hint:]), Remarks: map[grammar.Pos]string{}, forged: d.forged}
+		d.page.Task = &Task{
+			N: len(d.Tasks) + 1, Text: join(lines[:hint]), Hint: join(lines[hint:]), Remarks: map[grammar.Pos]string{},
+			forged: d.forged, earlier: d.Tasks,
+		}
 		d.Tasks = append(d.Tasks, d.page.Task)
 	}
 	d.turn()

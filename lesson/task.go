@@ -3,6 +3,7 @@ package lesson
 import (
 	"fmt"
 	"iter"
+	"regexp"
 	"slices"
 
 	"raftscope/engine/grammar"
@@ -20,7 +21,8 @@ type Task struct {
 	Solution []grammar.Command      // the author's; empty in a copy for students
 	Remarks  map[grammar.Pos]string // the comments above commands of the solution
 
-	forged []string // the forge commands of the lesson before it
+	forged  []string // the forge commands of the lesson before it
+	earlier []*Task  // the tasks before it
 }
 
 // Met returns the first moment after from, and up to to, at which the goal holds. Moments are numbers of events. Only
@@ -38,9 +40,9 @@ func (task *Task) Met(t *replay.Timeline, from, to int) (events int, ok bool) {
 }
 
 // Forbidden returns the position of the learner's first forge between two moments, or else to. Forged logs can reach
-// almost any goal, so they are only allowed if the author needs them too.
+// almost any goal, so they are only allowed if the author needs them too, or mentions them.
 func (task *Task) Forbidden(t *replay.Timeline, from, to int) (at int, found bool) {
-	if slices.ContainsFunc(task.Solution, forges) {
+	if task.allowsForge() {
 		return to, false
 	}
 	for at, c := range commands(t, from, to) {
@@ -51,12 +53,19 @@ func (task *Task) Forbidden(t *replay.Timeline, from, to int) (at int, found boo
 	return to, false
 }
 
+// allowsForge also reads the task's text, because a copy for students has no solution.
+func (task *Task) allowsForge() bool {
+	return slices.ContainsFunc(task.Solution, forges) || namesForge.MatchString(task.Text+" "+task.Hint)
+}
+
+var namesForge = regexp.MustCompile("`:?forge\\b")
+
 func forges(c grammar.Command) bool { _, ok := c.(grammar.Forge); return ok }
 
 // Spoiled reports whether a task cannot begin at a moment: its goal already holds, or the learner has forged a log.
 func (task *Task) Spoiled(v replay.View) bool {
 	_, forged := task.Forbidden(v.Timeline(), 0, v.Events())
-	return forged || v.Holds(task.Goal)
+	return forged && !slices.ContainsFunc(task.earlier, (*Task).allowsForge) || v.Holds(task.Goal)
 }
 
 // Steps returns the commands of the solution, without those that only look at the cluster.

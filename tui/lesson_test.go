@@ -247,6 +247,14 @@ func TestLearnerChangesTheAnswer(t *testing.T) {
 	c.hides("A majority has it.")
 }
 
+func TestQuestionAfterFreePlay(t *testing.T) {
+	t.Parallel()
+	c := smallCockpit(t, 2)
+	c.command("crash n1")
+	c.played("space").shows("you changed the cluster, so this text may not fit", "Type a number")
+	c.played("r").hides("you changed the cluster")
+}
+
 func TestAnswerWhileRunning(t *testing.T) {
 	t.Parallel()
 	c := smallCockpit(t, 1)
@@ -255,6 +263,13 @@ func TestAnswerWhileRunning(t *testing.T) {
 	c.shows("advance 24h is still running", "page 1 of")
 	c.keys("esc", "1", "2").shows("still running", "You expect: ok.")
 	c.hides("A majority has it.")
+}
+
+func TestTenthChoice(t *testing.T) {
+	t.Parallel()
+	c := newCockpit(t, lessonSource(t, lesson.Of(mustParse(t, "cluster nodes=9\n#? Who leads?\nstep\nexpect not leader n1"))), Options{}, 80, 24)
+	c.shows("0  nobody")
+	c.played("0").shows("Right: nobody.")
 }
 
 func TestClickOnAChoice(t *testing.T) {

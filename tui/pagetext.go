@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -145,15 +144,20 @@ func (t *pageText) paragraph(style grid.Style, text string) {
 // quoted matches a key or a command in a text.
 var quoted = regexp.MustCompile("`[^`]+`")
 
+// While a text is wrapped, the blanks in backquotes do not break, and the backquotes have no width.
+var (
+	beforeWrap = strings.NewReplacer(" ", "\u00a0", "`", "\u2060")
+	afterWrap  = strings.NewReplacer("\u00a0", " ", "\u2060", "`")
+)
+
 // item wraps a text to the right of a mark. Keys and commands in `backquotes` are strong, and stay
 // in one row.
 func (t *pageText) item(mark, s span) {
-	const hardSpace = "\u00a0"
-	text := quoted.ReplaceAllStringFunc(grid.Clean(s.text), func(code string) string { return strings.ReplaceAll(code, " ", hardSpace) })
+	text := quoted.ReplaceAllStringFunc(grid.Clean(s.text), beforeWrap.Replace)
 	indent := grid.Width(mark.text)
 	for _, line := range grid.Wrap(text, t.width-indent, 100) {
 		row, from := []span{mark}, 0
-		line = strings.ReplaceAll(line, hardSpace, " ")
+		line = afterWrap.Replace(line)
 		for _, at := range quoted.FindAllStringIndex(line, -1) {
 			row = append(row, span{text: line[from:at[0]], style: s.style}, span{text: line[at[0]+1 : at[1]-1], style: theme.Strong})
 			from = at[1]
@@ -170,7 +174,7 @@ func (t *pageText) verdict(p *page) {
 		t.item(span{text: string(theme.Done) + " ", style: theme.Good}, text)
 	case p.verdict.mark == theme.Failed:
 		t.item(span{text: string(theme.Failed) + " ", style: theme.Bad}, text)
-	case p.Solves != nil && len(p.Solves.Solution) == 0:
+	case p.Unsolved():
 		t.paragraph(theme.Strong, "You skipped the task. Press r to try it.")
 	case p.Solves != nil:
 		t.paragraph(theme.Strong, "That was the author's solution. Press r to try your own.")
@@ -195,7 +199,7 @@ func (t *pageText) choices(q *lesson.Question, r reply, focused bool) {
 	used := t.width
 	for i, text := range q.Choices {
 		mark, style := cursor(i == r.cursor)
-		key := span{fmt.Sprint(mark, i+1, "  "), style | theme.Strong, i + 1}
+		key := span{mark + choiceKeys[i:i+1] + "  ", style | theme.Strong, i + 1}
 		choice := span{grid.Clean(text) + "  ", style, i + 1}
 		if slices.Contains(r.said, i) {
 			key.style, choice.style = style|theme.Soft, style|theme.Soft

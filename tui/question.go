@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -19,6 +20,9 @@ type reply struct {
 	cursor int  // the choice that enter picks
 	aside  bool // the learner looks around, so the keys belong to the panes
 }
+
+// choiceKeys has the key of each choice. The most choices are nine nodes and nobody.
+const choiceKeys = "1234567890"
 
 // numberMax is the largest number that you can type.
 const numberMax = 999_999_999
@@ -88,11 +92,11 @@ func (m *Model) questionKey(key string) (cmd tea.Cmd, ok bool) {
 func (m *Model) typeDigit(digit int) tea.Cmd {
 	q, r := m.question(), &m.lesson().reply
 	m.message = message{}
-	switch {
-	case q.Form != lesson.Number && (digit < 1 || digit > len(q.Choices)):
+	switch choice := strings.IndexByte(choiceKeys, byte('0'+digit)); {
+	case q.Form != lesson.Number && choice >= len(q.Choices):
 		m.sayHowToAnswer()
 	case q.Form != lesson.Number:
-		return m.pickChoice(digit - 1)
+		return m.pickChoice(choice)
 	case len(r.said) == 0:
 		r.said = lesson.Answer{digit}
 	case r.said[0] <= numberMax/10:
@@ -172,7 +176,10 @@ func (m *Model) sayHowToAnswer() {
 // answerKeys returns the keys that answer a question, for the last row.
 func answerKeys(q *lesson.Question) []keys.Binding {
 	key := func(name, does string) keys.Binding { return keys.Binding{Keys: []string{name}, Short: does} }
-	digits := fmt.Sprintf("1–%d", min(9, len(q.Choices)))
+	digits := fmt.Sprint("1–", len(q.Choices))
+	if len(q.Choices) == len(choiceKeys) {
+		digits = "0–9"
+	}
 	switch q.Form {
 	case lesson.Number:
 		return []keys.Binding{key("0–9", "type a number"), key("enter", "answer")}

@@ -171,7 +171,7 @@ func (m *Model) pageExpects(w *walk, p *page, c grammar.Expect) {
 	if p.Answers != nil && p.Answers.Expect == c.Position() {
 		m.judge(w, p)
 	}
-	if p.solved || p.Solves != nil && len(p.Solves.Solution) == 0 {
+	if p.solved || p.Unsolved() {
 		return // it is about the author's solution, which has not run
 	}
 	if v := m.scene.Last; !v.Holds(c.Cond) {
@@ -205,6 +205,9 @@ func (m *Model) pageDone(w *walk) tea.Cmd {
 	if p.Task != nil && p.Task.Spoiled(m.scene.Last) {
 		w.spoiled = "You changed too much before the task began."
 		m.fail(m.pageError(w, fmt.Errorf("the goal of this task holds before it begins: %s", p.Task.Goal)))
+	}
+	if p.Question != nil && w.changed && m.message.text == "" {
+		m.say("you changed the cluster, so this text may not fit. Press r to undo that")
 	}
 	if p.solved {
 		w.checkpoint, w.changed = checkpoint{w.at, m.scene.Last}, false

@@ -68,7 +68,10 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 	case err == nil && excuse != "":
 		say("notice: %s. Its commands still give the same events.", excuse)
 	case errors.Is(err, engine.ErrDiverged) && excuse != "":
-		say("notice: %s. Its events are NOT VERIFIED: %s.", excuse, err)
+		say("notice: %s. Its events cannot be verified: %s.", excuse, err)
+		for i := range grades {
+			grades[i].Text = "NOT VERIFIED, but " + grades[i].Text
+		}
 	case errors.Is(err, engine.ErrDiverged):
 		for i := range grades {
 			grades[i] = lesson.Grade{Text: fmt.Sprintf("not accepted. The events do not match: %s.", err)}

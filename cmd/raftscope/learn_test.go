@@ -141,6 +141,11 @@ func TestBadHomework(t *testing.T) {
 	c.learn(statusInput, "--check two-facts bare.rsc good.rsc lazy.rsc")
 	c.solve("forged.rsc", "torn-vote", "#!", "crash n1; forge n3 terms=1,2,3,6; start all; advance 1ms; elect n3; advance 9s")
 	c.learn(statusFailed, "--check torn-vote forged.rsc")
+	c.solve("other-key.rsc", "reads", "#!", "write n2 set y 3 wait; read n2 get x wait")
+	c.learn(statusFailed, "--check reads other-key.rsc")
+	c.solve("second-try.rsc", "one-write", "#!", "write n2 set x 1 wait; advance 1s; cut n1 | n2 n3; write n2 set x 2 wait")
+	c.solve("second-try-crash.rsc", "one-write", "#!", "write n2 set x 1 wait; advance 1s; crash n3; write n2 set x 2 wait")
+	c.learn(statusOK, "--check one-write second-try.rsc second-try-crash.rsc")
 	c.solve("fault.rsc", "members", "#!", "crash n2; remove n1; advance 9s")
 	c.learn(statusFailed, "--check members fault.rsc")
 }
@@ -154,6 +159,8 @@ func TestHandout(t *testing.T) {
 	}
 	c.file("img/figure8-1.svg", "mine")
 	c.learn(statusInput, "--handout figure8 --pictures img")
+	c.file("students.txt", "step\n#! Crash n1.\nexpect state n1 CRASHED\n# It took one command.\n")
+	c.learn(statusOK, "--handout students.txt")
 	c.file("wrong.txt", "#? Is there a leader?\nexpect leader\n")
 	c.learn(statusInput, "--handout wrong.txt")
 }
