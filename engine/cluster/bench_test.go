@@ -1,9 +1,11 @@
 package cluster
 
 import (
+	"flag"
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"testing"
 	"time"
 
@@ -14,45 +16,80 @@ import (
 	"raftscope/engine/rawio"
 )
 
-// BenchmarkWorld measures how much faster than real time a cluster of three runs, idle and with ten
-// writes per second, with probes and without (bare). One operation is one virtual second. The
-// settings are those of a debuggee.
-func BenchmarkWorld(b *testing.B) {
-	for _, load := range []struct {
-		name   string
-		writes int // per second
-	}{{"idle", 0}, {"writes10", 10}} {
-		for _, bare := range []bool{true, false} {
-			name := load.name + "/instrumented"
-			if bare {
-				name = load.name + "/bare"
-			}
-			b.Run(name, func(b *testing.B) { benchmarkWorld(b, bare, load.writes) })
-		}
-	}
-}
+var span = flag.Duration("span", time.Minute, "how long each cluster of a benchmark runs, in virtual time")
 
-func benchmarkWorld(b *testing.B, bare bool, writes int) {
-	benchmark(b, bare, func(w *World, leader *node) {
-		began := rawio.Now()
-		for i := 0; i < b.N; i++ {
-			second(w, leader, writes)
-		}
-		real := time.Duration(rawio.Now() - began)
-		b.ReportMetric(float64(b.N)*float64(time.Second)/float64(real), "x-real")
-		b.ReportMetric(float64(real.Nanoseconds())/float64(b.N), "real-ns/op")
+// BenchmarkWorld measures a cluster of three that is idle, and one with ten writes per second.
+func BenchmarkWorld(b *testing.B) {
+	b.Run("idle", func(b *testing.B) {
+		compare(b, func(w *World, _ *node) { w.advance(*span) })
+	})
+	b.Run("writes10", func(b *testing.B) {
+		const writes = 10
+		compare(b, func(w *World, leader *node) {
+			for i := range int(*span / time.Second * writes) {
+				w.request(leader, grammar.Write{Op: grammar.Set, Key: fmt.Sprintf("k%d", i%writes), Args: []string{"v"}}, false)
+				w.advance(time.Second / writes)
+			}
+		})
 	})
 }
 
-// second lets one virtual second pass, with writes spread over it.
-func second(w *World, leader *node, writes int) {
-	for i := range writes {
-		w.request(leader, grammar.Write{Op: grammar.Set, Key: fmt.Sprintf("k%d", i), Args: []string{"v"}}, false)
-		w.advance(time.Second / time.Duration(writes))
+// BenchmarkClients measures a cluster of three with 200 client calls per second.
+func BenchmarkClients(b *testing.B) {
+	compare(b, func(w *World, leader *node) {
+		c := grammar.DefaultClient()
+		c.Rate, c.Mix, c.Node = 200, grammar.Mix{Set: 80, Incr: 20}, leader.name
+		if err := w.startClient(c); err != nil {
+			b.Error(err)
+		}
+		w.advance(*span)
+	})
+}
+
+// compare runs a load on new clusters, with and without probes. It reports the medians of how much
+// faster than real time they run, and of the ratio. The two take turns, because a shared computer
+// changes its speed within seconds, and by more than the probes cost.
+func compare(b *testing.B, load func(w *World, leader *node)) {
+	var probed, bare, ratios []float64
+	for i := 0; b.Loop(); i++ {
+		speeds := map[bool]float64{}
+		for _, isBare := range []bool{i%2 == 0, i%2 != 0} {
+			speeds[isBare] = speed(b, isBare, load)
+		}
+		probed, bare, ratios = append(probed, speeds[false]), append(bare, speeds[true]), append(ratios, speeds[false]/speeds[true])
 	}
-	if writes == 0 {
-		w.advance(time.Second)
+	median := func(all []float64) float64 { return slices.Sorted(slices.Values(all))[len(all)/2] }
+	b.ReportMetric(0, "ns/op") // it includes both clusters
+	b.ReportMetric(median(probed), "x-real")
+	b.ReportMetric(median(bare), "x-real-bare")
+	b.ReportMetric(median(ratios), "of-bare")
+}
+
+// speed returns how much faster than real time a cluster with a leader runs a load. The settings are
+// those of a debuggee.
+func speed(b *testing.B, bare bool, load func(w *World, leader *node)) (factor float64) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	runtime.GC() // the garbage of the last cluster
+	dir, err := datadir.Make()
+	if err != nil {
+		b.Fatal(err)
 	}
+	defer datadir.Remove(dir)
+	Bubble(func() {
+		w := New(grammar.DefaultCluster(), Options{Dir: dir, Bare: bare, GC: true})
+		defer w.Close()
+		w.advance(3 * time.Second)
+		leader := leading(w)
+		if leader == nil {
+			b.Error("no leader after 3 seconds")
+			return
+		}
+		began, from := rawio.Now(), w.Now()
+		load(w, leader)
+		factor = float64(w.Now()-from) / float64(rawio.Now()-began)
+	})
+	return factor
 }
 
 func leading(w *World) *node {
@@ -62,56 +99,4 @@ func leading(w *World) *node {
 		}
 	}
 	return nil
-}
-
-// BenchmarkClients measures how much faster than real time a cluster of three runs with 200 client
-// calls per second. It also checks for leaked goroutines. One operation is one virtual second.
-func BenchmarkClients(b *testing.B) {
-	for _, bare := range []bool{true, false} {
-		name := "instrumented"
-		if bare {
-			name = "bare"
-		}
-		b.Run(name, func(b *testing.B) { benchmarkClients(b, bare) })
-	}
-}
-
-func benchmarkClients(b *testing.B, bare bool) {
-	benchmark(b, bare, func(w *World, leader *node) {
-		c := grammar.DefaultClient()
-		c.Rate, c.Mix, c.Node = 200, grammar.Mix{Set: 80, Incr: 20}, leader.name
-		if err := w.startClient(c); err != nil {
-			b.Error(err)
-		}
-		w.advance(time.Second)
-		before, began := runtime.NumGoroutine(), rawio.Now()
-		w.advance(time.Duration(b.N) * time.Second)
-		real := time.Duration(rawio.Now() - began)
-		b.ReportMetric(float64(b.N)*float64(time.Second)/float64(real), "x-real")
-		b.ReportMetric(float64(real.Nanoseconds())/float64(b.N), "real-ns/op")
-		b.ReportMetric(float64(runtime.NumGoroutine()-before), "more-goroutines")
-	})
-}
-
-// benchmark calls f for a cluster that has a leader.
-func benchmark(b *testing.B, bare bool, f func(w *World, leader *node)) {
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	defer debug.SetGCPercent(debug.SetGCPercent(-1))
-	dir, err := datadir.Make()
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer datadir.Remove(dir)
-	Bubble(func() {
-		w := New(grammar.DefaultCluster(), Options{Dir: dir, Bare: bare, GC: true})
-		w.advance(3 * time.Second)
-		leader := leading(w)
-		if leader == nil {
-			b.Error("no leader after 3 seconds")
-			return
-		}
-		f(w, leader)
-		w.Close()
-	})
-	b.ReportMetric(0, "ns/op") // meaningless, because it is virtual time
 }
