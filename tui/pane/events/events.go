@@ -20,7 +20,7 @@ type Events struct {
 	version uint64
 	scene   uint64       // version of the last scene
 	moment  int          // its View.Events()
-	focused bool         // at the last drawing
+	focused bool         // at the last drawing, or entered since
 	moved   bool         // the machine at the cursor is not selected yet
 	search  *find.Search // for the first or last event that matches; nil: none
 	said    progress     // at the last headline, or the last change of version
@@ -111,6 +111,7 @@ const instantMax = 200
 // Enter implements pane.Pane.
 func (p *Events) Enter(s *pane.Scene) pane.Action {
 	p.follow(s)
+	p.focused = true // Work may have to finish the selection before the next drawing
 	return p.selection(s)
 }
 
@@ -119,7 +120,7 @@ func (p *Events) Enter(s *pane.Scene) pane.Action {
 func (p *Events) selection(s *pane.Scene) pane.Action {
 	p.version++
 	p.list.settle(time.Now().Add(keyBudget))
-	p.moved = p.list.unsure
+	p.moved = p.list.unsure && p.list.t.Events() > 0 // otherwise there is nothing to find
 	if p.moved || !p.list.has() {
 		return nil
 	}

@@ -1,6 +1,7 @@
 package events_test
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -286,5 +287,25 @@ func TestSelectLate(t *testing.T) {
 	}
 	if want := tl.Event(on(p, s)).Machine; selected.Machine != want {
 		t.Errorf("machine %d is selected, and the cursor is on %d", selected.Machine, want)
+	}
+}
+
+// The cockpit only asks for more work after a message. So once the view is not busy, drawing must not make it busy again.
+// That depends on the slice in which the last events are checked, so the runs have many lengths.
+func TestNothingLeftForDrawing(t *testing.T) {
+	all := recordertest.Workload(6000)
+	for n := 4000; n < 6000; n += 50 {
+		tl := replay.NewTimeline()
+		if err := errors.Join(tl.AddKinds(recordertest.Kinds()), tl.Append(all[:n])); err != nil {
+			t.Fatal(err)
+		}
+		s, p := scene(tl.View()), events.New()
+		s.Filter = filter(t, tl, "zzzz")
+		for p.Busy(s) {
+			p.Work(s, 0)
+		}
+		if p.Draw(grid.New(80, 12).All(), s, true); p.Busy(s) {
+			t.Fatalf("with %d events, drawing leaves work", n)
+		}
 	}
 }

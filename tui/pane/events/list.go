@@ -173,7 +173,7 @@ func (l *list) scroll(lines int, until time.Time) (moved bool) {
 // work checks more events for matches.
 func (l *list) work(budget time.Duration) {
 	l.settle(time.Now().Add(budget))
-	if l.index != nil {
-		l.index.Work(budget)
+	if l.index != nil && !l.index.Work(budget) {
+		l.settle(time.Now()) // this is the last slice, and the index now answers at once
 	}
 }
