@@ -26,9 +26,9 @@ func (l *Logs) Removed(earlier *Logs, node string) catalog.Range {
 	return catalog.Range{First: first, Last: last}
 }
 
-// Contents is narrate.Holds, as short as it can be said: "x=10", "no-op", "config".
+// Contents is narrate.Contents, as short as it can be said: "x=10", "no-op", "config".
 func Contents(e *replay.Machine) string {
-	text := narrate.Holds(e)
+	text := narrate.Contents(e)
 	if strings.HasPrefix(text, "configuration") {
 		return "config"
 	}

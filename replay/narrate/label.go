@@ -99,12 +99,12 @@ func entryLabel(m replay.MachineView) Label {
 	if !ok {
 		return Label{"entry", m.Label()}
 	}
-	return Label{"entry " + itoa(index), Holds(m.Machine)}
+	return Label{"entry " + itoa(index), Contents(m.Machine)}
 }
 
-// Holds returns what an entry holds: "x=10", "no-op". It is empty for forged entries like "index5=term2", which only
+// Contents returns what an entry holds: "x=10", "no-op". It is empty for forged entries like "index5=term2", which only
 // repeat their position.
-func Holds(e *replay.Machine) string {
+func Contents(e *replay.Machine) string {
 	text := strings.TrimPrefix(e.Label(), "set ")
 	if term, index, _ := e.Position(); strings.HasPrefix(text, "index") && text == "index"+itoa(index)+"=term"+itoa(term) {
 		return ""
