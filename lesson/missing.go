@@ -110,8 +110,9 @@ func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
 		return a + ", and " + b
 	case cond.Order:
 		var steps []string
+		texts := stepTexts(c.Steps)
 		for _, s := range c.Steps {
-			steps = append(steps, stepTexts(c.Steps)[s])
+			steps = append(steps, texts[s])
 		}
 		return "the order must be that " + strings.Join(steps, ", then ")
 	case cond.Index, cond.Leader, cond.NodeState, cond.LogsEqual, cond.StatesEqual:

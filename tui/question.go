@@ -93,7 +93,7 @@ func (m *Model) typeDigit(digit int) tea.Cmd {
 	q, r := m.question(), &m.lesson().reply
 	m.message = message{}
 	switch choice := strings.IndexByte(choiceKeys, byte('0'+digit)); {
-	case q.Form != lesson.Number && choice >= len(q.Choices):
+	case q.Form != lesson.Number && (choice < 0 || choice >= len(q.Choices)):
 		m.sayHowToAnswer()
 	case q.Form != lesson.Number:
 		return m.pickChoice(choice)

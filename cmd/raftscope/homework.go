@@ -70,7 +70,7 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 	case errors.Is(err, engine.ErrDiverged) && excuse != "":
 		say("notice: %s. Its events cannot be verified: %s.", excuse, err)
 		for i := range grades {
-			grades[i].Text = "NOT VERIFIED, but " + grades[i].Text
+			grades[i].Text = "(NOT VERIFIED) " + grades[i].Text
 		}
 	case errors.Is(err, engine.ErrDiverged):
 		for i := range grades {
