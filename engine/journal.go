@@ -1,9 +1,10 @@
 package engine
 
 import (
-	"context"
 	"errors"
 	"fmt"
+	"sort"
+	"sync/atomic"
 
 	"raftscope/engine/cluster"
 	"raftscope/engine/grammar"
@@ -11,100 +12,103 @@ import (
 	"raftscope/sm"
 )
 
-// ErrDiverged: the commands of a run gave other events than before.
-var ErrDiverged = errors.New("the commands give another run")
-
-// Journal has the commands that lead to a moment of a run.
+// Journal has the commands that lead to a moment of a run. It is all that a branch needs: Resume
+// makes the timeline and the process from it.
 type Journal struct {
-	Cluster  grammar.Cluster
-	Commands []grammar.Command
+	Cluster grammar.Cluster
+	Lines   []Line
 
-	// ends says where each command ended. A run does not say which commands were interrupted, but
-	// time only passes during commands. So each one ends where the next one begins.
-	ends []cluster.Moment
-	past replay.View
+	past    replay.View
+	reached atomic.Int64 // virtual time, while the journal runs
 }
 
-// JournalOf returns the journal up to a moment. It fails if events are missing, or if the run did
-// not come from commands that this version knows.
+// Line is a command of a journal.
+type Line struct {
+	Command grammar.Command
+	// Start and End are where it began and ended. A run does not say which commands were
+	// interrupted, but time only passes during commands. So each one ends where the next one begins.
+	Start, End cluster.Moment
+}
+
+// JournalOf returns the journal up to a moment. A command cannot take effect in the middle of an
+// instant, so the journal may have a few more events: see Journal.Past. JournalOf fails if events are
+// missing, or if the run did not come from commands that this version knows.
 func JournalOf(v replay.View) (*Journal, error) {
-	if v.Missing() > 0 {
-		return nil, errors.New("events are missing")
+	v = momentOf(v)
+	if err := Resumable(v); err != nil {
+		return nil, err
 	}
-	var all []grammar.Command
-	var starts []cluster.Moment
-	for i := range v.Events() {
-		e := v.Timeline().Event(i)
-		if e.Type != sm.Command {
-			continue
-		}
-		cmds, err := grammar.ParseLine(1, e.Text)
-		if err != nil || len(cmds) != 1 {
+	var lines []Line
+	for _, at := range v.Commands() {
+		e := v.Timeline().Event(int(at))
+		c := grammar.Recorded(e.Text)
+		if c == nil {
 			return nil, fmt.Errorf("event %d is an unknown command, %q", e.Seq, replay.Clip(e.Text, 60))
 		}
-		all, starts = append(all, cmds[0]), append(starts, cluster.Moment{At: e.At, Events: i})
+		start := cluster.Moment{At: e.At, Events: int(at)}
+		if n := len(lines); n > 0 {
+			lines[n-1].End = start
+		}
+		lines = append(lines, Line{Command: c, Start: start, End: cluster.Moment{At: v.Now(), Events: v.Events()}})
 	}
-	if len(all) == 0 {
-		return nil, errors.New("the run has no commands")
-	}
-	c, ok := all[0].(grammar.Cluster)
+	c, ok := lines[0].Command.(grammar.Cluster)
 	if !ok {
 		return nil, errors.New("the run does not begin with the command cluster")
 	}
-	starts = append(starts, cluster.Moment{At: v.Now(), Events: v.Events()})
-	return &Journal{Cluster: c, Commands: all[1:], ends: starts[2:], past: v}, nil
+	return &Journal{Cluster: c, Lines: lines[1:], past: v}, nil
 }
 
-// Resume runs a journal in a new session, and returns the session at the journal's moment. It
-// compares each event with the first run, and fails with ErrDiverged at the first one that differs.
-func Resume(ctx context.Context, j *Journal, opt SessionOptions) (*Session, error) {
-	same := &comparison{past: j.past, out: opt.Out}
-	opt.Out = same
-	s, err := Start(j.Cluster, opt)
-	if err != nil {
-		return nil, err
+// momentOf returns the first moment from v on at which a command can take effect: the end of the
+// instant, or the next command in it.
+func momentOf(v replay.View) replay.View {
+	t := v.Timeline()
+	if v.Events() == t.Events() {
+		return v
 	}
-	stop := context.AfterFunc(ctx, s.Kill)
-	for i := 0; i < len(j.Commands) && err == nil; i++ {
-		err = s.doUntil(j.Commands[i], j.ends[i])
-		if errors.Is(err, ErrInterrupted) || errors.As(err, new(*CommandError)) {
-			err = nil // the events show whether it ended like this before
+	n := max(1, v.Events())
+	for end := t.EndOfInstant(n - 1); n < end && t.Event(n).Type != sm.Command; {
+		n++
+	}
+	now := max(v.Now(), t.At(n).Now())
+	// An instant ends with the command that leaves it. That one belongs to the old future.
+	for ; n > 1; n-- {
+		if e := t.Event(n - 1); e.Type != sm.Command || e.At < now || !grammar.Waits(grammar.Recorded(e.Text)) {
+			break
 		}
 	}
+	return t.At(n).Later(now)
+}
+
+// Resumable says why a run has no journal up to a moment, or returns nil. It is fast, because it does
+// not read the commands.
+func Resumable(v replay.View) error {
+	v = momentOf(v)
+	intact := sort.Search(v.Events(), func(i int) bool { return v.Timeline().At(i+1).Missing() > 0 })
 	switch {
-	case !stop():
-		err = ctx.Err()
-	case err == nil && same.events < j.past.Events():
-		err = same.diverged()
+	case intact == 0 && v.Events() > 0:
+		return errors.New("the first events of the run are missing")
+	case intact < v.Events():
+		return fmt.Errorf("events are missing after event %d, expected a moment before that", intact)
+	case len(v.Commands()) == 0:
+		return errors.New("the run has no commands, expected one of raftscope's own cluster")
 	}
-	if err != nil {
-		return nil, errors.Join(err, s.Close())
-	}
-	s.opt.Out = same.out
-	return s, nil
+	return nil
 }
 
-// comparison is a sink that expects the events of an earlier run.
-type comparison struct {
-	past   replay.View
-	events int     // how many were equal
-	out    sm.Sink // gets them next; may be nil
+// Past returns the run that the journal gives.
+func (j *Journal) Past() replay.View { return j.past }
+
+// Files returns the paths of the files that its commands read.
+func (j *Journal) Files() []string {
+	all := make([]grammar.Command, len(j.Lines))
+	for i, line := range j.Lines {
+		all[i] = line.Command
+	}
+	return grammar.FilesRead(all)
 }
 
-// Take implements sm.Sink.
-func (c *comparison) Take(events []sm.Event) error {
-	for _, e := range events[:min(len(events), c.past.Events()-c.events)] {
-		if !sm.SameEvent(e, c.past.Timeline().Event(c.events)) {
-			return c.diverged()
-		}
-		c.events++
-	}
-	if c.out == nil {
-		return nil
-	}
-	return c.out.Take(events)
-}
-
-func (c *comparison) diverged() error {
-	return fmt.Errorf("%w from event %d on", ErrDiverged, c.past.Timeline().Event(c.events).Seq)
+// Progress returns how much of its virtual time a running journal has repeated, from 0 to 1. It may
+// be called from any goroutine.
+func (j *Journal) Progress() float64 {
+	return min(1, float64(j.reached.Load())/float64(max(1, j.past.Now())))
 }

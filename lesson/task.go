@@ -76,7 +76,7 @@ func (task *Task) Steps() []grammar.Command {
 // Par returns the number of actions in the solution.
 func (task *Task) Par() (n int) {
 	for _, c := range task.Solution {
-		if acts(c) {
+		if grammar.Acts(c) {
 			n++
 		}
 	}
@@ -100,7 +100,7 @@ func (task *Task) GiveUp() grammar.Note {
 // Actions returns the commands between two moments that do more than let time pass.
 func Actions(t *replay.Timeline, from, to int) (all []string) {
 	for _, c := range commands(t, from, to) {
-		if acts(c) {
+		if grammar.Acts(c) {
 			all = append(all, c.String())
 		}
 	}
@@ -110,21 +110,10 @@ func Actions(t *replay.Timeline, from, to int) (all []string) {
 // commands yields the commands between two moments, with the positions of their events.
 func commands(t *replay.Timeline, from, to int) iter.Seq2[int, grammar.Command] {
 	return func(yield func(int, grammar.Command) bool) {
-		for i := from; i < to; i++ {
-			if e := t.Event(i); e.Type == sm.Command {
-				if all, _ := grammar.ParseLine(1, e.Text); len(all) == 1 && !yield(i, all[0]) {
-					return
-				}
+		for _, at := range t.At(to).Commands()[len(t.At(min(from, to)).Commands()):] {
+			if c := grammar.Recorded(t.Event(int(at)).Text); c != nil && !yield(int(at), c) {
+				return
 			}
 		}
 	}
-}
-
-func acts(c grammar.Command) bool {
-	switch c.(type) {
-	case grammar.Run, grammar.RunUntil, grammar.Step, grammar.Finish, grammar.Advance, grammar.Note,
-		grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
-		return false
-	}
-	return !Silent(c)
 }

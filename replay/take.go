@@ -48,6 +48,7 @@ func (t *Timeline) take(e *sm.Event) (refused string) {
 		t.end(m, e.Type, at)
 		t.updatePending(m, e, at)
 	case sm.Command:
+		t.commands.append(at)
 		t.noteCommand(e, at)
 	case sm.Note:
 		t.forged(e, at)

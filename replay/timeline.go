@@ -42,6 +42,7 @@ type Timeline struct {
 	instants   list[uint32] // the first event of each instant
 	pendings   openings     // machines of all kinds that may be in flight, see updatePending
 	held       openings     // held machines
+	commands   list[uint32]
 	cutting    list[uint32] // commands that cut or heal links
 	faults     list[uint32] // commands that inject a fault
 	cuts       atomic.Pointer[cutSet]

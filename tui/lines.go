@@ -66,7 +66,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 				}
 				return m.carryOut(rest, true, then)
 			}})
-		case !movesTime(c) && !isBreak(c):
+		case !grammar.Waits(c) && !isBreak(c):
 			return m.onlyNow(func() tea.Cmd {
 				return m.do(job{cmd: c, after: func(Report) tea.Cmd { return next() }})
 			})
@@ -211,16 +211,6 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 		return false, false
 	}
 	return true, true
-}
-
-// movesTime reports whether a command only advances time. In the past, such a command moves
-// the cursor.
-func movesTime(c grammar.Command) bool {
-	switch c.(type) {
-	case grammar.Run, grammar.RunUntil, grammar.Step, grammar.Finish, grammar.Advance:
-		return true
-	}
-	return false
 }
 
 func isBreak(c grammar.Command) bool {

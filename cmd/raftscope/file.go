@@ -62,13 +62,3 @@ func readScenario(name string, in io.Reader) (*grammar.File, error) {
 	}
 	return grammar.ParseFile(name, text)
 }
-
-// filesRead returns the paths of the files that commands read.
-func filesRead(all []grammar.Command) (paths []string) {
-	for _, c := range all {
-		if forge, ok := c.(grammar.Forge); ok && forge.From != "" {
-			paths = append(paths, forge.From)
-		}
-	}
-	return paths
-}

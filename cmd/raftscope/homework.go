@@ -97,22 +97,19 @@ func rerun(ctx context.Context, l *lesson.Lesson, run replay.View) error {
 	if j.Cluster.String() != l.File.Cluster.String() {
 		return fmt.Errorf("the run begins with %q, expected %q", j.Cluster, l.File.Cluster)
 	}
-	allowed := filesRead(l.File.Commands())
-	for _, file := range filesRead(j.Commands) {
+	allowed := grammar.FilesRead(l.File.Commands())
+	for _, file := range j.Files() {
 		if !slices.Contains(allowed, file) {
 			return fmt.Errorf("the run reads the file %s, expected only files that the lesson reads", file)
 		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, rerunMax)
 	defer cancel()
-	session, err := engine.Resume(ctx, j, engine.SessionOptions{Base: filepath.Dir(l.File.Name)})
+	_, err = j.Rerun(ctx, engine.SessionOptions{Base: filepath.Dir(l.File.Name)})
 	if errors.Is(err, context.DeadlineExceeded) {
 		return fmt.Errorf("its commands were still running after %s, expected a shorter run", grammar.FormatDuration(rerunMax))
 	}
-	if err != nil {
-		return err
-	}
-	return session.Close()
+	return err
 }
 
 // whyRunsDiffer says why the commands of an honest recording may give other events here. It is empty if they must not.

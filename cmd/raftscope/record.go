@@ -67,7 +67,7 @@ func (f *recordFlags) checkInputs(scenario *grammar.File) error {
 		return nil // nothing to overwrite; create reports other problems
 	}
 	reads := []string{scenario.Name}
-	for _, path := range filesRead(scenario.Commands()) {
+	for _, path := range grammar.FilesRead(scenario.Commands()) {
 		reads = append(reads, path, filepath.Join(filepath.Dir(scenario.Name), path))
 	}
 	for _, path := range reads {

@@ -61,11 +61,16 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 			if err := w.check(); err != nil {
 				return err
 			}
-			if w.limit != nil && w.Now() >= w.limit.At && w.past.events >= w.limit.Events {
+		}
+		to := end
+		if w.limit != nil && w.past.events >= w.limit.Events { // only time is left to pass
+			left := time.Duration(w.limit.At - w.Now())
+			if left <= 0 {
 				return ErrInterrupted
 			}
+			to = time.Now().Add(min(left, time.Until(end)))
 		}
-		w.next(end)
+		w.next(to)
 	}
 }
 

@@ -89,19 +89,10 @@ func (c command) lines(end sm.Time) (all []string) {
 	}
 	if did := withoutWait(cmds[0]); did != nil {
 		all = append(all, did.String())
-	} else if !c.failed && !onlyWaits(cmds[0]) {
+	} else if !c.failed && !grammar.Waits(cmds[0]) {
 		all = append(all, c.text)
 	}
 	return append(all, grammar.Advance{Duration: max(spent, grammar.DurationMin)}.String())
-}
-
-// onlyWaits reports whether a command only lets time pass.
-func onlyWaits(cmd grammar.Command) bool {
-	switch cmd.(type) {
-	case grammar.Advance, grammar.RunUntil, grammar.Run, grammar.Step, grammar.Finish:
-		return true
-	}
-	return false
 }
 
 // withoutWait removes the last word "wait" from a command. It returns nil if there is none.

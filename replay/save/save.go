@@ -38,24 +38,14 @@ func write(ctx context.Context, path string, v replay.View, opt Options) error {
 	})
 }
 
-// batch is how many events are written between two checks of the context, which takes about a
-// millisecond.
-const batch = 1 << 12
-
 // fill writes the kinds and all events. If the recorder itself fails, only Close returns that error.
 func fill(ctx context.Context, rec *recorder.File, v replay.View) error {
-	t, all := v.Timeline(), v.Events()
-	if err := rec.WriteKinds(kindsOf(t)); err != nil {
+	if err := rec.WriteKinds(kindsOf(v.Timeline())); err != nil {
 		return err
 	}
-	events := make([]sm.Event, 0, min(batch, all))
-	for written := 0; written < all && rec.Err() == nil; {
-		if err := ctx.Err(); err != nil {
+	for events := range v.Batches() {
+		if err := ctx.Err(); err != nil || rec.Err() != nil {
 			return err
-		}
-		events = events[:0]
-		for ; written < all && len(events) < batch; written++ {
-			events = append(events, t.Event(written))
 		}
 		if err := rec.Take(events); err != nil {
 			return err

@@ -1,0 +1,135 @@
+package engine
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"raftscope/replay"
+)
+
+// restAfter is how long a moment must stay the same before Ahead prepares it. A user who holds a key
+// passes many moments.
+const restAfter = 200 * time.Millisecond
+
+// Ahead resumes a run while the user still looks at its past, so that the session is ready when the
+// user acts. It prepares one moment at a time. Its methods may be called from any goroutine.
+type Ahead struct {
+	Options SessionOptions
+
+	mu      sync.Mutex
+	newest  *attempt // may be nil
+	taken   *attempt // the last one that Resume waited for; may be nil
+	running sync.WaitGroup
+	closed  bool
+}
+
+// attempt is a Resume in the background.
+type attempt struct {
+	at      replay.View
+	journal atomic.Pointer[Journal] // nil until it begins
+	cancel  context.CancelFunc
+	hurry   chan struct{} // closed when somebody waits for the session
+	done    chan resumed  // not buffered: if nobody takes the session, the attempt closes it
+	over    <-chan struct{}
+}
+
+type resumed struct {
+	session *Session
+	err     error
+}
+
+// Prepare begins to resume a run at a moment, and returns at once. With the zero View, it only gives
+// up the moment before.
+func (a *Ahead) Prepare(at replay.View) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.prepare(at)
+}
+
+func (a *Ahead) prepare(at replay.View) {
+	if at.Timeline() != nil {
+		at = momentOf(at)
+	}
+	if old := a.newest; old != nil {
+		if old.at == at {
+			return
+		}
+		old.cancel()
+		a.newest = nil
+	}
+	if at.Timeline() == nil || a.closed {
+		return
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	next := &attempt{at: at, cancel: cancel, hurry: make(chan struct{}), done: make(chan resumed), over: ctx.Done()}
+	a.newest = next
+	a.running.Go(func() { next.run(ctx, a.Options) })
+}
+
+// Resume returns a session at a moment. It fails like JournalOf and Resume.
+func (a *Ahead) Resume(ctx context.Context, at replay.View) (*Session, error) {
+	a.mu.Lock()
+	a.prepare(at)
+	t := a.newest
+	a.newest, a.taken = nil, t
+	a.mu.Unlock()
+	if t == nil {
+		return nil, context.Canceled // it is closed
+	}
+	defer t.cancel()
+	close(t.hurry)
+	select {
+	case r := <-t.done:
+		return r.session, r.err
+	case <-t.over:
+		return nil, context.Canceled
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// Progress returns how far Resume has come, from 0 to 1.
+func (a *Ahead) Progress() float64 {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.taken == nil || a.taken.journal.Load() == nil {
+		return 0
+	}
+	return a.taken.journal.Load().Progress()
+}
+
+// Close ends everything that is being prepared or resumed, and waits for that.
+func (a *Ahead) Close() {
+	a.mu.Lock()
+	a.closed = true
+	a.prepare(replay.View{})
+	if a.taken != nil {
+		a.taken.cancel()
+	}
+	a.mu.Unlock()
+	a.running.Wait()
+}
+
+func (t *attempt) run(ctx context.Context, opt SessionOptions) {
+	select {
+	case <-ctx.Done():
+		return
+	case <-t.hurry:
+	case <-time.After(restAfter):
+	}
+	var s *Session
+	j, err := JournalOf(t.at)
+	if err == nil {
+		t.journal.Store(j)
+		s, err = Resume(ctx, j, opt)
+	}
+	select {
+	case t.done <- resumed{s, err}:
+	case <-ctx.Done():
+		if s != nil {
+			s.Close()
+		}
+	}
+}

@@ -1,0 +1,39 @@
+package grammar
+
+// Waits reports whether a command only lets time pass.
+func Waits(c Command) bool {
+	switch c.(type) {
+	case Run, RunUntil, Step, Finish, Advance:
+		return true
+	}
+	return false
+}
+
+// Acts reports whether a command changes what the cluster does. Commands that wait, look, note or
+// set breakpoints do not.
+func Acts(c Command) bool {
+	switch c.(type) {
+	case Cluster, Note, Break, Enable, Disable, Delete, Expect, Print:
+		return false
+	}
+	return !Waits(c)
+}
+
+// FilesRead returns the paths of the files that commands read.
+func FilesRead(all []Command) (paths []string) {
+	for _, c := range all {
+		if forge, ok := c.(Forge); ok && forge.From != "" {
+			paths = append(paths, forge.From)
+		}
+	}
+	return paths
+}
+
+// Recorded parses a command as a run has recorded it. It returns nil if this version does not know it.
+func Recorded(text string) Command {
+	all, err := ParseLine(1, text)
+	if err != nil || len(all) != 1 {
+		return nil
+	}
+	return all[0]
+}

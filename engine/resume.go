@@ -1,0 +1,174 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// ErrDiverged: the commands of a run gave other events than before.
+var ErrDiverged = errors.New("the commands give another run")
+
+// triesMax is how often a journal runs before it counts as diverged. On a busy machine, the system
+// can change the order of raft's goroutines.
+const triesMax = 3
+
+// Resume returns a new session at a journal's moment, with a timeline of its own. It fails with
+// ErrDiverged if the journal gives other events than before, and says where.
+func Resume(ctx context.Context, j *Journal, opt SessionOptions) (*Session, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	t, copied := replay.NewTimeline(), make(chan error, 1)
+	go func() { copied <- fill(ctx, t, j.past) }()
+	s, err := j.repeat(ctx, opt, nil)
+	if err != nil {
+		return nil, err
+	}
+	if err = <-copied; err == nil {
+		err = s.adopt(t)
+	}
+	if err == nil && opt.Out != nil {
+		err = s.Record(opt.Out)
+	}
+	if err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
+}
+
+// Reopen returns a session that continues where a closed one has stopped, with the same timeline and
+// options. It fails like Resume.
+func (s *Session) Reopen(ctx context.Context) (*Session, error) {
+	j, err := JournalOf(s.timeline.View().Later(s.Now()))
+	if err != nil {
+		return nil, err
+	}
+	next, err := j.repeat(ctx, s.opt, nil)
+	if err != nil {
+		return nil, err
+	}
+	next.opt.Out = s.opt.Out
+	if err := next.adopt(s.timeline); err != nil {
+		return nil, errors.Join(err, next.Close())
+	}
+	return next, nil
+}
+
+// Rerun runs a journal from its beginning, and returns how each line ended: with nil, ErrInterrupted or a
+// *CommandError. It fails like Resume.
+func (j *Journal) Rerun(ctx context.Context, opt SessionOptions) (results []error, err error) {
+	results = make([]error, len(j.Lines))
+	s, err := j.repeat(ctx, opt, results)
+	if err != nil {
+		return nil, err
+	}
+	return results, s.Close()
+}
+
+// Tries returns how often the session's process had to start until it repeated its journal.
+func (s *Session) Tries() int { return s.tries }
+
+// fill copies a run into an empty timeline.
+func fill(ctx context.Context, t *replay.Timeline, past replay.View) error {
+	defer t.EndInstant()
+	err := t.AddKinds(KindSpecs())
+	for events := range past.Batches() {
+		if err != nil || ctx.Err() != nil {
+			break
+		}
+		err = t.AppendPart(events)
+	}
+	return errors.Join(err, ctx.Err())
+}
+
+// adopt ends a repetition. t has the events that were repeated.
+func (s *Session) adopt(t *replay.Timeline) error {
+	defer t.EndInstant()
+	rest := s.again.rest
+	s.timeline, s.again = t, nil
+	return s.keep(rest)
+}
+
+// repeat returns a session whose debuggee has repeated the journal. It has no timeline yet. results
+// gets the result of each line, and may be nil.
+func (j *Journal) repeat(ctx context.Context, opt SessionOptions, results []error) (s *Session, err error) {
+	opt.Out = nil
+	for try := 1; try <= triesMax; try++ {
+		if s, err = j.try(ctx, opt, results); err == nil {
+			s.tries = try
+		}
+		if !errors.Is(err, ErrDiverged) {
+			break
+		}
+	}
+	return s, err
+}
+
+func (j *Journal) try(ctx context.Context, opt SessionOptions, results []error) (*Session, error) {
+	again := &repetition{journal: j}
+	s, err := launch(j.Cluster, opt, again)
+	if err != nil {
+		return nil, err
+	}
+	stop := context.AfterFunc(ctx, s.Kill)
+	for i := 0; i < len(j.Lines) && err == nil; i++ {
+		err = s.DoUntil(j.Lines[i].Command, j.Lines[i].End)
+		if results != nil {
+			results[i] = err
+		}
+		if errors.Is(err, ErrInterrupted) || errors.As(err, new(*CommandError)) {
+			err = nil // the events show whether it ended like this before
+		}
+	}
+	switch {
+	case !stop():
+		err = ctx.Err()
+	case err == nil && again.events < j.past.Events():
+		err = again.diverged()
+	}
+	if err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
+}
+
+// repetition compares the events of a debuggee with those of an earlier run.
+type repetition struct {
+	journal *Journal
+	events  int        // how many were equal
+	rest    []sm.Event // of the last instant, if the earlier run was cut off in the middle of it
+}
+
+func (r *repetition) take(events []sm.Event) error {
+	past := r.journal.past
+	for _, e := range events {
+		switch {
+		case r.events == past.Events() && e.At <= past.Now():
+			r.rest = append(r.rest, e)
+		case r.events == past.Events() || !sm.SameEvent(e, past.Timeline().Event(r.events)):
+			return r.diverged()
+		default:
+			r.events++
+		}
+		r.journal.reached.Store(int64(e.At))
+	}
+	return nil
+}
+
+// diverged returns the error about the next event.
+func (r *repetition) diverged() error {
+	t := r.journal.past.Timeline()
+	if r.events == r.journal.past.Events() {
+		return fmt.Errorf("%w: it has more than %s", ErrDiverged, replay.Plural(r.events, "event"))
+	}
+	e := t.Event(r.events)
+	err := fmt.Errorf("%w from event %d on, at %s", ErrDiverged, e.Seq, strings.TrimSpace(replay.Seconds(e.At)))
+	if files := r.journal.Files(); len(files) > 0 {
+		return fmt.Errorf("%w. They read %s, which may have changed or moved since then", err, replay.Clip(files[0], 200))
+	}
+	return fmt.Errorf("%w. The event was: %s", err, replay.Clip(t.Describe(r.events, false), 100))
+}

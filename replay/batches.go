@@ -1,0 +1,32 @@
+package replay
+
+import (
+	"iter"
+
+	"raftscope/sm"
+)
+
+// batchEvents is the size of a batch. Reading one takes a fraction of a millisecond.
+const batchEvents = 1 << 11
+
+// Batches yields all events, a few thousand at a time. It reuses the slice.
+func (v View) Batches() iter.Seq[[]sm.Event] {
+	return func(yield func([]sm.Event) bool) {
+		batch := make([]sm.Event, 0, min(batchEvents, v.Events()))
+		for from := 0; from < v.Events(); from += len(batch) {
+			batch = batch[:0]
+			for i := from; i < min(from+batchEvents, v.Events()); i++ {
+				batch = append(batch, v.t.Event(i))
+			}
+			if !yield(batch) {
+				return
+			}
+		}
+	}
+}
+
+// Commands returns the positions of all commands. The caller must not change the slice.
+func (v View) Commands() []uint32 {
+	all := v.t.commands.all()
+	return all[:before(all, v.n)]
+}
