@@ -7,6 +7,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
+// Fate returns what became of an entry, as one of the Fate constants. Unlike Outcome, it also works
+// for entries that no client wrote. It is empty if the machine is no entry of this view.
+func (v View) Fate(entry *Machine) string {
+	if m := v.Of(entry); !m.Known() || m.model() != catalog.Entry || m.key == nil {
+		return ""
+	}
+	return v.fate(entry)
+}
+
 // fate returns what became of an entry, considering its copies on all nodes and in all lives. A
 // node that committed or applied it only counts while it still has it.
 func (v View) fate(entry *Machine) string {
