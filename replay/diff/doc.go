@@ -1,0 +1,11 @@
+// Package diff compares two runs side by side.
+//
+// It finds the moment at which they part, and then compares what clients were told, the entries
+// and the leaders. It never aligns messages or disk operations: one retry, or another leader,
+// shifts them all.
+//
+//	d := diff.Of(diff.Run{Name: "a.rsc", View: a}, diff.Run{Name: "b.rsc", View: b})
+//	if !d.Same() {
+//		fmt.Print(d.Text(80))
+//	}
+package diff

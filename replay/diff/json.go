@@ -1,0 +1,80 @@
+package diff
+
+import (
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// JSON is a diff for programs. Later versions may add fields, but never change one.
+type JSON struct {
+	Same      bool      `json:"same"`
+	Sentence  string    `json:"sentence"`
+	Caveats   []string  `json:"caveats,omitempty"`
+	SameUntil *sm.Time  `json:"same_until,omitempty"` // if the runs differ, but begin the same
+	A         RunJSON   `json:"a"`
+	B         RunJSON   `json:"b"`
+	Calls     ListJSON  `json:"calls"`
+	Entries   *ListJSON `json:"entries,omitempty"`
+	Leaders   *ListJSON `json:"leaders,omitempty"`
+}
+
+// RunJSON is one of the two runs.
+type RunJSON struct {
+	Name    string            `json:"name"`
+	Events  int               `json:"events"`
+	Last    sm.Time           `json:"last"`
+	Command *replay.EventJSON `json:"command,omitempty"` // the first that acts after the runs part
+	Change  *replay.EventJSON `json:"change,omitempty"`  // the first other event that differs
+}
+
+// ListJSON compares the calls, the entries or the leaders.
+type ListJSON struct {
+	Equal       int        `json:"equal"`
+	Alike       int        `json:"alike"` // the same outcome, but at another time, node or index
+	Differences []PairJSON `json:"differences"`
+}
+
+// PairJSON is an item that differs, or that only one run has.
+type PairJSON struct {
+	A *Item `json:"a,omitempty"`
+	B *Item `json:"b,omitempty"`
+}
+
+// JSON returns the diff with all of its differences.
+func (d *Diff) JSON() JSON {
+	j := JSON{Same: d.Same(), Sentence: d.parting.sentence(), Caveats: d.caveats(), A: d.runJSON(0), B: d.runJSON(1), Calls: listJSON(d.calls)}
+	if !j.Same && d.parting.shared {
+		j.SameUntil = new(d.parting.at())
+	}
+	if d.haveRoles() {
+		j.Entries, j.Leaders = new(listJSON(d.entries)), new(listJSON(d.leaders))
+	}
+	return j
+}
+
+func (d *Diff) runJSON(s int) RunJSON {
+	r := d.runs[s]
+	j := RunJSON{Name: r.Name, Events: r.View.Events(), Last: r.View.Now()}
+	if i := d.parting.command(s); i >= 0 {
+		j.Command = new(r.View.Timeline().EventJSON(i, false))
+	}
+	if !d.effect.ended(s) {
+		j.Change = new(r.View.Timeline().EventJSON(d.effect.next[s], false))
+	}
+	return j
+}
+
+func listJSON(all []pair) ListJSON {
+	j := ListJSON{Differences: []PairJSON{}}
+	for _, p := range all {
+		switch p.likeness() {
+		case equal:
+			j.Equal++
+		case alike:
+			j.Alike++
+		case different:
+			j.Differences = append(j.Differences, PairJSON{p[0], p[1]})
+		}
+	}
+	return j
+}

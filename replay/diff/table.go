@@ -1,0 +1,115 @@
+package diff
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"raftscope/replay"
+)
+
+const (
+	widthMin = 40
+	indent   = "  " // before the rows of a list
+	between  = "  " // between columns
+)
+
+// table has a column for what a row is about, and one for each run.
+type table struct{ rows []row }
+
+type row struct {
+	cells  []string // nil for a line across all columns
+	margin string   // before such a line
+	line   string
+	rule   bool // underlines the columns of the runs
+}
+
+func (t *table) add(about string, cell func(s int) string) {
+	t.rows = append(t.rows, row{cells: []string{about, cell(0), cell(1)}})
+}
+
+func (t *table) say(line string)  { t.rows = append(t.rows, row{line: line}) }
+func (t *table) note(line string) { t.rows = append(t.rows, row{margin: indent, line: line}) }
+func (t *table) rule()            { t.rows = append(t.rows, row{rule: true}) }
+
+// widths returns the width of the first column, and that of each of the others.
+func (t *table) widths(width int) (first, other int) {
+	for _, r := range t.rows {
+		if r.cells == nil {
+			continue
+		}
+		first = max(first, utf8.RuneCountInString(r.cells[0]))
+		for line := range strings.SplitSeq(r.cells[1]+"\n"+r.cells[2], "\n") {
+			other = max(other, utf8.RuneCountInString(line))
+		}
+	}
+	width -= 2 * len(between)
+	first = min(first, max(width/4, width-2*other))
+	return first, min(other, (width-first)/2)
+}
+
+// text clips the first column, and wraps everything else.
+func (t *table) text(width int) string {
+	width = max(width, widthMin)
+	first, other := t.widths(width)
+	var b strings.Builder
+	put := func(about, left, right string) {
+		b.WriteString(strings.TrimRight(pad(about, first)+between+pad(left, other)+between+right, " ") + "\n")
+	}
+	for _, r := range t.rows {
+		switch {
+		case r.rule:
+			put("", strings.Repeat("─", other), strings.Repeat("─", other))
+		case r.cells == nil:
+			for _, line := range wrap(r.line, width-len(r.margin)) {
+				b.WriteString(r.margin + line + "\n")
+			}
+		default:
+			about, left, right := r.cells[:1], wrap(r.cells[1], other), wrap(r.cells[2], other)
+			if utf8.RuneCountInString(about[0]) > first {
+				about = []string{replay.Clip(about[0], first-1)}
+			}
+			for i := range max(len(left), len(right)) {
+				put(nth(about, i), nth(left, i), nth(right, i))
+			}
+		}
+	}
+	return b.String()
+}
+
+func pad(s string, width int) string {
+	return s + strings.Repeat(" ", max(0, width-utf8.RuneCountInString(s)))
+}
+
+func nth(lines []string, i int) string {
+	if i < len(lines) {
+		return lines[i]
+	}
+	return ""
+}
+
+// wrap breaks a text into lines, at spaces where it can. It keeps a number and its unit together.
+func wrap(text string, width int) (lines []string) {
+	for line := range strings.SplitSeq(text, "\n") {
+		rest := []rune(line)
+		for len(rest) > width {
+			end := width
+			for end > 0 && (rest[end] != ' ' || isUnit(rest[end+1:])) {
+				end--
+			}
+			next := end + 1
+			if end == 0 {
+				end, next = width, width
+			}
+			lines, rest = append(lines, string(rest[:end])), rest[next:]
+		}
+		lines = append(lines, string(rest))
+	}
+	return lines
+}
+
+// isUnit reports whether a text begins with a unit of time.
+func isUnit(text []rune) bool {
+	word, _, _ := strings.Cut(string(text[:min(len(text), 4)]), " ")
+	word = strings.TrimRight(word, ".,")
+	return word == "s" || word == "ms" || word == "µs"
+}
