@@ -6,6 +6,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 )
 
@@ -21,6 +22,29 @@ type Controller interface {
 	Now() sm.Time
 }
 
+// Brancher starts clusters at earlier moments of runs. Only Branch is called in the background, and all
+// other methods return at once.
+type Brancher interface {
+	// Check says why no branch can begin at a moment, or returns nil.
+	Check(at replay.View) error
+	// Prepare says that Branch may soon be called for a moment. The zero View takes that back.
+	Prepare(at replay.View)
+	// Branch returns a cluster that stands at a moment, or at the end of its instant, and its run so far.
+	// There is only one call at a time, and no command runs meanwhile.
+	Branch(ctx context.Context, at replay.View, number int) (*replay.Timeline, Controller, error)
+	// Progress returns how far Branch has come, from 0 to 1.
+	Progress() float64
+	// Drop stops a cluster that is no longer needed.
+	Drop(Controller)
+}
+
+// Mark is a condition that the user expects at a moment.
+type Mark struct {
+	Events int // before the moment
+	At     sm.Time
+	Cond   cond.Cond
+}
+
 // Report is the result of a command and the state of the cluster after it.
 type Report struct {
 	// Err is the error of the command, on one line. Unless Dead is set, the
@@ -33,11 +57,10 @@ type Report struct {
 	Breaks []Break // all breakpoints
 	Rules  []Rule  // all fault rules, including cleared ones
 	Dead   *Death  // nil while the cluster's process is running
-	// Unrecorded is why the recording stopped early, or empty.
-	Unrecorded string
-	At         sm.Time // virtual time, which may be later than the last event
+	At     sm.Time // virtual time, which may be later than the last event
 
-	Timeline *replay.Timeline // of the new cluster after Source.Rewind, else nil
+	Recording  string // the file that the run is recorded into, or empty
+	Unrecorded string // why the recording stopped early, or empty
 
 	// Measurements of the cluster's process.
 	Goroutines int

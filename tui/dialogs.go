@@ -16,15 +16,24 @@ import (
 
 // quit ends the cockpit. If the run is not saved, it asks first.
 func (m *Model) quit() tea.Cmd {
-	if !m.unsaved() {
+	unsaved := m.unsavedBranches()
+	if len(unsaved) == 0 {
 		m.quits = true
 		return nil
 	}
 	m.pace.on = false
-	d := dialog.NewQuit(unusedName(fmt.Sprintf("run-%d.rsc", m.src.Seed)))
+	save := command.Save{File: fmt.Sprintf("run-%d.rsc", m.src.Seed), All: len(unsaved) > 1 || unsaved[0] != m.branch}
 	if m.lesson() != nil {
-		d = dialog.NewQuit(unusedName(m.src.Lesson.Name + ".rsc"))
+		save.File = m.src.Lesson.Name + ".rsc"
+	}
+	d := dialog.NewQuit(m.withUnusedName(save))
+	switch {
+	case m.lesson() != nil:
 		d.About = "You only need to save this run if you hand it in."
+	case len(unsaved) > 1:
+		d.About = fmt.Sprintf("%d branches are not saved.", len(unsaved))
+	case len(m.branches) > 1:
+		d.About = fmt.Sprintf("Branch %d is not saved.", unsaved[0].number)
 	}
 	m.open(d)
 	return nil
@@ -44,9 +53,19 @@ func (m *Model) prompt(text string) { m.promptOr(text, "") }
 // promptOr opens the prompt with the beginning of a command. If the user only presses enter,
 // rest completes it.
 func (m *Model) promptOr(text, rest string) {
+	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user types
 	m.open(dialog.NewPrompt(text, dialog.PromptOptions{
-		Parser: command.ParserOf(m.timeline()), Scope: m.completion, History: m.entered, Rest: rest,
+		Parser: command.ParserOf(m.timeline()), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.forkNotice,
 	}))
+}
+
+// offered reports whether a dialog is open whose commands may act.
+func (m *Model) offered() bool {
+	switch m.top().(type) {
+	case *dialog.Prompt, *dialog.Menu:
+		return true
+	}
+	return false
 }
 
 // completion returns what the prompt can complete at this moment.
@@ -59,7 +78,7 @@ func (m *Model) completion() complete.Scope {
 		s.Rules = append(s.Rules, complete.Number{N: r.N, Doc: r.Text})
 	}
 	s.Without = []string{"cluster"} // the cluster is already running
-	if m.src.Controller == nil {
+	if m.canAct() != nil {
 		s.Without = clusterVerbs()
 	}
 	if m.src.Lesson == nil {
@@ -97,13 +116,15 @@ func (m *Model) help(about string) {
 }
 
 // faults opens the menu of faults for what the cursor is on.
-func (m *Model) faults() tea.Cmd {
+func (m *Model) faults() {
 	var rules []faults.Rule
 	for _, r := range m.activeRules() {
 		rules = append(rules, faults.Rule{N: r.N, Text: r.Text, Fired: r.Fired})
 	}
-	m.open(faults.Menu(&m.scene, rules))
-	return nil
+	menu := faults.Menu(&m.scene, rules)
+	menu.Notice = m.forkNotice()
+	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
+	m.open(menu)
 }
 
 func (m *Model) breaksDialog() { m.open(dialog.NewBreaks(m.scene.Breaks)) }

@@ -33,7 +33,7 @@ func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
 		return nil
 	}
 	if c.File == "" && !c.Force {
-		name = unusedName(name)
+		name = unusedName(name, nil)
 	}
 	c.File = cmp.Or(c.File, name)
 	m.say("drawing " + c.File)
@@ -82,7 +82,7 @@ func (m *Model) picture(view string) (picture func() *scene.Scene, name string, 
 	if view != draw.TreeView && !v.Timeline().HasRoles() {
 		return nil, "", errors.New("this recording has no logs and messages. To draw what is selected, type: draw tree")
 	}
-	run := cmp.Or(m.src.Recording, m.src.Name)
+	run := cmp.Or(m.last.Recording, m.src.Name)
 	opt := draw.Options{File: run}
 	run = cmp.Or(run, fmt.Sprintf("run-%d", m.src.Seed))
 	switch view {

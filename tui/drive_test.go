@@ -14,6 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/engine/grammar"
 	"raftscope/internal/race"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -61,6 +62,27 @@ func (c session) State() Report {
 	return r
 }
 
+// brancher starts branches without preparing them.
+type brancher struct{ t testing.TB }
+
+func (brancher) Check(at replay.View) error { return engine.Resumable(at) }
+func (brancher) Prepare(replay.View)        {}
+func (brancher) Progress() float64          { return 0.4 }
+func (brancher) Drop(c Controller)          { c.(session).s.Close() }
+
+func (b brancher) Branch(ctx context.Context, at replay.View, _ int) (*replay.Timeline, Controller, error) {
+	j, err := engine.JournalOf(at)
+	if err != nil {
+		return nil, nil, err
+	}
+	s, err := engine.Resume(ctx, j, engine.SessionOptions{})
+	if err != nil {
+		return nil, nil, err
+	}
+	b.t.Cleanup(func() { s.Close() })
+	return s.Timeline(), session{s}, nil
+}
+
 // cockpit drives a model like Bubble Tea, but on one goroutine. It sends keys and waits for
 // the commands that the model starts.
 type cockpit struct {
@@ -100,7 +122,7 @@ func liveSource(t testing.TB, cluster string, first ...string) Source {
 		t.Fatal(err)
 	}
 	of := cmds[0].(grammar.Cluster)
-	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver(s)}
+	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver, Brancher: brancher{t}}
 }
 
 func startSession(t testing.TB, cluster string, first ...string) *engine.Session {

@@ -3,11 +3,6 @@ package tui
 import (
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
-	"slices"
-	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -76,69 +71,6 @@ func (m *Model) findOpening() {
 			m.moment = m.at(to)
 		}
 	}
-}
-
-// savedMsg is the result of saving the run.
-type savedMsg struct {
-	path   string
-	events int // the file has at least this many
-	err    error
-	then   func() tea.Cmd
-}
-
-// save writes the run to a file in the background.
-func (m *Model) save(path string, force bool, then func() tea.Cmd) tea.Cmd {
-	switch {
-	case m.src.Save == nil:
-		m.fail(fmt.Errorf("save %s: this is already a recording", path))
-		return nil
-	case m.work.busy:
-		m.failBusy()
-		return nil
-	}
-	m.say("saving " + path)
-	events := m.timeline().Events() // later events may be missing in the file
-	return guarded(func() tea.Msg {
-		return savedMsg{path, events, m.src.Save(m.ctx, path, force), then}
-	})
-}
-
-func (m *Model) onSaved(msg savedMsg) tea.Cmd {
-	switch {
-	case errors.Is(msg.err, fs.ErrExist):
-		m.fail(fmt.Errorf("%s already exists. To overwrite it, type: save %s force", msg.path, msg.path))
-		return nil
-	case msg.err != nil:
-		m.fail(msg.err)
-		return nil
-	}
-	m.savedAt = max(m.savedAt, msg.events)
-	m.say(fmt.Sprintf("saved. To open it, type: raftscope replay %s", msg.path))
-	return msg.then()
-}
-
-// unsaved reports whether the user would lose work: there are events since the last save,
-// and the run is not being recorded.
-func (m *Model) unsaved() bool {
-	recorded := m.src.Recording != "" && m.last.Unrecorded == ""
-	done := m.timeline().Events() > m.savedAt || m.work.busy // a running command will add events
-	if w := m.lesson(); w != nil {                           // only work on a task is worth keeping
-		solved := slices.ContainsFunc(w.pages, func(p page) bool { return p.solved && p.end > m.savedAt })
-		done = done && (solved || !w.over() && w.pages[w.at].Solves != nil && w.changed)
-	}
-	return m.src.Controller != nil && !recorded && m.src.Save != nil && done
-}
-
-// unusedName returns the name of a file. If there already is one, it adds a number: run.rsc, run-1.rsc, run-2.rsc.
-func unusedName(name string) string {
-	unused, ext := name, filepath.Ext(name)
-	for i := 1; i <= 999; i++ {
-		if _, err := os.Lstat(unused); err != nil {
-			break
-		}
-		unused = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(name, ext), i, ext)
-	}
-	return unused
 }
 
 // failBusy says that a command is still running. The message ends with the command.

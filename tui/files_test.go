@@ -24,7 +24,7 @@ func TestQuitAtOnce(t *testing.T) {
 func TestSaveWhileTheRunGoesOn(t *testing.T) {
 	s := startSession(t, "cluster seed=7", "run until leader")
 	saving, goOn := make(chan bool), make(chan bool)
-	c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, string, bool) error {
+	c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, replay.View, string, bool) error {
 		saving <- true
 		<-goOn
 		return nil
@@ -53,11 +53,11 @@ func TestSaveWhileTheRunGoesOn(t *testing.T) {
 // If saving fails, the cockpit stays open, and the run counts as unsaved.
 func TestSaveFails(t *testing.T) {
 	s := startSession(t, "cluster seed=7", "run until leader")
-	c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, string, bool) error {
+	c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, replay.View, string, bool) error {
 		return errors.New("save run-7.rsc: no space left on device")
 	}}, Options{}, 80, 24)
 	c.keys("s", "q", "s").shows("no space left")
-	if c.quit || !c.m.unsaved() {
+	if c.quit || !c.m.unsavedIn(c.m.branch) {
 		t.Error("the run is lost")
 	}
 }
@@ -66,10 +66,10 @@ func TestSaveFails(t *testing.T) {
 func TestRecordingStopped(t *testing.T) {
 	s := startSession(t, "cluster seed=7", "run until leader")
 	for _, test := range []struct{ why, shows string }{{"", "run.rsc"}, {"no space left on device", "not recorded: no space left"}} {
-		r := stateOnly{Report{Unrecorded: test.why}}
+		r := stateOnly{Report{Recording: "run.rsc", Unrecorded: test.why}}
 		c := newCockpit(t, Source{
-			Timeline: s.Timeline(), Controller: r, Recording: "run.rsc",
-			Save: func(context.Context, string, bool) error { return nil },
+			Timeline: s.Timeline(), Controller: r,
+			Save: func(context.Context, replay.View, string, bool) error { return nil },
 		}, Options{}, 120, 36)
 		c.m.savedAt = 0
 		c.shows(test.shows)

@@ -15,7 +15,7 @@ const busyShown = 300 * time.Millisecond
 // runningFor returns how long a command has been running, if it is long. Without visible
 // events, this is the only sign of progress.
 func runningFor(d time.Duration) string {
-	if d < 2*time.Second {
+	if d < waitMax {
 		return ""
 	}
 	return " for " + d.Truncate(time.Second).String()
@@ -100,17 +100,29 @@ func (m *Model) likelyKeys() []keys.Binding {
 	case !m.atNow():
 		run.Short = "play"
 		all := []keys.Binding{bothWays, run}
-		if m.src.Controller != nil {
+		if m.controller != nil {
 			all = append(all, binding(verbEnd))
 		}
-		return append(all, bindings(verbNotable, verbSearch, verbFocus)...)
+		all = append(m.withBranches(all), binding(verbNotable), binding(verbSearch))
+		if m.canAct() == nil {
+			all = append(all, binding(verbWrite), binding(verbFaults))
+		}
+		return append(all, binding(verbFocus))
 	}
 	all := []keys.Binding{binding(verbStep), run, binding(verbWrite)}
 	if w := m.scene.View.Machine(m.scene.Subject); m.awaited.kind == nil && m.scene.View.NewestLeader() != "" && !(w.Known() && w.Open()) { // nothing to follow
 		all[0], all[2] = all[2], all[0]
 	}
-	all = append(all, binding(verbFaults), bothWays)
-	return append(all, bindings(verbFocus, verbPrompt)...)
+	all = append(m.withBranches(append(all, binding(verbFaults))), bothWays)
+	return append(all, bindings(verbFocus, verbPrompt, verbUndo)...)
+}
+
+// withBranches adds the key for the list of branches, if there are several.
+func (m *Model) withBranches(all []keys.Binding) []keys.Binding {
+	if len(m.branches) > 1 {
+		return append(all, binding(verbBranches))
+	}
+	return all
 }
 
 // lessonKeys returns the keys for the last row in a lesson.
@@ -141,7 +153,7 @@ func (m *Model) lessonKeys() (all []keys.Binding) {
 		fallthrough
 	case w.over() && m.waiting() != nil:
 		quit := binding(verbQuit)
-		if m.unsaved() {
+		if len(m.unsavedBranches()) > 0 {
 			quit.Short = "save or quit"
 		}
 		return append(append(all, quit), bindings(verbWrite, verbFaults, verbRun, verbStep, verbWords)...)

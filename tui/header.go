@@ -31,6 +31,9 @@ func (m *Model) drawHeader(c grid.Canvas) {
 	x := c.Text(1, 0, theme.Strong, seconds(m.scene.View.Now()))
 	parts := m.headerParts()
 	needed := grid.Width(parts[0].text)
+	if name := m.branchName(); name != "" {
+		needed += 2 + len(name)
+	}
 	if all := m.problems(); len(all) > 0 {
 		needed += 2 + grid.Width(all[0])
 	}
@@ -50,6 +53,9 @@ func seconds(at sm.Time) string { return pane.Seconds(max(0, at)) + " s" }
 // headerParts returns the state of the run first, then problems, then the rest.
 func (m *Model) headerParts() []headerPart {
 	parts := []headerPart{m.state()}
+	if name := m.branchName(); name != "" {
+		parts = append(parts, headerPart{name, theme.Ink})
+	}
 	if m.scene.Mode == pane.History && !m.pace.on {
 		parts = append(parts, headerPart{"end returns to " + shortSeconds(m.scene.Last.Now()), theme.Soft})
 	}
@@ -57,12 +63,12 @@ func (m *Model) headerParts() []headerPart {
 		parts = append(parts, headerPart{text, theme.Strong})
 	}
 	switch {
-	case m.src.Recording != "" && m.last.Unrecorded == "":
-		parts = append(parts, headerPart{"recording to " + grid.Clean(filepath.Base(m.src.Recording)), theme.Soft})
+	case m.last.Recording != "" && m.last.Unrecorded == "":
+		parts = append(parts, headerPart{"recording to " + grid.Clean(filepath.Base(m.last.Recording)), theme.Soft})
 	case m.src.Name != "":
 		parts = append(parts, headerPart{grid.Clean(filepath.Base(m.src.Name)), theme.Soft})
 	}
-	if m.src.Controller != nil {
+	if m.controller != nil {
 		parts = append(parts, headerPart{fmt.Sprintf("seed %d", m.src.Seed), theme.Soft})
 	}
 	return parts
@@ -72,6 +78,8 @@ func (m *Model) headerParts() []headerPart {
 func (m *Model) state() headerPart {
 	l := m.loading
 	switch {
+	case m.work.busy && m.work.job.forks && time.Since(m.work.since) > busyShown:
+		return headerPart{fmt.Sprintf("going back: %.0f%%, esc stops", 100*m.src.Brancher.Progress()), theme.Strong}
 	case m.work.busy && !m.work.job.pace && time.Since(m.work.since) > busyShown:
 		return headerPart{replay.Clip(m.work.job.cmd.String(), commandMax) + runningFor(time.Since(m.work.since)) + ", esc stops", theme.Strong}
 	case m.work.seeking:
@@ -86,7 +94,7 @@ func (m *Model) state() headerPart {
 		return headerPart{" PAST ", theme.Past}
 	case m.last.Dead != nil:
 		return headerPart{"the cluster's process has died", theme.Strong}
-	case m.src.Controller != nil:
+	case m.controller != nil:
 		return headerPart{"paused", theme.Ink}
 	case l.Following && l.Stale > 0:
 		return headerPart{"recording, no news for " + grammar.FormatDuration(l.Stale.Truncate(time.Second)), theme.Strong}
@@ -100,7 +108,10 @@ func (m *Model) state() headerPart {
 
 // problems returns what is wrong with the recording.
 func (m *Model) problems() (out []string) {
-	l := m.loading
+	var l Loading
+	if m.controller == nil {
+		l = m.loading
+	}
 	if m.last.Unrecorded != "" {
 		out = append(out, "not recorded: "+oneLine(m.last.Unrecorded))
 	}

@@ -25,6 +25,10 @@ const (
 	verbHold        keys.Verb = "hold"
 	verbBreak       keys.Verb = "break"
 	verbBreaks      keys.Verb = "breakpoints"
+	verbUndo        keys.Verb = "undo"
+	verbRedo        keys.Verb = "redo"
+	verbBranches    keys.Verb = "branches"
+	verbMark        keys.Verb = "mark"
 	verbPrompt      keys.Verb = "prompt"
 	verbSearch      keys.Verb = "search"
 	verbNext        keys.Verb = "next"
@@ -71,7 +75,7 @@ var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbEnd, Keys: []string{"end"}, Short: "present", Help: "return to the present, or go to the end of the recording"},
 }}
 
-// actKeys change the cluster.
+// actKeys change the cluster. In the past, they start a branch.
 var actKeys = keys.Map{Name: "cluster", Bindings: []keys.Binding{
 	{Verb: verbWrite, Keys: []string{"w"}, Short: "write", Help: "write. Enter alone writes x = 1"},
 	{Verb: verbFaults, Keys: []string{"x"}, Short: "faults", Help: "cause a fault on the selected node, message, disk write or request"},
@@ -79,7 +83,11 @@ var actKeys = keys.Map{Name: "cluster", Bindings: []keys.Binding{
 	{Verb: verbTruncate, Keys: []string{"X"}, Short: "truncate", Help: "make the selected node truncate its log, step by step"},
 	{Verb: verbBreak, Keys: []string{"b"}, Help: "set a breakpoint on machines like the selected one"},
 	{Verb: verbBreaks, Keys: []string{"B"}, Help: "list the breakpoints, to switch, delete or add them"},
-	{Verb: verbAgain, Keys: []string{"r"}, Short: "page again", Help: "in a scenario or a lesson: undo what you did, and start the page again"},
+	{Verb: verbUndo, Keys: []string{"u"}, Short: "undo", Help: "undo the last command that changed the cluster. What followed stays as a branch"},
+	{Verb: verbRedo, Keys: []string{"U"}, Short: "redo", Help: "redo it"},
+	{Verb: verbBranches, Keys: []string{"|"}, Short: "branches", Help: "list the branches, to switch, compare or drop them. Acting in the past starts one"},
+	{Verb: verbMark, Keys: []string{"m"}, Help: "mark what you see as expected, for :save story.txt"},
+	{Verb: verbAgain, Keys: []string{"r"}, Short: "page again", Help: "in a scenario or a lesson: start the page again, as a new branch"},
 	{Verb: verbPrompt, Keys: []string{":"}, Short: "command", Help: "type any command, with completion"},
 }}
 

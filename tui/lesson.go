@@ -17,6 +17,7 @@ type learning struct {
 
 	events   int    // of the run when the walk last ran a command, or last looked at the goal of a task
 	changed  bool   // the learner has run commands since the checkpoint
+	clean    int    // events before the first of them
 	spoiled  string // why the open task can no longer be solved, or empty
 	stepwise bool   // a solution runs one command at a time
 
@@ -26,6 +27,13 @@ type learning struct {
 }
 
 var errChanged = errors.New("you changed the cluster, so this page no longer fits. Press r to start it again")
+
+// change notes that the learner has run commands after the walk's last one.
+func (l *learning) change() {
+	if !l.changed {
+		l.changed, l.clean = true, l.events
+	}
+}
 
 // lesson returns the current walk if it is a lesson, else nil.
 func (m *Model) lesson() *walk {
@@ -62,7 +70,7 @@ func (m *Model) beginLesson() tea.Cmd {
 
 // nextLesson ends the cockpit, so that the course opens its next lesson.
 func (m *Model) nextLesson() {
-	if !m.unsaved() || m.insists("if this is homework, press q to save it. Otherwise, press enter again") {
+	if len(m.unsavedBranches()) == 0 || m.insists("if this is homework, press q to save it. Otherwise, press enter again") {
 		m.src.Course.Next()
 		m.quits = true
 	}
@@ -87,7 +95,7 @@ func (m *Model) skip() (cmd tea.Cmd, ok bool) {
 // pageError returns what to say if a command or an expectation of a page has failed.
 func (m *Model) pageError(w *walk, err error) error {
 	switch {
-	case w.plan || m.src.Rewind == nil:
+	case w.plan:
 		return err
 	case w.changed:
 		return errChanged

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -9,52 +8,18 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope"
-	"raftscope/engine"
-	"raftscope/engine/grammar"
 	"raftscope/internal/golden"
 	"raftscope/lesson"
-	"raftscope/replay"
-	"raftscope/sm"
 )
-
-// replaceable is a cluster that Source.Rewind can replace.
-type replaceable struct{ atomic.Pointer[engine.Session] }
-
-func (r *replaceable) State() Report { return session{r.Load()}.State() }
-func (r *replaceable) Now() sm.Time  { return r.Load().Now() }
-func (r *replaceable) Do(ctx context.Context, c grammar.Command) Report {
-	return session{r.Load()}.Do(ctx, c)
-}
 
 func lessonSource(t *testing.T, l *lesson.Lesson) Source {
 	src := liveSource(t, l.File.Cluster.String())
-	cluster, beginning := &replaceable{}, src.Timeline.View()
-	cluster.Store(src.Controller.(session).s)
-	t.Cleanup(func() { cluster.Load().Close() })
-	src.Name, src.Lesson, src.Controller = l.Name, l, cluster
-	src.Rewind = func(ctx context.Context, to replay.View) Report {
-		if to.Events() == 0 {
-			to = beginning
-		}
-		j, err := engine.JournalOf(to)
-		if err != nil {
-			return Report{Err: err}
-		}
-		s, err := engine.Resume(ctx, j, engine.SessionOptions{})
-		if err != nil {
-			return Report{Err: err}
-		}
-		cluster.Swap(s).Close()
-		r := cluster.State()
-		r.Timeline = s.Timeline()
-		return r
-	}
+	src.Name, src.Lesson = l.Name, l
 	return src
 }
 

@@ -66,10 +66,8 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 				}
 				return m.carryOut(rest, true, then)
 			}})
-		case !grammar.Waits(c) && !isBreak(c):
-			return m.onlyNow(func() tea.Cmd {
-				return m.do(job{cmd: c, after: func(Report) tea.Cmd { return next() }})
-			})
+		case !grammar.Waits(c) && !m.onlyLooks(c):
+			return m.here(func() tea.Cmd { return m.carryOut(all[i:], true, then) })
 		}
 		return m.past(c, next)
 	}
@@ -78,6 +76,9 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 	}
 	return nil
 }
+
+// nothing is for callers that have nothing to do after a command.
+func nothing() tea.Cmd { return nil }
 
 // lookCommand runs a command that only changes the view. ok is false if it failed.
 func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
@@ -105,6 +106,8 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 		m.settings.keep(c)
 	case command.Labels:
 		m.showNames(c.Names)
+	case command.Branches:
+		m.listBranches()
 	case command.Zoom:
 		m.zoom = !m.zoom
 	case command.Help:
@@ -119,7 +122,17 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handled bool) {
 	switch c := c.(type) {
 	case command.Save:
-		return m.save(c.File, c.Force, then), true
+		return m.save(c, then), true
+	case command.Share:
+		return m.share(c, then), true
+	case command.Undo:
+		return m.undo(c.N, then), true
+	case command.Redo:
+		return m.redo(then), true
+	case command.Branch:
+		return m.branchCommand(c, then), true
+	case command.Diff:
+		return m.compare(c, then), true
 	case command.Draw:
 		return m.drawPicture(c, then), true
 	case command.Again:
@@ -206,16 +219,21 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 			m.fail(fmt.Errorf("%s: no, %s", c, saw))
 			return true, false
 		}
-		m.say(fmt.Sprintf("%s: yes, %s", c, saw))
+		m.marks = append(m.marks, Mark{v.Events(), v.Now(), c.Cond})
+		m.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))
 	default:
 		return false, false
 	}
 	return true, true
 }
 
-func isBreak(c grammar.Command) bool {
+// onlyLooks reports whether a command in the past only changes where the cursor stops. A new breakpoint of a live
+// cluster belongs to its moment, like a fault.
+func (m *Model) onlyLooks(c grammar.Command) bool {
 	switch c.(type) {
-	case grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
+	case grammar.Break:
+		return !m.live()
+	case grammar.Enable, grammar.Disable, grammar.Delete:
 		return true
 	}
 	return false

@@ -34,6 +34,9 @@ func (m *Model) hold() tea.Cmd {
 		m.say("no message or disk write of this is in flight, so there is nothing to hold")
 		return nil
 	}
+	if !m.agrees("H") {
+		return nil
+	}
 	verb := "hold "
 	if w.IsHeld() {
 		verb = "release "

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/engine/grammar"
+	"raftscope/replay"
 	"raftscope/tui/command"
 	"raftscope/tui/keys"
 	"raftscope/tui/pane"
@@ -222,7 +223,7 @@ func TestNoDeadDialogKey(t *testing.T) {
 				if !slices.ContainsFunc(openings[name], func(press []string) bool {
 					src := c.m.src
 					if src.Save != nil {
-						src.Save = func(context.Context, string, bool) error { return nil }
+						src.Save = func(context.Context, replay.View, string, bool) error { return nil }
 					}
 					at := newCockpit(t, src, Options{Theme: "dark"}, 100, 20)
 					at.m.entered.Add("run until idle")

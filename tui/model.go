@@ -6,7 +6,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/tui/dialog"
 	"raftscope/tui/grid"
 	"raftscope/tui/pane"
@@ -29,14 +28,13 @@ type Model struct {
 	src Source
 	opt Options
 
-	scene   pane.Scene
-	moment  moment
-	chosen  sm.ID // the subject that the user chose; 0: the newest request
-	roots   bool  // show the list of all subjects
-	awaited awaited
-	opened  int // number of events when the cockpit opened a cluster
-	trail   trail
-	looked  looked
+	*branch  // the one on the screen
+	branches branches
+	prepared replay.View // the last moment that the Brancher was told
+
+	scene  pane.Scene
+	opened int // number of events when the cockpit opened a cluster
+	looked looked
 
 	size    grid.Rect
 	view    view
@@ -52,11 +50,9 @@ type Model struct {
 	pace     pace
 	search   search
 	hits     *hits
-	walks    []*walk
 	entered  *prompt.History // lines of the prompt
 	settings settings
 	local    breakpoints
-	last     Report // the newest one
 	message  message
 	warned   warning
 	clicked  clicked
@@ -64,7 +60,6 @@ type Model struct {
 	memory   memory
 	loading  Loading
 	ticking  bool  // a frame tick is pending
-	savedAt  int   // number of events in the last saved file
 	failure  error // a panic that ends the cockpit
 	quits    bool
 	opening  bool // move to the first leader of a recording once it is loaded
@@ -75,7 +70,14 @@ type Model struct {
 // New returns the cockpit for a source. When ctx ends, its background work stops.
 func New(ctx context.Context, src Source, opt Options) *Model {
 	opt.withDefaults()
-	m := &Model{ctx: ctx, src: src, opt: opt, view: viewTree, focus: regionSubject, moment: moment{end: true}, hits: &hits{}}
+	m := &Model{ctx: ctx, src: src, opt: opt, view: viewTree, focus: regionSubject, hits: &hits{}}
+	m.branch = &branch{number: 1, run: src.Timeline, controller: src.Controller, moment: moment{end: true}}
+	m.branches = branches{m.branch}
+	if src.Resumed != nil {
+		m.run, m.controller, m.savedAt = src.Resumed, nil, src.Resumed.Events()
+		m.branch = m.sprout(2, src.Timeline, src.Controller)
+		m.branches = append(m.branches, m.branch)
+	}
 	if opt.ASCII {
 		m.frame.screen.ASCII = theme.ASCII
 	}
@@ -102,6 +104,9 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	}
 	m.look()
 	m.enter(regionSubject)
+	if src.Notice != "" {
+		m.say(src.Notice)
+	}
 	switch {
 	case m.last.Dead != nil:
 		m.died(m.last.Dead)
@@ -154,21 +159,10 @@ func (m *Model) Init() tea.Cmd {
 	return tea.Batch(m.load(), m.beginLesson(), tea.RequestBackgroundColor)
 }
 
-func (m *Model) timeline() *replay.Timeline { return m.src.Timeline }
-
-// adopt shows another run, and forgets everything about the old one.
-func (m *Model) adopt(t *replay.Timeline) {
-	m.src.Timeline, m.savedAt = t, 0
-	m.scene = pane.Scene{Names: m.scene.Names, Theme: m.scene.Theme, Version: m.scene.Version + 1}
-	m.panes, m.hits, m.dialogs = newPanes(), &hits{}, nil
-	m.moment, m.view, m.trail = moment{end: true}, viewTree, nil
-	m.pick(0)
-	m.search.stop()
-	m.look()
-}
+func (m *Model) timeline() *replay.Timeline { return m.branch.run }
 
 // live reports whether there is a running cluster.
-func (m *Model) live() bool { return m.src.Controller != nil && m.last.Dead == nil }
+func (m *Model) live() bool { return m.controller != nil && m.last.Dead == nil }
 
 // look updates the scene from the timeline and the current moment.
 func (m *Model) look() {
@@ -183,8 +177,12 @@ func (m *Model) look() {
 	m.findOpening()
 	s.Last = t.View()
 	s.View = m.moment.view(t)
+	s.Refused, s.Fork = m.refusals, replay.View{}
+	if m.parent != nil {
+		s.Fork = t.At(m.shared).Later(m.began)
+	}
 	switch {
-	case m.src.Controller == nil:
+	case m.controller == nil:
 		s.Mode = pane.Replay
 	case m.moment.end:
 		s.Mode = pane.Live
@@ -195,7 +193,7 @@ func (m *Model) look() {
 		s.Version++
 	}
 	if s.Mode != pane.Replay {
-		now := max(m.last.At, m.src.Controller.Now()) // the clock also advances without events
+		now := max(m.last.At, m.controller.Now()) // the clock also advances without events
 		s.Last = s.Last.Later(now)
 		if s.Mode == pane.Live {
 			s.View = s.View.Later(now)

@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/replay"
+	"raftscope/tui/command"
 	"raftscope/tui/dialog"
 	"raftscope/tui/keys"
 	"raftscope/tui/pane"
@@ -20,6 +21,9 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 	global := globalVerb(key)
 	if global == verbSuspend { // in dialogs, too
 		return tea.Suspend
+	}
+	if m.work.typeAhead(key, text) {
+		return nil
 	}
 	if top := m.top(); top != nil {
 		m.message = message{}
@@ -125,9 +129,9 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 			m.quits = true
 			return nil
 		}
-		return m.save(a.Save, false, func() tea.Cmd { m.quits = true; return nil })
+		return m.save(command.Save{File: a.Save, All: a.All}, func() tea.Cmd { m.quits = true; return nil })
 	case pane.Truncate:
-		return m.truncate(a.Node)
+		return m.here(func() tea.Cmd { return m.truncate(a.Node) })
 	}
 	return nil
 }
@@ -146,13 +150,25 @@ func (m *Model) verb(v keys.Verb) tea.Cmd {
 	}
 	switch v {
 	case verbWrite:
-		return m.onlyNow(func() tea.Cmd { m.promptOr("write leader set ", "x 1"); return nil })
+		m.offer(func() { m.promptOr("write leader set ", "x 1") })
 	case verbFaults:
-		return m.onlyNow(m.faults)
+		m.offer(m.faults)
 	case verbTruncate:
-		return m.onlyNow(func() tea.Cmd { return m.truncate(m.scene.Node) })
+		if m.agrees("X") {
+			return m.act(pane.Truncate{Node: m.scene.Node})
+		}
 	case verbHold:
-		return m.onlyNow(m.hold)
+		return m.hold()
+	case verbUndo:
+		if m.agrees("u") {
+			return m.undo(1, nothing)
+		}
+	case verbRedo:
+		return m.redo(nothing)
+	case verbBranches:
+		m.listBranches()
+	case verbMark:
+		m.markHere()
 	case verbBreak:
 		m.breakHere()
 	case verbBreaks:
@@ -269,7 +285,7 @@ func (m *Model) close() tea.Cmd {
 		m.explain = false
 	case m.zoom:
 		m.zoom = false
-	case m.src.Controller != nil && !m.moment.end:
+	case m.controller != nil && !m.moment.end:
 		m.moment = moment{end: true}
 	}
 	return nil

@@ -17,19 +17,19 @@ import (
 type Source struct {
 	Timeline   *replay.Timeline // required
 	Controller Controller       // nil for a recording
+	Brancher   Brancher         // nil: the user cannot act in the past
 
-	Name      string // of the recording or the scenario, for the header
-	Seed      uint64
-	Cluster   grammar.Cluster
-	Recording string // file of --record, or empty
+	// Resumed is the recording that the cluster continues from one of its moments, or nil. It is the first branch.
+	Resumed *replay.Timeline
+
+	Notice  string // the first message; may be empty
+	Name    string // of the recording or the scenario, for the header
+	Seed    uint64
+	Cluster grammar.Cluster
 
 	Lesson *lesson.Lesson // a scenario to run page by page, or nil
 	Course Course         // zero unless the lesson belongs to one
 	Cover  dialog.Dialog  // is open from the start, and may fill the screen; or nil
-
-	// Rewind replaces the Controller's cluster with a new one at a moment of its run. The zero
-	// View is the beginning. If it succeeds, the report has the new Timeline. It may be nil.
-	Rewind func(ctx context.Context, to replay.View) Report
 
 	// Load reads a recording into Timeline, until its end or until ctx ends.
 	// Loading returns the progress, and may be called from any goroutine. Both are
@@ -38,9 +38,12 @@ type Source struct {
 	Loading func() Loading
 	Follow  bool // stay at the newest event while more are read
 
-	// Save writes the whole run as a recording. Without force, it fails with
-	// fs.ErrExist if the file exists. It is nil for a recording.
-	Save func(ctx context.Context, path string, force bool) error
+	// Save writes a run as a recording. Story writes it as a scenario, and returns the marks that
+	// it had to leave out. Without force, both fail with fs.ErrExist if the file exists.
+	Save  func(ctx context.Context, run replay.View, path string, force bool) error
+	Story func(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error)
+	// Share returns the command line that opens a moment of a run. All three may be nil.
+	Share func(ctx context.Context, at replay.View) (string, error)
 }
 
 // Course connects a lesson with its course.

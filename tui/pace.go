@@ -81,7 +81,7 @@ func (m *Model) goOn() tea.Cmd {
 		w.reply.aside, m.zoom = false, false
 		return nil
 	case w == nil || w.over() || m.task() != nil || !m.live() || m.pace.on || !m.moment.end:
-		return m.run()
+		return m.runOrStop()
 	case m.readOn():
 		return nil
 	}
@@ -120,8 +120,8 @@ func hurryFrom(t *replay.Timeline, events int) hurry {
 	return hurry{rate: max(1, (n+pageSeconds-1)/pageSeconds)}
 }
 
-// run starts or stops a run.
-func (m *Model) run() tea.Cmd {
+// runOrStop starts or stops a run.
+func (m *Model) runOrStop() tea.Cmd {
 	if m.pace.on {
 		m.pace.on = false
 		return nil
@@ -263,7 +263,7 @@ func (m *Model) onward(events int) bool {
 		return false
 	}
 	m.moment = m.at(to)
-	if m.moment.end && m.src.Controller != nil {
+	if m.moment.end && m.controller != nil {
 		m.pace.on = false
 		return false
 	}

@@ -167,8 +167,11 @@ func (p printer) printBreaks(b *bytes.Buffer) {
 	}
 }
 
-// activeRules returns the fault rules that are not cleared.
+// activeRules returns the fault rules that are not cleared at the moment on the screen.
 func (m *Model) activeRules() (out []Rule) {
+	if !m.atNow() {
+		return m.rulesAt(m.scene.View)
+	}
 	for _, r := range m.last.Rules {
 		if !r.Cleared {
 			out = append(out, r)

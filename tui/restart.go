@@ -1,24 +1,27 @@
 package tui
 
 import (
-	"errors"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/engine/grammar"
+	"raftscope/lesson"
 	"raftscope/replay"
-	"raftscope/tui/command"
+	"raftscope/sm"
 )
 
 // checkpoint is where a restart of a page begins. It is after the last solved task, so that the
 // solution stays in the run. The zero value is the beginning of the lesson.
 type checkpoint struct {
-	pages int // that have run
-	view  replay.View
+	pages  int // that have run
+	events int
+	at     sm.Time
 }
 
 // again starts the page on the screen again. From an explanation, it goes back to its question or task.
 func (m *Model) again() tea.Cmd {
-	if m.src.Lesson == nil || len(m.walks[0].pages) == 0 {
+	if len(m.walks) == 0 || m.walks[0].plan || len(m.walks[0].pages) == 0 {
 		m.say("only a scenario or a lesson has pages to start again")
 		return nil
 	}
@@ -33,51 +36,90 @@ func (m *Model) again() tea.Cmd {
 	})
 }
 
-// restart replaces the cluster, and runs the pages up to and including one. Then it calls then.
+// restart starts a branch without what the user did, and runs the pages up to and including one. Then it calls then.
 func (m *Model) restart(number int, then func() tea.Cmd) tea.Cmd {
-	w := m.walks[0]
-	switch {
-	case m.src.Rewind == nil:
-		m.fail(errors.New("this needs a new cluster, but --record can only record one. Start without it, and save the run at the end"))
-		return nil
-	case m.work.busy && !m.work.job.pace:
+	if m.work.busy && !m.work.job.pace {
 		m.failBusy()
-		return nil
-	case number < w.checkpoint.pages && w.checkpoint.view.Events() > m.savedAt && !m.insists("this discards your solution. To keep it, type :save FILE first. Otherwise, do the same again"):
-		return nil
-	case !w.lesson && (w.changed || w.events != m.timeline().Events()) && m.unsaved() && !m.insists("this discards what you did. To keep it, type :save FILE first. Otherwise, press r again"):
 		return nil
 	}
 	m.halt()
-	from := w.checkpoint
+	from := m.walks[0].checkpoint
 	if number < from.pages {
 		from = checkpoint{}
 	}
-	return m.do(job{cmd: command.Again{}, rewind: &from.view, after: func(Report) tea.Cmd {
-		m.walks = m.walks[:1]
-		for i := from.pages; i < len(w.pages); i++ {
-			w.pages[i] = page{Page: w.pages[i].Page}
-		}
-		w.at, w.open, w.done, w.print = from.pages, max(1, from.pages), 0, nil
-		w.learning = learning{result: w.result, events: m.timeline().Events(), checkpoint: from, ahead: number + 1, arrived: then}
-		return m.nextPage()
-	}})
+	return m.whenIdle(func() tea.Cmd {
+		return m.fork(m.branch, m.run.At(from.events).Later(from.at), func() tea.Cmd {
+			m.view, m.dialogs = viewTree, nil
+			m.pick(0)
+			w := m.walks[0]
+			w.closeFrom(from.pages)
+			w.learning = learning{result: w.result, events: m.run.Events(), checkpoint: from, ahead: number + 1, arrived: then}
+			return m.nextPage()
+		})
+	})
 }
 
-// warning is a message that a key would discard unsaved work.
-type warning struct {
-	text   string
-	events int // of the run at that time
-}
-
-// insists reports whether the user has just seen a warning. If not, it shows the warning.
-func (m *Model) insists(text string) bool {
-	now := warning{text, m.timeline().Events()}
-	if m.warned == now {
-		m.warned = warning{}
-		return true
+// closeFrom forgets that the pages from one on have run.
+func (w *walk) closeFrom(number int) {
+	for i := number; i < len(w.pages); i++ {
+		w.pages[i] = page{Page: w.pages[i].Page}
 	}
-	m.warned = now
-	m.say(text)
-	return false
+	w.at, w.open, w.done, w.print = number, max(1, number), 0, nil
+}
+
+// until returns the walk as it was at the end of a branch's run. In the middle of a page, the page
+// stays open, and continues with the command that was running.
+func (w *walk) until(v replay.View) *walk {
+	n, c := v.Events(), *w
+	c.pages = slices.Clone(w.pages)
+	ran := 0
+	for ran < w.at && w.pages[ran].end <= n {
+		ran++
+	}
+	c.closeFrom(ran)
+	c.busy, c.read, c.learning = false, 0, learning{result: w.result, events: min(w.events, n), changed: w.changed && w.clean < n, clean: w.clean}
+	if ran < w.open && w.pages[ran].begin < n {
+		c.pages[ran], c.open = w.pages[ran], ran+1
+		c.done = c.pages[ran].cut(n)
+	}
+	c.turned = c.open
+	if w.checkpoint.pages <= ran {
+		c.checkpoint = w.checkpoint
+	} else if slices.ContainsFunc(c.pages, func(p page) bool { return p.solved }) {
+		c.changed = true // an earlier solution is in the run, and no checkpoint says so
+	}
+	if c.open == ran && ran > 0 && c.pages[ran-1].Task != nil {
+		c.spoiled = spoils(c.pages[ran-1].Task, v, c.pages[ran-1].end)
+	}
+	return &c
+}
+
+// cut forgets what a page did after a moment. It returns how many of its commands have run.
+func (p *page) cut(events int) (done int) {
+	for done < len(p.ends) && p.ends[done] <= events {
+		done++
+	}
+	began := p.begin
+	if done > 0 {
+		began = p.ends[done-1]
+	}
+	p.ends, p.end, p.printed, p.unfit = slices.Clone(p.ends[:done]), 0, nil, false
+	if !p.solved {
+		p.verdict = verdict{}
+	}
+	if done < len(p.Commands) && began < events && grammar.Acts(p.Commands[done]) { // it has acted, and was only waiting
+		done++
+	}
+	return done
+}
+
+// spoils says why a task that began after some events can no longer be solved at a moment. It is empty if it can.
+func spoils(task *lesson.Task, v replay.View, began int) string {
+	if task.Spoiled(v.Timeline().At(began)) {
+		return "You changed too much before the task began."
+	}
+	if _, forged := task.Forbidden(v.Timeline(), began, v.Events()); forged {
+		return "Forged logs do not count."
+	}
+	return ""
 }

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/golden"
 	"raftscope/lesson"
 	"raftscope/recorder"
+	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/replay/save"
 )
@@ -162,7 +163,7 @@ func recordedTruncation(t testing.TB) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "truncation.rsc")
 	src := liveSource(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle")
-	if err := src.Save(t.Context(), path, false); err != nil {
+	if err := src.Save(t.Context(), src.Timeline.View(), path, false); err != nil {
 		t.Fatal(err)
 	}
 	return path
@@ -209,8 +210,6 @@ func replayCockpit(t testing.TB, path string, opt Options, w, h int) *cockpit {
 }
 
 // saver saves a run as the command line does.
-func saver(s *engine.Session) func(context.Context, string, bool) error {
-	return func(ctx context.Context, path string, force bool) error {
-		return save.Write(ctx, path, s.Timeline().View(), save.Options{Header: recorder.Header{Seed: 7, Versions: engine.Versions()}, Force: force})
-	}
+func saver(ctx context.Context, run replay.View, path string, force bool) error {
+	return save.Write(ctx, path, run, save.Options{Header: recorder.Header{Seed: 7, Versions: engine.Versions()}, Force: force})
 }

@@ -48,8 +48,8 @@ func TestSoakLive(t *testing.T) {
 			src = scenarioSource(t, "truncation")
 		}
 		into, save := t.TempDir(), src.Save
-		src.Save = func(ctx context.Context, path string, force bool) error {
-			return save(ctx, filepath.Join(into, filepath.Base(path)), force)
+		src.Save = func(ctx context.Context, run replay.View, path string, force bool) error {
+			return save(ctx, run, filepath.Join(into, filepath.Base(path)), force)
 		}
 		return src
 	})

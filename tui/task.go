@@ -40,9 +40,10 @@ func (m *Model) checkGoal() tea.Cmd {
 	met, ok := p.Solves.Met(t, w.events, t.Events())
 	if !ok || w.spoiled != "" {
 		if _, forged := p.Solves.Forbidden(t, w.events, t.Events()); forged {
-			w.spoiled = "Forged logs do not count."
+			w.spoiled = spoils(p.Solves, t.View(), w.pages[w.at-1].end)
 		}
-		w.events, w.changed = t.Events(), true
+		w.change()
+		w.events = t.Events()
 		return nil
 	}
 	if m.halt(); m.work.busy {
@@ -76,7 +77,7 @@ func (m *Model) solve(stepwise bool) tea.Cmd {
 	}
 	begin := func() tea.Cmd {
 		m.moveTo(moment{end: true})
-		w.stepwise = stepwise
+		m.lesson().stepwise = stepwise
 		return m.nextPage()
 	}
 	if w.changed || w.open > number+1 || m.work.busy {

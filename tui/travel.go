@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"errors"
 	"fmt"
 	"time"
 
@@ -16,27 +15,6 @@ import (
 	"raftscope/tui/keys"
 	"raftscope/tui/pane"
 )
-
-// errHistory and errRecording: the command needs the present of a live cluster.
-var errHistory = errors.New("you are looking at the past. Press end or esc to return to the present")
-
-var errRecording = errors.New("this is a recording, which cannot change. To run a cluster, type: raftscope open SCENARIO")
-
-// onlyNow calls do if the screen shows the present of a live cluster. Otherwise it shows an
-// error.
-func (m *Model) onlyNow(do func() tea.Cmd) tea.Cmd {
-	switch {
-	case m.src.Controller == nil:
-		m.fail(errRecording)
-	case m.last.Dead != nil:
-		m.fail(errDead)
-	case !m.moment.end:
-		m.fail(errHistory)
-	default:
-		return do()
-	}
-	return nil
-}
 
 // atNow reports whether time commands run the cluster. Otherwise they move the cursor.
 func (m *Model) atNow() bool { return m.live() && m.moment.end }
@@ -138,7 +116,7 @@ func (m *Model) moveTo(to moment) {
 // at returns the moment after a number of events. While a recording is still being read,
 // its last event is not the end, so that the cursor stays there.
 func (m *Model) at(events int) moment {
-	if m.src.Controller == nil && events >= m.timeline().Events() && !m.loading.Done && m.src.Load != nil {
+	if m.controller == nil && events >= m.timeline().Events() && !m.loading.Done && m.src.Load != nil {
 		return moment{events: events}
 	}
 	return at(m.timeline(), events)
@@ -151,7 +129,7 @@ func (m *Model) edge(forward bool) string {
 		return "this is the beginning of the run"
 	case m.last.Dead != nil:
 		return "this is the end: the cluster's process died here"
-	case m.src.Controller != nil:
+	case m.controller != nil:
 		return "this is the present: s steps"
 	case m.src.Load != nil && !m.loading.Done:
 		return "later events are not loaded yet"

@@ -55,6 +55,8 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		cmd = m.onPace(msg)
 	case doneMsg:
 		cmd = m.onDone(msg)
+	case taskMsg:
+		cmd = m.onTask(msg)
 	case searchMsg:
 		cmd = m.onSearch(msg)
 	case hitsMsg:
@@ -77,6 +79,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if !m.work.busy { // a plan may have hidden the task until now
 		cmd = tea.Batch(cmd, m.checkGoal())
 	}
+	m.prepare()
 	if m.quits {
 		return m, tea.Quit
 	}

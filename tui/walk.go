@@ -45,7 +45,8 @@ type page struct {
 	lesson.Page
 	begin int // number of events when the page appeared
 
-	end     int      // number of events when its commands had run
+	ends    []int    // number of events after each of its commands that has run
+	end     int      // number of events when all of them had run
 	subject sm.ID    // what the user had chosen to see then
 	printed []string // what its commands printed, shown below the text
 	logs    bool     // it shows the view of the logs
@@ -54,6 +55,13 @@ type page struct {
 	solved  bool          // the learner has solved its task
 	unfit   bool          // an expectation has failed, so its explanation is about another run
 	verdict verdict
+}
+
+// ran notes that the first n commands of a page had run at a moment.
+func (p *page) ran(n, events int) {
+	for len(p.ends) < n {
+		p.ends = append(p.ends, events)
+	}
 }
 
 // newWalk returns the walk through the scenario of a source.
@@ -105,7 +113,10 @@ func (m *Model) nextPage() tea.Cmd {
 		return nil
 	}
 	p, events := &w.pages[w.at], m.timeline().Events()
-	w.busy, w.began, w.changed = true, events, w.changed || events != w.events
+	w.busy, w.began = true, events
+	if events != w.events {
+		w.change()
+	}
 	if w.open > w.at {
 		return m.runPage(w)
 	}
@@ -149,6 +160,7 @@ func (m *Model) runPage(w *walk) tea.Cmd {
 	p := &w.pages[w.at]
 	w.events = m.timeline().Events()
 	for ; w.done < len(p.Commands); w.done++ {
+		p.ran(w.done, w.events)
 		switch c := p.Commands[w.done].(type) {
 		case grammar.Expect:
 			m.pageExpects(w, p, c)
@@ -198,19 +210,20 @@ func (m *Model) pagePrints(w *walk, p *page, c grammar.Print) {
 func (m *Model) pageDone(w *walk) tea.Cmd {
 	p := &w.pages[w.at]
 	p.end, p.subject = m.timeline().Events(), m.chosen
+	p.ran(len(p.Commands), p.end)
 	w.at, w.done, w.busy, w.stepwise = w.at+1, 0, false, false
 	if p.Task != nil { // the old subject says nothing about what the learner causes
 		m.awaited = awaited{catalog.Election, p.end}
 	}
 	if p.Task != nil && p.Task.Spoiled(m.scene.Last) {
-		w.spoiled = "You changed too much before the task began."
+		w.spoiled = spoils(p.Task, m.scene.Last, p.end)
 		m.fail(m.pageError(w, fmt.Errorf("the goal of this task holds before it begins: %s", p.Task.Goal)))
 	}
 	if p.Question != nil && w.changed && m.message.text == "" {
 		m.say("you changed the cluster, so this text may not fit. Press r to undo that")
 	}
 	if p.solved {
-		w.checkpoint, w.changed = checkpoint{w.at, m.scene.Last}, false
+		w.checkpoint, w.changed = checkpoint{w.at, p.end, m.scene.Last.Now()}, false
 	}
 	if w.at > w.ahead {
 		m.learned(w)

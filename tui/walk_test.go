@@ -145,7 +145,7 @@ func TestEagerSpace(t *testing.T) {
 	c.start(g, func() tea.Cmd { return c.m.goOn() })
 	c.press("space")
 	c.hides("still running")
-	c.begin(c.m.run())
+	c.begin(c.m.runOrStop())
 	if !c.m.message.bad {
 		t.Error("another run begins during the page")
 	}

@@ -18,14 +18,18 @@ import (
 // queueMax is how many commands may wait for a running one.
 const queueMax = 32
 
-// job is a command for the cluster.
+// job is a command for the cluster, or other work during which the cluster must stand still.
 type job struct {
 	cmd    grammar.Command
 	after  func(Report) tea.Cmd // called after success; may be nil
 	pace   bool                 // part of a run
 	events int                  // of the run when it began
-	rewind *replay.View         // where Source.Rewind goes, in place of running cmd; or nil
 	late   string               // message if the command waits too long; empty: its error
+
+	// task runs in the background in place of cmd, which only names it. If it succeeds, the cockpit calls finish.
+	task  func(context.Context) (finish func() tea.Cmd, err error)
+	forks bool           // the task starts a branch
+	idle  func() tea.Cmd // is called in place of all that; see whenIdle
 }
 
 // work is the running command and the queue of waiting ones.
@@ -38,22 +42,54 @@ type work struct {
 	queue   []job
 	seeking bool        // the jobs run until something matters
 	later   []keys.Verb // of keys that are about the request that the job starts
+	typed   []typedKey  // while a branch starts
+	forked  *branch     // the branch that was started for this job, or nil
+}
+
+// typedKey is a key that waits.
+type typedKey struct{ key, text string }
+
+// typedMax is how many keys may wait.
+const typedMax = 1000
+
+// typeAhead keeps a key for the branch that is starting. It returns false if the key must not wait.
+func (w *work) typeAhead(key, text string) bool {
+	if v := globalVerb(key); !w.busy || !w.job.forks || v == verbClose || v == verbInterrupt {
+		return false
+	}
+	if len(w.typed) < typedMax {
+		w.typed = append(w.typed, typedKey{key, text})
+	}
+	return true
 }
 
 // doneMsg is the result of a job.
 type doneMsg struct{ report Report }
 
-var errDead = errors.New("the cluster's process has died. You can still look at the run and save it. print log shows its last output")
+// taskMsg is the result of a job with a task.
+type taskMsg struct {
+	finish func() tea.Cmd
+	err    error
+}
+
+var errDead = errors.New("the cluster's process has died. You can go back and act there, or undo with u. print log shows its last output")
+
+// whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow one.
+func (m *Model) whenIdle(f func() tea.Cmd) tea.Cmd {
+	m.pace.on = false
+	if m.work.busy && !m.work.job.pace && time.Since(m.work.since) > waitMax {
+		m.failBusy()
+		return nil
+	}
+	return m.do(job{idle: f})
+}
+
+// waitMax is how long a command can run before the header says for how long.
+const waitMax = 2 * time.Second
 
 // do runs a command in the cluster, after the waiting ones.
 func (m *Model) do(j job) tea.Cmd {
 	switch {
-	case m.src.Controller == nil:
-		m.fail(fmt.Errorf("%s: this is a recording, which cannot change", firstWord(j.cmd.String())))
-		return nil
-	case m.last.Dead != nil && j.rewind == nil:
-		m.fail(errDead)
-		return nil
 	case m.work.busy && len(m.work.queue) >= queueMax:
 		m.failBusy()
 		return nil
@@ -61,30 +97,63 @@ func (m *Model) do(j job) tea.Cmd {
 		m.work.queue = append(m.work.queue, j)
 		m.stats.queued(len(m.work.queue))
 		return nil
+	case j.idle != nil:
+		return j.idle()
+	case j.task != nil:
+	case m.controller == nil:
+		m.fail(fmt.Errorf("%s: this is a recording, which cannot change", firstWord(j.cmd.String())))
+		return nil
+	case m.last.Dead != nil:
+		m.fail(errDead)
+		return nil
 	}
 	j.events = m.timeline().Events()
 	ctx, cancel := context.WithCancel(m.ctx)
 	m.work.busy, m.work.job, m.work.cancel, m.work.since = true, j, cancel, time.Now()
+	controller := m.controller
 	return tea.Batch(guarded(func() tea.Msg {
 		defer cancel()
-		if j.rewind != nil {
-			return doneMsg{m.src.Rewind(ctx, *j.rewind)}
+		if j.task != nil {
+			finish, err := j.task(ctx)
+			return taskMsg{finish, err}
 		}
-		return doneMsg{m.src.Controller.Do(ctx, j.cmd)}
+		return doneMsg{controller.Do(ctx, j.cmd)}
 	}), m.frames())
+}
+
+// ended notes that the job has ended.
+func (m *Model) ended() {
+	m.work.busy, m.work.cancel = false, nil
+	if m.message.busy {
+		m.message = message{}
+	}
+}
+
+// onTask finishes a task, and starts the next job.
+func (m *Model) onTask(msg taskMsg) tea.Cmd {
+	m.ended()
+	stopped, typed := m.work.stopped, m.work.typed
+	m.work.stopped, m.work.typed, m.prepared = false, nil, replay.View{}
+	if msg.err != nil {
+		m.halt()
+		if m.fail(msg.err); stopped {
+			m.say("interrupted")
+		}
+		return nil
+	}
+	cmd := tea.Batch(msg.finish(), m.nextJob())
+	for _, k := range typed {
+		m.look()
+		cmd = tea.Batch(cmd, m.onKey(k.key, k.text))
+	}
+	return cmd
 }
 
 // onDone shows the result of a job and starts the next one.
 func (m *Model) onDone(msg doneMsg) tea.Cmd {
 	j, r := m.work.job, msg.report
-	m.work.busy, m.work.cancel = false, nil
-	if m.message.busy {
-		m.message = message{}
-	}
+	m.ended()
 	m.last = r
-	if r.Timeline != nil {
-		m.adopt(r.Timeline)
-	}
 	m.syncBreaks()
 	m.look()
 	if r.Err == nil {
@@ -111,6 +180,7 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 		if w := m.walk(); w != nil && w.busy {
 			r.Err = m.pageError(w, r.Err)
 		}
+		m.unfork()
 		m.fail(r.Err)
 	default:
 		if r.Stop != nil && r.Stop.Break > 0 {
@@ -127,7 +197,7 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 	if w := m.walk(); w != nil && !m.work.busy {
 		w.busy = false
 	}
-	m.work.stopped = false
+	m.work.stopped, m.work.forked = false, nil
 	cmd = tea.Batch(cmd, m.checkGoal())
 	m.work.seeking = m.work.seeking && m.work.busy
 	if later := m.work.later; !m.work.busy && later != nil {
@@ -136,10 +206,16 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 			cmd = tea.Batch(cmd, m.verb(v))
 		}
 	}
-	if !m.work.busy && len(m.work.queue) > 0 {
+	return tea.Batch(cmd, m.nextJob())
+}
+
+// nextJob starts the first waiting job.
+func (m *Model) nextJob() (cmd tea.Cmd) {
+	for !m.work.busy && len(m.work.queue) > 0 {
 		next := m.work.queue[0]
 		m.work.queue = m.work.queue[1:]
-		return tea.Batch(cmd, m.do(next))
+		m.look()
+		cmd = tea.Batch(cmd, m.do(next))
 	}
 	return cmd
 }
@@ -149,7 +225,7 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 func (m *Model) refused() {
 	t := m.timeline()
 	if last := t.Events() - 1; last >= 0 && t.Event(last).Type == sm.Command {
-		m.scene.Refused = append(m.scene.Refused, last)
+		m.refusals = append(m.refusals, last)
 		m.touch()
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/lesson"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -51,7 +52,7 @@ func gatedCockpit(t *testing.T, scenario string, first ...string) (*cockpit, *ga
 	}
 	s := startSession(t, "cluster seed=7", first...)
 	g := &gated{session: session{s}, began: make(chan string, 100), open: make(chan bool, 100), fail: map[string]error{}}
-	src := Source{Timeline: s.Timeline(), Controller: g, Seed: 7, Save: func(context.Context, string, bool) error { return nil }}
+	src := Source{Timeline: s.Timeline(), Controller: g, Seed: 7, Save: func(context.Context, replay.View, string, bool) error { return nil }}
 	if scenario != "" {
 		f, err := grammar.ParseFile("story", strings.NewReader(scenario))
 		if err != nil {

@@ -3,12 +3,12 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -20,7 +20,6 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/frames"
-	"raftscope/replay/save"
 	"raftscope/tui"
 	"raftscope/tui/theme"
 	"raftscope/tui/userfile"
@@ -104,6 +103,11 @@ type liveRun struct {
 	name    string            // of the scenario
 	first   []grammar.Command // run before the cockpit opens
 	record  recordFlags
+
+	// start returns a session that is not at its beginning. nil starts the cluster.
+	start   func(context.Context, engine.SessionOptions) (*engine.Session, error)
+	resumed *replay.Timeline // the recording that it continues from the middle, or nil
+	notice  string           // the cockpit's first message
 }
 
 // base is the folder for relative paths in its commands.
@@ -114,80 +118,60 @@ func (r liveRun) base() string {
 	return filepath.Dir(r.lesson.File.Name)
 }
 
-// resume returns a new session at a moment of the run. The zero View is its beginning.
-func (r liveRun) resume(ctx context.Context, to replay.View) (*engine.Session, error) {
-	opt := engine.SessionOptions{Base: r.base()}
-	if to.Events() == 0 {
-		return engine.Start(r.cluster, opt)
-	}
-	j, err := engine.JournalOf(to)
-	if err != nil {
-		return nil, err
-	}
-	return engine.Resume(ctx, j, opt)
-}
-
-// showLive starts a cluster and shows it until the user quits. Then it stops the cluster
-// and closes the recording.
+// showLive starts a cluster and shows it until the user quits. Then it stops all clusters
+// and closes their recordings.
 func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
-	record, err := run.record.begin(run.cluster.Seed)
+	all := newBranches(run.base(), run.cluster.Seed, run.record, ownOrigin())
+	defer p.closeBranches(all, &err)
+	session, err := run.begin(ctx, all.ahead.Options)
 	if err != nil {
 		return err
 	}
-	defer func() {
-		if broken := record.close(); broken != nil {
-			fmt.Fprintf(p.s.err, "raftscope: %s\n", oneLine(broken))
-			err = cmp.Or(err, errFailed)
-		}
-	}()
-	header := recorder.Header{Seed: run.cluster.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}
-	session, err := engine.Start(run.cluster, engine.SessionOptions{Out: record.sink(), Base: run.base()})
+	record, err := run.record.begin(session, run.cluster.Seed)
+	if err != nil {
+		return errors.Join(err, session.Close())
+	}
+	l, err := all.add(session, record)
 	if err != nil {
 		return err
 	}
-	l := newLive(session, record)
-	p.stop = func() { l.end(); record.close() }
-	defer func() { err = cmp.Or(err, l.end()) }()
 	for _, cmd := range run.first {
 		if l.Do(ctx, cmd); ctx.Err() != nil {
 			return ctx.Err()
 		}
 	}
-	var saved atomic.Pointer[string]
-	src := tui.Source{
-		Timeline: session.Timeline(), Controller: l, Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster,
-		Lesson: run.lesson, Course: run.course, Recording: run.record.path,
-		Save: func(ctx context.Context, path string, force bool) error {
-			err := saver(l.session.Load().Timeline(), header, run.record.payload)(ctx, path, force)
-			if err == nil {
-				saved.Store(&path)
-			}
-			return err
-		},
+	return p.showBranches(ctx, all, tui.Source{
+		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: run.notice,
+		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Course: run.course,
+	})
+}
+
+// begin returns the run's first session.
+func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (*engine.Session, error) {
+	if r.start != nil {
+		return r.start(ctx, opt)
 	}
-	if record == nil { // a recording holds one run
-		src.Rewind = func(ctx context.Context, to replay.View) tui.Report {
-			return l.rewind(ctx, func() (*engine.Session, error) { return run.resume(ctx, to) })
-		}
-	}
-	err = p.show(ctx, src)
-	if path := saved.Load(); path != nil { // the message in the cockpit is gone
-		fmt.Fprintf(p.s.out, "Saved. To open the recording, type: raftscope replay %s\n", shellWord(*path))
-	}
-	if dead := l.State().Dead; dead != nil && err == nil {
+	return engine.Start(r.cluster, opt)
+}
+
+// showBranches shows a source in which the user can start branches and save them.
+func (p *cockpit) showBranches(ctx context.Context, all *branches, src tui.Source) error {
+	files := newKeeper(src.Seed, cmp.Or(all.record.payload, recorder.Payload{}.String()))
+	src.Brancher, src.Save = all, files.save
+	p.stop = func() { all.close() }
+	err := p.show(ctx, src)
+	files.list(p.s.out)
+	if dead := all.death(); dead != nil && err == nil {
 		err = fmt.Errorf("%w: %s", engine.ErrDied, dead.Reason) // the message in the cockpit is gone
 	}
 	return err
 }
 
-// saver returns a function that saves a run as a recording.
-func saver(t *replay.Timeline, header recorder.Header, kept string) func(context.Context, string, bool) error {
-	return func(ctx context.Context, path string, force bool) error {
-		payload, err := recorder.ParsePayload(kept)
-		if err != nil {
-			return err
-		}
-		return save.Write(ctx, path, t.View(), save.Options{Header: header, Payload: payload, Force: force})
+// closeBranches stops all clusters. If a recording is incomplete, it says why, and the command fails.
+func (p *cockpit) closeBranches(all *branches, err *error) {
+	if broken := all.close(); broken != nil {
+		fmt.Fprintf(p.s.err, "raftscope: %s\n", oneLine(broken))
+		*err = cmp.Or(*err, errFailed)
 	}
 }
 

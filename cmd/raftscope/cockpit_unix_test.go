@@ -81,7 +81,7 @@ func TestFirstScreen(t *testing.T) {
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		t.Logf("the cockpit is there after %v", time.Since(began))
 		r := src.Controller.State()
-		if r.Err != nil || r.Dead != nil || len(src.Timeline.View().Nodes()) != 3 || src.Lesson != nil || src.Recording != "" || src.Load != nil {
+		if r.Err != nil || r.Dead != nil || len(src.Timeline.View().Nodes()) != 3 || src.Lesson != nil || src.Controller.State().Recording != "" || src.Load != nil {
 			t.Errorf("source %+v, report %+v", src, r)
 		}
 		if r.At == 0 || r.Stop == nil || r.Stop.Cond != "leader" {
@@ -123,8 +123,8 @@ func TestOpen(t *testing.T) {
 	} {
 		record := filepath.Join(t.TempDir(), "run.rsc")
 		status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
-			if src.Name != c.name || src.Seed != c.seed || src.Lesson == nil || len(src.Lesson.File.Lines) < c.lines || src.Recording != record {
-				t.Errorf("%s: name %q, seed %d, recording %q", c.arg, src.Name, src.Seed, src.Recording)
+			if src.Name != c.name || src.Seed != c.seed || src.Lesson == nil || len(src.Lesson.File.Lines) < c.lines || src.Controller.State().Recording != record {
+				t.Errorf("%s: name %q, seed %d, recording %q", c.arg, src.Name, src.Seed, src.Controller.State().Recording)
 			}
 			if src.Timeline.Now() != 0 || src.Controller.State().At != 0 {
 				t.Errorf("%s: time has gone on to %v", c.arg, src.Timeline.Now())
@@ -180,7 +180,7 @@ func TestReplay(t *testing.T) {
 	var digest int
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		digest = src.Timeline.Events()
-		return src.Save(ctx, saved, false)
+		return src.Save(ctx, src.Timeline.View(), saved, false)
 	}, "--seed", "3")
 	if status != 0 || errs != "" {
 		t.Fatalf("status %d, errors %q", status, errs)

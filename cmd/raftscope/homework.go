@@ -4,13 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"path/filepath"
 	"slices"
 	"time"
 
 	"raftscope/engine"
-	"raftscope/engine/chance"
 	"raftscope/engine/grammar"
 	"raftscope/lesson"
 	"raftscope/replay"
@@ -63,7 +61,7 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 	say := func(format string, args ...any) {
 		fmt.Fprintln(s.out, frames.Clean(path+": "+fmt.Sprintf(format, args...)))
 	}
-	excuse := whyRunsDiffer(r.header.Versions)
+	excuse := origin(r.header).excuse()
 	switch err := rerun(ctx, l, r.view); {
 	case err == nil && excuse != "":
 		say("notice: %s. Its commands still give the same events.", excuse)
@@ -110,18 +108,4 @@ func rerun(ctx context.Context, l *lesson.Lesson, run replay.View) error {
 		return fmt.Errorf("its commands were still running after %s, expected a shorter run", grammar.FormatDuration(rerunMax))
 	}
 	return err
-}
-
-// whyRunsDiffer says why the commands of an honest recording may give other events here. It is empty if they must not.
-func whyRunsDiffer(recorded map[string]string) string {
-	own := engine.Versions()
-	for _, name := range slices.Backward(slices.Sorted(maps.Keys(own))) { // raftscope first
-		if recorded[name] != own[name] {
-			return fmt.Sprintf("it was recorded with %s %q, and this is %q", name, replay.Clip(recorded[name], 60), own[name])
-		}
-	}
-	if err := chance.Reproducible(); err != nil {
-		return err.Error()
-	}
-	return ""
 }

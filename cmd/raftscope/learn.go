@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/lesson"
-	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"
 	"raftscope/tui/course"
@@ -119,7 +118,7 @@ func (p *cockpit) showLessons(ctx context.Context, all *lesson.Course, at int, f
 		if place.Number < place.Of {
 			place.Next = func() { next = true }
 		}
-		run := liveRun{cluster: l.File.Cluster, lesson: l, course: place, name: l.Name, record: recordFlags{payload: recorder.Payload{}.String()}}
+		run := liveRun{cluster: l.File.Cluster, lesson: l, course: place, name: l.Name}
 		if err := p.showLive(ctx, run); err != nil || !next {
 			return at, err
 		}

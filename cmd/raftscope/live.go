@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -20,50 +21,60 @@ import (
 
 // live controls the cluster of a session for the cockpit. It implements tui.Controller.
 type live struct {
-	session atomic.Pointer[engine.Session] // rewind replaces it
+	session atomic.Pointer[engine.Session] // wake replaces it
 	record  *liveRecording                 // nil: the run is not recorded
+	using   func(*live)                    // called before each command
 
-	mu    sync.Mutex // held while a command runs, and by end
-	rules []tui.Rule // including cleared ones
-	dead  *tui.Death
+	mu     sync.Mutex // held while a command runs, and by end
+	rules  []tui.Rule // including cleared ones
+	dead   *tui.Death
+	asleep bool
+	ended  bool
 
 	state sync.Mutex // guards last, which is also read while a command runs
 	last  tui.Report
 }
 
 func newLive(s *engine.Session, record *liveRecording) *live {
-	l := &live{record: record}
+	l := &live{record: record, using: func(*live) {}}
 	l.session.Store(s)
 	l.report(nil)
+	l.last.Stop = nil // of a command that the user has not run here
 	return l
 }
 
 // Do implements tui.Controller.
 func (l *live) Do(ctx context.Context, cmd grammar.Command) tui.Report {
+	l.using(l)
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if err := l.wake(ctx); err != nil {
+		r := l.State()
+		r.Err, r.Interrupted, r.TimedOut, r.Stop = plainError(fmt.Errorf("this branch cannot continue: %w", err)), ctx.Err() != nil, false, nil
+		return r
+	}
+	l.record.start(l.session.Load())
 	return l.report(l.session.Load().DoContext(ctx, cmd))
 }
 
-// rewind replaces the session with a new one. If start fails, the old one stays.
-func (l *live) rewind(ctx context.Context, start func() (*engine.Session, error)) tui.Report {
+// sleep ends the cluster's process. The next command starts another one.
+func (l *live) sleep() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var s *engine.Session
-	err := ctx.Err() // after end, nobody would close a new session
+	l.asleep = l.dead == nil && !l.ended
+	l.session.Load().Close() // if its folder stays, the next run removes it
+}
+
+func (l *live) wake(ctx context.Context) error {
+	if !l.asleep {
+		return nil
+	}
+	s, err := l.session.Load().Reopen(ctx)
 	if err == nil {
-		s, err = start()
+		l.session.Store(s)
+		l.asleep = false
 	}
-	if err != nil {
-		r := l.report(nil)
-		r.Err, r.Interrupted = plainError(err), ctx.Err() != nil
-		return r
-	}
-	l.session.Swap(s).Close() // if its folder stays, the next run removes it
-	l.rules, l.dead = nil, nil
-	r := l.report(nil)
-	r.Timeline = s.Timeline()
-	return r
+	return err
 }
 
 // State implements tui.Controller.
@@ -86,6 +97,7 @@ func (l *live) end() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	kill.Stop()
+	l.asleep, l.ended = false, true
 	return l.session.Load().Close()
 }
 
@@ -109,7 +121,7 @@ func (l *live) report(err error) tui.Report {
 		r.Err = plainError(err)
 		l.die(err)
 	}
-	r.Dead = l.dead
+	r.Dead, r.Recording = l.dead, l.record.name()
 	why, isNew := l.record.broken()
 	if why != nil {
 		r.Unrecorded = oneLine(why)

@@ -14,7 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/engine/grammar"
 	"raftscope/recorder"
-	"raftscope/sm"
+	"raftscope/replay/save"
 )
 
 // recordFlags are the flags for recording a run.
@@ -62,13 +62,18 @@ func (f *recordFlags) check(flags *pflag.FlagSet) error {
 
 // checkInputs fails if the recording would overwrite a file that the run reads.
 func (f *recordFlags) checkInputs(scenario *grammar.File) error {
-	old, err := os.Stat(f.path)
-	if err != nil {
-		return nil // nothing to overwrite; create reports other problems
-	}
 	reads := []string{scenario.Name}
 	for _, path := range grammar.FilesRead(scenario.Commands()) {
 		reads = append(reads, path, filepath.Join(filepath.Dir(scenario.Name), path))
+	}
+	return f.checkReads(reads...)
+}
+
+// checkReads fails if the recording would overwrite one of some files.
+func (f *recordFlags) checkReads(reads ...string) error {
+	old, err := os.Stat(f.path)
+	if err != nil {
+		return nil // nothing to overwrite; create reports other problems
 	}
 	for _, path := range reads {
 		if info, err := os.Stat(path); err == nil && os.SameFile(old, info) {
@@ -110,7 +115,10 @@ func existsError(flag, path string) error {
 // terminal then, so it keeps the error that stopped it until the cockpit asks. nil means
 // that the run is not recorded.
 type liveRecording struct {
-	file *recorder.File
+	flags   recordFlags
+	seed    uint64
+	started bool
+	file    *recorder.File // nil if it has not started, or could not
 
 	mu   sync.Mutex
 	err  error // what stopped it
@@ -118,27 +126,61 @@ type liveRecording struct {
 	once sync.Once
 }
 
-// begin starts the recording. It returns nil if --record is not set.
-func (f *recordFlags) begin(seed uint64) (*liveRecording, error) {
+// begin starts the recording of a session. It returns nil if --record is not set.
+func (f *recordFlags) begin(s *engine.Session, seed uint64) (*liveRecording, error) {
 	if f.path == "" {
 		return nil, nil
 	}
-	r := &liveRecording{}
-	file, err := f.create(seed, func(err error) {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.err = err
-	})
-	r.file = file
-	return r, err
+	r := &liveRecording{flags: *f, seed: seed}
+	if r.start(s); r.file == nil {
+		return nil, r.err
+	}
+	return r, nil
 }
 
-// sink returns the destination for the events of the run.
-func (r *liveRecording) sink() sm.Sink {
-	if r == nil {
+// ofBranch returns the recording of a later branch, which has not started: a branch without a command of its own needs
+// no file. It is nil if --record is not set.
+func (f *recordFlags) ofBranch(number int, seed uint64) *liveRecording {
+	if f.path == "" {
 		return nil
 	}
-	return r.file
+	r := &liveRecording{flags: recordFlags{payload: f.payload}, seed: seed}
+	for n := number; n < number+1000; n++ { // --force is only about the file that the user has named
+		r.flags.path = save.OfBranch(f.path, n)
+		if _, err := os.Lstat(r.flags.path); err != nil {
+			break
+		}
+	}
+	return r
+}
+
+// start creates the file, and records everything that has happened in a session and will happen. Later calls do nothing.
+func (r *liveRecording) start(s *engine.Session) {
+	if r == nil || r.started {
+		return
+	}
+	r.started = true
+	file, err := r.flags.create(r.seed, r.fail)
+	if err == nil {
+		r.file, err = file, s.Record(file)
+	}
+	if err != nil {
+		r.fail(err)
+	}
+}
+
+func (r *liveRecording) fail(err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.err = err
+}
+
+// name returns the path of the file, or nothing before it has started.
+func (r *liveRecording) name() string {
+	if r == nil || !r.started {
+		return ""
+	}
+	return r.flags.path
 }
 
 // broken returns the error that stopped the recording, or nil. isNew is true when it
@@ -159,7 +201,9 @@ func (r *liveRecording) close() (err error) {
 	if r == nil {
 		return nil
 	}
-	r.once.Do(func() { err = r.file.Close() })
+	if r.file != nil {
+		r.once.Do(func() { err = r.file.Close() })
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return cmp.Or(err, r.err)

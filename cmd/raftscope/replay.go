@@ -20,7 +20,8 @@ func newReplay(s streams) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "replay [flags] FILE",
 		Short: "Open a recording in the cockpit",
-		Long: "Open a recording in the cockpit, where you can go to any moment of it.\n\n" +
+		Long: "Open a recording in the cockpit, where you can go to any moment of it. If\n" +
+			"you write or cause a fault there, the run continues live from that moment.\n\n" +
 			"With --follow, the cockpit shows new events while another process records them.",
 		Example: "  raftscope run --record run.rsc FILE\n" +
 			"  raftscope replay run.rsc",
@@ -45,13 +46,15 @@ func newReplay(s streams) *cobra.Command {
 
 // showRecording shows a recording until the user quits. The cockpit opens before all of it
 // is read.
-func (p *cockpit) showRecording(ctx context.Context, path string, follow bool) error {
+func (p *cockpit) showRecording(ctx context.Context, path string, follow bool) (err error) {
 	l, err := load.Open(path, load.Options{Follow: follow, Kinds: engine.KindSpecs()})
 	if err != nil {
 		return notRecording(path, err)
 	}
 	r := &reading{loader: l, over: make(chan struct{})}
-	err = p.show(ctx, tui.Source{
+	all := newBranches("", l.Header().Seed, recordFlags{}, origin(l.Header()))
+	defer p.closeBranches(all, &err)
+	err = p.showBranches(ctx, all, tui.Source{
 		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Load: r.run, Loading: r.loading, Follow: follow,
 	})
 	r.end()

@@ -78,7 +78,7 @@ func scripted(ctx context.Context, src tui.Source, o tui.Options) error {
 
 func scriptedLine(ctx context.Context, src tui.Source, o tui.Options, line string) {
 	if path, ok := strings.CutPrefix(line, "save "); ok {
-		fmt.Fprintf(o.Out, "saved: %v\r\n", src.Save(ctx, path, false))
+		fmt.Fprintf(o.Out, "saved: %v\r\n", src.Save(ctx, src.Timeline.View(), path, false))
 		return
 	}
 	cmds, err := grammar.ParseLine(1, line)

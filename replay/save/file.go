@@ -97,3 +97,12 @@ func takeAndMove(name, path string) error {
 	}
 	return nil
 }
+
+// OfBranch returns the name of a branch's file, if that of the first branch is path: run.rsc, run-2.rsc, run-3.rsc.
+func OfBranch(path string, branch int) string {
+	if branch == 1 {
+		return path
+	}
+	ext := filepath.Ext(path)
+	return fmt.Sprintf("%s-%d%s", path[:len(path)-len(ext)], branch, ext)
+}

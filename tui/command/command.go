@@ -21,10 +21,11 @@ type Again struct{ grammar.Pos }
 // Solution runs the author's solution of a lesson's task.
 type Solution struct{ grammar.Pos }
 
-// Save writes the run to a file.
+// Save writes the current branch to a file.
 type Save struct {
 	grammar.Pos
 	File  string // required
+	All   bool   // save each branch, with its number in the name
 	Force bool   // replace an existing file
 }
 
@@ -140,8 +141,11 @@ func (Quit) String() string { return "quit" }
 // String returns the command as text.
 func (c Save) String() string {
 	text := "save " + words.Quote(c.File)
-	if c.File == forceWord {
+	if c.File == forceWord || c.File == allWord {
 		text = "save " + strconv.Quote(c.File)
+	}
+	if c.All {
+		text += " " + allWord
 	}
 	if c.Force {
 		text += " " + forceWord

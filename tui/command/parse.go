@@ -41,6 +41,7 @@ func (p Parser) grammar() grammar.Parser {
 const (
 	nothingMore = "nothing more"
 	forceWord   = "force"
+	allWord     = "all"
 	maxWord     = "max"
 )
 
@@ -82,12 +83,12 @@ func setTheme(r *grammar.Reader) Command {
 
 func save(r *grammar.Reader) Command {
 	file := r.Peek()
-	if file.Text == "" || file.Is(forceWord) { // nobody wants a file with this name
+	if file.Text == "" || file.Is(forceWord) || file.Is(allWord) { // nobody wants a file with such a name
 		r.Fail(file, "a file name, and "+forceWord+" to overwrite it")
 	}
 	r.OfferFree(file, words.AnyText)
 	r.Take()
-	return Save{Pos: r.At, File: file.Text, Force: r.Word(forceWord, "replace an existing file")}
+	return Save{Pos: r.At, File: file.Text, All: r.Word(allWord, "each branch, with its number in the name"), Force: r.Word(forceWord, "replace an existing file")}
 }
 
 func drawing(r *grammar.Reader) Command {

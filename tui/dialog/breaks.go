@@ -22,20 +22,14 @@ type Breaks struct {
 }
 
 // breaksKeys are the keys of Breaks.
-var breaksKeys = keys.Map{Name: "breakpoints", Bindings: []keys.Binding{
-	{Verb: pane.Down, Keys: []string{"j", "down", "tab"}, Help: "down"},
-	{Verb: pane.Up, Keys: []string{"k", "up", "shift+tab"}, Help: "up"},
-	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "a page down"},
-	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
-	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
-	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
+var breaksKeys = keys.Map{Name: "breakpoints", Bindings: slices.Concat(listKeys, []keys.Binding{
 	{Verb: "switch", Keys: []string{"space"}, Short: "on or off", Help: "switch the breakpoint on or off"},
 	{Verb: "delete", Keys: []string{"d", "delete", "backspace"}, Short: "delete", Help: "delete the breakpoint"},
 	{Verb: "delete all", Keys: []string{"D"}, Help: "delete all breakpoints"},
 	{Verb: "add", Keys: []string{"a", "enter"}, Short: "add", Help: "add a breakpoint: opens the prompt"},
 	{Verb: "edit", Keys: []string{"e"}, Short: "copy", Help: "add a breakpoint like this one: opens the prompt"},
 	{Verb: "close", Keys: []string{"esc", "q", "B", "ctrl+c"}, Short: "close", Help: "close"},
-}}
+})}
 
 // NewBreaks returns the list.
 func NewBreaks(all []breaks.Break) *Breaks {

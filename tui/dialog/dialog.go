@@ -33,3 +33,13 @@ type Result struct {
 	Close  bool        // close the dialog
 	Action pane.Action // to carry out after that, or nil
 }
+
+// listKeys move the cursor of a dialog that is a list.
+var listKeys = []keys.Binding{
+	{Verb: pane.Down, Keys: []string{"j", "down", "tab"}, Help: "down"},
+	{Verb: pane.Up, Keys: []string{"k", "up", "shift+tab"}, Help: "up"},
+	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "a page down"},
+	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
+	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
+	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
+}

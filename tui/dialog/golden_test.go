@@ -18,7 +18,7 @@ func someMenu() *Menu {
 		return Item{Key: key, Label: label, Command: line, Effect: "What it does, in a sentence that is longer than a small screen is wide.", Action: pane.Command{Line: line}}
 	}
 	crash, restart, more := do("c", "crash", "crash n2"), do("r", "restart", "restart n2"), do("m", "more…", "")
-	crash.Asks, restart.Refused = true, "n2 is already running."
+	restart.Refused = "n2 is already running."
 	more.Menu = NewMenu(Page{Title: "more", Columns: []Column{{Items: []Item{do("g", "take a snapshot", "snapshot n2")}}}})
 	columns := []Column{
 		{Name: "node", Items: []Item{crash, restart, more}},
@@ -62,7 +62,7 @@ func TestGoldens(t *testing.T) {
 		"menu-asks": func() Dialog { d := someMenu(); press(t, d, "c"); return d },
 		"menu-plan": func() Dialog { return planMenu() },
 		"menu-none": func() Dialog { return NewMenu(Page{Title: "faults", About: "there are no nodes"}) },
-		"quit":      func() Dialog { return NewQuit("run-7.rsc") },
+		"quit":      func() Dialog { return NewQuit(command.Save{File: "run-7.rsc"}) },
 		"text":      func() Dialog { return NewText("raft has crashed", stack+strings.Repeat("\tat another place\n", 40)) },
 		"breaks":    func() Dialog { return NewBreaks(someBreaks(t)) },
 		"breaks-no": func() Dialog { return NewBreaks(nil) },
@@ -83,7 +83,7 @@ func TestGoldens(t *testing.T) {
 func TestASCII(t *testing.T) {
 	var b strings.Builder
 	for _, d := range []Dialog{
-		promptOf(recorded(t, "truncation"), "run until ", nil), someMenu(), NewQuit("run-7.rsc"), NewText("a text", stack),
+		promptOf(recorded(t, "truncation"), "run until ", nil), someMenu(), NewQuit(command.Save{File: "run-7.rsc"}), NewText("a text", stack),
 		NewBreaks(someBreaks(t)), NewHelp("", someMaps()),
 	} {
 		d.Draw(newScreen(80, 24))

@@ -38,6 +38,8 @@ var signs = []struct {
 		{theme.CPU, "computing: executing or applying", []rune{theme.CPUBar, theme.CPUBar}},
 		{theme.Net, "a message in flight", []rune{theme.Shaft, theme.Shaft, theme.Head}},
 		{theme.Net, "a message in flight, to the left", []rune{theme.Back, theme.Shaft, theme.Shaft}},
+		{theme.Strong, "in the timeline: this branch began here", []rune{theme.Fork}},
+		{theme.Ink, "in the list of branches: it began in the branch above", []rune{theme.Child}},
 		{theme.Soft, "waiting in this state. In the timeline: nobody leads", []rune{theme.Waiting, theme.Waiting, theme.Waiting}},
 	}},
 	{"messages", []sign{
@@ -70,7 +72,7 @@ func signBlocks() (all []helpBlock) {
 	return append(all, helpBlock{head: "numbers and colors", entries: []helpEntry{
 		{"2 x=0", theme.Term2, "an entry: its term, and what it changes. Each term has a color"},
 		{"2 x=0", theme.Box(2), "a committed entry"},
-		{"PAST", theme.Past, "you are looking at the past. Press end to return to the present"},
+		{"PAST", theme.Past, "you are looking at the past. Press end to return to the present, or act to start a branch"},
 		{`"\x1b"`, theme.Ink, "special characters are shown as escapes, in quotes"},
 	}})
 }

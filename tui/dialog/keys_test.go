@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/tui/command"
 	"raftscope/tui/grid"
 	"raftscope/tui/pane"
 )
@@ -49,11 +50,11 @@ func TestKeys(t *testing.T) {
 		{"menu: nothing to choose", NewMenu(Page{}), "down enter :", Result{}},
 		{"menu: nothing to choose, close", NewMenu(Page{}), "q", closes},
 
-		{"quit: save", NewQuit("a b.rsc"), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
-		{"quit: another name", NewQuit("a b.rsc"), "n", ask(`save "a b.rsc"`)},
-		{"quit: discard", NewQuit("a.rsc"), "d", Result{true, pane.Quit{}}},
-		{"quit: stay", NewQuit("a.rsc"), "esc", closes},
-		{"quit: another key", NewQuit("a.rsc"), "x", Result{}},
+		{"quit: save", NewQuit(command.Save{File: "a b.rsc"}), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
+		{"quit: another name", NewQuit(command.Save{File: "a b.rsc"}), "n", ask(`save "a b.rsc"`)},
+		{"quit: discard", NewQuit(command.Save{File: "a.rsc"}), "d", Result{true, pane.Quit{}}},
+		{"quit: stay", NewQuit(command.Save{File: "a.rsc"}), "esc", closes},
+		{"quit: another key", NewQuit(command.Save{File: "a.rsc"}), "x", Result{}},
 
 		{"prompt: enter alone", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{true, pane.Command{Line: "write leader set x 1"}}},
 		{"prompt: the line was changed", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
@@ -130,7 +131,7 @@ func TestClicks(t *testing.T) {
 	if got := h.pages[h.page].name; got != "signs" {
 		t.Errorf("a click on signs shows %s", got)
 	}
-	q := NewQuit("a.rsc")
+	q := NewQuit(command.Save{File: "a.rsc"})
 	q.Draw(screen.All())
 	for y, line := range strings.Split(screen.Plain(), "\n") {
 		if strings.Contains(line, "quit without saving") {
@@ -148,7 +149,7 @@ func TestClicks(t *testing.T) {
 }
 
 func TestKeyMaps(t *testing.T) {
-	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(""), NewText("", ""), NewBreaks(nil), NewHelp("", nil), NewPrompt("", PromptOptions{})} {
+	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(command.Save{File: ""}), NewText("", ""), NewBreaks(nil), NewHelp("", nil), NewPrompt("", PromptOptions{})} {
 		for _, b := range d.Keys().Bindings {
 			if b.Help == "" || len(b.Keys) == 0 || b.Verb == "" {
 				t.Errorf("%s: %+v", d.Keys().Name, b)

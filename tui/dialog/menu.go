@@ -17,7 +17,6 @@ type Item struct {
 	Command string      // a line of the grammar
 	Effect  string      // what it will do, in a sentence or two
 	Refused string      // why it is impossible now; empty if it is possible
-	Asks    bool        // it needs a second press of its key, or enter
 	Action  pane.Action // or
 	Menu    *Menu       // a menu that it opens
 }
@@ -42,10 +41,11 @@ type Page struct {
 
 // Menu has choices with their keys. If it has several pages, tab switches between them.
 type Menu struct {
+	Notice string // replaces what follows the title on each page, also of the menus below; may be empty
+
 	pages []Page
 	page  int
 	at    int   // the marked item
-	asked bool  // the marked item was chosen, and waits for a second press
 	from  *Menu // the menu that opened this one
 
 	head  int // first visible line of Head
@@ -91,7 +91,7 @@ func (d *Menu) turn(by int) {
 
 // show shows a page, and marks the choice with a key. If there is none, it marks the first possible one.
 func (d *Menu) show(page int, key string) {
-	d.page, d.asked, d.head, d.top = page, false, 0, 0
+	d.page, d.head, d.top = page, 0, 0
 	if d.at = d.find(key); d.at < 0 {
 		d.at = max(0, slices.IndexFunc(d.items(), func(it Item) bool { return it.Refused == "" }))
 	}
@@ -128,7 +128,6 @@ func (d *Menu) Key(key, _ string) Result {
 	if v == "do" && len(d.items()) > 0 {
 		return d.press(d.at)
 	}
-	d.asked = false
 	switch v {
 	case "edit":
 		if len(d.items()) > 0 && d.items()[d.at].Command != "" {
@@ -162,7 +161,7 @@ func (d *Menu) openMenuWith(key string) bool {
 		}
 		if i := it.Menu.find(key); i >= 0 {
 			d.open(it.Menu)
-			d.at, d.asked = i, false
+			d.at = i
 			return true
 		}
 	}
@@ -173,21 +172,17 @@ func (d *Menu) openMenuWith(key string) bool {
 func (d *Menu) open(menu *Menu) {
 	from := *d
 	*d = *menu
-	d.from = &from
+	d.from, d.Notice = &from, from.Notice
 }
 
-// press chooses an item. If that is impossible, or needs a second press, it only marks the
-// item, and the screen says why.
+// press chooses an item. If that is impossible, it only marks the item, and the screen says why.
 func (d *Menu) press(i int) Result {
-	again := d.asked && i == d.at
-	d.at, d.asked = i, false
+	d.at = i
 	it := d.items()[i]
 	switch {
 	case it.Refused != "":
 	case it.Menu != nil:
 		d.open(it.Menu)
-	case it.Asks && !again:
-		d.asked = true
 	default:
 		return Result{Close: true, Action: it.Action}
 	}
@@ -222,19 +217,11 @@ func (d *Menu) Wheel(lines int) Result {
 
 // Keys implements Dialog.
 func (d *Menu) Keys() *keys.Map {
-	if d.asked {
-		return &askedKeys
-	}
 	if len(d.pages) == 1 {
 		return &onePageKeys
 	}
 	return &menuKeys
 }
-
-// askedKeys are shown while an item waits for its second press.
-var askedKeys = keys.Map{Name: menuKeys.Name, Bindings: []keys.Binding{
-	{Verb: "do", Keys: []string{"enter"}, Short: "yes, do it", Help: "do the marked one"}, menuKeys.Bindings[2],
-}}
 
 // onePageKeys are menuKeys without those that need several pages.
 var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}

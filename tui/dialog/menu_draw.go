@@ -1,7 +1,7 @@
 package dialog
 
 import (
-	"strings"
+	"cmp"
 
 	"raftscope/tui/grid"
 	"raftscope/tui/keys"
@@ -75,7 +75,7 @@ func layMenu(p *Page, w int) menuLaid {
 	l.rows = y + high
 	for _, c := range p.Columns {
 		for i := range c.Items {
-			l.foot = max(l.foot, len(c.Items[i].foot(c.Items[i].Asks, w-indent)))
+			l.foot = max(l.foot, len(c.Items[i].foot(w-indent)))
 		}
 	}
 	return l
@@ -136,16 +136,13 @@ type footLine struct {
 }
 
 // foot returns what a menu says about an item: its command and what that does, in one line if
-// there is room. asked is set after the first press of an item that asks.
-func (it *Item) foot(asked bool, w int) (lines []footLine) {
+// there is room.
+func (it *Item) foot(w int) (lines []footLine) {
 	says := it.Effect
 	if it.Refused != "" {
 		says = it.Refused
 	}
 	command := it.Command
-	if asked {
-		command += strings.Repeat(" ", footGap) + "Press " + it.Key + " again, or enter, to do it."
-	}
 	if grid.Fits(says, w) && grid.Fits(command, w-footGap-grid.Width(says)) {
 		return []footLine{{command, says}}
 	}
@@ -170,7 +167,7 @@ func (d *Menu) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	if head > 0 {
 		head++
 	}
-	in, area := band(c, p.Title, p.About, scopes+head+d.laid.rows+1+d.laid.foot)
+	in, area := band(c, p.Title, cmp.Or(d.Notice, p.About), scopes+head+d.laid.rows+1+d.laid.foot)
 	d.drawn = menuDrawn{top: area.Y - 1}
 	if scopes > 0 {
 		d.drawScopes(in)
@@ -253,7 +250,7 @@ func (d *Menu) drawFoot(c grid.Canvas) {
 	if it.Refused != "" {
 		style = theme.Ink
 	}
-	for y, line := range it.foot(d.asked, w) {
+	for y, line := range it.foot(w) {
 		x := c.Text(0, y, theme.Strong, line.command)
 		if x > 0 {
 			x += footGap

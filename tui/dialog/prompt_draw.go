@@ -29,7 +29,11 @@ func (p *Prompt) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	n := p.note(line, width)
 	rows := len(line.Rows) + len(n.lines)
 	shown := max(0, min(len(p.found.Candidates), candidatesShown, sh-bandAbove-2-rows))
-	in, area := band(c, "command", "", shown+rows)
+	notice := ""
+	if p.o.Notice != nil {
+		notice = p.o.Notice()
+	}
+	in, area := band(c, "command", notice, shown+rows)
 	p.drawn.list = grid.Rect{X: area.X, Y: area.Y, W: area.W, H: shown}
 	p.drawCandidates(in.Sub(grid.Rect{W: area.W, H: shown}))
 	hidden(c, area, p.list.Top, shown, len(p.found.Candidates))

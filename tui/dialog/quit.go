@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"raftscope/replay/save"
 	"raftscope/tui/command"
 	"raftscope/tui/grid"
 	"raftscope/tui/keys"
@@ -12,7 +13,7 @@ import (
 type Quit struct {
 	About string // why it asks
 
-	file string
+	save command.Save
 	area grid.Rect // of the choices when they were last drawn
 }
 
@@ -24,16 +25,16 @@ var quitKeys = keys.Map{Name: "quit", Bindings: []keys.Binding{
 	{Verb: "stay", Keys: []string{"esc", "q"}, Short: "stay", Help: "do not quit"},
 }}
 
-// NewQuit returns the question. file is the name that it suggests.
-func NewQuit(file string) *Quit { return &Quit{About: "This run is not saved.", file: file} }
+// NewQuit returns the question. c is what it suggests.
+func NewQuit(c command.Save) *Quit { return &Quit{About: "This run is not saved.", save: c} }
 
 // Key implements Dialog.
 func (d *Quit) Key(key, _ string) Result {
 	switch quitKeys.Verb(key) {
 	case "save":
-		return Result{Close: true, Action: pane.Quit{Save: d.file}}
+		return Result{Close: true, Action: pane.Quit{Save: d.save.File, All: d.save.All}}
 	case "name":
-		return Result{Close: true, Action: pane.Prompt{Text: command.Save{File: d.file}.String()}}
+		return Result{Close: true, Action: pane.Prompt{Text: d.save.String()}}
 	case "discard":
 		return Result{Close: true, Action: pane.Quit{}}
 	case "stay":
@@ -66,7 +67,10 @@ func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	for i, b := range quitKeys.Bindings {
 		text := b.Help
 		if b.Verb == "save" {
-			text = "save it as " + grid.Clean(d.file) + " and quit"
+			text = "save it as " + grid.Clean(d.save.File) + " and quit"
+			if d.save.All {
+				text = "save each branch, as " + grid.Clean(d.save.File+", "+save.OfBranch(d.save.File, 2)) + " and so on, and quit"
+			}
 			in.Rune(0, i, theme.Ink, theme.Cursor) // for enter
 			in.Mark(0, i, area.W, grid.Selected)
 		}

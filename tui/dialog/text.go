@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"raftscope/tui/grid"
@@ -12,6 +14,8 @@ import (
 // Text shows a long text. You can scroll and copy it.
 type Text struct {
 	title string
+	about string // follows the title
+	line  string // a text of one line that is broken to fit the screen; may be empty
 	lines []string
 	width int // of the longest line
 	top   int
@@ -44,6 +48,13 @@ func NewText(title, text string) *Text {
 	return d
 }
 
+// NewLine returns a dialog that shows one long line, such as a command to copy. about follows the title.
+func NewLine(title, about, line string) *Text {
+	d := NewText(title, line)
+	d.about, d.line = about, d.lines[0]
+	return d
+}
+
 // sideways is how many columns a key scrolls.
 const sideways = 8
 
@@ -70,7 +81,7 @@ func (d *Text) Key(key, _ string) Result {
 	case pane.Bottom:
 		d.top = len(d.lines)
 	case "copy":
-		return Result{Action: pane.Copy{Text: strings.Join(d.lines, "\n")}}
+		return Result{Action: pane.Copy{Text: cmp.Or(d.line, strings.Join(d.lines, "\n"))}}
 	case "close":
 		return Result{Close: true}
 	}
@@ -94,7 +105,13 @@ func (d *Text) Keys() *keys.Map { return &textKeys }
 
 // Draw implements Dialog.
 func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
-	in, area := band(c, d.title, "", len(d.lines))
+	if sw, _ := c.Size(); d.line != "" {
+		d.lines, d.width = nil, 0
+		for part := range slices.Chunk([]rune(d.line), max(1, sw-2-2*indent)) {
+			d.lines = append(d.lines, string(part))
+		}
+	}
+	in, area := band(c, d.title, d.about, len(d.lines))
 	w := area.W - indent
 	d.shown = area.H
 	d.top = max(0, min(d.top, len(d.lines)-area.H))

@@ -138,9 +138,3 @@ func refuse(it dialog.Item, holds bool, why string) dialog.Item {
 	}
 	return it
 }
-
-// ask returns the item, which needs a second press.
-func ask(it dialog.Item) dialog.Item {
-	it.Asks = true
-	return it
-}

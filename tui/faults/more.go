@@ -15,7 +15,7 @@ func (b *builder) members(name string) dialog.Page {
 	is, n := b.state(name), b.name(name)
 	leader, _ := b.leader()
 	of := func(key, label string, c grammar.Command, effect string) dialog.Item {
-		it := ask(able(item(key, label, c, effect), is, c))
+		it := able(item(key, label, c, effect), is, c)
 		if leader == "" {
 			it.Refused = "Nobody leads, and only a leader can change the members."
 		}
@@ -55,7 +55,7 @@ func (b *builder) more(name string) dialog.Page {
 		edit("y", "slow state machine", rule, n+" needs 20 ms longer to apply an entry."),
 		item("j", "store next write, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
 		able(edit("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is, terms),
-		ask(able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty)),
+		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty),
 	}
 	if is.Queue {
 		node = append(node, item("Q", "close its disk queue", grammar.DiskQueue{Node: name, Op: grammar.QueueClose}, "What has not begun fails. Then "+n+" can start again."))

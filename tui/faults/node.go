@@ -62,9 +62,9 @@ func (b *builder) nodeItems(name string) []dialog.Item {
 		restart = of("r", "start", grammar.Start{Nodes: []string{name}}, n+" starts for the first time.")
 	}
 	return []dialog.Item{
-		ask(of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down))),
+		of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down)),
 		restart,
-		ask(of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down))),
+		of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down)),
 		of("z", "freeze", grammar.Freeze{Node: name}, n+" writes, sends and receives nothing. "+b.without(name, frozen)),
 		b.elect(name, is),
 		of("g", "take a snapshot", grammar.Snapshot{Node: name}, n+" writes the contents of its state machine to disk."),

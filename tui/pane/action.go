@@ -32,8 +32,11 @@ type (
 	Search struct{ Text string }
 	// Copy copies a text to the terminal's clipboard.
 	Copy struct{ Text string }
-	// Quit ends the cockpit, after saving the run if Save is a file.
-	Quit struct{ Save string }
+	// Quit ends the cockpit, after saving the current branch or all of them if Save is a file.
+	Quit struct {
+		Save string
+		All  bool
+	}
 	// Truncate makes a node truncate its log, step by step.
 	Truncate struct{ Node string }
 )

@@ -43,6 +43,7 @@ type Scene struct {
 	View replay.View // the moment on the screen
 	Last replay.View // the newest event
 	Mode Mode
+	Fork replay.View // where this branch began; zero if it is the first one
 
 	Subject  sm.ID  // the root of the tree; 0: none
 	Selected sm.ID  // the machine under the cursor; 0: none

@@ -23,7 +23,9 @@ const (
 	Back    = '◀' // the head of a message to the left
 	Edge    = '│' // the moment on the screen, in the rows below it
 
-	Led = '━' // somebody led; also the line of committed entries
+	Led   = '━' // somebody led; also the line of committed entries
+	Fork  = '┬' // this branch began here
+	Child = '└' // a branch that began in the one above it
 
 	// Lanes and arrows of the messages view.
 	Lane          = '│' // a follower
@@ -44,6 +46,6 @@ var ASCII = map[rune]byte{
 	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Now: 'O', Cursor: '>',
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
-	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+',
+	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Child: '`',
 	'…': '~', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
 }

@@ -44,6 +44,9 @@ func (p *Timeline) Draw(c grid.Canvas, s *pane.Scene) {
 	drawMarks(line, cells)
 	line.Repaint(now+1, 0, p.scale.Width, theme.Line)
 	drawNames(line, cells, now, s.Alias)
+	if s.Fork.Timeline() != nil { // just before the first thing that happened in the branch
+		line.Rune(max(0, p.scale.Column(s.Fork)-1), 0, theme.Strong, theme.Fork)
+	}
 	line.Rune(now, 0, theme.Strong, theme.Now)
 }
 

@@ -1,0 +1,112 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/replay/frames"
+)
+
+func newResume(s streams) *cobra.Command {
+	var look cockpitFlags
+	var record recordFlags
+	var at string
+	c := &cobra.Command{
+		Use:   "resume [flags] FILE",
+		Short: "Continue a recording live, from its end or from any moment",
+		Long: "Continue a recording in the cockpit, with a live cluster.\n\n" +
+			"raftscope runs the recorded commands again, and checks that they give the same\n" +
+			"events. With --at, the recording is branch 1 and the live cluster is branch 2, so\n" +
+			"you can compare them. The FILE does not change.",
+		Example: "  raftscope resume run.rsc\n" +
+			"  raftscope resume run.rsc --at 1.5s --record other.rsc",
+		Args: arguments(1, 1, "one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := cmp.Or(look.check(), record.check(c.Flags()), record.checkReads(args[0])); err != nil {
+				return &usageError{c.CommandPath(), err}
+			}
+			return cleanly(c, s, func() error {
+				run, err := resumed(c.Context(), args[0], at, s.err)
+				if err != nil {
+					return err
+				}
+				term, err := s.terminal("raftscope events FILE")
+				if err != nil {
+					return err
+				}
+				run.record = record
+				return (&cockpit{s: s, term: term, flags: look}).showLive(c.Context(), run)
+			})
+		},
+		ValidArgsFunction: completeRecording,
+	}
+	addAt(c, &at)
+	look.add(c)
+	record.add(c.Flags())
+	return c
+}
+
+// resumed returns the run that continues a recording.
+func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, error) {
+	r, j, err := readJournal(ctx, path, at, warn)
+	if err != nil {
+		return liveRun{}, err
+	}
+	from := origin(r.header)
+	run := liveRun{cluster: j.Cluster, name: filepath.Base(path)}
+	if j.Past().Events() < r.timeline.Events() {
+		run.resumed = r.timeline
+	}
+	if excuse := from.excuse(); excuse != "" {
+		run.notice = excuse + ". Its commands still give the same events"
+	}
+	run.start = func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, error) {
+		defer sayIfSlow(warn, "running the commands of "+frames.Clean(path)+" again")()
+		s, err := engine.Resume(ctx, j, opt)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", path, from.explain(err))
+		}
+		return s, nil
+	}
+	return run, nil
+}
+
+// readJournal returns a recording and its journal up to a moment.
+func readJournal(ctx context.Context, path, at string, warn io.Writer) (*recording, *engine.Journal, error) {
+	r, err := readRecording(ctx, path, at, warn)
+	if err != nil {
+		return nil, nil, err
+	}
+	var j *engine.Journal
+	if err = origin(r.header).check(r.view); err == nil {
+		j, err = engine.JournalOf(r.view)
+	}
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return r, j, nil
+}
+
+// slowAfter is how long a user waits without a word.
+const slowAfter = time.Second
+
+// sayIfSlow says what the program is doing, unless done is called soon.
+func sayIfSlow(w io.Writer, doing string) (done func()) {
+	said := make(chan struct{})
+	timer := time.AfterFunc(slowAfter, func() {
+		defer close(said)
+		fmt.Fprintf(w, "raftscope: %s. Ctrl-C stops\n", doing)
+	})
+	return func() {
+		if !timer.Stop() {
+			<-said
+		}
+	}
+}

@@ -1,0 +1,155 @@
+package tui
+
+import (
+	"slices"
+
+	"raftscope/engine/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/pane"
+)
+
+// branch is one run, and where the user is in it.
+type branch struct {
+	number     int
+	run        *replay.Timeline
+	controller Controller // nil for a recording
+	last       Report     // the newest one
+
+	parent *branch // nil for the first one
+	shared int     // events that it has in common with its parent
+	began  sm.Time
+	undone bool // it began with an undo
+
+	savedAt  int    // number of events in the last saved file
+	refusals []int  // the commands that the cluster refused, as positions of their events
+	marks    []Mark // what the user expects
+	walks    []*walk
+
+	moment   moment
+	chosen   sm.ID       // the subject that the user chose; 0: the newest request
+	roots    bool        // show the list of all subjects
+	selected pane.Select // when the user left it
+	awaited  awaited
+	trail    trail
+}
+
+// end returns its newest moment.
+func (b *branch) end() replay.View { return b.run.View().Later(b.last.At) }
+
+// empty reports whether a branch is only a moment of its parent, so that nothing is lost without it.
+func (b *branch) empty() bool { return b.parent != nil && b.run.Events() == b.shared }
+
+// sprout returns a branch that begins at the end of a cluster's run, with everything that the user did in b up to there.
+func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch {
+	n := run.Events()
+	next := &branch{
+		number: number, run: run, controller: c, last: c.State(), parent: b, shared: n, savedAt: min(b.savedAt, n),
+		moment: moment{end: true}, chosen: b.chosen, roots: b.roots, selected: b.selected,
+	}
+	next.began = next.end().Now()
+	next.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })
+	next.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > next.began })
+	if run.Machine(b.chosen) == nil { // its number will be given to another machine
+		next.chosen = 0
+	}
+	if run.Machine(b.selected.Machine) == nil {
+		next.selected.Machine = 0
+	}
+	if len(b.walks) > 0 && !b.walks[0].plan {
+		next.walks = []*walk{b.walks[0].until(next.end())}
+	}
+	return next
+}
+
+// action is a command that changed the cluster.
+type action struct {
+	cmd    grammar.Command
+	before replay.View
+}
+
+// action returns the command whose event is at a position. ok is false if it did not change the cluster.
+func (b *branch) action(at uint32) (a action, ok bool) {
+	e := b.run.Event(int(at))
+	a = action{grammar.Recorded(e.Text), b.run.At(int(at)).Later(e.At)}
+	return a, a.cmd != nil && grammar.Acts(a.cmd) && !slices.Contains(b.refusals, int(at))
+}
+
+// actionsBefore returns up to n actions before a moment, the newest one first.
+func (b *branch) actionsBefore(events, n int) (all []action) {
+	for _, at := range slices.Backward(b.run.At(events).Commands()) {
+		if a, ok := b.action(at); ok {
+			if all = append(all, a); len(all) == n {
+				break
+			}
+		}
+	}
+	return all
+}
+
+// actionsAfter returns the first n actions after a moment, or fewer.
+func (b *branch) actionsAfter(events, n int) (all []action) {
+	for _, at := range b.run.View().Commands()[len(b.run.At(events).Commands()):] {
+		if a, ok := b.action(at); ok {
+			if all = append(all, a); len(all) == n {
+				break
+			}
+		}
+	}
+	return all
+}
+
+// rulesAt returns the fault rules that the commands up to a moment have left. The commands do not say how often they fired.
+func (b *branch) rulesAt(v replay.View) (rules []Rule) {
+	made := 0
+	for _, at := range v.Commands() {
+		if text := b.run.Event(int(at)).Text; firstWord(text) == "step" || firstWord(text) == "advance" { // most of them
+			continue
+		}
+		a, ok := b.action(at)
+		if f, is := a.cmd.(grammar.Fault); ok && is && f.Machine.Form == 0 {
+			made++
+			rules = append(rules, Rule{N: made, Text: f.String()})
+		}
+		if c, is := a.cmd.(grammar.Clear); ok && is {
+			rules = slices.DeleteFunc(rules, func(r Rule) bool { return c.All || r.N == c.Rule })
+		}
+	}
+	return rules
+}
+
+// branches are the runs of a cockpit, by number. There is always at least one.
+type branches []*branch
+
+// branchesMax is how many there can be. Each one keeps all its events in memory.
+const branchesMax = 99
+
+// find returns the branch with a number, or nil.
+func (all branches) find(number int) *branch {
+	if i := slices.IndexFunc(all, func(b *branch) bool { return b.number == number }); i >= 0 {
+		return all[i]
+	}
+	return nil
+}
+
+// next returns the number of the next branch. If the user leaves an empty one for it, it takes that place.
+func (all branches) next(leaving *branch) int {
+	if leaving.empty() {
+		return leaving.number
+	}
+	return all[len(all)-1].number + 1
+}
+
+// children returns the branches that began in one. Those of nil have no parent.
+func (all branches) children(of *branch) branches {
+	return slices.DeleteFunc(slices.Clone(all), func(b *branch) bool { return b.parent != of })
+}
+
+// without returns all other branches. The children of b become those of its parent.
+func (all branches) without(b *branch) branches {
+	for _, child := range all.children(b) {
+		child.parent, child.undone = b.parent, child.undone && b.empty() && b.undone
+		child.shared, child.began = min(child.shared, b.shared), min(child.began, b.began)
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(other *branch) bool { return other == b })
+}

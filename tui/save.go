@@ -1,0 +1,192 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/replay"
+	"raftscope/replay/save"
+	"raftscope/tui/command"
+	"raftscope/tui/dialog"
+)
+
+// storyEnd ends the name of a file that gets a scenario instead of a recording.
+const storyEnd = ".txt"
+
+// saving is a branch on its way into a file.
+type saving struct {
+	branch *branch
+	run    replay.View // later events are not in the file
+	marks  []Mark
+	path   string
+	left   []Mark // that the scenario lacks
+}
+
+// savedMsg is the result of saving branches.
+type savedMsg struct {
+	cmd   command.Save
+	saved []saving // before the error
+	err   error
+	then  func() tea.Cmd
+}
+
+// save writes the current branch or all of them in the background.
+func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
+	story := strings.HasSuffix(c.File, storyEnd)
+	var all []saving
+	for _, b := range m.branches {
+		switch s := (saving{branch: b, run: b.end(), marks: slices.Clone(b.marks), path: c.File}); {
+		case b.controller == nil && !story:
+		case c.All:
+			s.path = save.OfBranch(c.File, b.number)
+			fallthrough
+		case b == m.branch:
+			all = append(all, s)
+		}
+	}
+	switch {
+	case len(all) == 0 || m.src.Save == nil:
+		m.fail(fmt.Errorf("%s: this is already a recording. To save it as a scenario, end the name in %s", c, storyEnd))
+		return nil
+	case m.work.busy:
+		m.failBusy()
+		return nil
+	}
+	m.say("saving " + c.File)
+	return guarded(func() tea.Msg {
+		for i := range all {
+			if err := m.write(&all[i], story, c.Force); err != nil {
+				return savedMsg{c, all[:i], err, then}
+			}
+		}
+		return savedMsg{c, all, nil, then}
+	})
+}
+
+// write writes one file. It runs in the background.
+func (m *Model) write(s *saving, story, force bool) (err error) {
+	if story {
+		s.left, err = m.src.Story(m.ctx, s.run, s.marks, s.path, force)
+	} else {
+		err = m.src.Save(m.ctx, s.run, s.path, force)
+	}
+	if errors.Is(err, fs.ErrExist) {
+		return existsError(s.path)
+	}
+	return err
+}
+
+// existsError is the path of a file that must not be replaced.
+type existsError string
+
+func (e existsError) Error() string { return string(e) + " already exists" }
+
+func (m *Model) onSaved(msg savedMsg) tea.Cmd {
+	var paths []string
+	var left []Mark
+	for _, s := range msg.saved {
+		s.branch.savedAt = max(s.branch.savedAt, s.run.Events())
+		paths, left = append(paths, s.path), append(left, s.left...)
+	}
+	switch forced := (command.Save{File: msg.cmd.File, All: msg.cmd.All, Force: true}); {
+	case errors.As(msg.err, new(existsError)):
+		m.fail(fmt.Errorf("%w. To overwrite it, type: %s", msg.err, forced))
+		return nil
+	case msg.err != nil:
+		m.fail(msg.err)
+		return nil
+	case len(left) > 0:
+		m.fail(fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", plural(len(left), "mark"), left[0].Cond))
+	case len(paths) > 1:
+		m.say("saved " + replay.JoinAnd(paths))
+	case strings.HasSuffix(paths[0], storyEnd):
+		m.say(fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", plural(len(msg.saved[0].marks), "expectation"), paths[0]))
+	default:
+		m.say("saved. To open it, type: raftscope replay " + paths[0])
+	}
+	return msg.then()
+}
+
+// unsavedBranches returns the branches with work that the user would lose.
+func (m *Model) unsavedBranches() branches {
+	return slices.DeleteFunc(slices.Clone(m.branches), func(b *branch) bool { return !m.unsavedIn(b) })
+}
+
+// unsavedIn reports whether a branch has events of its own that are in no file.
+func (m *Model) unsavedIn(b *branch) bool {
+	if b.controller == nil || m.src.Save == nil || b.last.Recording != "" && b.last.Unrecorded == "" {
+		return false
+	}
+	if len(b.walks) > 0 && b.walks[0].lesson { // only work on a task is worth keeping
+		w := b.walks[0]
+		if b != m.branch {
+			return w.solvedAfter(b.savedAt) && w.solved() > m.walks[0].solved()
+		}
+		return w.solvedAfter(b.savedAt) || !w.over() && w.pages[w.at].Solves != nil && w.changed && b.run.Events() > b.savedAt
+	}
+	return b.run.Events() > b.savedAt && !b.empty() || b == m.branch && m.work.busy && m.work.job.task == nil // a running command will add events
+}
+
+// solved returns how many tasks the learner has solved.
+func (w *walk) solved() (n int) {
+	for _, p := range w.pages {
+		if p.solved {
+			n++
+		}
+	}
+	return n
+}
+
+// solvedAfter reports whether the learner has solved a task after a number of events.
+func (w *walk) solvedAfter(events int) bool {
+	return slices.ContainsFunc(w.pages, func(p page) bool { return p.solved && p.end > events })
+}
+
+// withUnusedName changes the file of a command so that it replaces none.
+func (m *Model) withUnusedName(c command.Save) command.Save {
+	c.File = unusedName(c.File, func(name string) bool {
+		return c.All && slices.ContainsFunc(m.branches, func(b *branch) bool { return exists(save.OfBranch(name, b.number)) })
+	})
+	return c
+}
+
+// unusedName returns the name of a file. If there already is one, or the name is taken, it adds a number:
+// run.rsc, run-1.rsc, run-2.rsc. taken may be nil.
+func unusedName(name string, taken func(string) bool) string {
+	unused, ext := name, filepath.Ext(name)
+	for i := 1; i <= 999 && (exists(unused) || taken != nil && taken(unused)); i++ {
+		unused = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(name, ext), i, ext)
+	}
+	return unused
+}
+
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return err == nil
+}
+
+// share shows the line that opens the moment on the screen, and copies it.
+func (m *Model) share(c command.Share, then func() tea.Cmd) tea.Cmd {
+	return m.whenIdle(func() tea.Cmd {
+		if m.src.Share == nil {
+			m.fail(errors.New("share: there is no run here"))
+			return nil
+		}
+		at := m.scene.View
+		return m.do(job{cmd: c, task: func(ctx context.Context) (func() tea.Cmd, error) {
+			line, err := m.src.Share(ctx, at)
+			return func() tea.Cmd {
+				m.open(dialog.NewLine("share", "copied. This line opens "+seconds(at.Now())+" of this run", line))
+				return tea.Batch(tea.SetClipboard(line), then())
+			}, err
+		}})
+	})
+}

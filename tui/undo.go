@@ -1,0 +1,62 @@
+package tui
+
+import (
+	"errors"
+	"fmt"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/replay"
+)
+
+// Undo has no history of its own. It starts a branch before an action, and the undone future stays
+// as the parent. Redo moves along that parent.
+
+// undo starts a branch before the last n actions up to the moment on the screen.
+func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
+	return m.whenIdle(func() tea.Cmd {
+		all := m.actionsBefore(m.scene.View.Events(), n)
+		switch {
+		case len(all) == 0:
+			m.fail(errors.New("there is nothing to undo: no command has changed the cluster so far"))
+			return nil
+		case len(all) < n:
+			m.fail(fmt.Errorf("undo %d: only %s changed the cluster so far", n, plural(len(all), "command")))
+			return nil
+		}
+		first := all[n-1]
+		what := replay.Clip(first.cmd.String(), 2*commandMax)
+		if n > 1 {
+			what += " and " + plural(n-1, "later command")
+		}
+		return m.forkUndone(m.branch, first.before, "undid "+what+". Press U to redo", then)
+	})
+}
+
+// redo repeats the next action that was undone, with everything that followed it.
+func (m *Model) redo(then func() tea.Cmd) tea.Cmd {
+	return m.whenIdle(func() tea.Cmd {
+		if !m.undone || len(m.actionsAfter(m.shared, 1)) > 0 {
+			m.fail(errors.New("there is nothing to redo. Press | to see all branches"))
+			return nil
+		}
+		parent := m.parent
+		all := parent.actionsAfter(m.shared, 2)
+		redid := "redid " + replay.Clip(all[0].cmd.String(), 2*commandMax)
+		if len(all) > 1 {
+			return m.forkUndone(parent, all[1].before, redid, then)
+		}
+		parent.moment = moment{end: true}
+		m.switchTo(parent)
+		m.say(redid)
+		return then()
+	})
+}
+
+func (m *Model) forkUndone(from *branch, at replay.View, message string, then func() tea.Cmd) tea.Cmd {
+	return m.fork(from, at, func() tea.Cmd {
+		m.undone = m.parent != nil && len(m.parent.actionsAfter(m.shared, 1)) > 0
+		m.say(message)
+		return then()
+	})
+}
