@@ -17,6 +17,12 @@ const (
 	typeLeader = "leader"
 )
 
+// The labels of raft's own entries.
+const (
+	labelNoOp    = "no-op"
+	labelBarrier = "barrier"
+)
+
 // Item is a client's call, an entry or a leader in one of the runs.
 type Item struct {
 	Type    string  `json:"type"`            // write, read, entry or leader
@@ -31,11 +37,13 @@ type Item struct {
 	Fate    string  `json:"fate,omitempty"`
 	Term    uint64  `json:"term,omitempty"`
 	Index   uint64  `json:"index,omitempty"`
+	Moved   bool    `json:"moved,omitempty"` // only in the second run: it has another place in the order
 }
 
 // items is what a diff compares of one run.
 type items struct {
 	calls, entries, leaders []Item
+	barriers                int // entries that are left out: they hold nothing, and there can be one for each call
 	kept                    int // how many bytes of each label the recording has kept, or whole
 }
 
@@ -52,8 +60,13 @@ func itemsOf(v replay.View) items {
 			all.calls = append(all.calls, callOf(v, m))
 		case model == catalog.Entry:
 			term, index, ok := m.Position()
-			if id := (identity{term, index, m.Label()}); ok && !seen[id] {
-				seen[id] = true
+			id := identity{term, index, m.Label()}
+			if !ok || seen[id] {
+				continue
+			}
+			if seen[id] = true; m.Label() == labelBarrier {
+				all.barriers++
+			} else {
 				all.entries = append(all.entries, Item{Type: typeEntry, Label: m.Label(), At: m.Born(), Fate: v.Fate(m), Term: term, Index: index, Machine: m.Name()})
 			}
 		case model == catalog.Node:

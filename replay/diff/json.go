@@ -24,7 +24,7 @@ type RunJSON struct {
 	Events  int               `json:"events"`
 	Last    sm.Time           `json:"last"`
 	Command *replay.EventJSON `json:"command,omitempty"` // the first that acts after the runs part
-	Change  *replay.EventJSON `json:"change,omitempty"`  // the first other event that differs
+	Event   *replay.EventJSON `json:"event,omitempty"`   // the first that differs and is no command
 }
 
 // ListJSON compares the calls, the entries or the leaders.
@@ -59,7 +59,7 @@ func (d *Diff) runJSON(s int) RunJSON {
 		j.Command = new(r.View.Timeline().EventJSON(i, false))
 	}
 	if !d.effect.ended(s) {
-		j.Change = new(r.View.Timeline().EventJSON(d.effect.next[s], false))
+		j.Event = new(r.View.Timeline().EventJSON(d.effect.next[s], false))
 	}
 	return j
 }

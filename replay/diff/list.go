@@ -25,7 +25,7 @@ func (d *Diff) list(t *table, all []pair) {
 		}
 		if shown >= shownMax {
 			differ := slices.DeleteFunc(slices.Clone(all), func(p pair) bool { return p.likeness() != different })
-			t.note(fmt.Sprintf("… and %d more, with %s", len(all), replay.Plural(len(differ), "difference")))
+			t.note("… and " + replay.Plural(len(differ), "more difference"))
 			return
 		}
 		n := 1
@@ -64,8 +64,12 @@ func (d *Diff) fold(t *table, all []pair) {
 	if len(all) == 0 {
 		return
 	}
+	order := ""
+	if slices.ContainsFunc(all, func(p pair) bool { return p[1].Moved }) {
+		order = " but another order"
+	}
 	if all[0][0].Type == typeEntry {
-		t.note(counted(all, "has", "have") + " the same fate")
+		t.note(counted(all, "has", "have") + " the same fate" + order)
 		return
 	}
 	var sum [2]sm.Time
@@ -75,9 +79,9 @@ func (d *Diff) fold(t *table, all []pair) {
 			sum[0], sum[1], ended = sum[0]+p[0].Took, sum[1]+p[1].Took, ended+1
 		}
 	}
-	text := counted(all, "has", "have") + " the same outcome"
-	if ended > 0 && sum[0] != sum[1] {
-		text += ", in " + latency.Duration(sum[0]/ended) + " and " + latency.Duration(sum[1]/ended)
+	text := counted(all, "has", "have") + " the same outcome" + order
+	if a, b := latency.Duration(sum[0]/max(ended, 1)), latency.Duration(sum[1]/max(ended, 1)); a != b {
+		text += ", in " + a + " and " + b
 		if ended > 1 {
 			text += " on average"
 		}
@@ -127,14 +131,20 @@ func (d *Diff) cell(p pair, s int) string {
 // only matters if the same write returned something else in the other run.
 func answer(it, other *Item) string {
 	text, more := "no answer yet", ""
-	switch took := latency.Duration(it.Took); {
+	when := "at once"
+	if it.Took > 0 {
+		when = "after " + latency.Duration(it.Took)
+	}
+	switch {
 	case it.Told == "ok":
-		text = "ok after " + took
+		text = "ok " + when
 		if it.Result != "" && (it.Type == typeRead || other != nil && other.Told == "ok" && !sameText(it.Result, other.Result)) {
 			more = "\nreturned " + short(it.Result)
 		}
+	case it.Told == "an error": // a trace does not say which
+		text = "error " + when
 	case it.Told != "":
-		text, more = "error after "+took, "\n"+short(it.Node)+": "+short(it.Told)
+		text, more = "error "+when, "\n"+short(it.Node)+": "+short(it.Told)
 	case it.Ended:
 		text, more = "no answer", "\n"+short(it.Node)+" went down"
 	}

@@ -1,6 +1,9 @@
 package diff
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // pair is an item in both runs. One of the two is nil if that run does not have it.
 type pair [2]*Item
@@ -14,38 +17,26 @@ const (
 	different          // or only in one run
 )
 
-// pairs aligns the items of two runs by what they are about. It only looks at the first kept bytes
-// of a label, and at its length.
-func pairs(a, b []Item, kept int) []pair {
-	type about struct {
-		typ, begin string
-		length     int
-		term       uint64
-	}
-	numbers := map[about]int{}
-	keys := func(all []Item) []int {
-		keys := make([]int, len(all))
-		for i, it := range all {
-			begin, length := uncut(it.Label)
-			key := about{typ: it.Type, begin: begin[:min(kept, len(begin))], length: length}
-			if it.Type == typeLeader || it.Label == "no-op" {
-				key.term = it.Term
-			}
-			if numbers[key] == 0 {
-				numbers[key] = len(numbers) + 1
-			}
-			keys[i] = numbers[key]
-		}
-		return keys
-	}
-	var all []pair
+// pairs aligns the items of two runs by what they are about. Those without a partner are in order
+// of time.
+func pairs(a, b []Item, kept int) (all []pair) {
+	k := keyring{kept: kept, numbers: map[topic]int{}}
+	x, y := k.keys(a), k.keys(b)
+	matches := align(x, y)
+	inB, taken := partners(x, y, matches)
 	i, j := 0, 0
-	for _, m := range append(align(keys(a), keys(b)), match{len(a), len(b)}) {
-		for i < m.a || j < m.b { // those without a partner, in order of time
-			if j == m.b || i < m.a && a[i].At <= b[j].At {
-				all, i = append(all, pair{&a[i], nil}), i+1
-			} else {
+	for _, m := range append(matches, match{len(a), len(b)}) {
+		for i < m.a || j < m.b {
+			switch {
+			case j < m.b && taken[j]:
+				j++
+			case i == m.a || j < m.b && b[j].At < a[i].At:
 				all, j = append(all, pair{nil, &b[j]}), j+1
+			case inB[i] < 0:
+				all, i = append(all, pair{&a[i], nil}), i+1
+			default:
+				b[inB[i]].Moved = true
+				all, i = append(all, pair{&a[i], &b[inB[i]]}), i+1
 			}
 		}
 		if i < len(a) {
@@ -53,6 +44,58 @@ func pairs(a, b []Item, kept int) []pair {
 		}
 	}
 	return all
+}
+
+// partners returns the partner in b of each key of a, or -1, and which keys of b have one. Equal
+// keys that are left over become partners too. Otherwise a write that only moved would seem to be
+// missing in both runs.
+func partners(a, b []int, matches []match) (inB []int, taken []bool) {
+	inB, taken = slices.Repeat([]int{-1}, len(a)), make([]bool, len(b))
+	for _, m := range matches {
+		inB[m.a], taken[m.b] = m.b, true
+	}
+	free := map[int][]int{}
+	for j, key := range b {
+		if !taken[j] {
+			free[key] = append(free[key], j)
+		}
+	}
+	for i, key := range a {
+		if inB[i] < 0 && len(free[key]) > 0 {
+			inB[i], free[key] = free[key][0], free[key][1:]
+			taken[inB[i]] = true
+		}
+	}
+	return inB, taken
+}
+
+// topic is what an item is about. Only items with the same topic can be partners.
+type topic struct {
+	typ, begin string
+	length     int
+	term       uint64
+}
+
+// keyring numbers topics. It only looks at the first kept bytes of a label, and at its length.
+type keyring struct {
+	kept    int
+	numbers map[topic]int
+}
+
+func (k keyring) keys(all []Item) []int {
+	keys := make([]int, len(all))
+	for i, it := range all {
+		begin, length := uncut(it.Label)
+		t := topic{typ: it.Type, begin: begin[:min(k.kept, len(begin))], length: length}
+		if it.Type == typeLeader || it.Label == labelNoOp {
+			t.term = it.Term
+		}
+		if keys[i] = k.numbers[t]; keys[i] == 0 {
+			keys[i] = len(k.numbers) + 1
+			k.numbers[t] = keys[i]
+		}
+	}
+	return keys
 }
 
 // item returns an item that the pair has.
@@ -68,7 +111,7 @@ func (p pair) likeness() likeness {
 	switch {
 	case a == nil || b == nil || a.Ended != b.Ended || a.Fate != b.Fate || !sameText(a.Told, b.Told) || !sameText(a.Result, b.Result):
 		return different
-	case a.Node == b.Node && a.At == b.At && a.Took == b.Took && a.Term == b.Term && a.Index == b.Index:
+	case a.Node == b.Node && a.At == b.At && a.Took == b.Took && a.Term == b.Term && a.Index == b.Index && !b.Moved:
 		return equal
 	case a.Type == typeLeader || muchSlower(a, b) || muchSlower(b, a):
 		return different

@@ -28,7 +28,7 @@ func part(runs [2]Run, from [2]int, skip func(*sm.Event) bool) parting {
 				}
 			}
 		}
-		p.passive = p.passive || !p.sameSince(last)
+		p.passive = p.passive || p.next != last && !p.sameSince(last)
 		if p.ended(0) || p.ended(1) || !sameEvent(e[0], e[1]) {
 			for s, r := range runs {
 				t := r.View.Timeline()
@@ -58,7 +58,10 @@ func (p *parting) sameSince(from [2]int) bool {
 
 // sameEvent is sm.SameEvent without the numbers of the events, which every skipped command shifts.
 func sameEvent(a, b sm.Event) bool {
-	a.Seq, b.Seq = 0, 0
+	a.Seq, a.Wall = b.Seq, b.Wall
+	if a == b { // faster than two digests
+		return true
+	}
 	if a.Text != b.Text && (sameText(a.Text, b.Text) || a.Type == sm.Command && sameCommand(a.Text, b.Text)) {
 		a.Text = b.Text
 	}

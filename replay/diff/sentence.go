@@ -34,34 +34,48 @@ func (p *parting) sentence() string {
 	case p.same():
 		return "Both runs are the same."
 	}
-	first := "Up to " + seconds(p.at()) + " both are the same."
 	if !p.shared {
-		first = "The runs differ from the start."
+		return p.fromStart()
 	}
+	return "Up to " + seconds(p.at()) + " both are the same. There " + p.there() + "."
+}
+
+// fromStart is the sentence for runs that have no event in common.
+func (p *parting) fromStart() string {
+	for s, r := range p.runs {
+		if p.gap[s] {
+			return "The first events of " + r.Name + " are missing."
+		}
+	}
+	if p.acts(0) && p.acts(1) {
+		return "The runs differ from the start: " + p.there() + "."
+	}
+	return "The runs differ from the start."
+}
+
+// there says what happens at the parting.
+func (p *parting) there() string {
 	for s, r := range p.runs {
 		switch {
 		case p.gap[s]:
-			return first + " There " + r.Name + " is damaged, and events are missing."
+			return r.Name + " is damaged, and events are missing"
 		case p.ended(s):
-			return first + " There " + r.Name + " ends, and " + p.does(1-s) + "."
+			return r.Name + " ends, and " + p.does(1-s)
 		}
 	}
-	switch {
-	case p.acts(0):
-		return first + " There " + p.does(0) + ", and " + p.does(1) + "."
-	case p.acts(1):
-		return first + " There " + p.does(1) + ", and " + p.does(0) + "."
-	case !p.shared:
-		return first
+	for s := range p.runs {
+		if p.acts(s) {
+			return p.does(s) + ", and " + p.does(1-s)
+		}
 	}
-	return first + " There the events differ, and no command explains it."
+	return "the events differ, and no command explains it"
 }
 
 // does says what run s does after the parting.
 func (p *parting) does(s int) string {
 	r, i := p.runs[s], p.command(s)
 	if i < 0 {
-		return r.Name + " continues until " + seconds(r.View.Now()) + " without acting"
+		return r.Name + " just continues until " + seconds(r.View.Now())
 	}
 	e := p.event(s, i)
 	if e.At > p.at() {

@@ -21,7 +21,7 @@ func (d *Diff) Text(width int) string {
 	for _, caveat := range d.caveats() {
 		t.say(caveat)
 	}
-	if d.effect.same() {
+	if d.effect.same() || d.runs[0].View.Events() == 0 || d.runs[1].View.Events() == 0 {
 		return t.text(width)
 	}
 	t.say("")
@@ -31,8 +31,8 @@ func (d *Diff) Text(width int) string {
 		v := d.runs[s].View
 		return replay.Plural(v.Events(), "event") + ", " + seconds(v.Now())
 	})
-	if d.parting.shared {
-		t.add("first change", d.firstChange)
+	if e := &d.effect; d.parting.shared && !e.ended(0) && !e.ended(1) && !e.gap[0] && !e.gap[1] {
+		t.add("first difference", d.firstDifference)
 	}
 	t.say("")
 	t.add("writes", func(s int) string { return Writes(d.runs[s].View) })
@@ -42,7 +42,7 @@ func (d *Diff) Text(width int) string {
 	d.list(&t, d.calls)
 	if d.haveRoles() {
 		t.say("")
-		t.add("entries", func(s int) string { return count(len(d.items[s].entries)) })
+		t.add("entries", d.countEntries)
 		d.list(&t, d.entries)
 		t.say("")
 		t.add("leaders", func(s int) string { return count(len(d.items[s].leaders)) })
@@ -64,22 +64,27 @@ func (d *Diff) caveats() (all []string) {
 		default:
 			all = append(all, fmt.Sprintf("Keys and values are shortened in %s, so only their lengths and beginnings are compared.", r.Name))
 		}
-		if !r.View.Timeline().HasRoles() && !d.Same() {
-			all = append(all, fmt.Sprintf("Entries and leaders are not compared, because %s has no logs and terms.", r.Name))
-		}
+	}
+	if !d.haveRoles() && !d.Same() {
+		all = append(all, "Entries and leaders are not compared, because a trace has no logs and terms.")
 	}
 	return all
 }
 
-// firstChange describes the first event of run s that differs and is no command.
-func (d *Diff) firstChange(s int) string {
-	if d.effect.ended(s) {
-		return "the run has ended"
-	}
+// firstDifference describes the first event of run s that differs and is no command.
+func (d *Diff) firstDifference(s int) string {
 	i := d.effect.next[s]
 	e := d.effect.event(s, i)
 	what := replay.Clip(d.runs[s].View.Timeline().Describe(i, false), 2*textMax)
 	return fmt.Sprintf("event %d at %s\n%s", e.Seq, seconds(e.At), frames.Clean(what))
+}
+
+func (d *Diff) countEntries(s int) string {
+	text := count(len(d.items[s].entries))
+	if n := d.items[s].barriers; n > 0 {
+		text += ", not counting " + replay.Plural(n, "barrier")
+	}
+	return text
 }
 
 func (d *Diff) reads(s int) (n int) {
