@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/replay"
+	"raftscope/replay/diff"
 	"raftscope/replay/dqlite"
 	"raftscope/replay/history"
 	"raftscope/replay/latency"
@@ -22,6 +23,7 @@ func TestJSONIsDocumented(t *testing.T) {
 	for _, v := range []any{infoJSON{}, dqlite.Counts{}, damageJSON{}, replay.EventJSON{}, replay.NodeJSON{}, replay.MembersJSON{}, replay.EntryJSON{}, replay.ViewsJSON{}, replay.RaftViewJSON{},
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
 		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{},
+		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
 		checkJSON{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
 		typ := reflect.TypeOf(v)
 		for i := range typ.NumField() {
