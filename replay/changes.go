@@ -1,0 +1,183 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Change is a step of a run that changed something.
+type Change struct {
+	From  int      // the cursor before the change. Earlier changes are in the view there.
+	Event int      // position of the event that completed it
+	Of    *Machine // the machine or entry that changed; nil for a field, and for a cell that a snapshot covers
+}
+
+// LastChange returns the machine's newest move, as Timeline.NextMove counts them. The first one is
+// its birth. ok is false if the machine did not exist.
+func (m MachineView) LastChange() (c Change, ok bool) {
+	if !m.Known() {
+		return Change{}, false
+	}
+	for _, event := range slices.Backward(m.events()) {
+		if m.t().moves(m.Machine, event) {
+			return Change{int(event), int(event), m.Machine}, true
+		}
+	}
+	return Change{}, false
+}
+
+// CellChange returns the last change of what a node's log has at an index, in any life of the node.
+// An entry moved there, a snapshot covered the empty index, or a new life began without the entry.
+// ok is false if the log never had anything there.
+func (v View) CellChange(node string, index uint64) (c Change, ok bool) {
+	for l := v.life(node); l.life != nil; {
+		if c, ok = l.cellChange(index); ok {
+			return c, true
+		}
+		began := lastStep(&l.node.lives, l.n)
+		loaded := lifeView{l.life, uint32(v.t.EndOfInstant(began))}.slot(index)
+		if l = v.t.At(began).life(node); l.life != nil && l.slot(index) != nil && !l.slot(index).same(loaded) {
+			return Change{began, began, l.slot(index)}, true
+		}
+	}
+	return Change{}, false
+}
+
+// cellChange is CellChange for one life.
+func (l lifeView) cellChange(index uint64) (c Change, ok bool) {
+	c.Event = -1
+	for m := range l.everAt(index) {
+		entry := MachineView{m, l.n}
+		events := entry.events()
+		if event := int(events[entry.lastMove(events)]); event > c.Event {
+			c.Event, c.Of = event, m
+		}
+	}
+	for _, s := range l.snapshots.all() {
+		if s.event < l.n && s.value.Index >= index {
+			if int(s.event) > c.Event && (lifeView{l.life, s.event}).slot(index) == nil {
+				c.Event, c.Of = int(s.event), nil
+			}
+			break
+		}
+	}
+	c.From = c.Event
+	return c, c.Event >= 0
+}
+
+// Field is a part of a node's state. Its value is the word that users type.
+type Field string
+
+// The fields.
+const (
+	FieldRole     Field = "role"
+	FieldTerm     Field = "term"
+	FieldVote     Field = "vote"
+	FieldLeader   Field = "leader"
+	FieldLast     Field = "last"
+	FieldCommit   Field = "commit"
+	FieldApplied  Field = "applied"
+	FieldSnapshot Field = "snapshot"
+)
+
+// Field returns a field of a node as text: "leader", "3", "n1 in term 2", "none".
+func (v View) Field(node string, f Field) string {
+	value, _ := v.field(node, f)
+	return cmp.Or(value, "none")
+}
+
+// field returns a field, and the position of the last event that may have changed it, or -1.
+func (v View) field(node string, f Field) (value string, event int) {
+	l := v.life(node)
+	if l.life == nil {
+		return "", -1
+	}
+	var n uint64
+	switch event = lastStep(&l.node.lives, l.n); f {
+	case FieldRole:
+		m, _ := l.machine()
+		c, _ := m.LastChange()
+		return strings.ToLower(l.role()), max(event, c.Event)
+	case FieldVote:
+		return v.vote(node)
+	case FieldLeader:
+		return l.leader(), max(event, lastStep(&l.leaders, l.n))
+	case FieldTerm:
+		if l.number > 1 && lastStep(&l.terms, l.n) < 0 { // it has not read its disk yet, but a restart keeps the term
+			return v.t.At(event).field(node, f)
+		}
+		n, event = l.term(), max(event, lastStep(&l.terms, l.n))
+	case FieldLast:
+		n, event = l.end().Index, max(event, lastStep(&l.log.lasts, l.n), lastStep(&l.snapshots, l.n))
+	case FieldCommit:
+		n, event = l.commit(), max(event, lastStep(&l.commits, l.n))
+	case FieldApplied:
+		n, event = l.applied(), max(event, lastStep(&l.applies, l.n))
+	case FieldSnapshot:
+		n, event = l.snapshot().Index, max(event, lastStep(&l.snapshots, l.n))
+	}
+	return strconv.FormatUint(n, 10), event
+}
+
+// vote is field for the last vote that a node wrote to its disk. Raft writes the term of a vote
+// first, and then the candidate (persistVote).
+func (v View) vote(node string) (value string, event int) {
+	event = -1
+	for _, m := range slices.Backward(v.on(catalog.Meta.Name(), node)) {
+		write := MachineView{m, v.n}
+		if who, ok := strings.CutPrefix(m.Label(), "vote for "); ok && event < 0 && write.StateName() == catalog.Done {
+			c, _ := write.LastChange()
+			value, event = who, c.Event
+		} else if term, ok := strings.CutPrefix(m.Label(), "vote in term "); ok && event >= 0 {
+			return value + " in term " + term, event
+		}
+	}
+	return value, event
+}
+
+// FieldChange returns the last change of any of a node's fields. The events of an instant count as
+// one change, so a truncation of ten entries changes the last index once. ok is false if there is
+// no change.
+func (v View) FieldChange(node string, fields []Field) (c Change, ok bool) {
+	for {
+		c.Event = -1
+		for _, f := range fields {
+			_, event := v.field(node, f)
+			c.Event = max(c.Event, event)
+		}
+		if c.Event < 0 {
+			return Change{}, false
+		}
+		for c.From = c.Event; !v.t.IsSettled(c.From); {
+			c.From--
+		}
+		before := v.t.At(c.From)
+		if slices.ContainsFunc(fields, func(f Field) bool { return before.Field(node, f) != v.Field(node, f) }) {
+			return c, true
+		}
+		v = before
+	}
+}
+
+// IsSettled reports whether a cursor is between two instants, or before a command. A cluster only
+// pauses at such moments. Elsewhere, the events so far can describe a state that never existed.
+func (t *Timeline) IsSettled(cursor int) bool {
+	if cursor <= 0 || cursor >= t.Events() {
+		return true
+	}
+	n := uint32(cursor)
+	return t.rows.at(n).typ == sm.Command || t.rows.latest(n) != t.rows.latest(n-1)
+}
+
+// lastStep returns the position of the last step among n events, or -1.
+func lastStep[T any](steps *list[step[T]], n uint32) int {
+	if all := firstOf(steps.all(), n, func(s step[T]) uint32 { return s.event }); len(all) > 0 {
+		return int(all[len(all)-1].event)
+	}
+	return -1
+}

@@ -1,0 +1,94 @@
+package narrate
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// entryMoves say what a node did with an entry, by the state that the entry entered.
+var entryMoves = map[string]string{
+	catalog.Created:     "%s began to write %s",
+	catalog.Stored:      "%s stored %s",
+	catalog.Committed:   "%s marked %s as committed",
+	catalog.Applying:    "%s began to apply %s",
+	catalog.Applied:     "%s applied %s",
+	catalog.Truncated:   "%s truncated %s",
+	catalog.Compacted:   "%s compacted %s",
+	catalog.Replaced:    "%s replaced %s with a snapshot",
+	catalog.Overwritten: "%s overwrote %s",
+	catalog.Failed:      "%s could not store %s",
+}
+
+// MachineChange says how a machine changed: "n2 stored entry 5 of term 2". The text is safe to
+// print to a terminal, like that of CellChange and FieldChange.
+func MachineChange(t *replay.Timeline, c replay.Change) string {
+	v, e := t.At(c.Event+1), t.Event(c.Event)
+	m := v.Of(c.Of)
+	name, state := `"`+LabelOf(v, c.Of).What+`"`, strings.ToLower(m.StateName())
+	if m.Node() != "" {
+		name += " on " + m.Node()
+	}
+	text := name + " began"
+	term, index, _ := m.Position()
+	entry := "entry " + itoa(index) + " of term " + itoa(term)
+	switch move, isEntry := entryMoves[m.StateName()], m.Kind().Model() == catalog.Entry; {
+	case e.Machine != m.ID(): // a new life began
+		text = m.Node() + " no longer has " + entry + " on its disk"
+	case e.Type == sm.Abandoned:
+		text = name + " was still " + state + " when its node went down"
+	case e.Type == sm.Closed:
+		text = name + " ended as " + state
+	case isEntry && e.Type == sm.Born && m.StateName() == catalog.Stored:
+		text = m.Node() + " found " + entry + " on its disk"
+	case isEntry && move != "":
+		text = fmt.Sprintf(move, m.Node(), entry)
+	case e.Type != sm.Born:
+		text = name + " went from " + strings.ToLower(t.At(c.From).Of(c.Of).StateName()) + " to " + state
+	}
+	return frames.Clean(text)
+}
+
+// CellChange says how a node's log changed at an index.
+func CellChange(t *replay.Timeline, c replay.Change, node string, index uint64) string {
+	if c.Of == nil {
+		return frames.Clean(node + " has entry " + itoa(index) + " in a snapshot")
+	}
+	return MachineChange(t, c)
+}
+
+// FieldName returns what a field is called in a sentence: "commit index".
+func FieldName(f replay.Field) string {
+	switch f {
+	case replay.FieldLast, replay.FieldCommit, replay.FieldApplied, replay.FieldSnapshot:
+		return string(f) + " index"
+	}
+	return string(f)
+}
+
+// FieldChange says which of a node's fields changed: "n2's term went from 2 to 3".
+func FieldChange(t *replay.Timeline, c replay.Change, node string, fields []replay.Field) string {
+	before, after := t.At(c.From), t.At(c.Event+1)
+	var parts []string
+	for _, f := range fields {
+		if was, is := before.Field(node, f), after.Field(node, f); was != is {
+			parts = append(parts, FieldName(f)+" from "+was+" to "+is)
+		}
+	}
+	text := node + "'s " + strings.Replace(strings.Join(parts, ", its "), " from ", " went from ", 1)
+	if was := before.Node(node).Life; was != after.Node(node).Life {
+		switch {
+		case was == 0:
+			text = node + " started"
+		case len(fields) > 1: // nearly all of them change
+			text = node + " restarted"
+		default:
+			text += " when it restarted"
+		}
+	}
+	return frames.Clean(text)
+}
