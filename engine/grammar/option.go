@@ -132,7 +132,7 @@ func (r *Reader) conditionAndOptions(all []option) cond.Cond {
 	after := r.CutEnd(func(w words.Word) bool {
 		return w.Label == "" && slices.ContainsFunc(all, func(o option) bool { _, ok := o.value(w); return ok })
 	})
-	c := r.condition()
+	c := r.Condition()
 	if w, ok := r.MayEnd(); ok {
 		r.Cursor.Offer(w, choices(all)...)
 	}

@@ -118,6 +118,9 @@ func (s *script) verb(first words.Word) (v Verb, ours, known bool) {
 func (s *script) unknown(c *words.Cursor, first words.Word) error {
 	var names []string
 	for _, v := range slices.Concat(verbs(), s.more) {
+		if v.Name == RunBackVerb { // run offers its second word
+			continue
+		}
 		names = append(names, v.Name)
 		if v.Name != "cluster" || !s.begun {
 			c.Offer(first, words.Choice{Text: v.Name, Doc: v.Doc})

@@ -6,8 +6,21 @@ import (
 
 const timeoutPrefix = "timeout="
 
+// RunBackVerb is the name of the only command with two words. Only the cockpit has it, in
+// Parser.More.
+const RunBackVerb = "run back"
+
 // run reads [until CONDITION] [timeout=DURATION].
 func (r *Reader) run() Command {
+	for _, v := range r.script.more {
+		if v.Name == RunBackVerb && r.Word("back", v.Doc) {
+			return v.Read(r)
+		}
+	}
+	if w := r.Peek(); w.Is("back") {
+		r.Err = &Error{Line: r.At.Line, Column: w.Column, Problem: "a scenario cannot go back in time. Type run back at the cockpit's prompt instead"}
+		return nil
+	}
 	timeout := DefaultTimeout
 	options := []option{{name: timeoutPrefix, doc: "how much virtual time it may take; 30s by default",
 		set: func(v words.Word) { timeout = r.duration(v) }}}

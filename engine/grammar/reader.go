@@ -151,8 +151,8 @@ func (r *Reader) Machine() cond.Ref {
 	return r.ref()
 }
 
-// condition reads all remaining words as a condition.
-func (r *Reader) condition() (c cond.Cond) {
+// Condition reads all remaining words as a condition.
+func (r *Reader) Condition() (c cond.Cond) {
 	if r.Err == nil {
 		c, r.Err = cond.Read(r.Cursor, r.script.scope)
 		r.TakeAll()
