@@ -139,6 +139,10 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 		return m.again(), true
 	case command.Solution:
 		return m.solve(true), true
+	case command.RunBack:
+		return m.runBack(c, then), true
+	case command.Changed:
+		return m.fieldChanged(c, then), true
 	case command.Find:
 		return m.find(c.What, 1, then), true
 	}

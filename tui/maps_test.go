@@ -249,7 +249,7 @@ func doesInDialog(c *cockpit, key string) bool {
 
 // lines has a line for every command.
 var lines = []string{
-	"goto 1ms", "goto +1ms", "goto -1ms", "goto event 10", "goto home", "goto end", "find kind:append", "filter kind:append", "filter",
+	"goto 1ms", "goto +1ms", "goto -1ms", "goto event 10", "goto home", "goto end", "run back until leader", "changed n1 term", "find kind:append", "filter kind:append", "filter",
 	"view logs", "view events", "view tree", "view messages", "view time", "labels names", "labels words", "root node#1", "select node#1", "zoom", "pace 4", "pace max",
 	"theme auto", "theme light", "theme dark", "theme none", "draw %/a.svg", "save %/run.rsc", "help", "help run", "help KEYS", "again", "solution", "quit",
 	"cluster nodes=3",
@@ -267,7 +267,7 @@ var lines = []string{
 func TestEveryCommandInEveryMode(t *testing.T) {
 	t.Parallel()
 	has := func(verb string) bool {
-		return slices.ContainsFunc(lines, func(l string) bool { return firstWord(l) == verb })
+		return slices.ContainsFunc(lines, func(l string) bool { return strings.HasPrefix(l+" ", verb+" ") })
 	}
 	for _, v := range command.Verbs() {
 		if !has(v.Name) {

@@ -32,9 +32,10 @@ type Model struct {
 	branches branches
 	prepared replay.View // the last moment that the Brancher was told
 
-	scene  pane.Scene
-	opened int // number of events when the cockpit opened a cluster
-	looked looked
+	scene   pane.Scene
+	opened  int // number of events when the cockpit opened a cluster
+	looked  looked
+	changed lastChange
 
 	size    grid.Rect
 	view    view

@@ -18,7 +18,8 @@ import (
 type search struct {
 	on    bool
 	gen   int
-	at    int // the next event to look at
+	at    int  // the next event to look at
+	back  bool // it searches toward the beginning
 	label string
 	meets func(i int) bool    // whether the event at i is a match
 	found func(i int) tea.Cmd // called with the match
@@ -48,7 +49,11 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 		return nil
 	}
 	all := m.timeline().Events()
-	i, state := find.Scan(all, s.meets, s.at-1, 1, sliceTime)
+	dir, end := 1, all
+	if s.back {
+		dir, end = -1, all+1 // it can also check the moment after the last event
+	}
+	i, state := find.Scan(end, s.meets, s.at-dir, dir, sliceTime)
 	switch state {
 	case find.None:
 		s.on = false
@@ -58,8 +63,12 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 		m.message = message{} // removes the progress
 		return s.found(i)
 	case find.More:
-		s.at = i + 1
-		m.say(fmt.Sprintf("%s: searched %s of %s events (esc stops)", s.label, pane.Count(s.at), pane.Count(all)))
+		s.at = i + dir
+		done := s.at
+		if s.back {
+			done = all - i
+		}
+		m.say(fmt.Sprintf("%s: searched %s of %s events (esc stops)", s.label, pane.Count(done), pane.Count(all)))
 		return func() tea.Msg { return msg }
 	}
 	return nil

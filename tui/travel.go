@@ -56,6 +56,8 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 		m.jumpToNotable(1)
 	case verbNotableBack:
 		m.jumpToNotable(-1)
+	case verbChanged:
+		m.selectedChanged()
 	case verbHome:
 		m.moveTo(moment{})
 	case verbEnd:

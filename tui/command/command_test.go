@@ -42,12 +42,14 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		GoTo{Place: Place{Form: AtHome}}, GoTo{Place: Place{Form: AtEnd}}, GoTo{Place: Place{Form: AtTime}},
 		Find{What: mustFilter(t, `kind:append writing or "a;b # c"`)}, Filter{}, Filter{What: mustFilter(t, "node:n2 append#57 slow>5ms not leader n1")},
 		View{Name: "tree"}, View{Name: "logs"}, View{Name: "events"}, Root{Machine: exec}, Root{Machine: entry}, Select{Machine: entry},
+		RunBack{Cond: cond.Leader{Node: "n1"}}, Changed{Node: "n2", Field: replay.FieldTerm},
 		Theme{Name: "dark"}, Labels{}, Labels{Names: true}, Pace{}, Pace{PerSecond: 4}, Zoom{}, Help{}, Help{About: KeysTopic}, Help{About: "write"}, Help{About: "filter"},
 	}
 	tried := map[string]bool{}
 	for _, want := range all {
 		text := want.String()
 		tried[strings.Fields(text)[0]] = true
+		tried[strings.Split(text, " until ")[0]] = true // run back has two words
 		got, err := parser.Line(text)
 		if err != nil || len(got) != 1 || !reflect.DeepEqual(unplaced(got[0]), want) {
 			t.Errorf("%#v prints as %q, which parses to %#v, %v", want, text, got, err)

@@ -131,7 +131,13 @@ func help(r *grammar.Reader) Command {
 	r.Word(KeysTopic, "what the keys do")
 	var names []string
 	for _, v := range append(grammar.Verbs(), extra()...) {
+		if v.Name == grammar.RunBackVerb { // the page of run has it
+			continue
+		}
 		if r.Word(v.Name, v.Doc) {
+			if v.Name == "run" {
+				r.Word("back", "the same page")
+			}
 			return Help{Pos: r.At, About: v.Name}
 		}
 		names = append(names, v.Name)

@@ -134,6 +134,9 @@ func (p *place) readWords(span command.Span) {
 	}
 	if len(all) > 0 {
 		p.verb = all[0].Text
+		if len(all) > 1 && p.verb+" "+all[1].Text == grammar.RunBackVerb {
+			p.verb = grammar.RunBackVerb
+		}
 		p.quoted = p.quoted || p.verb == "note"
 	}
 }

@@ -53,7 +53,7 @@ func TestComplete(t *testing.T) {
 		{"read n2 get x |", "wait retry stale .", ""},
 		{"step 3 ; cras|", "crash .", ""}, {"step 3;|", "run write read", "a command (help lists them)"},
 		{"run until le|", "leader .", ""}, {"run until (lea|)", "leader .", ""}, {"run until leader|", "", ""}, {"run until commit n|", "n1 n2 n3 .", ""},
-		{"run until commit n1|", "", ""}, {"run until commit n1>|", ">= .", ""}, {"run time|out=5s", "timeout .", ""}, {"run |", "until timeout= .", ""},
+		{"run until commit n1|", "", ""}, {"run until commit n1>|", ">= .", ""}, {"run time|out=5s", "timeout .", ""}, {"run |", "back until timeout= .", ""},
 		{"expect append@n2 |", "start pending writing DONE FAILED .", "a state of append: one of start, pending, writing, DONE, FAILED"}, {"expect append@n2 pen|", "pending .", ""},
 		{"break kind:app|", "apply append append-rpc append-follower .", ""}, {"break kind:append state:wri|", "writing .", ""}, {"break kind:exec state:wri|", "", ""},
 		{"break move:pend|", "pending> .", ""}, {"break move:pending>wri|", "writing .", ""}, {"break type:f|", "fail .", ""}, {"break node:|", "n1 n2 n3 .", ""},

@@ -107,21 +107,21 @@ func commandBlocks() []helpBlock {
 
 // commandPage returns a page about one command and its placeholders.
 func commandPage(verb string) (helpPage, bool) {
-	usage, doc := "", ""
+	usage, forms := "", []helpEntry(nil)
 	for _, v := range grammar.Verbs() {
 		if v.Name == verb {
-			usage, doc = v.Usage, v.Doc
+			usage, forms = v.Usage, append(forms, helpEntry{v.Usage, theme.Strong, v.Doc})
 		}
 	}
 	for _, v := range command.Verbs() {
-		if v.Name == verb {
-			usage, doc = v.Usage, v.Doc
+		if first, _, _ := strings.Cut(v.Name, " "); first == verb {
+			usage, forms = usage+" "+v.Usage, append(forms, helpEntry{v.Usage, theme.Strong, v.Doc})
 		}
 	}
 	if usage == "" {
 		return helpPage{}, false
 	}
-	blocks := []helpBlock{{entries: []helpEntry{{usage, theme.Strong, doc}}, stacked: true}}
+	blocks := []helpBlock{{entries: forms, stacked: true}}
 	if named := named(usage); len(named) > 0 {
 		blocks = append(blocks, helpBlock{head: "where", entries: named})
 	}

@@ -134,3 +134,10 @@ func (p *Pane) Copy(s *pane.Scene) string {
 	}
 	return ""
 }
+
+// Cell implements pane.Cells.
+func (p *Pane) Cell(s *pane.Scene) (node string, index uint64) {
+	p.logs.Read(s)
+	at := p.at(s)
+	return at.node, at.index
+}

@@ -144,3 +144,10 @@ func (p *View) Copy(s *pane.Scene) string {
 	}
 	return ""
 }
+
+// Cell implements pane.Cells.
+func (p *View) Cell(s *pane.Scene) (node string, index uint64) {
+	p.logs.Read(s)
+	at := p.at(s)
+	return at.node, at.index
+}

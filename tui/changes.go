@@ -1,0 +1,145 @@
+package tui
+
+import (
+	"fmt"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/replay"
+	"raftscope/replay/narrate"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/command"
+	"raftscope/tui/pane"
+)
+
+// target is something that changes: a machine, a node, or a cell of a node's log.
+type target struct {
+	machine sm.ID
+	node    string
+	index   uint64       // of the cell; 0: the node itself
+	field   replay.Field // of the node; empty: any of shownFields
+}
+
+// shownFields are the fields of a node that the screen shows.
+var shownFields = []replay.Field{
+	replay.FieldRole, replay.FieldTerm, replay.FieldLast, replay.FieldCommit, replay.FieldApplied, replay.FieldSnapshot,
+}
+
+// lastChange is the change that the cursor last went to. The next search continues before it.
+type lastChange struct {
+	replay.Change
+	run      *replay.Timeline
+	of       target
+	selected target // what the cursor was on then. It has no field, and cannot be on every cell.
+}
+
+// target returns what the cursor is on.
+func (m *Model) target() target {
+	s := &m.scene
+	if p, ok := m.focused().(pane.Cells); ok {
+		if node, index := p.Cell(s); node != "" {
+			return target{node: node, index: index}
+		}
+	}
+	if w := s.Machine(); s.Node == "" && w.Known() && w.Kind().Model() == catalog.Node {
+		return target{node: w.Node()}
+	}
+	if s.Node != "" {
+		return target{node: s.Node}
+	}
+	return target{machine: s.Selected}
+}
+
+// isAtChange reports whether the cursor has stayed at the change that it last went to.
+func (m *Model) isAtChange() bool {
+	c, t := m.changed, m.timeline()
+	if c.run != t || m.scene.View.Events() != c.Event+1 {
+		return false
+	}
+	// The list of events selects the machine of the newest event by itself.
+	return m.target() == c.selected || m.view == viewEvents && m.scene.Selected == t.Event(c.Event).Machine
+}
+
+// selectedChanged goes to the last change of what is selected.
+func (m *Model) selectedChanged() {
+	of := m.target()
+	if m.isAtChange() {
+		of = m.changed.of
+	}
+	if of.node == "" && !m.scene.View.Machine(of.machine).Known() {
+		m.say("first select a machine, a node or an entry that exists at this moment")
+		return
+	}
+	m.goToChange(of)
+}
+
+// fieldChanged runs the command changed.
+func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
+	m.search.stop()
+	if !m.goToChange(target{node: c.Node, field: c.Field}) {
+		return nil
+	}
+	return then()
+}
+
+// goToChange moves the cursor after the last change of a target, and says what changed. It returns
+// false if there is none.
+func (m *Model) goToChange(of target) bool {
+	v := m.scene.View
+	if m.isAtChange() && m.changed.of == of {
+		v = m.timeline().At(m.changed.From)
+	}
+	c, text, ok := of.lastChange(v)
+	if !ok {
+		m.sayNone(-1, "change of "+m.scene.Alias.In(text))
+		return false
+	}
+	m.goBack(c.Event + 1)
+	if c.Of != nil {
+		m.choose(pane.Select{Machine: c.Of.ID()})
+	} else {
+		m.choose(pane.SelectNode(m.scene.View, of.node))
+	}
+	if of.machine != 0 && m.view == viewTree && m.focus == regionSubject && !m.roots {
+		m.showSelected()
+	}
+	m.changed = lastChange{c, m.timeline(), of, m.target()}
+	m.say(m.scene.Alias.In(text))
+	return true
+}
+
+// lastChange returns the last change in a view, and says what changed. If there is none, the text
+// names the target.
+func (of target) lastChange(v replay.View) (c replay.Change, text string, ok bool) {
+	t := v.Timeline()
+	switch {
+	case of.node == "":
+		if c, ok = v.Machine(of.machine).LastChange(); !ok {
+			return c, "this machine", false
+		}
+		return c, narrate.MachineChange(t, c), true
+	case of.index > 0:
+		if c, ok = v.CellChange(of.node, of.index); !ok {
+			return c, fmt.Sprintf("%s's log at index %d", of.node, of.index), false
+		}
+		return c, narrate.CellChange(t, c, of.node, of.index), true
+	}
+	fields, name := shownFields, of.node
+	if of.field != "" {
+		fields, name = []replay.Field{of.field}, of.node+"'s "+narrate.FieldName(of.field)
+	}
+	if c, ok = v.FieldChange(of.node, fields); !ok {
+		return c, name, false
+	}
+	return c, narrate.FieldChange(t, c, of.node, fields), true
+}
+
+// goBack is jump, but the last event is in the past too if time has passed since.
+func (m *Model) goBack(events int) {
+	m.jump(events)
+	if m.timeline().At(events).Now() < m.scene.Last.Now() {
+		m.moment = moment{events: events}
+	}
+	m.look()
+}
