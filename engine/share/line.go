@@ -1,0 +1,47 @@
+package share
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"raftscope/engine"
+	"raftscope/replay"
+)
+
+// Line returns the line for a journal. It runs the journal, because a run does not say which commands
+// were interrupted. It fails like engine.Resume. It also fails if the commands read files, or if the run
+// is too long for a line.
+func Line(ctx context.Context, j *engine.Journal, opt engine.SessionOptions) (string, error) {
+	past := j.Past()
+	if files := j.Files(); len(files) > 0 {
+		return "", fmt.Errorf("the run reads the file %s, which does not fit into a line. Send the recording instead", replay.Clip(files[0], 200))
+	}
+	if past.Events() > eventsMax {
+		return "", fmt.Errorf("the run has more than %d events, too many for a line. Send the recording instead", eventsMax)
+	}
+	results, err := j.Rerun(ctx, opt)
+	if err != nil {
+		return "", err
+	}
+	s := &Story{Cluster: j.Cluster}
+	for i, line := range j.Lines {
+		var at cut
+		if errors.Is(results[i], engine.ErrInterrupted) {
+			at = cut{line.End.At - line.Start.At, line.End.Events - line.Start.Events}
+		}
+		s.add(line.Command, at)
+	}
+	sum := digester{covers: past.Events()}
+	for events := range past.Batches() {
+		sum.add(events)
+	}
+	word := packed{text: s.text(), events: uint64(past.Events()), digest: uint32(sum.digest)}.word()
+	if len(word) > lineMax {
+		return "", fmt.Errorf("the line would have %d characters, expected at most %d. Send the recording instead", len(word), lineMax)
+	}
+	if _, err := Parse(word); err != nil { // the sender should see this error, not the receiver
+		return "", fmt.Errorf("%w. Send the recording instead", err)
+	}
+	return word, nil
+}
