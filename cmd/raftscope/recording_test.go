@@ -105,7 +105,7 @@ func TestBadRecordings(t *testing.T) {
 		{"truncation", "type: raftscope run --record truncation.rsc truncation"}, {"../../testdata/scenarios/election.txt", "type: raftscope run --record election.rsc ../../testdata/scenarios/election.txt"},
 		{dir, ""},
 	} {
-		for _, name := range []string{"info", "tree", "draw", "events", "logs", "nodes", "history", "slow", "check"} {
+		for _, name := range []string{"info", "tree", "draw", "events", "logs", "nodes", "history", "share", "slow", "check"} {
 			status, out, errs := command(t, name, c.path)
 			if status != 2 || out != "" || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, c.want) {
 				t.Errorf("%s %s: status %d, output %q, errors %q", name, filepath.Base(c.path), status, out, errs)

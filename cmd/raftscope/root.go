@@ -122,7 +122,7 @@ func newRoot(s streams) *cobra.Command {
 	root.SetUsageFunc(func(c *cobra.Command) error { return writeUsage(c.OutOrStderr(), c, columns(s.out)) })
 	root.SetFlagErrorFunc(flagError)
 	addGroup(root, "Run a cluster", newLearn(s), newOpen(s), newResume(s), newRun(s))
-	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDiff(s), newDraw(s), newEvents(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newNodes(s), newReport(s), newSlow(s), newTree(s))
+	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDiff(s), newDraw(s), newEvents(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newNodes(s), newReport(s), newShare(s), newSlow(s), newTree(s))
 	help := newHelp(s)
 	root.SetHelpCommand(help)
 	addGroup(root, "Other commands", newCompletion(s), help, newKinds(s), newVersion(s))

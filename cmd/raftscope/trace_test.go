@@ -43,7 +43,7 @@ func TestTraceCommands(t *testing.T) {
 	for _, c := range []struct{ command, path, want string }{
 		{"nodes", trace, "does not contain roles"}, {"logs", trace, "does not contain roles"}, {"history", trace, "does not contain roles"},
 		{"draw --view logs", trace, "does not contain roles"}, {"draw --view messages", trace, "does not contain roles"},
-		{"check", imported, "does not contain roles"}, {"check", trace, "type: raftscope import dqlite"}, {"info", trace, "type: raftscope import dqlite"},
+		{"share", imported, "does not contain roles"}, {"check", imported, "does not contain roles"}, {"check", trace, "type: raftscope import dqlite"}, {"info", trace, "type: raftscope import dqlite"},
 	} {
 		if status, out, errs := command(t, append(strings.Fields(c.command), c.path)...); status != 2 || out != "" || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, c.want) {
 			t.Errorf("%s %s: status %d, output %q, errors %q", c.command, c.path, status, out, errs)
