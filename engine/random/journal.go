@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine/grammar"
+	"raftscope/engine/scenario"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -83,29 +84,18 @@ func (c command) lines(end sm.Time) (all []string) {
 	if !c.failed && c.to <= end {
 		return []string{c.text}
 	}
-	cmds, err := grammar.ParseLine(1, c.text)
-	if err != nil || len(cmds) != 1 {
+	cmd := grammar.Recorded(c.text)
+	if cmd == nil {
 		return []string{c.text} // cannot happen, because the command comes from the journal
 	}
-	if did := withoutWait(cmds[0]); did != nil {
-		all = append(all, did.String())
-	} else if !c.failed && !grammar.Waits(cmds[0]) {
-		all = append(all, c.text)
+	instead := scenario.Unfinished(cmd, spent)
+	if grammar.Waits(instead[0]) && !grammar.Waits(cmd) && !c.failed {
+		all = append(all, c.text) // like start, which may have started some nodes before it waited
 	}
-	return append(all, grammar.Advance{Duration: max(spent, grammar.DurationMin)}.String())
-}
-
-// withoutWait removes the last word "wait" from a command. It returns nil if there is none.
-func withoutWait(cmd grammar.Command) grammar.Command {
-	text, waits := strings.CutSuffix(cmd.String(), " wait")
-	if !waits {
-		return nil
+	for _, cmd := range instead {
+		all = append(all, cmd.String())
 	}
-	without, err := grammar.ParseLine(1, text)
-	if err != nil || len(without) != 1 {
-		return nil
-	}
-	return without[0]
+	return all
 }
 
 func seconds(t sm.Time) string { return fmt.Sprintf("%.6fs", time.Duration(t).Seconds()) }
