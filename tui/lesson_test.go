@@ -94,7 +94,7 @@ func TestEveryLesson(t *testing.T) {
 }
 
 func playLesson(c *cockpit, right bool) {
-	l, w := c.m.src.Lesson, c.m.lesson()
+	l := c.m.src.Lesson
 	c.m.setPace(0)
 	for number, p := range l.Pages {
 		c.t.Logf("\n%s", c.screen())
@@ -126,7 +126,7 @@ func playLesson(c *cockpit, right bool) {
 			c.shows("Not solved yet", ":solution")
 			c.t.Logf("\n%s", c.screen())
 			c.played("}").shows("the author's solution")
-		case !w.over():
+		case !c.m.lesson().over():
 			c.played("space")
 		}
 	}

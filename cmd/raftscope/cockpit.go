@@ -16,7 +16,6 @@ import (
 	"raftscope/engine"
 	"raftscope/engine/grammar"
 	"raftscope/lesson"
-	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/frames"
@@ -104,10 +103,9 @@ type liveRun struct {
 	first   []grammar.Command // run before the cockpit opens
 	record  recordFlags
 
-	// start returns a session that is not at its beginning. nil starts the cluster.
-	start   func(context.Context, engine.SessionOptions) (*engine.Session, error)
+	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
+	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
 	resumed *replay.Timeline // the recording that it continues from the middle, or nil
-	notice  string           // the cockpit's first message
 }
 
 // base is the folder for relative paths in its commands.
@@ -123,7 +121,7 @@ func (r liveRun) base() string {
 func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	all := newBranches(run.base(), run.cluster.Seed, run.record, ownOrigin())
 	defer p.closeBranches(all, &err)
-	session, err := run.begin(ctx, all.ahead.Options)
+	session, notice, err := run.begin(ctx, all.ahead.Options)
 	if err != nil {
 		return err
 	}
@@ -141,23 +139,24 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		}
 	}
 	return p.showBranches(ctx, all, tui.Source{
-		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: run.notice,
+		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: notice,
 		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Course: run.course,
 	})
 }
 
 // begin returns the run's first session.
-func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (*engine.Session, error) {
+func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
 	if r.start != nil {
 		return r.start(ctx, opt)
 	}
-	return engine.Start(r.cluster, opt)
+	s, err = engine.Start(r.cluster, opt)
+	return s, "", err
 }
 
 // showBranches shows a source in which the user can start branches and save them.
 func (p *cockpit) showBranches(ctx context.Context, all *branches, src tui.Source) error {
-	files := newKeeper(src.Seed, cmp.Or(all.record.payload, recorder.Payload{}.String()))
-	src.Brancher, src.Save = all, files.save
+	files := newKeeper(all)
+	src.Brancher, src.Save, src.Story, src.Share = all, files.save, files.story, all.origin.share
 	p.stop = func() { all.close() }
 	err := p.show(ctx, src)
 	files.list(p.s.out)

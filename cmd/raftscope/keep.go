@@ -1,35 +1,39 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"sync"
 	"time"
 
 	"raftscope/engine"
+	"raftscope/engine/scenario"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/save"
+	"raftscope/tui"
 )
 
 // keeper writes the files that the user asks for in the cockpit.
 type keeper struct {
-	header  recorder.Header
-	payload string // the value of --payload
+	of     *branches
+	header recorder.Header
 
 	mu   sync.Mutex
 	says []string // how to open each file
 }
 
-func newKeeper(seed uint64, payload string) *keeper {
-	return &keeper{header: recorder.Header{Seed: seed, Start: time.Now().UTC(), Versions: engine.Versions()}, payload: payload}
+func newKeeper(of *branches) *keeper {
+	return &keeper{of: of, header: recorder.Header{Seed: of.seed, Start: time.Now().UTC(), Versions: engine.Versions()}}
 }
 
 // save writes a run as a recording.
 func (k *keeper) save(ctx context.Context, run replay.View, path string, force bool) error {
-	payload, err := recorder.ParsePayload(k.payload)
+	payload, err := recorder.ParsePayload(cmp.Or(k.of.record.payload, recorder.Payload{}.String()))
 	if err == nil {
 		err = save.Write(ctx, path, run, save.Options{Header: k.header, Payload: payload, Force: force})
 	}
@@ -37,6 +41,33 @@ func (k *keeper) save(ctx context.Context, run replay.View, path string, force b
 		k.saved("Saved. To open the recording, type: raftscope replay " + shellWord(path))
 	}
 	return err
+}
+
+// story writes a run as a scenario. It returns the marks that it has left out.
+func (k *keeper) story(ctx context.Context, run replay.View, marks []tui.Mark, path string, force bool) (left []tui.Mark, err error) {
+	err = save.File(path, force, func(name string) error {
+		j, err := k.of.origin.journal(run)
+		if err != nil {
+			return err
+		}
+		var expected []scenario.Mark
+		for _, m := range marks {
+			expected = append(expected, scenario.Mark(m))
+		}
+		text, without, err := scenario.Story(ctx, j, expected, engine.SessionOptions{Base: k.of.ahead.Options.Base})
+		if err != nil {
+			return k.of.origin.explain(err)
+		}
+		for _, m := range without {
+			left = append(left, tui.Mark(m))
+		}
+		return os.WriteFile(name, []byte(text), 0o666)
+	})
+	if err != nil {
+		return nil, fmt.Errorf("save %s: %w", path, err)
+	}
+	k.saved("Saved. To run the scenario, type: raftscope run " + shellWord(path))
+	return left, nil
 }
 
 func (k *keeper) saved(line string) {

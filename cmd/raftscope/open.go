@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope"
+	"raftscope/engine/share"
 	"raftscope/lesson"
 )
 
@@ -18,13 +19,15 @@ func newOpen(s streams) *cobra.Command {
 	var look cockpitFlags
 	var record recordFlags
 	c := &cobra.Command{
-		Use:   "open [flags] [SCENARIO]",
+		Use:   "open [flags] [SCENARIO | LINE]",
 		Short: "Step through a scenario in the cockpit, or list all scenarios",
 		Long: "Open a scenario in the cockpit. Each page says what will happen. Press space to\n" +
 			"see it happen, and to continue to the next page. Between pages, you can look\n" +
 			"around and try other things.\n\n" +
 			"SCENARIO is the name of a scenario that ships with raftscope, or a file. Without\n" +
-			"it, the command lists the scenarios by topic.",
+			"it, the command lists the scenarios by topic.\n\n" +
+			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
+			"run, live, at the moment that was shared.",
 		Example: "  raftscope open\n  raftscope open election",
 		Args:    arguments(0, 1, "the name of a SCENARIO, or none"),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -37,27 +40,35 @@ func newOpen(s streams) *cobra.Command {
 			if args[0] == stdinName {
 				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
 			}
-			file, err := readScenario(args[0], nil)
+			run, err := opened(args[0], record, s.err)
 			if err != nil {
 				return err
 			}
-			if err := record.checkInputs(file); err != nil {
-				return err
-			}
+			run.record = record
 			term, err := s.terminal("raftscope run SCENARIO")
 			if err != nil {
 				return err
 			}
 			p := &cockpit{s: s, term: term, flags: look}
-			return cleanly(c, s, func() error {
-				return p.showLive(c.Context(), liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: file.Name, record: record})
-			})
+			return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
 		},
 		ValidArgsFunction: completeScenario,
 	}
 	look.add(c)
 	record.add(c.Flags())
 	return c
+}
+
+// opened returns the run of a scenario or of a shared line.
+func opened(what string, record recordFlags, w io.Writer) (liveRun, error) {
+	if share.IsLine(what) {
+		return shared(what, w)
+	}
+	file, err := readScenario(what, nil)
+	if err != nil {
+		return liveRun{}, err
+	}
+	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: file.Name}, record.checkInputs(file)
 }
 
 // scenarioNames returns the names of the scenarios that ship with the program.

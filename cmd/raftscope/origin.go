@@ -26,6 +26,14 @@ func (o origin) check(at replay.View) error {
 	return engine.Resumable(at)
 }
 
+// journal returns the journal up to a moment.
+func (o origin) journal(at replay.View) (*engine.Journal, error) {
+	if err := o.check(at); err != nil {
+		return nil, err
+	}
+	return engine.JournalOf(at)
+}
+
 // excuse says why the commands of an honest recording may give other events here. It is empty if they must not.
 func (o origin) excuse() string {
 	own := engine.Versions()

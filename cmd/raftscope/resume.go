@@ -55,43 +55,30 @@ func newResume(s streams) *cobra.Command {
 
 // resumed returns the run that continues a recording.
 func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, error) {
-	r, j, err := readJournal(ctx, path, at, warn)
+	r, err := readRecording(ctx, path, at, warn)
 	if err != nil {
 		return liveRun{}, err
 	}
 	from := origin(r.header)
+	j, err := from.journal(r.view)
+	if err != nil {
+		return liveRun{}, fmt.Errorf("%s: %w", path, err)
+	}
 	run := liveRun{cluster: j.Cluster, name: filepath.Base(path)}
 	if j.Past().Events() < r.timeline.Events() {
 		run.resumed = r.timeline
 	}
-	if excuse := from.excuse(); excuse != "" {
-		run.notice = excuse + ". Its commands still give the same events"
-	}
-	run.start = func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, error) {
+	run.start = func(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
 		defer sayIfSlow(warn, "running the commands of "+frames.Clean(path)+" again")()
-		s, err := engine.Resume(ctx, j, opt)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", path, from.explain(err))
+		if s, err = engine.Resume(ctx, j, opt); err != nil {
+			return nil, "", fmt.Errorf("%s: %w", path, from.explain(err))
 		}
-		return s, nil
+		if excuse := from.excuse(); excuse != "" {
+			notice = excuse + ". Its commands still give the same events"
+		}
+		return s, notice, nil
 	}
 	return run, nil
-}
-
-// readJournal returns a recording and its journal up to a moment.
-func readJournal(ctx context.Context, path, at string, warn io.Writer) (*recording, *engine.Journal, error) {
-	r, err := readRecording(ctx, path, at, warn)
-	if err != nil {
-		return nil, nil, err
-	}
-	var j *engine.Journal
-	if err = origin(r.header).check(r.view); err == nil {
-		j, err = engine.JournalOf(r.view)
-	}
-	if err != nil {
-		return nil, nil, fmt.Errorf("%s: %w", path, err)
-	}
-	return r, j, nil
 }
 
 // slowAfter is how long a user waits without a word.

@@ -4,11 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
 	"raftscope/engine/share"
+	"raftscope/replay"
+	"raftscope/replay/frames"
 )
 
 func newShare(s streams) *cobra.Command {
@@ -27,15 +30,15 @@ func newShare(s streams) *cobra.Command {
 		Args: arguments(1, 1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return cleanly(c, s, func() error {
-				r, err := readCluster(c.Context(), args[0], at, s.err)
+				r, err := readRecording(c.Context(), args[0], at, s.err)
 				if err != nil {
 					return err
 				}
-				line, err := lineOf(c.Context(), r)
+				line, err := origin(r.header).share(c.Context(), r.view)
 				if err != nil {
 					return fmt.Errorf("%s: %w", r.path, err)
 				}
-				_, err = fmt.Fprintln(s.out, "raftscope open", line)
+				_, err = fmt.Fprintln(s.out, line)
 				return err
 			})
 		},
@@ -45,18 +48,43 @@ func newShare(s streams) *cobra.Command {
 	return c
 }
 
-// lineOf returns the line that shares a recording.
-func lineOf(ctx context.Context, r *recording) (string, error) {
-	if r.header.Payload != "" {
-		return "", errors.New("it lacks what the clients wrote, expected a recording without --payload")
-	}
-	j, err := engine.JournalOf(r.view)
+// share returns the command line that opens a moment of a run.
+func (o origin) share(ctx context.Context, at replay.View) (string, error) {
+	j, err := o.journal(at)
 	if err != nil {
 		return "", err
 	}
 	line, err := share.Line(ctx, j, engine.SessionOptions{})
-	if why := whyRunsDiffer(r.header.Versions); why != "" && errors.Is(err, engine.ErrDiverged) {
+	if why := o.excuse(); why != "" && errors.Is(err, engine.ErrDiverged) {
 		return "", fmt.Errorf("%w here, because %s. Send the recording instead", engine.ErrDiverged, why)
 	}
-	return line, err
+	return "raftscope open " + line, err
+}
+
+// commandsShown is how many commands of a shared line are printed before they run.
+const commandsShown = 40
+
+// shared returns the run of a shared line. It prints the commands to w before it runs them, because they come from
+// somebody else and may take long.
+func shared(line string, w io.Writer) (liveRun, error) {
+	story, err := share.Parse(line)
+	if err != nil {
+		return liveRun{}, err
+	}
+	return liveRun{cluster: story.Cluster, name: "shared line", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
+		all := append([]string{story.Cluster.String()}, story.Commands()...)
+		fmt.Fprintln(w, "The line runs these commands:")
+		for _, text := range all[:min(len(all), commandsShown)] {
+			fmt.Fprintln(w, " ", frames.Clean(replay.Clip(text, 200)))
+		}
+		if more := len(all) - commandsShown; more > 0 {
+			fmt.Fprintf(w, "  and %d more\n", more)
+		}
+		defer sayIfSlow(w, "they are still running")()
+		s, err := story.Play(ctx, opt)
+		if s != nil && err != nil {
+			return s, "this is not what the sender saw: " + oneLine(err), nil
+		}
+		return s, "this is the shared moment, with the same events as the sender's. Press [ to look back", err
+	}}, nil
 }
