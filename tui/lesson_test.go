@@ -260,10 +260,11 @@ func TestTwoTasks(t *testing.T) {
 	if err != nil || !grades[0].Solved || !grades[1].Solved {
 		t.Errorf("as homework: %v, %v", grades, err)
 	}
-	c.keys("r").shows("this discards your solution", "Solved with")
 	c.m.src.Course.Next = func() {}
 	c.keys("enter").shows("press q to save it")
 	c.keys("q").shows("save it as test.rsc")
+	c.played("esc", "r").hides("Solved with") // the solution stays in its branch
+	c.keys("q").shows("save each branch, as test.rsc")
 }
 
 // If the author's commands do not work after the learner's solution, the lesson can continue from the author's.
@@ -297,7 +298,7 @@ func TestProgressCannotBeSaved(t *testing.T) {
 
 // Whatever a learner presses, and however fast, the page can be started again and the lesson finished.
 func TestImpatientLearner(t *testing.T) {
-	keys := strings.Fields("space space space space 1 2 3 enter enter r { } } [ home end esc tab s w x p X z W backspace down e")
+	keys := strings.Fields("space space space space 1 2 3 enter enter r { } } [ [ u u U | home end esc tab s w x p X z W backspace down e")
 	lines := []string{"solution", "crash n1", "crash n3", "break kind:append", "again ; step"}
 	seeds := 4
 	if *long {

@@ -179,7 +179,7 @@ func recordingSource(t testing.TB, path string) Source {
 	t.Cleanup(func() { l.Close() })
 	var done atomic.Bool
 	return Source{
-		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed,
+		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Brancher: brancher{t}, Save: saver,
 		Load: func(ctx context.Context) error {
 			defer done.Store(true)
 			return l.Run(ctx)

@@ -134,8 +134,8 @@ func TestStoryReplay(t *testing.T) {
 	if notable < 5 || notable == 1000 {
 		t.Errorf("%d notable events", notable)
 	}
-	c.keys("w").shows("this is a recording")
-	c.keys("q")
+	c.keys("w").shows("acting continues live, as branch 2")
+	c.keys("esc", "q")
 	if !c.quit {
 		t.Error("a recording asks before it is quit")
 	}

@@ -60,7 +60,7 @@ func TestShare(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.header.Versions["raftscope"] = "v0.0.1"
-	if _, err := lineOf(t.Context(), r); err == nil || !strings.Contains(err.Error(), `because it was recorded with raftscope "v0.0.1"`) {
+	if _, err := origin(r.header).share(t.Context(), r.view); err == nil || !strings.Contains(err.Error(), `because it was recorded with raftscope "v0.0.1"`) {
 		t.Errorf("another version: %v", err)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"raftscope/engine"
 	"raftscope/engine/cluster"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 const (
@@ -16,9 +17,11 @@ const (
 	triesMax = 3
 	// eventsMax bounds the memory for a story. Two short commands can ask for billions of events.
 	eventsMax = 1_000_000
+	// bytesMax bounds its files, which are in memory too. It counts each byte that is sent or stored.
+	bytesMax = 1 << 30
 )
 
-var errTooLong = fmt.Errorf("the shared line gives more than %d events. Ask for the recording instead", eventsMax)
+var errTooLong = fmt.Errorf("the shared line gives more than %d events, or moves more than %d GiB. Ask for the recording instead", eventsMax, bytesMax>>30)
 
 // Play returns a session at the shared moment. If the commands give other events than the sender had, it
 // returns both the session and an error that wraps engine.ErrDiverged. With any other error, the session
@@ -89,6 +92,7 @@ func (s *Story) run(session *engine.Session) (err error) {
 // recording was cut off in the middle of an instant.
 type digester struct {
 	covers, seen int
+	bytes        int64
 	digest       sm.Digest
 	over         bool // the story has ended, so the user may make as many events as they like
 }
@@ -102,7 +106,12 @@ func (d *digester) add(events []sm.Event) {
 
 // Take implements sm.Sink. It ends a story that gives too many events.
 func (d *digester) Take(events []sm.Event) error {
-	if d.add(events); d.seen > eventsMax && !d.over {
+	for i := range events {
+		if e := &events[i]; e.Type == sm.Attributed && e.Key == catalog.AttrBytes {
+			d.bytes += e.Num
+		}
+	}
+	if d.add(events); (d.seen > eventsMax || d.bytes > bytesMax) && !d.over {
 		return errTooLong
 	}
 	return nil
