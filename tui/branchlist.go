@@ -124,7 +124,7 @@ func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
 	})
 }
 
-// branchCommand goes to a branch, or drops it.
+// branchCommand goes to the end of a branch, or drops it.
 func (m *Model) branchCommand(c command.Branch, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		b := m.branches.find(c.Number)
@@ -133,6 +133,7 @@ func (m *Model) branchCommand(c command.Branch, then func() tea.Cmd) tea.Cmd {
 			m.fail(m.noBranch(c.Number))
 			return nil
 		case !c.Drop:
+			b.moment = moment{end: true} // its past is mostly the one that the user has just seen
 			m.switchTo(b)
 			return then()
 		case len(m.branches) == 1:

@@ -184,7 +184,7 @@ func (m *Model) share(c command.Share, then func() tea.Cmd) tea.Cmd {
 		return m.do(job{cmd: c, task: func(ctx context.Context) (func() tea.Cmd, error) {
 			line, err := m.src.Share(ctx, at)
 			return func() tea.Cmd {
-				m.open(dialog.NewLine("share", "copied. This line opens "+seconds(at.Now())+" of this run", line))
+				m.open(dialog.NewLine("share", "copied, and printed when you quit. It opens "+secondsTo(at.Now(), 3), line))
 				return tea.Batch(tea.SetClipboard(line), then())
 			}, err
 		}})

@@ -89,12 +89,10 @@ func (c *cockpit) next(g *gated) (cmd string) {
 }
 
 // press presses a key while a command is running.
-func (c *cockpit) press(k string) {
-	key, ok := named[k]
-	if !ok {
-		key = tea.Key{Code: []rune(k)[0], Text: k}
+func (c *cockpit) press(keys ...string) {
+	for _, k := range keys {
+		c.update(pressOf(k))
 	}
-	c.update(tea.KeyPressMsg(key))
 }
 
 // finish opens the gate for all commands and waits for them.

@@ -156,7 +156,7 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 // showBranches shows a source in which the user can start branches and save them.
 func (p *cockpit) showBranches(ctx context.Context, all *branches, src tui.Source) error {
 	files := newKeeper(all)
-	src.Brancher, src.Save, src.Story, src.Share = all, files.save, files.story, all.origin.share
+	src.Brancher, src.Save, src.Story, src.Share = all, files.save, files.story, files.share
 	p.stop = func() { all.close() }
 	err := p.show(ctx, src)
 	files.list(p.s.out)

@@ -18,7 +18,7 @@ import (
 	"raftscope/tui"
 )
 
-// keeper writes the files that the user asks for in the cockpit.
+// keeper makes the files and shared lines that the user asks for in the cockpit.
 type keeper struct {
 	of     *branches
 	header recorder.Header
@@ -68,6 +68,16 @@ func (k *keeper) story(ctx context.Context, run replay.View, marks []tui.Mark, p
 	}
 	k.saved("Saved. To run the scenario, type: raftscope run " + shellWord(path))
 	return left, nil
+}
+
+// share returns the line that opens a moment. Not every terminal has a clipboard, so list repeats it.
+func (k *keeper) share(ctx context.Context, at replay.View) (string, error) {
+	line, err := k.of.origin.share(ctx, at)
+	if err != nil {
+		return "", plainError(fmt.Errorf("share: %w", err))
+	}
+	k.saved(line)
+	return line, nil
 }
 
 func (k *keeper) saved(line string) {

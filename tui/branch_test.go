@@ -1,0 +1,200 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/internal/golden"
+	"raftscope/replay"
+)
+
+// written returns a cockpit after two writes.
+func written(t *testing.T, w, h int) *cockpit {
+	c := seven(t, w, h)
+	c.command("run until idle ; write leader set x 1 wait ; write leader set y 2 wait ; run until idle")
+	return c
+}
+
+// journal returns the commands of the current branch, after those that written has run.
+func (c *cockpit) journal() string {
+	var all []string
+	for _, at := range c.m.run.View().Commands()[3:] {
+		all = append(all, c.m.run.Event(int(at)).Text)
+	}
+	return strings.Join(all, " ; ")
+}
+
+func (c *cockpit) hasJournal(want string) {
+	c.t.Helper()
+	if got := c.journal(); got != want {
+		c.t.Fatalf("the journal is %q, expected %q:\n%s", got, want, c.screen())
+	}
+}
+
+const bothWrites = "write leader set x 1 wait ; write leader set y 2 wait ; run until idle"
+
+func TestKeysActInThePast(t *testing.T) {
+	t.Parallel()
+	for keys, want := range map[string]string{
+		"w enter": "write leader set x 1", "H": "hold append#52", "x h": "hold append#52", "tab tab x c": "crash n1", "X": "note plan: ",
+		"b enter": "break kind:exec", ": heal enter": "heal",
+	} {
+		c := written(t, 120, 36)
+		old, events := c.m.run, c.m.run.Events()
+		c.keys("{", "]", "]").shows("PAST", "set y 2")
+		at := c.m.scene.View.Now()
+		c.keys(strings.Fields(keys)...).shows("branch 2 of 2")
+		if want = "write leader set x 1 wait ; write leader set y 2 wait ; " + want; !strings.HasPrefix(c.journal(), want) || c.m.scene.View.Now() != at {
+			t.Errorf("%s: at %d, the journal is %q, expected %q at %d", keys, c.m.scene.View.Now(), c.journal(), want, at)
+		}
+		if old.Events() != events {
+			t.Errorf("%s has changed the first branch", keys)
+		}
+	}
+}
+
+func TestLookingStartsNoBranch(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.keys("{", "s", "S", "f", "[", "x", "esc", "w", "esc", "m", "enter")
+	c.command("step 2 ; advance 1ms ; print nodes")
+	c.keys("esc").command("restart n1") // it is refused
+	c.shows("PAST", "n1 is already running")
+	c.hides("branch 2")
+}
+
+func TestUndoAndRedo(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.command("restart n1") // a refused command is nothing to undo
+	c.keys("u").shows("undid write leader set y 2 wait", "branch 2 of 2")
+	c.hasJournal("write leader set x 1 wait")
+	c.keys("u").shows("branch 2 of 2") // an empty branch does not stay
+	c.hasJournal("")
+	c.keys("u").shows("nothing to undo")
+	c.keys("U").shows("redid write leader set x 1 wait")
+	c.hasJournal("write leader set x 1 wait")
+	c.keys("U").hides("branch 2")
+	c.hasJournal(bothWrites + " ; restart n1")
+	c.keys("U").shows("nothing to redo")
+	c.command("undo 3")
+	c.shows("only 2 commands")
+	c.command("undo 2 ; crash n2 ; redo")
+	c.shows("nothing to redo", "branch 2 of 2")
+	c.hasJournal("crash n2")
+}
+
+// The rules of the menu are those of the moment on the screen.
+func TestRulesInThePast(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.command("hold append n2 ; write leader set z 3 wait ; clear 1 ; hold append n3 ; write leader set z 4 wait")
+	c.keys("{", "{", "]", "x", "N").shows("hold append n2")
+	c.hides("hold append n3")
+}
+
+// Keys that are typed while a branch starts are for that branch.
+func TestTypingAhead(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.press("u", "u", ":", "h", "e", "a", "l", "enter")
+	c.settle()
+	c.hasJournal("heal")
+}
+
+// stuckBrancher waits for its context, or fails.
+type stuckBrancher struct {
+	brancher
+	err error
+}
+
+func (b stuckBrancher) Branch(ctx context.Context, _ replay.View, _ int) (*replay.Timeline, Controller, error) {
+	if b.err == nil {
+		<-ctx.Done()
+	}
+	return nil, nil, errors.Join(b.err, ctx.Err())
+}
+
+func TestBranchDoesNotStart(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.m.src.Brancher = stuckBrancher{}
+	c.press("u", "w")
+	c.m.work.since = c.m.work.since.Add(-waitMax)
+	c.shows("going back: 40%, esc stops")
+	c.keys("esc").shows("interrupted", "paused")
+	c.hides("── command") // the key w was for the other branch
+	c.m.src.Brancher = stuckBrancher{err: errors.New("the disk is full")}
+	c.keys("{", "H").shows("PAST")
+	c.command("heal")
+	c.shows("the disk is full", "PAST")
+	c.hasJournal(bothWrites)
+}
+
+// threeBranches returns a cockpit on the third branch.
+func threeBranches(t *testing.T, w, h int) *cockpit {
+	c := written(t, w, h)
+	c.keys("{", "]", "]").command("crash n1 ; run until leader ; write leader set z 3 wait")
+	c.command("undo ; cut n2 | n3 ; advance 2s")
+	return c
+}
+
+func TestListOfBranches(t *testing.T) {
+	t.Parallel()
+	var screens []string
+	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}} {
+		c := threeBranches(t, size[0], size[1])
+		screens = append(screens, c.keys("|").screen(), c.keys("up", "up", "d").screen())
+		wholeFrame(t, c.m)
+	}
+	golden.Same(t, "testdata/branches.golden", strings.Join(screens, "\n"))
+}
+
+func TestDropBranches(t *testing.T) {
+	t.Parallel()
+	c := threeBranches(t, 120, 36)
+	c.keys("|", "up", "D").shows("Branch 2 is not saved", "branch 3 of 3")
+	c.keys("D").shows("branch 3  ", "└ 1.283 s   crash n1") // it has become a child of the first one
+	c.keys("D", "D").shows("This is the only branch")
+	c.keys("D", "D", "esc").hasJournal(bothWrites)
+	c.command("branch 1 drop")
+	c.shows("the only branch")
+	c.command("branch 3")
+	c.shows("there is no branch 3, only 1")
+}
+
+func TestQuitWithThreeBranches(t *testing.T) {
+	t.Chdir(t.TempDir())
+	c := threeBranches(t, 80, 24)
+	c.command("save run-7-3.rsc")
+	c.keys("q").shows("2 branches are not saved", "run-7-1.rsc, run-7-1-2.rsc")
+	files, _ := filepath.Glob("*")
+	if c.keys("s"); c.quit {
+		files, _ = filepath.Glob("*")
+	}
+	if want := []string{"run-7-1-2.rsc", "run-7-1-3.rsc", "run-7-1.rsc", "run-7-3.rsc"}; !slices.Equal(files, want) {
+		t.Errorf("the files are %q, expected %q", files, want)
+	}
+}
+
+func TestRecordingContinuesLive(t *testing.T) {
+	t.Parallel()
+	c := newCockpit(t, recordingSource(t, recordedTruncation(t)), Options{}, 120, 36)
+	c.keys("end", "u").shows("To continue live from here, press u again")
+	c.keys("u").shows("paused", "branch 2 of 2", "undid heal")
+	c.keys("s", "|").shows("the recording ")
+	c.keys("1").shows("recording  branch 1 of 2")
+	c.keys("q").shows("Branch 2 is not saved")
+}
+
+func TestUndoAfterDeath(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.m.controller.(session).s.Kill()
+	c.keys("s", "esc", "w").shows("undo with u")
+	c.keys("u", "w", "enter", "f").shows("client  ok", "branch 2 of 2")
+}
