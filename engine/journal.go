@@ -71,10 +71,8 @@ func momentOf(v replay.View) replay.View {
 	}
 	now := max(v.Now(), t.At(n).Now())
 	// An instant ends with the command that leaves it. That one belongs to the old future.
-	for ; n > 1; n-- {
-		if e := t.Event(n - 1); e.Type != sm.Command || e.At < now || !grammar.Waits(grammar.Recorded(e.Text)) {
-			break
-		}
+	if e := t.Event(n - 1); e.Type == sm.Command && e.At == now && t.At(n+1).Now() > now && grammar.Waits(grammar.Recorded(e.Text)) {
+		n--
 	}
 	return t.At(n).Later(now)
 }

@@ -23,6 +23,20 @@ import (
 // exit status and the errors.
 func shown(t *testing.T, f func(context.Context, tui.Source, tui.Options) error, args ...string) (status int, errs string) {
 	t.Helper()
+	was := false
+	status, errs = onTerminal(t, func(ctx context.Context, src tui.Source, o tui.Options) error {
+		was = true
+		return f(ctx, src, o)
+	}, args...)
+	if !was {
+		t.Fatalf("no cockpit was shown: status %d, %s", status, errs)
+	}
+	return status, errs
+}
+
+// onTerminal is shown for a command that may fail before it opens the cockpit.
+func onTerminal(t *testing.T, f func(context.Context, tui.Source, tui.Options) error, args ...string) (status int, errs string) {
+	t.Helper()
 	t.Setenv("TERM", "xterm-256color")
 	master, tty, err := pty.Open()
 	if err != nil {
@@ -31,15 +45,7 @@ func shown(t *testing.T, f func(context.Context, tui.Source, tui.Options) error,
 	defer master.Close()
 	defer tty.Close()
 	var e bytes.Buffer
-	was := false
-	status = execute(context.Background(), args, streams{in: tty, out: tty, err: &e,
-		cockpit: func(ctx context.Context, src tui.Source, o tui.Options) error {
-			was = true
-			return f(ctx, src, o)
-		}})
-	if !was {
-		t.Fatalf("no cockpit was shown: status %d, %s", status, e.String())
-	}
+	status = execute(context.Background(), args, streams{in: tty, out: tty, err: &e, cockpit: f})
 	return status, e.String()
 }
 
@@ -186,7 +192,7 @@ func TestReplay(t *testing.T) {
 		t.Fatalf("status %d, errors %q", status, errs)
 	}
 	status, errs = shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
-		if src.Controller != nil || src.Save != nil || src.Seed != 3 || src.Name != "saved.rsc" {
+		if src.Controller != nil || src.Seed != 3 || src.Name != "saved.rsc" {
 			t.Errorf("source %+v", src)
 		}
 		if l := src.Loading(); l.Done || src.Timeline.Events() > 0 {

@@ -117,6 +117,7 @@ func existsError(flag, path string) error {
 type liveRecording struct {
 	flags   recordFlags
 	seed    uint64
+	branch  int // 0: it gets the file that the user has named
 	started bool
 	file    *recorder.File // nil if it has not started, or could not
 
@@ -144,14 +145,19 @@ func (f *recordFlags) ofBranch(number int, seed uint64) *liveRecording {
 	if f.path == "" {
 		return nil
 	}
-	r := &liveRecording{flags: recordFlags{payload: f.payload}, seed: seed}
-	for n := number; n < number+1000; n++ { // --force is only about the file that the user has named
-		r.flags.path = save.OfBranch(f.path, n)
-		if _, err := os.Lstat(r.flags.path); err != nil {
+	return &liveRecording{flags: recordFlags{path: f.path, payload: f.payload}, seed: seed, branch: number}
+}
+
+// unusedFile returns the name for the file of a branch. --force is only about the file that the user has named, so if
+// that name is taken, it is one with a higher number.
+func unusedFile(first string, branch int) (path string) {
+	for n := branch; n < branch+1000; n++ {
+		path = save.OfBranch(first, n)
+		if _, err := os.Lstat(path); err != nil {
 			break
 		}
 	}
-	return r
+	return path
 }
 
 // start creates the file, and records everything that has happened in a session and will happen. Later calls do nothing.
@@ -159,7 +165,9 @@ func (r *liveRecording) start(s *engine.Session) {
 	if r == nil || r.started {
 		return
 	}
-	r.started = true
+	if r.started = true; r.branch > 0 {
+		r.flags.path = unusedFile(r.flags.path, r.branch)
+	}
 	file, err := r.flags.create(r.seed, r.fail)
 	if err == nil {
 		r.file, err = file, s.Record(file)

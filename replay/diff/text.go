@@ -7,6 +7,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/frames"
+	"raftscope/sm"
 )
 
 // Text returns the diff as lines of at most width characters, without colors. It is at least 40
@@ -74,8 +75,12 @@ func (d *Diff) caveats() (all []string) {
 // firstDifference describes the first event of run s that differs and is no command.
 func (d *Diff) firstDifference(s int) string {
 	i := d.effect.next[s]
+	t := d.runs[s].View.Timeline()
+	for i+1 < d.runs[s].View.Events() && t.Event(i).Type == sm.Attributed && sm.IsReal(t.Event(i).Key) {
+		i++ // a real duration says nothing, and the end of its operation follows
+	}
 	e := d.effect.event(s, i)
-	what := replay.Clip(d.runs[s].View.Timeline().Describe(i, false), 2*textMax)
+	what := replay.Clip(t.Describe(i, false), 2*textMax)
 	return fmt.Sprintf("event %d at %s\n%s", e.Seq, seconds(e.At), frames.Clean(what))
 }
 

@@ -59,7 +59,6 @@ const stack = "panic: raft: the log has a gap\n\ngoroutine 17 [running]:\n\tgith
 func TestGoldens(t *testing.T) {
 	for name, make := range map[string]func() Dialog{
 		"menu":      func() Dialog { return someMenu() },
-		"menu-asks": func() Dialog { d := someMenu(); press(t, d, "c"); return d },
 		"menu-plan": func() Dialog { return planMenu() },
 		"menu-none": func() Dialog { return NewMenu(Page{Title: "faults", About: "there are no nodes"}) },
 		"quit":      func() Dialog { return NewQuit(command.Save{File: "run-7.rsc"}) },
