@@ -47,7 +47,7 @@ func readDoc(t *testing.T, page string) string {
 // of the code block or up to a line like "<!-- end of keys -->". These are the markers:
 //
 //	<!-- transcript FILE first="TEXT" lines=N -->   N lines of a golden transcript, from the first line with TEXT
-//	<!-- screen NAME first="TEXT" lines=N -->       the same of a screen in guideStory
+//	<!-- screen STORY/NAME first="TEXT" lines=N --> the same of a screen in a story of the terminal
 //	<!-- signs -->                                  the signs of the cockpit
 //	<!-- keys -->, <!-- prompt -->                  the cockpit's keys, and its own commands of the prompt
 //	<!-- commands -->                               the commands of the command line
@@ -98,7 +98,7 @@ func generate(marker, args string) (string, error) {
 		}
 		text, err := os.ReadFile("../../testdata/scenarios/" + name)
 		if marker == "screen" {
-			text, err = guideScreen(name)
+			text, err = storyScreen(name)
 		}
 		lines := strings.SplitAfter(string(text), "\n")
 		i := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, first) })
@@ -159,11 +159,13 @@ func generate(marker, args string) (string, error) {
 	return b.String(), nil
 }
 
-// guideStory plays the tour of docs/guide.md, and has the screens that the guide shows.
+// guideStory plays the tour of docs/guide.md.
 const guideStory = "../../tui/testdata/stories/guide.txtar"
 
-func guideScreen(name string) ([]byte, error) {
-	story, err := txtar.ParseFile(guideStory)
+// storyScreen returns a screen of a story that plays a tour of the documentation.
+func storyScreen(name string) ([]byte, error) {
+	file, name, _ := strings.Cut(name, "/")
+	story, err := txtar.ParseFile("../../tui/testdata/stories/" + file + ".txtar")
 	if err != nil {
 		return nil, err
 	}
@@ -172,7 +174,7 @@ func guideScreen(name string) ([]byte, error) {
 			return bytes.ReplaceAll(append([]byte("\n"), f.Data...), []byte("\n|"), []byte("\n"))[1:], nil
 		}
 	}
-	return nil, fmt.Errorf("%s has no screen %s", guideStory, name)
+	return nil, fmt.Errorf("%s has no screen %s", file, name)
 }
 
 // TestGuideKeys checks that the tour types what the guide tells the reader to type.
