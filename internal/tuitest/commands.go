@@ -170,7 +170,16 @@ func (p *player) start(_ bool, args []word) error {
 		Cols: p.cols, Rows: p.rows, Features: p.features,
 	}
 	for _, w := range args[1:] {
-		c.Args = append(c.Args, w.text)
+		name, isFile := strings.CutPrefix(w.text, "@")
+		if !isFile {
+			c.Args = append(c.Args, w.text)
+			continue
+		}
+		text, err := os.ReadFile(filepath.Join(p.work, name))
+		if err != nil {
+			return err
+		}
+		c.Args = append(c.Args, strings.Fields(string(text))...)
 	}
 	var err error
 	if p.options.Tmux {

@@ -49,7 +49,7 @@ const (
 //	env NAME=VALUE ...             for what is started afterwards
 //	cp FILE [PATH]                 from the archive into the folder $WORK, where
 //	                               everything runs
-//	start PROGRAM ARGS...
+//	start PROGRAM ARGS...          @FILE stands for the words in that file
 //	keys w 'set x 1' enter down*5  keys by name, texts in quotes
 //	paste 'text'
 //	mouse click 10 5               column and row from 1; or where a text stands:
