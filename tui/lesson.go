@@ -17,7 +17,7 @@ type learning struct {
 
 	events   int    // of the run when the walk last ran a command, or last looked at the goal of a task
 	changed  bool   // the learner has run commands since the checkpoint
-	clean    int    // events before the first of them
+	changes  []int  // the moments at which changed became true; a branch from the past needs the earlier ones too
 	spoiled  string // why the open task can no longer be solved, or empty
 	stepwise bool   // a solution runs one command at a time
 
@@ -31,7 +31,7 @@ var errChanged = errors.New("you changed the cluster, so this page no longer fit
 // change notes that the learner has run commands after the walk's last one.
 func (l *learning) change() {
 	if !l.changed {
-		l.changed, l.clean = true, l.events
+		l.changed, l.changes = true, append(l.changes, l.events)
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
 	"raftscope/lesson"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -53,7 +52,9 @@ func (m *Model) restart(number int, then func() tea.Cmd) tea.Cmd {
 			m.pick(0)
 			w := m.walks[0]
 			w.closeFrom(from.pages)
-			w.learning = learning{result: w.result, events: m.run.Events(), checkpoint: from, ahead: number + 1, arrived: then}
+			w.learning = learning{
+				result: w.result, events: m.run.Events(), changes: w.changes, checkpoint: from, ahead: number + 1, arrived: then,
+			}
 			return m.nextPage()
 		})
 	})
@@ -77,17 +78,19 @@ func (w *walk) until(v replay.View) *walk {
 		ran++
 	}
 	c.closeFrom(ran)
-	c.busy, c.read, c.learning = false, 0, learning{result: w.result, events: min(w.events, n), changed: w.changed && w.clean < n, clean: w.clean}
+	c.busy, c.read, c.learning = false, 0, learning{result: w.result, events: min(w.events, n)}
 	if ran < w.open && w.pages[ran].begin < n {
-		c.pages[ran], c.open = w.pages[ran], ran+1
+		c.pages[ran], c.open, c.stepwise = w.pages[ran], ran+1, w.stepwise && ran == w.at
 		c.done = c.pages[ran].cut(n)
 	}
 	c.turned = c.open
-	if w.checkpoint.pages <= ran {
-		c.checkpoint = w.checkpoint
-	} else if slices.ContainsFunc(c.pages, func(p page) bool { return p.solved }) {
-		c.changed = true // an earlier solution is in the run, and no checkpoint says so
+	for i, p := range c.pages[:min(ran, w.checkpoint.pages)] {
+		if p.solved {
+			c.checkpoint = checkpoint{i + 1, p.end, p.clock}
+		}
 	}
+	c.changes = slices.DeleteFunc(slices.Clone(w.changes), func(at int) bool { return at >= n })
+	c.changed = slices.ContainsFunc(c.changes, func(at int) bool { return at >= c.checkpoint.events })
 	if c.open == ran && ran > 0 && c.pages[ran-1].Task != nil {
 		c.spoiled = spoils(c.pages[ran-1].Task, v, c.pages[ran-1].end)
 	}
@@ -99,17 +102,7 @@ func (p *page) cut(events int) (done int) {
 	for done < len(p.ends) && p.ends[done] <= events {
 		done++
 	}
-	began := p.begin
-	if done > 0 {
-		began = p.ends[done-1]
-	}
 	p.ends, p.end, p.printed, p.unfit = slices.Clone(p.ends[:done]), 0, nil, false
-	if !p.solved {
-		p.verdict = verdict{}
-	}
-	if done < len(p.Commands) && began < events && grammar.Acts(p.Commands[done]) { // it has acted, and was only waiting
-		done++
-	}
 	return done
 }
 

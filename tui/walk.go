@@ -45,8 +45,9 @@ type page struct {
 	lesson.Page
 	begin int // number of events when the page appeared
 
-	ends    []int    // number of events after each of its commands that has run
+	ends    []int    // for each command that has run: the number of events from which a branch must not repeat it
 	end     int      // number of events when all of them had run
+	clock   sm.Time  // the time then
 	subject sm.ID    // what the user had chosen to see then
 	printed []string // what its commands printed, shown below the text
 	logs    bool     // it shows the view of the logs
@@ -173,7 +174,13 @@ func (m *Model) runPage(w *walk) tea.Cmd {
 			if w.stepwise && w.events > w.began && w.done < len(p.Solves.Solution) {
 				return m.playFrom(w.began)
 			}
-			return m.carryOut([]command.Command{c}, true, func() tea.Cmd { w.done++; return m.runPage(w) })
+			began := w.events
+			return m.carryOut([]command.Command{c}, true, func() tea.Cmd {
+				if w.done++; grammar.Acts(c) { // after its first event, it only waits
+					p.ran(w.done, began+1)
+				}
+				return m.runPage(w)
+			})
 		}
 	}
 	return m.pageDone(w)
@@ -209,7 +216,7 @@ func (m *Model) pagePrints(w *walk, p *page, c grammar.Print) {
 // pageDone plays what happened on a page, or shows what the page printed.
 func (m *Model) pageDone(w *walk) tea.Cmd {
 	p := &w.pages[w.at]
-	p.end, p.subject = m.timeline().Events(), m.chosen
+	p.end, p.clock, p.subject = m.timeline().Events(), m.scene.Last.Now(), m.chosen
 	p.ran(len(p.Commands), p.end)
 	w.at, w.done, w.busy, w.stepwise = w.at+1, 0, false, false
 	if p.Task != nil { // the old subject says nothing about what the learner causes
@@ -223,7 +230,7 @@ func (m *Model) pageDone(w *walk) tea.Cmd {
 		m.say("you changed the cluster, so this text may not fit. Press r to undo that")
 	}
 	if p.solved {
-		w.checkpoint, w.changed = checkpoint{w.at, p.end, m.scene.Last.Now()}, false
+		w.checkpoint, w.changed = checkpoint{w.at, p.end, p.clock}, false
 	}
 	if w.at > w.ahead {
 		m.learned(w)
