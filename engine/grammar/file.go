@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -31,6 +32,7 @@ type Line struct {
 	Number   int    // from 1
 	Text     string // without its line break
 	Commands []Command
+	Back     []Command // those after the mark #<, which only the cockpit runs
 }
 
 // FileError is an error at a position in a file.
@@ -101,6 +103,9 @@ func (f *File) parse(text string) error {
 		if l.Commands, err = s.line(scanner); err != nil {
 			return err
 		}
+		if l.Back, err = s.back(l); err != nil {
+			return err
+		}
 		if commands += len(l.Commands); commands > CommandsMax {
 			at := l.Commands[len(l.Commands)-(commands-CommandsMax)].Position()
 			return &Error{Line: at.Line, Column: at.Column, Problem: fmt.Sprintf("the file has more than %d commands", CommandsMax)}
@@ -115,7 +120,7 @@ func (f *File) parse(text string) error {
 			return fileTooLarge(number + 1)
 		}
 	}
-	return checkMarks(f.Lines)
+	return cmp.Or(checkBack(f.Lines), checkMarks(f.Lines))
 }
 
 func fileTooLarge(line int) error {

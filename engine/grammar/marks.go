@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -44,10 +45,10 @@ func checkMarks(lines []Line) error {
 			if found := markAfterCommand.FindString(l.Text); found != "" && !note {
 				return &Error{Line: l.Number, Column: utf8.RuneCountInString(found) - 1, Problem: "a question or a task needs a line of its own"}
 			}
-			for _, c := range l.Commands {
-				if _, ok := c.(Expect); ok {
-					open = Line{}
-				}
+		}
+		if all := slices.Concat(l.Commands, l.Back); len(all) > 0 {
+			if slices.ContainsFunc(all, is[Expect]) {
+				open = Line{}
 			}
 			last = Text
 			continue

@@ -7,10 +7,7 @@ import (
 )
 
 // Undo starts a branch before the last commands that changed the cluster.
-type Undo struct {
-	grammar.Pos
-	N int // how many, at least 1
-}
+type Undo = grammar.Undo
 
 // Redo repeats the next command that was undone.
 type Redo struct{ grammar.Pos }
@@ -36,15 +33,8 @@ type Share struct{ grammar.Pos }
 
 const (
 	dropWord  = "drop"
-	numberMax = 9999 // of a branch, or of commands to undo
+	numberMax = 9999 // of a branch
 )
-
-func undo(r *grammar.Reader) Command {
-	if r.Done() {
-		return Undo{Pos: r.At, N: 1}
-	}
-	return Undo{Pos: r.At, N: int(r.Uint("a number of commands", 1, numberMax))}
-}
 
 func branch(r *grammar.Reader) Command {
 	return Branch{Pos: r.At, Number: branchNumber(r), Drop: r.Word(dropWord, "remove it")}
@@ -58,14 +48,6 @@ func diff(r *grammar.Reader) Command {
 }
 
 func branchNumber(r *grammar.Reader) int { return int(r.Uint("the number of a branch", 1, numberMax)) }
-
-// String returns the command as text.
-func (c Undo) String() string {
-	if c.N == 1 {
-		return "undo"
-	}
-	return "undo " + strconv.Itoa(c.N)
-}
 
 // String returns the command as text.
 func (Redo) String() string { return "redo" }

@@ -24,7 +24,7 @@ func init() {
 		{"changed", "changed NODE role | term | vote | leader | last | commit | applied | snapshot", "go back to the last change of a node's field. The key < goes to the change before that", changed},
 		{"filter", "filter [CONDITION | TEXT]", "show only machines and events that match a condition or a text. Without one, show all",
 			func(r *grammar.Reader) Command { return Filter{r.At, replay.Filter{Cond: r.Filter()}} }},
-		{"undo", "undo [N]", "go back to before the last command that changed the cluster, or the last N. What followed stays as a branch", undo},
+		{"undo", "undo [N]", "go back to before the last command that changed the cluster, or the last N. What followed stays as a branch", grammar.ReadUndo},
 		{"redo", "redo", "repeat what was undone", func(r *grammar.Reader) Command { return Redo{r.At} }},
 		{"branches", "branches", "list the branches", func(r *grammar.Reader) Command { return Branches{r.At} }},
 		{"branch", "branch N [drop]", "go to a branch, or drop it", branch},
