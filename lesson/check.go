@@ -27,6 +27,11 @@ func (l *Lesson) Check(t *replay.Timeline) (grades []Grade, err error) {
 		return nil, fmt.Errorf("this is not a run of the lesson %s, which begins with: %s", l.Name, r.lacks)
 	}
 	for i, p := range l.Pages {
+		if task := p.Task; task != nil && task.GoesBack { // the run may lack the pages after the first one
+			r.at, _ = task.Began(t, 0)
+			r.lacks, r.extra = nil, nil
+			return append(grades, r.grade(task)), nil
+		}
 		if p.Solves != nil {
 			p.Commands = p.Commands[len(p.Solves.Solution):]
 		}

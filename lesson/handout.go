@@ -16,7 +16,8 @@ type Handout struct {
 	Timeline *replay.Timeline                  // of that run
 	Figure   func(replay.View) (string, error) // returns the logs at a moment as Markdown
 
-	drawn int // the moment of the last figure before the answers
+	drawn int  // the moment of the last figure before the answers
+	back  bool // a task has gone back in time, where the run cannot follow
 }
 
 // Markdown runs a lesson and returns its handout. Answers, solutions and the pages after the last of them come at the
@@ -50,6 +51,9 @@ func (h *Handout) Markdown(l *Lesson) (string, error) {
 
 // page runs a page and returns its blocks of Markdown.
 func (h *Handout) page(p Page) (blocks []string, err error) {
+	if h.back = h.back || p.Solves != nil && p.Solves.GoesBack; h.back {
+		p.Commands = nil
+	}
 	if p.Unsolved() { // its text would give the solution away
 		return nil, nil
 	}

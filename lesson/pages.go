@@ -10,6 +10,7 @@ import (
 // paragraph is a line with commands, or comments with the same mark in a row.
 type paragraph struct {
 	commands []grammar.Command
+	back     bool // the commands have the mark #<
 	mark     grammar.Mark
 	lines    []string
 	apart    bool // there is an empty line above it
@@ -19,8 +20,8 @@ func paragraphsOf(lines []grammar.Line) (all []paragraph) {
 	open, apart := false, false // the last paragraph can continue; there was an empty line after it
 	for _, line := range lines {
 		switch mark, text := line.Comment(); {
-		case len(line.Commands) > 0:
-			all = append(all, paragraph{commands: line.Commands})
+		case len(line.Commands)+len(line.Back) > 0:
+			all = append(all, paragraph{commands: slices.Concat(line.Commands, line.Back), back: line.Back != nil})
 			open, apart = false, false
 		case text == "" && mark == grammar.Text:
 			open, apart = false, apart || strings.TrimSpace(line.Text) == ""
@@ -49,6 +50,9 @@ func (l *Lesson) divide(all []paragraph) {
 	for i, p := range all {
 		switch {
 		case p.commands != nil:
+			if task := d.page.Solves; p.back && task != nil {
+				task.GoesBack = true
+			}
 			for _, c := range p.commands {
 				d.command(c)
 			}
@@ -96,6 +100,7 @@ func (d *divider) ask(mark grammar.Mark, lines []string) {
 			N: len(d.Tasks) + 1, Text: join(lines[:hint]), Hint: join(lines[hint:]), Remarks: map[grammar.Pos]string{},
 			forged: d.forged, earlier: d.Tasks,
 		}
+		d.page.Task.before = append(slices.Clone(d.Pages), d.page)
 		d.Tasks = append(d.Tasks, d.page.Task)
 	}
 	d.turn()

@@ -20,9 +20,43 @@ type Task struct {
 	Goal     cond.Cond
 	Solution []grammar.Command      // the author's; empty in a copy for students
 	Remarks  map[grammar.Pos]string // the comments above commands of the solution
+	GoesBack bool                   // the learner solves it in another branch, and the solution begins with undo
 
+	before  []Page   // up to and including its own
 	forged  []string // the forge commands of the lesson before it
 	earlier []*Task  // the tasks before it
+}
+
+// Began returns the moment from which a run is the learner's work on the task. shown is when the task appeared.
+//
+// If the task goes back, it is the moment at which the run leaves the lesson's commands. ok is false if the run
+// lacks a command of the first page, which sets the scene.
+func (task *Task) Began(t *replay.Timeline, shown int) (events int, ok bool) {
+	if !task.GoesBack {
+		return shown, true
+	}
+	r, pages := &homework{t: t}, task.before
+	if at, ok := r.next(nil); ok {
+		r.at = at + 1 // the command that starts the cluster
+	}
+	if len(pages) > 1 {
+		r.follow(pages[0].Commands)
+		pages = pages[1:]
+	}
+	events, more := r.next(nil)
+	for _, p := range pages {
+		for _, c := range p.Commands {
+			if Silent(c) {
+				continue
+			}
+			if !more || t.Event(events).Text != c.String() {
+				return events, r.lacks == nil
+			}
+			r.at = events + 1
+			events, more = r.next(nil)
+		}
+	}
+	return events, r.lacks == nil
 }
 
 // Met returns the first moment after from, and up to to, at which the goal holds. Moments are numbers of events. Only
@@ -76,7 +110,7 @@ func (task *Task) Steps() []grammar.Command {
 // Par returns the number of actions in the solution.
 func (task *Task) Par() (n int) {
 	for _, c := range task.Solution {
-		if grammar.Acts(c) {
+		if _, undo := c.(grammar.Undo); !undo && grammar.Acts(c) {
 			n++
 		}
 	}

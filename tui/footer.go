@@ -144,7 +144,10 @@ func (m *Model) lessonKeys() (all []keys.Binding) {
 		all = append(all, as(verbRun, "back to the question"), binding(verbFocus))
 	case m.task() != nil:
 		solution := keys.Binding{Verb: verbSolution, Keys: []string{":solution"}, Short: "(give up)"}
-		return append(bindings(verbWrite, verbFaults, verbRun), as(verbAgain, "again"), solution,
+		if all = bindings(verbWrite, verbFaults, verbRun); m.task().GoesBack {
+			all = bindings(verbUndo, verbBack, verbRun)
+		}
+		return append(all, as(verbAgain, "again"), solution,
 			binding(verbStep), as(verbLater, "skip"), binding(verbFocus), binding(verbWords))
 	case w.stepwise:
 		all = append(all, as(verbRun, "next command"))

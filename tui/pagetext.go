@@ -104,7 +104,7 @@ func (m *Model) layPage(t *pageText, w *walk, number int) {
 // layTask adds a task. Once the learner has begun, the text above it is about the past, so it makes
 // room for what is still missing.
 func (m *Model) layTask(t *pageText, p *page) {
-	begun := m.task() != nil && m.scene.View.Events() > p.end
+	begun := m.task() != nil && (m.scene.View.Events() != p.end || p.elsewhere)
 	if begun {
 		t.rows = nil
 	}
@@ -116,7 +116,8 @@ func (m *Model) layTask(t *pageText, p *page) {
 		return
 	}
 	text := "Not solved yet."
-	if missing := p.Task.Missing(m.scene.Last, p.end); missing != "" {
+	began, _ := p.Task.Began(m.timeline(), p.end)
+	if missing := p.Task.Missing(m.scene.Last, began); missing != "" {
 		text = "Not solved yet: " + missing + "."
 	}
 	if why := m.lesson().spoiled; why != "" {

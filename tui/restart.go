@@ -83,6 +83,7 @@ func (w *walk) until(v replay.View) *walk {
 		c.pages[ran], c.open, c.stepwise = w.pages[ran], ran+1, w.stepwise && ran == w.at
 		c.done = c.pages[ran].cut(n)
 	}
+	w.keepTask(&c, n)
 	c.turned = c.open
 	for i, p := range c.pages[:min(ran, w.checkpoint.pages)] {
 		if p.solved {
@@ -91,8 +92,9 @@ func (w *walk) until(v replay.View) *walk {
 	}
 	c.changes = slices.DeleteFunc(slices.Clone(w.changes), func(at int) bool { return at >= n })
 	c.changed = slices.ContainsFunc(c.changes, func(at int) bool { return at >= c.checkpoint.events })
-	if c.open == ran && ran > 0 && c.pages[ran-1].Task != nil {
-		c.spoiled = spoils(c.pages[ran-1].Task, v, c.pages[ran-1].end)
+	if c.open == c.at && c.at > 0 && c.pages[c.at-1].Task != nil {
+		p := &c.pages[c.at-1]
+		c.spoiled, c.changed = spoils(p.Task, v, p.end), c.changed || p.elsewhere
 	}
 	return &c
 }
@@ -106,8 +108,12 @@ func (p *page) cut(events int) (done int) {
 	return done
 }
 
-// spoils says why a task that began after some events can no longer be solved at a moment. It is empty if it can.
-func spoils(task *lesson.Task, v replay.View, began int) string {
+// spoils says why a task that appeared after some events can no longer be solved at a moment. It is empty if it can.
+func spoils(task *lesson.Task, v replay.View, shown int) string {
+	began, ok := task.Began(v.Timeline(), shown)
+	if !ok {
+		return "You went back too far."
+	}
 	if task.Spoiled(v.Timeline().At(began)) {
 		return "You changed too much before the task began."
 	}

@@ -49,7 +49,8 @@ func (m *Model) checkGoal() tea.Cmd {
 	if m.halt(); m.work.busy {
 		return nil // until the last step of the run has ended
 	}
-	actions := len(lesson.Actions(t, w.pages[w.at-1].end, met))
+	began, _ := p.Solves.Began(t, w.pages[w.at-1].end)
+	actions := len(lesson.Actions(t, began, met))
 	w.result.Solved(p.Solves.N, actions)
 	p.verdict, p.solved = verdict{theme.Done, "Solved " + p.Solves.Score(actions)}, true
 	w.done = len(p.Solves.Solution) + 1 // and the goal

@@ -52,6 +52,8 @@ type page struct {
 	printed []string // what its commands printed, shown below the text
 	logs    bool     // it shows the view of the logs
 
+	elsewhere bool // it ran in another branch, before a task that goes back
+
 	said    lesson.Answer // to the question that it answers, or nil
 	solved  bool          // the learner has solved its task
 	unfit   bool          // an expectation has failed, so its explanation is about another run
@@ -92,6 +94,9 @@ func (w *walk) shown(events int) int {
 	if w.turned < w.open && w.pages[w.turned].end == events {
 		return w.turned
 	}
+	if w.goesBack() {
+		return w.at - 1
+	}
 	return max(0, sort.Search(w.open, func(i int) bool { return w.pages[i].begin > events })-1)
 }
 
@@ -126,10 +131,20 @@ func (m *Model) nextPage() tea.Cmd {
 	if w.lesson && p.Solves == nil {
 		m.showPage(p)
 	}
-	if p.Solves == nil || p.solved {
-		return m.runPage(w)
+	switch {
+	case p.Solves == nil || p.solved:
+	case !p.Solves.GoesBack || p.Unsolved():
+		return m.giveUp(w)
+	case w.stepwise: // undo would remove the note of giveUp, so that comes later
+		w.busy = false
+		return nil
 	}
-	return m.do(job{cmd: p.Solves.GiveUp(), after: func(Report) tea.Cmd {
+	return m.runPage(w)
+}
+
+// giveUp notes in the run that the author's solution follows, and continues with it.
+func (m *Model) giveUp(w *walk) tea.Cmd {
+	return m.do(job{cmd: w.pages[w.at].Solves.GiveUp(), after: func(Report) tea.Cmd {
 		if w.events = m.timeline().Events(); w.stepwise {
 			return nil
 		}
@@ -167,6 +182,8 @@ func (m *Model) runPage(w *walk) tea.Cmd {
 			m.pageExpects(w, p, c)
 		case grammar.Print:
 			m.pagePrints(w, p, c)
+		case grammar.Undo:
+			return m.undoForAuthor(w, c)
 		default:
 			if m.work.stopped {
 				return nil
@@ -301,6 +318,9 @@ func (m *Model) leaveWalk(w *walk) {
 func (m *Model) turnPage(dir int) {
 	w := m.walk()
 	to := w.shown(m.scene.View.Events()) + dir
+	for to > 0 && to < w.at && w.pages[to].elsewhere && w.pages[to].Task == nil {
+		to += dir
+	}
 	w.read = 0
 	switch {
 	case to < 0:
