@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -133,4 +135,113 @@ func TestUndoBeforeATask(t *testing.T) {
 	}
 	c.command("restart n1 ; elect n1 ; advance 1s")
 	c.graded("solved with 2 actions.")
+}
+
+const backTask = "Your task: Go back and save set x 1."
+
+func TestTaskStaysOpenInThePast(t *testing.T) {
+	t.Parallel()
+	c := lessonAt(t, "second-chance", 3)
+	c.keys("home").shows(backTask)
+	c.keys("end", "{", "{").shows("page 1 of")
+	c.keys("end", "u").shows(backTask, "branch 2")
+	c.keys("{").shows("page 1 of") // page 2 is about a crash that this branch does not have
+	c.keys("}").shows(backTask)
+	c.keys("U").shows(backTask)
+	c.keys("u", "u").shows(backTask, "You went back too far.")
+	c.command("write n3 set x 1 ; run until last n1 = 3 ; crash n3 ; advance 5s")
+	c.shows("You went back too far.")
+	c.played("r").shows(backTask)
+	c.hides("too far", "Not solved")
+}
+
+func TestGoBackAndSaveTheWrite(t *testing.T) {
+	t.Parallel()
+	c := lessonAt(t, "second-chance", 3)
+	c.graded("not solved")
+	c.command("undo ; crash n3 ; advance 5s")
+	c.shows("Not solved yet: set x 1 is lost.")
+	c.command("undo ; advance 5s")
+	c.shows("Not solved yet: the client of set x 1 was told ok.")
+	c.graded("not solved")
+	c.command("goto 1.482s")
+	c.keys("[", "[").shows(backTask)
+	c.command("crash n3 ; advance 5s")
+	c.shows("Solved with 1 action. The author needed 1.")
+	c.graded("solved with 1 action. The author needed 1. [crash n3]")
+	c.keys("q").shows("save it as second-chance.rsc")
+
+	c.played("esc", "space", "r").shows("page 5 of") // it keeps the solution
+	c.graded("solved")
+	c.command("branch 1")
+	c.shows(backTask)
+}
+
+func TestSolutionGoesBack(t *testing.T) {
+	t.Parallel()
+	c := lessonAt(t, "second-chance", 3)
+	c.keys("home").command("solution")
+	c.shows("next  undo")
+	c.played("space").shows("✓  undo", "next  step", "branch 2")
+	c.played("space", "space", "space").shows("That was the author's solution.")
+	c.graded("not solved. The learner skipped it")
+	c.command("branch 1")
+	c.shows(backTask)
+	c.played("u", "s", "}").shows("That was the author's solution.")
+	c.played("r").shows(backTask)
+	if c.keys("q"); !c.quit {
+		t.Error("there is nothing to hand in, but q asks")
+	}
+
+	c = lessonAt(t, "second-chance", 6) // a learner who skipped the task comes back
+	c.shows("Lesson done", "task open")
+}
+
+func TestBackTasksOfOtherAuthors(t *testing.T) {
+	t.Parallel()
+	const text = "# One.\ncluster seed=2\ncrash n1\n\n# Two.\ncrash n2\n#! Spare n2.\n%s\n#< expect not state n2 CRASHED and leader\n"
+	for solution, want := range map[string]string{
+		"":          "You skipped the task.",
+		"#< undo 2": "line 8: undo 2 goes back into the first page",
+		"#< undo 3": "only 2 commands changed the cluster",
+	} {
+		src := lessonSource(t, lesson.Of(mustParse(t, fmt.Sprintf(text, solution))))
+		c := newCockpit(t, src, Options{}, 80, 24)
+		c.played("space", "}").shows(want)
+		c.played("r", "u").command("run until leader")
+		c.shows("Solved with 0 actions.")
+	}
+}
+
+// Wherever a learner goes in time, and however fast, the task can be started again and solved.
+func TestImpatientLearnerInThePast(t *testing.T) {
+	keys := strings.Fields("space space space s s [ [ u u U { } } r home end esc 2")
+	lines := []string{"solution", "crash n3", "advance 3s", "branch 1", "branch 2", "branch 2 drop", "goto 1.4s"}
+	seeds := 4
+	if *long {
+		seeds = 40
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), lessonAt(t, "second-chance", 3)
+			c.m.setPace(0)
+			for range 100 {
+				if r.IntN(5) == 0 {
+					c.begin(c.m.line(lines[r.IntN(len(lines))]))
+				}
+				c.press(keys[r.IntN(len(keys))])
+				for n := r.IntN(6); n > 0 && c.m.work.busy; n-- {
+					c.one(nil)
+				}
+				wholeFrame(t, c.m)
+			}
+			c.keys("esc", "esc", "home", "r")
+			if c.m.question() != nil {
+				c.played("2", "space")
+			}
+			c.command("undo ; step ; crash n3 ; advance 3s")
+			c.shows("Solved with 1 action.")
+		})
+	}
 }

@@ -150,9 +150,31 @@ func TestBadHomework(t *testing.T) {
 	c.learn(statusFailed, "--check members fault.rsc")
 }
 
+// A task that goes back is solved in a branch that has the first page of the lesson, and perhaps nothing else of it.
+func TestHomeworkFromThePast(t *testing.T) {
+	c := newClassroom(t, "homework-past")
+	for _, h := range []struct {
+		name, mark, commands string
+		status               int
+	}{
+		{"right", "#?", "step 4; crash n3; advance 5s", statusOK},
+		{"untouched", "#!", "", statusFailed},
+		{"too-early", "#?", "crash n3; advance 5s", statusFailed},
+		{"no-crash", "#?", "advance 5s", statusFailed},
+		{"too-late", "#?", "advance 1s; crash n3; advance 5s", statusFailed},
+		{"restarted", "#?", "crash n3; restart n3; elect n3; advance 1s; crash n3; advance 5s", statusFailed},
+		{"shown", "#?", (&lesson.Task{N: 1}).GiveUp().String() + "\nstep; crash n3; advance 5s", statusFailed},
+		{"own-write", "run until", "advance 2s; write n3 set x 1; run until last n1 = 3; crash n3; advance 5s", statusInput},
+	} {
+		c.solve(h.name+".rsc", "second-chance", h.mark, h.commands)
+		c.learn(h.status, "--check second-chance "+h.name+".rsc")
+	}
+}
+
 func TestHandout(t *testing.T) {
 	c := newClassroom(t, "handout")
 	c.learn(statusOK, "--handout one-write")
+	c.learn(statusOK, "--handout second-chance")
 	c.learn(statusOK, "--handout figure8 --pictures img")
 	if made, _ := filepath.Glob("img/*.svg"); len(made) != strings.Count(c.b.String(), "](img/") {
 		t.Errorf("the pictures are %v", made)
@@ -186,7 +208,7 @@ func TestCourses(t *testing.T) {
 	c.file("empty", "")
 	c.file("open.txt", "step\n#? Why?\nstep\n")
 	c.file("broken", "open.txt\n")
-	for _, args := range []string{"missing", "empty", "open.txt", "broken", "week", "figur8", "13", "1", "--handout week/course", "--check 1", "--check --handout 1"} {
+	for _, args := range []string{"missing", "empty", "open.txt", "broken", "week", "figur8", "14", "1", "--handout week/course", "--check 1", "--check --handout 1"} {
 		c.learn(statusInput, args)
 	}
 }
