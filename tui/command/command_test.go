@@ -42,6 +42,8 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		GoTo{Place: Place{Form: AtHome}}, GoTo{Place: Place{Form: AtEnd}}, GoTo{Place: Place{Form: AtTime}},
 		Find{What: mustFilter(t, `kind:append writing or "a;b # c"`)}, Filter{}, Filter{What: mustFilter(t, "node:n2 append#57 slow>5ms not leader n1")},
 		View{Name: "tree"}, View{Name: "logs"}, View{Name: "events"}, Root{Machine: exec}, Root{Machine: entry}, Select{Machine: entry},
+		Undo{N: 1}, Undo{N: 3}, Redo{}, Branches{}, Branch{Number: 2}, Branch{Number: 2, Drop: true}, Diff{}, Diff{Number: 3}, Share{},
+		Save{File: "all", All: true, Force: true},
 		RunBack{Cond: cond.Leader{Node: "n1"}}, Changed{Node: "n2", Field: replay.FieldTerm},
 		Theme{Name: "dark"}, Labels{}, Labels{Names: true}, Pace{}, Pace{PerSecond: 4}, Zoom{}, Help{}, Help{About: KeysTopic}, Help{About: "write"}, Help{About: "filter"},
 	}
@@ -148,7 +150,7 @@ func TestErrors(t *testing.T) {
 		{"goto hom", 6, `unknown word "hom". Did you mean "home"?`},
 		{"goto #412", 5, "got nothing, expected a time like 1.318s, a distance like -5ms, the number of an"}, {"goto event 0", 12, "the number of an event from 1"}, {`goto "5ms"`, 6, "a time"},
 		{"goto 1h junk", 9, `got "junk", expected nothing more`},
-		{"save", 5, "got nothing, expected a file name"}, {"save force", 6, `got "force", expected a file name, and force to overwrite it`}, {`save ""`, 6, `got "", expected a file name, and force to overwrite it`}, {"save a forced", 8, `got "forced", expected force or nothing more`},
+		{"save", 5, "got nothing, expected a file name"}, {"save force", 6, `got "force", expected a file name, and force to overwrite it`}, {`save ""`, 6, `got "", expected a file name, and force to overwrite it`}, {"save a forced", 8, `got "forced", expected all, force or nothing more`},
 		{"draw dark", 6, `got "dark", expected tree, messages, logs or a file that ends in .svg or .png`}, {"draw log", 6, `Did you mean "logs"?`}, {"draw a.svg events", 12, `got "events", expected tree, logs, messages, force or nothing more`}, {"draw logs a.svg", 11, `got "a.svg", expected force or nothing more`},
 		{`save "a`, 6, "closing double quote"},
 		{"find", 5, "got nothing, expected a condition like kind:append, or text to find"}, {"step ; find  node:n77", 19, "a node"}, {"find kind:append (a", 20, `got nothing, expected "and", "or" or a closing parenthesis`},
