@@ -24,7 +24,13 @@ type branch struct {
 	savedAt  int    // number of events in the last saved file
 	refusals []int  // the commands that the cluster refused, as positions of their events
 	marks    []Mark // what the user expects
+	newMarks int    // how many of the last ones are in no file
 	walks    []*walk
+	local    breakpoints
+	opened   int // number of events when the cockpit opened the cluster
+
+	writes perMoment[string] // what became of them
+	rules  perMoment[[]Rule] // in the past
 
 	moment   moment
 	chosen   sm.ID       // the subject that the user chose; 0: the newest request
@@ -32,6 +38,19 @@ type branch struct {
 	selected pane.Select // when the user left it
 	awaited  awaited
 	trail    trail
+}
+
+// perMoment keeps the last result of work that looks at a whole run.
+type perMoment[T any] struct {
+	events int
+	value  T
+}
+
+func (p *perMoment[T]) of(v replay.View, work func(replay.View) T) T {
+	if p.events != v.Events() {
+		p.events, p.value = v.Events(), work(v)
+	}
+	return p.value
 }
 
 // end returns its newest moment.
@@ -45,7 +64,7 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 	n := run.Events()
 	next := &branch{
 		number: number, run: run, controller: c, last: c.State(), parent: b, shared: n, savedAt: min(b.savedAt, n),
-		moment: moment{end: true}, chosen: b.chosen, roots: b.roots, selected: b.selected,
+		opened: min(b.opened, n), moment: moment{end: true}, chosen: b.chosen, roots: b.roots, selected: b.selected,
 	}
 	next.began = next.end().Now()
 	next.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })
@@ -53,13 +72,28 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 	if run.Machine(b.chosen) == nil { // its number will be given to another machine
 		next.chosen = 0
 	}
-	if run.Machine(b.selected.Machine) == nil {
-		next.selected.Machine = 0
-	}
 	if len(b.walks) > 0 && !b.walks[0].plan {
 		next.walks = []*walk{b.walks[0].until(next.end())}
 	}
 	return next
+}
+
+// keepMarks takes over the new marks of an empty child.
+func (b *branch) keepMarks(child *branch) {
+	b.marks = append(b.marks, child.marks[len(child.marks)-child.newMarks:]...)
+	b.newMarks += child.newMarks
+}
+
+// sharedWith returns a number of events that two branches are known to have in common.
+func (b *branch) sharedWith(other *branch) int {
+	for up, n := b, b.run.Events(); up != nil; up, n = up.parent, min(n, up.shared) {
+		for down, k := other, other.run.Events(); down != nil; down, k = down.parent, min(k, down.shared) {
+			if up == down {
+				return min(n, k)
+			}
+		}
+	}
+	return 0
 }
 
 // action is a command that changed the cluster.
@@ -71,6 +105,9 @@ type action struct {
 // action returns the command whose event is at a position. ok is false if it did not change the cluster.
 func (b *branch) action(at uint32) (a action, ok bool) {
 	e := b.run.Event(int(at))
+	if word := firstWord(e.Text); word == "step" || word == "advance" { // a run has thousands of them
+		return action{}, false
+	}
 	a = action{grammar.Recorded(e.Text), b.run.At(int(at)).Later(e.At)}
 	return a, a.cmd != nil && grammar.Acts(a.cmd) && !slices.Contains(b.refusals, int(at))
 }
@@ -103,9 +140,6 @@ func (b *branch) actionsAfter(events, n int) (all []action) {
 func (b *branch) rulesAt(v replay.View) (rules []Rule) {
 	made := 0
 	for _, at := range v.Commands() {
-		if text := b.run.Event(int(at)).Text; firstWord(text) == "step" || firstWord(text) == "advance" { // most of them
-			continue
-		}
 		a, ok := b.action(at)
 		if f, is := a.cmd.(grammar.Fault); ok && is && f.Machine.Form == 0 {
 			made++

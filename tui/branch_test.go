@@ -3,6 +3,8 @@ package tui
 import (
 	"context"
 	"errors"
+	"fmt"
+	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -60,7 +62,8 @@ func TestKeysActInThePast(t *testing.T) {
 func TestLookingStartsNoBranch(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
-	c.keys("{", "s", "S", "f", "[", "x", "esc", "w", "esc", "m", "enter")
+	c.keys("{", "s", "S", "f", "[", "x", "esc", "w", "esc", "m").hides("starts branch")
+	c.keys("enter")
 	c.command("step 2 ; advance 1ms ; print nodes")
 	c.keys("esc").command("restart n1") // it is refused
 	c.shows("PAST", "n1 is already running")
@@ -197,4 +200,76 @@ func TestUndoAfterDeath(t *testing.T) {
 	c.m.controller.(session).s.Kill()
 	c.keys("s", "esc", "w").shows("undo with u")
 	c.keys("u", "w", "enter", "f").shows("client  ok", "branch 2 of 2")
+}
+
+func TestBranchKeepsSelectionAndBreakpoints(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.keys("{", "]", "]").command("select append#52")
+	if c.keys("H"); c.m.scene.Machine().Name() != "append#52" {
+		t.Errorf("%s is selected", c.m.scene.Machine().Name())
+	}
+	c = newCockpit(t, recordingSource(t, recordedTruncation(t)), Options{}, 120, 36)
+	c.command("break kind:append ; heal ; branch 1")
+	c.keys("B").shows("kind:append")
+}
+
+func TestMarksAreNotLost(t *testing.T) {
+	t.Chdir(t.TempDir())
+	c := written(t, 120, 36)
+	var saved []Mark
+	c.m.src.Story = func(_ context.Context, _ replay.View, marks []Mark, _ string, _ bool) ([]Mark, error) {
+		saved = marks
+		return nil, nil
+	}
+	c.keys("u", "m", "enter", "U", "q", "s").shows("Only a scenario keeps what you have marked", "story.txt")
+	if c.keys("s"); !c.quit || len(saved) != 1 || saved[0].Cond.String() != "told exec#32 ok and fate exec#32 applied" {
+		t.Errorf("quit is %v, and the marks are %v", c.quit, saved)
+	}
+}
+
+// A command does not run on another branch than the one that it was typed for.
+func TestCommandsStayOnTheirBranch(t *testing.T) {
+	t.Parallel()
+	c := threeBranches(t, 120, 36)
+	c.begin(c.m.line("print nodes ; crash n3"))
+	c.press("|", "1")
+	c.settle()
+	c.keys("esc").hasJournal(bothWrites)
+	c.begin(c.m.line("step"))
+	c.begin(c.m.line("branch 1 drop"))
+	c.press("[")
+	c.begin(c.m.line("crash n3"))
+	c.settle()
+	c.shows("they did not run")
+}
+
+// Whatever a user presses, and however fast, the branches stay a tree.
+func TestImpatientTraveler(t *testing.T) {
+	keys := strings.Fields("u u U U | enter esc esc d D D 1 2 up [ [ { end s f w x c l H m enter space <")
+	lines := []string{"crash n1", "restart n1", "write leader set x 1 wait", "branch 2 drop", "undo 2 ; heal", "break kind:append", "diff ; step"}
+	seeds := 3
+	if *long {
+		seeds = 20
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), written(t, 100, 30)
+			for range 300 {
+				if r.IntN(8) == 0 && !(c.m.work.busy && c.m.work.job.forks) {
+					c.begin(c.m.line(lines[r.IntN(len(lines))]))
+				}
+				c.press(keys[r.IntN(len(keys))])
+				for n := r.IntN(4); n > 0 && c.m.work.busy; n-- {
+					c.one(nil)
+				}
+				wholeFrame(t, c.m)
+				if rows := c.m.branchRows(nil, 0); len(rows) != len(c.m.branches) || c.m.branches.find(c.m.number) != c.m.branch {
+					t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(c.m.branches))
+				}
+			}
+			c.keys("esc", "esc", "esc")
+		})
+	}
 }

@@ -24,8 +24,8 @@ func (m *Model) listBranches() {
 func (m *Model) branchRows(below *branch, depth int) (rows []dialog.Branch) {
 	for _, b := range m.branches.children(below) {
 		rows = append(rows, dialog.Branch{
-			Number: b.number, Depth: depth, Began: secondsTo(b.began, 3), With: m.beganWith(b), Writes: diff.Writes(b.end()),
-			Until: secondsTo(b.end().Now(), 3), Here: b == m.branch, Unsaved: m.unsavedIn(b),
+			Number: b.number, Depth: depth, Began: milliseconds(b.began), With: m.beganWith(b), Writes: b.writes.of(b.end(), diff.Writes),
+			Until: milliseconds(b.end().Now()), Here: b == m.branch, Unsaved: m.unsavedIn(b) || b.newMarks > 0,
 		})
 		rows = append(rows, m.branchRows(b, depth+1)...)
 	}
@@ -98,11 +98,7 @@ func (m *Model) parting(number int) string {
 	if err != nil {
 		return "This is the only branch. To start another one, go back with [ and act there, or undo with u."
 	}
-	equal := 0
-	if b.parent == a {
-		equal = b.shared
-	}
-	return m.scene.Alias.In(diff.Parting(a.named(), b.named(), equal))
+	return m.scene.Alias.In(diff.Parting(a.named(), b.named(), a.sharedWith(b)))
 }
 
 // compare shows what differs between a branch and the current one.
@@ -114,12 +110,12 @@ func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
 			return nil
 		}
 		left, right, width := a.named(), b.named(), m.size.W-4
-		return m.do(job{cmd: c, task: func(context.Context) (func() tea.Cmd, error) {
+		return m.do(job{cmd: c, task: func(context.Context) finish {
 			text := strings.TrimRight(diff.Of(left, right).Text(width), "\n")
-			return func() tea.Cmd {
+			return followedBy(nil, func() tea.Cmd {
 				m.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
 				return then()
-			}, nil
+			})
 		}})
 	})
 }

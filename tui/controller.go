@@ -51,6 +51,7 @@ type Report struct {
 	// cluster can still be used.
 	Err         error
 	Interrupted bool // the user interrupted the command
+	Refused     bool // Err comes from the cluster, which has not done the command, or not all of it
 	TimedOut    bool // Err says that the command waited too long, in virtual time
 
 	Stop   *Stop   // the breakpoint or condition that stopped the run, or nil

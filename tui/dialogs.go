@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -14,28 +15,27 @@ import (
 	"raftscope/tui/pane"
 )
 
-// quit ends the cockpit. If the run is not saved, it asks first.
+// quit ends the cockpit. If something is not saved, it asks first.
 func (m *Model) quit() tea.Cmd {
-	unsaved := m.unsavedBranches()
-	if len(unsaved) == 0 {
-		m.quits = true
-		return nil
+	if m.work.busy && m.work.job.task != nil { // a file may be half written
+		return m.whenIdle(m.quit)
 	}
-	m.pace.on = false
-	save := command.Save{File: fmt.Sprintf("run-%d.rsc", m.src.Seed), All: len(unsaved) > 1 || unsaved[0] != m.branch}
-	if m.lesson() != nil {
-		save.File = m.src.Lesson.Name + ".rsc"
-	}
-	d := dialog.NewQuit(m.withUnusedName(save))
+	unsaved, name, about := m.unsavedBranches(), fmt.Sprintf("run-%d.rsc", m.src.Seed), "This run is not saved."
 	switch {
+	case len(unsaved) == 0:
+		unsaved = slices.DeleteFunc(slices.Clone(m.branches), func(b *branch) bool { return b.newMarks == 0 || m.src.Story == nil })
+		name, about = "story"+storyEnd, "Only a scenario keeps what you have marked."
 	case m.lesson() != nil:
-		d.About = "You only need to save this run if you hand it in."
+		name, about = m.src.Lesson.Name+".rsc", "You only need to save this run if you hand it in."
 	case len(unsaved) > 1:
-		d.About = fmt.Sprintf("%d branches are not saved.", len(unsaved))
+		about = fmt.Sprintf("%d branches are not saved.", len(unsaved))
 	case len(m.branches) > 1:
-		d.About = fmt.Sprintf("Branch %d is not saved.", unsaved[0].number)
+		about = fmt.Sprintf("Branch %d is not saved.", unsaved[0].number)
 	}
-	m.open(d)
+	if m.quits = len(unsaved) == 0; !m.quits {
+		m.pace.on = false
+		m.open(dialog.NewQuit(m.withUnusedName(command.Save{File: name, All: len(unsaved) > 1 || unsaved[0] != m.branch}), about))
+	}
 	return nil
 }
 
@@ -55,7 +55,7 @@ func (m *Model) prompt(text string) { m.promptOr(text, "") }
 func (m *Model) promptOr(text, rest string) {
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user types
 	m.open(dialog.NewPrompt(text, dialog.PromptOptions{
-		Parser: command.ParserOf(m.timeline()), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.forkNotice,
+		Parser: command.ParserOf(m.timeline()), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.lineNotice,
 	}))
 }
 

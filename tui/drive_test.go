@@ -36,7 +36,7 @@ func (c session) Do(ctx context.Context, cmd grammar.Command) Report {
 	case errors.Is(err, engine.ErrInterrupted):
 		r.Interrupted, r.Err = true, nil
 	case errors.As(err, &refused):
-		r.TimedOut = refused.TimedOut()
+		r.Refused, r.TimedOut = true, refused.TimedOut()
 	default:
 		r.Dead = &Death{Reason: err.Error()}
 		if d := c.s.Death(); d != nil {

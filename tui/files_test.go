@@ -3,6 +3,7 @@ package tui
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -20,33 +21,24 @@ func TestQuitAtOnce(t *testing.T) {
 	}
 }
 
-// Events that happen while a run is saved count as unsaved.
-func TestSaveWhileTheRunGoesOn(t *testing.T) {
-	s := startSession(t, "cluster seed=7", "run until leader")
-	saving, goOn := make(chan bool), make(chan bool)
-	c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, replay.View, string, bool) error {
-		saving <- true
-		<-goOn
-		return nil
-	}}, Options{}, 80, 24)
-	c.keys("s", "s")
-	c.begin(c.m.line("save a.rsc"))
-	select {
-	case <-saving:
-	case <-time.After(20 * time.Second):
-		t.Fatalf("nothing is saved: %s", c.screen())
-	}
-	n := c.m.timeline().Events()
-	c.update(tea.KeyPressMsg(tea.Key{Code: 's', Text: "s"}))
-	for c.m.timeline().Events() == n || c.m.work.busy {
-		c.update(<-c.msgs)
-		c.waiting--
-	}
-	close(goOn)
-	c.settle()
-	c.shows("saved")
-	if c.keys("q"); c.quit {
-		t.Error("it quits without asking")
+// Commands and quitting wait for a file that is being saved.
+func TestQuitWhileSaving(t *testing.T) {
+	for keys, quits := range map[string]bool{"q": true, "s q": false} {
+		s, goOn := startSession(t, "cluster seed=7", "run until leader"), make(chan bool)
+		c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, replay.View, string, bool) error {
+			<-goOn
+			return nil
+		}}, Options{}, 80, 24)
+		c.keys("s", "s")
+		c.begin(c.m.line("save a.rsc"))
+		c.m.work.since = time.Now().Add(time.Hour) // so that it is not slow on a slow computer
+		if c.press(strings.Fields(keys)...); c.m.quits {
+			t.Errorf("%s: it quits before the file is complete", keys)
+		}
+		close(goOn)
+		if c.settle(); c.quit != quits {
+			t.Errorf("%s: quit is %v:\n%s", keys, c.quit, c.screen())
+		}
 	}
 }
 

@@ -107,7 +107,7 @@ func (m *Model) likelyKeys() []keys.Binding {
 		if m.canAct() == nil {
 			all = append(all, binding(verbWrite), binding(verbFaults))
 		}
-		return append(all, binding(verbFocus))
+		return append(all, binding(verbFocus), binding(verbChanged))
 	}
 	all := []keys.Binding{binding(verbStep), run, binding(verbWrite)}
 	if w := m.scene.View.Machine(m.scene.Subject); m.awaited.kind == nil && m.scene.View.NewestLeader() != "" && !(w.Known() && w.Open()) { // nothing to follow

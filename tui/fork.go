@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -16,6 +17,8 @@ import (
 // Moving through time only looks. This file has what happens if the user acts in the past.
 
 var errNoBranches = errors.New("this run cannot continue from an earlier moment")
+
+var errMoved = errors.New("you have left the moment that your commands were for, so they did not run")
 
 // canAct says why the user cannot act at the moment on the screen, or returns nil.
 func (m *Model) canAct() error {
@@ -47,6 +50,15 @@ func (m *Model) offer(open func()) {
 	open()
 }
 
+// lineNotice is forkNotice for a line at the prompt. It is empty if the line begins with a command that only looks.
+func (m *Model) lineNotice(line string) string {
+	word, _, complete := strings.Cut(strings.TrimLeft(line, " "), " ")
+	if complete && !slices.Contains(clusterVerbs(), word) && !(word == "break" && m.live()) {
+		return ""
+	}
+	return m.forkNotice()
+}
+
 // forkNotice says what happens if the user acts now. It is empty in the present.
 func (m *Model) forkNotice() string {
 	switch n := m.branches.next(m.branch); {
@@ -55,7 +67,7 @@ func (m *Model) forkNotice() string {
 	case m.controller == nil:
 		return fmt.Sprintf("acting continues live, as branch %d", n)
 	default:
-		return fmt.Sprintf("acting starts branch %d; branch %d stays as it is", n, m.number)
+		return fmt.Sprintf("acting starts branch %d; branch %d stays", n, m.number)
 	}
 }
 
@@ -75,6 +87,10 @@ func (m *Model) here(act func() tea.Cmd) tea.Cmd {
 	}
 	from, at := m.branch, m.scene.View
 	return m.whenIdle(func() tea.Cmd {
+		if m.branch != from {
+			m.fail(errMoved)
+			return nil
+		}
 		return m.fork(from, at, func() tea.Cmd {
 			m.say(fmt.Sprintf("you are on branch %d now. Press | to see all branches", m.number))
 			if m.parent == from {
@@ -93,15 +109,20 @@ func (m *Model) fork(from *branch, at replay.View, then func() tea.Cmd) tea.Cmd 
 	}
 	number, brancher := m.branches.next(m.branch), m.src.Brancher
 	return m.do(job{cmd: command.GoTo{Place: command.Place{Form: command.AtTime, Time: at.Now()}}, forks: true,
-		task: func(ctx context.Context) (func() tea.Cmd, error) {
+		task: func(ctx context.Context) finish {
 			run, c, err := brancher.Branch(ctx, at, number)
-			return func() tea.Cmd {
-				m.selected = m.selection()
-				next := from.sprout(number, run, c)
-				m.branches = append(m.branches, next)
-				m.switchTo(next)
-				return then()
-			}, err
+			return func() (func() tea.Cmd, error) {
+				switch {
+				case err != nil:
+				case m.work.stopped:
+					brancher.Drop(c)
+				default:
+					m.selected = m.selection()
+					m.branches = append(m.branches, from.sprout(number, run, c))
+					m.switchTo(m.branches[len(m.branches)-1])
+				}
+				return then, err
+			}
 		}})
 }
 
@@ -122,21 +143,25 @@ func (m *Model) switchTo(b *branch) {
 	}
 	m.branch = b
 	if old != b && old.empty() {
+		old.parent.keepMarks(old)
 		m.forget(old)
 	}
 	slices.SortStableFunc(m.branches, func(a, b *branch) int { return a.number - b.number })
-	m.pace.on, m.opening = false, false
+	m.pace.on, m.opening, m.work.later = false, false, nil
 	m.search.stop()
 	s := &m.scene
 	*s = pane.Scene{
-		Selected: b.selected.Machine, Node: b.selected.Node, Filter: s.Filter, Found: s.Found, Names: s.Names,
-		Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
+		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
 	}
 	m.panes, m.hits, m.looked = newPanes(), &hits{}, looked{}
 	m.look()
-	m.syncBreaks()
-	if !m.live() {
-		m.keepBreaks()
+	if b.selected.Node != "" || s.View.Machine(b.selected.Machine).Known() {
+		m.choose(b.selected)
+	}
+	if m.live() {
+		m.syncBreaks()
+	} else {
+		m.listBreaks()
 	}
 }
 
@@ -149,20 +174,12 @@ func (m *Model) forget(b *branch) {
 	m.touch()
 }
 
-// warning is a message that asks for a second press of a key.
-type warning struct {
-	text   string
-	events int // before the moment on the screen
-}
-
-// insists reports whether the user has just seen a warning. If not, it shows the warning.
+// insists reports whether the last key has shown a warning. If not, it shows the warning.
 func (m *Model) insists(text string) bool {
-	now := warning{text, m.scene.View.Events()}
-	if m.warned == now {
-		m.warned = warning{}
+	if m.warned == text {
 		return true
 	}
-	m.warned = now
+	m.warned = text
 	m.say(text)
 	return false
 }
@@ -173,8 +190,7 @@ func (m *Model) prepare() {
 	if !m.atNow() && !m.pace.on && (m.controller != nil || m.offered()) && m.canAct() == nil {
 		at = m.scene.View
 	}
-	if m.src.Brancher != nil && at != m.prepared && !(m.work.busy && m.work.job.task != nil) {
-		m.prepared = at
+	if m.src.Brancher != nil && !(m.work.busy && m.work.job.forks) {
 		m.src.Brancher.Prepare(at)
 	}
 }

@@ -71,7 +71,7 @@ var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbLater, Keys: []string{"}"}, Help: "go to the next write or read, or to the next page of a scenario. In a lesson, it skips a question or a task"},
 	{Verb: verbNotable, Keys: []string{"e"}, Short: "next event that matters", Help: "go to the next event that matters: a new leader, a rejection, a truncation, an error, a crash. At the present, run until then"},
 	{Verb: verbNotableBack, Keys: []string{"E"}, Help: "go to the previous event that matters"},
-	{Verb: verbChanged, Keys: []string{"<"}, Help: "go back to the last change of the selected machine, node or log cell"},
+	{Verb: verbChanged, Keys: []string{"<"}, Short: "last change", Help: "go back to the last change of the selected machine, node or log cell"},
 	{Verb: verbGoTo, Keys: []string{"t"}, Help: "go to a time (1.5s) or an event (412)"},
 	{Verb: verbHome, Keys: []string{"home"}, Help: "go to the beginning of the run"},
 	{Verb: verbEnd, Keys: []string{"end"}, Short: "present", Help: "return to the present, or go to the end of the recording"},

@@ -41,14 +41,18 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			}
 			continue
 		}
+		stay := m.staying(now, func() tea.Cmd { return m.carryOut(rest, now, then) }, len(rest))
+		switch c.(type) {
+		case command.Save, command.Draw, command.Share, command.Diff:
+			next = stay
+		}
 		if cmd, handled := m.slow(c, next); handled {
 			return cmd
 		}
 		if p, ok := c.(grammar.Print); ok {
 			return m.print(p, m.momentFor(now), func(text string) tea.Cmd {
 				m.showText(p.String(), text)
-				m.look()
-				return m.carryOut(rest, now, then)
+				return stay()
 			})
 		}
 		switch handled, ok := m.ask(c, m.momentFor(now)); {
@@ -77,14 +81,25 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 	return nil
 }
 
+// staying returns a function that calls rest, which runs n commands, after work in the background. If the user has left the
+// branch or the moment of these commands by then, it does not.
+func (m *Model) staying(now bool, rest func() tea.Cmd, n int) func() tea.Cmd {
+	branch, moment := m.branch, m.moment
+	return func() tea.Cmd {
+		if m.look(); n > 0 && (m.branch != branch || !now && m.moment != moment) {
+			m.fail(errMoved)
+			return nil
+		}
+		return rest()
+	}
+}
+
 // nothing is for callers that have nothing to do after a command.
 func nothing() tea.Cmd { return nil }
 
 // lookCommand runs a command that only changes the view. ok is false if it failed.
 func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 	switch c := c.(type) {
-	case command.Quit:
-		m.quit()
 	case command.GoTo:
 		return true, m.place(c.Place)
 	case command.Filter:
@@ -121,6 +136,8 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 // slow runs commands of the cockpit that take longer.
 func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handled bool) {
 	switch c := c.(type) {
+	case command.Quit:
+		return m.quit(), true
 	case command.Save:
 		return m.save(c, then), true
 	case command.Share:
@@ -223,7 +240,7 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 			m.fail(fmt.Errorf("%s: no, %s", c, saw))
 			return true, false
 		}
-		m.marks = append(m.marks, Mark{v.Events(), v.Now(), c.Cond})
+		m.marks, m.newMarks = append(m.marks, Mark{v.Events(), v.Now(), c.Cond}), m.newMarks+1
 		m.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))
 	default:
 		return false, false

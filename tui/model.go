@@ -30,10 +30,8 @@ type Model struct {
 
 	*branch  // the one on the screen
 	branches branches
-	prepared replay.View // the last moment that the Brancher was told
 
 	scene   pane.Scene
-	opened  int // number of events when the cockpit opened a cluster
 	looked  looked
 	changed lastChange
 
@@ -53,9 +51,8 @@ type Model struct {
 	hits     *hits
 	entered  *prompt.History // lines of the prompt
 	settings settings
-	local    breakpoints
 	message  message
-	warned   warning
+	warned   string // the warning that the last key has shown
 	clicked  clicked
 	stats    stats
 	memory   memory

@@ -25,7 +25,7 @@ func TestStepAWrite(t *testing.T) {
 	c.keys("[")
 	c.shows("PAST", "end returns to")
 	c.keys("w")
-	c.shows("acting starts branch 2; branch 1 stays as it is")
+	c.shows("acting starts branch 2; branch 1 stays")
 	c.keys("esc", "esc")
 	if c.line(0) != before {
 		t.Errorf("after [ and esc the header is %q, expected %q", c.line(0), before)

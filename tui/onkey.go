@@ -22,9 +22,6 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 	if global == verbSuspend { // in dialogs, too
 		return tea.Suspend
 	}
-	if m.work.typeAhead(key, text) {
-		return nil
-	}
 	if top := m.top(); top != nil {
 		m.message = message{}
 		return m.result(top.Key(key, text))
@@ -129,7 +126,7 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 			m.quits = true
 			return nil
 		}
-		return m.save(command.Save{File: a.Save, All: a.All}, func() tea.Cmd { m.quits = true; return nil })
+		return m.save(command.Save{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run
 	case pane.Truncate:
 		return m.here(func() tea.Cmd { return m.truncate(a.Node) })
 	}

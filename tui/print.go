@@ -170,7 +170,7 @@ func (p printer) printBreaks(b *bytes.Buffer) {
 // activeRules returns the fault rules that are not cleared at the moment on the screen.
 func (m *Model) activeRules() (out []Rule) {
 	if !m.atNow() {
-		return m.rulesAt(m.scene.View)
+		return m.rules.of(m.scene.View, m.rulesAt)
 	}
 	for _, r := range m.last.Rules {
 		if !r.Cleared {

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,92 +28,79 @@ type saving struct {
 	run    replay.View // later events are not in the file
 	marks  []Mark
 	path   string
+	story  bool   // the file gets a scenario
 	left   []Mark // that the scenario lacks
-}
-
-// savedMsg is the result of saving branches.
-type savedMsg struct {
-	cmd   command.Save
-	saved []saving // before the error
-	err   error
-	then  func() tea.Cmd
 }
 
 // save writes the current branch or all of them in the background.
 func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
-	story := strings.HasSuffix(c.File, storyEnd)
-	var all []saving
-	for _, b := range m.branches {
-		switch s := (saving{branch: b, run: b.end(), marks: slices.Clone(b.marks), path: c.File}); {
-		case b.controller == nil && !story:
-		case c.All:
-			s.path = save.OfBranch(c.File, b.number)
-			fallthrough
-		case b == m.branch:
-			all = append(all, s)
-		}
-	}
-	switch {
-	case len(all) == 0 || m.src.Save == nil:
-		m.fail(fmt.Errorf("%s: this is already a recording. To save it as a scenario, end the name in %s", c, storyEnd))
-		return nil
-	case m.work.busy:
-		m.failBusy()
-		return nil
-	}
-	m.say("saving " + c.File)
-	return guarded(func() tea.Msg {
-		for i := range all {
-			if err := m.write(&all[i], story, c.Force); err != nil {
-				return savedMsg{c, all[:i], err, then}
+	return m.whenIdle(func() tea.Cmd {
+		story := strings.HasSuffix(c.File, storyEnd)
+		var all []saving
+		for _, b := range m.branches {
+			switch s := (saving{branch: b, run: b.end(), marks: slices.Clone(b.marks), path: c.File, story: story}); {
+			case b.controller == nil && !story:
+			case c.All:
+				s.path = save.OfBranch(c.File, b.number)
+				fallthrough
+			case b == m.branch:
+				all = append(all, s)
 			}
 		}
-		return savedMsg{c, all, nil, then}
+		if len(all) == 0 || m.src.Save == nil {
+			m.fail(fmt.Errorf("%s: this is already a recording. To save it as a scenario, end the name in %s", c, storyEnd))
+			return nil
+		}
+		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
+			var err error
+			for i := 0; i < len(all); i++ {
+				if err = m.write(ctx, &all[i], c); err != nil {
+					all = all[:i]
+				}
+			}
+			return func() (func() tea.Cmd, error) { return then, cmp.Or(err, m.saved(all, c)) }
+		}})
 	})
 }
 
 // write writes one file. It runs in the background.
-func (m *Model) write(s *saving, story, force bool) (err error) {
-	if story {
-		s.left, err = m.src.Story(m.ctx, s.run, s.marks, s.path, force)
+func (m *Model) write(ctx context.Context, s *saving, c command.Save) (err error) {
+	if s.story {
+		s.left, err = m.src.Story(ctx, s.run, s.marks, s.path, c.Force)
 	} else {
-		err = m.src.Save(m.ctx, s.run, s.path, force)
+		err = m.src.Save(ctx, s.run, s.path, c.Force)
 	}
-	if errors.Is(err, fs.ErrExist) {
-		return existsError(s.path)
+	if c.Force = true; errors.Is(err, fs.ErrExist) {
+		return fmt.Errorf("%s already exists. To overwrite it, type: %s", s.path, c)
 	}
 	return err
 }
 
-// existsError is the path of a file that must not be replaced.
-type existsError string
-
-func (e existsError) Error() string { return string(e) + " already exists" }
-
-func (m *Model) onSaved(msg savedMsg) tea.Cmd {
+// saved notes that branches are in files, and says so. It fails if marks are missing there.
+func (m *Model) saved(all []saving, c command.Save) error {
 	var paths []string
 	var left []Mark
-	for _, s := range msg.saved {
-		s.branch.savedAt = max(s.branch.savedAt, s.run.Events())
+	for _, s := range all {
+		s.branch.savedAt = s.run.Events()
+		if s.story {
+			s.branch.newMarks = min(s.branch.newMarks, len(s.branch.marks)-len(s.marks))
+		}
 		paths, left = append(paths, s.path), append(left, s.left...)
 	}
-	switch forced := (command.Save{File: msg.cmd.File, All: msg.cmd.All, Force: true}); {
-	case errors.As(msg.err, new(existsError)):
-		m.fail(fmt.Errorf("%w. To overwrite it, type: %s", msg.err, forced))
-		return nil
-	case msg.err != nil:
-		m.fail(msg.err)
-		return nil
+	switch c.Force = true; {
+	case len(all) == 0:
 	case len(left) > 0:
-		m.fail(fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", plural(len(left), "mark"), left[0].Cond))
-	case len(paths) > 1:
+		return fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", plural(len(left), "mark"), left[0].Cond)
+	case len(all) > 1:
 		m.say("saved " + replay.JoinAnd(paths))
-	case strings.HasSuffix(paths[0], storyEnd):
-		m.say(fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", plural(len(msg.saved[0].marks), "expectation"), paths[0]))
+	case all[0].story && len(all[0].marks) == 0:
+		m.say("saved, but it expects nothing. To make it a test, press m where it matters, and type: " + c.String())
+	case all[0].story:
+		m.say(fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", plural(len(all[0].marks), "expectation"), paths[0]))
 	default:
 		m.say("saved. To open it, type: raftscope replay " + paths[0])
 	}
-	return msg.then()
+	return nil
 }
 
 // unsavedBranches returns the branches with work that the user would lose.
@@ -181,12 +169,12 @@ func (m *Model) share(c command.Share, then func() tea.Cmd) tea.Cmd {
 			return nil
 		}
 		at := m.scene.View
-		return m.do(job{cmd: c, task: func(ctx context.Context) (func() tea.Cmd, error) {
+		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
 			line, err := m.src.Share(ctx, at)
-			return func() tea.Cmd {
-				m.open(dialog.NewLine("share", "copied, and printed when you quit. It opens "+secondsTo(at.Now(), 3), line))
+			return followedBy(err, func() tea.Cmd {
+				m.open(dialog.NewLine("share", "copied, and printed when you quit. It opens "+milliseconds(at.Now()), line))
 				return tea.Batch(tea.SetClipboard(line), then())
-			}, err
+			})
 		}})
 	})
 }

@@ -1,7 +1,9 @@
 package tui
 
 import (
+	"fmt"
 	"strings"
+	"time"
 
 	"raftscope/sm"
 	"raftscope/tui/pane"
@@ -15,10 +17,10 @@ func plural(n int, what string) string {
 }
 
 // shortSeconds returns a virtual time with two decimals: 3.32 s.
-func shortSeconds(at sm.Time) string { return secondsTo(at, 2) }
-
-// secondsTo returns a virtual time with up to six decimals.
-func secondsTo(at sm.Time, decimals int) string {
+func shortSeconds(at sm.Time) string {
 	text := seconds(at)
-	return text[:strings.IndexByte(text, '.')+1+decimals] + " s"
+	return text[:strings.IndexByte(text, '.')+3] + " s"
 }
+
+// milliseconds returns a virtual time with three decimals: 1.275 s.
+func milliseconds(at sm.Time) string { return fmt.Sprintf("%.3f s", time.Duration(at).Seconds()) }

@@ -23,6 +23,9 @@ type frameMsg struct{}
 
 // Update implements tea.Model. It passes each message to its handler.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	if m.work.typeAhead(msg) {
+		return m, nil
+	}
 	stale := m.frame.stale // an earlier change is not drawn yet
 	m.frame.stale = true
 	var cmd tea.Cmd
@@ -34,7 +37,10 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.size = grid.Rect{W: msg.Width, H: msg.Height}
 	case tea.KeyPressMsg:
 		m.stats.key()
-		cmd = m.onKey(msg.String(), msg.Text)
+		warned := m.warned
+		if cmd = m.onKey(msg.String(), msg.Text); m.warned == warned {
+			m.warned = "" // a warning is only for the next key
+		}
 	case tea.PasteMsg:
 		cmd = m.onPaste(msg.Content)
 	case tea.MouseClickMsg:
@@ -63,8 +69,6 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		cmd = m.onHits(msg)
 	case loadedMsg:
 		m.onLoaded(msg)
-	case savedMsg:
-		cmd = m.onSaved(msg)
 	case drawnMsg:
 		cmd = m.onDrawn(msg)
 	case printedMsg:

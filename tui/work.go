@@ -9,7 +9,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine/grammar"
-	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/keys"
 	"raftscope/tui/pane"
@@ -26,10 +25,21 @@ type job struct {
 	events int                  // of the run when it began
 	late   string               // message if the command waits too long; empty: its error
 
-	// task runs in the background in place of cmd, which only names it. If it succeeds, the cockpit calls finish.
-	task  func(context.Context) (finish func() tea.Cmd, err error)
+	task  task           // runs in the background in place of cmd, which only names it
 	forks bool           // the task starts a branch
 	idle  func() tea.Cmd // is called in place of all that; see whenIdle
+}
+
+// task is work in the background.
+type task func(context.Context) finish
+
+// finish takes over the result of a task, on the cockpit's goroutine. next is not called after an error, or if the user has
+// interrupted the task.
+type finish func() (next func() tea.Cmd, err error)
+
+// followedBy is the finish of a task that leaves nothing behind.
+func followedBy(err error, next func() tea.Cmd) finish {
+	return func() (func() tea.Cmd, error) { return next, err }
 }
 
 // work is the running command and the queue of waiting ones.
@@ -42,23 +52,31 @@ type work struct {
 	queue   []job
 	seeking bool        // the jobs run until something matters
 	later   []keys.Verb // of keys that are about the request that the job starts
-	typed   []typedKey  // while a branch starts
+	typed   []tea.Msg   // while a branch starts
 	forked  *branch     // the branch that was started for this job, or nil
 }
-
-// typedKey is a key that waits.
-type typedKey struct{ key, text string }
 
 // typedMax is how many keys may wait.
 const typedMax = 1000
 
-// typeAhead keeps a key for the branch that is starting. It returns false if the key must not wait.
-func (w *work) typeAhead(key, text string) bool {
-	if v := globalVerb(key); !w.busy || !w.job.forks || v == verbClose || v == verbInterrupt {
+// typeAhead keeps input for the branch that is starting. It returns false if the message must not wait.
+func (w *work) typeAhead(msg tea.Msg) bool {
+	if !w.busy || !w.job.forks {
+		return false
+	}
+	switch msg := msg.(type) {
+	case tea.KeyPressMsg:
+		if v := globalVerb(msg.String()); v == verbClose || v == verbInterrupt || v == verbSuspend {
+			return false
+		}
+	case tea.PasteMsg:
+	case tea.MouseMsg:
+		return true // it points at the old screen
+	default:
 		return false
 	}
 	if len(w.typed) < typedMax {
-		w.typed = append(w.typed, typedKey{key, text})
+		w.typed = append(w.typed, msg)
 	}
 	return true
 }
@@ -67,10 +85,7 @@ func (w *work) typeAhead(key, text string) bool {
 type doneMsg struct{ report Report }
 
 // taskMsg is the result of a job with a task.
-type taskMsg struct {
-	finish func() tea.Cmd
-	err    error
-}
+type taskMsg struct{ finish finish }
 
 var errDead = errors.New("the cluster's process has died. You can go back and act there, or undo with u. print log shows its last output")
 
@@ -114,8 +129,7 @@ func (m *Model) do(j job) tea.Cmd {
 	return tea.Batch(guarded(func() tea.Msg {
 		defer cancel()
 		if j.task != nil {
-			finish, err := j.task(ctx)
-			return taskMsg{finish, err}
+			return taskMsg{j.task(ctx)}
 		}
 		return doneMsg{controller.Do(ctx, j.cmd)}
 	}), m.frames())
@@ -130,21 +144,27 @@ func (m *Model) ended() {
 }
 
 // onTask finishes a task, and starts the next job.
-func (m *Model) onTask(msg taskMsg) tea.Cmd {
+func (m *Model) onTask(msg taskMsg) (cmd tea.Cmd) {
 	m.ended()
-	stopped, typed := m.work.stopped, m.work.typed
-	m.work.stopped, m.work.typed, m.prepared = false, nil, replay.View{}
-	if msg.err != nil {
+	typed := m.work.typed
+	next, err := msg.finish()
+	stopped := m.work.stopped
+	m.work.stopped, m.work.typed, m.work.later = false, nil, nil
+	switch {
+	case stopped && (err != nil || m.message.text == ""):
+		m.say("interrupted")
+	case err != nil:
+		m.fail(err)
+	}
+	if stopped || err != nil {
 		m.halt()
-		if m.fail(msg.err); stopped {
-			m.say("interrupted")
-		}
 		return nil
 	}
-	cmd := tea.Batch(msg.finish(), m.nextJob())
-	for _, k := range typed {
+	cmd = tea.Batch(next(), m.nextJob())
+	for _, msg := range typed {
 		m.look()
-		cmd = tea.Batch(cmd, m.onKey(k.key, k.text))
+		_, more := m.Update(msg)
+		cmd = tea.Batch(cmd, more)
 	}
 	return cmd
 }
@@ -176,11 +196,15 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 		m.say(j.late)
 	case r.Err != nil:
 		m.halt()
-		m.refused()
+		if r.Refused {
+			m.refused(j)
+		}
 		if w := m.walk(); w != nil && w.busy {
 			r.Err = m.pageError(w, r.Err)
 		}
-		m.unfork()
+		if r.Refused && !r.TimedOut {
+			m.unfork()
+		}
 		m.fail(r.Err)
 	default:
 		if r.Stop != nil && r.Stop.Break > 0 {
@@ -222,9 +246,9 @@ func (m *Model) nextJob() (cmd tea.Cmd) {
 
 // refused remembers that the cluster refused the newest command. The events do not tell: a command is
 // recorded before it runs. If something happened after it, it was not refused, but failed later.
-func (m *Model) refused() {
+func (m *Model) refused(j job) {
 	t := m.timeline()
-	if last := t.Events() - 1; last >= 0 && t.Event(last).Type == sm.Command {
+	if last := t.Events() - 1; last >= j.events && t.Event(last).Type == sm.Command {
 		m.refusals = append(m.refusals, last)
 		m.touch()
 	}

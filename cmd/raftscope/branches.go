@@ -27,7 +27,7 @@ type branches struct {
 	mu       sync.Mutex
 	all      []*live // the one that was used last is at the end
 	closed   bool
-	broken   []error // why the recordings of stopped clusters are incomplete
+	broken   error // why the first incomplete recording has ended early
 	stopping sync.WaitGroup
 }
 
@@ -113,7 +113,7 @@ func (b *branches) stop(l *live) {
 		if err := l.record.close(); err != nil {
 			b.mu.Lock()
 			defer b.mu.Unlock()
-			b.broken = append(b.broken, err)
+			b.broken = cmp.Or(b.broken, err)
 		}
 	})
 }
@@ -140,5 +140,5 @@ func (b *branches) close() error {
 	b.stopping.Wait()
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return cmp.Or(append(b.broken, nil)...)
+	return b.broken
 }

@@ -13,6 +13,7 @@ import (
 	"raftscope"
 	"raftscope/engine/boltfile"
 	"raftscope/engine/grammar"
+	"raftscope/engine/share"
 	"raftscope/recorder/wire"
 	"raftscope/replay/cond/words"
 )
@@ -41,6 +42,9 @@ func readScenario(name string, in io.Reader) (*grammar.File, error) {
 	}
 	f, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) && !strings.ContainsRune(name, os.PathSeparator) {
+		if share.IsLine(name) {
+			return nil, errors.New("got a shared line, expected a scenario. To open it, type raftscope open before it")
+		}
 		if near := words.Nearest(short, scenarioNames()); near != "" {
 			return nil, fmt.Errorf("there is no scenario or file %q. Did you mean %q?", name, near)
 		}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -23,8 +24,8 @@ type keeper struct {
 	of     *branches
 	header recorder.Header
 
-	mu   sync.Mutex
-	says []string // how to open each file
+	mu   sync.Mutex // held while it works
+	says []string   // how to open each file
 }
 
 func newKeeper(of *branches) *keeper {
@@ -33,6 +34,8 @@ func newKeeper(of *branches) *keeper {
 
 // save writes a run as a recording.
 func (k *keeper) save(ctx context.Context, run replay.View, path string, force bool) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	payload, err := recorder.ParsePayload(cmp.Or(k.of.record.payload, recorder.Payload{}.String()))
 	if err == nil {
 		err = save.Write(ctx, path, run, save.Options{Header: k.header, Payload: payload, Force: force})
@@ -45,6 +48,8 @@ func (k *keeper) save(ctx context.Context, run replay.View, path string, force b
 
 // story writes a run as a scenario. It returns the marks that it has left out.
 func (k *keeper) story(ctx context.Context, run replay.View, marks []tui.Mark, path string, force bool) (left []tui.Mark, err error) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	err = save.File(path, force, func(name string) error {
 		j, err := k.of.origin.journal(run)
 		if err != nil {
@@ -72,23 +77,24 @@ func (k *keeper) story(ctx context.Context, run replay.View, marks []tui.Mark, p
 
 // share returns the line that opens a moment. Not every terminal has a clipboard, so list repeats it.
 func (k *keeper) share(ctx context.Context, at replay.View) (string, error) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	line, err := k.of.origin.share(ctx, at)
 	if err != nil {
 		return "", plainError(fmt.Errorf("share: %w", err))
 	}
-	k.saved(line)
+	k.saved("To open " + strings.TrimSpace(replay.Seconds(at.Now())) + " of this run on any computer, type:\n" + line)
 	return line, nil
 }
 
 func (k *keeper) saved(line string) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
 	if !slices.Contains(k.says, line) {
 		k.says = append(k.says, line)
 	}
 }
 
-// list says what was saved, because the messages of the cockpit are gone when it ends.
+// list says what was saved, because the messages of the cockpit are gone when it ends. It waits for work that
+// was interrupted, so that this can remove its files.
 func (k *keeper) list(w io.Writer) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

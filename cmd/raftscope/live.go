@@ -50,11 +50,19 @@ func (l *live) Do(ctx context.Context, cmd grammar.Command) tui.Report {
 	defer l.mu.Unlock()
 	if err := l.wake(ctx); err != nil {
 		r := l.State()
-		r.Err, r.Interrupted, r.TimedOut, r.Stop = plainError(fmt.Errorf("this branch cannot continue: %w", err)), ctx.Err() != nil, false, nil
+		r.Err, r.Interrupted = plainError(fmt.Errorf("this branch cannot continue: %w", err)), ctx.Err() != nil
+		r.Refused, r.TimedOut, r.Stop = false, false, nil
 		return r
 	}
-	l.record.start(l.session.Load())
-	return l.report(l.session.Load().DoContext(ctx, cmd))
+	s := l.session.Load()
+	if grammar.Waits(cmd) {
+		l.record.start(s)
+	}
+	err := s.DoContext(ctx, cmd)
+	if refused, ok := errors.AsType[*engine.CommandError](err); !ok || refused.TimedOut() { // else the branch may be taken back
+		l.record.start(s)
+	}
+	return l.report(err)
 }
 
 // sleep ends the cluster's process. The next command starts another one.
@@ -66,6 +74,9 @@ func (l *live) sleep() {
 }
 
 func (l *live) wake(ctx context.Context) error {
+	if l.ended {
+		return context.Canceled
+	}
 	if !l.asleep {
 		return nil
 	}
@@ -116,7 +127,7 @@ func (l *live) report(err error) tui.Report {
 	case errors.Is(err, engine.ErrInterrupted):
 		r.Interrupted = true
 	case errors.As(err, &refused):
-		r.Err, r.TimedOut = plainError(err), refused.TimedOut()
+		r.Err, r.Refused, r.TimedOut = plainError(err), true, refused.TimedOut()
 	default:
 		r.Err = plainError(err)
 		l.die(err)

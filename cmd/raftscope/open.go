@@ -29,7 +29,12 @@ func newOpen(s streams) *cobra.Command {
 			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
 			"run, live, at the moment that was shared.",
 		Example: "  raftscope open\n  raftscope open election",
-		Args:    arguments(0, 1, "the name of a SCENARIO, or none"),
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) > 0 && share.IsLine(args[0]) { // it may have been broken into several words
+				return nil
+			}
+			return arguments(0, 1, "the name of a SCENARIO, or none")(c, args)
+		},
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := cmp.Or(look.check(), record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
@@ -40,7 +45,7 @@ func newOpen(s streams) *cobra.Command {
 			if args[0] == stdinName {
 				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
 			}
-			run, err := opened(args[0], record, s.err)
+			run, err := opened(strings.Join(args, ""), record, s.err)
 			if err != nil {
 				return err
 			}

@@ -34,7 +34,7 @@ func newReplay(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			p := &cockpit{s: s, term: term, flags: look, stop: func() {}}
+			p := &cockpit{s: s, term: term, flags: look}
 			return cleanly(c, s, func() error { return p.showRecording(c.Context(), args[0], follow) })
 		},
 		ValidArgsFunction: completeRecording,

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -185,7 +186,9 @@ func (r *runner) expect(c grammar.Expect) {
 	}
 	r.verdict.Failed++
 	r.verdict.Missed = append(r.verdict.Missed, c.Position())
-	r.w.say("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, t.View().Saw(c.Cond))
+	failure := fmt.Sprintf("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, t.View().Saw(c.Cond))
+	r.w.say("%s", failure)
+	r.w.failure = cmp.Or(r.w.failure, failure)
 }
 
 // narrate prints the notable events since the last call.
@@ -266,8 +269,9 @@ func (r *runner) visible(e sm.Event) bool {
 
 // transcript writes the output of a run. It keeps the writer's first error.
 type transcript struct {
-	w   io.Writer
-	err error
+	failure string // of the first expectation that failed
+	w       io.Writer
+	err     error
 }
 
 func newTranscript(w io.Writer) *transcript { return &transcript{w: w} }
@@ -328,5 +332,8 @@ func (t *transcript) end(v Verdict) {
 		verdict = fmt.Sprintf("%d of %d expectations met", v.Expectations, v.Expectations)
 	}
 	verdict += brokenText(v)
+	if t.failure != "" { // it may be hundreds of lines above
+		t.summary(t.failure)
+	}
 	t.printf("= %s; %d events, digest %s\n", verdict, v.Events, v.Digest)
 }

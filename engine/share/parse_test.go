@@ -59,7 +59,6 @@ func TestBadLines(t *testing.T) {
 		{"https://example.com/\x1b[2J", `begins with "rs1."`},
 		{"rs2." + good[4:], "the version of raftscope that made it"},
 		{"rs1.SGVsbG8sIHdvcmxk", "damaged"},
-		{good[:30] + "\r\n " + good[30:], "mail program"},
 		{good + ".", "'.' as character"},
 		{good[:9] + "\x1b" + good[9:], `'\x1b' as character 10`},
 		{good + "AAAA", "damaged"},

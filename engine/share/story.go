@@ -74,7 +74,7 @@ var countAndCut = regexp.MustCompile(`^(?:([0-9]+)\*)?(?:@([0-9]{1,18}),([1-9][0
 // Parse reads a line. It runs nothing, and it only accepts commands that a journal can have and that
 // read no files. Each error is one line for the user.
 func Parse(word string) (*Story, error) {
-	p, err := unpack(strings.TrimSpace(word))
+	p, err := unpack(strings.Join(strings.Fields(word), "")) // mail programs and narrow screens break it
 	if err != nil {
 		return nil, err
 	}

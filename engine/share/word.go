@@ -11,7 +11,6 @@ import (
 	"io"
 	"regexp"
 	"strings"
-	"unicode"
 
 	"raftscope/replay"
 )
@@ -107,8 +106,6 @@ func unseal(word string) (body []byte, err error) {
 		return nil, fmt.Errorf("got %q, expected a shared line that begins with %q", replay.Clip(word, 20), Prefix)
 	case !ours:
 		return nil, fmt.Errorf("the shared line begins with %q, expected %q. Open it with the version of raftscope that made it", version, Prefix)
-	case strings.ContainsFunc(text, unicode.IsSpace):
-		return nil, errors.New("the shared line has spaces or line breaks, perhaps from a mail program. Remove them")
 	case len(word) > lineMax:
 		return nil, fmt.Errorf("the shared line has more than %d characters, so raftscope did not make it", lineMax)
 	}

@@ -150,7 +150,7 @@ func TestParting(t *testing.T) {
 	past := run(t, leads).Events()
 	a := Run{"branch 1", run(t, leads+"step\nnote now\ncut n3 | n1 n2\nstep")}
 	b := Run{"branch 2", run(t, leads+"step 1\nwrite n3 set a 1\nstep")}
-	want := "Up to " + seconds(b.View.Exec(1).Born()) + " both are the same. There branch 1 runs cut n3 | n1 n2, and branch 2 runs write n3 set a 1."
+	want := "Up to " + seconds(b.View.Exec(1).Born()) + " both are the same. Then branch 1 runs cut n3 | n1 n2, and branch 2 runs write n3 set a 1."
 	for _, from := range []int{-1, 0, past} {
 		if got := Parting(a, b, from); got != want {
 			t.Errorf("from %d:\n got %s\nwant %s", from, got, want)

@@ -118,7 +118,7 @@ func (d *Diff) cell(p pair, s int) string {
 	case it.Type == typeLeader:
 		return short(it.Node) + " since " + seconds(it.At)
 	case it.Type == typeEntry:
-		text := fmt.Sprintf("%d/%d %s", it.Term, it.Index, it.Fate)
+		text := fmt.Sprintf("%d of term %d: %s", it.Index, it.Term, it.Fate)
 		if nodes := reached(v, it); len(nodes) > 0 && len(nodes) < len(v.Nodes()) {
 			text += ", reached " + short(strings.Join(nodes, " "))
 		}

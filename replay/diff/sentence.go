@@ -10,7 +10,7 @@ import (
 )
 
 // Parting says in one or two sentences where two runs part, and which commands made them: "Up to
-// 1.564146 s both are the same. There branch 1 runs heal, and branch 2 runs crash n3." The first
+// 1.564146 s both are the same. Then branch 1 runs heal, and branch 2 runs crash n3." The first
 // from events must be equal. Pass 0 if you do not know.
 func Parting(a, b Run, from int) string {
 	from = max(0, min(from, a.View.Events(), b.View.Events()))
@@ -37,7 +37,7 @@ func (p *parting) sentence() string {
 	if !p.shared {
 		return p.fromStart()
 	}
-	return "Up to " + seconds(p.at()) + " both are the same. There " + p.there() + "."
+	return "Up to " + seconds(p.at()) + " both are the same. Then " + p.there() + "."
 }
 
 // fromStart is the sentence for runs that have no event in common.

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/frames"
+	"raftscope/replay/narrate"
 	"raftscope/sm"
 )
 
@@ -72,16 +73,24 @@ func (d *Diff) caveats() (all []string) {
 	return all
 }
 
-// firstDifference describes the first event of run s that differs and is no command.
+// firstDifference says what happens at the first event of run s that differs and is no command.
 func (d *Diff) firstDifference(s int) string {
-	i := d.effect.next[s]
-	t := d.runs[s].View.Timeline()
-	for i+1 < d.runs[s].View.Events() && t.Event(i).Type == sm.Attributed && sm.IsReal(t.Event(i).Key) {
-		i++ // a real duration says nothing, and the end of its operation follows
+	i, what := d.effect.next[s], d.firstSentence(s)
+	if what == "" || what == d.firstSentence(1-s) { // the difference is too small for a sentence
+		what = replay.Clip(d.runs[s].View.Timeline().Describe(i, false), 2*textMax)
 	}
 	e := d.effect.event(s, i)
-	what := replay.Clip(t.Describe(i, false), 2*textMax)
-	return fmt.Sprintf("event %d at %s\n%s", e.Seq, seconds(e.At), frames.Clean(what))
+	return fmt.Sprintf("at %s (event %d)\n%s", seconds(e.At), e.Seq, frames.Clean(what))
+}
+
+// firstSentence is about that event, and the rest of its instant up to the next command.
+func (d *Diff) firstSentence(s int) string {
+	v, i := d.runs[s].View, d.effect.next[s]
+	t, end := v.Timeline(), i+1
+	for end < v.Events() && t.Event(end).At == t.Event(i).At && t.Event(end).Type != sm.Command {
+		end++
+	}
+	return replay.Clip(narrate.Instant(t, i, end), 2*textMax)
 }
 
 func (d *Diff) countEntries(s int) string {

@@ -60,7 +60,9 @@ func (d *Branches) Set(rows []Branch) {
 // Key implements Dialog.
 func (d *Branches) Key(key, _ string) Result {
 	b, asked := d.rows[d.list.At], d.asked
-	d.says, d.asked = "", false
+	if d.asked = false; asked {
+		d.says = ""
+	}
 	run := func(c command.Command) pane.Action { return pane.Command{Line: c.String()} }
 	switch v := branchesKeys.Verb(key); {
 	case v == "close":
@@ -78,7 +80,9 @@ func (d *Branches) Key(key, _ string) Result {
 		if n, err := strconv.Atoi(key); err == nil && slices.ContainsFunc(d.rows, func(b Branch) bool { return b.Number == n }) {
 			return Result{Close: true, Action: run(command.Branch{Number: n})}
 		}
-		d.list.Do(v, len(d.rows), max(1, d.area.H))
+		if d.list.Do(v, len(d.rows), max(1, d.area.H)); d.rows[d.list.At] != b {
+			d.says = ""
+		}
 	}
 	return Result{}
 }

@@ -61,7 +61,7 @@ func TestGoldens(t *testing.T) {
 		"menu":      func() Dialog { return someMenu() },
 		"menu-plan": func() Dialog { return planMenu() },
 		"menu-none": func() Dialog { return NewMenu(Page{Title: "faults", About: "there are no nodes"}) },
-		"quit":      func() Dialog { return NewQuit(command.Save{File: "run-7.rsc"}) },
+		"quit":      func() Dialog { return NewQuit(command.Save{File: "run-7.rsc"}, "This run is not saved.") },
 		"text":      func() Dialog { return NewText("raft has crashed", stack+strings.Repeat("\tat another place\n", 40)) },
 		"breaks":    func() Dialog { return NewBreaks(someBreaks(t)) },
 		"breaks-no": func() Dialog { return NewBreaks(nil) },
@@ -82,7 +82,7 @@ func TestGoldens(t *testing.T) {
 func TestASCII(t *testing.T) {
 	var b strings.Builder
 	for _, d := range []Dialog{
-		promptOf(recorded(t, "truncation"), "run until ", nil), someMenu(), NewQuit(command.Save{File: "run-7.rsc"}), NewText("a text", stack),
+		promptOf(recorded(t, "truncation"), "run until ", nil), someMenu(), NewQuit(command.Save{File: "run-7.rsc"}, "This run is not saved."), NewText("a text", stack),
 		NewBreaks(someBreaks(t)), NewHelp("", someMaps()),
 	} {
 		d.Draw(newScreen(80, 24))

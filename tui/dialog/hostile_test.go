@@ -32,7 +32,7 @@ func hostileDialogs(text string) []Dialog {
 	search := NewSearch(func() string { return text })
 	search.Paste(text)
 	return []Dialog{
-		search, m, NewQuit(command.Save{File: text}), NewText(text, text+"\n"+text), NewBreaks([]breaks.Break{b, b}), p, bad,
+		search, m, NewQuit(command.Save{File: text}, "This run is not saved."), NewText(text, text+"\n"+text), NewBreaks([]breaks.Break{b, b}), p, bad,
 		NewHelp(text, []keys.Map{{Name: text, Bindings: []keys.Binding{{Keys: []string{text}, Help: text}}}}),
 	}
 }

@@ -36,11 +36,8 @@ func TestKeys(t *testing.T) {
 		{"menu: by letter", someMenu(), "o", Result{true, pane.Command{Line: "cut n2 > n1 n3"}}},
 		{"menu: no such letter", someMenu(), "x", Result{}},
 		{"menu: impossible", someMenu(), "r enter", Result{}},
-		{"menu: asks", someMenu(), "c", Result{}},
-		{"menu: asks, the same again", someMenu(), "c c", Result{true, pane.Command{Line: "crash n2"}}},
-		{"menu: asks, enter", someMenu(), "c enter", Result{true, pane.Command{Line: "crash n2"}}},
-		{"menu: asks, and something else", someMenu(), "c right left c", Result{}},
-		{"menu: edit", someMenu(), "c :", ask("crash n2")},
+		{"menu: a letter", someMenu(), "c", Result{true, pane.Command{Line: "crash n2"}}},
+		{"menu: edit", someMenu(), ":", ask("cut n2 | n1 n3")},
 		{"menu: another menu", someMenu(), "m g", Result{true, pane.Command{Line: "snapshot n2"}}},
 		{"menu: and back", someMenu(), "m esc", Result{}},
 		{"menu: and closed", someMenu(), "m esc esc", closes},
@@ -50,11 +47,11 @@ func TestKeys(t *testing.T) {
 		{"menu: nothing to choose", NewMenu(Page{}), "down enter :", Result{}},
 		{"menu: nothing to choose, close", NewMenu(Page{}), "q", closes},
 
-		{"quit: save", NewQuit(command.Save{File: "a b.rsc"}), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
-		{"quit: another name", NewQuit(command.Save{File: "a b.rsc"}), "n", ask(`save "a b.rsc"`)},
-		{"quit: discard", NewQuit(command.Save{File: "a.rsc"}), "d", Result{true, pane.Quit{}}},
-		{"quit: stay", NewQuit(command.Save{File: "a.rsc"}), "esc", closes},
-		{"quit: another key", NewQuit(command.Save{File: "a.rsc"}), "x", Result{}},
+		{"quit: save", NewQuit(command.Save{File: "a b.rsc"}, "This run is not saved."), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
+		{"quit: another name", NewQuit(command.Save{File: "a b.rsc"}, "This run is not saved."), "n", ask(`save "a b.rsc"`)},
+		{"quit: discard", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "d", Result{true, pane.Quit{}}},
+		{"quit: stay", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "esc", closes},
+		{"quit: another key", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
 
 		{"prompt: enter alone", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{true, pane.Command{Line: "write leader set x 1"}}},
 		{"prompt: the line was changed", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
@@ -131,7 +128,7 @@ func TestClicks(t *testing.T) {
 	if got := h.pages[h.page].name; got != "signs" {
 		t.Errorf("a click on signs shows %s", got)
 	}
-	q := NewQuit(command.Save{File: "a.rsc"})
+	q := NewQuit(command.Save{File: "a.rsc"}, "This run is not saved.")
 	q.Draw(screen.All())
 	for y, line := range strings.Split(screen.Plain(), "\n") {
 		if strings.Contains(line, "quit without saving") {
@@ -149,7 +146,7 @@ func TestClicks(t *testing.T) {
 }
 
 func TestKeyMaps(t *testing.T) {
-	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(command.Save{File: ""}), NewText("", ""), NewBreaks(nil), NewHelp("", nil), NewPrompt("", PromptOptions{})} {
+	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(command.Save{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", nil), NewPrompt("", PromptOptions{})} {
 		for _, b := range d.Keys().Bindings {
 			if b.Help == "" || len(b.Keys) == 0 || b.Verb == "" {
 				t.Errorf("%s: %+v", d.Keys().Name, b)

@@ -19,8 +19,8 @@ type PromptOptions struct {
 	Scope   func() complete.Scope // what completion can offer; nil for only the words of the language
 	History *prompt.History       // may be nil
 
-	// Notice returns what follows the title. It may be nil.
-	Notice func() string
+	// Notice returns what follows the title, for the line so far. It may be nil.
+	Notice func(line string) string
 
 	// Rest completes the line if the user presses enter without changing it.
 	Rest string

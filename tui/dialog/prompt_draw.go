@@ -31,7 +31,7 @@ func (p *Prompt) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	shown := max(0, min(len(p.found.Candidates), candidatesShown, sh-bandAbove-2-rows))
 	notice := ""
 	if p.o.Notice != nil {
-		notice = p.o.Notice()
+		notice = p.o.Notice(p.line.Text())
 	}
 	in, area := band(c, "command", notice, shown+rows)
 	p.drawn.list = grid.Rect{X: area.X, Y: area.Y, W: area.W, H: shown}

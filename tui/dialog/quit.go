@@ -11,10 +11,9 @@ import (
 
 // Quit asks whether to save the run before quitting.
 type Quit struct {
-	About string // why it asks
-
-	save command.Save
-	area grid.Rect // of the choices when they were last drawn
+	about string // why it asks
+	save  command.Save
+	area  grid.Rect // of the choices when they were last drawn
 }
 
 // quitKeys are the keys of Quit.
@@ -25,8 +24,8 @@ var quitKeys = keys.Map{Name: "quit", Bindings: []keys.Binding{
 	{Verb: "stay", Keys: []string{"esc", "q"}, Short: "stay", Help: "do not quit"},
 }}
 
-// NewQuit returns the question. c is what it suggests.
-func NewQuit(c command.Save) *Quit { return &Quit{About: "This run is not saved.", save: c} }
+// NewQuit returns the question. c is what it suggests, and about says why.
+func NewQuit(c command.Save, about string) *Quit { return &Quit{about: about, save: c} }
 
 // Key implements Dialog.
 func (d *Quit) Key(key, _ string) Result {
@@ -62,7 +61,7 @@ func (d *Quit) Keys() *keys.Map { return &quitKeys }
 
 // Draw implements Dialog.
 func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
-	in, area := band(c, "quit", d.About, len(quitKeys.Bindings))
+	in, area := band(c, "quit", d.about, len(quitKeys.Bindings))
 	d.area = area
 	for i, b := range quitKeys.Bindings {
 		text := b.Help

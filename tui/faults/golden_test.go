@@ -22,11 +22,11 @@ func TestGolden(t *testing.T) {
 		keys                 string
 	}{
 		{"node", "cluster seed=7", writing + " ; cut n3 | n1 n2", onNode("n2"), ""},
-		{"node-leader", "cluster seed=7", writing, onNode("n1"), "c"},
+		{"node-leader", "cluster seed=7", writing, onNode("n1"), ""},
 		{"node-crashed", "cluster seed=7", writing + " ; crash n2", onNode("n2"), "c"},
 		{"node-frozen", "cluster seed=7", writing + " ; freeze n2 ; disk n2 full ; hold append n1", onNode("n2"), "z"},
 		{"node-of-nine", "cluster nodes=9 seed=7", writing + " ; cut n3 n4 | n1 n2 n5 n6 n7 n8 n9 ; cut n1 > n2 ; cut n9 | n1 n2 n3 n4 n5 n6 n7 n8", onNode("n5"), "left up"},
-		{"membership", "cluster seed=7", writing, onNode("n2"), "m R"},
+		{"membership", "cluster seed=7", writing, onNode("n2"), "m down"},
 		{"more", "cluster seed=7", writing, onNode("n2"), "M down"},
 		{"entry", "cluster seed=7", writing, onNewest(catalog.Entry), ""},
 		{"write", "cluster seed=7", writing, onNewest(catalog.Exec), ""},
