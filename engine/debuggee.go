@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"runtime"
 	"runtime/metrics"
 	"strings"
@@ -29,6 +30,9 @@ const debuggeeEnv = "RAFTSCOPE_DEBUGGEE"
 // directory is its data folder.
 const baseEnv = "RAFTSCOPE_BASE"
 
+// dirEnv is the name of the data folder, which the process must create.
+const dirEnv = "RAFTSCOPE_FOLDER"
+
 // MaybeDebuggee must be the first call of main, and of each TestMain whose tests start sessions. In
 // a debuggee, it runs the cluster and exits. In any other process, it returns at once.
 func MaybeDebuggee() {
@@ -42,8 +46,9 @@ func MaybeDebuggee() {
 
 // debuggee runs the cluster in a bubble, controlled by standard input and output.
 func debuggee() int {
-	dir, err := datadir.Make()
-	if err != nil {
+	dir := datadir.Name(os.Getenv(dirEnv)).Of(os.Getpid())
+	datadir.ClearLeftovers(filepath.Dir(dir))
+	if err := datadir.Make(dir); err != nil {
 		fmt.Fprintln(os.Stderr, "raftscope:", err)
 		return 2
 	}

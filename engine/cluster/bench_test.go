@@ -3,6 +3,7 @@ package cluster
 import (
 	"flag"
 	"fmt"
+	"os"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -71,8 +72,8 @@ func speed(b *testing.B, bare bool, load func(w *World, leader *node)) (factor f
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 	runtime.GC() // the garbage of the last cluster
-	dir, err := datadir.Make()
-	if err != nil {
+	dir := datadir.NewName().Of(os.Getpid())
+	if err := datadir.Make(dir); err != nil {
 		b.Fatal(err)
 	}
 	defer datadir.Remove(dir)

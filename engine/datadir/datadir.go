@@ -7,15 +7,18 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 )
 
 // prefix begins the name of each folder. The process number follows.
 const prefix = "raftscope-"
+
+// LockName is the file that a living process has locked in its folder.
+const LockName = "lock"
 
 // unclaimedAge is the minimum age at which a folder without a lock is removed. A younger one may
 // belong to a process that is about to lock it.
@@ -40,20 +43,34 @@ func Base() string {
 	return os.TempDir()
 }
 
-// Make creates and locks a folder for this process. It also removes the folders of processes that
-// were killed.
-func Make() (string, error) {
-	base := Base()
-	clearLeftovers(base)
-	dir, err := os.MkdirTemp(base, prefix+strconv.Itoa(os.Getpid())+"-")
-	if err != nil {
-		return "", fmt.Errorf("make a folder for the nodes' files: %w", err)
+// Name is reserved for the folder of a process that does not exist yet. The parent chooses it, so it
+// can remove the folder at whatever moment the process is killed.
+type Name string
+
+// NewName returns an unused name in Base.
+func NewName() Name { return newName(Base()) }
+
+// NextTo returns an unused name next to a folder.
+func NextTo(dir string) Name { return newName(filepath.Dir(dir)) }
+
+func newName(base string) Name { return Name(filepath.Join(base, fmt.Sprint(rand.Uint32()))) }
+
+// Of returns the path of the folder, given the number of its process.
+func (n Name) Of(pid int) string {
+	base, key := filepath.Split(string(n))
+	return filepath.Join(base, fmt.Sprintf("%s%d-%s", prefix, pid, key))
+}
+
+// Make creates and locks a folder for this process, at a path from Name.Of.
+func Make(dir string) error {
+	if err := os.Mkdir(dir, 0o700); err != nil {
+		return fmt.Errorf("make a folder for the nodes' files: %w", err)
 	}
 	if err := lock(dir); err != nil {
 		os.RemoveAll(dir)
-		return "", fmt.Errorf("lock the folder for the nodes' files: %w", err)
+		return fmt.Errorf("lock the folder for the nodes' files: %w", err)
 	}
-	return dir, nil
+	return nil
 }
 
 // Remove removes a folder that Make created. It ignores any other path.
@@ -67,9 +84,9 @@ func Remove(dir string) error {
 	return nil
 }
 
-// clearLeftovers removes folders that nobody has locked. If that fails, the folder belongs to
-// another user.
-func clearLeftovers(base string) {
+// ClearLeftovers removes the folders in base that nobody has locked, because their processes were
+// killed. If that fails, the folder belongs to another user.
+func ClearLeftovers(base string) {
 	dirs, _ := filepath.Glob(filepath.Join(base, prefix+"[0-9]*-*"))
 	for _, dir := range dirs {
 		if info, err := os.Lstat(dir); err == nil && info.IsDir() && isAbandoned(dir, time.Since(info.ModTime())) {

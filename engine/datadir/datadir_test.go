@@ -9,8 +9,8 @@ import (
 )
 
 func TestMakeDataDir(t *testing.T) {
-	dir, err := Make()
-	if err != nil {
+	dir := NewName().Of(os.Getpid())
+	if err := Make(dir); err != nil {
 		t.Fatal(err)
 	}
 	defer Remove(dir)
@@ -20,11 +20,12 @@ func TestMakeDataDir(t *testing.T) {
 	if !strings.HasPrefix(filepath.Base(dir), prefix) {
 		t.Errorf("%s does not begin with %s", dir, prefix)
 	}
-	other, err := Make() // also removes leftovers, but the first folder is in use
-	if err != nil {
+	other := NextTo(dir).Of(os.Getpid())
+	if err := Make(other); err != nil {
 		t.Fatal(err)
 	}
 	defer Remove(other)
+	ClearLeftovers(filepath.Dir(dir)) // but both are in use
 	if !exists(dir) || dir == other {
 		t.Errorf("the second folder is %s, the first, %s, is there: %v", other, dir, exists(dir))
 	}
@@ -35,7 +36,7 @@ func TestMakeDataDir(t *testing.T) {
 	}
 }
 
-// The argument of Remove comes from another process.
+// A wrong path must not remove a user's files.
 func TestRemoveDataDirRemovesNothingElse(t *testing.T) {
 	base := t.TempDir()
 	for _, name := range []string{"data", "raftscop", "home"} {
@@ -88,7 +89,7 @@ func TestClearLeftovers(t *testing.T) {
 	}
 	old(file)
 
-	clearLeftovers(base)
+	ClearLeftovers(base)
 	for path, stays := range map[string]bool{
 		live: true, begun: true, unclaimed: false, foreign: true, odd: true, target: true, link: true, file: true,
 	} {

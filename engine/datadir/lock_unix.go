@@ -11,13 +11,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// lockName is the file that a living process has locked.
-const lockName = "lock"
-
 // lock locks the folder until the process ends: the descriptor is never closed. The file gets its
 // name only once it is locked, so another process never finds it unlocked.
 func lock(dir string) error {
-	name := filepath.Join(dir, lockName)
+	name := filepath.Join(dir, LockName)
 	fd, err := unix.Open(name+".new", unix.O_CREAT|unix.O_RDWR|unix.O_CLOEXEC, 0o600)
 	if err != nil {
 		return err
@@ -31,7 +28,7 @@ func lock(dir string) error {
 // isAbandoned reports whether nobody has locked the folder. If the lock is not a regular file, it
 // is not ours: opening a FIFO, for example, would block.
 func isAbandoned(dir string, age time.Duration) bool {
-	fd, err := unix.Open(filepath.Join(dir, lockName), unix.O_RDONLY|unix.O_NONBLOCK|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
+	fd, err := unix.Open(filepath.Join(dir, LockName), unix.O_RDONLY|unix.O_NONBLOCK|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
 	if err != nil {
 		return errors.Is(err, unix.ENOENT) && age > unclaimedAge
 	}

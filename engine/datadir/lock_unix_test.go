@@ -13,7 +13,7 @@ import (
 // A FIFO is not our lock, and opening it would block.
 func TestLockIsAFIFO(t *testing.T) {
 	dir := t.TempDir()
-	if err := unix.Mkfifo(filepath.Join(dir, lockName), 0o600); err != nil {
+	if err := unix.Mkfifo(filepath.Join(dir, LockName), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if isAbandoned(dir, 8*24*time.Hour) {
