@@ -22,7 +22,7 @@ func TestDeathBySignal(t *testing.T) {
 	} {
 		t.Run(sig.String(), func(t *testing.T) {
 			s := beforeDeath(t, SessionOptions{})
-			if err := s.cmd.Process.Signal(sig); err != nil {
+			if err := s.process.Signal(sig); err != nil {
 				t.Fatal(err)
 			}
 			var err error
@@ -39,13 +39,13 @@ func TestDeathBySignal(t *testing.T) {
 
 func TestDeathWhileRunning(t *testing.T) {
 	s := beforeDeath(t, SessionOptions{})
-	time.AfterFunc(200*time.Millisecond, func() { s.cmd.Process.Kill() }) // 24 hours take a minute
+	time.AfterFunc(200*time.Millisecond, func() { s.process.Kill() }) // 24 hours take a minute
 	dead(t, s, fails(t, s, "advance 24h"), "signal: killed")
 }
 
 func TestStopped(t *testing.T) {
 	s := beforeDeath(t, SessionOptions{stuck: 300 * time.Millisecond})
-	if err := s.cmd.Process.Signal(syscall.SIGSTOP); err != nil {
+	if err := s.process.Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
 	var err error

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"time"
 
 	"raftscope/engine/chance"
+	"raftscope/engine/clone"
 	"raftscope/engine/cluster"
 	"raftscope/engine/datadir"
 	"raftscope/engine/fault"
@@ -61,9 +63,9 @@ func debuggee() int {
 	}
 	in := rawio.OpenStdin()
 	cluster.Bubble(func() {
-		d := &server{dir: dir, in: &lineReader{in: in}, out: stdout{}, pause: newPauses()}
+		d := &server{dir: dir, in: &lineReader{in: in}, out: stdout{}, pause: newPauses(), copier: newCopier()}
 		err := d.serve()
-		datadir.Remove(dir)
+		datadir.Remove(d.dir) // a copy has another folder
 		if !errors.Is(err, errInputEnded) {
 			fmt.Fprintln(os.Stderr, "raftscope:", err)
 			os.Exit(2)
@@ -102,6 +104,13 @@ type server struct {
 	wrote  int64      // the real time of the last write
 	pause  pauses
 	began  int64
+	seed   uint64
+
+	copier   *copier
+	nodes    int
+	taken    int // events so far
+	commands int // so far
+	copyFrom int // the running command can be copied once there are this many events
 }
 
 // Status is what a debuggee reports: when the cluster is ready, regularly while a command runs, and
@@ -118,6 +127,12 @@ type Status struct {
 	Rules  []fault.RuleState    `json:"rules,omitempty"`  // all fault rules
 	Stop   *cluster.Stop        `json:"stop,omitempty"`   // why the last command stopped early, or nil
 	Breaks []cluster.BreakState `json:"breaks,omitempty"` // all breakpoints; empty while a command runs
+}
+
+// statusFrame is a Status as it is sent.
+type statusFrame struct {
+	Status
+	Copy *copyReport `json:"copy,omitempty"`
 }
 
 // Stats are the numbers for --stats.
@@ -146,11 +161,8 @@ func (s *server) serve() error {
 	if !ok {
 		return fmt.Errorf("the first line is %q, expected a cluster", cmds[0])
 	}
-	s.enc = recorder.NewEncoder(s.out)
-	if err := s.enc.WriteHeader(recorder.Header{Seed: c.Seed, Start: time.Unix(0, 0).UTC(), Versions: Versions()}); err != nil {
-		return err
-	}
-	if err := s.enc.WriteKinds(KindSpecs()); err != nil {
+	s.seed, s.nodes = c.Seed, c.Nodes
+	if err := s.begin(); err != nil {
 		return err
 	}
 	s.began = rawio.Now()
@@ -159,6 +171,7 @@ func (s *server) serve() error {
 		if err := s.report("done", nil); err != nil {
 			return err
 		}
+		idleSince := rawio.Now()
 		// An empty line is an interrupt that came after its command had ended. It gets no status,
 		// because the session would take that for the status of its next command.
 		for line = ""; line == ""; {
@@ -166,32 +179,53 @@ func (s *server) serve() error {
 				return err
 			}
 		}
-		if err := s.command(line); err != nil {
+		s.copier.idle += time.Duration(rawio.Now() - idleSince)
+		// A checkpoint just before a command is the best one for undoing it.
+		resumed, err := s.checkpoint(false)
+		if err == nil && !resumed { // the line is not for a copy
+			err = s.command(line)
+		}
+		if err != nil {
 			return err
 		}
 	}
 }
 
+// begin writes what comes before the events. A copy does it again, for its new session.
+func (s *server) begin() error {
+	s.enc = recorder.NewEncoder(s.out)
+	if err := s.enc.WriteHeader(recorder.Header{Seed: s.seed, Start: time.Unix(0, 0).UTC(), Versions: Versions()}); err != nil {
+		return err
+	}
+	return s.enc.WriteKinds(KindSpecs())
+}
+
 // limitMark begins a command with a time limit: "@ns,events command". The two numbers are a Moment.
 const limitMark = "@"
 
+func formatLimit(limit cluster.Moment) string { return fmt.Sprintf("%d,%d", limit.At, limit.Events) }
+
+func parseLimit(text string) (limit cluster.Moment, err error) {
+	if _, err := fmt.Sscanf(text, "%d,%d", &limit.At, &limit.Events); err != nil {
+		return limit, fmt.Errorf("read the limit of a command: %w", err)
+	}
+	return limit, nil
+}
+
 // command runs one line. Errors of the command go into the status. A returned error ends the
 // process.
-func (s *server) command(line string) error {
-	do := s.world.Do
+func (s *server) command(line string) (err error) {
+	limit := cluster.Moment{At: math.MaxInt64, Events: math.MaxInt}
 	if text, limited := strings.CutPrefix(line, limitMark); limited {
-		var limit cluster.Moment
-		text, rest, _ := strings.Cut(text, " ")
-		if _, err := fmt.Sscanf(text, "%d,%d", &limit.At, &limit.Events); err != nil {
-			return fmt.Errorf("read the limit of a command: %w", err)
+		text, line, _ = strings.Cut(text, " ")
+		if limit, err = parseLimit(text); err != nil {
+			return err
 		}
-		line = rest
-		do = func(cmd grammar.Command) error { return s.world.DoUntil(cmd, limit) }
 	}
 	cmds, err := grammar.ParseLine(1, line)
 	for _, cmd := range cmds {
 		if err == nil {
-			err = do(cmd)
+			err = s.do(cmd, limit)
 		}
 	}
 	if errors.Is(err, errInputEnded) || errors.Is(err, errOutput) {
@@ -205,9 +239,25 @@ func (s *server) command(line string) error {
 	return nil
 }
 
+func (s *server) do(cmd grammar.Command, limit cluster.Moment) error {
+	s.commands++
+	// A copy continues a line of a journal, which begins with the command's own event. A truncate has
+	// no line: its copy would run the rest of the plan, which the journal has as lines of their own.
+	s.copyFrom = s.taken + 1
+	if _, plans := cmd.(grammar.Truncate); plans {
+		s.copyFrom = math.MaxInt
+	}
+	err := s.world.DoUntil(cmd, limit)
+	if err != nil && (class(err) == classHost || class(err) == classBroken) {
+		s.copier.every = 0 // its copies could not continue either
+	}
+	return err
+}
+
 // Take implements sm.Sink.
 func (s *server) Take(events []sm.Event) error {
 	s.events = append(s.events, events...)
+	s.taken += len(events)
 	if len(s.events) < recorder.FrameEvents && rawio.Now()-s.wrote < writeEvery {
 		return nil
 	}
@@ -233,6 +283,11 @@ const aliveEvery = int64(500 * time.Millisecond)
 // poll runs at every instant while a command runs.
 func (s *server) poll() error {
 	s.pause.maybe()
+	if s.taken >= s.copyFrom {
+		if _, err := s.checkpoint(true); err != nil {
+			return err
+		}
+	}
 	if rawio.Now()-s.wrote > aliveEvery {
 		if err := s.report("running", nil); err != nil {
 			return err
@@ -255,6 +310,10 @@ func (s *server) report(phase string, failed error) error {
 	if err := s.write(); err != nil {
 		return err
 	}
+	return s.send(s.status(phase, failed))
+}
+
+func (s *server) status(phase string, failed error) statusFrame {
 	w := s.world
 	st := Status{Phase: phase, Dir: s.dir, At: w.Now(), Digest: w.Digest().String()}
 	if phase != "running" {
@@ -264,6 +323,13 @@ func (s *server) report(phase string, failed error) error {
 	if failed != nil {
 		st.Error, st.Class = failed.Error(), class(failed)
 	}
+	return statusFrame{Status: st}
+}
+
+func (s *server) send(st statusFrame) error {
+	if s.copier.isCopy {
+		clone.DieAfter(2 * stuckAfter) // a session that is still there ends it sooner
+	}
 	payload, err := json.Marshal(st)
 	if err != nil {
 		return fmt.Errorf("encode status: %w", err)
@@ -272,8 +338,12 @@ func (s *server) report(phase string, failed error) error {
 	return s.enc.WriteStatus(payload)
 }
 
-// classTimeout is the class of errors of commands that waited too long, in virtual time.
-const classTimeout = "timeout"
+// Some classes of errors.
+const (
+	classTimeout = "timeout" // the command waited too long, in virtual time
+	classHost    = "host"    // see ErrHost
+	classBroken  = "broken"  // see ErrBroken
+)
 
 func class(err error) string {
 	switch {
@@ -284,9 +354,9 @@ func class(err error) string {
 	case errors.Is(err, ErrInterrupted):
 		return "interrupted"
 	case errors.As(err, new(cluster.HostError)):
-		return "host"
+		return classHost
 	}
-	return "broken"
+	return classBroken
 }
 
 func (s *server) stats() Stats {

@@ -8,5 +8,8 @@
 // goroutine runs at a time. The process can be paused while the user thinks. And if raft
 // panics, the session still has everything that happened before.
 //
+// [Resume] returns a session at an earlier moment of a run. With [Checkpoints], it starts from a
+// copy of the process, and repeats only the last part.
+//
 // The cluster itself is in package cluster.
 package engine

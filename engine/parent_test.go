@@ -38,7 +38,7 @@ func maybeParent() {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
-	fmt.Println(s.cmd.Process.Pid, s.Status().Dir)
+	fmt.Println(s.process.Pid, s.Status().Dir)
 	if does == parentRunning {
 		err = s.Do(grammar.Advance{Duration: grammar.DurationMax})
 	} else {

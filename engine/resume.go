@@ -18,13 +18,14 @@ var ErrDiverged = errors.New("the commands give another run")
 const triesMax = 3
 
 // Resume returns a new session at a journal's moment, with a timeline of its own. It fails with
-// ErrDiverged if the journal gives other events than before, and says where.
+// ErrDiverged if the journal gives other events than before, and says where. With checkpoints, it
+// starts at the newest one on the journal's way.
 func Resume(ctx context.Context, j *Journal, opt SessionOptions) (*Session, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	t, copied := replay.NewTimeline(), make(chan error, 1)
 	go func() { copied <- fill(ctx, t, j.past) }()
-	s, err := j.repeat(ctx, opt, nil)
+	s, err := j.reach(ctx, opt)
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +48,7 @@ func (s *Session) Reopen(ctx context.Context) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	next, err := j.repeat(ctx, s.opt, nil)
+	next, err := j.reach(ctx, s.opt)
 	if err != nil {
 		return nil, err
 	}
@@ -72,6 +73,9 @@ func (j *Journal) Rerun(ctx context.Context, opt SessionOptions) (results []erro
 // Tries returns how often the session's process had to start until it repeated its journal.
 func (s *Session) Tries() int { return s.tries }
 
+// Skipped returns how many events the session did not have to repeat, because it began at a checkpoint.
+func (s *Session) Skipped() int { return s.skipped }
+
 // fill copies a run into an empty timeline.
 func fill(ctx context.Context, t *replay.Timeline, past replay.View) error {
 	defer t.EndInstant()
@@ -93,8 +97,35 @@ func (s *Session) adopt(t *replay.Timeline) error {
 	return s.keep(rest)
 }
 
-// repeat returns a session whose debuggee has repeated the journal. It has no timeline yet. results
-// gets the result of each line, and may be nil.
+// reach returns a session at the journal's moment. It has no timeline yet.
+func (j *Journal) reach(ctx context.Context, opt SessionOptions) (*Session, error) {
+	opt.Out = nil
+	setup, err := opt.setup()
+	if err != nil {
+		return nil, err
+	}
+	for _, from := range j.shortcuts(opt.Checkpoints.list(), setup) {
+		s, err := j.tryFrom(ctx, from, opt)
+		switch {
+		case err == nil:
+			opt.Checkpoints.touch(from.checkpoint)
+			return s, nil
+		case ctx.Err() != nil:
+			return nil, ctx.Err()
+		case errors.Is(err, errNoCheckpoint):
+			continue
+		}
+		// If a new process fails too, it was not the checkpoint's fault.
+		if s, err = j.repeat(ctx, opt, nil); err == nil {
+			s.tries++
+			opt.Checkpoints.fail(from.checkpoint)
+		}
+		return s, err
+	}
+	return j.repeat(ctx, opt, nil)
+}
+
+// repeat is reach from the beginning. results gets the result of each line, and may be nil.
 func (j *Journal) repeat(ctx context.Context, opt SessionOptions, results []error) (s *Session, err error) {
 	opt.Out = nil
 	for try := 1; try <= triesMax; try++ {
@@ -109,31 +140,50 @@ func (j *Journal) repeat(ctx context.Context, opt SessionOptions, results []erro
 }
 
 func (j *Journal) try(ctx context.Context, opt SessionOptions, results []error) (*Session, error) {
-	again := &repetition{journal: j}
-	s, err := launch(j.Cluster, opt, again)
+	s, err := launch(j.Cluster, opt, &repetition{journal: j})
 	if err != nil {
 		return nil, err
 	}
+	return j.run(ctx, s, func() error { return runLines(s, j.Lines, results) })
+}
+
+// run calls lines, which must bring a new session to the journal's moment. It closes the session if
+// that fails, or if ctx ends.
+func (j *Journal) run(ctx context.Context, s *Session, lines func() error) (*Session, error) {
 	stop := context.AfterFunc(ctx, s.Kill)
-	for i := 0; i < len(j.Lines) && err == nil; i++ {
-		err = s.DoUntil(j.Lines[i].Command, j.Lines[i].End)
-		if results != nil {
-			results[i] = err
-		}
-		if errors.Is(err, ErrInterrupted) || errors.As(err, new(*CommandError)) {
-			err = nil // the events show whether it ended like this before
-		}
-	}
+	err := lines()
 	switch {
 	case !stop():
 		err = ctx.Err()
-	case err == nil && again.events < j.past.Events():
-		err = again.diverged()
+	case err == nil && s.again.events < j.past.Events():
+		err = s.again.diverged()
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
+}
+
+func runLines(s *Session, lines []Line, results []error) error {
+	for i, line := range lines {
+		err := s.DoUntil(line.Command, line.End)
+		if results != nil {
+			results[i] = err
+		}
+		if err := unexpected(err); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// unexpected returns nil for errors that only concern a command. The events show whether it ended like
+// this before.
+func unexpected(err error) error {
+	if errors.Is(err, ErrInterrupted) || errors.As(err, new(*CommandError)) {
+		return nil
+	}
+	return err
 }
 
 // repetition compares the events of a debuggee with those of an earlier run.

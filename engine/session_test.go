@@ -35,7 +35,7 @@ func start(t *testing.T, cluster string, opt SessionOptions) *Session {
 		if dir == "" || exists(dir) {
 			t.Errorf("the debuggee's folder %q was left behind", dir)
 		}
-		if s.cmd.ProcessState == nil {
+		if s.exit == nil {
 			t.Error("the debuggee was not waited for")
 		}
 	})

@@ -48,6 +48,14 @@ func (w *World) DoUntil(cmd grammar.Command, limit Moment) error {
 	return w.Do(cmd)
 }
 
+// MoveLimit gives the running DoUntil another limit. Call it from Options.Poll. Between commands, it
+// has no effect.
+func (w *World) MoveLimit(limit Moment) {
+	if w.limit != nil {
+		*w.limit = limit
+	}
+}
+
 func (w *World) do(cmd grammar.Command) error {
 	switch c := cmd.(type) {
 	case grammar.RunUntil:

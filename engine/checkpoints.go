@@ -1,0 +1,196 @@
+package engine
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"sync"
+	"time"
+
+	"raftscope/engine/clone"
+	"raftscope/engine/cluster"
+	"raftscope/sm"
+)
+
+const (
+	checkpointsMax = 16
+	// checkpointBytesMax bounds the memory and the folders of all checkpoints. Pages that they share
+	// count once for each, so they really use much less.
+	checkpointBytesMax = 1 << 30
+	// failuresMax is how many checkpoints may fail before all are turned off.
+	failuresMax = 3
+)
+
+// Checkpoints keeps paused copies of the cluster's process, so that Resume need not repeat a run from
+// its beginning. Sessions leave them as they run, and they outlive these sessions. It only does
+// something where package clone works. It may be used from any goroutine.
+type Checkpoints struct {
+	// Every is the least work between two checkpoints, as the time that it takes to repeat it. A busy
+	// cluster leaves fewer. Patience is how long a copy may be silent before Resume gives up on it.
+	// Only change them before the first use.
+	Every, Patience time.Duration
+
+	mu       sync.Mutex
+	all      []*checkpoint
+	clock    int // counts how often a checkpoint was added or used
+	failures int
+	off      bool
+	closed   bool
+	ending   sync.WaitGroup
+}
+
+// checkpoint is a paused copy. Its moment and digest say which runs it belongs to.
+type checkpoint struct {
+	copy   *clone.Copy
+	at     cluster.Moment
+	digest sm.Digest
+	inside bool // it is in the middle of a command
+	setup  setup
+	work   time.Duration
+	bytes  int64
+
+	// Guarded by Checkpoints.mu.
+	before  *checkpoint // the one before it in its run, or nil
+	used    int         // Checkpoints.clock when it was added or last used
+	dropped bool
+}
+
+// NewCheckpoints returns an empty set of checkpoints. The caller must close it.
+func NewCheckpoints() *Checkpoints {
+	return &Checkpoints{Every: 40 * time.Millisecond, Patience: 2 * time.Second, off: !clone.Supported}
+}
+
+// Close ends all checkpoints and removes their folders. Sessions continue, even those that began at a
+// checkpoint, but leave no new ones. It may be called more than once.
+func (cs *Checkpoints) Close() {
+	cs.mu.Lock()
+	cs.turnOff()
+	cs.closed = true
+	cs.mu.Unlock()
+	cs.ending.Wait()
+}
+
+// wanted reports whether sessions should leave checkpoints. cs may be nil.
+func (cs *Checkpoints) wanted() bool {
+	if cs == nil {
+		return false
+	}
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	return !cs.off
+}
+
+// list returns the checkpoints in the order of their events. cs may be nil.
+func (cs *Checkpoints) list() []*checkpoint {
+	if cs == nil {
+		return nil
+	}
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	return slices.SortedFunc(slices.Values(cs.all), func(a, b *checkpoint) int {
+		return cmp.Or(cmp.Compare(a.at.Events, b.at.Events), cmp.Compare(a.at.At, b.at.At))
+	})
+}
+
+// add keeps a new checkpoint, and drops others to stay within the bounds. If it returns false, the
+// caller must end the copy.
+func (cs *Checkpoints) add(c *checkpoint) bool {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	if cs.off || c.bytes > checkpointBytesMax {
+		return false
+	}
+	for _, old := range slices.Clone(cs.all) {
+		if old.copy.Gone() {
+			cs.drop(old, 0)
+		}
+	}
+	for len(cs.all) >= checkpointsMax || bytesOf(cs.all)+c.bytes > checkpointBytesMax {
+		cs.drop(leastUseful(cs.all, cs.clock), cs.Patience)
+	}
+	cs.clock++
+	c.used = cs.clock
+	cs.all = append(cs.all, c)
+	return true
+}
+
+// makeRoom drops half of the checkpoints after a new one could not be made. The disk is probably
+// getting full, and the running cluster needs it more.
+func (cs *Checkpoints) makeRoom() {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	for keep := len(cs.all) / 2; len(cs.all) > keep; {
+		cs.drop(leastUseful(cs.all, cs.clock), cs.Patience)
+	}
+}
+
+func bytesOf(all []*checkpoint) (sum int64) {
+	for _, c := range all {
+		sum += c.bytes
+	}
+	return sum
+}
+
+// leastUseful returns the checkpoint that saves the least work for its age. So the gaps grow with the
+// square root of the age: most steps back are short, but long ones stay fast too.
+func leastUseful(all []*checkpoint, now int) *checkpoint {
+	use := func(c *checkpoint) float64 {
+		for c.before != nil && c.before.dropped {
+			c.before = c.before.before
+		}
+		saves := c.work
+		if c.before != nil {
+			saves -= c.before.work
+		}
+		return float64(saves) / math.Sqrt(float64(1+now-c.used))
+	}
+	return slices.MinFunc(all, func(a, b *checkpoint) int { return cmp.Compare(use(a), use(b)) })
+}
+
+// touch notes that a checkpoint was useful.
+func (cs *Checkpoints) touch(c *checkpoint) {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	cs.clock++
+	c.used = cs.clock
+}
+
+// fail drops a checkpoint whose copy did not do what a new process did.
+func (cs *Checkpoints) fail(c *checkpoint) {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	cs.drop(c, 0)
+	if cs.failures++; cs.failures >= failuresMax {
+		cs.turnOff()
+	}
+}
+
+// discard kills a copy that is no checkpoint, and waits only if Close can no longer do that.
+func (cs *Checkpoints) discard(c *clone.Copy) {
+	cs.mu.Lock()
+	closed := cs.closed
+	if !closed {
+		cs.ending.Go(func() { c.End(0) })
+	}
+	cs.mu.Unlock()
+	if closed {
+		c.End(0)
+	}
+}
+
+func (cs *Checkpoints) turnOff() {
+	cs.off = true
+	for len(cs.all) > 0 {
+		cs.drop(cs.all[0], 0)
+	}
+}
+
+// drop ends a checkpoint in the background. With grace, it can still finish the copies that were ordered.
+func (cs *Checkpoints) drop(c *checkpoint, grace time.Duration) {
+	if c.dropped {
+		return
+	}
+	c.dropped = true
+	cs.all = slices.DeleteFunc(cs.all, func(other *checkpoint) bool { return other == c })
+	cs.ending.Go(func() { c.copy.End(grace) })
+}

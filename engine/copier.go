@@ -1,0 +1,132 @@
+package engine
+
+import (
+	"os"
+	"time"
+
+	"raftscope/engine/chance"
+	"raftscope/engine/clone"
+)
+
+// checkpointsEnv is Checkpoints.Every. With zero, the debuggee has no link and leaves no checkpoints.
+const checkpointsEnv = "RAFTSCOPE_CHECKPOINTS"
+
+// Work is an estimate of how long it takes to repeat a run. Unlike real time, it is the same in every
+// process that reaches a moment.
+const (
+	workPerEvent      = 8 * time.Microsecond
+	workPerCommand    = 100 * time.Microsecond
+	workPerNodeSecond = 300 * time.Microsecond // of virtual time, for heartbeats
+)
+
+// copier is the part of a debuggee that leaves checkpoints.
+type copier struct {
+	orders clone.Orders
+	every  time.Duration // the least work between two checkpoints; zero turns them off
+	pause  time.Duration // the work from the last checkpoint to the next, if the debuggee is never idle
+	last   time.Duration // the work up to the last checkpoint
+	idle   time.Duration // the real time since then in which it waited for commands
+	isCopy bool
+}
+
+func newCopier() *copier {
+	c := new(copier)
+	c.every, _ = time.ParseDuration(os.Getenv(checkpointsEnv))
+	c.plan(clone.Size{}, nil)
+	return c
+}
+
+// copyReport tells a session that its debuggee has taken the order for a checkpoint.
+type copyReport struct {
+	Failed bool          `json:"failed,omitempty"`
+	Events int           `json:"events"`
+	Work   time.Duration `json:"work"`
+	Inside bool          `json:"inside,omitempty"` // the copy is in the middle of a command
+	Bytes  int64         `json:"bytes"`
+}
+
+// due reports whether it is time for a checkpoint. Each one costs 10 to 30 ms, because the original
+// then copies every page that it writes. Only a busy cluster notices that, so idle time counts too.
+func (c *copier) due(work time.Duration) bool {
+	since := work - c.last
+	return c.every > 0 && since >= c.every && since+c.idle >= c.pause
+}
+
+// plan sets the pause after a checkpoint. It begins short, because users expect more of a short run.
+// It is longer if the process is large, or could not be copied.
+func (c *copier) plan(size clone.Size, failed error) {
+	const shortest, longest = 2, 8 // times every
+	const large = 64 << 20
+	const folderWeight = 8 // files are copied in full, but of memory only the pages that change
+	c.idle = 0
+	if failed != nil {
+		c.pause *= 2
+		return
+	}
+	pause := min(max(c.last, shortest*c.every), longest*c.every)
+	c.pause = time.Duration(float64(pause) * max(1, float64(size.Memory+folderWeight*size.Folder)/large))
+}
+
+func (s *server) work() time.Duration {
+	nodeSeconds := time.Duration(s.world.Now()).Seconds() * float64(s.nodes)
+	return time.Duration(s.taken)*workPerEvent + time.Duration(s.commands)*workPerCommand + time.Duration(nodeSeconds*float64(workPerNodeSecond))
+}
+
+// checkpoint leaves a checkpoint if one is due. It must be called between two instants. It returns
+// once in this process, and with resumed in each copy that a later session makes of the checkpoint.
+func (s *server) checkpoint(inside bool) (resumed bool, err error) {
+	c := s.copier
+	if !c.due(s.work()) {
+		return false, nil
+	}
+	order, err := c.orders.Next(false)
+	if err != nil {
+		return false, nil // the session is behind, or wants no more
+	}
+	c.last = s.work()
+	if err := s.write(); err != nil {
+		return false, err
+	}
+	isCopy, size, err := s.fork(order)
+	c.plan(size, err)
+	if isCopy {
+		return true, s.park()
+	}
+	st := s.status("running", nil)
+	st.Copy = &copyReport{Failed: err != nil, Events: s.taken, Work: c.last, Inside: inside, Bytes: size.Memory + size.Folder}
+	return false, s.send(st)
+}
+
+// park is the life of a checkpoint: it copies itself for each order. Each of these copies returns
+// from park, and continues the run for a new session.
+func (s *server) park() error {
+	for {
+		order, err := s.copier.orders.Next(true)
+		if err != nil {
+			return errInputEnded
+		}
+		if isCopy, _, _ := s.fork(order); !isCopy { // the session notices if that failed
+			continue
+		}
+		limit, err := parseLimit(order.Note)
+		if err != nil {
+			return err
+		}
+		s.world.MoveLimit(limit)
+		s.in.buf = nil
+		if err := s.begin(); err != nil {
+			return err
+		}
+		return s.report("running", nil)
+	}
+}
+
+func (s *server) fork(order *clone.Order) (isCopy bool, size clone.Size, err error) {
+	// Copying must not fill the runtime's caches, or raft would draw other random numbers.
+	chance.Quiet()
+	defer chance.Quiet()
+	if isCopy, size, err = order.Fork(); isCopy {
+		s.dir, s.copier.isCopy = order.Dir(), true
+	}
+	return isCopy, size, err
+}

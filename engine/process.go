@@ -1,0 +1,133 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"time"
+
+	"raftscope/engine/clone"
+	"raftscope/engine/datadir"
+)
+
+// setup is what a debuggee learns at its start. Its copies keep it.
+type setup struct {
+	base  string
+	pause time.Duration
+}
+
+func (opt SessionOptions) setup() (setup, error) {
+	base, err := filepath.Abs(opt.Base)
+	if err != nil {
+		return setup{}, fmt.Errorf("find the folder %s: %w", opt.Base, err)
+	}
+	return setup{base, opt.Pause}, nil
+}
+
+// startProgram gives a new session a new process as its debuggee.
+func (s *Session) startProgram() error {
+	self, err := os.Executable()
+	if err != nil {
+		return fmt.Errorf("find the program raftscope: %w", err)
+	}
+	cmd := exec.Command(self)
+	dir := datadir.NewName()
+	var every time.Duration
+	if s.opt.Checkpoints.wanted() {
+		if link, far, err := clone.NewLink(); err == nil { // the session also works without
+			defer far.Close()
+			s.trail.link, cmd.ExtraFiles, every = link, []*os.File{far}, s.opt.Checkpoints.Every
+		}
+	}
+	cmd.Env = append(os.Environ(), debuggeeEnv+"=1", dirEnv+"="+string(dir), baseEnv+"="+s.setup.base,
+		pauseEnv+"="+s.setup.pause.String(), checkpointsEnv+"="+every.String(),
+		// Reproducible runs need all of these: one goroutine at a time, no preemption, and garbage
+		// collection only when the debuggee asks for it. Raft seeds math/rand from the operating
+		// system (util.go). With randseednop=1, Go's default, that has no effect, and math/rand
+		// uses the runtime's generator.
+		"GOMAXPROCS=1", "GODEBUG=randseednop=1,asyncpreemptoff=1", "GOGC=off", "GOMEMLIMIT=off", "GOTRACEBACK=all")
+	cmd.Stderr = &s.stderr
+	if s.in, err = cmd.StdinPipe(); err != nil {
+		return fmt.Errorf("make a pipe to the cluster's process: %w", err)
+	}
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		return fmt.Errorf("make a pipe from the cluster's process: %w", err)
+	}
+	ended := make(chan struct{})
+	if err := startChild(cmd, ended); err != nil {
+		return fmt.Errorf("start the cluster's process: %w", err)
+	}
+	go receive(out, s.frames)
+	s.process, s.dir = cmd.Process, dir.Of(cmd.Process.Pid)
+	s.reap = func() *os.ProcessState {
+		cmd.Wait()
+		close(ended)
+		return cmd.ProcessState
+	}
+	return nil
+}
+
+// errNoCheckpoint: the checkpoint has ended since it was found.
+var errNoCheckpoint = errors.New("the checkpoint is gone")
+
+// startCopy gives a new session a copy of a checkpoint as its debuggee.
+func (s *Session) startCopy(ctx context.Context, from *checkpoint, limit string) error {
+	near, far, err := stdioPipes()
+	if err != nil {
+		return err
+	}
+	c, err := from.copy.Link.Order(datadir.NextTo(from.copy.Dir()), limit, far...)
+	closeFiles(far)
+	if err != nil {
+		closeFiles(near)
+		return fmt.Errorf("%w: %w", errNoCheckpoint, err)
+	}
+	ctx, cancel := context.WithTimeout(ctx, s.opt.Checkpoints.Patience)
+	defer cancel()
+	if s.process, err = c.Process(ctx); err != nil {
+		closeFiles(near)
+		s.opt.Checkpoints.discard(c)
+		return err
+	}
+	in, out, stderr := near[0], near[1], near[2]
+	said := make(chan struct{})
+	go func() {
+		defer close(said)
+		io.Copy(&s.stderr, stderr)
+	}()
+	go receive(out, s.frames)
+	s.in, s.dir, s.trail.link = in, c.Dir(), c.Link
+	s.reap = func() *os.ProcessState {
+		<-said
+		closeFiles(near)
+		return c.Wait()
+	}
+	return nil
+}
+
+// stdioPipes returns both ends of the standard input, output and error of a process.
+func stdioPipes() (near, far []*os.File, err error) {
+	for i := range 3 {
+		ours, theirs, err := os.Pipe()
+		if err != nil {
+			closeFiles(append(near, far...))
+			return nil, nil, fmt.Errorf("make a pipe to the cluster's process: %w", err)
+		}
+		if i == 0 {
+			ours, theirs = theirs, ours
+		}
+		near, far = append(near, ours), append(far, theirs)
+	}
+	return near, far, nil
+}
+
+func closeFiles(files []*os.File) {
+	for _, f := range files {
+		f.Close()
+	}
+}

@@ -1,0 +1,64 @@
+package engine
+
+import (
+	"context"
+	"slices"
+	"sort"
+
+	"raftscope/sm"
+)
+
+// shortcut is a checkpoint on the way of a journal.
+type shortcut struct {
+	*checkpoint
+	line int // the last one that the checkpoint has begun
+}
+
+// shortcuts returns the checkpoints on the journal's way, the newest first. all must be in the order of
+// their events.
+func (j *Journal) shortcuts(all []*checkpoint, with setup) (found []shortcut) {
+	var digest sm.Digest
+	events := 0
+	for _, c := range all {
+		line := sort.Search(len(j.Lines), func(i int) bool { return j.Lines[i].Start.Events >= c.at.Events }) - 1
+		if line < 0 || c.setup != with {
+			continue
+		}
+		// A command that has ended cannot run longer, as it may have done in another branch.
+		end := j.Lines[line].End
+		if c.at != end && (!c.inside || c.at.Events > end.Events || c.at.At > end.At) {
+			continue
+		}
+		for ; events < c.at.Events; events++ {
+			e := j.past.Timeline().Event(events)
+			digest.Add(&e)
+		}
+		if digest == c.digest {
+			found = append(found, shortcut{c, line})
+		}
+	}
+	slices.Reverse(found)
+	return found
+}
+
+// tryFrom is try on a copy of a checkpoint.
+func (j *Journal) tryFrom(ctx context.Context, from shortcut, opt SessionOptions) (*Session, error) {
+	s, err := newSession(opt, &repetition{journal: j, events: from.at.Events})
+	if err != nil {
+		return nil, err
+	}
+	s.digest, s.skipped, s.trail.last = from.digest, from.at.Events, from.checkpoint
+	if err := s.startCopy(ctx, from.checkpoint, formatLimit(j.Lines[from.line].End)); err != nil {
+		return nil, err
+	}
+	j.reached.Store(int64(from.at.At))
+	stuck := s.opt.stuck
+	s.opt.stuck = min(stuck, opt.Checkpoints.Patience+opt.Pause)
+	defer func() { s.opt.stuck = stuck }()
+	return j.run(ctx, s, func() error {
+		if err := unexpected(s.wait()); err != nil { // for the rest of the checkpoint's own line
+			return err
+		}
+		return runLines(s, j.Lines[from.line+1:], nil)
+	})
+}

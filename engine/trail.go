@@ -1,0 +1,50 @@
+package engine
+
+import (
+	"context"
+
+	"raftscope/engine/clone"
+	"raftscope/engine/cluster"
+	"raftscope/engine/datadir"
+)
+
+// trail is a session's part in leaving checkpoints. The debuggee decides when one is due, but it
+// needs an order. So the session always keeps one order open, and owns that copy until it is reported.
+type trail struct {
+	link *clone.Link // nil if the session leaves no checkpoints
+	open *clone.Copy // may be nil
+	last *checkpoint // the newest one of this run; may be nil
+}
+
+// extendTrail is called for each status. report may be nil.
+func (s *Session) extendTrail(report *copyReport) {
+	t, cs := &s.trail, s.opt.Checkpoints
+	if report != nil && t.open != nil {
+		c := &checkpoint{
+			copy: t.open, at: cluster.Moment{At: s.status.At, Events: report.Events}, digest: s.digest, inside: report.Inside,
+			setup: s.setup, work: report.Work, bytes: report.Bytes, before: t.last,
+		}
+		t.open = nil
+		if _, err := c.copy.Process(context.Background()); err == nil && !report.Failed && cs.add(c) {
+			t.last = c
+		} else {
+			cs.discard(c.copy)
+		}
+		if report.Failed {
+			cs.makeRoom()
+		}
+	}
+	if t.link != nil && t.open == nil && cs.wanted() {
+		t.open, _ = t.link.Order(datadir.NextTo(s.dir), "") // the next status tries again
+	}
+}
+
+// close must be called after the debuggee has exited, which drops an order that it has not taken.
+func (t *trail) close() {
+	if t.link != nil {
+		t.link.Close()
+	}
+	if t.open != nil {
+		t.open.End(0)
+	}
+}
