@@ -3,17 +3,22 @@ package engine
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"os/signal"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/engine/grammar"
+	"raftscope/sm"
 )
 
 // parentEnv turns the test binary into a process with one session, which tests then kill in
@@ -24,6 +29,7 @@ const parentEnv = "RAFTSCOPE_TEST_PARENT"
 const (
 	parentIdle    = "idle"    // the debuggee waits for a command
 	parentRunning = "running" // the debuggee runs a command
+	parentJumping = "jumping" // it goes back and acts, again and again, with checkpoints
 )
 
 // maybeParent runs the parent if parentEnv is set. It exits when its standard input ends.
@@ -33,15 +39,23 @@ func maybeParent() {
 		return
 	}
 	os.Unsetenv(parentEnv) // not for the debuggee
-	s, err := Start(grammar.DefaultCluster(), SessionOptions{})
+	var opt SessionOptions
+	if does == parentJumping {
+		opt.Checkpoints = NewCheckpoints()
+		opt.Checkpoints.Every = time.Millisecond
+	}
+	s, err := Start(grammar.DefaultCluster(), opt)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 	fmt.Println(s.process.Pid, s.Status().Dir)
-	if does == parentRunning {
+	switch does {
+	case parentRunning:
 		err = s.Do(grammar.Advance{Duration: grammar.DurationMax})
-	} else {
+	case parentJumping:
+		err = jumpAround(s, opt)
+	default:
 		_, err = io.Copy(io.Discard, os.Stdin)
 	}
 	if err := errors.Join(err, s.Close()); err != nil {
@@ -49,6 +63,54 @@ func maybeParent() {
 		os.Exit(1)
 	}
 	os.Exit(0)
+}
+
+// jumpAround goes back and acts until standard input ends. Then it closes everything, and fails if the
+// process still has a child. Other errors are expected, because tests kill its children.
+func jumpAround(s *Session, opt SessionOptions) error {
+	ctx, cancel := context.WithCancel(context.Background())
+	go func() {
+		defer cancel()
+		io.Copy(io.Discard, os.Stdin)
+	}()
+	for ctx.Err() == nil {
+		s.DoContext(ctx, grammar.Advance{Duration: 20 * time.Second})
+		now := sm.Time(rand.Int64N(1 + min(int64(s.Now()), int64(time.Minute))))
+		at := s.Timeline().AtTime(now).Later(now)
+		if s.Death() != nil {
+			at = s.Timeline().At(at.Events() / 2) // before the event about its death
+		}
+		j, err := JournalOf(at)
+		if err != nil {
+			return err
+		}
+		if next, err := Resume(ctx, j, opt); err == nil {
+			s.Close()
+			s = next
+		}
+	}
+	err := s.Close()
+	opt.Checkpoints.Close()
+	if left := childrenOf(os.Getpid()); len(left) > 0 {
+		return fmt.Errorf("the children %v are left", left)
+	}
+	return err
+}
+
+// childrenOf returns the children of a process on Linux, including zombies.
+func childrenOf(pid int) (children []int) {
+	stats, _ := filepath.Glob("/proc/[0-9]*/stat")
+	for _, path := range stats {
+		text, _ := os.ReadFile(path)
+		var state string
+		var child, parent int
+		fmt.Sscan(string(text), &child)
+		fmt.Sscan(string(text[bytes.LastIndexByte(text, ')')+1:]), &state, &parent)
+		if parent == pid {
+			children = append(children, child)
+		}
+	}
+	return children
 }
 
 // parent is such a process, as the test sees it.

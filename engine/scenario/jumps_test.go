@@ -2,11 +2,14 @@ package scenario
 
 import (
 	"context"
+	"encoding/json"
 	"flag"
 	"fmt"
 	"io"
+	"runtime"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/engine"
 	"raftscope/engine/grammar"
@@ -19,17 +22,21 @@ import (
 var jumps = flag.Int("jumps", 4, "how many jumps back TestJumpsBack makes in each story")
 
 // TestJumpsBack resumes random stories at random moments. Each jump must reach the digest of that
-// moment. Every fourth one acts there, and the later jumps start from that branch.
+// moment. Every fourth one acts there, and the later jumps start from that branch. Each jump
+// is made twice: from the beginning, and with checkpoints. The story continues on the second one.
 func TestJumpsBack(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
-	all, retries := 0, 0
+	all, retries, copies := 0, 0, 0
 	for n := range *stories {
 		seed := uint64(*firstStory + 200_000 + n)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			c, cluster := newCommander(seed)
-			s, err := engine.Start(enginetest.Cluster(t, cluster), engine.SessionOptions{})
+			opt := engine.SessionOptions{Checkpoints: engine.NewCheckpoints()}
+			defer opt.Checkpoints.Close()
+			opt.Checkpoints.Every, opt.Checkpoints.Patience = 2*time.Millisecond, time.Minute
+			s, err := engine.Start(enginetest.Cluster(t, cluster), opt)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -37,11 +44,18 @@ func TestJumpsBack(t *testing.T) {
 			for i := range *jumps {
 				at := run.Timeline().At(c.rnd.IntN(run.Events() + 1))
 				if c.rnd.IntN(4) == 0 { // between two events
-					time := sm.Time(c.rnd.Int64N(int64(run.Now()) + 1))
-					at = run.Timeline().AtTime(time).Later(time)
+					now := sm.Time(c.rnd.Int64N(int64(run.Now()) + 1))
+					at = run.Timeline().AtTime(now).Later(now)
 				}
-				s := jump(t, at)
-				all, retries = all+1, retries+s.Tries()-1
+				plain, s := jump(t, at, engine.SessionOptions{}), jump(t, at, opt)
+				plain.Close()
+				if got, want := stateOf(s), stateOf(plain); got != want {
+					t.Errorf("after %d events, a copy has %s, expected %s", at.Events(), got, want)
+				}
+				all, retries = all+1, retries+plain.Tries()+s.Tries()-2
+				if s.Skipped() > 0 {
+					copies++
+				}
 				if i%4 == 1 && s.Timeline().Events() > run.Events()/2 {
 					run = act(t, s, c.story(commandsPerStory/4))
 				}
@@ -49,7 +63,17 @@ func TestJumpsBack(t *testing.T) {
 			}
 		})
 	}
-	t.Logf("%d jumps, %d retries", all, retries)
+	t.Logf("%d jumps, %d retries, %d from a checkpoint", all, retries, copies)
+	if runtime.GOOS == "linux" && runtime.GOARCH == "amd64" && (copies < all/2 || retries > 1+all/20) {
+		t.Errorf("only %d of %d jumps began at a checkpoint, with %d retries. For a new Go release, see package clone", copies, all, retries)
+	}
+}
+
+// stateOf returns what a session knows apart from its events.
+func stateOf(s *engine.Session) string {
+	st := s.Status()
+	text, _ := json.Marshal([]any{st.Rules, st.Breaks, st.Stop, st.Stats.Counts})
+	return string(text)
 }
 
 // act runs commands and closes the session. It returns the run.
@@ -65,13 +89,13 @@ func act(t *testing.T, s *engine.Session, lines []string) replay.View {
 }
 
 // jump resumes a run, and checks where the session stands.
-func jump(t *testing.T, at replay.View) *engine.Session {
+func jump(t *testing.T, at replay.View, opt engine.SessionOptions) *engine.Session {
 	t.Helper()
 	j, err := engine.JournalOf(at)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := engine.Resume(t.Context(), j, engine.SessionOptions{})
+	s, err := engine.Resume(t.Context(), j, opt)
 	if err != nil {
 		t.Fatalf("after %d events: %v", at.Events(), err)
 	}

@@ -1,0 +1,339 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"raftscope/engine/clone"
+	"raftscope/engine/datadir"
+	"raftscope/engine/grammar"
+	"raftscope/engine/nodedir"
+	"raftscope/replay"
+)
+
+var kills = flag.Int("kills", 3, "how often TestKilledAtRandom kills a parent, and the children of one")
+
+// privateData gives a test a folder for its processes. At the end, it must be empty.
+func privateData(t *testing.T) (dir string) {
+	t.Helper()
+	if !clone.Supported {
+		t.Skip("this build does not copy processes") // TestJumpsBack fails if it should
+	}
+	dir, err := os.MkdirTemp(datadir.Base(), "checkpoints with a space ")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv(datadir.Env, dir)
+	t.Cleanup(func() {
+		if left, _ := os.ReadDir(dir); len(left) > 0 {
+			t.Errorf("folders are left: %v", left)
+		}
+		os.RemoveAll(dir)
+	})
+	return dir
+}
+
+// withCheckpoints returns options for frequent checkpoints. At the end, no process may be left.
+func withCheckpoints(t *testing.T) SessionOptions {
+	t.Helper()
+	privateData(t)
+	cs := NewCheckpoints()
+	cs.Every, cs.Patience = time.Millisecond, time.Minute
+	t.Cleanup(func() {
+		cs.Close()
+		cs.Close()
+		if left := childrenOf(os.Getpid()); len(left) > 0 {
+			t.Errorf("processes are left: %v", left)
+		}
+	})
+	return SessionOptions{Checkpoints: cs}
+}
+
+// quietRun returns a run with a write and several checkpoints after it. Its session is closed.
+func quietRun(t *testing.T, opt SessionOptions) replay.View {
+	t.Helper()
+	s := beforeDeath(t, opt)
+	for i := 0; len(opt.Checkpoints.list()) <= failuresMax; i++ {
+		if do(t, s, "advance 10s"); i > 1000 {
+			t.Fatal("the session leaves no checkpoints")
+		}
+	}
+	s.Close()
+	return s.Timeline().View().Later(s.Now())
+}
+
+// goBack resumes a run, and closes the session at the end of the test.
+func goBack(t *testing.T, at replay.View, opt SessionOptions) *Session {
+	t.Helper()
+	j, err := JournalOf(at)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := Resume(t.Context(), j, opt)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.Close() })
+	if s.Now() != at.Now() || s.Timeline().Events() != j.Past().Events() || s.Digest().String() != s.Status().Digest {
+		t.Fatalf("got %d events at %d, expected %d at %d", s.Timeline().Events(), s.Now(), j.Past().Events(), at.Now())
+	}
+	return s
+}
+
+// onCopy is goBack for a session that must begin at a checkpoint.
+func onCopy(t *testing.T, at replay.View, opt SessionOptions) *Session {
+	t.Helper()
+	s := goBack(t, at, opt)
+	if s.Skipped() == 0 || s.Tries() != 1 {
+		t.Fatalf("skipped %d events in %d tries, expected a checkpoint at the first", s.Skipped(), s.Tries())
+	}
+	return s
+}
+
+func signalCheckpoints(t *testing.T, sig os.Signal, all ...*checkpoint) {
+	for _, c := range all {
+		p, _ := c.copy.Process(t.Context())
+		p.Signal(sig)
+	}
+}
+
+// A copy from the middle of a command has the same future as a process that was never copied.
+func TestCopyContinues(t *testing.T) {
+	const cluster = "cluster seed=3 SnapshotThreshold=50 SnapshotInterval=500ms TrailingLogs=10"
+	const before = "run until leader ; client rate=100 ; advance 2s"
+	const after = "crash n2 ; advance 1s ; restart n2 ; snapshot leader wait ; client stop ; advance 100s ; run until states equal"
+	opt := withCheckpoints(t)
+	plain, first := start(t, cluster, SessionOptions{}), start(t, cluster, opt)
+	do(t, plain, before)
+	do(t, first, before)
+	if first.Digest() != plain.Digest() {
+		t.Fatal("checkpoints have changed the run")
+	}
+	middle := first.Now()
+	do(t, first, "advance 1s") // its files change, and then they are removed
+	first.Close()
+	s := onCopy(t, first.Timeline().At(plain.Timeline().Events()).Later(middle), opt)
+	do(t, plain, after)
+	do(t, s, after)
+	if s.Digest() != plain.Digest() {
+		t.Error("the copy has another future")
+	}
+	if got, want := s.Status().Stats.Files, plain.Status().Stats.Files+1; got != want { // and the link
+		t.Errorf("the copy has %d open files, expected %d", got, want)
+	}
+	s.Close()
+	next, err := s.Reopen(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer next.Close()
+	if next.Skipped() <= s.Skipped() {
+		t.Errorf("Reopen skipped %d events, expected a checkpoint that the copy has left", next.Skipped())
+	}
+	if n := len(opt.Checkpoints.list()); n > checkpointsMax {
+		t.Errorf("%d checkpoints, expected at most %d", n, checkpointsMax)
+	}
+}
+
+func TestCopyIsOrdinary(t *testing.T) {
+	// Cases share no checkpoints, because some damage their files.
+	newCopy := func(t *testing.T) *Session {
+		opt := withCheckpoints(t)
+		return onCopy(t, quietRun(t, opt), opt)
+	}
+	t.Run("interrupt and kill", func(t *testing.T) {
+		s := newCopy(t)
+		time.AfterFunc(20*time.Millisecond, s.Interrupt)
+		if err := fails(t, s, "advance 24h"); !errors.Is(err, ErrInterrupted) {
+			t.Errorf("got %v, expected an interrupt", err)
+		}
+		time.AfterFunc(20*time.Millisecond, s.Kill)
+		dead(t, s, fails(t, s, "advance 24h"), "signal: killed")
+	})
+	t.Run("fault", func(t *testing.T) {
+		s := newCopy(t)
+		if err := os.Truncate(filepath.Join(s.Status().Dir, "n1", nodedir.Database), 0); err != nil {
+			t.Fatal(err)
+		}
+		dead(t, s, fails(t, s, "write leader set x 2 wait"), "fatal error: fault")
+		if !strings.Contains(s.Death().Stacks, "bbolt") {
+			t.Errorf("the stacks do not show where: %s", s.Death().Stacks)
+		}
+	})
+	t.Run("stuck", func(t *testing.T) {
+		s := newCopy(t)
+		s.opt.stuck = 50 * time.Millisecond
+		s.process.Signal(syscall.SIGSTOP)
+		if err := fails(t, s, "advance 24h"); !errors.Is(err, ErrStuck) || !strings.Contains(s.Death().Stacks, "hashicorp/raft") {
+			t.Errorf("got %v with the stacks %q, expected %v with those of raft", err, s.Death().Stacks, ErrStuck)
+		}
+	})
+	t.Run("locks", func(t *testing.T) {
+		s := newCopy(t)
+		start(t, "cluster nodes=1", SessionOptions{}) // it removes all folders without a lock
+		if db, err := nodedir.Open(filepath.Join(s.Status().Dir, "n1")); err == nil {
+			db.Close()
+			t.Error("the database is not locked")
+		}
+		onCopy(t, s.Timeline().View().Later(s.Now()), s.opt)
+		s.opt.Checkpoints.Close()
+		do(t, s, "crash n1 ; advance 1s ; restart n1 ; run until leader ; write n1 set x 2 wait")
+	})
+}
+
+func TestCheckpointsFail(t *testing.T) {
+	for name, spoil := range map[string]func(*testing.T, *Checkpoints, replay.View){
+		"silent": func(t *testing.T, cs *Checkpoints, _ replay.View) {
+			cs.Patience = 20 * time.Millisecond
+			signalCheckpoints(t, syscall.SIGSTOP, cs.list()...)
+		},
+		"other events": func(t *testing.T, cs *Checkpoints, run replay.View) {
+			first := goBack(t, run.Timeline().At(10), SessionOptions{})
+			for _, c := range cs.list() { // they claim an earlier moment
+				c.at.Events, c.at.At, c.digest, c.inside = first.Timeline().Events(), first.Now(), first.Digest(), true
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			opt := withCheckpoints(t)
+			run, cs := quietRun(t, opt), opt.Checkpoints
+			cs.Every = time.Hour // no new ones
+			spoil(t, cs, run)
+			for range failuresMax {
+				if s := goBack(t, run, opt); s.Skipped() > 0 || s.Tries() != 2 {
+					t.Errorf("skipped %d events in %d tries, expected none in 2", s.Skipped(), s.Tries())
+				}
+			}
+			if cs.wanted() || len(cs.list()) > 0 {
+				t.Errorf("checkpoints are still on after %d failures", failuresMax)
+			}
+		})
+	}
+}
+
+func TestKilledCheckpoint(t *testing.T) {
+	opt := withCheckpoints(t)
+	run := quietRun(t, opt)
+	newest := slices.MaxFunc(opt.Checkpoints.list(), func(a, b *checkpoint) int { return int(a.work - b.work) })
+	signalCheckpoints(t, syscall.SIGKILL, newest)
+	newest.copy.Wait()
+	onCopy(t, run, opt)
+}
+
+func TestCheckpointMemoryIsBounded(t *testing.T) {
+	opt := withCheckpoints(t)
+	s := onCopy(t, quietRun(t, opt), opt)
+	for _, c := range opt.Checkpoints.list() {
+		c.bytes = checkpointBytesMax / 2
+	}
+	for last := s.trail.last; s.trail.last == last; {
+		do(t, s, "advance 10s")
+	}
+	if got := bytesOf(opt.Checkpoints.list()); got > checkpointBytesMax {
+		t.Errorf("the checkpoints have %d bytes, expected at most %d", got, checkpointBytesMax)
+	}
+}
+
+// One session adds and drops checkpoints while others start from them.
+func TestCheckpointsAreShared(t *testing.T) {
+	opt := withCheckpoints(t)
+	run := quietRun(t, opt)
+	live, advance := onCopy(t, run, opt), make(chan error)
+	go func() { advance <- live.Do(grammar.Advance{Duration: grammar.DurationMax}) }()
+	for range 10 {
+		s := goBack(t, run, opt)
+		s.Close()
+		if s.Tries() != 1 {
+			t.Errorf("%d tries, expected 1", s.Tries())
+		}
+	}
+	opt.Checkpoints.Close()
+	live.Interrupt()
+	if err := <-advance; !errors.Is(err, ErrInterrupted) {
+		t.Errorf("got %v, expected an interrupt", err)
+	}
+}
+
+func TestResumeFromCheckpointIsCanceled(t *testing.T) {
+	opt := withCheckpoints(t)
+	j, err := JournalOf(quietRun(t, opt))
+	if err != nil {
+		t.Fatal(err)
+	}
+	signalCheckpoints(t, syscall.SIGSTOP, opt.Checkpoints.list()...)
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
+	defer cancel()
+	if _, err := Resume(ctx, j, opt); !errors.Is(err, context.DeadlineExceeded) || opt.Checkpoints.failures > 0 {
+		t.Errorf("got %v and %d failures, expected the context's error and none", err, opt.Checkpoints.failures)
+	}
+}
+
+// If a folder cannot be copied, as on a full disk, the run continues and checkpoints make room.
+func TestFolderCannotBeCopied(t *testing.T) {
+	opt := withCheckpoints(t)
+	s := onCopy(t, quietRun(t, opt), opt)
+	if err := os.Symlink("nowhere", filepath.Join(s.Status().Dir, "broken")); err != nil {
+		t.Fatal(err)
+	}
+	for i, before := 0, len(opt.Checkpoints.list()); len(opt.Checkpoints.list()) > before/2; i++ {
+		if do(t, s, "advance 10s"); i > 1000 {
+			t.Fatal("no checkpoints were dropped")
+		}
+	}
+	do(t, s, "write leader set x 2 wait")
+}
+
+func TestKilledAtRandom(t *testing.T) {
+	pause := func() { time.Sleep(rand.N(150 * time.Millisecond)) }
+	t.Run("the parent", func(t *testing.T) {
+		dir := privateData(t)
+		for range *kills {
+			p := startParent(t, parentJumping)
+			pause()
+			pause()
+			p.cmd.Process.Kill()
+			p.cmd.Wait()
+			eventually(t, "all its processes end", func() bool { return len(processesIn(dir)) == 0 })
+		}
+	})
+	t.Run("its children", func(t *testing.T) {
+		privateData(t)
+		for range *kills {
+			p := startParent(t, parentJumping)
+			for range 4 {
+				pause()
+				children := childrenOf(p.cmd.Process.Pid)
+				for i, pid := range children {
+					if i >= len(children)-2 && rand.IntN(2) == 0 || rand.IntN(4) == 0 { // the newest are the busiest
+						syscall.Kill(pid, syscall.SIGKILL)
+					}
+				}
+			}
+			p.in.Close()
+			if err := p.cmd.Wait(); err != nil {
+				t.Error(err)
+			}
+		}
+	})
+}
+
+// processesIn returns the living processes that keep their files in dir.
+func processesIn(dir string) (found []string) {
+	all, _ := filepath.Glob("/proc/[0-9]*/environ")
+	for _, path := range all {
+		if env, _ := os.ReadFile(path); strings.Contains(string(env), fmt.Sprintf("%s=%s\x00", datadir.Env, dir)) {
+			found = append(found, path)
+		}
+	}
+	return found
+}
