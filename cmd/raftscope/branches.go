@@ -34,7 +34,7 @@ type branches struct {
 // newBranches returns an empty set. Relative paths of commands begin at base.
 func newBranches(base string, seed uint64, record recordFlags, from origin) *branches {
 	b := &branches{record: record, seed: seed, origin: from}
-	b.ahead.Options = engine.SessionOptions{Base: base}
+	b.ahead.Options = engine.SessionOptions{Base: base, Checkpoints: engine.NewCheckpoints()}
 	return b
 }
 
@@ -138,6 +138,7 @@ func (b *branches) close() error {
 	b.mu.Unlock()
 	b.ahead.Close()
 	b.stopping.Wait()
+	b.ahead.Options.Checkpoints.Close()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.broken

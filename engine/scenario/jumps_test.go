@@ -6,12 +6,12 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
 
 	"raftscope/engine"
+	"raftscope/engine/clone"
 	"raftscope/engine/grammar"
 	"raftscope/internal/enginetest"
 	"raftscope/internal/race"
@@ -64,8 +64,8 @@ func TestJumpsBack(t *testing.T) {
 		})
 	}
 	t.Logf("%d jumps, %d retries, %d from a checkpoint", all, retries, copies)
-	if runtime.GOOS == "linux" && runtime.GOARCH == "amd64" && (copies < all/2 || retries > 1+all/20) {
-		t.Errorf("only %d of %d jumps began at a checkpoint, with %d retries. For a new Go release, see package clone", copies, all, retries)
+	if clone.Supported && (copies < all/2 || retries > 1+all/20) {
+		t.Errorf("only %d of %d jumps began at a checkpoint, with %d retries", copies, all, retries)
 	}
 }
 
