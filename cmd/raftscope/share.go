@@ -30,7 +30,7 @@ func newShare(s streams) *cobra.Command {
 		Args: arguments(1, 1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return cleanly(c, s, func() error {
-				r, err := readRecording(c.Context(), args[0], at, s.err)
+				r, err := readCluster(c.Context(), args[0], at, s.err)
 				if err != nil {
 					return err
 				}
