@@ -70,6 +70,10 @@ func unexplained() *regexp.Regexp {
 	return regexp.MustCompile(`\b(` + strings.Join(words, "|") + `|PENDING)\b|state-\d|  |; ;|\(\)|%!`)
 }
 
+// emptyClause matches punctuation or a space where words are missing: "entry 3: ; the client". A
+// comma alone is allowed, because the values of random clients end with one.
+var emptyClause = regexp.MustCompile(`^[ :;,]|[:;(] *[:;,)]|, +[:;,)]|[:;,] \.( |$)|[ :;]$`)
+
 // checkSentences checks that each visible instant has a readable sentence that is not too long.
 func checkSentences(t *testing.T, tl *replay.Timeline) {
 	t.Helper()
@@ -87,6 +91,8 @@ func checkSentences(t *testing.T, tl *replay.Timeline) {
 				t.Errorf("%s: nothing is told of %s", at, tl.Describe(part.From, false))
 			case bad.MatchString(text) && !breaksCatalogue(tl, part):
 				t.Errorf("%s: %q in %q", at, bad.FindString(text), text)
+			case emptyClause.MatchString(text):
+				t.Errorf("%s: an empty clause at %q in %q", at, emptyClause.FindString(text), text)
 			case len(text) > tooLong:
 				t.Errorf("%s: %d characters in %q", at, len(text), text)
 			}

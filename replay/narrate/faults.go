@@ -197,10 +197,10 @@ func (c *change) isFaultDescribed(answer bool) bool {
 }
 
 func diskFault(f fault, by string, node string) string {
-	switch {
-	case f.Verb == catalog.FaultCrashes && f.How == catalog.BeforeDone:
+	switch crash := f.Verb == catalog.FaultCrashes || f.Verb == catalog.FaultCrashed; {
+	case crash && f.How == catalog.BeforeDone:
 		return by + " will have " + node + " crash before that is done"
-	case f.Verb == catalog.FaultCrashes:
+	case crash:
 		return by + " will have " + node + " crash when that is done"
 	case f.How == catalog.SinceFull:
 		return "that will fail, since the disk is full"
@@ -235,8 +235,12 @@ func (s *scene) describeFaults(iv intervention) {
 			s.say(rankUser, what, " is held until a later one overtakes it")
 		case catalog.FaultHeld:
 			s.say(rankUser, s.holdText(iv))
+		case catalog.FaultCrashes, catalog.FaultCrashed:
+			if !iv.c.abandoned { // otherwise the clause on the crash covers it
+				s.say(rankUser, what, ": ", diskFault(f, orUser(f.By), iv.c.node))
+			}
 		default:
-			s.say(rankUser, what, ": ", f.text)
+			s.say(rankUser, what, colon(f.text))
 		}
 	}
 }

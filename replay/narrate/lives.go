@@ -203,11 +203,29 @@ func (s *scene) crashAt(c *change) string {
 		if !ok || d.Verb != catalog.FaultCrashes && d.Verb != catalog.FaultCrashed {
 			continue
 		}
-		what := s.diskDoing(o.m)
 		if d.How == catalog.BeforeDone {
-			return " right before its disk is done with " + what + ": nothing of that will be there when it starts again"
+			return " right before its disk is done with " + s.diskDoing(o.m) + afterRestart(o, false)
 		}
-		return " right after its disk is done with " + what + ": that will be there when it starts again, although it never reported it"
+		for _, state := range []string{catalog.Truncated, catalog.Compacted, catalog.Overwritten} {
+			s.mark(catalog.Entry, c.node, state)
+		}
+		return " right after its disk is done with " + s.diskDoing(o.m) + afterRestart(o, true)
 	}
 	return ""
+}
+
+// afterRestart says what a node will find of the disk operation at which it crashed.
+func afterRestart(op *change, done bool) string {
+	first, last, _ := op.m.Range()
+	switch removes := op.kind == catalog.Truncate || op.kind == catalog.Compact; {
+	case op.kind == catalog.Restore: // it only reads
+		return ""
+	case removes && done:
+		return ": its log no longer has " + pronoun(first, last)
+	case removes:
+		return ": its log still has " + pronoun(first, last)
+	case done:
+		return ": that will be there when it starts again, although it never reported it"
+	}
+	return ": nothing of that will be there when it starts again"
 }

@@ -231,6 +231,18 @@ var truths = []instant{
 		s.move(2, "CRASHED")
 		s.event(id, sm.Event{Type: sm.Abandoned})
 	}},
+	{"a crash after a truncation", "n2, a follower, crashes right after its disk is done with truncating entries 5–6: its log no longer has them", func(s *script) {
+		id := s.born("n2", "truncate", "start", "5..6", "2 entries")
+		s.wait()
+		s.text(id, "fault", "crashed, when it is done")
+		s.move(2, "CRASHED")
+		s.event(id, sm.Event{Type: sm.Abandoned})
+	}},
+	{"a crash that is still to come", "n2's truncation of entries 5–6: rule 1 will have n2 crash before that is done", func(s *script) {
+		id := s.born("n2", "truncate", "start", "5..6", "2 entries")
+		s.wait()
+		s.text(id, "fault", "crashes by rule 1, before it is done")
+	}},
 	{"a transfer to a node that lags", `n1 answers the request to hand over its leadership: "leadership transfer timeout" ` +
 		"(the other node did not have the whole log within ElectionTimeout)", func(s *script) { s.transferTimeout() }},
 	{"a transfer to a node that wins no election", `n1 answers the request to hand over its leadership: "leadership transfer timeout" ` +
