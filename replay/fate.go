@@ -162,7 +162,7 @@ func (m MachineView) mayComeBack() bool {
 }
 
 // reachedDisk reports whether the entry was written and a fault crashed its node right after that.
-// The entry is on the disk, although its machine never said so.
+// The entry is on the disk, although its machine never said so. Only older recordings have this case.
 func (m MachineView) reachedDisk() bool {
 	if m.role() != roleCreated || !m.Abandoned() {
 		return false

@@ -22,6 +22,9 @@ func (d *disk) failed(o *fault.Op, op probe.Op, call func() error) error {
 		done = false
 	}
 	if how.Crash {
+		if how.After && real == nil && op.Unreported != nil {
+			op.Unreported()
+		}
 		when := "before"
 		if how.After {
 			when = "after"

@@ -78,6 +78,7 @@ func (p *Probe) bornTruncate(from, to uint64, request *Request) *deleting {
 	p.bornBarrier(d, laneMain)
 	d.machine.Move(catalog.TruncateAwaitBarrier)
 	d.began = func(due sm.Time) { d.machine.MoveDue(catalog.TruncateDeleting, due) }
+	d.op.Unreported = p.unreportedDelete(d)
 	return d
 }
 
@@ -99,6 +100,7 @@ func (p *Probe) beginCompact(from, to uint64, install bool) *deleting {
 	d.op.Passes = !d.op.Main // raft keeps trailing entries, so the log continues after the removed ones
 	p.bornBarrier(d, lane)
 	d.began = func(due sm.Time) { d.machine.MoveDue(catalog.CompactDeleting, due) }
+	d.op.Unreported = p.unreportedDelete(d)
 	return d
 }
 

@@ -23,6 +23,11 @@ type Op struct {
 	Entries int
 	First   func(n int) error
 
+	// Unreported records what the operation changed on the disk. A device calls it if the operation
+	// is done, but the node is about to crash before raft learns that. It is nil if there is nothing
+	// to show.
+	Unreported func()
+
 	// Barrier reports the states of the removal's barrier (catalog.DiskBarrier), except for its
 	// release. It is nil if there is no barrier.
 	Barrier func(state sm.State)

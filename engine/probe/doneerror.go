@@ -47,13 +47,18 @@ func (p *Probe) onDisk(w *appending, err error) {
 			e.machine.Fail(catalog.EntryFailed, 0, err.Error())
 			continue
 		}
-		if old := p.entries[e.index]; old != nil {
-			old.machine.Move(catalog.EntryOverwritten)
-		}
-		p.keep(e)
-		e.machine.Move(catalog.EntryStored)
+		p.store(e)
 		if e.apply != nil && err == nil {
 			e.apply.machine.Move(catalog.ApplyReplicating)
 		}
 	}
+}
+
+// store records that an entry is on the disk. p.mu is held.
+func (p *Probe) store(e *entry) {
+	if old := p.entries[e.index]; old != nil {
+		old.machine.Move(catalog.EntryOverwritten)
+	}
+	p.keep(e)
+	e.machine.Move(catalog.EntryStored)
 }

@@ -71,7 +71,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	}
 	p := s.probe
 	w := p.beginAppend(logs)
-	err := p.do(Op{Kind: catalog.Append.Name(), Bytes: w.bytes, Main: true,
+	err := p.do(Op{Kind: catalog.Append.Name(), Bytes: w.bytes, Main: true, Unreported: p.unreportedAppend(w),
 		Entries: len(logs), First: func(n int) error { return s.LogStore.StoreLogs(logs[:n]) }}, w.machine,
 		w.began,
 		func() error { return s.LogStore.StoreLogs(logs) })

@@ -28,6 +28,7 @@ func (q *Queue) Append(logs []*raft.Log, ended func(error)) {
 	p, store := q.store.probe, q.store.LogStore
 	w := p.beginAppend(logs)
 	op := Op{Kind: catalog.Append.Name(), Machine: w.machine, Bytes: w.bytes, Entries: len(logs), First: func(n int) error { return store.StoreLogs(logs[:n]) }}
+	op.Unreported = p.unreportedAppend(w)
 	q.device.Defer(op, w.began, timed(w.machine, func() error { return store.StoreLogs(logs) }), func(err error) {
 		p.endAppend(w, err)
 		ended(err)

@@ -185,7 +185,7 @@ func (s *snapshotSink) Close() error {
 	s.closed = true
 	p, m := s.probe, s.machine
 	m.Attr(catalog.AttrBytes, int64(s.bytes))
-	err := p.do(Op{Kind: catalog.Snapshot.Name(), Bytes: s.bytes, Main: s.install}, m,
+	err := p.do(Op{Kind: catalog.Snapshot.Name(), Bytes: s.bytes, Main: s.install, Unreported: s.unreported}, m,
 		func(due sm.Time) { m.MoveDue(catalog.SnapshotWriting, due) }, s.SnapshotSink.Close)
 	p.mu.Lock()
 	defer p.mu.Unlock()
