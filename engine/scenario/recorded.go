@@ -7,37 +7,30 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
-	"raftscope/sm"
 )
 
 // Recorded returns the commands of a run as the lines of a scenario that gives the same run. It has no lines if
 // the run did not come from commands. It fails if the commands are not enough: some are missing or cannot be read,
 // or they need files.
 func Recorded(v replay.View) (lines []string, err error) {
-	t := v.Timeline()
-	var at []int
-	for i := range v.Events() {
-		if t.Event(i).Type == sm.Command {
-			at = append(at, i)
-		}
-	}
+	t, at := v.Timeline(), v.Commands()
 	if len(at) > 0 && v.Missing() > 0 {
 		return nil, errors.New("events are missing")
 	}
 	var all []grammar.Command
 	for k, i := range at {
-		e, after, end := t.Event(i), v, v.Now()
+		e, after, end := t.Event(int(i)), v, v.Now()
 		if k+1 < len(at) {
-			after, end = t.At(at[k+1]), t.Event(at[k+1]).At
+			after, end = t.At(int(at[k+1])), t.Event(int(at[k+1])).At
 		}
-		cmds, err := grammar.ParseLine(1, e.Text)
-		if err != nil || len(cmds) != 1 {
+		cmd := grammar.Recorded(e.Text)
+		if cmd == nil {
 			return nil, fmt.Errorf("it has an unknown command, %q", e.Text)
 		}
-		if forge, ok := cmds[0].(grammar.Forge); ok && forge.From != "" {
+		if forge, ok := cmd.(grammar.Forge); ok && forge.From != "" {
 			return nil, fmt.Errorf("it starts from the file %s", forge.From)
 		}
-		all = add(all, cmds[0], t.At(i+1), after, time.Duration(end-e.At))
+		all = add(all, cmd, t.At(int(i)+1), after, time.Duration(end-e.At))
 	}
 	for _, cmd := range all {
 		lines = append(lines, cmd.String())
