@@ -2,6 +2,7 @@ package chance
 
 import (
 	"hash/fnv"
+	"sync"
 	"time"
 )
 
@@ -76,6 +77,17 @@ func (s *Source) PutBack() {
 		p.firstTurn()
 		p.skipFunctions()
 	}
+}
+
+// PutBackDuring calls wait, which must block. What SetAside has saved is back as soon as it does, and is
+// set aside again when it returns. So what wait draws before it blocks has no effect on the run, for example
+// in a select. Otherwise, the run would depend on how often the caller waits.
+func (s *Source) PutBackDuring(wait func()) {
+	var back sync.WaitGroup
+	back.Go(s.PutBack) // the newest goroutine runs first
+	wait()
+	back.Wait()
+	s.SetAside()
 }
 
 // mix spreads the bits of x (the finalizer of splitmix64).

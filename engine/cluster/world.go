@@ -204,13 +204,17 @@ const tick = 250 * time.Millisecond
 // tick.
 func (w *World) next(end time.Time) {
 	from := time.Now()
-	w.timer.Reset(min(time.Until(end), tick))
-	w.chance.PutBack()
 	select {
-	case <-w.clock.wake:
-	case <-w.timer.C:
+	case <-w.clock.wake: // this instant is not over
+	default:
+		w.timer.Reset(min(time.Until(end), tick))
+		w.chance.PutBackDuring(func() {
+			select {
+			case <-w.clock.wake:
+			case <-w.timer.C:
+			}
+		})
 	}
-	w.chance.SetAside()
 	w.work += 1 + uint64(time.Since(from)/quietWork)
 	w.settle()
 	if w.work >= workMin+uint64(w.past.events/eventsKept) {

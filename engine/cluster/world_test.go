@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/engine/grammar"
+	"raftscope/internal/race"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -240,4 +242,36 @@ func TestSteadyState(t *testing.T) {
 			t.Errorf("%d quiet messages in 10 s of two followers, want at least 200", n)
 		}
 	})
+}
+
+// However commands divide the time, raft gets the same random choices. Otherwise a branch would differ from its parent in
+// more than what the user did.
+func TestTimeCanBeDivided(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
+	}
+	picks := func(parts int) (picked string) {
+		inWorld(t, "cluster start=off", func(w *testWorld) {
+			ready := make(chan bool)
+			close(ready)
+			go func() {
+				time.Sleep(900 * time.Millisecond)
+				for range 32 {
+					select {
+					case <-ready:
+						picked += "a"
+					case <-ready:
+						picked += "b"
+					}
+				}
+			}()
+			for range parts {
+				w.Do(grammar.Advance{Duration: time.Second / time.Duration(parts)})
+			}
+		})
+		return picked
+	}
+	if one, ten := picks(1), picks(10); one != ten || one == "" {
+		t.Errorf("selects picked %s after one advance, and %s after ten", one, ten)
+	}
 }
