@@ -83,7 +83,9 @@ func Resumable(v replay.View) error {
 	v = momentOf(v)
 	intact := sort.Search(v.Events(), func(i int) bool { return v.Timeline().At(i+1).Missing() > 0 })
 	switch {
-	case intact == 0 && v.Events() > 0:
+	case v.Events() == 0:
+		return errors.New("the run has no events")
+	case intact == 0:
 		return errors.New("the first events of the run are missing")
 	case intact < v.Events():
 		return fmt.Errorf("events are missing after event %d, expected a moment before that", intact)

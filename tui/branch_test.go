@@ -273,3 +273,17 @@ func TestImpatientTraveler(t *testing.T) {
 		})
 	}
 }
+
+func TestActWhileNothingHappens(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.command("advance 10s ; goto 5s")
+	c.shows("5.000000 s   PAST")
+	c.command("advance 1s ; crash n1")
+	c.shows("6.000000 s  paused  branch 2 of 2")
+	c.command("goto 5s")
+	c.keys("[").hides("5.000000 s")
+	if last, _ := c.m.run.NextVisible(c.m.scene.View.Events(), 1); c.m.run.At(last).Now() != c.m.began {
+		t.Errorf("[ has skipped an instant:\n%s", c.screen())
+	}
+}

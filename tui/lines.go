@@ -9,7 +9,6 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/tui/command"
 	"raftscope/tui/dialog"
 	"raftscope/tui/pane"
@@ -197,9 +196,9 @@ func (m *Model) place(p command.Place) bool {
 	t := m.timeline()
 	switch p.Form {
 	case command.AtTime:
-		m.jump(t.AtTime(p.Time).Events())
+		m.jumpToTime(p.Time)
 	case command.ByTime:
-		m.jump(t.AtTime(max(0, m.scene.View.Now()+sm.Time(p.Time))).Events())
+		m.jumpToTime(max(0, m.scene.View.Now()+p.Time))
 	case command.AtEvent:
 		v := t.AtSeq(p.Seq)
 		switch {

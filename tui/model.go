@@ -165,7 +165,7 @@ func (m *Model) live() bool { return m.controller != nil && m.last.Dead == nil }
 // look updates the scene from the timeline and the current moment.
 func (m *Model) look() {
 	t, s := m.timeline(), &m.scene
-	before, mode := s.View.Events(), s.Mode
+	before, when, mode := s.View.Events(), s.View.Now(), s.Mode
 	if w := m.walk(); w != nil && w.plan && w.over() && m.moment.end {
 		m.leaveWalk(w)
 	}
@@ -187,7 +187,7 @@ func (m *Model) look() {
 	default:
 		s.Mode = pane.History
 	}
-	if s.Mode != mode { // the same events can be the past and the present
+	if s.Mode != mode || s.Mode != pane.Live && s.View.Events() == before && s.View.Now() != when { // the same events can be several moments
 		s.Version++
 	}
 	if s.Mode != pane.Replay {

@@ -2,12 +2,14 @@ package tui
 
 import (
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // moment is a position of the cursor in time: after a number of events, or always after the
 // newest one.
 type moment struct {
 	events int
+	later  sm.Time // a time between these events and the next one, or 0
 	end    bool
 }
 
@@ -15,7 +17,7 @@ func (m moment) view(t *replay.Timeline) replay.View {
 	if m.end {
 		return t.View()
 	}
-	return t.At(m.events)
+	return t.At(m.events).Later(m.later)
 }
 
 // at returns the moment after a number of events. After the last event, it is the end, and

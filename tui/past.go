@@ -31,7 +31,7 @@ func (m *Model) past(c grammar.Command, then func() tea.Cmd) tea.Cmd {
 	case grammar.Finish:
 		return m.pastMachine(c, c.Machine, then)
 	case grammar.Advance:
-		m.jump(t.AtTime(m.scene.View.Now() + sm.Time(c.Duration)).Events())
+		m.jumpToTime(m.scene.View.Now() + sm.Time(c.Duration))
 	case grammar.RunUntil:
 		if m.scene.View.Holds(c.Cond) {
 			return then()

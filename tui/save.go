@@ -14,6 +14,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/replay"
+	"raftscope/replay/frames"
 	"raftscope/replay/save"
 	"raftscope/tui/command"
 	"raftscope/tui/dialog"
@@ -95,6 +96,8 @@ func (m *Model) saved(all []saving, c command.Save) error {
 		m.say("saved " + replay.JoinAnd(paths))
 	case all[0].story && len(all[0].marks) == 0:
 		m.say("saved, but it expects nothing. To make it a test, press m where it matters, and type: " + c.String())
+	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != frames.Clean(paths[0]) || paths[0][0] == '-':
+		m.say("saved") // a shell needs quotes, so the command is printed at the end
 	case all[0].story:
 		m.say(fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", plural(len(all[0].marks), "expectation"), paths[0]))
 	default:

@@ -75,6 +75,18 @@ func (m *Model) jump(events int) {
 	m.moment = m.at(events)
 }
 
+// jumpToTime moves the cursor to a time, even if nothing happens then. The user may want to act there.
+func (m *Model) jumpToTime(at sm.Time) {
+	v := m.timeline().AtTime(at)
+	if time.Duration(at)%time.Microsecond == 0 { // times are shown to the microsecond, so include all of it
+		v = m.timeline().AtTime(at + sm.Time(time.Microsecond) - 1)
+	}
+	m.jump(v.Events())
+	if v.Now() < at && at < m.scene.Last.Now() {
+		m.moment = moment{events: v.Events(), later: at}
+	}
+}
+
 // moved forgets where the cursor would have gone by itself, and which page the user turned to.
 func (m *Model) moved() {
 	m.opening = false
@@ -89,8 +101,8 @@ func (m *Model) hop(dir int) {
 	t, here := m.timeline(), m.scene.View.Events()
 	to, ok := t.NextVisible(here, dir)
 	isPast := func(events int) bool { return m.live() && t.At(events).Now() < m.scene.Last.Now() }
-	if dir < 0 && m.atNow() {
-		if last, found := t.NextVisible(to, 1); found && isPast(last) {
+	if dir < 0 && (m.atNow() || m.moment.later > 0) {
+		if last, found := t.NextVisible(to, 1); found && t.At(last).Now() < m.scene.View.Now() {
 			to, ok = last, true
 		}
 	}

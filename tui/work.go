@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -89,10 +90,11 @@ type taskMsg struct{ finish finish }
 
 var errDead = errors.New("the cluster's process has died. You can go back and act there, or undo with u. print log shows its last output")
 
-// whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow one.
+// whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow command,
+// which may run for hours.
 func (m *Model) whenIdle(f func() tea.Cmd) tea.Cmd {
 	m.pace.on = false
-	if m.work.busy && !m.work.job.pace && time.Since(m.work.since) > waitMax {
+	if j := &m.work.job; m.work.busy && !j.pace && j.task == nil && time.Since(m.work.since) > waitMax {
 		m.failBusy()
 		return nil
 	}
@@ -154,7 +156,7 @@ func (m *Model) onTask(msg taskMsg) (cmd tea.Cmd) {
 	case stopped && (err != nil || m.message.text == ""):
 		m.say("interrupted")
 	case err != nil:
-		m.fail(err)
+		m.fail(m.work.withDropped(err))
 	}
 	if stopped || err != nil {
 		m.halt()
@@ -195,6 +197,7 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 	case r.TimedOut && j.late != "":
 		m.say(j.late)
 	case r.Err != nil:
+		r.Err = m.work.withDropped(r.Err)
 		m.halt()
 		if r.Refused {
 			m.refused(j)
@@ -231,6 +234,14 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 		}
 	}
 	return tea.Batch(cmd, m.nextJob())
+}
+
+// withDropped adds to an error that the waiting commands will not run.
+func (w *work) withDropped(err error) error {
+	if !slices.ContainsFunc(w.queue, func(j job) bool { return !isStep(j.cmd) }) {
+		return err
+	}
+	return fmt.Errorf("%w. What you typed meanwhile did not run", err)
 }
 
 // nextJob starts the first waiting job.

@@ -27,7 +27,8 @@ type branches struct {
 	mu       sync.Mutex
 	all      []*live // the one that was used last is at the end
 	closed   bool
-	broken   error // why the first incomplete recording has ended early
+	broken   error            // why the first incomplete recording has ended early
+	recorded []*liveRecording // of the stopped clusters, except the first one
 	stopping sync.WaitGroup
 }
 
@@ -110,10 +111,12 @@ func (b *branches) Drop(c tui.Controller) {
 func (b *branches) stop(l *live) {
 	b.stopping.Go(func() {
 		l.end()
-		if err := l.record.close(); err != nil {
-			b.mu.Lock()
-			defer b.mu.Unlock()
-			b.broken = cmp.Or(b.broken, err)
+		err := l.record.close()
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		b.broken = cmp.Or(b.broken, err)
+		if r := l.record; r != nil && r.file != nil && r.branch > 0 {
+			b.recorded = append(b.recorded, r)
 		}
 	})
 }

@@ -166,9 +166,14 @@ func (p *cockpit) showBranches(ctx context.Context, all *branches, src tui.Sourc
 	return err
 }
 
-// closeBranches stops all clusters. If a recording is incomplete, it says why, and the command fails.
+// closeBranches stops all clusters, and names the files of the later ones. If a recording is incomplete, it says why, and the command fails.
 func (p *cockpit) closeBranches(all *branches, err *error) {
-	if broken := all.close(); broken != nil {
+	broken := all.close()
+	slices.SortFunc(all.recorded, func(a, b *liveRecording) int { return a.branch - b.branch })
+	for _, r := range all.recorded {
+		fmt.Fprintf(p.s.out, "Branch %d is recorded in %s\n", r.branch, shellWord(r.name()))
+	}
+	if broken != nil {
 		fmt.Fprintf(p.s.err, "raftscope: %s\n", oneLine(broken))
 		*err = cmp.Or(*err, errFailed)
 	}

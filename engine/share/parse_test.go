@@ -72,6 +72,7 @@ func TestBadLines(t *testing.T) {
 		{withText("cluster\n99999999999999999999999*step 1"), "expected a count from 1 to 100000"},
 		{withText("cluster\n0*step 1"), "expected a count"},
 		{withText("cluster" + strings.Repeat("\n100000*step 1", 2)), "more than 100000 commands"},
+		{withText("cluster\n100*write n1 append x " + strings.Repeat("a", 1000) + " x100"), "writes more than 8 MiB"},
 		{withText("cluster\n@-1,1 step 1"), "expected a command"},
 		{withText("cluster\nforge n1 from=/etc/passwd"), "may not read your files"},
 		{withText("cluster\nstep ; forge n1 from=x"), "exactly one command"},

@@ -68,6 +68,9 @@ func (s *Story) text() string {
 	return b.String()
 }
 
+// writtenMax bounds what the writes of a story contain, in bytes. Each of up to nine nodes keeps several copies.
+const writtenMax = 8 << 20
+
 // countAndCut matches the beginning of every line of the text.
 var countAndCut = regexp.MustCompile(`^(?:([0-9]+)\*)?(?:@([0-9]{1,18}),([1-9][0-9]{0,8}) )?`)
 
@@ -88,7 +91,7 @@ func Parse(word string) (*Story, error) {
 	}
 	s := &Story{Cluster: cluster, events: int(p.events), digest: p.digest}
 	parser := grammar.Parser{Nodes: cluster.NodeNames(), Kinds: grammar.Kinds()}
-	all := 0
+	all, written := 0, int64(0)
 	for line := range strings.Lines(rest) {
 		line = strings.TrimSuffix(line, "\n")
 		c, err := parseCommand(parser, line)
@@ -97,6 +100,12 @@ func Parse(word string) (*Story, error) {
 		}
 		if all += c.times; all > grammar.CommandsMax {
 			return nil, fmt.Errorf("the shared line has more than %d commands", grammar.CommandsMax)
+		}
+		if w, ok := c.Command.(grammar.Write); ok {
+			written += int64(len(line)) * int64(c.times) * int64(max(1, w.Times))
+		}
+		if written > writtenMax {
+			return nil, fmt.Errorf("the shared line writes more than %d MiB", writtenMax>>20)
 		}
 		s.commands = append(s.commands, c)
 	}

@@ -115,7 +115,7 @@ func (d *Branches) Keys() *keys.Map { return &branchesKeys }
 
 const (
 	saysRows  = 3 // for the sentence below the list
-	depthMax  = 6 // deeper branches are not indented further
+	depthMax  = 4 // deeper branches are not indented further
 	cellGap   = 3
 	hereWords = "you are here"
 )
