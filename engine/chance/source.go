@@ -2,7 +2,7 @@ package chance
 
 import (
 	"hash/fnv"
-	"sync"
+	"runtime"
 	"time"
 )
 
@@ -11,6 +11,8 @@ type Source struct {
 	turns uint64 // decides selects and timers
 	draws uint64 // decides maps and math/rand
 	aside state  // see SetAside
+
+	ask, back chan struct{} // to and from the goroutine of PutBackDuring; nil until it is needed
 }
 
 // New returns the source of a run and seeds the calling thread with it. Two runs with
@@ -83,11 +85,27 @@ func (s *Source) PutBack() {
 // set aside again when it returns. So what wait draws before it blocks has no effect on the run, for example
 // in a select. Otherwise, the run would depend on how often the caller waits.
 func (s *Source) PutBackDuring(wait func()) {
-	var back sync.WaitGroup
-	back.Go(s.PutBack) // the newest goroutine runs first
+	if s.ask == nil {
+		s.ask, s.back = make(chan struct{}), make(chan struct{}, 1)
+		go func() {
+			for range s.ask {
+				s.PutBack()
+				s.back <- struct{}{}
+			}
+		}()
+		runtime.Gosched() // so that it waits for the first call too
+	}
+	s.ask <- struct{}{} // the goroutine that was woken last runs first
 	wait()
-	back.Wait()
+	<-s.back
 	s.SetAside()
+}
+
+// Close ends the goroutine that PutBackDuring has started.
+func (s *Source) Close() {
+	if s.ask != nil {
+		close(s.ask)
+	}
 }
 
 // mix spreads the bits of x (the finalizer of splitmix64).

@@ -284,6 +284,7 @@ func (w *World) Close() {
 	time.Sleep(20 * w.cfg.Timeout) // a snapshot has ten times the timeout of other calls
 	w.settle()
 	w.timer.Stop()
+	w.chance.Close()
 }
 
 // Timeline returns everything that has happened so far. It is updated until the next command
