@@ -244,8 +244,8 @@ func TestSteadyState(t *testing.T) {
 	})
 }
 
-// However commands divide the time, raft gets the same random choices. Otherwise a branch would differ from its parent in
-// more than what the user did.
+// Stopping the cluster draws none of raft's random numbers. Otherwise a branch would differ from its parent in more than
+// what the user did.
 func TestTimeCanBeDivided(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
