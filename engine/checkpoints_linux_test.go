@@ -27,7 +27,7 @@ var kills = flag.Int("kills", 3, "how often TestKilledAtRandom kills a parent, a
 func privateData(t *testing.T) (dir string) {
 	t.Helper()
 	if !clone.Supported {
-		t.Skip("this build does not copy processes") // TestJumpsBack fails if it should
+		t.Skip("this build does not copy processes")
 	}
 	dir, err := os.MkdirTemp(datadir.Base(), "checkpoints with a space ")
 	if err != nil {

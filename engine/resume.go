@@ -13,9 +13,9 @@ import (
 // ErrDiverged: the commands of a run gave other events than before.
 var ErrDiverged = errors.New("the commands give another run")
 
-// triesMax is how often a journal runs before it counts as diverged. On a busy machine, the system
+// TriesMax is how often a journal runs before it counts as diverged. On a busy machine, the system
 // can change the order of raft's goroutines.
-const triesMax = 3
+const TriesMax = 3
 
 // Resume returns a new session at a journal's moment, with a timeline of its own. It fails with
 // ErrDiverged if the journal gives other events than before, and says where. With checkpoints, it
@@ -128,7 +128,7 @@ func (j *Journal) reach(ctx context.Context, opt SessionOptions) (*Session, erro
 // repeat is reach from the beginning. results gets the result of each line, and may be nil.
 func (j *Journal) repeat(ctx context.Context, opt SessionOptions, results []error) (s *Session, err error) {
 	opt.Out = nil
-	for try := 1; try <= triesMax; try++ {
+	for try := 1; try <= TriesMax; try++ {
 		if s, err = j.try(ctx, opt, results); err == nil {
 			s.tries = try
 		}

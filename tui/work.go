@@ -18,7 +18,7 @@ import (
 // queueMax is how many commands may wait for a running one.
 const queueMax = 32
 
-// job is a command for the cluster, or other work during which the cluster must stand still.
+// job is a command for the cluster, or other work that needs it to be paused.
 type job struct {
 	cmd    grammar.Command
 	after  func(Report) tea.Cmd // called after success; may be nil

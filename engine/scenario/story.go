@@ -15,9 +15,8 @@ import (
 	"raftscope/sm"
 )
 
-// triesMax is how often a journal runs before it counts as diverged. On a busy machine, the system can
-// change the order of raft's goroutines.
-const triesMax = 3
+// draftsMax is how many scenarios Story tries. Each one is plainer than the one before.
+const draftsMax = 3
 
 // Story returns a scenario that gives the events of a journal, apart from the commands themselves. Each
 // mark becomes an expect at its moment. left has the marks for which that is impossible, mostly because
@@ -33,7 +32,7 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 		return "", nil, fmt.Errorf("find the folder %s: %w", opt.Base, err)
 	}
 	lines, err := endsOf(ctx, j, opt)
-	for try := 1; try < triesMax && errors.Is(err, engine.ErrDiverged); try++ {
+	for try := 1; try < engine.TriesMax && errors.Is(err, engine.ErrDiverged); try++ {
 		lines, err = endsOf(ctx, j, opt)
 	}
 	if err != nil {
@@ -47,10 +46,10 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 		switch {
 		case ctx.Err() != nil:
 			return "", nil, ctx.Err()
-		case err != nil && plain == triesMax-1:
+		case err != nil && plain == draftsMax-1:
 			return "", nil, fmt.Errorf("the run cannot be written as a scenario: %w. Save it as a recording instead", err)
 		case err != nil:
-			if plain++; plain == triesMax-1 { // perhaps a command cannot be split
+			if plain++; plain == draftsMax-1 { // perhaps a command cannot be split
 				kept = slices.DeleteFunc(kept, func(m placed) bool { return m.splits })
 			}
 		case v.Failed > 0:

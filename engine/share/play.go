@@ -12,9 +12,6 @@ import (
 )
 
 const (
-	// triesMax is how often a story runs before it counts as diverged. On a busy machine, the system
-	// can change the order of raft's goroutines.
-	triesMax = 3
 	// eventsMax bounds the memory for a story. Two short commands can ask for billions of events.
 	eventsMax = 1_000_000
 	// bytesMax bounds its files, which are in memory too. It counts each byte that is sent or stored.
@@ -34,7 +31,7 @@ func (s *Story) Play(ctx context.Context, opt engine.SessionOptions) (*engine.Se
 		if err != nil {
 			return nil, err
 		}
-		if !same && try < triesMax {
+		if !same && try < engine.TriesMax {
 			if err := session.Close(); err != nil {
 				return nil, err
 			}
