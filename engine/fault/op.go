@@ -281,13 +281,20 @@ func (o *Op) End() {
 	}
 }
 
-// Lost reports that the link was cut while the message was on its way. It is only shown if the
-// message was held: then somebody waits for it.
-func (o *Op) Lost() {
+// WasHeld reports whether the operation has been held at some time.
+func (o *Op) WasHeld() bool {
+	o.board.mu.Lock()
+	defer o.board.mu.Unlock()
+	return o.wasHeld
+}
+
+// Lost reports why the network has lost the message. That is only shown if the message was held: then
+// somebody waits for it.
+func (o *Op) Lost(why string) {
 	o.board.mu.Lock()
 	defer o.board.mu.Unlock()
 	if o.wasHeld {
-		o.show(catalog.Fault{Verb: catalog.FaultLost, Error: "the link was cut meanwhile"})
+		o.show(catalog.Fault{Verb: catalog.FaultLost, Error: why})
 	}
 }
 
