@@ -84,9 +84,6 @@ func (b *bar) machine(m replay.MachineView) {
 func (b *bar) state(state sm.State, from, to sm.Time) {
 	name := clean(b.m.Kind().StateName(state))
 	class := latency.StateClass(b.m.Kind().Model(), name)
-	if below := b.row + 1; name == catalog.Processing && below < len(b.rows) && b.rows[below].parent == b.row {
-		class = latency.Waiting // for the steps below
-	}
 	b.holds.Split(from, to, func(from, to sm.Time, held bool) {
 		if held {
 			b.piece(latency.Waiting, catalog.AttrHeld, "", from, to)

@@ -71,7 +71,7 @@ func StateClass(kind *sm.Kind, state string) Class {
 		return Network
 	case catalog.IsDisk(kind) && (state == catalog.Writing || state == catalog.Deleting):
 		return Disk
-	case state == catalog.Start && kind == catalog.Exec, state == catalog.Executed, state == catalog.Applying, state == catalog.Processing:
+	case state == catalog.Start && kind == catalog.Exec, state == catalog.Executed, state == catalog.Applying:
 		return Computing
 	}
 	return Waiting

@@ -181,7 +181,7 @@ func (s *scene) describeClients() {
 		c.described = true
 		waits := ""
 		if busy := s.busy(c.node); s.markApply(c, catalog.Proposes) && busy != "" {
-			waits = ", whose main goroutine takes it later: it is still " + busy
+			waits = ". It has to wait, because raft is still " + busy
 		}
 		s.say(rankClient, c.node, " has executed ", called(c.m), " and proposes its write to raft", waits)
 	})

@@ -141,7 +141,7 @@ func (s *scene) olderEntries(node string, indexes []uint64) string {
 	term := s.after.Node(node).Term
 	var old []uint64
 	for _, c := range s.changes {
-		if t, index, ok := c.m.Position(); c.kind == catalog.Entry && c.node == node && ok && t < term && slices.Contains(indexes, index) {
+		if t, index, ok := c.m.Position(); c.kind == catalog.Entry && c.node == node && ok && t < term && slices.Contains(indexes, index) && !s.wasCommitted(c) {
 			old = append(old, index)
 		}
 	}
@@ -149,6 +149,13 @@ func (s *scene) olderEntries(node string, indexes []uint64) string {
 		return ""
 	}
 	return " (" + entryList(old) + plural(len(old), " is", " are") + " of an older term, and had to wait for an entry of term " + itoa(term) + ")"
+}
+
+// wasCommitted reports whether any node had committed an entry before this instant. Then the entry has not waited:
+// only the new leader did not know.
+func (s *scene) wasCommitted(entry *change) bool {
+	fate := s.before.Fate(entry.m.Machine)
+	return fate == replay.FateCommitted || fate == replay.FateApplied
 }
 
 // isOnlyNode reports whether the leader has no peers.

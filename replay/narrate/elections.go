@@ -84,7 +84,7 @@ func (s *scene) describeLeader(c *change) {
 		why = "its own vote, which alone is a majority"
 	}
 	s.say(rankRole, leads(s.after, c.node), ", with ", why,
-		": it can commit entries of older terms only together with one of its own term, so it begins with a no-op")
+		". It first stores a no-op, because older entries only commit together with a new one")
 }
 
 func (s *scene) describeCandidate(c *change, old replay.NodeState) {
@@ -159,10 +159,10 @@ func (s *scene) describeElections() {
 		s.find(catalog.Election, c.node, "", func(next *change) {
 			if next.born {
 				next.described = true
-				text += "; it begins another, for " + next.m.Subject()
-				if next.entered(catalog.PreVoting) {
-					text += ", with pre-votes again"
-				} else {
+				if text += "; it tries again"; next.m.Subject() != c.m.Subject() {
+					text += ", for " + next.m.Subject()
+				}
+				if !next.entered(catalog.PreVoting) {
 					text += s.markTermWrite(c.node)
 				}
 			}

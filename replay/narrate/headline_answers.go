@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -29,7 +30,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 	default:
 		parts := latency.Parts(v, m.Machine)
 		if most := longest(parts, took); most != "" {
-			f = found(what+" took "+latency.Duration(took)+"; "+most, whyLong(v, parts, took))
+			f = found(what+" took "+latency.Duration(took)+"; "+most, cmp.Or(whyLong(v, parts, took), notAwaited(v, m, o.Entry)))
 		}
 	}
 	return f
@@ -86,6 +87,25 @@ func whyLong(v replay.View, parts []latency.Part, took sm.Time) string {
 		}
 	}
 	return ""
+}
+
+// notAwaited says why a disk that a user has slowed down did not slow down a write.
+func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) string {
+	event, _, ok := call.Entered(call.State())
+	if !ok || entry == nil {
+		return ""
+	}
+	then := v.Timeline().At(event + 1)
+	var slow []string
+	for _, name := range then.Voters(call.Node()) {
+		if name != call.Node() && butUser(then.Newest(catalog.Append, name)) != "" {
+			slow = append(slow, name)
+		}
+	}
+	if len(slow) == 0 {
+		return ""
+	}
+	return "It did not wait for " + possessive(slow) + plural(len(slow), " slow disk", " slow disks") + ": the others are a majority."
 }
 
 // othersDown names the voters that could not store a write in place of a follower: ", and n1 was down".
@@ -164,7 +184,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	case replay.FateLost:
 		return lostFinding(v, what, o.Entry)
 	case replay.FateUndecided:
-		f := found(what+" may still take effect"+but, "If a later leader has "+index+", "+what+" takes effect. If not, it is lost.")
+		f := found(what+" may still take effect"+but, "It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.")
 		if state == catalog.Stored {
 			f.More = capital(index) + " is on " + node + "'s disk."
 		}

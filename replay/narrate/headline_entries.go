@@ -16,7 +16,7 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return found(node+" is writing "+entry+" to disk"+butUser(newest(v, m, catalog.Append, "")), "")
 	case catalog.Stored:
-		return found(capital(entry)+" is on "+node+"'s disk, but "+node+" does not know whether it is committed", "Until then, a newer leader can still replace it.")
+		return uncommittedFinding(node, entry, v.Fate(m.Machine))
 	case catalog.Committed:
 		return found(capital(entry)+" is committed", "It can no longer be lost.")
 	case catalog.Applying:
@@ -34,4 +34,15 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 		return found("Another entry replaced "+node+"'s "+entry, "")
 	}
 	return found(node+" could not store "+entry, "")
+}
+
+// uncommittedFinding describes an entry that a node has stored and not committed. Other nodes may have decided its fate.
+func uncommittedFinding(node, entry, fate string) finding {
+	switch fate {
+	case replay.FateCommitted, replay.FateApplied:
+		return found(capital(entry)+" is committed, but "+node+" does not know that yet", "It can no longer be lost.")
+	case replay.FateLost:
+		return found(capital(entry)+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
+	}
+	return found(capital(entry)+" is on "+node+"'s disk, but it is not committed yet", "A newer leader can still replace it.")
 }

@@ -116,6 +116,14 @@ func (s *scene) describeRelease(iv intervention) {
 	} else {
 		text += " continues"
 	}
+	from, to := ends(iv.c.m)
+	if iv.answer {
+		from, to = to, from
+	}
+	if catalog.IsMessage(iv.c.kind) && s.after.IsCut(from, to) {
+		s.say(rankUser, text, ", but the link is cut")
+		return
+	}
 	s.say(rankUser, text, s.dueIn(iv), s.givenUp([]intervention{iv}))
 }
 

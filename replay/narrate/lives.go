@@ -120,7 +120,24 @@ func (s *scene) describeEnd(c *change, how string) {
 	} else if len(lost) > 0 && s.failed(catalog.Meta, c.node) == nil {
 		text += ", and " + list(lost) + " ends with it"
 	}
-	s.say(rankLife, text)
+	s.say(rankLife, text, s.holdsEnd(c.node))
+}
+
+// holdsEnd says that nobody holds the requests of a node anymore, because its life has ended.
+func (s *scene) holdsEnd(node string) string {
+	var held []replay.MachineView
+	for _, h := range s.before.Held() {
+		if m := s.before.Of(h.Machine); m.Node() == node && catalog.IsMessage(m.Kind().Model()) && !s.before.FreezeExplains(m) {
+			held = append(held, m)
+		}
+	}
+	switch len(held) {
+	case 0:
+		return ""
+	case 1:
+		return ". That ends the hold on " + s.operation(changeNow(held[0]), isAnswerInFlight(held[0]))
+	}
+	return ". That ends the hold on " + itoa(uint64(len(held))) + " messages"
 }
 
 // loaded names the entries that a node found on its disk when it started.

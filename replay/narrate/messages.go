@@ -53,7 +53,7 @@ func (s *scene) describeConfirmed(c *change) {
 	}
 	first, last, ok := carried(c.m)
 	if !ok {
-		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), s.byTerm(from, 1, c.num(catalog.AttrPrevIndex), to), s.alsoKnows(c))
+		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), s.byTerm(from, 1, c.num(catalog.AttrPrevIndex), to))
 		return
 	}
 	text := to + " confirms to " + from + " that it has " + entries(first, last) + s.byTerm(from, first, last, to) + " on its disk"
@@ -75,14 +75,6 @@ func (s *scene) describeConfirmed(c *change) {
 		}
 	}
 	s.say(rankArrived, text)
-}
-
-// alsoKnows says that the peer has the leader's commit index.
-func (s *scene) alsoKnows(c *change) string {
-	if commit := c.num(catalog.AttrCommit); commit > 0 && commit <= c.num(catalog.AttrPrevIndex) {
-		return " and that it has committed up to " + itoa(commit)
-	}
-	return ""
 }
 
 // pipelineEnded is the error of a request whose pipeline broke on an earlier one.

@@ -75,7 +75,7 @@ func (s *scene) whySteppedDown(node string, old replay.NodeState) string {
 					d, _ := time.ParseDuration(t)
 					least := ""
 					if s.isFailedContact(node, peer, d) {
-						least, failed = "at least ", ". Raft counts a failed request as contact, so the silence began earlier"
+						least, failed = "at least ", ". The silence began earlier, because raft counts some failed requests as contact"
 					}
 					silent = append(silent, "from "+peer+" for "+least+rounded(t))
 					longest = max(longest, d)

@@ -104,7 +104,7 @@ func (c *coming) retries(pending []replay.Pending) {
 		if n := m.Number(catalog.AttrFailures); n >= backoffGrows && n < backoffEnds {
 			grows = ". Each failure doubles the wait"
 		}
-		c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " by then" + grows})
+		c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " at the latest" + grows})
 	}
 	for _, p := range pending {
 		m := c.after.Of(p.Machine)
