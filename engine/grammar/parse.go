@@ -126,10 +126,19 @@ func (s *script) unknown(c *words.Cursor, first words.Word) error {
 			c.Offer(first, words.Choice{Text: v.Name, Doc: v.Doc})
 		}
 	}
+	if ours := otherWords[first.Text]; !first.Quoted && slices.Contains(names, ours) {
+		return c.Instead(first, ours)
+	}
 	if len(s.more) > 0 {
 		return c.Unknown(first, "a command (help lists them)", names)
 	}
 	return c.Unknown(first, "a command: "+words.OneOf(names), names)
+}
+
+// otherWords are what people type for our commands, because other tools call them so.
+var otherWords = map[string]string{
+	"partition": "cut", "isolate": "cut", "kill": "crash", "shutdown": "stop", "pause": "freeze", "slow": "delay", "lose": "drop",
+	"set": "write", "put": "write", "get": "read", "c": "run", "continue": "run", "q": "quit", "exit": "quit",
 }
 
 const noteVerb = "note"

@@ -1,6 +1,7 @@
 package words
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -21,6 +22,7 @@ type Error struct {
 	Expected string // what is allowed instead
 
 	known []string // known words, to suggest one
+	meant string   // the word to suggest, even if it is not similar
 
 	// Unfinished means that a later word could still fix the error. For example, an option may
 	// conflict with the default of another one.
@@ -47,7 +49,7 @@ func (e *Error) Message() string {
 	if e.Word == emptyWord {
 		got = emptyWord
 	}
-	if near := Nearest(e.Word, e.known); near != "" && near != e.Word {
+	if near := cmp.Or(e.meant, Nearest(e.Word, e.known)); near != "" && near != e.Word {
 		return fmt.Sprintf("unknown word %s. Did you mean %q?", got, near)
 	}
 	return "got " + got + ", expected " + e.Expected
