@@ -95,12 +95,12 @@ func TestNoRoomForABranch(t *testing.T) {
 		if r := c.Do(ctx, grammar.Step{N: 1}); r.Unrecorded == "" || r.Dead != nil {
 			t.Errorf("without room for its recording: %+v", r)
 		}
-		tell(t, c, "step")
+		tell(t, c, "advance 1ms")
 		t.Setenv(datadir.Env, dir)
 		if _, _, err := src.Brancher.Branch(ctx, src.Timeline.At(5), 3); err == nil || !strings.Contains(err.Error(), "cannot go back: make a folder") {
 			t.Errorf("without room for its nodes: %v", err)
 		}
-		tell(t, src.Controller, "step")
+		tell(t, src.Controller, "advance 1ms")
 		return nil
 	}, "--record", filepath.Join(dir, "run.rsc"))
 	if status != statusFailed || !strings.Contains(errs, "run-2.rsc") {

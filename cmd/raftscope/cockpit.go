@@ -134,8 +134,12 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		return err
 	}
 	for _, cmd := range run.first {
-		if l.Do(ctx, cmd); ctx.Err() != nil {
+		r := l.Do(ctx, cmd)
+		if ctx.Err() != nil {
 			return ctx.Err()
+		}
+		if r.Err != nil { // the cockpit shows it
+			break
 		}
 	}
 	return p.showBranches(ctx, all, tui.Source{

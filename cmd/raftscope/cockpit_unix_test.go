@@ -81,7 +81,7 @@ func TestClusterFlags(t *testing.T) {
 	}
 }
 
-// Without a command, there is a cluster of three nodes with a leader.
+// Without a command, there is a cluster of three nodes whose election is over.
 func TestFirstScreen(t *testing.T) {
 	began := time.Now()
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
@@ -90,8 +90,11 @@ func TestFirstScreen(t *testing.T) {
 		if r.Err != nil || r.Dead != nil || len(src.Timeline.View().Nodes()) != 3 || src.Lesson != nil || src.Controller.State().Recording != "" || src.Load != nil {
 			t.Errorf("source %+v, report %+v", src, r)
 		}
-		if r.At == 0 || r.Stop == nil || r.Stop.Cond != "leader" {
-			t.Errorf("at %v, stopped by %+v, want a leader", time.Duration(r.At), r.Stop)
+		v := src.Timeline.View()
+		for _, name := range v.Nodes() {
+			if n := v.Node(name); v.Leader() == "" || n.Commit != 2 {
+				t.Errorf("at %v, %s has committed up to %d, want the leader's no-op", time.Duration(r.At), name, n.Commit)
+			}
 		}
 		return nil
 	})

@@ -24,6 +24,8 @@ const stdinName = "-"
 // scenarioEnd is the file extension of scenarios.
 const scenarioEnd = ".txt"
 
+var errRecording = errors.New("is a recording, expected a scenario")
+
 // readScenario reads the file with the given name. If there is none, it reads the scenario
 // or else the lesson with this name that ships with the program. So these never hide a file
 // of the user.
@@ -59,7 +61,7 @@ func readScenario(name string, in io.Reader) (*grammar.File, error) {
 	}
 	text := bufio.NewReader(f)
 	if begin, _ := text.Peek(len(wire.Magic)); string(begin) == wire.Magic {
-		return nil, fmt.Errorf("%s is a recording, expected a scenario. To open it, type: raftscope replay %s", name, shellWord(name))
+		return nil, fmt.Errorf("%s %w. To open it, type: raftscope open %s", name, errRecording, shellWord(name))
 	}
 	if begin, _ := text.Peek(boltfile.BeginMax); boltfile.IsDatabase(begin) {
 		return nil, fmt.Errorf("%s is a database, expected a scenario. To start a node from it, write in a scenario: forge n1 from=%s", name, words.Quote(name))

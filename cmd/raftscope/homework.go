@@ -67,8 +67,8 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 		say("notice: %s. Its commands still give the same events.", excuse)
 	case errors.Is(err, engine.ErrDiverged) && excuse != "":
 		say("notice: %s. Its events cannot be verified: %s.", excuse, err)
-		for i := range grades {
-			grades[i].Text = "(NOT VERIFIED) " + grades[i].Text
+		for i, g := range grades { // anybody can write another version into a header, so this is not a pass
+			grades[i] = lesson.Grade{Text: "(NOT VERIFIED) " + g.Text}
 		}
 	case errors.Is(err, engine.ErrDiverged):
 		for i := range grades {

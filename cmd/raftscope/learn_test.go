@@ -128,7 +128,7 @@ func TestBadHomework(t *testing.T) {
 	c.edit("good.rsc", "older.rsc", "v0.0.1")
 	c.learn(statusOK, "--check two-facts older.rsc")
 	c.edit("good.rsc", "other-events.rsc", "v0.0.1\x1b[2J", "entering leader state", "leading")
-	c.learn(statusOK, "--check two-facts other-events.rsc")
+	c.learn(statusFailed, "--check two-facts other-events.rsc")
 	c.edit("good.rsc", "nosy.rsc", "", "advance 5s", "forge n2 from=/etc/passwd")
 	c.learn(statusInput, "--check two-facts nosy.rsc")
 	c.solve("early.rsc", "two-facts", "#?", "")

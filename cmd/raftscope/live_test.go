@@ -69,7 +69,7 @@ func TestLive(t *testing.T) {
 
 func TestFirstCommands(t *testing.T) {
 	c := grammar.DefaultCluster()
-	if got := firstCommands(c); len(got) != 1 || got[0].String() != "run until leader" {
+	if got := firstCommands(c); len(got) != 2 || got[0].String() != "run until leader" {
 		t.Errorf("before the cockpit: %v", got)
 	}
 	c.Start = false

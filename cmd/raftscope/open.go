@@ -19,13 +19,14 @@ func newOpen(s streams) *cobra.Command {
 	var look cockpitFlags
 	var record recordFlags
 	c := &cobra.Command{
-		Use:   "open [flags] [SCENARIO | LINE]",
+		Use:   "open [flags] [SCENARIO | RECORDING | LINE]",
 		Short: "Step through a scenario in the cockpit, or list all scenarios",
 		Long: "Open a scenario in the cockpit. Each page says what will happen. Press space to\n" +
 			"see it happen, and to continue to the next page. Between pages, you can look\n" +
 			"around and try other things.\n\n" +
 			"SCENARIO is the name of a scenario that ships with raftscope, or a file. Without\n" +
 			"it, the command lists the scenarios by topic.\n\n" +
+			"A RECORDING opens as with raftscope replay.\n\n" +
 			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
 			"run, live, at the moment that was shared.",
 		Example: "  raftscope open\n  raftscope open election",
@@ -46,6 +47,9 @@ func newOpen(s streams) *cobra.Command {
 				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
 			}
 			run, err := opened(strings.Join(args, ""), record, s.err)
+			if errors.Is(err, errRecording) && !c.Flags().Changed("record") {
+				return replayFile(c, s, look, args[0], false)
+			}
 			if err != nil {
 				return err
 			}

@@ -30,18 +30,23 @@ func newReplay(s streams) *cobra.Command {
 			if err := look.check(); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			term, err := s.terminal("raftscope events FILE")
-			if err != nil {
-				return err
-			}
-			p := &cockpit{s: s, term: term, flags: look}
-			return cleanly(c, s, func() error { return p.showRecording(c.Context(), args[0], follow) })
+			return replayFile(c, s, look, args[0], follow)
 		},
 		ValidArgsFunction: completeRecording,
 	}
 	look.add(c)
 	c.Flags().BoolVar(&follow, "follow", false, "show new events while another process records them")
 	return c
+}
+
+// replayFile opens a recording in the terminal.
+func replayFile(c *cobra.Command, s streams, look cockpitFlags, path string, follow bool) error {
+	term, err := s.terminal("raftscope events FILE")
+	if err != nil {
+		return err
+	}
+	p := &cockpit{s: s, term: term, flags: look}
+	return cleanly(c, s, func() error { return p.showRecording(c.Context(), path, follow) })
 }
 
 // showRecording shows a recording until the user quits. The cockpit opens before all of it

@@ -154,12 +154,12 @@ func newRoot(s streams) *cobra.Command {
 }
 
 // firstCommands run before the cockpit opens. A cluster without a leader accepts no writes,
-// so they wait for one.
+// so they wait for one. Then they let the election's last messages arrive, so that the first steps are about the user's write.
 func firstCommands(c grammar.Cluster) []grammar.Command {
 	if !c.Start {
 		return nil
 	}
-	cmds, err := grammar.ParseLine(1, "run until leader")
+	cmds, err := grammar.ParseLine(1, "run until leader ; advance 200ms")
 	if err != nil {
 		panic(err) // the command is valid
 	}

@@ -48,7 +48,7 @@ func TestShare(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, want := range map[string]string{
-		bare: "without --payload", damaged: "missing", keptRecording: "another run from event 6 on",
+		bare: "without --payload", damaged: "missing", keptRecording: "the commands give another run",
 	} {
 		if status, out, errs := command(t, "share", path); status != statusInput || out != "" || !strings.Contains(errs, want) {
 			t.Errorf("%s: status %d, output %q, errors %q", path, status, out, errs)
