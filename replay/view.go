@@ -230,6 +230,14 @@ func (v View) LastExec() MachineView {
 	return v.Of(exec)
 }
 
+// Calls returns how many writes and reads clients have begun.
+func (v View) Calls() uint64 {
+	if last := v.LastExec(); last.Known() && last.key != nil {
+		return last.key.Index
+	}
+	return 0
+}
+
 // Entry returns the newest entry with that term and index on a node, or on any
 // node if node is empty.
 func (v View) Entry(node string, term, index uint64) MachineView {

@@ -42,7 +42,7 @@ const bothWrites = "write leader set x 1 wait ; write leader set y 2 wait ; run 
 func TestKeysActInThePast(t *testing.T) {
 	t.Parallel()
 	for keys, want := range map[string]string{
-		"w enter": "write leader set x 1", "H": "hold append#52", "x h": "hold append#52", "tab tab x c": "crash n1", "X": "note plan: ",
+		"w enter": "write leader set x 3", "H": "hold append#52", "x h": "hold append#52", "tab x c": "crash n1", "X": "note plan: ",
 		"b enter": "break kind:exec", ": heal enter": "heal",
 	} {
 		c := written(t, 120, 36)

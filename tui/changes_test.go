@@ -43,7 +43,7 @@ func TestChangesOfAMachine(t *testing.T) {
 }
 
 func TestChangesOfANode(t *testing.T) {
-	c := lostWrites(t).keys("shift+tab")
+	c := lostWrites(t).keys("tab")
 	c.changes("n1's applied index went from 1 to 3", "applied index went from 0 to 1", "n1's commit index went from 0 to 4",
 		"n1 restarted", "n1's role went from follower to crashed")
 	// Views that move the selection by themselves must not end the sequence.

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"time"
 
 	"raftscope/tui/grid"
@@ -110,7 +111,10 @@ func (m *Model) likelyKeys() []keys.Binding {
 		return append(all, binding(verbFocus), binding(verbChanged))
 	}
 	all := []keys.Binding{binding(verbStep), run, binding(verbWrite)}
-	if w := m.scene.View.Machine(m.scene.Subject); m.awaited.kind == nil && m.scene.View.NewestLeader() != "" && !(w.Known() && w.Open()) { // nothing to follow
+	switch w := m.scene.View.Machine(m.scene.Subject); {
+	case w.Known() && w.Open():
+		all = slices.Insert(all, 1, binding(verbFinish))
+	case m.awaited.kind == nil && m.scene.View.NewestLeader() != "": // nothing to follow
 		all[0], all[2] = all[2], all[0]
 	}
 	all = append(m.withBranches(append(all, binding(verbFaults))), bothWays)

@@ -132,7 +132,7 @@ func (m *Model) seekMore(budget time.Duration) {
 	i, state := h.index.Next(h.from, h.dir, time.Now().Add(budget))
 	switch {
 	case state == find.Found:
-		h.seeking, h.at, h.what = false, i, replay.Clip(m.timeline().Describe(i, false), whatMax)
+		h.seeking, h.at, h.what = false, i, replay.Clip(find.Why(m.timeline(), h.index.Filter(), i), whatMax)
 		m.goToEvent(i)
 		if m.view != viewEvents { // the others show what an event has caused at once
 			m.jump(m.timeline().EndOfInstant(i))
@@ -157,8 +157,20 @@ func (m *Model) sayHits() {
 	if _, typing := m.top().(*dialog.Search); typing || h.said != "" && h.said != m.message.text {
 		return
 	}
-	m.say(h.String())
+	m.say(h.aboutWrap() + h.String())
 	h.said = m.message.text
+}
+
+// aboutWrap says that the search has continued at the other end of the run, because the time then moves
+// against the key's direction.
+func (h *hits) aboutWrap() string {
+	switch {
+	case !h.wrapped || h.at < 0:
+		return ""
+	case h.dir < 0:
+		return "from the end again: "
+	}
+	return "from the beginning again: "
 }
 
 // whatMax is how much of an event's description is shown.

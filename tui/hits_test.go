@@ -16,16 +16,18 @@ func TestSearch(t *testing.T) {
 	c.keys("/")
 	for _, test := range []struct{ typed, shown string }{
 		{"set", "/ set"},
-		{" b", "1 of 4  command: write n3 set b 2"},
+		{" b", "1 of 6  command: write n3 set b 2"},
 		{"x", `No write, message or event contains "set bx".`},
-		{"backspace", "1 of 4  command: write n3 set b 2"},
+		{"backspace", "1 of 6  command: write n3 set b 2"},
 		{"ctrl+u", "── search"},
 		{"nodes:n2", `unknown word "nodes:n2". Did you mean "node:n2"?`},
 		{"ctrl+u", "── search"},
-		{"disk write", "17 of 30  n3 append#53"}, // as the tree calls it
+		{"disk write", "17 of 30  n3 disk write"}, // as the tree calls it
 		{"ctrl+u", "── search"},
-		{"stores entries 4-6", "1 of 2  n2 append-follower#96"},
+		{"stores entries 4-6", "n2 stores entries 4–6"},
 		{"ctrl+u", "── search"},
+		{"completes a majority", "answer completes a majority"}, // only a sentence has these words
+		{"ctrl+u", `like "leads in term"`},
 		{"initial configuration", "1 of 3  n3 log INFO: initial configuration"}, // all are earlier
 	} {
 		c.keys(test.typed)
@@ -43,7 +45,8 @@ func TestNextHit(t *testing.T) {
 		c := replayCockpit(t, "pane/testdata/truncation.rsc", Options{}, 120, 36)
 		c.keys(view, "home", "/", "set b", "enter")
 		for _, test := range []struct{ key, shown string }{
-			{"n", "2 of 4"}, {"n", "3 of 4"}, {"n", "4 of 4"}, {"n", "1 of 4"}, {"N", "4 of 4"}, {"N", "3 of 4"}, {"N", "2 of 4"}, {"N", "1 of 4"},
+			{"n", "2 of 6"}, {"n", "3 of 6"}, {"n", "4 of 6"}, {"n", "5 of 6"}, {"n", "6 of 6"}, {"n", "from the beginning again: 1 of 6"},
+			{"N", "from the end again: 6 of 6"}, {"N", "5 of 6"}, {"N", "4 of 6"}, {"N", "3 of 6"}, {"N", "2 of 6"}, {"N", "1 of 6"},
 		} {
 			c.keys(test.key)
 			c.shows(test.shown)

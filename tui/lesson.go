@@ -70,10 +70,8 @@ func (m *Model) beginLesson() tea.Cmd {
 
 // nextLesson ends the cockpit, so that the course opens its next lesson.
 func (m *Model) nextLesson() {
-	if len(m.unsavedBranches()) == 0 || m.insists("if this is homework, press q to save it. Otherwise, press enter again") {
-		m.src.Course.Next()
-		m.quits = true
-	}
+	m.src.Course.Next()
+	m.quits = true
 }
 
 // skip goes to the next page of a lesson without an answer or a solution. ok is false in the past,
@@ -154,6 +152,9 @@ func (m *Model) farewell(w *walk) string {
 	}
 	if c := m.src.Course; c.Next != nil {
 		text += fmt.Sprintf(" Press enter for lesson %d.", c.Number+1)
+		if len(m.unsavedBranches()) > 0 {
+			text += " If this is homework, press q instead, to save it."
+		}
 	}
 	return text
 }

@@ -262,7 +262,7 @@ func TestTwoTasks(t *testing.T) {
 		t.Errorf("as homework: %v, %v", grades, err)
 	}
 	c.m.src.Course.Next = func() {}
-	c.keys("enter").shows("press q to save it")
+	c.keys("end").shows("is homework, press q instead")
 	c.keys("q").shows("save it as test.rsc")
 	c.played("esc", "r").hides("Solved with") // the solution stays in its branch
 	c.keys("q").shows("save each branch, as test.rsc")

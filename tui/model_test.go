@@ -77,7 +77,7 @@ func TestFirstKeys(t *testing.T) {
 			t.Errorf("%d columns: %q", w, line)
 		}
 	}
-	if line := c.keys("w", "enter").line(-1); !strings.HasPrefix(line, " s step   space run") {
+	if line := c.keys("w", "enter").line(-1); !strings.HasPrefix(line, " s step   f finish   space run") {
 		t.Errorf("during a write: %q", line)
 	}
 	if maps := c.m.keyMaps(); maps[0].Name != "time" || maps[1].Name != "cluster" {

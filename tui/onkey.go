@@ -3,6 +3,7 @@ package tui
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -147,14 +148,17 @@ func (m *Model) verb(v keys.Verb) tea.Cmd {
 	}
 	switch v {
 	case verbWrite:
-		m.offer(func() { m.promptOr("write leader set ", "x 1") })
+		value := m.scene.View.Calls() + 1 // a new one, so that you can tell the writes apart in the logs
+		m.offer(func() { m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10)) })
 	case verbFaults:
+		m.selectCursor()
 		m.offer(m.faults)
 	case verbTruncate:
 		if m.agrees("X") {
 			return m.act(pane.Truncate{Node: m.scene.Node})
 		}
 	case verbHold:
+		m.selectCursor()
 		return m.hold()
 	case verbUndo:
 		if m.agrees("u") {
@@ -213,9 +217,9 @@ func (m *Model) lookAround(v keys.Verb) bool {
 	case verbTree, verbLogs, verbMessages, verbTime, verbEvents:
 		m.show(view(v[len(v)-1] - '0'))
 	case verbFocus:
-		m.moveFocus(1)
+		m.moveFocus(-1) // people look for the nodes first
 	case verbFocusBack:
-		m.moveFocus(-1)
+		m.moveFocus(1)
 	case verbLeave:
 		m.back()
 	case verbZoom:
@@ -242,13 +246,10 @@ func (m *Model) show(v view) {
 	m.looked = looked{before, m.selection()}
 }
 
-// moveFocus moves the cursor to another visible region.
+// moveFocus moves the cursor to the visible region below, or above if by is -1.
 func (m *Model) moveFocus(by int) {
 	if m.leaveQuestion() {
 		return
-	}
-	if m.lesson() != nil { // the nodes come first, as on a low screen, where a lesson has no words
-		by = -by
 	}
 	l := arrange(m.shape())
 	to := m.focus
@@ -266,6 +267,14 @@ func (m *Model) enter(r region) {
 	m.focus = r
 	if a, ok := m.focused().Enter(&m.scene).(pane.Select); ok {
 		m.choose(a)
+	}
+}
+
+// selectCursor selects what the cursor is on. Among the messages, the cursor follows the time while the selection
+// stays, so that f still finishes the write.
+func (m *Model) selectCursor() {
+	if m.view == viewMessages && m.focus == regionSubject {
+		m.enter(regionSubject)
 	}
 }
 

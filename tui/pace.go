@@ -184,7 +184,7 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	}
 	if m.pace.until > 0 && m.scene.Last.Now() > m.pace.until {
 		m.pace.on = false
-		m.say("the clock has stopped, because waiting alone does not reach the goal")
+		m.say("the clock has stopped, because waiting does not reach the goal. Try something else, or press r to start over")
 		return nil
 	}
 	rate := m.pace.rate()

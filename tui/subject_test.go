@@ -38,7 +38,7 @@ func TestNewestSubject(t *testing.T) {
 func TestSelectedNodeRestarts(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.command("crash n1")
-	c.keys("tab", "tab").shows("›n1", "n1 crashed.")
+	c.keys("tab").shows("›n1", "n1 crashed.")
 	c.command("restart n1")
 	c.shows("›n1", "n1 is waiting for a leader.")
 }

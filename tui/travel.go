@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -9,6 +10,7 @@ import (
 	"raftscope/engine/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/latency"
 	"raftscope/replay/narrate"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -193,13 +195,22 @@ func (m *Model) runToNotable() tea.Cmd {
 			case quiet < quietMax:
 				return step()
 			default:
-				m.say("nothing that matters has happened for " + replay.Duration(quiet))
+				m.sayQuiet(quiet)
 			}
 			m.work.seeking = false
 			return nil
 		}})
 	}
 	return step()
+}
+
+// sayQuiet says that nothing has happened for a time, and that faults may be the reason.
+func (m *Model) sayQuiet(quiet sm.Time) {
+	text, v := "nothing that matters has happened for "+latency.Duration(quiet), m.timeline().View()
+	if len(v.Held()) > 0 || slices.ContainsFunc(v.Nodes(), func(n string) bool { return narrate.FaultOn(v, v.Node(n)) != "" }) {
+		text += ". To heal all faults, press x and 0"
+	}
+	m.say(text)
 }
 
 // goToEvent moves the cursor after the event at position i and selects its machine.
@@ -275,6 +286,12 @@ const fateMax = 30 * time.Second
 // error already, that is when its entry is committed or lost.
 func (m *Model) finish() tea.Cmd {
 	w := m.scene.Machine()
+	if w.Known() && w.Kind().Model() == catalog.Node { // a node never finishes
+		if w = m.scene.View.Machine(m.scene.Subject); !w.Known() || w.Kind().Model() == catalog.Node {
+			m.say("a node does not finish. Press S to run until it changes")
+			return nil
+		}
+	}
 	if !w.Known() {
 		m.say("no machine is selected")
 		return nil
@@ -285,11 +302,7 @@ func (m *Model) finish() tea.Cmd {
 				late: "this write may still take effect: neither its entry nor another one in its place is committed yet"})
 		}
 		if !w.Open() {
-			m.say("this has already finished")
-			return nil
-		}
-		if w.Kind().Model() == catalog.Node {
-			m.say("a node does not finish. Press S to run until it changes")
+			m.say("this has already finished. Press s or space to see what follows")
 			return nil
 		}
 		return m.do(job{cmd: grammar.Finish{Machine: w.Ref()}, late: "this has not finished for a long time"})

@@ -84,7 +84,7 @@ func setTheme(r *grammar.Reader) Command {
 func save(r *grammar.Reader) Command {
 	file := r.Peek()
 	if file.Text == "" || file.Is(forceWord) || file.Is(allWord) { // nobody wants a file with such a name
-		r.Fail(file, "a file name, and "+forceWord+" to overwrite it")
+		r.Fail(file, "a file name, like run.rsc")
 	}
 	r.OfferFree(file, words.AnyText)
 	r.Take()

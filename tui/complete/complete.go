@@ -292,7 +292,7 @@ func usage(verb string) string {
 // hintMax is the longest list of words in a hint. The candidates show longer ones.
 const hintMax = 50
 
-// short removes long lists of words from an error's text.
+// short shortens or removes long lists of words in an error's text.
 func short(expected string) string {
 	var out strings.Builder
 	for {
@@ -311,7 +311,7 @@ func short(expected string) string {
 			out.WriteString(strings.TrimSuffix(before, ": "))
 			expected = strings.TrimPrefix(expected, ";")
 		default:
-			out.WriteString(before + "one of those listed")
+			out.WriteString(before + "one of " + list[:strings.LastIndexByte(list[:hintMax], ' ')+1] + "and more")
 		}
 	}
 	out.WriteString(expected)

@@ -33,7 +33,7 @@ const (
 
 var listKeys = keys.Map{Name: "course", Bindings: []keys.Binding{
 	{Verb: pane.Open, Keys: []string{"enter", "space"}, Short: "open", Help: "open the lesson where you left it"},
-	{Verb: pane.Down, Keys: []string{"j k"}, Short: "choose", Help: "choose a lesson"},
+	{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose", Help: "choose a lesson"},
 	{Verb: verbAgain, Keys: []string{"r"}, Short: "open at page 1", Help: "open the lesson at its first page"},
 	{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "quit", Help: "quit"},
 }}

@@ -117,6 +117,12 @@ func (p *Prompt) Key(key, text string) Result {
 	case promptOlder, promptNewer:
 		p.recall(v == promptOlder)
 	default:
+		if rest := p.o.Rest; rest != "" && (v == promptTake || key == "backspace") { // it looks like typed text
+			p.insert(rest)
+			if v == promptTake {
+				break
+			}
+		}
 		if (v != promptTake || !p.line.AtEnd() || !p.take()) && edit(&p.line, key) {
 			p.changed()
 		}

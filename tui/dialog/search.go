@@ -65,6 +65,10 @@ func (d *Search) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	line := d.line.Layout(area.W-2*indent, 1)
 	in.Rune(0, 0, theme.Strong, '/')
 	in.Text(indent, 0, theme.Ink, line.Rows[0])
-	in.Cut(indent, 1, area.W-indent, theme.Soft, grid.Clean(d.result()))
+	result := grid.Clean(d.result())
+	if d.line.Text() == "" {
+		result = `words on the screen, like "leads in term", or a condition like node:n2`
+	}
+	in.Cut(indent, 1, area.W-indent, theme.Soft, result)
 	return area.X + indent + line.X, area.Y, true
 }

@@ -18,11 +18,14 @@ func (b *builder) operation(m, selected replay.MachineView) []dialog.Page {
 	if catalog.IsCall(selected.Kind().Model()) {
 		about = grid.Clean(replay.Clip(selected.Label(), 40)) + " is waiting for it"
 	}
+	if catalog.IsMessage(selected.Kind().Model()) && selected.ID() != m.ID() {
+		about = "the message has arrived, and is waiting for this"
+	}
 	var entry uint64
 	if _, index, ok := selected.Position(); ok && selected.Node() == m.Node() {
 		entry = index
 	}
-	node := dialog.Item{Key: "N", Label: "faults on " + b.name(m.Node()) + "…", Effect: "Crash it, cut it off, and so on.", Menu: dialog.NewMenu(b.node(m.Node(), entry))}
+	node := dialog.Item{Key: "N", Label: "crash or partition " + b.name(m.Node()) + "…", Effect: "Lists all faults on " + b.name(m.Node()) + ".", Menu: dialog.NewMenu(b.node(m.Node(), entry))}
 	page := func(scope string, items []dialog.Item) dialog.Page {
 		return b.withActive(dialog.Page{
 			Title: "faults on " + title, About: about, Scope: scope, First: "h",

@@ -62,9 +62,9 @@ func (b *builder) nodeItems(name string) []dialog.Item {
 		restart = of("r", "start", grammar.Start{Nodes: []string{name}}, n+" starts for the first time.")
 	}
 	return []dialog.Item{
-		of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down)),
+		of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down)+b.endsHolds(name)),
 		restart,
-		of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down)),
+		of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down)+b.endsHolds(name)),
 		of("z", "freeze", grammar.Freeze{Node: name}, n+" writes, sends and receives nothing. "+b.without(name, frozen)),
 		b.elect(name, is),
 		of("g", "take a snapshot", grammar.Snapshot{Node: name}, n+" writes the contents of its state machine to disk."),
@@ -74,10 +74,20 @@ func (b *builder) nodeItems(name string) []dialog.Item {
 	}
 }
 
+// endsHolds warns that a node's messages are only held as long as it runs.
+func (b *builder) endsHolds(name string) string {
+	for _, h := range b.Held() {
+		if h.Machine.Node() == name && catalog.IsMessage(h.Machine.Kind().Model()) && !frozenOnly(h.By) {
+			return " Its held messages continue: to keep them, partition it instead."
+		}
+	}
+	return ""
+}
+
 // truncate offers to make a node truncate its log.
 func (b *builder) truncate(name string, is grammar.Node) dialog.Item {
 	c := grammar.Truncate{Node: name}
-	it := able(item("X", "truncate its log…", c, b.name(name)+" loses entries that are not committed, step by step."), is, c)
+	it := able(item("X", "truncate its log…", c, "Shows step by step how "+b.name(name)+" gets entries that are never committed, and then removes them."), is, c)
 	it.Action = pane.Truncate{Node: name}
 	_, members := b.leader()
 	voters := len(members.Voters) // 0: not known yet

@@ -1,6 +1,7 @@
 package find
 
 import (
+	"cmp"
 	"strings"
 
 	"raftscope/replay"
@@ -11,9 +12,39 @@ import (
 
 // matches reports whether the filter selects the event at position i. On top of
 // replay.Filter.Event, it finds machines by the words of the screen: "disk write" finds the birth of
-// append#94.
+// append#94. Plain words also find the sentences of the screen.
 func matches(t *replay.Timeline, f replay.Filter, i int) bool {
-	return f.Cond == nil || holds(t, f.Cond, i)
+	return f.Cond == nil || holds(t, f.Cond, i) || sentence(t, f, i) != ""
+}
+
+// Why returns the words by which a filter finds the event at position i.
+func Why(t *replay.Timeline, f replay.Filter, i int) string {
+	if says, ok := f.Cond.(cond.Says); ok && !t.At(i+1).Holds(says) && isCalled(t, i, says.Text) {
+		m := t.Machine(t.Event(i).Machine)
+		l := narrate.LabelOf(t.At(t.EndOfInstant(i)), m)
+		return strings.TrimSpace(m.Node() + " " + l.What + " " + l.Detail)
+	}
+	return cmp.Or(sentence(t, f, i), t.Describe(i, false))
+}
+
+// sentence returns the sentence about the instant that ends with the event at position i, if that is the only place
+// where the instant has the words of a filter. Otherwise it returns "".
+func sentence(t *replay.Timeline, f replay.Filter, i int) string {
+	says, ok := f.Cond.(cond.Says)
+	if !ok || i+1 < t.Events() && t.Event(i+1).At == t.Event(i).At {
+		return ""
+	}
+	from, to := narrate.Bounds(t, i)
+	text := narrate.Instant(t, from, to)
+	if !strings.Contains(plain(text), plain(says.Text)) {
+		return ""
+	}
+	for k := from; k < to; k++ {
+		if holds(t, says, k) {
+			return ""
+		}
+	}
+	return text
 }
 
 func holds(t *replay.Timeline, c cond.Cond, i int) bool {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/find"
 )
 
@@ -60,10 +61,19 @@ func (l *list) next(i, dir int, until time.Time) (int, find.State) {
 	if l.index != nil {
 		return l.index.Next(i, dir, until)
 	}
-	if i += dir; i < 0 || i >= l.t.Events() {
-		return 0, find.None
+	for i += dir; i >= 0 && i < l.t.Events(); i += dir {
+		if !l.repeats(i) {
+			return i, find.Found
+		}
 	}
-	return i, find.Found
+	return 0, find.None
+}
+
+// repeats reports whether an event is the same step as the one before. While the clock runs, the cockpit sends several
+// each second, and in an idle cluster they would fill the list.
+func (l *list) repeats(i int) bool {
+	isStep := func(e sm.Event) bool { return e.Type == sm.Command && e.Text == "step 1" }
+	return i > 0 && isStep(l.t.Event(i)) && isStep(l.t.Event(i-1))
 }
 
 // settle moves the cursor to an event that matches: the one that it is on, the nearest one before

@@ -72,7 +72,7 @@ func unitOf(took sm.Time) latency.Unit {
 func (p *page) states(m replay.MachineView) {
 	_, took := p.v.Motion(m)
 	unit := unitOf(took)
-	p.heading("states", unit.Name)
+	p.heading("states", "after "+unit.Name)
 	var moves []replay.Move
 	for mv := range m.EachMove {
 		if len(moves) == listMax {

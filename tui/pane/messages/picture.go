@@ -144,7 +144,7 @@ func (p *picture) place(m mark) {
 	r := &p.rows[n]
 	r.last = m.at
 	p.take(n, m)
-	if m.rank > r.rank {
+	if m.rank > r.rank || m.rank == leaves && r.rank == leaves && p.lines[m.i].Fate == sequence.Flying { // faults can still hit it
 		r.rank, r.machine = m.rank, p.machine(m)
 	}
 }

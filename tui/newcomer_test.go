@@ -1,0 +1,92 @@
+package tui
+
+import (
+	"strings"
+	"testing"
+)
+
+// settled returns a cockpit as a newcomer first sees it. n1 leads.
+func settled(t *testing.T) *cockpit {
+	t.Helper()
+	return liveCockpit(t, "cluster seed=7", 120, 36, "run until leader ; advance 200ms")
+}
+
+// says checks the words of the screen, wherever their lines break.
+func (c *cockpit) says(text string) {
+	c.t.Helper()
+	if !strings.Contains(strings.Join(strings.Fields(c.screen()), " "), text) {
+		c.t.Fatalf("the screen does not say %q:\n%s", text, c.screen())
+	}
+}
+
+func TestEachWriteHasItsOwnValue(t *testing.T) {
+	c := settled(t).keys("w", "enter", "f", "w")
+	c.shows("enter runs write leader set x 2")
+	c.keys("backspace", "7", "enter").shows("is executing set x 7")
+	c.keys("f", "w", "right", "0", "enter").shows("is executing set x 30")
+}
+
+// People hold a message, get rid of its sender, and expect the message to wait.
+func TestHeldMessageAndItsSender(t *testing.T) {
+	holding := func() *cockpit {
+		c := settled(t).keys("w", "enter", "s", "s", "s", "3", "x")
+		c.shows("faults on n1's request to")
+		return c.keys("h", "tab")
+	}
+	c := holding().keys("x", "left")
+	c.says("Its held messages continue: to keep them, partition it instead.")
+	c.keys("c").says("That ends the hold on AppendEntries 3 from n1")
+
+	c = holding().keys("x", "p") // an empty AppendEntries is just ahead of it
+	c.command("run until attr append-rpc#48 held = 0")
+	c.says("lost: an earlier message on its connection was lost")
+
+	const replaced = "advance 3ms ; cut n1 | n2 n3 ; run until leader n2 or leader n3 ; "
+	c = holding()
+	c.command(replaced + "release all")
+	c.says("continues, but the link is cut")
+
+	c = holding()
+	c.command(replaced + "advance 100ms ; heal ; release all ; run until node:n2 state:rejected timeout=10ms")
+	c.says("rejects AppendEntries 3 from n1")
+}
+
+func TestSlowDiskThatCostsNothing(t *testing.T) {
+	c := settled(t)
+	c.command("delay disk n2 by=20ms")
+	c.keys("w", "enter", "f", "z")
+	c.shows("It did not wait for n2's slow disk")
+}
+
+func TestFinishWithTheCursorOnANode(t *testing.T) {
+	settled(t).keys("w", "enter", "tab", "f").shows("client  ok")
+}
+
+func TestQuietBecauseOfAFault(t *testing.T) {
+	c := settled(t)
+	c.command("cut n1 | n2 n3 ; cut n2 | n3 ; advance 5s")
+	c.keys("e").says("To heal all faults, press x and 0")
+}
+
+func TestWordsOfOtherTools(t *testing.T) {
+	c := settled(t)
+	for typed, ours := range map[string]string{"partition n1": "cut", "q": "quit", "set y 2": "write"} {
+		c.keys(":", typed, "enter").shows(`Did you mean "` + ours + `"?`)
+		c.keys("esc")
+	}
+}
+
+func TestIdleStepsAreOneEvent(t *testing.T) {
+	c := settled(t).keys("s", "s", "s", "s", "5")
+	if n := strings.Count(c.screen(), "command: step 1"); n != 1 {
+		t.Errorf("%d steps are listed, expected 1:\n%s", n, c.screen())
+	}
+}
+
+// A new leader commits all entries again, but those that the old one had committed have not waited for that.
+func TestOnlyUncommittedEntriesHadToWait(t *testing.T) {
+	c := settled(t)
+	c.command("crash n1 ; restart n1 ; crash n2 ; restart n2 ; crash n3 ; restart n3 ; run until kind:entry state:committed")
+	c.says("commits them")
+	c.hides("had to wait")
+}
