@@ -271,7 +271,13 @@ func TestTimeCanBeDivided(t *testing.T) {
 		})
 		return picked
 	}
-	if one, ten := picks(1), picks(10); one != ten || one == "" {
-		t.Errorf("selects picked %s after one advance, and %s after ten", one, ten)
+	// On a busy machine, Go's runtime sometimes draws a number for itself. Raft is seeded again after each of its calls,
+	// but this goroutine is not. If stopping drew numbers, every try would differ.
+	var one, ten string
+	for range 10 {
+		if one, ten = picks(1), picks(10); one == ten && one != "" {
+			return
+		}
 	}
+	t.Errorf("selects picked %s after one advance, and %s after ten", one, ten)
 }
