@@ -2,7 +2,10 @@ package cluster
 
 import (
 	"testing"
+	"time"
 
+	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -52,5 +55,51 @@ func TestReplicationStuck(t *testing.T) {
 	}
 	if stuck == 0 || stuck == 6 {
 		t.Errorf("%d of 6 runs got stuck", stuck)
+	}
+}
+
+// Raft does not report when a replication retries or ends, so the probe works that out. What raft
+// then sends must agree with it.
+func TestReplicationAgreesWithRequests(t *testing.T) {
+	for name, lines := range map[string][]string{
+		"a write during a backoff":  {"crash n3", "advance 7s", "write n1 set x 1 wait", "advance 6s"},
+		"removed during a backoff":  {"crash n3", "advance 2s", "remove n3 wait", "advance 15s"},
+		"removed during a pipeline": {"cut n3 | n1 n2", "write n1 set x 1 wait", "write n1 set x 2 wait", "remove n3 wait", "advance 3s"},
+		"deposed during a backoff":  {"crash n3", "advance 4s", "transfer n2 wait", "advance 6s"},
+	} {
+		for _, seed := range []string{"1", "2"} {
+			t.Run(name+"/"+seed, func(t *testing.T) {
+				inWorld(t, "cluster nodes=3 start=off seed="+seed, func(w *testWorld) {
+					w.do("timeouts n1 x0.5", "start all", "run until leader n1", "run until commit all = 2")
+					w.do(lines...)
+					checkRequests(t, w.Timeline())
+				})
+			})
+		}
+	}
+}
+
+// checkRequests compares each request from n1 to n3 with what its replication showed before.
+func checkRequests(t *testing.T, line *replay.Timeline) {
+	t.Helper()
+	const slack = sm.Time(101 * time.Millisecond) // two CommitTimeouts
+	v := line.View()
+	for _, m := range v.ByKind(catalog.AppendRPC) {
+		if m.Subject() != "n1>n3" {
+			continue
+		}
+		at := line.Event(m.BornEvent()).At
+		before := line.AtTime(at - 1)
+		for r := range before.Recent(catalog.Replication, "n1", 2) {
+			if r.Subject() != "n1>n3" {
+				continue
+			}
+			if !r.Open() {
+				t.Errorf("%s leaves at %v, after its replication has ended", m.Name(), at)
+			}
+			if p, _ := before.PendingOf(r.Machine); r.StateName() == catalog.Backoff && (at > p.Due || at < p.Due-slack) {
+				t.Errorf("%s leaves at %v, but was due at %v", m.Name(), at, p.Due)
+			}
+		}
 	}
 }

@@ -18,12 +18,16 @@ type replication struct {
 	term     uint64      // the leader's term
 	failures uint64      // in a row
 	requests int         // without a result yet
+	sent     int         // all requests
 	refused  *sm.Machine // the first request on this pipeline that the peer refused
 	due      sm.Time     // the end of the backoff
 
 	// Raft begins a backoff only when it has something to send, or after CommitTimeout.
-	idle bool // raft waits for something to send
-	news bool // entries were stored since raft last checked
+	idle   bool      // raft waits for something to send
+	news   bool      // entries were stored since raft last checked
+	paused time.Time // when the last request failed
+
+	removed bool // the peer was removed, and raft has yet to begin its last try
 }
 
 // heartbeatPart is the minimum number of heartbeats per HeartbeatTimeout (replication.go,
@@ -74,6 +78,7 @@ func (p *Probe) replicationSends(c *Call) {
 	}
 	c.replication = r
 	r.requests++
+	r.sent++
 	r.idle = false
 	if c.pipelined {
 		r.news = false
@@ -143,24 +148,36 @@ func (r *replication) checkNews() { r.idle, r.news = !r.news, false }
 // backoff begins with the next entry, or after one to two CommitTimeouts.
 func (p *Probe) replicationPauses(r *replication, atOnce bool) {
 	ending := r.machine.State() == catalog.ReplicationEnding
-	if ending && (atOnce || !r.news) {
+	pause := backoff(r.failures)
+	switch {
+	case ending && r.removed && !atOnce:
+		// The entry that removed the peer may wake raft for one more try before the last one.
+		r.removed, r.news = false, true
+		p.replicationDue(r, pause)
+		return
+	case ending && (atOnce || !r.news):
 		p.replicationStopped(r) // raft first checks whether it must end
 		return
-	}
-	pause := backoff(r.failures)
-	if !atOnce {
-		r.checkNews()
-	}
-	if ending {
+	case ending:
 		p.replicationMayStop(r, pause)
 		return
+	case !atOnce:
+		r.checkNews()
 	}
+	r.paused = time.Now()
 	r.machine.Attr(catalog.AttrFailures, int64(r.failures))
 	if r.idle {
 		pause += 2 * p.opt.CommitTimeout
 	}
 	r.due = p.in(pause)
 	r.machine.MoveDue(catalog.ReplicationBackoff, r.due)
+}
+
+// replicationDue records that the next request leaves after a pause.
+func (p *Probe) replicationDue(r *replication, pause time.Duration) {
+	if r.due = p.in(pause); r.due != 0 {
+		r.machine.Attr(catalog.AttrDue, int64(r.due))
+	}
 }
 
 // in returns the time in events after a duration, or zero.
@@ -186,16 +203,14 @@ func backoff(failures uint64) time.Duration {
 // held.
 func (p *Probe) replicationsStored() {
 	for _, r := range p.replications {
-		if !r.idle {
+		backsOff := r.machine.State() == catalog.ReplicationBackoff
+		switch {
+		case !r.idle, backsOff && time.Since(r.paused) > 2*p.opt.CommitTimeout: // CommitTimeout has woken raft
 			r.news = true
-			continue
+		case backsOff:
+			p.replicationDue(r, backoff(r.failures))
 		}
 		r.idle = false
-		if r.machine.State() == catalog.ReplicationBackoff {
-			if r.due = p.in(backoff(r.failures)); r.due != 0 {
-				r.machine.Attr(catalog.AttrDue, int64(r.due))
-			}
-		}
 	}
 }
 
@@ -207,6 +222,7 @@ func (p *Probe) replicationPipelines(peer string, begins bool) {
 		r.refused = nil
 		r.move(catalog.ReplicationPipelining)
 	case r.machine.State() == catalog.ReplicationEnding && r.news:
+		r.removed = false // the pipeline has made the last try
 		p.replicationMayStop(r, 0)
 	case r.machine.State() == catalog.ReplicationEnding:
 		p.replicationStopped(r)
@@ -234,7 +250,7 @@ func (p *Probe) ReplicationStuck(peer string) {
 // replicationsEnd records that this node no longer leads. p.mu is held.
 func (p *Probe) replicationsEnd() {
 	for _, r := range slices.Clone(p.replications) {
-		p.replicationEnds(r, false)
+		p.replicationEnds(r)
 	}
 }
 
@@ -242,16 +258,20 @@ func (p *Probe) replicationsEnd() {
 // entries one last time, so that it learns about its removal. p.mu is held.
 func (p *Probe) replicationRemoved(peer string) {
 	if r := p.replicationTo(peer, 0); r != nil {
-		p.replicationEnds(r, true)
+		r.removed = true
+		p.replicationEnds(r)
 	}
 }
 
-func (p *Probe) replicationEnds(r *replication, sendsMore bool) {
+func (p *Probe) replicationEnds(r *replication) {
 	r.machine.SetLane(laneNode)
 	defer r.machine.SetLane(p.outLane(r.peer))
 	switch state := r.machine.State(); {
 	case state == catalog.ReplicationEnding:
-	case state == catalog.ReplicationStuck, r.idle && !sendsMore && state != catalog.ReplicationPipelining:
+	case state == catalog.ReplicationBackoff && r.idle && !r.removed && time.Since(r.paused) >= p.opt.CommitTimeout:
+		r.machine.Move(catalog.ReplicationEnding) // CommitTimeout may have begun the backoff
+		p.replicationMayStop(r, backoff(r.failures))
+	case state == catalog.ReplicationStuck, r.idle && !r.removed && state != catalog.ReplicationPipelining:
 		p.replicationStopped(r)
 	case state == catalog.ReplicationBackoff: // raft only checks for the end after the backoff
 		r.machine.MoveDue(catalog.ReplicationEnding, r.due)
@@ -276,10 +296,11 @@ const stopGrace = time.Millisecond
 // one at random. If it picks the entries, it sends another request after a pause.
 func (p *Probe) replicationMayStop(r *replication, pause time.Duration) {
 	r.news = false
+	sent := r.sent
 	time.AfterFunc(pause+stopGrace, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		if !p.stopped.Load() && r.requests == 0 && r.machine.State() == catalog.ReplicationEnding {
+		if !p.stopped.Load() && r.sent == sent && r.requests == 0 && r.machine.State() == catalog.ReplicationEnding {
 			p.replicationStopped(r)
 		}
 	})

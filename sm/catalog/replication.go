@@ -45,7 +45,9 @@ var Replication = sm.MustBuild(sm.KindSpec{
 		},
 		ReplicationEnding: {
 			Name: "ending", Next: []string{"STOPPED"},
-			Doc: "The leader has lost its leadership, or the peer was removed. Raft only notices this after the current request or backoff, and may send one more request of the old term before.",
+			Doc: "The leader has lost its leadership, or the peer was removed. Raft only notices this after the current request or backoff, and may send one more request of the old term before. " +
+				"A removed peer that does not answer gets up to three more tries, each after a backoff. Heartbeats continue until the last one. " +
+				"Raft does not say which one that is, so this state can last one backoff longer.",
 		},
 		ReplicationStopped: {
 			Name: "STOPPED", Flags: sm.Final,
