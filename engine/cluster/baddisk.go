@@ -73,6 +73,10 @@ type badLog struct {
 	life *life
 }
 
+// noLastEntry begins raft's error when it cannot start, because it cannot read its last entry
+// (api.go, NewRaft).
+const noLastEntry = "failed to get last log"
+
 // readErrorTime is how long a failing read takes.
 const readErrorTime = time.Millisecond
 

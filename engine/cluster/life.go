@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -176,8 +177,8 @@ func (l *life) start() error {
 	logs, stable := l.stores()
 	l.endpoint.Open() // as with raft's own transport, requests wait until raft runs
 	r, err := raft.NewRaft(&cfg, l.probe.FSM(&timedStore{l.store, l}), logs, stable, l.probe.SnapshotStore(hostSnapshots{snaps, l.hostFailed}), l.endpoint)
-	if err != nil && err.Error() == noSnapshotLoads {
-		l.crash("raft does not start: " + noSnapshotLoads)
+	if err != nil && (err.Error() == noSnapshotLoads || strings.HasPrefix(err.Error(), noLastEntry)) {
+		l.crash(catalog.NoStart + err.Error())
 		return nil
 	}
 	if err != nil {

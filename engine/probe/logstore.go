@@ -3,6 +3,7 @@ package probe
 import (
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 
@@ -28,6 +29,8 @@ type logStore struct {
 	raft.LogStore
 	probe *Probe
 
+	read atomic.Bool // raft has read an entry
+
 	mu     sync.Mutex
 	hidden []uint64 // where unfinished removals make the log end for raft
 }
@@ -40,8 +43,9 @@ type monotonicLogStore struct {
 // GetLog implements raft.LogStore. In two places, raft panics if it cannot read an entry.
 func (s *logStore) GetLog(index uint64, log *raft.Log) error {
 	err := s.get(index, log)
+	first := !s.read.Swap(true)
 	if err != nil && s.probe.opt.WouldPanic != nil {
-		if place := readPlace(calledBy(processLogs, newRaft)); place != "" {
+		if place := readPlace(calledBy(processLogs, newRaft), first); place != "" {
 			s.probe.opt.WouldPanic(fmt.Sprintf("%s entry %d: %v", place, index, err))
 		}
 	}
@@ -49,13 +53,14 @@ func (s *logStore) GetLog(index uint64, log *raft.Log) error {
 }
 
 // readPlace says why raft reads an entry, if it panics when that fails (raft.go, processLogs;
-// api.go, NewRaft). Otherwise it returns "".
-func readPlace(function string) string {
-	switch function {
-	case processLogs:
+// api.go, NewRaft). Otherwise it returns "". NewRaft first reads the last entry, and only returns an
+// error if that fails.
+func readPlace(function string, first bool) string {
+	switch {
+	case function == processLogs:
 		return "apply"
-	case newRaft:
-		return "start from"
+	case function == newRaft && !first:
+		return catalog.StartFrom
 	}
 	return ""
 }

@@ -9,6 +9,8 @@ import (
 const (
 	Forged     = "forged "                 // a note: "forged n2: nothing"
 	WouldPanic = "raft would panic here: " // the reason of a crash that raft itself caused
+	StartFrom  = "start from"              // follows WouldPanic if the node was starting
+	NoStart    = "raft does not start: "   // the reason of a crash if NewRaft returns an error
 
 	planned     = "plan: "
 	planStopped = "plan stopped by a breakpoint, left of it: "
