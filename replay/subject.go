@@ -40,7 +40,11 @@ func (t *Timeline) eventFits(at uint32, c cond.Cond) bool {
 		return m != nil && MachineView{m, at + 1}.attrCompares(c.Key, c.Op, c.Value)
 	case cond.Says:
 		var room [lineRoom]byte
-		return containsFold(t.appendDescription(room[:0], int(at), false), c.Text)
+		line := t.appendDescription(room[:0], int(at), false)
+		if w.typ == sm.Command && containsFold(line, c.String()) {
+			return false // else "run until text:TEXT" would find its own line
+		}
+		return containsFold(line, c.Text)
 	}
 	return false
 }

@@ -158,3 +158,11 @@ func TestBreakpointDoesNotStopARestart(t *testing.T) {
 		w.expect("state n1 follower or state n1 leader")
 	})
 }
+
+// A command is an event too, but a condition does not find its text in the command that names it.
+func TestTextIsNotInItsOwnCommand(t *testing.T) {
+	inWorld(t, "cluster nodes=1", func(w *testWorld) {
+		w.do(`run until text:"entering leader state"`)
+		w.expect("leader n1")
+	})
+}
