@@ -38,6 +38,7 @@ var Topics = []Topic{
 		"background",
 		"linearizable",
 		"stale-read",
+		"commit-timeout",
 		"batching",
 	}},
 	{"Elections", []string{
@@ -73,6 +74,7 @@ var Topics = []Topic{
 		"new-node",
 		"nonvoter",
 		"remove-leader",
+		"remove-dead-node",
 		"config-rollback",
 		"change-after-election",
 		"even-cluster",
