@@ -67,6 +67,9 @@ func (s *scene) readAnswer(c *change) string {
 		s.markApply(c, catalog.WaitsFor)
 		return text + ": " + c.node + " led when the read came, and now that its barrier is committed, it has applied every earlier entry"
 	case "stale":
+		if write, _ := missedWrite(s.after, c.m); write != "" {
+			return text + " from " + c.node + "'s own data, which lacks " + write + ": the client asked for a stale read"
+		}
 		return text + " from " + c.node + "'s own data, which may be old: the client asked for a stale read"
 	}
 	return text

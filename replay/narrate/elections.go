@@ -244,6 +244,10 @@ func (s *scene) describeNewLeaders() {
 		c.described = true
 		switch e.Text {
 		case "":
+			if !s.isVoter(c.node) && !s.writesMeta(c.node) { // there is no newer term, so it was raft's timer
+				s.say(rankRole, c.node, " has heard nothing from its leader ", s.before.Node(c.node).Leader, " for its HeartbeatTimeout. It is not a voter, so it starts no election, and knows no leader until one reaches it")
+				return
+			}
 			s.say(rankVote, c.node, " no longer knows a leader")
 		case c.node:
 			s.say(rankVote, c.node, " knows itself as leader")

@@ -43,6 +43,10 @@ func findingOf(v replay.View, m *replay.Machine) finding {
 	}
 	f := kindFinding(v, w)
 	if b, ok := brokenBy(v, w); ok {
+		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
+			f.More = "This breaks the rule " + replay.Clip(b.Rule, labelMax) + "."
+			return f
+		}
 		f.Text, f.More = "A rule of raft is broken: "+sentence(replay.Clip(b.Sentence, sentenceMax)), ""
 		f.why = ruleDoc(b.Rule)
 	}

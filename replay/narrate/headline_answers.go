@@ -17,7 +17,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 	f := found(what+" took "+latency.Duration(took), "")
 	switch m.Kind().Model() {
 	case catalog.Read:
-		return readAnswered(m, what, o.Result, took)
+		return readAnswered(v, m, what, o.Result, took)
 	case catalog.Transfer:
 		f = found(m.Node()+" handed over its leadership in "+latency.Duration(took), "")
 		if leader := v.NewestLeader(); leader != "" && leader != m.Node() {
@@ -36,18 +36,24 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 	return f
 }
 
-func readAnswered(m replay.MachineView, what, result string, took sm.Time) finding {
+func readAnswered(v replay.View, m replay.MachineView, what, result string, took sm.Time) finding {
 	if !strings.HasPrefix(result, `"`) {
 		result = `"` + result + `"`
 	}
-	text, why := what+" returned "+replay.Clip(result, labelMax)+" after "+latency.Duration(took), ""
+	text := what + " returned " + replay.Clip(result, labelMax) + " after " + latency.Duration(took)
 	if result == `"(none)"` {
 		text = what + " found no value after " + latency.Duration(took)
 	}
-	if m.Text(catalog.AttrPath) == "stale" {
-		why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
+	f := found(text, "")
+	if m.Text(catalog.AttrPath) != "stale" {
+		return f
 	}
-	return found(text, why)
+	f.why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
+	then := atEnd(v, m)
+	if write, entry := missedWrite(then, m); write != "" {
+		f.More, f.why = "This stale read missed "+write+".", whyMissed(then, m.Node(), entry)
+	}
+	return f
 }
 
 // longest names what took most of the time of a write: "half of it was n1's disk".
@@ -140,6 +146,9 @@ func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome)
 func whyError(v replay.View, m replay.MachineView, told string) string {
 	if strings.HasPrefix(told, "node is not the leader") {
 		if leader := v.Leader(); leader != "" && leader != m.Node() {
+			if atEnd(v, m).Node(m.Node()).Leader == "" {
+				return m.Node() + " was not the leader, and knew of none. " + leader + " is the leader now."
+			}
 			return m.Node() + " was not the leader. " + leader + " is the leader now."
 		}
 		return m.Node() + " was not the leader, and only the leader accepts requests."

@@ -1,6 +1,8 @@
 package narrate
 
 import (
+	"slices"
+
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -52,7 +54,15 @@ func leaderless(v replay.View) finding {
 		}
 	}
 	if len(all) > 0 && up <= len(all)/2 {
-		return found("No leader can be elected: only "+itoa(uint64(up))+" of "+replay.Plural(len(all), "voter")+plural(up, " is", " are")+" running", "An election takes a majority of the voters.")
+		f := found("No leader can be elected: only "+itoa(uint64(up))+" of "+replay.Plural(len(all), "voter")+plural(up, " is", " are")+" running", "An election takes a majority of the voters.")
+		if up == 0 {
+			f.Text = "No leader can be elected: no voter is running."
+		}
+		others := slices.DeleteFunc(slices.Clone(v.Nodes()), func(name string) bool { return !v.Node(name).Up || slices.Contains(all, name) })
+		if len(others) > 0 {
+			f.More = list(others) + plural(len(others), " has", " have") + " no vote."
+		}
+		return f
 	}
 	if e := v.Newest(catalog.Election, ""); e.Known() && e.Open() {
 		return electionFinding(v, e)

@@ -16,7 +16,7 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return found(node+" is writing "+entry+" to disk"+butUser(newest(v, m, catalog.Append, "")), "")
 	case catalog.Stored:
-		return uncommittedFinding(node, entry, v.Fate(m.Machine))
+		return uncommittedFinding(v, m, entry)
 	case catalog.Committed:
 		return found(capital(entry)+" is committed", "It can no longer be lost.")
 	case catalog.Applying:
@@ -37,11 +37,14 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // uncommittedFinding describes an entry that a node has stored and not committed. Other nodes may have decided its fate.
-func uncommittedFinding(node, entry, fate string) finding {
-	switch fate {
-	case replay.FateCommitted, replay.FateApplied:
-		return found(capital(entry)+" is committed, but "+node+" does not know that yet", "It can no longer be lost.")
-	case replay.FateLost:
+func uncommittedFinding(v replay.View, m replay.MachineView, entry string) finding {
+	node := m.Node()
+	switch fate := v.Fate(m.Machine); {
+	case (fate == replay.FateCommitted || fate == replay.FateApplied) && m.Open():
+		return found(capital(entry)+" is committed, but "+node+" does not know that yet", whyUntold(v, node))
+	case fate == replay.FateCommitted || fate == replay.FateApplied:
+		return found(capital(entry)+" is committed, but "+node+" went down before it heard that", "")
+	case fate == replay.FateLost:
 		return found(capital(entry)+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
 	}
 	return found(capital(entry)+" is on "+node+"'s disk, but it is not committed yet", "A newer leader can still replace it.")

@@ -197,6 +197,22 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 		return found(from+" is sending "+to+" a snapshot", to+" needs entries that "+from+"'s log no longer has.")
 	case catalog.Stuck:
 		return found(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")
+	case catalog.Ending:
+		return endingFinding(v, m)
 	}
 	return found(from+" no longer sends entries to "+to, "")
+}
+
+// endingFinding describes a replication that raft has yet to end.
+func endingFinding(v replay.View, m replay.MachineView) finding {
+	from, to := ends(m)
+	if !isRemoved(v, m) {
+		return found(from+" is ending its replication to "+to, "Raft first waits for its request or its backoff. It may send one more request of the old term.")
+	}
+	f := found(from+" has removed "+to+", but may try to reach it once more",
+		"Raft tries to tell a removed node, up to three times. Each try waits for the backoff, and heartbeats continue until the last one.")
+	if wait := nextTry(v, m); wait > 0 {
+		f.Text = from + " has removed " + to + ", but tries it again in " + latency.Duration(wait) + "."
+	}
+	return f
 }

@@ -13,6 +13,9 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	term := " of term " + itoa(m.Number(catalog.AttrTerm))
 	switch state := m.StateName(); {
 	case state == catalog.Crashed:
+		if cause, rule := whyNoStart(v, m); cause != "" {
+			return found(node+" cannot start: "+cause, rule)
+		}
 		if why := m.Text(catalog.AttrReason); why != "" {
 			return found(node+" crashed", sentence(capital(replay.Clip(why, reasonMax))))
 		}

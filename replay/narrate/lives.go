@@ -68,6 +68,12 @@ func endOf(state string) string {
 
 func (s *scene) describeEnd(c *change, how string) {
 	c.described = true
+	if cause, rule := whyNoStart(s.after, c.m); cause != "" {
+		s.mark(catalog.Restore, c.node, catalog.Failed)
+		s.mark(catalog.Meta, c.node, catalog.Done)
+		s.say(rankLife, c.node, " cannot start: ", cause, ". ", strings.TrimSuffix(rule, "."))
+		return
+	}
 	was := "a " + s.before.Node(c.node).Role
 	switch was {
 	case "a leader":

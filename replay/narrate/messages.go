@@ -116,7 +116,8 @@ func (s *scene) describeFailed(c *change) {
 		text += "; this ends the pipeline, which also carried " + list(with)
 	}
 	if s.after.Node(from).Role == catalog.Leader {
-		text += "; it will try again"
+		_, to := ends(c.m)
+		text += s.triesAgain(from, to)
 	}
 	s.say(rankArrived, text)
 }

@@ -39,7 +39,7 @@ func (s *scene) describeMeta(c *change) {
 		if !s.after.Node(c.node).Up {
 			return // the start failed: it cannot read its disk
 		}
-		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and waits for a leader until its HeartbeatTimeout expires")
+		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", s.awaitsLeader(c.node))
 	case cause.Known() && cause.Kind().Model() == catalog.Election && strings.HasPrefix(c.m.Label(), "vote for") && !cause.Open():
 		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
 	case cause.Known() && cause.Kind().Model() == catalog.Election && strings.HasPrefix(c.m.Label(), "vote for"):

@@ -27,8 +27,12 @@ func (s *scene) describeReplications() {
 			s.say(rankDetail, leader, " will soon send to ", peer, " again")
 		case c.entered(catalog.Stopped):
 			s.say(rankDetail, leader, " ends its replication to ", peer)
+		case c.entered(catalog.Ending) && nextTry(s.after, c.m) >= backoffMin && isRemoved(s.after, c.m):
+			s.important = true
+			s.say(rankOther, leader, " keeps trying to reach ", peer, " for a while, to tell it that it was removed")
 		case c.entered(catalog.Ending):
 			s.say(rankDetail, leader, " will end its replication to ", peer, " after the present request")
+		case c.m.StateName() == catalog.Ending: // only its time has changed
 		case c.entered(catalog.SendingSnapshot):
 			s.say(rankDetail, leader, " sends a snapshot to ", peer)
 		case c.entered(catalog.Pipelining):
@@ -39,6 +43,42 @@ func (s *scene) describeReplications() {
 			s.say(rankDetail, leader, " sends one request at a time to ", peer, " from now on")
 		}
 	})
+}
+
+// isRemoved reports whether the node of a replication still leads, and has removed the peer.
+func isRemoved(v replay.View, m replay.MachineView) bool {
+	leader, peer := ends(m)
+	members, _ := v.Members(leader)
+	return v.Node(leader).Role == catalog.Leader && members != nil && members.Of(peer) == replay.Outside
+}
+
+// nextTry returns how long a replication still waits before its next request, or 0 if none is due.
+func nextTry(v replay.View, m replay.MachineView) sm.Time {
+	p, _ := v.PendingOf(m.Machine)
+	return max(p.Due-v.Now(), 0)
+}
+
+// replicationsBack limits the search for the replication to a peer.
+const replicationsBack = 32
+
+// triesAgain says what a leader does after a request to a peer has failed.
+func (s *scene) triesAgain(leader, peer string) string {
+	for m := range s.after.Recent(catalog.Replication, leader, replicationsBack) {
+		if _, to := ends(m); to != peer {
+			continue
+		}
+		switch {
+		case !isRemoved(s.after, m):
+		case !m.Open():
+			return "; it gives up, since " + peer + " was removed"
+		case m.StateName() == catalog.Ending && nextTry(s.after, m) == 0:
+			return "; it may try once more, although " + peer + " was removed"
+		case m.StateName() == catalog.Ending:
+			return "; it will try again, although " + peer + " was removed"
+		}
+		break
+	}
+	return "; it will try again"
 }
 
 // stuck says what a deadlocked replication means, and what to do about it.

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"slices"
 	"time"
 
 	"raftscope/replay"
@@ -152,4 +153,21 @@ func (s *scene) lateRejection(node string) replay.MachineView {
 		}
 	}
 	return replay.MachineView{}
+}
+
+// isVoter reports whether a node has a vote by its own newest configuration. Only then does it start
+// elections (raft.go, runFollower).
+func (s *scene) isVoter(node string) bool { return slices.Contains(s.after.Voters(node), node) }
+
+// awaitsLeader says how long a node that has just started waits for a leader.
+func (s *scene) awaitsLeader(node string) string {
+	if !s.isVoter(node) {
+		return "waits for a leader: it is not a voter, so it starts no election"
+	}
+	return "waits for a leader until its HeartbeatTimeout expires"
+}
+
+// writesMeta reports whether a node writes its term or its vote.
+func (s *scene) writesMeta(node string) bool {
+	return slices.ContainsFunc(s.changes, func(c *change) bool { return c.node == node && c.kind == catalog.Meta })
 }

@@ -61,10 +61,10 @@ func (s *scene) describeSnapshots() {
 
 // waitsForLeader says what a node does after it has restored its own snapshot.
 func (s *scene) waitsForLeader(c *change) string {
-	if s.isPartOfInstall(c.m) {
+	if s.isPartOfInstall(c.m) || !s.after.Node(c.node).Up {
 		return ""
 	}
-	return "; it waits for a leader until its HeartbeatTimeout expires"
+	return "; it " + s.awaitsLeader(c.node)
 }
 
 func (s *scene) whySnapshot(c *change) string {

@@ -97,7 +97,13 @@ func (c *coming) retries(pending []replay.Pending) {
 	for _, p := range pending {
 		m := c.after.Of(p.Machine)
 		leader, peer := ends(m)
-		if m.Kind().Model() != catalog.Replication || m.StateName() != catalog.Backoff || p.Due < c.at {
+		if m.Kind().Model() != catalog.Replication || p.Due < c.at {
+			continue
+		}
+		if m.StateName() == catalog.Ending && isRemoved(c.after, m) {
+			c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " by then, to tell it that it was removed"})
+		}
+		if m.StateName() != catalog.Backoff {
 			continue
 		}
 		grows := ""
@@ -151,9 +157,9 @@ func (c *coming) elections() {
 }
 
 // reaches reports whether the leader's heartbeats reach a node.
-func (c *coming) reaches(leader, node string) bool {
-	n := c.after.Node(leader)
-	return n.Up && !n.Frozen && n.Role == catalog.Leader && !c.after.IsCut(leader, node)
+func (s *scene) reaches(leader, node string) bool {
+	n := s.after.Node(leader)
+	return n.Up && !n.Frozen && n.Role == catalog.Leader && !s.after.IsCut(leader, node)
 }
 
 // leases names the leaders that cannot reach a majority.
