@@ -107,11 +107,17 @@ func (h Holds) Split(from, to sm.Time, do func(from, to sm.Time, held bool)) {
 const waitsMax = 256
 
 // waits returns what waits for m: the open machines that caused it, directly or not, nearest
-// first.
+// first. An apply also holds up the later entries of its node, and nothing on other nodes.
 func (v View) waits(m MachineView) (out []*Machine) {
 	seen := map[*Machine]bool{m.Machine: true}
 	queue := []MachineView{m}
-	for len(queue) > 0 && len(seen) < waitsMax {
+	isApply := m.model() == catalog.Entry
+	if _, index, ok := m.Position(); ok && isApply {
+		for _, later := range v.LogBetween(m.Node(), index+1, min(v.Node(m.Node()).Commit, index+waitsMax)) {
+			queue = append(queue, v.Of(later))
+		}
+	}
+	for most := waitsMax + 2*(len(queue)-1); len(queue) > 0 && len(seen) < most; { // an entry has a proposal and a call
 		next := queue[0]
 		queue = queue[1:]
 		for _, link := range append(next.Causes(), next.blocks()...) {
@@ -120,7 +126,7 @@ func (v View) waits(m MachineView) (out []*Machine) {
 			}
 			seen[link.Machine] = true
 			cause := v.Of(link.Machine)
-			if !cause.Known() {
+			if !cause.Known() || isApply && cause.Node() != m.Node() {
 				continue
 			}
 			queue = append(queue, cause)

@@ -1,6 +1,9 @@
 package replay
 
-import "slices"
+import (
+	"slices"
+	"strconv"
+)
 
 // Leader returns the name of the leader, or "" if the cluster does not agree on one. There must be
 // a single node in the role of leader. No member may have seen a higher term, and a majority of
@@ -10,6 +13,29 @@ func (v View) Leader() string {
 		return l.node.name
 	}
 	return ""
+}
+
+// TooFewVoters says that no majority of the voters is running: "only 2 of 4 voters are running". It
+// returns "" if a majority is running, or if the events do not say.
+func (v View) TooFewVoters() string {
+	up, all := 0, v.Roster()
+	if members := v.Cluster(); members != nil {
+		all = members.Voters
+	}
+	for _, name := range all {
+		if n := v.Node(name); n.Up || n.Role == "" && v.Missing() > 0 {
+			up++
+		}
+	}
+	switch {
+	case len(all) == 0 || majority(up, len(all)):
+		return ""
+	case up == 0:
+		return "no voter is running"
+	case up == 1:
+		return "only 1 of " + Plural(len(all), "voter") + " is running"
+	}
+	return "only " + strconv.Itoa(up) + " of " + Plural(len(all), "voter") + " are running"
 }
 
 // leads returns the leader that the cluster agrees on, or the zero value.

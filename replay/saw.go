@@ -109,6 +109,9 @@ func (v View) sawLeader(c cond.Leader) string {
 	if len(parts) == 0 {
 		return "no node has been started"
 	}
+	if few := v.TooFewVoters(); few != "" && v.NewestLeader() == "" {
+		return few + ": " + strings.Join(parts, ", ")
+	}
 	return strings.Join(parts, ", ")
 }
 

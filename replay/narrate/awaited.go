@@ -25,7 +25,7 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 	case !apply.Known(), entry.Known() && entry.StateName() == catalog.Committed, entry.Known() && entry.StateName() == catalog.Applying:
 		all = append(all, applying(v, node))
 	case !entry.Known():
-		all = append(all, busyDisk(v, node))
+		all = append(all, busyDisk(v, node), blockingApply(v, node))
 	case entry.StateName() == catalog.Created:
 		all = append(all, newest(v, entry, catalog.Append, ""))
 	case entry.StateName() == catalog.Stored:
@@ -34,33 +34,19 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 	return slices.DeleteFunc(all, func(m replay.MachineView) bool { return !m.Known() || !m.Open() })
 }
 
-const (
-	heartbeatsBack = 64  // heartbeats among which Awaited looks for open ones
-	applyingMax    = 256 // committed entries among which applying looks for one
-)
+const heartbeatsBack = 64 // heartbeats among which Awaited looks for open ones
 
 // operations returns what a majority is waiting for.
 func (q quorum) operations(v replay.View) (all []replay.MachineView) {
 	if q.known >= q.needs {
-		return []replay.MachineView{busyDisk(v, q.leader)}
+		return []replay.MachineView{busyDisk(v, q.leader), blockingApply(v, q.leader)}
 	}
 	for _, x := range slices.Concat(q.open, q.away) {
 		if x.where == storing {
 			all = append(all, busyDisk(v, x.node))
 		} else {
-			all = append(all, x.request)
+			all = append(all, blockingApply(v, x.node), x.request)
 		}
 	}
 	return all
-}
-
-// applying returns the entry that a node's state machine is applying, or the zero view.
-func applying(v replay.View, node string) replay.MachineView {
-	next := v.Node(node).Applied + 1
-	for _, e := range v.LogBetween(node, next, next+applyingMax) {
-		if m := v.Of(e); m.StateName() == catalog.Applying {
-			return m
-		}
-	}
-	return replay.MachineView{}
 }

@@ -5,13 +5,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// busy is the disk operation that blocks raft's main goroutine: "writing entry 4" or "held before
+// busy is the operation that blocks raft's main goroutine: "writing entry 4" or "held before
 // writing entry 4". It is empty if there is none.
 func (s *scene) busy(node string) string {
 	if m := s.after.Restoring(node); m.Known() {
 		return "starting, and restoring its " + covering(m)
 	}
-	if m := s.after.Newest(catalog.Install, node); m.Known() && m.Open() && m.StateName() == catalog.Processing {
+	if m := installing(s.after, node); m.Known() {
 		return "installing " + senderOf(m) + covering(m)
 	}
 	for _, kind := range []*sm.Kind{catalog.Append, catalog.Truncate, catalog.Meta} {
@@ -27,6 +27,9 @@ func (s *scene) busy(node string) string {
 			}
 		}
 		return held + s.diskDoing(m)
+	}
+	if entry := blockingApply(s.after, node); entry.Known() {
+		return "waiting for its state machine to apply entry " + indexOf(entry)
 	}
 	return ""
 }

@@ -44,10 +44,25 @@ func doing(v replay.View, node string) Activity {
 		return Activity{diskText(disk), disk.Machine}
 	case v.CutOff(node):
 		return Activity{FaultOn(v, n), nil}
+	}
+	if a := awaitsOthers(v, n); a.Text != "" {
+		return a
+	}
+	if entry := slowApply(v, node); entry.Known() {
+		return Activity{applyText(entry, n.Commit), entry.Machine}
+	}
+	return Activity{}
+}
+
+// awaitsOthers says which other nodes a node is waiting for.
+func awaitsOthers(v replay.View, n replay.NodeState) Activity {
+	switch {
+	case blockingApply(v, n.Name).Known(): // it would not notice their messages
+		return Activity{}
 	case n.Role == catalog.Leader:
 		return awaitsFollowers(v, n)
 	}
-	if w, ok := v.Waits(node); ok && w.Stuck {
+	if w, ok := v.Waits(n.Name); ok && w.Stuck {
 		return Activity{"gets no entries from " + w.Leader, w.Replication}
 	} else if ok {
 		return Activity{"waiting for " + w.Leader + " to retry", w.Replication}
@@ -117,8 +132,8 @@ var installKinds = [...]*sm.Kind{catalog.Snapshot, catalog.Restore, catalog.Comp
 // inInstall returns the disk operation that blocks the main loop while it installs a snapshot or
 // starts from one. Otherwise it returns found.
 func inInstall(v replay.View, n replay.NodeState, found replay.MachineView) replay.MachineView {
-	m, ok := newestOpen(v, n, catalog.Install)
-	installs := ok && m.StateName() == catalog.Processing
+	m := installing(v, n.Name)
+	installs := m.Known()
 	for _, kind := range installKinds {
 		disk, ok := newestOpen(v, n, kind)
 		switch {
@@ -129,6 +144,20 @@ func inInstall(v replay.View, n replay.NodeState, found replay.MachineView) repl
 		}
 	}
 	return found
+}
+
+// installsBack limits the search for the snapshot that a node is installing.
+const installsBack = 16
+
+// installing returns the snapshot that a node is installing, or the zero view. It need not be the
+// newest one: a leader that gets no answer in time sends it again.
+func installing(v replay.View, node string) replay.MachineView {
+	for m := range v.Recent(catalog.Install, node, installsBack) {
+		if m.Open() && m.StateName() == catalog.Processing {
+			return m
+		}
+	}
+	return replay.MachineView{}
 }
 
 // newestOpen returns the newest machine of a kind in the node's present life, if it is open.

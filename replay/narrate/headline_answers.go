@@ -2,7 +2,7 @@ package narrate
 
 import (
 	"cmp"
-	"slices"
+	"strconv"
 	"strings"
 
 	"raftscope/replay"
@@ -26,6 +26,9 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 	case catalog.ConfigChange:
 		if now := v.Cluster(); now != nil {
 			f.More = list(now.Voters) + plural(len(now.Voters), " is the only voter now.", " are the voters now.")
+			if down := downOf(v, now.Voters); len(down) > 0 {
+				f.why = stillCount(down) + ": a majority is " + strconv.Itoa(len(now.Voters)/2+1) + " of " + replay.Plural(len(now.Voters), "voter") + "."
+			}
 		}
 	default:
 		parts := latency.Parts(v, m.Machine)
@@ -68,7 +71,7 @@ func longest(parts []latency.Part, took sm.Time) string {
 	return most + " took the longest"
 }
 
-// whyLong says what a user did to the operation that took at least half of the time of a write.
+// whyLong explains the part that took at least half of the time of a write. Mostly, a user did something to it.
 func whyLong(v replay.View, parts []latency.Part, took sm.Time) string {
 	for _, p := range parts {
 		m := v.Of(p.Machine)
@@ -76,15 +79,22 @@ func whyLong(v replay.View, parts []latency.Part, took sm.Time) string {
 			continue
 		}
 		what := "a message"
-		if p.Stage.Class() == latency.Disk {
+		switch {
+		case p.Stage == latency.Applying && waitedToApply(m, p):
+			return p.Node + " had to apply earlier entries first."
+		case p.Stage == latency.Applying:
+			what = p.Node + "'s state machine"
+		case p.Stage.Class() == latency.Disk:
 			what = p.Node + "'s disk"
+		case !catalog.IsMessage(m.Kind().Model()): // a fault of the entry is about its apply
+			continue
 		}
 		if disk := newest(v, m, catalog.Append, ""); disk.Known() && p.Stage == latency.FollowerDisk {
 			m = disk
 		}
 		switch m.Fault().Verb {
 		case catalog.FaultHeld:
-			if p.Stage.Class() != latency.Disk {
+			if catalog.IsMessage(m.Kind().Model()) {
 				return "A user held back a message."
 			}
 			return "A user made " + what + " hang" + othersDown(v.Timeline().At(m.BornEvent()), p) + "."
@@ -114,12 +124,19 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) s
 	return "It did not wait for " + possessive(slow) + plural(len(slow), " slow disk", " slow disks") + ": the others are a majority."
 }
 
+// waitedToApply reports whether an entry spent most of a part before its own apply began.
+func waitedToApply(entry replay.MachineView, p latency.Part) bool {
+	state, _ := entry.Kind().State(catalog.Applying)
+	_, began, ok := entry.Entered(state)
+	return ok && entry.Kind().Model() == catalog.Entry && began-p.From > p.Took/2
+}
+
 // othersDown names the voters that could not store a write in place of a follower: ", and n1 was down".
 func othersDown(v replay.View, p latency.Part) string {
 	if p.Stage != latency.FollowerDisk {
 		return ""
 	}
-	down := slices.DeleteFunc(slices.Clone(v.Voters(p.Node)), func(name string) bool { return v.Node(name).Up })
+	down := downOf(v, v.Voters(p.Node))
 	if len(down) == 0 {
 		return ""
 	}
@@ -136,6 +153,9 @@ func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome)
 			f.Text += " Nothing was stored."
 		}
 	}
+	if entry := v.Of(o.Entry); f.why == "" && entry.Known() && entry.StateName() == catalog.Failed {
+		f.why = m.Node() + " could not write entry " + indexOf(entry) + " to its own disk, so it stepped down. Nothing keeps it from running for leader again."
+	}
 	if next := v.RetriedAs(m.Machine); next.Known() {
 		f.More = "The client has tried again."
 	}
@@ -151,7 +171,7 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 			}
 			return m.Node() + " was not the leader. " + leader + " is the leader now."
 		}
-		return m.Node() + " was not the leader, and only the leader accepts requests."
+		return strings.TrimSpace(m.Node() + " was not the leader, and only the leader accepts requests. " + unelectable(v))
 	}
 	if strings.HasPrefix(told, "leadership transfer timeout") {
 		return m.Node() + " was still the leader after ElectionTimeout."

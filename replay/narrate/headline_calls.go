@@ -144,6 +144,10 @@ func applyWaits(v replay.View, apply replay.MachineView, what, node string) find
 
 // queueFinding describes something that a node's raft has not begun to handle, such as "set x 1 is".
 func queueFinding(v replay.View, whatIs, node string) finding {
+	if entry := blockingApply(v, node); entry.Known() {
+		return found(whatIs+" waiting for "+node+"'s state machine"+byUser(entry), node+" is still applying entry "+indexOf(entry)+
+			", and has committed up to "+itoa(v.Node(node).Commit)+". The queue of its state machine is full, so its raft waits.")
+	}
 	disk := busyDisk(v, node)
 	if !disk.Known() {
 		return found(whatIs+" waiting for "+node, "")
@@ -162,7 +166,7 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 	case catalog.Stored:
 		return quorumFinding(v, entry, what)
 	case catalog.Committed, catalog.Applying:
-		return found(what+" is committed. "+node+" is applying it"+byUser(entry), "A majority has "+index+", so it cannot be lost. Once "+node+" has applied it, the client is told ok.")
+		return committedFinding(v, entry, what)
 	case catalog.Applied, catalog.Compacted:
 		return found(what+" is applied. The answer is on its way", "")
 	}
@@ -187,6 +191,9 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 // commitFinding describes a request that a majority has stored, as the leader knows.
 func commitFinding(v replay.View, q quorum, what string) finding {
 	majority := strconv.Itoa(q.known) + " of " + strconv.Itoa(q.voters) + q.nouns() + " have entry " + itoa(q.index)
+	if blockingApply(v, q.leader).Known() {
+		return queueFinding(v, what+" is", q.leader)
+	}
 	disk := busyDisk(v, q.leader)
 	if !disk.Known() {
 		return found(q.leader+" is about to commit "+what, majority+". That is a majority.")

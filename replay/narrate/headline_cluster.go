@@ -40,32 +40,55 @@ func clusterFinding(v replay.View) finding {
 
 // leaderless says why there is no leader.
 func leaderless(v replay.View) finding {
-	up, all := 0, v.Roster()
+	all := v.Roster()
 	if members := v.Cluster(); members != nil {
 		all = members.Voters
 	}
-	for _, name := range all {
-		n := v.Node(name)
-		if n.Role == "" && v.Missing() > 0 {
-			return found("It is not known who leads", "Earlier events are missing.")
-		}
-		if n.Up {
-			up++
-		}
+	if v.Missing() > 0 && slices.ContainsFunc(all, func(name string) bool { return v.Node(name).Role == "" }) {
+		return found("It is not known who leads", "Earlier events are missing.")
 	}
-	if len(all) > 0 && up <= len(all)/2 {
-		f := found("No leader can be elected: only "+itoa(uint64(up))+" of "+replay.Plural(len(all), "voter")+plural(up, " is", " are")+" running", "An election takes a majority of the voters.")
-		if up == 0 {
-			f.Text = "No leader can be elected: no voter is running."
-		}
-		others := slices.DeleteFunc(slices.Clone(v.Nodes()), func(name string) bool { return !v.Node(name).Up || slices.Contains(all, name) })
-		if len(others) > 0 {
-			f.More = list(others) + plural(len(others), " has", " have") + " no vote."
-		}
-		return f
+	if text := unelectable(v); text != "" {
+		return found(text, whoCounts(v))
 	}
 	if e := v.Newest(catalog.Election, ""); e.Known() && e.Open() {
 		return electionFinding(v, e)
 	}
 	return found("There is no leader", "Each node waits for a random time, between one and two HeartbeatTimeouts. The first one whose wait ends starts an election.")
+}
+
+// unelectable says that the cluster has no leader and cannot elect one, or returns "".
+func unelectable(v replay.View) string {
+	if few := v.TooFewVoters(); few != "" && v.NewestLeader() == "" {
+		return "No leader can be elected: " + few + "."
+	}
+	return ""
+}
+
+// whoCounts explains why the running nodes are no majority.
+func whoCounts(v replay.View) string {
+	text, members := "An election takes a majority of the voters.", v.Cluster()
+	if members == nil {
+		return text
+	}
+	if down := downOf(v, members.Voters); len(down) > 0 && slices.ContainsFunc(v.Nodes(), func(name string) bool { return v.Node(name).Up }) {
+		text += " " + stillCount(down) + " until a leader removes " + plural(len(down), "it.", "them.")
+	}
+	others := slices.DeleteFunc(slices.Clone(v.Nodes()), func(name string) bool { return !v.Node(name).Up || members.Of(name) == replay.Voter })
+	if len(others) > 0 {
+		text += " " + list(others) + plural(len(others), " has", " have") + " no vote, and only a leader can change that."
+	}
+	return text
+}
+
+// downOf returns the nodes that are not running.
+func downOf(v replay.View, nodes []string) []string {
+	return slices.DeleteFunc(slices.Clone(nodes), func(name string) bool {
+		down := Down(v, v.Node(name))
+		return down == "" || down == NotKnown
+	})
+}
+
+// stillCount is "n3 is down, but it counts".
+func stillCount(down []string) string {
+	return list(down) + plural(len(down), " is down, but it counts", " are down, but they count")
 }

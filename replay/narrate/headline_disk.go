@@ -169,7 +169,7 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 	case why == "install":
 		f.why = "It got the snapshot from the leader."
 	case m.StateName() == catalog.Done:
-		f.why = "Entries that the snapshot covers can be removed from the log. A few are kept for followers that are slightly behind."
+		f.why = "Entries that the snapshot covers can be removed from the log. The newest stay for followers that are behind. TrailingLogs says how many."
 	case why == "threshold":
 		f.why = "Its log has grown by SnapshotThreshold entries since the last snapshot."
 	}

@@ -9,8 +9,20 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// electionFinding describes an attempt to become leader.
+// electionFinding describes an attempt to become leader. If no election can succeed now, that matters
+// more than the details of this one.
 func electionFinding(v replay.View, m replay.MachineView) finding {
+	f := attemptFinding(v, m)
+	if text := unelectable(v); text != "" && v.Newest(catalog.Election, m.Node()).Machine == m.Machine {
+		f.why = whoCounts(v)
+		if !m.Open() {
+			f.More = text
+		}
+	}
+	return f
+}
+
+func attemptFinding(v replay.View, m replay.MachineView) finding {
 	node, term := m.Node(), m.Subject()
 	if m.Abandoned() {
 		return found(node+" went down during its election of "+term, "")

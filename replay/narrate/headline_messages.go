@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"strings"
 
 	"raftscope/replay"
@@ -68,6 +69,10 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 		return found(what+" "+is+" still on the way to "+to+byUser(m), from+" no longer waits for an answer, but "+to+" will handle what arrives.")
 	}
 	f := found(from+" got no answer from "+to, "The message or its answer was lost, or "+to+" is down or slow. "+from+" cannot tell which.")
+	reason, _, _ := m.Failure()
+	if why := brokenConnection(from, to, reason); why != "" {
+		f.why = moment(v).begin(inPast(why))
+	}
 	if r := newest(v, m, catalog.AppendFollower, ""); r.Known() && !r.Open() {
 		what := appendFinding(v, r)
 		f.why = strings.TrimSpace(what.Text + " " + what.why)
@@ -160,11 +165,16 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 		return found(to+" went down before it had installed "+from+"'s snapshot", "")
 	case state == catalog.Done:
 		_, took := m.Motion()
-		return found(to+" installed "+from+"'s snapshot"+covers(m)+" in "+latency.Duration(took), "It continues with the entries after the snapshot.")
+		event, _, _ := m.Entered(m.State())
+		return found(to+" installed "+from+"'s snapshot"+covers(m)+" in "+latency.Duration(took),
+			cmp.Or(outdated(v.Timeline().At(event+1), m), "It continues with the entries after the snapshot."))
 	case state == catalog.Rejected, state == catalog.Failed:
 		return found(to+" did not install "+from+"'s snapshot", "")
 	}
-	f := found(to+" is installing "+from+"'s snapshot"+covers(m), "It needs entries that "+from+"'s log no longer has.")
+	f := found(to+" is installing "+from+"'s snapshot"+covers(m), outdated(v, m))
+	if request := moment(v).cause(m, catalog.ArrivesAs); f.why == "" && request.Known() {
+		f.why = sentence(inPast(whySnapshotSent(v.Timeline().At(request.BornEvent()), from, to)))
+	}
 	switch disk := busyDisk(v, to); {
 	case !disk.Known():
 	case disk.Kind().Model() == catalog.Snapshot:
@@ -175,6 +185,18 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 		f.More = "It is " + working(disk) + butUser(disk) + "."
 	}
 	return f
+}
+
+// outdated says that the leader's log does not continue after the snapshot that a node installs, or
+// returns "".
+func outdated(v replay.View, install replay.MachineView) string {
+	from, to := ends(install)
+	next := install.Number(catalog.AttrLastIndex) + 1
+	lacks := lacksFor(v, from, next)
+	if lacks == "" || next == 1 || v.NewestLeader() != from {
+		return ""
+	}
+	return to + " needs another snapshot after this one: its next entry is " + itoa(next) + ", but " + lacks + ". With more TrailingLogs, " + from + " keeps more entries."
 }
 
 // replicationFinding describes how a leader sends entries to a peer.
@@ -194,7 +216,7 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return f
 	case catalog.SendingSnapshot:
-		return found(from+" is sending "+to+" a snapshot", to+" needs entries that "+from+"'s log no longer has.")
+		return found(from+" is sending "+to+" a snapshot", sentence(whySnapshotSent(v, from, to)))
 	case catalog.Stuck:
 		return found(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")
 	case catalog.Ending:

@@ -24,6 +24,7 @@ type where uint8
 const (
 	answering where = iota // the answer is on its way
 	storing                // the voter's disk is busy
+	blocked                // the voter's raft waits for its state machine
 	handling               // the request has arrived
 	sending                // the request is on its way
 	unsent                 // the leader has not sent it yet
@@ -89,6 +90,9 @@ func (x *missing) locate(v replay.View, leader string) {
 	// request never arrived.
 	if disk := busyDisk(v, x.node); disk.Known() && (x.where == failed && !isLost(v, x.request) || x.where > storing && byUser(disk) != "") {
 		x.where, x.by = storing, byUser(disk)
+	}
+	if entry := blockingApply(v, x.node); entry.Known() && x.where > blocked {
+		x.where, x.by = blocked, byUser(entry)
 	}
 }
 

@@ -1,8 +1,6 @@
 package narrate
 
 import (
-	"slices"
-
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -42,18 +40,24 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 			switch {
 			case v.Restoring(node).Known():
 				f = found(node+" is starting", "Until its snapshot is loaded, it answers no other node and starts no election.")
-			case !slices.Contains(v.Voters(node), node):
+			case !isVoter(v, node):
 				f.why = "It is not a voter, so it does not start an election."
+				f.More = unelectable(v)
 			}
 		}
 	}
-	switch disk := busyDisk(v, node); {
+	full, _ := v.BadDisk(node)
+	switch disk, entry := busyDisk(v, node), slowApply(v, node); {
 	case disk.Known():
 		f.More = "It is " + working(disk) + butUser(disk) + "."
 	case v.CutOff(node):
 		f.More = "It is cut off."
-	case m.StateName() == catalog.Leader && doing(v, node).Machine != nil:
+	case m.StateName() == catalog.Leader && full:
+		f.More, f.why = "Its disk is full.", "Heartbeats need no disk, so it only steps down when a write fails."
+	case m.StateName() == catalog.Leader && awaitsOthers(v, n).Machine != nil:
 		f.More = "It is waiting for other nodes to store its entries."
+	case entry.Known():
+		f.More = "It is applying entry " + indexOf(entry) + " of " + itoa(n.Commit) + byUser(entry) + "."
 	}
 	return f
 }

@@ -21,6 +21,8 @@ func (q *quorum) waits() string {
 		return "is waiting for " + owned(names, needed, "answer") + by
 	case storing:
 		return "is waiting for " + owned(names, needed, "disk") + by
+	case blocked:
+		return "is waiting for " + owned(names, needed, "state machine") + by
 	case handling:
 		return "is waiting for " + choice(names, needed)
 	case unsent:

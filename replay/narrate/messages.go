@@ -131,19 +131,8 @@ func (s *scene) unanswered(c *change, what string) string {
 	if m := s.before.Of(c.m.Machine); m.Known() {
 		was = m.StateName()
 	}
-	switch {
-	case strings.HasPrefix(reason, "connection refused"):
-		return text + ": " + to + " is down and refuses the connection"
-	case strings.HasPrefix(reason, "connection reset") && strings.HasSuffix(reason, "has restarted"):
-		return text + ": " + to + " has restarted, which ended the connection"
-	case strings.HasPrefix(reason, "connection reset by peer"): // only a fault of the user
-		return text + ": the connection broke"
-	case strings.HasPrefix(reason, "connection reset"):
-		return text + ": " + to + " went down before it answered"
-	case reason == pipelineEnded:
-		return text + ": the pipeline it was sent on has ended"
-	case reason == connectionClosed:
-		return text + ": " + from + " closed the connection, because an earlier request on it got no answer"
+	if why := brokenConnection(from, to, reason); why != "" {
+		return text + ": " + why
 	}
 	if reason != "" {
 		text += " (" + reason + ")"
@@ -332,4 +321,23 @@ func (s *scene) failedBefore(c *change) bool {
 func (s *scene) hasUnanswered(c *change) bool {
 	m := s.previous(c)
 	return m.Known() && m.Open() && c.num(catalog.AttrPipelined) != 0
+}
+
+// brokenConnection explains why a request failed, or returns "" if it merely timed out.
+func brokenConnection(from, to, reason string) string {
+	switch {
+	case strings.HasPrefix(reason, "connection refused"):
+		return to + " is down and refuses the connection"
+	case strings.HasPrefix(reason, "connection reset") && strings.HasSuffix(reason, "has restarted"):
+		return to + " has restarted, which ended the connection"
+	case strings.HasPrefix(reason, "connection reset by peer"): // only a fault of the user
+		return "the connection broke"
+	case strings.HasPrefix(reason, "connection reset"):
+		return to + " went down before it answered"
+	case reason == pipelineEnded:
+		return "the pipeline it was sent on has ended"
+	case reason == connectionClosed:
+		return from + " closed the connection, because an earlier request on it got no answer"
+	}
+	return ""
 }

@@ -96,7 +96,7 @@ var instants = []instant{
 		s.move(f, "processing", "REJECTED")
 	}},
 	{"a leader steps down, and nothing tells why", "n1 steps down as leader of term 2", func(s *script) { s.move(1, "follower") }},
-	{"a leader that cannot store", "n1 steps down as leader of term 2: it cannot store entries on its own disk, so it makes room for a leader that can; n1 cannot write entry 7 to its disk: EIO", func(s *script) {
+	{"a leader that cannot store", "n1 steps down as leader of term 2: it cannot store entries on its own disk; n1 cannot write entry 7 to its disk: EIO", func(s *script) {
 		id := s.born("n1", "append", "start", "7..7", "1 entry")
 		s.move(id, "pending", "writing")
 		s.wait()

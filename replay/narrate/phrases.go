@@ -30,7 +30,8 @@ var past = strings.NewReplacer(
 	" reaches entry ", " reached entry ", " ends with ", " ended with ", " is in term ", " was in term ", " is of term ", " was of term ",
 	" is empty", " was empty", " is missing", " was missing", " comes before", " came before", " has entry ", " had entry ", " looks for ", " looked for ",
 	" already has ", " already had ", " does not know ", " did not know ", " has already voted ", " had already voted ",
-	" answers a ", " answered a ", " learns the ", " learned the ", " asks for ", " asked for ", " leads ", " was leading ")
+	" answers a ", " answered a ", " learns the ", " learned the ", " asks for ", " asked for ", " leads ", " was leading ",
+	" is down and refuses ", " was down and refused ", " needs entry ", " needed entry ", " begins at entry ", " began at entry ")
 
 // newest returns the newest effect of a kind, or the zero view. An empty role matches all.
 func newest(v replay.View, m replay.MachineView, kind *sm.Kind, role string) replay.MachineView {

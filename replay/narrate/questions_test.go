@@ -51,7 +51,7 @@ func TestAnswersToPublicQuestions(t *testing.T) {
 			"n1 keeps trying to reach n2 for a while, to tell it that it was removed",
 			"n1 has removed n2, but tries it again in 6.",
 			"n1 has removed n2, but tries it again in 10.2 s.",
-			"n1 retries n2 by then, to tell it that it was removed.",
+			"n1 retries n2 at the latest, to tell it that it was removed.",
 			"it will try again, although n2 was removed",
 			"it may try once more, although n2 was removed",
 		}},
@@ -63,7 +63,7 @@ func TestAnswersToPublicQuestions(t *testing.T) {
 			"n2 is ready, in term 1, and waits for a leader: it is not a voter, so it starts no election",
 			"n2 has heard nothing from its leader n1 for its HeartbeatTimeout. It is not a voter, so it starts no election",
 			"n2 was not the leader, and knew of none. n1 is the leader now.",
-			"no voter is running. | n2 has no vote.",
+			"n2 has no vote, and only a leader can change that.",
 		}},
 		{"truth/no-start", []*sm.Kind{catalog.Node}, []string{
 			`n1 cannot start: it cannot load any of its snapshots (input/output error). |  | NewRaft returns "failed to load any existing snapshots".`,

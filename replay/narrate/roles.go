@@ -64,7 +64,7 @@ func (s *scene) whySteppedDown(node string, old replay.NodeState) string {
 		return why
 	}
 	if s.first(catalog.Append, node, catalog.Failed) != nil {
-		return ": it cannot store entries on its own disk, so it makes room for a leader that can"
+		return ": it cannot store entries on its own disk"
 	}
 	if s.logged(node, "failed to contact quorum of nodes") {
 		var silent []string
@@ -157,11 +157,11 @@ func (s *scene) lateRejection(node string) replay.MachineView {
 
 // isVoter reports whether a node has a vote by its own newest configuration. Only then does it start
 // elections (raft.go, runFollower).
-func (s *scene) isVoter(node string) bool { return slices.Contains(s.after.Voters(node), node) }
+func isVoter(v replay.View, node string) bool { return slices.Contains(v.Voters(node), node) }
 
 // awaitsLeader says how long a node that has just started waits for a leader.
 func (s *scene) awaitsLeader(node string) string {
-	if !s.isVoter(node) {
+	if !isVoter(s.after, node) {
 		return "waits for a leader: it is not a voter, so it starts no election"
 	}
 	return "waits for a leader until its HeartbeatTimeout expires"

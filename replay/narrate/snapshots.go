@@ -177,13 +177,18 @@ func (s *scene) describeInstallRPCs() {
 		from, to := ends(c.m)
 		switch {
 		case c.entered(catalog.Done):
-			s.say(rankArrived, from, " hears that ", to, " has installed its ", covering(c.m), ": it continues with entry ", itoa(c.num(catalog.AttrLastIndex)+1))
+			next := c.num(catalog.AttrLastIndex) + 1
+			then := ": it continues with entry " + itoa(next)
+			if lacks := lacksFor(s.after, from, next); lacks != "" {
+				then = ", but that is not enough anymore: " + to + " needs entry " + itoa(next) + " next, and " + lacks
+			}
+			s.say(rankArrived, from, " hears that ", to, " has installed its ", covering(c.m), then)
 		case c.entered(catalog.Rejected):
 			s.describeRejectionReceived(c)
 		case c.entered(catalog.Failed):
 			s.describeNotInstalled(c)
 		case c.born:
-			s.say(rankSent, from, " sends its ", covering(c.m), " to ", to, ", whose next entry is no longer in ", from, "'s log", s.sentInVain(c), s.withFault(c, false))
+			s.say(rankSent, from, " sends its ", covering(c.m), " to ", to, ": ", whySnapshotSent(s.after, from, to), s.sentInVain(c), s.withFault(c, false))
 		case c.entered(catalog.Delivered):
 			s.say(rankArrived, from, "'s ", covering(c.m), " has reached ", to)
 		default:
@@ -208,6 +213,35 @@ func (s *scene) describeInstallRPCs() {
 			s.say(rankArrived, from, "'s TimeoutNow is at ", to, s.withFault(c, true))
 		}
 	})
+}
+
+// lacksFor says why a leader cannot send the entries from next on, or returns "" if it can. It also
+// needs the term of the entry before them, from its log or its snapshot (replication.go,
+// setPreviousLog).
+func lacksFor(v replay.View, leader string, next uint64) string {
+	log := v.LogSpan(leader)
+	switch {
+	case next == 0 || log.Snapshot < next:
+	case log.First == 0:
+		return leader + "'s log is empty"
+	case next < log.First:
+		return leader + "'s log begins at entry " + itoa(log.First)
+	case next == log.First && next > 1:
+		return leader + " no longer has entry " + itoa(next-1) + ", and AppendEntries needs its term"
+	}
+	return ""
+}
+
+// whySnapshotSent says why a leader sends a snapshot and not entries.
+func whySnapshotSent(v replay.View, leader, peer string) string {
+	next := v.Progress(leader, peer).Next
+	switch lacks := lacksFor(v, leader, next); {
+	case lacks != "" && v.Node(peer).Commit >= next:
+		return leader + " does not know that " + peer + " already has entry " + itoa(next) + ", and " + lacks
+	case lacks != "":
+		return peer + " needs entry " + itoa(next) + " next, but " + lacks
+	}
+	return leader + "'s log lacks an entry that it needs to bring " + peer + " up to date"
 }
 
 func (s *scene) sentInVain(c *change) string {

@@ -139,7 +139,7 @@ func (c *coming) elections() {
 	for _, name := range c.after.Nodes() {
 		n := c.after.Node(name)
 		switch {
-		case !n.Up, n.Frozen, !slices.Contains(c.after.Voters(name), name), c.after.Restoring(name).Known():
+		case !n.Up, n.Frozen, !isVoter(c.after, name), c.after.Restoring(name).Known():
 		case n.Role == catalog.Candidate:
 			campaigns = true
 			c.say(c.after.Newest(catalog.Election, name).Machine, name, " starts another election if it gets no majority")
@@ -189,6 +189,8 @@ func (c *coming) heartbeats() {
 		c.say(nil, "nothing: no node has started")
 	case !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up }):
 		c.say(nil, "nothing: all nodes are down")
+	case c.after.NewestLeader() == "" && !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up && isVoter(c.after, name) }):
+		c.say(nil, "no election: no running node has a vote")
 	case leader == "" || !r.Known() || r.Number(catalog.AttrHeartbeatEvery) == 0:
 		c.say(nil, "only heartbeats and timers")
 	default: // each wait is random, up to twice the interval

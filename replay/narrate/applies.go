@@ -1,0 +1,82 @@
+package narrate
+
+import (
+	"time"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+const (
+	applyingMax = 256                            // committed entries among which applying looks for one
+	applySlow   = sm.Time(10 * time.Millisecond) // a faster apply is over before anybody wonders about it
+	applyQueue  = 128                            // batches that raft queues for its state machine (api.go, fsmMutateCh)
+)
+
+// applying returns the entry that a node's state machine is applying, or the zero view.
+func applying(v replay.View, node string) replay.MachineView {
+	n := v.Node(node)
+	for _, e := range v.LogBetween(node, n.Applied+1, min(n.Commit, n.Applied+1+applyingMax)) {
+		if m := v.Of(e); m.StateName() == catalog.Applying {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}
+
+// slowApply is applying for entries that take long or that a user holds.
+func slowApply(v replay.View, node string) replay.MachineView {
+	if m := applying(v, node); m.Known() && (m.IsHeld() || m.Due()-m.Since() >= applySlow) {
+		return m
+	}
+	return replay.MachineView{}
+}
+
+// indexOf returns the index of an entry as text.
+func indexOf(entry replay.MachineView) string {
+	_, index, _ := entry.Position()
+	return itoa(index)
+}
+
+// applyText says how far a slow state machine is: "applying 3 of 11".
+func applyText(entry replay.MachineView, commit uint64) string {
+	if entry.IsHeld() {
+		return "apply " + indexOf(entry) + " held"
+	}
+	return "applying " + indexOf(entry) + " of " + itoa(commit)
+}
+
+// committedFinding describes a request whose entry waits for the state machine.
+func committedFinding(v replay.View, entry replay.MachineView, what string) finding {
+	node, safe := entry.Node(), "A majority has entry "+indexOf(entry)+", so it cannot be lost. "
+	first := applying(v, node)
+	if !first.Known() || first.Machine == entry.Machine {
+		return found(what+" is committed. "+node+" is applying it"+byUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
+	}
+	f := found(what+" is committed, but "+node+" is still applying entry "+indexOf(first)+byUser(first),
+		safe+node+" applies entries in order, and answers once it has applied this one.")
+	if first.Life() > 1 && first.Number(catalog.AttrLoaded) != 0 {
+		f.More = "It is replaying its log after a restart."
+	}
+	return f
+}
+
+// blockingApply returns the entry that a node is applying, if its raft waits for room in the queue
+// of the state machine (raft.go, processLogs). No event says so. But apart from the disk, nothing
+// else makes a request wait for raft.
+func blockingApply(v replay.View, node string) replay.MachineView {
+	n := v.Node(node)
+	if n.Commit <= n.Applied+applyQueue || busyDisk(v, node).Known() {
+		return replay.MachineView{}
+	}
+	const back = 4 // the newest request may have just arrived
+	for _, kind := range []*sm.Kind{catalog.AppendFollower, catalog.Apply} {
+		for m := range v.Recent(kind, node, back) {
+			if m.Open() && m.Since() < v.Now() && (kind != catalog.Apply || m.StateName() == catalog.Queued) {
+				return applying(v, node)
+			}
+		}
+	}
+	return replay.MachineView{}
+}
