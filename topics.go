@@ -30,6 +30,7 @@ var Topics = []Topic{
 		"figure7",
 		"follower-batch",
 		"restart-replay",
+		"slow-replay",
 		"stress",
 	}},
 	{"Clients", []string{
@@ -66,6 +67,7 @@ var Topics = []Topic{
 	}},
 	{"Snapshots", []string{
 		"snapshot-install",
+		"trailing-logs",
 		"snapshot-errors",
 		"snapshot-twice",
 		"file-growth",
@@ -79,6 +81,7 @@ var Topics = []Topic{
 		"change-after-election",
 		"even-cluster",
 		"two-nodes",
+		"dead-voters",
 		"transfer-idle",
 		"transfer",
 		"transfer-fails",
