@@ -139,8 +139,8 @@ func (m *Model) drawViews(c grid.Canvas, from int) int {
 	all := command.Views()
 	for _, try := range []struct {
 		gap   int
-		names bool
-	}{{3, true}, {1, true}, {1, false}} {
+		names bool // they need two blanks, or a number seems to belong to the name before it
+	}{{3, true}, {2, true}, {2, false}, {1, false}} {
 		texts, width := make([]string, len(all)), 1
 		for i, v := range all {
 			texts[i] = fmt.Sprint(v.Number)
@@ -149,7 +149,7 @@ func (m *Model) drawViews(c grid.Canvas, from int) int {
 			}
 			width += len(texts[i]) + try.gap
 		}
-		if x := w - width; x >= from+2 || !try.names {
+		if x := w - width; x >= from+2 || try.gap == 1 {
 			for i, v := range all {
 				style := theme.Soft
 				if view(v.Number) == m.view {
