@@ -11,6 +11,7 @@ import (
 	"raftscope/tui/command"
 	"raftscope/tui/grid"
 	"raftscope/tui/pane"
+	"raftscope/tui/pane/timeline"
 	"raftscope/tui/theme"
 )
 
@@ -57,7 +58,7 @@ func (m *Model) headerParts() []headerPart {
 		parts = append(parts, headerPart{name, theme.Ink})
 	}
 	if m.scene.Mode == pane.History && !m.pace.on {
-		parts = append(parts, headerPart{"end returns to " + shortSeconds(m.scene.Last.Now()), theme.Soft})
+		parts = append(parts, headerPart{"end returns to " + timeline.End(m.scene.Last), theme.Soft})
 	}
 	for _, text := range m.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})

@@ -60,3 +60,14 @@ func TestViewsStayApart(t *testing.T) {
 	c.tell(tea.WindowSizeMsg{Width: 84, Height: 24})
 	c.shows("branch 2 of 2", "1 tree  2 logs  3 messages")
 }
+
+// The header and the timeline round the end of the run in the same way.
+func TestOneEnd(t *testing.T) {
+	c := seven(t, 120, 36)
+	for range 3 {
+		c.keys("end").command("advance 4ms")
+		c.keys("home")
+		words := strings.Fields(c.line(1))
+		c.shows("end returns to " + words[len(words)-2] + " s")
+	}
+}

@@ -6,7 +6,6 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/survey"
-	"raftscope/sm"
 	"raftscope/tui/grid"
 	"raftscope/tui/pane"
 	"raftscope/tui/theme"
@@ -30,7 +29,7 @@ func (p *Timeline) Draw(c grid.Canvas, s *pane.Scene) {
 		p.run, p.cells = t, survey.NewOverview(t)
 	}
 	w, _ := c.Size()
-	end := endTime(s.Last.Now())
+	end := End(s.Last)
 	p.left = len(start)
 	p.scale = survey.Scale{Run: s.Last, Width: w - p.left - len(end) - 2}
 	if p.scale.Width <= 0 {
@@ -116,9 +115,9 @@ func (p *Timeline) Click(x int) pane.Action {
 	return pane.GoTo{Events: p.scale.At(x - p.left).Events()}
 }
 
-// endTime returns a time with three digits: 510 ms, 3.32 s, 12.4 s.
-func endTime(at sm.Time) string {
-	d := time.Duration(max(0, at))
+// End returns the time at the right end of the line, with three digits: 510 ms, 3.32 s, 12.4 s.
+func End(last replay.View) string {
+	d := time.Duration(max(0, last.Now()))
 	if d > 0 && d < time.Second {
 		return strconv.FormatInt(d.Milliseconds(), 10) + " ms"
 	}
