@@ -76,6 +76,7 @@ func (m *Model) shape() shape {
 	if !s.tooSmall() {
 		s.headline = m.headline().height()
 		s.page, s.reading = len(m.pageRows()), m.reading()
+		s.quiet = s.reading && !m.explain && m.scene.Selected == m.scene.Subject
 	}
 	return s
 }
@@ -123,9 +124,7 @@ func (m *Model) drawAll(c grid.Canvas) {
 		}
 		m.drawPane(&m.frame.regions[r], m.panes.of(r, m.view), at, r == m.focus && !m.answering())
 	}
-	if !m.reading() || m.explain || m.scene.Selected != m.scene.Subject {
-		m.drawPane(&m.frame.explain, m.panes.explain, l.explain, false)
-	}
+	m.drawPane(&m.frame.explain, m.panes.explain, l.explain, false)
 	m.drawPane(&m.frame.messages, m.panes.views[viewMessages], l.messages, false)
 	m.drawPage(c)
 	m.drawMessage(c)

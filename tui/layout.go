@@ -43,6 +43,7 @@ type shape struct {
 	page     int  // rows of the text of a scenario
 	reading  bool // there are no words below it
 	explain  bool // show the explanation instead of the view if there is no room next to it
+	quiet    bool // no explanation, because the text of a lesson takes its place
 	zoom     bool // show only the subject
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
 }
@@ -127,6 +128,8 @@ func arrange(s shape) layout {
 		l.messages = grid.Rect{X: end + between - 1, Y: y, W: s.w - end - between, H: l.subject.H}
 	}
 	switch {
+	case s.quiet:
+		l.subject.W = end
 	case s.w >= widthBeside:
 		w := max(columns, min(end*3/10, 60))
 		l.subject.W = end - w - between

@@ -56,3 +56,13 @@ func checkLayout(t *testing.T, s shape) {
 		t.Fatalf("%+v: the text of the page is cut: %+v", s, l)
 	}
 }
+
+// While a lesson hides the explanation, the tree has its columns.
+func TestLessonUsesTheWidth(t *testing.T) {
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), Options{}, 120, 36).played()
+	c.hides("exec#")
+	if w := c.m.layout.subject.W; w != 120 {
+		t.Errorf("the tree has %d of 120 columns", w)
+	}
+	c.keys("down").shows("apply#")
+}

@@ -39,7 +39,7 @@ func layOut(s *pane.Scene, w int) columns {
 	c.label += 3
 	c.bar = w*45/100 + c.label - 5
 	if w >= indentFrom {
-		c.indent, c.bar = 2, min(c.bar+2, 50)
+		c.indent, c.bar = 2, min(c.label+33+(w-indentFrom)/5, 50) // most of the extra room is for the bars
 	}
 	c.barW = min(w-c.bar-tookWidth-3, barMax)
 	if c.barW < barMin {
