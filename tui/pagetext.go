@@ -49,7 +49,7 @@ func (m *Model) pageRows() [][]span {
 	if m.size.H < heightSmall || !t.tall && w.pages[number].printed != nil || w.lesson && len(t.rows) > room {
 		return slices.DeleteFunc(t.rows, func(row []span) bool { return row == nil })
 	}
-	if t.tall && w.lesson {
+	if t.tall && (w.lesson || len(t.rows) < room) {
 		return slices.Insert(t.rows, 0, nil)
 	}
 	return t.rows
