@@ -16,6 +16,7 @@ type headline struct {
 	value []string // its value, wrapped
 
 	valueWidth int // columns of the value
+	valueRow   int // its first row
 }
 
 // headlineFrom is everything that a headline depends on.
@@ -49,7 +50,11 @@ func (m *Model) headline() *headline {
 		}
 		room -= h.sideWidth() + 2
 	}
-	h.lines = grid.Wrap(shown(is.Text), room, headlineRows)
+	text := shown(is.Text)
+	if all := m.size.W - 2; len(h.value) == 1 && !grid.Fits(text, room) && grid.Fits(text, all) {
+		room, h.valueRow = all, 1 // it takes two rows anyway, and a sentence should not run into the label
+	}
+	h.lines = grid.Wrap(text, room, headlineRows)
 	if more := shown(is.More); len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {
 		h.more = more
 	}
@@ -57,7 +62,7 @@ func (m *Model) headline() *headline {
 }
 
 // height returns the number of rows that the headline needs.
-func (h *headline) height() int { return max(len(h.lines), len(h.value)) }
+func (h *headline) height() int { return max(len(h.lines), h.valueRow+len(h.value)) }
 
 // sideWidth returns the number of columns of the value with its label.
 func (h *headline) sideWidth() int { return grid.Width(h.side) + 2 + h.valueWidth }
@@ -73,8 +78,8 @@ func (m *Model) drawHeadline(c grid.Canvas) {
 	if len(h.value) == 0 {
 		return
 	}
-	x = c.Text(w-1-h.sideWidth(), 0, theme.Soft, h.side) + 2
+	x = c.Text(w-1-h.sideWidth(), h.valueRow, theme.Soft, h.side) + 2
 	for y, line := range h.value {
-		c.Cut(x, y, w-1-x, theme.Strong, line)
+		c.Cut(x, h.valueRow+y, w-1-x, theme.Strong, line)
 	}
 }

@@ -66,3 +66,9 @@ func TestLessonUsesTheWidth(t *testing.T) {
 	}
 	c.keys("down").shows("apply#")
 }
+
+// A headline that fits into one row is not wrapped around the client's answer.
+func TestHeadlineStaysInOneRow(t *testing.T) {
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), Options{}, 80, 24).played("space", "1")
+	c.shows("set x new may still take effect, although the client got an error.", "client  error: leadership lost")
+}
