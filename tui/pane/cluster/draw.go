@@ -61,11 +61,20 @@ func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
 	entries.Number(c, c.Text(lay.term, y, theme.Term(term), word), y, theme.Term(term), term)
 }
 
+// caption is before the indexes. It says how to read a cell like "2 x=1".
+const caption = "term, contents of entry"
+
 // drawHeader draws the indexes, the signs that are on the screen, and how many nodes are not.
 func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
-	lay := &p.lay
+	lay, captioned := &p.lay, false
 	if more := len(p.nodes) - len(p.shown); more > 0 {
 		c.Cut(1, 0, lay.same-2, theme.Soft, strconv.Itoa(more)+" more")
+	} else if lay.last > 0 {
+		if captioned = lay.same > len(caption)+1; captioned {
+			c.Right(lay.same-1, 0, theme.Soft, caption)
+		} else {
+			c.Right(lay.same-1, 0, theme.Soft, "entry")
+		}
 	}
 	if lay.sameW > 0 {
 		c.Text(lay.same+1, 0, theme.Soft, catalog.Range{First: 1, Last: lay.first - 1}.Text())
@@ -92,5 +101,9 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
 			x = c.Rune(x, 0, l.style, l.sign)
 			x = c.Text(x+1, 0, theme.Soft, l.text) + 2
 		}
+	}
+	const isTerm = " = term"
+	if term := signs.Term; !captioned && term > 0 && x+entries.Digits(term)+len(isTerm) <= end {
+		c.Text(entries.Number(c, x, 0, theme.Term(term)|grid.Strong, term), 0, theme.Soft, isTerm)
 	}
 }

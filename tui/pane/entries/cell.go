@@ -12,7 +12,10 @@ import (
 const ContentsMin = 6
 
 // Signs are the signs that were drawn, for a legend.
-type Signs struct{ Committed, Conflict, Removed, Writing bool }
+type Signs struct {
+	Committed, Conflict, Removed, Writing bool
+	Term                                  uint64 // the highest one
+}
 
 // CellW returns the width of a cell for contents of w columns. It includes the column between two
 // cells, which can also hold theme.Committed.
@@ -42,6 +45,7 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	if e.Known() {
 		term, _, _ = e.Position()
 	}
+	signs.Term = max(signs.Term, term)
 	style := theme.Term(term)
 	if index <= n.Committed && !picked {
 		style = theme.Box(term)

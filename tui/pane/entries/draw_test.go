@@ -88,3 +88,13 @@ func TestNoRoom(t *testing.T) {
 	cluster.New().Draw(g.All(), s, true)
 	golden.Same(t, "testdata/no-room.txt", g.Plain())
 }
+
+// Both views say that the number in a cell is a term.
+func TestTermIsExplained(t *testing.T) {
+	s := sceneAt(t, run(t, "truncation"), "entry n3:2/6 stored")
+	for w, legend := range map[int]string{80: "2 = term", 120: "term, contents of entry  1"} {
+		if got := drawn(s, w, 20); !strings.Contains(got, legend) || !strings.Contains(got, "begins with its own term") {
+			t.Errorf("%d columns do not explain the term:\n%s", w, got)
+		}
+	}
+}

@@ -34,7 +34,7 @@ func (p *View) readFacts(s *pane.Scene) {
 		}
 	}
 	p.addRoles(s)
-	p.addFact("term", "", func(n *compare.Node) uint64 { return n.State.Term })
+	p.addFact("term", "each entry begins with its own term", func(n *compare.Node) uint64 { return n.State.Term })
 	p.addFact("committed", "", func(n *compare.Node) uint64 { return n.Committed })
 	p.addFact("applied", "entries applied to the state machine", func(n *compare.Node) uint64 { return applied(s.View, n) })
 	p.addFact("next", "the next entry "+leader+" will send", func(n *compare.Node) uint64 { return p.peers[n.Name].Next })
