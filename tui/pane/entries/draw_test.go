@@ -98,3 +98,16 @@ func TestTermIsExplained(t *testing.T) {
 		}
 	}
 }
+
+// The row "applied" has the numbers that the explanation and conditions have, and 0 is one of them.
+func TestApplied(t *testing.T) {
+	for when, want := range map[string]string{
+		"applied n3 >= 3": "applied 0 0 3 ",
+		"commit n2 >= 4":  "applied 3 3 3 ", // entry 4 is a no-op
+	} {
+		got := drawn(sceneAt(t, run(t, "truncation"), when), 120, 20)
+		if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
+			t.Errorf("%s: expected %q in\n%s", when, want, got)
+		}
+	}
+}

@@ -18,6 +18,7 @@ type fact struct {
 	number func(*compare.Node) uint64
 	word   func(*compare.Node) string
 	text   string // what the row means
+	zeros  bool   // show 0 for nodes that are up
 }
 
 // readFacts collects the rows that have something to say.
@@ -34,12 +35,17 @@ func (p *View) readFacts(s *pane.Scene) {
 		}
 	}
 	p.addRoles(s)
-	p.addFact("term", "each entry begins with its own term", func(n *compare.Node) uint64 { return n.State.Term })
-	p.addFact("committed", "", func(n *compare.Node) uint64 { return n.Committed })
-	p.addFact("applied", "entries applied to the state machine", func(n *compare.Node) uint64 { return applied(s.View, n) })
-	p.addFact("next", "the next entry "+leader+" will send", func(n *compare.Node) uint64 { return p.peers[n.Name].Next })
-	p.addFact("match", "the same up to here, as far as "+leader+" knows", func(n *compare.Node) uint64 { return p.peers[n.Name].Match })
-	p.addFact("snapshot", "the last entry in the snapshot", func(n *compare.Node) uint64 { return n.Span.Snapshot })
+	p.addFact(fact{label: "term", text: "each entry begins with its own term",
+		number: func(n *compare.Node) uint64 { return n.State.Term }})
+	p.addFact(fact{label: "committed", zeros: true, number: func(n *compare.Node) uint64 { return n.Committed }})
+	p.addFact(fact{label: "applied", text: "to the state machine, except no-ops", zeros: true,
+		number: func(n *compare.Node) uint64 { return n.State.Applied }})
+	p.addFact(fact{label: "next", text: "the next entry " + leader + " will send",
+		number: func(n *compare.Node) uint64 { return p.peers[n.Name].Next }})
+	p.addFact(fact{label: "match", text: "the last entry confirmed to " + leader,
+		number: func(n *compare.Node) uint64 { return p.peers[n.Name].Match }})
+	p.addFact(fact{label: "snapshot", text: "the last entry in the snapshot",
+		number: func(n *compare.Node) uint64 { return n.Span.Snapshot }})
 	for _, l := range s.View.LogViews() {
 		for _, d := range l.Differences {
 			p.facts = append(p.facts, fact{text: d.Text})
@@ -48,10 +54,10 @@ func (p *View) readFacts(s *pane.Scene) {
 }
 
 // addFact adds a row with a number for each node, unless all are zero.
-func (p *View) addFact(label, text string, number func(*compare.Node) uint64) {
+func (p *View) addFact(f fact) {
 	for i := range p.logs.Nodes {
-		if number(&p.logs.Nodes[i]) > 0 {
-			p.facts = append(p.facts, fact{label: label, number: number, text: text})
+		if f.number(&p.logs.Nodes[i]) > 0 {
+			p.facts = append(p.facts, f)
 			return
 		}
 	}
@@ -79,20 +85,6 @@ func (p *View) addRoles(s *pane.Scene) {
 			return
 		}
 	}
-}
-
-// applied returns the last entry that a node has applied. No-ops and barriers never reach the state
-// machine, so they count once they are committed.
-func applied(v replay.View, n *compare.Node) uint64 {
-	const most = 16 // entries in a row that are no commands
-	last := n.State.Applied
-	for _, e := range v.LogBetween(n.Name, last+1, min(n.Committed, last+most)) {
-		if _, index, _ := e.Position(); index != last+1 || e.Label() != "no-op" && e.Label() != "barrier" {
-			break
-		}
-		last++
-	}
-	return last
 }
 
 // addFaults adds a first row for the faults that have no room next to the names of their nodes.
@@ -128,8 +120,8 @@ func (p *View) drawFacts(c grid.Canvas) {
 			p.explain(c, y, f.text)
 		}
 		for i := lay.first; i < lay.more && f.number != nil; i++ {
-			if n := f.number(&p.logs.Nodes[i]); n > 0 {
-				entries.Number(c, lay.x(i)+1, y, theme.Ink, n)
+			if n := &p.logs.Nodes[i]; f.number(n) > 0 || f.zeros && n.State.Up {
+				entries.Number(c, lay.x(i)+1, y, theme.Ink, f.number(n))
 			}
 		}
 		y++
