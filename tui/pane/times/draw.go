@@ -85,18 +85,23 @@ func (p *Pane) histogram(c grid.Canvas) {
 // drawSlowest draws the list of the slowest writes, and its header above it. The numbers end before
 // column end.
 func (p *Pane) drawSlowest(c grid.Canvas, s *pane.Scene, end int, focused bool) {
+	if !p.moved {
+		p.list.Top = 0
+	}
 	p.list.Fit(len(p.slowest), p.height)
 	unit := latency.UnitOf(cmp.Or(p.summary.Took, p.slowest[0].Took))
 	header := p.top - 1
 	title := "the slowest"
-	if p.list.Top > 0 {
+	if p.skips() {
+		title = fmt.Sprintf("slowest and no. %d", p.list.At+1)
+	} else if p.list.Top > 0 {
 		title = fmt.Sprintf("slowest %d–%d of %d", p.list.Top+1, p.list.Top+p.height, len(p.slowest))
 	}
 	c.Text(1, header, theme.Soft, title)
 	c.Text(barAt, header, theme.Soft, "longest part")
 	c.Right(end, header, theme.Soft, unit.Name)
 	for i := range min(p.height, len(p.slowest)-p.list.Top) {
-		y, w := p.top+i, &p.slowest[p.list.Top+i]
+		y, w := p.top+i, &p.slowest[p.inRow(i)]
 		c.Cut(1, y, barAt-4, theme.Ink, grid.Clean(cmp.Or(w.Exec.Label(), w.Exec.Name())))
 		if w.Answer != latency.OK {
 			c.Rune(barAt-2, y, theme.Bad, theme.Failed)
@@ -107,7 +112,7 @@ func (p *Pane) drawSlowest(c grid.Canvas, s *pane.Scene, end int, focused bool) 
 			c.Right(end-9, y, theme.Soft, unit.Text(most.Took))
 		}
 		c.Right(end, y, theme.Ink, unit.Text(w.Took))
-		if focused && p.list.Top+i == p.list.At {
+		if focused && p.inRow(i) == p.list.At {
 			c.Rune(0, y, theme.Ink, theme.Cursor)
 			c.Mark(0, y, end+1, grid.Selected)
 		}

@@ -27,6 +27,7 @@ type Pane struct {
 	slowest []latency.Write
 
 	list    pane.List
+	moved   bool // the user has moved the cursor since a write was selected elsewhere
 	focused bool // at the last drawing
 	top     int  // row of the first write in the list
 	height  int  // rows of the list
@@ -53,6 +54,7 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
 	}
 	if i := at(s.Machine().Machine); i >= 0 {
+		p.moved = p.moved && p.slowest[i].Exec == on
 		p.list.Set(i)
 	} else if i := at(on); i >= 0 {
 		p.list.Set(i) // slower writes may have come before it
@@ -69,6 +71,18 @@ func (p *Pane) selected() *replay.Machine {
 		return p.slowest[p.list.At].Exec
 	}
 	return nil
+}
+
+// skips reports whether the list leaves out the writes between the slowest ones and the selected one.
+// Until the user moves the cursor, the slowest ones matter more than its neighbors.
+func (p *Pane) skips() bool { return !p.moved && p.list.Top > 0 && p.height > 1 }
+
+// inRow returns the position of the write in a row of the list.
+func (p *Pane) inRow(y int) int {
+	if p.skips() && y < p.height-1 {
+		return y
+	}
+	return p.list.Top + y
 }
 
 // Headline implements pane.View.
@@ -104,7 +118,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		}
 		return nil
 	}
-	p.list.Do(v, len(p.slowest), p.height)
+	p.moved = p.list.Do(v, len(p.slowest), p.height) || p.moved
 	return p.Enter(s)
 }
 
@@ -121,12 +135,13 @@ func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
 	if y -= p.top; y < 0 || y >= p.height || p.list.Top+y >= len(p.slowest) {
 		return nil
 	}
-	p.list.Set(p.list.Top + y)
+	p.list.Set(p.inRow(y))
 	return p.Enter(s)
 }
 
 // Wheel implements pane.Pane.
 func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
+	p.moved = true
 	p.list.Wheel(lines, len(p.slowest), p.height)
 	return p.Enter(s)
 }

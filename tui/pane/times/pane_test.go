@@ -144,3 +144,23 @@ func TestCursor(t *testing.T) {
 		t.Error("a click on a write selects nothing")
 	}
 }
+
+// A fast write that is selected does not push the slowest ones off the screen.
+func TestSlowestStay(t *testing.T) {
+	s := scene(timelinetest.Large(t, 1000).View())
+	p, g := &times.Pane{}, grid.New(80, 16)
+	work(p, s)
+	slowest := p.Enter(s)
+	s.Selected = p.Do(pane.Bottom, s).(pane.Select).Machine
+
+	p = &times.Pane{}
+	work(p, s)
+	p.Draw(g.All(), s, true)
+	above, _, found := strings.Cut(g.Plain(), "slowest and no. ")
+	if !found || p.Enter(s) != (pane.Select{Machine: s.Selected}) {
+		t.Fatalf("expected the slowest writes and the selected one:\n%s", g.Plain())
+	}
+	if got := p.Click(5, strings.Count(above, "\n")+1, s); got != slowest {
+		t.Errorf("a click on the first row selects %v, expected %v", got, slowest)
+	}
+}

@@ -129,7 +129,7 @@ func (t *table) draw(c grid.Canvas, end int) int {
 	}
 	title, number := t.title, unit.Name
 	if moreSum != "" { // both columns have the unit
-		title, number = unit.Name, t.title
+		title, number = "time in "+unit.Name, t.title
 		c.Right(moreEnd, 0, theme.Soft, t.more)
 	}
 	c.Text(1, 0, theme.Soft, title)
