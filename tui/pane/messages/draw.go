@@ -187,17 +187,22 @@ func (d *drawing) drawLabel(l *line) {
 		x, step, dash = d.lanes[l.from].x-1-w, -1, w
 	}
 	for ; (l.track-x)*step > 0; x += step {
-		if d.c.At(x+dash, y) == theme.Shaft && d.isFree(x, y, w) {
+		if d.c.At(x+dash, y) == theme.Shaft && d.allAre(theme.Shaft, x, y, w) {
 			d.c.Text(x, y, d.style(l.sent, theme.Ink), text)
 			return
 		}
 	}
+	// The words of the receiver can leave the line too short. Then it begins on the other side of its sender.
+	if x = d.lanes[l.from].x + 1; !l.right() && w+2 < d.pitch() && d.allAre(' ', x, y, w+2) {
+		d.put(x, l.sent, theme.Shaft)
+		d.c.Text(x+1, y, d.style(l.sent, theme.Ink), text)
+	}
 }
 
-// isFree reports whether there is nothing but the line of one message in w cells.
-func (d *drawing) isFree(x, y, w int) bool {
+// allAre reports whether w cells have the same character.
+func (d *drawing) allAre(r rune, x, y, w int) bool {
 	for i := range w {
-		if d.c.At(x+i, y) != theme.Shaft {
+		if d.c.At(x+i, y) != r {
 			return false
 		}
 	}

@@ -150,3 +150,11 @@ func TestCursor(t *testing.T) {
 		}
 	}
 }
+
+// A message keeps its label if its line is too short for it.
+func TestShortLine(t *testing.T) {
+	s := sceneAt(scenariotest.Run(t, "truncation").AtTime(3476e6))
+	if got := drawn(&Pane{}, s, 80, 9); !strings.Contains(got, "║─entries 5–6") {
+		t.Errorf("the message with entries 5–6 has no label:\n%s", got)
+	}
+}
