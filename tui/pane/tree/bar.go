@@ -1,6 +1,8 @@
 package tree
 
 import (
+	"strings"
+
 	"raftscope/replay"
 	"raftscope/replay/latency"
 	"raftscope/sm"
@@ -57,7 +59,11 @@ func (b *bar) draw(due sm.Time) (ended bool) {
 		b.text(b.c.Rune(now, 0, theme.Bad, theme.Failed)+1, why)
 	} else if due > b.v.Now() {
 		style := theme.Line
-		if class := latency.StateClass(b.m.Kind().Model(), b.m.StateName()); class != latency.Waiting {
+		class := latency.StateClass(b.m.Kind().Model(), b.m.StateName())
+		if len(b.parts) > 0 {
+			class = b.parts[len(b.parts)-1].Class()
+		}
+		if class != latency.Waiting {
 			style = pane.BarStyles[class]
 		}
 		b.c.Fill(now, 0, max(1, b.a.column(due)-now), style, theme.NextBar)
@@ -152,6 +158,23 @@ const textMin = 8
 func (b *bar) text(x int, text string) {
 	end, _ := b.c.Size()
 	if w := end - 1 - x; w >= textMin { // the last column is for a mark
-		b.c.Cut(x, 0, w, theme.Soft, grid.CleanFor(text, w))
+		b.c.Cut(x, 0, w, theme.Soft, wholeWords(grid.CleanFor(text, w), w))
 	}
+}
+
+// wholeWords cuts a text that is wider than w columns after a word that says something: "lost…", not "lost on a …".
+// It returns "" if no such word fits.
+func wholeWords(text string, w int) string {
+	if grid.Fits(text, w) {
+		return text
+	}
+	const wordMin = 4
+	for end := strings.LastIndexByte(text, ' '); end > 0; {
+		before := strings.LastIndexByte(text[:end], ' ')
+		if end-before > wordMin && grid.Fits(text[:end], w-1) {
+			return strings.TrimRight(text[:end], ",:") + string(grid.Ellipsis)
+		}
+		end = before
+	}
+	return ""
 }
