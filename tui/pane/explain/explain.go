@@ -69,8 +69,10 @@ func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
 		p = newPage(c, s, -e.top)
 		p.write()
 	}
-	if p.y > e.height {
-		c.Rune(p.w+1, e.height-1, theme.Soft, grid.Ellipsis) // there is more
+	if more := p.y - e.height; more > 0 && e.height > 1 {
+		last := c.Sub(grid.Rect{Y: e.height - 1, W: p.w, H: 1})
+		last.Clear()
+		last.Text(last.Int(last.Rune(0, 0, theme.Soft, grid.Ellipsis)+1, 0, theme.Soft, int64(more+1)), 0, theme.Soft, " more lines")
 	}
 }
 

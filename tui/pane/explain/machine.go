@@ -72,7 +72,7 @@ func unitOf(took sm.Time) latency.Unit {
 func (p *page) states(m replay.MachineView) {
 	_, took := p.v.Motion(m)
 	unit := unitOf(took)
-	p.heading("states", "after "+unit.Name)
+	p.heading("states", "from ("+unit.Name+")")
 	var moves []replay.Move
 	for mv := range m.EachMove {
 		if len(moves) == listMax {
@@ -144,7 +144,7 @@ func (p *page) parts(m replay.MachineView) {
 	texts, total := unit.Column(took)
 	for i, x := range parts {
 		if texts[i] != "" {
-			names = max(names, grid.Width(p.clean(x.Name()))+1)
+			names = max(names, grid.Width(p.clean(x.Name()))+2)
 		}
 	}
 	p.gap()

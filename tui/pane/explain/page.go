@@ -12,7 +12,7 @@ type page struct {
 	c     grid.Canvas
 	s     *pane.Scene
 	v     replay.View
-	w     int // of the text. Two more columns are left for a mark
+	w     int // of the text. Two more columns are the margin
 	y     int // the next line. It is negative as long as lines are scrolled away
 	blank bool
 }
