@@ -23,7 +23,7 @@ func Logs(moments []replay.View, opt Options) *scene.Scene {
 	if p.last > 0 {
 		note += " Bold numbers are terms."
 	}
-	y := head(p.Scene, narrate.Headline{Text: title.Text}, note, opt.File) + 14
+	y := head(p.Scene, narrate.Headline{Text: title.Text}, "", note, opt.File) + 14
 	for i := range p.panels {
 		p.header(&p.panels[i], y)
 	}

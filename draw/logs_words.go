@@ -74,19 +74,17 @@ func (p *logsPicture) removed(last *logsPanel) string {
 		names, gone = append(names, n.Short), r
 		replaced = replaced && name != last.Leader && n.Span.Last >= r.First && (n.Differs == 0 || n.Differs > r.Last)
 	}
-	end := " gave way to " + clean(last.Leader) + "'s"
-	switch {
-	case len(names) == 0:
+	what := " some of their entries"
+	switch len(names) {
+	case 0:
 		return ""
-	case !replaced && len(names) == 1 && gone.First == gone.Last:
-		end = " is gone"
-	case !replaced:
-		end = " are gone"
+	case 1:
+		what = " its " + gone.Entries()
 	}
-	if len(names) == 1 {
-		return names[0] + "'s " + gone.Entries() + end
+	if replaced {
+		return replay.JoinAnd(names) + " replaced" + what + " with " + clean(last.Leader) + "'s"
 	}
-	return "Entries of " + replay.JoinAnd(names) + end
+	return replay.JoinAnd(names) + " removed" + what
 }
 
 // describe returns a sentence about each node at each moment.

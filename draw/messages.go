@@ -87,7 +87,7 @@ func newMessages(v replay.View, from, to sm.Time, opt Options) *messagesPicture 
 	if p.counted > 0 {
 		note += " Left out: " + replay.Plural(p.counted, "call") + " of clients in the background."
 	}
-	top := head(p.Scene, opt.title(p.finding()), note, opt.File) + namesHeight
+	top := head(p.Scene, opt.title(p.finding()), "", note, opt.File) + namesHeight
 	p.layLanes()
 	p.layNotes()
 	p.layClock(top)

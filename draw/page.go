@@ -17,15 +17,16 @@ const (
 // The styles that all pictures share.
 var (
 	titleStyle = scene.Style{Size: 22, Bold: true}
+	whyStyle   = scene.Style{Size: 14}
 	noteStyle  = scene.Style{Size: 13, Role: scene.Soft} // of the lines below the title
 	boldStyle  = scene.Style{Size: 12, Bold: true}
 	softStyle  = scene.Style{Size: 12, Role: scene.Soft}
 	softCenter = scene.Style{Size: 12, Role: scene.Soft, Align: scene.Center}
 )
 
-// head draws the title and the lines below it. The title includes its second sentence if there is room.
-// head returns where the picture can begin.
-func head(s *scene.Scene, title narrate.Headline, note, file string) (y float64) {
+// head draws the title, why it is so, and a note on how to read the picture. The title includes its second sentence if
+// there is room. head returns where the picture can begin.
+func head(s *scene.Scene, title narrate.Headline, why, note, file string) (y float64) {
 	width := s.W - 2*margin
 	s.Title = clean(title.Text)
 	if both := s.Title + " " + clean(title.More); title.More != "" && titleStyle.Width(both) <= width {
@@ -39,6 +40,13 @@ func head(s *scene.Scene, title narrate.Headline, note, file string) (y float64)
 	for _, line := range titleStyle.Wrap(s.Title, width) {
 		y += titleHeight
 		s.Text(margin, y, titleStyle.Cut(line, width), titleStyle)
+	}
+	if why != "" {
+		y += 3
+		for _, line := range whyStyle.Wrap(why, width) {
+			y += 20
+			s.Text(margin, y, whyStyle.Cut(line, width), whyStyle)
+		}
 	}
 	if file != "" {
 		note = clean(filepath.Base(file)) + ". " + note

@@ -15,11 +15,11 @@ import (
 func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
 	t := &treePicture{Scene: &scene.Scene{W: pageWidth}, steps: stepsOf(v, v.Of(root), opt)}
 	t.measure()
-	note := narrate.Explain(v, root) + " Each row is a step, below the one that caused it."
+	note := "Each row is a step, below the one that caused it."
 	if root.Born() > 0 {
 		note += " Time 0 is " + seconds(root.Born(), 3) + " into the run."
 	}
-	y := head(t.Scene, opt.title(narrate.HeadlineOf(v, root)), note, opt.File)
+	y := head(t.Scene, opt.title(narrate.HeadlineOf(v, root)), narrate.Explain(v, root), note, opt.File)
 	t.top = t.waits(y) + 34
 	t.background()
 	t.ticks()
@@ -59,7 +59,7 @@ const (
 	labelMin    = 165.0
 	labelMax    = 350.0
 	tookWidth   = 70.0
-	besideBar   = 18.0  // from a bar to the words after it
+	besideBar   = 20.0  // from a bar to the words after it
 	besideWidth = 112.0 // for these words
 	reasonMax   = 220.0 // for them if they say why something failed
 )

@@ -84,6 +84,9 @@ func (b *bar) machine(m replay.MachineView) {
 func (b *bar) state(state sm.State, from, to sm.Time) {
 	name := clean(b.m.Kind().StateName(state))
 	class := latency.StateClass(b.m.Kind().Model(), name)
+	if name == catalog.Start && class == latency.Computing {
+		name = latency.Executing.String() // as in the strip above it
+	}
 	b.holds.Split(from, to, func(from, to sm.Time, held bool) {
 		if held {
 			b.piece(latency.Waiting, catalog.AttrHeld, "", from, to)
