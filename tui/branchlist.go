@@ -155,7 +155,7 @@ func (m *Model) branchName() string {
 	switch n := len(m.branches); {
 	case n == 1:
 		return ""
-	case m.branches[n-1].number == n:
+	case m.branches[n-1].number == n && m.size.W >= widthCount:
 		return fmt.Sprintf("branch %d of %d", m.number, n)
 	}
 	return fmt.Sprintf("branch %d", m.number)

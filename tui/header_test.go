@@ -56,9 +56,9 @@ func TestMemoryWarning(t *testing.T) {
 // Next to the name of a branch, the views of a narrow screen stay apart.
 func TestViewsStayApart(t *testing.T) {
 	c := seven(t, 80, 24).keys("w", "enter", "f", "u")
-	c.shows("branch 2 of 2", "1 tree  2  3  4  5")
-	c.tell(tea.WindowSizeMsg{Width: 84, Height: 24})
-	c.shows("branch 2 of 2", "1 tree  2 logs  3 messages")
+	c.shows("branch 2   ", "1 tree  2 logs  3 messages")
+	c.tell(tea.WindowSizeMsg{Width: 66, Height: 24})
+	c.shows("branch 2  ", "1 tree  2  3  4  5")
 }
 
 // The header and the timeline round the end of the run in the same way.

@@ -7,6 +7,7 @@ import "raftscope/tui/grid"
 const (
 	widthMin    = 60
 	heightMin   = 16
+	widthCount  = 84  // the header has room for the number of branches, next to the names of all views
 	widthBeside = 100 // the explanation is next to the view
 	widthHuge   = 190 // and the messages are next to both
 	heightSmall = 20
