@@ -67,10 +67,10 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	}
 }
 
-// look adds the mark of selected text.
+// look adds the marks of the selected cell. Without colors, selected text is only bold, and so is every term.
 func look(s grid.Style, picked bool) grid.Style {
 	if picked {
-		return s | grid.Selected
+		return s | grid.Selected | grid.Underline
 	}
 	return s
 }

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/timelinetest"
 	"raftscope/tui/grid"
 	"raftscope/tui/pane/cluster"
+	"raftscope/tui/pane/logs"
 )
 
 // TestDrawings draws the cluster and the logs view at moments of real runs.
@@ -109,5 +110,19 @@ func TestApplied(t *testing.T) {
 		if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
 			t.Errorf("%s: expected %q in\n%s", when, want, got)
 		}
+	}
+}
+
+// You can find the selected cell without colors.
+func TestSelectedCellIsUnderlined(t *testing.T) {
+	g, underlined := grid.New(80, 14), 0
+	logs.New().Draw(g.All(), sceneAt(t, run(t, "truncation"), ""), true)
+	for i := range 80 * 14 {
+		if _, style := g.At(i%80, i/80); style&grid.Underline != 0 {
+			underlined++
+		}
+	}
+	if underlined != len(" 3 config") {
+		t.Errorf("%d columns are underlined, expected one cell", underlined)
 	}
 }
