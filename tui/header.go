@@ -3,6 +3,7 @@ package tui
 import (
 	"fmt"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"raftscope/engine/grammar"
@@ -24,6 +25,9 @@ type headerPart struct {
 // problemMin is the smallest width of a shortened part of the header.
 const problemMin = 12
 
+// endReturns begins the part that says where the present is.
+const endReturns = "end returns to "
+
 // commandMax is how many characters of a running command the header shows.
 const commandMax = 24
 
@@ -41,6 +45,9 @@ func (m *Model) drawHeader(c grid.Canvas) {
 	right := m.drawViews(c, x+2+needed)
 	for _, part := range parts {
 		room := right - x - 3
+		if strings.HasPrefix(part.text, endReturns) && !grid.Fits(part.text, room) {
+			continue // half a time is a wrong time, and the timeline has it too
+		}
 		if room < min(grid.Width(part.text), problemMin) {
 			return
 		}
@@ -58,7 +65,7 @@ func (m *Model) headerParts() []headerPart {
 		parts = append(parts, headerPart{name, theme.Ink})
 	}
 	if m.scene.Mode == pane.History && !m.pace.on {
-		parts = append(parts, headerPart{"end returns to " + timeline.End(m.scene.Last), theme.Soft})
+		parts = append(parts, headerPart{endReturns + timeline.End(m.scene.Last), theme.Soft})
 	}
 	for _, text := range m.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})

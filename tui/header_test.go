@@ -70,4 +70,6 @@ func TestOneEnd(t *testing.T) {
 		words := strings.Fields(c.line(1))
 		c.shows("end returns to " + words[len(words)-2] + " s")
 	}
+	c.tell(tea.WindowSizeMsg{Width: 60, Height: 24})
+	c.hides("end returns") // there is only room for a part of it
 }
