@@ -26,22 +26,25 @@ func TestLayout(t *testing.T) {
 }
 
 func checkLayout(t *testing.T, s shape) {
-	t.Helper()
 	l := arrange(s)
-	all := map[string]grid.Rect{
-		"header": l.header, "timeline": l.timeline, "cluster": l.cluster, "headline": l.headline, "subject": l.subject,
-		"explanation": l.explain, "messages": l.messages, "page": l.page, "words": l.words, "keys": l.keys,
+	type part struct {
+		name string
+		grid.Rect
 	}
-	for i, y := range l.rules {
-		all["rule "+string(rune('0'+i))] = grid.Rect{Y: y, W: s.w, H: 1}
+	all := []part{
+		{"header", l.header}, {"timeline", l.timeline}, {"cluster", l.cluster}, {"headline", l.headline}, {"subject", l.subject},
+		{"explanation", l.explain}, {"messages", l.messages}, {"page", l.page}, {"words", l.words}, {"keys", l.keys},
 	}
-	for name, r := range all {
+	for _, y := range l.rules {
+		all = append(all, part{"rule", grid.Rect{Y: y, W: s.w, H: 1}})
+	}
+	for i, r := range all {
 		if r.X < 0 || r.Y < 0 || r.W < 0 || r.H < 0 || r.X+r.W > s.w || r.Y+r.H > s.h {
-			t.Fatalf("%+v: the %s is outside: %+v", s, name, r)
+			t.Fatalf("%+v: outside: %+v", s, r)
 		}
-		for other, o := range all {
-			if name != other && !r.Empty() && !o.Empty() && r.X < o.X+o.W && o.X < r.X+r.W && r.Y < o.Y+o.H && o.Y < r.Y+r.H {
-				t.Fatalf("%+v: the %s %+v lies over the %s %+v", s, name, r, other, o)
+		for _, o := range all[:i] {
+			if !r.Empty() && !o.Empty() && r.X < o.X+o.W && o.X < r.X+r.W && r.Y < o.Y+o.H && o.Y < r.Y+r.H {
+				t.Fatalf("%+v: %+v lies over %+v", s, r, o)
 			}
 		}
 	}
