@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -89,10 +90,18 @@ type cockpit struct {
 	t         testing.TB
 	m         *Model
 	msgs      chan tea.Msg
-	waiting   int
+	waiting   int     // commands and ticks
+	ticks     []*tick // that have started
 	clip      string
 	quit      bool
 	suspended bool
+}
+
+// tick is a message that the model wants later. If only ticks are pending, the first one comes at once.
+type tick struct {
+	due   time.Time
+	msg   tea.Msg
+	timer *time.Timer // nil until it has started
 }
 
 // newCockpit shows a source on a screen of a given size.
@@ -102,6 +111,9 @@ func newCockpit(t testing.TB, src Source, opt Options, w, h int) *cockpit {
 		opt.Theme = "none"
 	}
 	c := &cockpit{t: t, m: New(t.Context(), src, opt), msgs: make(chan tea.Msg, 1000)}
+	c.m.after = func(d time.Duration, msg tea.Msg) tea.Cmd {
+		return func() tea.Msg { return &tick{due: time.Now().Add(d), msg: msg} }
+	}
 	c.begin(c.m.Init())
 	c.tell(tea.WindowSizeMsg{Width: w, Height: h})
 	return c
@@ -178,6 +190,9 @@ func (c *cockpit) update(msg tea.Msg) {
 			c.begin(cmd)
 		}
 		return
+	case *tick:
+		c.onTick(msg)
+		return
 	case tea.QuitMsg:
 		c.quit = true
 		return
@@ -191,6 +206,18 @@ func (c *cockpit) update(msg tea.Msg) {
 	}
 	_, cmd := c.m.Update(msg)
 	c.begin(cmd)
+}
+
+// onTick starts a tick. When it comes back, the model gets its message.
+func (c *cockpit) onTick(t *tick) {
+	if t.timer == nil {
+		c.waiting++
+		c.ticks = append(c.ticks, t)
+		t.timer = time.AfterFunc(time.Until(t.due), func() { c.msgs <- t })
+		return
+	}
+	c.ticks = slices.DeleteFunc(c.ticks, func(other *tick) bool { return other == t })
+	c.update(t.msg)
 }
 
 // clipboardText returns the text of the message from tea.SetClipboard, whose type is not
@@ -213,6 +240,12 @@ func (c *cockpit) settle() {
 
 func (c *cockpit) one(deadline <-chan time.Time) {
 	c.t.Helper()
+	if c.waiting > 0 && c.waiting == len(c.ticks) {
+		first := slices.MinFunc(c.ticks, func(a, b *tick) int { return a.due.Compare(b.due) })
+		if first.timer.Stop() {
+			c.msgs <- first
+		}
+	}
 	select {
 	case msg := <-c.msgs:
 		c.waiting--

@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
@@ -78,20 +77,17 @@ func wrongAnswer(q *lesson.Question, right string) string {
 // it prints all pages.
 func TestEveryLesson(t *testing.T) {
 	files, _ := fs.Glob(raftscope.Lessons, "*.txt")
-	var all sync.WaitGroup // they mostly wait for frames, so more of them can run than t.Parallel allows
-	for _, size := range [][2]int{{80, 24}, {120, 36}} {
-		for _, right := range []bool{true, false} {
-			all.Go(func() {
-				for _, file := range files {
-					name := strings.TrimSuffix(file, ".txt")
-					t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
-						playLesson(newCockpit(t, lessonSource(t, shippedLesson(t, name)), Options{}, size[0], size[1]), right)
-					})
-				}
-			})
+	for _, file := range files {
+		name := strings.TrimSuffix(file, ".txt")
+		for _, size := range [][2]int{{80, 24}, {120, 36}} {
+			for _, right := range []bool{true, false} {
+				t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
+					t.Parallel()
+					playLesson(newCockpit(t, lessonSource(t, shippedLesson(t, name)), Options{}, size[0], size[1]), right)
+				})
+			}
 		}
 	}
-	all.Wait()
 }
 
 func playLesson(c *cockpit, right bool) {

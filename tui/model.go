@@ -2,6 +2,7 @@ package tui
 
 import (
 	"context"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -27,6 +28,8 @@ type Model struct {
 	ctx context.Context
 	src Source
 	opt Options
+
+	after func(time.Duration, tea.Msg) tea.Cmd // sends a message later; tests skip the wait
 
 	*branch  // the one on the screen
 	branches branches
@@ -68,7 +71,7 @@ type Model struct {
 // New returns the cockpit for a source. When ctx ends, its background work stops.
 func New(ctx context.Context, src Source, opt Options) *Model {
 	opt.withDefaults()
-	m := &Model{ctx: ctx, src: src, opt: opt, view: viewTree, focus: regionSubject, hits: &hits{}}
+	m := &Model{ctx: ctx, src: src, opt: opt, after: after, view: viewTree, focus: regionSubject, hits: &hits{}}
 	m.branch = &branch{number: 1, run: src.Timeline, controller: src.Controller, moment: moment{end: true}}
 	m.branches = branches{m.branch}
 	if src.Resumed != nil {

@@ -191,7 +191,7 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	if rate == 0 {
 		return m.runFast()
 	}
-	tick := tea.Tick(time.Second/time.Duration(rate), func(time.Time) tea.Msg { return msg })
+	tick := m.after(time.Second/time.Duration(rate), msg)
 	if m.atNow() {
 		if m.work.busy {
 			return tick
@@ -223,10 +223,10 @@ func (m *Model) runFast() tea.Cmd {
 		if !m.onward(fastEvents) {
 			return nil
 		}
-		return tea.Tick(frameEvery, func(time.Time) tea.Msg { return next })
+		return m.after(frameEvery, next)
 	}
 	if m.work.busy || len(m.work.queue) > 0 { // let other commands run first
-		return tea.Tick(frameEvery, func(time.Time) tea.Msg { return next })
+		return m.after(frameEvery, next)
 	}
 	began := time.Now()
 	return m.do(job{cmd: grammar.Advance{Duration: m.pace.far}, pace: true, after: func(Report) tea.Cmd {

@@ -99,7 +99,11 @@ func (m *Model) frames() tea.Cmd {
 		return nil
 	}
 	m.ticking = true
-	return tea.Tick(frameEvery, func(time.Time) tea.Msg { return frameMsg{} })
+	return m.after(frameEvery, frameMsg{})
+}
+
+func after(d time.Duration, msg tea.Msg) tea.Cmd {
+	return tea.Tick(d, func(time.Time) tea.Msg { return msg })
 }
 
 func (m *Model) onFrame() tea.Cmd {
