@@ -22,6 +22,7 @@ import (
 	"raftscope/engine/grammar"
 	"raftscope/engine/rawio"
 	"raftscope/recorder"
+	"raftscope/replay/breaks"
 	"raftscope/sm"
 )
 
@@ -124,9 +125,9 @@ type Status struct {
 	Digest string  `json:"digest"`
 	Stats  Stats   `json:"stats"`
 
-	Rules  []fault.RuleState    `json:"rules,omitempty"`  // all fault rules
-	Stop   *cluster.Stop        `json:"stop,omitempty"`   // why the last command stopped early, or nil
-	Breaks []cluster.BreakState `json:"breaks,omitempty"` // all breakpoints; empty while a command runs
+	Rules  []fault.RuleState `json:"rules,omitempty"`  // all fault rules
+	Stop   *breaks.Stop      `json:"stop,omitempty"`   // why the last command stopped early, or nil
+	Breaks []breaks.State    `json:"breaks,omitempty"` // all breakpoints; empty while a command runs
 }
 
 // statusFrame is a Status as it is sent.

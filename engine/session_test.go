@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/enginetest"
 	"raftscope/internal/race"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/sm"
 )
 
@@ -333,7 +334,7 @@ func TestSessionBreakpoints(t *testing.T) {
 	if e := s.Timeline().Event(s.Timeline().AtSeq(stop.Seq).Events() - 1); e.Type != sm.Moved || e.Machine == 0 || e.At != s.Status().At {
 		t.Errorf("event %d is %+v", stop.Seq, e)
 	}
-	want := []cluster.BreakState{{N: 1, Cond: "kind:append state:writing", Hits: 2}, {N: 2, Cond: `text:"is \x1b[1m bold"`, Once: true}}
+	want := []breaks.State{{N: 1, Cond: "kind:append state:writing", Hits: 2}, {N: 2, Cond: `text:"is \x1b[1m bold"`, Once: true}}
 	if got := s.Breaks(); !reflect.DeepEqual(got, want) {
 		t.Errorf("breakpoints %+v, expected %+v", got, want)
 	}

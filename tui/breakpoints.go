@@ -31,7 +31,7 @@ func (m *Model) syncBreaks() {
 		}
 		one := breaks.Break{N: b.N, Cond: c, Once: b.Once, Ignore: b.Ignore, Disabled: b.Disabled, Hits: b.Hits}
 		m.scene.Breaks = append(m.scene.Breaks, one)
-		if n, _, err := m.local.set.Add(one, m.scene.View); err == nil {
+		if n, err := m.local.set.Add(one, m.scene.View); err == nil {
 			m.local.of[n] = b.N
 		}
 	}
@@ -85,7 +85,7 @@ func (m *Model) pastBreak(c grammar.Command, then func() tea.Cmd) tea.Cmd {
 	switch c := c.(type) {
 	case grammar.Break:
 		var n int
-		if n, _, err = set.Add(breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}, m.scene.View); err == nil {
+		if n, err = set.Add(breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}, m.scene.View); err == nil {
 			m.say(fmt.Sprintf("breakpoint %d", n))
 		}
 	case grammar.Enable:

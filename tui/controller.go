@@ -6,6 +6,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -54,11 +55,11 @@ type Report struct {
 	Refused     bool // Err comes from the cluster, which has not done the command, or not all of it
 	TimedOut    bool // Err says that the command waited too long, in virtual time
 
-	Stop   *Stop   // the breakpoint or condition that stopped the run, or nil
-	Breaks []Break // all breakpoints
-	Rules  []Rule  // all fault rules, including cleared ones
-	Dead   *Death  // nil while the cluster's process is running
-	At     sm.Time // virtual time, which may be later than the last event
+	Stop   *breaks.Stop   // the breakpoint or condition that stopped the run, or nil
+	Breaks []breaks.State // all breakpoints
+	Rules  []Rule         // all fault rules, including cleared ones
+	Dead   *Death         // nil while the cluster's process is running
+	At     sm.Time        // virtual time, which may be later than the last event
 
 	Recording  string // the file that the run is recorded into, or empty
 	Unrecorded string // why the recording stopped early, or empty
@@ -66,24 +67,6 @@ type Report struct {
 	// Measurements of the cluster's process.
 	Goroutines int
 	Heap       uint64 // bytes
-}
-
-// Stop says why a run stopped.
-type Stop struct {
-	Break int    // number of the breakpoint; 0 for the condition of run until
-	Cond  string // its condition
-	Seq   uint64 // number of the event
-	Why   string // the event, or what became true
-}
-
-// Break is a breakpoint.
-type Break struct {
-	N        int
-	Cond     string
-	Once     bool
-	Disabled bool
-	Ignore   int // how many of the next hits are ignored
-	Hits     int
 }
 
 // Rule is a fault rule.

@@ -50,13 +50,7 @@ func (c session) Do(ctx context.Context, cmd grammar.Command) Report {
 func (c session) Now() sm.Time { return c.s.Now() }
 
 func (c session) State() Report {
-	r := Report{At: c.s.Status().At}
-	for _, b := range c.s.Breaks() {
-		r.Breaks = append(r.Breaks, Break{N: b.N, Cond: b.Cond, Once: b.Once, Disabled: b.Disabled, Ignore: b.Ignore, Hits: b.Hits})
-	}
-	if s := c.s.Stop(); s != nil {
-		r.Stop = &Stop{Break: s.Break, Cond: s.Cond, Seq: s.Seq, Why: s.Why}
-	}
+	r := Report{At: c.s.Status().At, Breaks: c.s.Breaks(), Stop: c.s.Stop()}
 	for _, rule := range c.s.Status().Rules {
 		r.Rules = append(r.Rules, Rule{N: rule.N, Text: rule.Text, Fired: rule.Fired})
 	}

@@ -10,6 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine/grammar"
+	"raftscope/replay/breaks"
 	"raftscope/sm"
 	"raftscope/tui/keys"
 	"raftscope/tui/pane"
@@ -303,7 +304,7 @@ func (m *Model) finished(j job) {
 }
 
 // stopped shows which breakpoint stopped the run, and selects the machine that met it.
-func (m *Model) stopped(s *Stop) {
+func (m *Model) stopped(s *breaks.Stop) {
 	m.say(fmt.Sprintf("breakpoint %d (%s): %s", s.Break, s.Cond, s.Why))
 	if !m.moment.end {
 		return // do not move a user who is looking at the past

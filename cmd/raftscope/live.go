@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/engine/cluster"
 	"raftscope/engine/fault"
 	"raftscope/engine/grammar"
 	"raftscope/replay/frames"
@@ -118,7 +117,7 @@ func (l *live) report(err error) tui.Report {
 	status := l.session.Load().Status()
 	l.keepRules(status.Rules)
 	r := tui.Report{
-		Rules: slices.Clone(l.rules), Breaks: breaksOf(l.session.Load().Breaks()), Stop: stopOf(l.session.Load().Stop()),
+		Rules: slices.Clone(l.rules), Breaks: l.session.Load().Breaks(), Stop: l.session.Load().Stop(),
 		At: status.At, Goroutines: status.Stats.Goroutines, Heap: status.Stats.Heap,
 	}
 	var refused *engine.CommandError
@@ -170,21 +169,6 @@ func (l *live) keepRules(now []fault.RuleState) {
 			l.rules = append(l.rules, rule)
 		}
 	}
-}
-
-func stopOf(s *cluster.Stop) *tui.Stop {
-	if s == nil {
-		return nil
-	}
-	return &tui.Stop{Break: s.Break, Cond: s.Cond, Seq: s.Seq, Why: s.Why}
-}
-
-func breaksOf(all []cluster.BreakState) []tui.Break {
-	var out []tui.Break
-	for _, b := range all {
-		out = append(out, tui.Break{N: b.N, Cond: b.Cond, Once: b.Once, Disabled: b.Disabled, Ignore: b.Ignore, Hits: b.Hits})
-	}
-	return out
 }
 
 // plainError makes the text of an error safe to print and puts it on one line.

@@ -9,33 +9,13 @@ import (
 	"raftscope/replay/cond"
 )
 
-// Stop says why a command stopped: the first event of the last instant that matched a breakpoint or
-// the condition of `run until`.
-type Stop struct {
-	Break int    `json:"break,omitempty"` // the breakpoint's number; 0 is the condition of `run until`
-	Cond  string `json:"cond"`
-	Seq   uint64 `json:"seq"`            // the event's number
-	Why   string `json:"why"`            // the event, or what has become true
-	Also  []int  `json:"also,omitempty"` // other breakpoints that matched later in this instant
-}
-
-// BreakState is the state of a breakpoint.
-type BreakState struct {
-	N        int    `json:"n"`
-	Cond     string `json:"cond"`
-	Once     bool   `json:"once,omitempty"`
-	Ignore   int    `json:"ignore,omitempty"` // how many more matches it ignores
-	Disabled bool   `json:"disabled,omitempty"`
-	Hits     int    `json:"hits"` // including ignored ones
-}
-
 // watch checks each event for breakpoints and for the condition of `run until`, at the end of its
 // instant.
 type watch struct {
 	breaks breaks.Set
-	goal   cond.Cond // the condition of `run until`, or nil
-	stop   *Stop     // of the current or last command
-	seen   int       // events checked so far
+	goal   cond.Cond    // the condition of `run until`, or nil
+	stop   *breaks.Stop // of the current or last command
+	seen   int          // events checked so far
 }
 
 // active reports whether there is anything to check for.
@@ -57,7 +37,7 @@ func (a *watch) check(t *replay.Timeline) {
 		return
 	}
 	if hit, ok := a.breaks.Check(t, from, to); ok && a.stop == nil {
-		a.stop = &Stop{Break: hit.N, Cond: hit.Cond, Seq: t.At(hit.Event + 1).Seq(), Why: hit.Why, Also: hit.Also}
+		a.stop = &breaks.Stop{Break: hit.N, Cond: hit.Cond, Seq: t.At(hit.Event + 1).Seq(), Why: hit.Why, Also: hit.Also}
 		to = hit.Event // if one event matches both, the breakpoint wins
 	}
 	if a.goal == nil {
@@ -74,7 +54,7 @@ func (a *watch) check(t *replay.Timeline) {
 // reach stops at the newest event of v, where the goal holds. Breakpoints that matched later in the
 // same instant are listed, too.
 func (a *watch) reach(v replay.View) {
-	s := &Stop{Cond: a.goal.String(), Seq: v.Seq(), Why: v.Saw(a.goal)}
+	s := &breaks.Stop{Cond: a.goal.String(), Seq: v.Seq(), Why: v.Saw(a.goal)}
 	if cond.AboutEvent(a.goal) {
 		s.Why = v.Timeline().Describe(v.Events()-1, false)
 	}
@@ -93,7 +73,7 @@ func (w *World) doBreak(cmd grammar.Command) (err error) {
 	w.watch.skipTo(w.Timeline())
 	switch c := cmd.(type) {
 	case grammar.Break:
-		_, _, err = set.Add(breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}, w.Timeline().View())
+		_, err = set.Add(breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}, w.Timeline().View())
 	case grammar.Enable:
 		err = set.Enable(c.N)
 	case grammar.Disable:
@@ -115,13 +95,7 @@ func (w *World) doBreak(cmd grammar.Command) (err error) {
 }
 
 // Stop returns why the last command stopped early, or nil.
-func (w *World) Stop() *Stop { return w.watch.stop }
+func (w *World) Stop() *breaks.Stop { return w.watch.stop }
 
 // Breaks returns all breakpoints.
-func (w *World) Breaks() []BreakState {
-	var out []BreakState
-	for _, b := range w.watch.breaks.List() {
-		out = append(out, BreakState{N: b.N, Cond: b.Cond.String(), Once: b.Once, Ignore: b.Ignore, Disabled: b.Disabled, Hits: b.Hits})
-	}
-	return out
-}
+func (w *World) Breaks() []breaks.State { return w.watch.breaks.States() }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/replay/breaks"
 )
 
 // stopped checks why the last command stopped, and that the clock stopped at that instant.
@@ -88,7 +90,7 @@ func TestBreakpointBecomesTrue(t *testing.T) {
 		w.do("write leader set x 1", "write leader set x 2")
 		w.stopped(2, "there are 2")
 		w.do("run until answered")
-		want := []BreakState{{N: 1, Cond: "commit " + w.leads() + " >= 1"}}
+		want := []breaks.State{{N: 1, Cond: "commit " + w.leads() + " >= 1"}}
 		if got := w.Breaks(); !reflect.DeepEqual(got, want) {
 			t.Errorf("breakpoints %+v, expected %+v", got, want)
 		}

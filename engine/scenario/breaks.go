@@ -5,9 +5,9 @@ import (
 	"io"
 	"strings"
 
-	"raftscope/engine/cluster"
 	"raftscope/engine/grammar"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -106,7 +106,7 @@ func (r *runner) isSet(c grammar.Break) {
 	r.w.say("%s", text)
 }
 
-func printBreaks(w io.Writer, all []cluster.BreakState) {
+func printBreaks(w io.Writer, all []breaks.State) {
 	if len(all) == 0 {
 		fmt.Fprintln(w, "no breakpoints")
 	}

@@ -61,7 +61,7 @@ func parse(t testing.TB, text string) cond.Cond {
 func add(t testing.TB, s *breaks.Set, v replay.View, b breaks.Break, text string) int {
 	t.Helper()
 	b.Cond = parse(t, text)
-	n, _, err := s.Add(b, v)
+	n, err := s.Add(b, v)
 	if err != nil {
 		t.Fatalf("%s: %v", text, err)
 	}
@@ -154,16 +154,7 @@ func TestHoldsAlready(t *testing.T) {
 	tl := timeline(t)
 	const writing = "count append writing = 1"
 	var s breaks.Set
-	n, holds, err := s.Add(breaks.Break{Cond: parse(t, writing)}, tl.At(6))
-	if n != 1 || !holds || err != nil {
-		t.Errorf("added as %d, holds %t, %v", n, holds, err)
-	}
-	if _, holds, _ = s.Add(breaks.Break{Cond: parse(t, "kind:append")}, tl.At(6)); holds {
-		t.Error("what is about an event does not hold")
-	}
-	if err := s.Delete(2); err != nil {
-		t.Fatal(err)
-	}
+	add(t, &s, tl.At(6), breaks.Break{}, writing)
 	if hit, ok := s.Check(tl, 6, 10); ok {
 		t.Errorf("hit %+v while it held", hit)
 	}
@@ -216,11 +207,11 @@ func TestNumbers(t *testing.T) {
 	for len(s.List()) < breaks.Max {
 		add(t, &s, tl.View(), breaks.Break{}, "idle")
 	}
-	if _, _, err := s.Add(breaks.Break{Cond: cond.Idle{}}, tl.View()); !errors.Is(err, breaks.ErrFull) {
+	if _, err := s.Add(breaks.Break{Cond: cond.Idle{}}, tl.View()); !errors.Is(err, breaks.ErrFull) {
 		t.Errorf("one too many: %v", err)
 	}
 	s.Clear()
-	if _, _, err := s.Add(breaks.Break{Cond: cond.Says{Text: strings.Repeat("x", breaks.CondBytesMax)}}, tl.View()); !errors.Is(err, breaks.ErrLong) {
+	if _, err := s.Add(breaks.Break{Cond: cond.Says{Text: strings.Repeat("x", breaks.CondBytesMax)}}, tl.View()); !errors.Is(err, breaks.ErrLong) {
 		t.Errorf("one too long: %v", err)
 	}
 }

@@ -4,7 +4,7 @@
 // does that, or the cockpit.
 //
 //	var s breaks.Set
-//	n, holds, err := s.Add(breaks.Break{Cond: c}, t.View())
+//	n, err := s.Add(breaks.Break{Cond: c}, t.View())
 //	...
 //	hit, ok := s.Check(t, from, t.Events())
 //

@@ -52,14 +52,14 @@ type watch struct {
 	spent      bool // Once is set, and it was hit
 }
 
-// Add adds a breakpoint and returns its new number. holds means that the condition is already true:
-// the first hit is when it becomes true again. Add fails with ErrFull or ErrLong.
-func (s *Set) Add(b Break, now replay.View) (n int, holds bool, err error) {
+// Add adds a breakpoint and returns its new number. If the condition is already true, the first hit
+// is when it becomes true again. Add fails with ErrFull or ErrLong.
+func (s *Set) Add(b Break, now replay.View) (n int, err error) {
 	switch {
 	case len(s.all) >= Max:
-		return 0, false, fmt.Errorf("%w: the maximum is %d. Delete one first", ErrFull, Max)
+		return 0, fmt.Errorf("%w: the maximum is %d. Delete one first", ErrFull, Max)
 	case len(b.Cond.String()) > CondBytesMax:
-		return 0, false, fmt.Errorf("%w: the maximum is %d bytes", ErrLong, CondBytesMax)
+		return 0, fmt.Errorf("%w: the maximum is %d bytes", ErrLong, CondBytesMax)
 	}
 	s.last++
 	b.N = s.last
@@ -69,7 +69,7 @@ func (s *Set) Add(b Break, now replay.View) (n int, holds bool, err error) {
 	}
 	s.all = append(s.all, w)
 	s.count()
-	return b.N, w.held, nil
+	return b.N, nil
 }
 
 // Enable turns a breakpoint on. It fails with ErrNone.
