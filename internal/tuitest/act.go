@@ -34,14 +34,6 @@ func (p *player) paste(_ bool, args []word) error {
 	return p.term.Paste(args[0].text)
 }
 
-func (p *player) focus(_ bool, args []word) error {
-	if args[0].text != "in" && args[0].text != "out" {
-		return fmt.Errorf("got %q, expected in or out", args[0].text)
-	}
-	p.mark()
-	return p.term.Focus(args[0].text == "in")
-}
-
 func (p *player) resize(_ bool, args []word) error {
 	cols, rows, err := parseSize(args[0].text)
 	if err != nil {
@@ -58,7 +50,6 @@ var gestures = map[string][]Mouse{
 	"press":     {{Kind: MousePress}},
 	"release":   {{Kind: MouseRelease}},
 	"drag":      {{Kind: MouseDrag}},
-	"move":      {{Kind: MouseMove}},
 	"wheelup":   {{Kind: MousePress, Button: 64}},
 	"wheeldown": {{Kind: MousePress, Button: 65}},
 }
@@ -66,7 +57,7 @@ var gestures = map[string][]Mouse{
 func (p *player) mouse(_ bool, args []word) error {
 	reports, ok := gestures[args[0].text]
 	if !ok {
-		return fmt.Errorf("got %q, expected one of click right press release drag move wheelup wheeldown", args[0].text)
+		return fmt.Errorf("got %q, expected one of click right press release drag wheelup wheeldown", args[0].text)
 	}
 	col, row, err := p.place(args[1:])
 	if err != nil {

@@ -32,17 +32,14 @@ func init() { // in a function, because the commands' parser looks in here
 		"size":       {do: (*player).size, least: 1},
 		"terminal":   {do: (*player).terminal, least: 1},
 		"env":        {do: (*player).setEnv, least: 1},
-		"cp":         {do: (*player).cp, least: 1},
 		"start":      {do: (*player).start, least: 1},
 		"limit":      {do: (*player).setLimit, least: 1},
-		"mask":       {do: (*player).setMasks, least: 1},
 		"sh":         {do: (*player).sh, least: 1, not: true},
 		"stdout":     {do: (*player).stdout, least: 1, not: true},
 		"stderr":     {do: (*player).stderr, least: 1, not: true},
 		"keys":       {do: (*player).keys, least: 1, live: true},
 		"paste":      {do: (*player).paste, least: 1, live: true},
 		"mouse":      {do: (*player).mouse, least: 2, live: true},
-		"focus":      {do: (*player).focus, least: 1, live: true},
 		"resize":     {do: (*player).resize, least: 1, live: true},
 		"await":      {do: (*player).await, least: 1, not: true, live: true},
 		"await-not":  {do: (*player).awaitNot, least: 1, live: true},
@@ -130,26 +127,6 @@ func (p *player) file(name string) (int, bool) {
 		}
 	}
 	return 0, false
-}
-
-// cp puts a file of the archive into the folder, and nowhere else.
-func (p *player) cp(_ bool, args []word) error {
-	i, ok := p.file(args[0].text)
-	if !ok {
-		return fmt.Errorf("the archive has no file %q", args[0].text)
-	}
-	to := args[0].text
-	if len(args) > 1 {
-		to = strings.TrimPrefix(args[1].text, p.work+"/")
-	}
-	if !filepath.IsLocal(to) {
-		return fmt.Errorf("got %q, expected a path in $WORK", to)
-	}
-	to = filepath.Join(p.work, to)
-	if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
-		return err
-	}
-	return os.WriteFile(to, p.archive.Files[i].Data, 0o600)
 }
 
 func (p *player) start(_ bool, args []word) error {

@@ -175,7 +175,6 @@ const (
 	MousePress MouseKind = iota
 	MouseRelease
 	MouseDrag // moved with a button down
-	MouseMove
 )
 
 // bytes returns the SGR form.
@@ -186,8 +185,6 @@ func (m Mouse) bytes() string {
 		final = 'm'
 	case MouseDrag:
 		code += 32
-	case MouseMove:
-		code = 35
 	}
 	return fmt.Sprintf("\x1b[<%d;%d;%d%c", code, m.Col, m.Row, final)
 }
@@ -198,24 +195,10 @@ func (e *Emulator) Moused(m Mouse) string {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	on := e.left.modes
-	moves := on[ansi.ModeMouseAnyEvent]
-	drags := moves || on[ansi.ModeMouseButtonEvent]
+	drags := on[ansi.ModeMouseAnyEvent] || on[ansi.ModeMouseButtonEvent]
 	clicks := drags || on[ansi.ModeMouseNormal]
-	if !clicks || !on[ansi.ModeMouseExtSgr] || m.Kind == MouseDrag && !drags || m.Kind == MouseMove && !moves {
+	if !clicks || !on[ansi.ModeMouseExtSgr] || m.Kind == MouseDrag && !drags {
 		return ""
 	}
 	return m.bytes()
-}
-
-// Focused returns what this terminal sends when it gets or loses the focus.
-func (e *Emulator) Focused(in bool) string {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	switch {
-	case !e.left.modes[ansi.ModeFocusEvent]:
-		return ""
-	case in:
-		return "\x1b[I"
-	}
-	return "\x1b[O"
 }

@@ -5,7 +5,6 @@ package tuitest
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -168,53 +167,24 @@ func (p *player) holds(what string, get func() (string, bool), not bool, args []
 	})
 }
 
-// mask is what screens are not compared in.
-type mask struct{ *regexp.Regexp }
-
-func (p *player) setMasks(_ bool, args []word) error {
-	p.masks = nil
-	for _, w := range args {
-		re, err := regexp.Compile(w.text)
-		if err != nil {
-			return fmt.Errorf("got %q, expected a regular expression: %w", w.text, err)
-		}
-		p.masks = append(p.masks, mask{re})
-	}
-	return nil
-}
-
-// masked returns a golden text with as many ? as there were characters where
-// something is not compared.
-func (p *player) masked(text string) string {
-	for _, m := range p.masks {
-		text = m.ReplaceAllStringFunc(text, func(s string) string { return strings.Repeat("?", len([]rune(s))) })
-	}
-	return text
-}
-
 // compare holds the whole screen against a file of the archive.
 func (p *player) compare(_ bool, args []word) error {
-	name, styles := args[0].text, false
-	if len(args) > 1 {
-		if styles = args[1].text == "styles"; !styles {
-			return fmt.Errorf("got %q, expected styles", args[1].text)
-		}
-	}
+	name := args[0].text
 	i, ok := p.file(name)
 	if p.options.Update && !p.options.Tmux {
-		return p.record(name, styles)
+		return p.record(name)
 	}
 	if !ok {
 		return fmt.Errorf("the archive has no file %q; -update makes it", name)
 	}
 	want := string(p.archive.Files[i].Data)
 	return p.until(true, func(s Screen) error {
-		return difference(name, want, p.masked(s.golden(styles)))
+		return difference(name, want, s.golden())
 	})
 }
 
 // record makes the screen the golden one.
-func (p *player) record(name string, styles bool) error {
+func (p *player) record(name string) error {
 	deadline := time.Now().Add(p.limit)
 	for !p.settled(updateQuiet, updateQuiet) && time.Now().Before(deadline) {
 		time.Sleep(pollEvery)
@@ -223,7 +193,7 @@ func (p *player) record(name string, styles bool) error {
 	if err != nil {
 		return err
 	}
-	p.setFile(name, p.masked(s.golden(styles)))
+	p.setFile(name, s.golden())
 	return nil
 }
 

@@ -193,9 +193,6 @@ func (p *Pty) Mouse(m Mouse) (bool, error) {
 	return data != "", p.send(data)
 }
 
-// Focus implements [Terminal].
-func (p *Pty) Focus(in bool) error { return p.send(p.emu.Focused(in)) }
-
 // Resize implements [Terminal].
 func (p *Pty) Resize(cols, rows int) error {
 	p.emu.Resize(cols, rows)

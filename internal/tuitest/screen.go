@@ -177,21 +177,11 @@ func (s Screen) numbered() string {
 }
 
 // golden returns the screen as a file of a story: each row behind a bar, which
-// keeps a row from being taken for the archive's own; with styles, each row is
-// followed by the styles in it.
-func (s Screen) golden(styles bool) string {
+// keeps a row from being taken for the archive's own.
+func (s Screen) golden() string {
 	var b strings.Builder
 	for row := 1; row <= s.Rows; row++ {
 		b.WriteString("|" + s.Line(row) + "\n")
-		for col := 1; styles && col <= s.Cols; {
-			style, from := s.Cell(col, row).Style, col
-			for col <= s.Cols && s.Cell(col, row).Style == style {
-				col++
-			}
-			if style != (Style{}) {
-				fmt.Fprintf(&b, ":%d-%d %s\n", from, col-1, style)
-			}
-		}
 	}
 	return b.String()
 }

@@ -19,7 +19,6 @@ import (
 // Program is what a story's start and sh mean by a name.
 type Program struct {
 	Path string
-	Args []string // before those that the story gives
 	Env  []string
 }
 
@@ -47,22 +46,18 @@ const (
 //	                               plainkeys, sync nosync; the default is dark
 //	                               kitty sync
 //	env NAME=VALUE ...             for what is started afterwards
-//	cp FILE [PATH]                 from the archive into the folder $WORK, where
-//	                               everything runs
-//	start PROGRAM ARGS...          @FILE stands for the words in that file
+//	start PROGRAM ARGS...          in the folder $WORK; @FILE stands for the words in that file
 //	keys w 'set x 1' enter down*5  keys by name, texts in quotes
 //	paste 'text'
 //	mouse click 10 5               column and row from 1; or where a text stands:
-//	mouse click 'text'             click, right, press, drag, release, move,
+//	mouse click 'text'             click, right, press, drag, release,
 //	mouse wheelup 10 5             wheelup, wheeldown
-//	focus in|out
 //	resize 60x16
 //	await 'text' [row N] [style]   until it is seen; style is e.g. reverse fg=2
 //	await-not 'text' [row N]
 //	settle                         until the program writes no more
 //	expect 'text' [row N] [style]  like await, on a screen that has settled
-//	screen NAME [styles]           the whole screen is as the file NAME says
-//	mask REGEXP ...                what screen does not compare
+//	screen NAME                    the whole screen is as the file NAME says
 //	clipboard 'text'               what the program put there last
 //	title 'text'
 //	signal TERM
@@ -166,7 +161,6 @@ type player struct {
 	round      int // counts the sizes at which the story is played, from 0
 	cols, rows int
 	limit      time.Duration
-	masks      []mask
 	term       Terminal // of the last program
 	running    bool     // it has not been seen to end
 	typedAt    int64    // what the program had written when something was typed
@@ -206,7 +200,7 @@ func (p *player) makeFolders() error {
 	for name, program := range p.options.Programs {
 		// A program is a file in the path, so that sh and start mean the same.
 		text := "#!/bin/sh\nexec env"
-		for _, w := range slices.Concat(program.Env, []string{program.Path}, program.Args) {
+		for _, w := range append(slices.Clone(program.Env), program.Path) {
 			text += " '" + strings.ReplaceAll(w, "'", `'\''`) + "'"
 		}
 		if err := writeProgram(filepath.Join(bin, name), text+" \"$@\"\n"); err != nil {
@@ -237,7 +231,7 @@ func (p *player) close() error {
 
 // skip counts what a line for the other back end uses as used.
 func (p *player) skip(l line) {
-	if name := l.words[0].text; (name == "screen" || name == "cp") && len(l.words) > 1 {
+	if l.words[0].text == "screen" && len(l.words) > 1 {
 		p.used[l.words[1].text] = true
 	}
 }

@@ -55,7 +55,6 @@ func TestStoriesFail(t *testing.T) {
 		{"clipboard", "start keys\nawait 'dark'\nkeys y\nclipboard \"copied\\n✂ text\"\nlimit 200ms\nclipboard 'nothing'\n", `the clipboard is "copied\n✂ text", expected "nothing"`},
 		{"shell fails", "sh 'echo out; exit 3'\n", "exit status 3\nits output:\nout\n"},
 		{"shell prints something else", "sh 'echo out'\nstdout 'in'\n", "its output has no \"in\":\nout\n"},
-		{"out of the folder", "cp a ../a\n-- a --\n", `got "../a", expected a path in $WORK`},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

@@ -34,7 +34,6 @@ type Terminal interface {
 	// Mouse reports what the mouse did. It returns false if the program does
 	// not listen to that.
 	Mouse(Mouse) (bool, error)
-	Focus(in bool) error
 	Resize(cols, rows int) error
 	// Hangup closes the terminal, as when its window is closed.
 	Hangup() error

@@ -59,7 +59,7 @@ func StartTmux(c Command) (*Tmux, error) {
 // in its file.
 var tmuxSettings = [][2]string{
 	{"remain-on-exit", "on"}, {"remain-on-exit-format", ""}, {"status", "off"}, {"set-clipboard", "on"},
-	{"window-size", "manual"}, {"focus-events", "on"}, {"escape-time", "0"},
+	{"window-size", "manual"}, {"escape-time", "0"},
 }
 
 func (t *Tmux) start(c Command) error {
@@ -245,15 +245,6 @@ func (t *Tmux) Mouse(m Mouse) (bool, error) {
 		return false, nil
 	}
 	return true, t.hex(data)
-}
-
-// Focus implements [Terminal].
-func (t *Tmux) Focus(in bool) error {
-	t.follow()
-	if data := t.shadow.Focused(in); data != "" {
-		return t.hex(data)
-	}
-	return nil
 }
 
 // Resize implements [Terminal].
