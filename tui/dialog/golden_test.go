@@ -1,7 +1,6 @@
 package dialog
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -31,17 +30,6 @@ func someMenu() *Menu {
 	)
 }
 
-func planMenu() *Menu {
-	p := Page{Title: "truncate n3 from=4", About: "the plan", Columns: []Column{
-		{Name: "this plan", Items: []Item{{Key: "s", Label: "step by step", Effect: "Each n carries out the next line of the plan."}, {Key: "a", Label: "all at once", Command: "truncate n3 from=4"}}},
-		{Name: "another truncation", Items: []Item{{Key: "2", Label: "of n2", Command: "truncate n2 plan"}}},
-	}}
-	for i := range 20 {
-		p.Head = append(p.Head, fmt.Sprintf("%2d  write n1 set x %d", i+1, i))
-	}
-	return NewMenu(p)
-}
-
 func someBreaks(t *testing.T) []breaks.Break {
 	t.Helper()
 	all := []breaks.Break{
@@ -59,7 +47,6 @@ const stack = "panic: raft: the log has a gap\n\ngoroutine 17 [running]:\n\tgith
 func TestGoldens(t *testing.T) {
 	for name, make := range map[string]func() Dialog{
 		"menu":      func() Dialog { return someMenu() },
-		"menu-plan": func() Dialog { return planMenu() },
 		"menu-none": func() Dialog { return NewMenu(Page{Title: "faults", About: "there are no nodes"}) },
 		"quit":      func() Dialog { return NewQuit(command.Save{File: "run-7.rsc"}, "This run is not saved.") },
 		"text":      func() Dialog { return NewText("raft has crashed", stack+strings.Repeat("\tat another place\n", 40)) },

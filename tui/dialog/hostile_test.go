@@ -23,7 +23,7 @@ var hostile = []string{
 func hostileDialogs(text string) []Dialog {
 	clean := grid.Clean(text)
 	items := []Item{{Key: "x", Label: clean, Command: clean, Effect: clean}, {Key: "y", Label: "x", Command: clean, Refused: clean}}
-	m := NewMenu(Page{Title: clean, About: clean, Head: []string{clean, clean}, Columns: []Column{{Name: clean, Items: items}, {Name: clean, Items: items, Row: true}}})
+	m := NewMenu(Page{Title: clean, About: clean, Columns: []Column{{Name: clean, Items: items}, {Name: clean, Items: items, Row: true}}})
 	b := breaks.Break{N: 1 << 40, Cond: cond.Says{Text: text[:min(len(text), breaks.CondBytesMax)]}, Ignore: 1 << 40, Hits: 1 << 40}
 	p := NewPrompt(text, PromptOptions{})
 	p.Paste(text)
@@ -78,7 +78,7 @@ func BenchmarkDraw(b *testing.B) {
 	long := NewPrompt("note "+strings.Repeat("日 ", 15000), PromptOptions{})
 	for name, d := range map[string]Dialog{
 		"prompt": NewPrompt("run until ", PromptOptions{}), "prompt of 60 KB": long, "help": NewHelp("", someMaps()),
-		"menu": planMenu(), "text of 1 MB": NewText("t", strings.Repeat("x", 1<<20)+strings.Repeat("\nline", 100000)),
+		"menu": someMenu(), "text of 1 MB": NewText("t", strings.Repeat("x", 1<<20)+strings.Repeat("\nline", 100000)),
 	} {
 		b.Run(name, func(b *testing.B) {
 			g := grid.New(200, 60)

@@ -33,7 +33,6 @@ type Page struct {
 	Title string
 	About string // follows the title; may be empty
 	Scope string // what the choices act on, if there are several pages: "this one"
-	Head  []string
 	First string // the key of the choice that is marked at first; empty: the first possible one
 
 	Columns []Column
@@ -48,7 +47,6 @@ type Menu struct {
 	at    int   // the marked item
 	from  *Menu // the menu that opened this one
 
-	head  int // first visible line of Head
 	top   int // first visible row of the choices
 	laid  menuLaid
 	drawn menuDrawn
@@ -66,8 +64,6 @@ var menuKeys = keys.Map{Name: "menu", Bindings: []keys.Binding{
 	{Verb: pane.Up, Keys: []string{"up"}, Help: "up"},
 	{Verb: pane.Fold, Keys: []string{"left"}, Help: "to the left"},
 	{Verb: pane.Unfold, Keys: []string{"right"}, Help: "to the right"},
-	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "a page down in the text above the choices"},
-	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
 }}
 
 // widthAtFirst is the width of a menu until it is drawn.
@@ -91,7 +87,7 @@ func (d *Menu) turn(by int) {
 
 // show shows a page, and marks the choice with a key. If there is none, it marks the first possible one.
 func (d *Menu) show(page int, key string) {
-	d.page, d.head, d.top = page, 0, 0
+	d.page, d.top = page, 0
 	if d.at = d.find(key); d.at < 0 {
 		d.at = max(0, slices.IndexFunc(d.items(), func(it Item) bool { return it.Refused == "" }))
 	}
@@ -142,10 +138,6 @@ func (d *Menu) Key(key, _ string) Result {
 		d.turn(1)
 	case "scope back":
 		d.turn(-1)
-	case pane.PageDown:
-		d.head += max(1, d.drawn.head-1)
-	case pane.PageUp:
-		d.head -= max(1, d.drawn.head-1)
 	default:
 		d.at = d.laid.move(d.at, v)
 	}
@@ -209,11 +201,8 @@ func (d *Menu) Click(x, y int) Result {
 	return Result{}
 }
 
-// Wheel implements Dialog. It scrolls the text above the choices.
-func (d *Menu) Wheel(lines int) Result {
-	d.head += lines
-	return Result{}
-}
+// Wheel implements Dialog; a menu scrolls with its mark.
+func (d *Menu) Wheel(int) Result { return Result{} }
 
 // Keys implements Dialog.
 func (d *Menu) Keys() *keys.Map {
@@ -229,6 +218,5 @@ var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}
 // menuDrawn is where a menu was last drawn.
 type menuDrawn struct {
 	top   int       // row of the title
-	head  int       // visible lines of Head
 	items grid.Rect // the choices
 }

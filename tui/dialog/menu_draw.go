@@ -163,32 +163,18 @@ func (d *Menu) Draw(c grid.Canvas) (x, y int, cursor bool) {
 		d.laid = layMenu(p, w)
 	}
 	scopes := min(len(d.pages)-1, 1) * 2
-	head := len(p.Head)
-	if head > 0 {
-		head++
-	}
-	in, area := band(c, p.Title, cmp.Or(d.Notice, p.About), scopes+head+d.laid.rows+1+d.laid.foot)
+	in, area := band(c, p.Title, cmp.Or(d.Notice, p.About), scopes+d.laid.rows+1+d.laid.foot)
 	d.drawn = menuDrawn{top: area.Y - 1}
 	if scopes > 0 {
 		d.drawScopes(in)
 	}
-	room := area.H - scopes - 1 - d.laid.foot
-	head = max(0, min(head, room-min(d.laid.rows, headLeaves)))
-	d.drawHead(in.Sub(grid.Rect{X: indent, Y: scopes, W: area.W - indent, H: head - 1}))
-	room = max(0, room-head)
-	d.drawn.items = grid.Rect{X: area.X, Y: area.Y + scopes + head, W: area.W, H: room}
-	d.drawItems(in.Sub(grid.Rect{Y: scopes + head, W: area.W, H: room}))
+	room := max(0, area.H-scopes-1-d.laid.foot)
+	d.drawn.items = grid.Rect{X: area.X, Y: area.Y + scopes, W: area.W, H: room}
+	d.drawItems(in.Sub(grid.Rect{Y: scopes, W: area.W, H: room}))
 	d.drawFoot(in.Sub(grid.Rect{X: indent, Y: area.H - d.laid.foot, W: area.W - indent, H: d.laid.foot}))
-	if d.drawn.head > 0 && d.drawn.head < len(p.Head) {
-		hidden(c, area, d.head, d.drawn.head, len(p.Head))
-	} else {
-		hidden(c, area, d.top, room, d.laid.rows)
-	}
+	hidden(c, area, d.top, room, d.laid.rows)
 	return 0, 0, false
 }
-
-// headLeaves is how many rows remain for the choices if Head is long.
-const headLeaves = 4
 
 // drawScopes draws what the choices act on, and what tab changes that to.
 func (d *Menu) drawScopes(in grid.Canvas) {
@@ -196,17 +182,6 @@ func (d *Menu) drawScopes(in grid.Canvas) {
 	x = in.Text(x+6, 0, theme.Strong, "tab")
 	for i := 1; i < len(d.pages); i++ {
 		x = in.Text(x+2, 0, theme.Soft, d.pages[(d.page+i)%len(d.pages)].Scope)
-	}
-}
-
-// drawHead draws the text above the choices.
-func (d *Menu) drawHead(c grid.Canvas) {
-	w, h := c.Size()
-	lines := d.pages[d.page].Head
-	d.drawn.head = h
-	d.head = max(0, min(d.head, len(lines)-h))
-	for y := range min(h, len(lines)-d.head) {
-		c.Cut(0, y, w, theme.Ink, lines[d.head+y])
 	}
 }
 
