@@ -155,7 +155,6 @@ func (r *Reader) client() Command {
 	if r.Word(stopWord, "stop one client, or all") {
 		stop := ClientStop{Pos: r.At}
 		if !r.Done() {
-			r.OfferName(r.Peek(), words.Client, "")
 			r.Also(nothingMore)
 			stop.N = int(r.Uint("the number of a client", 1, clientNumberMax))
 		}

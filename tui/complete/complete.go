@@ -18,14 +18,14 @@ type Scope struct {
 	View     replay.View // offers its machines; the zero value has none
 	Selected sm.ID       // offered first; 0: none
 
-	Breaks, Rules, Clients []Number // the existing ones
+	Breaks, Rules []Number // the existing ones
 
 	// Without lists commands that are not offered, such as commands that a recording cannot carry
 	// out. They are still valid.
 	Without []string
 }
 
-// Number is the number of a breakpoint, rule or client.
+// Number is the number of a breakpoint or a rule.
 type Number struct {
 	N   int
 	Doc string

@@ -36,7 +36,7 @@ func run(t testing.TB) Scope {
 	if err := tl.Append(c.Events); err != nil {
 		t.Fatal(err)
 	}
-	return Scope{Parser: command.ParserOf(tl), View: tl.View(), Breaks: []Number{{2, "kind:append"}, {14, "leader"}}, Rules: []Number{{3, "hold append n2"}}, Clients: []Number{{1, "rate=10"}}}
+	return Scope{Parser: command.ParserOf(tl), View: tl.View(), Breaks: []Number{{2, "kind:append"}, {14, "leader"}}, Rules: []Number{{3, "hold append n2"}}}
 }
 
 // TestComplete checks candidates. The cursor is at |. If a list ends in a dot, there must be no
@@ -63,7 +63,7 @@ func TestComplete(t *testing.T) {
 		{"release |", held + " append@n2 all", ""}, {"drop |", "message", ""}, {"hold append-rpc n1|", "", ""}, {"hold append-rpc n1>|", "all n2 n3 .", ""},
 		{"hold append@|", "append@n3 append@n2 append@last append@n1 .", ""}, {"hold append#|", going + " " + held + " .", ""},
 		{"finish |", "exec#" + id(t, s, "exec@last"), ""}, {"finish append@|", "append@n3 append@n2 append@n1 append@last .", ""},
-		{"enable |", "2 14 .", "the number of a breakpoint from 1 to 1000000"}, {"delete |", "2 14 all .", ""}, {"clear |", "3 all .", ""}, {"client stop |", "1 .", ""},
+		{"enable |", "2 14 .", "the number of a breakpoint from 1 to 1000000"}, {"delete |", "2 14 all .", ""}, {"clear |", "3 all .", ""},
 		{"print t|", "tree .", ""}, {"print tree exec@last --mo|", "--moves .", ""}, {"print tree exec@last --kind exec,en|", "entry .", ""}, {"print logs |", "--views .", ""},
 		{"cluster nodes=|", "3 1 9 .", ""}, {"client calls=|", "1 1000000 .", ""}, {"cluster Heart|", "HeartbeatTimeout= .", ""}, {"cluster quiet=|", "on off .", ""}, {"cluster LogLevel=W|", "WARN .", ""},
 		{"step ; cluster nod|", "", ""}, {"zoom ; cluster nod|", "nodes= .", ""},

@@ -57,8 +57,6 @@ func (p *place) all(offers []words.Offer) (out []words.Offer) {
 			numbers(p.s.Breaks, add)
 		case words.Rule:
 			numbers(p.s.Rules, add)
-		case words.Client:
-			numbers(p.s.Clients, add)
 		}
 	}
 	return append(out, later...)

@@ -26,7 +26,6 @@ const (
 	Attribute
 	Breakpoint
 	Rule
-	Client
 )
 
 // Offer is a possible completion.
