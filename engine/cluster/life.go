@@ -62,7 +62,6 @@ func (n *node) up() *life {
 type life struct {
 	world    *World
 	node     *node
-	number   uint32
 	dead     chan struct{} // closed when the life ends
 	ready    chan struct{} // closed when raft has started, or failed to
 	once     sync.Once
@@ -85,7 +84,7 @@ type life struct {
 // newLife prepares a life. Nothing runs before start.
 func (w *World) newLife(n *node) *life {
 	n.lives++
-	l := &life{world: w, node: n, number: n.lives, dead: make(chan struct{}), ready: make(chan struct{}), store: kv.New()}
+	l := &life{world: w, node: n, dead: make(chan struct{}), ready: make(chan struct{}), store: kv.New()}
 	l.lease = n.config(w.cfg.Raft).LeaderLeaseTimeout
 	l.device = l.disk()
 	l.clients.init()

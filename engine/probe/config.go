@@ -112,9 +112,6 @@ func (p *Probe) storedConfig(e *entry, w *appending, err error) {
 		p.adopt(e.config)
 	}
 	e.change.stored(err)
-	if err == nil && e.index == p.asserting {
-		p.asserted = e.index
-	}
 }
 
 // rollBack follows raft when a truncation has removed the newest configuration (raft.go,

@@ -114,7 +114,7 @@ func (p *Probe) beginAppend(logs []*raft.Log) *appending {
 			e = p.bornEntry(log, catalog.EntryCreated, w.request.born(), "brings")
 		case log.Type == raft.LogNoop:
 			e = p.bornEntry(log, catalog.EntryCreated, p.elected, "asserts")
-			p.elected, p.asserting = nil, log.Index
+			p.elected = nil
 		default:
 			e = p.bornEntry(log, catalog.EntryCreated, nil, "")
 		}

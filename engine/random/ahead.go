@@ -14,7 +14,6 @@ type started struct {
 	done   chan struct{}
 	epoch  *epoch
 	err    error
-	took   time.Duration
 }
 
 // ahead runs several epochs at once. That works because an epoch depends only on the run's seed and
@@ -59,9 +58,7 @@ func (a *ahead) start(number int, length time.Duration) {
 	go func() {
 		defer close(s.done)
 		defer end()
-		began := time.Now()
 		s.epoch, s.err = a.run(ctx, number, length)
-		s.took = time.Since(began)
 	}()
 }
 

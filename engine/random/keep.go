@@ -17,7 +17,7 @@ import (
 
 // keep writes the scenario for a violation, and runs it to check that it reproduces the violation.
 func (r *runner) keep(number int, e *epoch) error {
-	f := Found{Violation: *e.found, Epoch: number, Seed: e.cluster.Seed}
+	f := Found{Violation: *e.found, Epoch: number}
 	f.Scenario = filepath.Join(r.opt.Dir, fmt.Sprintf("violation-%s-seed%d-epoch%d.txt", f.Rule, r.opt.Seed, number))
 	var text bytes.Buffer
 	if err := e.writeScenario(&text, r.commandLine(number)); err != nil {

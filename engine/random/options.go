@@ -54,9 +54,8 @@ type Recording interface {
 
 // Progress describes how far a run is.
 type Progress struct {
-	Epoch   int // the last complete one
-	Virtual time.Duration
-	Stats   Stats
+	Epoch int // the last complete one
+	Stats Stats
 }
 
 // EpochsMax returns the maximum number of epochs. A violation ends its epoch early, so with GoOn

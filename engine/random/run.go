@@ -11,10 +11,9 @@ import (
 	"raftscope/engine/grammar"
 )
 
-// Stats are statistics of the processes. They show leaks. Real time and memory differ from run to
-// run.
+// Stats are statistics of the processes. They show leaks. Processor time and memory differ from
+// run to run.
 type Stats struct {
-	Real       time.Duration // of the epoch
 	Processor  time.Duration // of the cluster's process; 0 if the system does not report it
 	Own        int           // goroutines of this process; 0 while other epochs run
 	OwnHeap    uint64        // bytes in this process; 0 while other epochs run
@@ -27,7 +26,6 @@ type Stats struct {
 type Found struct {
 	Violation
 	Epoch    int
-	Seed     uint64 // of the epoch's cluster
 	Scenario string // file name
 	Again    bool   // the scenario reproduced it
 }
@@ -145,7 +143,7 @@ func (r *runner) progress(s *started) {
 		return
 	}
 	e := s.epoch
-	st := Stats{Real: s.took, Processor: e.session.ProcessorTime()}
+	st := Stats{Processor: e.session.ProcessorTime()}
 	if r.ahead.alone() {
 		var m runtime.MemStats
 		runtime.GC() // so that only live memory counts
@@ -156,5 +154,5 @@ func (r *runner) progress(s *started) {
 		first, last := e.rests[0], e.rests[n-1]
 		st.Goroutines, st.Files, st.Heap = [2]int{first.Goroutines, last.Goroutines}, [2]int{first.Files, last.Files}, last.Heap
 	}
-	r.opt.Progress(Progress{Epoch: s.number, Virtual: r.result.Virtual, Stats: st})
+	r.opt.Progress(Progress{Epoch: s.number, Stats: st})
 }
