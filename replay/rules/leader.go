@@ -9,7 +9,6 @@ import (
 // leadership is the time in which a node leads a term.
 type leadership struct {
 	n            *node
-	life         uint32
 	term         uint64
 	seq          uint64 // event of the election
 	machine      sm.ID
@@ -22,7 +21,7 @@ func (w *Watcher) elected(n *node, e *sm.Event) {
 		w.cannotDecide(ElectionSafety, "the term of a leader is not known")
 		return
 	}
-	l := &leadership{n: n, life: n.life, term: n.term, seq: e.Seq, machine: e.Machine}
+	l := &leadership{n: n, term: n.term, seq: e.Seq, machine: e.Machine}
 	n.leads = l
 	if other := w.leaders[n.term]; other == nil {
 		w.leaders[n.term] = l

@@ -12,7 +12,6 @@ import (
 // truncations and compactions remove one entry at a time.
 type log struct {
 	slots      []slot
-	live       int       // slots with an entry
 	outOfOrder int       // entries that arrived after one with a higher index
 	removals   []removal // removals that are in progress or failed
 }
@@ -53,9 +52,6 @@ func (l *log) find(index uint64) *entry {
 func (l *log) put(x *entry) bool {
 	i, ok := l.at(x.index)
 	switch {
-	case ok && l.slots[i].entry == nil:
-		l.slots[i].entry = x
-		l.live++
 	case ok:
 		l.slots[i].entry = x
 	case i < len(l.slots) && l.outOfOrder >= outOfOrderMax:
@@ -65,7 +61,6 @@ func (l *log) put(x *entry) bool {
 			l.outOfOrder++
 		}
 		l.slots = slices.Insert(l.slots, i, slot{x.index, x})
-		l.live++
 	}
 	return true
 }
@@ -77,7 +72,6 @@ func (l *log) remove(x *entry) bool {
 		return false
 	}
 	l.slots[i].entry = nil
-	l.live--
 	for n := len(l.slots); n > 0 && l.slots[n-1].entry == nil; n-- {
 		l.slots = l.slots[:n-1]
 	}
