@@ -3,10 +3,8 @@ package replay
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // Value is the value of an attribute: a number or a text.
@@ -31,10 +29,6 @@ type Attr struct {
 	At    sm.Time // when it got this value
 	Event int     // position in the timeline
 }
-
-// IsReal reports whether an attribute holds a real duration. Real durations differ from run to
-// run, so they are only shown on request.
-func IsReal(key string) bool { return key == catalog.AttrReal || strings.HasPrefix(key, "real-") }
 
 // Attr returns the value of the attribute key.
 func (m MachineView) Attr(key string) (v Value, ok bool) {

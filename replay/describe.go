@@ -85,7 +85,7 @@ func appendDue(b []byte, e *sm.Event) []byte {
 
 func appendValue(b []byte, e *sm.Event, real bool) []byte {
 	switch {
-	case IsReal(e.Key) && !real:
+	case sm.IsReal(e.Key) && !real:
 		return append(b, "..."...)
 	case e.IsText:
 		return appendClip(b, e.Text, reasonMax)

@@ -62,7 +62,7 @@ func (t *Timeline) EventJSON(i int, real bool) EventJSON {
 		}
 	case sm.Attributed:
 		j.Key = e.Key
-		if real || !IsReal(e.Key) {
+		if real || !sm.IsReal(e.Key) {
 			j.Value = jsonValue(Value{Text: e.Text, Num: e.Num, IsText: e.IsText})
 		}
 	case sm.Log:

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"io"
 	"strconv"
 
@@ -24,8 +25,8 @@ func (v View) NodesText(w io.Writer) error {
 		if n.Life == 0 {
 			number = func(uint64) string { return "-" }
 		}
-		row := []string{name, number(uint64(n.Life)), v.roleText(&n), orDash(n.Leader), number(n.Term), last,
-			number(n.Commit), number(n.Applied), orDash(n.Hash)}
+		row := []string{name, number(uint64(n.Life)), v.roleText(&n), cmp.Or(n.Leader, "-"), number(n.Term), last,
+			number(n.Commit), number(n.Applied), cmp.Or(n.Hash, "-")}
 		if !all {
 			row = append(row, v.Suffrage(name), v.configurationText(name))
 		}
@@ -82,13 +83,6 @@ func (v View) configurationText(name string) string {
 		return c.Newest.String() + " (not committed)"
 	}
 	return c.Newest.String()
-}
-
-func orDash(s string) string {
-	if s == "" {
-		return "-"
-	}
-	return s
 }
 
 // BadDisk returns whether a node's disk is full, and the indexes of the entries that the node

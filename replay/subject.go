@@ -90,7 +90,7 @@ func (m MachineView) searchText() string {
 		parts = append(parts, reason)
 	}
 	for _, a := range m.Attrs() {
-		if !IsReal(a.Key) {
+		if !sm.IsReal(a.Key) {
 			parts = append(parts, a.Key+"="+a.String())
 		}
 	}

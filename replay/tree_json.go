@@ -77,7 +77,7 @@ func jsonAttrs(m MachineView, s Style) map[string]any {
 	out := make(map[string]any)
 	for _, a := range m.Attrs() {
 		switch {
-		case IsReal(a.Key) && !s.Real:
+		case sm.IsReal(a.Key) && !s.Real:
 		case a.IsText:
 			out[a.Key] = a.Text
 		default:

@@ -10,6 +10,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -240,7 +241,7 @@ func (p *place) attributes(machine string, add func(text, doc string)) {
 			continue
 		}
 		for _, a := range m.Attrs() {
-			if !seen[a.Key] && len(seen) < attributesMax && !replay.IsReal(a.Key) {
+			if !seen[a.Key] && len(seen) < attributesMax && !sm.IsReal(a.Key) {
 				seen[a.Key] = true
 				add(a.Key, tidy("as in "+m.Name()+": "+a.String()))
 			}

@@ -96,7 +96,7 @@ func (p *page) states(m replay.MachineView) {
 
 // fields lists the machine's attributes.
 func (p *page) fields(m replay.MachineView) {
-	attrs := slices.DeleteFunc(m.Attrs(), func(a replay.Attr) bool { return replay.IsReal(a.Key) || a.Key == catalog.AttrDue })
+	attrs := slices.DeleteFunc(m.Attrs(), func(a replay.Attr) bool { return sm.IsReal(a.Key) || a.Key == catalog.AttrDue })
 	if len(attrs) == 0 {
 		return
 	}
