@@ -112,27 +112,14 @@ func (r *rows) visibleBefore(i int) int {
 	return -1
 }
 
-// NextMove returns the cursor after the next instant at which m moves, or, if dir is negative,
-// after the previous one. The machine's birth counts as a move, and so does its end if it never
-// came to rest. ok is false if there is no such instant.
-func (t *Timeline) NextMove(m *Machine, cursor, dir int) (next int, ok bool) {
+// NextMove returns the cursor after the next instant at which m moves. The machine's birth counts as
+// a move, and so does its end if it never came to rest. ok is false if there is no such instant.
+func (t *Timeline) NextMove(m *Machine, cursor int) (next int, ok bool) {
 	events := t.of(m)
-	if dir >= 0 {
-		for _, event := range events[before(events, uint32(max(0, cursor))):] {
-			if t.moves(m, event) {
-				return t.EndOfInstant(int(event)), true
-			}
+	for _, event := range events[before(events, uint32(max(0, cursor))):] {
+		if t.moves(m, event) {
+			return t.EndOfInstant(int(event)), true
 		}
-		return 0, false
-	}
-	for i := before(events, uint32(max(0, cursor))) - 1; i >= 0; i-- {
-		if !t.moves(m, events[i]) {
-			continue
-		}
-		if end := t.EndOfInstant(int(events[i])); end < cursor {
-			return end, true
-		}
-		i = before(events, uint32(t.startOfInstant(int(events[i])))) // continue with the instant before
 	}
 	return 0, false
 }

@@ -91,17 +91,13 @@ func (s slow) nextVisible(cursor, dir int) int {
 	return -1
 }
 
-func (s slow) nextMove(m *replay.Machine, cursor, dir int) int {
-	next := -1
+func (s slow) nextMove(m *replay.Machine, cursor int) int {
 	for _, mv := range s.stirs(m) {
-		switch end := s.ends[mv]; {
-		case dir > 0 && mv >= cursor:
-			return end
-		case dir < 0 && end < cursor:
-			next = end
+		if mv >= cursor {
+			return s.ends[mv]
 		}
 	}
-	return next
+	return -1
 }
 
 func (s slow) stirs(m *replay.Machine) (at []int) {
@@ -172,10 +168,8 @@ func TestNextMove(t *testing.T) {
 		moves := m.Now().Moves()
 		for range 4 {
 			cursor := moves[rnd.IntN(len(moves))].Event + rnd.IntN(5) - 2
-			for _, dir := range []int{1, -1} {
-				if got, want := orNone(tl.NextMove(m, cursor, dir)), s.nextMove(m, cursor, dir); got != want {
-					t.Fatalf("%s from %d in direction %d: %d, want %d", m.Name(), cursor, dir, got, want)
-				}
+			if got, want := orNone(tl.NextMove(m, cursor)), s.nextMove(m, cursor); got != want {
+				t.Fatalf("%s from %d: %d, want %d", m.Name(), cursor, got, want)
 			}
 		}
 	}
@@ -254,7 +248,7 @@ func TestInstantsOfNothing(t *testing.T) {
 			if m := tl.NextWrite(cursor, dir); m != nil {
 				t.Errorf("there is %s", m.Name())
 			}
-			if next, ok := tl.NextMove(nil, cursor, dir); ok {
+			if next, ok := tl.NextMove(nil, cursor); ok {
 				t.Errorf("nothing moves at %d", next)
 			}
 		}

@@ -51,7 +51,7 @@ func (m *Model) pastMachine(c grammar.Command, which cond.Ref, then func() tea.C
 	if !m.machine(c, w) {
 		return nil
 	}
-	events, ok := m.timeline().NextMove(w.Machine, m.scene.View.Events(), 1)
+	events, ok := m.timeline().NextMove(w.Machine, m.scene.View.Events())
 	if _, finish := c.(grammar.Finish); finish {
 		if !w.Open() {
 			return then()

@@ -270,7 +270,7 @@ func (m *Model) stepThis() tea.Cmd {
 		}
 		return m.do(job{cmd: grammar.Step{Machine: w.Ref()}, late: "this has not changed for a long time"})
 	}
-	events, ok := m.timeline().NextMove(w.Machine, m.scene.View.Events(), 1)
+	events, ok := m.timeline().NextMove(w.Machine, m.scene.View.Events())
 	if !ok {
 		m.say("this does not change later")
 		return nil

@@ -36,7 +36,7 @@ func TestDrawings(t *testing.T) {
 	write := end.Exec(5).Machine
 	entry := write.Now().Effects()[0].Machine.Now().Effects()[0].Machine
 	message := entry.Now().Effects()[1].Machine
-	arrival, _ := tl.NextMove(message, message.BornEvent()+1, 1)
+	arrival, _ := tl.NextMove(message, message.BornEvent()+1)
 	for _, c := range []struct {
 		name string
 		v    replay.View
