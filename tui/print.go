@@ -82,7 +82,7 @@ func (p printer) print(c grammar.Print) (string, error) {
 	case grammar.PrintHistory:
 		h := history.Of(v)
 		if err = h.Text(&b); err == nil {
-			err = h.Check().WriteLines(&b, "")
+			err = h.Check().WriteLines(&b)
 		}
 	case grammar.PrintEvents:
 		printEvents(&b, v, func(sm.Event) bool { return true })

@@ -27,7 +27,7 @@ func newHistory(s streams) *cobra.Command {
 			if asJSON {
 				err = writeJSON(s.out, h.JSON(v))
 			} else if err = h.Text(s.out); err == nil {
-				err = v.WriteLines(s.out, "")
+				err = v.WriteLines(s.out)
 			}
 			if err == nil && !v.OK() {
 				err = errFailed

@@ -86,7 +86,7 @@ func printHistory(w io.Writer, view replay.View, opt grammar.PrintOptions) error
 	if err := h.Text(w); err != nil {
 		return err
 	}
-	return v.WriteLines(w, "")
+	return v.WriteLines(w)
 }
 
 func printEvents(w io.Writer, t *replay.Timeline, opt grammar.PrintOptions, show func(*sm.Event) bool) error {

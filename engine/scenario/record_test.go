@@ -82,7 +82,7 @@ func forest(v replay.View) string {
 	v.OutcomesText(&b)
 	h := history.Of(v)
 	h.Text(&b)
-	h.Check().WriteLines(&b, "")
+	h.Check().WriteLines(&b)
 	return b.String()
 }
 

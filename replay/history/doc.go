@@ -5,7 +5,7 @@
 //	h := history.Of(view)
 //	v := h.Check()
 //	h.Text(os.Stdout)
-//	v.WriteLines(os.Stdout, "")
+//	v.WriteLines(os.Stdout)
 //
 // # How it works
 //

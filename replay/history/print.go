@@ -152,10 +152,10 @@ func (r Result) words() string {
 	return r.String()
 }
 
-// WriteLines prints Lines, each after prefix. It returns w's error.
-func (v Verdict) WriteLines(w io.Writer, prefix string) error {
+// WriteLines prints Lines. It returns w's error.
+func (v Verdict) WriteLines(w io.Writer) error {
 	for _, line := range v.Lines() {
-		if _, err := fmt.Fprintln(w, prefix+line); err != nil {
+		if _, err := fmt.Fprintln(w, line); err != nil {
 			return err
 		}
 	}
