@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -306,9 +307,7 @@ func (f *File) footer() ([]byte, error) {
 	var tail []byte
 	var packer wire.Packer
 	offset := f.start
-	for rest := f.index; len(rest) > 0; {
-		part := rest[:min(len(rest), wire.IndexEntriesMax)]
-		rest = rest[len(part):]
+	for part := range slices.Chunk(f.index, wire.IndexEntriesMax) {
 		frame, err := wire.AppendIndex(nil, offset, part)
 		if err != nil {
 			return nil, err

@@ -150,12 +150,12 @@ func (b *Board) Holding(match func(What) bool) *Op {
 }
 
 // Freeze holds everything that involves a node: its messages in both directions, its disk and its
-// state machine. It returns false if the node is already frozen.
-func (b *Board) Freeze(node string) bool {
+// state machine.
+func (b *Board) Freeze(node string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.frozen[node] {
-		return false
+		return
 	}
 	b.frozen[node] = true
 	for _, o := range b.inOrder() {
@@ -163,19 +163,17 @@ func (b *Board) Freeze(node string) bool {
 			o.hold(freezeOf(node))
 		}
 	}
-	return true
 }
 
-// Thaw releases what Freeze holds. It returns false if the node is not frozen.
-func (b *Board) Thaw(node string) bool {
+// Thaw releases what Freeze holds.
+func (b *Board) Thaw(node string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.frozen[node] {
-		return false
+		return
 	}
 	delete(b.frozen, node)
 	b.release(func(reason string) bool { return reason == freezeOf(node) })
-	return true
 }
 
 func (b *Board) Frozen(node string) bool {

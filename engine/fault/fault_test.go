@@ -280,9 +280,6 @@ func TestRefusals(t *testing.T) {
 				t.Errorf("%s: %v, want %v", c.name, c.err, c.want)
 			}
 		}
-		if b.Thaw("n2") || !b.Freeze("n2") || b.Freeze("n2") || !b.Frozen("n2") {
-			t.Error("freezing twice, or thawing what is not frozen, is not told")
-		}
 	})
 }
 

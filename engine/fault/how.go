@@ -119,12 +119,10 @@ func (b *Board) IsUnreadable(node string, index uint64) bool {
 	return slices.Contains(b.unread[node], index)
 }
 
-// HealDisk repairs a node's disk. It returns false if there was nothing to repair.
-func (b *Board) HealDisk(node string) bool {
+// HealDisk repairs a node's disk.
+func (b *Board) HealDisk(node string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	broken := b.full[node] || len(b.unread[node]) > 0
 	delete(b.full, node)
 	delete(b.unread, node)
-	return broken
 }

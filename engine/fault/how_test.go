@@ -63,7 +63,7 @@ func TestBadDisk(t *testing.T) {
 		if got := b.Unreadable("n2"); len(got) != 2 || got[0] != 5 {
 			t.Errorf("unreadable are %v", got)
 		}
-		if !b.HealDisk("n2") || b.HealDisk("n2") || b.IsUnreadable("n2", 5) {
+		if b.HealDisk("n2"); b.IsUnreadable("n2", 5) {
 			t.Error("it is not healed")
 		}
 		if f := fate(); f != fault.Arrived {

@@ -2,6 +2,7 @@ package forge
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -25,12 +26,8 @@ func newServers(nodes []string) *servers {
 
 func (s *servers) clone() *servers {
 	c := newServers(s.nodes)
-	for id, node := range s.byID {
-		c.byID[id] = node
-	}
-	for addr, node := range s.byAddr {
-		c.byAddr[addr] = node
-	}
+	maps.Copy(c.byID, s.byID)
+	maps.Copy(c.byAddr, s.byAddr)
 	c.order = slices.Clone(s.order)
 	return c
 }

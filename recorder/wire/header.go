@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 )
@@ -47,11 +48,7 @@ type Header struct {
 func AppendHeader(b []byte, h Header) ([]byte, error) {
 	body := binary.LittleEndian.AppendUint64(nil, h.Seed)
 	body = binary.LittleEndian.AppendUint64(body, uint64(h.Start.UnixNano()))
-	names := make([]string, 0, len(h.Versions))
-	for name := range h.Versions {
-		names = append(names, name)
-	}
-	slices.Sort(names)
+	names := slices.Sorted(maps.Keys(h.Versions))
 	body = binary.AppendUvarint(body, uint64(len(names)))
 	for _, name := range names {
 		body = appendString(body, name)
