@@ -182,7 +182,7 @@ func (h *hits) String() string {
 	if h.index == nil {
 		return h.problem
 	}
-	n, _, _ := h.index.Count()
+	n, _ := h.index.Count()
 	all := pane.Count(n)
 	if !h.index.Done() {
 		all += "+"

@@ -132,8 +132,8 @@ func TestIndex(t *testing.T) {
 					t.Fatalf("%q: the rank of %d is %d, %t; want %d", text, i, rank, ok, k+1)
 				}
 			}
-			if n, looked, of := x.Count(); n != len(all) || looked != 6000 || of != 6000 || !x.Done() {
-				t.Errorf("%q: %d of %d events, %d looked at; want %d", text, n, of, looked, len(all))
+			if n, looked := x.Count(); n != len(all) || looked != 6000 || !x.Done() {
+				t.Errorf("%q: %d matches, %d looked at; want %d", text, n, looked, len(all))
 			}
 		}
 	}
@@ -151,7 +151,7 @@ func TestBudget(t *testing.T) {
 	if rank, ok := x.Rank(1000); ok {
 		t.Errorf("rank %d before all earlier events are checked", rank)
 	}
-	if _, looked, _ := x.Count(); looked == 0 || looked > 32 {
+	if _, looked := x.Count(); looked == 0 || looked > 32 {
 		t.Errorf("a slice of an index without time looked at %d events", looked)
 	}
 }

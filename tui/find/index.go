@@ -39,8 +39,8 @@ func (x *Index) Is(t *replay.Timeline, f replay.Filter) bool {
 // Filter returns the filter of the index.
 func (x *Index) Filter() replay.Filter { return x.f }
 
-// Count returns the number of matches, of checked events and of all events.
-func (x *Index) Count() (wanted, looked, all int) { return x.found, x.looked, x.t.Events() }
+// Count returns the number of matches and of checked events.
+func (x *Index) Count() (wanted, looked int) { return x.found, x.looked }
 
 // Rank returns the number of matches up to and including position i. It returns false until all
 // events up to there are checked.

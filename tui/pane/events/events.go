@@ -32,7 +32,7 @@ type progress struct{ looked, at int }
 func (l *list) progress() progress {
 	p := progress{at: l.at}
 	if l.index != nil {
-		_, p.looked, _ = l.index.Count()
+		_, p.looked = l.index.Count()
 	}
 	return p
 }

@@ -36,7 +36,7 @@ func matches(l *list) string {
 		one, many, what = "contains", "contain", `"`+text.Text+`"`
 	}
 	what = grid.Clean(replay.Clip(what, filterMax))
-	switch n, _, _ := l.index.Count(); {
+	switch n, _ := l.index.Count(); {
 	case !l.index.Done():
 		return fmt.Sprintf("%s events %s %s so far.", pane.Count(n), many, what)
 	case n == 0:
