@@ -12,6 +12,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/recordertest"
+	"raftscope/internal/timelinetest"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -24,10 +25,7 @@ import (
 func millionMachines(tb testing.TB) (*replay.Timeline, *recordertest.Cluster) {
 	tb.Helper()
 	c := recordertest.NewCluster()
-	t := replay.NewTimeline()
-	if err := t.AddKinds(recordertest.Kinds()); err != nil {
-		tb.Fatal(err)
-	}
+	t := timelinetest.Of(tb, nil)
 	for c.Machines() < 1_000_000 {
 		for range 100 {
 			c.Write()

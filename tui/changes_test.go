@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/recordertest"
-	"raftscope/replay"
+	"raftscope/internal/timelinetest"
 	"raftscope/tui/complete"
 )
 
@@ -142,13 +142,7 @@ func TestRunBackCompletes(t *testing.T) {
 // longRun shows the end of a recording with a number of events.
 func longRun(tb testing.TB, events int) *cockpit {
 	tb.Helper()
-	run := replay.NewTimeline()
-	if err := run.AddKinds(recordertest.Kinds()); err != nil {
-		tb.Fatal(err)
-	}
-	if err := run.Append(recordertest.Workload(events)); err != nil {
-		tb.Fatal(err)
-	}
+	run := timelinetest.Of(tb, recordertest.Workload(events))
 	return newCockpit(tb, Source{Timeline: run}, Options{}, 120, 36).keys("end")
 }
 

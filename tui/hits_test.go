@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"raftscope/internal/recordertest"
-	"raftscope/replay"
+	"raftscope/internal/timelinetest"
 	"raftscope/tui/dialog"
 )
 
@@ -56,13 +56,7 @@ func TestNextHit(t *testing.T) {
 
 // In a long run, the hit is on the screen before all are counted.
 func TestSearchCounts(t *testing.T) {
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		t.Fatal(err)
-	}
-	if err := tl.Append(recordertest.Workload(1 << 18)); err != nil {
-		t.Fatal(err)
-	}
+	tl := timelinetest.Of(t, recordertest.Workload(1<<18))
 	m := newCockpit(t, Source{Timeline: tl}, Options{}, 120, 36).m
 	m.openSearch()
 	m.searchFor("key7")

@@ -4,19 +4,13 @@ import (
 	"testing"
 
 	"raftscope/internal/recordertest"
-	"raftscope/replay"
+	"raftscope/internal/timelinetest"
 )
 
 // A filter over a long run finishes in the background when the events are on the screen.
 // Then nothing is running.
 func TestPaneWork(t *testing.T) {
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		t.Fatal(err)
-	}
-	if err := tl.Append(recordertest.Workload(1 << 17)); err != nil {
-		t.Fatal(err)
-	}
+	tl := timelinetest.Of(t, recordertest.Workload(1<<17))
 	c := newCockpit(t, Source{Timeline: tl}, Options{}, 120, 36)
 	c.command("filter key7 kind:exec type:born")
 	if c.waiting > 0 {

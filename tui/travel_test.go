@@ -10,7 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/recordertest"
-	"raftscope/replay"
+	"raftscope/internal/timelinetest"
 	"raftscope/sm"
 )
 
@@ -105,10 +105,7 @@ func TestTinyAndBack(t *testing.T) {
 
 // If you go to a lost event, you get to its former position.
 func TestGoToLostEvent(t *testing.T) {
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		t.Fatal(err)
-	}
+	tl := timelinetest.Of(t, nil)
 	events := recordertest.Workload(1000)
 	if err := tl.Append(slices.Delete(slices.Clone(events), 300, 400)); err != nil {
 		t.Fatal(err)

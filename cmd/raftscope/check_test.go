@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -16,28 +15,21 @@ import (
 
 const violations = "../../testdata/violations"
 
-func runCommand(t *testing.T, args ...string) (status int, out, errs string) {
-	t.Helper()
-	var o, e bytes.Buffer
-	status = execute(context.Background(), args, streams{in: strings.NewReader(""), out: &o, err: &e})
-	return status, o.String(), e.String()
-}
-
 // TestCheckNamesTheRule checks recordings that each break one rule. The file is named after
 // the rule.
 func TestCheckNamesTheRule(t *testing.T) {
 	for _, rule := range rules.Names() {
 		t.Run(rule, func(t *testing.T) {
 			broken, near := filepath.Join(violations, rule+".rsc"), filepath.Join(violations, rule+"-close.rsc")
-			status, out, errs := runCommand(t, "check", broken)
+			status, out, errs := command(t, "check", broken)
 			if lines := strings.Split(out, "\n"); status != statusFailed || errs != "" || len(lines) != 3 ||
 				!strings.Contains(lines[0], rule+": ") || !strings.Contains(lines[0], "(event") || !strings.Contains(lines[1], ": 1 violation; ") {
 				t.Errorf("status %d, stderr %q, stdout:\n%s", status, errs, out)
 			}
-			if status, out, errs = runCommand(t, "check", near); status != statusOK || errs != "" || !strings.Contains(out, "no rule is broken") {
+			if status, out, errs = command(t, "check", near); status != statusOK || errs != "" || !strings.Contains(out, "no rule is broken") {
 				t.Errorf("nearly broken: status %d, stderr %q, stdout:\n%s", status, errs, out)
 			}
-			status, out, _ = runCommand(t, "check", "--json", near, broken)
+			status, out, _ = command(t, "check", "--json", near, broken)
 			dec := json.NewDecoder(strings.NewReader(out))
 			var first, second checkJSON
 			if err := dec.Decode(&first); err != nil {
@@ -54,8 +46,8 @@ func TestCheckNamesTheRule(t *testing.T) {
 }
 
 func TestCheckListsRules(t *testing.T) {
-	status, out, _ := runCommand(t, "check", "--rules")
-	asJSON, list, _ := runCommand(t, "check", "--rules", "--json")
+	status, out, _ := command(t, "check", "--rules")
+	asJSON, list, _ := command(t, "check", "--rules", "--json")
 	var all []rules.Rule
 	if err := json.Unmarshal([]byte(list), &all); err != nil || status != 0 || asJSON != 0 || len(all) != len(rules.All()) {
 		t.Errorf("status %d and %d, %d rules, %v", status, asJSON, len(all), err)
@@ -78,7 +70,7 @@ func TestCheckBadInput(t *testing.T) {
 		"nothing": {"check"}, "no such file": {"check", filepath.Join(dir, "none.rsc")}, "a text": {"check", text},
 		"a folder": {"check", dir}, "rules of a file": {"check", "--rules", text},
 	} {
-		status, out, errs := runCommand(t, args...)
+		status, out, errs := command(t, args...)
 		if status != statusInput || out != "" || !strings.HasPrefix(errs, "raftscope: ") || strings.Count(errs, "\n") > 2 {
 			t.Errorf("%s: status %d, stdout %q, stderr %q", name, status, out, errs)
 		}
@@ -88,7 +80,7 @@ func TestCheckBadInput(t *testing.T) {
 // Lost events must not look like a broken rule.
 func TestCheckLostEvents(t *testing.T) {
 	whole := filepath.Join(t.TempDir(), "whole.rsc")
-	if status, _, errs := runCommand(t, "run", "--record", whole, "../../testdata/scenarios/stress.txt"); status != 0 {
+	if status, _, errs := command(t, "run", "--record", whole, "../../testdata/scenarios/stress.txt"); status != 0 {
 		if race.Enabled { // then the run is another one, and its expectations may fail
 			t.Skip(errs)
 		}
@@ -105,7 +97,7 @@ func TestCheckLostEvents(t *testing.T) {
 		if err := os.WriteFile(damaged, bad, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		status, out, errs := runCommand(t, "check", damaged)
+		status, out, errs := command(t, "check", damaged)
 		if status != statusOK || !strings.Contains(out, "no rule is broken") || !strings.Contains(out, "rules; damaged") || errs == "" {
 			t.Errorf("damaged at byte %d: status %d, stderr %q\n%s", at, status, errs, out)
 		}
@@ -132,11 +124,11 @@ func TestCheckCutRecording(t *testing.T) {
 		if err := os.WriteFile(path, data[:test.keep], 0o600); err != nil {
 			t.Fatal(err)
 		}
-		status, out, errs := runCommand(t, "check", path)
+		status, out, errs := command(t, "check", path)
 		if status != statusOK || !strings.HasSuffix(out, test.verdict) || !strings.Contains(errs, test.errs) || errs != "" != test.lost {
 			t.Errorf("%d of %d bytes: status %d, stderr %q\n%s", test.keep, len(data), status, errs, out)
 		}
-		_, out, _ = runCommand(t, "check", "--json", path)
+		_, out, _ = command(t, "check", "--json", path)
 		var got checkJSON
 		if err := json.Unmarshal([]byte(out), &got); err != nil {
 			t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/recordertest"
+	"raftscope/internal/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
@@ -36,13 +37,7 @@ func timeline(t testing.TB) *replay.Timeline {
 			h.Move(m, "DONE")
 		}
 	}
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		t.Fatal(err)
-	}
-	if err := tl.Append(h.Events); err != nil {
-		t.Fatal(err)
-	}
+	tl := timelinetest.Of(t, h.Events)
 	if d := tl.Damage(); d.Events > 0 || tl.Events() != 17 {
 		t.Fatalf("%d events, damage %v", tl.Events(), d.Reasons)
 	}
@@ -217,10 +212,7 @@ func TestNumbers(t *testing.T) {
 }
 
 func BenchmarkCheck(b *testing.B) {
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		b.Fatal(err)
-	}
+	tl := timelinetest.Of(b, nil)
 	const n = 1 << 16
 	if err := tl.Append(recordertest.Workload(n)[:n]); err != nil {
 		b.Fatal(err)

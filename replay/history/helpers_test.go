@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"raftscope/internal/recordertest"
+	"raftscope/internal/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -55,12 +56,6 @@ func (s *script) do(command, result string) sm.ID {
 
 func (s *script) view(t testing.TB) replay.View {
 	t.Helper()
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		t.Fatal(err)
-	}
-	if err := tl.Append(s.Events); err != nil {
-		t.Fatal(err)
-	}
+	tl := timelinetest.Of(t, s.Events)
 	return tl.View()
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/recordertest"
+	"raftscope/internal/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/latency"
 	"raftscope/sm"
@@ -59,7 +60,7 @@ func TestParts(t *testing.T) {
 	rpc := c.Born("append-rpc", "n1", 1, "", "n1>n2", "1 entry")
 	c.Link(entry, rpc, "sent by")
 	c.Wait(90_000)
-	flying := names(timeline(t, c.Events), exec)
+	flying := names(timelinetest.Of(t, c.Events), exec)
 	c.Move(rpc, "DONE") // a real network does not say when the message arrived
 	c.Wait(5_000)
 	c.Move(entry, "committed")
@@ -69,7 +70,7 @@ func TestParts(t *testing.T) {
 	if want := "executing, n1's disk, to n2"; flying != want {
 		t.Errorf("in flight: %s, expected %s", flying, want)
 	}
-	if got, want := names(timeline(t, c.Events), exec), "executing, n1's disk, to n2 and back, waiting to commit, applying"; got != want {
+	if got, want := names(timelinetest.Of(t, c.Events), exec), "executing, n1's disk, to n2 and back, waiting to commit, applying"; got != want {
 		t.Errorf("%s, expected %s", got, want)
 	}
 }
@@ -80,18 +81,6 @@ func names(tl *replay.Timeline, exec sm.ID) string {
 		all = append(all, p.Name())
 	}
 	return strings.Join(all, ", ")
-}
-
-func timeline(tb testing.TB, events []sm.Event) *replay.Timeline {
-	tb.Helper()
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		tb.Fatal(err)
-	}
-	if err := tl.Append(events); err != nil {
-		tb.Fatal(err)
-	}
-	return tl
 }
 
 // TestDamaged: a recording may lack any event, and have machines that finish twice and times of
@@ -111,7 +100,7 @@ func TestDamaged(t *testing.T) {
 				events = append(events, e)
 			}
 		}
-		tl := timeline(t, events)
+		tl := timelinetest.Of(t, events)
 		x := latency.NewIndex(tl)
 		x.Read(tl.View(), math.MaxInt64)
 		for range 20 {
@@ -126,10 +115,7 @@ func TestDamaged(t *testing.T) {
 
 // BenchmarkMillion reads a run of a million machines, and asks for the figures.
 func BenchmarkMillion(b *testing.B) {
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		b.Fatal(err)
-	}
+	tl := timelinetest.Of(b, nil)
 	c := recordertest.NewCluster()
 	for c.Machines() < 1_000_000 {
 		c.Write()

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/recordertest"
+	"raftscope/internal/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/survey"
 	"raftscope/sm"
@@ -14,13 +15,7 @@ import (
 
 func timeline(t testing.TB, events []sm.Event) *replay.Timeline {
 	t.Helper()
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		t.Fatal(err)
-	}
-	if err := tl.Append(events); err != nil {
-		t.Fatal(err)
-	}
+	tl := timelinetest.Of(t, events)
 	if d := tl.Damage(); d.Events > 0 {
 		t.Fatalf("damage: %v", d.Reasons)
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"raftscope/internal/recordertest"
+	"raftscope/internal/timelinetest"
 	"raftscope/replay"
 	"raftscope/tui/command"
 )
@@ -11,14 +12,7 @@ import (
 // timeline returns a run with writes, and with this many events.
 func timeline(t testing.TB, events int) *replay.Timeline {
 	t.Helper()
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		t.Fatal(err)
-	}
-	if err := tl.Append(recordertest.Workload(events)); err != nil {
-		t.Fatal(err)
-	}
-	return tl
+	return timelinetest.Of(t, recordertest.Workload(events))
 }
 
 func BenchmarkComplete(b *testing.B) {

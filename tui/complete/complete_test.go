@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/recordertest"
+	"raftscope/internal/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
@@ -29,13 +30,7 @@ func run(t testing.TB) Scope {
 	c.Born("append", "n3", 1, "writing", "", "5..5\x1b[2J")
 	c.Wait(time.Millisecond)
 	c.AttrText(exec, "told", "ok")
-	tl := replay.NewTimeline()
-	if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-		t.Fatal(err)
-	}
-	if err := tl.Append(c.Events); err != nil {
-		t.Fatal(err)
-	}
+	tl := timelinetest.Of(t, c.Events)
 	return Scope{Parser: command.ParserOf(tl), View: tl.View(), Breaks: []Number{{2, "kind:append"}, {14, "leader"}}, Rules: []Number{{3, "hold append n2"}}}
 }
 

@@ -5,20 +5,14 @@ import (
 	"time"
 
 	"raftscope/internal/recordertest"
+	"raftscope/internal/timelinetest"
 	"raftscope/replay"
 	"raftscope/tui/find"
 )
 
 func timeline(tb testing.TB, n int) *replay.Timeline {
 	tb.Helper()
-	t := replay.NewTimeline()
-	if err := t.AddKinds(recordertest.Kinds()); err != nil {
-		tb.Fatal(err)
-	}
-	if err := t.Append(recordertest.Workload(n)[:n]); err != nil {
-		tb.Fatal(err)
-	}
-	return t
+	return timelinetest.Of(tb, recordertest.Workload(n)[:n])
 }
 
 func filter(tb testing.TB, t *replay.Timeline, text string) replay.Filter {
@@ -107,10 +101,7 @@ func TestIndex(t *testing.T) {
 	events := recordertest.Workload(6000)
 	for _, text := range filters {
 		for _, near := range []int{0, 2500, 4999} {
-			tl := replay.NewTimeline()
-			if err := tl.AddKinds(recordertest.Kinds()); err != nil {
-				t.Fatal(err)
-			}
+			tl := timelinetest.Of(t, nil)
 			tl.Append(events[:5000])
 			f := filter(t, tl, text)
 			x := find.NewIndex(tl, f)
