@@ -186,7 +186,11 @@ func (s *scene) describeClients() {
 		if busy := s.busy(c.node); s.markApply(c, catalog.Proposes) && busy != "" {
 			waits = ". It has to wait, because raft is still " + busy
 		}
-		s.say(rankClient, c.node, " has executed ", called(c.m), " and proposes its write to raft", waits)
+		rank := rankClient
+		if a := s.after.Newest(catalog.Append, c.node); a.Known() && a.Born() == s.at && waits == "" {
+			rank = rankDetail // its effect is the news
+		}
+		s.say(rank, c.node, " has executed ", called(c.m), " and proposes its write to raft", waits)
 	})
 	s.find(catalog.Exec, "", "", func(c *change) {
 		c.described = true

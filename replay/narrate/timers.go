@@ -101,7 +101,7 @@ func (c *coming) retries(pending []replay.Pending) {
 			continue
 		}
 		if m.StateName() == catalog.Ending && isRemoved(c.after, m) {
-			c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " by then, to tell it that it was removed"})
+			c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " at the latest, to tell it that it was removed"})
 		}
 		if m.StateName() != catalog.Backoff {
 			continue
