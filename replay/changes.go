@@ -108,9 +108,6 @@ func (v View) field(node string, f Field) (value string, event int) {
 	case FieldLeader:
 		return l.leader(), max(event, lastStep(&l.leaders, l.n))
 	case FieldTerm:
-		if l.number > 1 && lastStep(&l.terms, l.n) < 0 { // it has not read its disk yet, but a restart keeps the term
-			return v.t.At(event).field(node, f)
-		}
 		n, event = l.term(), max(event, lastStep(&l.terms, l.n))
 	case FieldLast:
 		n, event = l.end().Index, max(event, lastStep(&l.log.lasts, l.n), lastStep(&l.snapshots, l.n))
@@ -130,9 +127,12 @@ func (v View) vote(node string) (value string, event int) {
 	event = -1
 	for _, m := range slices.Backward(v.on(catalog.Meta.Name(), node)) {
 		write := MachineView{m, v.n}
-		if who, ok := strings.CutPrefix(m.Label(), "vote for "); ok && event < 0 && write.StateName() == catalog.Done {
+		if who, ok := strings.CutPrefix(m.Label(), "vote for "); ok && event < 0 && (write.StateName() == catalog.Done || write.DoneAnyway()) {
 			c, _ := write.LastChange()
-			value, event = who, c.Event
+			if value, event = who, c.Event; write.Abandoned() {
+				events := write.events()
+				event = int(events[len(events)-1])
+			}
 		} else if term, ok := strings.CutPrefix(m.Label(), "vote in term "); ok && event >= 0 {
 			return value + " in term " + term, event
 		}

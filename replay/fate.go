@@ -93,8 +93,7 @@ func (m *Machine) excludes(entry *Machine) bool {
 }
 
 // majorityLacks reports whether the voters without a committed entry can elect a leader among
-// themselves. It only counts voters with a term: others have not started, or are still reading their
-// log.
+// themselves. It only counts voters that have started: the others may still be reading their log.
 func (v View) majorityLacks(entry *Machine) bool {
 	members := v.Configuration().Newest
 	if members == nil {
@@ -103,7 +102,7 @@ func (v View) majorityLacks(entry *Machine) bool {
 	var room [8]copies
 	all, lack := v.copiesOf(entry, room[:0]), 0
 	for _, name := range members.Voters {
-		if l := v.life(name); l.life != nil && l.term() > 0 && !v.has(l.node, entry, copiesOn(all, l.node), installsMax) {
+		if l := v.life(name); l.life != nil && l.hasStarted() && !v.has(l.node, entry, copiesOn(all, l.node), installsMax) {
 			lack++
 		}
 	}
@@ -168,11 +167,7 @@ func (m MachineView) reachedDisk() bool {
 		return false
 	}
 	disk := m.effect(catalog.Append, "")
-	if !disk.Known() {
-		return false
-	}
-	fault := disk.Fault()
-	return (fault.Verb == catalog.FaultCrashes || fault.Verb == catalog.FaultCrashed) && fault.How == catalog.WhenDone
+	return disk.Known() && disk.DoneAnyway()
 }
 
 // copies is what a node did with its copies of an entry since it last removed one.

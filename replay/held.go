@@ -187,6 +187,30 @@ func names(machines []*Machine) string {
 // Fault returns the last fault that hit the machine's operation.
 func (m MachineView) Fault() catalog.Fault { return faultOf(m.Text(catalog.AttrFault)) }
 
+// CrashedAt reports whether a fault crashed the node at this disk operation. The operation's own fault is not enough: a
+// rule announces the crash when the operation begins, and the node can go down before that.
+func (m MachineView) CrashedAt() bool {
+	if f := m.Fault(); !m.Abandoned() || f.Verb != catalog.FaultCrashes && f.Verb != catalog.FaultCrashed {
+		return false
+	}
+	node, ok := lifeView{m.life, m.n}.machine()
+	return ok && strings.HasPrefix(node.Text(catalog.AttrReason), catalog.CrashAt)
+}
+
+// DoneAnyway reports whether a disk operation was done completely, although it returned an error or its node crashed.
+func (m MachineView) DoneAnyway() bool {
+	if m.Abandoned() {
+		return m.Fault().How == catalog.WhenDone && m.CrashedAt()
+	}
+	if m.StateName() != catalog.Failed {
+		return false
+	}
+	if first, last, ok := m.Range(); ok && m.model() == catalog.Append {
+		return m.Number(catalog.AttrWrote) > last-first
+	}
+	return m.Fault().How == catalog.WhenDone
+}
+
 func faultOf(text string) catalog.Fault {
 	f, _ := catalog.ParseFault(text)
 	return f

@@ -32,6 +32,9 @@ type life struct {
 	compacts  list[step[uint64]]           // highest compacted index
 	members   membership
 
+	foundTerm uint64           // on its disk, as the life before left it
+	saved     catalog.Position // the newest snapshot that it has written; only for the writer
+
 	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
 	log          log
 	replications list[*replication]
@@ -84,9 +87,23 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 	l := &life{node: n, number: p.life, place: no}
 	t.lives[no] = l
 	if newest, ok := n.lives.last(); !ok || newest.value.number < l.number {
+		if ok {
+			l.inherit(newest.value, event)
+		}
 		set(&n.lives, event, l)
 	}
 	return l
+}
+
+// inherit takes over what the life before has left on the disk. Raft's start only reports the term after writing it again,
+// and the snapshot after restoring it.
+func (l *life) inherit(old *life, event uint32) {
+	l.foundTerm = lifeView{old, event}.term()
+	l.saved = old.saved
+	if s, ok := old.snapshots.last(); ok {
+		l.save(s.value)
+	}
+	l.showSaved(event)
 }
 
 // forged handles the note that a user has rewritten the files of a stopped node. It has the new
@@ -241,7 +258,16 @@ func (l lifeView) role() string {
 
 func (l lifeView) leads() bool { return l.up() && l.role() == catalog.Leader }
 
-func (l lifeView) term() uint64 { return stepAt(&l.terms, l.n) }
+func (l lifeView) term() uint64 { return cmp.Or(stepAt(&l.terms, l.n), l.foundTerm) }
+
+// hasStarted reports whether raft has written its term in this life. It does that at every start.
+func (l lifeView) hasStarted() bool { return stepAt(&l.terms, l.n) > 0 }
+
+// HasStarted reports whether a node's raft has written its term since the node's last start.
+func (v View) HasStarted(node string) bool {
+	l := v.life(node)
+	return l.life != nil && l.hasStarted()
+}
 
 func (l lifeView) leader() string { return stepAt(&l.leaders, l.n) }
 

@@ -12,6 +12,31 @@ func (l *life) snapshotChanged(value string, event uint32) {
 	}
 }
 
+// snapshotMoved records a snapshot that has reached the disk. Raft only uses a leader's snapshot after restoring it.
+func (l *life) snapshotMoved(m MachineView) {
+	if m.StateName() == catalog.Done || m.DoneAnyway() {
+		l.save(catalog.Position{Term: m.Number(catalog.AttrTerm), Index: m.Number(catalog.AttrIndex)})
+	}
+}
+
+// save keeps the snapshot that the node would start from. The store sorts them by term and index.
+func (l *life) save(p catalog.Position) {
+	if isNewer(p, l.saved) {
+		l.saved = p
+	}
+}
+
+func isNewer(p, than catalog.Position) bool {
+	return p.Term > than.Term || p.Term == than.Term && p.Index > than.Index
+}
+
+// showSaved shows the newest snapshot on the disk, because the node's raft does not run.
+func (l *life) showSaved(event uint32) {
+	if shown, _ := l.snapshots.last(); isNewer(l.saved, shown.value) {
+		set(&l.snapshots, event, l.saved)
+	}
+}
+
 // restoreMoved records that the FSM has restored a snapshot. This implies that all entries in the
 // snapshot are committed and applied.
 func (l *life) restoreMoved(m *Machine, to sm.State, event uint32) {
@@ -23,7 +48,8 @@ func (l *life) restoreMoved(m *Machine, to sm.State, event uint32) {
 	l.compact(event, m.key.Index)
 }
 
-// snapshot returns the last entry in the snapshot that the node's raft uses, zero if there is none.
+// snapshot returns the last entry in the snapshot that the node's raft uses, zero if there is none. While
+// the node is down or starting, it is the newest snapshot on its disk.
 func (l lifeView) snapshot() catalog.Position { return stepAt(&l.snapshots, l.n) }
 
 // covered returns the highest index that the log can lack because it is in the snapshot. Raft can

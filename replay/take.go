@@ -181,6 +181,10 @@ func (t *Timeline) move(m *Machine, to sm.State, at uint32) {
 		m.life.entryMoved(m, k.roles[to], at)
 	case k.model == catalog.Restore:
 		m.life.restoreMoved(m, to, at)
+	case k.model == catalog.Snapshot:
+		m.life.snapshotMoved(MachineView{m, at + 1})
+	case k.model == catalog.Node && !k.openIn(next):
+		m.life.showSaved(at)
 	case k.model == catalog.AppendRPC, k.model == catalog.Heartbeat, k.model == catalog.InstallRPC:
 		t.recordAnswer(m, k.StateName(to), at)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/engine/fault"
 	"raftscope/engine/probe"
+	"raftscope/sm/catalog"
 )
 
 // failed ends an operation with an injected fault. It first does the part of the operation that the
@@ -33,7 +34,7 @@ func (d *disk) failed(o *fault.Op, op probe.Op, call func() error) error {
 		if op.Part != "" {
 			what = op.Part
 		}
-		d.crash("it was to crash " + when + " this " + what)
+		d.crash(catalog.CrashAt + when + " this " + what)
 		runtime.Goexit()
 	}
 	switch {

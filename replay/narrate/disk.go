@@ -16,7 +16,10 @@ func (s *scene) describeDisk() {
 			s.describeStored(c)
 		case c.entered(catalog.Failed):
 			s.mark(catalog.Entry, c.node, catalog.Failed)
-			s.say(rankDiskDone, c.node, " cannot write ", entriesOf(c.m.Subject()), " to its disk", because(c), kept(c.m))
+			if c.m.DoneAnyway() {
+				s.mark(catalog.Entry, c.node, catalog.Stored)
+			}
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", entriesOf(c.m.Subject())+" to its disk"), because(c), kept(c.m))
 		case c.born:
 			s.describeDispatch(c)
 		case c.entered(catalog.Writing):
@@ -34,7 +37,10 @@ func (s *scene) describeDisk() {
 			s.mark(catalog.Entry, c.node, catalog.Replaced)
 			s.say(rankDiskDone, c.node, " has dropped ", what, why)
 		case c.entered(catalog.Failed):
-			s.say(rankDiskDone, c.node, " cannot drop ", what, " from the front of its log", because(c), "; that does no harm")
+			if c.m.DoneAnyway() {
+				s.mark(catalog.Entry, c.node, catalog.Compacted)
+			}
+			s.say(rankDiskDone, c.node, cannot(c, "drop", "dropped", what+" from the front of its log"), because(c), "; that does no harm")
 		case c.born:
 			s.say(rankDiskBegun, c.node, " begins to drop ", what, why, s.heldOrQueued(c))
 		default:
@@ -46,6 +52,17 @@ func (s *scene) describeDisk() {
 			s.describeMeta(c)
 		}
 	})
+}
+
+// butError ends the clause on a disk operation that was done, but failed.
+const butError = ", but gets an error"
+
+// cannot says that a disk operation failed: " cannot write entry 4", or " has written entry 4, but gets an error".
+func cannot(c *change, do, done, what string) string {
+	if c.m.DoneAnyway() {
+		return " has " + done + " " + what + butError
+	}
+	return " cannot " + do + " " + what
 }
 
 // diskDoing is what a disk does: "writing entries 4–6".
@@ -167,6 +184,9 @@ func kept(append replay.MachineView) string {
 	first, last, ok := append.Range()
 	if n == 0 || !ok {
 		return ""
+	}
+	if append.DoneAnyway() {
+		return "; raft does not know that " + entriesAre(first, last, "is", "are") + " on the disk"
 	}
 	return "; but " + entries(first, min(last, first+n-1)) + plural(int(n), " is", " are") + " on the disk, which raft does not know"
 }

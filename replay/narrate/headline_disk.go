@@ -53,6 +53,11 @@ func covers(m replay.MachineView) string {
 func diskFinding(v replay.View, m replay.MachineView) finding {
 	a, node := actionOf(m), m.Node()
 	switch state := m.StateName(); {
+	case m.Abandoned() && m.DoneAnyway():
+		return found(node+" "+a.did+" "+a.what+", and went down right after that", "")
+	case m.DoneAnyway():
+		reason, _, _ := m.Failure()
+		return found(node+" "+a.did+" "+a.what+", but got an error"+colon(replay.Clip(reason, reasonMax)), "")
 	case m.Abandoned():
 		return found(node+" went down before it had "+a.done+" "+a.what, "")
 	case state == catalog.Done:

@@ -93,7 +93,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	text := c.node + ", " + was + ", " + how
 	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == "CurrentTerm" && how == "crashes" {
 		m.described = true
-		text += ": it cannot write " + s.metaWords(m.m) + " to its disk" + inBrackets(because(m)) +
+		text += ": it" + cannot(m, "write", "written", s.metaWords(m.m)+" to its disk") + inBrackets(because(m)) +
 			", so raft panics: a node that forgets its term could vote twice in it"
 	} else if at := s.crashAt(c); at != "" {
 		text += at
@@ -222,11 +222,10 @@ func (s *scene) crashAt(c *change) string {
 		if !o.abandoned || o.node != c.node || o.m.Life() != c.m.Life() || !catalog.IsDisk(o.kind) {
 			continue
 		}
-		d, ok := parseFault(o.m.Text(catalog.AttrFault))
-		if !ok || d.Verb != catalog.FaultCrashes && d.Verb != catalog.FaultCrashed {
+		if !o.m.CrashedAt() {
 			continue
 		}
-		if d.How == catalog.BeforeDone {
+		if !o.m.DoneAnyway() {
 			return " right before its disk is done with " + s.diskDoing(o.m) + afterRestart(o, false)
 		}
 		for _, state := range []string{catalog.Truncated, catalog.Compacted, catalog.Overwritten} {

@@ -14,7 +14,7 @@ func (s *scene) describeMeta(c *change) {
 	if !c.entered(catalog.Done) {
 		switch {
 		case c.entered(catalog.Failed):
-			s.say(rankDiskDone, c.node, " cannot write ", s.metaWords(c.m), " to its disk", because(c), s.withoutVote(c))
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", s.metaWords(c.m)+" to its disk"), because(c), s.withoutVote(c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, s.writes(c), s.metaWords(c.m), " to its disk", s.withFault(c, false))
 		default:
@@ -35,7 +35,7 @@ func (s *scene) describeMeta(c *change) {
 		return
 	}
 	switch {
-	case !cause.Known() && strings.HasPrefix(c.m.Label(), "term ") && s.before.Node(c.node).Term == 0 && s.changeOf(s.after.Newest(catalog.Restore, c.node)) == nil:
+	case !cause.Known() && strings.HasPrefix(c.m.Label(), "term ") && !s.before.HasStarted(c.node) && s.changeOf(s.after.Newest(catalog.Restore, c.node)) == nil:
 		if !s.after.Node(c.node).Up {
 			return // the start failed: it cannot read its disk
 		}
@@ -78,6 +78,9 @@ func (s *scene) metaWords(m replay.MachineView) string {
 func (s *scene) withoutVote(c *change) string {
 	if cause := s.cause(c.m, catalog.Persists); !cause.Known() || cause.Kind().Model() != catalog.Election || c.m.Subject() == "CurrentTerm" {
 		return ""
+	}
+	if c.m.DoneAnyway() {
+		return "; so raft gives up this election: " + c.node + " tries again after its election timeout"
 	}
 	return "; raft ignores all answers until its own vote is on disk: " + c.node + " tries again after its election timeout"
 }

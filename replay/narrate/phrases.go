@@ -27,6 +27,7 @@ func inPast(text string) string { return past.Replace(text) }
 var past = strings.NewReplacer(
 	" does not vote ", " did not vote ", " votes for ", " voted for ", " still follows ", " still followed ", " still knows ", " still knew ",
 	" is leader itself", " was the leader itself", " must not vote, because it cannot write ", " could not write ",
+	" has written ", " wrote ", butError, ", but got an error",
 	" reaches entry ", " reached entry ", " ends with ", " ended with ", " is in term ", " was in term ", " is of term ", " was of term ",
 	" is empty", " was empty", " is missing", " was missing", " comes before", " came before", " has entry ", " had entry ", " looks for ", " looked for ",
 	" already has ", " already had ", " does not know ", " did not know ", " has already voted ", " had already voted ",

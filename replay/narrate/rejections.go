@@ -131,6 +131,10 @@ func isSenderWaiting(c *change, call replay.MachineView) bool {
 // whyNotStored adds which operation failed, and what is on the disk anyway.
 func (s *scene) whyNotStored(c *change, why string) string {
 	if t := s.failed(catalog.Truncate, c.node); t != nil {
+		if t.m.DoneAnyway() {
+			s.mark(catalog.Entry, c.node, catalog.Truncated)
+			return "it has truncated its " + entriesOf(t.m.Subject()) + butError + inBrackets(because(t))
+		}
 		from, _ := ends(c.m)
 		return "its disk failed to truncate its " + entriesOf(t.m.Subject()) + inBrackets(strings.TrimPrefix(why, "its disk failed")) + ", which must go before it can store " + from + "'s"
 	}

@@ -63,7 +63,10 @@ func (s *scene) whySteppedDown(node string, old replay.NodeState) string {
 		s.stepped = append(s.stepped, node)
 		return why
 	}
-	if s.first(catalog.Append, node, catalog.Failed) != nil {
+	if a := s.first(catalog.Append, node, catalog.Failed); a != nil {
+		if a.m.DoneAnyway() {
+			return ": its own disk reports an error"
+		}
 		return ": it cannot store entries on its own disk"
 	}
 	if s.logged(node, "failed to contact quorum of nodes") {

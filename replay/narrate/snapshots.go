@@ -50,7 +50,7 @@ func (s *scene) describeSnapshots() {
 		case c.entered(catalog.Done):
 			s.say(rankApplied, c.node, " has restored its ", covering(c.m), s.replacedEntries(c), s.waitsForLeader(c))
 		case c.entered(catalog.Failed):
-			s.say(rankDiskDone, c.node, " cannot restore its ", covering(c.m), because(c))
+			s.say(rankDiskDone, c.node, cannot(c, "restore", "restored", "its "+covering(c.m)), because(c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, " begins to restore its ", covering(c.m), s.heldOrQueued(c))
 		default:
@@ -103,7 +103,7 @@ func (s *scene) describeNoSnapshot(c *change) {
 	if s.isPartOfInstall(c.m) {
 		what = ""
 	}
-	s.say(rankDiskDone, c.node, " cannot write its ", covering(c.m), " to its disk", because(c), what)
+	s.say(rankDiskDone, c.node, cannot(c, "write", "written", "its "+covering(c.m)+" to its disk"), because(c), what)
 }
 
 // isWritten reports whether raft began to write the snapshot.

@@ -24,7 +24,7 @@ func (s *scene) describeTruncations() {
 			s.mark(catalog.Entry, c.node, catalog.Truncated)
 		case c.entered(catalog.Failed) && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
 		case c.entered(catalog.Failed):
-			s.say(rankTruncation, c.node, " cannot truncate ", what, " from its log", because(c))
+			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", what+" from its log"), because(c))
 		case c.born:
 			s.find(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
 				f.described = true
@@ -129,6 +129,9 @@ func (s *scene) describeStandaloneTruncation(c *change) {
 	case c.entered(catalog.Done):
 		s.mark(catalog.Entry, c.node, catalog.Truncated)
 		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", s.releasedBarrier(c.m))
+	case c.entered(catalog.Failed) && c.m.DoneAnyway():
+		s.mark(catalog.Entry, c.node, catalog.Truncated)
+		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", butError, because(c), s.releasedBarrier(c.m))
 	case c.entered(catalog.Failed):
 		s.say(rankTruncation, c.node, " does not truncate ", what, " from its log", because(c), s.releasedBarrier(c.m))
 	case c.born && c.entered(catalog.Deleting):

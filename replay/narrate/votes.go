@@ -162,7 +162,11 @@ func (s *scene) denial(vote replay.MachineView) string {
 			return to + " is in term " + itoa(n[1]) + " already"
 		}
 	case strings.HasPrefix(reason, "store failed"):
-		return to + " must not vote, because it cannot write its vote to its disk" + strings.TrimPrefix(replay.Clip(reason, reasonMax), "store failed")
+		why := strings.TrimPrefix(replay.Clip(reason, reasonMax), "store failed")
+		if write := newest(s.after, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
+			return to + " has written " + savedWords(write) + " to its disk" + butError + why
+		}
+		return to + " must not vote, because it cannot write its vote to its disk" + why
 	case strings.HasPrefix(reason, "node is not"):
 		return from + strings.TrimPrefix(reason, "node")
 	case reason == "":
