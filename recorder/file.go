@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 	"syscall"
@@ -106,9 +107,24 @@ func create(path string, force bool) (*os.File, error) {
 	}
 	file, err := os.OpenFile(path, flags|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s: the folder does not exist", path)
+		return nil, fmt.Errorf("%s: %w", path, WhyNotCreated(path, err))
 	}
 	return file, err
+}
+
+// WhyNotCreated returns the cause of an error from creating a file, without the file's name. Folders like /proc exist, but
+// answer "no such file or directory".
+func WhyNotCreated(path string, err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		if _, err := os.Stat(filepath.Dir(path)); err != nil {
+			return errors.New("the folder does not exist")
+		}
+		return errors.New("no file can be created in this folder")
+	}
+	if e, ok := errors.AsType[*fs.PathError](err); ok {
+		return e.Err
+	}
+	return err
 }
 
 func newFile(file output, opt FileOptions) (*File, error) {

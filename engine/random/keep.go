@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/engine/scenario"
+	"raftscope/recorder"
 	"raftscope/replay/rules"
 )
 
@@ -24,7 +25,7 @@ func (r *runner) keep(number int, e *epoch) error {
 		return err
 	}
 	if err := os.WriteFile(f.Scenario, text.Bytes(), 0o600); err != nil {
-		return fmt.Errorf("keep the scenario of a violation: %w", err)
+		return fmt.Errorf("keep the scenario of a violation in %s: %w", f.Scenario, recorder.WhyNotCreated(f.Scenario, err))
 	}
 	f.Again = showsAgain(r.ctx, &f, text.Bytes())
 	r.result.Found = append(r.result.Found, f)

@@ -7,6 +7,9 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"strings"
+
+	"raftscope/recorder"
 )
 
 // File makes a file that appears at path when it is complete. Until then, it has another name in the
@@ -18,6 +21,9 @@ func File(path string, force bool, create func(name string) error) error {
 		return err
 	}
 	name := filepath.Join(filepath.Dir(path), fmt.Sprintf(".raftscope-save-%016x", rand.Uint64()))
+	if err := mayCreate(name); err != nil {
+		return err
+	}
 	err := create(name)
 	if err == nil {
 		err = place(name, path, force)
@@ -25,7 +31,16 @@ func File(path string, force bool, create func(name string) error) error {
 	if gone := os.Remove(name); gone != nil && !errors.Is(gone, fs.ErrNotExist) {
 		err = errors.Join(err, gone)
 	}
-	return reason(err)
+	return reason(err, name)
+}
+
+// mayCreate returns an error if the folder does not take a new file.
+func mayCreate(name string) error {
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return recorder.WhyNotCreated(name, err)
+	}
+	return reason(errors.Join(f.Close(), os.Remove(name)), name)
 }
 
 // mayWrite returns an error if the path is unusable, or has a file that must not be replaced.
@@ -35,12 +50,9 @@ func mayWrite(path string, force bool) error {
 	}
 	switch info, err := os.Lstat(path); {
 	case errors.Is(err, fs.ErrNotExist):
-		if _, err := os.Stat(filepath.Dir(path)); errors.Is(err, fs.ErrNotExist) {
-			return errors.New("the folder does not exist")
-		}
 		return nil
 	case err != nil:
-		return reason(err)
+		return reason(err, path)
 	case !info.Mode().IsRegular() && info.Mode().Type() != fs.ModeSymlink:
 		return errors.New("not a regular file")
 	case !force:
@@ -49,8 +61,11 @@ func mayWrite(path string, force bool) error {
 	return nil
 }
 
-// reason removes the temporary name of the file from an error.
-func reason(err error) error {
+// reason removes the name of a file from an error. An error about another file keeps that name.
+func reason(err error, name string) error {
+	if err == nil || !strings.Contains(err.Error(), filepath.Base(name)) {
+		return err
+	}
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return e.Err
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -139,6 +140,32 @@ func TestRefused(t *testing.T) {
 		t.Errorf("%q, %v", b, err)
 	}
 	alone(t, folder, "link", "there")
+}
+
+// A folder can exist and still answer "no such file or directory".
+func TestFolderTakesNoFiles(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("it needs /proc")
+	}
+	const path, want = "/proc/x.rsc", "/proc/x.rsc: no file can be created in this folder"
+	_, direct := recorder.Create(path, recorder.FileOptions{})
+	for _, err := range []error{direct, save.Write(t.Context(), path, timeline(t, recordertest.Workload(10)).View(), save.Options{})} {
+		if err == nil || !strings.HasSuffix(err.Error(), want) || strings.Contains(err.Error(), ".raftscope") {
+			t.Errorf("got %v, expected %q", err, want)
+		}
+	}
+}
+
+// An error about another file must not look like one about the new file.
+func TestErrorOfAnotherFile(t *testing.T) {
+	folder := t.TempDir()
+	err := save.File(filepath.Join(folder, "new"), false, func(string) error {
+		_, err := os.ReadFile(filepath.Join(folder, "input"))
+		return err
+	})
+	if err == nil || !strings.Contains(err.Error(), "input") {
+		t.Errorf("got %v, expected an error that names the input", err)
+	}
 }
 
 // TestForce: with Options.Force, Write replaces a file. It replaces a link, but not the file behind it.

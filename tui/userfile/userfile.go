@@ -4,9 +4,11 @@ package userfile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -96,7 +98,7 @@ func Write(path string, lines []string) error {
 	}
 	f, err := os.CreateTemp(folder, "."+filepath.Base(path)+"-*") // with mode 0600
 	if err != nil {
-		return err
+		return writeError(path, err)
 	}
 	_, err = f.WriteString(strings.Join(lines, "\n") + "\n")
 	if closed := f.Close(); err == nil {
@@ -107,6 +109,12 @@ func Write(path string, lines []string) error {
 	}
 	if err != nil {
 		_ = os.Remove(f.Name())
+		return writeError(path, err)
 	}
-	return err
+	return nil
+}
+
+// writeError names the user's file in an error about the temporary one.
+func writeError(path string, err error) error {
+	return &fs.PathError{Op: "write", Path: path, Err: cmp.Or(errors.Unwrap(err), err)}
 }

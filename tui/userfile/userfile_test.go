@@ -49,3 +49,13 @@ func TestReadWrite(t *testing.T) {
 		t.Error("a folder was read")
 	}
 }
+
+func TestErrorNamesTheFile(t *testing.T) {
+	folder := t.TempDir() // a file cannot replace it
+	if err := os.WriteFile(filepath.Join(folder, "x"), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if err := Write(folder, nil); err == nil || strings.Contains(err.Error(), "."+filepath.Base(folder)+"-") {
+		t.Errorf("got %v, expected an error without the temporary name", err)
+	}
+}
