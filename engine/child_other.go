@@ -16,3 +16,6 @@ func startChild(cmd *exec.Cmd, _ <-chan struct{}) error { return cmd.Start() }
 
 // askForStacks kills the process: this system has no signal for stacks.
 func askForStacks(p *os.Process) { p.Kill() }
+
+// continueStopped does nothing: this system has no signal that stops a process.
+func continueStopped(*os.Process) {}

@@ -43,6 +43,19 @@ func TestDeathWhileRunning(t *testing.T) {
 	dead(t, s, fails(t, s, "advance 24h"), "signal: killed")
 }
 
+// An interrupt ends a command even if somebody has stopped the debuggee, and the run can continue.
+func TestInterruptWhileStopped(t *testing.T) {
+	s := beforeDeath(t, SessionOptions{stuck: 10 * time.Second})
+	if err := s.process.Signal(syscall.SIGSTOP); err != nil {
+		t.Fatal(err)
+	}
+	time.AfterFunc(100*time.Millisecond, s.Interrupt)
+	if err := fails(t, s, "advance 24h"); !errors.Is(err, ErrInterrupted) {
+		t.Fatalf("got %v, expected %v", err, ErrInterrupted)
+	}
+	do(t, s, "write leader set x 2 wait")
+}
+
 func TestStopped(t *testing.T) {
 	s := beforeDeath(t, SessionOptions{stuck: 300 * time.Millisecond})
 	if err := s.process.Signal(syscall.SIGSTOP); err != nil {

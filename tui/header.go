@@ -86,6 +86,8 @@ func (m *Model) headerParts() []headerPart {
 func (m *Model) state() headerPart {
 	l := m.loading
 	switch {
+	case m.work.busy && m.work.stopped && time.Since(m.work.since) > busyShown:
+		return headerPart{"stopping, waiting for the cluster", theme.Strong}
 	case m.work.busy && m.work.job.forks && time.Since(m.work.since) > busyShown:
 		return headerPart{fmt.Sprintf("going back: %.0f%%, esc stops", 100*m.src.Brancher.Progress()), theme.Strong}
 	case m.work.busy && !m.work.job.pace && time.Since(m.work.since) > busyShown:

@@ -6,9 +6,11 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/engine/grammar"
 	"raftscope/recorder/wire"
 )
 
@@ -72,4 +74,15 @@ func TestOneEnd(t *testing.T) {
 	}
 	c.tell(tea.WindowSizeMsg{Width: 60, Height: 24})
 	c.hides("end returns") // there is only room for a part of it
+}
+
+// If the cluster does not answer, another esc does not help.
+func TestHeaderWhileStopping(t *testing.T) {
+	t.Parallel()
+	m := liveCockpit(t, "cluster seed=7", 120, 36).m
+	m.work = work{busy: true, job: job{cmd: grammar.Advance{Duration: time.Hour}}, cancel: func() {}, since: time.Now().Add(-time.Minute)}
+	m.interrupt()
+	if got := m.state().text; !strings.HasPrefix(got, "stopping") {
+		t.Errorf("the header says %q after esc", got)
+	}
 }
