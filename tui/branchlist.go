@@ -101,6 +101,8 @@ func (m *Model) parting(number int) string {
 	return m.scene.Alias.In(diff.Parting(a.named(), b.named(), a.sharedWith(b)))
 }
 
+const seeAll = "To list all differences, type :save run.rsc all, and compare the files with raftscope diff --json."
+
 // compare shows what differs between a branch and the current one.
 func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
@@ -111,7 +113,7 @@ func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
 		}
 		left, right, width := a.named(), b.named(), m.size.W-4
 		return m.do(job{cmd: c, task: func(context.Context) finish {
-			text := strings.TrimRight(diff.Of(left, right).Text(width), "\n")
+			text := strings.TrimRight(diff.Of(left, right).Text(width, seeAll), "\n")
 			return followedBy(nil, func() tea.Cmd {
 				m.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
 				return then()

@@ -35,7 +35,7 @@ func newDiff(s streams) *cobra.Command {
 			if asJSON {
 				err = writeJSON(s.out, d.JSON())
 			} else {
-				_, err = io.WriteString(s.out, d.Text(columns(s.out)))
+				_, err = io.WriteString(s.out, d.Text(columns(s.out), "To list all differences, add --json."))
 			}
 			if err == nil && !d.Same() {
 				err = errFailed

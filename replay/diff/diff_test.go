@@ -119,10 +119,10 @@ func TestText(t *testing.T) {
 			t.Errorf("%s: the same runs have differences: %+v", tt.name, j)
 		}
 		fits(t, d)
-		all.WriteString("== " + tt.name + "\n" + d.Text(80) + "\n")
+		all.WriteString("== " + tt.name + "\n" + d.Text(80, seeAll) + "\n")
 	}
 	golden.Same(t, "testdata/all.golden", all.String())
-	golden.Same(t, "testdata/wide.golden", of(a, b).Text(120))
+	golden.Same(t, "testdata/wide.golden", of(a, b).Text(120, seeAll))
 	text, err := json.MarshalIndent(of(a, b).JSON(), "", "  ")
 	if err != nil {
 		t.Fatal(err)
@@ -130,11 +130,16 @@ func TestText(t *testing.T) {
 	golden.Same(t, "testdata/json.golden", string(text)+"\n")
 }
 
+const seeAll = "To list all differences, add --json."
+
 // fits checks that the text is short, no wider than asked, and safe to print.
 func fits(t *testing.T, d *Diff) {
 	t.Helper()
+	if text := d.Text(80, seeAll); strings.Contains(text, "… and ") != strings.HasSuffix(text, seeAll+"\n") {
+		t.Errorf("only a shortened diff must say how to see all of it:\n%s", text)
+	}
 	for _, width := range []int{0, 41, 80, 120} {
-		lines := strings.Split(d.Text(width), "\n")
+		lines := strings.Split(d.Text(width, seeAll), "\n")
 		if width >= 80 && len(lines) > 200 {
 			t.Errorf("%d lines at width %d", len(lines), width)
 		}

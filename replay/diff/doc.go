@@ -6,6 +6,6 @@
 //
 //	d := diff.Of(diff.Run{Name: "a.rsc", View: a}, diff.Run{Name: "b.rsc", View: b})
 //	if !d.Same() {
-//		fmt.Print(d.Text(80))
+//		fmt.Print(d.Text(80, "To list all differences, add --json."))
 //	}
 package diff

@@ -26,6 +26,7 @@ func (d *Diff) list(t *table, all []pair) {
 		if shown >= shownMax {
 			differ := slices.DeleteFunc(slices.Clone(all), func(p pair) bool { return p.likeness() != different })
 			t.note("… and " + replay.Plural(len(differ), "more difference"))
+			t.shortened = true
 			return
 		}
 		n := 1
@@ -42,6 +43,7 @@ func (d *Diff) list(t *table, all []pair) {
 		}
 		if rows < n {
 			t.note(fmt.Sprintf("… and %d more that only %s has", n-rows, d.runs[1-s].Name))
+			t.shortened = true
 		}
 		all, shown = all[n:], shown+rows
 	}

@@ -14,7 +14,10 @@ const (
 )
 
 // table has a column for what a row is about, and one for each run.
-type table struct{ rows []row }
+type table struct {
+	rows      []row
+	shortened bool // it leaves out differences
+}
 
 type row struct {
 	cells  []string // nil for a line across all columns

@@ -13,8 +13,8 @@ import (
 
 // Text returns the diff as lines of at most width characters, without colors. It is at least 40
 // characters wide. It shows the first differences and counts the others, so even huge runs give only
-// a few pages.
-func (d *Diff) Text(width int) string {
+// a few pages. If it leaves some out, it ends with the sentence seeAll.
+func (d *Diff) Text(width int, seeAll string) string {
 	var t table
 	t.say(d.parting.sentence())
 	if !d.Same() && d.effect.same() {
@@ -49,6 +49,10 @@ func (d *Diff) Text(width int) string {
 		t.say("")
 		t.add("leaders", func(s int) string { return count(len(d.items[s].leaders)) })
 		d.list(&t, d.leaders)
+	}
+	if t.shortened {
+		t.say("")
+		t.say(seeAll)
 	}
 	return t.text(width)
 }
