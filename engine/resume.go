@@ -70,6 +70,19 @@ func (j *Journal) Rerun(ctx context.Context, opt SessionOptions) (results []erro
 	return results, s.Close()
 }
 
+// Refused runs a journal from its beginning, and returns the commands that the cluster refuses, as positions of their
+// events. It fails like Resume.
+func (j *Journal) Refused(ctx context.Context, opt SessionOptions) (at []int, err error) {
+	results, err := j.Rerun(ctx, opt)
+	for i, result := range results {
+		// If something happened after a command, it was not refused, but failed later.
+		if line := j.Lines[i]; errors.As(result, new(*CommandError)) && line.End.Events == line.Start.Events+1 {
+			at = append(at, line.Start.Events)
+		}
+	}
+	return at, err
+}
+
 // Tries returns how often the session's process had to start until it repeated its journal.
 func (s *Session) Tries() int { return s.tries }
 

@@ -21,10 +21,11 @@ type branch struct {
 	began  sm.Time
 	undone bool // it began with an undo
 
-	savedAt  int    // number of events in the last saved file
-	refusals []int  // the commands that the cluster refused, as positions of their events
-	marks    []Mark // what the user expects
-	newMarks int    // how many of the last ones are in no file
+	savedAt  int     // number of events in the last saved file
+	refusals []int   // the commands that the cluster refused, as positions of their events
+	unseen   stretch // the events whose commands ran elsewhere, so that refusals may lack some
+	marks    []Mark  // what the user expects
+	newMarks int     // how many of the last ones are in no file
 	walks    []*walk
 	local    breakpoints
 	opened   int // number of events when the cockpit opened the cluster
@@ -39,6 +40,9 @@ type branch struct {
 	awaited  awaited
 	trail    trail
 }
+
+// stretch is the events from one position up to another one, which is not included.
+type stretch struct{ from, to int }
 
 // perMoment keeps the last result of work that looks at a whole run.
 type perMoment[T any] struct {
@@ -66,6 +70,7 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 		number: number, run: run, controller: c, last: c.State(), parent: b, shared: n, savedAt: min(b.savedAt, n),
 		opened: min(b.opened, n), moment: moment{end: true}, chosen: b.chosen, roots: b.roots, selected: b.selected,
 	}
+	next.unseen = stretch{min(b.unseen.from, n), min(b.unseen.to, n)}
 	next.began = next.end().Now()
 	next.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })
 	next.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > next.began })
@@ -110,6 +115,12 @@ func (b *branch) action(at uint32) (a action, ok bool) {
 	}
 	a = action{grammar.Recorded(e.Text), b.run.At(int(at)).Later(e.At)}
 	return a, a.cmd != nil && grammar.Acts(a.cmd) && !slices.Contains(b.refusals, int(at))
+}
+
+// mayBeRefused reports whether an action ran elsewhere, and has no events that prove that the cluster did it.
+func (b *branch) mayBeRefused(a action) bool {
+	at := a.before.Events()
+	return b.unseen.from <= at && at < b.unseen.to && (at+1 == b.run.Events() || b.run.Event(at+1).Type == sm.Command)
 }
 
 // actionsBefore returns up to n actions before a moment, the newest one first.

@@ -100,6 +100,35 @@ func TestRulesInThePast(t *testing.T) {
 	c.hides("hold append n3")
 }
 
+func TestPrintInThePast(t *testing.T) {
+	t.Parallel()
+	c := written(t, 120, 36)
+	c.command("hold append n2 ; write leader set z 3 wait ; clear 1 ; hold append n3 ; write leader set z 4 wait")
+	c.keys("{", "{", "]").command("print rules")
+	c.shows("rule 1: hold append n2").hides("rule 2:", "matched")
+	c.keys("esc").command("print breaks")
+	c.shows("In the present")
+
+	c = newCockpit(t, Source{Timeline: c.m.run}, Options{}, 120, 36)
+	c.keys("end").command("print rules")
+	c.shows("rule 2: hold append n3")
+}
+
+// The events do not say that a command was refused, and a cut has no events either.
+func TestUndoSkipsEarlierRefusals(t *testing.T) {
+	t.Parallel()
+	first := written(t, 120, 36)
+	for _, line := range []string{"cut n1 | n2", "restart n1", "heal n1 | n3", "advance 10ms"} {
+		first.command(line)
+	}
+	c := newCockpit(t, Source{Timeline: first.m.run, Brancher: brancher{t}}, Options{}, 120, 36)
+	c.keys("end", "u", "u").shows("undid cut n1 | n2")
+
+	c = newCockpit(t, Source{Timeline: first.m.run, Controller: first.m.controller, Brancher: brancher{t}}, Options{}, 120, 36)
+	c.keys("u").shows("undid cut n1 | n2")
+	c.keys("u").shows("undid write leader set y 2 wait")
+}
+
 // Keys that are typed while a branch starts are for that branch.
 func TestTypingAhead(t *testing.T) {
 	t.Parallel()

@@ -23,8 +23,8 @@ type Controller interface {
 	Now() sm.Time
 }
 
-// Brancher starts clusters at earlier moments of runs. Only Branch is called in the background, and all
-// other methods return at once.
+// Brancher starts clusters at earlier moments of runs. Only Branch and Refused are called in the background,
+// and all other methods return at once.
 type Brancher interface {
 	// Check says why no branch can begin at a moment, or returns nil.
 	Check(at replay.View) error
@@ -33,6 +33,9 @@ type Brancher interface {
 	// Branch returns a cluster that stands at a moment, or at the end of its instant, and its run so far.
 	// There is only one call at a time, and no command runs meanwhile.
 	Branch(ctx context.Context, at replay.View, number int) (*replay.Timeline, Controller, error)
+	// Refused runs the commands up to a moment again, and returns those that the cluster refuses, as positions of
+	// their events.
+	Refused(ctx context.Context, at replay.View) ([]int, error)
 	// Progress returns how far Branch has come, from 0 to 1.
 	Progress() float64
 	// Drop stops a cluster that is no longer needed.

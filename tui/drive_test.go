@@ -78,6 +78,14 @@ func (b brancher) Branch(ctx context.Context, at replay.View, _ int) (*replay.Ti
 	return s.Timeline(), session{s}, nil
 }
 
+func (brancher) Refused(ctx context.Context, at replay.View) ([]int, error) {
+	j, err := engine.JournalOf(at)
+	if err != nil {
+		return nil, err
+	}
+	return j.Refused(ctx, engine.SessionOptions{})
+}
+
 // cockpit drives a model like Bubble Tea, but on one goroutine. It sends keys and waits for
 // the commands that the model starts.
 type cockpit struct {

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"context"
+	"math"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -98,7 +99,9 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if src.Controller != nil {
 		m.last = src.Controller.State()
 		m.opened = m.timeline().Events()
+		m.unseen.to = m.opened
 	} else {
+		m.unseen.to = math.MaxInt
 		m.scene.Mode = pane.Replay
 		m.moment = moment{end: src.Follow}
 		m.opening = !src.Follow

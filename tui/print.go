@@ -26,6 +26,8 @@ const (
 type printer struct {
 	view   replay.View
 	rules  []Rule
+	counts bool // the rules say how often they have matched, which only the present of a cluster knows
+	later  bool // the breakpoints are those of a later moment
 	breaks []breaks.Break
 	dead   *Death // nil if the cluster is running, or was at this moment
 }
@@ -39,9 +41,11 @@ type printedMsg struct {
 
 // print runs a print command for a moment, and then calls then with its output.
 func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea.Cmd) tea.Cmd {
-	p := printer{v, m.last.Rules, slices.Clone(m.scene.Breaks), nil}
-	if v.Events() == m.timeline().Events() {
-		p.dead = m.last.Dead
+	p := printer{view: v, breaks: slices.Clone(m.scene.Breaks)}
+	if m.controller != nil && v.Events() == m.timeline().Events() {
+		p.rules, p.counts, p.dead = m.last.Rules, true, m.last.Dead
+	} else if p.later = m.live(); c.What == grammar.PrintRules {
+		p.rules = m.rulesAt(v)
 	}
 	return guarded(func() tea.Msg {
 		text, err := p.print(c)
@@ -140,6 +144,10 @@ func (p printer) printRules(b *bytes.Buffer) {
 		fmt.Fprintln(b, "no rules")
 	}
 	for _, r := range p.rules {
+		if !p.counts {
+			fmt.Fprintf(b, "rule %d: %s\n", r.N, r.Text)
+			continue
+		}
 		state := fmt.Sprintf("matched %s", plural(int(r.Fired), "time"))
 		if r.Cleared {
 			state += ", cleared"
@@ -149,6 +157,9 @@ func (p printer) printRules(b *bytes.Buffer) {
 }
 
 func (p printer) printBreaks(b *bytes.Buffer) {
+	if p.later {
+		fmt.Fprintln(b, "In the present, whose breakpoints also apply in the past:")
+	}
 	if len(p.breaks) == 0 {
 		fmt.Fprintln(b, "no breakpoints")
 	}

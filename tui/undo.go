@@ -1,11 +1,14 @@
 package tui
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/engine/grammar"
 	"raftscope/replay"
 )
 
@@ -17,6 +20,8 @@ func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		all := m.actionsBefore(m.scene.View.Events(), n)
 		switch {
+		case slices.ContainsFunc(all, m.mayBeRefused) && m.canFork(m.scene.View) == nil:
+			return m.findRefusals(func() tea.Cmd { return m.undo(n, then) })
 		case len(all) == 0:
 			m.fail(errors.New("there is nothing to undo: no command has changed the cluster so far"))
 			return nil
@@ -31,6 +36,21 @@ func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
 		}
 		return m.forkUndone(m.branch, first.before, "undid "+what+". Press U to redo", then)
 	})
+}
+
+// findRefusals learns which commands up to the moment on the screen were refused. The events do not tell.
+func (m *Model) findRefusals(then func() tea.Cmd) tea.Cmd {
+	b, at, brancher := m.branch, m.scene.View, m.src.Brancher
+	return m.do(job{cmd: grammar.Undo{N: 1}, forks: true, task: func(ctx context.Context) finish {
+		refused, err := brancher.Refused(ctx, at)
+		return func() (func() tea.Cmd, error) {
+			if err == nil {
+				b.refusals, b.unseen.from = append(b.refusals, refused...), at.Events()
+				m.touch()
+			}
+			return then, err
+		}
+	}})
 }
 
 // redo repeats the next action that was undone, with everything that followed it.

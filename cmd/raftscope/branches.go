@@ -97,6 +97,18 @@ func (b *branches) Branch(ctx context.Context, at replay.View, number int) (*rep
 	return s.Timeline(), l, nil
 }
 
+// Refused implements tui.Brancher.
+func (b *branches) Refused(ctx context.Context, at replay.View) (refused []int, err error) {
+	j, err := b.origin.journal(at)
+	if err == nil {
+		refused, err = j.Refused(ctx, b.ahead.Options)
+	}
+	if err != nil {
+		return nil, plainError(fmt.Errorf("cannot go back: %w", b.origin.explain(err)))
+	}
+	return refused, nil
+}
+
 // Drop implements tui.Brancher. The branch's recording stays.
 func (b *branches) Drop(c tui.Controller) {
 	b.mu.Lock()
