@@ -47,7 +47,8 @@ func TestOutcome(t *testing.T) {
 			disk := h.Born("append", "n1", 1, "", "4..4", "1 entry")
 			h.Link(entry, disk, "stored by")
 			h.AttrText(disk, "fault", "crashes by rule 1, when it is done")
-			abandon(h, exec, apply, entry)
+			h.AttrText(h.start("n1", 1, 2), "reason", "it was to crash after this append")
+			abandon(h, exec, apply, entry, disk)
 		}, replay.Outcome{Fate: replay.FateUndecided}},
 		{"crashed while being written, and yet on disk", func(h *history) {
 			exec, apply, entry := h.write("n1", 1, 2, 4, "set x 1")

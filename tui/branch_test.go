@@ -105,7 +105,8 @@ func TestPrintInThePast(t *testing.T) {
 	c := written(t, 120, 36)
 	c.command("hold append n2 ; write leader set z 3 wait ; clear 1 ; hold append n3 ; write leader set z 4 wait")
 	c.keys("{", "{", "]").command("print rules")
-	c.shows("rule 1: hold append n2").hides("rule 2:", "matched")
+	c.shows("rule 1: hold append n2")
+	c.hides("rule 2:", "matched")
 	c.keys("esc").command("print breaks")
 	c.shows("In the present")
 

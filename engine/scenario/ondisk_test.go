@@ -61,7 +61,7 @@ func TestSentencesAboutAfter(t *testing.T) {
 		{threeEntries + "fail current-term n1 after ; elect n1", "it has written its new term 3 to its disk, but gets an error", "n1 wrote term 3 to disk, but got an error"},
 		{threeEntries + "fail last-vote-cand n1 after ; elect n1", "n1 has written the candidate it votes for (itself) to its disk, but", "n1 wrote its vote for itself to disk, but"},
 		{threeEntries + "fail last-vote-cand n1 after ; transfer n2", "n1 has written its vote for n2 to its disk, but", "n1 wrote its vote for n2 to disk, but"},
-		{threeEntries + "fail append n3 after count=1 ; write n3 set x 2", "n3 has written entry 4 to its disk, but", "n3 wrote entry 4 to disk, but"},
+		{threeEntries + "fail append n3 after count=1 ; write n3 set x 2", "its own disk reports an error", "n3 wrote entry 4 to disk, but"},
 		{threeEntries + "fail append n1 after count=1 ; write n3 set x 2", "raft does not know that entry 4 is on the disk", "n1 wrote entry 4 to disk, but"},
 		{threeEntries + "fail snapshot n1 after ; snapshot n1", "n1 has written its snapshot", "n1 saved a snapshot of entries 1–3, but"},
 		{threeEntries + "fail compact n1 after ; snapshot n1", "n1 has dropped entries 1–3 from the front of its log, but", "n1 removed its entries 1–3, but"},
@@ -92,9 +92,6 @@ func TestSentencesAboutAfter(t *testing.T) {
 				if strings.Contains(line, denial) {
 					t.Errorf("%s\n%s", c.lines, line)
 				}
-			}
-			if strings.Contains(line, "an error") || strings.Contains(line, "input/output") {
-				t.Log(strings.TrimSpace(line))
 			}
 		}
 	}

@@ -19,7 +19,7 @@ var keywords = sync.OnceValue(func() []keyword {
 	return []keyword{
 		{"leader", "a majority knows the leader; or NODE is the leader", (*parser).leader},
 		{"answered", "all requests have an answer", just(Answered{})},
-		{"idle", "no request, entry or disk write is in flight; logs may differ", just(Idle{})},
+		{"idle", "all answered, nothing in flight; the logs can still differ", just(Idle{})},
 		{"logs", "equal: all running nodes have the same log", equal(LogsEqual{})},
 		{"states", "equal: all running nodes have the same data", equal(StatesEqual{})},
 		{"commit", "NODE OP N: compares a node's commit index", compare(Commit)},

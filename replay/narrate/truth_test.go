@@ -228,6 +228,7 @@ var truths = []instant{
 		s.num(id, "index", 6)
 		s.text(id, "fault", "crashes by rule 1, when it is done")
 		s.wait()
+		s.text(2, "reason", "it was to crash after this snapshot")
 		s.move(2, "CRASHED")
 		s.event(id, sm.Event{Type: sm.Abandoned})
 	}},
@@ -235,6 +236,7 @@ var truths = []instant{
 		id := s.born("n2", "truncate", "start", "5..6", "2 entries")
 		s.wait()
 		s.text(id, "fault", "crashed, when it is done")
+		s.text(2, "reason", "it was to crash after this truncate")
 		s.move(2, "CRASHED")
 		s.event(id, sm.Event{Type: sm.Abandoned})
 	}},
