@@ -1,0 +1,25 @@
+#!/usr/bin/env bash
+# Measures every budget in docs/figures.md, in one run of about ten minutes. Keep the machine quiet meanwhile.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+tmp=$(mktemp -d)
+trap 'rm -rf "$tmp"' EXIT
+
+# measure PACKAGE BENCHMARKS [FLAG...]
+measure() { go test "$1" -timeout 20m -run '^$' -bench "$2" -benchmem "${@:3}" | grep '^Benchmark'; }
+
+go version
+(cd bench && measure . '^Benchmark(Move|OTelSpan|OTelSpanSimple)$' -count 3)
+measure ./sm '^BenchmarkMove(On|Off)$' -count 3
+measure ./recorder '^Benchmark(Encode|FileTake)$' -count 3
+measure ./replay/frames '^BenchmarkFile$' -count 3
+measure ./replay '^Benchmark(Timeline|Cursor)$' -count 3
+measure ./draw '^BenchmarkPictures$' -benchtime 10x
+measure ./tui '^BenchmarkView200x60$' -benchtime 300x
+measure ./engine/cluster '^BenchmarkWorld$' -benchtime 61x
+measure ./engine '^BenchmarkStepBack$' -benchtime 21x -events 100000
+
+go build -o "$tmp/raftscope" ./cmd/raftscope
+"$tmp/raftscope" run --record "$tmp/stress.rsc" stress > /dev/null
+"$tmp/raftscope" info "$tmp/stress.rsc"
+"$tmp/raftscope" run --verify 1000 --pause 1ms stress | tail -n 1
