@@ -70,7 +70,7 @@ func TestQuietBecauseOfAFault(t *testing.T) {
 
 func TestWordsOfOtherTools(t *testing.T) {
 	c := settled(t)
-	for typed, ours := range map[string]string{"partition n1": "cut", "q": "quit", "set y 2": "write"} {
+	for typed, ours := range map[string]string{"partition n1": "cut", "exit": "quit", "set y 2": "write"} {
 		c.keys(":", typed, "enter").shows(`Did you mean "` + ours + `"?`)
 		c.keys("esc")
 	}

@@ -35,7 +35,7 @@ func TestBackMark(t *testing.T) {
 		task + "#< step\n#< expect idle":           "f:3:1: a solution with the mark #< must begin with undo",
 		task + "#< undo\n#< undo ; expect idle":    "f:4:1: only the first command of a solution can be undo. To go back further, write undo 2",
 		task + "#<":                                "f:3:1: this #< has no command after it",
-		task + "#< undo ; crash n4":                `f:3:17: got "n4", expected a disk operation like append, or a node: one of n1, n2, n3`,
+		task + "#< undo ; crash n4":                `f:3:17: got "n4", expected a node: one of n1, n2, n3; or a disk operation like append`,
 	} {
 		wantError(t, text, want)
 	}

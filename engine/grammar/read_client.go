@@ -36,10 +36,12 @@ func writes() []words.Choice {
 // write reads NODE OP KEY [ARGUMENT ...] and then xN, retry and wait, in any order.
 func (r *Reader) write() Command {
 	w := Write{Pos: r.At, Node: r.target()}
-	if r.Peek().Is(Get) {
+	if r.Err == nil && r.Peek().Is(Get) {
 		r.Fail(r.Peek(), "set, del, incr, cas or append. To read, type: read "+w.Node+" get KEY")
+		return w
 	}
 	w.Op = Op(r.Choose("", writes()))
+	r.example("write leader set x 1")
 	w.Key = r.key()
 	switch w.Op {
 	case Set:
@@ -68,6 +70,7 @@ func (r *Reader) write() Command {
 func (r *Reader) read() Command {
 	c := Read{Pos: r.At, Node: r.target()}
 	c.Op = r.Choose("", []words.Choice{{Text: Get, Doc: "KEY: read a key"}})
+	r.example("read leader get x")
 	c.Key = r.key()
 	for {
 		switch {

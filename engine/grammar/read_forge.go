@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
 
@@ -102,7 +103,7 @@ func (r *Reader) vote(f *Forge, v words.Word) {
 	node, term, hasTerm := strings.Cut(v.Text, voteAt)
 	if nodes := r.script.scope.Nodes; !slices.Contains(nodes, node) {
 		w := words.Word{Text: node, Column: v.Column, Quoted: node == ""}
-		r.Offer(w, words.Choices("a node", nodes)...)
+		r.Offer(w, words.Choices(cond.NodeDoc, nodes)...)
 		r.Offer(w, words.Choice{Text: noneWord, Doc: "no vote"})
 		if slices.Contains(nodes, w.Typed()) {
 			r.OfferFree(w, words.AnyText)

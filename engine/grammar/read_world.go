@@ -50,12 +50,14 @@ func (r *Reader) sides() (left, right []string, oneWay bool) {
 // crash reads a node, or a disk operation and its options.
 func (r *Reader) crash() Command {
 	w, disk := r.Peek(), operations(CrashAt)
+	r.Offer(w, words.Choices(cond.NodeDoc, r.script.scope.Nodes)...) // they are meant most often
 	r.Offer(w, disk...)
 	if r.atMachine(words.Operation, string(CrashAt)) || !w.Quoted && slices.Contains(words.Texts(disk), w.Text) {
 		return fault(CrashAt)(r)
 	}
-	r.Also("a disk operation like append,")
-	return Crash{Pos: r.At, Node: r.Node()}
+	node := r.Node()
+	r.explain("; or a disk operation like append")
+	return Crash{Pos: r.At, Node: node}
 }
 
 // index reads the index of an entry.

@@ -32,6 +32,21 @@ func (r *Reader) Fail(w words.Word, expected string) {
 	}
 }
 
+// explain adds a text to what the error expects, if there is an error.
+func (r *Reader) explain(text string) {
+	if e, ok := r.Err.(*Error); ok {
+		e.Expected += text
+	}
+}
+
+// example adds a whole command to an error about a wrong word. If a word is only missing, the user
+// is on the right way.
+func (r *Reader) example(command string) {
+	if !r.Done() {
+		r.explain(". For example: " + command)
+	}
+}
+
 // Also adds something to what an error at this position expects.
 func (r *Reader) Also(what string) {
 	if at := r.Peek().Column; r.column != at {

@@ -139,7 +139,7 @@ func (s Scope) checkNodeName(c *words.Cursor, w words.Word) error {
 	case w.Text == "":
 		return c.Fail(w, "the name of a node, like n1")
 	case c.Completes(w):
-		c.OfferClashing(w, words.Choices("a node", s.Nodes)...)
+		c.OfferClashing(w, words.Choices(NodeDoc, s.Nodes)...)
 	case s.Nodes == nil || s.hasNode(w):
 		return nil
 	}

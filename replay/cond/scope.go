@@ -79,8 +79,11 @@ func (s Scope) checkNode(c *words.Cursor, w words.Word, or string) error {
 	return c.Fail(w, or+"a node: "+words.OneOf(s.Nodes))
 }
 
+// NodeDoc explains the name of a node in completions.
+const NodeDoc = "a node"
+
 func (s Scope) offerNodes(c *words.Cursor, w words.Word) {
-	c.Offer(w, words.Choices("a node", s.Nodes)...)
+	c.Offer(w, words.Choices(NodeDoc, s.Nodes)...)
 	if s.Nodes == nil {
 		c.OfferFree(w, words.AnyText)
 	}

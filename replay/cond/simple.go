@@ -21,6 +21,13 @@ func (p *parser) leader() (Cond, error) {
 	if p.mayEnd() {
 		return Leader{}, nil
 	}
+	if w, other := p.Peek(), p.PeekSecond(); w.Is("!=") || w.Is("=") {
+		node := "NODE"
+		if p.scope.hasNode(other) {
+			node = other.Text
+		}
+		return nil, p.Fail(w, "a node, like: leader "+node+". For any other leader, type: leader and not leader "+node)
+	}
 	node, err := p.scope.ReadNode(p.Cursor, `"and", "or", nothing more, or `)
 	return Leader{Node: node}, err
 }

@@ -88,7 +88,16 @@ func save(r *grammar.Reader) Command {
 	}
 	r.OfferFree(file, words.AnyText)
 	r.Take()
-	return Save{Pos: r.At, File: file.Text, All: r.Word(allWord, "each branch, with its number in the name"), Force: r.Word(forceWord, "replace an existing file")}
+	s := Save{Pos: r.At, File: file.Text, All: r.Word(allWord, "each branch, with its number in the name"), Force: r.Word(forceWord, "replace an existing file")}
+	if w := r.Peek(); !r.Done() && !r.Completes(w) && !s.All && !s.Force && !file.Quoted {
+		r.Fail(w, "all, force or nothing more. "+inQuotes(file, w))
+	}
+	return s
+}
+
+// inQuotes says how to type a file name that has a space between two words.
+func inQuotes(first, second words.Word) string {
+	return "Put a name with spaces in quotes: " + words.Quote(first.Text+" "+second.Text)
 }
 
 func drawing(r *grammar.Reader) Command {
@@ -106,6 +115,8 @@ func drawing(r *grammar.Reader) Command {
 	}
 	switch {
 	case rest() || r.Done():
+	case !isPicture(file.Text) && isPicture(r.PeekSecond().Text):
+		r.Fail(file, "a file that ends in .svg or .png. "+inQuotes(file, r.PeekSecond()))
 	case !isPicture(file.Text):
 		r.Err = r.Unknown(file, strings.Join(draw.Views(), ", ")+" or a file that ends in .svg or .png", draw.Views())
 	default:

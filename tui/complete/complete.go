@@ -2,6 +2,7 @@ package complete
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -41,6 +42,20 @@ type Result struct {
 
 	// Err is an error before the cursor. It is nil if the line can still become valid.
 	Err *words.Error
+}
+
+// example is a made-up machine in the parser's texts.
+var example = regexp.MustCompile(`like [a-z-]+#\d+`)
+
+// WithExample replaces the made-up machine in a hint or an error with the first one that is offered.
+// People type examples as they see them.
+func (r Result) WithExample(text string) string {
+	for _, c := range r.Candidates {
+		if like := "like " + c.Text; example.MatchString(like) {
+			return example.ReplaceAllLiteralString(text, like)
+		}
+	}
+	return text
 }
 
 // Candidate is a completion. If it ends in =, : or >, a value must follow.

@@ -1,6 +1,7 @@
 package complete
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -33,6 +34,9 @@ func (p *place) all(offers []words.Offer) (out []words.Offer) {
 		}
 		switch o.Name {
 		case 0:
+			if o.Doc == cond.NodeDoc && p.s.View.Timeline() != nil { // the hint says that already
+				o.Doc = cmp.Or(strings.ToLower(p.s.View.Node(o.Text).Role), "not started")
+			}
 			if p.verb != "" || !slices.Contains(p.s.Without, o.Text) {
 				out = append(out, o)
 			}

@@ -13,18 +13,29 @@ const (
 	indent    = 2 // of everything in a band, so that it is below the title. The cursor is to the left
 )
 
+// HeightTall is the height of a screen from which blank rows separate its regions.
+const HeightTall = 30
+
+// bandMax returns the largest number of rows of a band, on a screen of height sh.
+func bandMax(sh int) int {
+	if sh >= HeightTall {
+		sh-- // a blank row above the keys
+	}
+	return sh - bandAbove - 2
+}
+
 // band draws an empty band above the row of keys: a hairline with the title, and h rows, or
 // fewer if the screen is too small. about follows the title. It returns the rows, and their
 // position on the screen.
 func band(c grid.Canvas, title, about string, h int) (grid.Canvas, grid.Rect) {
 	sw, sh := c.Size()
 	room := sw - 6
-	if h > sh-bandAbove-2 {
+	if h > bandMax(sh) {
 		room -= hiddenWidth
 	}
-	h = max(0, min(h, sh-bandAbove-2))
-	r := grid.Rect{X: 1, Y: sh - 1 - h, W: max(0, sw-2), H: h}
-	c.Sub(grid.Rect{Y: r.Y - 1, W: sw, H: h + 1}).Clear()
+	h = max(0, min(h, bandMax(sh)))
+	r := grid.Rect{X: 1, Y: bandAbove + 1 + bandMax(sh) - h, W: max(0, sw-2), H: h}
+	c.Sub(grid.Rect{Y: r.Y - 1, W: sw, H: sh - r.Y}).Clear()
 	c.Fill(0, r.Y-1, sw, theme.Line, theme.Shaft)
 	c.Rune(indent, r.Y-1, theme.Line, ' ')
 	x := c.Cut(indent+1, r.Y-1, room, theme.Strong, title)

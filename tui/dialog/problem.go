@@ -13,6 +13,7 @@ import (
 type problem struct {
 	text     string
 	from, to int
+	meant    string // the word that text suggests; may be empty
 }
 
 // newProblem finds the word at the column of an error (see words.Error).
@@ -22,7 +23,7 @@ func newProblem(line string, err error) *problem {
 		return &problem{text: err.Error()}
 	}
 	from := max(0, min(e.Column-1, utf8.RuneCountInString(line)))
-	b := &problem{e.Message(), from, from}
+	b := &problem{e.Message(), from, from, e.Suggestion()}
 	for _, s := range command.Split(line) {
 		for _, word := range s.Words {
 			if from < word.From || from >= word.To {

@@ -69,7 +69,7 @@ const (
 // takes a candidate, elsewhere it moves the cursor.
 var promptKeys = keys.Map{Name: "prompt", Bindings: slices.Concat([]keys.Binding{
 	{Verb: promptAccept, Keys: []string{"enter", "ctrl+j"}, Short: "run", Help: "run the line. If it has an error, you can fix it"},
-	{Verb: promptNext, Keys: []string{"tab"}, Short: "complete", Help: "insert the next word of the list"},
+	{Verb: promptNext, Keys: []string{"tab"}, Short: "complete", Help: "insert the next word of the list, or the word that an error suggests"},
 	{Verb: promptPrevious, Keys: []string{"shift+tab"}, Help: "insert the previous word of the list"},
 	{Verb: promptUp, Keys: []string{"up"}, Short: "earlier lines", Help: "the previous line that starts like this one. After tab: the word above"},
 	{Verb: promptDown, Keys: []string{"down"}, Help: "back to newer lines, or the word below"},
@@ -99,7 +99,9 @@ func (p *Prompt) Key(key, text string) Result {
 	case promptClose:
 		return Result{Close: true}
 	case promptNext:
-		p.choose(1)
+		if !p.correct() {
+			p.choose(1)
+		}
 	case promptPrevious:
 		p.choose(-1)
 	case promptUp:
@@ -182,6 +184,29 @@ func (p *Prompt) complete() {
 	p.fresh = true
 }
 
+// problem returns the error that the prompt shows, or nil.
+func (p *Prompt) problem() *problem {
+	if p.failed == nil && p.taken == nil {
+		return p.wrong
+	}
+	return p.failed
+}
+
+// correct replaces a wrong word with the one that its error suggests. It returns false if there is none.
+func (p *Prompt) correct() bool {
+	p.complete()
+	wrong, atEnd := p.problem(), p.line.AtEnd()
+	if wrong == nil || wrong.meant == "" {
+		return false
+	}
+	p.line.Replace(wrong.from, wrong.to, wrong.meant)
+	if atEnd {
+		p.line.Set(p.line.Text())
+	}
+	p.changed()
+	return true
+}
+
 // choose inserts the next candidate, or the previous one. Before the first one, it restores
 // the typed text.
 func (p *Prompt) choose(by int) {
@@ -244,6 +269,9 @@ func (p *Prompt) accept() Result {
 	text := p.line.Text() + p.o.Rest
 	if place, ok := p.place(); ok {
 		text = command.GoTo{Place: place}.String()
+	}
+	if strings.TrimSpace(text) == "q" { // as in vim
+		text = command.Quit{}.String()
 	}
 	all, err := p.o.Parser.Line(text)
 	if err != nil {

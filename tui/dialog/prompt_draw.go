@@ -28,7 +28,7 @@ func (p *Prompt) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	line := p.line.Layout(width, lineRows)
 	n := p.note(line, width)
 	rows := len(line.Rows) + len(n.lines)
-	shown := max(0, min(len(p.found.Candidates), candidatesShown, sh-bandAbove-2-rows))
+	shown := max(0, min(len(p.found.Candidates), candidatesShown, bandMax(sh)-rows))
 	notice := ""
 	if p.o.Notice != nil {
 		notice = p.o.Notice(p.line.Text())
@@ -63,6 +63,9 @@ func (p *Prompt) Draw(c grid.Canvas) (x, y int, cursor bool) {
 			at += n.at
 		}
 		in.Cut(at, n.row+1+i, area.W-at, n.style, text)
+	}
+	if n.style == theme.Ink {
+		in.Rune(0, n.row+1, theme.Bad, theme.Failed)
 	}
 	return x, y, true
 }
@@ -119,9 +122,9 @@ func (p *Prompt) drawCandidates(c grid.Canvas) {
 
 // note is the text below a row of the line: an error below the wrong word, or a hint.
 type note struct {
-	style    grid.Style
-	row      int // the row of the line
-	at       int // column of the first line
+	style    grid.Style // Ink for an error
+	row      int        // the row of the line
+	at       int        // column of the first line
 	lines    []string
 	from, to int // the wrong word
 }
@@ -129,10 +132,7 @@ type note struct {
 // note returns the text below a line that is w columns wide.
 func (p *Prompt) note(line prompt.Layout, w int) note {
 	n := note{style: theme.Soft, row: len(line.Rows) - 1}
-	wrong := p.failed
-	if wrong == nil && p.taken == nil {
-		wrong = p.wrong
-	}
+	wrong := p.problem()
 	switch {
 	case p.says != "":
 		n.style = theme.Ink
@@ -140,7 +140,7 @@ func (p *Prompt) note(line prompt.Layout, w int) note {
 	case p.o.Rest != "":
 		n.lines = grid.Wrap("enter runs "+grid.Clean(p.line.Text()+p.o.Rest), w, noteRows)
 	case wrong == nil:
-		n.lines = grid.Wrap(grid.Clean(p.found.Hint), w, noteRows)
+		n.lines = grid.Wrap(grid.Clean(p.found.WithExample(p.found.Hint)), w, noteRows)
 		if usage := grid.Clean(p.found.Usage); usage != "" && p.found.Hint != p.found.Usage {
 			n.lines = append(n.lines, grid.Wrap(usage, w, noteRows)...)
 		}
@@ -149,7 +149,7 @@ func (p *Prompt) note(line prompt.Layout, w int) note {
 		if at, row, _, ok := line.Place(wrong.from); ok {
 			n.at, n.row = at, row
 		}
-		text := "^ " + grid.Clean(wrong.text)
+		text := "^ " + grid.Clean(p.found.WithExample(wrong.text))
 		if grid.Fits(text, w-n.at) {
 			n.lines = []string{text}
 			break

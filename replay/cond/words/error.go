@@ -49,10 +49,18 @@ func (e *Error) Message() string {
 	if e.Word == emptyWord {
 		got = emptyWord
 	}
-	if near := cmp.Or(e.meant, Nearest(e.Word, e.known)); near != "" && near != e.Word {
+	if near := e.Suggestion(); near != "" {
 		return fmt.Sprintf("unknown word %s. Did you mean %q?", got, near)
 	}
 	return "got " + got + ", expected " + e.Expected
+}
+
+// Suggestion returns the word that Message suggests instead of Word, or "".
+func (e *Error) Suggestion() string {
+	if near := cmp.Or(e.meant, Nearest(e.Word, e.known)); near != e.Word {
+		return near
+	}
+	return ""
 }
 
 // Unknown returns an error for an unknown name. It suggests the most similar known name. If there
