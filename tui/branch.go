@@ -20,6 +20,7 @@ type branch struct {
 	shared int     // events that it has in common with its parent
 	began  sm.Time
 	undone bool // it began with an undo
+	again  int  // the page that it starts again, from 1; 0: none
 
 	savedAt  int     // number of events in the last saved file
 	refusals []int   // the commands that the cluster refused, as positions of their events

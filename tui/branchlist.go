@@ -40,6 +40,8 @@ func (m *Model) beganWith(b *branch) string {
 		return "the recording " + m.src.Name
 	case b.parent == nil && len(all) > 0:
 		return b.run.Event(int(all[0])).Text
+	case b.again > 0: // its first commands are the same as those of its parent
+		return fmt.Sprintf("page %d again", b.again)
 	case len(own) > 0:
 		return own[0].cmd.String()
 	case b.undone:

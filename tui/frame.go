@@ -128,25 +128,41 @@ func (m *Model) drawAll(c grid.Canvas) {
 	m.drawPane(&m.frame.messages, m.panes.views[viewMessages], l.messages, false)
 	m.drawPage(c)
 	m.drawMessage(c)
-	m.drawKeys(c.Sub(l.keys))
 	if len(m.dialogs) > 0 {
-		if _, searching := m.top().(*dialog.Search); !searching { // dim the subject
-			for y := l.headline.Y; y < l.subject.Y+max(l.subject.H, l.explain.H); y++ {
-				c.Repaint(0, y, m.size.W, theme.Pale)
-			}
-		}
-		if l.page.Empty() { // a dialog takes the place of the words, but not of a scenario's page
-			c.Sub(grid.Rect{Y: l.words.Y - 1, W: m.size.W, H: l.words.H + 1}).Clear()
+		m.drawDialogs(c)
+	}
+	m.drawKeys(c.Sub(l.keys)) // those of a dialog depend on what fits into it
+}
+
+// drawDialogs draws the dialogs over the rest of the screen.
+func (m *Model) drawDialogs(c grid.Canvas) {
+	l := &m.layout
+	if _, searching := m.top().(*dialog.Search); !searching { // dim the subject
+		for y := l.headline.Y; y < l.subject.Y+max(l.subject.H, l.explain.H); y++ {
+			c.Repaint(0, y, m.size.W, theme.Pale)
 		}
 	}
+	if l.page.Empty() { // a dialog takes the place of the words, but not of a scenario's page
+		c.Sub(grid.Rect{Y: l.words.Y - 1, W: m.size.W, H: l.words.H + 1}).Clear()
+	}
+	top := m.size.H // the first covered row
 	for _, d := range m.dialogs {
 		if x, y, ok := d.Draw(c); ok {
 			m.frame.cursor = tea.NewCursor(x, y)
 			m.frame.cursor.Blink = false // each blink would need a frame
 		}
+		top = min(top, dialog.BandTop(c))
 	}
 	if m.lesson() != nil {
-		m.liftPage(c)
+		top = min(top, m.liftPage(c))
+	}
+	if at := l.cluster; top > at.Y && top < at.Y+at.H { // a part of it would look like a smaller cluster
+		at.H = top - at.Y
+		c.Sub(at).Clear()
+		if at.H >= clusterMin {
+			m.panes.of(regionCluster, m.view).Draw(c.Sub(at), &m.scene, m.focus == regionCluster)
+			m.frame.regions[regionCluster].from = drawnFrom{} // clicks are about the pane's last drawing
+		}
 	}
 }
 

@@ -1,6 +1,9 @@
 package tui
 
-import "raftscope/tui/grid"
+import (
+	"raftscope/tui/dialog"
+	"raftscope/tui/grid"
+)
 
 // Sizes of the screen at which the layout changes. Below widthMin and heightMin, nothing is
 // drawn.
@@ -11,9 +14,12 @@ const (
 	widthBeside = 100 // the explanation is next to the view
 	widthHuge   = 190 // and the messages are next to both
 	heightSmall = 20
-	heightTall  = 30 // blank rows separate the regions
+	heightTall  = dialog.HeightTall
 	heightHuge  = 45
 )
+
+// clusterMin is the smallest height of the cluster: its header and a node.
+const clusterMin = 2
 
 // region is a part of the screen that the cursor can enter.
 type region int
@@ -72,7 +78,6 @@ func arrange(s shape) layout {
 	if s.h >= heightTall {
 		gap = 1
 	}
-	const clusterMin = 2
 	subjectMin := 4
 	others := 3 + 1 + gap + s.headline + gap + subjectMin // header, timeline and keys; the hairline above the words
 	cluster := s.view.hasCluster() && !s.zoom && !s.noRoles

@@ -25,15 +25,16 @@ func (m *Model) drawPage(c grid.Canvas) {
 }
 
 // liftPage draws the page of a lesson again, above the prompt or menu that hides it. Learners need
-// to read a task while they solve it. Without room, it leaves out the first rows.
-func (m *Model) liftPage(c grid.Canvas) {
+// to read a task while they solve it. Without room, it leaves out the first rows. It returns the first row
+// that it covers, or the height of the screen.
+func (m *Model) liftPage(c grid.Canvas) int {
 	top := m.layout.timeline.Y + 2
 	switch m.top().(type) {
 	case *dialog.Prompt:
 	case *dialog.Menu: // it acts on the selected node, so that must stay visible
 		top = m.layout.headline.Y
 	default:
-		return
+		return m.size.H
 	}
 	end, lines := dialog.BandTop(c), m.pageRows()
 	const rowsMin = 3
@@ -41,7 +42,9 @@ func (m *Model) liftPage(c grid.Canvas) {
 		c.Sub(grid.Rect{Y: end - rows - 1, W: m.size.W, H: rows + 1}).Clear()
 		c.Fill(0, end-rows-1, m.size.W, theme.Line, theme.Shaft)
 		m.drawPageRows(c, grid.Rect{Y: end - rows, W: m.size.W, H: rows}, lines[len(lines)-rows:])
+		return end - rows - 1
 	}
+	return m.size.H
 }
 
 func (m *Model) drawPageRows(c grid.Canvas, at grid.Rect, lines [][]span) {

@@ -48,7 +48,7 @@ func (m *Model) restart(number int, then func() tea.Cmd) tea.Cmd {
 	}
 	return m.whenIdle(func() tea.Cmd {
 		return m.fork(m.branch, m.run.At(from.events).Later(from.at), func() tea.Cmd {
-			m.view, m.dialogs = viewTree, nil
+			m.view, m.dialogs, m.branch.again = viewTree, nil, number+1
 			m.pick(0)
 			w := m.walks[0]
 			w.closeFrom(from.pages)

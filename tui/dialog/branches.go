@@ -163,7 +163,8 @@ func (b Branch) cells() []string {
 	return []string{strconv.Itoa(b.Number), began, grid.Clean(b.With), b.Writes, b.Until}
 }
 
-// fit returns the width of each column of a table. Without room, the widest columns give way.
+// fit returns the width of each column of the table. Without room, the commands give way first, because the
+// sentence below the list repeats them. Then the widest columns do.
 func fit(table [][]string, room int) []int {
 	widths, sum := make([]int, len(table[0])), 0
 	for i := range widths {
@@ -171,6 +172,10 @@ func fit(table [][]string, room int) []int {
 			widths[i] = min(room, max(widths[i], grid.Width(row[i])))
 		}
 		sum += widths[i] + cellGap
+	}
+	const with, withMin = 2, 12
+	for ; sum > room && widths[with] > withMin; sum-- {
+		widths[with]--
 	}
 	for ; sum > room && slices.Max(widths) > 0; sum-- {
 		widths[slices.Index(widths, slices.Max(widths))]--

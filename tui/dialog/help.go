@@ -47,7 +47,8 @@ var helpKeys = keys.Map{Name: "help", Bindings: []keys.Binding{
 	{Verb: "next page", Keys: []string{"tab", "l", "right"}, Short: "next page", Help: "the next page"},
 	{Verb: "previous page", Keys: []string{"shift+tab", "h", "left"}, Help: "the previous page"},
 	{Verb: "filter", Keys: []string{"/"}, Short: "filter", Help: "show only lines that contain a text"},
-	{Verb: pane.Down, Keys: []string{"j", "down"}, Short: "down", Help: "down"},
+	{Verb: "scroll", Keys: []string{"up/down"}, Short: "scroll", Help: "scroll"},
+	{Verb: pane.Down, Keys: []string{"j", "down"}, Help: "down"},
 	{Verb: pane.Up, Keys: []string{"k", "up"}, Help: "up"},
 	{Verb: pane.PageDown, Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down"},
 	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
@@ -274,8 +275,10 @@ func (d *Help) lay(w, h int) {
 	}
 	for n := 1; n <= most; n++ {
 		var rows []helpRow
+		width := columnWidth(w, n)
+		at := p.textColumn(width)
 		for _, b := range kept {
-			rows = b.lay(rows, columnWidth(w, n))
+			rows = b.lay(rows, width, at)
 		}
 		d.laid.columns, d.laid.lines = columns(rows, n), 0
 		for _, c := range d.laid.columns {

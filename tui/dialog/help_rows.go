@@ -74,8 +74,21 @@ const linesMax = 20
 // wordsWidest is the largest width of the words next to explanations.
 const wordsWidest = 26
 
-// lay appends the lines of the block, w columns wide.
-func (b *helpBlock) lay(rows []helpRow, w int) []helpRow {
+// textColumn returns where the explanations begin if the page is w columns wide. It is the same in all blocks.
+func (p *helpPage) textColumn(w int) int {
+	at := 0
+	for _, b := range p.blocks {
+		for _, e := range b.entries {
+			if !b.stacked {
+				at = max(at, grid.Width(e.word))
+			}
+		}
+	}
+	return min(at, wordsWidest, w/2) + 2
+}
+
+// lay appends the lines of the block, w columns wide. The explanations begin in column at.
+func (b *helpBlock) lay(rows []helpRow, w, at int) []helpRow {
 	if len(rows) > 0 {
 		rows = append(rows, helpRow{})
 	}
@@ -87,11 +100,6 @@ func (b *helpBlock) lay(rows []helpRow, w int) []helpRow {
 			rows = append(rows, helpRow{text: line, plain: theme.Soft})
 		}
 	}
-	at := 0
-	for _, e := range b.entries {
-		at = max(at, grid.Width(e.word))
-	}
-	at = min(at, wordsWidest, w/2) + 2
 	for _, e := range b.entries {
 		rows = e.lay(rows, w, at, b.stacked)
 	}
@@ -148,7 +156,7 @@ func columns(rows []helpRow, n int) [][]helpRow {
 func (p *helpPage) text() string {
 	var rows []helpRow
 	for _, b := range p.blocks {
-		rows = b.lay(rows, helpWidest)
+		rows = b.lay(rows, helpWidest, p.textColumn(helpWidest))
 	}
 	var out strings.Builder
 	for i := range rows {

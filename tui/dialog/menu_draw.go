@@ -43,11 +43,11 @@ func (c *Column) width() int {
 // layMenu lays out a page. Columns that do not fit next to each other continue below.
 func layMenu(p *Page, w int) menuLaid {
 	l := menuLaid{w: w}
-	all := 0
-	for i := range p.Columns {
-		all += p.Columns[i].width()
+	all, n := 0, 0 // the columns that fit next to each other share the rest
+	for ; n < len(p.Columns) && all+p.Columns[n].width() <= w; n++ {
+		all += p.Columns[n].width()
 	}
-	gap := max(0, min(columnsBy, (w-all)/max(1, len(p.Columns)-1)))
+	gap := min(columnsBy, (w-all)/max(1, n-1))
 	x, y, high, block, item := 0, 0, 0, 0, 0
 	for i := range p.Columns {
 		c := &p.Columns[i]

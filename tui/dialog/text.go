@@ -20,22 +20,27 @@ type Text struct {
 	width int // of the longest line
 	top   int
 	left  int
-	shown int // visible lines when it was last drawn
+	shown int  // visible lines when it was last drawn
+	cut   bool // some of the text did not fit then
 }
 
 // textKeys are the keys of Text.
 var textKeys = keys.Map{Name: "text", Bindings: []keys.Binding{
-	{Verb: pane.Down, Keys: []string{"j", "down"}, Short: "down", Help: "down"},
-	{Verb: pane.Up, Keys: []string{"k", "up"}, Short: "up", Help: "up"},
+	{Verb: pane.Down, Keys: []string{"j", "down"}, Help: "down"},
+	{Verb: pane.Up, Keys: []string{"k", "up"}, Help: "up"},
 	{Verb: pane.PageDown, Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down. At the end, space closes"},
 	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
-	{Verb: pane.Unfold, Keys: []string{"l", "right"}, Short: "right", Help: "to the right"},
+	{Verb: pane.Unfold, Keys: []string{"l", "right"}, Help: "to the right"},
 	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "to the left"},
 	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
 	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
 	{Verb: "copy", Keys: []string{"y"}, Short: "copy", Help: "copy the whole text"},
 	{Verb: "close", Keys: []string{"esc", "q", "enter", "ctrl+c"}, Short: "close", Help: "close"},
 }}
+
+// longTextKeys are the keys of a Text that does not fit.
+var longTextKeys = keys.Map{Name: textKeys.Name, Bindings: slices.Concat(
+	[]keys.Binding{{Verb: "scroll", Keys: []string{"arrows"}, Short: "scroll", Help: "scroll"}}, textKeys.Bindings)}
 
 // NewText returns a dialog that shows a text.
 func NewText(title, text string) *Text {
@@ -101,7 +106,12 @@ func (d *Text) Wheel(lines int) Result {
 }
 
 // Keys implements Dialog.
-func (d *Text) Keys() *keys.Map { return &textKeys }
+func (d *Text) Keys() *keys.Map {
+	if d.cut {
+		return &longTextKeys
+	}
+	return &textKeys
+}
 
 // Draw implements Dialog.
 func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
@@ -113,7 +123,7 @@ func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	}
 	in, area := band(c, d.title, d.about, len(d.lines))
 	w := area.W - indent
-	d.shown = area.H
+	d.shown, d.cut = area.H, len(d.lines) > area.H || d.width > w
 	d.top = max(0, min(d.top, len(d.lines)-area.H))
 	d.left = max(0, min(d.left, d.width-w))
 	for i := range min(area.H, len(d.lines)-d.top) {

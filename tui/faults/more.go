@@ -53,7 +53,7 @@ func (b *builder) more(name string) dialog.Page {
 	node := []dialog.Item{
 		edit("k", "scale its timeouts", grammar.Timeouts{Node: name, Factor: 2}, n+" waits twice as long before it starts an election."),
 		edit("y", "slow state machine", rule, n+" needs 20 ms longer to apply an entry."),
-		item("j", "store next write, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
+		item("j", "store next entries, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
 		able(edit("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is, terms),
 		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty),
 	}

@@ -121,9 +121,9 @@ func (b *builder) diskItems(name string, entry uint64) []dialog.Item {
 		return f
 	}
 	all := []dialog.Item{
-		item("h", "hold next write", write(grammar.Fault{Verb: grammar.Hold}), "The next entries that "+n+" writes to its disk wait until you release them, and so does raft."),
-		item("f", "fail next write", write(grammar.Fault{Verb: grammar.Fail, With: "EIO"}), n+" cannot store its next entries: its disk reports an error."),
-		item("a", "crash after next write", write(grammar.Fault{Verb: grammar.CrashAt, After: true}), n+" crashes when its next entries are on disk, before it can tell anybody."),
+		item("h", "hold next disk write", write(grammar.Fault{Verb: grammar.Hold}), "The next entries that "+n+" writes to its disk wait until you release them, and so does raft."),
+		item("f", "fail next disk write", write(grammar.Fault{Verb: grammar.Fail, With: "EIO"}), n+" cannot store its next entries: its disk reports an error."),
+		item("a", "crash after disk write", write(grammar.Fault{Verb: grammar.CrashAt, After: true}), n+" crashes when its next entries are on disk, before it can tell anybody."),
 		edit("w", "slow disk", grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.AnyDisk, Node: name}, By: slower, Chance: 1}, "Every disk operation of "+n+" takes 20 ms longer."),
 	}
 	if !is.Up { // the events do not say what is wrong with its disk

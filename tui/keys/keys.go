@@ -54,5 +54,5 @@ func (b Binding) Shown() string {
 	return strings.Join(out, " ")
 }
 
-// Plain returns the keys of a binding by name, for screens without arrows: "j down".
-func (b Binding) Plain() string { return strings.Join(b.Keys, " ") }
+// Plain returns the keys of a binding by name, for screens without arrows: "j, down".
+func (b Binding) Plain() string { return strings.Join(b.Keys, ", ") }
