@@ -42,11 +42,11 @@ func (p *Timeline) Draw(c grid.Canvas, s *pane.Scene) {
 	drawLine(line, cells)
 	drawMarks(line, cells)
 	line.Repaint(now+1, 0, p.scale.Width, theme.Line)
-	drawNames(line, cells, now, s.Alias)
 	if s.Fork.Timeline() != nil { // just before the first thing that happened in the branch
 		line.Rune(max(0, p.scale.Column(s.Fork)-1), 0, theme.Strong, theme.Fork)
 	}
 	line.Rune(now, 0, theme.Strong, theme.Now)
+	drawNames(line, cells, now, s.Alias)
 }
 
 // drawLine draws who led, as colors.
@@ -60,20 +60,25 @@ func drawLine(c grid.Canvas, cells []survey.Cell) {
 	}
 }
 
-// drawNames names each leader where its leadership begins, if there is room before that.
+// drawNames names each leader just before its leadership begins. Without room there, the name moves
+// right, as long as a part of that leadership follows it.
 func drawNames(c grid.Canvas, cells []survey.Cell, now int, alias *pane.Aliases) {
-	var before survey.Cell
-	free := 0 // the first column after the last name
-	for x, cell := range cells {
-		began := cell.Leader != before.Leader || cell.Term != before.Term
-		before = cell
-		if !began || cell.Leader == "" {
+	free := 0 // the first column after the last name and the line that follows it
+	for begin, end := 0, 0; begin < len(cells); begin = end {
+		cell := cells[begin]
+		for end < len(cells) && cells[end].Leader == cell.Leader && cells[end].Term == cell.Term {
+			end++
+		}
+		if cell.Leader == "" {
 			continue
 		}
 		name := grid.Clean(replay.Clip(alias.Of(cell.Leader), len(cells))) + " "
-		from := max(0, x-grid.Width(name))
-		to := from + grid.Width(name)
-		if from < free || to > len(cells) || now >= from && now < to || marked(cells[from:to]) {
+		w := grid.Width(name)
+		from := max(free, begin-w)
+		for from+w < end && hasSign(c, from, from+w) {
+			from++
+		}
+		if from+w >= end {
 			continue
 		}
 		style := theme.Term(cell.Term) | grid.Strong
@@ -81,13 +86,14 @@ func drawNames(c grid.Canvas, cells []survey.Cell, now int, alias *pane.Aliases)
 			style = theme.Soft
 		}
 		c.Text(from, 0, style, name)
-		free = to
+		free = from + w + 1
 	}
 }
 
-func marked(cells []survey.Cell) bool {
-	for _, cell := range cells {
-		if cell.Mark != 0 {
+// hasSign reports whether the columns from..to-1 have anything but the line.
+func hasSign(c grid.Canvas, from, to int) bool {
+	for x := from; x < to; x++ {
+		if r := c.At(x, 0); r != theme.Led && r != theme.Waiting {
 			return true
 		}
 	}
