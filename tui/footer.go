@@ -84,7 +84,7 @@ func (m *Model) likelyKeys() []keys.Binding {
 		return []keys.Binding{run, bothWays}
 	case m.pace.on:
 		run.Short = "stop"
-		all := []keys.Binding{run, bothWays}
+		all := append(m.withNextLesson(nil), run, bothWays)
 		if m.pace.live {
 			all = append(all, bindings(verbWrite, verbFaults)...)
 		}
@@ -129,6 +129,14 @@ func (m *Model) withBranches(all []keys.Binding) []keys.Binding {
 	return all
 }
 
+// withNextLesson adds the key for the next lesson, at the end of one.
+func (m *Model) withNextLesson(all []keys.Binding) []keys.Binding {
+	if m.offersNext() {
+		return append(all, keys.Binding{Verb: verbNextLesson, Keys: []string{"enter"}, Short: "next lesson"})
+	}
+	return all
+}
+
 // lessonKeys returns the keys for the last row in a lesson.
 func (m *Model) lessonKeys() (all []keys.Binding) {
 	as := func(v keys.Verb, does string) keys.Binding {
@@ -155,15 +163,12 @@ func (m *Model) lessonKeys() (all []keys.Binding) {
 			binding(verbStep), as(verbLater, "skip"), binding(verbFocus), binding(verbWords))
 	case w.stepwise:
 		all = append(all, as(verbRun, "next command"))
-	case m.offersNext():
-		all = append(all, keys.Binding{Verb: verbNextLesson, Keys: []string{"enter"}, Short: "next lesson"})
-		fallthrough
 	case w.over() && m.waiting() != nil:
 		quit := binding(verbQuit)
 		if len(m.unsavedBranches()) > 0 {
 			quit.Short = "save or quit"
 		}
-		return append(append(all, quit), bindings(verbWrite, verbFaults, verbRun, verbStep, verbWords)...)
+		return append(append(m.withNextLesson(all), quit), bindings(verbWrite, verbFaults, verbRun, verbStep, verbWords)...)
 	default:
 		all = append(all, as(verbRun, "continue"))
 	}

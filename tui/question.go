@@ -186,5 +186,5 @@ func answerKeys(q *lesson.Question) []keys.Binding {
 	case lesson.Order:
 		return []keys.Binding{key(digits, "in order"), key("backspace", "undo")}
 	}
-	return []keys.Binding{key(digits, "answer")}
+	return []keys.Binding{key(digits+" or enter", "answer")}
 }

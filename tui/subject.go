@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"strings"
+
 	"raftscope/engine/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -43,6 +45,22 @@ func causes(cmd grammar.Command, v replay.View) *sm.Kind {
 		return catalog.Snapshot
 	}
 	return nil
+}
+
+// failedStart returns the first life of a node in which raft did not start, after a number of events. It is 0 if there is none.
+func failedStart(t *replay.Timeline, events int) sm.ID {
+	for i := t.NextNotable(events-1, 1); i >= 0; i = t.NextNotable(i, 1) {
+		if e := t.Event(i); e.Type != sm.Born {
+			if w := t.View().Machine(e.Machine); w.Known() && w.Kind().Model() == catalog.Node && isNoStart(w.Text(catalog.AttrReason)) {
+				return w.ID()
+			}
+		}
+	}
+	return 0
+}
+
+func isNoStart(reason string) bool {
+	return strings.HasPrefix(reason, catalog.NoStart) || strings.HasPrefix(reason, catalog.WouldPanic+catalog.StartFrom)
 }
 
 // follow keeps the subject of the scene up to date. It is what the user chose or caused, or else

@@ -186,7 +186,7 @@ func (m *Model) runToNotable() tea.Cmd {
 	m.work.seeking = true
 	var step func() tea.Cmd
 	step = func() tea.Cmd {
-		return m.do(job{cmd: grammar.Step{N: 1}, after: func(Report) tea.Cmd {
+		return m.do(job{cmd: grammar.Step{N: 1}, quiet: true, after: func(Report) tea.Cmd {
 			i := m.timeline().NextNotable(began-1, 1)
 			switch quiet := m.scene.Last.Now() - since; {
 			case i >= 0:

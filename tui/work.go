@@ -25,6 +25,7 @@ type job struct {
 	after  func(Report) tea.Cmd // called after success; may be nil
 	pace   bool                 // part of a run
 	events int                  // of the run when it began
+	quiet  bool                 // a step that only lets time pass has succeeded too
 	late   string               // message if the command waits too long; empty: its error
 
 	task  task           // runs in the background in place of cmd, which only names it
@@ -192,7 +193,9 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 		m.halt()
 		m.say("interrupted")
 	case r.TimedOut && isStep(j.cmd): // time has passed, but raft was only waiting
-		if !j.pace {
+		if j.quiet {
+			cmd = j.after(r)
+		} else if !j.pace {
 			m.say("nothing happened for a while, except heartbeats and timers")
 		}
 	case r.TimedOut && j.late != "":
@@ -291,8 +294,13 @@ func isCall(cmd grammar.Command) bool {
 	return false
 }
 
-// finished makes the request that a command has started the subject, or what it will cause.
+// finished makes the request that a command has started the subject, or what it will cause. A node
+// that could not start comes first.
 func (m *Model) finished(j job) {
+	if life := failedStart(m.timeline(), j.events); life != 0 && m.moment.end {
+		m.pick(life)
+		return
+	}
 	if kind := causes(j.cmd, m.scene.Last); kind != nil {
 		m.awaited = awaited{kind, j.events}
 		m.follow()
