@@ -2,7 +2,10 @@ package find
 
 import (
 	"cmp"
+	"regexp"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -12,14 +15,15 @@ import (
 
 // matches reports whether the filter selects the event at position i. On top of
 // replay.Filter.Event, it finds machines by the words of the screen: "disk write" finds the birth of
-// append#94. Plain words also find the sentences of the screen.
+// append#94. Plain words also find the sentences of the screen. Unlike there, a text only matches at the
+// beginning of a word.
 func matches(t *replay.Timeline, f replay.Filter, i int) bool {
 	return f.Cond == nil || holds(t, f.Cond, i) || sentence(t, f, i) != ""
 }
 
 // Why returns the words by which a filter finds the event at position i.
 func Why(t *replay.Timeline, f replay.Filter, i int) string {
-	if says, ok := f.Cond.(cond.Says); ok && !t.At(i+1).Holds(says) && isCalled(t, i, says.Text) {
+	if says, ok := f.Cond.(cond.Says); ok && !isDescribed(t, i, says) && isCalled(t, i, says.Text) {
 		m := t.Machine(t.Event(i).Machine)
 		l := narrate.LabelOf(t.At(t.EndOfInstant(i)), m)
 		return strings.TrimSpace(m.Node() + " " + l.What + " " + l.Detail)
@@ -36,7 +40,7 @@ func sentence(t *replay.Timeline, f replay.Filter, i int) string {
 	}
 	from, to := narrate.Bounds(t, i)
 	text := narrate.Instant(t, from, to)
-	if !strings.Contains(plain(text), plain(says.Text)) {
+	if !hasWords(text, says.Text) {
 		return ""
 	}
 	for k := from; k < to; k++ {
@@ -56,9 +60,45 @@ func holds(t *replay.Timeline, c cond.Cond, i int) bool {
 	case cond.Not:
 		return !holds(t, c.C, i)
 	case cond.Says:
-		return t.At(i+1).Holds(c) || isCalled(t, i, c.Text)
+		return isDescribed(t, i, c) || isCalled(t, i, c.Text)
 	}
 	return t.At(i + 1).Holds(c)
+}
+
+// isDescribed reports whether the description of an event has a text. A run command only counts if it
+// begins with the text: at "run until leader", there is no leader to see.
+func isDescribed(t *replay.Timeline, i int, says cond.Says) bool {
+	if !t.At(i + 1).Holds(says) {
+		return false
+	}
+	e, line := t.Event(i), t.Describe(i, false)
+	switch {
+	case e.Type == sm.Command && strings.HasPrefix(e.Text, "run ") && hasWords(e.Text, says.Text):
+		return strings.HasPrefix(plain(e.Text), plain(says.Text))
+	case e.Type == sm.Log && !strings.Contains(says.Text, "="):
+		line = emptyFields.ReplaceAllString(line, "")
+	}
+	return hasWords(line, says.Text)
+}
+
+// emptyFields end some lines of raft's log. "leader-address= leader-id=" is not about a leader.
+var emptyFields = regexp.MustCompile(`( [a-z-]+=)+$`)
+
+// hasWords reports whether a text has the typed one at the beginning of a word: x=1 is not in index=1. A
+// capital begins a word too, as in AppendEntries.
+func hasWords(text, typed string) bool {
+	inWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	typed = plain(typed)
+	rest, before := plain(text), ' '
+	for _, r := range text {
+		begins := !inWord(before) || !inWord(r) || unicode.IsUpper(r) && !unicode.IsUpper(before)
+		if begins && strings.HasPrefix(rest, typed) {
+			return true
+		}
+		_, size := utf8.DecodeRuneInString(rest)
+		rest, before = rest[size:], r
+	}
+	return false
 }
 
 // isCalled reports whether a machine's label contains the text from this event on.
@@ -67,7 +107,7 @@ func isCalled(t *replay.Timeline, i int, text string) bool {
 	m := t.Machine(e.Machine)
 	called := func(events int) bool {
 		l := narrate.LabelOf(t.At(events), m)
-		return strings.Contains(plain(l.What+" "+l.Detail), plain(text))
+		return hasWords(l.What+" "+l.Detail, text)
 	}
 	switch e.Type {
 	case sm.Born:
