@@ -217,7 +217,7 @@ func TestNoDeadDialogKey(t *testing.T) {
 	for name, c := range dialogCockpits(t) {
 		for _, b := range c.m.top().Keys().Bindings {
 			for _, k := range b.Keys {
-				if k == "letter" { // stands for the keys of the choices
+				if k == "letter" || b.Verb == "scroll" { // these stand for several keys
 					continue
 				}
 				if !slices.ContainsFunc(openings[name], func(press []string) bool {
