@@ -175,7 +175,7 @@ func (r *Reader) release() Command {
 		return Release{Pos: r.At, Machine: r.ref()}
 	}
 	if !r.Word(cond.AllNodes, "everything that is held but not frozen") {
-		r.Fail(r.Peek(), "all, or a held machine, like append#57")
+		r.Fail(r.Peek(), "all, or something that is held, like append#57")
 	}
 	return Release{Pos: r.At, All: true}
 }

@@ -77,3 +77,8 @@ const (
 	// In traces of dqlite.
 	AttrDqliteNewEntries = "new_entries_nr" // of append-follower: how many entries the node did not have
 )
+
+// IsTime reports whether an attribute is a duration or a time, so that people need a unit to read it.
+func IsTime(key string) bool {
+	return key == AttrReal || key == AttrSentBefore || key == AttrHeartbeatEvery || key == AttrDue
+}

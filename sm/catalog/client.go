@@ -16,12 +16,12 @@ const (
 // Exec is a client's write on the leader.
 var Exec = sm.MustBuild(sm.KindSpec{
 	Name: "exec",
-	Doc: "A client's write. The leader runs the command on its own data and asks raft to replicate the resulting write set. " +
+	Doc: "A client's write. The leader works out what the command changes (its write set), and asks raft to replicate that. " +
 		"The exec ends when the client gets its answer. Whether its entry is committed may be decided later.",
 	States: []sm.StateSpec{
 		ExecStart: {
 			Name: "start", Flags: sm.Initial, Next: []string{"queued", "await-fsm", "executed", "FAILED"},
-			Doc: "The command has reached the node. If it reads nothing (set, del), it runs immediately. How long that takes is simulated.",
+			Doc: "The node has the client's command. If the command reads nothing (set, del), the node runs it at once. How long that takes is simulated.",
 		},
 		ExecQueued: {
 			Name: "queued", Next: []string{"await-fsm", "executed", "FAILED"},
@@ -29,23 +29,23 @@ var Exec = sm.MustBuild(sm.KindSpec{
 		},
 		ExecAwaitFSM: {
 			Name: "await-fsm", Next: []string{"executed", "FAILED"},
-			Doc: "The log is ahead of the data, so the command waits until every earlier entry is applied (Raft.Barrier, answered by runFSM).",
+			Doc: "The command waits until the node has applied every earlier entry, so that it reads current data (Raft.Barrier, answered by runFSM).",
 		},
 		ExecExecuted: {
 			Name: "executed", Next: []string{"proposed"},
-			Doc: "The command has run and its write set is ready, but not yet in any log. How long the command ran is simulated.",
+			Doc: "The node has worked out what the command changes (its write set). That is not in any log yet. How long it took is simulated.",
 		},
 		ExecProposed: {
 			Name: "proposed", Next: []string{"DONE", "FAILED"},
-			Doc: "The write set was passed to Raft.ApplyLog, and the client waits for the future. The apply shows the progress.",
+			Doc: "The node has asked raft to replicate the change, and the client waits for the answer (Raft.ApplyLog and its future).",
 		},
 		ExecDone: {
 			Name: "DONE", Flags: sm.Final,
-			Doc: "The client got ok: the entry is committed and the leader has applied it (applySingle in runFSM answered the future).",
+			Doc: "The client got ok, because the entry is committed and the leader has applied it (applySingle in runFSM).",
 		},
 		ExecFailed: {
 			Name: "FAILED", Flags: sm.Final | sm.Failure,
-			Doc: "The client got an error, or its connection broke. After ErrNotLeader, nothing was stored. After other errors, the next leader may still commit the entry, if a node has it.",
+			Doc: "The client got an error, or its connection broke. If the node was not the leader (ErrNotLeader), nothing was stored. After other errors, the next leader may still commit the entry, if a node has it.",
 		},
 	},
 })
@@ -109,28 +109,28 @@ var Apply = sm.MustBuild(sm.KindSpec{
 	States: []sm.StateSpec{
 		ApplyQueued: {
 			Name: "queued", Flags: sm.Initial, Next: []string{"appending", "FAILED"},
-			Doc: "The request waits on applyCh until the leader's main goroutine takes it (leaderLoop). While that goroutine writes to the disk, requests pile up here. It then takes them as one batch.",
+			Doc: "The request waits until raft takes it (applyCh, leaderLoop). While the leader writes to its disk, requests pile up here. It then takes them as one batch.",
 		},
 		ApplyAppending: {
 			Name: "appending", Next: []string{"replicating", "FAILED"},
-			Doc: "dispatchLogs gave the entry its index and term and is writing it to the leader's own disk. hashicorp/raft stores before it sends.",
+			Doc: "The leader gave the entry its index and term, and is writing it to its own disk (dispatchLogs). hashicorp/raft stores before it sends.",
 		},
 		ApplyReplicating: {
 			Name: "replicating", Next: []string{"committed", "FAILED"},
-			Doc: "The leader has the entry on disk and counts itself (commitment.match). It is sending the entry to the other nodes (replicateTo, pipelineSend).",
+			Doc: "The leader has the entry on disk, and sends it to the other nodes (replicateTo, pipelineSend). Its own copy counts toward the majority (commitment.match).",
 		},
 		ApplyCommitted: {
 			Name: "committed", Next: []string{"DONE", "FAILED"},
 			UnreachedNext: map[string]string{"FAILED": "only if raft shuts down between commit and apply, and then a node's clients lose their connections first"},
-			Doc:           "A majority has the entry on disk, so it can no longer be lost. commitment.recalculate has raised the commit index, and processLogs passes the entry to the FSM.",
+			Doc:           "A majority has the entry on disk, so it can no longer be lost (commitment.recalculate). The leader passes it to its state machine (processLogs).",
 		},
 		ApplyDone: {
 			Name: "DONE", Flags: sm.Final,
-			Doc: "The leader's FSM has applied the entry and the future was answered without an error (applySingle in runFSM).",
+			Doc: "The leader has applied the entry, and raft reports success (applySingle in runFSM answers the future).",
 		},
 		ApplyFailed: {
 			Name: "FAILED", Flags: sm.Final | sm.Failure,
-			Doc: "The future was answered with an error. After ErrNotLeader or ErrEnqueueTimeout, the entry was never stored. After ErrLeadershipLost, an error of StoreLogs or a shutdown, it may still be committed.",
+			Doc: "Raft reports an error (as the answer of the future). After ErrNotLeader or ErrEnqueueTimeout, the entry was never stored. After ErrLeadershipLost, an error of StoreLogs or a shutdown, it may still be committed.",
 		},
 	},
 })

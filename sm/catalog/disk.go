@@ -14,12 +14,12 @@ const (
 // Append is one call of LogStore.StoreLogs.
 var Append = sm.MustBuild(sm.KindSpec{
 	Name: "append",
-	Doc: "One write of new entries to a node's disk: one call of LogStore.StoreLogs, which only raft's main goroutine makes (dispatchLogs on the leader, appendEntries elsewhere). " +
-		"Until the write is done, that goroutine does nothing else.",
+	Doc: "One write of new entries to a node's disk (LogStore.StoreLogs, called by dispatchLogs on the leader and by appendEntries elsewhere). " +
+		"Until the write is done, the node takes no other request that needs raft's main goroutine.",
 	States: []sm.StateSpec{
 		AppendStart: {
 			Name: "start", Flags: sm.Initial, Next: []string{"pending"},
-			Doc: "StoreLogs was called.",
+			Doc: "Raft has asked the disk to store the entries (StoreLogs).",
 		},
 		AppendPending: {
 			Name: "pending", Next: []string{"writing", "FAILED"},
@@ -31,11 +31,11 @@ var Append = sm.MustBuild(sm.KindSpec{
 		},
 		AppendDone: {
 			Name: "DONE", Flags: sm.Final,
-			Doc: "StoreLogs returned without an error: the entries survive a crash of this node.",
+			Doc: "The entries are on disk, and survive a crash of this node (StoreLogs returned without an error).",
 		},
 		AppendFailed: {
 			Name: "FAILED", Flags: sm.Final | sm.Failure,
-			Doc: "StoreLogs returned an error. A leader passes it on to the clients and steps down. A follower rejects the AppendEntries.",
+			Doc: "The disk reported an error (from StoreLogs). A leader passes it on to the clients and steps down. A follower rejects the request.",
 		},
 	},
 })
@@ -127,7 +127,7 @@ var Meta = sm.MustBuild(sm.KindSpec{
 	States: []sm.StateSpec{
 		MetaStart: {
 			Name: "start", Flags: sm.Initial, Next: []string{"writing", "FAILED"},
-			Doc: "SetUint64 or Set was called. The write waits in the disk's queue (simulated).",
+			Doc: "Raft has asked the disk to store the value (SetUint64 or Set). The write waits in the disk's queue (simulated).",
 		},
 		MetaWriting: {
 			Name: "writing", Next: []string{"DONE", "FAILED"},
@@ -139,7 +139,7 @@ var Meta = sm.MustBuild(sm.KindSpec{
 		},
 		MetaFailed: {
 			Name: "FAILED", Flags: sm.Final | sm.Failure,
-			Doc: "The store returned an error. If the write was a term, raft panics (setCurrentTerm). If it was a vote, raft logs the error and denies the vote.",
+			Doc: "The disk reported an error. If the value was a term, the node crashes (setCurrentTerm panics). If it was a vote, raft logs the error and denies the vote.",
 		},
 	},
 })

@@ -21,11 +21,11 @@ var AppendFollower = sm.MustBuild(sm.KindSpec{
 	States: []sm.StateSpec{
 		AppendFollowerReceived: {
 			Name: "received", Flags: sm.Initial, Next: []string{"processing", "FAILED"},
-			Doc: "The request has arrived and waits for raft's main goroutine. That handles one request at a time, and waits for the disk.",
+			Doc: "The request has arrived, and waits until the node is free. Raft handles one request at a time (on its main goroutine), and that includes waiting for the disk.",
 		},
 		AppendFollowerProcessing: {
 			Name: "processing", Next: []string{"truncating", "appending", "DONE", "REJECTED", "FAILED"},
-			Doc: "The main goroutine has taken the request (processRPC, then appendEntries): it compares terms and looks for the entry before the new ones.",
+			Doc: "The node checks the leader's term, and whether its own log has the entry before the new ones (appendEntries).",
 		},
 		AppendFollowerTruncating: {
 			Name: "truncating", Next: []string{"appending", "REJECTED", "FAILED"},
@@ -33,11 +33,11 @@ var AppendFollower = sm.MustBuild(sm.KindSpec{
 		},
 		AppendFollowerAppending: {
 			Name: "appending", Next: []string{"DONE", "REJECTED", "FAILED"},
-			Doc: "The new entries are being stored (StoreLogs), all with one write. The append shows the progress.",
+			Doc: "The node is storing the new entries, all with one write to its disk (StoreLogs).",
 		},
 		AppendFollowerDone: {
 			Name: "DONE", Flags: sm.Final,
-			Doc: "The node answered success: its log equals the leader's up to the last entry sent, and all of that is on its disk.",
+			Doc: "The node answered yes: its log equals the leader's up to the last entry sent, and all of that is on its disk.",
 		},
 		AppendFollowerRejected: {
 			Name: "REJECTED", Flags: sm.Final | sm.Failure,
@@ -66,15 +66,15 @@ var Vote = sm.MustBuild(sm.KindSpec{
 	States: []sm.StateSpec{
 		VoteReceived: {
 			Name: "received", Flags: sm.Initial, Next: []string{"processing", "FAILED"},
-			Doc: "The request has arrived and waits for raft's main goroutine, which handles one request at a time.",
+			Doc: "The request has arrived, and waits until the node is free. Raft handles one request at a time (on its main goroutine).",
 		},
 		VoteProcessing: {
 			Name: "processing", Next: []string{"DONE", "REJECTED", "FAILED"},
-			Doc: "The main goroutine compares terms and logs. A vote is written to disk before the answer (setCurrentTerm, persistVote). A pre-vote writes nothing.",
+			Doc: "The node compares the candidate's term and log with its own (requestVote, requestPreVote). It writes a vote to disk before it answers (setCurrentTerm, persistVote). A pre-vote writes nothing.",
 		},
 		VoteDone: {
 			Name: "DONE", Flags: sm.Final,
-			Doc: "The vote was granted. In this term, the node votes for nobody else. A granted pre-vote commits it to nothing.",
+			Doc: "The node said yes. After a real vote, it votes for nobody else in this term. A pre-vote promises nothing.",
 		},
 		VoteRejected: {
 			Name: "REJECTED", Flags: sm.Final | sm.Failure,

@@ -33,11 +33,11 @@ var Entry = sm.MustBuild(sm.KindSpec{
 		},
 		EntryCommitted: {
 			Name: "committed", Flags: sm.Final, Next: []string{"applying", "COMPACTED", "REPLACED"},
-			Doc: "This node's commit index has reached the entry, so it is safe forever. No-op and barrier entries stay in this state, because they never reach the state machine (prepareLog drops no-ops, runFSM skips barriers).",
+			Doc: "This node knows that the entry is committed, so it is safe forever (its commit index has reached the entry). No-op and barrier entries stay in this state, because they change no data (prepareLog drops no-ops, runFSM skips barriers).",
 		},
 		EntryApplying: {
 			Name: "applying", Next: []string{"APPLIED"},
-			Doc: "The FSM goroutine of this node is applying the entry (runFSM calls FSM.Apply, or StoreConfiguration for a configuration). How long it takes is simulated. It happens again if a late snapshot has reset the data.",
+			Doc: "This node is applying the entry to its state machine (runFSM calls FSM.Apply, or StoreConfiguration for a configuration). How long it takes is simulated. It happens again if a late snapshot has reset the data.",
 		},
 		EntryApplied: {
 			Name: "APPLIED", Flags: sm.Final, Next: []string{"applying", "COMPACTED", "REPLACED"},
@@ -45,7 +45,7 @@ var Entry = sm.MustBuild(sm.KindSpec{
 		},
 		EntryTruncated: {
 			Name: "TRUNCATED", Flags: sm.Final,
-			Doc: "A newer leader's log has another entry at this index. The entry was not committed as far as this node knew, so appendEntries deleted it from the disk (DeleteRange).",
+			Doc: "The node deleted the entry, because a newer leader's log has another one in its place (DeleteRange in appendEntries). It was not committed, as far as this node knew.",
 		},
 		EntryCompacted: {
 			Name: "COMPACTED", Flags: sm.Final,
@@ -62,7 +62,7 @@ var Entry = sm.MustBuild(sm.KindSpec{
 		},
 		EntryFailed: {
 			Name: "FAILED", Flags: sm.Final | sm.Failure,
-			Doc: "StoreLogs returned an error, so the entry is not on this node's disk. A leader then steps down (dispatchLogs), and a follower rejects the request.",
+			Doc: "The write to this node's disk failed, so the entry is not there (StoreLogs returned an error). A leader then steps down (dispatchLogs), and a follower rejects the request.",
 		},
 	},
 })

@@ -19,15 +19,15 @@ var Election = sm.MustBuild(sm.KindSpec{
 	States: []sm.StateSpec{
 		ElectionPreVote: {
 			Name: "prevote", Flags: sm.Initial, Next: []string{"voting", "LOST", "TIMEOUT"},
-			Doc: "The node heard from no leader for HeartbeatTimeout and asks the others whether they would vote for it (preElectSelf). Its term is unchanged.",
+			Doc: "The node has heard from no leader for too long (HeartbeatTimeout), and asks the others whether they would vote for it (preElectSelf). Its term is unchanged.",
 		},
 		ElectionVoting: {
 			Name: "voting", Flags: sm.Initial, Next: []string{"WON", "LOST", "TIMEOUT"},
-			Doc: "The node raises its term, writes the term and its own vote to disk, and asks for votes (electSelf). The election begins here if pre-vote is off, or if the leadership is transferred to the node.",
+			Doc: "The node raises its term, writes the term and its own vote to disk, and asks for votes (electSelf). The election begins here if pre-vote is off, or if the node was told to campaign (TimeoutNow).",
 		},
 		ElectionWon: {
 			Name: "WON", Flags: sm.Final,
-			Doc: "A majority voted for the node. It becomes leader and appends a no-op entry (runLeader), because entries of older terms only commit together with one of its own term.",
+			Doc: "A majority voted for the node, so it becomes leader (runLeader).",
 		},
 		ElectionLost: {
 			Name: "LOST", Flags: sm.Final | sm.Failure,
@@ -35,7 +35,7 @@ var Election = sm.MustBuild(sm.KindSpec{
 		},
 		ElectionTimeout: {
 			Name: "TIMEOUT", Flags: sm.Final | sm.Failure,
-			Doc: "The node got no majority within a random time between one and two ElectionTimeouts: \"Election timeout reached, restarting election\". The random time makes another tie unlikely.",
+			Doc: "The node got no majority in time, and tries again (runCandidate). It waited for a random time between one and two ElectionTimeouts, which makes another tie unlikely.",
 		},
 	},
 })

@@ -112,7 +112,7 @@ var InstallRPC = rpcKind("install-rpc",
 	"An InstallSnapshot request from the leader to one peer, with its answer. It carries the leader's newest snapshot, for a peer that needs entries that the leader's log no longer has.", "",
 	rpcDocs{
 		AppendRPCSent:      "The peer needs an entry that is compacted, so its replicator passed the snapshot to the transport (sendLatestSnapshot). The latency of the network is simulated.",
-		AppendRPCDelivered: "The request is at the peer: the peer's main goroutine is handling it, or is still busy. The install shows the progress.",
+		AppendRPCDelivered: "The request has reached the other node, which is handling it or is still busy (installSnapshot).",
 		AppendRPCAnswered:  "The peer has answered (rpc.Respond in installSnapshot), and the answer is in flight. Its latency is simulated.",
 		AppendRPCDone:      "The peer has installed the snapshot. The leader counts it toward the commit index, and continues with the next entry.",
 		AppendRPCRejected:  "The peer refused, because its term is newer. The leader steps down.",
