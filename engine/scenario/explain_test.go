@@ -123,7 +123,7 @@ func TestExplainedPlan(t *testing.T) {
 		t.Errorf("the plan is told %d times, or as a note:\n%s", n, out)
 	}
 	for _, want := range []string{"  > cut n3 | n1 n2\n", "  > drop prevote-rpc n2>all\n", "  > run until count truncate n1 DONE > 0 timeout=1m\n",
-		" ; heal ; run until count truncate n1 DONE > 0 timeout=1m\n", "; rule 1 drops it: n2 will notice only after its RPC timeout\n"} {
+		" ; heal ; run until count truncate n1 DONE > 0 timeout=1m\n", "; an injected fault (rule 1) drops it: n2 will notice only after its RPC timeout\n"} {
 		if strings.Count(out, want) < 1 {
 			t.Errorf("nothing says %q", want)
 		}

@@ -50,7 +50,7 @@ func Brief(v replay.View, i int) string {
 func briefNode(m replay.MachineView, e *sm.Event, state string) string {
 	switch {
 	case e.Type == sm.Born && m.Life() > 1:
-		return m.Node() + " starts again"
+		return startsAgain(m)
 	case e.Type == sm.Born:
 		return ""
 	case state == catalog.Leader:

@@ -106,7 +106,7 @@ func (c *coming) held(all []replay.Held) {
 		}
 		who := "you are"
 		if h.By != "" && h.By != "hand" {
-			who = replay.Clip(h.By, labelMax) + " is"
+			who = injected(h.By) + " is"
 		}
 		c.say(h.Machine, who, " holding ", c.operation(changeNow(m), m.StateName() == catalog.Answered))
 	}

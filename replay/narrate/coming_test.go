@@ -47,7 +47,7 @@ var comings = []struct {
 		s.num(s.born("n3", "append", "start", "4..6", ""), "held", 1)
 		s.text(s.last, "held-by", "rule 2")
 		s.due(s.born("n1", "meta", "start", "CurrentTerm", "term 3"), "writing")
-	}, []string{"2 Term 3 is on n1's disk.", "0 You are holding n2's write of entries 4–6.", "0 Rule 2 is holding n3's write of entries 4–6."}},
+	}, []string{"2 Term 3 is on n1's disk.", "0 You are holding n2's write of entries 4–6.", "0 An injected fault (rule 2) is holding n3's write of entries 4–6."}},
 	{"a frozen node", func(s *script) {
 		s.num(2, "frozen", 1)
 		s.num(s.born("n2", "append", "start", "4..6", ""), "held", 1)

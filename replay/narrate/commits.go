@@ -3,6 +3,7 @@ package narrate
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -29,7 +30,7 @@ func (s *scene) describeCommits() {
 	}
 }
 
-// applies says which entry the state machine begins to apply.
+// applies says which entry the state machine begins to apply. Raft may have handed it more, which follow one by one.
 func (s *scene) applies(node string) string {
 	for _, c := range s.changes {
 		if c.kind != catalog.Entry || c.node != node || !c.entered(catalog.Applying) || c.entered(catalog.Applied) {
@@ -37,7 +38,7 @@ func (s *scene) applies(node string) string {
 		}
 		c.described = true
 		if _, index, ok := c.m.Position(); ok {
-			return " and hands entry " + itoa(index) + " to its state machine"
+			return " and starts applying entry " + itoa(index)
 		}
 	}
 	return ""
@@ -78,16 +79,16 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 		if len(acks) > 0 {
 			also = ", and now " + list(acks) + plural(len(acks), " has ", " have ") + it + " too"
 		}
-		s.say(rankCommit, node, " has committed ", what, older, applies, ": a majority", s.share(node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node))
+		s.say(rankCommit, node, " has committed ", what, applies, ": a majority", s.share(node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
 	case len(acks) > 0:
-		s.say(rankCommit, possessive(acks), plural(len(acks), " answer completes", " answers complete"), " a majority", s.share(node, confirmed(s.after, node, last)),
-			" with ", what, byTerm, " on disk: ", node, " commits ", it, older, applies, s.othersUnaware(node))
+		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), plural(len(acks), " answer completes", " answers complete"), " a majority",
+			s.share(node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
 	case own != nil && n == 1:
 		own.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
-		s.say(rankCommit, node, " has ", what, " on its disk, and is a majority by itself: it commits ", it, older, applies)
+		s.say(rankCommit, node, " has ", what, " on its disk, and is a majority by itself: it commits ", it, applies, older)
 	default:
-		s.say(rankCommit, "a majority has ", what, " on disk: ", node, " commits ", it, older, applies)
+		s.say(rankCommit, "a majority has ", what, " on disk: ", node, " commits ", it, applies, older)
 	}
 }
 
@@ -127,12 +128,19 @@ func (s *scene) whyLate(node string) string {
 	return ""
 }
 
-// othersUnaware says that the followers do not know of the commit yet. The next message tells them.
-func (s *scene) othersUnaware(node string) string {
-	if s.isOnlyNode(node) || s.first(catalog.AppendRPC, node, catalog.Sent) != nil {
+// afterCommit is a sentence on what the leader applies, and on whether the followers know of the commit. Only the next
+// message tells them.
+func (s *scene) afterCommit(node, applies string) string {
+	applies = strings.TrimPrefix(applies, " and")
+	switch told := s.isOnlyNode(node) || s.first(catalog.AppendRPC, node, catalog.Sent) != nil; {
+	case told && applies == "":
 		return ""
+	case told:
+		return ". " + node + applies
+	case applies != "":
+		applies += ", but"
 	}
-	return ", but has not told the others yet"
+	return ". " + node + applies + " has not told the others yet"
 }
 
 // olderEntries names the entries of older terms. Raft commits them only together with one of the
@@ -148,7 +156,7 @@ func (s *scene) olderEntries(node string, indexes []uint64) string {
 	if len(old) == 0 || len(old) == len(indexes) {
 		return ""
 	}
-	return " (" + entryList(old) + plural(len(old), " is", " are") + " of an older term, and had to wait for an entry of term " + itoa(term) + ")"
+	return ". " + capital(entryList(old)) + plural(len(old), " is", " are") + " of an older term, and had to wait for an entry of term " + itoa(term)
 }
 
 // wasCommitted reports whether any node had committed an entry before this instant. Then the entry has not waited:

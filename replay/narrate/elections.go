@@ -106,7 +106,7 @@ func (s *scene) describeCandidate(c *change, old replay.NodeState) {
 	if e.entered(catalog.Voting) {
 		fault = s.markTermWrite(c.node)
 	}
-	s.say(rankRole, becomesCandidate(s.after, c.node), why, s.asked(c.node), ": ", s.firstStep(e, old.Term), fault)
+	s.say(rankRole, becomesCandidate(s.after, c.node), why, s.asked(c.node), ". ", s.firstStep(e, old.Term), fault)
 }
 
 // becomesCandidate includes the term that the node campaigns for.
@@ -133,11 +133,11 @@ func (s *scene) asked(node string) (because string) {
 func (s *scene) firstStep(e *change, term uint64) string {
 	switch {
 	case e.entered(catalog.PreVoting) && e.entered(catalog.Voting):
-		return "its own vote is a majority, so it writes that term to its disk immediately"
+		return "Its own vote is a majority, so it writes that term to its disk immediately"
 	case e.entered(catalog.Voting):
-		return "it writes that term to its disk, then asks the others for their votes"
+		return "It writes that term to its disk, then asks the others for their votes"
 	}
-	return "it asks the others whether they would vote for it, and stays in term " + itoa(term) + " until a majority would"
+	return "It asks the others whether they would vote for it, and stays in term " + itoa(term) + " until a majority would"
 }
 
 // markTermWrite marks the write of a candidate's new term. It returns the fault on that write.
@@ -173,8 +173,8 @@ func (s *scene) describeElections() {
 		c.described = true
 		s.mark(catalog.PreVoteRPC, c.node, catalog.Done)
 		b := s.ballot(c.m, catalog.PreVoteRPC)
-		s.say(rankRole, c.node, " would get ", b.share(), " votes, ", b.by(), ": it raises its term to ",
-			strings.TrimPrefix(c.m.Subject(), "term "), " and writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
+		s.say(rankRole, c.node, " would get ", b.share(), " votes, ", b.by(), ", so it raises its term to ",
+			strings.TrimPrefix(c.m.Subject(), "term "), ". It writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
 	})
 	s.find(catalog.Election, "", catalog.Lost, func(c *change) {
 		c.described = true

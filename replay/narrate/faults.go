@@ -13,8 +13,16 @@ import (
 // their text is a sentence already.
 func parseFault(text string) (f catalog.Fault, ok bool) {
 	f, ok = catalog.ParseFault(text)
-	f.By, f.How, f.Error = replay.Clip(f.By, labelMax), replay.Clip(f.How, reasonMax), replay.Clip(f.Error, reasonMax)
+	f.By, f.How, f.Error = injected(f.By), replay.Clip(f.How, reasonMax), replay.Clip(f.Error, reasonMax)
 	return f, ok && f.Verb != catalog.FaultLost
+}
+
+// injected says what a rule is, because whoever picks a fault from a menu never sees its number.
+func injected(by string) string {
+	if by = replay.Clip(by, labelMax); strings.HasPrefix(by, "rule ") {
+		return "an injected fault (" + by + ")"
+	}
+	return by
 }
 
 // fault is something that a user, a rule or a freeze did to an operation.

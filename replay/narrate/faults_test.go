@@ -33,7 +33,7 @@ const sends = "n1 sends entry 3 (after entry 2 of term 2) to n2"
 
 // sentFaults are faults on new messages.
 var sentFaults = []instant{
-	{"held by a rule", sends + "; rule 1 holds it", func(s *script) {
+	{"held by a rule", sends + "; an injected fault (rule 1) holds it", func(s *script) {
 		s.num(fault(s, 0, "held by rule 1"), "held", 1)
 	}},
 	{"from a frozen node", sends + "; n1 is frozen, so it does not leave", func(s *script) {
@@ -46,15 +46,15 @@ var sentFaults = []instant{
 		s.wait()
 		s.num(send(s, 0), "held", 1)
 	}},
-	{"held by a rule and a freeze", sends + "; rule 1 holds it; n2 is frozen, so it does not arrive", func(s *script) {
+	{"held by a rule and a freeze", sends + "; an injected fault (rule 1) holds it; n2 is frozen, so it does not arrive", func(s *script) {
 		s.num(2, "frozen", 1)
 		s.wait()
 		s.num(fault(s, 0, "held by rule 1"), "held", 1)
 	}},
-	{"dropped", sends + "; rule 12 drops it: n1 will notice only after its RPC timeout", func(s *script) {
+	{"dropped", sends + "; an injected fault (rule 12) drops it: n1 will notice only after its RPC timeout", func(s *script) {
 		fault(s, 0, "dropped by rule 12")
 	}},
-	{"dropped on a pipeline", sends + "; rule 2 drops it: n1 will notice only after its RPC timeout, and nothing that it sends later on this pipeline arrives either",
+	{"dropped on a pipeline", sends + "; an injected fault (rule 2) drops it: n1 will notice only after its RPC timeout, and nothing that it sends later on this pipeline arrives either",
 		func(s *script) { fault(s, 1, "dropped by rule 2") }},
 	{"behind one that was dropped", sends + ", on a pipeline that has lost the message before it: it will not arrive", func(s *script) {
 		fault(s, 1, "dropped by rule 2")
@@ -66,41 +66,41 @@ var sentFaults = []instant{
 		s.wait()
 		send(s, 1)
 	}},
-	{"delayed twice", sends + "; rule 3 delays it by 200ms; rule 4 delays it by 1.5s", func(s *script) {
+	{"delayed twice", sends + "; an injected fault (rule 3) delays it by 200ms; an injected fault (rule 4) delays it by 1.5s", func(s *script) {
 		s.text(fault(s, 0, "delayed by rule 3, 200ms"), "fault", "delayed by rule 4, 1.5s")
 	}},
-	{"delayed on a pipeline", sends + "; rule 3 delays it by 200ms, and later requests on the pipeline wait too", func(s *script) {
+	{"delayed on a pipeline", sends + "; an injected fault (rule 3) delays it by 200ms, and later requests on the pipeline wait too", func(s *script) {
 		fault(s, 1, "delayed by rule 3, 200ms")
 	}},
-	{"duplicated", sends + "; rule 3 duplicates it: the copy arrives on a separate connection", func(s *script) {
+	{"duplicated", sends + "; an injected fault (rule 3) duplicates it: the copy arrives on a separate connection", func(s *script) {
 		fault(s, 0, "duplicated by rule 3")
 	}},
-	{"reordered", sends + "; rule 3 holds it until a later one overtakes it", func(s *script) {
+	{"reordered", sends + "; an injected fault (rule 3) holds it until a later one overtakes it", func(s *script) {
 		s.num(fault(s, 0, "reordered by rule 3"), "held", 1)
 	}},
-	{"failing", sends + "; rule 3 breaks the connection that carries it: connection reset by peer", func(s *script) {
+	{"failing", sends + "; an injected fault (rule 3) breaks the connection that carries it: connection reset by peer", func(s *script) {
 		fault(s, 0, "fails by rule 3: connection reset by peer")
 	}},
 	{"of a later version", sends + "; bewitched by rule 9", func(s *script) { fault(s, 0, "bewitched by rule 9") }},
-	{"two requests, one held", "n1 sends entry 3 to n2; rule 1 holds it; n1 sends entry 3 to n3", func(s *script) {
+	{"two requests, one held", "n1 sends entry 3 to n2; an injected fault (rule 1) holds it; n1 sends entry 3 to n3", func(s *script) {
 		id := s.born("n1", "append-rpc", "sent", "n1>n2", "entries 3..3")
 		s.text(id, "fault", "held by rule 1")
 		s.num(id, "held", 1)
 		s.born("n1", "append-rpc", "sent", "n1>n3", "entries 3..3")
 		s.events[len(s.events)-1].Due = s.at + 2_000_000
 	}},
-	{"a vote", "n2 asks n1 for a vote in term 3; rule 1 holds it", func(s *script) {
+	{"a vote", "n2 asks n1 for a vote in term 3; an injected fault (rule 1) holds it", func(s *script) {
 		id := s.born("n2", "vote-rpc", "sent", "n2>n1", "term 3")
 		s.num(id, "term", 3)
 		s.text(id, "fault", "held by rule 1")
 		s.num(id, "held", 1)
 	}},
-	{"a heartbeat's answer", "n2 answers the heartbeat from n1; rule 1 drops the answer: n1 will notice only after its RPC timeout", func(s *script) {
+	{"a heartbeat's answer", "n2 answers the heartbeat from n1; an injected fault (rule 1) drops the answer: n1 will notice only after its RPC timeout", func(s *script) {
 		id := s.born("n1", "heartbeat", "sent", "n1>n2", "heartbeat")
 		s.move(id, "delivered", "answered")
 		s.text(id, "fault", "dropped by rule 1")
 	}},
-	{"an answer", "n2 has entry 7 already, and says so to n1; rule 2 delays the answer by 100ms", func(s *script) {
+	{"an answer", "n2 has entry 7 already, and says so to n1; an injected fault (rule 2) delays the answer by 100ms", func(s *script) {
 		rpc, f := call(s, "entries 7..7", 6, 2, 1)
 		s.wait()
 		s.move(f, "processing", "DONE")
@@ -121,7 +121,7 @@ func TestSentFaults(t *testing.T) { checkInstants(t, sentFaults) }
 
 // timeouts are messages that failed, mostly because of a fault.
 var timeouts = []instant{
-	{"held by a rule", "n1 gets no answer from n2 to entry 3 (rpc timeout): rule 1 still holds the message; it will try again", func(s *script) {
+	{"held by a rule", "n1 gets no answer from n2 to entry 3 (rpc timeout): an injected fault (rule 1) still holds the message; it will try again", func(s *script) {
 		id := fault(s, 0, "held by rule 1")
 		s.num(id, "held", 1)
 		s.wait()
@@ -140,7 +140,7 @@ var timeouts = []instant{
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"dropped", "n1 gets no answer from n2 to entry 3 (rpc timeout): rule 2 dropped the message; it will try again", func(s *script) {
+	{"dropped", "n1 gets no answer from n2 to entry 3 (rpc timeout): an injected fault (rule 2) dropped the message; it will try again", func(s *script) {
 		id := fault(s, 0, "dropped by rule 2")
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
@@ -163,7 +163,7 @@ var timeouts = []instant{
 		s.wait()
 		s.fail(id, "FAILED", "rpc timeout")
 	}},
-	{"an answer dropped, the request delayed", "n1 gets no answer from n2 to entry 3 (rpc timeout): n2 did answer, but rule 5 dropped the answer; it will try again", func(s *script) {
+	{"an answer dropped, the request delayed", "n1 gets no answer from n2 to entry 3 (rpc timeout): n2 did answer, but an injected fault (rule 5) dropped the answer; it will try again", func(s *script) {
 		id := fault(s, 0, "delayed by rule 4, 1ms")
 		s.wait()
 		s.move(id, "delivered", "answered")
@@ -207,18 +207,18 @@ func TestTimeouts(t *testing.T) { checkInstants(t, timeouts) }
 
 // diskFaults are faults on disks and state machines.
 var diskFaults = []instant{
-	{"a follower's append held", "n2's log matches n1's up to entry 6, so n2 will write entry 7 to disk; rule 1 holds that: nothing of it is on the disk, and raft's main goroutine waits for it",
+	{"a follower's append held", "n2's log matches n1's up to entry 6, so n2 will write entry 7 to disk; an injected fault (rule 1) holds that: nothing of it is on the disk, and raft's main goroutine waits for it",
 		func(s *script) {
 			id := stores(s)
 			s.text(id, "fault", "held by rule 1")
 			s.num(id, "held", 1)
 		}},
-	{"a follower's append slow", "n2's log matches n1's up to entry 6, so n2 starts writing entry 7 to disk; rule 1 delays that by 50ms", func(s *script) {
+	{"a follower's append slow", "n2's log matches n1's up to entry 6, so n2 starts writing entry 7 to disk; an injected fault (rule 1) delays that by 50ms", func(s *script) {
 		id := stores(s)
 		s.text(id, "fault", "delayed by rule 1, 50ms")
 		s.due(id, "writing")
 	}},
-	{"a leader's append", "n1 appends set x=1 to its log as entry 3 of term 2 and starts writing it to disk; rule 1 makes that fail: no space", func(s *script) {
+	{"a leader's append", "n1 appends set x=1 to its log as entry 3 of term 2 and starts writing it to disk; an injected fault (rule 1) makes that fail: no space", func(s *script) {
 		s.born("n1", "entry", "created", "2/3", "set x=1")
 		id := s.born("n1", "append", "start", "3..3", "1 entry")
 		s.move(id, "pending")
@@ -226,7 +226,7 @@ var diskFaults = []instant{
 		s.due(id, "writing")
 	}},
 	{"a term", "n2 hears from n1 as leader of term 3, newer than its 2: it will write that term to its disk before it answers; " +
-		"rule 1 holds that: nothing of it is on the disk, and raft's main goroutine waits for it",
+		"an injected fault (rule 1) holds that: nothing of it is on the disk, and raft's main goroutine waits for it",
 		func(s *script) {
 			_, f := call(s, "entries 7..7", 6, 2, 1)
 			s.num(f, "term", 3)
@@ -241,7 +241,7 @@ var diskFaults = []instant{
 		s.wait()
 		s.num(s.born("n3", "meta", "start", "CurrentTerm", "term 3"), "held", 1)
 	}},
-	{"an apply", "n2's state machine continues with entry 3 (set x=1); rule 1 holds it, so the state machine does not apply it or any later entry", func(s *script) {
+	{"an apply", "n2's state machine continues with entry 3 (set x=1); an injected fault (rule 1) holds it, so the state machine does not apply it or any later entry", func(s *script) {
 		id := s.born("n2", "entry", "created", "2/3", "set x=1")
 		s.move(id, "stored", "committed")
 		s.wait()

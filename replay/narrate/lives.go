@@ -9,9 +9,7 @@ import (
 
 func usedAlone(node string) string { return node + "'s disk is in use without raft" }
 
-func startsAgain(m replay.MachineView) string {
-	return m.Node() + " starts again, life " + itoa(uint64(m.Life()))
-}
+func startsAgain(m replay.MachineView) string { return m.Node() + " starts again" }
 
 // describeLives describes nodes that start, stop or crash.
 func (s *scene) describeLives() {
@@ -210,7 +208,7 @@ func (s *scene) firstTerm(node string) (and string) {
 	s.find(catalog.Meta, node, "", func(c *change) {
 		if c.born && c.m.Subject() == "CurrentTerm" && !s.cause(c.m, catalog.Persists).Known() {
 			c.described = true
-			and = " and writes its " + c.m.Label() + " there again, as raft does at every start"
+			and = ". It writes its " + c.m.Label() + " there again, as raft does at every start"
 		}
 	})
 	return and

@@ -60,7 +60,7 @@ func (s *scene) describeConfirmed(c *change) {
 	n, peers := s.voters(from), confirmed(s.after, from, last)
 	switch commit := s.after.Node(from).Commit; {
 	case commit >= last:
-		text += " too; " + from + " has committed " + pronoun(first, last) + " already, with the majority it had"
+		text += " too; " + from + " has committed " + pronoun(first, last) + " already"
 	case s.after.Node(from).Role == catalog.Leader && !slices.Contains(s.after.Voters(from), to):
 		text += ", which does not count: it has no vote"
 	case s.after.Node(from).Role == catalog.Leader:

@@ -29,9 +29,9 @@ func (s *scene) describeMeta(c *change) {
 		why := ""
 		if cause.Known() && cause.Kind().Model() == catalog.Vote {
 			from, _ := ends(cause)
-			why = " before it answers " + from
+			why = ". Its answer to " + from + " must wait"
 		}
-		s.say(rankDiskDone, text, " and", s.writes(next), s.metaWords(next.m), why, s.withFault(next, false))
+		s.say(rankDiskDone, text, " and", s.writes(next), s.metaWords(next.m), s.withFault(next, false), why)
 		return
 	}
 	switch {

@@ -126,7 +126,7 @@ var instants = []instant{
 		s.move(removal, "await-barrier", "deleting")
 		s.move(rpc, "delivered")
 	}},
-	{"a leader hands over", "n2 becomes candidate for term 3 because n1 asked it to (TimeoutNow): it writes that term to its disk, then asks the others for their votes", func(s *script) {
+	{"a leader hands over", "n2 becomes candidate for term 3 because n1 asked it to (TimeoutNow). It writes that term to its disk, then asks the others for their votes", func(s *script) {
 		rpc := s.born("n1", "timeout-now", "sent", "n1>n2", "timeout now")
 		s.wait()
 		s.move(rpc, "delivered")

@@ -103,7 +103,7 @@ var replications = []instant{
 		s.move(f, "REJECTED")
 		s.due(rpc, "answered")
 	}},
-	{"a vote by what raft remembers", "n2 votes for n3 in term 3, now that its vote is on disk: it knows no other leader, has given no other vote in that term, and both logs end with entry 3 of term 2. It uses what its raft remembers: its disk ends with entry 4 of term 2", func(s *script) {
+	{"a vote by what raft remembers", "n2 votes for n3 in term 3, now that its vote is on disk. It knows no other leader, it has given no other vote in that term, and both logs end with entry 3 of term 2. It uses what its raft remembers: its disk ends with entry 4 of term 2", func(s *script) {
 		s.born("n2", "entry", "stored", "2/3", "set x=1")
 		s.born("n2", "entry", "stored", "2/4", "set x=2")
 		s.num(2, "raft-last-index", 3)

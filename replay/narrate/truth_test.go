@@ -93,7 +93,7 @@ var truths = []instant{
 		s.wait()
 		s.move(rpc, "DONE")
 	}},
-	{"a majority with another entry", "n2's answer completes a majority (n1 and n2, 2 of 3) with entry 7" + differ + " on disk: n1 commits it, but has not told the others yet", func(s *script) {
+	{"a majority with another entry", "n1 commits entry 7: n2's answer completes a majority (n1 and n2, 2 of 3) with it" + differ + " on disk. n1 has not told the others yet", func(s *script) {
 		both(s)
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.move(rpc, "answered")
@@ -120,7 +120,7 @@ var truths = []instant{
 		s.wait()
 		s.move(s.born("n4", "meta", "start", "CurrentTerm", "term 2"), "writing")
 	}},
-	{"a vote that the disk forgot", "n2 votes for n1 in term 2, now that its vote is on disk: it knows no other leader, " +
+	{"a vote that the disk forgot", "n2 votes for n1 in term 2, now that its vote is on disk. It knows no other leader, " +
 		"its disk no longer says that it voted for n3 in that term, and n1's log is at least as up to date as its own", func(s *script) {
 		for _, who := range []string{"n3", "n1"} {
 			for _, label := range []string{"vote in term 2", "vote for " + who} {
@@ -139,8 +139,8 @@ var truths = []instant{
 	{"a vote for itself that only the disk knows of", "n2 denies n1 the vote for term 3: n2's disk says that it voted for itself in that term", func(s *script) {
 		s.asked("n1", "n2", "its disk says it voted for n2 in this term", "REJECTED")
 	}},
-	{"a vote for a leadership transfer", "n3 votes for n2 in term 3, now that its vote is on disk: the leadership is being transferred, so it may vote though it knows a leader; " +
-		"it has given no other vote in that term, and n2's log is at least as up to date as its own", func(s *script) {
+	{"a vote for a leadership transfer", "n3 votes for n2 in term 3, now that its vote is on disk. n2 was told to campaign (TimeoutNow), so n3 may vote even if it knows a leader. " +
+		"It has given no other vote in that term, and n2's log is at least as up to date as its own", func(s *script) {
 		s.num(s.asked("n2", "n3", "", ""), "transfer", 1)
 		s.move(s.last, "DONE")
 	}},
@@ -240,7 +240,7 @@ var truths = []instant{
 		s.move(2, "CRASHED")
 		s.event(id, sm.Event{Type: sm.Abandoned})
 	}},
-	{"a crash that is still to come", "n2's truncation of entries 5–6: rule 1 will have n2 crash before that is done", func(s *script) {
+	{"a crash that is still to come", "n2's truncation of entries 5–6: an injected fault (rule 1) will have n2 crash before that is done", func(s *script) {
 		id := s.born("n2", "truncate", "start", "5..6", "2 entries")
 		s.wait()
 		s.text(id, "fault", "crashes by rule 1, before it is done")

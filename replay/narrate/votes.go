@@ -100,15 +100,16 @@ func (s *scene) whyGranted(c *change, vote string) string {
 	if vote == "pre-vote" {
 		return to + " would vote for " + from + " in term " + term + ": it knows no other leader" + logs
 	}
-	return to + " votes for " + from + " in term " + term + ", now that its vote is on disk: " + s.noLeader(c) + s.otherVote(to, from, c.num(catalog.AttrTerm)) + logs
+	return to + " votes for " + from + " in term " + term + ", now that its vote is on disk. " + noLeader(c, s.otherVote(to, from, c.num(catalog.AttrTerm))) + logs
 }
 
-// noLeader says why the voter may vote although it may know a leader.
-func (s *scene) noLeader(c *change) string {
-	if c.num(catalog.AttrTransfer) != 0 {
-		return "the leadership is being transferred, so it may vote though it knows a leader; it "
+// noLeader says why the voter may vote although it may know a leader, and continues with otherVote.
+// Raft marks the request as a transfer after any TimeoutNow, also after one that the command elect sent.
+func noLeader(c *change, otherVote string) string {
+	if from, to := ends(c.m); c.num(catalog.AttrTransfer) != 0 {
+		return from + " was told to campaign (TimeoutNow), so " + to + " may vote even if it knows a leader. " + capital(otherVote)
 	}
-	return "it knows no other leader, "
+	return "It knows no other leader, " + otherVote
 }
 
 // otherVote says that the node gave no other vote in the term. It also detects one that was lost
@@ -124,7 +125,7 @@ func (s *scene) otherVote(node, candidate string, term uint64) string {
 			return "its disk no longer says that it voted for " + replay.Clip(who, labelMax) + " in that term"
 		}
 	}
-	return "has given no other vote in that term"
+	return "it has given no other vote in that term"
 }
 
 // remembered returns the last entry in raft's cache. Raft votes by that, not by what is on disk.
@@ -190,8 +191,8 @@ func (s *scene) describeVoteWrite(c *change, vote string) {
 		return
 	}
 	if meta.m.Subject() == "CurrentTerm" && term > was {
-		s.say(rankArrived, to, " handles ", from, "'s ", vote, " request: its term ", itoa(term), " is newer than ", to, "'s ", itoa(was),
-			", so ", to, s.writes(meta), "that term to its disk first", s.withFault(meta, false))
+		s.say(rankArrived, to, " handles ", from, "'s ", vote, " request: term ", itoa(term), " is new to ", to,
+			", so it", s.writes(meta), "that term to its disk first", s.withFault(meta, false))
 		return
 	}
 	s.say(rankArrived, to, " will grant ", from, "'s ", vote, " request once it has written ", s.metaWords(meta.m), " to its disk", s.withFault(meta, false))

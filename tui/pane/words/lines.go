@@ -149,7 +149,7 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 // are the least important ones, and then the reasons.
 func fit(text string, w, h int) []string {
 	rows := grid.Wrap(text, w, 0)
-	for _, end := range []string{"; ", ": "} {
+	for _, end := range []string{"; ", ". ", ": "} {
 		for i := strings.LastIndex(text, end); len(rows) > h && i > 0; i = strings.LastIndex(text, end) {
 			text = text[:i]
 			rows = grid.Wrap(text+".", w, 0)
