@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 
 	"raftscope/replay"
@@ -27,6 +28,21 @@ func (task *Task) Missing(v replay.View, from int) string {
 		}
 	}
 	return ""
+}
+
+// Hopeless reports whether the goal needs a certain write to be committed, but that write is lost.
+func (task *Task) Hopeless(v replay.View) bool {
+	return slices.ContainsFunc(parts(task.Goal), func(c cond.Cond) bool { return needsLost(v, c) })
+}
+
+func needsLost(v replay.View, c cond.Cond) bool {
+	switch c := c.(type) {
+	case cond.Or:
+		return needsLost(v, c.A) && needsLost(v, c.B)
+	case cond.Fate: // another write can take the place of the newest one
+		return (c.Fate == replay.FateCommitted || c.Fate == replay.FateApplied) && c.Machine.Form != cond.Newest && v.Holds(lost(c.Machine))
+	}
+	return false
 }
 
 // requests has words for the machines that a learner starts.

@@ -186,9 +186,10 @@ func TestOutcomesOfRetries(t *testing.T) {
 	if err := tl.View().OutcomesText(&out); err != nil {
 		t.Fatal(err)
 	}
-	const want = `call    node  command  client was told  entry   its fate  retry of  by client
-exec#1  n1    set x 1  leadership lost  n1:1/1  applied             3
-exec#4  n1    set x 2  ok               n1:1/2  applied   exec#1    3
+	const want = `call    node  command  client was told  entry        its fate  retry of  by client
+exec#1  n1    set x 1  leadership lost  1 of term 1  applied             3
+exec#4  n1    set x 2  ok               2 of term 1  applied   exec#1    3
+applied: committed, and in the data of at least one node
 `
 	if out.String() != want {
 		t.Errorf("got\n%swant\n%s", out.String(), want)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Describe returns the event at position i as one line without its time: the node, the machine,
@@ -89,6 +90,8 @@ func appendValue(b []byte, e *sm.Event, real bool) []byte {
 		return append(b, "..."...)
 	case e.IsText:
 		return appendClip(b, e.Text, reasonMax)
+	case catalog.IsTime(e.Key):
+		return appendDuration(b, sm.Time(e.Num))
 	}
 	return strconv.AppendInt(b, e.Num, 10)
 }

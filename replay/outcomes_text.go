@@ -1,14 +1,27 @@
 package replay
 
 import (
+	"fmt"
 	"io"
 	"strconv"
 
 	"raftscope/sm/catalog"
 )
 
+// fateMeanings explains the fates, from the best to the worst.
+var fateMeanings = []struct{ fate, means string }{
+	{FateApplied, "committed, and in the data of at least one node"},
+	{FateCommitted, "safe on a majority, but no node has applied it yet"},
+	{FateUndecided, "it can still be committed or lost"},
+	{FateLost, "still in a log, but it conflicts with a committed entry"},
+	{FateTruncated, "stored, and then removed from all logs"},
+	{FateReplaced, "stored, and then replaced by a snapshot that lacks it"},
+	{FateOverwritten, "stored, and then gone without raft removing it"},
+	{FateNeverStored, "it reached no disk, and never will"},
+}
+
 // OutcomesText prints a table of all calls: what the client was told, and what happened to the
-// entry. It returns w's error.
+// entry. Below it, it explains the fates that occur. It returns w's error.
 func (v View) OutcomesText(w io.Writer) error {
 	if !v.Exec(1).Known() {
 		_, err := io.WriteString(w, "no client has made a call\n")
@@ -16,12 +29,11 @@ func (v View) OutcomesText(w io.Writer) error {
 	}
 	var tab table
 	tab.add("call", "node", "command", "client was told", "entry", "its fate", "retry of", "by client")
-	for n := 1; ; n++ {
+	occurs := map[string]bool{}
+	for n := 1; v.Exec(n).Known(); n++ {
 		m := v.Exec(n)
-		if !m.Known() {
-			return tab.write(w, true)
-		}
 		o := v.outcome(m)
+		occurs[o.Fate] = true
 		told, entry := "nothing yet", ""
 		switch {
 		case o.Told == "ok" && m.model() == catalog.Read:
@@ -32,7 +44,10 @@ func (v View) OutcomesText(w io.Writer) error {
 			told = "nothing: its node went down"
 		}
 		if o.Entry != nil {
-			entry = o.Entry.Node() + ":" + o.Entry.Subject()
+			entry = o.Entry.Subject()
+			if term, index, ok := o.Entry.Position(); ok {
+				entry = fmt.Sprintf("%d of term %d", index, term)
+			}
 		}
 		before, by := "", ""
 		if b := m.retried(false); b.Known() {
@@ -43,4 +58,10 @@ func (v View) OutcomesText(w io.Writer) error {
 		}
 		tab.add(m.Name(), m.Node(), Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by)
 	}
+	for _, f := range fateMeanings {
+		if occurs[f.fate] {
+			tab.text(f.fate + ": " + f.means)
+		}
+	}
+	return tab.write(w, true)
 }

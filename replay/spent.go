@@ -55,5 +55,8 @@ func (v View) sawSpent(m MachineView, part string) string {
 	if node != "" {
 		where = "on " + node + "'s disk"
 	}
+	if node != "" && part == cond.FollowerDisk && v.outcome(m).Told == "ok" {
+		where += ". It did not wait for a slower follower, because " + node + "'s answer completed the majority"
+	}
 	return fmt.Sprintf("%s has spent %s %s", m.Name(), Duration(took), where)
 }

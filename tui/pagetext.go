@@ -119,6 +119,9 @@ func (m *Model) layTask(t *pageText, p *page) {
 	began, _ := p.Task.Began(m.timeline(), p.end)
 	if missing := p.Task.Missing(m.scene.Last, began); missing != "" {
 		text = "Not solved yet: " + missing + "."
+		if !p.Task.GoesBack && p.Task.Hopeless(m.scene.Last) {
+			text = "Not solved: " + missing + ". This attempt has failed. Press `r` to start over."
+		}
 	}
 	if why := m.lesson().spoiled; why != "" {
 		text = why + " Press `r` to start over."

@@ -209,7 +209,7 @@ func TestFateOfLostWrites(t *testing.T) {
 		t.Skip("who wins an election follows from the seed, and under the race detector runs are not equal")
 	}
 	path := filepath.Join(t.TempDir(), "lost.rsc")
-	if status, out, errs := command(t, "run", "--record", path, "lost-write"); status != 0 || !strings.Contains(out, "connection lost: the node went down   n1:3/5  truncated\n") {
+	if status, out, errs := command(t, "run", "--record", path, "lost-write"); status != 0 || !strings.Contains(out, "connection lost: the node went down   5 of term 3  truncated\n") {
 		t.Fatalf("status %d, %s\n%s", status, errs, out)
 	}
 	if _, out, _ := command(t, "tree", path, "exec@3"); !strings.Contains(out, "the node went down (its entry was truncated)\n") || !strings.Contains(out, "  truncated after the restart\n") {

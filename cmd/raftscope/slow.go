@@ -1,11 +1,15 @@
 package main
 
 import (
+	"fmt"
+	"io"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"raftscope/replay"
 	"raftscope/replay/latency"
+	"raftscope/sm/catalog"
 )
 
 // slowestMax is the largest number of slow writes that raftscope lists.
@@ -38,7 +42,10 @@ func newSlow(s streams) *cobra.Command {
 			if asJSON {
 				return writeJSON(s.out, latency.ToJSON(summary, slowest))
 			}
-			return latency.WriteText(s.out, summary, slowest)
+			if err := latency.WriteText(s.out, summary, slowest); err != nil {
+				return err
+			}
+			return unanswered(s.out, r.view)
 		},
 		ValidArgsFunction: completeRecording,
 	}
@@ -46,4 +53,19 @@ func newSlow(s streams) *cobra.Command {
 	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
+}
+
+// unanswered counts the writes that still wait. They are in none of the numbers, although they may be the slowest.
+func unanswered(w io.Writer, v replay.View) error {
+	n := 0
+	for _, m := range v.ByKind(catalog.Exec) {
+		if v.Of(m).Open() {
+			n++
+		}
+	}
+	if n == 0 {
+		return nil
+	}
+	_, err := fmt.Fprintf(w, "\nNot counted: %s without an answer yet.\n", replay.Plural(n, "write"))
+	return err
 }

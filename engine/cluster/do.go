@@ -116,11 +116,14 @@ func (w *World) do(cmd grammar.Command) error {
 	}
 }
 
+// NoLeader is why a command for the leader is refused.
+const NoLeader = "there is no leader. To wait for one, type: run until leader"
+
 // nodeFor returns the node with this name, or the leader.
 func (w *World) nodeFor(name string) (*node, error) {
 	if name == grammar.LeaderNode {
 		if name = w.leader(); name == "" {
-			return nil, refuse("there is no leader. To wait for one, type: run until leader")
+			return nil, refuse(NoLeader)
 		}
 	}
 	n := w.nodes[name]

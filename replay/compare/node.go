@@ -38,7 +38,7 @@ func (n *Node) IsUsual() bool {
 const Snapshot = "snapshot"
 
 // Before says how the entries up to an index compare with the best log, in a word and in a shorter one:
-// "same", "differs", "up to 45" if the log ends there, or Snapshot. It returns "" for an empty log.
+// "has all", "differs", "up to 45" if the log ends there, or Snapshot. It returns "" for an empty log.
 func (n *Node) Before(to uint64) (text, short string) {
 	switch last := n.Last(); {
 	case last == 0:
@@ -48,9 +48,9 @@ func (n *Node) Before(to uint64) (text, short string) {
 	case last < to:
 		return "up to " + strconv.FormatUint(last, 10), "less"
 	case n.Span.Covered() >= to:
-		return Snapshot, "same"
+		return Snapshot, "all"
 	}
-	return "same", "same"
+	return "has all", "all"
 }
 
 // Last returns the last entry of the log or of the snapshot, 0 if there is none.

@@ -133,7 +133,14 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 			rows = append(rows, "| "+cell(p.Name())+" | "+latency.Duration(p.Took)+" |\n")
 		}
 	}
+	sum := "total"
+	if v.Of(m).Open() {
+		sum = "so far"
+	}
 	if len(rows) > 0 {
-		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **total** | **%s** |\n", strings.Join(rows, ""), latency.Duration(total))
+		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **%s** | **%s** |\n", strings.Join(rows, ""), sum, latency.Duration(total))
+	}
+	if len(rows) > 0 && v.Of(m).Open() { // a recording ends with its last event, not when its clock stopped
+		paragraph(b, "The write had no answer yet at "+strings.TrimSpace(replay.Seconds(v.Now()))+", where this page ends. It may have waited much longer.")
 	}
 }

@@ -126,3 +126,12 @@ func TestPick(t *testing.T) {
 		t.Errorf("got %v, %q", m, why)
 	}
 }
+
+// A recording ends with its last event, although the write may have waited for a long time after it.
+func TestUnansweredWrite(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster\nrun until leader ; advance 200ms ; hold append all ; write leader set x 1 ; advance 1s").View()
+	page := Page(v, v.Exec(1).Machine, Source{})
+	if strings.Contains(page, "total") || !strings.Contains(page, "It may have waited much longer.") {
+		t.Errorf("the page takes the time so far for the total:\n%s", page)
+	}
+}

@@ -102,7 +102,11 @@ func (p *page) fields(m replay.MachineView) {
 	}
 	p.heading("fields", "")
 	for _, a := range attrs[:min(len(attrs), listMax)] {
-		p.pair(theme.Soft, a.Key, theme.Ink, a.String())
+		value := a.String()
+		if !a.IsText && catalog.IsTime(a.Key) {
+			value = latency.Duration(sm.Time(a.Num))
+		}
+		p.pair(theme.Soft, a.Key, theme.Ink, value)
 	}
 }
 
