@@ -35,7 +35,7 @@ func TestHeldMessageAndItsSender(t *testing.T) {
 	}
 	c := holding().keys("x", "left")
 	c.says("Its held messages continue: to keep them, partition it instead.")
-	c.keys("c").says("That ends the hold on AppendEntries 3 from n1")
+	c.keys("c").says("That releases AppendEntries 3 from n1")
 
 	c = holding().keys("x", "p") // an empty AppendEntries is just ahead of it
 	c.command("run until attr append-rpc#48 held = 0")
@@ -43,7 +43,9 @@ func TestHeldMessageAndItsSender(t *testing.T) {
 
 	const replaced = "advance 3ms ; cut n1 | n2 n3 ; run until leader n2 or leader n3 ; "
 	c = holding()
-	c.command(replaced + "release all")
+	c.command(strings.TrimSuffix(replaced, " ; "))
+	c.keys("x").says("held on n1: heal first")
+	c.keys("esc").command("release all")
 	c.says("continues, but the link is cut")
 
 	c = holding()

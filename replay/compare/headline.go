@@ -101,15 +101,10 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 	}
 	h := narrate.Headline{
 		Text: name + "'s " + they.String() + they.say(" conflicts", " conflict") + " with " + best + "'s.",
-		More: name + " will replace " + them + ".",
+		More: name + " will replace " + them + " with " + best + "'s.",
 	}
 	if !reached {
-		h.More = name + " will replace " + them + " once " + best + " can reach "
-		if len(names) == 1 {
-			h.More += "it."
-		} else {
-			h.More += "them."
-		}
+		h.More = "If " + best + " reaches " + name + " while it leads, " + name + " will remove " + them + "."
 	}
 	return h
 }

@@ -139,9 +139,9 @@ func (s *scene) holdsEnd(node string) string {
 	case 0:
 		return ""
 	case 1:
-		return ". That ends the hold on " + s.operation(changeNow(held[0]), isAnswerInFlight(held[0]))
+		return ". That releases " + s.operation(changeNow(held[0]), isAnswerInFlight(held[0])) + ", which may still arrive"
 	}
-	return ". That ends the hold on " + itoa(uint64(len(held))) + " messages"
+	return ". That releases " + itoa(uint64(len(held))) + " held messages, which may still arrive"
 }
 
 // loaded names the entries that a node found on its disk when it started.

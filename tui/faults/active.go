@@ -7,6 +7,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 	"raftscope/tui/dialog"
 	"raftscope/tui/grid"
 	"raftscope/tui/pane"
@@ -52,7 +53,11 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 			clear = append(clear, grammar.Release{All: true}.String())
 			released = true
 		}
-		add(h.Machine.Name()+" held on "+grid.Clean(h.Machine.Node()), grammar.Release{Machine: h.Machine.Ref()}, "It continues.")
+		label := h.Machine.Name() + " held on " + grid.Clean(h.Machine.Node())
+		if b.isOnCutLink(b.Of(h.Machine)) {
+			label += ": heal first"
+		}
+		add(label, grammar.Release{Machine: h.Machine.Ref()}, b.released(b.Of(h.Machine)))
 	}
 	for _, r := range b.rules {
 		add(grid.Clean(replay.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The rule ends, and what it holds continues.")
@@ -68,6 +73,23 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 	end.Action = pane.Command{Line: end.Command}
 	p.Columns = append(p.Columns, dialog.Column{Name: "active", Row: true, Items: append(all, end)})
 	return p
+}
+
+// isOnCutLink reports whether a message would be lost if it were released now.
+func (b *builder) isOnCutLink(m replay.MachineView) bool {
+	from, to, ok := m.Ends()
+	if operationOf(b.View, m) == answer {
+		from, to = to, from
+	}
+	return ok && catalog.IsMessage(m.Kind().Model()) && b.IsCut(from, to)
+}
+
+// released says what happens to an operation when it is released.
+func (b *builder) released(m replay.MachineView) string {
+	if b.isOnCutLink(m) {
+		return "It is lost, because its link is cut. To let it arrive, heal first."
+	}
+	return "It continues."
 }
 
 func (b *builder) diskFault(node string) string {

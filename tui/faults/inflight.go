@@ -101,7 +101,7 @@ func (b *builder) onThis(m replay.MachineView) []dialog.Item {
 			}
 		case "h":
 			if m.IsHeld() {
-				*it = item("h", "release", grammar.Release{Machine: m.Ref()}, "It continues.")
+				*it = item("h", "release", grammar.Release{Machine: m.Ref()}, b.released(m))
 			}
 		case "t":
 			*it = refuse(*it, op != request, "It has arrived already. Only a request in flight can be delivered twice.")

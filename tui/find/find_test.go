@@ -48,7 +48,7 @@ func nearest(all []int, i, dir int) int {
 	return best
 }
 
-var filters = []string{"", "node:n2", "kind:append state:DONE", "key1", "type:note", "kind:exec", "commit n2 >= 9", "commit n2 < 9"}
+var filters = []string{"", "node:n2", "kind:append state:DONE", "kind:exec key1", "type:note", "kind:exec", "commit n2 >= 9", "commit n2 < 9"}
 
 // A machine is also found by what the screen calls it.
 func TestWords(t *testing.T) {
