@@ -120,7 +120,7 @@ func playLesson(c *cockpit, right bool) {
 		case p.Task != nil:
 			c.command("write leader set q 1") // neither a plain write nor waiting solves a task
 			c.command("advance 20s")
-			c.shows("Not solved yet", ":solution")
+			c.shows("Not solved", ":solution")
 			c.t.Logf("\n%s", c.screen())
 			c.played("}").shows("the author's solution")
 		case !c.m.lesson().over():

@@ -89,6 +89,6 @@ func TestIdleStepsAreOneEvent(t *testing.T) {
 func TestOnlyUncommittedEntriesHadToWait(t *testing.T) {
 	c := settled(t)
 	c.command("crash n1 ; restart n1 ; crash n2 ; restart n2 ; crash n3 ; restart n3 ; run until kind:entry state:committed")
-	c.says("commits them")
+	c.says("commits entries 1–3")
 	c.hides("had to wait")
 }
