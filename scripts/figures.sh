@@ -22,4 +22,7 @@ measure ./engine '^BenchmarkStepBack$' -benchtime 21x -events 100000
 go build -o "$tmp/raftscope" ./cmd/raftscope
 "$tmp/raftscope" run --record "$tmp/stress.rsc" stress > /dev/null
 "$tmp/raftscope" info "$tmp/stress.rsc"
-"$tmp/raftscope" run --verify 1000 --pause 1ms stress | tail -n 1
+for scenario in stress snapshot-install message-faults; do
+  "$tmp/raftscope" run --verify 1000 --pause 1ms "$scenario" | tail -n 1 &
+done
+wait
