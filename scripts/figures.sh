@@ -12,7 +12,7 @@ go version
 (cd bench && measure . '^Benchmark(Move|OTelSpan|OTelSpanSimple)$' -count 3)
 measure ./sm '^BenchmarkMove(On|Off)$' -count 3
 measure ./recorder '^Benchmark(Encode|FileTake)$' -count 3
-measure ./replay/frames '^BenchmarkFile$' -count 3
+measure ./replay/frames '^BenchmarkFile$' -count 3 -recording-events 10000000
 measure ./replay '^Benchmark(Timeline|Cursor)$' -count 3
 measure ./draw '^BenchmarkPictures$' -benchtime 10x
 measure ./tui '^BenchmarkView200x60$' -benchtime 300x
