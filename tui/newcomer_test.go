@@ -56,8 +56,8 @@ func TestHeldMessageAndItsSender(t *testing.T) {
 func TestSlowDiskThatCostsNothing(t *testing.T) {
 	c := settled(t)
 	c.command("delay disk n2 by=20ms")
-	c.keys("w", "enter", "f", "z")
-	c.shows("It did not wait for n2's slow disk")
+	c.keys("w", "enter", "f")
+	c.shows("it did not wait for n2's slow disk")
 }
 
 func TestFinishWithTheCursorOnANode(t *testing.T) {

@@ -17,7 +17,7 @@ func parseFault(text string) (f catalog.Fault, ok bool) {
 	return f, ok && f.Verb != catalog.FaultLost
 }
 
-// injected says what a rule is, because whoever picks a fault from a menu never sees its number.
+// injected says what a rule is, because the faults menu does not show its number.
 func injected(by string) string {
 	if by = replay.Clip(by, labelMax); strings.HasPrefix(by, "rule ") {
 		return "an injected fault (" + by + ")"

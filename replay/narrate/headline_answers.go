@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 
@@ -33,7 +32,11 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 	default:
 		parts := latency.Parts(v, m.Machine)
 		if most := longest(parts, took); most != "" {
-			f = found(what+" took "+latency.Duration(took)+"; "+most, cmp.Or(whyLong(v, parts, took), notAwaited(v, m, o.Entry)))
+			why := whyLong(v, parts, took)
+			if slow := notAwaited(v, m, o.Entry); slow != "" && why == "" { // the user wants to know what the fault cost
+				most, why = "it did not wait for "+slow, "The other nodes are a majority."
+			}
+			f = found(what+" took "+latency.Duration(took)+"; "+most, why)
 		}
 	}
 	return f
@@ -105,7 +108,7 @@ func whyLong(v replay.View, parts []latency.Part, took sm.Time) string {
 	return ""
 }
 
-// notAwaited says why a disk that a user has slowed down did not slow down a write.
+// notAwaited names the disks that a user has slowed down, and that a write did not wait for.
 func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) string {
 	event, _, ok := call.Entered(call.State())
 	if !ok || entry == nil {
@@ -121,7 +124,7 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) s
 	if len(slow) == 0 {
 		return ""
 	}
-	return "It did not wait for " + possessive(slow) + plural(len(slow), " slow disk", " slow disks") + ": the others are a majority."
+	return possessive(slow) + plural(len(slow), " slow disk", " slow disks")
 }
 
 // waitedToApply reports whether an entry spent most of a part before its own apply began.
