@@ -1,0 +1,143 @@
+package serverlog
+
+import "time"
+
+// Event is a line of raft's log, or several that say the same. Each Kind lists the fields that it sets.
+// A field is zero if the line does not have it, as in older versions of raft.
+type Event struct {
+	At     time.Time `json:"at"`
+	Until  time.Time `json:"until"` // of the last repeat; At if there is none
+	Count  int       `json:"count"` // lines, at least 1
+	Server string    `json:"server"`
+	Kind   Kind      `json:"kind"`
+	Role   Role      `json:"role,omitempty"` // of Server after this line, as far as its lines tell
+
+	Peer    string        `json:"peer,omitempty"`    // the name of the other server
+	Address string        `json:"address,omitempty"` // of Peer, as this line has it
+	Leader  string        `json:"leader,omitempty"`  // the name of the leader that Server knows
+	PreVote bool          `json:"pre_vote,omitempty"`
+	Reason  Reason        `json:"reason,omitempty"`
+	Term    uint64        `json:"term,omitempty"`
+	Index   uint64        `json:"index,omitempty"`
+	Last    uint64        `json:"last,omitempty"` // a second index
+	Tally   int           `json:"tally,omitempty"`
+	Silence time.Duration `json:"silence_ns,omitempty"`
+	Err     string        `json:"error,omitempty"`
+	Members []Member      `json:"members,omitempty"`
+
+	Line Line `json:"line"` // one of its lines: the first in the file
+}
+
+// Line is a line of a file.
+type Line struct {
+	File   string `json:"file"`
+	Number int    `json:"number"` // from 1
+	Level  string `json:"level"`  // TRACE, DEBUG, INFO, WARN or ERROR; empty if the line has none
+	Text   string `json:"text"`   // raft's message and its values, without time, host and logger
+}
+
+// Member is a server in a configuration.
+type Member struct {
+	Name     string `json:"name"`
+	ID       string `json:"id"`
+	Address  string `json:"address"`
+	Nonvoter bool   `json:"non_voter,omitempty"`
+}
+
+// Role is raft's state of a server. It is empty if it is unknown.
+type Role string
+
+// The roles.
+const (
+	Follower  Role = "follower"
+	Candidate Role = "candidate"
+	Leader    Role = "leader"
+	Stopped   Role = "stopped"
+)
+
+// Kind says what a line means.
+type Kind string
+
+// Lines about the life and the role of a server.
+const (
+	Started         Kind = "started"          // "initial configuration": Members, and the Index of their entry
+	Recovered       Kind = "recovered"        // the application recovers from peers.json
+	Panicked        Kind = "panicked"         // raft ends the process: Err
+	BecameFollower  Kind = "became-follower"  // Leader
+	BecameCandidate Kind = "became-candidate" // Term is the one it wants. With pre-votes, it is not in that term yet.
+	BecameLeader    Kind = "became-leader"    // Term, from the lines before
+	SteppedDown     Kind = "stepped-down"     // a leader gives up. Reason: NoQuorum, NewerTerm, Removed, Shutdown
+	Transferring    Kind = "transferring"     // a leader starts to transfer its leadership: Peer, if one was named
+)
+
+// Lines about elections. PreVote is set on those about pre-votes.
+const (
+	HeartbeatTimeout Kind = "heartbeat-timeout" // a follower starts an election: Leader is the one it had
+	CannotCampaign   Kind = "cannot-campaign"   // a follower times out and stays one. Reason: NoPeers, NotVoter
+	ElectionTimeout  Kind = "election-timeout"  // a candidate starts over
+	VotedForSelf     Kind = "voted-for-self"    // Term
+	AskedForVote     Kind = "asked-for-vote"    // Peer, Term
+	VotesNeeded      Kind = "votes-needed"      // Tally is the quorum; Term
+	GotVote          Kind = "got-vote"          // Peer, which can be Server; Term, Tally
+	DeniedVote       Kind = "denied-vote"       // Peer said no to a pre-vote, or the request failed: Term, Tally
+	Won              Kind = "won"               // the election, or the pre-vote: Term, Tally
+	Lost             Kind = "lost"              // the pre-vote: Term, Tally
+	SawNewerTerm     Kind = "saw-newer-term"    // a candidate learns of a newer Term from an answer
+	AskedInNewerTerm Kind = "asked-newer-term"  // a request for a vote has a newer term. Raft logs it in any role.
+	DuplicateVote    Kind = "duplicate-vote"    // it has voted in Term already. Or Peer, which has its vote, asks again.
+	// RefusedVote: Server refuses Peer. Reason: HasLeader (with Leader), NotMember, NotVoter, OlderTerm, ShorterLog.
+	RefusedVote Kind = "refused-vote"
+)
+
+// Lines about replication.
+const (
+	AddedPeer      Kind = "added-peer"      // a leader starts to replicate to Peer
+	RemovedPeer    Kind = "removed-peer"    // Peer, Index
+	Reconfigured   Kind = "reconfigured"    // Peer, the new Members. Reason: AddVoter, AddNonvoter, Demote, Removed
+	Pipelining     Kind = "pipelining"      // Peer has accepted entries
+	PipelineEnded  Kind = "pipeline-ended"  // Peer
+	NoContact      Kind = "no-contact"      // Peer has not answered a leader for Silence
+	RequestFailed  Kind = "request-failed"  // Peer, Err. Reason: Heartbeat, Append, Vote (with Term), Snapshot
+	PeerNewerTerm  Kind = "peer-newer-term" // Peer answers with a newer term. This can be logged long after a step-down.
+	AppendRejected Kind = "append-rejected" // Peer's log does not match: Index is the next one to try
+	LogMismatch    Kind = "log-mismatch"    // a follower lacks entry Index and has Last. Or the terms differ: Term is the leader's.
+	Truncated      Kind = "truncated"       // a follower deletes Index to Last
+)
+
+// Lines about snapshots, and the rest.
+const (
+	SnapshotStarted   Kind = "snapshot-started"   // Index
+	SnapshotTaken     Kind = "snapshot-taken"     // Index
+	Compacted         Kind = "compacted"          // Index to Last
+	SendingSnapshot   Kind = "sending-snapshot"   // Peer; Term and Index from the snapshot's ID
+	InstalledSnapshot Kind = "installed-snapshot" // from the leader
+	Restored          Kind = "restored"           // from its own snapshot, at the start: Term, Index
+	UserRestored      Kind = "user-restored"      // from a snapshot that a user gave it: Index
+	SnapshotFailed    Kind = "snapshot-failed"    // Err. The cause can be the network, the state machine or the disk.
+	DiskFailed        Kind = "disk-failed"        // the log store, the stable store or the snapshot store: Err
+	Other             Kind = "other"              // any other line of raft's logger: Err
+)
+
+// Reason tells lines of one Kind apart.
+type Reason string
+
+// The reasons. Each Kind lists those that it has.
+const (
+	NoQuorum    Reason = "no-quorum"  // the lease expired
+	NewerTerm   Reason = "newer-term" // "new leader elected": a check of the leadership failed
+	Removed     Reason = "removed"
+	Shutdown    Reason = "shutdown" // it was removed, and shuts down
+	NoPeers     Reason = "no-peers" // it has no configuration
+	NotVoter    Reason = "not-voter"
+	NotMember   Reason = "not-member"
+	HasLeader   Reason = "has-leader"
+	OlderTerm   Reason = "older-term"  // the candidate's last entry has an older term
+	ShorterLog  Reason = "shorter-log" // the candidate's log ends at Index, the voter's at Last
+	AddVoter    Reason = "add-voter"
+	AddNonvoter Reason = "add-nonvoter"
+	Demote      Reason = "demote"
+	Heartbeat   Reason = "heartbeat"
+	Append      Reason = "append"
+	Vote        Reason = "vote" // raft logs failed requests for pre-votes with the same words
+	Snapshot    Reason = "snapshot"
+)
