@@ -1,11 +1,15 @@
 package main
 
 import (
+	"errors"
+	"fmt"
 	"io"
 
 	"github.com/spf13/cobra"
 
+	"raftscope/engine/logfile"
 	"raftscope/replay"
+	"raftscope/replay/frames"
 )
 
 // logsWidth is the width of printed logs in columns.
@@ -21,7 +25,39 @@ func newLogs(s streams) *cobra.Command {
 			return v.ViewsText(w)
 		})
 	c.Flags().BoolVar(&views, "views", false, "also compare raft, its store, the FSM and the leader's view")
+	addServerLogs(c, s)
 	return c
+}
+
+// addServerLogs adds the flags that write what raft logged on each node, instead of printing the entries.
+func addServerLogs(c *cobra.Command, s streams) {
+	var dir string
+	var opt logfile.Options
+	flags, printEntries := c.Flags(), c.RunE
+	flags.StringVar(&dir, "server-logs", "", "write the lines that raft logged into `DIR`/NODE.log")
+	flags.StringVar(&opt.Level, "level", "", "the lowest `LEVEL` for --server-logs, like info")
+	c.Example += "\n  raftscope logs run.rsc --server-logs out --level info"
+	c.RunE = func(c *cobra.Command, args []string) error {
+		switch err := notBoth(flags, "server-logs", "views"); {
+		case err != nil:
+			return &usageError{c.CommandPath(), err}
+		case dir == "" && opt.Level != "":
+			return &usageError{c.CommandPath(), errors.New("--level only works with --server-logs")}
+		case dir == "":
+			return printEntries(c, args)
+		}
+		at, _ := flags.GetString("at")
+		opt.JSON, _ = flags.GetBool("json")
+		r, err := readCluster(c.Context(), args[0], at, s.err)
+		if err != nil {
+			return err
+		}
+		paths, err := logfile.Save(dir, r.view, opt)
+		for _, path := range paths {
+			fmt.Fprintln(s.out, frames.Clean(path))
+		}
+		return err
+	}
 }
 
 func newNodes(s streams) *cobra.Command {
