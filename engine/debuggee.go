@@ -223,7 +223,7 @@ func (s *server) command(line string) (err error) {
 			return err
 		}
 	}
-	cmds, err := grammar.ParseLine(1, line)
+	cmds, err := grammar.ParseRecorded(line)
 	for _, cmd := range cmds {
 		if err == nil {
 			err = s.do(cmd, limit)

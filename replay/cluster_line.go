@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/replay/nodename"
 	"raftscope/sm"
 )
 
@@ -24,8 +25,12 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 		return
 	}
 	options := map[string]int{"nodes": clusterNodes, "voters": 0, "nonvoters": 0}
+	var names []string
 	for _, option := range strings.Fields(e.Text)[1:] {
 		name, value, _ := strings.Cut(option, "=")
+		if name == "names" {
+			names = strings.SplitN(value, ",", NodesMax+1)
+		}
 		if _, ok := options[name]; !ok {
 			continue
 		}
@@ -35,17 +40,24 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 		}
 		options[name] = n
 	}
-	nodes, voters, others := options["nodes"], options["voters"], options["nonvoters"]
+	for i, name := range names {
+		if i == NodesMax || !nodename.Valid(name) || nodename.Taken(name, names[:i]) {
+			return
+		}
+	}
+	if names == nil {
+		for i := range options["nodes"] {
+			names = append(names, "n"+strconv.Itoa(i+1))
+		}
+	}
+	nodes, voters, others := len(names), options["voters"], options["nonvoters"]
 	if voters == 0 {
 		voters = nodes - others
 	}
 	if voters < 1 || voters+others > nodes {
 		return
 	}
-	c := &clusterLine{event: at, nodes: make([]string, nodes)}
-	for i := range c.nodes {
-		c.nodes[i] = "n" + strconv.Itoa(i+1)
-	}
+	c := &clusterLine{event: at, nodes: names}
 	// The entry at index 1 holds the first configuration.
 	c.first = Members{Index: 1, Voters: slices.Clone(c.nodes[:voters]), Others: slices.Clone(c.nodes[voters : voters+others])}
 	slices.Sort(c.nodes)

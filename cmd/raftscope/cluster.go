@@ -81,6 +81,8 @@ func (f *clusterFlag) Type() string {
 		return strings.ReplaceAll(unit, " or ", "|")
 	case unit == "level":
 		return "LEVEL"
+	case unit == "names":
+		return "NAME,..."
 	}
 	return "N"
 }

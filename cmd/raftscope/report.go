@@ -120,11 +120,7 @@ func copiedFiles(t *replay.Timeline) (all []string) {
 		if e.Type != sm.Command || !strings.HasPrefix(e.Text, "forge ") {
 			continue
 		}
-		cmds, err := grammar.ParseLine(1, e.Text)
-		if err != nil || len(cmds) != 1 {
-			continue
-		}
-		if forge, ok := cmds[0].(grammar.Forge); ok && forge.From != "" {
+		if forge, ok := grammar.Recorded(e.Text).(grammar.Forge); ok && forge.From != "" {
 			all = append(all, strings.Join(forge.Nodes, " and ")+" with "+filepath.Base(forge.From))
 		}
 	}

@@ -1,7 +1,6 @@
 package grammar
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -90,7 +89,7 @@ func clientOptions() []clientOption {
 			Name: "node", Default: LeaderNode, Range: "leader or a node",
 			Doc: "Where the calls go: to the current leader, or always to the same node.",
 			set: func(c *Client, w words.Word, s *script) bool {
-				known := w.Text == LeaderNode || slices.Contains(s.scope.Nodes, w.Text)
+				known := w.Text == LeaderNode || s.scope.HasNode(w)
 				if known {
 					c.Node = w.Text
 				}

@@ -31,7 +31,7 @@ func FilesRead(all []Command) (paths []string) {
 
 // Recorded parses a command as a run has recorded it. It returns nil if this version does not know it.
 func Recorded(text string) Command {
-	all, err := ParseLine(1, text)
+	all, err := ParseRecorded(text)
 	if err != nil || len(all) != 1 {
 		return nil
 	}

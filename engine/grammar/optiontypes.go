@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -106,6 +107,22 @@ func toggle(name, normal, yes, no string, field func(*Cluster) *bool, doc string
 			}
 			return no
 		},
+	}
+}
+
+// nodeNames returns the option with the names of the nodes.
+func nodeNames(doc string) Option {
+	return Option{
+		Name: namesOption, Default: noneWord, Unit: "names", Doc: doc,
+		Range: fmt.Sprintf("up to %d names of letters, digits, hyphens, underscores and dots", NodesMax),
+		set: func(c *Cluster, s string) bool {
+			if s == noneWord {
+				c.Names = ""
+				return true
+			}
+			return c.Name(strings.Split(s, ",")) == nil
+		},
+		get: func(c *Cluster) string { return cmp.Or(c.Names, noneWord) },
 	}
 }
 

@@ -16,11 +16,18 @@ type Parser struct {
 	Nodes []string    // names of the nodes; nil: n1 to n9
 	Kinds []cond.Kind // kinds of machines; nil: any valid name
 	More  []Verb      // additional commands
+
+	anyNode bool // instead of Nodes
 }
 
 // ParseLine parses one line. It accepts the nodes n1 to n9, and the kinds of the catalog.
 func ParseLine(line int, text string) ([]Command, error) {
 	return Parser{Kinds: kinds()}.Line(line, text)
+}
+
+// ParseRecorded parses a line that a parser has accepted before, so it accepts any node.
+func ParseRecorded(text string) ([]Command, error) {
+	return Parser{Kinds: kinds(), anyNode: true}.Line(1, text)
 }
 
 // Line parses the commands of one line. line is its number, for positions. Blank lines and
@@ -46,7 +53,7 @@ func (p Parser) Complete(text string) (words.Offers, error) {
 
 func (p Parser) script() *script {
 	scope := cond.Scope{Nodes: p.Nodes, Kinds: p.Kinds}
-	if scope.Nodes == nil {
+	if scope.Nodes == nil && !p.anyNode {
 		scope.Nodes = Cluster{Nodes: NodesMax}.NodeNames()
 	}
 	return &script{scope: scope, more: p.More}

@@ -3,6 +3,7 @@ package grammar
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"raftscope/replay/cond/words"
@@ -18,9 +19,13 @@ func (r *Reader) cluster() Command {
 	c.Pos = r.At
 	var all []option
 	for _, o := range options() {
-		all = append(all, option{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {
+		next := option{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {
 			r.setting(v, o.Name, o.Default, o.Range, func(text string) bool { return o.set(&c, text) })
-		}})
+		}}
+		if o.Name == namesOption {
+			next.unless, next.set = []string{nodesOption + "="}, func(v words.Word) { r.names(&c, v) }
+		}
+		all = append(all, next)
 	}
 	given := r.options(all)
 	if conflict, ok := c.conflict(); ok {
@@ -35,6 +40,22 @@ func (r *Reader) cluster() Command {
 		r.script.scope.Nodes = c.NodeNames()
 	}
 	return c
+}
+
+// names reads names for the nodes, separated by commas. An error points at the first wrong one.
+func (r *Reader) names(c *Cluster, v words.Word) {
+	r.OfferFree(v, words.AnyText)
+	if v.Is(noneWord) {
+		return
+	}
+	all, column := strings.Split(v.Text, ","), v.Column
+	for i, name := range all {
+		if err := c.Name(all[:i+1]); err != nil {
+			r.Fail(words.Word{Text: name, Column: column, Quoted: name == ""}, err.Error())
+			return
+		}
+		column += len(name) + 1
+	}
 }
 
 // Check returns an error if raft does not accept the combination of options. Set does not check
@@ -62,12 +83,19 @@ func (c *Cluster) conflict() (conflict, bool) {
 				FormatDuration(rule.lowest), rule.high, FormatDuration(rule.highest))}, true
 		}
 	}
+	if n := len(c.NodeNames()); n != c.Nodes {
+		return conflict{namesOption, nodesOption, fmt.Sprintf("%d nodes, one for each name", n)}, true
+	}
 	if n := max(c.Voters, 1) + c.Nonvoters; n > c.Nodes {
 		low := "nonvoters"
 		if c.Nonvoters == 0 {
 			low = "voters"
 		}
-		return conflict{low, "nodes", fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}, true
+		high := nodesOption
+		if c.Names != "" {
+			high = namesOption
+		}
+		return conflict{low, high, fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}, true
 	}
 	return conflict{}, false
 }

@@ -101,8 +101,8 @@ func (r *Reader) vote(f *Forge, v words.Word) {
 		return
 	}
 	node, term, hasTerm := strings.Cut(v.Text, voteAt)
-	if nodes := r.script.scope.Nodes; !slices.Contains(nodes, node) {
-		w := words.Word{Text: node, Column: v.Column, Quoted: node == ""}
+	if w := (words.Word{Text: node, Column: v.Column, Quoted: node == ""}); !r.script.scope.HasNode(w) {
+		nodes := r.script.scope.Nodes
 		r.Offer(w, words.Choices(cond.NodeDoc, nodes)...)
 		r.Offer(w, words.Choice{Text: noneWord, Doc: "no vote"})
 		if slices.Contains(nodes, w.Typed()) {

@@ -101,7 +101,7 @@ func (e *epoch) view() replay.View { return e.session.Timeline().View() }
 // do runs a command. It returns an error if the command fails or the epoch is over.
 func (e *epoch) do(format string, args ...any) error {
 	line := fmt.Sprintf(format, args...)
-	cmds, err := grammar.ParseLine(1, line)
+	cmds, err := grammar.ParseRecorded(line)
 	if err != nil || len(cmds) != 1 {
 		panic(fmt.Sprintf("random: %q is no command: %v", line, err))
 	}

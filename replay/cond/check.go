@@ -140,7 +140,7 @@ func (s Scope) checkNodeName(c *words.Cursor, w words.Word) error {
 		return c.Fail(w, "the name of a node, like n1")
 	case c.Completes(w):
 		c.OfferClashing(w, words.Choices(NodeDoc, s.Nodes)...)
-	case s.Nodes == nil || s.hasNode(w):
+	case s.Nodes == nil || s.HasNode(w):
 		return nil
 	}
 	return c.Fail(w, "a node: "+words.OneOf(s.Nodes))

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/replay/cond/words"
+	"raftscope/replay/nodename"
 )
 
 // Scope has the names that a condition can use. A nil field allows any valid name, for example
@@ -69,7 +70,7 @@ func (s Scope) checkState(c *words.Cursor, w words.Word, kind, or string) error 
 
 // checkNode checks the name of a node. or has the alternatives, for the error.
 func (s Scope) checkNode(c *words.Cursor, w words.Word, or string) error {
-	if s.hasNode(w) {
+	if s.HasNode(w) {
 		return nil
 	}
 	s.offerNodes(c, w)
@@ -89,12 +90,13 @@ func (s Scope) offerNodes(c *words.Cursor, w words.Word) {
 	}
 }
 
-func (s Scope) hasNode(w words.Word) bool {
+// HasNode reports whether a word is the name of a node.
+func (s Scope) HasNode(w words.Word) bool {
 	if w.Quoted {
 		return false
 	}
 	if s.Nodes == nil {
-		return isName(w.Text) && w.Text != AllNodes && w.Text != lastWord && w.Text != "leader"
+		return (isName(w.Text) || nodename.Valid(w.Text)) && w.Text != AllNodes && w.Text != lastWord && w.Text != "leader"
 	}
 	return slices.Contains(s.Nodes, w.Text)
 }
@@ -109,9 +111,18 @@ func (s Scope) ReadNode(c *words.Cursor, or string) (string, error) {
 	return w.Text, nil
 }
 
-// looksLikeNode reports whether a word looks like n1. No state has such a name.
-func looksLikeNode(s string) bool {
-	return len(s) > 1 && s[0] == 'n' && strings.Trim(s[1:], "0123456789") == ""
+// meansNode reports whether a word is meant as a node where a state of a kind is also allowed.
+// No state looks like n1, and no state of the catalog is a valid name for a node.
+func (s Scope) meansNode(w words.Word, kind string) bool {
+	if len(w.Text) > 1 && w.Text[0] == 'n' && strings.Trim(w.Text[1:], words.Digits) == "" {
+		return true
+	}
+	if s.Nodes != nil {
+		return s.HasNode(w)
+	}
+	k, _ := s.kind(kind)
+	isState := func(state string) bool { return strings.EqualFold(state, w.Text) }
+	return k.States != nil && !slices.ContainsFunc(k.States, isState) && nodename.Valid(w.Text)
 }
 
 // isName reports whether s is a valid name: an ASCII letter, then letters, digits, hyphens,

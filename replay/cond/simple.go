@@ -23,7 +23,7 @@ func (p *parser) leader() (Cond, error) {
 	}
 	if w, other := p.Peek(), p.PeekSecond(); w.Is("!=") || w.Is("=") {
 		node := "NODE"
-		if p.scope.hasNode(other) {
+		if p.scope.HasNode(other) {
 			node = other.Text
 		}
 		return nil, p.Fail(w, "a node, like: leader "+node+". For any other leader, type: leader and not leader "+node)
@@ -188,7 +188,7 @@ func (p *parser) count() (Cond, error) {
 	c := Count{Kind: kind.Text}
 	or := "=, !=, <, <=, >, >=, a node or "
 	w := p.Peek()
-	if looksLikeNode(w.Text) || p.scope.Nodes != nil && p.scope.hasNode(w) {
+	if p.scope.meansNode(w, c.Kind) {
 		node, err := p.scope.ReadNode(p.Cursor, "")
 		if err != nil {
 			return nil, err

@@ -76,7 +76,7 @@ func (p *parser) atAtom() bool {
 func (p *parser) mistakenAtom(w words.Word) bool {
 	key, value, ok := strings.Cut(w.Text, ":")
 	return ok && !w.Quoted && !strings.ContainsAny(w.Text, "#@") && !strings.Contains(value, "/") &&
-		!(p.scope.Nodes != nil && p.scope.hasNode(words.Word{Text: key}))
+		!(p.scope.Nodes != nil && p.scope.HasNode(words.Word{Text: key}))
 }
 
 func nearAtoms(w words.Word) (near []string) {

@@ -21,11 +21,7 @@ type Rule struct {
 
 // isSpent reports whether the rule has reached its count, so that it does nothing anymore.
 func (r Rule) isSpent() bool {
-	all, err := grammar.ParseLine(1, r.Text)
-	if err != nil || len(all) != 1 {
-		return false
-	}
-	f, ok := all[0].(grammar.Fault)
+	f, ok := grammar.Recorded(r.Text).(grammar.Fault)
 	return ok && f.Count > 0 && r.Fired >= f.Count
 }
 
