@@ -1,0 +1,127 @@
+package evidence
+
+import "slices"
+
+// Standing says what the files prove about entries. It assumes that no server has run since the
+// first file was copied, and that no disk has lost what it had stored.
+type Standing uint8
+
+// The standings.
+const (
+	// Undecided entries may have been committed, so clients may have been told ok.
+	Undecided Standing = iota
+	// Committed entries are in a snapshot, or on so many servers that every future leader has them.
+	Committed
+	// Uncommitted entries have never been committed, so no client was told ok.
+	Uncommitted
+)
+
+// String returns the standing in words.
+func (s Standing) String() string {
+	return [...]string{"may be committed", "committed", "never committed"}[s]
+}
+
+// MarshalText implements encoding.TextMarshaler.
+func (s Standing) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
+
+// proveCommitted sets Server.Committed. If an entry is committed, so are the entries of its term
+// before it, and everything before these in any log (Log Matching, section 5.3 of the Raft paper).
+func (c *Cluster) proveCommitted() {
+	upTo := map[uint64]uint64{} // by term
+	for _, s := range c.Servers {
+		s.Committed = s.snapshot.Index
+		for _, snap := range s.Store.Snapshots {
+			upTo[snap.Term] = max(upTo[snap.Term], snap.Index)
+		}
+	}
+	for p := range c.pieces() {
+		for i, cell := range p.cells {
+			if cell.in == InLog && cell.like == i && c.isSafe(p, i) {
+				upTo[cell.term] = max(upTo[cell.term], p.Last)
+			}
+		}
+	}
+	for again := true; again; {
+		again = false
+		for _, s := range c.Servers {
+			proven := false
+			for _, e := range slices.Backward(s.log) {
+				switch known := e.Index <= upTo[e.Term]; {
+				case known && !proven:
+					proven, s.Committed = true, max(s.Committed, e.Index)
+				case proven && !known:
+					upTo[e.Term], again = e.Index, true
+				}
+			}
+		}
+	}
+}
+
+// isSafe reports whether a majority has the entries of one server in a piece, in a way that no
+// election can undo. A majority alone is not enough: a server that lacks them can still win with
+// an entry of a later term (figure 8 of the Raft paper).
+func (c *Cluster) isSafe(p piece, server int) bool {
+	term := p.cells[server].term
+	has := func(i int) bool { return p.cells[i].in == InLog && p.cells[i].like == server }
+	laterLog, rival := false, false
+	for i, s := range c.Servers {
+		laterLog = laterLog || s.Last.Term > term
+		rival = rival || s.Last.Term > term && !has(i)
+	}
+	configs := c.Servers[server].deciding(p.First)
+	for _, config := range configs {
+		absent := c.absentVoters(config)
+		// One absent server can only be a rival if a later leader has spread these entries, and that would be in a log here.
+		unrivaled := !rival && (absent == 0 || absent == 1 && !laterLog)
+		votes := 0
+		for i, s := range c.Servers {
+			if has(i) && config.isVoter(s.ID) && (unrivaled || s.Store.Term == term) {
+				votes++
+			}
+		}
+		if votes < config.Quorum() {
+			return false
+		}
+	}
+	return len(configs) > 0
+}
+
+// neverOnMajority reports whether the files prove that the entries of one server in a piece were
+// never committed. A server never removes a committed entry, so a majority would still have them.
+func (c *Cluster) neverOnMajority(p piece, server int) bool {
+	term := p.cells[server].term
+	lacks := func(i int) bool {
+		s, cell := c.Servers[i], p.cells[i]
+		return cell.in == InLog && cell.term != term || cell.in == Nowhere && s.Last.Index < p.First && !s.isEmpty()
+	}
+	var without uint64 // the latest term whose leader lacked them, so only a later one can have committed them
+	for i, s := range c.Servers {
+		if lacks(i) && s.Last.Term > term {
+			without = max(without, s.Last.Term)
+		}
+	}
+	configs := c.Servers[server].deciding(p.First)
+	for _, config := range configs {
+		votes := c.absentVoters(config)
+		for i, s := range c.Servers {
+			if config.isVoter(s.ID) && !lacks(i) && (s.Last.Term > without || s.isEmpty()) {
+				votes++
+			}
+		}
+		if votes >= config.Quorum() {
+			return false
+		}
+	}
+	return len(configs) > 0
+}
+
+// absentVoters returns how many voters of a configuration have no files here.
+func (c *Cluster) absentVoters(config Configuration) int {
+	n := config.Voters()
+	for _, s := range c.Servers {
+		if config.isVoter(s.ID) {
+			n--
+		}
+	}
+	return n
+}

@@ -1,0 +1,152 @@
+package evidence
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Text returns the contents of a server's entry, in at most n characters. It reads the files.
+func (c *Cluster) Text(ctx context.Context, s *Server, index uint64, n int) (text string, err error) {
+	at, found := position(s.Store.Entries, index)
+	if !found {
+		return "", fmt.Errorf("the log of %s has no entry %d", s.Name, index)
+	}
+	if i := slices.IndexFunc(s.Store.Configurations, func(c Configuration) bool { return c.Index == index }); i >= 0 {
+		return Printable([]byte(c.Members(s.Store.Configurations[i])), n), nil
+	}
+	if e := s.Store.Entries[at]; e.Size == 0 {
+		return e.Type.String(), nil
+	}
+	err = s.Store.Log.Read(ctx, index, index, func(e Contents) bool {
+		text = Printable(e.Data, n)
+		return false
+	})
+	return text, err
+}
+
+// Printable returns the text in binary data, in at most n characters. A dot stands for each run
+// of other bytes. That makes the keys and values in msgpack and protobuf readable.
+func Printable(data []byte, n int) string {
+	var b strings.Builder
+	for dot := false; len(data) > 0; {
+		r, size := utf8.DecodeRune(data)
+		data = data[size:]
+		// Binary data often forms a rune by chance, so one only counts if it continues a text.
+		text := unicode.IsPrint(r) && r != utf8.RuneError && (size == 1 || unicode.IsLetter(r) && !dot)
+		if !text && dot {
+			continue
+		}
+		if n--; n <= 0 && len(data) > 0 {
+			return b.String() + "…"
+		}
+		if dot = !text; dot {
+			r = '·'
+		}
+		b.WriteRune(r)
+	}
+	return b.String()
+}
+
+// MatchesMax is the largest number of matches that Search returns.
+const MatchesMax = 10_000
+
+// Match is an entry that has the text of a search.
+type Match struct {
+	Index  uint64
+	Server *Server // the first one that has this entry
+}
+
+// Search returns the entries that contain a text, by index. It ignores the case of ASCII letters.
+// It reads all logs, and returns at most the first MatchesMax matches.
+func (c *Cluster) Search(ctx context.Context, text string) ([]Match, error) {
+	var all []Match
+	var lower []byte
+	wanted := toLower(nil, []byte(text))
+	for i, s := range c.Servers {
+		if len(s.log) == 0 {
+			continue
+		}
+		found := 0
+		err := s.Store.Log.Read(ctx, s.log[0].Index, s.Last.Index, func(e Contents) bool {
+			seen := slices.ContainsFunc(c.Servers[:i], func(other *Server) bool {
+				same, ok := other.Entry(e.Index)
+				return ok && same.Term == e.Term && same.Hash == e.Hash
+			})
+			if !seen {
+				if lower = toLower(lower[:0], e.Data); bytes.Contains(lower, wanted) {
+					all, found = append(all, Match{e.Index, s}), found+1
+				}
+			}
+			return found < MatchesMax
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Match) int { return cmp.Compare(a.Index, b.Index) })
+	return all[:min(len(all), MatchesMax)], nil
+}
+
+// toLower is bytes.ToLower for binary data, which that function would change.
+func toLower(dst, data []byte) []byte {
+	dst = append(dst, data...)
+	for i, b := range dst {
+		if 'A' <= b && b <= 'Z' {
+			dst[i] = b - 'A' + 'a'
+		}
+	}
+	return dst
+}
+
+// Share is the entries of one kind in a log.
+type Share struct {
+	Kind    string `json:"kind"` // like "no-op", or "command 0x02" for the commands that begin with this byte
+	Entries int    `json:"entries"`
+	Bytes   int64  `json:"bytes"`
+	Largest uint64 `json:"largest"` // the index of the largest one
+}
+
+// Shares says what fills the server's log, the most bytes first. It reads all its entries in memory.
+func (s *Server) Shares() []Share {
+	type kind struct {
+		Type
+		lead byte
+	}
+	var all []Share
+	var largest []uint32
+	places, leads := map[kind]int{}, map[byte]bool{}
+	for _, e := range s.Store.Entries {
+		if e.Type == Command {
+			leads[e.Lead] = true
+		}
+	}
+	// With one first byte it tells nothing, and with very many it is no type.
+	typed := len(leads) > 1 && len(leads) <= 64
+	for _, e := range s.Store.Entries {
+		k := kind{Type: e.Type}
+		if e.Type == Command && typed {
+			k.lead = e.Lead
+		}
+		i, ok := places[k]
+		if !ok {
+			i, places[k] = len(all), len(all)
+			all, largest = append(all, Share{Kind: e.Type.String(), Largest: e.Index}), append(largest, e.Size)
+			if e.Type == Command && typed {
+				all[i].Kind += fmt.Sprintf(" 0x%02x", e.Lead)
+			}
+		}
+		all[i].Entries++
+		all[i].Bytes += int64(e.Size)
+		if e.Size > largest[i] {
+			all[i].Largest, largest[i] = e.Index, e.Size
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Share) int { return cmp.Compare(b.Bytes, a.Bytes) })
+	return all
+}

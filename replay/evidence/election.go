@@ -1,0 +1,144 @@
+package evidence
+
+import (
+	"slices"
+	"strings"
+)
+
+// Election says how a server would do in the next election, if all servers started as they are.
+type Election struct {
+	Chance Chance
+	Voters []*Server // the other servers with files here that would vote for it
+	Text   string    // a short answer to "can it win?", like "yes, with n2"
+	Lost   []Stretch // what other servers remove if it wins
+}
+
+// Chance says whether a server can win.
+type Chance uint8
+
+// The chances.
+const (
+	CannotWin Chance = iota
+	MayWin           // it needs votes of servers whose files are not here
+	CanWin
+)
+
+// MarshalText implements encoding.TextMarshaler.
+func (c Chance) MarshalText() ([]byte, error) {
+	return []byte([...]string{"no", "maybe", "yes"}[c]), nil
+}
+
+// election follows raft's rules for votes (raft.go, requestVote). Each server counts by its own
+// latest configuration. Terms and earlier votes only delay an election.
+func (c *Cluster) election(s *Server) Election {
+	config := s.Latest()
+	switch _, member := config.member(s.ID); {
+	case s.Broken != "":
+		return Election{Text: "no, it cannot start"}
+	case len(config.Members) == 0:
+		return Election{Text: "no, it has no configuration"}
+	case !member:
+		return Election{Text: "no, it is not a member"}
+	case !config.isVoter(s.ID):
+		return Election{Text: "no, it is a non-voter"}
+	}
+	e, older := Election{}, false
+	for _, voter := range c.Servers {
+		if voter == s || !config.isVoter(voter.ID) || voter.Broken != "" {
+			continue
+		}
+		if compareLogs(s.Last, voter.Last) < 0 {
+			older = true
+		} else if own := voter.Latest(); len(own.Members) == 0 || own.isVoter(s.ID) {
+			e.Voters = append(e.Voters, voter)
+		}
+	}
+	needed := config.Quorum() - 1
+	switch {
+	case needed == 0:
+		e.Chance, e.Text = CanWin, "yes, alone"
+	case len(e.Voters) == needed:
+		e.Chance, e.Text = CanWin, "yes, with "+list(e.Voters)
+	case len(e.Voters) == config.Voters()-1:
+		e.Chance, e.Text = CanWin, "yes, with any majority"
+	case len(e.Voters) > needed:
+		e.Chance, e.Text = CanWin, "yes, with some of "+strings.Join(names(e.Voters), ", ")
+	case len(e.Voters)+c.absentVoters(config) >= needed:
+		e.Chance, e.Text = MayWin, "only with a server that is not here"
+	case older:
+		e.Text = "no, its log is too old"
+	default:
+		e.Text = "no, it gets too few votes"
+	}
+	if e.Chance != CannotWin {
+		e.Lost = c.lackedBy(s)
+	}
+	return e
+}
+
+// Candidates returns the servers that can or may win the next election.
+func (c *Cluster) Candidates() []*Server {
+	return slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return s.Election.Chance == CannotWin })
+}
+
+// Fate says what can become of the entries in a range, in sentences.
+func (c *Cluster) Fate(r Range) string {
+	if len(r.Versions) == 0 {
+		return "No server has " + these(r.Range) + "."
+	}
+	if r.Twins {
+		return "Same term, different contents. Raft never notices that."
+	}
+	var all []string
+	committed := 0
+	for _, v := range r.Versions {
+		if v.Standing == Committed {
+			committed++
+		}
+		if text := c.fateOf(r, v); text != "" {
+			all = append(all, text)
+		}
+	}
+	if committed > 1 {
+		return "Different entries are committed. Only a recovery or a lost disk does that."
+	}
+	return strings.Join(all, " ")
+}
+
+func (c *Cluster) fateOf(r Range, v Version) string {
+	holders := c.sorted(v.Servers)
+	var keep, remove []*Server
+	for _, s := range c.Candidates() {
+		if v.Has(s) {
+			keep = append(keep, s)
+		} else {
+			remove = append(remove, s)
+		}
+	}
+	removes := list(holders) + verb(holders, " removes ", " remove ") + them(r.Range)
+	switch {
+	case v.Unmatched:
+		return list(holders) + verb(holders, "'s entries", " have entries that") + " cannot be compared with a snapshot."
+	case v.Standing == Committed && len(r.Versions) > 1 && (!r.Conflict() || len(remove) == 0):
+		return ""
+	case v.Standing == Committed && (len(remove) == 0 || !slices.ContainsFunc(remove, func(s *Server) bool { return s.Election.Chance == CanWin })):
+		if behind := c.without(holders); len(behind) > 0 && len(r.Versions) == 1 {
+			return "Committed. " + list(behind) + verb(behind, " has", " have") + " to catch up."
+		}
+		return "Committed."
+	case len(remove) == 0 && len(keep) == 0:
+		return upper(v.Standing.String()) + "."
+	case len(remove) == 0 && c.absentVoters(c.Configuration) > 0:
+		return upper(v.Standing.String()) + ". " + "If " + either(keep) + " wins, it commits " + them(r.Range) + "."
+	case len(remove) == 0:
+		return "The next leader commits " + them(r.Range) + "."
+	case len(keep) == 0:
+		return removes + ", whoever wins."
+	}
+	return "If " + either(remove) + " wins, " + removes + "."
+}
+
+// without returns the servers that are not among some.
+func (c *Cluster) without(some []*Server) []*Server {
+	return slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return slices.Contains(some, s) })
+}

@@ -1,0 +1,297 @@
+package evidence
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/replay"
+)
+
+// Finding is something that an operator should know about the files.
+type Finding struct {
+	Topic Topic  `json:"topic"`
+	Text  string `json:"text"`            // one sentence
+	More  string `json:"more,omitempty"`  // further sentences
+	Index uint64 `json:"index,omitempty"` // the first entry that it is about, or 0
+}
+
+// Topic is what a finding is about. The most important one comes first.
+type Topic uint8
+
+// The topics.
+const (
+	Mixed      Topic = iota // the files are not those of one cluster
+	Split                   // raft's promises are broken
+	Damaged                 // files are damaged, or a server cannot start
+	Quorum                  // no leader can be elected
+	Addresses               // addresses or a peers.json cannot work
+	Diverged                // logs conflict
+	Tail                    // an election can remove entries
+	Membership              // servers have different configurations
+	Behind                  // a server lacks committed entries
+	Agreed                  // the logs agree
+	Remark                  // everything else
+)
+
+// IsTrouble reports whether raft will not repair this by itself.
+func (t Topic) IsTrouble() bool { return t <= Addresses }
+
+// MarshalText implements encoding.TextMarshaler.
+func (t Topic) MarshalText() ([]byte, error) {
+	return []byte([...]string{"mixed", "split", "damaged", "quorum", "addresses", "diverged", "tail", "membership", "behind", "agreed", "remark"}[t]), nil
+}
+
+func (c *Cluster) add(t Topic, text, more string) { c.addAt(t, 0, text, more) }
+
+func (c *Cluster) addAt(t Topic, index uint64, text, more string) {
+	c.Findings = append(c.Findings, Finding{t, text, strings.TrimSpace(more), index})
+}
+
+// find adds the findings.
+func (c *Cluster) find() {
+	c.findDamage()
+	c.findSplit()
+	c.findQuorum()
+	c.findAddresses()
+	c.findDivergence()
+	c.findTails()
+	c.findMembership()
+	c.findBehind()
+	c.findRemarks()
+	slices.SortStableFunc(c.Findings, func(a, b Finding) int { return cmp.Compare(a.Topic, b.Topic) })
+}
+
+func (c *Cluster) findDamage() {
+	for _, s := range c.Servers {
+		if s.Broken != "" {
+			c.add(Damaged, s.Name+" cannot start from these files: "+s.Broken+".", s.snapshotAdvice())
+		}
+		for _, problem := range s.Store.Problems {
+			c.add(Damaged, s.Name+": "+cleanSentences(problem), "")
+		}
+		for _, snap := range s.Store.Snapshots {
+			if snap.Problem != "" {
+				c.add(Damaged, fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, show(snap.Problem)), "")
+			}
+		}
+	}
+	if c.incomplete {
+		c.add(Damaged, fmt.Sprintf("The logs differ in more than %d places, so they are only compared up to entry %d.", rangesMax, c.Ranges[rangesMax-1].Last), "")
+	}
+}
+
+func (s *Server) snapshotAdvice() string {
+	if len(s.Store.Snapshots) > 0 {
+		return ""
+	}
+	return "If you only copied the log, copy the server's whole data folder, with its snapshots."
+}
+
+// findSplit finds what raft promises never to happen.
+func (c *Cluster) findSplit() {
+	if i := slices.IndexFunc(c.Ranges, func(r Range) bool { return r.Twins }); i >= 0 {
+		r := c.Ranges[i]
+		c.addAt(Split, r.First, c.sides(r)+" have different contents in "+r.Entries()+", with the same term.",
+			"Raft only compares terms, so it never repairs this. They may be of different clusters, or they were bootstrapped or recovered separately.")
+	}
+	for _, r := range c.Ranges {
+		if committed := slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed }); len(committed) > 1 && !r.Twins {
+			r.Versions = committed
+			c.addAt(Split, r.First, fmt.Sprintf("%s have committed different entries, at least from entry %d on.", c.sides(r), r.First),
+				"Their data differs. That happens after a recovery on only some of the servers, or after a disk has lost data.")
+			return
+		}
+	}
+}
+
+// sides names one server for each version of a range.
+func (c *Cluster) sides(r Range) string {
+	var sides []*Server
+	for _, v := range r.Versions {
+		sides = append(sides, c.sorted(v.Servers)[0])
+	}
+	return list(c.sorted(sides))
+}
+
+func (c *Cluster) findQuorum() {
+	config := c.Configuration
+	switch absent := c.absentVoters(config); {
+	case len(config.Members) == 0:
+		c.add(Quorum, "The files have no configuration, so the members are unknown.", "A server without one waits until it is bootstrapped, or until a leader adds it.")
+	case slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.Election.Chance == CanWin }):
+	case absent == 0:
+		c.add(Quorum, "No server can win an election, so the cluster needs a recovery.", "")
+	default:
+		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader without %s.", list(c.Servers), c.absentText()),
+			fmt.Sprintf("A leader needs %d of %s. If the others are gone forever, the cluster needs a recovery.", config.Quorum(), replay.Plural(config.Voters(), "voter")))
+	}
+}
+
+// absentText names the voters whose files are not here.
+func (c *Cluster) absentText() string {
+	voters := slices.DeleteFunc(slices.Clone(c.Absent), func(s *Server) bool { return !s.Voter })
+	if len(voters) == 0 || c.anyAssumed() {
+		return "more servers"
+	}
+	return either(voters)
+}
+
+func (c *Cluster) anyAssumed() bool {
+	return slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.Assumed })
+}
+
+func (c *Cluster) findAddresses() {
+	for _, problem := range c.addressProblems(c.Configuration.Members) {
+		c.add(Addresses, "In the configuration, "+problem, "")
+	}
+	for i, p := range c.Peers {
+		for _, problem := range c.checkPeers(p) {
+			c.add(Addresses, "In "+show(p.Path)+", "+problem, "")
+		}
+		if first := c.Peers[0]; i > 0 && !sameMembers(first.Members, p.Members) {
+			c.add(Addresses, show(p.Path)+" differs from "+show(first.Path)+".", "All servers need the same list. Otherwise they can form separate clusters.")
+		}
+	}
+}
+
+// findDivergence finds the first conflict that an election decides.
+func (c *Cluster) findDivergence() {
+	i := slices.IndexFunc(c.Ranges, func(r Range) bool {
+		return r.Conflict() && !r.Twins && slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Standing != Committed })
+	})
+	if i < 0 {
+		return
+	}
+	r, more := c.Ranges[i], "The next election decides who is right."
+	for _, s := range c.stretches(func(other Range, v Version) bool { return other.First >= r.First && c.isDoomed(v) }) {
+		if s.First == r.First {
+			more = fmt.Sprintf("%s will remove %s%s. %s", list(s.Servers), s.Entries(), s.count(), s.told())
+		}
+	}
+	c.addAt(Diverged, r.First, fmt.Sprintf("%s disagree from entry %d on.", c.sides(r), r.First), more)
+}
+
+// isDoomed reports whether a leader can be elected, and none has a version.
+func (c *Cluster) isDoomed(v Version) bool {
+	candidates := c.Candidates()
+	return len(candidates) > 0 && v.Standing != Committed && !v.Unmatched && !slices.ContainsFunc(candidates, v.Has)
+}
+
+// told says what clients may know about a stretch.
+func (s Stretch) told() string {
+	if s.Standing == Uncommitted {
+		return "No client was told ok for " + them(s.Range) + "."
+	}
+	return "Clients may have been told ok for " + them(s.Range) + "."
+}
+
+// findTails finds the entries that some winners keep and others remove.
+func (c *Cluster) findTails() {
+	candidates := c.Candidates()
+	for _, s := range c.stretches(func(r Range, v Version) bool {
+		return !r.Twins && !v.Unmatched && (v.Standing != Committed || slices.ContainsFunc(candidates, func(s *Server) bool {
+			return s.Election.Chance == CanWin && !v.Has(s) && !r.hasUnmatched(s, v)
+		}))
+	}) {
+		removers := slices.DeleteFunc(slices.Clone(candidates), func(w *Server) bool {
+			return !slices.ContainsFunc(w.Election.Lost, func(lost Stretch) bool {
+				return lost.First <= s.Last && s.Last <= lost.Last && lost.Standing == s.Standing && !slices.Contains(s.Servers, w)
+			})
+		})
+		if len(removers) == 0 || slices.ContainsFunc(c.Findings, func(f Finding) bool {
+			return f.Topic == Diverged && f.Index == s.First && len(removers) == len(candidates)
+		}) {
+			continue
+		}
+		topic, text := Tail, fmt.Sprintf("If %s wins the next election, %s %s lost.", either(removers), s.Text(), pick(s.Range, "is", "are"))
+		if s.Standing == Committed {
+			topic = Split
+		}
+		c.addAt(topic, s.First, text, s.told())
+	}
+}
+
+func (c *Cluster) findMembership() {
+	for _, s := range c.Servers {
+		switch own := s.Latest(); {
+		case s.isEmpty():
+			c.add(Membership, s.Name+" is empty: it has no term, no entries and no snapshot.", "It is new, or its data was deleted.")
+		case len(own.Members) == 0 || len(c.Configuration.Members) == 0:
+		case !s.Member && s.ID != "":
+			c.add(Membership, s.Name+" is not a member of the cluster.", "It was removed, or it has a new ID: the latest configuration lacks "+show(s.ID)+".")
+		case !sameMembers(own.Members, c.Configuration.Members):
+			c.addAt(Membership, own.Index, s.Name+" has another configuration than "+best(c.Servers).Name+".", "It has "+c.Members(own)+".")
+		}
+	}
+}
+
+// Members returns the members of a configuration in words: "n1, n2 and n3 (non-voter)".
+func (c *Cluster) Members(config Configuration) string {
+	var all []string
+	for _, m := range config.Members[:min(len(config.Members), ServersMax)] {
+		name := c.NameOf(m.ID)
+		if s := c.byID(m.ID); s != nil && s.Address != m.Address {
+			name += " at " + show(m.Address)
+		}
+		if m.Nonvoter {
+			name += " (non-voter)"
+		}
+		all = append(all, name)
+	}
+	return cmp.Or(replay.JoinAnd(all), "no members")
+}
+
+func (c *Cluster) findBehind() {
+	newest := best(c.Servers)
+	for _, s := range c.Servers {
+		if s.Last.Index >= newest.Committed || s.isEmpty() || s.Last.Index > s.Committed && c.diverges(s) {
+			continue
+		}
+		more := "A leader can send them from its log."
+		if _, ok := newest.Entry(s.Last.Index); !ok && newest.snapshot.Index > s.Last.Index {
+			more = newest.Name + "'s log no longer has them all, so it would send a snapshot."
+		}
+		c.addAt(Behind, s.Last.Index+1, fmt.Sprintf("%s lacks %s.", s.Name, replay.Plural(newest.Committed-s.Last.Index, "committed entry")), more)
+	}
+	if slices.ContainsFunc(c.Ranges, Range.Conflict) {
+		return
+	}
+	switch end := newest.Last.Index; {
+	case end == 0:
+		c.add(Agreed, "There are no entries.", "")
+	case len(c.Servers) == 1:
+		c.add(Agreed, fmt.Sprintf("%s has entries up to %d.", newest.Name, end), "To compare logs, open the files of several servers together.")
+	case !slices.ContainsFunc(c.Ranges, func(r Range) bool { return !r.Alike() }):
+		c.add(Agreed, fmt.Sprintf("All %d logs are alike, up to their last entry %d.", len(c.Servers), end), "")
+	default:
+		c.add(Agreed, "No two logs conflict, as far as they can be compared.", "")
+	}
+}
+
+// diverges reports whether a server has entries that conflict with another's.
+func (c *Cluster) diverges(s *Server) bool {
+	return slices.ContainsFunc(c.Ranges, func(r Range) bool {
+		return r.Conflict() && slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Has(s) })
+	})
+}
+
+// wasteMin is the amount of free space in a file that is worth a remark, in bytes.
+const wasteMin = 64 << 20
+
+func (c *Cluster) findRemarks() {
+	if assumed := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.Assumed }); len(assumed) > 0 {
+		c.add(Remark, "Nothing says which "+verb(assumed, "member ", "members ")+list(assumed)+verb(assumed, " is.", " are."),
+			"A raft.db does not have the ID of its server. To set it, add --as ID=PATH.")
+	}
+	for _, s := range c.Servers {
+		if store := s.Store; store.Free >= wasteMin && store.Free > store.Size/2 {
+			c.add(Remark, fmt.Sprintf("%s of %s's %s are free pages.", Bytes(store.Free), s.Name, Bytes(store.Size)),
+				"The log was once much longer, and bbolt never shrinks its file.")
+		}
+		if s.Store.Skipped > 0 {
+			c.add(Remark, fmt.Sprintf("%s's log is so long that only its last %d entries are compared.", s.Name, len(s.Store.Entries)), "")
+		}
+	}
+}

@@ -1,0 +1,259 @@
+package evidence
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/nodename"
+)
+
+// membersMax limits the members that get a name. A real cluster has far fewer.
+const membersMax = 128
+
+// keepOneCluster sets aside stores that have no member in common with the largest group.
+func (c *Cluster) keepOneCluster() {
+	for len(c.Servers) > ServersMax {
+		c.setAside(c.Servers[ServersMax], fmt.Sprintf("one server too many: at most %d are compared", ServersMax))
+	}
+	var largest []*Server
+	for _, s := range c.Servers {
+		if group := c.groupOf(s); len(group) > len(largest) && len(s.configs) > 0 {
+			largest = group
+		}
+	}
+	for _, s := range slices.Clone(c.Servers) {
+		if len(s.configs) > 0 && !slices.Contains(largest, s) {
+			c.setAside(s, "a server of another cluster")
+			c.add(Mixed, show(s.Store.Path)+" belongs to another cluster, so it is left out.",
+				"It has no member in common with "+show(largest[0].Store.Path)+". Either the folders are mixed up, or it has bootstrapped or recovered a cluster of its own.")
+		}
+	}
+}
+
+// groupOf returns the servers that share members with s, directly or through others.
+func (c *Cluster) groupOf(s *Server) []*Server {
+	group, ids := []*Server{s}, map[string]bool{}
+	for i := 0; i < len(group); i++ {
+		for _, m := range group[i].everMembers() {
+			ids[m.ID] = true
+		}
+		for _, other := range c.Servers {
+			if !slices.Contains(group, other) && slices.ContainsFunc(other.everMembers(), func(m Member) bool { return ids[m.ID] }) {
+				group = append(group, other)
+			}
+		}
+	}
+	return group
+}
+
+// everMembers returns the members of the server's configurations, the latest ones first.
+func (s *Server) everMembers() (all []Member) {
+	configs := slices.Clone(s.configs)
+	slices.Reverse(configs)
+	for _, snap := range s.Store.Snapshots {
+		configs = append(configs, snap.Configuration)
+	}
+	for _, c := range slices.Backward(s.Store.Configurations) {
+		configs = append(configs, c)
+	}
+	for _, c := range configs {
+		if all = addMembers(all, c.Members); len(all) == membersMax {
+			break
+		}
+	}
+	return all
+}
+
+func addMembers(to, members []Member) []Member {
+	for _, m := range members {
+		if len(to) < membersMax && !slices.ContainsFunc(to, func(old Member) bool { return old.ID == m.ID }) {
+			to = append(to, m)
+		}
+	}
+	return to
+}
+
+func (c *Cluster) setAside(s *Server, what string) {
+	c.Servers = slices.DeleteFunc(c.Servers, func(other *Server) bool { return other == s })
+	c.Unused = append(c.Unused, Unused{s.Store.Path, what})
+}
+
+// identify finds out whose files the stores are, and gives each server one name. A raft.db does
+// not say whose it is, so the answer comes from the user, a file next to it, or its path.
+func (c *Cluster) identify(f Files) {
+	var members []Member
+	for _, s := range slices.SortedStableFunc(slices.Values(c.Servers), func(a, b *Server) int { return compareLogs(b.Last, a.Last) }) {
+		if len(c.Configuration.Members) == 0 {
+			c.Configuration = s.Latest()
+		}
+		members = addMembers(members, s.everMembers())
+	}
+	labels := labelsOf(c.Servers)
+	for _, s := range c.Servers {
+		given := f.Names[s.Store.Path]
+		s.ID = cmp.Or(idOf(given, members, f.Known), s.Store.ID)
+		if s.Store.ID != "" && !slices.ContainsFunc(members, func(m Member) bool { return m.ID == s.ID }) {
+			s.ID = cmp.Or(idOf(labels[s], members, f.Known), s.ID) // before raft protocol 3, the ID is the address
+		}
+	}
+	for _, s := range c.Servers {
+		if id := idOf(labels[s], members, f.Known); s.ID == "" && c.byID(id) == nil {
+			s.ID = id
+		}
+	}
+	c.dropCopies()
+	c.assume()
+	for _, m := range members {
+		s := c.byID(m.ID)
+		if s == nil {
+			s = &Server{ID: m.ID}
+			if _, ok := c.Configuration.member(m.ID); ok {
+				c.Absent = append(c.Absent, s)
+			} else {
+				c.retired = append(c.retired, s)
+			}
+		}
+		_, s.Member = c.Configuration.member(m.ID)
+		s.Address, s.Voter = m.Address, c.Configuration.isVoter(m.ID)
+	}
+	c.name(f, labels)
+}
+
+// idOf returns the ID of the one member that a word stands for, or "".
+func idOf(word string, members []Member, known []Identity) string {
+	const prefixMin = 6 // a shorter word could begin a UUID by chance
+	if word == "" {
+		return ""
+	}
+	tests := []func(Member) bool{
+		func(m Member) bool { return m.ID == word },
+		func(m Member) bool {
+			return slices.ContainsFunc(known, func(k Identity) bool {
+				return k.Name == word && (k.ID == m.ID || k.ID == "" && k.Address == m.Address)
+			})
+		},
+		func(m Member) bool { return m.Address == word },
+		func(m Member) bool { return hostOf(m.Address) == word },
+		func(m Member) bool { return strings.HasPrefix(hostOf(m.Address), word+".") && !isIP(hostOf(m.Address)) },
+		func(m Member) bool { return len(word) >= prefixMin && isUUID(m.ID) && strings.HasPrefix(m.ID, word) },
+	}
+	for _, fits := range tests {
+		if i := slices.IndexFunc(members, fits); i >= 0 && !slices.ContainsFunc(members[i+1:], fits) {
+			return members[i].ID
+		}
+	}
+	return ""
+}
+
+func hostOf(address string) string {
+	if host, _, err := net.SplitHostPort(address); err == nil {
+		return host
+	}
+	return address
+}
+
+func isIP(host string) bool { return net.ParseIP(host) != nil }
+
+func isUUID(id string) bool { return len(id) == 36 && strings.Count(id, "-") == 4 }
+
+// labelsOf returns for each server the part of its path that tells it from the others.
+func labelsOf(servers []*Server) map[*Server]string {
+	parts, uses := map[*Server][]string{}, map[string]int{}
+	for _, s := range servers {
+		path, _ := filepath.Abs(s.Store.Path) // it only fails without a working directory
+		for part := range strings.SplitSeq(filepath.ToSlash(cmp.Or(path, s.Store.Path)), "/") {
+			part = strings.TrimSuffix(strings.TrimSuffix(part, ".db"), ".raft")
+			if !slices.Contains([]string{"", "raft", "wal", "data", "server", "logs", "log", "stable"}, part) && !slices.Contains(parts[s], part) {
+				parts[s] = append(parts[s], part)
+				uses[part]++
+			}
+		}
+	}
+	labels := map[*Server]string{}
+	for _, s := range servers {
+		fewest := len(servers) + 1
+		for _, part := range slices.Backward(parts[s]) {
+			if uses[part] < fewest {
+				labels[s], fewest = part, uses[part]
+			}
+		}
+	}
+	return labels
+}
+
+// dropCopies keeps one store of each server, so that no server votes twice.
+func (c *Cluster) dropCopies() {
+	for _, s := range slices.Clone(c.Servers) {
+		same := slices.DeleteFunc(slices.Clone(c.Servers), func(other *Server) bool { return s.ID == "" || other.ID != s.ID })
+		if len(same) < 2 || best(same) == s {
+			continue
+		}
+		kept := show(best(same).Store.Path)
+		c.setAside(s, "the same server as "+kept)
+		c.add(Mixed, show(s.Store.Path)+" is the same server as "+kept+", so it is left out.",
+			"Both have the ID "+show(s.ID)+", and its log is not newer. It is a copy, or a server was cloned with its ID.")
+	}
+}
+
+// assume gives the stores that are still unknown to the members that have none, voters first.
+func (c *Cluster) assume() {
+	unknown := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return s.ID != "" || len(s.configs) == 0 })
+	var free []Member
+	for _, nonvoters := range []bool{false, true} {
+		for _, m := range c.Configuration.Members {
+			if m.Nonvoter == nonvoters && c.byID(m.ID) == nil {
+				free = append(free, m)
+			}
+		}
+	}
+	slices.SortStableFunc(unknown, func(a, b *Server) int { return compareLogs(b.Last, a.Last) })
+	for i, s := range unknown[:min(len(unknown), len(free))] {
+		s.ID, s.Assumed = free[i].ID, len(unknown) > 1 || len(free) > 1
+	}
+	if len(unknown) > len(free) {
+		c.add(Mixed, fmt.Sprintf("There are files of %s, but the cluster has %s.", replay.Plural(len(c.Servers), "server"), replay.Plural(len(c.Configuration.Members), "member")),
+			"A server may be here twice, or it was removed. Until you say who is who with --as ID=PATH, the majorities here may be wrong.")
+	}
+}
+
+// name names all servers, and sorts them.
+func (c *Cluster) name(f Files, labels map[*Server]string) {
+	var taken []string
+	for _, s := range slices.Concat(c.Servers, c.Absent, c.retired) {
+		var given, plain, known string
+		if s.Store != nil {
+			given = f.Names[s.Store.Path]
+		}
+		if !s.Assumed && !isUUID(s.ID) && nodename.Valid(s.ID) {
+			plain = s.ID
+		}
+		if i := slices.IndexFunc(f.Known, func(k Identity) bool { return !s.Assumed && k.ID != "" && k.ID == s.ID }); i >= 0 {
+			known = f.Known[i].Name
+		}
+		if !nodename.Valid(given) || isUUID(given) { // it was only given to find the member
+			given = ""
+		}
+		s.Name = nodename.Make(cmp.Or(given, plain, labels[s], known, shortID(s.ID), "server"), taken)
+		taken = append(taken, s.Name)
+	}
+	byName := func(a, b *Server) int {
+		return cmp.Or(cmp.Compare(strings.TrimRight(a.Name, digits), strings.TrimRight(b.Name, digits)), len(a.Name)-len(b.Name), cmp.Compare(a.Name, b.Name))
+	}
+	slices.SortFunc(c.Servers, byName)
+	slices.SortFunc(c.Absent, byName)
+}
+
+const digits = "0123456789"
+
+// shortID returns the first group of a UUID, and any other ID as it is.
+func shortID(id string) string {
+	if isUUID(id) {
+		return id[:8]
+	}
+	return id
+}

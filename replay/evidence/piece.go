@@ -1,0 +1,105 @@
+package evidence
+
+import (
+	"iter"
+	"math"
+	"slices"
+
+	"raftscope/sm/catalog"
+)
+
+// piece is a range of indexes in which nothing changes: neither the terms, nor who has the same
+// entries, nor the configurations.
+type piece struct {
+	catalog.Range
+	cells []cell // one for each server
+}
+
+// cell is what one server has in a piece.
+type cell struct {
+	in   Place
+	term uint64 // of the entries; in a snapshot, that of its last entry
+	like int    // in a log: the first server that has the same entries
+}
+
+// pieces cuts the logs into pieces, from index 1 to the highest. It takes no time for indexes
+// that no log has. The cells are only valid until the next piece.
+func (c *Cluster) pieces() iter.Seq[piece] {
+	return func(yield func(piece) bool) {
+		cuts := c.cuts()
+		next := make([]int, len(c.Servers)) // in each log
+		p, now := piece{cells: make([]cell, len(next))}, make([]cell, len(next))
+		for index := uint64(1); len(cuts) > 0; {
+			last := min(c.cellsAt(index, next, now), cuts[0])
+			if p.First > 0 && !slices.Equal(now, p.cells) {
+				if !yield(p) {
+					return
+				}
+				p.First = 0
+			}
+			if p.First == 0 {
+				p.First = index
+				copy(p.cells, now)
+			}
+			p.Last, index = last, last+1
+			if last == cuts[0] {
+				if !yield(p) {
+					return
+				}
+				p.First, cuts = 0, cuts[1:]
+			}
+		}
+	}
+}
+
+// cuts returns the indexes at which a piece must end, in order.
+func (c *Cluster) cuts() []uint64 {
+	var cuts []uint64
+	var end uint64
+	for _, s := range c.Servers {
+		end = max(end, s.Last.Index)
+		cuts = append(cuts, s.Last.Index, s.Committed, s.snapshot.Index-1, s.snapshot.Index)
+		for _, config := range s.configs {
+			cuts = append(cuts, config.Index-1)
+		}
+	}
+	slices.Sort(cuts)
+	return slices.DeleteFunc(slices.Compact(cuts), func(index uint64) bool { return index == 0 || index > end })
+}
+
+// cellsAt sets the cells for an index, and advances in the logs. It returns the last index up to
+// which the cells surely stay the same, apart from cuts.
+func (c *Cluster) cellsAt(index uint64, next []int, cells []cell) (last uint64) {
+	last = math.MaxUint64
+	for i, s := range c.Servers {
+		cells[i] = cell{}
+		if index <= s.snapshot.Index {
+			cells[i] = cell{in: InSnapshot, term: s.snapshot.Term}
+		}
+		if next[i] == len(s.log) {
+			continue
+		}
+		e := s.log[next[i]]
+		if e.Index > index {
+			last = min(last, e.Index-1)
+			continue
+		}
+		last = index
+		next[i]++
+		cells[i] = cell{in: InLog, term: e.Term, like: i}
+		for j, other := range c.Servers[:i] {
+			if cells[j].in == InLog && cells[j].term == e.Term && (other.log[next[j]-1].Hash == e.Hash || index == 1 && sameBootstrap(s, other)) {
+				cells[i].like = cells[j].like
+				break
+			}
+		}
+	}
+	return last
+}
+
+// sameBootstrap reports whether two servers began with the same members. Each server of Consul and
+// Nomad writes its own entry 1, with the members in its own order.
+func sameBootstrap(a, b *Server) bool {
+	x, y := a.Store.Configurations, b.Store.Configurations
+	return len(x) > 0 && len(y) > 0 && x[0].Index == 1 && y[0].Index == 1 && sameMembers(x[0].Members, y[0].Members)
+}

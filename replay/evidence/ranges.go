@@ -1,0 +1,189 @@
+package evidence
+
+import (
+	"slices"
+
+	"raftscope/sm/catalog"
+)
+
+// rangesMax limits the comparison. Logs of one cluster differ in a few places only.
+const rangesMax = 1000
+
+// Range is a range of indexes in which the same servers have the same entries.
+type Range struct {
+	catalog.Range
+	Versions []Version // the different contents that servers have here; none if nobody has these entries
+	Cells    []Cell    // one for each of Cluster.Servers
+
+	// Twins is set if versions have the same terms. Raft only compares indexes and terms, so it never notices.
+	Twins bool
+}
+
+// Version is the entries that one or more servers have in a range.
+type Version struct {
+	Servers             []*Server
+	FirstTerm, LastTerm uint64 // 0: only a snapshot has that entry
+	Standing            Standing
+
+	// Unmatched is set if others only have a snapshot here, and nothing says if it has these entries.
+	Unmatched bool
+}
+
+// Cell is what one server has in a range.
+type Cell struct {
+	In      Place
+	Version int // in Range.Versions, unless In is Nowhere
+}
+
+// Place says where a server keeps entries. Both bits are set if a range begins in its snapshot and ends in its log.
+type Place uint8
+
+// The places.
+const (
+	Nowhere    Place = 0
+	InSnapshot Place = 1
+	InLog      Place = 2
+)
+
+// Has reports whether a server has the version.
+func (v Version) Has(s *Server) bool { return slices.Contains(v.Servers, s) }
+
+// Conflict reports whether servers have different entries in the range.
+func (r Range) Conflict() bool {
+	known := 0
+	for _, v := range r.Versions {
+		if !v.Unmatched {
+			known++
+		}
+	}
+	return known > 1
+}
+
+// Alike reports whether all servers have the same entries in the range.
+func (r Range) Alike() bool {
+	return len(r.Versions) == 1 && len(r.Versions[0].Servers) == len(r.Cells)
+}
+
+// compare sets Ranges.
+func (c *Cluster) compare() {
+	c.proveCommitted()
+	doomed := make([]bool, len(c.Servers)) // an earlier entry of the server was never committed
+	for p := range c.pieces() {
+		r := c.rangeOf(p, doomed)
+		if n := len(c.Ranges); n > 0 && c.Ranges[n-1].extend(r) {
+			continue
+		}
+		if c.incomplete = len(c.Ranges) == rangesMax; c.incomplete {
+			return
+		}
+		c.Ranges = append(c.Ranges, r)
+	}
+}
+
+// rangeOf groups the servers in a piece by what they have.
+func (c *Cluster) rangeOf(p piece, doomed []bool) Range {
+	r := Range{Range: p.Range, Cells: make([]Cell, len(p.cells))}
+	for i, cell := range p.cells {
+		s := c.Servers[i]
+		switch {
+		case cell.in != InLog:
+		case cell.like != i:
+			r.put(i, s, InLog, r.Cells[cell.like].Version)
+		default:
+			r.Twins = r.Twins || slices.ContainsFunc(r.Versions, func(v Version) bool { return v.LastTerm == cell.term })
+			r.Versions = append(r.Versions, Version{FirstTerm: cell.term, LastTerm: cell.term})
+			r.put(i, s, InLog, len(r.Versions)-1)
+		}
+		if cell.in == InLog && p.Last <= s.Committed {
+			r.Versions[r.Cells[i].Version].Standing = Committed
+		}
+	}
+	settled := slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Standing == Committed })
+	for i, cell := range p.cells {
+		if cell.in == InSnapshot {
+			r.putSnapshot(i, c.Servers[i])
+		}
+	}
+	for i, cell := range p.cells {
+		if cell.in != InLog || r.Versions[r.Cells[i].Version].Standing == Committed {
+			continue
+		}
+		v := &r.Versions[r.Cells[i].Version]
+		fits, covered := c.fitsSnapshots(p, cell.term)
+		if doomed[i] = doomed[i] || settled || !fits || c.neverOnMajority(p, i); doomed[i] {
+			v.Standing = Uncommitted
+		}
+		v.Unmatched = covered && v.Standing == Undecided
+	}
+	return r
+}
+
+func (r *Range) put(i int, s *Server, in Place, version int) {
+	r.Cells[i] = Cell{in, version}
+	v := &r.Versions[version]
+	v.Servers = append(v.Servers, s)
+}
+
+// putSnapshot puts a server that only has a snapshot here with the committed version. After a
+// recovery, there can be two of these.
+func (r *Range) putSnapshot(i int, s *Server) {
+	version := slices.IndexFunc(r.Versions, func(v Version) bool {
+		return v.Standing == Committed && (v.LastTerm == 0 || s.snapshot.canHave(r.Last, v.LastTerm))
+	})
+	if version < 0 {
+		version, r.Versions = len(r.Versions), append(r.Versions, Version{Standing: Committed})
+	}
+	if v := &r.Versions[version]; r.Last == s.snapshot.Index {
+		v.FirstTerm, v.LastTerm = s.snapshot.Term, s.snapshot.Term
+	}
+	r.put(i, s, InSnapshot, version)
+}
+
+// canHave reports whether the snapshot can cover an entry of a term at an index.
+func (s Snapshot) canHave(index, term uint64) bool {
+	return term == s.Term || term < s.Term && index < s.Index
+}
+
+// fitsSnapshots reports whether all snapshots that cover a piece can have entries of a term there,
+// and whether there are any.
+func (c *Cluster) fitsSnapshots(p piece, term uint64) (fits, covered bool) {
+	for i, cell := range p.cells {
+		if cell.in == InSnapshot {
+			if !c.Servers[i].snapshot.canHave(p.Last, term) {
+				return false, true
+			}
+			covered = true
+		}
+	}
+	return true, covered
+}
+
+// extend adds the next range to r if the same servers agree in it, with the same standing.
+func (r *Range) extend(next Range) bool {
+	if len(r.Versions) != len(next.Versions) || r.Twins != next.Twins {
+		return false
+	}
+	same := make([]int, len(r.Versions)) // for each of r's versions, that of next
+	for i, cell := range r.Cells {
+		other := next.Cells[i]
+		if (cell.In == Nowhere) != (other.In == Nowhere) {
+			return false
+		}
+		if cell.In == Nowhere {
+			continue
+		}
+		v, w := r.Versions[cell.Version], next.Versions[other.Version]
+		if v.Standing != w.Standing || v.Unmatched != w.Unmatched || len(v.Servers) != len(w.Servers) || !w.Has(v.Servers[0]) {
+			return false
+		}
+		same[cell.Version] = other.Version
+	}
+	r.Last = next.Last
+	for i := range r.Cells {
+		r.Cells[i].In |= next.Cells[i].In
+	}
+	for i := range r.Versions {
+		r.Versions[i].LastTerm = next.Versions[same[i]].LastTerm
+	}
+	return true
+}

@@ -1,0 +1,243 @@
+package evidence
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/replay/cond/words"
+	"raftscope/sm/catalog"
+)
+
+// Recovery is what happens if some servers are given the same peers.json, with only themselves in it.
+//
+// Each of them runs raft.RecoverCluster (api.go). That applies its whole log, committed or not,
+// and replaces the log with a snapshot. Then they elect a leader, whose snapshot replaces the others'.
+type Recovery struct {
+	Keep     []*Server
+	Outcomes []Outcome // one for each log that can win the election, the most up-to-date one first
+	Better   []Choice  // sets of servers that lose less, the best one first
+
+	Needless bool     // the kept servers can elect a leader without a recovery
+	Unseen   bool     // the absent servers are a majority, so they may have committed entries that are in no file here
+	Peers    []Member // the peers.json. The ID and the address of an unknown server are placeholders.
+	Warnings []string // sentences
+
+	cluster *Cluster
+}
+
+// Outcome is the result of a recovery if one of some servers leads.
+type Outcome struct {
+	Leaders  []*Server        // they have the same log
+	Survives catalog.Position // the end of that log; all of it becomes committed
+
+	Lost     []Stretch // gone, although clients may have been told ok
+	Dropped  []Stretch // gone, and never committed
+	Promoted []Stretch // survive, although they are Uncommitted or Undecided
+}
+
+// Choice is a set of servers to keep.
+type Choice struct {
+	Keep []*Server
+	Why  string // a sentence
+}
+
+// Recover predicts a recovery. Servers are named by their name, ID or address. Without any, it keeps
+// those of a peers.json, or else all. It fails if a server is unknown, or if raft would refuse.
+func (c *Cluster) Recover(keep []string) (*Recovery, error) {
+	if c.incomplete {
+		return nil, errors.New("the logs differ in too many places to predict a recovery: expected the files of one cluster")
+	}
+	kept, err := c.chosen(keep)
+	if err != nil {
+		return nil, err
+	}
+	r := &Recovery{cluster: c, Keep: kept, Outcomes: c.outcomes(kept)}
+	r.Unseen = c.absentVoters(c.Configuration) >= c.Configuration.Quorum()
+	r.Needless = slices.ContainsFunc(kept, func(s *Server) bool {
+		votes := len(slices.DeleteFunc(slices.Clone(s.Election.Voters), func(voter *Server) bool { return !slices.Contains(kept, voter) }))
+		return s.Election.Chance == CanWin && votes+1 >= s.Latest().Quorum()
+	})
+	r.Better = c.better(r.Outcomes)
+	r.writePeers()
+	r.warn()
+	return r, nil
+}
+
+// chosen returns the servers to keep.
+func (c *Cluster) chosen(keep []string) (kept []*Server, err error) {
+	if len(keep) == 0 {
+		kept = slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return s.refusal() != "" })
+		if len(c.Peers) > 0 {
+			listed := Configuration{Members: c.Peers[0].Members}
+			if some := slices.DeleteFunc(slices.Clone(kept), func(s *Server) bool { return !listed.isVoter(s.ID) }); len(some) > 0 {
+				return some, nil
+			}
+		}
+		if len(kept) > 0 {
+			return kept, nil
+		}
+		keep = names(c.Servers) // for the reason
+	}
+	for _, word := range keep {
+		s := cmp.Or(c.Named(word), c.Named(c.NameOf(word)))
+		switch {
+		case s == nil:
+			return nil, words.Unknown("server", word, names(c.Servers))
+		case s.Store == nil:
+			return nil, fmt.Errorf("the files of %s are not here, expected %s", s.Name, either(c.Servers))
+		case s.refusal() != "":
+			return nil, fmt.Errorf("raft would refuse to recover %s: %s", s.Name, s.refusal())
+		}
+		kept = append(kept, s)
+	}
+	return c.sorted(kept), nil
+}
+
+// refusal says why raft.RecoverCluster fails on the server, or "".
+func (s *Server) refusal() string {
+	if s.isEmpty() {
+		return "it has no term, no entries and no snapshot"
+	}
+	return s.Broken
+}
+
+// recovered returns where the snapshot of a recovery ends.
+func (s *Server) recovered() catalog.Position {
+	if s.Last.Index > s.snapshot.Index {
+		return s.Last
+	}
+	return catalog.Position{Term: s.snapshot.Term, Index: s.snapshot.Index}
+}
+
+// outcomes returns what happens for each log that a majority of the kept servers would vote for.
+func (c *Cluster) outcomes(kept []*Server) (all []Outcome) {
+	newestFirst := slices.SortedStableFunc(slices.Values(kept), func(a, b *Server) int { return compareLogs(b.recovered(), a.recovered()) })
+	oldestWinner := newestFirst[(len(kept)-1)/2].recovered()
+	for _, s := range newestFirst {
+		if compareLogs(s.recovered(), oldestWinner) < 0 {
+			break
+		}
+		if i := slices.IndexFunc(all, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) }); i >= 0 {
+			all[i].Leaders = append(all[i].Leaders, s)
+		} else {
+			all = append(all, c.outcome(s))
+		}
+	}
+	return all
+}
+
+// sameLog reports whether two servers end at the same entry, and nothing shows a difference.
+func (c *Cluster) sameLog(a, b *Server) bool {
+	return a.recovered() == b.recovered() && !slices.ContainsFunc(c.Ranges, func(r Range) bool {
+		return r.Twins && slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Has(a) != v.Has(b) })
+	})
+}
+
+func (c *Cluster) outcome(leader *Server) Outcome {
+	o := Outcome{Leaders: []*Server{leader}, Survives: leader.recovered()}
+	for _, s := range c.lackedBy(leader) {
+		if s.Standing == Uncommitted {
+			o.Dropped = append(o.Dropped, s)
+		} else {
+			o.Lost = append(o.Lost, s)
+		}
+	}
+	o.Promoted = c.stretches(func(_ Range, v Version) bool { return v.Has(leader) && v.Standing != Committed })
+	return o
+}
+
+// harm counts the entries that an outcome loses, and those that it wrongly commits.
+type harm struct{ lost, promoted uint64 }
+
+func (h harm) compare(other harm) int {
+	return cmp.Or(cmp.Compare(h.lost, other.lost), cmp.Compare(h.promoted, other.promoted))
+}
+
+func (o Outcome) harm() (h harm) {
+	for _, s := range o.Lost {
+		h.lost += s.Last - s.First + 1
+	}
+	for _, s := range o.Promoted {
+		if s.Standing == Uncommitted && s.Commands > 0 {
+			h.promoted += s.Last - s.First + 1
+		}
+	}
+	return h
+}
+
+// choicesMax is how many better choices are named.
+const choicesMax = 3
+
+// better returns the choices that do less harm than the worst of some outcomes. A choice only has
+// servers with the same log, so that its result does not depend on an election.
+func (c *Cluster) better(outcomes []Outcome) (all []Choice) {
+	byHarm := func(a, b Outcome) int { return a.harm().compare(b.harm()) }
+	worst := slices.MaxFunc(outcomes, byHarm).harm()
+	var others []Outcome
+	for _, s := range c.Servers {
+		if s.refusal() != "" {
+			continue
+		}
+		if i := slices.IndexFunc(others, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) }); i >= 0 {
+			others[i].Leaders = append(others[i].Leaders, s)
+		} else if o := c.outcome(s); o.harm().compare(worst) < 0 {
+			others = append(others, o)
+		}
+	}
+	slices.SortStableFunc(others, byHarm)
+	for _, o := range others[:min(len(others), choicesMax)] {
+		all = append(all, Choice{o.Leaders, o.summary()})
+	}
+	return all
+}
+
+// writePeers sets Peers, and warns of what the operator has to check in it.
+func (r *Recovery) writePeers() {
+	var unknown []*Server
+	for _, s := range r.Keep {
+		m := Member{ID: s.ID, Address: s.Address}
+		for _, p := range r.cluster.Peers { // the operator knows if a server has moved
+			if given, ok := (Configuration{Members: p.Members}).member(s.ID); ok && given.Address != "" {
+				m.Address = given.Address
+			}
+		}
+		if s.Assumed || m.ID == "" {
+			m = Member{ID: "ID OF " + s.Name}
+		}
+		if m.Address == "" {
+			m.Address, unknown = "ADDRESS OF "+s.Name, append(unknown, s)
+		}
+		r.Peers = append(r.Peers, m)
+	}
+	if len(unknown) > 0 {
+		r.warnf("This peers.json is not complete: the files do not say who %s %s. Fill it in, or add --as ID=PATH.", list(unknown), verb(unknown, "is", "are"))
+	}
+	for _, problem := range r.cluster.addressProblems(r.Peers) {
+		r.warnf("In this peers.json, %s", problem)
+	}
+	if len(r.Peers) == 1 && isLocal(r.Peers[0].Address) && len(r.cluster.addressProblems(r.cluster.Configuration.Members)) > 0 {
+		r.warnf("Servers on other machines cannot reach %s at %s. Write its real address.", r.Keep[0].Name, show(r.Peers[0].Address))
+	}
+	if !slices.ContainsFunc(r.Peers, func(m Member) bool { return m.ID != m.Address || !strings.Contains(m.Address, ":") }) {
+		r.warnf(`The IDs are addresses, as before raft protocol 3. If the servers still use protocol 2, write only a list of them: ["%s"]`, show(r.Peers[0].Address))
+	}
+}
+
+func (r *Recovery) warn() {
+	if others := r.cluster.without(r.Keep); len(others) > 0 || len(r.cluster.Absent) > 0 {
+		r.warnf("Delete the data of every other server before it starts again. With its old log, it can form a second cluster, or keep entries that this one lacks.")
+	}
+	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives == r.Outcomes[1].Survives {
+		r.warnf("%s and %s end at the same index and term with different contents. Raft will not notice, so their data stays different.", r.Outcomes[0].Leaders[0].Name, r.Outcomes[1].Leaders[0].Name)
+	}
+	if promoted := slices.DeleteFunc(slices.Clone(r.Keep), func(s *Server) bool { return s.Voter || !s.Member }); len(promoted) > 0 {
+		r.warnf("%s %s.", list(promoted), verb(promoted, "was a non-voter, and becomes a voter", "were non-voters, and become voters"))
+	}
+}
+
+func (r *Recovery) warnf(format string, args ...any) {
+	r.Warnings = append(r.Warnings, fmt.Sprintf(format, args...))
+}

@@ -1,0 +1,93 @@
+package evidence
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Stretch is consecutive entries of one history, all with the same standing.
+type Stretch struct {
+	catalog.Range
+	Standing Standing
+	Servers  []*Server // those that have all of them
+	Commands int       // how many of them are commands, as far as logs still have them
+	Partial  bool      // some are only in a snapshot, so there may be more commands
+}
+
+// stretches joins the versions that are wanted into stretches.
+func (c *Cluster) stretches(wanted func(Range, Version) bool) (all []Stretch) {
+	for _, r := range c.Ranges {
+		for _, v := range r.Versions {
+			if !wanted(r, v) {
+				continue
+			}
+			next := Stretch{Range: r.Range, Standing: v.Standing, Servers: c.sorted(v.Servers)}
+			next.Commands, next.Partial = commands(r.Range, v.Servers)
+			if i := slices.IndexFunc(all, func(s Stretch) bool { return s.leadsTo(next) }); i >= 0 {
+				s := &all[i]
+				s.Last, s.Commands, s.Partial = next.Last, s.Commands+next.Commands, s.Partial || next.Partial
+				s.Servers = slices.DeleteFunc(s.Servers, func(server *Server) bool { return !v.Has(server) })
+			} else {
+				all = append(all, next)
+			}
+		}
+	}
+	return all
+}
+
+func (s Stretch) leadsTo(next Stretch) bool {
+	return s.Last+1 == next.First && s.Standing == next.Standing &&
+		slices.ContainsFunc(s.Servers, func(server *Server) bool { return slices.Contains(next.Servers, server) })
+}
+
+// commands counts the commands in a range, in the log that has most of it.
+func commands(r catalog.Range, servers []*Server) (n int, partial bool) {
+	var most []Entry
+	for _, s := range servers {
+		if entries := s.entries(r); len(entries) > len(most) {
+			most = entries
+		}
+	}
+	for _, e := range most {
+		if e.Type == Command {
+			n++
+		}
+	}
+	return n, uint64(len(most)) <= r.Last-r.First
+}
+
+// lackedBy returns the entries that others have, and that are gone if a server leads.
+func (c *Cluster) lackedBy(s *Server) []Stretch {
+	return c.stretches(func(r Range, v Version) bool {
+		return !v.Has(s) && (!v.Unmatched || r.Last > s.snapshot.Index) && !r.hasUnmatched(s, v)
+	})
+}
+
+// hasUnmatched reports whether a server's entries may be those of a snapshot's version.
+func (r Range) hasUnmatched(s *Server, snapshot Version) bool {
+	return snapshot.Standing == Committed && slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Unmatched && v.Has(s) })
+}
+
+// sorted returns servers in the order of Cluster.Servers.
+func (c *Cluster) sorted(servers []*Server) []*Server {
+	return slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !slices.Contains(servers, s) })
+}
+
+// Text returns the stretch in words: "entries 4–9 of n1 and n2 (5 commands)".
+func (s Stretch) Text() string {
+	return s.Entries() + " of " + list(s.Servers) + s.count()
+}
+
+func (s Stretch) count() string {
+	switch {
+	case s.Partial && s.Commands == 0:
+		return ""
+	case s.Partial:
+		return " (at least " + replay.Plural(s.Commands, "command") + ")"
+	case s.Commands == 0:
+		return " (no commands)"
+	}
+	return " (" + replay.Plural(s.Commands, "command") + ")"
+}

@@ -1,0 +1,75 @@
+package evidence
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/sm/catalog"
+)
+
+// show returns a text from outside so that it fits into a sentence.
+func show(text string) string { return replay.Clip(frames.Clean(text), 200) }
+
+func names(servers []*Server) []string {
+	all := make([]string, len(servers))
+	for i, s := range servers {
+		all[i] = s.Name
+	}
+	return all
+}
+
+// list returns "n1, n2 and n3".
+func list(servers []*Server) string { return replay.JoinAnd(names(servers)) }
+
+// either returns "n1, n2 or n3".
+func either(servers []*Server) string { return strings.Replace(list(servers), " and ", " or ", 1) }
+
+func verb(subject []*Server, one, several string) string {
+	if len(subject) == 1 {
+		return one
+	}
+	return several
+}
+
+func pick(r catalog.Range, one, several string) string {
+	if r.First == r.Last {
+		return one
+	}
+	return several
+}
+
+func them(r catalog.Range) string  { return pick(r, "it", "them") }
+func these(r catalog.Range) string { return pick(r, "this entry", "these entries") }
+
+// upper begins a sentence. Do not use it for names.
+func upper(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+
+// Bytes returns a size for people: "812 B", "1.5 KiB", "400 MiB".
+func Bytes(n int64) string {
+	if n < 1<<10 {
+		return fmt.Sprintf("%d B", n)
+	}
+	size, units := float64(n)/(1<<10), []string{"KiB", "MiB", "GiB", "TiB"}
+	for ; size >= 1<<10 && len(units) > 1; units = units[1:] {
+		size /= 1 << 10
+	}
+	if size < 10 {
+		return strings.TrimSuffix(fmt.Sprintf("%.1f", size), ".0") + " " + units[0]
+	}
+	return fmt.Sprintf("%.0f %s", size, units[0])
+}
+
+// String returns the type in a word.
+func (t Type) String() string {
+	if words := [...]string{"command", "no-op", "add peer", "remove peer", "barrier", "configuration"}; int(t) < len(words) {
+		return words[t]
+	}
+	return fmt.Sprintf("type %d", uint8(t))
+}
+
+// cleanSentences makes sentences that quote outside texts safe to print.
+func cleanSentences(text string) string {
+	return strings.TrimSuffix(replay.Clip(frames.Clean(text), 1000), ".") + "."
+}
