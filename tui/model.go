@@ -211,7 +211,7 @@ func (m *Model) look() {
 		s.Alias = pane.NewAliases(nodes)
 		m.frame.nodes = len(nodes)
 		if short, _ := s.Alias.Legend(); len(short) > 0 {
-			m.say("the names of the nodes are long, so the screen calls them n1, n2 and so on. Press ? to see which is which")
+			m.say("the screen shortens the long names of the nodes. Press ? to see them in full")
 		}
 		s.Version++
 	}

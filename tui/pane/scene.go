@@ -1,11 +1,6 @@
 package pane
 
 import (
-	"strconv"
-	"strings"
-	"unicode"
-	"unicode/utf8"
-
 	"raftscope/replay"
 	"raftscope/replay/breaks"
 	"raftscope/sm"
@@ -65,81 +60,3 @@ type Scene struct {
 
 // Machine returns the selected machine at the scene's moment.
 func (s *Scene) Machine() replay.MachineView { return s.View.Machine(s.Selected) }
-
-// Aliases give nodes with long names short ones, n1 and so on, for columns that
-// must be narrow. The zero value and nil shorten nothing.
-type Aliases struct {
-	short map[string]string
-	// The legend: each alias and the name it stands for.
-	aliases, names []string
-}
-
-// nameMax is how long a node's name may be to be shown as it is.
-const nameMax = 8
-
-// NewAliases gives aliases if any of the names is too long for columns.
-func NewAliases(names []string) *Aliases {
-	a := &Aliases{}
-	for _, n := range names {
-		if len(n) > nameMax {
-			a.short = map[string]string{}
-		}
-	}
-	if a.short == nil {
-		return a
-	}
-	for i, n := range names {
-		a.short[n] = "n" + strconv.Itoa(i+1)
-		a.aliases, a.names = append(a.aliases, a.short[n]), append(a.names, n)
-	}
-	return a
-}
-
-// Of returns what a node is called on the screen.
-func (a *Aliases) Of(node string) string {
-	if a == nil || a.short == nil {
-		return node
-	}
-	if s, ok := a.short[node]; ok {
-		return s
-	}
-	return node
-}
-
-// In returns a text in which nodes are called as on the screen.
-func (a *Aliases) In(text string) string {
-	if a == nil || a.short == nil {
-		return text
-	}
-	var b strings.Builder
-	for text != "" {
-		end := strings.IndexFunc(text, func(r rune) bool { return !inName(r) })
-		if end < 0 {
-			end = len(text)
-		}
-		name := strings.TrimRight(text[:end], ".:-")
-		b.WriteString(a.Of(name))
-		next := end
-		if next < len(text) {
-			_, size := utf8.DecodeRuneInString(text[next:])
-			next += size
-		}
-		b.WriteString(text[len(name):next])
-		text = text[next:]
-	}
-	return b.String()
-}
-
-// inName reports whether a character can be in the name of a node.
-func inName(r rune) bool {
-	return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("-_.:/", r)
-}
-
-// Legend returns the aliases and the names they stand for, nothing if there are
-// none.
-func (a *Aliases) Legend() (aliases, names []string) {
-	if a == nil {
-		return nil, nil
-	}
-	return a.aliases, a.names
-}

@@ -14,7 +14,7 @@ type Logs struct {
 
 // Read reads how far the logs reach. It keeps the memory of the last call.
 func (l *Logs) Read(s *pane.Scene) {
-	l.Logs.Read(s.View, func(node string) string { return grid.CleanFor(s.Alias.Of(node), 8) })
+	l.Logs.Read(s.View, func(node string) string { return grid.CleanFor(s.Alias.Of(node), pane.NameMax) })
 	for i := range l.Nodes {
 		l.Nodes[i].Role, l.Nodes[i].Fault = grid.Clean(l.Nodes[i].Role), grid.Clean(l.Nodes[i].Fault)
 	}

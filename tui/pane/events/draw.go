@@ -59,7 +59,7 @@ type columns struct{ node, machine, what int }
 
 // Limits for names, which can have any length.
 const (
-	nodeMax = 8
+	nodeMax = pane.NameMax
 	kindMax = 16
 )
 

@@ -59,7 +59,7 @@ func (p *View) arrangeNodes(lay *layout, w int, at string) {
 		contents = contentsMid
 	}
 	lay.cellW = min(max(p.logs.CellW(contents), least), (room-wordsMin)/len(nodes))
-	if lay.cellW < p.logs.CellW(entries.ContentsMin) {
+	if lay.cellW < max(p.logs.CellW(entries.ContentsMin), least) {
 		lay.cellW = max(least, min((room-toldMax)/len(nodes), len("crashed")+1)) // the contents are in the text
 	}
 	shown := max(1, min(len(nodes), room/lay.cellW))

@@ -25,7 +25,7 @@ type columns struct {
 
 const (
 	tookWidth  = 8
-	nameMax    = 8 // of a node; longer ones have an alias
+	nameMax    = pane.NameMax
 	barMin     = 12
 	barMax     = 72
 	indentFrom = 80 // from this width on, rows are indented by two columns, not one
@@ -39,7 +39,7 @@ func layOut(s *pane.Scene, w int) columns {
 	c.label += 3
 	c.bar = w*45/100 + c.label - 5
 	if w >= indentFrom {
-		c.indent, c.bar = 2, min(c.label+33+(w-indentFrom)/5, 50) // most of the extra room is for the bars
+		c.indent, c.bar = 2, c.label+min(33+(w-indentFrom)/5, 45) // most of the extra room is for the bars
 	}
 	c.barW = min(w-c.bar-tookWidth-3, barMax)
 	if c.barW < barMin {
