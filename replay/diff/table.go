@@ -63,11 +63,11 @@ func (t *table) text(width int) string {
 		case r.rule:
 			put("", strings.Repeat("─", other), strings.Repeat("─", other))
 		case r.cells == nil:
-			for _, line := range wrap(r.line, width-len(r.margin)) {
+			for _, line := range replay.Wrap(r.line, width-len(r.margin)) {
 				b.WriteString(r.margin + line + "\n")
 			}
 		default:
-			about, left, right := r.cells[:1], wrap(r.cells[1], other), wrap(r.cells[2], other)
+			about, left, right := r.cells[:1], replay.Wrap(r.cells[1], other), replay.Wrap(r.cells[2], other)
 			if utf8.RuneCountInString(about[0]) > first {
 				about = []string{replay.Clip(about[0], first-1)}
 			}
@@ -88,31 +88,4 @@ func nth(lines []string, i int) string {
 		return lines[i]
 	}
 	return ""
-}
-
-// wrap breaks a text into lines, at spaces where it can. It keeps a number and its unit together.
-func wrap(text string, width int) (lines []string) {
-	for line := range strings.SplitSeq(text, "\n") {
-		rest := []rune(line)
-		for len(rest) > width {
-			end := width
-			for end > 0 && (rest[end] != ' ' || isUnit(rest[end+1:])) {
-				end--
-			}
-			next := end + 1
-			if end == 0 {
-				end, next = width, width
-			}
-			lines, rest = append(lines, string(rest[:end])), rest[next:]
-		}
-		lines = append(lines, string(rest))
-	}
-	return lines
-}
-
-// isUnit reports whether a text begins with a unit of time.
-func isUnit(text []rune) bool {
-	word, _, _ := strings.Cut(string(text[:min(len(text), 4)]), " ")
-	word = strings.TrimRight(word, ".,")
-	return word == "s" || word == "ms" || word == "µs"
 }
