@@ -1,0 +1,355 @@
+package serverlog
+
+import (
+	"net"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/replay/frames"
+)
+
+// maxServers is how many servers a story can have. Further ones have no name.
+const maxServers = 256
+
+// pair is an ID and an address that a line gives together.
+type pair struct {
+	ref
+	at time.Time // of the first such line
+	by *server   // that wrote it; nil for a known server
+}
+
+// directory finds servers by their IDs and addresses.
+type directory struct {
+	servers []*server
+	pairs   []pair // by time
+	full    bool   // a server did not fit
+}
+
+// identify finds the IDs and addresses of the servers that have logs, adds the servers that they mention,
+// and names them all. The result is sorted by name.
+func (r *reader) identify(logs []*server, known []Known) []*server {
+	known = slices.Clone(known)
+	for i, k := range known {
+		known[i] = Known{k.Name, frames.Clean(k.ID), frames.Clean(k.Address)}
+	}
+	d := &directory{servers: logs, pairs: pairsOf(logs, known)}
+	wishes := wishedNames(logs)
+	for i, v := range logs {
+		for _, k := range known {
+			if k.Name != "" && k.Name == wishes[i] && v.ids == nil && v.addresses == nil {
+				v.adopt(ref{k.ID, k.Address})
+			}
+		}
+	}
+	// Each clue is tried for all servers before a weaker one is.
+	for _, clue := range []func(*server, string) ref{d.byAddress, d.byName, d.byLeadership, d.byConnection, d.byElimination, d.byAddress} {
+		for i, v := range logs {
+			if v.ids == nil {
+				v.adopt(clue(v, wishes[i]))
+			}
+		}
+	}
+	r.noteAnonymous(d.resolve(logs, wishes, known))
+	if d.full {
+		r.note("The lines mention more than %d servers. The others have no names.", maxServers)
+	}
+	slices.SortStableFunc(d.servers, func(a, b *server) int { return strings.Compare(a.Name, b.Name) })
+	return d.servers
+}
+
+func (v *server) adopt(self ref) {
+	if self.id != "" {
+		v.ids = addNew(v.ids, self.id)
+	}
+	if self.address != "" {
+		v.addresses = addNew(v.addresses, self.address)
+	}
+}
+
+// pairsOf collects the pairs in all lines.
+func pairsOf(logs []*server, known []Known) (pairs []pair) {
+	for _, v := range logs {
+		seen := map[ref]bool{}
+		for _, rec := range v.records {
+			rec.eachRef(func(to ref) {
+				if to.id != "" && to.address != "" && !seen[to] && len(seen) < maxServers {
+					seen[to] = true
+					pairs = append(pairs, pair{to, rec.At, v})
+				}
+			})
+		}
+	}
+	for _, k := range known {
+		if k.ID != "" && k.Address != "" {
+			pairs = append(pairs, pair{ref: ref{k.ID, k.Address}})
+		}
+	}
+	slices.SortStableFunc(pairs, func(a, b pair) int { return a.at.Compare(b.at) })
+	return pairs
+}
+
+func (r *record) eachRef(do func(ref)) {
+	do(r.peer)
+	do(r.leader)
+	for _, m := range r.Members {
+		do(ref{m.ID, m.Address})
+	}
+}
+
+// free returns a test for whether an ID can be v's: no other log has it, and v sends no requests to it.
+func (d *directory) free(v *server) func(id string) bool {
+	taken := map[string]bool{}
+	for _, other := range d.servers {
+		for _, id := range other.ids {
+			// Two clusters can use the same IDs.
+			taken[id] = taken[id] || v.addresses == nil || other.addresses == nil || shareAny(v.addresses, other.addresses)
+		}
+	}
+	for _, rec := range v.records {
+		switch rec.Kind {
+		case AskedForVote, AddedPeer, RemovedPeer, Pipelining, PipelineEnded, NoContact, RequestFailed, PeerNewerTerm, AppendRejected:
+			taken[rec.peer.id] = true
+		case HeartbeatTimeout:
+			taken[rec.leader.id] = true
+		}
+	}
+	return func(id string) bool { return !taken[id] }
+}
+
+// byAddress finds the ID that belongs to a server's own address. Addresses are reused, so the
+// server's own lines count most, and then the newest line.
+func (d *directory) byAddress(v *server, _ string) ref {
+	free := d.free(v)
+	var best pair
+	for _, p := range d.pairs {
+		if slices.Contains(v.addresses, p.address) && free(p.id) && (p.by == v || best.by != v) {
+			best = p
+		}
+	}
+	return ref{id: best.id}
+}
+
+// only returns the server whose pairs pass a test, if exactly one does and it can be v.
+func (d *directory) only(v *server, test func(ref) bool) (found ref) {
+	free := d.free(v)
+	for _, p := range d.pairs {
+		if free(p.id) && test(p.ref) {
+			if found.id != "" && found.id != p.id {
+				return ref{}
+			}
+			found = p.ref
+		}
+	}
+	if v.addresses != nil {
+		found.address = ""
+	}
+	return found
+}
+
+// byName finds the server whose ID or host name is the name of the log.
+func (d *directory) byName(v *server, name string) ref {
+	if name == "" {
+		return ref{}
+	}
+	if found := d.only(v, func(p ref) bool { return p.id == name || shortHost(p.address) == name }); found.id != "" {
+		return found
+	}
+	for _, other := range d.servers {
+		if slices.ContainsFunc(other.records, func(rec *record) bool { return rec.peer.id == name }) && d.free(v)(name) {
+			return ref{id: name}
+		}
+	}
+	return ref{}
+}
+
+// byLeadership uses that a leader that refuses a vote names itself as the leader.
+func (d *directory) byLeadership(v *server, _ string) ref {
+	leads := false
+	for _, rec := range v.records {
+		if needs, leaves := roleRule(rec); needs != "" || leaves != "" {
+			leads = leaves == Leader && !rec.thinned
+		}
+		if leads && rec.Reason == HasLeader && v.addresses == nil && !d.hasLog(rec.leader.address) {
+			return rec.leader
+		}
+	}
+	return ref{}
+}
+
+func (d *directory) hasLog(address string) bool {
+	return slices.ContainsFunc(d.servers, func(v *server) bool { return slices.Contains(v.addresses, address) })
+}
+
+// ownEnd matches the local end of a connection in an error of package net.
+var ownEnd = regexp.MustCompile(`(?:read|write|dial) tcp (\S+:\d+)->`)
+
+// byConnection finds a server by the IP address that its failed connections come from.
+func (d *directory) byConnection(v *server, _ string) ref {
+	for _, rec := range v.records {
+		if v.addresses != nil || rec.Kind != RequestFailed || !strings.Contains(rec.Err, "->") {
+			continue
+		}
+		if m := ownEnd.FindStringSubmatch(rec.Err); m != nil {
+			return d.only(v, func(p ref) bool { return hostOf(p.address) == hostOf(m[1]) })
+		}
+	}
+	return ref{}
+}
+
+// byElimination finds the only member of a server's configuration that can be the server itself.
+// A server that campaigns is a member.
+func (d *directory) byElimination(v *server, _ string) ref {
+	var members []Member
+	for _, rec := range v.records {
+		if rec.Members != nil {
+			members = rec.Members
+		}
+		if rec.Kind != BecameCandidate && rec.Kind != Reconfigured || members == nil {
+			continue
+		}
+		return d.only(v, func(p ref) bool {
+			return slices.ContainsFunc(members, func(m Member) bool { return m.ID == p.id }) &&
+				(v.addresses == nil || !d.hasLog(p.address))
+		})
+	}
+	// Without a configuration, the other logs must mention exactly one server that nobody is.
+	if v.addresses == nil && slices.ContainsFunc(v.records, func(rec *record) bool { return rec.Kind == AddedPeer }) {
+		return d.only(v, func(ref) bool { return true })
+	}
+	return ref{}
+}
+
+// lookup returns the server that a line of from's refers to at some time. It adds one if there is none.
+func (d *directory) lookup(to ref, from *server, at time.Time) *server {
+	if to.id == "" {
+		for _, p := range d.pairs { // the last to get this address before the line, or else the first
+			if p.address == to.address && (to.id == "" || !p.at.After(at) && p.by == from) {
+				to.id = p.id
+			}
+		}
+	}
+	var best *server
+	bestScore := 0
+	for _, v := range d.servers {
+		score := 0
+		if slices.Contains(v.ids, to.id) {
+			score += 4
+		}
+		// Before raft's protocol 3, a server's ID is its address.
+		if slices.Contains(v.addresses, to.address) && (score > 0 || v.ids == nil || to.id == "") || slices.Contains(v.addresses, to.id) {
+			score += 2
+		}
+		if score > 0 && v.HasLog() && filepath.Dir(v.Files[0]) == filepath.Dir(from.Files[0]) {
+			score++
+		}
+		if score > bestScore || score == bestScore && score > 0 && v == from {
+			best, bestScore = v, score
+		}
+	}
+	if best == nil {
+		if len(d.servers) >= maxServers {
+			d.full = true
+			return nil
+		}
+		best = &server{}
+		d.servers = append(d.servers, best)
+	}
+	if !best.HasLog() && len(best.addresses) < maxLogs {
+		best.adopt(to)
+	}
+	return best
+}
+
+// resolve names all servers, and writes the names into the events. It returns the servers whose logs
+// tell neither ID nor address.
+func (d *directory) resolve(logs []*server, wishes []string, known []Known) (anonymous []string) {
+	type mention struct {
+		name *string
+		of   *server
+	}
+	var mentions []mention
+	for _, v := range logs {
+		cache := map[ref]*server{}
+		for _, rec := range v.records {
+			refer := func(name *string, to ref) {
+				if to == (ref{}) {
+					return
+				}
+				of, ok := cache[to]
+				if !ok {
+					of = d.lookup(to, v, rec.At)
+					cache[to] = of
+				}
+				if to.id != "" && to.address != "" {
+					cache[ref{address: to.address}] = of // the address may have changed hands
+				}
+				if of != nil {
+					mentions = append(mentions, mention{name, of})
+				}
+			}
+			mentions = append(mentions, mention{&rec.Server, v})
+			rec.Address = rec.peer.address
+			refer(&rec.Peer, rec.peer)
+			refer(&rec.Leader, rec.leader)
+			for i, m := range rec.Members {
+				refer(&rec.Members[i].Name, ref{m.ID, m.Address})
+			}
+		}
+	}
+	for _, v := range d.servers {
+		d.complete(v)
+	}
+	giveNames(d.servers, wishes, known)
+	for _, m := range mentions {
+		*m.name = m.of.Name
+	}
+	for _, v := range logs {
+		if v.ID == "" && v.Address == "" {
+			anonymous = append(anonymous, v.Name)
+		}
+	}
+	return anonymous
+}
+
+// complete sets a server's newest ID and address.
+func (d *directory) complete(v *server) {
+	if n := len(v.ids); n > 0 {
+		v.ID = v.ids[n-1]
+	}
+	if n := len(v.addresses); n > 0 {
+		v.Address = v.addresses[n-1]
+		return
+	}
+	for _, p := range d.pairs {
+		if p.id == v.ID {
+			v.Address = p.address
+		}
+	}
+}
+
+func (r *reader) noteAnonymous(names []string) {
+	if slices.Sort(names); names != nil {
+		r.note("No line tells the ID or the address of %s. Where other servers mention %s, a second name appears.",
+			list(names), pick(len(names), "it", "one of them"))
+	}
+}
+
+func hostOf(address string) string {
+	if host, _, err := net.SplitHostPort(address); err == nil {
+		return host
+	}
+	return address
+}
+
+// shortHost returns vault-0 for vault-0.internal:8201, and nothing for an IP address.
+func shortHost(address string) string {
+	host := hostOf(address)
+	if net.ParseIP(host) != nil || host == "localhost" {
+		return ""
+	}
+	short, _, _ := strings.Cut(host, ".")
+	return short
+}
