@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine/scenario"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -89,24 +90,9 @@ func wrap(b *strings.Builder, indent, text string) { wrapTo(b, docWidth, indent,
 
 // wrapTo writes text in lines of at most width columns, each after indent.
 func wrapTo(b *strings.Builder, width int, indent, text string) {
-	column := 0
-	for _, word := range strings.Fields(text) {
-		n := len([]rune(word))
-		switch {
-		case column == 0:
-			b.WriteString(indent)
-			column = len(indent)
-		case column+1+n > width:
-			b.WriteString("\n" + indent)
-			column = len(indent)
-		default:
-			b.WriteByte(' ')
-			column++
-		}
-		b.WriteString(word)
-		column += n
+	for _, line := range replay.Wrap(strings.Join(strings.Fields(text), " "), width-len(indent)) {
+		b.WriteString(indent + line + "\n")
 	}
-	b.WriteByte('\n')
 }
 
 // writeCoverage runs scenarios and prints which states and moves they reach together.

@@ -61,6 +61,10 @@ type Server struct {
 	Broken    string           // why raft cannot start from its files; or empty
 	Election  Election
 
+	// SnapshotMissing is set if the log needs a snapshot, and none is here. Usually only the
+	// raft.db was copied, so the server is taken to have one that reaches its log.
+	SnapshotMissing bool
+
 	snapshot Snapshot // the one that raft would restore, or zero
 	log      []Entry  // Store.Entries without leftovers from before the snapshot
 	configs  []Configuration
@@ -74,6 +78,7 @@ func New(f Files) *Cluster {
 		c.Servers = append(c.Servers, newServer(store))
 	}
 	c.keepOneCluster()
+	c.lendConfigurations()
 	c.identify(f)
 	c.compare()
 	for _, s := range c.Servers {

@@ -33,6 +33,9 @@ func (c *Cluster) proveCommitted() {
 		for _, snap := range s.Store.Snapshots {
 			upTo[snap.Term] = max(upTo[snap.Term], snap.Index)
 		}
+		if term, ok := c.missingTerm(s); ok {
+			upTo[term] = max(upTo[term], s.snapshot.Index)
+		}
 	}
 	for p := range c.pieces() {
 		for i, cell := range p.cells {
@@ -55,6 +58,18 @@ func (c *Cluster) proveCommitted() {
 			}
 		}
 	}
+}
+
+// missingTerm returns the term of the entry before a log whose snapshot is missing. Another log
+// has it if that has the same next entry.
+func (c *Cluster) missingTerm(s *Server) (term uint64, ok bool) {
+	for _, other := range c.Servers {
+		before, has := other.Entry(s.snapshot.Index)
+		if next, _ := other.Entry(s.snapshot.Index + 1); s.SnapshotMissing && has && next.Term == s.snapshot.Term {
+			return before.Term, true
+		}
+	}
+	return 0, false
 }
 
 // isSafe reports whether a majority has the entries of one server in a piece, in a way that no

@@ -35,6 +35,8 @@ func (c *Cluster) election(s *Server) Election {
 	switch _, member := config.member(s.ID); {
 	case s.Broken != "":
 		return Election{Text: "no, it cannot start"}
+	case len(config.Members) == 0 && s.SnapshotMissing:
+		return c.electionAmongAll(s)
 	case len(config.Members) == 0:
 		return Election{Text: "no, it has no configuration"}
 	case !member:
@@ -74,6 +76,18 @@ func (c *Cluster) election(s *Server) Election {
 		e.Lost = c.lackedBy(s)
 	}
 	return e
+}
+
+// electionAmongAll is election if the members are unknown. It takes the servers that are here for all the voters.
+func (c *Cluster) electionAmongAll(s *Server) Election {
+	voters := slices.DeleteFunc(slices.Clone(c.Servers), func(v *Server) bool { return v == s || compareLogs(s.Last, v.Last) < 0 })
+	switch {
+	case len(c.Servers) == 1:
+		return Election{Chance: MayWin, Text: "unknown"}
+	case len(voters) < len(c.Servers)/2:
+		return Election{Voters: voters, Text: "no, its log is too old"}
+	}
+	return Election{Chance: MayWin, Voters: voters, Text: "probably, with " + list(voters), Lost: c.lackedBy(s)}
 }
 
 // Candidates returns the servers that can or may win the next election.
@@ -119,21 +133,26 @@ func (c *Cluster) fateOf(r Range, v Version) string {
 	switch {
 	case v.Unmatched:
 		return list(holders) + verb(holders, "'s entries", " have entries that") + " cannot be compared with a snapshot."
-	case v.Standing == Committed && len(r.Versions) > 1 && (!r.Conflict() || len(remove) == 0):
-		return ""
+	case len(r.Versions) > 1 && (!r.Conflict() || len(remove) == 0 && len(keep) > 0):
+		return "" // the sentence about the other version says it
+	case len(r.Versions) > 1 && len(remove) == 0:
+		return list(holders) + ": " + v.Standing.String() + "."
 	case v.Standing == Committed && (len(remove) == 0 || !slices.ContainsFunc(remove, func(s *Server) bool { return s.Election.Chance == CanWin })):
-		if behind := c.without(holders); len(behind) > 0 && len(r.Versions) == 1 {
+		behind := slices.DeleteFunc(c.without(holders), func(s *Server) bool { return s.Broken != "" || c.isRemoved(s) })
+		if len(behind) > 0 && len(r.Versions) == 1 {
 			return "Committed. " + list(behind) + verb(behind, " has", " have") + " to catch up."
 		}
 		return "Committed."
 	case len(remove) == 0 && len(keep) == 0:
 		return upper(v.Standing.String()) + "."
-	case len(remove) == 0 && c.absentVoters(c.Configuration) > 0:
-		return upper(v.Standing.String()) + ". " + "If " + either(keep) + " wins, it commits " + them(r.Range) + "."
+	case len(remove) == 0 && (c.absentVoters(c.Configuration) > 0 || len(c.Configuration.Members) == 0):
+		return upper(v.Standing.String()) + ". If " + either(keep) + " wins, it commits " + them(r.Range) + "."
 	case len(remove) == 0:
 		return "The next leader commits " + them(r.Range) + "."
 	case len(keep) == 0:
-		return removes + ", whoever wins."
+		return removes + " after any election."
+	case v.Standing == Committed:
+		return "Committed. But if " + either(remove) + " wins, " + removes + "."
 	}
 	return "If " + either(remove) + " wins, " + removes + "."
 }

@@ -66,7 +66,7 @@ func (c *Cluster) find() {
 func (c *Cluster) findDamage() {
 	for _, s := range c.Servers {
 		if s.Broken != "" {
-			c.add(Damaged, s.Name+" cannot start from these files: "+s.Broken+".", s.snapshotAdvice())
+			c.add(Damaged, s.Name+" cannot start from these files: "+s.Broken+".", "")
 		}
 		for _, problem := range s.Store.Problems {
 			c.add(Damaged, s.Name+": "+cleanSentences(problem), "")
@@ -80,13 +80,6 @@ func (c *Cluster) findDamage() {
 	if c.incomplete {
 		c.add(Damaged, fmt.Sprintf("The logs differ in more than %d places, so they are only compared up to entry %d.", rangesMax, c.Ranges[rangesMax-1].Last), "")
 	}
-}
-
-func (s *Server) snapshotAdvice() string {
-	if len(s.Store.Snapshots) > 0 {
-		return ""
-	}
-	return "If you only copied the log, copy the server's whole data folder, with its snapshots."
 }
 
 // findSplit finds what raft promises never to happen.
@@ -118,24 +111,22 @@ func (c *Cluster) sides(r Range) string {
 func (c *Cluster) findQuorum() {
 	config := c.Configuration
 	switch absent := c.absentVoters(config); {
+	case len(config.Members) == 0 && slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.SnapshotMissing }):
+		c.add(Remark, "The members of the cluster are unknown, because only a snapshot has them.",
+			"So the files prove little about what is committed. Elections are worked out as if these servers were all the voters.")
 	case len(config.Members) == 0:
-		c.add(Quorum, "The files have no configuration, so the members are unknown.", "A server without one waits until it is bootstrapped, or until a leader adds it.")
+		c.add(Quorum, "The files have no configuration, so there can be no leader.", "A server without one waits until it is bootstrapped, or until a leader adds it.")
 	case slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.Election.Chance == CanWin }):
 	case absent == 0:
 		c.add(Quorum, "No server can win an election, so the cluster needs a recovery.", "")
 	default:
-		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader without %s.", list(c.Servers), c.absentText()),
-			fmt.Sprintf("A leader needs %d of %s. If the others are gone forever, the cluster needs a recovery.", config.Quorum(), replay.Plural(config.Voters(), "voter")))
+		others := replay.Plural(absent, "voter")
+		if !c.anyAssumed() {
+			others = list(slices.DeleteFunc(slices.Clone(c.Absent), func(s *Server) bool { return !s.Voter }))
+		}
+		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader alone: that takes %d of %s.", list(c.Servers), config.Quorum(), replay.Plural(config.Voters(), "voter")),
+			"The files of "+others+" are not here. If no other server comes back, the cluster needs a recovery.")
 	}
-}
-
-// absentText names the voters whose files are not here.
-func (c *Cluster) absentText() string {
-	voters := slices.DeleteFunc(slices.Clone(c.Absent), func(s *Server) bool { return !s.Voter })
-	if len(voters) == 0 || c.anyAssumed() {
-		return "more servers"
-	}
-	return either(voters)
 }
 
 func (c *Cluster) anyAssumed() bool {
@@ -189,27 +180,31 @@ func (s Stretch) told() string {
 
 // findTails finds the entries that some winners keep and others remove.
 func (c *Cluster) findTails() {
-	candidates := c.Candidates()
-	for _, s := range c.stretches(func(r Range, v Version) bool {
-		return !r.Twins && !v.Unmatched && (v.Standing != Committed || slices.ContainsFunc(candidates, func(s *Server) bool {
-			return s.Election.Chance == CanWin && !v.Has(s) && !r.hasUnmatched(s, v)
-		}))
-	}) {
-		removers := slices.DeleteFunc(slices.Clone(candidates), func(w *Server) bool {
-			return !slices.ContainsFunc(w.Election.Lost, func(lost Stretch) bool {
-				return lost.First <= s.Last && s.Last <= lost.Last && lost.Standing == s.Standing && !slices.Contains(s.Servers, w)
-			})
-		})
-		if len(removers) == 0 || slices.ContainsFunc(c.Findings, func(f Finding) bool {
-			return f.Topic == Diverged && f.Index == s.First && len(removers) == len(candidates)
-		}) {
-			continue
+	var tails []Stretch
+	var removers [][]*Server // for each tail
+	for _, winner := range c.Candidates() {
+		for _, lost := range winner.Election.Lost {
+			if lost.Standing == Committed && winner.Election.Chance != CanWin { // the absent servers have them, and will not vote for it
+				continue
+			}
+			i := slices.IndexFunc(tails, func(s Stretch) bool { return s.Range == lost.Range && slices.Equal(s.Servers, lost.Servers) })
+			if i < 0 {
+				i, tails, removers = len(tails), append(tails, lost), append(removers, nil)
+			}
+			removers[i] = append(removers[i], winner)
 		}
-		topic, text := Tail, fmt.Sprintf("If %s wins the next election, %s %s lost.", either(removers), s.Text(), pick(s.Range, "is", "are"))
+	}
+	for i, s := range tails[:min(len(tails), rowsMax)] {
+		topic := Tail
 		if s.Standing == Committed {
 			topic = Split
 		}
-		c.addAt(topic, s.First, text, s.told())
+		if slices.ContainsFunc(c.Findings, func(f Finding) bool {
+			return f.Index == s.First && (f.Topic == Split || f.Topic == Diverged && len(removers[i]) == len(c.Candidates()))
+		}) {
+			continue // that finding has said it
+		}
+		c.addAt(topic, s.First, fmt.Sprintf("If %s wins the next election, %s %s lost.", either(removers[i]), s.Text(), pick(s.Range, "is", "are")), s.told())
 	}
 }
 
@@ -219,7 +214,7 @@ func (c *Cluster) findMembership() {
 		case s.isEmpty():
 			c.add(Membership, s.Name+" is empty: it has no term, no entries and no snapshot.", "It is new, or its data was deleted.")
 		case len(own.Members) == 0 || len(c.Configuration.Members) == 0:
-		case !s.Member && s.ID != "":
+		case c.isRemoved(s):
 			c.add(Membership, s.Name+" is not a member of the cluster.", "It was removed, or it has a new ID: the latest configuration lacks "+show(s.ID)+".")
 		case !sameMembers(own.Members, c.Configuration.Members):
 			c.addAt(Membership, own.Index, s.Name+" has another configuration than "+best(c.Servers).Name+".", "It has "+c.Members(own)+".")
@@ -246,7 +241,7 @@ func (c *Cluster) Members(config Configuration) string {
 func (c *Cluster) findBehind() {
 	newest := best(c.Servers)
 	for _, s := range c.Servers {
-		if s.Last.Index >= newest.Committed || s.isEmpty() || s.Last.Index > s.Committed && c.diverges(s) {
+		if s.Last.Index >= newest.Committed || s.isEmpty() || c.isRemoved(s) || s.Last.Index > s.Committed && c.diverges(s) {
 			continue
 		}
 		more := "A leader can send them from its log."
@@ -264,10 +259,15 @@ func (c *Cluster) findBehind() {
 	case len(c.Servers) == 1:
 		c.add(Agreed, fmt.Sprintf("%s has entries up to %d.", newest.Name, end), "To compare logs, open the files of several servers together.")
 	case !slices.ContainsFunc(c.Ranges, func(r Range) bool { return !r.Alike() }):
-		c.add(Agreed, fmt.Sprintf("All %d logs are alike, up to their last entry %d.", len(c.Servers), end), "")
+		c.add(Agreed, fmt.Sprintf("The logs of %s are alike, and end at entry %d.", list(c.Servers), end), "")
 	default:
 		c.add(Agreed, "No two logs conflict, as far as they can be compared.", "")
 	}
+}
+
+// isRemoved reports whether a server is known to be no member.
+func (c *Cluster) isRemoved(s *Server) bool {
+	return !s.Member && s.ID != "" && len(c.Configuration.Members) > 0
 }
 
 // diverges reports whether a server has entries that conflict with another's.
@@ -281,6 +281,10 @@ func (c *Cluster) diverges(s *Server) bool {
 const wasteMin = 64 << 20
 
 func (c *Cluster) findRemarks() {
+	if some := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.SnapshotMissing }); len(some) > 0 {
+		c.add(Remark, "There is no snapshot for "+list(some)+", and "+verb(some, "its log does", "their logs do")+" not begin at entry 1.",
+			"Copy the whole data folder to see more. If a server really has no snapshot, it cannot start.")
+	}
 	if assumed := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.Assumed }); len(assumed) > 0 {
 		c.add(Remark, "Nothing says which "+verb(assumed, "member ", "members ")+list(assumed)+verb(assumed, " is.", " are."),
 			"A raft.db does not have the ID of its server. To set it, add --as ID=PATH.")

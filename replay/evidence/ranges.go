@@ -133,7 +133,7 @@ func (r *Range) putSnapshot(i int, s *Server) {
 	if version < 0 {
 		version, r.Versions = len(r.Versions), append(r.Versions, Version{Standing: Committed})
 	}
-	if v := &r.Versions[version]; r.Last == s.snapshot.Index {
+	if v := &r.Versions[version]; r.Last == s.snapshot.Index && !s.SnapshotMissing {
 		v.FirstTerm, v.LastTerm = s.snapshot.Term, s.snapshot.Term
 	}
 	r.put(i, s, InSnapshot, version)
@@ -141,7 +141,7 @@ func (r *Range) putSnapshot(i int, s *Server) {
 
 // canHave reports whether the snapshot can cover an entry of a term at an index.
 func (s Snapshot) canHave(index, term uint64) bool {
-	return term == s.Term || term < s.Term && index < s.Index
+	return term == s.Term || term < s.Term && (index < s.Index || s.guessed)
 }
 
 // fitsSnapshots reports whether all snapshots that cover a piece can have entries of a term there,

@@ -21,7 +21,7 @@ type Recovery struct {
 	Better   []Choice  // sets of servers that lose less, the best one first
 
 	Needless bool     // the kept servers can elect a leader without a recovery
-	Unseen   bool     // the absent servers are a majority, so they may have committed entries that are in no file here
+	Unseen   bool     // absent servers may be a majority, and so may have committed entries that are in no file here
 	Peers    []Member // the peers.json. The ID and the address of an unknown server are placeholders.
 	Warnings []string // sentences
 
@@ -55,7 +55,7 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 		return nil, err
 	}
 	r := &Recovery{cluster: c, Keep: kept, Outcomes: c.outcomes(kept)}
-	r.Unseen = c.absentVoters(c.Configuration) >= c.Configuration.Quorum()
+	r.Unseen = c.absentVoters(c.Configuration) >= c.Configuration.Quorum() || len(c.Configuration.Members) == 0
 	r.Needless = slices.ContainsFunc(kept, func(s *Server) bool {
 		votes := len(slices.DeleteFunc(slices.Clone(s.Election.Voters), func(voter *Server) bool { return !slices.Contains(kept, voter) }))
 		return s.Election.Chance == CanWin && votes+1 >= s.Latest().Quorum()
@@ -149,33 +149,27 @@ func (c *Cluster) outcome(leader *Server) Outcome {
 	return o
 }
 
-// harm counts the entries that an outcome loses, and those that it wrongly commits.
-type harm struct{ lost, promoted uint64 }
-
-func (h harm) compare(other harm) int {
-	return cmp.Or(cmp.Compare(h.lost, other.lost), cmp.Compare(h.promoted, other.promoted))
+// lost counts the entries that are gone although clients may have been told ok.
+func (o Outcome) lost() (n uint64) {
+	for _, s := range o.Lost {
+		n += s.Last - s.First + 1
+	}
+	return n
 }
 
-func (o Outcome) harm() (h harm) {
-	for _, s := range o.Lost {
-		h.lost += s.Last - s.First + 1
-	}
-	for _, s := range o.Promoted {
-		if s.Standing == Uncommitted && s.Commands > 0 {
-			h.promoted += s.Last - s.First + 1
-		}
-	}
-	return h
+// worst returns the outcome that loses most.
+func worst(all []Outcome) Outcome {
+	return slices.MaxFunc(all, func(a, b Outcome) int { return cmp.Compare(a.lost(), b.lost()) })
 }
 
 // choicesMax is how many better choices are named.
-const choicesMax = 3
+const choicesMax = 2
 
-// better returns the choices that do less harm than the worst of some outcomes. A choice only has
-// servers with the same log, so that its result does not depend on an election.
+// better returns the choices that lose less than the worst of some outcomes. A choice only has
+// servers with the same log, so that no election decides its result. Of equal choices, the one with
+// the newer log comes first: committing an entry too many harms less than losing one.
 func (c *Cluster) better(outcomes []Outcome) (all []Choice) {
-	byHarm := func(a, b Outcome) int { return a.harm().compare(b.harm()) }
-	worst := slices.MaxFunc(outcomes, byHarm).harm()
+	limit := worst(outcomes).lost()
 	var others []Outcome
 	for _, s := range c.Servers {
 		if s.refusal() != "" {
@@ -183,13 +177,15 @@ func (c *Cluster) better(outcomes []Outcome) (all []Choice) {
 		}
 		if i := slices.IndexFunc(others, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) }); i >= 0 {
 			others[i].Leaders = append(others[i].Leaders, s)
-		} else if o := c.outcome(s); o.harm().compare(worst) < 0 {
+		} else if o := c.outcome(s); o.lost() < limit || o.lost() == limit && len(outcomes) > 1 {
 			others = append(others, o)
 		}
 	}
-	slices.SortStableFunc(others, byHarm)
+	slices.SortStableFunc(others, func(a, b Outcome) int {
+		return cmp.Or(cmp.Compare(a.lost(), b.lost()), compareLogs(b.Survives, a.Survives))
+	})
 	for _, o := range others[:min(len(others), choicesMax)] {
-		all = append(all, Choice{o.Leaders, o.summary()})
+		all = append(all, Choice{o.Leaders, o.summary(limit)})
 	}
 	return all
 }
@@ -227,7 +223,11 @@ func (r *Recovery) writePeers() {
 }
 
 func (r *Recovery) warn() {
-	if others := r.cluster.without(r.Keep); len(others) > 0 || len(r.cluster.Absent) > 0 {
+	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives != r.Outcomes[1].Survives {
+		newest := r.Outcomes[0].Leaders
+		r.warnf("If %s does not lead, its own snapshot stays the newest on its disk. A restart before its next snapshot brings the lost entries back, on that server only.", either(newest))
+	}
+	if others := r.cluster.without(r.Keep); len(others) > 0 || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
 		r.warnf("Delete the data of every other server before it starts again. With its old log, it can form a second cluster, or keep entries that this one lacks.")
 	}
 	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives == r.Outcomes[1].Survives {

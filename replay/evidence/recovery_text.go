@@ -19,14 +19,14 @@ type Line struct {
 
 // Headline returns the result of the recovery in one sentence, and further sentences that may be empty.
 func (r *Recovery) Headline() (text, more string) {
-	worst := slices.MaxFunc(r.Outcomes, func(a, b Outcome) int { return a.harm().compare(b.harm()) })
+	lost := worst(r.Outcomes).lost()
 	text, loses := "If you keep "+list(r.Keep)+", ", "you lose "
-	if worst.harm().lost > r.Outcomes[0].harm().lost {
+	if slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return o.lost() < lost }) {
 		loses = "you can lose "
 	}
-	switch h := worst.harm(); {
-	case h.lost > 0:
-		text += loses + replay.Plural(h.lost, "entry") + " for which clients may have been told ok."
+	switch {
+	case lost > 0:
+		text += loses + replay.Plural(lost, "entry") + " for which clients may have been told ok."
 	case r.Unseen:
 		text += "you keep all committed entries that are in these files."
 		more = "The other servers may have committed more."
@@ -61,7 +61,7 @@ func (r *Recovery) Lines(o Outcome) []Line {
 		all = append(all, Line{"lost", upper(s.Text()) + ". " + was, true})
 	}
 	if r.Unseen {
-		all = append(all, Line{"may be lost", "Anything that the servers whose files are not here have committed without the others. They are a majority.", true})
+		all = append(all, Line{"may be lost", "Entries that are in none of these files. The other servers can have committed them on their own.", true})
 	}
 	for _, s := range o.Promoted {
 		text := upper(s.Entries()) + s.count() + ". "
@@ -77,16 +77,15 @@ func (r *Recovery) Lines(o Outcome) []Line {
 	return all
 }
 
-// summary says in one sentence what harm an outcome does.
-func (o Outcome) summary() string {
-	h, text := o.harm(), "No committed entry in these files is lost"
-	if h.lost > 0 {
-		text = "Only " + replay.Plural(h.lost, "entry") + " that may be committed " + map[bool]string{true: "is", false: "are"}[h.lost == 1] + " lost"
+// summary says why an outcome is better than one that loses some entries.
+func (o Outcome) summary(others uint64) string {
+	switch lost := o.lost(); {
+	case lost == others:
+		return "Then the result does not depend on an election."
+	case lost > 0:
+		return "Then you only lose " + replay.Plural(lost, "entry") + "."
 	}
-	if h.promoted > 0 {
-		return text + ", but " + replay.Plural(h.promoted, "uncommitted entry") + " will be committed."
-	}
-	return text + "."
+	return "Then you lose no committed entry."
 }
 
 // PeersJSON returns the peers.json for each of the kept servers. It is safe to print.
@@ -98,17 +97,7 @@ func (r *Recovery) PeersJSON() string {
 	return "[\n" + strings.Join(lines, ",\n") + "\n]\n"
 }
 
-// quoteJSON returns a JSON string. It escapes everything that could control a terminal, because
-// removing it would change the ID.
-func quoteJSON(text string) string {
+func quoteJSON(text string) []byte {
 	quoted, _ := json.Marshal(text) // strings cannot fail
-	var b strings.Builder
-	for _, r := range string(quoted) {
-		if frames.Clean(string(r)) == string(r) {
-			b.WriteRune(r)
-		} else {
-			fmt.Fprintf(&b, `\u%04x`, r)
-		}
-	}
-	return b.String()
+	return frames.CleanJSON(quoted)
 }

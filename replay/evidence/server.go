@@ -16,6 +16,8 @@ func newServer(store *Store) *Server {
 		s.snapshot = store.Snapshots[i]
 	} else if len(store.Snapshots) > 0 {
 		s.Broken = "none of its snapshots can be restored"
+	} else if first := s.afterLastGap(); first.Index > store.Skipped+1 {
+		s.SnapshotMissing, s.snapshot = true, Snapshot{Index: first.Index - 1, Term: first.Term, guessed: true}
 	}
 	s.Last = catalog.Position{Term: s.snapshot.Term, Index: s.snapshot.Index}
 	if n := len(s.log); n > 0 && s.log[n-1].Index >= s.Last.Index {
@@ -34,6 +36,35 @@ func newServer(store *Store) *Server {
 		}
 	}
 	return s
+}
+
+// afterLastGap returns the first entry from which the log is complete, or zero.
+func (s *Server) afterLastGap() (first Entry) {
+	for _, e := range slices.Backward(s.log) {
+		if first.Index > e.Index+1 {
+			break
+		}
+		first = e
+	}
+	return first
+}
+
+// lendConfigurations gives a server without its snapshot the configuration that others have for that part of the log.
+func (c *Cluster) lendConfigurations() {
+	for _, s := range c.Servers {
+		if !s.SnapshotMissing {
+			continue
+		}
+		var lent Configuration
+		for _, other := range c.Servers {
+			if d := other.deciding(s.snapshot.Index); len(d) > 0 && d[0].Index <= s.snapshot.Index && d[0].Index >= lent.Index && other.Last.Index >= s.snapshot.Index {
+				lent = d[0]
+			}
+		}
+		if len(lent.Members) > 0 {
+			s.configs = slices.Insert(s.configs, 0, lent)
+		}
+	}
 }
 
 // dropLeftovers leaves out entries that an installed snapshot has replaced. Raft keeps them until
@@ -91,7 +122,12 @@ func (s *Server) Span() catalog.Range {
 }
 
 // Snapshot returns the snapshot that raft would restore. It is zero if there is none.
-func (s *Server) Snapshot() Snapshot { return s.snapshot }
+func (s *Server) Snapshot() Snapshot {
+	if s.SnapshotMissing {
+		return Snapshot{}
+	}
+	return s.snapshot
+}
 
 // LastAppended returns when a leader appended the server's last entry, by the leader's clock.
 // It is zero if the entry does not say.

@@ -99,4 +99,6 @@ type Snapshot struct {
 	Configuration Configuration
 	Size          int64  // bytes
 	Problem       string // why it cannot be restored, like "its state.bin is missing"; or empty
+
+	guessed bool // it is not here: it reaches at least Index, where the term is at most Term
 }

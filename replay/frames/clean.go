@@ -1,6 +1,7 @@
 package frames
 
 import (
+	"fmt"
 	"strings"
 	"unicode/utf8"
 
@@ -96,4 +97,18 @@ func cleanKinds(kinds []sm.KindSpec) {
 			}
 		}
 	}
+}
+
+// CleanJSON returns JSON with the characters escaped that Clean removes or replaces, and that
+// package json leaves as they are. Removing them would change the data.
+func CleanJSON(valid []byte) []byte {
+	var out []byte
+	for _, r := range string(valid) {
+		if r < 0x7f || Clean(string(r)) == string(r) {
+			out = utf8.AppendRune(out, r)
+		} else {
+			out = fmt.Appendf(out, `\u%04x`, r)
+		}
+	}
+	return out
 }

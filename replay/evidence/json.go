@@ -1,0 +1,128 @@
+package evidence
+
+import (
+	"encoding/json"
+	"time"
+)
+
+// The JSON of a cluster and of a recovery is for scripts. It names servers where the types point to them.
+
+type serverJSON struct {
+	Name      string         `json:"name"`
+	ID        string         `json:"id,omitempty"`
+	Address   string         `json:"address,omitempty"`
+	Voter     bool           `json:"voter"`
+	Path      string         `json:"path"`
+	Format    Format         `json:"format,omitempty"`
+	Size      int64          `json:"size"`
+	Free      int64          `json:"free"`
+	Term      uint64         `json:"term"`
+	VoteTerm  uint64         `json:"vote_term,omitempty"`
+	VotedFor  string         `json:"voted_for,omitempty"`
+	LogFirst  uint64         `json:"log_first"`
+	LogLast   uint64         `json:"log_last"`
+	LastIndex uint64         `json:"last_index"`
+	LastTerm  uint64         `json:"last_term"`
+	Committed uint64         `json:"committed"`
+	Appended  time.Time      `json:"last_appended,omitzero"`
+	Snapshots []snapshotJSON `json:"snapshots,omitempty"`
+	Members   []Member       `json:"members,omitempty"`
+	Broken    string         `json:"cannot_start,omitempty"`
+	CanWin    Chance         `json:"can_win"`
+	Lost      []Stretch      `json:"lost_if_it_wins,omitempty"`
+	Shares    []Share        `json:"shares,omitempty"`
+}
+
+type snapshotJSON struct {
+	Path    string `json:"path"`
+	Index   uint64 `json:"index"`
+	Term    uint64 `json:"term"`
+	Size    int64  `json:"size"`
+	Problem string `json:"problem,omitempty"`
+}
+
+type versionJSON struct {
+	First    uint64   `json:"first"`
+	Last     uint64   `json:"last"`
+	Servers  []string `json:"servers"`
+	LastTerm uint64   `json:"last_term,omitempty"`
+	Standing Standing `json:"standing"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (c *Cluster) MarshalJSON() ([]byte, error) {
+	out := struct {
+		Findings []Finding     `json:"findings"`
+		Servers  []serverJSON  `json:"servers"`
+		Absent   []string      `json:"absent,omitempty"`
+		Entries  []versionJSON `json:"entries,omitempty"`
+		Peers    []Peers       `json:"peers,omitempty"`
+		Unused   []Unused      `json:"unused,omitempty"`
+	}{Findings: c.Findings, Peers: c.Peers, Unused: c.Unused}
+	for _, s := range c.Servers {
+		out.Servers = append(out.Servers, c.serverJSON(s))
+	}
+	if !c.anyAssumed() {
+		out.Absent = names(c.Absent)
+	}
+	for _, r := range c.Ranges {
+		for _, v := range r.Versions {
+			out.Entries = append(out.Entries, versionJSON{r.First, r.Last, names(c.sorted(v.Servers)), v.LastTerm, v.Standing})
+		}
+	}
+	return json.Marshal(out)
+}
+
+func (c *Cluster) serverJSON(s *Server) serverJSON {
+	store := s.Store
+	out := serverJSON{
+		Name: s.Name, Voter: s.Voter, Path: store.Path, Format: store.Format, Size: store.Size, Free: store.Free,
+		Term: store.Term, VoteTerm: store.Vote.Term, VotedFor: c.NameOf(store.Vote.Candidate),
+		LogFirst: s.Span().First, LogLast: s.Span().Last, LastIndex: s.Last.Index, LastTerm: s.Last.Term,
+		Committed: s.Committed, Appended: s.LastAppended(), Members: s.Latest().Members, Broken: s.Broken,
+		CanWin: s.Election.Chance, Lost: s.Election.Lost, Shares: s.Shares(),
+	}
+	if !s.Assumed {
+		out.ID, out.Address = s.ID, s.Address
+	}
+	for _, snap := range store.Snapshots {
+		out.Snapshots = append(out.Snapshots, snapshotJSON{snap.Path, snap.Index, snap.Term, snap.Size, snap.Problem})
+	}
+	return out
+}
+
+// MarshalJSON implements json.Marshaler.
+func (s Stretch) MarshalJSON() ([]byte, error) {
+	return json.Marshal(struct {
+		versionJSON
+		Commands int `json:"commands"`
+	}{versionJSON{First: s.First, Last: s.Last, Servers: names(s.Servers), Standing: s.Standing}, s.Commands})
+}
+
+// MarshalJSON implements json.Marshaler.
+func (r *Recovery) MarshalJSON() ([]byte, error) {
+	type outcome struct {
+		Leaders   []string  `json:"leaders"`
+		LastIndex uint64    `json:"last_index"`
+		LastTerm  uint64    `json:"last_term"`
+		Lost      []Stretch `json:"lost,omitempty"`
+		Dropped   []Stretch `json:"dropped,omitempty"`
+		Promoted  []Stretch `json:"newly_committed,omitempty"`
+	}
+	out := struct {
+		Keep     []string   `json:"keep"`
+		Outcomes []outcome  `json:"outcomes"`
+		Better   [][]string `json:"better,omitempty"`
+		Needless bool       `json:"needless"`
+		Unseen   bool       `json:"absent_majority"`
+		Peers    []Member   `json:"peers"`
+		Warnings []string   `json:"warnings,omitempty"`
+	}{Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers, Warnings: r.Warnings}
+	for _, o := range r.Outcomes {
+		out.Outcomes = append(out.Outcomes, outcome{names(o.Leaders), o.Survives.Index, o.Survives.Term, o.Lost, o.Dropped, o.Promoted})
+	}
+	for _, choice := range r.Better {
+		out.Better = append(out.Better, names(choice.Keep))
+	}
+	return json.Marshal(out)
+}
