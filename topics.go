@@ -86,6 +86,10 @@ var Topics = []Topic{
 		"transfer",
 		"transfer-fails",
 	}},
+	{"Recovery and backups", []string{
+		"recover",
+		"recover-split",
+	}},
 	{"Bugs in hashicorp/raft", []string{
 		"stuck-install",
 		"torn-vote",

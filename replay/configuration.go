@@ -76,11 +76,19 @@ func (v View) wasCommitted(m *Members) bool {
 func (v View) newestConfigured(up bool) (newest lifeView) {
 	for l := range v.eachLife {
 		m := l.membersNow()
-		if m != nil && m.Index > 0 && (l.up() || !up) && (newest.life == nil || m.Index > newest.membersNow().Index) {
+		if m != nil && m.Index > 0 && (l.up() || !up) && (newest.life == nil || v.configuredLater(l, newest)) {
 			newest = l
 		}
 	}
 	return newest
+}
+
+// configuredLater reports whether a has a newer configuration than b. A recovery starts again at index 1.
+func (v View) configuredLater(a, b lifeView) bool {
+	if x, y := v.recoveredAt(a.node), v.recoveredAt(b.node); x != y {
+		return x > y
+	}
+	return a.membersNow().Index > b.membersNow().Index
 }
 
 // Cluster returns the members of the cluster, see Configuration. It is nil if they are not known.

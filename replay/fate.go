@@ -30,6 +30,9 @@ func (v View) fate(entry *Machine) string {
 		}
 	}
 	if had.committed {
+		if v.LostInRecovery(entry) != nil {
+			return FateLost
+		}
 		if now := v.settled(entry); now != "" {
 			return now
 		}

@@ -38,7 +38,8 @@ type life struct {
 	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
 	log          log
 	replications list[*replication]
-	agreed       atomic.Pointer[agreed] // the part of the log that is known to equal another log
+	recovery     atomic.Pointer[Machine] // its node machine, if RecoverCluster ran in this life
+	agreed       atomic.Pointer[agreed]  // the part of the log that is known to equal another log
 }
 
 // roster is all nodes, sorted by name. A new node gets a new roster.
@@ -162,6 +163,8 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		if b, ok := m.life.raftLasts.last(); ok {
 			set(&m.life.raftLasts, event, catalog.Position{Term: uint64(max(e.Num, 0)), Index: b.value.Index})
 		}
+	case catalog.AttrRecovery:
+		t.recovered(m)
 	case catalog.AttrFrozen:
 		set(&m.life.freezes, event, freeze{e.Num != 0, e.At})
 	default:

@@ -23,7 +23,7 @@ const (
 	// FateNeverStored: it was never stored on any node, and never will be.
 	FateNeverStored = "never stored"
 	// FateLost: a node still has it, but a committed entry conflicts with it, at its index or a
-	// lower one. See View.CommittedInstead.
+	// lower one. See View.CommittedInstead. Or only nodes have it that a recovery left out. See View.LostInRecovery.
 	FateLost = "lost"
 	// FateUndecided: it can still be committed or lost.
 	FateUndecided = "undecided"

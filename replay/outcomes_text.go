@@ -33,6 +33,9 @@ func (v View) OutcomesText(w io.Writer) error {
 	for n := 1; v.Exec(n).Known(); n++ {
 		m := v.Exec(n)
 		o := v.outcome(m)
+		if r := v.LostInRecovery(o.Entry); r != nil {
+			o.Fate += " in the recovery of " + r.Node()
+		}
 		occurs[o.Fate] = true
 		told, entry := "nothing yet", ""
 		switch {

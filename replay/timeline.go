@@ -48,6 +48,7 @@ type Timeline struct {
 	cuts       atomic.Pointer[cutSet]
 	cluster    atomic.Pointer[clusterLine] // nil until the cluster command
 	forgedLogs list[forgedLog]             // of nodes before their first start
+	recoveries list[*Machine]              // the lives in which RecoverCluster ran
 	twins      list[uint64]                // indexes where entries of the same term have different contents
 	damaged    atomic.Int64
 	reasons    list[string]

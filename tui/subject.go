@@ -35,6 +35,8 @@ func causes(cmd grammar.Command, v replay.View) *sm.Kind {
 		if name := v.NewestLeader(); name == "" || v.CutOff(name) || v.Node(name).Frozen {
 			return catalog.Election // the other nodes have lost their leader
 		}
+	case grammar.Recover:
+		return catalog.Node
 	case grammar.Elect:
 		return catalog.Election
 	case grammar.Change:

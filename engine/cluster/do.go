@@ -96,6 +96,8 @@ func (w *World) do(cmd grammar.Command) error {
 		return w.power(cmd)
 	case grammar.Forge:
 		return w.forge(c)
+	case grammar.Recover:
+		return w.recover(c)
 	case grammar.Start:
 		return w.start(c)
 	case grammar.Timeouts:
@@ -221,6 +223,23 @@ func (w *World) restart(n *node) error {
 	}
 	w.launch(n, 0)
 	return nil
+}
+
+// stopped returns the nodes of a command that needs their files, once they have closed them.
+func (w *World) stopped(names []string, c grammar.Command) (nodes []*node, err error) {
+	for _, name := range names {
+		n, err := w.able(name, c)
+		if err != nil {
+			return nil, err
+		}
+		nodes = append(nodes, n)
+	}
+	for _, n := range nodes {
+		if err := w.awaitStop(n, func() bool { return n.up() == nil && isClosed(n.gone) }); err != nil {
+			return nil, err
+		}
+	}
+	return nodes, nil
 }
 
 // awaitStop waits until a node has stopped.

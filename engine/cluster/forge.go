@@ -15,18 +15,9 @@ import (
 // forge replaces the files of nodes that are not running. If one of the nodes is refused, none
 // of them changes.
 func (w *World) forge(c grammar.Forge) error {
-	var nodes []*node
-	for _, name := range c.Nodes {
-		n, err := w.able(name, c)
-		if err != nil {
-			return err
-		}
-		nodes = append(nodes, n)
-	}
-	for _, n := range nodes {
-		if err := w.awaitStop(n, func() bool { return n.up() == nil && isClosed(n.gone) }); err != nil {
-			return err
-		}
+	nodes, err := w.stopped(c.Nodes, c)
+	if err != nil {
+		return err
 	}
 	all, err := w.buildFiles(nodes, c)
 	if err != nil {

@@ -58,6 +58,14 @@ func (n *node) up() *life {
 	return l
 }
 
+// replacedTo returns the last entry on the node's disk that a leader's snapshot has replaced.
+func (n *node) replacedTo() uint64 {
+	if n.life == nil || n.forged != nil && !n.forged.SameLog {
+		return 0
+	}
+	return n.life.probe.ReplacedTo()
+}
+
 // life is one run of a node, from its start to its stop or crash. It has one raft.Raft.
 type life struct {
 	world    *World
@@ -89,10 +97,6 @@ func (w *World) newLife(n *node) *life {
 	l.device = l.disk()
 	l.clients.init()
 	if !w.bare {
-		var replacedTo uint64
-		if n.life != nil && (n.forged == nil || n.forged.SameLog) {
-			replacedTo = n.life.probe.ReplacedTo()
-		}
 		l.probe = probe.New(probe.Options{
 			Buffer:    w.tracker.Buffer(n.name, n.lives),
 			Node:      n.name,
@@ -102,7 +106,7 @@ func (w *World) newLife(n *node) *life {
 			ShowQuiet: w.cfg.ShowQuiet,
 			NoPreVote: w.cfg.Raft.PreVoteDisabled,
 
-			ReplacedTo: replacedTo,
+			ReplacedTo: n.replacedTo(),
 
 			Clock:         w.clock.at,
 			CommitTimeout: w.cfg.Raft.CommitTimeout,

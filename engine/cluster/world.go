@@ -147,15 +147,15 @@ func (w *World) launch(n *node, delay time.Duration) {
 
 // configuration returns the cluster's first configuration.
 func (w *World) configuration() raft.Configuration {
-	var c raft.Configuration
-	add := func(names []string, as raft.ServerSuffrage) {
-		for _, name := range names {
-			c.Servers = append(c.Servers, raft.Server{Suffrage: as, ID: raft.ServerID(name), Address: raft.ServerAddress(name)})
-		}
+	return raft.Configuration{Servers: append(w.servers(w.cfg.Voters, raft.Voter), w.servers(w.cfg.Nonvoters, raft.Nonvoter)...)}
+}
+
+// servers returns nodes as members of a configuration.
+func (w *World) servers(names []string, as raft.ServerSuffrage) (all []raft.Server) {
+	for _, name := range names {
+		all = append(all, raft.Server{Suffrage: as, ID: raft.ServerID(name), Address: raft.ServerAddress(name)})
 	}
-	add(w.cfg.Voters, raft.Voter)
-	add(w.cfg.Nonvoters, raft.Nonvoter)
-	return c
+	return all
 }
 
 // Take implements sm.Sink. It gets the events of one instant.

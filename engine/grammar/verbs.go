@@ -66,6 +66,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"disk-queue", "disk-queue NODE append N | truncate from=INDEX | compact to=INDEX | close", "queue disk operations of a node whose raft does not run", (*Reader).diskQueue},
 		{"restart", "restart NODE", "start a stopped or crashed node on its own files", func(r *Reader) Command { return Restart{r.At, r.Node()} }},
 		{"forge", "forge NODE ... [terms=T,T,... | from=PATH | empty] [term=T] [vote=NODE[@T] | none] [snapshot=INDEX] [from-index=INDEX] [servers=NAME,...]", "write the log, term, vote and snapshot of nodes that are down", (*Reader).forge},
+		{"recover", "recover NODE ... [peers=NODE,...]", "force new members on nodes that are down, like peers.json", (*Reader).recover},
 		{"start", "start NODE ... | all", "start nodes that are down", (*Reader).start},
 		{"timeouts", "timeouts NODE xFACTOR", "scale a node's heartbeat and election timeouts", (*Reader).timeouts},
 		{"add", "add voter|nonvoter NODE [wait]", "ask the leader to add a node to the cluster", (*Reader).add},
@@ -100,6 +101,9 @@ func (n Node) Refuses(c Command) error {
 		all = []reason{queue, {n.Up && !n.Stopping, "NODE is already running"}}
 	case Forge:
 		all = []reason{{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}, queue}
+	case Recover:
+		all = []reason{{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}, queue,
+			{n.Full, "the disk of NODE is full, and a recovery writes a snapshot"}}
 	case Freeze:
 		all = []reason{down, stopping, {n.Frozen, "NODE is already frozen"}}
 	case Thaw:

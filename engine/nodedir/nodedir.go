@@ -93,3 +93,10 @@ func Term(db *raftboltdb.BoltStore, key []byte) (uint64, error) {
 	}
 	return n, nil
 }
+
+// PeerEncoder is a transport for writing snapshots without a network. It has the only method that
+// a snapshot store calls.
+type PeerEncoder struct{ raft.Transport }
+
+// EncodePeer implements raft.Transport in the same way as package simnet.
+func (PeerEncoder) EncodePeer(_ raft.ServerID, addr raft.ServerAddress) []byte { return []byte(addr) }

@@ -10,6 +10,9 @@ import (
 // (snapshot.go; raft.go, installSnapshot). The commit index cannot tell them apart, because it is
 // zero after a restart.
 func (s *logStore) DeleteRange(from, to uint64) error {
+	if to == 0 { // RecoverCluster also empties an empty log
+		return s.LogStore.DeleteRange(from, to)
+	}
 	p := s.probe
 	d := p.beginDelete(from, to, calledBy(takeSnapshot, installSnapshot, appendEntries))
 	if device := p.background(); device != nil && d.request != nil {

@@ -68,7 +68,7 @@ func (p *Probe) Loaded(log *raft.Log) {
 	e := p.bornEntry(log, catalog.EntryStored, nil, "")
 	e.machine.Attr(catalog.AttrLoaded, 1)
 	p.keep(e)
-	if log.Index > p.config.index { // otherwise a snapshot has a newer one
+	if log.Index > p.config.index && !p.recovering { // otherwise a snapshot has a newer one
 		p.adopt(e.config)
 	}
 }

@@ -12,6 +12,7 @@ const (
 	whyThreshold = "threshold" // enough entries since the last one (Config.SnapshotThreshold)
 	whyAsked     = "asked"     // a user called Raft.Snapshot
 	whyInstall   = "install"   // the leader sent it
+	whyRecovery  = "recovery"  // RecoverCluster wrote it
 	whyStart     = "start"     // it was on the disk when the node started
 )
 
@@ -47,8 +48,11 @@ func (p *Probe) AskSnapshot() *sm.Machine {
 // last entry, or "". p.mu is held.
 func (p *Probe) bornSnapshot(why, at string) *sm.Machine {
 	label := "due"
-	if why == whyAsked {
+	switch why {
+	case whyAsked:
 		label = "asked for"
+	case whyRecovery:
+		label = "of the recovery"
 	}
 	m := p.opt.Buffer.Born(catalog.Snapshot, catalog.SnapshotStart, laneSnap, at, label)
 	m.AttrText(catalog.AttrWhy, why)
@@ -137,6 +141,10 @@ func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configurati
 	case r != nil && caller != takeSnapshot:
 		m, install = buf.BornOf(r.born(), catalog.Writes, catalog.Snapshot, catalog.SnapshotStart, laneMain, at, "from "+r.from), true
 		m.AttrText(catalog.AttrWhy, whyInstall)
+	case p.recovering:
+		p.commit(index) // also the entries that no state machine gets
+		p.taking = p.bornSnapshot(whyRecovery, at)
+		m = p.taking
 	default:
 		m = p.takes(at)
 	}

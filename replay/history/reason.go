@@ -121,3 +121,16 @@ func (c *Call) answer() string {
 
 // seconds prints a time like tables do.
 func seconds(at sm.Time) string { return strings.TrimSpace(replay.Seconds(at)) }
+
+// lostInRecovery names the first acknowledged write that a recovery has lost, or returns "".
+func (h *History) lostInRecovery(calls []*Call) string {
+	for _, c := range calls {
+		if c.Effect != Took || c.index == 0 || h.view.Timeline() == nil {
+			continue
+		}
+		if r := h.view.LostInRecovery(h.view.Outcome(h.view.Machine(c.ID).Machine).Entry); r != nil {
+			return ". The recovery of " + r.Node() + " lost " + c.Name
+		}
+	}
+	return ""
+}

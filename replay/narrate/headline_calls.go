@@ -16,8 +16,9 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 	if m.Kind().Model() == catalog.Transfer {
 		what = "The leadership transfer"
 	}
-	var f finding
+	f, lost := lostInRecovery(v, what, o)
 	switch {
+	case lost:
 	case !o.Answered && m.Abandoned():
 		f = found(what+" got no answer, because "+m.Node()+" went down", "")
 	case !o.Answered && o.IsGone():

@@ -10,6 +10,8 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	node, n := m.Node(), v.Node(m.Node())
 	term := " of term " + itoa(m.Number(catalog.AttrTerm))
 	switch state := m.StateName(); {
+	case m.IsRecovery():
+		return recoveryFinding(v, m)
 	case state == catalog.Crashed:
 		if cause, rule := whyNoStart(v, m); cause != "" {
 			return found(node+" cannot start: "+cause, rule)

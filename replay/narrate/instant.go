@@ -75,6 +75,7 @@ func Instant(t *replay.Timeline, from, to int) string {
 var passes = [...]func(*scene){
 	(*scene).describeBrokenRules,
 	(*scene).describeRunEvents,
+	(*scene).describeRecoveries,
 	(*scene).describeInterventions,
 	(*scene).describeDiskFaults,
 	(*scene).describeLives,

@@ -56,6 +56,9 @@ func labelOf(m replay.MachineView) Label {
 		_, to := ends(m)
 		return Label{"replication to " + to, sendingWords(m)}
 	case catalog.Node:
+		if m.IsRecovery() {
+			return Label{What: "recovery"}
+		}
 		return Label{strings.ToLower(m.StateName()), "term " + itoa(m.Number(catalog.AttrTerm))}
 	}
 	if catalog.IsMessage(m.Kind().Model()) {

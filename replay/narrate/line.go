@@ -93,6 +93,10 @@ func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state string) string {
 	node := m.Node()
 	switch {
+	case m.IsRecovery() && e.Type == sm.Born:
+		return recoveryLine(v.Timeline(), m)
+	case m.IsRecovery():
+		return ""
 	case e.Type == sm.Born && state == catalog.Alone:
 		return usedAlone(node)
 	case e.Type == sm.Born && m.Life() == 1:
@@ -154,7 +158,7 @@ func attributeLine(v replay.View, e *sm.Event) string {
 			return node + "'s raft thinks that its log ends with entry " + strconv.FormatInt(e.Num, 10) + ", but it ends with entry " + itoa(v.Node(node).Last)
 		}
 	case catalog.AttrSnapshot:
-		if e.At == m.Born() {
+		if e.At == m.Born() && !m.IsRecovery() {
 			return node + " does not restore its snapshot " + value + " (NoSnapshotRestoreOnStart)"
 		}
 	case catalog.AttrFrozen:

@@ -14,6 +14,8 @@ type diskOp struct {
 	index uint64 // of the snapshot
 	term  uint64
 	hash  string // of the restored state
+
+	install bool // the snapshot comes from a leader
 }
 
 func (s *diskOp) machineKind() *sm.Kind { return s.kind }
@@ -75,6 +77,8 @@ func (s *diskOp) attribute(_ *Watcher, e *sm.Event) {
 		s.index = uint64(e.Num)
 	case catalog.AttrTerm:
 		s.term = uint64(e.Num)
+	case catalog.AttrWhy:
+		s.install = e.Text == "install"
 	case catalog.AttrHash:
 		s.hash = e.Text
 	}
@@ -84,6 +88,9 @@ func (s *diskOp) attribute(_ *Watcher, e *sm.Event) {
 // log must continue right after it.
 func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	n.stateKnown = true
+	if s.install {
+		n.baked = log{}
+	}
 	if s.index == 0 {
 		return
 	}

@@ -81,6 +81,9 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 	}
 	x.addEarly(w)
 	was := x.state
+	if to == stateCompacted {
+		n.bake(x)
+	}
 	x.state = to
 	switch to {
 	case stateStored:

@@ -120,6 +120,8 @@ func (n *node) has(w *Watcher, e *entry) answer {
 		return unknown
 	case x != nil:
 		return no
+	case n.baked.find(index) != nil && !n.baked.find(index).same(e):
+		return no
 	case index <= n.snapshotIndex:
 		return yes
 	case first != nil && index < first.index:

@@ -43,6 +43,9 @@ type node struct {
 	edited    userEdit // a user's changes to its log
 	allForged bool     // the whole log is forged, and the node has not started since
 
+	recovering bool // RecoverCluster runs in this life
+	baked      log  // the entries that recoveries have moved into its snapshot
+
 	votes    []vote
 	voteTerm uint64 // term of the vote that is being written
 
@@ -61,6 +64,7 @@ type node struct {
 
 // forget drops everything that may have changed in lost events.
 func (n *node) forget() {
+	n.baked = log{}
 	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
 	n.term, n.leads, n.logOps, n.applying, n.stateKnown, n.voteTerm, n.replaced = 0, nil, 0, 0, false, 0, nil
 	n.cachedDiffers, n.cachedQueued, n.cachedReported, n.configQueued = false, false, false, false
@@ -87,7 +91,7 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 	n.log, n.loading = log{}, true
 	w.loading++
 	n.life, n.up, n.machine, n.known = e.Life, true, e.Machine, false
-	n.alone, n.allForged = in == stateAlone, false
+	n.alone, n.allForged, n.recovering = in == stateAlone, false, false
 	n.term, n.leads, n.gapReported, n.logOps, n.voteTerm, n.replaced = 0, nil, false, 0, 0, nil
 	n.stateKnown, n.applying, n.stateDiffers = false, 0, false
 	n.cachedDiffers, n.cachedReported = false, false
@@ -140,6 +144,8 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrTerm:
 		n.term = uint64(e.Num)
+	case catalog.AttrRecovery:
+		n.recovers(w, e.Seq)
 	case catalog.AttrReason:
 		n.crashed(w, e)
 	case catalog.AttrConfig:

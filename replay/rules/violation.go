@@ -88,6 +88,9 @@ func (f *finding) machine(ids ...sm.ID) *finding {
 
 // report adds the violation at the current event.
 func (f *finding) report() {
+	if !f.blame() {
+		return
+	}
 	w := f.w
 	w.count++
 	f.v.At, f.v.Seq = w.at, w.seq

@@ -29,9 +29,10 @@ type Watcher struct {
 	committed    frontier
 	acked        frontier
 	forgeCommand forgeCommand
-	gaps         bool // events were lost
-	snapshots    bool // a node may have a snapshot
-	installs     bool // the events show installed and restored snapshots
+	override     *override // the newest; nil if there is none
+	gaps         bool      // events were lost
+	snapshots    bool      // a node may have a snapshot
+	installs     bool      // the events show installed and restored snapshots
 
 	kept      []Violation
 	count     int

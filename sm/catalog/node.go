@@ -81,7 +81,7 @@ var Node = sm.MustBuild(sm.KindSpec{
 		},
 		NodeAlone: {
 			Name: "alone", Flags: sm.Initial, Next: []string{"STOPPED", "CRASHED"},
-			Doc: "Raft does not run on the node. Instead, you queue operations for its disk (disk-queue), more at a time than raft does.",
+			Doc: "Raft does not run on the node. Instead, you queue operations for its disk (disk-queue), more at a time than raft does. Or RecoverCluster rewrites its files (recover).",
 		},
 	},
 })

@@ -14,7 +14,7 @@ const (
 var Snapshot = sm.MustBuild(sm.KindSpec{
 	Name: "snapshot",
 	Doc: "One snapshot on a node's disk: the contents of its state machine after one entry, and the configuration at that time. The attributes index and term say which entry. The snapshot replaces this entry and all earlier ones, so they can be removed from the log. " +
-		"The attribute why gives the reason: raft's threshold, a user, or an install.",
+		"The attribute why gives the reason: raft's threshold, a user, an install, or a recovery.",
 	States: []sm.StateSpec{
 		SnapshotStart: {
 			Name: "start", Flags: sm.Initial, Next: []string{"writing", "FAILED"},

@@ -48,6 +48,7 @@ func (b *builder) more(name string) dialog.Page {
 	is, n := b.state(name), b.name(name)
 	terms := grammar.Forge{Nodes: []string{name}, Terms: []uint64{1, 1, 2}}
 	empty := grammar.Forge{Nodes: []string{name}, Empty: true}
+	alone := grammar.Recover{Nodes: []string{name}}
 	rule := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.FSM, Node: name}, By: slower, Chance: 1}
 	report := grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: name}, With: "EIO", After: true, Count: 1, Chance: 1}
 	node := []dialog.Item{
@@ -56,6 +57,7 @@ func (b *builder) more(name string) dialog.Page {
 		item("j", "store next entries, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
 		able(edit("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is, terms),
 		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty),
+		able(edit("V", "recover it (peers.json)", alone, n+" becomes the only voter, and its whole log counts as committed."), is, alone),
 	}
 	if is.Queue {
 		node = append(node, item("Q", "close its disk queue", grammar.DiskQueue{Node: name, Op: grammar.QueueClose}, "What has not begun fails. Then "+n+" can start again."))
