@@ -1,10 +1,24 @@
-// Package boltfile reads a raft.db that can come from anywhere. The file can be damaged, malicious,
-// or no database at all.
+// Package boltfile reads a bbolt database that can come from anywhere.
 //
-// It reads bbolt's file format itself, because bbolt trusts its files. A damaged page makes bbolt
-// panic, and a loop between pages makes it run forever. This package visits each page at most once
-// and checks all offsets.
+// The file can be damaged, malicious, or in use by a server. The package reads the format itself,
+// because bbolt trusts its files: a damaged page makes it panic, and a loop between pages makes it
+// run forever. It never maps, writes or waits, and keeps only a few pages in memory.
 //
-// While it reads, it holds the file's shared lock, so that no other process writes. It does not
-// interpret the log entries.
+// A file begins with two meta pages. Each describes a [State]: that after the last transaction, and
+// that after the one before. A state is a tree of buckets, and each bucket is a tree of keys.
+//
+//	f, err := boltfile.Open("raft.db")
+//	...
+//	defer f.Close()
+//	free, err := f.States()[0].Check(ctx, boltfile.Visitor{Item: func(bucket string, key, value []byte) error { ... }})
+//
+// # Torn copies
+//
+// A copy of a busy file has old meta pages, and other pages that later transactions have reused.
+// Only meta pages have checksums. So [State.Check] verifies everything that bbolt guarantees:
+//
+//   - Each page has its own number, one parent, and the size that its contents need.
+//   - Keys are in order, and each page begins with the key that its parent has for it.
+//   - All leaves of a bucket are at the same depth.
+//   - Each page is either in use or on the free list, if the file has one.
 package boltfile

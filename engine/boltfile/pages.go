@@ -3,27 +3,12 @@ package boltfile
 import (
 	"encoding/binary"
 	"fmt"
-	"hash/fnv"
 	"io"
 )
 
-// The layout of bbolt's files (its internal/common: page.go, meta.go, inode.go, bucket.go). Numbers
-// are little-endian. A file from a big-endian machine has no valid meta page.
 const (
-	pageHeader   = 16 // id 8, flags 2, count 2, overflow 4
-	elementSize  = 16 // branch: pos 4, ksize 4, page 8; leaf: flags 4, pos 4, ksize 4, vsize 4
-	bucketHeader = 16 // root page 8, sequence 8
-	metaSize     = 64 // magic 4, version 4, page size 4, flags 4, bucket 16, freelist 8, pages 8, txid 8, checksum 8
-	flagBranch   = 0x01
-	flagLeaf     = 0x02
-	leafBucket   = 0x01
-	metaMagic    = 0xED0CDAED
-	metaVersion  = 2
-	pageSizeMin  = 1 << 9
-	pageSizeMax  = 1 << 16
-	depthMax     = 32      // a deeper tree cannot fit into a file
-	pagesMax     = 1 << 20 // pages that are read, including overflow pages
-	readMax      = 1 << 29 // bytes that are read: much more than BytesMax of entries need
+	pagesMax = 1 << 20
+	readMax  = 1 << 29
 )
 
 // file is a database as of its newest valid meta page.
@@ -35,14 +20,6 @@ type file struct {
 	root     uint64 // the page of the root bucket
 	visited  map[uint64]bool
 	read     int64 // bytes read so far
-}
-
-// BeginMax is how many bytes IsDatabase needs.
-const BeginMax = pageHeader + 4
-
-// IsDatabase reports whether a file with this beginning is a bbolt database.
-func IsDatabase(begin []byte) bool {
-	return len(begin) >= BeginMax && binary.LittleEndian.Uint32(begin[pageHeader:]) == metaMagic
 }
 
 // open finds the newest valid meta page.
@@ -76,12 +53,6 @@ func open(r io.ReaderAt, size int64) (*file, error) {
 		return nil, fmt.Errorf("%w: it has no valid meta page", ErrNoStore)
 	}
 	return f, nil
-}
-
-func sum(b []byte) uint64 {
-	h := fnv.New64a()
-	h.Write(b)
-	return h.Sum64()
 }
 
 // page reads a page and its overflow pages. It refuses to read a page twice: in a valid tree, each

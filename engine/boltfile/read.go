@@ -15,12 +15,8 @@ import (
 var (
 	// ErrNoStore: raft-boltdb did not write this file.
 	ErrNoStore = errors.New("not a raft.db")
-	// ErrDamaged: raft-boltdb wrote it, but its contents are invalid.
-	ErrDamaged = errors.New("damaged")
 	// ErrLocked: another process has it open.
 	ErrLocked = errors.New("another process has it open")
-	// ErrTooLarge: it exceeds one of the limits.
-	ErrTooLarge = errors.New("too large")
 )
 
 // Limits of what Read accepts. The file itself can be much larger, because bbolt's files never

@@ -198,7 +198,7 @@ func TestReadLocked(t *testing.T) {
 }
 
 // fabricated returns a file with pages of 512 bytes that bbolt would never write.
-func fabricated(size int, root uint64, pages map[uint64]page) []byte {
+func fabricated(size int, root uint64, pages map[uint64]oldPage) []byte {
 	const paging = pageSizeMin
 	le := binary.LittleEndian
 	b := make([]byte, size*paging)
@@ -225,7 +225,7 @@ func fabricated(size int, root uint64, pages map[uint64]page) []byte {
 	return b
 }
 
-type page struct {
+type oldPage struct {
 	overflow uint32
 	children []uint64
 }
@@ -236,13 +236,13 @@ func TestReadHostile(t *testing.T) {
 		b     []byte
 		bytes int64 // the maximum number of bytes that are read
 	}{
-		"a page that leads to itself":   {b: fabricated(10, 2, map[uint64]page{2: {0, []uint64{2}}}), bytes: 512},
-		"a page with two places":        {b: fabricated(10, 2, map[uint64]page{2: {0, []uint64{3, 3}}, 3: {}}), bytes: 1024},
-		"a page within another one":     {b: fabricated(10, 2, map[uint64]page{2: {7, []uint64{3}}, 3: {6, []uint64{4}}, 4: {5, nil}}), bytes: 8 * 512},
+		"a page that leads to itself":   {b: fabricated(10, 2, map[uint64]oldPage{2: {0, []uint64{2}}}), bytes: 512},
+		"a page with two places":        {b: fabricated(10, 2, map[uint64]oldPage{2: {0, []uint64{3, 3}}, 3: {}}), bytes: 1024},
+		"a page within another one":     {b: fabricated(10, 2, map[uint64]oldPage{2: {7, []uint64{3}}, 3: {6, []uint64{4}}, 4: {5, nil}}), bytes: 8 * 512},
 		"a root that is a meta page":    {b: fabricated(10, 1, nil)},
 		"a root beyond the file":        {b: fabricated(10, 10, nil)},
 		"a root beyond all files":       {b: fabricated(10, 1<<63, nil)},
-		"a page as large as all memory": {b: fabricated(10, 2, map[uint64]page{2: {1<<32 - 1, nil}})},
+		"a page as large as all memory": {b: fabricated(10, 2, map[uint64]oldPage{2: {1<<32 - 1, nil}})},
 	} {
 		f, err := open(bytes.NewReader(c.b), int64(len(c.b)))
 		if err != nil {
@@ -261,7 +261,7 @@ func TestReadHostile(t *testing.T) {
 // Reading any file ends, with one of the package's errors. The input changes numbers in a valid
 // file: three bytes for the position, the rest for the new value.
 func FuzzRead(f *testing.F) {
-	bases := [][]byte{fabricated(6, 2, map[uint64]page{2: {1, []uint64{4, 5}}, 4: {}, 5: {}})}
+	bases := [][]byte{fabricated(6, 2, map[uint64]oldPage{2: {1, []uint64{4, 5}}, 4: {}, 5: {}})}
 	for _, last := range []uint64{0, 3, 200} {
 		b, err := os.ReadFile(newStore(f, 1, last, 30))
 		if err != nil {

@@ -22,6 +22,9 @@ type Store struct {
 
 	// Skipped is the number of old entries that Entries leaves out, because the log has too many.
 	Skipped uint64
+	// Damaged says that entries or configurations are left out, because they cannot be read. So a gap
+	// in Entries need not be from a snapshot. Raft itself would fail on such a log.
+	Damaged bool
 	// Problems are sentences about what is wrong with the files, and what was read instead.
 	Problems []string
 

@@ -1,0 +1,107 @@
+package boltfile
+
+import (
+	"context"
+	"math/bits"
+)
+
+// Visitor gets the contents of a state from Check. Its functions must not keep the slices.
+type Visitor struct {
+	// Item is called for the keys of each bucket in order, but not for those of nested buckets.
+	// An error ends Check. Required.
+	Item func(bucket string, key, value []byte) error
+	// Hole is called for a damaged page with the keys from first up to, but not including, limit.
+	// limit is nil at the end of a bucket. If Hole returns true, Check continues after the page.
+	Hole func(bucket string, first, limit []byte, err error) bool
+}
+
+// Check reads and verifies the whole state, and returns how many bytes of the file it does not use.
+// If it fails, do not trust what the visitor has seen. After a hole, free includes the lost pages.
+func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
+	w, err := s.newWalk(ctx)
+	if err != nil {
+		return 0, err
+	}
+	holes := false
+	root := tree{walk: w, item: func(b item) error {
+		if !b.bucket {
+			return damaged("page %d has keys in place of buckets", b.page)
+		}
+		name := string(b.key)
+		t := tree{walk: w}
+		t.item = func(it item) error {
+			if it.bucket {
+				return w.nested(it)
+			}
+			return v.Item(name, it.key, it.value)
+		}
+		t.hole = func(keys span, err error) bool {
+			skip := v.Hole != nil && v.Hole(name, keys.first, keys.limit, err)
+			holes = holes || skip
+			return skip
+		}
+		return t.bucket(b)
+	}}
+	if err := root.visit(s.root, span{}, 0); err != nil {
+		return 0, err
+	}
+	listed := uint64(0)
+	if s.freeList != noFreeList { // without a list, bbolt itself takes all other pages as free
+		if listed, err = w.markFree(); err != nil {
+			return 0, err
+		}
+	}
+	marked := uint64(2) // the meta pages
+	for _, word := range w.used {
+		marked += uint64(bits.OnesCount64(word))
+	}
+	if s.freeList != noFreeList && !holes && marked < w.present {
+		return 0, damaged("%d of its pages are neither in use nor free", w.present-marked)
+	}
+	return s.size - int64(marked-listed)*s.pageSize, nil
+}
+
+// nested verifies a bucket inside another one.
+func (w *walk) nested(b item) error {
+	t := tree{walk: w, item: func(it item) error {
+		if it.bucket {
+			return w.nested(it)
+		}
+		return nil
+	}}
+	return t.bucket(b)
+}
+
+// markFree adds the pages on the free list to the used ones, and returns their number. The list is
+// sorted. If it has 65,535 pages or more, it begins with their count (bbolt's internal/freelist).
+func (w *walk) markFree() (marked uint64, err error) {
+	p, err := w.load(w.freeList, &w.buffers[0].page)
+	if err != nil {
+		return 0, err
+	}
+	count, at := uint64(p.count), int64(pageHeader)
+	if count == 0xFFFF {
+		count, at = le.Uint64(p.head[at:]), at+8
+	}
+	if p.flags != flagFreeList || count > uint64(p.length-at)/8 {
+		return 0, damaged("page %d is not its free list", p.id)
+	}
+	for end := at + int64(count)*8; at < end; {
+		ids, err := w.part(&p, at, min(end, at+bufferMax), &w.buffers[0].value)
+		if err != nil {
+			return 0, err
+		}
+		for at += int64(len(ids)); len(ids) > 0; ids = ids[8:] {
+			switch id := le.Uint64(ids); {
+			case id < 2 || id >= w.pages:
+				return 0, damaged("its free list has page %d, which is not one of its %d pages", id, w.pages)
+			case id >= w.present: // the file is cut off, but nothing is lost
+			case !w.used.add(id):
+				return 0, damaged("page %d is both in use and free", id)
+			default:
+				marked++
+			}
+		}
+	}
+	return marked, nil
+}
