@@ -13,6 +13,12 @@ import (
 
 // Text returns the contents of a server's entry, in at most n characters. It reads the files.
 func (c *Cluster) Text(ctx context.Context, s *Server, index uint64, n int) (text string, err error) {
+	return c.Excerpt(ctx, s, index, "", n)
+}
+
+// Excerpt is like Text. But if the entry contains a text that was searched for, it begins shortly before that.
+func (c *Cluster) Excerpt(ctx context.Context, s *Server, index uint64, searched string, n int) (text string, err error) {
+	const before = 12 // bytes
 	at, found := position(s.Store.Entries, index)
 	if !found {
 		return "", fmt.Errorf("the log of %s has no entry %d", s.Name, index)
@@ -24,7 +30,10 @@ func (c *Cluster) Text(ctx context.Context, s *Server, index uint64, n int) (tex
 		return e.Type.String(), nil
 	}
 	err = s.Store.Log.Read(ctx, index, index, func(e Contents) bool {
-		text = Printable(e.Data, n)
+		if from := Find(e.Data, searched) - before; from > before {
+			text, e.Data, n = "…", e.Data[from:], n-1
+		}
+		text += Printable(e.Data, n)
 		return false
 	})
 	return text, err
@@ -91,6 +100,14 @@ func (c *Cluster) Search(ctx context.Context, text string) ([]Match, error) {
 	}
 	slices.SortStableFunc(all, func(a, b Match) int { return cmp.Compare(a.Index, b.Index) })
 	return all[:min(len(all), MatchesMax)], nil
+}
+
+// Find returns where data first has a text, as Search compares them, or -1. It does not find an empty text.
+func Find(data []byte, text string) int {
+	if text == "" {
+		return -1
+	}
+	return bytes.Index(toLower(nil, data), toLower(nil, []byte(text)))
 }
 
 // toLower is bytes.ToLower for binary data, which that function would change.

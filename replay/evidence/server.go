@@ -105,8 +105,8 @@ func (s *Server) Entry(index uint64) (e Entry, ok bool) {
 	return Entry{}, false
 }
 
-// entries returns the entries of the log in a range.
-func (s *Server) entries(r catalog.Range) []Entry {
+// Entries returns the entries of the log in a range. Do not change them.
+func (s *Server) Entries(r catalog.Range) []Entry {
 	from, _ := position(s.log, r.First)
 	to, _ := position(s.log, r.Last+1)
 	return s.log[from:to]

@@ -46,7 +46,7 @@ func (s Stretch) leadsTo(next Stretch) bool {
 func commands(r catalog.Range, servers []*Server) (n int, partial bool) {
 	var most []Entry
 	for _, s := range servers {
-		if entries := s.entries(r); len(entries) > len(most) {
+		if entries := s.Entries(r); len(entries) > len(most) {
 			most = entries
 		}
 	}
