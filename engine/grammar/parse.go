@@ -15,7 +15,8 @@ type Error = words.Error
 type Parser struct {
 	Nodes []string    // names of the nodes; nil: n1 to n9
 	Kinds []cond.Kind // kinds of machines; nil: any valid name
-	More  []Verb      // additional commands
+	More  []Verb      // additional commands. They replace those of the same name.
+	Only  bool        // accept only the additional commands
 
 	anyNode bool // instead of Nodes
 }
@@ -56,13 +57,14 @@ func (p Parser) script() *script {
 	if scope.Nodes == nil && !p.anyNode {
 		scope.Nodes = Cluster{Nodes: NodesMax}.NodeNames()
 	}
-	return &script{scope: scope, more: p.More}
+	return &script{scope: scope, more: p.More, only: p.Only}
 }
 
 // script is what the parser knows from earlier commands.
 type script struct {
 	scope cond.Scope
 	more  []Verb
+	only  bool
 	begun bool // there was a command, so cluster is no longer allowed
 }
 
@@ -89,7 +91,7 @@ func (s *script) command(scanner *words.Scanner) (Command, error) {
 		return nil, err
 	}
 	at := Pos{Line: scanner.Line(), Column: first.Column}
-	if first.Is(noteVerb) {
+	if first.Is(noteVerb) && !s.only {
 		return note(scanner, at)
 	}
 	v, ours, known := s.verb(first)
@@ -111,20 +113,30 @@ func (s *script) command(scanner *words.Scanner) (Command, error) {
 
 // verb finds a command by its first word. ours is false for additional commands.
 func (s *script) verb(first words.Word) (v Verb, ours, known bool) {
-	for i, all := range [][]Verb{verbs(), s.more} {
+	for i, all := range [][]Verb{s.more, s.ours()} {
 		for _, v := range all {
 			if first.Is(v.Name) {
-				return v, i == 0, true
+				return v, i == 1, true
 			}
 		}
 	}
 	return Verb{}, false, false
 }
 
+// ours returns the commands of the language that are allowed and not replaced.
+func (s *script) ours() []Verb {
+	if len(s.more) == 0 {
+		return verbs()
+	}
+	return slices.DeleteFunc(slices.Clone(verbs()), func(v Verb) bool {
+		return s.only || slices.ContainsFunc(s.more, func(other Verb) bool { return other.Name == v.Name })
+	})
+}
+
 // unknown returns the error for an unknown command.
 func (s *script) unknown(c *words.Cursor, first words.Word) error {
 	var names []string
-	for _, v := range slices.Concat(verbs(), s.more) {
+	for _, v := range slices.Concat(s.ours(), s.more) {
 		if v.Name == RunBackVerb { // run offers its second word
 			continue
 		}
@@ -136,7 +148,7 @@ func (s *script) unknown(c *words.Cursor, first words.Word) error {
 	if ours := otherWords[first.Text]; !first.Quoted && slices.Contains(names, ours) {
 		return c.Instead(first, ours)
 	}
-	if len(s.more) > 0 {
+	if len(s.more) > 0 && !s.only {
 		return c.Unknown(first, "a command (help lists them)", names)
 	}
 	return c.Unknown(first, "a command: "+words.OneOf(names), names)
