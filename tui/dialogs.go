@@ -55,7 +55,7 @@ func (m *Model) prompt(text string) { m.promptOr(text, "") }
 func (m *Model) promptOr(text, rest string) {
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user types
 	m.open(dialog.NewPrompt(text, dialog.PromptOptions{
-		Parser: command.ParserOf(m.timeline()), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.lineNotice,
+		Parser: m.parser(), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.lineNotice,
 	}))
 }
 
@@ -70,7 +70,7 @@ func (m *Model) offered() bool {
 
 // completion returns what the prompt can complete at this moment.
 func (m *Model) completion() complete.Scope {
-	s := complete.Scope{Parser: command.ParserOf(m.timeline()), View: m.scene.View, Selected: m.scene.Selected}
+	s := complete.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected}
 	for _, b := range m.scene.Breaks {
 		s.Breaks = append(s.Breaks, complete.Number{N: b.N, Doc: b.Cond.String()})
 	}
@@ -79,7 +79,7 @@ func (m *Model) completion() complete.Scope {
 	}
 	s.Without = []string{"cluster"} // the cluster is already running
 	if m.canAct() != nil {
-		s.Without = clusterVerbs()
+		s.Without = slices.DeleteFunc(clusterVerbs(), func(name string) bool { return m.files.view != nil && name == command.Recover{}.String() })
 	}
 	if m.src.Lesson == nil {
 		s.Without = append(s.Without, command.Again{}.String(), command.Solution{}.String())
@@ -110,6 +110,10 @@ func (m *Model) keyMaps() []keys.Map {
 
 // help opens the help, at a topic or a command.
 func (m *Model) help(about string) {
+	if m.onFiles() {
+		m.open(m.filesHelp(about))
+		return
+	}
 	d := dialog.NewHelp(about, m.keyMaps())
 	d.Nodes(m.scene.Alias.Legend())
 	m.open(d)

@@ -79,6 +79,8 @@ func (m *Model) likelyKeys() []keys.Binding {
 	run := binding(verbRun)
 	w := m.walk()
 	switch {
+	case m.onFiles():
+		return m.likelyFilesKeys()
 	case m.playing():
 		run.Short = "skip to the end"
 		return []keys.Binding{run, bothWays}

@@ -67,6 +67,9 @@ func (m *Model) title() string {
 	if m.src.Name != "" {
 		return "raftscope " + grid.Clean(m.src.Name)
 	}
+	if m.src.Files != nil {
+		return "raftscope files"
+	}
 	return fmt.Sprintf("raftscope seed %d", m.src.Seed)
 }
 
@@ -112,10 +115,25 @@ func (m *Model) drawAll(c grid.Canvas) {
 		m.focus = regionSubject
 	}
 	m.drawHeader(c.Sub(l.header))
-	m.panes.timeline.Draw(c.Sub(l.timeline), &m.scene)
 	for _, y := range l.rules {
 		c.Fill(0, y, m.size.W, theme.Line, theme.Shaft)
 	}
+	if m.onFiles() {
+		m.drawFiles(c)
+	} else {
+		m.drawRun(c)
+	}
+	m.drawMessage(c)
+	if len(m.dialogs) > 0 {
+		m.drawDialogs(c)
+	}
+	m.drawKeys(c.Sub(l.keys)) // those of a dialog depend on what fits into it
+}
+
+// drawRun draws everything between the header and the keys.
+func (m *Model) drawRun(c grid.Canvas) {
+	l := &m.layout
+	m.panes.timeline.Draw(c.Sub(l.timeline), &m.scene)
 	m.drawHeadline(c.Sub(l.headline))
 	for r := range regionsEnd {
 		at := l.region(r)
@@ -127,11 +145,6 @@ func (m *Model) drawAll(c grid.Canvas) {
 	m.drawPane(&m.frame.explain, m.panes.explain, l.explain, false)
 	m.drawPane(&m.frame.messages, m.panes.views[viewMessages], l.messages, false)
 	m.drawPage(c)
-	m.drawMessage(c)
-	if len(m.dialogs) > 0 {
-		m.drawDialogs(c)
-	}
-	m.drawKeys(c.Sub(l.keys)) // those of a dialog depend on what fits into it
 }
 
 // drawDialogs draws the dialogs over the rest of the screen.

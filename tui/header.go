@@ -33,8 +33,11 @@ const commandMax = 24
 
 // drawHeader draws the first row: the time, what the run is doing, and the views.
 func (m *Model) drawHeader(c grid.Canvas) {
-	x := c.Text(1, 0, theme.Strong, seconds(m.scene.View.Now()))
-	parts := m.headerParts()
+	first, parts := seconds(m.scene.View.Now()), m.headerParts()
+	if m.onFiles() {
+		first, parts = m.filesHeader()
+	}
+	x := c.Text(1, 0, theme.Strong, first)
 	needed := grid.Width(parts[0].text)
 	if name := m.branchName(); name != "" {
 		needed += 2 + len(name)
@@ -164,6 +167,8 @@ func (m *Model) drawViews(c grid.Canvas, from int) int {
 				style := theme.Soft
 				if view(v.Number) == m.view {
 					style = theme.Strong | grid.Underline
+				} else if m.files.alone {
+					style = theme.Line
 				}
 				m.frame.views[v.Number] = x + try.gap
 				x = c.Text(x+try.gap, 0, style, texts[i])

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/tui/grid"
+	"raftscope/tui/pane"
 	"raftscope/tui/theme"
 )
 
@@ -12,6 +13,7 @@ type headline struct {
 	from  headlineFrom
 	lines []string // of its text, at least one
 	more  string   // empty if there is no room for it
+	below []string // instead of more, if that must not be left out
 	side  string   // a label at the right end, empty if there is no value
 	value []string // its value, wrapped
 
@@ -38,6 +40,9 @@ func (m *Model) headline() *headline {
 	}
 	is := m.panes.views[m.view].Headline(&m.scene)
 	shown := func(text string) string { return grid.Clean(m.scene.Alias.In(text)) }
+	if m.onFiles() { // they have no aliases
+		shown = grid.Clean
+	}
 	*h = headline{from: from, side: shown(is.Side)}
 	room := m.size.W - 2
 	if value := shown(is.Value); value != "" { // an error may be long
@@ -57,12 +62,14 @@ func (m *Model) headline() *headline {
 	h.lines = grid.Wrap(text, room, headlineRows)
 	if more := shown(is.More); len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {
 		h.more = more
+	} else if more != "" && m.onFiles() { // no explanation has it
+		h.below = grid.Wrap(more, min(room, pane.ProseWidth+20), headlineRows)
 	}
 	return h
 }
 
 // height returns the number of rows that the headline needs.
-func (h *headline) height() int { return max(len(h.lines), h.valueRow+len(h.value)) }
+func (h *headline) height() int { return max(len(h.lines)+len(h.below), h.valueRow+len(h.value)) }
 
 // sideWidth returns the number of columns of the value with its label.
 func (h *headline) sideWidth() int { return grid.Width(h.side) + 2 + h.valueWidth }
@@ -75,6 +82,9 @@ func (m *Model) drawHeadline(c grid.Canvas) {
 		x = c.Text(1, y, theme.Strong, line)
 	}
 	c.Text(x+2, 0, theme.Ink, h.more)
+	for y, line := range h.below {
+		c.Cut(1, len(h.lines)+y, w-2, theme.Ink, line)
+	}
 	if len(h.value) == 0 {
 		return
 	}

@@ -22,7 +22,7 @@ func KeyMaps() []keys.Map {
 			maps = append(maps, *p.Keys())
 		}
 	}
-	return maps
+	return append(maps, filesKeys)
 }
 
 // keysWidth is the width of KeysText in columns.

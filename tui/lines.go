@@ -16,7 +16,7 @@ import (
 
 // line runs a line of the prompt. It stops at the first command that fails.
 func (m *Model) line(text string) tea.Cmd {
-	all, err := command.ParserOf(m.timeline()).Line(text)
+	all, err := m.parser().Line(text)
 	if err != nil {
 		m.fail(err)
 		return nil
@@ -122,6 +122,9 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 		m.showNames(c.Names)
 	case command.Branches:
 		m.listBranches()
+	case command.Recover:
+		m.show(viewLogs)
+		m.files.view.Recover(c.Keep)
 	case command.Zoom:
 		m.zoom = !m.zoom
 	case command.Help:

@@ -49,6 +49,7 @@ type Model struct {
 	layout  layout
 	frame   frame
 
+	files    openFiles
 	work     work
 	pace     pace
 	search   search
@@ -72,6 +73,10 @@ type Model struct {
 // New returns the cockpit for a source. When ctx ends, its background work stops.
 func New(ctx context.Context, src Source, opt Options) *Model {
 	opt.withDefaults()
+	alone := src.Timeline == nil
+	if alone {
+		src.Timeline = replay.NewTimeline()
+	}
 	m := &Model{ctx: ctx, src: src, opt: opt, after: after, view: viewTree, focus: regionSubject, hits: &hits{}}
 	m.branch = &branch{number: 1, run: src.Timeline, controller: src.Controller, moment: moment{end: true}}
 	m.branches = branches{m.branch}
@@ -88,6 +93,10 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	m.scene.Mode = pane.Live
 	m.entered = prompt.Open(opt.History)
 	m.panes = newPanes()
+	if src.Files != nil {
+		m.files.alone = alone
+		m.showFiles(src.Files)
+	}
 	m.pace.step = paceDefault
 	m.readSettings()
 	if src.Lesson != nil {

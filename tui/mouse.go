@@ -25,6 +25,8 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	m.clicked = clicked{at, time.Now()}
 	l := &m.layout
 	switch {
+	case m.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
+		return nil
 	case l.timeline.Contains(at.X, at.Y):
 		return m.act(m.panes.timeline.Click(at.X - l.timeline.X))
 	case l.header.Contains(at.X, at.Y):
@@ -57,7 +59,7 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	in := l.region(r)
 	cmd := m.act(m.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
 	switch {
-	case at.Button == tea.MouseRight:
+	case at.Button == tea.MouseRight && !m.onFiles():
 		return tea.Batch(cmd, m.verb(verbFaults))
 	case again:
 		return tea.Batch(cmd, m.act(m.focused().Do(pane.Open, &m.scene)))
@@ -73,7 +75,7 @@ type clicked struct {
 
 // onDrag moves through the run while you drag from the timeline. The mouse may leave its row.
 func (m *Model) onDrag(at tea.Mouse) tea.Cmd {
-	if from := m.clicked.at; at.Button != tea.MouseLeft || m.top() != nil || !m.layout.timeline.Contains(from.X, from.Y) {
+	if from := m.clicked.at; at.Button != tea.MouseLeft || m.top() != nil || m.onFiles() || !m.layout.timeline.Contains(from.X, from.Y) {
 		m.frame.stale = false
 		return nil
 	}
@@ -94,6 +96,9 @@ func (m *Model) onWheel(at tea.Mouse) tea.Cmd {
 	}
 	if top := m.top(); top != nil {
 		return m.result(top.Wheel(lines))
+	}
+	if m.onFiles() {
+		return m.act(m.files.view.Wheel(lines, &m.scene))
 	}
 	l := &m.layout
 	if l.timeline.Contains(at.X, at.Y) {

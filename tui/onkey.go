@@ -27,6 +27,9 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 		m.message = message{}
 		return m.result(top.Key(key, text))
 	}
+	if m.onFiles() {
+		return m.filesKey(key)
+	}
 	if cmd, ok := m.lessonKey(key); ok {
 		return cmd
 	}
@@ -113,6 +116,10 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Prompt:
 		m.prompt(a.Text)
 	case pane.Search:
+		if m.onFiles() {
+			m.files.view.Search(a.Text)
+			return nil
+		}
 		return m.searchFor(a.Text)
 	case pane.Copy:
 		text := clip(a.Text)
@@ -136,6 +143,14 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 
 // verb carries out a verb of the cockpit.
 func (m *Model) verb(v keys.Verb) tea.Cmd {
+	if m.onFiles() {
+		return m.filesVerb(v)
+	}
+	return m.runVerb(v)
+}
+
+// runVerb carries out a verb while a run is on the screen.
+func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 	if m.work.waits(v) {
 		m.work.later = append(m.work.later, v)
 		return nil
@@ -237,6 +252,10 @@ func (m *Model) lookAround(v keys.Verb) bool {
 // show shows a view. The cursor moves to it. If the user has only looked at the last view, its cursor does not
 // change what is selected in the others.
 func (m *Model) show(v view) {
+	if m.files.alone && v != viewLogs {
+		m.say(m.noRun())
+		return
+	}
 	if m.selection() == m.looked.at {
 		m.choose(m.looked.before)
 	}

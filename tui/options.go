@@ -15,9 +15,11 @@ import (
 
 // Source is what the cockpit shows.
 type Source struct {
-	Timeline   *replay.Timeline // required
+	Timeline   *replay.Timeline // required, unless there are Files
 	Controller Controller       // nil for a recording
 	Brancher   Brancher         // nil: the user cannot act in the past
+
+	Files *Files // of the servers, or nil
 
 	// Resumed is the recording that the cluster continues from one of its moments, or nil. It is the first branch.
 	Resumed *replay.Timeline

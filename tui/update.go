@@ -73,6 +73,8 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		cmd = m.onDrawn(msg)
 	case printedMsg:
 		cmd = m.onPrinted(msg)
+	case filesMsg:
+		msg()
 	case panicMsg:
 		m.failure, m.quits = msg.err, true
 	default:
@@ -83,6 +85,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if !m.work.busy { // a plan may have hidden the task until now
 		cmd = tea.Batch(cmd, m.checkGoal())
 	}
+	cmd = tea.Batch(cmd, m.readFiles())
 	m.prepare()
 	if m.quits {
 		return m, tea.Quit

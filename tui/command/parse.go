@@ -15,6 +15,10 @@ import (
 type Parser struct {
 	Nodes []string    // names of the nodes; nil: n1 to n9
 	Kinds []cond.Kind // kinds of machines; nil: any valid name
+
+	// Servers are the names of the servers whose files are open. If there are any, recover is about them.
+	Servers []words.Choice
+	NoRun   bool // only accept the commands that work without a run
 }
 
 // ParserOf returns a parser that knows the nodes and kinds of a timeline. While the timeline is
@@ -35,7 +39,7 @@ func (p Parser) Line(text string) ([]Command, error) { return p.grammar().Line(1
 func (p Parser) Complete(text string) (words.Offers, error) { return p.grammar().Complete(text) }
 
 func (p Parser) grammar() grammar.Parser {
-	return grammar.Parser{Nodes: p.Nodes, Kinds: p.Kinds, More: extra()}
+	return grammar.Parser{Nodes: p.Nodes, Kinds: p.Kinds, More: extra(p.Verbs()), Only: p.NoRun}
 }
 
 const (
@@ -141,7 +145,7 @@ func help(r *grammar.Reader) Command {
 	}
 	r.Word(KeysTopic, "what the keys do")
 	var names []string
-	for _, v := range append(grammar.Verbs(), extra()...) {
+	for _, v := range append(grammar.Verbs(), extra(verbs)...) {
 		if v.Name == grammar.RunBackVerb { // the page of run has it
 			continue
 		}

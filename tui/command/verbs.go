@@ -46,8 +46,8 @@ func init() {
 	}
 }
 
-// extra returns the cockpit's commands for the grammar.
-func extra() []grammar.Verb {
+// extra converts commands of the cockpit for the grammar.
+func extra(verbs []Verb) []grammar.Verb {
 	all := make([]grammar.Verb, len(verbs))
 	for i, v := range verbs {
 		all[i] = grammar.Verb(v)

@@ -82,7 +82,7 @@ func Complete(text string, cursor int, s Scope) Result {
 	span := spans[len(spans)-1]
 	p := &place{s: s, line: line[:cursor], at: cursor}
 	p.readWords(span)
-	r.Usage = usage(p.verb)
+	r.Usage = usage(s.Parser, p.verb)
 	switch {
 	case span.Comment >= 0:
 		r.Hint, r.Free = "a comment", true
@@ -290,14 +290,14 @@ func (p *place) hint(at int, e *words.Error) string {
 }
 
 // usage returns the usage of a command, or "".
-func usage(verb string) string {
-	for _, v := range grammar.Verbs() {
+func usage(p command.Parser, verb string) string {
+	for _, v := range p.Verbs() {
 		if v.Name == verb {
 			return v.Usage
 		}
 	}
-	for _, v := range command.Verbs() {
-		if v.Name == verb {
+	for _, v := range grammar.Verbs() {
+		if v.Name == verb && !p.NoRun {
 			return v.Usage
 		}
 	}

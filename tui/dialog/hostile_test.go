@@ -29,7 +29,7 @@ func hostileDialogs(text string) []Dialog {
 	p.Paste(text)
 	bad := NewPrompt("step "+text, PromptOptions{})
 	bad.Key("enter", "")
-	search := NewSearch(func() string { return text })
+	search := NewSearch("", func() string { return text })
 	search.Paste(text)
 	return []Dialog{
 		search, m, NewQuit(command.Save{File: text}, "This run is not saved."), NewText(text, text+"\n"+text), NewBreaks([]breaks.Break{b, b}), p, bad,

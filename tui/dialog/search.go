@@ -13,11 +13,12 @@ import (
 // Search is the line in which you type what to search for. Each change searches again.
 type Search struct {
 	line   prompt.Line
+	hint   string
 	result func() string
 }
 
-// NewSearch returns an empty search. result says what it has found so far, such as "3 of 12".
-func NewSearch(result func() string) *Search { return &Search{result: result} }
+// NewSearch returns an empty search. hint says what you can type. result says what it has found so far, such as "3 of 12".
+func NewSearch(hint string, result func() string) *Search { return &Search{hint: hint, result: result} }
 
 const (
 	searchKeep keys.Verb = "keep"
@@ -67,7 +68,7 @@ func (d *Search) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	in.Text(indent, 0, theme.Ink, line.Rows[0])
 	result := grid.Clean(d.result())
 	if d.line.Text() == "" {
-		result = `words on the screen, like "leads in term", or a condition like node:n2`
+		result = d.hint
 	}
 	in.Cut(indent, 1, area.W-indent, theme.Soft, result)
 	return area.X + indent + line.X, area.Y, true

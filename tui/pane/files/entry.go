@@ -1,0 +1,114 @@
+package files
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/replay/evidence"
+	"raftscope/replay/narrate"
+	"raftscope/tui/grid"
+	"raftscope/tui/pane"
+	"raftscope/tui/theme"
+)
+
+// contentsMax is how many bytes of an entry its page shows.
+const contentsMax = 1 << 20
+
+// contents are the bytes of the entry on a page.
+type contents struct {
+	ref   entryRef
+	asked bool // a job reads them, or has read them
+
+	text             string
+	data, extensions []byte // at most contentsMax each
+	err              error
+}
+
+// readContents returns the contents of an entry. It reads the files.
+func readContents(ctx context.Context, c *evidence.Cluster, ref entryRef) contents {
+	got := contents{ref: ref, asked: true}
+	if got.text, got.err = c.Text(ctx, ref.server, ref.index, contentsMax); got.err != nil {
+		return got
+	}
+	got.text = grid.Clean(got.text)
+	got.err = ref.server.Store.Log.Read(ctx, ref.index, ref.index, func(e evidence.Contents) bool {
+		got.data = bytes.Clone(e.Data[:min(len(e.Data), contentsMax)])
+		got.extensions = bytes.Clone(e.Extensions[:min(len(e.Extensions), contentsMax)])
+		return false
+	})
+	return got
+}
+
+// openEntry shows one entry.
+func (p *View) openEntry(ref entryRef) {
+	entries := ref.server.Store.Entries
+	i, _ := slices.BinarySearchFunc(entries, ref.index, func(e evidence.Entry, index uint64) int { return cmp.Compare(e.Index, index) })
+	e, got := entries[i], &contents{ref: ref}
+	headline := narrate.Headline{Text: fmt.Sprintf("%s has entry %d of term %d.", ref.server.Name, e.Index, e.Term), More: "Its snapshot has replaced that entry."}
+	all := []fact{{"type", e.Type.String()}, {"size", pane.Count(int(e.Size)) + " bytes"}, {"appended", fullTime(e.Time())}}
+	if _, inLog := ref.server.Entry(ref.index); inLog {
+		headline.More = ""
+		r := p.blockOf(ref.index).of
+		if v := slices.IndexFunc(r.Versions, func(v evidence.Version) bool { return v.Has(ref.server) }); v >= 0 && ref.index <= r.Last {
+			headline.Text = fmt.Sprintf("%s entry %d of term %d.", p.have(r.Versions[v]), e.Index, e.Term)
+			headline.More = standings[r.Versions[v].Standing]
+		}
+	}
+	p.push(&page{
+		entry: got, headline: headline, copy: func() string { return got.text },
+		words: []string{"raftscope does not decode what a program keeps in its entries. In the text, a dot stands for bytes that are no text."},
+		lay: func() []section {
+			if got.err != nil {
+				return []section{p.facts(nil, append(all, fact{"problem", got.err.Error()})...)}
+			}
+			part := ""
+			if e.Size > contentsMax {
+				part = "the first " + evidence.Bytes(contentsMax)
+			}
+			return []section{p.facts(nil, all...), p.text(got), p.dump(title("bytes", part), got.data), p.dump(title("extensions", ""), got.extensions)}
+		},
+	})
+}
+
+// standings says what the files prove about one entry.
+var standings = [...]string{
+	evidence.Undecided:   "The files do not say if it is committed.",
+	evidence.Committed:   "It is committed.",
+	evidence.Uncommitted: "It was never committed.",
+}
+
+// text returns a section with the text in an entry.
+func (p *View) text(got *contents) section {
+	if len(got.data) == 0 {
+		return section{}
+	}
+	lines := grid.Wrap(got.text, p.w-2, 0)
+	return section{title("text", ""), len(lines), func(i int) item { return item{lines: []line{p.marked(margin, p.w-2, lines[i])}} }}
+}
+
+// dump returns a section with bytes, in hexadecimal and as characters.
+func (p *View) dump(head []line, data []byte) section {
+	const offsetW = 6
+	perRow := 8
+	for perRow < 32 && margin+offsetW+2*gap+2*perRow*4 <= p.w {
+		perRow *= 2
+	}
+	return section{head, (len(data) + perRow - 1) / perRow, func(i int) item {
+		row := data[i*perRow : min(len(data), (i+1)*perRow)]
+		var text strings.Builder
+		for _, b := range row {
+			if b < ' ' || b > '~' {
+				b = '.'
+			}
+			text.WriteByte(b)
+		}
+		x := margin + offsetW + gap
+		return item{lines: []line{{
+			at(margin, theme.Soft, fmt.Sprintf("%06x", i*perRow)), at(x, theme.Ink, fmt.Sprintf("% x", row)), at(x+3*perRow-1+gap, theme.Soft, text.String()),
+		}}}
+	}}
+}

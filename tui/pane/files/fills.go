@@ -1,0 +1,64 @@
+package files
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/replay/evidence"
+	"raftscope/tui/pane"
+	"raftscope/tui/theme"
+)
+
+// barMax is the width of the bar for a whole log.
+const barMax = 12
+
+// sharesOf returns what fills a server's log. It looks at the entries only once.
+func (p *View) sharesOf(s *evidence.Server) []evidence.Share {
+	if _, ok := p.shares[s]; !ok {
+		p.shares[s] = s.Shares()
+	}
+	return p.shares[s]
+}
+
+// fills returns a section with the first n kinds of entries in a server's log.
+func (p *View) fills(s *evidence.Server, n int) section {
+	all, total := p.sharesOf(s), int64(0)
+	for _, share := range all {
+		total += share.Bytes
+	}
+	about := entryCount(len(s.Store.Entries)) + ", " + evidence.Bytes(total)
+	if len(all) > n {
+		about += fmt.Sprintf(", the largest %d of %d kinds", n, len(all))
+	}
+	all = all[:min(n, len(all))]
+	head, rows := table(p.w,
+		column{cells: each(all, func(s evidence.Share) string { return s.Kind })},
+		column{name: "entries", cells: each(all, func(s evidence.Share) string { return pane.Count(s.Entries) }), numbers: true},
+		column{name: "size", cells: each(all, func(s evidence.Share) string { return evidence.Bytes(s.Bytes) }), numbers: true},
+		column{cells: each(all, func(s evidence.Share) string {
+			return strings.Repeat(string(theme.DiskLane), int((s.Bytes*barMax+total/2)/max(1, total)))
+		}), style: theme.Disk},
+	)
+	if len(all) == 0 {
+		return section{}
+	}
+	last := head[len(head)-1]
+	x := last.x + last.w + gap
+	head = append(head, at(x, theme.Soft, "the largest one"))
+	return section{append(title("what fills the log of "+s.Name, about), head), len(all), func(i int) item {
+		ref := entryRef{s, all[i].Largest}
+		text := p.texts.of(ref)
+		return item{
+			lines: []line{append(rows[i][:len(rows[i]):len(rows[i])], p.marked(x, p.w-1-x, text)...)},
+			words: []string{fmt.Sprintf("The largest one is entry %d: %s", ref.index, text)},
+			shows: ref, open: func() { p.openEntry(ref) }, opens: "read the largest",
+		}
+	}}
+}
+
+func entryCount(n int) string {
+	if n == 1 {
+		return "1 entry"
+	}
+	return pane.Count(n) + " entries"
+}
