@@ -18,7 +18,7 @@ type Visitor struct {
 // Check reads and verifies the whole state, and returns how many bytes of the file it does not use.
 // If it fails, do not trust what the visitor has seen. After a hole, free includes the lost pages.
 func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
-	w, err := s.newWalk(ctx)
+	w, err := s.pin(ctx).newWalk(ctx)
 	if err != nil {
 		return 0, err
 	}

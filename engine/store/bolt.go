@@ -62,8 +62,14 @@ func (c *collector) noteLive(name string, inUse, changed bool) {
 	case inUse:
 		c.problem("A running server has %s open, so what you see may already be out of date.", name)
 	case changed:
-		c.problem("%s changed while it was read, so what you see may already be out of date.", name)
+		c.problem("Something wrote to %s while it was read, so what you see may already be out of date.", name)
 	}
+}
+
+// noteOlder says that a database was read through its older meta page.
+func (c *collector) noteOlder(name string) {
+	c.problem("The last write to %s is damaged, perhaps because the file was copied while the server was running. "+
+		"You see the state before that write.", name)
 }
 
 // readBestState prefers the newest state, then an intact older one, then what is left of the newest.
@@ -81,8 +87,7 @@ func readBestState(ctx context.Context, f *boltfile.File, name string) (*collect
 	if olderErr != nil || older.Damaged || len(older.Entries) == 0 && older.Term == 0 {
 		return c, states[0], err
 	}
-	older.problem("The last write to %s is damaged, perhaps because the file was copied while the server was running. "+
-		"You see the state before that write.", name)
+	older.noteOlder(name)
 	return older, states[1], nil
 }
 
@@ -108,7 +113,7 @@ func readState(ctx context.Context, state *boltfile.State, name string) (*collec
 				break
 			}
 			badEnd = fmt.Errorf("%w: entry %d is not in the format of raft-boltdb", boltfile.ErrDamaged, index)
-			c.lost(index, index, name, badEnd)
+			c.lost(index, index, "it is not in the format of raft-boltdb")
 		}
 		return nil
 	}
@@ -118,7 +123,7 @@ func readState(ctx context.Context, state *boltfile.State, name string) (*collec
 		if bucket != bucketLogs || !okFrom || !okTo {
 			return false
 		}
-		c.lost(from, to-1, name, err)
+		c.lost(from, to-1, fmt.Sprintf("%s is %v", name, err))
 		return true
 	}
 	var err error

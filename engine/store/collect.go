@@ -43,12 +43,12 @@ func (c *collector) problem(format string, args ...any) {
 }
 
 // lost notes that the entries from first to last cannot be read.
-func (c *collector) lost(first, last uint64, file string, why error) {
+func (c *collector) lost(first, last uint64, why string) {
 	c.Damaged = true
 	if first == last {
-		c.problem("Entry %d is left out, because %s is %v.", first, file, why)
+		c.problem("Entry %d is left out, because %s.", first, why)
 	} else {
-		c.problem("Entries %d..%d are left out, because %s is %v.", first, last, file, why)
+		c.problem("Entries %d..%d are left out, because %s.", first, last, why)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftscope/engine/safefile"
+	"raftscope/engine/walfile"
 )
 
 // Found says what the files under some paths are. Each list is in the order of the paths, then by name.
@@ -132,7 +133,7 @@ func (f *finder) search(dir string, depth int) {
 }
 
 func isPartOfWAL(path string) bool {
-	return filepath.Base(path) == "wal-meta.db" || filepath.Ext(path) == ".wal"
+	return filepath.Base(path) == walfile.MetaName || filepath.Ext(path) == ".wal"
 }
 
 // isLeftover recognizes a file like raft.db.bak in a server's own folder. Elsewhere, files with such

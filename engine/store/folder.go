@@ -71,6 +71,11 @@ func (s *survey) filesOf(dir string, kinds ...kind) (paths []string) {
 	return paths
 }
 
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
 func isFolder(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.IsDir()

@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"raftscope/engine/walfile"
 )
 
 // Names that programs give their files. They only decide which files belong together.
@@ -112,7 +114,7 @@ func mostSimilar(path string, candidates []string) (best string) {
 }
 
 func (s *survey) isWAL(dir string) bool {
-	return s.file(filepath.Join(dir, "wal-meta.db")).kind == kindWALMeta
+	return s.file(filepath.Join(dir, walfile.MetaName)).kind == kindWALMeta
 }
 
 // stableOfWAL returns the file in a folder that may have the term and the vote for a log of raft-wal, or "".

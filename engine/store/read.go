@@ -35,7 +35,12 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 		c.Size, c.Free = c.Size+stable.Size, c.Free+stable.Free
 		c.Problems = append(c.Problems, stable.Problems...)
 	}
-	if l.snapshots != "" {
+	if l.unusedWAL != "" {
+		c.problem("The folder %s has a second log, which was not read. Consul and Vault also use %s if both exist.", usualWAL, usualLog)
+	}
+	if l.vault != "" { // its folder of snapshots only has those that are being received
+		c.addVault(ctx, l.vault)
+	} else if l.snapshots != "" {
 		if err := c.addSnapshots(ctx, s.folder(l.snapshots)); err != nil {
 			return nil, err
 		}
@@ -45,6 +50,9 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 			c.ID = strings.TrimSpace(string(id))
 		}
 	}
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
 	return c.finish(from), nil
 }
 
@@ -53,7 +61,7 @@ func readLog(ctx context.Context, l layout) (*collector, source, error) {
 	case l.bolt != "":
 		return readBolt(ctx, l.bolt)
 	case l.wal != "":
-		return nil, nil, fmt.Errorf("%s: raft-wal is not supported", l.wal)
+		return readWAL(ctx, l.wal)
 	}
 	return newCollector(""), nil, nil
 }

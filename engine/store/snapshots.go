@@ -10,6 +10,7 @@ import (
 	"hash/crc64"
 	"io"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -115,6 +116,8 @@ func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 		var err error
 		if s.Configuration, err = l.meta.configuration(); err != nil {
 			s.Configuration, s.Problem = evidence.Configuration{}, fmt.Sprintf("its configuration cannot be read: %v", err)
+		} else if l.meta.CRC == nil && !exists(filepath.Join(l.dir, stateName)) {
+			s.Size, s.Problem = checkSQLite(l.dir)
 		} else {
 			s.Problem = checkState(l.dir, l.meta, &budget)
 		}
@@ -149,4 +152,24 @@ func checkState(dir string, meta *snapshotMeta, budget *int64) string {
 		return "its " + stateName + " does not match its checksum"
 	}
 	return ""
+}
+
+// checkSQLite returns the size of one of rqlite's snapshots, or its problem. These have no CRC in their
+// meta.json. rqlite 8 and 9 keep an SQLite database next to the folder. Later versions keep it inside,
+// or only the changes since the snapshot before (its snapshot/store.go).
+func checkSQLite(dir string) (size int64, problem string) {
+	paths := []string{dir + ".db"}
+	names, _, _ := safefile.Names(dir, 1000) // without names, the database is missing
+	for _, name := range names {
+		if ext := filepath.Ext(name); ext == ".db" || ext == ".wal" {
+			paths = append(paths, filepath.Join(dir, name))
+		}
+	}
+	problem = "its data is missing"
+	for _, path := range paths {
+		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+			size, problem = size+info.Size(), ""
+		}
+	}
+	return size, problem
 }

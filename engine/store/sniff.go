@@ -16,6 +16,7 @@ import (
 
 	"raftscope/engine/boltfile"
 	"raftscope/engine/safefile"
+	"raftscope/engine/walfile"
 	"raftscope/recorder/wire"
 )
 
@@ -118,7 +119,7 @@ func signature(begin []byte) string {
 		{0, "SQLite format 3\x00", "an SQLite database"},
 		{0, "\x37\x7f\x06\x82", "the write-ahead log of an SQLite database"},
 		{0, "\x37\x7f\x06\x83", "the write-ahead log of an SQLite database"},
-		{0, "\x0d\x6b\xeb\x58", "a segment of raft-wal without its wal-meta.db"},
+		{0, walfile.Magic, "a segment of raft-wal without its wal-meta.db"},
 		{0, "PK\x03\x04", "a zip archive"},
 		{0, "\x28\xb5\x2f\xfd", "a zstd file"},
 		{0, "\xfd7zXZ\x00", "an xz file"},
@@ -168,9 +169,9 @@ func sniffBolt(ctx context.Context, db *boltfile.File, path string) (kind, strin
 		}
 		hasLogs, first := peek(bucketLogs, "")
 		hasConf, key := peek(bucketConf, keyTerm)
-		hasWAL, _ := peek("wal-meta", "")
-		hasConfig, _ := peek("config", "")
-		hasData, _ := peek("data", "")
+		hasWAL, _ := peek(walfile.MetaBucket, "")
+		hasConfig, _ := peek(vaultBucketConfig, "")
+		hasData, _ := peek(vaultBucketData, "")
 		switch hasEntries, hasTerm := len(first) == 8, key == keyTerm; {
 		case hasWAL:
 			return kindWALMeta, "the list of segments of raft-wal"
@@ -190,9 +191,9 @@ func sniffBolt(ctx context.Context, db *boltfile.File, path string) (kind, strin
 		return kindOther, "a bbolt database without a raft log"
 	}
 	switch filepath.Base(path) { // only the name is left
-	case "wal-meta.db":
+	case walfile.MetaName:
 		return kindWALMeta, "the list of segments of raft-wal"
-	case "vault.db":
+	case vaultName:
 		return kindVault, "Vault's data"
 	}
 	return kindComplete, whatRaft
