@@ -123,7 +123,8 @@ func (t *Timeline) addKind(kinds map[string]*Kind, spec sm.KindSpec) error {
 	return nil
 }
 
-// HasRoles reports whether the run says which role, which term and which log each node has. Traces of dqlite do not.
+// HasRoles reports whether the run says which role, which term and which log each node has. Traces of dqlite do not, and neither
+// do server logs.
 func (t *Timeline) HasRoles() bool {
 	return len(t.kindList.all()) == 0 || t.Kind(catalog.Node.Name()) != nil
 }

@@ -51,6 +51,10 @@ func isNotable(k *Kind, e *sm.Event) bool {
 		return state == catalog.Stuck
 	case catalog.ConfigChange, catalog.Transfer:
 		return true
+	case catalog.LoggedServer:
+		return e.Type != sm.Born && (e.State == catalog.ServerLeader || e.From == catalog.ServerLeader)
+	case catalog.LoggedLine:
+		return e.State == catalog.LineNotable || e.State == catalog.LineProblem
 	case catalog.DqliteTrunc, catalog.DqliteFixtureTrunc:
 		return k.Is(e.State, sm.Failure) || k.Is(e.State, sm.Final) && catalog.DqliteWrites(k.model, k.StateName(e.From))
 	case catalog.DqliteExec, catalog.DqliteApply, catalog.DqliteAppendFollower, catalog.DqliteAppend, catalog.DqliteFixtureAppend:
@@ -67,6 +71,7 @@ func isNotable(k *Kind, e *sm.Event) bool {
 //   - a leader never sends to a peer again
 //   - a fault that a user injected hits a message or an operation
 //   - in a trace of dqlite: an operation fails, or a node has removed entries from its disk
+//   - in server logs: the leader changes, or a line shows a change or a problem
 func (t *Timeline) IsNotable(i int) bool {
 	_, ok := slices.BinarySearch(t.notable.all(), uint32(i))
 	return ok && i >= 0

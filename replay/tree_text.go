@@ -103,8 +103,13 @@ func appendAbout(b []byte, m *Machine) []byte {
 		sign = "@"
 	case catalog.Node:
 		subject = "" // there is a column for the node
+	case catalog.LoggedSilence, catalog.LoggedFinding:
+		subject = "" // the label says it
 	}
 	left := aboutMax
+	if catalog.IsDerived(m.model()) { // the label is all that it has
+		left = reasonMax
+	}
 	b, left = appendPart(b, sign, left)
 	b, left = appendPart(b, subject, left)
 	if label != "" {

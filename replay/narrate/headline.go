@@ -95,6 +95,8 @@ func kindFinding(v replay.View, m replay.MachineView) finding {
 		return messageFinding(v, m)
 	case dqliteLabels[kind] != "":
 		return dqliteFinding(v, m)
+	case catalog.IsDerived(kind):
+		return derivedFinding(m)
 	}
 	return otherFinding(m)
 }

@@ -9,6 +9,9 @@ import (
 
 // clusterFinding says who leads, and what was written last.
 func clusterFinding(v replay.View) finding {
+	if v.Timeline().Derived() {
+		return loggedLeaders(v)
+	}
 	if !v.Timeline().HasRoles() {
 		return found("This recording does not say which node leads", "")
 	}

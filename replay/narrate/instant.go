@@ -64,6 +64,9 @@ func Instant(t *replay.Timeline, from, to int) string {
 	if from >= to {
 		return ""
 	}
+	if t.Derived() {
+		return frames.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
+	}
 	s := newScene(t, from, min(to, from+eventsMax))
 	for _, describe := range passes {
 		describe(s)

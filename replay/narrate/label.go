@@ -64,6 +64,9 @@ func labelOf(m replay.MachineView) Label {
 	if catalog.IsMessage(m.Kind().Model()) {
 		return messageLabel(m)
 	}
+	if catalog.IsDerived(m.Kind().Model()) {
+		return derivedLabel(m)
+	}
 	if l := dqliteLabel(m); l.What != "" {
 		return l
 	}

@@ -35,6 +35,9 @@ func Line(t *replay.Timeline, i int) string {
 	case sm.Attributed:
 		return attributeLine(t.At(i+1), &e)
 	case sm.Born, sm.Moved, sm.Failed:
+		if catalog.IsDerived(m.Kind().Model()) {
+			return derivedLine(m, &e)
+		}
 		if dqliteLabels[m.Kind().Model()] != "" && t.IsNotable(i) {
 			return dqliteLine(v, m)
 		}

@@ -110,7 +110,7 @@ func (o *Overview) read(run replay.View) {
 		if mark := markOf(o.t, i); mark != 0 {
 			o.events[mark] = append(o.events[mark], uint32(i))
 		}
-		if m := o.t.Machine(o.t.Event(i).Machine); m != nil && m.Kind().Model() == catalog.Node {
+		if m := o.t.Machine(o.t.Event(i).Machine); m != nil && (m.Kind().Model() == catalog.Node || m.Kind().Model() == catalog.LoggedServer) {
 			o.readLeader(i)
 		}
 	}
@@ -122,6 +122,8 @@ func (o *Overview) readLeader(i int) {
 	now := leader{node: then.NewestLeader()}
 	if now.node != "" {
 		now.term = then.Node(now.node).Term
+	} else if logged := then.LoggedLeaders(); len(logged) > 0 {
+		now = leader{logged[0].Node(), logged[0].Number(catalog.AttrTerm)}
 	}
 	if n := len(o.leaders); n == 0 && now.node != "" || n > 0 && o.leaders[n-1] != now {
 		o.events[0] = append(o.events[0], uint32(i))

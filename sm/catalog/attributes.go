@@ -81,5 +81,9 @@ const (
 
 // IsTime reports whether an attribute is a duration or a time, so that people need a unit to read it.
 func IsTime(key string) bool {
-	return key == AttrReal || key == AttrSentBefore || key == AttrHeartbeatEvery || key == AttrDue
+	switch key {
+	case AttrReal, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
+		return true
+	}
+	return false
 }

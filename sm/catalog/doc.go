@@ -11,14 +11,19 @@
 //   - a leader's replication to each peer: replication
 //   - elections and nodes: election, node
 //
-// Dqlite returns those of another program, whose traces can be imported.
+// Dqlite returns those of another program, whose traces can be imported. DerivedSpecs returns those of a run that is derived from
+// server logs.
 //
 // It is only data: the states, the moves between them, and what they mean. The docs name
 // functions of hashicorp/raft v1.7.3. If the doc of a state says "simulated", the
 // simulation decides how long it lasts.
 package catalog
 
-import "raftscope/sm"
+import (
+	"slices"
+
+	"raftscope/sm"
+)
 
 var all = [...]*sm.Kind{
 	Exec, Read, Apply, ConfigChange, Transfer,
@@ -44,7 +49,7 @@ func Specs() []sm.KindSpec {
 // Of returns the kind that a recording describes, or nil. Recordings of other versions may have some states more or less, and
 // dqlite gives other states to kinds of the same name. So the name and the first state count.
 func Of(spec sm.KindSpec) *sm.Kind {
-	for _, k := range append(All(), dqlite[:]...) {
+	for _, k := range slices.Concat(all[:], dqlite[:], derived[:]) {
 		if k.Name() == spec.Name && len(spec.States) > 0 && k.StateName(0) == spec.States[0].Name {
 			return k
 		}
