@@ -81,6 +81,9 @@ func (m *Model) completion() complete.Scope {
 	if m.canAct() != nil {
 		s.Without = slices.DeleteFunc(clusterVerbs(), func(name string) bool { return m.files.view != nil && name == command.Recover{}.String() })
 	}
+	if m.derived() {
+		s.Without = append(s.Without, "run", "finish", "break", "enable", "disable", "delete", "print", "expect", "undo", "redo", "branch", "diff", "share")
+	}
 	if m.src.Lesson == nil {
 		s.Without = append(s.Without, command.Again{}.String(), command.Solution{}.String())
 	}

@@ -48,11 +48,17 @@ func damaged(reasons []string) error {
 const openingEvents = 100
 
 // findOpening moves a new recording to its first leader, because there is little to see
-// before. One that does not say who leads opens at its end. If the user has already moved, it does
-// nothing.
+// before. One that does not say who leads opens at its end, and server logs open at their findings. If the
+// user has already moved, it does nothing.
 func (m *Model) findOpening() {
 	t := m.timeline()
 	if !m.opening || t.Events() == 0 {
+		return
+	}
+	if m.derived() {
+		if m.loading.Done || m.src.Load == nil { // the most important finding can be the last one
+			m.openFindings()
+		}
 		return
 	}
 	for i, n := t.NextNotable(-1, 1), 0; i >= 0 && n < openingEvents; i, n = t.NextNotable(i, 1), n+1 {

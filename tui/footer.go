@@ -81,6 +81,8 @@ func (m *Model) likelyKeys() []keys.Binding {
 	switch {
 	case m.onFiles():
 		return m.likelyFilesKeys()
+	case m.derived() && !m.pace.on:
+		return m.derivedKeys()
 	case m.playing():
 		run.Short = "skip to the end"
 		return []keys.Binding{run, bothWays}

@@ -33,6 +33,8 @@ func (m *Model) canAct() error {
 
 func (m *Model) canFork(at replay.View) error {
 	switch {
+	case m.derived():
+		return errDerived
 	case m.src.Brancher == nil:
 		return errNoBranches
 	case len(m.branches) >= branchesMax && !m.empty():

@@ -76,6 +76,7 @@ func (m *Model) title() string {
 // shape returns everything that the layout depends on.
 func (m *Model) shape() shape {
 	s := shape{w: m.size.W, h: m.size.H, view: m.view, nodes: m.frame.nodes, explain: m.explain, zoom: m.zoom, noRoles: !m.timeline().HasRoles()}
+	s.derived = m.derived()
 	if !s.tooSmall() {
 		s.headline = m.headline().height()
 		s.page, s.reading = len(m.pageRows()), m.reading()
@@ -133,7 +134,7 @@ func (m *Model) drawAll(c grid.Canvas) {
 // drawRun draws everything between the header and the keys.
 func (m *Model) drawRun(c grid.Canvas) {
 	l := &m.layout
-	m.panes.timeline.Draw(c.Sub(l.timeline), &m.scene)
+	m.drawTimeline(c.Sub(l.timeline))
 	m.drawHeadline(c.Sub(l.headline))
 	for r := range regionsEnd {
 		at := l.region(r)

@@ -28,12 +28,15 @@ const problemMin = 12
 // endReturns begins the part that says where the present is.
 const endReturns = "end returns to "
 
+// atRest is the state of a recording that is loaded and does not play.
+const atRest = "recording"
+
 // commandMax is how many characters of a running command the header shows.
 const commandMax = 24
 
 // drawHeader draws the first row: the time, what the run is doing, and the views.
 func (m *Model) drawHeader(c grid.Canvas) {
-	first, parts := seconds(m.scene.View.Now()), m.headerParts()
+	first, parts := m.now(), m.headerParts()
 	if m.onFiles() {
 		first, parts = m.filesHeader()
 	}
@@ -58,12 +61,23 @@ func (m *Model) drawHeader(c grid.Canvas) {
 	}
 }
 
+// now returns the time of the moment on the screen.
+func (m *Model) now() string {
+	if m.derived() {
+		return m.derivedTime()
+	}
+	return seconds(m.scene.View.Now())
+}
+
 // seconds returns a virtual time as text: 3.322899 s.
 func seconds(at sm.Time) string { return pane.Seconds(max(0, at)) + " s" }
 
 // headerParts returns the state of the run first, then problems, then the rest.
 func (m *Model) headerParts() []headerPart {
 	parts := []headerPart{m.state()}
+	if m.derived() {
+		parts = m.derivedParts(parts[0])
+	}
 	if name := m.branchName(); name != "" {
 		parts = append(parts, headerPart{name, theme.Ink})
 	}
@@ -116,7 +130,7 @@ func (m *Model) state() headerPart {
 	case m.src.Load != nil && !l.Done && l.Size > 0:
 		return headerPart{fmt.Sprintf("recording, reading %d%%", 100*l.Bytes/l.Size), theme.Ink}
 	}
-	return headerPart{"recording", theme.Ink}
+	return headerPart{atRest, theme.Ink}
 }
 
 // problems returns what is wrong with the recording.
@@ -157,6 +171,9 @@ func (m *Model) drawViews(c grid.Canvas, from int) int {
 		texts, width := make([]string, len(all)), 1
 		for i, v := range all {
 			texts[i] = fmt.Sprint(v.Number)
+			if m.derived() && view(v.Number) == viewTree {
+				v.Name = "story"
+			}
 			if try.names || view(v.Number) == m.view {
 				texts[i] += " " + v.Name
 			}

@@ -53,6 +53,7 @@ type shape struct {
 	quiet    bool // no explanation, because the text of a lesson takes its place
 	zoom     bool // show only the subject
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
+	derived  bool // it comes from server logs: the servers take the place of the cluster, and view 1 needs no explanation
 }
 
 // tooSmall reports whether the screen is too small to show anything useful.
@@ -80,7 +81,7 @@ func arrange(s shape) layout {
 	}
 	subjectMin := 4
 	others := 3 + 1 + gap + s.headline + gap + subjectMin // header, timeline and keys; the hairline above the words
-	cluster := s.view.hasCluster() && !s.zoom && !s.noRoles
+	cluster := s.view.hasCluster() && !s.zoom && (!s.noRoles || s.derived)
 	if cluster {
 		others += clusterMin + 2*gap + 1
 	}
@@ -124,7 +125,7 @@ func arrange(s shape) layout {
 	l.headline = rows(y, s.headline)
 	y += s.headline + gap
 	l.subject = rows(y, end-y)
-	if !s.view.hasExplanation() {
+	if !s.view.hasExplanation() || s.derived && s.view == viewTree {
 		return l
 	}
 	const columns, between = 38, 2

@@ -40,6 +40,10 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			}
 			continue
 		}
+		if m.derived() && !worksOnLogs(c) {
+			m.fail(errDerived)
+			return nil
+		}
 		stay := m.staying(now, func() tea.Cmd { return m.carryOut(rest, now, then) }, len(rest))
 		switch c.(type) {
 		case command.Save, command.Draw, command.Share, command.Diff:
@@ -200,6 +204,8 @@ func (m *Model) place(p command.Place) bool {
 	switch p.Form {
 	case command.AtTime:
 		m.jumpToTime(p.Time)
+	case command.AtDayTime:
+		return m.jumpToDayTime(p.Day)
 	case command.ByTime:
 		m.jumpToTime(max(0, m.scene.View.Now()+p.Time))
 	case command.AtEvent:

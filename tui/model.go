@@ -45,6 +45,7 @@ type Model struct {
 	zoom    bool
 	explain bool // on a narrow screen: show the explanation instead of the view
 	panes   panes
+	logged  derivedPanes
 	dialogs []dialog.Dialog
 	layout  layout
 	frame   frame
@@ -184,7 +185,11 @@ func (m *Model) look() {
 	if w := m.walk(); w != nil && w.plan && w.over() && m.moment.end {
 		m.leaveWalk(w)
 	}
-	if !t.HasRoles() && m.panes.withoutRoles() {
+	switch {
+	case m.derived():
+	case t.Derived():
+		m.showDerived()
+	case !t.HasRoles() && m.panes.withoutRoles():
 		s.Version++
 	}
 	m.findOpening()
@@ -223,6 +228,9 @@ func (m *Model) look() {
 			m.say("the screen shortens the long names of the nodes. Press ? to see them in full")
 		}
 		s.Version++
+	}
+	if m.derived() {
+		m.followStory()
 	}
 	m.follow()
 	if m.view == viewMessages && m.focus == regionSubject && s.View.Events() != before {

@@ -155,6 +155,9 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 		m.work.later = append(m.work.later, v)
 		return nil
 	}
+	if m.derived() && m.derivedVerb(v) {
+		return nil
+	}
 	if cmd, ok := m.travel(v); ok {
 		return cmd
 	}
@@ -274,7 +277,7 @@ func (m *Model) moveFocus(by int) {
 	to := m.focus
 	for range regionsEnd {
 		to = (to + region(by) + regionsEnd) % regionsEnd
-		if !l.region(to).Empty() {
+		if !l.region(to).Empty() && !(m.derived() && to == regionWords) { // there, the band has the keys of the subject
 			break
 		}
 	}

@@ -40,13 +40,17 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 		var all []saving
 		for _, b := range m.branches {
 			switch s := (saving{branch: b, run: b.end(), marks: slices.Clone(b.marks), path: c.File, story: story}); {
-			case b.controller == nil && !story:
+			case b.controller == nil && !story && !(m.derived() && m.src.Load == nil):
 			case c.All:
 				s.path = save.OfBranch(c.File, b.number)
 				fallthrough
 			case b == m.branch:
 				all = append(all, s)
 			}
+		}
+		if len(all) == 0 && m.derived() {
+			m.fail(fmt.Errorf("%s: this is already a recording", c))
+			return nil
 		}
 		if len(all) == 0 || m.src.Save == nil {
 			m.fail(fmt.Errorf("%s: this is already a recording. To save it as a scenario, end the name in %s", c, storyEnd))

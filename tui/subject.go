@@ -99,6 +99,9 @@ func (m *Model) follow() {
 // time, so a request of theirs is not replaced by another one.
 func (m *Model) newest() sm.ID {
 	v := m.scene.View
+	if m.derived() {
+		return m.derivedSubject()
+	}
 	if w := v.LastExec(); w.Known() {
 		if now := v.Machine(m.scene.Subject); v.Client(w.Machine) > 0 && now.Known() && catalog.IsCall(now.Kind().Model()) {
 			return now.ID()
@@ -142,6 +145,12 @@ func (m *Model) pick(id sm.ID) {
 // openSubject makes a machine the subject, shows the tree, and remembers the way back.
 func (m *Model) openSubject(id sm.ID) {
 	s := &m.scene
+	if w := s.Last.Machine(id); m.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
+		m.view, m.focus = viewTree, regionSubject
+		m.jump(m.timeline().EndOfInstant(w.BornEvent()))
+		m.logged.story.ShowLines()
+		return
+	}
 	if m.view == viewTree && s.Subject == id {
 		return
 	}
@@ -155,6 +164,10 @@ func (m *Model) openSubject(id sm.ID) {
 
 // back returns to the previous subject. From the first one, it goes to the list of all.
 func (m *Model) back() {
+	if m.derived() {
+		m.showFindings()
+		return
+	}
 	n := len(m.trail)
 	if n == 0 {
 		m.view, m.roots = viewTree, true

@@ -143,6 +143,8 @@ func (m *Model) edge(forward bool) string {
 	switch {
 	case !forward:
 		return "this is the beginning of the run"
+	case m.derived() && (m.src.Load == nil || m.loading.Done):
+		return "the logs end here"
 	case m.last.Dead != nil:
 		return "this is the end: the cluster's process died here"
 	case m.controller != nil:

@@ -30,7 +30,8 @@ type checkJSON struct {
 	Undecided  []rules.Undecided `json:"undecided"`  // rules that could not be checked
 	Lost       uint64            `json:"lost"`       // events known to be lost
 	Damage     []damageJSON      `json:"damage"`
-	Complete   bool              `json:"complete"` // the recording was closed properly
+	Complete   bool              `json:"complete"`          // the recording was closed properly
+	Derived    bool              `json:"derived,omitempty"` // it comes from server logs, so all rules are undecided
 }
 
 func newCheck(s streams) *cobra.Command {
@@ -114,9 +115,12 @@ func checkFile(ctx context.Context, path string, warn io.Writer) (*checkJSON, er
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", path, err)
 	}
+	derived := false
 	switch {
 	case len(kinds) == 0: // their frame is damaged
 		kinds = engine.KindSpecs()
+	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDerived(catalog.Of(k)) }):
+		derived = true
 	case !slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return k.Name == catalog.Node.Name() }):
 		return nil, fmt.Errorf("%s: %w", path, errNoRoles)
 	}
@@ -145,6 +149,11 @@ func checkFile(ctx context.Context, path string, warn io.Writer) (*checkJSON, er
 	got.Violations = append(got.Violations, w.Violations()...)
 	got.Count, got.Lost, got.Complete = w.Count(), file.Lost(), file.Complete()
 	got.Undecided = append(got.Undecided, w.Undecided()...)
+	if got.Derived = derived; derived {
+		for _, r := range rules.All() {
+			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})
+		}
+	}
 	return got, nil
 }
 
@@ -152,6 +161,11 @@ func checkFile(ctx context.Context, path string, warn io.Writer) (*checkJSON, er
 func (c *checkJSON) write(w io.Writer) error {
 	var b strings.Builder
 	name := frames.Clean(c.File)
+	if c.Derived {
+		_, err := fmt.Fprintf(w, "%s: not decided: all %d rules need every event of a run, and this one is derived from server logs%s\n",
+			name, len(c.Undecided), c.limits())
+		return err
+	}
 	for _, v := range c.Violations {
 		fmt.Fprintf(&b, "%s: %s  %s\n", name, strings.TrimSpace(replay.Seconds(v.At)), frames.Clean(v.String()))
 	}

@@ -63,7 +63,7 @@ func newDraw(s streams) *cobra.Command {
 				return err
 			}
 			if f.view != draw.TreeView && !r.timeline.HasRoles() {
-				return fmt.Errorf("%s: %w", args[0], errNoRoles)
+				return noRoles(args[0], r.timeline)
 			}
 			f.options.File = args[0]
 			picture, err := f.draw(r, args[1:])

@@ -78,7 +78,7 @@ func writeExplained(w io.Writer, v replay.View) error {
 		_, to := narrate.Bounds(t, i)
 		to = max(i+1, min(to, v.Events()))
 		for part := range narrate.Parts(t, i, to) {
-			at := replay.Seconds(t.Event(part.From).At)
+			at := t.Stamp(t.Event(part.From).At)
 			if part.Command {
 				fmt.Fprintf(out, "%s  > %s\n", at, t.Event(part.From).Text)
 			} else if text := narrate.Instant(t, part.From, part.To); text != "" {
@@ -107,9 +107,9 @@ func writeEvents(w io.Writer, v replay.View, filter replay.Filter, f eventFlags)
 		case f.asJSON:
 			err = enc.Encode(t.EventJSON(i, f.real))
 		case f.notable:
-			_, err = fmt.Fprintf(w, "%8d  %s  %s\n", e.Seq, replay.Seconds(e.At), narrate.Notable(t, i))
+			_, err = fmt.Fprintf(w, "%8d  %s  %s\n", e.Seq, t.Stamp(e.At), narrate.Notable(t, i))
 		default:
-			_, err = fmt.Fprintf(w, "%8d  %s  %s\n", e.Seq, replay.Seconds(e.At), t.Describe(i, f.real))
+			_, err = fmt.Fprintf(w, "%8d  %s  %s\n", e.Seq, t.Stamp(e.At), t.Describe(i, f.real))
 		}
 		if err != nil {
 			return err

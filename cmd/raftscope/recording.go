@@ -63,7 +63,7 @@ var errNoRoles = errors.New("this recording does not contain roles, terms, logs 
 func readCluster(ctx context.Context, path, at string, warn io.Writer) (*recording, error) {
 	r, err := readRecording(ctx, path, at, warn)
 	if err == nil && !r.timeline.HasRoles() {
-		return nil, fmt.Errorf("%s: %w", path, errNoRoles)
+		return nil, noRoles(path, r.timeline)
 	}
 	return r, err
 }
@@ -103,6 +103,9 @@ func viewAt(t *replay.Timeline, flag, at string) (replay.View, error) {
 		}
 		return t.AtSeq(seq), nil
 	}
+	if d, ok := replay.ParseDayTime(at); ok && t.Derived() {
+		return viewAtDayTime(t, flag, d)
+	}
 	if d, err := time.ParseDuration(at); err == nil && d >= 0 {
 		asked := sm.Time(d)
 		if last := t.View().Now(); asked > last {
@@ -131,13 +134,16 @@ func wrongText(what string, err error) error {
 	return fmt.Errorf("%s: %w", what, err)
 }
 
-// root returns the root of the tree: the machine that args names, or else the newest write or election. Tests of dqlite's
-// raft have neither, but they have disk operations.
+// root returns the root of the tree: the machine that args names, or else the first finding in server logs, or the newest write or
+// election. Tests of dqlite's raft have none of them, but they have disk operations.
 func (r *recording) root(args []string) (*replay.Machine, error) {
 	if r.view.Events() == 0 {
 		return nil, errors.New("there are no events here, so there is no ROOT")
 	}
 	if len(args) == 0 {
+		if findings := r.view.Findings(); len(findings) > 0 {
+			return findings[0], nil
+		}
 		for _, kind := range []*sm.Kind{catalog.Exec, catalog.Election} {
 			if m := r.view.Newest(kind, ""); m.Known() {
 				return m.Machine, nil

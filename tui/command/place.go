@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine/grammar"
+	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/sm"
 )
@@ -16,18 +17,20 @@ type Form uint8
 
 // The forms, each with an example.
 const (
-	AtTime  Form = 1 + iota // 1.318s, 1318ms, or 1.318 as in columns
-	AtEvent                 // event 412, or 412
-	ByTime                  // +5ms, -3.2ms
-	AtHome                  // home: before the first event
-	AtEnd                   // end: the newest event
+	AtTime    Form = 1 + iota // 1.318s, 1318ms, or 1.318 as in columns
+	AtEvent                   // event 412, or 412
+	ByTime                    // +5ms, -3.2ms
+	AtHome                    // home: before the first event
+	AtEnd                     // end: the newest event
+	AtDayTime                 // 16:39:53.998, or 2026-03-01T16:39: only in server logs
 )
 
 // Place is a moment of a run.
 type Place struct {
 	Form Form
-	Time sm.Time // AtTime: since the start of the run; ByTime: distance from here, perhaps negative
-	Seq  uint64  // AtEvent: the event's number, from 1
+	Time sm.Time        // AtTime: since the start of the run; ByTime: distance from here, perhaps negative
+	Seq  uint64         // AtEvent: the event's number, from 1
+	Day  replay.DayTime // AtDayTime
 }
 
 // placeExpected is the expected text in errors.
@@ -89,6 +92,10 @@ func readPlace(c *words.Cursor) (Place, error) {
 		c.Take()
 		return Place{Form: AtEvent, Seq: n}, nil
 	}
+	if day, ok := replay.ParseDayTime(w.Text); ok && !w.Quoted {
+		c.Take()
+		return Place{Form: AtDayTime, Day: day}, nil
+	}
 	p, err := parseTime(w.Text)
 	if err != nil || w.Quoted {
 		c.OfferFree(w, words.Times+"+-−")
@@ -128,6 +135,8 @@ func (p Place) String() string {
 			return "+" + time.Duration(p.Time).String()
 		}
 		return time.Duration(p.Time).String()
+	case AtDayTime:
+		return p.Day.String()
 	case AtHome:
 		return "home"
 	case AtEnd:

@@ -30,6 +30,7 @@ var signs = []struct {
 		{theme.Ink, "being written to disk", []rune{theme.Writing}},
 		{theme.Bad, "conflicts with the leader's entry", []rune{theme.Conflict}},
 		{theme.Bad, "removed from a log", []rune{theme.Removed}},
+		{theme.Soft, "in server logs: no line shows the server's role", []rune{theme.Unknown}},
 		{theme.Term2, "who was the leader. In the logs: all entries above are committed", []rune{theme.Led}},
 	}},
 	{"time", []sign{

@@ -12,6 +12,7 @@ const (
 	Fault     = '◆' // the user did this: cut, held, frozen, slow
 	Now       = '●' // the moment on the screen
 	Cursor    = '›' // keys act on this
+	Unknown   = '?' // server logs do not show this
 
 	// Bars of time.
 	DiskBar = '▆' // a disk at work

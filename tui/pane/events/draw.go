@@ -30,7 +30,7 @@ func (p *Events) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		e := l.t.Event(i)
 		row := c.Sub(grid.Rect{Y: headRows + y, W: w, H: 1})
 		if e.At != above.At {
-			row.Right(cols.node-2, 0, theme.Soft, pane.Seconds(e.At))
+			row.Right(cols.node-2, 0, theme.Soft, cols.time(e.At))
 		}
 		if e.At != above.At || e.Machine != above.Machine || e.Machine == 0 || i == l.at {
 			cols.drawNames(row, s, &e)
@@ -55,7 +55,11 @@ func (p *Events) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 
 // columns has the first column of each part of a row. It only depends on the run, so that nothing
 // jumps when the list scrolls.
-type columns struct{ node, machine, what int }
+type columns struct {
+	node, machine, what int
+	time                func(sm.Time) string
+	unit                string
+}
 
 // Limits for names, which can have any length.
 const (
@@ -74,15 +78,18 @@ func columnsOf(s *pane.Scene) columns {
 			kind = max(kind, min(kindMax, len(k.Name()))+1+machines)
 		}
 	}
-	var c columns
-	c.node = 3 + len(pane.Seconds(s.Last.Now())) + 2
+	c := columns{time: pane.Seconds, unit: "s"}
+	if t := s.Last.Timeline(); t.Derived() {
+		c.time, c.unit = t.Calendar().Short, "time"
+	}
+	c.node = 3 + len(c.time(s.Last.Now())) + 2
 	c.machine = c.node + node + 2
 	c.what = c.machine + kind + 2
 	return c
 }
 
 func (cols columns) drawHead(c grid.Canvas) {
-	c.Right(cols.node-2, 0, theme.Soft, "s")
+	c.Right(cols.node-2, 0, theme.Soft, cols.unit)
 	c.Text(cols.node, 0, theme.Soft, "node")
 	c.Text(cols.machine, 0, theme.Soft, "machine")
 	c.Text(cols.what, 0, theme.Soft, "what happened")

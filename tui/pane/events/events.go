@@ -236,5 +236,5 @@ func (p *Events) Copy(s *pane.Scene) string {
 		return ""
 	}
 	e := p.list.t.Event(p.list.at)
-	return strconv.FormatUint(e.Seq, 10) + " " + replay.Seconds(e.At) + " " + grid.Clean(p.list.t.Describe(p.list.at, false))
+	return strconv.FormatUint(e.Seq, 10) + " " + p.list.t.Stamp(e.At) + " " + grid.Clean(p.list.t.Describe(p.list.at, false))
 }

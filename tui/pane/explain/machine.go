@@ -87,7 +87,11 @@ func (p *page) states(m replay.MachineView) {
 			p.text(theme.Soft, replay.Refusal(mv.Reason))
 		}
 	}
-	p.pair(theme.Soft, "began at", theme.Soft, pane.Seconds(m.Born())+" s")
+	began := pane.Seconds(m.Born()) + " s"
+	if p.v.Timeline().Derived() {
+		began = m.Calendar().Short(m.Born())
+	}
+	p.pair(theme.Soft, "began at", theme.Soft, began)
 	if _, late := p.v.Late(m.Machine); !late { // it would say that the message may be lost
 		p.gap()
 		p.text(theme.Soft, stateDoc(m))

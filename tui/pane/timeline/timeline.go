@@ -24,18 +24,27 @@ const start = " 0 s "
 
 // Draw draws the row.
 func (p *Timeline) Draw(c grid.Canvas, s *pane.Scene) {
+	w, _ := c.Size()
+	end := End(s.Last)
+	p.draw(c, s, len(start), w-len(start)-len(end)-2, start, end)
+}
+
+// DrawDated draws the row of a run that is derived from server logs. Its line begins at column x, and its ends have times of day.
+func (p *Timeline) DrawDated(c grid.Canvas, s *pane.Scene, x, width int) {
+	calendar := s.Last.Timeline().Calendar()
+	p.draw(c, s, x, width, calendar.Rough(0)+" ", calendar.Rough(s.Last.Now()))
+}
+
+func (p *Timeline) draw(c grid.Canvas, s *pane.Scene, left, width int, start, end string) {
 	c.Clear()
 	if t := s.Last.Timeline(); p.run != t {
 		p.run, p.cells = t, survey.NewOverview(t)
 	}
-	w, _ := c.Size()
-	end := End(s.Last)
-	p.left = len(start)
-	p.scale = survey.Scale{Run: s.Last, Width: w - p.left - len(end) - 2}
+	p.left, p.scale = left, survey.Scale{Run: s.Last, Width: width}
 	if p.scale.Width <= 0 {
 		return
 	}
-	c.Text(0, 0, theme.Soft, start)
+	c.Right(left, 0, theme.Soft, start)
 	c.Text(p.left+p.scale.Width+1, 0, theme.Soft, end)
 	line := c.Sub(grid.Rect{X: p.left, W: p.scale.Width, H: 1})
 	cells, now := p.cells.Cells(p.scale), p.scale.Column(s.View)

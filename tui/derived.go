@@ -1,0 +1,164 @@
+package tui
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"raftscope/engine/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/command"
+	"raftscope/tui/grid"
+	"raftscope/tui/keys"
+	"raftscope/tui/pane"
+	"raftscope/tui/pane/story"
+	"raftscope/tui/theme"
+)
+
+// This file has what is different if the run is derived from server logs.
+
+// derivedPanes are the panes for such a run. Both are nil for other runs.
+type derivedPanes struct {
+	story   *story.Story
+	servers *story.Servers
+}
+
+var errDerived = errors.New("this run is derived from server logs. It has no cluster, so you can only look at it")
+
+// derived reports whether the run is derived from server logs.
+func (m *Model) derived() bool { return m.logged.story != nil }
+
+// showDerived replaces the panes that need all events of a run.
+func (m *Model) showDerived() {
+	m.logged = derivedPanes{&story.Story{}, &story.Servers{}}
+	p := &m.panes
+	p.regions[regionCluster], p.regions[regionWords], p.views[viewTree] = m.logged.servers, story.Band{Story: m.logged.story}, m.logged.story
+	p.views[viewMessages] = pane.Missing("Server logs do not show the messages, only some that failed. Press 1 to see those lines.")
+	p.views[viewTime] = pane.Missing("Server logs do not show writes, or how long they took. Press 1 to see what they show.")
+	if m.src.Files == nil {
+		p.views[viewLogs] = pane.Missing("Server logs do not name the entries. To see them, open the servers' data folders together with their logs.")
+	}
+	m.touch()
+}
+
+// openFindings is the first screen. The files stay on it if the user has asked for a recovery, or if the logs have no findings.
+func (m *Model) openFindings() {
+	files := m.onFiles() && (m.src.Files.Keep != nil || len(m.timeline().View().Findings()) == 0)
+	if m.showFindings(); files {
+		m.view = viewLogs
+	}
+}
+
+// showFindings shows the list of the findings, and goes to the moment of the selected one.
+func (m *Model) showFindings() {
+	m.scene.Last = m.timeline().View()
+	m.view, m.focus = viewTree, regionSubject
+	m.choose(pane.Select{})
+	m.jump(m.logged.story.ShowFindings(&m.scene))
+}
+
+// followStory keeps the story up to date. Only view 1 has the findings.
+func (m *Model) followStory() {
+	if m.view != viewTree && !m.onFiles() && m.logged.story.Listing() {
+		m.logged.story.ShowLines()
+	}
+	m.logged.story.Follow(&m.scene)
+}
+
+// derivedSubject returns the selected finding if it has begun, else 0.
+func (m *Model) derivedSubject() sm.ID {
+	if w := m.scene.View.Of(m.logged.story.Finding()); w.Known() {
+		return w.ID()
+	}
+	return 0
+}
+
+// derivedVerb refuses the verbs that need more than logs show. It reports whether it has.
+func (m *Model) derivedVerb(v keys.Verb) bool {
+	switch {
+	case actKeys.Has(v) && v != verbPrompt:
+		m.fail(errDerived)
+	case v == verbEarlier, v == verbLater:
+		m.say("server logs do not show writes and reads. Press e for the next line that matters")
+	default:
+		return false
+	}
+	return true
+}
+
+// worksOnLogs reports whether a command that does not only change the view needs no more than logs show. Conditions like "leader"
+// are about the whole cluster, so they would never hold.
+func worksOnLogs(c command.Command) bool {
+	switch c := c.(type) {
+	case command.Quit, command.Draw, command.Find, grammar.Step, grammar.Advance:
+		return true
+	case command.Save:
+		return !strings.HasSuffix(c.File, storyEnd)
+	}
+	return false
+}
+
+// derivedKeys returns the keys for the last row.
+func (m *Model) derivedKeys() []keys.Binding {
+	key := func(v keys.Verb, name, does string) keys.Binding {
+		return keys.Binding{Verb: v, Keys: []string{name}, Short: does}
+	}
+	findings, rest := key(verbLeave, "backspace", "findings"), []keys.Binding{key(verbFocus, "tab", "servers"), binding(verbSearch), binding(verbCopy)}
+	switch {
+	case m.focus == regionCluster:
+		return []keys.Binding{key("", "j k", "servers"), key("", "enter", "only its lines"), findings}
+	case m.logged.story.Listing():
+		return append([]keys.Binding{key("", "j k", "findings"), key("", "enter", "all lines of that moment")}, rest...)
+	}
+	return append([]keys.Binding{bothWays, key(verbNotable, "e", "next that matters"), findings, key(verbGoTo, "t", "go to a time")}, rest...)
+}
+
+// derivedTime returns the time for the header.
+func (m *Model) derivedTime() string {
+	c := m.timeline().Calendar()
+	switch now := m.scene.View.Now(); {
+	case m.size.W < widthBeside:
+		return c.Short(now)
+	case c.Zone() != "":
+		return c.Full(now) + " " + c.Zone()
+	default:
+		return c.Full(now)
+	}
+}
+
+// derivedParts returns the first parts of the header, given the state of the run.
+func (m *Model) derivedParts(state headerPart) []headerPart {
+	parts := []headerPart{{" DERIVED FROM LOGS ", theme.Past}}
+	if state.text != atRest {
+		parts = append(parts, state)
+	}
+	return parts
+}
+
+// drawTimeline draws the second row. In a derived run, it has the same columns as the roles below it.
+func (m *Model) drawTimeline(c grid.Canvas) {
+	if !m.derived() {
+		m.panes.timeline.Draw(c, &m.scene)
+		return
+	}
+	x, w := m.logged.servers.Span(&m.scene, m.size.W)
+	m.panes.timeline.DrawDated(c, &m.scene, x, w)
+}
+
+// jumpToDayTime goes to a time of day. It returns false on an error.
+func (m *Model) jumpToDayTime(d replay.DayTime) bool {
+	if !m.derived() {
+		m.fail(fmt.Errorf("goto %s: only server logs have times of day. Expected a time since the start, like 1.5s", d))
+		return false
+	}
+	c := m.timeline().Calendar()
+	at, ok := c.Find(d, m.scene.View.Now())
+	if !ok {
+		m.fail(fmt.Errorf("goto %s: the logs go from %s to %s", d, c.Full(0), c.Full(m.scene.Last.Now())))
+		return false
+	}
+	m.jumpToTime(at)
+	m.logged.story.ShowLines()
+	return true
+}
