@@ -26,6 +26,8 @@ type Event struct {
 	Members []Member      `json:"members,omitempty"`
 
 	Line Line `json:"line"` // one of its lines: the first in the file
+
+	order int // its index in Story.Events
 }
 
 // Line is a line of a file.

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"raftscope/replay/serverlog/envelope"
 )
 
 // maxLogs is how many servers can have a log.
@@ -282,4 +284,9 @@ func (v *server) app() string {
 		}
 	}
 	return ""
+}
+
+// timed reports whether all the server's files have times.
+func (v *server) timed() bool {
+	return !slices.ContainsFunc(v.streams, func(s *stream) bool { return s.form == envelope.NoTime })
 }

@@ -64,16 +64,26 @@ func (d dictionary) parse(text string, r *record) {
 		}
 		r.Kind, r.Reason, r.PreVote = p.kind, p.reason, p.preVote
 		p.match(text, r)
-		if r.Kind == Started && r.Index == 0 {
-			r.Members = nil
+		if r.Kind == SnapshotFailed && isPostponed(r.Err) {
+			r.Kind = Other
 		}
 		return
 	}
 	r.Kind = Other
+	if config, ok := strings.CutPrefix(text, "creating Raft: "); ok { // Vault logs raft's Config
+		_, id, _ := strings.Cut(config, "LocalID:")
+		id, _, _ = strings.Cut(id, ",")
+		r.self.id = strings.Trim(id, `\"`)
+	}
 	if at := strings.Index(text, " error="); at >= 0 {
 		value, _ := cutValue(text[at+len(" error="):])
 		r.Err = value
 	}
+}
+
+// isPostponed reports whether the error of a snapshot only means that it is too early for one (snapshot.go, takeSnapshot).
+func isPostponed(err string) bool {
+	return strings.HasSuffix(err, "nothing new to snapshot") || strings.HasPrefix(err, "cannot take snapshot now")
 }
 
 // match reports whether text is this phrase, and sets its values in r unless that is nil.

@@ -51,14 +51,15 @@ const RecognizeSize = 4 << 20
 func Recognize(begin []byte) bool {
 	r := newReader()
 	f := &file{}
-	errFound := errors.New("found")
+	errEnough, unzipped := errors.New("enough"), 0
 	err := eachLine(bytes.NewReader(begin), func(line []byte) error {
-		if r.readLine(f, line); f.RaftLines > f.others || f.Lines > RecognizeSize {
-			return errFound
+		r.readLine(f, line)
+		if unzipped += len(line) + 1; f.RaftLines > f.others || unzipped > 16*RecognizeSize {
+			return errEnough
 		}
 		return nil
 	})
-	return err == errFound && f.RaftLines > f.others
+	return err == errEnough && f.RaftLines > f.others
 }
 
 // reader collects the records of all files.
@@ -102,7 +103,10 @@ func (r *reader) story(opts Options) (*Story, error) {
 	}
 	r.noteGaps(all)
 	divide(all)
+	r.align(all)
 	s.collect(all)
+	r.noteApart(s.Servers)
+	s.Findings = find(s)
 	s.Notes = r.notes
 	return s, nil
 }
@@ -127,6 +131,7 @@ func (s *Story) collect(all []*server) {
 	sortByTime(records)
 	s.Events = make([]Event, len(records))
 	for i, rec := range records {
+		rec.order = i
 		s.Events[i] = rec.Event
 	}
 }

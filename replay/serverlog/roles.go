@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"slices"
+	"sort"
 	"time"
 )
 
@@ -82,7 +83,7 @@ func (v *server) followRoles() {
 		case rec.Kind == Won && !rec.PreVote && rec.Term > 0:
 			campaign = rec.Term
 		case rec.Kind == Won && !rec.PreVote, rec.Kind == BecameLeader:
-			if !v.inGap(rec.At) {
+			if !v.gapIn(rec.At, rec.At) {
 				rec.Term = campaign
 			}
 		case leaves != "" && leaves != Candidate, rec.thinned && leaves != "":
@@ -97,15 +98,20 @@ func (v *server) followRoles() {
 			role, proven = likelyRole(rec), rec.At
 		}
 		rec.Role = role
-		if rec.Kind != Other && rec.Kind != Restored && rec.Kind != Recovered && rec.Kind != Compacted {
+		if !atStart(rec.Kind) {
 			alive = later(alive, rec.Until)
 		}
 	}
 	for _, rec := range v.records {
-		if _, leaves := roleRule(rec); leaves == "" && v.inGap(rec.At) {
+		if _, leaves := roleRule(rec); leaves == "" && v.gapIn(rec.At, rec.At) {
 			rec.Role = ""
 		}
 	}
+}
+
+// atStart reports whether a process can log such a line before "initial configuration".
+func atStart(k Kind) bool {
+	return k == Other || k == Restored || k == Recovered || k == SnapshotFailed || k == DiskFailed
 }
 
 // addGap adds a gap, or extends the last one. Gaps do not overlap.
@@ -121,12 +127,6 @@ func (v *server) addGap(from, to time.Time, why GapCause) {
 		from = v.Gaps[n-1].To
 	}
 	v.Gaps = append(v.Gaps, Gap{from, to, why})
-}
-
-// inGap reports whether a time is between the ends of a gap.
-func (s *Server) inGap(t time.Time) bool {
-	i, _ := slices.BinarySearchFunc(s.Gaps, t, func(g Gap, t time.Time) int { return g.To.Compare(t) })
-	return i < len(s.Gaps) && s.Gaps[i].From.Before(t) && t.Before(s.Gaps[i].To)
 }
 
 func (r *reader) noteGaps(all []*server) {
@@ -145,4 +145,10 @@ func (r *reader) noteGaps(all []*server) {
 			r.note("The log of %s lacks lines in %s. Its role is unknown there.", v.Name, count(missing, "place"))
 		}
 	}
+}
+
+// gapIn reports whether a gap ends after one time and starts before another.
+func (s *Server) gapIn(from, to time.Time) bool {
+	i := sort.Search(len(s.Gaps), func(i int) bool { return s.Gaps[i].To.After(from) })
+	return i < len(s.Gaps) && s.Gaps[i].From.Before(to)
 }

@@ -49,8 +49,8 @@ type Clock struct {
 	// Reference is the server that it was compared with. That server has its own name here.
 	// It is empty if the lines do not decide the offset.
 	Reference string `json:"reference,omitempty"`
-	// Offset is how far the clock is ahead. If it is undecided, it is the smallest shift that
-	// puts no effect before its cause, which is usually 0.
+	// Offset is how far the clock is ahead. If it is undecided, it is a shift that puts
+	// no effect before its cause, and 0 if that is one.
 	Offset time.Duration `json:"offset_ns"`
 	// Error is how far Offset may be off, in either direction.
 	Error time.Duration `json:"error_ns"`
@@ -94,9 +94,6 @@ type Finding struct {
 	Servers  []string  `json:"servers,omitempty"`
 	Events   []Event   `json:"events,omitempty"` // a few lines that show it, by time
 }
-
-// Topic is the kind of a finding, for scripts.
-type Topic string
 
 // Severity says how much a finding matters.
 type Severity string

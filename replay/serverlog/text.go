@@ -8,7 +8,8 @@ import (
 	"strings"
 	"text/tabwriter"
 	"time"
-	"unicode/utf8"
+
+	"raftscope/replay"
 )
 
 // WriteText writes the findings with their lines, the servers and the notes. It wraps sentences at width
@@ -63,21 +64,17 @@ func (s *Story) writeServers(b *strings.Builder) {
 
 func (s *Server) clockText() string {
 	c := s.Clock
-	direction := " ahead"
-	if c.Offset < 0 {
-		direction = " behind"
-	}
 	switch {
 	case c.Reference == s.Name:
 		return "reference"
 	case !c.Decided() && c.Offset == 0:
 		return "undecided"
 	case !c.Decided():
-		return "undecided, at least " + lasting(c.Offset.Abs()) + direction
+		return "undecided, taken as " + offsetText(c.Offset)
 	case c.Offset == 0:
-		return "agrees ±" + lasting(c.Error)
+		return "same ±" + lasting(c.Error)
 	}
-	return lasting(c.Offset.Abs()) + direction + " ±" + lasting(c.Error)
+	return offsetText(c.Offset) + " ±" + lasting(c.Error)
 }
 
 // summary says what was read.
@@ -117,24 +114,11 @@ func (s *Story) shortPath(path string) string {
 
 // wrap writes text in lines of at most width columns, indented as far as its mark is long.
 func wrap(b *strings.Builder, mark, text string, width int) {
-	column := 0
-	for word := range strings.FieldsSeq(text) {
-		n := utf8.RuneCountInString(word)
-		switch {
-		case column == 0:
-			b.WriteString(mark)
-			column = len(mark)
-		case column+1+n > width:
-			b.WriteString("\n" + strings.Repeat(" ", len(mark)))
-			column = len(mark)
-		default:
-			b.WriteByte(' ')
-			column++
-		}
-		b.WriteString(word)
-		column += n
+	if text == "" {
+		return
 	}
-	if column > 0 {
-		b.WriteByte('\n')
+	for _, line := range replay.Wrap(text, width-len(mark)) {
+		b.WriteString(mark + line + "\n")
+		mark = strings.Repeat(" ", len(mark))
 	}
 }

@@ -3,7 +3,6 @@ package serverlog
 import (
 	"net"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -14,7 +13,7 @@ import (
 // maxServers is how many servers a story can have. Further ones have no name.
 const maxServers = 256
 
-// pair is an ID and an address that a line gives together.
+// pair is an ID in a line, with the address that the line gives it, if any.
 type pair struct {
 	ref
 	at time.Time // of the first such line
@@ -44,8 +43,10 @@ func (r *reader) identify(logs []*server, known []Known) []*server {
 			}
 		}
 	}
-	// Each clue is tried for all servers before a weaker one is.
-	for _, clue := range []func(*server, string) ref{d.byAddress, d.byName, d.byLeadership, d.byConnection, d.byElimination, d.byAddress} {
+	// Each clue is tried for all servers before a weaker one is. Each elimination can make another one possible.
+	for _, clue := range []func(*server, string) ref{
+		d.byAddress, d.byName, d.byLeadership, d.byAddress, d.byConnection, d.byMismatch, d.byElimination, d.byElimination, d.byElimination,
+	} {
 		for i, v := range logs {
 			if v.ids == nil {
 				v.adopt(clue(v, wishes[i]))
@@ -75,7 +76,7 @@ func pairsOf(logs []*server, known []Known) (pairs []pair) {
 		seen := map[ref]bool{}
 		for _, rec := range v.records {
 			rec.eachRef(func(to ref) {
-				if to.id != "" && to.address != "" && !seen[to] && len(seen) < maxServers {
+				if to.id != "" && !seen[to] && len(seen) < maxServers {
 					seen[to] = true
 					pairs = append(pairs, pair{to, rec.At, v})
 				}
@@ -97,129 +98,6 @@ func (r *record) eachRef(do func(ref)) {
 	for _, m := range r.Members {
 		do(ref{m.ID, m.Address})
 	}
-}
-
-// free returns a test for whether an ID can be v's: no other log has it, and v sends no requests to it.
-func (d *directory) free(v *server) func(id string) bool {
-	taken := map[string]bool{}
-	for _, other := range d.servers {
-		for _, id := range other.ids {
-			// Two clusters can use the same IDs.
-			taken[id] = taken[id] || v.addresses == nil || other.addresses == nil || shareAny(v.addresses, other.addresses)
-		}
-	}
-	for _, rec := range v.records {
-		switch rec.Kind {
-		case AskedForVote, AddedPeer, RemovedPeer, Pipelining, PipelineEnded, NoContact, RequestFailed, PeerNewerTerm, AppendRejected:
-			taken[rec.peer.id] = true
-		case HeartbeatTimeout:
-			taken[rec.leader.id] = true
-		}
-	}
-	return func(id string) bool { return !taken[id] }
-}
-
-// byAddress finds the ID that belongs to a server's own address. Addresses are reused, so the
-// server's own lines count most, and then the newest line.
-func (d *directory) byAddress(v *server, _ string) ref {
-	free := d.free(v)
-	var best pair
-	for _, p := range d.pairs {
-		if slices.Contains(v.addresses, p.address) && free(p.id) && (p.by == v || best.by != v) {
-			best = p
-		}
-	}
-	return ref{id: best.id}
-}
-
-// only returns the server whose pairs pass a test, if exactly one does and it can be v.
-func (d *directory) only(v *server, test func(ref) bool) (found ref) {
-	free := d.free(v)
-	for _, p := range d.pairs {
-		if free(p.id) && test(p.ref) {
-			if found.id != "" && found.id != p.id {
-				return ref{}
-			}
-			found = p.ref
-		}
-	}
-	if v.addresses != nil {
-		found.address = ""
-	}
-	return found
-}
-
-// byName finds the server whose ID or host name is the name of the log.
-func (d *directory) byName(v *server, name string) ref {
-	if name == "" {
-		return ref{}
-	}
-	if found := d.only(v, func(p ref) bool { return p.id == name || shortHost(p.address) == name }); found.id != "" {
-		return found
-	}
-	for _, other := range d.servers {
-		if slices.ContainsFunc(other.records, func(rec *record) bool { return rec.peer.id == name }) && d.free(v)(name) {
-			return ref{id: name}
-		}
-	}
-	return ref{}
-}
-
-// byLeadership uses that a leader that refuses a vote names itself as the leader.
-func (d *directory) byLeadership(v *server, _ string) ref {
-	leads := false
-	for _, rec := range v.records {
-		if needs, leaves := roleRule(rec); needs != "" || leaves != "" {
-			leads = leaves == Leader && !rec.thinned
-		}
-		if leads && rec.Reason == HasLeader && v.addresses == nil && !d.hasLog(rec.leader.address) {
-			return rec.leader
-		}
-	}
-	return ref{}
-}
-
-func (d *directory) hasLog(address string) bool {
-	return slices.ContainsFunc(d.servers, func(v *server) bool { return slices.Contains(v.addresses, address) })
-}
-
-// ownEnd matches the local end of a connection in an error of package net.
-var ownEnd = regexp.MustCompile(`(?:read|write|dial) tcp (\S+:\d+)->`)
-
-// byConnection finds a server by the IP address that its failed connections come from.
-func (d *directory) byConnection(v *server, _ string) ref {
-	for _, rec := range v.records {
-		if v.addresses != nil || rec.Kind != RequestFailed || !strings.Contains(rec.Err, "->") {
-			continue
-		}
-		if m := ownEnd.FindStringSubmatch(rec.Err); m != nil {
-			return d.only(v, func(p ref) bool { return hostOf(p.address) == hostOf(m[1]) })
-		}
-	}
-	return ref{}
-}
-
-// byElimination finds the only member of a server's configuration that can be the server itself.
-// A server that campaigns is a member.
-func (d *directory) byElimination(v *server, _ string) ref {
-	var members []Member
-	for _, rec := range v.records {
-		if rec.Members != nil {
-			members = rec.Members
-		}
-		if rec.Kind != BecameCandidate && rec.Kind != Reconfigured || members == nil {
-			continue
-		}
-		return d.only(v, func(p ref) bool {
-			return slices.ContainsFunc(members, func(m Member) bool { return m.ID == p.id }) &&
-				(v.addresses == nil || !d.hasLog(p.address))
-		})
-	}
-	// Without a configuration, the other logs must mention exactly one server that nobody is.
-	if v.addresses == nil && slices.ContainsFunc(v.records, func(rec *record) bool { return rec.Kind == AddedPeer }) {
-		return d.only(v, func(ref) bool { return true })
-	}
-	return ref{}
 }
 
 // lookup returns the server that a line of from's refers to at some time. It adds one if there is none.
@@ -324,7 +202,7 @@ func (d *directory) complete(v *server) {
 		return
 	}
 	for _, p := range d.pairs {
-		if p.id == v.ID {
+		if p.id == v.ID && p.address != "" {
 			v.Address = p.address
 		}
 	}

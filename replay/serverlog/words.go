@@ -2,6 +2,7 @@ package serverlog
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -65,4 +66,28 @@ func lasting(d time.Duration) string {
 		return round(time.Hour) + " h"
 	}
 	return fmt.Sprintf("%.0f days", d.Hours()/24)
+}
+
+// offsetText returns "2 s ahead" or "8 h behind".
+func offsetText(d time.Duration) string {
+	if d < 0 {
+		return lasting(-d) + " behind"
+	}
+	return lasting(d) + " ahead"
+}
+
+// sentences joins those that are not empty.
+func sentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
+}
+
+// gist returns the end of an error, where Go puts the cause: "connection refused".
+func gist(err string) string {
+	if at := strings.LastIndex(err, ": "); at >= 0 && at+2 < len(err) {
+		err = err[at+2:]
+	}
+	if runes := []rune(err); len(runes) > 100 {
+		return string(runes[:100]) + "…"
+	}
+	return err
 }

@@ -1,0 +1,186 @@
+package serverlog
+
+import (
+	"math"
+	"slices"
+	"time"
+)
+
+// Clocks are aligned by causes and effects. If a line of a causes a line of b, then b's clock is
+// at most as far ahead of a's as the two times are apart. Terms give such pairs that are certain but
+// often far apart (terms.go). Requests and answers give close ones, but must be matched (echo.go).
+
+const (
+	unbounded = time.Duration(math.MaxInt64 / 4)
+	// maxError is the largest error with which an offset counts as decided. It allows for whole seconds.
+	maxError = 2 * time.Second
+	// zoneStep is what all time zones are multiples of.
+	zoneStep = 15 * time.Minute
+)
+
+// bounds[a][b] is how far b's clock is ahead of a's at most.
+type bounds [][]time.Duration
+
+func newBounds(n int) bounds {
+	m := make(bounds, n)
+	for a := range m {
+		m[a] = slices.Repeat([]time.Duration{unbounded}, n)
+		m[a][a] = 0
+	}
+	return m
+}
+
+// closed returns the bounds that follow from m with some slack added (Floyd and Warshall), or nil if they contradict each other.
+func (m bounds) closed(slack time.Duration) bounds {
+	c := newBounds(len(m))
+	for a := range m {
+		for b := range m {
+			if a != b {
+				c[a][b] = min(m[a][b]+slack, unbounded)
+			}
+		}
+	}
+	for via := range c {
+		for a := range c {
+			for b := range c {
+				if c[a][via] < unbounded && c[via][b] < unbounded {
+					c[a][b] = max(min(c[a][b], c[a][via]+c[via][b]), -unbounded)
+				}
+			}
+			if c[a][a] < 0 {
+				return nil
+			}
+		}
+	}
+	return c
+}
+
+func (m bounds) decided(a, b int) bool { return m[a][b]+m[b][a] <= 2*maxError }
+
+// resolution returns how much later than its time a line of the server can have been written.
+func (v *server) resolution() time.Duration {
+	if slices.ContainsFunc(v.streams, func(s *stream) bool { return s.whole }) {
+		return time.Second
+	}
+	return time.Millisecond
+}
+
+// align sets the clocks of the servers that have logs with times.
+func (r *reader) align(all []*server) {
+	clusters := make([][]*server, len(all))
+	for _, v := range all {
+		if v.HasLog() && v.timed() {
+			clusters[v.Cluster] = append(clusters[v.Cluster], v)
+		}
+	}
+	for _, logs := range clusters {
+		if len(logs) < 2 {
+			continue
+		}
+		certain := termBounds(logs).closed(0)
+		if certain == nil {
+			r.note("No fixed offsets between the clocks put all causes before their effects. A clock may have jumped. The times are left as they are.")
+			continue
+		}
+		// Clocks drift, so the close pairs can contradict each other a little.
+		matched, best := echoBounds(logs, certain), certain
+		for _, slack := range []time.Duration{maxDelay, 10 * time.Millisecond, 0} {
+			if m := matched.closed(slack); m != nil {
+				best = m
+			}
+		}
+		setClocks(logs, best)
+		r.noteClocks(logs)
+	}
+}
+
+// setClocks chooses offsets within the bounds, and shifts as few servers as it can.
+func setClocks(logs []*server, m bounds) {
+	reference, most := 0, 0
+	for a := range logs {
+		score := 0
+		for b := range logs {
+			if m.decided(a, b) {
+				score += maxLogs
+			}
+			if m[a][b] >= 0 && m[b][a] >= 0 {
+				score++
+			}
+		}
+		if score > most {
+			reference, most = a, score
+		}
+	}
+	set := []int{reference}
+	for _, decided := range []bool{true, false} {
+		for b, v := range logs {
+			if b == reference || m.decided(reference, b) != decided {
+				continue
+			}
+			lo, hi := -unbounded, unbounded
+			for _, a := range set {
+				lo, hi = max(lo, logs[a].Clock.Offset-m[b][a]), min(hi, logs[a].Clock.Offset+m[a][b])
+			}
+			v.Clock.Offset, set = chooseOffset(lo, hi, decided), append(set, b)
+			if decided {
+				logs[reference].Clock.Reference, v.Clock.Reference = logs[reference].Name, logs[reference].Name
+				v.Clock.Error = max(m[reference][b]-v.Clock.Offset, m[b][reference]+v.Clock.Offset)
+			}
+		}
+	}
+}
+
+// chooseOffset prefers no offset, and then that of a time zone, because most clocks are synchronized.
+func chooseOffset(lo, hi time.Duration, decided bool) time.Duration {
+	nearest := min(max(0, lo), hi)
+	switch zone := nearest.Round(zoneStep); {
+	case zone >= lo && zone <= hi:
+		return zone
+	case decided:
+		return lo + (hi-lo)/2
+	}
+	return nearest
+}
+
+func (r *reader) noteClocks(logs []*server) {
+	var undecided []string
+	for _, v := range logs {
+		switch c := v.Clock; {
+		case c.Offset == 0 && !c.Decided():
+			undecided = append(undecided, v.Name)
+		case c.Offset == 0:
+		case (c.Offset-c.Offset.Round(zoneStep)).Abs() < time.Minute && c.Offset.Abs() > zoneStep:
+			r.note("The times of %s are %s. It may log in another time zone. They are corrected.", v.Name, offsetText(c.Offset))
+		case c.Decided():
+			r.note("The clock of %s is %s. Its times are corrected.", v.Name, offsetText(c.Offset))
+		default:
+			r.note("The clock of %s is at least %s, or effects would come before their causes. Its times are shifted by that much.",
+				v.Name, offsetText(c.Offset))
+		}
+	}
+	if len(undecided) == len(logs) {
+		r.note("The lines do not tell whether the clocks agree. The times are left as they are.")
+	} else if undecided != nil {
+		r.note("The lines do not tell whether the %s of %s %s with the others. The times are left as they are.",
+			pick(len(undecided), "clock", "clocks"), list(undecided), pick(len(undecided), "agrees", "agree"))
+	}
+}
+
+// noteApart notes where no log continues what the earlier ones began.
+func (r *reader) noteApart(all []Server) {
+	logs := slices.DeleteFunc(slices.Clone(all), func(v Server) bool { return !v.HasLog() })
+	slices.SortStableFunc(logs, func(a, b Server) int { return a.First.Compare(b.First) })
+	latest := logs[0]
+	for _, v := range logs[1:] {
+		if apart := v.First.Sub(latest.Last); apart > repeatWindow && !v.Clock.Decided() {
+			zones := ""
+			if apart > zoneStep && apart < 26*time.Hour {
+				zones = " They may be in different time zones."
+			}
+			r.note("The logs do not overlap: raft's lines of %s start %s after those of %s end.%s", v.Name, lasting(apart), latest.Name, zones)
+		}
+		if v.Last.After(latest.Last) {
+			latest = v
+		}
+	}
+}

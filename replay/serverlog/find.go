@@ -1,0 +1,189 @@
+package serverlog
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+// Topic is the kind of a finding, for scripts.
+type Topic string
+
+// The topics.
+const (
+	TopicClusters      Topic = "several-clusters"
+	TopicSameTerm      Topic = "two-leaders-in-a-term"
+	TopicLoopback      Topic = "loopback-address"
+	TopicPanic         Topic = "panic"
+	TopicDisk          Topic = "disk-error"
+	TopicTwoLeaders    Topic = "two-leaders"
+	TopicFlapping      Topic = "flapping"
+	TopicNotMember     Topic = "not-a-member"
+	TopicLostLeader    Topic = "lost-leadership"
+	TopicNoLeader      Topic = "no-leader"
+	TopicCampaigns     Topic = "endless-elections"
+	TopicSnapshotLoop  Topic = "repeated-snapshots"
+	TopicSnapshotError Topic = "snapshot-error"
+	TopicLostData      Topic = "lost-data"
+	TopicUnreachable   Topic = "unreachable"
+	TopicSilentLeader  Topic = "silent-leader"
+	TopicHealthy       Topic = "nothing-wrong"
+	TopicRecovery      Topic = "recovery"
+	TopicTruncation    Topic = "truncation"
+	TopicRestart       Topic = "restart"
+	TopicSnapshot      Topic = "snapshot-installed"
+	TopicMembership    Topic = "membership"
+	TopicLeaders       Topic = "leaders"
+)
+
+// importance orders the findings of one severity: causes come before what they lead to.
+var importance = []Topic{
+	TopicClusters, TopicSameTerm, TopicLoopback, TopicPanic, TopicDisk, TopicLostData, TopicTwoLeaders, TopicFlapping, TopicNotMember,
+	TopicLostLeader, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicHealthy, TopicRecovery,
+	TopicUnreachable, TopicSilentLeader, TopicTruncation, TopicRestart, TopicSnapshot, TopicMembership, TopicLeaders,
+}
+
+// maxCited is how many lines a finding shows.
+const maxCited = 8
+
+// scene is the part of a story that is about one cluster.
+//
+// Its rules state as a fact only what a line says. They say "may" about a cause, and look for lines that
+// rule it out first.
+type scene struct {
+	*Story
+	servers  []*Server
+	events   events
+	by       map[string]events // the lines of each server
+	about    map[string]events // the lines of others that have it as their peer
+	reigns   []*reign
+	findings []Finding
+
+	explained map[*Event]bool // lines that a finding about elections covers
+}
+
+// find returns the findings, most important first.
+func find(s *Story) (all []Finding) {
+	scenes := scenesOf(s)
+	for _, c := range scenes {
+		c.reigns = c.findReigns()
+		for _, rule := range []func(){c.loopback, c.sameTerm, c.lostLeaders, c.elections, c.membership} {
+			rule()
+		}
+		for _, v := range c.servers {
+			for _, rule := range []func(*Server){c.failures, c.outsider, c.unreachable, c.silentLeader, c.snapshots, c.truncation, c.restarts} {
+				rule(v)
+			}
+		}
+		c.recoveries()
+		c.summary()
+		all = append(all, c.findings...)
+	}
+	if len(scenes) > 1 {
+		all = append(slices.DeleteFunc(all, func(f Finding) bool { return f.Topic == TopicHealthy }), mixed(scenes))
+	}
+	rank := func(f Finding) int {
+		if f.Severity == Notice {
+			return len(importance) + slices.Index(importance, f.Topic)
+		}
+		return slices.Index(importance, f.Topic)
+	}
+	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), a.At.Compare(b.At)) })
+	return all
+}
+
+func scenesOf(s *Story) (scenes []*scene) {
+	of := map[string]*scene{}
+	for i := range s.Servers {
+		v := &s.Servers[i]
+		for len(scenes) <= v.Cluster {
+			scenes = append(scenes, &scene{Story: s, by: map[string]events{}, about: map[string]events{}, explained: map[*Event]bool{}})
+		}
+		of[v.Name] = scenes[v.Cluster]
+		of[v.Name].servers = append(of[v.Name].servers, v)
+	}
+	for i := range s.Events {
+		e := &s.Events[i]
+		c := of[e.Server]
+		c.events, c.by[e.Server] = append(c.events, e), append(c.by[e.Server], e)
+		if e.Peer != "" && e.Peer != e.Server {
+			c.about[e.Peer] = append(c.about[e.Peer], e)
+		}
+	}
+	return scenes
+}
+
+// report adds a finding. The first of its lines is the moment to look at.
+func (c *scene) report(severity Severity, topic Topic, headline, detail string, lines ...*Event) {
+	c.findings = append(c.findings, newFinding(severity, topic, headline, detail, lines))
+}
+
+func newFinding(severity Severity, topic Topic, headline, detail string, lines events) Finding {
+	f := Finding{Topic: topic, Severity: severity, Headline: headline, Detail: detail}
+	var cited events
+	for _, e := range lines {
+		if e != nil && len(cited) < maxCited {
+			cited = addNew(cited, e)
+		}
+	}
+	if cited != nil {
+		f.At = cited[0].At
+	}
+	slices.SortFunc(cited, inOrder)
+	for _, e := range cited {
+		f.Events = append(f.Events, *e)
+		f.Servers = addNew(f.Servers, e.Server)
+		if e.Peer != "" {
+			f.Servers = addNew(f.Servers, e.Peer)
+		}
+	}
+	slices.Sort(f.Servers)
+	return f
+}
+
+// mixed is the finding that the logs are of several clusters.
+func mixed(scenes []*scene) Finding {
+	var groups []string
+	var lines events
+	for i, c := range scenes {
+		var names []string
+		for _, v := range c.servers {
+			names = append(names, v.Name)
+		}
+		groups = append(groups, fmt.Sprintf("Cluster %d has %s.", i+1, list(names)))
+		lines = append(lines, cmp.Or(c.events.where(func(e *Event) bool { return e.Members != nil }).last(), c.events.first()))
+	}
+	return newFinding(Problem, TopicClusters, fmt.Sprintf("These logs are of %d clusters that have no member in common.", len(scenes)),
+		sentences(append(groups, "If they should be one cluster, they may have been bootstrapped separately. Otherwise, open them one by one.")...), lines)
+}
+
+// summary lists the leaders, and says so if no rule has found a problem.
+func (c *scene) summary() {
+	var absent []string
+	for _, v := range c.servers {
+		if !v.HasLog() {
+			absent = append(absent, v.Name)
+		}
+	}
+	unseen := ""
+	if absent != nil {
+		unseen = fmt.Sprintf("There is no log of %s, so raftscope cannot know what %s did.", list(absent), pick(len(absent), "it", "they"))
+	}
+	c.leaders(unseen)
+	if slices.ContainsFunc(c.findings, func(f Finding) bool { return f.Severity == Problem }) {
+		return
+	}
+	errors := c.events.where(func(e *Event) bool { return e.Line.Level == "ERROR" })
+	if errors == nil {
+		c.report(Notice, TopicHealthy, "These lines show nothing wrong.", "Raft does not log slow writes, and a server that is killed logs nothing.")
+		return
+	}
+	slices.SortStableFunc(errors, func(a, b *Event) int { return cmp.Compare(b.Count, a.Count) })
+	c.report(Notice, TopicHealthy, "These lines show no problem that raftscope knows.",
+		fmt.Sprintf("They have %s, which can be part of normal operation.", count(errors.lines(), "error")), errors[:min(len(errors), 3)]...)
+}
+
+// sameClock reports whether the times of two servers can be compared to within a second or two.
+func (c *scene) sameClock(a, b string) bool {
+	return a == b || c.Server(a).Clock.Decided() && c.Server(b).Clock.Decided()
+}

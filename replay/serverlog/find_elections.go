@@ -1,0 +1,182 @@
+package serverlog
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// minRounds is how many campaigns in a row are a problem. A split vote explains two.
+const minRounds = 3
+
+// campaignsOf returns a server's longest series of campaigns: the lines that start them.
+func (c *scene) campaignsOf(name string) events {
+	settled := func(e *Event) bool {
+		return e.Count == 1 && (e.Kind == BecameLeader || e.Kind == InstalledSnapshot || e.Kind == Truncated ||
+			e.Leader != "" && e.Kind != HeartbeatTimeout)
+	}
+	var lines events
+	for _, e := range c.by[name] {
+		if e.Kind == HeartbeatTimeout && e.Leader != "" && e.Count == 1 { // it had a leader since the last campaign
+			lines = append(lines, &Event{At: e.At, Count: 1, Kind: BecameLeader})
+		} else if e.Kind == BecameCandidate || settled(e) {
+			lines = append(lines, e)
+		}
+	}
+	var best events
+	for _, spell := range lines.spells(unbounded, settled) {
+		// A follower that has found a leader logs nothing. So a long pause ends a series, unless the terms rose in it.
+		start := 0
+		for i := 1; i <= len(spell); i++ {
+			if i < len(spell) && (spell[i].At.Sub(spell[i-1].Until) < time.Minute || c.keptCampaigning(spell[i-1], spell[i])) {
+				continue
+			}
+			if spell[start:i].lines() > best.lines() {
+				best = spell[start:i]
+			}
+			start = i
+		}
+	}
+	return best
+}
+
+// keptCampaigning reports whether a server is a candidate on both sides of lines that its log lacks, with far more terms between
+// them than leaders would use up.
+func (c *scene) keptCampaigning(a, b *Event) bool {
+	return b.Term > a.Term+100 && c.Server(a.Server).gapIn(a.At, b.At)
+}
+
+// showsLeader reports whether a line shows that some server leads at its time.
+func showsLeader(e *Event) bool {
+	return e.Role == Leader || e.Kind == SteppedDown || e.Reason == HasLeader || e.Kind == BecameFollower && e.Leader != ""
+}
+
+// elections reports servers that campaign again and again, with or without a leader elsewhere.
+func (c *scene) elections() {
+	var leaderless []events
+	for _, v := range c.servers {
+		rounds := c.campaignsOf(v.Name)
+		if rounds.lines() < minRounds {
+			continue
+		}
+		for _, e := range c.by[v.Name].of(HeartbeatTimeout).during(rounds[0].At.Add(-time.Second), rounds.end()) {
+			c.explained[e] = true
+		}
+		// During the first campaign, the others can still believe in a leader that is gone.
+		if signs := c.events.during(rounds[min(1, len(rounds)-1)].At, rounds.end()).where(func(e *Event) bool {
+			return e.Server != v.Name && showsLeader(e)
+		}); signs != nil {
+			c.campaignsAlone(v.Name, rounds, signs)
+			continue
+		}
+		i := slices.IndexFunc(leaderless, func(other events) bool { return other.during(rounds[0].At, rounds.end()) != nil })
+		if i < 0 {
+			i, leaderless = len(leaderless), append(leaderless, nil)
+		}
+		leaderless[i] = append(leaderless[i], rounds...)
+		slices.SortFunc(leaderless[i], inOrder)
+	}
+	for _, rounds := range leaderless {
+		c.noLeader(rounds)
+	}
+}
+
+func (c *scene) campaignsAlone(name string, rounds, signs events) {
+	from, to := rounds[0].At, rounds.end().Add(time.Second)
+	refusals := c.about[name].of(RefusedVote).during(from, to)
+	if refusals.because(NotMember) != nil {
+		return // that is the finding
+	}
+	leaders := signs.names(func(e *Event) string { return cmp.Or(e.Leader, e.Server) })
+	how := times(rounds.lines())
+	if first, last := rounds[0].Term, rounds.last().Term; first > 0 && last > first {
+		how = fmt.Sprintf("from term %d to term %d", first, last)
+	}
+	headline := fmt.Sprintf("%s kept campaigning for %s, %s, while %s led.", name, lasting(rounds.duration()), how, list(leaders))
+
+	refusals = refusals.because(HasLeader)
+	byLeader := refusals.where(func(e *Event) bool { return e.Server == e.Leader })
+	failed := c.by[name].of(RequestFailed).because(Vote).during(from, to)
+	unanswered := c.about[name].of(RequestFailed, NoContact).during(from, to).where(func(e *Event) bool { return e.Reason != Vote })
+	var detail []string
+	if refusers := refusals.names(writerOf); refusers != nil {
+		detail = append(detail, fmt.Sprintf("Its requests reach %s, which %s them because there is a leader.", list(refusers), pick(len(refusers), "refuses", "refuse")))
+	} else if err := failed.commonError(); err != nil {
+		detail = append(detail, fmt.Sprintf("Its requests to %s fail: %s.", list(failed.names(peerOf)), gist(err.Err)))
+	}
+	switch err := unanswered.commonError(); {
+	case err != nil:
+		detail = append(detail, fmt.Sprintf("The leader's requests to it fail: %s.", gist(err.Err)))
+	case unanswered != nil:
+		detail = append(detail, "The leader gets no answers from it, and these lines cannot tell why.")
+	default:
+		detail = append(detail, "These lines cannot tell why it does not follow the leader.")
+	}
+	for _, e := range unanswered {
+		c.explained[e] = true
+	}
+	if byLeader != nil && unanswered != nil {
+		detail = append(detail, fmt.Sprintf("So the network may work in only one direction, from %s to the leader.", name))
+	}
+	c.report(Problem, TopicCampaigns, headline, sentences(detail...),
+		rounds[0], rounds.last(), cmp.Or(byLeader.first(), refusals.first(), failed.commonError(), signs[0]), cmp.Or(unanswered.commonError(), unanswered.first()))
+}
+
+func (c *scene) noLeader(rounds events) {
+	candidates := rounds.names(writerOf)
+	from, to := rounds[0].At, rounds.end()
+	lines := c.events.during(from, to.Add(time.Second))
+	if lines.of(RefusedVote).because(NotMember).where(func(e *Event) bool { return len(candidates) == 1 && e.Peer == candidates[0] }) != nil {
+		return // that is the finding
+	}
+	failed := lines.of(RequestFailed).because(Vote)
+	behind := lines.of(RefusedVote).where(func(e *Event) bool { return e.Reason == OlderTerm || e.Reason == ShorterLog })
+	after := c.events.where(func(e *Event) bool { return e.order > rounds.last().order && showsLeader(e) }).first()
+
+	headline := fmt.Sprintf("%s campaigned %s in %s, and no line shows a leader in that time.", list(candidates), times(rounds.lines()), lasting(to.Sub(from)))
+	var detail []string
+	if err := failed.commonError(); err != nil {
+		detail = append(detail, fmt.Sprintf("There may be no quorum. Requests for votes to %s fail: %s.", list(failed.names(peerOf)), gist(err.Err)))
+	}
+	if behind != nil {
+		detail = append(detail, fmt.Sprintf("Votes for %s are refused because the voter's log is newer.", list(behind.names(peerOf))))
+	}
+	if after == nil {
+		detail = append(detail, "No later line shows a leader either.")
+	} else {
+		detail = append(detail, fmt.Sprintf("%s leads at %s.", cmp.Or(after.Leader, after.Server), c.timeText(after.At)))
+	}
+	c.report(Problem, TopicNoLeader, headline, strings.Join(detail, " "), rounds[0], rounds.last(), failed.commonError(), behind.first(), after)
+}
+
+// silentLeader reports heartbeat timeouts that no other finding explains.
+func (c *scene) silentLeader(v *Server) {
+	var changes []time.Time
+	for _, r := range c.reigns {
+		if r.leader == v.Name && r.how != endUnseen || r.leader == v.Name && r.next != nil {
+			changes = append(changes, cmp.Or(r.end, r.next.won()).At)
+			if r.next != nil {
+				changes = append(changes, r.next.start().At)
+			}
+		}
+	}
+	slices.SortFunc(changes, time.Time.Compare)
+	timeouts := c.events.where(func(e *Event) bool {
+		if e.Kind != HeartbeatTimeout || e.Leader != v.Name || c.explained[e] {
+			return false
+		}
+		i, _ := slices.BinarySearchFunc(changes, e.At.Add(-time.Minute), time.Time.Compare)
+		return i == len(changes) || changes[i].Sub(e.At) > time.Minute
+	})
+	if timeouts == nil {
+		return
+	}
+	detail := ""
+	if !v.HasLog() {
+		detail = fmt.Sprintf("The log of %s may say why.", v.Name)
+	}
+	c.report(Problem, TopicSilentLeader, fmt.Sprintf("%s stopped hearing from the leader %s and started an election, %s.",
+		list(timeouts.names(writerOf)), v.Name, times(timeouts.lines())), detail, timeouts[0], timeouts.last())
+}

@@ -1,0 +1,143 @@
+package serverlog
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// outsider reports a server that is not a voter, for the others or in its own configuration.
+func (c *scene) outsider(v *Server) {
+	// Its own lines, or a leader's, show if it took part later.
+	joined := func(after *Event) *Event {
+		return c.events.where(func(e *Event) bool {
+			return e.order > after.order && (e.Peer == v.Name && answered(e) ||
+				e.Server == v.Name && e.Kind != CannotCampaign && e.Kind != Other && e.Kind != Started && e.Kind != BecameFollower && e.Role != Candidate)
+		}).first()
+	}
+	if refusals := c.about[v.Name].of(RefusedVote).where(func(e *Event) bool { return e.Reason == NotMember || e.Reason == NotVoter }); refusals != nil {
+		refusers, what := refusals.names(writerOf), "in"
+		if refusals.because(NotMember) == nil {
+			what = "a voter in"
+		}
+		removal := c.about[v.Name].of(Reconfigured).during(time.Time{}, refusals[0].At).last()
+		why := "It may have been removed without learning of it, or belong to another cluster."
+		if removal != nil && (removal.Reason == Removed || removal.Reason == Demote) {
+			why = fmt.Sprintf("%s took its vote away at %s, and it may not have learned of that.", removal.Server, c.timeText(removal.At))
+		} else if removal != nil {
+			why = "The configuration of those that refuse may be out of date."
+		}
+		c.report(Problem, TopicNotMember, fmt.Sprintf("%s asked for votes, but is not %s the configuration of %s.", v.Name, what, list(refusers)),
+			sentences(fmt.Sprintf("It was refused %s.", times(refusals.lines())), why), refusals[0], removal, refusals.last())
+		return
+	}
+	last := c.by[v.Name].of(CannotCampaign).last()
+	switch {
+	case last == nil || joined(last) != nil:
+	case last.Reason == NoPeers && len(c.reigns) > 0 && !c.mentioned(v.Name) && v.ID == "" && v.Address == "":
+		// It may have joined under the name that the leader has for it.
+	case last.Reason == NoPeers:
+		c.report(Problem, TopicNotMember, fmt.Sprintf("%s has no configuration, and no later line shows that it joins a cluster.", v.Name),
+			"It waits until it is bootstrapped, or until a leader adds it.", last)
+	default:
+		c.report(Problem, TopicNotMember, fmt.Sprintf("%s heard from no leader, and did not campaign because it is not a voter in its own configuration.", v.Name),
+			"It may have been removed or demoted, or its ID may have changed.", last, c.by[v.Name].of(Started).during(time.Time{}, last.At).last())
+	}
+}
+
+func (c *scene) mentioned(name string) bool { return c.about[name] != nil }
+
+// membership lists the changes of the configuration.
+func (c *scene) membership() {
+	changes := c.events.of(Reconfigured)
+	var parts []string
+	for _, change := range []struct {
+		reason Reason
+		words  string
+	}{{AddNonvoter, "add %s without a vote"}, {AddVoter, "give %s a vote"}, {Demote, "take the vote from %s"}, {Removed, "remove %s"}} {
+		if names := changes.because(change.reason).names(peerOf); names != nil {
+			parts = append(parts, fmt.Sprintf(change.words, list(names)))
+		}
+	}
+	if parts != nil {
+		c.report(Notice, TopicMembership, fmt.Sprintf("Leaders proposed %s of the configuration.", count(changes.lines(), "change")),
+			"They "+strings.Join(parts, ". They ")+".", changes.last())
+	}
+}
+
+// recoveries reports the servers that were recovered from peers.json. RecoverCluster logs nothing itself, but it
+// leaves the new configuration at index 1 (api.go).
+func (c *scene) recoveries() {
+	var said, guessed, starts events
+	for _, v := range c.servers {
+		var previous, recovery *Event
+		for _, e := range c.by[v.Name] {
+			switch {
+			case e.Kind == Recovered:
+				said, recovery = append(said, e), e
+			case e.Kind == Started && recovery != nil:
+				starts, recovery = append(starts, e), nil
+			case e.Kind == Started && e.Index == 1 && e.Members != nil && previous != nil && !sameMembers(previous.Members, e.Members):
+				guessed = append(guessed, e, previous)
+			}
+			// A leader's proposal does not count: it can be rolled back.
+			if e.Kind == Started && e.Members != nil {
+				previous = e
+			}
+		}
+	}
+	const effect = "A recovery commits all entries in a server's log, also those that never were. Entries that only other servers had are lost."
+	if said != nil {
+		names, members := said.names(writerOf), ""
+		if start := starts.last(); start != nil && start.Members != nil {
+			members = fmt.Sprintf("The new configuration has %s.", list(memberNames(start.Members)))
+		}
+		c.report(Notice, TopicRecovery, fmt.Sprintf("%s %s recovered from peers.json.", list(names), pick(len(names), "was", "were")),
+			sentences(members, effect), append(said, starts.last())...)
+	} else if guessed != nil {
+		c.report(Notice, TopicRecovery, fmt.Sprintf("%s may have been recovered from peers.json.", list(guessed.names(writerOf))),
+			sentences("A different configuration is at index 1 after a restart.", effect), guessed...)
+	}
+}
+
+func memberNames(members []Member) (names []string) {
+	for _, m := range members {
+		names = append(names, m.Name)
+	}
+	slices.Sort(names)
+	return names
+}
+
+func sameMembers(a, b []Member) bool {
+	return len(a) == len(b) && !slices.ContainsFunc(a, func(m Member) bool { return !slices.Contains(b, m) })
+}
+
+// restarts reports a server that started again, and one that came back empty.
+func (c *scene) restarts(v *Server) {
+	var starts events
+	var hadData *Event
+	ran := false
+	for _, e := range c.by[v.Name] {
+		if e.Kind == Started && ran {
+			starts = append(starts, e)
+			if e.Index == 0 && hadData != nil {
+				c.report(Problem, TopicLostData, fmt.Sprintf("%s restarted without a configuration, so it may have lost its data.", v.Name),
+					"If it keeps its ID, it can vote twice in a term, and it lacks entries that it had acknowledged.", e, hadData)
+				hadData = nil
+			}
+		}
+		if e.Kind == Started && e.Index > 0 || e.Kind == BecameCandidate || e.Kind == SnapshotTaken {
+			hadData = e
+		}
+		ran = ran || !atStart(e.Kind)
+	}
+	switch loop := largest(starts.spells(5*time.Minute, nil)); {
+	case loop.lines() >= 3:
+		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s in %s.", v.Name, times(loop.lines()), lasting(loop.duration())),
+			"It may be crashing. Look at the other lines of its log before each start.", loop[0], loop.last())
+	case starts != nil:
+		c.report(Notice, TopicRestart, fmt.Sprintf("%s restarted %s.", v.Name, times(starts.lines())),
+			"Raft logs nothing when it stops.", starts[0], starts.last())
+	}
+}

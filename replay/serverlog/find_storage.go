@@ -1,0 +1,81 @@
+package serverlog
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+)
+
+// failures reports a server's panics, and the errors of its disk and its snapshots.
+func (c *scene) failures(v *Server) {
+	lines := c.by[v.Name]
+	if panics := lines.of(Panicked); panics != nil {
+		c.report(Problem, TopicPanic, fmt.Sprintf("%s panicked %s: %s.", v.Name, times(panics.lines()), gist(panics[0].Line.Text)),
+			"A panic has no time of its own, so it has that of raft's line before it.", panics[0], panics.last())
+	}
+	for _, what := range []struct {
+		kind  Kind
+		topic Topic
+		words string
+	}{{DiskFailed, TopicDisk, "The storage of %s failed %s"}, {SnapshotFailed, TopicSnapshotError, "%s failed %s to take, receive or restore a snapshot"}} {
+		failed := lines.of(what.kind)
+		if failed == nil {
+			continue
+		}
+		headline, err := fmt.Sprintf(what.words, v.Name, times(failed.lines())), failed.commonError()
+		if err != nil {
+			headline += ": " + gist(err.Err)
+		}
+		c.report(Problem, what.topic, headline+".", "", failed[0], err, failed.last())
+	}
+}
+
+// snapshots reports a follower that is sent snapshots.
+func (c *scene) snapshots(v *Server) {
+	lines := c.events.where(func(e *Event) bool {
+		return e.Server == v.Name && (e.Kind == InstalledSnapshot || e.Kind == Started) ||
+			e.Peer == v.Name && (e.Kind == SendingSnapshot || e.Kind == Pipelining || e.Reason == Snapshot)
+	})
+	// A leader pipelines as soon as a follower has caught up.
+	spell := largest(lines.spells(time.Hour, func(e *Event) bool { return e.Kind == Pipelining || e.Kind == Started }))
+	if spell == nil {
+		return
+	}
+	sent, failed, installed := spell.of(SendingSnapshot), spell.of(RequestFailed), spell.of(InstalledSnapshot)
+	down := c.about[v.Name].because(Heartbeat).during(spell[0].At, spell.end()) != nil
+	switch arrived := max(installed.lines(), sent.lines()-failed.lines()); {
+	case arrived >= 3:
+		c.report(Problem, TopicSnapshotLoop, fmt.Sprintf("%s was sent %s in a row in %s.", v.Name, count(arrived, "snapshot"), lasting(spell.duration())),
+			"While it installs one, the leader may delete the entries that follow it. A larger TrailingLogs would keep them.",
+			spell[0], sent.last(), installed.first(), installed.last())
+	case failed.lines() >= 3 && !down:
+		headline := fmt.Sprintf("Sending a snapshot to %s failed %s in %s", v.Name, times(failed.lines()), lasting(spell.duration()))
+		if err := failed.commonError(); err != nil {
+			headline += ": " + gist(err.Err)
+		}
+		c.report(Problem, TopicSnapshotLoop, headline+".", "The leader no longer has the entries that it needs, so it cannot catch up without one.",
+			failed[0], failed.commonError(), failed.last())
+	case lines.of(InstalledSnapshot) != nil:
+		installed = lines.of(InstalledSnapshot)
+		c.report(Notice, TopicSnapshot, fmt.Sprintf("%s installed %s from a leader.", v.Name, count(installed.lines(), "snapshot")),
+			"A leader sends one if its log no longer has the entries that a follower needs.", installed[0], installed.last())
+	}
+}
+
+// truncation reports the entries that a follower deleted.
+func (c *scene) truncation(v *Server) {
+	cuts := c.by[v.Name].of(Truncated)
+	if cuts == nil {
+		return
+	}
+	headline := fmt.Sprintf("%s began to delete the end of its log %s, because it conflicted with the leader's.", v.Name, times(cuts.lines()))
+	failed := c.by[v.Name].of(DiskFailed).during(cuts[0].At, cuts.end().Add(time.Second)).first()
+	if e := cuts[0]; cuts.lines() == 1 && failed == nil {
+		entries := fmt.Sprintf("its entries %d to %d", e.Index, e.Last)
+		if e.Index == e.Last {
+			entries = fmt.Sprintf("its entry %d", e.Index)
+		}
+		headline = fmt.Sprintf("%s deleted %s, where the leader's log differs.", v.Name, entries)
+	}
+	c.report(Notice, TopicTruncation, headline, "That is normal for entries that an earlier leader could not commit.", cuts[0], cmp.Or(failed, cuts.last()))
+}

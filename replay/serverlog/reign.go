@@ -1,0 +1,138 @@
+package serverlog
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+// reign is one server's leadership, as far as its own lines show it.
+type reign struct {
+	leader string
+	term   uint64 // 0 if its start is not in the log
+	lines  events // that it wrote as the leader
+	end    *Event // its first line in another role; nil if the log ends first
+	how    ending
+	cause  *Event // the line that says why it ended, if there is one
+	next   *reign // the next one in the cluster
+}
+
+// ending is how a leadership ended.
+type ending int
+
+const (
+	endUnseen    ending = iota // the log ends first
+	endThinned                 // in lines that were only counted
+	endMissing                 // in lines that the log lacks
+	endStopped                 // the server stopped or crashed
+	endLease                   // it heard from no quorum
+	endNewerTerm               // a peer answered with a newer term
+	endDisk                    // it could not store entries
+	endOnPurpose               // it transferred the leadership, or removed itself
+	endSilently                // it became a follower without a reason: a request had a newer term
+)
+
+// lost reports whether the server ran on and did not want to step down.
+func (r *reign) lost() bool {
+	return r.how == endMissing || r.how == endLease || r.how == endNewerTerm || r.how == endDisk || r.how == endSilently
+}
+
+func (r *reign) start() *Event { return r.lines[0] }
+
+// findReigns returns all leaderships by time.
+func (c *scene) findReigns() (all []*reign) {
+	for _, v := range c.servers {
+		var r *reign
+		for _, e := range c.by[v.Name] {
+			if r != nil && (e.Role != Leader && e.Role != "" || e.Kind == BecameLeader) {
+				r.finish(v, e)
+				r = nil
+			}
+			if e.Role != Leader || e.Count > 1 && e.Kind == BecameLeader {
+				continue
+			}
+			if r == nil {
+				r = &reign{leader: v.Name}
+				if all = append(all, r); e.Kind == BecameLeader {
+					r.term = e.Term
+				}
+			}
+			r.lines = append(r.lines, e)
+		}
+		all = append(all, bareStepDowns(c.by[v.Name])...)
+	}
+	slices.SortFunc(all, func(a, b *reign) int { return inOrder(a.start(), b.start()) })
+	for i, r := range all {
+		// Without aligned clocks, a later line can be of an earlier term.
+		for _, next := range all[i+1 : min(len(all), i+1+maxLogs)] {
+			if next.term == 0 || next.term > r.term {
+				r.next = next
+				break
+			}
+		}
+	}
+	return all
+}
+
+// bareStepDowns returns the leaderships that only their last line shows.
+func bareStepDowns(lines events) (all []*reign) {
+	var role Role
+	for _, e := range lines {
+		if e.Kind == SteppedDown && role != Leader && e.Count == 1 {
+			r := &reign{leader: e.Server, lines: events{e}}
+			r.finish(&Server{}, e)
+			all = append(all, r)
+		}
+		if e.Role != "" {
+			role = e.Role
+		}
+	}
+	return all
+}
+
+// finish records the line that ends a leadership, and finds out why.
+func (r *reign) finish(v *Server, end *Event) {
+	r.end = end
+	recent := r.lines.during(end.At.Add(-time.Second), end.At)
+	for _, g := range v.Gaps {
+		if g.Why == GapThinned && g.To.After(r.start().At) && !g.From.After(end.At) {
+			r.how = endThinned
+			return
+		}
+	}
+	switch {
+	case end.Count > 1:
+		r.how = endThinned
+	case end.Kind == Started || end.Kind == Panicked:
+		r.how = endStopped
+	case end.Kind == SteppedDown && end.Reason == NoQuorum:
+		r.how, r.cause = endLease, end
+	case end.Kind == SteppedDown && end.Reason != NewerTerm:
+		r.how, r.cause = endOnPurpose, end
+	case end.Kind != BecameFollower && end.Kind != SteppedDown:
+		r.how = endMissing
+	case recent.of(Transferring) != nil:
+		r.how, r.cause = endOnPurpose, recent.of(Transferring).last()
+	case recent.of(PeerNewerTerm) != nil:
+		r.how, r.cause = endNewerTerm, recent.of(PeerNewerTerm).first()
+	case recent.where(failsToCommit) != nil:
+		r.how, r.cause = endDisk, recent.where(failsToCommit).last()
+	default:
+		r.how, r.cause = endSilently, recent.of(AskedInNewerTerm).where(func(e *Event) bool { return !e.PreVote }).last()
+	}
+}
+
+// failsToCommit reports whether a line is of the one disk error at which a leader steps down (raft.go, dispatchLogs).
+func failsToCommit(e *Event) bool {
+	return e.Kind == DiskFailed && strings.Contains(e.Line.Text, "to commit logs")
+}
+
+// silent returns the last line about each peer that did not answer before the lease expired.
+func (r *reign) silent() (lines events) {
+	for _, e := range slices.Backward(r.lines.of(NoContact).during(r.end.At.Add(-maxDelay), r.end.At)) {
+		if !slices.Contains(lines.names(peerOf), e.Peer) {
+			lines = append(lines, e)
+		}
+	}
+	return lines
+}

@@ -1,0 +1,126 @@
+package serverlog
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// events are events by time.
+type events []*Event
+
+func (all events) where(test func(*Event) bool) (some events) {
+	for _, e := range all {
+		if test(e) {
+			some = append(some, e)
+		}
+	}
+	return some
+}
+
+func (all events) of(kinds ...Kind) events {
+	return all.where(func(e *Event) bool { return slices.Contains(kinds, e.Kind) })
+}
+
+func (all events) because(reason Reason) events {
+	return all.where(func(e *Event) bool { return e.Reason == reason })
+}
+
+func (all events) during(from, to time.Time) events {
+	return all.where(func(e *Event) bool { return !e.Until.Before(from) && !e.At.After(to) })
+}
+
+// first returns nil if there is none, and so does last.
+func (all events) first() *Event {
+	if len(all) == 0 {
+		return nil
+	}
+	return all[0]
+}
+
+func (all events) last() *Event {
+	if len(all) == 0 {
+		return nil
+	}
+	return all[len(all)-1]
+}
+
+// lines counts the lines that the events stand for.
+func (all events) lines() (n int) {
+	for _, e := range all {
+		n += e.Count
+	}
+	return n
+}
+
+// end returns the time of the last line.
+func (all events) end() (t time.Time) {
+	for _, e := range all {
+		t = later(t, e.Until)
+	}
+	return t
+}
+
+func (all events) duration() time.Duration { return all.end().Sub(all[0].At) }
+
+// names returns the different values of a field, sorted.
+func (all events) names(field func(*Event) string) (names []string) {
+	for _, e := range all {
+		if name := field(e); name != "" {
+			names = addNew(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func writerOf(e *Event) string { return e.Server }
+func peerOf(e *Event) string   { return e.Peer }
+func leaderOf(e *Event) string { return e.Leader }
+
+// commonError returns the first event with the most frequent error, or nil if none has one.
+func (all events) commonError() (common *Event) {
+	counts, firsts := map[string]int{}, map[string]*Event{}
+	most := 0
+	for _, e := range all {
+		if err := gist(e.Err); err != "" {
+			firsts[err] = cmp.Or(firsts[err], e)
+			if counts[err] += e.Count; counts[err] > most {
+				common, most = firsts[err], counts[err]
+			}
+		}
+	}
+	return common
+}
+
+// spells cuts events into stretches. One ends after a pause, or at an event that ends it and belongs to none.
+func (all events) spells(pause time.Duration, ends func(*Event) bool) (spells []events) {
+	var spell events
+	var end time.Time
+	for _, e := range all {
+		over := ends != nil && ends(e)
+		if spell != nil && (over || e.At.Sub(end) > pause) {
+			spells, spell = append(spells, spell), nil
+		}
+		if !over {
+			spell, end = append(spell, e), later(end, e.Until)
+		}
+	}
+	if spell != nil {
+		spells = append(spells, spell)
+	}
+	return spells
+}
+
+// largest returns the spell with the most lines, or nil.
+func largest(spells []events) (best events) {
+	most := 0
+	for _, spell := range spells {
+		if n := spell.lines(); n > most {
+			best, most = spell, n
+		}
+	}
+	return best
+}
+
+func inOrder(a, b *Event) int { return cmp.Compare(a.order, b.order) }
