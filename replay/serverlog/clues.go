@@ -143,12 +143,16 @@ func (d *directory) byElimination(v *server, _ string) ref {
 		if other == v {
 			continue
 		}
-		if other.ids == nil && other.addresses == nil && !v.led() || v.addresses != nil {
+		if other.ids == nil && other.addresses == nil && !v.led() {
 			return ref{}
 		}
 		listed = listed || other.led() || slices.ContainsFunc(other.records, func(rec *record) bool { return rec.Members != nil })
 	}
-	return d.only(v, func(p ref) bool { return (listed || v.led()) && !d.hasLog(p.address) })
+	return d.only(v, func(p ref) bool {
+		// If both its address and that of the ID are known, they did not match.
+		differs := v.addresses != nil && slices.ContainsFunc(d.pairs, func(q pair) bool { return q.id == p.id && q.address != "" })
+		return (listed || v.led()) && !differs && !d.hasLog(p.address)
+	})
 }
 
 // led reports whether a server's log has the start of a leadership, where it names all other members.

@@ -39,8 +39,8 @@ const (
 // importance orders the findings of one severity: causes come before what they lead to.
 var importance = []Topic{
 	TopicClusters, TopicSameTerm, TopicLoopback, TopicPanic, TopicDisk, TopicLostData, TopicTwoLeaders, TopicFlapping, TopicNotMember,
-	TopicLostLeader, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicHealthy, TopicRecovery,
-	TopicUnreachable, TopicSilentLeader, TopicTruncation, TopicRestart, TopicSnapshot, TopicMembership, TopicLeaders,
+	TopicLostLeader, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicUnreachable, TopicSilentLeader,
+	TopicRestart, TopicRecovery, TopicHealthy, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders,
 }
 
 // maxCited is how many lines a finding shows.
@@ -83,7 +83,7 @@ func find(s *Story) (all []Finding) {
 		all = append(slices.DeleteFunc(all, func(f Finding) bool { return f.Topic == TopicHealthy }), mixed(scenes))
 	}
 	rank := func(f Finding) int {
-		if f.Severity == Notice {
+		if f.Severity == Notice && f.Topic != TopicRecovery && f.Topic != TopicHealthy {
 			return len(importance) + slices.Index(importance, f.Topic)
 		}
 		return slices.Index(importance, f.Topic)

@@ -133,7 +133,7 @@ func (c *scene) noLeader(rounds events) {
 	}
 	failed := lines.of(RequestFailed).because(Vote)
 	behind := lines.of(RefusedVote).where(func(e *Event) bool { return e.Reason == OlderTerm || e.Reason == ShorterLog })
-	after := c.events.where(func(e *Event) bool { return e.order > rounds.last().order && showsLeader(e) }).first()
+	after := c.events.after(rounds.last()).where(showsLeader).first()
 
 	headline := fmt.Sprintf("%s campaigned %s in %s, and no line shows a leader in that time.", list(candidates), times(rounds.lines()), lasting(to.Sub(from)))
 	var detail []string

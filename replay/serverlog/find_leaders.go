@@ -33,7 +33,8 @@ func (c *scene) sameTerm() {
 // lostLeaders reports how leaderships ended.
 func (c *scene) lostLeaders() {
 	ended := slices.DeleteFunc(slices.Clone(c.reigns), func(r *reign) bool {
-		return r.how == endThinned || r.how == endUnseen && r.next == nil || (r.how == endStopped || r.how == endMissing) && r.next == nil
+		unlogged := r.how == endUnseen || r.how == endStopped || r.how == endMissing
+		return r.how == endThinned || unlogged && (r.next == nil || r.next.leader == r.leader)
 	})
 	if len(ended) > maxLosses {
 		ended = append(ended[:maxLosses-1], ended[len(ended)-1])
@@ -81,11 +82,11 @@ func (r *reign) String() string {
 func (c *scene) successor(r *reign) string {
 	next := r.next
 	if next == nil {
-		named := c.events.where(func(e *Event) bool { return e.order > r.end.order && e.Leader != "" && e.Leader != r.leader })
+		named := c.events.after(r.end).where(func(e *Event) bool { return e.Leader != "" && e.Leader != r.leader })
 		if named != nil {
 			return fmt.Sprintf("Later, %s names %s as its leader.", named[0].Server, named[0].Leader)
 		}
-		if newer := c.by[r.leader].of(PeerNewerTerm).where(func(e *Event) bool { return e.order > r.end.order && r.how == endLease }); newer != nil {
+		if newer := c.by[r.leader].after(r.end).of(PeerNewerTerm); newer != nil && r.how == endLease {
 			return fmt.Sprintf("No line shows who leads after that. %s later answers an old request with a newer term.", newer[0].Peer)
 		}
 		return "No line shows who leads after that."
@@ -102,14 +103,30 @@ func (c *scene) successor(r *reign) string {
 
 func (c *scene) lostLease(r *reign) {
 	silent := r.silent()
-	headline := fmt.Sprintf("%s lost its lease and stepped down: no quorum answered it.", r.leader)
-	if peers := silent.names(peerOf); peers != nil {
-		headline = fmt.Sprintf("%s lost its lease and stepped down: %s had not answered for %s.", r.leader, list(peers), lasting(shortest(silent)))
-		if len(silent) > 1 && slices.ContainsFunc(silent, func(e *Event) bool { return e.Silence > shortest(silent)*5/4 }) {
-			headline = headline[:len(headline)-1] + " or more."
+	// After three leases of silence, raft logs it only as DEBUG.
+	var failing events
+	seen := silent.names(peerOf)
+	for _, e := range slices.Backward(r.lines.during(r.end.At.Add(-repeatWindow/2), r.end.At)) {
+		failed := e.Kind == RequestFailed && e.Reason != Vote
+		if failed && !slices.Contains(seen, e.Peer) {
+			failing = append(failing, e)
+		}
+		if failed || answered(e) {
+			seen = addNew(seen, e.Peer)
 		}
 	}
-	c.report(Problem, TopicLostLeader, headline, sentences(c.successor(r), shortLease(silent)), append(events{r.end, r.next.won()}, silent...)...)
+	why := "no quorum answered it"
+	if peers := silent.names(peerOf); peers != nil {
+		why = fmt.Sprintf("%s had not answered for %s", list(peers), lasting(shortest(silent)))
+		if longestSilence(silent) > shortest(silent)*5/4 {
+			why += " or more"
+		}
+	}
+	if peers := failing.names(peerOf); peers != nil {
+		why += fmt.Sprintf(", and requests to %s had failed", list(peers))
+	}
+	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s lost its lease and stepped down: %s.", r.leader, why),
+		sentences(c.successor(r), shortLease(silent)), append(events{r.end, r.next.won(), failing.first()}, silent...)...)
 }
 
 func shortest(silent events) time.Duration {
@@ -197,7 +214,7 @@ func (c *scene) transferred(r *reign) bool {
 
 func (c *scene) missingStepDown(r *reign) {
 	next := r.next
-	if next.leader == r.leader || next.start().order > r.end.order {
+	if next.start().order > r.end.order {
 		return
 	}
 	c.report(Problem, TopicTwoLeaders,

@@ -11,9 +11,8 @@ import (
 func (c *scene) outsider(v *Server) {
 	// Its own lines, or a leader's, show if it took part later.
 	joined := func(after *Event) *Event {
-		return c.events.where(func(e *Event) bool {
-			return e.order > after.order && (e.Peer == v.Name && answered(e) ||
-				e.Server == v.Name && e.Kind != CannotCampaign && e.Kind != Other && e.Kind != Started && e.Kind != BecameFollower && e.Role != Candidate)
+		return c.events.after(after).where(func(e *Event) bool {
+			return e.Peer == v.Name && answered(e) || e.Server == v.Name && (hearsOthers(e) || e.Kind == BecameCandidate || e.Kind == SnapshotTaken)
 		}).first()
 	}
 	if refusals := c.about[v.Name].of(RefusedVote).where(func(e *Event) bool { return e.Reason == NotMember || e.Reason == NotVoter }); refusals != nil {
@@ -35,7 +34,7 @@ func (c *scene) outsider(v *Server) {
 	last := c.by[v.Name].of(CannotCampaign).last()
 	switch {
 	case last == nil || joined(last) != nil:
-	case last.Reason == NoPeers && len(c.reigns) > 0 && !c.mentioned(v.Name) && v.ID == "" && v.Address == "":
+	case last.Reason == NoPeers && len(c.reigns) > 0 && v.ID == "":
 		// It may have joined under the name that the leader has for it.
 	case last.Reason == NoPeers:
 		c.report(Problem, TopicNotMember, fmt.Sprintf("%s has no configuration, and no later line shows that it joins a cluster.", v.Name),
@@ -45,8 +44,6 @@ func (c *scene) outsider(v *Server) {
 			"It may have been removed or demoted, or its ID may have changed.", last, c.by[v.Name].of(Started).during(time.Time{}, last.At).last())
 	}
 }
-
-func (c *scene) mentioned(name string) bool { return c.about[name] != nil }
 
 // membership lists the changes of the configuration.
 func (c *scene) membership() {
@@ -137,7 +134,7 @@ func (c *scene) restarts(v *Server) {
 		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s in %s.", v.Name, times(loop.lines()), lasting(loop.duration())),
 			"It may be crashing. Look at the other lines of its log before each start.", loop[0], loop.last())
 	case starts != nil:
-		c.report(Notice, TopicRestart, fmt.Sprintf("%s restarted %s.", v.Name, times(starts.lines())),
-			"Raft logs nothing when it stops.", starts[0], starts.last())
+		c.report(Notice, TopicRestart, fmt.Sprintf("%s restarted raft %s.", v.Name, times(starts.lines())),
+			"Raft logs nothing when it stops. The process may have restarted, or only raft within it, as when Vault is unsealed.", starts[0], starts.last())
 	}
 }

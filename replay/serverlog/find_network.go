@@ -20,7 +20,7 @@ func (c *scene) loopback() {
 	for _, v := range c.servers {
 		address := ""
 		mentions := c.events.where(func(e *Event) bool {
-			own := c.addressIn(e, v.Name)
+			own := addressIn(e, v.Name)
 			if own == "" || !isLoopback(own) || e.Server == v.Name && e.Members == nil {
 				return false
 			}
@@ -41,9 +41,8 @@ func (c *scene) loopback() {
 		}
 		var ask, answer *Event
 		for _, e := range mentions.of(AskedForVote) {
-			lines := c.by[e.Server]
-			i, _ := slices.BinarySearchFunc(lines, e, inOrder)
-			if answer = lines[i:min(i+20, len(lines))].of(AskedInNewerTerm).during(e.At, e.At.Add(maxDelay)).first(); answer != nil {
+			next := c.by[e.Server].after(e)
+			if answer = next[:min(20, len(next))].of(AskedInNewerTerm).during(e.At, e.At.Add(maxDelay)).first(); answer != nil {
 				ask = e
 				break
 			}
@@ -61,7 +60,7 @@ func (c *scene) loopback() {
 }
 
 // addressIn returns the address that a line gives a server.
-func (c *scene) addressIn(e *Event, name string) string {
+func addressIn(e *Event, name string) string {
 	if i := slices.IndexFunc(e.Members, func(m Member) bool { return m.Name == name }); i >= 0 {
 		return e.Members[i].Address
 	}
@@ -74,6 +73,15 @@ func (c *scene) addressIn(e *Event, name string) string {
 // answered reports whether a line shows that its peer answered.
 func answered(e *Event) bool {
 	return e.Kind == Pipelining || e.Kind == GotVote || e.Kind == AppendRejected || e.Kind == PeerNewerTerm
+}
+
+// hearsOthers reports whether a line shows that its server got a message.
+func hearsOthers(e *Event) bool {
+	switch e.Kind {
+	case RefusedVote, AskedInNewerTerm, SawNewerTerm, LogMismatch, Truncated, InstalledSnapshot, Pipelining:
+		return true
+	}
+	return e.Kind == Won && e.Tally > 1 || e.Kind == BecameFollower && e.Leader != ""
 }
 
 // unreachable reports the longest time in which requests to a server failed.
@@ -93,13 +101,15 @@ func (c *scene) unreachable(v *Server) {
 		headline = fmt.Sprintf("Requests from %s to %s failed %s in %s: %s.",
 			list(callers), v.Name, times(spell.of(RequestFailed).lines()), lasting(to.Sub(from)), gist(err.Err))
 	}
-	back := lines.where(func(e *Event) bool { return answered(e) && e.order > spell.last().order }).first()
+	back := c.events.after(spell.last()).where(func(e *Event) bool {
+		return answered(e) && e.Peer == v.Name && e.Server != v.Name || e.Server == v.Name && hearsOthers(e) && e.At.After(to)
+	}).first()
 	restart := c.by[v.Name].of(Started).during(from, to.Add(repeatWindow)).first()
 	removal := c.about[v.Name].of(Reconfigured).because(Removed).during(from, to.Add(repeatWindow)).first()
-	severity, outcome := Problem, "No later line shows an answer."
+	severity, outcome := Problem, "No later line shows that it is back."
 	switch {
 	case back != nil:
-		outcome = fmt.Sprintf("It answers %s at %s.", back.Server, c.timeText(back.At))
+		outcome = fmt.Sprintf("It is in contact again at %s.", c.timeText(back.At))
 		if restart != nil && len(spells) == 1 {
 			severity = Notice
 		}
@@ -130,7 +140,9 @@ func (c *scene) whyUnreachable(v *Server, spell events, restart *Event) string {
 	}
 	// It runs if it logs, or if its requests arrive.
 	running := slices.Concat(c.by[v.Name], c.about[v.Name].of(RefusedVote)).during(from.Add(to.Sub(from)/4), to) != nil
-	alsoFailing := c.by[callers[0]].of(RequestFailed, NoContact).during(from, to).where(func(e *Event) bool { return e.Peer != v.Name }).names(peerOf)
+	trouble := c.by[callers[0]].of(RequestFailed, NoContact)
+	before := append(trouble.during(from.Add(-repeatWindow), from.Add(-time.Second)).names(peerOf), v.Name)
+	alsoFailing := trouble.during(from, from.Add(time.Second)).where(func(e *Event) bool { return !slices.Contains(before, e.Peer) }).names(peerOf)
 	switch {
 	case restart != nil:
 		return fmt.Sprintf("%s starts at %s, so it may have been down until then.", v.Name, c.timeText(restart.At))
@@ -143,7 +155,7 @@ func (c *scene) whyUnreachable(v *Server, spell events, restart *Event) string {
 	case strings.Contains(err, "connection refused"):
 		return "Its process may be down."
 	case len(callers) == 1 && alsoFailing != nil:
-		return fmt.Sprintf("%s has trouble with %s at the same time, so the cause may also be on its own side.", callers[0], list(alsoFailing))
+		return fmt.Sprintf("%s loses %s at the same time, so the cause may be on its own side.", callers[0], list(alsoFailing))
 	case running:
 		return fmt.Sprintf("%s runs during that time, so it may be slow, or the network may be at fault.", v.Name)
 	}

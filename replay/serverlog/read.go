@@ -97,7 +97,12 @@ func (r *reader) story(opts Options) (*Story, error) {
 	}
 	r.noteThinning()
 	s.NoYear = r.completeTimes()
-	all := r.identify(r.group(r.untangle()), opts.Known)
+	s.Zone = r.zone()
+	logs := r.group(r.untangle())
+	if logs == nil {
+		return nil, errors.New(r.notes[len(r.notes)-1])
+	}
+	all := r.identify(logs, opts.Known)
 	for _, v := range all {
 		v.followRoles()
 	}

@@ -3,6 +3,7 @@ package serverlog
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 )
 
@@ -28,6 +29,11 @@ func (all events) because(reason Reason) events {
 
 func (all events) during(from, to time.Time) events {
 	return all.where(func(e *Event) bool { return !e.Until.Before(from) && !e.At.After(to) })
+}
+
+// after returns the events that follow one, which need not be among them.
+func (all events) after(e *Event) events {
+	return all[sort.Search(len(all), func(i int) bool { return all[i].order > e.order }):]
 }
 
 // first returns nil if there is none, and so does last.

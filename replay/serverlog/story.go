@@ -12,6 +12,8 @@ type Story struct {
 	Notes    []string  `json:"notes"`    // sentences about what was skipped or assumed
 	Events   []Event   `json:"events"`   // by time; those of one server in the order of its lines
 
+	// Zone is the time zone in which the first log was written. Sentences give times in it.
+	Zone *time.Location `json:"-"`
 	// NoYear is set if no line has a year. The times are then in the year 2000.
 	NoYear bool `json:"no_year,omitempty"`
 }

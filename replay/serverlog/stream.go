@@ -20,6 +20,7 @@ type stream struct {
 
 	form          envelope.Form // the least complete of its times
 	whole         bool          // its times are whole seconds
+	east          time.Duration // of its first time
 	previous      time.Time
 	forward, back int // how often the time moves in each direction
 }
@@ -89,7 +90,7 @@ func (s *stream) timeOf(stamp envelope.Stamp) time.Time {
 	}
 	t := stamp.Time
 	if s.form == envelope.NoTime {
-		s.form, s.whole, s.previous = stamp.Form, true, t
+		s.form, s.east, s.whole, s.previous = stamp.Form, stamp.East, true, t
 		for _, rec := range s.records {
 			rec.At, rec.Until = t, t
 		}
@@ -182,6 +183,16 @@ func (r *reader) completeTimes() (noYear bool) {
 		r.note("The times in %s are whole seconds. Within a second, the order of different servers' lines is unknown.", list(whole))
 	}
 	return best <= envelope.NoYear
+}
+
+// zone returns the time zone of the first stream that has one.
+func (r *reader) zone() *time.Location {
+	i := slices.IndexFunc(r.streams, func(s *stream) bool { return s.form == envelope.Zoned })
+	if i < 0 || r.streams[i].east == 0 || r.streams[i].east.Abs() > 18*time.Hour {
+		return time.UTC
+	}
+	seconds := int(r.streams[i].east.Seconds())
+	return time.FixedZone(time.Time{}.In(time.FixedZone("", seconds)).Format("UTC-07:00"), seconds)
 }
 
 // addNew appends an element unless the slice has it.

@@ -87,19 +87,21 @@ func (s *Story) summary() string {
 	if other := lines - rafts; other > 0 {
 		text += fmt.Sprintf(" %s %s skipped.", count(other, "other line"), pick(other, "is", "are"))
 	}
-	if s.NoYear || len(s.Events) == 0 {
+	if s.NoYear {
 		return text
 	}
-	return text + " Times are in UTC, from " + s.Events[0].At.Format(time.DateOnly) + "."
+	return text + fmt.Sprintf(" Times are in %s, from %s.", s.Zone, s.day(s.Events[0].At))
 }
 
 // timeText returns a time, with its day if the story has several.
 func (s *Story) timeText(t time.Time) string {
-	if n := len(s.Events); n > 0 && s.Events[0].At.Truncate(24*time.Hour) != s.Events[n-1].Until.Truncate(24*time.Hour) {
-		return t.Format("Jan 2 15:04:05.000")
+	if s.day(s.Events[0].At) != s.day(s.Events[len(s.Events)-1].Until) {
+		return t.In(s.Zone).Format("Jan 2 15:04:05.000")
 	}
-	return t.Format("15:04:05.000")
+	return t.In(s.Zone).Format("15:04:05.000")
 }
+
+func (s *Story) day(t time.Time) string { return t.In(s.Zone).Format(time.DateOnly) }
 
 // shortPath returns a path without the folders that all files share.
 func (s *Story) shortPath(path string) string {

@@ -9,7 +9,8 @@ import (
 type Stamp struct {
 	Time  time.Time // in UTC. A time without a zone is taken as UTC, one without a year as in AnyYear.
 	Form  Form
-	Whole bool // it has no fraction of a second
+	East  time.Duration // how far the zone in which it was written is ahead of UTC
+	Whole bool          // it has no fraction of a second
 }
 
 // Form says how complete a time is. A greater one is more complete.
@@ -30,8 +31,8 @@ const AnyYear = 2000
 func better(outer, inner Stamp) Stamp {
 	switch {
 	case outer.Form == Zoned && inner.Form == NoZone && (outer.Whole || !inner.Whole):
-		inner.Time = inner.Time.Add(outer.Time.Sub(inner.Time).Round(15 * time.Minute))
-		inner.Form = Zoned
+		inner.East = inner.Time.Sub(outer.Time).Round(15 * time.Minute)
+		inner.Time, inner.Form = inner.Time.Add(-inner.East), Zoned
 	case outer.Form > inner.Form:
 		return outer
 	}
@@ -78,7 +79,7 @@ func readStamp(text []byte) (Stamp, int) {
 	}
 	east, zoned := c.zone()
 	if zoned && s.Form == NoZone {
-		s.Form = Zoned
+		s.Form, s.East = Zoned, east
 	}
 	// The years are limited, so that the time between any two lines fits into a time.Duration.
 	if c.bad || year < 1970 || year > 2100 || month < 1 || month > 12 || day < 1 || day > 31 || hour > 23 || minute > 59 || second > 60 {
