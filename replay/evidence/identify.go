@@ -238,7 +238,7 @@ func (c *Cluster) name(f Files, labels map[*Server]string) {
 		if !nodename.Valid(given) || isUUID(given) { // it was only given to find the member
 			given = ""
 		}
-		s.Name = nodename.Make(cmp.Or(given, plain, labels[s], known, shortID(s.ID), "server"), taken)
+		s.Name = nodename.Make(cmp.Or(given, plain, shortID(labels[s]), known, shortID(s.ID), "server"), taken)
 		taken = append(taken, s.Name)
 	}
 	byName := func(a, b *Server) int {
