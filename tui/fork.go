@@ -54,6 +54,9 @@ func (m *Model) offer(open func()) {
 
 // lineNotice is forkNotice for a line at the prompt. It is empty if the line begins with a command that only looks.
 func (m *Model) lineNotice(line string) string {
+	if m.files.alone {
+		return "all others need a run, and these are only files"
+	}
 	word, _, complete := strings.Cut(strings.TrimLeft(line, " "), " ")
 	if complete && !slices.Contains(clusterVerbs(), word) && !(word == "break" && m.live()) {
 		return ""

@@ -77,6 +77,7 @@ func (m *Model) title() string {
 func (m *Model) shape() shape {
 	s := shape{w: m.size.W, h: m.size.H, view: m.view, nodes: m.frame.nodes, explain: m.explain, zoom: m.zoom, noRoles: !m.timeline().HasRoles()}
 	s.derived = m.derived()
+	s.files = m.onFiles()
 	if !s.tooSmall() {
 		s.headline = m.headline().height()
 		s.page, s.reading = len(m.pageRows()), m.reading()

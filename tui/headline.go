@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"raftscope/tui/grid"
-	"raftscope/tui/pane"
 	"raftscope/tui/theme"
 )
 
@@ -23,9 +22,9 @@ type headline struct {
 
 // headlineFrom is everything that a headline depends on.
 type headlineFrom struct {
-	events, last, w int
-	scene, pane     uint64
-	view            view
+	events, last, w, h int
+	scene, pane        uint64
+	view               view
 }
 
 // headlineRows is the largest number of rows of a headline.
@@ -34,7 +33,7 @@ const headlineRows = 3
 // headline returns the headline of the current view.
 func (m *Model) headline() *headline {
 	h := &m.frame.headline
-	from := headlineFrom{m.scene.View.Events(), m.scene.Last.Events(), m.size.W, m.scene.Version, m.panes.views[m.view].Version(), m.view}
+	from := headlineFrom{m.scene.View.Events(), m.scene.Last.Events(), m.size.W, m.size.H, m.scene.Version, m.panes.views[m.view].Version(), m.view}
 	if h.from == from {
 		return h
 	}
@@ -59,11 +58,15 @@ func (m *Model) headline() *headline {
 	if all := m.size.W - 2; len(h.value) == 1 && !grid.Fits(text, room) && grid.Fits(text, all) {
 		room, h.valueRow = all, 1 // it takes two rows anyway, and a sentence should not run into the label
 	}
-	h.lines = grid.Wrap(text, room, headlineRows)
+	rows := headlineRows
+	if m.onFiles() { // its findings can name long paths
+		rows = max(rows, m.size.H/6)
+	}
+	h.lines = grid.Wrap(text, room, rows)
 	if more := shown(is.More); len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {
 		h.more = more
 	} else if more != "" && m.onFiles() { // no explanation has it
-		h.below = grid.Wrap(more, min(room, pane.ProseWidth+20), headlineRows)
+		h.below = grid.Wrap(more, room, rows)
 	}
 	return h
 }

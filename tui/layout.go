@@ -52,6 +52,7 @@ type shape struct {
 	explain  bool // show the explanation instead of the view if there is no room next to it
 	quiet    bool // no explanation, because the text of a lesson takes its place
 	zoom     bool // show only the subject
+	files    bool // the subject is the files of servers
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
 	derived  bool // it comes from server logs: the servers take the place of the cluster, and view 1 needs no explanation
 }
@@ -64,6 +65,8 @@ func (s shape) wordsHeight() int {
 	switch {
 	case s.h < heightSmall:
 		return 3
+	case s.files && s.h < heightTall:
+		return 4
 	case s.h < heightHuge:
 		return 5
 	}

@@ -56,10 +56,10 @@ var filesKeys = keys.Map{Name: "files", Bindings: []keys.Binding{
 	{Verb: verbFocus, Keys: []string{"tab"}, Short: "next part", Help: "move the cursor to the next part of the page, or to the next range of entries"},
 	{Verb: verbFocusBack, Keys: []string{"shift+tab"}, Help: "the same, in the other direction"},
 	{Verb: verbRecover, Keys: []string{"R"}, Short: "recover", Help: "choose the servers to keep after a lost quorum, and see what survives"},
-	{Verb: verbRun, Keys: []string{"space"}, Short: "start them", Help: "start copies of the servers in virtual time. In a recovery: only those that you keep, after it"},
+	{Verb: verbRun, Keys: []string{"space"}, Short: "start copies", Help: "start copies of the servers in virtual time. In a recovery: only those that you keep, after it"},
 	{Verb: verbSearch, Keys: []string{"/"}, Short: "search", Help: "search the contents of all entries"},
 	{Verb: verbCopy, Keys: []string{"y"}, Short: "copy", Help: "copy the selection as text. In a recovery: copy peers.json"},
-	{Verb: verbClose, Keys: []string{"esc"}, Short: "back", Help: "stop a search, or go back to the previous page"},
+	{Verb: verbClose, Keys: []string{"esc"}, Help: "end a search, or go back to the previous page"},
 	{Verb: verbPrompt, Keys: []string{":"}, Short: "command", Help: "type a command, like recover SERVER..."},
 	{Verb: verbZoom, Keys: []string{"z"}, Help: "hide the words at the bottom, or show them again"},
 }}
@@ -80,6 +80,9 @@ func (m *Model) filesKey(key string) tea.Cmd {
 // filesVerb carries out any verb while the files are on the screen.
 func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
 	view := m.files.view
+	if m.files.starting && v != verbInterrupt { // the cockpit is about to end
+		return nil
+	}
 	m.message = message{}
 	switch v {
 	case verbRun:
@@ -89,7 +92,7 @@ func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
 	case verbLeave:
 		view.Back()
 	case verbClose:
-		if !view.Stop() && !view.Back() {
+		if !view.Close() {
 			m.zoom = false
 		}
 	case verbInterrupt:
@@ -161,8 +164,6 @@ func (m *Model) startFiles() tea.Cmd {
 	start := m.src.Files.Start
 	keep, recovers := m.files.view.Kept()
 	switch {
-	case m.files.starting:
-		return nil
 	case start == nil:
 		m.fail(errors.New("these servers cannot be started here"))
 		return nil
@@ -229,13 +230,14 @@ func (m *Model) likelyFilesKeys() (all []keys.Binding) {
 	if view.Found() {
 		all = append(all, keys.Binding{Verb: verbNext, Keys: []string{"n N"}, Short: "next, previous hit"})
 	}
-	add(pane.Open, view.Opens()) // it is left out if it has no words
+	add(pane.Open, view.Opens()) // a key without words is left out
+	if view.Wide() {
+		all = append(all, keys.Binding{Verb: pane.Unfold, Keys: []string{"h l"}, Short: "more servers"})
+	}
 	if len(keep) > 0 {
 		add(verbCopy, "copy peers.json")
 	}
-	if !view.AtOverview() {
-		add(verbClose, "")
-	}
+	add(verbClose, view.Closes())
 	if !recovers {
 		add(verbRecover, "")
 	}

@@ -108,7 +108,7 @@ func manyFiles(n int) (f evidence.Files) {
 		if i == 4 {
 			ends = []uint64{1204, base + 47}
 		}
-		f.Stores = append(f.Stores, madeStore("backup/"+members[i].ID, members, i, base+20, base+1, ends...))
+		f.Stores = append(f.Stores, madeStore(fmt.Sprintf("backup/consul-server-%d.eu-west-1.example.com", i), members, i, base+20, base+1, ends...))
 	}
 	return f
 }
@@ -116,4 +116,21 @@ func manyFiles(n int) (f evidence.Files) {
 // filesSource returns a source with nothing but files.
 func filesSource(f evidence.Files) Source {
 	return Source{Name: "incident", Files: &Files{Cluster: evidence.New(f), Start: func([]string) error { return nil }}}
+}
+
+// hostileFiles returns damaged files of two clusters. Their texts try to control the terminal, or to shift columns.
+func hostileFiles() evidence.Files {
+	const bad = "\x1b]52;c;b3duZWQ=\a\x1b[2J\u202e\xff"
+	members := []evidence.Member{{ID: "a" + bad, Address: bad + ":1"}, {ID: "日本語のノード", Address: "e\u0301\t:2"}, {ID: strings.Repeat("x", 100_000), Nonvoter: true}}
+	f := evidence.Files{Unused: []evidence.Unused{{Path: "notes" + bad, What: "a text file" + bad}}}
+	for i := range members {
+		s := madeStore(fmt.Sprint("copy", i, bad), members, i, 0, 1, 1, 1, 2, uint64(4+i))
+		s.Log.(*madeLog).data = func(evidence.Entry) []byte { return []byte(strings.Repeat(bad+"日本 e\u0301\r\n", 200)) }
+		f.Stores = append(f.Stores, s)
+	}
+	f.Stores[0].Problems = []string{"it was copied while the server was writing, so its older state is shown" + bad}
+	f.Stores[1].Entries[2].Hash++
+	f.Stores[2].Format, f.Stores[2].Snapshots = bad, []evidence.Snapshot{{Path: bad, Index: 1<<63 + 5, Term: 1 << 63, Problem: bad}}
+	f.Stores = append(f.Stores, madeStore("other", madeMembers(1), 0, 0, 1, 1, 3))
+	return f
 }

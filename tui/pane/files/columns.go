@@ -23,41 +23,35 @@ const inSnapshot, inSnapshotShort = "snapshot", "snap"
 // columns arranges the servers after indexes of a width. A cell needs least columns, and wanted ones for all its
 // words. The text after the cells should get after columns.
 func (p *View) columns(indexW, least, wanted, after int) columns {
-	all := p.cluster.Servers
-	names := 0
-	for _, s := range all {
-		names = max(names, grid.Width(s.Name))
-	}
+	const around = 2 // a blank before the text, and one between cells
+	all := names(p.cluster.Servers)
 	c := columns{x: margin + indexW + gap}
-	const around = 3 // a blank on each side of the text, and one between cells
 	room := p.w - 1 - c.x
-	c.w = max(names, wanted) + around
-	if c.w*len(all) > room-after {
-		c.w = max(names, least) + around - 1
+	fits := func(heads []string, cell int) bool {
+		c.w = max(column{cells: heads}.width(), cell) + around
+		return c.w*len(all) <= room-after
 	}
-	if c.letters = c.w*len(all) > room-after && names > least; c.letters {
-		c.w = least + around - 1
+	switch short := shortNames(all); {
+	case fits(all, wanted+1), fits(all, least):
+	case fits(short, wanted+1), fits(short, least), c.w == least+around:
+		all = short
+	default:
+		c.letters, c.w = true, least+around
 	}
 	shown := max(1, min(len(all), room/c.w))
 	p.sideways = min(p.sideways, len(all)-shown)
 	c.from, c.to = p.sideways, p.sideways+shown
-	if shown < len(all) {
-		c.head = line{at(margin, theme.Soft, "+"+strconv.Itoa(len(all)-shown))}
+	if p.page().wide = shown < len(all); p.page().wide {
+		c.head = line{at(margin, theme.Soft, strconv.Itoa(len(all)-shown)+" more")}
 	}
 	for i := c.from; i < c.to; i++ {
-		name := all[i].Name
+		name := all[i]
 		if c.letters {
 			name = letterOf(i)
 		}
 		c.head = append(c.head, at(c.at(i)+1, theme.Strong, name))
 	}
 	return c
-}
-
-// letterOf returns what stands for a server in a narrow column.
-func letterOf(server int) string {
-	const letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
-	return letters[server:][:1]
 }
 
 // at returns where the cell of a server begins.

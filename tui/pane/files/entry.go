@@ -11,7 +11,6 @@ import (
 	"raftscope/replay/evidence"
 	"raftscope/replay/narrate"
 	"raftscope/tui/grid"
-	"raftscope/tui/pane"
 	"raftscope/tui/theme"
 )
 
@@ -45,22 +44,21 @@ func readContents(ctx context.Context, c *evidence.Cluster, ref entryRef) conten
 
 // openEntry shows one entry.
 func (p *View) openEntry(ref entryRef) {
-	entries := ref.server.Store.Entries
-	i, _ := slices.BinarySearchFunc(entries, ref.index, func(e evidence.Entry, index uint64) int { return cmp.Compare(e.Index, index) })
-	e, got := entries[i], &contents{ref: ref}
-	headline := narrate.Headline{Text: fmt.Sprintf("%s has entry %d of term %d.", ref.server.Name, e.Index, e.Term), More: "Its snapshot has replaced that entry."}
-	all := []fact{{"type", e.Type.String()}, {"size", pane.Count(int(e.Size)) + " bytes"}, {"appended", fullTime(e.Time())}}
-	if _, inLog := ref.server.Entry(ref.index); inLog {
-		headline.More = ""
-		r := p.blockOf(ref.index).of
-		if v := slices.IndexFunc(r.Versions, func(v evidence.Version) bool { return v.Has(ref.server) }); v >= 0 && ref.index <= r.Last {
-			headline.Text = fmt.Sprintf("%s entry %d of term %d.", p.have(r.Versions[v]), e.Index, e.Term)
-			headline.More = standings[r.Versions[v].Standing]
+	got := &contents{ref: ref}
+	i, _ := slices.BinarySearchFunc(ref.server.Store.Entries, ref.index, func(e evidence.Entry, index uint64) int { return cmp.Compare(e.Index, index) })
+	e, servers := ref.server.Store.Entries[i], ref.server.Name
+	headline := narrate.Headline{Text: fmt.Sprintf("Entry %d of term %d is not compared with other logs.", e.Index, e.Term)}
+	if _, inLog := ref.server.Entry(e.Index); inLog { // else a snapshot has replaced it
+		if row, ok := p.blocks.find(e.Index, ref.server); ok {
+			b := p.blocks.at(row)
+			v := b.of.Versions[b.version]
+			headline.Text, servers = fmt.Sprintf("Entry %d of term %d %s.", e.Index, e.Term, standings[v.Standing]), p.holders(v)
 		}
 	}
+	all := []fact{{"servers", servers}, {"type", e.Type.String()}, {"size", plural(int(e.Size), "byte", "bytes")}, {"appended", fullTime(e.Time())}}
 	p.push(&page{
 		entry: got, headline: headline, copy: func() string { return got.text },
-		words: []string{"raftscope does not decode what a program keeps in its entries. In the text, a dot stands for bytes that are no text."},
+		words: []string{"raftscope does not decode entries. In the text, a dot stands for other bytes."},
 		lay: func() []section {
 			if got.err != nil {
 				return []section{p.facts(nil, append(all, fact{"problem", got.err.Error()})...)}
@@ -76,9 +74,9 @@ func (p *View) openEntry(ref entryRef) {
 
 // standings says what the files prove about one entry.
 var standings = [...]string{
-	evidence.Undecided:   "The files do not say if it is committed.",
-	evidence.Committed:   "It is committed.",
-	evidence.Uncommitted: "It was never committed.",
+	evidence.Undecided:   "may be committed",
+	evidence.Committed:   "is committed",
+	evidence.Uncommitted: "was never committed",
 }
 
 // text returns a section with the text in an entry.

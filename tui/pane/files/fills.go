@@ -2,6 +2,7 @@ package files
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftscope/replay/evidence"
@@ -23,10 +24,13 @@ func (p *View) sharesOf(s *evidence.Server) []evidence.Share {
 // fills returns a section with the first n kinds of entries in a server's log.
 func (p *View) fills(s *evidence.Server, n int) section {
 	all, total := p.sharesOf(s), int64(0)
+	if len(all) == 0 {
+		return section{}
+	}
 	for _, share := range all {
 		total += share.Bytes
 	}
-	about := entryCount(len(s.Store.Entries)) + ", " + evidence.Bytes(total)
+	about := plural(len(s.Store.Entries), "entry", "entries") + ", " + evidence.Bytes(total)
 	if len(all) > n {
 		about += fmt.Sprintf(", the largest %d of %d kinds", n, len(all))
 	}
@@ -36,29 +40,32 @@ func (p *View) fills(s *evidence.Server, n int) section {
 		column{name: "entries", cells: each(all, func(s evidence.Share) string { return pane.Count(s.Entries) }), numbers: true},
 		column{name: "size", cells: each(all, func(s evidence.Share) string { return evidence.Bytes(s.Bytes) }), numbers: true},
 		column{cells: each(all, func(s evidence.Share) string {
+			if len(all) == 1 {
+				return ""
+			}
 			return strings.Repeat(string(theme.DiskLane), int((s.Bytes*barMax+total/2)/max(1, total)))
 		}), style: theme.Disk},
 	)
-	if len(all) == 0 {
-		return section{}
-	}
 	last := head[len(head)-1]
 	x := last.x + last.w + gap
 	head = append(head, at(x, theme.Soft, "the largest one"))
 	return section{append(title("what fills the log of "+s.Name, about), head), len(all), func(i int) item {
 		ref := entryRef{s, all[i].Largest}
+		if all[i].Bytes == 0 {
+			return item{lines: rows[i : i+1]}
+		}
 		text := p.texts.of(ref)
 		return item{
-			lines: []line{append(rows[i][:len(rows[i]):len(rows[i])], p.marked(x, p.w-1-x, text)...)},
-			words: []string{fmt.Sprintf("The largest one is entry %d: %s", ref.index, text)},
+			lines: []line{slices.Concat(rows[i], p.marked(x, p.w-1-x, text))},
+			words: []string{fmt.Sprintf("The largest one is entry %d:", ref.index), text},
 			shows: ref, open: func() { p.openEntry(ref) }, opens: "read the largest",
 		}
 	}}
 }
 
-func entryCount(n int) string {
+func plural(n int, one, several string) string {
 	if n == 1 {
-		return "1 entry"
+		return "1 " + one
 	}
-	return pane.Count(n) + " entries"
+	return pane.Count(n) + " " + several
 }

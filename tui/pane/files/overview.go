@@ -1,6 +1,7 @@
 package files
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -22,14 +23,17 @@ func (p *View) openOverview() {
 	if i := slices.IndexFunc(others, func(f evidence.Finding) bool { return !f.Topic.IsTrouble() }); i >= 0 {
 		troubles = i
 	}
-	longest := slices.MaxFunc(c.Servers, func(a, b *evidence.Server) int { return len(a.Store.Entries) - len(b.Store.Entries) })
+	newest := slices.MaxFunc(c.Servers, func(a, b *evidence.Server) int {
+		return cmp.Or(cmp.Compare(a.Last.Term, b.Last.Term), cmp.Compare(a.Last.Index, b.Last.Index))
+	})
 	p.push(&page{
 		headline: narrate.Headline{Text: first.Text, More: first.More},
+		words:    []string{"Press R to see what a recovery from a lost quorum would keep. The files stay as they are."},
 		lay: func() []section {
 			ranges, letters := p.ranges()
 			return []section{
-				p.findings(nil, others[:troubles]), p.servers(letters), ranges, p.findings(title("also", ""), others[troubles:]),
-				p.fills(longest, sharesShown), p.unused(),
+				p.findings(nil, others[:troubles]), p.servers(letters), ranges, p.findings(title("other findings", ""), others[troubles:]),
+				p.fills(newest, sharesShown), p.unused(),
 			}
 		},
 	})
@@ -43,15 +47,17 @@ func (p *View) openOverview() {
 func (p *View) findings(head []line, all []evidence.Finding) section {
 	return section{head, len(all), func(i int) item {
 		f := all[i]
-		text := strings.TrimSpace(f.Text + " " + f.More)
-		it := item{lines: prose(margin, p.w, theme.Ink, f.Text), words: []string{text}, copy: func() string { return text }}
+		sign := at(margin, theme.Soft, "-")
 		if f.Topic.IsTrouble() {
-			it.lines = labeled(at(margin, theme.Bad, string(theme.Failed)), margin+2, p.w, f.Text)
+			sign = at(margin, theme.Bad, string(theme.Failed))
 		}
-		if f.Index > 0 && len(p.blocks) > 0 {
-			it.open, it.opens = func() { p.openEntries(f.Index, nil) }, "entries"
+		it := item{lines: labeled(sign, margin+2, p.w, f.Text), copy: func() string { return strings.TrimSpace(f.Text + " " + f.More) }}
+		if more := at(margin+2+grid.Width(f.Text)+1, theme.Soft, grid.Clean(f.More)); len(it.lines) == 1 && more.x+more.w < p.w {
+			it.lines[0] = append(it.lines[0], more)
+		} else if f.More != "" {
+			it.words = []string{f.More}
 		}
-		return it
+		return p.opensEntries(it, f.Index)
 	}}
 }
 

@@ -18,20 +18,21 @@ const fateMin = 26
 // ranges returns the logs side by side, and whether their columns have letters instead of names.
 func (p *View) ranges() (_ section, letters bool) {
 	all := p.cluster.Ranges
-	indexW, least, committed := 0, len(inSnapshotShort), -1
+	indexW, least, wanted, committed := 0, len(inSnapshotShort), len(inSnapshot), -1
 	for i, r := range all {
 		indexW = max(indexW, grid.Width(r.Text()))
 		for k, s := range p.cluster.Servers {
 			if r.Cells[k].In&evidence.InLog != 0 {
-				least = max(least, grid.Width(termsOf(&r, s).Text())+min(1, len(r.Versions)-1))
+				texts, sign := cellTexts(&r, r.Cells[k].In, termsOf(&r, s)), min(1, len(r.Versions)-1)
+				least, wanted = max(least, grid.Width(texts[len(texts)-1])+sign), max(wanted, grid.Width(texts[0])+sign)
 			}
 		}
 		if slices.ContainsFunc(r.Versions, func(v evidence.Version) bool { return v.Standing == evidence.Committed }) {
 			committed = i
 		}
 	}
-	c := p.columns(max(indexW, len("entries")), least, len("terms ")+least, fateMin)
-	head, wide := c.head, p.w-1-c.after() >= fateMin-1
+	c := p.columns(max(indexW, len("entries")), least, wanted, fateMin)
+	head, wide := c.head, p.w-1-c.after() >= max(fateMin-1, column{cells: names(p.cluster.Servers)}.width())
 	if c.to-c.from == len(p.cluster.Servers) {
 		head = append(c.index("entries"), head...)
 	}
@@ -41,7 +42,7 @@ func (p *View) ranges() (_ section, letters bool) {
 	return section{[]line{head}, len(all), func(i int) item {
 		r := &all[i]
 		fate, cells := p.cluster.Fate(*r), p.rangeCells(c, r)
-		it := item{lines: []line{cells}, words: p.versions(r), open: func() { p.openEntries(r.First, nil) }, opens: "entries"}
+		it := p.opensEntries(item{lines: []line{cells}, words: p.versions(r)}, r.First)
 		if wide {
 			it.lines = prose(c.after(), p.w, theme.Ink, fate)
 			it.lines[0] = append(cells, it.lines[0]...)
@@ -62,16 +63,26 @@ func (p *View) ranges() (_ section, letters bool) {
 func (p *View) rangeCells(c columns, r *evidence.Range) line {
 	l := c.index(r.Text())
 	for i := c.from; i < c.to; i++ {
-		switch r.Cells[i].In {
-		case evidence.Nowhere:
-		case evidence.InSnapshot:
+		switch in, terms := r.Cells[i].In, termsOf(r, p.cluster.Servers[i]); {
+		case in == evidence.Nowhere:
+		case in == evidence.InSnapshot:
 			l = c.cell(l, r, i, 0, inSnapshot, inSnapshotShort)
 		default:
-			terms := termsOf(r, p.cluster.Servers[i])
-			l = c.cell(l, r, i, max(1, terms.Last), termsText(terms), terms.Text())
+			l = c.cell(l, r, i, max(1, terms.Last), cellTexts(r, in, terms)...)
 		}
 	}
 	return l
+}
+
+// cellTexts returns the ways to say what a log has in a range, the longest one first.
+func cellTexts(r *evidence.Range, in evidence.Place, terms catalog.Range) []string {
+	switch {
+	case r.Alike() && len(r.Cells) > 1:
+		return []string{"alike"}
+	case in&evidence.InSnapshot != 0: // that has no terms
+		return []string{"to term " + number(terms.Last), "to " + number(terms.Last)}
+	}
+	return []string{termsText(terms), terms.Text()}
 }
 
 // termsOf returns the first and the last term that a server's log has in a range.
@@ -106,18 +117,20 @@ func (p *View) versions(r *evidence.Range) (all []string) {
 		}
 	}
 	if len(compacted) > 0 {
-		all = append(all, "The first ones are only in a snapshot. The log begins "+replay.JoinAnd(compacted)+".")
+		all = append(all, "The first ones are in a snapshot. The log begins "+replay.JoinAnd(compacted)+".")
 	}
 	return all
 }
 
-// have begins a sentence about the servers with a version: "n1 and n2 have".
+// have begins a sentence about the servers with a version: "n1 and n2 have". Many are only counted.
 func (p *View) have(v evidence.Version) string {
-	switch all := len(p.cluster.Servers); len(v.Servers) {
-	case 1:
+	switch n, all := len(v.Servers), len(p.cluster.Servers); {
+	case n == 1:
 		return v.Servers[0].Name + " has"
-	case all:
+	case n == all && n > 2:
 		return fmt.Sprintf("All %d servers have", all)
+	case n > 3:
+		return fmt.Sprintf("%d of %d servers have", n, all)
 	}
 	return p.holders(v) + " have"
 }

@@ -75,10 +75,6 @@ func (p *View) toggle(r *recovery, name string) {
 	}
 }
 
-func names(all []*evidence.Server) []string {
-	return each(all, func(s *evidence.Server) string { return s.Name })
-}
-
 // labelW is the width of the labels of a recovery, with the sign before them.
 const labelW = len("X newly committed")
 
@@ -98,7 +94,7 @@ func (p *View) layRecovery(r *recovery) []section {
 		}
 		all = append(all, fixed(title(r.result.Title(o), ""), items...))
 	}
-	return append(all, p.better(r.result.Better), p.peers(r.result))
+	return append(all, p.better(r.result.Better), p.peers(r.result), p.warnings(r.result.Warnings))
 }
 
 // choice returns the servers, with a mark for those that are kept.
@@ -112,7 +108,7 @@ func (p *View) choice(r *recovery) section {
 			}
 			return " "
 		}), style: theme.Good},
-		column{cells: names(all), short: each(names(all), shortName), shorten: 2, style: theme.Strong},
+		column{cells: names(all), short: shortNames(names(all)), shorten: 2, style: theme.Strong},
 		column{name: "last entry", cells: each(all, func(s *evidence.Server) string { return orNone(number(s.Last.Index)) }), numbers: true},
 		column{name: "its term", cells: each(all, func(s *evidence.Server) string { return number(s.Last.Term) }), numbers: true},
 		column{name: "last append", cells: each(all, p.lastAppend), drop: 1},
@@ -138,7 +134,7 @@ func (p *View) better(all []evidence.Choice) section {
 	}}
 }
 
-// peers returns a section with the peers.json, and what to check before you use it.
+// peers returns a section with the peers.json.
 func (p *View) peers(r *evidence.Recovery) section {
 	var items []item
 	for text := range strings.Lines(r.PeersJSON()) {
@@ -149,8 +145,12 @@ func (p *View) peers(r *evidence.Recovery) section {
 		}
 		items = append(items, item{lines: lines})
 	}
-	for _, text := range r.Warnings {
-		items = append(items, item{lines: labeled(at(margin+2, theme.Soft, "note"), margin+8, p.w, text)})
-	}
 	return fixed(title("peers.json", "the same for each kept server"), items...)
+}
+
+// warnings returns a section with what to check before a recovery.
+func (p *View) warnings(all []string) section {
+	return section{title("before you recover", ""), len(all), func(i int) item {
+		return item{lines: labeled(at(margin, theme.Soft, "-"), margin+2, p.w, all[i])}
+	}}
 }

@@ -55,6 +55,7 @@ func (p *View) Stop() bool {
 		s.cancel()
 	}
 	*s = search{began: s.began, beganAt: s.beganAt}
+	p.news = news{}
 	p.version++
 	return was
 }
@@ -90,12 +91,11 @@ func (p *View) searched(text string, matches []evidence.Match, err error) {
 	s := &p.search
 	s.cancel, s.found, s.err = nil, text, err
 	for _, m := range matches {
-		if m.Index <= p.blocks[len(p.blocks)-1].Last {
-			s.rows = append(s.rows, p.rowOf(m.Index, m.Server))
+		if row, ok := p.blocks.find(m.Index, m.Server); ok {
+			s.rows = append(s.rows, row)
 		}
 	}
 	slices.Sort(s.rows)
-	s.rows = slices.Compact(s.rows)
 	p.backToBeginning()
 	switch {
 	case err != nil:
@@ -125,7 +125,7 @@ func (p *View) toHit(skip, dir int) {
 		p.pages = p.pages[:i+1]
 		p.relay()
 	} else {
-		p.openEntries(p.blocks[0].First, nil)
+		p.openEntries(0)
 		skip = min(skip, 0)
 	}
 	rows, from := p.search.rows, p.page().at+skip
@@ -134,6 +134,7 @@ func (p *View) toHit(skip, dir int) {
 		i = sort.SearchInts(rows, from+1) - 1
 	}
 	p.page().show(rows[(i+len(rows))%len(rows)])
+	p.version++
 	p.news.text = p.Hits()
 }
 

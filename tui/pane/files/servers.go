@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/replay"
 	"raftscope/replay/evidence"
 	"raftscope/replay/narrate"
 	"raftscope/tui/grid"
@@ -20,9 +19,6 @@ const (
 	timeOfDay = "15:04:05.000"
 	timeFull  = time.DateOnly + " " + timeOfDay + " UTC"
 )
-
-// nameShort is the width of a name if a table has no room for more.
-const nameShort = 14
 
 // absent returns the members without files that the table lists.
 func (p *View) absent() []*evidence.Server {
@@ -39,8 +35,7 @@ func (p *View) servers(letters bool) section {
 	cells := func(cell func(*evidence.Server) string) []string {
 		return append(each(c.Servers, cell), make([]string, len(all)-len(c.Servers))...)
 	}
-	name := func(s *evidence.Server) string { return s.Name }
-	logs := cells(func(s *evidence.Server) string { return logOf(s) })
+	logs := cells(logOf)
 	for i := len(c.Servers); i < len(all); i++ {
 		logs[i] = "no files"
 	}
@@ -52,16 +47,24 @@ func (p *View) servers(letters bool) section {
 	if !slices.ContainsFunc(all, func(s *evidence.Server) bool { return s.ID != s.Name && s.ID != s.Address }) {
 		ids = nil
 	}
+	short := shortNames(names(all))
+	shortVotes := each(cells(p.vote), func(vote string) string {
+		name, rest, _ := strings.Cut(vote, " ")
+		if i := slices.Index(names(all), name); i >= 0 {
+			return strings.TrimSpace(short[i] + " " + rest)
+		}
+		return vote
+	})
 	head, rows := table(p.w, letter,
-		column{cells: each(all, name), short: each(each(all, name), shortName), shorten: 5, style: theme.Strong},
+		column{cells: names(all), short: short, shorten: 3, style: theme.Strong},
 		column{name: "term", cells: cells(func(s *evidence.Server) string { return number(s.Store.Term) }), numbers: true},
-		column{name: "voted for", cells: cells(p.vote), short: each(cells(p.vote), shortName), shorten: 1, drop: 9},
+		column{name: "voted for", cells: cells(p.vote), short: shortVotes, shorten: 3, drop: 8},
 		column{name: "log", cells: logs},
 		column{name: "snapshot", cells: cells(func(s *evidence.Server) string { return number(s.Snapshot().Index) }), numbers: true, drop: 10},
 		column{name: "size", cells: cells(func(s *evidence.Server) string { return evidence.Bytes(s.Store.Size) }), numbers: true, drop: 7},
 		column{name: "free", cells: cells(free), numbers: true, drop: 6},
-		column{name: "last append", cells: cells(p.lastAppend), drop: 8},
-		column{name: "ID", cells: ids, short: each(ids, func(id string) string { return replay.Clip(id, 9) }), shorten: 1, drop: 3, style: theme.Soft},
+		column{name: "last append", cells: cells(p.lastAppend), drop: 9},
+		column{name: "ID", cells: ids, short: shortIDs(ids), shorten: 1, drop: 3, style: theme.Soft},
 		column{name: "address", cells: each(all, func(s *evidence.Server) string { return known(s, s.Address) }), drop: 4, style: theme.Soft},
 		column{name: "can win", cells: cells(func(s *evidence.Server) string { return s.Election.Text }), short: cells(chance), shorten: 2},
 	)
@@ -75,15 +78,6 @@ func (p *View) servers(letters bool) section {
 		it.open, it.opens = func() { p.openServer(s) }, "details"
 		return it
 	}}
-}
-
-// shortName cuts a name in the middle, because the names of a cluster differ at their beginning or at their end.
-func shortName(name string) string {
-	all := []rune(name)
-	if len(all) <= nameShort {
-		return name
-	}
-	return string(all[:nameShort/2]) + string(grid.Ellipsis) + string(all[len(all)-nameShort/2+1:])
 }
 
 // known returns a server's ID or address, unless that is only assumed.
@@ -128,9 +122,8 @@ func (p *View) vote(s *evidence.Server) string {
 		return ""
 	case v.Term == s.Store.Term:
 		return p.cluster.NameOf(v.Candidate)
-	default:
-		return p.cluster.NameOf(v.Candidate) + " in " + number(v.Term)
 	}
+	return p.cluster.VoteText(s)
 }
 
 // lastAppend returns the time of a server's last entry. It has the date if the servers differ in that.
@@ -164,6 +157,8 @@ func role(s *evidence.Server) string {
 		return "voter"
 	case s.Member:
 		return "non-voter"
+	case s.ID == "" || len(s.Latest().Members) == 0:
+		return "unknown if it is a member"
 	}
 	return "not a member"
 }
@@ -203,18 +198,15 @@ func About(s *evidence.Server) string {
 // openServer shows everything about one server.
 func (p *View) openServer(s *evidence.Server) {
 	store, config := s.Store, s.Latest()
-	vote := ""
-	if store.Vote.Candidate != "" {
-		vote = fmt.Sprintf("%s in term %d", p.cluster.NameOf(store.Vote.Candidate), store.Vote.Term)
+	committed := ""
+	if s.Committed > 0 {
+		committed = "at least up to entry " + number(s.Committed)
 	}
 	all := []fact{
 		{"ID", known(s, s.ID)}, {"address", known(s, s.Address)}, {"member", role(s)},
-		{"term", orNone(number(store.Term))}, {"voted for", cmp.Or(vote, "nobody")}, {"log", logOf(s)},
-		{"committed", ""}, {"last append", fullTime(s.LastAppended())},
+		{"term", orNone(number(store.Term))}, {"voted for", cmp.Or(p.cluster.VoteText(s), "nobody")}, {"log", logOf(s)},
+		{"committed", committed}, {"last append", fullTime(s.LastAppended())},
 		{"files", store.Path}, {"format", string(store.Format)}, {"size", sizeOf(s)},
-	}
-	if s.Committed > 0 {
-		all[6].text = "at least up to entry " + number(s.Committed)
 	}
 	for _, snap := range store.Snapshots {
 		text := fmt.Sprintf("up to entry %d of term %d, %s, in %s", snap.Index, snap.Term, evidence.Bytes(snap.Size), grid.Clean(snap.Path))
@@ -249,8 +241,8 @@ func (p *View) members(config evidence.Configuration) section {
 			}
 			return "voter"
 		}), style: theme.Soft},
-		column{cells: names, short: each(names, shortName), shorten: 1},
-		column{cells: ids, short: each(ids, shortName), shorten: 2},
+		column{cells: names, short: shortNames(names), shorten: 1},
+		column{cells: ids, short: shortIDs(ids), shorten: 2},
 		column{cells: each(all, func(m evidence.Member) string { return m.Address })},
 	)
 	return section{title("its configuration", "of entry "+strconv.FormatUint(config.Index, 10)), len(all), func(i int) item {

@@ -24,7 +24,7 @@ type View struct {
 	sideways     int // the first server with a column, if not all fit
 
 	shares map[*evidence.Server][]evidence.Share
-	blocks []block
+	blocks blocks
 	texts  texts
 	search search
 	news   news
@@ -38,6 +38,7 @@ type page struct {
 	words    []string      // for items that have none
 	copy     func() string // nil: the item decides
 
+	wide     bool      // it has no room for the columns of all servers
 	entries  bool      // it lists all entries
 	entry    *contents // it shows this one; or nil
 	recovery *recovery // or nil
@@ -69,7 +70,7 @@ func (p *View) relay() {
 
 // Back returns to the previous page. It reports false at the overview.
 func (p *View) Back() bool {
-	if p.AtOverview() {
+	if len(p.pages) == 1 {
 		return false
 	}
 	p.pages = p.pages[:len(p.pages)-1]
@@ -77,8 +78,28 @@ func (p *View) Back() bool {
 	return true
 }
 
-// AtOverview reports whether the first page is on the screen.
-func (p *View) AtOverview() bool { return len(p.pages) == 1 }
+// Close ends the first of these: a search that is running, the page of an entry, the hits of a search, any other page.
+// It reports false if there is none.
+func (p *View) Close() bool {
+	if p.endsSearch() {
+		p.Stop()
+		return true
+	}
+	return p.Back()
+}
+
+func (p *View) endsSearch() bool { return p.Searching() || p.Found() && p.page().entry == nil }
+
+// Closes says what Close does, like "back". It is empty if it does nothing.
+func (p *View) Closes() string {
+	switch {
+	case p.endsSearch():
+		return "end search"
+	case len(p.pages) == 1:
+		return ""
+	}
+	return "back"
+}
 
 // Jump moves the cursor to the next part of the page, or to the previous one if by is -1.
 func (p *View) Jump(by int) {
@@ -86,16 +107,19 @@ func (p *View) Jump(by int) {
 	p.version++
 }
 
-// Opens says what enter does, like "list the entries". It is empty if it does nothing.
+// Opens says what enter does, like "read it". It is empty if it does nothing.
 func (p *View) Opens() string { return p.selected().opens }
+
+// Wide reports whether there are more servers to the left or to the right.
+func (p *View) Wide() bool { return p.page().wide }
 
 // Note returns what the files cannot tell, for w columns.
 func (p *View) Note(w int) string {
-	const short = "The files have no commit index."
-	if long := short + " Committed means: proven to be committed."; grid.Fits(long, w) {
+	const short = "The files have no commit index"
+	if long := short + ", so more may be committed than they prove."; grid.Fits(long, w) {
 		return long
 	}
-	return short
+	return short + "."
 }
 
 // Headline implements pane.View.
