@@ -258,7 +258,7 @@ func TestFilesReadLittle(t *testing.T) {
 	c := newCockpit(t, filesSource(longFiles(&reads)), Options{}, 200, 60)
 	c.seeing("enter", "G", "pgup").shows("199,9")
 	before := reads.Load()
-	if c.m.files.view.Do(pane.Top, nil); before > 500 {
+	if c.m.files.view.Do(pane.Top, nil); before > 1000 {
 		t.Errorf("%d entries were read", before)
 	}
 	c.m.frame.stale = true

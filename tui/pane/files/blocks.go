@@ -15,7 +15,8 @@ type block struct {
 	of      *evidence.Range
 	version int              // in of.Versions
 	reader  *evidence.Server // its log has the entries; nil if none does
-	start   int              // the first row
+	entries []evidence.Entry
+	start   int // the first row
 }
 
 // blocks are all rows of the list, in order.
@@ -29,7 +30,7 @@ func blocksOf(c *evidence.Cluster) (all blocks) {
 		for v, version := range r.Versions {
 			reader := slices.MaxFunc(version.Servers, func(a, b *evidence.Server) int { return len(a.Entries(r.Range)) - len(b.Entries(r.Range)) })
 			if in := reader.Entries(r.Range); len(in) > 0 {
-				parts = append(parts, block{Range: catalog.Range{First: in[0].Index, Last: in[len(in)-1].Index}, of: r, version: v, reader: reader})
+				parts = append(parts, block{Range: catalog.Range{First: in[0].Index, Last: in[len(in)-1].Index}, of: r, version: v, reader: reader, entries: in})
 				unlisted.Last = min(unlisted.Last, in[0].Index-1)
 			}
 		}
@@ -44,19 +45,13 @@ func blocksOf(c *evidence.Cluster) (all blocks) {
 	return all
 }
 
-// entries returns the entries of the block's rows.
-func (b *block) entries() []evidence.Entry { return b.reader.Entries(b.Range) }
-
 // rows returns the number of rows.
 func (all blocks) rows() int {
 	if len(all) == 0 {
 		return 0
 	}
 	last := &all[len(all)-1]
-	if last.reader == nil {
-		return last.start + 1
-	}
-	return last.start + len(last.entries())
+	return last.start + max(1, len(last.entries))
 }
 
 // at returns the block of a row.

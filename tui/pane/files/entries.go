@@ -12,12 +12,24 @@ import (
 
 // openEntries shows the list of all entries, at a row.
 func (p *View) openEntries(row int) {
-	next := &page{entries: true, lay: p.entries}
+	next := &page{entries: true, lay: p.entries, shows: p.nearby}
 	for _, b := range p.blocks {
 		next.stops = append(next.stops, b.start)
 	}
 	p.push(next)
 	next.at, next.top, next.whole = row, max(0, row-p.h/4), p.h
+}
+
+// nearby returns the entries around the cursor. It rounds outward, so that most moves need no new ones.
+func (p *View) nearby() (all []entryRef) {
+	const step = 64
+	at, around := p.page().at/step*step, max(p.h, step)+step
+	for row := max(0, at-around); row < min(p.page().count, at+step+around); row++ {
+		if b := p.blocks.at(row); b.reader != nil {
+			all = append(all, entryRef{b.reader, b.entries[row-b.start].Index})
+		}
+	}
+	return all
 }
 
 // opensEntries lets an item open the list of entries at an index.
@@ -82,7 +94,7 @@ func (p *View) entries() []section {
 		if b.reader == nil {
 			return p.withoutEntries(c, b, x)
 		}
-		e := b.entries()[row-b.start]
+		e := b.entries[row-b.start]
 		ref := entryRef{b.reader, e.Index}
 		l, text := p.entryCells(c, b.of, b.version, e), p.texts.of(ref)
 		if sizeEnd > 0 {
@@ -97,7 +109,7 @@ func (p *View) entries() []section {
 		}
 		return item{
 			lines: []line{append(l, p.marked(x, p.w-1-x, text)...)}, words: words, copy: func() string { return strings.Join(words, "\n") },
-			shows: ref, open: func() { p.openEntry(ref) }, opens: "read it",
+			open: func() { p.openEntry(ref) }, opens: "read it",
 		}
 	}}}
 }

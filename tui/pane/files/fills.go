@@ -21,6 +21,14 @@ func (p *View) sharesOf(s *evidence.Server) []evidence.Share {
 	return p.shares[s]
 }
 
+// examples returns the largest entry of each of the first n kinds in a server's log.
+func (p *View) examples(s *evidence.Server, n int) (all []entryRef) {
+	for _, share := range p.sharesOf(s)[:min(n, len(p.sharesOf(s)))] {
+		all = append(all, entryRef{s, share.Largest})
+	}
+	return all
+}
+
 // fills returns a section with the first n kinds of entries in a server's log.
 func (p *View) fills(s *evidence.Server, n int) section {
 	all, total := p.sharesOf(s), int64(0)
@@ -58,7 +66,7 @@ func (p *View) fills(s *evidence.Server, n int) section {
 		return item{
 			lines: []line{slices.Concat(rows[i], p.marked(x, p.w-1-x, text))},
 			words: []string{fmt.Sprintf("The largest one is entry %d:", ref.index), text},
-			shows: ref, open: func() { p.openEntry(ref) }, opens: "read the largest",
+			open:  func() { p.openEntry(ref) }, opens: "read the largest",
 		}
 	}}
 }

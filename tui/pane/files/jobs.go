@@ -3,6 +3,7 @@ package files
 import (
 	"context"
 	"maps"
+	"slices"
 
 	"raftscope/replay/evidence"
 	"raftscope/tui/grid"
@@ -50,13 +51,11 @@ type texts struct {
 	known   map[entryRef]string // clean
 	around  string              // they begin shortly before this text, if they have it
 	reading bool
-	checked uint64 // nothing was missing at this version of the view
 }
 
 const (
 	textMax  = 1000 // characters of an entry, enough for the band at the bottom
-	textsMax = 2000
-	nearby   = 100 // items before and after the cursor whose texts are read, on all but the tallest screens
+	textsMax = 10_000
 )
 
 // of returns the text of an entry. It is empty until it has been read.
@@ -64,19 +63,15 @@ func (t *texts) of(ref entryRef) string { return t.known[ref] }
 
 // readTexts returns the job for the texts that are missing around the cursor, or nil.
 func (p *View) readTexts(ctx context.Context) Job {
-	t, l, around := &p.texts, &p.page().list, p.search.found
-	if t.reading || t.checked == p.version {
+	t, shows, around := &p.texts, p.page().shows, p.search.found
+	if t.reading || shows == nil {
 		return nil
 	}
-	var missing []entryRef
-	afresh := t.known == nil || len(t.known) > textsMax || t.around != around
-	for i, n := l.at-max(nearby, p.h), l.at+max(nearby, p.h); i <= n; i++ {
-		ref := l.item(i).shows
-		if _, ok := t.known[ref]; ref.server != nil && (afresh || !ok) {
-			missing = append(missing, ref)
-		}
+	missing, afresh := shows(), t.known == nil || len(t.known) > textsMax || t.around != around
+	if !afresh {
+		missing = slices.DeleteFunc(missing, func(ref entryRef) bool { _, ok := t.known[ref]; return ok })
 	}
-	if t.checked = p.version; len(missing) == 0 {
+	if len(missing) == 0 {
 		return nil
 	}
 	t.reading = true

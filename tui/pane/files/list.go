@@ -19,7 +19,6 @@ type item struct {
 	copy  func() string // nil: its lines and its words
 	open  func()        // what enter does, or nil
 	opens string        // the same in words, for the row of keys
-	shows entryRef      // the entry whose text it shows; zero: none
 }
 
 // section is a group of items below a head. Items are only made when they are on the screen.

@@ -29,6 +29,7 @@ func (p *View) openOverview() {
 	p.push(&page{
 		headline: narrate.Headline{Text: first.Text, More: first.More},
 		words:    []string{"Press R to see what a recovery from a lost quorum would keep. The files stay as they are."},
+		shows:    func() []entryRef { return p.examples(newest, sharesShown) },
 		lay: func() []section {
 			ranges, letters := p.ranges()
 			return []section{

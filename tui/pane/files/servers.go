@@ -218,10 +218,12 @@ func (p *View) openServer(s *evidence.Server) {
 	for _, problem := range store.Problems {
 		all = append(all, fact{"problem", problem})
 	}
+	kinds := len(p.sharesOf(s))
 	p.push(&page{
+		shows:    func() []entryRef { return p.examples(s, kinds) },
 		headline: narrate.Headline{Text: s.Name + " " + About(s) + ".", More: p.cluster.Outlook(s)},
 		lay: func() []section {
-			return []section{p.facts(nil, all...), p.members(config), p.fills(s, len(p.sharesOf(s)))}
+			return []section{p.facts(nil, all...), p.members(config), p.fills(s, kinds)}
 		},
 	})
 }

@@ -35,8 +35,9 @@ type page struct {
 	list
 	lay      func() []section // for the current width
 	headline narrate.Headline
-	words    []string      // for items that have none
-	copy     func() string // nil: the item decides
+	words    []string          // for items that have none
+	copy     func() string     // nil: the item decides
+	shows    func() []entryRef // the entries whose texts it may show without a move of the cursor; nil: none
 
 	wide     bool      // it has no room for the columns of all servers
 	entries  bool      // it lists all entries
