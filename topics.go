@@ -53,6 +53,8 @@ var Topics = []Topic{
 		"late-duplicate",
 		"one-way",
 		"backoff",
+		"new-address",
+		"loopback-address",
 		"freeze",
 	}},
 	{"Slow or broken disks", []string{

@@ -31,6 +31,8 @@ type life struct {
 	applies   list[step[*Machine]]         // the last entry that the FSM applied, or the snapshot that it restored after that
 	compacts  list[step[uint64]]           // highest compacted index
 	members   membership
+	listens   list[step[string]] // its address, if that is not its name
+	addresses list[step[string]] // see catalog.AttrAddresses
 
 	foundTerm uint64           // on its disk, as the life before left it
 	saved     catalog.Position // the newest snapshot that it has written; only for the writer
@@ -143,6 +145,9 @@ func (t *Timeline) hasRoom(node string) bool {
 // attribute records an attribute that views ask for often.
 func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	t.updatePending(m, e, event)
+	if e.Key == catalog.AttrAddress || e.Key == catalog.AttrAddresses {
+		t.addressed.Store(true)
+	}
 	if m.model() != catalog.Node {
 		t.willRetry(m, e.Key, event)
 		return
@@ -163,6 +168,10 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		if b, ok := m.life.raftLasts.last(); ok {
 			set(&m.life.raftLasts, event, catalog.Position{Term: uint64(max(e.Num, 0)), Index: b.value.Index})
 		}
+	case catalog.AttrAddress:
+		set(&m.life.listens, event, e.Text)
+	case catalog.AttrAddresses:
+		set(&m.life.addresses, event, e.Text)
 	case catalog.AttrRecovery:
 		t.recovered(m)
 	case catalog.AttrFrozen:

@@ -37,6 +37,11 @@ func (v View) NodesText(w io.Writer) error {
 			tab.text(v.hungText(m))
 		}
 	}
+	for _, name := range v.Roster() {
+		if d, ok := v.DetourTo(name); ok {
+			tab.text(d.String())
+		}
+	}
 	return tab.write(w, false)
 }
 

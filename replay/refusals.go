@@ -17,6 +17,7 @@ var refusals = []struct{ begins, means string }{
 	{"configuration changed since", "somebody else changed the members first"},
 	{"append pipeline closed", "the sender stopped waiting for an answer"},
 	{"connection closed", "an earlier message on this connection got no answer"},
+	{"found duplicate address", "another member has this address in the configuration. Remove that one first"},
 	{"need at least one voter", "somebody must be left to vote"},
 }
 

@@ -50,6 +50,7 @@ type Timeline struct {
 	forgedLogs list[forgedLog]             // of nodes before their first start
 	recoveries list[*Machine]              // the lives in which RecoverCluster ran
 	twins      list[uint64]                // indexes where entries of the same term have different contents
+	addressed  atomic.Bool                 // some address is not the name of its node
 	damaged    atomic.Int64
 	reasons    list[string]
 

@@ -98,6 +98,8 @@ func (w *World) do(cmd grammar.Command) error {
 		return w.forge(c)
 	case grammar.Recover:
 		return w.recover(c)
+	case grammar.Address:
+		return w.setAddress(c)
 	case grammar.Start:
 		return w.start(c)
 	case grammar.Timeouts:
@@ -220,6 +222,9 @@ func (w *World) restart(n *node) error {
 		if err := w.awaitStop(n, l.isDead); err != nil {
 			return err
 		}
+	}
+	if err := w.checkAddresses(n); err != nil {
+		return err
 	}
 	w.launch(n, 0)
 	return nil

@@ -138,6 +138,9 @@ func (w *World) start(c grammar.Start) error {
 	if len(all) == 0 {
 		return refuse("all nodes are already running")
 	}
+	if err := w.checkAddresses(all...); err != nil {
+		return err
+	}
 	for _, n := range all {
 		if err := w.awaitStop(n, func() bool { return n.up() == nil }); err != nil {
 			return err

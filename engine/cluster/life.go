@@ -100,6 +100,7 @@ func (w *World) newLife(n *node) *life {
 		l.probe = probe.New(probe.Options{
 			Buffer:    w.tracker.Buffer(n.name, n.lives),
 			Node:      n.name,
+			Address:   w.net.Address(n.name),
 			Peers:     w.names,
 			Device:    l.device.mode(),
 			Describe:  describe,
@@ -163,7 +164,7 @@ func (l *life) start() error {
 		return HostError{err}
 	}
 	if !l.node.booted && !l.node.outside {
-		if err := raft.BootstrapCluster(&cfg, l.bolt, l.bolt, snaps, l.endpoint, l.world.configuration()); err != nil {
+		if err := raft.BootstrapCluster(&cfg, l.bolt, l.bolt, snaps, l.endpoint, *l.world.first); err != nil {
 			return fmt.Errorf("bootstrap %s: %w", l.node.name, err)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/engine/probe"
+	"raftscope/engine/simnet"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -60,7 +61,7 @@ func (w *World) change(cmd grammar.Change) error {
 		return err
 	}
 	a := w.newAdminRequest(n, catalog.ConfigChange, catalog.ConfigChangeFailed, string(cmd.Verb)+" "+cmd.Node)
-	go a.change(cmd, n.exec.Draw(w.cfg.Exec))
+	go a.change(cmd, w.address(cmd.Node), n.exec.Draw(w.cfg.Exec))
 	return w.awaitAdmin(cmd.Wait, a.over.Load)
 }
 
@@ -70,7 +71,7 @@ func (w *World) refusesMember(leader *node, name string, cmd grammar.Command) er
 		return refuse("this cluster is not observed, so its members are unknown")
 	}
 	c, _ := leader.up().probe.Configuration()
-	s := grammar.Node{Name: name, Leads: name == leader.name, Suffrage: suffrage(c, name), Members: probe.ConfigText(c)}
+	s := grammar.Node{Name: name, Leads: name == leader.name, Suffrage: suffrage(c, name), Members: probe.ConfigText(c), Moved: w.hasMoved(c, name)}
 	voters := 0
 	for _, server := range c.Servers {
 		if server.Suffrage == raft.Voter {
@@ -97,7 +98,7 @@ func suffrage(c raft.Configuration, node string) string {
 
 // change passes the request to raft. Raft takes it when the last change is committed (raft.go,
 // configurationChangeChIfStable).
-func (a *adminRequest) change(cmd grammar.Change, takes time.Duration) {
+func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, takes time.Duration) {
 	l := a.life
 	if !l.sleep(takes) {
 		a.fail(errConnection, "never")
@@ -109,7 +110,7 @@ func (a *adminRequest) change(cmd grammar.Change, takes time.Duration) {
 		return
 	}
 	call := l.probe.Change(a.machine)
-	err, ok := l.await(callRaft(r, cmd))
+	err, ok := l.await(callRaft(r, cmd, address))
 	switch {
 	case !ok:
 		a.fail(errConnection, "unknown")
@@ -123,8 +124,8 @@ func (a *adminRequest) change(cmd grammar.Change, takes time.Duration) {
 	}
 }
 
-func callRaft(r *raft.Raft, cmd grammar.Change) raft.Future {
-	id, address := raft.ServerID(cmd.Node), raft.ServerAddress(cmd.Node)
+func callRaft(r *raft.Raft, cmd grammar.Change, address raft.ServerAddress) raft.Future {
+	id := raft.ServerID(cmd.Node)
 	switch cmd.Verb {
 	case grammar.AddVoter, grammar.Promote:
 		return r.AddVoter(id, address, 0, 0)
@@ -172,7 +173,7 @@ func (a *adminRequest) transfer(cmd grammar.Transfer, takes time.Duration) {
 	if cmd.Node == "" {
 		future = r.LeadershipTransfer()
 	} else {
-		future = r.LeadershipTransferToServer(raft.ServerID(cmd.Node), raft.ServerAddress(cmd.Node))
+		future = r.LeadershipTransferToServer(raft.ServerID(cmd.Node), l.world.address(cmd.Node))
 	}
 	err, ok := l.await(future)
 	call.Answered()
@@ -241,8 +242,8 @@ func (c *timeoutNow) send(to string, takes time.Duration) {
 	if _, ok := l.running(); !ok {
 		return
 	}
-	header := raft.RPCHeader{ProtocolVersion: l.world.cfg.Raft.ProtocolVersion, ID: []byte(l.node.name), Addr: []byte(l.node.name)}
-	c.err = l.endpoint.TimeoutNow(raft.ServerID(to), raft.ServerAddress(to), &raft.TimeoutNowRequest{RPCHeader: header}, &raft.TimeoutNowResponse{})
+	header := raft.RPCHeader{ProtocolVersion: l.world.cfg.Raft.ProtocolVersion, ID: []byte(l.node.name), Addr: []byte(l.endpoint.LocalAddr())}
+	c.err = l.endpoint.TimeoutNow(raft.ServerID(to), simnet.Direct, &raft.TimeoutNowRequest{RPCHeader: header}, &raft.TimeoutNowResponse{})
 }
 
 // runsFor reports whether the node is a candidate.

@@ -101,7 +101,7 @@ func (r *recovery) run() error {
 	var p *probe.Probe
 	if !w.bare {
 		p = probe.New(probe.Options{
-			Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Peers: w.names,
+			Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Address: w.net.Address(n.name), Peers: w.names,
 			Device: instantDisk{w}, Describe: describe, Alone: true, ReplacedTo: replacedTo,
 		})
 	}

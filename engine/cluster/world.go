@@ -39,6 +39,7 @@ type World struct {
 	net      *simnet.Network
 	faults   *fault.Board
 	names    []string
+	first    *raft.Configuration // that nodes bootstrap with; nil before the first start
 	nodes    map[string]*node
 	failures chan error // errors from other goroutines
 
@@ -88,9 +89,9 @@ func New(c grammar.Cluster, opt Options) *World {
 	}
 	w.chance.SetAside()
 	w.names = w.cfg.Nodes
-	w.forger = forge.New(opt.Base, w.names, w.configuration())
 	w.faults = fault.NewBoard(fault.Options{Seed: w.cfg.Seed, Clock: w.clock.at, Patience: 2 * w.cfg.Timeout, Full: errorNamed("ENOSPC")})
 	w.net = simnet.New(simnet.Options{Seed: w.cfg.Seed, Chance: w.chance, Latency: w.cfg.Net, Timeout: w.cfg.Timeout, InFlight: w.cfg.InFlight, Clock: w.clock.at, Faults: w.faults})
+	w.forger = forge.New(opt.Base, w.names, w.configuration())
 	if !w.bare {
 		w.tracker = sm.NewTracker(sm.Options{Clock: w.clock, Sink: w, Strict: opt.Strict})
 		w.past.timeline.AddKinds(catalog.Specs())
@@ -125,6 +126,9 @@ var startTime = vtime.Range{Lo: time.Microsecond, Hi: 5 * time.Millisecond}
 
 // launch starts a node after a delay, once its last life has closed the files.
 func (w *World) launch(n *node, delay time.Duration) {
+	if w.first == nil {
+		w.first = new(w.configuration())
+	}
 	before := n.gone
 	if n.life != nil {
 		n.quiet += n.life.probe.Quiet()
@@ -153,7 +157,7 @@ func (w *World) configuration() raft.Configuration {
 // servers returns nodes as members of a configuration.
 func (w *World) servers(names []string, as raft.ServerSuffrage) (all []raft.Server) {
 	for _, name := range names {
-		all = append(all, raft.Server{Suffrage: as, ID: raft.ServerID(name), Address: raft.ServerAddress(name)})
+		all = append(all, raft.Server{Suffrage: as, ID: raft.ServerID(name), Address: w.address(name)})
 	}
 	return all
 }

@@ -7,8 +7,8 @@ type ChangeVerb string
 
 // The verbs, with the method of raft that they call.
 const (
-	AddVoter    ChangeVerb = "add voter"    // Raft.AddVoter, for a new member
-	AddNonvoter ChangeVerb = "add nonvoter" // Raft.AddNonvoter, for a new member
+	AddVoter    ChangeVerb = "add voter"    // Raft.AddVoter, for a new member or a new address
+	AddNonvoter ChangeVerb = "add nonvoter" // Raft.AddNonvoter, for a new member or a new address
 	Promote     ChangeVerb = "promote"      // Raft.AddVoter, for a non-voter
 	Demote      ChangeVerb = "demote"       // Raft.DemoteVoter
 	Remove      ChangeVerb = "remove"       // Raft.RemoveServer

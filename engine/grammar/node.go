@@ -17,6 +17,7 @@ type Node struct {
 	Leads     bool
 	Suffrage  string // voter, nonvoter, or empty if it is not a member
 	OnlyVoter bool
+	Moved     bool   // it has another address by now
 	Members   string // all members, for error messages
 }
 

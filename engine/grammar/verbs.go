@@ -67,6 +67,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"restart", "restart NODE", "start a stopped or crashed node on its own files", func(r *Reader) Command { return Restart{r.At, r.Node()} }},
 		{"forge", "forge NODE ... [terms=T,T,... | from=PATH | empty] [term=T] [vote=NODE[@T] | none] [snapshot=INDEX] [from-index=INDEX] [servers=NAME,...]", "write the log, term, vote and snapshot of nodes that are down", (*Reader).forge},
 		{"recover", "recover NODE ... [peers=NODE,...]", "force new members on nodes that are down, like peers.json", (*Reader).recover},
+		{"address", "address NODE ADDRESS", "give a node that is down another address", (*Reader).address},
 		{"start", "start NODE ... | all", "start nodes that are down", (*Reader).start},
 		{"timeouts", "timeouts NODE xFACTOR", "scale a node's heartbeat and election timeouts", (*Reader).timeouts},
 		{"add", "add voter|nonvoter NODE [wait]", "ask the leader to add a node to the cluster", (*Reader).add},
@@ -101,6 +102,8 @@ func (n Node) Refuses(c Command) error {
 		all = []reason{queue, {n.Up && !n.Stopping, "NODE is already running"}}
 	case Forge:
 		all = []reason{{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}, queue}
+	case Address:
+		all = []reason{{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}, queue}
 	case Recover:
 		all = []reason{{n.Up && !n.Stopping, "NODE is running. Stop or crash it first"}, queue,
 			{n.Full, "the disk of NODE is full, and a recovery writes a snapshot"}}
@@ -123,7 +126,7 @@ func (n Node) Refuses(c Command) error {
 		}
 	case Change:
 		if c.Verb == AddVoter || c.Verb == AddNonvoter {
-			all = []reason{{n.Suffrage != "", "NODE is already a " + n.Suffrage}}
+			all = []reason{{n.Suffrage != "" && !n.Moved, "NODE is already a " + n.Suffrage}}
 			break
 		}
 		all = []reason{outside, {c.Verb == Promote && n.Suffrage == VoterWord, "NODE is already a voter"},

@@ -25,6 +25,17 @@ func (c config) text() string {
 	return itoa(c.index) + ": " + ConfigText(c.Configuration)
 }
 
+// addresses lists the members whose address is not their name: "n1=10.0.0.9 n3=n2".
+func (c config) addresses() string {
+	var all []string
+	for _, s := range c.Servers {
+		if string(s.Address) != string(s.ID) {
+			all = append(all, string(s.ID)+"="+string(s.Address))
+		}
+	}
+	return strings.Join(all, " ")
+}
+
 // is reports whether two configurations are the same. The index alone is not enough: if an entry
 // was never stored, another one gets its index.
 func (c config) is(d config) bool { return c.index == d.index && c.text() == d.text() }
@@ -136,12 +147,16 @@ func (p *Probe) commitConfig(commit uint64) {
 func (p *Probe) setConfigs(newest, committed config) {
 	changed := !p.configTold || !newest.is(p.config)
 	changedCommitted := !committed.is(p.configCommitted)
+	moved := newest.addresses() != p.config.addresses()
 	p.config, p.configCommitted, p.configTold = newest, committed, true
 	if p.stopped.Load() {
 		return
 	}
 	if changed {
 		p.node.AttrText(catalog.AttrConfig, newest.text())
+	}
+	if moved {
+		p.node.AttrText(catalog.AttrAddresses, newest.addresses())
 	}
 	if changedCommitted {
 		p.node.AttrText(catalog.AttrConfigCommitted, committed.text())

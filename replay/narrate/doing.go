@@ -45,6 +45,9 @@ func doing(v replay.View, node string) Activity {
 	case v.CutOff(node):
 		return Activity{FaultOn(v, n), nil}
 	}
+	if _, wrong := v.DetourTo(node); wrong && n.Role != catalog.Leader {
+		return Activity{"others have a wrong address", nil}
+	}
 	if a := awaitsOthers(v, n); a.Text != "" {
 		return a
 	}

@@ -38,10 +38,13 @@ type finding struct {
 
 func findingOf(v replay.View, m *replay.Machine) finding {
 	w := v.Of(m)
-	if !w.Known() {
-		return clusterFinding(v)
-	}
 	f := kindFinding(v, w)
+	if d, ok := detourOf(v, w); ok {
+		f = withDetour(f, d)
+	}
+	if !w.Known() {
+		return f
+	}
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
 			f.More = "This breaks the rule " + replay.Clip(b.Rule, labelMax) + "."
@@ -62,6 +65,9 @@ func brokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) 
 }
 
 func kindFinding(v replay.View, m replay.MachineView) finding {
+	if !m.Known() {
+		return clusterFinding(v)
+	}
 	switch m.Kind().Model() {
 	case catalog.Apply:
 		return applyFinding(v, m)

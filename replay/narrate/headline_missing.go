@@ -49,6 +49,7 @@ const (
 	cutOff
 	unreachable // no message of the leader reaches it
 	unheard     // no answer of it reaches the leader
+	misplaced   // the leader has a wrong address for it
 	stuckPeer   // the leader sends it no more entries
 )
 
@@ -64,6 +65,8 @@ func (a absence) words(leader string, who []string) string {
 		return list(who) + are + "cut off"
 	case unreachable:
 		return leader + " cannot reach " + list(who)
+	case misplaced:
+		return leader + " has a wrong address for " + list(who)
 	case unheard:
 		return leader + " cannot hear " + list(who)
 	}
@@ -106,7 +109,11 @@ func whyAbsent(v replay.View, leader, node string, request replay.MachineView) a
 	arrived := request.Known() && request.Open() && request.StateName() != catalog.Sent
 	there, back := v.IsCut(leader, node), v.IsCut(node, leader)
 	wait, waits := v.Waits(node)
+	d, wrong := v.Detour(leader, node)
 	switch n := v.Node(node); {
+	case wrong && d.Reaches != "": // another node answers in its place
+	case wrong && n.Up:
+		return misplaced
 	case !n.Up:
 		return isDown
 	case n.Frozen:

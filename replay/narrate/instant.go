@@ -102,6 +102,7 @@ var passes = [...]func(*scene){
 	(*scene).describeMembers,
 	(*scene).describeClients,
 	(*scene).describeOtherFaults,
+	(*scene).describeDetours,
 	(*scene).describeRest,
 }
 

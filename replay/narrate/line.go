@@ -103,7 +103,7 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 	case e.Type == sm.Born && state == catalog.Alone:
 		return usedAlone(node)
 	case e.Type == sm.Born && m.Life() == 1:
-		return node + " starts"
+		return node + " starts" + atAddress(m)
 	case e.Type == sm.Born:
 		return startsAgain(m)
 	case state == catalog.Stopped, state == catalog.Crashed:
@@ -112,6 +112,9 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 		return leads(v, node)
 	case state == catalog.Candidate:
 		return becomesCandidate(v, node)
+	}
+	if before.Node(node).Role == catalog.Leader {
+		return stepsDown(before, node) + ownRequest(v, node)
 	}
 	return stepsDown(before, node)
 }

@@ -9,7 +9,7 @@ import (
 
 func usedAlone(node string) string { return node + "'s disk is in use without raft" }
 
-func startsAgain(m replay.MachineView) string { return m.Node() + " starts again" }
+func startsAgain(m replay.MachineView) string { return m.Node() + " starts again" + atAddress(m) }
 
 // describeLives describes nodes that start, stop or crash.
 func (s *scene) describeLives() {

@@ -325,6 +325,9 @@ func (s *scene) hasUnanswered(c *change) bool {
 
 // brokenConnection explains why a request failed, or returns "" if it merely timed out.
 func brokenConnection(from, to, reason string) string {
+	if _, address, ok := strings.Cut(reason, catalog.NobodyAt); ok {
+		return replay.Detour{From: from, To: to, Address: address}.String()
+	}
 	switch {
 	case strings.HasPrefix(reason, "connection refused"):
 		return to + " is down and refuses the connection"

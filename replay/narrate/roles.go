@@ -99,7 +99,7 @@ func (s *scene) whySteppedDown(node string, old replay.NodeState) string {
 		_, peer := ends(m)
 		return ": " + peer + "'s answer showed it a term newer than its " + itoa(old.Term)
 	}
-	return ""
+	return ownRequest(s.after, node)
 }
 
 // isFailedContact reports whether raft's last contact with the peer was a failed request on a

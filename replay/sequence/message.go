@@ -46,6 +46,13 @@ func (b *builder) request(m *replay.Machine) {
 			msg.Fate, msg.Arrives = b.fate(w, catalog.Sent)
 		}
 	}
+	switch d, _ := w.Detour(); d.Reaches {
+	case "":
+	case from:
+		msg.Text, msg.Fate, msg.Arrives = msg.Text+", to itself", Lost, 0
+	default:
+		msg.Text, msg.To = msg.Text+", meant for "+to, d.Reaches
+	}
 	b.Messages = append(b.Messages, msg)
 }
 
@@ -56,6 +63,13 @@ func (b *builder) answer(m *replay.Machine, sent sm.Time) {
 		return
 	}
 	w := b.v.Of(m)
+	switch d, _ := w.Detour(); d.Reaches {
+	case "":
+	case from: // it never left the node
+		return
+	default:
+		to = d.Reaches
+	}
 	msg := Message{From: to, To: from, Text: answerWords(b.v, w), Machine: m, Answer: true, Refused: refuses(b.v, w), Sent: sent}
 	if state := w.StateName(); state == catalog.Done || state == catalog.Rejected {
 		msg.Arrives = w.Since()

@@ -51,6 +51,8 @@ const (
 	AttrReason         = "reason"      // why something was rejected, or a node crashed
 	AttrKept           = "kept"        // entries that an installed snapshot covers, but raft keeps
 	AttrFailures       = "failures"    // consecutive failures of a replication
+	AttrAddress        = "address"     // of a node, if it is not its name; of a message, if it is not the address of the node that raft means
+	AttrReaches        = "reaches"     // the node that gets such a message
 	AttrHeartbeatEvery = "heartbeat-interval"
 
 	// Of nodes.
@@ -58,6 +60,7 @@ const (
 	AttrSnapshot        = "snapshot"
 	AttrConfig          = "config" // newest configuration in the log
 	AttrConfigCommitted = "config-committed"
+	AttrAddresses       = "addresses"       // those in its configuration that are not the name: "n1=10.0.0.9 n3=n2"
 	AttrTimeouts        = "timeouts"        // the factor of its timeouts, like "x0.5"
 	AttrRaftLastIndex   = "raft-last-index" // end of the log in raft's memory, if it differs from the store
 	AttrRaftLastTerm    = "raft-last-term"

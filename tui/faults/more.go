@@ -49,6 +49,7 @@ func (b *builder) more(name string) dialog.Page {
 	terms := grammar.Forge{Nodes: []string{name}, Terms: []uint64{1, 1, 2}}
 	empty := grammar.Forge{Nodes: []string{name}, Empty: true}
 	alone := grammar.Recover{Nodes: []string{name}}
+	moved := grammar.Address{Node: name, Address: "10.0.0.9"}
 	rule := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.FSM, Node: name}, By: slower, Chance: 1}
 	report := grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: name}, With: "EIO", After: true, Count: 1, Chance: 1}
 	node := []dialog.Item{
@@ -57,6 +58,7 @@ func (b *builder) more(name string) dialog.Page {
 		item("j", "store next entries, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
 		able(edit("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is, terms),
 		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty),
+		able(edit("I", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is, moved),
 		able(edit("V", "recover it (peers.json)", alone, n+" becomes the only voter, and its whole log counts as committed."), is, alone),
 	}
 	if is.Queue {

@@ -41,6 +41,7 @@ func (b *builder) state(name string) grammar.Node {
 	if is := members.Of(name); is != replay.Outside {
 		n.Suffrage = is
 	}
+	_, n.Moved = b.Detour(leader, name)
 	n.Members = members.String()
 	n.Leads, n.OnlyVoter = name == leader, n.Suffrage == replay.Voter && len(members.Voters) == 1
 	return n
