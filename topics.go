@@ -40,6 +40,7 @@ var Topics = []Topic{
 		"linearizable",
 		"stale-read",
 		"commit-timeout",
+		"enqueue-timeout",
 		"batching",
 	}},
 	{"Elections", []string{

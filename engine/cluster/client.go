@@ -76,6 +76,7 @@ type call struct {
 	n       int // its number
 	machine *sm.Machine
 	request *request
+	timeout time.Duration // until raft takes an entry; zero means none
 
 	value  string // the key's value, according to the response
 	exists bool
@@ -106,6 +107,9 @@ func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string) *call 
 // write sends a client's write to a node. It runs in the background.
 func (w *World) write(n *node, r *request, cmd grammar.Write) {
 	c := w.newCall(n, r, catalog.Exec, writeLabel(cmd))
+	if c.timeout = cmd.Timeout; c.timeout > 0 {
+		c.machine.Attr(catalog.AttrTimeout, int64(c.timeout))
+	}
 	if c.life == nil {
 		c.fail(catalog.ExecFailed, errNodeDown, "never")
 		return
@@ -182,7 +186,7 @@ func (c *call) propose(ws kv.WriteSet) {
 		c.fail(catalog.ExecFailed, errConnection, "never")
 		return
 	}
-	future := r.ApplyLog(raft.Log{Data: data, Extensions: probe.Extension(c.n)}, 0)
+	future := r.ApplyLog(raft.Log{Data: data, Extensions: probe.Extension(c.n)}, c.timeout)
 	err, ok := l.await(future)
 	if !ok {
 		c.fail(catalog.ExecFailed, errConnection, "unknown")
@@ -252,7 +256,7 @@ func (c *call) barrier() error {
 		return errConnection
 	}
 	a := c.life.probe.Barrier(c.machine, c.n)
-	future := r.Barrier(0)
+	future := r.Barrier(c.timeout)
 	err, ok := c.life.await(future)
 	if !ok {
 		return errConnection

@@ -30,7 +30,7 @@ func (r *Reader) address() Command {
 	r.Offer(w, words.Choice{Text: "10.0.0.9", Doc: "a new address, which no configuration has yet"},
 		words.Choice{Text: "127.0.0.1", Doc: "leads every sender to itself"})
 	r.Offer(w, words.Choices("the first address of this node", r.script.scope.Nodes)...)
-	r.OfferFree(w, addressLetters)
+	r.OfferFree(w, words.AnyText)
 	if c.Address = w.Text; w.Text == "" || w.Quoted || len(w.Text) > addressMax || strings.Trim(w.Text, addressLetters) != "" {
 		r.Fail(w, "an address, like 10.0.0.9 or host:8300")
 	}

@@ -95,13 +95,14 @@ const (
 // only advances if Wait is set.
 type Write struct {
 	Pos
-	Node  string // LeaderNode or a node
-	Op    Op
-	Key   string
-	Args  []string // see Op
-	Times int      // number of clients, from 2 to TimesMax; 0 for one
-	Retry bool     // retry after a temporary error
-	Wait  bool     // run until all clients have an answer
+	Node    string // LeaderNode or a node
+	Op      Op
+	Key     string
+	Args    []string      // see Op
+	Times   int           // number of clients, from 2 to TimesMax; 0 for one
+	Timeout time.Duration // how long it waits until raft takes it; 0: forever
+	Retry   bool          // retry after a temporary error
+	Wait    bool          // run until all clients have an answer
 }
 
 // Get is the only kind of read.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"raftscope/replay/cond/words"
 )
@@ -33,7 +34,7 @@ func writes() []words.Choice {
 	}
 }
 
-// write reads NODE OP KEY [ARGUMENT ...] and then xN, retry and wait, in any order.
+// write reads NODE OP KEY [ARGUMENT ...] and then xN, timeout=, retry and wait, in any order.
 func (r *Reader) write() Command {
 	w := Write{Pos: r.At, Node: r.target()}
 	if r.Err == nil && r.Peek().Is(Get) {
@@ -60,6 +61,7 @@ func (r *Reader) write() Command {
 		case !w.Retry && r.retry():
 			w.Retry = true
 		case w.Times == 0 && r.times(&w.Times):
+		case w.Timeout == 0 && r.enqueueTimeout(&w.Timeout):
 		default:
 			return w
 		}
@@ -84,6 +86,22 @@ func (r *Reader) read() Command {
 			return c
 		}
 	}
+}
+
+// enqueueTimeout reads timeout=DURATION.
+func (r *Reader) enqueueTimeout(d *time.Duration) bool {
+	if r.Err != nil {
+		return false
+	}
+	v, ok := option{name: timeoutPrefix}.value(r.Peek())
+	if !ok {
+		r.Offer(r.Peek(), words.Choice{Text: timeoutPrefix, Doc: "how long it waits until raft takes it; not until it is committed"})
+		r.Also(timeoutPrefix + "DURATION")
+		return false
+	}
+	r.Take()
+	*d = r.duration(v)
+	return r.Err == nil
 }
 
 // times reads x2 to x10000.

@@ -179,6 +179,9 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 	if strings.HasPrefix(told, "leadership transfer timeout") {
 		return m.Node() + " was still the leader after ElectionTimeout."
 	}
+	if disk := busyDisk(atEnd(v, m), m.Node()); disk.Known() && strings.HasPrefix(told, "timed out enqueuing") {
+		return m.Node() + " was still " + working(disk) + " when the timeout ended. Raft never got the write, so the client can safely try again."
+	}
 	why := replay.Refusal(told)
 	if rest, ok := strings.CutPrefix(why, "it "); ok {
 		return sentence(m.Node() + " " + rest)

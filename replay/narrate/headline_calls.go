@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/replay"
+	"raftscope/replay/latency"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -72,7 +73,22 @@ func callWaits(v replay.View, m replay.MachineView, what string) finding {
 	case catalog.AwaitFSM:
 		return awaitApplied(v, m, what)
 	}
-	return applyWaits(v, newest(v, m, catalog.Apply, catalog.Proposes), what, node)
+	apply := newest(v, m, catalog.Apply, catalog.Proposes)
+	f := applyWaits(v, apply, what, node)
+	f.why = strings.TrimSpace(f.why + " " + timeoutWords(m, apply))
+	return f
+}
+
+// timeoutWords says what the timeout of a write means for it now. It is "" if there is none.
+func timeoutWords(write, apply replay.MachineView) string {
+	timeout := sm.Time(write.Number(catalog.AttrTimeout))
+	switch {
+	case timeout == 0 || !apply.Known():
+		return ""
+	case apply.StateName() == catalog.Queued:
+		return "The write fails if it cannot enter raft's queue within " + latency.Duration(timeout) + "."
+	}
+	return "Its timeout no longer applies, because raft has taken it."
 }
 
 // readWaits describes a read that has not been answered.

@@ -12,6 +12,7 @@ const (
 	AttrClient     = "client"      // number of the background client
 	AttrAttempt    = "attempt"     // of the same call, from 1
 	AttrRetry      = "retry"       // ordinal of the call that this one retries
+	AttrTimeout    = "timeout"     // how long a write waits until raft takes it
 	AttrPath       = "path"        // what made a read linearizable
 
 	// Of entries.
@@ -28,6 +29,7 @@ const (
 	AttrRollsBack = "rolls-back" // configurations that a truncation rolls back
 	AttrFileSize  = "file-size"  // of raft.db after the operation; only with file-size=on
 	AttrFreePages = "free-pages" // how many pages of that file bbolt has freed and not yet reused
+	AttrBackup    = "backup"     // the last entry in the snapshot that a user restores
 	AttrWhy       = "why"        // reason for a snapshot or a restore
 
 	// Of messages and their handling.
@@ -85,7 +87,7 @@ const (
 // IsTime reports whether an attribute is a duration or a time, so that people need a unit to read it.
 func IsTime(key string) bool {
 	switch key {
-	case AttrReal, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
+	case AttrReal, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
 		return true
 	}
 	return false

@@ -44,7 +44,7 @@ func TestComplete(t *testing.T) {
 		{"fi|", "finish find filter .", ""},
 		{"write | set x 1", "leader n1 n2 n3 .", "leader or a node: one of n1, n2, n3"},
 		{"write leader |", "set del incr cas append .", "one of set, del, incr, cas, append"},
-		{"write leader set |", "x key3 key2 key1 .", ""}, {"write leader set x wa|", "", "the new value"}, {"write leader set x 1 |", "wait retry x2 .", ""},
+		{"write leader set |", "x key3 key2 key1 .", ""}, {"write leader set x wa|", "", "the new value"}, {"write leader set x 1 |", "wait retry x2 timeout= .", ""},
 		{"read n2 get x |", "wait retry stale .", ""},
 		{"step 3 ; cras|", "crash .", ""}, {"step 3;|", "run write read", "a command (help lists them)"},
 		{"run until le|", "leader .", ""}, {"run until (lea|)", "leader .", ""}, {"run until leader|", "", ""}, {"run until commit n|", "n1 n2 n3 .", ""},

@@ -142,7 +142,7 @@ func (m maker) client() grammar.Command {
 }
 
 func (m maker) write() grammar.Command {
-	w := grammar.Write{Node: m.target(), Op: pick(m, grammar.Set, grammar.Del, grammar.Incr, grammar.CAS, grammar.Append), Key: m.text(), Times: pick(m, 0, 2+m.Intn(grammar.TimesMax-1)), Retry: m.yes(), Wait: m.yes()}
+	w := grammar.Write{Node: m.target(), Op: pick(m, grammar.Set, grammar.Del, grammar.Incr, grammar.CAS, grammar.Append), Key: m.text(), Times: pick(m, 0, 2+m.Intn(grammar.TimesMax-1)), Timeout: pick(m, 0, m.duration()), Retry: m.yes(), Wait: m.yes()}
 	switch w.Op {
 	case grammar.Set, grammar.Append:
 		w.Args = []string{m.text()}
