@@ -53,7 +53,7 @@ const (
 	AttrReason         = "reason"      // why something was rejected, or a node crashed
 	AttrKept           = "kept"        // entries that an installed snapshot covers, but raft keeps
 	AttrFailures       = "failures"    // consecutive failures of a replication
-	AttrAddress        = "address"     // of a node, if it is not its name; of a message, if it is not the address of the node that raft means
+	AttrAddress        = "address"     // of a server in logs; of a node, if it is not its name; of a message, if it is not the address of the node that raft means
 	AttrReaches        = "reaches"     // the node that gets such a message
 	AttrHeartbeatEvery = "heartbeat-interval"
 

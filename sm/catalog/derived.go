@@ -15,7 +15,6 @@ const (
 	AttrNoYear  = "no-year"  // flag of the story: the lines have no year
 	AttrSeconds = "seconds"  // flag of the story: the lines only have whole seconds
 	AttrID      = "id"       // of a server: raft's ServerID
-	AttrAddress = "address"  // of a server
 	AttrFiles   = "files"    // of a server: the paths of its logs; missing if it has none
 	AttrClockOf = "clock-of" // the server that its clock was compared with; missing if the lines do not decide the offset
 	AttrAhead   = "ahead"    // how far its clock is ahead; the run's times are corrected by this
