@@ -90,6 +90,7 @@ var Topics = []Topic{
 		"transfer-fails",
 	}},
 	{"Recovery and backups", []string{
+		"outage",
 		"recover",
 		"recover-split",
 	}},

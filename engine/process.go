@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -131,3 +132,6 @@ func closeFiles(files []*os.File) {
 		f.Close()
 	}
 }
+
+// Files returns the data folder of a node. Read it only between commands, and before Close.
+func (s *Session) Files(node string) fs.FS { return os.DirFS(filepath.Join(s.dir, node)) }

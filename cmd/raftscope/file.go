@@ -64,7 +64,7 @@ func readScenario(name string, in io.Reader) (*grammar.File, error) {
 		return nil, fmt.Errorf("%s %w. To open it, type: raftscope open %s", name, errRecording, shellWord(name))
 	}
 	if begin, _ := text.Peek(boltfile.BeginMax); boltfile.IsDatabase(begin) {
-		return nil, fmt.Errorf("%s is a database, expected a scenario. To start a node from it, write in a scenario: forge n1 from=%s", name, words.Quote(name))
+		return nil, fmt.Errorf("%s is a database, expected a scenario. To look into it, type: raftscope open %s", name, shellWord(name))
 	}
 	return grammar.ParseFile(name, text)
 }

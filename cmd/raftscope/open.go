@@ -6,52 +6,67 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"raftscope"
+	"raftscope/engine/incident"
 	"raftscope/engine/share"
 	"raftscope/lesson"
+	"raftscope/replay/load"
 )
 
 func newOpen(s streams) *cobra.Command {
 	var look cockpitFlags
 	var record recordFlags
+	var files incidentFlags
 	c := &cobra.Command{
-		Use:   "open [flags] [SCENARIO | RECORDING | LINE]",
-		Short: "Step through a scenario in the cockpit, or list all scenarios",
-		Long: "Open a scenario in the cockpit. Each page says what will happen. Press space to\n" +
-			"see it happen, and to continue to the next page. Between pages, you can look\n" +
-			"around and try other things.\n\n" +
-			"SCENARIO is the name of a scenario that ships with raftscope, or a file. Without\n" +
-			"it, the command lists the scenarios by topic.\n\n" +
-			"A RECORDING opens as with raftscope replay.\n\n" +
+		Use:   "open [flags] [SCENARIO | PATH... | LINE]",
+		Short: "Open a scenario, a recording, data folders or server logs",
+		Long: "Open something in the cockpit. raftscope recognizes files by their contents.\n\n" +
+			"SCENARIO is the name of a scenario that ships with raftscope, or a file. Each page\n" +
+			"says what will happen, and space makes it happen. Without an argument, the command\n" +
+			"lists the scenarios by topic.\n\n" +
+			"PATH is a file or a folder from your servers: a raft.db, a raft-wal folder, a data\n" +
+			"folder, a peers.json or a log. raftscope compares the servers, and tells what their\n" +
+			"logs show. It writes nothing there. Without a terminal, it prints the result.\n" +
+			"A recording or a trace of dqlite opens as with raftscope replay.\n\n" +
 			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
 			"run, live, at the moment that was shared.",
-		Example: "  raftscope open\n  raftscope open election",
-		Args: func(c *cobra.Command, args []string) error {
-			if len(args) > 0 && share.IsLine(args[0]) { // it may have been broken into several words
-				return nil
-			}
-			return arguments(0, 1, "the name of a SCENARIO, or none")(c, args)
-		},
+		Example: "  raftscope open election\n" +
+			"  raftscope open incident/\n" +
+			"  raftscope open --text consul-*.log\n" +
+			"  raftscope open --as vault-1=a/raft.db --as vault-2=b/raft.db",
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := cmp.Or(look.check(), record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			if len(args) == 0 {
-				return listScenarios(s.out, columns(s.out))
-			}
-			if args[0] == stdinName {
+			prints := files.text || files.asJSON
+			switch what := kindOf(args); {
+			case slices.Contains(args, stdinName):
 				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
-			}
-			run, err := opened(strings.Join(args, ""), record, s.err)
-			if errors.Is(err, errRecording) && !c.Flags().Changed("record") {
+			case len(args) == 0 && len(files.as) == 0 && !prints:
+				return listScenarios(s.out, columns(s.out))
+			case len(args) == 0 && len(files.as) == 0:
+				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
+			case what != isRun && c.Flags().Changed("record"):
+				return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
+			case what == isIncident || len(files.as) > 0:
+				return openIncident(c, s, look, files, args)
+			case what == isRecording && prints:
+				return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWord(args[0]))
+			case what == isRecording:
 				return replayFile(c, s, look, args[0], false)
 			}
+			run, err := opened(strings.Join(args, ""), record, s.err)
 			if err != nil {
 				return err
+			}
+			if prints {
+				return errors.New("--text and --json are for the files of servers. To print a scenario's run, type: raftscope run SCENARIO")
 			}
 			run.record = record
 			term, err := s.terminal("raftscope run SCENARIO")
@@ -63,9 +78,50 @@ func newOpen(s streams) *cobra.Command {
 		},
 		ValidArgsFunction: completeScenario,
 	}
+	files.add(c)
 	look.add(c)
 	record.add(c.Flags())
 	return c
+}
+
+// argumentKind is what the arguments of open are.
+type argumentKind int
+
+const (
+	isRun       argumentKind = iota // a scenario, or a shared line
+	isRecording                     // or a trace of dqlite
+	isIncident                      // files of servers, and anything else
+)
+
+func kindOf(args []string) argumentKind {
+	switch {
+	case len(args) > 0 && share.IsLine(args[0]): // it may have been broken into several words
+		return isRun
+	case len(args) != 1:
+		return isIncident
+	}
+	path := args[0]
+	info, err := os.Stat(path)
+	switch {
+	case err != nil: // the name of a scenario, perhaps mistyped
+		return isRun
+	case info.IsDir() || info.Mode()&fs.ModeDevice != 0:
+		return isIncident
+	case !info.Mode().IsRegular(): // a pipe can only be read once
+		return isRun
+	case load.IsTrace(path):
+		return isRecording
+	}
+	file, err := readScenario(path, nil)
+	switch {
+	case errors.Is(err, errRecording):
+		return isRecording
+	case err == nil && len(file.Commands()) > 0:
+		return isRun
+	case strings.HasSuffix(path, scenarioEnd) && !incident.IsLog(path): // the user wants to hear of its mistake
+		return isRun
+	}
+	return isIncident
 }
 
 // opened returns the run of a scenario or of a shared line.
@@ -117,7 +173,7 @@ func listScenarios(w io.Writer, width int) error {
 // completeScenario completes the names of scenarios, or else of files.
 func completeScenario(_ *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
+		return nil, cobra.ShellCompDirectiveDefault
 	}
 	var found []string
 	for _, name := range scenarioNames() {

@@ -39,7 +39,7 @@ type randomFlags struct {
 // The cluster flags also need it.
 var (
 	randomOnly = []string{"faults", "epoch", "out", "keep-going", "jobs"}
-	notRandom  = []string{"verify", "schedules", "pause", "explain", "real", "moves", "depth", "kind", "json", "start"}
+	notRandom  = []string{"verify", "schedules", "pause", "explain", "real", "moves", "depth", "kind", "json", "start", "files"}
 )
 
 // jobsUsual limits the default of --jobs, because every cluster needs 250 MB.

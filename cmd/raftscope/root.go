@@ -114,6 +114,7 @@ func newRoot(s streams) *cobra.Command {
 		Example: "  raftscope                    start 3 nodes\n" +
 			"  raftscope --nodes 5          start 5 nodes\n" +
 			"  raftscope open truncation    step through a scenario\n" +
+			"  raftscope open DIR           compare the data folders and logs of your servers\n" +
 			"  raftscope learn              take a course on raft",
 		SilenceErrors: true,
 		SilenceUsage:  true,
@@ -121,7 +122,8 @@ func newRoot(s streams) *cobra.Command {
 	root.CompletionOptions.DisableDefaultCmd = true
 	root.SetUsageFunc(func(c *cobra.Command) error { return writeUsage(c.OutOrStderr(), c, columns(s.out)) })
 	root.SetFlagErrorFunc(flagError)
-	addGroup(root, "Run a cluster", newLearn(s), newOpen(s), newResume(s), newRun(s))
+	addGroup(root, "Run a cluster", newLearn(s), newResume(s), newRun(s))
+	addGroup(root, "Open scenarios, and the files and logs of your servers", newOpen(s), newRecover(s))
 	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDiff(s), newDraw(s), newEvents(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newNodes(s), newReport(s), newShare(s), newSlow(s), newTree(s))
 	help := newHelp(s)
 	root.SetHelpCommand(help)

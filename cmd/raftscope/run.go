@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -29,6 +30,7 @@ type runFlags struct {
 	explain bool
 	print   grammar.PrintOptions
 	record  recordFlags
+	files   string
 }
 
 func newRun(s streams) *cobra.Command {
@@ -96,6 +98,7 @@ func newRun(s streams) *cobra.Command {
 	addNumber(flags, &f.print.Depth, "depth", 1, grammar.DepthMax, "print only `N` levels of trees (default: all)")
 	flags.StringSliceVar(&f.print.Kinds, "kind", nil, "print only these `KINDS` in trees, like exec,append")
 	flags.BoolVar(&f.print.JSON, "json", false, "print trees and events as JSON")
+	flags.StringVar(&f.files, "files", "", "put each node's data folder and log into a new `DIR`")
 	f.record.add(flags)
 	chance.add(c)
 	return c
@@ -103,8 +106,11 @@ func newRun(s streams) *cobra.Command {
 
 // check refuses flags that do not work together, and unknown kinds.
 func (f *runFlags) check(given *pflag.FlagSet) error {
-	if err := cmp.Or(notBoth(given, "verify", "schedules"), notBoth(given, "record", "verify", "schedules")); err != nil {
+	if err := cmp.Or(notBoth(given, "verify", "schedules"), notBoth(given, "record", "verify", "schedules"), notBoth(given, "files", "verify", "schedules")); err != nil {
 		return err
+	}
+	if _, err := os.Lstat(f.files); err == nil {
+		return fmt.Errorf("--files: %s exists, expected a new folder", f.files)
 	}
 	var names []string
 	known := map[string]bool{}
@@ -121,7 +127,7 @@ func (f *runFlags) check(given *pflag.FlagSet) error {
 }
 
 func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err error) {
-	opt := scenario.Options{Print: f.print, Pause: f.pause, Explain: f.explain}
+	opt := scenario.Options{Print: f.print, Pause: f.pause, Explain: f.explain, Files: f.files}
 	if f.many > 0 || f.verify > 0 {
 		if err := chance.Reproducible(); err != nil {
 			return err

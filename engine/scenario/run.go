@@ -26,6 +26,9 @@ type Options struct {
 	Pause time.Duration        // see engine.SessionOptions
 	Out   sm.Sink              // also receives all events; may be nil
 
+	// Files is a folder that does not exist yet, or empty. It gets each node's data folder and log, as they are at the end.
+	Files string
+
 	// Explain prints a sentence for each instant, with the reasons, instead of only the notable
 	// events.
 	Explain bool
@@ -75,6 +78,9 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	defer stop()
 	r := &runner{ctx: ctx, session: s, file: f, opt: opt, w: newTranscript(out)}
 	err = r.run()
+	if err == nil && opt.Files != "" {
+		err = saveFiles(s, f.Cluster.NodeNames(), opt.Files)
+	}
 	if e := s.Close(); err == nil {
 		err = e
 	}

@@ -16,6 +16,8 @@ type Files struct {
 	Known  []Identity        // servers that are known from elsewhere, like their logs
 	Peers  []Peers
 	Unused []Unused
+
+	Unreadable []Unused // stores and the like, with the error
 }
 
 // Identity says which ID and address belong to a name. ID and Address may be empty.
@@ -76,6 +78,9 @@ func New(f Files) *Cluster {
 	c := &Cluster{Peers: f.Peers, Unused: slices.Clone(f.Unused)}
 	for _, store := range f.Stores {
 		c.Servers = append(c.Servers, newServer(store))
+	}
+	for _, u := range f.Unreadable {
+		c.add(Damaged, show(u.Path)+" is "+cleanSentences(u.What), "It is left out.")
 	}
 	c.keepOneCluster()
 	c.lendConfigurations()

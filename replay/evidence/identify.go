@@ -102,8 +102,8 @@ func (c *Cluster) identify(f Files) {
 		}
 	}
 	for _, s := range c.Servers {
-		if id := idOf(labels[s], members, f.Known); s.ID == "" && c.byID(id) == nil {
-			s.ID = id
+		if parts := partsOf(s.Store.Path); s.ID == "" && len(parts) > 0 {
+			s.ID = cmp.Or(idOf(labels[s], members, f.Known), idOf(parts[len(parts)-1], members, f.Known))
 		}
 	}
 	c.dropCopies()
@@ -165,13 +165,9 @@ func isUUID(id string) bool { return len(id) == 36 && strings.Count(id, "-") == 
 func labelsOf(servers []*Server) map[*Server]string {
 	parts, uses := map[*Server][]string{}, map[string]int{}
 	for _, s := range servers {
-		path, _ := filepath.Abs(s.Store.Path) // it only fails without a working directory
-		for part := range strings.SplitSeq(filepath.ToSlash(cmp.Or(path, s.Store.Path)), "/") {
-			part = strings.TrimSuffix(strings.TrimSuffix(part, ".db"), ".raft")
-			if !slices.Contains([]string{"", "raft", "wal", "data", "server", "logs", "log", "stable"}, part) && !slices.Contains(parts[s], part) {
-				parts[s] = append(parts[s], part)
-				uses[part]++
-			}
+		parts[s] = partsOf(s.Store.Path)
+		for _, part := range slices.Compact(slices.Sorted(slices.Values(parts[s]))) {
+			uses[part]++
 		}
 	}
 	labels := map[*Server]string{}
@@ -184,6 +180,18 @@ func labelsOf(servers []*Server) map[*Server]string {
 		}
 	}
 	return labels
+}
+
+// partsOf returns the parts of a path that can be the name of a server.
+func partsOf(path string) (parts []string) {
+	abs, _ := filepath.Abs(path) // it only fails without a working directory
+	for part := range strings.SplitSeq(filepath.ToSlash(cmp.Or(abs, path)), "/") {
+		part = strings.TrimSuffix(strings.TrimSuffix(part, ".db"), ".raft")
+		if !slices.Contains([]string{"", "raft", "wal", "data", "server", "logs", "log", "stable"}, part) {
+			parts = append(parts, part)
+		}
+	}
+	return parts
 }
 
 // dropCopies keeps one store of each server, so that no server votes twice.
@@ -214,6 +222,9 @@ func (c *Cluster) assume() {
 	slices.SortStableFunc(unknown, func(a, b *Server) int { return compareLogs(b.Last, a.Last) })
 	for i, s := range unknown[:min(len(unknown), len(free))] {
 		s.ID, s.Assumed = free[i].ID, len(unknown) > 1 || len(free) > 1
+		if !s.Assumed && len(c.Servers) > 1 {
+			c.add(Remark, show(s.Store.Path)+" is taken to be of "+show(s.ID)+", the only member that is left.", "If that is wrong, add --as ID=PATH.")
+		}
 	}
 	if len(unknown) > len(free) {
 		c.add(Mixed, fmt.Sprintf("There are files of %s, but the cluster has %s.", replay.Plural(len(c.Servers), "server"), replay.Plural(len(c.Configuration.Members), "member")),
@@ -238,7 +249,7 @@ func (c *Cluster) name(f Files, labels map[*Server]string) {
 		if !nodename.Valid(given) || isUUID(given) { // it was only given to find the member
 			given = ""
 		}
-		s.Name = nodename.Make(cmp.Or(given, plain, shortID(labels[s]), known, shortID(s.ID), "server"), taken)
+		s.Name = nodename.Make(cmp.Or(given, known, plain, shortID(labels[s]), shortID(s.ID), "server"), taken)
 		taken = append(taken, s.Name)
 	}
 	byName := func(a, b *Server) int {

@@ -57,8 +57,7 @@ func (c *Cluster) MarshalJSON() ([]byte, error) {
 		Absent   []string      `json:"absent,omitempty"`
 		Entries  []versionJSON `json:"entries,omitempty"`
 		Peers    []Peers       `json:"peers,omitempty"`
-		Unused   []Unused      `json:"unused,omitempty"`
-	}{Findings: c.Findings, Peers: c.Peers, Unused: c.Unused}
+	}{Findings: c.Findings, Peers: c.Peers}
 	for _, s := range c.Servers {
 		out.Servers = append(out.Servers, c.serverJSON(s))
 	}

@@ -25,6 +25,8 @@ type Recovery struct {
 	Peers    []Member // the peers.json. The ID and the address of an unknown server are placeholders.
 	Warnings []string // sentences
 
+	Incomplete string // why Peers has placeholders; or empty
+
 	cluster *Cluster
 }
 
@@ -65,6 +67,9 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	r.warn()
 	return r, nil
 }
+
+// Names returns the names of the kept servers.
+func (r *Recovery) Names() []string { return names(r.Keep) }
 
 // chosen returns the servers to keep.
 func (c *Cluster) chosen(keep []string) (kept []*Server, err error) {
@@ -209,7 +214,8 @@ func (r *Recovery) writePeers() {
 		r.Peers = append(r.Peers, m)
 	}
 	if len(unknown) > 0 {
-		r.warnf("This peers.json is not complete: the files do not say who %s %s. Fill it in, or add --as ID=PATH.", list(unknown), verb(unknown, "is", "are"))
+		r.Incomplete = "the files do not have the ID and the address of " + list(unknown)
+		r.warnf("Fill in this peers.json: %s. If the configuration is here, --as ID=PATH says who is who.", r.Incomplete)
 	}
 	for _, problem := range r.cluster.addressProblems(r.Peers) {
 		r.warnf("In this peers.json, %s", problem)

@@ -65,15 +65,6 @@ func (c *Cluster) Report(ctx context.Context, width int) string {
 		p.section("What fills the log of " + s.Name)
 		p.table(c.shareRows(ctx, s, width))
 	}
-	if len(c.Unused) > 0 {
-		p.section("Not used")
-		for _, u := range c.Unused[:min(len(c.Unused), rowsMax)] {
-			p.say("  ", show(u.Path)+": "+show(u.What))
-		}
-		if more := len(c.Unused) - rowsMax; more > 0 {
-			p.say("  ", fmt.Sprintf("and %d more", more))
-		}
-	}
 	return p.String()
 }
 

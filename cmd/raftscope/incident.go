@@ -1,0 +1,105 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine/incident"
+	"raftscope/replay"
+	"raftscope/replay/serverlog/derive"
+	"raftscope/tui"
+)
+
+// incidentFlags are the flags of the commands that read the files of real servers.
+type incidentFlags struct {
+	as           []string
+	text, asJSON bool
+}
+
+func (f *incidentFlags) add(c *cobra.Command) {
+	flags := c.Flags()
+	flags.StringArrayVar(&f.as, "as", nil, "say whose files these are: `NAME=PATH`. NAME can be an ID or an address")
+	flags.BoolVar(&f.text, "text", false, "print the result as text")
+	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
+}
+
+// open reads the files.
+func (f *incidentFlags) open(c *cobra.Command, paths []string) (*incident.Incident, error) {
+	names, err := incident.ParseNames(f.as)
+	switch {
+	case err != nil:
+		return nil, &usageError{c.CommandPath(), fmt.Errorf("--as: %w", err)}
+	case f.text && f.asJSON:
+		return nil, &usageError{c.CommandPath(), errors.New("got --text and --json, expected one of them")}
+	}
+	for _, name := range names {
+		if _, err := os.Stat(name.Path); err != nil {
+			return nil, fmt.Errorf("--as: %w", err)
+		}
+	}
+	return incident.Open(c.Context(), paths, names)
+}
+
+// cockpit returns the cockpit for the result, or nil if it is printed.
+func (f *incidentFlags) cockpit(s streams, look cockpitFlags) *cockpit {
+	term, err := s.terminal("")
+	if err != nil || f.text || f.asJSON {
+		return nil
+	}
+	return &cockpit{s: s, term: term, flags: look, stop: func() {}}
+}
+
+// openIncident shows or prints what the files of real servers say.
+func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlags, paths []string) error {
+	return cleanly(c, s, func() error {
+		in, err := f.open(c, paths)
+		switch p := f.cockpit(s, look); {
+		case err != nil:
+			return err
+		case p != nil:
+			return p.showIncident(c.Context(), in, titleOf(paths), nil)
+		case f.asJSON:
+			return writeJSON(s.out, in)
+		}
+		return in.WriteText(c.Context(), s.out, columns(s.out))
+	})
+}
+
+// titleOf returns the name of some paths for the header.
+func titleOf(paths []string) string {
+	if len(paths) == 1 {
+		abs, _ := filepath.Abs(paths[0]) // "." needs a name
+		return filepath.Base(abs)
+	}
+	return replay.Plural(len(paths), "path")
+}
+
+// showIncident shows the files, and in turn each cluster that the user starts from them. With
+// servers to keep, it begins with their recovery.
+func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name string, keep []string) (err error) {
+	src := tui.Source{Name: name}
+	if in.Story != nil {
+		if src.Timeline, err = derive.Timeline(in.Story); err != nil {
+			return err
+		}
+	}
+	for {
+		var run *liveRun
+		if in.Cluster != nil {
+			src.Files = &tui.Files{Cluster: in.Cluster, Keep: keep, Start: func(kept []string) error {
+				return errors.New("starting from files is not possible yet")
+			}}
+		}
+		if err := p.showLogs(ctx, src); err != nil || run == nil {
+			return err
+		}
+		if err := p.showLive(ctx, *run); err != nil {
+			return err
+		}
+	}
+}

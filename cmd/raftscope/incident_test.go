@@ -1,0 +1,65 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/internal/golden"
+	"raftscope/internal/race"
+)
+
+// TestAfterAnIncident runs the commands of docs/incident.md, which quotes their output.
+func TestAfterAnIncident(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the files follow from the seed, and under the race detector runs are not equal")
+	}
+	commands := shellCommands(t, "../../docs/incident.md")
+	kept, err := filepath.Abs("../../testdata/stores/outage.golden")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	var got strings.Builder
+	for _, args := range commands {
+		status, out, errs := call(t.Context(), "", args...)
+		if status != statusOK {
+			t.Fatalf("%q: status %d: %s", args, status, errs)
+		}
+		if slices.Contains(args, "--json") && !json.Valid([]byte(out)) {
+			t.Errorf("%q printed %s, expected JSON", args, out)
+		}
+		if args[0] != "run" && !slices.Contains(args, "--json") {
+			got.WriteString("$ raftscope " + strings.Join(args, " ") + "\n" + filepath.ToSlash(out+errs))
+		}
+	}
+	golden.Same(t, kept, got.String())
+
+	for _, c := range []struct{ line, want string }{
+		{"recover incident --keep beta gamma --json", `"beta",`},
+		{"recover incident --keep beta,gamma", "If you keep beta and gamma,"},
+		{"recover --keep beta gamma incident", "If you keep beta and gamma,"},
+		{"recover incident --keep beta --keep gamma", "If you keep beta and gamma,"},
+		{"recover incident/alpha", "If you keep alpha,"},
+		{"recover incident --keep gama", `raftscope: unknown server "gama". Did you mean "gamma"?`},
+		{"recover incident/alpha --keep beta", "raftscope: the files of beta are not here, expected alpha"},
+		{"recover incident/alpha.log", "raftscope: there are only server logs in incident/alpha.log, expected data folders"},
+		{"recover --keep beta", "raftscope: missing argument: expected at least one DIR"},
+		{"open incident --as beta", `raftscope: --as: got "beta", expected NAME=PATH`},
+		{"open incident --text --json", "raftscope: got --text and --json, expected one of them"},
+		{"open incident --record x.rsc", "raftscope: --record needs a scenario or a shared line"},
+		{"open election --text", "raftscope: --text and --json are for the files of servers."},
+		{"run --files incident outage", "raftscope: --files: incident exists, expected a new folder"},
+	} {
+		status, out, errs := call(t.Context(), "", strings.Fields(c.line)...)
+		if !strings.Contains(out+errs, c.want) || (status == statusInput) != strings.HasPrefix(c.want, "raftscope:") {
+			t.Errorf("%s: got status %d and %s, expected %s", c.line, status, out+errs, c.want)
+		}
+	}
+	if all, _ := os.ReadDir("."); len(all) != 1 {
+		t.Errorf("got the files %v, expected only the incident", all)
+	}
+}

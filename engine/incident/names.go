@@ -1,0 +1,67 @@
+package incident
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// Name says which server a file or a folder belongs to.
+type Name struct {
+	Server string // a name, or the ID or the address of a member
+	Path   string
+}
+
+// Names are the names that the user has given.
+type Names []Name
+
+// ParseNames parses words like "consul-1=backup/raft.db".
+func ParseNames(words []string) (all Names, err error) {
+	for _, word := range words {
+		server, path, _ := strings.Cut(word, "=")
+		if server == "" || path == "" {
+			return nil, fmt.Errorf("got %q, expected NAME=PATH", word)
+		}
+		all = append(all, Name{server, path})
+	}
+	return all, nil
+}
+
+// of returns the server that a path belongs to, or "". The name of the closest folder counts.
+func (names Names) of(path string) (server string) {
+	closest := -1
+	for _, n := range names {
+		if length := len(absolute(n.Path)); within(path, n.Path) && length > closest {
+			server, closest = n.Server, length
+		}
+	}
+	inside := slices.DeleteFunc(slices.Clone(names), func(n Name) bool { return !within(n.Path, path) })
+	if server == "" && len(inside) == 1 { // the user has named one file of a data folder
+		return inside[0].Server
+	}
+	return server
+}
+
+// outside returns the named paths that are not in some others.
+func (names Names) outside(paths []string) (all []string) {
+	for _, n := range names {
+		if !slices.ContainsFunc(paths, func(path string) bool { return within(n.Path, path) }) {
+			all = append(all, n.Path)
+		}
+	}
+	return all
+}
+
+// within reports whether a path is a folder, or something in it.
+func within(path, folder string) bool {
+	rest, err := filepath.Rel(absolute(folder), absolute(path))
+	return err == nil && filepath.IsLocal(rest)
+}
+
+func absolute(path string) string {
+	if abs, err := filepath.Abs(path); err == nil {
+		return abs
+	}
+	return path
+}
