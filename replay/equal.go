@@ -157,15 +157,16 @@ func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference,
 // covers reports whether a snapshot replaces what the log has at index. That may be nothing, or an
 // old entry that stayed on the disk when the snapshot was installed. next is the first entry at or
 // after index. Raft itself uses such an old entry only at the last index of the snapshot.
+// Untracked entries cannot be compared either.
 func (l lifeView) covers(next *Machine, index uint64) bool {
 	if next == nil || next.key.Index != index {
-		return index <= l.covered()
+		return index <= max(l.covered(), l.untracked().Last)
 	}
 	return index < l.snapshot().Index && MachineView{next, l.n}.role() == roleReplaced
 }
 
 // reach returns the last index of the log or of the snapshot before it.
-func (l lifeView) reach() uint64 { return max(l.end().Index, l.covered()) }
+func (l lifeView) reach() uint64 { return max(l.end().Index, l.covered(), l.untracked().Last) }
 
 func (d difference) inLogs() string {
 	switch {

@@ -14,6 +14,8 @@ type ForgedLog struct {
 	First uint64   // index of the first entry
 	Terms []uint64 // of all entries
 	Term  uint64   // the node's own term
+
+	Untracked catalog.Range // old entries before First
 }
 
 // Last returns the index of the last entry, 0 if there is none.
@@ -48,12 +50,21 @@ const (
 // are no events for the entries of a node that has never started.
 func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
 	text, ok := strings.CutPrefix(e.Text, catalog.Forged)
-	node, text, isNode := strings.Cut(text, ": ")
+	node, _, isNode := strings.Cut(text, ": ")
 	if !ok || !isNode || len(t.forgedLogs.all()) == forgedLogsMax {
 		return
 	}
+	t.forgedLogs.append(forgedLog{at, node, parseForged(e.Text)})
+}
+
+func parseForged(note string) *ForgedLog {
+	_, text, _ := strings.Cut(note, ": ")
+	text, _, _ = strings.Cut(text, "; ")
 	l := &ForgedLog{}
 	for i, part := range strings.Split(text, ", ") {
+		if untracked, ok := strings.CutPrefix(part, catalog.Untracked); ok {
+			l.Untracked, _ = catalog.ParseRange(untracked)
+		}
 		if term, ok := strings.CutPrefix(part, "term "); ok {
 			l.Term, _ = strconv.ParseUint(term, 10, 64)
 		}
@@ -65,7 +76,7 @@ func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
 			}
 		}
 	}
-	t.forgedLogs.append(forgedLog{at, node, l})
+	return l
 }
 
 // forgedTerms reads terms like "1,1,2x9". It returns nil unless there are n.

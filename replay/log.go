@@ -71,7 +71,8 @@ func (l *life) entryBorn(m *Machine, event uint32) {
 	if !r.gone() && l.log.place(m) {
 		m.key.gone.Store(never)
 		if len(l.log.now) == 0 && m.key.Index > 0 { // the entries before the first one were compacted
-			l.compact(event, m.key.Index-1)
+			untracked, _ := l.untrackeds.last()
+			l.compact(event, cmp.Or(untracked.value.First, m.key.Index)-1)
 		}
 		l.log.insert(m, event)
 	}

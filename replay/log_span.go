@@ -1,10 +1,13 @@
 package replay
 
 import (
+	"cmp"
 	"sort"
+
+	"raftscope/sm/catalog"
 )
 
-// LogSpan says how far a node's log reaches. All fields but Life are indexes or terms, zero if
+// LogSpan says how far a node's log reaches. Its numbers other than Life are indexes or terms, zero if
 // there is none.
 type LogSpan struct {
 	Life      uint32
@@ -14,13 +17,17 @@ type LogSpan struct {
 	Compacted uint64 // highest compacted index that the snapshot covers
 	Snapshot  uint64 // last entry in the newest snapshot, and its term
 	SnapTerm  uint64
+
+	Untracked catalog.Range // old entries of a long log, before First. The events say nothing about them.
 }
 
 // Covered returns the last index that a snapshot replaces, or zero.
 func (s LogSpan) Covered() uint64 { return max(s.Compacted, s.Snapshot) }
 
 // hasHole reports whether entries are missing between the snapshot and the log.
-func (s LogSpan) hasHole() bool { return s.Covered() > 0 && s.First > s.Covered()+1 }
+func (s LogSpan) hasHole() bool {
+	return s.Covered() > 0 && cmp.Or(s.Untracked.First, s.First) > s.Covered()+1
+}
 
 // LogSpan returns how far a node's log reached. For an unknown node it returns the zero value. It
 // takes the same time for short and for long logs.
@@ -29,7 +36,7 @@ func (v View) LogSpan(node string) LogSpan {
 	if l.life == nil {
 		return LogSpan{}
 	}
-	s := LogSpan{Life: l.number, Compacted: l.compacted(), Snapshot: l.snapshot().Index, SnapTerm: l.snapshot().Term}
+	s := LogSpan{Life: l.number, Compacted: l.compacted(), Snapshot: l.snapshot().Index, SnapTerm: l.snapshot().Term, Untracked: l.untracked()}
 	last := l.last()
 	if last == nil {
 		return s
@@ -49,6 +56,15 @@ func (v View) LogSpan(node string) LogSpan {
 	}
 	return s
 }
+
+// untrackedChanged records which old entries have no machines.
+func (l *life) untrackedChanged(value string, event uint32) {
+	if r, ok := catalog.ParseRange(value); ok {
+		set(&l.untrackeds, event, r)
+	}
+}
+
+func (l lifeView) untracked() catalog.Range { return stepAt(&l.untrackeds, l.n) }
 
 // AppendLog appends the entries of LogBetween to dst, to save an allocation.
 func (v View) AppendLog(dst []*Machine, node string, from, to uint64) []*Machine {

@@ -148,6 +148,8 @@ func (v *logView) cells(l lifeView) string {
 		cell := ""
 		if m := l.slot(index); m != nil {
 			cell = mark(MachineView{m, l.n}, index >= conflict || v.leader.life != nil && v.leader.contradicts(m))
+		} else if l.untracked().Has(index) {
+			cell = "? "
 		} else if index <= l.covered() {
 			cell = "-- "
 		}

@@ -38,6 +38,7 @@ type life struct {
 	saved     catalog.Position // the newest snapshot that it has written; only for the writer
 
 	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
+	untrackeds   list[step[catalog.Range]]    // old entries that have no machines
 	log          log
 	replications list[*replication]
 	recovery     atomic.Pointer[Machine] // its node machine, if RecoverCluster ran in this life
@@ -130,6 +131,7 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 			set(&l.machines, event, m.value)
 		}
 		set(&l.snapshots, event, snapshot)
+		set(&l.untrackeds, event, parseForged(e.Text).Untracked)
 		l.log.ends(event) // the new log may be empty
 		old = l
 	}
@@ -162,6 +164,8 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		set(&m.life.leaders, event, e.Text)
 	case catalog.AttrSnapshot:
 		m.life.snapshotChanged(e.Text, event)
+	case catalog.AttrUntracked:
+		m.life.untrackedChanged(e.Text, event)
 	case catalog.AttrRaftLastIndex:
 		set(&m.life.raftLasts, event, catalog.Position{Index: uint64(max(e.Num, 0))})
 	case catalog.AttrRaftLastTerm:

@@ -88,5 +88,6 @@ func (s badLog) GetLog(index uint64, log *raft.Log) error {
 		time.Sleep(readErrorTime)
 		return fmt.Errorf("read entry %d: %w", index, errorNamed("EIO"))
 	}
+	defer s.life.hasRead(log)
 	return s.BoltStore.GetLog(index, log)
 }

@@ -36,6 +36,9 @@ func (w *World) forge(c grammar.Forge) error {
 }
 
 func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, err error) {
+	if c.From != "" {
+		defer w.collectFreely()() // the files can be large
+	}
 	for _, n := range nodes {
 		f, err := w.forger.Build(forge.Node{Name: n.name, Dir: n.dir, Started: n.booted}, c)
 		if err != nil {
@@ -48,9 +51,6 @@ func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, 
 			return nil, err
 		}
 		all = append(all, f)
-		if c.From != "" {
-			w.collect() // the copied file can be large
-		}
 	}
 	return all, nil
 }
@@ -77,6 +77,9 @@ func (n *node) install(f *forge.Files) error {
 		return fmt.Errorf("put the forged files of %s in place: %w", n.name, err)
 	}
 	n.booted = true
+	if !f.SameLog {
+		n.copied, n.untracked = f.Copied, f.Untracked
+	}
 	return nil
 }
 
@@ -107,13 +110,13 @@ func (w *World) recordForged(n *node, f *forge.Files) error {
 		return err
 	}
 	b.NoteOf(fmt.Sprintf("%d/%d", term, index), int64(f.Term), text)
-	db, err := nodedir.Open(n.dir)
+	db, err := n.openLog()
 	if err != nil {
 		return err
 	}
 	defer db.Close()
 	defer b.AbandonAll()
-	return loadEntries(db, n.name, probe.Files(b, describe))
+	return n.loadEntries(db, probe.Files(b, describe, &n.untracked))
 }
 
 // start starts the named nodes, or all that are not running.

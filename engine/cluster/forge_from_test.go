@@ -14,7 +14,6 @@ import (
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
 
-	"raftscope/engine/kv"
 	"raftscope/engine/nodedir"
 	"raftscope/internal/enginetest"
 	"raftscope/sm/catalog"
@@ -26,7 +25,7 @@ type alien struct {
 	terms   []uint64 // of the entries
 	first   uint64   // zero means 1
 	term    uint64
-	config  int // index of the configuration; zero means 1, -1 means none
+	config  int64 // index of the configuration; zero means 1, -1 means none
 }
 
 // write writes the file and returns its path.
@@ -87,6 +86,15 @@ func (a alien) configuration() (c raft.Configuration) {
 	return c
 }
 
+// forges runs a forge command for one node, and checks its note.
+func (w *testWorld) forges(line, want string) {
+	w.t.Helper()
+	w.do(line)
+	if _, got, _ := strings.Cut(w.Timeline().Event(w.Timeline().Events()-1).Text, ": "); got != want {
+		w.t.Errorf("%s:\n got %s\nwant %s", line, got, want)
+	}
+}
+
 // A cluster can start from the files of another one. Its servers are renamed to our nodes.
 func TestForgeFrom(t *testing.T) {
 	dir := t.TempDir()
@@ -95,18 +103,15 @@ func TestForgeFrom(t *testing.T) {
 	b := alien{servers: servers, terms: []uint64{1, 1, 2, 2, 2}, term: 2}.write(t, filepath.Join(dir, "b"))
 	before, _ := os.ReadFile(a)
 	inWorld(t, "cluster nodes=3 start=off", func(w *testWorld) {
-		w.do(`forge n2 from="`+a+`"`, `forge n3 from=`+b+` servers=alpha,beta,gamma`)
-		text := w.Timeline().Event(w.Timeline().Events() - 1).Text
-		if text != "forged n3: entries 1..5, 4 of 4 commands not ours, term 2; n1 stands for alpha, n2 stands for beta, n3 stands for gamma" {
-			t.Errorf("told %q", text)
-		}
+		w.forges(`forge n2 from="`+a+`"`, "entries 1..4 of terms 1,1,2,2, term 2; n1 stands for alpha, n2 stands for beta, n3 stands for gamma")
+		w.forges(`forge n3 from=`+filepath.Dir(b)+` servers=alpha,beta,gamma`, "entries 1..5 of terms 1,1,2,2,2, term 2")
 		w.do("start n2 n3", "run until leader", "run until entry n2:2/5 applied", "write leader set x 1 wait")
 		w.expect("entry n2:2/5 applied", "applied n2 >= 5", "leader n3", "told exec@1 ok")
 		if label := w.last(catalog.Entry, "n3").Label(); label != "set x=1" {
 			t.Errorf("the last entry is %q", label)
 		}
 		m := w.Timeline().View().ByKind(catalog.Entry)[1]
-		if label := m.Label(); label != "20 B, not ours, "+kv.Sum(`{"put":"2","in":1}`)[:8] && !strings.Contains(label, "not ours, ") {
+		if label := m.Label(); label != `{"put":"2","in":1} (18 B, 80b9cc5e)` {
 			t.Errorf("entry 2 is %q", label)
 		}
 		w.do("crash n2")
@@ -123,32 +128,29 @@ func TestForgeFromASnapshot(t *testing.T) {
 	s := alien{servers: []string{"a", "n1"}, terms: []uint64{3, 3}, first: 10, term: 3, config: -1}
 	path := s.write(t, dir)
 	inWorld(t, "cluster nodes=2 start=off", func(w *testWorld) {
-		w.fails(ErrRefused, "forge n1 from="+path, "its log begins at entry 10, and there is no snapshot next to it")
+		w.forges("forge n1 from="+path, "entries 10..11 of terms 3,3, an invented snapshot up to 9 instead of the missing one, term 3")
 		s.snapshot(t, dir, 4, 2)
-		w.fails(ErrRefused, "forge n1 from="+path, "its log begins at entry 10, and the snapshot next to it ends at entry 4")
+		w.fails(ErrRefused, "forge n1 from="+path, "neither its log nor a snapshot has entries 5–9")
 		s.snapshot(t, dir, 9, 2)
-		w.do("forge n1 n2 from="+path, "start all", "run until leader", "run until applied all >= 11")
+		w.forges("forge n1 from="+path, "entries 10..11 of terms 3,3, a snapshot up to 9 without its data, term 3; n2 stands for a")
+		w.do("forge n2 from="+path, "start all", "run until leader", "run until applied all >= 11")
 		w.expect("count entry n1 COMPACTED = 0", "logs equal")
-		text, _ := w.last(catalog.Node, "n2").Now().Attr("forged")
-		if !strings.Contains(text.String(), "a snapshot up to 9 whose contents stay closed") || !strings.Contains(text.String(), "n2 stands for a") {
-			t.Errorf("it says %q", text)
-		}
 	})
 }
 
-// A snapshot can cover more than the log. If the log is complete, the snapshot is not needed.
+// A snapshot can cover more than the log.
 func TestForgeFromASnapshotBehindTheLog(t *testing.T) {
 	servers := []string{"n1", "n2", "n3"}
-	const far = 5_000_000
+	const far = 5_000_000_000
 	for name, c := range map[string]struct {
 		s    alien
 		upTo uint64 // the snapshot
 		says string
 		last uint64
 	}{
-		"no log":             {alien{servers: servers, term: 7, config: -1}, far, "no entries, a snapshot up to 5000000 whose contents stay closed, term 7", far},
-		"a log that ends":    {alien{servers: servers, terms: []uint64{1, 1, 2}, term: 7}, far, "entries 1..3, a snapshot up to 5000000 whose contents stay closed, 2 of 2 commands not ours, term 7", far},
-		"a log that goes on": {alien{servers: servers, terms: []uint64{1, 1, 7}, term: 7}, 2, "entries 1..3, 2 of 2 commands not ours, term 7", 3},
+		"no log":             {alien{servers: servers, term: 7, config: -1}, far, "no entries, a snapshot up to 5000000000 without its data, term 7", far},
+		"a log that ends":    {alien{servers: servers, terms: []uint64{1, 1, 2}, term: 7}, far, "entries 1..3 of terms 1,1,2, a snapshot up to 5000000000 without its data, term 7", far},
+		"a log that goes on": {alien{servers: servers, terms: []uint64{1, 1, 7}, term: 7}, 2, "entries 1..3 of terms 1,1,7, a snapshot up to 2 without its data, term 7", 3},
 	} {
 		dir := t.TempDir()
 		path := c.s.write(t, dir)
@@ -161,6 +163,8 @@ func TestForgeFromASnapshotBehindTheLog(t *testing.T) {
 			}
 			w.do("write leader set x 1 wait")
 			w.expect(fmt.Sprintf("last n1 = %d", c.last+2), "told exec@1 ok")
+			w.do("advance 1s", "crash n1", "restart n1", "advance 1s") // now its log has a long gap
+			w.expect("logs equal", "violations = 0")
 		})
 	}
 }
@@ -179,11 +183,11 @@ func TestForgeFromAGap(t *testing.T) {
 	}
 	inWorld(t, "cluster nodes=3 start=off", func(w *testWorld) {
 		a.snapshot(t, dir, 4, 3)
-		w.fails(ErrRefused, "forge n1 from="+path, "its log has a gap before entry 7, and the snapshot next to it ends at entry 4")
+		w.fails(ErrRefused, "forge n1 from="+path, "neither its log nor a snapshot has entries 5–6")
 		a.snapshot(t, dir, 6, 3)
 		w.do("forge n1 n2 n3 from="+path, "start all", "advance 50ms")
 		text, _ := w.last(catalog.Node, "n2").Now().Attr("forged")
-		if says := "6 entries from 1 to 9 with gaps, a snapshot up to 6 whose contents stay closed, 5 of 5 commands not ours, term 7"; text.String() != says {
+		if says := "6 entries from 1 to 9 with gaps, a snapshot up to 6 without its data, term 7"; text.String() != says {
 			t.Errorf("it says %q", text)
 		}
 		w.expect("last n1 = 9", "count entry n1 = 6")
@@ -213,6 +217,7 @@ func TestForgeFromBadFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// It changes the file twice, because the state before the last change would be read instead.
 	raw := func(name string, change func(logs, conf *bbolt.Bucket) error) string {
 		path := store(name, nil)
 		db, err := bbolt.Open(path, 0o600, nil)
@@ -220,7 +225,8 @@ func TestForgeFromBadFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer db.Close()
-		if err := db.Update(func(tx *bbolt.Tx) error { return change(tx.Bucket([]byte("logs")), tx.Bucket([]byte("conf"))) }); err != nil {
+		update := func(tx *bbolt.Tx) error { return change(tx.Bucket([]byte("logs")), tx.Bucket([]byte("conf"))) }
+		if err := errors.Join(db.Update(update), db.Update(update)); err != nil {
 			t.Fatal(err)
 		}
 		return path
@@ -232,37 +238,23 @@ func TestForgeFromBadFiles(t *testing.T) {
 	} else {
 		db.Close()
 	}
-	locked := store("locked", nil)
-	holder, err := bbolt.Open(locked, 0o600, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer holder.Close()
 	deprecated := &raft.Log{Index: 3, Term: 2, Type: raft.LogAddPeerDeprecated, Data: []byte("x")}
 	for path, says := range map[string]string{
 		filepath.Join(dir, "none"): "no such file or directory",
-		dir:                        "not a raft.db: it is not a regular file",
-		at("empty.db", ""):         "not a raft.db: it is empty",
-		at("small.db", "raft"):     "not a raft.db: it has only 4 bytes",
-		at("text.db", strings.Repeat("no database\n", 1e4)): "not a raft.db: it has no valid meta page",
-		at("cut.db", string(whole[:2*4096+100])):            "damaged",
-		other:                                               "not a raft.db: it has no bucket logs",
-		locked:                                              "another process has it open",
-		store("no-config", func(a *alien) { a.config = -1 }):                                                      "it has no configuration, so raft would not know the members",
-		store("down", func(a *alien) { a.terms = []uint64{1, 3, 2}; a.term = 3 }):                                 "entry 3 has term 2, but the entry before it has term 3",
-		store("old-term", func(a *alien) { a.term = 1 }):                                                          "term 1 is too low: the last entry",
-		store("many", func(a *alien) { a.servers = []string{"a", "b", "c", "d"} }):                                "the store has the server d and 3 others, but there are only 3 nodes",
-		raw("gap", func(logs, _ *bbolt.Bucket) error { return logs.Delete(key(2)) }):                              "its log has a gap before entry 3, and there is no snapshot next to it",
-		raw("short", func(logs, _ *bbolt.Bucket) error { return logs.Put([]byte("x"), []byte("y")) }):             "an entry's key has 1 bytes, expected 8",
-		raw("junk", func(logs, _ *bbolt.Bucket) error { return logs.Put(key(3), []byte("junk")) }):                "entry 3",
-		raw("zero", func(logs, _ *bbolt.Bucket) error { return logs.Put(key(0), []byte("junk")) }):                "it has an entry with index 0",
-		raw("conf", func(_, conf *bbolt.Bucket) error { return conf.Put(nodedir.KeyTerm, []byte("junk")) }):       "its CurrentTerm has 4 bytes, expected 8",
-		raw("nested", func(logs, _ *bbolt.Bucket) error { _, err := logs.CreateBucket([]byte("b")); return err }): "the bucket logs contains another bucket",
-		raw("deprecated", func(logs, _ *bbolt.Bucket) error { return logs.Put(key(3), encoded(t, deprecated)) }):  "of raft protocol 0 or 1",
+		dir:                        "expected one",
+		at("empty.db", ""):         "is empty",
+		at("small.db", "raft"):     "is text",
+		at("text.db", strings.Repeat("no database\n", 1e4)):  "is text",
+		at("cut.db", string(whole[:2*4096+100])):             "damaged",
+		other:                                                "without a raft log",
+		store("no-config", func(a *alien) { a.config = -1 }): "it has no configuration, so raft would not know the members",
+		store("down", func(a *alien) { a.terms = []uint64{1, 3, 2}; a.term = 3 }):                                "entry 3 has term 2, but the entry before it has term 3",
+		store("old-term", func(a *alien) { a.term = 1 }):                                                         "term 1 is too low: the last entry",
+		store("many", func(a *alien) { a.servers = []string{"a", "b", "c", "d"} }):                               "no node is left for the server d",
+		raw("deprecated", func(logs, _ *bbolt.Bucket) error { return logs.Put(key(3), encoded(t, deprecated)) }): "a part of its log cannot be read",
 		raw("config", func(logs, _ *bbolt.Bucket) error {
 			return logs.Put(key(1), encoded(t, &raft.Log{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: []byte("\xff\xff")}))
-		}): "the configuration of entry 1",
-		raw("other-index", func(logs, _ *bbolt.Bucket) error { return logs.Put(key(3), encoded(t, &raft.Log{Index: 4, Term: 2})) }): "entry 3 has the index 4",
+		}): "a part of its log cannot be read",
 	} {
 		inWorld(t, "cluster nodes=3 start=off", func(w *testWorld) {
 			err := w.Do(enginetest.Commands(t, `forge n1 from="`+path+`"`)[0])

@@ -17,6 +17,6 @@ func TestForgeFromAPipe(t *testing.T) {
 		t.Skip(err)
 	}
 	inWorld(t, "cluster nodes=1 start=off", func(w *testWorld) {
-		w.fails(ErrRefused, "forge n1 from="+path, "its log begins at entry 10, and the snapshot next to it: it is not a folder of")
+		w.do("forge n1 from=" + path)
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path/filepath"
 
 	"github.com/hashicorp/raft"
 
@@ -20,7 +21,13 @@ func (l *life) hostFailed(err error) {
 		return
 	}
 	l.world.fail(HostError{fmt.Errorf("write the files of %s to the disk of this computer: %w (they are in %s; set %s to use another folder)",
-		l.node.name, err, datadir.Base(), datadir.Env)})
+		l.node.name, err, l.world.home(), datadir.Env)})
+}
+
+// home returns the folder that has the world's folder.
+func (w *World) home() string {
+	dir, _ := filepath.Abs(w.dir) // if that fails, "." is all that we know
+	return filepath.Dir(dir)
 }
 
 // HostError is an error of this computer's disk.

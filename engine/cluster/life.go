@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"runtime"
@@ -9,6 +8,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
@@ -21,6 +22,7 @@ import (
 	"raftscope/engine/probe"
 	"raftscope/engine/simnet"
 	"raftscope/engine/vtime"
+	"raftscope/replay/evidence"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -39,6 +41,10 @@ type node struct {
 	gone   chan struct{} // closed when the newest life has closed its files; nil before the first start
 	booted bool          // it has files
 	forged *forge.Files  // the files that the next life starts with, if they are forged
+
+	copied    bool              // its log began as a copy of a real one
+	untracked probe.Untracked   // old entries of that copy
+	gaps      map[uint64]uint64 // in its log when it was opened, see nodedir.Gaps
 
 	scale      float64     // the factor of its timeouts; zero means 1
 	standalone *standalone // its standalone disk; nil if it was never used
@@ -108,6 +114,7 @@ func (w *World) newLife(n *node) *life {
 			NoPreVote: w.cfg.Raft.PreVoteDisabled,
 
 			ReplacedTo: n.replacedTo(),
+			Untracked:  &n.untracked,
 
 			Clock:         w.clock.at,
 			CommitTimeout: w.cfg.Raft.CommitTimeout,
@@ -135,14 +142,19 @@ func (l *life) disk() *disk {
 	return d
 }
 
-// describe returns the label of a command entry. Commands of other applications get a hash, so that
-// they can be told apart.
+// describe returns the label of a command entry. A command of another application shows the text
+// in its beginning, and a hash that tells it from others.
 func describe(data []byte) string {
 	ws, err := kv.Decode(data)
-	if err != nil {
-		return fmt.Sprintf("%d B, not ours, %s", len(data), kv.Sum(string(data))[:8])
+	if err == nil {
+		return ws.String()
 	}
-	return ws.String()
+	const shown = 60 // characters
+	text := evidence.Printable(data, shown)
+	if text == "" || unicode.IsLetter(rune(text[0])) && text[0] < utf8.RuneSelf {
+		text = `"` + text + `"` // it must not look like one of our labels
+	}
+	return fmt.Sprintf("%s (%d B, %s)", text, len(data), kv.Sum(string(data))[:8])
 }
 
 // seed makes raft's next random choices depend only on the run's seed. Call it last before
@@ -172,7 +184,7 @@ func (l *life) start() error {
 	if all, err := snaps.List(); err == nil && len(all) > 0 { // newest first
 		l.probe.LoadedSnapshot(all[0].Configuration, all[0].ConfigurationIndex)
 	}
-	if err := l.load(); err != nil {
+	if err := l.node.loadEntries(l.bolt, l.probe); err != nil {
 		return err
 	}
 	if err := l.skipRestore(snaps); err != nil {
@@ -201,37 +213,11 @@ func (l *life) open() error {
 	if err := os.MkdirAll(l.node.dir, 0o700); err != nil {
 		return fmt.Errorf("make the folder of %s: %w", l.node.name, err)
 	}
-	store, err := nodedir.Open(l.node.dir)
+	store, err := l.node.openLog()
 	if err != nil {
 		return HostError{err}
 	}
 	l.bolt = store
-	return nil
-}
-
-func (l *life) load() error { return loadEntries(l.bolt, l.node.name, l.probe) }
-
-// loadEntries reports the entries in a node's database to a probe.
-func loadEntries(db *raftboltdb.BoltStore, name string, p *probe.Probe) error {
-	first, err := db.FirstIndex()
-	if err != nil {
-		return fmt.Errorf("read the log of %s: %w", name, err)
-	}
-	last, err := db.LastIndex()
-	if err != nil {
-		return fmt.Errorf("read the log of %s: %w", name, err)
-	}
-	for i := first; i <= last && i > 0; i++ {
-		var log raft.Log
-		err := db.GetLog(i, &log)
-		if errors.Is(err, raft.ErrLogNotFound) {
-			continue // there is a gap before entries that came after an installed snapshot
-		}
-		if err != nil {
-			return fmt.Errorf("read entry %d of %s: %w", i, name, err)
-		}
-		p.Loaded(&log)
-	}
 	return nil
 }
 

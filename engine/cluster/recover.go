@@ -64,10 +64,13 @@ func (w *World) withFiles(n *node, members raft.Configuration, step func(*recove
 	if r.snaps, err = nodedir.Snapshots(n.dir, hclog.NewNullLogger()); err != nil {
 		return HostError{err}
 	}
-	if r.bolt, err = nodedir.Open(n.dir); err != nil {
+	if r.bolt, err = n.openLog(); err != nil {
 		return HostError{err}
 	}
 	defer r.bolt.Close()
+	if n.copied {
+		defer w.collectFreely()() // raft reads the whole log
+	}
 	return step(r)
 }
 
@@ -102,7 +105,7 @@ func (r *recovery) run() error {
 	if !w.bare {
 		p = probe.New(probe.Options{
 			Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Address: w.net.Address(n.name), Peers: w.names,
-			Device: instantDisk{w}, Describe: describe, Alone: true, ReplacedTo: replacedTo,
+			Device: instantDisk{w}, Describe: describe, Alone: true, ReplacedTo: replacedTo, Untracked: &n.untracked,
 		})
 	}
 	term, err := nodedir.Term(r.bolt, nodedir.KeyTerm)
@@ -111,7 +114,7 @@ func (r *recovery) run() error {
 	}
 	p.Recovers(r.members, term)
 	n.showChanges(p)
-	if err := loadEntries(r.bolt, n.name, p); err != nil {
+	if err := n.loadEntries(r.bolt, p); err != nil {
 		return err
 	}
 	w.flush()

@@ -103,7 +103,7 @@ func (w *World) openDisk(n *node) (*standalone, error) {
 	if !n.booted {
 		return nil, refuse("%s has no files yet. Start or forge it first", n.name)
 	}
-	db, err := nodedir.Open(n.dir)
+	db, err := n.openLog()
 	if err != nil {
 		return nil, err
 	}
@@ -129,13 +129,13 @@ func (b *standalone) begin() error {
 	n.lives++
 	b.disk = backgroundDisk{&disk{clock: w.clock, faults: w.faults, node: n.name, stream: n.disk, time: w.cfg.Disk, dead: b.dead, crash: b.crash, seed: func() {}, host: w.fail}}
 	b.disk.queue.pipelined = true
-	b.probe = probe.New(probe.Options{Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Peers: w.names, Device: b.disk, Describe: describe, Alone: true})
+	b.probe = probe.New(probe.Options{Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Peers: w.names, Device: b.disk, Describe: describe, Alone: true, Untracked: &n.untracked})
 	b.queue = b.probe.Queue(b.bolt)
 	n.standalone, n.gone = b, b.gone
 	if held, err := nodedir.Term(b.bolt, nodedir.KeyTerm); err == nil {
 		b.probe.Machine().Attr(catalog.AttrTerm, int64(held))
 	}
-	return loadEntries(b.bolt, n.name, b.probe)
+	return n.loadEntries(b.bolt, b.probe)
 }
 
 // release closes a disk that was opened for a command that was then refused.

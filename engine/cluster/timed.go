@@ -55,6 +55,9 @@ func (l *life) beginApply(entry *sm.Machine) (due sm.Time) {
 
 // spendApply waits until the entry is applied. Without a probe, nobody has called beginApply.
 func (l *life) spendApply() {
+	if l.applying.op == nil && l.probe != nil {
+		return // the entry is untracked, so no event could explain the wait
+	}
 	if l.applying.op == nil {
 		l.beginApply(nil)
 	}

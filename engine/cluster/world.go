@@ -55,11 +55,12 @@ type World struct {
 	visible  bool   // the last instant had an event other than a log line
 	err      error  // why the cluster cannot continue
 	poll     func() error
-	limit    *Moment     // where the current command is interrupted; may be nil
-	watch    watch       // for breakpoints and `run until`
-	gc       bool        // collect garbage at fixed instants
-	work     uint64      // since the last garbage collection, in instants
-	timer    *time.Timer // for next
+	limit    *Moment      // where the current command is interrupted; may be nil
+	watch    watch        // for breakpoints and `run until`
+	gc       bool         // collect garbage at fixed instants
+	work     uint64       // since the last garbage collection, in instants
+	garbage  atomic.Int64 // bytes that raft has read from copied logs since then
+	timer    *time.Timer  // for next
 }
 
 // Options of a world.
@@ -221,7 +222,7 @@ func (w *World) next(end time.Time) {
 	}
 	w.work += 1 + uint64(time.Since(from)/quietWork)
 	w.settle()
-	if w.work >= workMin+uint64(w.past.events/eventsKept) {
+	if w.work >= workMin+uint64(w.past.events/eventsKept) || w.garbage.Load() >= garbageMax {
 		w.collect()
 	}
 }
@@ -238,6 +239,7 @@ const (
 
 // collect collects garbage, unless Go does that by itself.
 func (w *World) collect() {
+	w.garbage.Store(0)
 	if w.gc {
 		w.work = 0
 		runtime.GC()

@@ -1,246 +1,151 @@
 package forge
 
 import (
-	"encoding/binary"
+	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"path/filepath"
+	"slices"
 	"strings"
-	"time"
 
-	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
-	"go.etcd.io/bbolt"
-
-	"raftscope/engine/boltfile"
 	"raftscope/engine/grammar"
-	"raftscope/engine/kv"
 	"raftscope/engine/nodedir"
+	"raftscope/engine/store"
+	"raftscope/replay/evidence"
+	"raftscope/replay/frames"
+	"raftscope/sm/catalog"
 )
 
-// copy copies a real raft.db and renames its servers to our nodes.
+// TrackedMax is how many entries of a copied log have machines: the newest ones. See probe.Untracked.
+const TrackedMax = 1000
+
+// copy copies the files of a real server, and renames its servers to our nodes.
 func (b *Builder) copy(f *Files, cmd grammar.Forge) error {
 	path := cmd.From
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(b.base, path)
 	}
-	from, err := boltfile.Read(path)
+	from, err := store.Read(context.Background(), path)
 	if err != nil {
-		return refuseFile(path, err)
+		return Refused{err}
 	}
-	c := &copying{files: f, from: from, path: path, servers: b.servers.clone()}
-	if err := c.servers.name(cmd.Servers); err != nil {
+	c := &copying{files: f, from: from, servers: b.servers.clone()}
+	c.server = evidence.New(evidence.Files{Stores: []*evidence.Store{from}}).Servers[0]
+	if err := Check(c.server); err != nil {
+		return refuse("%s: %w", frames.Clean(path), err)
+	}
+	if err := c.servers.assign(cmd.Servers, c.server.Latest()); err != nil {
 		return err
 	}
-	if err := c.write(); err != nil {
+	c.servers.meet(c.configurations())
+	if err := c.copyLog(); err != nil {
 		return err
 	}
-	db, err := nodedir.Open(f.Dir)
-	if err != nil {
+	f.Copied, f.Entries, f.Text = true, len(from.Entries), c.logText()
+	if err := c.copySnapshot(b.members); err != nil {
 		return err
 	}
-	defer db.Close()
-	if err := c.check(db); err != nil {
+	if err := c.copyTerm(cmd); err != nil {
 		return err
 	}
-	if err := c.copyTerm(db); err != nil {
-		return err
-	}
-	f.Text = c.text()
-	if err := f.writeTerm(db, cmd, false); err != nil {
-		return err
-	}
-	if text := c.servers.text(); text != "" {
-		f.Text += "; " + text
+	for _, text := range append(c.servers.since(b.servers), from.Problems...) {
+		f.Text += "; " + frames.Clean(strings.TrimSuffix(text, "."))
 	}
 	b.servers = c.servers
 	return nil
 }
 
-// refuseFile says what is wrong with the file at path.
-func refuseFile(path string, err error) error {
-	var at *fs.PathError
-	if errors.As(err, &at) {
-		err = at.Err // without the path, which is in the message already
+// Check returns an error if a node cannot start from a server's files. The error says why.
+func Check(s *evidence.Server) error {
+	from, snapshot := s.Store, s.Snapshot()
+	switch {
+	case from.Damaged:
+		return fmt.Errorf("a part of its log cannot be read. %s", frames.Clean(strings.TrimSuffix(strings.Join(from.Problems, " "), ".")))
+	case s.Broken != "":
+		return fmt.Errorf("raft cannot start from these files: %s", s.Broken)
+	case from.Skipped > 0 && from.Entries[0].Index > snapshot.Index+1 && !s.SnapshotMissing:
+		return fmt.Errorf("its log is too long: only the last %d entries can be read, and no snapshot covers the others", len(from.Entries))
+	case s.Last.Index > 0 && !s.SnapshotMissing && len(s.Latest().Members) == 0:
+		return errors.New("it has no configuration, so raft would not know the members")
+	case max(s.Last.Index, snapshot.Index) > grammar.IndexMax || max(from.Term, from.Vote.Term, snapshot.Term) > grammar.TermMax:
+		return errors.New("it has an index or a term above 2^62")
+	case snapshot.Index > 0 && snapshot.Term == 0:
+		return errors.New("its snapshot has no term")
 	}
-	return refuse("%s: %w", path, err)
+	return checkEntries(from.Entries)
 }
 
-// copying is the copy of one raft.db.
-type copying struct {
-	files   *Files
-	from    *boltfile.Contents
-	path    string
-	servers *servers
-
-	lastTerm   uint64
-	configured bool      // it has a configuration
-	ours       int       // commands that our state machine understands
-	others     int       // commands of another application
-	snapshot   *snapshot // covers what was before the log; nil if there is none
-}
-
-func (c *copying) refuse(format string, args ...any) error {
-	return refuseFile(c.path, fmt.Errorf(format, args...))
-}
-
-// write copies the entries unchanged into a new database.
-func (c *copying) write() error {
-	db, err := nodedir.Open(c.files.Dir) // makes the buckets
-	if err == nil {
-		err = db.Close()
-	}
-	if err != nil {
-		return err
-	}
-	size := 1 << 20
-	for _, entry := range c.from.Entries {
-		size += 2 * (len(entry.Data) + os.Getpagesize()) // an upper bound
-	}
-	// If the file outgrows its memory map, bbolt copies everything that it has not written yet.
-	raw, err := bbolt.Open(filepath.Join(c.files.Dir, nodedir.Database), 0o600, &bbolt.Options{Timeout: time.Millisecond, NoSync: true, InitialMmapSize: size})
-	if err != nil {
-		return fmt.Errorf("open the copy of %s: %w", c.path, err)
-	}
-	defer raw.Close()
-	return raw.Update(func(tx *bbolt.Tx) error {
-		logs := tx.Bucket([]byte("logs"))
-		logs.FillPercent = 1 // the keys come in order
-		for _, entry := range c.from.Entries {
-			key := binary.BigEndian.AppendUint64(nil, entry.Index)
-			if err := logs.Put(key, entry.Data); err != nil {
-				return fmt.Errorf("copy entry %d: %w", entry.Index, err)
-			}
-		}
-		return nil
-	})
-}
-
-// check reads every entry as raft will. It refuses a log that raft cannot have written, and
-// renames the servers in configurations.
-func (c *copying) check(db *raftboltdb.BoltStore) error {
-	if err := c.before(); err != nil {
-		return err
-	}
-	for i, entry := range c.from.Entries {
-		index := entry.Index
-		if i > 0 && index != c.from.Entries[i-1].Index+1 {
-			c.lastTerm = 0 // entries from before an installed snapshot can be of a leader that lost, with a higher term
-		}
-		var log raft.Log
-		if err := db.GetLog(index, &log); err != nil {
-			return c.refuse("entry %d is not in the format of hashicorp/raft: %w", index, err)
+// checkEntries refuses a log that raft cannot have written.
+func checkEntries(all []evidence.Entry) error {
+	var before evidence.Entry
+	for _, e := range all {
+		if e.Index != before.Index+1 {
+			before.Term = 0 // entries from before an installed snapshot can be of a leader that lost, with a higher term
 		}
 		switch {
-		case log.Index != index:
-			return c.refuse("entry %d has the index %d", index, log.Index)
-		case log.Term == 0 || log.Term < c.lastTerm || log.Term > grammar.TermMax:
-			return c.refuse("entry %d has term %d, but the entry before it has term %d", index, log.Term, c.lastTerm)
+		case e.Term == 0 || e.Term < before.Term || e.Term > grammar.TermMax:
+			return fmt.Errorf("entry %d has term %d, but the entry before it has term %d", e.Index, e.Term, before.Term)
+		case e.Type > evidence.Config:
+			return fmt.Errorf("entry %d has the unknown type %d", e.Index, e.Type)
 		}
-		c.lastTerm = log.Term
-		if err := c.entry(db, &log); err != nil {
-			return err
-		}
-	}
-	if !c.configured {
-		return c.refuse("it has no configuration, so raft would not know the members")
-	}
-	c.files.Entries = len(c.from.Entries)
-	return nil
-}
-
-// entry counts commands and renames the servers in a configuration.
-func (c *copying) entry(db *raftboltdb.BoltStore, log *raft.Log) error {
-	switch log.Type {
-	case raft.LogCommand:
-		if _, err := kv.Decode(log.Data); err == nil {
-			c.ours++
-		} else {
-			c.others++
-		}
-	case raft.LogConfiguration:
-		conf, err := decodeConfiguration(log.Data)
-		if err != nil {
-			return c.refuse("the configuration of entry %d: %w", log.Index, err)
-		}
-		if conf, err = c.servers.rename(conf); err != nil {
-			return err
-		}
-		c.configured = true
-		log.Data = raft.EncodeConfiguration(conf)
-		if err := db.StoreLog(log); err != nil {
-			return fmt.Errorf("write the configuration of entry %d: %w", log.Index, err)
-		}
-	case raft.LogNoop, raft.LogBarrier:
-	case raft.LogAddPeerDeprecated, raft.LogRemovePeerDeprecated:
-		return c.refuse("entry %d is a configuration of raft protocol 0 or 1, expected protocol 2 or 3", log.Index)
-	default:
-		return c.refuse("entry %d has the unknown type %d", log.Index, log.Type)
+		before = e
 	}
 	return nil
 }
 
-// decodeConfiguration wraps raft's function, which panics if the data is damaged.
-func decodeConfiguration(data []byte) (c raft.Configuration, err error) {
-	defer func() {
-		if reason := recover(); reason != nil {
-			err = errors.New("it is damaged")
-		}
-	}()
-	c = raft.DecodeConfiguration(data)
-	if len(c.Servers) == 0 {
-		return c, errors.New("it has no server")
-	}
-	return c, nil
+// copying is the copy of one server's files.
+type copying struct {
+	files   *Files
+	from    *evidence.Store
+	server  *evidence.Server // from, as raft sees it
+	servers *servers
 }
 
-// copyTerm copies the term and the vote.
-func (c *copying) copyTerm(db *raftboltdb.BoltStore) error {
-	for _, key := range [][]byte{nodedir.KeyTerm, nodedir.KeyVoteTerm} {
-		value, ok := c.from.Conf[string(key)]
-		if !ok {
-			continue
-		}
-		if len(value) != 8 {
-			return c.refuse("its %s has %d bytes, expected 8", key, len(value))
-		}
-		n := binary.BigEndian.Uint64(value)
-		if n > grammar.TermMax {
-			return c.refuse("its %s is %d", key, n)
-		}
-		if err := db.SetUint64(key, n); err != nil {
-			return fmt.Errorf("write %s: %w", key, err)
-		}
-	}
-	if candidate, ok := c.from.Conf[string(nodedir.KeyVote)]; ok {
-		if err := db.Set(nodedir.KeyVote, []byte(c.servers.candidate(string(candidate)))); err != nil {
-			return fmt.Errorf("write the vote: %w", err)
-		}
-	}
-	return nil
+// configurations returns all configurations in the files, the latest one first.
+func (c *copying) configurations() []evidence.Configuration {
+	all := append(slices.Clone(c.from.Configurations), c.server.Snapshot().Configuration, c.server.Latest())
+	slices.Reverse(all)
+	return all
 }
 
-// text describes the copy.
-func (c *copying) text() string {
-	var b strings.Builder
-	switch first, last := c.from.First(), c.from.Last(); {
-	case last == 0:
-		b.WriteString("no entries")
-	case c.from.Whole() != first:
-		fmt.Fprintf(&b, "%d entries from %d to %d with gaps", len(c.from.Entries), first, last)
-	default:
-		fmt.Fprintf(&b, "entries %d..%d", first, last)
+// copyTerm copies the term and the vote, and then changes them as the command says. If the files
+// have no term, the node gets that of its last entry.
+func (c *copying) copyTerm(cmd grammar.Forge) error {
+	db, err := nodedir.Open(c.files.Dir)
+	if err != nil {
+		return err
 	}
-	if s := c.snapshot; s != nil {
-		fmt.Fprintf(&b, ", a snapshot up to %d", s.meta.Index)
-		if s.state == nil {
-			b.WriteString(" whose contents stay closed")
+	defer db.Close()
+	err = db.SetUint64(nodedir.KeyTerm, c.from.Term)
+	if vote := c.from.Vote; vote != (evidence.Vote{}) {
+		candidate := c.servers.candidate(vote.Candidate, c.configurations())
+		err = errors.Join(err, db.SetUint64(nodedir.KeyVoteTerm, vote.Term), db.Set(nodedir.KeyVote, []byte(candidate)))
+	}
+	if err != nil {
+		return fmt.Errorf("write the term and the vote of %s: %w", c.files.node, err)
+	}
+	return c.files.writeTerm(db, cmd, c.from.Term == 0)
+}
+
+// logText describes the copied log. The timeline reads the terms from it, to show the log of a node
+// that has never started.
+func (c *copying) logText() string {
+	all := c.from.Entries
+	if len(all) == 0 {
+		return "no entries"
+	}
+	tracked := all[max(0, len(all)-TrackedMax):]
+	span := catalog.Range{First: tracked[0].Index, Last: tracked[len(tracked)-1].Index}
+	text := fmt.Sprintf("%d entries from %d to %d with gaps", len(tracked), span.First, span.Last)
+	if span.Last-span.First+1 == uint64(len(tracked)) {
+		var terms []uint64
+		for _, e := range tracked {
+			terms = append(terms, e.Term)
 		}
+		text = "entries " + span.String() + " of terms " + grammar.TermsText(terms)
 	}
-	if c.others > 0 {
-		fmt.Fprintf(&b, ", %d of %d commands not ours", c.others, c.others+c.ours)
+	if u := c.files.Untracked; u.Last > 0 {
+		text += ", " + catalog.Untracked + u.String()
 	}
-	return b.String()
+	return text
 }

@@ -1,6 +1,6 @@
 // Package forge builds the files of a node that is not running.
 //
-// The node gets an invented log with entries of given terms, a copy of a real raft.db, no files, or
+// The node gets an invented log with entries of given terms, a copy of a real server's files, no files, or
 // its own log with another term or vote. This way, a cluster can start in any state, even in one
 // that would take hours to reach.
 package forge
@@ -17,6 +17,7 @@ import (
 	"raftscope/engine/grammar"
 	"raftscope/engine/kv"
 	"raftscope/engine/nodedir"
+	"raftscope/engine/probe"
 )
 
 // Refused is an error in the command or in the file to copy. All other errors of this package
@@ -50,6 +51,9 @@ type Files struct {
 	SameLog  bool   // the log is a copy of the node's
 	Entries  int    // in a new log
 	Snapshot uint64 // the last entry in the snapshot of an invented log, or zero
+
+	Copied    bool            // the log is a real one
+	Untracked probe.Untracked // its old entries, if it is long
 
 	node string
 }

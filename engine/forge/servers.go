@@ -1,115 +1,162 @@
 package forge
 
 import (
-	"fmt"
+	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/kv"
+	"raftscope/replay/evidence"
+	"raftscope/replay/nodename"
 )
 
-// servers maps the servers in copied files to our nodes. All copies of a run share it, so the
-// files of one real cluster give one cluster here.
+// servers gives the servers in copied files our names. A name is both the ID and the address. All
+// copies of a run share them, so the files of one real cluster give one cluster here.
+//
+// A server that has left the cluster gets a name that no node has. It never answers.
 type servers struct {
 	nodes  []string          // ours
-	byID   map[string]string // server ID to node
-	byAddr map[string]string // server address to node
-	order  []string          // IDs, in the order in which they were found
+	byID   map[string]string // server ID to name
+	byAddr map[string]string // server address to name
+	taken  map[string]bool   // names
 }
 
 func newServers(nodes []string) *servers {
-	return &servers{nodes: nodes, byID: map[string]string{}, byAddr: map[string]string{}}
+	return &servers{nodes: nodes, byID: map[string]string{}, byAddr: map[string]string{}, taken: map[string]bool{}}
 }
 
 func (s *servers) clone() *servers {
-	c := newServers(s.nodes)
-	maps.Copy(c.byID, s.byID)
-	maps.Copy(c.byAddr, s.byAddr)
-	c.order = slices.Clone(s.order)
-	return c
+	return &servers{s.nodes, maps.Clone(s.byID), maps.Clone(s.byAddr), maps.Clone(s.taken)}
 }
 
-// name maps the given server IDs to our nodes, in order.
-func (s *servers) name(ids []string) error {
+func (s *servers) set(id, name string) { s.byID[id], s.taken[name] = name, true }
+
+// assign gives the nodes to the servers with some IDs, in order. Without IDs, each new member of the
+// latest configuration gets the node of the same name if that is free, otherwise the first free one.
+func (s *servers) assign(ids []string, latest evidence.Configuration) error {
 	if len(ids) > len(s.nodes) {
 		return refuse("servers= names %d servers, but there are only %d nodes", len(ids), len(s.nodes))
 	}
 	for i, id := range ids {
-		node := s.nodes[i]
-		if known, ok := s.byID[id]; ok && known != node {
+		switch known, node := s.byID[id], s.nodes[i]; {
+		case known != "" && known != node:
 			return refuse("%s is already %s", kv.Show(id), known)
-		}
-		if !s.isFree(node) && s.byID[id] != node {
+		case known == "" && s.taken[node]:
 			return refuse("%s already stands for another server", node)
+		default:
+			s.set(id, node)
 		}
-		s.set(id, node)
+	}
+	if len(ids) > 0 {
+		return nil
+	}
+	for _, m := range latest.Members {
+		s.keepName(m.ID)
+	}
+	for _, m := range latest.Members {
+		if s.find(m) != "" {
+			continue
+		}
+		free := slices.IndexFunc(s.nodes, func(node string) bool { return !s.taken[node] })
+		if free < 0 {
+			return refuse("no node is left for the server %s. Start with more than %d nodes, or choose the servers with servers=", kv.Show(m.ID), len(s.nodes))
+		}
+		s.set(m.ID, s.nodes[free])
 	}
 	return nil
 }
 
-func (s *servers) set(id, node string) {
-	if _, ok := s.byID[id]; !ok {
-		s.order = append(s.order, id)
+// keepName gives a new server the node of the same name, if that is free.
+func (s *servers) keepName(id string) {
+	if s.byID[id] == "" && slices.Contains(s.nodes, id) && !s.taken[id] {
+		s.set(id, id)
 	}
-	s.byID[id] = node
 }
 
-func (s *servers) isFree(node string) bool {
-	for _, taken := range s.byID {
-		if taken == node {
-			return false
-		}
+// find returns the name of a member, or "". Before raft protocol 3, the ID of a server was its
+// address. So such a member is the server that has this address later.
+func (s *servers) find(m evidence.Member) string {
+	if name := s.byID[m.ID]; name != "" || m.ID != m.Address {
+		return name
 	}
-	return true
+	return s.byAddr[m.Address]
 }
 
-// rename returns a configuration with our nodes in place of its servers. A new server gets the
-// node of the same name if that is free, otherwise the first free node.
-func (s *servers) rename(c raft.Configuration) (raft.Configuration, error) {
-	c = c.Clone()
-	for _, server := range c.Servers {
-		if id := string(server.ID); s.byID[id] == "" && slices.Contains(s.nodes, id) && s.isFree(id) {
-			s.set(id, id)
-		}
-	}
-	for i, server := range c.Servers {
-		id := string(server.ID)
-		if s.byID[id] == "" {
-			free := slices.IndexFunc(s.nodes, s.isFree)
-			if free < 0 {
-				return c, refuse("the store has the server %s and %d others, but there are only %d nodes", kv.Show(id), len(s.byID), len(s.nodes))
+// meet names all members of some configurations. The latest one must come first.
+func (s *servers) meet(all []evidence.Configuration) {
+	for _, c := range all {
+		for _, m := range c.Members {
+			s.keepName(m.ID)
+			name := s.find(m)
+			if name == "" {
+				name = s.unused(m.ID)
 			}
-			s.set(id, s.nodes[free])
+			s.set(m.ID, name)
+			if s.byAddr[m.Address] == "" {
+				s.byAddr[m.Address] = name
+			}
 		}
-		node := s.byID[id]
-		s.byAddr[string(server.Address)] = node
-		c.Servers[i].ID, c.Servers[i].Address = raft.ServerID(node), raft.ServerAddress(node)
 	}
-	return c, nil
 }
 
-// candidate returns the node that a vote was for. An unknown server keeps its name, so that the
-// vote still counts as given.
-func (s *servers) candidate(peer string) string {
-	if node, ok := s.byAddr[peer]; ok {
-		return node
+// unused returns a name for a server without a node.
+func (s *servers) unused(id string) string {
+	name := nodename.Make(id, s.nodes)
+	for n := len(s.taken); s.taken[name]; n++ {
+		name = nodename.Make("gone-"+strconv.Itoa(n), s.nodes)
 	}
-	if node, ok := s.byID[peer]; ok {
-		return node
-	}
-	return peer
+	return name
 }
 
-// text says which node stands for which server, where the names differ.
-func (s *servers) text() string {
+// rename returns a configuration with our names.
+func (s *servers) rename(from evidence.Configuration) (c raft.Configuration) {
+	seen := map[string]bool{}
+	for _, m := range from.Members {
+		name := s.byID[m.ID]
+		if seen[name] { // it is there with its old and its new ID, and the majority counts both
+			name = s.unused(m.ID)
+		}
+		seen[name] = true
+		server := raft.Server{ID: raft.ServerID(name), Address: raft.ServerAddress(name)}
+		if m.Nonvoter {
+			server.Suffrage = raft.Nonvoter
+		}
+		c.Servers = append(c.Servers, server)
+	}
+	return c
+}
+
+// candidate returns the name of the server that a vote was for. Raft stores its address. Servers can
+// swap addresses, so the voter's own configurations come first. The vote for an unknown server still
+// counts as given.
+func (s *servers) candidate(address string, own []evidence.Configuration) string {
+	for _, c := range own {
+		if i := slices.IndexFunc(c.Members, func(m evidence.Member) bool { return m.Address == address }); i >= 0 {
+			return s.byID[c.Members[i].ID]
+		}
+	}
+	if name := cmp.Or(s.byAddr[address], s.byID[address]); name != "" || address == "" {
+		return name
+	}
+	return s.unused(address)
+}
+
+// since says which servers have got a node of another name since an earlier state.
+func (s *servers) since(before *servers) []string {
 	var all []string
-	for _, id := range s.order {
-		if id != s.byID[id] {
-			all = append(all, fmt.Sprintf("%s stands for %s", s.byID[id], kv.Show(id)))
+	ids := slices.Sorted(maps.Keys(s.byID))
+	for _, node := range s.nodes {
+		i := slices.IndexFunc(ids, func(id string) bool { return s.byID[id] == node })
+		if i >= 0 && !before.taken[node] && s.byID[node] != node {
+			all = append(all, node+" stands for "+kv.Show(ids[i]))
 		}
 	}
-	return strings.Join(all, ", ")
+	if all == nil {
+		return nil
+	}
+	return []string{strings.Join(all, ", ")}
 }

@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -16,8 +17,8 @@ type Forge struct {
 
 	Terms   []uint64 // terms of the entries, from index 1; they never decrease
 	Empty   bool     // no files, like a new node
-	From    string   // path of a raft.db to copy
-	Servers []string // From: its servers, in the order of our nodes; nil: in the order in which they appear
+	From    string   // path of a server's files to copy
+	Servers []string // From: IDs of its servers, in the order of our nodes; nil: its latest members
 
 	Term       uint64 // the current term; 0: the term of the last entry or of the vote, whichever is later
 	Vote       string // a node; empty: keep the vote, or no vote if everything is replaced
@@ -65,7 +66,7 @@ func (c Forge) String() string {
 	number := func(prefix string, n uint64) { option(n != 0, prefix, strconv.FormatUint(n, 10)) }
 	all = appendIf(all, c.Empty, emptyWord)
 	option(c.From != "", fromPrefix, words.Quote(c.From))
-	option(len(c.Servers) > 0, serversPrefix, strings.Join(c.Servers, ","))
+	option(len(c.Servers) > 0, serversPrefix, serversText(c.Servers))
 	option(len(c.Terms) > 0, termsPrefix, TermsText(c.Terms))
 	number(termPrefix, c.Term)
 	vote := c.Vote
@@ -77,6 +78,25 @@ func (c Forge) String() string {
 	number(snapshotPrefix, c.Snapshot)
 	number(firstPrefix, c.FirstIndex)
 	return strings.Join(all, " ")
+}
+
+// serversText joins the IDs of servers with commas. An ID can be any text, so bytes that cannot be
+// in the word are written as in a URL, like %20.
+func serversText(ids []string) string {
+	var b strings.Builder
+	for i, id := range ids {
+		if i > 0 {
+			b.WriteByte(',')
+		}
+		for _, c := range []byte(id) {
+			if c <= ' ' || c > '~' || strings.IndexByte(`,;"%`, c) >= 0 {
+				fmt.Fprintf(&b, "%%%02X", c)
+			} else {
+				b.WriteByte(c)
+			}
+		}
+	}
+	return b.String()
 }
 
 // TermsText returns terms in the format of forge, like 1,1,4 or 2x9.

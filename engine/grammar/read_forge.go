@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"fmt"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -31,10 +32,10 @@ func (r *Reader) forgeOptions(f *Forge) []option {
 	return []option{
 		{name: termsPrefix, doc: "1,1,2: the terms of the entries, from index 1; 2x9 is nine entries of term 2",
 			set: func(v words.Word) { f.Terms = r.terms(v) }},
-		{name: fromPrefix, doc: "PATH: a copy of a real raft.db", unless: []string{termsPrefix}, set: func(v words.Word) {
+		{name: fromPrefix, doc: "PATH: a copy of a real server's raft.db or data folder", unless: []string{termsPrefix}, set: func(v words.Word) {
 			r.OfferFree(v, words.AnyText)
 			if f.From = v.Text; v.Text == "" {
-				r.Fail(v, "the path of a raft.db")
+				r.Fail(v, "the path of a raft.db or a data folder")
 			}
 		}},
 		{name: emptyWord, doc: "no files, like a new node", set: func(words.Word) { f.Empty = true },
@@ -116,11 +117,14 @@ func (r *Reader) vote(f *Forge, v words.Word) {
 	}
 }
 
-// servers reads names, separated by commas.
+// servers reads IDs, separated by commas. See serversText.
 func (r *Reader) servers(v words.Word) []string {
 	r.OfferFree(v, words.AnyText)
 	all := strings.Split(v.Text, ",")
 	for i, name := range all {
+		if plain, err := url.PathUnescape(name); err == nil {
+			name, all[i] = plain, plain
+		}
 		if name == "" || slices.Contains(all[:i], name) {
 			r.Fail(v, "the names of the store's servers, with commas between them, each once")
 		}

@@ -3,8 +3,10 @@
 package nodedir
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path/filepath"
 	"time"
 
@@ -100,3 +102,33 @@ type PeerEncoder struct{ raft.Transport }
 
 // EncodePeer implements raft.Transport in the same way as package simnet.
 func (PeerEncoder) EncodePeer(_ raft.ServerID, addr raft.ServerAddress) []byte { return []byte(addr) }
+
+// LogBucket is where raft-boltdb keeps the entries. The keys are their indexes, in big-endian order.
+const LogBucket = "logs"
+
+// Gaps returns the indexes that a folder's log lacks, from an index to its last entry: the last index
+// of each gap by its first one. An installed snapshot can leave a gap that is too long to try each
+// index. The database must be closed, or not exist.
+func Gaps(dir string, from uint64) (map[uint64]uint64, error) {
+	path := filepath.Join(dir, Database)
+	db, err := bbolt.Open(path, 0, &bbolt.Options{Timeout: time.Millisecond, ReadOnly: true})
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("open %s: %w", path, err)
+	}
+	defer db.Close()
+	gaps := map[uint64]uint64{}
+	return gaps, db.View(func(tx *bbolt.Tx) error {
+		c := tx.Bucket([]byte(LogBucket)).Cursor()
+		for key, _ := c.Seek(binary.BigEndian.AppendUint64(nil, from)); key != nil; key, _ = c.Next() {
+			index := binary.BigEndian.Uint64(key)
+			if index > from {
+				gaps[from] = index - 1
+			}
+			from = index + 1
+		}
+		return nil
+	})
+}

@@ -73,11 +73,7 @@ func (p *Probe) bornTruncate(from, to uint64, request *Request) *deleting {
 	} else {
 		d.machine = p.opt.Buffer.Born(catalog.Truncate, catalog.TruncateStart, laneMain, subject, label)
 	}
-	for i := from; i <= to; i++ {
-		if e := p.entries[i]; e != nil {
-			e.machine.LinkFrom(d.machine, catalog.Removes)
-		}
-	}
+	p.between(from, to, func(e *entry) { e.machine.LinkFrom(d.machine, catalog.Removes) })
 	p.bornBarrier(d, laneMain)
 	d.machine.Move(catalog.TruncateAwaitBarrier)
 	d.began = func(due sm.Time) { d.machine.MoveDue(catalog.TruncateDeleting, due) }

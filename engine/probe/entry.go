@@ -52,9 +52,9 @@ func (p *Probe) bornEntry(log *raft.Log, state sm.State, cause *sm.Machine, role
 	return e
 }
 
-// Files returns a probe for the files of a stopped node. Only Loaded may be called.
-func Files(b *sm.Buffer, describe func([]byte) string) *Probe {
-	return &Probe{opt: Options{Buffer: b, Describe: describe}, entries: map[uint64]*entry{}}
+// Files returns a probe for the files of a stopped node. Only LoadedUntracked and Loaded may be called.
+func Files(b *sm.Buffer, describe func([]byte) string, untracked *Untracked) *Probe {
+	return &Probe{opt: Options{Buffer: b, Describe: describe, Untracked: untracked}, entries: map[uint64]*entry{}}
 }
 
 // Loaded reports an entry that was on disk when the node started. Call it for each entry, in order,
@@ -84,13 +84,11 @@ func (p *Probe) keep(e *entry) {
 
 // forget removes the entries from first to last and moves them to the given state. p.mu is held.
 func (p *Probe) forget(first, last uint64, state sm.State) {
-	first, last = max(first, p.first), min(last, p.last)
-	for i := first; i <= last && i != 0; i++ {
-		if e := p.entries[i]; e != nil {
-			e.machine.Move(state)
-			delete(p.entries, i)
-		}
-	}
+	p.forgetUntracked(first, last)
+	p.between(first, last, func(e *entry) {
+		e.machine.Move(state)
+		delete(p.entries, e.index)
+	})
 	switch {
 	case len(p.entries) == 0:
 		p.first, p.last = 0, 0

@@ -97,9 +97,9 @@ func (c fsmConfig) StoreConfiguration(index uint64, configuration raft.Configura
 
 // applying records that raft's FSM goroutine passes an entry to the state machine.
 func (p *Probe) applying(log *raft.Log) {
-	m := p.reachFSM(log.Index)
+	m, tracked := p.reachFSM(log.Index)
 	due := sm.Time(0)
-	if p.opt.ApplyDue != nil {
+	if p.opt.ApplyDue != nil && tracked {
 		due = p.opt.ApplyDue(m)
 	}
 	p.mu.Lock()
@@ -108,17 +108,17 @@ func (p *Probe) applying(log *raft.Log) {
 }
 
 // reachFSM marks an entry that has reached the FSM goroutine as committed, and returns its machine.
-func (p *Probe) reachFSM(index uint64) *sm.Machine {
+func (p *Probe) reachFSM(index uint64) (m *sm.Machine, tracked bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.observeCommit()
 	p.commit(index) // raft can get here before Attach, when the probe cannot ask for the commit index yet
 	e := p.entries[index]
 	if e == nil {
-		return nil
+		return nil, !p.opt.Untracked.Has(index)
 	}
 	e.machine.SetLane(laneFSM)
-	return e.machine
+	return e.machine, true
 }
 
 func (p *Probe) applied(log *raft.Log, hash string) {

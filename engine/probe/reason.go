@@ -43,8 +43,8 @@ func (r *Request) appendReason(c *raft.AppendEntriesRequest, resp *raft.AppendEn
 		return fmt.Sprintf("previous entry %d missing: the log ends at %d", c.PrevLogEntry, p.end())
 	case prev == nil && p.isCompacted(c.PrevLogEntry):
 		return "previous " + p.compactedReason(c.PrevLogEntry)
-	case prev == nil && c.PrevLogEntry > 0:
-		return fmt.Sprintf("previous entry %d missing: the log begins at %d", c.PrevLogEntry, p.first)
+	case prev == nil && c.PrevLogEntry > 0 && !p.opt.Untracked.Has(c.PrevLogEntry):
+		return fmt.Sprintf("previous entry %d missing: the log begins at %d", c.PrevLogEntry, p.bounds().First)
 	case r.loggedReason != "":
 		return r.loggedReason
 	}
@@ -67,13 +67,14 @@ func (r *Request) voteReason(asked, current uint64) string {
 // (raft.go, appendEntries), so it refuses the request. p.mu is held.
 func (p *Probe) isCompacted(index any) bool {
 	i, ok := index.(uint64)
-	return ok && i > 0 && i <= p.covered.Index && p.entries[i] == nil
+	return ok && i > 0 && i <= p.covered.Index && p.entries[i] == nil && !p.opt.Untracked.Has(i)
 }
 
 func (p *Probe) compactedReason(index uint64) string {
 	reason := fmt.Sprintf("entry %d compacted: raft looks for it in the log", index)
-	if p.first == 0 {
+	first := p.bounds().First
+	if first == 0 {
 		return reason + ", which is empty"
 	}
-	return reason + fmt.Sprintf(", which begins at %d", p.first)
+	return reason + fmt.Sprintf(", which begins at %d", first)
 }

@@ -158,19 +158,17 @@ func (p *Probe) ReplacedTo() uint64 {
 // deletes them. p.mu is held.
 func (p *Probe) replace(by, after *sm.Machine) {
 	// If the log does not have the snapshot's last entry, the snapshot comes from another log.
-	if e := p.entries[p.covered.Index]; e == nil || e.term != p.covered.Term {
+	if e := p.entries[p.covered.Index]; e == nil && !p.opt.Untracked.Has(p.covered.Index) || e != nil && e.term != p.covered.Term {
 		p.replacedTo = p.covered.Index
 	}
 	p.replacedTo = min(p.replacedTo, p.covered.Index) // it is less if the newest snapshot could not be read
-	for i := p.first; i <= min(p.last, p.replacedTo) && i != 0; i++ {
-		e := p.entries[i]
-		if e == nil || e.machine.State() == catalog.EntryReplaced {
-			continue
+	p.between(p.first, p.replacedTo, func(e *entry) {
+		if e.machine.State() != catalog.EntryReplaced {
+			e.machine.LinkFrom(by, catalog.Replaces)
+			e.machine.After(after)
+			e.machine.Move(catalog.EntryReplaced)
 		}
-		e.machine.LinkFrom(by, catalog.Replaces)
-		e.machine.After(after)
-		e.machine.Move(catalog.EntryReplaced)
-	}
+	})
 }
 
 // handledInstall returns the InstallSnapshot that raft's main goroutine is handling, or nil. p.mu

@@ -246,4 +246,4 @@ func (p *Probe) cover(index, term uint64) {
 
 // end returns the last index as raft counts it: that of the log or of the snapshot, whichever is
 // later (state.go, getLastEntry). p.mu is held.
-func (p *Probe) end() uint64 { return max(p.last, p.covered.Index) }
+func (p *Probe) end() uint64 { return max(p.bounds().Last, p.covered.Index) }

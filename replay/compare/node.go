@@ -37,6 +37,9 @@ func (n *Node) IsUsual() bool {
 // Snapshot stands for entries that only a snapshot has.
 const Snapshot = "snapshot"
 
+// Untracked stands for old entries of a long log, which the events say nothing about.
+const Untracked = "older"
+
 // Before says how the entries up to an index compare with the best log, in a word and in a shorter one:
 // "has all", "differs", "up to 45" if the log ends there, or Snapshot. It returns "" for an empty log.
 func (n *Node) Before(to uint64) (text, short string) {
@@ -54,7 +57,9 @@ func (n *Node) Before(to uint64) (text, short string) {
 }
 
 // Last returns the last entry of the log or of the snapshot, 0 if there is none.
-func (n *Node) Last() uint64 { return min(max(n.Span.Last, n.Span.Covered()), indexMax) }
+func (n *Node) Last() uint64 {
+	return min(max(n.Span.Last, n.Span.Covered(), n.Span.Untracked.Last), indexMax)
+}
 
 // termAt returns the term of an entry, or 0 if the log does not have it.
 func (n *Node) termAt(index uint64) (term uint64) {
@@ -72,6 +77,7 @@ func (n *Node) forge(f replay.ForgedLog) {
 	last := f.Last()
 	n.Forged, n.State.Term, n.State.Last, n.State.LastTerm = f, f.Term, last, f.At(last)
 	n.Span.First, n.Span.Last, n.Span.Stored = f.First, last, last
+	n.Span.Untracked = f.Untracked
 }
 
 func (n *Node) role(v replay.View) string {

@@ -33,6 +33,9 @@ func forgedIn(v replay.View) (f forged) {
 	life := func(m *replay.Machine) string { return m.Node() + " " + strconv.FormatUint(uint64(m.Life()), 10) }
 	for _, m := range v.ByKind(catalog.Node) {
 		n := v.Of(m)
+		if _, ok := n.Attr(catalog.AttrUntracked); ok {
+			f.problem = "the log of " + m.Node() + " was copied, and its older entries are not tracked"
+		}
 		entries, ok := n.Attr(catalog.AttrForgedEntries)
 		if !ok {
 			continue

@@ -66,8 +66,9 @@ const (
 	AttrTimeouts        = "timeouts"        // the factor of its timeouts, like "x0.5"
 	AttrRaftLastIndex   = "raft-last-index" // end of the log in raft's memory, if it differs from the store
 	AttrRaftLastTerm    = "raft-last-term"
-	AttrRecovery        = "recovery" // the life is a call of RecoverCluster, which forces this configuration
-	AttrForged          = "forged"   // contents of files that were made by forge
+	AttrRecovery        = "recovery"  // the life is a call of RecoverCluster, which forces this configuration
+	AttrForged          = "forged"    // contents of files that were made by forge
+	AttrUntracked       = "untracked" // old entries of a long log that have no machines, like "1..9000"; none: "0..0"
 	AttrForgedEntries   = "forged-entries"
 	AttrForgedSnapshot  = "forged-snapshot" // the last entry that it covers; it has the keys index1, index2 and so on
 

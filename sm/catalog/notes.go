@@ -8,6 +8,7 @@ import (
 // Prefixes of notes and reasons that programs parse.
 const (
 	Forged     = "forged "                 // a note: "forged n2: nothing"
+	Untracked  = "older entries "          // in such a note, before a range: see AttrUntracked
 	CrashAt    = "it was to crash "        // the reason of a crash at a disk operation; "before" or "after" follows
 	WouldPanic = "raft would panic here: " // the reason of a crash that raft itself caused
 	StartFrom  = "start from"              // follows WouldPanic if the node was starting

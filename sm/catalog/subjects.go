@@ -29,6 +29,9 @@ func (r Range) String() string {
 	return strconv.FormatUint(r.First, 10) + ".." + strconv.FormatUint(r.Last, 10)
 }
 
+// Has reports whether an index is in the range. No log has the index 0.
+func (r Range) Has(index uint64) bool { return index > 0 && r.First <= index && index <= r.Last }
+
 // Text returns the range for people: "4–6", or "4" for one index.
 func (r Range) Text() string { return r.After("") }
 

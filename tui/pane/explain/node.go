@@ -49,6 +49,9 @@ func log(s replay.LogSpan) string {
 	if s.Last > 0 {
 		text = catalog.Range{First: s.First, Last: s.Last}.Text()
 	}
+	if s.Untracked.Last > 0 {
+		text += ", and untracked " + s.Untracked.Text()
+	}
 	if s.Covered() > 0 {
 		text += ", snapshot up to " + strconv.FormatUint(s.Covered(), 10)
 	}
