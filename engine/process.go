@@ -29,6 +29,28 @@ func (opt SessionOptions) setup() (setup, error) {
 	return setup{base, opt.Pause}, nil
 }
 
+// bytesRead estimates the size of the files in Reads.
+func (opt SessionOptions) bytesRead() (size int64) {
+	const filesMax = 10_000 // a path can be that of any folder
+	for _, path := range opt.Reads {
+		if !filepath.IsAbs(path) {
+			path = filepath.Join(opt.Base, path)
+		}
+		path, _ = filepath.EvalSymlinks(path) // the command will say what is wrong with it
+		files := 0
+		filepath.WalkDir(path, func(_ string, d fs.DirEntry, err error) error {
+			if files++; err != nil || files > filesMax {
+				return fs.SkipAll
+			}
+			if info, err := d.Info(); err == nil && info.Mode().IsRegular() {
+				size += info.Size()
+			}
+			return nil
+		})
+	}
+	return size
+}
+
 // startProgram gives a new session a new process as its debuggee.
 func (s *Session) startProgram() error {
 	self, err := os.Executable()
@@ -36,7 +58,7 @@ func (s *Session) startProgram() error {
 		return fmt.Errorf("find the program raftscope: %w", err)
 	}
 	cmd := exec.Command(self)
-	dir := datadir.NewName()
+	dir := datadir.NewNameFor(s.copies)
 	var every time.Duration
 	if s.opt.Checkpoints.wanted() {
 		if link, far, err := clone.NewLink(); err == nil { // the session also works without

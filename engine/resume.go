@@ -153,6 +153,7 @@ func (j *Journal) repeat(ctx context.Context, opt SessionOptions, results []erro
 }
 
 func (j *Journal) try(ctx context.Context, opt SessionOptions, results []error) (*Session, error) {
+	opt.Reads = j.Files()
 	s, err := launch(j.Cluster, opt, &repetition{journal: j})
 	if err != nil {
 		return nil, err

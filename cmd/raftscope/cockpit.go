@@ -150,6 +150,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 
 // begin returns the run's first session.
 func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
+	opt.Reads = grammar.FilesRead(r.first)
 	if r.start != nil {
 		return r.start(ctx, opt)
 	}

@@ -33,14 +33,15 @@ func Base() string {
 	if dir := os.Getenv(Env); dir != "" {
 		return dir
 	}
-	const shm = "/dev/shm"
-	if info, err := os.Stat(shm); err == nil && info.IsDir() {
-		if probe, err := os.MkdirTemp(shm, ".raftscope-probe-"); err == nil {
-			os.Remove(probe)
-			return shm
-		}
+	if shm := "/dev/shm"; isWritable(shm) {
+		return shm
 	}
 	return os.TempDir()
+}
+
+func isWritable(dir string) bool {
+	probe, err := os.MkdirTemp(dir, ".raftscope-probe-")
+	return err == nil && os.Remove(probe) == nil
 }
 
 // Name is reserved for the folder of a process that does not exist yet. The parent chooses it, so it
@@ -49,6 +50,21 @@ type Name string
 
 // NewName returns an unused name in Base.
 func NewName() Name { return newName(Base()) }
+
+// memoryMax is how many bytes of copied files a folder in memory may get. In a container, that place
+// often has only 64 MiB.
+const memoryMax = 16 << 20
+
+// NewNameFor is NewName for a folder that will get copies of so many bytes. If they are many, it is on a disk.
+func NewNameFor(size int64) Name {
+	if size <= memoryMax || os.Getenv(Env) != "" {
+		return NewName()
+	}
+	if dir := "/var/tmp"; os.Getenv("TMPDIR") == "" && isWritable(dir) { // /tmp can be in memory too
+		return newName(dir)
+	}
+	return newName(os.TempDir())
+}
 
 // NextTo returns an unused name next to a folder.
 func NextTo(dir string) Name { return newName(filepath.Dir(dir)) }

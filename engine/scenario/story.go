@@ -77,6 +77,7 @@ type ended struct {
 func endsOf(ctx context.Context, j *engine.Journal, opt engine.SessionOptions) (all []ended, err error) {
 	same := &sameEvents{past: j.Past()}
 	opt.Out = same
+	opt.Reads = j.Files()
 	s, err := engine.Start(j.Cluster, opt)
 	if err != nil {
 		return nil, err
