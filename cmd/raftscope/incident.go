@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine/incident"
+	"raftscope/engine/scenario"
 	"raftscope/replay"
 	"raftscope/replay/serverlog/derive"
 	"raftscope/tui"
@@ -92,7 +93,11 @@ func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name 
 		var run *liveRun
 		if in.Cluster != nil {
 			src.Files = &tui.Files{Cluster: in.Cluster, Keep: keep, Start: func(kept []string) error {
-				return errors.New("starting from files is not possible yet")
+				cluster, first, err := scenario.FromFiles(in.Cluster, kept)
+				if err == nil {
+					keep, run = kept, &liveRun{cluster: cluster, first: first, name: name}
+				}
+				return err
 			}}
 		}
 		if err := p.showLogs(ctx, src); err != nil || run == nil {
