@@ -116,6 +116,11 @@ func (c *Cluster) neverOnMajority(p piece, server int) bool {
 		}
 	}
 	configs := c.Servers[server].deciding(p.First)
+	// A leader counts its own copy of a configuration before it uses it (raft.go, appendConfigurationEntry).
+	// So the only voter commits the next configuration alone.
+	if before := c.Servers[server].deciding(p.First - 1); len(before) == 2 && before[1].Index == p.First && before[0].Voters() == 1 {
+		return false
+	}
 	for _, config := range configs {
 		votes := c.absentVoters(config)
 		for i, s := range c.Servers {

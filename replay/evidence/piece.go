@@ -60,7 +60,7 @@ func (c *Cluster) cuts() []uint64 {
 		end = max(end, s.Last.Index)
 		cuts = append(cuts, s.Last.Index, s.Committed, s.snapshot.Index-1, s.snapshot.Index)
 		for _, config := range s.configs {
-			cuts = append(cuts, config.Index-1)
+			cuts = append(cuts, config.Index-1, config.Index)
 		}
 	}
 	slices.Sort(cuts)

@@ -94,19 +94,26 @@ func (c *Cluster) chosen(keep []string) (kept []*Server, err error) {
 		case s.Store == nil:
 			return nil, fmt.Errorf("the files of %s are not here, expected %s", s.Name, either(c.Servers))
 		case s.refusal() != "":
-			return nil, fmt.Errorf("raft would refuse to recover %s: %s", s.Name, s.refusal())
+			return nil, errors.New(s.refusal())
 		}
 		kept = append(kept, s)
 	}
 	return c.sorted(kept), nil
 }
 
-// refusal says why raft.RecoverCluster fails on the server, or "".
+// refusal says why a recovery fails on the server, or "".
 func (s *Server) refusal() string {
-	if s.isEmpty() {
-		return "it has no term, no entries and no snapshot"
+	refuses := "raft would refuse to recover " + s.Name + ": "
+	switch {
+	case s.isEmpty():
+		return refuses + "it has no term, no entries and no snapshot"
+	case s.Broken != "":
+		return refuses + s.Broken
+	case s.recovered().Term < s.snapshot.Term: // raft sorts snapshots by term first (file_snapshot.go)
+		return fmt.Sprintf("a recovery would not change the members of %s: its log ends with an old entry (%s) after its snapshot (%d/%d), so raft would start from that snapshot again",
+			s.Name, s.Last, s.snapshot.Term, s.snapshot.Index)
 	}
-	return s.Broken
+	return ""
 }
 
 // recovered returns where the snapshot of a recovery ends.
@@ -230,8 +237,18 @@ func (r *Recovery) writePeers() {
 
 func (r *Recovery) warn() {
 	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives != r.Outcomes[1].Survives {
-		newest := r.Outcomes[0].Leaders
+		var newest []*Server
+		for _, o := range r.Outcomes[:len(r.Outcomes)-1] {
+			newest = append(newest, o.Leaders...)
+		}
 		r.warnf("If %s does not lead, its own snapshot stays the newest on its disk. A restart before its next snapshot brings the lost entries back, on that server only.", either(newest))
+	}
+	oldest := r.Outcomes[len(r.Outcomes)-1].Survives
+	// After its recovery, such a server has two snapshots that sort before the leader's.
+	if stuck := slices.DeleteFunc(slices.Clone(r.Keep), func(s *Server) bool {
+		return compareLogs(catalog.Position{Term: s.snapshot.Term, Index: s.snapshot.Index}, oldest) <= 0
+	}); len(stuck) > 0 {
+		r.warnf("If %s does not lead, it may not catch up before the leader's next snapshot. It keeps only its newest snapshots, so it deletes the leader's at once.", either(stuck))
 	}
 	if others := r.cluster.without(r.Keep); len(others) > 0 || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
 		r.warnf("Delete the data of every other server before it starts again. With its old log, it can form a second cluster, or keep entries that this one lacks.")
