@@ -7,8 +7,8 @@ import (
 
 // Visitor gets the contents of a state from Check. Its functions must not keep the slices.
 type Visitor struct {
-	// Item is called for the keys of each bucket in order, but not for those of nested buckets.
-	// An error ends Check. Required.
+	// Item is called for the keys of each bucket in order. A nested bucket only appears as a key with
+	// the value nil. An error ends Check. Required.
 	Item func(bucket string, key, value []byte) error
 	// Hole is called for a damaged page with the keys from first up to, but not including, limit.
 	// limit is nil at the end of a bucket. If Hole returns true, Check continues after the page.
@@ -30,10 +30,13 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 		name := string(b.key)
 		t := tree{walk: w}
 		t.item = func(it item) error {
-			if it.bucket {
-				return w.nested(it)
+			if !it.bucket {
+				return v.Item(name, it.key, it.value)
 			}
-			return v.Item(name, it.key, it.value)
+			if err := v.Item(name, it.key, nil); err != nil {
+				return err
+			}
+			return w.nested(it)
 		}
 		t.hole = func(keys span, err error) bool {
 			skip := v.Hole != nil && v.Hole(name, keys.first, keys.limit, err)
@@ -46,7 +49,7 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 		return 0, err
 	}
 	listed := uint64(0)
-	if s.freeList != noFreeList { // without a list, bbolt itself takes all other pages as free
+	if s.HasFreeList() { // without a list, bbolt itself takes all other pages as free
 		if listed, err = w.markFree(); err != nil {
 			return 0, err
 		}
@@ -55,7 +58,7 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 	for _, word := range w.used {
 		marked += uint64(bits.OnesCount64(word))
 	}
-	if s.freeList != noFreeList && !holes && marked < w.present {
+	if s.HasFreeList() && !holes && marked < w.present {
 		return 0, damaged("%d of its pages are neither in use nor free", w.present-marked)
 	}
 	return s.size - int64(marked-listed)*s.pageSize, nil

@@ -21,4 +21,6 @@
 //   - Keys are in order, and each page begins with the key that its parent has for it.
 //   - All leaves of a bucket are at the same depth.
 //   - Each page is either in use or on the free list, if the file has one.
+//
+// Without a free list, some torn copies pass these checks. See [State.HasFreeList].
 package boltfile

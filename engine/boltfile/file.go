@@ -102,6 +102,10 @@ type State struct {
 	freeList uint64 // its page, or noFreeList
 }
 
+// HasFreeList reports whether the file lists its free pages. Without the list, Check cannot notice that
+// the root of a bucket has been overwritten with another valid page.
+func (s *State) HasFreeList() bool { return s.freeList != noFreeList }
+
 // readStates returns the states of the valid meta pages, newest first, without their size.
 func readStates(r io.ReaderAt) []*State {
 	var states []*State

@@ -139,14 +139,17 @@ func (t *tree) leaf(p *page, depth int) error {
 var ErrNoBucket = errors.New("no such bucket")
 
 // Range calls each for the keys of a bucket, in order and beginning at from, until it returns false.
-// each must not keep the slices. Range leaves out nested buckets, and only reads the pages on its way.
+// each must not keep the slices. A nested bucket has the value nil. Range only reads the pages on its way.
 func (s *State) Range(ctx context.Context, bucket string, from []byte, each func(key, value []byte) bool) error {
 	w, err := s.newWalk(ctx)
 	if err != nil {
 		return err
 	}
 	inner := tree{walk: w, from: from, item: func(it item) error {
-		if !it.bucket && !each(it.key, it.value) {
+		if it.bucket {
+			it.value = nil
+		}
+		if !each(it.key, it.value) {
 			return errStop
 		}
 		return nil

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 
 	"raftscope/engine/boltfile"
 	"raftscope/replay/evidence"
@@ -35,6 +36,7 @@ func readBolt(ctx context.Context, path string) (*collector, source, error) {
 		}
 		name := filepath.Base(path)
 		c, state, err := readBestState(ctx, f, name)
+		doubt := err == nil && !state.HasFreeList() && !confirmed(ctx, f, state, c)
 		changed, inUse := f.Changed(), f.InUse()
 		f.Close()
 		switch {
@@ -49,6 +51,10 @@ func readBolt(ctx context.Context, path string) (*collector, source, error) {
 			return nil, nil, fmt.Errorf("%s is %w. If it was copied while the server was running, copy it again", path, err)
 		case err != nil:
 			return nil, nil, fmt.Errorf("%s: %w", path, err)
+		}
+		if doubt && !changed {
+			c.problem("A write to %s was in progress. That is harmless after a crash. But if the file was copied from a running server, "+
+				"its log may be incomplete.", name)
 		}
 		c.noteLive(name, inUse, changed)
 		c.Size = f.Size()
@@ -72,7 +78,7 @@ func (c *collector) noteOlder(name string) {
 		"You see the state before that write.", name)
 }
 
-// readBestState prefers the newest state, then an intact older one, then what is left of the newest.
+// readBestState takes the older state if it is intact, and if the newer one is damaged and knows nothing newer.
 func readBestState(ctx context.Context, f *boltfile.File, name string) (*collector, *boltfile.State, error) {
 	states := f.States()
 	c, err := readState(ctx, states[0], name)
@@ -87,8 +93,39 @@ func readBestState(ctx context.Context, f *boltfile.File, name string) (*collect
 	if olderErr != nil || older.Damaged || len(older.Entries) == 0 && older.Term == 0 {
 		return c, states[0], err
 	}
+	if err == nil && !(older.Term == c.Term && older.Vote == c.Vote && older.last() == c.last()) {
+		return c, states[0], nil
+	}
 	older.noteOlder(name)
 	return older, states[1], nil
+}
+
+// confirmed reports whether the state before the last write agrees with the log that was read. A write
+// only moves one end of a log. The older state stays intact until the next write begins.
+func confirmed(ctx context.Context, f *boltfile.File, state *boltfile.State, c *collector) bool {
+	states := f.States()
+	if len(c.Entries) == 0 || c.Skipped > 0 || c.Damaged || len(states) == 1 {
+		return true // there is nothing to compare
+	}
+	if state != states[0] {
+		return false
+	}
+	keys := func(from uint64) (indexes []uint64, ok bool) { // the first two
+		ok = true
+		err := states[1].Range(ctx, bucketLogs, binary.BigEndian.AppendUint64(nil, from), func(key, _ []byte) bool {
+			index, isIndex := indexOf(key)
+			indexes, ok = append(indexes, index), ok && isIndex
+			return len(indexes) < 2
+		})
+		return indexes, ok && err == nil
+	}
+	head, ok := keys(0)
+	if !ok || len(head) == 0 || head[0] == c.Entries[0].Index {
+		return ok
+	}
+	last := c.last().Index
+	tail, ok := keys(last)
+	return ok && head[0] < c.Entries[0].Index && slices.Equal(tail, []uint64{last})
 }
 
 // readState reads one state of a file. It leaves out damaged entries, but fails if the end of the log is

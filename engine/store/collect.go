@@ -72,6 +72,14 @@ func (c *collector) add(e evidence.Contents) {
 	}
 }
 
+// last returns the entry that was added last, or zero.
+func (c *collector) last() evidence.Entry {
+	if n := len(c.Entries); n > 0 {
+		return c.Entries[(c.oldest+n-1)%n]
+	}
+	return evidence.Entry{}
+}
+
 func (c *collector) addConfiguration(e evidence.Contents, decode func([]byte) (members, error)) {
 	ms, err := decode(e.Data)
 	if err != nil {

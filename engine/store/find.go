@@ -49,6 +49,7 @@ type finder struct {
 	parts   map[string]bool // identities of the parts of layouts
 	loose   []string        // folders of snapshots, which may turn out to be parts
 	rest    []file          // files that may turn out to be parts
+	tooMany bool            // Others says that there are too many files
 }
 
 func find(s *survey, paths []string) (*finder, error) {
@@ -60,6 +61,7 @@ func find(s *survey, paths []string) (*finder, error) {
 		}
 		switch path = filepath.Clean(path); {
 		case info.IsDir():
+			f.listBelow(path)
 			f.search(path, 0)
 		case f.isWAL(filepath.Dir(path)) && isPartOfWAL(path):
 			f.search(filepath.Dir(path), 0)
@@ -96,9 +98,10 @@ func (f *finder) search(dir string, depth int) {
 	switch {
 	case folder.err != nil:
 		f.other(dir, unreadable(folder.err))
-	case folder.more:
-		f.other(dir, "a folder that was not searched to its end, because there are too many files")
-	case depth == 0 && len(folder.files)+len(folder.folders) == 0:
+	case folder.more && !f.tooMany:
+		f.tooMany = true
+		f.other(dir, "the first folder that was not searched to its end, because there are too many files")
+	case depth == 0 && !folder.more && len(folder.files)+len(folder.folders) == 0:
 		f.other(dir, "an empty folder")
 	}
 	isWAL, isSnapshots := f.isWAL(dir), f.isSnapshots(dir)
@@ -123,7 +126,7 @@ func (f *finder) search(dir string, depth int) {
 	}
 	for _, inside := range folder.folders {
 		switch {
-		case strings.HasPrefix(filepath.Base(inside), "."), isSnapshots && isSnapshot(inside):
+		case isHidden(inside), isSnapshots && isSnapshot(inside):
 		case depth == depthMax:
 			f.other(inside, "a folder that was not searched, because it is too deep")
 		default:

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"raftscope/engine/safefile"
 )
@@ -51,6 +52,23 @@ func (s *survey) folder(path string) *folder {
 	}
 	return f
 }
+
+// listBelow lists the folders below a path, level by level. So if there are too many names, it leaves out
+// the deepest folders, like those of Nomad's allocations.
+func (s *survey) listBelow(path string) {
+	seen := map[string]bool{}
+	for depth, level := 0, []string{path}; depth <= depthMax; depth++ {
+		var next []string
+		for _, dir := range level {
+			if id := identity(dir); !seen[id] && s.ctx.Err() == nil && (depth == 0 || !isHidden(dir)) {
+				seen[id], next = true, append(next, s.folder(dir).folders...)
+			}
+		}
+		level = next
+	}
+}
+
+func isHidden(path string) bool { return strings.HasPrefix(filepath.Base(path), ".") }
 
 func (s *survey) file(path string) file {
 	f, ok := s.files[path]

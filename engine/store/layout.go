@@ -48,11 +48,15 @@ func (s *survey) boltLayout(path string) layout {
 			l = pair
 		}
 	}
+	if s.stableOfWAL(dir) == path {
+		for _, inside := range s.folder(dir).folders {
+			if s.isWAL(inside) && s.walLayout(inside).stable == path {
+				return s.walLayout(inside)
+			}
+		}
+	}
 	wal := filepath.Join(dir, usualWAL)
 	hasWAL := s.isWAL(wal)
-	if hasWAL && s.stableOfWAL(dir) == path {
-		return s.walLayout(wal)
-	}
 	// Several servers in one folder are copies. Nothing says whose the other files are.
 	if filepath.Base(l.bolt) == usualLog || len(servers) <= 1 && !hasWAL {
 		s.addSurroundings(&l, dir)

@@ -167,17 +167,18 @@ func sniffBolt(ctx context.Context, db *boltfile.File, path string) (kind, strin
 			}
 			return err == nil, key
 		}
-		hasLogs, first := peek(bucketLogs, "")
 		hasConf, key := peek(bucketConf, keyTerm)
 		hasWAL, _ := peek(walfile.MetaBucket, "")
 		hasConfig, _ := peek(vaultBucketConfig, "")
 		hasData, _ := peek(vaultBucketData, "")
-		switch hasEntries, hasTerm := len(first) == 8, key == keyTerm; {
+		readable := damage == nil
+		hasLogs, first := peek(bucketLogs, "")
+		switch hasEntries, hasTerm := len(first) == 8 || damage != nil, key == keyTerm; {
 		case hasWAL:
 			return kindWALMeta, "the list of segments of raft-wal"
 		case hasConfig && hasData:
 			return kindVault, "Vault's data"
-		case damage != nil:
+		case !readable:
 			continue
 		case hasEntries && hasTerm:
 			return kindComplete, whatRaft
