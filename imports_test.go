@@ -20,8 +20,8 @@ type rule struct {
 
 // rules, of which the first that fits counts.
 var rules = []rule{
-	{"github.com/hashicorp/", []string{"engine", "internal/enginetest"}, "raft is debugged by engine alone"},
-	{"go.etcd.io/bbolt", []string{"engine", "internal/enginetest"}, "raft's files are opened by engine alone"},
+	{"github.com/hashicorp/", []string{"engine", "internal/enginetest", "internal/waltest"}, "raft is debugged by engine alone"},
+	{"go.etcd.io/bbolt", []string{"engine", "internal/enginetest", "internal/waltest"}, "raft's files are opened by engine alone"},
 	{"charm.land/", []string{"tui", "internal/tuitest"}, "the screen belongs to tui and to the terminal that tests it"},
 	{"github.com/spf13/cobra", []string{"cmd"}, "the command line belongs to cmd"},
 	{"github.com/anishathalye/porcupine", []string{"replay/history"}, "linearizability is checked by replay/history alone"},
@@ -49,14 +49,14 @@ func under(path, prefix string) bool {
 }
 
 // TestImports reads the imports of every file and holds them against the
-// rules; bench is a module of its own.
+// rules; bench and compat are modules of their own.
 func TestImports(t *testing.T) {
 	seen := 0
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && path != "." && (strings.HasPrefix(d.Name(), ".") || path == "bench" || d.Name() == "testdata"):
+		case d.IsDir() && path != "." && (strings.HasPrefix(d.Name(), ".") || path == "bench" || path == "compat" || d.Name() == "testdata"):
 			return fs.SkipDir
 		case d.IsDir() || !strings.HasSuffix(path, ".go"):
 			return nil

@@ -18,6 +18,7 @@ measure ./draw '^BenchmarkPictures$' -benchtime 10x
 measure ./tui '^BenchmarkView200x60$' -benchtime 300x
 measure ./engine/cluster '^BenchmarkWorld$' -benchtime 61x
 measure ./engine '^BenchmarkStepBack$' -benchtime 21x -events 100000
+measure ./engine/store '^BenchmarkRead$' -benchtime 5x -entries 200000
 
 go build -o "$tmp/raftscope" ./cmd/raftscope
 "$tmp/raftscope" run --record "$tmp/stress.rsc" stress > /dev/null
