@@ -53,6 +53,9 @@ func (opt SessionOptions) bytesRead() (size int64) {
 
 // startProgram gives a new session a new process as its debuggee.
 func (s *Session) startProgram() error {
+	if os.Getenv(debuggeeEnv) != "" { // each child would start another one, until the system has no processes left
+		return errors.New("this process should be a debuggee: expected main or TestMain to call engine.MaybeDebuggee first")
+	}
 	self, err := os.Executable()
 	if err != nil {
 		return fmt.Errorf("find the program raftscope: %w", err)

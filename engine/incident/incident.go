@@ -62,7 +62,7 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 	switch {
 	case in.Cluster != nil:
 		files.Known = identities(in.Story)
-		in.Cluster = evidence.New(files) // the logs may have told whose files these are
+		in.Cluster = evidence.New(files) // again: the logs may have told whose files these are
 		in.Unused = in.Cluster.Unused
 	case in.Story != nil:
 		in.Unused = slices.Concat(files.Unreadable, files.Unused, lonePeers(files.Peers))
