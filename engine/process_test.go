@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"raftscope/engine/datadir"
+	"raftscope/engine/grammar"
 )
 
 func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
@@ -155,5 +156,13 @@ func TestStartsTogether(t *testing.T) {
 		for range cap(parents) {
 			<-parents
 		}
+	}
+}
+
+func TestNoDebuggeeStartsAnother(t *testing.T) {
+	t.Setenv(debuggeeEnv, "1")
+	if s, err := Start(grammar.DefaultCluster(), SessionOptions{}); err == nil {
+		s.Close()
+		t.Error("it started one")
 	}
 }

@@ -32,7 +32,7 @@ func (in *Incident) WriteText(ctx context.Context, w io.Writer, width int) error
 		}
 	}
 	if len(in.Unused) > 0 {
-		b.WriteString("\nNot used\n")
+		b.WriteString("\nOther files\n")
 	}
 	for _, u := range in.Unused[:min(len(in.Unused), unusedMax)] {
 		fmt.Fprintf(&b, "  %s\n", strings.Join(replay.Wrap(frames.Clean(u.Path+": "+u.What), width-4), "\n    "))

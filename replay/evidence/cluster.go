@@ -44,6 +44,7 @@ type Cluster struct {
 	Unused   []Unused
 
 	retired    []*Server // servers that only older configurations have
+	uneven     bool      // the files may be of different moments, so a server may have more than its files
 	incomplete bool      // Ranges ends early, because there are too many
 }
 

@@ -22,7 +22,7 @@ type Topic uint8
 
 // The topics.
 const (
-	Mixed      Topic = iota // the files are not those of one cluster
+	Mixed      Topic = iota // the files are not those of one cluster at one moment
 	Split                   // raft's promises are broken
 	Damaged                 // files are damaged, or a server cannot start
 	Quorum                  // no leader can be elected
@@ -173,9 +173,17 @@ func (c *Cluster) isDoomed(v Version) bool {
 // told says what clients may know about a stretch.
 func (s Stretch) told() string {
 	if s.Standing == Uncommitted {
-		return "No client was told ok for " + them(s.Range) + "."
+		return "No client was told ok for " + them(s.Range) + s.unless()
 	}
 	return "Clients may have been told ok for " + them(s.Range) + "."
+}
+
+// unless ends a sentence that says that the stretch was never committed.
+func (s Stretch) unless() string {
+	if s.Counted {
+		return ", unless you copied running servers."
+	}
+	return "."
 }
 
 // findTails finds the entries that some winners keep and others remove.
@@ -241,7 +249,7 @@ func (c *Cluster) Members(config Configuration) string {
 func (c *Cluster) findBehind() {
 	newest := best(c.Servers)
 	for _, s := range c.Servers {
-		if s.Last.Index >= newest.Committed || s.isEmpty() || c.isRemoved(s) || s.Last.Index > s.Committed && c.diverges(s) {
+		if s.Last.Index >= newest.Committed || s.isEmpty() || c.isRemoved(s) || c.diverges(s) {
 			continue
 		}
 		more := "A leader can send them from its log."
@@ -281,6 +289,15 @@ func (c *Cluster) diverges(s *Server) bool {
 const wasteMin = 64 << 20
 
 func (c *Cluster) findRemarks() {
+	var first []uint64 // hashes
+	for _, s := range c.Servers {
+		if e, ok := s.Entry(1); ok && !slices.Contains(first, e.Hash) {
+			first = append(first, e.Hash)
+		}
+	}
+	if len(first) > 1 && !c.Ranges[0].Conflict() {
+		c.addAt(Remark, 1, "Entry 1 differs, because each server wrote its first configuration itself.", "That has no effect, so it counts as alike.")
+	}
 	if some := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.SnapshotMissing }); len(some) > 0 {
 		c.add(Remark, "There is no snapshot for "+list(some)+", and "+verb(some, "its log does", "their logs do")+" not begin at entry 1.",
 			"Copy the whole data folder to see more. If a server really has no snapshot, it cannot start.")
@@ -290,7 +307,7 @@ func (c *Cluster) findRemarks() {
 			"A raft.db does not have the ID of its server. To set it, add --as ID=PATH.")
 	}
 	for _, s := range c.Servers {
-		if store := s.Store; store.Free >= wasteMin && store.Free > store.Size/2 {
+		if store := s.Store; store.Format == BoltDB && store.Free >= wasteMin && store.Free > store.Size/2 {
 			c.add(Remark, fmt.Sprintf("%s of %s's %s are free pages.", Bytes(store.Free), s.Name, Bytes(store.Size)),
 				"The log was once much longer, and bbolt never shrinks its file.")
 		}

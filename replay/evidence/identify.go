@@ -121,7 +121,7 @@ func (c *Cluster) identify(f Files) {
 		_, s.Member = c.Configuration.member(m.ID)
 		s.Address, s.Voter = m.Address, c.Configuration.isVoter(m.ID)
 	}
-	c.name(f, labels)
+	c.name(f, labelsOf(c.Servers)) // without the copies
 }
 
 // idOf returns the ID of the one member that a word stands for, or "".

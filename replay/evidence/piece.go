@@ -97,9 +97,11 @@ func (c *Cluster) cellsAt(index uint64, next []int, cells []cell) (last uint64) 
 	return last
 }
 
-// sameBootstrap reports whether two servers began with the same members. Each server of Consul and
-// Nomad writes its own entry 1, with the members in its own order.
+// sameBootstrap reports whether a difference in entry 1 has no effect. Each server of Consul and
+// Nomad writes its own, with the members in its own order. One that joins Vault writes the members
+// of that moment, and later entries replace them.
 func sameBootstrap(a, b *Server) bool {
 	x, y := a.Store.Configurations, b.Store.Configurations
-	return len(x) > 0 && len(y) > 0 && x[0].Index == 1 && y[0].Index == 1 && sameMembers(x[0].Members, y[0].Members)
+	return len(x) > 0 && len(y) > 0 && x[0].Index == 1 && y[0].Index == 1 &&
+		(sameMembers(x[0].Members, y[0].Members) || len(x) > 1 && len(y) > 1 && x[1].Index == y[1].Index)
 }

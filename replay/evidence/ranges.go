@@ -25,6 +25,10 @@ type Version struct {
 	FirstTerm, LastTerm uint64 // 0: only a snapshot has that entry
 	Standing            Standing
 
+	// Counted is set if the entries are Uncommitted only because too few servers have them. That
+	// proves nothing if the files were copied from running servers.
+	Counted bool
+
 	// Unmatched is set if others only have a snapshot here, and nothing says if it has these entries.
 	Unmatched bool
 }
@@ -67,7 +71,8 @@ func (r Range) Alike() bool {
 // compare sets Ranges.
 func (c *Cluster) compare() {
 	c.proveCommitted()
-	doomed := make([]bool, len(c.Servers)) // an earlier entry of the server was never committed
+	c.checkMoments()
+	doomed := make([]doom, len(c.Servers))
 	for p := range c.pieces() {
 		r := c.rangeOf(p, doomed)
 		if n := len(c.Ranges); n > 0 && c.Ranges[n-1].extend(r) {
@@ -80,8 +85,17 @@ func (c *Cluster) compare() {
 	}
 }
 
+// doom says why an entry of a server, and so all its later ones, were never committed.
+type doom uint8
+
+const (
+	notDoomed doom = iota
+	tooFew         // too few servers have it
+	replaced       // another entry is committed there
+)
+
 // rangeOf groups the servers in a piece by what they have.
-func (c *Cluster) rangeOf(p piece, doomed []bool) Range {
+func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
 	r := Range{Range: p.Range, Cells: make([]Cell, len(p.cells))}
 	for i, cell := range p.cells {
 		s := c.Servers[i]
@@ -110,8 +124,13 @@ func (c *Cluster) rangeOf(p piece, doomed []bool) Range {
 		}
 		v := &r.Versions[r.Cells[i].Version]
 		fits, covered := c.fitsSnapshots(p, cell.term)
-		if doomed[i] = doomed[i] || settled || !fits || c.neverOnMajority(p, i); doomed[i] {
-			v.Standing = Uncommitted
+		if settled || !fits {
+			doomed[i] = replaced
+		} else if doomed[i] == notDoomed && !c.uneven && c.neverOnMajority(p, i) {
+			doomed[i] = tooFew
+		}
+		if doomed[i] != notDoomed {
+			v.Standing, v.Counted = Uncommitted, doomed[i] == tooFew
 		}
 		v.Unmatched = covered && v.Standing == Undecided
 	}
@@ -173,7 +192,7 @@ func (r *Range) extend(next Range) bool {
 			continue
 		}
 		v, w := r.Versions[cell.Version], next.Versions[other.Version]
-		if v.Standing != w.Standing || v.Unmatched != w.Unmatched || len(v.Servers) != len(w.Servers) || !w.Has(v.Servers[0]) {
+		if v.Standing != w.Standing || v.Counted != w.Counted || v.Unmatched != w.Unmatched || len(v.Servers) != len(w.Servers) || !w.Has(v.Servers[0]) {
 			return false
 		}
 		same[cell.Version] = other.Version

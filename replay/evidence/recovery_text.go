@@ -66,7 +66,7 @@ func (r *Recovery) Lines(o Outcome) []Line {
 	for _, s := range o.Promoted {
 		text := upper(s.Entries()) + s.count() + ". "
 		if s.Standing == Uncommitted {
-			all = append(all, Line{"newly committed", text + pick(s.Range, "It was", "They were") + " never committed: clients got an error or no answer.", s.Commands > 0})
+			all = append(all, Line{"newly committed", text + pick(s.Range, "It was", "They were") + " never committed" + s.unless() + " Clients got an error or no answer.", s.Commands > 0})
 		} else {
 			all = append(all, Line{Label: "now committed", Text: text + "The files do not say if " + pick(s.Range, "it was", "they were") + " committed before."})
 		}

@@ -47,6 +47,12 @@ func TestReports(t *testing.T) {
 		{"cannot-start", files(store("a", three, "1 2x9", snapshot(5, 2), damaged), store("b", three, "1 2x9", snapshot(2, 2), from(5)), store("c", three, "1 2x9")), []string{"a", ""}},
 		{"only-logs", files(store("a.db", three, "1 2x30", from(11)), store("b.db", three, "1 2x25 3x9", from(14)), store("c.db", three, "1 2x25 3x8", from(21))), []string{"a"}},
 		{"one-snapshot", files(store("a", three, "1 2x30", snapshot(20, 2), from(11)), store("b.db", three, "1 2x25 3x9", from(14)), store("c.db", three, "1 2x25 3x8", from(21))), nil},
+		{"running", files( // a leads, and was copied first
+			store("a", three, "1 2x5", vote(2, "10.0.0.1:8300")), store("b", three, "1 2x5", vote(2, "10.0.0.1:8300")), store("c", three, "1 2x9"),
+		), []string{"a"}},
+		{"joined", files( // as in Vault
+			store("a", three[:1], "1 2x5", configured(3, three)), store("b", three, "1 2x5", configured(3, three)),
+		), nil},
 		{"two-clusters", files(store("a", three, "1 2x9"), store("x", members("x", "y"), "1 2x5"), store("b", three, "1 2x9")), nil},
 		{"twice", files(store("a", three, "1 2x9", id("a")), store("backup", three, "1 2x5", id("a")), store("b", three, "1 2x9")), nil},
 		{"anonymous", files(store("one/raft.db", uuids, "1 2x9"), store("two/raft.db", uuids, "1 2x7")), []string{"one"}},

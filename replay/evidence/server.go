@@ -16,7 +16,7 @@ func newServer(store *Store) *Server {
 		s.snapshot = store.Snapshots[i]
 	} else if len(store.Snapshots) > 0 {
 		s.Broken = "none of its snapshots can be restored"
-	} else if first := s.afterLastGap(); first.Index > store.Skipped+1 {
+	} else if first := s.afterLastGap(); first.Index > store.Skipped+1 && !store.Damaged {
 		s.SnapshotMissing, s.snapshot = true, Snapshot{Index: first.Index - 1, Term: first.Term, guessed: true}
 	}
 	s.Last = catalog.Position{Term: s.snapshot.Term, Index: s.snapshot.Index}

@@ -11,6 +11,7 @@ import (
 type Stretch struct {
 	catalog.Range
 	Standing Standing
+	Counted  bool      // see Version
 	Servers  []*Server // those that have all of them
 	Commands int       // how many of them are commands, as far as logs still have them
 	Partial  bool      // some are only in a snapshot, so there may be more commands
@@ -23,7 +24,7 @@ func (c *Cluster) stretches(wanted func(Range, Version) bool) (all []Stretch) {
 			if !wanted(r, v) {
 				continue
 			}
-			next := Stretch{Range: r.Range, Standing: v.Standing, Servers: c.sorted(v.Servers)}
+			next := Stretch{Range: r.Range, Standing: v.Standing, Counted: v.Counted, Servers: c.sorted(v.Servers)}
 			next.Commands, next.Partial = commands(r.Range, v.Servers)
 			if i := slices.IndexFunc(all, func(s Stretch) bool { return s.leadsTo(next) }); i >= 0 {
 				s := &all[i]
@@ -38,7 +39,7 @@ func (c *Cluster) stretches(wanted func(Range, Version) bool) (all []Stretch) {
 }
 
 func (s Stretch) leadsTo(next Stretch) bool {
-	return s.Last+1 == next.First && s.Standing == next.Standing &&
+	return s.Last+1 == next.First && s.Standing == next.Standing && s.Counted == next.Counted &&
 		slices.ContainsFunc(s.Servers, func(server *Server) bool { return slices.Contains(next.Servers, server) })
 }
 

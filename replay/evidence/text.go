@@ -155,7 +155,7 @@ func (r Range) cellText(server int) string {
 	default:
 		text = fmt.Sprintf("%d–%d", v.FirstTerm, v.LastTerm)
 	}
-	if r.Twins {
+	if r.Twins && cell.In != InSnapshot {
 		text += string(rune('a' + cell.Version%26))
 	}
 	if r.Conflict() && !v.Unmatched {

@@ -1,0 +1,63 @@
+package evidence
+
+import (
+	"fmt"
+	"slices"
+)
+
+// checkMoments looks for signs that the files are not all of the same moment, or are not complete.
+// Copies of running servers often have none: a leader that was copied last looks like one that died
+// with uncommitted entries.
+func (c *Cluster) checkMoments() {
+	why := c.committedByFew()
+	if why == "" {
+		why = c.leaderBehind()
+	}
+	if why != "" {
+		c.add(Mixed, "The files were copied while the servers were running, or a disk has lost data.",
+			why+" So the servers may have had more entries than you see.")
+	}
+	c.uneven = why != "" || slices.ContainsFunc(c.Servers, func(s *Server) bool { return len(s.Store.Problems) > 0 })
+}
+
+// committedByFew describes a committed entry that a majority has not reached, or returns "".
+func (c *Cluster) committedByFew() string {
+	for _, s := range c.Servers {
+		configs := s.deciding(s.Committed)
+		tooFew := func(config Configuration) bool {
+			reached := config.Voters()
+			for _, other := range c.Servers {
+				if config.isVoter(other.ID) && other.Last.Index < s.Committed {
+					reached--
+				}
+			}
+			return reached < config.Quorum()
+		}
+		// A recovery also commits entries, and its configuration has index 1.
+		recovered := s.Committed == s.snapshot.Index && s.snapshot.Configuration.Index == 1 && len(s.log) == 0
+		if len(configs) > 0 && !recovered && !slices.ContainsFunc(configs, func(config Configuration) bool { return !tooFew(config) }) {
+			return fmt.Sprintf("Entry %d is committed on %s, but no majority has it.", s.Committed, s.Name)
+		}
+	}
+	return ""
+}
+
+// leaderBehind describes a leader that lacks one of its own entries, or returns "". A leader of
+// hashicorp/raft stores an entry before it sends it (raft.go, dispatchLogs).
+func (c *Cluster) leaderBehind() string {
+	for _, leader := range c.Servers {
+		term, votes := leader.Last.Term, 0
+		for _, s := range c.Servers {
+			if s.Store.Vote == (Vote{term, leader.Address}) {
+				votes++
+			}
+		}
+		if leader.Assumed || leader.Store.Term != term || votes < leader.Latest().Quorum() || len(leader.configs) == 0 {
+			continue
+		}
+		if ahead := best(c.Servers); leader.Latest().isVoter(ahead.ID) && ahead.Last.Term == term && ahead.Last.Index > leader.Last.Index {
+			return fmt.Sprintf("%s has entry %d, but its leader %s does not.", ahead.Name, ahead.Last.Index, leader.Name)
+		}
+	}
+	return ""
+}
