@@ -93,6 +93,7 @@ var Topics = []Topic{
 		"outage",
 		"recover",
 		"recover-split",
+		"restore-backup",
 	}},
 	{"Bugs in hashicorp/raft", []string{
 		"stuck-install",

@@ -175,6 +175,6 @@ var markWords = map[cond.Mark]string{
 
 var (
 	clientKinds  = []*sm.Kind{catalog.Exec, catalog.Read}
-	requestKinds = []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer}
+	requestKinds = []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore}
 	busyKinds    = append(catalog.DiskKinds(), catalog.AppendRPC, catalog.InstallRPC)
 )

@@ -255,7 +255,11 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 	}
 	// The node has a snapshot in place of the entry. If it came from a leader after the
 	// node's own copies, it has the entry if the leader had it.
-	if r := v.installed(n, index); len(r) > 0 && (c == nil || r[0].born > c.newest.born) {
+	r := v.installed(n, index)
+	if undo := v.undoneOn(n, index, entry.born); undo != nil && (len(r) == 0 || r[0].born < undo.born) {
+		return false
+	}
+	if len(r) > 0 && (c == nil || r[0].born > c.newest.born) {
 		from := v.t.roster.Load().find(strings.TrimPrefix(r[0].label, sentBy))
 		if from == nil || installs == 0 {
 			return false

@@ -150,6 +150,9 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	if e.Key == catalog.AttrAddress || e.Key == catalog.AttrAddresses {
 		t.addressed.Store(true)
 	}
+	if e.Key == catalog.AttrBackup && m.model() == catalog.Snapshot {
+		t.storesBackup(m)
+	}
 	if m.model() != catalog.Node {
 		t.willRetry(m, e.Key, event)
 		return

@@ -49,7 +49,7 @@ func isNotable(k *Kind, e *sm.Event) bool {
 		return state == catalog.Failed
 	case catalog.Replication:
 		return state == catalog.Stuck
-	case catalog.ConfigChange, catalog.Transfer:
+	case catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
 		return true
 	case catalog.LoggedServer:
 		return e.Type != sm.Born && (e.State == catalog.ServerLeader || e.From == catalog.ServerLeader)

@@ -18,7 +18,7 @@ const (
 	// wrote other entries in its place, or a user rewrote the files.
 	FateOverwritten = "overwritten"
 	// FateReplaced: it was stored on some node, and was replaced by the snapshot of a leader
-	// that does not have it.
+	// that does not have it, or by a user's backup.
 	FateReplaced = "replaced"
 	// FateNeverStored: it was never stored on any node, and never will be.
 	FateNeverStored = "never stored"
@@ -96,7 +96,7 @@ func (v View) outcome(exec MachineView) Outcome {
 	}
 	o := Outcome{Told: exec.Text(catalog.AttrTold), Result: exec.Text(catalog.AttrResult), Stored: exec.Text(catalog.AttrStored)}
 	o.Answered = o.Told != "" || exec.final(exec.State())
-	if kind := exec.model(); kind == catalog.Read || kind == catalog.Transfer {
+	if kind := exec.model(); kind == catalog.Read || kind == catalog.Transfer || kind == catalog.UserRestore {
 		return o
 	}
 	o.Fate = FateUndecided

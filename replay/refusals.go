@@ -18,6 +18,8 @@ var refusals = []struct{ begins, means string }{
 	{"append pipeline closed", "the sender stopped waiting for an answer"},
 	{"connection closed", "an earlier message on this connection got no answer"},
 	{"found duplicate address", "another member has this address in the configuration. Remove that one first"},
+	{"snapshot restored while committing log", "a user restored a backup, which aborts all writes in flight"},
+	{"cannot restore snapshot now", "a change of the members is not committed yet"},
 	{"need at least one voter", "somebody must be left to vote"},
 }
 

@@ -48,6 +48,7 @@ type Timeline struct {
 	cuts       atomic.Pointer[cutSet]
 	cluster    atomic.Pointer[clusterLine] // nil until the cluster command
 	forgedLogs list[forgedLog]             // of nodes before their first start
+	backups    list[*Machine]              // snapshots that hold a user's backup
 	recoveries list[*Machine]              // the lives in which RecoverCluster ran
 	twins      list[uint64]                // indexes where entries of the same term have different contents
 	addressed  atomic.Bool                 // some address is not the name of its node

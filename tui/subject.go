@@ -43,6 +43,8 @@ func causes(cmd grammar.Command, v replay.View) *sm.Kind {
 		return catalog.ConfigChange
 	case grammar.Transfer:
 		return catalog.Transfer
+	case grammar.Restore:
+		return catalog.UserRestore
 	case grammar.Snapshot:
 		return catalog.Snapshot
 	}

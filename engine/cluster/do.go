@@ -106,6 +106,8 @@ func (w *World) do(cmd grammar.Command) error {
 		return w.scaleTimeouts(c)
 	case grammar.Snapshot:
 		return w.snapshot(c)
+	case grammar.Restore:
+		return w.restore(c)
 	case grammar.Change:
 		return w.change(c)
 	case grammar.Transfer:

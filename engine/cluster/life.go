@@ -92,6 +92,7 @@ type life struct {
 
 	covered      atomic.Uint64 // the last entry in raft's newest snapshot
 	snapshotting atomic.Bool   // a user's snapshot is in progress
+	restoring    atomic.Bool   // a user's restore is in progress
 	lease        time.Duration // LeaderLeaseTimeout, which raft only reads when it starts
 }
 
@@ -286,6 +287,9 @@ func (l *life) end(state sm.State, reason string) {
 		gone := l.node.gone
 		go func() {
 			<-l.ready
+			if l.probe.AwaitsRestore() {
+				time.Sleep(stopTime) // until the FSM goroutine has answered
+			}
 			if l.raft != nil {
 				l.raft.Shutdown().Error()
 			}

@@ -14,8 +14,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// adminRequest is a request to the leader to change the configuration or to transfer leadership.
-// Like a client's call, it does not belong to the node's life, so it can still report that the node
+// adminRequest is a request to the leader to change the configuration, to transfer leadership or
+// to restore a backup. Like a client's call, it does not belong to the node's life, so it can still report that the node
 // went down.
 type adminRequest struct {
 	life    *life

@@ -22,15 +22,18 @@ type timedStore struct {
 // Apply implements raft.FSM.
 func (s *timedStore) Apply(log *raft.Log) any {
 	defer s.life.seed()
-	s.life.spendApply()
+	if !s.life.spendApply() {
+		return nil
+	}
 	return s.Store.Apply(log)
 }
 
 // StoreConfiguration implements raft.ConfigurationStore.
 func (s *timedStore) StoreConfiguration(index uint64, c raft.Configuration) {
 	defer s.life.seed()
-	s.life.spendApply()
-	s.Store.StoreConfiguration(index, c)
+	if s.life.spendApply() {
+		s.Store.StoreConfiguration(index, c)
+	}
 }
 
 // applying is the entry that raft's FSM goroutine is applying. Only that goroutine uses it.
@@ -53,10 +56,11 @@ func (l *life) beginApply(entry *sm.Machine) (due sm.Time) {
 	return l.world.clock.at(time.Now().Add(took))
 }
 
-// spendApply waits until the entry is applied. Without a probe, nobody has called beginApply.
-func (l *life) spendApply() {
+// spendApply waits until the entry is applied. Without a probe, nobody has called beginApply. If
+// the life ends, so does the goroutine, unless raft still needs it. Then spendApply returns false.
+func (l *life) spendApply() bool {
 	if l.applying.op == nil && l.probe != nil {
-		return // the entry is untracked, so no event could explain the wait
+		return !l.isDead() // the entry is untracked, so no event could explain the wait
 	}
 	if l.applying.op == nil {
 		l.beginApply(nil)
@@ -64,9 +68,11 @@ func (l *life) spendApply() {
 	a := l.applying
 	l.applying = applying{}
 	defer a.op.End()
-	if a.op.Wait(a.took, l.dead) != fault.Arrived {
+	applied := a.op.Wait(a.took, l.dead) == fault.Arrived
+	if !applied && !l.probe.AwaitsRestore() {
 		runtime.Goexit()
 	}
+	return applied
 }
 
 // bareStore is a store with a simulated disk but without a probe. It is for measuring what the

@@ -236,7 +236,7 @@ func (m maker) command() Command {
 		DiskQueue{Node: m.node(), Op: pick(m, QueueTruncate, QueueCompact), Index: 1 + m.Uint64()>>3}, DiskQueue{Node: m.node(), Op: QueueClose}, Disk{Node: m.node(), State: DiskUnreadable, Index: 1 + m.Uint64()>>3}, Thaw{Node: m.node()},
 		Snapshot{Node: pick(m, LeaderNode, m.node()), Wait: m.yes()},
 		Stop{Node: m.node()}, Crash{Node: m.node()}, Restart{Node: m.node()},
-		m.forge(), m.forge(), Address{Node: m.node(), Address: pick(m, "10.0.0.9:8300", "[::1]:80", m.node())}, Recover{Nodes: left}, Recover{Nodes: left, Peers: right}, Start{}, Start{Nodes: left}, Timeouts{Node: m.node(), Factor: float64(1+m.Intn(9999)) / 100},
+		m.forge(), m.forge(), Address{Node: m.node(), Address: pick(m, "10.0.0.9:8300", "[::1]:80", m.node())}, Restore{From: m.node(), Wait: m.yes()}, Recover{Nodes: left}, Recover{Nodes: left, Peers: right}, Start{}, Start{Nodes: left}, Timeouts{Node: m.node(), Factor: float64(1+m.Intn(9999)) / 100},
 		Change{Verb: pick(m, AddVoter, AddNonvoter, Promote, Demote, Remove), Node: m.node(), Wait: m.yes()},
 		Transfer{Node: pick(m, "", m.node()), Wait: m.yes()}, Elect{Node: m.node(), Wait: m.yes()},
 		Break{Cond: m.cond(3), Once: m.yes(), Ignore: pick(m, 0, 1+m.Intn(IgnoreMax))},

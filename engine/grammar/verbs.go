@@ -60,6 +60,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"freeze", "freeze NODE", "hold a node's messages, disk and state machine", func(r *Reader) Command { return Freeze{r.At, r.Node()} }},
 		{"thaw", "thaw NODE", "end a freeze", func(r *Reader) Command { return Thaw{r.At, r.Node()} }},
 		{"snapshot", "snapshot leader|NODE [wait]", "make a node take a snapshot", func(r *Reader) Command { return Snapshot{r.At, r.target(), r.wait()} }},
+		{"restore", "restore from=NODE [wait]", "ask the leader to set all data back to a node's newest snapshot", (*Reader).restore},
 		{"stop", "stop NODE", "shut a node down cleanly", func(r *Reader) Command { return Stop{r.At, r.Node()} }},
 		{"crash", "crash NODE or crash MACHINE | KIND NODE before|after [OPTION ...]", "crash a node, now or at a disk operation", (*Reader).crash},
 		{"disk", "disk NODE full | unreadable INDEX | heal", "fill a node's disk, make an entry unreadable, or repair the disk", (*Reader).disk},

@@ -97,6 +97,9 @@ func (c fsmConfig) StoreConfiguration(index uint64, configuration raft.Configura
 
 // applying records that raft's FSM goroutine passes an entry to the state machine.
 func (p *Probe) applying(log *raft.Log) {
+	if p.skipsWork() {
+		return
+	}
 	m, tracked := p.reachFSM(log.Index)
 	due := sm.Time(0)
 	if p.opt.ApplyDue != nil && tracked {
@@ -122,6 +125,9 @@ func (p *Probe) reachFSM(index uint64) (m *sm.Machine, tracked bool) {
 }
 
 func (p *Probe) applied(log *raft.Log, hash string) {
+	if p.skipsWork() {
+		return
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.observeCommit()

@@ -112,6 +112,9 @@ func (p *Probe) beginAppend(logs []*raft.Log) *appending {
 			e.change, change.entry = change, e
 		case w.request != nil:
 			e = p.bornEntry(log, catalog.EntryCreated, w.request.born(), "brings")
+		case log.Type == raft.LogNoop && p.elected == nil && p.userRestore != nil:
+			e = p.bornEntry(log, catalog.EntryCreated, p.userRestore.machine, catalog.Asserts)
+			p.userRestore.last = e.machine
 		case log.Type == raft.LogNoop:
 			e = p.bornEntry(log, catalog.EntryCreated, p.elected, "asserts")
 			p.elected = nil

@@ -68,11 +68,22 @@ func (s *hashedSnapshot) Persist(sink raft.SnapshotSink) error {
 	return s.FSMSnapshot.Persist(sink)
 }
 
-// Restore implements raft.FSM. Raft calls it at the start, and when the leader has sent a snapshot.
-// Its main goroutine waits.
+// Restore implements raft.FSM. Raft calls it at the start, when the leader has sent a snapshot, and
+// for Raft.Restore. Its main goroutine waits.
 func (f *fsm) Restore(r io.ReadCloser) error {
 	p := f.probe
+	if p.skipsWork() {
+		return nil
+	}
 	w := p.beginRestore(SnapshotOf(r))
+	if w.user != nil {
+		return p.outlive(func() error { return f.restore(w, r) })
+	}
+	return f.restore(w, r)
+}
+
+func (f *fsm) restore(w *restoring, r io.ReadCloser) error {
+	p := f.probe
 	err := p.do(Op{Kind: catalog.Restore.Name(), Bytes: w.bytes, Reads: true, Main: true}, w.machine,
 		func(due sm.Time) { w.machine.MoveDue(catalog.RestoreWriting, due) },
 		func() error { return f.inner.Restore(r) })
@@ -87,6 +98,7 @@ func (f *fsm) Restore(r io.ReadCloser) error {
 type restoring struct {
 	machine *sm.Machine
 	request *Request         // the InstallSnapshot that caused it; nil at the start
+	user    *UserRestore     // or the call of Raft.Restore
 	at      catalog.Position // zero if unknown
 	bytes   int
 }
@@ -103,10 +115,14 @@ func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
 		name = subject(meta.Term, meta.Index)
 	}
 	buf := p.opt.Buffer
-	if w.request != nil {
+	switch {
+	case w.request != nil:
 		w.machine = buf.BornOf(w.request.born(), catalog.RestoresBy, catalog.Restore, catalog.RestoreStart, laneFSM, name, "from "+w.request.from)
 		w.machine.AttrText(catalog.AttrWhy, whyInstall)
-	} else {
+	case p.userRestore != nil && p.AwaitsRestore():
+		w.user = p.userRestore
+		w.machine = w.user.bornRestore(name)
+	default:
 		w.machine = buf.Born(catalog.Restore, catalog.RestoreStart, laneFSM, name, "found at the start")
 		w.machine.AttrText(catalog.AttrWhy, whyStart)
 	}
@@ -135,10 +151,13 @@ func (p *Probe) endRestore(w *restoring, err error) {
 	}
 	p.compactable = max(p.compactable, w.at.Index)
 	p.cover(w.at.Index, w.at.Term)
-	if w.request != nil {
+	switch {
+	case w.request != nil:
 		p.replacedTo = w.at.Index
 		p.replace(w.request.born(), w.machine)
-	} else {
+	case w.user != nil:
+		w.user.restored()
+	default:
 		p.replace(w.machine, w.machine)
 	}
 }

@@ -13,6 +13,7 @@ const (
 	whyAsked     = "asked"     // a user called Raft.Snapshot
 	whyInstall   = "install"   // the leader sent it
 	whyRecovery  = "recovery"  // RecoverCluster wrote it
+	whyBackup    = "backup"    // a user called Raft.Restore
 	whyStart     = "start"     // it was on the disk when the node started
 )
 
@@ -121,7 +122,7 @@ func (p *Probe) tookSnapshot(err error) {
 func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64, configuration raft.Configuration,
 	configurationIndex uint64, trans raft.Transport,
 ) (raft.SnapshotSink, error) {
-	m, install := s.probe.beginSnapshot(index, term, configuration, calledBy(takeSnapshot, installSnapshot))
+	m, install := s.probe.beginSnapshot(index, term, configuration, calledBy(takeSnapshot, installSnapshot, restoreUserSnapshot))
 	sink, err := s.SnapshotStore.Create(version, index, term, configuration, configurationIndex, trans)
 	if err != nil {
 		m.Fail(catalog.SnapshotFailed, sm.CodeError, err.Error())
@@ -130,7 +131,8 @@ func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64,
 	return &snapshotSink{SnapshotSink: sink, probe: s.probe, machine: m, index: index, term: term, install: install}, nil
 }
 
-// beginSnapshot returns the machine of a snapshot that is about to be written.
+// beginSnapshot returns the machine of a snapshot that is about to be written. install means that
+// it comes from outside, and that raft's main goroutine writes it.
 func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configuration, caller string) (m *sm.Machine, install bool) {
 	p.settle()
 	p.mu.Lock()
@@ -141,6 +143,8 @@ func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configurati
 	case r != nil && caller != takeSnapshot:
 		m, install = buf.BornOf(r.born(), catalog.Writes, catalog.Snapshot, catalog.SnapshotStart, laneMain, at, "from "+r.from), true
 		m.AttrText(catalog.AttrWhy, whyInstall)
+	case caller == restoreUserSnapshot && p.userRestore != nil:
+		m, install = p.userRestore.bornSnapshot(at), true
 	case p.recovering:
 		p.commit(index) // also the entries that no state machine gets
 		p.taking = p.bornSnapshot(whyRecovery, at)

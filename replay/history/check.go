@@ -90,6 +90,9 @@ func (c *checker) check(h *History) Verdict {
 		if h.forged.excuses(&k, byKey[key]) {
 			k = KeyVerdict{Key: key, Calls: k.Calls, Result: NotChecked, Reason: "the log of " + h.forged.node + " was forged after clients had used it"}
 		}
+		if by := h.setBack(&k, byKey[key]); by != "" {
+			k = KeyVerdict{Key: key, Calls: k.Calls, Result: NotChecked, Reason: by + " set it back to a backup"}
+		}
 		if k.Result == NotLinearizable {
 			k.Reason += h.lostInRecovery(byKey[key])
 		}

@@ -18,8 +18,13 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 		what = "The leadership transfer"
 	}
 	f, lost := lostInRecovery(v, what, o)
+	if !lost {
+		f, lost = undoneByBackup(v, what, o)
+	}
 	switch {
 	case lost:
+	case m.Kind().Model() == catalog.UserRestore:
+		f = userRestoreFinding(v, m)
 	case !o.Answered && m.Abandoned():
 		f = found(what+" got no answer, because "+m.Node()+" went down", "")
 	case !o.Answered && o.IsGone():
@@ -221,7 +226,7 @@ func commitFinding(v replay.View, q quorum, what string) finding {
 // isCall reports whether a kind stands for requests of clients or users.
 func isCall(kind *sm.Kind) bool {
 	switch kind {
-	case catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer:
+	case catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
 		return true
 	}
 	return false

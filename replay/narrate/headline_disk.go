@@ -169,6 +169,10 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 	f := diskFinding(v, m)
 	switch why := m.Text(catalog.AttrWhy); {
 	case failed || m.Abandoned():
+	case why == whyBackup:
+		f.why = "It holds a user's backup, under an index that no entry has."
+	case why == "recovery":
+		f.why = "RecoverCluster wrote it. It holds the whole log, and the new configuration."
 	case why == "install" && m.Open():
 		f.why = "It got the snapshot from the leader. Next, it loads it into its state machine."
 	case why == "install":

@@ -33,7 +33,7 @@ func labelOf(m replay.MachineView) Label {
 	switch m.Kind().Model() {
 	case catalog.Exec, catalog.Read, catalog.ConfigChange:
 		return Label{request(m), attempt(m)}
-	case catalog.Transfer:
+	case catalog.Transfer, catalog.UserRestore:
 		return Label{What: request(m)}
 	case catalog.Apply:
 		if m.Label() == "barrier" {

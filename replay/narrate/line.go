@@ -80,7 +80,7 @@ func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 		if state == catalog.Stuck {
 			return stuck(m)
 		}
-	case catalog.ConfigChange, catalog.Transfer:
+	case catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
 		if state != catalog.Done && state != catalog.Failed && e.Type != sm.Born {
 			return m.Name() + " " + m.Label() + ": " + state
 		}

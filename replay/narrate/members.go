@@ -16,6 +16,9 @@ func (s *scene) describeMembers() {
 		case c.kind == catalog.Transfer:
 			c.described = true
 			s.describeTransfer(c)
+		case c.kind == catalog.UserRestore:
+			c.described = true
+			s.describeUserRestore(c)
 		}
 	}
 	s.find(catalog.Node, "", "", func(c *change) {

@@ -61,7 +61,7 @@ func (s *scene) describeSnapshots() {
 
 // waitsForLeader says what a node does after it has restored its own snapshot.
 func (s *scene) waitsForLeader(c *change) string {
-	if s.isPartOfInstall(c.m) || !s.after.Node(c.node).Up {
+	if s.isPartOfInstall(c.m) || c.text(catalog.AttrWhy) == whyBackup || !s.after.Node(c.node).Up {
 		return ""
 	}
 	return "; it " + s.awaitsLeader(c.node)
@@ -69,6 +69,8 @@ func (s *scene) waitsForLeader(c *change) string {
 
 func (s *scene) whySnapshot(c *change) string {
 	switch c.text(catalog.AttrWhy) {
+	case whyBackup:
+		return c.node + " writes the backup to its disk, as its " + covering(c.m)
 	case "install":
 		return c.node + " writes " + senderOf(s.cause(c.m, catalog.Writes)) + covering(c.m) + " to its own disk"
 	}
@@ -100,7 +102,7 @@ func (s *scene) describeNoSnapshot(c *change) {
 		return
 	}
 	what := "; its log is not compacted"
-	if s.isPartOfInstall(c.m) {
+	if s.isPartOfInstall(c.m) || c.text(catalog.AttrWhy) == whyBackup {
 		what = ""
 	}
 	s.say(rankDiskDone, c.node, cannot(c, "write", "written", "its "+covering(c.m)+" to its disk"), because(c), what)
@@ -240,6 +242,9 @@ func whySnapshotSent(v replay.View, leader, peer string) string {
 		return leader + " does not know that " + peer + " already has entry " + itoa(next) + ", and " + lacks
 	case lacks != "":
 		return peer + " needs entry " + itoa(next) + " next, but " + lacks
+	}
+	if r := v.Newest(catalog.UserRestore, leader); r.Known() && next <= newest(v, r, catalog.Snapshot, "").Number(catalog.AttrIndex)+1 {
+		return leader + " has restored a backup, and left a hole in its log"
 	}
 	return leader + "'s log lacks an entry that it needs to bring " + peer + " up to date"
 }

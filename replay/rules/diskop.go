@@ -71,7 +71,7 @@ func (s *diskOp) finish(w *Watcher) {
 	}
 }
 
-func (s *diskOp) attribute(_ *Watcher, e *sm.Event) {
+func (s *diskOp) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrIndex:
 		s.index = uint64(e.Num)
@@ -79,6 +79,9 @@ func (s *diskOp) attribute(_ *Watcher, e *sm.Event) {
 		s.term = uint64(e.Num)
 	case catalog.AttrWhy:
 		s.install = e.Text == "install"
+		if e.Text == "backup" && s.kind == catalog.Snapshot {
+			s.n.restoresBackup(w, e.Seq)
+		}
 	case catalog.AttrHash:
 		s.hash = e.Text
 	}

@@ -3,14 +3,16 @@ package rules
 import "slices"
 
 // An operator can override raft. RecoverCluster commits a node's whole log and replaces its
-// configuration, without asking any other node. What breaks then is really broken, so the rules
-// report it. But they name the cause, and report each rule only once for it.
+// configuration, without asking any other node. Raft.Restore replaces the leader's data before any
+// other node knows. What breaks then is really broken, so the rules report it. But they name the
+// cause, and report each rule only once for it.
 
 // override is something that an operator did behind raft's back.
 type override struct {
 	what     string // "the recovery of n3"
 	seq      uint64
 	node     *node
+	only     string   // the one rule that it can break; empty: all that are overridable
 	reported []string // the rules that it broke
 }
 
@@ -21,6 +23,11 @@ var overridable = []string{ElectionSafety, LogMatching, LeaderCompleteness, Stat
 func (n *node) recovers(w *Watcher, seq uint64) {
 	n.recovering, n.stateKnown = true, true
 	w.override = &override{what: "the recovery of " + n.name, seq: seq, node: n}
+}
+
+// restoresBackup handles a leader that stores a user's backup as its snapshot.
+func (n *node) restoresBackup(w *Watcher, seq uint64) {
+	w.override = &override{what: "the restore of a backup on " + n.name, seq: seq, node: n, only: StateMachineSafety}
 }
 
 // bake remembers an entry that a recovery has moved into the node's snapshot. Unlike other
@@ -35,7 +42,7 @@ func (n *node) bake(x *entry) {
 // violation only repeats an earlier one.
 func (f *finding) blame() bool {
 	o := f.w.override
-	if o == nil || !slices.Contains(overridable, f.v.Rule) {
+	if o == nil || !slices.Contains(overridable, f.v.Rule) || o.only != "" && o.only != f.v.Rule {
 		return true
 	}
 	if slices.Contains(o.reported, f.v.Rule) {

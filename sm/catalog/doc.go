@@ -5,7 +5,7 @@
 //   - membership and leadership: config-change, transfer
 //   - the log: entry
 //   - the disk: append, truncate, disk-barrier, compact, meta
-//   - snapshots: snapshot, restore
+//   - snapshots: snapshot, restore, user-restore
 //   - messages: append-rpc, heartbeat, vote-rpc, prevote-rpc, install-rpc, timeout-now
 //   - their handling by the receiver: append-follower, vote, install
 //   - a leader's replication to each peer: replication
@@ -26,7 +26,7 @@ import (
 )
 
 var all = [...]*sm.Kind{
-	Exec, Read, Apply, ConfigChange, Transfer,
+	Exec, Read, Apply, ConfigChange, Transfer, UserRestore,
 	Entry,
 	Append, Truncate, DiskBarrier, Compact, Meta,
 	Snapshot, Restore,

@@ -19,10 +19,10 @@ const (
 	Sets        = "sets"         // truncate or compact, disk-barrier
 	Blocks      = "blocks"       // disk-barrier, append; append-rpc, replication
 	Persists    = "persists"     // what raft answers or asks for, meta
-	Writes      = "writes"       // install, snapshot
-	RestoresBy  = "restores by"  // install, restore
+	Writes      = "writes"       // install or user-restore, snapshot
+	RestoresBy  = "restores by"  // install or user-restore, restore
 	Asks        = "asks"         // election, prevote-rpc or vote-rpc
-	Asserts     = "asserts"      // election, the new leader's no-op
+	Asserts     = "asserts"      // election or user-restore, the leader's no-op
 	Sends       = "sends"        // transfer, timeout-now
 	Starts      = "starts"       // timeout-now, election
 )

@@ -14,7 +14,7 @@ const (
 var Snapshot = sm.MustBuild(sm.KindSpec{
 	Name: "snapshot",
 	Doc: "One snapshot on a node's disk: the contents of its state machine after one entry, and the configuration at that time. The attributes index and term say which entry. The snapshot replaces this entry and all earlier ones, so they can be removed from the log. " +
-		"The attribute why gives the reason: raft's threshold, a user, an install, or a recovery.",
+		"The attribute why gives the reason: raft's threshold, a user, an install, a recovery, or a backup.",
 	States: []sm.StateSpec{
 		SnapshotStart: {
 			Name: "start", Flags: sm.Initial, Next: []string{"writing", "FAILED"},
@@ -46,7 +46,7 @@ const (
 // Restore is one replacement of a state machine's contents by a snapshot's.
 var Restore = sm.MustBuild(sm.KindSpec{
 	Name: "restore",
-	Doc: "The replacement of a state machine's contents by a snapshot (FSM.Restore). It happens when a node with a snapshot starts, or when the leader has sent one. " +
+	Doc: "The replacement of a state machine's contents by a snapshot (FSM.Restore). It happens when a node with a snapshot starts, when the leader has sent one, or when a user restores a backup. " +
 		"The attribute hash is the hash of the new contents. It is the same on every node that has applied the log up to index.",
 	States: []sm.StateSpec{
 		RestoreStart: {
@@ -139,3 +139,36 @@ func withoutRefusal(spec sm.KindSpec) *sm.Kind {
 	spec.States[AppendRPCRejected].Unreached = neverRefused
 	return sm.MustBuild(spec)
 }
+
+// The states of UserRestore.
+const (
+	UserRestoreStart sm.State = iota
+	UserRestoreRestored
+	UserRestoreDone
+	UserRestoreFailed
+)
+
+// UserRestore is one call of Raft.Restore.
+var UserRestore = sm.MustBuild(sm.KindSpec{
+	Name: "user-restore",
+	Doc: "A request to the leader to set the cluster's data back to a backup. It is one call of Raft.Restore. " +
+		"The attribute backup is the last entry in that snapshot. Later writes are undone, and the members stay.",
+	States: []sm.StateSpec{
+		UserRestoreStart: {
+			Name: "start", Flags: sm.Initial, Next: []string{"restored", "FAILED"},
+			Doc: "The leader aborts all writes in flight (ErrAbortedByRestore). It stores the backup as a snapshot at the index after its last entry, and loads it (restoreUserSnapshot).",
+		},
+		UserRestoreRestored: {
+			Name: "restored", Next: []string{"DONE", "FAILED"},
+			Doc: "The leader has the backup's data, and appends a no-op. No log has an entry at the snapshot's index, so every follower needs the snapshot first (Raft.Restore).",
+		},
+		UserRestoreDone: {
+			Name: "DONE", Flags: sm.Final,
+			Doc: "The no-op is committed (leaderLoop), so a majority has installed the snapshot.",
+		},
+		UserRestoreFailed: {
+			Name: "FAILED", Flags: sm.Final | sm.Failure,
+			Doc: "The caller got an error (Raft.Restore). If the leader had stored the snapshot, it keeps it, even if no other node ever gets it.",
+		},
+	},
+})

@@ -26,9 +26,9 @@ type group struct {
 
 // groups are the choices. The first one has what people ask about.
 var groups = [...]group{
-	{"main", "", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.Election, catalog.Truncate,
+	{"main", "", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.Election, catalog.Truncate,
 		catalog.Snapshot, catalog.Restore, catalog.InstallRPC, catalog.DqliteTrunc, catalog.DqliteFixtureTrunc}},
-	{"requests", "All requests", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer}},
+	{"requests", "All requests", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore}},
 	{"entries", "All entries on all nodes", []*sm.Kind{catalog.Entry}},
 	{"disk", "All disk operations", append(catalog.DiskKinds(), catalog.DqliteTrunc, catalog.DqliteFixtureAppend, catalog.DqliteFixtureTrunc)},
 	{"messages", "All messages", []*sm.Kind{catalog.AppendRPC, catalog.VoteRPC, catalog.PreVoteRPC, catalog.InstallRPC, catalog.TimeoutNow, catalog.Heartbeat,

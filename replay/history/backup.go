@@ -1,0 +1,31 @@
+package history
+
+import (
+	"slices"
+
+	"raftscope/sm/catalog"
+)
+
+// setBack returns the name of a user's restore that may have set a key back before an answer that
+// no order explains, or "". A restore changes values on purpose, and no client knows to what.
+func (h *History) setBack(k *KeyVerdict, calls []*Call) string {
+	if k.Result != NotLinearizable || k.Offending == nil || h.view.Timeline() == nil {
+		return ""
+	}
+	for _, m := range h.view.ByKind(catalog.UserRestore) {
+		r := h.view.Of(m)
+		if m.BornEvent() > k.Offending.to || r.Text(catalog.AttrStored) == "never" {
+			continue
+		}
+		end := open
+		if at, _, ok := r.Entered(r.State()); ok && !r.Open() {
+			end = at
+		}
+		if slices.ContainsFunc(calls, func(c *Call) bool {
+			return c.op != opGet && c.Effect != None && c.from < end && (c.index == 0 || c.index > r.Number(catalog.AttrBackup))
+		}) {
+			return m.Name()
+		}
+	}
+	return ""
+}
