@@ -20,6 +20,7 @@ read: +start>verifying,DONE,FAILED verifying>DONE,await-fsm,FAILED await-fsm>DON
 apply: +queued>appending,FAILED appending>replicating,FAILED replicating>committed,FAILED committed>DONE,FAILED DONE FAILED
 config-change: +start>appended,FAILED appended>committed,FAILED committed>DONE,FAILED DONE FAILED
 transfer: +start>catching-up,FAILED catching-up>sent,DONE,FAILED sent>DONE,FAILED DONE FAILED
+user-restore: +start>restored,FAILED restored>DONE,FAILED DONE FAILED
 entry: +created>stored,FAILED +stored>committed,TRUNCATED,COMPACTED,REPLACED,OVERWRITTEN committed>applying,COMPACTED,REPLACED applying>APPLIED APPLIED>applying,COMPACTED,REPLACED TRUNCATED COMPACTED REPLACED>TRUNCATED,COMPACTED,OVERWRITTEN OVERWRITTEN FAILED
 append: +start>pending pending>writing,FAILED writing>DONE,FAILED DONE FAILED
 truncate: +start>await-barrier await-barrier>deleting,FAILED deleting>DONE,FAILED DONE FAILED
@@ -175,7 +176,7 @@ func TestKindsTravelAsJSON(t *testing.T) {
 func TestConsts(t *testing.T) {
 	values := constants(t)
 	vars := map[string]*sm.Kind{
-		"Exec": catalog.Exec, "Read": catalog.Read, "Apply": catalog.Apply, "ConfigChange": catalog.ConfigChange, "Transfer": catalog.Transfer, "Entry": catalog.Entry,
+		"Exec": catalog.Exec, "Read": catalog.Read, "Apply": catalog.Apply, "ConfigChange": catalog.ConfigChange, "Transfer": catalog.Transfer, "UserRestore": catalog.UserRestore, "Entry": catalog.Entry,
 		"Append": catalog.Append, "Truncate": catalog.Truncate, "DiskBarrier": catalog.DiskBarrier, "Compact": catalog.Compact, "Meta": catalog.Meta,
 		"AppendRPC": catalog.AppendRPC, "Heartbeat": catalog.Heartbeat, "VoteRPC": catalog.VoteRPC, "PreVoteRPC": catalog.PreVoteRPC,
 		"Snapshot": catalog.Snapshot, "Restore": catalog.Restore, "InstallRPC": catalog.InstallRPC, "TimeoutNow": catalog.TimeoutNow, "Install": catalog.Install,
