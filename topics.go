@@ -31,6 +31,7 @@ var Topics = []Topic{
 		"follower-batch",
 		"restart-replay",
 		"slow-replay",
+		"data-on-disk",
 		"stress",
 	}},
 	{"Clients", []string{

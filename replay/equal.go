@@ -210,6 +210,9 @@ func sameHash(a, b lifeView) (d difference, same bool) {
 // contents describes the contents of the FSM.
 func (l lifeView) contents() string {
 	m := l.lastApply()
+	if !m.Known() && l.hash() != "" {
+		return l.node.name + " holds " + l.hash() + " from its disk"
+	}
 	if !m.Known() {
 		return l.node.name + " has applied nothing"
 	}

@@ -34,8 +34,9 @@ type life struct {
 	listens   list[step[string]] // its address, if that is not its name
 	addresses list[step[string]] // see catalog.AttrAddresses
 
-	foundTerm uint64           // on its disk, as the life before left it
-	saved     catalog.Position // the newest snapshot that it has written; only for the writer
+	foundHash list[step[string]] // of the data that its FSM had on disk
+	foundTerm uint64             // on its disk, as the life before left it
+	saved     catalog.Position   // the newest snapshot that it has written; only for the writer
 
 	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
 	untrackeds   list[step[catalog.Range]]    // old entries that have no machines
@@ -179,6 +180,8 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		set(&m.life.listens, event, e.Text)
 	case catalog.AttrAddresses:
 		set(&m.life.addresses, event, e.Text)
+	case catalog.AttrHash:
+		set(&m.life.foundHash, event, e.Text)
 	case catalog.AttrRecovery:
 		t.recovered(m)
 	case catalog.AttrFrozen:
@@ -303,10 +306,10 @@ func (l lifeView) applied() uint64 {
 	return 0
 }
 
-// hash returns the hash of the FSM's contents, empty before the first apply.
+// hash returns the hash of the FSM's contents, empty before the first apply unless it found data on disk.
 func (l lifeView) hash() string {
 	if m := l.lastApply(); m.Known() {
 		return m.Text(catalog.AttrHash)
 	}
-	return ""
+	return stepAt(&l.foundHash, l.n)
 }

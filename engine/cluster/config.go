@@ -11,22 +11,23 @@ import (
 
 // config is a cluster command, converted to the types of this package.
 type config struct {
-	Nodes     []string
-	Voters    []string // of the first configuration
-	Nonvoters []string
-	Seed      uint64
-	Schedule  uint64
-	Net       vtime.Range
-	Disk      vtime.Range
-	Exec      vtime.Range
-	Apply     vtime.Range
-	Timeout   time.Duration
-	Pipelined bool // disk-mode=pipelined
-	InFlight  int
-	ShowQuiet bool
-	FileSize  bool
-	Start     bool        // start the nodes at once
-	Raft      raft.Config // without LocalID and Logger, which differ per node
+	Nodes      []string
+	Voters     []string // of the first configuration
+	Nonvoters  []string
+	Seed       uint64
+	Schedule   uint64
+	Net        vtime.Range
+	Disk       vtime.Range
+	Exec       vtime.Range
+	Apply      vtime.Range
+	Timeout    time.Duration
+	Pipelined  bool // disk-mode=pipelined
+	DataOnDisk bool // fsm=disk
+	InFlight   int
+	ShowQuiet  bool
+	FileSize   bool
+	Start      bool        // start the nodes at once
+	Raft       raft.Config // without LocalID and Logger, which differ per node
 }
 
 func configOf(c grammar.Cluster) config {
@@ -34,7 +35,7 @@ func configOf(c grammar.Cluster) config {
 	return config{
 		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Seed: c.Seed, Schedule: c.Schedule,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
-		Pipelined: c.Pipelined, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
+		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
 		Raft: raft.Config{
 			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),
 			HeartbeatTimeout:         c.HeartbeatTimeout,

@@ -90,6 +90,9 @@ type life struct {
 	applying applying
 	shut     atomic.Bool // raft has shut itself down
 
+	keepsData bool   // the state machine has read its data from the disk, and will write it back
+	reached   uint64 // the highest entry whose change is in the data; for raft's FSM goroutine while it runs
+
 	covered      atomic.Uint64 // the last entry in raft's newest snapshot
 	snapshotting atomic.Bool   // a user's snapshot is in progress
 	restoring    atomic.Bool   // a user's restore is in progress
@@ -184,6 +187,9 @@ func (l *life) start() error {
 	l.node.booted = true
 	if all, err := snaps.List(); err == nil && len(all) > 0 { // newest first
 		l.probe.LoadedSnapshot(all[0].Configuration, all[0].ConfigurationIndex)
+	}
+	if err := l.loadData(); err != nil {
+		return err
 	}
 	if err := l.node.loadEntries(l.bolt, l.probe); err != nil {
 		return err
@@ -299,6 +305,7 @@ func (l *life) end(state sm.State, reason string) {
 			if l.bolt != nil {
 				l.bolt.Close()
 			}
+			l.saveData()
 			close(gone)
 		}()
 	})

@@ -55,8 +55,9 @@ func (l *life) skipRestore(snaps raft.SnapshotStore) error {
 	if err != nil {
 		return fmt.Errorf("list the snapshots of %s: %w", l.node.name, err)
 	}
-	if len(all) > 0 {
-		l.probe.Covers(all[0].Index, all[0].Term)
+	if len(all) == 0 {
+		return nil
 	}
-	return nil
+	l.probe.Covers(all[0].Index, all[0].Term)
+	return l.checkData(snaps, all[0])
 }

@@ -25,6 +25,7 @@ func (s *timedStore) Apply(log *raft.Log) any {
 	if !s.life.spendApply() {
 		return nil
 	}
+	s.life.reached = max(s.life.reached, log.Index)
 	return s.Store.Apply(log)
 }
 
@@ -32,6 +33,7 @@ func (s *timedStore) Apply(log *raft.Log) any {
 func (s *timedStore) StoreConfiguration(index uint64, c raft.Configuration) {
 	defer s.life.seed()
 	if s.life.spendApply() {
+		s.life.reached = max(s.life.reached, index)
 		s.Store.StoreConfiguration(index, c)
 	}
 }

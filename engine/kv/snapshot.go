@@ -40,6 +40,15 @@ func (im *image) Persist(sink raft.SnapshotSink) error {
 	return sink.Close()
 }
 
+// Save writes the contents in the format that Restore reads.
+func (s *Store) Save(w io.Writer) error {
+	im, err := s.Snapshot()
+	if err != nil {
+		return err
+	}
+	return json.NewEncoder(w).Encode(im)
+}
+
 // Release implements raft.FSMSnapshot.
 func (im *image) Release() {}
 

@@ -121,6 +121,9 @@ func (p *Probe) reachFSM(index uint64) (m *sm.Machine, tracked bool) {
 		return nil, !p.opt.Untracked.Has(index)
 	}
 	e.machine.SetLane(laneFSM)
+	if index <= p.foundData {
+		e.machine.Attr(catalog.AttrAgain, int64(p.foundData))
+	}
 	return e.machine, true
 }
 

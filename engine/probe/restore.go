@@ -149,7 +149,7 @@ func (p *Probe) endRestore(w *restoring, err error) {
 	if err != nil || w.at.Index == 0 {
 		return
 	}
-	p.compactable = max(p.compactable, w.at.Index)
+	p.compactable, p.foundData = max(p.compactable, w.at.Index), 0
 	p.cover(w.at.Index, w.at.Term)
 	switch {
 	case w.request != nil:

@@ -45,6 +45,7 @@ func findingOf(v replay.View, m *replay.Machine) finding {
 	if !w.Known() {
 		return f
 	}
+	f = withData(v, f, w)
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
 			f.More = "This breaks the rule " + replay.Clip(b.Rule, labelMax) + "."

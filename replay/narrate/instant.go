@@ -103,6 +103,7 @@ var passes = [...]func(*scene){
 	(*scene).describeClients,
 	(*scene).describeOtherFaults,
 	(*scene).describeDetours,
+	(*scene).describeData,
 	(*scene).describeRest,
 }
 

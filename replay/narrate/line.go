@@ -167,6 +167,14 @@ func attributeLine(v replay.View, e *sm.Event) string {
 		if e.At == m.Born() && !m.IsRecovery() {
 			return node + " does not restore its snapshot " + value + " (NoSnapshotRestoreOnStart)"
 		}
+	case catalog.AttrData:
+		return foundData(m)
+	case catalog.AttrSkipped:
+		return skipsEntries(m)
+	case catalog.AttrAgain:
+		if _, index, _ := m.Position(); index == uint64(e.Num) {
+			return node + " applies its log a second time, up to entry " + itoa(index)
+		}
 	case catalog.AttrFrozen:
 		return freezes(node, e.Num != 0)
 	case catalog.AttrDiskFull:

@@ -180,7 +180,10 @@ func (s *scene) describeStart(c *change) {
 	}
 	s.firstTerm(c.node)
 	if at, ok := c.attr(catalog.AttrSnapshot); ok { // otherwise, its restore has a clause of its own
-		text += ". It does not restore its snapshot (" + replay.Clip(at.Text, labelMax) + ") because of NoSnapshotRestoreOnStart, so a state machine in memory lacks its data"
+		text += ". It does not restore its snapshot (" + replay.Clip(at.Text, labelMax) + ") because of NoSnapshotRestoreOnStart"
+		if c.num(catalog.AttrData) == 0 && c.text(catalog.AttrSkipped) == "" {
+			text += ", so a state machine in memory lacks its data"
+		}
 	}
 	s.say(rankLife, text)
 }

@@ -23,6 +23,7 @@ type entry struct {
 	config      bool // it is a configuration
 	cut         bool // the recording has only a part of its contents
 	applying    bool
+	early       bool // it is applied again, to data that has later entries too
 }
 
 func (x *entry) machineKind() *sm.Kind { return catalog.Entry }
@@ -67,8 +68,10 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrType:
 		x.config = e.Text == "configuration"
+	case catalog.AttrAgain:
+		x.early = x.index < uint64(e.Num)
 	case catalog.AttrHash:
-		if x.added {
+		if x.added && !x.early {
 			w.stateHash(x, e)
 		}
 	}
@@ -97,6 +100,7 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 	case stateApplied:
 		w.commit(x, e)
 		x.endApply()
+		x.early = false
 	case stateTruncated, stateOverwritten:
 		x.removed(w, e)
 	case stateReplaced: // by a snapshot; it is on disk until it is compacted

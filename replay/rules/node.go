@@ -144,6 +144,10 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrTerm:
 		n.term = uint64(e.Num)
+	case catalog.AttrData:
+		n.stateKnown = true
+	case catalog.AttrSkipped:
+		n.skips(w, e.Seq)
 	case catalog.AttrRecovery:
 		n.recovers(w, e.Seq)
 	case catalog.AttrReason:

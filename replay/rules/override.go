@@ -30,6 +30,12 @@ func (n *node) restoresBackup(w *Watcher, seq uint64) {
 	w.override = &override{what: "the restore of a backup on " + n.name, seq: seq, node: n, only: StateMachineSafety}
 }
 
+// skips handles a node that starts without restoring its snapshot, although its data on disk is older.
+func (n *node) skips(w *Watcher, seq uint64) {
+	n.stateKnown = true
+	w.override = &override{what: n.name + " started with old data and NoSnapshotRestoreOnStart", seq: seq, node: n, only: StateMachineSafety}
+}
+
 // bake remembers an entry that a recovery has moved into the node's snapshot. Unlike other
 // snapshots, this one may differ from what the cluster had committed.
 func (n *node) bake(x *entry) {

@@ -76,7 +76,7 @@ var all = []Rule{
 			"After the same entry, all state machines have the same contents.",
 		Source: "raft paper, figure 3 and section 5.4.3",
 		Needs:  "commits and applies of entry machines; their attribute hash",
-		Beyond: "Contents of a state machine that applies several entries at once, or that started from neither the first entry nor a snapshot.",
+		Beyond: "Contents of a state machine that applies several entries at once, or that started from neither the first entry nor a snapshot. Data on disk is only compared once raft has caught up with it.",
 	},
 	{
 		Name: AcknowledgedWrite,

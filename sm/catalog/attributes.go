@@ -19,6 +19,7 @@ const (
 	AttrType   = "type"   // configuration, no-op or barrier; commands have none
 	AttrExec   = "exec"   // ordinal of the write that it is of
 	AttrHash   = "hash"   // of an entry's data, or of the data after a snapshot
+	AttrAgain  = "again"  // its change was in the node's data already, which reached up to this index
 	AttrLoaded = "loaded" // flag: it was on the disk when the node started
 
 	// Of operations of a disk.
@@ -63,6 +64,8 @@ const (
 	AttrConfig          = "config" // newest configuration in the log
 	AttrConfigCommitted = "config-committed"
 	AttrAddresses       = "addresses"       // those in its configuration that are not the name: "n1=10.0.0.9 n3=n2"
+	AttrData            = "data"            // the last entry in the data that its state machine found on disk
+	AttrSkipped         = "skipped"         // entries that this data lacks, and that raft takes for applied
 	AttrTimeouts        = "timeouts"        // the factor of its timeouts, like "x0.5"
 	AttrRaftLastIndex   = "raft-last-index" // end of the log in raft's memory, if it differs from the store
 	AttrRaftLastTerm    = "raft-last-term"
