@@ -44,8 +44,12 @@ func (p *View) servers(letters bool) section {
 		letter.cells[i] = letterOf(i)
 	}
 	ids := each(all, func(s *evidence.Server) string { return known(s, s.ID) })
-	if !slices.ContainsFunc(all, func(s *evidence.Server) bool { return s.ID != s.Name && s.ID != s.Address }) {
+	addresses := each(all, func(s *evidence.Server) string { return known(s, s.Address) })
+	if slices.Equal(ids, names(all)) || slices.Equal(ids, addresses) {
 		ids = nil
+	}
+	if slices.Equal(addresses, names(all)) {
+		addresses = nil
 	}
 	short := shortNames(names(all))
 	shortVotes := each(cells(p.vote), func(vote string) string {
@@ -65,7 +69,7 @@ func (p *View) servers(letters bool) section {
 		column{name: "free", cells: cells(free), numbers: true, drop: 6},
 		column{name: "last append", cells: cells(p.lastAppend), drop: 9},
 		column{name: "ID", cells: ids, short: shortIDs(ids), shorten: 1, drop: 3, style: theme.Soft},
-		column{name: "address", cells: each(all, func(s *evidence.Server) string { return known(s, s.Address) }), drop: 4, style: theme.Soft},
+		column{name: "address", cells: addresses, drop: 4, style: theme.Soft},
 		column{name: "can win", cells: cells(func(s *evidence.Server) string { return s.Election.Text }), short: cells(chance), shorten: 2},
 	)
 	return section{[]line{head}, len(all), func(i int) item {
