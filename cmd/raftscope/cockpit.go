@@ -133,19 +133,28 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	if err != nil {
 		return err
 	}
-	for _, cmd := range run.first {
-		r := l.Do(ctx, cmd)
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if r.Err != nil { // the cockpit shows it
-			break
-		}
+	if err := p.prepare(ctx, l, run.first); err != nil {
+		return err
 	}
 	return p.showBranches(ctx, all, tui.Source{
 		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: notice,
 		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Course: run.course,
 	})
+}
+
+// prepare runs the commands before the cockpit opens. If one fails, the cockpit shows that.
+func (p *cockpit) prepare(ctx context.Context, l *live, first []grammar.Command) error {
+	for _, cmd := range first {
+		done := func() {}
+		if forge, ok := cmd.(grammar.Forge); ok {
+			done = sayIfSlow(p.s.err, "copying the files of "+replay.JoinAnd(forge.Nodes))
+		}
+		r := l.Do(ctx, cmd)
+		if done(); r.Err != nil || ctx.Err() != nil {
+			return ctx.Err()
+		}
+	}
+	return nil
 }
 
 // begin returns the run's first session.

@@ -30,7 +30,7 @@ func (f *incidentFlags) add(c *cobra.Command) {
 }
 
 // open reads the files.
-func (f *incidentFlags) open(c *cobra.Command, paths []string) (*incident.Incident, error) {
+func (f *incidentFlags) open(c *cobra.Command, s streams, paths []string) (*incident.Incident, error) {
 	names, err := incident.ParseNames(f.as)
 	switch {
 	case err != nil:
@@ -42,6 +42,9 @@ func (f *incidentFlags) open(c *cobra.Command, paths []string) (*incident.Incide
 		if _, err := os.Stat(name.Path); err != nil {
 			return nil, fmt.Errorf("--as: %w", err)
 		}
+	}
+	if _, err := s.terminal(""); err == nil {
+		defer sayIfSlow(s.err, "reading the files")()
 	}
 	return incident.Open(c.Context(), paths, names)
 }
@@ -58,7 +61,7 @@ func (f *incidentFlags) cockpit(s streams, look cockpitFlags) *cockpit {
 // openIncident shows or prints what the files of real servers say.
 func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlags, paths []string) error {
 	return cleanly(c, s, func() error {
-		in, err := f.open(c, paths)
+		in, err := f.open(c, s, paths)
 		switch p := f.cockpit(s, look); {
 		case err != nil:
 			return err

@@ -42,7 +42,7 @@ func newRecover(s streams) *cobra.Command {
 				return &usageError{c.CommandPath(), errors.New("got --peers with --text or --json, expected one of them")}
 			}
 			return cleanly(c, s, func() error {
-				in, err := files.open(c, paths)
+				in, err := files.open(c, s, paths)
 				if err != nil {
 					return err
 				}

@@ -251,7 +251,7 @@ func (r *Recovery) warn() {
 		r.warnf("If %s does not lead, it may not catch up before the leader's next snapshot. It keeps only its newest snapshots, so it deletes the leader's at once.", either(stuck))
 	}
 	if others := r.cluster.without(r.Keep); len(others) > 0 || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
-		r.warnf("Delete the data of every other server before it starts again. With its old log, it can form a second cluster, or keep entries that this one lacks.")
+		r.warnf("Move the data of every other server away before it starts again. With its old log, it can form a second cluster, or keep entries that this one lacks.")
 	}
 	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives == r.Outcomes[1].Survives {
 		r.warnf("%s and %s end at the same index and term with different contents. Raft will not notice, so their data stays different.", r.Outcomes[0].Leaders[0].Name, r.Outcomes[1].Leaders[0].Name)

@@ -170,3 +170,11 @@ func FuzzCluster(f *testing.F) {
 		}
 	})
 }
+
+// BenchmarkCompare compares three logs of 200,000 entries.
+func BenchmarkCompare(b *testing.B) {
+	stores := []*evidence.Store{store("a", three, "1 2x199999"), store("b", three, "1 2x150000 3x49999"), store("c", three, "1 2x150000 3x49000")}
+	for b.Loop() {
+		cluster(stores...)
+	}
+}
