@@ -2,6 +2,7 @@ package boltfile
 
 import (
 	"context"
+	"fmt"
 	"math/bits"
 )
 
@@ -16,7 +17,7 @@ type Visitor struct {
 }
 
 // Check reads and verifies the whole state, and returns how many bytes of the file it does not use.
-// If it fails, do not trust what the visitor has seen. After a hole, free includes the lost pages.
+// If it fails, do not trust what the visitor has seen. After a hole or ErrLeak, free includes the lost pages.
 func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 	w, err := s.pin(ctx).newWalk(ctx)
 	if err != nil {
@@ -58,10 +59,11 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 	for _, word := range w.used {
 		marked += uint64(bits.OnesCount64(word))
 	}
+	free = s.size - int64(marked-listed)*s.pageSize
 	if s.HasFreeList() && !holes && marked < w.present {
-		return 0, damaged("%d of its pages are neither in use nor free", w.present-marked)
+		return free, fmt.Errorf("%w: %w", ErrDamaged, ErrLeak)
 	}
-	return s.size - int64(marked-listed)*s.pageSize, nil
+	return free, nil
 }
 
 // nested verifies a bucket inside another one.

@@ -209,7 +209,7 @@ func TestDamage(t *testing.T) {
 		"a bucket in page 15 is malformed":              func(s sample) { s.root[pageHeader+12] = 3 },
 		"page 16 is not its free list":                  func(s sample) { s.list[8] = flagLeaf },
 		"page 4 is both in use and free":                func(s sample) { s.list[pageHeader] = 4 },
-		"1 of its pages are neither in use nor free":    func(s sample) { s.list[10]-- },
+		"some of its pages are neither in use nor free": func(s sample) { s.list[10]-- },
 	} {
 		s := newSample(t)
 		damage(s)

@@ -19,6 +19,8 @@ var (
 	ErrNoDatabase = errors.New("not a bbolt database")
 	// ErrDamaged: bbolt cannot have left the file like this.
 	ErrDamaged = errors.New("damaged")
+	// ErrLeak comes with ErrDamaged if everything else is valid. bbolt itself works with such a file.
+	ErrLeak = errors.New("some of its pages are neither in use nor free")
 	// ErrTooLarge: the file exceeds a limit of this package.
 	ErrTooLarge = errors.New("too large")
 )

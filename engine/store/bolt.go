@@ -89,6 +89,10 @@ func readBestState(ctx context.Context, f *boltfile.File, name string) (*collect
 		return c, states[0], err
 	}
 	older, olderErr := readState(ctx, states[1], name)
+	if errors.Is(err, boltfile.ErrLeak) && errors.Is(olderErr, boltfile.ErrLeak) { // the pages may have been lost long ago
+		c.problem("Some pages of %s are neither in use nor free. If the file was copied from a running server, its log may be incomplete.", name)
+		return c, states[0], nil
+	}
 	// A state without entries and term is from before raft's first write, and says nothing.
 	if olderErr != nil || older.Damaged || len(older.Entries) == 0 && older.Term == 0 {
 		return c, states[0], err
@@ -129,7 +133,8 @@ func confirmed(ctx context.Context, f *boltfile.File, state *boltfile.State, c *
 }
 
 // readState reads one state of a file. It leaves out damaged entries, but fails if the end of the log is
-// damaged: most conclusions about a server depend on its last entry.
+// damaged: most conclusions about a server depend on its last entry. With boltfile.ErrLeak, it also
+// returns what it has read.
 func readState(ctx context.Context, state *boltfile.State, name string) (*collector, error) {
 	c := newCollector(evidence.BoltDB)
 	var badEnd error // why the last entry so far cannot be read
@@ -165,14 +170,14 @@ func readState(ctx context.Context, state *boltfile.State, name string) (*collec
 	}
 	var err error
 	switch c.Free, err = state.Check(ctx, boltfile.Visitor{Item: item, Hole: hole}); {
-	case err != nil:
+	case err != nil && !errors.Is(err, boltfile.ErrLeak):
 		return nil, err
 	case badEnd != nil && len(c.Entries) == 0:
 		return nil, errors.New("none of its entries is in the format of raft-boltdb. The program may encrypt them")
 	case badEnd != nil:
 		return nil, badEnd
 	}
-	return c, nil
+	return c, err
 }
 
 func indexOf(key []byte) (index uint64, ok bool) {

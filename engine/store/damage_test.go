@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -44,6 +45,18 @@ func TestDamagedBolt(t *testing.T) {
 		{"both meta pages", func(t *testing.T) {
 			long(t)
 			patch(t, "raft.db", func(b []byte) []byte { b[40]++; b[pageSize+40]++; return b })
+		}},
+		{"pages that were lost long ago", func(t *testing.T) {
+			long(t)
+			patch(t, "raft.db", func(b []byte) []byte {
+				for page := range slices.Chunk(b, pageSize) {
+					if isFreeList := page[8] == 0x10; isFreeList {
+						page[10] = 0
+					}
+				}
+				return b
+			})
+			writeBolt(t, "raft.db", 4)
 		}},
 		{"cut off", func(t *testing.T) { long(t); must(t, os.Truncate("raft.db", 2*pageSize)) }},
 		{"an entry in the middle", func(t *testing.T) {
