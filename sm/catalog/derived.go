@@ -134,7 +134,8 @@ var LoggedSilence = sm.MustBuild(sm.KindSpec{
 
 // The states of LoggedFinding.
 const (
-	FindingProblem sm.State = iota
+	FindingShown sm.State = iota
+	FindingProblem
 	FindingNotice
 )
 
@@ -143,8 +144,9 @@ var LoggedFinding = sm.MustBuild(sm.KindSpec{
 	Name: "finding",
 	Doc:  "Something that the logs show, with the lines that show it. It says \"may\" if it is a guess.",
 	States: []sm.StateSpec{
-		FindingProblem: {Name: "PROBLEM", Flags: sm.Initial | sm.Final | sm.Failure, Doc: "Something was wrong."},
-		FindingNotice:  {Name: "NOTICE", Flags: sm.Initial | sm.Final, Doc: "Something happened that can be part of normal operation."},
+		FindingShown:   {Name: "showing", Flags: sm.Initial, Next: []string{"PROBLEM", "NOTICE"}, Doc: "More of its lines follow."},
+		FindingProblem: {Name: "PROBLEM", Flags: sm.Final | sm.Failure, Doc: "Something was wrong."},
+		FindingNotice:  {Name: "NOTICE", Flags: sm.Final, Doc: "Something happened that can be part of normal operation."},
 	},
 })
 

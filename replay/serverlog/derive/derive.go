@@ -50,7 +50,7 @@ func (b *builder) begin(story *serverlog.Story, steps []step) {
 		b.start = steps[0].At
 	}
 	root := b.born(catalog.LoggedStory, "", 0, "", "")
-	b.text(root, catalog.AttrStart, b.start.In(zoneOf(story)).Format(time.RFC3339Nano))
+	b.text(root, catalog.AttrStart, b.start.In(cmp.Or(story.Zone, time.UTC)).Format(time.RFC3339Nano))
 	b.flag(root, catalog.AttrNoYear, story.NoYear)
 	b.flag(root, catalog.AttrSeconds, !slices.ContainsFunc(steps, func(s step) bool { return s.At.Nanosecond() != 0 }))
 	for _, note := range story.Notes {
@@ -66,15 +66,8 @@ func (b *builder) begin(story *serverlog.Story, steps []step) {
 	for i := range servers {
 		b.addServer(&servers[i])
 	}
-	for i := range story.Findings {
-		b.findings = append(b.findings, finding{Finding: &story.Findings[i], rank: i + 1})
-		if !slices.ContainsFunc(story.Findings[i].Events, func(e serverlog.Event) bool { return b.servers[e.Server] != nil }) {
-			b.found(&b.findings[i])
-		}
-	}
+	b.addFindings(story.Findings, steps)
 }
-
-func zoneOf(*serverlog.Story) *time.Location { return time.UTC }
 
 // timeMax keeps the times of hostile lines from overflowing. It is 146 years.
 const timeMax = 1 << 62
@@ -91,7 +84,7 @@ func (b *builder) step(s *server, st *step) {
 	}
 	line := b.line(s, st)
 	for _, i := range st.findings {
-		b.link(b.found(&b.findings[i]), line)
+		b.show(&b.findings[i], line)
 	}
 	b.followSilences(s, st, line)
 	b.followRole(s, st, line)
@@ -128,29 +121,6 @@ func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
 		return catalog.LineNotable
 	}
 	return catalog.LineRoutine
-}
-
-// finding is a finding of the story. Its machine is born with its first line.
-type finding struct {
-	*serverlog.Finding
-	rank    int
-	machine machine
-}
-
-// found returns the machine of a finding.
-func (b *builder) found(f *finding) machine {
-	if f.machine.id != 0 {
-		return f.machine
-	}
-	state := catalog.FindingNotice
-	if f.Severity == serverlog.Problem {
-		state = catalog.FindingProblem
-	}
-	f.machine = b.born(catalog.LoggedFinding, "", state, string(f.Topic), f.Headline)
-	b.number(f.machine, catalog.AttrRank, int64(f.rank))
-	b.number(f.machine, catalog.AttrMoment, int64(cmp.Or(b.since(f.At), b.now)))
-	b.text(f.machine, catalog.AttrDetail, f.Detail)
-	return f.machine
 }
 
 // shortNames returns the shortest end of each path that tells all files apart: "consul.log", or "server-1/consul.log".

@@ -110,8 +110,8 @@ func (b *builder) doubtOthers(leader *server, now time.Time) {
 func (b *builder) lose(s *server, at time.Time, why string) {
 	if s.machine.state != catalog.ServerUnknown && s.machine.state != catalog.ServerStopped {
 		b.advance(b.since(at))
-		b.endSilences(at)
 		b.unknown(s, why)
+		b.endSilences(at)
 	}
 }
 

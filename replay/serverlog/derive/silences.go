@@ -21,6 +21,14 @@ func isFailure(e *serverlog.Event) bool {
 	return e.Peer != "" && (e.Kind == serverlog.NoContact || e.Kind == serverlog.RequestFailed && e.Reason != serverlog.Snapshot)
 }
 
+// failsUntil returns how long a failure lasts: until its last repeat, unless the repeats are too far apart to be one silence.
+func failsUntil(e *serverlog.Event) time.Time {
+	if e.Count > 1 && e.Until.Sub(e.At)/time.Duration(e.Count-1) <= retryMax {
+		return e.Until
+	}
+	return e.At
+}
+
 // isAnswer reports whether a line says that a peer has answered.
 func isAnswer(e *serverlog.Event) bool {
 	switch e.Kind {
@@ -58,8 +66,8 @@ func (b *builder) followSilences(s *server, st *step, line machine) {
 		b.silences = append(b.silences, q)
 	}
 	b.link(q.machine, line)
-	if q.ending = st.lastFailure; st.Until.After(q.until) {
-		q.until = st.Until
+	if q.ending = st.lastFailure; failsUntil(st.Event).After(q.until) {
+		q.until = failsUntil(st.Event)
 	}
 }
 

@@ -80,7 +80,7 @@ func lookAhead(steps []step) {
 		switch link := [2]string{st.Server, st.Peer}; {
 		case isFailure(st.Event):
 			again, ok := failsAgain[link]
-			st.lastFailure, failsAgain[link] = !ok || again.Sub(st.Until) > retryMax, st.At
+			st.lastFailure, failsAgain[link] = !ok || again.Sub(failsUntil(st.Event)) > retryMax, st.At
 		case isAnswer(st.Event):
 			delete(failsAgain, link)
 		}

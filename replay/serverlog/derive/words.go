@@ -57,7 +57,7 @@ func electionWords(e *serverlog.Event) string {
 	}
 	switch e.Kind {
 	case serverlog.HeartbeatTimeout:
-		return "hears nothing from " + cmp.Or(e.Leader, "a leader") + ", and starts an election"
+		return cmp.Or(after("hears nothing from ", e.Leader), "hears from no leader") + ", and starts an election"
 	case serverlog.CannotCampaign:
 		if e.Reason == serverlog.NoPeers {
 			return "hears from no leader, and cannot campaign: it has no configuration"
@@ -144,6 +144,9 @@ func replicationWords(e *serverlog.Event) string {
 	case serverlog.NoContact:
 		if e.Silence <= 0 {
 			return "has no answer from " + peer
+		}
+		if e.Count > 1 { // Silence is the longest of these lines
+			return "has no answer from " + peer + " for up to " + latency.Duration(sm.Time(e.Silence))
 		}
 		return "has had no answer from " + peer + " for " + latency.Duration(sm.Time(e.Silence))
 	case serverlog.RequestFailed:
