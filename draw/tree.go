@@ -16,7 +16,10 @@ func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
 	t := &treePicture{Scene: &scene.Scene{W: pageWidth}, steps: stepsOf(v, v.Of(root), opt)}
 	t.measure()
 	note := "Each row is a step, below the one that caused it."
-	if root.Born() > 0 {
+	switch {
+	case v.Timeline().Derived():
+		note = "Derived from server logs: each row below the first is a line. Time 0 is " + root.Calendar().Full(root.Born()) + "."
+	case root.Born() > 0:
 		note += " Time 0 is " + seconds(root.Born(), 3) + " into the run."
 	}
 	y := head(t.Scene, opt.title(narrate.HeadlineOf(v, root)), narrate.Explain(v, root), note, opt.File)

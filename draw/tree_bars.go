@@ -4,6 +4,7 @@ import (
 	"raftscope/draw/scene"
 	"raftscope/replay"
 	"raftscope/replay/latency"
+	"raftscope/replay/narrate"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -191,6 +192,8 @@ func (b *bar) finish(motion replay.Motion) {
 	bad := lost || b.m.Failed() || b.m.Removed()
 	later := !lost && (motion == replay.Running || b.x(b.stop) > b.right+1)
 	switch {
+	case b.m.Kind().Model() == catalog.LoggedLine:
+		text = narrate.Source(b.m)
 	case lost:
 		text = why
 	case b.m.Failed():

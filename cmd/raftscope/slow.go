@@ -32,6 +32,9 @@ func newSlow(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if r.timeline.Derived() {
+				return noRoles(args[0], r.timeline)
+			}
 			x := latency.NewIndex(r.timeline)
 			for x.Read(r.view, time.Second) < 100 {
 				if err := c.Context().Err(); err != nil {

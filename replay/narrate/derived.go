@@ -70,7 +70,7 @@ func derivedLabel(m replay.MachineView) Label {
 	case catalog.LoggedServer:
 		return Label{What: strings.ToLower(m.StateName())}
 	case catalog.LoggedLine:
-		return Label{strings.TrimPrefix(m.Label(), m.Node()+" "), Source(m)}
+		return Label{What: strings.TrimPrefix(m.Label(), m.Node()+" ")}
 	case catalog.LoggedFinding:
 		return Label{What: "finding"}
 	}
@@ -165,7 +165,24 @@ func Clock(of *replay.Machine) string {
 	case of != "":
 		return "The clock of " + server + " is " + by + way + " that of " + of + ", give or take " + margin + ". Its lines are shown that much" + moved + "."
 	case ahead.Num != 0:
-		return "The lines do not decide if the clock of " + server + " is right. They are shown " + by + moved + ", so that no effect comes before its cause."
+		return "The lines do not decide the clock offset of " + server + ". They are shown " + by + moved + ", so that no effect comes before its cause."
 	}
-	return "The lines do not decide if the clock of " + server + " is right. They are shown with their own times."
+	return "The lines do not decide the clock offset of " + server + ". They are shown with their own times."
+}
+
+// Clocks is Clock for several servers. One sentence covers those about whose clocks nothing is known.
+func Clocks(servers []*replay.Machine) (all []string) {
+	var undecided []string
+	for _, of := range servers {
+		m := of.AtBirth()
+		if _, moved := m.Attr(catalog.AttrAhead); !moved && m.Text(catalog.AttrClockOf) == "" {
+			undecided = append(undecided, of.Node())
+		} else if m.Text(catalog.AttrClockOf) != of.Node() {
+			all = append(all, Clock(of))
+		}
+	}
+	if len(undecided) > 0 {
+		all = append(all, "The lines do not decide the clock offset of "+replay.JoinAnd(undecided)+". They are shown with their own times.")
+	}
+	return all
 }

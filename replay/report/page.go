@@ -94,6 +94,8 @@ func origin(v replay.View, src Source) string {
 	t := v.Timeline()
 	raft := prose(strings.TrimSpace("hashicorp/raft " + src.Versions[raftModule]))
 	switch {
+	case t.Derived():
+		return "This is derived from the logs of servers by raftscope, a debugger for raft."
 	case !t.HasRoles():
 		return "This is a trace of dqlite, in raftscope, a debugger for raft."
 	case v.Events() == 0 || t.Event(0).Type != sm.Command:
