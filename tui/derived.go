@@ -99,19 +99,31 @@ func worksOnLogs(c command.Command) bool {
 	return false
 }
 
+// storyKeys explains the keys that mean something else in a derived run. In the help, they take the place of those for the cluster.
+var storyKeys = keys.Map{Name: "server logs", Bindings: []keys.Binding{
+	{Verb: verbLeave, Keys: []string{"backspace"}, Help: "show the findings"},
+	{Verb: pane.Open, Keys: []string{"enter"}, Help: "show the lines around a finding, or only those of a server"},
+	{Verb: verbFocus, Keys: []string{"tab"}, Help: "select a server, to see its clock and its files"},
+	{Verb: verbPrompt, Keys: []string{":"}, Help: "type a command. :save FILE writes a recording, with the findings"},
+}}
+
 // derivedKeys returns the keys for the last row.
 func (m *Model) derivedKeys() []keys.Binding {
 	key := func(v keys.Verb, name, does string) keys.Binding {
 		return keys.Binding{Verb: v, Keys: []string{name}, Short: does}
 	}
-	findings, rest := key(verbLeave, "backspace", "findings"), []keys.Binding{key(verbFocus, "tab", "servers"), binding(verbSearch), binding(verbCopy)}
+	findings, servers := key(verbLeave, "backspace", "findings"), key(verbFocus, "tab", "servers")
+	files := keys.Binding{} // without words, it is not drawn
+	if m.src.Files != nil {
+		files = key(verbLogs, "2", "files")
+	}
 	switch {
 	case m.focus == regionCluster:
-		return []keys.Binding{key("", "j k", "servers"), key("", "enter", "only its lines"), findings}
+		return []keys.Binding{key("", "j k", "servers"), key("", "enter", "only its lines"), findings, files, binding(verbQuit)}
 	case m.logged.story.Listing():
-		return append([]keys.Binding{key("", "j k", "findings"), key("", "enter", "all lines of that moment")}, rest...)
+		return []keys.Binding{key("", "j k", "findings"), key("", "enter", "lines around it"), files, binding(verbQuit), servers, binding(verbSearch), binding(verbCopy)}
 	}
-	return append([]keys.Binding{bothWays, key(verbNotable, "e", "next that matters"), findings, key(verbGoTo, "t", "go to a time")}, rest...)
+	return []keys.Binding{bothWays, key(verbNotable, "e", "next change"), findings, files, binding(verbQuit), key(verbGoTo, "t", "go to"), binding(verbSearch), servers}
 }
 
 // derivedTime returns the time for the header.

@@ -105,6 +105,9 @@ func clusterVerbs() (out []string) {
 // keyMaps returns all key maps, in the order of the help.
 func (m *Model) keyMaps() []keys.Map {
 	maps := []keys.Map{timeKeys, actKeys}
+	if m.derived() {
+		maps = []keys.Map{storyKeys, timeKeys}
+	}
 	if k := m.focused().Keys(); len(k.Bindings) > 0 {
 		maps = append(maps, *k)
 	}

@@ -99,6 +99,11 @@ func (m *Model) picture(view string) (picture func() *scene.Scene, name string, 
 	if s.Node != "" || !root.Known() {
 		root = v.Machine(s.Subject)
 	}
+	if m.derived() && m.view == viewTree { // all of the finding, wherever the moment is
+		if v, root = s.Last, s.Last.Of(m.logged.story.Finding()); !root.Known() {
+			return nil, "", errors.New("no finding is selected. Press backspace to see them")
+		}
+	}
 	if !root.Known() {
 		return nil, "", errors.New("no write or election is selected. To draw the logs, type: draw logs")
 	}

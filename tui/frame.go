@@ -9,6 +9,7 @@ import (
 	"raftscope/tui/dialog"
 	"raftscope/tui/grid"
 	"raftscope/tui/pane"
+	"raftscope/tui/pane/story"
 	"raftscope/tui/theme"
 )
 
@@ -76,8 +77,10 @@ func (m *Model) title() string {
 // shape returns everything that the layout depends on.
 func (m *Model) shape() shape {
 	s := shape{w: m.size.W, h: m.size.H, view: m.view, nodes: m.frame.nodes, explain: m.explain, zoom: m.zoom, noRoles: !m.timeline().HasRoles()}
-	s.derived = m.derived()
 	s.files = m.onFiles()
+	if s.derived = m.derived(); s.derived && !s.files {
+		s.nodes, s.band = m.logged.servers.Rows(&m.scene, s.h), story.Band{Story: m.logged.story}.Rows(&m.scene)
+	}
 	if !s.tooSmall() {
 		s.headline = m.headline().height()
 		s.page, s.reading = len(m.pageRows()), m.reading()

@@ -48,6 +48,7 @@ type shape struct {
 	nodes    int
 	headline int  // rows that the headline needs
 	page     int  // rows of the text of a scenario
+	band     int  // rows that the words need, if they know it
 	reading  bool // there are no words below it
 	explain  bool // show the explanation instead of the view if there is no room next to it
 	quiet    bool // no explanation, because the text of a lesson takes its place
@@ -96,6 +97,9 @@ func arrange(s shape) layout {
 		}
 	}
 	words := s.wordsHeight()
+	if s.band > 0 {
+		words = min(words, s.band+gap)
+	}
 	if s.page > 0 {
 		words = s.page + gap
 		if s.h >= heightTall && !s.reading {

@@ -30,6 +30,14 @@ func (b Band) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
 	}
 }
 
+// Rows returns how many rows the band can use.
+func (b Band) Rows(s *pane.Scene) int {
+	if b.listing && s.Node == "" {
+		return max(2, b.findings.rows()) // a message takes rows too
+	}
+	return 4
+}
+
 // Click implements pane.Pane. It selects a finding.
 func (b Band) Click(_, y int, s *pane.Scene) pane.Action {
 	if list := &b.findings.list; b.listing && s.Node == "" && list.Top+y < b.findings.rows() {

@@ -20,6 +20,7 @@ type findings struct {
 
 	// Of the selected one, as it was last drawn.
 	page        []row
+	columns     columns
 	top, height int
 }
 
@@ -27,7 +28,7 @@ type findings struct {
 type row struct {
 	text string
 	line *replay.Machine // nil for prose
-	raw  bool            // it shows the line as the server wrote it
+	raw  bool            // it has sources, or the server's own words
 }
 
 func (f *findings) read(run replay.View) { f.all = run.Findings() }
@@ -42,7 +43,7 @@ func (f *findings) selected() *replay.Machine {
 	return nil
 }
 
-// moment returns the number of events at the moment of the selected finding. Lines can have the same time, so its own line counts.
+// moment returns the number of events at the moment of the selected finding. Lines can have the same time, so its own last one counts.
 // Without a finding, it is the moment of the first leader, or else the end.
 func (f *findings) moment(run replay.View) int {
 	t, m := run.Timeline(), f.selected()
@@ -55,7 +56,7 @@ func (f *findings) moment(run replay.View) int {
 		return run.Events()
 	}
 	at := sm.Time(m.Now().Number(catalog.AttrMoment))
-	for _, l := range m.Now().Effects() {
+	for l := range m.Now().EffectsBack {
 		if l.At >= at && l.At-at < sameTime {
 			return t.EndOfInstant(l.Event)
 		}
@@ -66,22 +67,23 @@ func (f *findings) moment(run replay.View) int {
 // sameTime is how far apart lines with the same time are in the run, at most.
 const sameTime = 100_000
 
-// about says what was read, and what is known about the clocks. Each paragraph ends with end.
-func about(run replay.View, end string) string {
+// about says what was read, and what is known about the clocks. Each paragraph is a line.
+func about(run replay.View) string {
 	var b strings.Builder
 	t := run.Timeline()
 	for i := range t.EndOfInstant(0) {
 		if e := t.Event(i); e.Type == sm.Note {
-			b.WriteString(e.Text + end)
+			b.WriteString(e.Text + "\n")
 		}
 	}
 	logged := slices.DeleteFunc(slices.Clone(run.ByKind(catalog.LoggedServer)), func(m *replay.Machine) bool { return !hasLog(m) })
-	for _, m := range logged {
-		b.WriteString("The lines of " + m.Node() + " are from " + m.AtBirth().Text(catalog.AttrFiles) + ".")
-		if len(logged) > 1 {
-			b.WriteString(" " + narrate.Clock(m))
+	if len(logged) > 1 {
+		for _, text := range narrate.Clocks(logged) {
+			b.WriteString(text + "\n")
 		}
-		b.WriteString(end)
+	}
+	for _, m := range logged {
+		b.WriteString(m.Node() + ": " + m.AtBirth().Text(catalog.AttrFiles) + "\n")
 	}
 	return b.String()
 }
@@ -89,12 +91,11 @@ func about(run replay.View, end string) string {
 // detailMax is how many characters of a paragraph a page shows.
 const detailMax = 2000
 
-// layOut returns the rows of the selected finding: what it adds to its headline, and its lines. If there is room, each line has a
-// second row with the server's own words.
+// layOut returns the rows of the selected finding: what it adds to its headline, and its lines.
 func (f *findings) layOut(s *pane.Scene, w, h int) (page []row) {
 	m, prose := f.selected(), ""
 	if m == nil {
-		prose = about(s.Last, "\n")
+		prose = about(s.Last)
 	} else {
 		prose = m.Now().Text(catalog.AttrDetail)
 	}
@@ -106,14 +107,28 @@ func (f *findings) layOut(s *pane.Scene, w, h int) (page []row) {
 	if m == nil {
 		return page
 	}
-	lines := m.Now().Effects()
+	lines := f.layOutLines(s, m.Now().Effects(), w, h-len(page)-1)
 	if len(page) > 0 && len(page)+len(lines) < h {
 		page = append(page, row{})
 	}
-	both := len(page)+2*len(lines) <= h
+	return append(page, lines...)
+}
+
+// layOutLines returns the rows for the lines of a finding. If they fit, each line has a second row with its source and the server's
+// own words. Else the sources are next to the lines or, on a narrow screen, below them.
+func (f *findings) layOutLines(s *pane.Scene, lines []replay.Link, w, h int) (page []row) {
+	var sources []string
+	both, sourceW := 2*len(lines) <= h, 0
 	for _, l := range lines {
 		if page = append(page, row{line: l.Machine}); both {
 			page = append(page, row{line: l.Machine, raw: true})
+		} else {
+			sources, sourceW = append(sources, source(l.Machine.Now(), sourceMax)), max(sourceW, len(l.Machine.Subject()))
+		}
+	}
+	if f.columns = columnsOf(s, w, sourceW); f.columns.source == 0 && len(sources) > 0 {
+		for _, text := range grid.Wrap("from "+strings.Join(sources, ", "), w-4, 0) {
+			page = append(page, row{text: text, raw: true})
 		}
 	}
 	return page
@@ -127,17 +142,13 @@ func (f *findings) drawSelected(c grid.Canvas, s *pane.Scene) {
 	w, h := c.Size()
 	f.page, f.height = f.layOut(s, w, h), h
 	f.top = max(0, min(f.top, len(f.page)-h))
-	sourceW := 0
-	for _, r := range f.page {
-		if r.line != nil && !f.page[len(f.page)-1].raw {
-			sourceW = max(sourceW, len(r.line.Subject()))
-		}
-	}
-	cols, now := columnsOf(s, w, sourceW), s.View.Newest(catalog.LoggedLine, "")
+	cols, now := f.columns, s.View.Newest(catalog.LoggedLine, "")
 	for y, r := range f.page[f.top:min(f.top+h, len(f.page))] {
 		switch line, more := s.Last.Of(r.line), len(f.page)-f.top-y; {
 		case y == h-1 && y > 0 && more > 1:
 			c.Text(3, y, theme.Soft, string(grid.Ellipsis)+" "+pane.Count(more)+" more rows: pgdown")
+		case r.line == nil && r.raw:
+			c.Cut(3, y, w-4, theme.Soft, r.text)
 		case r.line == nil:
 			c.Cut(1, y, w-2, theme.Ink, r.text)
 		case r.raw:

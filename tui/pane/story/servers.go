@@ -78,6 +78,12 @@ func termWord(w int) string {
 	return "t"
 }
 
+// Rows returns how many servers get a row on a screen of a height. Those without a log only get one if there is room to spare.
+func (p *Servers) Rows(s *pane.Scene, h int) int {
+	all, logged := ordered(s)
+	return min(len(all), max(logged, h/6))
+}
+
 // Span returns the first column and the width of the roles over time. The timeline above them has the same.
 func (p *Servers) Span(s *pane.Scene, w int) (x, width int) {
 	lay := p.arrange(s, w)
@@ -211,4 +217,4 @@ func (p *Servers) Wheel(lines int, s *pane.Scene) pane.Action {
 func (p *Servers) Version() uint64 { return p.list.Version() }
 
 // Copy implements pane.Pane. It returns what is known about the files and the clocks.
-func (p *Servers) Copy(s *pane.Scene) string { return about(s.Last, "\n") }
+func (p *Servers) Copy(s *pane.Scene) string { return about(s.Last) }

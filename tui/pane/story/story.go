@@ -58,7 +58,7 @@ func (p *Story) Headline(s *pane.Scene) narrate.Headline {
 	case f != nil:
 		return narrate.HeadlineOf(s.Last, f)
 	case all == 0:
-		return narrate.Headline{Text: "raftscope finds nothing wrong in these logs.", More: "They only show a part of what happened."}
+		return narrate.Headline{Text: "These logs have no findings.", More: "Press enter to read their lines."}
 	}
 	return narrate.Headline{Text: "What was read, and what is known about the clocks."}
 }
@@ -136,7 +136,7 @@ func (p *Story) Copy(s *pane.Scene) string {
 	}
 	f := p.findings.selected()
 	if f == nil {
-		return about(s.Last, "\n")
+		return about(s.Last)
 	}
 	text := f.Label() + "\n"
 	if detail := f.Now().Text(catalog.AttrDetail); detail != "" {

@@ -35,7 +35,7 @@ func (p *strips) termMax(run replay.View) uint64 {
 	return p.term
 }
 
-// draw draws the strip of a server. What is still to come is pale, as on the timeline.
+// draw draws the strip of a server. The column of the moment is marked.
 func (p *strips) draw(c grid.Canvas, s *pane.Scene, server *replay.Machine) {
 	w, _ := c.Size()
 	if w <= 0 {

@@ -1,0 +1,142 @@
+package tui
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/engine/logfile"
+	"raftscope/internal/golden"
+	"raftscope/internal/scenariotest"
+	"raftscope/replay/serverlog"
+	"raftscope/replay/serverlog/derive"
+	"raftscope/sm/catalog"
+)
+
+// splitLogs returns the story of a run in which the leader is cut off, and a follower restarts. The clock of vault-2 is ahead.
+func splitLogs(t *testing.T) *serverlog.Story {
+	run := scenariotest.Lines(t, `cluster seed=7 names=vault-0,vault-1,vault-2
+run until leader; advance 1s
+cut vault-2 | vault-0 vault-1; write vault-2 set x 1; advance 4s
+heal; advance 12s
+crash vault-1; advance 3s
+restart vault-1; advance 4s
+transfer wait; advance 1s`)
+	paths, err := logfile.Save(t.TempDir(), run.View(), logfile.Options{
+		Start: time.Date(2026, 3, 1, 16, 39, 50, 0, time.FixedZone("", 2*3600)), Ahead: map[string]time.Duration{"vault-2": 1200 * time.Millisecond},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return readLogs(t, paths...)
+}
+
+func readLogs(t *testing.T, paths ...string) *serverlog.Story {
+	var inputs []serverlog.Input
+	for _, path := range paths {
+		inputs = append(inputs, serverlog.Input{Path: path})
+	}
+	story, err := serverlog.Read(context.Background(), inputs, serverlog.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return story
+}
+
+func derivedCockpit(t *testing.T, story *serverlog.Story) *cockpit {
+	run, err := derive.Timeline(story)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return newCockpit(t, Source{Timeline: run, Name: "incident", Save: saver}, Options{}, 120, 36)
+}
+
+func TestDerivedScreens(t *testing.T) {
+	story := splitLogs(t)
+	for name, keys := range map[string][]string{"findings": nil, "lines": {"t", "16:39:54.5", "enter", "e"}} {
+		c := derivedCockpit(t, story).keys(keys...)
+		for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}, {200, 60}} {
+			c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
+			golden.Same(t, fmt.Sprintf("testdata/screens/derived-%s-%dx%d.txt", name, size[0], size[1]), c.screen())
+			wholeFrame(t, c.m)
+		}
+	}
+}
+
+func TestDerivedKeys(t *testing.T) {
+	story := splitLogs(t)
+	c := derivedCockpit(t, story)
+	first := c.screen()
+	c.keys("j")
+	if got := c.m.logged.story.Finding().Label(); got != story.Findings[1].Headline || c.line(0) == strings.Split(first, "\n")[0] {
+		t.Errorf("the cursor is on %q, and the time has not moved:\n%s", got, c.screen())
+	}
+	c.keys("k", "enter").shows("backspace findings")
+	c.keys("t", "16:39:50", "enter").shows("16:39:50.0", "No log shows a leader")
+	c.keys("t", "18:00", "enter").shows("the logs go from 2026-03-01 16:39:50")
+	c.keys("/", "wins the election", "enter").shows("election won: term=2")
+	c.keys("esc", "tab", "j", "j").shows("The clock of vault-2 is 1.")
+	c.keys("enter", "tab", "G").shows("vault-2.log:")
+	c.hides("vault-0.log:")
+	c.keys("esc", "end", "]").shows("the logs end here")
+	for _, keys := range [][]string{{"w"}, {"x"}, {"X"}, {"u"}, {"|"}, {"m"}, {":", "run until leader", "enter"}, {":", "save a.txt", "enter"}} {
+		c.keys("[").hides("It has no cluster")
+		c.keys(keys...).shows("It has no cluster")
+	}
+	c.keys("[", "?").shows("show the findings")
+	c.hides("cause a fault")
+	c.keys("esc", "2").shows("do not name the entries")
+	c.keys("3").shows("do not show the messages")
+	c.keys("4").shows("do not show writes")
+	if c.keys("backspace"); c.screen() != first {
+		t.Errorf("backspace does not return to the first screen:\n%s", c.screen())
+	}
+
+	path := filepath.Join(t.TempDir(), "incident")
+	c.command("save " + path)
+	if saved := replayCockpit(t, path, Options{}, 120, 36); saved.screen() != first {
+		t.Errorf("the recording opens differently: %s", golden.Difference(saved.screen(), first))
+	}
+}
+
+// Random keys at random sizes, on logs with hostile texts, long names, large terms, and weeks between their lines.
+func TestDerivedHostile(t *testing.T) {
+	var paths []string
+	for i := range 9 {
+		text := ""
+		for day := range 9 {
+			line := func(message, values string) {
+				text += fmt.Sprintf(`{"@level":"warn","@message":%q,"@module":"raft","@timestamp":"2026-0%d-1%dT00:00:00Z",%s}`+"\n", message, day+1, i, values)
+			}
+			line("entering candidate state", fmt.Sprint(`"term":`, 1<<62+day))
+			line("entering leader state", `"leader":{}`)
+			line("failed to heartbeat to", fmt.Sprintf(`"error":"\u001b]0;x\u0007%s","peer":"日本\u001b[2J%d"`, strings.Repeat("日", 300), day))
+		}
+		paths = append(paths, filepath.Join(t.TempDir(), fmt.Sprintf("a-server-with-a-name-of-36-letters-%d.log", i)))
+		if err := os.WriteFile(paths[i], []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c, rnd := derivedCockpit(t, readLogs(t, paths...)), rand.New(rand.NewPCG(1, 2))
+	if n := len(c.m.scene.Last.ByKind(catalog.LoggedLine)); n < 200 {
+		t.Fatalf("only %d lines", n)
+	}
+	keys := strings.Fields("j j k g G [ ] e E s S f < z i y 1 1 5 2 tab enter backspace esc home end pgdown pgup")
+	for i := range 400 {
+		if i%10 == 0 {
+			c.tell(tea.WindowSizeMsg{Width: 60 + rnd.IntN(150), Height: 16 + rnd.IntN(50)})
+		}
+		c.keys(keys[rnd.IntN(len(keys))])
+		c.screen()
+		at := tea.Mouse{X: rnd.IntN(c.m.size.W), Y: 1 + rnd.IntN(c.m.size.H-2), Button: tea.MouseLeft}
+		c.tell([]tea.Msg{tea.MouseClickMsg(at), tea.MouseWheelMsg{X: at.X, Y: at.Y, Button: tea.MouseWheelDown}}[i%2])
+		wholeFrame(t, c.m)
+	}
+}
