@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"raftscope/engine/forge"
 	"raftscope/engine/grammar"
@@ -71,8 +72,11 @@ func FromFiles(c *evidence.Cluster, keep []string) (grammar.Cluster, []grammar.C
 	if len(keep) > 0 {
 		all = append(all, grammar.Recover{Nodes: start})
 	}
-	return cluster, append(all, grammar.Start{Nodes: start}), nil
+	return cluster, append(all, grammar.Start{Nodes: start}, grammar.Advance{Duration: startTime}), nil
 }
+
+// startTime is enough for the nodes to read their files, and too short for an election.
+const startTime = 20 * time.Millisecond
 
 // nodesFor returns the servers that get a node, in the order that the cluster's options and forge
 // need: voters, non-voters, other servers with an ID, and those without.

@@ -37,8 +37,8 @@ forge d from=/d servers=a,b,c,d
 		stores     []*evidence.Store
 		keep, want string
 	}{
-		{stores, "", forged + "start a d"},
-		{stores, "d", forged + "recover d\nstart d"},
+		{stores, "", forged + "start a d\nadvance 20ms"},
+		{stores, "d", forged + "recover d\nstart d\nadvance 20ms"},
 		{stores, "c", "the files of c are not here, expected a, b or d"},
 		{stores[1:2], "", `b cannot start: a part of its log cannot be read. Entry 3 is damaged`},
 		{many, "", "there are files of 10 servers, but at most 9 can start. Open fewer of them"},
