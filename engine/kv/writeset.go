@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"hash/fnv"
@@ -88,6 +89,10 @@ func Sum(s string) string {
 
 // Decode parses what Encode wrote.
 func Decode(data []byte) (WriteSet, error) {
+	const opMax = 16 // so that the large commands of other applications are not copied
+	if len(data) > opMax && !bytes.Contains(data[:opMax], []byte(` "`)) {
+		return WriteSet{}, fmt.Errorf("%w: it does not begin with an operation and a key", ErrWriteSet)
+	}
 	op, rest, _ := strings.Cut(string(data), " ")
 	key, rest, err := unquote(rest)
 	if err != nil {
