@@ -128,11 +128,17 @@ func (c *Cluster) neverOnMajority(p piece, server int) bool {
 				votes++
 			}
 		}
-		if votes >= config.Quorum() {
+		if votes >= config.Quorum() || c.absentSuffice(config) {
 			return false
 		}
 	}
 	return len(configs) > 0
+}
+
+// absentSuffice reports whether the voters without files can commit on their own, or are unknown. Half
+// of the voters can: a leader that removes one of the others uses the new majority at once.
+func (c *Cluster) absentSuffice(config Configuration) bool {
+	return 2*c.absentVoters(config) >= config.Voters()
 }
 
 // absentVoters returns how many voters of a configuration have no files here.

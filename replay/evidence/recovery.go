@@ -57,7 +57,7 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 		return nil, err
 	}
 	r := &Recovery{cluster: c, Keep: kept, Outcomes: c.outcomes(kept)}
-	r.Unseen = c.absentVoters(c.Configuration) >= c.Configuration.Quorum() || len(c.Configuration.Members) == 0
+	r.Unseen = c.absentSuffice(c.Configuration)
 	r.Needless = slices.ContainsFunc(kept, func(s *Server) bool {
 		votes := len(slices.DeleteFunc(slices.Clone(s.Election.Voters), func(voter *Server) bool { return !slices.Contains(kept, voter) }))
 		return s.Election.Chance == CanWin && votes+1 >= s.Latest().Quorum()
@@ -241,7 +241,7 @@ func (r *Recovery) warn() {
 		for _, o := range r.Outcomes[:len(r.Outcomes)-1] {
 			newest = append(newest, o.Leaders...)
 		}
-		r.warnf("If %s does not lead, its own snapshot stays the newest on its disk. A restart before its next snapshot brings the lost entries back, on that server only.", either(newest))
+		r.warnf("If %s does not lead, its own snapshot stays the newest on its disk. A restart before its next snapshot brings the lost entries back on that server, or makes it panic.", either(newest))
 	}
 	oldest := r.Outcomes[len(r.Outcomes)-1].Survives
 	// After its recovery, such a server has two snapshots that sort before the leader's.
