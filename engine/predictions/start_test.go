@@ -1,0 +1,58 @@
+package predictions
+
+import (
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+
+	"raftscope/engine/cluster"
+	"raftscope/engine/scenario"
+	"raftscope/internal/enginetest"
+	"raftscope/replay/evidence"
+	"raftscope/replay/rules"
+)
+
+// startFromFiles starts raftscope's own cluster from the files, as they are or after a recovery.
+// Its leader must be a predicted one, and the rules must raise no false alarm.
+func (c *check) startFromFiles(rnd *rand.Rand) {
+	var keep, leaders []string
+	alike := true // the kept logs
+	for _, s := range c.files.Servers {
+		if s.Election.Chance == evidence.CanWin {
+			leaders = append(leaders, s.Name)
+		}
+	}
+	if rnd.IntN(2) == 0 {
+		keep = c.someToKeep(rnd)
+	}
+	if keep != nil {
+		leaders = nil
+		r, err := c.files.Recover(keep)
+		must(c.t, err)
+		alike = !slices.ContainsFunc(r.Keep, func(s *evidence.Server) bool { return s.Last != r.Keep[0].Last })
+		for _, o := range r.Outcomes {
+			leaders = append(leaders, names(o.Leaders)...)
+		}
+	}
+	options, commands, err := scenario.FromFiles(c.files, keep)
+	must(c.t, err)
+	w := cluster.New(options, cluster.Options{Dir: filepath.Join(c.dir, "again"), Strict: true, GC: true})
+	defer w.Close()
+	for _, command := range commands {
+		if err := w.Do(command); err != nil {
+			c.errorf("%s: %v", command, err)
+			return
+		}
+	}
+	w.Do(enginetest.Commands(c.t, "run until state:leader timeout=30s")[0]) // there may be none
+	if leader := w.Timeline().View().NewestLeader(); !slices.Contains(leaders, leader) && (leader != "" || leaders != nil) {
+		c.errorf("%v: the leader is %q, want one of %v", commands, leader, leaders)
+	}
+	must(c.t, w.Do(enginetest.Commands(c.t, "advance 1s")[0]))
+	for _, v := range w.Timeline().View().BrokenRules() {
+		// A recovery of different logs commits entries that the leader can lack.
+		if alike || v.Rule != rules.StateMachineSafety && v.Rule != rules.LeaderCompleteness {
+			c.errorf("%v: %v", commands, v)
+		}
+	}
+}
