@@ -165,7 +165,7 @@ func TestReorder(t *testing.T) {
 		board.Add(rule(grammar.Reorder, false, 0))
 		ask := func(index uint64) {
 			var resp raft.RequestVoteResponse
-			h["a"].RequestVote("", "b", &raft.RequestVoteRequest{Term: 2, LastLogIndex: index}, &resp)
+			h["a"].RequestVote("b", "b", &raft.RequestVoteRequest{Term: 2, LastLogIndex: index}, &resp)
 		}
 		go ask(1)
 		time.Sleep(ms)

@@ -111,7 +111,7 @@ func entry(index uint64) *raft.AppendEntriesRequest {
 // vote asks a peer for its vote.
 func (h *host) vote(to raft.ServerAddress) (*raft.RequestVoteResponse, error) {
 	var resp raft.RequestVoteResponse
-	err := h.RequestVote("", to, &raft.RequestVoteRequest{Term: 2, LastLogIndex: 7}, &resp)
+	err := h.RequestVote(raft.ServerID(to), to, &raft.RequestVoteRequest{Term: 2, LastLogIndex: 7}, &resp)
 	return &resp, err
 }
 

@@ -243,8 +243,10 @@ func whySnapshotSent(v replay.View, leader, peer string) string {
 	case lacks != "":
 		return peer + " needs entry " + itoa(next) + " next, but " + lacks
 	}
-	if r := v.Newest(catalog.UserRestore, leader); r.Known() && next <= newest(v, r, catalog.Snapshot, "").Number(catalog.AttrIndex)+1 {
-		return leader + " has restored a backup, and left a hole in its log"
+	if r := v.Newest(catalog.UserRestore, leader); r.Known() {
+		if hole := newest(v, r, catalog.Snapshot, ""); hole.Known() && next <= hole.Number(catalog.AttrIndex)+1 {
+			return leader + " has restored a backup, and left a hole in its log"
+		}
 	}
 	return leader + "'s log lacks an entry that it needs to bring " + peer + " up to date"
 }
