@@ -13,7 +13,7 @@ import (
 const (
 	unbounded = time.Duration(math.MaxInt64 / 4)
 	// maxError is the largest error with which an offset counts as decided. It allows for whole seconds.
-	maxError = 2 * time.Second
+	maxError = 2500 * time.Millisecond
 	// zoneStep is what all time zones are multiples of.
 	zoneStep = 15 * time.Minute
 )
@@ -30,15 +30,11 @@ func newBounds(n int) bounds {
 	return m
 }
 
-// closed returns the bounds that follow from m with some slack added (Floyd and Warshall), or nil if they contradict each other.
-func (m bounds) closed(slack time.Duration) bounds {
-	c := newBounds(len(m))
+// closed returns the bounds that follow from m (Floyd and Warshall), or nil if they contradict each other.
+func (m bounds) closed() bounds {
+	c := make(bounds, len(m))
 	for a := range m {
-		for b := range m {
-			if a != b {
-				c[a][b] = min(m[a][b]+slack, unbounded)
-			}
-		}
+		c[a] = slices.Clone(m[a])
 	}
 	for via := range c {
 		for a := range c {
@@ -77,17 +73,14 @@ func (r *reader) align(all []*server) {
 		if len(logs) < 2 {
 			continue
 		}
-		certain := termBounds(logs).closed(0)
+		certain := termBounds(logs).closed()
 		if certain == nil {
 			r.note("No fixed offsets between the clocks put all causes before their effects. A clock may have jumped. The times are left as they are.")
 			continue
 		}
-		// Clocks drift, so the close pairs can contradict each other a little.
-		matched, best := echoBounds(logs, certain), certain
-		for _, slack := range []time.Duration{maxDelay, 10 * time.Millisecond, 0} {
-			if m := matched.closed(slack); m != nil {
-				best = m
-			}
+		best := echoBounds(logs, certain).closed()
+		if best == nil { // a match was wrong
+			best = certain
 		}
 		setClocks(logs, best)
 		r.noteClocks(logs)
@@ -124,7 +117,7 @@ func setClocks(logs []*server, m bounds) {
 			v.Clock.Offset, set = chooseOffset(lo, hi, decided), append(set, b)
 			if decided {
 				logs[reference].Clock.Reference, v.Clock.Reference = logs[reference].Name, logs[reference].Name
-				v.Clock.Error = max(m[reference][b]-v.Clock.Offset, m[b][reference]+v.Clock.Offset)
+				v.Clock.Error = max(m[reference][b]-v.Clock.Offset, m[b][reference]+v.Clock.Offset, maxDelay)
 			}
 		}
 	}

@@ -12,8 +12,7 @@ import (
 // random, so at only one offset between two clocks do most echoes have a cause right before them.
 
 const (
-	// maxDelay is how long a message is assumed to take at most. If all echoes go in one direction, the error of
-	// an offset rests on this.
+	// maxDelay is how long a message is assumed to take at most. The error of an offset rests on this.
 	maxDelay = 100 * time.Millisecond
 
 	// These limits keep the work for a pair of servers constant.
@@ -93,7 +92,7 @@ type pairing struct {
 
 // echoBounds returns the certain bounds, narrowed by the echoes.
 func echoBounds(logs []*server, certain bounds) bounds {
-	m := certain.closed(0)
+	m := certain.closed()
 	for a := range logs[:min(len(logs), maxEchoLogs)] {
 		for b := range a {
 			p := pairing{a: logs[a], b: logs[b], window: maxDelay + logs[a].resolution() + logs[b].resolution()}
@@ -122,7 +121,10 @@ func (p *pairing) collect(from, to *server, firstBit int, sign time.Duration) {
 	}
 	var echoes []*record
 	var taken [messages]int
-	for _, rec := range to.records {
+	for i, rec := range to.records {
+		if rec.Kind == BecameFollower && (i == 0 || to.records[i-1].Role == Follower) {
+			continue // it starts, or it has said why it steps down
+		}
 		if m, _ := receives(rec, from.Name); causes[m] != nil && taken[m] < maxCauses/2 {
 			echoes = append(echoes, rec)
 			taken[m]++
@@ -150,14 +152,15 @@ func (p *pairing) near(offset, far time.Duration) []match {
 	return p.matches[from:to]
 }
 
-// support counts the echoes that have a cause at an offset. It is 0 if most of those that must have one do not.
+// support counts the echoes that have a cause at an offset. It is 0 if most of those that must have one
+// do not, or if there is only one that can have other causes.
 func (p *pairing) support(offset time.Duration) int {
 	var echoes uint64
 	near := p.near(offset, p.window/2)
 	for _, x := range near[:min(len(near), 8*maxEchoes)] {
 		echoes |= x.echo
 	}
-	if 2*bits.OnesCount64(echoes&p.must) < bits.OnesCount64(p.must) {
+	if 2*bits.OnesCount64(echoes&p.must) < bits.OnesCount64(p.must) || bits.OnesCount64(echoes) == 1 && echoes&p.must == 0 {
 		return 0
 	}
 	return bits.OnesCount64(echoes)
@@ -188,33 +191,26 @@ func (p *pairing) agree(canBeSame bool) (offset time.Duration, ok bool) {
 	return offset, best >= 3 && best >= 2*second
 }
 
-// narrow returns the bounds that the matches around an offset give. If an echo has several possible causes
-// there, the earliest one counts, because that gives the wider bound.
+// narrow returns the bounds that the matches around an offset give. Their middle is halfway between the two
+// directions, where the delays cancel out. They are wide, because a single match can be a coincidence.
 func (p *pairing) narrow(center time.Duration) (lo, hi time.Duration) {
-	var matched uint64
-	near := p.near(center, p.window/2)
-	for _, x := range near {
-		matched |= x.echo
-	}
-	widest := map[uint64]time.Duration{}
-	for _, x := range p.near(center, p.window) {
-		if _, seen := widest[x.echo]; x.echo&matched != 0 && (!seen || x.echo < 1<<maxEchoes) {
-			widest[x.echo] = x.offset
-		}
-	}
-	lo, hi = -unbounded, unbounded
-	for echo, offset := range widest {
-		if echo < 1<<maxEchoes {
-			hi = min(hi, offset+p.b.resolution())
+	var there, back []time.Duration
+	for _, x := range p.near(center, p.window/2) {
+		if x.echo < 1<<maxEchoes {
+			there = append(there, x.offset)
 		} else {
-			lo = max(lo, offset-p.a.resolution())
+			back = append(back, x.offset)
 		}
 	}
-	switch {
-	case lo == -unbounded:
-		lo = near[0].offset - maxDelay - p.a.resolution()
-	case hi == unbounded:
-		hi = near[len(near)-1].offset + maxDelay + p.b.resolution()
+	if there == nil {
+		there = back
+	} else if back == nil {
+		back = there
 	}
-	return min(lo, hi), max(lo, hi)
+	middle := there[len(there)/2]/2 + back[len(back)/2]/2
+	lo, hi = middle-p.window, middle+p.window
+	if zone := middle.Round(zoneStep); (middle - zone).Abs() < 2*p.window { // too close to rule out equal clocks
+		lo, hi = min(lo, zone), max(hi, zone)
+	}
+	return lo, hi
 }

@@ -25,6 +25,7 @@ const (
 	TopicSnapshotLoop  Topic = "repeated-snapshots"
 	TopicSnapshotError Topic = "snapshot-error"
 	TopicLostData      Topic = "lost-data"
+	TopicPartition     Topic = "partition"
 	TopicUnreachable   Topic = "unreachable"
 	TopicSilentLeader  Topic = "silent-leader"
 	TopicHealthy       Topic = "nothing-wrong"
@@ -39,7 +40,7 @@ const (
 // importance orders the findings of one severity: causes come before what they lead to.
 var importance = []Topic{
 	TopicClusters, TopicSameTerm, TopicLoopback, TopicPanic, TopicDisk, TopicLostData, TopicTwoLeaders, TopicFlapping, TopicNotMember,
-	TopicLostLeader, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicUnreachable, TopicSilentLeader,
+	TopicLostLeader, TopicPartition, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicUnreachable, TopicSilentLeader,
 	TopicRestart, TopicRecovery, TopicHealthy, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders,
 }
 
@@ -52,6 +53,7 @@ const maxCited = 8
 // rule it out first.
 type scene struct {
 	*Story
+	where    string // how sentences refer to it
 	servers  []*Server
 	events   events
 	by       map[string]events // the lines of each server
@@ -59,15 +61,18 @@ type scene struct {
 	reigns   []*reign
 	findings []Finding
 
-	explained map[*Event]bool // lines that a finding about elections covers
+	explained map[*Event]bool // lines that an earlier finding covers
 }
 
 // find returns the findings, most important first.
 func find(s *Story) (all []Finding) {
 	scenes := scenesOf(s)
-	for _, c := range scenes {
+	for i, c := range scenes {
+		if c.where = "in these lines"; len(scenes) > 1 {
+			c.where = fmt.Sprintf("in the lines of cluster %d", i+1)
+		}
 		c.reigns = c.findReigns()
-		for _, rule := range []func(){c.loopback, c.sameTerm, c.lostLeaders, c.elections, c.membership} {
+		for _, rule := range []func(){c.loopback, c.sameTerm, c.lostLeaders, c.elections, c.partitions, c.membership} {
 			rule()
 		}
 		for _, v := range c.servers {
@@ -173,14 +178,21 @@ func (c *scene) summary() {
 	if slices.ContainsFunc(c.findings, func(f Finding) bool { return f.Severity == Problem }) {
 		return
 	}
+	gaps := ""
+	if slices.ContainsFunc(c.servers, func(v *Server) bool {
+		return slices.ContainsFunc(v.Gaps, func(g Gap) bool { return g.Why != GapRestart })
+	}) {
+		gaps = "The logs have gaps, which may hide a problem."
+	}
 	errors := c.events.where(func(e *Event) bool { return e.Line.Level == "ERROR" })
 	if errors == nil {
-		c.report(Notice, TopicHealthy, "These lines show nothing wrong.", "Raft does not log slow writes, and a server that is killed logs nothing.")
+		c.report(Notice, TopicHealthy, "These lines show nothing wrong.",
+			sentences("Raft does not log slow writes, and a server that is killed logs nothing.", gaps))
 		return
 	}
 	slices.SortStableFunc(errors, func(a, b *Event) int { return cmp.Compare(b.Count, a.Count) })
 	c.report(Notice, TopicHealthy, "These lines show no problem that raftscope knows.",
-		fmt.Sprintf("They have %s, which can be part of normal operation.", count(errors.lines(), "error")), errors[:min(len(errors), 3)]...)
+		sentences(fmt.Sprintf("They have %s, which may be harmless.", count(errors.lines(), "error")), gaps), errors[:min(len(errors), 3)]...)
 }
 
 // sameClock reports whether the times of two servers can be compared to within a second or two.

@@ -90,11 +90,14 @@ func (c *scene) campaignsAlone(name string, rounds, signs events) {
 		return // that is the finding
 	}
 	leaders := signs.names(func(e *Event) string { return cmp.Or(e.Leader, e.Server) })
-	how := times(rounds.lines())
-	if first, last := rounds[0].Term, rounds.last().Term; first > 0 && last > first {
-		how = fmt.Sprintf("from term %d to term %d", first, last)
+	while := fmt.Sprintf("while others followed %s", list(leaders))
+	if own := signs.where(func(e *Event) bool { return e.Role == Leader }).names(writerOf); own != nil {
+		while = fmt.Sprintf("while %s led", list(own))
 	}
-	headline := fmt.Sprintf("%s kept campaigning for %s, %s, while %s led.", name, lasting(rounds.duration()), how, list(leaders))
+	headline := fmt.Sprintf("%s campaigned %s in %s %s.", name, times(rounds.lines()), lasting(rounds.duration()), while)
+	if first, last := rounds[0].Term, rounds.last().Term; first > 0 && last > first {
+		headline = fmt.Sprintf("%s kept campaigning for %s, from term %d to term %d, %s.", name, lasting(rounds.duration()), first, last, while)
+	}
 
 	refusals = refusals.because(HasLeader)
 	byLeader := refusals.where(func(e *Event) bool { return e.Server == e.Leader })
@@ -102,23 +105,24 @@ func (c *scene) campaignsAlone(name string, rounds, signs events) {
 	unanswered := c.about[name].of(RequestFailed, NoContact).during(from, to).where(func(e *Event) bool { return e.Reason != Vote })
 	var detail []string
 	if refusers := refusals.names(writerOf); refusers != nil {
-		detail = append(detail, fmt.Sprintf("Its requests reach %s, which %s them because there is a leader.", list(refusers), pick(len(refusers), "refuses", "refuse")))
-	} else if err := failed.commonError(); err != nil {
-		detail = append(detail, fmt.Sprintf("Its requests to %s fail: %s.", list(failed.names(peerOf)), gist(err.Err)))
+		detail = append(detail, fmt.Sprintf("%s got requests from it, and refused them because there is a leader.", list(refusers)))
+	}
+	if err := failed.commonError(); err != nil {
+		detail = append(detail, fmt.Sprintf("%s to %s failed: %s.", count(failed.lines(), "request"), list(failed.names(peerOf)), gist(err.Err)))
 	}
 	switch err := unanswered.commonError(); {
 	case err != nil:
-		detail = append(detail, fmt.Sprintf("The leader's requests to it fail: %s.", gist(err.Err)))
+		detail = append(detail, fmt.Sprintf("The leader's requests to it failed: %s.", gist(err.Err)))
 	case unanswered != nil:
-		detail = append(detail, "The leader gets no answers from it, and these lines cannot tell why.")
+		detail = append(detail, "The leader got no answers from it, and these lines cannot tell why.")
 	default:
-		detail = append(detail, "These lines cannot tell why it does not follow the leader.")
+		detail = append(detail, "These lines cannot tell why it did not follow the leader.")
 	}
-	for _, e := range unanswered {
+	for _, e := range slices.Concat(unanswered, failed) {
 		c.explained[e] = true
 	}
-	if byLeader != nil && unanswered != nil {
-		detail = append(detail, fmt.Sprintf("So the network may work in only one direction, from %s to the leader.", name))
+	if byLeader != nil && !slices.Contains(failed.names(peerOf), byLeader[0].Server) && unanswered.end().Sub(byLeader[0].At) > maxError {
+		detail = append(detail, fmt.Sprintf("The network may work in only one direction, from %s to the leader.", name))
 	}
 	c.report(Problem, TopicCampaigns, headline, sentences(detail...),
 		rounds[0], rounds.last(), cmp.Or(byLeader.first(), refusals.first(), failed.commonError(), signs[0]), cmp.Or(unanswered.commonError(), unanswered.first()))
@@ -138,10 +142,10 @@ func (c *scene) noLeader(rounds events) {
 	headline := fmt.Sprintf("%s campaigned %s in %s, and no line shows a leader in that time.", list(candidates), times(rounds.lines()), lasting(to.Sub(from)))
 	var detail []string
 	if err := failed.commonError(); err != nil {
-		detail = append(detail, fmt.Sprintf("There may be no quorum. Requests for votes to %s fail: %s.", list(failed.names(peerOf)), gist(err.Err)))
+		detail = append(detail, fmt.Sprintf("There may be no quorum. Requests for votes to %s failed: %s.", list(failed.names(peerOf)), gist(err.Err)))
 	}
 	if behind != nil {
-		detail = append(detail, fmt.Sprintf("Votes for %s are refused because the voter's log is newer.", list(behind.names(peerOf))))
+		detail = append(detail, fmt.Sprintf("Votes for %s were refused because the voter's log is newer.", list(behind.names(peerOf))))
 	}
 	if after == nil {
 		detail = append(detail, "No later line shows a leader either.")
@@ -155,7 +159,7 @@ func (c *scene) noLeader(rounds events) {
 func (c *scene) silentLeader(v *Server) {
 	var changes []time.Time
 	for _, r := range c.reigns {
-		if r.leader == v.Name && r.how != endUnseen || r.leader == v.Name && r.next != nil {
+		if r.leader == v.Name && (r.end != nil || r.next != nil) {
 			changes = append(changes, cmp.Or(r.end, r.next.won()).At)
 			if r.next != nil {
 				changes = append(changes, r.next.start().At)
@@ -177,6 +181,9 @@ func (c *scene) silentLeader(v *Server) {
 	if !v.HasLog() {
 		detail = fmt.Sprintf("The log of %s may say why.", v.Name)
 	}
-	c.report(Problem, TopicSilentLeader, fmt.Sprintf("%s stopped hearing from the leader %s and started an election, %s.",
-		list(timeouts.names(writerOf)), v.Name, times(timeouts.lines())), detail, timeouts[0], timeouts.last())
+	if n := timeouts.lines(); n > 1 {
+		detail = sentences(fmt.Sprintf("There are %s.", count(n, "heartbeat timeout")), detail)
+	}
+	c.report(Problem, TopicSilentLeader, fmt.Sprintf("%s stopped hearing from the leader %s, and started an election.",
+		list(timeouts.names(writerOf)), v.Name), detail, timeouts[0], timeouts.last())
 }

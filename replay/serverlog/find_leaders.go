@@ -231,7 +231,11 @@ func (c *scene) vanished(r *reign) {
 	timeout := c.events.of(HeartbeatTimeout).during(r.start().At, next.start().At).where(func(e *Event) bool { return e.Leader == r.leader }).last()
 	switch outlived := r.lines.end().Sub(next.start().At); {
 	case r.how == endStopped:
-		c.report(Notice, TopicLostLeader, fmt.Sprintf("%s stopped or crashed while it was the leader.", r.leader),
+		severity := Notice
+		if timeout != nil {
+			severity = Problem
+		}
+		c.report(severity, TopicLostLeader, fmt.Sprintf("%s stopped or crashed while it was the leader.", r.leader),
 			fmt.Sprintf("The next leader in these lines is %s.", next), cmp.Or(timeout, next.start()), r.lines.last(), next.start(), r.end)
 	case outlived > maxError:
 		c.report(Problem, TopicTwoLeaders, fmt.Sprintf("%s and %s may both have acted as leader for %s.", r.leader, next.leader, lasting(outlived)),
@@ -290,13 +294,13 @@ func (c *scene) leaders(unseen string) {
 	var names []string
 	var lines events
 	for _, r := range c.reigns {
-		names, lines = append(names, r.String()), append(lines, r.start())
+		names, lines = addNew(names, r.String()), append(lines, r.start())
 	}
 	if names == nil {
 		if named := c.events.names(leaderOf); named != nil {
-			unseen = sentences(fmt.Sprintf("Their lines name %s as leader.", list(named)), unseen)
+			unseen = sentences(fmt.Sprintf("They name %s as leader.", list(named)), unseen)
 		}
-		c.report(Notice, TopicLeaders, "No server is the leader in its own lines.", unseen)
+		c.report(Notice, TopicLeaders, fmt.Sprintf("No server logs as the leader %s.", c.where), unseen)
 		return
 	}
 	overlap := slices.ContainsFunc(c.reigns, func(r *reign) bool {
@@ -305,6 +309,6 @@ func (c *scene) leaders(unseen string) {
 	if !overlap {
 		unseen = sentences("No line shows two leaders at the same time.", unseen)
 	}
-	c.report(Notice, TopicLeaders, fmt.Sprintf("The %s in these lines %s %s.", pick(len(names), "only leader", "leaders"), pick(len(names), "is", "are"), list(names)),
+	c.report(Notice, TopicLeaders, fmt.Sprintf("The %s %s %s %s.", pick(len(names), "only leader", "leaders"), c.where, pick(len(names), "is", "are"), list(names)),
 		unseen, lines[:min(len(lines), 5)]...)
 }

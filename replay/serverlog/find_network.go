@@ -84,44 +84,116 @@ func hearsOthers(e *Event) bool {
 	return e.Kind == Won && e.Tally > 1 || e.Kind == BecameFollower && e.Leader != ""
 }
 
+// fails reports whether a line shows that its peer did not answer.
+func fails(e *Event) bool {
+	return e.Kind == NoContact || e.Kind == RequestFailed && e.Reason != Snapshot
+}
+
+// partitions reports servers whose requests to several peers fail while requests to them fail too.
+func (c *scene) partitions() {
+	type cut struct {
+		name    string
+		out, in events
+	}
+	var cuts []cut
+	for _, v := range c.servers {
+		lost := func(e *Event) bool { return fails(e) && e.Peer != "" && !strings.Contains(e.Err, "connection refused") }
+		ends := func(e *Event) bool { return e.Kind == Started || hearsOthers(e) }
+		incoming := c.about[v.Name].where(lost)
+		spells := c.by[v.Name].where(func(e *Event) bool { return lost(e) || ends(e) }).spells(2*repeatWindow, ends)
+		slices.SortStableFunc(spells, func(a, b events) int { return cmp.Compare(len(b), len(a)) })
+		for _, out := range spells[:min(len(spells), maxSpells)] {
+			peers := out.names(peerOf)
+			in := incoming.during(out[0].At, out.end().Add(maxError)).where(func(e *Event) bool { return slices.Contains(peers, e.Server) })
+			if len(peers) > 1 && in != nil {
+				cuts = append(cuts, cut{v.Name, out, in})
+			}
+		}
+	}
+	// The server that misses the most peers is the one on the other side.
+	slices.SortStableFunc(cuts, func(a, b cut) int { return cmp.Compare(len(b.out.names(peerOf)), len(a.out.names(peerOf))) })
+	covered, reported := map[*Event]bool{}, map[string]bool{}
+	for _, cut := range cuts {
+		all := slices.Concat(cut.out, cut.in)
+		if len(cut.out.where(func(e *Event) bool { return !covered[e] }).names(peerOf)) < 2 {
+			continue
+		}
+		for _, e := range all {
+			covered[e], c.explained[e] = true, true
+		}
+		if reported[cut.name] {
+			continue
+		}
+		reported[cut.name] = true
+		slices.SortFunc(all, inOrder)
+		detail := fmt.Sprintf("Requests in both directions got no answer, over %s", lasting(all.duration()))
+		if err := all.commonError(); err != nil {
+			detail += ": " + gist(err.Err)
+		}
+		back := c.contactAfter(cut.name, cut.out)
+		c.report(Problem, TopicPartition, fmt.Sprintf("%s may have been cut off from %s.", cut.name, list(cut.out.names(peerOf))),
+			sentences(detail+".", c.outcome(back)), cut.out[0], cut.in[0], cut.out.commonError(), cut.out.last(), back)
+	}
+}
+
+// maxSpells is how many times of trouble are looked at for each server.
+const maxSpells = 16
+
+// contactAfter returns the first line after some failures that shows a server in contact with another one.
+func (c *scene) contactAfter(name string, failures events) *Event {
+	end := failures.end()
+	return c.events.after(failures.last()).where(func(e *Event) bool {
+		return answered(e) && e.Peer == name && e.Server != name || e.Server == name && hearsOthers(e) && !e.At.Before(end)
+	}).first()
+}
+
+func (c *scene) outcome(back *Event) string {
+	if back == nil {
+		return "No later line shows that it is back."
+	}
+	return fmt.Sprintf("It is in contact again at %s.", c.timeText(back.At))
+}
+
 // unreachable reports the longest time in which requests to a server failed.
 func (c *scene) unreachable(v *Server) {
-	lines := c.about[v.Name].where(func(e *Event) bool {
-		return answered(e) || !c.explained[e] && (e.Kind == NoContact || e.Kind == RequestFailed && e.Reason != Snapshot)
+	ends := func(e *Event) bool { return answered(e) || e.Kind == Started }
+	lines := slices.Concat(c.about[v.Name], c.by[v.Name].of(Started)).where(func(e *Event) bool { return ends(e) || fails(e) && !c.explained[e] })
+	slices.SortFunc(lines, inOrder)
+	spells := slices.DeleteFunc(lines.spells(2*repeatWindow, ends), func(spell events) bool {
+		return spell.lines() < 3 || spell.of(RequestFailed).lines() < 5 && max(spell.duration(), longestSilence(spell)) < time.Second
 	})
-	spells := slices.DeleteFunc(lines.spells(2*repeatWindow, answered), func(spell events) bool { return spell.lines() < 3 })
 	spell := largest(spells)
 	if spell == nil {
 		return
 	}
 	from, to, callers := spell[0].At, spell.end(), spell.names(writerOf)
-	headline := fmt.Sprintf("%s got no answer from %s for %s.", list(callers), v.Name, lasting(max(to.Sub(from), longestSilence(spell))))
+	headline := fmt.Sprintf("%s got no answer from %s for %s.", list(callers), v.Name, lasting(longestSilence(spell)))
 	err := spell.commonError()
 	if err != nil {
 		headline = fmt.Sprintf("Requests from %s to %s failed %s in %s: %s.",
 			list(callers), v.Name, times(spell.of(RequestFailed).lines()), lasting(to.Sub(from)), gist(err.Err))
 	}
-	back := c.events.after(spell.last()).where(func(e *Event) bool {
-		return answered(e) && e.Peer == v.Name && e.Server != v.Name || e.Server == v.Name && hearsOthers(e) && e.At.After(to)
-	}).first()
-	restart := c.by[v.Name].of(Started).during(from, to.Add(repeatWindow)).first()
-	removal := c.about[v.Name].of(Reconfigured).because(Removed).during(from, to.Add(repeatWindow)).first()
-	severity, outcome := Problem, "No later line shows that it is back."
-	switch {
-	case back != nil:
-		outcome = fmt.Sprintf("It is in contact again at %s.", c.timeText(back.At))
-		if restart != nil && len(spells) == 1 {
-			severity = Notice
-		}
-	case removal != nil:
+	back := c.contactAfter(v.Name, spell)
+	severity, outcome := Problem, c.outcome(back)
+	if removal := c.about[v.Name].of(Reconfigured).because(Removed).during(from, to.Add(repeatWindow)).first(); removal != nil && back == nil {
 		outcome = fmt.Sprintf("%s removes it at %s.", removal.Server, c.timeText(removal.At))
 	}
-	others := ""
-	if len(spells) > 1 {
-		others = fmt.Sprintf("This is the worst of %d such times.", len(spells))
+	// It runs if it logs, or if its requests arrive.
+	running := slices.Concat(c.by[v.Name], c.about[v.Name].of(RefusedVote)).during(from.Add(to.Sub(from)/4), to) != nil
+	why := c.whyUnreachable(v, spell, running)
+	restart := c.by[v.Name].of(Started).during(from, to.Add(repeatWindow)).first()
+	if restart == nil || back != nil && back.order < restart.order || running && restart.At.After(to) {
+		restart = nil
+	} else {
+		why = fmt.Sprintf("%s starts at %s, so it may have been down until then.", v.Name, c.timeText(restart.At))
+		if back != nil && len(spells) == 1 {
+			severity = Notice
+		}
 	}
-	c.report(severity, TopicUnreachable, headline, sentences(c.whyUnreachable(v, spell, restart), outcome, others),
-		spell[0], err, spell.last(), restart, back)
+	if len(spells) > 1 {
+		outcome += fmt.Sprintf(" This is the worst of %d such times.", len(spells))
+	}
+	c.report(severity, TopicUnreachable, headline, sentences(why, outcome), spell[0], err, spell.last(), restart, back)
 }
 
 func longestSilence(lines events) (d time.Duration) {
@@ -132,20 +204,16 @@ func longestSilence(lines events) (d time.Duration) {
 }
 
 // whyUnreachable guesses why requests to a server failed.
-func (c *scene) whyUnreachable(v *Server, spell events, restart *Event) string {
-	from, to, callers := spell[0].At, spell.end(), spell.names(writerOf)
+func (c *scene) whyUnreachable(v *Server, spell events, running bool) string {
+	from, callers := spell[0].At, spell.names(writerOf)
 	err := ""
 	if e := spell.commonError(); e != nil {
 		err = e.Err
 	}
-	// It runs if it logs, or if its requests arrive.
-	running := slices.Concat(c.by[v.Name], c.about[v.Name].of(RefusedVote)).during(from.Add(to.Sub(from)/4), to) != nil
 	trouble := c.by[callers[0]].of(RequestFailed, NoContact)
 	before := append(trouble.during(from.Add(-repeatWindow), from.Add(-time.Second)).names(peerOf), v.Name)
 	alsoFailing := trouble.during(from, from.Add(time.Second)).where(func(e *Event) bool { return !slices.Contains(before, e.Peer) }).names(peerOf)
 	switch {
-	case restart != nil:
-		return fmt.Sprintf("%s starts at %s, so it may have been down until then.", v.Name, c.timeText(restart.At))
 	case strings.Contains(err, "tls: ") || strings.Contains(err, "x509: "):
 		return "The certificates or the TLS settings may be wrong."
 	case strings.Contains(err, "no such host"):
@@ -155,7 +223,7 @@ func (c *scene) whyUnreachable(v *Server, spell events, restart *Event) string {
 	case strings.Contains(err, "connection refused"):
 		return "Its process may be down."
 	case len(callers) == 1 && alsoFailing != nil:
-		return fmt.Sprintf("%s loses %s at the same time, so the cause may be on its own side.", callers[0], list(alsoFailing))
+		return fmt.Sprintf("%s loses contact with %s at the same time, so the cause may be on its own side.", callers[0], list(alsoFailing))
 	case running:
 		return fmt.Sprintf("%s runs during that time, so it may be slow, or the network may be at fault.", v.Name)
 	}

@@ -44,7 +44,7 @@ func (c *scene) snapshots(v *Server) {
 	sent, failed, installed := spell.of(SendingSnapshot), spell.of(RequestFailed), spell.of(InstalledSnapshot)
 	down := c.about[v.Name].because(Heartbeat).during(spell[0].At, spell.end()) != nil
 	switch arrived := max(installed.lines(), sent.lines()-failed.lines()); {
-	case arrived >= 3:
+	case arrived >= 2:
 		c.report(Problem, TopicSnapshotLoop, fmt.Sprintf("%s was sent %s in a row in %s.", v.Name, count(arrived, "snapshot"), lasting(spell.duration())),
 			"While it installs one, the leader may delete the entries that follow it. A larger TrailingLogs would keep them.",
 			spell[0], sent.last(), installed.first(), installed.last())

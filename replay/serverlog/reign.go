@@ -45,7 +45,7 @@ func (c *scene) findReigns() (all []*reign) {
 		var r *reign
 		for _, e := range c.by[v.Name] {
 			if r != nil && (e.Role != Leader && e.Role != "" || e.Kind == BecameLeader) {
-				r.finish(v, e)
+				r.finish(v, e, c.by[v.Name].after(e))
 				r = nil
 			}
 			if e.Role != Leader || e.Count > 1 && e.Kind == BecameLeader {
@@ -80,7 +80,7 @@ func bareStepDowns(lines events) (all []*reign) {
 	for _, e := range lines {
 		if e.Kind == SteppedDown && role != Leader && e.Count == 1 {
 			r := &reign{leader: e.Server, lines: events{e}}
-			r.finish(&Server{}, e)
+			r.finish(&Server{}, e, nil)
 			all = append(all, r)
 		}
 		if e.Role != "" {
@@ -91,9 +91,10 @@ func bareStepDowns(lines events) (all []*reign) {
 }
 
 // finish records the line that ends a leadership, and finds out why.
-func (r *reign) finish(v *Server, end *Event) {
+func (r *reign) finish(v *Server, end *Event, next events) {
 	r.end = end
-	recent := r.lines.during(end.At.Add(-time.Second), end.At)
+	// The lines of different goroutines can change places.
+	recent := append(r.lines.during(end.At.Add(-time.Second), end.At), next[:min(len(next), 8)].during(end.At, end.At)...)
 	for _, g := range v.Gaps {
 		if g.Why == GapThinned && g.To.After(r.start().At) && !g.From.After(end.At) {
 			r.how = endThinned

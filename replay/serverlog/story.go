@@ -54,7 +54,7 @@ type Clock struct {
 	// Offset is how far the clock is ahead. If it is undecided, it is a shift that puts
 	// no effect before its cause, and 0 if that is one.
 	Offset time.Duration `json:"offset_ns"`
-	// Error is how far Offset may be off, in either direction.
+	// Error is how far Offset may be off, in either direction, if messages take less than 100 ms.
 	Error time.Duration `json:"error_ns"`
 }
 

@@ -45,7 +45,7 @@ func termBounds(logs []*server) bounds {
 		index[v.Name], terms[i] = i, termsOf(v)
 	}
 	precedes := func(a int, cause time.Time, b int, effect time.Time) {
-		m[a][b] = min(m[a][b], min(max(effect.Sub(cause), -unbounded), unbounded)+logs[b].resolution())
+		m[a][b] = min(m[a][b], max(min(effect.Sub(cause), unbounded), -unbounded)+logs[b].resolution())
 	}
 	type election struct {
 		winner int

@@ -1,0 +1,120 @@
+package serverlog
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+// logOf returns the lines that line gives for 0 to n-1, a second apart.
+func logOf(n int, line func(i int) string) []byte {
+	var b bytes.Buffer
+	for i := range n {
+		at := time.Date(2025, 3, 9, 0, 0, i, 1e6, time.UTC)
+		fmt.Fprintf(&b, "%s %s\n", at.Format("2006-01-02T15:04:05.000Z"), line(i))
+	}
+	return b.Bytes()
+}
+
+func endlessElections(i int) string {
+	switch i % 3 {
+	case 0:
+		return fmt.Sprintf(`[INFO]  agent.server.raft: entering candidate state: node="Node at 10.1.0.1:8300 [Candidate]" term=%d`, 2+i/3)
+	case 1:
+		return fmt.Sprintf(`[ERROR] agent.server.raft: failed to make requestVote RPC: target="{Voter b 10.1.0.2:8300}" error="read tcp 10.1.0.1:%d->10.1.0.2:8300: i/o timeout"`, i)
+	}
+	return "[WARN]  agent.server.raft: Election timeout reached, restarting election"
+}
+
+func readWithin(t testing.TB, budget int, src io.Reader) *Story {
+	r := newReader()
+	r.budget = budget
+	if err := r.readFrom(t.Context(), &file{File: File{Path: "a.log"}}, src); err != nil {
+		t.Fatal(err)
+	}
+	if r.weight > budget {
+		t.Errorf("the records take %d bytes, expected at most %d", r.weight, budget)
+	}
+	s, err := r.story(Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestRepeatsAreFolded(t *testing.T) {
+	s := readWithin(t, 1<<20, bytes.NewReader(logOf(1001, func(i int) string {
+		if i == 600 {
+			return `[INFO]  raft: pipelining replication: peer="{Voter b h2:1}"`
+		}
+		return fmt.Sprintf(`[ERROR] raft: failed to heartbeat to: peer=h2:1 error="read tcp h1:%d: i/o timeout"`, i)
+	})))
+	var got []string
+	for _, e := range s.Events {
+		got = append(got, fmt.Sprint(e.Kind, " ", e.Peer, " ", e.Count, " ", e.Until.Sub(e.At)))
+	}
+	if want := []string{"request-failed b 600 9m59s", "pipelining b 1 0s", "request-failed b 400 6m39s"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, expected %q", got, want)
+	}
+}
+
+// TestThinningKeepsWhatMatters: the counts, both ends, and a rare line in the middle.
+func TestThinningKeepsWhatMatters(t *testing.T) {
+	s := readWithin(t, 200<<10, bytes.NewReader(logOf(30000, func(i int) string {
+		if i == 15001 {
+			return `[ERROR] agent.server.raft: failed to persist vote: error="no space left on device"`
+		}
+		return endlessElections(i)
+	})))
+	checkStory(t, s)
+	lines := 0
+	for _, e := range s.Events {
+		lines += e.Count
+	}
+	if gaps := s.Server("a").Gaps; lines != 30000 || len(gaps) != 1 || gaps[0].Why != GapThinned || s.Events[len(s.Events)-3].Term != 10001 {
+		t.Errorf("the events stand for %d lines, and the gaps are %v", lines, gaps)
+	}
+	for i, want := range []string{
+		"The storage of a failed once: no space left on device.",
+		"a campaigned 10,000 times in 8.3 h, and no line shows a leader in that time.",
+	} {
+		if got := s.Findings[i].Headline; got != want {
+			t.Errorf("got %q, expected %q", got, want)
+		}
+	}
+}
+
+// TestAllLinesDiffer: nothing can be folded, and each line names a new server.
+func TestAllLinesDiffer(t *testing.T) {
+	s := readWithin(t, 400<<10, bytes.NewReader(logOf(20000, func(i int) string {
+		return fmt.Sprintf("[INFO]  raft: added peer, starting replication: peer=p%d", i)
+	})))
+	checkStory(t, s)
+	if notes := strings.Join(s.Notes, " "); len(s.Servers) != maxServers || !strings.Contains(notes, "had to be dropped") {
+		t.Errorf("got %d servers and %q", len(s.Servers), notes)
+	}
+}
+
+func BenchmarkRead(b *testing.B) {
+	for name, line := range map[string]func(int) string{
+		"only raft": endlessElections,
+		"mostly others": func(i int) string {
+			if i%1000 == 0 {
+				return endlessElections(i / 1000)
+			}
+			return "[DEBUG] agent.http: Request finished: method=GET url=/v1/kv/app/config from=10.1.0.9:39940 latency=654.32µs"
+		},
+	} {
+		b.Run(name, func(b *testing.B) {
+			log := logOf(500_000, line)
+			b.SetBytes(int64(len(log)))
+			for b.Loop() {
+				readWithin(b, newReader().budget, bytes.NewReader(log))
+			}
+		})
+	}
+}
