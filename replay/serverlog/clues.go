@@ -148,11 +148,12 @@ func (d *directory) byElimination(v *server, _ string) ref {
 		}
 		listed = listed || other.led() || slices.ContainsFunc(other.records, func(rec *record) bool { return rec.Members != nil })
 	}
-	return d.only(v, func(p ref) bool {
-		// If both its address and that of the ID are known, they did not match.
-		differs := v.addresses != nil && slices.ContainsFunc(d.pairs, func(q pair) bool { return q.id == p.id && q.address != "" })
-		return (listed || v.led()) && !differs && !d.hasLog(p.address)
-	})
+	differs := map[string]bool{} // if both its address and that of an ID are known, they did not match
+	for _, p := range d.pairs {
+		differs[p.id] = differs[p.id] || p.address != "" && (v.addresses != nil || d.hasLog(p.address))
+	}
+	listed = listed || v.led()
+	return d.only(v, func(p ref) bool { return listed && !differs[p.id] })
 }
 
 // led reports whether a server's log has the start of a leadership, where it names all other members.

@@ -221,7 +221,7 @@ func (c *scene) missingStepDown(r *reign) {
 		fmt.Sprintf("%s and %s may both have acted as leader, but these lines cannot tell.", r.leader, next.leader),
 		fmt.Sprintf("%s leads from %s. The log of %s lacks its step-down, which was at some time between %s and %s. "+
 			"Even then, only the leader of the newer term could commit.",
-			next, c.timeText(next.start().At), r.leader, c.timeText(r.lines.end()), c.timeText(r.end.At)),
+			next, c.timeText(next.start().At), r.leader, c.timeText(r.lines.last().At), c.timeText(r.end.At)),
 		next.start(), r.start(), r.end)
 }
 
@@ -266,7 +266,7 @@ func (c *scene) flapping() {
 	from, to := spell[0].At, spell.end()
 	for _, r := range c.reigns {
 		if r.how == endMissing && r.end == spell[0] { // it can have ended right after its last line
-			from = r.lines.end()
+			from = r.lines.last().At
 		}
 	}
 	campaigns := c.events.of(BecameCandidate).during(from, to.Add(repeatWindow)).where(func(e *Event) bool { return e.Term > 0 })

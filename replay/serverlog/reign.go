@@ -95,14 +95,9 @@ func (r *reign) finish(v *Server, end *Event, next events) {
 	r.end = end
 	// The lines of different goroutines can change places.
 	recent := append(r.lines.during(end.At.Add(-time.Second), end.At), next[:min(len(next), 8)].during(end.At, end.At)...)
-	for _, g := range v.Gaps {
-		if g.Why == GapThinned && g.To.After(r.start().At) && !g.From.After(end.At) {
-			r.how = endThinned
-			return
-		}
-	}
+	thinned := slices.ContainsFunc(v.gapsIn(r.start().At, end.At.Add(1)), func(g Gap) bool { return g.Why == GapThinned })
 	switch {
-	case end.Count > 1:
+	case thinned || end.Count > 1:
 		r.how = endThinned
 	case end.Kind == Started || end.Kind == Panicked:
 		r.how = endStopped

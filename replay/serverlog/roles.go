@@ -147,8 +147,10 @@ func (r *reader) noteGaps(all []*server) {
 	}
 }
 
-// gapIn reports whether a gap ends after one time and starts before another.
-func (s *Server) gapIn(from, to time.Time) bool {
-	i := sort.Search(len(s.Gaps), func(i int) bool { return s.Gaps[i].To.After(from) })
-	return i < len(s.Gaps) && s.Gaps[i].From.Before(to)
+// gapsIn returns the gaps that end after one time and start before another.
+func (s *Server) gapsIn(from, to time.Time) []Gap {
+	rest := s.Gaps[sort.Search(len(s.Gaps), func(i int) bool { return s.Gaps[i].To.After(from) }):]
+	return rest[:sort.Search(len(rest), func(i int) bool { return !rest[i].From.Before(to) })]
 }
+
+func (s *Server) gapIn(from, to time.Time) bool { return len(s.gapsIn(from, to)) > 0 }

@@ -77,7 +77,7 @@ func appOf(l envelope.Line) string {
 // Tests that run several servers in one process name their loggers like this.
 func hostOfLogger(logger []byte) []byte {
 	first, _, _ := bytes.Cut(logger, []byte("."))
-	if !bytes.ContainsAny(first, "0123456789") {
+	if !slices.ContainsFunc(first, func(c byte) bool { return c >= '0' && c <= '9' }) {
 		return nil
 	}
 	return first
