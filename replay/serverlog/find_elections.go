@@ -125,7 +125,8 @@ func (c *scene) campaignsAlone(name string, rounds, signs events) {
 		detail = append(detail, fmt.Sprintf("The network may work in only one direction, from %s to the leader.", name))
 	}
 	c.report(Problem, TopicCampaigns, headline, sentences(detail...),
-		rounds[0], rounds.last(), cmp.Or(byLeader.first(), refusals.first(), failed.commonError(), signs[0]), cmp.Or(unanswered.commonError(), unanswered.first()))
+		rounds[0], rounds.last(), cmp.Or(byLeader.first(), refusals.first(), failed.commonError(), signs[0]),
+		cmp.Or(unanswered.commonError(), unanswered.first()))
 }
 
 func (c *scene) noLeader(rounds events) {

@@ -53,9 +53,11 @@ func (c *scene) lostLeaders() {
 			c.report(Problem, TopicLostLeader, fmt.Sprintf("%s stepped down because it could not store entries.", r.leader),
 				c.successor(r), r.cause, r.end, r.next.won())
 		case endOnPurpose:
-			c.report(Notice, TopicLostLeader, fmt.Sprintf("%s gave up the leadership, because it was %s.", r.leader,
-				map[bool]string{true: "asked to transfer it", false: "removed as a voter"}[r.cause.Kind == Transferring]),
-				c.successor(r), r.cause, r.next.won())
+			headline := r.leader + " stepped down because it is no longer a voter."
+			if r.cause.Kind == Transferring {
+				headline = r.leader + " stepped down after it was asked to transfer the leadership."
+			}
+			c.report(Notice, TopicLostLeader, headline, c.successor(r), r.cause, r.next.won())
 		case endSilently:
 			c.steppedDown(r)
 		}
@@ -304,11 +306,14 @@ func (c *scene) leaders(unseen string) {
 		return
 	}
 	overlap := slices.ContainsFunc(c.reigns, func(r *reign) bool {
-		return r.next != nil && (r.end == nil && r.lines.end().After(r.next.start().At) || r.end != nil && r.how != endStopped && r.next.start().order < r.end.order)
+		if r.next != nil && (r.end == nil || r.how == endStopped) {
+			return r.lines.end().After(r.next.start().At)
+		}
+		return r.next != nil && r.next.start().order < r.end.order
 	})
 	if !overlap {
 		unseen = sentences("No line shows two leaders at the same time.", unseen)
 	}
-	c.report(Notice, TopicLeaders, fmt.Sprintf("The %s %s %s %s.", pick(len(names), "only leader", "leaders"), c.where, pick(len(names), "is", "are"), list(names)),
-		unseen, lines[:min(len(lines), 5)]...)
+	headline := fmt.Sprintf(pick(len(names), "The only leader %s is %s.", "The leaders %s are %s."), c.where, list(names))
+	c.report(Notice, TopicLeaders, headline, unseen, lines[:min(len(lines), 5)]...)
 }

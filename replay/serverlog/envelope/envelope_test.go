@@ -46,6 +46,8 @@ var wrappings = []struct{ name, line, want string }{
 		`2025-03-09T09:20:30.456789Z|||ERROR|raft|x: error="a->b \"c\"" node={} peer="{Voter i h:1}" term=3`},
 	{"JSON in syslog", `Mar  9 10:20:30 db7 app: {"@level":"info","@message":"election won","@timestamp":"2025-03-09T10:20:30.4Z"}`,
 		"2025-03-09T10:20:30.4Z|db7|app|INFO||election won"},
+	{"JSON in another order", `{"term":3,"@timestamp":"2025-03-09T10:20:30.4Z","@message":"x","@module":"raft","@level":"info"}`,
+		"2025-03-09T10:20:30.4Z|||INFO|raft|x: term=3"},
 	{"JSON cut off", `{"@level":"info","@message":"x","@module":"raft","@timestamp":"2025-03-09T10:20:30.4Z","a":1,"b":"c`, "2025-03-09T10:20:30.4Z|||INFO|raft|x: a=1"},
 	{"docker's file", `{"log":"[INFO]  raft: x: a=\"b\"\n","stream":"stderr","time":"2025-03-09T10:20:30.4Z"}`, `2025-03-09T10:20:30.4Z|||INFO|raft|x: a="b"`},
 	{"journalctl -o json", `{"_HOSTNAME":"db7","MESSAGE":"[INFO]  raft: x","__REALTIME_TIMESTAMP":"1741515630400000"}`, "2025-03-09T10:20:30.4Z|db7||INFO|raft|x"},

@@ -8,40 +8,40 @@ import (
 	"time"
 )
 
-// openJSON opens a line in hclog's JSON format. Its keys are sorted, so those with an @ come first.
+// openJSON opens a line in hclog's JSON format. Log shippers can change the order of its keys.
 func (o *Opener) openJSON(prefix, object []byte) (Line, bool) {
 	var l Line
-	l.readPrefix(prefix)
-	o.text = o.text[:0]
-	separator := ": "
 	for key, value := range members(object) {
 		switch string(key) {
-		case "@level":
-			l.Level = levelOf(unquote(value))
 		case "@module":
 			l.Logger = unquote(value)
 		case "@message":
 			l.Message = unquote(value)
-			o.text = append(o.text[:0], l.Message...)
-		case "@timestamp":
-			if !o.wants(l) {
-				return Line{}, false
-			}
+		}
+		if l.Logger != nil && l.Message != nil {
+			break
+		}
+	}
+	if len(l.Message) == 0 || !IsRafts(l.Logger) && !o.Wanted(l.Message) {
+		return Line{}, false
+	}
+	l.readPrefix(prefix)
+	o.text = append(o.text[:0], l.Message...)
+	separator := ": "
+	for key, value := range members(object) {
+		switch {
+		case string(key) == "@level":
+			l.Level = levelOf(unquote(value))
+		case string(key) == "@timestamp":
 			stamp, _ := readStamp(unquote(value))
 			l.Time = better(l.Time, stamp)
-		case "@caller":
-		default:
+		case !bytes.HasPrefix(key, []byte("@")):
 			o.text = append(append(append(o.text, separator...), key...), '=')
 			o.text, separator = appendValue(o.text, value), " "
 		}
 	}
-	ok := o.wants(l)
 	l.Message = o.text
-	return l, ok
-}
-
-func (o *Opener) wants(l Line) bool {
-	return len(l.Message) > 0 && (IsRafts(l.Logger) || o.Wanted(l.Message))
+	return l, true
 }
 
 // appendValue appends a JSON value as hclog's text format has it. The only objects in raft's lines are
@@ -89,6 +89,8 @@ func (o *Opener) openCarrier(object []byte) (Line, bool) {
 		switch string(key) {
 		case "log", "MESSAGE":
 			inner = value
+		case "@message":
+			return o.openJSON(nil, object)
 		case "_HOSTNAME":
 			host = value
 		case "time":
