@@ -151,7 +151,7 @@ func (c *scene) noLeader(rounds events) {
 	if after == nil {
 		detail = append(detail, "No later line shows a leader either.")
 	} else {
-		detail = append(detail, fmt.Sprintf("%s leads at %s.", cmp.Or(after.Leader, after.Server), c.timeText(after.At)))
+		detail = append(detail, fmt.Sprintf("By %[2]s, %[1]s leads.", cmp.Or(after.Leader, after.Server), c.timeText(after.At)))
 	}
 	c.report(Problem, TopicNoLeader, headline, strings.Join(detail, " "), rounds[0], rounds.last(), failed.commonError(), behind.first(), after)
 }
