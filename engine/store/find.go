@@ -63,14 +63,14 @@ func find(s *survey, paths []string) (*finder, error) {
 		case info.IsDir():
 			f.listBelow(path)
 			f.search(path, 0)
-		case f.isWAL(filepath.Dir(path)) && isPartOfWAL(path):
+		case isPartOfWAL(path) && f.isWAL(filepath.Dir(path)), isPartOfSnapshot(path) && hasMeta(filepath.Dir(path)):
 			f.search(filepath.Dir(path), 0)
 		default:
 			f.take(path)
 		}
 	}
 	for _, dir := range f.loose {
-		if !f.parts[identity(dir)] {
+		if !hasMeta(dir) || !f.parts[identity(parent(dir))] { // a single snapshot can be in a folder that is a part
 			f.add(layout{snapshots: dir})
 		}
 	}
@@ -105,6 +105,7 @@ func (f *finder) search(dir string, depth int) {
 		f.other(dir, "an empty folder")
 	}
 	isWAL, isSnapshots := f.isWAL(dir), f.isSnapshots(dir)
+	isSingle := depth == 0 && hasMeta(dir)
 	if isWAL {
 		if beside := filepath.Join(parent(dir), usualLog); depth > 0 && nameOf(dir) == usualWAL && f.file(beside).kind.isRaftBolt() {
 			f.other(dir, "a log of raft-wal that was not read, because "+usualLog+" is next to it")
@@ -112,12 +113,12 @@ func (f *finder) search(dir string, depth int) {
 			f.add(f.walLayout(dir))
 		}
 	}
-	if isSnapshots {
+	if isSnapshots || isSingle {
 		f.loose = append(f.loose, dir)
 	}
 	for _, path := range folder.files {
 		switch {
-		case isWAL && isPartOfWAL(path), isSnapshots && isFolder(strings.TrimSuffix(path, ".db")):
+		case isWAL && isPartOfWAL(path), isSingle && isPartOfSnapshot(path), isSnapshots && isFolder(strings.TrimSuffix(path, ".db")):
 		case f.isLeftover(path):
 			f.other(path, "an old copy of "+usualLog)
 		default:
@@ -137,6 +138,10 @@ func (f *finder) search(dir string, depth int) {
 
 func isPartOfWAL(path string) bool {
 	return filepath.Base(path) == walfile.MetaName || filepath.Ext(path) == ".wal"
+}
+
+func isPartOfSnapshot(path string) bool {
+	return filepath.Base(path) == metaName || filepath.Base(path) == stateName
 }
 
 // isLeftover recognizes a file like raft.db.bak in a server's own folder. Elsewhere, files with such

@@ -22,7 +22,7 @@ type layout struct {
 	bolt      string // the log, if it is a file of raft-boltdb
 	wal       string // the log, if it is a folder of raft-wal
 	stable    string // the term and the vote, if they have a file of their own
-	snapshots string // the folder that has a folder for each snapshot
+	snapshots string // the folder that has a folder for each snapshot; or that of a single snapshot
 	vault     string // Vault's data
 	nodeID    string
 	unusedWAL string // a folder of raft-wal next to bolt
@@ -184,12 +184,17 @@ func (s *survey) isSnapshots(dir string) bool {
 	return slices.ContainsFunc(s.folder(dir).folders, isSnapshot)
 }
 
+// hasMeta reports whether a folder has the meta.json of a snapshot.
+func hasMeta(dir string) bool {
+	_, err := readMeta(dir)
+	return err == nil
+}
+
 // isSnapshot recognizes a snapshot's folder by its meta.json, or else by a name like 2-1503-1766700000000.
 func isSnapshot(dir string) bool {
 	name := strings.TrimSuffix(filepath.Base(dir), unfinished)
 	if parts := strings.Split(name, "-"); len(parts) == 3 && len(parts[2]) == 13 && strings.Trim(name, "0123456789-") == "" {
 		return true
 	}
-	_, err := readMeta(dir)
-	return err == nil
+	return hasMeta(dir)
 }

@@ -149,6 +149,7 @@ func TestLayouts(t *testing.T) {
 			writeWAL(t, "n2", 4, 2, 6)
 		}},
 		{"only snapshots", func(t *testing.T) { writeSnapshot(t, "n1", 2, 3) }},
+		{"a single snapshot", func(t *testing.T) { must(t, os.CopyFS(".", os.DirFS(writeSnapshot(t, t.TempDir(), 2, 3)))) }},
 		{"a gap after an installed snapshot", func(t *testing.T) {
 			writeBolt(t, "raft.db", 2, append(entries(2, 5), entries(1<<40, 1<<40+3)...)...)
 		}},
@@ -216,9 +217,9 @@ func TestPaths(t *testing.T) {
 	} {
 		t.Run(home, func(t *testing.T) {
 			t.Chdir(home)
-			writeSnapshot(t, "raft", 2, 3)
+			state := filepath.Join(writeSnapshot(t, "raft", 2, 3), stateName)
 			write(t, "node-id", "a")
-			if found, err := Find(t.Context(), paths...); err != nil || len(found.Stores) != 1 || len(found.Texts)+len(found.Others) > 0 {
+			if found, err := Find(t.Context(), append([]string{state}, paths...)...); err != nil || len(found.Stores) != 1 || len(found.Texts)+len(found.Others) > 0 {
 				t.Errorf("%+v, %v", found, err)
 			}
 			isComplete := func(path string) {

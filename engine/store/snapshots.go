@@ -79,15 +79,19 @@ func (m *snapshotMeta) configuration() (evidence.Configuration, error) {
 	return evidence.Configuration{Index: m.ConfigurationIndex, Members: ms}, nil
 }
 
-// addSnapshots adds the snapshots in a folder. Those that raft would not even list become problems.
+// addSnapshots adds the snapshots in a folder, or the folder itself. Those that raft would not even list become problems.
 func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
 	type listed struct {
 		dir  string
 		meta *snapshotMeta
 	}
 	var list []listed
-	for _, dir := range folder.folders {
-		name := filepath.Base(dir)
+	dirs := slices.DeleteFunc(slices.Clone(folder.folders), func(dir string) bool { return !isSnapshot(dir) })
+	if hasMeta(folder.path) {
+		dirs = []string{folder.path}
+	}
+	for _, dir := range dirs {
+		name := nameOf(dir)
 		if strings.HasSuffix(name, unfinished) {
 			c.problem("The snapshot %s is unfinished, so raft ignores it.", name)
 			continue
@@ -139,6 +143,9 @@ func checkState(dir string, meta *snapshotMeta, budget *int64) string {
 	defer f.Close()
 	if info.Size() != meta.Size {
 		return fmt.Sprintf("its %s has %d bytes, expected %d", stateName, info.Size(), meta.Size)
+	}
+	if meta.CRC == nil {
+		return "its " + metaName + " has no checksum"
 	}
 	if meta.Size > *budget {
 		return ""

@@ -120,10 +120,10 @@ func signature(begin []byte) string {
 		{0, "\x37\x7f\x06\x82", "the write-ahead log of an SQLite database"},
 		{0, "\x37\x7f\x06\x83", "the write-ahead log of an SQLite database"},
 		{0, walfile.Magic, "a segment of raft-wal without its wal-meta.db"},
-		{0, "PK\x03\x04", "a zip archive"},
-		{0, "\x28\xb5\x2f\xfd", "a zstd file"},
-		{0, "\xfd7zXZ\x00", "an xz file"},
-		{4, "1AY&SY", "a bzip2 file"},
+		{0, "PK\x03\x04", "a zip archive" + unpack},
+		{0, "\x28\xb5\x2f\xfd", "a zstd file" + unpack},
+		{0, "\xfd7zXZ\x00", "an xz file" + unpack},
+		{4, "1AY&SY", "a bzip2 file" + unpack},
 		{0, "LPKSHHRH", "a journal of systemd"},
 		{0, "\x7fELF", "a program"},
 		{0, "\x89PNG", "a picture"},
@@ -136,7 +136,10 @@ func signature(begin []byte) string {
 	return ""
 }
 
-const whatTar = "a tar archive"
+const (
+	unpack  = " (unpack it first)"
+	whatTar = "a tar archive" + unpack
+)
 
 func sniffGzip(r io.Reader) (kind, string) {
 	z, err := gzip.NewReader(r)
@@ -148,11 +151,11 @@ func sniffGzip(r io.Reader) (kind, string) {
 	case signature(begin) == whatTar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
 		return kindOther, "a backup made by snapshot save, which has no log"
 	case signature(begin) == whatTar:
-		return kindOther, "a compressed tar archive"
+		return kindOther, "a compressed tar archive" + unpack
 	case isText(begin):
 		return kindText, "compressed text"
 	}
-	return kindOther, "a gzip file"
+	return kindOther, "a gzip file" + unpack
 }
 
 // sniffBolt tells databases apart by their buckets. It only reads a few pages.
