@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -13,6 +15,7 @@ import (
 	"raftscope/engine/scenario"
 	"raftscope/replay"
 	"raftscope/replay/serverlog/derive"
+	"raftscope/sm/catalog"
 	"raftscope/tui"
 )
 
@@ -20,6 +23,7 @@ import (
 type incidentFlags struct {
 	as           []string
 	text, asJSON bool
+	entries      string // only of open
 }
 
 func (f *incidentFlags) add(c *cobra.Command) {
@@ -60,11 +64,21 @@ func (f *incidentFlags) cockpit(s streams, look cockpitFlags) *cockpit {
 
 // openIncident shows or prints what the files of real servers say.
 func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlags, paths []string) error {
+	wanted, ok := parseEntries(f.entries)
+	if err := notBoth(c.Flags(), "entries", "json"); err != nil {
+		return &usageError{c.CommandPath(), err}
+	} else if !ok && f.entries != "" {
+		return &usageError{c.CommandPath(), fmt.Errorf("--entries: got %q, expected an index, a range like 291..302, or all", f.entries)}
+	}
 	return cleanly(c, s, func() error {
 		in, err := f.open(c, s, paths)
 		switch p := f.cockpit(s, look); {
 		case err != nil:
 			return err
+		case ok && in.Cluster == nil:
+			return errors.New("--entries: server logs have no entries, expected data folders")
+		case ok:
+			return in.Cluster.WriteEntries(c.Context(), s.out, wanted)
 		case p != nil:
 			return p.showIncident(c.Context(), in, titleOf(paths), nil)
 		case f.asJSON:
@@ -72,6 +86,18 @@ func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlag
 		}
 		return in.WriteText(c.Context(), s.out, columns(s.out))
 	})
+}
+
+// parseEntries parses a range as you type it, or as raftscope prints it.
+func parseEntries(text string) (r catalog.Range, ok bool) {
+	if text == "all" {
+		return catalog.Range{First: 1, Last: math.MaxUint64}, true
+	}
+	first, last, found := strings.Cut(strings.NewReplacer("–", "..", "-", "..").Replace(text), "..")
+	if !found {
+		last = first
+	}
+	return catalog.ParseRange(first + ".." + last)
 }
 
 // titleOf returns the name of some paths for the header.

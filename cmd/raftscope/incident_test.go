@@ -40,18 +40,21 @@ func TestAfterAnIncident(t *testing.T) {
 
 	for _, c := range []struct{ line, want string }{
 		{"recover incident --keep beta gamma --json", `"beta",`},
-		{"recover incident --keep beta,gamma", "If you keep beta and gamma,"},
-		{"recover --keep beta gamma incident", "If you keep beta and gamma,"},
-		{"recover incident --keep beta --keep gamma", "If you keep beta and gamma,"},
+		{"recover incident --keep beta,gamma", "peers.json for beta and gamma"},
+		{"recover --keep beta gamma incident", "peers.json for beta and gamma"},
+		{"recover incident --keep beta --keep gamma", "peers.json for beta and gamma"},
 		{"recover incident/alpha", "If you keep alpha,"},
 		{"recover incident --keep gama", `raftscope: unknown server "gama". Did you mean "gamma"?`},
 		{"recover incident/alpha --keep beta", "raftscope: the files of beta are not here, expected alpha"},
 		{"recover incident/alpha.log", "raftscope: there are only server logs in incident/alpha.log, expected data folders"},
 		{"recover --keep beta", "raftscope: missing argument: expected at least one DIR"},
+		{"open incident --entries 33", "33\tterm 3\tnever committed\tgamma\t"},
+		{"open incident --entries 9..2", `raftscope: --entries: got "9..2"`},
+		{"incident", "raftscope: incident is no command. To open it, type: raftscope open incident"},
 		{"open incident --as beta", `raftscope: --as: got "beta", expected NAME=PATH`},
 		{"open incident --text --json", "raftscope: got --text and --json, expected one of them"},
 		{"open incident --record x.rsc", "raftscope: --record needs a scenario or a shared line"},
-		{"open election --text", "raftscope: --text and --json are for the files of servers."},
+		{"open election --text", "raftscope: --text, --json and --entries are for the files of servers."},
 		{"run --files incident outage", "raftscope: --files: incident exists, expected a new folder"},
 	} {
 		status, out, errs := call(t.Context(), "", strings.Fields(c.line)...)

@@ -44,7 +44,7 @@ func newOpen(s streams) *cobra.Command {
 			if err := cmp.Or(look.check(), record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			prints := files.text || files.asJSON
+			prints := files.text || files.asJSON || files.entries != ""
 			switch what := kindOf(args); {
 			case slices.Contains(args, stdinName):
 				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
@@ -66,7 +66,7 @@ func newOpen(s streams) *cobra.Command {
 				return err
 			}
 			if prints {
-				return errors.New("--text and --json are for the files of servers. To print a scenario's run, type: raftscope run SCENARIO")
+				return errors.New("--text, --json and --entries are for the files of servers. To print a scenario's run, type: raftscope run SCENARIO")
 			}
 			run.record = record
 			term, err := s.terminal("raftscope run SCENARIO")
@@ -79,6 +79,7 @@ func newOpen(s streams) *cobra.Command {
 		ValidArgsFunction: completeScenario,
 	}
 	files.add(c)
+	c.Flags().StringVar(&files.entries, "entries", "", "print these entries of the servers: `FIRST..LAST`, or all")
 	look.add(c)
 	record.add(c.Flags())
 	return c

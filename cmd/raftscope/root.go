@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"syscall"
 
@@ -187,6 +188,9 @@ func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 }
 
 func unknownCommand(c *cobra.Command, word string) error {
+	if _, err := os.Stat(word); err == nil {
+		return fmt.Errorf("%s is no command. To open it, type: raftscope open %s", word, shellWord(word))
+	}
 	return &usageError{c.CommandPath(), words.Unknown("command", word, commandNames(c))}
 }
 

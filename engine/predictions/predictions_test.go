@@ -75,7 +75,7 @@ func TestRaftDoesWhatIsPredicted(t *testing.T) {
 		})
 	}
 	t.Log(seen)
-	for _, what := range []string{"wins", "does not win", "told ok and lost", "dropped", "promoted", "several outcomes", "brings the lost entries back"} {
+	for _, what := range []string{"wins", "does not win", "told ok and lost", "dropped", "promoted", "several outcomes", "return to its old data"} {
 		if seen[what] < 3 && seen["recoveries"] >= 100 {
 			t.Errorf("only %d cases of: %s", seen[what], what)
 		}
@@ -266,11 +266,11 @@ func (c *check) followers(predicted *evidence.Recovery, leader *evidence.Server,
 	}
 	for _, s := range predicted.Keep {
 		switch state := r.states[s.Name]; {
-		case state == nil && !warns(s, "may not catch up"):
+		case state == nil && !warns(s, "can get stuck"):
 			c.errorf("after a recovery of %v, %s does not catch up with %s", names(predicted.Keep), s.Name, leader.Name)
 		case state != nil && state.Hash() != r.states[leader.Name].Hash():
 			c.errorf("after a recovery of %v, %s has other data than the leader %s", names(predicted.Keep), s.Name, leader.Name)
-		case r.restored[s.Name] != r.last && !warns(s, "brings the lost entries back"):
+		case r.restored[s.Name] != r.last && !warns(s, "return to its old data"):
 			c.errorf("after a recovery of %v and a restart, %s restores another snapshot than the leader %s", names(predicted.Keep), s.Name, leader.Name)
 		}
 	}

@@ -66,7 +66,9 @@ func (c *Cluster) election(s *Server) Election {
 	case len(e.Voters) > needed:
 		e.Chance, e.Text = CanWin, "yes, with some of "+strings.Join(names(e.Voters), ", ")
 	case len(e.Voters)+c.absentVoters(config) >= needed:
-		e.Chance, e.Text = MayWin, "only with a server that is not here"
+		e.Chance, e.Text = MayWin, "only if others come back"
+	case c.isRemoved(s):
+		e.Text = "no, it was removed"
 	case older:
 		e.Text = "no, its log is too old"
 	default:
@@ -87,7 +89,7 @@ func (c *Cluster) electionAmongAll(s *Server) Election {
 	case len(voters) < len(c.Servers)/2:
 		return Election{Voters: voters, Text: "no, its log is too old"}
 	}
-	return Election{Chance: MayWin, Voters: voters, Text: "probably, with " + list(voters), Lost: c.lackedBy(s)}
+	return Election{Chance: MayWin, Voters: voters, Text: "yes, if all voters are here", Lost: c.lackedBy(s)}
 }
 
 // Candidates returns the servers that can or may win the next election.

@@ -112,8 +112,8 @@ func (c *Cluster) findQuorum() {
 	config := c.Configuration
 	switch absent := c.absentVoters(config); {
 	case len(config.Members) == 0 && slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.SnapshotMissing }):
-		c.add(Remark, "The members of the cluster are unknown, because only a snapshot has them.",
-			"So the files prove little about what is committed. Elections are worked out as if these servers were all the voters.")
+		c.add(Membership, "The members are unknown, so the files prove little about what is committed.",
+			"Only the snapshots have the members. Copy the whole data folders to learn more.")
 	case len(config.Members) == 0:
 		c.add(Quorum, "The files have no configuration, so there can be no leader.", "A server without one waits until it is bootstrapped, or until a leader adds it.")
 	case slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.Election.Chance == CanWin }):
@@ -174,6 +174,9 @@ func (c *Cluster) isDoomed(v Version) bool {
 func (s Stretch) told() string {
 	if s.Standing == Uncommitted {
 		return "No client was told ok for " + them(s.Range) + s.unless()
+	}
+	if s.Standing == Undecided {
+		return "The files cannot tell if clients were told ok for " + them(s.Range) + "."
 	}
 	return "Clients may have been told ok for " + them(s.Range) + "."
 }
@@ -289,6 +292,9 @@ func (c *Cluster) diverges(s *Server) bool {
 const wasteMin = 64 << 20
 
 func (c *Cluster) findRemarks() {
+	if c.Configuration.Voters() == 2 {
+		c.add(Remark, "The cluster has 2 voters, so it stops if either of them fails.", "")
+	}
 	var first []uint64 // hashes
 	for _, s := range c.Servers {
 		if e, ok := s.Entry(1); ok && !slices.Contains(first, e.Hash) {
@@ -300,7 +306,7 @@ func (c *Cluster) findRemarks() {
 	}
 	if some := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.SnapshotMissing }); len(some) > 0 {
 		c.add(Remark, "There is no snapshot for "+list(some)+", and "+verb(some, "its log does", "their logs do")+" not begin at entry 1.",
-			"Copy the whole data folder to see more. If a server really has no snapshot, it cannot start.")
+			"If a server really has no snapshot, it cannot start.")
 	}
 	if assumed := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.Assumed }); len(assumed) > 0 {
 		c.add(Remark, "Nothing says which "+verb(assumed, "member ", "members ")+list(assumed)+verb(assumed, " is.", " are."),

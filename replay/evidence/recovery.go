@@ -58,14 +58,19 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	}
 	r := &Recovery{cluster: c, Keep: kept, Outcomes: c.outcomes(kept)}
 	r.Unseen = c.absentSuffice(c.Configuration)
-	r.Needless = slices.ContainsFunc(kept, func(s *Server) bool {
-		votes := len(slices.DeleteFunc(slices.Clone(s.Election.Voters), func(voter *Server) bool { return !slices.Contains(kept, voter) }))
-		return s.Election.Chance == CanWin && votes+1 >= s.Latest().Quorum()
-	})
+	r.Needless = canElect(kept)
 	r.Better = c.better(r.Outcomes)
 	r.writePeers()
 	r.warn()
 	return r, nil
+}
+
+// canElect reports whether some servers can elect a leader as they are, without any other.
+func canElect(servers []*Server) bool {
+	return slices.ContainsFunc(servers, func(s *Server) bool {
+		voters := slices.DeleteFunc(slices.Clone(s.Election.Voters), func(voter *Server) bool { return !slices.Contains(servers, voter) })
+		return s.Election.Chance == CanWin && len(voters)+1 >= s.Latest().Quorum()
+	})
 }
 
 // Names returns the names of the kept servers.
@@ -110,8 +115,8 @@ func (s *Server) refusal() string {
 	case s.Broken != "":
 		return refuses + s.Broken
 	case s.recovered().Term < s.snapshot.Term: // raft sorts snapshots by term first (file_snapshot.go)
-		return fmt.Sprintf("a recovery would not change the members of %s: its log ends with an old entry (%s) after its snapshot (%d/%d), so raft would start from that snapshot again",
-			s.Name, s.Last, s.snapshot.Term, s.snapshot.Index)
+		return fmt.Sprintf("%s would ignore a recovery: its log ends in term %d, but its snapshot is of term %d, so raft would start from that snapshot again",
+			s.Name, s.Last.Term, s.snapshot.Term)
 	}
 	return ""
 }
@@ -197,7 +202,9 @@ func (c *Cluster) better(outcomes []Outcome) (all []Choice) {
 		return cmp.Or(cmp.Compare(a.lost(), b.lost()), compareLogs(b.Survives, a.Survives))
 	})
 	for _, o := range others[:min(len(others), choicesMax)] {
-		all = append(all, Choice{o.Leaders, o.summary(limit)})
+		if o.lost() < limit || len(all) == 0 { // one way to avoid the election is enough
+			all = append(all, Choice{o.Leaders, o.summary(limit)})
+		}
 	}
 	return all
 }
@@ -222,7 +229,10 @@ func (r *Recovery) writePeers() {
 	}
 	if len(unknown) > 0 {
 		r.Incomplete = "the files do not have the ID and the address of " + list(unknown)
-		r.warnf("Fill in this peers.json: %s. If the configuration is here, --as ID=PATH says who is who.", r.Incomplete)
+		if r.Incomplete += ". To say who is who, add --as ID=PATH"; len(r.cluster.Configuration.Members) == 0 {
+			r.Incomplete = "the IDs and addresses are only in the snapshots. Copy the whole data folders"
+		}
+		r.warnf("This peers.json is not complete: %s.", r.Incomplete)
 	}
 	for _, problem := range r.cluster.addressProblems(r.Peers) {
 		r.warnf("In this peers.json, %s", problem)
@@ -236,19 +246,14 @@ func (r *Recovery) writePeers() {
 }
 
 func (r *Recovery) warn() {
+	r.warnf("Stop all servers, and back up their data folders. A recovery cannot be undone.")
 	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives != r.Outcomes[1].Survives {
 		var newest []*Server
 		for _, o := range r.Outcomes[:len(r.Outcomes)-1] {
 			newest = append(newest, o.Leaders...)
 		}
-		r.warnf("If %s does not lead, its own snapshot stays the newest on its disk. A restart before its next snapshot brings the lost entries back on that server, or makes it panic.", either(newest))
-	}
-	oldest := r.Outcomes[len(r.Outcomes)-1].Survives
-	// After its recovery, such a server has two snapshots that sort before the leader's.
-	if stuck := slices.DeleteFunc(slices.Clone(r.Keep), func(s *Server) bool {
-		return compareLogs(catalog.Position{Term: s.snapshot.Term, Index: s.snapshot.Index}, oldest) <= 0
-	}); len(stuck) > 0 {
-		r.warnf("If %s does not lead, it may not catch up before the leader's next snapshot. It keeps only its newest snapshots, so it deletes the leader's at once.", either(stuck))
+		// Raft restores the snapshot with the highest term and index, and keeps only the first two (file_snapshot.go).
+		r.warnf("If %s loses the election, it can get stuck. After a restart, it can return to its old data, or panic. It is safer to keep only servers with the same log, and to add the others empty.", either(newest))
 	}
 	if others := r.cluster.without(r.Keep); len(others) > 0 || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
 		r.warnf("Move the data of every other server away before it starts again. With its old log, it can form a second cluster, or keep entries that this one lacks.")

@@ -19,24 +19,41 @@ type Line struct {
 
 // Headline returns the result of the recovery in one sentence, and further sentences that may be empty.
 func (r *Recovery) Headline() (text, more string) {
-	lost := worst(r.Outcomes).lost()
+	most := worst(r.Outcomes)
 	text, loses := "If you keep "+list(r.Keep)+", ", "you lose "
-	if slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return o.lost() < lost }) {
+	if slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return o.lost() < most.lost() }) {
 		loses = "you can lose "
 	}
 	switch {
-	case lost > 0:
-		text += loses + replay.Plural(lost, "entry") + " for which clients may have been told ok."
+	case most.lost() > 0:
+		text += loses + most.lostText() + " for which clients may have been told ok."
 	case r.Unseen:
 		text += "you keep all committed entries that are in these files."
 		more = "The other servers may have committed more."
 	default:
 		text += "you lose nothing that was committed."
 	}
-	if r.Needless {
-		more = list(r.Keep) + " can elect a leader without a recovery. Try to start " + verb(r.Keep, "it as it is", "them as they are") + " first."
+	switch {
+	case r.Needless && most.lost() == 0:
+		return "You need no recovery if you can start " + list(r.Keep) + ".", "If you recover " + verb(r.Keep, "it", "them") + " anyway, you lose nothing that was committed."
+	case r.Needless:
+		more = "You need no recovery if you can start " + verb(r.Keep, "it", "them") + "."
 	}
 	return text, more
+}
+
+// lostText counts what is lost: the commands, unless only a snapshot has some of them.
+func (o Outcome) lostText() string {
+	commands := 0
+	for _, s := range o.Lost {
+		if commands += s.Commands; s.Partial {
+			return replay.Plural(o.lost(), "entry")
+		}
+	}
+	if commands == 0 {
+		return replay.Plural(o.lost(), "entry")
+	}
+	return replay.Plural(commands, "command")
 }
 
 // Title says when the outcome happens: "n1 leads" or "If n1 or n2 leads".
@@ -66,9 +83,9 @@ func (r *Recovery) Lines(o Outcome) []Line {
 	for _, s := range o.Promoted {
 		text := upper(s.Entries()) + s.count() + ". "
 		if s.Standing == Uncommitted {
-			all = append(all, Line{"newly committed", text + pick(s.Range, "It was", "They were") + " never committed" + s.unless() + " Clients got an error or no answer.", s.Commands > 0})
+			all = append(all, Line{"takes effect", text + "Clients got an error or no answer for " + them(s.Range) + s.unless() + " The recovery commits " + them(s.Range) + ".", s.Commands > 0})
 		} else {
-			all = append(all, Line{Label: "now committed", Text: text + "The files do not say if " + pick(s.Range, "it was", "they were") + " committed before."})
+			all = append(all, Line{Label: "takes effect", Text: text + pick(s.Range, "It", "They") + " may be committed already. If not, the recovery commits " + them(s.Range) + "."})
 		}
 	}
 	for _, s := range o.Dropped {
@@ -79,13 +96,17 @@ func (r *Recovery) Lines(o Outcome) []Line {
 
 // summary says why an outcome is better than one that loses some entries.
 func (o Outcome) summary(others uint64) string {
+	text := "Then you lose no committed entry."
 	switch lost := o.lost(); {
 	case lost == others:
-		return "Then the result does not depend on an election."
+		text = "If you recover at all, that is safer: no election decides the result."
 	case lost > 0:
-		return "Then you only lose " + replay.Plural(lost, "entry") + "."
+		text = "Then you only lose " + o.lostText() + "."
 	}
-	return "Then you lose no committed entry."
+	if canElect(o.Leaders) {
+		text += verb(o.Leaders, " It needs", " They need") + " no recovery."
+	}
+	return text
 }
 
 // PeersJSON returns the peers.json for each of the kept servers. It is safe to print.

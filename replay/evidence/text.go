@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -58,7 +59,11 @@ func (c *Cluster) Report(ctx context.Context, width int) string {
 	p.section("Servers")
 	p.table(c.serverRows())
 	if len(c.Ranges) > 0 {
-		p.section("Logs, with the terms of their entries")
+		title := "Entries"
+		if slices.ContainsFunc(c.Ranges, Range.Conflict) {
+			title += " (! conflicts with another server's)"
+		}
+		p.section(title)
 		p.table(c.rangeRows())
 	}
 	if s := best(c.Servers); len(s.Store.Entries) > 0 {
@@ -76,7 +81,9 @@ func (c *Cluster) serverRows() [][]string {
 		for _, s := range c.Servers {
 			row = append(row, cmp.Or(cell(s), "-"))
 		}
-		rows = append(rows, row)
+		if label == "" || slices.ContainsFunc(row[1:], func(cell string) bool { return cell != "-" }) {
+			rows = append(rows, row)
+		}
 	}
 	known := func(s *Server, text string) string {
 		if s.Assumed {
@@ -137,28 +144,29 @@ func (c *Cluster) rangeRows() [][]string {
 	return rows
 }
 
-// cellText says what a server has in the range. "!" marks entries that conflict with others.
+// cellText says what a server has in the range. "!" marks entries that conflict with others, unless only they are committed.
 func (r Range) cellText(server int) string {
 	cell := r.Cells[server]
 	if cell.In == Nowhere {
 		return "-"
 	}
-	v, text := r.Versions[cell.Version], "snapshot"
+	v, text := r.Versions[cell.Version], "compacted"
 	switch {
 	case r.Alike() && len(r.Cells) > 1:
 		return "alike"
 	case cell.In == InSnapshot:
 	case v.FirstTerm == v.LastTerm:
-		text = fmt.Sprint(v.LastTerm)
+		text = fmt.Sprint("term ", v.LastTerm)
 	case v.FirstTerm == 0:
-		text = fmt.Sprint("up to ", v.LastTerm)
+		text = fmt.Sprint("terms up to ", v.LastTerm)
 	default:
-		text = fmt.Sprintf("%d–%d", v.FirstTerm, v.LastTerm)
+		text = fmt.Sprintf("terms %d–%d", v.FirstTerm, v.LastTerm)
 	}
 	if r.Twins && cell.In != InSnapshot {
 		text += string(rune('a' + cell.Version%26))
 	}
-	if r.Conflict() && !v.Unmatched {
+	rivals := slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed })
+	if r.Conflict() && !v.Unmatched && (v.Standing != Committed || len(rivals) > 1) {
 		text += "!"
 	}
 	return text
@@ -188,13 +196,13 @@ func (r *Recovery) Report(width int) string {
 	for _, o := range r.Outcomes {
 		p.section(r.Title(o))
 		for _, line := range r.Lines(o) {
-			p.say(fmt.Sprintf("  %-16s ", line.Label), line.Text)
+			p.say(fmt.Sprintf("  %-13s ", line.Label), line.Text)
 		}
 	}
 	if len(r.Better) > 0 {
 		p.section("Better")
 		for _, choice := range r.Better {
-			p.say("  ", "Keep "+list(choice.Keep)+". "+choice.Why)
+			p.say("  ", "Keep only "+list(choice.Keep)+". "+choice.Why)
 		}
 	}
 	p.section("peers.json for " + list(r.Keep))

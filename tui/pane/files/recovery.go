@@ -76,7 +76,7 @@ func (p *View) toggle(r *recovery, name string) {
 }
 
 // labelW is the width of the labels of a recovery, with the sign before them.
-const labelW = len("X newly committed")
+const labelW = len("X takes effect")
 
 func (p *View) layRecovery(r *recovery) []section {
 	all := []section{p.choice(r)}

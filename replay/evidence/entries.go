@@ -1,0 +1,59 @@
+package evidence
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/sm/catalog"
+)
+
+// WriteEntries prints the entries in a range that a log still has, one per line, with tabs between
+// index, term, standing, servers, time, size and text. Where logs conflict, each version is listed in turn.
+func (c *Cluster) WriteEntries(ctx context.Context, to io.Writer, wanted catalog.Range) error {
+	w := bufio.NewWriter(to)
+	for _, r := range c.Ranges {
+		for _, v := range r.Versions {
+			holders := c.sorted(v.Servers)
+			part := catalog.Range{First: max(r.First, wanted.First), Last: min(r.Last, wanted.Last)}
+			if part.First > part.Last {
+				continue
+			}
+			longest := slices.MaxFunc(holders, func(a, b *Server) int { return len(a.Entries(part)) - len(b.Entries(part)) })
+			entries := longest.Entries(part)
+			if len(entries) == 0 {
+				continue
+			}
+			var failed error
+			err := longest.Store.Log.Read(ctx, entries[0].Index, part.Last, func(e Contents) bool {
+				_, failed = fmt.Fprintf(w, "%d\tterm %d\t%s\t%s\t%s\t%s\t%s\n", e.Index, e.Term, v.Standing,
+					strings.Join(names(holders), ","), e.timeText(), Bytes(int64(e.Size)), c.wholeText(longest, e))
+				return failed == nil
+			})
+			if err = cmp.Or(failed, err); err != nil {
+				return err
+			}
+		}
+	}
+	return w.Flush()
+}
+
+func (e Entry) timeText() string {
+	if e.Appended == 0 {
+		return "-"
+	}
+	return e.Time().Format(time.RFC3339Nano)
+}
+
+func (c *Cluster) wholeText(s *Server, e Contents) string {
+	if i := slices.IndexFunc(s.Store.Configurations, func(c Configuration) bool { return c.Index == e.Index }); i >= 0 {
+		return "configuration: " + c.Members(s.Store.Configurations[i])
+	}
+	return cmp.Or(Printable(e.Data, math.MaxInt), e.Type.String())
+}
