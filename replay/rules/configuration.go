@@ -43,7 +43,7 @@ func (n *node) checkConfig(w *Watcher) bool {
 		return false
 	}
 	n.configQueued = false
-	if !n.up || n.alone || n.configIndex <= n.snapshotIndex || n.configIndex == 1 && w.override != nil { // a recovery puts it at index 1, even without entries
+	if !n.up || n.alone || n.configIndex <= n.snapshotIndex || n.configIndex == 1 && w.overrides[causeRecovery].seq > 0 { // a recovery puts it at index 1, even without entries
 		return true
 	}
 	if x := n.log.find(n.configIndex); x != nil && (SameContents(x.label, n.config) || x.config && x.cut) {

@@ -84,7 +84,7 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	// All nodes have forged files, so this is a new cluster.
 	clear(w.index)
 	clear(w.leaders)
-	w.committed, w.acked, w.mismatches, w.override = nil, nil, nil, nil
+	w.committed, w.acked, w.mismatches, w.overrides = nil, nil, nil, [causes]override{}
 }
 
 // editFrom records that a user removed entries, starting at an index.

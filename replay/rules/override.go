@@ -1,39 +1,72 @@
 package rules
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
-// An operator can override raft. RecoverCluster commits a node's whole log and replaces its
-// configuration, without asking any other node. Raft.Restore replaces the leader's data before any
-// other node knows. What breaks then is really broken, so the rules report it. But they name the
-// cause, and report each rule only once for it.
+// An operator can take away what raft relies on. RecoverCluster commits a node's whole log and
+// replaces its configuration, without asking any other node. Raft.Restore replaces the leader's data
+// before any other node knows. A wrong address makes one node answer for another. What breaks then
+// is really broken, so the rules report it. But they name the cause, and report each rule only once
+// for it.
 
-// override is something that an operator did behind raft's back.
+// cause is a way to override raft.
+type cause uint8
+
+const (
+	causeRecovery cause = iota
+	causeAddress
+	causeBackup
+	causeOldData
+	causes // how many there are
+)
+
+// override is the newest time that a cause occurred. The zero value means never.
 type override struct {
 	what     string // "the recovery of n3"
 	seq      uint64
 	node     *node
-	only     string   // the one rule that it can break; empty: all that are overridable
 	reported []string // the rules that it broke
 }
 
-// overridable lists the rules that only hold if all nodes agree on the members and on what is committed.
-var overridable = []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, AcknowledgedWrite, OneConfiguration}
+// quorumRules only hold if all nodes agree on the members, and if each one answers only for itself.
+var quorumRules = []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, AcknowledgedWrite, OneConfiguration}
+
+// explains reports whether a cause can lead to a violation.
+func (c cause) explains(v *Violation) bool {
+	switch {
+	case c == causeBackup, c == causeOldData:
+		return v.Rule == StateMachineSafety
+	case v.Rule == OneVote: // raft stores the candidate's address
+		return c == causeAddress
+	case v.Rule == Catalogue: // a committed entry is removed
+		return strings.Contains(v.Sentence, "> TRUNCATED")
+	}
+	return slices.Contains(quorumRules, v.Rule)
+}
 
 // recovers handles a life in which RecoverCluster runs.
 func (n *node) recovers(w *Watcher, seq uint64) {
 	n.recovering, n.stateKnown = true, true
-	w.override = &override{what: "the recovery of " + n.name, seq: seq, node: n}
+	w.overrides[causeRecovery] = override{what: "the recovery of " + n.name, seq: seq, node: n}
+}
+
+// misaddresses handles a request of the node that reaches another node than it means.
+func (n *node) misaddresses(w *Watcher, reaches string, seq uint64) {
+	o := &w.overrides[causeAddress]
+	o.what, o.seq, o.node = "a wrong address led a request of "+n.name+" to "+reaches, seq, n
 }
 
 // restoresBackup handles a leader that stores a user's backup as its snapshot.
 func (n *node) restoresBackup(w *Watcher, seq uint64) {
-	w.override = &override{what: "the restore of a backup on " + n.name, seq: seq, node: n, only: StateMachineSafety}
+	w.overrides[causeBackup] = override{what: "the restore of a backup on " + n.name, seq: seq, node: n}
 }
 
 // skips handles a node that starts without restoring its snapshot, although its data on disk is older.
 func (n *node) skips(w *Watcher, seq uint64) {
 	n.stateKnown = true
-	w.override = &override{what: n.name + " started with old data and NoSnapshotRestoreOnStart", seq: seq, node: n, only: StateMachineSafety}
+	w.overrides[causeOldData] = override{what: n.name + " started with old data and NoSnapshotRestoreOnStart", seq: seq, node: n}
 }
 
 // bake remembers an entry that a recovery has moved into the node's snapshot. Unlike other
@@ -44,19 +77,24 @@ func (n *node) bake(x *entry) {
 	}
 }
 
-// blame adds the newest override to a violation that it can cause. It reports false if the
+// blame adds to a violation the newest override that can explain it. It reports false if the
 // violation only repeats an earlier one.
 func (f *finding) blame() bool {
-	o := f.w.override
-	if o == nil || !slices.Contains(overridable, f.v.Rule) || o.only != "" && o.only != f.v.Rule {
+	var newest *override
+	for c := range causes {
+		if o := &f.w.overrides[c]; o.seq > 0 && c.explains(&f.v) && (newest == nil || o.seq > newest.seq) {
+			newest = o
+		}
+	}
+	if newest == nil {
 		return true
 	}
-	if slices.Contains(o.reported, f.v.Rule) {
+	if slices.Contains(newest.reported, f.v.Rule) {
 		return false
 	}
-	o.reported = append(o.reported, f.v.Rule)
-	f.v.Sentence += ". Raft cannot prevent that after " + o.what
-	f.event(o.seq, o.node)
+	newest.reported = append(newest.reported, f.v.Rule)
+	f.v.Sentence += ". Raft cannot prevent that after " + newest.what
+	f.event(newest.seq, newest.node)
 	slices.Sort(f.v.Events)
 	return true
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Watcher checks the rules. Give it the kinds, then every event in order. Only one goroutine may
@@ -29,10 +30,10 @@ type Watcher struct {
 	committed    frontier
 	acked        frontier
 	forgeCommand forgeCommand
-	override     *override // the newest; nil if there is none
-	gaps         bool      // events were lost
-	snapshots    bool      // a node may have a snapshot
-	installs     bool      // the events show installed and restored snapshots
+	overrides    [causes]override
+	gaps         bool // events were lost
+	snapshots    bool // a node may have a snapshot
+	installs     bool // the events show installed and restored snapshots
 
 	kept      []Violation
 	count     int
@@ -104,6 +105,8 @@ func (w *Watcher) Take(e *sm.Event) int {
 	case sm.Attributed:
 		if s := w.machines[e.Machine]; s != nil {
 			s.attribute(w, e)
+		} else if e.Key == catalog.AttrReaches {
+			w.nodeOf(e.Node).misaddresses(w, e.Text, e.Seq)
 		}
 	case sm.Closed, sm.Abandoned:
 		if s := w.machines[e.Machine]; s != nil {
