@@ -88,6 +88,19 @@ func TestThinningKeepsWhatMatters(t *testing.T) {
 	}
 }
 
+func TestThinningCountsRepeats(t *testing.T) {
+	s := readWithin(t, 50<<10, bytes.NewReader(logOf(4000, func(i int) string { return endlessElections(min(i%4, 1)) })))
+	failed := 0
+	for _, e := range s.Events {
+		if e.Kind == RequestFailed {
+			failed += e.Count
+		}
+	}
+	if failed != 3000 {
+		t.Errorf("%d requests failed, expected 3000", failed)
+	}
+}
+
 // TestAllLinesDiffer: nothing can be folded, and each line names a new server.
 func TestAllLinesDiffer(t *testing.T) {
 	s := readWithin(t, 400<<10, bytes.NewReader(logOf(20000, func(i int) string {
