@@ -110,7 +110,7 @@ func (c *Cluster) NameOf(idOrAddress string) string {
 		return show(idOrAddress)
 	}
 	if s.Assumed { // the name of its files may be that of another member
-		return show(idOrAddress)
+		return show(shortID(idOrAddress))
 	}
 	return s.Name
 }

@@ -111,6 +111,9 @@ func (c *Cluster) sides(r Range) string {
 func (c *Cluster) findQuorum() {
 	config := c.Configuration
 	switch absent := c.absentVoters(config); {
+	case !slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.Store.Format != "" || s.snapshot.Index == 0 }):
+		c.add(Quorum, fmt.Sprintf("There is no log, only a snapshot up to entry %d.", best(c.Servers).Last.Index),
+			"Its members are "+c.Members(config)+". To see more, open the whole data folder.")
 	case len(config.Members) == 0 && slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.SnapshotMissing }):
 		c.add(Membership, "The members are unknown, so the files prove little about what is committed.",
 			"Only the snapshots have the members. Copy the whole data folders to learn more.")

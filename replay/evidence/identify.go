@@ -186,7 +186,9 @@ func labelsOf(servers []*Server) map[*Server]string {
 func partsOf(path string) (parts []string) {
 	abs, _ := filepath.Abs(path) // it only fails without a working directory
 	for part := range strings.SplitSeq(filepath.ToSlash(cmp.Or(abs, path)), "/") {
-		part = strings.TrimSuffix(strings.TrimSuffix(part, ".db"), ".raft")
+		for _, end := range []string{".db", ".raft", "-raft", "_raft"} {
+			part = strings.TrimSuffix(part, end)
+		}
 		if !slices.Contains([]string{"", "raft", "wal", "data", "server", "logs", "log", "stable"}, part) {
 			parts = append(parts, part)
 		}

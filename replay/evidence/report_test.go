@@ -53,6 +53,7 @@ func TestReports(t *testing.T) {
 		{"joined", files( // as in Vault
 			store("a", three[:1], "1 2x5", configured(3, three)), store("b", three, "1 2x5", configured(3, three)),
 		), nil},
+		{"only-snapshot", files(store("a", three, "1 2x9", snapshot(10, 2), from(11), term(0), func(s *evidence.Store) { s.Format = "" })), nil},
 		{"two-clusters", files(store("a", three, "1 2x9"), store("x", members("x", "y"), "1 2x5"), store("b", three, "1 2x9")), nil},
 		{"twice", files(store("a", three, "1 2x9", id("a")), store("backup", three, "1 2x5", id("a")), store("b", three, "1 2x9")), nil},
 		{"anonymous", files(store("one/raft.db", uuids, "1 2x9"), store("two/raft.db", uuids, "1 2x7")), []string{"one"}},
