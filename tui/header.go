@@ -174,7 +174,7 @@ func (m *Model) drawViews(c grid.Canvas, from int) int {
 			if m.derived() && view(v.Number) == viewTree {
 				v.Name = "story"
 			}
-			if try.names || view(v.Number) == m.view {
+			if both := m.derived() && m.src.Files != nil; try.names || view(v.Number) == m.view || both && view(v.Number) <= viewLogs {
 				texts[i] += " " + v.Name
 			}
 			width += len(texts[i]) + try.gap

@@ -34,7 +34,7 @@ type layout struct {
 // Sizes of the columns.
 const (
 	widthRoomy = 100 // there is room for words
-	clockW     = len("undecided") + 2
+	clockW     = len("clock skew") + 2
 	unreachedW = 22
 )
 
@@ -119,7 +119,7 @@ func (p *Servers) drawHeader(c grid.Canvas, more int) {
 		c.Text(from, 0, theme.Soft, legend)
 	}
 	if lay.clock > 0 {
-		c.Text(lay.clock, 0, theme.Soft, "clock")
+		c.Text(lay.clock, 0, theme.Soft, "clock skew")
 	}
 	if lay.unreached > 0 {
 		c.Text(lay.unreached, 0, theme.Soft, "fails to reach")

@@ -32,7 +32,11 @@ func (p *Timeline) Draw(c grid.Canvas, s *pane.Scene) {
 // DrawDated draws the row of a run that is derived from server logs. Its line begins at column x, and its ends have times of day.
 func (p *Timeline) DrawDated(c grid.Canvas, s *pane.Scene, x, width int) {
 	calendar := s.Last.Timeline().Calendar()
-	p.draw(c, s, x, width, calendar.Rough(0)+" ", calendar.Rough(s.Last.Now()))
+	start := calendar.Rough(0) + " "
+	p.draw(c, s, x, width, start, calendar.Rough(s.Last.Now()))
+	if note := "not to scale"; len(note)+len(start)+2 <= x { // with times of day, people expect an even axis
+		c.Text(1, 0, theme.Soft, note)
+	}
 }
 
 func (p *Timeline) draw(c grid.Canvas, s *pane.Scene, left, width int, start, end string) {
