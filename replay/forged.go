@@ -49,16 +49,15 @@ const (
 // forgedFirst keeps the log of a note like "forged n1: entries 1..4 of terms 1,1,2x2, term 7". There
 // are no events for the entries of a node that has never started.
 func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
-	text, ok := strings.CutPrefix(e.Text, catalog.Forged)
-	node, _, isNode := strings.Cut(text, ": ")
-	if !ok || !isNode || len(t.forgedLogs.all()) == forgedLogsMax {
+	node, _, ok := catalog.ParseForged(e.Text)
+	if !ok || len(t.forgedLogs.all()) == forgedLogsMax {
 		return
 	}
 	t.forgedLogs.append(forgedLog{at, node, parseForged(e.Text)})
 }
 
 func parseForged(note string) *ForgedLog {
-	_, text, _ := strings.Cut(note, ": ")
+	_, text, _ := catalog.ParseForged(note)
 	text, _, _ = strings.Cut(text, "; ")
 	l := &ForgedLog{}
 	for i, part := range strings.Split(text, ", ") {

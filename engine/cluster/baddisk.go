@@ -29,7 +29,7 @@ func (w *World) doDisk(c grammar.Disk) error {
 	case grammar.DiskFull:
 		full = w.faults.SetFull(n.name)
 	case grammar.DiskUnreadable:
-		if len(w.Timeline().View().LogBetween(n.name, c.Index, c.Index)) == 0 {
+		if v := w.Timeline().View(); len(v.LogBetween(n.name, c.Index, c.Index)) == 0 && !v.LogSpan(n.name).Untracked.Has(c.Index) {
 			return refuse("%s has no entry %d", n.name, c.Index)
 		}
 		if !w.faults.SetUnreadable(n.name, c.Index) {

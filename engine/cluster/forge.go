@@ -94,7 +94,11 @@ func (n *node) hasForged(f *forge.Files) {
 // recordForged records what the node has on its disk now. Views also show the log of a stopped
 // node, so they need its new entries before it starts.
 func (w *World) recordForged(n *node, f *forge.Files) error {
-	text := catalog.Forged + n.name + ": " + f.Text
+	verb := catalog.Forged
+	if f.Copied {
+		verb = catalog.Copied
+	}
+	text := verb + n.name + ": " + f.Text
 	if n.lives == 0 || w.bare {
 		w.buffer.Note(text)
 		return nil

@@ -50,9 +50,8 @@ func (w *Watcher) command(line string) {
 
 // note handles a note. After a forge command, a note names each forged node.
 func (w *Watcher) note(text string) {
-	rest, ok := strings.CutPrefix(text, catalog.Forged)
-	name, _, isNode := strings.Cut(rest, ":")
-	if !ok || !isNode || !w.forgeCommand.given {
+	name, _, ok := catalog.ParseForged(text)
+	if !ok || !w.forgeCommand.given {
 		return
 	}
 	if n := w.nodeOf(name); !n.up {

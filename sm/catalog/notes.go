@@ -8,6 +8,7 @@ import (
 // Prefixes of notes and reasons that programs parse.
 const (
 	Forged     = "forged "                 // a note: "forged n2: nothing"
+	Copied     = "copied "                 // the same, if the files are those of a real server
 	Untracked  = "older entries "          // in such a note, before a range: see AttrUntracked
 	CrashAt    = "it was to crash "        // the reason of a crash at a disk operation; "before" or "after" follows
 	WouldPanic = "raft would panic here: " // the reason of a crash that raft itself caused
@@ -79,4 +80,14 @@ func ParsePlan(note string) (p Plan, ok bool) {
 		}
 	}
 	return p, true
+}
+
+// ParseForged parses a note that begins with Forged or Copied. text says what the node has now.
+func ParseForged(note string) (node, text string, ok bool) {
+	rest, ok := strings.CutPrefix(note, Forged)
+	if !ok {
+		rest, ok = strings.CutPrefix(note, Copied)
+	}
+	node, text, isNode := strings.Cut(rest, ": ")
+	return node, text, ok && isNode
 }
