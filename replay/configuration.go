@@ -1,5 +1,7 @@
 package replay
 
+import "slices"
+
 // Configuration says who belongs to the cluster, as one node or the whole cluster sees it. The
 // caller must not change the members.
 type Configuration struct {
@@ -48,6 +50,9 @@ func (v View) Configuration() Configuration {
 	if of.life == nil {
 		of = v.newestConfigured(false)
 	}
+	if of.life == nil {
+		of = v.configuredBefore()
+	}
 	if of.life != nil {
 		c := Configuration{of.membersNow(), stepAt(&of.members.committed, v.n)}
 		if c.Pending() && v.wasCommitted(c.Newest) {
@@ -78,6 +83,23 @@ func (v View) newestConfigured(up bool) (newest lifeView) {
 		m := l.membersNow()
 		if m != nil && m.Index > 0 && (l.up() || !up) && (newest.life == nil || v.configuredLater(l, newest)) {
 			newest = l
+		}
+	}
+	return newest
+}
+
+// configuredBefore returns the earlier life with the newest configuration, or zero. That counts while
+// all nodes are starting, and have not read their files yet.
+func (v View) configuredBefore() (newest lifeView) {
+	for l := range v.eachLife {
+		for _, earlier := range slices.Backward(l.node.lives.all()) {
+			old := lifeView{earlier.value, v.n}
+			if m := old.membersNow(); earlier.event < v.n && m != nil && m.Index > 0 {
+				if newest.life == nil || v.configuredLater(old, newest) {
+					newest = old
+				}
+				break
+			}
 		}
 	}
 	return newest

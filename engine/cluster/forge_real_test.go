@@ -99,3 +99,13 @@ func TestForgeFromALongLog(t *testing.T) {
 		}
 	})
 }
+
+// While a recovered node starts, it has not read its configuration yet. The cluster's first one does not count again.
+func TestMembersWhileARecoveredNodeStarts(t *testing.T) {
+	inWorld(t, "cluster start=off", func(w *testWorld) {
+		w.do("forge n1 terms=1,2", "recover n1", "start n1")
+		if got := w.Timeline().View().Cluster().String(); got != "1: n1" {
+			t.Errorf("the members are %s", got)
+		}
+	})
+}

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"strings"
 
 	"raftscope/replay"
@@ -81,6 +82,9 @@ func (s *scene) refusal(c *change, call replay.MachineView) string {
 	case onlyInSnapshot: // the leader has no older entry to try
 		return why + ". This ends when " + from + "'s own log lacks that entry too, since it sends a snapshot then"
 	case prevCompacted, prevReplaced:
+		if log := s.after.LogSpan(from); r == prevCompacted && cmp.Or(log.Untracked.First, log.First) > c.m.Number(catalog.AttrPrevIndex) {
+			return why + "; " + from + "'s log lacks it too, so " + from + " will send its snapshot"
+		}
 		return why + s.retriesFrom(c, call) + ". A snapshot up to entry " + itoa(s.after.Node(to).Last) + " or later ends this"
 	case prevMissing, prevDiffers:
 		return why + s.retriesFrom(c, call)
