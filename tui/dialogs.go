@@ -21,6 +21,9 @@ func (m *Model) quit() tea.Cmd {
 		return m.whenIdle(m.quit)
 	}
 	unsaved, name, about := m.unsavedBranches(), fmt.Sprintf("run-%d.rsc", m.src.Seed), "This run is not saved."
+	if m.src.FromFiles { // the files give the same run again
+		unsaved = slices.DeleteFunc(unsaved, (*branch).onlyWatched)
+	}
 	switch {
 	case len(unsaved) == 0:
 		unsaved = slices.DeleteFunc(slices.Clone(m.branches), func(b *branch) bool { return b.newMarks == 0 || m.src.Story == nil })
@@ -34,9 +37,21 @@ func (m *Model) quit() tea.Cmd {
 	}
 	if m.quits = len(unsaved) == 0; !m.quits {
 		m.pace.on = false
-		m.open(dialog.NewQuit(m.withUnusedName(command.Save{File: name, All: len(unsaved) > 1 || unsaved[0] != m.branch}), about))
+		d := dialog.NewQuit(m.withUnusedName(command.Save{File: name, All: len(unsaved) > 1 || unsaved[0] != m.branch}), about)
+		if m.src.FromFiles {
+			d = d.Returning()
+		}
+		m.open(d)
 	}
 	return nil
+}
+
+// onlyWatched reports whether the user has only let time pass since the branch was saved or opened.
+func (b *branch) onlyWatched() bool {
+	return !slices.ContainsFunc(b.run.View().Commands(), func(at uint32) bool {
+		_, acts := b.action(at)
+		return acts && int(at) >= b.savedAt
+	})
 }
 
 // showText shows a text in a dialog.

@@ -21,6 +21,9 @@ type Source struct {
 
 	Files *Files // of the servers, or nil
 
+	// FromFiles says that the cluster runs on copies of the servers' files, and that quitting returns to these.
+	FromFiles bool
+
 	// Resumed is the recording that the cluster continues from one of its moments, or nil. It is the first branch.
 	Resumed *replay.Timeline
 

@@ -96,12 +96,13 @@ func (p *cockpit) show(parent context.Context, src tui.Source) error {
 
 // liveRun is a cluster to show in the cockpit.
 type liveRun struct {
-	cluster grammar.Cluster
-	lesson  *lesson.Lesson // the scenario to walk through, or nil
-	course  tui.Course
-	name    string            // of the scenario
-	first   []grammar.Command // run before the cockpit opens
-	record  recordFlags
+	cluster   grammar.Cluster
+	lesson    *lesson.Lesson // the scenario to walk through, or nil
+	course    tui.Course
+	name      string            // of the scenario
+	first     []grammar.Command // run before the cockpit opens
+	record    recordFlags
+	fromFiles bool // see tui.Source
 
 	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
@@ -137,7 +138,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		return err
 	}
 	return p.showBranches(ctx, all, tui.Source{
-		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: notice,
+		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: notice, FromFiles: run.fromFiles,
 		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Course: run.course,
 	})
 }

@@ -124,7 +124,7 @@ func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name 
 			src.Files = &tui.Files{Cluster: in.Cluster, Keep: keep, Return: back, Start: func(kept []string) error {
 				cluster, first, err := scenario.FromFiles(in.Cluster, kept)
 				if err == nil {
-					keep, run = kept, &liveRun{cluster: cluster, first: first, name: name}
+					keep, run = kept, &liveRun{cluster: cluster, first: first, name: name, fromFiles: true}
 				}
 				return err
 			}}

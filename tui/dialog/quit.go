@@ -1,6 +1,9 @@
 package dialog
 
 import (
+	"slices"
+	"strings"
+
 	"raftscope/replay/save"
 	"raftscope/tui/command"
 	"raftscope/tui/grid"
@@ -13,6 +16,7 @@ import (
 type Quit struct {
 	about string // why it asks
 	save  command.Save
+	back  bool      // it returns to the files instead of quitting
 	area  grid.Rect // of the choices when they were last drawn
 }
 
@@ -26,6 +30,12 @@ var quitKeys = keys.Map{Name: "quit", Bindings: []keys.Binding{
 
 // NewQuit returns the question. c is what it suggests, and about says why.
 func NewQuit(c command.Save, about string) *Quit { return &Quit{about: about, save: c} }
+
+// Returning makes the question say that the files come next.
+func (d *Quit) Returning() *Quit {
+	d.back = true
+	return d
+}
 
 // Key implements Dialog.
 func (d *Quit) Key(key, _ string) Result {
@@ -57,18 +67,35 @@ func (d *Quit) Click(x, y int) Result {
 func (d *Quit) Wheel(int) Result { return Result{} }
 
 // Keys implements Dialog.
-func (d *Quit) Keys() *keys.Map { return &quitKeys }
+func (d *Quit) Keys() *keys.Map {
+	if !d.back {
+		return &quitKeys
+	}
+	m := keys.Map{Name: "return to the files", Bindings: slices.Clone(quitKeys.Bindings)}
+	for i, b := range m.Bindings {
+		m.Bindings[i].Short, m.Bindings[i].Help = d.words(b.Short), d.words(b.Help)
+	}
+	return &m
+}
+
+// words returns a text about quitting with what really happens.
+func (d *Quit) words(text string) string {
+	if d.back {
+		return strings.ReplaceAll(text, "quit", "return")
+	}
+	return text
+}
 
 // Draw implements Dialog.
 func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
-	in, area := band(c, "quit", d.about, len(quitKeys.Bindings))
+	in, area := band(c, d.Keys().Name, d.about, len(quitKeys.Bindings))
 	d.area = area
 	for i, b := range quitKeys.Bindings {
-		text := b.Help
+		text := d.words(b.Help)
 		if b.Verb == "save" {
-			text = "save it as " + grid.Clean(d.save.File) + " and quit"
+			text = "save it as " + grid.Clean(d.save.File) + d.words(" and quit")
 			if d.save.All {
-				text = "save each branch, as " + grid.Clean(d.save.File+", "+save.OfBranch(d.save.File, 2)) + " and so on, and quit"
+				text = "save each branch, as " + grid.Clean(d.save.File+", "+save.OfBranch(d.save.File, 2)) + d.words(" and so on, and quit")
 			}
 			in.Rune(0, i, theme.Ink, theme.Cursor) // for enter
 			in.Mark(0, i, area.W, grid.Selected)
