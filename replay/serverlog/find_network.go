@@ -132,7 +132,7 @@ func (c *scene) partitions() {
 		}
 		back := c.contactAfter(cut.name, cut.out)
 		c.report(Problem, TopicPartition, fmt.Sprintf("%s may have been cut off from %s.", cut.name, list(cut.out.names(peerOf))),
-			sentences(detail+".", c.outcome(back)), cut.out[0], cut.in[0], cut.out.commonError(), cut.out.last(), back)
+			sentences(detail+".", c.outcome(back)), all[0], cut.out[0], cut.in[0], cut.out.commonError(), cut.out.last(), back)
 	}
 }
 
