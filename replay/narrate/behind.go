@@ -24,7 +24,7 @@ func missedWrite(v replay.View, read replay.MachineView) (name string, entry *re
 		if entry = v.Outcome(w.Machine).Entry; entry == nil {
 			continue
 		}
-		if _, index, _ := entry.Position(); index > v.Node(read.Node()).Applied {
+		if _, index, _ := entry.Position(); index > v.Node(read.Node()).Applied && index > keptData(v, read.Node()) {
 			return replay.Clip(request(w), labelMax), entry
 		}
 		break

@@ -62,6 +62,12 @@ func detourOf(v replay.View, m replay.MachineView) (replay.Detour, bool) {
 		}
 	case m.Kind().Model() == catalog.Node && m.Open():
 		return v.DetourTo(m.Node())
+	case m.Kind().Model() == catalog.Election:
+		for l := range m.EffectsBack {
+			if d, ok := v.Of(l.Machine).Detour(); ok {
+				return d, true
+			}
+		}
 	case m.Kind().Model() == catalog.Replication && m.Open():
 		return v.Detour(ends(m))
 	}

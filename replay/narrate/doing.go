@@ -34,9 +34,12 @@ func doing(v replay.View, node string) Activity {
 		return Activity{down, nil}
 	}
 	disk := busyDisk(v, node)
+	_, misplaced := v.DetourTo(node)
 	switch {
 	case n.Frozen:
 		return Activity{"frozen", disk.Machine}
+	case misplaced && n.Role != catalog.Leader && !disk.Known():
+		return Activity{"others have a wrong address", nil}
 	case n.Role == catalog.Candidate && (!disk.Known() || disk.Kind().Model() == catalog.Meta):
 		election, _ := newestOpen(v, n, catalog.Election)
 		return Activity{"campaigning", election.Machine}
@@ -44,9 +47,6 @@ func doing(v replay.View, node string) Activity {
 		return Activity{diskText(disk), disk.Machine}
 	case v.CutOff(node):
 		return Activity{FaultOn(v, n), nil}
-	}
-	if _, wrong := v.DetourTo(node); wrong && n.Role != catalog.Leader {
-		return Activity{"others have a wrong address", nil}
 	}
 	if a := awaitsOthers(v, n); a.Text != "" {
 		return a
