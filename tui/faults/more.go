@@ -49,6 +49,7 @@ func (b *builder) more(name string) dialog.Page {
 	terms := grammar.Forge{Nodes: []string{name}, Terms: []uint64{1, 1, 2}}
 	empty := grammar.Forge{Nodes: []string{name}, Empty: true}
 	alone := grammar.Recover{Nodes: []string{name}}
+	isEmpty := b.Node(name).Term == 0 && b.Node(name).Last == 0 && b.ForgedLog(name).Term == 0
 	moved := grammar.Address{Node: name, Address: "10.0.0.9"}
 	rule := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.FSM, Node: name}, By: slower, Chance: 1}
 	report := grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: name}, With: "EIO", After: true, Count: 1, Chance: 1}
@@ -59,7 +60,8 @@ func (b *builder) more(name string) dialog.Page {
 		able(edit("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is, terms),
 		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty),
 		able(edit("I", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is, moved),
-		able(edit("V", "recover it (peers.json)", alone, n+" becomes the only voter, and its whole log counts as committed."), is, alone),
+		refuse(able(edit("V", "recover it (peers.json)", alone, n+" becomes the only voter, and its whole log counts as committed."), is, alone),
+			!is.Up && isEmpty, n+" is empty, and raft does not recover an empty node."),
 	}
 	if is.Queue {
 		node = append(node, item("Q", "close its disk queue", grammar.DiskQueue{Node: name, Op: grammar.QueueClose}, "What has not begun fails. Then "+n+" can start again."))
