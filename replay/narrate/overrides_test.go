@@ -8,7 +8,7 @@ import (
 )
 
 func TestRecoveryLosesAWrite(t *testing.T) {
-	run := scenariotest.Lines(t, "cluster\n"+settled+"cut n3 | n1 n2 ; write n2 set x 1 wait ; crash n3 ; recover n3")
+	run := scenariotest.Lines(t, "cluster\n"+settled+"cut n3 | n1 n2 ; write n2 set x 1 wait ; crash n1 ; crash n2 ; crash n3 ; recover n3")
 	wantFinding(t, run.View(), catalog.Exec, "n2", "set x 1 is lost, although the client was told ok. "+
 		"Entry 3 was committed. But since the recovery of n3, no member of the cluster has it.")
 	wantFinding(t, run.View(), catalog.Node, "n3", "n3 was recovered with n3 as the only voter. n3 lacks the committed entry 3. "+

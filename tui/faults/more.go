@@ -2,6 +2,8 @@ package faults
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
@@ -48,8 +50,6 @@ func (b *builder) more(name string) dialog.Page {
 	is, n := b.state(name), b.name(name)
 	terms := grammar.Forge{Nodes: []string{name}, Terms: []uint64{1, 1, 2}}
 	empty := grammar.Forge{Nodes: []string{name}, Empty: true}
-	alone := grammar.Recover{Nodes: []string{name}}
-	isEmpty := b.Node(name).Term == 0 && b.Node(name).Last == 0 && b.ForgedLog(name).Term == 0
 	moved := grammar.Address{Node: name, Address: "10.0.0.9"}
 	rule := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.FSM, Node: name}, By: slower, Chance: 1}
 	report := grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: name}, With: "EIO", After: true, Count: 1, Chance: 1}
@@ -60,8 +60,7 @@ func (b *builder) more(name string) dialog.Page {
 		able(edit("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is, terms),
 		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty),
 		able(edit("I", "give it a new address", moved, n+" listens there from its next start. The others still use the old one."), is, moved),
-		refuse(able(edit("V", "recover it (peers.json)", alone, n+" becomes the only voter, and its whole log counts as committed."), is, alone),
-			!is.Up && isEmpty, n+" is empty, and raft does not recover an empty node."),
+		b.recover(name),
 	}
 	if is.Queue {
 		node = append(node, item("Q", "close its disk queue", grammar.DiskQueue{Node: name, Op: grammar.QueueClose}, "What has not begun fails. Then "+n+" can start again."))
@@ -77,4 +76,23 @@ func (b *builder) more(name string) dialog.Page {
 			edit("W", "slow disks", slow, "Every disk operation takes 20 ms longer."),
 		}},
 	}}
+}
+
+// recover returns the recovery of a node as the only voter.
+func (b *builder) recover(name string) dialog.Item {
+	c, is, n := grammar.Recover{Nodes: []string{name}}, b.Node(name), b.name(name)
+	it := able(edit("V", "recover it (peers.json)", c, n+" becomes the only voter, and its whole log counts as committed."), b.state(name), c)
+	_, unreadable := b.BadDisk(name)
+	lacks := slices.ContainsFunc(strings.Split(unreadable, ", "), func(text string) bool {
+		index, _ := strconv.ParseUint(text, 10, 64)
+		return is.Snapshot < index && index <= is.Last
+	})
+	switch {
+	case it.Refused != "":
+	case is.Term == 0 && is.Last == 0 && b.ForgedLog(name).Term == 0:
+		it.Refused = n + " is empty, and raft does not recover an empty node."
+	case lacks:
+		it.Refused = n + " cannot read an entry, and a recovery reads them all."
+	}
+	return it
 }
