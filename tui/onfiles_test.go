@@ -62,6 +62,12 @@ func TestFilesScreens(t *testing.T) {
 	}
 }
 
+// Only entries that are proven to be committed have the background of their term.
+func TestFilesColors(t *testing.T) {
+	c := newCockpit(t, filesSource(incidentFiles()), Options{Theme: "dark"}, 120, 36)
+	golden.Same(t, "testdata/screens/files-colors.txt", c.m.View().Content+"\n")
+}
+
 // Whatever the files contain and the user does, the frame stays intact.
 func TestFilesRandomKeys(t *testing.T) {
 	t.Parallel()
@@ -141,6 +147,14 @@ func TestFilesStart(t *testing.T) {
 	if c.quit {
 		t.Error("the cockpit has ended")
 	}
+}
+
+// From a recovery, you can read what it loses, and return to your choice.
+func TestFilesRecoveryOpensEntries(t *testing.T) {
+	c := incidentCockpit(t).seeing(":", "recover consul-2", "enter", "tab", "down", "enter")
+	c.shows("consul-1 and consul-3 have entries 1504–1510: committed.")
+	c.seeing("R", "down", "enter").shows("consul-2 has entries 1504–1510: never committed.")
+	c.seeing("esc").shows("If you keep consul-2,")
 }
 
 func TestFilesCopy(t *testing.T) {
@@ -256,7 +270,7 @@ func TestFilesReadLittle(t *testing.T) {
 	t.Parallel()
 	var reads atomic.Int64
 	c := newCockpit(t, filesSource(longFiles(&reads)), Options{}, 200, 60)
-	c.seeing("enter", "G", "pgup").shows("199,9")
+	c.seeing("g", "tab", "enter", "G", "pgup").shows("199,9")
 	before := reads.Load()
 	if c.m.files.view.Do(pane.Top, nil); before > 1000 {
 		t.Errorf("%d entries were read", before)
@@ -268,7 +282,7 @@ func TestFilesReadLittle(t *testing.T) {
 }
 
 func BenchmarkFilesKey(b *testing.B) {
-	c := newCockpit(b, filesSource(longFiles(new(atomic.Int64))), Options{Theme: "dark"}, 200, 60).seeing("enter", "g")
+	c := newCockpit(b, filesSource(longFiles(new(atomic.Int64))), Options{Theme: "dark"}, 200, 60).seeing("g", "tab", "enter", "g")
 	for b.Loop() {
 		c.keys("down").m.View()
 	}

@@ -14,7 +14,8 @@ import (
 type Line struct {
 	Label string
 	Text  string
-	Alarm bool // clients will notice
+	Alarm bool    // clients will notice
+	About Stretch // its entries; zero if it names none
 }
 
 // Headline returns the result of the recovery in one sentence, and further sentences that may be empty.
@@ -75,21 +76,21 @@ func (r *Recovery) Lines(o Outcome) []Line {
 		if s.Standing == Undecided {
 			was = pick(s.Range, "It", "They") + " may be committed, so clients may have been told ok."
 		}
-		all = append(all, Line{"lost", upper(s.Text()) + ". " + was, true})
+		all = append(all, Line{"lost", upper(s.Text()) + ". " + was, true, s})
 	}
 	if r.Unseen {
-		all = append(all, Line{"may be lost", "Entries that are in none of these files. The other servers can have committed them on their own.", true})
+		all = append(all, Line{"may be lost", "Entries that are in none of these files. The other servers can have committed them on their own.", true, Stretch{}})
 	}
 	for _, s := range o.Promoted {
 		text := upper(s.Entries()) + s.count() + ". "
 		if s.Standing == Uncommitted {
-			all = append(all, Line{"takes effect", text + "Clients got an error or no answer for " + them(s.Range) + s.unless() + " The recovery commits " + them(s.Range) + ".", s.Commands > 0})
+			all = append(all, Line{"takes effect", text + "Clients got an error or no answer for " + them(s.Range) + s.unless() + " The recovery commits " + them(s.Range) + ".", s.Commands > 0, s})
 		} else {
-			all = append(all, Line{Label: "takes effect", Text: text + pick(s.Range, "It", "They") + " may be committed already. If not, the recovery commits " + them(s.Range) + "."})
+			all = append(all, Line{Label: "takes effect", About: s, Text: text + pick(s.Range, "It", "They") + " may be committed already. If not, the recovery commits " + them(s.Range) + "."})
 		}
 	}
 	for _, s := range o.Dropped {
-		all = append(all, Line{Label: "dropped", Text: upper(s.Text()) + ". " + s.told()})
+		all = append(all, Line{Label: "dropped", About: s, Text: upper(s.Text()) + ". " + s.told()})
 	}
 	return all
 }

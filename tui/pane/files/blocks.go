@@ -59,8 +59,12 @@ func (all blocks) at(row int) *block {
 	return &all[sort.Search(len(all), func(i int) bool { return all[i].start > row })-1]
 }
 
-// find returns the row of a server's entry. If the server is nil, it returns the first row with the index.
+// find returns the row of a server's entry. If the server is nil or its log lacks the entry, it returns the first row
+// with the index.
 func (all blocks) find(index uint64, s *evidence.Server) (row int, ok bool) {
+	if s != nil && len(s.Entries(catalog.Range{First: index, Last: index})) == 0 {
+		s = nil
+	}
 	from := sort.Search(len(all), func(i int) bool { return all[i].of.Last >= index })
 	for _, b := range all[from:] {
 		switch {

@@ -32,9 +32,9 @@ func (p *View) nearby() (all []entryRef) {
 	return all
 }
 
-// opensEntries lets an item open the list of entries at an index.
-func (p *View) opensEntries(it item, index uint64) item {
-	if row, ok := p.blocks.find(index, nil); ok {
+// opensEntries lets an item open the list of entries at an index, as a server has it. The server may be nil.
+func (p *View) opensEntries(it item, index uint64, s *evidence.Server) item {
+	if row, ok := p.blocks.find(index, s); ok {
 		it.open, it.opens = func() { p.openEntries(row) }, "entries"
 	}
 	return it

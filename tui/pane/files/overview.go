@@ -58,7 +58,7 @@ func (p *View) findings(head []line, all []evidence.Finding) section {
 		} else if f.More != "" {
 			it.words = []string{f.More}
 		}
-		return p.opensEntries(it, f.Index)
+		return p.opensEntries(it, f.Index, nil)
 	}}
 }
 

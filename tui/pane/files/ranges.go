@@ -42,7 +42,7 @@ func (p *View) ranges() (_ section, letters bool) {
 	return section{[]line{head}, len(all), func(i int) item {
 		r := &all[i]
 		fate, cells := p.cluster.Fate(*r), p.rangeCells(c, r)
-		it := p.opensEntries(item{lines: []line{cells}, words: p.versions(r)}, r.First)
+		it := p.opensEntries(item{lines: []line{cells}, words: p.versions(r)}, r.First, nil)
 		if wide {
 			it.lines = prose(c.after(), p.w, theme.Ink, fate)
 			it.lines[0] = append(cells, it.lines[0]...)
@@ -76,8 +76,14 @@ func (p *View) rangeCells(c columns, r *evidence.Range) line {
 
 // cellTexts returns the ways to say what a log has in a range, the longest one first.
 func cellTexts(r *evidence.Range, in evidence.Place, terms catalog.Range) []string {
+	logs := 0
+	for _, cell := range r.Cells {
+		if cell.In&evidence.InLog != 0 {
+			logs++
+		}
+	}
 	switch {
-	case r.Alike() && len(r.Cells) > 1:
+	case r.Alike() && logs > 1:
 		return []string{"alike"}
 	case in&evidence.InSnapshot != 0: // that has no terms
 		return []string{"to term " + number(terms.Last), "to " + number(terms.Last)}

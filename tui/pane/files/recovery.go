@@ -17,17 +17,18 @@ type recovery struct {
 	result *evidence.Recovery // nil if none are kept, or if raft would refuse
 }
 
-// Recover shows the recovery that keeps some servers. Without any, it shows the one that is on the screen, or the one that
-// evidence.Cluster.Recover chooses.
+// Recover shows the recovery that keeps some servers. Without any, it returns to the one that the user came from, or shows
+// the one that evidence.Cluster.Recover chooses.
 func (p *View) Recover(keep []string) {
-	if p.page().recovery != nil && len(keep) == 0 {
+	if len(keep) == 0 && len(p.pages) > 1 && p.pages[1].recovery != nil {
+		p.pages = p.pages[:2]
+		p.relay()
 		return
 	}
-	if p.page().recovery == nil {
-		r := &recovery{}
-		p.pages = append(p.pages[:1:1], &page{recovery: r, lay: func() []section { return p.layRecovery(r) }})
-	}
+	r := &recovery{}
+	p.pages = append(p.pages[:1:1], &page{recovery: r, lay: func() []section { return p.layRecovery(r) }})
 	p.predict(keep)
+	p.page().move(slices.IndexFunc(p.cluster.Servers, func(s *evidence.Server) bool { return slices.Contains(r.keep, s.Name) }))
 }
 
 // Kept returns the servers that the user keeps, and whether a recovery is on the screen.
@@ -89,6 +90,9 @@ func (p *View) layRecovery(r *recovery) []section {
 			it := item{lines: labeled(at(margin+2, theme.Soft, l.Label), margin+labelW+gap, p.w, l.Text)}
 			if l.Alarm {
 				it.lines[0] = append(line{at(margin, theme.Bad, string(theme.Failed)), at(margin+2, theme.Strong, l.Label)}, it.lines[0][1:]...)
+			}
+			if len(l.About.Servers) > 0 {
+				it = p.opensEntries(it, l.About.First, l.About.Servers[0])
 			}
 			items = append(items, it)
 		}
