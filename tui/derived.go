@@ -42,9 +42,9 @@ func (m *Model) showDerived() {
 	m.touch()
 }
 
-// openFindings is the first screen. The files stay on it if the user has asked for a recovery or returns to them, or if the logs have no findings.
+// openFindings is the first screen. If there are files, they stay on it.
 func (m *Model) openFindings() {
-	files := m.onFiles() && (m.src.Files.Keep != nil || m.src.Files.Return || len(m.timeline().View().Findings()) == 0)
+	files := m.onFiles()
 	if m.showFindings(); files {
 		m.view = viewLogs
 	}

@@ -174,6 +174,9 @@ func (m *Model) drawViews(c grid.Canvas, from int) int {
 			if m.derived() && view(v.Number) == viewTree {
 				v.Name = "story"
 			}
+			if m.files.view != nil && view(v.Number) == viewLogs {
+				v.Name = "files"
+			}
 			if both := m.derived() && m.src.Files != nil; try.names || view(v.Number) == m.view || both && view(v.Number) <= viewLogs {
 				texts[i] += " " + v.Name
 			}

@@ -51,7 +51,7 @@ func (m *Model) openSearch() {
 	s := &m.scene
 	m.hits = &hits{began: place{m.moment, m.chosen, m.roots, pane.Select{Machine: s.Selected, Node: s.Node}, s.Found}}
 	m.pace.on = false
-	m.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, func() string { return m.hits.String() }))
+	m.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, m.aboutHits))
 }
 
 // searchFor goes to the first hit of a text. It starts where the search began. Without a text, it
@@ -157,7 +157,7 @@ func (m *Model) sayHits() {
 	if _, typing := m.top().(*dialog.Search); typing || h.said != "" && h.said != m.message.text {
 		return
 	}
-	m.say(h.aboutWrap() + h.String())
+	m.say(h.aboutWrap() + m.aboutHits())
 	h.said = m.message.text
 }
 

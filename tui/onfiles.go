@@ -9,6 +9,7 @@ import (
 
 	"raftscope/replay/cond/words"
 	"raftscope/replay/evidence"
+	"raftscope/sm/catalog"
 	"raftscope/tui/command"
 	"raftscope/tui/dialog"
 	"raftscope/tui/grid"
@@ -22,7 +23,6 @@ import (
 type Files struct {
 	Cluster *evidence.Cluster // required
 	Keep    []string          // open at the recovery that keeps these servers; nil: at the overview
-	Return  bool              // the user returns from a cluster, so open at the files even if their logs have findings
 
 	// Start prepares a cluster that runs from the files: the servers in keep after a recovery or, if keep is nil, all
 	// as they are. It is called in the background. If it succeeds, the cockpit ends. It may be nil.
@@ -249,7 +249,7 @@ func (m *Model) likelyFilesKeys() (all []keys.Binding) {
 		add(verbSearch, "")
 	}
 	if !m.files.alone {
-		all = append(all, keys.Binding{Verb: verbTree, Keys: []string{"1"}, Short: "server logs"})
+		all = append(all, keys.Binding{Verb: verbTree, Keys: []string{"1"}, Short: "story"})
 	}
 	add(verbFocus, "")
 	if !recovers {
@@ -277,11 +277,35 @@ func (m *Model) filesHeader() (string, []headerPart) {
 func (m *Model) drawFiles(c grid.Canvas) {
 	l := &m.layout
 	m.focus = regionSubject
-	c.Sub(l.timeline).Cut(1, 0, m.size.W-2, theme.Soft, m.files.view.Note(m.size.W-2))
+	m.drawFilesNote(c.Sub(l.timeline))
 	m.drawHeadline(c.Sub(l.headline))
 	m.drawPane(&m.frame.regions[regionSubject], m.files.view, l.subject, true)
 	if len(l.rules) > 0 {
 		at := grid.Rect{Y: l.rules[0], W: m.size.W, H: l.keys.Y - l.rules[0] - len(m.messageLines())}
 		m.files.view.DrawWords(c.Sub(at))
 	}
+}
+
+// drawFilesNote draws the second row. If server logs are open too, it has their most important problem.
+func (m *Model) drawFilesNote(c grid.Canvas) {
+	const key = "  1 tells the story"
+	for _, f := range m.scene.Last.Findings() {
+		if f.Now().State() == catalog.FindingProblem {
+			x := c.Text(1, 0, theme.Soft, "server logs: ")
+			room := m.size.W - 1 - x - len(key)
+			x = c.Cut(x, 0, room, theme.Ink, grid.CleanFor(f.Label(), room))
+			c.Text(x, 0, theme.Soft, key)
+			c.Mark(x+2, 0, 1, theme.Strong)
+			return
+		}
+	}
+	c.Text(1, 0, theme.Soft, "This is what the servers have on their disks.")
+}
+
+// aboutHits says what the search in a run has found. Without a hit, it points to the files.
+func (m *Model) aboutHits() string {
+	if h := m.hits; m.files.view != nil && h.index != nil && !h.seeking && h.at < 0 {
+		return h.String() + " To search the entries in the files, press 2 first."
+	}
+	return m.hits.String()
 }

@@ -42,8 +42,8 @@ func TestFilesScreens(t *testing.T) {
 	}{
 		{name: "overview", files: incidentFiles()},
 		{name: "server", files: incidentFiles(), keys: []string{"g", "enter"}},
-		{name: "entries", files: incidentFiles(), keys: []string{"enter", "tab"}},
-		{name: "entry", files: incidentFiles(), keys: []string{"enter", "tab", "enter"}},
+		{name: "entries", files: incidentFiles(), keys: []string{"enter"}},
+		{name: "entry", files: incidentFiles(), keys: []string{"enter", "enter"}},
 		{name: "search", files: incidentFiles(), keys: []string{"/", "PASSING", "enter", "N"}},
 		{name: "recovery", files: incidentFiles(), keys: []string{":", "recover consul-2", "enter"}},
 		{name: "help", files: incidentFiles(), keys: []string{"?"}},
@@ -157,14 +157,23 @@ func TestFilesRecoveryOpensEntries(t *testing.T) {
 	c.seeing("esc").shows("If you keep consul-2,")
 }
 
+// On a narrow screen, the key of an entry is more important than the names of the fields before it.
+func TestFilesShowWhatDiffers(t *testing.T) {
+	files := incidentFiles()
+	files.Stores[1].Log.(*madeLog).data = func(e evidence.Entry) []byte {
+		return fmt.Appendf(nil, "\x02Datacenter\xa3dc1\xa6DirEnt\xabCreateIndex\xa5Flags\xa3Key\xa9lost-%d\xa9LockIndex", e.Index)
+	}
+	newCockpit(t, filesSource(files), Options{}, 80, 24).seeing("enter").shows("…·lost-1504·LockIndex", "…·lost-1510·LockIndex")
+}
+
 func TestFilesCopy(t *testing.T) {
 	const text = "·Node·web-10·Address·10.1.0.10·Check·service:web·Status·passing"
 	for _, c := range []struct {
 		keys []string
 		want string
 	}{
-		{[]string{"enter", "tab"}, "Entry 1504 of term 2: command, 65 B, never committed, appended 2026-03-14 16:39:54.936 UTC.\n" + text},
-		{[]string{"enter", "tab", "enter"}, text},
+		{[]string{"enter"}, "Entry 1504 of term 2: command, 65 B, never committed, appended 2026-03-14 16:39:54.936 UTC.\n" + text},
+		{[]string{"enter", "enter"}, text},
 		{[]string{":", "recover consul-2", "enter"}, "[\n" + `  {"id": "78dde6c4-9dad-11d1-80b4-00c04fd430c1", "address": "10.0.0.2:8300", "non_voter": false}` + "\n]\n"},
 	} {
 		if got := incidentCockpit(t).seeing(c.keys...).keys("y").clip; got != c.want {
@@ -211,7 +220,7 @@ func TestFilesThatHaveChanged(t *testing.T) {
 		s.Log.(*madeLog).before = func(context.Context) error { return errors.New("raft.db has changed") }
 	}
 	c := newCockpit(t, filesSource(files), Options{}, 120, 36)
-	c.seeing("enter", "down").shows("cannot be read: raft.db has changed")
+	c.seeing("enter").shows("cannot be read: raft.db has changed")
 	c.seeing("enter").shows("problem   raft.db has changed")
 	c.seeing("/", "a", "enter", "n").shows("the search failed: raft.db has changed")
 }
@@ -246,10 +255,11 @@ func TestFilesWithRun(t *testing.T) {
 	src := readSource(t, recordedTruncation(t))
 	src.Files = filesSource(incidentFiles()).Files
 	c := newCockpit(t, src, Options{}, 120, 36)
-	c.shows("disagree from entry 1504", "1 server logs")
+	c.shows("disagree from entry 1504", "1 story")
 	c.keys("s").shows("Press 1 to see")
 	c.keys("1", "]").hides("offline", "consul-1")
-	c.keys(":", "recover consul-1", "enter").shows("If you keep consul-1,")
+	c.keys("/", "zzzz").shows("To search the entries in the files, press 2 first.")
+	c.keys("esc", ":", "recover consul-1", "enter").shows("If you keep consul-1,")
 }
 
 // longFiles returns three servers with 200,000 entries, and counts how often they are read.

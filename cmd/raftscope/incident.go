@@ -118,10 +118,10 @@ func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name 
 			return err
 		}
 	}
-	for back := false; ; back = true {
+	for {
 		var run *liveRun
 		if in.Cluster != nil {
-			src.Files = &tui.Files{Cluster: in.Cluster, Keep: keep, Return: back, Start: func(kept []string) error {
+			src.Files = &tui.Files{Cluster: in.Cluster, Keep: keep, Start: func(kept []string) error {
 				cluster, first, err := scenario.FromFiles(in.Cluster, kept)
 				if err == nil {
 					keep, run = kept, &liveRun{cluster: cluster, first: first, name: name, fromFiles: true}

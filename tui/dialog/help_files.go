@@ -42,7 +42,7 @@ var filesColumns = []helpBlock{
 	{head: "logs", entries: []helpEntry{
 		{"term 2", theme.Term2, "entries of term 2. Each term has a color"},
 		{"term 2", theme.Box(2), "the files prove that these entries are committed"},
-		{"alike", theme.Box(2), "all servers have the same entries here, compared by their contents"},
+		{"alike", theme.Same, "all servers have the same entries here, compared by their contents"},
 		{string(theme.Led), theme.Strong, "all entries above are committed. More may be: the files have no commit index"},
 		{string(theme.Conflict), theme.Bad, "another server has other entries at these indexes"},
 		{"snapshot", theme.Same, "the entries are no longer in the log, but a snapshot covers them"},

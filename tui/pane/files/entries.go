@@ -108,10 +108,36 @@ func (p *View) entries() []section {
 			words = append(words, text)
 		}
 		return item{
-			lines: []line{append(l, p.marked(x, p.w-1-x, text)...)}, words: words, copy: func() string { return strings.Join(words, "\n") },
+			lines: []line{append(l, p.marked(x, p.w-1-x, p.distinct(b, row, p.w-1-x))...)}, words: words, copy: func() string { return strings.Join(words, "\n") },
 			open: func() { p.openEntry(ref) }, opens: "read it",
 		}
 	}}}
+}
+
+// distinct returns the text of a row for w columns. If it is too long, it leaves out a beginning that the rows around it share.
+// Programs often write many names of fields before the key.
+func (p *View) distinct(b *block, row, w int) string {
+	const around, sharedMin = 3, 16 // rows, bytes
+	at := row - b.start
+	text := p.texts.of(entryRef{b.reader, b.entries[at].Index})
+	if grid.Fits(text, w) || evidence.Find([]byte(text), p.search.found) >= 0 {
+		return text
+	}
+	shared := len(text)
+	for _, e := range b.entries[max(0, at-around):min(len(b.entries), at+around+1)] {
+		other, n := p.texts.of(entryRef{b.reader, e.Index}), 0
+		for n < min(len(text), len(other)) && text[n] == other[n] {
+			n++
+		}
+		if n >= sharedMin {
+			shared = min(shared, n)
+		}
+	}
+	word := strings.LastIndexAny(text[:shared], "·/") // where the part that differs begins
+	if shared == len(text) || word < sharedMin || grid.Fits(text[:shared], w/2) {
+		return text
+	}
+	return string(grid.Ellipsis) + text[word:]
 }
 
 // legend says which letter is which server.

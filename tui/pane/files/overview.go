@@ -15,7 +15,7 @@ import (
 // sharesShown is how many kinds of entries the overview lists. The page of a server has all.
 const sharesShown = 5
 
-// openOverview shows the first page, with the cursor on the entries that its headline is about.
+// openOverview shows the first page, with the cursor on the entries or the server that its headline is about.
 func (p *View) openOverview() {
 	c := p.cluster
 	first, others := c.Findings[0], c.Findings[1:]
@@ -38,7 +38,8 @@ func (p *View) openOverview() {
 			}
 		},
 	})
-	p.page().move(troubles)
+	about := slices.IndexFunc(c.Servers, func(s *evidence.Server) bool { return strings.HasPrefix(first.Text, s.Name+" ") })
+	p.page().move(troubles + max(0, about))
 	if i := slices.IndexFunc(c.Ranges, func(r evidence.Range) bool { return r.First <= first.Index && first.Index <= r.Last }); i >= 0 {
 		p.page().move(troubles + len(c.Servers) + len(p.absent()) + i)
 	}

@@ -31,8 +31,8 @@ func (p *View) ranges() (_ section, letters bool) {
 			committed = i
 		}
 	}
-	c := p.columns(max(indexW, len("entries")), least, wanted, fateMin)
-	head, wide := c.head, p.w-1-c.after() >= max(fateMin-1, column{cells: names(p.cluster.Servers)}.width())
+	c := p.columns(max(indexW, len("entries")), least, wanted, fateMin+1)
+	head, wide := c.head, p.w-1-c.after() >= max(fateMin, column{cells: names(p.cluster.Servers)}.width())
 	if c.to-c.from == len(p.cluster.Servers) {
 		head = append(c.index("entries"), head...)
 	}
@@ -42,7 +42,7 @@ func (p *View) ranges() (_ section, letters bool) {
 	return section{[]line{head}, len(all), func(i int) item {
 		r := &all[i]
 		fate, cells := p.cluster.Fate(*r), p.rangeCells(c, r)
-		it := p.opensEntries(item{lines: []line{cells}, words: p.versions(r)}, r.First, nil)
+		it := p.opensEntries(item{lines: []line{cells}, words: p.versions(r)}, r.First, atRisk(r))
 		if wide {
 			it.lines = prose(c.after(), p.w, theme.Ink, fate)
 			it.lines[0] = append(cells, it.lines[0]...)
@@ -52,11 +52,21 @@ func (p *View) ranges() (_ section, letters bool) {
 		if i == committed {
 			it.below = []line{{at(c.x, theme.Strong, strings.Repeat(string(theme.Led), c.at(c.to)-1-c.x))}}
 			if wide {
-				it.below[0] = append(it.below[0], at(c.after(), theme.Soft, "committed down to here"))
+				it.below[0] = append(it.below[0], at(c.after(), theme.Soft, "committed at least to here"))
 			}
 		}
 		return it
 	}}, c.letters
+}
+
+// atRisk returns a server whose entries in a range are not known to be committed, or nil.
+func atRisk(r *evidence.Range) *evidence.Server {
+	for _, standing := range []evidence.Standing{evidence.Uncommitted, evidence.Undecided} {
+		if i := slices.IndexFunc(r.Versions, func(v evidence.Version) bool { return v.Standing == standing }); i >= 0 {
+			return r.Versions[i].Servers[0]
+		}
+	}
+	return nil
 }
 
 // rangeCells returns the indexes of a range, and what each server has there.
@@ -68,11 +78,18 @@ func (p *View) rangeCells(c columns, r *evidence.Range) line {
 		case in == evidence.InSnapshot:
 			l = c.cell(l, r, i, 0, inSnapshot, inSnapshotShort)
 		default:
-			l = c.cell(l, r, i, max(1, terms.Last), cellTexts(r, in, terms)...)
+			texts, term := cellTexts(r, in, terms), max(1, terms.Last)
+			if texts[0] == alike && r.Versions[0].Standing == evidence.Committed {
+				term = 0 // nothing to look at, so it has no color
+			}
+			l = c.cell(l, r, i, term, texts...)
 		}
 	}
 	return l
 }
+
+// alike is the text of the cells of a range in which all servers agree.
+const alike = "alike"
 
 // cellTexts returns the ways to say what a log has in a range, the longest one first.
 func cellTexts(r *evidence.Range, in evidence.Place, terms catalog.Range) []string {
@@ -84,7 +101,7 @@ func cellTexts(r *evidence.Range, in evidence.Place, terms catalog.Range) []stri
 	}
 	switch {
 	case r.Alike() && logs > 1:
-		return []string{"alike"}
+		return []string{alike}
 	case in&evidence.InSnapshot != 0: // that has no terms
 		return []string{"to term " + number(terms.Last), "to " + number(terms.Last)}
 	}

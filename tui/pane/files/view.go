@@ -114,15 +114,6 @@ func (p *View) Opens() string { return p.selected().opens }
 // Wide reports whether there are more servers to the left or to the right.
 func (p *View) Wide() bool { return p.page().wide }
 
-// Note returns what the files cannot tell, for w columns.
-func (p *View) Note(w int) string {
-	const short = "The files have no commit index"
-	if long := short + ", so more may be committed than they prove."; grid.Fits(long, w) {
-		return long
-	}
-	return short + "."
-}
-
 // Headline implements pane.View.
 func (p *View) Headline(*pane.Scene) narrate.Headline {
 	if p.page().entries {
