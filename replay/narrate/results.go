@@ -71,6 +71,9 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	if m.StateName() == catalog.Answered {
 		return c.answer(m)
 	}
+	if d, astray := m.Detour(); astray {
+		to = d.Reaches
+	}
 	what := named(m)
 	switch m.Kind().Model() {
 	case catalog.AppendRPC:
@@ -97,6 +100,11 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 // getsNoAnswer reports whether a message or its answer is lost, or the receiver is down.
 func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 	from, to := ends(m)
+	if d, astray := m.Detour(); astray && d.Reaches == "" {
+		return true
+	} else if astray {
+		to = d.Reaches
+	}
 	receiver := c.after.Node(to)
 	if m.StateName() == catalog.Answered {
 		from, to = to, from
