@@ -97,6 +97,20 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	return result{what + " reaches", []string{to}, false}
 }
 
+// isOnOldPipeline reports whether a request is on a connection to an earlier life of its receiver.
+func (c *coming) isOnOldPipeline(m replay.MachineView, to string) bool {
+	life := c.after.Newest(catalog.Node, to)
+	if m.Number(catalog.AttrPipelined) == 0 || !life.Known() {
+		return false
+	}
+	for r := range c.after.Recent(catalog.Replication, m.Node(), replay.NodesMax) {
+		if r.Subject() == m.Subject() {
+			return r.StateName() == catalog.Pipelining && r.Since() < life.Born()
+		}
+	}
+	return false
+}
+
 // getsNoAnswer reports whether a message or its answer is lost, or the receiver is down.
 func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 	from, to := ends(m)
@@ -108,7 +122,7 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 	receiver := c.after.Node(to)
 	if m.StateName() == catalog.Answered {
 		from, to = to, from
-	} else if !receiver.Up && (receiver.Life > 0 || c.simulated()) {
+	} else if !receiver.Up && (receiver.Life > 0 || c.simulated()) || c.isOnOldPipeline(m, to) {
 		return true
 	}
 	_, lost := c.after.Lost(m.Machine)
