@@ -36,7 +36,7 @@ func TestKeysAndCompletion(t *testing.T) {
 func TestCompletes(t *testing.T) {
 	const recordings = "rsc\n:8\n" // files with this extension
 	for _, c := range []struct{ args, want string }{
-		{"re", "replay\t"}, {"open trunc", "truncation\tWhat happens"}, {"open truncation ", ":4"}, {"run trunc", "truncation\tWhat happens"}, {"help KE", "KEYS"},
+		{"re", "replay\t"}, {"open trunc", "truncation\tWhat happens"}, {"open raft.db ", ":0"}, {"run truncation ", ":4"}, {"run trunc", "truncation\tWhat happens"}, {"help KE", "KEYS"},
 		{"completion ", "powershell"}, {"--theme ", "light"}, {"--PreVoteDisabled ", "true"}, {"run --faults ", "membership"},
 		{"replay ", recordings}, {"replay x.rsc ", ":4"}, {"check x.rsc ", recordings}, {"info ", recordings}, {"tree ", recordings},
 		{"events ", recordings}, {"logs ", recordings}, {"nodes ", recordings}, {"history ", recordings}, {"slow ", recordings},

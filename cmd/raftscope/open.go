@@ -76,7 +76,12 @@ func newOpen(s streams) *cobra.Command {
 			p := &cockpit{s: s, term: term, flags: look}
 			return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
 		},
-		ValidArgsFunction: completeScenario,
+		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+			if len(args) > 0 {
+				return nil, cobra.ShellCompDirectiveDefault // more paths
+			}
+			return completeScenario(c, args, word)
+		},
 	}
 	files.add(c)
 	c.Flags().StringVar(&files.entries, "entries", "", "print these entries of the servers: `FIRST..LAST`, or all")
@@ -174,7 +179,7 @@ func listScenarios(w io.Writer, width int) error {
 // completeScenario completes the names of scenarios, or else of files.
 func completeScenario(_ *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveDefault
+		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
 	var found []string
 	for _, name := range scenarioNames() {
