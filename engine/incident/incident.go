@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -37,7 +38,8 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 	if err != nil {
 		return nil, err
 	}
-	files := evidence.Files{Names: map[string]string{}, Unused: others(found)}
+	files := evidence.Files{Names: map[string]string{}}
+	addOthers(&files, found)
 	var failed error
 	for _, path := range found.Stores {
 		s, err := store.Read(ctx, path)
@@ -49,8 +51,17 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 			files.Unreadable = append(files.Unreadable, evidence.Unused{Path: path, What: reason(path, err)})
 			continue
 		}
+		if s.Format == "" && hasUnusableLog(path, found) { // its snapshots alone would look like a short log
+			continue
+		}
 		files.Stores, files.Names[s.Path] = append(files.Stores, s), names.of(path)
 	}
+	for _, path := range found.Texts {
+		if isPeers(path) { // with a mistake
+			found.Peers = append(found.Peers, path)
+		}
+	}
+	found.Texts = slices.DeleteFunc(found.Texts, isPeers)
 	readPeers(&files, found.Peers)
 	in := &Incident{}
 	if len(files.Stores) > 0 {
@@ -69,19 +80,33 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 	case failed != nil:
 		return nil, failed
 	default:
-		return nil, nothing(paths, slices.Concat(files.Unused, lonePeers(files.Peers)))
+		return nil, nothing(paths, slices.Concat(files.Unreadable, files.Unused, lonePeers(files.Peers)))
 	}
 	return in, nil
 }
 
-func others(found store.Found) (all []evidence.Unused) {
+// addOthers lists the files that cannot be opened. A raft.db among them is worth a finding.
+func addOthers(files *evidence.Files, found store.Found) {
 	for _, path := range found.Recordings {
-		all = append(all, evidence.Unused{Path: path, What: "a recording, which only opens on its own"})
+		files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a recording, which only opens on its own"})
 	}
 	for _, other := range found.Others {
-		all = append(all, evidence.Unused{Path: other.Path, What: other.What})
+		if isRaftDB(other.Path) {
+			files.Unreadable = append(files.Unreadable, evidence.Unused(other))
+		} else {
+			files.Unused = append(files.Unused, evidence.Unused(other))
+		}
 	}
-	return all
+}
+
+func isRaftDB(path string) bool { return filepath.Base(path) == "raft.db" }
+func isPeers(path string) bool  { return filepath.Base(path) == "peers.json" }
+
+// hasUnusableLog reports whether the raft.db next to a folder of snapshots cannot be opened.
+func hasUnusableLog(snapshots string, found store.Found) bool {
+	return slices.ContainsFunc(found.Others, func(o store.Other) bool {
+		return isRaftDB(o.Path) && filepath.Dir(o.Path) == filepath.Dir(snapshots)
+	})
 }
 
 // reason returns an error as the end of "PATH is ...".

@@ -91,6 +91,9 @@ func TestOpen(t *testing.T) {
 	write(t, "odd/empty", nil)
 	write(t, "odd/notes.log", []byte("nothing of raft\n"))
 	write(t, "peers/peers.json", []byte(`[{"id": "beta", "address": "beta"}, {"id": "gama", "address": "gamma"}]`))
+	must(t, os.CopyFS("sealed/gamma", os.DirFS("all/gamma")))
+	write(t, "sealed/gamma/raft.db", noise)
+	write(t, "comma/peers.json", []byte(`[{"id": "beta", "address": "beta"},]`))
 	must(t, os.Mkdir("nothing", 0o700))
 	before := fingerprint(t)
 
@@ -99,6 +102,7 @@ func TestOpen(t *testing.T) {
 		"all", "all/alpha.log all/beta.log", "all/beta all/beta/raft.db", "hosts", "bare",
 		"alpha=bare/1 beta=bare/2/raft.db", "all/alpha all/beta other", "all/alpha all/beta backup",
 		"all/beta all/gamma peers", "all/alpha cut odd", "cut", "odd", "odd/raft.db", "peers", "nothing", "missing",
+		"all/alpha all/beta sealed", "sealed", "all/beta all/gamma comma", "comma",
 	} {
 		var paths, named []string
 		for word := range strings.FieldsSeq(line) {
