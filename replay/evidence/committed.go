@@ -44,7 +44,8 @@ func (c *Cluster) proveCommitted() {
 			}
 		}
 	}
-	for again := true; again; {
+	// Each round carries the proof to another log. Only terms that go up and down need more rounds.
+	for again, round := true, 0; again && round <= len(c.Servers); round++ {
 		again = false
 		for _, s := range c.Servers {
 			proven := false
@@ -85,7 +86,7 @@ func (c *Cluster) isSafe(p piece, server int) bool {
 	}
 	configs := c.Servers[server].deciding(p.First)
 	for _, config := range configs {
-		absent := c.absentVoters(config)
+		absent := c.unknownVoters(config)
 		// One absent server can only be a rival if a later leader has spread these entries, and that would be in a log here.
 		unrivaled := !rival && (absent == 0 || absent == 1 && !laterLog)
 		votes := 0
@@ -107,7 +108,7 @@ func (c *Cluster) neverOnMajority(p piece, server int) bool {
 	term := p.cells[server].term
 	lacks := func(i int) bool {
 		s, cell := c.Servers[i], p.cells[i]
-		return cell.in == InLog && cell.term != term || cell.in == Nowhere && s.Last.Index < p.First && !s.isEmpty()
+		return cell.in == InLog && cell.term != term || cell.in == Nowhere && s.Last.Index < p.First && !s.mayHaveLost()
 	}
 	var without uint64 // the latest term whose leader lacked them, so only a later one can have committed them
 	for i, s := range c.Servers {
@@ -124,7 +125,7 @@ func (c *Cluster) neverOnMajority(p piece, server int) bool {
 	for _, config := range configs {
 		votes := c.absentVoters(config)
 		for i, s := range c.Servers {
-			if config.isVoter(s.ID) && !lacks(i) && (s.Last.Term > without || s.isEmpty()) {
+			if config.isVoter(s.ID) && !lacks(i) && (s.Last.Term > without || s.mayHaveLost()) {
 				votes++
 			}
 		}
@@ -135,10 +136,21 @@ func (c *Cluster) neverOnMajority(p piece, server int) bool {
 	return len(configs) > 0
 }
 
-// absentSuffice reports whether the voters without files can commit on their own, or are unknown. Half
-// of the voters can: a leader that removes one of the others uses the new majority at once.
+// absentSuffice reports whether the voters whose logs are not here can commit on their own, or are unknown.
+// Half of the voters can: a leader that removes one of the others uses the new majority at once.
 func (c *Cluster) absentSuffice(config Configuration) bool {
-	return 2*c.absentVoters(config) >= config.Voters()
+	return 2*c.unknownVoters(config) >= config.Voters()
+}
+
+// unknownVoters returns how many voters of a configuration may have had entries that no file shows.
+func (c *Cluster) unknownVoters(config Configuration) int {
+	n := c.absentVoters(config)
+	for _, s := range c.Servers {
+		if s.mayHaveLost() && config.isVoter(s.ID) {
+			n++
+		}
+	}
+	return n
 }
 
 // absentVoters returns how many voters of a configuration have no files here.

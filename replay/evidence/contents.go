@@ -23,7 +23,7 @@ func (c *Cluster) Excerpt(ctx context.Context, s *Server, index uint64, searched
 	if !found {
 		return "", fmt.Errorf("the log of %s has no entry %d", s.Name, index)
 	}
-	if i := slices.IndexFunc(s.Store.Configurations, func(c Configuration) bool { return c.Index == index }); i >= 0 {
+	if i, found := configurationAt(s.Store.Configurations, index); found {
 		return Printable([]byte(c.Members(s.Store.Configurations[i])), n), nil
 	}
 	if e := s.Store.Entries[at]; e.Size == 0 {

@@ -68,6 +68,9 @@ func (c *Cluster) findDamage() {
 		if s.Broken != "" {
 			c.add(Damaged, s.Name+" cannot start from these files: "+s.Broken+".", "")
 		}
+		if s.lacksLog() && !s.isEmpty() && !c.onlySnapshots() {
+			c.add(Damaged, "The log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
+		}
 		for _, problem := range s.Store.Problems {
 			c.add(Damaged, s.Name+": "+cleanSentences(problem), "")
 		}
@@ -111,7 +114,7 @@ func (c *Cluster) sides(r Range) string {
 func (c *Cluster) findQuorum() {
 	config := c.Configuration
 	switch absent := c.absentVoters(config); {
-	case !slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.Store.Format != "" || s.snapshot.Index == 0 }):
+	case c.onlySnapshots():
 		c.add(Quorum, fmt.Sprintf("There is no log, only a snapshot up to entry %d.", best(c.Servers).Last.Index),
 			"Its members are "+c.Members(config)+". To see more, open the whole data folder.")
 	case len(config.Members) == 0 && slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.SnapshotMissing }):
@@ -130,6 +133,10 @@ func (c *Cluster) findQuorum() {
 		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader alone: that takes %d of %s.", list(c.Servers), config.Quorum(), replay.Plural(config.Voters(), "voter")),
 			"The files of "+others+" are not here. If no other server comes back, the cluster needs a recovery.")
 	}
+}
+
+func (c *Cluster) onlySnapshots() bool {
+	return !slices.ContainsFunc(c.Servers, func(s *Server) bool { return !s.lacksLog() || s.snapshot.Index == 0 })
 }
 
 func (c *Cluster) anyAssumed() bool {
@@ -202,13 +209,15 @@ func (c *Cluster) findTails() {
 				continue
 			}
 			i := slices.IndexFunc(tails, func(s Stretch) bool { return s.Range == lost.Range && slices.Equal(s.Servers, lost.Servers) })
-			if i < 0 {
+			if i < 0 && len(tails) == rowsMax {
+				continue
+			} else if i < 0 {
 				i, tails, removers = len(tails), append(tails, lost), append(removers, nil)
 			}
 			removers[i] = append(removers[i], winner)
 		}
 	}
-	for i, s := range tails[:min(len(tails), rowsMax)] {
+	for i, s := range tails {
 		topic := Tail
 		if s.Standing == Committed {
 			topic = Split

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -106,6 +107,7 @@ func (c *Cluster) identify(f Files) {
 			s.ID = cmp.Or(idOf(labels[s], members, f.Known), idOf(parts[len(parts)-1], members, f.Known))
 		}
 	}
+	c.matchSnapshots()
 	c.dropCopies()
 	c.assume()
 	for _, m := range members {
@@ -196,6 +198,27 @@ func partsOf(path string) (parts []string) {
 	return parts
 }
 
+// snapshotName is how FileSnapshotStore names a snapshot: term, index, and the server's clock in ms.
+var snapshotName = regexp.MustCompile(`^\d+-\d+-\d{12,}$`)
+
+// matchSnapshots recognizes a copy of a known server by a snapshot of the same millisecond.
+// Otherwise the copy would be taken for another member, and would count towards majorities.
+func (c *Cluster) matchSnapshots() {
+	owners := map[string]string{}
+	for _, known := range []bool{true, false} {
+		for _, s := range c.Servers {
+			for _, snap := range s.Store.Snapshots {
+				switch name := filepath.Base(snap.Path); {
+				case known && s.ID != "" && snapshotName.MatchString(name):
+					owners[name] = s.ID
+				case !known && s.ID == "":
+					s.ID = owners[name]
+				}
+			}
+		}
+	}
+}
+
 // dropCopies keeps one store of each server, so that no server votes twice.
 func (c *Cluster) dropCopies() {
 	for _, s := range slices.Clone(c.Servers) {
@@ -204,10 +227,26 @@ func (c *Cluster) dropCopies() {
 			continue
 		}
 		kept := show(best(same).Store.Path)
+		if index := firstTwin(s, best(same)); index > 0 {
+			c.setAside(s, "a server of another cluster")
+			c.add(Mixed, show(s.Store.Path)+" has the same ID as "+kept+", but another history, so it is left out.",
+				fmt.Sprintf("Their entry %d differs, with the same term. Open the folders of one cluster at a time.", index))
+			continue
+		}
 		c.setAside(s, "the same server as "+kept)
 		c.add(Mixed, show(s.Store.Path)+" is the same server as "+kept+", so it is left out.",
 			"Both have the ID "+show(s.ID)+", and its log is not newer. It is a copy, or a server was cloned with its ID.")
 	}
+}
+
+// firstTwin returns the first index after 1 at which two logs have the same term and different contents, or 0.
+func firstTwin(a, b *Server) uint64 {
+	for _, e := range a.log {
+		if other, ok := b.Entry(e.Index); ok && e.Index > 1 && other.Term == e.Term && other.Hash != e.Hash {
+			return e.Index
+		}
+	}
+	return 0
 }
 
 // assume gives the stores that are still unknown to the members that have none, voters first.
@@ -225,7 +264,7 @@ func (c *Cluster) assume() {
 	for i, s := range unknown[:min(len(unknown), len(free))] {
 		s.ID, s.Assumed = free[i].ID, len(unknown) > 1 || len(free) > 1
 		if !s.Assumed && len(c.Servers) > 1 {
-			c.add(Remark, show(s.Store.Path)+" is taken to be of "+show(s.ID)+", the only member that is left.", "If that is wrong, add --as ID=PATH.")
+			c.add(Remark, show(s.Store.Path)+" is taken to be of "+show(s.ID)+", the only member that is left.", "If it is a copy of another server, the majorities here are wrong. Then add --as ID=PATH.")
 		}
 	}
 	if len(unknown) > len(free) {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
 )
@@ -21,13 +22,14 @@ type Recovery struct {
 	Better   []Choice  // sets of servers that lose less, the best one first
 
 	Needless bool     // the kept servers can elect a leader without a recovery
-	Unseen   bool     // absent servers may be a majority, and so may have committed entries that are in no file here
+	Unseen   bool     // servers whose logs are not here may be a majority, and so may have committed entries that are in no file here
 	Peers    []Member // the peers.json. The ID and the address of an unknown server are placeholders.
 	Warnings []string // sentences
 
 	Incomplete string // why Peers has placeholders; or empty
 
-	cluster *Cluster
+	doubtful bool // the files are mixed up or damaged
+	cluster  *Cluster
 }
 
 // Outcome is the result of a recovery if one of some servers leads.
@@ -60,6 +62,7 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	r.Unseen = c.absentSuffice(c.Configuration)
 	r.Needless = canElect(kept)
 	r.Better = c.better(r.Outcomes)
+	r.doubt()
 	r.writePeers()
 	r.warn()
 	return r, nil
@@ -207,6 +210,19 @@ func (c *Cluster) better(outcomes []Outcome) (all []Choice) {
 		}
 	}
 	return all
+}
+
+// doubt repeats the findings that can make the prediction wrong, for those who only ask for a recovery.
+func (r *Recovery) doubt() {
+	const most = 3
+	all := slices.DeleteFunc(slices.Clone(r.cluster.Findings), func(f Finding) bool { return f.Topic != Mixed && f.Topic != Damaged })
+	r.doubtful = len(all) > 0
+	for _, f := range all[:min(len(all), most)] {
+		r.Warnings = append(r.Warnings, strings.TrimSpace(f.Text+" "+f.More))
+	}
+	if len(all) > most {
+		r.warnf("The files have %s. To see all, use raftscope open.", replay.Plural(len(all)-most, "more problem"))
+	}
 }
 
 // writePeers sets Peers, and warns of what the operator has to check in it.

@@ -30,17 +30,20 @@ func (r *Recovery) Headline() (text, more string) {
 		text += loses + most.lostText() + " for which clients may have been told ok."
 	case r.Unseen:
 		text += "you keep all committed entries that are in these files."
-		more = "The other servers may have committed more."
+		more = "Servers whose logs are not here may have committed more."
 	default:
 		text += "you lose nothing that was committed."
 	}
 	switch {
-	case r.Needless && most.lost() == 0:
-		return "You need no recovery if you can start " + list(r.Keep) + ".", "If you recover " + verb(r.Keep, "it", "them") + " anyway, you lose nothing that was committed."
+	case r.Needless && most.lost() == 0 && !r.Unseen:
+		text, more = "You need no recovery if you can start "+list(r.Keep)+".", "If you recover "+verb(r.Keep, "it", "them")+" anyway, you lose nothing that was committed."
 	case r.Needless:
-		more = "You need no recovery if you can start " + verb(r.Keep, "it", "them") + "."
+		more += " You need no recovery if you can start " + verb(r.Keep, "it", "them") + "."
 	}
-	return text, more
+	if r.doubtful {
+		more += " But the files have problems, so read the warnings first."
+	}
+	return text, strings.TrimSpace(more)
 }
 
 // lostText counts what is lost: the commands, unless only a snapshot has some of them.

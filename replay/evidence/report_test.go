@@ -2,12 +2,14 @@ package evidence_test
 
 import (
 	"encoding/json"
+	"io"
 	"strings"
 	"testing"
 
 	"raftscope/internal/golden"
 	"raftscope/replay/evidence"
 	"raftscope/replay/frames"
+	"raftscope/sm/catalog"
 )
 
 func TestReports(t *testing.T) {
@@ -15,6 +17,8 @@ func TestReports(t *testing.T) {
 	loopback := append(members("a", "b"), evidence.Member{ID: "c", Address: "127.0.0.1:8300"})
 	hostile := members("a\x1b[2J", "b\u009b\u202e", "c\n")
 	damaged := func(s *evidence.Store) { s.Snapshots[0].Problem = "its state.bin is missing" }
+	noLog := func(s *evidence.Store) { s.Format = "" }
+	taken := func(s *evidence.Store) { s.Snapshots[0].Path = s.Path + "/snapshots/2-3-1700000000123" }
 	for _, c := range []struct {
 		name  string
 		files evidence.Files
@@ -53,7 +57,13 @@ func TestReports(t *testing.T) {
 		{"joined", files( // as in Vault
 			store("a", three[:1], "1 2x5", configured(3, three)), store("b", three, "1 2x5", configured(3, three)),
 		), nil},
-		{"only-snapshot", files(store("a", three, "1 2x9", snapshot(10, 2), from(11), term(0), func(s *evidence.Store) { s.Format = "" })), nil},
+		{"only-snapshot", files(store("a", three, "1 2x9", snapshot(10, 2), from(11), term(0), noLog)), nil},
+		{"two-wiped", files(store("a", three, "1 2x9"), store("b", three, ""), store("c", three, "")), []string{""}},
+		{"log-deleted", files( // b and c may have committed entries of term 3
+			store("a", three, "1 2x9"), store("b", three, "1 2x4", snapshot(5, 2), from(6), term(0), noLog),
+		), []string{""}},
+		{"backup", files(store("a", three, "1 2x9", snapshot(3, 2), taken), store("old", three, "1 2x9", snapshot(3, 2), taken), store("b", three, "1 2x4")), []string{""}},
+		{"same-ids", files(store("east/a", three, "1 2x9"), store("west/a", three, "1 2x5", contents(3, "other"))), nil},
 		{"two-clusters", files(store("a", three, "1 2x9"), store("x", members("x", "y"), "1 2x5"), store("b", three, "1 2x9")), nil},
 		{"twice", files(store("a", three, "1 2x9", id("a")), store("backup", three, "1 2x5", id("a")), store("b", three, "1 2x9")), nil},
 		{"anonymous", files(store("one/raft.db", uuids, "1 2x9"), store("two/raft.db", uuids, "1 2x7")), []string{"one"}},
@@ -134,6 +144,13 @@ func TestSearch(t *testing.T) {
 	want := "a·set key10 term2, a·set key11 term2, b·set key11 term3, a·set key12 term2, b·set key12 term3"
 	if strings.Join(got, ", ") != want || err != nil {
 		t.Errorf("got %q and %v, expected %s", got, err, want)
+	}
+}
+
+func TestEntriesThatNoLogHas(t *testing.T) {
+	err := cluster(store("a", three, "1 2x9", snapshot(5, 2), from(4))).WriteEntries(t.Context(), io.Discard, catalog.Range{First: 2, Last: 3})
+	if want := "no log has these entries: the logs begin at entry 4 and end at entry 10"; err == nil || err.Error() != want {
+		t.Errorf("got %v, expected %s", err, want)
 	}
 }
 

@@ -97,6 +97,11 @@ func position(log []Entry, index uint64) (at int, found bool) {
 	return slices.BinarySearchFunc(log, index, func(e Entry, index uint64) int { return cmp.Compare(e.Index, index) })
 }
 
+// configurationAt is position for configurations.
+func configurationAt(all []Configuration, index uint64) (at int, found bool) {
+	return slices.BinarySearchFunc(all, index, func(c Configuration, index uint64) int { return cmp.Compare(c.Index, index) })
+}
+
 // Entry returns the entry that the server's log has at an index.
 func (s *Server) Entry(index uint64) (e Entry, ok bool) {
 	if at, found := position(s.log, index); found {
@@ -157,7 +162,7 @@ func (s *Server) Latest() Configuration {
 // deciding returns the configurations under which an entry may have been committed: the one
 // before it, and the next one. There is no third, because committing the next one commits the entry.
 func (s *Server) deciding(index uint64) []Configuration {
-	next, _ := slices.BinarySearchFunc(s.configs, index+1, func(c Configuration, index uint64) int { return cmp.Compare(c.Index, index) })
+	next, _ := configurationAt(s.configs, index+1)
 	return s.configs[max(next-1, 0):min(next+1, len(s.configs))]
 }
 
@@ -165,6 +170,12 @@ func (s *Server) deciding(index uint64) []Configuration {
 func (s *Server) isEmpty() bool {
 	return s.Store.Term == 0 && len(s.Store.Entries) == 0 && len(s.Store.Snapshots) == 0
 }
+
+// mayHaveLost reports whether the server may have stored entries that its files no longer show.
+func (s *Server) mayHaveLost() bool { return s.isEmpty() || s.lacksLog() || s.Store.Damaged }
+
+// lacksLog reports whether the server's log was deleted, or was not copied.
+func (s *Server) lacksLog() bool { return s.Store.Format == "" }
 
 // compareLogs orders logs by how up-to-date they are (section 5.4.1 of the Raft paper).
 func compareLogs(a, b catalog.Position) int {

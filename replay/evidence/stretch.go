@@ -19,19 +19,21 @@ type Stretch struct {
 
 // stretches joins the versions that are wanted into stretches.
 func (c *Cluster) stretches(wanted func(Range, Version) bool) (all []Stretch) {
+	var open []int // the stretches that reach the range, so that many stretches take no quadratic time
 	for _, r := range c.Ranges {
+		open = slices.DeleteFunc(open, func(i int) bool { return all[i].Last+1 < r.First })
 		for _, v := range r.Versions {
 			if !wanted(r, v) {
 				continue
 			}
 			next := Stretch{Range: r.Range, Standing: v.Standing, Counted: v.Counted, Servers: c.sorted(v.Servers)}
 			next.Commands, next.Partial = commands(r.Range, v.Servers)
-			if i := slices.IndexFunc(all, func(s Stretch) bool { return s.leadsTo(next) }); i >= 0 {
-				s := &all[i]
+			if i := slices.IndexFunc(open, func(i int) bool { return all[i].leadsTo(next) }); i >= 0 {
+				s := &all[open[i]]
 				s.Last, s.Commands, s.Partial = next.Last, s.Commands+next.Commands, s.Partial || next.Partial
 				s.Servers = slices.DeleteFunc(s.Servers, func(server *Server) bool { return !v.Has(server) })
 			} else {
-				all = append(all, next)
+				open, all = append(open, len(all)), append(all, next)
 			}
 		}
 	}
