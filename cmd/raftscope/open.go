@@ -54,7 +54,7 @@ func newOpen(s streams) *cobra.Command {
 				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
 			case what != isRun && c.Flags().Changed("record"):
 				return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
-			case what == isIncident || len(files.as) > 0:
+			case what == isIncident || len(files.as) > 0 || prints && isPipe(args[0]):
 				return openIncident(c, s, look, files, args)
 			case what == isRecording && prints:
 				return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWord(args[0]))
@@ -62,7 +62,9 @@ func newOpen(s streams) *cobra.Command {
 				return replayFile(c, s, look, args[0], false)
 			}
 			run, err := opened(strings.Join(args, ""), record, s.err)
-			if err != nil {
+			if err != nil && isPipe(args[0]) {
+				return fmt.Errorf("%w. A pipe can only hold a scenario: save anything else to a file first", err)
+			} else if err != nil {
 				return err
 			}
 			if prints {
@@ -128,6 +130,11 @@ func kindOf(args []string) argumentKind {
 		return isRun
 	}
 	return isIncident
+}
+
+func isPipe(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode()&fs.ModeNamedPipe != 0
 }
 
 // opened returns the run of a scenario or of a shared line.

@@ -64,7 +64,7 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 	case err != nil:
 		return kindOther, unreadable(err)
 	case info.Mode()&fs.ModeNamedPipe != 0:
-		return kindOther, "a pipe"
+		return kindOther, "a pipe (save it to a file first)"
 	case info.Mode()&fs.ModeSocket != 0:
 		return kindOther, "a socket"
 	case !info.Mode().IsRegular():
