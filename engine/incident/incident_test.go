@@ -102,7 +102,7 @@ func TestOpen(t *testing.T) {
 		"all", "all/alpha.log all/beta.log", "all/beta all/beta/raft.db", "hosts", "bare",
 		"alpha=bare/1 beta=bare/2/raft.db", "all/alpha all/beta other", "all/alpha all/beta backup",
 		"all/beta all/gamma peers", "all/alpha cut odd", "cut", "odd", "odd/raft.db", "peers", "nothing", "missing",
-		"all/alpha all/beta sealed", "sealed", "all/beta all/gamma comma", "comma",
+		"all/alpha all/beta sealed", "sealed", "all/beta all/gamma comma", "comma", "all/alpha all/beta/snapshots",
 	} {
 		var paths, named []string
 		for word := range strings.FieldsSeq(line) {

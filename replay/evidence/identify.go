@@ -191,7 +191,7 @@ func partsOf(path string) (parts []string) {
 		for _, end := range []string{".db", ".raft", "-raft", "_raft"} {
 			part = strings.TrimSuffix(part, end)
 		}
-		if !slices.Contains([]string{"", "raft", "wal", "data", "server", "logs", "log", "stable"}, part) {
+		if !slices.Contains([]string{"", "raft", "wal", "data", "server", "logs", "log", "stable", "snapshots", "rsnapshots", "wsnapshots"}, part) {
 			parts = append(parts, part)
 		}
 	}
