@@ -153,7 +153,7 @@ func TestFilesStart(t *testing.T) {
 func TestFilesRecoveryOpensEntries(t *testing.T) {
 	c := incidentCockpit(t).seeing(":", "recover consul-2", "enter", "tab", "down", "enter")
 	c.shows("consul-1 and consul-3 have entries 1504–1510: committed.")
-	c.seeing("R", "down", "enter").shows("consul-2 has entries 1504–1510: never committed.")
+	c.seeing("R", "down", "enter").shows("consul-2 has entries 1504–1510: not committed.")
 	c.seeing("esc").shows("If you keep consul-2,")
 }
 
@@ -172,7 +172,7 @@ func TestFilesCopy(t *testing.T) {
 		keys []string
 		want string
 	}{
-		{[]string{"enter"}, "Entry 1504 of term 2: command, 65 B, never committed, appended 2026-03-14 16:39:54.936 UTC.\n" + text},
+		{[]string{"enter"}, "Entry 1504 of term 2: command, 65 B, not committed, appended 2026-03-14 16:39:54.936 UTC.\n" + text},
 		{[]string{"enter", "enter"}, text},
 		{[]string{":", "recover consul-2", "enter"}, "[\n" + `  {"id": "78dde6c4-9dad-11d1-80b4-00c04fd430c1", "address": "10.0.0.2:8300", "non_voter": false}` + "\n]\n"},
 	} {

@@ -48,7 +48,7 @@ func TestAfterAnIncident(t *testing.T) {
 		{"recover incident/alpha --keep beta", "raftscope: the files of beta are not here, expected alpha"},
 		{"recover incident/alpha.log", "raftscope: there are only server logs in incident/alpha.log, expected data folders"},
 		{"recover --keep beta", "raftscope: missing argument: expected at least one DIR"},
-		{"open incident --entries 33", "33\tterm 3\tnever committed\tgamma\t"},
+		{"open incident --entries 33", "33\tterm 3\tnot committed\tgamma\t"},
 		{"open incident --entries 9..2", `raftscope: --entries: got "9..2"`},
 		{"incident", "raftscope: incident is no command. To open it, type: raftscope open incident"},
 		{"open incident --as beta", `raftscope: --as: got "beta", expected NAME=PATH`},

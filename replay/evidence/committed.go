@@ -18,7 +18,7 @@ const (
 
 // String returns the standing in words.
 func (s Standing) String() string {
-	return [...]string{"may be committed", "committed", "never committed"}[s]
+	return [...]string{"may be committed", "committed", "not committed"}[s]
 }
 
 // MarshalText implements encoding.TextMarshaler.

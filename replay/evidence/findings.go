@@ -227,7 +227,11 @@ func (c *Cluster) findTails() {
 		}) {
 			continue // that finding has said it
 		}
-		c.addAt(topic, s.First, fmt.Sprintf("If %s wins the next election, %s %s lost.", either(removers[i]), s.Text(), pick(s.Range, "is", "are")), s.told())
+		more := s.told()
+		if keepers := slices.DeleteFunc(c.Candidates(), func(w *Server) bool { return !slices.Contains(s.Servers, w) }); len(keepers) > 0 && topic == Tail {
+			more += " If " + either(keepers) + " wins, it commits " + them(s.Range) + "."
+		}
+		c.addAt(topic, s.First, fmt.Sprintf("If %s wins the next election, %s %s lost.", either(removers[i]), s.Text(), pick(s.Range, "is", "are")), more)
 	}
 }
 

@@ -269,10 +269,10 @@ func (r *Recovery) warn() {
 			newest = append(newest, o.Leaders...)
 		}
 		// Raft restores the snapshot with the highest term and index, and keeps only the first two (file_snapshot.go).
-		r.warnf("If %s loses the election, it can get stuck. After a restart, it can return to its old data, or panic. It is safer to keep only servers with the same log, and to add the others empty.", either(newest))
+		r.warnf("If %s loses the election after the recovery, it can get stuck, return to its old data, or panic. So keep only servers with the same log.", either(newest))
 	}
 	if others := r.cluster.without(r.Keep); len(others) > 0 || len(r.cluster.Absent) > 0 || len(r.cluster.Configuration.Members) == 0 {
-		r.warnf("Move the data of every other server away before it starts again. With its old log, it can form a second cluster, or keep entries that this one lacks.")
+		r.warnf("Other servers must join again empty, so move their data away. With their old logs, they can form a second cluster, or keep entries that this one lacks.")
 	}
 	if len(r.Outcomes) > 1 && r.Outcomes[0].Survives == r.Outcomes[1].Survives {
 		r.warnf("%s and %s end at the same index and term with different contents. Raft will not notice, so their data stays different.", r.Outcomes[0].Leaders[0].Name, r.Outcomes[1].Leaders[0].Name)

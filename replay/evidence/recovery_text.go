@@ -26,6 +26,11 @@ func (r *Recovery) Headline() (text, more string) {
 		loses = "you can lose "
 	}
 	switch {
+	case most.lost() > 0 && !slices.ContainsFunc(most.Lost, func(s Stretch) bool { return s.Standing == Committed }):
+		text += loses + most.lostText() + " that may or may not be committed."
+		if len(r.Better) == 0 {
+			more = "No other choice loses less."
+		}
 	case most.lost() > 0:
 		text += loses + most.lostText() + " for which clients may have been told ok."
 	case r.Unseen:
@@ -36,7 +41,7 @@ func (r *Recovery) Headline() (text, more string) {
 	}
 	switch {
 	case r.Needless && most.lost() == 0 && !r.Unseen:
-		text, more = "You need no recovery if you can start "+list(r.Keep)+".", "If you recover "+verb(r.Keep, "it", "them")+" anyway, you lose nothing that was committed."
+		text, more = "You need no recovery if you can start "+r.enough()+".", "If you recover "+verb(r.Keep, "it", "them")+" anyway, you lose nothing that was committed."
 	case r.Needless:
 		more += " You need no recovery if you can start " + verb(r.Keep, "it", "them") + "."
 	}
@@ -44,6 +49,15 @@ func (r *Recovery) Headline() (text, more string) {
 		more += " But the files have problems, so read the warnings first."
 	}
 	return text, strings.TrimSpace(more)
+}
+
+// enough names the kept servers that have to start, if they need no recovery.
+func (r *Recovery) enough() string {
+	if len(r.Keep) > r.cluster.Configuration.Quorum() && len(r.Keep) == r.cluster.Configuration.Voters() &&
+		!slices.ContainsFunc(r.Keep, func(s *Server) bool { return !s.Voter || !sameMembers(s.Latest().Members, r.cluster.Configuration.Members) }) {
+		return fmt.Sprintf("%d of these %d servers", r.cluster.Configuration.Quorum(), len(r.Keep))
+	}
+	return list(r.Keep)
 }
 
 // lostText counts what is lost: the commands, unless only a snapshot has some of them.
@@ -85,7 +99,7 @@ func (r *Recovery) Lines(o Outcome) []Line {
 		all = append(all, Line{"may be lost", "Entries that are in none of these files. The other servers can have committed them on their own.", true, Stretch{}})
 	}
 	for _, s := range o.Promoted {
-		text := upper(s.Entries()) + s.count() + ". "
+		text := upper(s.Entries()) + " of " + list(o.Leaders) + s.count() + ". "
 		if s.Standing == Uncommitted {
 			all = append(all, Line{"takes effect", text + "Clients got an error or no answer for " + them(s.Range) + s.unless() + " The recovery commits " + them(s.Range) + ".", s.Commands > 0, s})
 		} else {
@@ -108,7 +122,7 @@ func (o Outcome) summary(others uint64) string {
 		text = "Then you only lose " + o.lostText() + "."
 	}
 	if canElect(o.Leaders) {
-		text += verb(o.Leaders, " It needs", " They need") + " no recovery."
+		text += verb(o.Leaders, " Just start it: it needs", " Just start them: they need") + " no recovery."
 	}
 	return text
 }

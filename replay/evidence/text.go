@@ -67,7 +67,7 @@ func (c *Cluster) Report(ctx context.Context, width int) string {
 		p.table(c.rangeRows())
 	}
 	if s := best(c.Servers); len(s.Store.Entries) > 0 {
-		p.section("What fills the log of " + s.Name)
+		p.section("What fills the log of " + s.Name + ", with the largest entry of each kind")
 		p.table(c.shareRows(ctx, s, width))
 	}
 	return p.String()
@@ -205,7 +205,7 @@ func (r *Recovery) Report(width int) string {
 			p.say("  ", "Keep only "+list(choice.Keep)+". "+choice.Why)
 		}
 	}
-	p.section("peers.json for " + list(r.Keep))
+	p.section("peers.json for " + list(r.Keep) + ", usually next to raft.db")
 	p.WriteString(r.PeersJSON())
 	if len(r.Warnings) > 0 {
 		p.section("Before you recover")

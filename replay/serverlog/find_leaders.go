@@ -117,7 +117,7 @@ func (c *scene) lostLease(r *reign) {
 			seen = addNew(seen, e.Peer)
 		}
 	}
-	why := "no quorum answered it"
+	why := "too few servers answered it"
 	if peers := silent.names(peerOf); peers != nil {
 		why = fmt.Sprintf("%s had not answered for %s", list(peers), lasting(shortest(silent)))
 		if longestSilence(silent) > shortest(silent)*5/4 {
@@ -127,7 +127,7 @@ func (c *scene) lostLease(r *reign) {
 	if peers := failing.names(peerOf); peers != nil {
 		why += fmt.Sprintf(", and requests to %s had failed", list(peers))
 	}
-	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s lost its lease and stepped down: %s.", r.leader, why),
+	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s lost its quorum and stepped down: %s.", r.leader, why),
 		sentences(c.successor(r), shortLease(silent)), append(events{r.end, r.next.won(), failing.first()}, silent...)...)
 }
 

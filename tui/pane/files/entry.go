@@ -76,7 +76,7 @@ func (p *View) openEntry(ref entryRef) {
 var standings = [...]string{
 	evidence.Undecided:   "may be committed",
 	evidence.Committed:   "is committed",
-	evidence.Uncommitted: "was never committed",
+	evidence.Uncommitted: "is not committed",
 }
 
 // text returns a section with the text in an entry.

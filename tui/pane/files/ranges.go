@@ -103,7 +103,7 @@ func cellTexts(r *evidence.Range, in evidence.Place, terms catalog.Range) []stri
 	case r.Alike() && logs > 1:
 		return []string{alike}
 	case in&evidence.InSnapshot != 0: // that has no terms
-		return []string{"to term " + number(terms.Last), "to " + number(terms.Last)}
+		return []string{"in its log", "log"}
 	}
 	return []string{termsText(terms), terms.Text()}
 }

@@ -118,9 +118,9 @@ func (p *View) choice(r *recovery) section {
 		column{name: "last append", cells: each(all, p.lastAppend), drop: 1},
 	)
 	return section{[]line{head}, len(all), func(i int) item {
-		it := item{lines: rows[i : i+1], open: func() { p.toggle(r, all[i].Name) }, opens: "keep it"}
+		it := item{lines: rows[i : i+1], open: func() { p.toggle(r, all[i].Name) }, opens: "keep server"}
 		if kept(all[i]) {
-			it.opens = "leave it out"
+			it.opens = "leave server out"
 		}
 		return it
 	}}
