@@ -76,6 +76,31 @@ func (v View) CountBroken(rule string) (n int) {
 	return n
 }
 
+// Mismatch returns the first index at which Log Matching was broken, and two nodes still have
+// different entries. It returns 0 if there is none.
+func (v View) Mismatch(node, other string) (first uint64) {
+	a, b := v.life(node), v.life(other)
+	if a.life == nil || b.life == nil {
+		return 0
+	}
+	inUse := func(m *Machine) bool { return m != nil && MachineView{m, v.n}.role() != roleReplaced }
+	for _, broken := range v.broken() {
+		if broken.v.Rule != rules.LogMatching && broken.v.Rule != rules.OneConfiguration {
+			continue
+		}
+		for _, id := range broken.v.Machines {
+			m := v.t.machine(id)
+			if m == nil || m.key == nil || first > 0 && m.key.Index >= first {
+				continue
+			}
+			if x, y := a.slot(m.key.Index), b.slot(m.key.Index); inUse(x) && inUse(y) && !x.same(y) {
+				first = m.key.Index
+			}
+		}
+	}
+	return first
+}
+
 // sawBroken describes the violations of a rule, or of all rules if rule is empty.
 func (v View) sawBroken(rule string) string {
 	for _, b := range v.broken() {

@@ -107,6 +107,16 @@ func (v View) lastRecovery(n *node) *Machine {
 	return nil
 }
 
+// LeftOut reports whether the newest recovery has left a node out of the cluster.
+func (v View) LeftOut(node string) bool {
+	r := v.lastRecovery(nil)
+	if r == nil {
+		return false
+	}
+	members := parseMembers(v.Of(r).Text(catalog.AttrRecovery))
+	return members != nil && members.Of(node) == Outside
+}
+
 // recoveredAt returns the position of the node's newest recovery, or 0.
 func (v View) recoveredAt(n *node) uint32 {
 	if r := v.lastRecovery(n); r != nil {

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/narrate"
+	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
 
@@ -16,28 +17,85 @@ func (l *Logs) Headline() narrate.Headline {
 	if n := l.firstDifferent(); n != nil {
 		return l.differs(n)
 	}
+	if h, ok := l.diverged(); ok {
+		return h
+	}
 	if h, ok := l.changes(); ok {
 		return h
 	}
 	if n := l.shortest(); n != nil {
 		return l.lacks(n)
 	}
-	h, best := narrate.Headline{Text: "All logs are the same."}, l.Best()
 	if h, ok := l.writing(); ok {
 		return h
 	}
+	return l.same()
+}
+
+// same is the headline if the logs of all members end with the same entry.
+func (l *Logs) same() narrate.Headline {
+	h, best := narrate.Headline{Text: "All logs are the same."}, l.Best()
+	var members []string
+	outsiders := false
 	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.Member == replay.Outside && n.Last() > 0 {
-			h.Text = "All members have the same log."
+		if n := &l.Nodes[i]; n.Member != replay.Outside {
+			members = append(members, n.Name)
+		} else if n.Last() > 0 {
+			outsiders = true
 		}
 	}
-	switch open := (span{best.Committed + 1, best.Last()}); {
+	switch {
+	case outsiders && len(members) == 1:
+		h.Text = members[0] + " is the only member."
+	case len(members) > 1 && l.View.CountBroken(rules.StateMachineSafety) > 0: // snapshots can hide the difference
+		return narrate.Headline{Text: "The logs end alike, but the data may differ.", More: "The rule " + rules.StateMachineSafety + " was broken."}
+	case outsiders:
+		h.Text = "All members have the same log."
+	}
+	switch open, leftOut := (span{best.Committed + 1, best.Last()}), l.leftOut(); {
+	case leftOut != "":
+		h.More = leftOut
 	case l.Leader == "":
 		h.More = "There is no leader."
 	case open.First <= open.Last:
 		h.More = open.say("Entry ", "Entries ") + catalog.Range(open).Text() + open.say(" is", " are") + " not committed yet."
 	}
 	return h
+}
+
+// leftOut says which nodes with entries a recovery has left out. It returns "" if there are none.
+func (l *Logs) leftOut() string {
+	var names []string
+	other := true // all are known to have entries that the best log does not have
+	for i := range l.Nodes {
+		if n := &l.Nodes[i]; n.LeftOut && n.Last() > 0 {
+			names = append(names, n.Name)
+			other = other && (n.Differs > 0 || n.Diverges > 0 || n.Last() > l.Best().Last())
+		}
+	}
+	is, has, own := " are no longer members", ", and have other entries.", ", and keep their own logs."
+	switch len(names) {
+	case 0:
+		return ""
+	case 1:
+		is, has, own = " is no longer a member", ", and has other entries.", ", and keeps its own log."
+	}
+	if other {
+		return replay.JoinAnd(names) + is + has
+	}
+	return replay.JoinAnd(names) + is + own
+}
+
+// diverged says which member has another entry than the best log, although raft takes the logs for equal there.
+func (l *Logs) diverged() (h narrate.Headline, ok bool) {
+	for i := range l.Nodes {
+		if n := &l.Nodes[i]; n.Member != replay.Outside && n.Diverges > 0 {
+			h.Text = n.Name + " has diverged: its " + span{n.Diverges, n.Diverges}.String() + " differs from " + l.Best().Name + "'s."
+			h.More = "Raft does not notice that."
+			return h, true
+		}
+	}
+	return h, false
 }
 
 // span is a range of entries in a sentence.
@@ -127,11 +185,11 @@ func (l *Logs) changes() (h narrate.Headline, ok bool) {
 // their disks.
 func (l *Logs) writing() (h narrate.Headline, ok bool) {
 	var names []string
-	from := l.Last
+	they := span{First: l.Last}
 	for i := range l.Nodes {
 		if n := &l.Nodes[i]; n.Span.Last > n.Span.Stored {
 			names = append(names, n.Name)
-			from = min(from, max(n.Span.Stored+1, n.Span.First))
+			they = span{min(they.First, max(n.Span.Stored+1, n.Span.First)), max(they.Last, min(n.Span.Last, indexMax))}
 		}
 	}
 	is := " is writing "
@@ -140,7 +198,7 @@ func (l *Logs) writing() (h narrate.Headline, ok bool) {
 	} else if len(names) == 0 {
 		return h, false
 	}
-	h.Text = replay.JoinAnd(names) + is + span{from, l.Last}.String() + " to disk."
+	h.Text = replay.JoinAnd(names) + is + they.String() + " to disk."
 	for _, held := range l.View.Held() {
 		if node := held.Machine.Node(); catalog.IsDisk(held.Machine.Kind().Model()) && slices.Contains(names, node) {
 			h.More = "You hold " + node + "'s disk."

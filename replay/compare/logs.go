@@ -17,7 +17,7 @@ type Logs struct {
 	Last   uint64      // the highest index that is in a log or a snapshot; 0: none
 	Term   uint64      // the highest term of a node or an entry, at least 1
 
-	best int // the node that the others are compared with: the leader, or the most up-to-date one
+	best int // the node that the others are compared with: see Best
 }
 
 // indexMax is the highest index that is shown, so that calculations with indexes cannot overflow.
@@ -49,7 +49,8 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 		}
 		l.Last = max(l.Last, n.Last(), min(n.Truncated.Last, indexMax))
 		l.Term = max(l.Term, n.State.Term, n.State.LastTerm)
-		if best := &l.Nodes[l.best].State; name == l.Leader || best.Name != l.Leader && isNewer(&n.State, best) {
+		n.LeftOut = n.Member == replay.Outside && name != l.Leader && v.LeftOut(name)
+		if best := &l.Nodes[l.best]; name == l.Leader || best.Name != l.Leader && n.countsMore(best) {
 			l.best = i
 		}
 	}
@@ -57,6 +58,9 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	for i := range l.Nodes {
 		n := &l.Nodes[i]
 		n.Differs = firstDifference(n, l.Best())
+		if at := v.Mismatch(n.Name, l.Best().Name); n.Differs == 0 || at < n.Differs {
+			n.Diverges = at
+		}
 		if n.Fault == "" && n.State.Up && len(names) <= linksMax {
 			n.Fault = l.cutLinks(n)
 		}
@@ -119,7 +123,16 @@ func isNewer(a, b *replay.NodeState) bool {
 	return a.LastTerm > b.LastTerm || a.LastTerm == b.LastTerm && a.Last > b.Last
 }
 
-// Best returns the node whose log counts: the leader, or else the most up-to-date one.
+// countsMore reports whether the cluster would rather continue with a node's log than with another's.
+func (n *Node) countsMore(other *Node) bool {
+	if n.LeftOut != other.LeftOut {
+		return other.LeftOut
+	}
+	return isNewer(&n.State, &other.State)
+}
+
+// Best returns the node whose log counts: the leader, or else the most up-to-date one that no recovery
+// has left out.
 func (l *Logs) Best() *Node {
 	if len(l.Nodes) == 0 {
 		return nil

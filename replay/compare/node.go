@@ -20,6 +20,8 @@ type Node struct {
 	Member    string           // replay.Voter, Nonvoter or Outside
 	Committed uint64           // the last entry that is committed as far as the node knows
 	Differs   uint64           // the first entry that the best log has in another term; 0: none
+	Diverges  uint64           // an earlier entry that differs too, unnoticed by raft; 0: none is known
+	LeftOut   bool             // a recovery has left it out, and it is no member. Its log has a history of its own.
 	Truncated catalog.Range    // what the node removed a moment ago; the zero value: nothing
 	Forged    replay.ForgedLog // what its disk has before the first start
 
@@ -41,17 +43,20 @@ const Snapshot = "snapshot"
 const Untracked = "older"
 
 // Before says how the entries up to an index compare with the best log, in a word and in a shorter one:
-// "has all", "differs", "up to 45" if the log ends there, or Snapshot. It returns "" for an empty log.
+// "has all", "differs", "up to 45" if the log ends there, or Snapshot. A node that was left out has its
+// "own log". It returns "" for an empty log.
 func (n *Node) Before(to uint64) (text, short string) {
 	switch last := n.Last(); {
 	case last == 0:
 		return "", ""
-	case n.Differs > 0 && n.Differs <= to:
+	case n.Differs > 0 && n.Differs <= to, n.Diverges > 0 && n.Diverges <= to:
 		return "differs", "!"
 	case last < to:
 		return "up to " + strconv.FormatUint(last, 10), "less"
 	case n.Span.Covered() >= to:
 		return Snapshot, "all"
+	case n.LeftOut:
+		return "own log", "own"
 	}
 	return "has all", "all"
 }

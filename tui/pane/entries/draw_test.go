@@ -13,6 +13,22 @@ import (
 	"raftscope/tui/pane/logs"
 )
 
+// recovered is a run in which n3 is recovered alone, although n1 and n2 have more entries. Their
+// term is the one in which n3 will lead.
+const recovered = `cluster nodes=3 start=off seed=1
+forge n1 n2 terms=1,2,3x4 term=3
+forge n3 terms=1,2 term=2
+recover n3
+`
+
+// reunited continues it: n3 leads, until n1 and n2 come back and elect one of themselves.
+const reunited = `start n3
+advance 5s
+start n1 n2
+advance 10s
+expect violation log-matching and violation state-machine-safety and violation leader-completeness
+`
+
 // TestDrawings draws the cluster and the logs view at moments of real runs.
 func TestDrawings(t *testing.T) {
 	for _, test := range []struct {
@@ -40,6 +56,11 @@ advance 40ms
 		{"snapshot", "snapshot-install", []string{"leader n3", ""}, 120, 20},
 		{"contradiction", "overwritten", []string{"count append n2 FAILED >= 1"}, 120, 20},
 		{"members", "config-rollback", []string{"last n4 >= 4", ""}, 120, 20},
+		{"left-out", recovered, []string{""}, 100, 14},
+		{"only-member", recovered + "start n3\nadvance 5s\n", []string{"leader n3", ""}, 100, 14},
+		{"diverged", recovered + reunited, []string{""}, 100, 14},
+		{"diverged-unseen", recovered + reunited + "stop n3\nrecover n3 peers=n1,n2,n3\n", []string{""}, 100, 14},
+		{"split", "recover-split", []string{""}, 100, 14},
 		{"down", "figure8-committed", []string{"last n5 >= 2", "", "state n1 CRASHED"}, 80, 14},
 	} {
 		t.Run(test.name, func(t *testing.T) {

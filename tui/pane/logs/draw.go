@@ -50,8 +50,11 @@ func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at cursor, focused bool
 	}
 	if lay.line > 0 {
 		y := lay.y(lay.line) + 1
-		x := lay.x(lay.more) - 1
-		c.Fill(lay.cells, y, x-lay.cells, theme.Strong, theme.Led)
+		for i := lay.first; i < lay.more; i++ {
+			if !p.logs.Nodes[i].LeftOut {
+				c.Fill(lay.x(i), y, min(lay.cellW, lay.x(lay.more)-1-lay.x(i)), theme.Strong, theme.Led)
+			}
+		}
 		p.explain(c, y, "committed down to here")
 	}
 	var signs entries.Signs

@@ -86,7 +86,9 @@ func (p *View) arrangeRows(lay *layout, h int, at *cursor) {
 	}
 	committed := uint64(0)
 	for i := range l.Nodes {
-		committed = max(committed, l.Nodes[i].Committed)
+		if n := &l.Nodes[i]; !n.LeftOut {
+			committed = max(committed, n.Committed)
+		}
 	}
 	n := uint64(max(0, lay.rows-1)) // a row is for the line of committed entries
 	if l.Last == 0 || n == 0 {
