@@ -102,7 +102,8 @@ type liveRun struct {
 	name      string            // of the scenario
 	first     []grammar.Command // run before the cockpit opens
 	record    recordFlags
-	fromFiles bool // see tui.Source
+	fromFiles bool   // see tui.Source
+	notice    string // the first message, unless start returns one
 
 	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
@@ -165,7 +166,7 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 		return r.start(ctx, opt)
 	}
 	s, err = engine.Start(r.cluster, opt)
-	return s, "", err
+	return s, r.notice, err
 }
 
 // showBranches shows a source in which the user can start branches and save them.

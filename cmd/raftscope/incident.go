@@ -14,6 +14,7 @@ import (
 	"raftscope/engine/incident"
 	"raftscope/engine/scenario"
 	"raftscope/replay"
+	"raftscope/replay/evidence"
 	"raftscope/replay/serverlog/derive"
 	"raftscope/sm/catalog"
 	"raftscope/tui"
@@ -124,7 +125,7 @@ func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name 
 			src.Files = &tui.Files{Cluster: in.Cluster, Keep: keep, Start: func(kept []string) error {
 				cluster, first, err := scenario.FromFiles(in.Cluster, kept)
 				if err == nil {
-					keep, run = kept, &liveRun{cluster: cluster, first: first, name: name, fromFiles: true}
+					keep, run = kept, &liveRun{cluster: cluster, first: first, name: name, fromFiles: true, notice: madeUp(in.Cluster)}
 				}
 				return err
 			}}
@@ -136,4 +137,18 @@ func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name 
 			return err
 		}
 	}
+}
+
+// madeUp says what a cluster gets that is not in the files of its servers. It returns "" if that is nothing.
+func madeUp(c *evidence.Cluster) string {
+	var names []string
+	for _, s := range c.Servers {
+		if s.SnapshotMissing {
+			names = append(names, s.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return "Snapshots and their members are made up: " + replay.JoinAnd(names) + " cannot start from these files alone."
 }

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/golden"
 	"raftscope/internal/race"
+	"raftscope/replay/evidence"
 )
 
 // TestAfterAnIncident runs the commands of docs/incident.md, which quotes their output.
@@ -64,5 +65,14 @@ func TestAfterAnIncident(t *testing.T) {
 	}
 	if all, _ := os.ReadDir("."); len(all) != 1 {
 		t.Errorf("got the files %v, expected only the incident", all)
+	}
+}
+
+func TestMadeUp(t *testing.T) {
+	for first, want := range map[uint64]string{1: "", 7: "Snapshots and their members are made up: a cannot start from these files alone."} {
+		store := &evidence.Store{Path: "/a", ID: "a", Term: 2, Entries: []evidence.Entry{{Index: first, Term: 2}}}
+		if got := madeUp(evidence.New(evidence.Files{Stores: []*evidence.Store{store}})); got != want {
+			t.Errorf("a log from entry %d without a snapshot: got %q, expected %q", first, got, want)
+		}
 	}
 }
