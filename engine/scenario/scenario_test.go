@@ -6,6 +6,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -60,6 +61,18 @@ func runOnce(t *testing.T, path string) ran {
 
 func isLesson(path string) bool { return filepath.Base(filepath.Dir(path)) == "lessons" }
 
+// overridesRaft reports whether an operator does something that raft's promises do not cover.
+// Then the schedule decides which of them break.
+func overridesRaft(f *grammar.File) bool {
+	return slices.ContainsFunc(f.Commands(), func(cmd grammar.Command) bool {
+		switch cmd.(type) {
+		case grammar.Recover, grammar.Restore, grammar.Address:
+			return true
+		}
+		return false
+	})
+}
+
 // TestScenarios compares the transcript of each scenario with its golden file.
 func TestScenarios(t *testing.T) {
 	for _, path := range golden.Scenarios(t) {
@@ -73,7 +86,7 @@ func TestScenarios(t *testing.T) {
 				// The race detector makes Go's scheduler random, so each run is different. It must
 				// still break no rule and have no races.
 				var place *PlaceError
-				if err != nil && !errors.As(err, &place) || v.Violations > 0 {
+				if err != nil && !errors.As(err, &place) || v.Violations > 0 && !overridesRaft(parse(t, path)) {
 					t.Errorf("%d violations, %v", v.Violations, err)
 				}
 				return
