@@ -54,7 +54,9 @@ func (r *Recovery) Headline() (text, more string) {
 // enough names the kept servers that have to start, if they need no recovery.
 func (r *Recovery) enough() string {
 	if len(r.Keep) > r.cluster.Configuration.Quorum() && len(r.Keep) == r.cluster.Configuration.Voters() &&
-		!slices.ContainsFunc(r.Keep, func(s *Server) bool { return !s.Voter || !sameMembers(s.Latest().Members, r.cluster.Configuration.Members) }) {
+		!slices.ContainsFunc(r.Keep, func(s *Server) bool {
+			return !s.Voter || !sameMembers(s.Latest().Members, r.cluster.Configuration.Members)
+		}) {
 		return fmt.Sprintf("%d of these %d servers", r.cluster.Configuration.Quorum(), len(r.Keep))
 	}
 	return list(r.Keep)
