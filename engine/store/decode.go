@@ -89,7 +89,7 @@ func decodeTime(b []byte) (t time.Time) {
 // members collects the members of a configuration, within the limits.
 type members []evidence.Member
 
-// add takes raft's ServerSuffrage, of which only 0 has a vote (configuration.go).
+// add adds a member. suffrage is raft's ServerSuffrage: 0 means voter (configuration.go).
 func (ms *members) add(id, address string, suffrage uint64) error {
 	switch {
 	case len(*ms) >= membersMax:

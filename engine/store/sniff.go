@@ -69,7 +69,7 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 		return kindOther, "a socket"
 	case !info.Mode().IsRegular():
 		return kindOther, "a device"
-	case info.Size() == 0: // also the files in /proc, some of which never end
+	case info.Size() == 0: // files in /proc have size 0 too, and reading them may never end
 		return kindOther, "empty"
 	}
 	f, _, err := safefile.Open(path)

@@ -326,7 +326,7 @@ func (c *Cluster) findRemarks() {
 	}
 	if assumed := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return !s.Assumed }); len(assumed) > 0 {
 		c.add(Remark, "Nothing says which "+verb(assumed, "member ", "members ")+list(assumed)+verb(assumed, " is.", " are."),
-			"A raft.db does not have the ID of its server. To set it, add --as ID=PATH.")
+			"A log does not have the ID of its server. To set it, add --as ID=PATH.")
 	}
 	for _, s := range c.Servers {
 		if store := s.Store; store.Format == BoltDB && store.Free >= wasteMin && store.Free > store.Size/2 {

@@ -11,7 +11,7 @@ import (
 	"raftscope/tui/theme"
 )
 
-// recovery is the user's choice of servers, and what comes of it.
+// recovery is the servers that the user keeps, and the prediction for them.
 type recovery struct {
 	keep   []string
 	result *evidence.Recovery // nil if none are kept, or if raft would refuse
