@@ -46,6 +46,7 @@ const (
 	FrameStatus FrameKind = 3
 	FrameIndex  FrameKind = 4
 	FrameEnd    FrameKind = 5
+	FrameCalls  FrameKind = 6 // in a server's recording, see package calls
 )
 
 // Compression says how a payload is compressed.

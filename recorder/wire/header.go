@@ -15,6 +15,9 @@ const Version = 1
 // Magic begins every recording.
 const Magic = "\x89RSC\r\n\x1a\n"
 
+// ServerMagic begins a server's recording instead, see package calls. To older readers, it is a recording of format 2.
+const ServerMagic = Magic + "\x02\x00SERVER"
+
 // Limits of the header.
 const (
 	// HeaderFixedLen is the length of the header's part before its body.
@@ -30,6 +33,8 @@ var (
 	ErrNotRecording = errors.New("not a raftscope recording")
 	// ErrVersion: the format or the compression is newer than this program.
 	ErrVersion = errors.New("this recording needs another version of raftscope")
+	// ErrServer: the file begins with ServerMagic.
+	ErrServer = errors.New("this is the recording of a server, not of a run")
 	// ErrTooLarge: the data exceeds a limit of the format.
 	ErrTooLarge = errors.New("too large for a recording")
 )
@@ -70,10 +75,13 @@ func AppendHeader(b []byte, h Header) ([]byte, error) {
 }
 
 // ParseHeaderLen parses the fixed part of a header and returns the length of the
-// whole header. It fails with ErrNotRecording, ErrVersion or a *Bad.
+// whole header. It fails with ErrNotRecording, ErrServer, ErrVersion or a *Bad.
 func ParseHeaderLen(b []byte) (int, error) {
 	if len(b) < HeaderFixedLen || string(b[:8]) != Magic {
 		return 0, ErrNotRecording
+	}
+	if string(b[:HeaderFixedLen]) == ServerMagic {
+		return 0, ErrServer
 	}
 	if v := binary.LittleEndian.Uint16(b[8:]); v != Version {
 		return 0, fmt.Errorf("%w: it has format %d, and this one reads format %d", ErrVersion, v, Version)
