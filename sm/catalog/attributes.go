@@ -14,6 +14,7 @@ const (
 	AttrRetry      = "retry"       // ordinal of the call that this one retries
 	AttrTimeout    = "timeout"     // how long a write waits until raft takes it
 	AttrPath       = "path"        // what made a read linearizable
+	AttrInferred   = "inferred"    // flag: a real server's application did not report the call; it is derived from its entry
 
 	// Of entries.
 	AttrType   = "type"   // configuration, no-op or barrier; commands have none
@@ -72,6 +73,7 @@ const (
 	AttrRecovery        = "recovery"  // the life is a call of RecoverCluster, which forces this configuration
 	AttrForged          = "forged"    // contents of files that were made by forge
 	AttrUntracked       = "untracked" // old entries of a long log that have no machines, like "1..9000"; none: "0..0"
+	AttrResumed         = "resumed"   // flag: a real server was already running when this part of its recording began
 	AttrForgedEntries   = "forged-entries"
 	AttrForgedSnapshot  = "forged-snapshot" // the last entry that it covers; it has the keys index1, index2 and so on
 

@@ -40,7 +40,7 @@ vote: +received>processing,FAILED processing>DONE,REJECTED,FAILED DONE REJECTED 
 install: +received>processing,FAILED processing>DONE,REJECTED,FAILED DONE REJECTED FAILED
 replication: +sequential>pipelining,backoff,snapshot,ending pipelining>sequential,stuck,ending backoff>sequential,pipelining,snapshot,ending snapshot>sequential,backoff,ending stuck>STOPPED ending>STOPPED STOPPED
 election: +prevote>voting,LOST,TIMEOUT +voting>WON,LOST,TIMEOUT WON LOST TIMEOUT
-node: +follower>candidate,leader,STOPPED,CRASHED candidate>follower,leader,STOPPED,CRASHED leader>follower,candidate,STOPPED,CRASHED STOPPED CRASHED +alone>STOPPED,CRASHED
+node: +follower>candidate,leader,STOPPED,CRASHED,UNSEEN +candidate>follower,leader,STOPPED,CRASHED,UNSEEN +leader>follower,candidate,STOPPED,CRASHED,UNSEEN STOPPED CRASHED +alone>STOPPED,CRASHED UNSEEN
 `
 
 // wantDqlite does the same for the traces of dqlite.

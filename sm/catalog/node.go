@@ -48,7 +48,11 @@ const (
 	NodeStopped
 	NodeCrashed
 	NodeAlone
+	NodeUnseen
 )
+
+// onlyServers says why no scenario reaches a state.
+const onlyServers = "only in recordings of real servers, which can have gaps"
 
 const neverDirectly = "only a candidate becomes leader, even in a cluster of one node"
 
@@ -59,16 +63,16 @@ var Node = sm.MustBuild(sm.KindSpec{
 		"Its disk survives a crash, its memory does not.",
 	States: []sm.StateSpec{
 		NodeFollower: {
-			Name: "follower", Flags: sm.Initial, Next: []string{"candidate", "leader", "STOPPED", "CRASHED"},
+			Name: "follower", Flags: sm.Initial, Next: []string{"candidate", "leader", "STOPPED", "CRASHED", "UNSEEN"},
 			Doc:           "The node accepts entries from a leader and votes in elections (runFollower). After HeartbeatTimeout without contact, it becomes a candidate.",
 			UnreachedNext: map[string]string{"leader": neverDirectly},
 		},
 		NodeCandidate: {
-			Name: "candidate", Next: []string{"follower", "leader", "STOPPED", "CRASHED"},
+			Name: "candidate", Flags: sm.Initial, Next: []string{"follower", "leader", "STOPPED", "CRASHED", "UNSEEN"},
 			Doc: "The node tries to become leader (runCandidate). The election shows the progress.",
 		},
 		NodeLeader: {
-			Name: "leader", Next: []string{"follower", "candidate", "STOPPED", "CRASHED"},
+			Name: "leader", Flags: sm.Initial, Next: []string{"follower", "candidate", "STOPPED", "CRASHED", "UNSEEN"},
 			Doc: "The node accepts requests, appends entries to its log and replicates them (runLeader, leaderLoop). It steps down when it sees a newer term or loses contact with a majority. A TimeoutNow makes it a candidate (timeoutNow).",
 		},
 		NodeStopped: {
@@ -82,6 +86,10 @@ var Node = sm.MustBuild(sm.KindSpec{
 		NodeAlone: {
 			Name: "alone", Flags: sm.Initial, Next: []string{"STOPPED", "CRASHED"},
 			Doc: "Raft does not run on the node. Instead, you queue operations for its disk (disk-queue), more at a time than raft does. Or RecoverCluster rewrites its files (recover).",
+		},
+		NodeUnseen: {
+			Name: "UNSEEN", Flags: sm.Final, Unreached: onlyServers,
+			Doc: "The recording of a real server ends here, or has a gap. The server may have run on. The attribute reason says why. After a gap, the same life continues as a new machine with the attribute resumed.",
 		},
 	},
 })

@@ -70,6 +70,7 @@ const (
 	Alone     = "alone"
 	Stopped   = "STOPPED"
 	Crashed   = "CRASHED"
+	Unseen    = "UNSEEN"
 )
 
 // CurrentName returns today's name of a state. Recordings made before 2026-12-23 call Stored
