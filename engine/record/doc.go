@@ -1,0 +1,2 @@
+// Package record records a program that is built on hashicorp/raft.
+package record
