@@ -52,11 +52,13 @@ type Timeline struct {
 	recoveries list[*Machine]              // the lives in which RecoverCluster ran
 	twins      list[uint64]                // indexes where entries of the same term have different contents
 	addressed  atomic.Bool                 // some address is not the name of its node
+	join       atomic.Pointer[Join]        // nil unless the run is joined
 	damaged    atomic.Int64
 	reasons    list[string]
 
 	// Only for the writer.
 	watcher  *rules.Watcher
+	joining  JoinReader
 	awaited  map[*Machine]bool // the calls that retrying counts
 	slab     []Machine         // free space for new machines
 	keys     []key             // free space for new keys
@@ -118,6 +120,8 @@ func (t *Timeline) AppendPart(events []sm.Event) error {
 		}
 		if why := t.take(&events[i]); why != "" {
 			t.refuse(&events[i], why)
+		} else if t.joining.Take(&events[i]) {
+			t.join.Store(t.joining.Join())
 		}
 		t.noteBroken(t.watcher.Take(&events[i]))
 	}

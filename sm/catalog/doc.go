@@ -12,7 +12,7 @@
 //   - elections and nodes: election, node
 //
 // Dqlite returns those of another program, whose traces can be imported. DerivedSpecs returns those of a run that is derived from
-// server logs.
+// server logs, and JoinedSpecs those of a run that is joined from the recordings of real servers.
 //
 // It is only data: the states, the moves between them, and what they mean. The docs name
 // functions of hashicorp/raft v1.7.3. If the doc of a state says "simulated", the
@@ -49,7 +49,7 @@ func Specs() []sm.KindSpec {
 // Of returns the kind that a recording describes, or nil. Recordings of other versions may have some states more or less, and
 // dqlite gives other states to kinds of the same name. So the name and the first state count.
 func Of(spec sm.KindSpec) *sm.Kind {
-	for _, k := range slices.Concat(all[:], dqlite[:], derived[:]) {
+	for _, k := range slices.Concat(all[:], dqlite[:], derived[:], joined[:]) {
 		if k.Name() == spec.Name && len(spec.States) > 0 && k.StateName(0) == spec.States[0].Name {
 			return k
 		}

@@ -1,0 +1,54 @@
+package catalog
+
+import "raftscope/sm"
+
+// This file has the kinds that a run has in addition if it is joined from the recordings of real servers. Their machines belong to
+// no node.
+
+// Names of their attributes. They also have AttrStart, AttrID, AttrAddress, AttrFiles, AttrClockOf, AttrAhead and AttrMargin.
+const (
+	AttrWarning  = "warning"  // of the join: something that is wrong with the files; it is set once for each warning
+	AttrDrift    = "drift"    // of a server: how much faster its clock runs than the one it was compared with, in parts per billion
+	AttrReceived = "received" // how many requests with entries, snapshots or votes it received
+	AttrUnlinked = "unlinked" // how many of them are missing in the recordings of their senders
+	AttrLost     = "lost"     // how many of its operations are missing
+)
+
+// NoteMark is the key of a note that the application or its recorder made, such as why the flight recorder wrote a file.
+const NoteMark = "mark"
+
+// Join is the first machine of a joined run.
+var Join = sm.MustBuild(sm.KindSpec{
+	Name: "join",
+	Doc:  "The recordings of real servers, put on one clock. It has the date and time of time 0.",
+	States: []sm.StateSpec{
+		{Name: "JOINED", Flags: sm.Initial | sm.Final, Doc: "The run is joined from the recordings of real servers."},
+	},
+})
+
+// The states of JoinedServer.
+const (
+	ServerRecorded sm.State = iota
+	ServerMentioned
+)
+
+// JoinedServer is a server of a joined run. Its subject is its name in the run.
+var JoinedServer = sm.MustBuild(sm.KindSpec{
+	Name: "joined-server",
+	Doc:  "A real server, with its files, the error of its clock, and what is missing from its recording.",
+	States: []sm.StateSpec{
+		ServerRecorded:  {Name: "RECORDED", Flags: sm.Initial | sm.Final, Doc: "At least one file has the calls of this server."},
+		ServerMentioned: {Name: "MENTIONED", Flags: sm.Initial | sm.Final, Next: []string{"RECORDED"}, Doc: "The server only appears in the recordings of others."},
+	},
+})
+
+var joined = [...]*sm.Kind{Join, JoinedServer}
+
+// JoinedSpecs returns the descriptions of the kinds of a joined run: those of Specs, and those above.
+func JoinedSpecs() []sm.KindSpec {
+	specs := Specs()
+	for _, k := range joined {
+		specs = append(specs, k.Spec())
+	}
+	return specs
+}
