@@ -149,6 +149,24 @@ func (b *Buffer) AbandonAll() {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	b.abandonAll()
+}
+
+// Abort is AbandonAll and End in one step. So what other goroutines still record is dropped, and is
+// never a violation.
+func (b *Buffer) Abort() {
+	if b == nil {
+		return
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.abandonAll()
+	b.ended = true
+	b.tracker.dirty.Store(true)
+}
+
+// abandonAll is AbandonAll. The caller holds b.mu.
+func (b *Buffer) abandonAll() {
 	// Births of different lanes are compared by time and lane only, because their
 	// order in the buffer depends on the scheduler.
 	slices.SortFunc(b.open, func(x, y *Machine) int {

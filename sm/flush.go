@@ -29,6 +29,10 @@ func (t *Tracker) Flush() (n int, err error) {
 // take moves the buffers' records into batches, and drops the buffers that ended.
 // It holds all locks at once, so that it never takes an effect without its cause.
 func (t *Tracker) take() {
+	if t.running != nil {
+		t.running.turn.Lock()
+		defer t.running.turn.Unlock()
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, b := range t.buffers {

@@ -27,6 +27,10 @@ type Options struct {
 	Clock Clock // required
 	Sink  Sink  // nil: events are only counted and hashed
 
+	// Running means that the clock also advances while goroutines record, as the wall clock does. See
+	// Buffer.Hold.
+	Running bool
+
 	// Strict makes violations panic, for tests. Otherwise they become events.
 	Strict bool
 }
@@ -35,9 +39,10 @@ type Options struct {
 // goroutine. A nil Tracker records nothing, and neither do its buffers and
 // machines.
 type Tracker struct {
-	clock  Clock
-	sink   Sink
-	strict bool
+	clock   Clock
+	running *runningClock // the clock with Options.Running; otherwise nil
+	sink    Sink
+	strict  bool
 
 	dirty atomic.Bool   // some buffer has records or has ended since the last flush
 	late  atomic.Uint64 // records after Buffer.End
@@ -60,7 +65,12 @@ func NewTracker(o Options) *Tracker {
 	if o.Clock == nil {
 		panic("sm: a tracker needs a clock")
 	}
-	return &Tracker{clock: o.Clock, sink: o.Sink, strict: o.Strict}
+	t := &Tracker{clock: o.Clock, sink: o.Sink, strict: o.Strict}
+	if o.Running {
+		t.running = &runningClock{clock: o.Clock}
+		t.clock = t.running
+	}
+	return t
 }
 
 // Buffer returns the buffer of one life of a node, and makes it if necessary.
