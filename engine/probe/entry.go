@@ -54,7 +54,7 @@ func (p *Probe) bornEntry(log *raft.Log, state sm.State, cause *sm.Machine, role
 
 // Files returns a probe for the files of a stopped node. Only LoadedUntracked and Loaded may be called.
 func Files(b *sm.Buffer, describe func([]byte) string, untracked *Untracked) *Probe {
-	return &Probe{opt: Options{Buffer: b, Describe: describe, Untracked: untracked}, entries: map[uint64]*entry{}}
+	return &Probe{opt: Options{Buffer: b, Describe: describe, Untracked: untracked}, mu: instantMutex{buffer: b}, entries: map[uint64]*entry{}}
 }
 
 // Loaded reports an entry that was on disk when the node started. Call it for each entry, in order,
