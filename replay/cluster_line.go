@@ -14,6 +14,7 @@ type clusterLine struct {
 	event uint32
 	nodes []string // sorted
 	first Members  // at the start
+	wall  bool     // it runs on the wall clock
 }
 
 // clusterNodes is how many nodes the cluster command creates by default.
@@ -57,7 +58,7 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 	if voters < 1 || voters+others > nodes {
 		return
 	}
-	c := &clusterLine{event: at, nodes: names}
+	c := &clusterLine{event: at, nodes: names, wall: slices.Contains(strings.Fields(e.Text), "clock=wall")}
 	// The entry at index 1 holds the first configuration.
 	c.first = Members{Index: 1, Voters: slices.Clone(c.nodes[:voters]), Others: slices.Clone(c.nodes[voters : voters+others])}
 	slices.Sort(c.nodes)
@@ -70,6 +71,13 @@ func (v View) clusterLine() *clusterLine {
 		return c
 	}
 	return nil
+}
+
+// WallClock reports whether the run is that of the embedded cluster on the wall clock. Its timers, disks
+// and state machines are real. Only its network is simulated.
+func (t *Timeline) WallClock() bool {
+	c := t.cluster.Load()
+	return c != nil && c.wall
 }
 
 // isNode reports whether there is a node of that name, started or not.
