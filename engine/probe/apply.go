@@ -63,9 +63,6 @@ func (p *Probe) claim(log *raft.Log) *Apply {
 	case log.Type == raft.LogBarrier && p.handling == nil && len(p.barriers) > 0:
 		a, p.barriers = p.barriers[0], p.barriers[1:]
 	}
-	if a != nil {
-		a.machine.Move(catalog.ApplyAppending)
-	}
 	return a
 }
 
@@ -100,7 +97,7 @@ func (p *Probe) drop(a *Apply) {
 	if a.entry != nil {
 		return
 	}
-	if !a.barrier {
+	if len(a.data) > 0 {
 		delete(p.applies, &a.data[0])
 		return
 	}

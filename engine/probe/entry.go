@@ -30,24 +30,50 @@ func typeName(t raft.LogType) string {
 	}
 }
 
-// bornEntry creates the machine of an entry. p.mu is held.
-func (p *Probe) bornEntry(log *raft.Log, state sm.State, cause *sm.Machine, role string) *entry {
-	label := typeName(log.Type)
-	if log.Type == raft.LogCommand {
-		label = strconv.Itoa(len(log.Data)) + " B"
-		if p.opt.Describe != nil {
-			label = p.opt.Describe(log.Data)
-		}
+// Log is what a probe needs to know about a raft.Log.
+type Log struct {
+	catalog.Position
+	Type    raft.LogType
+	Bytes   int                 // of its data
+	Label   string              // of a command
+	Members *raft.Configuration // of a configuration entry that can be decoded
+	Exec    int64               // the number of the write that it comes from, or zero
+	Apply   *Apply              // the call that it comes from, on the leader
+}
+
+// SizeLabel returns the label of a command that nobody has described.
+func SizeLabel(bytes int) string { return strconv.Itoa(bytes) + " B" }
+
+func (p *Probe) logOf(log *raft.Log) Log {
+	l := Log{Position: catalog.Position{Term: log.Term, Index: log.Index}, Type: log.Type, Bytes: len(log.Data), Exec: ordinal(log.Extensions)}
+	switch c := configOf(log); {
+	case c != nil:
+		l.Members = &c.Configuration
+	case log.Type != raft.LogCommand:
+	case p.opt.Describe != nil:
+		l.Label = p.opt.Describe(log.Data)
+	default:
+		l.Label = SizeLabel(l.Bytes)
 	}
-	e := &entry{term: log.Term, index: log.Index, config: configOf(log)}
-	if e.config != nil {
+	return l
+}
+
+// bornEntry creates the machine of an entry. p.mu is held.
+func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role string) *entry {
+	label := log.Label
+	if log.Type != raft.LogCommand {
+		label = typeName(log.Type)
+	}
+	e := &entry{term: log.Term, index: log.Index, exec: log.Exec}
+	if log.Members != nil {
+		e.config = &config{*log.Members, log.Index}
 		label += " " + ConfigText(e.config.Configuration)
 	}
 	e.machine = p.opt.Buffer.BornOf(cause, role, catalog.Entry, state, laneMain, subject(log.Term, log.Index), label)
 	e.machine.AttrText(catalog.AttrType, typeName(log.Type))
-	e.machine.Attr(catalog.AttrBytes, int64(len(log.Data)))
-	if n, ok := ordinal(log.Extensions); ok {
-		e.machine.Attr(catalog.AttrExec, n)
+	e.machine.Attr(catalog.AttrBytes, int64(log.Bytes))
+	if log.Exec > 0 {
+		e.machine.Attr(catalog.AttrExec, log.Exec)
 	}
 	return e
 }
@@ -65,7 +91,12 @@ func (p *Probe) Loaded(log *raft.Log) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	e := p.bornEntry(log, catalog.EntryStored, nil, "")
+	p.load(p.logOf(log))
+}
+
+// load adds an entry that was on the disk before the probe began. p.mu is held.
+func (p *Probe) load(log Log) {
+	e := p.bornEntry(&log, catalog.EntryStored, nil, "")
 	e.machine.Attr(catalog.AttrLoaded, 1)
 	p.keep(e)
 	if log.Index > p.config.index && !p.recovering { // otherwise a snapshot has a newer one
@@ -120,10 +151,14 @@ const extension = "exec@"
 // Extension returns the Log.Extensions of the write with this number.
 func Extension(ordinal int) []byte { return []byte(extension + strconv.Itoa(ordinal)) }
 
-func ordinal(ext []byte) (int64, bool) {
+// ordinal returns the number in the result of Extension, or zero.
+func ordinal(ext []byte) int64 {
 	if len(ext) <= len(extension) || len(ext) > len(extension)+19 || string(ext[:len(extension)]) != extension {
-		return 0, false
+		return 0
 	}
 	n, err := strconv.ParseInt(string(ext[len(extension):]), 10, 64)
-	return n, err == nil && n > 0
+	if err != nil {
+		return 0
+	}
+	return max(n, 0)
 }

@@ -101,41 +101,48 @@ func (p *Probe) beginAppend(logs []*raft.Log) *appending {
 	p.observeCommit()
 	w := &appending{request: p.handledAppend()}
 	for _, log := range logs {
-		a, change := p.claim(log), p.claimChange(log)
-		var e *entry
-		switch {
-		case a != nil:
-			e = p.bornEntry(log, catalog.EntryCreated, a.machine, "becomes")
-			e.apply, a.entry = a, e.machine
-		case change != nil:
-			e = p.bornEntry(log, catalog.EntryCreated, change.machine, "becomes")
-			e.change, change.entry = change, e
-		case w.request != nil:
-			e = p.bornEntry(log, catalog.EntryCreated, w.request.born(), "brings")
-		case log.Type == raft.LogNoop && p.elected == nil && p.userRestore != nil:
-			e = p.bornEntry(log, catalog.EntryCreated, p.userRestore.machine, catalog.Asserts)
-			p.userRestore.last = e.machine
-		case log.Type == raft.LogNoop:
-			e = p.bornEntry(log, catalog.EntryCreated, p.elected, "asserts")
-			p.elected = nil
-		default:
-			e = p.bornEntry(log, catalog.EntryCreated, nil, "")
-		}
-		w.entries = append(w.entries, e)
-		w.bytes += len(log.Data)
+		l := p.logOf(log)
+		l.Apply = p.claim(log)
+		p.addEntry(w, &l)
 	}
-	p.bornAppend(w, logs)
-	w.machine.Move(catalog.AppendPending)
+	p.bornAppend(w)
 	return w
+}
+
+// addEntry creates the machine of an entry in a write, and links it to its cause. p.mu is held.
+func (p *Probe) addEntry(w *appending, log *Log) {
+	var e *entry
+	switch a, change := log.Apply, p.claimChange(log.Type); {
+	case a != nil:
+		a.machine.Move(catalog.ApplyAppending)
+		e = p.bornEntry(log, catalog.EntryCreated, a.machine, catalog.Becomes)
+		e.apply, a.entry = a, e.machine
+	case change != nil:
+		e = p.bornEntry(log, catalog.EntryCreated, change.machine, catalog.Becomes)
+		e.change, change.entry = change, e
+	case w.request != nil:
+		e = p.bornEntry(log, catalog.EntryCreated, w.request.born(), catalog.Brings)
+	case log.Type == raft.LogNoop && p.elected == nil && p.userRestore != nil:
+		e = p.bornEntry(log, catalog.EntryCreated, p.userRestore.machine, catalog.Asserts)
+		p.userRestore.last = e.machine
+	case log.Type == raft.LogNoop:
+		e = p.bornEntry(log, catalog.EntryCreated, p.elected, catalog.Asserts)
+		p.elected = nil
+	default:
+		e = p.bornEntry(log, catalog.EntryCreated, nil, "")
+	}
+	w.entries = append(w.entries, e)
+	w.bytes += log.Bytes
 }
 
 // bornAppend creates the machine of the disk write. Its cause is the AppendEntries or, on a leader,
 // each of its entries. p.mu is held.
-func (p *Probe) bornAppend(w *appending, logs []*raft.Log) {
-	subject, label := span(logs[0].Index, logs[len(logs)-1].Index), entriesLabel(len(logs))
+func (p *Probe) bornAppend(w *appending) {
+	n := len(w.entries)
+	subject, label := span(w.entries[0].index, w.entries[n-1].index), entriesLabel(n)
 	buf := p.opt.Buffer
 	if w.request != nil {
-		w.request.born().Attr(catalog.AttrNewEntries, int64(len(logs)))
+		w.request.born().Attr(catalog.AttrNewEntries, int64(n))
 		w.request.move(catalog.AppendFollowerAppending)
 		w.machine = buf.BornOf(w.request.born(), catalog.StoresBy, catalog.Append, catalog.AppendStart, laneMain, subject, label)
 	} else {
@@ -146,6 +153,7 @@ func (p *Probe) bornAppend(w *appending, logs []*raft.Log) {
 	}
 	w.machine.Attr(catalog.AttrBytes, int64(w.bytes))
 	w.machine.LinkFrom(p.blocker(), catalog.Blocks)
+	w.machine.Move(catalog.AppendPending)
 }
 
 func (p *Probe) endAppend(w *appending, err error) {

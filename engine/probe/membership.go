@@ -31,8 +31,8 @@ func (p *Probe) Change(m *sm.Machine) *Change {
 }
 
 // claimChange returns the change that a configuration entry comes from, or nil. p.mu is held.
-func (p *Probe) claimChange(log *raft.Log) *Change {
-	if typeName(log.Type) != "configuration" || p.handling != nil || len(p.changes) == 0 {
+func (p *Probe) claimChange(t raft.LogType) *Change {
+	if typeName(t) != "configuration" || p.handling != nil || len(p.changes) == 0 {
 		return nil
 	}
 	c := p.changes[0]

@@ -82,6 +82,9 @@ func (p *Probe) replicationSends(c *Call) {
 	r.idle = false
 	if c.pipelined {
 		r.news = false
+		if r.machine.State() == catalog.ReplicationSequential { // the pipeline began before the recording
+			r.move(catalog.ReplicationPipelining)
+		}
 	} else {
 		r.move(state)
 	}
@@ -164,7 +167,7 @@ func (p *Probe) replicationPauses(r *replication, atOnce bool) {
 	case !atOnce:
 		r.checkNews()
 	}
-	r.paused = time.Now()
+	r.paused = p.opt.Runtime.Now()
 	r.machine.Attr(catalog.AttrFailures, int64(r.failures))
 	if r.idle {
 		pause += 2 * p.opt.CommitTimeout
@@ -185,7 +188,7 @@ func (p *Probe) in(d time.Duration) sm.Time {
 	if p.opt.Clock == nil {
 		return 0
 	}
-	return p.opt.Clock(time.Now().Add(d))
+	return p.opt.Clock(p.opt.Runtime.Now().Add(d))
 }
 
 // backoff returns how long raft waits before it retries (util.go, backoff; replication.go,
@@ -205,7 +208,7 @@ func (p *Probe) replicationsStored() {
 	for _, r := range p.replications {
 		backsOff := r.machine.State() == catalog.ReplicationBackoff
 		switch {
-		case !r.idle, backsOff && time.Since(r.paused) > 2*p.opt.CommitTimeout: // CommitTimeout has woken raft
+		case !r.idle, backsOff && p.since(r.paused) > 2*p.opt.CommitTimeout: // CommitTimeout has woken raft
 			r.news = true
 		case backsOff:
 			p.replicationDue(r, backoff(r.failures))
@@ -268,7 +271,7 @@ func (p *Probe) replicationEnds(r *replication) {
 	defer r.machine.SetLane(p.outLane(r.peer))
 	switch state := r.machine.State(); {
 	case state == catalog.ReplicationEnding:
-	case state == catalog.ReplicationBackoff && r.idle && !r.removed && time.Since(r.paused) >= p.opt.CommitTimeout:
+	case state == catalog.ReplicationBackoff && r.idle && !r.removed && p.since(r.paused) >= p.opt.CommitTimeout:
 		r.machine.Move(catalog.ReplicationEnding) // CommitTimeout may have begun the backoff
 		p.replicationMayStop(r, backoff(r.failures))
 	case state == catalog.ReplicationStuck, r.idle && !r.removed && state != catalog.ReplicationPipelining:
@@ -297,7 +300,7 @@ const stopGrace = time.Millisecond
 func (p *Probe) replicationMayStop(r *replication, pause time.Duration) {
 	r.news = false
 	sent := r.sent
-	time.AfterFunc(pause+stopGrace, func() {
+	p.opt.Runtime.AfterFunc(pause+stopGrace, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		if !p.stopped.Load() && r.sent == sent && r.requests == 0 && r.machine.State() == catalog.ReplicationEnding {

@@ -199,20 +199,26 @@ func (s *snapshotSink) Close() error {
 	m.Attr(catalog.AttrBytes, int64(s.bytes))
 	err := p.do(Op{Kind: catalog.Snapshot.Name(), Bytes: s.bytes, Main: s.install, Unreported: s.unreported}, m,
 		func(due sm.Time) { m.MoveDue(catalog.SnapshotWriting, due) }, s.SnapshotSink.Close)
+	p.endSnapshot(m, s.index, s.term, s.install, err)
+	if err != nil {
+		s.SnapshotSink.Cancel() // raft does not do this for a snapshot from the leader
+	}
+	return err
+}
+
+func (p *Probe) endSnapshot(m *sm.Machine, index, term uint64, install bool, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.observeCommit()
 	m.Done(err, catalog.SnapshotDone, catalog.SnapshotFailed)
 	if err != nil {
-		s.SnapshotSink.Cancel() // raft does not do this for a snapshot from the leader
-		return err
+		return
 	}
-	p.compactable = max(p.compactable, s.index)
+	p.compactable = max(p.compactable, index)
 	p.newest = m
-	if !s.install { // raft uses a leader's snapshot only after restoring it
-		p.cover(s.index, s.term)
+	if !install { // raft uses a leader's snapshot only after restoring it
+		p.cover(index, term)
 	}
-	return nil
 }
 
 // Cancel implements raft.SnapshotSink.

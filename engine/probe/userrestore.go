@@ -9,7 +9,7 @@ import (
 type UserRestore struct {
 	probe   *Probe
 	machine *sm.Machine // of kind user-restore
-	backup  uint64      // the last entry in the user's snapshot
+	backup  uint64      // the last entry in the user's snapshot; zero if unknown
 	written bool        // raft has begun to write the snapshot
 	last    *sm.Machine // its newest step
 }
@@ -77,7 +77,9 @@ func (u *UserRestore) bornSnapshot(at string) *sm.Machine {
 	u.written = true
 	u.last = u.probe.opt.Buffer.BornOf(u.machine, catalog.Writes, catalog.Snapshot, catalog.SnapshotStart, laneMain, at, "of the backup")
 	u.last.AttrText(catalog.AttrWhy, whyBackup)
-	u.last.Attr(catalog.AttrBackup, int64(u.backup))
+	if u.backup > 0 {
+		u.last.Attr(catalog.AttrBackup, int64(u.backup))
+	}
 	return u.last
 }
 
