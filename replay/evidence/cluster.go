@@ -3,6 +3,7 @@ package evidence
 import (
 	"slices"
 
+	"raftscope/replay/nodename"
 	"raftscope/sm/catalog"
 )
 
@@ -110,7 +111,7 @@ func (c *Cluster) NameOf(idOrAddress string) string {
 		return show(idOrAddress)
 	}
 	if s.Assumed { // the name of its files may be that of another member
-		return show(shortID(idOrAddress))
+		return show(nodename.ShortID(idOrAddress))
 	}
 	return s.Name
 }

@@ -142,7 +142,9 @@ func idOf(word string, members []Member, known []Identity) string {
 		func(m Member) bool { return m.Address == word },
 		func(m Member) bool { return hostOf(m.Address) == word },
 		func(m Member) bool { return strings.HasPrefix(hostOf(m.Address), word+".") && !isIP(hostOf(m.Address)) },
-		func(m Member) bool { return len(word) >= prefixMin && isUUID(m.ID) && strings.HasPrefix(m.ID, word) },
+		func(m Member) bool {
+			return len(word) >= prefixMin && nodename.IsUUID(m.ID) && strings.HasPrefix(m.ID, word)
+		},
 	}
 	for _, fits := range tests {
 		if i := slices.IndexFunc(members, fits); i >= 0 && !slices.ContainsFunc(members[i+1:], fits) {
@@ -160,8 +162,6 @@ func hostOf(address string) string {
 }
 
 func isIP(host string) bool { return net.ParseIP(host) != nil }
-
-func isUUID(id string) bool { return len(id) == 36 && strings.Count(id, "-") == 4 }
 
 // labelsOf returns for each server the part of its path that tells it from the others.
 func labelsOf(servers []*Server) map[*Server]string {
@@ -281,31 +281,19 @@ func (c *Cluster) name(f Files, labels map[*Server]string) {
 		if s.Store != nil {
 			given = f.Names[s.Store.Path]
 		}
-		if !s.Assumed && !isUUID(s.ID) && nodename.Valid(s.ID) {
+		if !s.Assumed && !nodename.IsUUID(s.ID) && nodename.Valid(s.ID) {
 			plain = s.ID
 		}
 		if i := slices.IndexFunc(f.Known, func(k Identity) bool { return !s.Assumed && k.ID != "" && k.ID == s.ID }); i >= 0 {
 			known = f.Known[i].Name
 		}
-		if !nodename.Valid(given) || isUUID(given) { // it was only given to find the member
+		if !nodename.Valid(given) || nodename.IsUUID(given) { // it was only given to find the member
 			given = ""
 		}
-		s.Name = nodename.Make(cmp.Or(given, known, plain, shortID(labels[s]), shortID(s.ID), "server"), taken)
+		s.Name = nodename.Make(cmp.Or(given, known, plain, nodename.ShortID(labels[s]), nodename.ShortID(s.ID), "server"), taken)
 		taken = append(taken, s.Name)
 	}
-	byName := func(a, b *Server) int {
-		return cmp.Or(cmp.Compare(strings.TrimRight(a.Name, digits), strings.TrimRight(b.Name, digits)), len(a.Name)-len(b.Name), cmp.Compare(a.Name, b.Name))
-	}
+	byName := func(a, b *Server) int { return nodename.Compare(a.Name, b.Name) }
 	slices.SortFunc(c.Servers, byName)
 	slices.SortFunc(c.Absent, byName)
-}
-
-const digits = "0123456789"
-
-// shortID returns the first group of a UUID, and any other ID as it is.
-func shortID(id string) string {
-	if isUUID(id) {
-		return id[:8]
-	}
-	return id
 }

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/replay"
+	"raftscope/replay/nodename"
 )
 
 // page is plain text with sections. Sentences are wrapped, tables are not.
@@ -105,7 +106,7 @@ func (c *Cluster) serverRows() [][]string {
 	})
 	add("size", func(s *Server) string { return Bytes(s.Store.Size) })
 	add("free", func(s *Server) string { return fmt.Sprintf("%d%%", s.Store.Free*100/max(s.Store.Size, 1)) })
-	add("ID", func(s *Server) string { return known(s, shortID(s.ID)) })
+	add("ID", func(s *Server) string { return known(s, nodename.ShortID(s.ID)) })
 	add("address", func(s *Server) string { return known(s, s.Address) })
 	add("can win", func(s *Server) string { return s.Election.Text })
 	add("format", func(s *Server) string { return string(s.Store.Format) })

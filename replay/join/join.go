@@ -1,23 +1,142 @@
-// Package join makes one history from the recordings of several servers, see package recorder/calls. It puts their clocks on one
-// axis, and finds the two ends of each message. It reads the files as streams, so they can be larger than memory.
 package join
 
 import (
 	"context"
-	"iter"
+	"errors"
+	"slices"
+	"sync/atomic"
 	"time"
 
 	"raftscope/recorder/calls"
 )
 
-// Run is the joined recordings. Open returns it.
-type Run interface {
-	// Start returns the date and time of time 0.
-	Start() time.Time
-	// Servers returns all servers that the recordings mention, sorted by name.
-	Servers() []Server
-	// Node returns the name in the run for a server's ID or address. It is a valid name, see package nodename.
-	Node(calls.ServerID) string
-	// Steps returns all steps. After an error, there are no more.
-	Steps(context.Context) iter.Seq2[Step, error]
+// Options are the options of Open.
+type Options struct {
+	// Follow lets Steps wait for what the servers write later. It then ends with its context, or when all servers have shut down.
+	Follow bool
+	// Progress, if it is set, is told how many bytes Open and Steps have read, and how many they will read together. They read each
+	// byte three times. It is called on their goroutine.
+	Progress func(read, total int64)
+	// Cut, if it is set, is told the first and last moment in the files, and returns the part to keep. Open keeps the batches that
+	// overlap it, and returns its error.
+	Cut func(first, last time.Time) (from, to time.Time, err error)
+}
+
+// Run is the joined recordings. Any goroutine may call its methods, but only one at a time may use Steps or Close.
+type Run struct {
+	options Options
+	reader  reader
+	files   []*file
+	lives   []*life
+	lifeOf  map[lifeKey]*life
+	roster  roster
+
+	batches int   // how many the scans have found
+	room    int64 // how many more bytes they may unpack
+
+	origin      time.Duration // time 0 of the run on the axis of the clocks
+	start       time.Time
+	read, total int64 // see Options.Progress
+	surveyed    int64 // read, when Open returned
+	warnings    atomic.Pointer[[]string]
+}
+
+// Open reads the recordings of servers, and aligns their clocks. The files can be in any order, and they can overlap. Its errors
+// are one line for the user. Close the run when you are done.
+func Open(ctx context.Context, paths []string, opt Options) (*Run, error) {
+	r := &Run{options: opt, lifeOf: map[lifeKey]*life{}, room: unpackedMin}
+	r.roster.known = map[calls.ServerID]*server{}
+	if err := r.open(ctx, paths); err != nil {
+		r.reader.close()
+		return nil, err
+	}
+	r.surveyed = r.read
+	return r, nil
+}
+
+func (r *Run) open(ctx context.Context, paths []string) error {
+	if len(paths) == 0 {
+		return errors.New("no recordings, expected the files of at least one server")
+	}
+	for _, path := range slices.Sorted(slices.Values(paths)) { // the order of the arguments must not change the names
+		if err := r.addFile(path); err != nil {
+			return err
+		}
+	}
+	for _, f := range r.files {
+		r.total += 3 * f.info.Size()
+	}
+	for _, f := range r.files {
+		if err := r.scan(ctx, f, f.info.Size()); err != nil {
+			return err
+		}
+	}
+	if err := r.surveyAll(ctx); err != nil {
+		return err
+	}
+	if len(r.lives) == 0 {
+		return r.files[0].fail(errors.New("it has no calls, expected at least one batch. The recorder may have been off"))
+	}
+	if err := r.align(); err != nil {
+		return err
+	}
+	if err := r.cut(); err != nil {
+		return err
+	}
+	r.warn()
+	return nil
+}
+
+// Close closes the files.
+func (r *Run) Close() error {
+	r.reader.close()
+	return nil
+}
+
+// Start returns the date and time of time 0.
+func (r *Run) Start() time.Time { return r.start }
+
+// Servers returns all servers that the recordings mention, sorted by name.
+func (r *Run) Servers() (servers []Server) {
+	all := r.roster.all()
+	r.roster.update(func() {
+		for _, s := range all {
+			servers = append(servers, s.Server)
+			servers[len(servers)-1].Files = slices.Clone(s.Files)
+		}
+	})
+	return servers
+}
+
+// Node returns the name in the run for a server's ID or address. It is a valid name, see package nodename.
+func (r *Run) Node(id calls.ServerID) string {
+	clean(&id)
+	if s := r.roster.find(id); s != nil {
+		return s.Node
+	}
+	return overflow
+}
+
+// Warnings returns what the user should know about the files, like damage or a clock that stepped. Each is one line.
+func (r *Run) Warnings() []string { return slices.Clone(*r.warnings.Load()) }
+
+func (r *Run) advance(bytes int64) {
+	if r.read += bytes; r.options.Progress != nil {
+		r.options.Progress(r.read, max(r.read, r.total))
+	}
+}
+
+// rewind prepares the progress and the counts for Steps.
+func (r *Run) rewind() {
+	r.read, r.total = r.surveyed, r.surveyed
+	for _, l := range r.lives {
+		for i := range l.batches {
+			r.total += int64(l.batches[i].length)
+		}
+	}
+	r.roster.update(func() {
+		for _, s := range r.roster.servers {
+			s.Received, s.Unlinked, s.Lost = 0, 0, 0
+		}
+	})
 }

@@ -28,6 +28,7 @@ const (
 	Begins Phase = iota
 	Calls
 	Ends
+	Waits // Steps follows the files, and has no more for now; there is no Stretch
 )
 
 // Sender is the Send that a Receive belongs to. That step came earlier. Its stretch or its operation may have ended.
@@ -57,6 +58,7 @@ const (
 	Sampled                // sampling left out what follows
 	Dropped                // the recorder's disk was slow, or failed
 	Missing                // what follows was written, but is damaged or in a file that is not here
+	Long                   // its log has grown by 250,000 entries; the next stretch begins at once
 )
 
 // Server is what the files say about one server.

@@ -1,0 +1,177 @@
+package join
+
+import (
+	"context"
+	"iter"
+	"math"
+	"time"
+
+	"raftscope/sm"
+)
+
+const (
+	// lookahead is how far the lanes are read beyond the next step, so that the matcher knows how its requests end.
+	lookahead = time.Second
+	// queuedMax is the number of steps at which the lookahead gets shorter.
+	queuedMax = 1 << 20
+
+	never = time.Duration(math.MaxInt64)
+)
+
+// Steps returns all steps. After an error, there are no more.
+func (r *Run) Steps(ctx context.Context) iter.Seq2[Step, error] {
+	return func(yield func(Step, error) bool) {
+		r.rewind()
+		m := &merger{run: r, now: r.origin, unread: -never, matcher: newMatcher(&r.roster)}
+		m.addLanes()
+		defer m.count()
+		for {
+			l, err := m.nextLane(ctx)
+			if err != nil {
+				yield(Step{}, err)
+			}
+			if l == nil || !yield(m.take(l), nil) {
+				return
+			}
+		}
+	}
+}
+
+// merger merges the steps of all servers.
+type merger struct {
+	run       *Run
+	lanes     []*lane
+	matcher   *matcher
+	following bool
+
+	now    time.Duration // of the last step
+	unread time.Duration // when the first batch begins that is not read
+	queued int           // steps in all lanes
+}
+
+func (m *merger) addLanes() {
+	for _, s := range m.run.roster.all() {
+		if len(s.lives) > 0 {
+			m.lanes = append(m.lanes, &lane{server: s})
+		}
+	}
+}
+
+// nextLane returns the lane that has the next step, or nil at the end.
+func (m *merger) nextLane(ctx context.Context) (*lane, error) {
+	for {
+		first := m.earliest(func(*item) bool { return true })
+		if first == nil && m.unread == never {
+			return nil, nil
+		}
+		if first != nil && m.hasRead(first.head().at) {
+			if m.matcher.ready(first.head()) {
+				return first, nil
+			}
+			// The clocks have left an error: this step waits for one that seems to be later.
+			other := m.earliest(func(it *item) bool { return m.hasRead(it.at) && m.matcher.ready(it) })
+			if other != nil {
+				return other, nil
+			}
+			if m.earliest(func(it *item) bool { return !m.hasRead(it.at) }) == nil {
+				return m.breakCycle(first), nil
+			}
+		}
+		if err := m.readMore(ctx); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// hasRead reports whether the lanes are read far enough for a step.
+func (m *merger) hasRead(at time.Duration) bool {
+	return at+lookahead < m.unread || m.queued > queuedMax
+}
+
+// earliest returns the lane with the earliest step that ok accepts, or nil.
+func (m *merger) earliest(ok func(*item) bool) (first *lane) {
+	at := never
+	for _, l := range m.lanes {
+		if it := l.head(); it != nil && it.at < at && ok(it) {
+			first, at = l, it.at
+		}
+	}
+	return first
+}
+
+// breakCycle returns a lane although all wait for each other. So a link is wrong, and it is removed if that is still possible.
+func (m *merger) breakCycle(first *lane) *lane {
+	l := m.earliest(func(it *item) bool { return !it.answers })
+	if l == nil {
+		return first
+	}
+	l.head().message.unlink()
+	return l
+}
+
+// readMore reads the batch that begins first.
+func (m *merger) readMore(ctx context.Context) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	if l, _ := m.behind(); l != nil {
+		if err := m.load(l); err != nil {
+			return err
+		}
+	}
+	_, m.unread = m.behind()
+	m.count()
+	return nil
+}
+
+// behind returns the lane whose next batch begins first, and when. They are nil and never if all is read.
+func (m *merger) behind() (first *lane, at time.Duration) {
+	at = never
+	for _, l := range m.lanes {
+		if life, e := l.upcoming(); e != nil && life.clock.at(e.at) < at {
+			first, at = l, life.clock.at(e.at)
+		}
+	}
+	return first, at
+}
+
+// take removes the first step of a lane.
+func (m *merger) take(l *lane) Step {
+	it := l.head()
+	m.now = max(m.now, it.at)
+	step := Step{At: sm.Time(m.now - m.run.origin), Stretch: &it.stretch.Stretch, Phase: it.phase, Call: it.call}
+	switch msg := it.message; {
+	case it.phase == Begins:
+		l.lost += it.stretch.Lost
+	case it.phase == Ends:
+		m.matcher.end(it.stretch, m.now)
+	case msg != nil:
+		m.matcher.pass(it, m.now)
+		if msg.sent || it.answers {
+			break
+		}
+		if msg.other != nil {
+			step.Sender = Sender{&msg.other.stretch.Stretch, msg.other.op}
+		}
+		if !isIdle(msg.request) {
+			l.received++
+			if msg.other == nil {
+				l.unlinked++
+			}
+		}
+	}
+	l.pop()
+	m.queued--
+	return step
+}
+
+// count updates the counts of the servers.
+func (m *merger) count() {
+	m.run.roster.update(func() {
+		for _, l := range m.lanes {
+			s := l.server
+			s.Received, s.Unlinked, s.Lost = s.Received+l.received, s.Unlinked+l.unlinked, s.Lost+l.lost
+			l.received, l.unlinked, l.lost = 0, 0, 0
+		}
+	})
+}

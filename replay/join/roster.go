@@ -1,0 +1,105 @@
+package join
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sync"
+
+	"raftscope/recorder/calls"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/replay/nodename"
+)
+
+const (
+	// serversMax leaves room in a timeline for the name overflow.
+	serversMax = replay.NodesMax - 1
+	// overflow is the name of all servers after these.
+	overflow = "other-servers"
+	// aliasesMax is the largest number of IDs and addresses.
+	aliasesMax = 16 * serversMax
+)
+
+// server is a server that the files mention.
+type server struct {
+	Server
+	lives []*life // in order, once the clocks are set
+}
+
+// roster knows the servers and their names. A name never changes.
+type roster struct {
+	mu      sync.Mutex // guards the roster, and the Server of each server
+	servers []*server
+	known   map[calls.ServerID]*server // by ID and by address
+	names   []string
+}
+
+// recorded returns the server that wrote a batch.
+func (r *roster) recorded(head calls.Server) (*server, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s := r.add(head.ID, head.Address, head.Name)
+	if s == nil {
+		return nil, fmt.Errorf("%w: more than %d servers", frames.ErrTooLarge, serversMax)
+	}
+	return s, nil
+}
+
+func (r *roster) addFile(s *server, path string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if n := len(s.Files); n == 0 || s.Files[n-1] != frames.Clean(path) && !slices.Contains(s.Files, frames.Clean(path)) {
+		s.Files = append(s.Files, frames.Clean(path))
+	}
+}
+
+func (r *roster) addMembers(members []calls.Member) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, m := range members {
+		r.add(m.ID, m.Address, "")
+	}
+}
+
+// find returns the server with an ID or an address, and adds it if it is new. It returns nil if there are too many.
+func (r *roster) find(id calls.ServerID) *server {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s := r.known[id]; s != nil {
+		return s
+	}
+	return r.add(id, "", "")
+}
+
+// add returns the server with an ID, or nil if it is new and there are too many.
+func (r *roster) add(id calls.ServerID, address, name string) *server {
+	s := r.known[id]
+	if s == nil || s.ID != id {
+		if len(r.servers) == serversMax {
+			return nil
+		}
+		name = nodename.Make(cmp.Or(name, nodename.ShortID(string(id)), address), append(r.names, overflow))
+		s = &server{Server: Server{Node: name, ID: id}}
+		r.known[id], r.servers, r.names = s, append(r.servers, s), append(r.names, name)
+	}
+	s.Address = cmp.Or(s.Address, address)
+	if alias := calls.ServerID(address); alias != "" && r.known[alias] == nil && len(r.known) < aliasesMax {
+		r.known[alias] = s
+	}
+	return s
+}
+
+// update lets change write to the servers.
+func (r *roster) update(change func()) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	change()
+}
+
+// all returns the servers, sorted by name.
+func (r *roster) all() []*server {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.SortedFunc(slices.Values(r.servers), func(a, b *server) int { return nodename.Compare(a.Node, b.Node) })
+}
