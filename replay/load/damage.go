@@ -81,8 +81,8 @@ func (d Damage) Reasons() []string {
 	return lines
 }
 
-// checkDamage updates the damage if there is more than before.
-func (l *Loader) checkDamage() {
+// checkFile updates the damage of the file if there is more than before.
+func (l *Loader) checkFile() {
 	d := &l.progress.Damage
 	places := l.file.Damaged()
 	_, tail := l.file.Tail()
@@ -92,9 +92,6 @@ func (l *Loader) checkDamage() {
 	}
 	if places != d.places || tail != d.tail {
 		l.describeFile(places, tail)
-	}
-	if bad := l.timeline.Damage(); bad.Events != d.leftOut {
-		d.leftOut, d.contradiction = bad.Events, bad.Reasons[0]
 	}
 }
 

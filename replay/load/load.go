@@ -21,12 +21,13 @@ type Options struct {
 	Kinds []sm.KindSpec
 }
 
-// Loader reads one recording.
+// Loader reads one recording, or one Source.
 type Loader struct {
 	opt      Options
 	limits   limits
 	path     string
-	file     file
+	file     *frames.File // nil if there is a source
+	source   Source
 	timeline *replay.Timeline
 	shown    atomic.Pointer[Progress]
 
@@ -36,22 +37,6 @@ type Loader struct {
 	next     uint64   // number of the next event to read
 	kinds    int64    // offset from which to look for more kinds
 	room     frames.Room
-}
-
-// file is a recording, which is a *frames.File, or a trace.
-type file interface {
-	Header() wire.Header
-	Size() int64
-	Complete() bool
-	Last() uint64
-	Follow() error
-	EachKinds(offset int64, do func(frames.Frame) error) (next int64, err error)
-	EachFrame(seq uint64, do func(frames.Frame) error) error
-	Damaged() int
-	Damage() []frames.Damage
-	Tail() (frames.Damage, bool)
-	Lost() uint64
-	Close() error
 }
 
 // limits are the same for every recording. Only tests change them.
@@ -68,12 +53,16 @@ type limits struct {
 // Instead of a recording, path can be a trace of dqlite. It cannot be followed.
 func Open(path string, opt Options) (*Loader, error) {
 	file, err := openFile(path, opt)
-	if err != nil {
+	switch isTrace := errors.Is(err, frames.ErrNotRecording) && IsTrace(path); {
+	case isTrace && opt.Follow:
+		return nil, fmt.Errorf("%s is a trace of dqlite. Only recordings can be followed", path)
+	case isTrace:
+		return From(trace(path)), nil
+	case err != nil:
 		return nil, err // it already names the file
 	}
-	l := &Loader{opt: opt, path: path, file: file, timeline: replay.NewTimeline(), next: 1,
-		limits:   limits{memory: 4 << 30, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second},
-		progress: Progress{Size: file.Size(), grew: time.Now()}}
+	l := newLoader(opt)
+	l.path, l.file, l.progress.Size = path, file, file.Size()
 	// An old file is stale from the start.
 	if info, err := os.Stat(path); err == nil && info.ModTime().Before(l.progress.grew) {
 		l.progress.grew = info.ModTime()
@@ -83,7 +72,7 @@ func Open(path string, opt Options) (*Loader, error) {
 	return l, nil
 }
 
-func openFile(path string, opt Options) (file, error) {
+func openFile(path string, opt Options) (*frames.File, error) {
 	// Check the size first. Afterwards, the header may have arrived.
 	young := isYoung(path)
 	recording, err := frames.OpenFile(path)
@@ -92,17 +81,7 @@ func openFile(path string, opt Options) (file, error) {
 		young = isYoung(path)
 		recording, err = frames.OpenFile(path)
 	}
-	if !errors.Is(err, frames.ErrNotRecording) {
-		return recording, err
-	}
-	trace, failed := openTrace(path)
-	switch {
-	case failed != nil || trace == nil:
-		return nil, err
-	case opt.Follow:
-		return nil, errors.Join(fmt.Errorf("%s is a trace of dqlite. Only recordings can be followed", path), trace.Close())
-	}
-	return trace, nil
+	return recording, err
 }
 
 // headerPoll is how often Open checks for a missing header.
@@ -124,7 +103,17 @@ func isCut(err error) bool {
 func (l *Loader) Timeline() *replay.Timeline { return l.timeline }
 
 // Header returns the header of the recording. Its strings are cleaned. Do not change it.
-func (l *Loader) Header() wire.Header { return l.file.Header() }
+func (l *Loader) Header() wire.Header {
+	if l.file == nil {
+		return wire.Header{}
+	}
+	return l.file.Header()
+}
 
 // Close closes the file. Call it after Run has returned. The timeline stays valid.
-func (l *Loader) Close() error { return l.file.Close() }
+func (l *Loader) Close() error {
+	if l.file == nil {
+		return nil
+	}
+	return l.file.Close()
+}

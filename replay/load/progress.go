@@ -28,17 +28,19 @@ func (l *Loader) Progress() Progress {
 	return p
 }
 
-func (l *Loader) showRead(bytes int64) {
-	l.progress.Read = bytes
-	l.show()
-}
-
 // show updates what Progress returns.
 func (l *Loader) show() {
 	p := &l.progress
-	p.Size, p.Complete = l.file.Size(), l.file.Complete()
-	p.Following, p.Stale = l.waits(), l.stale()
-	l.checkDamage()
+	if l.file != nil {
+		p.Size, p.Complete, p.Following = l.file.Size(), l.file.Complete(), l.waits()
+		p.Stale = l.stale()
+		l.checkFile()
+	} else {
+		p.Complete, p.Stale = !p.Following, l.stale()
+	}
+	if bad := l.timeline.Damage(); bad.Events != p.Damage.leftOut {
+		p.Damage.leftOut, p.Damage.contradiction = bad.Events, bad.Reasons[0]
+	}
 	shown := *p
 	l.shown.Store(&shown)
 }
@@ -51,7 +53,7 @@ func (l *Loader) waits() bool {
 // stale returns Progress.Stale.
 func (l *Loader) stale() time.Duration {
 	quiet := time.Since(l.progress.grew)
-	if !l.waits() || quiet < l.limits.staleAfter {
+	if !l.progress.Following || quiet < l.limits.staleAfter {
 		return 0
 	}
 	return quiet

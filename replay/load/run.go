@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/replay/frames"
+	"raftscope/sm"
 )
 
 // batch is how many events are appended at once, which takes about a millisecond. After each batch,
@@ -26,7 +27,7 @@ const batch = 4096
 func (l *Loader) Run(ctx context.Context) error {
 	l.running = true
 	err := l.run(ctx)
-	if err != nil && !errors.Is(err, ctx.Err()) {
+	if err != nil && l.file != nil && !errors.Is(err, ctx.Err()) {
 		err = fmt.Errorf("read %s: %w", l.path, err)
 	}
 	l.running, l.progress.Err = false, err
@@ -35,10 +36,8 @@ func (l *Loader) Run(ctx context.Context) error {
 }
 
 func (l *Loader) run(ctx context.Context) error {
-	if t, ok := l.file.(*trace); ok {
-		if err := t.learn(ctx, l.showRead); err != nil {
-			return err
-		}
+	if l.source != nil {
+		return l.readSource(ctx)
 	}
 	if err := l.readNew(ctx); err != nil || !l.follows() {
 		return err
@@ -113,7 +112,17 @@ func (l *Loader) take(ctx context.Context, f frames.Frame) error {
 			return err
 		}
 	}
-	for rest := f.Events; len(rest) > 0; {
+	if err := l.add(ctx, f.Events); err != nil {
+		return err
+	}
+	l.progress.Read = f.Offset + int64(f.Length)
+	l.show()
+	return nil
+}
+
+// add appends events to the timeline.
+func (l *Loader) add(ctx context.Context, events []sm.Event) error {
+	for rest := events; len(rest) > 0; {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
@@ -123,10 +132,6 @@ func (l *Loader) take(ctx context.Context, f frames.Frame) error {
 			return err
 		}
 		l.next = part[len(part)-1].Seq + 1
-		if len(rest) == 0 {
-			l.progress.Read = f.Offset + int64(f.Length)
-		}
-		l.show()
 	}
 	return nil
 }
