@@ -19,6 +19,7 @@ import (
 type Source interface {
 	Start() time.Time
 	Servers() []join.Server
+	Warnings() []string
 	Node(calls.ServerID) string
 	Steps(context.Context) iter.Seq2[join.Step, error]
 }
@@ -33,6 +34,7 @@ func Events(ctx context.Context, source Source, sink sm.Sink) error {
 	for _, s := range source.Servers() {
 		r.names = append(r.names, s.Node)
 	}
+	facts := newFacts(r.tracker.Buffer("", 0), source)
 	waiting := 0
 	for step, err := range source.Steps(ctx) {
 		if err != nil {
@@ -41,6 +43,9 @@ func Events(ctx context.Context, source Source, sink sm.Sink) error {
 		}
 		// An instant is never split, because rules judge its end.
 		if step.Stretch == nil || r.clock.advance(step) && waiting >= flushSteps {
+			if r.clock.now >= facts.at+factsEvery {
+				facts.update(r.clock.now)
+			}
 			if _, err := r.tracker.Flush(); err != nil {
 				return err
 			}
@@ -51,6 +56,7 @@ func Events(ctx context.Context, source Source, sink sm.Sink) error {
 			waiting++
 		}
 	}
+	facts.update(r.clock.now)
 	_, err := r.tracker.Flush()
 	return err
 }
