@@ -13,6 +13,7 @@ type Calendar struct {
 	start, end time.Time
 	noYear     bool // the logs have none
 	seconds    bool // they only have whole seconds
+	zoned      bool // UTC is known to be their zone
 }
 
 // Dated reports whether the run has a calendar. It has one if it comes from real servers: from their logs or their recordings.
@@ -21,13 +22,19 @@ func (t *Timeline) Dated() bool { return t.Derived() || t.Joined() }
 // Calendar returns the calendar of a run that is Dated.
 func (t *Timeline) Calendar() (c Calendar) {
 	if j := t.Join(); j != nil {
-		c.start = j.Start
-	} else if story := t.View().Nth(catalog.LoggedStory, 1); story.Known() {
+		return j.Calendar(t.Now())
+	}
+	if story := t.View().Nth(catalog.LoggedStory, 1); story.Known() {
 		c.start, _ = time.Parse(time.RFC3339Nano, story.Text(catalog.AttrStart))
 		c.noYear, c.seconds = story.Number(catalog.AttrNoYear) > 0, story.Number(catalog.AttrSeconds) > 0
 	}
 	c.end = c.time(t.Now())
 	return c
+}
+
+// Calendar returns the calendar of a joined run whose last event is at end.
+func (j *Join) Calendar(end sm.Time) Calendar {
+	return Calendar{start: j.Start, end: j.Start.Add(time.Duration(end)), zoned: true}
 }
 
 func (c Calendar) time(at sm.Time) time.Time { return c.start.Add(time.Duration(at)) }
@@ -60,8 +67,14 @@ func (c Calendar) Rough(at sm.Time) string {
 	return c.time(at).Format("Jan 02 15:04")
 }
 
-// Zone returns the time zone of the times, like "+02:00". It is empty for UTC, which also stands for logs without a zone.
-func (c Calendar) Zone() string { return strings.TrimPrefix(c.start.Format("Z07:00"), "Z") }
+// Zone returns the time zone of the times, like "+02:00" or "UTC". For logs, UTC also stands for no zone, so it is left out.
+func (c Calendar) Zone() string {
+	zone := strings.TrimPrefix(c.start.Format("Z07:00"), "Z")
+	if zone == "" && c.zoned {
+		return "UTC"
+	}
+	return zone
+}
 
 func (c Calendar) clock() string {
 	if c.seconds {
@@ -89,6 +102,26 @@ func ParseDayTime(text string) (d DayTime, ok bool) {
 
 // String returns the time as it was typed.
 func (d DayTime) String() string { return d.text }
+
+// Near returns the time in the zone of last. Without a date, it picks the latest day on which that time is between first and last,
+// or else the day on which it is closest to them.
+func (d DayTime) Near(first, last time.Time) time.Time {
+	day := last
+	if d.dated {
+		day = d.time
+	}
+	t := time.Date(day.Year(), day.Month(), day.Day(), d.time.Hour(), d.time.Minute(), d.time.Second(), d.time.Nanosecond(), last.Location())
+	if d.dated {
+		return t
+	}
+	if t.After(last) {
+		t = t.AddDate(0, 0, -1)
+	}
+	if after := t.AddDate(0, 0, 1); after.Sub(last) < first.Sub(t) {
+		return after
+	}
+	return t
+}
 
 // Find returns a time of day as a time of the run. It is the end of that millisecond, so that it includes the lines that show this
 // time. Without a date, the day of near counts, or else the one after or before. ok is false if the run does not have this time.

@@ -39,9 +39,12 @@ type Loader struct {
 	room     frames.Room
 }
 
+// MemoryMax is how many bytes the timeline of a loader may take. That is enough for about 40 million events.
+const MemoryMax = 4 << 30
+
 // limits are the same for every recording. Only tests change them.
 type limits struct {
-	memory     int64         // for the timeline, in bytes; enough for about 40 million events
+	memory     int64         // for the timeline, in bytes
 	poll       time.Duration // how often to check whether a file has grown
 	staleAfter time.Duration // a recorder writes events after 250 ms, so it has probably ended
 }

@@ -38,7 +38,7 @@ func From(src Source) *Loader {
 
 func newLoader(opt Options) *Loader {
 	return &Loader{opt: opt, timeline: replay.NewTimeline(), next: 1, progress: Progress{grew: time.Now()},
-		limits: limits{memory: 4 << 30, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second}}
+		limits: limits{memory: MemoryMax, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second}}
 }
 
 // readSource reads the source from its beginning, and skips the events that the timeline already has.
