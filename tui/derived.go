@@ -160,17 +160,19 @@ func (m *Model) drawTimeline(c grid.Canvas) {
 
 // jumpToDayTime goes to a time of day. It returns false on an error.
 func (m *Model) jumpToDayTime(d replay.DayTime) bool {
-	if !m.derived() {
-		m.fail(fmt.Errorf("goto %s: only server logs have times of day. Expected a time since the start, like 1.5s", d))
+	if !m.timeline().Dated() {
+		m.fail(fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d))
 		return false
 	}
 	c := m.timeline().Calendar()
 	at, ok := c.Find(d, m.scene.View.Now())
 	if !ok {
-		m.fail(fmt.Errorf("goto %s: the logs go from %s to %s", d, c.Full(0), c.Full(m.scene.Last.Now())))
+		m.fail(fmt.Errorf("goto %s: the run goes from %s to %s", d, c.Full(0), c.Full(m.scene.Last.Now())))
 		return false
 	}
 	m.jumpToTime(at)
-	m.logged.story.ShowLines()
+	if m.derived() {
+		m.logged.story.ShowLines()
+	}
 	return true
 }

@@ -122,6 +122,8 @@ func (m *Model) keyMaps() []keys.Map {
 	maps := []keys.Map{timeKeys, actKeys}
 	if m.derived() {
 		maps = []keys.Map{storyKeys, timeKeys}
+	} else if m.timeline().Joined() {
+		maps = []keys.Map{joinedKeys, timeKeys}
 	}
 	if k := m.focused().Keys(); len(k.Bindings) > 0 {
 		maps = append(maps, *k)

@@ -20,6 +20,9 @@ func (m *Model) load() tea.Cmd {
 	return tea.Batch(guarded(func() tea.Msg { return loadedMsg{m.src.Load(m.ctx)} }), m.frames())
 }
 
+// stillReading reports whether more events of a recording may follow.
+func (m *Model) stillReading() bool { return m.src.Load != nil && !m.loading.Done }
+
 // onLoaded records how reading ended. The cursor stays where it is.
 func (m *Model) onLoaded(msg loadedMsg) {
 	if m.src.Loading != nil {
@@ -27,6 +30,8 @@ func (m *Model) onLoaded(msg loadedMsg) {
 	}
 	m.loading.Done = true
 	switch {
+	case msg.err != nil && m.ctx.Err() == nil && m.timeline().Events() == 0 && m.src.QuitIfEmpty:
+		m.quits = true
 	case msg.err != nil && m.ctx.Err() == nil:
 		m.loading.Err = msg.err
 		m.fail(fmt.Errorf("cannot read the rest of the recording: %w", msg.err))
@@ -48,28 +53,31 @@ func damaged(reasons []string) error {
 const openingEvents = 100
 
 // findOpening moves a new recording to its first leader, because there is little to see
-// before. One that does not say who leads opens at its end, and server logs open at their findings. If the
-// user has already moved, it does nothing.
+// before. One that does not say who leads opens at its end, server logs open at their findings, and the recordings of
+// servers at their last mark. If the user has already moved, it does nothing.
 func (m *Model) findOpening() {
 	t := m.timeline()
 	if !m.opening || t.Events() == 0 {
 		return
 	}
 	if m.derived() {
-		if m.loading.Done || m.src.Load == nil { // the most important finding can be the last one
+		if !m.stillReading() { // the most important finding can be the last one
 			m.openFindings()
 		}
+		return
+	}
+	if m.openAtMark() {
 		return
 	}
 	for i, n := t.NextNotable(-1, 1), 0; i >= 0 && n < openingEvents; i, n = t.NextNotable(i, 1), n+1 {
 		// The node's own state counts. The others may learn of the leader much later.
 		v := t.At(t.EndOfInstant(i))
 		if w := v.Machine(t.Event(i).Machine); w.Known() && w.Kind().Model() == catalog.Node && w.StateName() == catalog.Leader {
-			m.moment, m.opening = m.at(v.Events()), false
+			m.moment, m.opening = m.at(v.Events()), t.Joined() && m.stillReading()
 			return
 		}
 	}
-	if m.loading.Done || m.src.Load == nil {
+	if !m.stillReading() {
 		m.opening = false
 		if !t.HasRoles() {
 			m.moment = m.at(t.Events())

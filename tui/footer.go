@@ -108,6 +108,9 @@ func (m *Model) likelyKeys() []keys.Binding {
 		if m.controller != nil {
 			all = append(all, binding(verbEnd))
 		}
+		if m.timeline().Joined() {
+			all = append(all, joinedKeys.Bindings...)
+		}
 		all = append(m.withBranches(all), binding(verbNotable), binding(verbSearch))
 		if m.canAct() == nil {
 			all = append(all, binding(verbWrite), binding(verbFaults))

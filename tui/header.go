@@ -42,6 +42,11 @@ func (m *Model) drawHeader(c grid.Canvas) {
 	}
 	x := c.Text(1, 0, theme.Strong, first)
 	needed := grid.Width(parts[0].text)
+	if m.timeline().Joined() && !m.onFiles() {
+		for _, part := range m.joinedParts(m.state())[1:] {
+			needed += 2 + grid.Width(part.text)
+		}
+	}
 	if name := m.branchName(); name != "" {
 		needed += 2 + len(name)
 	}
@@ -77,6 +82,8 @@ func (m *Model) headerParts() []headerPart {
 	parts := []headerPart{m.state()}
 	if m.derived() {
 		parts = m.derivedParts(parts[0])
+	} else if m.timeline().Joined() {
+		parts = m.joinedParts(parts[0])
 	}
 	if name := m.branchName(); name != "" {
 		parts = append(parts, headerPart{name, theme.Ink})

@@ -72,7 +72,7 @@ var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbNotable, Keys: []string{"e"}, Short: "next event that matters", Help: "go to the next event that matters: a new leader, a rejection, a truncation, an error, a crash. At the present, run until then"},
 	{Verb: verbNotableBack, Keys: []string{"E"}, Help: "go to the previous event that matters"},
 	{Verb: verbChanged, Keys: []string{"<"}, Short: "last change", Help: "go back to the last change of what is selected"},
-	{Verb: verbGoTo, Keys: []string{"t"}, Help: "go to a time (1.5s, in server logs 16:39:53) or an event (412)"},
+	{Verb: verbGoTo, Keys: []string{"t"}, Help: "go to a time (1.5s, on real servers 16:39:53) or an event (412)"},
 	{Verb: verbHome, Keys: []string{"home"}, Help: "go to the beginning of the run"},
 	{Verb: verbEnd, Keys: []string{"end"}, Short: "present", Help: "return to the present, or go to the end of the recording"},
 }}

@@ -22,7 +22,7 @@ func KeyMaps() []keys.Map {
 			maps = append(maps, *p.Keys())
 		}
 	}
-	return append(maps, filesKeys)
+	return append(maps, filesKeys, joinedKeys)
 }
 
 // keysWidth is the width of KeysText in columns.

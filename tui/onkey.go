@@ -42,6 +42,9 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 			return m.act(p.Do(v, &m.scene))
 		}
 	}
+	if m.timeline().Joined() && global == "" {
+		global = joinedKeys.Verb(key)
+	}
 	if global == "" || m.lookAround(global) {
 		return nil
 	}
@@ -244,6 +247,8 @@ func (m *Model) lookAround(v keys.Verb) bool {
 		m.zoom = !m.zoom
 	case verbExplain:
 		m.explain = !m.explain
+	case verbClocks:
+		m.showClocks()
 	case verbLabels:
 		m.showNames(!m.scene.Names)
 	default:

@@ -42,6 +42,8 @@ type Source struct {
 	Load    func(ctx context.Context) error
 	Loading func() Loading
 	Follow  bool // stay at the newest event while more are read
+	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.
+	QuitIfEmpty bool
 
 	// Save writes a run as a recording. Story writes it as a scenario, and returns the marks that
 	// it had to leave out. Without force, both fail with fs.ErrExist if the file exists.

@@ -22,7 +22,7 @@ const (
 	ByTime                    // +5ms, -3.2ms
 	AtHome                    // home: before the first event
 	AtEnd                     // end: the newest event
-	AtDayTime                 // 16:39:53.998, or 2026-03-01T16:39: only in server logs
+	AtDayTime                 // 16:39:53.998, or 2026-03-01T16:39: only on real servers
 )
 
 // Place is a moment of a run.

@@ -1,0 +1,77 @@
+package tui
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/replay/narrate"
+	"raftscope/tui/grid"
+	"raftscope/tui/keys"
+	"raftscope/tui/theme"
+)
+
+// This file shows where a joined run comes from: the time of day, the error of its clocks, and what is missing from it.
+
+const verbClocks keys.Verb = "clocks"
+
+// joinedKeys only work in a run that is joined from the recordings of real servers.
+var joinedKeys = keys.Map{Name: "real servers", Bindings: []keys.Binding{
+	{Verb: verbClocks, Keys: []string{"c"}, Short: "clocks", Help: "show the servers' files and clocks, what is missing, and the marks"},
+}}
+
+// widthDated is the width from which the header of a joined run has the date.
+const widthDated = 120
+
+// joinedParts returns the first parts of the header, given the state of the run.
+func (m *Model) joinedParts(state headerPart) []headerPart {
+	j, c, now := m.timeline().Join(), m.timeline().Calendar(), m.scene.View.Now()
+	when := c.Short(now)
+	if m.size.W >= widthDated {
+		when = c.Full(now)
+	}
+	parts := []headerPart{{when + " " + c.Zone(), theme.Ink}}
+	if state.text != atRest {
+		state.text = strings.TrimPrefix(state.text, atRest+", ")
+		parts = append(parts, state)
+	}
+	if text := narrate.ClockError(j); text != "" {
+		parts = append(parts, headerPart{text, theme.Ink})
+	}
+	if gaps := narrate.JoinGaps(j); len(gaps) > 0 {
+		parts = append(parts, headerPart{grid.Clean(strings.Join(gaps, ", ")), theme.Strong})
+	}
+	return parts
+}
+
+// showClocks opens a dialog with the facts about a joined run.
+func (m *Model) showClocks() {
+	j := m.timeline().Join()
+	var b strings.Builder
+	for _, warning := range narrate.JoinWarnings(j) {
+		for i, line := range grid.Wrap(grid.Clean(warning), m.size.W-10, m.size.H) {
+			if i == 0 {
+				b.WriteString("! " + line + "\n")
+			} else {
+				b.WriteString("  " + line + "\n")
+			}
+		}
+	}
+	b.WriteString("\n" + narrate.JoinSummary(j, m.scene.Last.Now()))
+	m.showText("Servers and clocks", strings.TrimSpace(b.String()))
+}
+
+// openAtMark goes to the last mark of a joined run. If a flight recorder wrote the files, the trouble is just before it. It returns
+// false if there is none, or if a later one may still be read.
+func (m *Model) openAtMark() bool {
+	t := m.timeline()
+	j := t.Join()
+	if j == nil || len(j.Marks) == 0 || m.stillReading() {
+		return false
+	}
+	mark := j.Marks[len(j.Marks)-1]
+	m.moment, m.opening = m.at(t.EndOfInstant(t.AtSeq(mark.Seq).Events()-1)), false
+	if !m.message.bad {
+		m.say(fmt.Sprintf("this is the last mark, from %s: %s", mark.Node, mark.Text))
+	}
+	return true
+}
