@@ -12,6 +12,9 @@ import (
 	"raftscope/sm"
 )
 
+// ErrReal means that a run happened on real servers.
+var ErrReal = errors.New("real servers recorded this run, and only a simulated one can run again")
+
 // Journal has the commands that lead to a moment of a run. It is all that a branch needs: Resume
 // makes the timeline and the process from it.
 type Journal struct {
@@ -85,6 +88,8 @@ func Resumable(v replay.View) error {
 	switch {
 	case v.Events() == 0:
 		return errors.New("the run has no events")
+	case v.Timeline().Joined():
+		return ErrReal
 	case intact == 0:
 		return errors.New("the first events of the run are missing")
 	case intact < v.Events():

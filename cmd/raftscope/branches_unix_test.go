@@ -76,7 +76,7 @@ func TestBranchesAreRecorded(t *testing.T) {
 	}
 	for path, n := range events {
 		var warned bytes.Buffer
-		if r, err := readRecording(t.Context(), path, "", &warned); err != nil || warned.Len() > 0 || r.view.Events() != n || r.view.Missing() > 0 {
+		if r, err := readRecording(t.Context(), []string{path}, readFlags{}, &warned); err != nil || warned.Len() > 0 || r.view.Events() != n || r.view.Missing() > 0 {
 			t.Errorf("%s does not have its %d events: %v %s", path, n, err, &warned)
 		}
 	}
@@ -117,7 +117,7 @@ func TestResume(t *testing.T) {
 	command(t, "run", "--record", "run.rsc", "truncation")
 	command(t, "run", "--record", "bare.rsc", "--payload", "off", "truncation")
 	command(t, "import", "dqlite", foreign, "-o", "foreign.rsc")
-	r, err := readRecording(t.Context(), "run.rsc", "", os.Stderr)
+	r, err := readRecording(t.Context(), []string{"run.rsc"}, readFlags{}, os.Stderr)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,6 +15,7 @@ import (
 	"raftscope/engine"
 	"raftscope/replay"
 	"raftscope/replay/frames"
+	"raftscope/replay/narrate"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -32,9 +33,13 @@ type checkJSON struct {
 	Damage     []damageJSON      `json:"damage"`
 	Complete   bool              `json:"complete"`          // the recording was closed properly
 	Derived    bool              `json:"derived,omitempty"` // it comes from server logs, so all rules are undecided
+	Join       *replay.Join      `json:"join,omitempty"`    // if it comes from real servers
+
+	last sm.Time // of the last event
 }
 
 func newCheck(s streams) *cobra.Command {
+	var cut cutFlags
 	var asJSON, list bool
 	c := &cobra.Command{
 		Use:   "check [flags] FILE...",
@@ -42,8 +47,11 @@ func newCheck(s streams) *cobra.Command {
 		Long: "Check recordings for violations of raft's safety rules, like two leaders in\n" +
 			"one term, or a committed entry that is lost. --rules lists them all.\n\n" +
 			"If a recording is damaged or incomplete, the intact part is checked, and the\n" +
-			"last line says what is missing. The exit status is 1 if a rule is broken.",
+			"last line says what is missing. The exit status is 1 if a rule is broken.\n\n" +
+			"Recordings of whole runs are checked one by one. The recordings of your servers,\n" +
+			"or their folder, are joined and checked as one run.",
 		Example: "  raftscope check run.rsc\n" +
+			"  raftscope check n1.rsc n2.rsc n3.rsc\n" +
 			"  raftscope check --rules",
 		RunE: func(c *cobra.Command, args []string) error {
 			switch {
@@ -56,13 +64,12 @@ func newCheck(s streams) *cobra.Command {
 			case len(args) == 0:
 				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one FILE")}
 			}
-			return checkFiles(c.Context(), s, args, asJSON)
+			return checkFiles(c.Context(), s, args, cut, asJSON)
 		},
-		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			return []string{"rsc"}, cobra.ShellCompDirectiveFilterFileExt
-		},
+		ValidArgsFunction: completeRecordings,
 	}
-	c.Flags().BoolVar(&asJSON, "json", false, "print a JSON object for each FILE")
+	cut.add(c)
+	c.Flags().BoolVar(&asJSON, "json", false, "print a JSON object for each run")
 	c.Flags().BoolVar(&list, "rules", false, "list the rules, with their sources")
 	return c
 }
@@ -79,11 +86,19 @@ func writeJSON(w io.Writer, v any) error {
 	return err
 }
 
-// checkFiles checks recordings one after the other. It stops at one that cannot be read.
-func checkFiles(ctx context.Context, s streams, paths []string, asJSON bool) error {
+// checkFiles checks runs one after the other. It stops at one that cannot be read.
+func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, asJSON bool) error {
+	perRun := 1
+	if slices.ContainsFunc(paths, holdsServers) {
+		perRun = len(paths)
+	}
 	broken := false
-	for _, path := range paths {
-		got, err := checkFile(ctx, path, s.err)
+	for run := range slices.Chunk(paths, perRun) {
+		in, err := findInput(ctx, run, cut)
+		if err != nil {
+			return err
+		}
+		got, err := check(ctx, in, s.err)
 		if err != nil {
 			return err
 		}
@@ -103,58 +118,65 @@ func checkFiles(ctx context.Context, s streams, paths []string, asJSON bool) err
 	return nil
 }
 
-// checkFile checks a recording frame by frame, so that it never needs the whole recording
-// in memory.
-func checkFile(ctx context.Context, path string, warn io.Writer) (*checkJSON, error) {
-	file, err := openRecording(path)
+// check checks a run as a stream, so that it never needs all of it in memory.
+func check(ctx context.Context, in *input, warn io.Writer) (*checkJSON, error) {
+	c := &checker{watcher: rules.NewWatcher()}
+	file, err := in.stream(ctx, c, warn)
+	if errors.Is(err, errNoRoles) {
+		err = fmt.Errorf("%s: %w", in, errNoRoles)
+	}
 	if err != nil {
-		return nil, err // it already names the file
+		return nil, err
 	}
-	defer file.Close()
-	kinds, err := file.Kinds()
-	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", path, err)
-	}
-	derived := false
-	switch {
-	case len(kinds) == 0: // their frame is damaged
-		kinds = engine.KindSpecs()
-	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDerived(catalog.Of(k)) }):
-		derived = true
-	case !slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return k.Name == catalog.Node.Name() }):
-		return nil, fmt.Errorf("%s: %w", path, errNoRoles)
-	}
-	w := rules.NewWatcher()
-	w.AddKinds(kinds)
-	got := &checkJSON{File: path, Violations: []rules.Violation{}, Undecided: []rules.Undecided{}, Damage: []damageJSON{}}
-	var room frames.Room
-	err = file.EachFrame(0, func(f frames.Frame) error {
-		if err := room.Take(&f, file.Size(), 0); err != nil {
-			return err
-		}
-		for i := range f.Events {
-			w.Take(&f.Events[i])
-		}
-		got.Events += uint64(len(f.Events))
-		return ctx.Err()
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", path, err)
-	}
+	w, got := c.watcher, &c.got
 	w.EndInstant()
-	for _, d := range file.Damage() {
-		fmt.Fprintf(warn, "raftscope: %s: %s\n", frames.Clean(path), frames.Clean(d.Error()))
-		got.Damage = append(got.Damage, damageJSON{Offset: d.Offset, Lost: d.Lost, What: d.Error()})
-	}
-	got.Violations = append(got.Violations, w.Violations()...)
-	got.Count, got.Lost, got.Complete = w.Count(), file.Lost(), file.Complete()
-	got.Undecided = append(got.Undecided, w.Undecided()...)
-	if got.Derived = derived; derived {
+	got.File, got.Count, got.Join = in.String(), w.Count(), c.facts.Join()
+	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
+	got.Violations = append([]rules.Violation{}, w.Violations()...)
+	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
+	if got.Derived {
 		for _, r := range rules.All() {
 			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})
 		}
 	}
+	for _, d := range got.Damage {
+		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, frames.Clean(d.What))
+	}
+	warnOfJoin(warn, got.Join)
 	return got, nil
+}
+
+// checker is the load.Sink that checks the rules.
+type checker struct {
+	unwatched
+	watcher *rules.Watcher
+	facts   replay.JoinReader
+	got     checkJSON
+}
+
+// AddKinds implements load.Sink. It fails with errNoRoles.
+func (c *checker) AddKinds(kinds []sm.KindSpec) error {
+	switch {
+	case len(kinds) == 0: // their frame is damaged
+		kinds = engine.KindSpecs()
+	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDerived(catalog.Of(k)) }):
+		c.got.Derived = true
+	case !slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return k.Name == catalog.Node.Name() }):
+		return errNoRoles
+	}
+	c.watcher.AddKinds(kinds)
+	return nil
+}
+
+// Take implements load.Sink.
+func (c *checker) Take(events []sm.Event) error {
+	for i := range events {
+		c.watcher.Take(&events[i])
+		c.facts.Take(&events[i])
+		c.got.last = max(c.got.last, events[i].At)
+	}
+	c.got.Events += uint64(len(events))
+	return nil
 }
 
 // write prints the result for people.
@@ -165,6 +187,9 @@ func (c *checkJSON) write(w io.Writer) error {
 		_, err := fmt.Fprintf(w, "%s: not decided: all %d rules need every event of a run, and this one is derived from server logs%s\n",
 			name, len(c.Undecided), c.limits())
 		return err
+	}
+	if c.Join != nil {
+		b.WriteString(narrate.JoinSummary(c.Join, c.last) + "\n")
 	}
 	for _, v := range c.Violations {
 		fmt.Fprintf(&b, "%s: %s  %s\n", name, strings.TrimSpace(replay.Seconds(v.At)), frames.Clean(v.String()))

@@ -12,8 +12,12 @@ import (
 	"raftscope/tui"
 )
 
-// The version entry that marks a recording as derived from server logs.
-const sourceKey, sourceLogs = "source", "serverlog"
+// The version entry that says what a recording is made from, unless that is a simulated cluster.
+const (
+	sourceKey     = "source"
+	sourceLogs    = "serverlog"
+	sourceServers = "servers"
+)
 
 // showLogs shows a run that is derived from server logs, until the user quits. The user can save it as a recording.
 func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
@@ -29,19 +33,19 @@ func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
 var errDerived = errors.New("this recording is derived from server logs, which do not show entries, messages and answers to clients. To see what they show, use events, tree or replay")
 
 // noRoles returns the error for a question that a recording without roles cannot answer.
-func noRoles(path string, t *replay.Timeline) error {
-	if t.Derived() {
-		return fmt.Errorf("%s: %w", path, errDerived)
+func (r *recording) noRoles() error {
+	if r.timeline.Derived() {
+		return fmt.Errorf("%s: %w", r.in, errDerived)
 	}
-	return fmt.Errorf("%s: %w", path, errNoRoles)
+	return fmt.Errorf("%s: %w", r.in, errNoRoles)
 }
 
-// viewAtDayTime returns the state of a derived run at a time of day. An error names the flag.
+// viewAtDayTime returns the state of a run with a calendar at a time of day. An error names the flag.
 func viewAtDayTime(t *replay.Timeline, flag string, d replay.DayTime) (replay.View, error) {
 	c := t.Calendar()
 	at, ok := c.Find(d, 0)
 	if !ok {
-		return replay.View{}, fmt.Errorf("--%s: there is nothing at %s, the logs go from %s to %s", flag, d, c.Full(0), c.Full(t.Now()))
+		return replay.View{}, fmt.Errorf("--%s: there is nothing at %s, the run goes from %s to %s", flag, d, c.Full(0), c.Full(t.Now()))
 	}
 	return t.AtTime(at).Later(at), nil
 }

@@ -1,13 +1,19 @@
 package main
 
 import (
+	"errors"
+	"fmt"
 	"io"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"raftscope/replay/diff"
+	"raftscope/replay/join"
 )
+
+// errRealDiff: two runs of real servers have no common beginning, and no command that makes them part.
+var errRealDiff = errors.New("real servers recorded this run, and diff only compares simulated ones. To compare the logs of the servers, use logs")
 
 func newDiff(s streams) *cobra.Command {
 	var asJSON bool
@@ -24,9 +30,15 @@ func newDiff(s streams) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			var runs [2]diff.Run
 			for i, path := range args {
-				r, err := readRecording(c.Context(), path, "", s.err)
+				if join.IsServer(path) {
+					return fmt.Errorf("%s: %w", path, errRealDiff)
+				}
+				r, err := readRecording(c.Context(), []string{path}, readFlags{}, s.err)
 				if err != nil {
 					return err
+				}
+				if r.timeline.Joined() {
+					return fmt.Errorf("%s: %w", path, errRealDiff)
 				}
 				runs[i] = diff.Run{Name: shortPath(path, args[1-i]), View: r.view}
 			}

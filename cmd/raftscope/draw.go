@@ -38,7 +38,7 @@ type drawFlags struct {
 func newDraw(s streams) *cobra.Command {
 	f := drawFlags{scale: 2}
 	c := &cobra.Command{
-		Use:   "draw [flags] FILE [ROOT]",
+		Use:   "draw [flags] FILE... [ROOT]",
 		Short: "Draw a picture of a write, the messages or the logs",
 		Long: "Draw a picture of a recording, as SVG or PNG. --view says what it shows:\n" +
 			"  tree      a write, or anything else, with everything it caused\n" +
@@ -50,23 +50,24 @@ func newDraw(s streams) *cobra.Command {
 			"  raftscope draw run.rsc exec@3 -o third.png --theme dark\n" +
 			"  raftscope draw run.rsc --view messages --from 1.5s --to 1.6s -o messages.svg\n" +
 			"  raftscope draw run.rsc --view logs --at 1.5s --at 2s -o logs.svg",
-		Args: arguments(1, 2, "a FILE, and a ROOT if you like"),
+		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := f.check(c.Flags(), args[1:]); err != nil {
+			paths, root := splitRoot(args)
+			if err := f.check(c.Flags(), root); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
 			if err := f.needsFile(s); err != nil {
 				return err
 			}
-			r, err := readRecording(c.Context(), args[0], "", s.err)
+			r, err := readRecording(c.Context(), paths, readFlags{}, s.err)
 			if err != nil {
 				return err
 			}
 			if f.view != draw.TreeView && !r.timeline.HasRoles() {
-				return noRoles(args[0], r.timeline)
+				return r.noRoles()
 			}
-			f.options.File = args[0]
-			picture, err := f.draw(r, args[1:])
+			f.options.File = r.in.String()
+			picture, err := f.draw(r, root)
 			if err != nil {
 				return err
 			}
@@ -76,7 +77,7 @@ func newDraw(s streams) *cobra.Command {
 			}
 			return f.write(s, picture)
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeRecordings,
 	}
 	f.add(c)
 	return c
@@ -102,7 +103,7 @@ func (f *drawFlags) add(c *cobra.Command) {
 }
 
 // check refuses unknown names, and flags that do not fit the view.
-func (f *drawFlags) check(given *pflag.FlagSet, root []string) error {
+func (f *drawFlags) check(given *pflag.FlagSet, root string) error {
 	if !slices.Contains(draw.Views(), f.view) {
 		return fmt.Errorf("--view: %w", words.Unknown("view", f.view, draw.Views()))
 	}
@@ -125,8 +126,8 @@ func (f *drawFlags) check(given *pflag.FlagSet, root []string) error {
 		}
 	}
 	switch {
-	case len(root) > 0 && f.view != draw.TreeView:
-		return fmt.Errorf("got ROOT %q, but only --view %s has a root", root[0], draw.TreeView)
+	case root != "" && f.view != draw.TreeView:
+		return fmt.Errorf("got ROOT %q, but only --view %s has a root", root, draw.TreeView)
 	case len(f.at) > 1 && f.view != draw.LogsView:
 		return fmt.Errorf("got --at %d times, but only --view %s shows several moments", len(f.at), draw.LogsView)
 	case f.force && f.files == nil:
@@ -136,7 +137,7 @@ func (f *drawFlags) check(given *pflag.FlagSet, root []string) error {
 }
 
 // draw makes the picture.
-func (f *drawFlags) draw(r *recording, root []string) (*scene.Scene, error) {
+func (f *drawFlags) draw(r *recording, root string) (*scene.Scene, error) {
 	if r.view.Events() == 0 {
 		return nil, fmt.Errorf("%s has no events: there is nothing to draw", frames.Clean(f.options.File))
 	}

@@ -14,7 +14,8 @@ import (
 )
 
 type eventFlags struct {
-	at, filter   string
+	read         readFlags
+	filter       string
 	notable      bool
 	real, asJSON bool
 	explain      bool
@@ -23,7 +24,7 @@ type eventFlags struct {
 func newEvents(s streams) *cobra.Command {
 	var f eventFlags
 	c := &cobra.Command{
-		Use:   "events [flags] FILE",
+		Use:   "events [flags] FILE...",
 		Short: "Print the events of a recording",
 		Long: "Print the events of a recording, one per line.\n\n" +
 			"--filter prints only events that match all of its conditions:\n" +
@@ -33,12 +34,12 @@ func newEvents(s streams) *cobra.Command {
 			"can also use and, or, not and parentheses.",
 		Example: "  raftscope events run.rsc --explain\n" +
 			"  raftscope events run.rsc --filter \"node:n2 kind:append\"",
-		Args: arguments(1, 1, "one FILE"),
+		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := notBoth(c.Flags(), "explain", "filter", "notable", "real", "json"); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			r, err := readRecording(c.Context(), args[0], f.at, s.err)
+			r, err := readRecording(c.Context(), args, f.read, s.err)
 			if err != nil {
 				return err
 			}
@@ -58,9 +59,9 @@ func newEvents(s streams) *cobra.Command {
 			}
 			return out.Flush()
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeRecordings,
 	}
-	addAt(c, &f.at)
+	f.read.add(c)
 	flags := c.Flags()
 	flags.StringVar(&f.filter, "filter", "", "print only events that match `CONDITIONS`")
 	flags.BoolVar(&f.notable, "notable", false, "print only important events, like errors")

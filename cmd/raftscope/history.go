@@ -7,18 +7,18 @@ import (
 )
 
 func newHistory(s streams) *cobra.Command {
-	var at string
+	var read readFlags
 	var asJSON bool
 	c := &cobra.Command{
-		Use:   "history [flags] FILE",
+		Use:   "history [flags] FILE...",
 		Short: "Print all client calls, and check that they are linearizable",
 		Long: "Print all client calls of a recording, and check that they are linearizable.\n\n" +
 			"They are if each call can take effect at one moment between its start and its\n" +
 			"answer, so that all answers are right. If not, the exit status is 1.",
 		Example: "  raftscope history run.rsc",
-		Args:    arguments(1, 1, "one FILE"),
+		Args:    arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readCluster(c.Context(), args[0], at, s.err)
+			r, err := readCluster(c.Context(), args, read, s.err)
 			if err != nil {
 				return err
 			}
@@ -34,9 +34,9 @@ func newHistory(s streams) *cobra.Command {
 			}
 			return err
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeRecordings,
 	}
-	addAt(c, &at)
+	read.add(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
 }

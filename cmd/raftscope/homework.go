@@ -44,7 +44,7 @@ func checkClass(ctx context.Context, s streams, l *lesson.Lesson, paths []string
 
 // checkHomework prints a line for each task of a lesson. It fails with errFailed unless the recording solves all of them.
 func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string) error {
-	r, err := readCluster(ctx, path, "", s.err)
+	r, err := readCluster(ctx, []string{path}, readFlags{}, s.err)
 	if err != nil {
 		return err
 	}

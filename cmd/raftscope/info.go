@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"maps"
@@ -11,14 +13,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/replay/narrate"
 	"raftscope/sm"
 )
 
 // infoJSON is the output of `info --json`. Fields never change their meaning. New ones may
 // be added.
 type infoJSON struct {
-	Format     uint16            `json:"format"` // version of the file format
+	Format     uint16            `json:"format"` // version of the file format; 0 for the recordings of servers
 	Size       int64             `json:"size"`   // bytes
 	Start      time.Time         `json:"start"`  // when the run was recorded
 	Seed       uint64            `json:"seed"`
@@ -36,6 +38,7 @@ type infoJSON struct {
 	Lost       uint64            `json:"lost"` // events known to be lost
 	Payload    string            `json:"payload"`
 	Versions   map[string]string `json:"versions"`
+	Join       *replay.Join      `json:"join,omitempty"` // if it comes from real servers
 }
 
 // damageJSON is one damaged part of a recording.
@@ -46,14 +49,22 @@ type damageJSON struct {
 }
 
 func newInfo(s streams) *cobra.Command {
+	var cut cutFlags
 	var asJSON bool
 	c := &cobra.Command{
-		Use:     "info [flags] FILE",
-		Short:   "Print the facts about a recording: seed, size, nodes, damage",
-		Example: "  raftscope info run.rsc",
-		Args:    arguments(1, 1, "one FILE"),
+		Use:   "info [flags] FILE...",
+		Short: "Print the facts about a recording: seed, size, nodes, damage",
+		Long: "Print the facts about a recording: seed, size, nodes, damage. For real servers,\n" +
+			"it also prints their clocks and what is missing.\n\n" + filesHelp,
+		Example: "  raftscope info run.rsc\n" +
+			"  raftscope info n1.rsc n2.rsc n3.rsc",
+		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			info, err := readInfo(args[0])
+			in, err := findInput(c.Context(), args, cut)
+			if err != nil {
+				return err
+			}
+			info, err := readInfo(c.Context(), in, s.err)
 			if err != nil {
 				return err
 			}
@@ -62,56 +73,54 @@ func newInfo(s streams) *cobra.Command {
 			}
 			return writeJSON(s.out, info)
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeRecordings,
 	}
+	cut.add(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
 }
 
-// readInfo reads a recording frame by frame. It counts the events itself and does not trust
+// readInfo reads a run as a stream. It counts the events itself and does not trust
 // the numbers in the recording.
-func readInfo(path string) (*infoJSON, error) {
-	file, err := openRecording(path)
+func readInfo(ctx context.Context, in *input, warn io.Writer) (*infoJSON, error) {
+	c := &counter{nodes: map[string]bool{}}
+	file, err := in.stream(ctx, c, warn)
 	if err != nil {
-		return nil, err // it already names the file
+		return nil, err
 	}
-	defer file.Close()
-	h := file.Header()
-	info := &infoJSON{Format: h.Format, Size: file.Size(), Start: h.Start, Seed: h.Seed, Payload: h.Payload, Versions: h.Versions,
-		Nodes: []string{}, Damage: []damageJSON{}}
-	if info.Payload == "" {
-		info.Payload = "whole"
-	}
-	if _, err := file.Kinds(); err != nil { // also finds damage to the kinds
-		return nil, fmt.Errorf("read %s: %w", path, err)
-	}
-	var digest sm.Digest
-	nodes := map[string]bool{}
-	var room frames.Room
-	err = file.EachFrame(0, func(f frames.Frame) error {
-		if err := room.Take(&f, file.Size(), 0); err != nil {
-			return err
-		}
-		for i := range f.Events {
-			digest.Add(&f.Events[i])
-			info.count(&f.Events[i], nodes)
-		}
-		return nil
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", path, err)
-	}
-	if d, ok := file.Digest(); ok {
-		digest = d
-	}
-	info.Digest, info.Complete, info.Frames = digest.String(), file.Complete(), file.Frames()
-	info.Nodes = slices.AppendSeq(info.Nodes, maps.Keys(nodes))
+	info, h := &c.info, file.header
+	info.Format, info.Start, info.Seed, info.Payload, info.Versions = h.Format, h.Start, h.Seed, cmp.Or(h.Payload, "whole"), h.Versions
+	info.Size, info.Frames, info.Complete, info.Damage, info.Lost = file.size, file.frames, file.complete, file.damage, file.lost
+	info.Digest = cmp.Or(file.digest, c.digest).String()
+	info.Nodes = slices.AppendSeq([]string{}, maps.Keys(c.nodes))
 	slices.Sort(info.Nodes)
-	for _, d := range file.Damage() {
-		info.Damage = append(info.Damage, damageJSON{Offset: d.Offset, Lost: d.Lost, What: d.Error()})
+	if info.Join = c.facts.Join(); info.Join != nil {
+		info.Start = info.Join.Start
 	}
-	info.Lost = file.Lost()
+	warnOfJoin(warn, info.Join)
 	return info, nil
+}
+
+// counter is the load.Sink that counts events.
+type counter struct {
+	unwatched
+	info   infoJSON
+	digest sm.Digest
+	nodes  map[string]bool
+	facts  replay.JoinReader
+}
+
+// AddKinds implements load.Sink.
+func (c *counter) AddKinds([]sm.KindSpec) error { return nil }
+
+// Take implements load.Sink.
+func (c *counter) Take(events []sm.Event) error {
+	for i := range events {
+		c.digest.Add(&events[i])
+		c.facts.Take(&events[i])
+		c.info.count(&events[i], c.nodes)
+	}
+	return nil
 }
 
 func (info *infoJSON) count(e *sm.Event, nodes map[string]bool) {
@@ -138,20 +147,42 @@ func (info *infoJSON) write(w io.Writer) error {
 	if !info.Complete {
 		complete = "no: raftscope crashed, or is still writing it"
 	}
-	_, err := fmt.Fprintf(w, "format      %d, %d bytes in %d frames of events\nrecorded    %s\nseed        %d\ncomplete    %s\n"+
-		"events      %d, until %s\nmachines    %d\nlinks       %d\nattributes  %d\nviolations  %d\nnodes       %s\ndigest      %s\npayload     %s\n",
-		info.Format, info.Size, info.Frames, info.Start.UTC().Format(time.RFC3339), info.Seed, complete,
-		info.Events, strings.TrimSpace(replay.Seconds(info.Last)), info.Machines, info.Links, info.Attributes, info.Violations,
-		strings.Join(info.Nodes, " "), info.Digest, info.Payload)
+	var b strings.Builder
+	row := func(name, format string, args ...any) {
+		fmt.Fprintf(&b, "%-12s%s\n", name, fmt.Sprintf(format, args...))
+	}
+	simulated := info.Join == nil
+	if !simulated {
+		b.WriteString(narrate.JoinSummary(info.Join, info.Last) + "\n")
+	}
+	if info.Format == 0 {
+		row("size", "%d bytes", info.Size)
+	} else {
+		row("format", "%d, %d bytes in %d frames of events", info.Format, info.Size, info.Frames)
+	}
+	if simulated {
+		row("recorded", "%s", info.Start.UTC().Format(time.RFC3339))
+		row("seed", "%d", info.Seed)
+	}
+	if info.Format != 0 {
+		row("complete", "%s", complete)
+	}
+	row("events", "%d, until %s", info.Events, strings.TrimSpace(replay.Seconds(info.Last)))
+	row("machines", "%d", info.Machines)
+	row("links", "%d", info.Links)
+	row("attributes", "%d", info.Attributes)
+	row("violations", "%d", info.Violations)
+	row("nodes", "%s", strings.Join(info.Nodes, " "))
+	row("digest", "%s", info.Digest)
+	if simulated {
+		row("payload", "%s", info.Payload)
+	}
 	for _, name := range slices.Sorted(maps.Keys(info.Versions)) {
-		if err == nil {
-			_, err = fmt.Fprintf(w, "version     %s %s\n", name, info.Versions[name])
-		}
+		row("version", "%s %s", name, info.Versions[name])
 	}
 	for _, d := range info.Damage {
-		if err == nil {
-			_, err = fmt.Fprintf(w, "damage      %s\n", d.What)
-		}
+		row("damage", "%s", d.What)
 	}
+	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -72,7 +72,7 @@ func (c *classroom) solve(file, name, mark, commands string, flags ...string) {
 // edit copies a recording, with other texts in its events, and another version of raftscope if there is one.
 func (c *classroom) edit(from, to, version string, texts ...string) {
 	c.t.Helper()
-	r, err := readRecording(c.t.Context(), from, "", io.Discard)
+	r, err := readRecording(c.t.Context(), []string{from}, readFlags{}, io.Discard)
 	if err != nil {
 		c.t.Fatal(err)
 	}

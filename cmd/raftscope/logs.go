@@ -17,7 +17,8 @@ const logsWidth = 120
 
 func newLogs(s streams) *cobra.Command {
 	var views bool
-	c := newState(s, "logs", "Print the raft logs of all nodes side by side", true,
+	var read readFlags
+	c := newState(s, &read, "logs", "Print the raft logs of all nodes side by side", true,
 		func(v replay.View, w io.Writer) error {
 			if err := v.LogsText(w, logsWidth); err != nil || !views {
 				return err
@@ -25,12 +26,12 @@ func newLogs(s streams) *cobra.Command {
 			return v.ViewsText(w)
 		})
 	c.Flags().BoolVar(&views, "views", false, "also compare raft, its store, the FSM and the leader's view")
-	addServerLogs(c, s)
+	addServerLogs(c, s, &read)
 	return c
 }
 
 // addServerLogs adds the flags that write what raft logged on each node, instead of printing the entries.
-func addServerLogs(c *cobra.Command, s streams) {
+func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 	var dir string
 	var opt logfile.Options
 	flags, printEntries := c.Flags(), c.RunE
@@ -46,9 +47,8 @@ func addServerLogs(c *cobra.Command, s streams) {
 		case dir == "":
 			return printEntries(c, args)
 		}
-		at, _ := flags.GetString("at")
 		opt.JSON, _ = flags.GetBool("json")
-		r, err := readCluster(c.Context(), args[0], at, s.err)
+		r, err := readCluster(c.Context(), args, *read, s.err)
 		if err != nil {
 			return err
 		}
@@ -61,20 +61,19 @@ func addServerLogs(c *cobra.Command, s streams) {
 }
 
 func newNodes(s streams) *cobra.Command {
-	return newState(s, "nodes", "Print the role, term and indexes of each node", false,
+	return newState(s, &readFlags{}, "nodes", "Print the role, term and indexes of each node", false,
 		func(v replay.View, w io.Writer) error { return v.NodesText(w) })
 }
 
 // newState returns a command that prints the state of the nodes at a moment.
-func newState(s streams, name, short string, logs bool, text func(replay.View, io.Writer) error) *cobra.Command {
-	var at string
+func newState(s streams, read *readFlags, name, short string, logs bool, text func(replay.View, io.Writer) error) *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
-		Use: name + " [flags] FILE", Short: short,
+		Use: name + " [flags] FILE...", Short: short,
 		Example: "  raftscope " + name + " run.rsc --at 1.5s",
-		Args:    arguments(1, 1, "one FILE"),
+		Args:    arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readCluster(c.Context(), args[0], at, s.err)
+			r, err := readCluster(c.Context(), args, *read, s.err)
 			if err != nil {
 				return err
 			}
@@ -83,9 +82,9 @@ func newState(s streams, name, short string, logs bool, text func(replay.View, i
 			}
 			return writeJSON(s.out, r.view.NodesJSON(r.timeline.View().Roster(), logs))
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeRecordings,
 	}
-	addAt(c, &at)
+	read.add(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -15,7 +16,9 @@ import (
 	"raftscope"
 	"raftscope/engine/incident"
 	"raftscope/engine/share"
+	"raftscope/engine/store"
 	"raftscope/lesson"
+	"raftscope/replay/join"
 	"raftscope/replay/load"
 )
 
@@ -33,7 +36,8 @@ func newOpen(s streams) *cobra.Command {
 			"PATH is a file or a folder from your servers: a raft.db, a raft-wal folder, a data\n" +
 			"folder, a peers.json or a log. raftscope compares the servers, and tells what their\n" +
 			"logs show. It writes nothing there. Without a terminal, it prints the result.\n" +
-			"A recording or a trace of dqlite opens as with raftscope replay.\n\n" +
+			"A recording, the recordings of your servers or a trace of dqlite open as with\n" +
+			"raftscope replay.\n\n" +
 			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
 			"run, live, at the moment that was shared.",
 		Example: "  raftscope open election\n" +
@@ -45,7 +49,7 @@ func newOpen(s streams) *cobra.Command {
 				return &usageError{c.CommandPath(), err}
 			}
 			prints := files.text || files.asJSON || files.entries != ""
-			switch what := kindOf(args); {
+			switch what := kindOf(c.Context(), args); {
 			case slices.Contains(args, stdinName):
 				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
 			case len(args) == 0 && len(files.as) == 0 && !prints:
@@ -57,9 +61,9 @@ func newOpen(s streams) *cobra.Command {
 			case what == isIncident || len(files.as) > 0 || prints && isPipe(args[0]):
 				return openIncident(c, s, look, files, args)
 			case what == isRecording && prints:
-				return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWord(args[0]))
+				return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWords(args))
 			case what == isRecording:
-				return replayFile(c, s, look, args[0], false)
+				return replayFiles(c, s, look, args, cutFlags{}, false)
 			}
 			run, err := opened(strings.Join(args, ""), record, s.err)
 			if err != nil && isPipe(args[0]) {
@@ -97,14 +101,16 @@ type argumentKind int
 
 const (
 	isRun       argumentKind = iota // a scenario, or a shared line
-	isRecording                     // or a trace of dqlite
+	isRecording                     // or a trace of dqlite, or the recordings of servers
 	isIncident                      // files of servers, and anything else
 )
 
-func kindOf(args []string) argumentKind {
+func kindOf(ctx context.Context, args []string) argumentKind {
 	switch {
 	case len(args) > 0 && share.IsLine(args[0]): // it may have been broken into several words
 		return isRun
+	case areServers(ctx, args):
+		return isRecording
 	case len(args) != 1:
 		return isIncident
 	}
@@ -130,6 +136,19 @@ func kindOf(args []string) argumentKind {
 		return isRun
 	}
 	return isIncident
+}
+
+// areServers reports whether the recordings of servers are what the user wants to see of some paths. A folder stands for them unless
+// it also has raft's own files. Server logs do not count, because the recordings have their lines too.
+func areServers(ctx context.Context, paths []string) bool {
+	if slices.ContainsFunc(paths, join.IsServer) {
+		return true
+	}
+	if len(paths) == 0 || slices.ContainsFunc(paths, func(path string) bool { return !isFolder(path) }) {
+		return false
+	}
+	found, err := store.Find(ctx, paths...)
+	return err == nil && len(found.Stores) == 0 && slices.ContainsFunc(found.Recordings, join.IsServer)
 }
 
 func isPipe(path string) bool {

@@ -25,32 +25,48 @@ import (
 
 // recording is a recording that is loaded into memory.
 type recording struct {
-	path     string
+	in       *input
 	header   recorder.Header
 	timeline *replay.Timeline
 	view     replay.View // at the event or time asked for
 }
 
-// readRecording loads a recording. It skips damaged parts, and prints a warning about them
+// readFlags are the flags of a command that asks about one moment of a recording.
+type readFlags struct {
+	at  string
+	cut cutFlags
+}
+
+func (f *readFlags) add(c *cobra.Command) {
+	addAt(c, &f.at)
+	f.cut.add(c)
+}
+
+// readRecording loads a run: see findInput. It skips damaged parts, and prints a warning about them
 // or a missing end to warn.
-func readRecording(ctx context.Context, path, at string, warn io.Writer) (*recording, error) {
-	l, err := load.Open(path, load.Options{Kinds: engine.KindSpecs()})
+func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
+	in, err := findInput(ctx, paths, f.cut)
 	if err != nil {
-		return nil, notRecording(path, err)
+		return nil, err
+	}
+	l, err := in.loader(false, warn)
+	if err != nil {
+		return nil, err
 	}
 	defer l.Close()
 	if err := l.Run(ctx); err != nil {
-		return nil, err
+		return nil, in.explain(err, l.Timeline())
 	}
+	warnOfJoin(warn, l.Timeline().Join())
 	p := l.Progress()
 	for _, reason := range p.Damage.Reasons() {
-		fmt.Fprintf(warn, "raftscope: %s: %s\n", frames.Clean(path), reason)
+		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, reason)
 	}
 	if !p.Complete && !p.Damage.Cut { // else the damage already says so
-		fmt.Fprintf(warn, "raftscope: %s: the recording was not closed. Its end may be missing, or raftscope is still writing it\n", frames.Clean(path))
+		fmt.Fprintf(warn, "raftscope: %s: the recording was not closed. Its end may be missing, or raftscope is still writing it\n", in)
 	}
-	r := &recording{path: path, header: l.Header(), timeline: l.Timeline()}
-	if r.view, err = viewAt(r.timeline, "at", at); err != nil {
+	r := &recording{in: in, header: l.Header(), timeline: l.Timeline()}
+	if r.view, err = viewAt(r.timeline, "at", f.at); err != nil {
 		return nil, err
 	}
 	return r, nil
@@ -60,12 +76,21 @@ func readRecording(ctx context.Context, path, at string, warn io.Writer) (*recor
 var errNoRoles = errors.New("this recording does not contain roles, terms, logs and answers to clients. To see what it contains, use events or tree")
 
 // readCluster is readRecording for questions about the cluster. It fails with errNoRoles.
-func readCluster(ctx context.Context, path, at string, warn io.Writer) (*recording, error) {
-	r, err := readRecording(ctx, path, at, warn)
+func readCluster(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
+	r, err := readRecording(ctx, paths, f, warn)
 	if err == nil && !r.timeline.HasRoles() {
-		return nil, noRoles(path, r.timeline)
+		return nil, r.noRoles()
 	}
 	return r, err
+}
+
+// refuseServers fails if a path stands for the recordings of servers. It spares the user the wait for a join.
+func refuseServers(ctx context.Context, paths []string) error {
+	in, err := findInput(ctx, paths, cutFlags{})
+	if err == nil && in.servers != nil {
+		return fmt.Errorf("%s: %w. To look at it, type: raftscope replay %s", in, engine.ErrReal, in.words())
+	}
+	return err
 }
 
 // openRecording opens a recording that is read frame by frame. A trace has no frames.
@@ -87,7 +112,7 @@ func notRecording(path string, err error) error {
 	if wrong != nil || len(file.Commands()) == 0 {
 		return err
 	}
-	to := strings.TrimSuffix(filepath.Base(path), scenarioEnd) + ".rsc"
+	to := strings.TrimSuffix(filepath.Base(path), scenarioEnd) + recordingEnd
 	return fmt.Errorf("%s is a scenario. To record it, type: raftscope run --record %s %s", path, shellWord(to), shellWord(path))
 }
 
@@ -103,7 +128,7 @@ func viewAt(t *replay.Timeline, flag, at string) (replay.View, error) {
 		}
 		return t.AtSeq(seq), nil
 	}
-	if d, ok := replay.ParseDayTime(at); ok && t.Derived() {
+	if d, ok := replay.ParseDayTime(at); ok && t.Dated() {
 		return viewAtDayTime(t, flag, d)
 	}
 	if d, err := time.ParseDuration(at); err == nil && d >= 0 {
@@ -134,13 +159,13 @@ func wrongText(what string, err error) error {
 	return fmt.Errorf("%s: %w", what, err)
 }
 
-// root returns the root of the tree: the machine that args names, or else the first finding in server logs, or the newest write or
+// root returns the root of the tree: the machine with a name, or else the first finding in server logs, or the newest write or
 // election. Tests of dqlite's raft have none of them, but they have disk operations.
-func (r *recording) root(args []string) (*replay.Machine, error) {
+func (r *recording) root(name string) (*replay.Machine, error) {
 	if r.view.Events() == 0 {
 		return nil, errors.New("there are no events here, so there is no ROOT")
 	}
-	if len(args) == 0 {
+	if name == "" {
 		if findings := r.view.Findings(); len(findings) > 0 {
 			return findings[0], nil
 		}
@@ -152,16 +177,16 @@ func (r *recording) root(args []string) (*replay.Machine, error) {
 		if m := dqliteRoot(r.view); m.Known() {
 			return m.Machine, nil
 		}
-		return nil, fmt.Errorf("there is no write or election here. Name a ROOT. To list all, type: raftscope events --filter type:born %s", shellWord(r.path))
+		return nil, fmt.Errorf("there is no write or election here. Name a ROOT. To list all, type: raftscope events --filter type:born %s", r.in.words())
 	}
-	ref, err := cond.ParseRef(1, args[0], r.timeline.Scope())
+	ref, err := cond.ParseRef(1, name, r.timeline.Scope())
 	if err != nil {
 		return nil, wrongText("ROOT", err)
 	}
 	if m := r.view.Find(ref); m.Known() {
 		return m.Machine, nil
 	}
-	return nil, fmt.Errorf(`ROOT: there is no %s here. To list all, type: raftscope events --filter "kind:%s type:born" %s`, ref, ref.Kind, shellWord(r.path))
+	return nil, fmt.Errorf(`ROOT: there is no %s here. To list all, type: raftscope events --filter "kind:%s type:born" %s`, ref, ref.Kind, r.in.words())
 }
 
 // dqliteRoot returns the newest disk operation of dqlite. It prefers one that did something: many end only because a test does.

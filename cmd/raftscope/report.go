@@ -23,10 +23,10 @@ import (
 )
 
 func newReport(s streams) *cobra.Command {
-	var at string
+	var read readFlags
 	var force bool
 	c := &cobra.Command{
-		Use:   "report [flags] FILE [ROOT]",
+		Use:   "report [flags] FILE... [ROOT]",
 		Short: "Print a page about a write, to paste into an issue",
 		Long: "Print a page about a write: what became of it and why, where the time went, what\n" +
 			"happened, and how to reproduce it. The page is Markdown. Its picture is a file in the\n" +
@@ -37,27 +37,28 @@ func newReport(s streams) *cobra.Command {
 			"slowest write.",
 		Example: "  raftscope report run.rsc\n" +
 			"  raftscope report run.rsc exec#12 > page.md",
-		Args: arguments(1, 2, "a FILE, and a ROOT if you like"),
+		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readRecording(c.Context(), args[0], at, s.err)
+			paths, name := splitRoot(args)
+			r, err := readRecording(c.Context(), paths, read, s.err)
 			if err != nil {
 				return err
 			}
 			root, why := (*replay.Machine)(nil), ""
-			if len(args) == 1 {
+			if name == "" {
 				root, why = report.Pick(r.view)
 			}
 			if root == nil {
-				if root, err = r.root(args[1:]); err != nil {
+				if root, err = r.root(name); err != nil {
 					return err
 				}
 			}
-			picture, err := savePicture(r.view, root, args[0], force)
+			picture, err := savePicture(r.view, root, r.in, force)
 			if err != nil {
 				return err
 			}
 			src := report.Source{
-				File: filepath.Base(args[0]), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
+				File: r.in.title(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
 				Copies: copiedFiles(r.timeline), Commands: commandsOf(r, s.err),
 			}
 			if _, err := io.WriteString(s.out, report.Page(r.view, root, src)); err != nil {
@@ -69,17 +70,17 @@ func newReport(s streams) *cobra.Command {
 			_, err = fmt.Fprintf(s.err, "The picture is %s. Drop this file into the issue, in place of the line that begins with ![\n", frames.Clean(picture))
 			return err
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeRecordings,
 	}
-	addAt(c, &at)
+	read.add(c)
 	c.Flags().BoolVar(&force, "force", false, "overwrite the picture")
 	return c
 }
 
 // savePicture draws a machine and returns the name of the file.
-func savePicture(v replay.View, root *replay.Machine, recording string, force bool) (name string, err error) {
-	name = draw.Name(recording, root, ".png")
-	options := draw.Options{File: recording}
+func savePicture(v replay.View, root *replay.Machine, in *input, force bool) (name string, err error) {
+	name = draw.Name(in.paths[0], root, ".png")
+	options := draw.Options{File: in.String()}
 	picture := draw.Tree(v, root, options)
 	if moments := report.Moments(v, root); moments != nil {
 		options.Title = narrate.HeadlineOf(v, root).Text
@@ -99,6 +100,8 @@ const scriptMax = 30_000
 func commandsOf(r *recording, warn io.Writer) []string {
 	lines, err := scenario.Recorded(r.view)
 	switch {
+	case r.timeline.Joined():
+		err = errors.New("it happened on real servers")
 	case err != nil:
 	case r.header.Payload != "":
 		err = errors.New("it does not have all that the clients wrote")

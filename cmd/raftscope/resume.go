@@ -27,12 +27,15 @@ func newResume(s streams) *cobra.Command {
 			"you can compare them. The FILE does not change.",
 		Example: "  raftscope resume run.rsc\n" +
 			"  raftscope resume run.rsc --at 1.5s --record other.rsc",
-		Args: arguments(1, 1, "one FILE"),
+		Args: arguments(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := cmp.Or(look.check(), record.check(c.Flags()), record.checkReads(args[0])); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
 			return cleanly(c, s, func() error {
+				if err := refuseServers(c.Context(), args); err != nil {
+					return err
+				}
 				run, err := resumed(c.Context(), args[0], at, s.err)
 				if err != nil {
 					return err
@@ -55,7 +58,7 @@ func newResume(s streams) *cobra.Command {
 
 // resumed returns the run that continues a recording.
 func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, error) {
-	r, err := readRecording(ctx, path, at, warn)
+	r, err := readRecording(ctx, []string{path}, readFlags{at: at}, warn)
 	if err != nil {
 		return liveRun{}, err
 	}

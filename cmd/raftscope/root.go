@@ -125,13 +125,13 @@ func newRoot(s streams) *cobra.Command {
 	root.SetFlagErrorFunc(flagError)
 	addGroup(root, "Run a cluster", newLearn(s), newResume(s), newRun(s))
 	addGroup(root, "Open scenarios, and the files and logs of your servers", newOpen(s), newRecover(s))
-	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDiff(s), newDraw(s), newEvents(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newNodes(s), newReport(s), newShare(s), newSlow(s), newTree(s))
+	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDiff(s), newDraw(s), newEvents(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newMerge(s), newNodes(s), newReport(s), newShare(s), newSlow(s), newTree(s))
 	help := newHelp(s)
 	root.SetHelpCommand(help)
 	addGroup(root, "Other commands", newCompletion(s), help, newKinds(s), newVersion(s))
 	root.Args = func(c *cobra.Command, args []string) error {
 		if len(args) > 0 {
-			return unknownCommand(c, args[0])
+			return unknownCommand(c, args...)
 		}
 		return nil
 	}
@@ -187,9 +187,10 @@ func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 	root.AddCommand(commands...)
 }
 
-func unknownCommand(c *cobra.Command, word string) error {
+func unknownCommand(c *cobra.Command, args ...string) error {
+	word := args[0]
 	if _, err := os.Stat(word); err == nil {
-		return fmt.Errorf("%s is no command. To open it, type: raftscope open %s", word, shellWord(word))
+		return fmt.Errorf("%s is no command. To open it, type: raftscope open %s", word, shellWords(args))
 	}
 	return &usageError{c.CommandPath(), words.Unknown("command", word, commandNames(c))}
 }

@@ -27,16 +27,19 @@ func newShare(s streams) *cobra.Command {
 		Example: "  raftscope share run.rsc              share the whole run\n" +
 			"  raftscope share run.rsc --at 412     share it up to event 412\n" +
 			"  raftscope share run.rsc --at 1.5s    share its first 1.5 seconds",
-		Args: arguments(1, 1, "one FILE"),
+		Args: arguments(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return cleanly(c, s, func() error {
-				r, err := readCluster(c.Context(), args[0], at, s.err)
+				if err := refuseServers(c.Context(), args); err != nil {
+					return err
+				}
+				r, err := readCluster(c.Context(), args, readFlags{at: at}, s.err)
 				if err != nil {
 					return err
 				}
 				line, err := origin(r.header).share(c.Context(), r.view)
 				if err != nil {
-					return fmt.Errorf("%s: %w", r.path, err)
+					return fmt.Errorf("%s: %w", r.in, err)
 				}
 				_, err = fmt.Fprintln(s.out, line)
 				return err

@@ -55,7 +55,7 @@ func TestShare(t *testing.T) {
 		}
 	}
 
-	r, err := readCluster(t.Context(), keptRecording, "", io.Discard)
+	r, err := readCluster(t.Context(), []string{keptRecording}, readFlags{}, io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,24 +16,26 @@ import (
 const slowestMax = 10_000
 
 func newSlow(s streams) *cobra.Command {
-	var at string
+	var read readFlags
 	var asJSON bool
 	top := 10
 	c := &cobra.Command{
-		Use:   "slow [flags] FILE",
+		Use:   "slow [flags] FILE...",
 		Short: "Print where the time of writes went, and the slowest ones",
 		Long: "Print where the time of writes went: how long an average write was on disks, on\n" +
-			"the network and waiting, how many writes took how long, and the slowest ones.",
+			"the network and waiting, how many writes took how long, and the slowest ones.\n\n" +
+			filesHelp,
 		Example: "  raftscope slow run.rsc\n" +
-			"  raftscope slow --top 50 run.rsc",
-		Args: arguments(1, 1, "one FILE"),
+			"  raftscope slow --top 50 run.rsc\n" +
+			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
+		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readRecording(c.Context(), args[0], at, s.err)
+			r, err := readRecording(c.Context(), args, read, s.err)
 			if err != nil {
 				return err
 			}
 			if r.timeline.Derived() {
-				return noRoles(args[0], r.timeline)
+				return r.noRoles()
 			}
 			x := latency.NewIndex(r.timeline)
 			for x.Read(r.view, time.Second) < 100 {
@@ -50,9 +52,9 @@ func newSlow(s streams) *cobra.Command {
 			}
 			return unanswered(s.out, r.view)
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeRecordings,
 	}
-	addAt(c, &at)
+	read.add(c)
 	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return c

@@ -10,30 +10,33 @@ import (
 )
 
 func newTree(s streams) *cobra.Command {
-	var at string
+	var read readFlags
 	var up, asJSON bool
 	var options replay.Options
 	var style replay.Style
 	c := &cobra.Command{
-		Use:   "tree [flags] FILE [ROOT]",
+		Use:   "tree [flags] FILE... [ROOT]",
 		Short: "Print a write, or anything else, with everything it caused",
 		Long: "Print a write, or anything else, with everything it caused on all nodes.\n\n" +
+			filesHelp + "\n\n" +
 			"ROOT says where to begin:\n" +
 			"  exec#12    the request with ID 12\n" +
 			"  exec@3     the third request\n" +
 			"  append@n2  the newest append on n2\n" +
 			"  n3:2/5     the entry on n3 with term 2 and index 5\n" +
 			"Without ROOT, the tree begins at the newest write or, if there is none, at the\n" +
-			"newest election.",
+			"newest election. The last argument is ROOT, unless it is a file or ends in .rsc.",
 		Example: "  raftscope tree run.rsc\n" +
-			"  raftscope tree run.rsc exec@3 --moves",
-		Args: arguments(1, 2, "a FILE, and a ROOT if you like"),
+			"  raftscope tree run.rsc exec@3 --moves\n" +
+			"  raftscope tree n1.rsc n2.rsc n3.rsc exec@3",
+		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readRecording(c.Context(), args[0], at, s.err)
+			paths, name := splitRoot(args)
+			r, err := readRecording(c.Context(), paths, read, s.err)
 			if err != nil {
 				return err
 			}
-			root, err := r.root(args[1:])
+			root, err := r.root(name)
 			if err != nil {
 				return err
 			}
@@ -51,9 +54,9 @@ func newTree(s streams) *cobra.Command {
 			}
 			return tree.Text(s.out, style)
 		},
-		ValidArgsFunction: completeRecording,
+		ValidArgsFunction: completeRecordings,
 	}
-	addAt(c, &at)
+	read.add(c)
 	flags := c.Flags()
 	flags.BoolVar(&up, "up", false, "print what caused it instead")
 	flags.BoolVar(&style.Moves, "moves", false, "print every change of state")

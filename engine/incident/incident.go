@@ -88,7 +88,7 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 // addOthers lists the files that cannot be opened. A raft.db among them is worth a finding.
 func addOthers(files *evidence.Files, found store.Found) {
 	for _, path := range found.Recordings {
-		files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a recording, which only opens on its own"})
+		files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a recording, which opens with raftscope replay"})
 	}
 	for _, other := range found.Others {
 		if isRaftDB(other.Path) {
