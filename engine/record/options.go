@@ -1,4 +1,36 @@
 package record
 
+import (
+	"os"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+
+	"raftscope/recorder/spool"
+)
+
 // Options say what a Recorder keeps. The zero value is safe in production.
-type Options struct{}
+type Options struct {
+	// DiskMax is how many bytes all files may have together, including dumps. The default is 1 GiB, and the minimum is 1 MiB.
+	// The file is rotated when it has a sixteenth of that.
+	DiskMax int64
+	// FileAge is the time after which the file is rotated, even if it is small. The default is 1 hour.
+	FileAge time.Duration
+
+	// OnlyDumps selects the flight recorder alone. No recording is written until something goes wrong, or you ask for one.
+	OnlyDumps bool
+	// Window is how far back the flight recorder remembers. The default is 5 minutes.
+	Window time.Duration
+	// MemoryMax is how many bytes the flight recorder holds. It takes precedence over Window. The default is 16 MiB.
+	MemoryMax int
+	// Signal makes the flight recorder write a dump, for example syscall.SIGUSR2. By default, the recorder handles no signal.
+	Signal os.Signal
+
+	// Logger gets a line for each dump, and at most one warning per minute while the recorder cannot write.
+	// The default is hclog.Default, which writes to standard error.
+	Logger hclog.Logger
+}
+
+func (o Options) forSpool() spool.Options {
+	return spool.Options{DiskMax: o.DiskMax, FileAge: o.FileAge, OnlyDumps: o.OnlyDumps, Window: o.Window, MemoryMax: o.MemoryMax}
+}

@@ -1,34 +1,103 @@
 package record
 
 import (
+	"context"
+	"os"
+	"os/signal"
 	"sync"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
 
 	"raftscope/recorder/spool"
 )
 
+// diskTimeout is how long Open, Close and Dump wait for a disk that hangs.
+const diskTimeout = 5 * time.Second
+
 // Recorder records the servers that its NewRaft starts. Its methods are safe for concurrent use.
 type Recorder struct {
 	options Options
+	path    string
 	spool   *spool.Spool
+	logger  hclog.Logger
+
+	troubles  chan string    // reasons for a dump
+	signals   chan os.Signal // Options.Signal
+	downloads chan struct{}  // one element for each HTTP download that is running
+
+	closing context.Context // ends when Close begins
 	close   func() error
 }
 
-// Open starts a recording in the file at path. It always returns a Recorder that you can use, even with an error.
-func Open(path string, o Options) (*Recorder, error) {
-	s, err := spool.Open(path)
-	r := &Recorder{options: o, spool: s}
-	r.close = sync.OnceValue(func() error {
-		r.flush()
-		return s.Close()
-	})
+// Open starts a recording in the file at path. If that is the recording of a server, Open appends to it. It never changes another
+// kind of file, and it does not follow a symbolic link there. The folder must exist. With an empty path, the recording stays in memory.
+//
+// Open cannot fail your program. It returns within 5 s, and always with a Recorder that you can use and should close.
+// An error means that the file cannot be written yet: log it and continue. The recorder tries again every second.
+func Open(path string, o Options) (*Recorder, error) { return open(path, o, o.forSpool()) }
+
+func open(path string, o Options, forSpool spool.Options) (*Recorder, error) {
+	r := &Recorder{options: o, path: path, logger: o.Logger,
+		troubles: make(chan string, 1), downloads: make(chan struct{}, downloadsMax)}
+	if r.logger == nil {
+		r.logger = hclog.Default().Named("raftscope")
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), diskTimeout)
+	defer cancel()
+	var err error
+	r.spool, err = spool.Open(ctx, path, forSpool)
+	if o.Signal != nil {
+		r.signals = make(chan os.Signal, 1)
+		signal.Notify(r.signals, o.Signal)
+	}
+	r.start()
 	return r, err
 }
 
-// Close writes what is still in memory, and ends the recording.
-func (r *Recorder) Close() error { return r.close() }
+// start starts the recorder's goroutines, and prepares Close to end them.
+func (r *Recorder) start() {
+	closing, beginClose := context.WithCancel(context.Background())
+	late, giveUp := context.WithCancel(context.Background()) // ends when Close stops waiting
+	r.closing = closing
 
-// trouble asks the flight recorder for a dump. It never blocks.
-func (r *Recorder) trouble(why string) {}
+	var running sync.WaitGroup
+	running.Go(r.watch)
+	if r.path != "" {
+		running.Go(func() { r.dumpOnTrouble(late) })
+	}
+	if r.signals != nil {
+		running.Go(func() { r.dumpOnSignal(late) })
+	}
+
+	r.close = sync.OnceValue(func() error {
+		defer giveUp()
+		defer time.AfterFunc(diskTimeout, giveUp).Stop()
+		r.flush() // now, in case the wait below uses up the time
+		beginClose()
+		ended := make(chan struct{})
+		go func() {
+			running.Wait()
+			close(ended)
+		}()
+		select {
+		case <-ended:
+		case <-late.Done(): // the disk or the logger hangs
+		}
+		if r.signals != nil {
+			signal.Stop(r.signals)
+		}
+		r.flush()
+		return r.spool.Close(late)
+	})
+}
+
+// Close writes what is still waiting, and ends the recording. Call it after raft has shut down, so that the recording shows that.
+// It returns within 5 s. An error means that the end of the recording may be missing. Later calls return the same result.
+func (r *Recorder) Close() error { return r.close() }
 
 // flush cuts the current batch of all lives.
 func (r *Recorder) flush() {}
+
+// mark adds a calls.Mark to all lives.
+func (r *Recorder) mark(text string) {}

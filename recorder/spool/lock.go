@@ -1,0 +1,47 @@
+package spool
+
+import (
+	"io/fs"
+	"os"
+)
+
+// lock keeps other spools away from a path. It is a file of its own, because the recording is renamed when it rotates.
+// The system releases it when the process dies.
+type lock struct {
+	file *os.File
+	info fs.FileInfo
+}
+
+// newLock fails with ErrLocked if another spool has the lock.
+func newLock(path string) (*lock, error) {
+	if err := checkRegular(path); err != nil {
+		return nil, err
+	}
+	file, err := openLocked(path)
+	if err != nil {
+		return nil, err
+	}
+	l := &lock{file: file}
+	if l.info, err = file.Stat(); err == nil && !l.held() {
+		err = ErrLocked // the last owner has just deleted this file, and the next one may have made a new one
+	}
+	if err != nil {
+		file.Close()
+		return nil, err
+	}
+	return l, nil
+}
+
+// held reports whether others still find the locked file at its path.
+func (l *lock) held() bool {
+	info, err := os.Lstat(l.file.Name())
+	return err == nil && os.SameFile(info, l.info)
+}
+
+func (l *lock) release() {
+	if l.held() {
+		removeLocked(l.file)
+	} else {
+		l.file.Close()
+	}
+}
