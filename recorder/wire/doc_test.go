@@ -60,7 +60,7 @@ func TestFormatDocNumbers(t *testing.T) {
 		"kinds in a frame max": kindsMax, "payload of a kinds frame max": KindsBytesMax, "name of a node, kind or state max": NameMax, "index entries in a frame max": IndexEntriesMax, "frames in a recording max": FramesMax,
 		"end frame max": EndMax, "trailer length": TrailerLen,
 		"frame kind kinds": uint64(FrameKinds), "frame kind events": uint64(FrameEvents), "frame kind status": uint64(FrameStatus),
-		"frame kind index": uint64(FrameIndex), "frame kind end": uint64(FrameEnd),
+		"frame kind index": uint64(FrameIndex), "frame kind end": uint64(FrameEnd), "frame kind calls": uint64(FrameCalls),
 		"compression none": uint64(CompressionNone), "compression zstd": uint64(CompressionZstd),
 	}
 	want, masks := map[string]string{}, map[string]string{}
@@ -73,7 +73,7 @@ func TestFormatDocNumbers(t *testing.T) {
 	}
 	same(t, "numbers", table(t, doc, "## Numbers\n"), want)
 	same(t, "masks", table(t, doc, "A row without a mask has the usual mask of its type:\n"), masks)
-	for _, magic := range []string{Magic, FrameMagic, endMagic} {
+	for _, magic := range []string{Magic, ServerMagic, FrameMagic, endMagic} {
 		if text := fmt.Sprintf("`% X`", magic); !strings.Contains(doc, text) {
 			t.Errorf("docs/format.md lacks the magic %s", text)
 		}
