@@ -1,42 +1,68 @@
 package join
 
 import (
-	"cmp"
-	"slices"
+	"sort"
 	"time"
 )
 
-// clock maps the times of a life to the axis.
-type clock struct{ offset time.Duration }
+// clock maps the times of a life to the axis, the time that all lives share. It never falls.
+type clock struct {
+	knots []knot // both of their times rise; there is at least one
+	hint  int    // where the last search ended
+}
 
-func (c *clock) at(own time.Duration) time.Duration { return own + c.offset }
+// knot is a moment whose time on the axis is known. Between two knots, the clock runs at a steady speed.
+type knot struct {
+	own, axis time.Duration
+	margin    time.Duration
+	paused    time.Duration // for how long the clock was stopped between the first knot and this one
+}
+
+// at returns the time on the axis for a time of the life.
+func (c *clock) at(own time.Duration) time.Duration {
+	at, _ := c.read(own)
+	return at
+}
+
+// read is at, and also returns how far the result may be off.
 func (c *clock) read(own time.Duration) (at, margin time.Duration) {
-	return own + c.offset, time.Millisecond
+	i := c.find(own)
+	k := &c.knots[i]
+	since := own - k.own
+	if since < 0 || i == len(c.knots)-1 {
+		return k.axis + since, k.margin + scale(since.Abs(), rateUsual)
+	}
+	next := &c.knots[i+1]
+	length, margin := next.own-k.own, max(k.margin, next.margin)
+	gain := next.axis - k.axis - length
+	if next.paused > k.paused {
+		// The pause is somewhere in between. Steps that come too early are harmless: they wait for their causes.
+		return k.axis + since, margin + gain
+	}
+	margin += scale(min(since, length-since), 2*wander) + max(gain.Abs()-k.margin-next.margin-scale(length, rateUsual), 0)
+	return min(k.axis+since+scale(gain, float64(since)/float64(length)), next.axis), margin
 }
 
-func (r *Run) align() error {
-	for i, l := range r.lives {
-		l.clock.offset = l.wall(0)
-		if i == 0 || l.begin() < r.origin {
-			r.origin = l.begin()
-		}
+// find returns the index of the last knot at or before a time, or 0.
+func (c *clock) find(own time.Duration) int {
+	if i := c.hint; c.knots[i].own > own || i+1 < len(c.knots) && c.knots[i+1].own <= own {
+		c.hint = max(sort.Search(len(c.knots), func(i int) bool { return c.knots[i].own > own })-1, 0)
 	}
-	for _, s := range r.roster.all() {
-		slices.SortFunc(s.lives, func(a, b *life) int { return cmp.Compare(a.begin(), b.begin()) })
-	}
-	for _, l := range r.lives {
-		l.ending = r.ending(l)
-	}
-	r.start = time.Unix(0, int64(r.origin)).UTC()
-	return nil
+	return c.hint
 }
 
-func (r *Run) ending(l *life) Ending {
-	switch {
-	case l.shutDown:
-		return ShutDown
-	case l != l.server.lives[len(l.server.lives)-1]:
-		return Died
+// own is the inverse of at. It also returns for how long the clock had been stopped by then.
+func (c *clock) own(axis time.Duration) (own, paused time.Duration) {
+	i := max(sort.Search(len(c.knots), func(i int) bool { return c.knots[i].axis > axis })-1, 0)
+	k := &c.knots[i]
+	since := axis - k.axis
+	if since < 0 || i == len(c.knots)-1 {
+		return k.own + since, k.paused
 	}
-	return Unknown
+	next := &c.knots[i+1]
+	part := float64(since) / float64(next.axis-k.axis)
+	return k.own + scale(next.own-k.own, part), k.paused + scale(next.paused-k.paused, part)
 }
+
+func (c *clock) first() *knot { return &c.knots[0] }
+func (c *clock) last() *knot  { return &c.knots[len(c.knots)-1] }

@@ -30,21 +30,26 @@ type Run struct {
 	lives   []*life
 	lifeOf  map[lifeKey]*life
 	roster  roster
+	peers   peers
+
+	confirmed map[pair]bool
+	pin       pin
+	replaced  time.Duration // when an earlier cluster in the same files ended; zero if there is none
 
 	batches int   // how many the scans have found
 	room    int64 // how many more bytes they may unpack
 
 	origin      time.Duration // time 0 of the run on the axis of the clocks
-	start       time.Time
-	read, total int64 // see Options.Progress
-	surveyed    int64 // read, when Open returned
+	read, total int64         // see Options.Progress
+	surveyed    int64         // read, when Open returned
 	warnings    atomic.Pointer[[]string]
 }
 
 // Open reads the recordings of servers, and aligns their clocks. The files can be in any order, and they can overlap. Its errors
 // are one line for the user. Close the run when you are done.
 func Open(ctx context.Context, paths []string, opt Options) (*Run, error) {
-	r := &Run{options: opt, lifeOf: map[lifeKey]*life{}, room: unpackedMin}
+	r := &Run{options: opt, lifeOf: map[lifeKey]*life{}, confirmed: map[pair]bool{}, room: unpackedMin}
+	r.peers.roster = &r.roster
 	r.roster.known = map[calls.ServerID]*server{}
 	if err := r.open(ctx, paths); err != nil {
 		r.reader.close()
@@ -83,6 +88,11 @@ func (r *Run) open(ctx context.Context, paths []string) error {
 	if err := r.cut(); err != nil {
 		return err
 	}
+	if err := r.checkCluster(); err != nil {
+		return err
+	}
+	r.setOrigin()
+	r.describeClocks()
 	r.warn()
 	return nil
 }
@@ -94,7 +104,7 @@ func (r *Run) Close() error {
 }
 
 // Start returns the date and time of time 0.
-func (r *Run) Start() time.Time { return r.start }
+func (r *Run) Start() time.Time { return date(r.origin) }
 
 // Servers returns all servers that the recordings mention, sorted by name.
 func (r *Run) Servers() (servers []Server) {
@@ -136,7 +146,7 @@ func (r *Run) rewind() {
 	}
 	r.roster.update(func() {
 		for _, s := range r.roster.servers {
-			s.Received, s.Unlinked, s.Lost = 0, 0, 0
+			s.Received, s.Unlinked, s.Lost, s.begun = 0, 0, 0, 0
 		}
 	})
 }

@@ -12,7 +12,6 @@ type lane struct {
 	queue  [][]item // a list for each batch; none is empty
 
 	life    *life // the one that is being read; nil at first
-	lives   int   // how many have been begun
 	next    int   // the index of its next batch
 	stretch *stretch
 
@@ -62,8 +61,9 @@ func (l *lane) upcoming() (*life, *entry) {
 	switch {
 	case l.life != nil && l.next < len(l.life.batches):
 		return l.life, &l.life.batches[l.next]
-	case l.lives < len(l.server.lives):
-		return l.server.lives[l.lives], l.server.lives[l.lives].first()
+	case l.server.begun < len(l.server.lives):
+		next := l.server.lives[l.server.begun]
+		return next, next.first()
 	}
 	return nil, nil
 }
@@ -78,7 +78,8 @@ func (m *merger) load(l *lane) error {
 	m.run.advance(int64(e.length))
 	m.endStretch(l)
 	if life != l.life {
-		l.life, l.lives, l.next = life, l.lives+1, 0
+		l.life, l.next = life, 0
+		l.server.begun++
 	}
 	items := make([]item, 0, len(b.Records)+1)
 	if l.stretch == nil {

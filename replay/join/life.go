@@ -19,6 +19,7 @@ type life struct {
 
 	survey
 	clock  clock
+	group  *group
 	ending Ending // of its last stretch
 }
 
@@ -48,14 +49,14 @@ func (r *Run) addBatch(b *calls.Batch, e entry) error {
 	switch {
 	case r.batches == batchesMax:
 		return fmt.Errorf("%w: more than %d batches. Open fewer files", frames.ErrTooLarge, batchesMax)
-	case l == nil && len(r.lives) == livesMax:
+	case l == nil && len(r.lifeOf) == livesMax:
 		return fmt.Errorf("%w: more than %d starts of servers. Open fewer files", frames.ErrTooLarge, livesMax)
 	case l == nil:
 		s, err := r.roster.recorded(b.Server)
 		if err != nil {
 			return err
 		}
-		l = &life{number: len(r.lives), server: s}
+		l = &life{number: len(r.lifeOf), server: s}
 		r.lifeOf[key], r.lives, s.lives = l, append(r.lives, l), append(s.lives, l)
 	}
 	e.number, e.at, e.until, e.after, e.before, e.dropped = b.Number, b.At, b.Until, b.After, b.Operations, b.Dropped
@@ -83,6 +84,8 @@ func (l *life) takeFound() []entry {
 
 func (l *life) first() *entry { return &l.batches[0] }
 func (l *life) last() *entry  { return &l.batches[len(l.batches)-1] }
+
+func (l *life) path() string { return frames.Clean(l.first().file.path) }
 
 // begin and end return the times of the life's first and last step on the axis.
 func (l *life) begin() time.Duration { return l.clock.at(l.first().at) }

@@ -66,7 +66,7 @@ type route struct {
 
 // matcher finds the Send of each Receive. It leaves a Receive unlinked if it could belong to several.
 type matcher struct {
-	peers     peers
+	peers     *peers
 	twins     map[route]*twins
 	lingering []lingering // oldest first
 }
@@ -74,29 +74,6 @@ type matcher struct {
 type lingering struct {
 	send  *message
 	until time.Duration
-}
-
-func newMatcher(r *roster) *matcher {
-	return &matcher{peers: peers{roster: r}, twins: map[route]*twins{}}
-}
-
-// peers finds servers without the roster's lock.
-type peers struct {
-	roster *roster
-	known  map[calls.ServerID]*server
-}
-
-func (p *peers) find(id calls.ServerID) *server {
-	s := p.known[id]
-	if s == nil {
-		if p.known == nil {
-			p.known = map[calls.ServerID]*server{}
-		}
-		if s = p.roster.find(id); s != nil {
-			p.known[id] = s
-		}
-	}
-	return s
 }
 
 // note takes a call that has just been read.
@@ -287,7 +264,7 @@ func (t *twins) isLeft(s, r *message) bool {
 func fits(s, r *message) bool {
 	slack := slack(s, r)
 	switch {
-	case s.at > r.at+slack:
+	case s.at > r.at+slack || s.stretch.life.group != r.stretch.life.group:
 		return false
 	case s.outcome == failed: // a connection does not outlive its process
 		return r.at < s.answered+lateMax && s.answered+slack >= r.stretch.life.clock.at(0)

@@ -22,7 +22,7 @@ const (
 func (r *Run) Steps(ctx context.Context) iter.Seq2[Step, error] {
 	return func(yield func(Step, error) bool) {
 		r.rewind()
-		m := &merger{run: r, now: r.origin, unread: -never, matcher: newMatcher(&r.roster)}
+		m := &merger{run: r, now: r.origin, unread: -never, matcher: &matcher{peers: &r.peers, twins: map[route]*twins{}}}
 		m.addLanes()
 		defer m.count()
 		for {
@@ -64,16 +64,16 @@ func (m *merger) nextLane(ctx context.Context) (*lane, error) {
 		if first == nil && m.unread == never {
 			return nil, nil
 		}
-		if first != nil && m.hasRead(first.head().at) {
+		if first != nil && m.hasRead(first.head()) {
 			if m.matcher.ready(first.head()) {
 				return first, nil
 			}
 			// The clocks have left an error: this step waits for one that seems to be later.
-			other := m.earliest(func(it *item) bool { return m.hasRead(it.at) && m.matcher.ready(it) })
+			other := m.earliest(func(it *item) bool { return m.hasRead(it) && m.matcher.ready(it) })
 			if other != nil {
 				return other, nil
 			}
-			if m.earliest(func(it *item) bool { return !m.hasRead(it.at) }) == nil {
+			if m.earliest(func(it *item) bool { return !m.hasRead(it) }) == nil {
 				return m.breakCycle(first), nil
 			}
 		}
@@ -84,7 +84,11 @@ func (m *merger) nextLane(ctx context.Context) (*lane, error) {
 }
 
 // hasRead reports whether the lanes are read far enough for a step.
-func (m *merger) hasRead(at time.Duration) bool {
+func (m *merger) hasRead(it *item) bool {
+	at := it.at
+	if it.message != nil {
+		at += it.message.margin
+	}
 	return at+lookahead < m.unread || m.queued > queuedMax
 }
 

@@ -25,6 +25,7 @@ const (
 type server struct {
 	Server
 	lives []*life // in order, once the clocks are set
+	begun int     // how many of them Steps has begun to read; these keep their places
 }
 
 // roster knows the servers and their names. A name never changes.
@@ -54,12 +55,11 @@ func (r *roster) addFile(s *server, path string) {
 	}
 }
 
-func (r *roster) addMembers(members []calls.Member) {
+// member returns the server in a configuration, or nil if it is new and there are too many.
+func (r *roster) member(m calls.Member) *server {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for _, m := range members {
-		r.add(m.ID, m.Address, "")
-	}
+	return r.add(m.ID, m.Address, "")
 }
 
 // find returns the server with an ID or an address, and adds it if it is new. It returns nil if there are too many.
@@ -102,4 +102,23 @@ func (r *roster) all() []*server {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.SortedFunc(slices.Values(r.servers), func(a, b *server) int { return nodename.Compare(a.Node, b.Node) })
+}
+
+// peers finds servers without the roster's lock.
+type peers struct {
+	roster *roster
+	known  map[calls.ServerID]*server
+}
+
+func (p *peers) find(id calls.ServerID) *server {
+	s := p.known[id]
+	if s == nil {
+		if p.known == nil {
+			p.known = map[calls.ServerID]*server{}
+		}
+		if s = p.roster.find(id); s != nil {
+			p.known[id] = s
+		}
+	}
+	return s
 }

@@ -71,9 +71,11 @@ type Server struct {
 	// Its wall clock, compared with that of the server ClockOf. If ClockOf is empty, no messages tie it to another server, and its
 	// times are those of its own wall clock.
 	ClockOf string
-	Ahead   time.Duration // when it was first recorded
+	Ahead   time.Duration // when they first exchanged messages; it may be off by the margins of both
 	Drift   float64       // how much faster it runs, in parts per million
-	Margin  time.Duration // how far its times in the run may be off, in either direction
+	// Margin is how far its times may be off from those of the leader, in either direction. It holds from its first message to its
+	// last, except around a pause of its machine.
+	Margin time.Duration
 
 	// These are complete after the last step.
 	Received uint64 // requests with entries, snapshots or votes

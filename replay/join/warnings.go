@@ -2,31 +2,83 @@ package join
 
 import (
 	"fmt"
+	"time"
 
 	"raftscope/replay"
 	"raftscope/replay/frames"
 )
 
-// warningsMax is the largest number of warnings.
-const warningsMax = 20
+const (
+	warningsMax = 20
+	// jumpMin is the shortest pause or step of a clock that gets a warning.
+	jumpMin = 100 * time.Millisecond
+)
 
 // warn updates what Warnings returns.
 func (r *Run) warn() {
 	var all []string
+	if r.replaced != 0 {
+		all = append(all, "The files also have an earlier cluster, which is left out. It ran until "+date(r.replaced).Format(time.DateTime)+" UTC.")
+	}
 	for _, f := range r.files {
-		path, rest := frames.Clean(f.path), f.info.Size()-f.scanned
-		switch {
-		case f.damaged > 0:
-			all = append(all, fmt.Sprintf("%s is damaged in %s, first at byte %d.", path, replay.Plural(f.damaged, "place"), f.first))
-		case r.options.Follow:
-		case rest > 0:
-			all = append(all, fmt.Sprintf("%s is incomplete or damaged after byte %d of %d.", path, f.scanned, f.info.Size()))
-		case f.batches == 0:
-			all = append(all, path+" has no calls.")
-		}
+		all = append(all, f.warnings(r.options.Follow)...)
+	}
+	for _, s := range r.roster.all() {
+		all = append(all, s.warnings()...)
 	}
 	if more := len(all) - warningsMax; more > 1 {
 		all = append(all[:warningsMax], fmt.Sprintf("There are %d more warnings.", more))
 	}
 	r.warnings.Store(&all)
+}
+
+func (f *file) warnings(grows bool) []string {
+	switch path := frames.Clean(f.path); {
+	case f.damaged > 0:
+		return []string{fmt.Sprintf("%s is damaged in %s, first at byte %d.", path, replay.Plural(f.damaged, "place"), f.first)}
+	case grows:
+	case f.scanned < f.info.Size():
+		return []string{fmt.Sprintf("%s is incomplete or damaged after byte %d of %d.", path, f.scanned, f.info.Size())}
+	case f.batches == 0:
+		return []string{path + " has no calls."}
+	}
+	return nil
+}
+
+func (s *server) warnings() (all []string) {
+	var paused, step time.Duration
+	var tied, untied int
+	for i, l := range s.lives {
+		paused += l.clock.last().paused
+		if len(l.group.lives) > 1 {
+			tied++
+		} else {
+			untied++
+		}
+		if i > 0 {
+			step = larger(step, min(l.first().wall-s.lives[i-1].wall(s.lives[i-1].last().until), 0))
+		}
+		for j := 1; j < len(l.batches); j++ {
+			a, b := &l.batches[j-1], &l.batches[j]
+			step = larger(step, b.wall-a.wall-(b.at-a.at))
+		}
+	}
+	if paused >= jumpMin {
+		all = append(all, fmt.Sprintf("The clock of %s lost %v, as if its machine was paused. Its times around that may be too early.", s.Node, paused.Round(time.Millisecond)))
+	}
+	if step.Abs() >= jumpMin {
+		all = append(all, fmt.Sprintf("The wall clock of %s stepped by %v.", s.Node, step.Round(time.Millisecond)))
+	}
+	if tied > 0 && untied > 0 {
+		all = append(all, fmt.Sprintf("No messages tie %d of the %d lives of %s to other servers. Their times come from its wall clock.", untied, tied+untied, s.Node))
+	}
+	return all
+}
+
+// larger returns the duration that is further from zero.
+func larger(a, b time.Duration) time.Duration {
+	if b.Abs() > a.Abs() {
+		return b
+	}
+	return a
 }

@@ -1,0 +1,167 @@
+package join
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// group is lives that messages tie together, directly or through others. Only their times can be compared.
+type group struct {
+	lives     []*life
+	reference *life // the one that has sent the most
+}
+
+func (g *group) shift(by time.Duration) {
+	for _, l := range g.lives {
+		for i := range l.clock.knots {
+			l.clock.knots[i].axis += by
+		}
+	}
+}
+
+// buildAxis gives each life a clock and a group. The groups still have to be placed.
+//
+// No single clock can be the axis, because followers do not talk to each other, and every server can die. So the axis follows the
+// points from the first to the last, and advances like the clock of the leader at that time.
+func buildAxis(lives []*life, points []point) (groups []*group) {
+	queues, sent := map[*life][]*point{}, map[*life]int{}
+	for i := range points {
+		p := &points[i]
+		queues[p.a], queues[p.b] = append(queues[p.a], p), append(queues[p.b], p)
+		sent[p.sender()]++
+	}
+	for _, l := range lives {
+		l.clock, l.group = clock{}, &group{lives: []*life{l}}
+		slices.SortStableFunc(queues[l], func(p, q *point) int { return cmp.Compare(p.on(l), q.on(l)) })
+	}
+	inOrder(lives, queues, addPoint)
+	for _, l := range lives {
+		if len(l.clock.knots) == 0 {
+			l.clock.knots = []knot{{own: l.first().at}}
+		}
+		g := l.group
+		if g.reference == nil {
+			groups = append(groups, g)
+		}
+		if g.reference == nil || sent[l] > sent[g.reference] {
+			g.reference = l
+		}
+	}
+	return groups
+}
+
+func (p *point) sender() *life {
+	if p.sent {
+		return p.a
+	}
+	return p.b
+}
+
+func (p *point) other(l *life) *life {
+	if l == p.a {
+		return p.b
+	}
+	return p.a
+}
+
+func (p *point) on(l *life) time.Duration {
+	if l == p.a {
+		return p.own[0]
+	}
+	return p.own[1]
+}
+
+// inOrder visits each point after the earlier ones of both its lives. Within their margins, points can form a cycle. It then leaves
+// one of them out.
+func inOrder(lives []*life, queues map[*life][]*point, visit func(*point)) {
+	done, waiting := map[*point]bool{}, map[*life]bool{}
+	head := func(l *life) *point {
+		for ; len(queues[l]) > 0; queues[l] = queues[l][1:] {
+			if !done[queues[l][0]] {
+				return queues[l][0]
+			}
+		}
+		return nil
+	}
+	for _, l := range lives {
+		for stack := []*life{l}; len(stack) > 0; {
+			top := stack[len(stack)-1]
+			p := head(top)
+			switch {
+			case p == nil:
+			case head(p.other(top)) == p:
+				visit(p)
+				done[p] = true
+			case waiting[p.other(top)]:
+				done[p] = true
+			default:
+				waiting[top], stack = true, append(stack, p.other(top))
+				continue
+			}
+			if waiting[top] = false; p == nil || len(stack) > 1 {
+				stack = stack[:len(stack)-1]
+			}
+		}
+	}
+}
+
+// guess is where a life expects a point on the axis.
+type guess struct {
+	life      *life
+	own, axis time.Duration
+	age       time.Duration // of its last knot; never if there is none
+	margin    time.Duration
+}
+
+func (p *point) guess(l *life) guess {
+	if len(l.clock.knots) == 0 {
+		return guess{life: l, own: p.on(l), age: never}
+	}
+	k := l.clock.last()
+	age := p.on(l) - k.own
+	return guess{l, p.on(l), k.axis + age, age, k.margin + scale(age, rateMax)}
+}
+
+// addPoint adds a knot to both lives of p. One of them leads, and the other takes its time.
+func addPoint(p *point) {
+	lead, other := p.guess(p.sender()), p.guess(p.other(p.sender()))
+	if lead.age > other.age && lead.age-other.age > 2*spacing {
+		lead, other = other, lead
+	}
+	if lead.life.group != other.life.group {
+		lead.life.group.absorb(other.life.group, lead.axis-other.axis)
+		other.axis = lead.axis
+	}
+	var paused time.Duration
+	if (lead.axis - other.axis).Abs() > lead.margin+other.margin+p.margin+time.Millisecond {
+		// A monotonic clock stops while its machine is paused, but it never jumps ahead. So the later one is right.
+		if lead.axis < other.axis {
+			lead, other = other, lead
+		}
+		paused = lead.axis - other.axis
+	}
+	lead.life.clock.add(knot{own: lead.own, axis: lead.axis})
+	other.life.clock.add(knot{own: other.own, axis: lead.axis, margin: p.margin, paused: paused})
+}
+
+// absorb moves the lives of another group into g, and shifts their clocks.
+func (g *group) absorb(other *group, by time.Duration) {
+	other.shift(by)
+	for _, l := range other.lives {
+		l.group = g
+	}
+	g.lives = append(g.lives, other.lives...)
+}
+
+// add appends k, unless the clock would have to stop or run backward for it. k.paused is the time since the last knot.
+func (c *clock) add(k knot) {
+	if len(c.knots) > 0 {
+		last := c.last()
+		if k.own <= last.own || k.axis-last.axis < (k.own-last.own+1)/2 {
+			return
+		}
+		k.paused += last.paused
+	}
+	c.knots = append(c.knots, k)
+}

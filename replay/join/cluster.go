@@ -1,0 +1,113 @@
+package join
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+)
+
+// comparedMax is how many lives checkHistories compares with all others: the newest.
+const comparedMax = 64
+
+// checkCluster fails if the files are of different clusters. But if a new cluster has appended to the files of an old one, it
+// leaves out the old one. Lives that messages tie together are of one cluster, whatever they say: the rules of raft judge those.
+func (r *Run) checkCluster() error {
+	if err := r.checkMembers(); err != nil {
+		return err
+	}
+	if err := r.checkHistories(); err != nil {
+		return err
+	}
+	return r.checkLives()
+}
+
+func mixed(a, b *life, why string) error {
+	return fmt.Errorf("%s and %s are of different clusters: %s. Open the files of one cluster", a.path(), b.path(), why)
+}
+
+// checkMembers fails unless common members connect all lives. A server that has not joined a cluster yet fits any.
+func (r *Run) checkMembers() error {
+	rest := slices.DeleteFunc(slices.Clone(r.lives), func(l *life) bool { return len(l.members) == 0 })
+	if len(rest) == 0 {
+		return nil
+	}
+	first := rest[0]
+	known := map[*server]bool{first.server: true}
+	for before := 0; len(rest) != before; {
+		before = len(rest)
+		rest = slices.DeleteFunc(rest, func(l *life) bool {
+			all := slices.AppendSeq(slices.AppendSeq([]*server{l.server}, maps.Keys(l.members)), maps.Keys(l.peers))
+			if !slices.ContainsFunc(all, func(s *server) bool { return known[s] }) {
+				return false
+			}
+			for _, s := range all {
+				known[s] = true
+			}
+			return true
+		})
+	}
+	if len(rest) > 0 {
+		return mixed(first, rest[0], "they have no member in common")
+	}
+	return nil
+}
+
+func (r *Run) checkHistories() error {
+	newest := slices.SortedStableFunc(slices.Values(r.lives), func(a, b *life) int { return cmp.Compare(b.end(), a.end()) })
+	old := map[*group]bool{}
+	for i, l := range newest[:min(len(newest), comparedMax)] {
+		for _, earlier := range newest[i+1:] {
+			if l.group == earlier.group || old[l.group] || old[earlier.group] {
+				continue
+			}
+			switch why := contradiction(l, earlier); {
+			case why == "":
+			case l.group.sharesFile(earlier.group):
+				old[earlier.group] = true
+			default:
+				return mixed(earlier, l, why)
+			}
+		}
+	}
+	// Whatever ended before the end of an old cluster is old too.
+	for _, l := range newest {
+		if old[l.group] {
+			r.replaced = l.end()
+			r.forget(func(l *life) bool { return old[l.group] || l.end() <= r.replaced && l.group != newest[0].group })
+			break
+		}
+	}
+	return nil
+}
+
+// contradiction says why two lives that no message ties together are of different clusters, or returns "".
+func contradiction(a, b *life) string {
+	switch {
+	case a.terms.contradicts(&b.terms):
+		return "their leaders or logs contradict each other"
+	case a.shouldTie(b) || b.shouldTie(a):
+		return "one has sent the entries that the other has received, but in other requests"
+	}
+	return ""
+}
+
+// shouldTie reports whether l has sent so many of the entries that a follower has received from it, that they must share anchors.
+func (l *life) shouldTie(follower *life) bool {
+	to, from := l.peers[follower.server], follower.peers[l.server]
+	if to == nil || from == nil {
+		return false
+	}
+	x, y := to.sent.longest, from.received.longest
+	first, last := max(x.first, y.first), min(x.last, y.last)
+	return x.term == y.term && first < last && last-first >= max(10, (x.last-x.first)/16, (y.last-y.first)/16)
+}
+
+// sharesFile reports whether a life of g begins in the file in which one of an earlier group ends.
+func (g *group) sharesFile(earlier *group) bool {
+	return slices.ContainsFunc(earlier.lives, func(before *life) bool {
+		return slices.ContainsFunc(before.server.lives, func(l *life) bool {
+			return l.first().file == before.last().file && l.begin() >= before.end() && slices.ContainsFunc(g.lives, func(m *life) bool { return m.server == l.server })
+		})
+	})
+}
