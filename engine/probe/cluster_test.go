@@ -2,7 +2,6 @@ package probe_test
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -171,22 +170,6 @@ func (c *cluster) checkFollowers(t *testing.T) {
 	}
 }
 
-// pipelined returns how many AppendEntries had entries, and how many of them were on a pipeline,
-// without the first one to each peer.
-func (c *cluster) pipelined() (on, all int) {
-	sent := map[string]int{}
-	for _, m := range c.h.all(catalog.AppendRPC) {
-		if m.nums["entries"] == 0 {
-			continue
-		}
-		if sent[m.key]++; sent[m.key] > 2 {
-			all++
-			on += int(m.nums["pipelined"])
-		}
-	}
-	return on, all
-}
-
 // A cluster in memory and in virtual time. Any violation panics.
 func TestClusterInMemory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -222,64 +205,10 @@ func TestClusterInMemory(t *testing.T) {
 				t.Errorf("%s of type %s ends in %s", e, e.texts["type"], e.state())
 			}
 		}
-		on, all := c.pipelined()
-		if all < 15 || on*10 < all*9 {
-			t.Errorf("%d of %d AppendEntries were on a pipeline, want over 90%%", on, all)
-		}
 		for _, m := range c.h.all(catalog.AppendFollower) {
 			if m.nums["fast"] == 1 {
 				t.Fatalf("%s is fast, but this transport has no fast path", m)
 			}
 		}
 	})
-}
-
-// A cluster over TCP, in real time.
-func TestClusterOverTCP(t *testing.T) {
-	var inner []raft.Transport
-	for range 3 {
-		tr, err := raft.NewTCPTransport("127.0.0.1:0", nil, 3, 5*time.Second, io.Discard)
-		if err != nil {
-			t.Fatal(err)
-		}
-		inner = append(inner, tr)
-	}
-	c := startCluster(t, time.Second, inner...)
-	leader := c.leader()
-	done := 0
-	for done < 30 {
-		err := c.write(leader)
-		if err == nil {
-			done++
-			continue
-		}
-		t.Logf("%s: %v", leader.name, err) // a busy machine can cost the leader its lease
-		leader = c.leader()
-	}
-	deadline := time.Now().Add(20 * time.Second)
-	for fast, _ := c.heartbeats(); fast == 0 && time.Now().Before(deadline); fast, _ = c.heartbeats() {
-		leader.raft.VerifyLeader().Error() // asks for heartbeats now, but other responses count, too
-	}
-	c.end()
-	c.checkWrites(t, done)
-	c.checkFollowers(t)
-	if on, all := c.pipelined(); all < 15 || on*10 < all*9 {
-		t.Errorf("%d of %d AppendEntries were on a pipeline, want over 90%%", on, all)
-	}
-	if fast, slow := c.heartbeats(); fast == 0 || slow > 0 {
-		t.Errorf("%d heartbeats took raft's fast path, %d did not", fast, slow)
-	}
-}
-
-// heartbeats counts the received heartbeats, on raft's fast path and elsewhere.
-func (c *cluster) heartbeats() (fast, slow int) {
-	for _, m := range c.h.all(catalog.AppendFollower) {
-		switch {
-		case m.nums["fast"] == 1:
-			fast++
-		case m.nums["commit"] == 0 && m.nums["entries"] == 0 && m.nums["prev-index"] == 0:
-			slow++
-		}
-	}
-	return fast, slow
 }

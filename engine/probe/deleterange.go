@@ -1,6 +1,7 @@
 package probe
 
 import (
+	"raftscope/engine/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -14,7 +15,7 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 		return s.LogStore.DeleteRange(from, to)
 	}
 	p := s.probe
-	d := p.beginDelete(from, to, calledBy(takeSnapshot, installSnapshot, appendEntries))
+	d := p.beginDelete(from, to, tap.CalledBy(tap.TakeSnapshot, tap.InstallSnapshot, tap.AppendEntries))
 	if device := p.background(); device != nil && d.request != nil {
 		s.deferDelete(device, d, nil)
 		p.mu.Lock()
@@ -39,7 +40,7 @@ type deleting struct {
 	began      func(due sm.Time)
 }
 
-func (p *Probe) beginDelete(from, to uint64, caller string) *deleting {
+func (p *Probe) beginDelete(from, to uint64, caller tap.Function) *deleting {
 	p.settle()
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -48,13 +49,13 @@ func (p *Probe) beginDelete(from, to uint64, caller string) *deleting {
 	if caller == "" { // not called by raft: guess from the indexes
 		switch {
 		case p.handledInstall() != nil:
-			caller = installSnapshot
+			caller = tap.InstallSnapshot
 		case request == nil || to <= p.compactable:
-			caller = takeSnapshot
+			caller = tap.TakeSnapshot
 		}
 	}
-	if caller == takeSnapshot || caller == installSnapshot || request == nil {
-		return p.beginCompact(from, to, caller == installSnapshot)
+	if caller == tap.TakeSnapshot || caller == tap.InstallSnapshot || request == nil {
+		return p.beginCompact(from, to, caller == tap.InstallSnapshot)
 	}
 	return p.bornTruncate(from, to, request)
 }

@@ -7,9 +7,7 @@
 // entry, the entry to the disk write that stores it, and the disk write to the AppendEntries that
 // brought it.
 //
-// You can use the package in your own application: wrap the stores, the transport and the state
-// machine, and flush the tracker regularly. Each wrapper has exactly the optional interfaces of
-// what it wraps, because raft behaves differently with or without them. The wrappers add no delay
-// and no faults, unless you set a [Device]. Only [Probe.Transport] starts goroutines. Events on
-// different nodes are linked only if the nodes are in the same process.
+// Each wrapper has exactly the optional interfaces of what it wraps, because raft behaves differently
+// with or without them. The wrappers add no delay and no faults, unless you set a [Device]. Only
+// [Probe.Arrivals] starts a goroutine. To record your own application, use package engine/record.
 package probe

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -45,7 +46,7 @@ func (s *logStore) GetLog(index uint64, log *raft.Log) error {
 	err := s.get(index, log)
 	first := !s.read.Swap(true)
 	if err != nil && s.probe.opt.WouldPanic != nil {
-		if place := readPlace(calledBy(processLogs, newRaft), first); place != "" {
+		if place := readPlace(tap.CalledBy(tap.ProcessLogs, tap.NewRaft), first); place != "" {
 			s.probe.opt.WouldPanic(fmt.Sprintf("%s entry %d: %v", place, index, err))
 		}
 	}
@@ -55,11 +56,11 @@ func (s *logStore) GetLog(index uint64, log *raft.Log) error {
 // readPlace says why raft reads an entry, if it panics when that fails (raft.go, processLogs;
 // api.go, NewRaft). Otherwise it returns "". NewRaft first reads the last entry, and only returns an
 // error if that fails.
-func readPlace(function string, first bool) string {
+func readPlace(function tap.Function, first bool) string {
 	switch {
-	case function == processLogs:
+	case function == tap.ProcessLogs:
 		return "apply"
-	case function == newRaft && !first:
+	case function == tap.NewRaft && !first:
 		return catalog.StartFrom
 	}
 	return ""

@@ -3,6 +3,7 @@ package probe
 import (
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -230,17 +231,17 @@ const (
 
 // Snapshots begins to write a snapshot.
 func (r *Recorded) Snapshots(at catalog.Position, c Configuration, cause SnapshotCause) (end func(bytes int64, err error)) {
-	caller := takeSnapshot
+	caller := tap.TakeSnapshot
 	switch cause {
 	case Installed:
-		caller = installSnapshot
+		caller = tap.InstallSnapshot
 		if q := r.handledInstall(); q != nil { // only now does the recording show the configuration in the request
 			req := *q.command.(*raft.InstallSnapshotRequest)
 			req.SnapshotVersion, req.Configuration, req.ConfigurationIndex = raft.SnapshotVersionMax, raft.EncodeConfiguration(c.Configuration), c.Index
 			q.command = &req
 		}
 	case Backup:
-		caller = restoreUserSnapshot
+		caller = tap.RestoreUserSnapshot
 	default:
 		r.taking, r.due = nil, cause == Threshold
 	}

@@ -3,6 +3,7 @@ package probe
 import (
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -122,7 +123,7 @@ func (p *Probe) tookSnapshot(err error) {
 func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64, configuration raft.Configuration,
 	configurationIndex uint64, trans raft.Transport,
 ) (raft.SnapshotSink, error) {
-	m, install := s.probe.beginSnapshot(index, term, configuration, calledBy(takeSnapshot, installSnapshot, restoreUserSnapshot))
+	m, install := s.probe.beginSnapshot(index, term, configuration, tap.CalledBy(tap.TakeSnapshot, tap.InstallSnapshot, tap.RestoreUserSnapshot))
 	sink, err := s.SnapshotStore.Create(version, index, term, configuration, configurationIndex, trans)
 	if err != nil {
 		m.Fail(catalog.SnapshotFailed, sm.CodeError, err.Error())
@@ -133,17 +134,17 @@ func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64,
 
 // beginSnapshot returns the machine of a snapshot that is about to be written. install means that
 // it comes from outside, and that raft's main goroutine writes it.
-func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configuration, caller string) (m *sm.Machine, install bool) {
+func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configuration, caller tap.Function) (m *sm.Machine, install bool) {
 	p.settle()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.observeCommit()
 	buf, at := p.opt.Buffer, subject(term, index)
 	switch r := p.handledInstall(); {
-	case r != nil && caller != takeSnapshot:
+	case r != nil && caller != tap.TakeSnapshot:
 		m, install = buf.BornOf(r.born(), catalog.Writes, catalog.Snapshot, catalog.SnapshotStart, laneMain, at, "from "+r.from), true
 		m.AttrText(catalog.AttrWhy, whyInstall)
-	case caller == restoreUserSnapshot && p.userRestore != nil:
+	case caller == tap.RestoreUserSnapshot && p.userRestore != nil:
 		m, install = p.userRestore.bornSnapshot(at), true
 	case p.recovering:
 		p.commit(index) // also the entries that no state machine gets

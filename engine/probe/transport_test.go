@@ -20,7 +20,6 @@ type wire struct {
 	raft.Transport // for methods that no test calls
 	in             chan raft.RPC
 	handler        func(raft.RPC)
-	lines          *line
 	resp           any
 	err            error
 }
@@ -30,12 +29,6 @@ func (w *wire) SetHeartbeatHandler(h func(raft.RPC))                    { w.hand
 func (w *wire) DecodePeer(b []byte) raft.ServerAddress                  { return raft.ServerAddress(b) }
 func (w *wire) EncodePeer(_ raft.ServerID, a raft.ServerAddress) []byte { return []byte(a) }
 func (w *wire) LocalAddr() raft.ServerAddress                           { return "n3" }
-func (w *wire) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {
-	if w.err != nil {
-		return nil, w.err
-	}
-	return w.lines, nil
-}
 
 func (w *wire) AppendEntries(_ raft.ServerID, _ raft.ServerAddress, _ *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	if w.err == nil {
@@ -86,9 +79,6 @@ func TestTransportOut(t *testing.T) {
 	if err := tr.AppendEntries("n2", "127.0.0.1:2", appendRequest("n3", 1, entries(1, 1)...), &resp); !errors.Is(err, errDisk) {
 		t.Errorf("AppendEntries: %v", err)
 	}
-	if _, err := tr.AppendEntriesPipeline("n2", "127.0.0.1:2"); !errors.Is(err, errDisk) {
-		t.Errorf("AppendEntriesPipeline: %v", err)
-	}
 	if err := tr.InstallSnapshot("n2", "", &raft.InstallSnapshotRequest{}, nil, strings.NewReader("x")); !errors.Is(err, errDisk) {
 		t.Errorf("InstallSnapshot: %v", err)
 	}
@@ -112,10 +102,8 @@ func TestTransportIn(t *testing.T) {
 			&raft.InstallSnapshotRequest{RPCHeader: header("n1"), Term: 3},
 			&raft.RequestPreVoteRequest{RPCHeader: header("n2"), Term: 4},
 			&raft.TimeoutNowRequest{RPCHeader: header("n1")},
-			//lint:ignore SA1019 an old raft sends no header
-			&raft.AppendEntriesRequest{Term: 2, Leader: []byte("n9"), Entries: entries(1, 2)},
-			//lint:ignore SA1019 an old raft sends no header
-			&raft.RequestVoteRequest{Term: 5, Candidate: []byte("n8")},
+			&raft.AppendEntriesRequest{RPCHeader: header("n9"), Term: 2, Entries: entries(1, 2)},
+			&raft.RequestVoteRequest{RPCHeader: header("n8"), Term: 5},
 		}
 		answers := []raft.RPCResponse{
 			{Response: &raft.AppendEntriesResponse{Success: true}},

@@ -1,7 +1,6 @@
 package probe_test
 
 import (
-	"errors"
 	"io"
 	"testing"
 
@@ -106,76 +105,6 @@ func TestFSMOffersWhatInnerDoes(t *testing.T) {
 		}
 		if got := (*probe.Probe)(nil).FSM(tc.inner); got != tc.inner {
 			t.Errorf("%s: a nil probe returns %T", tc.name, got)
-		}
-	}
-}
-
-type preVotes struct{ asked *int }
-
-func (v preVotes) RequestPreVote(raft.ServerID, raft.ServerAddress, *raft.RequestPreVoteRequest, *raft.RequestPreVoteResponse) error {
-	*v.asked++
-	return nil
-}
-
-type closes struct{ closed *int }
-
-func (c closes) Close() error {
-	*c.closed++
-	return errDisk
-}
-
-func TestTransportOffersWhatInnerDoes(t *testing.T) {
-	_, net := raft.NewInmemTransport("n3")
-	base := struct{ raft.Transport }{net}
-	var asked, closed int
-	v, c := preVotes{&asked}, closes{&closed}
-	for _, tc := range []struct {
-		name           string
-		inner          raft.Transport
-		preVote, close bool
-	}{
-		{"Transport", base, false, false},
-		{"WithPreVote", struct {
-			raft.Transport
-			preVotes
-		}{net, v}, true, false},
-		{"WithClose", struct {
-			raft.Transport
-			closes
-		}{net, c}, false, true},
-		{"both", struct {
-			raft.Transport
-			preVotes
-			closes
-		}{net, v, c}, true, true},
-	} {
-		p, _ := newProbe()
-		outer, stop := p.Transport(tc.inner)
-		preVote, isPreVote := outer.(raft.WithPreVote)
-		closer, isClose := outer.(raft.WithClose)
-		if isPreVote != tc.preVote || isClose != tc.close {
-			t.Errorf("%s: wrapped, it asks for pre-votes: %v, closes: %v", tc.name, isPreVote, isClose)
-		}
-		asked, closed = 0, 0
-		if isPreVote {
-			if preVote.RequestPreVote("n1", "n1", &raft.RequestPreVoteRequest{}, &raft.RequestPreVoteResponse{}); asked != 1 {
-				t.Errorf("%s: RequestPreVote does not reach the inner one", tc.name)
-			}
-		}
-		if isClose {
-			if err := closer.Close(); closed != 1 || !errors.Is(err, errDisk) {
-				t.Errorf("%s: Close reaches the inner one %d times and returns %v", tc.name, closed, err)
-			}
-		}
-		stop()
-		stop()
-		if _, is := outer.(raft.WithPeers); is {
-			t.Errorf("%s: wrapped, it is WithPeers, which raft does not look for", tc.name)
-		}
-		if got, stop := (*probe.Probe)(nil).Transport(tc.inner); got != tc.inner {
-			t.Errorf("%s: a nil probe returns %T", tc.name, got)
-		} else {
-			stop()
 		}
 	}
 }

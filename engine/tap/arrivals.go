@@ -1,0 +1,165 @@
+package tap
+
+import (
+	"sync"
+
+	"github.com/hashicorp/raft"
+)
+
+// Request is told what raft does with one request. Its methods run on the goroutine of [Arrivals].
+type Request interface {
+	// Processing says that raft's main goroutine has taken the request.
+	Processing()
+	// Answered gives raft's response before the transport gets it. If there is none, err is raft.ErrTransportShutdown.
+	Answered(response any, err error)
+}
+
+// Arrivals passes requests from a transport to raft's main goroutine, one at a time. It waits for each response, as that goroutine
+// itself does.
+//
+// Everything that the main goroutine does while it handles a request belongs to that request. But main can take a request, and
+// already use a store, before the [Request] has heard of it. So all code that needs to know calls [Arrivals.Settle] first.
+type Arrivals struct {
+	out     chan raft.RPC         // without a buffer: a send returns when main takes the request
+	answers chan raft.RPCResponse // raft responds exactly once to each request
+
+	query   chan struct{} // Settle asks for the current state
+	settled chan struct{} // the Request knows the current state
+
+	drain, end sync.Once
+	draining   chan struct{} // closed by Drain
+	quit       chan struct{} // closed by End
+	done       chan struct{} // closed when Run has returned
+}
+
+// NewArrivals returns Arrivals that pass nothing until you call Run.
+func NewArrivals() *Arrivals {
+	return &Arrivals{
+		out: make(chan raft.RPC), answers: make(chan raft.RPCResponse, 1),
+		query: make(chan struct{}), settled: make(chan struct{}),
+		draining: make(chan struct{}), quit: make(chan struct{}), done: make(chan struct{}),
+	}
+}
+
+// Consumer returns the channel for raft.Transport.Consumer.
+func (a *Arrivals) Consumer() <-chan raft.RPC { return a.out }
+
+// Run passes on the requests from in, until in is closed or you call Drain or End. Call it once, on its own goroutine. It calls
+// received for each request. If that returns nil, raft responds directly to the transport.
+func (a *Arrivals) Run(in <-chan raft.RPC, received func(raft.RPC) Request) {
+	defer close(a.done)
+	for {
+		select {
+		case rpc, open := <-in:
+			if !open || !a.relay(rpc, received(rpc)) {
+				return
+			}
+		case <-a.query:
+			a.settled <- struct{}{}
+		case <-a.draining:
+			return
+		}
+	}
+}
+
+// Settle waits until the current Request has heard of all that main has done with it. It does not wait for raft. Do not hold a lock
+// that the Request needs. Nil Arrivals are always settled.
+func (a *Arrivals) Settle() {
+	if a == nil {
+		return
+	}
+	select {
+	case a.query <- struct{}{}:
+		<-a.settled
+	case <-a.done:
+	}
+}
+
+// Drain makes Run return once raft has responded to the request that it has taken, if any.
+func (a *Arrivals) Drain() { a.drain.Do(func() { close(a.draining) }) }
+
+// End makes Run return without waiting for raft.
+func (a *Arrivals) End() {
+	a.Drain()
+	a.end.Do(func() { close(a.quit) })
+}
+
+// Wait waits until Run has returned.
+func (a *Arrivals) Wait() { <-a.done }
+
+// relay passes one request to raft and the response back. It returns false if the goroutine must end. Such a request gets no
+// response, as when raft shuts down. Its sender times out.
+func (a *Arrivals) relay(rpc raft.RPC, r Request) bool {
+	if r == nil {
+		return a.hand(rpc)
+	}
+	back := rpc.RespChan
+	rpc.RespChan = a.answers
+	if !a.hand(rpc) {
+		r.Answered(nil, raft.ErrTransportShutdown)
+		return false
+	}
+	r.Processing()
+	answer, ok := a.await(r)
+	return ok && a.answer(back, answer)
+}
+
+// hand waits until main takes a request. It returns false if the goroutine must end.
+func (a *Arrivals) hand(rpc raft.RPC) bool {
+	for {
+		select {
+		case a.out <- rpc:
+			return true
+		case <-a.query:
+			a.settled <- struct{}{}
+		case <-a.draining:
+			return false
+		}
+	}
+}
+
+// await waits for main's response and records it. It returns false if the goroutine must end. If
+// Settle is called at the same time, a response that is already there comes first.
+func (a *Arrivals) await(r Request) (answer raft.RPCResponse, ok bool) {
+	for {
+		asked, quit := false, false
+		select {
+		case answer = <-a.answers:
+			r.Answered(answer.Response, answer.Error)
+			return answer, true
+		case <-a.query:
+			asked = true
+		case <-a.quit:
+			quit = true
+		}
+		select {
+		case answer = <-a.answers:
+			r.Answered(answer.Response, answer.Error)
+			ok = true
+		default:
+		}
+		if asked {
+			a.settled <- struct{}{}
+		}
+		if quit && !ok {
+			r.Answered(nil, raft.ErrTransportShutdown)
+		}
+		if ok || quit {
+			return answer, ok
+		}
+	}
+}
+
+// answer passes the response to the transport. It returns false if the goroutine must end.
+func (a *Arrivals) answer(back chan<- raft.RPCResponse, answer raft.RPCResponse) bool {
+	for {
+		select {
+		case back <- answer:
+			return true
+		case <-a.query:
+			a.settled <- struct{}{}
+		case <-a.quit:
+			return false
+		}
+	}
+}
