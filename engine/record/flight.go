@@ -97,7 +97,7 @@ func (r *Recorder) dumpOnSignal(ctx context.Context) {
 	}
 }
 
-func (r *Recorder) markDump(why string) { r.mark("dump: " + why) }
+func (r *Recorder) markDump(why string) { r.Mark("dump: " + why) }
 
 func (r *Recorder) dumpAndLog(ctx context.Context, why string) {
 	r.flush()

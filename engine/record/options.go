@@ -11,6 +11,21 @@ import (
 
 // Options say what a Recorder keeps. The zero value is safe in production.
 type Options struct {
+	// Name is what you call the server, such as its host name. By default, raftscope derives a name from its ID.
+	Name string
+	// Off starts with the recorder switched off, until you call On.
+	Off bool
+	// Describe returns a label for a command, such as "set x". Without it, only the sizes of commands are recorded. A label is cut
+	// to 128 bytes. Raft's main goroutine waits for Describe on every server, so keep it fast. It must be safe for concurrent use,
+	// and must not change data.
+	Describe func(data []byte) string
+	// Sample records one block of 1,000 entries in this many, from the leader's disk to the state machines. Give all servers the
+	// same number, and they record the same writes. Elections and errors are always recorded. 0 and 1 record everything.
+	Sample int
+	// SlowWrite makes the flight recorder write a dump if a command takes longer than this from the log store to the state
+	// machine. A follower gets twice raft's CommitTimeout more, because it may learn of a commit that late. 0 means never.
+	SlowWrite time.Duration
+
 	// DiskMax is how many bytes all files may have together, including dumps. The default is 1 GiB, and the minimum is 1 MiB.
 	// The file is rotated when it has a sixteenth of that.
 	DiskMax int64

@@ -21,6 +21,7 @@ type Recorder struct {
 	path    string
 	spool   *spool.Spool
 	logger  hclog.Logger
+	lives   lives
 
 	troubles  chan string    // reasons for a dump
 	signals   chan os.Signal // Options.Signal
@@ -40,6 +41,7 @@ func Open(path string, o Options) (*Recorder, error) { return open(path, o, o.fo
 func open(path string, o Options, forSpool spool.Options) (*Recorder, error) {
 	r := &Recorder{options: o, path: path, logger: o.Logger,
 		troubles: make(chan string, 1), downloads: make(chan struct{}, downloadsMax)}
+	r.lives.off = o.Off
 	if r.logger == nil {
 		r.logger = hclog.Default().Named("raftscope")
 	}
@@ -87,17 +89,16 @@ func (r *Recorder) start() {
 		if r.signals != nil {
 			signal.Stop(r.signals)
 		}
-		r.flush()
+		r.lives.close()
 		return r.spool.Close(late)
 	})
 }
 
 // Close writes what is still waiting, and ends the recording. Call it after raft has shut down, so that the recording shows that.
 // It returns within 5 s. An error means that the end of the recording may be missing. Later calls return the same result.
-func (r *Recorder) Close() error { return r.close() }
-
-// flush cuts the current batch of all lives.
-func (r *Recorder) flush() {}
-
-// mark adds a calls.Mark to all lives.
-func (r *Recorder) mark(text string) {}
+func (r *Recorder) Close() error {
+	if r == nil {
+		return nil
+	}
+	return r.close()
+}

@@ -1,0 +1,127 @@
+package record
+
+import (
+	"io"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/recorder/calls"
+)
+
+// stateMachine records what raft gives to the application's state machine. Raft calls it on one goroutine at a time.
+type stateMachine struct {
+	inner   raft.FSM
+	life    *life
+	indexes []uint64 // of the Apply in progress
+}
+
+type batching struct {
+	fsm   *stateMachine
+	inner raft.BatchingFSM
+}
+
+type configurationStore struct {
+	fsm   *stateMachine
+	inner raft.ConfigurationStore
+}
+
+func (l *life) wrapFSM(inner raft.FSM) raft.FSM {
+	f := &stateMachine{inner: inner, life: l}
+	b, isBatching := inner.(raft.BatchingFSM)
+	c, storesConfigurations := inner.(raft.ConfigurationStore)
+	switch {
+	case isBatching && storesConfigurations:
+		return struct {
+			*stateMachine
+			batching
+			configurationStore
+		}{f, batching{f, b}, configurationStore{f, c}}
+	case isBatching:
+		return struct {
+			*stateMachine
+			batching
+		}{f, batching{f, b}}
+	case storesConfigurations:
+		return struct {
+			*stateMachine
+			configurationStore
+		}{f, configurationStore{f, c}}
+	}
+	return f
+}
+
+// Apply implements raft.FSM.
+func (f *stateMachine) Apply(log *raft.Log) any {
+	f.indexes = append(f.indexes[:0], log.Index)
+	f.begin()
+	response := f.inner.Apply(log)
+	f.end()
+	return response
+}
+
+// ApplyBatch implements raft.BatchingFSM.
+func (b batching) ApplyBatch(logs []*raft.Log) []any {
+	if len(logs) == 0 {
+		return b.inner.ApplyBatch(logs)
+	}
+	f := b.fsm
+	f.indexes = f.indexes[:0]
+	for _, log := range logs {
+		f.indexes = append(f.indexes, log.Index)
+	}
+	f.begin()
+	responses := b.inner.ApplyBatch(logs)
+	f.end()
+	return responses
+}
+
+// StoreConfiguration implements raft.ConfigurationStore.
+func (c configurationStore) StoreConfiguration(index uint64, configuration raft.Configuration) {
+	f := c.fsm
+	f.indexes = append(f.indexes[:0], index)
+	f.begin()
+	c.inner.StoreConfiguration(index, configuration)
+	f.end()
+}
+
+func (f *stateMachine) begin() {
+	l := f.life
+	l.lock()
+	defer l.unlock()
+	add(l, calls.Apply{Indexes: f.indexes})
+	l.applying = l.recording
+	l.state.Applied = f.indexes[len(f.indexes)-1]
+}
+
+func (f *stateMachine) end() {
+	l := f.life
+	if !l.on.Load() {
+		return
+	}
+	l.lock()
+	if l.applying {
+		add(l, calls.Applied{})
+		l.applying = false
+	}
+	slow := l.overdue()
+	l.writes.forgetUpTo(l.state.Applied)
+	l.unlock()
+	l.report(slow)
+}
+
+// Snapshot implements raft.FSM.
+func (f *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
+	s, err := f.inner.Snapshot()
+	if err != nil {
+		return s, err
+	}
+	return fsmSnapshot{s}, nil
+}
+
+// Restore implements raft.FSM.
+func (f *stateMachine) Restore(snapshot io.ReadCloser) error {
+	f.life.beginRestore()
+	err := f.inner.Restore(snapshot)
+	f.life.endRestore(errorText(err))
+	return err
+}

@@ -1,0 +1,137 @@
+package record
+
+import (
+	"math/rand/v2"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/tap"
+	"raftscope/recorder/calls"
+)
+
+// life records one raft, from NewRaft to its shutdown.
+//
+// Each wrapper records between lock and unlock. So records are in the order of their times, and all records of a callback have the
+// same time. Nothing between lock and unlock may block, do I/O, or call the application.
+type life struct {
+	recorder *Recorder
+	id       calls.Life
+	server   calls.Server
+	start    time.Time
+	trans    raft.Transport // the application's
+	arrivals *tap.Arrivals
+	attached sync.Once
+
+	raft     atomic.Pointer[raft.Raft] // nil while it starts
+	on       atomic.Bool               // switched on, and not ended; changed under mu
+	stopping atomic.Bool               // raft was told to shut down; changed under mu
+	busy     atomic.Bool               // incoming is in use
+	scanning atomic.Bool               // raft starts, and searches its log for configurations
+
+	mu        sync.Mutex
+	now       time.Duration // since start; read by lock while the life is on
+	stoppedAt time.Duration
+	ended     bool
+	state     calls.State // always current, except for Commit while the life is off
+	batches
+	sampling
+	incoming   incoming
+	heartbeats []*heartbeat
+	snapshots  snapshots
+	proposals  map[*byte]calls.Op // by the first byte of their data
+	writes     writes
+	applying   bool // the Apply in progress is in this stretch
+}
+
+func newLife(r *Recorder, server calls.Server, trans raft.Transport) *life {
+	l := &life{recorder: r, id: calls.Life(rand.Uint64() | 1), server: server, start: time.Now(), trans: trans, arrivals: tap.NewArrivals()}
+	l.after = calls.AfterStart
+	l.incoming.life = l
+	return l
+}
+
+// lock begins a callback.
+func (l *life) lock() {
+	l.mu.Lock()
+	if l.on.Load() {
+		l.look()
+	}
+}
+
+// unlock ends a callback. Only here and before lock does l.state fit the records, so a full batch is cut here.
+func (l *life) unlock() {
+	if l.recording && l.encoder.Len() >= l.full {
+		l.cut()
+	}
+	l.mu.Unlock()
+}
+
+// look reads the clock and raft's commit index, which is an atomic number.
+func (l *life) look() {
+	l.now = time.Since(l.start)
+	r := l.raft.Load()
+	if r == nil {
+		return
+	}
+	if commit := r.CommitIndex(); commit > l.state.Commit {
+		l.incoming.commits()
+		l.state.Commit = commit
+		add(l, calls.Commit{Index: commit})
+	}
+}
+
+// turn switches the life on or off.
+func (l *life) turn(on bool) {
+	l.lock()
+	defer l.unlock()
+	switch {
+	case l.ended:
+	case !on:
+		l.switchOff()
+	case !l.on.Load():
+		l.look()
+		l.on.Store(true)
+		l.keep(0)
+		l.tickLater()
+	}
+}
+
+func (l *life) switchOff() {
+	l.pause(calls.AfterOff)
+	l.on.Store(false)
+	l.writes.forget()
+	l.proposals = nil
+	if l.timer != nil {
+		l.timer.Stop()
+	}
+}
+
+func (l *life) mark(text string) {
+	l.lock()
+	defer l.unlock()
+	l.keep(keepAfterError)
+	add(l, calls.Mark{Text: text})
+}
+
+// end ends the recording. If raft still runs, the wrappers keep passing its calls on.
+//
+// Raft reports a shutdown before its goroutines have ended, and they can still store entries and respond. So the shutdown is recorded
+// here, after that. It gets its own time, or that of the last record.
+func (l *life) end() {
+	l.settle()
+	l.lock()
+	if l.stopping.Load() && l.on.Load() {
+		if l.recording {
+			l.now = l.stoppedAt
+		}
+		l.keep(0)
+		add(l, calls.Become{Role: calls.Shutdown})
+	}
+	l.switchOff()
+	l.ended, l.spare = true, nil
+	l.unlock()
+	l.recorder.lives.remove(l)
+}

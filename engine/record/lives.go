@@ -1,0 +1,107 @@
+package record
+
+import (
+	"slices"
+	"sync"
+	"sync/atomic"
+)
+
+// lives are the running servers of a Recorder.
+type lives struct {
+	running atomic.Pointer[[]*life] // replaced, never changed: Apply reads it without a lock
+
+	mu     sync.Mutex // take it before the mutex of a life
+	off    bool
+	closed bool
+}
+
+// On switches the recorder on. It restates what each server knows, so the recording is readable from here.
+func (r *Recorder) On() { r.turn(true) }
+
+// Off switches the recorder off. It then records nothing and reports no trouble, and Options.Describe is not called.
+func (r *Recorder) Off() { r.turn(false) }
+
+// IsOn reports whether the recorder is switched on and not closed.
+func (r *Recorder) IsOn() bool {
+	if r == nil {
+		return false
+	}
+	r.lives.mu.Lock()
+	defer r.lives.mu.Unlock()
+	return !r.lives.off && !r.lives.closed
+}
+
+// Mark adds a remark to the recording of each running server, such as "deploy begins". It is cut to 512 bytes. While the recorder
+// is off, Mark does nothing.
+func (r *Recorder) Mark(text string) {
+	if r == nil {
+		return
+	}
+	for _, l := range r.lives.all() {
+		l.mark(text)
+	}
+}
+
+func (r *Recorder) turn(on bool) {
+	if r == nil {
+		return
+	}
+	r.lives.mu.Lock()
+	defer r.lives.mu.Unlock()
+	r.lives.off = !on
+	for _, l := range r.lives.all() {
+		l.turn(on)
+	}
+}
+
+// flush gives the spool all that is recorded so far.
+func (r *Recorder) flush() {
+	for _, l := range r.lives.all() {
+		l.flush()
+	}
+}
+
+func (s *lives) all() []*life {
+	if p := s.running.Load(); p != nil {
+		return *p
+	}
+	return nil
+}
+
+// add begins to record a life. It first ends those whose raft has shut down, because one may be the same server.
+func (s *lives) add(l *life) {
+	for _, old := range s.all() {
+		if old.stopping.Load() {
+			old.end()
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed {
+		return
+	}
+	l.turn(!s.off)
+	s.running.Store(new(append(slices.Clone(s.all()), l)))
+}
+
+func (s *lives) remove(l *life) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.running.Store(new(slices.DeleteFunc(slices.Clone(s.all()), func(x *life) bool { return x == l })))
+}
+
+// close ends the recording of all lives. Afterwards, nothing uses the spool.
+func (s *lives) close() {
+	s.mu.Lock()
+	s.closed = true
+	s.mu.Unlock()
+	for _, l := range s.all() {
+		l.end()
+	}
+}
+
+func (s *lives) isClosed() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.closed
+}

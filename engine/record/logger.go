@@ -1,0 +1,142 @@
+package record
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+
+	"raftscope/recorder/calls"
+)
+
+// Lines of raft's log that tell more than their text.
+const (
+	lineFollower   = "entering follower state"      // raft.go, runFollower; the first argument is the Raft
+	lineTransfer   = "starting leadership transfer" // raft.go, leaderLoop; a debug line, and the only sign of a transfer
+	lineNoSnapshot = "failed to take snapshot"      // snapshot.go, runSnapshots
+)
+
+// logger records raft's lines from INFO up, and passes all lines on. Each method calls the same method of the application's logger
+// directly, so that the caller is always one frame further up.
+type logger struct {
+	hclog.Logger
+	life    *life
+	implied []any // from With; not those that the application's logger had before
+}
+
+// Log implements hclog.Logger.
+func (g *logger) Log(level hclog.Level, msg string, args ...any) {
+	g.record(level, msg, args)
+	g.Logger.Log(level, msg, args...)
+}
+
+// Debug implements hclog.Logger.
+func (g *logger) Debug(msg string, args ...any) {
+	g.record(hclog.Debug, msg, args)
+	g.Logger.Debug(msg, args...)
+}
+
+// Info implements hclog.Logger.
+func (g *logger) Info(msg string, args ...any) {
+	g.record(hclog.Info, msg, args)
+	g.Logger.Info(msg, args...)
+}
+
+// Warn implements hclog.Logger.
+func (g *logger) Warn(msg string, args ...any) {
+	g.record(hclog.Warn, msg, args)
+	g.Logger.Warn(msg, args...)
+}
+
+// Error implements hclog.Logger.
+func (g *logger) Error(msg string, args ...any) {
+	g.record(hclog.Error, msg, args)
+	g.Logger.Error(msg, args...)
+}
+
+// With implements hclog.Logger.
+func (g *logger) With(args ...any) hclog.Logger {
+	return &logger{g.Logger.With(args...), g.life, slices.Concat(g.implied, args)}
+}
+
+// Named implements hclog.Logger.
+func (g *logger) Named(name string) hclog.Logger {
+	return &logger{g.Logger.Named(name), g.life, g.implied}
+}
+
+// ResetNamed implements hclog.Logger.
+func (g *logger) ResetNamed(name string) hclog.Logger {
+	return &logger{g.Logger.ResetNamed(name), g.life, g.implied}
+}
+
+func (g *logger) record(level hclog.Level, msg string, args []any) {
+	l := g.life
+	switch {
+	case msg == lineFollower && len(args) > 1:
+		if r, ok := args[1].(*raft.Raft); ok {
+			l.attach(r)
+		}
+	case msg == lineNoSnapshot:
+		l.lock()
+		l.snapshots.due = false
+		l.unlock()
+	}
+	if !l.on.Load() || level < hclog.Info && msg != lineTransfer {
+		return
+	}
+	line := calls.Line{Level: calls.Level(level), Message: msg, Args: argsOf(slices.Concat(g.implied, args))}
+	l.settle()
+	l.lock()
+	defer l.unlock()
+	switch {
+	case msg == lineTransfer:
+		l.keep(keepAfterElection)
+	case level >= hclog.Warn:
+		l.keep(keepAfterError)
+	}
+	add(l, line)
+}
+
+func argsOf(pairs []any) []calls.Arg {
+	var args []calls.Arg
+	for pair := range slices.Chunk(pairs[:min(len(pairs), 2*argsMax)], 2) {
+		arg := argOf(pair[len(pair)-1])
+		arg.Key = hclog.MissingKey
+		if len(pair) == 2 {
+			arg.Key = fmt.Sprint(pair[0])
+		}
+		args = append(args, arg)
+	}
+	return args
+}
+
+// argOf returns an Arg without its key.
+func argOf(value any) calls.Arg {
+	switch v := value.(type) {
+	case raft.Server:
+		return calls.Arg{Value: string(v.ID), Server: true}
+	case raft.ServerID:
+		return calls.Arg{Value: string(v), Server: true}
+	case raft.ServerAddress:
+		return calls.Arg{Value: string(v), Server: true}
+	case *raft.Server:
+		return argAt(v)
+	case *raft.ServerID:
+		return argAt(v)
+	case *raft.ServerAddress:
+		return argAt(v)
+	case hclog.Format:
+		if len(v) > 0 {
+			return calls.Arg{Value: fmt.Sprintf(fmt.Sprint(v[0]), v[1:]...)}
+		}
+	}
+	return calls.Arg{Value: fmt.Sprint(value)}
+}
+
+func argAt[T any](p *T) calls.Arg {
+	if p == nil {
+		return argOf(nil)
+	}
+	return argOf(*p)
+}

@@ -1,0 +1,186 @@
+package record
+
+import (
+	"errors"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/tap"
+	"raftscope/recorder/calls"
+)
+
+// logStore records changes of the log.
+type logStore struct {
+	raft.LogStore
+	life *life
+
+	// Only raft's main goroutine stores entries (raft.go, dispatchLogs, appendEntries and liveBootstrap).
+	entries []calls.Entry
+	before  calls.State
+}
+
+func (l *life) wrapLogs(inner raft.LogStore) raft.LogStore {
+	s := &logStore{LogStore: inner, life: l}
+	if m, ok := inner.(raft.MonotonicLogStore); ok {
+		return struct {
+			*logStore
+			raft.MonotonicLogStore
+		}{s, m}
+	}
+	return s
+}
+
+// GetLog implements raft.LogStore. While raft starts, it reads all entries after its snapshot to find the configuration.
+func (s *logStore) GetLog(index uint64, log *raft.Log) error {
+	l := s.life
+	err := s.LogStore.GetLog(index, log)
+	switch {
+	case err != nil && !errors.Is(err, raft.ErrLogNotFound):
+		l.storageFailed("read an entry", errorText(err))
+	case err == nil && l.scanning.Load() && isConfiguration(log):
+		found := calls.Configuration{Index: index, Members: decodeMembers(log, l.trans)}
+		l.lock()
+		defer l.unlock()
+		configured(&l.state, found)
+		add(l, calls.Find{Configuration: found})
+	}
+	return err
+}
+
+// LastIndex implements raft.LogStore.
+func (s *logStore) LastIndex() (uint64, error) {
+	last, err := s.LogStore.LastIndex()
+	if err == nil && tap.CalledBy(tap.ShouldSnapshot) != "" {
+		s.life.checksThreshold(last)
+	}
+	return last, err
+}
+
+// StoreLog implements raft.LogStore.
+func (s *logStore) StoreLog(log *raft.Log) error {
+	op := s.beginStore([]*raft.Log{log})
+	return s.endStore(op, s.LogStore.StoreLog(log))
+}
+
+// StoreLogs implements raft.LogStore.
+func (s *logStore) StoreLogs(logs []*raft.Log) error {
+	if len(logs) == 0 {
+		return s.LogStore.StoreLogs(logs)
+	}
+	op := s.beginStore(logs)
+	return s.endStore(op, s.LogStore.StoreLogs(logs))
+}
+
+func (s *logStore) beginStore(logs []*raft.Log) calls.Op {
+	l := s.life
+	entries := s.describe(logs)
+	l.lockFor(logs[len(logs)-1])
+	defer l.unlock()
+	l.sample(logs[0].Index, logs[len(logs)-1].Index)
+	l.claimProposals(logs, entries)
+	l.watchWrites(entries)
+	op := l.newOp()
+	add(l, calls.Store{Op: op, Entries: entries[:min(len(entries), entriesMax)]})
+	s.before = l.state
+	stored(&l.state, entries)
+	return op
+}
+
+// describe returns the entries for a Store. They are valid until the next call.
+func (s *logStore) describe(logs []*raft.Log) []calls.Entry {
+	l := s.life
+	labeled := l.recorder.options.Describe != nil && l.on.Load()
+	members := 0
+	s.entries = s.entries[:0]
+	for _, log := range logs {
+		e := entryOf(log)
+		switch {
+		case e.Type == calls.CommandEntry && labeled && l.sampled(e.Index, e.Index):
+			e.Label = l.recorder.label(log.Data)
+		case e.Type == calls.ConfigurationEntry:
+			e.Members = decodeMembers(log, l.trans)
+			members += len(e.Members)
+		}
+		s.entries = append(s.entries, e)
+	}
+	for i := 0; members > storedMembersMax; i++ { // the state needs only the newest configurations
+		members -= len(s.entries[i].Members)
+		s.entries[i].Members = nil
+	}
+	return s.entries
+}
+
+func (s *logStore) endStore(op calls.Op, err error) error {
+	l := s.life
+	if err == nil && op == 0 {
+		return nil
+	}
+	failure := errorText(err)
+	l.lock()
+	l.done(op, 0, failure)
+	if err != nil {
+		undoTail(&l.state, &s.before)
+		l.writes.forgetFrom(l.state.End + 1)
+	}
+	l.unlock()
+	l.storageFailed("store entries", failure)
+	return err
+}
+
+// DeleteRange implements raft.LogStore.
+func (s *logStore) DeleteRange(first, last uint64) error {
+	l := s.life
+	d := calls.Delete{First: first, Last: last, Cause: deleteCause()}
+	l.settle()
+	l.lock()
+	before := l.state
+	if d.Cause == calls.Conflict {
+		l.keep(keepAfterError)
+		l.writes.forgetFrom(first)
+	}
+	d.Op = l.newOp()
+	add(l, d)
+	deleted(&l.state, d)
+	l.unlock()
+
+	err := s.LogStore.DeleteRange(first, last)
+
+	failure := errorText(err)
+	l.lock()
+	l.done(d.Op, 0, failure)
+	switch {
+	case err == nil:
+	case d.Cause == calls.Conflict:
+		undoTail(&l.state, &before)
+	default:
+		undoHead(&l.state, &before)
+	}
+	l.unlock()
+	l.storageFailed("delete entries", failure)
+	if err == nil && d.Cause != calls.Conflict {
+		s.skipGap()
+	}
+	return err
+}
+
+// skipGap reads where the log begins after a compaction. A restored snapshot leaves a gap in the log, and the compaction may have
+// ended in it.
+func (s *logStore) skipGap() {
+	first, err := s.LogStore.FirstIndex()
+	l := s.life
+	l.lock()
+	defer l.unlock()
+	if err == nil && l.state.First < first && first <= l.state.End {
+		l.state.First = first
+	}
+}
+
+func deleteCause() calls.Cause {
+	switch tap.CalledBy(tap.AppendEntries, tap.InstallSnapshot) {
+	case tap.AppendEntries:
+		return calls.Conflict
+	case tap.InstallSnapshot:
+		return calls.Installed
+	}
+	return calls.Taken
+}

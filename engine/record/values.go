@@ -1,0 +1,127 @@
+package record
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/hashicorp/go-msgpack/v2/codec"
+	"github.com/hashicorp/raft"
+
+	"raftscope/recorder/calls"
+)
+
+// Limits of one record. They keep a batch below calls.BatchMax, and are far above what a real cluster has.
+const (
+	entriesMax       = 4096 // raft allows a MaxAppendEntries of 1024
+	membersMax       = 256  // in a configuration
+	storedMembersMax = 1024 // in all configurations of a Store
+	argsMax          = 32
+	labelMax         = 128 // in bytes
+)
+
+// entryOf returns an entry without its label, its proposal and its members.
+func entryOf(log *raft.Log) calls.Entry {
+	e := calls.Entry{Position: calls.Position{Term: log.Term, Index: log.Index}, Type: calls.EntryType(log.Type), Size: len(log.Data)}
+	if isConfiguration(log) {
+		e.Type = calls.ConfigurationEntry
+	}
+	return e
+}
+
+func isConfiguration(log *raft.Log) bool {
+	//lint:ignore SA1019 raft still writes and reads them before version 3 of its protocol
+	return log.Type == raft.LogConfiguration || log.Type == raft.LogAddPeerDeprecated || log.Type == raft.LogRemovePeerDeprecated
+}
+
+// decodeMembers returns the members in a configuration entry, or nil if it is damaged. Raft's decoder panics then.
+func decodeMembers(log *raft.Log, trans raft.Transport) []calls.Member {
+	defer func() { _ = recover() }()
+	if log.Type == raft.LogConfiguration {
+		return configurationOf(raft.DecodeConfiguration(log.Data), 0).Members
+	}
+	var peers [][]byte // configuration.go, decodePeers
+	if codec.NewDecoderBytes(log.Data, &codec.MsgpackHandle{}).Decode(&peers) != nil {
+		return nil
+	}
+	var c raft.Configuration
+	for _, peer := range peers {
+		address := trans.DecodePeer(peer)
+		c.Servers = append(c.Servers, raft.Server{ID: raft.ServerID(address), Address: address})
+	}
+	return configurationOf(c, 0).Members
+}
+
+func configurationOf(c raft.Configuration, index uint64) calls.Configuration {
+	result := calls.Configuration{Index: index}
+	for _, s := range c.Servers[:min(len(c.Servers), membersMax)] {
+		result.Members = append(result.Members, calls.Member{ID: calls.ServerID(s.ID), Address: string(s.Address), Suffrage: uint8(s.Suffrage)})
+	}
+	return result
+}
+
+// requestOf returns what is recorded of a request. ok is false if it is none of raft's.
+func requestOf(command any) (r calls.Request, ok bool) {
+	switch c := command.(type) {
+	case *raft.AppendEntriesRequest:
+		return calls.Request{RPC: calls.AppendEntries, Term: c.Term, Position: calls.Position{Term: c.PrevLogTerm, Index: c.PrevLogEntry},
+			Entries: len(c.Entries), Commit: c.LeaderCommitIndex}, true
+	case *raft.RequestVoteRequest:
+		return calls.Request{RPC: calls.RequestVote, Term: c.Term, Position: calls.Position{Term: c.LastLogTerm, Index: c.LastLogIndex},
+			Transfer: c.LeadershipTransfer}, true
+	case *raft.RequestPreVoteRequest:
+		return calls.Request{RPC: calls.RequestPreVote, Term: c.Term, Position: calls.Position{Term: c.LastLogTerm, Index: c.LastLogIndex}}, true
+	case *raft.InstallSnapshotRequest:
+		return calls.Request{RPC: calls.InstallSnapshot, Term: c.Term, Position: calls.Position{Term: c.LastLogTerm, Index: c.LastLogIndex},
+			Size: max(c.Size, 0)}, true
+	case *raft.TimeoutNowRequest:
+		return calls.Request{RPC: calls.TimeoutNow}, true
+	}
+	return r, false
+}
+
+// answerOf returns an Answer without its Op.
+func answerOf(response any, err error) calls.Answer {
+	if err != nil {
+		return calls.Answer{Err: errorText(err)}
+	}
+	var r calls.Response
+	switch c := response.(type) {
+	case *raft.AppendEntriesResponse:
+		r = calls.Response{Term: c.Term, Success: c.Success, LastIndex: c.LastLog, NoBackoff: c.NoRetryBackoff}
+	case *raft.RequestVoteResponse:
+		r = calls.Response{Term: c.Term, Success: c.Granted}
+	case *raft.RequestPreVoteResponse:
+		r = calls.Response{Term: c.Term, Success: c.Granted}
+	case *raft.InstallSnapshotResponse:
+		r = calls.Response{Term: c.Term, Success: c.Success}
+	case *raft.TimeoutNowResponse:
+		r = calls.Response{Success: true}
+	}
+	return calls.Answer{Response: r}
+}
+
+// errorText returns "" only for nil. It survives an Error method that panics. Call it before lock.
+func errorText(err error) string {
+	if err == nil {
+		return ""
+	}
+	return cmp.Or(fmt.Sprint(err), "error")
+}
+
+// label returns what Options.Describe says about a command. Call it before lock.
+func (r *Recorder) label(data []byte) (text string) {
+	if r.options.Describe == nil {
+		return ""
+	}
+	defer func() {
+		if recover() != nil {
+			text = "(Describe panicked)"
+		}
+	}()
+	text = r.options.Describe(data)
+	if len(text) > labelMax {
+		text = strings.ToValidUTF8(text[:labelMax], "")
+	}
+	return text
+}
