@@ -35,7 +35,7 @@ var rules = []rule{
 	{"raftscope/engine", []string{"cmd", "engine", "internal/scenariotest"}, "the screen and the readers of recordings do not know the engine"},
 	{"raftscope/replay", []string{"cmd", "draw", "engine", "internal", "lesson", "replay", "tui"}, "sm and recorder know no reader"},
 	{"raftscope/lesson", []string{"cmd", "lesson", "tui"}, "to the engine, a lesson is a scenario with comments"},
-	{"raftscope/recorder", []string{"cmd", "engine", "recorder", "replay", "tui"}, "sm knows no recording"},
+	{"raftscope/recorder", []string{"cmd", "engine", "internal/skewtest", "recorder", "replay", "tui"}, "sm knows no recording"},
 }
 
 // ownImports are the only packages of this module that a folder may import.
