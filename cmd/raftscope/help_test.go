@@ -38,7 +38,7 @@ func TestCompletes(t *testing.T) {
 	for _, c := range []struct{ args, want string }{
 		{"re", "replay\t"}, {"open trunc", "truncation\tWhat happens"}, {"open raft.db ", ":0"}, {"run truncation ", ":4"}, {"run trunc", "truncation\tWhat happens"}, {"help KE", "KEYS"},
 		{"completion ", "powershell"}, {"--theme ", "light"}, {"--PreVoteDisabled ", "true"}, {"run --faults ", "membership"},
-		{"replay ", recordings}, {"replay x.rsc ", ":4"}, {"check x.rsc ", recordings}, {"info ", recordings}, {"tree ", recordings},
+		{"replay ", recordings}, {"replay x.rsc ", recordings}, {"merge x.rsc ", recordings}, {"share x.rsc ", ":4"}, {"check x.rsc ", recordings}, {"info ", recordings}, {"tree ", recordings},
 		{"events ", recordings}, {"logs ", recordings}, {"nodes ", recordings}, {"history ", recordings}, {"slow ", recordings},
 		{"draw ", recordings}, {"draw x.rsc --view ", "messages"}, {"draw x.rsc --theme ", "gray"}, {"draw x.rsc -o ", "svg\npng\n:8\n"},
 	} {

@@ -24,11 +24,12 @@ func TestJSONIsDocumented(t *testing.T) {
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
 		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{},
 		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
+		mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
 		checkJSON{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
 		typ := reflect.TypeOf(v)
 		for i := range typ.NumField() {
 			name, _, _ := strings.Cut(typ.Field(i).Tag.Get("json"), ",")
-			if name == "" || !strings.Contains(string(doc), "`"+name+"`") {
+			if typ.Field(i).IsExported() && (name == "" || !strings.Contains(string(doc), "`"+name+"`")) {
 				t.Errorf("docs/json.md does not name %s of %s", name, typ.Name())
 			}
 		}
