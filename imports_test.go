@@ -49,14 +49,14 @@ func under(path, prefix string) bool {
 }
 
 // TestImports reads the imports of every file and holds them against the
-// rules; bench and compat are modules of their own.
+// rules; bench, compat and the examples are modules of their own.
 func TestImports(t *testing.T) {
 	seen := 0
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && path != "." && (strings.HasPrefix(d.Name(), ".") || path == "bench" || path == "compat" || d.Name() == "testdata"):
+		case d.IsDir() && path != "." && (strings.HasPrefix(d.Name(), ".") || path == "bench" || path == "compat" || path == "examples" || d.Name() == "testdata"):
 			return fs.SkipDir
 		case d.IsDir() || !strings.HasSuffix(path, ".go"):
 			return nil

@@ -38,7 +38,7 @@ var phrases = []struct{ wrong, better string }{
 
 // plainFolders are those whose errors and help texts are checked, with their
 // subfolders.
-var plainFolders = []string{"cmd/raftscope", "engine", "recorder", "replay", "tui"}
+var plainFolders = []string{"cmd/raftscope", "engine", "examples", "recorder", "replay", "tui"}
 
 // plainCalls are the functions that take a text for people, plainFields the
 // fields that hold one.
@@ -77,7 +77,7 @@ func TestPlainEnglish(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range append(docs, "README.md", "CHANGELOG.md", "CONTRIBUTING.md") {
+	for _, path := range append(docs, "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "examples/kv/README.md") {
 		if text, err := os.ReadFile(path); err == nil {
 			check(path, 1, screens.ReplaceAllStringFunc(string(text), func(s string) string {
 				return strings.Repeat("\n", strings.Count(s, "\n"))

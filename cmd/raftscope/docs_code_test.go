@@ -23,7 +23,7 @@ func packages() string {
 		if err != nil || !d.IsDir() || path == "." {
 			return err
 		}
-		if slices.Contains([]string{"bench", "compat", "docs", "internal", "testdata"}, d.Name()) || strings.HasPrefix(d.Name(), ".") {
+		if slices.Contains([]string{"bench", "compat", "docs", "examples", "internal", "testdata"}, d.Name()) || strings.HasPrefix(d.Name(), ".") {
 			return fs.SkipDir
 		}
 		files, _ := fs.Glob(root, path+"/*.go")
