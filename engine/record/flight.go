@@ -15,8 +15,11 @@ const (
 )
 
 // Dump writes the flight recorder's last minutes to a new file next to the recording, and returns its path.
-// If the recorder is on, the file has a mark that says why. The file appears when it is complete. Dump returns within 5 s.
+// If a server is being recorded, the file has a mark that says why. The file appears when it is complete. Dump returns within 5 s.
 func (r *Recorder) Dump(why string) (path string, err error) {
+	if r == nil {
+		return "", errNil
+	}
 	ctx, cancel := context.WithTimeout(context.Background(), diskTimeout)
 	defer cancel()
 	r.markDump(why)
@@ -26,6 +29,9 @@ func (r *Recorder) Dump(why string) (path string, err error) {
 
 // WriteTo writes the flight recorder's last minutes to w, as a complete recording. A slow w does not delay raft or the recorder.
 func (r *Recorder) WriteTo(w io.Writer) (int64, error) {
+	if r == nil {
+		return 0, errNil
+	}
 	r.flush()
 	frames, _ := r.spool.Recent(0)
 	return frames.WriteTo(w)

@@ -32,6 +32,8 @@ const (
 //	GET /debug/raft?seconds=30  the next 30 seconds, as a file
 //	GET /debug/raft?status      the Stats, as text
 //
+// If the recorder is off, ?seconds switches it on for that time.
+//
 // It does not check who asks, so protect it like pprof. It serves two downloads at a time, and gives each client two minutes
 // more than it asked for. That replaces the server's WriteTimeout.
 func (r *Recorder) ServeHTTP(w http.ResponseWriter, req *http.Request) {
@@ -40,6 +42,8 @@ func (r *Recorder) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	query := req.URL.Query()
 	seconds, err := strconv.Atoi(query.Get("seconds"))
 	switch {
+	case r == nil:
+		http.Error(w, errNil.Error(), http.StatusNotFound)
 	case req.Method != http.MethodGet:
 		w.Header().Set("Allow", http.MethodGet)
 		http.Error(w, "expected GET", http.StatusMethodNotAllowed)
@@ -89,7 +93,10 @@ func (r *Recorder) setFileHeader(h http.Header) {
 // A client that falls behind by more than that window gets a recording with a gap.
 func (r *Recorder) stream(ctx context.Context, w http.ResponseWriter, d time.Duration) {
 	_, cursor := r.spool.Recent(math.MaxUint64)
-	io.WriteString(w, calls.Magic)
+	defer r.keepOn()()
+	if _, err := io.WriteString(w, calls.Magic); err != nil {
+		return
+	}
 	end := time.After(d)
 	for last := false; !last; {
 		http.NewResponseController(w).Flush()
@@ -117,6 +124,7 @@ func (r *Recorder) stream(ctx context.Context, w http.ResponseWriter, d time.Dur
 
 func (r *Recorder) writeStatus(w io.Writer) {
 	s := r.Stats()
+	fmt.Fprintf(w, "on: %t\n", r.IsOn())
 	fmt.Fprintf(w, "path: %s\n", cmp.Or(r.path, "none"))
 	fmt.Fprintf(w, "written: %d bytes\n", s.Written)
 	fmt.Fprintf(w, "backlog: %d bytes\n", s.Backlog)

@@ -10,15 +10,17 @@ import (
 type lives struct {
 	running atomic.Pointer[[]*life] // replaced, never changed: Apply reads it without a lock
 
-	mu     sync.Mutex // take it before the mutex of a life
-	off    bool
-	closed bool
+	mu        sync.Mutex // take it before the mutex of a life
+	off       bool
+	downloads int // that keep it on, even if off is set
+	closed    bool
 }
 
 // On switches the recorder on. It restates what each server knows, so the recording is readable from here.
 func (r *Recorder) On() { r.turn(true) }
 
 // Off switches the recorder off. It then records nothing and reports no trouble, and Options.Describe is not called.
+// But it stays on while [Recorder.ServeHTTP] records for a client.
 func (r *Recorder) Off() { r.turn(false) }
 
 // IsOn reports whether the recorder is switched on and not closed.
@@ -28,7 +30,7 @@ func (r *Recorder) IsOn() bool {
 	}
 	r.lives.mu.Lock()
 	defer r.lives.mu.Unlock()
-	return !r.lives.off && !r.lives.closed
+	return r.lives.on() && !r.lives.closed
 }
 
 // Mark adds a remark to the recording of each running server, such as "deploy begins". It is cut to 512 bytes. While the recorder
@@ -46,13 +48,26 @@ func (r *Recorder) turn(on bool) {
 	if r == nil {
 		return
 	}
-	r.lives.mu.Lock()
-	defer r.lives.mu.Unlock()
-	r.lives.off = !on
-	for _, l := range r.lives.all() {
-		l.turn(on)
+	r.lives.change(func() { r.lives.off = !on })
+}
+
+// keepOn records until you call release. It does not undo what the application says with On and Off.
+func (r *Recorder) keepOn() (release func()) {
+	r.lives.change(func() { r.lives.downloads++ })
+	return func() { r.lives.change(func() { r.lives.downloads-- }) }
+}
+
+// change calls set, and then switches all lives accordingly.
+func (s *lives) change(set func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	set()
+	for _, l := range s.all() {
+		l.turn(s.on())
 	}
 }
+
+func (s *lives) on() bool { return !s.off || s.downloads > 0 }
 
 // flush gives the spool all that is recorded so far.
 func (r *Recorder) flush() {
@@ -80,7 +95,7 @@ func (s *lives) add(l *life) {
 	if s.closed {
 		return
 	}
-	l.turn(!s.off)
+	l.turn(s.on())
 	s.running.Store(new(append(slices.Clone(s.all()), l)))
 }
 

@@ -2,6 +2,7 @@ package record
 
 import (
 	"context"
+	"errors"
 	"os"
 	"os/signal"
 	"sync"
@@ -15,7 +16,9 @@ import (
 // diskTimeout is how long Open, Close and Dump wait for a disk that hangs.
 const diskTimeout = 5 * time.Second
 
-// Recorder records the servers that its NewRaft starts. Its methods are safe for concurrent use.
+var errNil = errors.New("there is no recorder")
+
+// Recorder records the servers that its NewRaft starts. Its methods are safe for concurrent use. A nil Recorder records nothing.
 type Recorder struct {
 	options Options
 	path    string

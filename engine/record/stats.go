@@ -17,7 +17,12 @@ const (
 type Stats = spool.Stats
 
 // Stats returns the current figures. It never waits for the disk.
-func (r *Recorder) Stats() Stats { return r.spool.Stats() }
+func (r *Recorder) Stats() Stats {
+	if r == nil {
+		return Stats{}
+	}
+	return r.spool.Stats()
+}
 
 // watch logs errors, drops and the recovery from them, until Close. It has its own goroutine, because a logger can block.
 func (r *Recorder) watch() {

@@ -13,7 +13,7 @@ import (
 	"raftscope/recorder/calls"
 )
 
-// The parts of a name like n1.20261226T044012.123Z.dump.rsc. The time is in UTC, and says when the file ends.
+// The parts of a name like n1.20261226T044012.123Z.dump.rsc. The time is in UTC, and says when the file was rotated or dumped.
 const (
 	timeLayout = "20060102T150405.000Z"
 	dumpSuffix = ".dump"
