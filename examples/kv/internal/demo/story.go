@@ -64,7 +64,14 @@ func slowDisk(ctx context.Context, c *cluster, l *load) error {
 	if err := report(l.write(ctx, 60, nil)); err != nil {
 		return err
 	}
-	return leader.delayDisk(ctx, 0)
+	if err := leader.delayDisk(ctx, 0); err != nil {
+		return err
+	}
+	if after, err := c.settled(ctx); err != nil || after == leader {
+		return err
+	}
+	fmt.Printf("   %s is no longer the leader. Trying again.\n", leader.id)
+	return slowDisk(ctx, c, l)
 }
 
 func (s story) crash(ctx context.Context, c *cluster, l *load) error {
