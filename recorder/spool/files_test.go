@@ -253,3 +253,11 @@ func TestLeavesRoomOnTheDisk(t *testing.T) {
 		}
 	})
 }
+
+func TestStem(t *testing.T) {
+	for path, wantOld := range map[string]bool{"a/n.1.rsc": false, "n.1": false, "n.1.20261226T044012.123Z.rsc": true, "a/n.1.20261226T044012.123Z.dump.rsc": true} {
+		if stem, old := Stem(path); stem != "n.1" || old != wantOld {
+			t.Errorf("Stem(%q) = %q, %v", path, stem, old)
+		}
+	}
+}

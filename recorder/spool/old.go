@@ -83,6 +83,19 @@ func (f *folder) inspect(name string) (_ oldFile, ours bool) {
 	return oldFile{path, end, dump, info.Size()}, start == calls.Magic
 }
 
+// Stem returns the name of a file without its folder, time and extension, like n1. All files of a server have the same stem. old
+// reports whether it is a rotated file or a dump, which no longer grow.
+func Stem(path string) (stem string, old bool) {
+	name := strings.TrimSuffix(filepath.Base(path), extension)
+	stamped := strings.TrimSuffix(name, dumpSuffix)
+	if i := len(stamped) - len(timeLayout); i > 0 && stamped[i-1] == '.' {
+		if _, err := time.Parse(timeLayout, stamped[i:]); err == nil {
+			return stamped[:i-1], true
+		}
+	}
+	return name, false
+}
+
 func (f *folder) name(end time.Time, dump bool) string {
 	name := f.stem + "." + end.Format(timeLayout)
 	if dump {

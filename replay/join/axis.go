@@ -32,7 +32,7 @@ func buildAxis(lives []*life, points []point) (groups []*group) {
 		sent[p.sender()]++
 	}
 	for _, l := range lives {
-		l.clock, l.group = clock{}, &group{lives: []*life{l}}
+		l.clock, l.group, l.tied = clock{}, &group{lives: []*life{l}}, len(queues[l]) > 0
 		slices.SortStableFunc(queues[l], func(p, q *point) int { return cmp.Compare(p.on(l), q.on(l)) })
 	}
 	inOrder(lives, queues, addPoint)

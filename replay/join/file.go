@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 
 	"raftscope/recorder/calls"
@@ -39,6 +40,31 @@ func (f *file) damage(offset int64) {
 	if f.damaged++; f.damaged == 1 {
 		f.first = offset
 	}
+}
+
+// find returns where the file is now. A server renames its file when it rotates it.
+func (f *file) find() string {
+	if info, err := os.Stat(f.path); f.info == nil || err == nil && os.SameFile(info, f.info) {
+		return f.path
+	}
+	entries, _ := os.ReadDir(filepath.Dir(f.path)) // the caller fails when it opens the file
+	for _, e := range entries {
+		if info, err := e.Info(); err == nil && os.SameFile(info, f.info) {
+			return filepath.Join(filepath.Dir(f.path), e.Name())
+		}
+	}
+	return f.path
+}
+
+func (f *file) stat() (fs.FileInfo, error) {
+	if f.open != nil {
+		return f.open.Stat()
+	}
+	info, err := os.Stat(f.find())
+	if err == nil && !os.SameFile(info, f.info) {
+		err = frames.ErrReplaced
+	}
+	return info, err
 }
 
 // fail returns err with the file's path.
@@ -101,17 +127,19 @@ func (r *reader) use(f *file) (*os.File, error) {
 		r.open = append(slices.Delete(r.open, i, i+1), f)
 		return f.open, nil
 	}
-	open, info, err := openRegular(f.path)
+	open, info, err := openRegular(f.find())
 	if err != nil {
 		return nil, err
 	}
-	if f.info != nil && !os.SameFile(f.info, info) {
+	if f.info == nil {
+		f.info = info
+	} else if !os.SameFile(f.info, info) {
 		return nil, errors.Join(frames.ErrReplaced, open.Close())
 	}
 	if len(r.open) == openMax {
 		r.release(r.open[0])
 	}
-	f.open, f.info, r.open = open, info, append(r.open, f)
+	f.open, r.open = open, append(r.open, f)
 	return open, nil
 }
 

@@ -36,6 +36,10 @@ type Run struct {
 	pin       pin
 	replaced  time.Duration // when an earlier cluster in the same files ended; zero if there is none
 
+	followed  []*file   // the current file of each server, if Options.Follow is set
+	polled    time.Time // when it last looked at the files
+	alignTook time.Duration
+
 	batches int   // how many the scans have found
 	room    int64 // how many more bytes they may unpack
 
@@ -48,7 +52,7 @@ type Run struct {
 // Open reads the recordings of servers, and aligns their clocks. The files can be in any order, and they can overlap. Its errors
 // are one line for the user. Close the run when you are done.
 func Open(ctx context.Context, paths []string, opt Options) (*Run, error) {
-	r := &Run{options: opt, lifeOf: map[lifeKey]*life{}, confirmed: map[pair]bool{}, room: unpackedMin}
+	r := &Run{options: opt, lifeOf: map[lifeKey]*life{}, confirmed: map[pair]bool{}, room: unpackedMin, polled: time.Now()}
 	r.peers.roster = &r.roster
 	r.roster.known = map[calls.ServerID]*server{}
 	if err := r.open(ctx, paths); err != nil {
@@ -79,12 +83,18 @@ func (r *Run) open(ctx context.Context, paths []string) error {
 	if err := r.surveyAll(ctx); err != nil {
 		return err
 	}
-	if len(r.lives) == 0 {
-		return r.files[0].fail(errors.New("it has no calls, expected at least one batch. The recorder may have been off"))
-	}
 	if err := r.align(); err != nil {
 		return err
 	}
+	if r.options.Follow {
+		if err := r.settle(ctx); err != nil {
+			return err
+		}
+	}
+	if len(r.lives) == 0 {
+		return r.files[0].fail(errors.New("it has no calls, expected at least one batch. The recorder may have been off"))
+	}
+	r.describeClocks()
 	if err := r.cut(); err != nil {
 		return err
 	}
@@ -92,7 +102,9 @@ func (r *Run) open(ctx context.Context, paths []string) error {
 		return err
 	}
 	r.setOrigin()
-	r.describeClocks()
+	if r.replaced != 0 {
+		r.describeClocks()
+	}
 	r.warn()
 	return nil
 }
@@ -111,8 +123,10 @@ func (r *Run) Servers() (servers []Server) {
 	all := r.roster.all()
 	r.roster.update(func() {
 		for _, s := range all {
-			servers = append(servers, s.Server)
-			servers[len(servers)-1].Files = slices.Clone(s.Files)
+			if copied := s.Server; !s.hidden {
+				copied.Files = slices.Clone(s.Files)
+				servers = append(servers, copied)
+			}
 		}
 	})
 	return servers
@@ -121,7 +135,7 @@ func (r *Run) Servers() (servers []Server) {
 // Node returns the name in the run for a server's ID or address. It is a valid name, see package nodename.
 func (r *Run) Node(id calls.ServerID) string {
 	clean(&id)
-	if s := r.roster.find(id); s != nil {
+	if s := r.roster.find(id, true); s != nil {
 		return s.Node
 	}
 	return overflow

@@ -31,9 +31,10 @@ type item struct {
 // stretch is a Stretch while it is read.
 type stretch struct {
 	Stretch
-	life  *life
-	until time.Duration // on the axis; it rises while the stretch is read
-	open  map[calls.Op]*message
+	life     *life
+	until    time.Duration // on the axis; it rises while the stretch is read
+	open     map[calls.Op]*message
+	advanced map[*server]bool // the peer has answered a request that is not idle, so later ones are new
 }
 
 // operationsMax is how many requests of a stretch can wait for their answers. Further ones are not linked.
@@ -83,7 +84,7 @@ func (m *merger) load(l *lane) error {
 	}
 	items := make([]item, 0, len(b.Records)+1)
 	if l.stretch == nil {
-		l.stretch = &stretch{Stretch: Stretch{Node: l.server.Node, Head: b.Head}, life: life, open: map[calls.Op]*message{}}
+		l.stretch = &stretch{Stretch: Stretch{Node: l.server.Node, Head: b.Head}, life: life, open: map[calls.Op]*message{}, advanced: map[*server]bool{}}
 		if l.next > 0 {
 			l.stretch.Lost = life.batches[l.next-1].lost(e)
 		}
@@ -109,9 +110,10 @@ func (m *merger) endStretch(l *lane) {
 	}
 	switch life, next := l.upcoming(); {
 	case life != l.life:
-		if s.Ending = l.life.ending; s.Ending == Unknown && life == nil && m.following {
+		if life == nil && m.following && (m.run.isLive(l.life) || l.life.ending == Unknown) {
 			return
 		}
+		s.Ending = l.life.ending
 	case !l.life.batches[l.next-1].continues(next):
 		s.Ending = l.life.gap(l.next - 1)
 	case next.newest-min(next.newest, max(next.oldest, s.Head.State.End)) > entriesMax:

@@ -12,7 +12,7 @@ import (
 
 // life is what the files have of one call of raft.NewRaft.
 type life struct {
-	number  int // in Run.lives
+	number  int // in the order in which the lives were found
 	server  *server
 	batches []entry // by number, without duplicates
 	found   []entry // by a scan; the survey moves them to batches
@@ -20,7 +20,10 @@ type life struct {
 	survey
 	clock  clock
 	group  *group
-	ending Ending // of its last stretch
+	tied   bool      // messages tie it to another life
+	grew   time.Time // when its last batch was found
+	listed bool      // it is in Run.lives
+	ending Ending    // of its last stretch
 }
 
 // entry describes a batch, and says where it is.
@@ -57,7 +60,10 @@ func (r *Run) addBatch(b *calls.Batch, e entry) error {
 			return err
 		}
 		l = &life{number: len(r.lifeOf), server: s}
-		r.lifeOf[key], r.lives, s.lives = l, append(r.lives, l), append(s.lives, l)
+		r.lifeOf[key] = l
+	}
+	if l.grew = r.polled; !l.listed {
+		l.listed, r.lives, l.server.lives = true, append(r.lives, l), append(l.server.lives, l)
 	}
 	e.number, e.at, e.until, e.after, e.before, e.dropped = b.Number, b.At, b.Until, b.After, b.Operations, b.Dropped
 	e.oldest, e.newest = b.State.First, b.State.End

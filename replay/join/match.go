@@ -16,6 +16,9 @@ const (
 	lateMax      = 2 * time.Minute
 	lingeringMax = 1 << 14
 
+	// retryMin is how long raft waits before it repeats a request that has failed (failureWait in replication.go).
+	retryMin = 10 * time.Millisecond
+
 	// twinsMax and candidatesMax limit the work for one Receive.
 	twinsMax      = 1 << 12
 	candidatesMax = 16
@@ -38,6 +41,7 @@ type message struct {
 
 	twins    *twins   // nil once it cannot be linked any more
 	other    *message // the other end
+	afterGap bool     // a Send that may have a twin from before its stretch
 	doubtful bool     // a Send that may belong to a Receive that was left unlinked
 
 	begun, ended bool // its steps have been returned
@@ -82,7 +86,9 @@ func (m *matcher) note(it *item, margin time.Duration) {
 	switch c := it.call.(type) {
 	case calls.Send:
 		it.message = &message{stretch: s, op: c.Op, request: c.Request, sent: true, at: it.at, margin: margin}
-		m.add(it.message, route{s.life.server, m.peers.find(c.To), c.Request})
+		to := m.peers.find(c.To)
+		it.message.afterGap = s.Head.After != calls.AfterStart && (isIdle(c.Request) || !s.advanced[to])
+		m.add(it.message, route{s.life.server, to, c.Request})
 	case calls.Receive:
 		it.message = &message{stretch: s, op: c.Op, request: c.Request, at: it.at, margin: margin}
 		m.add(it.message, route{m.peers.find(c.From), s.life.server, c.Request})
@@ -96,6 +102,8 @@ func (m *matcher) note(it *item, margin time.Duration) {
 		msg.outcome, msg.answered, msg.response, msg.margin = responded, it.at, c.Response, max(msg.margin, margin)
 		if c.Err != "" {
 			msg.outcome = failed
+		} else if msg.sent && msg.twins != nil && !isIdle(msg.request) {
+			s.advanced[msg.twins.key.to] = true
 		}
 	}
 }
@@ -248,7 +256,9 @@ func (t *twins) choose(r *message, candidates []*message) (chosen *message) {
 
 // isLeft reports whether r belongs to s, its only candidate. It may instead belong to a Send that is in no file.
 func (t *twins) isLeft(s, r *message) bool {
-	if r.at > s.stretch.until+slack(s, r) && (s.outcome == failed || isIdle(r.request)) {
+	slack := slack(s, r)
+	late := r.at > s.at+slack+retryMin
+	if r.at+slack > s.stretch.until && (late || s.outcome == failed) || s.afterGap && late && s.outcome != responded {
 		return false
 	}
 	var room [2]*message

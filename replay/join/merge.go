@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"math"
+	"slices"
 	"time"
 
 	"raftscope/sm"
@@ -22,15 +23,22 @@ const (
 func (r *Run) Steps(ctx context.Context) iter.Seq2[Step, error] {
 	return func(yield func(Step, error) bool) {
 		r.rewind()
-		m := &merger{run: r, now: r.origin, unread: -never, matcher: &matcher{peers: &r.peers, twins: map[route]*twins{}}}
-		m.addLanes()
+		m := newMerger(r)
 		defer m.count()
 		for {
 			l, err := m.nextLane(ctx)
+			switch {
+			case l != nil:
+				if !yield(m.take(l), nil) {
+					return
+				}
+			case err == nil && m.following && yield(Step{At: sm.Time(m.now - r.origin), Phase: Waits}, nil):
+				err = m.wait(ctx)
+			case err == nil:
+				return
+			}
 			if err != nil {
 				yield(Step{}, err)
-			}
-			if l == nil || !yield(m.take(l), nil) {
 				return
 			}
 		}
@@ -39,45 +47,52 @@ func (r *Run) Steps(ctx context.Context) iter.Seq2[Step, error] {
 
 // merger merges the steps of all servers.
 type merger struct {
-	run       *Run
-	lanes     []*lane
-	matcher   *matcher
-	following bool
+	run     *Run
+	lanes   []*lane
+	matcher *matcher
 
 	now    time.Duration // of the last step
-	unread time.Duration // when the first batch begins that is not read
+	unread time.Duration // everything before this time is read
 	queued int           // steps in all lanes
+
+	following bool
+	horizon   time.Duration // see Run.horizon; never if it does not follow the files
+	described time.Time     // when it last described the clocks
+}
+
+func newMerger(r *Run) *merger {
+	m := &merger{run: r, matcher: &matcher{peers: &r.peers, twins: map[route]*twins{}}, now: r.origin, unread: -never, horizon: never}
+	if m.following = r.options.Follow; m.following {
+		m.horizon = r.horizon()
+	}
+	m.addLanes()
+	return m
 }
 
 func (m *merger) addLanes() {
 	for _, s := range m.run.roster.all() {
-		if len(s.lives) > 0 {
+		if len(s.lives) > 0 && !slices.ContainsFunc(m.lanes, func(l *lane) bool { return l.server == s }) {
 			m.lanes = append(m.lanes, &lane{server: s})
 		}
 	}
 }
 
-// nextLane returns the lane that has the next step, or nil at the end.
+// nextLane returns the lane that has the next step, or nil if the files have no more.
 func (m *merger) nextLane(ctx context.Context) (*lane, error) {
 	for {
-		first := m.earliest(func(*item) bool { return true })
-		if first == nil && m.unread == never {
-			return nil, nil
-		}
-		if first != nil && m.hasRead(first.head()) {
+		if first := m.earliest(func(*item) bool { return true }); first != nil && m.hasRead(first.head()) {
 			if m.matcher.ready(first.head()) {
 				return first, nil
 			}
 			// The clocks have left an error: this step waits for one that seems to be later.
-			other := m.earliest(func(it *item) bool { return m.hasRead(it) && m.matcher.ready(it) })
-			if other != nil {
+			if other := m.earliest(func(it *item) bool { return m.hasRead(it) && m.matcher.ready(it) }); other != nil {
 				return other, nil
 			}
 			if m.earliest(func(it *item) bool { return !m.hasRead(it) }) == nil {
 				return m.breakCycle(first), nil
 			}
 		}
-		if err := m.readMore(ctx); err != nil {
+		if more, err := m.readMore(ctx); !more {
 			return nil, err
 		}
 	}
@@ -113,19 +128,22 @@ func (m *merger) breakCycle(first *lane) *lane {
 	return l
 }
 
-// readMore reads the batch that begins first.
-func (m *merger) readMore(ctx context.Context) error {
+// readMore reads the batch that begins first, and reports whether that has changed anything.
+func (m *merger) readMore(ctx context.Context) (more bool, err error) {
 	if err := ctx.Err(); err != nil {
-		return err
+		return false, err
 	}
-	if l, _ := m.behind(); l != nil {
+	l, at := m.behind()
+	if more = l != nil && at <= m.horizon; more {
 		if err := m.load(l); err != nil {
-			return err
+			return false, err
 		}
+		_, at = m.behind()
+		m.count()
 	}
-	_, m.unread = m.behind()
-	m.count()
-	return nil
+	before := m.unread
+	m.unread = min(at, m.horizon)
+	return more || m.unread != before, nil
 }
 
 // behind returns the lane whose next batch begins first, and when. They are nil and never if all is read.

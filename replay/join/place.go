@@ -10,7 +10,7 @@ import (
 // align gives each life its clock and its ending, and puts the lives of each server in order.
 func (r *Run) align() error {
 	points, err := r.points()
-	if err != nil {
+	if err != nil || len(r.lives) == 0 {
 		return err
 	}
 	groups := buildAxis(r.lives, points)
@@ -71,7 +71,7 @@ func (g *group) place(placed map[*group]bool) {
 	least, most := -never, never
 	g.siblings(placed, func(l, other *life) {
 		after, before := l.terms.canFollow(&other.terms), other.terms.canFollow(&l.terms)
-		if after && before || !l.terms.hasCommitted() && before || !other.terms.hasCommitted() && after {
+		if after && before || l.terms.isFresh() && before || other.terms.isFresh() && after {
 			after, before = after && l.begin() >= other.begin(), before && l.begin() < other.begin()
 		}
 		if after {
@@ -117,5 +117,8 @@ func (r *Run) setOrigin() {
 	r.origin = never
 	for _, l := range r.lives {
 		r.origin = min(r.origin, l.begin())
+	}
+	if l := r.lives[0]; !r.pin.life.listed {
+		r.pin = pin{l, l.first().at, l.begin()}
 	}
 }

@@ -16,7 +16,7 @@ func (r *Run) describeClocks() {
 // groupOf returns the group that says most about a server's clock, or nil if nothing ties it to another one.
 func (r *Run) groupOf(s *server) (best *group) {
 	for _, l := range s.lives {
-		if len(l.group.lives) > 1 && (best == nil || l.group == r.pin.life.group) {
+		if l.tied && (best == nil || l.group == r.pin.life.group) {
 			best = l.group
 		}
 	}

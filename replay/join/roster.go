@@ -24,8 +24,9 @@ const (
 // server is a server that the files mention.
 type server struct {
 	Server
-	lives []*life // in order, once the clocks are set
-	begun int     // how many of them Steps has begun to read; these keep their places
+	lives  []*life // in order, once the clocks are set
+	hidden bool    // only Run.Node has been asked for it
+	begun  int     // how many of them Steps has begun to read; these keep their places
 }
 
 // roster knows the servers and their names. A name never changes.
@@ -63,13 +64,18 @@ func (r *roster) member(m calls.Member) *server {
 }
 
 // find returns the server with an ID or an address, and adds it if it is new. It returns nil if there are too many.
-func (r *roster) find(id calls.ServerID) *server {
+func (r *roster) find(id calls.ServerID, hidden bool) *server {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if s := r.known[id]; s != nil {
+		s.hidden = s.hidden && hidden
 		return s
 	}
-	return r.add(id, "", "")
+	s := r.add(id, "", "")
+	if s != nil {
+		s.hidden = hidden
+	}
+	return s
 }
 
 // add returns the server with an ID, or nil if it is new and there are too many.
@@ -83,7 +89,7 @@ func (r *roster) add(id calls.ServerID, address, name string) *server {
 		s = &server{Server: Server{Node: name, ID: id}}
 		r.known[id], r.servers, r.names = s, append(r.servers, s), append(r.names, name)
 	}
-	s.Address = cmp.Or(s.Address, address)
+	s.Address, s.hidden = cmp.Or(s.Address, address), false
 	if alias := calls.ServerID(address); alias != "" && r.known[alias] == nil && len(r.known) < aliasesMax {
 		r.known[alias] = s
 	}
@@ -116,7 +122,7 @@ func (p *peers) find(id calls.ServerID) *server {
 		if p.known == nil {
 			p.known = map[calls.ServerID]*server{}
 		}
-		if s = p.roster.find(id); s != nil {
+		if s = p.roster.find(id, false); s != nil {
 			p.known[id] = s
 		}
 	}

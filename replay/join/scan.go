@@ -28,14 +28,9 @@ const (
 
 // addFile adds the file at path to the run, unless it has that file already.
 func (r *Run) addFile(path string) error {
-	f := &file{path: path}
-	open, err := r.reader.use(f)
-	if err == nil {
-		err = checkMagic(open)
-	}
+	f, err := r.openFile(path)
 	if err != nil {
-		r.reader.release(f)
-		return f.fail(err)
+		return err
 	}
 	if slices.ContainsFunc(r.files, func(other *file) bool { return os.SameFile(f.info, other.info) }) {
 		r.reader.release(f)
@@ -43,6 +38,19 @@ func (r *Run) addFile(path string) error {
 	}
 	r.files = append(r.files, f)
 	return nil
+}
+
+func (r *Run) openFile(path string) (*file, error) {
+	f := &file{path: path}
+	open, err := r.reader.use(f)
+	if err == nil {
+		err = checkMagic(open)
+	}
+	if err != nil {
+		r.reader.release(f)
+		return nil, f.fail(err)
+	}
+	return f, nil
 }
 
 // scan adds the batches in the first size bytes of f to their lives. It continues where the last scan of f ended. Bytes after the

@@ -74,10 +74,16 @@ func (r *Run) surveyAll(ctx context.Context) error {
 
 // forget removes lives from the run.
 func (r *Run) forget(gone func(*life) bool) {
-	r.lives = slices.DeleteFunc(r.lives, gone)
-	for _, s := range r.roster.all() {
-		s.lives = slices.DeleteFunc(s.lives, gone)
-	}
+	r.lives = slices.DeleteFunc(r.lives, func(l *life) bool {
+		if l.listed = !gone(l); l.listed {
+			return false
+		}
+		isThis := func(other *life) bool { return other == l }
+		if l.server.lives = slices.DeleteFunc(l.server.lives, isThis); l.group != nil {
+			l.group.lives = slices.DeleteFunc(l.group.lives, isThis)
+		}
+		return true
+	})
 }
 
 func (r *Run) surveyBatch(l *life, e entry) error {

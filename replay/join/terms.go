@@ -69,7 +69,8 @@ func (t *terms) request(req *request, self *server) {
 	}
 }
 
-func (t *terms) hasCommitted() bool { return t.now.index > 0 }
+// isFresh reports whether the life has seen no election. Its server may have lost its disk, so that says nothing about its age.
+func (t *terms) isFresh() bool { return t.now.term <= 1 }
 
 // canFollow reports whether a server could have this life after another one. It keeps its term and its committed entries.
 func (t *terms) canFollow(before *terms) bool {

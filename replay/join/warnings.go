@@ -50,7 +50,7 @@ func (s *server) warnings() (all []string) {
 	var tied, untied int
 	for i, l := range s.lives {
 		paused += l.clock.last().paused
-		if len(l.group.lives) > 1 {
+		if l.tied {
 			tied++
 		} else {
 			untied++

@@ -207,16 +207,21 @@ func (w *world) batches(p *proc) (all []*calls.Batch) {
 	return all
 }
 
+// plain returns the frame of a batch.
+func plain(b *calls.Batch) []byte {
+	var e calls.Encoder
+	e.Begin(nil, &b.Head)
+	for _, r := range b.Records {
+		calls.Add(&e, r.At, r.Call)
+	}
+	return e.Finish(b.Until)
+}
+
 // encode returns the frames of batches, compressed.
 func encode(t testing.TB, batches ...*calls.Batch) (data []byte) {
-	var e calls.Encoder
 	var p wire.Packer
 	for _, b := range batches {
-		e.Begin(nil, &b.Head)
-		for _, r := range b.Records {
-			calls.Add(&e, r.At, r.Call)
-		}
-		frame, err := p.Pack(e.Finish(b.Until))
+		frame, err := p.Pack(plain(b))
 		if err != nil {
 			t.Fatal(err)
 		}
