@@ -42,49 +42,62 @@ func MaybeDebuggee() {
 	if os.Getenv(debuggeeEnv) == "" {
 		return
 	}
+	wall := os.Getenv(wallEnv) != ""
 	runtime.MemProfileRate = 0 // profiling draws random numbers
-	chance.Quiet()
-	os.Exit(debuggee())
+	if !wall {
+		chance.Quiet()
+	}
+	os.Exit(debuggee(wall))
 }
 
-// debuggee runs the cluster in a bubble, controlled by standard input and output.
-func debuggee() int {
+// debuggee runs the cluster in a bubble or on the wall clock, controlled by standard input and output.
+func debuggee(wall bool) int {
 	dir := datadir.Name(os.Getenv(dirEnv)).Of(os.Getpid())
 	datadir.ClearLeftovers(filepath.Dir(dir))
 	if err := datadir.Make(dir); err != nil {
 		fmt.Fprintln(os.Stderr, "raftscope:", err)
 		return 2
 	}
-	cleanOnSignal(dir)
+	cleanOnSignal(dir, wall)
 	// Raft logs file names. They must be the same in every run, so they are relative.
 	if err := os.Chdir(dir); err != nil {
 		fmt.Fprintln(os.Stderr, "raftscope: enter the folder for the nodes' files:", err)
 		datadir.Remove(dir)
 		return 2
 	}
+	if wall {
+		return newWallServer(dir).run()
+	}
 	in := rawio.OpenStdin()
 	cluster.Bubble(func() {
-		d := &server{dir: dir, in: &lineReader{in: in}, out: stdout{}, pause: newPauses(), copier: newCopier()}
-		err := d.serve()
-		datadir.Remove(d.dir) // a copy has another folder
-		if !errors.Is(err, errInputEnded) {
-			fmt.Fprintln(os.Stderr, "raftscope:", err)
-			os.Exit(2)
-		}
-		os.Exit(0)
+		d := &server{dir: dir, in: &lineReader{in: in}, out: rawio.Write, pause: newPauses(), copier: newCopier()}
+		os.Exit(d.run())
 	})
+	return 0
+}
+
+// run serves until the input ends, removes the folder, and returns the exit status.
+func (s *server) run() int {
+	err := s.serve()
+	datadir.Remove(s.dir) // a copy has another folder
+	if !errors.Is(err, errInputEnded) {
+		fmt.Fprintln(os.Stderr, "raftscope:", err)
+		return 2
+	}
 	return 0
 }
 
 // cleanOnSignal removes the data folder when the process gets one of cleanSignals. Its goroutine is
 // outside the bubble and sleeps until then.
-func cleanOnSignal(dir string) {
+func cleanOnSignal(dir string, wall bool) {
 	c := make(chan os.Signal, 1)
 	signal.Notify(c, cleanSignals...)
 	// Go moves the running goroutines to a new thread when it first waits for signals. The random
 	// generators of that thread are not seeded, so this must happen before raft starts.
-	runtime.Gosched()
-	chance.Quiet()
+	if !wall {
+		runtime.Gosched()
+		chance.Quiet()
+	}
 	go func() {
 		<-c
 		datadir.Remove(dir)
@@ -92,9 +105,9 @@ func cleanOnSignal(dir string) {
 	}()
 }
 
-// server runs commands and writes events. It runs on the bubble's root goroutine and only makes raw
-// system calls. Go's scheduler does not notice them, so the whole process stops while the server
-// waits for a command.
+// server runs commands and writes events. In virtual time, it runs on the bubble's root goroutine and
+// only makes raw system calls. Go's scheduler does not notice them, so the whole process stops while
+// the server waits for a command.
 type server struct {
 	dir    string
 	in     *lineReader
@@ -107,6 +120,8 @@ type server struct {
 	began  int64
 	seed   uint64
 
+	arrived <-chan struct{} // ready after input; nil in virtual time
+
 	copier   *copier
 	nodes    int
 	taken    int // events so far
@@ -117,7 +132,7 @@ type server struct {
 // Status is what a debuggee reports: when the cluster is ready, regularly while a command runs, and
 // after each command.
 type Status struct {
-	Phase  string  `json:"phase"`           // "running", or "done" when it waits for a command
+	Phase  string  `json:"phase"`           // "running", or "done" when it waits for a command; then "idle" on the wall clock
 	Dir    string  `json:"dir,omitempty"`   // its folder
 	Error  string  `json:"error,omitempty"` // of the command
 	Class  string  `json:"class,omitempty"` // of the error: timeout, refused, interrupted, host or broken
@@ -167,7 +182,7 @@ func (s *server) serve() error {
 		return err
 	}
 	s.began = rawio.Now()
-	s.world = cluster.New(c, cluster.Options{Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, GC: true})
+	s.world = cluster.New(c, cluster.Options{Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, GC: !c.Wall})
 	for {
 		if err := s.report("done", nil); err != nil {
 			return err
@@ -176,6 +191,9 @@ func (s *server) serve() error {
 		// An empty line is an interrupt that came after its command had ended. It gets no status,
 		// because the session would take that for the status of its next command.
 		for line = ""; line == ""; {
+			if err := s.idle(); err != nil {
+				return err
+			}
 			if line, err = s.in.next(); err != nil {
 				return err
 			}
@@ -289,7 +307,7 @@ func (s *server) poll() error {
 			return err
 		}
 	}
-	if rawio.Now()-s.wrote > aliveEvery {
+	if silent := rawio.Now() - s.wrote; silent > aliveEvery || s.onWallClock() && silent > writeEvery {
 		if err := s.report("running", nil); err != nil {
 			return err
 		}

@@ -90,6 +90,8 @@ func Resumable(v replay.View) error {
 		return errors.New("the run has no events")
 	case v.Timeline().Joined():
 		return ErrReal
+	case v.Timeline().WallClock():
+		return ErrWallClock
 	case intact == 0:
 		return errors.New("the first events of the run are missing")
 	case intact < v.Events():

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 
 	"raftscope/engine/grammar"
-	"raftscope/engine/rawio"
 )
 
 // errOutput: the session no longer reads the output.
@@ -19,7 +19,10 @@ var errInputEnded = errors.New("the session ended")
 const lineMax = 8 * grammar.ValueBytesMax
 
 type lineReader struct {
-	in  *rawio.Stdin
+	in interface {
+		io.Reader // returns zero bytes at the end
+		Readable() bool
+	}
 	buf []byte
 }
 
@@ -47,6 +50,9 @@ func (r *lineReader) ready() (line string, ok bool, err error) {
 	return line, err == nil, err
 }
 
+// pending reports whether some input has arrived, or its end.
+func (r *lineReader) pending() bool { return len(r.buf) > 0 || r.in.Readable() }
+
 func (r *lineReader) take() (string, bool) {
 	i := bytes.IndexByte(r.buf, '\n')
 	if i < 0 {
@@ -73,13 +79,14 @@ func (r *lineReader) fill() error {
 	return nil
 }
 
-// stdout is the process's standard output. Its errors wrap errOutput.
-type stdout struct{}
+// stdout writes to the process's standard output, with a function that may write only a part. Its
+// errors wrap errOutput.
+type stdout func([]byte) (int, error)
 
 // Write implements io.Writer.
-func (stdout) Write(b []byte) (int, error) {
+func (write stdout) Write(b []byte) (int, error) {
 	for done := 0; done < len(b); {
-		n, err := rawio.Write(b[done:])
+		n, err := write(b[done:])
 		if err != nil {
 			return done, fmt.Errorf("%w: %w", errOutput, err)
 		}

@@ -52,7 +52,7 @@ func (opt SessionOptions) bytesRead() (size int64) {
 }
 
 // startProgram gives a new session a new process as its debuggee.
-func (s *Session) startProgram() error {
+func (s *Session) startProgram(wall bool) error {
 	if os.Getenv(debuggeeEnv) != "" { // each child would start another one, until the system has no processes left
 		return errors.New("this process should be a debuggee: expected main or TestMain to call engine.MaybeDebuggee first")
 	}
@@ -62,20 +62,27 @@ func (s *Session) startProgram() error {
 	}
 	cmd := exec.Command(self)
 	dir := datadir.NewNameFor(s.copies)
+	if wall {
+		dir = datadir.NewNameOnDisk()
+	}
 	var every time.Duration
-	if s.opt.Checkpoints.wanted() {
+	if !wall && s.opt.Checkpoints.wanted() {
 		if link, far, err := clone.NewLink(); err == nil { // the session also works without
 			defer far.Close()
 			s.trail.link, cmd.ExtraFiles, every = link, []*os.File{far}, s.opt.Checkpoints.Every
 		}
 	}
 	cmd.Env = append(os.Environ(), debuggeeEnv+"=1", dirEnv+"="+string(dir), baseEnv+"="+s.setup.base,
-		pauseEnv+"="+s.setup.pause.String(), checkpointsEnv+"="+every.String(),
+		pauseEnv+"="+s.setup.pause.String(), checkpointsEnv+"="+every.String(), "GOTRACEBACK=all")
+	if wall {
+		cmd.Env = append(cmd.Env, wallEnv+"=1")
+	} else {
 		// Reproducible runs need all of these: one goroutine at a time, no preemption, and garbage
 		// collection only when the debuggee asks for it. Raft seeds math/rand from the operating
 		// system (util.go). With randseednop=1, Go's default, that has no effect, and math/rand
 		// uses the runtime's generator.
-		"GOMAXPROCS=1", "GODEBUG=randseednop=1,asyncpreemptoff=1", "GOGC=off", "GOMEMLIMIT=off", "GOTRACEBACK=all")
+		cmd.Env = append(cmd.Env, wallEnv+"=", "GOMAXPROCS=1", "GODEBUG=randseednop=1,asyncpreemptoff=1", "GOGC=off", "GOMEMLIMIT=off")
+	}
 	cmd.Stderr = &s.stderr
 	if s.in, err = cmd.StdinPipe(); err != nil {
 		return fmt.Errorf("make a pipe to the cluster's process: %w", err)
@@ -85,7 +92,7 @@ func (s *Session) startProgram() error {
 		return fmt.Errorf("make a pipe from the cluster's process: %w", err)
 	}
 	ended := make(chan struct{})
-	if err := startChild(cmd, ended); err != nil {
+	if err := startChild(cmd, !wall, ended); err != nil {
 		return fmt.Errorf("start the cluster's process: %w", err)
 	}
 	go receive(out, s.frames)
@@ -158,5 +165,5 @@ func closeFiles(files []*os.File) {
 	}
 }
 
-// Files returns the data folder of a node. Read it only between commands, and before Close.
+// Files returns the data folder of a node. Read it only in virtual time, between commands, and before Close.
 func (s *Session) Files(node string) fs.FS { return os.DirFS(filepath.Join(s.dir, node)) }

@@ -123,7 +123,7 @@ func (b *background) next() *request {
 	if b.ended {
 		return nil
 	}
-	if b.open >= openMax {
+	if b.open >= openMax || b.world.unread() {
 		b.schedule()
 		return nil
 	}

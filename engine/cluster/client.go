@@ -35,6 +35,10 @@ type clients struct {
 	mu      sync.Mutex
 	blind   map[string]int // unfinished writes that do not depend on the old value, by key
 	changed chan struct{}  // closed and replaced when blind changes
+
+	// These are nil in virtual time.
+	barriers, changes *turn
+	modifying         *keyLock
 }
 
 // verifyingMax is how many VerifyLeader calls a node has in flight. The others wait in
@@ -46,7 +50,10 @@ type clients struct {
 //     pass while a goroutine waits for a lock, so the whole run would stop.
 const verifyingMax = 8
 
-func (c *clients) init() {
+func (c *clients) init(wall bool) {
+	if wall {
+		c.barriers, c.changes, c.modifying = new(turn), new(turn), new(keyLock)
+	}
 	c.verifying = make(chan struct{}, verifyingMax)
 	c.serial = make(chan struct{}, 1)
 	c.blind = map[string]int{}
@@ -80,15 +87,18 @@ type call struct {
 
 	value  string // the key's value, according to the response
 	exists bool
+	path   string // how a read was served; empty for a write
 }
 
 // newCall creates the machine of a request's next call. The machine belongs to the client, not to
 // the node's life, so it can still report that the node went down.
-func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string) *call {
+func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string, timeout time.Duration) *call {
+	w.buffer.Hold()
+	defer w.buffer.Release()
 	w.mu.Lock()
+	defer w.mu.Unlock()
 	w.ordinal++
-	c := &call{life: n.up(), n: w.ordinal, request: r}
-	w.mu.Unlock()
+	c := &call{life: n.up(), n: w.ordinal, request: r, timeout: timeout}
 	var before *sm.Machine
 	if r.call != nil {
 		before = r.call.machine
@@ -100,16 +110,16 @@ func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string) *call 
 	if r.attempt > 1 {
 		c.machine.Attr(catalog.AttrAttempt, int64(r.attempt))
 	}
+	if timeout > 0 {
+		c.machine.Attr(catalog.AttrTimeout, int64(timeout))
+	}
 	r.call = c
 	return c
 }
 
 // write sends a client's write to a node. It runs in the background.
 func (w *World) write(n *node, r *request, cmd grammar.Write) {
-	c := w.newCall(n, r, catalog.Exec, writeLabel(cmd))
-	if c.timeout = cmd.Timeout; c.timeout > 0 {
-		c.machine.Attr(catalog.AttrTimeout, int64(c.timeout))
-	}
+	c := w.newCall(n, r, catalog.Exec, writeLabel(cmd), cmd.Timeout)
 	if c.life == nil {
 		c.fail(catalog.ExecFailed, errNodeDown, "never")
 		return
@@ -129,6 +139,9 @@ func writeLabel(cmd grammar.Write) string {
 
 // fail returns an error to the client.
 func (c *call) fail(state sm.State, err error, stored string) {
+	w := c.request.world
+	w.buffer.Hold()
+	c.showPath()
 	if errors.Is(err, errConnection) {
 		c.machine.After(c.life.probe.Machine()) // show the crash first, and then its effect
 	}
@@ -139,16 +152,23 @@ func (c *call) fail(state sm.State, err error, stored string) {
 		c.machine.Attr(catalog.AttrRetry, int64(c.request.attempt+1))
 	}
 	c.machine.Fail(state, 0, err.Error())
+	w.buffer.Release()
 	if retry {
-		c.request.world.retries.add(c.request)
+		w.retries.add(c.request)
 		return
 	}
 	c.request.finish(err)
 }
 
-// done ends a successful call.
-func (c *call) done(state sm.State) {
+// done ends a successful call. show adds the response to its machine.
+func (c *call) done(state sm.State, show func()) {
+	w := c.request.world
+	w.buffer.Hold()
+	c.showPath()
+	c.machine.AttrText(catalog.AttrTold, "ok")
+	show()
 	c.machine.Move(state)
+	w.buffer.Release()
 	c.request.finish(nil)
 }
 
@@ -162,7 +182,7 @@ func (c *call) exec(cmd grammar.Write, takes time.Duration) {
 	}
 	switch cmd.Op {
 	case grammar.Set, grammar.Del:
-		l.clients.pend(cmd.Key, +1)
+		l.clients.modifying.whenFree(cmd.Key, func() { l.clients.pend(cmd.Key, +1) })
 		defer l.clients.pend(cmd.Key, -1)
 		ws := kv.WriteSet{Op: kv.OpDel, Key: cmd.Key}
 		if cmd.Op == grammar.Set {
@@ -202,13 +222,13 @@ func (c *call) propose(ws kv.WriteSet) {
 		c.fail(catalog.ExecFailed, failed, "yes")
 		return
 	}
-	c.machine.AttrText(catalog.AttrTold, "ok")
-	c.machine.AttrText(catalog.AttrStored, "yes")
 	c.value, c.exists = ws.Value, ws.Op == kv.OpSet
-	if c.exists {
-		c.result(ws.Value)
-	}
-	c.done(catalog.ExecDone)
+	c.done(catalog.ExecDone, func() {
+		c.machine.AttrText(catalog.AttrStored, "yes")
+		if c.exists {
+			c.result(ws.Value)
+		}
+	})
 }
 
 // result shows a value that the client got. A long value is clipped, so its hash is kept as well.
@@ -255,8 +275,10 @@ func (c *call) barrier() error {
 	if !ok {
 		return errConnection
 	}
+	c.life.clients.barriers.take()
 	a := c.life.probe.Barrier(c.machine, c.n)
 	future := r.Barrier(c.timeout)
+	c.life.clients.barriers.pass()
 	err, ok := c.life.await(future)
 	if !ok {
 		return errConnection

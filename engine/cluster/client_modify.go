@@ -10,8 +10,8 @@ import (
 )
 
 // readModifyWrite runs a write that depends on the old value. To read the right value, it waits for
-// its turn and for all earlier writes of the key. No time passes between reading the value and
-// proposing the new one, so no other write can get in between.
+// its turn and for all earlier writes of the key. No virtual time passes between reading the value
+// and proposing the new one, so no other write can get in between. On the wall clock, a lock ensures that.
 func (c *call) readModifyWrite(cmd grammar.Write) {
 	l := c.life
 	select {
@@ -26,6 +26,8 @@ func (c *call) readModifyWrite(cmd grammar.Write) {
 		}
 	}
 	defer func() { <-l.clients.serial }()
+	l.clients.modifying.lock(cmd.Key)
+	defer l.clients.modifying.unlock()
 	if err := c.awaitFSM(cmd.Key); err != nil {
 		c.fail(catalog.ExecFailed, err, "never")
 		return

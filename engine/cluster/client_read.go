@@ -12,7 +12,7 @@ import (
 
 // read sends a client's read to a node. It runs in the background.
 func (w *World) read(n *node, r *request, cmd grammar.Read) {
-	c := w.newCall(n, r, catalog.Read, "get "+kv.Show(cmd.Key))
+	c := w.newCall(n, r, catalog.Read, "get "+kv.Show(cmd.Key), 0)
 	if c.life == nil {
 		c.fail(catalog.ReadFailed, errNodeDown, "never")
 		return
@@ -29,24 +29,29 @@ func (c *call) get(cmd grammar.Read, takes time.Duration) {
 		c.fail(catalog.ReadFailed, errConnection, "never")
 		return
 	}
-	path := "stale"
+	c.path = "stale"
 	if !cmd.Stale {
 		var err error
-		if path, err = c.confirm(); err != nil {
-			c.machine.AttrText(catalog.AttrPath, path)
+		if c.path, err = c.confirm(); err != nil {
 			c.fail(catalog.ReadFailed, err, "never")
 			return
 		}
 	}
 	c.value, c.exists = l.store.Get(cmd.Key)
-	c.machine.AttrText(catalog.AttrPath, path)
-	c.machine.AttrText(catalog.AttrTold, "ok")
-	if c.exists {
-		c.result(c.value)
-	} else {
-		c.machine.AttrText(catalog.AttrResult, kv.None)
+	c.done(catalog.ReadDone, func() {
+		if c.exists {
+			c.result(c.value)
+		} else {
+			c.machine.AttrText(catalog.AttrResult, kv.None)
+		}
+	})
+}
+
+// showPath shows how a read was served.
+func (c *call) showPath() {
+	if c.path != "" {
+		c.machine.AttrText(catalog.AttrPath, c.path)
 	}
-	c.done(catalog.ReadDone)
 }
 
 // confirm makes sure that the node leads and that its state machine is current. It returns how it

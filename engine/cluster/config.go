@@ -14,6 +14,7 @@ type config struct {
 	Nodes      []string
 	Voters     []string // of the first configuration
 	Nonvoters  []string
+	Wall       bool // clock=wall
 	Seed       uint64
 	Schedule   uint64
 	Net        vtime.Range
@@ -32,8 +33,11 @@ type config struct {
 
 func configOf(c grammar.Cluster) config {
 	voters, nonvoters := c.Members()
+	if c.Wall {
+		c.Disk, c.Exec, c.Apply = grammar.Range{}, grammar.Range{}, grammar.Range{}
+	}
 	return config{
-		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Seed: c.Seed, Schedule: c.Schedule,
+		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
 		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
 		Raft: raft.Config{

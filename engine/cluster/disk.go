@@ -36,6 +36,9 @@ func (d backgroundDisk) Defer(op probe.Op, began func(due sm.Time), call func() 
 // disk simulates the disk of one life of a node. Operations wait in a queue, and each takes a
 // random time. The real bbolt call comes last, so the file contains exactly what the events call
 // stored. Faults take effect before that call.
+//
+// On the wall clock, only faults add time. A real call that has begun when the node crashes still
+// completes, like a write that a killed process has passed to the kernel.
 type disk struct {
 	clock  *clock
 	faults *fault.Board
@@ -46,6 +49,7 @@ type disk struct {
 	crash  func(reason string) // ends the node's life
 	seed   func()              // called last before returning into raft
 	host   func(error)         // reports that this computer's disk failed
+	wall   bool                // the real call takes real time
 	queue  diskQueue
 
 	measure func(probe.Op) error // called after a successful real call; nil without file-size=on
@@ -115,7 +119,11 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 	}
 	at.begin()
 	took := d.stream.Draw(d.time.Plus(o.Extra()))
-	began(d.clock.at(time.Now().Add(took)))
+	if d.wall {
+		began(0)
+	} else {
+		began(d.clock.at(time.Now().Add(took)))
+	}
 	switch o.Wait(took, d.dead) {
 	case fault.Ended:
 		runtime.Goexit()
@@ -127,7 +135,9 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 
 // real makes the real call. If it fails, that is an error of this computer, not an injected fault.
 func (d *disk) real(op probe.Op, call func() error) error {
+	d.exitIfDead()
 	err := call()
+	d.exitIfDead()
 	if err == nil && d.measure != nil {
 		err = d.measure(op)
 	}
@@ -135,4 +145,11 @@ func (d *disk) real(op probe.Op, call func() error) error {
 		d.host(err)
 	}
 	return err
+}
+
+// exitIfDead ends the calling goroutine of raft if the life has ended. In virtual time, a wait notices that.
+func (d *disk) exitIfDead() {
+	if d.wall && isClosed(d.dead) {
+		runtime.Goexit()
+	}
 }

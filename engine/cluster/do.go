@@ -16,6 +16,9 @@ func (w *World) Do(cmd grammar.Command) error {
 	if err := w.check(); err != nil {
 		return err
 	}
+	if err := grammar.NotOnWallClock(cmd); err != nil && w.cfg.Wall {
+		return refused(err)
+	}
 	w.watch.begin()
 	w.past.begin()
 	if c, ok := cmd.(grammar.Truncate); ok {
@@ -275,8 +278,12 @@ func (w *World) endLife(name string, c grammar.Command, end func(*life)) error {
 		b.crash("")
 		return nil
 	}
-	w.thaw(name) // otherwise the stop would wait forever, and a stopped node cannot be thawed
-	go end(n.up())
+	w.thaw(name)    // otherwise the stop would wait forever, and a stopped node cannot be thawed
+	if w.cfg.Wall { // settle cannot wait for a goroutine
+		end(n.life)
+	} else {
+		go end(n.life)
+	}
 	return nil
 }
 

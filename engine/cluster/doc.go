@@ -4,5 +4,6 @@
 // injected faults. [World.Do] runs one command of the scenario language. The clock only advances
 // during commands, from one event to the next.
 //
-// A World must be created and used inside a [Bubble].
+// A World must be created and used inside a [Bubble]. With clock=wall, it runs outside of one, on
+// real timers and real disks. Then time always passes, and only the network is simulated.
 package cluster

@@ -133,7 +133,7 @@ func (w *World) freeze(c grammar.Freeze) error {
 		return err
 	}
 	w.faults.Freeze(n.name)
-	n.up().probe.Machine().Attr(frozenAttr, 1)
+	n.life.probe.Machine().Attr(frozenAttr, 1)
 	return nil
 }
 

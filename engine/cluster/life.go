@@ -29,11 +29,12 @@ import (
 
 // node is what stays when a node restarts: its files and its random streams.
 type node struct {
-	name  string
-	dir   string
-	disk  *vtime.Stream
-	exec  *vtime.Stream
-	apply *vtime.Stream
+	name   string
+	dir    string
+	synced bool // its database calls fsync
+	disk   *vtime.Stream
+	exec   *vtime.Stream
+	apply  *vtime.Stream
 
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
@@ -77,6 +78,8 @@ type life struct {
 	world    *World
 	node     *node
 	dead     chan struct{} // closed when the life ends
+	gone     chan struct{} // closed when it has closed its files
+	started  atomic.Bool   // on the wall clock: raft's goroutines may run
 	ready    chan struct{} // closed when raft has started, or failed to
 	once     sync.Once
 	stopping atomic.Bool // the node is shutting down
@@ -102,10 +105,14 @@ type life struct {
 // newLife prepares a life. Nothing runs before start.
 func (w *World) newLife(n *node) *life {
 	n.lives++
-	l := &life{world: w, node: n, dead: make(chan struct{}), ready: make(chan struct{}), store: kv.New()}
+	l := &life{world: w, node: n, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{}), store: kv.New()}
 	l.lease = n.config(w.cfg.Raft).LeaderLeaseTimeout
 	l.device = l.disk()
-	l.clients.init()
+	l.clients.init(w.cfg.Wall)
+	returns := l.seed
+	if w.cfg.Wall {
+		returns = l.awaitObservers
+	}
 	if !w.bare {
 		l.probe = probe.New(probe.Options{
 			Buffer:    w.tracker.Buffer(n.name, n.lives),
@@ -123,7 +130,7 @@ func (w *World) newLife(n *node) *life {
 			Clock:         w.clock.at,
 			CommitTimeout: w.cfg.Raft.CommitTimeout,
 
-			OnReturn:   l.seed,
+			OnReturn:   returns,
 			OnLead:     func() { w.ledLast.Store(n) },
 			OnSnapshot: l.covered.Store,
 			ApplyDue:   l.beginApply,
@@ -138,7 +145,7 @@ func (w *World) newLife(n *node) *life {
 
 func (l *life) disk() *disk {
 	w := l.world
-	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed}
+	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed, wall: w.cfg.Wall}
 	d.queue.pipelined = w.cfg.Pipelined
 	if w.cfg.FileSize {
 		d.measure = l.measureFile
@@ -198,8 +205,14 @@ func (l *life) start() error {
 		return err
 	}
 	logs, stable := l.stores()
-	l.endpoint.Open() // as with raft's own transport, requests wait until raft runs
-	r, err := raft.NewRaft(&cfg, l.probe.FSM(&timedStore{l.store, l}), logs, stable, l.probe.SnapshotStore(hostSnapshots{snaps, l.hostFailed}), l.endpoint)
+	var transport raft.Transport = l.endpoint
+	if l.world.cfg.Wall {
+		transport = startingEndpoint{l.endpoint, l}
+		defer l.endpoint.Open() // raft handles heartbeats at once, and the probe must see what they cause
+	} else {
+		l.endpoint.Open() // as with raft's own transport, requests wait until raft runs
+	}
+	r, err := raft.NewRaft(&cfg, l.probe.FSM(&timedStore{l.store, l}), logs, stable, l.probe.SnapshotStore(hostSnapshots{snaps, l.hostFailed}), transport)
 	if err != nil && (err.Error() == noSnapshotLoads || strings.HasPrefix(err.Error(), noLastEntry)) {
 		l.crash(catalog.NoStart + err.Error())
 		return nil
@@ -239,8 +252,11 @@ func (l *life) stores() (raft.LogStore, raft.StableStore) {
 
 func (l *life) isDead() bool { return isClosed(l.dead) }
 
-// sleep waits in virtual time. It returns false if the life ended.
+// sleep waits. It returns false if the life ended.
 func (l *life) sleep(d time.Duration) bool {
+	if d == 0 {
+		return !l.isDead()
+	}
 	t := time.NewTimer(d)
 	defer t.Stop()
 	select {
@@ -269,6 +285,14 @@ func (l *life) crash(reason string) { l.end(catalog.NodeCrashed, reason) }
 // checks again a little later.
 func (l *life) stop() {
 	l.stopping.Store(true)
+	if l.world.cfg.Wall {
+		go l.stopWhenIdle() // the root has called it
+		return
+	}
+	l.stopWhenIdle()
+}
+
+func (l *life) stopWhenIdle() {
 	for l.sleep(stopTime) {
 		op := l.device.queue.ofMain()
 		if op == nil {
@@ -290,7 +314,6 @@ func (l *life) end(state sm.State, reason string) {
 		l.world.faults.Abandon(l.node.name)
 		l.world.faults.Thaw(l.node.name) // a fault may have crashed it: the next life is not frozen
 		l.endpoint.Close()
-		gone := l.node.gone
 		go func() {
 			<-l.ready
 			if l.probe.AwaitsRestore() {
@@ -306,7 +329,7 @@ func (l *life) end(state sm.State, reason string) {
 				l.bolt.Close()
 			}
 			l.saveData()
-			close(gone)
+			close(l.gone)
 		}()
 	})
 }

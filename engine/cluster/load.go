@@ -18,6 +18,9 @@ func (n *node) openLog() (db *raftboltdb.BoltStore, err error) {
 	if n.gaps, err = nodedir.Gaps(n.dir, n.untracked.Last+1); err != nil {
 		return nil, err
 	}
+	if n.synced {
+		return nodedir.OpenSynced(n.dir)
+	}
 	return nodedir.Open(n.dir)
 }
 

@@ -27,7 +27,7 @@ type adminRequest struct {
 // newAdminRequest records an admin request to n.
 func (w *World) newAdminRequest(n *node, kind *sm.Kind, failed sm.State, label string) *adminRequest {
 	w.adminRequests++
-	a := &adminRequest{life: n.up(), failed: failed}
+	a := &adminRequest{life: n.life, failed: failed}
 	a.machine = w.tracker.Buffer(n.name, 0).Born(kind, kind.Initial()[0], probe.AdminLane(w.adminRequests), "", label)
 	return a
 }
@@ -37,6 +37,8 @@ func (a *adminRequest) fail(err error, stored string) {
 	if errors.Is(err, errConnection) {
 		a.machine.After(a.life.probe.Machine()) // show the crash first, and then its effect
 	}
+	a.life.world.buffer.Hold()
+	defer a.life.world.buffer.Release()
 	a.machine.AttrText(catalog.AttrTold, err.Error())
 	a.machine.AttrText(catalog.AttrStored, stored)
 	a.machine.Fail(a.failed, 0, err.Error())
@@ -45,6 +47,8 @@ func (a *adminRequest) fail(err error, stored string) {
 
 // done answers the request with success.
 func (a *adminRequest) done(state sm.State, stored string) {
+	a.life.world.buffer.Hold()
+	defer a.life.world.buffer.Release()
 	a.machine.AttrText(catalog.AttrTold, "ok")
 	a.machine.AttrText(catalog.AttrStored, stored)
 	a.machine.Move(state)
@@ -70,7 +74,7 @@ func (w *World) refusesMember(leader *node, name string, cmd grammar.Command) er
 	if w.bare {
 		return refuse("this cluster is not observed, so its members are unknown")
 	}
-	c, _ := leader.up().probe.Configuration()
+	c, _ := leader.life.probe.Configuration()
 	s := grammar.Node{Name: name, Leads: name == leader.name, Suffrage: suffrage(c, name), Members: probe.ConfigText(c), Moved: w.hasMoved(c, name)}
 	voters := 0
 	for _, server := range c.Servers {
@@ -109,8 +113,11 @@ func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, ta
 		a.fail(errConnection, "never")
 		return
 	}
+	l.clients.changes.take()
 	call := l.probe.Change(a.machine)
-	err, ok := l.await(callRaft(r, cmd, address))
+	future := callRaft(r, cmd, address)
+	l.clients.changes.pass()
+	err, ok := l.await(future)
 	switch {
 	case !ok:
 		a.fail(errConnection, "unknown")
@@ -214,7 +221,7 @@ func (w *World) elect(cmd grammar.Elect) error {
 	if from == nil || from == n {
 		return refuse("no other node is running that could send %s a TimeoutNow", n.name)
 	}
-	c := &timeoutNow{sender: from.up()}
+	c := &timeoutNow{sender: from.life}
 	go c.send(cmd.Node, from.exec.Draw(w.cfg.Exec))
 	err = w.awaitAdmin(cmd.Wait, func() bool {
 		return c.over.Load() && (c.err != nil || !w.runsFor(cmd.Node))

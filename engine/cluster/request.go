@@ -138,7 +138,10 @@ func (w *World) await(all []*request, wait bool) error {
 	if len(all) > 1 {
 		err = fmt.Errorf("%w: %d of %d answers are missing", err, missing, len(all))
 	}
-	m := w.Timeline().Machine(all[next].call.machine.ID())
+	w.mu.Lock()
+	id := all[next].call.machine.ID()
+	w.mu.Unlock()
+	m := w.Timeline().Machine(id)
 	if m == nil {
 		return err // the cluster is not observed
 	}

@@ -34,11 +34,13 @@ func (w *World) restore(c grammar.Restore) error {
 	if err != nil {
 		return err
 	}
-	if n.up().restoring.Swap(true) {
+	if n.life.restoring.Swap(true) {
 		return refuse("%s is already restoring a backup", n.name)
 	}
+	w.buffer.Hold()
 	a := w.newAdminRequest(n, catalog.UserRestore, catalog.UserRestoreFailed, fmt.Sprintf("restore %s's snapshot up to entry %d", from.name, b.meta.Index))
 	a.machine.Attr(catalog.AttrBackup, int64(b.meta.Index))
+	w.buffer.Release()
 	go a.restore(b, n.exec.Draw(w.cfg.Exec))
 	return w.awaitAdmin(c.Wait, a.over.Load)
 }

@@ -55,6 +55,9 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 			return nil
 		}
 		if !time.Now().Before(end) {
+			if w.cfg.Wall {
+				return fmt.Errorf("%w after %s", ErrTimeout, limit)
+			}
 			return fmt.Errorf("%w after %s of virtual time", ErrTimeout, limit)
 		}
 		if !first {

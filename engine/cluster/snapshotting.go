@@ -16,7 +16,7 @@ func (w *World) snapshot(c grammar.Snapshot) error {
 	if err != nil {
 		return err
 	}
-	l := n.up()
+	l := n.life
 	l.snapshotting.Store(true)
 	go l.askSnapshot(l.probe.AskSnapshot())
 	w.settle()

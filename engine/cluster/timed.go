@@ -52,7 +52,7 @@ func (l *life) beginApply(entry *sm.Machine) (due sm.Time) {
 		op.SetMachine(entry, nil)
 	}
 	l.applying = applying{op, took}
-	if !op.HasDue() {
+	if !op.HasDue() || took == 0 {
 		return 0
 	}
 	return l.world.clock.at(time.Now().Add(took))

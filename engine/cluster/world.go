@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/chance"
+	"raftscope/engine/datadir"
 	"raftscope/engine/fault"
 	"raftscope/engine/forge"
 	"raftscope/engine/grammar"
@@ -24,7 +25,7 @@ import (
 
 // World is a cluster in virtual time. It must be created and used on the root goroutine of a
 // bubble. The root runs the cluster from instant to instant. It never calls anything in raft that
-// can block.
+// can block. With clock=wall, there is no bubble, and the root is the goroutine that called New.
 type World struct {
 	cfg      config
 	dir      string
@@ -44,7 +45,7 @@ type World struct {
 	failures chan error // errors from other goroutines
 
 	ledLast       atomic.Pointer[node] // the last node that became leader
-	mu            sync.Mutex           // guards ordinal, which background clients use
+	mu            sync.Mutex           // guards ordinal, which background clients use, and changes of request.call
 	ordinal       int                  // of the newest write or read
 	adminRequests int                  // admin requests so far
 	retries       *retries
@@ -61,6 +62,7 @@ type World struct {
 	work     uint64       // since the last garbage collection, in instants
 	garbage  atomic.Int64 // bytes that raft has read from copied logs since then
 	timer    *time.Timer  // for next
+	gathered atomic.Int64 // when the root last collected events on the wall clock
 }
 
 // Options of a world.
@@ -84,28 +86,24 @@ func New(c grammar.Cluster, opt Options) *World {
 		timer: time.NewTimer(time.Hour),
 		past:  newPast(), nodes: map[string]*node{}, failures: make(chan error, 16),
 	}
-	unseeded := chance.Reproducible()
-	if unseeded == nil {
-		w.chance = chance.New(w.cfg.Seed, w.cfg.Schedule)
-	}
-	w.chance.SetAside()
+	remark := w.seed()
 	w.names = w.cfg.Nodes
 	w.faults = fault.NewBoard(fault.Options{Seed: w.cfg.Seed, Clock: w.clock.at, Patience: 2 * w.cfg.Timeout, Full: errorNamed("ENOSPC")})
-	w.net = simnet.New(simnet.Options{Seed: w.cfg.Seed, Chance: w.chance, Latency: w.cfg.Net, Timeout: w.cfg.Timeout, InFlight: w.cfg.InFlight, Clock: w.clock.at, Faults: w.faults})
+	w.net = simnet.New(simnet.Options{Seed: w.cfg.Seed, Chance: w.chance, Latency: w.cfg.Net, Timeout: w.cfg.Timeout, InFlight: w.cfg.InFlight, Clock: w.clock.at, Faults: w.faults, Wall: w.cfg.Wall})
 	w.forger = forge.New(opt.Base, w.names, w.configuration())
 	if !w.bare {
-		w.tracker = sm.NewTracker(sm.Options{Clock: w.clock, Sink: w, Strict: opt.Strict})
+		w.tracker = sm.NewTracker(sm.Options{Clock: w.clock, Running: w.cfg.Wall, Sink: w, Strict: opt.Strict})
 		w.past.timeline.AddKinds(catalog.Specs())
 	}
 	w.buffer = w.tracker.Buffer("", 0)
 	w.buffer.Command(c.String())
-	if unseeded != nil {
-		w.buffer.Note(unseeded.Error())
+	if remark != "" {
+		w.buffer.Note(remark)
 	}
 	w.starts = w.stream("start")
 	for _, name := range w.names {
 		n := &node{
-			name: name, dir: filepath.Join(w.dir, name),
+			name: name, dir: filepath.Join(w.dir, name), synced: w.cfg.Wall,
 			outside: !slices.Contains(w.cfg.Voters, name) && !slices.Contains(w.cfg.Nonvoters, name),
 			disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name),
 		}
@@ -117,6 +115,19 @@ func New(c grammar.Cluster, opt Options) *World {
 	w.retries = &retries{seed: w.cfg.Seed, send: func(r *request) { r.send(w.clientNode(grammar.LeaderNode)) }}
 	w.flush()
 	return w
+}
+
+// seed seeds Go's runtime if it can. Otherwise it returns what the user should know about the run.
+func (w *World) seed() (remark string) {
+	if w.cfg.Wall {
+		return "this runs on the wall clock, and " + datadir.Describe(w.home())
+	}
+	defer func() { w.chance.SetAside() }()
+	if err := chance.Reproducible(); err != nil {
+		return err.Error()
+	}
+	w.chance = chance.New(w.cfg.Seed, w.cfg.Schedule)
+	return ""
 }
 
 // stream returns the random stream with this name.
@@ -208,6 +219,10 @@ const tick = 250 * time.Millisecond
 // next runs the cluster to the next instant with events, but not beyond end, and at most for a
 // tick.
 func (w *World) next(end time.Time) {
+	if w.cfg.Wall {
+		w.gather(end, nil)
+		return
+	}
 	from := time.Now()
 	select {
 	case <-w.clock.wake: // this instant is not over
@@ -249,11 +264,13 @@ func (w *World) collect() {
 	}
 }
 
-// settle runs everything that can happen without time passing.
+// settle runs everything that can happen without time passing, and passes the events on.
 func (w *World) settle() {
-	w.chance.PutBack()
-	quiesce()
-	w.chance.SetAside()
+	if !w.cfg.Wall {
+		w.chance.PutBack()
+		quiesce()
+		w.chance.SetAside()
+	}
 	for _, name := range w.names {
 		if l := w.nodes[name].up(); l != nil {
 			l.probe.Look() // raft does not report commits
@@ -287,7 +304,9 @@ func (w *World) Close() {
 		}
 	}
 	w.faults.Close()
-	time.Sleep(20 * w.cfg.Timeout) // a snapshot has ten times the timeout of other calls
+	if !w.cfg.Wall {
+		time.Sleep(20 * w.cfg.Timeout) // a snapshot has ten times the timeout of other calls
+	}
 	w.settle()
 	w.timer.Stop()
 	w.chance.Close()
@@ -303,7 +322,7 @@ func (w *World) Timeline() *replay.Timeline {
 	return t
 }
 
-// Now returns the virtual time since the start.
+// Now returns the time since the start.
 func (w *World) Now() sm.Time { return w.clock.now() }
 
 // Digest returns the digest of all events so far.

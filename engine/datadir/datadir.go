@@ -1,5 +1,5 @@
 // Package datadir makes the folder in which a cluster's process keeps the files of
-// its nodes. The folder is in memory if the system has a place for that. It is locked
+// its nodes. In virtual time, the folder is in memory if the system has a place for that. It is locked
 // as long as the process lives. If a process was killed, the next one removes its folder.
 package datadir
 
@@ -57,13 +57,10 @@ const memoryMax = 16 << 20
 
 // NewNameFor is NewName for a folder that will get copies of so many bytes. If they are many, it is on a disk.
 func NewNameFor(size int64) Name {
-	if size <= memoryMax || os.Getenv(Env) != "" {
+	if size <= memoryMax {
 		return NewName()
 	}
-	if dir := "/var/tmp"; os.Getenv("TMPDIR") == "" && isWritable(dir) { // /tmp can be in memory too
-		return newName(dir)
-	}
-	return newName(os.TempDir())
+	return NewNameOnDisk()
 }
 
 // NextTo returns an unused name next to a folder.

@@ -35,8 +35,7 @@ type Options struct {
 	Full error
 }
 
-// Board has the rules and the operations in flight. Its methods may be called from any goroutine of
-// the bubble.
+// Board has the rules and the operations in flight. Its methods may be called from any goroutine.
 type Board struct {
 	opt    Options
 	closed chan struct{} // ends every wait

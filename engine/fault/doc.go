@@ -9,6 +9,5 @@
 // Faults are the same in every run. A rule draws from one random stream per link or node, so draws
 // on one link do not depend on what happens elsewhere. Counts (skip=, count=) go over all links, in
 // the order of virtual time.
-//
-// A Board must be used inside a synctest bubble.
+// On the wall clock, that order differs from run to run.
 package fault

@@ -22,7 +22,7 @@ const (
 type Client struct {
 	Pos
 
-	Rate  int // calls per virtual second
+	Rate  int // calls per second
 	Keys  int
 	Mix   Mix
 	Retry bool

@@ -58,7 +58,7 @@ func (r *Reader) names(c *Cluster, v words.Word) {
 	}
 }
 
-// Check returns an error if raft does not accept the combination of options. Set does not check
+// Check returns an error if the options do not fit together. Set does not check
 // that.
 func (c Cluster) Check() error {
 	if conflict, ok := c.conflict(); ok {
@@ -97,5 +97,5 @@ func (c *Cluster) conflict() (conflict, bool) {
 		}
 		return conflict{low, high, fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}, true
 	}
-	return conflict{}, false
+	return c.wallConflict()
 }

@@ -22,7 +22,7 @@ func (r *Reader) run() Command {
 		return nil
 	}
 	timeout := DefaultTimeout
-	options := []option{{name: timeoutPrefix, doc: "how much virtual time it may take; 30s by default",
+	options := []option{{name: timeoutPrefix, doc: "how long it may take; 30s by default",
 		set: func(v words.Word) { timeout = r.duration(v) }}}
 	if r.Word("until", "run until a condition holds") {
 		c := r.conditionAndOptions(options)

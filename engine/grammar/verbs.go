@@ -42,7 +42,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"client", "client [NAME=VALUE ...] or client stop [N]", "start a background client, or stop one or all", (*Reader).client},
 		{"step", "step [N | MACHINE]", "run to the next visible instant, or until the machine moves", (*Reader).step},
 		{"finish", "finish MACHINE", "run until the machine finishes", func(r *Reader) Command { return Finish{r.At, r.Machine()} }},
-		{"advance", "advance DURATION", "let this much virtual time pass", func(r *Reader) Command { return Advance{r.At, r.duration(r.Take())} }},
+		{"advance", "advance DURATION", "let this much time pass", func(r *Reader) Command { return Advance{r.At, r.duration(r.Take())} }},
 		{"break", "break CONDITION [once] [ignore=N]", "set a breakpoint: time stops when the condition is met", (*Reader).breakpoint},
 		{"enable", "enable N", "turn a breakpoint on again", func(r *Reader) Command { return Enable{r.At, r.breakNumber()} }},
 		{"disable", "disable N", "turn a breakpoint off", func(r *Reader) Command { return Disable{r.At, r.breakNumber()} }},

@@ -31,10 +31,15 @@ const pageSize = 4096
 //
 // The database never syncs. An fsync takes real time, and the simulated disk decides what is
 // stored.
-func Open(dir string) (*raftboltdb.BoltStore, error) {
+func Open(dir string) (*raftboltdb.BoltStore, error) { return open(dir, false) }
+
+// OpenSynced is Open for a database that syncs each transaction, as in production.
+func OpenSynced(dir string) (*raftboltdb.BoltStore, error) { return open(dir, true) }
+
+func open(dir string, sync bool) (*raftboltdb.BoltStore, error) {
 	path := filepath.Join(dir, Database)
-	options := &bbolt.Options{Timeout: time.Millisecond, NoSync: true, PageSize: pageSize}
-	db, err := raftboltdb.New(raftboltdb.Options{Path: path, NoSync: true, BoltOptions: options})
+	options := &bbolt.Options{Timeout: time.Millisecond, NoSync: !sync, PageSize: pageSize}
+	db, err := raftboltdb.New(raftboltdb.Options{Path: path, NoSync: !sync, BoltOptions: options})
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}

@@ -79,6 +79,8 @@ func (o *Options) check() ([]*family, error) {
 		return nil, fmt.Errorf("got an epoch of %s, expected %s to %s", o.Epoch, EpochMin, EpochMax)
 	case slices.Contains(o.Given, "seed"):
 		return nil, fmt.Errorf("the seed of a cluster cannot be set, because it is derived from the seed of the run")
+	case o.Cluster.Wall:
+		return nil, fmt.Errorf("random runs do not work on the wall clock, because it could not repeat what they find")
 	case o.Cluster.NoSnapshotRestoreOnStart:
 		return nil, fmt.Errorf("random runs do not work with NoSnapshotRestoreOnStart, because a restarted node would lack the data of its snapshot")
 	}

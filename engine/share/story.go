@@ -86,7 +86,7 @@ func Parse(word string) (*Story, error) {
 	}
 	first, rest, _ := strings.Cut(p.text, "\n")
 	cluster, ok := grammar.Recorded(first).(grammar.Cluster)
-	if !ok {
+	if !ok || cluster.Wall {
 		return nil, fmt.Errorf("the shared line begins with the command %q, expected a cluster that this version knows", replay.Clip(first, 60))
 	}
 	s := &Story{Cluster: cluster, events: int(p.events), digest: p.digest}

@@ -11,6 +11,7 @@ import (
 // waits for raft to take an answer.
 type deadlock struct {
 	report func() // called once both have waited for deadlockAfter
+	wall   bool   // see Options.Wall
 
 	mu     sync.Mutex
 	sender bool // raft waits for room in the pipeline
@@ -21,6 +22,9 @@ type deadlock struct {
 // deadlockAfter is longer than raft ever needs to take an answer. Raft computes in no
 // virtual time.
 const deadlockAfter = time.Millisecond
+
+// deadlockAfterWall is deadlockAfter on the wall clock, where a busy computer can delay raft.
+const deadlockAfterWall = 2 * time.Second
 
 // waits notes that a side begins to wait, and returns what to call when it no longer does.
 func (d *deadlock) waits(side *bool) (ended func()) {
@@ -33,7 +37,11 @@ func (d *deadlock) set(side *bool, waits bool) {
 	defer d.mu.Unlock()
 	*side = waits
 	if d.sender && d.reader {
-		d.timer = time.AfterFunc(deadlockAfter, d.report)
+		after := deadlockAfter
+		if d.wall {
+			after = deadlockAfterWall
+		}
+		d.timer = time.AfterFunc(after, d.report)
 	} else if d.timer != nil {
 		d.timer.Stop()
 		d.timer = nil

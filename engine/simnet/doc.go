@@ -1,5 +1,5 @@
 // Package simnet simulates the network between the nodes of a cluster. It implements
-// raft.Transport. Its messages take virtual time, can be lost or changed by faults, and are
+// raft.Transport. Its messages take time, can be lost or changed by faults, and are
 // reported to the probes of both ends.
 //
 // Each message is encoded in raft's own msgpack format and decoded on the other side, so nodes
@@ -10,5 +10,5 @@
 // Every call has its own connection, so calls can overtake each other. A pipeline is one ordered
 // connection, and a lost message breaks it.
 //
-// The package must be used inside a synctest bubble and starts goroutines there.
+// The package starts goroutines. Use it inside a synctest bubble, or set Options.Wall.
 package simnet

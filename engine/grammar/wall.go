@@ -1,0 +1,38 @@
+package grammar
+
+import (
+	"errors"
+	"slices"
+)
+
+// ClockOption chooses between virtual time and the wall clock.
+const ClockOption = "clock"
+
+// simulationOptions have no meaning on the wall clock.
+var simulationOptions = []string{"schedule", "disk", "disk-mode", "fsm", "exec", "apply"}
+
+// wallConflict returns the first option of a cluster on the wall clock that only a simulation has.
+func (c *Cluster) wallConflict() (conflict, bool) {
+	for _, o := range options() {
+		if c.Wall && slices.Contains(simulationOptions, o.Name) && o.get(c) != o.Default {
+			return conflict{o.Name, ClockOption, "no " + o.Name + "= on the wall clock, where disks, state machines and goroutines are real"}, true
+		}
+	}
+	return conflict{}, false
+}
+
+// NotOnWallClock says why a command does not work on the wall clock, and what to type instead. It
+// returns nil if the command works there.
+func NotOnWallClock(c Command) error {
+	switch c.(type) {
+	case Step:
+		return errors.New("the wall clock cannot stop, so it has no steps. To wait for something, type: run until CONDITION")
+	case Run, Break, Enable, Disable, Delete:
+		return errors.New("a breakpoint cannot stop the wall clock. To wait for something, type: run until CONDITION")
+	case Truncate:
+		return errors.New("the plan of a truncation must stop the clock, and the wall clock cannot stop. Cut the leader off, write to it, and heal instead")
+	case DiskQueue:
+		return errors.New("disk-queue needs a simulated disk, and the disks on the wall clock are real")
+	}
+	return nil
+}
