@@ -99,6 +99,9 @@ func (m *Model) completion() complete.Scope {
 	if m.derived() {
 		s.Without = append(s.Without, "run", "finish", "break", "enable", "disable", "delete", "print", "expect", "undo", "redo", "branch", "diff", "share")
 	}
+	if m.onWallClock() {
+		s.Without = append(s.Without, notOfferedOnWallClock...)
+	}
 	if m.src.Lesson == nil {
 		s.Without = append(s.Without, command.Again{}.String(), command.Solution{}.String())
 	}
@@ -122,6 +125,8 @@ func (m *Model) keyMaps() []keys.Map {
 	maps := []keys.Map{timeKeys, actKeys}
 	if m.derived() {
 		maps = []keys.Map{storyKeys, timeKeys}
+	} else if m.onWallClock() {
+		maps = wallKeyMaps()
 	} else if m.timeline().Joined() {
 		maps = []keys.Map{joinedKeys, timeKeys}
 	}

@@ -83,6 +83,8 @@ func (m *Model) likelyKeys() []keys.Binding {
 		return m.likelyFilesKeys()
 	case m.derived() && !m.pace.on:
 		return m.derivedKeys()
+	case m.onWallClock() && m.atNow():
+		return likelyWallKeys()
 	case m.playing():
 		run.Short = "skip to the end"
 		return []keys.Binding{run, bothWays}

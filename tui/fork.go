@@ -35,6 +35,8 @@ func (m *Model) canFork(at replay.View) error {
 	switch {
 	case m.derived():
 		return errDerived
+	case m.onWallClock():
+		return errWallPast
 	case m.src.Brancher == nil:
 		return errNoBranches
 	case len(m.branches) >= branchesMax && !m.empty():

@@ -31,6 +31,9 @@ const endReturns = "end returns to "
 // atRest is the state of a recording that is loaded and does not play.
 const atRest = "recording"
 
+// wallClock is the state of a cluster that always runs.
+const wallClock = "wall clock"
+
 // commandMax is how many characters of a running command the header shows.
 const commandMax = 24
 
@@ -85,6 +88,13 @@ func (m *Model) headerParts() []headerPart {
 	} else if m.timeline().Joined() {
 		parts = m.joinedParts(parts[0])
 	}
+	switch {
+	case !m.timeline().WallClock(), parts[0].text == wallClock:
+	case parts[0].text == atRest:
+		parts[0].text = "recorded on the " + wallClock
+	default:
+		parts = append(parts, headerPart{wallClock, theme.Ink})
+	}
 	if name := m.branchName(); name != "" {
 		parts = append(parts, headerPart{name, theme.Ink})
 	}
@@ -100,7 +110,7 @@ func (m *Model) headerParts() []headerPart {
 	case m.src.Name != "":
 		parts = append(parts, headerPart{grid.Clean(filepath.Base(m.src.Name)), theme.Soft})
 	}
-	if m.controller != nil {
+	if m.controller != nil && !m.onWallClock() {
 		parts = append(parts, headerPart{fmt.Sprintf("seed %d", m.src.Seed), theme.Soft})
 	}
 	return parts
@@ -128,6 +138,8 @@ func (m *Model) state() headerPart {
 		return headerPart{" PAST ", theme.Past}
 	case m.last.Dead != nil:
 		return headerPart{"the cluster's process has died", theme.Strong}
+	case m.onWallClock():
+		return headerPart{wallClock, theme.Ink}
 	case m.controller != nil:
 		return headerPart{"paused", theme.Ink}
 	case l.Following && l.Stale > 0:

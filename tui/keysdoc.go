@@ -22,7 +22,7 @@ func KeyMaps() []keys.Map {
 			maps = append(maps, *p.Keys())
 		}
 	}
-	return append(maps, filesKeys, joinedKeys)
+	return append(maps, filesKeys, joinedKeys, wallKeys)
 }
 
 // keysWidth is the width of KeysText in columns.

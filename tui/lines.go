@@ -30,6 +30,12 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 	for i, c := range all {
 		rest := all[i+1:]
 		next := func() tea.Cmd { m.look(); return m.carryOut(rest, m.atNow(), then) }
+		if m.onWallClock() {
+			if err := commandNotOnWallClock(c, now); err != nil {
+				m.fail(err)
+				return nil
+			}
+		}
 		if handled, ok := m.lookCommand(c); handled {
 			if !ok {
 				return nil
@@ -247,6 +253,10 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 		if !v.Holds(c.Cond) {
 			m.fail(fmt.Errorf("%s: no, %s", c, saw))
 			return true, false
+		}
+		if m.timeline().WallClock() { // no scenario can keep it
+			m.say(fmt.Sprintf("%s: yes, %s", c, saw))
+			return true, true
 		}
 		m.marks, m.newMarks = append(m.marks, Mark{v.Events(), v.Now(), c.Cond}), m.newMarks+1
 		m.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))

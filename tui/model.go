@@ -170,7 +170,11 @@ func (p *panes) withoutRoles() bool {
 
 // Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
-	return tea.Batch(m.load(), m.beginLesson(), tea.RequestBackgroundColor)
+	cmd := tea.Batch(m.load(), m.beginLesson(), tea.RequestBackgroundColor)
+	if m.onWallClock() {
+		return tea.Batch(cmd, m.frames())
+	}
+	return cmd
 }
 
 func (m *Model) timeline() *replay.Timeline { return m.branch.run }

@@ -161,6 +161,12 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 	if m.derived() && m.derivedVerb(v) {
 		return nil
 	}
+	if m.onWallClock() {
+		if err := notOnWallClock(v, m.atNow()); err != nil {
+			m.fail(err)
+			return nil
+		}
+	}
 	if cmd, ok := m.travel(v); ok {
 		return cmd
 	}

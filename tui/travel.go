@@ -147,6 +147,8 @@ func (m *Model) edge(forward bool) string {
 		return "the logs end here"
 	case m.last.Dead != nil:
 		return "this is the end: the cluster's process died here"
+	case m.onWallClock():
+		return "this is the present"
 	case m.controller != nil:
 		return "this is the present: s steps"
 	case m.src.Load != nil && !m.loading.Done:

@@ -97,12 +97,14 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 }
 
 // frames requests ticks until nothing is running any more.
-func (m *Model) frames() tea.Cmd {
+func (m *Model) frames() tea.Cmd { return m.frameAfter(frameEvery) }
+
+func (m *Model) frameAfter(d time.Duration) tea.Cmd {
 	if m.ticking {
 		return nil
 	}
 	m.ticking = true
-	return m.after(frameEvery, frameMsg{})
+	return m.after(d, frameMsg{})
 }
 
 func after(d time.Duration, msg tea.Msg) tea.Cmd {
@@ -116,7 +118,10 @@ func (m *Model) onFrame() tea.Cmd {
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
 	}
-	if n := m.timeline().Events(); n != m.frame.seen {
+	m.followWallClock()
+	n := m.timeline().Events()
+	grown := n != m.frame.seen
+	if grown {
 		m.frame.seen = n
 		// A user who only watches presses no key, so the message ends by itself.
 		if m.src.Follow && m.moment.end && time.Since(m.message.since) > messageShown {
@@ -124,8 +129,11 @@ func (m *Model) onFrame() tea.Cmd {
 		}
 	}
 	cmd := m.paneWork()
-	if m.running() {
+	switch wall := m.onWallClock() && m.live(); {
+	case m.running(), wall && grown:
 		return tea.Batch(cmd, m.frames())
+	case wall && m.busyPane() == nil:
+		return tea.Batch(cmd, m.frameAfter(idleFrameEvery))
 	}
 	return cmd
 }

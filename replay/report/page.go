@@ -102,6 +102,9 @@ func origin(v replay.View, src Source) string {
 		return "This is a recording of an application with " + raft + ", in raftscope, a debugger for raft."
 	}
 	text := "This is a simulation: raftscope, a debugger for raft, ran a cluster of real " + raft + "."
+	if t.WallClock() {
+		text = "raftscope, a debugger for raft, ran a cluster of real " + raft + " on the wall clock and on real disks. Only the network is simulated."
+	}
 	if len(src.Copies) > 0 {
 		text += " The nodes started with copies of raft.db files: " + prose(strings.Join(src.Copies, ", ")) + "."
 	}

@@ -75,7 +75,7 @@ func signBlocks() (all []helpBlock) {
 		{"2 x=0", theme.Box(2), "a committed entry"},
 		{"+6", theme.Soft, "in the tree: six more rows are folded below this one. Press right to see them"},
 		{"n3:2/5", theme.Ink, "the name of an entry: on n3, of term 2, at index 5"},
-		{"PAST", theme.Past, "you are looking at the past. Press end to return to the present, or act to start a branch"},
+		{"PAST", theme.Past, "you are looking at the past. Press end to return to the present. In virtual time, acting here starts a branch"},
 		{`"\x1b"`, theme.Ink, "special characters are shown as escapes, in quotes"},
 	}})
 }

@@ -72,7 +72,7 @@ var stages = []helpBlock{
 	{
 		head: "time",
 		entries: []helpEntry{
-			{"instant", theme.Soft, "A moment of virtual time at which something visible happened. Each step goes to the next one."},
+			{"instant", theme.Soft, "A moment at which something visible happened. Each step goes to the next one."},
 			{"present", theme.Strong, "The newest event of a running cluster. If you look at an earlier moment, the header says PAST."},
 			{"machine", theme.Ink, "Anything that takes time and has states: a write, an entry, a message, a disk operation, an election, a node from its start to its end. " +
 				"Its name is its kind and number: append#57."},
@@ -148,8 +148,8 @@ var placeholders = []helpEntry{
 	{"MACHINE", theme.Ink, "a machine by its number: exec#12. The newest of its kind: exec@last, or on a node: append@n2. An entry by node, term and index: entry n3:2/4"},
 	{"CONDITION", theme.Ink, "about a moment: leader, answered, idle, commit n2 >= 5, append@n2 writing, logs equal. About an event: " +
 		"node:n2 kind:append state:writing slow>5ms text:\"lost\". Combine conditions with and, or, not and parentheses"},
-	{"DURATION", theme.Soft, "a duration in virtual time: 500ms, 1.5s, 100us"},
-	{"TIME", theme.Soft, "virtual time since the start of the run: 1.318s"},
+	{"DURATION", theme.Soft, "a duration: 500ms, 1.5s, 100us"},
+	{"TIME", theme.Soft, "time since the start of the run: 1.318s"},
 	{"KIND", theme.Ink, "a kind of machine, see the page machines. message, disk and fsm mean several kinds"},
 	{"FROM", theme.Strong, "the node that sends a request, or all"},
 	{"TO", theme.Strong, "the node that receives it, or all"},

@@ -89,6 +89,9 @@ func (b *builder) truncate(name string, is grammar.Node) dialog.Item {
 	c := grammar.Truncate{Node: name}
 	it := able(item("X", "truncate its log…", c, "Shows step by step how "+b.name(name)+" gets entries that are never committed, and then removes them."), is, c)
 	it.Action = pane.Truncate{Node: name}
+	if b.Timeline().WallClock() {
+		return refuse(it, true, "Its plan must stop the clock, and the wall clock cannot stop.")
+	}
 	_, members := b.leader()
 	voters := len(members.Voters) // 0: not known yet
 	return refuse(it, voters == 1 || voters == 2, "With fewer than three voters, only the node with the newest log can win an election.")

@@ -1,0 +1,108 @@
+package tui
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/engine/grammar"
+	"raftscope/tui/command"
+	"raftscope/tui/keys"
+)
+
+// This file has what is different if the cluster runs on the wall clock. It never stops, and its run
+// cannot be repeated.
+
+// idleFrameEvery is the time between frames while only the wall clock changes.
+const idleFrameEvery = 100 * time.Millisecond
+
+var (
+	errWallStops = errors.New("the wall clock cannot stop. Press [ to step through the past while the cluster runs")
+	errWallPace  = errors.New("the wall clock has only one speed. Press [ and space to play the past at your own pace")
+	errWallBreak = errors.New("a breakpoint cannot stop the wall clock. Press / to search what has happened")
+	errWallPast  = errors.New("the wall clock cannot go back, so you can only act in the present. Press end to return there")
+	errWallOnce  = errors.New("a run on the wall clock cannot be repeated. To keep it, type: save run.rsc")
+	errWallUndo  = errors.New("the wall clock cannot go back, so there is no undo and no branch. To heal faults, press x")
+)
+
+// onWallClock reports whether the cockpit controls a cluster on the wall clock.
+func (m *Model) onWallClock() bool { return m.controller != nil && m.timeline().WallClock() }
+
+// followWallClock takes what the cluster has reported since the last command.
+func (m *Model) followWallClock() {
+	if !m.onWallClock() || !m.live() || m.work.busy {
+		return
+	}
+	if m.last = m.controller.State(); m.last.Dead != nil {
+		m.halt()
+		m.died(m.last.Dead)
+	}
+}
+
+// notOnWallClock says why a verb does not work on the wall clock, or returns nil. now means that the
+// present is on the screen.
+func notOnWallClock(v keys.Verb, now bool) error {
+	switch v {
+	case verbStep, verbStepThis, verbFinish, verbRun, verbNotable:
+		if now {
+			return errWallStops
+		}
+	case verbFaster, verbSlower:
+		if now {
+			return errWallPace
+		}
+	case verbBreak, verbBreaks:
+		return errWallBreak
+	case verbTruncate:
+		return grammar.NotOnWallClock(grammar.Truncate{})
+	case verbUndo, verbRedo, verbBranches, verbAgain:
+		return errWallUndo
+	case verbMark:
+		return errWallOnce
+	}
+	return nil
+}
+
+// commandNotOnWallClock is notOnWallClock for a command.
+func commandNotOnWallClock(c command.Command, now bool) error {
+	switch c := c.(type) {
+	case grammar.Step:
+		if !now {
+			return nil
+		}
+	case command.Undo, command.Redo, command.Branch, command.Branches, command.Diff:
+		return errWallUndo
+	case command.Share:
+		return errWallOnce
+	case command.Save:
+		if strings.HasSuffix(c.File, storyEnd) {
+			return errWallOnce
+		}
+	}
+	return grammar.NotOnWallClock(c)
+}
+
+// notOfferedOnWallClock are the commands that the prompt does not complete.
+var notOfferedOnWallClock = []string{"step", "break", "enable", "disable", "delete", "truncate", "disk-queue", "undo", "redo", "branch", "branches", "diff", "share"}
+
+// wallKeys explains the keys that mean something else on the wall clock.
+var wallKeys = keys.Map{Name: "wall clock", Bindings: []keys.Binding{
+	{Verb: verbBack, Keys: []string{"["}, Help: "look at the past. The cluster keeps running, and s, f, e and space only work there"},
+	{Verb: verbEnd, Keys: []string{"end"}, Help: "return to the present, the only moment at which you can act"},
+}}
+
+// wallKeyMaps returns the maps for time and for the cluster, without the keys that never work.
+func wallKeyMaps() []keys.Map {
+	act := keys.Map{Name: actKeys.Name, Bindings: slices.DeleteFunc(slices.Clone(actKeys.Bindings), func(b keys.Binding) bool {
+		return notOnWallClock(b.Verb, false) != nil
+	})}
+	return []keys.Map{wallKeys, act, {Name: "in the past", Bindings: timeKeys.Bindings}}
+}
+
+// likelyWallKeys returns the keys for the last row, in the present.
+func likelyWallKeys() []keys.Binding {
+	back := binding(verbBack)
+	back.Short = "look back"
+	return append(append(bindings(verbWrite, verbFaults), back), bindings(verbFocus, verbPrompt, verbSearch)...)
+}
