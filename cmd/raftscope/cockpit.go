@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/engine/datadir"
 	"raftscope/engine/grammar"
 	"raftscope/lesson"
 	"raftscope/replay"
@@ -166,6 +167,9 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 		return r.start(ctx, opt)
 	}
 	s, err = engine.Start(r.cluster, opt)
+	if err == nil && r.cluster.Wall {
+		return s, datadir.Describe(filepath.Dir(s.Status().Dir)), nil
+	}
 	return s, r.notice, err
 }
 

@@ -65,7 +65,11 @@ func readLesson(folder, name string) (*grammar.File, error) {
 	}
 	for _, path := range []string{path, path + scenarioEnd} {
 		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && path != stdinName {
-			return readScenario(path, nil)
+			f, err := readScenario(path, nil)
+			if err == nil && f.Cluster.Wall {
+				return nil, errNoPages(f)
+			}
+			return f, err
 		}
 	}
 	if f, err := shippedLesson(name); err == nil {

@@ -30,15 +30,18 @@ type live struct {
 	asleep bool
 	ended  bool
 
+	unfollow func() // see follow; guarded by mu
+
 	state sync.Mutex // guards last, which is also read while a command runs
 	last  tui.Report
 }
 
 func newLive(s *engine.Session, record *liveRecording) *live {
-	l := &live{record: record, using: func(*live) {}}
+	l := &live{record: record, using: func(*live) {}, unfollow: func() {}}
 	l.session.Store(s)
 	l.report(nil)
 	l.last.Stop = nil // of a command that the user has not run here
+	l.follow()
 	return l
 }
 
@@ -47,6 +50,8 @@ func (l *live) Do(ctx context.Context, cmd grammar.Command) tui.Report {
 	l.using(l)
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.unfollow()
+	defer l.follow()
 	if err := l.wake(ctx); err != nil {
 		r := l.State()
 		r.Err, r.Interrupted = plainError(fmt.Errorf("this branch cannot continue: %w", err)), ctx.Err() != nil
@@ -62,6 +67,30 @@ func (l *live) Do(ctx context.Context, cmd grammar.Command) tui.Report {
 		l.record.start(s)
 	}
 	return l.report(err)
+}
+
+// follow keeps the timeline and the report of a cluster on the wall clock up to date between commands.
+// The session belongs to it until unfollow returns.
+func (l *live) follow() {
+	s := l.session.Load()
+	if !s.Timeline().WallClock() || l.dead != nil || l.ended {
+		return
+	}
+	var refused error // the cockpit may not have seen it yet
+	if last := l.State(); last.Refused {
+		refused = last.Err
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	var following sync.WaitGroup
+	following.Go(func() {
+		if err := s.Follow(ctx, func() { l.report(refused) }); err != nil {
+			l.report(err)
+		}
+	})
+	l.unfollow = func() {
+		cancel()
+		following.Wait()
+	}
 }
 
 // sleep ends the cluster's process. The next command starts another one.
@@ -106,6 +135,7 @@ func (l *live) end() error {
 	kill := time.AfterFunc(endAfter, l.session.Load().Kill)
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.unfollow()
 	kill.Stop()
 	l.asleep, l.ended = false, true
 	return l.session.Load().Close()

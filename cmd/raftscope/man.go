@@ -36,7 +36,7 @@ NO_COLOR
 If it is set, the cockpit uses no colors.
 .TP
 RAFTSCOPE_DATA
-The folder for the nodes' files. The default is /dev/shm, or else the system's temporary folder.
+The folder for the nodes' files. The default is /dev/shm, or else the system's temporary folder. With --clock=wall, it is TMPDIR, or else /var/tmp.
 .TP
 XDG_CONFIG_HOME
 The cockpit keeps your theme, pace and labels in raftscope/settings below this folder.

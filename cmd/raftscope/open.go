@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope"
+	"raftscope/engine/grammar"
 	"raftscope/engine/incident"
 	"raftscope/engine/share"
 	"raftscope/engine/store"
@@ -165,6 +166,9 @@ func opened(what string, record recordFlags, w io.Writer) (liveRun, error) {
 	if err != nil {
 		return liveRun{}, err
 	}
+	if file.Cluster.Wall {
+		return liveRun{}, errNoPages(file)
+	}
 	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: file.Name}, record.checkInputs(file)
 }
 
@@ -214,4 +218,9 @@ func completeScenario(_ *cobra.Command, args []string, word string) ([]string, c
 		}
 	}
 	return found, cobra.ShellCompDirectiveDefault
+}
+
+// errNoPages is why a scenario on the wall clock cannot be shown page by page.
+func errNoPages(file *grammar.File) error {
+	return fmt.Errorf("%s runs on the wall clock, which cannot stop between pages. To run it, type: raftscope run %s", file.Name, shellWord(file.Name))
 }

@@ -89,7 +89,7 @@ func (f *randomFlags) enabled(flags *pflag.FlagSet) (enabled bool, err error) {
 		}
 	}
 	for _, o := range grammar.Options() {
-		if flags.Changed(o.Name) {
+		if flags.Changed(o.Name) && o.Name != grammar.ClockOption {
 			return enabled, fmt.Errorf("--%s needs --random DURATION. In a scenario, write this in the first line: cluster %s=%s", o.Name, o.Name, words.Quote(flags.Lookup(o.Name).Value.String()))
 		}
 	}

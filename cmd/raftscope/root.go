@@ -114,6 +114,7 @@ func newRoot(s streams) *cobra.Command {
 			"cockpit. Press ? there for help.",
 		Example: "  raftscope                    start 3 nodes\n" +
 			"  raftscope --nodes 5          start 5 nodes\n" +
+			"  raftscope --clock=wall       run on real timers and disks, with fsync\n" +
 			"  raftscope open truncation    step through a scenario\n" +
 			"  raftscope open DIR           compare the data folders and logs of your servers\n" +
 			"  raftscope learn              take a course on raft",

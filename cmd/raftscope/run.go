@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -47,6 +48,7 @@ func newRun(s streams) *cobra.Command {
 			"status is 1. --faults takes any of these, joined by commas:\n" + familiesText(),
 		Example: "  raftscope run scenario.txt\n" +
 			"  raftscope run truncation\n" +
+			"  raftscope run --clock=wall scenario.txt\n" +
 			"  echo 'run until leader; write leader set x 1 wait' | raftscope run -\n" +
 			"  raftscope run --random 1h --faults net,crash",
 		Args: func(c *cobra.Command, args []string) error {
@@ -77,6 +79,12 @@ func newRun(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if c.Flags().Changed(grammar.ClockOption) {
+				file.Cluster.Wall = chance.cluster.cluster.Wall
+				if err := file.Cluster.Check(); err != nil {
+					return fmt.Errorf("%s: %w", file.Name, err)
+				}
+			}
 			if len(file.Commands()) == 0 {
 				return fmt.Errorf("%s has no commands: there is nothing to run", file.Name)
 			}
@@ -101,6 +109,7 @@ func newRun(s streams) *cobra.Command {
 	flags.StringVar(&f.files, "files", "", "put each node's data folder and log into a new `DIR`")
 	f.record.add(flags)
 	chance.add(c)
+	inSection(flags, flagsSection, grammar.ClockOption) // the other options of a cluster are only for random runs
 	return c
 }
 
@@ -129,6 +138,9 @@ func (f *runFlags) check(given *pflag.FlagSet) error {
 func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err error) {
 	opt := scenario.Options{Print: f.print, Pause: f.pause, Explain: f.explain, Files: f.files}
 	if f.many > 0 || f.verify > 0 {
+		if file.Cluster.Wall {
+			return errors.New("--verify and --schedules need virtual time, because each run on the wall clock is different")
+		}
 		if err := chance.Reproducible(); err != nil {
 			return err
 		}
@@ -153,7 +165,7 @@ func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err er
 		verdict, err = runOnce(ctx, file, s, f.record, opt)
 	}
 	if f.stats {
-		writeStats(s.err, verdict)
+		writeStats(s.err, verdict, file.Cluster.Wall)
 	}
 	if err != nil {
 		return err
@@ -192,7 +204,7 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 }
 
 // writeStats prints the statistics of a run.
-func writeStats(w io.Writer, v scenario.Verdict) {
+func writeStats(w io.Writer, v scenario.Verdict, wall bool) {
 	stats := v.Status.Stats
 	virtual, speed := time.Duration(v.Status.At), 0.0
 	if stats.Real > 0 {
@@ -200,7 +212,11 @@ func writeStats(w io.Writer, v scenario.Verdict) {
 	}
 	fmt.Fprintf(w, "instants    %d\nevents      %d\nmachines    %d\nviolations  %d\nquiet       %d messages, only counted\n",
 		stats.Instants, stats.Events, stats.Machines, stats.Violations, stats.Quiet)
-	fmt.Fprintf(w, "time        %s virtual in %s real, %.0fx\n", virtual, stats.Real.Round(time.Millisecond), speed)
+	if wall {
+		fmt.Fprintf(w, "time        %s on the wall clock\n", virtual.Round(time.Millisecond))
+	} else {
+		fmt.Fprintf(w, "time        %s virtual in %s real, %.0fx\n", virtual, stats.Real.Round(time.Millisecond), speed)
+	}
 	fmt.Fprintf(w, "goroutines  %d\nfiles       %d open\nmemory      %.1f MiB of heap\n",
 		stats.Goroutines, stats.Files, float64(stats.Heap)/(1<<20))
 }
