@@ -54,8 +54,8 @@
 //   - The process gets Options.Signal, if you set that.
 //   - You call [Recorder.Dump].
 //
-// For the first three, it waits 5 s to see what follows, and writes at most one dump a minute. A mark in the dump says why.
-// With Options.OnlyDumps, dumps are all that it writes:
+// For the first three, it waits 5 s to see what follows, and writes at most one dump a minute. If its memory lasts for less than
+// two minutes, it writes sooner. A mark in the dump says why. With Options.OnlyDumps, dumps are all that it writes:
 //
 //	record.Options{OnlyDumps: true, SlowWrite: 100 * time.Millisecond, Signal: syscall.SIGUSR2}
 //

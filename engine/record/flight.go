@@ -10,7 +10,7 @@ const (
 	// aftermath is how long the flight recorder waits after trouble, so that the dump shows what came of it.
 	// With raft's default timeouts, that is usually enough for an election.
 	aftermath = 5 * time.Second
-	// dumpEvery is the shortest time between two dumps for trouble, unless Options.Window is very short.
+	// dumpEvery is the shortest time between two dumps for trouble, unless the flight recorder holds less than twice that.
 	dumpEvery = time.Minute
 )
 
@@ -57,9 +57,7 @@ func (r *Recorder) dumpOnTrouble(ctx context.Context) {
 		}
 		r.markDump(why)
 		wait := max(aftermath, dumpEvery-time.Since(last))
-		if window := r.options.Window; window > 0 {
-			wait = min(wait, window/2) // or the trouble would be forgotten before it is written
-		}
+		wait = min(wait, r.spool.Reach()/2) // or the trouble would be forgotten before it is written
 		select {
 		case <-time.After(wait):
 		case <-r.closing.Done():

@@ -3,6 +3,7 @@ package record_test
 import (
 	"bytes"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -40,6 +41,20 @@ func TestOneDumpAMinute(t *testing.T) {
 			"n1.20000101T000106.500Z.dump.rsc: 1 dump: x, 7 dump: x",
 			"n1.20000101T000206.500Z.dump.rsc: 1 dump: x, 7 dump: x, 66 dump: x",
 			"n1.rsc: 1 dump: x, 7 dump: x, 66 dump: x")
+	})
+}
+
+func TestDumpComesBeforeTheMemoryIsReused(t *testing.T) {
+	withSolo(t, record.Options{OnlyDumps: true, MemoryMax: 2 << 20}, func(t *testing.T, s *solo) {
+		for i := range 60 { // the memory lasts for 2 s
+			if s.noise(); i == 30 {
+				s.Trouble("x")
+			}
+		}
+		paths, _ := filepath.Glob(filepath.Join(s.dir, "*.dump.rsc"))
+		if len(paths) != 1 || !strings.Contains(s.marks(s.read(filepath.Base(paths[0]))), "4 dump: x") {
+			t.Errorf("expected one dump with the mark: %v", paths)
+		}
 	})
 }
 

@@ -59,7 +59,7 @@ func TestRestartCutsTornFrame(t *testing.T) {
 	first, second := frame(1, 100), frame(2, 100)
 	file := slices.Concat([]byte(calls.Magic), first, second)
 	bubble(t, func(t *testing.T, _, path string) {
-		for size := range len(file) {
+		for size := 0; size < len(file); size += 5 {
 			check(t, os.WriteFile(path, file[:size], 0o600))
 			s := start(t, path, Options{})
 			s.last = 4

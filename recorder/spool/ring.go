@@ -33,6 +33,25 @@ func (r *ring) add(frame []byte, now time.Time) {
 	}
 }
 
+// span returns the time between the oldest and the newest frame.
+func (r *ring) span() time.Duration {
+	if len(r.frames) == 0 {
+		return 0
+	}
+	return r.frames[len(r.frames)-1].at.Sub(r.frames[0].at)
+}
+
+// Reach estimates how long a new frame will stay in the ring. Under heavy load, that is less than Options.Window.
+func (s *Spool) Reach() time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r := &s.ring
+	if r.size <= r.sizeMax/2 {
+		return r.window
+	}
+	return min(r.window, time.Duration(float64(r.span())*float64(r.sizeMax)/float64(r.size)))
+}
+
 // Cursor is a place in the sequence of all frames of a Spool. Zero is before the first one.
 type Cursor uint64
 

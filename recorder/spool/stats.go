@@ -23,12 +23,9 @@ type Stats struct {
 func (s *Spool) Stats() Stats {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	stats := Stats{Written: s.written, Backlog: s.backlogSize, Dropped: s.Dropped(), Err: s.err, Memory: s.ring.size}
+	stats := Stats{Written: s.written, Backlog: s.backlogSize, Dropped: s.Dropped(), Err: s.err, Memory: s.ring.size, Window: s.ring.span()}
 	if !s.busySince.IsZero() && time.Since(s.busySince) >= hangsAfter {
 		stats.Err = fmt.Errorf("write %s: %w", s.path, ErrHangs)
-	}
-	if frames := s.ring.frames; len(frames) > 0 {
-		stats.Window = frames[len(frames)-1].at.Sub(frames[0].at)
 	}
 	return stats
 }
