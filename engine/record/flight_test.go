@@ -47,7 +47,7 @@ func TestOneDumpAMinute(t *testing.T) {
 func TestDumpComesBeforeTheMemoryIsReused(t *testing.T) {
 	withSolo(t, record.Options{OnlyDumps: true, MemoryMax: 2 << 20}, func(t *testing.T, s *solo) {
 		for i := range 60 { // the memory lasts for 2 s
-			if s.noise(); i == 30 {
+			if s.noise(200); i == 30 {
 				s.Trouble("x")
 			}
 		}

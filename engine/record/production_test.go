@@ -36,12 +36,12 @@ func TestWarnsOnceAMinute(t *testing.T) {
 	})
 }
 
-// noise writes a command, and adds about 100 KiB of marks that cannot be compressed.
-func (s *solo) noise() {
+// noise writes a command, and adds marks of 512 bytes that cannot be compressed. It takes 100 ms.
+func (s *solo) noise(marks int) {
 	s.t.Helper()
 	s.check(s.Apply(s.node, []byte("x"), 0).Error())
 	random, text := rand.NewChaCha8([32]byte{0: byte(rand.Int()), 1: byte(rand.Int())}), make([]byte, 512)
-	for range 200 {
+	for range marks {
 		random.Read(text)
 		s.Mark(string(text))
 	}
@@ -53,12 +53,12 @@ func TestRecordingCountsWhatWasDropped(t *testing.T) {
 		s.disk.Set(disktest.Fault{Hang: true})
 		start := time.Now()
 		for range 100 {
-			s.noise()
+			s.noise(200)
 		}
 		s.want(time.Since(start).String(), "10s") // raft never waited
 		s.disk.Set(disktest.Fault{})
 		s.sleep(time.Second)
-		s.noise()
+		s.noise(200)
 		s.check(s.Close())
 
 		paths, err := filepath.Glob(filepath.Join(s.dir, "*.rsc")) // several, if this machine's disk is nearly full
@@ -124,10 +124,10 @@ func TestMemoryStaysFlat(t *testing.T) {
 	withSolo(t, record.Options{DiskMax: 1 << 20, Window: 5 * time.Second, SlowWrite: time.Second}, func(t *testing.T, s *solo) {
 		round := func() (heap int64) {
 			for range 100 {
-				for range 100 {
+				for range 99 {
 					s.check(s.Apply(s.node, []byte("x"), 0).Error())
 				}
-				s.sleep(100 * time.Millisecond)
+				s.noise(4)
 			}
 			s.Trouble("x")
 			s.Off()

@@ -49,6 +49,11 @@ func tryStart(t *testing.T, path string, o Options) (*server, error) {
 		o.space = func(string) (free, size int64) { return 0, 0 } // this machine's disk must not matter
 	}
 	s, err := Open(within(t, time.Second), path, o)
+	t.Cleanup(func() {
+		if !s.closed { // the test has failed
+			s.Close(t.Context())
+		}
+	})
 	return &server{Spool: s, t: t}, err
 }
 
