@@ -20,19 +20,19 @@ type rule struct {
 
 // rules, of which the first that fits counts.
 var rules = []rule{
-	{"github.com/hashicorp/", []string{"engine", "internal/enginetest", "internal/waltest"}, "raft is debugged by engine alone"},
+	{"github.com/hashicorp/", []string{"engine", "internal/enginetest", "internal/waltest", "internal/servertest"}, "raft is debugged by engine alone"},
 	{"go.etcd.io/bbolt", []string{"engine", "internal/enginetest", "internal/waltest"}, "raft's files are opened by engine alone"},
 	{"charm.land/", []string{"tui", "internal/tuitest"}, "the screen belongs to tui and to the terminal that tests it"},
 	{"github.com/spf13/cobra", []string{"cmd"}, "the command line belongs to cmd"},
 	{"github.com/anishathalye/porcupine", []string{"replay/history"}, "linearizability is checked by replay/history alone"},
-	{"testing/synctest", []string{"engine", "recorder/spool", "replay/join"}, "virtual time belongs to engine, and to the tests of timeouts"},
+	{"testing/synctest", []string{"engine", "recorder/spool", "replay/join", "internal/servertest"}, "virtual time belongs to engine, and to the tests of timeouts"},
 	{"raftscope/cmd", nil, "nothing imports a command"},
 	{"raftscope/internal", []string{"internal"}, "test helpers are for tests"},
 	{"raftscope/tui", []string{"cmd", "tui"}, "only the command line starts the screen"},
 	{"raftscope/draw", []string{"cmd", "draw", "tui"}, "pictures are for those who write files"},
 	{"golang.org/x/image", []string{"draw"}, "pictures belong to draw"},
 	{"raftscope/engine/grammar", []string{"cmd", "engine", "internal", "lesson", "tui"}, "the language is for those who let users speak it"},
-	{"raftscope/engine", []string{"cmd", "engine", "internal/scenariotest"}, "the screen and the readers of recordings do not know the engine"},
+	{"raftscope/engine", []string{"cmd", "engine", "internal/scenariotest", "internal/servertest"}, "the screen and the readers of recordings do not know the engine"},
 	{"raftscope/replay", []string{"cmd", "draw", "engine", "internal", "lesson", "replay", "tui"}, "sm and recorder know no reader"},
 	{"raftscope/lesson", []string{"cmd", "lesson", "tui"}, "to the engine, a lesson is a scenario with comments"},
 	{"raftscope/recorder", []string{"cmd", "engine", "internal/skewtest", "recorder", "replay", "tui"}, "sm knows no recording"},
