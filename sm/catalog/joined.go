@@ -45,9 +45,12 @@ var JoinedServer = sm.MustBuild(sm.KindSpec{
 
 var joined = [...]*sm.Kind{Join, JoinedServer}
 
-// JoinedSpecs returns the descriptions of the kinds of a joined run: those of Specs, and those above.
+// JoinedSpecs returns the descriptions of the kinds of a joined run: those of Specs, and those above. No doc speaks of a simulation.
 func JoinedSpecs() []sm.KindSpec {
 	specs := Specs()
+	for i := range specs {
+		specs[i] = onServers(specs[i])
+	}
 	for _, k := range joined {
 		specs = append(specs, k.Spec())
 	}
