@@ -68,7 +68,7 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 	var holders []string
 	others := 0
 	for _, n := range w.order {
-		if n.name == "" || n.life == 0 {
+		if n.name == "" || n.life == 0 && !n.server {
 			continue
 		}
 		others++

@@ -49,6 +49,9 @@ func (n *node) checkConfig(w *Watcher) bool {
 	if x := n.log.find(n.configIndex); x != nil && (SameContents(x.label, n.config) || x.config && x.cut) {
 		return true
 	}
+	if n.configIndex <= n.untracked.Last {
+		return true
+	}
 	if !n.known || w.snapshots && (!w.installs || !n.complete) {
 		w.cannotDecide(StoredConfiguration, "the log or the snapshot of a node is not known")
 		return true

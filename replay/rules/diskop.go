@@ -101,19 +101,22 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	if s.hash != "" && s.term != 0 {
 		w.compareState(n, hashed("hash", s.hash), s.term, s.index, e.Seq, s.id)
 	}
-	if n.loading || !n.complete || n.gapReported || !n.known {
+	if n.loading || !n.complete || n.gapReported || !n.known || n.untracked.Has(s.index+1) {
 		return
 	}
-	x := n.log.first()
+	x, next := n.log.first(), uint64(0)
 	for _, at := range n.log.slots { // the log may still have entries that are in the snapshot
 		if at.entry != nil && at.index > s.index {
-			x = at.entry
+			x, next = at.entry, at.index
 			break
 		}
 	}
-	if x != nil && x.index > s.index+1 {
+	if n.untracked.First > s.index {
+		next = n.untracked.First
+	}
+	if x != nil && next > s.index+1 {
 		n.gapReported = true
 		w.found(DurableLog, "the snapshot that %s restores ends with entry %d, and its log continues with entry %d only: entries %s are in neither",
-			n.name, s.index, x.index, indexRange(s.index+1, x.index-1)).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
+			n.name, s.index, next, indexRange(s.index+1, next-1)).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
 	}
 }

@@ -15,6 +15,7 @@ type entry struct {
 	index, term uint64
 	label       string // type and contents
 	born        uint64 // event at which it was created
+	size        int64  // of its data, in bytes
 	id          sm.ID
 	life        uint32
 	state       state
@@ -30,8 +31,11 @@ func (x *entry) machineKind() *sm.Kind { return catalog.Entry }
 
 func (x *entry) String() string { return catalog.Position{Term: x.term, Index: x.index}.String() }
 
-// same reports whether two nodes have the same entry.
+// same reports whether two nodes have the same entry. Real servers may describe the same command in different words.
 func (x *entry) same(y *entry) bool {
+	if x.node.server && !x.config && !y.config {
+		return x.index == y.index && x.term == y.term && x.size == y.size
+	}
 	return x.index == y.index && x.term == y.term && SameContents(x.label, y.label)
 }
 
@@ -68,6 +72,8 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrType:
 		x.config = e.Text == "configuration"
+	case catalog.AttrBytes:
+		x.size = e.Num
 	case catalog.AttrAgain:
 		x.early = x.index < uint64(e.Num)
 	case catalog.AttrHash:
@@ -101,6 +107,9 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 		w.commit(x, e)
 		x.endApply()
 		x.early = false
+		if n.server {
+			w.cannotDecide(StateMachineSafety, "real servers do not record what is in their state machines")
+		}
 	case stateTruncated, stateOverwritten:
 		x.removed(w, e)
 	case stateReplaced: // by a snapshot; it is on disk until it is compacted
@@ -192,7 +201,7 @@ func (w *Watcher) checkGap(x, last *entry) {
 	if last != nil {
 		from = last.index + 1
 	}
-	from = max(from, n.snapshotIndex+1)
+	from = max(from, n.snapshotIndex+1, n.untracked.Last+1)
 	switch {
 	case x.index <= from, n.gapReported, last != nil && x.index < last.index:
 		return

@@ -26,12 +26,14 @@ const (
 	stateStopped
 	stateCrashed
 	stateAlone
+	stateUnseen
 )
 
 var stateNames = map[string]state{
 	catalog.Created: stateCreated, catalog.Stored: stateStored, catalog.Committed: stateCommitted, catalog.Applying: stateApplying, catalog.Applied: stateApplied,
 	catalog.Truncated: stateTruncated, catalog.Compacted: stateCompacted, catalog.Replaced: stateReplaced, catalog.Overwritten: stateOverwritten,
 	catalog.Failed: stateFailed, catalog.Done: stateDone, catalog.Rejected: stateRejected, catalog.Leader: stateLeader, catalog.Stopped: stateStopped, catalog.Crashed: stateCrashed, catalog.Alone: stateAlone,
+	catalog.Unseen: stateUnseen,
 }
 
 // finished reports whether an operation in this state has ended.
@@ -70,6 +72,10 @@ func (w *Watcher) stateOf(kind *sm.Kind, at sm.State) state {
 // born adds a new machine, if a rule uses its kind.
 func (w *Watcher) born(e *sm.Event) {
 	switch kind := w.kinds[e.Kind]; kind {
+	case catalog.Join:
+		w.joined = true
+	case catalog.JoinedServer:
+		w.bornServer(e)
 	case catalog.Node:
 		w.bornNode(e, w.stateOf(kind, e.State))
 	case catalog.Entry:

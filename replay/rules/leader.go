@@ -16,18 +16,18 @@ type leadership struct {
 }
 
 // elected handles a new leader.
-func (w *Watcher) elected(n *node, e *sm.Event) {
+func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 	if n.term == 0 {
 		w.cannotDecide(ElectionSafety, "the term of a leader is not known")
 		return
 	}
-	l := &leadership{n: n, term: n.term, seq: e.Seq, machine: e.Machine}
+	l := &leadership{n: n, term: n.term, seq: seq, machine: machine}
 	n.leads = l
 	if other := w.leaders[n.term]; other == nil {
 		w.leaders[n.term] = l
 	} else if other.n != n {
 		w.found(ElectionSafety, "%s and %s were both elected leader of term %d", other.n.name, n.name, n.term).
-			event(other.seq, other.n).event(e.Seq, n).machine(other.machine, e.Machine).report()
+			event(other.seq, other.n).event(seq, n).machine(other.machine, machine).report()
 	}
 	// If logs match, a log with the highest entry has all entries below it. Where they do not
 	// match, check each entry.
@@ -124,9 +124,11 @@ func (n *node) has(w *Watcher, e *entry) answer {
 		return no
 	case index <= n.snapshotIndex:
 		return yes
-	case first != nil && index < first.index:
+	case n.server && n.untracked.Has(index):
+		return unknown
+	case first != nil && index < first.index, index < n.untracked.First:
 		return yes // the snapshot before the log has it
-	case w.snapshots && (!w.installs || !n.complete):
+	case w.snapshots && (!w.installs || !n.complete) && !n.server: // a server says where its snapshot ends
 		return unknown
 	}
 	return no

@@ -34,6 +34,9 @@ type variant struct {
 func (w *Watcher) placeOf(index uint64) *place {
 	p := w.index[index]
 	if p == nil {
+		if w.joined && len(w.index) >= placesMax {
+			w.forgetPlaces(index)
+		}
 		p = &place{}
 		w.index[index] = p
 	}
@@ -94,7 +97,11 @@ func (w *Watcher) checkMatching(x *entry) {
 		w.found(rule, "entry %s is not the same on %s: the %s differ", x, where, what).
 			event(v.by.born, v.by.node).event(x.born, x.node).machine(v.by.id, x.id).report()
 	}
-	if known && x.cut && same {
+	switch {
+	case !known || !same:
+	case x.node.server && !x.config:
+		w.cannotDecide(LogMatching, "real servers do not record the contents of entries, so only their sizes are compared")
+	case x.cut:
 		w.cannotDecide(LogMatching, "the recording leaves out the contents of entries")
 	}
 	if x.index > 1 {

@@ -16,6 +16,12 @@ type node struct {
 	up    bool
 	alone bool // a disk without raft, for which most rules do not hold
 
+	server     bool   // a real one, see servers.go
+	bornLeader bool   // its recording has just begun, and it leads already
+	kept       *entry // a committed entry that it had stored in an earlier stretch
+
+	untracked catalog.Range // old entries that have no machines
+
 	log      log
 	known    bool // log matches the disk
 	complete bool // no event since the first start is missing
@@ -95,6 +101,10 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 	n.term, n.leads, n.gapReported, n.logOps, n.voteTerm, n.replaced = 0, nil, false, 0, 0, nil
 	n.stateKnown, n.applying, n.stateDiffers = false, 0, false
 	n.cachedDiffers, n.cachedReported = false, false
+	n.untracked = catalog.Range{}
+	if w.joined {
+		n.bornOnServer(in)
+	}
 	w.machines[e.Machine] = &nodeLife{n, e.Life}
 }
 
@@ -112,11 +122,15 @@ func (l *nodeLife) entered(w *Watcher, e *sm.Event, to state) {
 	if n.life != l.life {
 		return
 	}
-	n.leads = nil
+	n.leads, n.bornLeader = nil, false
 	switch to {
 	case stateLeader:
-		w.elected(n, e)
-	case stateStopped, stateCrashed:
+		w.elected(n, e.Machine, e.Seq)
+	case stateStopped, stateCrashed, stateUnseen:
+		if n.server {
+			n.doneLoading(w)
+			n.known = n.known && to == stateStopped
+		}
 		l.end(w)
 	}
 }
@@ -144,6 +158,10 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrTerm:
 		n.term = uint64(e.Num)
+	case catalog.AttrResumed:
+		n.resumes(w)
+	case catalog.AttrUntracked:
+		n.untracked, _ = catalog.ParseRange(e.Text)
 	case catalog.AttrData:
 		n.stateKnown = true
 	case catalog.AttrSkipped:

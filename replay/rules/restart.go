@@ -37,6 +37,10 @@ func (n *node) doneLoading(w *Watcher) {
 	w.loading--
 	before := n.before
 	n.before = log{}
+	if n.server {
+		n.checkKept(w, &before)
+		return
+	}
 	if !n.beforeKnown {
 		return
 	}

@@ -92,7 +92,8 @@ var all = []Rule{
 			"Entries that were being written, removed or compacted when the node went down may be there or not.",
 		Source: "raft paper, section 5 (persistent state, figure 2); the contract of hashicorp/raft's LogStore",
 		Needs:  "the entries before a restart and those that the node loads after it; install and restore machines; the reason for a crash",
-		Beyond: "Gaps, while it is unknown what the node's snapshot covers. Nodes with forged files.",
+		Beyond: "Gaps, while it is unknown what the node's snapshot covers. Nodes with forged files. " +
+			"Of a real server, only the end of the log is checked. After a kill or a gap in its recording, only committed entries count.",
 	},
 	{
 		Name: CachedLastEntry,

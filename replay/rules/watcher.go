@@ -31,6 +31,7 @@ type Watcher struct {
 	acked        frontier
 	forgeCommand forgeCommand
 	overrides    [causes]override
+	joined       bool // the run is joined from the recordings of real servers
 	gaps         bool // events were lost
 	snapshots    bool // a node may have a snapshot
 	installs     bool // the events show installed and restored snapshots
@@ -134,6 +135,9 @@ func (w *Watcher) Ends(e *sm.Event) bool {
 func (w *Watcher) EndInstant() int {
 	before := w.count
 	w.newEntries = slices.DeleteFunc(w.newEntries, func(x *entry) bool { x.addToLog(w); return true })
+	if w.joined {
+		w.startServers()
+	}
 	w.cachedToCheck = slices.DeleteFunc(w.cachedToCheck, func(n *node) bool { return n.checkCached(w) })
 	w.configsToCheck = slices.DeleteFunc(w.configsToCheck, func(n *node) bool { return n.checkConfig(w) })
 	return w.count - before
@@ -148,7 +152,7 @@ func (w *Watcher) catchUp(e *sm.Event) {
 		x.addToLog(w)
 		return true
 	})
-	if w.loading > 0 && e.Node != "" {
+	if w.loading > 0 && e.Node != "" && !w.joined {
 		if n := w.nodes[e.Node]; n != nil && n.loading {
 			n.stopLoading(w, e)
 		}

@@ -1,0 +1,105 @@
+package rules
+
+import (
+	"maps"
+
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// The recordings of real servers say less than a simulation. They have no contents. Of the entries that a log has when a
+// recording begins, only the last one has a machine. A server can run without being recorded, and a kill loses its last calls.
+
+// AnyRule is the Rule of an Undecided that limits all rules.
+const AnyRule = "all"
+
+// bornServer adds a server of a joined run. Until its recording begins, its log can have anything.
+func (w *Watcher) bornServer(e *sm.Event) {
+	n := w.nodeOf(e.Key)
+	n.server, n.complete = true, false
+	if e.State == catalog.ServerMentioned {
+		w.cannotDecide(AnyRule, n.name+" has no recording")
+	}
+}
+
+// bornOnServer starts a stretch of a server's recording. All that the server knew follows in the same instant.
+func (n *node) bornOnServer(in state) {
+	n.server, n.complete, n.bornLeader, n.snapshotIndex = true, true, in == stateLeader, 0
+}
+
+// resumes handles a stretch that begins while the server is running.
+func (n *node) resumes(w *Watcher) {
+	n.complete, w.snapshots = false, true
+	w.cannotDecide(AnyRule, "a server was running before a part of its recording begins")
+}
+
+// startServers ends the loading of all servers, at the end of an instant.
+func (w *Watcher) startServers() {
+	for _, n := range w.order {
+		n.doneLoading(w)
+		if n.bornLeader && n.up {
+			w.elected(n, n.machine, w.seq)
+		}
+		n.bornLeader = false
+	}
+}
+
+// checkKept checks that a server still has the highest entry that it must have kept since its recording was interrupted.
+func (n *node) checkKept(w *Watcher, before *log) {
+	x := n.kept
+	if newer := n.mustKeep(w, before); newer != nil {
+		x = newer
+	}
+	if n.kept = nil; x == nil {
+		return
+	}
+	end, y := n.end(), n.log.find(x.index)
+	if y != nil && y.same(x) || y == nil && end >= x.index || x.index <= n.snapshotIndex {
+		if w.isCommitted(x) {
+			n.kept = x
+		}
+		return
+	}
+	f := w.found(DurableLog, "%s had stored entry %s, and now its log ends at index %d", n.name, x, end)
+	if y != nil {
+		f = w.found(DurableLog, "%s had stored entry %s, and now it has %s there", n.name, x, y)
+	}
+	f.event(x.born, n).event(w.seq, n).machine(x.id, n.machine).report()
+	w.lostCopy(x, w.seq, "no longer has it")
+}
+
+// mustKeep returns the highest entry of an earlier log that raft cannot have truncated since, or nil. That is a committed entry,
+// or any entry if the server has not run in between.
+func (n *node) mustKeep(w *Watcher, before *log) *entry {
+	for i := len(before.slots) - 1; i >= 0; i-- {
+		switch x := before.slots[i].entry; {
+		case x == nil, before.mayLack(x.index), x.state == stateReplaced:
+		case x.loaded && x.state == stateStored: // its write may have been in progress when the recording began
+		case n.beforeKnown && n.complete, w.isCommitted(x):
+			return x
+		}
+	}
+	return nil
+}
+
+func (w *Watcher) isCommitted(x *entry) bool {
+	p := w.index[x.index]
+	return p != nil && p.committed != nil && p.committed.same(x)
+}
+
+// end returns the last index in a node's log or in its snapshot.
+func (n *node) end() uint64 {
+	end := max(n.snapshotIndex, n.untracked.Last)
+	if last := n.log.last(); last != nil {
+		end = max(end, last.index)
+	}
+	return end
+}
+
+// placesMax limits the memory for the recordings of real servers, which can have any length.
+const placesMax = 1 << 19
+
+// forgetPlaces makes room for a new index. It keeps what the nodes had at the indexes just below.
+func (w *Watcher) forgetPlaces(index uint64) {
+	maps.DeleteFunc(w.index, func(i uint64, _ *place) bool { return i > index || index-i > placesMax/2 })
+}
