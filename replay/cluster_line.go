@@ -83,13 +83,16 @@ func (t *Timeline) WallClock() bool {
 // isNode reports whether there is a node of that name, started or not.
 func (t *Timeline) isNode(name string) bool {
 	c := t.cluster.Load()
-	return t.roster.Load().find(name) != nil || c != nil && slices.Contains(c.nodes, name)
+	return t.roster.Load().find(name) != nil || c != nil && slices.Contains(c.nodes, name) || name != "" && t.Join().Server(name).Node == name
 }
 
 // Roster returns the names of all nodes, sorted: those of Nodes, and those that have not started
-// yet. The caller must not change the slice.
+// yet or are not recorded. The caller must not change the slice.
 func (v View) Roster() []string {
 	started, c := v.Nodes(), v.clusterLine()
+	if j := v.t.Join(); j != nil {
+		return j.withServers(started)
+	}
 	if c == nil {
 		return started
 	}

@@ -19,7 +19,9 @@ func (v View) Motion(m MachineView) (Motion, sm.Time) {
 
 // Failed reports whether the machine ended in a failure, or its node went down before it had
 // finished.
-func (m MachineView) Failed() bool { return m.Kind().Is(m.State(), sm.Failure) || m.Abandoned() }
+func (m MachineView) Failed() bool {
+	return m.Kind().Is(m.State(), sm.Failure) || m.Abandoned() && !m.Interrupted()
+}
 
 // Removed reports whether the machine is an entry that gave way to another one.
 func (m MachineView) Removed() bool {
@@ -30,6 +32,9 @@ func (m MachineView) Removed() bool {
 // Reason returns why a machine failed, in plain words if there are any. It is empty if the events do
 // not say.
 func (m MachineView) Reason() string {
+	if m.Interrupted() {
+		return m.Node() + "'s recording ended"
+	}
 	if m.Abandoned() {
 		return m.Node() + " went down"
 	}

@@ -29,6 +29,9 @@ func (v View) fate(entry *Machine) string {
 			alive = alive || c.mayComeBack()
 		}
 	}
+	if v.t.Joined() {
+		return v.fateOnServers(entry, had, alive)
+	}
 	if had.committed {
 		if v.LostInRecovery(entry) != nil {
 			return FateLost
@@ -77,13 +80,18 @@ func (v View) CommittedInstead(entry *Machine) *Machine {
 			// Of the committed entries up to this one, the last has the highest term.
 			last := min(entry.key.Index, max(l.commit(), stepAt(&l.compacts, v.n)))
 			for other := range l.everAt(last) {
-				if other.excludes(entry) && (MachineView{other, v.n}).history().committed && v.settled(other) != "" && !v.majorityLacks(other) {
+				if other.excludes(entry) && (MachineView{other, v.n}).history().committed && v.staysCommitted(other) {
 					return other
 				}
 			}
 		}
 	}
 	return nil
+}
+
+// staysCommitted reports whether a committed entry is still in force. Only a simulation lets users take one back.
+func (v View) staysCommitted(entry *Machine) bool {
+	return v.t.Joined() || v.settled(entry) != "" && !v.majorityLacks(entry)
 }
 
 // excludes reports whether no log can have both m and an entry at the same or a higher index. Terms
@@ -113,11 +121,12 @@ func (v View) majorityLacks(entry *Machine) bool {
 }
 
 // history is what happened to an entry so far.
-type history struct{ stored, committed, applied, removed, overwritten, replaced bool }
+type history struct{ stored, committed, applied, removed, overwritten, replaced, failed bool }
 
 func (h *history) add(o history) {
 	h.stored, h.committed, h.applied = h.stored || o.stored, h.committed || o.committed, h.applied || o.applied
 	h.removed, h.overwritten, h.replaced = h.removed || o.removed, h.overwritten || o.overwritten, h.replaced || o.replaced
+	h.failed = h.failed || o.failed
 }
 
 func (m MachineView) history() (h history) {
@@ -141,6 +150,8 @@ func (m MachineView) history() (h history) {
 			h.stored, h.replaced = true, true
 		case roleOverwritten:
 			h.overwritten = true
+		case roleFailed:
+			h.failed = true
 		}
 	}
 	return h
@@ -149,7 +160,7 @@ func (m MachineView) history() (h history) {
 // mayComeBack reports whether the entry is in its node's log or on its way there, or on the disk
 // of a node that is down.
 func (m MachineView) mayComeBack() bool {
-	if m.life != stepAt(&m.life.node.lives, m.n) {
+	if m.life != stepAt(&m.life.node.lives, m.n) || (lifeView{m.life, m.n}).unseen() {
 		return false
 	}
 	switch m.role() {

@@ -7,7 +7,7 @@ import (
 
 // Leader returns the name of the leader, or "" if the cluster does not agree on one. There must be
 // a single node in the role of leader. No member may have seen a higher term, and a majority of
-// the voters must know the leader.
+// the voters must know the leader, or be unseen.
 func (v View) Leader() string {
 	if l := v.leads(); l.life != nil {
 		return l.node.name
@@ -23,7 +23,7 @@ func (v View) TooFewVoters() string {
 		all = members.Voters
 	}
 	for _, name := range all {
-		if n := v.Node(name); n.Up || n.Role == "" && v.Missing() > 0 {
+		if n := v.Node(name); n.Up || n.Unseen || n.Role == "" && v.Missing() > 0 {
 			up++
 		}
 	}
@@ -59,7 +59,7 @@ func (v View) leads() lifeView {
 			return lifeView{}
 		}
 	}
-	if voters := v.votersOf(leader); !majority(v.know(leader.node.name, voters), len(voters)) {
+	if voters := v.votersOf(leader); !majority(v.know(leader.node.name, voters)+v.countUnseen(voters), len(voters)) {
 		return lifeView{}
 	}
 	return leader

@@ -24,9 +24,9 @@ func (v View) LogBetween(node string, from, to uint64) []*Machine {
 func (m *Machine) in(n uint32) bool { return m.born < n && m.key.gone.Load() >= n }
 
 // same reports whether two entries at the same index have the same term and contents. If one of
-// them is nil, it reports false.
+// them is nil, it reports false. In a joined run, labels only describe the contents, so the term decides.
 func (m *Machine) same(as *Machine) bool {
-	return m != nil && as != nil && m.key.Term == as.key.Term && rules.SameContents(m.label, as.label)
+	return m != nil && as != nil && m.key.Term == as.key.Term && (rules.SameContents(m.label, as.label) || MachineView{Machine: m}.t().Joined())
 }
 
 // SameEntry reports whether two machines are copies of the same log entry: equal index, term and

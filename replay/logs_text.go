@@ -89,6 +89,8 @@ func (l lifeView) head(leader lifeView) string {
 	switch {
 	case l.life == leader.life:
 		mark = "★"
+	case l.unseen():
+		mark = "?"
 	case !l.up():
 		mark = "✗"
 	case l.role() == catalog.Leader: // of an older term; it does not know about the new leader yet
@@ -118,7 +120,7 @@ func (v *logView) print() string {
 	lives := v.lives
 	for _, name := range v.names {
 		if len(lives) == 0 || lives[0].node.name != name {
-			add("-", name, "not started", "-", "-")
+			add("-", name, v.roleText(&NodeState{Unseen: v.Unseen(name)}), "-", "-")
 			continue
 		}
 		l := lives[0]
@@ -130,7 +132,11 @@ func (v *logView) print() string {
 	if v.hidden > 0 {
 		fmt.Fprintf(&b, "(%d earlier indexes not shown)\n", v.hidden)
 	}
-	b.WriteString("[1] committed  1 stored  ~1 being written  1! conflicts with the leader  -- compacted\n")
+	b.WriteString("[1] committed  1 stored  ~1 being written  1! conflicts with the leader  -- compacted")
+	if v.t.Joined() {
+		b.WriteString("  ? not recorded")
+	}
+	b.WriteByte('\n')
 	return b.String()
 }
 

@@ -172,6 +172,9 @@ func (v View) votersOf(l lifeView) []string {
 	if m := l.membersNow(); m != nil {
 		return m.Voters
 	}
+	if v.t.Joined() {
+		return v.Roster()
+	}
 	return v.Nodes()
 }
 

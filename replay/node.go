@@ -14,6 +14,7 @@ type node struct {
 	name  string
 	born  uint32            // position of the first birth
 	lives list[step[*life]] // the newest life after each event
+	disk  list[diskUse]     // only in a joined run
 }
 
 // life is the time of a node from one start to the next stop or crash. Its values are kept with the
@@ -34,14 +35,17 @@ type life struct {
 	listens   list[step[string]] // its address, if that is not its name
 	addresses list[step[string]] // see catalog.AttrAddresses
 
-	foundHash list[step[string]] // of the data that its FSM had on disk
-	foundTerm uint64             // on its disk, as the life before left it
-	saved     catalog.Position   // the newest snapshot that it has written; only for the writer
+	foundHash    list[step[string]] // of the data that its FSM had on disk
+	foundApplied list[step[uint64]] // the last entry that a real server had applied when its recording began
+	foundTerm    uint64             // on its disk, as the life before left it
+	saved        catalog.Position   // the newest snapshot that it has written; only for the writer
 
 	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
 	untrackeds   list[step[catalog.Range]]    // old entries that have no machines
 	log          log
 	replications list[*replication]
+	catchUps     list[step[CatchUp]]
+	accepted     bool                    // it has accepted entries or a snapshot; only for the writer
 	recovery     atomic.Pointer[Machine] // its node machine, if RecoverCluster ran in this life
 	agreed       atomic.Pointer[agreed]  // the part of the log that is known to equal another log
 }
@@ -180,6 +184,10 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		set(&m.life.listens, event, e.Text)
 	case catalog.AttrAddresses:
 		set(&m.life.addresses, event, e.Text)
+	case catalog.AttrCommit:
+		m.life.commit(event, uint64(max(e.Num, 0)))
+	case catalog.AttrIndex:
+		set(&m.life.foundApplied, event, uint64(max(e.Num, 0)))
 	case catalog.AttrHash:
 		set(&m.life.foundHash, event, e.Text)
 	case catalog.AttrRecovery:
@@ -203,6 +211,7 @@ type NodeState struct {
 	Life     uint32 // 0 if the node is unknown
 	Role     string // state of its node machine, empty if there is none
 	Up       bool   // it runs
+	Unseen   bool   // it is a real server that is not recorded now, so it may run although Up is false
 	Leader   string // who leads as far as it knows, empty if nobody
 	Term     uint64
 	Last     uint64 // index of the last entry in its log, or in its snapshot if that ends later
@@ -224,9 +233,9 @@ type NodeState struct {
 func (v View) Node(name string) NodeState {
 	l := v.life(name)
 	if l.life == nil {
-		return NodeState{Name: name}
+		return NodeState{Name: name, Unseen: v.t.Joined()}
 	}
-	s := NodeState{Name: name, Life: l.number, Up: l.up(), Role: l.role(), Leader: l.leader(), Term: l.term(),
+	s := NodeState{Name: name, Life: l.number, Up: l.up(), Unseen: l.unseen(), Role: l.role(), Leader: l.leader(), Term: l.term(),
 		Commit: l.commit(), Applied: l.applied(), Hash: l.hash(), Frozen: l.up() && stepAt(&l.freezes, v.n).on}
 	last, snapshot := l.end(), l.snapshot()
 	s.Last, s.LastTerm, s.Snapshot, s.SnapTerm = last.Index, last.Term, snapshot.Index, snapshot.Term
@@ -303,7 +312,7 @@ func (l lifeView) applied() uint64 {
 	if m := l.lastApply(); m.Known() {
 		return m.key.Index
 	}
-	return 0
+	return stepAt(&l.foundApplied, l.n)
 }
 
 // hash returns the hash of the FSM's contents, empty before the first apply unless it found data on disk.

@@ -12,7 +12,11 @@ import (
 func (v View) NodesText(w io.Writer) error {
 	var tab table
 	tab.right = []bool{1: true, 4: true, 5: true, 6: true, 7: true}
-	head := []string{"node", "life", "role", "leader", "term", "last", "commit", "applied", "state hash"}
+	head := []string{"node", "life", "role", "leader", "term", "last", "commit", "applied"}
+	hashes := !v.t.Joined()
+	if hashes {
+		head = append(head, "state hash")
+	}
 	all := v.AllVote()
 	if !all {
 		head = append(head, "member", "configuration")
@@ -26,7 +30,10 @@ func (v View) NodesText(w io.Writer) error {
 			number = func(uint64) string { return "-" }
 		}
 		row := []string{name, number(uint64(n.Life)), v.roleText(&n), cmp.Or(n.Leader, "-"), number(n.Term), last,
-			number(n.Commit), number(n.Applied), cmp.Or(n.Hash, "-")}
+			number(n.Commit), number(n.Applied)}
+		if hashes {
+			row = append(row, cmp.Or(n.Hash, "-"))
+		}
 		if !all {
 			row = append(row, v.Suffrage(name), v.configurationText(name))
 		}
@@ -49,6 +56,10 @@ func (v View) NodesText(w io.Writer) error {
 func (v View) roleText(n *NodeState) string {
 	role := n.Role
 	switch {
+	case n.Unseen && n.Life > 0:
+		return v.LastRole(n.Name) + " when last recorded"
+	case n.Unseen:
+		return "not recorded"
 	case n.Life == 0:
 		return "not started"
 	case v.Restoring(n.Name).Known():

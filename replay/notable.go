@@ -20,6 +20,9 @@ func (t *Timeline) note(e *sm.Event, m *Machine, at uint32) {
 			return
 		}
 	case sm.Born, sm.Moved, sm.Failed:
+		if t.Joined() && t.noteOnServer(e, m, at) {
+			break
+		}
 		if !isNotable(m.group.kind, e) {
 			return
 		}
@@ -71,6 +74,7 @@ func isNotable(k *Kind, e *sm.Event) bool {
 //   - a leader never sends to a peer again
 //   - a fault that a user injected hits a message or an operation
 //   - in a trace of dqlite: an operation fails, or a node has removed entries from its disk
+//   - on real servers: a node has caught up
 //   - in server logs: the leader changes, or a line shows a change or a problem
 func (t *Timeline) IsNotable(i int) bool {
 	_, ok := slices.BinarySearch(t.notable.all(), uint32(i))

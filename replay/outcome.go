@@ -27,6 +27,8 @@ const (
 	FateLost = "lost"
 	// FateUndecided: it can still be committed or lost.
 	FateUndecided = "undecided"
+	// FateUnknown: the recordings of real servers do not show what became of it.
+	FateUnknown = "not recorded"
 )
 
 // Outcome says what the client of a write was told, and what happened to its entry.
@@ -107,6 +109,8 @@ func (v View) outcome(exec MachineView) Outcome {
 		if o.Entry.key != nil {
 			o.Fate = v.fate(o.Entry)
 		}
+	case exec.Interrupted():
+		o.Fate = FateUnknown
 	case !exec.Open() && (!apply.Known() || !apply.Open()):
 		o.Fate = FateNeverStored
 	}

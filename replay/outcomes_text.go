@@ -13,6 +13,7 @@ var fateMeanings = []struct{ fate, means string }{
 	{FateApplied, "committed, and in the data of at least one node"},
 	{FateCommitted, "safe on a majority, but no node has applied it yet"},
 	{FateUndecided, "it can still be committed or lost"},
+	{FateUnknown, "the recordings do not show what became of it"},
 	{FateLost, "still in a log, but it conflicts with a committed entry"},
 	{FateTruncated, "stored, and then removed from all logs"},
 	{FateReplaced, "stored, and then replaced by a snapshot that lacks it"},
@@ -43,6 +44,8 @@ func (v View) OutcomesText(w io.Writer) error {
 			told = "ok: " + Clip(o.Result, aboutMax)
 		case o.Told != "":
 			told = Clip(o.Told, reasonMax)
+		case m.Interrupted():
+			told = "not recorded"
 		case o.Answered:
 			told = "nothing: its node went down"
 		}

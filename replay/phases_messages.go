@@ -79,6 +79,9 @@ func (p *phaseBuilder) follower(v View, r route) sm.Time {
 // arrived returns when a message reaches its receiver, 0 if that is unknown. On a pipeline, this can be
 // before it is delivered: the receiver first deals with earlier messages. These also arrive earlier.
 func (v View) arrived(rpc MachineView) sm.Time {
+	if v.t.Joined() {
+		return v.arrivedOnServer(rpc)
+	}
 	at := rpc.arrives()
 	if at == 0 || !rpc.request().pipelined {
 		return at
@@ -94,6 +97,22 @@ func (v View) arrived(rpc MachineView) sm.Time {
 		at = max(at, earlier)
 	}
 	return at
+}
+
+// arrivedOnServer estimates when a message reached a real server. Raft's transport only reads a request after it has answered
+// the one before (net_transport.go, handleConn). So a request that is late while the disk is busy waits for that. The network
+// itself takes about as long as for the answer.
+func (v View) arrivedOnServer(rpc MachineView) sm.Time {
+	r := v.follow(rpc.Machine)
+	_, peer, _ := rpc.Ends()
+	from, read := rpc.Born(), v.Now()
+	if r.stage >= stageDelivered {
+		read = r.at[stageDelivered]
+	}
+	if r.stage == stageDone {
+		from += r.at[stageDone] - r.at[stageAnswered]
+	}
+	return read - v.DiskTime(peer, from, read)
 }
 
 // arrives is arrived without what happens to other messages.

@@ -47,7 +47,7 @@ func (t *Timeline) replicationTo(m *Machine) *replication {
 			return p
 		}
 	}
-	if t.roster.Load().find(peer) == nil || peer == "" {
+	if peer == "" || t.roster.Load().find(peer) == nil && t.Join().Server(peer).Node == "" {
 		return nil
 	}
 	p := &replication{peer: peer}

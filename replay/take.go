@@ -142,6 +142,9 @@ func (t *Timeline) takeBirth(e *sm.Event) (refused string) {
 	if !ok {
 		return "too many nodes and lives"
 	}
+	if k.model == catalog.Node && t.Joined() {
+		t.nextStretch(t.rows.at(at).place, at)
+	}
 	m := t.newMachine()
 	*m = Machine{id: uint32(e.Machine), born: at, group: k.on(e.Node), life: t.lifeAt(t.rows.at(at).place, at),
 		subject: e.Key, label: e.Text}
@@ -152,6 +155,7 @@ func (t *Timeline) takeBirth(e *sm.Event) (refused string) {
 		k.openings.turn(at, m, true)
 	}
 	t.register(m, at)
+	t.noteDisk(m, at, 1)
 	t.updatePending(m, e, at)
 	t.machines.append(m)
 	k.machines.append(m)
@@ -175,6 +179,7 @@ func (t *Timeline) move(m *Machine, to sm.State, at uint32) {
 	m.group.change(at, unpackState(now), to)
 	if open := k.openIn(next); open != k.openIn(now) {
 		k.openings.turn(at, m, open)
+		t.noteDisk(m, at, -1)
 	}
 	switch {
 	case k.model == catalog.Entry && m.key != nil:
@@ -199,6 +204,7 @@ func (t *Timeline) end(m *Machine, typ sm.EventType, at uint32) {
 	m.now.Store(next)
 	if k.openIn(now) {
 		k.openings.turn(at, m, false)
+		t.noteDisk(m, at, -1)
 	}
 	// An entry that was not stored is gone from the log. If it did reach the disk, the next life
 	// has it as a new machine.

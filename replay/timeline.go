@@ -34,6 +34,7 @@ type Timeline struct {
 	clients    index                // execs and reads by their shared ordinal
 	entries    index                // entries of all nodes and lives
 	lastExecs  list[step[*Machine]] // the exec with the highest ordinal
+	slowest    list[step[*Machine]] // see View.SlowestWrite
 	lastReads  list[step[*Machine]]
 	retrying   list[step[uint32]] // how many failed calls will be retried
 	running    list[step[int]]    // how many clients in the background are running
@@ -65,6 +66,7 @@ type Timeline struct {
 	placeNos map[placeKey]uint16
 	lives    []*life // by place, nil until a machine is born there
 	now      sm.Time
+	longest  sm.Time // how long the slowest write took
 	lastSeq  uint64
 }
 

@@ -172,6 +172,8 @@ func (m MachineView) fateRemark() string {
 		return ""
 	case o.Fate == FateUndecided:
 		return "(its entry may still be committed)"
+	case o.Fate == FateUnknown:
+		return "(the recordings do not show what became of its entry)"
 	default:
 		return "(its entry was " + o.Fate + ")"
 	}

@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/replay"
@@ -11,6 +12,9 @@ import (
 
 // Headline says how the logs differ.
 func (l *Logs) Headline() narrate.Headline {
+	if !slices.ContainsFunc(l.Nodes, func(n Node) bool { return !n.State.Unseen }) && len(l.Nodes) > 0 {
+		return narrate.Headline{Text: "No server is recorded at this moment.", More: "You see the logs as they were last recorded."}
+	}
 	if l.Last == 0 {
 		return narrate.Headline{Text: "No node has any entries yet."}
 	}
@@ -35,16 +39,22 @@ func (l *Logs) Headline() narrate.Headline {
 // same is the headline if the logs of all members end with the same entry.
 func (l *Logs) same() narrate.Headline {
 	h, best := narrate.Headline{Text: "All logs are the same."}, l.Best()
-	var members []string
+	var members, unseen []string
 	outsiders := false
 	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.Member != replay.Outside {
+		if n := &l.Nodes[i]; n.State.Unseen {
+			unseen = append(unseen, n.Name)
+		} else if n.Member != replay.Outside {
 			members = append(members, n.Name)
 		} else if n.Last() > 0 {
 			outsiders = true
 		}
 	}
 	switch {
+	case len(unseen) > 0 && len(members) == 1:
+		h.Text = "Only " + members[0] + " is recorded now."
+	case len(unseen) > 0:
+		h.Text = "All recorded logs are the same."
 	case outsiders && len(members) == 1:
 		h.Text = members[0] + " is the only member."
 	case len(members) > 1 && l.View.CountBroken(rules.StateMachineSafety) > 0: // snapshots can hide the difference
@@ -55,7 +65,7 @@ func (l *Logs) same() narrate.Headline {
 	switch open, leftOut := (span{best.Committed + 1, best.Last()}), l.leftOut(); {
 	case leftOut != "":
 		h.More = leftOut
-	case l.Leader == "":
+	case l.leaderless():
 		h.More = "There is no leader."
 	case open.First <= open.Last:
 		h.More = open.say("Entry ", "Entries ") + catalog.Range(open).Text() + open.say(" is", " are") + " not committed yet."
@@ -116,7 +126,7 @@ func (r span) say(one, many string) string {
 func (l *Logs) firstDifferent() (first *Node) {
 	for i := range l.Nodes {
 		n := &l.Nodes[i]
-		if n.Member != replay.Outside && n.Differs > 0 && (first == nil || n.Differs < first.Differs) {
+		if n.counts() && n.Differs > 0 && (first == nil || n.Differs < first.Differs) {
 			first = n
 		}
 	}
@@ -127,7 +137,7 @@ func (l *Logs) firstDifferent() (first *Node) {
 func (l *Logs) shortest() (first *Node) {
 	for i := range l.Nodes {
 		n := &l.Nodes[i]
-		if n.Member != replay.Outside && n.Last() < l.Best().Last() && (first == nil || n.Last() < first.Last()) {
+		if n.counts() && n.Last() < l.Best().Last() && (first == nil || n.Last() < first.Last()) {
 			first = n
 		}
 	}
@@ -141,7 +151,7 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 	var names []string // of all nodes like it
 	reached := true
 	for i := range l.Nodes {
-		if other := &l.Nodes[i]; other.Member != replay.Outside && they == (span{other.Differs, other.Span.Last}) {
+		if other := &l.Nodes[i]; other.counts() && they == (span{other.Differs, other.Span.Last}) {
 			names = append(names, other.Name)
 			reached = reached && other.State.Up && !l.isCut(other.Name)
 		}
@@ -187,7 +197,7 @@ func (l *Logs) writing() (h narrate.Headline, ok bool) {
 	var names []string
 	they := span{First: l.Last}
 	for i := range l.Nodes {
-		if n := &l.Nodes[i]; n.Span.Last > n.Span.Stored {
+		if n := &l.Nodes[i]; n.Span.Last > n.Span.Stored && !n.State.Unseen {
 			names = append(names, n.Name)
 			they = span{min(they.First, max(n.Span.Stored+1, n.Span.First)), max(they.Last, min(n.Span.Last, indexMax))}
 		}
@@ -213,7 +223,7 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 	var names, cut, reasons []string
 	for i := range l.Nodes {
 		other := &l.Nodes[i]
-		if other.Member == replay.Outside || other.Last() != n.Last() {
+		if !other.counts() || other.Last() != n.Last() {
 			continue
 		}
 		names = append(names, other.Name)
@@ -231,6 +241,8 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 		h.Text = n.Name + " lacks " + they.String() + "."
 	}
 	switch {
+	case l.Leader == "" && !l.leaderless():
+		h.More = "The leader is not recorded."
 	case l.Leader == "" && l.anyCanWin(func(rival *Node) bool { return rival.Last() < they.Last }):
 		h.More = "The next election decides whether " + they.say("it survives.", "they survive.")
 	case l.Leader == "":
@@ -248,7 +260,8 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 // whyLacks returns why a node does not get entries from the leader at the moment, or "". The caller
 // checks for cut links.
 func (l *Logs) whyLacks(n *Node) string {
-	first := l.Best().Span.First
+	first := cmp.Or(l.Best().Span.Untracked.First, l.Best().Span.First)
+	catchUp, catchesUp := l.View.CatchUp(n.Name)
 	switch {
 	case n.Role == narrate.NotKnown:
 		return ""
@@ -260,11 +273,16 @@ func (l *Logs) whyLacks(n *Node) string {
 		return n.Name + " is shut down"
 	case n.State.Frozen:
 		return n.Name + " is frozen"
+	case catchesUp && !catchUp.Done():
+		return n.Name + " is catching up"
 	case first > n.Last()+1 && !l.isCut(n.Name):
 		return l.Best().Name + " will send " + n.Name + " a snapshot, because its own log begins with entry " + (catalog.Range{First: first, Last: first}).Text()
 	}
 	return ""
 }
+
+// leaderless reports whether nobody leads, not even a server that is not recorded.
+func (l *Logs) leaderless() bool { return l.Leader == "" && l.View.UnseenLeader() == "" }
 
 // isCut reports whether a link between the leader and a node is cut.
 func (l *Logs) isCut(node string) bool {

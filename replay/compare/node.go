@@ -36,6 +36,9 @@ func (n *Node) IsUsual() bool {
 	return n.Role == catalog.Leader || n.Role == catalog.Follower || n.Role == catalog.Candidate
 }
 
+// counts reports whether the node is a member whose log is known.
+func (n *Node) counts() bool { return n.Member != replay.Outside && !n.State.Unseen }
+
 // Snapshot stands for entries that only a snapshot has.
 const Snapshot = "snapshot"
 

@@ -110,6 +110,10 @@ func Of(v replay.View) History {
 		}
 	}
 	slices.SortFunc(h.Calls, func(a, b Call) int { return cmp.Compare(a.from, b.from) })
+	if v.Timeline().Joined() {
+		h.problem = "real servers record neither their reads nor what their commands mean"
+		return h
+	}
 	// A gap in the event numbers is a lost event. It could have explained an answer.
 	if seq, n := v.Seq(), uint64(v.Events()); seq > n {
 		h.problem = fmt.Sprintf("%d of the run's events are lost", seq-n)

@@ -36,5 +36,6 @@
 // log does not explain its answers.
 //
 // A key is "not checked" if the events do not say enough: the recording has no payload or lost
-// events, an argument is too long, or a forged log writes the key.
+// events, an argument is too long, or a forged log writes the key. The recordings of real servers
+// are never checked.
 package history

@@ -98,6 +98,8 @@ func origin(v replay.View, src Source) string {
 		return "This is derived from the logs of servers by raftscope, a debugger for raft."
 	case !t.HasRoles():
 		return "This is a trace of dqlite, in raftscope, a debugger for raft."
+	case t.Joined():
+		return "This is joined from the recordings of real servers by raftscope, a debugger for raft."
 	case v.Events() == 0 || t.Event(0).Type != sm.Command:
 		return "This is a recording of an application with " + raft + ", in raftscope, a debugger for raft."
 	}

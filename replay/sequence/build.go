@@ -59,10 +59,12 @@ func (b *builder) born(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 	case catalog.IsMessage(kind):
 		b.request(m)
 	case catalog.IsCall(kind):
-		b.note(e, m, Asks, replay.Clip(m.Label(), labelMax))
+		b.note(e, m, Asks, replay.Clip(m.Command(), labelMax))
 	case kind == catalog.Node:
 		text := "starts"
-		if e.Life > 1 {
+		if b.v.Of(m).Resumed() {
+			text = "is recorded from here"
+		} else if e.Life > 1 {
 			text = "restarts"
 		}
 		b.role(e, m.Kind().StateName(e.State), b.roleOf(e.Node).Term)
@@ -80,9 +82,9 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 	case catalog.IsCall(kind):
 		switch state {
 		case catalog.Done:
-			b.note(e, m, Answers, replay.Clip(m.Label(), labelMax)+" ok")
+			b.note(e, m, Answers, replay.Clip(m.Command(), labelMax)+" ok")
 		case catalog.Failed:
-			b.note(e, m, Answers, replay.Clip(m.Label(), labelMax)+" error")
+			b.note(e, m, Answers, replay.Clip(m.Command(), labelMax)+" error")
 		}
 	case kind == catalog.Node:
 		b.note(e, m, Does, roleWords(b.roleOf(e.Node).Role, state))

@@ -17,7 +17,7 @@ func Headline(v replay.View) narrate.Headline {
 		}
 		switch {
 		case node == leader || leader == "":
-		case !v.Node(node).Up:
+		case !v.Node(node).Up && !v.Unseen(node):
 			down = append(down, node)
 		case isSilent(v, leader, node):
 			silent = append(silent, node)
@@ -31,6 +31,8 @@ func Headline(v replay.View) narrate.Headline {
 	switch text := replicates(v, leader, answering); {
 	case len(asking) > 0:
 		h.Text = areAll(asking) + " asking the others for their votes."
+	case leader == "" && v.Timeline().Joined():
+		h.Text = narrate.HeadlineOf(v, nil).Text
 	case leader == "":
 		h.Text = "There is no leader."
 	case text != "":

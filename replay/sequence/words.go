@@ -22,6 +22,8 @@ func roleWords(was, is string) string {
 		return "crashes"
 	case is == catalog.Stopped:
 		return "shuts down"
+	case is == catalog.Unseen:
+		return "is no longer recorded"
 	case was == catalog.Leader:
 		return "steps down"
 	case was == catalog.Candidate:

@@ -1,0 +1,183 @@
+package replay
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// In a joined run, a server is unseen while it is not recorded: before its recording begins, in a gap, after its end, or because
+// there is no file. It may be running or not.
+
+// nextStretch gives a node a fresh life with the same number, because its recording continues after a gap. Nothing of the old
+// log remains.
+func (t *Timeline) nextStretch(no uint16, event uint32) {
+	old := t.lives[no]
+	if old == nil || old != stepAt(&old.node.lives, event) || len(old.machines.all()) == 0 {
+		return
+	}
+	l := &life{node: old.node, number: old.number, place: no}
+	t.lives[no] = l
+	set(&l.node.lives, event, l)
+}
+
+// unseen reports whether the recording of this life has ended, although the server may have run on.
+func (l lifeView) unseen() bool {
+	m, ok := l.machine()
+	return ok && m.StateName() == catalog.Unseen
+}
+
+// Unseen reports whether a node is a real server that is not recorded at this moment.
+func (v View) Unseen(node string) bool {
+	if !v.t.Joined() {
+		return false
+	}
+	l := v.life(node)
+	return l.life == nil || l.unseen()
+}
+
+// LastRole returns the role that an unseen node had when its recording ended. It is "" for all other nodes.
+func (v View) LastRole(node string) (role string) {
+	if l := v.life(node); l.life != nil && l.unseen() {
+		m, _ := l.machine()
+		role = m.Kind().StateName(m.StateBefore())
+	}
+	return role
+}
+
+// StateBefore returns the state that a machine left with its last move.
+func (m MachineView) StateBefore() sm.State {
+	events := m.events()
+	return m.row(events[m.lastMove(events)]).from
+}
+
+// UnseenLeader returns the leader that the recorded nodes follow, if it is unseen itself. Otherwise it returns "".
+func (v View) UnseenLeader() string {
+	var newest lifeView
+	for l := range v.eachLife {
+		if l.up() && (newest.life == nil || l.term() > newest.term() || l.term() == newest.term() && l.leader() != "") {
+			newest = l
+		}
+	}
+	if newest.life == nil || newest.leader() == "" || !v.Unseen(newest.leader()) {
+		return ""
+	}
+	return newest.leader()
+}
+
+// countUnseen counts the unseen ones among some nodes.
+func (v View) countUnseen(nodes []string) (n int) {
+	for _, name := range nodes {
+		if v.Unseen(name) {
+			n++
+		}
+	}
+	return n
+}
+
+// withServers adds the servers of a joined run to the sorted names of some nodes.
+func (j *Join) withServers(nodes []string) []string {
+	all := nodes
+	for i := range j.Servers {
+		if name := j.Servers[i].Node; name != "" && !slices.Contains(all, name) {
+			all = append(slices.Clip(all), name)
+		}
+	}
+	if len(all) > len(nodes) {
+		slices.Sort(all)
+	}
+	return all
+}
+
+// Interrupted reports whether the recording of the machine's node ended before the machine had finished. The operation
+// may have continued. That is also true if the server was killed, because its last moments are not recorded.
+func (m MachineView) Interrupted() bool { return m.Abandoned() && m.t().Joined() }
+
+// Resumed reports whether a node's machine begins while the real server is already running.
+func (m MachineView) Resumed() bool { return m.Number(catalog.AttrResumed) != 0 }
+
+// Inferred reports whether a write is derived from its entry, because the application did not report it. Then it begins when
+// the leader stores the entry, and nobody saw what the client was told.
+func (m MachineView) Inferred() bool { return m.Number(catalog.AttrInferred) != 0 }
+
+// fateOnServers is fate for a joined run. There, a committed entry is never taken back, and an entry that is not seen may exist.
+func (v View) fateOnServers(entry *Machine, had history, alive bool) string {
+	switch {
+	case had.applied:
+		return FateApplied
+	case had.committed || v.committedWith(entry):
+		return FateCommitted
+	case had.failed && !had.stored:
+		return FateNeverStored
+	case v.CommittedInstead(entry) == nil:
+		if alive {
+			return FateUndecided
+		}
+		return FateUnknown
+	case had.removed && !alive:
+		return FateTruncated
+	}
+	return FateLost
+}
+
+// committedWith reports whether some node has committed a later entry of the same term. One leader wrote both, so the later one
+// is only in logs that have the earlier one too.
+func (v View) committedWith(entry *Machine) bool {
+	for _, n := range v.t.roster.Load().nodes {
+		for _, life := range slices.Backward(n.lives.all()) {
+			l := lifeView{life.value, v.n}
+			commit := l.commit()
+			if commit < entry.key.Index {
+				continue
+			}
+			for _, index := range [...]uint64{commit, max(entry.key.Index, l.firstTracked())} {
+				for other := range l.everAt(index) {
+					if other.key.Term == entry.key.Term && (MachineView{other, v.n}).history().committed {
+						return true
+					}
+				}
+			}
+		}
+	}
+	return false
+}
+
+// firstTracked returns the lowest index at which the life ever had an entry with a machine, or 0.
+func (l lifeView) firstTracked() uint64 {
+	if cells := l.log.cells.Load(); cells != nil && len(cells.all()) > 0 {
+		return cells.all()[0].index
+	}
+	return 0
+}
+
+// noteOnServer follows the requests and writes that succeed. It reports whether the event is notable.
+func (t *Timeline) noteOnServer(e *sm.Event, m *Machine, event uint32) bool {
+	if m.Kind().StateName(e.State) != catalog.Done {
+		return false
+	}
+	switch m.model() {
+	case catalog.AppendFollower, catalog.Install:
+		return t.noteCatchUp(m, event)
+	case catalog.Exec:
+		if took := e.At - t.rows.at(m.born).at; took > t.longest {
+			t.longest = took
+			set(&t.slowest, event, m)
+		}
+	}
+	return false
+}
+
+// SlowestWrite returns the slowest write of a joined run that has succeeded, or the zero view.
+func (v View) SlowestWrite() MachineView { return v.Of(stepAt(&v.t.slowest, v.n)) }
+
+// Command returns the label of a write. If a real server only recorded its size, it returns "write 17" for exec@17.
+func (m *Machine) Command() string {
+	size, ok := strings.CutSuffix(m.label, " B")
+	if _, err := strconv.ParseUint(size, 10, 64); ok && err == nil && m.model() == catalog.Exec && m.group.kind.t.Joined() {
+		return "write " + m.subject
+	}
+	return m.label
+}
