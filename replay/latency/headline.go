@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -25,6 +26,9 @@ func (s *Summary) Headline() string {
 		return text
 	}
 	causes := causes(s.Parts)
+	if len(s.Waits) > 0 {
+		causes = causesOnServers(s.Waits)
+	}
 	took, what := causes[0].took, causes[0].alone
 	if len(causes) > 1 && Share(took, s.Took) == "" {
 		took, what = took+causes[1].took, causes[0].name+" and "+causes[1].name
@@ -34,6 +38,15 @@ func (s *Summary) Headline() string {
 		share = fmt.Sprintf("%d%%", 100*took/s.Took)
 	}
 	return fmt.Sprintf("%s %s of that is %s.", text, strings.ToUpper(share[:1])+share[1:], what)
+}
+
+// SlowHeadline says what the slow writes of a joined run waited for. It returns "" if there are none.
+func (s *Summary) SlowHeadline() string {
+	if len(s.Slow) == 0 {
+		return ""
+	}
+	most := s.Slow[0]
+	return fmt.Sprintf("%s took more than %s because of %s.", replay.Plural(most.Writes, "write"), Round(s.Limit), most.Name())
 }
 
 // Share says which part of a time is spent: "almost all", "most" or "half". It returns "" for less.
@@ -64,6 +77,13 @@ func Most(parts []Part) (what string, took sm.Time) {
 	}
 	most := causes(parts)[0]
 	return most.name, most.took
+}
+
+func causesOnServers(waits []Wait) (all []cause) {
+	for _, w := range waits {
+		all = append(all, cause{w.Took, w.Name(), w.Name()})
+	}
+	return all
 }
 
 // causes returns the causes, the largest first. The disks count as one, and so does the network.

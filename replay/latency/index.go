@@ -19,7 +19,9 @@ type Index struct {
 	writes []finish // in order of their ends
 	ok     ranking  // the writes that were answered ok
 	all    ranking
-	sums   []sum // sums[i] is the sum of the first i*writesPerSum writes
+	sums   []sum  // sums[i] is the sum of the first i*writesPerSum writes
+	total  sum    // of all writes
+	tails  []tail // only in a joined run
 }
 
 // finish is a write that has finished.
@@ -59,11 +61,14 @@ func (x *Index) add(event uint32, exec *replay.Machine) {
 	}
 	number := len(x.writes)
 	if number > 0 && number%writesPerSum == 0 {
-		x.sums = append(x.sums, x.sum(number))
+		x.sums = append(x.sums, x.total.clone())
 	}
 	_, took := exec.Now().Motion()
 	took = max(took, 0) // times in a damaged recording can go back
 	x.writes = append(x.writes, finish{exec, took, event})
+	if waited := x.total.add(now, exec); len(waited) > 0 {
+		x.addToTail(waited[0].Cause)
+	}
 	x.all.add(uint32(number), took)
 	if answer(now, exec) == OK {
 		x.ok.add(uint32(number), took)
@@ -78,7 +83,7 @@ func (x *Index) finished(v replay.View) int {
 // sum adds up the first n writes.
 func (x *Index) sum(n int) sum {
 	k := min(n/writesPerSum, len(x.sums)-1)
-	s := x.sums[k]
+	s := x.sums[k].clone()
 	for _, w := range x.writes[k*writesPerSum : n] {
 		s.add(x.t.View(), w.exec)
 	}
@@ -98,7 +103,7 @@ func (x *Index) Slowest(v replay.View, n int) []Write {
 	slices.SortStableFunc(found, func(a, b finish) int { return cmp.Compare(b.took, a.took) })
 	var slowest []Write
 	for _, f := range found[:min(n, len(found))] {
-		slowest = append(slowest, Write{f.exec, answer(x.t.View(), f.exec), f.took, Parts(x.t.View(), f.exec)})
+		slowest = append(slowest, Write{f.exec, answer(x.t.View(), f.exec), f.took, Parts(x.t.View(), f.exec), Waits(x.t.View(), f.exec)})
 	}
 	return slowest
 }

@@ -14,6 +14,29 @@ type JSON struct {
 	P99       sm.Time     `json:"p99"`
 	Histogram []BarJSON   `json:"histogram"`
 	Slowest   []WriteJSON `json:"slowest"`
+
+	// Only in a joined run.
+	Unseen   int          `json:"not_recorded,omitempty"`
+	Inferred int          `json:"inferred,omitempty"`
+	Waits    []WaitJSON   `json:"waits,omitempty"`
+	Limit    sm.Time      `json:"slow_limit,omitempty"`
+	Slow     []SlowJSON   `json:"slow,omitempty"`
+	Disks    []DiskWrites `json:"disks,omitempty"`
+}
+
+// WaitJSON is how long a write waited for a cause.
+type WaitJSON struct {
+	For  string  `json:"for"`
+	Node string  `json:"node,omitempty"`
+	Took sm.Time `json:"took"`
+}
+
+// SlowJSON is the slow writes with the same cause. Took is their average.
+type SlowJSON struct {
+	WaitJSON
+	Writes int     `json:"writes"`
+	From   sm.Time `json:"from"`
+	To     sm.Time `json:"to"`
 }
 
 // PartJSON is a part of a write's time.
@@ -37,17 +60,22 @@ type WriteJSON struct {
 	Answer  string     `json:"answer"`
 	Took    sm.Time    `json:"took"`
 	Parts   []PartJSON `json:"parts"`
+	Waits   []WaitJSON `json:"waits,omitempty"`
 }
 
 // ToJSON returns a summary and the slowest writes.
 func ToJSON(s Summary, slowest []Write) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts), Median: s.Median, P99: s.P99,
-		Histogram: []BarJSON{}, Slowest: []WriteJSON{}}
+		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
+		Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks}
+	for _, x := range s.Slow {
+		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.From, x.To})
+	}
 	for _, b := range s.Histogram {
 		j.Histogram = append(j.Histogram, BarJSON(b))
 	}
 	for _, w := range slowest {
-		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, partsJSON(w.Parts)})
+		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, partsJSON(w.Parts), waitsJSON(w.Waits)})
 	}
 	return j
 }
@@ -56,6 +84,13 @@ func partsJSON(parts []Part) []PartJSON {
 	all := []PartJSON{}
 	for _, p := range parts {
 		all = append(all, PartJSON{p.Stage.String(), p.Node, p.Took})
+	}
+	return all
+}
+
+func waitsJSON(waits []Wait) (all []WaitJSON) {
+	for _, w := range waits {
+		all = append(all, WaitJSON{w.Resource.String(), w.Node, w.Took})
 	}
 	return all
 }

@@ -55,8 +55,10 @@ func (p Part) Name() string {
 // Parts returns where the time of a write went, in order. The parts add up to the time from the
 // request to the answer, or to now. Each stage occurs once: if the write was in two queues, their
 // times are added.
-func Parts(v replay.View, exec *replay.Machine) []Part {
-	all := inOrder(v, exec)
+func Parts(v replay.View, exec *replay.Machine) []Part { return byStage(inOrder(v, exec)) }
+
+// byStage adds up the parts of the same stage, in place.
+func byStage(all []Part) []Part {
 	parts := all[:0]
 	for _, p := range all {
 		if k := slices.IndexFunc(parts, func(q Part) bool { return q.Stage == p.Stage }); k >= 0 {

@@ -1,6 +1,8 @@
 package latency
 
 import (
+	"slices"
+
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -14,11 +16,12 @@ const (
 	OK      Answer = iota // the write was applied
 	Failed                // the write failed, and was not applied
 	Unknown               // the client got an error or no answer. The write may still be applied.
+	Unseen                // the recording of a real server stops before the answer
 	answers
 )
 
-// String returns ok, failed or unknown.
-func (a Answer) String() string { return [...]string{"ok", "failed", "unknown"}[a] }
+// String returns ok, failed, unknown or not recorded.
+func (a Answer) String() string { return [...]string{"ok", "failed", "unknown", "not recorded"}[a] }
 
 // answer returns the answer to a write that has finished.
 func answer(v replay.View, exec *replay.Machine) Answer {
@@ -33,6 +36,8 @@ func answer(v replay.View, exec *replay.Machine) Answer {
 		return OK
 	case told != "" && stored != "unknown":
 		return Failed
+	case told == "" && w.Interrupted():
+		return Unseen
 	}
 	return Unknown
 }
@@ -42,6 +47,9 @@ type sum struct {
 	counts [answers]int
 	took   [stages]sm.Time // of the writes that were answered ok
 	nodes  [stages]node    // of these parts
+
+	waits    waits // of these writes, in a joined run
+	inferred int
 }
 
 // node is the node of all parts that were added, if they have the same.
@@ -50,13 +58,24 @@ type node struct {
 	mixed bool
 }
 
-func (s *sum) add(v replay.View, exec *replay.Machine) {
+// add adds a write, and returns its Waits.
+func (s *sum) add(v replay.View, exec *replay.Machine) (waited []Wait) {
 	a := answer(v, exec)
 	s.counts[a]++
 	if a != OK {
-		return
+		return Waits(v, exec)
 	}
-	for _, p := range Parts(v, exec) {
+	parts := inOrder(v, exec)
+	if v.Timeline().Joined() {
+		waited = waitsOf(v, exec, parts)
+		if v.Of(exec).Inferred() {
+			s.inferred++
+		}
+	}
+	for _, w := range waited {
+		s.waits.add(w.Cause, w.Took)
+	}
+	for _, p := range byStage(parts) {
 		n := &s.nodes[p.Stage]
 		if s.took[p.Stage] > 0 && n.name != p.Node {
 			n.mixed = true
@@ -64,6 +83,12 @@ func (s *sum) add(v replay.View, exec *replay.Machine) {
 		n.name = p.Node
 		s.took[p.Stage] += p.Took
 	}
+	return waited
+}
+
+func (s sum) clone() sum {
+	s.waits = slices.Clone(s.waits)
+	return s
 }
 
 // average returns the average parts. They add up exactly to the average write, to the nanosecond.

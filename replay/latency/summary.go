@@ -15,12 +15,20 @@ type Summary struct {
 	OK      int
 	Failed  int // not applied
 	Unknown int // may still be applied
+	Unseen  int // the recording stops before their answers
 
 	Took      sm.Time // average
 	Parts     []Part  // of an average write; they add up to Took
 	Median    sm.Time
 	P99       sm.Time
 	Histogram []Bar // nil for a few writes, which have no distribution
+
+	// Only in a joined run.
+	Waits    []Wait       // of an average write, the longest first; they add up to Took
+	Limit    sm.Time      // writes that took longer are slow
+	Slow     []Slow       // also those that failed
+	Inferred int          // how many writes begin at the leader's disk, see replay.MachineView.Inferred
+	Disks    []DiskWrites // At leaves it empty, see Disks
 }
 
 // At returns the figures for a view that x has read. It takes less than a millisecond, so do not
@@ -28,10 +36,14 @@ type Summary struct {
 func (x *Index) At(v replay.View) Summary {
 	n := x.finished(v)
 	sum := x.sum(n)
-	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown]}
+	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
 	s.Parts, s.Took = sum.average()
 	if s.OK > 0 {
 		s.Median, s.P99 = x.nth(n, s.OK/2), x.nth(n, s.OK*99/100)
+		if s.Waits = sum.waits.average(s.OK); len(s.Waits) > 0 {
+			s.Limit = Step(slowFactor * min(s.Median, stepMax))
+			s.Slow = x.slow(n, s.Limit)
+		}
 		if s.OK >= histogramMin {
 			s.Histogram = x.histogram(n, s.Median)
 		}
@@ -59,7 +71,7 @@ func (x *Index) nth(n, k int) sm.Time {
 }
 
 // Finished returns how many writes have finished.
-func (s *Summary) Finished() int { return s.OK + s.Failed + s.Unknown }
+func (s *Summary) Finished() int { return s.OK + s.Failed + s.Unknown + s.Unseen }
 
 // Answers says what the clients were told: "all ok", or "9 ok, 7 failed, 2 unknown".
 func (s *Summary) Answers() string {
@@ -67,7 +79,7 @@ func (s *Summary) Answers() string {
 		return "all ok"
 	}
 	var parts []string
-	for a, n := range []int{s.OK, s.Failed, s.Unknown} {
+	for a, n := range []int{s.OK, s.Failed, s.Unknown, s.Unseen} {
 		if n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, Answer(a)))
 		}

@@ -19,11 +19,20 @@ const barCells = 32
 func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	var b strings.Builder
 	fmt.Fprintln(&b, s.Headline())
+	if slow := s.SlowHeadline(); slow != "" {
+		fmt.Fprintln(&b, slow)
+	}
 	if s.Finished() > 0 {
 		fmt.Fprintf(&b, "%s: %s\n", replay.Plural(s.Finished(), "write"), s.Answers())
 	}
+	if len(s.Slow) > 0 {
+		s.slowText(&b)
+	}
 	if len(s.Parts) > 0 { // else all writes failed, or took no time
 		s.averageText(&b)
+	}
+	if len(s.Disks) > 0 {
+		disksText(&b, s.Disks)
 	}
 	if len(s.Histogram) > 0 {
 		s.histogramText(&b)
@@ -31,15 +40,45 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	if len(slowest) > 0 {
 		slowestText(&b, slowest, UnitOf(cmp.Or(s.Took, slowest[0].Took)))
 	}
+	if limits := s.Limits(); len(limits) > 0 {
+		fmt.Fprintf(&b, "\n%s\n", strings.Join(limits, "\n"))
+	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
+// averageText prints the parts of an average write. In a joined run, its waits come first.
 func (s *Summary) averageText(b *strings.Builder) {
-	unit := UnitOf(s.Took)
-	names, took := []string{"on average"}, []sm.Time(nil)
+	var waits, parts []bar
+	kept, rest := major(s.Waits)
+	for _, w := range kept {
+		waits = append(waits, bar{w.Name(), w.Class(), w.Took})
+	}
+	if rest > 0 {
+		waits = append(waits, bar{"all others", Waiting, rest})
+	}
 	for _, p := range s.Parts {
-		names, took = append(names, p.Name()), append(took, p.Took)
+		parts = append(parts, bar{p.Name(), p.Stage.Class(), p.Took})
+	}
+	if len(waits) == 0 {
+		barsText(b, "on average", parts, UnitOf(s.Took))
+		return
+	}
+	barsText(b, "what a write waits for", waits, UnitOf(s.Took))
+	barsText(b, "where it is meanwhile", parts, UnitOf(s.Took))
+}
+
+// bar is a row of barsText.
+type bar struct {
+	name  string
+	class Class
+	took  sm.Time
+}
+
+func barsText(b *strings.Builder, title string, bars []bar, unit Unit) {
+	names, took := []string{title}, []sm.Time(nil)
+	for _, x := range bars {
+		names, took = append(names, x.name), append(took, x.took)
 	}
 	texts, total := unit.Column(took)
 	longest := max(1, slices.Max(took))
@@ -48,10 +87,10 @@ func (s *Summary) averageText(b *strings.Builder) {
 		fmt.Fprintf(b, "%-*s  %-*s  %6s\n", name, what, barCells, bar, number)
 	}
 	b.WriteByte('\n')
-	row("on average", "", unit.Name)
-	for i, p := range s.Parts {
+	row(title, "", unit.Name)
+	for i, x := range bars {
 		if texts[i] != "" {
-			row(p.Name(), p.Stage.Class().Bar(int(barCells*p.Took/longest)), texts[i])
+			row(x.name, x.class.Bar(int(barCells*x.took/longest)), texts[i])
 		}
 	}
 	row("total", "", total)
@@ -77,8 +116,8 @@ func slowestText(b *strings.Builder, slowest []Write, unit Unit) {
 	times := []string{unit.Name}
 	for _, x := range slowest {
 		name, took := "", ""
-		if most := x.Most(); most.Took > 0 {
-			name, took = most.Name(), unit.Text(most.Took)
+		if most, d := x.Longest(func(node string) string { return node }); d > 0 {
+			name, took = most, unit.Text(d)
 		}
 		labels, names, times = append(labels, x.Label()), append(names, name), append(times, took)
 	}
