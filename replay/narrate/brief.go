@@ -140,7 +140,7 @@ func Absent(v replay.View, node string) string {
 	var cut, down, frozen []string
 	for _, name := range v.Nodes() {
 		switch other := v.Node(name); {
-		case name == node:
+		case name == node, other.Unseen:
 		case !other.Up:
 			down = append(down, name)
 		case other.Frozen:

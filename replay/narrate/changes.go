@@ -37,8 +37,12 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	term, index, _ := m.Position()
 	entry := "entry " + itoa(index) + " of term " + itoa(term)
 	switch move, isEntry := entryMoves[m.StateName()], m.Kind().Model() == catalog.Entry; {
+	case e.Machine != m.ID() && t.Joined():
+		text = m.Node() + "'s recording begins again, and does not show " + entry
 	case e.Machine != m.ID(): // a new life began
 		text = m.Node() + " no longer has " + entry + " on its disk"
+	case e.Type == sm.Abandoned && t.Joined():
+		text = name + " was still " + state + " when the recording ended"
 	case e.Type == sm.Abandoned:
 		text = name + " was still " + state + " when its node went down"
 	case e.Type == sm.Closed:

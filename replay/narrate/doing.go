@@ -28,6 +28,8 @@ func doing(v replay.View, node string) Activity {
 	n := v.Node(node)
 	switch down := Down(v, n); down {
 	case "":
+	case NotRecorded:
+		return Activity{whyUnseen(v, n), nil}
 	case NotKnown:
 		return Activity{down + ": its start is lost", nil}
 	default:
@@ -35,7 +37,9 @@ func doing(v replay.View, node string) Activity {
 	}
 	disk := busyDisk(v, node)
 	_, misplaced := v.DetourTo(node)
-	switch {
+	switch behind := catchingUp(v, n); {
+	case behind != "":
+		return Activity{behind, disk.Machine}
 	case n.Frozen:
 		return Activity{"frozen", disk.Machine}
 	case misplaced && n.Role != catalog.Leader && !disk.Known():
@@ -76,12 +80,14 @@ func awaitsOthers(v replay.View, n replay.NodeState) Activity {
 // NotKnown is what Down returns if the recording has lost the start of the node.
 const NotKnown = "not known"
 
-// Down says what became of a node that does not run: "not started", "crashed", "shut down" or NotKnown. It
-// returns "" for a node that runs.
+// Down says what became of a node that does not run: "not started", "crashed", "shut down", NotKnown or
+// NotRecorded. It returns "" for a node that runs.
 func Down(v replay.View, n replay.NodeState) string {
 	switch {
 	case n.Up:
 		return ""
+	case n.Unseen:
+		return NotRecorded
 	case n.Life > 0 && n.Role == "" && v.Missing() > 0:
 		return NotKnown
 	case n.Role == "":

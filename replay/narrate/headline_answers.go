@@ -30,6 +30,9 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 			}
 		}
 	default:
+		if v.Timeline().Joined() {
+			return tookOnServers(v, m, what)
+		}
 		parts := latency.Parts(v, m.Machine)
 		if most := longest(parts, took); most != "" {
 			why := whyLong(v, parts, took)
@@ -216,6 +219,8 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 			return found(what+" is lost. "+node+" removed its "+index, whyRemoved(v, o.Entry, event))
 		}
 		return found(what+" is lost. No log has its "+index+" anymore", "")
+	case replay.FateUnknown:
+		return found(what+" may have taken effect"+but, "The recordings do not show what became of "+index+" of term "+itoa(term)+".")
 	case replay.FateLost:
 		return lostFinding(v, what, o.Entry)
 	case replay.FateUndecided:

@@ -25,6 +25,8 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 	case lost:
 	case m.Kind().Model() == catalog.UserRestore:
 		f = userRestoreFinding(v, m)
+	case !o.Answered && m.Interrupted():
+		f = interruptedCall(m, what, o)
 	case !o.Answered && m.Abandoned():
 		f = found(what+" got no answer, because "+m.Node()+" went down", "")
 	case !o.Answered && o.IsGone():
@@ -43,6 +45,8 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 // told is what the client knows.
 func told(m replay.MachineView, o replay.Outcome) string {
 	switch {
+	case !o.Answered && m.Interrupted():
+		return NotRecorded
 	case !o.Answered:
 		return "no answer yet"
 	case o.Told != "ok":
@@ -202,7 +206,9 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 		return commitFinding(v, q, what)
 	}
 	f := found(what+" "+q.waits(), q.next())
-	if q.stored < q.needs {
+	if q.stored < q.needs && q.unseen > 0 {
+		f.More = q.have(q.stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.needs) + " are needed."
+	} else if q.stored < q.needs {
 		f.More = q.have(q.stored) + " stored it; " + strconv.Itoa(q.needs) + plural(q.needs, " is", " are") + " needed."
 	} else {
 		f.More = q.have(q.stored) + " stored it, but " + q.leader + " does not know that yet."

@@ -18,6 +18,9 @@ func clusterFinding(v replay.View) finding {
 	leader, election := v.NewestLeader(), v.Newest(catalog.Election, "")
 	switch {
 	case leader == "":
+		if f, ok := unseenLeader(v); ok {
+			return f
+		}
 		return leaderless(v)
 	case v.CutOff(leader) && busyDisk(v, leader).Known():
 		return found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
@@ -30,9 +33,11 @@ func clusterFinding(v replay.View) finding {
 	}
 	f := found(leader+" is the leader", sentence(stillWaiting(v)))
 	switch last := v.LastExec(); {
+	case !last.Known() && v.Timeline().Joined():
+		f.Text += " No write is recorded so far."
 	case !last.Known():
 		f.Text += " Nothing has been written yet."
-	case last.Open() || last.Kind().Model() != catalog.Exec:
+	case last.Open() || last.Interrupted() || last.Kind().Model() != catalog.Exec:
 	case v.Outcome(last.Machine).Told == "ok":
 		f.More = "The last write was " + replay.Clip(request(last), labelMax) + "."
 	default:
@@ -87,7 +92,7 @@ func whoCounts(v replay.View) string {
 func downOf(v replay.View, nodes []string) []string {
 	return slices.DeleteFunc(slices.Clone(nodes), func(name string) bool {
 		down := Down(v, v.Node(name))
-		return down == "" || down == NotKnown
+		return down == "" || down == NotKnown || down == NotRecorded
 	})
 }
 

@@ -59,7 +59,7 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 		reason, _, _ := m.Failure()
 		return found(node+" "+a.did+" "+a.what+", but got an error"+colon(replay.Clip(reason, reasonMax)), "")
 	case m.Abandoned():
-		return found(node+" went down before it had "+a.done+" "+a.what, "")
+		return found(wentDown(m)+" before it had "+a.done+" "+a.what, "")
 	case state == catalog.Done:
 		_, took := m.Motion()
 		return found(node+" "+a.did+" "+a.what+" in "+latency.Duration(took)+fileAfter(m), "")

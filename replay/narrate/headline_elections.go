@@ -25,7 +25,7 @@ func electionFinding(v replay.View, m replay.MachineView) finding {
 func attemptFinding(v replay.View, m replay.MachineView) finding {
 	node, term := m.Node(), m.Subject()
 	if m.Abandoned() {
-		return found(node+" went down during its election of "+term, "")
+		return found(wentDown(m)+" during its election of "+term, "")
 	}
 	n := v.Node(node)
 	if event, _, ok := m.Entered(m.State()); ok && !m.Open() { // votes and voters that came later do not count
@@ -148,7 +148,7 @@ func voteFinding(v replay.View, m replay.MachineView) finding {
 	term := " in term " + itoa(m.Number(catalog.AttrTerm))
 	switch {
 	case m.Abandoned():
-		return found(to+" went down before it had answered "+from, "")
+		return found(wentDown(m)+" before it had answered "+from, "")
 	case m.Open() && isPreVote(m):
 		return found(to+" is deciding whether it would vote for "+from+term, "")
 	case m.Open():

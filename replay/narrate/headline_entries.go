@@ -12,7 +12,7 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	switch m.StateName() {
 	case catalog.Created:
 		if m.Abandoned() {
-			return found(node+" went down before it had stored "+entry, "")
+			return found(wentDown(m)+" before it had stored "+entry, "")
 		}
 		return found(node+" is writing "+entry+" to disk"+butUser(newest(v, m, catalog.Append, "")), "")
 	case catalog.Stored:
@@ -43,7 +43,9 @@ func uncommittedFinding(v replay.View, m replay.MachineView, entry string) findi
 	case (fate == replay.FateCommitted || fate == replay.FateApplied) && m.Open():
 		return found(capital(entry)+" is committed, but "+node+" does not know that yet", whyUntold(v, node))
 	case fate == replay.FateCommitted || fate == replay.FateApplied:
-		return found(capital(entry)+" is committed, but "+node+" went down before it heard that", "")
+		return found(capital(entry)+" is committed, but "+wentDown(m)+" before it heard that", "")
+	case fate == replay.FateUnknown:
+		return found(capital(entry)+" was on "+node+"'s disk", "The recordings do not show whether it was committed.")
 	case fate == replay.FateLost:
 		return found(capital(entry)+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
 	}

@@ -40,11 +40,13 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	why, lost := v.Lost(m.Machine)
 	switch state := m.StateName(); {
 	case m.Abandoned():
-		return found(from+" went down before "+to+" had answered", "")
+		return found(wentDown(m)+" before "+to+" had answered", "")
 	case lost && state == catalog.Answered:
 		return found(to+"'s answer will not reach "+from, lostWords(why, from))
 	case lost:
 		return found(what+" will not reach "+to, lostWords(why, from))
+	case state == catalog.Sent && v.Unseen(to):
+		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
 	case state == catalog.Sent:
 		return found(what+" "+is+" on the way to "+to+byUser(m), "")
 	case state == catalog.Delivered, state == catalog.Done, state == catalog.Rejected:
@@ -120,7 +122,7 @@ func appendFinding(v replay.View, m replay.MachineView) finding {
 	what, is := sentBy(m)
 	switch state := m.StateName(); {
 	case m.Abandoned():
-		return found(to+" went down before it had answered "+what, "")
+		return found(wentDown(m)+" before it had answered "+what, "")
 	case state == catalog.Received:
 		return queueFinding(v, what+" "+is, to)
 	case state == catalog.Truncating, state == catalog.Appending:
@@ -162,7 +164,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 	from, to := ends(m)
 	switch state := m.StateName(); {
 	case m.Abandoned():
-		return found(to+" went down before it had installed "+from+"'s snapshot", "")
+		return found(wentDown(m)+" before it had installed "+from+"'s snapshot", "")
 	case state == catalog.Done:
 		_, took := m.Motion()
 		event, _, _ := m.Entered(m.State())

@@ -94,6 +94,9 @@ func (x *missing) locate(v replay.View, leader string) {
 	if disk := busyDisk(v, x.node); disk.Known() && (x.where == failed && !isLost(v, x.request) || x.where > storing && byUser(disk) != "") {
 		x.where, x.by = storing, byUser(disk)
 	}
+	if x.where == unsent && v.Timeline().Joined() && busyDisk(v, x.node).Known() { // the pipeline is full
+		x.where = storing
+	}
 	if entry := blockingApply(v, x.node); entry.Known() && x.where > blocked {
 		x.where, x.by = blocked, byUser(entry)
 	}
@@ -114,6 +117,7 @@ func whyAbsent(v replay.View, leader, node string, request replay.MachineView) a
 	case wrong && d.Reaches != "": // another node answers in its place
 	case wrong && n.Up:
 		return misplaced
+	case n.Unseen:
 	case !n.Up:
 		return isDown
 	case n.Frozen:
@@ -148,6 +152,11 @@ func (x *missing) inFlight(v replay.View) {
 		}
 	default:
 		x.where = sending
+		if v.Unseen(x.node) { // it may have arrived
+			x.where = handling
+		} else if v.Timeline().Joined() && busyDisk(v, x.node).Known() { // the transport reads it after the answer to the one before
+			x.where = storing
+		}
 	}
 }
 

@@ -12,6 +12,8 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	switch state := m.StateName(); {
 	case m.IsRecovery():
 		return recoveryFinding(v, m)
+	case state == catalog.Unseen:
+		return found(unseenWords(m), "It was "+roleWords(m.Kind().StateName(m.StateBefore()))+term+", and may have run on.")
 	case state == catalog.Crashed:
 		if cause, rule := whyNoStart(v, m); cause != "" {
 			return found(node+" cannot start: "+cause, rule)
@@ -50,6 +52,8 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	}
 	full, _ := v.BadDisk(node)
 	switch disk, entry := busyDisk(v, node), slowApply(v, node); {
+	case catchingUp(v, n) != "":
+		f.More = "It is " + catchingUp(v, n) + "."
 	case disk.Known():
 		f.More = "It is " + working(disk) + butUser(disk) + "."
 	case v.CutOff(node):

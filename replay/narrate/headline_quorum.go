@@ -17,6 +17,7 @@ type quorum struct {
 	needs   int       // voters that must have the entry
 	known   int       // voters that the leader knows to have it
 	stored  int       // voters that have it on disk
+	unseen  int       // voters that may have it, because they are not recorded
 	open    []missing // the other voters, the closest to an answer first
 	away    []missing // those that cannot answer now
 }
@@ -29,8 +30,11 @@ func quorumOf(v replay.View, entry replay.MachineView) quorum {
 	})
 	q.index = index
 	for _, name := range v.Voters(q.leader) {
-		if stores(v, name, term, index) {
+		switch unseen := v.Unseen(name); {
+		case stores(v, name, term, index), unseen && v.Progress(q.leader, name).Match >= index:
 			q.stored++
+		case unseen:
+			q.unseen++
 		}
 	}
 	return q

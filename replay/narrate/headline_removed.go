@@ -65,6 +65,8 @@ func whyUncommitted(v replay.View, entry *replay.Machine) string {
 		}
 		last = t.At(move.Event)
 		switch node.Kind().StateName(move.State) {
+		case catalog.Unseen:
+			return ""
 		case catalog.Crashed:
 			how = "crashed"
 		case catalog.Stopped:

@@ -83,6 +83,7 @@ var passes = [...]func(*scene){
 	(*scene).describeDiskFaults,
 	(*scene).describeLives,
 	(*scene).describeRoles,
+	(*scene).describeCatchUps,
 	(*scene).describeTruncations,
 	(*scene).describeRejections,
 	(*scene).describeRaftLast,

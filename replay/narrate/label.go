@@ -78,7 +78,7 @@ func labelOf(m replay.MachineView) Label {
 
 // request is what a client or a user asked for.
 func request(m replay.MachineView) string {
-	switch label := m.Label(); {
+	switch label := m.Command(); {
 	case m.Kind().Model() == catalog.Transfer && (label == "" || strings.HasPrefix(label, "to whom")):
 		return "leadership transfer"
 	case m.Kind().Model() == catalog.Transfer:

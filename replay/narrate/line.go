@@ -60,6 +60,9 @@ func Notable(t *replay.Timeline, i int) string {
 
 func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 	state := m.Kind().StateName(e.State)
+	if text := caughtUp(v, m); text != "" && state == catalog.Done {
+		return text
+	}
 	switch m.Kind().Model() {
 	case catalog.Node:
 		return nodeLine(before, v, m, e, state)
@@ -102,6 +105,10 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 		return ""
 	case e.Type == sm.Born && state == catalog.Alone:
 		return usedAlone(node)
+	case e.Type == sm.Born && v.Timeline().At(v.Timeline().EndOfInstant(m.BornEvent())).Of(m.Machine).Resumed():
+		return resumes(v, m)
+	case state == catalog.Unseen:
+		return unseenWords(m)
 	case e.Type == sm.Born && m.Life() == 1:
 		return node + " starts" + atAddress(m)
 	case e.Type == sm.Born:

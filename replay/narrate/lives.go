@@ -15,11 +15,20 @@ func startsAgain(m replay.MachineView) string { return m.Node() + " starts again
 func (s *scene) describeLives() {
 	var first []string
 	s.find(catalog.Node, "", "", func(c *change) {
+		if c.born && c.m.Resumed() {
+			c.described = true
+			s.describeResume(c)
+		}
+		if c.entered(catalog.Unseen) {
+			c.described = true
+			s.describeUnseen(c)
+			return
+		}
 		if end := c.ends(); end != "" {
 			s.describeEnd(c, end)
 			return
 		}
-		if !c.born {
+		if !c.born || c.described {
 			return
 		}
 		c.described = true
@@ -29,6 +38,10 @@ func (s *scene) describeLives() {
 				holds = "no entries"
 			}
 			s.say(rankLife, usedAlone(c.node), "; it holds ", holds)
+			return
+		}
+		if s.t.Joined() {
+			s.describeServerStart(c)
 			return
 		}
 		if c.m.Life() <= 1 && s.loaded(c.node, c.m.Life()) == "" {

@@ -145,7 +145,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	case "delivered":
 		switch r := s.effect(c.m, catalog.ArrivesAs); {
 		case r.Known() && r.Abandoned():
-			return text + ": " + to + " went down before it answered"
+			return text + ": " + wentDown(r) + " before it answered"
 		case r.Known() && !r.Open():
 			return text + ": " + to + " did answer, but the answer did not arrive"
 		}

@@ -42,6 +42,8 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 	switch {
 	case isCopy(request.m):
 		return "; nobody waits for the answer to a second copy"
+	case call.Known() && call.Interrupted():
+		return ""
 	case call.Known() && call.Abandoned():
 		return "; " + call.Node() + " has gone down since it sent this, so nobody waits for the answer"
 	case call.Known() && !call.Open() && (c == nil || len(c.moves) == 0):
