@@ -167,5 +167,5 @@ func laneColor(r sequence.Role) scene.Role {
 }
 
 func isDown(r sequence.Role) bool {
-	return r.Role == "" || r.Role == catalog.Crashed || r.Role == catalog.Stopped
+	return r.Role == "" || r.Role == catalog.Crashed || r.Role == catalog.Stopped || r.Role == catalog.Unseen
 }

@@ -75,3 +75,20 @@ func (m *Model) openAtMark() bool {
 	}
 	return true
 }
+
+// openAtSlowest goes to the answer to the slowest write of a joined run. It returns false if there is none, or if a slower one may
+// still be read.
+func (m *Model) openAtSlowest() bool {
+	t := m.timeline()
+	w := t.View().SlowestWrite()
+	if !w.Known() || m.stillReading() {
+		return false
+	}
+	answered, _, _ := w.Entered(w.State())
+	m.moment, m.opening = m.at(t.EndOfInstant(answered)), false
+	m.pick(w.ID())
+	if !m.message.bad {
+		m.say("this is the slowest write. Press 4 to see where the time of all writes went")
+	}
+	return true
+}

@@ -54,7 +54,7 @@ const openingEvents = 100
 
 // findOpening moves a new recording to its first leader, because there is little to see
 // before. One that does not say who leads opens at its end, server logs open at their findings, and the recordings of
-// servers at their last mark. If the user has already moved, it does nothing.
+// servers at their last mark or their slowest write. If the user has already moved, it does nothing.
 func (m *Model) findOpening() {
 	t := m.timeline()
 	if !m.opening || t.Events() == 0 {
@@ -66,7 +66,7 @@ func (m *Model) findOpening() {
 		}
 		return
 	}
-	if m.openAtMark() {
+	if m.openAtMark() || m.openAtSlowest() {
 		return
 	}
 	for i, n := t.NextNotable(-1, 1), 0; i >= 0 && n < openingEvents; i, n = t.NextNotable(i, 1), n+1 {

@@ -26,6 +26,8 @@ func (p *Pane) read(s *pane.Scene) {
 		n := node{Node: &p.logs.Nodes[i]}
 		if n.State.Up && !n.State.Frozen {
 			n.read(s)
+		} else if n.State.Unseen {
+			n.doing = narrate.Doing(s.View, n.Name).Text
 		}
 		p.nodes = append(p.nodes, n)
 	}

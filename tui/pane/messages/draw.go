@@ -73,7 +73,7 @@ func laneSign(role string) rune {
 		return theme.LeaderLane
 	case catalog.Candidate:
 		return theme.CandidateLane
-	case "", catalog.Stopped, catalog.Crashed:
+	case "", catalog.Stopped, catalog.Crashed, catalog.Unseen:
 		return ' '
 	}
 	return theme.Lane

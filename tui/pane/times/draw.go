@@ -35,8 +35,16 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if len(p.slowest) > 0 {
 		list += gap + 1 // a header
 	}
+	slow := p.summary.Slow[:min(len(p.summary.Slow), max(0, (h-4)/4))]
+	if len(slow) > 0 {
+		list += gap + 1 + len(slow)
+	}
 	t.fold(h - list)
 	y := t.draw(c, min(numberEnd, w-1))
+	if len(slow) > 0 {
+		y += gap
+		y += p.drawSlow(c.Sub(grid.Rect{Y: y, W: min(w, histogramAt-1), H: h - y}), s, slow, min(numberEnd, w-1))
+	}
 	if w >= histogramAt+24 {
 		p.histogram(c.Sub(grid.Rect{X: histogramAt, W: min(w-histogramAt-1, 60), H: h}))
 	}
@@ -82,6 +90,22 @@ func (p *Pane) histogram(c grid.Canvas) {
 	c.Text(0, len(bars)+2, theme.Soft, "median "+latency.Duration(median)+", p99 "+latency.Duration(p.summary.P99))
 }
 
+// drawSlow draws what the slow writes of real servers waited for, and returns its height. The numbers end before column end.
+func (p *Pane) drawSlow(c grid.Canvas, s *pane.Scene, slow []latency.Slow, end int) int {
+	c.Text(1, 0, theme.Soft, "slower than "+latency.Round(p.summary.Limit))
+	c.Text(barAt, 0, theme.Soft, "when")
+	c.Right(end-9, 0, theme.Soft, "writes")
+	c.Right(end, 0, theme.Soft, "average")
+	for i, x := range slow {
+		x.Node = s.Alias.Of(x.Node)
+		c.Cut(1, i+1, barAt-2, theme.Ink, x.Name())
+		c.Cut(barAt, i+1, end-barAt-16, theme.Ink, x.When())
+		c.Right(end-9, i+1, theme.Ink, pane.Count(x.Writes))
+		c.Right(end, i+1, theme.Ink, latency.Duration(x.Average()))
+	}
+	return 1 + len(slow)
+}
+
 // drawSlowest draws the list of the slowest writes, and its header above it. The numbers end before
 // column end.
 func (p *Pane) drawSlowest(c grid.Canvas, s *pane.Scene, end int, focused bool) {
@@ -102,14 +126,13 @@ func (p *Pane) drawSlowest(c grid.Canvas, s *pane.Scene, end int, focused bool) 
 	c.Right(end, header, theme.Soft, unit.Name)
 	for i := range min(p.height, len(p.slowest)-p.list.Top) {
 		y, w := p.top+i, &p.slowest[p.inRow(i)]
-		c.Cut(1, y, barAt-4, theme.Ink, grid.Clean(cmp.Or(w.Exec.Label(), w.Exec.Name())))
-		if w.Answer != latency.OK {
+		c.Cut(1, y, barAt-4, theme.Ink, grid.Clean(cmp.Or(w.Exec.Command(), w.Exec.Name())))
+		if w.Answer == latency.Failed || w.Answer == latency.Unknown {
 			c.Rune(barAt-2, y, theme.Bad, theme.Failed)
 		}
-		if most := w.Most(); most.Took > 0 {
-			most.Node = s.Alias.Of(most.Node)
-			c.Cut(barAt, y, end-barAt-15, theme.Ink, most.Name())
-			c.Right(end-9, y, theme.Soft, unit.Text(most.Took))
+		if name, took := w.Longest(s.Alias.Of); took > 0 {
+			c.Cut(barAt, y, end-barAt-15, theme.Ink, name)
+			c.Right(end-9, y, theme.Soft, unit.Text(took))
 		}
 		c.Right(end, y, theme.Ink, unit.Text(w.Took))
 		if focused && p.inRow(i) == p.list.At {

@@ -90,7 +90,7 @@ func (p *Pane) Headline(*pane.Scene) narrate.Headline {
 	if p.percent < 100 {
 		return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", p.percent)}
 	}
-	h := narrate.Headline{Text: p.summary.Headline()}
+	h := narrate.Headline{Text: p.summary.Headline(), More: p.summary.SlowHeadline()}
 	if n := p.summary.Finished(); n > 0 {
 		h.Side, h.Value = writes(n), "all ok"
 		if ok := p.summary.OK; ok < n {

@@ -25,7 +25,8 @@ type table struct {
 // row is a part of a write's time, in both columns.
 type row struct {
 	name   string
-	stage  latency.Stage
+	stage  latency.Stage // not in a joined run
+	class  latency.Class
 	took   [2]sm.Time
 	folded bool // it is the sum of several parts
 }
@@ -39,7 +40,7 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 	column := 0
 	if p.summary.OK > 0 {
 		t.title = "on average"
-		t.add(p.summary.Parts, s.Alias, column)
+		t.add(p.summary.Parts, p.summary.Waits, s.Alias, column)
 		column++
 	}
 	m := s.Machine()
@@ -47,13 +48,13 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 		m = s.View.Machine(s.Subject)
 	}
 	if isWrite(m) && (wide || column == 0) {
-		label := replay.Clip(grid.Clean(cmp.Or(m.Label(), m.Name())), labelMax)
+		label := replay.Clip(grid.Clean(cmp.Or(m.Command(), m.Name())), labelMax)
 		if t.more = label; column == 0 {
 			t.title, t.more = label, ""
 		}
-		t.add(latency.Parts(s.View, m.Machine), s.Alias, column)
+		t.add(latency.Parts(s.View, m.Machine), latency.Waits(s.View, m.Machine), s.Alias, column)
 	}
-	slices.SortFunc(t.rows, func(a, b row) int { return cmp.Compare(a.stage, b.stage) })
+	slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.stage, b.stage) })
 	return t
 }
 
@@ -62,20 +63,37 @@ func isWrite(m replay.MachineView) bool {
 }
 
 // add puts parts into a column of the table. If a part belongs to different nodes in the two
-// columns, its name has none.
-func (t *table) add(parts []latency.Part, alias *pane.Aliases, column int) {
+// columns, its name has none. A joined run has waits, which replace the parts.
+func (t *table) add(parts []latency.Part, waits []latency.Wait, alias *pane.Aliases, column int) {
+	if len(waits) > 0 {
+		t.addWaits(waits, alias, column)
+		return
+	}
 	for _, part := range parts {
 		part.Node = alias.Of(part.Node)
 		name := part.Name()
 		i := slices.IndexFunc(t.rows, func(r row) bool { return r.stage == part.Stage })
 		if i < 0 {
 			i = len(t.rows)
-			t.rows = append(t.rows, row{name: name, stage: part.Stage})
+			t.rows = append(t.rows, row{name: name, stage: part.Stage, class: part.Stage.Class()})
 		}
 		if t.rows[i].name != name {
 			t.rows[i].name = part.Stage.String()
 		}
 		t.rows[i].took[column] = part.Took
+	}
+}
+
+func (t *table) addWaits(waits []latency.Wait, alias *pane.Aliases, column int) {
+	for _, w := range waits {
+		w.Node = alias.Of(w.Node)
+		name := w.Name()
+		i := slices.IndexFunc(t.rows, func(r row) bool { return r.name == name })
+		if i < 0 {
+			i = len(t.rows)
+			t.rows = append(t.rows, row{name: name, class: w.Class()})
+		}
+		t.rows[i].took[column] = w.Took
 	}
 }
 
@@ -142,7 +160,7 @@ func (t *table) draw(c grid.Canvas, end int) int {
 		c.Cut(1, y, barAt-2, theme.Ink, r.name)
 		if numbers[i] != "" && !r.folded {
 			cells := int(int64(end-9-barAt) * int64(r.took[0]) / int64(longest))
-			pane.DrawBar(c, barAt, y, cells, r.stage.Class())
+			pane.DrawBar(c, barAt, y, cells, r.class)
 		}
 		c.Right(end, y, theme.Ink, numbers[i])
 		c.Right(moreEnd, y, theme.Ink, more[i])
