@@ -106,35 +106,40 @@ func inOrder(lives []*life, queues map[*life][]*point, visit func(*point)) {
 	}
 }
 
+// pauseMin is the shortest pause that is told from an error of the clocks.
+const pauseMin = 10 * time.Millisecond
+
 // guess is where a life expects a point on the axis.
 type guess struct {
 	life      *life
 	own, axis time.Duration
-	age       time.Duration // of its last knot; never if there is none
-	margin    time.Duration
+	margin    time.Duration // with a usual drift since its last knot
+	worst     time.Duration // with the largest drift
 }
 
 func (p *point) guess(l *life) guess {
 	if len(l.clock.knots) == 0 {
-		return guess{life: l, own: p.on(l), age: never}
+		return guess{life: l, own: p.on(l), margin: wallMax / 8}
 	}
 	k := l.clock.last()
 	age := p.on(l) - k.own
-	return guess{l, p.on(l), k.axis + age, age, k.margin + scale(age, rateMax)}
+	return guess{l, p.on(l), k.axis + age, k.margin + scale(age, rateUsual), k.margin + scale(age, rateMax)}
 }
 
 // addPoint adds a knot to both lives of p. One of them leads, and the other takes its time.
 func addPoint(p *point) {
 	lead, other := p.guess(p.sender()), p.guess(p.other(p.sender()))
-	if lead.age > other.age && lead.age-other.age > 2*spacing {
+	if lead.margin > other.margin+2*p.margin {
 		lead, other = other, lead
 	}
 	if lead.life.group != other.life.group {
 		lead.life.group.absorb(other.life.group, lead.axis-other.axis)
 		other.axis = lead.axis
+	} else if lead.margin+other.margin < p.margin/2 && (lead.axis-other.axis).Abs() <= p.margin {
+		return // a slow request would spoil what is known
 	}
 	var paused time.Duration
-	if (lead.axis - other.axis).Abs() > lead.margin+other.margin+p.margin+time.Millisecond {
+	if (lead.axis - other.axis).Abs() > 2*(lead.worst+other.worst+p.margin)+pauseMin {
 		// A monotonic clock stops while its machine is paused, but it never jumps ahead. So the later one is right.
 		if lead.axis < other.axis {
 			lead, other = other, lead

@@ -217,3 +217,14 @@ func TestWithoutMessagesTheWallClockCounts(t *testing.T) {
 		t.Errorf("%d links, starts at %v: %+v", len(got.linked), r.Start(), r.Servers())
 	}
 }
+
+// In an election, two followers exchange a single request, and it is slow in one direction.
+func TestSlowRequestDoesNotSpoilClocks(t *testing.T) {
+	w, n1, n2, n3 := three(t, 10*sec)
+	w.lead(n1, 2, 20*ms, 10*sec, 20*ms, n2, n3)
+	w.there = 6 * ms
+	w.elect(n3, 2, 5*sec, n2)
+	r := open(t, w.files()...)
+	wantLinks(t, r, w.verify(r))
+	wantClock(t, r, n2, n1, 200*us, 10)
+}

@@ -63,20 +63,17 @@ func (r *Run) checkHistories() error {
 			}
 			switch why := contradiction(l, earlier); {
 			case why == "":
-			case l.group.sharesFile(earlier.group):
+			case earlier.group != newest[0].group && l.group.sharesFile(earlier.group):
 				old[earlier.group] = true
 			default:
 				return mixed(earlier, l, why)
 			}
 		}
 	}
-	// Whatever ended before the end of an old cluster is old too.
-	for _, l := range newest {
-		if old[l.group] {
-			r.replaced = l.end()
-			r.forget(func(l *life) bool { return old[l.group] || l.end() <= r.replaced && l.group != newest[0].group })
-			break
-		}
+	if i := slices.IndexFunc(newest, func(l *life) bool { return old[l.group] }); i >= 0 {
+		// Whatever ended before the end of an old cluster is old too.
+		r.replaced = newest[i].end()
+		r.forget(func(l *life) bool { return l.group != newest[0].group && (old[l.group] || l.end() <= r.replaced) })
 	}
 	return nil
 }
