@@ -71,6 +71,8 @@ func ending(e join.Ending) (state sm.State, reason string) {
 		return catalog.NodeUnseen, "the recorder dropped what follows, because its disk was slow or failed"
 	case join.Missing:
 		return catalog.NodeUnseen, "what follows is damaged, or in another file"
+	case join.Long:
+		return catalog.NodeUnseen, "raftscope forgets the older entries of a long log to save memory, and continues at once"
 	}
 	return catalog.NodeUnseen, "its recording ends here"
 }

@@ -255,9 +255,9 @@ func TestLeavesRoomOnTheDisk(t *testing.T) {
 }
 
 func TestStem(t *testing.T) {
-	for path, wantOld := range map[string]bool{"a/n.1.rsc": false, "n.1": false, "n.1.20261226T044012.123Z.rsc": true, "a/n.1.20261226T044012.123Z.dump.rsc": true} {
-		if stem, old := Stem(path); stem != "n.1" || old != wantOld {
-			t.Errorf("Stem(%q) = %q, %v", path, stem, old)
+	for path, want := range map[string]Kind{"a/n.1.rsc": Current, "n.1": Current, "n.1.20261226T044012.123Z.rsc": Rotated, "a/n.1.20261226T044012.123Z.dump.rsc": Dumped} {
+		if stem, kind := Stem(path); stem != "n.1" || kind != want {
+			t.Errorf("Stem(%q) = %q, %v", path, stem, kind)
 		}
 	}
 }

@@ -83,17 +83,29 @@ func (f *folder) inspect(name string) (_ oldFile, ours bool) {
 	return oldFile{path, end, dump, info.Size()}, start == calls.Magic
 }
 
-// Stem returns the name of a file without its folder, time and extension, like n1. All files of a server have the same stem. old
-// reports whether it is a rotated file or a dump, which no longer grow.
-func Stem(path string) (stem string, old bool) {
+// Kind says what a file is, by its name.
+type Kind uint8
+
+// The kinds of files. Only the current one grows.
+const (
+	Current Kind = iota
+	Rotated
+	Dumped
+)
+
+// Stem returns the name of a file without its folder, time and extension, like n1. All files of a server have the same stem.
+func Stem(path string) (stem string, kind Kind) {
 	name := strings.TrimSuffix(filepath.Base(path), extension)
-	stamped := strings.TrimSuffix(name, dumpSuffix)
+	stamped, dump := strings.CutSuffix(name, dumpSuffix)
+	if kind = Rotated; dump {
+		kind = Dumped
+	}
 	if i := len(stamped) - len(timeLayout); i > 0 && stamped[i-1] == '.' {
 		if _, err := time.Parse(timeLayout, stamped[i:]); err == nil {
-			return stamped[:i-1], true
+			return stamped[:i-1], kind
 		}
 	}
-	return name, false
+	return name, Current
 }
 
 func (f *folder) name(end time.Time, dump bool) string {

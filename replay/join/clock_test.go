@@ -27,15 +27,10 @@ func serverOf(r *Run, p *proc) Server {
 }
 
 // wantLinks checks that all requests are linked, and that no delay is off by more than the margins allow.
-func wantLinks(t *testing.T, r *Run, got seen) {
+func wantLinks(t *testing.T, got seen) {
 	t.Helper()
-	var margin time.Duration
-	for _, s := range r.Servers() {
-		margin = max(margin, s.Margin)
-	}
-	t.Logf("%d links, off by %v, margin %v", len(got.linked), got.off, margin)
-	if got.missed > 0 || len(got.linked) == 0 || got.off > margin {
-		t.Errorf("%d links, %d missed (%d idle), off by %v with a margin of %v", len(got.linked), got.missed, got.idle, got.off, margin)
+	if got.missed > 0 || len(got.linked) == 0 || got.beyond > 0 {
+		t.Errorf("%d links, %d missed (%d idle), off by %v, which is %v beyond the margins", len(got.linked), got.missed, got.idle, got.off, got.beyond)
 	}
 }
 
@@ -62,7 +57,7 @@ func TestSkewAndDrift(t *testing.T) {
 			n2.ahead = c.ahead
 			w.lead(n1, 2, 20*ms, c.length, c.pace, n2, n3)
 			r := open(t, w.files()...)
-			wantLinks(t, r, w.verify(r))
+			wantLinks(t, w.verify(r))
 			wantClock(t, r, n2, n1, 300*us, 5)
 			wantClock(t, r, n3, n1, 300*us, 5)
 			wantWarnings(t, r)
@@ -81,7 +76,7 @@ func TestDriftChanges(t *testing.T) {
 	w.lead(n1, 2, 40*sec+200*ms, 120*sec, 0, n2, n3)
 	r := open(t, w.files()...)
 	got := w.verify(r)
-	wantLinks(t, r, got)
+	wantLinks(t, got)
 	if got.off > 300*us {
 		t.Errorf("off by %v", got.off)
 	}
@@ -92,7 +87,7 @@ func TestWallClockSteps(t *testing.T) {
 	n2.step = func(at time.Duration) time.Duration { return -time.Hour * min(at/(5*sec), 1) }
 	w.lead(n1, 2, 20*ms, 10*sec, 10*ms, n2, n3)
 	r := open(t, w.files()...)
-	wantLinks(t, r, w.verify(r))
+	wantLinks(t, w.verify(r))
 	wantClock(t, r, n2, n1, 200*us, 10)
 	wantWarnings(t, r, "The wall clock of n2 stepped by -1h0m0s.")
 }
@@ -103,7 +98,7 @@ func TestAsymmetricDelay(t *testing.T) {
 	w.there, w.back, w.jitter = 20*ms, 2*ms, 2*ms
 	w.lead(n1, 2, 20*ms, 60*sec, 50*ms, n2, n3)
 	r := open(t, w.files()...)
-	wantLinks(t, r, w.verify(r))
+	wantLinks(t, w.verify(r))
 	wantClock(t, r, n2, n1, 13*ms, 30)
 }
 
@@ -112,7 +107,7 @@ func TestIdleClusterWithJitter(t *testing.T) {
 	w.there, w.back, w.jitter = 10*ms, 10*ms, 3*ms
 	w.lead(n1, 2, 20*ms, 120*sec, 0, n2, n3)
 	r := open(t, w.files()...)
-	wantLinks(t, r, w.verify(r))
+	wantLinks(t, w.verify(r))
 }
 
 // n3 never talks to n1's second life or to n4, and the first leader dies.
@@ -129,7 +124,7 @@ func TestLeadersChange(t *testing.T) {
 	w.lead(again, 4, 57*sec+10*ms, 90*sec, 20*ms, n2, n3)
 	r := open(t, w.files()...)
 	got := w.verify(r)
-	wantLinks(t, r, got)
+	wantLinks(t, got)
 	wantClock(t, r, n2, n1, 400*us, 5)
 	wantClock(t, r, n3, n1, 400*us, 5)
 	if want := "n1 died, "; !strings.HasPrefix(got.endings(), want) || strings.Count(got.endings(), "unknown") != 3 {
@@ -191,7 +186,7 @@ func TestSampledRecordings(t *testing.T) {
 	}
 	r := open(t, paths...)
 	got := w.verify(r)
-	wantLinks(t, r, got)
+	wantLinks(t, got)
 	wantClock(t, r, n2, n1, 500*us, 5)
 	if n := strings.Count(got.endings(), "sampled"); n != 18 || strings.Contains(got.endings(), "died") {
 		t.Errorf("endings: %s", got.endings())
@@ -203,7 +198,7 @@ func TestShortDumpOfLongRun(t *testing.T) {
 	w, n1, n2, _ := three(t, 301*sec)
 	w.lead(n1, 2, 20*ms, 300*sec, 4*ms, n2)
 	r := open(t, write(t, "n1.rsc", encode(t, w.batches(n1)...)), write(t, "n2.rsc", encode(t, w.batches(n2)[1000:1005]...)))
-	wantLinks(t, r, w.verify(r))
+	wantLinks(t, w.verify(r))
 	if n := len(r.lives[0].peers[r.lives[1].server].sent.single.anchors); n > r.anchorsMax() {
 		t.Errorf("%d anchors", n)
 	}
@@ -225,6 +220,33 @@ func TestSlowRequestDoesNotSpoilClocks(t *testing.T) {
 	w.there = 6 * ms
 	w.elect(n3, 2, 5*sec, n2)
 	r := open(t, w.files()...)
-	wantLinks(t, r, w.verify(r))
+	wantLinks(t, w.verify(r))
 	wantClock(t, r, n2, n1, 200*us, 10)
+}
+
+// TestRandomHistories has five servers with random clocks. Between terms, some restart, and some are cut off.
+func TestRandomHistories(t *testing.T) {
+	for seed := range uint64(6) {
+		const terms, length = 6, 6 * sec
+		w := newWorld(t, seed, "n1", "n2", "n3", "n4", "n5")
+		w.jitter = 20 * us << (seed % 6)
+		var up []*proc
+		for i := range w.members {
+			p := w.start(i, 0, terms*length)
+			p.ahead, p.drift = time.Duration(w.rand.NormFloat64()*float64(time.Hour)), 160*w.rand.Float64()-80
+			up = append(up, p)
+		}
+		for term := range uint64(terms) {
+			begin := time.Duration(term) * length
+			if i := w.rand.IntN(len(up)); term > 0 {
+				up[i].dead = begin
+				up[i] = w.restart(up[i], begin+sec/2, terms*length)
+			}
+			w.rand.Shuffle(len(up), func(i, j int) { up[i], up[j] = up[j], up[i] })
+			followers := up[1 : 3+w.rand.IntN(3)]
+			w.elect(up[0], term+2, begin+sec, followers...)
+			w.lead(up[0], term+2, begin+sec+50*ms, begin+length-300*ms, time.Duration(w.rand.IntN(2))*50*ms, followers...)
+		}
+		wantLinks(t, w.verify(open(t, w.files()...)))
+	}
 }

@@ -52,7 +52,7 @@ func TestNewClusterInOldFiles(t *testing.T) {
 		paths = append(paths, write(t, "n.rsc", data))
 	}
 	r := open(t, paths...)
-	wantLinks(t, r, runs[2].verify(r))
+	wantLinks(t, runs[2].verify(r))
 	wantWarnings(t, r, "an earlier cluster, which is left out. It ran until 2026-03-01 12:01:0")
 }
 

@@ -267,7 +267,7 @@ func TestCut(t *testing.T) {
 	}
 	defer r.Close()
 	got := w.verify(r)
-	wantLinks(t, r, got)
+	wantLinks(t, got)
 	for op := range got.at {
 		if at := w.times[op]; at < 4*sec || at > 5210*ms {
 			t.Fatalf("it has a request at %v", at)
@@ -300,7 +300,7 @@ func TestFileChangesAfterOpen(t *testing.T) {
 	if err := os.Rename(paths[0], paths[0]+".rotated"); err != nil {
 		t.Fatal(err)
 	}
-	wantLinks(t, r, w.verify(r))
+	wantLinks(t, w.verify(r))
 	if err := os.Truncate(paths[1], 500); err != nil {
 		t.Fatal(err)
 	}

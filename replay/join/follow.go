@@ -56,7 +56,7 @@ func (r *Run) isOver() bool {
 // settle waits until the files have calls, and the clocks of new lives are known. The start of the run depends on them.
 func (r *Run) settle(ctx context.Context) error {
 	for _, f := range r.files {
-		if _, old := spool.Stem(f.path); !old {
+		if _, kind := spool.Stem(f.path); kind == spool.Current {
 			r.followed = append(r.followed, f)
 		}
 	}
@@ -148,7 +148,7 @@ func rotatedSince(f *file) (paths []string) {
 	server, _ := spool.Stem(f.path)
 	entries, _ := os.ReadDir(dir) // without them, a stretch ends as Missing
 	for _, e := range entries {
-		if stem, old := spool.Stem(e.Name()); stem != server || !old {
+		if stem, kind := spool.Stem(e.Name()); stem != server || kind != spool.Rotated {
 			continue
 		}
 		if info, err := e.Info(); err == nil && !info.ModTime().Before(f.info.ModTime()) && !os.SameFile(info, f.info) {

@@ -101,7 +101,9 @@ func (r *Run) open(ctx context.Context, paths []string) error {
 	if err := r.checkCluster(); err != nil {
 		return err
 	}
-	r.setOrigin()
+	if err := r.setOrigin(); err != nil {
+		return err
+	}
 	if r.replaced != 0 {
 		r.describeClocks()
 	}

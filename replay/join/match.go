@@ -20,7 +20,7 @@ const (
 	retryMin = 10 * time.Millisecond
 
 	// twinsMax and candidatesMax limit the work for one Receive.
-	twinsMax      = 1 << 12
+	twinsMax      = 1 << 11
 	candidatesMax = 16
 )
 
@@ -60,7 +60,7 @@ const (
 type twins struct {
 	key             route
 	sends, receives []*message
-	crowded         bool // some are left out
+	crowded         time.Duration // some are left out, and none before this time can be linked
 }
 
 type route struct {
@@ -115,12 +115,12 @@ func (m *matcher) add(msg *message, key route) {
 	}
 	t := m.twins[key]
 	if t == nil {
-		t = &twins{key: key}
+		t = &twins{key: key, crowded: -never}
 		m.twins[key] = t
 	}
 	list := t.list(msg)
 	if len(*list) == twinsMax {
-		t.crowded = true
+		t.crowded = max(t.crowded, msg.at+lookahead)
 		return
 	}
 	*list, msg.twins, open[msg.op] = append(*list, msg), t, msg
@@ -190,13 +190,20 @@ func (m *matcher) end(s *stretch, now time.Duration) {
 	s.open = nil
 }
 
+// linger keeps a Send without a response for a while.
 func (m *matcher) linger(msg *message, now time.Duration) {
 	for len(m.lingering) > 0 && (m.lingering[0].until < now || len(m.lingering) == lingeringMax) {
 		m.remove(m.lingering[0].send)
 		m.lingering = m.lingering[1:]
 	}
-	if msg.twins != nil {
-		m.lingering = append(m.lingering, lingering{msg, now + lateMax})
+	t := msg.twins
+	if t == nil {
+		return
+	}
+	m.lingering = append(m.lingering, lingering{msg, now + lateMax})
+	// Heartbeats to a dead server fail by the thousand. A few are enough to make a late one doubtful.
+	if slices.Index(t.sends, msg) >= candidatesMax/2 && t.sends[0].ended {
+		m.remove(t.sends[0])
 	}
 }
 
@@ -232,7 +239,7 @@ func (t *twins) candidates(r *message, room []*message) []*message {
 
 // choose returns the candidate that r must belong to, or nil.
 func (t *twins) choose(r *message, candidates []*message) (chosen *message) {
-	if t.crowded {
+	if r.at < t.crowded {
 		return nil
 	}
 	// A Send with a response has been received. If no other Receive fits, then this is the one.

@@ -123,3 +123,14 @@ func TestLinksInCycle(t *testing.T) {
 		t.Errorf("%d requests are not linked, want 1", got.missed)
 	}
 }
+
+func TestLinksResumeAfterManyFailures(t *testing.T) {
+	w, n1, n2, _ := three(t, 20*sec)
+	w.lead(n1, 2, 20*ms, 4*sec, 50*ms, n2)
+	for at := 5 * sec; at < 15*sec; at += 3 * ms {
+		w.send(n1, n2, calls.Request{Term: 2}, at, at+ms, "no route to host")
+	}
+	w.lead(n1, 2, 15*sec, 20*sec, 50*ms, n2)
+	r := open(t, w.files()...)
+	wantLinks(t, w.verify(r))
+}

@@ -13,8 +13,8 @@ import (
 const (
 	// lookahead is how far the lanes are read beyond the next step, so that the matcher knows how its requests end.
 	lookahead = time.Second
-	// queuedMax is the number of steps at which the lookahead gets shorter.
-	queuedMax = 1 << 20
+	// queuedMax is the number of steps at which there is no more lookahead. At twice as many, steps may come late.
+	queuedMax = 1 << 19
 
 	never = time.Duration(math.MaxInt64)
 )
@@ -104,7 +104,7 @@ func (m *merger) hasRead(it *item) bool {
 	if it.message != nil {
 		at += it.message.margin
 	}
-	return at+lookahead < m.unread || m.queued > queuedMax
+	return at+lookahead < m.unread || m.queued > queuedMax && it.at < m.unread || m.queued > 2*queuedMax
 }
 
 // earliest returns the lane with the earliest step that ok accepts, or nil.

@@ -2,6 +2,7 @@ package join
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -112,13 +113,22 @@ func (r *Run) checkLives() error {
 	return nil
 }
 
+// runMax is the longest run. It keeps sums of times far from an overflow.
+const runMax = 100 * 365 * 24 * time.Hour
+
 // setOrigin lets the run begin with its first step.
-func (r *Run) setOrigin() {
+func (r *Run) setOrigin() error {
 	r.origin = never
 	for _, l := range r.lives {
 		r.origin = min(r.origin, l.begin())
 	}
+	for _, l := range r.lives {
+		if end := l.end(); r.origin < -runMax || end < l.begin() || end > wallMax || end > r.origin+runMax {
+			return l.first().file.fail(errors.New("its times are out of range, expected a run of at most 100 years"))
+		}
+	}
 	if l := r.lives[0]; !r.pin.life.listed {
 		r.pin = pin{l, l.first().at, l.begin()}
 	}
+	return nil
 }

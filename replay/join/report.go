@@ -62,9 +62,21 @@ func (c *clock) ticks(from, to time.Duration) time.Duration {
 	return b + pausedB - a - pausedA
 }
 
-// margin returns the largest margin of the life's steps between its first and last knot, except around pauses.
+// margin returns the largest margin of the life's steps between its first and last message, except around pauses.
 func (l *life) margin() (most time.Duration) {
 	knots := l.clock.knots
+	for _, other := range l.group.lives {
+		p := l.peers[other.server]
+		if p == nil || len(p.contacts.spans) == 0 {
+			continue
+		}
+		// There are messages before the first knot and after the last.
+		spans := p.contacts.spans
+		from, to := max(l.clock.at(spans[0].from), other.begin()), min(l.clock.at(spans[len(spans)-1].to), other.end())
+		if first, last := l.clock.first(), l.clock.last(); from < to {
+			most = max(most, first.margin+scale(first.axis-from, rateUsual), last.margin+scale(to-last.axis, rateUsual))
+		}
+	}
 	for i, k := range knots {
 		most = max(most, k.margin)
 		if i == 0 || k.paused > knots[i-1].paused {

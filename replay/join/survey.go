@@ -2,10 +2,11 @@ package join
 
 import (
 	"context"
+	"fmt"
 	"slices"
-	"time"
 
 	"raftscope/recorder/calls"
+	"raftscope/replay/frames"
 )
 
 // survey is what the first pass over its records says about a life.
@@ -22,6 +23,9 @@ type peer struct {
 	sent, received flow
 	contacts       contacts
 }
+
+// peerSize is about the memory of a new peer, in bytes.
+const peerSize = 2500
 
 // requests are the requests of a life that wait for their answers.
 type requests map[calls.Op]request
@@ -104,6 +108,7 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 	}
 	r.surveyMembers(l, b.State.Configuration.Members)
 	l.terms.restate(&b.State)
+	peers := len(l.peers)
 	for _, record := range b.Records {
 		switch record.Call.(type) {
 		case calls.Store, calls.Delete, calls.Set, calls.Apply, calls.Snapshot, calls.Restore, calls.Propose, calls.Send, calls.Receive:
@@ -113,6 +118,9 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 	}
 	for _, p := range l.peers {
 		p.contacts.wait(b.Until)
+	}
+	if r.room -= peerSize * int64(len(l.peers)-peers); r.room < 0 {
+		return e.file.fail(fmt.Errorf("%w: too many lives and servers for its size", frames.ErrTooLarge))
 	}
 	l.batches = append(l.batches, e)
 	return nil
@@ -158,7 +166,7 @@ func (r *Run) surveyRecord(l *life, record calls.Record) {
 		}
 	case calls.Answer:
 		if req, ok := l.requests.note(record, &r.peers); ok {
-			l.peer(req.peer).answer(&req, c.Err == "", record.At, r.anchorsMax())
+			l.peer(req.peer).answer(&req, c.Err == "", r.anchorsMax())
 		}
 	}
 }
@@ -170,15 +178,15 @@ func (s *survey) peer(other *server) *peer {
 	return s.peers[other]
 }
 
-func (p *peer) answer(req *request, responded bool, at time.Duration, limit int) {
+func (p *peer) answer(req *request, responded bool, limit int) {
 	switch {
 	case responded && req.sent:
 		p.sent.add(req.Request, req.exchange, limit)
-		p.contacts.hear(at)
+		p.contacts.hear(req.to)
 	case responded:
 		p.received.add(req.Request, req.exchange, limit)
 	case req.sent:
-		p.contacts.fail(at)
+		p.contacts.fail(req.to)
 	}
 }
 

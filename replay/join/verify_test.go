@@ -55,6 +55,7 @@ type seen struct {
 	missed    int                        // Receives without a link, whose Send is in the files
 	idle      int                        // those of them that are heartbeats or empty
 	off       time.Duration              // the largest error in the delay of a linked request
+	beyond    time.Duration              // how far such an error exceeds the margins of both servers
 	stretches []string
 }
 
@@ -68,6 +69,10 @@ func (w *world) verify(r *Run) seen {
 	t.Helper()
 	got := seen{at: map[calls.Op]time.Duration{}, linked: map[calls.Op]bool{}}
 	unlinked, answered := map[calls.Op]calls.Request{}, map[calls.Op]bool{}
+	margins := map[string]time.Duration{}
+	for _, s := range r.Servers() {
+		margins[s.Node] = s.Margin
+	}
 	for s, err := range r.Steps(t.Context()) {
 		if err != nil {
 			t.Fatal(err)
@@ -84,7 +89,8 @@ func (w *world) verify(r *Run) seen {
 				unlinked[c.Op] = c.Request
 			case send:
 				got.linked[c.Op] = true
-				got.off = max(got.off, (at - got.at[send] - (w.times[c.Op] - w.times[send])).Abs())
+				off := (at - got.at[send] - (w.times[c.Op] - w.times[send])).Abs()
+				got.off, got.beyond = max(got.off, off), max(got.beyond, off-margins[s.Stretch.Node]-margins[s.Sender.Stretch.Node])
 			default:
 				t.Fatalf("%+v at %v is linked to the Send at %v, want that at %v", c, w.times[c.Op], w.times[s.Sender.Op], w.times[send])
 			}
