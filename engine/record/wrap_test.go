@@ -1,0 +1,37 @@
+package record
+
+import (
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+)
+
+// Wrapped is what raft gets from NewRaft.
+type Wrapped struct {
+	Logger    hclog.Logger
+	FSM       raft.FSM
+	Logs      raft.LogStore
+	Stable    raft.StableStore
+	Snapshots raft.SnapshotStore
+	Transport raft.Transport
+	Attach    func(*raft.Raft)
+}
+
+// Wrap is NewRaft without raft.
+func (r *Recorder) Wrap(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, stable raft.StableStore, snaps raft.SnapshotStore, trans raft.Transport) Wrapped {
+	l := newLife(r, r.describeServer(conf, trans), trans)
+	l.state = readState(conf, logs, stable, snaps)
+	r.lives.add(l)
+	return Wrapped{&logger{Logger: loggerOf(conf), life: l}, l.wrapFSM(fsm), l.wrapLogs(logs), &stableStore{stable, l}, &snapshotStore{snaps, l},
+		l.wrapTransport(), l.attach}
+}
+
+// Proposals returns how many proposals wait for their entry.
+func (r *Recorder) Proposals() int {
+	l := r.lives.all()[0]
+	l.lock()
+	defer l.unlock()
+	return len(l.proposals)
+}
+
+// ProposalsMax is the limit of Proposals.
+const ProposalsMax = proposalsMax
