@@ -202,8 +202,8 @@ func TestOrderUnderLoad(t *testing.T) {
 	}
 	<-last
 	r := s.recorded()
-	if stores, votes := len(callsOf[calls.Store](r)), len(callsOf[calls.Vote](r)); stores != rounds || votes != rounds {
-		t.Errorf("%d stores and %d votes, want %d of each", stores, votes, rounds)
+	if stores, votes := len(callsOf[calls.Store](r)), len(callsOf[calls.Vote](r)); stores != rounds || votes != rounds-1 {
+		t.Errorf("%d stores and %d votes in %d rounds; only the first finds no vote", stores, votes, rounds)
 	}
 }
 

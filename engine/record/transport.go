@@ -95,7 +95,9 @@ func (t *transport) TimeoutNow(id raft.ServerID, to raft.ServerAddress, req *raf
 
 // Close implements raft.WithClose. Raft calls it when all its goroutines have ended.
 func (t closer) Close() error {
-	t.life.arrivals.Wait()
+	if t.life.stopping.Load() {
+		t.life.arrivals.Wait() // it may still have to pass on raft's last response
+	}
 	t.life.end()
 	return t.inner.Close()
 }

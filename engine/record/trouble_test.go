@@ -45,7 +45,7 @@ func TestSlowWrite(t *testing.T) {
 	}{
 		"in time":  {record.Options{SlowWrite: 50 * time.Millisecond}, 50 * time.Millisecond, nil},
 		"slow":     {record.Options{SlowWrite: 50 * time.Millisecond}, 51 * time.Millisecond, []string{"dump: slow write: n1 has needed 51ms for entry 4"}},
-		"hangs":    {record.Options{SlowWrite: time.Second, Name: "db-1"}, time.Hour, []string{"dump: slow write: db-1 has needed 1.2s for entry 4"}},
+		"hangs":    {record.Options{SlowWrite: time.Second, Name: "db-1"}, time.Minute, []string{"dump: slow write: db-1 has needed 1.2s for entry 4"}},
 		"no limit": {record.Options{}, time.Minute, nil},
 		"off":      {record.Options{SlowWrite: time.Second, Off: true}, time.Minute, nil},
 	} {
