@@ -133,7 +133,7 @@ type audit struct {
 	state      calls.State // only role, term, leader and commit index
 	open       map[calls.Op]calls.Call
 	taken      calls.Op
-	unseen     bool // raft may handle a request from before the stretch
+	unseen     bool // main may handle a request from before the stretch, or not know yet that a heartbeat has ended its leadership
 	applying   bool
 }
 
@@ -214,6 +214,7 @@ func (a *audit) call(call calls.Call) (problem string) {
 		}
 		a.applying = false
 	case calls.Become:
+		a.unseen = a.unseen || a.state.Role == calls.Leader
 		a.state.Role = c.Role
 	case calls.Follow:
 		a.state.Leader = c.Leader

@@ -79,14 +79,23 @@ func (p *pipeline) pass(in <-chan raft.AppendFuture) {
 				err := future.Error() // it does not block: the future is resolved
 				p.life.answered(x, future.Response(), err)
 			}
-			select {
-			case p.out <- future:
-			case <-p.quit:
-				return
-			}
+			p.hand(future)
 		case <-p.quit:
 			return
 		}
+	}
+}
+
+// hand gives a future to raft, unless the pipeline is closed. Raft is usually waiting, and the first select is cheaper.
+func (p *pipeline) hand(future raft.AppendFuture) {
+	select {
+	case p.out <- future:
+		return
+	default:
+	}
+	select {
+	case p.out <- future:
+	case <-p.quit:
 	}
 }
 

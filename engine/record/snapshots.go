@@ -29,10 +29,11 @@ type snapshotStore struct {
 // sink is a snapshot that is being written.
 type sink struct {
 	raft.SnapshotSink
-	store *snapshotStore
-	call  calls.Snapshot // guarded by the mutex of the life
-	err   error          // why Persist or a Write failed
-	ended bool
+	store   *snapshotStore
+	call    calls.Snapshot // guarded by the mutex of the life
+	err     error          // why Persist or a Write failed
+	written int64          // by raft itself
+	ended   bool
 }
 
 // fsmSnapshot gives the application the sink of its own store.
@@ -111,6 +112,7 @@ func (k *sink) begin(caller tap.Function) {
 // Write implements raft.SnapshotSink.
 func (k *sink) Write(p []byte) (int, error) {
 	n, err := k.SnapshotSink.Write(p)
+	k.written += int64(n)
 	if err != nil {
 		k.err = err
 	}
@@ -138,10 +140,10 @@ func (k *sink) Cancel() error {
 // errIncomplete is why raft cancels a snapshot if the store did not fail.
 var errIncomplete = errors.New("it was not written to the end")
 
-// size asks the store for the size of a finished snapshot, because Persist does not write through k. It returns 0 if it is unknown.
+// size returns the size of a finished snapshot, or 0 if it is unknown. Persist does not write through k, so it may ask the store.
 func (k *sink) size() int64 {
-	if !k.store.life.on.Load() {
-		return 0
+	if k.written > 0 || !k.store.life.on.Load() {
+		return k.written
 	}
 	all, _ := k.store.SnapshotStore.List()
 	for _, meta := range all {

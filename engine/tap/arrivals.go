@@ -91,7 +91,12 @@ func (a *Arrivals) Wait() { <-a.done }
 // response, as when raft shuts down. Its sender times out.
 func (a *Arrivals) relay(rpc raft.RPC, r Request) bool {
 	if r == nil {
-		return a.hand(rpc)
+		select {
+		case a.out <- rpc: // main is usually waiting, and this is cheaper than a select with three channels
+			return true
+		default:
+			return a.hand(rpc)
+		}
 	}
 	back := rpc.RespChan
 	rpc.RespChan = a.answers
