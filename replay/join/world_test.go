@@ -189,8 +189,8 @@ func (w *world) batches(p *proc) (all []*calls.Batch) {
 	slices.SortStableFunc(records, func(a, b calls.Record) int { return cmp.Compare(a.At, b.At) })
 	head := calls.Head{Server: p.server, Life: p.life, After: calls.AfterStart}
 	head.State.Configuration = calls.Configuration{Index: 1, Members: w.members}
-	for at, until := p.born, p.born; at < p.dead; at, head.After = until, calls.AfterBatch {
-		until = min(p.awake(at+200*ms), p.dead)
+	for at := p.born; at < p.dead; {
+		until := min(p.awake(at+200*ms), p.dead)
 		head.Number, head.At, head.Wall = head.Number+1, p.own(at), p.wall(at)
 		b := &calls.Batch{Head: head, Until: p.own(until)}
 		for ; len(records) > 0 && records[0].At <= until; records = records[1:] {
@@ -202,7 +202,7 @@ func (w *world) batches(p *proc) (all []*calls.Batch) {
 				head.Operations, head.State.Term = head.Operations+1, max(head.State.Term, c.Request.Term)
 			}
 		}
-		all = append(all, b)
+		all, at, head.After = append(all, b), until, calls.AfterBatch
 	}
 	return all
 }
