@@ -1,12 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 
 	"github.com/spf13/cobra"
 
@@ -54,10 +54,13 @@ func newMerge(s streams) *cobra.Command {
 			}
 			return cleanly(c, s, func() error {
 				in, err := findInput(c.Context(), args, cut)
+				if err == nil {
+					err = checkMerge(in, to)
+				}
 				if err != nil {
 					return err
 				}
-				got, err := merge(c.Context(), in, to, force, s.err)
+				got, err := merge(c.Context(), withProgress(in.source(false), s.err), to, force)
 				if err != nil {
 					return err
 				}
@@ -78,24 +81,24 @@ func newMerge(s streams) *cobra.Command {
 	return c
 }
 
-// merge writes the run of some servers as a recording. If it fails, it leaves no file.
-func merge(ctx context.Context, in *input, to string, force bool, terminal io.Writer) (*mergeJSON, error) {
-	switch {
-	case in.servers == nil:
-		if err := checkRun(in.paths[0]); err != nil {
-			return nil, err // it already names the file
-		}
-		return nil, fmt.Errorf("%s is already the recording of a whole run, expected recordings of servers", in)
-	case join.IsServer(to): // also if it is no input, because nothing can make it again
-		return nil, fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
-	case in.has(to):
-		return nil, fmt.Errorf("--output: %s is one of the files to merge, expected another file", to)
+// checkMerge fails if there is nothing to merge, or if the result would replace what only a server can write.
+func checkMerge(in *input, to string) error {
+	if in.servers == nil {
+		return cmp.Or(checkRun(in.paths[0]), fmt.Errorf("%s is already the recording of a whole run, expected recordings of servers", in))
 	}
+	if join.IsServer(to) {
+		return fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
+	}
+	return nil
+}
+
+// merge writes a joined run as a recording. If it fails, it leaves no file.
+func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJSON, error) {
 	m := &merger{got: mergeJSON{File: to, Fits: true}}
 	var unread error
 	err := save.File(to, force, func(name string) error {
 		m.name = name
-		unread = withProgress(in.source(false), terminal).Read(ctx, m)
+		unread = src.Read(ctx, m)
 		if err := m.close(); err != nil {
 			unread = nil // it only stopped because of this
 			return err
@@ -112,20 +115,6 @@ func merge(ctx context.Context, in *input, to string, force bool, terminal io.Wr
 	}
 	m.got.Join = m.facts.Join()
 	return &m.got, nil
-}
-
-// has reports whether the file at path is one of the servers' files.
-func (in *input) has(path string) bool {
-	file, err := os.Stat(path)
-	if err != nil {
-		return false
-	}
-	for _, server := range in.servers {
-		if info, err := os.Stat(server); err == nil && os.SameFile(file, info) {
-			return true
-		}
-	}
-	return false
 }
 
 // merger is the load.Sink that writes a recording.
