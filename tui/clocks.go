@@ -19,26 +19,37 @@ var joinedKeys = keys.Map{Name: "real servers", Bindings: []keys.Binding{
 	{Verb: verbClocks, Keys: []string{"c"}, Short: "clocks", Help: "show the servers' files and clocks, what is missing, and the marks"},
 }}
 
-// widthDated is the width from which the header of a joined run has the date.
-const widthDated = 120
+// The widths from which the header of a joined run has the time of day, and the date.
+const widthTimed, widthDated = 80, 120
 
 // joinedParts returns the first parts of the header, given the state of the run.
-func (m *Model) joinedParts(state headerPart) []headerPart {
-	j, c, now := m.timeline().Join(), m.timeline().Calendar(), m.scene.View.Now()
-	when := c.Short(now)
-	if m.size.W >= widthDated {
-		when = c.Full(now)
+func (m *Model) joinedParts(state headerPart) (parts []headerPart) {
+	switch c, now := m.timeline().Calendar(), m.scene.View.Now(); {
+	case m.size.W >= widthDated:
+		parts = []headerPart{{c.Full(now) + " " + c.Zone(), theme.Ink}}
+	case m.size.W >= widthTimed:
+		parts = []headerPart{{c.Short(now) + " " + c.Zone(), theme.Ink}}
+	case state.text == atRest:
+		return []headerPart{state}
 	}
-	parts := []headerPart{{when + " " + c.Zone(), theme.Ink}}
 	if state.text != atRest {
 		state.text = strings.TrimPrefix(state.text, atRest+", ")
 		parts = append(parts, state)
 	}
+	return parts
+}
+
+// trustParts returns the parts of the header that say how far you can trust a joined run. Other runs have none.
+func (m *Model) trustParts() (parts []headerPart) {
+	j := m.timeline().Join()
+	if j == nil {
+		return nil
+	}
 	if text := narrate.ClockError(j); text != "" {
 		parts = append(parts, headerPart{text, theme.Ink})
 	}
-	if gaps := narrate.JoinGaps(j); len(gaps) > 0 {
-		parts = append(parts, headerPart{grid.Clean(strings.Join(gaps, ", ")), theme.Strong})
+	for _, gap := range narrate.JoinGaps(j) {
+		parts = append(parts, headerPart{grid.Clean(gap), theme.Strong})
 	}
 	return parts
 }

@@ -3,6 +3,7 @@ package tui
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -45,8 +46,9 @@ func (m *Model) drawHeader(c grid.Canvas) {
 	}
 	x := c.Text(1, 0, theme.Strong, first)
 	needed := grid.Width(parts[0].text)
-	if m.timeline().Joined() && !m.onFiles() {
-		for _, part := range m.joinedParts(m.state())[1:] {
+	trust := m.trustParts()
+	if m.timeline().Joined() {
+		for _, part := range append(m.joinedParts(m.state())[1:], trust...) {
 			needed += 2 + grid.Width(part.text)
 		}
 	}
@@ -61,6 +63,9 @@ func (m *Model) drawHeader(c grid.Canvas) {
 		room := right - x - 3
 		if strings.HasPrefix(part.text, endReturns) && !grid.Fits(part.text, room) {
 			continue // half a time is a wrong time, and the timeline has it too
+		}
+		if slices.Contains(trust, part) && !grid.Fits(part.text, room) {
+			return // half a number is a wrong number
 		}
 		if room < min(grid.Width(part.text), problemMin) {
 			return
@@ -104,6 +109,7 @@ func (m *Model) headerParts() []headerPart {
 	for _, text := range m.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
 	}
+	parts = append(parts, m.trustParts()...)
 	switch {
 	case m.last.Recording != "" && m.last.Unrecorded == "":
 		parts = append(parts, headerPart{"recording to " + grid.Clean(filepath.Base(m.last.Recording)), theme.Soft})

@@ -63,7 +63,7 @@ func decode[T any](t *testing.T, text string) (v T) {
 func TestServersInEveryCommand(t *testing.T) {
 	recordServers(t)
 	merged := succeed(t, "merge n3.rsc n1.rsc n2.rsc -o all.rsc")
-	for _, want := range []string{"3 servers, recorded for", "10.0.0.2:8300  n2.rsc", "reference", "deploy", "raftscope replay all.rsc"} {
+	for _, want := range []string{"3 servers, 2000-01-01 00:00:00.000 to 00:01:0", "10.0.0.2:8300  n2.rsc", "reference", "deploy", "raftscope replay all.rsc"} {
 		if !strings.Contains(merged, want) || strings.Contains(merged, "\x1b") {
 			t.Errorf("expected %q and no control character in:\n%s", want, merged)
 		}

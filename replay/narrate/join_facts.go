@@ -64,7 +64,11 @@ func JoinGaps(j *replay.Join) (gaps []string) {
 
 // JoinWarnings returns a line for each thing that can make answers about a joined run incomplete or inexact.
 func JoinWarnings(j *replay.Join) []string {
-	lines, several := slices.Clone(j.Warnings), len(recorded(j)) > 1
+	var lines []string
+	for _, warning := range j.Warnings {
+		lines = append(lines, strings.TrimSuffix(warning, "."))
+	}
+	several := len(recorded(j)) > 1
 	for _, s := range j.Servers {
 		switch {
 		case !s.Recorded:
@@ -83,16 +87,16 @@ func JoinWarnings(j *replay.Join) []string {
 func JoinSummary(j *replay.Join, end sm.Time) string {
 	var b strings.Builder
 	c := j.Calendar(end)
-	fmt.Fprintf(&b, "%s, recorded for %s: from %s to %s %s.\n\n",
-		replay.Plural(len(recorded(j)), "server"), latency.Duration(end), c.Full(0), c.Short(end), c.Zone())
+	fmt.Fprintf(&b, "%s, %s to %s %s (%s)\n\n",
+		replay.Plural(len(recorded(j)), "server"), c.Full(0), c.Short(end), c.Zone(), latency.Duration(end))
 	writeTable(&b, serverRows(j))
 	b.WriteByte('\n')
 	writeTable(&b, clockRows(j))
 	if slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return s.Unlinked > 0 }) {
-		b.WriteString("UNLINKED counts received requests that no recording of a sender has.\n")
+		b.WriteString("UNLINKED: requests that are missing in the recording of their sender\n")
 	}
 	if slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return s.Lost > 0 }) {
-		b.WriteString("LOST counts operations that were dropped, or are in damaged or missing files.\n")
+		b.WriteString("LOST: operations that were dropped, or are in damaged or missing files\n")
 	}
 	if len(j.Marks) > 0 {
 		rows := [][]string{{"MARKED AT", "SERVER", "WHY"}}
@@ -130,7 +134,14 @@ func clockRows(j *replay.Join) [][]string {
 		if s.ClockOf == s.Node {
 			clock = "reference"
 		} else if s.ClockOf != "" {
-			clock, drift = s.ClockOf+" "+replay.Plus(sm.Time(s.Ahead)), fmt.Sprintf("%+.1f ppm", s.Drift)
+			clock = replay.Duration(sm.Time(s.Ahead)) + " ahead"
+			if s.Ahead < 0 {
+				clock = replay.Duration(sm.Time(s.Ahead.Abs())) + " behind"
+			}
+			if slices.ContainsFunc(j.Servers, func(o replay.JoinedServer) bool { return o.ClockOf != "" && o.ClockOf != s.ClockOf }) {
+				clock += " (" + s.ClockOf + ")" // there are several references
+			}
+			drift = fmt.Sprintf("%+.1f ppm", s.Drift)
 			margin = "±" + replay.Duration(sm.Time(s.Margin))
 		}
 		rows = append(rows, []string{s.Node, clock, drift, margin, itoa(s.Received), itoa(s.Unlinked), itoa(s.Lost)})
