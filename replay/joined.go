@@ -13,6 +13,7 @@ import (
 // The limits of a Join. A file can claim any number of these.
 const (
 	joinWarningsMax = 50
+	joinFilesMax    = 1000 // of one server
 	joinMarksMax    = 10
 )
 
@@ -34,11 +35,11 @@ type Join struct {
 
 // JoinedServer is a server of a joined run. The fields are those of join.Server.
 type JoinedServer struct {
-	Node     string `json:"node"`
-	ID       string `json:"id"`
-	Address  string `json:"address"`
-	Recorded bool   `json:"recorded"` // else it only appears in the recordings of others
-	Files    string `json:"files"`    // for people; a long list is shortened
+	Node     string   `json:"node"`
+	ID       string   `json:"id"`
+	Address  string   `json:"address"`
+	Recorded bool     `json:"recorded"` // else it only appears in the recordings of others
+	Files    []string `json:"files"`    // only the first 1,000
 
 	ClockOf string        `json:"clock_of"` // empty if its clock was compared with no other
 	Ahead   time.Duration `json:"ahead"`
@@ -100,7 +101,7 @@ func (r *JoinReader) Take(e *sm.Event) bool {
 		return false
 	case e.Type == sm.Born && e.Kind == catalog.JoinedServer.Name() && len(r.servers) < NodesMax:
 		r.servers = append(r.servers, e.Machine)
-		j.Servers = append(j.Servers, JoinedServer{Node: e.Key, Recorded: e.State == catalog.ServerRecorded})
+		j.Servers = append(j.Servers, JoinedServer{Node: e.Key, Files: []string{}, Recorded: e.State == catalog.ServerRecorded})
 	case e.Machine == r.machine && e.Type == sm.Attributed:
 		j.take(e)
 	default:
@@ -135,8 +136,10 @@ func (s *JoinedServer) take(e *sm.Event) {
 		s.ID = e.Text
 	case catalog.AttrAddress:
 		s.Address = e.Text
-	case catalog.AttrFiles:
-		s.Files = e.Text
+	case catalog.AttrFile:
+		if len(s.Files) < joinFilesMax {
+			s.Files = append(s.Files, e.Text) // earlier copies do not see the new element
+		}
 	case catalog.AttrClockOf:
 		s.ClockOf = e.Text
 	case catalog.AttrAhead:

@@ -40,8 +40,8 @@ func markedRun(t *testing.T) *replay.Timeline {
 		}
 	}
 	born(catalog.Join, 0, "", catalog.AttrStart, "2026-03-01T16:39:50Z", catalog.AttrWarning, "n2.rsc is damaged in 1 place, first at byte 4096.")
-	born(catalog.JoinedServer, catalog.ServerRecorded, "n1", catalog.AttrID, "n1", catalog.AttrAddress, "10.0.0.1:8300", catalog.AttrFiles, "n1.rsc", catalog.AttrClockOf, "n1")
-	born(catalog.JoinedServer, catalog.ServerRecorded, "n2", catalog.AttrID, "n2", catalog.AttrAddress, "10.0.0.2:8300", catalog.AttrFiles, "n2.rsc", catalog.AttrClockOf, "n1",
+	born(catalog.JoinedServer, catalog.ServerRecorded, "n1", catalog.AttrID, "n1", catalog.AttrAddress, "10.0.0.1:8300", catalog.AttrFile, "n1.rsc", catalog.AttrClockOf, "n1")
+	born(catalog.JoinedServer, catalog.ServerRecorded, "n2", catalog.AttrID, "n2", catalog.AttrAddress, "10.0.0.2:8300", catalog.AttrFile, "n2.rsc", catalog.AttrClockOf, "n1",
 		catalog.AttrAhead, -1_250_012_000, catalog.AttrDrift, 99_800, catalog.AttrMargin, 40_000, catalog.AttrReceived, 607, catalog.AttrUnlinked, 3, catalog.AttrLost, 12)
 	born(catalog.JoinedServer, catalog.ServerMentioned, "n3", catalog.AttrID, "n3", catalog.AttrAddress, "10.0.0.3:8300")
 	for _, text := range []string{"deploy", "a write took 2.1 s"} {

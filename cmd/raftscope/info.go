@@ -95,7 +95,7 @@ func readInfo(ctx context.Context, in *input, warn io.Writer) (*infoJSON, error)
 	info.Nodes = slices.AppendSeq([]string{}, maps.Keys(c.nodes))
 	slices.Sort(info.Nodes)
 	if info.Join = c.facts.Join(); info.Join != nil {
-		info.Start = info.Join.Start
+		info.Start, info.Payload = info.Join.Start, "labels"
 	}
 	warnOfJoin(warn, info.Join)
 	return info, nil

@@ -1,9 +1,8 @@
 package retrace
 
 import (
-	"fmt"
 	"math"
-	"strings"
+	"slices"
 	"time"
 
 	"raftscope/replay/frames"
@@ -14,9 +13,6 @@ import (
 
 // factsEvery is how often the counts of the servers are updated, in the time of the run.
 const factsEvery = sm.Time(5 * time.Second)
-
-// filesNamed is how many files of a server are named.
-const filesNamed = 2
 
 // facts records what the join has found out, so that a merged recording keeps it. replay.JoinReader reads it.
 type facts struct {
@@ -81,7 +77,11 @@ func (f *serverFacts) update(s join.Server) {
 	}
 	text(catalog.AttrID, string(s.ID), string(was.ID))
 	text(catalog.AttrAddress, s.Address, was.Address)
-	text(catalog.AttrFiles, fileList(s.Files), fileList(was.Files))
+	for _, path := range s.Files {
+		if !slices.Contains(was.Files, path) {
+			m.AttrText(catalog.AttrFile, frames.Clean(path))
+		}
+	}
 	text(catalog.AttrClockOf, s.ClockOf, was.ClockOf)
 	number(catalog.AttrAhead, int64(s.Ahead), int64(was.Ahead))
 	number(catalog.AttrDrift, int64(math.Round(1000*s.Drift)), int64(math.Round(1000*was.Drift)))
@@ -89,12 +89,4 @@ func (f *serverFacts) update(s join.Server) {
 	number(catalog.AttrReceived, int64(s.Received), int64(was.Received))
 	number(catalog.AttrUnlinked, int64(s.Unlinked), int64(was.Unlinked))
 	number(catalog.AttrLost, int64(s.Lost), int64(was.Lost))
-}
-
-// fileList names some files. A server that rotates its files can have hundreds.
-func fileList(paths []string) string {
-	if len(paths) > filesNamed {
-		return frames.Clean(fmt.Sprintf("%s and %d more", paths[len(paths)-1], len(paths)-1))
-	}
-	return frames.Clean(strings.Join(paths, ", "))
 }

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -113,10 +114,11 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 func serverRows(j *replay.Join) [][]string {
 	rows := [][]string{{"SERVER", "ID", "ADDRESS", "FILES"}}
 	for _, s := range j.Servers {
-		if !s.Recorded {
-			s.Files = "none"
+		files := cmp.Or(strings.Join(s.Files, ", "), "none")
+		if n := len(s.Files); n > 2 {
+			files = fmt.Sprintf("%s and %d more", s.Files[n-1], n-1)
 		}
-		rows = append(rows, []string{s.Node, s.ID, s.Address, s.Files})
+		rows = append(rows, []string{s.Node, s.ID, s.Address, files})
 	}
 	if !slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return s.ID != s.Node }) {
 		for i := range rows {

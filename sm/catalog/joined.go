@@ -5,10 +5,11 @@ import "raftscope/sm"
 // This file has the kinds that a run has in addition if it is joined from the recordings of real servers. Their machines belong to
 // no node.
 
-// Names of their attributes, and of their link. They also have AttrStart, AttrID, AttrAddress, AttrFiles, AttrClockOf, AttrAhead and AttrMargin.
+// Names of their attributes, and of their link. They also have AttrStart, AttrID, AttrAddress, AttrClockOf, AttrAhead and AttrMargin.
 const (
 	AttrWarning  = "warning"  // of the join: something that is wrong with the files; it is set once for each warning
-	AttrDrift    = "drift"    // of a server: how much faster its clock runs than the one it was compared with, in parts per billion
+	AttrFile     = "file"     // of a server: the path of a recording; it is set once for each file
+	AttrDrift    = "drift"    // how much faster its clock runs than the one it was compared with, in parts per billion
 	AttrReceived = "received" // how many requests with entries, snapshots or votes it received
 	AttrUnlinked = "unlinked" // how many of them are missing in the recordings of their senders
 	AttrLost     = "lost"     // how many of its operations are missing
