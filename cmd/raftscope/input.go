@@ -137,6 +137,15 @@ func (in *input) title() string {
 // words returns the arguments that give another command the same run.
 func (in *input) words() string { return shellWords(in.paths) + in.cut.words() }
 
+// names is words without the folders, for somebody who gets the files.
+func (in *input) names() string {
+	names := make([]string, len(in.paths))
+	for i, path := range in.paths {
+		names[i] = titleOf([]string{path})
+	}
+	return strings.Join(names, " ") + in.cut.words()
+}
+
 func shellWords(texts []string) string {
 	words := make([]string, len(texts))
 	for i, text := range texts {

@@ -58,7 +58,7 @@ func newReport(s streams) *cobra.Command {
 				return err
 			}
 			src := report.Source{
-				File: r.in.title(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
+				File: r.in.names(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
 				Copies: copiedFiles(r.timeline), Commands: commandsOf(r, s.err),
 			}
 			if _, err := io.WriteString(s.out, report.Page(r.view, root, src)); err != nil {

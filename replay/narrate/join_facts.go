@@ -1,8 +1,9 @@
 package narrate
 
 import (
-	"cmp"
 	"fmt"
+	"math"
+	"path/filepath"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -92,7 +93,7 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 		replay.Plural(len(recorded(j)), "server"), c.Full(0), c.Short(end), c.Zone(), latency.Duration(end))
 	writeTable(&b, serverRows(j))
 	b.WriteByte('\n')
-	writeTable(&b, clockRows(j))
+	writeTable(&b, clockRows(j, end))
 	if slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return s.Unlinked > 0 }) {
 		b.WriteString("UNLINKED: requests that are missing in the recording of their sender\n")
 	}
@@ -114,9 +115,11 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 func serverRows(j *replay.Join) [][]string {
 	rows := [][]string{{"SERVER", "ID", "ADDRESS", "FILES"}}
 	for _, s := range j.Servers {
-		files := cmp.Or(strings.Join(s.Files, ", "), "none")
-		if n := len(s.Files); n > 2 {
-			files = fmt.Sprintf("%s and %d more", s.Files[n-1], n-1)
+		files := "none"
+		if n := len(s.Files); n > 1 {
+			files = fmt.Sprintf("%s and %d more", filepath.Base(s.Files[n-1]), n-1)
+		} else if n == 1 {
+			files = filepath.Base(s.Files[0])
 		}
 		rows = append(rows, []string{s.Node, s.ID, s.Address, files})
 	}
@@ -129,26 +132,35 @@ func serverRows(j *replay.Join) [][]string {
 }
 
 // clockRows says how exact and how complete the recording of each server is.
-func clockRows(j *replay.Join) [][]string {
+func clockRows(j *replay.Join, end sm.Time) [][]string {
 	rows := [][]string{{"SERVER", "CLOCK", "DRIFT", "ERROR", "RECEIVED", "UNLINKED", "LOST"}}
 	for _, s := range recorded(j) {
 		clock, drift, margin := "its own", "-", "-"
 		if s.ClockOf == s.Node {
 			clock = "reference"
 		} else if s.ClockOf != "" {
-			clock = replay.Duration(sm.Time(s.Ahead)) + " ahead"
-			if s.Ahead < 0 {
-				clock = replay.Duration(sm.Time(s.Ahead.Abs())) + " behind"
+			clock, margin = clockOffset(j, s), "±"+replay.Duration(sm.Time(s.Margin))
+			if math.Abs(s.Drift/1e6*float64(end)) > 2*float64(s.Margin) { // else the error could explain it
+				drift = fmt.Sprintf("%+.1f ppm", s.Drift)
 			}
-			if slices.ContainsFunc(j.Servers, func(o replay.JoinedServer) bool { return o.ClockOf != "" && o.ClockOf != s.ClockOf }) {
-				clock += " (" + s.ClockOf + ")" // there are several references
-			}
-			drift = fmt.Sprintf("%+.1f ppm", s.Drift)
-			margin = "±" + replay.Duration(sm.Time(s.Margin))
 		}
 		rows = append(rows, []string{s.Node, clock, drift, margin, itoa(s.Received), itoa(s.Unlinked), itoa(s.Lost)})
 	}
 	return rows
+}
+
+// clockOffset compares the clock of a server with its reference. It names that if there are several.
+func clockOffset(j *replay.Join, s replay.JoinedServer) string {
+	text := "agrees"
+	if s.Ahead > s.Margin {
+		text = replay.Duration(sm.Time(s.Ahead)) + " ahead"
+	} else if s.Ahead < -s.Margin {
+		text = replay.Duration(sm.Time(s.Ahead.Abs())) + " behind"
+	}
+	if slices.ContainsFunc(j.Servers, func(o replay.JoinedServer) bool { return o.ClockOf != "" && o.ClockOf != s.ClockOf }) {
+		text += " (" + s.ClockOf + ")"
+	}
+	return text
 }
 
 func writeTable(b *strings.Builder, rows [][]string) {

@@ -7,13 +7,13 @@ import "raftscope/sm"
 
 // Names of their attributes, and of their link. They also have AttrStart, AttrID, AttrAddress, AttrClockOf, AttrAhead and AttrMargin.
 const (
-	AttrWarning  = "warning"  // of the join: something that is wrong with the files; it is set once for each warning
-	AttrFile     = "file"     // of a server: the path of a recording; it is set once for each file
-	AttrDrift    = "drift"    // how much faster its clock runs than the one it was compared with, in parts per billion
-	AttrReceived = "received" // how many requests with entries, snapshots or votes it received
-	AttrUnlinked = "unlinked" // how many of them are missing in the recordings of their senders
-	AttrLost     = "lost"     // how many of its operations are missing
-	Joins        = "joins"    // join; server
+	AttrWarning  = "warning"   // of the join: something that is wrong with the files; it is set once for each warning
+	AttrFile     = "file"      // of a server: the path of a recording; it is set once for each file
+	AttrDrift    = "drift-ppb" // how much faster its clock runs than the one it was compared with, in parts per billion
+	AttrReceived = "received"  // how many requests with entries, snapshots or votes it received
+	AttrUnlinked = "unlinked"  // how many of them are missing in the recordings of their senders
+	AttrLost     = "lost"      // how many of its operations are missing
+	Joins        = "joins"     // join; server
 )
 
 // NoteMark is the key of a note that the application or its recorder made, such as why the flight recorder wrote a file.
