@@ -28,16 +28,17 @@ var (
 type Encoder struct {
 	w       io.Writer
 	events  wire.EventsWriter
-	packer  *wire.Packer // nil: frames are not compressed
+	packer  wire.Packer
+	plain   bool // frames are not compressed
 	scratch []byte
 	err     error // first error of w
 }
 
 // NewEncoder returns an encoder that writes uncompressed frames to w.
-func NewEncoder(w io.Writer) *Encoder { return &Encoder{w: w} }
+func NewEncoder(w io.Writer) *Encoder { return &Encoder{w: w, plain: true} }
 
 // NewPackingEncoder returns an encoder that writes compressed frames to w.
-func NewPackingEncoder(w io.Writer) *Encoder { return &Encoder{w: w, packer: new(wire.Packer)} }
+func NewPackingEncoder(w io.Writer) *Encoder { return &Encoder{w: w} }
 
 // WriteHeader writes the header. Call it once, before everything else.
 func (e *Encoder) WriteHeader(h Header) error {
@@ -125,7 +126,7 @@ func (e *Encoder) Flush() error {
 }
 
 func (e *Encoder) writeFrame(frame []byte, what string) error {
-	if e.packer != nil {
+	if !e.plain {
 		packed, err := e.packer.Pack(frame)
 		if err != nil {
 			return err

@@ -130,9 +130,7 @@ func WhyNotCreated(path string, err error) error {
 func newFile(file output, opt FileOptions) (*File, error) {
 	f := &File{opt: opt, file: file}
 	f.enc = NewPackingEncoder(frameWriter{f})
-	if opt.Plain {
-		f.enc = NewEncoder(frameWriter{f})
-	}
+	f.enc.plain = opt.Plain
 	h := opt.Header
 	if h.Start.IsZero() {
 		h.Start = time.Now().UTC()
@@ -234,6 +232,20 @@ func (f *File) count(e *sm.Event) {
 	case sm.Violation:
 		s.Violations++
 	}
+}
+
+// SetPlain changes FileOptions.Plain for the frames from now on.
+func (f *File) SetPlain(plain bool) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.enc.plain = plain
+}
+
+// Size returns how many bytes are written, without the pending events.
+func (f *File) Size() int64 {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.size
 }
 
 // Flush writes the pending events. It only fails with ErrClosed.

@@ -12,9 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/recorder"
-	"raftscope/recorder/wire"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/replay/join"
 	"raftscope/replay/load"
 	"raftscope/replay/narrate"
@@ -94,7 +92,7 @@ func checkMerge(in *input, to string) error {
 
 // merge writes a joined run as a recording. If it fails, it leaves no file.
 func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJSON, error) {
-	m := &merger{got: mergeJSON{File: to, Fits: true}}
+	m := &merger{got: mergeJSON{File: to}}
 	var unread error
 	err := save.File(to, force, func(name string) error {
 		m.name = name
@@ -113,7 +111,7 @@ func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJ
 	case err != nil:
 		return nil, fmt.Errorf("write %s: %w", to, err)
 	}
-	m.got.Join = m.facts.Join()
+	m.got.Join, m.got.Fits = m.facts.Join(), m.out.Memory() <= load.MemoryMax
 	return &m.got, nil
 }
 
@@ -123,9 +121,9 @@ type merger struct {
 	name  string
 	kinds []sm.KindSpec
 	file  *recorder.File // nil before the first events, because the header needs their date
-	err   error          // of creating it
+	out   *save.Writer
+	err   error // of creating the file
 	facts replay.JoinReader
-	room  frames.Room
 	got   mergeJSON
 }
 
@@ -144,15 +142,15 @@ func (m *merger) Take(events []sm.Event) error {
 		m.facts.Take(&events[i])
 	}
 	m.got.Events, m.got.Last = m.got.Events+uint64(len(events)), events[len(events)-1].At
-	m.got.Fits = m.got.Fits && m.room.Take(&frames.Frame{Kind: wire.FrameEvents, Events: events}, load.MemoryMax, load.MemoryMax) == nil
 	if m.file == nil {
 		header := recorder.Header{Start: m.facts.Join().Start, Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceServers}}
 		if m.file, m.err = recorder.Create(m.name, recorder.FileOptions{Header: header}); m.err != nil {
 			return m.err
 		}
 		m.file.WriteKinds(m.kinds) // the file keeps its error
+		m.out = save.NewWriter(m.file)
 	}
-	return errors.Join(m.file.Take(events), m.file.Err())
+	return m.out.Take(events)
 }
 
 // close completes the recording, and returns why it could not be written.

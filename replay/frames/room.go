@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"raftscope/recorder/wire"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -13,7 +14,7 @@ var ErrTooLarge = errors.New("recording needs too much memory")
 
 const (
 	// The content of a file may need roomMin bytes of memory, and roomPerByte more for each byte of
-	// the file. A real run needs about 35 per byte. A hostile file can need millions.
+	// the file. A run needs about 35 per byte, and 90 with large batches. A hostile file can need millions.
 	roomMin     = 24 << 20
 	roomPerByte = 96
 
@@ -48,6 +49,17 @@ func (r *Room) Take(f *Frame, size, limit int64) error {
 	r.used += need
 	return nil
 }
+
+// Add reserves memory for some events, without a limit.
+func (r *Room) Add(events []sm.Event) {
+	r.used += (&Frame{Kind: wire.FrameEvents, Events: events}).memory()
+}
+
+// Used returns how many bytes are reserved.
+func (r *Room) Used() int64 { return r.used }
+
+// Tight reports whether Take would soon fail for a file of size bytes.
+func (r *Room) Tight(size int64) bool { return r.used > roomMin/2+roomPerByte*size }
 
 // memory returns how much memory f needs, to keep it and to show it. Events may share a text, but
 // each needs its own memory to show it.

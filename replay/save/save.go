@@ -43,11 +43,9 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View) error {
 	if err := rec.WriteKinds(kindsOf(v.Timeline())); err != nil {
 		return err
 	}
+	w := NewWriter(rec)
 	for events := range v.Batches() {
-		if err := ctx.Err(); err != nil || rec.Err() != nil {
-			return err
-		}
-		if err := rec.Take(events); err != nil {
+		if err := ctx.Err(); err != nil || w.Take(events) != nil {
 			return err
 		}
 	}

@@ -1,0 +1,34 @@
+package save
+
+import (
+	"slices"
+
+	"raftscope/recorder"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+)
+
+// Writer is an sm.Sink that fills a recording, and keeps it readable. Readers refuse a file with much more content than its size
+// suggests. The large batches of a busy cluster can compress that well, so a Writer leaves some frames uncompressed.
+type Writer struct {
+	file *recorder.File
+	room frames.Room
+}
+
+// NewWriter returns a writer for a file that has no events yet. The caller closes the file.
+func NewWriter(file *recorder.File) *Writer { return &Writer{file: file} }
+
+// Take implements sm.Sink. Unlike the file's, it fails when the recording has stopped.
+func (w *Writer) Take(events []sm.Event) error {
+	for part := range slices.Chunk(events, recorder.FrameEvents) {
+		w.room.Add(part)
+		w.file.SetPlain(w.room.Tight(w.file.Size()))
+		if err := w.file.Take(part); err != nil {
+			return err
+		}
+	}
+	return w.file.Err()
+}
+
+// Memory returns how many bytes a reader needs to keep the events so far.
+func (w *Writer) Memory() int64 { return w.room.Used() }
