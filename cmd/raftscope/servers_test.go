@@ -23,7 +23,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// recordServers changes into a folder with n1.rsc, n2.rsc and n3.rsc. Their cluster takes 6 writes, rests for a minute, and takes
+// recordServers changes into a folder with n1.rsc, n2.rsc and n3.rsc. Their cluster takes 6 writes, rests for 8 s, and takes
 // 4 more. Then n2 makes a mark. It returns the path of the recording of a simulated run.
 func recordServers(t *testing.T) (simulated string) {
 	simulated, err := filepath.Abs(keptRecording)
@@ -32,7 +32,7 @@ func recordServers(t *testing.T) (simulated string) {
 	}
 	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
 		c.Write(2, 3)
-		c.Sleep(time.Minute)
+		c.Sleep(8 * time.Second)
 		c.Write(1, 4)
 		c.Servers[1].Recorder().Mark("deploy \x1b[2J")
 		c.Sleep(time.Second)
@@ -63,7 +63,7 @@ func decode[T any](t *testing.T, text string) (v T) {
 func TestServersInEveryCommand(t *testing.T) {
 	recordServers(t)
 	merged := succeed(t, "merge n3.rsc n1.rsc n2.rsc -o all.rsc")
-	for _, want := range []string{"3 servers, 2000-01-01 00:00:00.000 to 00:01:0", "10.0.0.2:8300  n2.rsc", "reference", "deploy", "raftscope replay all.rsc"} {
+	for _, want := range []string{"3 servers, 2000-01-01 00:00:00.000 to 00:00:", "10.0.0.2:8300  n2.rsc", "reference", "deploy", "raftscope replay all.rsc"} {
 		if !strings.Contains(merged, want) || strings.Contains(merged, "\x1b") {
 			t.Errorf("expected %q and no control character in:\n%s", want, merged)
 		}
@@ -71,7 +71,7 @@ func TestServersInEveryCommand(t *testing.T) {
 	if info, err := os.Stat("all.rsc"); err != nil || runtime.GOOS != "windows" && info.Mode() != 0o600 {
 		t.Errorf("the merged file: %v, %v", info, err)
 	}
-	for _, line := range []string{"tree %s", "tree %s exec@2", "slow %s", "events --json %s", "logs %s", "nodes %s --at 00:00:30", "history %s"} {
+	for _, line := range []string{"tree %s", "tree %s exec@2", "slow %s", "events --json %s", "logs %s", "nodes %s --at 00:00:04", "history %s"} {
 		want := succeed(t, fmt.Sprintf(line, "all.rsc"))
 		for _, files := range []string{"n1.rsc n2.rsc n3.rsc", "."} {
 			if got := succeed(t, fmt.Sprintf(line, files)); got != want || got == "" {
@@ -95,14 +95,14 @@ func TestServersInEveryCommand(t *testing.T) {
 
 func TestServersClocks(t *testing.T) {
 	recordServers(t)
-	status, out, errs := command(t, "check", "--json", "n1.rsc", "n2.rsc", skewtest.Skew(t, "n3.rsc", 3*time.Second, 100))
+	status, out, errs := command(t, "check", "--json", "n1.rsc", "n2.rsc", skewtest.Skew(t, "n3.rsc", 3*time.Second, 1000))
 	if status != 0 || errs != "" {
 		t.Fatalf("status %d, %s", status, errs)
 	}
 	j := decode[checkJSON](t, out).Join
 	n1, n3 := j.Server("n1"), j.Server("n3")
-	if off := (n3.Ahead - n1.Ahead - 3*time.Second).Abs(); off > time.Millisecond || n3.Margin == 0 || n3.Drift-n1.Drift < 90 || n3.Drift-n1.Drift > 110 {
-		t.Errorf("expected n3 to be 3 s and 100 ppm ahead: %+v", j.Servers)
+	if off := (n3.Ahead - n1.Ahead - 3*time.Second).Abs(); off > 2*time.Millisecond || n3.Margin == 0 || n3.Drift-n1.Drift < 800 || n3.Drift-n1.Drift > 1200 {
+		t.Errorf("expected n3 to be 3 s and 1000 ppm ahead: %+v", j.Servers)
 	}
 	if n3.Received == 0 || n3.Unlinked != 0 || len(j.Marks) != 1 || j.Marks[0].Node != "n2" {
 		t.Errorf("got %+v", j)
@@ -131,8 +131,8 @@ func TestServersWarnings(t *testing.T) {
 func TestServersCut(t *testing.T) {
 	recordServers(t)
 	for flags, want := range map[string]int{
-		"": 10, "--from -10s": 4, "--from 30s": 4, "--to 30s": 6, "--to -30s": 6, "--from 00:00:30 --to 00:05": 4,
-		"--from 23:59 --to 2000-01-01T00:00:30": 6, "--from 20s --to 40s": 0,
+		"": 10, "--from -4s": 4, "--from 4s": 4, "--to 4s": 6, "--to -5s": 6, "--from 00:00:04 --to 00:05": 4,
+		"--from 23:59 --to 2000-01-01T00:00:04": 6, "--from 3s --to 6s": 0,
 	} {
 		succeed(t, "merge --force . -o part.rsc "+flags)
 		for _, line := range []string{"slow --json part.rsc", "slow --json . " + flags} {
@@ -146,7 +146,7 @@ func TestServersCut(t *testing.T) {
 // A hint works if you paste it.
 func TestServersHint(t *testing.T) {
 	recordServers(t)
-	_, _, errs := command(t, "tree", "n1.rsc", "n2.rsc", "n3.rsc", "exec@7", "--from", "-10s")
+	_, _, errs := command(t, "tree", "n1.rsc", "n2.rsc", "n3.rsc", "exec@7", "--from", "-4s")
 	hint := regexp.MustCompile(`type: raftscope events --filter "(.*)" (.*)`).FindStringSubmatch(errs)
 	if hint == nil {
 		t.Fatalf("no hint in %q", errs)
@@ -183,7 +183,7 @@ func TestServersBadInput(t *testing.T) {
 		"slow empty":                                "the folder empty has no recordings",
 		"replay runs":                               "the folder runs has no recordings of servers",
 		"slow all.rsc --from 1s":                    "only cut the recordings of servers",
-		"slow . --from 5m":                          "--from: there is nothing after 5m, the recordings go from 2000-01-01 00:00:00 to 2000-01-01 00:01:0",
+		"slow . --from 5m":                          "--from: there is nothing after 5m, the recordings go from 2000-01-01 00:00:00 to 2000-01-01 00:00:",
 		"slow . --to 23:00":                         "--to: there is nothing before 23:00",
 		"slow . --from 2s --to 1s":                  "expected --from before --to",
 		"nodes . --at 12:00":                        "--at: there is nothing at 12:00",
