@@ -108,11 +108,11 @@ func report(median time.Duration, err error) error {
 	return err
 }
 
-const keys = `In the cockpit, try these keys:
-  4      where the time of the writes went. Press enter on a slow write to see it on all three servers
-  e E    the next and the previous event that matters, such as the crash and the restart
-  2 3    the logs, and the messages
-  ? q    help, and quit
+const keys = `The cockpit opens at the slowest write, and shows it on all three servers. Then try these keys:
+  e E     go to the next or the previous event that matters, such as the crash and the catch-up
+  2 3     show the logs, or the messages
+  end 4   show where the time of all writes went
+  ? q     help, and quit
 
 Press enter to open it. `
 
