@@ -216,7 +216,7 @@ func (s *server) begin() error {
 	if err := s.enc.WriteHeader(recorder.Header{Seed: s.seed, Start: time.Unix(0, 0).UTC(), Versions: Versions()}); err != nil {
 		return err
 	}
-	return s.enc.WriteKinds(KindSpecs())
+	return s.enc.WriteKinds(KindSpecsOn(s.onWallClock()))
 }
 
 // limitMark begins a command with a time limit: "@ns,events command". The two numbers are a Moment.

@@ -33,3 +33,11 @@ func Versions() map[string]string {
 
 // KindSpecs returns the kinds of all machines that the engine reports.
 func KindSpecs() []sm.KindSpec { return catalog.Specs() }
+
+// KindSpecsOn is KindSpecs, with docs that fit the clock.
+func KindSpecsOn(wall bool) []sm.KindSpec {
+	if wall {
+		return catalog.WallSpecs()
+	}
+	return KindSpecs()
+}

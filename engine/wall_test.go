@@ -3,10 +3,12 @@ package engine
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
 	"raftscope/engine/datadir"
+	"raftscope/sm/catalog"
 )
 
 // On the wall clock, a node wins its election although no command runs.
@@ -24,6 +26,11 @@ func TestFollow(t *testing.T) {
 		t.Fatalf("no leader: %v, %v", err, ctx.Err())
 	}
 	do(t, s, "write leader set x 1 wait")
+	for _, state := range s.Timeline().View().Newest(catalog.Append, "").Kind().States() {
+		if strings.Contains(state.Doc, "is simulated") || state.Doc == "" {
+			t.Errorf("the state %s of a real disk write has the doc %q", state.Name, state.Doc)
+		}
+	}
 	if err := Resumable(s.Timeline().View()); !errors.Is(err, ErrWallClock) {
 		t.Errorf("Resumable: got %v, want %v", err, ErrWallClock)
 	}

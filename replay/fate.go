@@ -176,12 +176,13 @@ func (m MachineView) mayComeBack() bool {
 
 // reachedDisk reports whether the entry was written and a fault crashed its node right after that.
 // The entry is on the disk, although its machine never said so. Only older recordings have this case.
+// On the wall clock, any write that has begun may complete after the crash.
 func (m MachineView) reachedDisk() bool {
 	if m.role() != roleCreated || !m.Abandoned() {
 		return false
 	}
 	disk := m.effect(catalog.Append, "")
-	return disk.Known() && disk.DoneAnyway()
+	return disk.Known() && (disk.DoneAnyway() || m.t().WallClock() && disk.State() == catalog.AppendWriting)
 }
 
 // copies is what a node did with its copies of an entry since it last removed one.

@@ -156,7 +156,7 @@ func runRandom(ctx context.Context, s streams, opt random.Options, seeded, stats
 		opt.Record = func(epoch int, seed uint64) (random.Recording, error) {
 			r := record
 			r.path = recordingOfEpoch(opt, record.path, epoch)
-			return r.create(seed, func(err error) {
+			return r.create(seed, false, func(err error) {
 				broken = cmp.Or(broken, err)
 				fmt.Fprintf(s.err, "raftscope: %s\n", frames.Clean(err.Error()))
 			})

@@ -85,7 +85,7 @@ func (f *recordFlags) checkReads(reads ...string) error {
 
 // create starts a recording. If it stops early, failed is called once, and the run
 // continues.
-func (f *recordFlags) create(seed uint64, failed func(error)) (*recorder.File, error) {
+func (f *recordFlags) create(seed uint64, wall bool, failed func(error)) (*recorder.File, error) {
 	payload, err := recorder.ParsePayload(f.payload)
 	if err != nil {
 		return nil, err
@@ -100,7 +100,7 @@ func (f *recordFlags) create(seed uint64, failed func(error)) (*recorder.File, e
 	if err != nil {
 		return nil, err
 	}
-	if err := rec.WriteKinds(engine.KindSpecs()); err != nil {
+	if err := rec.WriteKinds(engine.KindSpecsOn(wall)); err != nil {
 		return nil, errors.Join(err, rec.Close())
 	}
 	return rec, nil
@@ -168,7 +168,7 @@ func (r *liveRecording) start(s *engine.Session) {
 	if r.started = true; r.branch > 0 {
 		r.flags.path = unusedFile(r.flags.path, r.branch)
 	}
-	file, err := r.flags.create(r.seed, r.fail)
+	file, err := r.flags.create(r.seed, s.Timeline().WallClock(), r.fail)
 	if err == nil {
 		r.file, err = file, s.Record(file)
 	}

@@ -185,7 +185,10 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 	if f.path == "" {
 		return scenario.Run(ctx, file, s.out, opt)
 	}
-	rec, err := f.create(file.Cluster.Seed, func(err error) {
+	if err := scenario.CheckClock(file, opt); err != nil { // before there is an empty recording
+		return scenario.Verdict{}, err
+	}
+	rec, err := f.create(file.Cluster.Seed, file.Cluster.Wall, func(err error) {
 		fmt.Fprintf(s.err, "raftscope: %s\n", frames.Clean(err.Error()))
 	})
 	if err != nil {

@@ -87,6 +87,14 @@ func TestWallClockReadModifyWrite(t *testing.T) {
 	w.isTrue()
 }
 
+// A real write can complete after its node has crashed, so nobody may say that it never will.
+func TestWallClockCrashDuringWrite(t *testing.T) {
+	w := onWallClock(t, "nodes=1")
+	w.do("run until commit n1 >= 2 timeout=2m", "delay append n1 by=10s", "write n1 set x 1")
+	w.do("run until count append writing >= 1 timeout=2m", "crash n1", "run until answered timeout=2m")
+	w.expect("fate exec@1 undecided")
+}
+
 func TestWallClockRefusesToStop(t *testing.T) {
 	w := onWallClock(t, "start=off")
 	for _, line := range []string{"step", "run", "break leader", "truncate", "disk-queue n1 append 1"} {

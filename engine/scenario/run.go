@@ -69,7 +69,7 @@ func (e *PlaceError) Unwrap() error { return e.Err }
 // Run runs a scenario and writes its transcript. The first error of a command ends the run, as a
 // *PlaceError. A failed expectation does not. When ctx ends, the run ends at once.
 func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verdict, error) {
-	if err := checkClock(f, opt); err != nil {
+	if err := CheckClock(f, opt); err != nil {
 		return Verdict{}, err
 	}
 	s, err := engine.Start(f.Cluster, engine.SessionOptions{Pause: opt.Pause, Out: opt.Out, Base: filepath.Dir(f.Name), Reads: grammar.FilesRead(f.Commands())})

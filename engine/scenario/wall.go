@@ -6,9 +6,9 @@ import (
 	"raftscope/engine/grammar"
 )
 
-// checkClock refuses a scenario on the wall clock that needs virtual time. It does so before the run,
-// which takes real time.
-func checkClock(f *grammar.File, opt Options) error {
+// CheckClock refuses a scenario on the wall clock that needs virtual time. Run calls it first, so that
+// you need not wait for the error.
+func CheckClock(f *grammar.File, opt Options) error {
 	switch {
 	case !f.Cluster.Wall:
 		return nil

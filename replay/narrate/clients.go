@@ -171,7 +171,7 @@ func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64,
 		}
 		return ": " + list(facts)
 	}
-	if never && (s.simulated() || s.failed(catalog.Append, c.node) != nil) { // after a crash, a real disk may still have it
+	if never && (s.simulatedDisks() || s.failed(catalog.Append, c.node) != nil) { // after a crash, a real disk may still have it
 		return ": nothing was stored, but the client cannot know that"
 	}
 	return ": nobody can say yet whether anything was stored"

@@ -129,7 +129,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	}
 	if len(writing) > 0 {
 		text += " while " + list(writing)
-		if s.simulated() { // a simulated disk does the whole operation at its end
+		if s.simulatedDisks() { // a simulated disk does the whole operation at its end
 			text += ": nothing of that reached its disk"
 		} else {
 			text += ": its next start will show whether that reached the disk"

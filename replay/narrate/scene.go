@@ -240,6 +240,9 @@ func (s *scene) simulated() bool {
 	return e.Type == sm.Command && strings.HasPrefix(e.Text, "cluster")
 }
 
+// simulatedDisks reports whether a crash leaves nothing of an unfinished disk operation.
+func (s *scene) simulatedDisks() bool { return s.simulated() && !s.t.WallClock() }
+
 // markChange marks the change of a machine, unless it is done or failed.
 func (s *scene) markChange(m replay.MachineView) {
 	if c := s.changeOf(m); c != nil && !c.entered(catalog.Done) && !c.entered(catalog.Failed) {

@@ -28,13 +28,28 @@ var serverDocs = map[string]string{
 
 // onServers returns a kind with docs that are true for real servers.
 func onServers(spec sm.KindSpec) sm.KindSpec {
-	doc := func(key, usual string) string {
+	return withDocs(spec, func(key, usual string) string {
 		if doc, ok := serverDocs[key]; ok {
 			return doc
 		}
 		usual = strings.Replace(usual, rpcReal, " If the receiver did not record it, the next known state is the result of the call.", 1)
 		return withoutSentences(usual, "simulated", "the store really")
+	})
+}
+
+// WallSpecs is Specs for the embedded cluster on the wall clock. Its disks and state machines take real time.
+func WallSpecs() []sm.KindSpec {
+	specs := Specs()
+	for i := range specs {
+		specs[i] = withDocs(specs[i], func(_, usual string) string {
+			return withoutSentences(usual, "takes is simulated", "took is simulated", "the store really")
+		})
 	}
+	return specs
+}
+
+// withDocs returns a kind with other docs. doc gets the name of the kind, or that and the name of a state.
+func withDocs(spec sm.KindSpec, doc func(key, usual string) string) sm.KindSpec {
 	spec.Doc, spec.States = doc(spec.Name, spec.Doc), slices.Clone(spec.States)
 	for i := range spec.States {
 		s := &spec.States[i]
