@@ -21,8 +21,9 @@ type background struct {
 
 	mu    sync.Mutex
 	timer *time.Timer
-	made  int // without retries
-	open  int // not finished
+	due   time.Time // of the next call
+	made  int       // without retries
+	open  int       // not finished
 	ended bool
 	known map[string]known // the last known value of each key
 }
@@ -103,9 +104,16 @@ func (b *background) runs() bool {
 	return !b.ended
 }
 
+// lateMax is how much a client catches up. Real timers are late, and that must not lower its rate.
+const lateMax = 100 * time.Millisecond
+
 // schedule plans the next call. b.mu is held.
 func (b *background) schedule() {
-	b.timer = time.AfterFunc(b.stream.Exponential(time.Second/time.Duration(b.cmd.Rate)), b.arrive)
+	if now := time.Now(); now.Sub(b.due) > lateMax {
+		b.due = now
+	}
+	b.due = b.due.Add(b.stream.Exponential(time.Second / time.Duration(b.cmd.Rate)))
+	b.timer = time.AfterFunc(time.Until(b.due), b.arrive)
 }
 
 // arrive makes a call.
