@@ -2,8 +2,10 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"raftscope/internal/enginetest"
 	"raftscope/replay/history"
@@ -81,10 +83,21 @@ func TestWallClockWithFaults(t *testing.T) {
 }
 
 // Goroutines run in parallel, so a blind write could get between the read and the write of a cas.
-func TestWallClockReadModifyWrite(t *testing.T) {
-	w := onWallClock(t, "nodes=1")
-	w.do("run until leader timeout=2m", "client rate=2000 keys=1 set=1 cas=1 calls=300", "run until count exec >= 300 timeout=2m", "run until answered timeout=2m")
-	w.isTrue()
+func TestKeyLock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var k keyLock
+		var began []string
+		k.lock("x")
+		for _, key := range []string{"x", "y"} {
+			go k.whenFree(key, func() { began = append(began, key) })
+			synctest.Wait()
+		}
+		k.unlock()
+		synctest.Wait()
+		if !slices.Equal(began, []string{"y", "x"}) {
+			t.Errorf("the writes began in the order %q, want x last", began)
+		}
+	})
 }
 
 // A real write can complete after its node has crashed, so nobody may say that it never will.
