@@ -100,6 +100,7 @@ var Topics = []Topic{
 		"stuck-install",
 		"torn-vote",
 		"wrong-commit",
+		"empty-commit",
 		"stale-entries",
 		"long-lease",
 		"late-snapshot",
