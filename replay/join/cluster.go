@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 )
 
@@ -53,27 +54,55 @@ func (r *Run) checkMembers() error {
 	return nil
 }
 
+// lineages says which groups are known to be of one cluster. It maps a group to another one of them, up to a last one.
+type lineages map[*group]*group
+
+// lineages connects the groups of a server that has restarted with its disk, even if the disk has lost entries.
+func (r *Run) lineages() lineages {
+	all := lineages{}
+	for _, s := range r.roster.all() {
+		for i := 1; i < len(s.lives); i++ {
+			before, l := s.lives[i-1], s.lives[i]
+			nearby := filepath.Dir(before.last().file.path) == filepath.Dir(l.first().file.path)
+			if a, b := all.of(before), all.of(l); a != b && nearby && l.terms.stored >= max(2, before.terms.begin.term) {
+				all[b] = a
+			}
+		}
+	}
+	return all
+}
+
+func (all lineages) of(l *life) *group {
+	g := l.group
+	for all[g] != nil {
+		g = all[g]
+	}
+	return g
+}
+
 func (r *Run) checkHistories() error {
 	newest := slices.SortedStableFunc(slices.Values(r.lives), func(a, b *life) int { return cmp.Compare(b.end(), a.end()) })
-	old := map[*group]bool{}
+	known, old := r.lineages(), map[*group]bool{}
+	current := known.of(newest[0])
 	for i, l := range newest[:min(len(newest), comparedMax)] {
 		for _, earlier := range newest[i+1:] {
-			if l.group == earlier.group || old[l.group] || old[earlier.group] {
+			a, b := known.of(earlier), known.of(l)
+			if a == b || old[a] || old[b] {
 				continue
 			}
 			switch why := contradiction(l, earlier); {
 			case why == "":
-			case earlier.group != newest[0].group && l.group.sharesFile(earlier.group):
-				old[earlier.group] = true
+			case a != current && l.group.sharesFile(earlier.group):
+				old[a] = true
 			default:
 				return mixed(earlier, l, why)
 			}
 		}
 	}
-	if i := slices.IndexFunc(newest, func(l *life) bool { return old[l.group] }); i >= 0 {
+	if i := slices.IndexFunc(newest, func(l *life) bool { return old[known.of(l)] }); i >= 0 {
 		// Whatever ended before the end of an old cluster is old too.
 		r.replaced = newest[i].end()
-		r.forget(func(l *life) bool { return l.group != newest[0].group && (old[l.group] || l.end() <= r.replaced) })
+		r.forget(func(l *life) bool { return known.of(l) != current && (old[known.of(l)] || l.end() <= r.replaced) })
 	}
 	return nil
 }

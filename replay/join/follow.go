@@ -189,11 +189,12 @@ const describeEvery = 5 * time.Second
 
 // checkNewLives fails if another cluster has begun to write into the files.
 func (r *Run) checkNewLives() error {
+	known := r.lineages()
 	for _, l := range r.lives {
 		if !r.isLive(l) {
 			continue
 		}
-		if i := slices.IndexFunc(r.lives, func(old *life) bool { return old.group != l.group && l.terms.contradicts(&old.terms) }); i >= 0 {
+		if slices.ContainsFunc(r.lives, func(old *life) bool { return known.of(old) != known.of(l) && l.terms.contradicts(&old.terms) }) {
 			return fmt.Errorf("a new cluster has begun to write into %s. Open the files again to see it", l.path())
 		}
 	}

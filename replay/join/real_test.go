@@ -65,3 +65,27 @@ func TestRealServersWithWrongClocks(t *testing.T) {
 		}
 	}
 }
+
+// The new entries contradict the old ones. That is for the rules to report, so both must be in the run.
+func TestServersThatLoseEntriesAreOneCluster(t *testing.T) {
+	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		c.Write(1, 10)
+		c.Sleep(time.Second)
+		for _, s := range c.Servers {
+			s.Kill()
+			s.LoseEntries(3)
+		}
+		for _, s := range c.Servers {
+			s.Start()
+		}
+		c.Write(1, 5)
+	})
+	all, _ := links(t, paths)
+	lives := map[calls.Life]bool{}
+	for receive, send := range all {
+		lives[receive.life], lives[send.life] = true, true
+	}
+	if len(lives) <= len(paths) {
+		t.Errorf("only %d lives have links", len(lives))
+	}
+}

@@ -107,7 +107,7 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 		l.interrupt()
 	}
 	r.surveyMembers(l, b.State.Configuration.Members)
-	l.terms.restate(&b.State)
+	l.terms.restate(&b.Head)
 	peers := len(l.peers)
 	for _, record := range b.Records {
 		switch record.Call.(type) {

@@ -7,9 +7,10 @@ const termsMax = 64
 
 // terms is what a life has seen of the cluster's history. It orders the lives of a server, and tells clusters apart.
 type terms struct {
-	begin progress // the first term that it knew, and the end of its log then
-	now   progress // its highest term, and its highest commit index
-	known []term
+	begin  progress // the first term that it knew, and the end of its log then
+	now    progress // its highest term, and its highest commit index
+	stored uint64   // the term that raft found on its disk; zero if the start is not recorded
+	known  []term
 }
 
 type progress struct{ term, index uint64 }
@@ -37,7 +38,11 @@ func (t *terms) of(number uint64) *term {
 	return &t.known[len(t.known)-1]
 }
 
-func (t *terms) restate(s *calls.State) {
+func (t *terms) restate(h *calls.Head) {
+	s := &h.State
+	if h.After == calls.AfterStart {
+		t.stored = s.Term
+	}
 	if t.begin.term == 0 {
 		t.begin = progress{s.Term, max(s.End, s.Snapshot.Index)}
 	}
