@@ -16,14 +16,14 @@ func (t *Timeline) note(e *sm.Event, m *Machine, at uint32) {
 			return
 		}
 	case sm.Attributed:
-		if e.Key != catalog.AttrFault && e.Key != catalog.AttrFrozen && e.Key != catalog.AttrRollsBack {
+		if e.Key != catalog.AttrFault && e.Key != catalog.AttrFrozen && e.Key != catalog.AttrRollsBack && !t.followsUnrecorded(e, m) {
 			return
 		}
 	case sm.Born, sm.Moved, sm.Failed:
 		if t.Joined() && t.noteOnServer(e, m, at) {
 			break
 		}
-		if !isNotable(m.group.kind, e) {
+		if !isNotable(m.group.kind, e) || t.isSampling(e, m, at) {
 			return
 		}
 		if m.key != nil && (MachineView{m, at + 1}).IsCounted(m.group.kind.StateName(e.State)) {
@@ -74,7 +74,7 @@ func isNotable(k *Kind, e *sm.Event) bool {
 //   - a leader never sends to a peer again
 //   - a fault that a user injected hits a message or an operation
 //   - in a trace of dqlite: an operation fails, or a node has removed entries from its disk
-//   - on real servers: a node has caught up
+//   - on real servers: a node has caught up, or follows a leader without a file. The gaps of sampling are not notable.
 //   - in server logs: the leader changes, or a line shows a change or a problem
 func (t *Timeline) IsNotable(i int) bool {
 	_, ok := slices.BinarySearch(t.notable.all(), uint32(i))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // DepthMax is the largest depth of a tree. The tree of a write has about ten levels.
@@ -30,6 +31,7 @@ type branch struct {
 	children []*branch
 	above    bool // it was shown in full further up
 	more     int  // children that were left out because of the depth
+	others   int  // entries that were left out, because they belong to other writes
 }
 
 // Tree returns the tree of root's effects, in order of the links.
@@ -48,6 +50,11 @@ func (v View) tree(root *Machine, o Options, links func(MachineView) []Link) *Tr
 		return &Tree{}
 	}
 	g := treeBuilder{v: v, shown: make(map[*Machine]bool), kinds: o.Kinds, links: links}
+	if v.t.Joined() {
+		if g.entry = root; m.model() != catalog.Entry {
+			_, g.entry = m.entryOf()
+		}
+	}
 	return &Tree{root: g.grow(m, "", depth)}
 }
 
@@ -56,6 +63,7 @@ type treeBuilder struct {
 	shown map[*Machine]bool
 	kinds []string
 	links func(MachineView) []Link
+	entry *Machine // of a real server's write; the other entries of its batch are left out
 }
 
 // grow returns the branch of m with everything below it. It marks m as shown first, so a circle of
@@ -74,6 +82,10 @@ func (g *treeBuilder) grow(m MachineView, role string, depth int) *branch {
 			seen = make(map[*Machine]bool)
 		}
 		seen[child] = true
+		if g.entry != nil && m.model() == catalog.AppendFollower && child.model() == catalog.Entry && !SameEntry(child, g.entry) {
+			b.others++
+			continue
+		}
 		if depth == 0 {
 			b.more++
 			continue

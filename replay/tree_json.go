@@ -25,7 +25,8 @@ type jsonBranch struct {
 	Code     int64          `json:"code,omitempty"`
 	Attrs    map[string]any `json:"attributes,omitempty"`
 	Moves    []jsonMove     `json:"moves,omitempty"`
-	More     int            `json:"more,omitempty"` // effects that were left out because of the depth
+	More     int            `json:"more,omitempty"`   // effects that were left out because of the depth
+	Others   int            `json:"others,omitempty"` // entries of other writes that were left out
 	Children []*jsonBranch  `json:"children,omitempty"`
 }
 
@@ -50,7 +51,7 @@ func (tr *Tree) JSON(w io.Writer, s Style) error {
 
 func (b *branch) json(s Style, root sm.Time) *jsonBranch {
 	m := b.m
-	j := &jsonBranch{Machine: m.Name(), Role: b.role, Above: b.above}
+	j := &jsonBranch{Machine: m.Name(), Role: b.role, Above: b.above, Others: b.others}
 	if b.above {
 		return j
 	}

@@ -156,6 +156,9 @@ func (b *branch) remark() string {
 	if fate := cmp.Or(b.m.AfterRestart(), b.m.fateRemark()); fate != "" {
 		parts = append(parts, fate)
 	}
+	if b.others > 0 {
+		parts = append(parts, fmt.Sprintf("(+%d of other writes)", b.others))
+	}
 	if b.more > 0 {
 		parts = append(parts, fmt.Sprintf("(%d below)", b.more))
 	}

@@ -181,3 +181,44 @@ func (m *Machine) Command() string {
 	}
 	return m.label
 }
+
+// followsUnrecorded reports whether a running server learns of a leader that has no file. No other event shows that election.
+func (t *Timeline) followsUnrecorded(e *sm.Event, m *Machine) bool {
+	if e.Key != catalog.AttrLeader || e.Text == "" || m.model() != catalog.Node || e.At == t.rows.at(m.born).at {
+		return false
+	}
+	return t.Joined() && !t.Join().Server(e.Text).Recorded
+}
+
+// isSampling reports whether an event only begins or ends a gap that sampling made.
+func (t *Timeline) isSampling(e *sm.Event, m *Machine, event uint32) bool {
+	if m.model() != catalog.Node || !t.Joined() {
+		return false
+	}
+	l := lifeView{m.life, event + 1}
+	if e.Type == sm.Born {
+		l = lifeView{stepAt(&m.life.node.lives, event), event}
+	}
+	return l.life != nil && l.number == e.Life && l.sampledOut()
+}
+
+func (l lifeView) sampledOut() bool {
+	m, _ := l.machine()
+	return l.unseen() && m.Text(catalog.AttrReason) == catalog.SampledOut
+}
+
+// PresumedLeader returns who leads if no recorded node does: the UnseenLeader, or a leader in a gap of sampling. Sampling never
+// leaves out an election. It returns "" if there is none.
+func (v View) PresumedLeader() (node string, term uint64) {
+	unseen := v.UnseenLeader()
+	for l := range v.eachLife {
+		switch {
+		case l.term() < term:
+		case unseen != "" && l.leader() == unseen:
+			node, term = unseen, l.term()
+		case unseen == "" && l.sampledOut() && v.LastRole(l.node.name) == catalog.Leader:
+			node, term = l.node.name, l.term()
+		}
+	}
+	return node, term
+}

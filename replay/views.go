@@ -156,6 +156,9 @@ func (v View) kept(node string) *Machine {
 
 // compareMatch compares what the leader knows with what the node's store holds.
 func (v View) compareMatch(l *LogViews, store string, differ func(WhichView, string, ...any)) {
+	if v.t.Joined() && !l.Node.Up { // its store may have more than its recording shows
+		return
+	}
 	match, name := l.Derived.Match, l.Node.Name
 	if next := l.Derived.Next; l.Leader != "" && l.Node.Up && next > 0 && next <= l.Store.Compacted && next < l.Store.First && v.life(l.Leader).slot(next) != nil {
 		differ(DerivedView, "%s sends %s entries from index %d on, but %s's log begins at %d, and it has nothing to compare them with: it refuses them until %s has compacted its own log and sends a snapshot",

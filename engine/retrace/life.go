@@ -66,7 +66,7 @@ func ending(e join.Ending) (state sm.State, reason string) {
 	case join.Off:
 		return catalog.NodeUnseen, "the recorder was switched off"
 	case join.Sampled:
-		return catalog.NodeUnseen, "sampling left out what follows"
+		return catalog.NodeUnseen, catalog.SampledOut
 	case join.Dropped:
 		return catalog.NodeUnseen, "the recorder dropped what follows, because its disk was slow or failed"
 	case join.Missing:

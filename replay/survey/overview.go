@@ -122,6 +122,8 @@ func (o *Overview) readLeader(i int) {
 	now := leader{node: then.NewestLeader()}
 	if now.node != "" {
 		now.term = then.Node(now.node).Term
+	} else if o.t.Joined() {
+		now.node, now.term = then.PresumedLeader()
 	} else if logged := then.LoggedLeaders(); len(logged) > 0 {
 		now = leader{logged[0].Node(), logged[0].Number(catalog.AttrTerm)}
 	}

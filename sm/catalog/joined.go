@@ -19,6 +19,9 @@ const (
 // NoteMark is the key of a note that the application or its recorder made, such as why the flight recorder wrote a file.
 const NoteMark = "mark"
 
+// SampledOut is the reason of a node that is UNSEEN because of sampling.
+const SampledOut = "sampling left out what follows"
+
 // Join is the first machine of a joined run.
 var Join = sm.MustBuild(sm.KindSpec{
 	Name: "join",
