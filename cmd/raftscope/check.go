@@ -195,6 +195,10 @@ func (c *checkJSON) write(w io.Writer) error {
 		fmt.Fprintf(&b, "%s: %s  %s\n", name, strings.TrimSpace(replay.Seconds(v.At)), frames.Clean(v.String()))
 	}
 	for _, u := range c.Undecided {
+		if u.Rule == rules.AnyRule {
+			fmt.Fprintf(&b, "%s: not checked: %s\n", name, frames.Clean(u.Reason))
+			continue
+		}
 		fmt.Fprintf(&b, "%s: not decided, %s: %s: %s\n", name, u.Rule, replay.Plural(u.Times, "time"), frames.Clean(u.Reason))
 	}
 	verdict := "no rule is broken"
