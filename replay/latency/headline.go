@@ -13,6 +13,8 @@ import (
 // Headline says in one or two sentences how long a write takes, and what takes most of that.
 func (s *Summary) Headline() string {
 	switch {
+	case s.Finished() == 0 && s.joined:
+		return "No write has finished in these recordings so far. Only the leader records writes."
 	case s.Finished() == 0:
 		return "No write has finished yet."
 	case s.OK == 0:

@@ -16,6 +16,7 @@ type Part struct {
 	Took    sm.Time
 	Machine *replay.Machine // what to look at for details; nil in averages
 	Held    bool            // a user holds it; only InOrder says so
+	Behind  string          // a real server whose disk was busy with other writes for most of this wait; empty in averages
 }
 
 // Class says what is busy during a part. That is nothing if a user holds it.
@@ -26,11 +27,17 @@ func (p Part) Class() Class {
 	return p.Stage.Class()
 }
 
+// waitingFor begins the names of the stages in which a write can wait for a disk that does something else.
+var waitingFor = map[Stage]string{Queue: "queue for ", FollowerQueue: "queue for ", ToSend: "sending waits for ", ToCommit: "commit waits for "}
+
 // Name returns the stage and the node: "n3's disk", "reply from n2".
 func (p Part) Name() string {
 	if p.Held {
 		p.Held = false
 		return p.Name() + ", held"
+	}
+	if p.Behind != "" {
+		return waitingFor[p.Stage] + p.Behind + "'s disk"
 	}
 	if p.Node == "" {
 		return p.Stage.String()
@@ -62,6 +69,9 @@ func byStage(all []Part) []Part {
 	parts := all[:0]
 	for _, p := range all {
 		if k := slices.IndexFunc(parts, func(q Part) bool { return q.Stage == p.Stage }); k >= 0 {
+			if p.Took > parts[k].Took {
+				parts[k].Behind = p.Behind
+			}
 			parts[k].Took += p.Took
 		} else {
 			parts = append(parts, p)
@@ -111,7 +121,22 @@ func inOrder(v replay.View, exec *replay.Machine) []Part {
 		}
 		parts = append(parts, p)
 	}
+	if v.Timeline().Joined() {
+		for i := range parts {
+			if p, node := &parts[i], awaited(parts, i); waitingFor[p.Stage] != "" && 2*v.DiskTime(node, p.From, p.From+p.Took) > p.Took {
+				p.Behind = node
+			}
+		}
+	}
 	return parts
+}
+
+// awaited returns the node that part i waits for.
+func awaited(parts []Part, i int) string {
+	if parts[i].Stage == ToSend && i+1 < len(parts) {
+		return parts[i+1].Node
+	}
+	return parts[i].Node
 }
 
 // waitsFor returns what the write waits for in phase i, which is replay.PhaseQuorum.

@@ -29,6 +29,9 @@ type Summary struct {
 	Slow     []Slow       // also those that failed
 	Inferred int          // how many writes begin at the leader's disk, see replay.MachineView.Inferred
 	Disks    []DiskWrites // At leaves it empty, see Disks
+
+	joined   bool
+	calendar replay.Calendar
 }
 
 // At returns the figures for a view that x has read. It takes less than a millisecond, so do not
@@ -37,6 +40,9 @@ func (x *Index) At(v replay.View) Summary {
 	n := x.finished(v)
 	sum := x.sum(n)
 	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
+	if s.joined = x.t.Joined(); s.joined {
+		s.calendar = x.t.Calendar()
+	}
 	s.Parts, s.Took = sum.average()
 	if s.OK > 0 {
 		s.Median, s.P99 = x.nth(n, s.OK/2), x.nth(n, s.OK*99/100)

@@ -19,7 +19,7 @@ func (s *Summary) slowText(b *strings.Builder) {
 	width := widest(names)
 	fmt.Fprintf(b, "\n%-*s  %7s  %8s  when\n", width, names[0], "writes", "average")
 	for _, x := range s.Slow {
-		fmt.Fprintf(b, "%-*s  %7d  %8s  %s\n", width, x.Name(), x.Writes, Duration(x.Average()), x.When())
+		fmt.Fprintf(b, "%-*s  %7d  %8s  %s, from %s UTC\n", width, x.Name(), x.Writes, Duration(x.Average()), x.When(), s.calendar.Rough(x.From))
 	}
 }
 
