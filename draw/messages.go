@@ -101,7 +101,7 @@ func (p *messagesPicture) keep() {
 	})
 	p.Work = slices.DeleteFunc(p.Work, func(w sequence.Work) bool { return p.lane(w.Node) < 0 })
 	p.Messages = slices.DeleteFunc(p.Messages, func(m sequence.Message) bool {
-		ended := m.Sent < p.From && m.Fate == sequence.Lost || m.Arrives > 0 && m.Arrives <= p.From
+		ended := m.Sent < p.From && (m.Fate == sequence.Lost || m.Fate == sequence.Unseen) || m.Arrives > 0 && m.Arrives <= p.From
 		return p.lane(m.From) < 0 || p.lane(m.To) < 0 || m.From == m.To || ended
 	})
 	for i := range p.Messages {

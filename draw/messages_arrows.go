@@ -50,6 +50,9 @@ func (p *messagesPicture) drawArrow(a *laneArrow) {
 		for _, x := range []float64{-2.5, 2.5} { // a pause sign
 			p.Line(role, 2.5, scene.Pt(a.to.X+x, a.to.Y-6), scene.Pt(a.to.X+x, a.to.Y+6))
 		}
+	case sequence.Unseen:
+		p.Line(role, width, a.from, a.to)
+		p.Text(a.to.X+math.Copysign(6, a.to.X-a.from.X), a.to.Y+5, "?", scene.Style{Size: 14, Role: role, Align: scene.Center})
 	case sequence.Lost:
 		p.Line(role, width, a.from, a.to)
 		p.Cross(role, a.to, 6)

@@ -40,6 +40,8 @@ func (p *messagesPicture) describe() string {
 			text += ", which is still on its way at the end"
 		case sequence.Held:
 			text += ", which is held"
+		case sequence.Unseen:
+			text += ", whose arrival is not recorded"
 		case sequence.Lost:
 			text += ", which is lost"
 		}

@@ -59,7 +59,7 @@ func (b *builder) born(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 	case catalog.IsMessage(kind):
 		b.request(m)
 	case catalog.IsCall(kind):
-		b.note(e, m, Asks, replay.Clip(m.Command(), labelMax))
+		b.call(e, m, Asks, "")
 	case kind == catalog.Node:
 		text := "starts"
 		if b.v.Of(m).Resumed() {
@@ -78,13 +78,16 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 	case catalog.IsMessage(kind):
 		if state == catalog.Answered {
 			b.answer(m, e.At)
+		} else if w := b.v.Of(m); isAnsweredUnseen(w) {
+			_, to, _ := m.Ends()
+			b.note(e, m, Does, to+" answers: "+answerWords(b.v, w))
 		}
 	case catalog.IsCall(kind):
 		switch state {
 		case catalog.Done:
-			b.note(e, m, Answers, replay.Clip(m.Command(), labelMax)+" ok")
+			b.call(e, m, Answers, " ok")
 		case catalog.Failed:
-			b.note(e, m, Answers, replay.Clip(m.Command(), labelMax)+" error")
+			b.call(e, m, Answers, " error")
 		}
 	case kind == catalog.Node:
 		b.note(e, m, Does, roleWords(b.roleOf(e.Node).Role, state))
@@ -157,6 +160,27 @@ func (b *builder) note(e *sm.Event, m *replay.Machine, sign Sign, text string) {
 	b.endCommits()
 	b.Notes = append(b.Notes, Note{At: e.At, Node: e.Node, Sign: sign, Text: text, Machine: m})
 }
+
+// call adds what a client asks for, or is told. Real servers handle writes in batches, so those in a row share a note.
+func (b *builder) call(e *sm.Event, m *replay.Machine, sign Sign, answer string) {
+	n := Note{At: e.At, Node: e.Node, Sign: sign, Text: replay.Clip(m.Command(), labelMax) + answer, Machine: m}
+	b.endCommits()
+	if b.v.Timeline().Joined() && m.Kind().Model() == catalog.Exec {
+		n.writes = 1
+		for i := len(b.Notes) - 1; i >= max(0, len(b.Notes)-2) && b.Notes[i].writes > 0; i-- { // questions and answers alternate
+			if o := b.Notes[i]; o.Node == n.Node && o.Sign == sign && strings.HasSuffix(o.Text, answer) && n.At-o.At < batchGap {
+				n.writes += o.writes
+				n.Text = replay.Plural(n.writes, "write") + answer
+				b.Notes = slices.Delete(b.Notes, i, i+1)
+				break
+			}
+		}
+	}
+	b.Notes = append(b.Notes, n)
+}
+
+// batchGap is the longest time between two writes that share a note.
+const batchGap sm.Time = 200e3
 
 func (b *builder) role(e *sm.Event, role string, term uint64) {
 	b.Roles = append(b.Roles, Role{e.At, e.Node, role, term})

@@ -26,8 +26,9 @@ type Fate uint8
 const (
 	Arrived Fate = iota
 	Flying
-	Held // by the user
-	Lost // also if its receiver was down
+	Held   // by the user
+	Lost   // also if its receiver was down
+	Unseen // a real server did not record its arrival, although it may have arrived
 )
 
 // request adds the way of a request to its receiver.
@@ -82,6 +83,9 @@ func (b *builder) answer(m *replay.Machine, sent sm.Time) {
 // fate returns what became of a message that has not arrived, and when it will arrive. While it is in flight,
 // its machine is in the state under.
 func (b *builder) fate(w replay.MachineView, under string) (Fate, sm.Time) {
+	if _, to, _ := w.Ends(); w.Interrupted() || isAnsweredUnseen(w) || under == catalog.Sent && b.v.Unseen(to) {
+		return Unseen, 0
+	}
 	p, ok := b.v.PendingOf(w.Machine)
 	if !ok {
 		p, ok = b.v.Late(w.Machine)
@@ -100,6 +104,12 @@ func (b *builder) fate(w replay.MachineView, under string) (Fate, sm.Time) {
 		return Flying, p.Due
 	}
 	return Flying, 0
+}
+
+// isAnsweredUnseen reports whether a request has its answer, but only its sender recorded it.
+func isAnsweredUnseen(w replay.MachineView) bool {
+	state := w.StateName()
+	return (state == catalog.Done || state == catalog.Rejected) && w.Kind().StateName(w.StateBefore()) == catalog.Sent
 }
 
 // behindMax is how many earlier requests waitsInLine reads.

@@ -25,6 +25,8 @@ type Note struct {
 	Sign    Sign
 	Text    string          // "stores 4–6"; it can come from a user or a recording
 	Machine *replay.Machine // what it happened to
+
+	writes int // how many writes of real servers it stands for; Machine is the last one
 }
 
 // Sign says who a note is about.

@@ -13,7 +13,11 @@ const skipMax = 4096
 // if n is negative. If little happens, it stops early.
 func Skip(t *replay.Timeline, event, n int) int {
 	event = max(0, min(event, t.Events()))
-	for range skipMax {
+	most := skipMax
+	if t.Joined() { // each entry of a batch has its own events
+		most *= 8
+	}
+	for range most {
 		switch {
 		case n < 0 && event > 0:
 			event--
@@ -46,6 +50,9 @@ func matters(t *replay.Timeline, i int) bool {
 	case catalog.Node:
 		return true
 	case catalog.Exec, catalog.Read:
+		if t.Joined() { // a whole batch shares one note
+			return false
+		}
 		return e.Type == sm.Born || m.Kind().Is(e.State, sm.Final)
 	default:
 		return catalog.IsMessage(kind) || atWork(m.Kind(), e.State)

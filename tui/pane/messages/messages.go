@@ -62,7 +62,10 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	h := sequence.Headline(s.View)
 	if leader := s.View.NewestLeader(); leader != "" {
 		h.Side, h.Value = leader+" became leader", "now"
-		if d := s.View.Now() - s.View.Newest(catalog.Node, leader).Since(); d > 0 {
+		node := s.View.Newest(catalog.Node, leader)
+		if node.Resumed() && node.Since() == node.Born() {
+			h.Value = "before its recording"
+		} else if d := s.View.Now() - node.Since(); d > 0 {
 			h.Value = latency.Duration(d) + " ago"
 		}
 	}

@@ -58,7 +58,9 @@ func (r *row) id() sm.ID {
 func (l *line) right() bool { return l.from < l.to }
 
 // stops reports whether the message ends on the row where it was sent.
-func (l *line) stops() bool { return l.Fate == sequence.Lost || l.Fate == sequence.Held }
+func (l *line) stops() bool {
+	return l.Fate == sequence.Lost || l.Fate == sequence.Held || l.Fate == sequence.Unseen
+}
 
 // rank says what a row is mostly about. It also orders what happens at the same time.
 type rank uint8
