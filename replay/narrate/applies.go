@@ -27,8 +27,15 @@ func applying(v replay.View, node string) replay.MachineView {
 
 // slowApply is applying for entries that take long or that a user holds.
 func slowApply(v replay.View, node string) replay.MachineView {
-	if m := applying(v, node); m.Known() && (m.IsHeld() || m.Due()-m.Since() >= applySlow) {
+	m := applying(v, node)
+	switch {
+	case !m.Known():
+	case m.IsHeld(), m.Due()-m.Since() >= applySlow:
 		return m
+	case v.Timeline().Joined():
+		if _, took := m.Now().Motion(); m.Born()+took-m.Since() >= applySlow {
+			return m
+		}
 	}
 	return replay.MachineView{}
 }
@@ -70,10 +77,14 @@ func blockingApply(v replay.View, node string) replay.MachineView {
 	if n.Commit <= n.Applied+applyQueue || busyDisk(v, node).Known() {
 		return replay.MachineView{}
 	}
+	arrived := v.Now()
+	if v.Timeline().Joined() { // on a real clock, every request waits a little
+		arrived -= applySlow
+	}
 	const back = 4 // the newest request may have just arrived
 	for _, kind := range []*sm.Kind{catalog.AppendFollower, catalog.Apply} {
 		for m := range v.Recent(kind, node, back) {
-			if m.Open() && m.Since() < v.Now() && (kind != catalog.Apply || m.StateName() == catalog.Queued) {
+			if m.Open() && m.Since() < arrived && (kind != catalog.Apply || m.StateName() == catalog.Queued) {
 				return applying(v, node)
 			}
 		}

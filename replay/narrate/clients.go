@@ -180,6 +180,9 @@ func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64,
 // describeClients describes new requests of clients and their progress.
 func (s *scene) describeClients() {
 	s.describeNewCalls()
+	if s.t.Joined() {
+		s.describeProposals()
+	}
 	s.find(catalog.Exec, "", catalog.Proposed, func(c *change) {
 		c.described = true
 		waits := ""

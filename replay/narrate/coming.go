@@ -12,16 +12,20 @@ import (
 
 // Next is something that will happen without anyone doing anything.
 type Next struct {
-	At      sm.Time         // when, virtual; 0 if that is not known, for example because a user holds it
+	At      sm.Time         // when; 0 if that is not known, for example because a user holds it
 	Machine *replay.Machine // what will change; may be nil
 	Text    string          // the direct result: "Entries 4–6 are on n2's disk."
 }
 
 // Coming appends what comes next to dst, at most n: the soonest first, and at the end what is held.
-// Heartbeats and raft's timers are left out, unless nothing else is pending.
+// Heartbeats and raft's timers are left out, unless nothing else is pending. For real servers, it predicts
+// nothing, and says what their recordings have next.
 func Coming(v replay.View, n int, dst []Next) []Next {
 	if n <= 0 {
 		return dst
+	}
+	if v.Timeline().Joined() {
+		return recordedNext(v, n, dst)
 	}
 	c := coming{scene: moment(v), out: dst, most: len(dst) + n}
 	pending := v.Pending()

@@ -144,7 +144,11 @@ func (s *scene) describeDispatch(c *change) {
 		if t, _, ok := e.m.Position(); ok {
 			term = t
 		}
-		if label := replay.Clip(e.m.Label(), labelMax); label != "" {
+		label := e.m.Label()
+		if write := s.after.Writer(e.m.Machine); write.Known() && s.t.Joined() {
+			label = write.Command()
+		}
+		if label = replay.Clip(label, labelMax); label != "" {
 			labels = append(labels, label)
 		}
 	})

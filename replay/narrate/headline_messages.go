@@ -47,6 +47,8 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 		return found(what+" will not reach "+to, lostWords(why, from))
 	case state == catalog.Sent && v.Unseen(to):
 		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
+	case state == catalog.Sent && v.Timeline().Joined() && busyDisk(v, to).Known(): // see missing.inFlight
+		return found(to+" has not read "+what+" yet", to+" is still "+working(busyDisk(v, to))+".")
 	case state == catalog.Sent:
 		return found(what+" "+is+" on the way to "+to+byUser(m), "")
 	case state == catalog.Delivered, state == catalog.Done, state == catalog.Rejected:
@@ -74,6 +76,8 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	reason, _, _ := m.Failure()
 	if why := brokenConnection(from, to, reason); why != "" {
 		f.why = moment(v).begin(inPast(why))
+	} else if reason != "" && v.Timeline().Joined() {
+		f.why = "Its transport says: " + sentence(replay.Clip(reason, reasonMax))
 	}
 	if r := newest(v, m, catalog.AppendFollower, ""); r.Known() && !r.Open() {
 		what := appendFinding(v, r)

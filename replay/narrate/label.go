@@ -59,6 +59,9 @@ func labelOf(m replay.MachineView) Label {
 		if m.IsRecovery() {
 			return Label{What: "recovery"}
 		}
+		if m.StateName() == catalog.Unseen {
+			return Label{NotRecorded, "term " + itoa(m.Number(catalog.AttrTerm))}
+		}
 		return Label{strings.ToLower(m.StateName()), "term " + itoa(m.Number(catalog.AttrTerm))}
 	}
 	if catalog.IsMessage(m.Kind().Model()) {

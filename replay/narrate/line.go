@@ -171,8 +171,12 @@ func attributeLine(v replay.View, e *sm.Event) string {
 			return node + "'s raft thinks that its log ends with entry " + strconv.FormatInt(e.Num, 10) + ", but it ends with entry " + itoa(v.Node(node).Last)
 		}
 	case catalog.AttrSnapshot:
-		if e.At == m.Born() && !m.IsRecovery() {
+		if e.At == m.Born() && !m.IsRecovery() && !v.Timeline().Joined() {
 			return node + " does not restore its snapshot " + value + " (NoSnapshotRestoreOnStart)"
+		}
+	case catalog.AttrLeader:
+		if v.Timeline().IsNotable(v.Events() - 1) {
+			return node + " follows " + value + ", which has no recording"
 		}
 	case catalog.AttrData:
 		return foundData(m)

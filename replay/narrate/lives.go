@@ -101,6 +101,10 @@ func (s *scene) describeEnd(c *change, how string) {
 			return
 		}
 	}
+	if s.t.Joined() && how == "crashes" {
+		s.describeDeath(c, was)
+		return
+	}
 	text := c.node + ", " + was + ", " + how
 	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == "CurrentTerm" && how == "crashes" {
 		m.described = true

@@ -74,9 +74,6 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	if d, astray := m.Detour(); astray {
 		to = d.Reaches
 	}
-	if c.after.Unseen(to) { // only the answer will show
-		return result{from + " hears from", []string{to}, false}
-	}
 	what := named(m)
 	switch m.Kind().Model() {
 	case catalog.AppendRPC:
@@ -125,7 +122,7 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 	receiver := c.after.Node(to)
 	if m.StateName() == catalog.Answered {
 		from, to = to, from
-	} else if !receiver.Up && !receiver.Unseen && (receiver.Life > 0 || c.simulated()) || c.isOnOldPipeline(m, to) {
+	} else if !receiver.Up && (receiver.Life > 0 || c.simulated()) || c.isOnOldPipeline(m, to) {
 		return true
 	}
 	_, lost := c.after.Lost(m.Machine)

@@ -57,10 +57,20 @@ func (s *scene) describeServerStart(c *change) {
 
 // describeUnseen describes the end of a server's recording, or the beginning of a gap.
 func (s *scene) describeUnseen(c *change) {
-	for _, o := range s.changes {
-		o.described = o.described || o.node == c.node && o.abandoned
-	}
+	s.markAbandoned(c.node)
 	s.say(rankLife, unseenWords(c.m))
+}
+
+// describeDeath describes a real server that was killed, or has crashed. was is its role.
+func (s *scene) describeDeath(c *change, was string) {
+	s.markAbandoned(c.node)
+	s.say(rankLife, c.node, ", ", was, ", ends without a shutdown. Its last moments are not recorded")
+}
+
+func (s *scene) markAbandoned(node string) {
+	for _, o := range s.changes {
+		o.described = o.described || o.node == node && o.abandoned
+	}
 }
 
 // unseenWords says why a server is no longer recorded.
@@ -114,7 +124,7 @@ func tookOnServers(v replay.View, m replay.MachineView, what string) finding {
 		f = found(what+" took "+latency.Duration(took)+"; "+most, "")
 	}
 	if m.Inferred() {
-		f.why = "The application did not report this write. It is timed from when " + m.Node() + " stored it, and its answer is derived."
+		f.why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
 	}
 	return f
 }
@@ -160,4 +170,40 @@ func catchingUp(v replay.View, n replay.NodeState) string {
 		return ""
 	}
 	return "catching up, " + itoa(commit-c.Has) + " behind"
+}
+
+// instantsAhead limits the search for instants with a sentence.
+const instantsAhead = 32
+
+// recordedNext appends the sentences of the next n instants.
+func recordedNext(v replay.View, n int, dst []Next) []Next {
+	t, from, most := v.Timeline(), v.Events(), len(dst)+n
+	if from > 0 {
+		from = t.EndOfInstant(from - 1)
+	}
+	for range instantsAhead {
+		if from == t.Events() || len(dst) == most {
+			break
+		}
+		to := t.EndOfInstant(from)
+		if text := Instant(t, from, to); text != "" {
+			dst = append(dst, Next{At: t.At(to).Now(), Text: Sentence(v, text)})
+		}
+		from = to
+	}
+	return dst
+}
+
+// describeProposals describes the writes that reach a real server's raft. An inferred one only shows as its entry.
+func (s *scene) describeProposals() {
+	s.find(catalog.Exec, "", catalog.Proposed, func(c *change) {
+		c.described = true
+		waits := ""
+		if busy := s.busy(c.node); s.markApply(c, catalog.Proposes) && busy != "" {
+			waits = ". It has to wait, because raft is still " + busy
+		}
+		if !c.m.Inferred() {
+			s.say(rankClient, c.node, "'s application passes ", called(c.m), " to raft", waits)
+		}
+	})
 }

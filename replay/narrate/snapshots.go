@@ -222,6 +222,9 @@ func (s *scene) describeInstallRPCs() {
 // setPreviousLog).
 func lacksFor(v replay.View, leader string, next uint64) string {
 	log := v.LogSpan(leader)
+	if v.Timeline().Joined() && log.Untracked.First > 0 {
+		log.First = log.Untracked.First
+	}
 	switch {
 	case next == 0 || log.Snapshot < next:
 	case log.First == 0:

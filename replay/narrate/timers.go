@@ -159,7 +159,7 @@ func (c *coming) elections() {
 // reaches reports whether the leader's heartbeats reach a node.
 func (s *scene) reaches(leader, node string) bool {
 	n := s.after.Node(leader)
-	return leader != "" && n.Unseen || n.Up && !n.Frozen && n.Role == catalog.Leader && !s.after.IsCut(leader, node)
+	return n.Up && !n.Frozen && n.Role == catalog.Leader && !s.after.IsCut(leader, node)
 }
 
 // leases names the leaders that cannot reach a majority.
@@ -170,7 +170,7 @@ func (c *coming) leases() {
 			continue
 		}
 		for _, peer := range voters {
-			if p := c.after.Node(peer); (p.Up || p.Unseen) && !p.Frozen && !c.after.IsCut(name, peer) && !c.after.IsCut(peer, name) {
+			if p := c.after.Node(peer); p.Up && !p.Frozen && !c.after.IsCut(name, peer) && !c.after.IsCut(peer, name) {
 				reached++
 			}
 		}
@@ -185,8 +185,6 @@ func (c *coming) heartbeats() {
 	leader := c.after.Leader()
 	r := c.after.Newest(catalog.Replication, leader)
 	switch {
-	case c.t.Joined():
-		c.say(nil, "nothing that is recorded")
 	case len(c.after.Nodes()) == 0:
 		c.say(nil, "nothing: no node has started")
 	case !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up }):
