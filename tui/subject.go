@@ -98,14 +98,14 @@ func (m *Model) follow() {
 }
 
 // newest returns the newest request at this moment. Clients in the background write all the
-// time, so a request of theirs is not replaced by another one.
+// time, so a request of theirs is not replaced by another one. A write of real servers stays until it is answered.
 func (m *Model) newest() sm.ID {
 	v := m.scene.View
 	if m.derived() {
 		return m.derivedSubject()
 	}
 	if w := v.LastExec(); w.Known() {
-		if now := v.Machine(m.scene.Subject); v.Client(w.Machine) > 0 && now.Known() && catalog.IsCall(now.Kind().Model()) {
+		if now := v.Machine(m.scene.Subject); (v.Client(w.Machine) > 0 || v.Timeline().Joined() && now.Known() && now.Open()) && now.Known() && catalog.IsCall(now.Kind().Model()) {
 			return now.ID()
 		}
 		return w.ID()

@@ -232,12 +232,38 @@ func (m *Model) jumpToWrite(dir int) {
 		m.turnPage(dir)
 		return
 	}
+	if m.timeline().Joined() {
+		m.jumpToAnswer(dir)
+		return
+	}
 	w := m.timeline().NextWrite(m.scene.View.Events(), dir)
 	if w == nil {
 		m.sayNone(dir, "write or read")
 		return
 	}
 	m.jump(w.BornEvent() + 1)
+	m.look()
+	m.pick(w.ID())
+}
+
+// jumpToAnswer goes to the end of the next write of real servers. Many of them overlap, so it continues from the one on the screen.
+func (m *Model) jumpToAnswer(dir int) {
+	t, from := m.timeline(), m.scene.View.Events()
+	if on := m.scene.View.Machine(m.scene.Subject); on.Known() && on.Kind().Model() == catalog.Exec {
+		if end, ok := t.RestOf(on.Machine); !ok || from <= end {
+			from = on.BornEvent() + 1
+		}
+	}
+	w := t.NextWrite(from, dir)
+	if w == nil {
+		m.sayNone(dir, "write")
+		return
+	}
+	end, ok := t.RestOf(w)
+	if !ok {
+		end = t.Events()
+	}
+	m.jump(end)
 	m.look()
 	m.pick(w.ID())
 }

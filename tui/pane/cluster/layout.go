@@ -71,6 +71,9 @@ func (p *Pane) window(lay *layout, room int, selected uint64) {
 	least := p.replaced() + 1
 	if l.Last > n || least > 1 {
 		lay.sameW = max(lay.cellW, entries.Digits(l.Last)+3, len("snapshot")+1)
+		if l.View.Timeline().Joined() { // under load, followers are often further behind than the cells reach
+			lay.sameW = max(lay.sameW, len(" up to  ")+entries.Digits(l.Last))
+		}
 		lay.cells += lay.sameW
 		n = uint64(max(1, (room-lay.sameW)/lay.cellW))
 	}

@@ -16,12 +16,18 @@ func (p *page) node(name string) {
 	if !m.Known() {
 		p.text(theme.Strong, name)
 		p.gap()
-		if narrate.Down(p.v, n) == narrate.NotKnown {
+		switch narrate.Down(p.v, n) {
+		case narrate.NotKnown:
 			p.text(theme.Ink, "The start of this node is not in the recording.")
-		} else {
+		case narrate.NotRecorded:
+			p.text(theme.Ink, "This server is not recorded: "+narrate.Doing(p.v, name).Text+". You only see its messages to and from the others.")
+		default:
 			p.text(theme.Ink, "This node has not started yet.")
 		}
 		return
+	}
+	if n.Unseen {
+		n.Role = narrate.NotRecorded
 	}
 	p.title(name+" "+n.Role, m)
 	p.why(m)

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/replay"
+	"raftscope/replay/narrate"
 	"raftscope/sm/catalog"
 	"raftscope/tui/grid"
 	"raftscope/tui/pane"
@@ -97,6 +98,9 @@ func told(v replay.View, e replay.MachineView) string {
 	}
 	switch o := v.Outcome(exec.Machine); o.Told {
 	case "":
+		if exec.Interrupted() {
+			return narrate.NotRecorded
+		}
 		return "no answer yet"
 	case "ok":
 		return o.Told

@@ -152,15 +152,19 @@ func (t *table) draw(c grid.Canvas, end int) int {
 	}
 	c.Text(1, 0, theme.Soft, title)
 	c.Right(end, 0, theme.Soft, number)
+	at := barAt
+	for _, r := range t.rows {
+		at = max(at, min(grid.Width(r.name)+2, barAt+barCells/2))
+	}
 	longest, y := max(1, slices.Max(took[0])), 1
 	for i, r := range t.rows {
 		if numbers[i] == "" && more[i] == "" {
 			continue
 		}
-		c.Cut(1, y, barAt-2, theme.Ink, r.name)
+		c.Cut(1, y, at-2, theme.Ink, r.name)
 		if numbers[i] != "" && !r.folded {
-			cells := int(int64(end-9-barAt) * int64(r.took[0]) / int64(longest))
-			pane.DrawBar(c, barAt, y, cells, r.class)
+			cells := int(int64(end-9-at) * int64(r.took[0]) / int64(longest))
+			pane.DrawBar(c, at, y, cells, r.class)
 		}
 		c.Right(end, y, theme.Ink, numbers[i])
 		c.Right(moreEnd, y, theme.Ink, more[i])
