@@ -82,7 +82,7 @@ func (p *Probe) replicationSends(c *Call) {
 	r.idle = false
 	if c.pipelined {
 		r.news = false
-		if r.machine.State() == catalog.ReplicationSequential { // the pipeline began before the recording
+		if r.sent == 1 { // the pipeline began before the recording
 			r.move(catalog.ReplicationPipelining)
 		}
 	} else {
