@@ -153,7 +153,7 @@ func (m *Model) state() headerPart {
 	case l.Following:
 		return headerPart{"recording, following", theme.Ink}
 	case m.src.Load != nil && !l.Done && l.Size > 0:
-		return headerPart{fmt.Sprintf("recording, reading %d%%", 100*l.Bytes/l.Size), theme.Ink}
+		return headerPart{fmt.Sprintf("recording, reading %d%%", min(99, 100*l.Bytes/l.Size)), theme.Ink}
 	}
 	return headerPart{atRest, theme.Ink}
 }

@@ -30,7 +30,7 @@ func (s shownSource) Read(ctx context.Context, to load.Sink) error {
 	line := &progressLine{Sink: to, terminal: s.terminal, due: time.Now().Add(slowAfter)}
 	err := s.Source.Read(ctx, line)
 	if line.width > 0 {
-		fmt.Fprintf(s.terminal, "\r%*s\r", line.width, "")
+		fmt.Fprintf(s.terminal, "\r%*s\r", line.width+len("^C"), "")
 	}
 	return err
 }
@@ -47,7 +47,7 @@ type progressLine struct {
 func (p *progressLine) Reached(done, total int64) {
 	p.Sink.Reached(done, total)
 	if now := time.Now(); now.After(p.due) && total > 0 {
-		p.width, _ = fmt.Fprintf(p.terminal, "\rraftscope: joining the recordings: %2d%%", 100*done/total)
+		p.width, _ = fmt.Fprintf(p.terminal, "\rraftscope: joining the recordings: %2d%%", min(99, 100*done/total))
 		p.due = now.Add(slowAfter / 4)
 	}
 }

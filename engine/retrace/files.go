@@ -15,10 +15,23 @@ type Files struct {
 	Options join.Options // its Progress is not used
 }
 
+// surveySpeed is about how much faster join.Open reads a byte than Events. Without it, the progress would jump to two thirds.
+const surveySpeed = 16
+
 // Read implements load.Source. It fails with the error of join.Open or Events.
 func (f Files) Read(ctx context.Context, to load.Sink) error {
-	f.Options.Progress = to.Reached
+	var surveyed int64 // how many bytes Open has read
+	opening := true
+	f.Options.Progress = func(read, total int64) {
+		if opening {
+			surveyed = read
+			to.Reached(read/surveySpeed, total/2)
+		} else {
+			to.Reached(read-surveyed+surveyed/surveySpeed, total-surveyed+surveyed/surveySpeed)
+		}
+	}
 	run, err := join.Open(ctx, f.Paths, f.Options)
+	opening = false
 	if err != nil {
 		return err
 	}
