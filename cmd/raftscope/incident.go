@@ -7,6 +7,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,6 +16,7 @@ import (
 	"raftscope/engine/scenario"
 	"raftscope/replay"
 	"raftscope/replay/evidence"
+	"raftscope/replay/join"
 	"raftscope/replay/serverlog/derive"
 	"raftscope/sm/catalog"
 	"raftscope/tui"
@@ -114,6 +116,9 @@ func titleOf(paths []string) string {
 // servers to keep, it begins with their recovery.
 func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name string, keep []string) (err error) {
 	src := tui.Source{Name: name}
+	if slices.ContainsFunc(in.Unused, func(u evidence.Unused) bool { return join.IsServer(u.Path) }) {
+		src.Notice = "These servers also have recordings. To see them, type raftscope replay in place of open."
+	}
 	if in.Story != nil {
 		if src.Timeline, err = derive.Timeline(in.Story); err != nil {
 			return err
