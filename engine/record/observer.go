@@ -69,7 +69,7 @@ func (l *life) setRole(role calls.Role) {
 }
 
 func (l *life) follow(leader calls.ServerID) {
-	lost := leader == "" && tap.CalledBy(tap.Shutdown) == ""
+	lost := leader == "" && !shutsDown()
 	l.settle()
 	l.lock()
 	old := l.state.Leader
@@ -78,6 +78,13 @@ func (l *life) follow(leader calls.ServerID) {
 	if lost && old != "" && !l.stopping.Load() {
 		l.lostLeader(old)
 	}
+}
+
+// shutsDown reports whether raft clears its leader because it shuts down. It does that before it reports the shutdown: in Shutdown,
+// or on the main goroutine once that has left the loop of its role (raft.go, run).
+func shutsDown() bool {
+	caller := tap.CalledBy(tap.Shutdown, tap.Run, tap.RunFollower, tap.RunCandidate, tap.RunLeader)
+	return caller == tap.Shutdown || caller == tap.Run
 }
 
 func (l *life) setLeader(leader calls.ServerID) {

@@ -91,10 +91,15 @@ func TestLostLeader(t *testing.T) {
 	})
 }
 
+// Shutdown and the main goroutine both clear the leader. Usually, Shutdown is first.
 func TestShutdownIsNoTrouble(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := newServer(t, "n1", record.Options{}).lead()
-		s.Shutdown()
+		s, p := newFollower(t, record.Options{})
+		for range 300 {
+			s.start()
+			p.ask(appendEntries(1, 0, 0, 0))
+			must(t, s.Shutdown().Error())
+		}
 		s.wantMarks()
 	})
 }

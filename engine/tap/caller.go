@@ -17,6 +17,10 @@ const (
 	ProcessHeartbeat    Function = "processHeartbeat"    // raft.go: on a goroutine of the transport
 	ProcessLogs         Function = "processLogs"         // raft.go: on the main goroutine
 	RestoreUserSnapshot Function = "restoreUserSnapshot" // raft.go: on the main goroutine
+	Run                 Function = "run"                 // raft.go: the main goroutine
+	RunFollower         Function = "runFollower"         // raft.go: on the main goroutine
+	RunCandidate        Function = "runCandidate"        // raft.go: on the main goroutine
+	RunLeader           Function = "runLeader"           // raft.go: on the main goroutine
 	RunFSM              Function = "runFSM"              // fsm.go: the goroutine of the state machine
 	NewRaft             Function = "NewRaft"             // api.go
 	Shutdown            Function = "Shutdown"            // api.go
