@@ -39,7 +39,8 @@ func TestApplyLinksEachProposalToItsEntry(t *testing.T) {
 		}
 		close(gate)
 		for _, f := range futures {
-			if f.Error() != nil || f.Error() != nil || f.Response() != "x" {
+			must(t, f.Error()) // a second call records nothing
+			if f.Error() != nil || f.Response() != "x" {
 				t.Errorf("error %v, response %v", f.Error(), f.Response())
 			}
 		}

@@ -265,8 +265,8 @@ func wantNoViolation(t *testing.T, paths ...string) (all []recording) {
 	j.AddKinds(catalog.JoinedSpecs())
 	must(t, retrace.Events(context.Background(), run, j))
 	j.EndInstant()
-	for _, v := range j.Violations() {
-		t.Error(v)
+	if all := j.Violations(); len(all) > 0 {
+		t.Errorf("%d violations, the first is %v", len(all), all[0])
 	}
 	return all
 }

@@ -83,8 +83,10 @@ func TestPipeline(t *testing.T) {
 		send(5) // it is never answered
 		inner.err = errors.New("broken pipe")
 		send(6)
-		if p.Close() != inner.err || p.Close() != inner.err {
-			t.Error("the error of Close is lost")
+		for range 2 {
+			if p.Close() != inner.err {
+				t.Error("the error of Close is lost")
+			}
 		}
 
 		const want = `-- after off: {}

@@ -29,8 +29,8 @@ func entryOf(log *raft.Log) calls.Entry {
 	return e
 }
 
+// isConfiguration includes the two types that raft writes before version 3 of its protocol.
 func isConfiguration(log *raft.Log) bool {
-	//lint:ignore SA1019 raft still writes and reads them before version 3 of its protocol
 	return log.Type == raft.LogConfiguration || log.Type == raft.LogAddPeerDeprecated || log.Type == raft.LogRemovePeerDeprecated
 }
 
