@@ -207,6 +207,32 @@ func TestOrderUnderLoad(t *testing.T) {
 	}
 }
 
+// A request that waits while raft's main goroutine is busy finds that goroutine ahead: it stores before the Take is reported.
+func TestTakeComesBeforeStore(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, p := newFollower(t, record.Options{Off: true})
+		gate := make(chan struct{})
+		s.store = blocking{s.store, gate}
+		s.start()
+		for i := uint64(1); i < 100; i += 2 {
+			p.post(appendEntries(1, 1, i, 0, command("unseen")))
+			synctest.Wait()
+			s.rec.On()
+			back := p.post(appendEntries(1, 1, i+1, 0, command("waits")))
+			synctest.Wait()
+			gate <- struct{}{}
+			gate <- struct{}{}
+			<-back
+			s.rec.Off()
+		}
+		for _, b := range s.recorded() {
+			if text := (recording{b}).String(); !regexp.MustCompile(`\nReceive.*\nTake.*\nStore.*\nDone.*\nAnswer`).MatchString(text) {
+				t.Fatalf("wrong order:\n%s", text)
+			}
+		}
+	})
+}
+
 // blocking is a store that stores entries only when the test says so.
 type blocking struct {
 	stores

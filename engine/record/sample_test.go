@@ -40,6 +40,13 @@ func TestAllServersSampleTheSameWrites(t *testing.T) {
 	})
 	all := wantNoViolation(t, paths...)
 	_, _, sent := indexesIn(all[0])
+	answers := callsOf[calls.Answer](all[0])
+	for _, s := range callsOf[calls.Send](all[0]) {
+		picked := s.Request.Entries > 0 && (s.Request.Position.Index+1)%4000 < 1000
+		if picked && !slices.ContainsFunc(answers, func(a calls.Answer) bool { return a.Op == s.Op }) {
+			t.Fatalf("%+v has no answer", s)
+		}
+	}
 	for i, r := range all {
 		stored, applied, _ := indexesIn(r)
 		to := r[0].Server.ID
