@@ -40,7 +40,7 @@ func (d *demo) testWrongClocks(t *testing.T, r run) {
 	for _, c := range info.Join.Servers {
 		ahead, drift := truth[c.Node].Ahead-truth[reference].Ahead, truth[c.Node].Drift-truth[reference].Drift
 		t.Logf("%s: off by %v and %.1f ppm, with a margin of %v", c.Node, c.Ahead-ahead, c.Drift-drift, c.Margin)
-		// The first messages come some time after the first batch, to which Ahead refers.
+		// Ahead is measured at the first messages. The clocks have already drifted by then.
 		if c.ClockOf != reference || (c.Ahead-ahead).Abs() > margin+drifted(deliveries[0].born, 200) {
 			t.Errorf("%s is %v ahead of %s, want %v ± %v ahead of %s", c.Node, c.Ahead, c.ClockOf, ahead, margin, reference)
 		}

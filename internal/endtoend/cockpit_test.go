@@ -43,7 +43,7 @@ func (d *demo) testCockpit(t *testing.T, r run) {
 	c.do("root " + catchUp.name)
 	c.await(fmt.Sprintf(`%s +stores entr\w+ \d*–?%d`, d.killed, missed[len(missed)-1].index()), d.killed+` +shut down .* has all`)
 	c.do(fmt.Sprint("goto ", catchUp.born))
-	c.await(d.killed + ` +(follower|candidate) .* up to \d+`)
+	c.await(d.killed + ` +(follower|candidate) .* (up to \d+|differs)`) // a killed leader can have entries that nobody else got
 
 	pty.Key("q")
 	c.until("the cockpit to end", func() bool { _, ended := pty.Ended(); return ended })
