@@ -85,8 +85,8 @@ type flow struct {
 	current, longest    entries
 }
 
-// entries is a range of entries that a leader has sent without a gap in the recording.
-type entries struct{ term, first, last uint64 }
+// entries is a range of entries that a leader has sent exactly once, in some requests.
+type entries struct{ term, first, last, requests uint64 }
 
 // add takes a request that has got a response. limit is the number of anchors in a track.
 func (f *flow) add(req calls.Request, x exchange, limit int) {
@@ -111,11 +111,19 @@ func (f *flow) extend(req calls.Request) {
 	if req.RPC != calls.AppendEntries {
 		return
 	}
-	if f.current.term != req.Term || f.current.last != req.Position.Index {
-		f.current = entries{term: req.Term, first: req.Position.Index}
+	from, to := req.Position.Index, req.Position.Index+uint64(req.Entries)
+	switch c := &f.current; {
+	case c.term == req.Term && from < c.last: // entries that are sent again prove nothing
+		if f.longest.term == req.Term && from < f.longest.last {
+			f.longest = entries{}
+		}
+		*c = entries{term: req.Term, first: max(to, c.last), last: max(to, c.last)}
+	case c.term == req.Term && from == c.last:
+		c.last, c.requests = to, c.requests+1
+	default:
+		*c = entries{req.Term, from, to, 1}
 	}
-	f.current.last = req.Position.Index + uint64(req.Entries)
-	if f.current.last-f.current.first > f.longest.last-f.longest.first {
+	if f.current.requests > f.longest.requests {
 		f.longest = f.current
 	}
 }

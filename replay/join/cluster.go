@@ -118,15 +118,23 @@ func contradiction(a, b *life) string {
 	return ""
 }
 
+// sharedMin is how many requests two lives must have in common before the lack of a tie proves anything.
+const sharedMin = 32
+
 // shouldTie reports whether l has sent so many of the entries that a follower has received from it, that they must share anchors.
+// A gap can hide that requests were repeated, and those are no anchors.
 func (l *life) shouldTie(follower *life) bool {
 	to, from := l.peers[follower.server], follower.peers[l.server]
-	if to == nil || from == nil {
+	if to == nil || from == nil || l.stretches > 1 || follower.stretches > 1 {
 		return false
 	}
 	x, y := to.sent.longest, from.received.longest
 	first, last := max(x.first, y.first), min(x.last, y.last)
-	return x.term == y.term && first < last && last-first >= max(10, (x.last-x.first)/16, (y.last-y.first)/16)
+	covers := func(e entries) bool {
+		part := float64(last-first) / float64(e.last-e.first)
+		return part >= 1.0/16 && part*float64(e.requests) >= sharedMin
+	}
+	return x.term == y.term && first < last && covers(x) && covers(y)
 }
 
 // sharesFile reports whether a life of g begins in the file in which one of an earlier group ends.

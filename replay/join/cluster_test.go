@@ -86,3 +86,12 @@ func TestWallClockStepsBackBetweenLives(t *testing.T) {
 		}
 	}
 }
+
+// A follower that cannot catch up gets the same entries again and again. No request is unique, so nothing ties the lives.
+func TestRepeatedEntriesAreOneCluster(t *testing.T) {
+	w, n1, n2, _ := three(t, sec)
+	for i := range uint64(150) {
+		w.request(n1, n2, calls.Request{Term: 2, Position: calls.Position{Term: 2, Index: i % 50}, Entries: 1}, time.Duration(i+2)*5*ms, ms)
+	}
+	w.verify(open(t, w.files()...))
+}

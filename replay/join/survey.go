@@ -11,11 +11,12 @@ import (
 
 // survey is what the first pass over its records says about a life.
 type survey struct {
-	peers    map[*server]*peer
-	members  map[*server]bool // of all its configurations
-	requests requests
-	terms    terms
-	shutDown bool
+	peers     map[*server]*peer
+	members   map[*server]bool // of all its configurations
+	requests  requests
+	terms     terms
+	stretches int
+	shutDown  bool
 }
 
 // peer is what a life has exchanged with another server.
@@ -128,6 +129,7 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 
 // interrupt notes that a stretch begins.
 func (s *survey) interrupt() {
+	s.stretches++
 	if s.requests = (requests{}); s.peers == nil {
 		s.peers, s.members = map[*server]*peer{}, map[*server]bool{}
 	}
