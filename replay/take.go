@@ -51,8 +51,10 @@ func (t *Timeline) take(e *sm.Event) (refused string) {
 		t.commands.append(at)
 		t.noteCommand(e, at)
 	case sm.Note:
-		t.forged(e, at)
-		t.noteClient(e, at)
+		if e.Key != catalog.NoteMark { // a real server's application can write anything
+			t.forged(e, at)
+			t.noteClient(e, at)
+		}
 	}
 	t.note(e, m, at)
 	return ""

@@ -128,3 +128,12 @@ func TestGapsOfSamplingAreNotNotable(t *testing.T) {
 		}
 	}
 }
+
+func TestMarkChangesNoServer(t *testing.T) {
+	run := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		c.Leader().Recorder().Mark("deploy")
+	})...)
+	if term := run.View().Node("n1").Term; term < 2 {
+		t.Errorf("after a mark, the leader is in term %d", term)
+	}
+}
