@@ -198,6 +198,8 @@ func (b *bar) finish(motion replay.Motion) {
 		text = why
 	case b.m.Failed():
 		text = b.reasonOf(b.row)
+	case b.m.Interrupted():
+		text = b.m.Reason()
 	case b.m.Removed() && later:
 		text = "removed later"
 	case b.m.IsHeld():
@@ -209,6 +211,7 @@ func (b *bar) finish(motion replay.Motion) {
 	case later:
 		b.continues = true
 		b.Arrow(scene.Edge, 1, scene.Pt(b.free+2, b.y), scene.Pt(b.free+11, b.y))
+	case b.m.Interrupted(): // nobody knows how it ended
 	case motion != replay.NeverMoved || bad: // else its state says more than a mark
 		b.mark(!bad)
 	}

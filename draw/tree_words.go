@@ -93,6 +93,8 @@ func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Ti
 		return
 	case motion == replay.Running:
 		how = " still running"
+	case m.Interrupted():
+		how = " no longer recorded"
 	case m.Failed():
 		how = " failed"
 	case m.Removed():

@@ -2,7 +2,6 @@ package replay
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"raftscope/sm"
@@ -175,11 +174,16 @@ func (v View) SlowestWrite() MachineView { return v.Of(stepAt(&v.t.slowest, v.n)
 
 // Command returns the label of a write. If a real server only recorded its size, it returns "write 17" for exec@17.
 func (m *Machine) Command() string {
-	size, ok := strings.CutSuffix(m.label, " B")
-	if _, err := strconv.ParseUint(size, 10, 64); ok && err == nil && m.model() == catalog.Exec && m.group.kind.t.Joined() {
+	if m.model() == catalog.Exec && m.OnlySize() {
 		return "write " + m.subject
 	}
 	return m.label
+}
+
+// OnlySize reports whether a real server recorded nothing but the size of a write or an entry. Then its label is like "64 B".
+func (m *Machine) OnlySize() bool {
+	size, ok := strings.CutSuffix(m.label, " B")
+	return ok && strings.Trim(size, "0123456789") == "" && m.group.kind.t.Joined()
 }
 
 // followsUnrecorded reports whether a running server learns of a leader that has no file. No other event shows that election.

@@ -143,6 +143,9 @@ func (m *Model) help(about string) {
 		return
 	}
 	d := dialog.NewHelp(about, m.keyMaps())
+	if m.timeline().Joined() {
+		d.RealServers()
+	}
 	d.Nodes(m.scene.Alias.Legend())
 	m.open(d)
 }

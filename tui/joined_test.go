@@ -48,4 +48,7 @@ func TestJoinedKeys(t *testing.T) {
 	c.keys("e").shows("consul-server-2 has caught up")
 	c.keys("e").shows("the recorder was switched off", "last seen as follower")
 	c.keys("end", "{").shows("recording ended before write")
+	c.hides("✓")
+	c.keys("?", "tab", "tab", "tab").shows("one call of Raft.Apply")
+	c.hides("simulated")
 }

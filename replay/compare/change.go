@@ -28,6 +28,9 @@ func (l *Logs) Removed(earlier *Logs, node string) catalog.Range {
 
 // Contents is narrate.Contents, as short as it can be said: "x=10", "no-op", "config".
 func Contents(e *replay.Machine) string {
+	if e.OnlySize() { // next to the term, it would read like one number
+		return ""
+	}
 	text := narrate.Contents(e)
 	if strings.HasPrefix(text, "configuration") {
 		return "config"

@@ -24,6 +24,9 @@ func (p Part) Class() Class {
 	if p.Held {
 		return Waiting
 	}
+	if p.Behind != "" {
+		return Disk
+	}
 	return p.Stage.Class()
 }
 

@@ -66,6 +66,9 @@ func briefNode(m replay.MachineView, e *sm.Event, state string) string {
 func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 	switch {
 	case e.Type == sm.Born:
+		if m.OnlySize() {
+			return m.Node() + " gets " + called(m)
+		}
 		return "a client asks " + m.Node() + " to " + called(m)
 	case state == catalog.Done:
 		return "the client is told ok"

@@ -5,6 +5,7 @@ import (
 	"unicode"
 
 	"raftscope/engine/grammar"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/command"
 	"raftscope/tui/grid"
@@ -18,7 +19,7 @@ func helpPages(about string, maps []keys.Map) []helpPage {
 		{name: "keys", blocks: keyBlocks(maps)},
 		{name: WordsPage, narrow: true, blocks: raftWords},
 		{name: "path of a write", narrow: true, blocks: stages},
-		{name: "machines", narrow: true, blocks: kindBlocks()},
+		{name: machinesPage, narrow: true, blocks: kindBlocks(catalog.Specs())},
 		{name: marksPage, blocks: signBlocks()},
 		{name: CommandsPage, narrow: true, blocks: commandBlocks()},
 	}
@@ -81,10 +82,12 @@ var stages = []helpBlock{
 	},
 }
 
-func kindBlocks() (all []helpBlock) {
-	for _, k := range catalog.All() {
-		b := helpBlock{head: k.Name(), about: k.Doc()}
-		for _, s := range k.States() {
+const machinesPage = "machines"
+
+func kindBlocks(kinds []sm.KindSpec) (all []helpBlock) {
+	for _, k := range kinds {
+		b := helpBlock{head: k.Name, about: k.Doc}
+		for _, s := range k.States {
 			b.entries = append(b.entries, helpEntry{s.Name, theme.Ink, s.Doc})
 		}
 		all = append(all, b)
@@ -161,4 +164,17 @@ var placeholders = []helpEntry{
 	{"VALUE", theme.Ink, "the value of a key or an option"},
 	{"TEXT", theme.Ink, "a text, in double quotes if it contains spaces"},
 	{"FILE", theme.Ink, "the name of a file, in double quotes if it contains spaces"},
+}
+
+// RealServers changes the help for a run that is joined from the recordings of real servers.
+func (d *Help) RealServers() {
+	for i := range d.pages {
+		switch p := &d.pages[i]; p.name {
+		case machinesPage:
+			p.blocks = kindBlocks(catalog.JoinedSpecs())
+		case marksPage:
+			unknown := helpEntry{string(theme.Unknown), theme.Soft, "not recorded: whether a message arrived, or how an operation ended"}
+			p.blocks = append([]helpBlock{{head: "real servers", entries: []helpEntry{unknown}}}, p.blocks...)
+		}
+	}
 }

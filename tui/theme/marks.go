@@ -12,7 +12,7 @@ const (
 	Fault     = '◆' // the user did this: cut, held, frozen, slow
 	Now       = '●' // the moment on the screen
 	Cursor    = '›' // keys act on this
-	Unknown   = '?' // server logs do not show this
+	Unknown   = '?' // server logs or recordings do not show this
 
 	// Bars of time.
 	DiskBar = '▆' // a disk at work

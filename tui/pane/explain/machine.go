@@ -157,13 +157,21 @@ func (p *page) parts(m replay.MachineView) {
 	}
 	p.gap()
 	end := min(p.w, pairWidth)
+	long := names+5 > end && p.v.Timeline().Joined() // a long name has a line of its own
+	if long {
+		names = 0
+	}
 	for i, x := range parts {
 		if texts[i] == "" {
 			continue // it would be zero
 		}
-		p.c.Text(0, p.y, theme.Ink, p.clean(x.Name()))
+		if long {
+			p.text(theme.Ink, x.Name())
+		} else {
+			p.c.Text(0, p.y, theme.Ink, p.clean(x.Name()))
+		}
 		cells := sm.Time(end-names-7) * x.Took / max(1, parts[0].Took)
-		pane.DrawBar(p.c, names, p.y, int(cells), x.Stage.Class())
+		pane.DrawBar(p.c, names, p.y, int(cells), x.Class())
 		p.c.Right(end, p.y, theme.Ink, texts[i])
 		p.line()
 	}

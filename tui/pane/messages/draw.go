@@ -161,7 +161,7 @@ func (d *drawing) drawEnds(l *line) {
 	case l.Fate == sequence.Lost:
 		d.c.Rune(l.track, d.y(l.sent), theme.Bad, theme.Failed)
 	case l.Fate == sequence.Unseen:
-		d.c.Rune(l.track, d.y(l.sent), theme.Soft, '?')
+		d.c.Rune(l.track, d.y(l.sent), theme.Soft, theme.Unknown)
 	case l.Fate == sequence.Held:
 		d.c.Rune(l.track, d.y(l.sent), theme.Strong, theme.Fault)
 	case l.arrives >= len(d.rows):

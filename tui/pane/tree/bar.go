@@ -143,6 +143,8 @@ func (b *bar) end(at sm.Time) {
 // endMark returns the mark for how a machine ended.
 func endMark(m replay.MachineView) (mark rune, style grid.Style) {
 	switch {
+	case m.Interrupted():
+		return theme.Unknown, theme.Soft
 	case m.Failed():
 		return theme.Failed, theme.Bad
 	case m.Removed():
