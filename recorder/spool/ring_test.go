@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"raftscope/recorder/calls"
 )
 
 func wantRecent(t *testing.T, s *server, after Cursor, want string) Cursor {
@@ -48,6 +50,24 @@ func TestRing(t *testing.T) {
 		}
 		s.stop()
 		wantRecent(t, s, 0, "18-20")
+	})
+}
+
+// Large batches with equal labels compress so well that a reader would take them for an attack.
+func TestFramesStayBelowTheRatioThatReadersAccept(t *testing.T) {
+	bubble(t, func(t *testing.T, _, _ string) {
+		s := start(t, "", Options{})
+		var e calls.Encoder
+		e.Begin(nil, &calls.Head{Life: 1, Number: 1, Wall: time.Unix(0, 0)})
+		for e.Len() < 64<<10 {
+			calls.Add(&e, 0, calls.Mark{Text: "always the same"})
+		}
+		size := e.Len()
+		s.Put(e.Finish(0), 1)
+		wantRecent(t, s, 0, "1")
+		if frames, _ := s.Recent(0); size/len(frames[0]) != calls.RatioMax-1 {
+			t.Errorf("%d bytes are packed into %d", size, len(frames[0]))
+		}
 	})
 }
 

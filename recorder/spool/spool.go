@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftscope/recorder/calls"
 	"raftscope/recorder/wire"
 )
 
@@ -85,6 +86,7 @@ type batch struct {
 func Open(ctx context.Context, path string, o Options) (*Spool, error) {
 	o = o.withDefaults()
 	s := &Spool{path: path, continuous: path != "" && !o.OnlyDumps, ring: ring{window: o.Window, sizeMax: o.MemoryMax},
+		packer: wire.Packer{RatioMax: calls.RatioMax},
 		toPack: make(chan struct{}, 1), toWrite: make(chan struct{}, 1), dumps: make(chan dump),
 		closing: make(chan struct{}), finished: make(chan struct{})}
 	go s.packLoop()

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"encoding/binary"
 	"fmt"
 
 	"github.com/klauspost/compress/zstd"
@@ -8,6 +9,9 @@ import (
 
 // Packer compresses frames, each on its own. The zero value is ready.
 type Packer struct {
+	// RatioMax, if it is set, makes Pack pad a frame that would unpack to more than this many times its size.
+	RatioMax int
+
 	zstd *zstd.Encoder
 	buf  []byte
 }
@@ -30,12 +34,27 @@ func (p *Packer) Pack(frame []byte) ([]byte, error) {
 	}
 	p.buf = append(p.buf[:0], make([]byte, FrameHeaderLen)...)
 	p.buf = p.zstd.EncodeAll(frame[FrameHeaderLen:], p.buf)
+	if p.RatioMax > 0 {
+		p.buf = pad(p.buf, len(frame)/p.RatioMax+1)
+	}
 	if len(p.buf) >= len(frame) {
 		return frame, nil
 	}
 	h.Compression = CompressionZstd
 	Seal(p.buf, h)
 	return p.buf, nil
+}
+
+// pad makes b at least size bytes long, with a frame that zstd skips (RFC 8878, 3.1.2).
+func pad(b []byte, size int) []byte {
+	const skippable = 0x184D2A50
+	missing := size - len(b)
+	if missing <= 0 {
+		return b
+	}
+	b = binary.LittleEndian.AppendUint32(b, skippable)
+	b = binary.LittleEndian.AppendUint32(b, uint32(missing))
+	return append(b, make([]byte, missing)...)
 }
 
 // keptMax is the largest buffer in bytes that an Unpacker keeps for the next

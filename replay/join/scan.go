@@ -20,7 +20,7 @@ const (
 
 	// All batches together may unpack to unpackedMin bytes, and unpackedPerByte more for each byte in the files.
 	unpackedMin     = 2 * calls.BatchMax
-	unpackedPerByte = 64
+	unpackedPerByte = calls.RatioMax
 
 	batchesMax = 1 << 22
 	livesMax   = 1 << 12
