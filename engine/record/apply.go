@@ -9,8 +9,40 @@ import (
 	"raftscope/recorder/calls"
 )
 
-// proposalsMax bounds the proposals that wait for their entry. If raft refuses a command, and nobody waits for its future, it stays.
-const proposalsMax = 1 << 14
+// Limits for the proposals that wait for their entry. If raft refuses a command, and nobody waits for its future, it stays, and keeps
+// its data from the garbage collector.
+const (
+	proposalsMax     = 1 << 14
+	proposedBytesMax = 64 << 20
+)
+
+// proposals are the calls of Apply that have no entry yet. The zero value is empty.
+type proposals struct {
+	waiting map[*byte]proposed // by the first byte of their data
+	bytes   int
+}
+
+type proposed struct {
+	op   calls.Op
+	size int
+}
+
+// add forgets all others if there is no room. Their entries then count as writes of their own.
+func (p *proposals) add(data []byte, op calls.Op) {
+	if p.waiting == nil || len(p.waiting) >= proposalsMax || p.bytes >= proposedBytesMax {
+		*p = proposals{waiting: map[*byte]proposed{}}
+	}
+	p.waiting[&data[0]] = proposed{op, len(data)}
+	p.bytes += len(data)
+}
+
+// take removes a proposal, and returns it or zero.
+func (p *proposals) take(data *byte) calls.Op {
+	found := p.waiting[data]
+	delete(p.waiting, data)
+	p.bytes -= found.size
+	return found.op
+}
 
 // Apply is node.Apply. You do not need it: writes are recorded from the moment that the leader stores them. With Apply, the
 // recording also has their time in raft's queue, and the error that your program got.
@@ -51,7 +83,7 @@ func (r *Recorder) lifeOf(node *raft.Raft) *life {
 func (l *life) propose(data []byte) (calls.Op, []byte) {
 	label := l.recorder.label(data)
 	l.lock()
-	for l.proposals[&data[0]] != 0 {
+	for l.proposals.waiting[&data[0]].op != 0 {
 		l.unlock()
 		data = bytes.Clone(data)
 		l.lock()
@@ -62,21 +94,17 @@ func (l *life) propose(data []byte) (calls.Op, []byte) {
 		return 0, data
 	}
 	add(l, calls.Propose{Op: op, Size: len(data), Label: label})
-	if l.proposals == nil || len(l.proposals) >= proposalsMax {
-		l.proposals = map[*byte]calls.Op{}
-	}
-	l.proposals[&data[0]] = op
+	l.proposals.add(data, op)
 	return op, data
 }
 
 // claimProposals links entries that raft begins to store to their proposals.
 func (l *life) claimProposals(logs []*raft.Log, entries []calls.Entry) {
-	for i := 0; i < len(logs) && len(l.proposals) > 0; i++ {
+	for i := 0; i < len(logs) && len(l.proposals.waiting) > 0; i++ {
 		if data := logs[i].Data; len(data) > 0 && l.state.Role == calls.Leader {
-			if op := l.proposals[&data[0]]; l.has(op) {
+			if op := l.proposals.take(&data[0]); l.has(op) {
 				entries[i].Proposal = op
 			}
-			delete(l.proposals, &data[0])
 		}
 	}
 }
@@ -97,8 +125,8 @@ func (p *proposal) Error() error {
 		failure := errorText(err)
 		l.lock()
 		defer l.unlock()
-		if err != nil && l.proposals[p.data] == p.op {
-			delete(l.proposals, p.data)
+		if err != nil && l.proposals.waiting[p.data].op == p.op {
+			l.proposals.take(p.data)
 		}
 		l.done(p.op, 0, failure)
 	}

@@ -84,6 +84,19 @@ func TestRefusedProposals(t *testing.T) {
 	})
 }
 
+func TestRefusedCommandsAreNotKeptAlive(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := newFollower(t, record.Options{})
+		s.start()
+		for range 100 {
+			s.rec.Apply(s.Raft, make([]byte, 1<<20), 0)
+		}
+		if n := s.rec.Proposals(); n > 64 {
+			t.Errorf("%d MiB of commands are kept", n)
+		}
+	})
+}
+
 func TestDescribe(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var s *server

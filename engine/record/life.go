@@ -41,7 +41,7 @@ type life struct {
 	incoming   incoming
 	heartbeats []*heartbeat
 	snapshots  snapshots
-	proposals  map[*byte]calls.Op // by the first byte of their data
+	proposals  proposals
 	writes     writes
 	applying   bool // the Apply in progress is in this stretch
 }
@@ -103,7 +103,7 @@ func (l *life) switchOff() {
 	l.pause(calls.AfterOff)
 	l.on.Store(false)
 	l.writes.forget()
-	l.proposals = nil
+	l.proposals = proposals{}
 	if l.timer != nil {
 		l.timer.Stop()
 	}

@@ -30,7 +30,7 @@ func (r *Recorder) Proposals() int {
 	l := r.lives.all()[0]
 	l.lock()
 	defer l.unlock()
-	return len(l.proposals)
+	return len(l.proposals.waiting)
 }
 
 // ProposalsMax is the limit of Proposals.
