@@ -32,12 +32,17 @@ func (r *Recorder) NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, 
 	l.state = readState(conf, logs, stable, snaps)
 	r.lives.add(l)
 
+	failure := "it panicked" // unless it returns
+	defer func() {
+		if failure != "" {
+			l.mark("raft did not start: " + failure)
+			l.become(calls.Shutdown)
+			l.end()
+		}
+	}()
 	own.Logger = &logger{Logger: loggerOf(conf), life: l}
 	node, err := raft.NewRaft(&own, l.wrapFSM(fsm), l.wrapLogs(logs), &stableStore{stable, l}, &snapshotStore{snaps, l}, l.wrapTransport())
-	if err != nil {
-		l.mark("raft did not start: " + errorText(err))
-		l.become(calls.Shutdown)
-		l.end()
+	if failure = errorText(err); err != nil {
 		return nil, err
 	}
 	l.attach(node)

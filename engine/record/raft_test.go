@@ -98,6 +98,30 @@ func TestNewRaftFails(t *testing.T) {
 	})
 }
 
+// readOnly is a store that cannot keep a term.
+type readOnly struct{ stores }
+
+func (readOnly) SetUint64([]byte, uint64) error { return errors.New("read-only file system") }
+
+// Raft panics if it cannot store its term (raft.go, setCurrentTerm). A program can recover from that, and try again.
+func TestNewRaftPanics(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newServer(t, "n1", record.Options{})
+		func() {
+			defer func() {
+				if recover() == nil {
+					t.Error("the panic is lost")
+				}
+			}()
+			s.rec.NewRaft(s.conf, s.fsm, s.store, readOnly{s.store}, s.snapshots, s.transport)
+		}()
+		time.Sleep(time.Minute)
+		if r := s.recorded(); !strings.HasSuffix(r.String(), "Mark{Text:raft did not start: it panicked}\nBecome{Role:3}\n") {
+			t.Errorf("the life has not ended:\n%s", r)
+		}
+	})
+}
+
 // counting is a store that counts the entries that are read.
 type counting struct {
 	stores
