@@ -106,6 +106,9 @@ func (r *Recorded) Logged(index uint64) (term uint64, exec int64) {
 	return 0, 0
 }
 
+// Tracked returns how many entries of the log have machines.
+func (r *Recorded) Tracked() int { return len(r.entries) }
+
 // Proposes reports whether entries that raft stores now are the server's own: it leads in this term, and handles no request.
 func (r *Recorded) Proposes(term uint64) bool {
 	current, leads := r.Leads()

@@ -16,6 +16,25 @@ type messages struct {
 	sent     map[calls.Op]*sent
 	failed   []calls.Op // the newest of those in sent that have failed; they can still arrive
 	received map[calls.Op]*received
+	carried  int // entries in all of them
+}
+
+// carriedMax is how many entries the open messages of a life can have. Each needs about 120 bytes.
+const carriedMax = 1 << 20
+
+// admit reports whether there is room for another message, and counts its entries if so.
+func (m *messages) admit(op calls.Op, r calls.Request) (entries int, ok bool) {
+	entries = min(r.Entries, entriesMax)
+	if len(m.sent)+len(m.received) >= openMax || m.carried+entries > carriedMax || m.sent[op] != nil || m.received[op] != nil {
+		return 0, false
+	}
+	m.carried += entries
+	return entries, true
+}
+
+func (m *messages) forgetSent(op calls.Op) {
+	m.carried -= m.sent[op].entries
+	delete(m.sent, op)
 }
 
 func newMessages() messages {
@@ -26,9 +45,10 @@ func newMessages() messages {
 const failedMax = 256
 
 type sent struct {
-	call *probe.Call
-	rpc  calls.RPC
-	at   sm.Time
+	call    *probe.Call
+	rpc     calls.RPC
+	at      sm.Time
+	entries int
 
 	arrived, answered, ended bool
 }
@@ -37,21 +57,23 @@ type received struct {
 	request *probe.Request
 	rpc     calls.RPC
 	sender  *sent // nil if unknown
+	entries int
 	taken   bool
 }
 
 func (l *life) send(c calls.Send) {
-	if len(l.messages.sent) < openMax {
+	if entries, ok := l.messages.admit(c.Op, c.Request); ok {
 		call := l.probe.Send(l.run.name(c.To), l.request(c.Request), 0, c.Pipelined)
-		l.messages.sent[c.Op] = &sent{call: call, rpc: c.Request.RPC, at: l.run.clock.now}
+		l.messages.sent[c.Op] = &sent{call: call, rpc: c.Request.RPC, at: l.run.clock.now, entries: entries}
 	}
 }
 
 func (l *life) receive(c calls.Receive, from join.Sender) {
-	if len(l.messages.received) >= openMax {
+	entries, ok := l.messages.admit(c.Op, c.Request)
+	if !ok {
 		return
 	}
-	r := &received{rpc: c.Request.RPC}
+	r := &received{rpc: c.Request.RPC, entries: entries}
 	var call *probe.Call
 	if peer := l.run.lifeOf(from.Stretch); peer != nil {
 		if s := peer.messages.sent[from.Op]; s != nil && !s.arrived {
@@ -79,6 +101,7 @@ func (r *received) process() {
 func (l *life) answer(c calls.Answer) {
 	if r := l.messages.received[c.Op]; r != nil {
 		delete(l.messages.received, c.Op)
+		l.messages.carried -= r.entries
 		r.answer(c)
 	} else if s := l.messages.sent[c.Op]; s != nil && !s.ended {
 		l.endSent(s, c)
@@ -112,13 +135,13 @@ func (l *life) endSent(s *sent, c calls.Answer) {
 			s.call.Answered(0)
 		}
 		s.call.Done(response(s.rpc, c.Response), nil)
-		delete(l.messages.sent, c.Op)
+		l.messages.forgetSent(c.Op)
 		return
 	}
 	s.call.Done(nil, err)
 	m := &l.messages
 	if m.failed = append(m.failed, c.Op); len(m.failed) > failedMax {
-		delete(m.sent, m.failed[0])
+		m.forgetSent(m.failed[0])
 		m.failed = m.failed[1:]
 	}
 }

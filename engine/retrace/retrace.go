@@ -24,10 +24,16 @@ type Source interface {
 	Steps(context.Context) iter.Seq2[join.Step, error]
 }
 
-// flushSteps is how many steps are passed to the sink together.
-const flushSteps = 1024
+const (
+	// flushSteps is how many steps are passed to the sink together. A step counts once more for each flushEffort of its effort.
+	flushSteps  = 1024
+	flushEffort = 8
+	// instantMax is how many of those an instant can have before it is split. Raft's have a few calls.
+	instantMax = 64 * flushSteps
+)
 
-// Events passes the events of a run to sink. Their kinds are catalog.JoinedSpecs. It fails with the error of the source or the sink.
+// Events passes the events of a run to sink. Their kinds are catalog.JoinedSpecs. It fails with the error of the source or the sink,
+// or with frames.ErrTooLarge.
 func Events(ctx context.Context, source Source, sink sm.Sink) error {
 	r := &run{source: source, nodes: map[string]*node{}}
 	r.tracker = sm.NewTracker(sm.Options{Clock: &r.clock, Sink: sink})
@@ -41,8 +47,8 @@ func Events(ctx context.Context, source Source, sink sm.Sink) error {
 			r.tracker.Flush() // the first error is the better one
 			return err
 		}
-		// An instant is never split, because rules judge its end.
-		if step.Stretch == nil || r.clock.advance(step) && waiting >= flushSteps {
+		// An instant of raft is never split, because rules judge its end.
+		if step.Stretch == nil || r.clock.advance(step) && waiting >= flushSteps || waiting >= instantMax {
 			if r.clock.now >= facts.at+factsEvery {
 				facts.update(r.clock.now)
 			}
@@ -52,8 +58,12 @@ func Events(ctx context.Context, source Source, sink sm.Sink) error {
 			waiting = 0
 		}
 		if step.Stretch != nil {
-			r.take(step)
-			waiting++
+			effort := r.take(step)
+			waiting += 1 + effort/flushEffort
+			if err := r.spend(step, effort); err != nil {
+				r.tracker.Flush() // as above
+				return err
+			}
 		}
 	}
 	facts.update(r.clock.now)
@@ -69,6 +79,7 @@ type run struct {
 	names   []string
 	nodes   map[string]*node
 	writes  int64 // so far, on all servers
+	effort  int64 // beyond what the steps so far allow
 }
 
 // node is a server.
@@ -78,7 +89,8 @@ type node struct {
 	before *life // the last one that has ended; its requests can still arrive
 }
 
-func (r *run) take(step join.Step) {
+// take repeats a step, and returns its effort.
+func (r *run) take(step join.Step) (effort int) {
 	n := r.nodes[step.Stretch.Node]
 	if n == nil {
 		n = &node{}
@@ -95,8 +107,10 @@ func (r *run) take(step join.Step) {
 		n.life.end()
 		n.life, n.before = nil, n.life
 	default:
+		effort = n.life.effort(step.Call)
 		n.life.take(step)
 	}
+	return effort
 }
 
 // lifeOf returns the life of a stretch, or nil if that ended long ago.
