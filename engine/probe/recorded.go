@@ -81,7 +81,9 @@ func NewRecorded(opt Options, past Past) *Recorded {
 
 func (r *Recorded) loadLog(past Past) {
 	u := r.opt.Untracked
-	known := past.Last.Index > 0 && past.Last.Index == u.Last
+	// An installed snapshot can leave entries of another history in the log. Those below it only look committed.
+	stale := past.Last.Index <= past.Snapshot.Index && past.Last.Term != past.Snapshot.Term
+	known := past.Last.Index > 0 && past.Last.Index == u.Last && !stale
 	if known {
 		u.Last--
 	}

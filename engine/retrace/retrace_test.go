@@ -93,6 +93,19 @@ func (s *script) run(t *testing.T) *replay.Timeline {
 	return run
 }
 
+// Raft keeps the trailing entries of its log when it installs a snapshot, even if the cluster has others (raft.go, installSnapshot).
+func TestEntryBelowAnInstalledSnapshotIsNotCommitted(t *testing.T) {
+	s := &script{}
+	a, b := s.begin("a", calls.Leader), s.begin("b", calls.Follower)
+	a.Head.State.Term, a.Head.State.Last.Term = 3, 3
+	b.Head.State.Term, b.Head.State.Snapshot, b.Head.State.Applied = 3, calls.Position{Term: 3, Index: 9}, 9
+	s.end(a, join.Off)
+	s.end(b, join.Off)
+	if found := s.run(t).BrokenRules(); len(found) > 0 {
+		t.Errorf("violations: %+v", found)
+	}
+}
+
 func story() *script {
 	s := &script{}
 	a, b := s.begin("a", calls.Leader), s.begin("b", calls.Follower)
