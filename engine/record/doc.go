@@ -59,7 +59,8 @@
 //
 //	record.Options{OnlyDumps: true, SlowWrite: 100 * time.Millisecond, Signal: syscall.SIGUSR2}
 //
-// A crash takes the memory with it, and raft panics after some errors of its stable store. To see crashes, keep the continuous file.
+// A crash takes the memory with it. To see crashes, keep the continuous file. Raft panics if it cannot store its term. The recorder
+// delays that by up to 100 ms, so that the file has the error.
 //
 // # HTTP
 //
@@ -72,7 +73,7 @@
 //
 // # When the disk fails
 //
-// Raft never waits for the recorder's disk. If that disk hangs, is slow, full or read-only, up to 8 MiB wait in memory.
+// A running raft never waits for the recorder's disk. If that disk hangs, is slow, full or read-only, up to 8 MiB wait in memory.
 // After that, the recorder drops whole batches of operations until the disk has caught up. It counts them in [Recorder.Stats] and
 // in the recording, and warns through Options.Logger. The flight recorder still has the newest ones.
 //

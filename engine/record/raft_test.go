@@ -112,6 +112,9 @@ func TestNewRaftPanics(t *testing.T) {
 				if recover() == nil {
 					t.Error("the panic is lost")
 				}
+				if stats := s.rec.Stats(); stats.Written == 0 {
+					t.Errorf("the process could die before the error is in the file: %+v", stats)
+				}
 			}()
 			s.rec.NewRaft(s.conf, s.fsm, s.store, readOnly{s.store}, s.snapshots, s.transport)
 		}()

@@ -1,6 +1,9 @@
 package record
 
 import (
+	"context"
+	"time"
+
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/tap"
@@ -44,7 +47,22 @@ func (s *stableStore) Set(key, value []byte) error {
 // SetUint64 implements raft.StableStore.
 func (s *stableStore) SetUint64(key []byte, value uint64) error {
 	op := s.begin(calls.Set{Key: string(key), Number: value})
-	return s.end(op, s.StableStore.SetUint64(key, value))
+	err := s.end(op, s.StableStore.SetUint64(key, value))
+	if err != nil && string(key) == keyCurrentTerm {
+		s.life.lastWords()
+	}
+	return err
+}
+
+// lastWordsMax is how long a panic of raft may be delayed.
+const lastWordsMax = 100 * time.Millisecond
+
+// lastWords gives the file the time to get all records. Raft is about to panic (raft.go, setCurrentTerm), which ends the process.
+func (l *life) lastWords() {
+	l.flush()
+	ctx, cancel := context.WithTimeout(context.Background(), lastWordsMax)
+	defer cancel()
+	l.recorder.spool.Drain(ctx)
 }
 
 // begin counts a new term as stored. If that fails, raft panics (raft.go, setCurrentTerm).

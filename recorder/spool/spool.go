@@ -135,6 +135,16 @@ func (s *Spool) Put(frame []byte, operations int) (empty []byte) {
 // Dropped returns how many operations were dropped so far. The ring may still have them.
 func (s *Spool) Dropped() uint64 { return s.dropped.Load() }
 
+// Drain waits until the file has all batches, the disk has failed, or ctx ends. It is for a process that is about to die, so it polls.
+func (s *Spool) Drain(ctx context.Context) {
+	for ctx.Err() == nil {
+		if stats := s.Stats(); stats.Backlog == 0 || stats.Err != nil {
+			return
+		}
+		time.Sleep(time.Millisecond)
+	}
+}
+
 // Close writes the backlog and closes the files. If the disk fails or ctx ends first, it drops the rest and returns an error.
 // Call it once. Later batches are ignored, and Recent still works.
 func (s *Spool) Close(ctx context.Context) error {
