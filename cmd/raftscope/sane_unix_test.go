@@ -13,7 +13,19 @@ import (
 	"time"
 
 	"github.com/charmbracelet/x/term"
+	"github.com/creack/pty"
 )
+
+// defaultSettings returns the settings of a new terminal. A program may have changed its own before a test can read them.
+func defaultSettings(t *testing.T) term.State {
+	tty, other, err := pty.Open()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer tty.Close()
+	defer other.Close()
+	return (&program{t: t, tty: tty}).settings()
+}
 
 // settings returns the settings of a program's terminal.
 func (p *program) settings() (set term.State) {
@@ -94,7 +106,7 @@ func TestTerminalIsSane(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			p := startCommand(t, realCockpit, exec.Command(os.Args[0], c.args...))
-			before := p.settings()
+			before := defaultSettings(t)
 			go io.Copy(&p.out, p.tty)
 			p.await(alt)
 			debuggee := 0
@@ -163,7 +175,7 @@ func TestTerminalIsGone(t *testing.T) {
 // If the cluster's process dies, the cockpit continues.
 func TestCockpitTellsOfDeath(t *testing.T) {
 	p := startCommand(t, realCockpit, exec.Command(os.Args[0]))
-	before := p.settings()
+	before := defaultSettings(t)
 	go io.Copy(&p.out, p.tty)
 	p.await("\x1b[?1049h")
 	debuggee := p.debuggee()
