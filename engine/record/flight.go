@@ -58,6 +58,7 @@ func (r *Recorder) dumpOnTrouble(ctx context.Context) {
 		r.markDump(why)
 		wait := max(aftermath, dumpEvery-time.Since(last))
 		wait = min(wait, r.spool.Reach()/2) // or the trouble would be forgotten before it is written
+		r.logger.Info("will write a dump", "reason", why, "in", wait.Round(time.Second))
 		select {
 		case <-time.After(wait):
 		case <-r.closing.Done():

@@ -24,7 +24,8 @@ func TestDumpHasWhatCameBeforeAndAfter(t *testing.T) {
 		s.Trouble("more of the same")
 		s.sleep(2 * time.Minute)
 		s.wantFiles("n1.20000101T000135.000Z.dump.rsc: 60 before, 90 dump: slow write, 94 after")
-		s.wantLog(`01:35 [INFO]  wrote a dump: reason="slow write" path=n1.20000101T000135.000Z.dump.rsc`)
+		s.wantLog(`01:30 [INFO]  will write a dump: reason="slow write" in=5s
+01:35 [INFO]  wrote a dump: reason="slow write" path=n1.20000101T000135.000Z.dump.rsc`)
 	})
 }
 

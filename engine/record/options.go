@@ -41,7 +41,7 @@ type Options struct {
 	// Signal makes the flight recorder write a dump, for example syscall.SIGUSR2. By default, the recorder handles no signal.
 	Signal os.Signal
 
-	// Logger gets a line for each dump, and at most one warning per minute while the recorder cannot write.
+	// Logger gets a line before and after each dump, and at most one warning per minute while the recorder cannot write.
 	// The default is hclog.Default, which writes to standard error.
 	Logger hclog.Logger
 }
