@@ -234,6 +234,13 @@ const (
 	Backup                         // the application has called Raft.Restore; call UserRestore first
 )
 
+// Captures begins FSM.Snapshot, for a snapshot that is Asked for or over the Threshold. If it fails, raft's log says so.
+func (r *Recorded) Captures(cause SnapshotCause) (end func()) {
+	r.taking, r.due = nil, cause == Threshold
+	m, began := r.takes(""), r.opt.Runtime.Now()
+	return func() { m.Attr(catalog.AttrCaptured, int64(r.since(began))) }
+}
+
 // Snapshots begins to write a snapshot.
 func (r *Recorded) Snapshots(at catalog.Position, c Configuration, cause SnapshotCause) (end func(bytes int64, err error)) {
 	caller := tap.TakeSnapshot
@@ -248,7 +255,9 @@ func (r *Recorded) Snapshots(at catalog.Position, c Configuration, cause Snapsho
 	case Backup:
 		caller = tap.RestoreUserSnapshot
 	default:
-		r.taking, r.due = nil, cause == Threshold
+		if r.due = cause == Threshold; r.taking.State() != catalog.SnapshotStart { // its capture is not recorded
+			r.taking = nil
+		}
 	}
 	m, install := r.beginSnapshot(at.Index, at.Term, c.Configuration, caller)
 	m.Move(catalog.SnapshotWriting)

@@ -188,7 +188,7 @@ func (a *audit) call(call calls.Call) (problem string) {
 			a.state.Term = c.Number
 		}
 		return a.begin(c.Op, c)
-	case calls.Delete, calls.Snapshot, calls.Restore, calls.Propose, calls.Send, calls.Receive:
+	case calls.Delete, calls.Capture, calls.Snapshot, calls.Restore, calls.Propose, calls.Send, calls.Receive:
 		return a.begin(reflect.ValueOf(c).FieldByName("Op").Interface().(calls.Op), c)
 	case calls.Take:
 		if r, ok := a.open[c.Op].(calls.Receive); !ok || r.Fast || a.taken != 0 {

@@ -111,7 +111,9 @@ func (f *stateMachine) end() {
 
 // Snapshot implements raft.FSM.
 func (f *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
+	op := f.life.beginCapture()
 	s, err := f.inner.Snapshot()
+	f.life.endCapture(op, errorText(err))
 	if err != nil {
 		return s, err
 	}

@@ -182,6 +182,23 @@ func (l *life) checksThreshold(last uint64) {
 	}
 }
 
+func (l *life) beginCapture() calls.Op {
+	l.lock()
+	defer l.unlock()
+	c := calls.Capture{Op: l.newOp(), Cause: calls.Asked}
+	if l.snapshots.due {
+		c.Cause = calls.Threshold
+	}
+	add(l, c)
+	return c.Op
+}
+
+func (l *life) endCapture(op calls.Op, failure string) {
+	l.lock()
+	defer l.unlock()
+	l.done(op, 0, failure)
+}
+
 func (l *life) beginRestore() {
 	l.settle()
 	l.lock()

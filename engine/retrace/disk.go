@@ -72,15 +72,26 @@ func (l *life) endApply() {
 	}
 }
 
-func (l *life) snapshot(c calls.Snapshot) {
-	cause := probe.Asked
-	switch c.Cause {
+func snapshotCause(c calls.Cause) probe.SnapshotCause {
+	switch c {
 	case calls.Threshold:
-		cause = probe.Threshold
+		return probe.Threshold
 	case calls.Installed:
-		cause = probe.Installed
+		return probe.Installed
 	case calls.Backup:
-		cause = probe.Backup
+		return probe.Backup
+	}
+	return probe.Asked
+}
+
+func (l *life) capture(c calls.Capture) {
+	end := l.probe.Captures(snapshotCause(c.Cause))
+	l.await(c.Op, func(calls.Done) { end() })
+}
+
+func (l *life) snapshot(c calls.Snapshot) {
+	cause := snapshotCause(c.Cause)
+	if cause == probe.Backup {
 		l.beginBackup(c.Position.Index)
 	}
 	end := l.probe.Snapshots(catalog.Position(c.Position), l.run.configuration(c.Configuration), cause)

@@ -92,6 +92,8 @@ func (l *life) take(step join.Step) {
 		l.apply(c)
 	case calls.Applied:
 		l.endApply()
+	case calls.Capture:
+		l.capture(c)
 	case calls.Snapshot:
 		l.snapshot(c)
 	case calls.Restore:

@@ -171,6 +171,22 @@ func TestBackup(t *testing.T) {
 	}
 }
 
+// TestSlowCapture: a snapshot begins with FSM.Snapshot, because no entry is applied during that call.
+func TestSlowCapture(t *testing.T) {
+	v := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		c.Write(1, 2)
+		c.Leader().SlowSnapshot(time.Second)
+		c.Leader().Snapshot()
+	})...).View()
+	all := v.ByKind(catalog.Snapshot)
+	if len(all) != 1 {
+		t.Fatalf("%d snapshots", len(all))
+	}
+	if m := v.Of(all[0]); m.StateName() != catalog.Done || time.Duration(m.Number(catalog.AttrCaptured)).Round(time.Millisecond) != time.Second {
+		t.Error(m.StateName(), m.Attrs())
+	}
+}
+
 // FuzzEvents: calls in any order cause no panic, neither here nor in the timeline.
 func FuzzEvents(f *testing.F) {
 	var e calls.Encoder
@@ -182,7 +198,7 @@ func FuzzEvents(f *testing.F) {
 		calls.Delete{Op: 23, First: 1, Last: 11, Cause: calls.Conflict}, calls.Done{Op: 23}, calls.Answer{Op: 20}, calls.Vote{Address: "b"},
 		calls.Line{Message: "entering candidate state"}, calls.Set{Op: 24, Key: "CurrentTerm", Number: 3}, calls.Done{Op: 24},
 		calls.Line{Message: "failed to get previous log", Args: []calls.Arg{{Key: "error", Value: "log not found"}, {Key: "index", Value: "3"}}},
-		calls.Snapshot{Op: 25, Position: at, Cause: calls.Backup}, calls.Find{}}
+		calls.Snapshot{Op: 25, Position: at, Cause: calls.Backup}, calls.Find{}, calls.Capture{Op: 26}, calls.Done{Op: 26}}
 	for _, step := range steps {
 		if step.Call != nil {
 			calls.Add(&e, 0, step.Call)

@@ -72,7 +72,11 @@ func (m *machine) Apply(*raft.Log) any {
 	return nil
 }
 
-func (m *machine) Snapshot() (raft.FSMSnapshot, error)  { return m, nil }
+func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
+	time.Sleep(time.Duration(m.server.capture.Load()))
+	return m, nil
+}
+
 func (m *machine) Restore(r io.ReadCloser) error        { return r.Close() }
 func (m *machine) Persist(sink raft.SnapshotSink) error { return sink.Close() }
 func (m *machine) Release()                             {}

@@ -22,6 +22,7 @@ type Server struct {
 	snapshots *raft.InmemSnapshotStore
 	diskTime  atomic.Int64 // of one write, in nanoseconds
 	applyTime atomic.Int64 // of one entry
+	capture   atomic.Int64 // how long FSM.Snapshot takes
 	isCut     atomic.Bool
 
 	life  *life // nil while it is down
@@ -76,6 +77,9 @@ func (s *Server) SlowDisk(d time.Duration) { s.diskTime.Store(int64(d)) }
 
 // SlowApply sets about how long the state machine needs for each entry from now on. At first, it is 10 µs.
 func (s *Server) SlowApply(d time.Duration) { s.applyTime.Store(int64(d)) }
+
+// SlowSnapshot sets how long FSM.Snapshot takes from now on. At first, it takes no time.
+func (s *Server) SlowSnapshot(d time.Duration) { s.capture.Store(int64(d)) }
 
 // Cut cuts the server off from the network, or connects it again.
 func (s *Server) Cut(off bool) { s.isCut.Store(off) }

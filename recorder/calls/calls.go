@@ -50,6 +50,12 @@ type Apply struct {
 // Applied ends an [Apply].
 type Applied struct{}
 
+// Capture begins FSM.Snapshot. Raft applies nothing until it is done. A [Snapshot] follows, unless raft gives up.
+type Capture struct {
+	Op    Op
+	Cause Cause // Threshold or Asked
+}
+
 // Snapshot begins SnapshotStore.Create. It is done when the snapshot is closed or canceled.
 type Snapshot struct {
 	Op            Op
@@ -73,7 +79,7 @@ type Propose struct {
 	Label string // see Entry.Label
 }
 
-// Done ends a Store, Delete, Set, Snapshot, Restore or Propose.
+// Done ends a Store, Delete, Set, Capture, Snapshot, Restore or Propose.
 type Done struct {
 	Op   Op
 	Size int64  // of a snapshot, in bytes

@@ -25,6 +25,7 @@ func everything() *Batch {
 		Propose{76, 12, "set y"}, Done{71, 1 << 33, "full"}, Send{77, "b", Request{InstallSnapshot, 3, Position{2, 9}, 4, 8, 1 << 33, true}, true},
 		Receive{78, "c", Request{Term: 4}, true}, Take{78}, Answer{77, Response{4, true, 12, true}, "late"}, Commit{12}, Become{Shutdown},
 		Follow{"c"}, Find{config}, Line{3, "added peer", []Arg{{"peer", "b", true}, {"term", "3", false}}}, Mark{"slow write"},
+		Capture{79, Threshold},
 	} {
 		b.Records = append(b.Records, Record{time.Second + time.Duration(i*i), c})
 	}

@@ -91,6 +91,8 @@ func (d *decoder) call() Call {
 		return Apply{list(d, 1, d.logIndex)}
 	case tagApplied:
 		return Applied{}
+	case tagCapture:
+		return Capture{d.operation(), d.cause()}
 	case tagSnapshot:
 		return Snapshot{d.operation(), d.position(), d.configuration(), d.cause()}
 	case tagRestore:
@@ -126,7 +128,7 @@ func (d *decoder) call() Call {
 	case tagMark:
 		return Mark{d.text()}
 	}
-	d.fail("unknown type of record", "1 to 20")
+	d.fail("unknown type of record", "1 to 21")
 	return nil
 }
 

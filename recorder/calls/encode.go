@@ -47,6 +47,7 @@ const (
 	tagFind
 	tagLine
 	tagMark
+	tagCapture
 )
 
 // Encoder builds one batch at a time. It allocates nothing once its buffer is large enough. It is not safe for concurrent use.
@@ -144,6 +145,11 @@ func (c Apply) put(e *Encoder) {
 }
 
 func (Applied) put(e *Encoder) { e.uint(tagApplied) }
+
+func (c Capture) put(e *Encoder) {
+	e.begin(tagCapture, c.Op)
+	e.uint(uint64(c.Cause))
+}
 
 func (c Snapshot) put(e *Encoder) {
 	e.begin(tagSnapshot, c.Op)

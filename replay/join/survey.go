@@ -112,7 +112,7 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 	peers := len(l.peers)
 	for _, record := range b.Records {
 		switch record.Call.(type) {
-		case calls.Store, calls.Delete, calls.Set, calls.Apply, calls.Snapshot, calls.Restore, calls.Propose, calls.Send, calls.Receive:
+		case calls.Store, calls.Delete, calls.Set, calls.Apply, calls.Capture, calls.Snapshot, calls.Restore, calls.Propose, calls.Send, calls.Receive:
 			e.operations++
 		}
 		r.surveyRecord(l, record)

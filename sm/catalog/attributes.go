@@ -32,6 +32,7 @@ const (
 	AttrFileSize  = "file-size"  // of raft.db after the operation; only with file-size=on
 	AttrFreePages = "free-pages" // how many pages of that file bbolt has freed and not yet reused
 	AttrBackup    = "backup"     // the last entry in the snapshot that a user restores
+	AttrCaptured  = "captured"   // of a real server's snapshot: how long FSM.Snapshot took, from the birth
 	AttrWhy       = "why"        // reason for a snapshot or a restore
 
 	// Of messages and their handling.
@@ -93,7 +94,7 @@ const (
 // IsTime reports whether an attribute is a duration or a time, so that people need a unit to read it.
 func IsTime(key string) bool {
 	switch key {
-	case AttrReal, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
+	case AttrReal, AttrCaptured, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
 		return true
 	}
 	return false
