@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures every budget in docs/figures.md, in one run of about ten minutes. Keep the machine quiet meanwhile.
+# Measures every budget in docs/figures.md, in one run of about twelve minutes. Keep the machine quiet meanwhile.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tmp=$(mktemp -d)
@@ -19,6 +19,8 @@ measure ./tui '^BenchmarkView200x60$' -benchtime 300x
 measure ./engine/cluster '^BenchmarkWorld$' -benchtime 61x
 measure ./engine '^BenchmarkStepBack$' -benchtime 21x -events 100000
 measure ./engine/store '^BenchmarkRead$' -benchtime 5x -entries 200000
+
+(cd bench && go run ./cost)
 
 go build -o "$tmp/raftscope" ./cmd/raftscope
 "$tmp/raftscope" run --record "$tmp/stress.rsc" stress > /dev/null
