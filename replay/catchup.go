@@ -8,6 +8,7 @@ import (
 // CatchUp is the time in which a real server fetches committed entries that it has missed.
 type CatchUp struct {
 	First, Last *Machine // the requests that it accepted: of kind append-follower or install
+	Start       *Machine // the node machine, if the server lacked the entries when it started; or else nil
 	From        uint64   // the first entry that it lacked
 	Has         uint64   // the last entry that it has got
 	Commit      uint64   // the leader's commit index in the last request; 0 if that was a snapshot
@@ -20,6 +21,14 @@ func (c CatchUp) Done() bool { return c.Commit > 0 && c.Has >= c.Commit }
 func (c CatchUp) Took() sm.Time {
 	_, took := c.Last.Now().Motion()
 	return c.Last.Now().Born() + took - c.First.Now().Born()
+}
+
+// SinceStart returns the time from the server's start to the answer to the last request. It is 0 if Start is nil.
+func (c CatchUp) SinceStart() sm.Time {
+	if c.Start == nil {
+		return 0
+	}
+	return c.First.Born() + c.Took() - c.Start.Born()
 }
 
 // farBehind is how many committed entries a running server must lack for a CatchUp. Under load, a follower that is not needed for
@@ -35,7 +44,8 @@ func (t *Timeline) noteCatchUp(m *Machine, event uint32) bool {
 	}
 	has, commit := max(q.prev+q.entries, q.snapshot), w.Number(catalog.AttrCommit)
 	node, _ := lifeView{l, event}.machine()
-	restarted := !l.accepted && node.Known() && !node.Resumed() && commit > q.prev
+	first := !l.accepted && node.Known() && !node.Resumed()
+	restarted := first && commit > q.prev
 	l.accepted = true
 	last, _ := l.catchUps.last()
 	c := last.value
@@ -46,6 +56,9 @@ func (t *Timeline) noteCatchUp(m *Machine, event uint32) bool {
 		c = CatchUp{First: m, From: lifeView{l, m.born}.reach() + 1}
 		if q.snapshot == 0 {
 			c.From = q.prev + 1
+		}
+		if first {
+			c.Start = node.Machine
 		}
 	}
 	c.Last, c.Has, c.Commit = m, has, commit

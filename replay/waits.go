@@ -13,7 +13,7 @@ type Wait struct {
 	Replication *Machine
 	Leader      string
 	Stuck       bool    // it never will, as long as it leads
-	Due         sm.Time // when it retries at the latest, 0 if Stuck
+	Due         sm.Time // when it retries at the latest, 0 if Stuck, and on real servers
 	Failures    uint64  // in a row
 }
 
@@ -23,6 +23,14 @@ const waitMin = second
 // Waits returns why a node gets no entries from its leader. It returns false if the node does get
 // them, or will within a second.
 func (v View) Waits(peer string) (w Wait, ok bool) {
+	if w, ok = v.Paused(peer); !ok || !w.Stuck && w.Due-v.Now() < waitMin {
+		return Wait{}, false
+	}
+	return w, true
+}
+
+// Paused is like Waits, but also reports a backoff that is short, or whose end is not known.
+func (v View) Paused(peer string) (w Wait, ok bool) {
 	for _, m := range v.openOf(catalog.Replication) {
 		leader, to, _ := strings.Cut(m.Subject(), ">")
 		if to != peer || !v.Node(leader).Up {
@@ -38,7 +46,7 @@ func (v View) Waits(peer string) (w Wait, ok bool) {
 			if n, told := m.Attr(catalog.AttrFailures); told && !n.IsText {
 				w.Failures = uint64(max(n.Num, 0))
 			}
-			ok = w.Due-v.Now() >= waitMin
+			ok = true
 		}
 	}
 	if !ok {

@@ -69,6 +69,9 @@ func awaitsOthers(v replay.View, n replay.NodeState) Activity {
 	case n.Role == catalog.Leader:
 		return awaitsFollowers(v, n)
 	}
+	if lacks, w := leftBehind(v, n); lacks > 0 {
+		return Activity{itoa(lacks) + " behind, leader in backoff", w.Replication}
+	}
 	if w, ok := v.Waits(n.Name); ok && w.Stuck {
 		return Activity{"gets no entries from " + w.Leader, w.Replication}
 	} else if ok {

@@ -177,7 +177,7 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 			}
 			return m.Node() + " was not the leader. " + leader + " is the leader now."
 		}
-		return strings.TrimSpace(m.Node() + " was not the leader, and only the leader accepts requests. " + unelectable(v))
+		return strings.TrimSpace(m.Node() + " was not the leader, and only the leader accepts requests. " + unelectableSince(v, m))
 	}
 	if strings.HasPrefix(told, "leadership transfer timeout") {
 		return m.Node() + " was still the leader after ElectionTimeout."

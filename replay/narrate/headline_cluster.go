@@ -72,6 +72,14 @@ func unelectable(v replay.View) string {
 	return ""
 }
 
+// unelectableSince is unelectable, if that was already so when a machine ended. Nodes that went down later explain nothing.
+func unelectableSince(v replay.View, m replay.MachineView) string {
+	if !m.Open() && unelectable(atEnd(v, m)) == "" {
+		return ""
+	}
+	return unelectable(v)
+}
+
 // whoCounts explains why the running nodes are no majority.
 func whoCounts(v replay.View) string {
 	text, members := "An election takes a majority of the voters.", v.Cluster()

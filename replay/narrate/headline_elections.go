@@ -13,7 +13,11 @@ import (
 // more than the details of this one.
 func electionFinding(v replay.View, m replay.MachineView) finding {
 	f := attemptFinding(v, m)
-	if text := unelectable(v); text != "" && v.Newest(catalog.Election, m.Node()).Machine == m.Machine {
+	text := unelectable(v)
+	if v.Timeline().Joined() { // many recordings end with the shutdown of all servers
+		text = unelectableSince(v, m)
+	}
+	if text != "" && v.Newest(catalog.Election, m.Node()).Machine == m.Machine {
 		f.why = whoCounts(v)
 		if !m.Open() {
 			f.More = text

@@ -208,6 +208,9 @@ func outdated(v replay.View, install replay.MachineView) string {
 // replicationFinding describes how a leader sends entries to a peer.
 func replicationFinding(v replay.View, m replay.MachineView) finding {
 	from, to := ends(m)
+	if m.Abandoned() {
+		return found(wentDown(m)+" while it replicated its log to "+to, "")
+	}
 	switch m.StateName() {
 	case catalog.Pipelining, catalog.Sequential:
 		next := v.Progress(from, to).Next

@@ -51,7 +51,11 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		}
 	}
 	full, _ := v.BadDisk(node)
+	lacks, wait := leftBehind(v, n)
 	switch disk, entry := busyDisk(v, node), slowApply(v, node); {
+	case lacks > 0:
+		f.More = "It is " + itoa(lacks) + " behind, and " + wait.Leader + " waits before it retries."
+		f.why = wait.Leader + " backs off after " + replay.Plural(wait.Failures, "failed request") + ". The wait doubles with each failure, up to 10 s. A restart of " + node + " does not shorten it."
 	case catchingUp(v, n) != "":
 		f.More = "It is " + catchingUp(v, n) + "."
 	case disk.Known():

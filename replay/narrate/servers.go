@@ -78,6 +78,18 @@ func unseenWords(m replay.MachineView) string {
 	return m.Node() + " is no longer recorded" + colon(replay.Clip(m.Text(catalog.AttrReason), reasonMax))
 }
 
+// nameOfID returns the name of the node with an ID of raft. They only differ for real servers.
+func nameOfID(t *replay.Timeline, id string) string {
+	if t.Joined() {
+		for _, s := range t.Join().Servers {
+			if s.ID == id {
+				return s.Node
+			}
+		}
+	}
+	return id
+}
+
 func roleWords(role string) string {
 	if role == catalog.Leader {
 		return "the leader"
@@ -151,7 +163,11 @@ func caughtUp(v replay.View, request replay.MachineView) string {
 	if c.First.Kind().Model() == catalog.Install {
 		how = ", beginning with a snapshot"
 	}
-	return request.Node() + " has caught up: it got " + entries(c.From, c.Has) + " in " + latency.Duration(c.Took()) + how
+	when := ""
+	if c.Start != nil {
+		when = " " + latency.Duration(c.SinceStart()) + " after its start"
+	}
+	return request.Node() + " has caught up" + when + ": it got " + entries(c.From, c.Has) + " in " + latency.Duration(c.Took()) + how
 }
 
 func (s *scene) describeCatchUps() {
@@ -170,6 +186,19 @@ func catchingUp(v replay.View, n replay.NodeState) string {
 		return ""
 	}
 	return "catching up, " + itoa(commit-c.Has) + " behind"
+}
+
+// leftBehind returns how many committed entries a real follower lacks while its leader waits to retry. It is 0 for other nodes.
+func leftBehind(v replay.View, n replay.NodeState) (lacks uint64, w replay.Wait) {
+	if !v.Timeline().Joined() || n.Role != catalog.Follower {
+		return 0, w
+	}
+	w, ok := v.Paused(n.Name)
+	if !ok || w.Stuck {
+		return 0, w
+	}
+	commit := v.Node(w.Leader).Commit
+	return commit - min(commit, max(n.Last, n.Snapshot)), w
 }
 
 // instantsAhead limits the search for instants with a sentence.

@@ -155,7 +155,7 @@ func (s *scene) denial(vote replay.MachineView) string {
 		case to:
 			return to + " is leader itself"
 		}
-		return to + " still follows " + replay.Clip(leader, labelMax)
+		return to + " still follows " + replay.Clip(nameOfID(s.t, leader), labelMax)
 	case reason == "our last term is greater" && lastTerm > vote.Number(catalog.AttrLastTerm):
 		return to + "'s log ends with an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
 	case reason == "our last index is greater" && last > vote.Number(catalog.AttrLastIndex):

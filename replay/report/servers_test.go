@@ -67,7 +67,7 @@ func TestServers(t *testing.T) {
 // TestNothingUntrueAboutServers reads all that is said at each instant. There is always a majority, and only consul-server-2 is
 // ever down. Without its file, nobody knows that.
 func TestNothingUntrueAboutServers(t *testing.T) {
-	const always = `simulat|virtual|went down|no voter is running|can be elected|NoSnapshotRestore|wrong address|is lost|has executed|` +
+	const always = `simulat|virtual|went down|entry 0 |no voter is running|can be elected|NoSnapshotRestore|wrong address|is lost|has executed|` +
 		`(server-[13]|server-2 and \S+) (is|are) down|has not started|shut down|steps down`
 	for numbers, more := range map[string]string{"123": "", "13": "|is down|crashed", "3": "|is down|crashed|took"} {
 		run, untrue := keptServers(t, numbers), regexp.MustCompile(always+more)
@@ -135,5 +135,50 @@ func TestMarkChangesNoServer(t *testing.T) {
 	})...)
 	if term := run.View().Node("n1").Term; term < 2 {
 		t.Errorf("after a mark, the leader is in term %d", term)
+	}
+}
+
+// The shutdown at the end of a recording is not why an earlier write failed.
+func TestLaterShutdownExplainsNothing(t *testing.T) {
+	v := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		follower := c.Followers()[0]
+		follower.Recorder().Apply(follower.Raft(), []byte("x"), time.Second).Error()
+		c.Sleep(time.Second)
+		for _, s := range c.Servers {
+			s.Stop()
+		}
+	})...).View()
+	for _, m := range []replay.MachineView{v.LastExec(), v.Newest(catalog.Election, "")} {
+		if !m.Known() {
+			t.Fatal("the write or the election is missing")
+		}
+		if page := report.Page(v, m.Machine, report.Source{}); strings.Contains(page, "can be elected") {
+			t.Error(page)
+		}
+	}
+}
+
+func TestRestartedServerWaitsForBackoff(t *testing.T) {
+	var node string
+	run := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		follower := c.Followers()[0]
+		node = follower.ID()
+		c.Sleep(time.Second)
+		follower.Stop()
+		c.Write(1, 5)
+		c.Sleep(30 * time.Second)
+		follower.Start()
+		c.Sleep(15 * time.Second)
+	})...)
+	c, ok := run.View().CatchUp(node)
+	if !ok || c.Start == nil {
+		t.Fatalf("no catch-up after a start: %+v", c)
+	}
+	waiting := run.AtTime((c.Start.Born() + c.First.Born()) / 2)
+	if got, want := narrate.Doing(waiting, node).Text, "5 behind, leader in backoff"; got != want {
+		t.Errorf("got %q, expected %q", got, want)
+	}
+	if c.SinceStart() <= c.Took() {
+		t.Errorf("%v since the start, and the entries took %v", c.SinceStart(), c.Took())
 	}
 }
