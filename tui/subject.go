@@ -72,7 +72,11 @@ func isNoStart(reason string) bool {
 func (m *Model) follow() {
 	s := &m.scene
 	if a := m.awaited; a.kind != nil && m.moment.end {
-		if w := s.View.Newest(a.kind, ""); w.Known() && w.BornEvent() >= a.events {
+		switch w := s.View.Newest(a.kind, ""); {
+		case !w.Known() || w.BornEvent() < a.events:
+		case a.kind == catalog.Election && m.onWallClock():
+			m.followElections(w)
+		default:
 			m.pick(w.ID())
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"raftscope/engine/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
 	"raftscope/tui/command"
 	"raftscope/tui/keys"
 )
@@ -37,6 +39,21 @@ func (m *Model) followWallClock() {
 	if m.last = m.controller.State(); m.last.Dead != nil {
 		m.halt()
 		m.died(m.last.Dead)
+	}
+}
+
+// followElections shows the newest of the awaited elections, until one is won. The cluster does not stop after one that failed.
+func (m *Model) followElections(newest replay.MachineView) {
+	v, a := m.scene.View, m.awaited
+	if leader := v.NewestLeader(); leader != "" {
+		if won := v.Newest(catalog.Election, leader); won.Known() && won.BornEvent() >= a.events {
+			m.pick(won.ID())
+			return
+		}
+	}
+	if m.chosen != newest.ID() {
+		m.pick(newest.ID())
+		m.awaited = a
 	}
 }
 
