@@ -68,8 +68,8 @@
 //
 //	mux.Handle("/debug/raft", rec)
 //
-//	curl -o n1.rsc localhost:6060/debug/raft               # the last minutes
-//	curl -o n1.rsc 'localhost:6060/debug/raft?seconds=30'  # the next 30 s, even if the recorder is off
+//	curl -f -o n1.rsc localhost:6060/debug/raft               # the last minutes
+//	curl -f -o n1.rsc 'localhost:6060/debug/raft?seconds=30'  # the next 30 s, even if the recorder is off
 //
 // # When the disk fails
 //

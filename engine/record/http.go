@@ -32,7 +32,8 @@ const (
 //	GET /debug/raft?seconds=30  the next 30 seconds, as a file
 //	GET /debug/raft?status      the Stats, as text
 //
-// If the recorder is off, ?seconds switches it on for that time.
+// If the recorder is off, ?seconds switches it on for that time. Without it, the answer is 404 if nothing has been recorded.
+// Use curl -f, or curl saves the text of an error as the file.
 //
 // It does not check who asks, so protect it like pprof. It serves two downloads at a time, and gives each client two minutes
 // more than it asked for. That replaces the server's WriteTimeout.
