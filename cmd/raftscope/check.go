@@ -194,13 +194,7 @@ func (c *checkJSON) write(w io.Writer) error {
 	for _, v := range c.Violations {
 		fmt.Fprintf(&b, "%s: %s  %s\n", name, strings.TrimSpace(replay.Seconds(v.At)), frames.Clean(v.String()))
 	}
-	for _, u := range c.Undecided {
-		if u.Rule == rules.AnyRule {
-			fmt.Fprintf(&b, "%s: not checked: %s\n", name, frames.Clean(u.Reason))
-			continue
-		}
-		fmt.Fprintf(&b, "%s: not decided, %s: %s: %s\n", name, u.Rule, replay.Plural(u.Times, "time"), frames.Clean(u.Reason))
-	}
+	c.writeUndecided(&b, name)
 	verdict := "no rule is broken"
 	if c.Count > 0 {
 		verdict = replay.Plural(c.Count, "violation")
@@ -211,6 +205,28 @@ func (c *checkJSON) write(w io.Writer) error {
 	fmt.Fprintf(&b, "%s: %s; %s, %d rules%s\n", name, verdict, replay.Plural(c.Events, "event"), len(rules.All()), c.limits())
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// writeUndecided says what could not be checked. Real servers never record everything, so counts would only look like problems.
+func (c *checkJSON) writeUndecided(b *strings.Builder, name string) {
+	if c.Join == nil {
+		for _, u := range c.Undecided {
+			fmt.Fprintf(b, "%s: not decided, %s: %s: %s\n", name, u.Rule, replay.Plural(u.Times, "time"), frames.Clean(u.Reason))
+		}
+		return
+	}
+	if len(c.Undecided) == 0 {
+		return
+	}
+	b.WriteString("Limits of this check:\n")
+	for _, u := range c.Undecided {
+		rule := ""
+		if u.Rule != rules.AnyRule {
+			rule = " (" + u.Rule + ")"
+		}
+		fmt.Fprintf(b, "- %s%s\n", frames.Clean(u.Reason), rule)
+	}
+	b.WriteByte('\n')
 }
 
 // limits says which part of the recording could not be checked, if any.

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -30,19 +31,28 @@ const filesHelp = "FILE is a recording. If your own servers made the recordings,
 	"their folder. raftscope joins them into one run."
 
 // splitRoot separates the files of a command from its ROOT, which is empty if there is none. The last of several arguments is the
-// ROOT, unless it is a file or a folder, or ends in .rsc.
+// ROOT, unless it is a file or a folder, or ends in .rsc. "write 448", as other commands print it, means exec@448.
 func splitRoot(args []string) (paths []string, root string) {
 	last := args[len(args)-1]
 	if _, err := os.Lstat(last); err == nil || len(args) == 1 || strings.HasSuffix(last, recordingEnd) {
 		return args, ""
 	}
-	return args[:len(args)-1], last
+	paths = args[:len(args)-1]
+	number, isWrite := strings.CutPrefix(last, "write ")
+	if n := len(paths) - 1; n > 0 && paths[n] == "write" && !isWrite {
+		paths, isWrite = paths[:n], true
+	}
+	if isWrite {
+		return paths, "exec@" + number
+	}
+	return paths, last
 }
 
 // input is what a command reads as one run: a recording, a trace, or the recordings of real servers.
 type input struct {
 	paths   []string // as the user typed them
 	servers []string // the files with recordings of servers; nil if the only path is something else
+	ignored []string // files in its folders that end in .rsc, but are no recordings
 	cut     cutFlags
 }
 
@@ -51,7 +61,7 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*input, error
 	in := &input{paths: paths, cut: cut}
 	if len(paths) == 1 && !holdsServers(paths[0]) {
 		if cut.given() {
-			return nil, fmt.Errorf("--from and --to only cut the recordings of servers, and %s is none", paths[0])
+			return nil, cannotCut(paths[0])
 		}
 		return in, nil
 	}
@@ -59,15 +69,17 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*input, error
 	for _, path := range paths {
 		switch err := checkRun(path); {
 		case isFolder(path):
-			found, err := serversIn(ctx, path)
+			found, ignored, err := serversIn(ctx, path)
 			if err != nil {
 				return nil, err
 			}
-			in.servers = append(in.servers, found...)
+			in.servers, in.ignored = append(in.servers, found...), append(in.ignored, ignored...)
 		case err == nil:
 			runs = append(runs, path)
 		case errors.Is(err, fs.ErrNotExist):
 			return nil, err // it already names the file
+		case failedDownload(path, err) != nil:
+			return nil, failedDownload(path, err)
 		default: // the join says what is wrong with it
 			in.servers = append(in.servers, path)
 		}
@@ -79,6 +91,35 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*input, error
 		return nil, fmt.Errorf("%s is the recording of a whole run, expected it alone, or only recordings of servers", runs[0])
 	}
 	return in, nil
+}
+
+// cannotCut says why --from and --to do not work on a file.
+func cannotCut(path string) error {
+	if err := checkRun(path); err != nil && !load.IsTrace(path) {
+		return notRecording(path, err)
+	}
+	return fmt.Errorf("%s is a whole run, like a merged file, and cannot be cut. Use --from and --to with the servers' own files, or their folder", path)
+}
+
+// errorTextMax is the longest file that failedDownload takes for an error, in bytes.
+const errorTextMax = 200
+
+// failedDownload explains the error of opening a .rsc file that is one short line of text. It returns nil for other files.
+func failedDownload(path string, err error) error {
+	if !errors.Is(err, frames.ErrNotRecording) || !strings.HasSuffix(path, recordingEnd) {
+		return nil
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	data, _ := io.ReadAll(io.LimitReader(file, errorTextMax+1))
+	text := strings.TrimSpace(string(data))
+	if len(data) > errorTextMax || text == "" || strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' }) {
+		return nil
+	}
+	return fmt.Errorf("%s is %w, but the text %q. If a download saved this error, try again with curl -f", path, frames.ErrNotRecording, text)
 }
 
 // checkRun returns nil for the recording of a whole run, or else why a file is none.
@@ -98,12 +139,18 @@ func isFolder(path string) bool {
 // holdsServers reports whether a path can only stand for recordings of servers.
 func holdsServers(path string) bool { return isFolder(path) || join.IsServer(path) }
 
-// serversIn returns the recordings of servers in a folder and below it. It fails if there are none.
-func serversIn(ctx context.Context, folder string) (files []string, err error) {
+// serversIn returns the recordings of servers in a folder and below it, and the files that only have the name of a recording.
+// It fails if there are no recordings of servers.
+func serversIn(ctx context.Context, folder string) (files, ignored []string, err error) {
 	found, err := store.Find(ctx, folder)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
+	ignored = found.Texts
+	for _, other := range found.Others {
+		ignored = append(ignored, other.Path)
+	}
+	ignored = slices.DeleteFunc(ignored, func(path string) bool { return !strings.HasSuffix(path, recordingEnd) })
 	for _, path := range found.Recordings {
 		if join.IsServer(path) {
 			files = append(files, path)
@@ -111,11 +158,13 @@ func serversIn(ctx context.Context, folder string) (files []string, err error) {
 	}
 	switch {
 	case len(files) > 0:
-		return files, nil
+		return files, ignored, nil
 	case len(found.Recordings) > 0:
-		return nil, fmt.Errorf("the folder %s has no recordings of servers. To read another recording, name it: %s", folder, shellWord(found.Recordings[0]))
+		return nil, nil, fmt.Errorf("the folder %s has no recordings of servers. To read another recording, name it: %s", folder, shellWord(found.Recordings[0]))
+	case len(ignored) > 0:
+		return nil, nil, fmt.Errorf("the folder %s has no recordings. %s only has the name of one", folder, ignored[0])
 	}
-	return nil, fmt.Errorf("the folder %s has no recordings", folder)
+	return nil, nil, fmt.Errorf("the folder %s has no recordings", folder)
 }
 
 // String names the input in a message.
@@ -156,7 +205,7 @@ func shellWords(texts []string) string {
 
 // source returns the run of the servers.
 func (in *input) source(follow bool) load.Source {
-	opt := join.Options{Follow: follow}
+	opt := join.Options{Follow: follow, Ignored: in.ignored}
 	if in.cut.given() {
 		opt.Cut = in.cut.times
 	}

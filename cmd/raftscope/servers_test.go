@@ -156,6 +156,20 @@ func TestServersHint(t *testing.T) {
 	}
 }
 
+func TestServersInAFolderWithAFailedDownload(t *testing.T) {
+	recordServers(t)
+	succeed(t, "merge . -o all.rsc")
+	if err := os.WriteFile("n4.rsc", []byte("404 page not found\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, out, errs := command(t, "check", "."); !strings.Contains(errs, "n4.rsc is not a recording") || strings.Contains(out, " times") {
+		t.Errorf("expected a warning about n4.rsc, and no counts: %s%s", errs, out)
+	}
+	if got, want := succeed(t, "tree all.rsc write 2"), succeed(t, "tree all.rsc exec@2"); got != want {
+		t.Errorf("write 2 is\n%s\nand exec@2 is\n%s", got, want)
+	}
+}
+
 func TestServersBadInput(t *testing.T) {
 	simulated, err := os.ReadFile(recordServers(t))
 	if err != nil {
@@ -165,6 +179,7 @@ func TestServersBadInput(t *testing.T) {
 	for _, err := range []error{
 		os.Mkdir("empty", 0o700), os.Mkdir("runs", 0o700), os.WriteFile("runs/run.rsc", simulated, 0o600),
 		os.WriteFile("notes.md", []byte("some words\n"), 0o600), os.Link("n1.rsc", "same.rsc"),
+		os.Mkdir(".failed", 0o700), os.WriteFile(".failed/n4.rsc", []byte("404 page not found\n"), 0o600),
 	} {
 		if err != nil {
 			t.Fatal(err)
@@ -182,7 +197,10 @@ func TestServersBadInput(t *testing.T) {
 		"slow all.rsc runs/run.rsc":                 "all.rsc and runs/run.rsc are recordings of whole runs",
 		"slow empty":                                "the folder empty has no recordings",
 		"replay runs":                               "the folder runs has no recordings of servers",
-		"slow all.rsc --from 1s":                    "only cut the recordings of servers",
+		"slow all.rsc --from 1s":                    "like a merged file, and cannot be cut",
+		"slow .failed/n4.rsc":                       `but the text "404 page not found"`,
+		"slow n1.rsc .failed/n4.rsc":                "curl -f",
+		"slow .failed":                              "n4.rsc only has the name of one",
 		"slow . --from 5m":                          "--from: there is nothing after 5m, the recordings go from 2000-01-01 00:00:00 to 2000-01-01 00:00:",
 		"slow . --to 23:00":                         "--to: there is nothing before 23:00",
 		"slow . --from 2s --to 1s":                  "expected --from before --to",

@@ -20,6 +20,8 @@ type Options struct {
 	// Cut, if it is set, is told the first and last moment in the files, and returns the part to keep. Open keeps the batches that
 	// overlap it, and returns its error.
 	Cut func(first, last time.Time) (from, to time.Time, err error)
+	// Ignored are files that the caller has left out, because they are no recordings. Each gets a warning.
+	Ignored []string
 }
 
 // Run is the joined recordings. Any goroutine may call its methods, but only one at a time may use Steps or Close.

@@ -18,7 +18,7 @@ func (w *Watcher) bornServer(e *sm.Event) {
 	n := w.nodeOf(e.Key)
 	n.server, n.complete = true, false
 	if e.State == catalog.ServerMentioned {
-		w.cannotDecide(AnyRule, "what "+n.name+" did, because it has no recording")
+		w.cannotDecide(AnyRule, n.name+" has no recording, so it is not checked")
 	}
 }
 
@@ -30,7 +30,7 @@ func (n *node) bornOnServer(in state) {
 // resumes handles a stretch that begins while the server is running.
 func (n *node) resumes(w *Watcher) {
 	n.complete, w.snapshots = false, true
-	w.cannotDecide(AnyRule, "what "+n.name+" did before its recording began, or in a gap")
+	w.cannotDecide(AnyRule, n.name+" is not checked before its recording began, or in a gap")
 }
 
 // startServers ends the loading of all servers, at the end of an instant.

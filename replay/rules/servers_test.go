@@ -186,7 +186,7 @@ func TestSaysWhatServersDoNotShow(t *testing.T) {
 	s.resumes("n1", catalog.NodeLeader, 7, "1..99", "7/100 64 B")
 	s.resumes("n2", catalog.NodeFollower, 7, "1..99", "7/100 64 B")
 	undecided := s.watchJoined().Undecided()
-	for _, want := range []string{"what n3 did, because", "what n1 did before", "only their sizes"} {
+	for _, want := range []string{"n3 has no recording", "n1 is not checked before", "only their sizes"} {
 		if !slices.ContainsFunc(undecided, func(u rules.Undecided) bool { return strings.Contains(u.Reason, want) }) {
 			t.Errorf("%v lacks %q", undecided, want)
 		}
