@@ -7,8 +7,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// diskUse is a moment at which a node's raft began or stopped waiting for its disk.
-type diskUse struct {
+// use is a moment at which a node's raft began or stopped waiting for its disk, or for FSM.Snapshot.
+type use struct {
 	at     sm.Time
 	waited sm.Time // in total, until then
 	open   int32   // operations from then on
@@ -20,12 +20,15 @@ func (t *Timeline) noteDisk(m *Machine, event uint32, change int32) {
 	if k := m.model(); k != catalog.Append && k != catalog.Truncate && k != catalog.Meta || !t.Joined() {
 		return
 	}
-	uses := &m.life.node.disk
-	last, _ := uses.last()
-	uses.append(diskUse{t.now, last.waitedUntil(t.now), max(0, last.open+change), event})
+	addUse(&m.life.node.disk, t.now, event, change)
 }
 
-func (u diskUse) waitedUntil(at sm.Time) sm.Time {
+func addUse(uses *list[use], at sm.Time, event uint32, change int32) {
+	last, _ := uses.last()
+	uses.append(use{at, last.waitedUntil(at), max(0, last.open+change), event})
+}
+
+func (u use) waitedUntil(at sm.Time) sm.Time {
 	if u.open > 0 {
 		return u.waited + at - u.at
 	}
@@ -34,11 +37,18 @@ func (u diskUse) waitedUntil(at sm.Time) sm.Time {
 
 // DiskTime returns how long the raft of a real server waited for its disk between two times. It is 0 unless the run is joined.
 func (v View) DiskTime(node string, from, to sm.Time) sm.Time {
-	n := v.t.roster.Load().find(node)
-	if n == nil || from >= to {
+	if n := v.t.roster.Load().find(node); n != nil {
+		return v.timeIn(&n.disk, from, to)
+	}
+	return 0
+}
+
+// timeIn returns how long some operation was open between two times.
+func (v View) timeIn(all *list[use], from, to sm.Time) sm.Time {
+	if from >= to {
 		return 0
 	}
-	uses := firstOf(n.disk.all(), v.n, func(u diskUse) uint32 { return u.event })
+	uses := firstOf(all.all(), v.n, func(u use) uint32 { return u.event })
 	until := func(at sm.Time) sm.Time {
 		i := sort.Search(len(uses), func(i int) bool { return uses[i].at > at })
 		if i == 0 {

@@ -14,7 +14,11 @@ type node struct {
 	name  string
 	born  uint32            // position of the first birth
 	lives list[step[*life]] // the newest life after each event
-	disk  list[diskUse]     // only in a joined run
+
+	// Only in a joined run.
+	disk      list[use]
+	captures  list[use] // the calls of FSM.Snapshot
+	capturing *Machine  // the snapshot of the call that is running; only for the writer
 }
 
 // life is the time of a node from one start to the next stop or crash. Its values are kept with the

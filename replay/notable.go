@@ -9,6 +9,10 @@ import (
 
 // note adds the event to the notable ones if it is one, see IsNotable.
 func (t *Timeline) note(e *sm.Event, m *Machine, at uint32) {
+	if t.noteCapture(e, m, at) {
+		t.notable.append(at)
+		return
+	}
 	switch e.Type {
 	case sm.Violation:
 	case sm.Log:
@@ -74,7 +78,8 @@ func isNotable(k *Kind, e *sm.Event) bool {
 //   - a leader never sends to a peer again
 //   - a fault that a user injected hits a message or an operation
 //   - in a trace of dqlite: an operation fails, or a node has removed entries from its disk
-//   - on real servers: a node has caught up, or follows a leader without a file. The gaps of sampling are not notable.
+//   - on real servers: a node has caught up, follows a leader without a file, or returns from a slow FSM.Snapshot.
+//     The gaps of sampling are not notable.
 //   - in server logs: the leader changes, or a line shows a change or a problem
 func (t *Timeline) IsNotable(i int) bool {
 	_, ok := slices.BinarySearch(t.notable.all(), uint32(i))

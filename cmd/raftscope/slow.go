@@ -44,7 +44,7 @@ func newSlow(s streams) *cobra.Command {
 				}
 			}
 			summary, slowest := x.At(r.view), x.Slowest(r.view, top)
-			summary.Disks = latency.Disks(r.view)
+			summary.Measure(r.view)
 			if asJSON {
 				return writeJSON(s.out, latency.ToJSON(summary, slowest))
 			}

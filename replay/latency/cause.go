@@ -14,7 +14,9 @@ type Resource uint8
 // The resources.
 const (
 	OnDisk        Resource = iota // a node's disk, for this write or for others that are ahead of it
-	OnMachine                     // the leader's state machine, likewise
+	OnApply                       // the call that applies this write on the leader
+	OnApplyQueue                  // the leader's state machine, while it has earlier work other than FSM.Snapshot
+	OnSnapshot                    // the leader's FSM.Snapshot, which runs on the same goroutine as FSM.Apply
 	OnRaft                        // a node's raft, while its disk is idle
 	OnNetwork                     // between the leader and a follower
 	OnPeer                        // a follower that did not record the message, or the network to it
@@ -23,7 +25,7 @@ const (
 	OnApplication                 // the code around raft
 )
 
-var resourceNames = [...]string{"disk", "state machine", "raft's queue", "network", "follower or network", "replication", "majority", "application"}
+var resourceNames = [...]string{"disk", "FSM.Apply", "FSM queue", "FSM.Snapshot", "raft's queue", "network", "follower or network", "replication", "majority", "application"}
 
 // String returns the name of a resource in JSON.
 func (r Resource) String() string { return resourceNames[r] }
@@ -39,8 +41,8 @@ func (c Cause) Name() string {
 	switch c.Resource {
 	case OnDisk:
 		return c.Node + "'s disk"
-	case OnMachine:
-		return c.Node + "'s state machine"
+	case OnApply, OnApplyQueue, OnSnapshot:
+		return c.Node + "'s " + c.Resource.String()
 	case OnRaft:
 		return c.Node + "'s raft queue"
 	case OnNetwork:
@@ -60,7 +62,7 @@ func (c Cause) Class() Class {
 	switch c.Resource {
 	case OnDisk:
 		return Disk
-	case OnMachine, OnApplication:
+	case OnApply, OnSnapshot, OnApplication:
 		return Computing
 	case OnNetwork, OnPeer:
 		return Network
@@ -121,7 +123,14 @@ func waitsOf(v replay.View, exec *replay.Machine, parts []Part) []Wait {
 		case Majority:
 			all.add(Cause{Resource: OnMajority}, p.Took)
 		case Applying:
-			all.add(Cause{OnMachine, leader}, p.Took)
+			queued := p.Took
+			if call, _ := applyCall(v.Of(p.Machine)); call.From > 0 {
+				queued = max(0, min(call.From-p.From, p.Took))
+			}
+			snapshot := v.CaptureTime(leader, p.From, p.From+queued)
+			all.add(Cause{OnSnapshot, leader}, snapshot)
+			all.add(Cause{OnApplyQueue, leader}, queued-snapshot)
+			all.add(Cause{OnApply, leader}, p.Took-queued)
 		default:
 			all.add(Cause{OnApplication, leader}, p.Took)
 		}

@@ -20,13 +20,24 @@ func (s *Summary) Headline() string {
 	case s.OK == 0:
 		return "No write has succeeded yet."
 	}
-	text := "A write takes " + Duration(s.Took) + "."
+	write := "write"
 	if 2*s.OK < s.Finished() {
-		text = "A successful write takes " + Duration(s.Took) + "."
+		write = "successful write"
 	}
+	if s.joined && s.OK > 1 && s.Took > 0 { // a few slow writes can make the average a time that no write took
+		share, what := s.mostOfAverage()
+		return fmt.Sprintf("The median %s takes %s. The average is %s, and %s of that is %s.", write, Duration(s.Median), Duration(s.Took), share, what)
+	}
+	text := "A " + write + " takes " + Duration(s.Took) + "."
 	if s.Took == 0 {
 		return text
 	}
+	share, what := s.mostOfAverage()
+	return fmt.Sprintf("%s %s of that is %s.", text, strings.ToUpper(share[:1])+share[1:], what)
+}
+
+// mostOfAverage returns the one or two largest causes, and their share of an average write.
+func (s *Summary) mostOfAverage() (share, what string) {
 	causes := causes(s.Parts)
 	if len(s.Waits) > 0 {
 		causes = causesOnServers(s.Waits)
@@ -35,11 +46,11 @@ func (s *Summary) Headline() string {
 	if len(causes) > 1 && Share(took, s.Took) == "" {
 		took, what = took+causes[1].took, causes[0].name+" and "+causes[1].name
 	}
-	share := Share(took, s.Took)
+	share = Share(took, s.Took)
 	if share == "" {
 		share = fmt.Sprintf("%d%%", 100*took/s.Took)
 	}
-	return fmt.Sprintf("%s %s of that is %s.", text, strings.ToUpper(share[:1])+share[1:], what)
+	return share, what
 }
 
 // SlowHeadline says what the slow writes of a joined run waited for. It returns "" if there are none.

@@ -19,9 +19,13 @@ type Index struct {
 	writes []finish // in order of their ends
 	ok     ranking  // the writes that were answered ok
 	all    ranking
-	sums   []sum  // sums[i] is the sum of the first i*writesPerSum writes
-	total  sum    // of all writes
-	tails  []tail // only in a joined run
+	sums   []sum // sums[i] is the sum of the first i*writesPerSum writes
+	total  sum   // of all writes
+
+	// Only in a joined run.
+	tails   []tail
+	failing []failing
+	outages outages
 }
 
 // finish is a write that has finished.
@@ -30,6 +34,8 @@ type finish struct {
 	took  sm.Time
 	event uint32
 }
+
+func (f finish) end() sm.Time { return f.exec.Born() + f.took }
 
 // writesPerSum is how many writes At must add up again at most. This takes less than a millisecond.
 const writesPerSum = 64
@@ -50,6 +56,9 @@ func (x *Index) Read(v replay.View, budget time.Duration) (percent int) {
 			return int(100 * int64(x.next) / int64(v.Events()))
 		}
 	}
+	if x.t.Joined() {
+		x.outages.read(v)
+	}
 	x.next = max(x.next, v.Events())
 	return 100
 }
@@ -67,11 +76,13 @@ func (x *Index) add(event uint32, exec *replay.Machine) {
 	took = max(took, 0) // times in a damaged recording can go back
 	x.writes = append(x.writes, finish{exec, took, event})
 	if waited := x.total.add(now, exec); len(waited) > 0 {
-		x.addToTail(waited[0].Cause)
+		x.addToTail(waited)
 	}
 	x.all.add(uint32(number), took)
-	if answer(now, exec) == OK {
+	if a := answer(now, exec); a == OK {
 		x.ok.add(uint32(number), took)
+	} else if told := now.Of(exec).Text(catalog.AttrTold); told != "" && x.t.Joined() {
+		x.addFailure(told, a == Unknown)
 	}
 }
 

@@ -22,6 +22,11 @@ type JSON struct {
 	Limit    sm.Time      `json:"slow_limit,omitempty"`
 	Slow     []SlowJSON   `json:"slow,omitempty"`
 	Disks    []DiskWrites `json:"disks,omitempty"`
+
+	StateMachines []Calls        `json:"state_machines,omitempty"`
+	Failures      []Failure      `json:"errors,omitempty"`
+	LeaderChanges []LeaderChange `json:"leader_changes,omitempty"`
+	Downtimes     []Downtime     `json:"downtimes,omitempty"`
 }
 
 // WaitJSON is how long a write waited for a cause.
@@ -34,9 +39,8 @@ type WaitJSON struct {
 // SlowJSON is the slow writes with the same cause. Took is their average.
 type SlowJSON struct {
 	WaitJSON
-	Writes int     `json:"writes"`
-	From   sm.Time `json:"from"`
-	To     sm.Time `json:"to"`
+	Writes int `json:"writes"`
+	Bursts
 }
 
 // PartJSON is a part of a write's time.
@@ -67,9 +71,10 @@ type WriteJSON struct {
 func ToJSON(s Summary, slowest []Write) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts), Median: s.Median, P99: s.P99,
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
-		Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks}
+		Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
+		StateMachines: s.StateMachines, Failures: s.Failures, LeaderChanges: s.LeaderChanges, Downtimes: s.Downtimes}
 	for _, x := range s.Slow {
-		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.From, x.To})
+		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.Bursts})
 	}
 	for _, b := range s.Histogram {
 		j.Histogram = append(j.Histogram, BarJSON(b))

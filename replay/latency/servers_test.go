@@ -1,6 +1,7 @@
 package latency_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -35,7 +36,7 @@ func TestNamesTheCause(t *testing.T) {
 		{"the faster of two slow followers", true, 3, followers, "n2's disk"},
 		{"a follower without a file", true, 1, followers, "n2 or its network"},
 		{"the only follower left", false, 3, func(c *servertest.Cluster) { c.Servers[1].Kill(); c.Servers[2].SlowDisk(slow) }, "n3's disk"},
-		{"the state machine", true, 3, func(c *servertest.Cluster) { c.Servers[0].SlowApply(slow / 10) }, "n1's state machine"},
+		{"the state machine", true, 3, func(c *servertest.Cluster) { c.Servers[0].SlowApply(slow / 10) }, "n1's FSM queue"},
 		{"a follower that is not needed", true, 3, func(c *servertest.Cluster) { c.Servers[2].SlowDisk(slow) }, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -54,6 +55,8 @@ func TestNamesTheCause(t *testing.T) {
 				}
 				return
 			}
+			// The first write of a queue only waits for its own call.
+			s.Slow = slices.DeleteFunc(s.Slow, func(x latency.Slow) bool { return x.Resource == latency.OnApply && x.Writes < 4 })
 			if len(s.Slow) != 1 || s.Slow[0].Name() != test.want || s.Slow[0].Writes < 40 || s.Slow[0].From < 1e9 {
 				t.Fatalf("got %+v, expected about 48 writes because of %s", s.Slow, test.want)
 			}

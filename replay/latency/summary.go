@@ -24,11 +24,18 @@ type Summary struct {
 	Histogram []Bar // nil for a few writes, which have no distribution
 
 	// Only in a joined run.
-	Waits    []Wait       // of an average write, the longest first; they add up to Took
-	Limit    sm.Time      // writes that took longer are slow
-	Slow     []Slow       // also those that failed
-	Inferred int          // how many writes begin at the leader's disk, see replay.MachineView.Inferred
-	Disks    []DiskWrites // At leaves it empty, see Disks
+	Waits    []Wait  // of an average write, the longest first; they add up to Took
+	Limit    sm.Time // writes that took longer are slow
+	Slow     []Slow  // also those that failed
+	Inferred int     // how many writes begin at the leader's disk, see replay.MachineView.Inferred
+
+	Failures      []Failure
+	LeaderChanges []LeaderChange
+	Downtimes     []Downtime
+
+	// At leaves these empty, see Measure.
+	Disks         []DiskWrites
+	StateMachines []Calls
 
 	joined   bool
 	calendar replay.Calendar
@@ -41,7 +48,12 @@ func (x *Index) At(v replay.View) Summary {
 	sum := x.sum(n)
 	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
 	if s.joined = x.t.Joined(); s.joined {
-		s.calendar = x.t.Calendar()
+		s.calendar, s.Failures = x.t.Calendar(), x.failures(n)
+		lastWrite := sm.Time(0)
+		if n > 0 {
+			lastWrite = x.writes[n-1].exec.Born()
+		}
+		s.LeaderChanges, s.Downtimes = x.outages.at(v, lastWrite)
 	}
 	s.Parts, s.Took = sum.average()
 	if s.OK > 0 {

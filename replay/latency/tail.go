@@ -14,9 +14,12 @@ const slowFactor = 2
 // because few writes finish in that time. It shows here.
 type Slow struct {
 	Cause
-	Writes   int
-	Took     sm.Time // in total
-	From, To sm.Time // the start of the first one to finish, and the end of the last one
+	Bursts
+	Writes int
+	Took   sm.Time // in total
+
+	applied    sm.Time // the part of Took in their own FSM.Apply
+	onFollower int     // how many of them waited for another node than their leader
 }
 
 // Average returns how long one of the writes took.
@@ -24,26 +27,38 @@ func (s Slow) Average() sm.Time { return s.Took / sm.Time(s.Writes) }
 
 // tail has the writes with the same longest wait whose durations have the same Step.
 type tail struct {
-	cause  Cause
-	most   sm.Time   // the Step of their durations
-	writes []uint32  // their numbers, ascending
-	totals []sm.Time // of their durations, up to each write
+	tailKey
+	series
+	totals []totals // up to each write
 }
 
-// addToTail adds the newest write.
-func (x *Index) addToTail(cause Cause) {
-	number := len(x.writes) - 1
-	took := x.writes[number].took
-	most := Step(min(took, stepMax))
-	i := slices.IndexFunc(x.tails, func(t tail) bool { return t.most == most && t.cause == cause })
+type tailKey struct {
+	cause      Cause
+	most       sm.Time // the Step of their durations
+	onFollower bool
+}
+
+type totals struct{ took, applied sm.Time }
+
+// addToTail adds the newest write, which has these waits.
+func (x *Index) addToTail(waited []Wait) {
+	w, cause := x.writes[len(x.writes)-1], waited[0].Cause
+	key := tailKey{cause, Step(min(w.took, stepMax)), cause.Node != w.exec.Node()}
+	i := slices.IndexFunc(x.tails, func(t tail) bool { return t.tailKey == key })
 	if i < 0 {
-		i, x.tails = len(x.tails), append(x.tails, tail{cause: cause, most: most})
+		i, x.tails = len(x.tails), append(x.tails, tail{tailKey: key})
 	}
 	t := &x.tails[i]
+	var sum totals
 	if n := len(t.totals); n > 0 {
-		took += t.totals[n-1]
+		sum = t.totals[n-1]
 	}
-	t.writes, t.totals = append(t.writes, uint32(number)), append(t.totals, took)
+	sum.took += w.took
+	if own := slices.IndexFunc(waited, func(w Wait) bool { return w.Resource == OnApply }); own >= 0 {
+		sum.applied += waited[own].Took
+	}
+	t.totals = append(t.totals, sum)
+	x.extend(&t.series)
 }
 
 // stepMax keeps Step from overflowing. It is about a day.
@@ -51,19 +66,25 @@ const stepMax = 1e14
 
 // slow returns those of the first n writes that took longer than a limit, which is a Step. The cause of most time comes first.
 func (x *Index) slow(n int, limit sm.Time) (all []Slow) {
+	bursts := map[Cause][]burst{}
 	for _, t := range x.tails {
-		k, _ := slices.BinarySearch(t.writes, uint32(n))
+		k := t.count(n)
 		if k == 0 || t.most <= limit {
 			continue
 		}
-		last := x.writes[t.writes[k-1]]
-		from, to := x.writes[t.writes[0]].exec.Now().Born(), last.exec.Now().Born()+last.took
 		i := slices.IndexFunc(all, func(s Slow) bool { return s.Cause == t.cause })
 		if i < 0 {
-			i, all = len(all), append(all, Slow{Cause: t.cause, From: from})
+			i, all = len(all), append(all, Slow{Cause: t.cause})
 		}
-		s := &all[i]
-		s.Writes, s.Took, s.From, s.To = s.Writes+k, s.Took+t.totals[k-1], min(s.From, from), max(s.To, to)
+		s, sum := &all[i], t.totals[k-1]
+		s.Writes, s.Took, s.applied = s.Writes+k, s.Took+sum.took, s.applied+sum.applied
+		if t.onFollower {
+			s.onFollower += k
+		}
+		bursts[t.cause] = x.appendBursts(bursts[t.cause], &t.series, k)
+	}
+	for i := range all {
+		all[i].Bursts = joinBursts(bursts[all[i].Cause])
 	}
 	slices.SortStableFunc(all, func(a, b Slow) int { return cmp.Compare(b.Took, a.Took) })
 	return all

@@ -19,11 +19,16 @@ const barCells = 32
 func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	var b strings.Builder
 	fmt.Fprintln(&b, s.Headline())
-	if slow := s.SlowHeadline(); slow != "" {
-		fmt.Fprintln(&b, slow)
+	for _, line := range []string{s.SlowHeadline(), s.SlowReason(fullName)} {
+		if line != "" {
+			fmt.Fprintln(&b, line)
+		}
 	}
 	if s.Finished() > 0 {
 		fmt.Fprintf(&b, "%s: %s\n", replay.Plural(s.Finished(), "write"), s.Answers())
+	}
+	if troubles := s.Troubles(fullName); len(troubles) > 0 {
+		fmt.Fprintf(&b, "\n%s\n", strings.Join(troubles, "\n"))
 	}
 	if len(s.Slow) > 0 {
 		s.slowText(&b)
@@ -31,9 +36,7 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	if len(s.Parts) > 0 { // else all writes failed, or took no time
 		s.averageText(&b)
 	}
-	if len(s.Disks) > 0 {
-		disksText(&b, s.Disks)
-	}
+	s.callsText(&b)
 	if len(s.Histogram) > 0 {
 		s.histogramText(&b)
 	}
@@ -47,25 +50,26 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	return err
 }
 
-// averageText prints the parts of an average write. In a joined run, its waits come first.
+func fullName(node string) string { return node }
+
+// averageText prints the parts of an average write or, in a joined run, its waits.
 func (s *Summary) averageText(b *strings.Builder) {
-	var waits, parts []bar
-	kept, rest := major(s.Waits)
-	for _, w := range kept {
-		waits = append(waits, bar{w.Name(), w.Class(), w.Took})
-	}
-	if rest > 0 {
-		waits = append(waits, bar{"all others", Waiting, rest})
-	}
-	for _, p := range s.Parts {
-		parts = append(parts, bar{p.Name(), p.Stage.Class(), p.Took})
-	}
-	if len(waits) == 0 {
-		barsText(b, "on average", parts, UnitOf(s.Took))
+	var bars []bar
+	if len(s.Waits) == 0 {
+		for _, p := range s.Parts {
+			bars = append(bars, bar{p.Name(), p.Stage.Class(), p.Took})
+		}
+		barsText(b, "on average", bars, UnitOf(s.Took))
 		return
 	}
-	barsText(b, "what a write waits for", waits, UnitOf(s.Took))
-	barsText(b, "where it is meanwhile", parts, UnitOf(s.Took))
+	kept, rest := major(s.Waits)
+	for _, w := range kept {
+		bars = append(bars, bar{w.Name(), w.Class(), w.Took})
+	}
+	if rest > 0 {
+		bars = append(bars, bar{"all others", Waiting, rest})
+	}
+	barsText(b, "an average write waits for", bars, UnitOf(s.Took))
 }
 
 // bar is a row of barsText.
@@ -116,7 +120,7 @@ func slowestText(b *strings.Builder, slowest []Write, unit Unit) {
 	times := []string{unit.Name}
 	for _, x := range slowest {
 		name, took := "", ""
-		if most, d := x.Longest(func(node string) string { return node }); d > 0 {
+		if most, d := x.Longest(fullName); d > 0 {
 			name, took = most, unit.Text(d)
 		}
 		labels, names, times = append(labels, x.Label()), append(names, name), append(times, took)

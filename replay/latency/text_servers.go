@@ -2,12 +2,9 @@ package latency
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
-	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // slowText prints the causes of the slow writes.
@@ -19,13 +16,8 @@ func (s *Summary) slowText(b *strings.Builder) {
 	width := widest(names)
 	fmt.Fprintf(b, "\n%-*s  %7s  %8s  when\n", width, names[0], "writes", "average")
 	for _, x := range s.Slow {
-		fmt.Fprintf(b, "%-*s  %7d  %8s  %s, from %s UTC\n", width, x.Name(), x.Writes, Duration(x.Average()), x.When(), s.calendar.Rough(x.From))
+		fmt.Fprintf(b, "%-*s  %7d  %8s  %s (%s UTC)%s\n", width, x.Name(), x.Writes, Duration(x.Average()), x.Worst.text(), s.calendar.Rough(x.Worst.From), x.others())
 	}
-}
-
-// When returns the time of the slow writes: "12.041–15.200 s".
-func (s Slow) When() string {
-	return fmt.Sprintf("%.3f–%.3f s", float64(s.From)/1e9, float64(s.To)/1e9)
 }
 
 // Round returns a Step with its unit: 20 ms.
@@ -44,43 +36,36 @@ func (s *Summary) Limits() (all []string) {
 	return all
 }
 
-// DiskWrites is how long the writes of entries took on one node's disk, whether a client waited for them or not.
-type DiskWrites struct {
-	Node    string  `json:"node"`
-	Writes  int     `json:"writes"`
-	Median  sm.Time `json:"median"`
-	P99     sm.Time `json:"p99"`
-	Longest sm.Time `json:"longest"`
+// callsText prints a table for the disks and one for the state machines.
+func (s *Summary) callsText(b *strings.Builder) {
+	var disks, machines []callsRow
+	for _, d := range s.Disks {
+		disks = append(disks, callsRow{d.Node + "'s disk", d.Writes, d.Spread})
+	}
+	for _, c := range s.StateMachines {
+		machines = append(machines, callsRow{c.Node + "'s " + c.Method, c.Calls, c.Spread})
+	}
+	callsTable(b, "each disk", "batches", disks)
+	callsTable(b, "each state machine", "calls", machines)
 }
 
-// Disks returns the disks of a joined run, sorted by node. A write that has not finished counts with its time so far. Disks
-// reads all writes, so do not call it for every frame.
-func Disks(v replay.View) (all []DiskWrites) {
-	if !v.Timeline().Joined() {
-		return nil
-	}
-	took := map[string][]sm.Time{}
-	for _, m := range v.ByKind(catalog.Append) {
-		_, d := v.Of(m).Motion()
-		took[m.Node()] = append(took[m.Node()], max(0, d))
-	}
-	for _, node := range v.Nodes() {
-		if d := took[node]; len(d) > 0 {
-			slices.Sort(d)
-			all = append(all, DiskWrites{node, len(d), d[len(d)/2], d[len(d)*99/100], d[len(d)-1]})
-		}
-	}
-	return all
+type callsRow struct {
+	name  string
+	calls int
+	Spread
 }
 
-func disksText(b *strings.Builder, disks []DiskWrites) {
-	names := []string{"each disk"}
-	for _, d := range disks {
-		names = append(names, d.Node+"'s disk")
+func callsTable(b *strings.Builder, title, counted string, rows []callsRow) {
+	if len(rows) == 0 {
+		return
+	}
+	names := []string{title}
+	for _, r := range rows {
+		names = append(names, r.name)
 	}
 	width := widest(names)
-	fmt.Fprintf(b, "\n%-*s  %7s  %8s  %8s  %8s\n", width, names[0], "batches", "median", "p99", "longest")
-	for i, d := range disks {
-		fmt.Fprintf(b, "%-*s  %7d  %8s  %8s  %8s\n", width, names[i+1], d.Writes, Duration(d.Median), Duration(d.P99), Duration(d.Longest))
+	fmt.Fprintf(b, "\n%-*s  %7s  %8s  %8s  %8s\n", width, title, counted, "median", "p99", "longest")
+	for _, r := range rows {
+		fmt.Fprintf(b, "%-*s  %7d  %8s  %8s  %8s\n", width, r.name, r.calls, Duration(r.Median), Duration(r.P99), Duration(r.Longest))
 	}
 }

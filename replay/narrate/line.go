@@ -178,6 +178,10 @@ func attributeLine(v replay.View, e *sm.Event) string {
 		if v.Timeline().IsNotable(v.Events() - 1) {
 			return node + " follows " + value + ", which has no recording"
 		}
+	case catalog.AttrCaptured:
+		if sm.Time(e.Num) >= replay.SlowCapture {
+			return captured(m)
+		}
 	case catalog.AttrData:
 		return foundData(m)
 	case catalog.AttrSkipped:

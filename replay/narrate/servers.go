@@ -3,6 +3,7 @@ package narrate
 import (
 	"raftscope/replay"
 	"raftscope/replay/latency"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -176,6 +177,21 @@ func (s *scene) describeCatchUps() {
 			s.say(rankRole, text)
 		}
 	})
+}
+
+// captured says how long FSM.Snapshot took for a snapshot.
+func captured(snapshot replay.MachineView) string {
+	took := sm.Time(snapshot.Number(catalog.AttrCaptured))
+	return snapshot.Node() + "'s FSM.Snapshot took " + latency.Duration(took) + ", and no entry was applied there in that time"
+}
+
+func (s *scene) describeCaptures() {
+	for _, c := range s.changes {
+		if _, ok := c.attr(catalog.AttrCaptured); ok && c.kind == catalog.Snapshot && !c.born {
+			c.described = len(c.moves) == 0
+			s.say(rankApplied, captured(c.m))
+		}
+	}
 }
 
 // catchingUp says how many entries a server still has to fetch, or returns "".

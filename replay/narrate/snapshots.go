@@ -26,6 +26,7 @@ func (s *scene) isPartOfInstall(m replay.MachineView) bool {
 
 // describeSnapshots describes snapshots that are written, installed or restored.
 func (s *scene) describeSnapshots() {
+	s.describeCaptures()
 	s.find(catalog.Install, "", "", s.describeInstall)
 	s.find(catalog.Snapshot, "", "", func(c *change) {
 		c.described = true
@@ -34,6 +35,8 @@ func (s *scene) describeSnapshots() {
 			s.say(rankDiskDone, c.node, " has its ", covering(c.m), " on its disk")
 		case c.entered(catalog.Failed):
 			s.describeNoSnapshot(c)
+		case c.born && !s.isWritten(c) && s.t.Joined():
+			s.say(rankDiskBegun, c.node, " calls FSM.Snapshot, and applies no entries until that returns")
 		case c.born && !s.isWritten(c):
 			s.say(rankUser, "the user asks ", c.node, " for a snapshot of its state machine")
 		case c.born:

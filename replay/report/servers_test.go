@@ -51,7 +51,7 @@ func TestServers(t *testing.T) {
 		for x.Read(v, time.Second) < 100 {
 		}
 		s := x.At(v)
-		s.Disks = latency.Disks(v)
+		s.Measure(v)
 		part("slow", latency.WriteText(&b, s, x.Slowest(v, 3)))
 		h := history.Of(v)
 		part("history", h.Check().WriteLines(&b))

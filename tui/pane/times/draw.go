@@ -3,6 +3,7 @@ package times
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"raftscope/replay/latency"
 	"raftscope/sm"
@@ -22,11 +23,38 @@ const (
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
-	w, h := c.Size()
 	p.height, p.focused = 0, focused
 	if p.percent < 100 {
 		return
 	}
+	w, h := c.Size()
+	y := p.drawTroubles(c, s)
+	p.drawFigures(c.Sub(grid.Rect{Y: y, W: w, H: h - y}), s, focused)
+	p.top += y
+}
+
+// figuresMin is how many rows the sentences about troubles leave for the figures.
+const figuresMin = 12
+
+// drawTroubles draws what else happened to real servers, as far as there is room, and returns its height.
+func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
+	w, h := c.Size()
+	lines := p.summary.Troubles(s.Alias.Of)
+	if reason := p.summary.SlowReason(s.Alias.Of); reason != "" {
+		lines = slices.Insert(lines, 0, reason)
+	}
+	lines = lines[:min(len(lines), max(0, (h-figuresMin+1)/2))]
+	for y, line := range lines {
+		c.Cut(1, y, w-2, theme.Ink, grid.Clean(line))
+	}
+	if len(lines) > 0 && h-len(lines) > figuresMin {
+		return len(lines) + 1
+	}
+	return len(lines)
+}
+
+func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
+	w, h := c.Size()
 	t := p.table(s, w > moreEnd)
 	gap, list := 0, min(len(p.slowest), 2)
 	if h >= 10 {
@@ -99,11 +127,19 @@ func (p *Pane) drawSlow(c grid.Canvas, s *pane.Scene, slow []latency.Slow, end i
 	for i, x := range slow {
 		x.Node = s.Alias.Of(x.Node)
 		c.Cut(1, i+1, barAt-2, theme.Ink, x.Name())
-		c.Cut(barAt, i+1, end-barAt-16, theme.Ink, x.When())
+		c.Cut(barAt, i+1, end-barAt-16, theme.Ink, when(x.Bursts))
 		c.Right(end-9, i+1, theme.Ink, pane.Count(x.Writes))
 		c.Right(end, i+1, theme.Ink, latency.Duration(x.Average()))
 	}
 	return 1 + len(slow)
+}
+
+// when returns the time of the worst burst, and how many others there are.
+func when(b latency.Bursts) string {
+	if b.Count > 1 {
+		return fmt.Sprintf("%.1f s and %d more", float64(b.Worst.From)/1e9, b.Count-1)
+	}
+	return b.When()
 }
 
 // drawSlowest draws the list of the slowest writes, and its header above it. The numbers end before

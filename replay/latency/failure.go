@@ -1,0 +1,48 @@
+package latency
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Failure is the writes of a joined run that got the same error.
+type Failure struct {
+	Error   string `json:"error"`   // empty for all errors beyond the first errorsMax different ones
+	Unknown bool   `json:"unknown"` // they may still be applied
+	Writes  int    `json:"writes"`
+	Bursts
+}
+
+// errorsMax is how many different errors an Index tells apart. A store can put anything into its errors.
+const errorsMax = 32
+
+// failing has the writes of a Failure.
+type failing struct {
+	err     string
+	unknown bool
+	series
+}
+
+// addFailure adds the newest write, which got an error.
+func (x *Index) addFailure(err string, unknown bool) {
+	same := func(f failing) bool { return f.err == err && f.unknown == unknown }
+	if len(x.failing) >= errorsMax && !slices.ContainsFunc(x.failing, same) {
+		err = ""
+	}
+	i := slices.IndexFunc(x.failing, same)
+	if i < 0 {
+		i, x.failing = len(x.failing), append(x.failing, failing{err: err, unknown: unknown})
+	}
+	x.extend(&x.failing[i].series)
+}
+
+// failures returns the errors of the first n writes, the most frequent first.
+func (x *Index) failures(n int) (all []Failure) {
+	for _, f := range x.failing {
+		if k := f.count(n); k > 0 {
+			all = append(all, Failure{f.err, f.unknown, k, joinBursts(x.appendBursts(nil, &f.series, k))})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Failure) int { return cmp.Compare(b.Writes, a.Writes) })
+	return all
+}
