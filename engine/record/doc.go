@@ -42,7 +42,7 @@
 // The recorder only deletes recordings that have exactly these names.
 //
 // On Linux, macOS and FreeBSD, the files also stop growing when the disk has less than 1 GiB free, or less than a tenth if it is
-// small. Still, prefer a disk that raft does not use.
+// small. They may always have 64 MiB, or a hundredth of a small disk. Still, prefer a disk that raft does not use.
 //
 // # The flight recorder
 //

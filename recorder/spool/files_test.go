@@ -254,6 +254,18 @@ func TestLeavesRoomOnTheDisk(t *testing.T) {
 	})
 }
 
+// A disk that fills up is an incident, so its recording must not shrink to nothing.
+func TestKeepsALittleOnACrowdedDisk(t *testing.T) {
+	bubble(t, func(t *testing.T, dir, path string) {
+		s := start(t, path, Options{space: func(string) (free, size int64) { return 500 << 20, 100 << 30 }})
+		s.put(100, 40_000)
+		s.stop()
+		if used, _ := sizeOf(t, dir, "*"); used < 100*40_000 {
+			t.Errorf("the files have %d bytes", used)
+		}
+	})
+}
+
 func TestStem(t *testing.T) {
 	for path, want := range map[string]Kind{"a/n.1.rsc": Current, "n.1": Current, "n.1.20261226T044012.123Z.rsc": Rotated, "a/n.1.20261226T044012.123Z.dump.rsc": Dumped} {
 		if stem, kind := Stem(path); stem != "n.1" || kind != want {

@@ -27,6 +27,8 @@ const (
 	dumpsMax = 100
 	// keepFreeMax is how many bytes the spool leaves free on a large disk. On a small one, it leaves a tenth.
 	keepFreeMax = 1 << 30
+	// crowdedMax is how many bytes the files may have even so, on a large disk. On a small one, it is a hundredth.
+	crowdedMax = 64 << 20
 )
 
 // oldFile is a rotated file or a dump.
@@ -137,7 +139,7 @@ func (f *folder) limit(used int64) int64 {
 	if size <= 0 {
 		return f.DiskMax
 	}
-	return min(f.DiskMax, max(used+max(free-min(size/10, keepFreeMax), 0), diskMin))
+	return min(f.DiskMax, max(used+max(free-min(size/10, keepFreeMax), 0), min(size/100, crowdedMax), diskMin))
 }
 
 func (old oldFiles) size() (size int64) {
