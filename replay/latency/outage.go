@@ -164,9 +164,6 @@ func (o *outages) downtimes(v replay.View) (all []Downtime) {
 			all[i].CaughtUp = x.at
 		}
 	}
-	for _, i := range newest {
-		all[i].Behind = all[i].Back && all[i].CaughtUp == 0 && isBehind(v, all[i])
-	}
 	return all
 }
 
@@ -182,5 +179,11 @@ func isBehind(v replay.View, d Downtime) bool {
 // at returns the outages of a view. The shutdowns after the start of the last write are the end of the run, and are left out.
 func (o *outages) at(v replay.View, lastWrite sm.Time) ([]LeaderChange, []Downtime) {
 	changes := slices.DeleteFunc(o.leaderChanges(v), func(c LeaderChange) bool { return c.New == "" && c.Ending == ShutDown && c.From >= lastWrite })
-	return changes, slices.DeleteFunc(o.downtimes(v), func(d Downtime) bool { return !d.Back && d.Ending == ShutDown && d.From >= lastWrite })
+	downtimes := slices.DeleteFunc(o.downtimes(v), func(d Downtime) bool { return !d.Back && d.Ending == ShutDown && d.From >= lastWrite })
+	later := map[string]bool{}
+	for i, d := range slices.Backward(downtimes) {
+		downtimes[i].Behind = !later[d.Node] && d.Back && d.CaughtUp == 0 && isBehind(v, d)
+		later[d.Node] = true
+	}
+	return changes, downtimes
 }

@@ -88,6 +88,20 @@ func TestFinalShutdownIsNoTrouble(t *testing.T) {
 	slowSays(t, run.View(), `!shut down|leader`)
 }
 
+func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
+	run := record(t, func(c *servertest.Cluster) {
+		c.Sleep(time.Second)
+		c.Servers[1].Stop()
+		c.Sleep(time.Second)
+		c.Write(1, 5)
+		c.Servers[1].Cut(true)
+		c.Servers[1].Start()
+		c.Sleep(time.Millisecond)
+		c.Servers[1].Stop()
+	})
+	slowSays(t, run.View(), `^n2 shut down at [\d.]+ s, was back at [\d.]+ s, and has not caught up\.$`)
+}
+
 func TestSaysWhyASlowFollowerMatters(t *testing.T) {
 	for slow, reason := range map[int]string{2: `^n2 was down during the slow writes, so commits had to wait for n3\.$`, 0: `!during the slow writes`} {
 		run := record(t, func(c *servertest.Cluster) {
