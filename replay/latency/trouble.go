@@ -110,7 +110,7 @@ func (s *Summary) SlowReason(short func(node string) string) string {
 		if most.Node == "" {
 			return short(d.Node) + " was " + state + " during the slow writes."
 		}
-		return short(d.Node) + " was " + state + " during the slow writes, so commits had to wait for " + short(most.Node) + "."
+		return "Commits had to wait for " + short(most.Node) + ", because " + short(d.Node) + " was " + state + "."
 	}
 	return ""
 }

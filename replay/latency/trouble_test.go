@@ -103,7 +103,7 @@ func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
 }
 
 func TestSaysWhyASlowFollowerMatters(t *testing.T) {
-	for slow, reason := range map[int]string{2: `^n2 was down during the slow writes, so commits had to wait for n3\.$`, 0: `!during the slow writes`} {
+	for slow, reason := range map[int]string{2: `^Commits had to wait for n3, because n2 was down\.$`, 0: `!Commits had to wait`} {
 		run := record(t, func(c *servertest.Cluster) {
 			c.Write(16, 20)
 			c.Sleep(time.Second)
