@@ -46,7 +46,11 @@ func TestWalkEveryScenario(t *testing.T) {
 					t.Fatalf("page %d: %s", pages+1, m.text)
 				}
 				wholeFrame(t, c.m)
-				c.keys(around[(i+pages)%len(around)]...)
+				for _, key := range around[(i+pages)%len(around)] {
+					if key != "e" || c.m.scene.Mode != pane.Live { // at the present, e runs the cluster
+						c.keys(key)
+					}
+				}
 				if c.m.scene.Mode != pane.Live || c.m.top() != nil {
 					t.Fatalf("after looking around by %v:\n%s", around[(i+pages)%len(around)], c.screen())
 				}
