@@ -170,8 +170,9 @@ func (p *page) parts(m replay.MachineView) {
 		} else {
 			p.c.Text(0, p.y, theme.Ink, p.clean(x.Name()))
 		}
-		cells := sm.Time(end-names-7) * x.Took / max(1, parts[0].Took)
-		pane.DrawBar(p.c, names, p.y, int(cells), x.Class())
+		if room := end - names - 7; room > 1 { // in one cell, all bars would be equal
+			pane.DrawBar(p.c, names, p.y, int(sm.Time(room)*x.Took/max(1, parts[0].Took)), x.Class())
+		}
 		p.c.Right(end, p.y, theme.Ink, texts[i])
 		p.line()
 	}
