@@ -10,6 +10,6 @@
 //	s := x.At(v)
 //	fmt.Println(s.Headline()) // A write takes 9.38 ms. Half of that is two disk writes, one after the other.
 //
-// On real servers, Waits also says which disk, queue or network of which node a write waited for. A Summary also has the
+// On real servers, Waits also names what a write waited for, such as n1's disk. A Summary also has the
 // leader changes, the downtimes and the errors.
 package latency
