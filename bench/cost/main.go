@@ -21,7 +21,7 @@ import (
 func main() {
 	var o options
 	flag.DurationVar(&o.total, "time", 210*time.Second, "how long all workloads run together")
-	flag.DurationVar(&o.slice, "slice", 250*time.Millisecond, "how long one cluster runs before the next")
+	flag.DurationVar(&o.slice, "slice", 50*time.Millisecond, "how long one cluster runs before the next")
 	flag.StringVar(&o.only, "run", "", "only workloads whose names match this `REGEXP`, like 'NoSync, 64'")
 	flag.StringVar(&o.dir, "dir", "", "the `FOLDER` for stores and recordings; it must be on a real disk (default: the temporary folder)")
 	profile := flag.String("cpuprofile", "", "write a CPU profile to this `FILE`")
@@ -90,10 +90,11 @@ func compare(out io.Writer, o options) error {
 	return nil
 }
 
-// generations is how often a workload gets new clusters. So a cluster that happens to be slow does not decide the result.
-const generations = 4
+// generations is how often a workload gets new clusters. A cluster can be slow for its whole life, for example because of where its
+// files are. So its turns are not independent, and count as one measurement.
+const generations = 20
 
-// alternate starts a cluster of each variant, and lets them take turns until about end. Each round adds one slice to each result.
+// alternate starts a cluster of each variant, and lets them take turns until about end. It adds one slice to each result: the sum of its turns.
 func alternate(w workload, o options, end time.Time, results *[variants][]slice) (err error) {
 	dir, err := os.MkdirTemp(o.dir, "cost")
 	if err != nil {
@@ -112,14 +113,18 @@ func alternate(w workload, o options, end time.Time, results *[variants][]slice)
 		}
 		clusters[v] = c
 	}
+	var sums [variants]slice
 	for more := true; more; more = time.Until(end) > time.Duration(len(clusters))*o.slice/2 {
 		for _, v := range rand.Perm(len(clusters)) {
 			s, err := clusters[v].measure(w.clients, o.slice)
 			if err != nil {
 				return fmt.Errorf("%v: %w", variant(v), err)
 			}
-			results[v] = append(results[v], s)
+			sums[v].add(s)
 		}
+	}
+	for v, sum := range sums {
+		results[v] = append(results[v], sum)
 	}
 	return nil
 }

@@ -13,11 +13,16 @@ import (
 // commandBytes is the size of each write.
 const commandBytes = 64
 
-// slice is one turn of a cluster.
+// slice is one turn of a cluster, or the sum of several.
 type slice struct {
 	took      time.Duration
 	latencies []time.Duration // one for each write
 	usage
+}
+
+func (s *slice) add(o slice) {
+	s.took, s.latencies = s.took+o.took, append(s.latencies, o.latencies...)
+	s.usage = usage{s.cpu + o.cpu, s.allocations + o.allocations, s.bytes + o.bytes}
 }
 
 // usage is what the process has used, with all three servers and their clients.

@@ -16,8 +16,7 @@ func printRows(out io.Writer, w workload, results *[variants][]slice) {
 	for v, all := range results {
 		var sum slice
 		for _, s := range all {
-			sum.took, sum.latencies = sum.took+s.took, append(sum.latencies, s.latencies...)
-			sum.usage = usage{sum.cpu + s.cpu, sum.allocations + s.allocations, sum.bytes + s.bytes}
+			sum.add(s)
 		}
 		slices.Sort(sum.latencies)
 		name, compared, writes := w.String(), "", float64(len(sum.latencies))
@@ -34,7 +33,7 @@ func printRows(out io.Writer, w workload, results *[variants][]slice) {
 // rate returns writes per second.
 func (s slice) rate() float64 { return float64(len(s.latencies)) / s.took.Seconds() }
 
-// compareRates compares the slices of each round, so slow changes of the machine cancel out. It returns the geometric mean of the
+// compareRates compares the slices of each generation, so slow changes of the machine cancel out. It returns the geometric mean of the
 // ratios, and half the width of its 95 % confidence interval.
 func compareRates(all, base []slice) (ratio, margin float64) {
 	n := float64(len(all))
@@ -45,6 +44,6 @@ func compareRates(all, base []slice) (ratio, margin float64) {
 	}
 	mean := sum / n
 	standardError := math.Sqrt(max(squares-n*mean*mean, 0) / (n - 1) / n)
-	student := 1.96 + 2.4/(n-1) + 4/((n-1)*(n-1)) // within 1 % of Student's t from 4 rounds on
+	student := 1.96 + 2.4/(n-1) + 4/((n-1)*(n-1)) // within 1 % of Student's t from 4 slices on
 	return math.Exp(mean), math.Exp(mean) * math.Sinh(student*standardError)
 }

@@ -16,14 +16,17 @@ import (
 type variant int
 
 const (
-	bare variant = iota
+	bare      variant = iota
+	bareAgain         // shows what the measurement itself adds
 	off
 	recording
 	openTelemetry
 	variants
 )
 
-func (v variant) String() string { return [...]string{"bare", "off", "recording", "OpenTelemetry"}[v] }
+func (v variant) String() string {
+	return [...]string{"bare", "bare again", "off", "recording", "OpenTelemetry"}[v]
+}
 
 // instrument watches one server.
 type instrument interface {
