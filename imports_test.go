@@ -29,13 +29,16 @@ var rules = []rule{
 	{"raftscope/cmd", nil, "nothing imports a command"},
 	{"raftscope/internal", []string{"internal"}, "test helpers are for tests"},
 	{"raftscope/tui", []string{"cmd", "tui"}, "only the command line starts the screen"},
-	{"raftscope/draw", []string{"cmd", "draw", "tui"}, "pictures are for those who write files"},
+	{"raftscope/draw", []string{"cmd", "draw", "export/html", "tui"}, "pictures are for those who write files"},
+	{"raftscope/export/parquet", []string{"cmd"}, "programs that import our packages must not get the Parquet library"},
+	{"github.com/parquet-go/", []string{"export/parquet"}, "programs that import our packages must not get the Parquet library"},
+	{"raftscope/export", []string{"cmd", "export"}, "other formats are for the command line"},
 	{"golang.org/x/image", []string{"draw"}, "pictures belong to draw"},
 	{"raftscope/engine/grammar", []string{"cmd", "engine", "internal", "lesson", "tui"}, "the language is for those who let users speak it"},
 	{"raftscope/engine", []string{"cmd", "engine", "internal/scenariotest", "internal/servertest"}, "the screen and the readers of recordings do not know the engine"},
-	{"raftscope/replay", []string{"cmd", "draw", "engine", "internal", "lesson", "replay", "tui"}, "sm and recorder know no reader"},
+	{"raftscope/replay", []string{"cmd", "draw", "engine", "export", "internal", "lesson", "replay", "tui"}, "sm and recorder know no reader"},
 	{"raftscope/lesson", []string{"cmd", "lesson", "tui"}, "to the engine, a lesson is a scenario with comments"},
-	{"raftscope/recorder", []string{"cmd", "engine", "internal/skewtest", "recorder", "replay", "tui"}, "sm knows no recording"},
+	{"raftscope/recorder", []string{"cmd", "engine", "export", "internal/skewtest", "recorder", "replay", "tui"}, "sm knows no recording"},
 }
 
 // ownImports are the only packages of this module that a folder may import.
@@ -49,14 +52,14 @@ func under(path, prefix string) bool {
 }
 
 // TestImports reads the imports of every file and holds them against the
-// rules; bench, compat and the examples are modules of their own.
+// rules; bench, compat, readback and the examples are modules of their own.
 func TestImports(t *testing.T) {
 	seen := 0
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && path != "." && (strings.HasPrefix(d.Name(), ".") || path == "bench" || path == "compat" || path == "examples" || d.Name() == "testdata"):
+		case d.IsDir() && path != "." && (strings.HasPrefix(d.Name(), ".") || path == "bench" || path == "compat" || path == "examples" || d.Name() == "readback" || d.Name() == "testdata"):
 			return fs.SkipDir
 		case d.IsDir() || !strings.HasSuffix(path, ".go"):
 			return nil

@@ -143,14 +143,17 @@ func (m *merger) Take(events []sm.Event) error {
 	}
 	m.got.Events, m.got.Last = m.got.Events+uint64(len(events)), events[len(events)-1].At
 	if m.file == nil {
-		header := recorder.Header{Start: m.facts.Join().Start, Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceServers}}
-		if m.file, m.err = recorder.Create(m.name, recorder.FileOptions{Header: header}); m.err != nil {
+		if m.file, m.err = recorder.Create(m.name, recorder.FileOptions{Header: joinedHeader(m.facts.Join())}); m.err != nil {
 			return m.err
 		}
 		m.file.WriteKinds(m.kinds) // the file keeps its error
 		m.out = save.NewWriter(m.file)
 	}
 	return m.out.Take(events)
+}
+
+func joinedHeader(j *replay.Join) recorder.Header {
+	return recorder.Header{Start: j.Start, Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceServers}}
 }
 
 // close completes the recording, and returns why it could not be written.

@@ -64,13 +64,17 @@ func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Wri
 		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, reason)
 	}
 	if !p.Complete && !p.Damage.Cut { // else the damage already says so
-		fmt.Fprintf(warn, "raftscope: %s: the recording was not closed. Its end may be missing, or raftscope is still writing it\n", in)
+		warnNotClosed(warn, in)
 	}
 	r := &recording{in: in, header: l.Header(), timeline: l.Timeline()}
 	if r.view, err = viewAt(r.timeline, "at", f.at); err != nil {
 		return nil, err
 	}
 	return r, nil
+}
+
+func warnNotClosed(w io.Writer, in *input) {
+	fmt.Fprintf(w, "raftscope: %s: the recording was not closed. Its end may be missing, or raftscope is still writing it\n", in)
 }
 
 // errNoRoles: an imported trace cannot answer a question.

@@ -1,0 +1,183 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/export"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+)
+
+// exportFormat is a format that export can write.
+type exportFormat struct {
+	name    string
+	about   string // one line of the help
+	example string // a value for --output
+	// run exports, and returns a sentence that says how to open the result.
+	run func(context.Context, *exportJob) (next string, err error)
+}
+
+func exportFormats() []exportFormat {
+	return []exportFormat{}
+}
+
+// exportJob is one use of the command export.
+type exportJob struct {
+	in     *input
+	output string // as the user typed it
+	force  bool
+	s      streams
+	counts export.Counts
+}
+
+func newExport(s streams) *cobra.Command {
+	job := exportJob{s: s}
+	var to string
+	var names []string
+	var list strings.Builder
+	for _, f := range exportFormats() {
+		names = append(names, f.name)
+		fmt.Fprintf(&list, "  %-9s %s\n", f.name, f.about)
+	}
+	c := &cobra.Command{
+		Use:   "export [flags] FILE... --to FORMAT -o OUT",
+		Short: "Write a recording for Perfetto, a collector, SQL or a browser",
+		Long:  "Write a recording in a format that other programs read. FORMAT is one of:\n" + list.String() + "\n" + filesHelp,
+		Args:  arguments(1, -1, "at least one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			format, err := findFormat(to, names)
+			if err == nil && job.output == "" {
+				err = fmt.Errorf("missing -o OUT: where to write it, like -o %s", format.example)
+			}
+			if err != nil {
+				return &usageError{c.CommandPath(), err}
+			}
+			return cleanly(c, s, func() error {
+				if job.in, err = findInput(c.Context(), args, cutFlags{}); err != nil {
+					return err
+				}
+				next, err := format.run(c.Context(), &job)
+				if err != nil || job.output == stdinName {
+					return err
+				}
+				_, err = fmt.Fprintf(s.out, "Exported %s with %s. %s\n", replay.Plural(job.counts.Machines, "machine"), replay.Plural(job.counts.Links, "link"), next)
+				return err
+			})
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	flags := c.Flags()
+	flags.StringVar(&to, "to", "", "write this `FORMAT`")
+	flags.StringVarP(&job.output, "output", "o", "", "write to `OUT`. With -, write to standard output")
+	flags.BoolVar(&job.force, "force", false, "overwrite OUT")
+	c.RegisterFlagCompletionFunc("to", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
+	return c
+}
+
+func findFormat(name string, names []string) (exportFormat, error) {
+	for _, f := range exportFormats() {
+		if f.name == name {
+			return f, nil
+		}
+	}
+	if name == "" {
+		return exportFormat{}, errors.New("missing --to FORMAT: expected one of " + strings.Join(names, ", "))
+	}
+	return exportFormat{}, fmt.Errorf("--to: %w", words.Unknown("format", name, names))
+}
+
+// stream gives the whole run to a writer, and warns of what is missing from it. It returns errors of the writer as a *writeError.
+// All others already name the file.
+func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
+	sink := &exportSink{run: export.Run{Name: frames.Clean(j.in.title())}, to: to}
+	if j.in.servers == nil {
+		file, err := openRecording(j.in.paths[0])
+		if err != nil {
+			return err
+		}
+		sink.run.Header = file.Header()
+		file.Close()
+	}
+	got, err := j.in.stream(ctx, sink, j.s.err)
+	if err == nil {
+		err = sink.end(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost})
+	}
+	if failed, ok := errors.AsType[*writeError](err); ok {
+		return failed
+	} else if err != nil {
+		return err
+	}
+	j.counts = sink.exporter.Counts()
+	warnOfJoin(j.s.err, sink.facts.Join())
+	got.warn(j.s.err, j.in)
+	return nil
+}
+
+// warn says what is missing from a recording.
+func (got streamed) warn(w io.Writer, in *input) {
+	if n := len(got.damage); n > 0 {
+		fmt.Fprintf(w, "raftscope: %s: the recording is damaged in %s, so events are missing. For details, type: raftscope info %s\n", in, replay.Plural(n, "place"), in.words())
+	} else if !got.complete {
+		warnNotClosed(w, in)
+	}
+}
+
+// exportSink is the load.Sink that feeds an exporter.
+type exportSink struct {
+	unwatched
+	run      export.Run
+	to       export.Writer
+	kinds    []sm.KindSpec
+	facts    replay.JoinReader
+	exporter *export.Exporter // nil before the first events, because a joined run has its date in them
+}
+
+// AddKinds implements load.Sink.
+func (s *exportSink) AddKinds(kinds []sm.KindSpec) error {
+	s.kinds = append(s.kinds, kinds...)
+	return nil
+}
+
+// Take implements load.Sink.
+func (s *exportSink) Take(events []sm.Event) error {
+	if len(events) == 0 {
+		return nil
+	}
+	for i := range events {
+		s.facts.Take(&events[i])
+	}
+	if err := s.begin(); err != nil {
+		return err
+	}
+	return writing(s.exporter.Take(events))
+}
+
+func (s *exportSink) begin() error {
+	if s.exporter != nil {
+		return nil
+	}
+	if j := s.facts.Join(); j != nil && s.run.Header.Start.IsZero() {
+		s.run.Header = joinedHeader(j)
+	}
+	if len(s.kinds) == 0 { // they are in a damaged part
+		s.kinds = engine.KindSpecs()
+	}
+	s.exporter = export.New(s.run, s.to)
+	return s.exporter.AddKinds(s.kinds)
+}
+
+func (s *exportSink) end(e export.Ending) error {
+	if err := s.begin(); err != nil {
+		return err
+	}
+	return writing(s.exporter.End(e))
+}

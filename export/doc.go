@@ -1,0 +1,12 @@
+// Package export hands a run to other programs, as a stream. Each package below it writes one format.
+//
+// Other programs want whole things, like a span with a beginning and an end. But a run consists of events. An [Exporter] collects
+// the events of each machine, and gives both to a [Writer]:
+//
+//	x := export.New(run, perfetto.New(file))
+//	err := x.AddKinds(kinds)
+//	err = x.Take(events) // as often as necessary
+//	err = x.End(export.Ending{Complete: true})
+//
+// It forgets a machine soon after that has finished, except for 8 bytes. So a run can be much larger than memory.
+package export

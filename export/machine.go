@@ -1,0 +1,139 @@
+package export
+
+import (
+	"slices"
+	"strconv"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// ListMax is the length of the longest list in a [Machine]. A request has at most 1024 entries as its causes (raft's
+// MaxAppendEntries). Only a machine that lives as long as its node has more moves.
+const ListMax = 1024
+
+// Ref is what is known about a machine until the run ends.
+type Ref struct {
+	ID   sm.ID
+	Kind *sm.Kind // nil if there is no such machine, for example because its birth is in a damaged part
+	Node string   // empty if it belongs to no node
+	Root sm.ID    // where you get if you follow its parents; its own ID if it has none
+}
+
+// Known reports whether there is such a machine.
+func (r Ref) Known() bool { return r.Kind != nil }
+
+// Name returns the name that raftscope's commands take, like exec#12. The machine must be known.
+func (r Ref) Name() string { return r.Kind.Name() + "#" + strconv.FormatUint(uint64(r.ID), 10) }
+
+// Machine is a machine from its birth until it finished. What happens to it later is only in the events, such as the compaction of
+// an applied entry.
+type Machine struct {
+	Ref
+	Life           uint32
+	Subject, Label string
+
+	// Parent is its first cause. It is zero if there is none, or if that is younger or came after an effect. So parents form trees.
+	Parent sm.ID
+
+	Born, End sm.Time       // End is the end of the run if it is running, and never before Born
+	Motion    replay.Motion // whether it finished, and how
+	State     sm.State      // at End
+	Reason    string        // of its last failure
+
+	Moves           []Move      // its birth is the first one
+	Attributes      []Attribute // with their last values
+	Causes, Effects []Link      // Effects may lack those that came long after End
+	Dropped         Dropped
+
+	seat
+}
+
+// Move is a change of state.
+type Move struct {
+	At sm.Time
+	To sm.State
+}
+
+// Attribute is a named value.
+type Attribute struct {
+	Key string
+	replay.Value
+}
+
+// Link is the other end of a link, which is always known.
+type Link struct {
+	Ref
+	Seq  uint64 // of the event that made it
+	At   sm.Time
+	Role string
+}
+
+// Dropped counts what did not fit into the lists of a [Machine], see [ListMax]. The events have everything.
+type Dropped struct{ Moves, Attributes, Causes, Effects int }
+
+// Failed reports whether it finished in a failure state.
+func (m *Machine) Failed() bool { return m.Kind.Is(m.State, sm.Failure) }
+
+// seat is what the Exporter needs to know about a machine that it holds.
+type seat struct {
+	now     sm.State // it may have moved on since it finished
+	counted int      // how many Moves it had at End
+	closed  bool
+	turn    uint64 // its place in the queue of finished machines, or zero
+}
+
+func (m *Machine) begin(e *sm.Event) {
+	m.Life, m.Subject, m.Label, m.Born, m.End = e.Life, e.Key, e.Text, e.At, e.At
+	m.Moves = append(m.Moves, Move{e.At, e.State})
+	m.State, m.now, m.counted, m.Motion = e.State, e.State, 1, replay.Running
+	if m.Kind.Is(e.State, sm.Final) {
+		m.Motion = replay.NeverMoved
+	}
+}
+
+// move follows the rules of replay.MachineView.Motion.
+func (m *Machine) move(e *sm.Event) {
+	m.Moves = add(m.Moves, Move{e.At, e.State}, &m.Dropped.Moves)
+	was, is := m.Kind.Is(m.now, sm.Final), m.Kind.Is(e.State, sm.Final)
+	if m.now = e.State; was && is {
+		return
+	}
+	m.State, m.End, m.counted, m.Motion = e.State, max(m.End, e.At), len(m.Moves), replay.Running
+	if is {
+		m.Motion = replay.Finished
+	}
+	if e.Type == sm.Failed {
+		m.Reason = e.Text
+	}
+}
+
+func (m *Machine) close(at sm.Time) {
+	if m.closed = true; m.Motion == replay.Running {
+		m.Motion, m.End = replay.Ended, max(m.End, at)
+	}
+}
+
+func (m *Machine) set(e *sm.Event) {
+	a := Attribute{e.Key, replay.Value{Text: e.Text, Num: e.Num, IsText: e.IsText}}
+	if i := slices.IndexFunc(m.Attributes, func(old Attribute) bool { return old.Key == a.Key }); i >= 0 {
+		m.Attributes[i] = a
+		return
+	}
+	m.Attributes = add(m.Attributes, a, &m.Dropped.Attributes)
+}
+
+// done reports whether nothing more is expected of the machine. A committed entry can wait long for the state machine.
+func (m *Machine) done() bool {
+	waits := m.Kind.Name() == catalog.Entry.Name() && m.Kind.StateName(m.now) == catalog.Committed
+	return m.closed || m.Motion != replay.Running && !waits
+}
+
+func add[T any](list []T, x T, dropped *int) []T {
+	if len(list) == ListMax {
+		*dropped++
+		return list
+	}
+	return append(list, x)
+}

@@ -1,0 +1,40 @@
+package export
+
+import (
+	"raftscope/recorder"
+	"raftscope/sm"
+)
+
+// Writer writes a run in one format. After an error, it gets no more calls. It must not keep what an [Event] or a [Machine] points
+// to, except for strings and kinds.
+type Writer interface {
+	// Begin comes first, even if the run has no events.
+	Begin(Run) error
+	// Event gets all events, in order.
+	Event(Event) error
+	// Machine gets each machine once, some time after it has finished. Those that never finish come last.
+	Machine(*Machine) error
+	// End comes last. It writes what is still buffered, but closes nothing.
+	End(Ending) error
+}
+
+// Run says where a run comes from.
+type Run struct {
+	Name   string          // for people, like run.rsc
+	Header recorder.Header // its Start is the date and time of time 0
+	Kinds  []*sm.Kind      // the Exporter sets them
+}
+
+// Ending says how a recording ends.
+type Ending struct {
+	Complete bool      // its writer closed it
+	Digest   sm.Digest // the one that it states, or zero
+	Lost     uint64    // how many events are known to be lost, because it is damaged
+}
+
+// Event is an event, with the machines that it names.
+type Event struct {
+	*sm.Event
+	Of    Ref // its Machine
+	Cause Ref // its Other
+}
