@@ -81,8 +81,9 @@ func (x *Exporter) Take(events []sm.Event) error {
 		e := &events[i]
 		x.counts.Events++
 		x.now = max(x.now, e.At)
+		late := x.isLate(e)
 		x.follow(e)
-		if err := x.to.Event(Event{e, x.register.ref(e.Machine), x.register.ref(e.Other)}); err != nil {
+		if err := x.to.Event(Event{e, x.register.ref(e.Machine), x.register.ref(e.Other), late}); err != nil {
 			return err
 		}
 		if err := x.makeRoom(); err != nil {
@@ -163,14 +164,26 @@ func (x *Exporter) link(effect *Machine, e *sm.Event) {
 	}
 	x.counts.Links++
 	if effect != nil {
-		if len(effect.Causes)+len(effect.Effects) == 0 && from.ID < to.ID && x.register.setRoot(to.ID, from.Root) {
-			effect.Parent, effect.Root, to.Root = from.ID, from.Root, from.Root
+		if len(effect.Causes)+len(effect.Effects) == 0 {
+			x.adopt(effect, from, e.Key)
+			to.Root = effect.Root
 		}
 		effect.Causes = add(effect.Causes, Link{from, e.Seq, e.At, e.Key}, &effect.Dropped.Causes)
 	}
 	if cause := x.held[from.ID]; cause != nil {
 		cause.Effects = add(cause.Effects, Link{to, e.Seq, e.At, e.Key}, &cause.Dropped.Effects)
 	}
+}
+
+// isLate reports whether an event is a link that no longer fits into the Causes of its effect.
+func (x *Exporter) isLate(e *sm.Event) bool {
+	if e.Type != sm.Linked || e.Other == e.Machine {
+		return false
+	}
+	if effect := x.held[e.Machine]; effect != nil && len(effect.Causes) < ListMax {
+		return false
+	}
+	return x.register.ref(e.Other).Known() && x.register.ref(e.Machine).Known()
 }
 
 func (x *Exporter) makeRoom() error {

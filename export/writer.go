@@ -37,4 +37,7 @@ type Event struct {
 	*sm.Event
 	Of    Ref // its Machine
 	Cause Ref // its Other
+	// Late marks a link between known machines that is missing from the Causes of Of. That machine is already written, or its list
+	// is full.
+	Late bool
 }
