@@ -11,9 +11,11 @@ import (
 
 	"raftscope/engine"
 	"raftscope/export"
+	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/frames"
+	"raftscope/replay/load"
 	"raftscope/sm"
 )
 
@@ -89,28 +91,22 @@ func findFormat(name string, names []string) (exportFormat, error) {
 			return f, nil
 		}
 	}
-	if name == "" {
-		return exportFormat{}, errors.New("missing --to FORMAT: expected one of " + strings.Join(names, ", "))
+	expected := words.OneOf(names)
+	switch {
+	case name == "":
+		return exportFormat{}, errors.New("missing --to FORMAT: expected " + expected)
+	case strings.ContainsAny(name[:1], "+-0123456789"): // as in merge --to 5s
+		return exportFormat{}, fmt.Errorf("--to: got %.40q, expected a format: %s. To export a part of your servers' recordings, "+
+			"first cut it out with raftscope merge", name, strings.Join(names, ", "))
 	}
-	return exportFormat{}, fmt.Errorf("--to: %w", words.Unknown("format", name, names))
+	return exportFormat{}, fmt.Errorf("--to: unknown format %.40q, expected %s", name, expected)
 }
 
 // stream gives the whole run to a writer, and warns of what is missing from it. It returns errors of the writer as a *writeError.
 // All others already name the file.
 func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	sink := &exportSink{run: export.Run{Name: frames.Clean(j.in.title())}, to: to}
-	if j.in.servers == nil {
-		file, err := openRecording(j.in.paths[0])
-		if err != nil {
-			return err
-		}
-		sink.run.Header = file.Header()
-		file.Close()
-	}
-	got, err := j.in.stream(ctx, sink, j.s.err)
-	if err == nil {
-		err = sink.end(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost})
-	}
+	got, err := j.read(ctx, sink)
 	if failed, ok := errors.AsType[*writeError](err); ok {
 		return failed
 	} else if err != nil {
@@ -120,6 +116,40 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	warnOfJoin(j.s.err, sink.facts.Join())
 	got.warn(j.s.err, j.in)
 	return nil
+}
+
+// read gives the input to the sink and ends it. It shows the progress on a terminal.
+func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, err error) {
+	shown, erase := showProgress(j.s.err, "exporting", sink)
+	defer erase()
+	switch path := j.in.paths[0]; {
+	case j.in.servers != nil:
+		got, err = j.in.stream(ctx, shown, nil)
+	case errors.Is(checkRun(path), frames.ErrNotRecording) && load.IsTrace(path):
+		if sink.run.Header, err = load.Trace(path).Header(); err == nil {
+			got.complete, err = true, load.Trace(path).Read(ctx, shown)
+		}
+	default:
+		if sink.run.Header, err = recordedHeader(path); err == nil {
+			got, err = j.in.stream(ctx, shown, nil)
+		}
+	}
+	if err != nil {
+		return got, err
+	}
+	if err := sink.end(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost}); err != nil {
+		return got, fmt.Errorf("read %s: %w", j.in, err)
+	}
+	return got, ctx.Err() // an interrupt during the end must not leave a file either
+}
+
+func recordedHeader(path string) (recorder.Header, error) {
+	file, err := openRecording(path)
+	if err != nil {
+		return recorder.Header{}, err // it already names the file
+	}
+	defer file.Close()
+	return file.Header(), nil
 }
 
 // warn says what is missing from a recording.

@@ -11,8 +11,6 @@ import (
 	"os"
 	"slices"
 
-	"github.com/charmbracelet/x/term"
-
 	"raftscope/export"
 	"raftscope/replay/frames"
 	"raftscope/replay/save"
@@ -40,13 +38,20 @@ func (j *exportJob) streamToFile(ctx context.Context, open func(io.Writer) expor
 // no file.
 func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 	if j.output == stdinName {
-		if out, ok := j.s.out.(*os.File); ok && term.IsTerminal(out.Fd()) {
+		if isTerminal(j.s.out) {
 			return errors.New("--output: standard output is a terminal, expected a file or a pipe")
 		}
 		return buffered(j.s.out, fill)
 	}
 	if err := j.checkOutput(j.output); err != nil {
 		return err
+	}
+	// With --force, a link like /dev/stdout would be replaced.
+	switch info, err := os.Stat(j.output); {
+	case err == nil && info.IsDir():
+		return fmt.Errorf("--output: %s is a folder, expected a file", frames.Clean(j.output))
+	case err == nil && !info.Mode().IsRegular():
+		return fmt.Errorf("--output: %s is a device or a pipe, expected a file. To write to standard output, use -o -", frames.Clean(j.output))
 	}
 	var unread error
 	err := save.File(j.output, j.force, func(name string) error {

@@ -12,33 +12,45 @@ import (
 	"raftscope/replay/load"
 )
 
-// withProgress returns a source that shows on w how far it is, once it has taken a second. If w is no terminal, it shows nothing.
-func withProgress(src load.Source, w io.Writer) load.Source {
-	if file, ok := w.(*os.File); !ok || !term.IsTerminal(file.Fd()) {
-		return src
-	}
-	return shownSource{src, w}
-}
+// withProgress returns a source that shows on w how far a join is: see showProgress.
+func withProgress(src load.Source, w io.Writer) load.Source { return shownSource{src, w} }
 
 type shownSource struct {
 	load.Source
 	terminal io.Writer
 }
 
-// Read implements load.Source. It leaves an empty line.
+// Read implements load.Source.
 func (s shownSource) Read(ctx context.Context, to load.Sink) error {
-	line := &progressLine{Sink: to, terminal: s.terminal, due: time.Now().Add(slowAfter)}
-	err := s.Source.Read(ctx, line)
-	if line.width > 0 {
-		fmt.Fprintf(s.terminal, "\r%*s\r", line.width+len("^C"), "")
+	to, erase := showProgress(s.terminal, "joining the recordings", to)
+	defer erase()
+	return s.Source.Read(ctx, to)
+}
+
+// showProgress returns a sink that shows on w how far its source is, once that has taken a second. If w is no terminal, it shows
+// nothing. erase leaves an empty line.
+func showProgress(w io.Writer, doing string, to load.Sink) (shown load.Sink, erase func()) {
+	if !isTerminal(w) {
+		return to, func() {}
 	}
-	return err
+	line := &progressLine{Sink: to, terminal: w, doing: doing, due: time.Now().Add(slowAfter)}
+	return line, func() {
+		if line.width > 0 {
+			fmt.Fprintf(w, "\r%*s\r", line.width+len("^C"), "")
+		}
+	}
+}
+
+func isTerminal(w io.Writer) bool {
+	file, ok := w.(*os.File)
+	return ok && term.IsTerminal(file.Fd())
 }
 
 // progressLine is a line on a terminal that is written again and again.
 type progressLine struct {
 	load.Sink
 	terminal io.Writer
+	doing    string
 	due      time.Time // of the next update
 	width    int
 }
@@ -47,7 +59,7 @@ type progressLine struct {
 func (p *progressLine) Reached(done, total int64) {
 	p.Sink.Reached(done, total)
 	if now := time.Now(); now.After(p.due) && total > 0 {
-		p.width, _ = fmt.Fprintf(p.terminal, "\rraftscope: joining the recordings: %2d%%", min(99, 100*done/total))
+		p.width, _ = fmt.Fprintf(p.terminal, "\rraftscope: %s: %2d%%", p.doing, min(99, 100*done/total))
 		p.due = now.Add(slowAfter / 4)
 	}
 }

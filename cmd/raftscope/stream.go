@@ -70,6 +70,7 @@ func streamFrames(ctx context.Context, file *frames.File, to load.Sink) error {
 		if err := room.Take(&f, file.Size(), 0); err != nil {
 			return err
 		}
+		to.Reached(f.Offset+int64(f.Length), file.Size())
 		return cmp.Or(to.Take(f.Events), ctx.Err())
 	})
 }

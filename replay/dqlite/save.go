@@ -9,6 +9,11 @@ import (
 	"raftscope/replay/frames"
 )
 
+// Header returns the header of the recording. It is valid after the first call of Next.
+func (r *Reader) Header() recorder.Header {
+	return recorder.Header{Start: r.Start(), Versions: map[string]string{"dqlite": "trace"}}
+}
+
 // Save writes everything that r reads into a new recording, which only its owner can read. It fails with the error of r, with
 // fs.ErrExist if there is a file, or with an error of the system. Then it may leave a part of the recording.
 //
@@ -41,9 +46,7 @@ func saveEvents(path string, r *Reader) error {
 	if err != nil {
 		return err
 	}
-	rec, failed := recorder.Create(path, recorder.FileOptions{
-		Header: recorder.Header{Start: r.Start(), Versions: map[string]string{"dqlite": "trace"}},
-	})
+	rec, failed := recorder.Create(path, recorder.FileOptions{Header: r.Header()})
 	if failed != nil {
 		return failed
 	}

@@ -60,7 +60,7 @@ func Open(path string, opt Options) (*Loader, error) {
 	case isTrace && opt.Follow:
 		return nil, fmt.Errorf("%s is a trace of dqlite. Only recordings can be followed", path)
 	case isTrace:
-		return From(trace(path)), nil
+		return From(Trace(path)), nil
 	case err != nil:
 		return nil, err // it already names the file
 	}

@@ -6,12 +6,13 @@ import (
 	"io"
 	"os"
 
+	"raftscope/recorder"
 	"raftscope/replay/dqlite"
 	"raftscope/sm"
 )
 
-// trace is the path of a trace of dqlite. It is a Source.
-type trace string
+// Trace is the path of a trace of dqlite. It is a Source.
+type Trace string
 
 // sniffed is how many bytes of a file decide whether it is a trace.
 const sniffed = 64 << 10
@@ -28,8 +29,22 @@ func IsTrace(path string) bool {
 	return dqlite.IsTrace(start[:n])
 }
 
+// Header returns the header that the trace gets when it is imported.
+func (t Trace) Header() (recorder.Header, error) {
+	file, err := os.Open(string(t))
+	if err != nil {
+		return recorder.Header{}, err // it already names the file
+	}
+	defer file.Close()
+	r := dqlite.NewReader(file)
+	if _, err := r.Next(); err != nil {
+		return recorder.Header{}, fmt.Errorf("read %s: %w", t, err)
+	}
+	return r.Header(), nil
+}
+
 // Read implements Source.
-func (t trace) Read(ctx context.Context, to Sink) error {
+func (t Trace) Read(ctx context.Context, to Sink) error {
 	file, err := os.Open(string(t))
 	if err != nil {
 		return err // it already names the file
