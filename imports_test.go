@@ -32,13 +32,13 @@ var rules = []rule{
 	{"raftscope/draw", []string{"cmd", "draw", "export/html", "tui"}, "pictures are for those who write files"},
 	{"raftscope/export/parquet", []string{"cmd"}, "programs that import our packages must not get the Parquet library"},
 	{"github.com/parquet-go/", []string{"export/parquet"}, "programs that import our packages must not get the Parquet library"},
-	{"raftscope/export", []string{"cmd", "export"}, "other formats are for the command line"},
+	{"raftscope/export", []string{"cmd", "export", "internal/exporttest"}, "other formats are for the command line"},
 	{"golang.org/x/image", []string{"draw"}, "pictures belong to draw"},
 	{"raftscope/engine/grammar", []string{"cmd", "engine", "internal", "lesson", "tui"}, "the language is for those who let users speak it"},
 	{"raftscope/engine", []string{"cmd", "engine", "internal/scenariotest", "internal/servertest"}, "the screen and the readers of recordings do not know the engine"},
 	{"raftscope/replay", []string{"cmd", "draw", "engine", "export", "internal", "lesson", "replay", "tui"}, "sm and recorder know no reader"},
 	{"raftscope/lesson", []string{"cmd", "lesson", "tui"}, "to the engine, a lesson is a scenario with comments"},
-	{"raftscope/recorder", []string{"cmd", "engine", "export", "internal/skewtest", "recorder", "replay", "tui"}, "sm knows no recording"},
+	{"raftscope/recorder", []string{"cmd", "engine", "export", "internal/exporttest", "internal/skewtest", "recorder", "replay", "tui"}, "sm knows no recording"},
 }
 
 // ownImports are the only packages of this module that a folder may import.

@@ -1,9 +1,9 @@
 package export
 
 import (
-	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"raftscope/replay"
 	"raftscope/sm"
@@ -14,8 +14,8 @@ const (
 	lingerLen = 1 << 15
 	// heldMax is how many machines an Exporter holds. If more are running, it writes the older half as they are.
 	heldMax = 1 << 17
-	// nodesMax is as in a timeline.
-	nodesMax = replay.NodesMax
+	// heldBytesMax is about how much memory they may take. It only matters if they have long texts or long lists.
+	heldBytesMax = 96 << 20
 )
 
 // Exporter gives the events of a run to a Writer, and the machines that they describe. It is an sm.Sink. It is not safe for
@@ -26,13 +26,13 @@ type Exporter struct {
 	begun  bool
 	counts Counts
 
-	register register
-	kind     map[string]int // positions in register.kinds
-	held     map[sm.ID]*Machine
-	finished []turn // oldest first
-	turns    uint64
-	lastID   sm.ID
-	now      sm.Time
+	register  Register
+	held      map[sm.ID]*Machine
+	heldBytes int
+	recent    *Machine // one of held, or nil; most events are about the same machine as the one before
+	finished  []turn   // oldest first
+	turns     uint64
+	now       sm.Time
 }
 
 // turn is a place in the queue of finished machines. It is void if the machine has run again since then.
@@ -50,27 +50,11 @@ type Counts struct {
 
 // New returns an Exporter that has not written anything yet.
 func New(run Run, to Writer) *Exporter {
-	return &Exporter{run: run, to: to, kind: map[string]int{}, held: map[sm.ID]*Machine{},
-		register: register{pages: map[sm.ID]*page{}, node: map[string]uint16{}}}
+	return &Exporter{run: run, to: to, held: map[sm.ID]*Machine{}}
 }
 
 // AddKinds adds kinds of machines. Call it before Take. If two have the same name, the first one counts. It fails with sm.ErrKind.
-func (x *Exporter) AddKinds(specs []sm.KindSpec) error {
-	for _, spec := range specs {
-		if _, known := x.kind[spec.Name]; known {
-			continue
-		}
-		k, err := sm.Build(spec)
-		if err != nil {
-			return err
-		}
-		if len(x.kind) == replay.KindsMax {
-			return fmt.Errorf("%w: expected at most %d kinds", sm.ErrKind, replay.KindsMax)
-		}
-		x.kind[spec.Name], x.register.kinds = len(x.kind), append(x.register.kinds, k)
-	}
-	return nil
-}
+func (x *Exporter) AddKinds(specs []sm.KindSpec) error { return x.register.AddKinds(specs) }
 
 // Take implements sm.Sink. It fails with the error of the Writer.
 func (x *Exporter) Take(events []sm.Event) error {
@@ -78,12 +62,13 @@ func (x *Exporter) Take(events []sm.Event) error {
 		return err
 	}
 	for i := range events {
-		e := &events[i]
+		e, refused := x.register.Take(&events[i])
 		x.counts.Events++
 		x.now = max(x.now, e.At)
-		late := x.isLate(e)
-		x.follow(e)
-		if err := x.to.Event(Event{e, x.register.ref(e.Machine), x.register.ref(e.Other), late}); err != nil {
+		if e.Refused = refused != ""; !e.Refused {
+			x.follow(&e)
+		}
+		if err := x.to.Event(e); err != nil {
 			return err
 		}
 		if err := x.makeRoom(); err != nil {
@@ -119,18 +104,20 @@ func (x *Exporter) begin() error {
 }
 
 // follow adds an event to its machine, if that is still held.
-func (x *Exporter) follow(e *sm.Event) {
-	m := x.held[e.Machine]
+func (x *Exporter) follow(e *Event) {
+	m := x.find(e.Machine)
 	switch {
 	case e.Type == sm.Born:
-		m = x.born(e)
+		m = newMachine(e)
+		x.held[m.ID], x.recent = m, m
+		x.grow(m, machineBytes+len(e.Key)+len(e.Text))
 	case e.Type == sm.Linked:
 		x.link(m, e)
 	case m == nil:
 	case e.Type == sm.Moved || e.Type == sm.Failed:
-		m.move(e)
+		x.grow(m, m.move(e.Event))
 	case e.Type == sm.Attributed:
-		m.set(e)
+		x.grow(m, m.set(e.Event))
 	case e.Type == sm.Closed || e.Type == sm.Abandoned:
 		m.close(e.At)
 	}
@@ -144,53 +131,48 @@ func (x *Exporter) follow(e *sm.Event) {
 	}
 }
 
-// born returns a new machine, or nil if a timeline would refuse it too.
-func (x *Exporter) born(e *sm.Event) *Machine {
-	kind, known := x.kind[e.Kind]
-	if !known || e.Machine <= x.lastID || !x.register.add(e.Machine, kind, e.Node) {
-		return nil
+// find returns a machine, or nil if it is not held.
+func (x *Exporter) find(id sm.ID) *Machine {
+	if x.recent == nil || x.recent.ID != id {
+		x.recent = x.held[id]
 	}
-	m := &Machine{Ref: x.register.ref(e.Machine)}
-	m.begin(e)
-	x.lastID, x.held[m.ID] = m.ID, m
-	return m
+	return x.recent
 }
 
-// link adds a link to both of its ends. effect is nil if it is no longer held.
-func (x *Exporter) link(effect *Machine, e *sm.Event) {
-	from, to := x.register.ref(e.Other), x.register.ref(e.Machine)
-	if !from.Known() || !to.Known() || from.ID == to.ID {
-		return
-	}
+func (x *Exporter) grow(m *Machine, bytes int) {
+	m.bytes += bytes
+	x.heldBytes += bytes
+}
+
+// link adds a link to both of its ends, and updates e. effect is nil if it is no longer held.
+func (x *Exporter) link(effect *Machine, e *Event) {
 	x.counts.Links++
+	e.Late = effect == nil || len(effect.Causes) == ListMax
+	role := strings.Clone(e.Key)
 	if effect != nil {
 		if len(effect.Causes)+len(effect.Effects) == 0 {
-			x.adopt(effect, from, e.Key)
-			to.Root = effect.Root
+			x.adopt(effect, e.Cause, role)
+			e.Of.Root = effect.Root
 		}
-		effect.Causes = add(effect.Causes, Link{from, e.Seq, e.At, e.Key}, &effect.Dropped.Causes)
+		x.grow(effect, add(&effect.Causes, Link{e.Cause, e.Seq, e.At, role}, linkBytes+len(role), &effect.Dropped.Causes))
 	}
-	if cause := x.held[from.ID]; cause != nil {
-		cause.Effects = add(cause.Effects, Link{to, e.Seq, e.At, e.Key}, &cause.Dropped.Effects)
+	if cause := x.held[e.Cause.ID]; cause != nil {
+		x.grow(cause, add(&cause.Effects, Link{e.Of, e.Seq, e.At, role}, linkBytes+len(role), &cause.Dropped.Effects))
 	}
 }
 
-// isLate reports whether an event is a link that no longer fits into the Causes of its effect.
-func (x *Exporter) isLate(e *sm.Event) bool {
-	if e.Type != sm.Linked || e.Other == e.Machine {
-		return false
+// makeRoom writes the machines that have lingered long enough. If too much is still held, it writes others early.
+func (x *Exporter) makeRoom() (err error) {
+	if len(x.finished) > lingerLen {
+		err = x.writeFinished(lingerLen)
 	}
-	if effect := x.held[e.Machine]; effect != nil && len(effect.Causes) < ListMax {
-		return false
+	for err == nil && x.heldBytes > heldBytesMax && len(x.finished) > 0 {
+		err = x.writeFinished(len(x.finished) - 1)
 	}
-	return x.register.ref(e.Other).Known() && x.register.ref(e.Machine).Known()
-}
-
-func (x *Exporter) makeRoom() error {
-	if err := x.writeFinished(lingerLen); err != nil || len(x.held) <= heldMax {
-		return err
+	for err == nil && (len(x.held) > heldMax || x.heldBytes > heldBytesMax) {
+		err = x.writeOldest(len(x.held) / 2)
 	}
-	return x.writeOldest(heldMax / 2)
+	return err
 }
 
 // writeFinished writes the machines that finished first, until only keep are left.
@@ -218,6 +200,7 @@ func (x *Exporter) writeOldest(keep int) error {
 
 func (x *Exporter) write(m *Machine) error {
 	delete(x.held, m.ID)
+	x.heldBytes, x.recent = x.heldBytes-m.bytes, nil
 	x.counts.Machines++
 	if m.Moves = m.Moves[:m.counted]; m.Motion == replay.Running {
 		m.End = max(m.End, x.now)

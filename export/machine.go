@@ -1,8 +1,8 @@
 package export
 
 import (
-	"slices"
 	"strconv"
+	"strings"
 
 	"raftscope/replay"
 	"raftscope/sm"
@@ -85,31 +85,45 @@ type seat struct {
 	counted int      // how many Moves it had at End
 	closed  bool
 	turn    uint64 // its place in the queue of finished machines, or zero
+	bytes   int    // about how much memory it takes
 }
 
-func (m *Machine) begin(e *sm.Event) {
-	m.Life, m.Subject, m.Label, m.Born, m.End = e.Life, e.Key, e.Text, e.At, e.At
-	m.Moves = append(m.Moves, Move{e.At, e.State})
+// The memory of a machine and of the items in its lists, without texts.
+const (
+	machineBytes   = 400
+	moveBytes      = 16
+	attributeBytes = 48
+	linkBytes      = 72
+)
+
+// newMachine returns the machine of a birth. A machine has copies of all texts, because a text of an event shares its memory with
+// the whole frame, which can have 16 MiB.
+func newMachine(e *Event) *Machine {
+	m := &Machine{Ref: e.Of, Life: e.Life, Subject: strings.Clone(e.Key), Label: strings.Clone(e.Text), Born: e.At, End: e.At}
+	m.Moves = append(make([]Move, 0, 4), Move{e.At, e.State})
 	m.State, m.now, m.counted, m.Motion = e.State, e.State, 1, replay.Running
 	if m.Kind.Is(e.State, sm.Final) {
 		m.Motion = replay.NeverMoved
 	}
+	return m
 }
 
-// move follows the rules of replay.MachineView.Motion.
-func (m *Machine) move(e *sm.Event) {
-	m.Moves = add(m.Moves, Move{e.At, e.State}, &m.Dropped.Moves)
+// move follows the rules of replay.MachineView.Motion. It returns by how many bytes the machine grew.
+func (m *Machine) move(e *sm.Event) (grew int) {
+	grew = add(&m.Moves, Move{e.At, e.State}, moveBytes, &m.Dropped.Moves)
 	was, is := m.Kind.Is(m.now, sm.Final), m.Kind.Is(e.State, sm.Final)
 	if m.now = e.State; was && is {
-		return
+		return grew
 	}
 	m.State, m.End, m.counted, m.Motion = e.State, max(m.End, e.At), len(m.Moves), replay.Running
 	if is {
 		m.Motion = replay.Finished
 	}
 	if e.Type == sm.Failed {
-		m.Reason = e.Text
+		grew += len(e.Text) - len(m.Reason)
+		m.Reason = strings.Clone(e.Text)
 	}
+	return grew
 }
 
 func (m *Machine) close(at sm.Time) {
@@ -118,25 +132,35 @@ func (m *Machine) close(at sm.Time) {
 	}
 }
 
-func (m *Machine) set(e *sm.Event) {
-	a := Attribute{e.Key, replay.Value{Text: e.Text, Num: e.Num, IsText: e.IsText}}
-	if i := slices.IndexFunc(m.Attributes, func(old Attribute) bool { return old.Key == a.Key }); i >= 0 {
-		m.Attributes[i] = a
-		return
+// set returns by how many bytes the machine grew.
+func (m *Machine) set(e *sm.Event) (grew int) {
+	value := replay.Value{Text: strings.Clone(e.Text), Num: e.Num, IsText: e.IsText}
+	for i := range m.Attributes {
+		if a := &m.Attributes[i]; a.Key == e.Key {
+			grew, a.Value = len(e.Text)-len(a.Text), value
+			return grew
+		}
 	}
-	m.Attributes = add(m.Attributes, a, &m.Dropped.Attributes)
+	if m.Attributes == nil {
+		m.Attributes = make([]Attribute, 0, 4)
+	}
+	return add(&m.Attributes, Attribute{strings.Clone(e.Key), value}, attributeBytes+len(e.Key)+len(e.Text), &m.Dropped.Attributes)
 }
 
 // done reports whether nothing more is expected of the machine. A committed entry can wait long for the state machine.
 func (m *Machine) done() bool {
-	waits := m.Kind.Name() == catalog.Entry.Name() && m.Kind.StateName(m.now) == catalog.Committed
-	return m.closed || m.Motion != replay.Running && !waits
+	if m.closed || m.Motion == replay.Running {
+		return m.closed
+	}
+	return m.Kind.Name() != catalog.Entry.Name() || m.Kind.StateName(m.now) != catalog.Committed
 }
 
-func add[T any](list []T, x T, dropped *int) []T {
-	if len(list) == ListMax {
+// add appends x and returns bytes. If the list is full, it counts x as dropped and returns 0.
+func add[T any](list *[]T, x T, bytes int, dropped *int) (grew int) {
+	if len(*list) == ListMax {
 		*dropped++
-		return list
+		return 0
 	}
-	return append(list, x)
+	*list = append(*list, x)
+	return bytes
 }

@@ -10,7 +10,8 @@ func (x *Exporter) adopt(m *Machine, cause Ref, role string) {
 			parent = original
 		}
 	}
-	if parent.ID < m.ID && x.register.setRoot(m.ID, parent.Root) {
+	if parent.ID < m.ID {
+		x.register.find(m.ID).root = uint32(parent.Root)
 		m.Parent, m.Root = parent.ID, parent.Root
 	}
 }

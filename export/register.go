@@ -1,61 +1,151 @@
 package export
 
 import (
+	"fmt"
 	"math"
+	"sort"
+	"strings"
 
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// register has a Ref for every machine so far, in 8 bytes. A link can name a machine of any age: a leader sends old entries to a
-// follower that was down.
-type register struct {
-	pages map[sm.ID]*page // by the first ID; a damaged recording has gaps
+// Register has a Ref for every machine so far, in 8 bytes. A link can name a machine of any age: a leader sends old entries to a
+// follower that was down. The zero value is ready.
+type Register struct {
 	kinds []*sm.Kind
-	nodes []string
+	kind  map[string]uint16 // positions in kinds
+	nodes []string          // the first one is empty
 	node  map[string]uint16 // positions in nodes
+
+	slots  []slot // in the order of birth
+	blocks []block
+	lastID sm.ID
 }
 
-const pageLen = 64
-
-type page [pageLen]struct {
-	root uint32 // how much lower the ID of its root is
-	kind uint16 // 1 + its position in kinds; zero if there is no such machine
-	node uint16
+type slot struct {
+	root       uint32
+	kind, node uint16
 }
 
-// add registers a machine as its own root. It returns false if there are too many nodes.
-func (r *register) add(id sm.ID, kind int, node string) bool {
-	n, ok := r.node[node]
-	if !ok {
-		if len(r.nodes) > nodesMax {
-			return false
+// block is the start of some slots whose IDs have no gap. Only a damaged recording has more than one.
+type block struct{ id, slot uint32 }
+
+// AddKinds adds kinds of machines. If two have the same name, the first one counts. It fails with sm.ErrKind.
+func (r *Register) AddKinds(specs []sm.KindSpec) error {
+	if r.kind == nil {
+		r.kind, r.nodes, r.node = map[string]uint16{}, []string{""}, map[string]uint16{"": 0}
+	}
+	for _, spec := range specs {
+		if r.Kind(spec.Name) != nil {
+			continue
 		}
-		n = uint16(len(r.nodes))
-		r.node[node], r.nodes = n, append(r.nodes, node)
+		k, err := sm.Build(spec)
+		if err != nil {
+			return err
+		}
+		if len(r.kinds) == replay.KindsMax {
+			return fmt.Errorf("%w: expected at most %d kinds", sm.ErrKind, replay.KindsMax)
+		}
+		r.kind[spec.Name], r.kinds = uint16(len(r.kinds)), append(r.kinds, k)
 	}
-	p := r.pages[id-id%pageLen]
-	if p == nil {
-		p = new(page)
-		r.pages[id-id%pageLen] = p
-	}
-	p[id%pageLen].kind, p[id%pageLen].node = uint16(kind+1), n
-	return true
+	return nil
 }
 
-// setRoot gives a known machine an older root. It returns false if that is too old.
-func (r *register) setRoot(id, root sm.ID) bool {
-	if id-root > math.MaxUint32 {
-		return false
+// Kind returns the kind with a name, or nil.
+func (r *Register) Kind(name string) *sm.Kind {
+	if i, ok := r.kind[name]; ok {
+		return r.kinds[i]
 	}
-	r.pages[id-id%pageLen][id%pageLen].root = uint32(id - root)
-	return true
+	return nil
 }
 
-func (r *register) ref(id sm.ID) Ref {
-	p := r.pages[id-id%pageLen]
-	if p == nil || p[id%pageLen].kind == 0 {
+// Take looks up the machines of the next event, and registers the one that it creates. If a timeline would leave the event out,
+// refused says why. The machine of a refused birth is unknown, even if an older one has the same ID.
+func (r *Register) Take(e *sm.Event) (named Event, refused string) {
+	named = Event{Event: e, Of: Ref{ID: e.Machine}, Cause: r.Ref(e.Other)}
+	if e.Type == sm.Born {
+		if refused = r.add(e); refused != "" {
+			return named, refused
+		}
+	}
+	named.Of = r.Ref(e.Machine)
+	return named, named.contradiction()
+}
+
+func (e *Event) contradiction() string {
+	switch e.Type {
+	case sm.Moved, sm.Failed, sm.Closed, sm.Abandoned, sm.Linked, sm.Attributed:
+	default:
+		return ""
+	}
+	switch {
+	case !e.Of.Known():
+		return "unknown machine"
+	case e.Type == sm.Attributed:
+	case e.Type != sm.Linked:
+		if int(max(e.From, e.State)) >= e.Of.Kind.Len() {
+			return "state out of range"
+		}
+	case e.Other == e.Machine:
+		return "link to itself"
+	case !e.Cause.Known():
+		return "unknown cause"
+	}
+	return ""
+}
+
+// add registers a machine as its own root, or returns why it cannot.
+func (r *Register) add(e *sm.Event) (refused string) {
+	kind, knownKind := r.kind[e.Kind]
+	node, knownNode := r.node[e.Node]
+	switch {
+	case !knownKind:
+		return "unknown kind"
+	case int(e.State) >= r.kinds[kind].Len():
+		return "state out of range"
+	case e.Machine > math.MaxUint32:
+		return "machine number out of range"
+	case e.Machine <= r.lastID:
+		return "machine born out of order"
+	case !knownNode && len(r.nodes) > replay.NodesMax:
+		return "too many nodes"
+	case !knownNode:
+		name := strings.Clone(e.Node)
+		node = uint16(len(r.nodes))
+		r.node[name], r.nodes = node, append(r.nodes, name)
+	}
+	if len(r.slots) == 0 || e.Machine != r.lastID+1 {
+		r.blocks = append(r.blocks, block{uint32(e.Machine), uint32(len(r.slots))})
+	}
+	r.lastID, r.slots = e.Machine, append(r.slots, slot{uint32(e.Machine), kind, node})
+	return ""
+}
+
+// Ref returns what is known about a machine.
+func (r *Register) Ref(id sm.ID) Ref {
+	s := r.find(id)
+	if s == nil {
 		return Ref{ID: id}
 	}
-	s := p[id%pageLen]
-	return Ref{ID: id, Kind: r.kinds[s.kind-1], Node: r.nodes[s.node], Root: id - sm.ID(s.root)}
+	return Ref{ID: id, Kind: r.kinds[s.kind], Node: r.nodes[s.node], Root: sm.ID(s.root)}
+}
+
+// find returns the slot of a machine, or nil.
+func (r *Register) find(id sm.ID) *slot {
+	if id == 0 || id > r.lastID {
+		return nil
+	}
+	next, end := len(r.blocks), sm.ID(len(r.slots))
+	if id < sm.ID(r.blocks[next-1].id) {
+		if next = sort.Search(next, func(i int) bool { return sm.ID(r.blocks[i].id) > id }); next == 0 {
+			return nil
+		}
+		end = sm.ID(r.blocks[next].slot)
+	}
+	b := r.blocks[next-1]
+	if i := sm.ID(b.slot) + id - sm.ID(b.id); i < end {
+		return &r.slots[i]
+	}
+	return nil
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // Writer writes a run in one format. After an error, it gets no more calls. It must not keep what an [Event] or a [Machine] points
-// to, except for strings and kinds.
+// to, except for kinds and strings. Clone a string of an event to keep it: it shares its memory with a whole frame.
 type Writer interface {
 	// Begin comes first, even if the run has no events.
 	Begin(Run) error
@@ -40,4 +40,6 @@ type Event struct {
 	// Late marks a link between known machines that is missing from the Causes of Of. That machine is already written, or its list
 	// is full.
 	Late bool
+	// Refused: the event contradicts earlier ones, so it has changed no machine. Only damaged or forged recordings have such events.
+	Refused bool
 }
