@@ -20,7 +20,7 @@ func File(path string, force bool, create func(name string) error) error {
 	if err := mayWrite(path, force); err != nil { // before the work, not after it
 		return err
 	}
-	name := filepath.Join(filepath.Dir(path), fmt.Sprintf(".raftscope-save-%016x", rand.Uint64()))
+	name := tempName(filepath.Dir(path))
 	if err := mayCreate(name); err != nil {
 		return err
 	}
@@ -32,6 +32,10 @@ func File(path string, force bool, create func(name string) error) error {
 		err = errors.Join(err, gone)
 	}
 	return reason(err, name)
+}
+
+func tempName(folder string) string {
+	return filepath.Join(folder, fmt.Sprintf(".raftscope-save-%016x", rand.Uint64()))
 }
 
 // mayCreate returns an error if the folder does not take a new file.
@@ -84,12 +88,16 @@ func place(name, path string, force bool) error {
 	if err := move(name, path); err != nil {
 		return err
 	}
-	folder, err := os.Open(filepath.Dir(path))
-	if err != nil {
-		return nil // the file is there, even if nobody may read the folder
+	syncFolder(filepath.Dir(path))
+	return nil
+}
+
+// syncFolder ignores errors. Some systems cannot sync a folder, and the files are there even if nobody may read it.
+func syncFolder(path string) {
+	if folder, err := os.Open(path); err == nil {
+		folder.Sync()
+		folder.Close()
 	}
-	folder.Sync() // some systems cannot; the file itself is already synced
-	return folder.Close()
 }
 
 // moveNew renames a file. It fails with fs.ErrExist if somebody has created path in the meantime.
