@@ -29,7 +29,10 @@ type exportFormat struct {
 }
 
 func exportFormats() []exportFormat {
-	return []exportFormat{}
+	return []exportFormat{
+		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", exportParquet},
+		{"csv", "the same tables, for a spreadsheet or a script", "tables", exportCSV},
+	}
 }
 
 // exportJob is one use of the command export.
