@@ -108,8 +108,8 @@ func (t Theme) color(r Role) color.NRGBA {
 	return c
 }
 
-// hex returns a role's color for an SVG.
-func (t Theme) hex(r Role) string {
+// Hex returns a role's color for SVG and CSS: #1a1f26.
+func (t Theme) Hex(r Role) string {
 	c := t.color(r)
 	return fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B)
 }

@@ -64,7 +64,7 @@ func TestContrast(t *testing.T) {
 			for _, behind := range on {
 				for _, r := range roles {
 					if c := contrast(theme, r, behind); c < least {
-						t.Errorf("%s: role %d %s on %d %s has contrast %.2f, expected %.1f", theme, r, theme.hex(r), behind, theme.hex(behind), c, least)
+						t.Errorf("%s: role %d %s on %d %s has contrast %.2f, expected %.1f", theme, r, theme.Hex(r), behind, theme.Hex(behind), c, least)
 					}
 				}
 			}

@@ -15,16 +15,9 @@ import (
 // reader's machine uses another font.
 func (s *Scene) SVG(theme Theme) []byte {
 	w := svgWriter{theme: theme, dark: make(map[string]string)}
-	w.text(`<svg xmlns="http://www.w3.org/2000/svg"`)
-	w.numbers("width height", s.W, s.H)
-	w.text(` viewBox="0 0 ` + number(s.W) + " " + number(s.H) + `" role="img" aria-labelledby="title desc" font-family="Liberation Sans, Arimo, Arial, Helvetica, sans-serif">` + "\n")
+	w.begin(s, `aria-labelledby="title desc"`)
 	w.text(`<title id="title">` + escape(s.Title) + `</title>` + "\n" + `<desc id="desc">` + escape(s.Desc) + "</desc>\n")
-	w.text(`<rect width="100%" height="100%"`)
-	w.paint(Paper, None)
-	w.text("/>\n")
-	for i := range s.shapes {
-		w.shape(&s.shapes[i])
-	}
+	w.shapes(s)
 	if theme == Auto { // this also works inside an <img>
 		w.text("<style>@media (prefers-color-scheme:dark){")
 		for _, class := range slices.Sorted(maps.Keys(w.dark)) {
@@ -36,6 +29,30 @@ func (s *Scene) SVG(theme Theme) []byte {
 	return w.Bytes()
 }
 
+// Inline returns the scene as an element of an HTML page. It has no ids and no style sheet, so a page can have many. It is light,
+// unless the page has the [Theme.Rules] of another theme.
+func (s *Scene) Inline() []byte {
+	w := svgWriter{theme: Auto, dark: make(map[string]string)}
+	w.begin(s, `aria-label="`+escape(s.Title)+`"`)
+	w.text("<desc>" + escape(s.Desc) + "</desc>\n")
+	w.shapes(s)
+	w.text("</svg>")
+	return w.Bytes()
+}
+
+// Rules returns the CSS that gives the results of [Scene.Inline] the colors of a theme.
+func (t Theme) Rules() string {
+	var b strings.Builder
+	for r := Paper; r < roles; r++ {
+		for _, attribute := range [...]string{"fill", "stroke"} {
+			b.WriteString("." + classOf(attribute, r) + "{" + attribute + ":" + t.Hex(r) + "}")
+		}
+	}
+	return b.String()
+}
+
+func classOf(attribute string, r Role) string { return attribute[:1] + strconv.Itoa(int(r)) }
+
 type svgWriter struct {
 	bytes.Buffer
 	theme Theme
@@ -43,6 +60,23 @@ type svgWriter struct {
 }
 
 func (w *svgWriter) text(s string) { w.WriteString(s) }
+
+// begin writes the opening tag. label is the attribute that names the picture.
+func (w *svgWriter) begin(s *Scene, label string) {
+	w.text(`<svg xmlns="http://www.w3.org/2000/svg"`)
+	w.numbers("width height", s.W, s.H)
+	w.text(` viewBox="0 0 ` + number(s.W) + " " + number(s.H) + `" role="img" ` + label + ` font-family="Liberation Sans, Arimo, Arial, Helvetica, sans-serif">` + "\n")
+}
+
+// shapes writes the paper, and all that is on it.
+func (w *svgWriter) shapes(s *Scene) {
+	w.text(`<rect width="100%" height="100%"`)
+	w.paint(Paper, None)
+	w.text("/>\n")
+	for i := range s.shapes {
+		w.shape(&s.shapes[i])
+	}
+}
 
 // numbers writes attributes with these names and values.
 func (w *svgWriter) numbers(names string, values ...float64) {
@@ -64,11 +98,11 @@ func (w *svgWriter) paint(fill, edge Role) {
 		if part.role == None {
 			continue
 		}
-		w.text(" " + part.attribute + `="` + w.theme.hex(part.role) + `"`)
-		class := part.attribute[:1] + strconv.Itoa(int(part.role))
+		w.text(" " + part.attribute + `="` + w.theme.Hex(part.role) + `"`)
+		class := classOf(part.attribute, part.role)
 		classes += " " + class
 		if w.dark[class] == "" {
-			w.dark[class] = part.attribute + ":" + Dark.hex(part.role)
+			w.dark[class] = part.attribute + ":" + Dark.Hex(part.role)
 		}
 	}
 	if w.theme == Auto && classes != "" {
