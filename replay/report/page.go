@@ -28,7 +28,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	finding := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", finding)
 	paragraph(&b, prose(h.More+" "+narrate.Explain(v, m))+answer(v, m)+alsoLost(v, m))
-	paragraph(&b, origin(v, src))
+	paragraph(&b, prose(Origin(v, src)))
 	brokenRules(&b, v)
 	fmt.Fprintf(&b, "\n![%s](%s)\n", finding, src.Picture)
 	times(&b, v, m)
@@ -91,10 +91,10 @@ func alsoLost(v replay.View, m *replay.Machine) string {
 // raftModule is the name of hashicorp/raft in Source.Versions.
 const raftModule = "github.com/hashicorp/raft"
 
-// origin says what kind of run this is, and what raftscope is.
-func origin(v replay.View, src Source) string {
+// Origin says in plain text what kind of run this is, and what raftscope is.
+func Origin(v replay.View, src Source) string {
 	t := v.Timeline()
-	raft := prose(strings.TrimSpace("hashicorp/raft " + src.Versions[raftModule]))
+	raft := strings.TrimSpace("hashicorp/raft " + src.Versions[raftModule])
 	switch {
 	case t.Derived():
 		return "This is derived from the logs of servers by raftscope, a debugger for raft."
@@ -110,7 +110,7 @@ func origin(v replay.View, src Source) string {
 		text = "raftscope, a debugger for raft, ran a cluster of real " + raft + " on the wall clock and on real disks. Only the network is simulated."
 	}
 	if len(src.Copies) > 0 {
-		text += " The nodes started with copies of raft.db files: " + prose(strings.Join(src.Copies, ", ")) + "."
+		text += " The nodes started with copies of raft.db files: " + strings.Join(src.Copies, ", ") + "."
 	}
 	return text
 }

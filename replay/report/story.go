@@ -16,50 +16,57 @@ import (
 // stepsMax is the largest number of steps of a page. If there are more, it has the first and the last ones.
 const stepsMax = 14
 
-// story is what happened, with a step for each time.
-type story struct {
-	steps   []step
-	skipped int // steps that are left out in the middle
+// Story is what happened to a machine, with a step for each time.
+type Story struct {
+	Steps   []Step
+	Notable bool // more happened than what every write does
+	skipped int  // steps that are left out in the middle
 }
 
-type step struct {
-	at   string // on the clock of the picture
-	text string
+// Step is what happened at one time, in plain text.
+type Step struct {
+	At      string // on the clock of the picture
+	Text    string
+	Skipped int // how many steps are left out before this one
 }
 
-func (s *story) add(at, text string) {
-	if last := len(s.steps) - 1; last >= 0 && s.steps[last].at == at {
-		if !strings.Contains(s.steps[last].text, text) {
-			s.steps[last].text += " " + text
+func (s *Story) add(at, text string) {
+	if last := len(s.Steps) - 1; last >= 0 && s.Steps[last].At == at {
+		if !strings.Contains(s.Steps[last].Text, text) {
+			s.Steps[last].Text += " " + text
 		}
 		return
 	}
-	if s.steps = append(s.steps, step{at, text}); len(s.steps) > stepsMax {
-		s.steps = slices.Delete(s.steps, stepsMax/2, stepsMax/2+1)
+	if s.Steps = append(s.Steps, Step{At: at, Text: text}); len(s.Steps) > stepsMax {
+		s.Steps = slices.Delete(s.Steps, stepsMax/2, stepsMax/2+1)
 		s.skipped++
+		s.Steps[stepsMax/2].Skipped = s.skipped
 	}
 }
 
-// happened writes what happened until it was decided what became of a machine. If nothing happened except what
-// every write does, it writes nothing.
+// happened writes the story of a machine. If nothing happened except what every write does, it writes nothing.
 func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
-	s, notable := storyOf(v, m)
-	if !notable || len(s.steps) < 2 { // a single step would repeat the title
+	s := StoryOf(v, m, v.Events())
+	if !s.Notable || len(s.Steps) < 2 { // a single step would repeat the title
 		return
 	}
 	b.WriteString("\n### What happened\n\n")
-	for i, step := range s.steps {
-		if i == stepsMax/2 && s.skipped > 0 {
-			fmt.Fprintf(b, "- … %d more\n", s.skipped)
+	for _, step := range s.Steps {
+		if step.Skipped > 0 {
+			fmt.Fprintf(b, "- … %d more\n", step.Skipped)
 		}
-		fmt.Fprintf(b, "- **%s:** %s\n", step.at, prose(step.text))
+		fmt.Fprintf(b, "- **%s:** %s\n", step.At, prose(step.Text))
 	}
 }
 
-// storyOf returns what happened to a machine, and whether that is more than what every write does.
-func storyOf(v replay.View, m *replay.Machine) (s story, notable bool) {
+// StoryOf returns what happened until it was decided what became of a machine. The story is empty if it would have to read more than
+// eventsMax events.
+func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 	t, clock, last := v.Timeline(), clockOf(v, m), end(v, m)
 	entry, first := beginning(v, m)
+	if last-first > eventsMax {
+		return s
+	}
 	for i := first; i < last; i++ {
 		e := t.Event(i)
 		other := v.Machine(e.Machine)
@@ -70,7 +77,7 @@ func storyOf(v replay.View, m *replay.Machine) (s story, notable bool) {
 		if text == "" {
 			continue
 		}
-		notable = notable || other.Machine != m && (!other.Known() || other.Kind().Model() != catalog.Entry)
+		s.Notable = s.Notable || other.Machine != m && (!other.Known() || other.Kind().Model() != catalog.Entry)
 		at := clock(e.At)
 		s.add(at, narrate.Sentence(v, text))
 		if i == m.BornEvent() {
@@ -79,7 +86,7 @@ func storyOf(v replay.View, m *replay.Machine) (s story, notable bool) {
 			}
 		}
 	}
-	return s, notable
+	return s
 }
 
 // beginning returns the entry that a page is about, nil if there is none, and the event with which its story begins.
