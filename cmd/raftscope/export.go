@@ -32,6 +32,7 @@ func exportFormats() []exportFormat {
 	return []exportFormat{
 		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", exportParquet},
 		{"csv", "the same tables, for a spreadsheet or a script", "tables", exportCSV},
+		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},
 	}
 }
 

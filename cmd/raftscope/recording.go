@@ -29,7 +29,8 @@ type recording struct {
 	in       *input
 	header   recorder.Header
 	timeline *replay.Timeline
-	view     replay.View // at the event or time asked for
+	progress load.Progress // says what is missing
+	view     replay.View   // at the event or time asked for
 }
 
 // readFlags are the flags of a command that asks about one moment of a recording.
@@ -50,6 +51,11 @@ func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Wri
 	if err != nil {
 		return nil, err
 	}
+	return in.read(ctx, f.at, warn)
+}
+
+// read is readRecording for an input that is already found.
+func (in *input) read(ctx context.Context, at string, warn io.Writer) (*recording, error) {
 	l, err := in.loader(false, warn)
 	if err != nil {
 		return nil, err
@@ -66,8 +72,8 @@ func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Wri
 	if !p.Complete && !p.Damage.Cut { // else the damage already says so
 		warnNotClosed(warn, in)
 	}
-	r := &recording{in: in, header: l.Header(), timeline: l.Timeline()}
-	if r.view, err = viewAt(r.timeline, "at", f.at); err != nil {
+	r := &recording{in: in, header: l.Header(), timeline: l.Timeline(), progress: p}
+	if r.view, err = viewAt(r.timeline, "at", at); err != nil {
 		return nil, err
 	}
 	return r, nil

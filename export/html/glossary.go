@@ -1,0 +1,51 @@
+package html
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Limits of the glossary. A recording can bring any number of kinds.
+const (
+	kindsMax  = 48
+	statesMax = 20
+)
+
+// kindEntry explains a kind of machine and its states, in the words of the recording.
+type kindEntry struct {
+	term
+	States []term
+}
+
+type term struct{ ID, Name, Doc string }
+
+// kinds returns the kinds in the glossary.
+func (b *builder) kinds() []*replay.Kind {
+	used := slices.DeleteFunc(slices.Clone(b.t.Kinds()), func(k *replay.Kind) bool { return k.Machines() == 0 })
+	return used[:min(len(used), kindsMax)]
+}
+
+// glossary also fills b.kindIDs.
+func (b *builder) glossary() (all []kindEntry) {
+	b.kindIDs = make(map[*replay.Kind]string)
+	for i, k := range b.kinds() {
+		b.kindIDs[k] = fmt.Sprint("k", i)
+		entry := kindEntry{term: term{b.kindIDs[k], short(k.Name()), clean(k.Doc())}}
+		for s, spec := range k.States()[:min(len(k.States()), statesMax)] {
+			entry.States = append(entry.States, term{b.stateID(k, sm.State(s)), short(k.StateName(sm.State(s))), clean(spec.Doc)})
+		}
+		all = append(all, entry)
+	}
+	return all
+}
+
+// stateID returns the id of a state in the glossary, or "".
+func (b *builder) stateID(k *replay.Kind, s sm.State) string {
+	if b.kindIDs[k] == "" || int(s) >= min(len(k.States()), statesMax) {
+		return ""
+	}
+	return fmt.Sprint(b.kindIDs[k], "s", int(s))
+}

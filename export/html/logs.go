@@ -1,0 +1,49 @@
+package html
+
+import (
+	"cmp"
+
+	"raftscope/draw"
+	"raftscope/replay"
+	"raftscope/replay/narrate"
+	"raftscope/sm"
+)
+
+// printedMax is how many of raft's own warnings and errors a page has.
+const printedMax = 200
+
+// logs is what the nodes have at the end of a run, and what their rafts have printed.
+type logs struct {
+	Picture      picture
+	Nodes        []nodeRow
+	Printed      []printed // the first warnings and errors
+	PrintedTotal int
+}
+
+type nodeRow struct{ Name, Role, Term, Last, Commit, Applied string }
+
+type printed struct{ At, Node, Level, Text string }
+
+func (b *builder) logs() *logs {
+	if !b.hasCluster() {
+		return nil
+	}
+	l := &logs{Picture: inline(draw.Logs([]replay.View{b.v}, draw.Options{Nodes: b.pictureNodes()}))}
+	nodes := b.v.Roster()
+	for _, name := range nodes[:min(len(nodes), lanesMax)] {
+		n := b.v.Node(name)
+		role := cmp.Or(narrate.Down(b.v, n), short(n.Role))
+		if fault := narrate.FaultOn(b.v, n); fault != "" {
+			role += ", " + fault
+		}
+		l.Nodes = append(l.Nodes, nodeRow{short(name), role, number(n.Term), number(n.Last), number(n.Commit), number(n.Applied)})
+	}
+	for i := range b.v.Events() {
+		if e := b.t.Event(i); e.Type == sm.Log && (e.Key == "WARN" || e.Key == "ERROR" || e.Key == replay.LevelPanic) {
+			if l.PrintedTotal++; l.PrintedTotal <= printedMax {
+				l.Printed = append(l.Printed, printed{b.moment(e.At), short(e.Node), e.Key, clean(e.Text)})
+			}
+		}
+	}
+	return l
+}

@@ -1,0 +1,160 @@
+// Search, links and keys. The page is complete without them. Text from the page only ever becomes text, never markup.
+"use strict";
+{
+  const byId = (id) => document.getElementById(id);
+  const query = byId("query"), results = byId("results");
+  const [status, list] = results.children;
+
+  function element(tag, ...children) {
+    const e = document.createElement(tag);
+    e.append(...children);
+    return e;
+  }
+
+  // Going somewhere
+
+  // show unfolds what hides an element, and moves there.
+  function show(target) {
+    for (let e = target; e; e = e.parentElement) {
+      if (e.localName === "details") e.open = true;
+    }
+    document.querySelector(".here")?.classList.remove("here");
+    if (target.localName !== "section") target.classList.add("here");
+    const handle = target.querySelector(":scope > summary") ?? target;
+    if (handle.tabIndex < 0) handle.tabIndex = -1;
+    handle.focus({preventScroll: true});
+    target.scrollIntoView({block: target.matches("section, .tree") ? "start" : "center"});
+  }
+
+  // follow goes to the place in the address. If the page does not have that machine, the search says so.
+  function follow() {
+    const id = location.hash.slice(1).replace(/#|%23/, "-"), target = byId(id);
+    const name = /^([a-z][a-z-]{0,39})-(\d{1,10})$/.exec(id);
+    if (target) {
+      show(target);
+    } else if (name) {
+      query.value = `${name[1]}#${name[2]}`;
+      search();
+    }
+  }
+
+  addEventListener("hashchange", follow);
+  addEventListener("click", (event) => {
+    if (!event.target.closest("#search")) results.hidden = true;
+    if (event.target.closest("a")?.getAttribute("href") === location.hash) follow(); // the address does not change
+  });
+
+  // What kinds and states mean is only in the glossary, to save room. A row gets a copy when it opens.
+  document.addEventListener("toggle", ({target}) => {
+    if (!target.matches(".step[open]") || target.querySelector(".doc")) return;
+    for (const term of target.querySelectorAll(".term")) {
+      term.parentElement.append(" ", element("span", byId(term.hash.slice(1)).querySelector(".doc").textContent));
+      term.parentElement.lastChild.className = "doc";
+    }
+  }, true);
+
+  // Search
+
+  const resultsMax = 60, snippetMax = 150;
+  let index;
+
+  // words returns the text of an element, without that of its bars.
+  function words(e) {
+    if (e.nodeType === Node.TEXT_NODE) return e.data;
+    if (e.localName === "svg" || e.localName === "i" || (e.className === "doc" && e.closest(".step"))) return " ";
+    return Array.from(e.childNodes, words).join("") + (e.localName === "p" ? " " : "");
+  }
+
+  function entry(hit) {
+    const text = words(hit).replace(/\s+/g, " ").trim();
+    const target = hit.localName === "summary" ? hit.parentElement : hit;
+    return {target, text, lower: text.toLowerCase()};
+  }
+
+  // result returns a button with the text around the first word that was found, and where that is.
+  function result({target, text, lower}, word) {
+    const at = lower.indexOf(word), end = at + word.length, from = end < snippetMax - 20 ? 0 : Math.max(0, at - 50);
+    const tree = target.parentElement.closest(".tree");
+    const where = tree ? words(tree.firstElementChild) : target.closest("section").querySelector("h2")?.textContent ?? "Summary";
+    const button = element("button", from ? "…" : "", text.slice(from, at), element("mark", text.slice(at, end)),
+      text.slice(end, from + snippetMax), text.length > from + snippetMax ? "…" : "", element("small", where));
+    button.addEventListener("click", () => {
+      results.hidden = true;
+      if (target.id) location.hash = target.id;
+      else history.pushState(null, "", location.href.split("#")[0]); // so that the same link works again
+      show(target);
+    });
+    return element("li", button);
+  }
+
+  function search() {
+    const wanted = query.value.toLowerCase().split(/\s+/).filter(Boolean);
+    results.hidden = wanted.length === 0;
+    if (results.hidden) return;
+    index ??= Array.from(document.querySelectorAll(".hit"), entry);
+    // exec#12 is a name, and must not find exec#120.
+    const tests = wanted.map((word) => /^[a-z-]*#\d+$/.test(word) ? new RegExp(word + "(?!\\d)") : {test: (text) => text.includes(word)});
+    const found = index.filter(({lower}) => tests.every((t) => t.test(lower)));
+    const named = byId(wanted[0].replace("#", "-"));
+    const rank = ({target}) => target === named ? 0 : target.parentElement.closest(".tree, #glossary, .printed") ? 2 : 1;
+    const best = found.map((f) => [rank(f), f]).sort((a, b) => a[0] - b[0]).slice(0, resultsMax);
+    list.replaceChildren(...best.map(([, f]) => result(f, wanted[0])));
+    status.textContent = found.length === 0 ? "This page does not contain that. " + (byId("leftout")?.textContent ?? "")
+      : found.length > resultsMax ? `The first ${resultsMax} of ${found.length.toLocaleString("en")} results. Add a word to get fewer.`
+      : found.length === 1 ? "1 result" : `${found.length} results`;
+  }
+
+  query.addEventListener("input", search);
+  query.addEventListener("focus", search);
+
+  // Keys
+
+  function move(among, from, by) {
+    among[among.indexOf(from) + by]?.focus();
+  }
+
+  const isVisible = (summary) => !summary.parentElement.parentElement.closest("details:not([open])");
+
+  function searchKey({key, target}) {
+    if (key === "Escape") {
+      query.blur();
+      results.hidden = true;
+    } else if (key === "Enter" && target === query) {
+      if (!results.hidden) list.querySelector("button")?.click();
+    } else if (key === "ArrowDown" || key === "ArrowUp") {
+      move([query, ...list.querySelectorAll("button")], target, key === "ArrowDown" ? 1 : -1);
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  function treeKey({key, target}) {
+    let details = target.parentElement;
+    if (details.matches(".fold")) details = details.previousElementSibling;
+    if (key === "ArrowDown" || key === "ArrowUp") {
+      const lines = [...target.closest("section").querySelectorAll(":not(.fold) > summary")].filter(isVisible);
+      move(lines, details.firstElementChild, key === "ArrowDown" ? 1 : -1);
+    } else if (key === "ArrowRight" || key === "ArrowLeft") {
+      const fold = details.matches(".step") ? details.parentElement.querySelector(":scope > .fold") : details;
+      if (fold) fold.open = key === "ArrowRight";
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  addEventListener("keydown", (event) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key === "/" && event.target !== query) {
+      query.focus();
+      query.select();
+      event.preventDefault();
+    } else if (event.target.closest("#search") ? searchKey(event) : event.target.localName === "summary" && treeKey(event)) {
+      event.preventDefault();
+    }
+  });
+
+  byId("search").hidden = byId("keys").hidden = false;
+  follow();
+}

@@ -1,0 +1,73 @@
+package html
+
+import (
+	"html/template"
+
+	"raftscope/draw"
+	"raftscope/draw/scene"
+	"raftscope/replay"
+	"raftscope/replay/narrate"
+	"raftscope/replay/report"
+	"raftscope/sm/catalog"
+)
+
+// pictureMax is the largest picture on a page, in bytes.
+const pictureMax = Budget / 16
+
+// picture is an SVG element. It is empty if there is no picture.
+type picture = template.HTML
+
+// inline is the only place where something from a recording becomes markup without html/template. Package scene has escaped it.
+func inline(s *scene.Scene) picture {
+	if svg := s.Inline(); len(svg) <= pictureMax {
+		return picture(svg)
+	}
+	return ""
+}
+
+// first is what the reader should look at first. It is what "raftscope report" is about.
+type first struct {
+	Ref        *ref
+	Label, Why string
+	Picture    picture
+}
+
+func (b *builder) first(n *census) *first {
+	if n.pick == nil {
+		return nil
+	}
+	f := &first{Ref: b.ref(n.pick), Label: b.label(n.pick), Why: n.pickWhy, Picture: b.pictureOf(n.pick)}
+	if f.Picture == "" {
+		f.Picture = inline(draw.Tree(b.v, n.pick, draw.Options{}))
+	}
+	return f
+}
+
+// pictureOf returns a picture that shows more about a machine than its tree: the logs before and after, or the messages.
+func (b *builder) pictureOf(m *replay.Machine) picture {
+	if moments := report.Moments(b.v, m); moments != nil {
+		return inline(draw.Logs(moments, draw.Options{Title: narrate.HeadlineOf(b.v, m).Text, Nodes: b.pictureNodes()}))
+	}
+	if _, took := b.v.Motion(b.v.Of(m)); m.Kind().Model() == catalog.Election && took > 0 {
+		return inline(draw.Messages(b.v, m.Born(), m.Born()+took, draw.Options{Nodes: b.pictureNodes()}))
+	}
+	return ""
+}
+
+// pictureNodes returns the nodes that pictures show, or nil for all.
+func (b *builder) pictureNodes() []string {
+	if nodes := b.v.Roster(); len(nodes) > lanesMax {
+		return nodes[:lanesMax]
+	}
+	return nil
+}
+
+// messages returns a picture of the messages in the part of the run in which something went wrong.
+func (b *builder) messages() picture {
+	if !b.hasCluster() {
+		return ""
+	}
+	return inline(draw.Messages(b.v, 0, 0, draw.Options{Nodes: b.pictureNodes()}))
+}
+
+func (b *builder) hasCluster() bool { return b.t.HasRoles() && len(b.v.Nodes()) > 0 }

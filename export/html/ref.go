@@ -1,0 +1,70 @@
+package html
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// ref refers to a machine. All references to the same machine share one, because it is only known at the end if a tree has it.
+type ref struct {
+	Name   string // exec#12
+	Anchor string // exec-12; empty if no tree has the machine
+	m      *replay.Machine
+}
+
+// link is a reference in other words.
+type link struct {
+	*ref
+	Text string
+}
+
+func (b *builder) ref(m *replay.Machine) *ref {
+	if b.refs[m] == nil {
+		b.refs[m] = &ref{Name: short(m.Name()), Anchor: anchor(m), m: m}
+	}
+	return b.refs[m]
+}
+
+// anchor returns the id of a machine's row. Only these ids end in a hyphen and a number, so no kind can take the id of something else.
+func anchor(m *replay.Machine) string {
+	kind := strings.Map(func(r rune) rune {
+		if 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '-' {
+			return r
+		}
+		return '_'
+	}, replay.Clip(m.Kind().Name(), nameMax))
+	return fmt.Sprintf("%s-%d", kind, m.ID())
+}
+
+// place decides which row has the anchor of a machine: the root of its own tree, or else its first row. It removes the anchors of
+// machines without a row.
+func (b *builder) place(groups []*group) Shown {
+	placed, linked := make(map[*ref]bool), make(map[[2]sm.ID]bool)
+	var trees []*tree
+	for _, g := range groups {
+		trees = append(trees, g.Trees...)
+	}
+	for _, t := range trees {
+		placed[t.Ref], t.Root.HasID = true, false
+	}
+	var visit func(*row)
+	visit = func(parent *row) {
+		for _, r := range parent.Children {
+			r.HasID = !placed[r.Ref]
+			placed[r.Ref], linked[[2]sm.ID{parent.m.ID(), r.m.ID()}] = true, true
+			visit(r)
+		}
+	}
+	for _, t := range trees {
+		visit(t.Root)
+	}
+	for _, r := range b.refs {
+		if !placed[r] {
+			r.Anchor = ""
+		}
+	}
+	return Shown{Machines: len(placed), Links: len(linked)}
+}

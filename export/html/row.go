@@ -1,0 +1,125 @@
+package html
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/latency"
+	"raftscope/replay/narrate"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// listMax is the largest number of states, attributes and causes of a row.
+const listMax = 16
+
+// row is a machine in a tree.
+type row struct {
+	Ref          *ref
+	HasID        bool // links to the machine lead here
+	Node         string
+	NewNode      bool // its parent is on another node
+	What, Detail string
+	Mark         mark
+	Why          string // it failed
+	Began, Took  string
+	Pieces       []piece
+	Beyond       string // "later" if it begins after the axis, "continues" if it ends there
+
+	Says   string // what the cockpit says about it
+	Kind   term
+	Moves  []move
+	Attrs  []pair
+	Causes []link // only of a root, and of a machine with several
+
+	Depth    int
+	Children []*row
+	Below    int // rows
+	Omitted  int // effects without a row
+	Folded   bool
+
+	m replay.MachineView
+}
+
+// move is a state that a machine entered.
+type move struct {
+	State  term
+	After  string // its birth
+	Reason string
+}
+
+func (b *builder) row(m replay.MachineView, depth int) *row {
+	l, h := narrate.LabelOf(b.v, m.Machine), narrate.HeadlineOf(b.v, m.Machine)
+	r := &row{
+		m: m, Ref: b.ref(m.Machine), HasID: true, Depth: depth, NewNode: depth == 0, Node: short(m.Node()), What: short(l.What), Detail: short(l.Detail),
+		Began: b.moment(m.Born()), Says: sentences(h.Text, h.More), Kind: term{ID: b.kindIDs[m.Kind()], Name: short(m.Kind().Name())},
+		Moves: b.movesOf(m), Attrs: attrsOf(m),
+	}
+	if motion, took := b.v.Motion(m); motion == replay.Running {
+		r.Took = latency.Duration(took) + "…"
+	} else if motion != replay.NeverMoved {
+		r.Took = latency.Duration(took)
+	}
+	if r.Mark, r.Why = b.ending(m); r.Why == r.Detail {
+		r.Why = "" // a refused vote request has its term as the reason
+	}
+	if causes := m.Causes(); depth == 0 || len(causes) > 1 {
+		for _, c := range causes[:min(len(causes), listMax)] {
+			if b.v.Of(c.Machine).Known() {
+				r.Causes = append(r.Causes, link{b.ref(c.Machine), short(c.Machine.Name())})
+			}
+		}
+	}
+	return r
+}
+
+// ending says how a machine ended, and why if that is bad.
+func (b *builder) ending(m replay.MachineView) (mark, string) {
+	why, lost := b.v.Lost(m.Machine)
+	switch {
+	case lost:
+		return markBad, short(why)
+	case m.Removed():
+		return markRemoved, strings.ToLower(short(m.StateName()))
+	case m.Failed():
+		return markBad, short(cmp.Or(m.Text(catalog.AttrTold), m.Reason()))
+	case m.Interrupted(): // nobody knows how it ended
+		return markNone, short(m.Reason())
+	case m.IsHeld():
+		return markFault, short(m.Fault().String())
+	case m.Open():
+		return markOpen, ""
+	case catalog.IsDerived(m.Kind().Model()): // a log line neither succeeds nor fails
+		return markNone, ""
+	}
+	return markGood, ""
+}
+
+// movesOf returns the states of a machine. Of too many, it keeps the first one and the last ones.
+func (b *builder) movesOf(m replay.MachineView) (all []move) {
+	moves := m.Moves()
+	if len(moves) > listMax {
+		moves = slices.Delete(moves, 1, 1+len(moves)-listMax)
+	}
+	for _, mv := range moves {
+		state := term{ID: b.stateID(m.Kind(), mv.State), Name: short(m.Kind().StateName(mv.State))}
+		all = append(all, move{state, latency.Duration(mv.At - m.Born()), clean(mv.Reason)})
+	}
+	return all
+}
+
+func attrsOf(m replay.MachineView) (all []pair) {
+	for _, a := range m.Attrs() {
+		if sm.IsReal(a.Key) || a.Key == catalog.AttrDue || len(all) == listMax {
+			continue
+		}
+		value := a.String()
+		if !a.IsText && catalog.IsTime(a.Key) {
+			value = latency.Duration(sm.Time(a.Num))
+		}
+		all = append(all, pair{short(a.Key), clean(value)})
+	}
+	return all
+}
