@@ -24,6 +24,7 @@ require (
 	golang.org/x/image v0.49.0
 	golang.org/x/sys v0.51.0
 	golang.org/x/tools v0.54.0
+	google.golang.org/protobuf v1.36.12
 )
 
 require (

@@ -30,6 +30,7 @@ type exportFormat struct {
 
 func exportFormats() []exportFormat {
 	return []exportFormat{
+		{"perfetto", "a trace for Perfetto: nodes, tracks and arrows", "run.pftrace", exportPerfetto},
 		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", exportParquet},
 		{"csv", "the same tables, for a spreadsheet or a script", "tables", exportCSV},
 		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},

@@ -1,0 +1,225 @@
+package perfetto
+
+import (
+	"slices"
+
+	"raftscope/export"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// The names of our own arguments. All others are attributes.
+const (
+	argMachine = "machine" // like exec#12
+	argNode    = "node"
+	argSubject = "subject"
+	argLabel   = "label"
+	argState   = "state" // the last one
+	argEnd     = "end"   // a value of ending
+	argError   = "error"
+)
+
+// ending says why a slice ends.
+type ending string
+
+const (
+	running   ending = "running" // the recording ends
+	finished  ending = "finished"
+	abandoned ending = "abandoned"
+)
+
+// machine is a machine whose slice has begun.
+type machine struct {
+	export.Ref
+	track    *track
+	position int    // of its lane
+	index    uint64 // of an entry or a snapshot; else zero
+
+	state  sm.State
+	ending ending
+	args   []export.Attribute // for its end
+	causes []flow             // they end at its slice
+	born   sm.Time
+
+	caller sm.ID // the machine that waits for its answer, or zero
+	answer flow  // the one that it got, or zero
+
+	inState              bool // the slice of a state is open
+	isMoved, isFinishing bool // it is in these lists of the Writer
+}
+
+func (m *machine) lane() uuid { return m.track.lanes[m.position] }
+
+// follow takes an event of a known machine.
+func (w *Writer) follow(e export.Event) {
+	m := w.open[e.Machine]
+	switch e.Type {
+	case sm.Born:
+		if m == nil {
+			w.move(w.begin(e), e)
+		}
+	case sm.Moved, sm.Failed:
+		if m == nil && !e.Of.Kind.Is(e.State, sm.Final) { // an entry can be applied again
+			m = w.begin(e)
+		}
+		w.move(m, e)
+	case sm.Attributed:
+		w.attribute(m, e)
+	case sm.Linked:
+		w.link(e)
+	case sm.Closed, sm.Abandoned:
+		if m != nil && m.ending == running {
+			w.finish(m)
+		}
+	}
+	w.watchNode(e)
+}
+
+// begin begins the slice of a machine. If there is no lane for it, it writes an instant and returns nil.
+func (w *Writer) begin(e export.Event) *machine {
+	t := w.track(e.Of.Node, e.Of.Kind)
+	if t.finishing { // else one operation after another would look like two at a time
+		w.endFinished()
+	}
+	m := &machine{Ref: e.Of, track: t, ending: running, born: w.out.now}
+	slice := mark{category: ofMachine, name: m.Kind.Name(), args: []export.Attribute{text(argMachine, m.Name())}, flows: []flow{flowOf(m.ID)}}
+	if e.Type == sm.Born {
+		slice.args = appendText(appendText(slice.args, argSubject, e.Key), argLabel, e.Text)
+		if _, ok := catalog.ParseRoute(e.Key); ok {
+			slice.name += " " + e.Key
+		} else if p, ok := catalog.ParsePosition(e.Key); ok {
+			m.index = p.Index
+		}
+	}
+	var ok bool
+	if m.position, ok = w.takeLane(t); !ok {
+		w.out.instant(w.aside(t), slice)
+		return nil
+	}
+	w.out.begin(m.lane(), slice)
+	w.open[m.ID] = m
+	return m
+}
+
+func appendText(args []export.Attribute, key, value string) []export.Attribute {
+	if value == "" {
+		return args
+	}
+	return append(args, text(key, value))
+}
+
+// move takes the new state of a machine. m is nil if it has no slice.
+func (w *Writer) move(m *machine, e export.Event) {
+	if m != nil && (m.ending == running || !m.Kind.Is(e.State, sm.Final)) {
+		w.endState(m)
+		m.state, m.ending = e.State, running
+		if m.Kind.Is(m.state, sm.Final) && !m.waits() {
+			w.finish(m)
+		} else if !m.isMoved {
+			m.isMoved, w.moved = true, append(w.moved, m)
+		}
+	}
+	if e.Of.Kind.Is(e.State, sm.Failure) {
+		w.fail(m, e)
+	}
+}
+
+// waits reports whether an entry in a final state is still on its way to the state machine.
+func (m *machine) waits() bool {
+	if m.Kind.Name() != catalog.Entry.Name() {
+		return false
+	}
+	state := m.Kind.StateName(m.state)
+	isCommand := !slices.ContainsFunc(m.args, func(a export.Attribute) bool { return a.Key == catalog.AttrType && a.Text != "command" })
+	return state == catalog.Committed && isCommand || state == catalog.DqliteEntry.StateName(0)
+}
+
+// fail marks a failure twice: at its machine, and where you see those of all nodes.
+func (w *Writer) fail(m *machine, e export.Event) {
+	failure := mark{category: ofFailure, name: e.Of.Kind.Name() + " " + e.Of.Kind.StateName(e.State), flows: []flow{flowOf(e.Machine)}}
+	failure.args = appendText(appendText(appendText(nil, argMachine, e.Of.Name()), argNode, e.Of.Node), argError, e.Text)
+	if m != nil {
+		w.out.instant(m.lane(), mark{category: ofState, name: m.Kind.StateName(e.State), args: failure.args, flows: failure.flows})
+		if e.Type == sm.Failed {
+			m.set(text(argError, e.Text))
+		}
+	}
+	w.out.instant(w.named(w.group(""), stepText+"failures"), failure)
+}
+
+// attribute keeps an attribute for the end of a slice. If that has ended, the attribute becomes an instant.
+func (w *Writer) attribute(m *machine, e export.Event) {
+	a := export.Attribute{Key: e.Key, Value: replay.Value{Text: e.Text, Num: e.Num, IsText: e.IsText}}
+	switch a.Key {
+	case "", argMachine, argSubject, argLabel, argState, argEnd, argError:
+		a.Key = "attribute-" + a.Key
+	}
+	// A node lives long, so it matters when its attributes change.
+	if kept := m != nil && m.set(a); !kept || hasRoles(e.Of.Kind) {
+		w.out.instant(w.laneOf(e.Of), mark{category: ofAttribute, name: a.Key, args: []export.Attribute{text(argMachine, e.Of.Name()), a}})
+	}
+}
+
+// set returns false if the machine has too many attributes.
+func (m *machine) set(a export.Attribute) bool {
+	if i := slices.IndexFunc(m.args, func(old export.Attribute) bool { return old.Key == a.Key }); i >= 0 {
+		m.args[i] = a
+	} else if len(m.args) < export.ListMax {
+		m.args = append(m.args, a)
+	} else {
+		return false
+	}
+	return true
+}
+
+// laneOf returns the track for an instant of a machine.
+func (w *Writer) laneOf(r export.Ref) uuid {
+	if m := w.open[r.ID]; m != nil {
+		return m.lane()
+	}
+	return w.aside(w.track(r.Node, r.Kind))
+}
+
+func (w *Writer) beginState(m *machine) {
+	if m.isMoved = false; m.ending == running {
+		m.inState = true
+		w.out.begin(m.lane(), mark{category: ofState, name: m.Kind.StateName(m.state)})
+	}
+}
+
+func (w *Writer) endState(m *machine) {
+	if m.inState {
+		m.inState = false
+		w.out.end(m.lane(), mark{})
+	}
+}
+
+func (w *Writer) finish(m *machine) {
+	w.endState(m)
+	if m.ending = abandoned; m.Kind.Is(m.state, sm.Final) {
+		m.ending = finished
+	}
+	if !m.isFinishing {
+		m.isFinishing, m.track.finishing, w.finished = true, true, append(w.finished, m)
+	}
+}
+
+// endFinished ends the slices of the machines that have finished in this instant.
+func (w *Writer) endFinished() {
+	w.writeLinks()
+	for _, m := range w.finished {
+		if m.isFinishing, m.track.finishing = false, false; m.ending != running {
+			w.end(m)
+		}
+	}
+	w.finished = w.finished[:0]
+}
+
+func (w *Writer) end(m *machine) {
+	w.endState(m)
+	args := append(m.args, text(argState, m.Kind.StateName(m.state)), text(argEnd, string(m.ending)))
+	w.out.end(m.lane(), mark{args: args, flows: w.answer(m), flowEnds: m.causes})
+	m.track.release(m.position)
+	delete(w.open, m.ID)
+}

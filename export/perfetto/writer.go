@@ -1,0 +1,114 @@
+package perfetto
+
+import (
+	"cmp"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"raftscope/export"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// The categories of slices, for queries. Commands, notes, log lines and violations have the type of their event.
+const (
+	ofMachine   = "machine"
+	ofState     = "state"
+	ofLink      = "link"
+	ofAnswer    = "answer"
+	ofAttribute = "attribute"
+	ofFailure   = "failure"
+	ofRole      = "role"
+)
+
+// groupsMax is how many nodes get a process. A log line can name a node that has no machines.
+const groupsMax = replay.NodesMax + 1
+
+// Writer is an export.Writer. It only holds the machines that are running.
+type Writer struct {
+	out    sequence
+	groups map[string]*group // by node
+	lanes  int
+	flows  flow // how many links and answers have one
+
+	open map[sm.ID]*machine
+
+	// These wait for the end of the instant. So states that take no time get no slice, and late attributes still find their machine.
+	links    []link
+	finished []*machine
+	moved    []*machine
+}
+
+var _ export.Writer = (*Writer)(nil)
+
+// New returns a Writer that makes many small writes to w.
+func New(w io.Writer) *Writer {
+	return &Writer{out: newSequence(w), groups: map[string]*group{}, open: map[sm.ID]*machine{}}
+}
+
+// Begin implements export.Writer.
+func (w *Writer) Begin(run export.Run) error {
+	w.out.start(run.Header.Start)
+	w.group("")
+	return w.out.err
+}
+
+// Event implements export.Writer. If an event is older than the one before, it gets the time of that one.
+func (w *Writer) Event(e export.Event) error {
+	if e.At > w.out.now {
+		w.endInstant()
+		w.out.now = e.At
+	}
+	switch e.Type {
+	case sm.Command, sm.Note, sm.Log, sm.Violation:
+		w.remark(e)
+	default:
+		if e.Of.Known() {
+			w.follow(e)
+		}
+	}
+	return w.out.err
+}
+
+// Machine implements export.Writer. The events have said everything.
+func (w *Writer) Machine(*export.Machine) error { return nil }
+
+// End implements export.Writer. It ends all slices, because an end has the attributes of its machine.
+func (w *Writer) End(export.Ending) error {
+	w.endInstant()
+	for _, id := range slices.Sorted(maps.Keys(w.open)) {
+		w.end(w.open[id])
+	}
+	for _, name := range slices.Sorted(maps.Keys(w.groups)) {
+		w.showRole(w.groups[name], "")
+	}
+	return w.out.err
+}
+
+func (w *Writer) endInstant() {
+	w.endFinished()
+	for _, m := range w.moved {
+		w.beginState(m)
+	}
+	w.moved = w.moved[:0]
+}
+
+// remark writes an event that is a text.
+func (w *Writer) remark(e export.Event) {
+	word := e.Type.String()
+	m, g := mark{category: word, name: cmp.Or(e.Text, word)}, w.group("")
+	if e.Node != "" {
+		m.args = append(m.args, text(argNode, e.Node))
+	}
+	switch {
+	case e.Type == sm.Log:
+		// Raft's values follow the message. Without them, equal messages have the same name.
+		m.name, _, _ = strings.Cut(m.name, ": ")
+		m.args, g = append(m.args, text("level", e.Key), text("line", e.Text)), w.group(e.Node)
+	case e.Of.Known():
+		m.args, m.flows = append(m.args, text(argMachine, e.Of.Name())), []flow{flowOf(e.Machine)}
+	}
+	w.out.instant(w.named(g, stepText+word+"s"), m)
+}
