@@ -31,6 +31,7 @@ type exportFormat struct {
 func exportFormats() []exportFormat {
 	return []exportFormat{
 		{"perfetto", "a trace for Perfetto: nodes, tracks and arrows", "run.pftrace", exportPerfetto},
+		{"otlp", "OpenTelemetry spans, as protobuf, as .json, or to an http(s) address", "run.json", exportOTLP},
 		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", exportParquet},
 		{"csv", "the same tables, for a spreadsheet or a script", "tables", exportCSV},
 		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},
@@ -42,6 +43,7 @@ type exportJob struct {
 	in     *input
 	output string // as the user typed it
 	force  bool
+	endNow bool
 	s      streams
 	counts export.Counts
 }
@@ -65,6 +67,9 @@ func newExport(s streams) *cobra.Command {
 			if err == nil && job.output == "" {
 				err = fmt.Errorf("missing -o OUT: where to write it, like -o %s", format.example)
 			}
+			if err == nil && job.endNow && format.name != "otlp" {
+				err = errors.New("--end-now only works with --to otlp")
+			}
 			if err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
@@ -86,6 +91,7 @@ func newExport(s streams) *cobra.Command {
 	flags.StringVar(&to, "to", "", "write this `FORMAT`")
 	flags.StringVarP(&job.output, "output", "o", "", "write to `OUT`. With -, write to standard output")
 	flags.BoolVar(&job.force, "force", false, "overwrite OUT")
+	flags.BoolVar(&job.endNow, "end-now", false, "with otlp, move all times so that the run ends now")
 	c.RegisterFlagCompletionFunc("to", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
 	return c
 }

@@ -1,0 +1,64 @@
+package otlp
+
+// BatchMax is the size of the largest batch, in bytes. It is below the defaults that a batch may meet on its way: 1 MiB for a line in
+// the collector's file receiver and for a request through nginx, 4 MiB for gRPC, and 20 MiB for the collector's HTTP receiver.
+const BatchMax = 1_000_000
+
+// Batch is one encoded message with spans. Batches in a row make a file.
+type Batch struct {
+	Body  []byte // only valid during the call that gets it
+	Spans int
+}
+
+// encoding turns spans into bytes.
+type encoding interface {
+	appendSpan(b []byte, s *span) []byte
+	appendBatch(b []byte, groups []*group) []byte
+}
+
+// group is the part of a batch that belongs to one node.
+type group struct {
+	resource []attribute
+	spans    []byte // encoded
+}
+
+// batcher collects spans by node, and passes them on before they exceed BatchMax.
+type batcher struct {
+	encoding encoding
+	resource func(node string) []attribute
+	out      func(Batch) error
+
+	groups      []*group // in the order of their first spans
+	byNode      map[string]*group
+	size, spans int
+	span, body  []byte // buffers
+}
+
+// groupMax is more than a group needs in addition to its spans, in bytes.
+const groupMax = 2048
+
+func (b *batcher) add(node string, s *span) error {
+	b.span = b.encoding.appendSpan(b.span[:0], s)
+	if b.size+groupMax+len(b.span) > BatchMax {
+		if err := b.flush(); err != nil {
+			return err
+		}
+	}
+	g := b.byNode[node]
+	if g == nil {
+		g = &group{resource: b.resource(node)}
+		b.byNode[node], b.groups, b.size = g, append(b.groups, g), b.size+groupMax
+	}
+	g.spans = append(g.spans, b.span...)
+	b.size += len(b.span)
+	b.spans++
+	return nil
+}
+
+func (b *batcher) flush() error {
+	b.body = b.encoding.appendBatch(b.body[:0], b.groups)
+	batch := Batch{b.body, b.spans}
+	clear(b.byNode)
+	b.groups, b.size, b.spans = nil, 0, 0
+	return b.out(batch)
+}

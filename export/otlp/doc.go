@@ -1,0 +1,14 @@
+// Package otlp writes a run as OpenTelemetry spans, in the encodings of the OpenTelemetry Protocol (OTLP) 1.x.
+//
+//	raftscope                   OpenTelemetry
+//	node                        resource, with the node's name as service.name
+//	machine                     span, named after its kind
+//	export.Machine.Parent       parent span
+//	export.Ref.Root             trace
+//	other causes                span links
+//	moves                       span events
+//	commands, notes, violations spans in one more trace, whose root is called run
+//
+// A [Writer] encodes batches of spans, and passes each one to a function. That can append them to a file, or send them with package
+// collector. docs/export.md lists the attributes.
+package otlp
