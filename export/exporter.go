@@ -33,6 +33,7 @@ type Exporter struct {
 	finished  []turn   // oldest first
 	turns     uint64
 	now       sm.Time
+	settled   sm.ID // the Writer may rely on the roots of machines up to this one
 }
 
 // turn is a place in the queue of finished machines. It is void if the machine has run again since then.
@@ -148,9 +149,12 @@ func (x *Exporter) grow(m *Machine, bytes int) {
 func (x *Exporter) link(effect *Machine, e *Event) {
 	x.counts.Links++
 	e.Late = effect == nil || len(effect.Causes) == ListMax
+	if e.Late {
+		x.settled = max(x.settled, e.Machine, e.Other)
+	}
 	role := strings.Clone(e.Key)
 	if effect != nil {
-		if len(effect.Causes)+len(effect.Effects) == 0 {
+		if x.isOrphan(effect, e.At) {
 			x.adopt(effect, e.Cause, role)
 			e.Of.Root = effect.Root
 		}
@@ -202,6 +206,7 @@ func (x *Exporter) write(m *Machine) error {
 	delete(x.held, m.ID)
 	x.heldBytes, x.recent = x.heldBytes-m.bytes, nil
 	x.counts.Machines++
+	x.settle(m)
 	if m.Moves = m.Moves[:m.counted]; m.Motion == replay.Running {
 		m.End = max(m.End, x.now)
 	}

@@ -34,7 +34,7 @@ type Machine struct {
 	Life           uint32
 	Subject, Label string
 
-	// Parent is its first cause. It is zero if there is none, or if that is younger or came after an effect. So parents form trees.
+	// Parent is its first cause. It is zero if there is none, or if that is younger or came later than an effect. So parents form trees.
 	//
 	// There is one exception, which keeps each write in one tree. A request with several entries belongs to the first of them. On the
 	// follower, each of the others has the leader's copy of the entry as its parent, although no link joins the two.

@@ -1,6 +1,26 @@
 package export
 
-import "raftscope/sm/catalog"
+import (
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// isOrphan reports whether a machine can still get a parent. The events of one instant are not in causal order: the link from an
+// exec to its apply can come after the link from that apply to its entry. Then the entry moves to the new tree too.
+func (x *Exporter) isOrphan(m *Machine, now sm.Time) bool {
+	return len(m.Causes) == 0 && (len(m.Effects) == 0 || now == m.Born && m.ID > x.settled)
+}
+
+// settle updates the roots in a machine that is about to be written.
+func (x *Exporter) settle(m *Machine) {
+	m.Ref, x.settled = x.register.Ref(m.ID), max(x.settled, m.ID)
+	for i, cause := range m.Causes {
+		m.Causes[i].Ref, x.settled = x.register.Ref(cause.ID), max(x.settled, cause.ID)
+	}
+	for i, effect := range m.Effects {
+		m.Effects[i].Ref = x.register.Ref(effect.ID)
+	}
+}
 
 // adopt gives a machine its parent when it gets its first cause, see [Machine.Parent].
 func (x *Exporter) adopt(m *Machine, cause Ref, role string) {
@@ -32,7 +52,7 @@ func (x *Exporter) original(entry *Machine, handling Ref) (original Ref, ok bool
 	if i >= uint64(len(request.Causes)) {
 		return Ref{}, false
 	}
-	return request.Causes[i].Ref, true
+	return x.register.Ref(request.Causes[i].ID), true
 }
 
 // number returns the value of an attribute, or zero.

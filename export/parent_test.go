@@ -11,12 +11,19 @@ import (
 
 // All copies of a write's entry are in the tree of that write, even if it shares its requests with other writes.
 func TestAWriteIsOneTree(t *testing.T) {
-	for _, name := range []string{"batching", "follower-batch", "truncation"} {
+	for _, name := range []string{"batching", "follower-batch", "truncation", "stress"} {
 		timeline := scenariotest.Run(t, name)
 		roots, copies := map[string]sm.ID{}, 0
 		x := start(t, func(m *export.Machine) error {
 			if m.Kind.Name() != catalog.Entry.Name() || timeline.View().Machine(m.ID).Text(catalog.AttrType) != "command" {
 				return nil
+			}
+			root := timeline.View().Machine(m.Root).Kind().Name()
+			if len(m.Causes) > 0 && m.Causes[0].Role == catalog.Becomes && root != catalog.Exec.Name() {
+				t.Errorf("%s: the root of %s is a %s", name, m.Name(), root)
+			}
+			if len(m.Causes) == 0 || root != catalog.Exec.Name() {
+				return nil // a restarted node has loaded it
 			}
 			if root, seen := roots[m.Subject]; seen && root != m.Root {
 				t.Errorf("%s: the entry %s has the roots %d and %d", name, m.Subject, root, m.Root)

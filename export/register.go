@@ -128,7 +128,18 @@ func (r *Register) Ref(id sm.ID) Ref {
 	if s == nil {
 		return Ref{ID: id}
 	}
-	return Ref{ID: id, Kind: r.kinds[s.kind], Node: r.nodes[s.node], Root: sm.ID(s.root)}
+	return Ref{ID: id, Kind: r.kinds[s.kind], Node: r.nodes[s.node], Root: r.root(s)}
+}
+
+// root returns the root of a slot's machine. The one in the slot may have got a parent since. It shortens the path for next time.
+func (r *Register) root(s *slot) sm.ID {
+	for {
+		above := r.find(sm.ID(s.root))
+		if above.root == s.root {
+			return sm.ID(s.root)
+		}
+		s.root, s = above.root, above
+	}
 }
 
 // find returns the slot of a machine, or nil.

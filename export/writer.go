@@ -32,7 +32,7 @@ type Ending struct {
 	Lost     uint64    // how many events are known to be lost, because it is damaged
 }
 
-// Event is an event, with the machines that it names.
+// Event is an event, with the machines that it names. Their Root can still change, unless it is Late.
 type Event struct {
 	*sm.Event
 	Of    Ref // its Machine
