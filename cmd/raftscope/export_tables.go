@@ -56,11 +56,11 @@ func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err
 	case unread != nil:
 		return "", unread // it already names the file
 	case errors.Is(err, fs.ErrExist):
-		return "", fmt.Errorf("--output: %s already has tables. To overwrite them, add --force", frames.Clean(j.output))
+		return "", fmt.Errorf("--output: %s: %w. To overwrite the tables, add --force", frames.Clean(j.output), err)
 	case err != nil:
 		return "", fmt.Errorf("write %s: %w", frames.Clean(j.output), err)
 	}
-	return "To query them, type: duckdb " + shellWord(frames.Clean(filepath.Join(j.output, names[0]))), nil
+	return "To open a table, type: duckdb " + shellWord(frames.Clean(filepath.Join(j.output, names[0]))), nil
 }
 
 // fill writes the files into a folder. It returns their errors as a *writeError.

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"maps"
 	"slices"
+	"strings"
 
 	"raftscope/export/table"
 )
@@ -34,7 +35,7 @@ func (c *column) add(row int, v table.Value) {
 		position, known := c.positions[v.Text]
 		if !known {
 			position = int64(len(c.positions))
-			c.positions[v.Text] = position
+			c.positions[strings.Clone(v.Text)] = position // it can be a part of a large frame
 			c.dictionary = append(binary.LittleEndian.AppendUint32(c.dictionary, uint32(len(v.Text))), v.Text...)
 		}
 		c.values, c.last = append(c.values, position), v.Text

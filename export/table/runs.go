@@ -24,9 +24,9 @@ func runFields() []field[*facts] {
 	}
 }
 
-// seed is a text, because SQL has no unsigned numbers. A run that names its source was not simulated, and has no seed.
+// seed is a text, because SQL has no unsigned numbers. A run that was not simulated has a zero there, and no version of raft.
 func seed(f *facts) Value {
-	return when(f.Header.Versions["source"] == "", text(strconv.FormatUint(f.Header.Seed, 10)))
+	return when(f.Header.Seed != 0 || f.Header.Versions["github.com/hashicorp/raft"] != "", text(strconv.FormatUint(f.Header.Seed, 10)))
 }
 
 func versions(f *facts) Value {

@@ -41,7 +41,7 @@ type Value struct {
 
 // Encoder writes one table. After an error, it gets no more calls.
 type Encoder interface {
-	// Row gets a value for each column. It must not keep the slice.
+	// Row gets a value for each column. It must not keep the slice. A text can share its memory with a whole frame.
 	Row([]Value) error
 	// End comes last. It writes what is still buffered, but closes nothing.
 	End() error

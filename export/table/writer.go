@@ -12,8 +12,7 @@ import (
 
 // Writer is the export.Writer that fills the tables.
 type Writer struct {
-	facts    facts
-	lastBorn sm.ID
+	facts facts
 
 	machines   sheet[*machine]
 	moves      sheet[export.Event]
@@ -52,18 +51,16 @@ func (w *Writer) Begin(r export.Run) error {
 	return nil
 }
 
-// Event implements export.Writer. It leaves out events about unknown machines, so that every machine in a table is in machines.
+// Event implements export.Writer. It leaves out events that are refused or about unknown machines, so that every machine in a
+// table is in machines.
 func (w *Writer) Event(e export.Event) error {
 	w.facts.counts.Events++
 	w.facts.now = max(w.facts.now, e.At)
 	switch {
 	case e.Type == sm.Note || e.Type == sm.Command || e.Type == sm.Log || e.Type == sm.Violation:
 		return w.remarks.add(e)
-	case !e.Of.Known():
-	case e.Type == sm.Born && e.Machine > w.lastBorn:
-		w.lastBorn = e.Machine
-		return w.moves.add(e)
-	case e.Type == sm.Moved || e.Type == sm.Failed:
+	case e.Refused || !e.Of.Known():
+	case e.Type == sm.Born || e.Type == sm.Moved || e.Type == sm.Failed:
 		return w.moves.add(e)
 	case e.Type == sm.Attributed:
 		return w.attributes.add(e)
