@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -17,6 +18,7 @@ import (
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // exportFormat is a format that export can write.
@@ -195,11 +197,23 @@ func (s *exportSink) Take(events []sm.Event) error {
 	}
 	for i := range events {
 		s.facts.Take(&events[i])
+		if start, ok := loggedStart(s.run.Header, &events[i]); ok {
+			s.run.Header.Start = start
+		}
 	}
 	if err := s.begin(); err != nil {
 		return err
 	}
 	return writing(s.exporter.Take(events))
+}
+
+// loggedStart returns the date of a run that is derived from server logs, if an event has it. The header only says when it was saved.
+func loggedStart(h recorder.Header, e *sm.Event) (start time.Time, ok bool) {
+	if e.Type != sm.Attributed || e.Key != catalog.AttrStart || h.Versions[sourceKey] != sourceLogs {
+		return time.Time{}, false
+	}
+	start, err := time.Parse(time.RFC3339Nano, e.Text)
+	return start.UTC(), err == nil
 }
 
 func (s *exportSink) begin() error {

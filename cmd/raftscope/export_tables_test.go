@@ -2,12 +2,16 @@ package main
 
 import (
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"raftscope/internal/recordertest"
+	"raftscope/recorder"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 func TestExportTables(t *testing.T) {
@@ -42,5 +46,23 @@ func TestExportTables(t *testing.T) {
 	}
 	if files, _ := filepath.Glob("out/*"); len(files) != 12 {
 		t.Errorf("got %v, want 6 tables in 2 formats", files)
+	}
+}
+
+func TestExportHasTheDateOfServerLogs(t *testing.T) {
+	t.Chdir(t.TempDir())
+	rec, err := recorder.Create("logs.rsc", recorder.FileOptions{Header: recorder.Header{Versions: map[string]string{sourceKey: sourceLogs}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(rec.WriteKinds(catalog.DerivedSpecs()), rec.Take([]sm.Event{
+		{Seq: 1, Type: sm.Born, Machine: 1, Kind: catalog.LoggedStory.Name()},
+		{Seq: 2, Type: sm.Attributed, Machine: 1, Key: catalog.AttrStart, IsText: true, Text: "2021-03-04T05:06:07+01:00"},
+	}), rec.Close()); err != nil {
+		t.Fatal(err)
+	}
+	_, _, says := call(t.Context(), "", "export", "logs.rsc", "--to", "csv", "-o", "out")
+	if runs, _ := os.ReadFile("out/runs.csv"); !strings.Contains(string(runs), ",2021-03-04T04:06:07.000000Z,") {
+		t.Errorf("got %q and %q", runs, says)
 	}
 }
