@@ -1,0 +1,35 @@
+package raftscope_test
+
+import (
+	"flag"
+	"os"
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/go/packages"
+)
+
+var systems = flag.String("systems", "", "check that the code and its tests compile for these systems, like darwin/arm64,windows/amd64")
+
+// TestOtherSystems only checks the types, which takes a tenth of the time of a build. scripts/release.sh links the programs.
+func TestOtherSystems(t *testing.T) {
+	if *systems == "" {
+		t.Skip("it needs -systems")
+	}
+	for system := range strings.SplitSeq(*systems, ",") {
+		goos, goarch, _ := strings.Cut(system, "/")
+		all, err := packages.Load(&packages.Config{
+			Mode:  packages.LoadAllSyntax,
+			Env:   append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0"),
+			Tests: true,
+		}, "./...")
+		if err != nil || len(all) == 0 {
+			t.Fatalf("%s: got %d packages: %v", system, len(all), err)
+		}
+		for p := range packages.Postorder(all) {
+			for _, err := range p.Errors {
+				t.Errorf("%s: %v", system, err)
+			}
+		}
+	}
+}
