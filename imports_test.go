@@ -30,6 +30,8 @@ var rules = []rule{
 	{"raftscope/internal", []string{"internal"}, "test helpers are for tests"},
 	{"raftscope/tui", []string{"cmd", "tui"}, "only the command line starts the screen"},
 	{"raftscope/draw", []string{"cmd", "draw", "export/html", "tui"}, "pictures are for those who write files"},
+	{"raftscope/export/parquet", []string{"cmd"}, "programs that import our packages must not get the Parquet library"},
+	{"github.com/parquet-go/", []string{"export/parquet"}, "programs that import our packages must not get the Parquet library"},
 	{"raftscope/export", []string{"cmd", "export", "internal/exporttest"}, "other formats are for the command line"},
 	{"golang.org/x/image", []string{"draw"}, "pictures belong to draw"},
 	{"raftscope/engine/grammar", []string{"cmd", "engine", "internal", "lesson", "tui"}, "the language is for those who let users speak it"},

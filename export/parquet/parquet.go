@@ -1,177 +1,108 @@
-// Package parquet writes a table as a file of Apache Parquet.
+// Package parquet writes a table as a file of Apache Parquet, compressed with zstd.
 //
-// It only writes what package table needs: flat columns that can be NULL, in the oldest encodings, compressed with zstd.
-//
-//	file       "PAR1", row groups, footer, length of the footer (4 bytes), "PAR1"
-//	row group  a chunk for each column
-//	chunk      a dictionary page if it has texts, and one data page
-//	page       header, compressed body
-//
-// The footer and the headers are Thrift structs. The names and numbers of their fields are from parquet.thrift, and the encodings are
-// from Encodings.md, both in github.com/apache/parquet-format.
-//
-// A library would add its dependencies to every program that records its servers, because they require this module. The tests in
-// export/readback read the files with DuckDB.
+// Only this package imports the Parquet library, and only the command line imports this package.
 package parquet
 
 import (
-	"encoding/binary"
-	"hash/crc32"
+	"cmp"
 	"io"
+	"slices"
 
-	"github.com/klauspost/compress/zstd"
+	"github.com/parquet-go/parquet-go"
 
 	"raftscope/export/table"
 )
 
 const (
-	magic = "PAR1"
+	// A row group stays in memory until it has this many rows, or this many bytes of text.
+	groupRowsMax = 1 << 16
+	groupTextMax = 8 << 20
 
-	// A row group stays in memory until it has this many rows, or this many bytes of different texts.
-	groupRowsMax = 1 << 16 // so a position in a dictionary fits into 2 bytes
-	groupTextMax = 4 << 20
-)
-
-// The numbers of Parquet's enums.
-const (
-	typeBoolean, typeInt64, typeByteArray          = 0, 2, 6 // Type
-	convertedUTF8, convertedTimestampMicros        = 0, 10   // ConvertedType
-	repetitionOptional                             = 1       // FieldRepetitionType
-	encodingPlain, encodingRLE, encodingDictionary = 0, 3, 8 // Encoding
-	codecZstd                                      = 6       // CompressionCodec
-	pageData, pageDictionary                       = 0, 2    // PageType
+	// batchLen is how many rows the library gets at once. It is much slower with single rows.
+	batchLen = 64
 )
 
 type encoder struct {
-	w       io.Writer
-	zstd    *zstd.Encoder
-	columns []column
+	w       *parquet.Writer
+	columns []table.Column
 
-	rows    int      // in the current row group
-	total   int64    // rows in the groups
-	groups  []thrift // a RowGroup for each one that is written
-	written int64
-	out     []byte // not yet written
-	body    []byte // reused for each page
-	packed  []byte // the same, compressed
+	batch  []parquet.Row
+	values []parquet.Value // of the batch
+	texts  []byte          // of the batch
+
+	groupRows, groupText int
 }
 
 // New returns an encoder that writes to w. It fails with the errors of w.
 func New(w io.Writer, t table.Table) table.Encoder {
-	// This only fails for invalid options.
-	z, _ := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(1<<19))
-	e := &encoder{w: w, zstd: z, out: []byte(magic)}
-	for _, c := range t.Columns {
-		e.columns = append(e.columns, column{Column: c, positions: map[string]int64{}})
-	}
-	return e
+	// More programs can read version 1 of the pages.
+	return &encoder{columns: t.Columns, w: parquet.NewWriter(w, schema(t), parquet.Compression(&parquet.Zstd), parquet.DataPageVersion(1))}
 }
 
 func (e *encoder) Row(row []table.Value) error {
-	text := 0
 	for i, v := range row {
-		e.columns[i].add(e.rows, v)
-		text += len(e.columns[i].dictionary)
+		e.values = append(e.values, e.value(i, v))
+		e.groupText += len(v.Text)
 	}
-	if e.rows++; e.rows < groupRowsMax && text < groupTextMax {
-		return nil
+	e.batch = append(e.batch, e.values[len(e.values)-len(row):])
+	if e.groupRows++; e.groupRows == groupRowsMax || e.groupText >= groupTextMax {
+		e.groupRows, e.groupText = 0, 0
+		return cmp.Or(e.writeBatch(), e.w.Flush())
 	}
-	e.appendGroup()
-	return e.flush()
+	if len(e.batch) == batchLen {
+		return e.writeBatch()
+	}
+	return nil
 }
 
-func (e *encoder) End() error {
-	if e.rows > 0 {
-		e.appendGroup()
-	}
-	footer := e.footer()
-	e.out = append(binary.LittleEndian.AppendUint32(append(e.out, footer...), uint32(len(footer))), magic...)
-	return e.flush()
-}
+func (e *encoder) End() error { return cmp.Or(e.writeBatch(), e.w.Close()) }
 
-func (e *encoder) flush() error {
-	_, err := e.w.Write(e.out)
-	e.written, e.out = e.written+int64(len(e.out)), e.out[:0]
+func (e *encoder) writeBatch() error {
+	_, err := e.w.WriteRows(e.batch)
+	e.batch, e.values, e.texts = e.batch[:0], e.values[:0], e.texts[:0]
 	return err
 }
 
-// offset returns where in the file the next byte goes.
-func (e *encoder) offset() int64 { return e.written + int64(len(e.out)) }
-
-func (e *encoder) appendGroup() {
-	var chunks []thrift
-	var size int64
-	for i := range e.columns {
-		chunk, n := e.appendChunk(&e.columns[i])
-		chunks, size = append(chunks, chunk), size+n
-		e.columns[i].reset()
+func (e *encoder) value(column int, v table.Value) parquet.Value {
+	const null, defined = 0, 1 // the definition levels of an optional column
+	switch typ := e.columns[column].Type; {
+	case !v.Valid:
+		return parquet.NullValue().Level(0, null, column)
+	case typ == table.Text:
+		e.texts = append(e.texts, v.Text...)
+		return parquet.ByteArrayValue(e.texts[len(e.texts)-len(v.Text):]).Level(0, defined, column)
+	case typ == table.Bool:
+		return parquet.BooleanValue(v.Num != 0).Level(0, defined, column)
 	}
-	e.groups = append(e.groups, thrift{}.
-		structs(1, chunks...). // columns
-		i64(2, size).          // total_byte_size
-		i64(3, int64(e.rows))) // num_rows
-	e.total, e.rows = e.total+int64(e.rows), 0
+	return parquet.Int64Value(v.Num).Level(0, defined, column)
 }
 
-// appendChunk appends the pages of a column. It returns a ColumnChunk, and their size without compression.
-func (e *encoder) appendChunk(c *column) (chunk thrift, size int64) {
-	start, encoding, encodings := e.offset(), encodingPlain, []int{encodingPlain, encodingRLE}
-	if len(c.dictionary) > 0 {
-		encoding, encodings = encodingDictionary, append(encodings, encodingDictionary)
-		size += e.appendPage(pageDictionary, c.dictionary, 7, thrift{}. // dictionary_page_header
-										i32(1, len(c.positions)). // num_values
-										i32(2, encodingPlain))    // encoding
+func schema(t table.Table) *parquet.Schema {
+	group, position := parquet.Group{}, map[string]int{}
+	for i, c := range t.Columns {
+		group[c.Name], position[c.Name] = parquet.Optional(leaf(c.Type)), i
 	}
-	data := e.offset()
-	e.body = c.appendData(e.body[:0])
-	size += e.appendPage(pageData, e.body, 5, thrift{}. // data_page_header
-								i32(1, e.rows).      // num_values
-								i32(2, encoding).    // encoding
-								i32(3, encodingRLE). // definition_level_encoding
-								i32(4, encodingRLE)) // repetition_level_encoding
-	meta := thrift{}.
-		i32(1, c.physical()).     // type
-		i32s(2, encodings...).    // encodings
-		texts(3, c.Name).         // path_in_schema
-		i32(4, codecZstd).        // codec
-		i64(5, int64(e.rows)).    // num_values
-		i64(6, size).             // total_uncompressed_size
-		i64(7, e.offset()-start). // total_compressed_size
-		i64(9, data)              // data_page_offset
-	if data > start {
-		meta = meta.i64(11, start) // dictionary_page_offset
-	}
-	meta = meta.nested(12, c.statistics(e.rows))
-	return thrift{}.i64(2, 0).nested(3, meta), size // file_offset is required, but unused
+	fields := group.Fields()
+	slices.SortFunc(fields, func(a, b parquet.Field) int { return position[a.Name()] - position[b.Name()] })
+	return parquet.NewSchema(t.Name, orderedGroup{group, fields})
 }
 
-// appendPage appends a PageHeader that has details in the field id, and the body. It returns their size without compression.
-func (e *encoder) appendPage(pageType int, body []byte, id byte, details thrift) int64 {
-	e.packed = e.zstd.EncodeAll(body, e.packed[:0])
-	header := thrift{}.
-		i32(1, pageType).                                 // type
-		i32(2, len(body)).                                // uncompressed_page_size
-		i32(3, len(e.packed)).                            // compressed_page_size
-		i32(4, int(int32(crc32.ChecksumIEEE(e.packed)))). // crc
-		nested(id, details).end()
-	e.out = append(append(e.out, header...), e.packed...)
-	return int64(len(header) + len(body))
+func leaf(t table.Type) parquet.Node {
+	switch t {
+	case table.Text:
+		return parquet.Encoded(parquet.String(), &parquet.RLEDictionary)
+	case table.Bool:
+		return parquet.Leaf(parquet.BooleanType)
+	case table.Time:
+		return parquet.Timestamp(parquet.Microsecond)
+	}
+	return parquet.Int(64)
 }
 
-// footer returns the FileMetaData.
-func (e *encoder) footer() []byte {
-	schema := []thrift{thrift{}.text(4, "schema").i32(5, len(e.columns))} // name, num_children
-	var orders []thrift
-	for i := range e.columns {
-		schema = append(schema, e.columns[i].schema())
-		orders = append(orders, thrift{}.nested(1, thrift{})) // TYPE_ORDER; without it, readers ignore the statistics
-	}
-	return thrift{}.
-		i32(1, 1).                      // version
-		structs(2, schema...).          // schema
-		i64(3, e.total).                // num_rows
-		structs(4, e.groups...).        // row_groups
-		text(6, "raftscope version 1"). // created_by; readers use it to work around known bugs
-		structs(7, orders...).          // column_orders
-		end()
+// orderedGroup keeps the order of the columns. A parquet.Group sorts them by name.
+type orderedGroup struct {
+	parquet.Group
+	fields []parquet.Field
 }
+
+func (g orderedGroup) Fields() []parquet.Field { return g.fields }
