@@ -1,10 +1,14 @@
 package perfetto
 
 import (
+	"strings"
+
 	"raftscope/export"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
+
+const flowBytes = 8
 
 // link is a link of this instant.
 type link struct {
@@ -24,7 +28,7 @@ func (w *Writer) link(e export.Event) {
 	if !e.Cause.Known() || e.Cause.ID == e.Of.ID {
 		return
 	}
-	if w.links = append(w.links, link{e.Cause, e.Of, e.Key}); len(w.links) == export.ListMax {
+	if w.links = append(w.links, link{e.Cause, e.Of, strings.Clone(e.Key)}); len(w.links) == export.ListMax {
 		w.writeLinks()
 	}
 }
@@ -51,7 +55,7 @@ func (w *Writer) writeLinks() {
 // arrive ends the flow of a link. An effect that is older than the link needs an instant, or Perfetto would turn the arrow around.
 func (w *Writer) arrive(l link, f flow) {
 	m := w.open[l.effect.ID]
-	if m == nil || m.born < w.out.now || len(m.causes) == export.ListMax {
+	if m == nil || m.born < w.out.now || len(m.causes) == export.ListMax || !w.hold(m, flowBytes) {
 		w.linkInstant(l.effect, mark{category: ofLink, name: l.role, flows: []flow{flowOf(l.effect.ID)}, flowEnds: []flow{f}})
 		return
 	}

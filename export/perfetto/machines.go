@@ -2,6 +2,7 @@ package perfetto
 
 import (
 	"slices"
+	"strings"
 
 	"raftscope/export"
 	"raftscope/replay"
@@ -40,6 +41,7 @@ type machine struct {
 	ending ending
 	args   []export.Attribute // for its end
 	causes []flow             // they end at its slice
+	bytes  int                // that both take
 	born   sm.Time
 
 	caller sm.ID // the machine that waits for its answer, or zero
@@ -56,9 +58,7 @@ func (w *Writer) follow(e export.Event) {
 	m := w.open[e.Machine]
 	switch e.Type {
 	case sm.Born:
-		if m == nil {
-			w.move(w.begin(e), e)
-		}
+		w.move(w.begin(e), e)
 	case sm.Moved, sm.Failed:
 		if m == nil && !e.Of.Kind.Is(e.State, sm.Final) { // an entry can be applied again
 			m = w.begin(e)
@@ -90,6 +90,7 @@ func (w *Writer) begin(e export.Event) *machine {
 			slice.name += " " + e.Key
 		} else if p, ok := catalog.ParsePosition(e.Key); ok {
 			m.index = p.Index
+			slice.name, slice.rare = slice.name+" "+e.Key, true // Perfetto ignores digits when it picks a color
 		}
 	}
 	var ok bool
@@ -142,7 +143,7 @@ func (w *Writer) fail(m *machine, e export.Event) {
 	if m != nil {
 		w.out.instant(m.lane(), mark{category: ofState, name: m.Kind.StateName(e.State), args: failure.args, flows: failure.flows})
 		if e.Type == sm.Failed {
-			m.set(text(argError, e.Text))
+			w.set(m, text(argError, e.Text))
 		}
 	}
 	w.out.instant(w.named(w.group(""), stepText+"failures"), failure)
@@ -156,20 +157,33 @@ func (w *Writer) attribute(m *machine, e export.Event) {
 		a.Key = "attribute-" + a.Key
 	}
 	// A node lives long, so it matters when its attributes change.
-	if kept := m != nil && m.set(a); !kept || hasRoles(e.Of.Kind) {
+	if kept := m != nil && w.set(m, a); !kept || hasRoles(e.Of.Kind) {
 		w.out.instant(w.laneOf(e.Of), mark{category: ofAttribute, name: a.Key, args: []export.Attribute{text(argMachine, e.Of.Name()), a}})
 	}
 }
 
-// set returns false if the machine has too many attributes.
-func (m *machine) set(a export.Attribute) bool {
+// set keeps an argument for the end of a slice. It returns false if there is no room.
+func (w *Writer) set(m *machine, a export.Attribute) bool {
 	if i := slices.IndexFunc(m.args, func(old export.Attribute) bool { return old.Key == a.Key }); i >= 0 {
-		m.args[i] = a
-	} else if len(m.args) < export.ListMax {
-		m.args = append(m.args, a)
-	} else {
+		w.hold(m, -sizeOf(m.args[i]))
+		m.args = slices.Delete(m.args, i, i+1)
+	}
+	if len(m.args) == export.ListMax || !w.hold(m, sizeOf(a)) {
 		return false
 	}
+	a.Key, a.Text = strings.Clone(a.Key), strings.Clone(a.Text)
+	m.args = append(m.args, a)
+	return true
+}
+
+func sizeOf(a export.Attribute) int { return 64 + len(a.Key) + len(a.Text) }
+
+// hold counts memory for a machine. It returns false if there is none left.
+func (w *Writer) hold(m *machine, bytes int) bool {
+	if w.heldBytes+bytes > heldBytesMax {
+		return false
+	}
+	m.bytes, w.heldBytes = m.bytes+bytes, w.heldBytes+bytes
 	return true
 }
 
@@ -221,5 +235,6 @@ func (w *Writer) end(m *machine) {
 	args := append(m.args, text(argState, m.Kind.StateName(m.state)), text(argEnd, string(m.ending)))
 	w.out.end(m.lane(), mark{args: args, flows: w.answer(m), flowEnds: m.causes})
 	m.track.release(m.position)
+	w.hold(m, -m.bytes)
 	delete(w.open, m.ID)
 }

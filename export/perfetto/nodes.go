@@ -2,6 +2,8 @@ package perfetto
 
 import (
 	"math"
+	"strconv"
+	"strings"
 
 	"raftscope/export"
 	"raftscope/sm"
@@ -13,6 +15,7 @@ type node struct {
 	name   string
 	role   string // of the open slice; empty if there is none
 	life   uint32
+	term   int64 // zero until its newest machine has one
 	commit int64
 }
 
@@ -35,13 +38,17 @@ func (w *Writer) watchNode(e export.Event) {
 	}
 	switch g := w.group(e.Of.Node); {
 	case moves:
-		w.showRole(g, roleOf(kind, e.State))
+		if e.Type == sm.Born {
+			g.node.term = 0
+		}
+		w.showRole(g, roleOf(kind, e.State, g.node.term))
 		if e.Life > g.node.life && g.node.commit > 0 { // raft does not store its commit index
 			g.node.commit = 0
 			w.out.count(w.counter(g, commitName), 0)
 		}
 		g.node.life = max(g.node.life, e.Life)
 	case e.Type == sm.Attributed && !e.IsText && e.Key == catalog.AttrTerm:
+		g.node.term = e.Num
 		w.out.count(w.counter(g, stepNode+"term"), e.Num)
 	case e.Type == sm.Attributed && !e.IsText && e.Key == catalog.AttrCommit:
 		w.commit(g, e.Num)
@@ -68,11 +75,14 @@ func (w *Writer) commit(g *group, index int64) {
 	}
 }
 
-// roleOf returns the role of a node, or an empty string if nobody knows it.
-func roleOf(k *sm.Kind, s sm.State) string {
+// roleOf returns the role of a node, or an empty string if nobody knows it. Perfetto derives a color from each name. Those of plain
+// "leader", "candidate" and "down" look alike.
+func roleOf(k *sm.Kind, s sm.State, term int64) string {
 	switch state := k.StateName(s); {
 	case state == catalog.Stopped || state == catalog.Crashed:
-		return "down"
+		return "down (" + strings.ToLower(state) + ")"
+	case state == catalog.Leader && term > 0 && k.Name() == catalog.Node.Name(): // logs do not show every term
+		return "leader in term " + strconv.FormatInt(term, 10)
 	case k.Is(s, sm.Final):
 		return ""
 	default:

@@ -3,6 +3,7 @@ package perfetto
 import (
 	"io"
 	"math"
+	"strings"
 	"time"
 
 	"google.golang.org/protobuf/encoding/protowire"
@@ -42,6 +43,7 @@ type flow uint64
 // mark is the content of a track event.
 type mark struct {
 	category, name string
+	rare           bool // the name is not worth interning
 	args           []export.Attribute
 	flows          []flow // they start here, or pass through
 	flowEnds       []flow // Perfetto ignores those that have not started yet
@@ -113,8 +115,11 @@ func (s *sequence) mark(track uuid, typ uint64, m *mark) {
 	p := &s.packet
 	s.event(track, typ, func() {
 		if typ != typeEnd {
-			s.intern(&s.categories, m.category)
-			s.intern(&s.names, m.name)
+			if s.intern(&s.categories, m.category); m.rare {
+				p.text(eventName, m.name)
+			} else {
+				s.intern(&s.names, m.name)
+			}
 		}
 		for _, a := range m.args {
 			p.nested(eventArg, func() {
@@ -156,7 +161,7 @@ func (s *sequence) intern(t *table, word string) {
 			return
 		}
 		id = uint64(len(t.ids) + 1)
-		t.ids[word] = id
+		t.ids[strings.Clone(word)] = id
 		s.interned.nested(t.define, func() {
 			s.interned.uint(internID, id)
 			s.interned.text(internText, word)

@@ -2,6 +2,7 @@ package perfetto
 
 import (
 	"container/heap"
+	"strings"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -81,6 +82,7 @@ func (w *Writer) group(name string) *group {
 	if name != "" && len(w.groups) > groupsMax {
 		return w.group("")
 	}
+	name = strings.Clone(name)
 	g := &group{named: map[string]uuid{}, kinds: map[*sm.Kind]*track{}, node: node{name: name}}
 	g.id = w.out.describe(func(p *message) {
 		if name == "" {

@@ -23,8 +23,12 @@ const (
 	ofRole      = "role"
 )
 
-// groupsMax is how many nodes get a process. A log line can name a node that has no machines.
-const groupsMax = replay.NodesMax + 1
+const (
+	// groupsMax is how many nodes get a process. A log line can name a node that has no machines.
+	groupsMax = 2 * replay.NodesMax
+	// heldBytesMax is about how much memory attributes and causes may take while they wait for the end of their slice.
+	heldBytesMax = 64 << 20
+)
 
 // Writer is an export.Writer. It only holds the machines that are running.
 type Writer struct {
@@ -33,7 +37,8 @@ type Writer struct {
 	lanes  int
 	flows  flow // how many links and answers have one
 
-	open map[sm.ID]*machine
+	open      map[sm.ID]*machine
+	heldBytes int // of their attributes and causes
 
 	// These wait for the end of the instant. So states that take no time get no slice, and late attributes still find their machine.
 	links    []link
@@ -61,13 +66,11 @@ func (w *Writer) Event(e export.Event) error {
 		w.endInstant()
 		w.out.now = e.At
 	}
-	switch e.Type {
-	case sm.Command, sm.Note, sm.Log, sm.Violation:
+	switch {
+	case e.Type == sm.Command || e.Type == sm.Note || e.Type == sm.Log || e.Type == sm.Violation:
 		w.remark(e)
-	default:
-		if e.Of.Known() {
-			w.follow(e)
-		}
+	case e.Of.Known() && !e.Refused:
+		w.follow(e)
 	}
 	return w.out.err
 }
@@ -98,7 +101,7 @@ func (w *Writer) endInstant() {
 // remark writes an event that is a text.
 func (w *Writer) remark(e export.Event) {
 	word := e.Type.String()
-	m, g := mark{category: word, name: cmp.Or(e.Text, word)}, w.group("")
+	m, g := mark{category: word, name: cmp.Or(e.Text, word), rare: e.Type != sm.Log}, w.group("")
 	if e.Node != "" {
 		m.args = append(m.args, text(argNode, e.Node))
 	}
