@@ -10,7 +10,7 @@ import (
 
 const (
 	// lanesShown is how many lanes a track has before more go into a folded group. A node can start with 10,000 entries.
-	lanesShown = 16
+	lanesShown = 8
 	// lanesMax is how many lanes a trace has. So it also limits how many machines a Writer holds.
 	lanesMax = 1 << 17
 )

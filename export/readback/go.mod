@@ -2,7 +2,10 @@ module raftscope/export/readback
 
 go 1.26.0
 
-require raftscope v0.0.0
+require (
+	google.golang.org/protobuf v1.36.12
+	raftscope v0.0.0
+)
 
 require (
 	github.com/andybalholm/brotli v1.3.0 // indirect
@@ -14,7 +17,6 @@ require (
 	github.com/pierrec/lz4/v4 v4.1.33 // indirect
 	github.com/twpayne/go-geom v1.6.1 // indirect
 	golang.org/x/sys v0.51.0 // indirect
-	google.golang.org/protobuf v1.36.12 // indirect
 )
 
 replace raftscope => ../..
