@@ -1,6 +1,7 @@
 package recorder
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -30,7 +31,7 @@ var (
 
 // FileOptions configure a recording.
 type FileOptions struct {
-	Header  Header  // a zero Start means now; Payload is ignored
+	Header  Header  // a zero Start means now; Payload is ignored, unless Copy is set
 	Payload Payload // how much user data is kept
 	// Force replaces an existing file, and allows special files like devices.
 	// Without it, Create refuses both.
@@ -38,6 +39,9 @@ type FileOptions struct {
 	// Plain leaves out the compression. Readers refuse a file with much more content than its size suggests. Only a run
 	// that repeats itself exactly can be like that, such as an imported trace that a program made up.
 	Plain bool
+	// Copy says that the events come from another recording, whose payload may already be cut. Then events do not wait
+	// for FlushAfter but for a full frame, so the same events give the same bytes. See also CloseAs.
+	Copy bool
 	// Failed is called once, with the reason, when recording stops early. Close
 	// then returns no error. Failed must not call the File's methods.
 	Failed func(error)
@@ -135,7 +139,9 @@ func newFile(file output, opt FileOptions) (*File, error) {
 	if h.Start.IsZero() {
 		h.Start = time.Now().UTC()
 	}
-	h.Payload = ""
+	if !opt.Copy {
+		h.Payload = ""
+	}
 	if opt.Payload.limited {
 		h.Payload = opt.Payload.String()
 		f.cutter = &cutter{payload: opt.Payload, clients: make(map[sm.ID]bool)}
@@ -202,7 +208,7 @@ func (f *File) Take(events []sm.Event) error {
 				return err
 			}
 		}
-		if !waiting && f.enc.Pending() > 0 {
+		if !waiting && f.enc.Pending() > 0 && !f.opt.Copy {
 			f.timer.Reset(FlushAfter)
 		}
 		return nil
@@ -288,7 +294,27 @@ func (f *File) Err() error {
 // file. After an error, the end frame is missing. Readers still find all frames,
 // and say that the recording is incomplete. Close returns why recording stopped,
 // unless FileOptions.Failed was called.
-func (f *File) Close() error {
+func (f *File) Close() error { return f.close(f.finish) }
+
+// Ending says how a recording ends.
+type Ending struct {
+	Complete bool      // it has an end frame, which keeps the other two fields
+	Digest   sm.Digest // of the run, before any payload was cut or any event was lost
+	Lost     uint64    // how many events are missing after the last one
+}
+
+// CloseAs is Close for a copy, which ends as its original does.
+func (f *File) CloseAs(e Ending) error {
+	return f.close(func() error {
+		if !e.Complete {
+			return cmp.Or(f.enc.Flush(), f.sync())
+		}
+		f.sum.Digest, f.sum.Events = e.Digest, f.sum.Events+e.Lost
+		return f.finish()
+	})
+}
+
+func (f *File) close(finish func() error) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.closed {
@@ -297,7 +323,7 @@ func (f *File) Close() error {
 	f.closed = true
 	f.timer.Stop()
 	if f.err == nil {
-		f.stop(f.finish())
+		f.stop(finish())
 	}
 	if err := f.file.Close(); err != nil {
 		f.stop(fmt.Errorf("close: %w", err))
@@ -323,6 +349,10 @@ func (f *File) finish() error {
 		return fmt.Errorf("write index: %w", err)
 	}
 	f.size += int64(n)
+	return f.sync()
+}
+
+func (f *File) sync() error {
 	// Devices cannot be synced and return EINVAL.
 	if err := f.file.Sync(); err != nil && !errors.Is(err, syscall.EINVAL) {
 		return fmt.Errorf("sync: %w", err)

@@ -15,6 +15,9 @@ type Writer struct {
 	room frames.Room
 }
 
+// pendingBytes is about the size of a plain frame that is not written yet.
+const pendingBytes = 64 << 10
+
 // NewWriter returns a writer for a file that has no events yet. The caller closes the file.
 func NewWriter(file *recorder.File) *Writer { return &Writer{file: file} }
 
@@ -25,6 +28,10 @@ func (w *Writer) Take(events []sm.Event) error {
 		w.file.SetPlain(w.room.Tight(w.file.Size()))
 		if err := w.file.Take(part); err != nil {
 			return err
+		}
+		// A frame stores each text once. If even plain frames are too small for their content, they must end sooner.
+		if w.room.Tight(w.file.Size() + pendingBytes) {
+			w.file.Flush() // the file keeps its error
 		}
 	}
 	return w.file.Err()
