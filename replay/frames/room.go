@@ -78,5 +78,5 @@ func (f *Frame) memory() int64 {
 			n += memoryCall
 		}
 	}
-	return int64(n)
+	return int64(max(n, int(f.Unpacked))) // one text keeps the texts of the whole frame in memory
 }
