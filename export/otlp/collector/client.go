@@ -60,10 +60,8 @@ func New(address string, headers http.Header) (*Client, error) {
 	return c, nil
 }
 
-// String returns the address without user, password and query.
-func (c *Client) String() string {
-	return c.secrets.quote((&url.URL{Scheme: c.url.Scheme, Host: c.url.Host, Path: c.url.Path}).String())
-}
+// String returns the scheme, host and port. The rest of an address may contain credentials, even its path.
+func (c *Client) String() string { return (&url.URL{Scheme: c.url.Scheme, Host: c.url.Host}).String() }
 
 // Receipt returns what the collector has confirmed so far. A batch that failed may have arrived too.
 func (c *Client) Receipt() Receipt { return c.receipt }

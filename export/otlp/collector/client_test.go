@@ -155,7 +155,7 @@ func TestAddress(t *testing.T) {
 		switch {
 		case err != nil && (want != "" || strings.Contains(err.Error(), "hunter2")):
 			t.Errorf("%s: %v", address, err)
-		case err == nil && (c.String() != want || c.transport.Proxy != nil):
+		case err == nil && (c.String()+c.url.Path != want || c.transport.Proxy != nil):
 			t.Errorf("%s: got %s, want %s without a proxy", address, c, want)
 		}
 	}

@@ -37,7 +37,7 @@ func (c *Client) broken(err error) *failure {
 	case errors.Is(err, context.DeadlineExceeded):
 		f.what = fmt.Sprintf("no complete answer within %s", timeout)
 	case !connected:
-		f.what = "cannot connect: " + c.secrets.quote(op.Err.Error())
+		f.what = "cannot connect: " + c.secrets.quote(strings.TrimPrefix(op.Err.Error(), "connect: "))
 	case strings.Contains(err.Error(), "malformed HTTP"): // net/http has no type for it, and quotes all the bytes
 		f.what = "the answer is not HTTP"
 	case errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || op != nil && (op.Op == "read" || op.Op == "write"):
