@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -38,13 +39,14 @@ func endless(head, text string, pause time.Duration) reply {
 	}
 }
 
-// connect returns a client whose connections end in memory, so that they work in virtual time. The last reply repeats.
-func connect(t *testing.T, address string, replies ...reply) (*Client, *[]*http.Request) {
+// connect returns a client whose connections end in memory, so that they work in virtual time. The last reply repeats. It also
+// returns the number of requests.
+func connect(t *testing.T, address string, replies ...reply) (*Client, *atomic.Int64) {
 	c, err := New(address, http.Header{"Authorization": {"Bearer s3cret"}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	var requests []*http.Request
+	var requests atomic.Int64
 	c.transport.DialContext = func(context.Context, string, string) (net.Conn, error) {
 		near, far := net.Pipe()
 		go func() {
@@ -58,8 +60,7 @@ func connect(t *testing.T, address string, replies ...reply) (*Client, *[]*http.
 			if body, _ := io.ReadAll(unzipped); string(body) != "spans" {
 				t.Errorf("the body is %q", body)
 			}
-			requests = append(requests, r)
-			replies[min(len(requests), len(replies))-1](far)
+			replies[min(int(requests.Add(1)), len(replies))-1](far)
 		}()
 		return near, nil
 	}
@@ -120,8 +121,8 @@ func TestSend(t *testing.T) {
 				if err != nil {
 					got = err.Error()
 				}
-				if !strings.Contains(got, tt.want) || len(*requests) != tt.requests || took < tt.least || took > tt.most {
-					t.Errorf("got %q after %d requests in %s, want %q after %d in %s to %s", got, len(*requests), took, tt.want, tt.requests, tt.least, tt.most)
+				if !strings.Contains(got, tt.want) || int(requests.Load()) != tt.requests || took < tt.least || took > tt.most {
+					t.Errorf("got %q after %d requests in %s, want %q after %d in %s to %s", got, int(requests.Load()), took, tt.want, tt.requests, tt.least, tt.most)
 				}
 			})
 		})
