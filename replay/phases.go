@@ -14,6 +14,7 @@ const (
 	PhaseLeaderDisk   = "leader disk"
 	PhaseNetwork      = "network"
 	PhaseFollower     = "follower queue"
+	PhaseFollowerRaft = "follower raft"
 	PhaseFollowerDisk = "follower disk"
 	PhaseNoAnswer     = "no answer"
 	PhaseQuorum       = "waiting for the quorum"
@@ -43,7 +44,8 @@ type Phase struct {
 //     follower failed, Machine is that one.
 //   - network: the deciding message and its answer.
 //   - follower queue: from the arrival of the message until the follower's raft takes it.
-//   - follower disk: from there until the follower has stored the entry.
+//   - follower raft: from there until the follower answers, except while it waits for its disk.
+//   - follower disk: the follower stores a new term, removes conflicting entries, or stores the entry.
 //   - no answer: from there until the leader gives up, if the answer is lost or the follower sends none.
 //   - FSM: from the commit until the leader's FSM has applied the entry.
 //   - reply: from there until the client has its answer.

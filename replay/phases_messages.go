@@ -58,7 +58,7 @@ func (p *phaseBuilder) noAnswer(r route, handled sm.Time) {
 func (p *phaseBuilder) follower(v View, r route) sm.Time {
 	there := r.handler()
 	if !there.Known() {
-		p.enter(PhaseFollowerDisk, r.at[stageDelivered], r.rpc)
+		p.enter(PhaseFollowerRaft, r.at[stageDelivered], r.rpc)
 		return r.at[stageAnswered]
 	}
 	arrived := r.at[stageDelivered]
@@ -66,14 +66,37 @@ func (p *phaseBuilder) follower(v View, r route) sm.Time {
 		arrived = min(at, arrived)
 	}
 	p.enter(PhaseFollower, arrived, there)
+	_, took := there.Motion()
+	end := there.Born() + took
 	for mv := range there.EachMove {
 		if mv.Event != there.BornEvent() {
-			p.enter(PhaseFollowerDisk, mv.At, there)
+			p.enter(PhaseFollowerRaft, mv.At, there)
+			p.followerDisk(v, there, end)
 			break
 		}
 	}
-	_, took := there.Motion()
-	return there.Born() + took
+	return end
+}
+
+// followerDisk adds the phases in which a follower waits for its disk, until it is done with a message.
+func (p *phaseBuilder) followerDisk(v View, there MachineView, end sm.Time) {
+	for _, link := range there.Effects() {
+		disk := v.Of(link.Machine)
+		if !catalog.IsDisk(disk.model()) || len(p.list) >= phasesMax {
+			continue
+		}
+		n := len(p.list)
+		if last := p.list[n-1]; last.Name == PhaseFollowerRaft && last.From >= disk.Born() && p.list[n-2].Name == PhaseFollowerDisk {
+			p.list = p.list[:n-1] // one operation follows the other without a pause
+		} else {
+			p.enter(PhaseFollowerDisk, disk.Born(), there)
+		}
+		if disk.Open() && there.Open() {
+			return
+		}
+		_, took := disk.Motion()
+		p.enter(PhaseFollowerRaft, min(disk.Born()+took, end), there)
+	}
 }
 
 // arrived returns when a message reaches its receiver, 0 if that is unknown. On a pipeline, this can be

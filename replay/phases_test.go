@@ -49,8 +49,17 @@ func deliver(h *history, rpc sm.ID, peer string) sm.ID {
 	h.Move(rpc, "delivered")
 	f := h.Born("append-follower", peer, 1, "", "n1>"+peer, "1 entry")
 	h.Link(rpc, f, "arrives as")
-	h.Move(f, "processing", "appending")
+	h.Move(f, "processing")
+	store(h, f, peer)
 	return f
+}
+
+// store lets a follower begin to write to its disk.
+func store(h *history, f sm.ID, peer string) (disk sm.ID) {
+	h.Move(f, "appending")
+	disk = h.Born("append", peer, 1, "", "4..4", "1 entry")
+	h.Link(f, disk, "stores by")
+	return disk
 }
 
 func respond(h *history, rpc, f sm.ID) {

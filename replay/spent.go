@@ -12,7 +12,7 @@ import (
 var spentOn = map[string]string{
 	PhaseExecute: cond.Execute, PhaseFSM: cond.FSM, PhaseReply: cond.FSM,
 	PhaseLeaderDisk: cond.LeaderDisk, PhaseFollowerDisk: cond.FollowerDisk, PhaseNetwork: cond.Network,
-	PhaseQueue: cond.Queue, PhaseFollower: cond.Queue, PhaseNoAnswer: cond.Quorum, PhaseQuorum: cond.Quorum,
+	PhaseQueue: cond.Queue, PhaseFollower: cond.Queue, PhaseFollowerRaft: cond.Quorum, PhaseNoAnswer: cond.Quorum, PhaseQuorum: cond.Quorum,
 }
 
 func (v View) holdsSpent(c cond.Spent) bool {

@@ -17,7 +17,8 @@ const (
 	OnApply                       // the call that applies this write on the leader
 	OnApplyQueue                  // the leader's state machine, while it has earlier work other than FSM.Snapshot
 	OnSnapshot                    // the leader's FSM.Snapshot, which runs on the same goroutine as FSM.Apply
-	OnRaft                        // a node's raft, while its disk is idle
+	OnRaft                        // the queue of a node's raft, while its disk is idle
+	OnHandling                    // a follower's raft, while it handles the message and its disk is idle
 	OnNetwork                     // between the leader and a follower
 	OnPeer                        // a follower that did not record the message, or the network to it
 	OnReplication                 // the leader has not sent the entry to a follower whose disk is idle
@@ -25,7 +26,7 @@ const (
 	OnApplication                 // the code around raft
 )
 
-var resourceNames = [...]string{"disk", "FSM.Apply", "FSM queue", "FSM.Snapshot", "raft's queue", "network", "follower or network", "replication", "majority", "application"}
+var resourceNames = [...]string{"disk", "FSM.Apply", "FSM queue", "FSM.Snapshot", "raft's queue", "raft", "network", "follower or network", "replication", "majority", "application"}
 
 // String returns the name of a resource in JSON.
 func (r Resource) String() string { return resourceNames[r] }
@@ -41,7 +42,7 @@ func (c Cause) Name() string {
 	switch c.Resource {
 	case OnDisk:
 		return c.Node + "'s disk"
-	case OnApply, OnApplyQueue, OnSnapshot:
+	case OnApply, OnApplyQueue, OnSnapshot, OnHandling:
 		return c.Node + "'s " + c.Resource.String()
 	case OnRaft:
 		return c.Node + "'s raft queue"
@@ -62,7 +63,7 @@ func (c Cause) Class() Class {
 	switch c.Resource {
 	case OnDisk:
 		return Disk
-	case OnApply, OnSnapshot, OnApplication:
+	case OnApply, OnSnapshot, OnHandling, OnApplication:
 		return Computing
 	case OnNetwork, OnPeer:
 		return Network
@@ -100,12 +101,14 @@ func waitsOf(v replay.View, exec *replay.Machine, parts []Part) []Wait {
 			all.add(c, p.Took-disk)
 		}
 		switch p.Stage {
-		case LeaderDisk:
+		case LeaderDisk, FollowerDisk:
 			all.add(Cause{OnDisk, p.Node}, p.Took)
 		case Queue, ToCommit:
 			behindDisk(Cause{OnRaft, leader})
-		case FollowerQueue, FollowerDisk:
+		case FollowerQueue:
 			behindDisk(Cause{OnRaft, p.Node})
+		case FollowerRaft:
+			behindDisk(Cause{OnHandling, p.Node})
 		case ToSend: // the pipeline is full until the follower has answered
 			if next := parts[min(i+1, len(parts)-1)]; next.Stage == RoundTrip {
 				all.add(Cause{OnPeer, next.Node}, p.Took)

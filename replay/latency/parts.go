@@ -52,6 +52,8 @@ func (p Part) Name() string {
 		return "to " + p.Node
 	case FollowerQueue:
 		return p.Node + "'s queue"
+	case FollowerRaft:
+		return p.Node + "'s raft"
 	case NoAnswer:
 		return "waiting for an answer from " + p.Node
 	case Reply:
@@ -169,6 +171,8 @@ func partOf(v replay.View, phase replay.Phase) Part {
 		p.Stage = direction(v, phase)
 	case replay.PhaseFollower:
 		p.Stage = FollowerQueue
+	case replay.PhaseFollowerRaft:
+		p.Stage = FollowerRaft
 	case replay.PhaseFollowerDisk:
 		p.Stage = FollowerDisk
 	case replay.PhaseNoAnswer:

@@ -18,6 +18,7 @@ const (
 	ToSend                     // the leader has not sent the message that completes the majority
 	ToFollower                 // this message is on its way
 	FollowerQueue              // the message waits for the follower's raft
+	FollowerRaft               // the follower handles the message, and does not wait for its disk
 	FollowerDisk               // the follower stores the entry
 	Reply                      // the follower's answer is on its way
 	RoundTrip                  // ToFollower to Reply, if the recording does not divide them
@@ -29,7 +30,7 @@ const (
 	stages
 )
 
-var stageNames = [stages]string{"executing", "queue", "leader's disk", "waiting to send", "to a follower", "follower's queue", "follower's disk",
+var stageNames = [stages]string{"executing", "queue", "leader's disk", "waiting to send", "to a follower", "follower's queue", "follower's raft", "follower's disk",
 	"reply", "to a follower and back", "waiting for an answer", "waiting for a majority", "waiting to commit", "applying", "answering"}
 
 // String returns the name of a stage.
@@ -50,7 +51,7 @@ const (
 // Class returns the class of a stage.
 func (s Stage) Class() Class {
 	switch s {
-	case Executing, Applying, Answering:
+	case Executing, FollowerRaft, Applying, Answering:
 		return Computing
 	case LeaderDisk, FollowerDisk:
 		return Disk
