@@ -27,11 +27,22 @@ func (t *Timeline) noteCapture(e *sm.Event, m *Machine, event uint32) (slow bool
 	return returned && sm.Time(e.Num) >= SlowCapture
 }
 
-// CaptureTime returns how long a real server was in FSM.Snapshot between two times. Raft applies no entries during that call
-// (runFSM). It is 0 unless the run is joined.
-func (v View) CaptureTime(node string, from, to sm.Time) sm.Time {
-	if n := v.t.roster.Load().find(node); n != nil {
-		return v.timeIn(&n.captures, from, to)
+// Captures returns the calls of FSM.Snapshot on a real server that overlap a time. They hold up its entries, because raft
+// applies none during that call (runFSM). There are none unless the run is joined.
+func (v View) Captures(node string, from, to sm.Time) (calls Holds) {
+	n := v.t.roster.Load().find(node)
+	if n == nil {
+		return nil
 	}
-	return 0
+	uses := v.uses(&n.captures)
+	for i := max(0, usesUntil(uses, from)-1); i < len(uses) && uses[i].at < to && len(calls) < holdsMax; i++ {
+		call := Hold{uses[i].at, to}
+		if i+1 < len(uses) {
+			call.To = uses[i+1].at
+		}
+		if uses[i].open > 0 && call.From < call.To {
+			calls = append(calls, call)
+		}
+	}
+	return calls
 }

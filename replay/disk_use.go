@@ -37,24 +37,25 @@ func (u use) waitedUntil(at sm.Time) sm.Time {
 
 // DiskTime returns how long the raft of a real server waited for its disk between two times. It is 0 unless the run is joined.
 func (v View) DiskTime(node string, from, to sm.Time) sm.Time {
-	if n := v.t.roster.Load().find(node); n != nil {
-		return v.timeIn(&n.disk, from, to)
-	}
-	return 0
-}
-
-// timeIn returns how long some operation was open between two times.
-func (v View) timeIn(all *list[use], from, to sm.Time) sm.Time {
-	if from >= to {
+	n := v.t.roster.Load().find(node)
+	if n == nil || from >= to {
 		return 0
 	}
-	uses := firstOf(all.all(), v.n, func(u use) uint32 { return u.event })
+	uses := v.uses(&n.disk)
 	until := func(at sm.Time) sm.Time {
-		i := sort.Search(len(uses), func(i int) bool { return uses[i].at > at })
-		if i == 0 {
-			return 0
+		if i := usesUntil(uses, at); i > 0 {
+			return uses[i-1].waitedUntil(at)
 		}
-		return uses[i-1].waitedUntil(at)
+		return 0
 	}
 	return until(to) - until(from)
+}
+
+func (v View) uses(all *list[use]) []use {
+	return firstOf(all.all(), v.n, func(u use) uint32 { return u.event })
+}
+
+// usesUntil returns how many uses are at or before a time.
+func usesUntil(uses []use, at sm.Time) int {
+	return sort.Search(len(uses), func(i int) bool { return uses[i].at > at })
 }

@@ -80,11 +80,13 @@ func (p *phaseBuilder) follower(v View, r route) sm.Time {
 
 // followerDisk adds the phases in which a follower waits for its disk, until it is done with a message.
 func (p *phaseBuilder) followerDisk(v View, there MachineView, end sm.Time) {
-	for _, link := range there.Effects() {
-		disk := v.Of(link.Machine)
-		if !catalog.IsDisk(disk.model()) || len(p.list) >= phasesMax {
-			continue
+	disks := make([]MachineView, 0, 4) // raft has at most three, but a recording can claim any number
+	for link := range there.EffectsBack {
+		if catalog.IsDisk(link.Machine.model()) && len(disks) < cap(disks) {
+			disks = append(disks, v.Of(link.Machine))
 		}
+	}
+	for _, disk := range slices.Backward(disks) {
 		n := len(p.list)
 		if last := p.list[n-1]; last.Name == PhaseFollowerRaft && last.From >= disk.Born() && p.list[n-2].Name == PhaseFollowerDisk {
 			p.list = p.list[:n-1] // one operation follows the other without a pause

@@ -125,15 +125,12 @@ func waitsOf(v replay.View, exec *replay.Machine, parts []Part) []Wait {
 			all.add(Cause{OnPeer, p.Node}, p.Took)
 		case Majority:
 			all.add(Cause{Resource: OnMajority}, p.Took)
+		case FSMQueue:
+			all.add(Cause{OnApplyQueue, leader}, p.Took)
+		case FSMSnapshot:
+			all.add(Cause{OnSnapshot, leader}, p.Took)
 		case Applying:
-			queued := p.Took
-			if call, _ := applyCall(v.Of(p.Machine)); call.From > 0 {
-				queued = max(0, min(call.From-p.From, p.Took))
-			}
-			snapshot := v.CaptureTime(leader, p.From, p.From+queued)
-			all.add(Cause{OnSnapshot, leader}, snapshot)
-			all.add(Cause{OnApplyQueue, leader}, queued-snapshot)
-			all.add(Cause{OnApply, leader}, p.Took-queued)
+			all.add(Cause{OnApply, leader}, p.Took)
 		default:
 			all.add(Cause{OnApplication, leader}, p.Took)
 		}

@@ -54,6 +54,8 @@ func (p Part) Name() string {
 		return p.Node + "'s queue"
 	case FollowerRaft:
 		return p.Node + "'s raft"
+	case FSMQueue, FSMSnapshot:
+		return p.Node + "'s " + p.Stage.String()
 	case NoAnswer:
 		return "waiting for an answer from " + p.Node
 	case Reply:
@@ -124,7 +126,11 @@ func inOrder(v replay.View, exec *replay.Machine) []Part {
 		if phase.Name == replay.PhaseQuorum {
 			p.Stage = waitsFor(phases, i)
 		}
-		parts = append(parts, p)
+		if p.Stage == Applying && v.Timeline().Joined() {
+			parts = appendFSM(parts, v, p)
+		} else {
+			parts = append(parts, p)
+		}
 	}
 	if v.Timeline().Joined() {
 		for i := range parts {
@@ -132,6 +138,33 @@ func inOrder(v replay.View, exec *replay.Machine) []Part {
 				p.Behind = node
 			}
 		}
+	}
+	return parts
+}
+
+// appendFSM appends the time from the commit until a real leader has applied an entry. Only its own call counts as Applying.
+func appendFSM(parts []Part, v replay.View, p Part) []Part {
+	end := p.From + p.Took
+	called := end
+	call, _ := applyCall(v.Of(p.Machine))
+	if call.From > 0 {
+		called = max(p.From, min(call.From, end))
+	}
+	add := func(stage Stage, from, to sm.Time) {
+		p.Stage, p.From, p.Took = stage, from, to-from
+		parts = append(parts, p)
+	}
+	if called > p.From || call.From == 0 {
+		v.Captures(p.Node, p.From, called).Split(p.From, called, func(from, to sm.Time, captures bool) {
+			if captures {
+				add(FSMSnapshot, from, to)
+			} else {
+				add(FSMQueue, from, to)
+			}
+		})
+	}
+	if call.From > 0 {
+		add(Applying, called, end)
 	}
 	return parts
 }

@@ -25,13 +25,15 @@ const (
 	NoAnswer                   // the follower has dealt with the message, but no answer is on its way
 	Majority                   // no message completes the majority, or only after another one has failed
 	ToCommit                   // a majority has the entry, and the leader has not committed it
+	FSMQueue                   // the state machine of a real leader has earlier work other than FSM.Snapshot
+	FSMSnapshot                // it is in FSM.Snapshot
 	Applying                   // the leader's state machine applies the entry
 	Answering                  // the client's answer is on its way
 	stages
 )
 
 var stageNames = [stages]string{"executing", "queue", "leader's disk", "waiting to send", "to a follower", "follower's queue", "follower's raft", "follower's disk",
-	"reply", "to a follower and back", "waiting for an answer", "waiting for a majority", "waiting to commit", "applying", "answering"}
+	"reply", "to a follower and back", "waiting for an answer", "waiting for a majority", "waiting to commit", "FSM queue", "FSM.Snapshot", "applying", "answering"}
 
 // String returns the name of a stage.
 func (s Stage) String() string { return stageNames[s] }
@@ -51,7 +53,7 @@ const (
 // Class returns the class of a stage.
 func (s Stage) Class() Class {
 	switch s {
-	case Executing, FollowerRaft, Applying, Answering:
+	case Executing, FollowerRaft, FSMSnapshot, Applying, Answering:
 		return Computing
 	case LeaderDisk, FollowerDisk:
 		return Disk

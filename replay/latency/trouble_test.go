@@ -10,6 +10,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/latency"
 	"raftscope/replay/narrate"
+	"raftscope/sm"
 )
 
 func record(t *testing.T, script func(*servertest.Cluster)) *replay.Timeline {
@@ -127,6 +128,9 @@ func TestQueueIsNotApply(t *testing.T) {
 	slowSays(t, run.View(), `\AThe median write takes \d\.\d\d ms\. The average is \d\d\d ms, and .* of that is n1's FSM queue\.$`,
 		`^The slow writes spent \d\d\.\d ms in their own FSM.Apply`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`,
 		`^an average write waits for`, `!applying`) // the parts would be a second table with the same total
+	if most, _ := latency.Most(latency.Parts(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {
+		t.Errorf("the longest part of the last write is %s", most)
+	}
 }
 
 func TestSlowSnapshot(t *testing.T) {
@@ -145,6 +149,13 @@ func TestSlowSnapshot(t *testing.T) {
 	})
 	slowSays(t, run.View(), `^4 writes took more than .* because of n1's FSM.Snapshot\.$`, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
 	waitsAddUp(t, run.View(), summaryOf(run.View()))
+	took := map[string]sm.Time{}
+	for _, p := range latency.Parts(run.View(), run.View().LastExec().Machine) {
+		took[p.Name()] = p.Took
+	}
+	if took["n1's FSM.Snapshot"] < 1400e6 || took["applying"] > 1e6 {
+		t.Errorf("the parts of the last write are %v", took)
+	}
 	var said []string
 	for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
 		if line := narrate.Notable(run, i); strings.Contains(line, "FSM.Snapshot") {

@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -18,7 +19,7 @@ func helpPages(about string, maps []keys.Map) []helpPage {
 	pages := []helpPage{
 		{name: "keys", blocks: keyBlocks(maps)},
 		{name: WordsPage, narrow: true, blocks: raftWords},
-		{name: "path of a write", narrow: true, blocks: stages},
+		{name: pathPage, narrow: true, blocks: stages},
 		{name: machinesPage, narrow: true, blocks: kindBlocks(catalog.Specs())},
 		{name: marksPage, blocks: signBlocks()},
 		{name: CommandsPage, narrow: true, blocks: commandBlocks()},
@@ -82,7 +83,14 @@ var stages = []helpBlock{
 	},
 }
 
-const machinesPage = "machines"
+const (
+	pathPage     = "path of a write"
+	machinesPage = "machines"
+)
+
+// realClient replaces the first of the stages on real servers, where raftscope's own client does not run.
+const realClient = "The application passes a command to Raft.Apply on the leader, and waits for the future. If it uses Recorder.Apply, the write " +
+	"begins with that call. Otherwise it begins when the leader stores the entry, and its answer is derived. Machines: exec, apply."
 
 func kindBlocks(kinds []sm.KindSpec) (all []helpBlock) {
 	for _, k := range kinds {
@@ -170,6 +178,9 @@ var placeholders = []helpEntry{
 func (d *Help) RealServers() {
 	for i := range d.pages {
 		switch p := &d.pages[i]; p.name {
+		case pathPage:
+			p.blocks = slices.Clone(stages)
+			p.blocks[0].entries = append([]helpEntry{{"client", theme.Ink, realClient}}, stages[0].entries[1:]...)
 		case machinesPage:
 			p.blocks = kindBlocks(catalog.JoinedSpecs())
 		case marksPage:
