@@ -148,6 +148,8 @@ func (m *Model) state() headerPart {
 		return headerPart{wallClock, theme.Ink}
 	case m.controller != nil:
 		return headerPart{"paused", theme.Ink}
+	case l.Awaited != "":
+		return headerPart{"recording, waiting for " + l.Awaited, theme.Strong}
 	case l.Following && l.Stale > 0:
 		return headerPart{"recording, no news for " + grammar.FormatDuration(l.Stale.Truncate(time.Second)), theme.Strong}
 	case l.Following:

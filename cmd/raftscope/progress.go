@@ -71,4 +71,4 @@ type unwatched struct{}
 func (unwatched) Reached(_, _ int64) {}
 
 // Waits implements load.Sink.
-func (unwatched) Waits() {}
+func (unwatched) Waits(string) {}

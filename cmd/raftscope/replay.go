@@ -119,7 +119,7 @@ func (r *reading) loading() tui.Loading {
 	done := r.done.Load() // first, so that the progress below is final if done is true
 	p := r.loader.Progress()
 	return tui.Loading{
-		Bytes: p.Read, Size: p.Size, Done: done, Following: p.Following,
+		Bytes: p.Read, Size: p.Size, Done: done, Following: p.Following, Awaited: p.Awaited,
 		Complete: p.Complete, Damage: p.Damage.String(), Reasons: p.Damage.Reasons(), Err: p.Err, Stale: p.Stale,
 	}
 }

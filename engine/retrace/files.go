@@ -2,7 +2,6 @@ package retrace
 
 import (
 	"context"
-	"iter"
 
 	"raftscope/replay/join"
 	"raftscope/replay/load"
@@ -12,7 +11,7 @@ import (
 // Files are the recordings of some servers, as a load.Source.
 type Files struct {
 	Paths   []string
-	Options join.Options // its Progress is not used
+	Options join.Options // its Progress and Waits are not used
 }
 
 // surveySpeed is about how much faster join.Open reads a byte than Events. Without it, the progress would jump to two thirds.
@@ -30,6 +29,7 @@ func (f Files) Read(ctx context.Context, to load.Sink) error {
 			to.Reached(read-surveyed+surveyed/surveySpeed, total-surveyed+surveyed/surveySpeed)
 		}
 	}
+	f.Options.Waits = to.Waits // Events has passed on all events by then
 	run, err := join.Open(ctx, f.Paths, f.Options)
 	opening = false
 	if err != nil {
@@ -39,25 +39,5 @@ func (f Files) Read(ctx context.Context, to load.Sink) error {
 	if err := to.AddKinds(catalog.JoinedSpecs()); err != nil {
 		return err
 	}
-	return Events(ctx, watched{run, to}, to)
-}
-
-// watched is a run that tells a sink when it waits for the servers.
-type watched struct {
-	*join.Run
-	sink load.Sink
-}
-
-// Steps implements Source.
-func (w watched) Steps(ctx context.Context) iter.Seq2[join.Step, error] {
-	return func(yield func(join.Step, error) bool) {
-		for step, err := range w.Run.Steps(ctx) {
-			if !yield(step, err) {
-				return
-			}
-			if step.Phase == join.Waits { // Events has passed on all events by now
-				w.sink.Waits()
-			}
-		}
-	}
+	return Events(ctx, run, to)
 }

@@ -17,6 +17,8 @@ const (
 	pollEvery = 100 * time.Millisecond
 	// silenceMax is how long the others wait for a server whose files do not grow. It writes at least once a second.
 	silenceMax = 3 * time.Second
+	// lateMin is the shortest silence that is unusual.
+	lateMin = 1200 * time.Millisecond
 	// settleMax is how much of a new life they wait for, until messages tie it to them. A rhythm needs about 2.5 s.
 	settleMax = 4 * time.Second
 )
@@ -24,19 +26,44 @@ const (
 // isLive reports whether more of a life is expected soon.
 func (r *Run) isLive(l *life) bool { return r.polled.Sub(l.grew) < silenceMax }
 
+// holdsUp reports whether the steps of the others must wait for a life.
+func (r *Run) holdsUp(l *life) bool { return r.isLive(l) && l == l.server.lives[len(l.server.lives)-1] }
+
+// isSettling reports whether a life is new, and no messages tie its clock to the others yet.
+func (l *life) isSettling() bool {
+	return !l.tied && len(l.members) != 1 && l.last().until-l.first().at < settleMax
+}
+
 // horizon returns the time up to which all live servers have reported, or never if none is live.
 func (r *Run) horizon() time.Duration {
 	horizon := never
 	for _, l := range r.lives {
 		switch {
-		case !r.isLive(l) || l != l.server.lives[len(l.server.lives)-1]:
-		case !l.tied && len(l.members) != 1 && l.last().until-l.first().at < settleMax:
+		case !r.holdsUp(l):
+		case l.isSettling():
 			return -never
 		default:
 			horizon = min(horizon, l.end())
 		}
 	}
 	return horizon
+}
+
+// awaited says why the horizon stands still, see Options.Waits.
+func (r *Run) awaited() string {
+	for _, l := range r.lives {
+		switch {
+		case !r.holdsUp(l):
+		case r.polled.Sub(l.grew) > lateMin:
+			return l.server.Node + "'s file"
+		case l.isSettling():
+			return l.server.Node + "'s clock"
+		}
+	}
+	if len(r.lives) == 0 {
+		return "the first calls"
+	}
+	return ""
 }
 
 // isOver reports whether a server has shut down, and no other one may still run.
@@ -71,6 +98,9 @@ func (r *Run) settle(ctx context.Context) error {
 
 // poll waits a moment, and adds what the servers have written since.
 func (r *Run) poll(ctx context.Context) error {
+	if r.options.Waits != nil {
+		r.options.Waits(r.awaited())
+	}
 	select {
 	case <-ctx.Done():
 		return ctx.Err()

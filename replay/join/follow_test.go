@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -57,7 +58,7 @@ func (w *world) follow(t *testing.T, rotate func(p *proc, number uint64) bool) *
 	for _, p := range w.procs {
 		servers.Go(func() { w.serve(p, pathOf[p.server.ID], time.Now(), func(n uint64) bool { return rotate(p, n) }) })
 	}
-	r, err := Open(t.Context(), paths, Options{Follow: true})
+	r, err := Open(t.Context(), paths, Options{Follow: true, Waits: func(what string) { w.awaited = slices.Compact(append(w.awaited, what)) }})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -82,6 +83,9 @@ func TestFollowThroughRotationAndRestart(t *testing.T) {
 		shutDown(n1, n2, again)
 		r := w.follow(t, func(_ *proc, n uint64) bool { return n%20 == 0 })
 		got := w.verify(r)
+		if all := strings.Join(w.awaited, ","); !strings.HasPrefix(all, "the first calls,n1's clock,,n3's file,") {
+			t.Errorf("it waits for %s", all)
+		}
 		if got.missed > 0 || len(got.linked) < 2000 || got.off > ms {
 			t.Errorf("%d links, %d missed, off by %v", len(got.linked), got.missed, got.off)
 		}

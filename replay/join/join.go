@@ -14,6 +14,9 @@ import (
 type Options struct {
 	// Follow lets Steps wait for what the servers write later. It then ends with its context, or when all servers have shut down.
 	Follow bool
+	// Waits, if it is set, is called each time Open or Steps waits for the files to grow. If one server holds up the others,
+	// awaited says what is missing: "n2's file", "n2's clock". Otherwise it is empty.
+	Waits func(awaited string)
 	// Progress, if it is set, is told how many bytes Open and Steps have read, and how many they will read together. They read each
 	// byte three times. It is called on their goroutine.
 	Progress func(read, total int64)

@@ -25,6 +25,8 @@ var epoch = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
 // world makes up the history of a cluster, and knows the truth about it. Its times are true times.
 type world struct {
+	awaited []string // what a run that follows it has waited for
+
 	t       testing.TB
 	rand    *rand.Rand
 	members []calls.Member

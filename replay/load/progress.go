@@ -12,6 +12,8 @@ type Progress struct {
 
 	// Following: Run has read everything and waits for more.
 	Following bool
+	// Awaited names what holds up a source for longer than usual, see Sink.Waits. It is empty if nothing does.
+	Awaited string
 	// Stale is how long the file has not grown, if Run follows it and that is more than 3 s. Or else
 	// it is 0. Either the writer ended without closing the file, or nothing happens in its run.
 	Stale time.Duration

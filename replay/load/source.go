@@ -23,8 +23,9 @@ type Sink interface {
 	sm.Sink
 	// Reached says how much of the work is done, in bytes.
 	Reached(done, total int64)
-	// Waits says that the sink has all events so far. The source now waits for its files to grow.
-	Waits()
+	// Waits says that the sink has all events so far. The source now waits for its files to grow. If something holds it up for
+	// longer than usual, awaited names that: "n2's file".
+	Waits(awaited string)
 }
 
 // From returns a loader that reads from a source. Its header is empty. Unlike those of a file, the errors of a source say what
@@ -48,7 +49,7 @@ func (l *Loader) readSource(ctx context.Context) error {
 		l.timeline.EndInstant()
 	}
 	p := &l.progress
-	p.Following = false
+	p.Following, p.Awaited = false, ""
 	if err == nil {
 		p.Read = p.Size
 	}
@@ -76,6 +77,9 @@ func (f filler) Take(events []sm.Event) error {
 	if err := f.room.Take(&frames.Frame{Kind: wire.FrameEvents, Events: events}, f.limits.memory, f.limits.memory); err != nil {
 		return err
 	}
+	if !f.progress.Following {
+		f.progress.Awaited = ""
+	}
 	return f.add(f.ctx, events)
 }
 
@@ -90,8 +94,8 @@ func (f filler) Reached(done, total int64) {
 }
 
 // Waits implements Sink.
-func (f filler) Waits() {
+func (f filler) Waits(awaited string) {
 	f.timeline.EndInstant()
-	f.progress.Following = true
+	f.progress.Following, f.progress.Awaited = f.next > 1, awaited // before the first event, most of the reading is still ahead
 	f.show()
 }

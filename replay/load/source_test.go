@@ -17,7 +17,7 @@ func (waiting pausing) Read(_ context.Context, to load.Sink) error {
 	for seq := range uint64(10) {
 		if seq == 5 {
 			to.Reached(50, 100)
-			to.Waits()
+			to.Waits("n2's file")
 			waiting()
 		}
 		if err := to.Take([]sm.Event{{Seq: seq + 1, Type: sm.Note, Text: "note"}}); err != nil {
@@ -32,7 +32,7 @@ func TestSourceWaitsAndContinues(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var l *load.Loader
 	l = load.From(pausing(func() {
-		if p := l.Progress(); !p.Following || p.Complete || p.Read != 50 || l.Timeline().Events() != 5 {
+		if p := l.Progress(); !p.Following || p.Awaited != "n2's file" || p.Complete || p.Read != 50 || l.Timeline().Events() != 5 {
 			t.Errorf("while it waits: %d events, %+v", l.Timeline().Events(), p)
 		}
 		cancel()
@@ -41,7 +41,7 @@ func TestSourceWaitsAndContinues(t *testing.T) {
 		t.Errorf("canceled: %v", err)
 	}
 	err := l.Run(t.Context())
-	if p := l.Progress(); err != nil || p.Following || !p.Complete || p.Read != 100 || p.Damage.String() != "" || l.Timeline().Events() != 10 {
+	if p := l.Progress(); err != nil || p.Following || p.Awaited != "" || !p.Complete || p.Read != 100 || p.Damage.String() != "" || l.Timeline().Events() != 10 {
 		t.Errorf("continued: %v, %d events, %+v", err, l.Timeline().Events(), p)
 	}
 }
