@@ -173,50 +173,23 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 	if m.lookAround(v) {
 		return nil
 	}
+	if cmd, ok := m.changeRun(v); ok {
+		return cmd
+	}
+	if m.openDialog(v) {
+		return nil
+	}
 	switch v {
-	case verbWrite:
-		value := m.scene.View.Calls() + 1 // a new one, so that you can tell the writes apart in the logs
-		m.offer(func() { m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10)) })
-	case verbFaults:
-		m.selectCursor()
-		m.offer(m.faults)
-	case verbTruncate:
-		if m.agrees("X") {
-			return m.act(pane.Truncate{Node: m.scene.Node})
-		}
-	case verbHold:
-		m.selectCursor()
-		return m.hold()
-	case verbUndo:
-		if m.agrees("u") {
-			return m.undo(1, nothing)
-		}
-	case verbRedo:
-		return m.redo(nothing)
-	case verbBranches:
-		m.listBranches()
 	case verbMark:
 		m.markHere()
 	case verbBreak:
 		m.breakHere()
-	case verbBreaks:
-		m.breaksDialog()
-	case verbPrompt:
-		m.prompt("")
-	case verbSearch:
-		m.openSearch()
-	case verbGoTo:
-		m.prompt("goto ")
 	case verbNext:
 		return m.next(1)
 	case verbPrevious:
 		return m.next(-1)
 	case verbCopy:
 		return m.copy()
-	case verbHelp:
-		m.help("")
-	case verbWords:
-		m.help(dialog.WordsPage)
 	case verbAgain:
 		return m.again()
 	case verbSolution:
@@ -236,6 +209,57 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 		return m.quit()
 	}
 	return nil
+}
+
+// changeRun carries out verbs that act on the cluster, or take that back.
+func (m *Model) changeRun(v keys.Verb) (cmd tea.Cmd, ok bool) {
+	switch v {
+	case verbWrite:
+		value := m.scene.View.Calls() + 1 // a new one, so that you can tell the writes apart in the logs
+		m.offer(func() { m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10)) })
+	case verbFaults:
+		m.selectCursor()
+		m.offer(m.faults)
+	case verbTruncate:
+		if m.agrees("X") {
+			cmd = m.act(pane.Truncate{Node: m.scene.Node})
+		}
+	case verbHold:
+		m.selectCursor()
+		cmd = m.hold()
+	case verbUndo:
+		if m.agrees("u") {
+			cmd = m.undo(1, nothing)
+		}
+	case verbRedo:
+		cmd = m.redo(nothing)
+	default:
+		return nil, false
+	}
+	return cmd, true
+}
+
+// openDialog carries out verbs that only open a dialog.
+func (m *Model) openDialog(v keys.Verb) bool {
+	switch v {
+	case verbBranches:
+		m.listBranches()
+	case verbBreaks:
+		m.breaksDialog()
+	case verbPrompt:
+		m.prompt("")
+	case verbSearch:
+		m.openSearch()
+	case verbGoTo:
+		m.prompt("goto ")
+	case verbHelp:
+		m.help("")
+	case verbWords:
+		m.help(dialog.WordsPage)
+	default:
+		return false
+	}
+	return true
 }
 
 // lookAround carries out verbs that only change the view.
