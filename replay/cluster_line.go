@@ -58,7 +58,7 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 	if voters < 1 || voters+others > nodes {
 		return
 	}
-	c := &clusterLine{event: at, nodes: names, wall: slices.Contains(strings.Fields(e.Text), "clock=wall")}
+	c := &clusterLine{event: at, nodes: names, wall: ChoosesWallClock(e)}
 	// The entry at index 1 holds the first configuration.
 	c.first = Members{Index: 1, Voters: slices.Clone(c.nodes[:voters]), Others: slices.Clone(c.nodes[voters : voters+others])}
 	slices.Sort(c.nodes)
@@ -78,6 +78,11 @@ func (v View) clusterLine() *clusterLine {
 func (t *Timeline) WallClock() bool {
 	c := t.cluster.Load()
 	return c != nil && c.wall
+}
+
+// ChoosesWallClock reports whether an event is the command that starts a cluster on the wall clock.
+func ChoosesWallClock(e *sm.Event) bool {
+	return e.Type == sm.Command && strings.HasPrefix(e.Text, "cluster ") && slices.Contains(strings.Fields(e.Text), "clock=wall")
 }
 
 // isNode reports whether there is a node of that name, started or not.

@@ -38,7 +38,8 @@ type infoJSON struct {
 	Lost       uint64            `json:"lost"` // events known to be lost
 	Payload    string            `json:"payload"`
 	Versions   map[string]string `json:"versions"`
-	Join       *replay.Join      `json:"join,omitempty"` // if it comes from real servers
+	WallClock  bool              `json:"wall_clock,omitempty"` // the embedded cluster ran with clock=wall
+	Join       *replay.Join      `json:"join,omitempty"`       // if it comes from real servers
 }
 
 // damageJSON is one damaged part of a recording.
@@ -126,6 +127,7 @@ func (c *counter) Take(events []sm.Event) error {
 func (info *infoJSON) count(e *sm.Event, nodes map[string]bool) {
 	info.Events++
 	info.Last = max(info.Last, e.At)
+	info.WallClock = info.WallClock || replay.ChoosesWallClock(e)
 	if e.Node != "" {
 		nodes[e.Node] = true
 	}
@@ -163,6 +165,9 @@ func (info *infoJSON) write(w io.Writer) error {
 	if simulated {
 		row("recorded", "%s", info.Start.UTC().Format(time.RFC3339))
 		row("seed", "%d", info.Seed)
+	}
+	if info.WallClock {
+		row("clock", "wall clock: real timers and disks, so the run cannot be repeated")
 	}
 	if info.Format != 0 {
 		row("complete", "%s", complete)

@@ -22,6 +22,9 @@ func TestRunOnWallClock(t *testing.T) {
 	if status, out, errs := command(t, "check", file); status != 0 {
 		t.Errorf("check: status %d, errors %q:\n%s", status, errs, out)
 	}
+	if _, out, _ := command(t, "info", file); !strings.Contains(out, "\nclock       wall clock") {
+		t.Errorf("info:\n%s", out)
+	}
 	if status, _, errs := command(t, "share", file); status != statusInput || !strings.Contains(errs, "it ran on the wall clock") {
 		t.Errorf("share: status %d, errors %q", status, errs)
 	}
