@@ -65,6 +65,19 @@ func TestGoldens(t *testing.T) {
 	}
 }
 
+func TestHelpOfRealServersHasTheirClient(t *testing.T) {
+	for _, real := range []bool{true, false} { // the first must not change the second
+		d := NewHelp("", someMaps())
+		if real {
+			d.RealServers()
+		}
+		press(t, d, "tab", "tab")
+		if text := shownAt(d, 120, 36, theme.ASCII); strings.Contains(text, "Recorder.Apply") != real || strings.Contains(text, "ApplyLog") == real {
+			t.Errorf("real servers: %v\n%s", real, text)
+		}
+	}
+}
+
 // Everything is visible without colors and with only ASCII characters.
 func TestASCII(t *testing.T) {
 	var b strings.Builder
