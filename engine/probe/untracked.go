@@ -74,7 +74,7 @@ func (p *Probe) between(first, last uint64, each func(*entry)) {
 		}
 		return
 	}
-	for i := first; i <= last; i++ {
+	for i := first; i <= last && i != 0; i++ { // a recording can claim the largest index
 		if e := p.entries[i]; e != nil {
 			each(e)
 		}

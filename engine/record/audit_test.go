@@ -54,7 +54,7 @@ func decodeRecording(t *testing.T, data []byte) (r recording) {
 		must(t, err)
 		payload, err := unpacker.Unpack(h, data[wire.FrameHeaderLen:][:h.Length])
 		must(t, err)
-		b, err := calls.Decode(h, payload)
+		b, err := calls.Decode(h, payload, nil)
 		must(t, err)
 		r, data = append(r, b), data[wire.FrameHeaderLen+h.Length:]
 	}

@@ -90,7 +90,7 @@ func (s *solo) batches(file []byte) (all []*calls.Batch) {
 		s.check(err)
 		payload, err := unpacker.Unpack(h, rest[wire.FrameHeaderLen:][:h.Length])
 		s.check(err)
-		b, err := calls.Decode(h, payload)
+		b, err := calls.Decode(h, payload, nil)
 		s.check(err)
 		all, rest = append(all, b), rest[wire.FrameHeaderLen+h.Length:]
 	}

@@ -40,7 +40,9 @@ func TestLargeBatchesReachTheSinkInSmallPortions(t *testing.T) {
 func TestEndlessRepetitionIsRefused(t *testing.T) {
 	s := &script{}
 	a := s.begin("a", calls.Leader)
-	s.call(a, calls.Store{Op: 1, Entries: commands(10, 4000)}, calls.Done{Op: 1})
+	for i := range uint64(4) {
+		s.call(a, calls.Store{Op: 1, Entries: commands(10+1000*i, 1000)}, calls.Done{Op: 1})
+	}
 	for range 2000 {
 		s.call(a, calls.Delete{Op: 2, First: 10, Last: 10, Cause: calls.Taken}, calls.Done{Op: 2})
 	}

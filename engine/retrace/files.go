@@ -3,8 +3,11 @@ package retrace
 import (
 	"context"
 
+	"raftscope/recorder/wire"
+	"raftscope/replay/frames"
 	"raftscope/replay/join"
 	"raftscope/replay/load"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -20,8 +23,10 @@ const surveySpeed = 16
 // Read implements load.Source. It fails with the error of join.Open or Events.
 func (f Files) Read(ctx context.Context, to load.Sink) error {
 	var surveyed int64 // how many bytes Open has read
+	limited := &limited{Sink: to}
 	opening := true
 	f.Options.Progress = func(read, total int64) {
+		limited.size = max(limited.size, total/3) // each byte is read three times
 		if opening {
 			surveyed = read
 			to.Reached(read/surveySpeed, total/2)
@@ -39,5 +44,26 @@ func (f Files) Read(ctx context.Context, to load.Sink) error {
 	if err := to.AddKinds(catalog.JoinedSpecs()); err != nil {
 		return err
 	}
-	return Events(ctx, run, to)
+	return Events(ctx, run, limited)
+}
+
+// denser is how many times more a byte may stand for than in the recording of a run. That allows 12 kB of memory. The densest
+// file that a recorder writes has three writes in each byte, which need 10 kB.
+const denser = 128
+
+// limited is a sink that takes only as many events as files of a size can have.
+type limited struct {
+	sm.Sink
+	size int64
+	room frames.Room
+}
+
+// Take implements sm.Sink.
+func (l *limited) Take(events []sm.Event) error {
+	if len(events) > 0 {
+		if err := l.room.Take(&frames.Frame{Kind: wire.FrameEvents, Events: events}, denser*l.size, 0); err != nil {
+			return err
+		}
+	}
+	return l.Sink.Take(events)
 }

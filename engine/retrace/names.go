@@ -1,6 +1,7 @@
 package retrace
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/hashicorp/go-hclog"
@@ -25,6 +26,9 @@ func (r *run) configuration(c calls.Configuration) probe.Configuration {
 	out := probe.Configuration{Index: c.Index}
 	for _, m := range c.Members {
 		name := r.name(m.ID)
+		if slices.ContainsFunc(out.Servers, func(s raft.Server) bool { return string(s.ID) == name }) { // there are few names, but a list can be long
+			continue
+		}
 		out.Servers = append(out.Servers, raft.Server{Suffrage: raft.ServerSuffrage(m.Suffrage), ID: raft.ServerID(name), Address: raft.ServerAddress(name)})
 	}
 	return out

@@ -25,11 +25,12 @@ type Source interface {
 }
 
 const (
-	// flushSteps is how many steps are passed to the sink together. A step counts once more for each flushEffort of its effort.
+	// flushSteps is how many steps are passed to the sink together. A step counts once more for each flushEffort of its effort,
+	// and for each entry that it stores.
 	flushSteps  = 1024
 	flushEffort = 8
 	// instantMax is how many of those an instant can have before it is split. Raft's have a few calls.
-	instantMax = 64 * flushSteps
+	instantMax = 8 * flushSteps
 )
 
 // Events passes the events of a run to sink. Their kinds are catalog.JoinedSpecs. It fails with the error of the source or the sink,
@@ -58,12 +59,12 @@ func Events(ctx context.Context, source Source, sink sm.Sink) error {
 			waiting = 0
 		}
 		if step.Stretch != nil {
-			effort := r.take(step)
-			waiting += 1 + effort/flushEffort
-			if err := r.spend(step, effort); err != nil {
+			effort, err := r.take(step)
+			if err != nil {
 				r.tracker.Flush() // as above
 				return err
 			}
+			waiting += 1 + effort/flushEffort + stores(step.Call)
 		}
 	}
 	facts.update(r.clock.now)
@@ -89,8 +90,8 @@ type node struct {
 	before *life // the last one that has ended; its requests can still arrive
 }
 
-// take repeats a step, and returns its effort.
-func (r *run) take(step join.Step) (effort int) {
+// take repeats a step, and returns its effort. It fails like life.spend.
+func (r *run) take(step join.Step) (effort int, err error) {
 	n := r.nodes[step.Stretch.Node]
 	if n == nil {
 		n = &node{}
@@ -107,10 +108,11 @@ func (r *run) take(step join.Step) (effort int) {
 		n.life.end()
 		n.life, n.before = nil, n.life
 	default:
-		effort = n.life.effort(step.Call)
-		n.life.take(step)
+		if effort, err = n.life.spend(step.Call); err == nil {
+			n.life.take(step)
+		}
 	}
-	return effort
+	return effort, err
 }
 
 // lifeOf returns the life of a stretch, or nil if that ended long ago.

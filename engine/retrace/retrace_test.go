@@ -210,7 +210,7 @@ func FuzzEvents(f *testing.F) {
 	f.Add(uint32(e.Records()), uint64(0x5a5a5a5a5a5a), e.Finish(0)[wire.FrameHeaderLen:])
 
 	f.Fuzz(func(t *testing.T, count uint32, turns uint64, payload []byte) {
-		batch, err := calls.Decode(wire.FrameHeader{Count: count, To: 1e12}, payload)
+		batch, err := calls.Decode(wire.FrameHeader{Count: count, To: 1e12}, payload, nil)
 		if err != nil {
 			return
 		}

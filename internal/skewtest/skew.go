@@ -58,7 +58,7 @@ func read(t testing.TB, path string) (batches []*calls.Batch) {
 		if err != nil {
 			t.Fatalf("%s: %v", path, err)
 		}
-		b, err := calls.Decode(h, payload)
+		b, err := calls.Decode(h, payload, nil)
 		if err != nil {
 			t.Fatalf("%s: %v", path, err)
 		}

@@ -46,7 +46,7 @@ func decode(frame []byte) (*Batch, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Decode(h, frame[wire.FrameHeaderLen:])
+	return Decode(h, frame[wire.FrameHeaderLen:], nil)
 }
 
 func TestRoundTrip(t *testing.T) {
@@ -83,7 +83,7 @@ func FuzzDecode(f *testing.F) {
 	b := everything()
 	f.Add(uint32(len(b.Records)), encode(b)[wire.FrameHeaderLen:])
 	f.Fuzz(func(t *testing.T, count uint32, payload []byte) {
-		b, err := Decode(wire.FrameHeader{Count: count, To: 1e12}, payload)
+		b, err := Decode(wire.FrameHeader{Count: count, To: 1e12}, payload, nil)
 		if err != nil {
 			return
 		}

@@ -9,9 +9,9 @@ import (
 )
 
 // Decode returns the batch in a frame of the kind wire.FrameCalls. payload is not compressed. The batch shares no memory with it.
-// Decode fails with a *wire.Bad.
-func Decode(h wire.FrameHeader, payload []byte) (*Batch, error) {
-	d, b := decodeHead(h, payload)
+// Each text passes through clean once, unless that is nil. Decode fails with a *wire.Bad.
+func Decode(h wire.FrameHeader, payload []byte, clean func(string) string) (*Batch, error) {
+	d, b := decodeHead(h, payload, clean)
 	if d.bad == nil && (h.Count > itemsMax || int(h.Count) > len(d.b)/2) {
 		d.fail("too many records", "at most 262144, of at least 2 bytes each")
 	}
@@ -36,8 +36,8 @@ func Decode(h wire.FrameHeader, payload []byte) (*Batch, error) {
 }
 
 // DecodeHead is Decode without the records.
-func DecodeHead(h wire.FrameHeader, payload []byte) (*Batch, error) {
-	d, b := decodeHead(h, payload)
+func DecodeHead(h wire.FrameHeader, payload []byte, clean func(string) string) (*Batch, error) {
+	d, b := decodeHead(h, payload, clean)
 	if d.bad != nil {
 		return nil, d.bad
 	}
@@ -47,8 +47,8 @@ func DecodeHead(h wire.FrameHeader, payload []byte) (*Batch, error) {
 // lifeMax is the longest life. It keeps sums of times far from an overflow.
 const lifeMax = 20 * 365 * 24 * time.Hour
 
-func decodeHead(h wire.FrameHeader, payload []byte) (*decoder, *Batch) {
-	d := &decoder{b: payload, size: len(payload), base: base{at: time.Duration(h.From)}}
+func decodeHead(h wire.FrameHeader, payload []byte, clean func(string) string) (*decoder, *Batch) {
+	d := &decoder{b: payload, size: len(payload), clean: clean, base: base{at: time.Duration(h.From)}}
 	b := &Batch{Head: Head{Number: h.First, At: time.Duration(h.From)}, Until: time.Duration(h.To)}
 	switch {
 	case len(payload) > BatchMax:
@@ -73,6 +73,7 @@ type decoder struct {
 	b     []byte // what is left
 	size  int
 	items int
+	clean func(string) string
 	bad   *wire.Bad
 	base
 }
@@ -225,7 +226,13 @@ func (d *decoder) name() string {
 	return s
 }
 
-func (d *decoder) text() string { return string(d.bytes(d.upTo(TextMax))) }
+func (d *decoder) text() string {
+	s := string(d.bytes(d.upTo(TextMax)))
+	if d.clean == nil {
+		return s
+	}
+	return d.clean(s)
+}
 
 func (d *decoder) flags() (a, b, c bool) {
 	n := d.uint()

@@ -8,5 +8,5 @@
 // server, and restates what the server knew. So a file can lose any of its frames, and files can be appended to each other.
 // docs/format.md has the bytes.
 //
-// Decoding trusts no input. It does not clean texts, and it does not check that calls make sense.
+// Decoding trusts no input. It does not check that calls make sense.
 package calls

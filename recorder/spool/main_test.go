@@ -110,7 +110,7 @@ func batches(t *testing.T, file []byte) string {
 		}
 		payload, err := unpacker.Unpack(h, rest[wire.FrameHeaderLen:end])
 		if err == nil {
-			_, err = calls.DecodeHead(h, payload)
+			_, err = calls.DecodeHead(h, payload, nil)
 		}
 		if err != nil {
 			t.Fatal(err)

@@ -200,12 +200,7 @@ func (r *reader) batch(e *entry) (*calls.Batch, error) {
 	if err != nil {
 		return nil, e.file.fail(err)
 	}
-	b, err := calls.Decode(h, payload)
-	if err != nil {
-		return nil, err
-	}
-	cleanBatch(b)
-	return b, nil
+	return calls.Decode(h, payload, frames.Clean)
 }
 
 func isBad(err error) bool {

@@ -178,15 +178,10 @@ func TestBadFiles(t *testing.T) {
 }
 
 func TestLimits(t *testing.T) {
-	var bomb, crowd []*calls.Batch
-	marks := slices.Repeat([]calls.Record{{Call: calls.Mark{Text: strings.Repeat("x", calls.TextMax)}}}, 6000)
+	var crowd []*calls.Batch
 	for i := range replay.NodesMax {
 		crowd = append(crowd, &calls.Batch{Head: calls.Head{Server: calls.Server{ID: calls.ServerID(fmt.Sprint("s", i))}}})
 	}
-	for i := range uint64(4) {
-		bomb = append(bomb, &calls.Batch{Head: calls.Head{Number: i}, Records: marks})
-	}
-	wantError(t, "unpacks to more than 64 times its size", write(t, "bomb", encode(t, bomb...)))
 	wantError(t, "more than 127 servers", write(t, "crowd", encode(t, crowd...)))
 	if r := open(t, write(t, "crowd", encode(t, crowd[1:]...))); r.Node("one more") != overflow || !nodename.Valid(overflow) {
 		t.Errorf("one more server is called %s", r.Node("one more"))

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/recorder/calls"
+	"raftscope/replay/frames"
 )
 
 // Options are the options of Open.
@@ -45,8 +46,9 @@ type Run struct {
 	polled    time.Time // when it last looked at the files
 	alignTook time.Duration
 
-	batches int   // how many the scans have found
-	room    int64 // how many more bytes they may unpack
+	batches    int   // how many the scans have found
+	unpackable int64 // how many more bytes they may unpack
+	room       int64 // how many more bytes the peers of the lives may need
 
 	origin      time.Duration // time 0 of the run on the axis of the clocks
 	read, total int64         // see Options.Progress
@@ -57,7 +59,7 @@ type Run struct {
 // Open reads the recordings of servers, and aligns their clocks. The files can be in any order, and they can overlap. Its errors
 // are one line for the user. Close the run when you are done.
 func Open(ctx context.Context, paths []string, opt Options) (*Run, error) {
-	r := &Run{options: opt, lifeOf: map[lifeKey]*life{}, confirmed: map[pair]bool{}, room: unpackedMin, polled: time.Now()}
+	r := &Run{options: opt, lifeOf: map[lifeKey]*life{}, confirmed: map[pair]bool{}, room: roomMin, polled: time.Now()}
 	r.peers.roster = &r.roster
 	r.roster.known = map[calls.ServerID]*server{}
 	if err := r.open(ctx, paths); err != nil {
@@ -141,7 +143,7 @@ func (r *Run) Servers() (servers []Server) {
 
 // Node returns the name in the run for a server's ID or address. It is a valid name, see package nodename.
 func (r *Run) Node(id calls.ServerID) string {
-	clean(&id)
+	id = calls.ServerID(frames.Clean(string(id)))
 	if s := r.roster.find(id, true); s != nil {
 		return s.Node
 	}

@@ -18,9 +18,9 @@ const (
 	searchMax  = 64 << 20
 	searchStep = 16 << 10
 
-	// All batches together may unpack to unpackedMin bytes, and unpackedPerByte more for each byte in the files.
-	unpackedMin     = 2 * calls.BatchMax
-	unpackedPerByte = calls.RatioMax
+	// The lives may need roomMin bytes to know their peers, and roomPerByte more for each byte in the files.
+	roomMin     = 8 << 20
+	roomPerByte = 64
 
 	batchesMax = 1 << 22
 	livesMax   = 1 << 12
@@ -94,17 +94,17 @@ func (r *Run) scanAt(f *file, at int64) (h wire.FrameHeader, length int64, err e
 		return h, 0, err
 	}
 	length = wire.FrameHeaderLen + int64(h.Length)
-	if r.room += unpackedPerByte*length - int64(h.Unpacked); r.room < 0 {
-		return h, 0, fmt.Errorf("%w: it unpacks to more than %d times its size", frames.ErrTooLarge, unpackedPerByte)
+	r.room += roomPerByte * length
+	if r.unpackable += calls.RatioMax*length - int64(h.Unpacked); r.unpackable < 0 {
+		return h, 0, fmt.Errorf("%w: it unpacks to more than %d times its size", frames.ErrTooLarge, calls.RatioMax)
 	}
 	if h.Kind != wire.FrameCalls { // a later version may add other frames
 		return h, length, nil
 	}
-	b, err := calls.DecodeHead(h, payload)
+	b, err := calls.DecodeHead(h, payload, frames.Clean)
 	if err != nil {
 		return h, 0, err
 	}
-	cleanHead(&b.Head)
 	return h, length, r.addBatch(b, entry{file: f, offset: at, length: uint32(length), sum: h.PayloadCRC})
 }
 

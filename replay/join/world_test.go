@@ -221,7 +221,7 @@ func plain(b *calls.Batch) []byte {
 
 // encode returns the frames of batches, compressed.
 func encode(t testing.TB, batches ...*calls.Batch) (data []byte) {
-	var p wire.Packer
+	p := wire.Packer{RatioMax: calls.RatioMax}
 	for _, b := range batches {
 		frame, err := p.Pack(plain(b))
 		if err != nil {

@@ -73,7 +73,7 @@ func (f filler) Take(events []sm.Event) error {
 	if len(events) == 0 {
 		return f.ctx.Err()
 	}
-	// A few bytes of a server's recording can rightly stand for many events. So only the limit counts, and not the size.
+	// A few bytes of a server's recording can rightly stand for many events. So only the limit counts here.
 	if err := f.room.Take(&frames.Frame{Kind: wire.FrameEvents, Events: events}, f.limits.memory, f.limits.memory); err != nil {
 		return err
 	}
