@@ -36,6 +36,7 @@ func exportFormats() []exportFormat {
 		{"otlp", "OpenTelemetry spans, as protobuf, as .json, or to an http(s) address", "run.json", exportOTLP},
 		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", exportParquet},
 		{"csv", "the same tables, for a spreadsheet or a script", "tables", exportCSV},
+		{ndjsonFormat, "a line of JSON per event, for jq. raftscope import reads it back", "run.ndjson", exportNDJSON},
 		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -17,16 +18,20 @@ import (
 	"raftscope/replay/save"
 )
 
-// dqliteFormat is the name of the only format that can be imported.
+// dqliteFormat is the name of dqlite's traces as a format.
 const dqliteFormat = "dqlite"
 
 func newImport(s streams) *cobra.Command {
 	var to string
 	var force, asJSON bool
+	formats := []string{dqliteFormat, ndjsonFormat}
 	c := &cobra.Command{
-		Use:   "import [flags] dqlite TRACE... -o FILE",
-		Short: "Turn traces of dqlite into a recording",
-		Long: "Turn traces of dqlite into a recording. dqlite is a database with a raft of its own.\n" +
+		Use:   "import [flags] (dqlite TRACE... | ndjson LINES) -o FILE",
+		Short: "Turn traces of dqlite or NDJSON into a recording",
+		Long: "Turn traces of dqlite or NDJSON into a recording.\n\n" +
+			"LINES is a file from raftscope export --to ndjson, or - for standard input. You can\n" +
+			"edit or filter the lines, or write them from your own raft: see docs/export.md.\n\n" +
+			"dqlite is a database with a raft of its own.\n" +
 			"It prints a trace to standard error if LIBDQLITE_TRACE=1 is set. For dqlite's own\n" +
 			"tests, add --show-stderr. You can also look at a trace without importing it:\n" +
 			"raftscope replay TRACE\n\n" +
@@ -41,11 +46,16 @@ func newImport(s streams) *cobra.Command {
 			"                 missing. To list them, type:\n" +
 			"                 raftscope events --filter type:violation FILE",
 		Example: "  LIBDQLITE_TRACE=1 ./integration-test --show-stderr cluster/restart 2> restart.trace\n" +
-			"  raftscope import dqlite restart.trace -o restart.rsc",
+			"  raftscope import dqlite restart.trace -o restart.rsc\n" +
+			"  raftscope import ndjson run.ndjson -o run.rsc",
 		Args: func(c *cobra.Command, args []string) error {
 			switch {
-			case len(args) > 0 && args[0] != dqliteFormat:
-				return &usageError{c.CommandPath(), words.Unknown("format", args[0], []string{dqliteFormat})}
+			case len(args) > 0 && !slices.Contains(formats, args[0]):
+				return &usageError{c.CommandPath(), words.Unknown("format", args[0], formats)}
+			case len(args) == 0:
+				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite or ndjson, and a file")}
+			case args[0] == ndjsonFormat && len(args) != 2:
+				return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected one, or - for standard input", replay.Plural(len(args)-1, "file"))}
 			case len(args) < 2:
 				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite and at least one TRACE")}
 			case to == "":
@@ -55,6 +65,17 @@ func newImport(s streams) *cobra.Command {
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			return cleanly(c, s, func() error {
+				if args[0] == ndjsonFormat {
+					got, err := importNDJSON(c.Context(), s, args[1], to, force)
+					if err != nil {
+						return err
+					}
+					if asJSON {
+						return writeJSON(s.out, got)
+					}
+					_, err = fmt.Fprintf(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", replay.Plural(got.Events, "event"), shellWord(to))
+					return err
+				}
 				counts, err := importTraces(c.Context(), s.in, args[1:], to, force)
 				if err != nil {
 					return err
@@ -67,7 +88,7 @@ func newImport(s streams) *cobra.Command {
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) == 0 {
-				return []string{dqliteFormat}, cobra.ShellCompDirectiveNoFileComp
+				return formats, cobra.ShellCompDirectiveNoFileComp
 			}
 			return nil, cobra.ShellCompDirectiveDefault
 		},
@@ -88,7 +109,7 @@ func importTraces(ctx context.Context, in io.Reader, paths []string, to string, 
 		trace, name := in, "stdin"
 		if path != stdinName {
 			name = path
-			file, err := openTrace(path, to)
+			file, err := openImported(path, "trace", to)
 			if err != nil {
 				return dqlite.Counts{}, err
 			}
@@ -112,8 +133,8 @@ func importTraces(ctx context.Context, in io.Reader, paths []string, to string, 
 	return r.Counts(), nil
 }
 
-// openTrace opens a trace. It refuses the file that the recording would overwrite.
-func openTrace(path, to string) (*os.File, error) {
+// openImported opens a file to import. It refuses the file that the recording would overwrite, and calls it what.
+func openImported(path, what, to string) (*os.File, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, err // it already names the file
@@ -121,7 +142,7 @@ func openTrace(path, to string) (*os.File, error) {
 	info, err := file.Stat()
 	old, missing := os.Stat(to)
 	if err == nil && missing == nil && os.SameFile(info, old) {
-		return nil, errors.Join(fmt.Errorf("--output: %s is the trace, expected another file", to), file.Close())
+		return nil, errors.Join(fmt.Errorf("--output: %s is the %s, expected another file", to, what), file.Close())
 	}
 	return file, nil
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/export/ndjson"
 	"raftscope/replay"
 	"raftscope/replay/diff"
 	"raftscope/replay/dqlite"
@@ -24,7 +25,7 @@ func TestJSONIsDocumented(t *testing.T) {
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
 		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.LeaderChange{},
 		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
-		mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
+		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
 		checkJSON{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
 		typ := reflect.TypeOf(v)
 		for i := range typ.NumField() {

@@ -121,7 +121,7 @@ func notRecording(path string, err error) error {
 	}
 	file, wrong := readScenario(path, strings.NewReader(""))
 	if wrong != nil || len(file.Commands()) == 0 {
-		return cmp.Or(failedDownload(path, err), err)
+		return cmp.Or(mustImport(path), failedDownload(path, err), err)
 	}
 	to := strings.TrimSuffix(filepath.Base(path), scenarioEnd) + recordingEnd
 	return fmt.Errorf("%s is a scenario. To record it, type: raftscope run --record %s %s", path, shellWord(to), shellWord(path))
