@@ -29,14 +29,18 @@ func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	}
 	j.counts = export.Counts{Machines: uint64(page.Shown().Machines), Links: uint64(page.Shown().Links)}
 	if left := page.LeftOut(); len(left) > 0 {
-		fmt.Fprintf(j.s.err, "raftscope: to stay below %d MB, the page leaves out %s. To see everything, type: raftscope replay %s\n",
+		fmt.Fprintf(j.s.err, "raftscope: to stay within about %d MB, the page leaves out %s. To see everything, type: raftscope replay %s\n",
 			html.Budget/1_000_000, replay.JoinAnd(left), j.in.words())
 	}
 	return "Open " + frames.Clean(j.output) + " in a browser, or send it to somebody.", nil
 }
 
 func pageSource(r *recording) html.Source {
-	src := html.Source{Name: r.in.title(), Files: r.in.names(), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons()}
+	var files []string // without their folders: the reader has other ones
+	for _, path := range r.in.paths {
+		files = append(files, titleOf([]string{path}))
+	}
+	src := html.Source{Name: r.in.title(), Files: shellWords(files), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons()}
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
 	}

@@ -38,7 +38,7 @@ func loadAssets() (*template.Template, assets, error) {
 	a := assets{Style: template.CSS(style), Script: template.JS(script)}
 	a.Policy = fmt.Sprintf("default-src 'none'; style-src %s; script-src %s; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'",
 		hash(style), hash(script))
-	funcs := template.FuncMap{"number": number[int], "count": count[int], "list": replay.JoinAnd}
+	funcs := template.FuncMap{"number": number, "count": count, "list": replay.JoinAnd}
 	t, err := template.New("page.html").Funcs(funcs).Parse(unindent(pageHTML + treeHTML))
 	return t, a, err
 }
@@ -64,7 +64,12 @@ func hash(text string) string {
 const termColors = 8
 
 // termClass returns the class that sets --tint and --strong to the colors of a term.
-func termClass(term uint64) string { return fmt.Sprint("term", term%termColors) }
+func termClass(term uint64) string {
+	if term == 0 {
+		return "" // it is not known
+	}
+	return fmt.Sprint("term", (term-1)%termColors+1)
+}
 
 // colors returns the colors of the pictures as variables for the style sheets.
 func colors(theme scene.Theme) string {
@@ -81,7 +86,7 @@ func colors(theme scene.Theme) string {
 		fmt.Fprintf(&b, "--%s:%s;", c.name, theme.Hex(c.role))
 	}
 	b.WriteString("}")
-	for term := range uint64(termColors) {
+	for term := uint64(1); term <= termColors; term++ {
 		fmt.Fprintf(&b, ".%s{--tint:%s;--strong:%s}", termClass(term), theme.Hex(scene.Tint(term)), theme.Hex(scene.Strong(term)))
 	}
 	return b.String()

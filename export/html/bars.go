@@ -65,23 +65,35 @@ func (p piece) End() percent { return p.X + p.Width }
 // Caption returns the state, if it fits into the piece on a wide screen.
 func (p piece) Caption() string { return fitting(p.State, p.Width, 1.25) }
 
-// IsLine reports whether the piece is a message on its way.
-func (p piece) IsLine() bool { return p.Class == classes[latency.Network] || p.Class == classLost }
+// IsWide reports whether the caption also fits on a phone.
+func (p piece) IsWide() bool { return fitting(p.State, p.Width, 2.3) != "" }
+
+// IsLine reports whether the piece is a message on its way, with room for an arrow.
+func (p piece) IsLine() bool {
+	return p.Class == classes[latency.Network] && p.Width >= arrowMin || p.Class == classLost
+}
+
+// The classes of a bar that reaches beyond the axis.
+const (
+	beginsLater = "later"
+	endsLater   = "continues"
+)
 
 // classLost is the class of a message that got no answer.
 const classLost = "lost"
 
 // The narrowest pieces. Work is visible even if it is very short, but a narrow hollow box would look solid.
 const (
-	workMin percent = 0.3
-	waitMin percent = 0.7
+	workMin  percent = 0.3
+	waitMin  percent = 0.7
+	arrowMin percent = 2
 )
 
-// piecesOf returns the bar of a machine, and what lies beyond the axis: see row.Beyond.
+// piecesOf returns the bar of a machine, and its class if it reaches beyond the axis.
 func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond string) {
 	end, holds := b.endOf(m, a), m.Holds()
 	if m.Born()-a.from >= a.length {
-		return nil, "later"
+		return nil, beginsLater
 	}
 	_, lost := b.v.Lost(m.Machine)
 	lost = lost || m.StateName() == catalog.Failed || m.Abandoned()
@@ -117,7 +129,7 @@ func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond st
 		all = []piece{{a.at(m.Born()), workMin, "tally", short(m.StateName()), latency.Duration(end - m.Born())}}
 	}
 	if end-a.from > a.length {
-		beyond = "continues"
+		beyond = endsLater
 	}
 	return all, beyond
 }

@@ -21,6 +21,7 @@ type census struct {
 	slowest []latency.Write // of those that succeeded
 	summary latency.Summary
 
+	broken      []brokenRule
 	crashed     []*replay.Machine // lives of nodes
 	truncations []*replay.Machine // that removed something
 	leaders     []string          // one for each time that a node became leader
@@ -33,7 +34,7 @@ type census struct {
 const slowestMax = 10
 
 func (b *builder) census(ctx context.Context) (*census, error) {
-	n := new(census)
+	n := &census{broken: b.brokenRules()}
 	for _, m := range b.v.ByKind(catalog.Exec) {
 		n.addWrite(b.v.Of(m), b.v.Outcome(m))
 	}

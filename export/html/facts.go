@@ -9,6 +9,7 @@ import (
 	"raftscope/replay/latency"
 	"raftscope/replay/narrate"
 	"raftscope/replay/report"
+	"raftscope/sm/catalog"
 )
 
 // The largest numbers of warnings and of versions on a page.
@@ -17,8 +18,11 @@ const (
 	versionsMax = 8
 )
 
+// namesMax is how many bytes the names of the nodes may take in the facts. The overview has them too.
+const namesMax = 28
+
 // describe says what run this is.
-func (b *builder) describe(c *content, src Source) {
+func (b *builder) describe(c *content, n *census, src Source) {
 	c.Name, c.Files = short(src.Name), clean(src.Files)
 	c.Origin = "This file is from raftscope, a debugger for raft."
 	if b.v.Events() > 0 {
@@ -34,16 +38,26 @@ func (b *builder) describe(c *content, src Source) {
 	if more := len(warnings) - len(c.Warnings); more > 0 {
 		c.Warnings = append(c.Warnings, "raftscope info shows "+count(more, "more warning")+".")
 	}
-	c.Facts = slices.DeleteFunc(b.facts(src), func(p pair) bool { return p.Value == "" })
+	names := slices.Sorted(maps.Keys(src.Header.Versions))
+	for _, name := range names[:min(len(names), versionsMax)] {
+		c.Versions = append(c.Versions, pair{short(name), short(src.Header.Versions[name])})
+	}
+	c.Facts = slices.DeleteFunc(b.facts(n, src), func(p pair) bool { return p.Value == "" })
 	c.LongNames = slices.ContainsFunc(b.v.Roster(), func(node string) bool { return len(node) > 4 })
 }
 
-func (b *builder) facts(src Source) []pair {
+func (b *builder) facts(n *census, src Source) []pair {
 	nodes := strings.Join(b.v.Roster(), ", ")
-	if n := len(b.v.Roster()); n > lanesMax {
-		nodes = number(n)
+	if len(nodes) > namesMax {
+		nodes = number(len(b.v.Roster()))
 	}
 	all := []pair{{"nodes", clean(nodes)}, {"length", latency.Duration(b.v.Now())}, {"events", number(b.v.Events())}}
+	if n.writes > 0 {
+		all = append(all, pair{"writes", number(n.writes)})
+	}
+	if reads := len(b.v.ByKind(catalog.Read)); reads > 0 {
+		all = append(all, pair{"reads", number(reads)})
+	}
 	if b.t.Dated() {
 		all = append(all, pair{"began", sentences(b.t.Calendar().Full(0), b.t.Calendar().Zone())})
 	} else if b.t.HasRoles() && len(b.v.Commands()) > 0 {
@@ -52,10 +66,5 @@ func (b *builder) facts(src Source) []pair {
 	if j := b.t.Join(); j != nil {
 		all = append(all, pair{"clocks", clean(strings.TrimPrefix(narrate.ClockError(j), "clocks "))})
 	}
-	all = append(all, pair{"payload", short(src.Header.Payload)})
-	names := slices.Sorted(maps.Keys(src.Header.Versions))
-	for _, name := range names[:min(len(names), versionsMax)] {
-		all = append(all, pair{short(name[strings.LastIndex(name, "/")+1:]), short(src.Header.Versions[name])})
-	}
-	return all
+	return append(all, pair{"payload", short(src.Header.Payload)})
 }

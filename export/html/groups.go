@@ -46,7 +46,11 @@ func (b *builder) groups(n *census) (all []*group) {
 			all = append(all, g)
 		}
 	}
-	add("Involved in a violation", "step that breaks a rule", false, slices.Concat(b.involved()...))
+	var involved []*replay.Machine
+	for _, r := range n.broken {
+		involved = append(involved, r.involved...)
+	}
+	add("Involved in a violation", "involved step", false, involved)
 	add("Findings", "finding", false, b.v.Findings())
 	add("Writes that were lost", "lost write", false, n.lost)
 	add("Writes that got an error", "write that got an error", false, n.failed)

@@ -20,7 +20,10 @@ type logs struct {
 	PrintedTotal int
 }
 
-type nodeRow struct{ Name, Role, Term, Last, Commit, Applied string }
+type nodeRow struct {
+	Name, Role                  string
+	Term, Last, Commit, Applied uint64
+}
 
 type printed struct{ At, Node, Level, Text string }
 
@@ -36,7 +39,7 @@ func (b *builder) logs() *logs {
 		if fault := narrate.FaultOn(b.v, n); fault != "" {
 			role += ", " + fault
 		}
-		l.Nodes = append(l.Nodes, nodeRow{short(name), role, number(n.Term), number(n.Last), number(n.Commit), number(n.Applied)})
+		l.Nodes = append(l.Nodes, nodeRow{short(name), role, n.Term, n.Last, n.Commit, n.Applied})
 	}
 	for i := range b.v.Events() {
 		if e := b.t.Event(i); e.Type == sm.Log && (e.Key == "WARN" || e.Key == "ERROR" || e.Key == replay.LevelPanic) {

@@ -2,7 +2,9 @@ package html
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"raftscope/replay"
 	"raftscope/replay/narrate"
@@ -95,7 +97,7 @@ func (b *builder) overview(story []line) *overview {
 func statusOf(then replay.View, node string, cell survey.Cell) status {
 	n := then.Node(node)
 	fault := narrate.FaultOn(then, n)
-	s := status{Class: "follows", Term: termClass(n.Term), Text: short(n.Role) + ", term " + number(n.Term), Cut: fault != ""}
+	s := status{Class: "follows", Term: termClass(n.Term), Text: fmt.Sprint(short(n.Role), ", term ", n.Term), Cut: fault != ""}
 	switch down := narrate.Down(then, n); {
 	case cell.Leader == node || n.Up && n.Role == catalog.Leader:
 		term := n.Term
@@ -104,7 +106,7 @@ func statusOf(then replay.View, node string, cell survey.Cell) status {
 		}
 		s.Class, s.Term, s.Text = "leads", termClass(term), "leader"
 		if term > 0 {
-			s.Text += ", term " + number(term)
+			s.Text += fmt.Sprint(", term ", term)
 		}
 	case then.Timeline().Derived():
 		return status{}
@@ -129,9 +131,17 @@ func (l *lane) extend(column int, s status) {
 // mark adds the sign of a line, if there is room.
 func (l *lane) mark(column int, of line) {
 	if last := len(l.Marks) - 1; last < 0 || column >= l.Marks[last].column+markRoom {
-		of.Text = cmp.Or(of.Text, of.Command)
+		of.Text = replay.Clip(cmp.Or(of.Text, of.Command), 2*nameMax)
 		l.Marks = append(l.Marks, laneMark{atColumn(column), of, column})
 	}
+}
+
+// Has reports whether a class or a mark occurs, so that the legend must explain it.
+func (o *overview) Has(class string) bool {
+	return slices.ContainsFunc(o.Lanes, func(l lane) bool {
+		return slices.ContainsFunc(l.Spans, func(s span) bool { return s.Class == class || s.Cut && class == "cut" }) ||
+			slices.ContainsFunc(l.Marks, func(m laneMark) bool { return m.Mark == mark(class) })
+	})
 }
 
 // Caption returns the words that fit into a span on a wide screen.
@@ -139,7 +149,8 @@ func (s span) Caption() string {
 	if s.Class == "follows" {
 		return ""
 	}
-	return fitting(s.Text, s.Width, 0.75)
+	role, _, _ := strings.Cut(s.Text, ",")
+	return cmp.Or(fitting(s.Text, s.Width, 0.65), fitting(role, s.Width, 0.65))
 }
 
 // fitting returns a text if it fits into a width, and else nothing. letter is the width of a character.

@@ -35,6 +35,7 @@ type content struct {
 	Origin      string
 	Warnings    []string
 	Facts       []pair
+	Versions    []pair
 	Overview    *overview
 	Findings    []finding
 	First       *first
@@ -79,7 +80,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 		return nil, err
 	}
 	c := &p.content
-	b.describe(c, src)
+	b.describe(c, n, src)
 	c.Headline, c.Findings, c.First = b.headline(n), b.findings(n), b.first(n)
 	c.Story = b.story()
 	c.Overview = b.overview(c.Story.Lines)

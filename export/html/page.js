@@ -55,33 +55,44 @@
 
   // Search
 
-  const resultsMax = 60, snippetMax = 150;
+  const resultsMax = 60, context = 50;
   let index;
 
-  // words returns the text of an element, without that of its bars.
+  // words returns the text of an element, without its bars, its marks and its copies from the glossary.
   function words(e) {
     if (e.nodeType === Node.TEXT_NODE) return e.data;
     if (e.localName === "svg" || e.localName === "i" || (e.className === "doc" && e.closest(".step"))) return " ";
     return Array.from(e.childNodes, words).join("") + (e.localName === "p" ? " " : "");
   }
 
+  const line = (e) => words(e).replace(/\s+/g, " ").trim();
+
+  // entry returns what can be found in an element. A result always shows the title, and the rest only where it matches.
   function entry(hit) {
-    const text = words(hit).replace(/\s+/g, " ").trim();
     const target = hit.localName === "summary" ? hit.parentElement : hit;
-    return {target, text, lower: text.toLowerCase()};
+    const step = target.matches(".step") ? target : target.querySelector(".step");
+    const title = line(hit === step ? step.querySelector("p") : hit), rest = step ? line(step) : "";
+    return {target, title, rest, lower: `${title} ${rest}`.toLowerCase()};
   }
 
-  // result returns a button with the text around the first word that was found, and where that is.
-  function result({target, text, lower}, word) {
-    const at = lower.indexOf(word), end = at + word.length, from = end < snippetMax - 20 ? 0 : Math.max(0, at - 50);
+  // marked returns the parts of a text, with a mark around a word. It keeps some characters on each side.
+  function marked(text, word, keep) {
+    const at = text.toLowerCase().indexOf(word), end = at + word.length;
+    if (at < 0) return [text];
+    return [at > keep ? "…" : "", text.slice(Math.max(0, at - keep), at), element("mark", text.slice(at, end)),
+      text.slice(end, end + keep), text.length > end + keep ? "…" : ""];
+  }
+
+  function result({target, title, rest}, wanted) {
+    const inTitle = (word) => title.toLowerCase().includes(word), other = wanted.find((word) => !inTitle(word));
     const tree = target.parentElement.closest(".tree");
-    const where = tree ? words(tree.firstElementChild) : target.closest("section").querySelector("h2")?.textContent ?? "Summary";
-    const button = element("button", from ? "…" : "", text.slice(from, at), element("mark", text.slice(at, end)),
-      text.slice(end, from + snippetMax), text.length > from + snippetMax ? "…" : "", element("small", where));
+    const where = tree ? line(tree.firstElementChild) : target.closest(".group, section").querySelector("h2, h3")?.textContent ?? "Summary";
+    const button = element("button", ...marked(title, wanted.find(inTitle) ?? other, 3 * context));
+    if (other) button.append(element("small", ...marked(rest, other, context)));
+    button.append(element("small", "in: " + where));
     button.addEventListener("click", () => {
       results.hidden = true;
       if (target.id) location.hash = target.id;
-      else history.pushState(null, "", location.href.split("#")[0]); // so that the same link works again
       show(target);
     });
     return element("li", button);
@@ -98,7 +109,7 @@
     const named = byId(wanted[0].replace("#", "-"));
     const rank = ({target}) => target === named ? 0 : target.parentElement.closest(".tree, #glossary, .printed") ? 2 : 1;
     const best = found.map((f) => [rank(f), f]).sort((a, b) => a[0] - b[0]).slice(0, resultsMax);
-    list.replaceChildren(...best.map(([, f]) => result(f, wanted[0])));
+    list.replaceChildren(...best.map(([, f]) => result(f, wanted)));
     status.textContent = found.length === 0 ? "This page does not contain that. " + (byId("leftout")?.textContent ?? "")
       : found.length > resultsMax ? `The first ${resultsMax} of ${found.length.toLocaleString("en")} results. Add a word to get fewer.`
       : found.length === 1 ? "1 result" : `${found.length} results`;

@@ -27,16 +27,16 @@ func inline(s *scene.Scene) picture {
 
 // first is what the reader should look at first. It is what "raftscope report" is about.
 type first struct {
-	Ref        *ref
-	Label, Why string
-	Picture    picture
+	Ref     *ref
+	Why     string
+	Picture picture
 }
 
 func (b *builder) first(n *census) *first {
 	if n.pick == nil {
 		return nil
 	}
-	f := &first{Ref: b.ref(n.pick), Label: b.label(n.pick), Why: n.pickWhy, Picture: b.pictureOf(n.pick)}
+	f := &first{Ref: b.ref(n.pick), Why: n.pickWhy, Picture: b.pictureOf(n.pick)}
 	if f.Picture == "" {
 		f.Picture = inline(draw.Tree(b.v, n.pick, draw.Options{}))
 	}

@@ -20,13 +20,13 @@ type row struct {
 	Ref          *ref
 	HasID        bool // links to the machine lead here
 	Node         string
-	NewNode      bool // its parent is on another node
+	NewNode      bool // the row above it can be of another node
 	What, Detail string
 	Mark         mark
 	Why          string // it failed
 	Began, Took  string
 	Pieces       []piece
-	Beyond       string // "later" if it begins after the axis, "continues" if it ends there
+	Beyond       string // beginsLater, endsLater or ""
 
 	Says   string // what the cockpit says about it
 	Kind   term
@@ -54,7 +54,7 @@ func (b *builder) row(m replay.MachineView, depth int) *row {
 	l, h := narrate.LabelOf(b.v, m.Machine), narrate.HeadlineOf(b.v, m.Machine)
 	r := &row{
 		m: m, Ref: b.ref(m.Machine), HasID: true, Depth: depth, NewNode: depth == 0, Node: short(m.Node()), What: short(l.What), Detail: short(l.Detail),
-		Began: b.moment(m.Born()), Says: sentences(h.Text, h.More), Kind: term{ID: b.kindIDs[m.Kind()], Name: short(m.Kind().Name())},
+		Began: b.moment(m.Born()), Says: sentences(h.Text, h.More, narrate.Explain(b.v, m.Machine)), Kind: term{ID: b.kindIDs[m.Kind()], Name: short(m.Kind().Name())},
 		Moves: b.movesOf(m), Attrs: attrsOf(m),
 	}
 	if motion, took := b.v.Motion(m); motion == replay.Running {
@@ -73,6 +73,11 @@ func (b *builder) row(m replay.MachineView, depth int) *row {
 		}
 	}
 	return r
+}
+
+// leaves reports whether a row, or one below it, is not on a node.
+func (r *row) leaves(node string) bool {
+	return r.m.Node() != node || slices.ContainsFunc(r.Children, func(child *row) bool { return child.leaves(node) })
 }
 
 // ending says how a machine ended, and why if that is bad.

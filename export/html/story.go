@@ -3,6 +3,7 @@ package html
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftscope/replay/narrate"
 	"raftscope/sm"
@@ -67,14 +68,15 @@ func (b *builder) story() (s story) {
 	events := b.storyEvents()
 	slices.SortStableFunc(events, func(x, y weighed) int { return cmp.Compare(y.weight, x.weight) })
 	s.Missing = max(len(events)-storyMax, 0)
-	told := make(map[narrate.Part]bool)
+	told := make(map[narrate.Part]int) // the place of its line
 	for _, w := range events[:len(events)-s.Missing] {
 		part := b.partOf(w.event)
-		if told[part] {
-			continue // the sentence of a heavier event has it
-		}
-		told[part] = true
-		if l := b.line(w, part); l.Text != "" || l.Command != "" {
+		if i, ok := told[part]; ok { // the sentence of a heavier event has it
+			if l := &s.Lines[i]; l.Mark == markNone {
+				l.Mark, l.Ref = w.mark, cmp.Or(l.Ref, b.subject(w))
+			}
+		} else if l := b.line(w, part); l.Text != "" || l.Command != "" {
+			told[part] = len(s.Lines)
 			s.Lines = append(s.Lines, l)
 		}
 	}
@@ -147,20 +149,31 @@ func (b *builder) partOf(i int) narrate.Part {
 
 func (b *builder) line(w weighed, part narrate.Part) line {
 	e := b.t.Event(w.event)
-	l := line{Event: w.event, At: b.moment(e.At), Mark: w.mark, node: e.Node}
+	l := line{Event: w.event, At: b.moment(e.At), Mark: w.mark, Ref: b.subject(w), node: e.Node}
 	var text string
 	if e.Type == sm.Command {
 		l.Command, text = short(e.Text), narrate.Brief(b.v, w.event)
 	} else {
 		text = cmp.Or(narrate.Instant(b.t, part.From, part.To), narrate.Notable(b.t, w.event))
 	}
+	if l.Ref != nil {
+		text = strings.Replace(text, " ("+l.Ref.Name+")", "", 1) // the link says it
+	}
 	if text != "" {
 		l.Text = clean(narrate.Sentence(b.v, text))
 	}
-	if m := b.v.Machine(e.Machine); m.Known() && m.Kind().Model() != catalog.Node {
-		l.Ref = b.ref(m.Machine)
-	} else if election := b.t.At(w.event+1).Newest(catalog.Election, e.Node); w.mark == markLeader && election.Known() {
-		l.Ref = b.ref(election.Machine)
-	}
 	return l
+}
+
+// subject returns the machine that a line links to, or nil.
+func (b *builder) subject(w weighed) *ref {
+	e := b.t.Event(w.event)
+	m := b.v.Machine(e.Machine)
+	if w.mark == markLeader {
+		m = b.t.At(w.event+1).Newest(catalog.Election, e.Node)
+	}
+	if !m.Known() || m.Kind().Model() == catalog.Node {
+		return nil
+	}
+	return b.ref(m.Machine)
 }

@@ -29,8 +29,8 @@ func sentences(texts ...string) string {
 }
 
 // number returns a count with commas: 12,345.
-func number[N int | uint64](n N) string {
-	text := fmt.Sprint(n)
+func number(n int) string {
+	text := strconv.Itoa(n)
 	for i := len(text) - 3; i > 0; i -= 3 {
 		text = text[:i] + "," + text[i:]
 	}
@@ -38,7 +38,7 @@ func number[N int | uint64](n N) string {
 }
 
 // count returns a number of things: "1 write", "12,345 writes". In "write that failed", the noun is the word before "that".
-func count[N int | uint64](n N, thing string) string {
+func count(n int, thing string) string {
 	noun, rest, _ := strings.Cut(thing, " that ")
 	_, noun, _ = strings.Cut(replay.Plural(n, noun), " ")
 	if rest != "" {

@@ -32,7 +32,7 @@ func (b *builder) times(n *census) *times {
 		return nil
 	}
 	t := &times{Headline: sentences(s.Headline(), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(s.Parts)}
-	t.Figures = []pair{{"writes", number(s.Finished()) + ": " + s.Answers()}, {"median", latency.Duration(s.Median)}}
+	t.Figures = []pair{{"what the clients know", s.Answers()}, {"median", latency.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", latency.Duration(s.P99)})
 	}

@@ -52,7 +52,7 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 	t.Axis = b.axisOf(t.rows)
 	for _, r := range t.rows {
 		r.Pieces, r.Beyond = b.piecesOf(r.m, t.Axis)
-		r.Folded = len(t.rows) > rowsOpen && r.Depth > 0 && catalog.IsMessage(r.m.Kind().Model())
+		r.Folded = r.Depth > 0 && (r.Beyond == beginsLater || len(t.rows) > rowsOpen && catalog.IsMessage(r.m.Kind().Model()))
 	}
 	t.Root.Says = "" // it is above the tree
 	return t
@@ -79,7 +79,12 @@ func (b *builder) grow(t *tree, m replay.MachineView, depth int, about *replay.M
 			r.Omitted++
 		default:
 			child := b.grow(t, e, depth+1, about)
-			child.NewNode = e.Node() != m.Node()
+			if last := len(r.Children) - 1; e.Node() != m.Node() || last >= 0 && r.Children[last].leaves(e.Node()) {
+				child.NewNode = true
+			}
+			if child.Why == r.Why {
+				child.Why = "" // its details have it
+			}
 			r.Children = append(r.Children, child)
 		}
 	}

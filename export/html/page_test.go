@@ -1,0 +1,205 @@
+package html
+
+import (
+	"context"
+	"errors"
+	stdhtml "html"
+	"io"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+
+	"raftscope/engine"
+	"raftscope/internal/scenariotest"
+	"raftscope/internal/timelinetest"
+	"raftscope/replay"
+	"raftscope/replay/serverlog"
+	"raftscope/replay/serverlog/derive"
+)
+
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+var (
+	ids   = regexp.MustCompile(` id="([^"]*)"`)
+	hrefs = regexp.MustCompile(` href="([^"]*)"`)
+	tags  = regexp.MustCompile(`<[^>]*>`)
+)
+
+// written returns a page, after it has checked what holds for every page.
+func written(t testing.TB, run *replay.Timeline, budget int) (*Page, string) {
+	t.Helper()
+	p, err := newPage(t.Context(), run.View(), Source{Name: "run.rsc", Files: "run.rsc"}, budget)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	if err := p.Write(&b); err != nil {
+		t.Fatal(err)
+	}
+	page, places := b.String(), make(map[string]bool)
+	for _, id := range ids.FindAllStringSubmatch(page, -1) {
+		if places["#"+id[1]] {
+			t.Errorf("two elements have the id %q", id[1])
+		}
+		places["#"+id[1]] = true
+	}
+	for _, href := range hrefs.FindAllStringSubmatch(page, -1) {
+		if !places[href[1]] {
+			t.Errorf("a link leads to %q, which is not on the page", href[1])
+		}
+	}
+	for _, wrong := range []string{"NaN", "Inf%", "ZgotmplZ", ` width="-`} {
+		if i := strings.Index(page, wrong); i >= 0 {
+			t.Errorf("the page has %q", page[max(0, i-40):i+len(wrong)])
+		}
+	}
+	if i := strings.IndexFunc(page, func(r rune) bool { return r != '\n' && unicode.In(r, unicode.Cc, unicode.Bidi_Control) }); i >= 0 {
+		t.Errorf("the page has a control character: %q", page[max(0, i-40):i+3])
+	}
+	return p, page
+}
+
+// text returns what a reader sees of a page.
+func text(page string) string {
+	return strings.Join(strings.Fields(stdhtml.UnescapeString(tags.ReplaceAllString(page, ""))), " ")
+}
+
+func TestSaysWhatMatters(t *testing.T) {
+	recorded := func(path string) func(testing.TB) *replay.Timeline {
+		return func(t testing.TB) *replay.Timeline { return timelinetest.Recorded(t, "../../"+path) }
+	}
+	scenario := func(name string) func(testing.TB) *replay.Timeline {
+		return func(t testing.TB) *replay.Timeline { return scenariotest.Run(t, name) }
+	}
+	const safe = "no violation of raft's safety rules"
+	for _, c := range []struct {
+		run      func(testing.TB) *replay.Timeline
+		headline string
+		has      []string
+		lacks    string
+	}{
+		{
+			recorded("tui/pane/testdata/truncation.rsc"), "The leader changed once, and 3 unacknowledged writes were lost.",
+			[]string{"3 writes were stored, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", safe}, "leaves out",
+		},
+		{
+			scenario("told-error-applied"), "n1 crashed, the leader changed twice, and 6 of 7 writes got an error.",
+			[]string{"This is a simulation", "2 writes were applied despite the error."}, "and then lost",
+		},
+		{recorded("testdata/violations/election-safety.rsc"), "This run breaks raft's safety rules.", []string{"The rule election-safety is broken"}, safe},
+		{func(testing.TB) *replay.Timeline { return replay.NewTimeline() }, "This recording has no events.", nil, safe},
+	} {
+		t.Run(c.headline, func(t *testing.T) {
+			run := c.run(t)
+			p, page := written(t, run, Budget)
+			if p.content.Headline != c.headline {
+				t.Errorf("the headline is %q", p.content.Headline)
+			}
+			seen := text(page)
+			for _, want := range c.has {
+				if !strings.Contains(seen, want) {
+					t.Errorf("the page lacks %q", want)
+				}
+			}
+			if strings.Contains(seen, c.lacks) {
+				t.Errorf("the page says %q", c.lacks)
+			}
+			if _, again := written(t, run, Budget); again != page {
+				t.Error("the same run gives another page")
+			}
+		})
+	}
+}
+
+// TestBudget has a run whose rare events come after many ordinary writes.
+func TestBudget(t *testing.T) {
+	run := scenariotest.Lines(t, "cluster nodes=3 seed=2\nrun until leader\nclient rate=300\nadvance 1s\ncrash n3\nadvance 3s\n")
+	const budget = 1_000_000
+	p, page := written(t, run, budget)
+	if len(page) > budget || len(page) < budget*9/10 {
+		t.Errorf("the page has %d bytes, want a little less than %d", len(page), budget)
+	}
+	for _, g := range p.content.Groups {
+		if len(g.Trees) == 0 || g.noun == "election" && g.Missing() > 0 {
+			t.Errorf("%s: the page has %d of %d", g.Title, len(g.Trees), g.Total())
+		}
+	}
+	for _, f := range p.content.Findings {
+		if slices.ContainsFunc(f.Links, func(l link) bool { return l.Anchor == "" }) {
+			t.Errorf("%q names something that is left out", f.Title)
+		}
+	}
+	if left := replay.JoinAnd(p.LeftOut()); !strings.Contains(left, "other writes") || !strings.Contains(text(page), "leaves out "+left+".") {
+		t.Errorf("the page leaves out %q, or does not say so", left)
+	}
+}
+
+func TestServerLogs(t *testing.T) {
+	const lines = `2026-03-01T16:39:50.000Z [INFO]  raft: entering follower state: follower="Node at a:8300 [Follower]" leader-address= leader-id=
+2026-03-01T16:39:51.000Z [WARN]  raft: heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=
+2026-03-01T16:39:51.001Z [INFO]  raft: entering candidate state: node="Node at a:8300 [Candidate]" term=2
+2026-03-01T16:39:51.020Z [INFO]  raft: election won: term=2 tally=2
+2026-03-01T16:39:51.021Z [INFO]  raft: entering leader state: leader="Node at a:8300 [Leader]"
+2026-03-01T16:39:58.000Z [WARN]  raft: failed to contact quorum of nodes, stepping down
+2026-03-01T16:39:58.001Z [INFO]  raft: entering follower state: follower="Node at a:8300 [Follower]" leader-address= leader-id=
+`
+	path := filepath.Join(t.TempDir(), "a.log")
+	if err := os.WriteFile(path, []byte(lines), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	story, err := serverlog.Read(t.Context(), []serverlog.Input{{Path: path}}, serverlog.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := derive.Timeline(story)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, page := written(t, run, Budget)
+	for _, want := range []string{"derived from the logs of servers", "16:39:58.000", "failed to contact quorum of nodes"} {
+		if !strings.Contains(text(page), want) {
+			t.Errorf("the page lacks %q", want)
+		}
+	}
+}
+
+func TestHostileRuns(t *testing.T) {
+	for seed := range uint64(3) {
+		written(t, timelinetest.Hostile(t, rand.New(rand.NewPCG(seed, 0)), 1+10*int(seed)), Budget/4)
+	}
+}
+
+func TestErrors(t *testing.T) {
+	run := timelinetest.Large(t, 100)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := New(ctx, run.View(), Source{}); !errors.Is(err, context.Canceled) {
+		t.Errorf("New returns %v after a cancellation", err)
+	}
+	p, _ := written(t, run, Budget)
+	r, w := io.Pipe()
+	r.Close()
+	if err := p.Write(w); !errors.Is(err, io.ErrClosedPipe) {
+		t.Errorf("Write returns %v, want the error of the writer", err)
+	}
+}
+
+func TestCount(t *testing.T) {
+	for _, c := range [][2]string{
+		{count(1, "write"), "1 write"},
+		{count(1234567, "entry"), "1,234,567 entries"},
+		{count(200, "write that got an error"), "200 writes that got an error"},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("got %q, want %q", c[0], c[1])
+		}
+	}
+}
