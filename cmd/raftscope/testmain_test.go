@@ -3,9 +3,12 @@ package main
 import (
 	"bufio"
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"os/signal"
+	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -37,6 +40,8 @@ func TestMain(m *testing.M) {
 	// Under nohup, processes ignore SIGHUP, and so do those that the tests start. Notify
 	// undoes this.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+	// The parallel tests mostly wait for a screen to settle. With one for each core, two cores would be idle for half of the time.
+	flag.Set("test.parallel", strconv.Itoa(max(5, runtime.GOMAXPROCS(0))))
 	os.Exit(m.Run())
 }
 
