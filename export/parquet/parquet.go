@@ -23,7 +23,7 @@ const (
 )
 
 type encoder struct {
-	w       *parquet.Writer
+	w       *parquet.GenericWriter[any]
 	columns []table.Column
 
 	batch  []parquet.Row
@@ -35,8 +35,8 @@ type encoder struct {
 
 // New returns an encoder that writes to w. It fails with the errors of w.
 func New(w io.Writer, t table.Table) table.Encoder {
-	// More programs can read version 1 of the pages.
-	return &encoder{columns: t.Columns, w: parquet.NewWriter(w, schema(t), parquet.Compression(&parquet.Zstd), parquet.DataPageVersion(1))}
+	pages := parquet.DataPageVersion(1) // more programs can read it than version 2
+	return &encoder{columns: t.Columns, w: parquet.NewGenericWriter[any](w, schema(t), parquet.Compression(&parquet.Zstd), pages)}
 }
 
 func (e *encoder) Row(row []table.Value) error {
