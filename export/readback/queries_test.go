@@ -126,7 +126,7 @@ func slowRows(v replay.View) (rows []string) {
 				before += p.Took
 			case p.Stage == latency.LeaderDisk:
 				disk += p.Took
-			case p.Stage < latency.Applying:
+			case p.Stage <= latency.ToCommit:
 				majority += p.Took
 			default:
 				after += p.Took
