@@ -332,6 +332,11 @@ func (c *cockpit) command(line string) {
 	c.m.look()
 	c.m.frame.stale = true
 	c.settle()
+	for c.m.busyPane() != nil && !c.m.running() && !c.m.onWallClock() { // after a key, Update asks for frames until then
+		c.begin(c.m.paneWork())
+		c.m.frame.stale = true
+		c.settle()
+	}
 }
 
 // screen returns the screen as plain text.
