@@ -64,7 +64,11 @@ func newExport(s streams) *cobra.Command {
 		Use:   "export [flags] FILE... --to FORMAT -o OUT",
 		Short: "Write a recording for Perfetto, a collector, SQL or a browser",
 		Long:  "Write a recording in a format that other programs read. FORMAT is one of:\n" + list.String() + "\n" + filesHelp,
-		Args:  arguments(1, -1, "at least one FILE"),
+		Example: "  raftscope export run.rsc --to html -o run.html\n" +
+			"  raftscope export run.rsc --to otlp -o http://localhost:4318\n" +
+			"  raftscope export recordings/ --to parquet -o tables\n" +
+			"  raftscope export run.rsc --to ndjson -o - | jq 'select(.type == \"failed\")'",
+		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			format, err := findFormat(to, names)
 			if err == nil && job.output == "" {
