@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures every budget in docs/figures.md, in one run of about twelve minutes. Keep the machine quiet meanwhile.
+# Measures every budget in docs/figures.md, in one run of about thirteen minutes. Keep the machine quiet meanwhile.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tmp=$(mktemp -d)
@@ -21,6 +21,7 @@ measure ./engine '^BenchmarkStepBack$' -benchtime 21x -events 100000
 measure ./engine/store '^BenchmarkRead$' -benchtime 5x -entries 200000
 
 (cd bench && go run ./cost)
+scripts/figures-export.sh
 
 go build -o "$tmp/raftscope" ./cmd/raftscope
 "$tmp/raftscope" run --record "$tmp/stress.rsc" stress > /dev/null
