@@ -111,8 +111,11 @@ func (r *Recorded) Logged(index uint64) (term uint64, exec int64) {
 // Tracked returns how many entries of the log have machines.
 func (r *Recorded) Tracked() int { return len(r.entries) }
 
-// Committed returns the index up to which the entries are committed.
-func (r *Recorded) Committed() uint64 { return r.committed }
+// Scanned returns how many indexes the probe has looked at in ranges of the log, since the last call of Scanned.
+func (r *Recorded) Scanned() (n int) {
+	n, r.scanned = r.scanned, 0
+	return n
+}
 
 // Proposes reports whether entries that raft stores now are the server's own: it leads in this term, and handles no request.
 func (r *Recorded) Proposes(term uint64) bool {

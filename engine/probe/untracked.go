@@ -67,6 +67,7 @@ func (p *Probe) bounds() catalog.Range {
 func (p *Probe) between(first, last uint64, each func(*entry)) {
 	first, last = max(first, p.first, 1), min(last, p.last)
 	if first <= last && last-first > 2*uint64(len(p.entries))+1024 {
+		p.scanned += len(p.entries)
 		for _, i := range slices.Sorted(maps.Keys(p.entries)) {
 			if first <= i && i <= last {
 				each(p.entries[i])
@@ -75,6 +76,7 @@ func (p *Probe) between(first, last uint64, each func(*entry)) {
 		return
 	}
 	for i := first; i <= last && i != 0; i++ { // a recording can claim the largest index
+		p.scanned++
 		if e := p.entries[i]; e != nil {
 			each(e)
 		}

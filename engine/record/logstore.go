@@ -80,7 +80,7 @@ func (s *logStore) beginStore(logs []*raft.Log) calls.Op {
 	l.claimProposals(logs, entries)
 	l.watchWrites(entries)
 	op := l.newOp()
-	add(l, calls.Store{Op: op, Entries: entries[:min(len(entries), entriesMax)]})
+	add(l, calls.Store{Op: op, Entries: entries[:min(len(entries), calls.EntriesMax)]})
 	s.before = l.state
 	stored(&l.state, entries)
 	return op

@@ -13,7 +13,6 @@ import (
 
 // Limits of one record. They keep a batch below calls.BatchMax, and are far above what a real cluster has.
 const (
-	entriesMax       = 4096 // raft allows a MaxAppendEntries of 1024
 	membersMax       = 256  // in a configuration
 	storedMembersMax = 1024 // in all configurations of a Store
 	argsMax          = 32

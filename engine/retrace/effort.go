@@ -5,6 +5,7 @@ import (
 
 	"raftscope/recorder/calls"
 	"raftscope/replay/frames"
+	"raftscope/replay/join"
 )
 
 // A call of a few bytes can make a probe look at a whole log. Raft does that rarely, but a file can repeat such a call without end.
@@ -15,14 +16,10 @@ const (
 	effortPerItem = 128
 )
 
-const (
-	// storedMax is the most entries in one StoreLogs: a leader takes one write, and then a full batch (raft.go, leaderLoop).
-	storedMax = 1 + entriesMax
-	// trackedMax is the most entries that a life keeps. Package join ends a stretch long before, unless the file lies about its log.
-	trackedMax = 1 << 20
-)
+// trackedMax is the most entries that a life keeps. Package join ends a stretch long before, unless the file lies about its log.
+const trackedMax = 1 << 20
 
-// effort returns about how many entries the probe looks at for a call.
+// effort returns about how many entries the probe looks at for a call, apart from those that it counts itself.
 func (l *life) effort(call calls.Call) int {
 	switch c := call.(type) {
 	case calls.Store:
@@ -32,13 +29,8 @@ func (l *life) effort(call calls.Call) int {
 	case calls.Send:
 		return min(c.Request.Entries, entriesMax)
 	case calls.Receive:
-		if c.Request.RPC == calls.InstallSnapshot {
-			return l.probe.Tracked()
-		}
 		return min(c.Request.Entries, entriesMax)
-	case calls.Commit:
-		return int(min(c.Index-min(c.Index, l.probe.Committed()), uint64(l.probe.Tracked())))
-	case calls.Delete, calls.Snapshot, calls.Restore:
+	case calls.Delete:
 		return l.probe.Tracked()
 	case calls.Become:
 		return len(l.clients.inFlight)
@@ -52,13 +44,16 @@ func stores(call calls.Call) int {
 	return len(c.Entries)
 }
 
-// spend counts the effort for a call, before it is made. It fails if the run needs more than raft can cause.
-func (l *life) spend(call calls.Call) (effort int, err error) {
-	effort, n, node := l.effort(call), stores(call), l.stretch.Node
-	l.run.effort += int64(effort - effortPerItem*(1+n))
-	switch {
-	case n > storedMax:
-		err = fmt.Errorf("%w: %s stores %d entries at once, expected at most %d", frames.ErrTooLarge, node, n, storedMax)
+// spend makes the call of a step, and returns its effort. It fails if the run needs more than raft can cause.
+func (l *life) spend(step join.Step) (effort int, err error) {
+	n, node := stores(step.Call), l.stretch.Node
+	if n > calls.EntriesMax {
+		return 0, fmt.Errorf("%w: %s stores %d entries at once, expected at most %d", frames.ErrTooLarge, node, n, calls.EntriesMax)
+	}
+	effort = l.effort(step.Call)
+	l.take(step)
+	effort += l.probe.Scanned()
+	switch l.run.effort += int64(effort - effortPerItem*(1+n)); {
 	case l.probe.Tracked() > trackedMax:
 		err = fmt.Errorf("%w: %s has stored far more entries than its batches say", frames.ErrTooLarge, node)
 	case l.run.effort > effortMin:

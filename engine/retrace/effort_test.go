@@ -40,11 +40,35 @@ func TestLargeBatchesReachTheSinkInSmallPortions(t *testing.T) {
 func TestEndlessRepetitionIsRefused(t *testing.T) {
 	s := &script{}
 	a := s.begin("a", calls.Leader)
-	for i := range uint64(4) {
-		s.call(a, calls.Store{Op: 1, Entries: commands(10+1000*i, 1000)}, calls.Done{Op: 1})
-	}
+	s.call(a, calls.Store{Op: 1, Entries: commands(10, 4000)}, calls.Done{Op: 1})
 	for range 2000 {
 		s.call(a, calls.Delete{Op: 2, First: 10, Last: 10, Cause: calls.Taken}, calls.Done{Op: 2})
+	}
+	if err := retrace.Events(t.Context(), s, &portions{}); !errors.Is(err, frames.ErrTooLarge) {
+		t.Errorf("error %v", err)
+	}
+}
+
+// A follower can install the same snapshot forever, see the scenario snapshot-loop. A user can take one backup after the other.
+func TestSnapshotsNextToALongLogAreAccepted(t *testing.T) {
+	s := &script{}
+	b, at := s.begin("b", calls.Follower), calls.Position{Term: 2, Index: 9}
+	s.call(b, calls.Store{Op: 1, Entries: commands(10, calls.EntriesMax)}, calls.Done{Op: 1})
+	for range 2000 {
+		s.call(b, calls.Receive{Op: 2, From: "a-id", Request: calls.Request{RPC: calls.InstallSnapshot, Term: 2, Position: at}}, calls.Take{Op: 2},
+			calls.Snapshot{Op: 3, Position: at}, calls.Done{Op: 3}, calls.Restore{Op: 4, Position: at}, calls.Done{Op: 4}, calls.Answer{Op: 2})
+	}
+	if err := retrace.Events(t.Context(), s, &portions{}); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestEndlessRestoresAreRefused(t *testing.T) {
+	s := &script{}
+	b := s.begin("b", calls.Follower)
+	s.call(b, calls.Store{Op: 1, Entries: commands(10, 4000)}, calls.Done{Op: 1})
+	for range 2000 {
+		s.call(b, calls.Restore{Op: 2, Position: calls.Position{Term: 2, Index: 5000}}, calls.Done{Op: 2})
 	}
 	if err := retrace.Events(t.Context(), s, &portions{}); !errors.Is(err, frames.ErrTooLarge) {
 		t.Errorf("error %v", err)

@@ -47,9 +47,9 @@ func (f Files) Read(ctx context.Context, to load.Sink) error {
 	return Events(ctx, run, limited)
 }
 
-// denser is how many times more a byte may stand for than in the recording of a run. That allows 12 kB of memory. The densest
-// file that a recorder writes has three writes in each byte, which need 10 kB.
-const denser = 128
+// denser is how many times more a byte may stand for than in the recording of a run. That allows 48 kB of memory. The densest
+// file that a recorder writes has ten writes in each byte, which need 37 kB.
+const denser = 512
 
 // limited is a sink that takes only as many events as files of a size can have.
 type limited struct {

@@ -68,7 +68,10 @@ func (m *meter) Take(events []sm.Event) error {
 	return nil
 }
 
-// Each file has at most 12 kB.
+// ratioMax is part of the format, so a reader must never accept less.
+const ratioMax = 64
+
+// Each file has at most 4 kB.
 func TestSmallFilesNeedLittleMemory(t *testing.T) {
 	two := []calls.Member{{ID: "a"}, {ID: "b"}}
 	crowd := slices.Repeat([]calls.Member{{ID: calls.ServerID(strings.Repeat("x\xff", calls.TextMax/2))}}, 25_000)
@@ -80,7 +83,7 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 		want    string // in the error; empty if there is none
 	}{
 		{"compressed", 0, two, func(f *forger) { f.store(1, 250) }, "unpacks to more than"},
-		{"the densest that raft can write", calls.RatioMax, two, func(f *forger) {
+		{"the densest that raft can write", ratioMax, two, func(f *forger) {
 			for first := uint64(1); first < 25_000; first += 1000 {
 				apply := calls.Apply{}
 				for i := range uint64(1000) {
@@ -92,23 +95,23 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 				f.add(1, calls.Commit{Index: first + 999}, apply, calls.Applied{})
 			}
 		}, ""},
-		{"one huge store", calls.RatioMax, two, func(f *forger) { f.add(1, calls.Store{Op: 1, Entries: commands(1, 25_000)}) }, "25000 entries at once"},
-		{"sent again and again", calls.RatioMax, two, func(f *forger) {
+		{"one huge store", ratioMax, two, func(f *forger) { f.add(1, calls.Store{Op: 1, Entries: commands(1, 25_000)}) }, "25000 entries at once"},
+		{"sent again and again", ratioMax, two, func(f *forger) {
 			f.store(1, 1)
 			f.add(20_000, calls.Applied{})
 			f.add(5000, calls.Send{Op: 2, To: "b", Request: calls.Request{Term: 2, Entries: 1000}}, calls.Answer{Op: 2})
 		}, "MB at event"},
-		{"huge configuration", calls.RatioMax, crowd, func(f *forger) {
+		{"huge configuration", ratioMax, crowd, func(f *forger) {
 			f.add(1000, calls.Delete{Op: 1, First: 1, Last: 1, Cause: calls.Conflict}, calls.Done{Op: 1})
 			f.add(3000, calls.Store{Op: 1, Entries: commands(1, 1)}, calls.Done{Op: 1})
 		}, ""},
-		{"the largest index", calls.RatioMax, two, func(f *forger) {
+		{"the largest index", ratioMax, two, func(f *forger) {
 			f.add(1, calls.Store{Op: 1, Entries: commands(math.MaxUint64-1, 2)}, calls.Done{Op: 1}, calls.Commit{Index: math.MaxUint64},
 				calls.Snapshot{Op: 2, Position: calls.Position{Term: 2, Index: math.MaxUint64}}, calls.Done{Op: 2},
 				calls.Restore{Op: 3, Position: calls.Position{Term: 2, Index: math.MaxUint64}}, calls.Done{Op: 3},
 				calls.Delete{Op: 4, First: 1, Last: math.MaxUint64, Cause: calls.Taken}, calls.Done{Op: 4})
 		}, ""},
-		{"commits in a gap", calls.RatioMax, two, func(f *forger) {
+		{"commits in a gap", ratioMax, two, func(f *forger) {
 			f.store(1, 10)
 			f.store(1<<60, 5)
 			for i := range uint64(12_000) {
@@ -118,7 +121,7 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			path := forge(t, test.ratio, test.members, test.script)
-			if info, err := os.Stat(path); err != nil || info.Size() > 12<<10 {
+			if info, err := os.Stat(path); err != nil || info.Size() > 4<<10 {
 				t.Fatal(info, err)
 			}
 			runtime.GC()

@@ -108,11 +108,9 @@ func (r *run) take(step join.Step) (effort int, err error) {
 		n.life.end()
 		n.life, n.before = nil, n.life
 	default:
-		if effort, err = n.life.spend(step.Call); err == nil {
-			n.life.take(step)
-		}
+		return n.life.spend(step)
 	}
-	return effort, err
+	return 0, nil
 }
 
 // lifeOf returns the life of a stretch, or nil if that ended long ago.

@@ -16,9 +16,11 @@ const Magic = wire.ServerMagic
 const (
 	// BatchMax is the largest batch in bytes, before compression. Finish a batch long before that.
 	BatchMax = 4 << 20
-	// RatioMax is how many times its size a compressed frame may unpack to, on average. Give it to wire.Packer. A write can
-	// have 5 bytes here and 4 kB in a reader, so this limits what a small file can cost.
-	RatioMax = 16
+	// RatioMax is how many times its size a compressed frame may unpack to, on average. Give it to wire.Packer.
+	// Do not lower it: the files of busy servers reach it.
+	RatioMax = 64
+	// EntriesMax is the most entries in a Store. Raft stores at most 1,025 at once.
+	EntriesMax = 4096
 	// TextMax is the longest text in bytes. An Encoder cuts longer ones.
 	TextMax = 512
 	// itemsMax is the largest number of entries, indexes, members and arguments in a batch. Each needs much more memory than

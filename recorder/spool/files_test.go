@@ -49,7 +49,7 @@ func TestCompresses(t *testing.T) {
 		s.Put(e.Finish(0), 0)
 		s.stop()
 		wantFile(t, path, "1")
-		if size := len(read(t, path)); size > 1100 { // 16 kB, padded to calls.RatioMax
+		if size := len(read(t, path)); size > 500 {
 			t.Errorf("the file has %d bytes", size)
 		}
 	})
