@@ -119,15 +119,17 @@ func slowRows(v replay.View) (rows []string) {
 	decided := map[string]int{}
 	var parts []string
 	for _, m := range writes {
-		var before, disk, majority, after sm.Time
+		var before, disk, follower, busy, after sm.Time
 		for _, p := range latency.Parts(v, m) {
 			switch {
 			case p.Stage < latency.LeaderDisk:
 				before += p.Took
 			case p.Stage == latency.LeaderDisk:
 				disk += p.Took
-			case p.Stage <= latency.ToCommit:
-				majority += p.Took
+			case p.Stage < latency.ToCommit:
+				follower += p.Took
+			case p.Stage == latency.ToCommit:
+				busy += p.Took
 			default:
 				after += p.Took
 			}
@@ -135,7 +137,7 @@ func slowRows(v replay.View) (rows []string) {
 				decided[p.Node]++
 			}
 		}
-		parts = append(parts, sqlRow(m.Name(), took(m), before, disk, majority, after))
+		parts = append(parts, sqlRow(m.Name(), took(m), before, disk, follower, busy, after))
 	}
 	for _, node := range slices.Sorted(maps.Keys(decided)) {
 		rows = append(rows, sqlRow(node, decided[node]))
