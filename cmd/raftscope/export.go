@@ -48,7 +48,7 @@ type exportJob struct {
 	force  bool
 	endNow bool
 	s      streams
-	counts export.Counts
+	events uint64 // how many were exported
 }
 
 func newExport(s streams) *cobra.Command {
@@ -88,7 +88,7 @@ func newExport(s streams) *cobra.Command {
 				if err != nil || job.output == stdinName {
 					return err
 				}
-				_, err = fmt.Fprintf(s.out, "Exported %s with %s. %s\n", replay.Plural(job.counts.Machines, "machine"), replay.Plural(job.counts.Links, "link"), next)
+				_, err = fmt.Fprintf(s.out, "Exported %s. %s\n", replay.Plural(job.events, "event"), next)
 				return err
 			})
 		},
@@ -130,7 +130,7 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	} else if err != nil {
 		return err
 	}
-	j.counts = sink.exporter.Counts()
+	j.events = sink.exporter.Counts().Events
 	warnOfJoin(j.s.err, sink.facts.Join())
 	got.warn(j.s.err, j.in)
 	return nil
@@ -155,10 +155,20 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	if err != nil {
 		return got, err
 	}
-	if err := sink.end(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost}); err != nil {
-		return got, fmt.Errorf("read %s: %w", j.in, err)
+	if sink.exporter == nil {
+		return got, j.noEvents(len(got.damage) > 0)
+	}
+	if err := sink.exporter.End(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost}); err != nil {
+		return got, writing(err)
 	}
 	return got, ctx.Err() // an interrupt during the end must not leave a file either
+}
+
+func (j *exportJob) noEvents(damaged bool) error {
+	if damaged {
+		return fmt.Errorf("%s is damaged, and has no intact events to export. For details, type: raftscope info %s", j.in, j.in.words())
+	}
+	return fmt.Errorf("%s has no events to export", j.in)
 }
 
 func recordedHeader(path string) (recorder.Header, error) {
@@ -233,11 +243,4 @@ func (s *exportSink) begin() error {
 	}
 	s.exporter = export.New(s.run, s.to)
 	return s.exporter.AddKinds(s.kinds)
-}
-
-func (s *exportSink) end(e export.Ending) error {
-	if err := s.begin(); err != nil {
-		return err
-	}
-	return writing(s.exporter.End(e))
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/export"
 	"raftscope/export/html"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -19,6 +18,9 @@ func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 		if err != nil {
 			return err
 		}
+		if j.events = uint64(r.view.Events()); j.events == 0 {
+			return j.noEvents(len(r.progress.Damage.Reasons()) > 0)
+		}
 		if page, err = html.New(ctx, r.view, pageSource(r)); err != nil {
 			return err
 		}
@@ -27,7 +29,6 @@ func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	if err != nil {
 		return "", err
 	}
-	j.counts = export.Counts{Machines: uint64(page.Shown().Machines), Links: uint64(page.Shown().Links)}
 	if left := page.LeftOut(); len(left) > 0 {
 		fmt.Fprintf(j.s.err, "raftscope: to stay within about %d MB, the page leaves out %s. To see everything, type: raftscope replay %s\n",
 			html.Budget/1_000_000, replay.JoinAnd(left), j.in.words())

@@ -34,8 +34,8 @@ type tableFormat struct {
 }
 
 func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err error) {
-	if j.output == stdinName {
-		return "", errors.New("--output: each table is a file of its own, expected a folder instead of -")
+	if j.output == stdinName || filepath.Ext(j.output) == f.extension && !isFolder(j.output) {
+		return "", fmt.Errorf("--output: each table is a file of its own, expected a folder instead of %s", frames.Clean(j.output))
 	}
 	var names []string
 	for _, t := range table.All() {

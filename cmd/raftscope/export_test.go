@@ -64,17 +64,16 @@ func TestExportOddInput(t *testing.T) {
 	for _, f := range exportFormats() {
 		out := filepath.Join(t.TempDir(), f.example)
 		for _, c := range []struct{ file, says, warns string }{
-			{"empty.rsc", "0 machines", ""},
-			{"unclosed.rsc", "2 machines", "was not closed"},
-			{"damaged.rsc", "1 machine", "damaged"},
-			{"trace", "3 machines", ""},
+			{"unclosed.rsc", "2 events", "was not closed"},
+			{"damaged.rsc", "1 event", "damaged"},
+			{"trace", " events", ""},
 		} {
 			status, says, warns := command(t, "export", in.path(c.file), "--to", f.name, "-o", out, "--force")
 			if status != statusOK || !strings.Contains(says, c.says) || !strings.Contains(warns, c.warns) || c.warns == "" && warns != "" {
 				t.Errorf("%s to %s: status %d, output %q, errors %q", c.file, f.name, status, says, warns)
 			}
 		}
-		if status, _, errs := command(t, "export", in.path("empty.rsc"), "--to", f.name, "-o", out); status != statusInput || !strings.Contains(errs, "add --force") {
+		if status, _, errs := command(t, "export", in.path("trace"), "--to", f.name, "-o", out); status != statusInput || !strings.Contains(errs, "add --force") {
 			t.Errorf("%s overwrites: status %d, errors %q", f.name, status, errs)
 		}
 		if left := filesIn(filepath.Dir(out)); len(left) != 1 {
@@ -94,7 +93,8 @@ func TestExportFails(t *testing.T) {
 		for _, c := range []struct{ file, out, want string }{
 			{in.path("missing.rsc"), out, "missing.rsc"},
 			{in.path("nothing.rsc"), out, "nothing.rsc: not a raftscope recording"},
-			{in.path("kinds.rsc"), out, "kinds.rsc: "},
+			{in.path("kinds.rsc"), out, "kinds.rsc"},
+			{in.path("empty.rsc"), out, "empty.rsc has no events to export"},
 			{"truncation", out, "truncation is a scenario"},
 			{dir, out, "has no recordings"},
 			{good, good, good},

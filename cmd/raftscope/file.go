@@ -24,7 +24,10 @@ const stdinName = "-"
 // scenarioEnd is the file extension of scenarios.
 const scenarioEnd = ".txt"
 
-var errRecording = errors.New("is a recording, expected a scenario")
+var (
+	errRecording = errors.New("is a recording, expected a scenario")
+	errDatabase  = errors.New("is a database, expected a scenario")
+)
 
 // readScenario reads the file with the given name. If there is none, it reads the scenario
 // or else the lesson with this name that ships with the program. So these never hide a file
@@ -64,7 +67,7 @@ func readScenario(name string, in io.Reader) (*grammar.File, error) {
 		return nil, fmt.Errorf("%s %w. To open it, type: raftscope open %s", name, errRecording, shellWord(name))
 	}
 	if begin, _ := text.Peek(boltfile.BeginMax); boltfile.IsDatabase(begin) {
-		return nil, fmt.Errorf("%s is a database, expected a scenario. To look into it, type: raftscope open %s", name, shellWord(name))
+		return nil, fmt.Errorf("%s %w. To look into it, type: raftscope open %s", name, errDatabase, shellWord(name))
 	}
 	return grammar.ParseFile(name, text)
 }

@@ -120,6 +120,9 @@ func notRecording(path string, err error) error {
 		return err
 	}
 	file, wrong := readScenario(path, strings.NewReader(""))
+	if errors.Is(wrong, errDatabase) {
+		return fmt.Errorf("%s is a database, expected a recording. To look into it, type: raftscope open %s", path, shellWord(path))
+	}
 	if wrong != nil || len(file.Commands()) == 0 {
 		return cmp.Or(mustImport(path), failedDownload(path, err), err)
 	}
