@@ -79,6 +79,16 @@ type Dropped struct{ Moves, Attributes, Causes, Effects int }
 // Failed reports whether it finished in a failure state.
 func (m *Machine) Failed() bool { return m.Kind.Is(m.State, sm.Failure) }
 
+// Attribute returns the last value of an attribute. If there is none, it returns an empty text.
+func (m *Machine) Attribute(key string) replay.Value {
+	for _, a := range m.Attributes {
+		if a.Key == key {
+			return a.Value
+		}
+	}
+	return replay.Value{IsText: true}
+}
+
 // seat is what the Exporter needs to know about a machine that it holds.
 type seat struct {
 	now     sm.State // it may have moved on since it finished

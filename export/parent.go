@@ -45,22 +45,12 @@ func (x *Exporter) original(entry *Machine, handling Ref) (original Ref, ok bool
 		return Ref{}, false
 	}
 	request := x.held[follower.Parent]
-	if request == nil || request.number(catalog.AttrEntries) != uint64(len(request.Causes)) {
+	if request == nil || request.Attribute(catalog.AttrEntries).Num != int64(len(request.Causes)) {
 		return Ref{}, false
 	}
-	i := position.Index - request.number(catalog.AttrPrevIndex) - 1
+	i := position.Index - uint64(request.Attribute(catalog.AttrPrevIndex).Num) - 1
 	if i >= uint64(len(request.Causes)) {
 		return Ref{}, false
 	}
 	return x.register.Ref(request.Causes[i].ID), true
-}
-
-// number returns the value of an attribute, or zero.
-func (m *Machine) number(key string) uint64 {
-	for _, a := range m.Attributes {
-		if a.Key == key {
-			return uint64(a.Num)
-		}
-	}
-	return 0
 }

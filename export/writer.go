@@ -40,6 +40,11 @@ type Event struct {
 	// Late marks a link between known machines that is missing from the Causes of Of. That machine is already written, or its list
 	// is full.
 	Late bool
-	// Refused: the event contradicts earlier ones, so it has changed no machine. Only damaged or forged recordings have such events.
+	// Refused marks an event that contradicts earlier ones, and so changes no machine. Only damaged or forged recordings have them.
 	Refused bool
+}
+
+// IsRemark reports whether the event is only a text: a command, a note, a log line or a violation.
+func (e Event) IsRemark() bool {
+	return e.Type == sm.Command || e.Type == sm.Note || e.Type == sm.Log || e.Type == sm.Violation
 }

@@ -5,7 +5,7 @@ import (
 	"raftscope/sm"
 )
 
-// story is the trace of what is no machine. Its root covers the run, and has commands, notes and violations as children.
+// story is the trace that has commands, notes and violations. Its root covers the run.
 type story struct {
 	ids         ids
 	spans       uint64 // how many IDs it has given out; the root has number 0
@@ -13,7 +13,7 @@ type story struct {
 	first, last sm.Time
 }
 
-// nextID returns an ID for a span that is no machine.
+// nextID returns an ID for a span that has no machine.
 func (s *story) nextID() spanID {
 	s.spans++
 	return s.ids.spanID(s.spans)
@@ -25,7 +25,7 @@ func (w *Writer) tell(e export.Event) error {
 		w.story.begun, w.story.first, w.story.last = true, e.At, e.At
 	}
 	w.story.first, w.story.last = min(w.story.first, e.At), max(w.story.last, e.At)
-	if e.Type != sm.Command && e.Type != sm.Note && e.Type != sm.Violation {
+	if !e.IsRemark() || e.Type == sm.Log {
 		return nil
 	}
 	s := w.newSpan(e.Type.Word(), e.At, e.At)

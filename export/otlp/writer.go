@@ -48,7 +48,7 @@ func New(o Options, out func(Batch) error) *Writer {
 	word := func(i int) uint64 { return binary.BigEndian.Uint64(key[8*i:]) }
 	w.machines = ids{high: word(0), low: word(1), span: word(2)}
 	w.story.ids = ids{high: word(1), low: word(0), span: word(3)}
-	w.batcher = batcher{encoding: protobuf{}, resource: w.resource, out: out, byNode: map[string]*group{}}
+	w.batcher = batcher{encoding: protoEncoding{}, resource: w.resource, out: out, byNode: map[string]*group{}}
 	if o.JSON {
 		w.batcher.encoding = jsonLines{}
 	}
@@ -135,10 +135,10 @@ func describe(s *span, m *export.Machine) {
 
 // kindOf makes the two ends of an RPC a client and a server. Back ends draw their graphs of services from such pairs.
 func kindOf(k *sm.Kind) spanKind {
-	switch catalog.ByName(k.Name()) {
-	case catalog.AppendRPC, catalog.Heartbeat, catalog.VoteRPC, catalog.PreVoteRPC, catalog.InstallRPC, catalog.TimeoutNow:
+	switch own := catalog.ByName(k.Name()); {
+	case catalog.IsMessage(own):
 		return client
-	case catalog.AppendFollower, catalog.Vote, catalog.Install:
+	case own == catalog.AppendFollower || own == catalog.Vote || own == catalog.Install:
 		return server
 	}
 	return internal

@@ -25,9 +25,6 @@ func (w *Writer) newFlow() flow {
 }
 
 func (w *Writer) link(e export.Event) {
-	if !e.Cause.Known() || e.Cause.ID == e.Of.ID {
-		return
-	}
 	if w.links = append(w.links, link{e.Cause, e.Of, strings.Clone(e.Key)}); len(w.links) == export.ListMax {
 		w.writeLinks()
 	}

@@ -6,9 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"google.golang.org/protobuf/encoding/protowire"
-
 	"raftscope/export"
+	"raftscope/export/protobuf"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -27,8 +26,8 @@ type sequence struct {
 	err error
 	now sm.Time // of the next packet; never negative
 
-	packet   message
-	interned message // the strings that this packet uses first
+	packet   protobuf.Message
+	interned protobuf.Message // the strings that this packet uses first
 
 	categories, names, argNames table
 	tracks                      uuid // the last one
@@ -56,7 +55,7 @@ func text(key, value string) export.Attribute {
 // table has interned strings, and the fields that are needed to use them.
 type table struct {
 	ids                    map[string]uint64
-	define, byID, inPacket protowire.Number
+	define, byID, inPacket protobuf.Field
 }
 
 func newSequence(to io.Writer) sequence {
@@ -72,29 +71,29 @@ func newSequence(to io.Writer) sequence {
 func (s *sequence) start(date time.Time) {
 	p := &s.packet
 	clock := func(id, ns uint64) {
-		p.nested(clocksClock, func() {
-			p.uint(clockID, id)
-			p.uint(clockTime, ns)
+		p.Nested(clocksClock, func() {
+			p.Uint(clockID, id)
+			p.Uint(clockTime, ns)
 		})
 	}
 	s.write(func() {
-		p.uint(packetFlags, flagStateCleared)
-		p.nested(packetClocks, func() {
+		p.Uint(packetFlags, flagStateCleared)
+		p.Nested(packetClocks, func() {
 			clock(clockBoot, 0)
 			if date.After(time.Unix(0, 0)) && date.Before(time.Unix(0, math.MaxInt64)) {
 				clock(clockReal, uint64(date.UnixNano()))
 			}
-			p.uint(clocksPrimary, clockBoot)
+			p.Uint(clocksPrimary, clockBoot)
 		})
 	})
 }
 
 // describe makes a new track, with the fields that fill adds to the packet.
-func (s *sequence) describe(fill func(p *message)) uuid {
+func (s *sequence) describe(fill func(p *protobuf.Message)) uuid {
 	s.tracks++
 	s.write(func() {
-		s.packet.nested(packetTrack, func() {
-			s.packet.uint(trackID, uint64(s.tracks))
+		s.packet.Nested(packetTrack, func() {
+			s.packet.Uint(trackID, uint64(s.tracks))
 			fill(&s.packet)
 		})
 	})
@@ -108,7 +107,7 @@ func (s *sequence) instant(track uuid, m mark) { s.mark(track, typeInstant, &m) 
 func (s *sequence) end(track uuid, m mark) { s.mark(track, typeEnd, &m) }
 
 func (s *sequence) count(track uuid, n int64) {
-	s.event(track, typeCounter, func() { s.packet.uint(eventCount, uint64(n)) })
+	s.event(track, typeCounter, func() { s.packet.Uint(eventCount, uint64(n)) })
 }
 
 func (s *sequence) mark(track uuid, typ uint64, m *mark) {
@@ -116,25 +115,25 @@ func (s *sequence) mark(track uuid, typ uint64, m *mark) {
 	s.event(track, typ, func() {
 		if typ != typeEnd {
 			if s.intern(&s.categories, m.category); m.rare {
-				p.text(eventName, m.name)
+				p.Text(eventName, m.name)
 			} else {
 				s.intern(&s.names, m.name)
 			}
 		}
 		for _, a := range m.args {
-			p.nested(eventArg, func() {
+			p.Nested(eventArg, func() {
 				if s.intern(&s.argNames, a.Key); a.IsText {
-					p.text(argText, a.Text)
+					p.Text(argText, a.Text)
 				} else {
-					p.uint(argNum, uint64(a.Num))
+					p.Uint(argNum, uint64(a.Num))
 				}
 			})
 		}
 		for _, f := range m.flows {
-			p.fixed(eventFlows, uint64(f))
+			p.Fixed(eventFlows, uint64(f))
 		}
 		for _, f := range m.flowEnds {
-			p.fixed(eventFlowEnds, uint64(f))
+			p.Fixed(eventFlowEnds, uint64(f))
 		}
 	})
 }
@@ -142,11 +141,11 @@ func (s *sequence) mark(track uuid, typ uint64, m *mark) {
 func (s *sequence) event(track uuid, typ uint64, fill func()) {
 	p := &s.packet
 	s.write(func() {
-		p.uint(packetTime, uint64(s.now))
-		p.uint(packetFlags, flagNeedsState)
-		p.nested(packetEvent, func() {
-			p.uint(eventType, typ)
-			p.uint(eventTrack, uint64(track))
+		p.Uint(packetTime, uint64(s.now))
+		p.Uint(packetFlags, flagNeedsState)
+		p.Nested(packetEvent, func() {
+			p.Uint(eventType, typ)
+			p.Uint(eventTrack, uint64(track))
 			fill()
 		})
 	})
@@ -157,17 +156,17 @@ func (s *sequence) intern(t *table, word string) {
 	id, known := t.ids[word]
 	if !known {
 		if len(t.ids) == internedMax || len(word) > internedLen {
-			s.packet.text(t.inPacket, word)
+			s.packet.Text(t.inPacket, word)
 			return
 		}
 		id = uint64(len(t.ids) + 1)
 		t.ids[strings.Clone(word)] = id
-		s.interned.nested(t.define, func() {
-			s.interned.uint(internID, id)
-			s.interned.text(internText, word)
+		s.interned.Nested(t.define, func() {
+			s.interned.Uint(internID, id)
+			s.interned.Text(internText, word)
 		})
 	}
-	s.packet.uint(t.byID, id)
+	s.packet.Uint(t.byID, id)
 }
 
 // write writes one packet, with the fields that fill adds to it.
@@ -177,10 +176,10 @@ func (s *sequence) write(fill func()) {
 	}
 	p := &s.packet
 	*p, s.interned = (*p)[:0], s.interned[:0]
-	p.nested(tracePacket, func() {
-		p.uint(packetSequence, sequenceID)
+	p.Nested(tracePacket, func() {
+		p.Uint(packetSequence, sequenceID)
 		if fill(); len(s.interned) > 0 {
-			p.nested(packetInterned, func() { *p = append(*p, s.interned...) })
+			p.Bytes(packetInterned, s.interned)
 		}
 	})
 	_, s.err = s.to.Write(*p)

@@ -4,6 +4,7 @@ import (
 	"container/heap"
 	"strings"
 
+	"raftscope/export/protobuf"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -44,11 +45,12 @@ func stepOf(kind *sm.Kind) string {
 		return stepApply
 	case catalog.Entry:
 		return stepEntry
-	case catalog.AppendRPC, catalog.Heartbeat, catalog.VoteRPC, catalog.PreVoteRPC, catalog.InstallRPC, catalog.TimeoutNow:
-		return stepSent
 	case catalog.AppendFollower, catalog.Vote, catalog.Install:
 		return stepReceived
 	default:
+		if catalog.IsMessage(k) {
+			return stepSent
+		}
 		if catalog.IsDisk(k) || k == catalog.DiskBarrier {
 			return stepDisk
 		}
@@ -84,14 +86,14 @@ func (w *Writer) group(name string) *group {
 	}
 	name = strings.Clone(name)
 	g := &group{named: map[string]uuid{}, kinds: map[*sm.Kind]*track{}, node: node{name: name}}
-	g.id = w.out.describe(func(p *message) {
+	g.id = w.out.describe(func(p *protobuf.Message) {
 		if name == "" {
-			p.text(trackName, "cluster")
+			p.Text(trackName, "cluster")
 			return
 		}
-		p.nested(trackProcess, func() {
-			p.uint(processID, uint64(len(w.groups))) // from 1, because the cluster comes first
-			p.text(processName, name)
+		p.Nested(trackProcess, func() {
+			p.Uint(processID, uint64(len(w.groups))) // from 1, because the cluster comes first
+			p.Text(processName, name)
 		})
 	})
 	w.groups[name] = g
@@ -108,21 +110,21 @@ func (w *Writer) named(g *group, name string) uuid {
 
 func (w *Writer) counter(g *group, name string) uuid {
 	if g.named[name] == 0 {
-		g.named[name] = w.out.describe(func(p *message) {
-			p.uint(trackParent, uint64(g.id))
-			p.text(trackName, name)
-			p.nested(trackCounter, func() {})
+		g.named[name] = w.out.describe(func(p *protobuf.Message) {
+			p.Uint(trackParent, uint64(g.id))
+			p.Text(trackName, name)
+			p.Nested(trackCounter, func() {})
 		})
 	}
 	return g.named[name]
 }
 
 func (w *Writer) child(parent uuid, name, doc string) uuid {
-	return w.out.describe(func(p *message) {
-		p.uint(trackParent, uint64(parent))
-		p.text(trackName, name)
+	return w.out.describe(func(p *protobuf.Message) {
+		p.Uint(trackParent, uint64(parent))
+		p.Text(trackName, name)
 		if doc != "" {
-			p.text(trackDescription, doc)
+			p.Text(trackDescription, doc)
 		}
 	})
 }

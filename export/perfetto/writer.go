@@ -67,7 +67,7 @@ func (w *Writer) Event(e export.Event) error {
 		w.out.now = e.At
 	}
 	switch {
-	case e.Type == sm.Command || e.Type == sm.Note || e.Type == sm.Log || e.Type == sm.Violation:
+	case e.IsRemark():
 		w.remark(e)
 	case e.Of.Known() && !e.Refused:
 		w.follow(e)

@@ -33,7 +33,7 @@ func machineFields(f *facts) []field[*machine] {
 		{"end_state", Text, func(m *machine) Value { return text(m.Kind.StateName(m.State)) }},
 		{"outcome", Text, func(m *machine) Value { return text(outcome(m)) }},
 		{"reason", Text, func(m *machine) Value { return text(m.Reason) }},
-		{"told", Text, func(m *machine) Value { return text(m.attribute(catalog.AttrTold).Text) }},
+		{"told", Text, func(m *machine) Value { return text(m.Attribute(catalog.AttrTold).Text) }},
 	}
 }
 
@@ -94,17 +94,7 @@ func termIn(s string) Value {
 	return when(ok && err == nil, unsigned(term))
 }
 
-// attribute returns an empty text if the machine has no such attribute.
-func (m *machine) attribute(key string) replay.Value {
-	for _, a := range m.Attributes {
-		if a.Key == key {
-			return a.Value
-		}
-	}
-	return replay.Value{IsText: true}
-}
-
 func (m *machine) number(key string) Value {
-	v := m.attribute(key)
+	v := m.Attribute(key)
 	return when(!v.IsText, number(v.Num))
 }

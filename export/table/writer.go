@@ -51,20 +51,19 @@ func (w *Writer) Begin(r export.Run) error {
 	return nil
 }
 
-// Event implements export.Writer. It leaves out events that are refused or about unknown machines, so that every machine in a
-// table is in machines.
+// Event implements export.Writer. It leaves out refused events, so that every machine in a table is in machines.
 func (w *Writer) Event(e export.Event) error {
 	w.facts.counts.Events++
 	w.facts.now = max(w.facts.now, e.At)
 	switch {
-	case e.Type == sm.Note || e.Type == sm.Command || e.Type == sm.Log || e.Type == sm.Violation:
+	case e.IsRemark():
 		return w.remarks.add(e)
-	case e.Refused || !e.Of.Known():
+	case e.Refused:
 	case e.Type == sm.Born || e.Type == sm.Moved || e.Type == sm.Failed:
 		return w.moves.add(e)
 	case e.Type == sm.Attributed:
 		return w.attributes.add(e)
-	case e.Type == sm.Linked && e.Cause.Known() && e.Other != e.Machine:
+	case e.Type == sm.Linked:
 		w.facts.counts.Links++
 		return w.links.add(e)
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode"
 
+	"raftscope/replay"
 	"raftscope/replay/frames"
 )
 
@@ -87,8 +88,5 @@ func (all secrets) quote(s string) string {
 	for _, secret := range all {
 		s = strings.ReplaceAll(s, secret, "***")
 	}
-	if s = strings.TrimSpace(s); len(s) > quoteMax {
-		return strings.ToValidUTF8(s[:quoteMax], "") + "…"
-	}
-	return s
+	return replay.Clip(strings.TrimSpace(s), quoteMax)
 }

@@ -1,13 +1,5 @@
 package perfetto
 
-import (
-	"slices"
-
-	"google.golang.org/protobuf/encoding/protowire"
-
-	"raftscope/replay/frames"
-)
-
 // Field numbers, from protos/perfetto/trace in Perfetto's source. Each group is one message.
 const (
 	tracePacket = 1
@@ -73,28 +65,3 @@ const (
 	clockReal = 1
 	clockBoot = 6 // the default of packets
 )
-
-// message is a protobuf message that is being encoded.
-type message []byte
-
-func (m *message) uint(field protowire.Number, v uint64) {
-	*m = protowire.AppendVarint(protowire.AppendTag(*m, field, protowire.VarintType), v)
-}
-
-func (m *message) fixed(field protowire.Number, v uint64) {
-	*m = protowire.AppendFixed64(protowire.AppendTag(*m, field, protowire.Fixed64Type), v)
-}
-
-// text adds a string. It removes control characters, because the trace processor's shell prints strings to a terminal.
-func (m *message) text(field protowire.Number, s string) {
-	*m = protowire.AppendString(protowire.AppendTag(*m, field, protowire.BytesType), frames.Clean(s))
-}
-
-// nested adds a message with the fields that fill adds to m.
-func (m *message) nested(field protowire.Number, fill func()) {
-	*m = protowire.AppendTag(*m, field, protowire.BytesType)
-	start := len(*m)
-	fill()
-	var size [10]byte
-	*m = slices.Insert(*m, start, protowire.AppendVarint(size[:0], uint64(len(*m)-start))...)
-}
