@@ -51,6 +51,9 @@ type exportJob struct {
 	events uint64 // how many were exported
 }
 
+// toAddress reports whether the output is a URL.
+func (j *exportJob) toAddress() bool { return strings.Contains(j.output, "://") }
+
 func newExport(s streams) *cobra.Command {
 	job := exportJob{s: s}
 	var to string
@@ -73,6 +76,9 @@ func newExport(s streams) *cobra.Command {
 			format, err := findFormat(to, names)
 			if err == nil && job.output == "" {
 				err = fmt.Errorf("missing -o OUT: where to write it, like -o %s", format.example)
+			}
+			if err == nil && job.toAddress() && format.name != "otlp" { // do not quote it, because it may have a password
+				err = errors.New("--output: only --to otlp can send to an address, expected a path")
 			}
 			if err == nil && job.endNow && format.name != "otlp" {
 				err = errors.New("--end-now only works with --to otlp")

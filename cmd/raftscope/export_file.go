@@ -46,12 +46,12 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 	if err := j.checkOutput(j.output); err != nil {
 		return err
 	}
-	// With --force, a link like /dev/stdout would be replaced.
-	switch info, err := os.Stat(j.output); {
-	case err == nil && info.IsDir():
+	// With --force, a link like /dev/stdout would be replaced, even if it leads to a file.
+	switch info, err := os.Lstat(j.output); {
+	case isFolder(j.output):
 		return fmt.Errorf("--output: %s is a folder, expected a file", frames.Clean(j.output))
 	case err == nil && !info.Mode().IsRegular():
-		return fmt.Errorf("--output: %s is a device or a pipe, expected a file. To write to standard output, use -o -", frames.Clean(j.output))
+		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", frames.Clean(j.output))
 	}
 	var unread error
 	err := save.File(j.output, j.force, func(name string) error {

@@ -21,9 +21,9 @@ import (
 
 func exportOTLP(ctx context.Context, j *exportJob) (next string, err error) {
 	switch {
-	case strings.Contains(j.output, "://"):
+	case j.toAddress():
 		return j.sendSpans(ctx)
-	case regexp.MustCompile(`^[^/\\]*:\d+(/|$)`).MatchString(j.output):
+	case regexp.MustCompile(`^[^/\\]*:(\d+|[^/\\]*@[^/\\]*)(/|$)`).MatchString(j.output): // host:4318, or user:password@host
 		return "", errors.New("--output looks like an address without http:// or https://, expected one like http://localhost:4318")
 	}
 	return j.writeSpans(ctx)
@@ -101,7 +101,9 @@ func (j *exportJob) outline(ctx context.Context) (*runOutline, error) {
 }
 
 func (r *runOutline) Begin(run export.Run) error {
-	r.start = run.Header.Start
+	if r.start = run.Header.Start; r.start.Unix() < 0 { // OTLP has no earlier times
+		r.start = time.Unix(0, 0)
+	}
 	return nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/export"
 	"raftscope/sm"
 )
 
@@ -56,6 +57,7 @@ func TestExportOTLPToACollector(t *testing.T) {
 		{address + "/partial", "spans, but the collector rejected 2 more (too old)\n", false},
 		{address + "/refuse", "send to " + server.URL + ": the collector answered 400 Bad Request. Delivered 0 spans\n", false},
 		{host, "looks like an address without http://", false},
+		{"me:hunter2@collector/x", "looks like an address without http://", false},
 		{address + "/hang", "stopped sending to " + server.URL + ". Delivered 0 spans\n", false},
 	} {
 		status, stdout, stderr := call(ctx, "", "export", otlpInput, "--to", "otlp", "-o", tt.output)
@@ -73,5 +75,13 @@ func TestExportOTLPWarnsOfTheFuture(t *testing.T) {
 	}
 	if got := run.when(now.Add(3 * time.Hour)); strings.Contains(got, "--end-now") {
 		t.Errorf("a run that ends now needs no advice, got %q", got)
+	}
+}
+
+func TestExportOTLPWithoutADate(t *testing.T) {
+	var run runOutline
+	run.Begin(export.Run{})
+	if got := run.when(time.Now()); !strings.Contains(got, "begin at 1970-01-01") {
+		t.Errorf("got %q", got)
 	}
 }

@@ -135,6 +135,7 @@ func TestExportUsage(t *testing.T) {
 		`unknown format "perfeto", expected one of ` + all:   {"--to", "perfeto"},
 		"first cut it out with raftscope merge":              {"--to", "5s"},
 		"missing -o OUT: where to write it, like -o run.ndj": {"--to", "ndjson"},
+		"--output: only --to otlp can send to an address":    {"--to", "parquet", "-o", "s3://key:secret@bucket/run"},
 		"--output: . is a folder, expected a file":           {"--to", "ndjson", "-o", ".", "--force"},
 	} {
 		if status, _, errs := command(t, append([]string{"export", keptRecording}, flags...)...); status != statusInput || !strings.Contains(errs, want) {

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,5 +24,18 @@ func TestExportToAFullDisk(t *testing.T) {
 		if want := "raftscope: write " + out + ": file too large\n"; cmd.ProcessState.ExitCode() != statusInput || !strings.HasPrefix(string(says), want) || len(filesIn(dir)) > 0 {
 			t.Errorf("%s: %v, output %q, files %v", f.name, cmd.ProcessState, says, filesIn(dir))
 		}
+	}
+}
+
+// If standard output goes to a file, /dev/stdout is a link to a regular file. In a container, you may even replace it.
+func TestExportKeepsALink(t *testing.T) {
+	dir := t.TempDir()
+	file, link := filepath.Join(dir, "file"), filepath.Join(dir, "stdout")
+	if err := errors.Join(os.WriteFile(file, nil, 0o600), os.Symlink(file, link)); err != nil {
+		t.Fatal(err)
+	}
+	status, _, errs := command(t, "export", keptRecording, "--to", "ndjson", "-o", link, "--force")
+	if _, err := os.Readlink(link); err != nil || status != statusInput || !strings.Contains(errs, "use -o -") {
+		t.Errorf("status %d, errors %q, link: %v", status, errs, err)
 	}
 }
