@@ -21,7 +21,7 @@ import (
 const (
 	// timeout limits one request with its whole answer. It is the default in OpenTelemetry's specification.
 	timeout = 10 * time.Second
-	// patience is how long after the first attempt for a batch another one may begin.
+	// patience is how long a batch is retried.
 	patience = time.Minute
 	// attemptsMax is how often a batch is sent.
 	attemptsMax = 6
@@ -47,7 +47,8 @@ func New(address string, headers http.Header) (*Client, error) {
 		return nil, err
 	}
 	c := &Client{url: u, headers: http.Header{"User-Agent": {"raftscope"}}, secrets: secretsOf(u, headers), zip: gzip.NewWriter(nil),
-		transport: &http.Transport{MaxResponseHeaderBytes: answerMax}}
+		transport: &http.Transport{MaxResponseHeaderBytes: answerMax, Protocols: &http.Protocols{}}}
+	c.transport.Protocols.SetHTTP1(true) // HTTP/2 keeps a connection after a timeout, so a retry would use the dead one again
 	if u.User != nil {
 		password, _ := u.User.Password()
 		(&http.Request{Header: c.headers}).SetBasicAuth(u.User.Username(), password)

@@ -100,6 +100,8 @@ func TestSend(t *testing.T) {
 		{"bad request", "4318", []reply{answer(400, "\x08\x03\x12\x07no\x1b[2J\n", isProtobuf)}, "the collector answered 400 Bad Request (no[2J)", 1, 0, 0},
 		{"quotes the token", "4318", []reply{answer(401, "s3\x00cret, hunter2, k3y-k3y", "Content-Type: text/plain")},
 			"the collector answered 401 Unauthorized (***, ***, ***). Check the credentials in OTEL_EXPORTER_OTLP_HEADERS", 1, 0, 0},
+		{"quotes the path", "4318/t0ken", []reply{answer(404, "Cannot POST /t0ken", "Content-Type: text/plain")}, "(Cannot POST /***)", 1, 0, 0},
+		{"quotes the usual path", "4318", []reply{answer(404, "Cannot POST /v1/traces", "Content-Type: text/plain")}, "(Cannot POST /v1/traces)", 1, 0, 0},
 		{"redirect", "4318", []reply{answer(307, "", "Location: http://elsewhere.test/")},
 			"the collector answered 307 Temporary Redirect. raftscope follows no redirects, so type the final address", 1, 0, 0},
 		{"web page", "16686", []reply{answer(200, "<html>", "Content-Type: text/html")}, "the answer is not OTLP, expected a collector, usually on port 4318", 1, 0, 0},

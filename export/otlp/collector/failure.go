@@ -64,7 +64,7 @@ func (c *Client) refused(response *http.Response, reason string) *failure {
 	case http.StatusUnauthorized, http.StatusForbidden:
 		f.what += ". Check the credentials in OTEL_EXPORTER_OTLP_HEADERS"
 	case http.StatusNotFound:
-		f.what += ". The path is usually /v1/traces"
+		f.what += ". The path is usually " + usualPath
 	}
 	if code/100 == 3 {
 		f.what += ". raftscope follows no redirects, so type the final address"

@@ -15,6 +15,9 @@ import (
 	"raftscope/replay/frames"
 )
 
+// usualPath is where OTLP/HTTP takes spans.
+const usualPath = "/v1/traces"
+
 // parseAddress returns where to send. Its errors never quote the address, which may contain a password.
 func parseAddress(address string) (*url.URL, error) {
 	u, err := url.Parse(address)
@@ -22,7 +25,7 @@ func parseAddress(address string) (*url.URL, error) {
 		return nil, errors.New("invalid address of a collector, expected one like http://localhost:4318")
 	}
 	if u.Path == "" || u.Path == "/" {
-		u.Path = "/v1/traces"
+		u.Path = usualPath
 	}
 	return u, nil
 }
@@ -63,6 +66,9 @@ type secrets []string
 func secretsOf(u *url.URL, headers http.Header) secrets {
 	password, _ := u.User.Password()
 	all := secrets{u.User.Username(), password, u.RawQuery}
+	if u.Path != usualPath {
+		all = append(all, strings.Trim(u.Path, "/"), strings.Trim(u.EscapedPath(), "/"))
+	}
 	if u.User != nil {
 		all = append(all, base64.StdEncoding.EncodeToString([]byte(u.User.Username()+":"+password)))
 	}
