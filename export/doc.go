@@ -8,5 +8,5 @@
 //	err = x.Take(events) // as often as necessary
 //	err = x.End(export.Ending{Complete: true})
 //
-// It forgets a machine soon after that has finished, except for 8 bytes. So a run can be much larger than memory.
+// Soon after a machine has finished, it keeps only 8 bytes of it. So a run can be much larger than memory.
 package export

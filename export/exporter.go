@@ -7,10 +7,11 @@ import (
 
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 const (
-	// lingerLen is how many machines must finish after one, before it is written. Until then it can still get attributes and effects.
+	// lingerLen is how many finished machines wait to be written. Meanwhile they can still get attributes and effects.
 	lingerLen = 1 << 15
 	// heldMax is how many machines an Exporter holds. If more are running, it writes the older half as they are.
 	heldMax = 1 << 17
@@ -36,7 +37,7 @@ type Exporter struct {
 	settled   sm.ID // the Writer may rely on the roots of machines up to this one
 }
 
-// turn is a place in the queue of finished machines. It is void if the machine has run again since then.
+// turn is a place in the queue of finished machines. It is stale if the machine has run again since then.
 type turn struct {
 	id     sm.ID
 	number uint64
@@ -93,7 +94,7 @@ func (x *Exporter) End(e Ending) error {
 	return x.to.End(e)
 }
 
-// Counts returns how much the Writer has got so far.
+// Counts returns how much the Writer has received so far.
 func (x *Exporter) Counts() Counts { return x.counts }
 
 func (x *Exporter) begin() error {
@@ -209,6 +210,9 @@ func (x *Exporter) write(m *Machine) error {
 	x.settle(m)
 	if m.Moves = m.Moves[:m.counted]; m.Motion == replay.Running {
 		m.End = max(m.End, x.now)
+	}
+	if m.Reason == "" && m.Outcome() == Failed { // a rejection or a crash
+		m.Reason = m.Attribute(catalog.AttrReason).Text
 	}
 	return x.to.Machine(m)
 }

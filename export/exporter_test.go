@@ -80,6 +80,38 @@ func birth(id sm.ID) sm.Event {
 	return sm.Event{Type: sm.Born, Machine: id, At: sm.Time(id), Node: "n1", Kind: catalog.Exec.Name(), State: catalog.ExecStart}
 }
 
+// only returns the machine that the events describe.
+func only(t *testing.T, kind *sm.Kind, events ...sm.Event) (got export.Machine) {
+	t.Helper()
+	x := export.New(export.Run{}, writer(func(m *export.Machine) error {
+		got = *m
+		return nil
+	}))
+	must(t, x.AddKinds([]sm.KindSpec{kind.Spec()}))
+	must(t, x.Take(append([]sm.Event{{Type: sm.Born, Machine: 1, Kind: kind.Name()}}, events...)))
+	must(t, x.End(export.Ending{}))
+	return got
+}
+
+// A rejection or a crash has its reason in an attribute.
+func TestReasonOfARejection(t *testing.T) {
+	rejected, _ := catalog.Vote.State(catalog.Rejected)
+	m := only(t, catalog.Vote, sm.Event{Type: sm.Failed, Machine: 1, State: rejected},
+		sm.Event{Type: sm.Attributed, Machine: 1, Key: catalog.AttrReason, Text: "we have a leader", IsText: true})
+	if m.Reason != "we have a leader" {
+		t.Errorf("got %+v", m)
+	}
+}
+
+// An entry of dqlite is born in a final state.
+func TestTruncatedEntryOfDqlite(t *testing.T) {
+	truncated, _ := catalog.DqliteEntry.State(catalog.Truncated)
+	m := only(t, catalog.DqliteEntry, sm.Event{Type: sm.Moved, At: 5, Machine: 1, State: truncated})
+	if m.State != truncated || m.End != 5 || len(m.Moves) != 2 {
+		t.Errorf("got %+v", m)
+	}
+}
+
 func heap() uint64 {
 	runtime.GC()
 	var m runtime.MemStats

@@ -27,8 +27,8 @@ func (r Ref) Known() bool { return r.Kind != nil }
 // Name returns the name that raftscope's commands take, like exec#12. The machine must be known.
 func (r Ref) Name() string { return r.Kind.Name() + "#" + strconv.FormatUint(uint64(r.ID), 10) }
 
-// Machine is a machine from its birth until it finished. What happens to it later is only in the events, such as the compaction of
-// an applied entry.
+// Machine is a machine from its birth until it finished. Later changes are only in the events, such as the compaction of an
+// applied entry.
 type Machine struct {
 	Ref
 	Life           uint32
@@ -43,14 +43,14 @@ type Machine struct {
 	Born, End sm.Time       // End is the end of the run if it is running, and never before Born
 	Motion    replay.Motion // whether it finished, and how
 	State     sm.State      // at End
-	Reason    string        // of its last failure
+	Reason    string        // why it failed; empty if the events do not say
 
 	Moves           []Move      // its birth is the first one
 	Attributes      []Attribute // with their last values
 	Causes, Effects []Link      // Effects may lack those that came long after End
 	Dropped         Dropped
 
-	seat
+	tracking
 }
 
 // Move is a change of state.
@@ -76,8 +76,13 @@ type Link struct {
 // Dropped counts what did not fit into the lists of a [Machine], see [ListMax]. The events have everything.
 type Dropped struct{ Moves, Attributes, Causes, Effects int }
 
-// Failed reports whether it finished in a failure state.
-func (m *Machine) Failed() bool { return m.Kind.Is(m.State, sm.Failure) }
+// Outcome says how it ended.
+func (m *Machine) Outcome() Outcome {
+	if m.Motion == replay.Running {
+		return Running
+	}
+	return OutcomeOf(m.Kind, m.State)
+}
 
 // Attribute returns the last value of an attribute. If there is none, it returns an empty text.
 func (m *Machine) Attribute(key string) replay.Value {
@@ -89,8 +94,8 @@ func (m *Machine) Attribute(key string) replay.Value {
 	return replay.Value{IsText: true}
 }
 
-// seat is what the Exporter needs to know about a machine that it holds.
-type seat struct {
+// tracking is what the Exporter needs to know about a machine that it holds.
+type tracking struct {
 	now     sm.State // it may have moved on since it finished
 	counted int      // how many Moves it had at End
 	closed  bool
@@ -118,11 +123,12 @@ func newMachine(e *Event) *Machine {
 	return m
 }
 
-// move follows the rules of replay.MachineView.Motion. It returns by how many bytes the machine grew.
+// move follows the rules of replay.MachineView.Motion, except that the first move always counts. Otherwise a truncated entry of
+// dqlite would stay CREATED, which is final. It returns by how many bytes the machine grew.
 func (m *Machine) move(e *sm.Event) (grew int) {
 	grew = add(&m.Moves, Move{e.At, e.State}, moveBytes, &m.Dropped.Moves)
 	was, is := m.Kind.Is(m.now, sm.Final), m.Kind.Is(e.State, sm.Final)
-	if m.now = e.State; was && is {
+	if m.now = e.State; was && is && m.Motion != replay.NeverMoved {
 		return grew
 	}
 	m.State, m.End, m.counted, m.Motion = e.State, max(m.End, e.At), len(m.Moves), replay.Running

@@ -10,7 +10,7 @@ import (
 	"raftscope/sm"
 )
 
-// Register has a Ref for every machine so far, in 8 bytes. A link can name a machine of any age: a leader sends old entries to a
+// Register remembers the Ref of every machine, in 8 bytes each. A link can name a machine of any age: a leader sends old entries to a
 // follower that was down. The zero value is ready.
 type Register struct {
 	kinds []*sm.Kind
@@ -28,7 +28,7 @@ type slot struct {
 	kind, node uint16
 }
 
-// block is the start of some slots whose IDs have no gap. Only a damaged recording has more than one.
+// block is the start of some slots with consecutive IDs. Only a damaged or edited recording has more than one.
 type block struct{ id, slot uint32 }
 
 // AddKinds adds kinds of machines. If two have the same name, the first one counts. It fails with sm.ErrKind.

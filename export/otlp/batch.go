@@ -1,6 +1,8 @@
 package otlp
 
-// BatchMax is the size of the largest batch, in bytes. It is below the defaults that a batch may meet on its way: 1 MiB for a line in
+import "strings"
+
+// BatchMax is the size of the largest batch, in bytes. It is below these default limits: 1 MiB for a line in
 // the collector's file receiver and for a request through nginx, 4 MiB for gRPC, and 20 MiB for the collector's HTTP receiver.
 const BatchMax = 1_000_000
 
@@ -46,6 +48,7 @@ func (b *batcher) add(node string, s *span) error {
 	}
 	g := b.byNode[node]
 	if g == nil {
+		node = strings.Clone(node)
 		g = &group{resource: b.resource(node)}
 		b.byNode[node], b.groups, b.size = g, append(b.groups, g), b.size+groupMax
 	}

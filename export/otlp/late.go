@@ -1,6 +1,8 @@
 package otlp
 
 import (
+	"strings"
+
 	"raftscope/export"
 	"raftscope/sm"
 )
@@ -22,7 +24,7 @@ func (w *Writer) addLate(e export.Event) error {
 			return err
 		}
 	}
-	w.late = lateLinks{e.Cause, e.At, append(w.late.links, w.linkTo(e.Of, "raftscope.effect", e.Key))}
+	w.late = lateLinks{e.Cause, e.At, append(w.late.links, w.linkTo(e.Of, "raftscope.effect", strings.Clone(cut(e.Key, nameMax))))}
 	return nil
 }
 

@@ -38,7 +38,7 @@ func (w *Writer) tell(e export.Event) error {
 	if s.failed = e.Type == sm.Violation; s.failed {
 		s.message = cut(e.Text, textMax)
 	}
-	return w.batcher.add(cut(e.Node, nodeMax), s)
+	return w.batcher.add(e.Node, s)
 }
 
 // endStory writes the root, which says if something is missing from the recording.
@@ -46,7 +46,7 @@ func (w *Writer) endStory(e export.Ending) error {
 	s := w.newSpan("run", w.story.first, w.story.last)
 	s.trace, s.id = w.story.ids.traceID(0), w.story.ids.spanID(0)
 	if !e.Complete {
-		s.addText("raftscope.unfinished", "not closed")
+		s.addText("raftscope.outcome", export.Interrupted.String())
 	}
 	if e.Lost > 0 {
 		s.add(number("raftscope.lost_events", int64(e.Lost)))

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"raftscope/export"
-	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -22,7 +21,7 @@ type Options struct {
 	JSON bool
 	// Start is the date and time of time 0.
 	Start time.Time
-	// Digest is that of all events. Together with Start, it decides the IDs of traces and spans. So a back end keeps different runs
+	// Digest is the digest of all events. Together with Start, it determines the IDs of traces and spans. So a back end keeps different runs
 	// apart, even if they begin alike.
 	Digest sm.Digest
 }
@@ -119,16 +118,11 @@ func describe(s *span, m *export.Machine) {
 	s.addText("raftscope.subject", m.Subject)
 	s.addText("raftscope.label", m.Label)
 	s.addText("raftscope.state", state)
+	s.addText("raftscope.outcome", m.Outcome().String())
 	if m.Life > 0 {
 		s.add(number("raftscope.life", int64(m.Life)))
 	}
-	switch m.Motion {
-	case replay.Running:
-		s.addText("raftscope.unfinished", "running")
-	case replay.Ended:
-		s.addText("raftscope.unfinished", "ended")
-	}
-	if s.failed = m.Failed(); s.failed {
+	if s.failed = m.Outcome() == export.Failed; s.failed {
 		s.message = cut(cmp.Or(m.Reason, state), textMax)
 	}
 }

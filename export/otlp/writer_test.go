@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -139,6 +140,27 @@ func TestLargestSpanFitsIntoABatch(t *testing.T) {
 	if want := last - 2; links != want || attributes != attributesMax { // one cause is the parent
 		t.Errorf("got %d links and %d attributes, want %d and %d", links, attributes, want, attributesMax)
 	}
+}
+
+// A text of an event shares its memory with a whole frame.
+func TestWriterKeepsNoFrames(t *testing.T) {
+	w, exec := New(Options{}, func(Batch) error { return nil }), export.Ref{ID: 1, Kind: catalog.Exec}
+	heap := func() int64 {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return int64(m.HeapAlloc)
+	}
+	before := heap()
+	for i := range 20 {
+		short := (fmt.Sprintf("%02d", i) + strings.Repeat(" ", 1<<20))[:2]
+		w.Event(export.Event{Event: &sm.Event{Type: sm.Note, Node: short}})
+		w.Event(export.Event{Event: &sm.Event{Type: sm.Linked, Key: short}, Of: exec, Cause: exec, Late: true})
+	}
+	if mb := (heap() - before) >> 20; mb > 5 {
+		t.Errorf("it holds %d MB", mb)
+	}
+	runtime.KeepAlive(w)
 }
 
 func TestKeysAreUnique(t *testing.T) {

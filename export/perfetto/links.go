@@ -74,7 +74,7 @@ func (w *Writer) linkInstant(r export.Ref, m mark) {
 // answer draws the way back for a machine that is about to end. It ends the arrow of the answer that the machine got, and returns the
 // flow of its own answer, if it has one.
 func (w *Writer) answer(m *machine) []flow {
-	if m.ending != finished {
+	if m.outcome == export.Running || m.outcome == export.Interrupted {
 		return nil
 	}
 	if m.answer != 0 && m.Kind.StateName(m.state) != catalog.Failed { // else the answer may be lost

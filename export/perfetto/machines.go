@@ -17,17 +17,8 @@ const (
 	argSubject = "subject"
 	argLabel   = "label"
 	argState   = "state" // the last one
-	argEnd     = "end"   // a value of ending
+	argOutcome = "outcome"
 	argError   = "error"
-)
-
-// ending says why a slice ends.
-type ending string
-
-const (
-	running   ending = "running" // the recording ends
-	finished  ending = "finished"
-	abandoned ending = "abandoned"
 )
 
 // machine is a machine whose slice has begun.
@@ -37,12 +28,12 @@ type machine struct {
 	position int    // of its lane
 	index    uint64 // of an entry or a snapshot; else zero
 
-	state  sm.State
-	ending ending
-	args   []export.Attribute // for its end
-	causes []flow             // they end at its slice
-	bytes  int                // that both take
-	born   sm.Time
+	state   sm.State
+	outcome export.Outcome
+	args    []export.Attribute // for its end
+	causes  []flow             // they end at its slice
+	bytes   int                // that both take
+	born    sm.Time
 
 	caller sm.ID // the machine that waits for its answer, or zero
 	answer flow  // the one that it got, or zero
@@ -69,7 +60,7 @@ func (w *Writer) follow(e export.Event) {
 	case sm.Linked:
 		w.link(e)
 	case sm.Closed, sm.Abandoned:
-		if m != nil && m.ending == running {
+		if m != nil && m.outcome == export.Running {
 			w.finish(m)
 		}
 	}
@@ -82,7 +73,7 @@ func (w *Writer) begin(e export.Event) *machine {
 	if t.finishing { // else one operation after another would look like two at a time
 		w.endFinished()
 	}
-	m := &machine{Ref: e.Of, track: t, ending: running, born: w.out.now}
+	m := &machine{Ref: e.Of, track: t, born: w.out.now}
 	slice := mark{category: ofMachine, name: m.Kind.Name(), args: []export.Attribute{text(argMachine, m.Name())}, flows: []flow{flowOf(m.ID)}}
 	if e.Type == sm.Born {
 		slice.args = appendText(appendText(slice.args, argSubject, e.Key), argLabel, e.Text)
@@ -112,9 +103,9 @@ func appendText(args []export.Attribute, key, value string) []export.Attribute {
 
 // move takes the new state of a machine. m is nil if it has no slice.
 func (w *Writer) move(m *machine, e export.Event) {
-	if m != nil && (m.ending == running || !m.Kind.Is(e.State, sm.Final)) {
+	if m != nil && (m.outcome == export.Running || !m.Kind.Is(e.State, sm.Final)) {
 		w.endState(m)
-		m.state, m.ending = e.State, running
+		m.state, m.outcome = e.State, export.Running
 		if m.Kind.Is(m.state, sm.Final) && !m.waits() {
 			w.finish(m)
 		} else if !m.isMoved {
@@ -133,7 +124,7 @@ func (m *machine) waits() bool {
 	}
 	state := m.Kind.StateName(m.state)
 	isCommand := !slices.ContainsFunc(m.args, func(a export.Attribute) bool { return a.Key == catalog.AttrType && a.Text != "command" })
-	return state == catalog.Committed && isCommand || state == catalog.DqliteEntry.StateName(0)
+	return state == catalog.Committed && isCommand || state == catalog.DqliteEntry.StateName(0) // dqlite's CREATED is final
 }
 
 // fail marks a failure twice: at its machine, and where you see those of all nodes.
@@ -153,7 +144,7 @@ func (w *Writer) fail(m *machine, e export.Event) {
 func (w *Writer) attribute(m *machine, e export.Event) {
 	a := export.Attribute{Key: e.Key, Value: replay.Value{Text: e.Text, Num: e.Num, IsText: e.IsText}}
 	switch a.Key {
-	case "", argMachine, argSubject, argLabel, argState, argEnd, argError:
+	case "", argMachine, argSubject, argLabel, argState, argOutcome, argError:
 		a.Key = "attribute-" + a.Key
 	}
 	// A node lives long, so it matters when its attributes change.
@@ -196,7 +187,7 @@ func (w *Writer) laneOf(r export.Ref) uuid {
 }
 
 func (w *Writer) beginState(m *machine) {
-	if m.isMoved = false; m.ending == running {
+	if m.isMoved = false; m.outcome == export.Running {
 		m.inState = true
 		w.out.begin(m.lane(), mark{category: ofState, name: m.Kind.StateName(m.state)})
 	}
@@ -211,9 +202,7 @@ func (w *Writer) endState(m *machine) {
 
 func (w *Writer) finish(m *machine) {
 	w.endState(m)
-	if m.ending = abandoned; m.Kind.Is(m.state, sm.Final) {
-		m.ending = finished
-	}
+	m.outcome = export.OutcomeOf(m.Kind, m.state)
 	if !m.isFinishing {
 		m.isFinishing, m.track.finishing, w.finished = true, true, append(w.finished, m)
 	}
@@ -223,7 +212,7 @@ func (w *Writer) finish(m *machine) {
 func (w *Writer) endFinished() {
 	w.writeLinks()
 	for _, m := range w.finished {
-		if m.isFinishing, m.track.finishing = false, false; m.ending != running {
+		if m.isFinishing, m.track.finishing = false, false; m.outcome != export.Running {
 			w.end(m)
 		}
 	}
@@ -232,9 +221,10 @@ func (w *Writer) endFinished() {
 
 func (w *Writer) end(m *machine) {
 	w.endState(m)
-	args := append(m.args, text(argState, m.Kind.StateName(m.state)), text(argEnd, string(m.ending)))
+	args := append(m.args, text(argState, m.Kind.StateName(m.state)), text(argOutcome, m.outcome.String()))
 	w.out.end(m.lane(), mark{args: args, flows: w.answer(m), flowEnds: m.causes})
 	m.track.release(m.position)
 	w.hold(m, -m.bytes)
+	m.args, m.causes = nil, nil // it can stay in w.moved
 	delete(w.open, m.ID)
 }

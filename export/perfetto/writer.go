@@ -62,9 +62,9 @@ func (w *Writer) Begin(run export.Run) error {
 
 // Event implements export.Writer. If an event is older than the one before, it gets the time of that one.
 func (w *Writer) Event(e export.Event) error {
-	if e.At > w.out.now {
+	if e.At > w.out.now || len(w.moved) > lanesMax { // one instant can have any number of machines
 		w.endInstant()
-		w.out.now = e.At
+		w.out.now = max(w.out.now, e.At)
 	}
 	switch {
 	case e.IsRemark():
@@ -75,7 +75,7 @@ func (w *Writer) Event(e export.Event) error {
 	return w.out.err
 }
 
-// Machine implements export.Writer. The events have said everything.
+// Machine implements export.Writer. It does nothing, because the events have all the data.
 func (w *Writer) Machine(*export.Machine) error { return nil }
 
 // End implements export.Writer. It ends all slices, because an end has the attributes of its machine.

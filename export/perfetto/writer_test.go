@@ -230,6 +230,19 @@ func TestMemoryIsBounded(t *testing.T) {
 	}
 }
 
+// After an event with a wrong time, the rest of a run can be one instant.
+func TestMemoryIsBoundedWithinAnInstant(t *testing.T) {
+	w := New(io.Discard)
+	x := export.New(export.Run{}, w)
+	err := x.AddKinds(catalog.Specs())
+	for id := sm.ID(1); err == nil && id < 2*lanesMax; id++ {
+		err = x.Take([]sm.Event{born(0, id, catalog.Append, ""), {Type: sm.Attributed, Machine: id, Key: "a"}, moved(0, id, catalog.AppendDone)})
+	}
+	if err != nil || len(w.moved) > lanesMax+1 || len(w.moved[0].args) > 0 {
+		t.Errorf("it holds %d machines, and returns %v", len(w.moved), err)
+	}
+}
+
 func TestErrorOfTheOutput(t *testing.T) {
 	r, closed := io.Pipe()
 	r.Close()

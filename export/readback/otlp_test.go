@@ -3,11 +3,14 @@ package readback
 import (
 	"bytes"
 	"compress/gzip"
+	"encoding/pem"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -91,11 +94,11 @@ func sameSpans(t *testing.T, what string, got, want map[pcommon.SpanID]otlpSpan)
 	}
 }
 
-// sentBodies exports a recording to a server, and returns the bodies of the requests.
+// sentBodies exports a recording to a server, if possible with HTTPS, and returns the bodies of the requests.
 func sentBodies(t *testing.T, path string) (bodies [][]byte) {
-	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		got := fmt.Sprint(r.Method, r.URL, r.Header["Content-Type"], r.Header["Content-Encoding"], r.Header["Authorization"])
-		if want := "POST/v1/traces [application/x-protobuf] [gzip] [Bearer x]"; got != want {
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		got := fmt.Sprint(r.Proto, " ", r.Method, r.URL, r.Header["Content-Type"], r.Header["Content-Encoding"], r.Header["Authorization"])
+		if want := "HTTP/1.1 POST/v1/traces [application/x-protobuf] [gzip] [Bearer x]"; got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 		var body []byte
@@ -109,6 +112,17 @@ func sentBodies(t *testing.T, path string) (bodies [][]byte) {
 		bodies = append(bodies, body)
 	}))
 	defer server.Close()
+	if runtime.GOOS == "linux" { // other systems ignore SSL_CERT_FILE
+		server.EnableHTTP2 = true
+		server.StartTLS()
+		trusted := filepath.Join(t.TempDir(), "ca.pem")
+		if err := os.WriteFile(trusted, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		t.Setenv("SSL_CERT_FILE", trusted)
+	} else {
+		server.Start()
+	}
 	t.Setenv("OTEL_EXPORTER_OTLP_HEADERS", "authorization=Bearer%20x")
 	raftscope(t, "export", path, "--to", "otlp", "-o", server.URL)
 	server.Close() // waits for the handler
@@ -158,7 +172,11 @@ func compareSpans(t *testing.T, spans map[pcommon.SpanID]otlpSpan, timeline *rep
 }
 
 func compareSpan(t *testing.T, s otlpSpan, m replay.MachineView, start sm.Time) {
-	_, took := m.Motion()
+	motion, took := m.Motion()
+	if outcome := attributeOf(s.Attributes(), "raftscope.outcome"); (outcome == "running") != (motion == replay.Running) ||
+		(outcome == "interrupted") != (motion == replay.Ended) {
+		t.Fatalf("%s has the motion %d, but the outcome %q", m.Name(), motion, outcome)
+	}
 	got := fmt.Sprintln(s.Name(), int64(s.StartTimestamp()), int64(s.EndTimestamp()), attributeOf(s.Attributes(), "raft.prev_index"))
 	index := ""
 	if v, ok := m.Attr(catalog.AttrPrevIndex); ok {

@@ -69,8 +69,8 @@ func (p *perfettoTrace) compareMachines(v replay.View) {
 		// A committed entry waits for the state machine, but the timeline takes it for finished.
 		if motion, took := v.Of(m).Motion(); motion != replay.Running && end.to != m.Born()+took && end.args["state"] != catalog.Committed {
 			p.t.Errorf("%s ends at %d, want %d", m.Name(), end.to, m.Born()+took)
-		} else if (motion == replay.Running) != (end.args["end"] == "running") && end.args["state"] != catalog.Committed {
-			p.t.Errorf("the end of %s is %s", m.Name(), end.args["end"])
+		} else if (motion == replay.Running) != (end.args["outcome"] == "running") && end.args["state"] != catalog.Committed {
+			p.t.Errorf("the end of %s is %s", m.Name(), end.args["outcome"])
 		}
 		for _, a := range v.Of(m).Attrs() {
 			got, want := s.args[a.Key], any(a.Num)

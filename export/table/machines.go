@@ -31,7 +31,7 @@ func machineFields(f *facts) []field[*machine] {
 		{"end_ns", Int, func(m *machine) Value { return when(m.Motion != replay.Running, number(m.End)) }},
 		{"duration_ns", Int, duration},
 		{"end_state", Text, func(m *machine) Value { return text(m.Kind.StateName(m.State)) }},
-		{"outcome", Text, func(m *machine) Value { return text(outcome(m)) }},
+		{"outcome", Text, func(m *machine) Value { return text(m.Outcome().String()) }},
 		{"reason", Text, func(m *machine) Value { return text(m.Reason) }},
 		{"told", Text, func(m *machine) Value { return text(m.Attribute(catalog.AttrTold).Text) }},
 	}
@@ -40,18 +40,6 @@ func machineFields(f *facts) []field[*machine] {
 // duration is NULL for a machine that is still running, so that it does not distort averages.
 func duration(m *machine) Value {
 	return when(m.Motion != replay.Running, unsigned(uint64(m.End)-uint64(m.Born)))
-}
-
-func outcome(m *machine) string {
-	switch {
-	case m.Motion == replay.Running:
-		return "running"
-	case m.Motion == replay.Ended:
-		return "interrupted"
-	case m.Failed():
-		return "failed"
-	}
-	return "finished"
 }
 
 // machine is a machine, with the values that a query would otherwise have to parse out of its subject.
