@@ -22,10 +22,9 @@ const (
 // Exporter gives the events of a run to a Writer, and the machines that they describe. It is an sm.Sink. It is not safe for
 // concurrent use. After an error, do not call it again.
 type Exporter struct {
-	run    Run
-	to     Writer
-	begun  bool
-	counts Counts
+	run   Run
+	to    Writer
+	begun bool
 
 	register  Register
 	held      map[sm.ID]*Machine
@@ -43,13 +42,6 @@ type turn struct {
 	number uint64
 }
 
-// Counts say how much was exported.
-type Counts struct {
-	Events   uint64 `json:"events"`
-	Machines uint64 `json:"machines"`
-	Links    uint64 `json:"links"` // between known machines
-}
-
 // New returns an Exporter that has not written anything yet.
 func New(run Run, to Writer) *Exporter {
 	return &Exporter{run: run, to: to, held: map[sm.ID]*Machine{}}
@@ -65,7 +57,6 @@ func (x *Exporter) Take(events []sm.Event) error {
 	}
 	for i := range events {
 		e, refused := x.register.Take(&events[i])
-		x.counts.Events++
 		x.now = max(x.now, e.At)
 		if e.Refused = refused != ""; !e.Refused {
 			x.follow(&e)
@@ -93,9 +84,6 @@ func (x *Exporter) End(e Ending) error {
 	}
 	return x.to.End(e)
 }
-
-// Counts returns how much the Writer has received so far.
-func (x *Exporter) Counts() Counts { return x.counts }
 
 func (x *Exporter) begin() error {
 	if x.begun {
@@ -148,7 +136,6 @@ func (x *Exporter) grow(m *Machine, bytes int) {
 
 // link adds a link to both of its ends, and updates e. effect is nil if it is no longer held.
 func (x *Exporter) link(effect *Machine, e *Event) {
-	x.counts.Links++
 	e.Late = effect == nil || len(effect.Causes) == ListMax
 	if e.Late {
 		x.settled = max(x.settled, e.Machine, e.Other)
@@ -206,7 +193,6 @@ func (x *Exporter) writeOldest(keep int) error {
 func (x *Exporter) write(m *Machine) error {
 	delete(x.held, m.ID)
 	x.heldBytes, x.recent = x.heldBytes-m.bytes, nil
-	x.counts.Machines++
 	x.settle(m)
 	if m.Moves = m.Moves[:m.counted]; m.Motion == replay.Running {
 		m.End = max(m.End, x.now)

@@ -123,8 +123,10 @@ func heap() uint64 {
 func TestLongRun(t *testing.T) {
 	const machines = 300_000
 	var last export.Machine
+	written := 0
 	x := start(t, func(m *export.Machine) error {
 		last = *m
+		written++
 		return nil
 	})
 	must(t, x.Take([]sm.Event{birth(1), birth(2), {Type: sm.Linked, Machine: 2, Other: 1}, {Type: sm.Closed, Machine: 1}, {Type: sm.Closed, Machine: 2}}))
@@ -140,8 +142,8 @@ func TestLongRun(t *testing.T) {
 	}
 	must(t, x.Take([]sm.Event{birth(machines), {Type: sm.Linked, Machine: machines, Other: 2}}))
 	must(t, x.End(export.Ending{}))
-	if last.Motion != replay.Running || last.Parent != 2 || last.Root != 1 || last.Causes[0].Name() != "exec#2" || x.Counts().Machines != machines {
-		t.Errorf("got %+v after %+v", last, x.Counts())
+	if last.Motion != replay.Running || last.Parent != 2 || last.Root != 1 || last.Causes[0].Name() != "exec#2" || written != machines {
+		t.Errorf("got %+v after %d machines", last, written)
 	}
 }
 

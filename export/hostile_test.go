@@ -48,15 +48,19 @@ func TestHostileRunsNeedLittleMemory(t *testing.T) {
 		}, 110},
 		{"sparse IDs", 600_000, func(id sm.ID) []sm.Event { return []sm.Event{birth(id * 1000), {Type: sm.Closed, Machine: id * 1000}} }, 40},
 	} {
-		before, x := heap(), start(t, func(*export.Machine) error { return nil })
+		var written sm.ID
+		before, x := heap(), start(t, func(*export.Machine) error {
+			written++
+			return nil
+		})
 		for id := range c.machines {
 			must(t, x.Take(c.events(id+1)))
 		}
 		if mb := (int64(heap()) - int64(before)) >> 20; mb > c.mostMB {
 			t.Errorf("%s: it holds %d MB", c.name, mb)
 		}
-		if must(t, x.End(export.Ending{})); x.Counts().Machines != uint64(c.machines) {
-			t.Errorf("%s: got %+v", c.name, x.Counts())
+		if must(t, x.End(export.Ending{})); written != c.machines {
+			t.Errorf("%s: got %d machines", c.name, written)
 		}
 	}
 }

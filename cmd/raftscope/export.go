@@ -136,7 +136,7 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	} else if err != nil {
 		return err
 	}
-	j.events = sink.exporter.Counts().Events
+	j.events = sink.events
 	warnOfJoin(j.s.err, sink.facts.Join())
 	got.warn(j.s.err, j.in)
 	return nil
@@ -202,6 +202,7 @@ type exportSink struct {
 	to       export.Writer
 	kinds    []sm.KindSpec
 	facts    replay.JoinReader
+	events   uint64
 	exporter *export.Exporter // nil before the first events, because a joined run has its date in them
 }
 
@@ -216,6 +217,7 @@ func (s *exportSink) Take(events []sm.Event) error {
 	if len(events) == 0 {
 		return nil
 	}
+	s.events += uint64(len(events))
 	for i := range events {
 		s.facts.Take(&events[i])
 		if start, ok := loggedStart(s.run.Header, &events[i]); ok {

@@ -53,7 +53,7 @@ func (w *Writer) Begin(r export.Run) error {
 
 // Event implements export.Writer. It leaves out refused events, so that every machine in a table is in machines.
 func (w *Writer) Event(e export.Event) error {
-	w.facts.counts.Events++
+	w.facts.events++
 	w.facts.now = max(w.facts.now, e.At)
 	switch {
 	case e.IsRemark():
@@ -64,7 +64,7 @@ func (w *Writer) Event(e export.Event) error {
 	case e.Type == sm.Attributed:
 		return w.attributes.add(e)
 	case e.Type == sm.Linked:
-		w.facts.counts.Links++
+		w.facts.links++
 		return w.links.add(e)
 	}
 	return nil
@@ -72,7 +72,7 @@ func (w *Writer) Event(e export.Event) error {
 
 // Machine implements export.Writer.
 func (w *Writer) Machine(m *export.Machine) error {
-	w.facts.counts.Machines++
+	w.facts.machines++
 	return w.machines.add(parse(m))
 }
 
@@ -94,9 +94,10 @@ func (w *Writer) End(e export.Ending) error {
 type facts struct {
 	export.Run
 	export.Ending
-	key    Value // the column run
-	counts export.Counts
-	now    sm.Time
+	key Value // the column run
+	now sm.Time
+
+	events, machines, links uint64
 }
 
 // date returns the date and time of a moment. It is NULL if the run has no date, or if 64 bits of nanoseconds cannot hold the result.
