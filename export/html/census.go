@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/replay"
+	"raftscope/replay/history"
 	"raftscope/replay/latency"
 	"raftscope/replay/report"
 	"raftscope/sm"
@@ -21,6 +22,7 @@ type census struct {
 	slowest []latency.Write // of those that succeeded
 	summary latency.Summary
 
+	history     history.Verdict
 	broken      []brokenRule
 	crashed     []*replay.Machine // lives of nodes
 	truncations []*replay.Machine // that removed something
@@ -34,7 +36,8 @@ type census struct {
 const slowestMax = 10
 
 func (b *builder) census(ctx context.Context) (*census, error) {
-	n := &census{broken: b.brokenRules()}
+	calls := history.Of(b.v)
+	n := &census{broken: b.brokenRules(), history: calls.Check()}
 	for _, m := range b.v.ByKind(catalog.Exec) {
 		n.addWrite(b.v.Of(m), b.v.Outcome(m))
 	}
@@ -82,7 +85,7 @@ func (n *census) addWrite(m replay.MachineView, o replay.Outcome) {
 		if o.Fate == replay.FateApplied {
 			n.failedButApplied++
 		}
-	case m.Open():
+	case m.Open() || m.Interrupted():
 		n.open = append(n.open, m.Machine)
 	}
 }

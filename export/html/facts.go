@@ -51,7 +51,11 @@ func (b *builder) facts(n *census, src Source) []pair {
 	if len(nodes) > namesMax {
 		nodes = number(len(b.v.Roster()))
 	}
-	all := []pair{{"nodes", clean(nodes)}, {"length", latency.Duration(b.v.Now())}, {"events", number(b.v.Events())}}
+	length := latency.Duration(b.v.Now())
+	if b.t.HasRoles() && !b.t.Derived() {
+		length = b.moment(b.v.Now()) // as at the end of the overview
+	}
+	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", number(b.v.Events())}}
 	if n.writes > 0 {
 		all = append(all, pair{"writes", number(n.writes)})
 	}

@@ -8,6 +8,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/latency"
 	"raftscope/replay/narrate"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -25,12 +26,14 @@ const examplesMax = 4
 
 // findings lists what matters, the worst first.
 func (b *builder) findings(n *census) []finding {
-	all := slices.Concat(b.violations(n), b.logged(), b.writeFindings(n), b.nodeFindings(n), b.timeFindings(n))
+	all := slices.Concat(b.violations(n), b.anomalies(n), b.logged(), b.writeFindings(n), b.nodeFindings(n), b.timeFindings(n))
 	if !b.hasCluster() {
 		return all
 	}
-	end := narrate.HeadlineOf(b.v, nil)
-	all = append(all, finding{Mark: markNone, Title: "At the end:", Texts: []string{sentences(end.Text, narrate.Explain(b.v, nil))}})
+	if !b.t.Joined() { // there, all servers end as "not recorded"
+		end := narrate.HeadlineOf(b.v, nil)
+		all = append(all, finding{Mark: markNone, Title: "At the end:", Texts: []string{sentences(end.Text, narrate.Explain(b.v, nil))}})
+	}
 	if len(n.broken) == 0 {
 		safe := finding{Mark: markGood, Title: "raftscope found no violation of raft's safety rules."}
 		if b.v.Missing() > 0 || b.t.Joined() {
@@ -74,7 +77,7 @@ func (b *builder) writeFindings(n *census) (all []finding) {
 		}
 		f := finding{Mark: markBad, Title: count(len(n.failed), noun) + " got an error.", Links: b.examples(n.failed, b.label)}
 		if m := b.v.Of(n.failed[0]); cmp.Or(m.Text(catalog.AttrTold), m.Reason()) != "" {
-			f.Texts = append(f.Texts, "The first error was “"+clean(cmp.Or(m.Text(catalog.AttrTold), m.Reason()))+"”.")
+			f.Texts = append(f.Texts, "The oldest of them got “"+clean(cmp.Or(m.Text(catalog.AttrTold), m.Reason()))+"”.")
 		}
 		if n.failedButApplied > 0 {
 			f.Texts = append(f.Texts, were(n.failedButApplied, "write")+" applied despite the error.")
@@ -99,7 +102,7 @@ func (b *builder) nodeFindings(n *census) (all []finding) {
 	}
 	if changes := n.changes(); len(changes) > 1 {
 		f := finding{Mark: markLeader, Title: narrate.Sentence(b.v, n.leaderClause()), Texts: []string{"First " + some(changes, ", then ", short) + "."}}
-		f.Links = b.examples(b.won(), func(m *replay.Machine) string { return "election of " + nodeAt(m) })
+		f.Links = b.examples(b.inState(catalog.Election, catalog.Won), func(m *replay.Machine) string { return "election of " + nodeAt(m) })
 		all = append(all, f)
 	}
 	if len(n.truncations) > 0 {
@@ -110,6 +113,12 @@ func (b *builder) nodeFindings(n *census) (all []finding) {
 		links := b.examples(n.truncations, func(m *replay.Machine) string { return "removal on " + nodeAt(m) })
 		all = append(all, finding{Mark: markRemoved, Title: title, Links: links})
 	}
+	if restores := b.inState(catalog.UserRestore, catalog.Done); len(restores) > 0 {
+		all = append(all, finding{
+			Mark: markRemoved, Title: "An administrator restored a backup " + often(len(restores)) + ".", Texts: []string{"That discards all writes that are not in the backup."},
+			Links: b.examples(restores, func(m *replay.Machine) string { return "restore on " + nodeAt(m) }),
+		})
+	}
 	if faults := b.v.Faults(); len(faults) > 0 {
 		text := some(faults, ", ", func(i uint32) string {
 			return "“" + short(b.t.Event(int(i)).Text) + "” at " + b.moment(b.t.Event(int(i)).At)
@@ -119,10 +128,10 @@ func (b *builder) nodeFindings(n *census) (all []finding) {
 	return all
 }
 
-// won returns the elections that made a leader.
-func (b *builder) won() (all []*replay.Machine) {
-	for _, m := range b.v.ByKind(catalog.Election) {
-		if b.v.Of(m).StateName() == catalog.Won {
+// inState returns the machines of a kind that are in a state at the end.
+func (b *builder) inState(kind *sm.Kind, state string) (all []*replay.Machine) {
+	for _, m := range b.v.ByKind(kind) {
+		if b.v.Of(m).StateName() == state {
 			all = append(all, m)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 const (
 	kindsMax  = 48
 	statesMax = 20
+	docsMax   = 100_000 // bytes of all explanations
 )
 
 // kindEntry explains a kind of machine and its states, in the words of the recording.
@@ -31,11 +32,19 @@ func (b *builder) kinds() []*replay.Kind {
 // glossary also fills b.kindIDs.
 func (b *builder) glossary() (all []kindEntry) {
 	b.kindIDs = make(map[*replay.Kind]string)
+	room := docsMax
+	doc := func(text string) string {
+		text = clean(text)
+		if room -= len(text); room < 0 {
+			return "…"
+		}
+		return text
+	}
 	for i, k := range b.kinds() {
 		b.kindIDs[k] = fmt.Sprint("k", i)
-		entry := kindEntry{term: term{b.kindIDs[k], short(k.Name()), clean(k.Doc())}}
+		entry := kindEntry{term: term{b.kindIDs[k], short(k.Name()), doc(k.Doc())}}
 		for s, spec := range k.States()[:min(len(k.States()), statesMax)] {
-			entry.States = append(entry.States, term{b.stateID(k, sm.State(s)), short(k.StateName(sm.State(s))), clean(spec.Doc)})
+			entry.States = append(entry.States, term{b.stateID(k, sm.State(s)), short(k.StateName(sm.State(s))), doc(spec.Doc)})
 		}
 		all = append(all, entry)
 	}

@@ -119,12 +119,18 @@ func candidates(groups []*group, linked map[*replay.Machine]bool) (all []candida
 // frameBytes is kept free for what the page has around the trees.
 const frameBytes = 10_000
 
+// readMax limits builder.read. A machine with a million moves can be in every tree.
+const readMax = 1 << 23
+
 // fill gives the groups trees, until room bytes are used.
 func (b *builder) fill(ctx context.Context, groups []*group, room int, p *Page) error {
 	room -= frameBytes
 	for _, c := range candidates(groups, p.content.linked()) {
 		if err := ctx.Err(); err != nil {
 			return err
+		}
+		if b.read > readMax+b.v.Events() {
+			break
 		}
 		t := b.tree(c.group.roots[c.place], c.round < 0 || c.place < groupFeatured && !c.group.routine)
 		size, err := p.measure("tree", t)

@@ -14,6 +14,8 @@ func (b *builder) headline(n *census) string {
 		return "This recording has no events."
 	case b.v.CountBroken("") > 0:
 		return "This run breaks raft's safety rules."
+	case !n.history.OK():
+		return "The answers that the clients got are not linearizable."
 	case b.t.Derived():
 		return clean(narrate.HeadlineOf(b.v, n.pick).Text)
 	}
@@ -27,6 +29,8 @@ func (b *builder) headline(n *census) string {
 		return clean(narrate.Sentence(b.v, text))
 	case !b.t.HasRoles():
 		return "This trace has " + count(len(b.v.Machines()), "operation") + "."
+	case n.writes == 0 && b.t.Joined(): // a follower only sees entries
+		return "No server took a client's write while it was recorded."
 	case n.writes == 0:
 		return "This run has " + count(len(b.v.Roster()), "node") + ", and no writes."
 	}
@@ -59,7 +63,7 @@ func (n *census) writesClause() string {
 	case ok > 0:
 		return "all " + count(ok, "write") + " succeeded"
 	case len(n.open) > 0:
-		return count(len(n.open), "write") + " still had no answer"
+		return "the recording has no answer to " + count(len(n.open), "write")
 	}
 	return ""
 }

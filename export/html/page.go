@@ -47,11 +47,8 @@ type content struct {
 	LongNames   bool // of nodes
 	Kinds       []kindEntry
 	LeftOut     []string
-	Shown       Shown
+	Steps       int // machines in the trees; one that is in several counts once
 }
-
-// Shown counts what the trees of a page have. What is in several trees counts once.
-type Shown struct{ Machines, Links int }
 
 // pair is a line of a list of names and values.
 type pair struct{ Name, Value string }
@@ -62,6 +59,7 @@ type builder struct {
 	t       *replay.Timeline
 	refs    map[*replay.Machine]*ref
 	kindIDs map[*replay.Kind]string // in the glossary
+	read    int                     // how many moves, attributes and links the rows have looked at
 }
 
 // New makes the page of a run. It has as many trees as fit into the [Budget], the most important first. New fails if ctx ends.
@@ -94,7 +92,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	if err := b.fill(ctx, groups, budget-rest, p); err != nil {
 		return nil, err
 	}
-	c.Groups, c.Shown = groups, b.place(groups)
+	c.Groups, c.Steps = groups, b.place(groups)
 	c.LeftOut = leftOut(c)
 	return p, nil
 }
@@ -117,9 +115,6 @@ func (n *byteCount) Write(b []byte) (int, error) {
 func (p *Page) Write(w io.Writer) error {
 	return p.template.ExecuteTemplate(w, "page.html", &p.content)
 }
-
-// Shown counts what the trees have.
-func (p *Page) Shown() Shown { return p.content.Shown }
 
 // LeftOut lists what did not fit: "20 of 700 elections". It is empty if the page has all trees and the whole story.
 func (p *Page) LeftOut() []string { return p.content.LeftOut }

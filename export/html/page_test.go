@@ -15,11 +15,13 @@ import (
 	"unicode"
 
 	"raftscope/engine"
+	"raftscope/engine/retrace"
 	"raftscope/internal/scenariotest"
 	"raftscope/internal/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/serverlog"
 	"raftscope/replay/serverlog/derive"
+	"raftscope/sm"
 )
 
 func TestMain(m *testing.M) {
@@ -72,12 +74,29 @@ func text(page string) string {
 	return strings.Join(strings.Fields(stdhtml.UnescapeString(tags.ReplaceAllString(page, ""))), " ")
 }
 
+// sink is a load.Sink that fills a timeline.
+type sink struct{ *replay.Timeline }
+
+func (s sink) Take(events []sm.Event) error { return s.Append(events) }
+func (sink) Reached(_, _ int64)             {}
+func (sink) Waits(string)                   {}
+
 func TestSaysWhatMatters(t *testing.T) {
 	recorded := func(path string) func(testing.TB) *replay.Timeline {
 		return func(t testing.TB) *replay.Timeline { return timelinetest.Recorded(t, "../../"+path) }
 	}
 	scenario := func(name string) func(testing.TB) *replay.Timeline {
 		return func(t testing.TB) *replay.Timeline { return scenariotest.Run(t, name) }
+	}
+	servers := func(n string) func(testing.TB) *replay.Timeline {
+		return func(t testing.TB) *replay.Timeline {
+			run := sink{replay.NewTimeline()}
+			files := retrace.Files{Paths: []string{"../../testdata/recordings/servers/consul-server-" + n + ".rsc"}}
+			if err := files.Read(t.Context(), run); err != nil {
+				t.Fatal(err)
+			}
+			return run.Timeline
+		}
 	}
 	const safe = "no violation of raft's safety rules"
 	for _, c := range []struct {
@@ -88,13 +107,20 @@ func TestSaysWhatMatters(t *testing.T) {
 	}{
 		{
 			recorded("tui/pane/testdata/truncation.rsc"), "The leader changed once, and 3 unacknowledged writes were lost.",
-			[]string{"3 writes were stored, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", safe}, "leaves out",
+			[]string{"3 writes were stored, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", "length 3.829 s", safe}, "leaves out",
 		},
 		{
 			scenario("told-error-applied"), "n1 crashed, the leader changed twice, and 6 of 7 writes got an error.",
 			[]string{"This is a simulation", "2 writes were applied despite the error."}, "and then lost",
 		},
 		{recorded("testdata/violations/election-safety.rsc"), "This run breaks raft's safety rules.", []string{"The rule election-safety is broken"}, safe},
+		{
+			recorded("testdata/recordings/history/stale-answer.rsc"), "The answers that the clients got are not linearizable.",
+			[]string{"key x are not linearizable. read#5 (n3: get x) was told 1"}, "key y",
+		},
+		{scenario("restore-backup"), "2 writes were lost.", []string{"An administrator restored a backup once."}, "leaves out"},
+		{servers("1"), "268 of 269 writes succeeded.", []string{"The recording has no answer to 1 write."}, "At the end:"},
+		{servers("3"), "No server took a client's write while it was recorded.", nil, "no writes"},
 		{func(testing.TB) *replay.Timeline { return replay.NewTimeline() }, "This recording has no events.", nil, safe},
 	} {
 		t.Run(c.headline, func(t *testing.T) {
@@ -174,6 +200,50 @@ func TestServerLogs(t *testing.T) {
 func TestHostileRuns(t *testing.T) {
 	for seed := range uint64(3) {
 		written(t, timelinetest.Hostile(t, rand.New(rand.NewPCG(seed, 0)), 1+10*int(seed)), Budget/4)
+	}
+}
+
+// jobs returns a run with a kind for each name, and a machine of each kind.
+func jobs(t *testing.T, doc string, names ...string) *replay.Timeline {
+	run := replay.NewTimeline()
+	for i, name := range names {
+		kind := sm.KindSpec{Name: name, Doc: doc}
+		for s := range statesMax {
+			kind.States = append(kind.States, sm.StateSpec{Name: string(rune('a' + s)), Doc: doc, Flags: sm.Initial | sm.Final})
+		}
+		born := sm.Event{Seq: uint64(i + 1), Type: sm.Born, Machine: sm.ID(i + 1), Kind: name}
+		if err := errors.Join(run.AddKinds([]sm.KindSpec{kind}), run.Append([]sm.Event{born})); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return run
+}
+
+func TestLongExplanationsLeaveRoom(t *testing.T) {
+	run := jobs(t, strings.Repeat(`"`, textMax), strings.Split("abcdefghijklmnopqrstuvwxyz", "")...)
+	p, page := written(t, run, Budget/5)
+	if len(page) > Budget/5 || len(p.LeftOut()) > 0 || strings.Contains(page, "dqlite") {
+		t.Errorf("the page has %d bytes, leaves out %q, and says: %s", len(page), p.LeftOut(), p.content.Origin)
+	}
+}
+
+// One machine with many moves is the effect of all others.
+func TestTreesShareALongMachine(t *testing.T) {
+	const roots, moves = 500, 40_000
+	run := jobs(t, "A job.", "job")
+	var events []sm.Event
+	for id := sm.ID(2); id < 2+roots; id++ {
+		events = append(events, sm.Event{Type: sm.Born, Machine: id, Kind: "job"}, sm.Event{Type: sm.Linked, Machine: 1, Other: id})
+	}
+	events = append(events, slices.Repeat([]sm.Event{{Type: sm.Moved, Machine: 1}}, moves)...)
+	for i := range events {
+		events[i].Seq = uint64(i + 2)
+	}
+	if err := run.Append(events); err != nil {
+		t.Fatal(err)
+	}
+	if p, _ := written(t, run, Budget); len(p.content.Groups[0].Trees) > 2*readMax/moves {
+		t.Errorf("the page has read the moves for %d trees", len(p.content.Groups[0].Trees))
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftscope/replay"
-	"raftscope/sm"
 )
 
 // ref refers to a machine. All references to the same machine share one, because it is only known at the end if a tree has it.
@@ -40,9 +39,9 @@ func anchor(m *replay.Machine) string {
 }
 
 // place decides which row has the anchor of a machine: the root of its own tree, or else its first row. It removes the anchors of
-// machines without a row.
-func (b *builder) place(groups []*group) Shown {
-	placed, linked := make(map[*ref]bool), make(map[[2]sm.ID]bool)
+// machines without a row, and returns how many machines have one.
+func (b *builder) place(groups []*group) int {
+	placed := make(map[*ref]bool)
 	var trees []*tree
 	for _, g := range groups {
 		trees = append(trees, g.Trees...)
@@ -54,7 +53,7 @@ func (b *builder) place(groups []*group) Shown {
 	visit = func(parent *row) {
 		for _, r := range parent.Children {
 			r.HasID = !placed[r.Ref]
-			placed[r.Ref], linked[[2]sm.ID{parent.m.ID(), r.m.ID()}] = true, true
+			placed[r.Ref] = true
 			visit(r)
 		}
 	}
@@ -66,5 +65,5 @@ func (b *builder) place(groups []*group) Shown {
 			r.Anchor = ""
 		}
 	}
-	return Shown{Machines: len(placed), Links: len(linked)}
+	return len(placed)
 }

@@ -52,10 +52,12 @@ type move struct {
 
 func (b *builder) row(m replay.MachineView, depth int) *row {
 	l, h := narrate.LabelOf(b.v, m.Machine), narrate.HeadlineOf(b.v, m.Machine)
+	moves, attrs, causes := m.Moves(), m.Attrs(), m.Causes()
+	b.read += len(moves) + len(attrs) + len(causes)
 	r := &row{
 		m: m, Ref: b.ref(m.Machine), HasID: true, Depth: depth, NewNode: depth == 0, Node: short(m.Node()), What: short(l.What), Detail: short(l.Detail),
 		Began: b.moment(m.Born()), Says: sentences(h.Text, h.More, narrate.Explain(b.v, m.Machine)), Kind: term{ID: b.kindIDs[m.Kind()], Name: short(m.Kind().Name())},
-		Moves: b.movesOf(m), Attrs: attrsOf(m),
+		Moves: b.movesOf(m, moves), Attrs: attrsOf(attrs),
 	}
 	if motion, took := b.v.Motion(m); motion == replay.Running {
 		r.Took = latency.Duration(took) + "…"
@@ -65,7 +67,7 @@ func (b *builder) row(m replay.MachineView, depth int) *row {
 	if r.Mark, r.Why = b.ending(m); r.Why == r.Detail {
 		r.Why = "" // a refused vote request has its term as the reason
 	}
-	if causes := m.Causes(); depth == 0 || len(causes) > 1 {
+	if depth == 0 || len(causes) > 1 {
 		for _, c := range causes[:min(len(causes), listMax)] {
 			if b.v.Of(c.Machine).Known() {
 				r.Causes = append(r.Causes, link{b.ref(c.Machine), short(c.Machine.Name())})
@@ -103,8 +105,7 @@ func (b *builder) ending(m replay.MachineView) (mark, string) {
 }
 
 // movesOf returns the states of a machine. Of too many, it keeps the first one and the last ones.
-func (b *builder) movesOf(m replay.MachineView) (all []move) {
-	moves := m.Moves()
+func (b *builder) movesOf(m replay.MachineView, moves []replay.Move) (all []move) {
 	if len(moves) > listMax {
 		moves = slices.Delete(moves, 1, 1+len(moves)-listMax)
 	}
@@ -115,8 +116,8 @@ func (b *builder) movesOf(m replay.MachineView) (all []move) {
 	return all
 }
 
-func attrsOf(m replay.MachineView) (all []pair) {
-	for _, a := range m.Attrs() {
+func attrsOf(attrs []replay.Attr) (all []pair) {
+	for _, a := range attrs {
 		if sm.IsReal(a.Key) || a.Key == catalog.AttrDue || len(all) == listMax {
 			continue
 		}

@@ -71,6 +71,7 @@ func (b *builder) grow(t *tree, m replay.MachineView, depth int, about *replay.M
 	}
 	before := len(t.rows)
 	for _, l := range m.Effects() {
+		b.read++
 		switch e := b.v.Of(l.Machine); {
 		case !e.Known() || t.seen[e.Machine]:
 		case about != nil && e.Kind().Model() == catalog.Entry && !replay.SameEntry(about, e.Machine):

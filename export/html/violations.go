@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/replay"
+	"raftscope/replay/history"
 	"raftscope/replay/narrate"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -50,6 +51,16 @@ func (b *builder) violations(n *census) (all []finding) {
 			}
 		}
 		all = append(all, f)
+	}
+	return all
+}
+
+// anomalies returns a finding for each of the first keys whose answers are not linearizable.
+func (b *builder) anomalies(n *census) (all []finding) {
+	for _, k := range n.history.Keys {
+		if k.Result == history.NotLinearizable && len(all) < examplesMax {
+			all = append(all, finding{Mark: markBad, Title: "The answers for the key " + short(k.Key) + " are not linearizable.", Texts: []string{clean(k.Reason) + "."}})
+		}
 	}
 	return all
 }

@@ -98,6 +98,8 @@ func Origin(v replay.View, src Source) string {
 	switch {
 	case t.Derived():
 		return "This is derived from the logs of servers by raftscope, a debugger for raft."
+	case !t.HasRoles() && t.Kind(catalog.DqliteExec.Name()) == nil && t.Kind(catalog.DqliteNewExec.Name()) == nil:
+		return "This is a trace, in raftscope, a debugger for raft."
 	case !t.HasRoles():
 		return "This is a trace of dqlite, in raftscope, a debugger for raft."
 	case t.Joined():
