@@ -4,11 +4,22 @@ import (
 	"strings"
 
 	"raftscope/replay"
+	"raftscope/replay/frames"
 	"raftscope/sm/catalog"
 )
 
 // writesBack limits the search for the write that a read missed.
 const writesBack = 64
+
+// MissedWrite names the acknowledged write that a stale read did not see: "set x 1". It is empty for all other machines.
+func MissedWrite(v replay.View, read *replay.Machine) string {
+	m := v.Of(read)
+	if !m.Known() || m.Text(catalog.AttrPath) != "stale" || m.StateName() != catalog.Done {
+		return ""
+	}
+	name, _ := missedWrite(atEnd(v, m), m)
+	return frames.Clean(name)
+}
 
 // missedWrite names the newest confirmed write to the key of a read, if the read's node has not
 // applied it. Otherwise it returns "".

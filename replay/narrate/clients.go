@@ -53,9 +53,9 @@ func (s *scene) describeWriteOK(c *change) {
 // readAnswer gives the result of a read, and why it is up to date.
 func (s *scene) readAnswer(c *change) string {
 	value := replay.Clip(c.text(catalog.AttrResult), labelMax)
-	text := "the client of " + called(c.m) + " is told " + value
+	text := called(c.m) + " returns " + quoted(value)
 	if value == "(none)" {
-		text = "the client of " + called(c.m) + " is told that there is no such key"
+		text = called(c.m) + " finds no value"
 	}
 	switch c.text(catalog.AttrPath) {
 	case "VerifyLeader":

@@ -45,10 +45,16 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 	return f
 }
 
-func readAnswered(v replay.View, m replay.MachineView, what, result string, took sm.Time) finding {
-	if !strings.HasPrefix(result, `"`) {
-		result = `"` + result + `"`
+// quoted puts the result of a read in quotes, unless it has them.
+func quoted(result string) string {
+	if strings.HasPrefix(result, `"`) {
+		return result
 	}
+	return `"` + result + `"`
+}
+
+func readAnswered(v replay.View, m replay.MachineView, what, result string, took sm.Time) finding {
+	result = quoted(result)
 	text := what + " returned " + replay.Clip(result, labelMax) + " after " + latency.Duration(took)
 	if result == `"(none)"` {
 		text = what + " found no value after " + latency.Duration(took)

@@ -34,5 +34,5 @@ func TestBackupUndoesAWrite(t *testing.T) {
 
 func TestStaleReadOfKeptData(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster fsm=disk\n"+settled+"write n2 set x 1 wait ; run until states equal ; crash n3 ; restart n3 ; read n3 get x stale wait")
-	wantSentence(t, run, "is told 1 from n3's own data, which may be old")
+	wantSentence(t, run, `returns "1" from n3's own data, which may be old`)
 }

@@ -57,7 +57,7 @@ func TestAnswersToPublicQuestions(t *testing.T) {
 		}},
 		{"truth/restart-alone", []*sm.Kind{catalog.Read}, []string{
 			"| This stale read missed set x 2. | n2 had entry 4 on its disk, but did not know that it was committed. A node forgets the commit index when it restarts",
-			"is told 2 from n2's own data, which may be old",
+			`returns "2" from n2's own data, which may be old`,
 		}},
 		{"truth/lonely-nonvoter", []*sm.Kind{catalog.Exec}, []string{
 			"n2 is ready, in term 1, and waits for a leader: it is not a voter, so it starts no election",

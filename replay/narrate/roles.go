@@ -79,7 +79,7 @@ func (s *scene) whySteppedDown(node string, old replay.NodeState) string {
 					d, _ := time.ParseDuration(t)
 					least := ""
 					if s.isFailedContact(node, peer, d) {
-						least, failed = "at least ", ". The silence began earlier, because raft counts some failed requests as contact"
+						least, failed = "at least ", ". The real silence is longer, because raft mistook a failed request for an answer"
 					}
 					silent = append(silent, "from "+peer+" for "+least+rounded(t))
 					longest = max(longest, d)

@@ -175,7 +175,7 @@ var truths = []instant{
 		s.fail(rpc, "FAILED", "connection reset: n2 has restarted")
 	}},
 	{"a failed request that raft takes for contact", "n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout) has expired; n1 has heard nothing from n2 for at least 1ms and from n3 for 5ms. " +
-		"The silence began earlier, because raft counts some failed requests as contact", func(s *script) {
+		"The real silence is longer, because raft mistook a failed request for an answer", func(s *script) {
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.num(rpc, "pipelined", 1)
 		s.fail(rpc, "FAILED", "rpc timeout after 500ms")

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -80,11 +81,11 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 		return
 	}
 	p.lossReported = true
-	left := "nobody else has it"
+	left := "no other node has it"
 	if len(holders) > 0 {
 		slices.Sort(holders)
-		left = "only " + strings.Join(holders, ", ") + " may still have it"
+		left = fmt.Sprintf("only %d of %d nodes may still have it: %s", len(holders), others, strings.Join(holders, ", "))
 	}
-	w.found(AcknowledgedWrite, "a client had been told ok for entry %s, but %s %s, and %s of %d nodes", x, x.node.name, how, left, others).
+	w.found(AcknowledgedWrite, "a client had been told ok for entry %s, but %s %s, and %s", x, x.node.name, how, left).
 		event(p.ackedSeq, nil).event(seq, x.node).machine(p.acked.id, x.id).report()
 }
