@@ -72,19 +72,37 @@
     const target = hit.localName === "summary" ? hit.parentElement : hit;
     const step = target.matches(".step") ? target : target.querySelector(".step");
     const title = line(hit === step ? step.querySelector("p") : hit), rest = step ? line(step) : "";
-    return {target, title, rest, lower: `${title} ${rest}`.toLowerCase()};
+    return {target, title, rest};
   }
 
-  // marked returns the parts of a text, with a mark around a word. It keeps some characters on each side.
-  function marked(text, word, keep) {
-    const at = text.toLowerCase().indexOf(word), end = at + word.length;
-    if (at < 0) return [text];
+  // terms returns a pattern for each part of a query. A number or a single letter belongs to the word before it, as in "set a 1".
+  // A term matches whole words, so "300" does not find 2300, 2.300 or exec#300. Only its last word may be incomplete.
+  function terms(text) {
+    const all = [];
+    for (const word of text.split(/[\s"“”]+/).filter(Boolean)) {
+      if (all.length > 0 && /^(\d[\d.,]*|[nµm]s|\p{L})$/iu.test(word)) all.at(-1).push(word);
+      else all.push([word]);
+    }
+    return all.map((words) => {
+      const before = /^\d/.test(words[0]) ? "^|[^\\w#.,]" : /^\w/.test(words[0]) ? "^|\\W" : "";
+      const noUnit = words.length > 1 ? "|\\s[nµm]?s\\b" : ""; // "write 300" is not "write 300 ms"
+      const after = /\d$/.test(words.at(-1)) ? `(?!\\w|[.,]\\d${noUnit})` : words.length > 1 ? "(?!\\w)" : "";
+      const literal = words.map((word) => word.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join('[\\s"“”]+');
+      return new RegExp(`(${before})(${literal})${after}`, "i");
+    });
+  }
+
+  // marked returns the parts of a text, with a mark around a term. It keeps some characters on each side.
+  function marked(text, term, keep) {
+    const match = term.exec(text);
+    if (!match) return [text];
+    const at = match.index + match[1].length, end = at + match[2].length;
     return [at > keep ? "…" : "", text.slice(Math.max(0, at - keep), at), element("mark", text.slice(at, end)),
       text.slice(end, end + keep), text.length > end + keep ? "…" : ""];
   }
 
   function result({target, title, rest}, wanted) {
-    const inTitle = (word) => title.toLowerCase().includes(word), other = wanted.find((word) => !inTitle(word));
+    const inTitle = (term) => term.test(title), other = wanted.find((term) => !inTitle(term));
     const tree = target.parentElement.closest(".tree");
     const where = tree ? line(tree.firstElementChild) : target.closest(".group, section").querySelector("h2, h3")?.textContent ?? "Summary";
     const button = element("button", ...marked(title, wanted.find(inTitle) ?? other, 3 * context));
@@ -99,20 +117,19 @@
   }
 
   function search() {
-    const wanted = query.value.toLowerCase().split(/\s+/).filter(Boolean);
+    const wanted = terms(query.value);
     results.hidden = wanted.length === 0;
     if (results.hidden) return;
     index ??= Array.from(document.querySelectorAll(".hit"), entry);
-    // exec#12 is a name, and must not find exec#120.
-    const tests = wanted.map((word) => /^[a-z-]*#\d+$/.test(word) ? new RegExp(word + "(?!\\d)") : {test: (text) => text.includes(word)});
-    const found = index.filter(({lower}) => tests.every((t) => t.test(lower)));
-    const named = byId(wanted[0].replace("#", "-"));
+    const found = index.filter(({title, rest}) => wanted.every((term) => term.test(title) || term.test(rest)));
+    const named = byId(query.value.trim().toLowerCase().split(" ")[0].replace("#", "-"));
     const rank = ({target}) => target === named ? 0 : target.parentElement.closest(".tree, #glossary, .printed") ? 2 : 1;
     const best = found.map((f) => [rank(f), f]).sort((a, b) => a[0] - b[0]).slice(0, resultsMax);
     list.replaceChildren(...best.map(([, f]) => result(f, wanted)));
-    status.textContent = found.length === 0 ? "This page does not contain that. " + (byId("leftout")?.textContent ?? "")
+    const counted = found.length === 0 ? "This page does not contain that."
       : found.length > resultsMax ? `The first ${resultsMax} of ${found.length.toLocaleString("en")} results. Add a word to get fewer.`
-      : found.length === 1 ? "1 result" : `${found.length} results`;
+      : found.length === 1 ? "1 result." : `${found.length} results.`;
+    status.textContent = `${counted} ${byId("leftout")?.textContent ?? ""}`;
   }
 
   query.addEventListener("input", search);

@@ -159,6 +159,12 @@ func usePage(t *testing.T, c *chromium) {
 	c.expect(t, `document.querySelectorAll("#results button").length === 3`) // by their node, a state and the error
 	c.click(t, "#results button")
 	c.expect(t, `document.querySelector(".here").innerText.includes("is lost") && !document.getElementById("results").checkVisibility()`)
+	for query, want := range map[string]string{"set a 1": "every", "set a 11": "none", "entry 47": "none", "trunc": "some"} { // whole words, in order
+		search(query)
+		c.expect(t, `((all) => ({every: all.length > 0 && all.every((e) => e.textContent.includes("set a 1")), none: all.length === 0, some: all.length > 0}))`+
+			`(Array.from(document.querySelectorAll("#results button"))).`+want)
+		c.press(t, "Escape")
+	}
 	c.click(t, "#first a")
 	c.expect(t, `document.querySelector(".here").matches(".tree[open]")`)
 
