@@ -67,10 +67,12 @@ func (b *builder) groups(n *census) (all []*group) {
 	} else {
 		add("Writes", "write", true, writes)
 	}
+	add("Reads that returned old data", "stale read", false, n.staleReads)
 	add("Reads", "read", true, b.ofKinds(catalog.Read))
 	add("Elections", "election", false, b.ofKinds(catalog.Election, catalog.LoggedElection))
 	add("Removals of entries", "removal", false, b.ofKinds(catalog.Truncate, catalog.DqliteTrunc, catalog.DqliteFixtureTrunc))
 	add("Requests of administrators", "request", false, b.ofKinds(catalog.ConfigChange, catalog.Transfer, catalog.UserRestore))
+	add("Installs of snapshots", "install", false, n.installs)
 	add("Snapshots", "snapshot operation", false, b.ofKinds(catalog.Snapshot, catalog.Restore, catalog.InstallRPC))
 	if !b.t.HasRoles() || len(all) == 0 {
 		add("Other operations", "other operation", true, slices.DeleteFunc(slices.Clone(b.v.Machines()), func(m *replay.Machine) bool { return len(b.v.Of(m).Causes()) > 0 }))

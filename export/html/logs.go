@@ -31,7 +31,7 @@ func (b *builder) logs() *logs {
 	if !b.hasCluster() {
 		return nil
 	}
-	l := &logs{Picture: inline(draw.Logs([]replay.View{b.v}, draw.Options{Nodes: b.pictureNodes()}))}
+	l := &logs{Picture: inline(draw.Logs([]replay.View{b.v}, b.pictureOfRun("The logs at the end of the run")))}
 	nodes := b.v.Roster()
 	for _, name := range nodes[:min(len(nodes), lanesMax)] {
 		n := b.v.Node(name)

@@ -1,6 +1,6 @@
 package html
 
-// mark is the class of the sign before a finding, a line of the story or a tree. The signs are those of the cockpit.
+// mark is the class of the sign before a finding, a line of the story or a tree. Most signs are those of the cockpit.
 type mark string
 
 const (
@@ -11,6 +11,7 @@ const (
 	markLeader  mark = "leader"
 	markFault   mark = "fault"
 	markOpen    mark = "open"
+	markWarning mark = "odd"
 )
 
 // Sign returns the character of a mark.
@@ -21,11 +22,13 @@ func (m mark) Sign() string {
 	case markBad:
 		return "✗"
 	case markRemoved:
-		return "×"
+		return "✂\ufe0e" // the cockpit has ×, which looks like ✗ in a browser
 	case markLeader:
 		return "★"
 	case markFault:
 		return "◆"
+	case markWarning:
+		return "!"
 	case markOpen:
 		return "…"
 	}

@@ -3,12 +3,15 @@ package html
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"raftscope/replay"
+	"raftscope/replay/latency"
 	"raftscope/replay/narrate"
 	"raftscope/replay/survey"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -16,8 +19,9 @@ import (
 const (
 	columns   = 240
 	lanesMax  = 12
-	tickEvery = columns / 6 // columns
-	markRoom  = 4           // columns that a mark needs
+	timesMax  = 12
+	markRoom  = 5  // columns that a mark needs on a wide screen
+	phoneRoom = 14 // and on a phone
 )
 
 // overview shows the whole run, with a lane for each node.
@@ -40,7 +44,7 @@ type span struct {
 
 // status is what a lane shows of a node.
 type status struct {
-	Class string // leads, follows or down; empty if nothing is known
+	Class string // leads, follows, down or slow; empty if nothing is known
 	Term  string // its class
 	Text  string
 	Cut   bool // the node is cut off or frozen
@@ -49,18 +53,19 @@ type status struct {
 type laneMark struct {
 	X percent
 	line
-	column int
+	Crowded bool // a phone has no room for it
+	column  int
 }
 
 type tick struct {
 	X    percent
-	Text string
+	Text string // empty if there is no room
 }
 
 func atColumn(c int) percent { return percent(100 * float64(c) / columns) }
 
 // overview returns nil if the run has no time or no roles.
-func (b *builder) overview(story []line) *overview {
+func (b *builder) overview(story []line, slow *slowness) *overview {
 	if b.v.Now() <= 0 || !b.t.HasRoles() && !b.t.Derived() {
 		return nil
 	}
@@ -73,25 +78,57 @@ func (b *builder) overview(story []line) *overview {
 			o.Lanes[i].Node = short(node)
 			o.Lanes[i].extend(c, statusOf(then, node, cell))
 		}
-		if c%tickEvery == 0 && c > 0 {
-			o.Ticks = append(o.Ticks, tick{atColumn(c), b.moment(then.Now())})
-		}
 	}
-	o.Ticks = slices.CompactFunc(o.Ticks, func(x, y tick) bool { return x.Text == y.Text })
-	o.Ticks = slices.Concat([]tick{{0, b.moment(0)}}, o.Ticks, []tick{{100, b.moment(b.v.Now())}})
+	o.Ticks = b.ticks(scale)
+	story = slices.Clone(story)
+	slices.SortStableFunc(story, func(x, y line) int { return cmp.Compare(y.weight, x.weight) }) // the heavier ones get the room
 	for _, l := range story {
-		if l.Mark == markBad || l.Mark == markRemoved || l.Mark == markFault {
+		if l.Mark == markBad || l.Mark == markRemoved || l.Mark == markFault || l.Mark == markWarning && l.node != "" {
 			i := slices.Index(nodes, l.node)
 			if i < 0 {
 				i = len(nodes)
 			}
 			o.Lanes[i].mark(scale.Column(b.t.At(l.Event+1)), l)
+			for k := 0; k < len(l.later) && l.Mark == markWarning; k += len(l.later)/timesMax + 1 { // errors would pile up
+				o.Lanes[i].mark(scale.Column(b.t.At(l.later[k]+1)), l)
+			}
 		}
 	}
 	if len(o.Lanes[len(nodes)].Marks) == 0 {
 		o.Lanes = o.Lanes[:len(nodes)]
 	}
+	if slow != nil {
+		from, to := b.column(scale, slow.From), b.column(scale, slow.To)
+		bar := span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: slow.caption}}
+		o.Lanes = append(o.Lanes, lane{Spans: []span{bar}})
+	}
 	return o
+}
+
+func (b *builder) column(scale survey.Scale, at sm.Time) int {
+	return scale.Column(b.t.AtTime(at).Later(at))
+}
+
+// ticks returns a tick at each round time. Their uneven distances show that the scale is not linear.
+func (b *builder) ticks(scale survey.Scale) []tick {
+	end := b.v.Now()
+	step := latency.Step(min(end/timesMax+1, math.MaxInt64/100))
+	text := b.moment
+	if !b.t.Derived() {
+		text = func(at sm.Time) string { return latency.UnitOf(end).Tick(at, step) }
+	}
+	room := func(text string) int { return 2*len(text) + 3 } // in columns
+	all, free := []tick{{0, text(0)}}, room(text(0))
+	for i := sm.Time(1); i <= min((end-1)/step, timesMax); i++ {
+		c, label := b.column(scale, i*step), text(i*step)
+		if half := room(label) / 2; c-half < free || c+half > columns-room(b.moment(end)) {
+			label = ""
+		} else {
+			free = c + half
+		}
+		all = append(all, tick{atColumn(c), label})
+	}
+	return append(all, tick{100, b.moment(end)})
 }
 
 func statusOf(then replay.View, node string, cell survey.Cell) status {
@@ -130,10 +167,16 @@ func (l *lane) extend(column int, s status) {
 
 // mark adds the sign of a line, if there is room.
 func (l *lane) mark(column int, of line) {
-	if last := len(l.Marks) - 1; last < 0 || column >= l.Marks[last].column+markRoom {
-		of.Text = replay.Clip(cmp.Or(of.Text, of.Command), 2*nameMax)
-		l.Marks = append(l.Marks, laneMark{atColumn(column), of, column})
+	crowded := false
+	for _, m := range l.Marks {
+		distance := max(column-m.column, m.column-column)
+		if distance < markRoom {
+			return
+		}
+		crowded = crowded || distance < phoneRoom && !m.Crowded
 	}
+	of.Text = replay.Clip(cmp.Or(of.Text, of.Command), 2*nameMax)
+	l.Marks = append(l.Marks, laneMark{atColumn(column), of, crowded, column})
 }
 
 // Has reports whether a class or a mark occurs, so that the legend must explain it.

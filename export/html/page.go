@@ -79,9 +79,9 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	}
 	c := &p.content
 	b.describe(c, n, src)
-	c.Headline, c.Findings, c.First = b.headline(n), b.findings(n), b.first(n)
-	c.Story = b.story()
-	c.Overview = b.overview(c.Story.Lines)
+	c.Findings = b.findings(n)
+	c.Headline, c.First, c.Story = b.headline(n, c.Findings), b.first(n), b.story(n)
+	c.Overview = b.overview(c.Story.Lines, n.slow)
 	c.Messages, c.Logs, c.Times, c.Kinds = b.messages(), b.logs(), b.times(n), b.glossary()
 
 	rest, err := p.measure("page.html", c)

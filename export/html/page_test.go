@@ -19,6 +19,7 @@ import (
 	"raftscope/internal/scenariotest"
 	"raftscope/internal/timelinetest"
 	"raftscope/replay"
+	"raftscope/replay/rules"
 	"raftscope/replay/serverlog"
 	"raftscope/replay/serverlog/derive"
 	"raftscope/sm"
@@ -88,6 +89,9 @@ func TestSaysWhatMatters(t *testing.T) {
 	scenario := func(name string) func(testing.TB) *replay.Timeline {
 		return func(t testing.TB) *replay.Timeline { return scenariotest.Run(t, name) }
 	}
+	lines := func(text string) func(testing.TB) *replay.Timeline {
+		return func(t testing.TB) *replay.Timeline { return scenariotest.Lines(t, text) }
+	}
 	servers := func(n string) func(testing.TB) *replay.Timeline {
 		return func(t testing.TB) *replay.Timeline {
 			run := sink{replay.NewTimeline()}
@@ -106,21 +110,52 @@ func TestSaysWhatMatters(t *testing.T) {
 		lacks    string
 	}{
 		{
-			recorded("tui/pane/testdata/truncation.rsc"), "The leader changed once, and 3 unacknowledged writes were lost.",
+			recorded("tui/pane/testdata/truncation.rsc"), "n1 took over after 735 ms without a leader, and 3 unacknowledged writes were lost.",
 			[]string{"3 writes were stored, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", "length 3.829 s", safe}, "leaves out",
 		},
 		{
-			scenario("told-error-applied"), "n1 crashed, the leader changed twice, and 6 of 7 writes got an error.",
+			scenario("told-error-applied"), "n1 crashed and came back, 1 write was applied more than once, and 6 of 7 writes got an error.",
 			[]string{"This is a simulation", "2 writes were applied despite the error."}, "and then lost",
 		},
-		{recorded("testdata/violations/election-safety.rsc"), "This run breaks raft's safety rules.", []string{"The rule election-safety is broken"}, safe},
+		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's safety rules.", []string{"The rule “election-safety”"}, safe},
 		{
 			recorded("testdata/recordings/history/stale-answer.rsc"), "The answers that the clients got are not linearizable.",
 			[]string{"key x are not linearizable. read#5 (n3: get x) was told 1"}, "key y",
 		},
-		{scenario("restore-backup"), "2 writes were lost.", []string{"An administrator restored a backup once."}, "leaves out"},
-		{servers("1"), "268 of 269 writes succeeded.", []string{"The recording has no answer to 1 write."}, "At the end:"},
-		{servers("3"), "No server took a client's write while it was recorded.", nil, "no writes"},
+		{
+			scenario("restore-backup"), "A backup was restored once, 1 acknowledged write was lost, and n1 installed 1 snapshot from the leader.",
+			[]string{"That discards all writes"}, "leaves out",
+		},
+		{
+			servers("1"), "consul-server-1's disk slowed down 16 writes, and 268 of 269 recorded writes succeeded.",
+			[]string{"The recording has no answer to 1 write.", "At the end: consul-server-1 stopped recording", "Writes are slow until", "slow writes"}, "No server is recorded",
+		},
+		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
+		{
+			scenario("findings/stuck-install"), "n1 installed the same snapshot 10 times, but all 11 writes succeeded.",
+			[]string{"This is a snapshot that n1 installed.", "more snapshots, until"}, "✓ raftscope",
+		},
+		{
+			scenario("stale-read"), "Two nodes acted as leader for 488 ms, 1 leadership transfer failed, and 1 stale read returned old data.",
+			[]string{"This stale read missed set x new.", "This is the first read that returned old data."}, "is told old",
+		},
+		{
+			scenario("findings/torn-vote"), "1 acknowledged write was lost. That breaks raft's safety rules.",
+			[]string{"its log lacks entry 5 (term 3)", "only 1 of 3 nodes may still have it: n2"}, "entry 3/5",
+		},
+		{
+			scenario("findings/wrong-commit"), "Nodes disagreed about committed data. That breaks raft's safety rules.",
+			[]string{"A node removed an entry that it had already applied.", "on n3 went from APPLIED to TRUNCATED"}, "APPLIED > TRUNCATED",
+		},
+		{scenario("restart-replay"), "n1 crashed 3 times, but all 7 writes succeeded.", nil, "1 snapshot failed"},
+		{
+			scenario("hold-quorum"), "The slowest write took 2.01 s, and n1 was behind for at least 1.03 s. Still, all 3 writes succeeded.",
+			[]string{"A write takes 777 ms on average."}, "777 ms.",
+		},
+		{
+			lines("cluster nodes=3 seed=2\nrun until leader\nwrite n3 set a 1 wait\nadvance 200ms\nstop n1\nstop n2\nstop n3\nadvance 1s\n"), "The only write succeeded, despite 3 injected faults.",
+			[]string{"At the end: n1, n2 and n3 shut down cleanly. The last leader was n3."}, "At the end: No leader",
+		},
 		{func(testing.TB) *replay.Timeline { return replay.NewTimeline() }, "This recording has no events.", nil, safe},
 	} {
 		t.Run(c.headline, func(t *testing.T) {
@@ -165,6 +200,50 @@ func TestBudget(t *testing.T) {
 	}
 	if left := replay.JoinAnd(p.LeftOut()); !strings.Contains(left, "other writes") || !strings.Contains(text(page), "leaves out "+left+".") {
 		t.Errorf("the page leaves out %q, or does not say so", left)
+	}
+}
+
+// TestFailover has many writes that are refused for the same reason.
+func TestFailover(t *testing.T) {
+	run := scenariotest.Lines(t, "cluster nodes=3 seed=2\nrun until leader\nadvance 200ms\ncrash n3\n"+strings.Repeat("write n1 set a 1\nadvance 10ms\n", 40)+"advance 3s\n")
+	p, _ := written(t, run, Budget/5)
+	s, o := p.content.Story, p.content.Overview
+	if len(s.Folded()) > 0 || !slices.ContainsFunc(s.Lines, func(l line) bool { return strings.Contains(l.Repeats, "The same error goes to 39 more calls") }) {
+		t.Errorf("the story does not sum up the errors: %v", s.Lines)
+	}
+	if !strings.Contains(p.content.Headline, "without a leader") || !strings.HasPrefix(p.content.First.Why, "the election that ended") {
+		t.Errorf("the headline is %q, and the first picture is %s", p.content.Headline, p.content.First.Why)
+	}
+	var ticks []string
+	for _, tick := range o.Ticks {
+		ticks = append(ticks, tick.Text)
+	}
+	if !slices.Contains(ticks, "1.0 s") && !slices.Contains(ticks, "2.0 s") {
+		t.Errorf("the ticks are not at round times: %q", ticks)
+	}
+}
+
+func TestMarksKeepTheirDistance(t *testing.T) {
+	var l lane
+	for _, column := range []int{100, 98, 108, 116, 50} {
+		l.mark(column, line{})
+	}
+	var phone []int
+	for _, m := range l.Marks {
+		if !m.Crowded {
+			phone = append(phone, m.column)
+		}
+	}
+	if len(l.Marks) != 4 || !slices.Equal(phone, []int{100, 116, 50}) {
+		t.Errorf("the lane has %d marks, and on a phone those at %v", len(l.Marks), phone)
+	}
+}
+
+func TestEveryRuleHasPlainWords(t *testing.T) {
+	for _, name := range rules.Names() {
+		if rankOf(brokenRule{Violation: rules.Violation{Rule: name}}) < 0 {
+			t.Errorf("breaches lacks %s", name)
+		}
 	}
 }
 

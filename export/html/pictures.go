@@ -2,11 +2,11 @@ package html
 
 import (
 	"html/template"
+	"slices"
 
 	"raftscope/draw"
 	"raftscope/draw/scene"
 	"raftscope/replay"
-	"raftscope/replay/narrate"
 	"raftscope/replay/report"
 	"raftscope/sm/catalog"
 )
@@ -25,7 +25,7 @@ func inline(s *scene.Scene) picture {
 	return ""
 }
 
-// first is what the reader should look at first. It is what "raftscope report" is about.
+// first is what the reader should look at first. Unless a finding chooses it, it is what "raftscope report" is about.
 type first struct {
 	Ref     *ref
 	Why     string
@@ -37,8 +37,8 @@ func (b *builder) first(n *census) *first {
 		return nil
 	}
 	f := &first{Ref: b.ref(n.pick), Why: n.pickWhy, Picture: b.pictureOf(n.pick)}
-	if f.Picture == "" {
-		f.Picture = inline(draw.Tree(b.v, n.pick, draw.Options{}))
+	if h := b.headlineOf(n.pick); f.Picture == "" {
+		f.Picture = inline(draw.Tree(b.v, n.pick, draw.Options{Title: sentences(h.Text, h.More)}))
 	}
 	return f
 }
@@ -46,7 +46,7 @@ func (b *builder) first(n *census) *first {
 // pictureOf returns a picture that shows more about a machine than its tree: the logs before and after, or the messages.
 func (b *builder) pictureOf(m *replay.Machine) picture {
 	if moments := report.Moments(b.v, m); moments != nil {
-		return inline(draw.Logs(moments, draw.Options{Title: narrate.HeadlineOf(b.v, m).Text, Nodes: b.pictureNodes()}))
+		return inline(draw.Logs(moments, draw.Options{Title: b.headlineOf(m).Text, Nodes: b.pictureNodes()}))
 	}
 	if _, took := b.v.Motion(b.v.Of(m)); m.Kind().Model() == catalog.Election && took > 0 {
 		return inline(draw.Messages(b.v, m.Born(), m.Born()+took, draw.Options{Nodes: b.pictureNodes()}))
@@ -62,12 +62,22 @@ func (b *builder) pictureNodes() []string {
 	return nil
 }
 
+// pictureOfRun returns the options for a picture of the whole cluster. It gets a plain title where its own would confuse:
+// after a shutdown it reports an outage, and it has violations in their short form.
+func (b *builder) pictureOfRun(plain string) draw.Options {
+	o := draw.Options{Nodes: b.pictureNodes()}
+	if b.v.CountBroken("") > 0 || !slices.ContainsFunc(b.v.Nodes(), func(node string) bool { return b.v.Node(node).Up }) {
+		o.Title = plain
+	}
+	return o
+}
+
 // messages returns a picture of the messages in the part of the run in which something went wrong.
 func (b *builder) messages() picture {
 	if !b.hasCluster() {
 		return ""
 	}
-	return inline(draw.Messages(b.v, 0, 0, draw.Options{Nodes: b.pictureNodes()}))
+	return inline(draw.Messages(b.v, 0, 0, b.pictureOfRun("The messages between the nodes")))
 }
 
 func (b *builder) hasCluster() bool { return b.t.HasRoles() && len(b.v.Nodes()) > 0 }

@@ -51,7 +51,7 @@ type move struct {
 }
 
 func (b *builder) row(m replay.MachineView, depth int) *row {
-	l, h := narrate.LabelOf(b.v, m.Machine), narrate.HeadlineOf(b.v, m.Machine)
+	l, h := narrate.LabelOf(b.v, m.Machine), b.headlineOf(m.Machine)
 	moves, attrs, causes := m.Moves(), m.Attrs(), m.Causes()
 	b.read += len(moves) + len(attrs) + len(causes)
 	r := &row{

@@ -40,9 +40,12 @@ type line struct {
 	At      string
 	Mark    mark
 	Text    string
+	Repeats string // how often the same happened after it
 	Command string // what a user typed
 	Ref     *ref   // may be nil
 	node    string
+	weight  weight
+	later   []int // the events of Repeats
 }
 
 // weight says which events stay if the story is too long. Heavier ones do.
@@ -64,8 +67,8 @@ type weighed struct {
 	mark   mark
 }
 
-func (b *builder) story() (s story) {
-	events := b.storyEvents()
+func (b *builder) story(n *census) (s story) {
+	events, repeats := b.withoutRepeats(b.storyEvents(n))
 	slices.SortStableFunc(events, func(x, y weighed) int { return cmp.Compare(y.weight, x.weight) })
 	s.Missing = max(len(events)-storyMax, 0)
 	told := make(map[narrate.Part]int) // the place of its line
@@ -75,17 +78,41 @@ func (b *builder) story() (s story) {
 			if l := &s.Lines[i]; l.Mark == markNone {
 				l.Mark, l.Ref = w.mark, cmp.Or(l.Ref, b.subject(w))
 			}
+			b.repeat(&s.Lines[i], repeats[w.event])
 		} else if l := b.line(w, part); l.Text != "" || l.Command != "" {
+			b.repeat(&l, repeats[w.event])
 			told[part] = len(s.Lines)
 			s.Lines = append(s.Lines, l)
 		}
 	}
 	slices.SortFunc(s.Lines, func(x, y line) int { return cmp.Compare(x.Event, y.Event) })
+	if n.slow != nil {
+		w := n.slow.write
+		event := b.t.AtTime(n.slow.From).Events() - 1
+		if !b.t.Joined() { // it is a single write, whose start may have a line already
+			event, _, _ = b.v.Of(w).Entered(b.v.Of(w).State())
+		}
+		s.add(line{Event: event, At: b.moment(b.t.Event(event).At), Mark: markWarning, Text: n.slow.story, Ref: b.ref(w)})
+	}
 	return s
 }
 
-// storyEvents returns the notable events, the faults and their ends, and the calls of a short run. They are in order.
-func (b *builder) storyEvents() (all []weighed) {
+// add inserts a line, or adds its text to the line of the same event.
+func (s *story) add(l line) {
+	i, found := slices.BinarySearchFunc(s.Lines, l.Event, func(l line, event int) int { return cmp.Compare(l.Event, event) })
+	if found {
+		s.Lines[i].Text = sentences(s.Lines[i].Text, l.Text)
+	} else {
+		s.Lines = slices.Insert(s.Lines, i, l)
+	}
+}
+
+// storyEvents returns the notable events, the faults and their ends, installs, stale reads, and the calls of a short run. They are in order.
+func (b *builder) storyEvents(n *census) (all []weighed) {
+	for _, m := range slices.Concat(n.staleReads, n.installs) {
+		i, _, _ := b.v.Of(m).Entered(b.v.Of(m).State())
+		all = append(all, weighed{i, weightTruncation, markWarning})
+	}
 	for i := range b.notable {
 		all = append(all, b.weigh(i))
 	}
@@ -127,6 +154,8 @@ func (b *builder) weigh(i int) weighed {
 		return weighed{i, weightRole, markBad}
 	case kind == catalog.Node:
 		return weighed{i, weightRole, markNone}
+	case kind == catalog.Replication:
+		return weighed{i, weightError, markBad} // it is stuck
 	case kind == catalog.AppendFollower: // rejections are part of how raft works
 	case failed:
 		return weighed{i, weightError, markBad}
@@ -149,7 +178,7 @@ func (b *builder) partOf(i int) narrate.Part {
 
 func (b *builder) line(w weighed, part narrate.Part) line {
 	e := b.t.Event(w.event)
-	l := line{Event: w.event, At: b.moment(e.At), Mark: w.mark, Ref: b.subject(w), node: e.Node}
+	l := line{Event: w.event, At: b.moment(e.At), Mark: w.mark, Ref: b.subject(w), node: e.Node, weight: w.weight}
 	var text string
 	if e.Type == sm.Command {
 		l.Command, text = short(e.Text), narrate.Brief(b.v, w.event)
@@ -158,6 +187,9 @@ func (b *builder) line(w weighed, part narrate.Part) line {
 	}
 	if l.Ref != nil {
 		text = strings.Replace(text, " ("+l.Ref.Name+")", "", 1) // the link says it
+	}
+	if w.weight == weightViolation && !b.t.Derived() {
+		text = spelledOut(text)
 	}
 	if text != "" {
 		l.Text = clean(narrate.Sentence(b.v, text))

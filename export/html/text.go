@@ -37,6 +37,8 @@ func number(n int) string {
 	return text
 }
 
+func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
+
 // count returns a number of things: "1 write", "12,345 writes". In "write that failed", the noun is the word before "that".
 func count(n int, thing string) string {
 	noun, rest, _ := strings.Cut(thing, " that ")

@@ -1,6 +1,8 @@
 package html
 
 import (
+	"strings"
+
 	"raftscope/replay/latency"
 	"raftscope/sm"
 )
@@ -31,7 +33,7 @@ func (b *builder) times(n *census) *times {
 	if s.OK == 0 {
 		return nil
 	}
-	t := &times{Headline: sentences(s.Headline(), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(s.Parts)}
+	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(s.Parts)}
 	t.Figures = []pair{{"what the clients know", s.Answers()}, {"median", latency.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", latency.Duration(s.P99)})
@@ -48,6 +50,14 @@ func (b *builder) times(n *census) *times {
 	}
 	t.Unit = unit.Name
 	return t
+}
+
+// typical says how long a write takes, and that this is an average. The sentence about real servers already does.
+func (b *builder) typical(s *latency.Summary) string {
+	if took := latency.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
+		return strings.Replace(s.Headline(), took, took+" on average", 1)
+	}
+	return s.Headline()
 }
 
 // partsOf returns the parts of a write's time. Each begins where the one before it ends. Parts below a hundredth are left out.

@@ -35,7 +35,7 @@ type tree struct {
 }
 
 func (b *builder) tree(root *replay.Machine, featured bool) *tree {
-	h := narrate.HeadlineOf(b.v, root)
+	h := b.headlineOf(root)
 	t := &tree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, narrate.Explain(b.v, root)), seen: make(map[*replay.Machine]bool)}
 	t.Parts = partsOf(latency.Parts(b.v, root))
 	events := storyEvents
