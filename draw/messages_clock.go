@@ -149,7 +149,7 @@ func (p *messagesPicture) drawClock() {
 			end = tears[k+1] - 1
 		}
 		last := tick(c.y[i], seconds(c.at[i], 3), boldStyle, scene.Ink)
-		for n := sm.Time(1); c.at[i]+n*step <= c.at[end]; n++ {
+		for n := sm.Time(1); n*step <= c.at[end]-c.at[i]; n++ { // a sum could overflow
 			if y := c.height(c.at[i] + n*step); y > last+18 {
 				last = tick(y, fmt.Sprintf("+%d\u00a0ms", n*step/1e6), scene.Style{Size: 11.5, Role: scene.Soft}, scene.Edge)
 			}
