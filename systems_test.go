@@ -17,19 +17,25 @@ func TestOtherSystems(t *testing.T) {
 		t.Skip("it needs -systems")
 	}
 	for system := range strings.SplitSeq(*systems, ",") {
-		goos, goarch, _ := strings.Cut(system, "/")
-		all, err := packages.Load(&packages.Config{
-			Mode:  packages.LoadAllSyntax,
-			Env:   append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0"),
-			Tests: true,
-		}, "./...")
-		if err != nil || len(all) == 0 {
-			t.Fatalf("%s: got %d packages: %v", system, len(all), err)
-		}
-		for p := range packages.Postorder(all) {
-			for _, err := range p.Errors {
-				t.Errorf("%s: %v", system, err)
-			}
+		checkTypes(t, ".", system)
+		checkTypes(t, "examples/kv", system)
+	}
+}
+
+func checkTypes(t *testing.T, module, system string) {
+	goos, goarch, _ := strings.Cut(system, "/")
+	all, err := packages.Load(&packages.Config{
+		Mode:  packages.LoadAllSyntax,
+		Dir:   module,
+		Env:   append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0"),
+		Tests: true,
+	}, "./...")
+	if err != nil || len(all) == 0 {
+		t.Fatalf("%s: got %d packages in %s: %v", system, len(all), module, err)
+	}
+	for p := range packages.Postorder(all) {
+		for _, err := range p.Errors {
+			t.Errorf("%s: %v", system, err)
 		}
 	}
 }
