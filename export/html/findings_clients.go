@@ -14,7 +14,7 @@ import (
 
 // unrecorded explains why real servers have applied entries, but no write has succeeded. A follower only records the writes that it refuses.
 func (b *builder) unrecorded(n *census) finding {
-	if !b.t.Joined() || n.summary.OK > 0 || b.writeNoun() == "write" {
+	if !b.t.Joined() || n.summary.OK > 0 || !b.mayLackWrites() {
 		return finding{}
 	}
 	f := finding{Mark: markOpen, Title: "No successful write is recorded.", Texts: []string{"Only the leader records them. To see them, export the recordings of all servers together."}}

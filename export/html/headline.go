@@ -91,9 +91,14 @@ func (b *builder) writesClause(n *census) string {
 	return ""
 }
 
-// writeNoun is "recorded write" if the cluster may have had others.
+// mayLackWrites reports whether the cluster may have had writes that are not recorded.
+func (b *builder) mayLackWrites() bool {
+	j := b.t.Join()
+	return b.v.Missing() > 0 || j != nil && slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return !s.Recorded })
+}
+
 func (b *builder) writeNoun() string {
-	if j := b.t.Join(); b.v.Missing() > 0 || j != nil && slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return !s.Recorded }) {
+	if b.mayLackWrites() {
 		return "recorded write"
 	}
 	return "write"

@@ -49,7 +49,7 @@ func (r *Run) horizon() time.Duration {
 	return horizon
 }
 
-// awaited says why the horizon stands still, see Options.Waits.
+// awaited says what the join waits for, see Options.Waits.
 func (r *Run) awaited() string {
 	for _, l := range r.lives {
 		switch {
