@@ -1,0 +1,42 @@
+package finding
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/replay/rules"
+)
+
+// Class says what kind of violation something is. Violations of the same class count as one bug. It
+// has no times, nodes or indexes, so it stays the same while a scenario shrinks.
+type Class struct {
+	Rule     string   `json:"rule"`
+	Findings []string `json:"findings"` // names of the findings that explain it, sorted; none if it is new
+	Place    string   `json:"place"`    // file and function in raft, like "raft.go, appendEntries"; "" if unknown
+}
+
+// New reports whether no finding explains the class.
+func (c Class) New() bool { return len(c.Findings) == 0 }
+
+// Equal reports whether both have the same rule, findings and place.
+func (c Class) Equal(o Class) bool {
+	return c.Rule == o.Rule && c.Place == o.Place && slices.Equal(c.Findings, o.Findings)
+}
+
+// String returns one line, like "state-machine-safety by wrong-commit in raft.go, appendEntries".
+func (c Class) String() string {
+	s := c.Rule
+	if !c.New() {
+		s += " by " + strings.Join(c.Findings, " and ")
+	}
+	if c.Place != "" {
+		s += " in " + c.Place
+	}
+	return s
+}
+
+// Diagnosis is a violation with its class.
+type Diagnosis struct {
+	Class     Class           `json:"class"`
+	Violation rules.Violation `json:"violation"`
+}
