@@ -110,6 +110,8 @@ var Topics = []Topic{
 		"snapshot-loop",
 		"leader-overwrites",
 		"phantom-configuration",
+		"hung-disk",
+		"trailing-zero",
 	}},
 	{"Using raftscope", []string{
 		"breakpoints",

@@ -7,6 +7,17 @@ import (
 	"raftscope/replay/rules"
 )
 
+// Rules that only Diagnose and random runs check. Package rules has the others.
+const (
+	// HistoryRule says that one order of the clients' calls explains all answers.
+	HistoryRule = "linearizability"
+	// PanicRule says that raft only panics if a disk operation fails.
+	PanicRule = "raft-does-not-panic"
+	// ProcessRule says that the cluster's process neither dies nor gets stuck. The events cannot show
+	// that, so Diagnose never reports it.
+	ProcessRule = "process"
+)
+
 // Class says what kind of violation something is. Violations of the same class count as one bug. It
 // has no times, nodes or indexes, so it stays the same while a scenario shrinks.
 type Class struct {

@@ -1,0 +1,29 @@
+package finding
+
+import "slices"
+
+// Finding is a bug in hashicorp/raft that somebody has understood.
+type Finding struct {
+	Name  string   `json:"name"`  // also the name of its scenario
+	Title string   `json:"title"` // what goes wrong, in one line
+	Rules []string `json:"rules"` // the rules that its scenario breaks, in this order; other runs may break more
+	Place string   `json:"place"` // file and function in raft, like "raft.go, appendEntries"
+	Cause string   `json:"cause"` // a few sentences, in Markdown
+}
+
+// All returns the findings. Those that can lose or change data come first.
+func All() []Finding {
+	return []Finding{
+		wrongCommit, emptyCommit, staleEntries, tornVote, phantomConfiguration, lateSnapshot, leaderOverwrites,
+		stuckFollower, snapshotLoop, stuckInstall, trailingZero, stuckReplication, stuckTransfer, hungDisk, longLease,
+	}
+}
+
+// Named returns the finding with this name.
+func Named(name string) (f Finding, ok bool) {
+	all := All()
+	if i := slices.IndexFunc(all, func(f Finding) bool { return f.Name == name }); i >= 0 {
+		return all[i], true
+	}
+	return f, false
+}

@@ -1,0 +1,11 @@
+package finding
+
+var stuckReplication = Finding{
+	Name:  "stuck-replication",
+	Title: "A leader never sends entries to a healthy follower again",
+	Place: "replication.go, pipelineDecode",
+	Cause: "After a follower refuses entries once, it may never get any again from this leader. Both ends of the pipeline " +
+		"wait for each other (replication.go, pipelineDecode and pipelineSend). Heartbeats continue, so no election " +
+		"ends this. Transfer the leadership, or crash and restart the leader. `MaxRPCsInFlight=1` (`inflight=1`) avoids " +
+		"the problem.",
+}
