@@ -27,10 +27,17 @@ type Progress struct {
 
 	Covered   int     // pairs of a state or move and a fault that were seen
 	Coverable int     // all such pairs
+	Coverage  []Cell  // the same by kind and fault, in a fixed order, including empty cells
 	Growth    []Point // how Covered grew, oldest first; at most GrowthMax points
 
 	Workers []Worker
 	Found   []Found // new classes first, then in the order of their names
+}
+
+// Cell is the coverage of one kind of machine under one fault.
+type Cell struct {
+	Kind, Fault        string
+	Covered, Coverable int
 }
 
 // GrowthMax is the largest length of Progress.Growth.
@@ -74,7 +81,7 @@ type Found struct {
 	Stage    Stage
 	Original int    // commands of the scenario before shrinking
 	Commands int    // commands now
-	Scenario string // the text now; only while the stage is Running
+	Scenario string // the text now
 }
 
 // Stage says how far the shrinking of a scenario is.
