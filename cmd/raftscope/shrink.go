@@ -1,0 +1,102 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine/grammar"
+	"raftscope/engine/shrink"
+	"raftscope/replay"
+	"raftscope/replay/finding"
+	"raftscope/replay/save"
+)
+
+// shrinkFlags are the flags of shrink.
+type shrinkFlags struct {
+	output string
+	force  bool
+}
+
+func newShrink(s streams) *cobra.Command {
+	var f shrinkFlags
+	c := &cobra.Command{
+		Use:   "shrink [flags] SCENARIO",
+		Short: "Make a scenario that breaks a rule as short as possible",
+		Long: "Make a scenario shorter and simpler, as long as the same rule breaks for the same\n" +
+			"cause. It keeps the first violation, and prints the result with comments that say\n" +
+			"what happens.\n\n" +
+			"This takes up to a minute. Ctrl-C stops it and keeps the best version so far.",
+		Example: "  raftscope shrink long.txt -o short.txt\n" +
+			"  raftscope shrink wrong-commit",
+		Args: arguments(1, 1, "a SCENARIO"),
+		RunE: func(c *cobra.Command, args []string) error {
+			file, err := readScenario(args[0], s.in)
+			if err != nil {
+				return err
+			}
+			return cleanly(c, s, func() error { return f.shrink(c.Context(), s, file) })
+		},
+		ValidArgsFunction: completeScenario,
+	}
+	c.Flags().StringVarP(&f.output, "output", "o", "", "write the result to `FILE`")
+	c.MarkFlagFilename("output", "txt")
+	c.Flags().BoolVar(&f.force, "force", false, "overwrite the FILE of --output")
+	return c
+}
+
+func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) error {
+	var text strings.Builder
+	for _, line := range file.Lines {
+		text.WriteString(line.Text + "\n")
+	}
+	opt := shrink.Options{Name: file.Name, Progress: shorterVersions(s.err)}
+	var result shrink.Result
+	var stopped error
+	work := func() error {
+		if result, stopped = shrink.Shrink(ctx, text.String(), finding.Class{}, opt); result.Scenario == "" {
+			return stopped
+		}
+		return nil
+	}
+	var err error
+	if f.output == "" {
+		if err = work(); err == nil {
+			_, err = io.WriteString(s.out, result.Scenario)
+		}
+	} else {
+		opt.Dir = filepath.Dir(f.output)
+		err = save.File(f.output, f.force, func(name string) error {
+			if err := work(); err != nil {
+				return err
+			}
+			return os.WriteFile(name, []byte(result.Scenario), 0o600)
+		})
+	}
+	if errors.Is(err, fs.ErrExist) {
+		return existsError("output", f.output)
+	}
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(s.err, "%s: from %d to %s, in %s\n", result.Diagnosis.Class, result.Before, replay.Plural(result.After, "command"), replay.Plural(result.Runs, "run"))
+	return stopped
+}
+
+// shorterVersions returns a function that prints a line whenever the scenario has lost commands.
+func shorterVersions(w io.Writer) func(shrink.Step) {
+	last := 0
+	return func(s shrink.Step) {
+		if s.Commands != last {
+			fmt.Fprintf(w, "%s after %s\n", replay.Plural(s.Commands, "command"), replay.Plural(s.Runs, "run"))
+		}
+		last = s.Commands
+	}
+}

@@ -1,0 +1,19 @@
+// Package shrink makes a scenario shorter and simpler, as long as it breaks the same rule for the same cause.
+//
+//	result, err := shrink.Shrink(ctx, text, diagnosis.Class, shrink.Options{})
+//
+// It edits the best scenario so far, runs the candidate, and keeps it if finding.Diagnose still
+// reports the class. The same input always gives the same result.
+//
+// Raft's timeouts are random, so almost any edit changes who wins the next election. A candidate is
+// therefore a plan, which its run adapts:
+//
+//   - Each command remembers the state of the nodes before it. If another node is in that state now,
+//     the command goes to that node.
+//   - If a command had a leader and now has none, the wait before it gets longer.
+//   - Commands that are refused or have no effect are left out. So a restart goes with its crash.
+//   - After the last command, the cluster runs until the rule breaks.
+//
+// What the run really did becomes the next scenario. When no edit works anymore, the edits are tried
+// again with other random timeouts.
+package shrink

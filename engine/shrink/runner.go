@@ -1,0 +1,305 @@
+package shrink
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/engine/cluster"
+	"raftscope/engine/fault"
+	"raftscope/engine/grammar"
+	"raftscope/engine/scenario"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/replay/finding"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+)
+
+// mode says how much a run adapts its script.
+type mode int
+
+const (
+	strict   mode = iota // it runs the commands as they are, and no more
+	adaptive             // see the package's documentation
+)
+
+// runner runs one script, and notes what it really did.
+type runner struct {
+	lab     *lab
+	session *engine.Session
+	plan    script
+	mode    mode
+	nodes   []string
+	cast    cast
+
+	done      []step
+	begun     []int       // for each command of the plan, the position of its first event
+	rules     map[int]int // the number of each rule, by its number in the plan
+	clients   map[int]int // the same for clients
+	rewritten bool
+	broken    int   // violations that have been diagnosed
+	err       error // why the cluster has ended
+
+	diagnosis finding.Diagnosis
+	found     bool
+}
+
+func newRunner(l *lab, session *engine.Session, plan script, m mode) *runner {
+	return &runner{
+		lab: l, session: session, plan: plan, mode: m, nodes: plan.cluster.NodeNames(), cast: newCast(plan.cluster.Nodes),
+		rules: map[int]int{}, clients: map[int]int{},
+	}
+}
+
+func (r *runner) now() time.Duration { return time.Duration(r.session.Status().At) }
+
+func (r *runner) view() replay.View { return r.session.Timeline().View() }
+
+func (r *runner) over() bool { return r.found || r.err != nil }
+
+// run returns nil if the class does not show.
+func (r *runner) run() *outcome {
+	for _, st := range r.plan.steps {
+		if r.over() {
+			break
+		}
+		r.begun = append(r.begun, r.view().Events())
+		if cmd, ok := r.adapt(st); ok && !r.over() {
+			r.do(st, cmd)
+		}
+	}
+	if r.mode == adaptive {
+		r.awaitViolation()
+	}
+	if !r.found && (r.broken > 0 || !rules.Known(r.lab.class.Rule)) {
+		r.diagnosis, r.found = r.lab.diagnose(r.view())
+	}
+	if death := r.session.Death(); !r.found && death != nil {
+		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), death.Reason)
+	} else if !r.found && r.err != nil {
+		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), r.err.Error())
+	}
+	if !r.found {
+		return nil
+	}
+	return r.outcome()
+}
+
+// adapt returns the command that does in this run what a step did in its own. ok is false if there is none.
+func (r *runner) adapt(st step) (cmd grammar.Command, ok bool) {
+	if r.mode == strict {
+		return st.cmd, true
+	}
+	if st.before.leader() >= 0 && !st.waits() {
+		r.awaitLeader()
+	}
+	r.cast.fit(st.before, r.scene())
+	cmd, _ = renamed(st.cmd, r.cast.names(r.nodes))
+	switch c := cmd.(type) {
+	case grammar.Clear:
+		c.Rule = r.rules[c.Rule]
+		return c, c.All || c.Rule > 0
+	case grammar.ClientStop:
+		all := c.N == 0
+		c.N = r.clients[c.N]
+		return c, all || c.N > 0
+	}
+	return cmd, true
+}
+
+func (r *runner) scene() scene {
+	var faults []grammar.Command
+	for _, rule := range r.session.Status().Rules {
+		if cmd := grammar.Recorded(rule.Text); cmd != nil && !rule.Spent {
+			faults = append(faults, cmd)
+		}
+	}
+	return sceneOf(r.view(), r.nodes, faults)
+}
+
+// awaitLeader makes the last advance longer, until there is a leader.
+func (r *runner) awaitLeader() {
+	const triesMax = 8 // four election timeouts are enough for a split vote
+	for range triesMax {
+		v := r.view()
+		possible := slices.ContainsFunc(r.nodes, func(node string) bool { return reachesMajority(v, node) })
+		if r.over() || len(r.done) == 0 || !is[grammar.Advance](r.done[len(r.done)-1]) || !possible || r.scene().leader() >= 0 {
+			return
+		}
+		r.do(step{}, grammar.Advance{Duration: r.plan.cluster.ElectionTimeout / 2})
+		r.rewritten = true
+	}
+}
+
+// awaitViolation runs the cluster for a bit longer than the violation took after the plan's last step.
+func (r *runner) awaitViolation() {
+	const triesMax = 10 // other classes can break the same rule many times
+	took := r.plan.end
+	if n := len(r.plan.steps); n > 0 {
+		took -= r.plan.steps[n-1].at
+	}
+	end := r.now() + max(took+took/4, patience(r.lab.class, r.plan.cluster)) + 3*r.plan.cluster.ElectionTimeout
+	for try := 0; !r.over() && end-r.now() >= grammar.DurationMin; try++ {
+		left := min(end-r.now(), grammar.DurationMax)
+		if rule := r.lab.class.Rule; rules.Known(rule) && try < triesMax {
+			r.do(step{took: left}, grammar.RunUntil{Cond: violations(rule, r.broken+1), Timeout: left})
+		} else {
+			r.do(step{}, grammar.Advance{Duration: left})
+		}
+	}
+}
+
+// do runs a command for a step of the plan, and notes its effect.
+func (r *runner) do(planned step, cmd grammar.Command) {
+	st := step{cmd: cmd, before: r.scene(), at: r.now(), from: r.view().Events()}
+	breaks := len(r.session.Breaks()) > 0
+	err := r.send(planned, cmd)
+	st.took, st.to = r.now()-st.at, r.view().Events()
+	var refused *engine.CommandError
+	switch {
+	case err != nil && !errors.As(err, &refused) && !errors.Is(err, engine.ErrInterrupted):
+		r.err = err
+		r.done = append(r.done, st)
+	case st.took > 0 && (err != nil || breaks && (st.waits() || waitsForAnswer(cmd))):
+		r.unfinished(st)
+	case err == nil && hadEffect(st):
+		st.number = r.number(planned, cmd)
+		r.note(st)
+	}
+	r.look()
+}
+
+// send runs a command. One that waits for something gives up when it has taken much longer than planned.
+func (r *runner) send(planned step, cmd grammar.Command) error {
+	if _, advance := cmd.(grammar.Advance); advance || r.mode == strict {
+		return r.session.Do(cmd)
+	}
+	limit := r.now() + 2*planned.took + 5*r.plan.cluster.ElectionTimeout
+	return r.session.DoUntil(cmd, cluster.Moment{At: sm.Time(limit)})
+}
+
+// hadEffect reports whether a scenario needs a command that has succeeded.
+func hadEffect(st step) bool {
+	switch c := st.cmd.(type) {
+	case grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
+		return false // the commands that they stop become advances
+	case grammar.Heal:
+		return len(c.Left) > 0 || slices.ContainsFunc(st.before.roles, func(r role) bool { return slices.Contains(r.cut[:], true) })
+	}
+	return !st.waits() || st.took > 0 || st.to > st.from+1
+}
+
+// unfinished notes a command that timed out or was stopped.
+func (r *runner) unfinished(st step) {
+	r.rewritten = true
+	for _, cmd := range scenario.Unfinished(st.cmd, st.took) {
+		part := st.with(cmd)
+		if advance, ok := cmd.(grammar.Advance); ok {
+			part.took = advance.Duration
+		} else {
+			part.took, part.to = 0, st.from+1
+		}
+		r.note(part)
+		st.at, st.from = part.at+part.took, part.to
+	}
+}
+
+// note appends a step to those that are done. It adds up advances.
+func (r *runner) note(st step) {
+	if n := len(r.done); n > 0 && is[grammar.Advance](st) && is[grammar.Advance](r.done[n-1]) && r.done[n-1].took+st.took <= grammar.DurationMax {
+		r.done[n-1] = r.done[n-1].advance(r.done[n-1].took + st.took)
+		r.done[n-1].to = st.to
+		return
+	}
+	r.done = append(r.done, st)
+}
+
+// number returns the number of the rule or the client that a command has started, or 0.
+func (r *runner) number(planned step, cmd grammar.Command) (n int) {
+	if all := r.session.Status().Rules; isRule(cmd) {
+		n = all[len(all)-1].N
+		r.rules[planned.number] = n
+	} else if _, client := cmd.(grammar.Client); client {
+		n = 1
+		for _, st := range r.done {
+			if is[grammar.Client](st) {
+				n++
+			}
+		}
+		r.clients[planned.number] = n
+	}
+	return n
+}
+
+// look notes which rules for faults have matched, and diagnoses new violations.
+func (r *runner) look() {
+	if active := r.session.Status().Rules; len(active) > 0 {
+		for i, st := range r.done {
+			fired := func(rule fault.RuleState) bool { return rule.N == st.number && rule.Fired > 0 }
+			r.done[i].fired = st.fired || isRule(st.cmd) && slices.ContainsFunc(active, fired)
+		}
+	}
+	if n := r.view().CountBroken(r.lab.class.Rule); n > r.broken {
+		r.broken = n
+		r.diagnosis, r.found = r.lab.diagnose(r.view())
+	}
+}
+
+// outcome returns what was done up to the violation. The waits at the end become one.
+func (r *runner) outcome() *outcome {
+	o := &outcome{diagnosis: r.diagnosis, view: r.view(), rewritten: r.rewritten}
+	t, v := r.session.Timeline(), r.diagnosis.Violation
+	exact := false
+	if shown := t.AtTime(v.At); r.err == nil || v.Rule != finding.ProcessRule {
+		if _, exact = r.lab.diagnose(shown); exact { // otherwise, the cause only became clear later
+			o.view = shown
+		}
+	}
+	last := o.view.Events()
+	if exact && v.Seq > 0 {
+		last = t.AtSeq(v.Seq).Events()
+	}
+	o.given, _ = slices.BinarySearch(r.begun, last)
+	o.given++ // cluster
+	o.cluster, o.end = r.plan.cluster, time.Duration(o.view.Now())
+	o.steps = slices.DeleteFunc(r.done, func(st step) bool { return st.from >= last })
+	if v.Rule == finding.ProcessRule {
+		return o // nobody knows when the process died, so the last command stays as it is
+	}
+	for n := len(o.steps); n > 0 && o.steps[n-1].waits(); n-- {
+		left := o.end - o.steps[n-1].at
+		o.steps = o.steps[:n-1]
+		if exact && rules.Known(v.Rule) {
+			o.ending = grammar.RunUntil{Cond: violations(v.Rule, ordinal(o.view, v)), Timeout: timeoutFor(left)}
+		} else {
+			o.ending = step{}.advance(left.Truncate(time.Millisecond) + time.Millisecond).cmd
+		}
+	}
+	return o
+}
+
+// ordinal says which violation of its rule v is, from 1.
+func ordinal(view replay.View, v rules.Violation) int {
+	return view.Timeline().AtSeq(v.Seq-1).CountBroken(v.Rule) + 1
+}
+
+// violations returns the condition that a rule has been broken n times.
+func violations(rule string, n int) cond.Cond {
+	if n == 1 {
+		return cond.Violation{Rule: rule}
+	}
+	return cond.Violations{Rule: rule, Op: cond.GreaterEqual, N: uint64(n)}
+}
+
+// timeoutFor returns a round timeout for a wait that takes d.
+func timeoutFor(d time.Duration) time.Duration {
+	if d < grammar.DefaultTimeout {
+		return grammar.DefaultTimeout
+	}
+	return min(d.Truncate(time.Minute)+time.Minute, grammar.DurationMax)
+}
+
+// patience returns how long a class needs to show, at least.
+func patience(finding.Class, grammar.Cluster) time.Duration { return 0 }
