@@ -58,6 +58,7 @@ var Topics = []Topic{
 		"new-address",
 		"loopback-address",
 		"freeze",
+		"paused-leader",
 	}},
 	{"Slow or broken disks", []string{
 		"hold-quorum",

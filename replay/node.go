@@ -31,6 +31,7 @@ type life struct {
 	terms     list[step[uint64]]
 	leaders   list[step[string]]
 	freezes   list[step[freeze]]
+	pauses    list[step[bool]]
 	raftLasts list[step[catalog.Position]] // raft's own last entry, which can differ from the store; index 0: it is the same
 	commits   list[step[uint64]]           // highest committed index
 	applies   list[step[*Machine]]         // the last entry that the FSM applied, or the snapshot that it restored after that
@@ -198,6 +199,8 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		t.recovered(m)
 	case catalog.AttrFrozen:
 		set(&m.life.freezes, event, freeze{e.Num != 0, e.At})
+	case catalog.AttrPaused:
+		set(&m.life.pauses, event, e.Num != 0)
 	default:
 		m.life.configChanged(e.Key, e.Text, event)
 	}
@@ -225,6 +228,7 @@ type NodeState struct {
 	Snapshot uint64 // index of the last entry in its snapshot, 0 if it has none
 	SnapTerm uint64 // term of that entry
 	Frozen   bool   // a user holds its messages, its disk and its FSM
+	Paused   bool   // it is frozen, and raft does not react to its timers either
 	Hash     string // of the FSM's data, empty if nothing was applied
 
 	// RaftLast and RaftLastTerm are the last entry as raft has it in memory. They are 0 if it is
@@ -241,6 +245,7 @@ func (v View) Node(name string) NodeState {
 	}
 	s := NodeState{Name: name, Life: l.number, Up: l.up(), Unseen: l.unseen(), Role: l.role(), Leader: l.leader(), Term: l.term(),
 		Commit: l.commit(), Applied: l.applied(), Hash: l.hash(), Frozen: l.up() && stepAt(&l.freezes, v.n).on}
+	s.Paused = s.Frozen && stepAt(&l.pauses, v.n)
 	last, snapshot := l.end(), l.snapshot()
 	s.Last, s.LastTerm, s.Snapshot, s.SnapTerm = last.Index, last.Term, snapshot.Index, snapshot.Term
 	if b := stepAt(&l.raftLasts, v.n); b.Index != 0 {

@@ -83,11 +83,19 @@ const readErrorTime = time.Millisecond
 // GetLog implements raft.LogStore. A failing read must take time: raft can repeat it at once
 // (raft.go, leadershipTransfer), and then the clock would never advance.
 func (s badLog) GetLog(index uint64, log *raft.Log) error {
+	s.life.awake()
 	if s.life.world.faults.IsUnreadable(s.life.node.name, index) {
 		defer s.life.seed()
 		time.Sleep(readErrorTime)
+		s.life.awake()
 		return fmt.Errorf("read entry %d: %w", index, errorNamed("EIO"))
 	}
 	defer s.life.hasRead(log)
 	return s.BoltStore.GetLog(index, log)
+}
+
+// LastIndex implements raft.LogStore. Raft calls it first when it checks whether a snapshot is due.
+func (s badLog) LastIndex() (uint64, error) {
+	s.life.awake()
+	return s.BoltStore.LastIndex()
 }

@@ -266,6 +266,7 @@ func (l *life) running() (*raft.Raft, bool) {
 	case <-l.dead:
 		return nil, false
 	}
+	l.awake()
 	return l.raft, l.raft != nil && !l.isDead()
 }
 
@@ -292,6 +293,7 @@ func (c *call) barrier() error {
 func (l *life) await(future raft.Future) (error, bool) {
 	endWith(future, l.dead)
 	err := future.Error()
+	l.awake() // raft's timeouts can answer during a pause
 	return err, !l.isDead()
 }
 

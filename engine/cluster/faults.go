@@ -39,6 +39,7 @@ func (w *World) doFault(cmd grammar.Command) error {
 			return err
 		}
 		w.thaw(c.Node)
+		w.nodes[c.Node].life.resume()
 	}
 	return nil
 }
@@ -133,6 +134,9 @@ func (w *World) freeze(c grammar.Freeze) error {
 		return err
 	}
 	w.faults.Freeze(n.name)
+	if c.Fully {
+		n.life.pause()
+	}
 	n.life.probe.Machine().Attr(frozenAttr, 1)
 	return nil
 }

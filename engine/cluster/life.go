@@ -35,6 +35,7 @@ type node struct {
 	disk   *vtime.Stream
 	exec   *vtime.Stream
 	apply  *vtime.Stream
+	wake   *vtime.Stream
 
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
@@ -93,6 +94,8 @@ type life struct {
 	applying applying
 	shut     atomic.Bool // raft has shut itself down
 
+	paused atomic.Pointer[chan struct{}] // closed when the pause ends; nil without a pause
+
 	keepsData bool   // the state machine has read its data from the disk, and will write it back
 	reached   uint64 // the highest entry whose change is in the data; for raft's FSM goroutine while it runs
 
@@ -140,6 +143,7 @@ func (w *World) newLife(n *node) *life {
 	}
 	l.showDisk(w.faults.Full(n.name), len(w.faults.Unreadable(n.name)) > 0)
 	l.endpoint = w.net.Endpoint(n.name, l.probe, l.dead)
+	l.endpoint.Awake = l.awake
 	return l
 }
 
@@ -252,8 +256,17 @@ func (l *life) stores() (raft.LogStore, raft.StableStore) {
 
 func (l *life) isDead() bool { return isClosed(l.dead) }
 
-// sleep waits. It returns false if the life ended.
+// sleep waits, and then until a pause is over. It returns false if the life ended.
 func (l *life) sleep(d time.Duration) bool {
+	alive := l.wait(d)
+	if l.awake() {
+		return !l.isDead()
+	}
+	return alive
+}
+
+// wait waits. It returns false if the life ended.
+func (l *life) wait(d time.Duration) bool {
 	if d == 0 {
 		return !l.isDead()
 	}
@@ -285,6 +298,7 @@ func (l *life) crash(reason string) { l.end(catalog.NodeCrashed, reason) }
 // checks again a little later.
 func (l *life) stop() {
 	l.stopping.Store(true)
+	l.resume()
 	if l.world.cfg.Wall {
 		go l.stopWhenIdle() // the root has called it
 		return

@@ -105,7 +105,7 @@ func New(c grammar.Cluster, opt Options) *World {
 		n := &node{
 			name: name, dir: filepath.Join(w.dir, name), synced: w.cfg.Wall,
 			outside: !slices.Contains(w.cfg.Voters, name) && !slices.Contains(w.cfg.Nonvoters, name),
-			disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name),
+			disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name), wake: w.stream("wake " + name),
 		}
 		w.nodes[name] = n
 		if delay := w.starts.Draw(startTime); w.cfg.Start {

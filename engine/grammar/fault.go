@@ -111,10 +111,11 @@ type Clear struct {
 }
 
 // Freeze holds a node's messages in both directions, its disk and its state machine. Raft's own
-// timers keep running.
+// timers keep running, unless Fully is set.
 type Freeze struct {
 	Pos
-	Node string
+	Node  string
+	Fully bool // pause the whole process, like SIGSTOP
 }
 
 // Thaw ends a Freeze.
@@ -210,7 +211,12 @@ func (c Truncate) String() string {
 }
 
 // String returns the command as text.
-func (c Freeze) String() string { return "freeze " + c.Node }
+func (c Freeze) String() string {
+	if c.Fully {
+		return "freeze " + c.Node + " " + fullyWord
+	}
+	return "freeze " + c.Node
+}
 
 // String returns the command as text.
 func (c Thaw) String() string { return "thaw " + c.Node }

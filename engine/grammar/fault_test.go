@@ -89,6 +89,7 @@ func TestParseFaults(t *testing.T) {
 		{text: "truncate n3 from=7 plan", want: Truncate{Node: "n3", From: 7, Plan: true}},
 		{text: "truncate plan", want: Truncate{Plan: true}},
 		{text: "freeze n2", want: Freeze{Node: "n2"}},
+		{text: "freeze n2 fully", want: Freeze{Node: "n2", Fully: true}},
 		{text: "thaw n2", want: Thaw{Node: "n2"}},
 	} {
 		all, err := ParseLine(1, tt.text)

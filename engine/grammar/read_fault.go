@@ -188,3 +188,9 @@ func (r *Reader) clear() Command {
 	}
 	return Clear{Pos: r.At, Rule: int(r.Uint("the number of a rule", 1, CountMax))}
 }
+
+const fullyWord = "fully"
+
+func readFreeze(r *Reader) Command {
+	return Freeze{r.At, r.Node(), r.Word(fullyWord, "also stop its timers, like SIGSTOP")}
+}

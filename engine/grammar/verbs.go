@@ -57,7 +57,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"release", "release MACHINE | all", "let held operations continue", (*Reader).release},
 		{"clear", "clear N | all", "delete a fault rule, or all, and release what it holds", (*Reader).clear},
 		{"truncate", "truncate [NODE] [from=INDEX] [plan]", "make a node truncate its log, by a plan of other commands", (*Reader).truncate},
-		{"freeze", "freeze NODE", "hold a node's messages, disk and state machine", func(r *Reader) Command { return Freeze{r.At, r.Node()} }},
+		{"freeze", "freeze NODE [fully]", "hold a node's messages, disk and state machine", readFreeze},
 		{"thaw", "thaw NODE", "end a freeze", func(r *Reader) Command { return Thaw{r.At, r.Node()} }},
 		{"snapshot", "snapshot leader|NODE [wait]", "make a node take a snapshot", func(r *Reader) Command { return Snapshot{r.At, r.target(), r.wait()} }},
 		{"restore", "restore from=NODE [wait]", "ask the leader to set all data back to a node's newest snapshot", (*Reader).restore},

@@ -75,6 +75,22 @@ func (a *Arrivals) Settle() {
 	}
 }
 
+// Hold keeps raft's main goroutine busy while during runs. If main is not free before cancel is closed or you call End, Hold only
+// returns.
+//
+// It sends a request without a header. Raft rejects that before it logs or changes anything (raft.go, processRPC), and then waits
+// until somebody takes the response.
+func (a *Arrivals) Hold(cancel <-chan struct{}, during func()) {
+	response := make(chan raft.RPCResponse)
+	select {
+	case a.out <- raft.RPC{RespChan: response}:
+		during()
+		<-response
+	case <-cancel:
+	case <-a.quit:
+	}
+}
+
 // Drain makes Run return once raft has responded to the request that it has taken, if any.
 func (a *Arrivals) Drain() { a.drain.Do(func() { close(a.draining) }) }
 

@@ -381,6 +381,11 @@ var byHand = []instant{
 			s.wait()
 			s.num(1, "frozen", 1)
 		}},
+	{"freeze a leader fully", "n1 is frozen: its disk, its state machine and its messages in both directions stop; its timers stop too, so it still believes that it leads when you thaw it",
+		func(s *script) {
+			s.num(1, "paused", 1)
+			s.num(1, "frozen", 1)
+		}},
 	{"freeze a follower", "n2 is frozen: its disk, its state machine and its messages in both directions stop, but its timers continue; if this lasts, it becomes candidate when its HeartbeatTimeout expires, but nobody hears it",
 		func(s *script) { s.num(2, "frozen", 1) }},
 	{"thaw", "n1 is thawed: 2 messages continue; for 1 of the requests the sender has given up waiting, but what arrives is handled anyway", func(s *script) {

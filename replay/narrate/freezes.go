@@ -61,6 +61,10 @@ func (s *scene) ifItLasts(node string) string {
 	const goesOn = ", but its timers continue"
 	role, waits := s.after.Node(node).Role, busyDisk(s.after, node).Known()
 	switch {
+	case s.after.Node(node).Paused && role == catalog.Leader:
+		return "; its timers stop too, so it still believes that it leads when you thaw it"
+	case s.after.Node(node).Paused:
+		return "; its timers stop too"
 	case waits && role == catalog.Leader:
 		return "; raft's main goroutine is waiting for the disk, so it cannot even step down"
 	case waits:

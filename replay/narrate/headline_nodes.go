@@ -26,6 +26,8 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		return found(node+" was shut down", "")
 	case state == catalog.Alone:
 		return found(node+" runs without raft", "You use its disk directly.")
+	case n.Paused:
+		return found(node+" is frozen", "Not even raft's timers continue. To the others, it looks dead.")
 	case n.Frozen && n.Role == catalog.Leader && busyDisk(v, node).Known():
 		return found(node+" is frozen", "Raft is waiting for its disk, so it cannot even step down. To the others, it looks dead.")
 	case n.Frozen:

@@ -84,6 +84,7 @@ const (
 	AttrDue        = "due"        // when it continues, if that has changed
 	AttrFault      = "fault"      // a Fault
 	AttrFrozen     = "frozen"     // flag of a node: everything on it is held
+	AttrPaused     = "paused"     // flag of a frozen node: raft does not react to its timers either
 	AttrDiskFull   = "disk-full"  // flag of a node
 	AttrUnreadable = "unreadable" // indexes of entries that a node's disk cannot read
 
