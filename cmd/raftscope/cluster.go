@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -23,16 +24,22 @@ type clusterFlag struct {
 
 // add adds a flag for every option.
 func (f *clusterFlags) add(c *cobra.Command) {
-	f.cluster = grammar.DefaultCluster()
 	for _, o := range grammar.Options() {
-		flag := c.Flags().VarPF(&clusterFlag{o, f}, o.Name, "", o.Doc+" ("+o.Range+")")
-		flag.DefValue = o.Default
+		f.addOption(c, o.Name)
 		inSection(c.Flags(), clusterSection, o.Name)
-		if values := optionWords(o); values != nil {
-			c.RegisterFlagCompletionFunc(o.Name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
-		} else {
-			c.RegisterFlagCompletionFunc(o.Name, cobra.NoFileCompletions)
-		}
+	}
+}
+
+// addOption adds the flag for one option.
+func (f *clusterFlags) addOption(c *cobra.Command, name string) {
+	all := grammar.Options()
+	o := all[slices.IndexFunc(all, func(o grammar.Option) bool { return o.Name == name })]
+	f.cluster = grammar.DefaultCluster()
+	c.Flags().VarPF(&clusterFlag{o, f}, o.Name, "", o.Doc+" ("+o.Range+")").DefValue = o.Default
+	if values := optionWords(o); values != nil {
+		c.RegisterFlagCompletionFunc(o.Name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
+	} else {
+		c.RegisterFlagCompletionFunc(o.Name, cobra.NoFileCompletions)
 	}
 	c.Flags().SortFlags = false // the most useful ones come first
 }

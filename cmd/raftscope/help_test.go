@@ -37,7 +37,7 @@ func TestCompletes(t *testing.T) {
 	const recordings = "rsc\n:8\n" // files with this extension
 	for _, c := range []struct{ args, want string }{
 		{"re", "replay\t"}, {"open trunc", "truncation\tWhat happens"}, {"open raft.db ", ":0"}, {"run truncation ", ":4"}, {"run trunc", "truncation\tWhat happens"}, {"help KE", "KEYS"},
-		{"completion ", "powershell"}, {"--theme ", "light"}, {"--PreVoteDisabled ", "true"}, {"run --faults ", "membership"},
+		{"completion ", "powershell"}, {"--theme ", "light"}, {"--PreVoteDisabled ", "true"},
 		{"replay ", recordings}, {"replay x.rsc ", recordings}, {"merge x.rsc ", recordings}, {"share x.rsc ", ":4"}, {"check x.rsc ", recordings}, {"info ", recordings}, {"tree ", recordings},
 		{"events ", recordings}, {"logs ", recordings}, {"nodes ", recordings}, {"history ", recordings}, {"slow ", recordings},
 		{"draw ", recordings}, {"draw x.rsc --view ", "messages"}, {"draw x.rsc --theme ", "gray"}, {"draw x.rsc -o ", "svg\npng\n:8\n"},
@@ -60,7 +60,7 @@ func TestManualPage(t *testing.T) {
 			t.Errorf("%s is missing", name)
 		}
 	}
-	for _, flag := range []string{`\-\-nodes N`, `\-\-record FILE`, `\-\-random DURATION`} {
+	for _, flag := range []string{`\-\-nodes N`, `\-\-record FILE`} {
 		if n := strings.Count(out, "\n.B "+flag+"\n"); n != 1 {
 			t.Errorf("%s is explained %d times", flag, n)
 		}

@@ -36,42 +36,19 @@ type runFlags struct {
 
 func newRun(s streams) *cobra.Command {
 	var f runFlags
-	var chance randomFlags
+	var clock clusterFlags
 	c := &cobra.Command{
-		Use:   "run [flags] SCENARIO | run --random DURATION [flags]",
-		Short: "Run a scenario, or random faults, and print what happens",
+		Use:   "run [flags] SCENARIO",
+		Short: "Run a scenario and print what happens",
 		Long: "Run a scenario and print what happens: each line with its effects.\n\n" +
 			"SCENARIO is a file, the name of a scenario that ships with raftscope, or - for\n" +
-			"standard input. docs/grammar.md describes all commands.\n\n" +
-			"With --random, run random writes and faults instead, and check raft's safety\n" +
-			"rules. If a rule is broken, a scenario that reproduces it is saved, and the exit\n" +
-			"status is 1. --faults takes any of these, joined by commas:\n" + familiesText(),
+			"standard input. docs/grammar.md describes all commands.",
 		Example: "  raftscope run scenario.txt\n" +
 			"  raftscope run truncation\n" +
 			"  raftscope run --clock=wall scenario.txt\n" +
-			"  echo 'run until leader; write leader set x 1 wait' | raftscope run -\n" +
-			"  raftscope run --random 1h --faults net,crash",
-		Args: func(c *cobra.Command, args []string) error {
-			switch isRandom, err := chance.enabled(c.Flags()); {
-			case err != nil:
-				return &usageError{c.CommandPath(), err}
-			case !isRandom:
-				return arguments(1, 1, "one SCENARIO")(c, args)
-			case len(args) > 0:
-				return &usageError{c.CommandPath(), errBoth}
-			}
-			return nil
-		},
+			"  echo 'run until leader; write leader set x 1 wait' | raftscope run -",
+		Args: arguments(1, 1, "one SCENARIO"),
 		RunE: func(c *cobra.Command, args []string) error {
-			if c.Flags().Changed("random") {
-				opt, err := chance.options(c.Flags())
-				if err := cmp.Or(err, f.record.check(c.Flags())); err != nil {
-					return &usageError{c.CommandPath(), err}
-				}
-				return cleanly(c, s, func() error {
-					return runRandom(c.Context(), s, opt, c.Flags().Changed("seed"), f.stats, f.record)
-				})
-			}
 			if err := cmp.Or(f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
@@ -80,7 +57,7 @@ func newRun(s streams) *cobra.Command {
 				return err
 			}
 			if c.Flags().Changed(grammar.ClockOption) {
-				file.Cluster.Wall = chance.cluster.cluster.Wall
+				file.Cluster.Wall = clock.cluster.Wall
 				if err := file.Cluster.Check(); err != nil {
 					return fmt.Errorf("%s: %w", file.Name, err)
 				}
@@ -108,8 +85,7 @@ func newRun(s streams) *cobra.Command {
 	flags.BoolVar(&f.print.JSON, "json", false, "print trees and events as JSON")
 	flags.StringVar(&f.files, "files", "", "put each node's data folder and log into a new `DIR`")
 	f.record.add(flags)
-	chance.add(c)
-	inSection(flags, flagsSection, grammar.ClockOption) // the other options of a cluster are only for random runs
+	clock.addOption(c, grammar.ClockOption)
 	return c
 }
 

@@ -14,7 +14,6 @@ import (
 // Sections of flags in the help.
 const (
 	flagsSection   = "Flags"
-	randomSection  = "Flags for random runs"
 	clusterSection = "Cluster flags"
 )
 
@@ -80,7 +79,7 @@ func writeFlags(b *strings.Builder, c *cobra.Command, width int) {
 		}
 		sections[name] = append(sections[name], f)
 	})
-	for _, name := range []string{flagsSection, randomSection, clusterSection} {
+	for _, name := range []string{flagsSection, clusterSection} {
 		flags := sections[name]
 		switch {
 		case len(flags) == 0:

@@ -38,7 +38,6 @@ func TestNotOnWallClock(t *testing.T) {
 		{"run --clock=wall -", "advance 1h\nstep", ":2:1: the wall clock cannot stop"},
 		{"run --verify 2 -", "cluster clock=wall\nadvance 1h", "--verify and --schedules need virtual time"},
 		{"run --clock=wall --pause 1ms -", "advance 1h", "the wall clock cannot pause"},
-		{"run --clock=wall --random 1h --seed 1", "", "random runs do not work on the wall clock"},
 	} {
 		status, _, errs := call(t.Context(), c.in, strings.Fields(c.args)...)
 		if line, _, _ := strings.Cut(errs, "\n"); status != statusInput || !strings.Contains(line, c.want) {

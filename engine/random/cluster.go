@@ -8,57 +8,56 @@ import (
 	"raftscope/engine/grammar"
 )
 
-// shapes are lists of cluster options. Each cluster gets one item of each list. Most items are
-// empty, so plain clusters are the most common.
-var shapes = [][]string{
-	{"", "", "net=5ms..40ms disk=3ms..30ms", "net=200us..1ms disk=100us..2ms"},
-	{"", "", "", "HeartbeatTimeout=400ms ElectionTimeout=400ms LeaderLeaseTimeout=200ms"},
-	{"", "SnapshotThreshold=20 SnapshotInterval=1s TrailingLogs=64", "SnapshotThreshold=20 SnapshotInterval=1s TrailingLogs=64", "SnapshotThreshold=50 SnapshotInterval=2s TrailingLogs=100"},
-	{"", "", "", "PreVoteDisabled=true"},
-	{"", "", "disk-mode=pipelined"},
-	{"", "", "", "inflight=1", "inflight=64", "MaxAppendEntries=2", "BatchApplyCh=true"},
+// shapes returns lists of cluster options. Each cluster gets one item of each list. Many items are
+// empty, so that a scenario names few options.
+func shapes() [][]string {
+	return [][]string{
+		{"", "", "", "", "", "nodes=4", "nodes=5", "nodes=5"},
+		{"", "", "", "", "net=5ms..40ms disk=3ms..30ms", "net=200us..1ms disk=100us..2ms"},
+		{"", "", "", "", "HeartbeatTimeout=500ms ElectionTimeout=500ms"},
+		{"", "", "PreVoteDisabled=true"},
+		{"", "", "", "", "disk-mode=pipelined"},
+		{"", "", "", "", "inflight=1", "inflight=64", "BatchApplyCh=true"},
+		{"", "", "MaxAppendEntries=1", "MaxAppendEntries=2"},
+		{"", "", "", "", "rpc-timeout=10s"},
+	}
 }
 
-// clusterOf draws the options of an epoch's cluster. Options that the user has set keep their
-// values. If these do not fit the drawn ones, nothing is drawn.
-func clusterOf(rnd *rand.Rand, seed uint64, opt *Options, families []*family) grammar.Cluster {
+// clusterOf draws the options of a cluster for these actions. The user's options keep their values.
+// If they do not fit the drawn ones, only the seed and the schedule are drawn.
+func clusterOf(rnd *rand.Rand, opt *Options, actions []*action) grammar.Cluster {
 	c := grammar.DefaultCluster()
-	c.Nodes = []int{3, 3, 3, 3, 5, 4}[rnd.IntN(6)]
-	c.Schedule = uint64(rnd.IntN(1000))
-	c.LogLevel = "INFO" // restartStuck needs the warnings, and a lower level would give many events
-	for _, of := range shapes {
-		set(&c, strings.Fields(of[rnd.IntN(len(of))]))
+	for _, of := range shapes() {
+		set(&c, pick(rnd, of...))
 	}
-	for _, f := range families {
-		if f.shape != nil {
-			f.shape(rnd, &c)
+	for _, a := range actions {
+		if a.shape != nil {
+			a.shape(rnd, &c)
 		}
 	}
-	given(&c, opt)
-	if c.Check() != nil {
-		c = opt.Cluster
+	for _, o := range grammar.Options() {
+		if slices.Contains(opt.Given, o.Name) {
+			o.Set(&c, o.Value(opt.Cluster)) // cannot fail: the value comes from a valid cluster
+		}
 	}
-	c.Seed = seed
+	if c.Check() != nil {
+		c = opt.plainCluster()
+	}
+	c.Seed = 1 + rnd.Uint64N(9999)
+	if !slices.Contains(opt.Given, "schedule") {
+		c.Schedule = rnd.Uint64N(10)
+	}
 	return c
 }
 
 // set sets options in the notation of a cluster command.
-func set(c *grammar.Cluster, words []string) {
-	for _, o := range grammar.Options() {
-		for _, w := range words {
-			if name, value, _ := strings.Cut(w, "="); name == o.Name {
-				if err := o.Set(c, value); err != nil {
-					panic("random: " + w + ": " + err.Error())
-				}
-			}
-		}
-	}
-}
-
-func given(c *grammar.Cluster, opt *Options) {
-	for _, o := range grammar.Options() {
-		if slices.Contains(opt.Given, o.Name) {
-			o.Set(c, o.Value(opt.Cluster)) // cannot fail: the value comes from a valid cluster
+func set(c *grammar.Cluster, options string) {
+	for word := range strings.FieldsSeq(options) {
+		name, value, _ := strings.Cut(word, "=")
+		all := grammar.Options()
+		i := slices.IndexFunc(all, func(o grammar.Option) bool { return o.Name == name })
+		if err := all[i].Set(c, value); err != nil {
+			panic("random: " + word + ": " + err.Error())
 		}
 	}
 }

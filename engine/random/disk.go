@@ -1,45 +1,52 @@
 package random
 
 import (
-	"fmt"
-	"time"
+	"raftscope/engine/grammar"
+	"raftscope/replay/cond"
 )
 
-// diskFamily has faults of disks.
-func diskFamily() *family {
-	return &family{
-		name: "disk", weight: 1, doc: "disks that fail, hang or are slow", panics: true,
+func diskFamily() family {
+	return family{
+		name: "disk", doc: "disks that fail, are full, are slow, or hang",
 		actions: []action{
-			{4, (*epoch).failDisk},
-			{2, (*epoch).slowDisk},
-			{2, (*epoch).hangDisk},
+			{name: "fail an append", weight: 3, fault: faultFail, do: (*trial).failAppend},
+			{name: "fail a truncation", weight: 3, fault: faultFail, do: (*trial).failTruncate},
+			{name: "fail a term or vote", weight: 3, fault: faultFail, do: (*trial).failVote},
+			{name: "fail any disk operation", weight: 1, fault: faultFail, do: (*trial).failAny},
+			{name: "fill a disk", weight: 1, fault: faultFull, do: (*trial).fillDisk},
+			{name: "slow a disk down", weight: 2, fault: faultSlow, do: (*trial).slowDisk},
+			{name: "hang a disk", weight: 2, fault: faultHold, do: (*trial).hangDisk},
 		},
 	}
 }
 
-// failDisk makes some disk operations fail. If raft would panic, the node crashes, and is restarted
-// later.
-func (e *epoch) failDisk() {
-	node := e.victim()
-	if node == "" {
-		return
-	}
-	what := e.pickOf("append", "append", "append", "meta", "meta", "compact", "snapshot")
-	d := e.between(200*time.Millisecond, 4*time.Second)
-	e.rule(fmt.Sprintf("fail %s %s with=%s count=%d", what, node, e.pickOf("EIO", "ENOSPC", "EROFS"), 1+e.rnd.IntN(3)), d)
-	e.after(d+e.between(100*time.Millisecond, 2*time.Second), func() { e.restart(node) })
+func (t *trial) failAppend()   { t.fail("append") }
+func (t *trial) failTruncate() { t.fail("truncate") }
+func (t *trial) failVote()     { t.fail(t.metaKey()) }
+func (t *trial) failAny()      { t.fail("disk") }
+
+// fail makes disk operations of a kind fail. Some report the error although they are done.
+func (t *trial) fail(kind string) {
+	t.do("fail %s %s%s %s", kind, t.disks(), t.one("", "", "", " after"), t.one("count=1", "count=1", "count=3", "p=0.5"))
 }
 
-// slowDisk makes a disk slow for a while.
-func (e *epoch) slowDisk() {
-	if node := e.victim(); node != "" {
-		e.rule(fmt.Sprintf("delay disk %s by=%dms..%dms", node, 5+e.rnd.IntN(50), 60+e.rnd.IntN(200)), e.between(500*time.Millisecond, 8*time.Second))
-	}
+func (t *trial) fillDisk() { t.on(t.victim(), "disk %s full") }
+
+func (t *trial) slowDisk() {
+	t.do("delay %s %s by=%s", t.one("disk", "append", "append", "fsm"), t.disks(), t.one("50ms", "10ms..300ms", "3s count=1"))
 }
 
-// hangDisk makes disk operations hang for a while.
-func (e *epoch) hangDisk() {
-	if node := e.victim(); node != "" {
-		e.rule(fmt.Sprintf("hold %s %s count=%d", e.pickOf("append", "append", "meta", "disk"), node, 1+e.rnd.IntN(3)), e.between(200*time.Millisecond, 4*time.Second))
-	}
+func (t *trial) hangDisk() {
+	t.on(t.victim(), "hold %[2]s %[1]s", t.one("append", "append", "disk", "meta", "fsm"))
 }
+
+// disks draws a victim or all nodes, for a rule.
+func (t *trial) disks() string {
+	if node := t.victim(); node != "" && !t.chance(3) {
+		return node
+	}
+	return cond.AllNodes
+}
+
+// metaKey draws one of the single writes of a term or vote.
+func (t *trial) metaKey() string { return t.one(grammar.MetaKeys()...) }

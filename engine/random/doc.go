@@ -1,15 +1,15 @@
-// Package random runs clusters with random faults and checks that nothing breaks. Clients write and
-// read while messages are lost, delayed and delivered twice, links are cut, and nodes crash, stop
-// and freeze. All of this happens in virtual time and depends only on a seed.
+// Package random tries clusters with random options, clients and faults, and reports what breaks.
 //
-// A run consists of epochs. Each epoch has its own cluster in its own process. So a run of a day
-// needs no more memory than one of an hour, and the scenario that reproduces a violation covers
-// only one epoch.
+// A seed stands for a fixed amount of virtual time, which Run spends on many short trials. Each
+// trial has its own cluster in its own process. It injects a few faults, heals them, and waits until
+// the nodes agree again. Package finding then says what broke, and why.
 //
-// An epoch alternates between faults and rest. During a rest, all faults heal, the clients stop,
-// and the nodes must converge. At the end of the epoch, the complete history of the clients is
-// checked.
+// A trial only uses commands of the scenario language, and writes them as a person would. So its
+// commands are a scenario that is easy to shrink.
 //
-// The package only uses commands of the scenario language, so its journal is a scenario. Each
-// family of faults is a file with a list of actions and their weights (see family).
+// Each trial uses only a few of all actions. This is swarm testing (Groce and others, ISSTA 2012):
+// a fault that often triggers a known bug is missing in most trials, so it cannot hide other bugs.
+// Earlier trials of the same seed steer the later ones: see steering.
+//
+// To add a fault, add an action to a family. Each family has a file, and families lists them.
 package random

@@ -9,31 +9,46 @@ import (
 	"raftscope/replay/cond/words"
 )
 
-// family is a family of faults, with a name for --faults.
+// family is a group of actions that users choose by name.
 type family struct {
 	name    string
-	doc     string // for --help
-	weight  int    // how often it is used, compared to other families
+	doc     string // for the help
 	actions []action
-	panics  bool // it makes raft panic, by design
-	members bool // it changes the members of the cluster
-	known   bool // it triggers known bugs, so "all" does not include it
-	// shape changes an epoch's cluster so that the faults have an effect. It may be nil.
-	shape func(*rand.Rand, *grammar.Cluster)
 }
 
-// action is one fault. If something must be undone later, it adds a task to the agenda.
+// action is one kind of trouble. It is general: it must not replay a known bug.
 type action struct {
-	weight int // how often it is used, compared to others in the family
-	do     func(*epoch)
+	name   string // unique among all families
+	weight int    // how many trials use it, compared to other actions; 2 is usual
+	fault  fault  // what it injects, for aiming at cells of the coverage
+
+	// do injects the fault, if the cluster's state allows it. It need not undo it: see repairs. It draws
+	// only from trial.rnd, so that a trial can repeat it with the same choices. It is nil if the
+	// action only has a start.
+	do func(*trial)
+
+	// shape changes the cluster's options so that the action has an effect. It may be nil. The
+	// user's options win, so do and start must work with any cluster.
+	shape func(*rand.Rand, *grammar.Cluster)
+
+	// start prepares the nodes, and starts them. Its cluster has start=off. A trial uses at most one
+	// start. It may be nil.
+	start func(*trial)
 }
 
-// families returns all families in the order for --help.
-func families() []*family {
-	return []*family{netFamily(), crashFamily(), diskFamily(), membershipFamily(), findingsFamily()}
+// families returns all families in the order of the help.
+func families() []family {
+	return []family{
+		netFamily(),
+		crashFamily(),
+		diskFamily(),
+		membershipFamily(),
+		snapshotsFamily(),
+		transfersFamily(),
+	}
 }
 
-// AllFamilies stands for all families except those that trigger known bugs.
+// AllFamilies stands for all families.
 const AllFamilies = "all"
 
 // Family describes a family of faults.
@@ -55,47 +70,19 @@ func ParseFamilies(text string) ([]string, error) {
 }
 
 // chosen returns the families with these names. No names mean AllFamilies.
-func chosen(names []string) (all []*family, err error) {
-	if len(names) == 0 {
-		names = []string{AllFamilies}
-	}
+func chosen(names []string) ([]family, error) {
 	var expected []string
-	for _, f := range Families() {
-		expected = append(expected, f.Name)
+	for _, f := range families() {
+		expected = append(expected, f.name)
 	}
 	expected = append(expected, AllFamilies)
-	asked := map[string]bool{}
 	for _, name := range names {
 		if !slices.Contains(expected, name) {
 			return nil, words.Unknown("family of faults", name, expected)
 		}
-		asked[name] = true
 	}
-	for _, f := range families() {
-		if asked[f.name] || asked[AllFamilies] && !f.known {
-			all = append(all, f)
-		}
+	if len(names) == 0 || slices.Contains(names, AllFamilies) {
+		return families(), nil
 	}
-	return all, nil
-}
-
-// pick draws an action from a random family.
-func (e *epoch) pick() action {
-	f := weighed(e.rnd, e.families, func(f *family) int { return f.weight })
-	return weighed(e.rnd, f.actions, func(a action) int { return a.weight })
-}
-
-// weighed draws an element by weight.
-func weighed[T any](rnd *rand.Rand, all []T, weight func(T) int) T {
-	sum := 0
-	for _, one := range all {
-		sum += weight(one)
-	}
-	n := rnd.IntN(sum)
-	for _, one := range all {
-		if n -= weight(one); n < 0 {
-			return one
-		}
-	}
-	panic("random: weights do not add up")
+	return slices.DeleteFunc(families(), func(f family) bool { return !slices.Contains(names, f.name) }), nil
 }

@@ -1,56 +1,62 @@
 package random
 
-import (
-	"fmt"
-	"time"
-)
+import "fmt"
 
-// clients starts background clients. They make few calls, so that a day passes quickly, and use few
-// keys, so that they conflict.
-func (e *epoch) clients() {
-	for range 1 + e.rnd.IntN(2) {
-		e.do("client rate=%d keys=%d set=%d del=%d incr=%d cas=%d append=%d get=%d retry=%s", 1+e.rnd.IntN(e.rateMax), 1+e.rnd.IntN(6),
-			1+e.rnd.IntN(30), e.rnd.IntN(3), e.rnd.IntN(20), e.rnd.IntN(10), e.rnd.IntN(4), 1+e.rnd.IntN(30), e.pickOf("on", "off", "off"))
+// value returns a number that no write has used, so that a read shows which write it saw.
+func (t *trial) value() int {
+	t.writes++
+	return t.writes
+}
+
+// write writes to the leader, if there is one. It usually waits for the answer.
+func (t *trial) write() { t.writeOn(t.leader(), pick(t.rnd, 1, 1, 1, 3, 10), !t.chance(4)) }
+
+// writeOn sends a write from n clients to a node. It does nothing if the node is "".
+func (t *trial) writeOn(node string, n int, wait bool) {
+	what := fmt.Sprintf("set x %d", t.value())
+	if t.chance(10) {
+		what = "incr y"
+	}
+	if n > 1 {
+		what += fmt.Sprintf(" x%d", n)
+	}
+	if wait {
+		t.ask(node, "write %s %s", what)
+	} else {
+		t.on(node, "write %s %s", what)
 	}
 }
 
-// write writes to the leader, or to any node if there is none.
-func (e *epoch) write() {
-	node := e.view().Leader()
-	if node == "" {
-		node = e.one(e.nodes)
+// read reads from the leader, or from a node that may still think it leads.
+func (t *trial) read() { t.on(t.one(t.leader(), t.target), "read %s get x") }
+
+// ask is like on, and waits for the answer. While something is held, it may never come, so ask
+// waits only for a moment.
+func (t *trial) ask(node, format string, args ...any) bool {
+	if !t.mayHang() {
+		return t.on(node, format+" wait", args...)
 	}
-	e.writeOn(node)
+	return t.on(node, format, args...) && t.until(moment, "answered")
 }
 
-// writeOn writes to a node. Each set has a unique value, so that a read shows which one it saw.
-func (e *epoch) writeOn(node string) {
-	e.writes++
-	what := fmt.Sprintf("set k%d w%d", 1+e.rnd.IntN(6), e.writes)
-	if e.chance(4) {
-		what = fmt.Sprintf("incr i%d", 1+e.rnd.IntN(6))
+// mayHang reports whether an operation is held, or the next one may be.
+func (t *trial) mayHang() bool {
+	for _, r := range t.session.Status().Rules {
+		if !r.Spent && verbOf(r.Text) == "hold" {
+			return true
+		}
 	}
-	e.do("write %s %s%s%s", node, what, e.pickOf("", "", fmt.Sprintf(" x%d", 2+e.rnd.IntN(4))), e.pickOf("", "", "", " retry"))
+	for _, node := range t.up() {
+		if t.view().Node(node).Frozen {
+			return true
+		}
+	}
+	return len(t.view().Held()) > 0
 }
 
-// snapshotsOff is a threshold that no epoch reaches.
-const snapshotsOff = 1000
-
-// writeMany writes enough for a node that is down to need a snapshot, if the cluster takes any.
-func (e *epoch) writeMany() {
-	trailing, threshold := e.cluster.TrailingLogs, e.cluster.SnapshotThreshold
-	if trailing >= snapshotsOff || threshold >= snapshotsOff-trailing {
-		return
-	}
-	n := int(trailing + threshold)
-	e.do("client rate=50 keys=6 set=1 calls=%d", max(1, n+e.rnd.IntN(n+1)))
-}
-
-// trouble injects faults for a while.
-func (e *epoch) trouble(d time.Duration) {
-	e.clients()
-	for end := e.now() + dur(d); e.err == nil && e.now() < end; {
-		e.pick().do(e)
-		e.wait(e.between(500*time.Millisecond, e.pause))
+// background starts a client that runs until the round ends. It uses few keys, so that calls conflict.
+func (t *trial) background() {
+	if t.view().RunningClients() == 0 {
+		t.do("client %s", t.one("rate=5 keys=2 calls=50", "rate=10 keys=1 set=1 cas=1 incr=1 get=2 retry=on calls=50", "rate=50 set=1 calls=100"))
 	}
 }

@@ -1,154 +1,98 @@
 package random
 
 import (
-	"fmt"
+	"slices"
 	"strings"
-	"time"
 )
 
-// netFamily has faults of the network.
-func netFamily() *family {
-	return &family{
-		name: "net", weight: 2, doc: "cut links, and lost, late, duplicated or reordered messages",
+func netFamily() family {
+	return family{
+		name: "net", doc: "cut links, and lost, late, duplicated or reordered messages",
 		actions: []action{
-			{8, (*epoch).cutLeader},
-			{4, (*epoch).cutSome},
-			{2, (*epoch).cutOneWay},
-			{2, (*epoch).lose},
-			{2, (*epoch).slow},
-			{1, (*epoch).double},
-			{1, (*epoch).overtake},
+			{name: "depose the leader", weight: 8, fault: faultCut, do: (*trial).depose},
+			{name: "isolate a node", weight: 3, fault: faultCut, do: (*trial).isolate},
+			{name: "cut some links", weight: 2, fault: faultCut, do: (*trial).cutSome},
+			{name: "lose messages", weight: 2, fault: faultDrop, do: (*trial).lose},
+			{name: "break connections", weight: 1, fault: faultReset, do: (*trial).reset},
+			{name: "delay messages", weight: 1, fault: faultDelay, do: (*trial).slow},
+			{name: "duplicate messages", weight: 1, fault: faultDuplicate, do: (*trial).double},
+			{name: "reorder messages", weight: 1, fault: faultReorder, do: (*trial).overtake},
 		},
 	}
 }
 
-// cutLeader cuts the leader off while clients write to it. Only the leader stores these writes, so
-// it must truncate them later.
-func (e *epoch) cutLeader() {
-	leader := e.view().Leader()
-	if leader == "" || len(e.nodes) < 3 {
-		e.cutSome()
+// depose cuts the leader off while clients write to it, and lets the others continue. The old leader
+// keeps a tail of entries that nobody else has.
+func (t *trial) depose() {
+	if t.anyCut() {
+		t.do("heal")
+	}
+	t.until(election, "leader")
+	old := t.leader()
+	side := []string{old}
+	if len(t.nodes) >= 5 && t.chance(3) {
+		side = append(side, t.one(without(t.nodes, old)...))
+	}
+	if old == "" || !t.cut(side, "|", without(t.nodes, side...)) {
 		return
 	}
-	with := []string{leader}
-	if len(e.nodes) >= 5 && e.chance(3) { // then a follower must truncate, too
-		with = append(with, e.one(without(e.nodes, with)))
-	}
-	e.cut(with, without(e.nodes, with), false, e.between(time.Second, 8*time.Second))
-	for range 1 + e.rnd.IntN(3) {
-		e.writeOn(leader)
+	t.target = old
+	t.writeOn(old, pick(t.rnd, 1, 3, 3, 10), false)
+	if t.until(election, "leader and not leader %s", old) && !t.chance(4) {
+		t.write()
 	}
 }
 
-// cutSome cuts the cluster into two parts.
-func (e *epoch) cutSome() {
-	if left, right := e.sides(); len(left) > 0 {
-		e.cut(left, right, false, e.between(200*time.Millisecond, 8*time.Second))
+func (t *trial) isolate() {
+	if node := t.victim(); node != "" {
+		t.cut([]string{node}, "|", without(t.nodes, node))
 	}
 }
 
-// cutOneWay cuts one direction between two parts.
-func (e *epoch) cutOneWay() {
-	if left, right := e.sides(); len(left) > 0 {
-		e.cut(left, right, true, e.between(200*time.Millisecond, 8*time.Second))
+// cutSome cuts between two groups, perhaps in one direction. Other nodes may still reach both.
+func (t *trial) cutSome() {
+	all := slices.Clone(t.nodes)
+	t.rnd.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	if t.chance(3) {
+		all = all[:min(2, len(all))]
 	}
+	n := 1 + t.rnd.IntN(max(1, len(all)-1))
+	t.cut(all[:n], t.one("|", ">"), all[n:])
 }
 
-// sides splits the nodes at random. It returns nothing if there is only one node.
-func (e *epoch) sides() (left, right []string) {
-	if len(e.nodes) < 2 {
-		return nil, nil
-	}
-	all := append([]string(nil), e.nodes...)
-	e.rnd.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
-	n := 1 + e.rnd.IntN(len(all)-1)
-	return all[:n], all[n:]
+func (t *trial) cut(left []string, between string, right []string) bool {
+	names := func(nodes []string) string { return strings.Join(slices.Sorted(slices.Values(nodes)), " ") }
+	return len(right) > 0 && t.do("cut %s %s %s", names(left), between, names(right))
 }
 
-// cut cuts the links between two parts for a while. If several cuts overlap, the first heal ends
-// what they have in common.
-func (e *epoch) cut(left, right []string, oneWay bool, d time.Duration) {
-	between, kind := " | ", "cut"
-	if oneWay {
-		between, kind = " > ", "cut one way"
-	}
-	what := strings.Join(left, " ") + between + strings.Join(right, " ")
-	if e.do("cut %s", what) == nil {
-		e.tally.fault(kind)
-	}
-	e.after(d, func() {
-		if e.anyCut(left, right, oneWay) {
-			e.do("heal %s", what)
-		}
-	})
+func (t *trial) lose() {
+	t.do("drop %s%s %s", t.messages(), t.one("", " answers"), t.one("count=1", "count=3", "p=0.5", ""))
 }
 
-func (e *epoch) anyCut(left, right []string, oneWay bool) bool {
-	v := e.view()
-	for _, a := range left {
-		for _, b := range right {
-			if v.IsCut(a, b) || !oneWay && v.IsCut(b, a) {
-				return true
-			}
-		}
-	}
-	return false
+func (t *trial) reset() {
+	t.do("fail %s%s %s", t.messages(), t.one("", " answers"), t.one("count=1", "count=3", "p=0.5"))
 }
 
-// lose loses some messages of a kind.
-func (e *epoch) lose() {
-	kind := e.pickOf("append-rpc", "append-rpc", "vote-rpc", "prevote-rpc", "heartbeat", "message") + " " + e.link() + e.pickOf("", " answers")
-	e.rule(fmt.Sprintf("drop %s p=0.%d", kind, 1+e.rnd.IntN(9)), e.between(500*time.Millisecond, 8*time.Second))
+func (t *trial) slow() {
+	t.do("delay %s%s by=%s", t.messages(), t.one("", "", " answers"), t.one("50ms", "10ms..300ms", "400ms", "2s count=1"))
 }
 
-// slow makes a link slow.
-func (e *epoch) slow() {
-	lo := 1 + e.rnd.IntN(60)
-	hi := lo + e.rnd.IntN(200)
-	e.rule(fmt.Sprintf("delay message %s%s by=%dms..%dms", e.link(), e.pickOf("", "", " answers"), lo, hi), e.between(500*time.Millisecond, 8*time.Second))
+func (t *trial) double() {
+	t.do("duplicate %s by=%s count=%d", t.messages(), t.one("10ms", "1s", "3s"), pick(t.rnd, 1, 3, 10))
 }
 
-// double delivers requests twice, the second time late. It leaves out snapshots: raft installs a
-// late copy as if it were new. That is a known bug (testdata/scenarios/late-snapshot.txt), and
-// every run would end with it.
-func (e *epoch) double() {
-	kind := e.pickOf("append-rpc", "append-rpc", "append-rpc", "vote-rpc", "prevote-rpc", "heartbeat")
-	e.rule(fmt.Sprintf("duplicate %s %s by=%dms count=%d", kind, e.link(), 1+e.rnd.IntN(5000), 1+e.rnd.IntN(5)), e.between(500*time.Millisecond, 8*time.Second))
+func (t *trial) overtake() { t.do("reorder append-rpc %s count=%d", t.link(), pick(t.rnd, 1, 3)) }
+
+// messages draws a kind of messages and their links, for a rule.
+func (t *trial) messages() string {
+	return t.one("append-rpc", "append-rpc", "append-rpc", "message", "message", "heartbeat", "vote-rpc", "prevote-rpc") + " " + t.link()
 }
 
-// overtake makes later requests overtake earlier ones.
-func (e *epoch) overtake() {
-	e.rule(fmt.Sprintf("reorder append-rpc %s count=%d", e.link(), 1+e.rnd.IntN(3)), e.between(500*time.Millisecond, 8*time.Second))
-}
-
-// link returns a random link, the links of one node, or all links.
-func (e *epoch) link() string {
-	from, to := e.one(e.nodes), e.one(e.nodes)
-	switch {
-	case from == to || e.chance(4):
-		return e.pickOf(from+">all", "all>"+to)
-	case e.chance(4):
+// link draws the links from or to a victim, or all links.
+func (t *trial) link() string {
+	node := t.victim()
+	if node == "" {
 		return "all>all"
 	}
-	return from + ">" + to
-}
-
-// rule adds a fault rule for a while. When it ends, its faults are counted.
-func (e *epoch) rule(text string, d time.Duration) {
-	if e.do("%s", text) != nil {
-		return
-	}
-	rules := e.session.Status().Rules
-	if len(rules) == 0 {
-		return
-	}
-	n := rules[len(rules)-1].N
-	e.after(d, func() {
-		for _, r := range e.session.Status().Rules {
-			if r.N == n {
-				e.tally.ruleFired(r)
-				e.do("clear %d", n)
-			}
-		}
-	})
+	return t.one("all>"+node, "all>"+node, node+">all", "all>all")
 }

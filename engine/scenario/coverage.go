@@ -3,40 +3,68 @@ package scenario
 import (
 	"fmt"
 	"io"
+	"iter"
 
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Coverage counts how many times runs reached each state and each move of package catalog.
-type Coverage struct {
-	states map[string]map[sm.State]int
-	moves  map[string]map[[2]sm.State]int
+// Spot is a state or a move of package catalog.
+type Spot struct {
+	Kind     *sm.Kind
+	Move     bool
+	From, To sm.State // a state only has To
 }
 
-func NewCoverage() *Coverage {
-	return &Coverage{states: map[string]map[sm.State]int{}, moves: map[string]map[[2]sm.State]int{}}
+// Final reports whether a machine has finished when it gets here.
+func (s Spot) Final() bool { return s.Kind.States()[s.To].Flags&sm.Final != 0 }
+
+// Spots yields the state that an event of a simulated run enters, and then its move, if it has them.
+func Spots(t *replay.Timeline, e sm.Event) iter.Seq[Spot] {
+	return func(yield func(Spot) bool) {
+		if e.Type != sm.Born && e.Type != sm.Moved && e.Type != sm.Failed {
+			return
+		}
+		m := t.Machine(e.Machine)
+		if m == nil {
+			return
+		}
+		kind := catalog.ByName(m.Kind().Name())
+		if yield(Spot{Kind: kind, To: e.State}) && e.Type != sm.Born {
+			yield(Spot{Kind: kind, Move: true, From: e.From, To: e.State})
+		}
+	}
 }
+
+// Reachable returns all states and moves that scenarios can reach, in the order of the catalog.
+func Reachable() (all []Spot) {
+	for _, k := range catalog.All() {
+		for s, spec := range k.States() {
+			if spec.Unreached == "" {
+				all = append(all, Spot{Kind: k, To: sm.State(s)})
+			}
+			for _, name := range spec.Next {
+				if to, _ := k.State(name); reasonFor(k, spec, name) == "" {
+					all = append(all, Spot{Kind: k, Move: true, From: sm.State(s), To: to})
+				}
+			}
+		}
+	}
+	return all
+}
+
+// Coverage counts how many times runs reached each state and each move of package catalog.
+type Coverage struct{ reached map[Spot]int }
+
+// NewCoverage returns a coverage without any runs.
+func NewCoverage() *Coverage { return &Coverage{reached: map[Spot]int{}} }
 
 // Add counts the states and moves of a run.
 func (c *Coverage) Add(t *replay.Timeline) {
 	for i := range t.Events() {
-		e := t.Event(i)
-		if e.Type != sm.Born && e.Type != sm.Moved && e.Type != sm.Failed {
-			continue
-		}
-		m := t.Machine(e.Machine)
-		if m == nil {
-			continue
-		}
-		kind := m.Kind().Name()
-		if c.states[kind] == nil {
-			c.states[kind], c.moves[kind] = map[sm.State]int{}, map[[2]sm.State]int{}
-		}
-		c.states[kind][e.State]++
-		if e.Type != sm.Born {
-			c.moves[kind][[2]sm.State{e.From, e.State}]++
+		for s := range Spots(t, t.Event(i)) {
+			c.reached[s]++
 		}
 	}
 }
@@ -50,7 +78,7 @@ func (c *Coverage) Write(w io.Writer) (missing int, err error) {
 		}
 		for s, spec := range k.States() {
 			from := sm.State(s)
-			n := c.states[k.Name()][from]
+			n := c.reached[Spot{Kind: k, To: from}]
 			if n == 0 && spec.Unreached == "" {
 				missing++
 			}
@@ -59,7 +87,7 @@ func (c *Coverage) Write(w io.Writer) (missing int, err error) {
 			}
 			for _, name := range spec.Next {
 				to, _ := k.State(name)
-				n, why := c.moves[k.Name()][[2]sm.State{from, to}], reasonFor(k, spec, name)
+				n, why := c.reached[Spot{Kind: k, Move: true, From: from, To: to}], reasonFor(k, spec, name)
 				if n == 0 && why == "" {
 					missing++
 				}

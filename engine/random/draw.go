@@ -1,0 +1,76 @@
+package random
+
+import (
+	"math/rand/v2"
+	"slices"
+)
+
+// pick draws one of the values. Repeat a value to make it more likely.
+func pick[T any](rnd *rand.Rand, of ...T) T { return of[rnd.IntN(len(of))] }
+
+// weighed draws an element by weight. At least one weight must be positive.
+func weighed[T any](rnd *rand.Rand, all []T, weight func(T) int) T {
+	sum := 0
+	for _, one := range all {
+		sum += weight(one)
+	}
+	n := rnd.IntN(sum)
+	for _, one := range all {
+		if n -= weight(one); n < 0 {
+			return one
+		}
+	}
+	panic("random: weights do not add up")
+}
+
+// chance returns true once in n times.
+func (t *trial) chance(n int) bool { return t.rnd.IntN(n) == 0 }
+
+// one draws one of the words, or "" if there are none.
+func (t *trial) one(of ...string) string {
+	if len(of) == 0 {
+		return ""
+	}
+	return pick(t.rnd, of...)
+}
+
+// up returns the nodes that run.
+func (t *trial) up() []string {
+	return slices.DeleteFunc(slices.Clone(t.nodes), func(node string) bool { return !t.isUp(node) })
+}
+
+func (t *trial) isUp(node string) bool { return t.view().Node(node).Up }
+
+// leader returns the leader in the highest term, or "" if nobody leads.
+func (t *trial) leader() string { return t.view().NewestLeader() }
+
+// follower draws a running node that does not lead, or returns "".
+func (t *trial) follower() string { return t.one(without(t.up(), t.leader())...) }
+
+// victim draws a running node, or returns "". It prefers the leader and the last victim, because
+// most bugs need several faults on one node.
+func (t *trial) victim() string {
+	leader, other, roll := t.leader(), t.one(t.up()...), t.rnd.IntN(3)
+	switch {
+	case t.isUp(t.target) && (t.aimed || roll == 0):
+	case leader != "" && roll == 1:
+		t.target = leader
+	default:
+		t.target = other
+	}
+	return t.target
+}
+
+// members returns the members according to the leader, or nothing if there is none.
+func (t *trial) members() (voters, others []string) {
+	newest, _ := t.view().Members(t.leader())
+	if newest == nil {
+		return nil, nil
+	}
+	return newest.Voters, newest.Others
+}
+
+// without returns the elements of all that are not in some.
+func without(all []string, some ...string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return slices.Contains(some, s) })
+}

@@ -1,0 +1,98 @@
+package random
+
+import (
+	"math/rand/v2"
+	"slices"
+	"time"
+)
+
+// Virtual time that a trial waits for something that faults may prevent.
+const (
+	moment   = 2 * time.Second // enough for a write or a message
+	election = 5 * time.Second // enough for most elections
+)
+
+// step is one use of an action.
+type step struct {
+	action *action
+	event  int // the number of events before it
+}
+
+// play starts the cluster, and alternates between trouble and recovery. Most trials have one round.
+func (t *trial) play() {
+	if a := t.starter(); a != nil {
+		t.steps = append(t.steps, step{action: a})
+		a.start(t)
+	}
+	t.until(4*election, "leader")
+	if t.chance(2) {
+		t.write()
+	}
+	for range pick(t.rnd, 1, 1, 1, 1, 2, 3) {
+		if t.chance(8) {
+			t.background()
+		}
+		t.trouble()
+		t.settle()
+	}
+}
+
+// trouble injects a few faults. They overlap, because only some are repaired in between.
+func (t *trial) trouble() {
+	usable := slices.DeleteFunc(slices.Clone(t.actions), func(a *action) bool { return a.do == nil })
+	if len(usable) == 0 {
+		return
+	}
+	var last *action
+	for range pick(t.rnd, 2, 3, 4, 6, 8) {
+		a := pick(t.rnd, usable...)
+		if last != nil && t.chance(3) {
+			t.aim(last, a)
+		} else if last != nil {
+			t.interlude()
+		}
+		t.act(a)
+		last, t.aimed = a, false
+	}
+	t.interlude()
+}
+
+// act runs an action. Sometimes it repeats it with the same choices, as an operator or a script would.
+func (t *trial) act(a *action) {
+	t.steps = append(t.steps, step{a, t.view().Events()})
+	rnd, seed := t.rnd, t.rnd.Uint64()
+	for range pick(rnd, 1, 1, 1, 1, 1, 2, 3) {
+		t.rnd = rand.New(rand.NewPCG(seed, 0))
+		a.do(t)
+	}
+	t.rnd = rnd
+}
+
+// aim waits for a state that the last action tends to cause, so that the next one hits a machine in
+// this state.
+func (t *trial) aim(last, next *action) {
+	s, ok := t.steer.target(t.rnd, last, next)
+	if ok && t.do("run until kind:%s state:%s timeout=3s", s.Kind.Name(), s.Kind.StateName(s.To)) {
+		t.target, t.aimed = t.view().Newest(s.Kind, "").Node(), true
+	}
+}
+
+// interlude lets the cluster work between two faults.
+func (t *trial) interlude() {
+	for range t.rnd.IntN(3) {
+		switch t.rnd.IntN(8) {
+		case 0, 1, 2:
+			t.write()
+		case 3:
+			t.until(election, "leader")
+		case 4:
+			t.do("advance %s", t.one("10ms", "100ms", "500ms", "1s", "3s"))
+		case 5:
+			t.read()
+		default:
+			if all := t.repairs(); len(all) > 0 {
+				pick(t.rnd, all...)()
+			}
+		}
+	}
+}

@@ -1,0 +1,59 @@
+package random
+
+import (
+	"math/rand/v2"
+
+	"raftscope/engine/grammar"
+)
+
+func transfersFamily() family {
+	return family{
+		name: "transfers", doc: "leadership transfers under load or to nodes that do not answer, and forced elections",
+		actions: []action{
+			{name: "transfer", weight: 3, fault: faultTransfer, do: (*trial).transfer},
+			{name: "transfer under load", weight: 1, fault: faultTransfer, do: (*trial).transferLoaded},
+			{name: "transfer to an unreachable node", weight: 2, fault: faultTransfer, do: (*trial).transferAway, shape: patientRPCs},
+			{name: "force an election", weight: 3, fault: faultElect, do: (*trial).elect},
+		},
+	}
+}
+
+// patientRPCs often sets the timeout that Consul and Nomad use. A request then outlasts a transfer.
+func patientRPCs(rnd *rand.Rand, c *grammar.Cluster) {
+	set(c, pick(rnd, "", "rpc-timeout=10s", "rpc-timeout=10s"))
+}
+
+// successor draws a voter that does not lead, or returns "".
+func (t *trial) successor() string {
+	voters, _ := t.members()
+	return t.one(without(voters, t.leader())...)
+}
+
+func (t *trial) transfer() {
+	if t.chance(4) {
+		t.do("transfer")
+	} else {
+		t.request(t.successor(), "transfer %s")
+	}
+}
+
+func (t *trial) transferLoaded() {
+	t.background()
+	t.writeOn(t.leader(), 10, false)
+	t.transfer()
+}
+
+// transferAway transfers to a node that the leader cannot reach, and retries.
+func (t *trial) transferAway() {
+	leader, node := t.leader(), t.successor()
+	if node == "" || !t.view().IsCut(leader, node) && !t.do("cut %s | %s", leader, node) {
+		return
+	}
+	t.target = leader
+	t.write()
+	for range pick(t.rnd, 1, 2, 4) {
+		t.ask(node, "transfer %s")
+	}
+}
+
+func (t *trial) elect() { t.on(t.victim(), "elect %s") }

@@ -1,0 +1,151 @@
+package random
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/engine/grammar"
+	"raftscope/engine/scenario"
+	"raftscope/replay"
+	"raftscope/replay/finding"
+	"raftscope/replay/rules"
+)
+
+// trial is the life of one cluster. Only one goroutine may use it.
+type trial struct {
+	ctx     context.Context
+	opt     *Options
+	steer   *steering
+	rnd     *rand.Rand
+	actions []*action // the few that this trial uses
+	cluster grammar.Cluster
+	nodes   []string
+	session *engine.Session
+
+	script []grammar.Command // repeats the trial so far
+	steps  []step
+	undo   []func() // see later
+	target string   // the last victim
+	aimed  bool     // the next victim must be target
+	writes int      // so far, without those of background clients
+	err    error    // why the trial has ended: errDamaged, or an error of the session
+}
+
+// errDamaged ends a trial after a violation. Whatever breaks next would only be its consequence.
+var errDamaged = errors.New("a rule is broken")
+
+func newTrial(ctx context.Context, opt *Options, steer *steering, rnd *rand.Rand) *trial {
+	t := &trial{ctx: ctx, opt: opt, steer: steer, rnd: rnd, actions: steer.swarm(rnd)}
+	t.cluster = clusterOf(rnd, opt, t.actions)
+	t.cluster.Start = t.starter() == nil
+	t.nodes = t.cluster.NodeNames()
+	return t
+}
+
+// starter returns the action that starts the nodes, or nil if they start by themselves.
+func (t *trial) starter() *action {
+	if i := slices.IndexFunc(t.actions, func(a *action) bool { return a.start != nil }); i >= 0 {
+		return t.actions[i]
+	}
+	return nil
+}
+
+// run plays the trial. It fails if ctx ends, or if this computer cannot run the cluster.
+func (t *trial) run() (Trial, error) {
+	session, err := engine.Start(t.cluster, engine.SessionOptions{Reads: t.opt.From})
+	if err != nil {
+		return Trial{}, err
+	}
+	t.session, t.script = session, []grammar.Command{t.cluster}
+	t.play()
+	closed := session.Close()
+	switch {
+	case t.ctx.Err() != nil:
+		return Trial{}, t.ctx.Err()
+	case errors.Is(t.err, engine.ErrHost):
+		return Trial{}, t.err
+	}
+	return t.result(), closed
+}
+
+func (t *trial) result() Trial {
+	v := t.view()
+	r := Trial{Virtual: t.now(), Events: v.Events(), Coverage: coverageOf(v), Found: finding.Diagnose(v)}
+	if t.err != nil && !errors.Is(t.err, errDamaged) {
+		r.Found = append(r.Found, t.death())
+	}
+	if len(r.Found) > 0 {
+		var b strings.Builder
+		for _, cmd := range t.script {
+			b.WriteString(cmd.String() + "\n")
+		}
+		r.Scenario = b.String()
+	}
+	return r
+}
+
+// death describes the end of the cluster's process, which leaves no trace in the events.
+func (t *trial) death() finding.Diagnosis {
+	broken := rules.Violation{Rule: "process", Sentence: t.err.Error(), At: t.view().Now(), Seq: t.view().Seq()}
+	if d := t.session.Death(); d != nil {
+		broken.Sentence = d.Reason
+	}
+	return finding.Diagnosis{Class: finding.Class{Rule: broken.Rule}, Violation: broken}
+}
+
+// now returns the virtual time.
+func (t *trial) now() time.Duration { return time.Duration(t.session.Status().At) }
+
+func (t *trial) view() replay.View { return t.session.Timeline().View() }
+
+// do runs a command, and reports whether it succeeded. A command may be refused or time out: the
+// script then gets only the effect that it had. After the trial has ended, do does nothing.
+func (t *trial) do(format string, args ...any) bool {
+	if t.err != nil {
+		return false
+	}
+	line := fmt.Sprintf(format, args...)
+	cmd := grammar.Recorded(line)
+	if cmd == nil {
+		panic(fmt.Sprintf("random: %q is no command", line))
+	}
+	began := t.now()
+	err := t.session.DoContext(t.ctx, cmd)
+	if _, failed := errors.AsType[*engine.CommandError](err); !failed {
+		t.script, t.err = append(t.script, cmd), err
+	} else if took := t.now() - began; took > 0 {
+		t.script = append(t.script, scenario.Unfinished(cmd, took)...)
+	}
+	if t.err == nil && slices.ContainsFunc(t.view().BrokenRules(), isDamage) {
+		t.err = errDamaged
+	}
+	return err == nil
+}
+
+// on runs a command about a node, which is the first argument of the format. It does nothing if
+// the node is "".
+func (t *trial) on(node, format string, args ...any) bool {
+	return node != "" && t.do(format, append([]any{node}, args...)...)
+}
+
+// until waits for a condition, and reports whether it holds. If it holds already, the script gets
+// no command.
+func (t *trial) until(timeout time.Duration, format string, args ...any) bool {
+	line := fmt.Sprintf("run until %s timeout=%s", fmt.Sprintf(format, args...), grammar.FormatDuration(timeout))
+	if run, ok := grammar.Recorded(line).(grammar.RunUntil); ok && t.view().Holds(run.Cond) {
+		return t.err == nil
+	}
+	return t.do("%s", line)
+}
+
+// isDamage reports whether a violation ends a trial. Two rules only show that raft's memory and its
+// disk disagree. What follows from that is the interesting part.
+func isDamage(v rules.Violation) bool {
+	return v.Rule != rules.CachedLastEntry && v.Rule != rules.StoredConfiguration
+}
