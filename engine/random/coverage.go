@@ -10,6 +10,7 @@ import (
 
 	"raftscope/engine/scenario"
 	"raftscope/replay"
+	"raftscope/replay/search"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -65,19 +66,13 @@ func (c Coverage) Covered() int { return new(Coverage).Add(c) }
 // Total returns the number of all cells. Some can never be covered.
 func (Coverage) Total() int { return len(rows()) * int(faultCount) }
 
-// Block sums up the cells of one kind of machine and one kind of fault.
-type Block struct {
-	Kind, Fault        string
-	Covered, Coverable int
-}
-
-// Blocks returns a block for each kind, in the order of the catalogue, and for each fault within a
-// kind. The order is always the same.
-func (c Coverage) Blocks() (all []Block) {
+// Cells sums the cells up by kind of machine and by fault. The kinds are in the order of the catalogue,
+// and each has all faults.
+func (c Coverage) Cells() (all []search.Cell) {
 	for row, s := range rows() {
 		if row == 0 || rows()[row-1].Kind != s.Kind {
 			for f := range faultCount {
-				all = append(all, Block{Kind: s.Kind.Name(), Fault: f.String()})
+				all = append(all, search.Cell{Kind: s.Kind.Name(), Fault: f.String()})
 			}
 		}
 		for f := range faultCount {

@@ -10,7 +10,7 @@ import (
 )
 
 // SeedLength is the virtual time that one seed stands for.
-const SeedLength = time.Hour
+const SeedLength = 30 * time.Minute
 
 // Trial is the result of one cluster.
 type Trial struct {

@@ -92,7 +92,7 @@ func (t *trial) result() Trial {
 
 // death describes the end of the cluster's process, which leaves no trace in the events.
 func (t *trial) death() finding.Diagnosis {
-	broken := rules.Violation{Rule: "process", Sentence: t.err.Error(), At: t.view().Now(), Seq: t.view().Seq()}
+	broken := rules.Violation{Rule: finding.ProcessRule, Sentence: t.err.Error(), At: t.view().Now(), Seq: t.view().Seq()}
 	if d := t.session.Death(); d != nil {
 		broken.Sentence = d.Reason
 	}
