@@ -45,6 +45,12 @@ func families() []family {
 		membershipFamily(),
 		snapshotsFamily(),
 		transfersFamily(),
+		unreadableFamily(),
+		tornFamily(),
+		oneVoterFamily(),
+		restoresFamily(),
+		clocksFamily(),
+		forgedFamily(),
 	}
 }
 

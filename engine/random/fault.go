@@ -59,6 +59,9 @@ func faultOfCommand(command string) (f fault, ok bool) {
 	case "stop":
 		return faultStop, true
 	case "freeze":
+		if strings.HasSuffix(command, " fully") {
+			return faultClock, true
+		}
 		return faultFreeze, true
 	case "add", "promote", "demote", "remove":
 		return faultMembers, true
@@ -70,7 +73,7 @@ func faultOfCommand(command string) (f fault, ok bool) {
 		return faultTransfer, true
 	case "elect":
 		return faultElect, true
-	case "timeouts", "pause":
+	case "timeouts":
 		return faultClock, true
 	case "forge":
 		return faultForge, true

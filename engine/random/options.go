@@ -1,6 +1,7 @@
 package random
 
 import (
+	"context"
 	"errors"
 	"slices"
 
@@ -12,13 +13,27 @@ type Options struct {
 	Families []string        // of faults, see Families; none means AllFamilies
 	Cluster  grammar.Cluster // provides the options that Given names
 	Given    []string        // names of cluster options that are not random
-	From     []string        // paths of real servers' files, which trials may start from
+	From     []string        // paths of real servers' files, which all trials then start from
 
-	blind bool // turns steering off, to measure what it gains
+	first []grammar.Command // start the nodes from these files; see withFiles
+	blind bool              // turns steering off, to measure what it gains
 }
 
-// Check returns an error if Run would refuse the options.
+// Check returns an error if Run would refuse the options. It reads the files in From.
 func (o Options) Check() error {
+	_, err := o.prepare(context.Background())
+	return err
+}
+
+// prepare checks the options, and returns those that trials use.
+func (o Options) prepare(ctx context.Context) (Options, error) {
+	if err := o.check(); err != nil {
+		return o, err
+	}
+	return o.withFiles(ctx)
+}
+
+func (o Options) check() error {
 	if _, err := chosen(o.Families); err != nil {
 		return err
 	}

@@ -20,7 +20,10 @@ type step struct {
 
 // play starts the cluster, and alternates between trouble and recovery. Most trials have one round.
 func (t *trial) play() {
-	if a := t.starter(); a != nil {
+	for _, cmd := range t.opt.first {
+		t.do("%s", cmd)
+	}
+	if a := t.starter(); a != nil && len(t.opt.first) == 0 {
 		t.steps = append(t.steps, step{action: a})
 		a.start(t)
 	}

@@ -32,10 +32,11 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 	if length <= 0 || length > SeedLength {
 		return fmt.Errorf("got %s for one seed, expected at most %s", length, SeedLength)
 	}
-	if err := opt.Check(); err != nil {
+	opt, err := opt.prepare(ctx)
+	if err != nil {
 		return err
 	}
-	families, _ := chosen(opt.Families) // Check has looked at them
+	families, _ := chosen(opt.Families) // prepare has looked at them
 	steer := newSteering(families, opt.blind)
 	for number := 1; length > 0; number++ {
 		t := newTrial(ctx, &opt, steer, rand.New(rand.NewPCG(seed, uint64(number))))

@@ -43,7 +43,7 @@ var errDamaged = errors.New("a rule is broken")
 func newTrial(ctx context.Context, opt *Options, steer *steering, rnd *rand.Rand) *trial {
 	t := &trial{ctx: ctx, opt: opt, steer: steer, rnd: rnd, actions: steer.swarm(rnd)}
 	t.cluster = clusterOf(rnd, opt, t.actions)
-	t.cluster.Start = t.starter() == nil
+	t.cluster.Start = t.starter() == nil && len(opt.first) == 0
 	t.nodes = t.cluster.NodeNames()
 	return t
 }

@@ -1,0 +1,39 @@
+package random
+
+func restoresFamily() family {
+	return family{
+		name: "restores", doc: "backups that a leader restores, also under load",
+		actions: []action{
+			{name: "restore a backup", weight: 2, fault: faultRestore, do: (*trial).restore},
+			{name: "restore a backup under load", weight: 1, fault: faultRestore, do: (*trial).restoreLoaded, shape: shortLogs},
+		},
+	}
+}
+
+func (t *trial) restore() { t.request(t.backup(), "restore from=%s") }
+
+func (t *trial) restoreLoaded() {
+	node := t.backup()
+	if t.chance(3) {
+		t.background()
+	}
+	t.writeOn(t.leader(), pick(t.rnd, 1, 10), false)
+	t.request(node, "restore from=%s")
+}
+
+// backup draws a node that has a snapshot. If there is none, the leader takes one, and a write makes it old.
+func (t *trial) backup() string {
+	var have []string
+	for _, node := range t.nodes {
+		if t.view().Node(node).Snapshot > 0 {
+			have = append(have, node)
+		}
+	}
+	if len(have) > 0 {
+		return t.one(have...)
+	}
+	node := t.leader()
+	t.ask(node, "snapshot %s")
+	t.write()
+	return node
+}

@@ -1,0 +1,34 @@
+package random
+
+import "time"
+
+func unreadableFamily() family {
+	return family{
+		name: "unreadable", doc: "log entries that a disk cannot read",
+		actions: []action{
+			{name: "spoil an entry", weight: 1, fault: faultUnreadable, do: (*trial).spoilEntry},
+			{name: "spoil an entry that a follower needs", weight: 1, fault: faultUnreadable, do: (*trial).spoilNeeded},
+		},
+	}
+}
+
+// spoilEntry makes one of a node's last entries unreadable. Raft rarely reads older ones.
+func (t *trial) spoilEntry() {
+	node := t.victim()
+	last := t.view().Node(node).Last
+	t.spoil(node, last-min(last, pick[uint64](t.rnd, 0, 0, 0, 1, 2, 5)))
+}
+
+// spoilNeeded lets a follower miss entries, and the leader cannot read one of them when it returns.
+func (t *trial) spoilNeeded() {
+	node := t.follower()
+	if !t.on(node, "crash %s") {
+		return
+	}
+	t.write()
+	t.spoil(t.leader(), t.view().Node(node).Last+t.rnd.Uint64N(2))
+	t.do("restart %s", node)
+	t.until(time.Second, "logs equal")
+}
+
+func (t *trial) spoil(node string, index uint64) { t.on(node, "disk %s unreadable %d", max(index, 1)) }
