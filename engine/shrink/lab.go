@@ -16,6 +16,7 @@ import (
 	"raftscope/engine/scenario"
 	"raftscope/replay"
 	"raftscope/replay/finding"
+	"raftscope/replay/frames"
 	"raftscope/replay/rules"
 )
 
@@ -34,11 +35,12 @@ const (
 
 // lab runs scripts, and says whether they show the class.
 type lab struct {
-	base  string        // the folder in which relative paths begin
-	class finding.Class // zero: any, until the first run has shown one
-	death string        // for finding.ProcessRule: how the process must die, see manner
-	runs  int
-	spent Work
+	base    string        // the folder in which relative paths begin
+	class   finding.Class // zero: any, until the first run has shown one
+	death   string        // for finding.ProcessRule: how the process must die, see manner
+	failure string        // of the first command that failed in the last run
+	runs    int
+	spent   Work
 }
 
 // outcome is a run that shows the class. Its script has the commands that really ran.
@@ -60,13 +62,18 @@ func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
 		return nil, fmt.Errorf("%s has clock=wall, so its runs differ. Expected the virtual clock", file.Name)
 	}
 	o, err := l.run(ctx, scriptOf(file), strict)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case o == nil && l.class.Rule == "":
-		return nil, fmt.Errorf("%w: %s breaks no rule", ErrNotBroken, file.Name)
-	case o == nil:
-		return nil, fmt.Errorf("%w: %s does not show %s", ErrNotBroken, file.Name, l.class)
+	}
+	if o == nil {
+		why := "breaks no rule"
+		if l.class.Rule != "" {
+			why = "does not show " + l.class.String()
+		}
+		if l.failure != "" {
+			why += ". " + frames.Clean(l.failure)
+		}
+		return nil, fmt.Errorf("%w: %s %s", ErrNotBroken, file.Name, why)
 	}
 	if l.class = o.diagnosis.Class; l.class.Rule == finding.ProcessRule {
 		l.death = manner(o.diagnosis.Violation.Sentence)
@@ -84,7 +91,7 @@ func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
 	defer context.AfterFunc(ctx, session.Kill)()
 	r := newRunner(l, session, s, m)
 	o := r.run()
-	l.runs++
+	l.runs, l.failure = l.runs+1, r.failure
 	l.spent += workPerRun + Work(session.Timeline().Events()) + workPerSecond*Work(s.cluster.Nodes)*Work(r.now()/time.Second)
 	if errors.Is(r.err, engine.ErrStuck) {
 		l.spent += workIfStuck

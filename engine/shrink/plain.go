@@ -29,9 +29,6 @@ func plainerCommands(o *outcome, i int) (all []script) {
 		others = append(others, c)
 	case grammar.Stop:
 		others = append(others, grammar.Crash{Node: c.Node})
-	case grammar.RunUntil:
-		c.Timeout = timeoutFor(o.steps[i].took)
-		others = append(others, c)
 	}
 	for _, cmd := range others {
 		if cmd.String() == o.steps[i].cmd.String() {
@@ -70,9 +67,7 @@ func plainerClients(c grammar.Client) (all []grammar.Command) {
 // plainerFaults turns a rule that acts by chance into one that acts once or always, and drops options.
 func plainerFaults(f grammar.Fault) (all []grammar.Command) {
 	plain := f
-	if f.Verb == grammar.Fail && f.Ops.Node != "" {
-		plain.With = "EIO"
-	}
+	plain.With = "" // the default
 	if !isRule(f) {
 		return []grammar.Command{plain}
 	}

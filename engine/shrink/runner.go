@@ -2,6 +2,7 @@ package shrink
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -39,8 +40,9 @@ type runner struct {
 	rules     map[int]int // the number of each rule, by its number in the plan
 	clients   map[int]int // the same for clients
 	rewritten bool
-	broken    int   // violations that have been diagnosed
-	err       error // why the cluster has ended
+	failure   string // of the first command that failed
+	broken    int    // violations that have been diagnosed
+	err       error  // why the cluster has ended
 
 	diagnosis finding.Diagnosis
 	found     bool
@@ -157,6 +159,9 @@ func (r *runner) do(planned step, cmd grammar.Command) {
 	breaks := len(r.session.Breaks()) > 0
 	err := r.send(planned, cmd)
 	st.took, st.to = r.now()-st.at, r.view().Events()
+	if err != nil && r.failure == "" {
+		r.failure = fmt.Sprintf("Line %d failed: %v", cmd.Position().Line, err)
+	}
 	var refused *engine.CommandError
 	switch {
 	case err != nil && !errors.As(err, &refused) && !errors.Is(err, engine.ErrInterrupted):
@@ -165,6 +170,10 @@ func (r *runner) do(planned step, cmd grammar.Command) {
 	case st.took > 0 && (err != nil || breaks && (st.waits() || waitsForAnswer(cmd))):
 		r.unfinished(st)
 	case err == nil && hadEffect(st):
+		if until, ok := cmd.(grammar.RunUntil); ok {
+			until.Timeout = timeoutFor(st.took)
+			st.cmd = until
+		}
 		st.number = r.number(planned, cmd)
 		r.note(st)
 	}

@@ -6,15 +6,36 @@ import (
 	"strings"
 
 	"raftscope/engine/grammar"
+	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/frames"
+)
+
+const (
+	commentWidth = 78 // without "# "
+	paragraphMin = 3  // commands
 )
 
 // write returns the text of an outcome. Its relative paths begin in base, and must begin in dir.
 func write(o *outcome, base, dir string) (string, error) {
 	var b strings.Builder
-	b.WriteString("# " + frames.Clean(o.diagnosis.Violation.String()) + "\n")
-	for _, cmd := range slices.Concat(o.commands(), expectations(o)) {
+	for i, text := range head(o) {
+		if i > 0 {
+			b.WriteString("#\n")
+		}
+		comment(&b, text)
+	}
+	commands := o.commands()
+	starts := paragraphs(o.steps)
+	for i, cmd := range slices.Concat(commands, expectations(o)) {
+		if p := slices.Index(starts, i-1); p >= 0 {
+			to := o.view.Events()
+			if p+1 < len(starts) {
+				to = o.steps[starts[p+1]].from
+			}
+			b.WriteString("\n")
+			comment(&b, strings.Join(sentences(o.view, o.steps[i-1].from, to, storyClause), " "))
+		}
 		cmd, err := moved(cmd, base, dir)
 		if err != nil {
 			return "", err
@@ -22,6 +43,28 @@ func write(o *outcome, base, dir string) (string, error) {
 		b.WriteString(cmd.String() + "\n")
 	}
 	return b.String(), nil
+}
+
+func comment(b *strings.Builder, text string) {
+	if text == "" {
+		return
+	}
+	for _, line := range replay.Wrap(frames.Clean(text), commentWidth) {
+		b.WriteString("# " + line + "\n")
+	}
+}
+
+// paragraphs returns the steps with which a new paragraph begins. The first paragraph starts the
+// cluster. Each of the others begins with a fault or another action, after a wait.
+func paragraphs(steps []step) (starts []int) {
+	last := -paragraphMin
+	for i := 1; i < len(steps); i++ {
+		writes := is[grammar.Write](steps[i]) || is[grammar.Read](steps[i]) || is[grammar.Client](steps[i])
+		if steps[i-1].took > 0 && !steps[i].waits() && !writes && i-last >= paragraphMin {
+			starts, last = append(starts, i), i
+		}
+	}
+	return starts
 }
 
 // expectations expects each rule that the run breaks.
