@@ -26,10 +26,10 @@ type Work int64
 
 const (
 	// DefaultBudget is about 45 s of processor time.
-	DefaultBudget Work = 1_800_000
+	DefaultBudget Work = 5_000_000
 
-	workPerRun    Work = 500 // to start the process
-	workPerSecond Work = 20  // for the heartbeats of one node, which have no events
+	workPerRun    Work = 2500 // to start the process
+	workPerSecond Work = 30   // for the heartbeats of one node, which have no events
 	workIfStuck        = DefaultBudget / 3
 )
 

@@ -27,6 +27,8 @@ func plainerCommands(o *outcome, i int) (all []script) {
 	case grammar.Cut:
 		c.OneWay = false
 		others = append(others, c)
+	case grammar.Freeze:
+		others = append(others, grammar.Freeze{Node: c.Node})
 	case grammar.Stop:
 		others = append(others, grammar.Crash{Node: c.Node})
 	}
