@@ -7,7 +7,7 @@ import (
 	"raftscope/replay/rules"
 )
 
-// brokenAt is a violation and the event at which it was found.
+// brokenAt is a violation and the event at which it was found. A liveness rule breaks between two events, and has the later one.
 type brokenAt struct {
 	event uint32
 	v     rules.Violation
@@ -24,9 +24,18 @@ func (t *Timeline) noteBroken(n int) {
 	for _, v := range all[len(all)-max(0, n):] {
 		t.broken.append(brokenAt{at, v})
 	}
-	if last, ok := t.notable.last(); !ok || last != at {
-		t.notable.append(at)
+	t.markNotable(at)
+}
+
+// noteOverdue keeps the violation of a liveness rule. It was found after the newest event.
+func (t *Timeline) noteOverdue(v rules.Violation) {
+	if !t.watcher.Report(v) {
+		return
 	}
+	next := uint32(t.rows.length)
+	t.broken.append(brokenAt{next, v})
+	t.overdue.Store(int64(v.At))
+	t.markNotable(next)
 }
 
 // BrokenRules returns the violations found so far, in order. Package rules keeps only the first
@@ -40,7 +49,14 @@ func (v View) BrokenRules() []rules.Violation {
 	return out
 }
 
-func (v View) broken() []brokenAt { return v.t.brokenBefore(v.n) }
+// broken returns the violations at the events so far, and those in the time since the last one.
+func (v View) broken() []brokenAt {
+	n, all := len(v.t.brokenBefore(v.n)), v.t.broken.all()
+	for n < len(all) && all[n].event == v.n && all[n].v.At <= v.late && rules.IsLiveness(all[n].v.Rule) {
+		n++
+	}
+	return all[:n]
+}
 
 // brokenBefore returns the violations found before the event at position n.
 func (t *Timeline) brokenBefore(n uint32) []brokenAt {
@@ -50,7 +66,7 @@ func (t *Timeline) brokenBefore(n uint32) []brokenAt {
 // BrokenRules returns the violations found so far, see View.BrokenRules.
 func (t *Timeline) BrokenRules() []rules.Violation { return t.View().BrokenRules() }
 
-// BrokenAt returns the violations found at the event at position i.
+// BrokenAt returns the violations found at the event at position i, or in the time since the event before.
 func (t *Timeline) BrokenAt(i int) (found []rules.Violation) {
 	if i < 0 || i >= t.Events() {
 		return nil

@@ -15,6 +15,9 @@ type clusterLine struct {
 	nodes []string // sorted
 	first Members  // at the start
 	wall  bool     // it runs on the wall clock
+
+	timing timing
+	timed  bool // timing is known
 }
 
 // clusterNodes is how many nodes the cluster command creates by default.
@@ -59,6 +62,7 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 		return
 	}
 	c := &clusterLine{event: at, nodes: names, wall: ChoosesWallClock(e)}
+	c.timing, c.timed = readTiming(strings.Fields(e.Text)[1:])
 	// The entry at index 1 holds the first configuration.
 	c.first = Members{Index: 1, Voters: slices.Clone(c.nodes[:voters]), Others: slices.Clone(c.nodes[voters : voters+others])}
 	slices.Sort(c.nodes)

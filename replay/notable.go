@@ -10,7 +10,7 @@ import (
 // note adds the event to the notable ones if it is one, see IsNotable.
 func (t *Timeline) note(e *sm.Event, m *Machine, at uint32) {
 	if t.noteCapture(e, m, at) {
-		t.notable.append(at)
+		t.markNotable(at)
 		return
 	}
 	switch e.Type {
@@ -36,7 +36,7 @@ func (t *Timeline) note(e *sm.Event, m *Machine, at uint32) {
 	default:
 		return
 	}
-	t.notable.append(at)
+	t.markNotable(at)
 }
 
 // LevelPanic is the level of a node's last log line after raft has panicked.
@@ -103,4 +103,11 @@ func (t *Timeline) NextNotable(i, dir int) int {
 		return -1
 	}
 	return int(all[k])
+}
+
+// markNotable adds the newest event to the notable ones, or the one that comes next.
+func (t *Timeline) markNotable(at uint32) {
+	if last, ok := t.notable.last(); !ok || last < at {
+		t.notable.append(at)
+	}
 }

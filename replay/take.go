@@ -35,6 +35,9 @@ func (t *Timeline) take(e *sm.Event) (refused string) {
 	case sm.Moved, sm.Failed:
 		t.addEvent(m, at)
 		t.move(m, e.State, at)
+		if m.model() == catalog.Node && m.group.kind.Is(e.State, sm.Final) {
+			t.live.calm.disturb(e, 0)
+		}
 		t.updatePending(m, e, at)
 	case sm.Linked:
 		t.addEvent(m, at)
@@ -43,6 +46,7 @@ func (t *Timeline) take(e *sm.Event) (refused string) {
 	case sm.Attributed:
 		t.addEvent(m, at)
 		t.attribute(m, e, at)
+		t.live.calm.attribute(e)
 	case sm.Closed, sm.Abandoned:
 		t.addEvent(m, at)
 		t.end(m, e.Type, at)
@@ -50,6 +54,7 @@ func (t *Timeline) take(e *sm.Event) (refused string) {
 	case sm.Command:
 		t.commands.append(at)
 		t.noteCommand(e, at)
+		t.live.calm.command(e)
 	case sm.Note:
 		if e.Key != catalog.NoteMark { // a real server's application can write anything
 			t.forged(e, at)
@@ -146,6 +151,9 @@ func (t *Timeline) takeBirth(e *sm.Event) (refused string) {
 	}
 	if k.model == catalog.Node && t.Joined() {
 		t.nextStretch(t.rows.at(at).place, at)
+	}
+	if k.model == catalog.Node {
+		t.live.calm.disturb(e, 0)
 	}
 	m := t.newMachine()
 	*m = Machine{id: uint32(e.Machine), born: at, group: k.on(e.Node), life: t.lifeAt(t.rows.at(at).place, at),

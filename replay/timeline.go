@@ -39,6 +39,7 @@ type Timeline struct {
 	retrying   list[step[uint32]] // how many failed calls will be retried
 	running    list[step[int]]    // how many clients in the background are running
 	broken     list[brokenAt]     // violated rules
+	overdue    atomic.Int64       // the time of a violation that is newer than all events, or 0
 	notable    list[uint32]
 	instants   list[uint32] // the first event of each instant
 	pendings   openings     // machines of all kinds that may be in flight, see updatePending
@@ -59,6 +60,7 @@ type Timeline struct {
 
 	// Only for the writer.
 	watcher  *rules.Watcher
+	live     liveness
 	joining  JoinReader
 	awaited  map[*Machine]bool // the calls that retrying counts
 	slab     []Machine         // free space for new machines
@@ -119,6 +121,7 @@ func (t *Timeline) AppendPart(events []sm.Event) error {
 		}
 		if t.watcher.Ends(&events[i]) {
 			t.EndInstant()
+			t.Reach(events[i].At)
 		}
 		if why := t.take(&events[i]); why != "" {
 			t.refuse(&events[i], why)
@@ -134,7 +137,9 @@ func (t *Timeline) AppendPart(events []sm.Event) error {
 // command can still add events at that time.
 func (t *Timeline) EndInstant() {
 	t.noteBroken(t.watcher.EndInstant())
-	t.length.Store(uint32(t.rows.length))
+	if t.length.Swap(uint32(t.rows.length)) != uint32(t.rows.length) && t.overdue.Load() != 0 {
+		t.overdue.Store(0)
+	}
 }
 
 func (t *Timeline) refuse(e *sm.Event, why string) {

@@ -20,8 +20,11 @@ type View struct {
 	late sm.Time // see Later
 }
 
-// View returns the view at the newest event.
-func (t *Timeline) View() View { return View{t: t, n: t.length.Load()} }
+// View returns the view at the newest event. If a rule was broken in the silence since then, the view has that time.
+func (t *Timeline) View() View {
+	late := sm.Time(t.overdue.Load()) // before the length, so that no event before this time is missing
+	return View{t: t, n: t.length.Load(), late: late}
+}
 
 // At returns the view after that many events. Numbers outside of 0 to Events() count as the nearest
 // one.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -43,9 +44,9 @@ func newCheck(s streams) *cobra.Command {
 	var asJSON, list bool
 	c := &cobra.Command{
 		Use:   "check [flags] FILE...",
-		Short: "Check recordings for violations of raft's safety rules",
-		Long: "Check recordings for violations of raft's safety rules, like two leaders in\n" +
-			"one term, or a committed entry that is lost. --rules lists them all.\n\n" +
+		Short: "Check recordings for violations of raft's rules",
+		Long: "Check recordings for violations of raft's rules, like two leaders in one term,\n" +
+			"a lost write, or a follower that never catches up. --rules lists them all.\n\n" +
 			"If a recording is damaged or incomplete, the intact part is checked, and the\n" +
 			"last line says what is missing. The exit status is 1 if a rule is broken.\n\n" +
 			"Recordings of whole runs are checked one by one. The recordings of your servers,\n" +
@@ -118,9 +119,9 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 	return nil
 }
 
-// check checks a run as a stream, so that it never needs all of it in memory.
+// check checks a run as a stream. The recordings of real servers can have any length, so it never keeps them in memory.
 func check(ctx context.Context, in *input, warn io.Writer) (*checkJSON, error) {
-	c := &checker{watcher: rules.NewWatcher()}
+	c := &checker{watcher: rules.NewWatcher(), past: replay.NewTimeline()}
 	file, err := in.stream(ctx, c, warn)
 	if errors.Is(err, errNoRoles) {
 		err = fmt.Errorf("%s: %w", in, errNoRoles)
@@ -134,6 +135,7 @@ func check(ctx context.Context, in *input, warn io.Writer) (*checkJSON, error) {
 	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
 	got.Violations = append([]rules.Violation{}, w.Violations()...)
 	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
+	c.addLiveness()
 	if got.Derived {
 		for _, r := range rules.All() {
 			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})
@@ -152,6 +154,9 @@ type checker struct {
 	watcher *rules.Watcher
 	facts   replay.JoinReader
 	got     checkJSON
+
+	// The liveness rules need the past. A simulated run fits into memory, because it was there when it was recorded.
+	past *replay.Timeline // nil if the run is not simulated
 }
 
 // AddKinds implements load.Sink. It fails with errNoRoles.
@@ -165,6 +170,9 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 		return errNoRoles
 	}
 	c.watcher.AddKinds(kinds)
+	if c.past != nil && (c.got.Derived || c.past.AddKinds(kinds) != nil) {
+		c.past = nil
+	}
 	return nil
 }
 
@@ -176,7 +184,29 @@ func (c *checker) Take(events []sm.Event) error {
 		c.got.last = max(c.got.last, events[i].At)
 	}
 	c.got.Events += uint64(len(events))
+	if c.past != nil && (c.past.AppendPart(events) != nil || c.past.Joined()) {
+		c.past = nil
+	}
 	return nil
+}
+
+// addLiveness adds the violations of the liveness rules to the others, or says why there can be none.
+func (c *checker) addLiveness() {
+	got := &c.got
+	if got.Join != nil {
+		got.Undecided = append(got.Undecided, rules.Undecided{Rule: rules.Liveness, Reason: "the faults of real servers are unknown, so nothing counts as too slow", Times: 1})
+	}
+	if c.past == nil {
+		return
+	}
+	c.past.EndInstant()
+	for _, v := range c.past.BrokenRules() {
+		if rules.IsLiveness(v.Rule) {
+			got.Violations = append(got.Violations, v)
+			got.Count++
+		}
+	}
+	slices.SortStableFunc(got.Violations, func(a, b rules.Violation) int { return cmp.Compare(a.Seq, b.Seq) })
 }
 
 // write prints the result for people.

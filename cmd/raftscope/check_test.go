@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,7 +19,7 @@ const violations = "../../testdata/violations"
 // TestCheckNamesTheRule checks recordings that each break one rule. The file is named after
 // the rule.
 func TestCheckNamesTheRule(t *testing.T) {
-	for _, rule := range rules.Names() {
+	for _, rule := range slices.DeleteFunc(rules.Names(), rules.IsLiveness) {
 		t.Run(rule, func(t *testing.T) {
 			broken, near := filepath.Join(violations, rule+".rsc"), filepath.Join(violations, rule+"-close.rsc")
 			status, out, errs := command(t, "check", broken)

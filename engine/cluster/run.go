@@ -94,7 +94,13 @@ func (w *World) runUntil(cmd grammar.RunUntil) error {
 	}
 	w.watch.skipTo(w.Timeline())
 	w.watch.goal = cmd.Cond // so that it also stops for a condition that only holds within an instant
-	err := w.until(cmd.Timeout, func() bool { return false })
+	err := w.until(cmd.Timeout, func() bool {
+		// A liveness rule can break without an event.
+		if t := w.Timeline(); t.Reach(w.Now()) && t.View().Holds(cmd.Cond) {
+			w.watch.reach(t.View())
+		}
+		return w.watch.stop != nil
+	})
 	if errors.Is(err, ErrTimeout) {
 		return fmt.Errorf("%w: expected %q, but %s", err, cmd.Cond, w.Timeline().View().Saw(cmd.Cond))
 	}

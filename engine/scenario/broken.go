@@ -9,11 +9,14 @@ import (
 	"raftscope/replay/frames"
 )
 
-// tellBroken prints the rules that the event at position i broke.
-func (r *runner) tellBroken(i int) {
-	t := r.session.Timeline()
-	for _, v := range t.BrokenAt(i) {
-		r.w.printf("! %s  %s\n", replay.Seconds(v.At), frames.Clean(v.String()))
+// tellBroken prints the violations up to a moment that are not printed yet.
+func (r *runner) tellBroken(v replay.View) {
+	if v.CountBroken("") <= r.toldBroken {
+		return
+	}
+	for _, b := range v.BrokenRules()[r.toldBroken:] {
+		r.w.printf("! %s  %s\n", replay.Seconds(b.At), frames.Clean(b.String()))
+		r.toldBroken++
 	}
 }
 

@@ -108,15 +108,16 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 }
 
 type runner struct {
-	ctx     context.Context
-	session *engine.Session
-	file    *grammar.File
-	opt     Options
-	w       *transcript
-	verdict Verdict
-	told    int      // events printed so far
-	expects []string // rules that the scenario expects to be broken; "" means any
-	planned bool     // the command is a plan, whose commands are printed
+	ctx        context.Context
+	session    *engine.Session
+	file       *grammar.File
+	opt        Options
+	w          *transcript
+	verdict    Verdict
+	told       int      // events printed so far
+	toldBroken int      // violations printed so far
+	expects    []string // rules that the scenario expects to be broken; "" means any
+	planned    bool     // the command is a plan, whose commands are printed
 }
 
 func (r *runner) run() error {
@@ -203,18 +204,19 @@ func (r *runner) expect(c grammar.Expect) {
 // narrate prints the notable events since the last call.
 func (r *runner) narrate() {
 	t := r.session.Timeline()
+	defer r.tellBroken(t.View())
 	if r.opt.Explain {
 		r.explain(t)
 		return
 	}
 	for ; r.told < t.Events(); r.told++ {
 		e := t.Event(r.told)
+		r.tellBroken(t.At(r.told).Later(e.At))
 		if e.Type == sm.Command && r.planned && !strings.HasPrefix(e.Text, "note ") {
 			r.w.event(e.At, "> "+e.Text)
 		} else if text := narrate.Line(t, r.told); text != "" {
 			r.w.event(e.At, text)
 		}
-		r.tellBroken(r.told)
 	}
 }
 
@@ -223,15 +225,14 @@ func (r *runner) explain(t *replay.Timeline) {
 	for from := r.told; from < t.Events(); from = r.told {
 		_, r.told = narrate.Bounds(t, from)
 		for part := range narrate.Parts(t, from, r.told) {
-			if e := t.Event(part.From); !part.Command {
+			e := t.Event(part.From)
+			r.tellBroken(t.At(part.From).Later(e.At))
+			if !part.Command {
 				r.explainPart(t, part.From, part.To)
 			} else if r.planned {
 				r.w.event(e.At, "> "+e.Text)
 			} else if text := narrate.Line(t, part.From); text != "" {
 				r.w.event(e.At, text)
-			}
-			for i := part.From; i < part.To; i++ {
-				r.tellBroken(i)
 			}
 		}
 	}
@@ -261,11 +262,13 @@ func (r *runner) explainPart(t *replay.Timeline, from, to int) {
 func (r *runner) steps(from int) {
 	t := r.session.Timeline()
 	for i := from; i < t.Events(); i++ {
-		if e := t.Event(i); r.visible(e) {
+		e := t.Event(i)
+		r.tellBroken(t.At(i).Later(e.At))
+		if r.visible(e) {
 			r.w.event(e.At, t.Describe(i, r.opt.Print.Real))
 		}
-		r.tellBroken(i)
 	}
+	r.tellBroken(t.View())
 	r.told = t.Events()
 }
 

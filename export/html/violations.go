@@ -52,6 +52,9 @@ var breaches = [...]breach{
 	{rules.OneConfiguration, "nodes disagreed about the members of the cluster"},
 	{rules.StoredConfiguration, "a node used a list of members that is not in its log"},
 	{rules.CachedLastEntry, "a node was wrong about where its log ends"},
+	{rules.LeaderExists, "a healthy cluster elected no leader"},
+	{rules.WriteCommits, "a leader could not write, and nobody took over"},
+	{rules.FollowerCatchesUp, "a healthy node never caught up"},
 	{rules.Catalogue, "a step took a course that must never happen"},
 }
 

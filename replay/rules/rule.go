@@ -14,9 +14,22 @@ const (
 	StoredConfiguration = "stored-configuration"
 	OneVote             = "one-vote"
 	Catalogue           = "catalogue"
+
+	LeaderExists      = "leader-exists"
+	WriteCommits      = "write-commits"
+	FollowerCatchesUp = "follower-catches-up"
 )
 
-// Rule is something that must hold at every event.
+// Liveness is the Rule of an Undecided that limits all liveness rules.
+const Liveness = "liveness"
+
+// IsLiveness reports whether a rule says what must happen in time. These rules compare moments of a run, so a replay.Timeline
+// checks them, not a Watcher. The first node of their violations is the leader that cannot write, or the follower that is stuck.
+func IsLiveness(name string) bool {
+	return name == LeaderExists || name == WriteCommits || name == FollowerCatchesUp
+}
+
+// Rule is something that must hold at every event, or must happen in time.
 type Rule struct {
 	Name   string `json:"name"`
 	Doc    string `json:"doc"`    // what must hold, in simple words
@@ -38,6 +51,8 @@ func Names() []string {
 }
 
 const snapshotsUnknown = "Entries before the start of a log are assumed to be in the node's snapshot."
+
+const onlySimulated = "Real servers, the wall clock, lost events, and options with which raft cannot work."
 
 var all = []Rule{
 	{
@@ -131,6 +146,27 @@ var all = []Rule{
 		Source: "raftscope kinds",
 		Needs:  "events of type violation, which the run itself records",
 		Beyond: "Nothing.",
+	},
+	{
+		Name:   LeaderExists,
+		Doc:    "Once the faults are healed, a healthy majority of the voters elects a leader in time. The time follows from the cluster's options.",
+		Source: "raft paper, sections 2 and 5.6",
+		Needs:  "the commands; faults of operations; the roles, logs and configurations of the nodes",
+		Beyond: onlySimulated + " Leaders that keep replacing each other.",
+	},
+	{
+		Name:   WriteCommits,
+		Doc:    "Once the faults are healed, a leader with a healthy majority commits a write in time. If its own disk hangs, another node takes over.",
+		Source: "raft paper, section 2 (available as long as any majority works)",
+		Needs:  "the same; the last exec machine on the leader; its commit index",
+		Beyond: onlySimulated + " A leader that nobody asks to write.",
+	},
+	{
+		Name:   FollowerCatchesUp,
+		Doc:    "Once the faults are healed, a healthy member that lacks committed entries gets more of them in time.",
+		Source: "raft paper, sections 5.3 and 5.5",
+		Needs:  "the same; the commit index, the last index and the applied index of each member",
+		Beyond: onlySimulated + " A follower that moves forward, but more slowly than its leader.",
 	},
 }
 

@@ -19,7 +19,7 @@ type Violation struct {
 	Nodes    []string `json:"nodes"`    // nodes involved
 	Machines []sm.ID  `json:"machines"` // machines involved; may be empty
 	At       sm.Time  `json:"at"`       // virtual time of the violation
-	Seq      uint64   `json:"seq"`      // number of the event that shows the violation
+	Seq      uint64   `json:"seq"`      // number of the event that shows the violation; for a liveness rule, the last one before At
 }
 
 // String returns one line: "rule: sentence (events 12, 57; n1 n3)".
@@ -91,10 +91,15 @@ func (f *finding) report() {
 	if !f.blame() {
 		return
 	}
-	w := f.w
+	f.v.At, f.v.Seq = f.w.at, f.w.seq
+	f.w.Report(f.v)
+}
+
+// Report adds a violation that was found elsewhere. It returns false if there are too many to keep it.
+func (w *Watcher) Report(v Violation) (kept bool) {
 	w.count++
-	f.v.At, f.v.Seq = w.at, w.seq
-	if len(w.kept) < KeptMax {
-		w.kept = append(w.kept, f.v)
+	if kept = len(w.kept) < KeptMax; kept {
+		w.kept = append(w.kept, v)
 	}
+	return kept
 }

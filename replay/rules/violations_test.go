@@ -327,10 +327,10 @@ func TestViolations(t *testing.T) {
 	}
 }
 
-// TestEveryRuleHasItsViolation checks that the table has every rule.
+// TestEveryRuleHasItsViolation checks that the table has every rule that a Watcher checks.
 func TestEveryRuleHasItsViolation(t *testing.T) {
 	for _, name := range rules.Names() {
-		if !slices.ContainsFunc(violations, func(v violation) bool { return v.rule == name }) {
+		if !rules.IsLiveness(name) && !slices.ContainsFunc(violations, func(v violation) bool { return v.rule == name }) {
 			t.Errorf("no recording breaks %s", name)
 		}
 	}

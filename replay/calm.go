@@ -1,0 +1,163 @@
+package replay
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// calm follows the faults of a run, to know since when the cluster has been left alone.
+type calm struct {
+	since sm.Time // the end of the last disturbance; in the future while a delay lasts
+	seq   uint64  // the event that began it
+	rules []faultRule
+	made  int  // fault rules so far, including cleared ones
+	lost  bool // there were too many rules to follow
+	forge bool // a user has written the files of a node
+}
+
+// faultRule is a fault rule that can still match.
+type faultRule struct {
+	name string // "rule 2"
+	node string // whose disk or state machine it hits; empty for messages, and for all nodes
+	left uint64 // how many more times it matches; 0 means no limit
+	last sm.ID  // the operation that it has matched last
+}
+
+// faultRulesMax is how many rules a cluster accepts at once. It refuses more, and then the events do not show their numbers.
+const faultRulesMax = 100
+
+// disturb starts the wait again at an event, or that much later.
+func (c *calm) disturb(e *sm.Event, lasts time.Duration) {
+	if until := e.At + sm.Time(min(max(lasts, 0), durationMax)); until >= c.since {
+		c.since, c.seq = until, e.Seq
+	}
+}
+
+// command handles a command. Clients, snapshots and the passing of time are a cluster's normal work. All else disturbs it.
+func (c *calm) command(e *sm.Event) {
+	verb, rest, _ := strings.Cut(e.Text, " ")
+	switch verb {
+	case "run", "advance", "step", "finish", "break", "enable", "disable", "delete", "note", "write", "read", "client", "snapshot":
+		return
+	case "hold", "fail", "drop", "delay", "duplicate", "reorder", "crash":
+		c.addRule(strings.Fields(rest))
+	case "clear":
+		c.rules = slices.DeleteFunc(c.rules, func(r faultRule) bool { return rest == "all" || r.name == "rule "+rest })
+	case "forge", "recover", "disk-queue":
+		c.forge = true
+	}
+	c.disturb(e, 0)
+}
+
+// addRule handles the words after the verb of a fault. It ignores faults of one operation or of one node.
+func (c *calm) addRule(words []string) {
+	if len(words) < 2 || words[0] == catalog.Entry.Name() || strings.ContainsAny(words[0], "#@") {
+		return
+	}
+	c.made++
+	if c.lost = c.lost || len(c.rules) == faultRulesMax; c.lost {
+		return
+	}
+	r := faultRule{name: "rule " + strconv.Itoa(c.made)}
+	if words[1] != "all" && !strings.Contains(words[1], ">") {
+		r.node = words[1]
+	}
+	for _, word := range words[2:] {
+		if count, ok := strings.CutPrefix(word, "count="); ok {
+			r.left, _ = strconv.ParseUint(count, 10, 64)
+		}
+	}
+	c.rules = append(c.rules, r)
+}
+
+// attribute handles the attributes that show a fault at work.
+func (c *calm) attribute(e *sm.Event) {
+	switch e.Key {
+	case catalog.AttrHeld, catalog.AttrCopy:
+		c.disturb(e, 0)
+	case catalog.AttrFault:
+		f := faultOf(e.Text)
+		delay, _ := time.ParseDuration(f.How)
+		c.disturb(e, delay)
+		c.matched(f.By, e.Machine)
+	}
+}
+
+// matched counts a match of a rule, and forgets the rule if that was its last.
+func (c *calm) matched(rule string, op sm.ID) {
+	i := slices.IndexFunc(c.rules, func(r faultRule) bool { return r.name == rule })
+	if i < 0 || c.rules[i].left == 0 || c.rules[i].last == op {
+		return
+	}
+	c.rules[i].last = op
+	if c.rules[i].left--; c.rules[i].left == 0 {
+		c.rules = slices.Delete(c.rules, i, i+1)
+	}
+}
+
+// health is what is left of a cluster whose faults are healed. Nodes may still be down, or have a disk that hangs.
+type health struct {
+	healthy []string               // the nodes that run without any fault
+	hung    map[string]MachineView // by node: the oldest disk operation that is held
+}
+
+func (h health) has(node string) bool { return slices.Contains(h.healthy, node) }
+
+// hasMajority reports whether most of these voters are healthy.
+func (h health) hasMajority(voters []string) bool {
+	n := 0
+	for _, voter := range voters {
+		if h.has(voter) {
+			n++
+		}
+	}
+	return majority(n, len(voters))
+}
+
+// health returns the state of the nodes. healed is false if there is a fault that raft does not have to overcome.
+func (c *calm) health(v View) (h health, healed bool) {
+	if c.lost || len(v.cuts().links) > 0 || slices.ContainsFunc(c.rules, func(r faultRule) bool { return r.node == "" }) {
+		return h, false
+	}
+	h.hung = map[string]MachineView{}
+	for _, id := range v.t.held.set(v.n) {
+		switch m := v.Machine(sm.ID(id)); {
+		case !m.IsHeld():
+		case !catalog.IsDisk(m.model()):
+			return h, false
+		case !h.hung[m.Node()].Known() || m.born < h.hung[m.Node()].born:
+			h.hung[m.Node()] = m
+		}
+	}
+	for _, p := range v.Pending() { // delays add up in the queue of a disk
+		if m := v.Of(p.Machine); !p.Held && m.Fault().Verb == catalog.FaultDelayed {
+			return h, false
+		}
+	}
+	for _, name := range v.Nodes() {
+		n := v.Node(name)
+		if !n.Up || n.Role == catalog.Alone {
+			continue
+		}
+		if full, unreadable := v.BadDisk(name); full || unreadable != "" || n.Frozen || v.hasDetour(name) {
+			return h, false
+		}
+		if !h.hung[name].Known() && !slices.ContainsFunc(c.rules, func(r faultRule) bool { return r.node == name }) {
+			h.healthy = append(h.healthy, name)
+		}
+	}
+	return h, true
+}
+
+// hasDetour reports whether a node has a wrong address for any other.
+func (v View) hasDetour(from string) bool {
+	return slices.ContainsFunc(v.Nodes(), func(to string) bool {
+		_, wrong := v.Detour(from, to)
+		return wrong
+	})
+}

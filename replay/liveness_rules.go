@@ -1,0 +1,131 @@
+package replay
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// noLeader checks rules.LeaderExists. Nobody leads now, and nobody has won an election in the window.
+func (w window) noLeader() (found rules.Violation, broken bool) {
+	if w.then.NewestLeader() != "" {
+		return found, false
+	}
+	found = rules.Violation{Rule: rules.LeaderExists, Sentence: "nobody has led for " + tenths(w.length())}
+	if i := slices.IndexFunc(w.healthy, w.canWin); i >= 0 {
+		found.Nodes = slices.Concat(w.healthy[i:i+1], w.healthy[:i], w.healthy[i+1:])
+		found.Sentence += ", although " + w.healthy[i] + " could win an election"
+		return found, true
+	}
+	// Otherwise raft is only to blame if no node is missing, and raft has written all the logs itself.
+	members := w.now.Cluster()
+	if w.calm.forge || members == nil || len(members.Voters) == 0 || len(w.healthy) == 0 {
+		return found, false
+	}
+	for _, name := range slices.Concat(w.healthy, members.Voters) {
+		if !w.has(name) || slices.ContainsFunc(w.now.Voters(name), func(voter string) bool { return !w.has(voter) }) {
+			return found, false
+		}
+	}
+	found.Nodes = w.healthy
+	found.Sentence += ". All voters are healthy, but no node that may campaign can get a majority with its log"
+	return found, true
+}
+
+// canWin reports whether a node may campaign, and whether most of its voters are healthy and would vote for it (raft.go, requestVote).
+func (w window) canWin(candidate string) bool {
+	members, _ := w.now.Members(candidate)
+	if members == nil || members.Of(candidate) != Voter {
+		return false
+	}
+	own, votes := w.now.Node(candidate), 0
+	for _, name := range members.Voters {
+		theirs, _ := w.now.Members(name)
+		voter := w.now.Node(name)
+		knows := theirs == nil || theirs.Index == 0 || theirs.Of(candidate) == Voter
+		if w.has(name) && knows && cmp.Or(cmp.Compare(own.LastTerm, voter.LastTerm), cmp.Compare(own.Last, voter.Last)) >= 0 {
+			votes++
+		}
+	}
+	return majority(votes, len(members.Voters))
+}
+
+// noCommit checks rules.WriteCommits with the last write that the leader got before the window.
+func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
+	write := w.now.Of(w.then.Newest(catalog.Exec, leader).Machine)
+	if !write.Known() {
+		return found, false
+	}
+	found = rules.Violation{Rule: rules.WriteCommits, Nodes: []string{leader}, Machines: []sm.ID{write.ID()}, Events: []uint64{w.born(write)}}
+	before, why := w.then, fmt.Sprintf("%s (%s) has had no answer since %s", write.Name(), write.Command(), tenths(write.Born()))
+	if !write.Open() {
+		// An error only counts if it is raft's, and if this leader had had the time to recover.
+		before = w.now.t.At(write.BornEvent())
+		recovered := write.Born()-w.calm.since >= w.length() && before.NewestLeader() == leader && before.Node(leader).Term == w.now.Node(leader).Term
+		if !recovered || !refusedByRaft(write) {
+			return found, false
+		}
+		why = fmt.Sprintf("it answered %s (%s) with %q", write.Name(), write.Command(), write.Text(catalog.AttrTold))
+	}
+	if advanced(before.Node(leader), w.now.Node(leader)) {
+		return found, false
+	}
+	if op := w.hung[leader]; op.Known() {
+		why = fmt.Sprintf("its disk has hung in %s since %s, and no other node takes over", op.Name(), tenths(op.Born()))
+		found.Machines, found.Events = append(found.Machines, op.ID()), append(found.Events, w.born(op))
+	}
+	found.Sentence = fmt.Sprintf("%s leads, but has committed no write for %s: %s", leader, tenths(w.length()), why)
+	return found, true
+}
+
+// refusedByRaft reports whether a write has failed because its request to raft did. A write can also fail because of its value.
+func refusedByRaft(write MachineView) bool {
+	return write.Failed() && slices.ContainsFunc(write.Effects(), func(l Link) bool {
+		return l.Machine.model() == catalog.Apply && MachineView{l.Machine, write.n}.Failed()
+	})
+}
+
+// advanced reports whether a node has committed or applied anything between two moments. A busy node may be slow, but it does that.
+func advanced(then, now NodeState) bool {
+	return now.Commit > then.Commit || now.Applied > then.Applied
+}
+
+// noCatchUp checks rules.FollowerCatchesUp.
+func (w window) noCatchUp(leader, follower string) (found rules.Violation, broken bool) {
+	then, now := w.then.Node(follower), w.now.Node(follower)
+	members, _ := w.then.Members(leader)
+	if members == nil || members.Of(follower) == Outside || now.Commit >= w.then.Node(leader).Commit || advanced(then, now) || now.Last > then.Last {
+		return found, false
+	}
+	found = rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{follower, leader}}
+	why, m := w.whyBehind(leader, follower)
+	if m.Known() {
+		found.Machines, found.Events = []sm.ID{m.ID()}, []uint64{w.born(m)}
+	}
+	found.Sentence = fmt.Sprintf("%s has been stuck at commit index %d for %s, while its leader %s is at %d: %s",
+		follower, now.Commit, tenths(w.length()), leader, w.now.Node(leader).Commit, why)
+	return found, true
+}
+
+// whyBehind says what a follower gets from its leader in the window, and returns the machine that shows it.
+func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
+	more := func(kind AnyKind, state string) int {
+		return w.now.CountOn(kind, follower, state) - w.then.CountOn(kind, follower, state)
+	}
+	if wait, ok := w.now.Paused(follower); ok && wait.Stuck {
+		return leader + "'s replication to it is stuck", w.now.Of(wait.Replication)
+	}
+	if n := more(catalog.Install, catalog.Done); n > 0 {
+		return "it has installed " + Plural(n, "snapshot") + " in that time", w.now.Newest(catalog.Install, follower)
+	}
+	for m := range w.now.Recent(catalog.AppendFollower, follower, more(catalog.AppendFollower, "")) {
+		if m.StateName() == catalog.Rejected {
+			return "it refuses entries (" + Clip(m.Reason(), aboutMax) + ")", m
+		}
+	}
+	return leader + " sends it nothing that helps", m
+}

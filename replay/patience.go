@@ -1,0 +1,133 @@
+package replay
+
+import (
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftscope/sm/catalog"
+)
+
+// timing has the options of a cluster that decide how long it may take to recover. A range counts with its upper end.
+type timing struct {
+	heartbeat, election, commit, rpc time.Duration // timeouts
+	net, disk, exec, apply           time.Duration // latencies
+	batch                            uint64        // MaxAppendEntries
+}
+
+const (
+	// backoffMax is a leader's longest wait before it retries a follower (replication.go, maxFailureScale).
+	backoffMax = 10240 * time.Millisecond
+	// badLuck is how likely it may be that a correct raft splits the vote in all the rounds that it gets.
+	badLuck = 1e-7
+	// tieMax is the highest probability of a split vote at which elections still count as working.
+	tieMax = 0.5
+	// durationMax limits each duration and each Patience, so that sums cannot overflow.
+	durationMax = 24 * time.Hour
+)
+
+// readTiming reads the options of a cluster command, which leaves out the defaults. ok is false if one makes no sense.
+func readTiming(options []string) (t timing, ok bool) {
+	t = timing{
+		heartbeat: time.Second, election: time.Second, commit: 50 * time.Millisecond, rpc: 500 * time.Millisecond,
+		net: 3 * time.Millisecond, disk: 4 * time.Millisecond, exec: 300 * time.Microsecond, apply: 200 * time.Microsecond, batch: 64,
+	}
+	durations := map[string]*time.Duration{
+		"HeartbeatTimeout": &t.heartbeat, "ElectionTimeout": &t.election, "CommitTimeout": &t.commit, "rpc-timeout": &t.rpc,
+		"net": &t.net, "disk": &t.disk, "exec": &t.exec, "apply": &t.apply,
+	}
+	for _, option := range options {
+		name, value, _ := strings.Cut(option, "=")
+		if _, hi, isRange := strings.Cut(value, ".."); isRange {
+			value = hi
+		}
+		var err error
+		if d := durations[name]; d != nil {
+			if *d, err = time.ParseDuration(value); *d < 0 || *d > durationMax {
+				return t, false
+			}
+		} else if name == "MaxAppendEntries" {
+			t.batch, err = strconv.ParseUint(value, 10, 12)
+		}
+		if err != nil {
+			return t, false
+		}
+	}
+	return t, true
+}
+
+// request returns the time for the slowest request. It travels both ways, and takes up to six disk operations: a new term, a
+// snapshot, its restore, a compaction, and two that were in the queue before.
+func (t timing) request() time.Duration { return 2*t.net + 6*t.disk }
+
+// Patience returns how long the cluster may take to elect a leader, to commit a write, or to bring a follower forward, once its
+// faults are healed. docs/rules.md derives it. It is zero if the liveness rules cannot be decided: the run is not simulated, events
+// are lost, or raft cannot work with these options.
+func (v View) Patience() time.Duration {
+	patience := v.leastPatience()
+	if patience == 0 {
+		return 0
+	}
+	// A leader finds the end of a conflict by going back one entry per request.
+	t := v.clusterLine().timing
+	return seconds(patience.Seconds() + float64(v.longestConflict())*(2*t.net+t.disk).Seconds())
+}
+
+// leastPatience is Patience without conflicting entries. It does not read the logs.
+func (v View) leastPatience() time.Duration {
+	c := v.clusterLine()
+	if c == nil || !c.timed || c.wall || v.Missing() > 0 || c.timing.request() > c.timing.rpc {
+		return 0
+	}
+	t := c.timing
+	fast, slow := v.timeoutFactors()
+	// A vote splits if another node campaigns before the first one has stored its term and vote, and its request has arrived.
+	tie := float64(max(1, len(c.nodes)-1)) * (2*t.net + 3*t.disk).Seconds() / (fast * t.election.Seconds())
+	if !(tie <= tieMax) {
+		return 0
+	}
+	rounds := max(2, math.Ceil(math.Log(badLuck)/math.Log(tie)))
+	elect := seconds(slow * (3*t.heartbeat.Seconds() + rounds*2*t.election.Seconds()))
+	retry := t.rpc + backoffMax
+	work := t.exec + 2*t.commit + 2*t.request() + time.Duration(t.batch)*t.apply
+	return min(max(elect, retry)+work, durationMax)
+}
+
+func seconds(s float64) time.Duration {
+	return time.Duration(math.Round(min(s, durationMax.Seconds()) * float64(time.Second)))
+}
+
+// timeoutFactors returns the lowest and the highest factor that the timeouts command has given to a running node.
+func (v View) timeoutFactors() (fast, slow float64) {
+	fast = math.Inf(1)
+	for l := range v.eachLife {
+		m, ok := l.machine()
+		if !ok || !m.Open() {
+			continue
+		}
+		factor, err := strconv.ParseFloat(strings.TrimPrefix(m.Text(catalog.AttrTimeouts), "x"), 64)
+		if err != nil || !(factor > 0) {
+			factor = 1
+		}
+		fast, slow = min(fast, factor), max(slow, factor)
+	}
+	if slow == 0 {
+		return 1, 1
+	}
+	return fast, slow
+}
+
+// longestConflict returns the most entries that two logs have from the index at which they diverge.
+func (v View) longestConflict() (entries uint64) {
+	nodes := v.Nodes()
+	for i, a := range nodes {
+		for _, b := range nodes[:i] {
+			end := min(v.life(a).end().Index, v.life(b).end().Index)
+			if d, differ := v.Divergence(a, b); differ && d.Index <= end {
+				entries = max(entries, end-d.Index+1)
+			}
+		}
+	}
+	return entries
+}
