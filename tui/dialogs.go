@@ -129,6 +129,8 @@ func (m *Model) keyMaps() []keys.Map {
 		maps = wallKeyMaps()
 	} else if m.timeline().Joined() {
 		maps = []keys.Map{joinedKeys, timeKeys}
+	} else if m.src.Bug != nil {
+		maps = []keys.Map{bugKeys, timeKeys, actKeys}
 	}
 	if k := m.focused().Keys(); len(k.Bindings) > 0 {
 		maps = append(maps, *k)

@@ -64,7 +64,7 @@ func (m *Model) drawKeys(c grid.Canvas) {
 	}
 	help := binding(verbHelp)
 	end := w - bindingWidth(help) - 1
-	m.drawBindings(c, m.likelyKeys(), end-2)
+	m.drawBindings(c, m.withBugKeys(m.likelyKeys()), end-2)
 	m.drawBinding(c, end, help)
 }
 

@@ -22,7 +22,7 @@ func KeyMaps() []keys.Map {
 			maps = append(maps, *p.Keys())
 		}
 	}
-	return append(maps, filesKeys, joinedKeys, wallKeys)
+	return append(maps, filesKeys, joinedKeys, wallKeys, bugKeys)
 }
 
 // keysWidth is the width of KeysText in columns.

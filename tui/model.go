@@ -50,6 +50,7 @@ type Model struct {
 	layout  layout
 	frame   frame
 
+	bug      bugPlace
 	files    openFiles
 	work     work
 	pace     pace
@@ -170,7 +171,7 @@ func (p *panes) withoutRoles() bool {
 
 // Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
-	cmd := tea.Batch(m.load(), m.beginLesson(), tea.RequestBackgroundColor)
+	cmd := tea.Batch(m.load(), m.beginLesson(), m.seekBug(), tea.RequestBackgroundColor)
 	if m.onWallClock() {
 		return tea.Batch(cmd, m.frames())
 	}

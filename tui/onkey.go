@@ -45,6 +45,9 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 	if m.timeline().Joined() && global == "" {
 		global = joinedKeys.Verb(key)
 	}
+	if m.src.Bug != nil && global == "" {
+		global = bugKeys.Verb(key)
+	}
 	if global == "" || m.lookAround(global) {
 		return nil
 	}
@@ -158,6 +161,9 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 		m.work.later = append(m.work.later, v)
 		return nil
 	}
+	if m.seekingBug() && v != verbQuit && v != verbInterrupt {
+		return nil
+	}
 	if m.derived() && m.derivedVerb(v) {
 		return nil
 	}
@@ -192,6 +198,8 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 		return m.copy()
 	case verbAgain:
 		return m.again()
+	case verbToBug:
+		return m.showBug()
 	case verbSolution:
 		return m.solve(true)
 	case verbNextLesson:
@@ -254,6 +262,8 @@ func (m *Model) openDialog(v keys.Verb) bool {
 		m.prompt("goto ")
 	case verbHelp:
 		m.help("")
+	case verbAdvice:
+		m.showAdvice()
 	case verbWords:
 		m.help(dialog.WordsPage)
 	default:

@@ -9,6 +9,7 @@ import (
 	"raftscope/engine/grammar"
 	"raftscope/lesson"
 	"raftscope/replay"
+	"raftscope/replay/finding"
 	"raftscope/tui/dialog"
 	"raftscope/tui/theme"
 )
@@ -32,9 +33,10 @@ type Source struct {
 	Seed    uint64
 	Cluster grammar.Cluster
 
-	Lesson *lesson.Lesson // a scenario to run page by page, or nil
-	Course Course         // zero unless the lesson belongs to one
-	Cover  dialog.Dialog  // is open from the start, and may fill the screen; or nil
+	Lesson *lesson.Lesson   // a scenario to run page by page, or nil
+	Bug    *finding.Exhibit // the cockpit runs the scenario up to its damage, and opens one step before; or nil
+	Course Course           // zero unless the lesson belongs to one
+	Cover  dialog.Dialog    // is open from the start, and may fill the screen; or nil
 
 	// Load reads a recording into Timeline, until its end or until ctx ends.
 	// Loading returns the progress, and may be called from any goroutine. Both are

@@ -38,6 +38,9 @@ func (m *Model) pageRows() [][]span {
 	if w == nil || len(w.pages) == 0 {
 		return nil
 	}
+	if rows := m.bugRows(); rows != nil {
+		return rows
+	}
 	number := w.shown(m.scene.View.Events())
 	t := &pageText{width: min(pane.ProseWidth, m.size.W-2), tall: m.size.H >= heightTall}
 	m.layPage(t, w, number)

@@ -19,6 +19,7 @@ import (
 	"raftscope/lesson"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/finding"
 	"raftscope/replay/frames"
 	"raftscope/tui"
 	"raftscope/tui/theme"
@@ -98,7 +99,8 @@ func (p *cockpit) show(parent context.Context, src tui.Source) error {
 // liveRun is a cluster to show in the cockpit.
 type liveRun struct {
 	cluster   grammar.Cluster
-	lesson    *lesson.Lesson // the scenario to walk through, or nil
+	lesson    *lesson.Lesson   // the scenario to walk through, or nil
+	bug       *finding.Exhibit // see tui.Source
 	course    tui.Course
 	name      string            // of the scenario
 	first     []grammar.Command // run before the cockpit opens
@@ -141,7 +143,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	}
 	return p.showBranches(ctx, all, tui.Source{
 		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: notice, FromFiles: run.fromFiles,
-		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Course: run.course,
+		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Bug: run.bug, Course: run.course,
 	})
 }
 

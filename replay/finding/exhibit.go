@@ -1,0 +1,99 @@
+package finding
+
+import (
+	"fmt"
+
+	"raftscope/replay"
+	"raftscope/replay/cond"
+)
+
+// Exhibit is how the gallery shows a finding: one step of its scenario, and what an operator can do.
+// In the texts, keys and commands are in `backquotes`.
+type Exhibit struct {
+	Harm Harm
+
+	Damage string // a condition that begins to hold with the step
+	Show   string // commands of the cockpit's prompt that choose the view and the selection, before the step
+
+	Look  string // what to look at before the step
+	Next  string // what the step will do
+	After string // what it has done
+
+	Notice, Repair, Avoid string
+
+	Source  Source
+	Reports []int // public issues of hashicorp/raft that describe the bug
+}
+
+// Harm says how bad a finding is.
+type Harm int
+
+// The harms, the worst one first.
+const (
+	LosesWrites   Harm = iota // a client was told ok, and its write is gone
+	WrongData                 // a state machine applies what was never committed
+	StopsWrites               // the cluster accepts no writes
+	StopsNode                 // raft panics on one node
+	StopsFollower             // one node falls behind, so the cluster tolerates one failure less
+	StaleReads                // reads without a barrier get old values
+	Harmless                  // it breaks a rule, but no client notices
+)
+
+// String returns two or three words, like "loses writes".
+func (h Harm) String() string {
+	return [...]string{"loses writes", "wrong data", "stops writes", "crashes a node", "stops a follower", "stale reads", "harmless"}[h]
+}
+
+// Source is a line in the source of hashicorp/raft v1.7.3.
+type Source struct {
+	File string
+	Line int
+	Code string // a part of the line, with which a test checks the number
+}
+
+const repository = "https://github.com/hashicorp/raft"
+
+// URL returns the address of the line.
+func (s Source) URL() string { return fmt.Sprintf("%s/blob/v1.7.3/%s#L%d", repository, s.File, s.Line) }
+
+// Note is a text with a label of one word.
+type Note struct{ Label, Text string }
+
+// Advice returns what an operator can do.
+func (e Exhibit) Advice() []Note {
+	return []Note{{"Notice", e.Notice}, {"Repair", e.Repair}, {"Avoid", e.Avoid}}
+}
+
+// Links returns the addresses of the source and of the reports. If there is no report, it says so.
+func (e Exhibit) Links() []Note {
+	all := []Note{{"Source", e.Source.URL()}}
+	for _, n := range e.Reports {
+		all = append(all, Note{"Report", fmt.Sprintf("%s/issues/%d", repository, n)})
+	}
+	if len(e.Reports) == 0 {
+		all = append(all, Note{"Report", "We know of no public report."})
+	}
+	return all
+}
+
+// Step is one step of the cockpit, as the numbers of events before and after it.
+type Step struct{ Before, After int }
+
+// StepIn returns the first step after a number of events with which the damage is done. ok is false
+// if there is none. It fails if Damage is not a condition about this run.
+func (e Exhibit) StepIn(t *replay.Timeline, events int) (s Step, ok bool, err error) {
+	damage, err := cond.Parse(1, e.Damage, t.Scope())
+	if err != nil {
+		return Step{}, false, fmt.Errorf("the condition %q: %w", e.Damage, err)
+	}
+	for s.After = events; s.After < t.Events(); {
+		s.Before = s.After
+		if s.After, ok = t.NextVisible(s.Before, 1); !ok {
+			s.After = t.Events()
+		}
+		if t.At(s.After).Holds(damage) {
+			return s, true, nil
+		}
+	}
+	return Step{}, false, nil
+}

@@ -1,0 +1,176 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/replay/finding"
+	"raftscope/tui/dialog"
+	"raftscope/tui/grid"
+	"raftscope/tui/keys"
+	"raftscope/tui/pane"
+	"raftscope/tui/theme"
+)
+
+// Verbs that only exist while the cockpit shows a bug.
+const (
+	verbAdvice keys.Verb = "advice"
+	verbToBug  keys.Verb = "to the bug"
+)
+
+var bugKeys = keys.Map{Name: "raftscope bug", Bindings: []keys.Binding{
+	{Verb: verbAdvice, Keys: []string{"a"}, Short: "what to do", Help: "say how to notice, repair and avoid the bug, with links"},
+	{Verb: verbToBug, Keys: []string{"!"}, Short: "to the bug", Help: "return to one step before the damage"},
+}}
+
+// bugPlace is where the scenario of a bug does its damage.
+type bugPlace struct {
+	branch *branch // nil until the scenario has come that far
+	finding.Step
+}
+
+// seekBug runs the next page of a bug's scenario, and more pages until one does the damage.
+func (m *Model) seekBug() tea.Cmd {
+	w := m.walk()
+	if m.src.Bug == nil || w == nil {
+		return nil
+	}
+	if w.over() {
+		m.fail(fmt.Errorf("the scenario has ended without %s", m.src.Bug.Damage))
+		return nil
+	}
+	began := m.timeline().Events()
+	w.ahead, w.arrived = w.at+1, func() tea.Cmd {
+		step, ok, err := m.src.Bug.StepIn(m.timeline(), began)
+		switch {
+		case err != nil:
+			m.fail(err)
+			return nil
+		case !ok:
+			return m.seekBug()
+		}
+		m.bug, m.savedAt = bugPlace{m.branch, step}, m.timeline().Events()
+		return m.showBug()
+	}
+	return m.nextPage()
+}
+
+// seekingBug reports whether the scenario is running toward the damage. A command of the user would change its way.
+func (m *Model) seekingBug() bool { return m.src.Bug != nil && m.bug.branch == nil && m.work.busy }
+
+// showBug goes to one step before the damage.
+func (m *Model) showBug() tea.Cmd {
+	if !slices.Contains(m.branches, m.bug.branch) {
+		m.say("no branch has the damage")
+		return nil
+	}
+	return m.whenIdle(func() tea.Cmd {
+		if m.branch != m.bug.branch {
+			m.switchTo(m.bug.branch)
+		}
+		m.jump(m.bug.Before)
+		m.view, m.trail = viewTree, nil
+		m.look()
+		return m.line(m.src.Bug.Show)
+	})
+}
+
+// atBug reports whether the screen shows the moment before the damage, or the one after it.
+func (m *Model) atBug() (before, after bool) {
+	events := m.scene.View.Events()
+	if m.branch != m.bug.branch || m.pace.on {
+		return false, false
+	}
+	return events == m.bug.Before, events == m.bug.After
+}
+
+// withBugKeys puts the keys for a bug before the other keys of the last row.
+func (m *Model) withBugKeys(others []keys.Binding) []keys.Binding {
+	advice, toBug := bugKeys.Bindings[0], bugKeys.Bindings[1]
+	run := binding(verbRun)
+	run.Short = "continue"
+	switch before, after := m.atBug(); {
+	case m.seekingBug():
+		return bindings(verbQuit)
+	case before:
+		return append([]keys.Binding{binding(verbStep), advice, run, bothWays}, bindings(verbFaults, verbWrite, verbQuit)...)
+	case after:
+		return append([]keys.Binding{advice, run, bothWays}, bindings(verbStep, verbFaults, verbWrite, verbQuit)...)
+	case m.bug.branch != nil && !m.pace.on:
+		return slices.Insert(others, min(2, len(others)), toBug, advice)
+	}
+	return others
+}
+
+// Columns of the text about a bug.
+const (
+	noteLabel  = 8
+	noteGap    = 3
+	noteColumn = 56 // the narrowest one of two
+)
+
+// bugRows returns what replaces the page of the scenario around the damage, or nil. It is equally
+// high before and after the step, so that the picture above it stays in place.
+func (m *Model) bugRows() [][]span {
+	before, after := m.atBug()
+	if !before && !after {
+		return nil
+	}
+	e := m.src.Bug
+	width := min(m.size.W-2, noteLabel+pane.ProseWidth)
+	full := m.size.H >= heightTall && m.size.W-2 >= 2*noteColumn+noteGap
+	if full {
+		width = min(width, (m.size.W-2-noteGap)/2)
+	}
+	rows := noteRows(width, finding.Note{Label: "Look", Text: e.Look}, finding.Note{Label: "Press s", Text: e.Next})
+	done := noteRows(width, finding.Note{Label: "Damage", Text: e.After})
+	height := max(len(rows), len(done))
+	if after {
+		rows = done
+	}
+	rows = append(rows, make([][]span, height-len(rows))...)
+	if !full {
+		return rows
+	}
+	rows = sideBySide(rows, noteRows(width, e.Advice()...), width+noteGap)
+	return slices.Concat([][]span{nil}, rows, noteRows(m.size.W-2, e.Links()...))
+}
+
+// noteRows wraps notes to the right of their labels.
+func noteRows(width int, notes ...finding.Note) [][]span {
+	t := &pageText{width: width}
+	for _, n := range notes {
+		t.item(span{text: fmt.Sprintf("%-*s", noteLabel, n.Label), style: theme.Soft}, span{text: n.Text})
+	}
+	return t.rows
+}
+
+// sideBySide returns the rows of left, with those of right from column x on.
+func sideBySide(left, right [][]span, x int) [][]span {
+	for y, row := range right {
+		if y == len(left) {
+			left = append(left, nil)
+		}
+		left[y] = slices.Concat(left[y], []span{{text: strings.Repeat(" ", x-grid.Width(plainRow(left[y])))}}, row)
+	}
+	return left
+}
+
+func plainRow(row []span) (text string) {
+	for _, s := range row {
+		text += s.text
+	}
+	return text
+}
+
+// showAdvice opens what an operator can do about the bug.
+func (m *Model) showAdvice() {
+	var lines []string
+	for _, row := range noteRows(min(m.size.W-4, noteLabel+pane.ProseWidth), append(m.src.Bug.Advice(), m.src.Bug.Links()...)...) {
+		lines = append(lines, plainRow(row))
+	}
+	m.open(dialog.NewText("what to do about "+m.src.Name, strings.Join(lines, "\n")))
+}
