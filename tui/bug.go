@@ -107,7 +107,6 @@ func (m *Model) withBugKeys(others []keys.Binding) []keys.Binding {
 
 // Columns of the text about a bug.
 const (
-	noteLabel  = 8
 	noteGap    = 3
 	noteColumn = 56 // the narrowest one of two
 )
@@ -120,13 +119,16 @@ func (m *Model) bugRows() [][]span {
 		return nil
 	}
 	e := m.src.Bug
-	width := min(m.size.W-2, noteLabel+pane.ProseWidth)
+	width := min(m.size.W-2, finding.LabelWidth+pane.ProseWidth)
 	full := m.size.H >= heightTall && m.size.W-2 >= 2*noteColumn+noteGap
 	if full {
 		width = min(width, (m.size.W-2-noteGap)/2)
 	}
 	rows := noteRows(width, finding.Note{Label: "Look", Text: e.Look}, finding.Note{Label: "Press s", Text: e.Next})
 	done := noteRows(width, finding.Note{Label: "Damage", Text: e.After})
+	if full {
+		done = append(done, noteRows(width, e.Trial()...)...)
+	}
 	height := max(len(rows), len(done))
 	if after {
 		rows = done
@@ -143,7 +145,7 @@ func (m *Model) bugRows() [][]span {
 func noteRows(width int, notes ...finding.Note) [][]span {
 	t := &pageText{width: width}
 	for _, n := range notes {
-		t.item(span{text: fmt.Sprintf("%-*s", noteLabel, n.Label), style: theme.Soft}, span{text: n.Text})
+		t.item(span{text: fmt.Sprintf("%-*s", finding.LabelWidth, n.Label), style: theme.Soft}, span{text: n.Text})
 	}
 	return t.rows
 }
@@ -169,7 +171,8 @@ func plainRow(row []span) (text string) {
 // showAdvice opens what an operator can do about the bug.
 func (m *Model) showAdvice() {
 	var lines []string
-	for _, row := range noteRows(min(m.size.W-4, noteLabel+pane.ProseWidth), append(m.src.Bug.Advice(), m.src.Bug.Links()...)...) {
+	e := m.src.Bug
+	for _, row := range noteRows(min(m.size.W-4, finding.LabelWidth+pane.ProseWidth), slices.Concat(e.Advice(), e.Trial(), e.Links())...) {
 		lines = append(lines, plainRow(row))
 	}
 	m.open(dialog.NewText("what to do about "+m.src.Name, strings.Join(lines, "\n")))

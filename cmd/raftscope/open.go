@@ -197,9 +197,7 @@ func listScenarios(w io.Writer, width int) error {
 	for _, topic := range raftscope.Topics {
 		b.WriteString(topic.Title + "\n")
 		for _, name := range topic.Scenarios {
-			var question strings.Builder
-			wrapTo(&question, max(width, 2*column), strings.Repeat(" ", column), raftscope.Question(name))
-			fmt.Fprintf(&b, "  %-*s%s", column-2, name, question.String()[column:])
+			b.WriteString(hanging(width, column, "  "+name, raftscope.Question(name)))
 		}
 		b.WriteByte('\n')
 	}

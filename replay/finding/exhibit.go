@@ -20,6 +20,7 @@ type Exhibit struct {
 	After string // what it has done
 
 	Notice, Repair, Avoid string
+	Try                   string // commands that repair the cluster after the step; empty if none can, or none have to
 
 	Source  Source
 	Reports []int // public issues of hashicorp/raft that describe the bug
@@ -33,15 +34,18 @@ const (
 	LosesWrites   Harm = iota // a client was told ok, and its write is gone
 	WrongData                 // a state machine applies what was never committed
 	StopsWrites               // the cluster accepts no writes
-	StopsNode                 // raft panics on one node
+	CrashesNode               // raft panics on one node
 	StopsFollower             // one node falls behind, so the cluster tolerates one failure less
 	StaleReads                // reads without a barrier get old values
 	Harmless                  // it breaks a rule, but no client notices
 )
 
-// String returns two or three words, like "loses writes".
+// String returns a few words, like "Loses confirmed writes".
 func (h Harm) String() string {
-	return [...]string{"loses writes", "wrong data", "stops writes", "crashes a node", "stops a follower", "stale reads", "harmless"}[h]
+	return [...]string{
+		LosesWrites: "Loses confirmed writes", WrongData: "Leaves wrong data on a node", StopsWrites: "Stops all writes",
+		CrashesNode: "Crashes a node", StopsFollower: "Stops a follower", StaleReads: "Allows stale reads", Harmless: "Harms no client",
+	}[h]
 }
 
 // Source is a line in the source of hashicorp/raft v1.7.3.
@@ -56,12 +60,23 @@ const repository = "https://github.com/hashicorp/raft"
 // URL returns the address of the line.
 func (s Source) URL() string { return fmt.Sprintf("%s/blob/v1.7.3/%s#L%d", repository, s.File, s.Line) }
 
-// Note is a text with a label of one word.
+// Note is a text with a short label.
 type Note struct{ Label, Text string }
+
+// LabelWidth is a number of columns that holds every label, and a space after it.
+const LabelWidth = 8
 
 // Advice returns what an operator can do.
 func (e Exhibit) Advice() []Note {
 	return []Note{{"Notice", e.Notice}, {"Repair", e.Repair}, {"Avoid", e.Avoid}}
+}
+
+// Trial returns how to try the repair in the cockpit. It is empty if there is nothing to try.
+func (e Exhibit) Trial() []Note {
+	if e.Try == "" {
+		return nil
+	}
+	return []Note{{"Try it", "After the step, press `:` and type `" + e.Try + "`"}}
 }
 
 // Links returns the addresses of the source and of the reports. If there is no report, it says so.
