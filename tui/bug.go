@@ -105,10 +105,10 @@ func (m *Model) withBugKeys(others []keys.Binding) []keys.Binding {
 	return others
 }
 
-// Columns of the text about a bug.
+// The advice stands next to the step from this size on, or below it on a screen that is only high.
 const (
-	noteGap    = 3
-	noteColumn = 56 // the narrowest one of two
+	bugWideW, bugWideH = 120, 36
+	bugGap             = 3 // columns between them
 )
 
 // bugRows returns what replaces the page of the scenario around the damage, or nil. It is equally
@@ -120,32 +120,35 @@ func (m *Model) bugRows() [][]span {
 	}
 	e := m.src.Bug
 	width := min(m.size.W-2, finding.LabelWidth+pane.ProseWidth)
-	full := m.size.H >= heightTall && m.size.W-2 >= 2*noteColumn+noteGap
-	if full {
-		width = min(width, (m.size.W-2-noteGap)/2)
+	wide, high := m.size.W >= bugWideW && m.size.H >= bugWideH, m.size.H >= heightHuge
+	if wide {
+		width = min(width, (m.size.W-2-bugGap)/2)
 	}
-	rows := noteRows(width, finding.Note{Label: "Look", Text: e.Look}, finding.Note{Label: "Press s", Text: e.Next})
-	done := noteRows(width, finding.Note{Label: "Damage", Text: e.After})
-	if full {
-		done = append(done, noteRows(width, e.Trial()...)...)
+	rows := noteRows(width, theme.Strong, finding.Note{Label: "Look", Text: e.Look}, finding.Note{Label: "Press s", Text: e.Next})
+	done := noteRows(width, theme.Strong, finding.Note{Label: "Damage", Text: e.After})
+	if wide || high {
+		done = append(done, noteRows(width, theme.Soft, e.Trial()...)...)
 	}
 	height := max(len(rows), len(done))
 	if after {
 		rows = done
 	}
 	rows = append(rows, make([][]span, height-len(rows))...)
-	if !full {
-		return rows
+	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(m.size.W-2, theme.Soft, e.Links()...), [][]span{nil}
+	switch {
+	case wide:
+		return slices.Concat(gap, sideBySide(rows, advice, width+bugGap), links)
+	case high:
+		return slices.Concat(gap, rows, gap, advice, links)
 	}
-	rows = sideBySide(rows, noteRows(width, e.Advice()...), width+noteGap)
-	return slices.Concat([][]span{nil}, rows, noteRows(m.size.W-2, e.Links()...))
+	return rows
 }
 
-// noteRows wraps notes to the right of their labels.
-func noteRows(width int, notes ...finding.Note) [][]span {
+// noteRows wraps notes to the right of their labels, which get a style.
+func noteRows(width int, label grid.Style, notes ...finding.Note) [][]span {
 	t := &pageText{width: width}
 	for _, n := range notes {
-		t.item(span{text: fmt.Sprintf("%-*s", finding.LabelWidth, n.Label), style: theme.Soft}, span{text: n.Text})
+		t.item(span{text: fmt.Sprintf("%-*s", finding.LabelWidth, n.Label), style: label}, span{text: n.Text})
 	}
 	return t.rows
 }
@@ -156,7 +159,7 @@ func sideBySide(left, right [][]span, x int) [][]span {
 		if y == len(left) {
 			left = append(left, nil)
 		}
-		left[y] = slices.Concat(left[y], []span{{text: strings.Repeat(" ", x-grid.Width(plainRow(left[y])))}}, row)
+		left[y] = slices.Concat(left[y], []span{{text: strings.Repeat(" ", max(1, x-grid.Width(plainRow(left[y]))))}}, row)
 	}
 	return left
 }
@@ -172,7 +175,7 @@ func plainRow(row []span) (text string) {
 func (m *Model) showAdvice() {
 	var lines []string
 	e := m.src.Bug
-	for _, row := range noteRows(min(m.size.W-4, finding.LabelWidth+pane.ProseWidth), slices.Concat(e.Advice(), e.Trial(), e.Links())...) {
+	for _, row := range noteRows(min(m.size.W-4, finding.LabelWidth+pane.ProseWidth), theme.Soft, slices.Concat(e.Advice(), e.Trial(), e.Links())...) {
 		lines = append(lines, plainRow(row))
 	}
 	m.open(dialog.NewText("what to do about "+m.src.Name, strings.Join(lines, "\n")))

@@ -63,8 +63,8 @@ func (s Source) URL() string { return fmt.Sprintf("%s/blob/v1.7.3/%s#L%d", repos
 // Note is a text with a short label.
 type Note struct{ Label, Text string }
 
-// LabelWidth is a number of columns that holds every label, and a space after it.
-const LabelWidth = 8
+// LabelWidth is a number of columns that holds every label, and two spaces after it.
+const LabelWidth = 9
 
 // Advice returns what an operator can do.
 func (e Exhibit) Advice() []Note {
@@ -76,7 +76,7 @@ func (e Exhibit) Trial() []Note {
 	if e.Try == "" {
 		return nil
 	}
-	return []Note{{"Try it", "After the step, press `:` and type `" + e.Try + "`"}}
+	return []Note{{"Try it", "After the step, type `:" + e.Try + "`"}}
 }
 
 // Links returns the addresses of the source and of the reports. If there is no report, it says so.

@@ -10,7 +10,7 @@ func (f Finding) Exhibit() (e Exhibit, ok bool) {
 const (
 	exitAtError = "Make your log store exit the process when a write fails."
 	compareData = "Compare a checksum of the data on all nodes."
-	restartSoon = "Restart the node before it takes a snapshot. Later, remove it, empty its folder, and add it again."
+	restartSoon = "Restart the node once its log is correct. If it has taken a snapshot by then, replace it with a new node."
 )
 
 var exhibits = map[string]Exhibit{
@@ -23,7 +23,7 @@ var exhibits = map[string]Exhibit{
 		After:  "n3 has committed up to 6. It will apply a=1, b=2 and c=3, although their clients got an error.",
 		Notice: `The follower logs "failed to clear log suffix". ` + compareData,
 		Repair: restartSoon,
-		Try:    "crash n3 ; restart n3",
+		Try:    "run until logs equal ; crash n3 ; restart n3",
 		Avoid:  exitAtError + " That does not avoid empty-commit.",
 		Source: Source{"raft.go", 1568, "min(a.LeaderCommitIndex, r.getLastIndex())"},
 	},
@@ -34,9 +34,9 @@ var exhibits = map[string]Exhibit{
 		Look:   "n1 has restarted with x=2 as entry 4. The others have committed another entry 4.",
 		Next:   "n2 sends no entries, and says that 4 is committed. Watch the row `committed`.",
 		After:  "n1 has committed its own entry 4. It will apply x=2, which no other node ever applies.",
-		Notice: "Raft logs no error. " + compareData,
+		Notice: "Raft logs nothing about it. " + compareData,
 		Repair: restartSoon,
-		Try:    "crash n1 ; restart n1",
+		Try:    "run until logs equal ; crash n1 ; restart n1",
 		Avoid:  "No setting avoids it. Raft must only commit up to the last entry of the request.",
 		Source: Source{"raft.go", 1568, "min(a.LeaderCommitIndex, r.getLastIndex())"},
 	},
@@ -47,7 +47,7 @@ var exhibits = map[string]Exhibit{
 		Look:   "The leader n5 kept lost entries of term 2 below a snapshot that it installed. It has sent 4 and 5 to n1.",
 		Next:   "n1 stores them, and believes that they are committed. Watch the row `committed`.",
 		After:  "n1 has committed entries 4 and 5 of term 2. It will apply x=wrong, whose clients got an error.",
-		Notice: "Raft logs no error. " + compareData,
+		Notice: "Raft logs nothing about it. " + compareData,
 		Repair: "Move the leadership away from the node with the old entries. " + restartSoon,
 		Try:    "crash n1 ; transfer n2 wait ; restart n1",
 		Avoid:  "Use a MonotonicLogStore, like raft-wal. Raft empties it when it installs a snapshot.",
@@ -119,7 +119,7 @@ var exhibits = map[string]Exhibit{
 	},
 	snapshotLoop.Name: {
 		Harm:    StopsFollower,
-		Damage:  "count install n3 DONE = 1 and not append-rpc@n1 sent and append-follower@n3 REJECTED",
+		Damage:  "order install@n3 DONE < append-follower@n3 REJECTED",
 		Show:    "view messages",
 		Look:    "n3 has installed the leader's snapshot up to 4, but kept its conflicting entries 5–12.",
 		Next:    "Entries 5–7 arrive. They follow the snapshot, so n3 should take them.",
@@ -147,12 +147,12 @@ var exhibits = map[string]Exhibit{
 	},
 	trailingZero.Name: {
 		Harm:    StopsFollower,
-		Damage:  "count append-follower n3 REJECTED >= 4",
+		Damage:  "count append-follower n3 REJECTED >= 5",
 		Show:    "view messages",
 		Look:    "n3's entries 5–7 conflict with the leader's. Entry 4 matches, but n3 only has it in its snapshot.",
 		Next:    "The entries from 5 on arrive. n3 should take them.",
 		After:   "n3 refuses them, because its log has no entry 4. It will refuse every earlier entry too.",
-		Notice:  `The follower logs "failed to get previous log" again and again, and does not catch up.`,
+		Notice:  `The follower logs "failed to get log entry" again and again, and does not catch up.`,
 		Repair:  "Let the leader take a snapshot. It then sends the snapshot instead of entries.",
 		Try:     "snapshot n1 wait",
 		Avoid:   "Keep TrailingLogs well above the number of writes that can be in flight.",
@@ -175,9 +175,9 @@ var exhibits = map[string]Exhibit{
 	},
 	stuckTransfer.Name: {
 		Harm:    StopsWrites,
-		Damage:  `count exec FAILED >= 2`,
+		Damage:  "count exec FAILED >= 2",
 		Show:    "root exec@last",
-		Look:    "Three transfers timed out 20 s ago. n1 leads again in a new term, and all nodes are healthy.",
+		Look:    "Three transfers timed out long ago. n1 leads again in a new term, and all nodes are healthy.",
 		Next:    "n1 hands the write set x 5 to raft.",
 		After:   "Raft refuses it, as it will refuse every write and every transfer. No election replaces n1.",
 		Notice:  `Every write fails with "leadership transfer in progress", long after the last transfer.`,

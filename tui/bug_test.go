@@ -1,0 +1,123 @@
+package tui
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftscope/internal/golden"
+	"raftscope/replay/finding"
+)
+
+func bugCockpit(t *testing.T, name string, w, h int) *cockpit {
+	t.Helper()
+	f, _ := finding.Named(name)
+	e, ok := f.Exhibit()
+	if !ok {
+		t.Fatalf("replay/finding/gallery.go lacks %s", name)
+	}
+	src := scenarioSource(t, name)
+	src.Bug = &e
+	c := newCockpit(t, src, Options{}, w, h)
+	c.isFine()
+	return c
+}
+
+// isFine checks that the cockpit shows no error.
+func (c *cockpit) isFine() {
+	c.t.Helper()
+	if c.m.message.bad {
+		c.t.Fatalf("%s\n%s", c.m.message.text, c.screen())
+	}
+}
+
+// tells is like says, for a text with backquotes.
+func (c *cockpit) tells(text string) {
+	c.t.Helper()
+	c.says(strings.ReplaceAll(text, "`", ""))
+}
+
+// healthy is true after a repair: a new write reaches every running node, and all count the same voters.
+const healthy = "run until leader ; write leader set probe 1 retry wait ; " +
+	"run until logs equal and states equal timeout=15s ; expect told exec@last ok and voters all >= 3"
+
+// Every bug opens one step before its damage, and the repair that it suggests works. With -v, the test prints the screens.
+func TestEveryBug(t *testing.T) {
+	for _, f := range finding.All() {
+		t.Run(f.Name, func(t *testing.T) {
+			t.Parallel()
+			c := bugCockpit(t, f.Name, 80, 24)
+			e := c.m.src.Bug
+			c.tells(e.Look)
+			c.tells(e.Next)
+			t.Log("\n" + c.screen())
+			c.command("expect not (" + e.Damage + ")")
+			c.isFine()
+
+			c.keys("s")
+			c.tells(e.After)
+			t.Log("\n" + c.screen())
+			c.command("expect " + e.Damage)
+			c.isFine()
+
+			c.keys("a")
+			for _, note := range append(e.Advice(), e.Links()...) {
+				c.tells(note.Text)
+			}
+			if c.keys("esc"); e.Try != "" {
+				c.command(e.Try + " ; " + healthy)
+				c.isFine()
+				c.shows("yes")
+			}
+		})
+	}
+}
+
+func TestBugScreens(t *testing.T) {
+	var all strings.Builder
+	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
+		c := bugCockpit(t, "torn-vote", size[0], size[1])
+		fmt.Fprintf(&all, "-- %dx%d --\n%s\n", size[0], size[1], c.screen())
+		fmt.Fprintf(&all, "-- after s --\n%s\n", c.keys("s").screen())
+	}
+	golden.Same(t, "testdata/bug.golden", all.String())
+}
+
+// After the damage, the scenario continues as in raftscope run.
+func TestBugContinues(t *testing.T) {
+	c := bugCockpit(t, "phantom-configuration", 80, 24)
+	for c.keys("s"); !c.m.walk().over(); {
+		c.page().isFine()
+	}
+	if got, want := digest(c.m), goldenDigest(t, "phantom-configuration"); got != want {
+		t.Errorf("the digest is %s, expected %s", got, want)
+	}
+	c.keys("!").tells(c.m.src.Bug.Look)
+}
+
+func TestActBeforeTheBug(t *testing.T) {
+	c := bugCockpit(t, "wrong-commit", 80, 24)
+	first := c.screen()
+	c.command("cut n2 | n3 ; transfer n1 wait ; run until states equal ; expect violations = 0")
+	c.isFine()
+	c.hides("Press s")
+	c.keys("!").tells(c.m.src.Bug.Look)
+	if _, picture, _ := strings.Cut(first, "\n"); !strings.Contains(c.screen(), picture) {
+		t.Errorf("the first screen was\n%s\nbut ! shows\n%s", first, c.screen())
+	}
+}
+
+// Keys must not reach the cluster while the scenario is on its way to the damage.
+func TestEarlyKeysMissTheBug(t *testing.T) {
+	c := bugCockpit(t, "leader-overwrites", 80, 24)
+	src := scenarioSource(t, "leader-overwrites")
+	src.Bug = c.m.src.Bug
+	eager := &cockpit{t: t, m: New(t.Context(), src, c.m.opt), msgs: c.msgs}
+	eager.begin(eager.m.Init())
+	for _, key := range []string{"s", "w", "space", "!"} {
+		eager.update(pressOf(key))
+	}
+	if eager.settle(); digest(eager.m) != digest(c.m) || eager.m.moment != c.m.moment {
+		t.Errorf("the keys have changed the run: at %v, expected %v", eager.m.moment, c.m.moment)
+	}
+}
