@@ -189,7 +189,7 @@ var exhibits = map[string]Exhibit{
 	},
 	hungDisk.Name: {
 		Harm:    StopsWrites,
-		Damage:  "spent exec@last leader-disk >= 10s",
+		Damage:  "append@n3 held",
 		Show:    "root exec@last",
 		Look:    "The disk of the leader n3 hangs. n1 and n2 are healthy, and could elect a leader without it.",
 		Next:    "Time passes. Watch the roles and the terms.",

@@ -1,0 +1,230 @@
+package explore
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/finding"
+	"raftscope/replay/search"
+	"raftscope/tui/grid"
+	"raftscope/tui/pane"
+	"raftscope/tui/theme"
+)
+
+// headline says what the search has found.
+func headline(p search.Progress) string {
+	fresh := 0
+	for _, f := range p.Found {
+		if f.New {
+			fresh++
+		}
+	}
+	in := " in " + pane.Count(p.Clusters) + " clusters."
+	if p.Clusters == 1 {
+		in = " in 1 cluster."
+	}
+	switch known := len(p.Found) - fresh; {
+	case fresh > 0 && known > 0:
+		return replay.Plural(fresh, "new bug") + " and " + replay.Plural(known, "known one") + in
+	case fresh > 0:
+		return replay.Plural(fresh, "new bug") + in
+	case known > 0:
+		return "Nothing new, and " + replay.Plural(known, "known bug") + in
+	case p.Clusters == 0:
+		return "The first clusters are running."
+	}
+	return "Nothing found" + in
+}
+
+// drawBugs draws the headline, the list, and the selected bug below it.
+func (m *model) drawBugs(c grid.Canvas, gap int) {
+	w, h := c.Size()
+	found := m.now.Found
+	c.Cut(1, 0, w-2, theme.Strong, headline(m.now))
+	if len(found) == 0 {
+		c.Cut(1, 1+gap, w-2, theme.Soft, "Each bug gets a row here, and a short scenario in "+grid.CleanFor(m.now.Dir, w)+".")
+		return
+	}
+	top := 2 + gap
+	m.listRows = min(len(found), max(2, (h-top)*2/5))
+	m.list.Fit(len(found), m.listRows)
+	t := newTable(found, w)
+	t.drawTitles(c, top-1)
+	for i, f := range found[m.list.Top:][:m.listRows] {
+		t.drawRow(c, top+i, f)
+	}
+	y := top + m.list.At - m.list.Top
+	c.Rune(0, y, theme.Ink, theme.Cursor)
+	c.Mark(0, y, w, grid.Selected)
+	if m.listRows < len(found) {
+		c.Right(w-1, 0, theme.Soft, fmt.Sprintf("rows %d–%d of %d", m.list.Top+1, m.list.Top+m.listRows, len(found)))
+	}
+	y = top + m.listRows + gap
+	m.drawSelected(c.Sub(grid.Rect{Y: y, W: w, H: h - y}), found[m.list.At], gap)
+}
+
+// table has the columns of the list. Each field is the position of one, or 0 if there is no room for it.
+type table struct {
+	w, count, commands, file, what int
+}
+
+// Widths in the list, with the gaps that follow.
+const (
+	nameColumn    = 9 // after the cursor and "✗ new" or "known"
+	countWidth    = 10
+	commandsWidth = 22
+	whatMin       = 24
+)
+
+func newTable(found []search.Found, w int) table {
+	var names, files int
+	for _, f := range found {
+		names, files = max(names, grid.Width(grid.CleanFor(f.Name, w))), max(files, grid.Width(grid.CleanFor(f.File, w)))
+	}
+	t := table{w: w, count: min(nameColumn+names+2, w-countWidth-commandsWidth+1)}
+	t.commands = t.count + countWidth
+	x := t.commands + commandsWidth
+	if x+files < w {
+		t.file, x = x, x+files+2
+	}
+	if x+whatMin < w {
+		t.what = x
+	}
+	return t
+}
+
+func (t table) drawTitles(c grid.Canvas, y int) {
+	for x, title := range map[int]string{nameColumn: "bug", t.count: "clusters", t.commands: "commands", t.file: "scenario", t.what: "what goes wrong"} {
+		if x > 0 {
+			c.Text(x, y, theme.Soft, title)
+		}
+	}
+}
+
+func (t table) drawRow(c grid.Canvas, y int, f search.Found) {
+	name, rest := theme.Soft, theme.Soft
+	if f.New {
+		name, rest = theme.Strong, theme.Ink
+		c.Text(2, y, theme.Bad|grid.Strong, string(theme.Failed)+" new")
+	} else {
+		c.Text(2, y, theme.Soft, "known")
+	}
+	c.Cut(nameColumn, y, t.count-nameColumn-2, name, grid.CleanFor(f.Name, t.w))
+	c.Right(t.commands-2, y, rest, pane.Count(f.Count))
+	c.Cut(t.commands, y, commandsWidth-2, rest, commands(f))
+	if t.file > 0 {
+		c.Text(t.file, y, rest, grid.CleanFor(f.File, t.w))
+	}
+	if t.what > 0 {
+		what := f.Sentence
+		if known, ok := finding.Named(f.Name); ok && !f.New {
+			what = known.Title
+		}
+		c.Cut(t.what, y, t.w-t.what-1, rest, grid.CleanFor(what, t.w))
+	}
+}
+
+// commands says how long a scenario was, and how long it is.
+func commands(f search.Found) string {
+	switch f.Stage {
+	case search.Running:
+		return fmt.Sprintf("%3d %c %-3d shrinking", f.Original, becomes, f.Commands)
+	case search.Shrunk:
+		return fmt.Sprintf("%3d %c %d", f.Original, becomes, f.Commands)
+	case search.Waiting:
+		return fmt.Sprintf("%3d       waiting", f.Original)
+	case search.Failed:
+		return fmt.Sprintf("%3d not repeatable", f.Original)
+	}
+	return fmt.Sprintf("%3d", f.Original)
+}
+
+// sentenceRows is the largest number of rows for what went wrong.
+const sentenceRows = 3
+
+// drawSelected draws what went wrong, the scenario, and how to open it.
+func (m *model) drawSelected(c grid.Canvas, f search.Found, gap int) {
+	w, h := c.Size()
+	c.Fill(0, 0, w, theme.Line, theme.Shaft)
+	end := w - 2
+	if f.Stage == search.Running && f.Original > 0 { // the scenario itself may be far too long for the screen
+		const barWidth = 20
+		end = c.Right(end, 0, theme.Ink, fmt.Sprintf(" %*s %3d commands ", barWidth, "", f.Commands))
+		drawBar(c, end+1, 0, barWidth, theme.CPU, float64(f.Commands)/float64(f.Original))
+	}
+	c.Cut(2, 0, end-3, theme.Strong, " "+grid.CleanFor(f.Name, w)+" ")
+
+	y := 1 + gap
+	for _, line := range grid.Wrap(grid.CleanFor(whatWentWrong(f), sentenceRows*w), w-2, sentenceRows) {
+		c.Cut(1, y, w-2, theme.Ink, line)
+		y++
+	}
+	open := "raftscope open " + grid.CleanFor(f.File, w)
+	if more := "   raftscope bug " + grid.CleanFor(f.Name, w); !f.New && grid.Fits(open+more, w-2) {
+		open += more
+	}
+	if f.File != "" {
+		c.Cut(1, y, w-2, theme.Soft, open)
+		y++
+	}
+	y += gap
+	m.parts = drawScenario(c.Sub(grid.Rect{X: 1, Y: y, W: w - 2, H: h - y}), f.Scenario, m.part)
+	m.part %= max(1, m.parts)
+}
+
+// whatWentWrong returns the violation's sentence. For a new bug, it begins with the rule and the place in raft.
+func whatWentWrong(f search.Found) string {
+	if f.New && len(f.Classes) > 0 {
+		return f.Classes[0].String() + ": " + f.Sentence
+	}
+	return f.Sentence
+}
+
+// columnMin is the smallest width of a column of commands, with the gap after it.
+const columnMin = 36
+
+// drawScenario draws the commands of a scenario, in as many columns as they need. If that is not
+// enough, it draws a part of them. It returns the number of parts.
+func drawScenario(c grid.Canvas, scenario string, part int) (parts int) {
+	w, h := c.Size()
+	if h < 1 {
+		return 0
+	}
+	var lines []string
+	columns := 1
+	for ; ; columns++ {
+		lines = commandLines(scenario, (w+2)/columns-2)
+		if len(lines) <= columns*h || (columns+1)*columnMin > w+2 {
+			break
+		}
+	}
+	width, room := (w+2)/columns, columns*h
+	parts = 1
+	if len(lines) > room {
+		room = max(1, room-1)
+		parts = (len(lines) + room - 1) / room
+		part %= parts
+		lines = lines[part*room:]
+		c.Text((columns-1)*width, h-1, theme.Soft, fmt.Sprintf("part %d of %d", part+1, parts))
+	}
+	for i, line := range lines[:min(len(lines), room)] {
+		c.Cut(i/h*width, i%h, width-2, theme.Ink, line)
+	}
+	return parts
+}
+
+// commandLines returns the lines of a scenario that are not comments, wrapped to w columns.
+func commandLines(scenario string, w int) (lines []string) {
+	const rowsMax = 6 // for one command
+	for line := range strings.Lines(scenario) {
+		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+			continue
+		}
+		indent := ""
+		for _, row := range grid.Wrap(grid.CleanFor(line, rowsMax*w), w-2, rowsMax) {
+			lines, indent = append(lines, indent+row), "  "
+		}
+	}
+	return lines
+}
