@@ -14,6 +14,7 @@ import (
 	"raftscope/engine/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/finding"
 	"raftscope/replay/frames"
 	"raftscope/replay/history"
 	"raftscope/replay/narrate"
@@ -46,6 +47,8 @@ type Verdict struct {
 	Events       int
 	Status       engine.Status
 	Kept         *replay.Timeline // the run
+
+	Diagnoses []finding.Diagnosis // which bugs explain the violations
 }
 
 // OK reports whether all expectations held, all violations were expected, and the history is
@@ -97,6 +100,8 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	h := history.Of(s.Timeline().View())
 	v.History = h.Check()
 	r.w.history(v.History)
+	v.Diagnoses = finding.DiagnoseChecked(s.Timeline().View(), v.History)
+	r.w.diagnoses(v.Diagnoses)
 	if err != nil {
 		r.w.stopped(err)
 		return v, err

@@ -1,15 +1,20 @@
 package finding
 
-import "raftscope/replay/rules"
+import (
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
 
 var wrongCommit = Finding{
 	Name:  "wrong-commit",
 	Title: "A follower commits entries that the leader does not have",
 	Rules: []string{rules.StateMachineSafety, rules.Catalogue},
-	Place: "raft.go, appendEntries",
+	Place: inAppendEntries,
 	Cause: "A follower commits up to the last index of its own log, not up to the last entry in the message (raft.go, " +
 		"appendEntries). The paper's figure 2 says \"index of last new entry\". This happens after one disk error during " +
 		"a truncation, if the logs differ by more entries than one message carries.",
+	explains: func(s *scene) bool { r := s.commitsTooFar(); return r.Known() && r.Number(catalog.AttrEntries) > 0 },
 }
 
 var emptyCommit = Finding{
@@ -20,4 +25,52 @@ var emptyCommit = Finding{
 	Cause: "The same bug without a disk error. A new leader reads the end of its log, waits before it retries a follower, " +
 		"and then reads its commit index (replication.go, replicateTo). If it has committed its first entry meanwhile, " +
 		"the request has no entries and a higher commit index. The follower applies its own entry at that index.",
+	explains: func(s *scene) bool { r := s.commitsTooFar(); return r.Known() && r.Number(catalog.AttrEntries) == 0 },
+}
+
+// commitsTooFar returns the request that made a follower commit an entry of the violation, although
+// the request ended before that entry and its sender had another one there.
+func (s *scene) commitsTooFar() replay.MachineView {
+	if !s.breaks(rules.StateMachineSafety, rules.Catalogue, rules.LeaderCompleteness) {
+		return replay.MachineView{}
+	}
+	for _, entry := range s.involved(catalog.Entry) {
+		request := s.committedBy(entry)
+		if _, index, _ := entry.Position(); !request.Known() || lastOf(request) >= index {
+			continue
+		}
+		sent := causeOf(s.View, request, catalog.ArrivesAs)
+		if sent.Known() && !copyOn(s.before(sent), sent.Node(), entry).Known() && lost(s.View, entry) {
+			return request
+		}
+	}
+	return replay.MachineView{}
+}
+
+// committedBy returns the request that told a follower to commit an entry, or the zero view.
+func (s *scene) committedBy(entry replay.MachineView) replay.MachineView {
+	at, ok := entered(entry, catalog.Committed)
+	if !ok {
+		return replay.MachineView{}
+	}
+	_, index, _ := entry.Position()
+	v := s.Timeline().At(at)
+	for m := range newestFirst(v, catalog.AppendFollower, entry.Node()) {
+		if m.Life() != entry.Life() {
+			break
+		}
+		if m.StateName() == catalog.Received || m.Number(catalog.AttrCommit) == 0 { // it waits, or is a heartbeat
+			continue
+		}
+		if m.StateName() != catalog.Rejected && m.Number(catalog.AttrCommit) >= index {
+			return m
+		}
+		break
+	}
+	return replay.MachineView{}
+}
+
+// lastOf returns the index up to which a request proves that two logs match.
+func lastOf(request replay.MachineView) uint64 {
+	return request.Number(catalog.AttrPrevIndex) + request.Number(catalog.AttrEntries)
 }

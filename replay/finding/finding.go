@@ -9,6 +9,10 @@ type Finding struct {
 	Rules []string `json:"rules"` // the rules that its scenario breaks, in this order; other runs may break more
 	Place string   `json:"place"` // file and function in raft, like "raft.go, appendEntries"
 	Cause string   `json:"cause"` // a few sentences, in Markdown
+
+	// explains reports whether the bug's mechanism is in the events and leads to a violation. It must
+	// not ask which fault was injected: then it would hide other bugs that the same fault triggers.
+	explains func(*scene) bool
 }
 
 // All returns the findings. Those that can lose or change data come first.

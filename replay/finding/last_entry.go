@@ -1,22 +1,105 @@
 package finding
 
-import "raftscope/replay/rules"
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
 
 var leaderOverwrites = Finding{
 	Name:  "leader-overwrites",
 	Title: "A leader overwrites an entry in its own log",
 	Rules: []string{rules.CachedLastEntry, rules.LeaderAppendOnly},
-	Place: "raft.go, dispatchLogs",
+	Place: inDispatchLogs,
 	Cause: "A leader's append reports an error although it was done. The leader continues from the entry before (raft.go, " +
 		"dispatchLogs). When it is elected again, it overwrites the entry on its disk.",
+	explains: (*scene).hasUnknownEntry,
 }
 
 var stuckFollower = Finding{
 	Name:  "stuck-follower",
 	Title: "A follower refuses all entries after one disk error",
 	Rules: []string{rules.CachedLastEntry},
-	Place: "raft.go, appendEntries",
+	Place: inAppendEntries,
 	Cause: "If the append after a truncation fails, raft remembers a last entry that its store does not have (raft.go, " +
 		"appendEntries, has a TODO). It then refuses all entries until a restart. Together with wrong-commit, raft " +
 		"applies entries that it lacks and panics, which breaks `durable-log`.",
+	explains: (*scene).missedTruncation,
+}
+
+// hasUnknownEntry reports whether the violation is about an entry that raft does not know of, because
+// the store reported an error for it.
+func (s *scene) hasUnknownEntry() bool {
+	switch {
+	case s.breaks(rules.CachedLastEntry):
+		n := s.Node(s.culprit())
+		last := s.Entry(n.Name, n.LastTerm, n.Last)
+		return n.RaftLast != n.Last && last.Known() && last.Life() == n.Life && s.storedDespiteError(last)
+	case s.breaks(rules.LeaderAppendOnly):
+		entries := s.involved(catalog.Entry)
+		return len(entries) > 0 && s.storedDespiteError(entries[0])
+	case s.breaks(rules.LogMatching):
+		return slices.ContainsFunc(s.involved(catalog.Entry), s.followsOverwritten)
+	}
+	return false
+}
+
+// storedDespiteError reports whether an entry is on disk although its append failed.
+func (s *scene) storedDespiteError(entry replay.MachineView) bool {
+	write := effectOf(s.View, entry, catalog.StoredBy)
+	if request := causeOf(s.View, entry, catalog.Brings); request.Known() {
+		write = effectOf(s.View, request, catalog.StoresBy)
+	}
+	return write.Known() && write.StateName() == catalog.Failed && write.Number(catalog.AttrWrote) > 0
+}
+
+// followsOverwritten reports whether an entry is the rest of a failed append whose beginning raft has
+// overwritten. The log then has an old entry after a new one.
+func (s *scene) followsOverwritten(entry replay.MachineView) bool {
+	term, index, _ := entry.Position()
+	for earlier := range newestFirst(s.View, catalog.Entry, entry.Node()) {
+		if t, i, _ := earlier.Position(); i == index-1 && t <= term && earlier.StateName() == catalog.Overwritten {
+			return s.storedDespiteError(earlier)
+		}
+	}
+	return false
+}
+
+// missedTruncation reports whether a node's raft takes entries for stored that a truncation has
+// removed, or has left a gap in its log where they were.
+func (s *scene) missedTruncation() bool {
+	if !s.lacksEntry() && !s.breaks(rules.CachedLastEntry, rules.StoredConfiguration, rules.FollowerCatchesUp) {
+		return false
+	}
+	n := s.Node(s.culprit())
+	for truncate := range newestFirst(s.View, catalog.Truncate, n.Name) {
+		_, last, _ := truncate.Range()
+		request := causeOf(s.View, truncate, catalog.TruncatesBy)
+		removed := truncate.StateName() == catalog.Done || truncate.StateName() == catalog.Failed && truncate.DoneAnyway()
+		if !removed || !request.Known() || request.StateName() != catalog.Rejected {
+			continue
+		}
+		if !s.lacksEntry() {
+			return truncate.Life() == n.Life && n.RaftLast == last
+		}
+		if last > n.Snapshot && !inLog(s.View, n.Name, last) && !s.hadSince(n.Name, last, request) {
+			return true
+		}
+	}
+	return false
+}
+
+// hadSince reports whether a node has stored an entry at an index after it handled a request.
+func (s *scene) hadSince(node string, index uint64, request replay.MachineView) bool {
+	for entry := range newestFirst(s.View, catalog.Entry, node) {
+		if entry.BornEvent() < int(lastEvent(request)) {
+			break
+		}
+		if _, i, _ := entry.Position(); i == index && entry.StateName() != catalog.Failed {
+			return true
+		}
+	}
+	return false
 }

@@ -1,13 +1,40 @@
 package finding
 
-import "raftscope/replay/rules"
+import (
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
 
 var lateSnapshot = Finding{
 	Name:  "late-snapshot",
 	Title: "An old snapshot takes a follower back, and it panics",
 	Rules: []string{rules.DurableLog},
-	Place: "raft.go, installSnapshot",
+	Place: inInstallSnapshot,
 	Cause: "A late InstallSnapshot takes raft back to an old snapshot, after the entries above it were compacted (raft.go, " +
 		"installSnapshot). No message needs to be late for that: as in stuck-install, a leader can send a snapshot that " +
 		"is older than the follower's own.",
+	explains: (*scene).wentBack,
+}
+
+// wentBack reports whether a node lacks entries because it has installed a snapshot that is older than
+// one that it already had.
+func (s *scene) wentBack() bool {
+	node := s.culprit()
+	if !s.lacksEntry() && !s.breaks(rules.CachedLastEntry) {
+		return false
+	}
+	restore := newestDone(s.View, catalog.Restore, node)
+	if !restore.Known() || restore.Text(catalog.AttrWhy) != whyInstall || restore.Life() != s.Node(node).Life {
+		return false
+	}
+	index, newest := restore.Number(catalog.AttrIndex), uint64(0)
+	for snapshot := range newestFirst(s.View, catalog.Snapshot, node) {
+		if snapshot.StateName() == catalog.Done {
+			newest = max(newest, snapshot.Number(catalog.AttrIndex))
+		}
+	}
+	if s.breaks(rules.CachedLastEntry) {
+		return s.Node(node).RaftLast == index && index < newest
+	}
+	return index < newest && !inLog(s.View, node, index+1)
 }

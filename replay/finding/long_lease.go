@@ -1,5 +1,6 @@
 package finding
 
+// longLease breaks no rule, so it explains no violation.
 var longLease = Finding{
 	Name:  "long-lease",
 	Title: "A leader that is cut off leads for two leases",

@@ -1,6 +1,13 @@
 package finding
 
-import "raftscope/replay/rules"
+import (
+	"slices"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
 
 var phantomConfiguration = Finding{
 	Name:  "phantom-configuration",
@@ -9,4 +16,60 @@ var phantomConfiguration = Finding{
 	Place: "raft.go, appendConfigurationEntry",
 	Cause: "A leader uses a new configuration even if it could not store the entry (raft.go, appendConfigurationEntry). " +
 		"After two such errors, the cluster splits in two.",
+	explains: (*scene).hasPhantom,
+}
+
+// hasPhantom reports whether a node of the violation uses a configuration that a leader failed to
+// store, or has led with one.
+func (s *scene) hasPhantom() bool {
+	uses := func(node string) bool { return usesPhantom(s.View, node) }
+	switch {
+	case s.breaks(rules.StoredConfiguration):
+		return uses(s.culprit())
+	case s.breaks(rules.LeaderExists):
+		return slices.ContainsFunc(s.View.Nodes(), uses)
+	case s.breaks(rules.FollowerCatchesUp):
+		newest, _ := s.Members(s.leader())
+		return uses(s.leader()) && !slices.Contains(newest.Voters, s.culprit()) && !slices.Contains(newest.Others, s.culprit())
+	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety, HistoryRule):
+		return slices.ContainsFunc(s.Violation.Nodes, s.wonWithPhantom) && !s.differentData()
+	}
+	return false
+}
+
+// differentData reports whether the violation is about state machines, not about entries.
+func (s *scene) differentData() bool {
+	return s.breaks(rules.StateMachineSafety) && len(s.involved(catalog.Entry)) < 2
+}
+
+// wonWithPhantom reports whether a node has counted its majority by a phantom configuration.
+func (s *scene) wonWithPhantom(node string) bool {
+	for election := range newestFirst(s.View, catalog.Election, node) {
+		if (election.Open() || election.StateName() == catalog.Won) && usesPhantom(s.before(election), node) {
+			return true
+		}
+	}
+	return false
+}
+
+// usesPhantom reports whether a node's configuration comes from an entry that a leader failed to
+// store. Snapshots carry it to other nodes.
+func usesPhantom(v replay.View, node string) bool {
+	life := v.Newest(catalog.Node, node)
+	newest, _ := v.Members(node)
+	if node == "" || newest == nil {
+		return false
+	}
+	_, members, _ := strings.Cut(life.Text(catalog.AttrConfig), ": ")
+	for change := range newestFirst(v, catalog.ConfigChange, "") {
+		entry := effectOf(v, change, catalog.Becomes)
+		if !entry.Known() || entry.Label() != "configuration "+members {
+			continue
+		}
+		write := effectOf(v, entry, catalog.StoredBy)
+		if _, index, _ := entry.Position(); index == newest.Index && write.Known() {
+			return write.StateName() == catalog.Failed
+		}
+	}
+	return false
 }

@@ -1,28 +1,93 @@
 package finding
 
+import (
+	"slices"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
 var snapshotLoop = Finding{
 	Name:  "snapshot-loop",
 	Title: "A follower with conflicting entries installs the same snapshot forever",
-	Place: "raft.go, installSnapshot",
+	Place: inInstallSnapshot,
 	Cause: "After a follower installs a snapshot, its own log continues with conflicting entries. It refuses what follows, " +
 		"and gets the same snapshot again until the leader has one that covers this log. Others reported this as issue " +
 		"697.",
+	explains: func(s *scene) bool { return s.refusesCovered() && s.installed() && s.conflicts() },
 }
 
 var stuckInstall = Finding{
 	Name:  "stuck-install",
 	Title: "One lost answer makes a follower install the same snapshot forever",
-	Place: "raft.go, appendEntries",
+	Place: inAppendEntries,
 	Cause: "One lost answer after a follower has installed a snapshot has the same effect, without any conflict. The " +
 		"leader repeats its request, and the follower looks for the snapshot's last entry in its log, which does not " +
 		"have it (raft.go, appendEntries). Real clusters install the same snapshot hundreds of times per second.",
+	explains: func(s *scene) bool { return s.refusesCovered() && s.installed() && !s.conflicts() },
 }
 
 var trailingZero = Finding{
 	Name:  "trailing-zero",
 	Title: "A follower refuses all entries if its log has none that matches",
-	Place: "raft.go, appendEntries",
+	Place: inAppendEntries,
 	Cause: "A follower compares a request with its log, but not with its snapshot (raft.go, appendEntries). With " +
 		"`TrailingLogs=0`, its log may only have entries that conflict with the leader's. It then refuses everything, " +
 		"until the leader compacts its log and has a snapshot that covers the follower's.",
+	explains: func(s *scene) bool { return s.refusesCovered() && !s.installed() },
+}
+
+// The three findings above have one root: a follower refuses a request because of an entry that its
+// snapshot covers. They differ in where the snapshot came from, and in what follows it in the log.
+
+// refusesCovered reports whether a follower that is behind keeps refusing requests because of an entry
+// that its snapshot covers.
+func (s *scene) refusesCovered() bool {
+	if !s.breaks(rules.FollowerCatchesUp) {
+		return false
+	}
+	covered := s.Node(s.culprit()).Snapshot
+	return slices.ContainsFunc(s.refusals(), func(m replay.MachineView) bool {
+		reason := m.Text(catalog.AttrReason)
+		return strings.Contains(reason, " compacted: ") ||
+			strings.HasPrefix(reason, "previous term differs") && m.Number(catalog.AttrPrevIndex) <= covered
+	})
+}
+
+// installed reports whether the follower's last snapshot came from a leader.
+func (s *scene) installed() bool {
+	snapshot := newestDone(s.View, catalog.Snapshot, s.culprit())
+	return snapshot.Known() && snapshot.Text(catalog.AttrWhy) == whyInstall
+}
+
+// conflicts reports whether the follower's log ends with an entry that the leader does not have.
+func (s *scene) conflicts() bool {
+	n := s.Node(s.culprit())
+	last := s.Entry(n.Name, n.LastTerm, n.Last)
+	return last.Known() && n.LastTerm != s.Node(s.leader()).Term && !copyOn(s.View, s.leader(), last).Known()
+}
+
+// leader returns the leader of a follower that does not catch up, or "".
+func (s *scene) leader() string {
+	if len(s.Violation.Nodes) < 2 {
+		return ""
+	}
+	return s.Violation.Nodes[1]
+}
+
+// recentRequests is how many requests show what a follower does now. One that is stuck may accept old
+// entries between its refusals.
+const recentRequests = 16
+
+// refusals returns the recent requests of its leader that a follower has refused, newest first.
+func (s *scene) refusals() (all []replay.MachineView) {
+	n := s.Node(s.culprit())
+	for m := range s.Recent(catalog.AppendFollower, n.Name, recentRequests) {
+		if m.StateName() == catalog.Rejected && m.Life() == n.Life && m.Number(catalog.AttrTerm) == s.Node(s.leader()).Term {
+			all = append(all, m)
+		}
+	}
+	return all
 }

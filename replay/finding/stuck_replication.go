@@ -1,5 +1,9 @@
 package finding
 
+import (
+	"raftscope/replay/rules"
+)
+
 var stuckReplication = Finding{
 	Name:  "stuck-replication",
 	Title: "A leader never sends entries to a healthy follower again",
@@ -8,4 +12,11 @@ var stuckReplication = Finding{
 		"wait for each other (replication.go, pipelineDecode and pipelineSend). Heartbeats continue, so no election " +
 		"ends this. Transfer the leadership, or crash and restart the leader. `MaxRPCsInFlight=1` (`inflight=1`) avoids " +
 		"the problem.",
+	explains: (*scene).isPipelineStuck,
+}
+
+// isPipelineStuck reports whether the leader's pipeline to a follower that is behind has deadlocked.
+func (s *scene) isPipelineStuck() bool {
+	w, ok := s.Waits(s.culprit())
+	return s.breaks(rules.FollowerCatchesUp) && ok && w.Stuck && w.Leader == s.leader()
 }

@@ -1,6 +1,12 @@
 package finding
 
-import "raftscope/replay/rules"
+import (
+	"strconv"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
 
 var tornVote = Finding{
 	Name:  "torn-vote",
@@ -10,4 +16,37 @@ var tornVote = Finding{
 	Cause: "A vote is two writes (raft.go, persistVote). A crash between them leaves the new term with an older term's " +
 		"candidate. Raft then takes that candidate's next request for a duplicate and grants it, whatever its log " +
 		"lacks. This only happens without pre-votes.",
+	explains: (*scene).electedByTornVote,
+}
+
+// electedByTornVote reports whether a leader that lacks an entry got a vote that its voter had never
+// stored.
+func (s *scene) electedByTornVote() bool {
+	leaders := s.involved(catalog.Node)
+	if !s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) || len(leaders) == 0 {
+		return false
+	}
+	leader, term := leaders[0].Node(), leaders[0].Number(catalog.AttrTerm)
+	for vote := range newestFirst(s.View, catalog.Vote, "") {
+		from, _, _ := vote.Ends()
+		if from == leader && vote.Label() == "term "+strconv.FormatUint(term, 10) && vote.StateName() == catalog.Done &&
+			isTorn(s.Timeline().At(int(lastEvent(vote))), vote.Node(), term) {
+			return true
+		}
+	}
+	return false
+}
+
+// isTorn reports whether the last thing that a node stored of its vote is this term, without the
+// candidate.
+func isTorn(v replay.View, node string, term uint64) bool {
+	for write := range newestFirst(v, catalog.Meta, node) {
+		switch stored := write.StateName() == catalog.Done || write.DoneAnyway(); {
+		case write.Subject() == "LastVoteCand" && stored:
+			return false
+		case write.Subject() == "LastVoteTerm" && (stored || write.Abandoned()):
+			return write.Label() == "vote in term "+strconv.FormatUint(term, 10)
+		}
+	}
+	return false
 }

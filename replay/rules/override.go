@@ -93,6 +93,7 @@ func (f *finding) blame() bool {
 		return false
 	}
 	newest.reported = append(newest.reported, f.v.Rule)
+	f.v.Overridden = true
 	f.v.Sentence += ". Raft cannot prevent that after " + newest.what
 	f.event(newest.seq, newest.node)
 	slices.Sort(f.v.Events)

@@ -20,6 +20,9 @@ type Violation struct {
 	Machines []sm.ID  `json:"machines"` // machines involved; may be empty
 	At       sm.Time  `json:"at"`       // virtual time of the violation
 	Seq      uint64   `json:"seq"`      // number of the event that shows the violation; for a liveness rule, the last one before At
+
+	// Overridden means that a user took away what raft relies on. The sentence says how.
+	Overridden bool `json:"-"`
 }
 
 // String returns one line: "rule: sentence (events 12, 57; n1 n3)".

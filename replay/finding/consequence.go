@@ -1,0 +1,129 @@
+package finding
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// damage is what an earlier violation has left behind. Later violations that follow from it have
+// the same cause.
+type damage struct {
+	cause
+	// entry was committed although it was lost. If it is nil, the cluster's history has forked: two
+	// leaders disagree on what is committed, or two logs differ where raft cannot see it.
+	entry *replay.Machine
+}
+
+// remember keeps the damage that a violation does.
+func (r *run) remember(s *scene, c cause) {
+	if c.finding == nil && !c.byUser {
+		c.echo = true
+	}
+	entries := s.involved(catalog.Entry)
+	switch {
+	case s.breaks(rules.StateMachineSafety) && len(entries) == 2:
+		r.damages = append(r.damages, damage{c, entries[1].Machine})
+	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.LogMatching, rules.OneConfiguration):
+		r.damages = append(r.damages, damage{cause: c})
+	}
+}
+
+// earlierCause returns the cause of the first damage that leads to the violation.
+func (s *scene) earlierCause() cause {
+	if s.breaks(rules.OneVote, rules.CachedLastEntry, rules.LeaderAppendOnly) { // each node keeps these by itself
+		return cause{}
+	}
+	for _, d := range s.run.damages {
+		if d.entry == nil || s.touches(s.Of(d.entry)) {
+			return d.cause
+		}
+	}
+	return cause{}
+}
+
+// touches reports whether the violation is about an entry, or about a node whose data includes it.
+func (s *scene) touches(entry replay.MachineView) bool {
+	if slices.ContainsFunc(s.involved(catalog.Entry), func(m replay.MachineView) bool { return replay.SameEntry(m.Machine, entry.Machine) }) {
+		return true
+	}
+	return slices.ContainsFunc(s.Violation.Nodes, func(node string) bool { return dataIncludes(s.View, node, entry) })
+}
+
+// dataIncludes reports whether a node's data comes from committing an entry. It follows the data
+// back through snapshots and restarts.
+func dataIncludes(v replay.View, node string, entry replay.MachineView) bool {
+	term, index, _ := entry.Position()
+	for {
+		life := v.Newest(catalog.Node, node)
+		if !life.Known() {
+			return false
+		}
+		since := life
+		if restore := newestDone(v, catalog.Restore, node); restore.Known() && restore.Life() == life.Life() {
+			since = restore
+		}
+		if m := v.Entry(node, term, index); m.Known() {
+			if at, ok := entered(m, catalog.Committed); ok && at > since.BornEvent() {
+				return true
+			}
+		}
+		if is(since, catalog.Restore) {
+			since = snapshotOf(v.Timeline().At(since.BornEvent()), since)
+		} else if life.Number(catalog.AttrData) == 0 { // the data was not on disk
+			return false
+		}
+		if !since.Known() {
+			return false
+		}
+		v, node = v.Timeline().At(since.BornEvent()), since.Node()
+	}
+}
+
+// snapshotOf returns the snapshot that a restore loads, on the node that took it.
+func snapshotOf(v replay.View, restore replay.MachineView) replay.MachineView {
+	for m := range newestFirst(v, catalog.Snapshot, "") {
+		if m.Text(catalog.AttrWhy) != whyInstall && m.Number(catalog.AttrIndex) == restore.Number(catalog.AttrIndex) &&
+			m.Text(catalog.AttrHash) == restore.Text(catalog.AttrHash) {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}
+
+// stuckMajority returns a scene for each follower that keeps a leader from committing, as if that
+// follower were the violation. It returns nothing if the other voters are a majority.
+func (s *scene) stuckMajority() (stuck []*scene) {
+	leader := s.culprit()
+	if !s.breaks(rules.WriteCommits) || leader == "" {
+		return nil
+	}
+	voters, current := s.Voters(leader), 0
+	for _, node := range voters {
+		switch n := s.Node(node); {
+		case !n.Up:
+		case n.Term == s.Node(leader).Term && n.Last == s.Node(leader).Last && n.LastTerm == n.Term && !s.refuses(node):
+			current++
+		default:
+			follower := *s
+			follower.Violation = rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{node, leader}}
+			stuck = append(stuck, &follower)
+		}
+	}
+	if 2*current > len(voters) {
+		return nil
+	}
+	return stuck
+}
+
+// refuses reports whether a node has refused the last request of its leader.
+func (s *scene) refuses(node string) bool {
+	for m := range newestFirst(s.View, catalog.AppendFollower, node) {
+		if !m.Open() {
+			return m.StateName() == catalog.Rejected
+		}
+	}
+	return false
+}

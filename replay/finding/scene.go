@@ -1,0 +1,138 @@
+package finding
+
+import (
+	"iter"
+	"math"
+	"slices"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Values of the attribute why of snapshots and restores.
+const (
+	whyInstall = "install" // it comes from the leader
+	whyStart   = "start"   // the node found it on its disk
+	whyBackup  = "backup"  // a user restores it
+)
+
+// scene is a violation, and the cluster at that moment.
+type scene struct {
+	replay.View
+	rules.Violation
+	run *run
+}
+
+// breaks reports whether the violation is of one of these rules.
+func (s *scene) breaks(names ...string) bool { return slices.Contains(names, s.Rule) }
+
+// culprit returns the first node of the violation, or "".
+func (s *scene) culprit() string {
+	if len(s.Violation.Nodes) == 0 {
+		return ""
+	}
+	return s.Violation.Nodes[0]
+}
+
+// involved returns the machines of one kind that the violation names.
+func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
+	for _, id := range s.Violation.Machines {
+		if m := s.Machine(id); is(m, kind) {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// lacksEntry reports whether the violation is that a node's log has a gap, or that raft ran into one.
+func (s *scene) lacksEntry() bool {
+	return s.breaks(PanicRule) || s.breaks(rules.DurableLog) && !strings.Contains(s.Sentence, "after a restart")
+}
+
+// before returns the cluster just before a machine was born.
+func (s *scene) before(m replay.MachineView) replay.View { return s.Timeline().At(m.BornEvent()) }
+
+func is(m replay.MachineView, kind *sm.Kind) bool { return m.Known() && m.Kind().Model() == kind }
+
+// newestFirst yields the machines of a kind on a node, from all its lives.
+func newestFirst(v replay.View, kind *sm.Kind, node string) iter.Seq[replay.MachineView] {
+	return v.Recent(kind, node, math.MaxInt32)
+}
+
+// newestDone returns the newest machine of a kind on a node that has succeeded, or the zero view.
+func newestDone(v replay.View, kind *sm.Kind, node string) replay.MachineView {
+	for m := range newestFirst(v, kind, node) {
+		if m.StateName() == catalog.Done {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}
+
+// causeOf returns the first cause of a machine that has this role, or the zero view.
+func causeOf(v replay.View, m replay.MachineView, role string) replay.MachineView {
+	if m.Known() {
+		for _, l := range m.Causes() {
+			if l.Role == role && l.Machine != nil {
+				return v.Of(l.Machine)
+			}
+		}
+	}
+	return replay.MachineView{}
+}
+
+// effectOf returns the newest effect of a machine that has this role, or the zero view.
+func effectOf(v replay.View, m replay.MachineView, role string) replay.MachineView {
+	if m.Known() {
+		for l := range m.EffectsBack {
+			if l.Role == role && l.Machine != nil {
+				return v.Of(l.Machine)
+			}
+		}
+	}
+	return replay.MachineView{}
+}
+
+// entered returns the position of the event that last brought a machine into a state.
+func entered(m replay.MachineView, state string) (event int, ok bool) {
+	if s, known := m.Kind().State(state); known {
+		event, _, ok = m.Entered(s)
+	}
+	return event, ok
+}
+
+// copyOn returns the newest copy of an entry on a node, or the zero view if the node has none now.
+func copyOn(v replay.View, node string, entry replay.MachineView) replay.MachineView {
+	term, index, _ := entry.Position()
+	if m := v.Entry(node, term, index); m.Known() && !m.Removed() && m.StateName() != catalog.Failed {
+		return m
+	}
+	return replay.MachineView{}
+}
+
+// inLog reports whether a node's log has an entry at an index.
+func inLog(v replay.View, node string, index uint64) bool {
+	return len(v.LogBetween(node, index, index)) > 0
+}
+
+// lost reports whether another entry was committed at the index of this one, before this one was.
+func lost(v replay.View, entry replay.MachineView) bool {
+	_, index, _ := entry.Position()
+	var first *replay.Machine
+	firstAt := math.MaxInt
+	for _, m := range v.ByKind(catalog.Entry) {
+		if m.BornEvent() > firstAt {
+			break
+		}
+		if _, i, _ := m.Position(); i != index {
+			continue
+		}
+		if at, ok := entered(v.Of(m), catalog.Committed); ok && at < firstAt {
+			first, firstAt = m, at
+		}
+	}
+	return first != nil && !replay.SameEntry(first, entry.Machine)
+}
