@@ -29,6 +29,7 @@ var bugKeys = keys.Map{Name: "raftscope bug", Bindings: []keys.Binding{
 // bugPlace is where the scenario of a bug does its damage.
 type bugPlace struct {
 	branch *branch // nil until the scenario has come that far
+	page   int
 	finding.Step
 }
 
@@ -42,9 +43,8 @@ func (m *Model) seekBug() tea.Cmd {
 		m.fail(fmt.Errorf("the scenario has ended without %s", m.src.Bug.Damage))
 		return nil
 	}
-	began := m.timeline().Events()
 	w.ahead, w.arrived = w.at+1, func() tea.Cmd {
-		step, ok, err := m.src.Bug.StepIn(m.timeline(), began)
+		step, ok, err := m.src.Bug.StepIn(m.scene.Last)
 		switch {
 		case err != nil:
 			m.fail(err)
@@ -52,7 +52,7 @@ func (m *Model) seekBug() tea.Cmd {
 		case !ok:
 			return m.seekBug()
 		}
-		m.bug, m.savedAt = bugPlace{m.branch, step}, m.timeline().Events()
+		m.bug, m.savedAt = bugPlace{m.branch, w.at - 1, step}, m.timeline().Events()
 		return m.showBug()
 	}
 	return m.nextPage()
@@ -71,20 +71,22 @@ func (m *Model) showBug() tea.Cmd {
 		if m.branch != m.bug.branch {
 			m.switchTo(m.bug.branch)
 		}
-		m.jump(m.bug.Before)
+		m.moveTo(moment{events: m.bug.Before.Events()})
 		m.view, m.trail = viewTree, nil
 		m.look()
 		return m.line(m.src.Bug.Show)
 	})
 }
 
-// atBug reports whether the screen shows the moment before the damage, or the one after it.
+// atBug reports whether the screen shows the moment before the damage, or the one after it. A later
+// page of the scenario can begin at that moment, and then has priority.
 func (m *Model) atBug() (before, after bool) {
-	events := m.scene.View.Events()
-	if m.branch != m.bug.branch || m.pace.on {
+	if m.branch != m.bug.branch || m.pace.on || len(m.walks) != 1 {
 		return false, false
 	}
-	return events == m.bug.Before, events == m.bug.After
+	v := m.scene.View
+	return v.Events() == m.bug.Before.Events() && v.Now() < m.bug.After.Now(),
+		v.Now() == m.bug.After.Now() && (m.walk().open == m.bug.page+1 || !m.moment.end)
 }
 
 // withBugKeys puts the keys for a bug before the other keys of the last row.

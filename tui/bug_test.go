@@ -93,6 +93,14 @@ func TestBugContinues(t *testing.T) {
 		t.Errorf("the digest is %s, expected %s", got, want)
 	}
 	c.keys("!").tells(c.m.src.Bug.Look)
+	c.keys("s").tells(c.m.src.Bug.After)
+}
+
+// The page after the damage lets no time pass, and must still appear.
+func TestPageAfterTheBug(t *testing.T) {
+	c := bugCockpit(t, "wrong-commit", 80, 24).keys("s").page()
+	c.hides("Damage")
+	c.says("The next message only brings entry 3")
 }
 
 func TestActBeforeTheBug(t *testing.T) {

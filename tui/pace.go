@@ -69,6 +69,8 @@ func (m *Model) goOn() tea.Cmd {
 	case m.playing(): // a plan ends before its last page has played
 		m.moveTo(moment{end: true})
 		return nil
+	case m.branch == m.bug.branch && !m.pace.on && m.scene.View.Events() < m.timeline().Events(): // the rest of the page can have thousands of instants
+		return m.playFrom(m.scene.View.Events())
 	case m.lesson() != nil && !m.pace.on && m.readOn():
 		return nil
 	case m.lesson() != nil && !m.pace.on && w.shown(m.scene.View.Events()) < w.open-1:

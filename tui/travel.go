@@ -282,6 +282,10 @@ func (m *Model) step() tea.Cmd {
 	if m.atNow() {
 		return m.do(job{cmd: grammar.Step{N: 1}})
 	}
+	if before, _ := m.atBug(); before { // the damage can be that nothing happens
+		m.jumpToTime(m.bug.After.Now())
+		return nil
+	}
 	m.hop(1)
 	return nil
 }

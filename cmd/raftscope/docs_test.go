@@ -54,8 +54,9 @@ func readDoc(t *testing.T, page string) string {
 //	<!-- scenarios -->                              the scenarios by topic
 //	<!-- lessons -->                                the lessons of the course
 //	<!-- families -->                               the families of random faults
+//	<!-- bugs -->                                   the gallery of bugs, with what operators can do
 //	<!-- packages -->                               the packages, with the first sentence of their documentation
-var generated = regexp.MustCompile("(?ms)^(<!-- (transcript|screen|signs|keys|prompt|commands|scenarios|lessons|families|packages)\\b([^\n]*) -->\n)(.*?)^(```|<!-- end of \\w+ -->)$")
+var generated = regexp.MustCompile("(?ms)^(<!-- (transcript|screen|signs|keys|prompt|commands|scenarios|lessons|families|bugs|packages)\\b([^\n]*) -->\n)(.*?)^(```|<!-- end of \\w+ -->)$")
 
 // versioned matches code like `github.com/hashicorp/raft v1.7.3`.
 var versioned = regexp.MustCompile("`(\\S+) (v[0-9][^` ]*)`")
@@ -153,6 +154,14 @@ func generate(marker, args string) (string, error) {
 		for _, f := range random.Families() {
 			fmt.Fprintf(&b, "| `%s` | %s |\n", f.Name, f.Doc)
 		}
+	case "bugs":
+		for _, bug := range bugs() {
+			fmt.Fprintf(&b, "\n## %s\n\n%s. **%s.**\n\n", bug.Name, bug.Title, bug.Harm)
+			for _, note := range append(bug.Advice(), bug.Links()...) {
+				fmt.Fprintf(&b, "- **%s:** %s\n", note.Label, note.Text)
+			}
+		}
+		b.WriteByte('\n')
 	case "packages":
 		return packages(), nil
 	}

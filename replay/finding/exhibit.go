@@ -91,22 +91,24 @@ func (e Exhibit) Links() []Note {
 	return all
 }
 
-// Step is one step of the cockpit, as the numbers of events before and after it.
-type Step struct{ Before, After int }
+// Step is one step of the cockpit. It ends at the next visible instant, or when the run ends.
+type Step struct{ Before, After replay.View }
 
-// StepIn returns the first step after a number of events with which the damage is done. ok is false
-// if there is none. It fails if Damage is not a condition about this run.
-func (e Exhibit) StepIn(t *replay.Timeline, events int) (s Step, ok bool, err error) {
+// StepIn returns the first step of a run with which the damage is done. ok is false if there is
+// none. It fails if Damage is not a condition about this run.
+func (e Exhibit) StepIn(run replay.View) (s Step, ok bool, err error) {
+	t := run.Timeline()
 	damage, err := cond.Parse(1, e.Damage, t.Scope())
 	if err != nil {
 		return Step{}, false, fmt.Errorf("the condition %q: %w", e.Damage, err)
 	}
-	for s.After = events; s.After < t.Events(); {
-		s.Before = s.After
-		if s.After, ok = t.NextVisible(s.Before, 1); !ok {
-			s.After = t.Events()
+	for s.After, ok = t.At(0), true; ok; {
+		s = Step{s.After, run}
+		var next int
+		if next, ok = t.NextVisible(s.Before.Events(), 1); ok {
+			s.After = t.At(next)
 		}
-		if t.At(s.After).Holds(damage) {
+		if s.After.Holds(damage) {
 			return s, true, nil
 		}
 	}

@@ -189,7 +189,7 @@ var exhibits = map[string]Exhibit{
 	},
 	hungDisk.Name: {
 		Harm:    StopsWrites,
-		Damage:  "append@n3 held",
+		Damage:  "violation write-commits",
 		Show:    "root exec@last",
 		Look:    "The disk of the leader n3 hangs. n1 and n2 are healthy, and could elect a leader without it.",
 		Next:    "Time passes. Watch the roles and the terms.",
@@ -207,10 +207,10 @@ var exhibits = map[string]Exhibit{
 		Show:   "root election@n2",
 		Look:   "n1 has been cut off for longer than its lease of 500 ms. It should have stepped down, but still has its ★.",
 		Next:   "n2 gets the vote that it needs.",
-		After:  "Two nodes lead. n1 cannot commit anything, but it answers reads with old values unless they check.",
+		After:  "Two nodes lead. n1 cannot commit anything, but it answers reads with old values unless they call Barrier.",
 		Notice: "Two nodes say that they lead, in different terms, for up to one lease.",
 		Repair: "There is nothing to repair. The old leader steps down by itself.",
-		Avoid:  "Call VerifyLeader or Barrier before a read. Or set MaxRPCsInFlight to 1 in the transport.",
+		Avoid:  "Call Barrier before a read. Or set MaxRPCsInFlight to 1 in the transport.",
 		Source: Source{"replication.go", 554, "s.setLastContact()"},
 	},
 }
