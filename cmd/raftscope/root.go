@@ -124,7 +124,7 @@ func newRoot(s streams) *cobra.Command {
 	root.CompletionOptions.DisableDefaultCmd = true
 	root.SetUsageFunc(func(c *cobra.Command) error { return writeUsage(c.OutOrStderr(), c, columns(s.out)) })
 	root.SetFlagErrorFunc(flagError)
-	addGroup(root, "Run a cluster", newBug(s), newLearn(s), newResume(s), newRun(s), newShrink(s))
+	addGroup(root, "Run a cluster", newBug(s), newExplore(s), newLearn(s), newResume(s), newRun(s), newShrink(s))
 	addGroup(root, "Open scenarios, and the files and logs of your servers", newOpen(s), newRecover(s))
 	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDiff(s), newDraw(s), newEvents(s), newExport(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newMerge(s), newNodes(s), newReport(s), newShare(s), newSlow(s), newTree(s))
 	help := newHelp(s)

@@ -85,7 +85,7 @@ func writeFlags(b *strings.Builder, c *cobra.Command, width int) {
 		case len(flags) == 0:
 			continue
 		case name == clusterSection && c.HasParent():
-			fmt.Fprintf(b, "\nRandom runs also take the cluster flags that %s --help lists.\n", c.Root().Name())
+			fmt.Fprintf(b, "\nIt also takes the cluster flags that %s --help lists.\n", c.Root().Name())
 			continue
 		}
 		fmt.Fprintf(b, "\n%s:\n", name)

@@ -34,9 +34,14 @@ func File(path string, force bool, create func(name string) error) error {
 	return reason(err, name)
 }
 
+const tempPrefix = ".raftscope-save-"
+
 func tempName(folder string) string {
-	return filepath.Join(folder, fmt.Sprintf(".raftscope-save-%016x", rand.Uint64()))
+	return filepath.Join(folder, fmt.Sprintf("%s%016x", tempPrefix, rand.Uint64()))
 }
+
+// IsTemporary reports whether File uses such a name while it writes. A killed process leaves that file behind.
+func IsTemporary(name string) bool { return strings.HasPrefix(name, tempPrefix) }
 
 // mayCreate returns an error if the folder does not take a new file.
 func mayCreate(name string) error {

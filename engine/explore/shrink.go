@@ -1,0 +1,106 @@
+package explore
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"time"
+
+	"raftscope"
+	"raftscope/engine/grammar"
+	"raftscope/engine/shrink"
+	"raftscope/replay/finding"
+	"raftscope/replay/frames"
+	"raftscope/replay/search"
+)
+
+// shrinkJob is a specimen that a worker has taken.
+type shrinkJob struct {
+	bug      *bug
+	specimen *specimen
+	result   specimen // so far; the search's lock protects it
+}
+
+// takeNew takes the next specimen of a new bug, or returns nil. The caller has the lock.
+func (w *worker) takeNew() *shrinkJob {
+	return w.takeJob(func(b *bug, _ *specimen) bool { return b.isNew() })
+}
+
+// takeKnown is takeNew for known findings. Until the last seed has ended, a specimen waits for all
+// seeds up to its own, because those may still replace it.
+func (w *worker) takeKnown(ended bool) *shrinkJob {
+	return w.takeJob(func(_ *bug, sp *specimen) bool { return !w.opt.SkipKnown && (ended || w.state.counted(sp.Seed)) })
+}
+
+// takeJob takes a pending specimen that is ready. Each bug gets its first attempt before any gets
+// its second.
+func (w *worker) takeJob(ready func(*bug, *specimen) bool) (job *shrinkJob) {
+	for _, b := range w.state.Bugs {
+		if sp := b.pending(); sp != nil && b.shrinking == nil && ready(b, sp) && (job == nil || len(b.tried()) < len(job.bug.tried())) {
+			job = &shrinkJob{bug: b, specimen: sp, result: *sp}
+		}
+	}
+	if job != nil {
+		job.bug.shrinking = &job.result
+		w.workers[w.number] = search.Worker{Task: search.Shrinking, Seed: job.result.Seed, Name: job.bug.Name}
+	}
+	return job
+}
+
+// shrink shrinks a specimen and saves it. If ctx ends, the specimen stays as it was found, so that
+// the next process gets the same result as this one would have.
+func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
+	b, given := job.bug, job.result
+	if !b.isNew() {
+		defer w.spend(&w.shrinkingKnown, time.Now())
+	}
+	result, err := w.tools.shrink(ctx, given.text, given.Class, shrink.Options{Name: b.Name, Progress: func(step shrink.Step) {
+		w.locked(func() { job.result.text, job.result.Commands = step.Scenario, step.Commands })
+	}})
+	byHand := 0
+	if err == nil && !b.isNew() && !given.mixed() {
+		byHand, err = w.tools.byHand(ctx, b.Name)
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	b.shrinking = nil
+	switch {
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case !slices.Contains(b.Specimens, job.specimen): // earlier ones have replaced it
+		return nil
+	case errors.Is(err, shrink.ErrNotBroken):
+		given.Stage = search.Failed
+	case err != nil:
+		return fmt.Errorf("shrink %s: %w", b.Name, err)
+	default:
+		given.Stage, given.text, given.Commands = search.Shrunk, result.Scenario, result.After
+		given.Sentence = frames.Clean(result.Diagnosis.Violation.Sentence)
+		given.Long = byHand > 0 && 2*result.After > 3*byHand
+		if err := w.folder.write(b.workFile(&given, given.Stage), given.text); err != nil {
+			return err
+		}
+	}
+	*job.specimen = given
+	return w.save()
+}
+
+// byHand returns how many commands the scenario that ships with a finding needs, or 0 if that is unknown.
+func byHand(ctx context.Context, name string) (int, error) {
+	text, err := fs.ReadFile(raftscope.Scenarios, name+".txt")
+	if err != nil {
+		return 0, nil
+	}
+	file, err := grammar.ParseFile(name, bytes.NewReader(text))
+	if err != nil {
+		return 0, err
+	}
+	n, err := shrink.Count(ctx, file, finding.Class{})
+	if errors.Is(err, shrink.ErrNotBroken) { // another release of raft may not have the bug in this form
+		return 0, nil
+	}
+	return n, err
+}
