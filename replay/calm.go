@@ -18,6 +18,8 @@ type calm struct {
 	made  int  // fault rules so far, including cleared ones
 	lost  bool // there were too many rules to follow
 	forge bool // a user has written the files of a node
+
+	stopping []string // nodes that were told to stop since their last start. Raft's shutdown can hang.
 }
 
 // faultRule is a fault rule that can still match.
@@ -48,9 +50,19 @@ func (c *calm) command(e *sm.Event) {
 		c.addRule(strings.Fields(rest))
 	case "clear":
 		c.rules = slices.DeleteFunc(c.rules, func(r faultRule) bool { return rest == "all" || r.name == "rule "+rest })
+	case "stop":
+		if len(c.stopping) < NodesMax && !slices.Contains(c.stopping, rest) {
+			c.stopping = append(c.stopping, rest)
+		}
 	case "forge", "recover", "disk-queue":
 		c.forge = true
 	}
+	c.disturb(e, 0)
+}
+
+// started handles the start of a node.
+func (c *calm) started(e *sm.Event) {
+	c.stopping = slices.DeleteFunc(c.stopping, func(name string) bool { return name == e.Node })
 	c.disturb(e, 0)
 }
 
@@ -141,7 +153,7 @@ func (c *calm) health(v View) (h health, healed bool) {
 	}
 	for _, name := range v.Nodes() {
 		n := v.Node(name)
-		if !n.Up || n.Role == catalog.Alone {
+		if !n.Up || n.Role == catalog.Alone || slices.Contains(c.stopping, name) {
 			continue
 		}
 		if full, unreadable := v.BadDisk(name); full || unreadable != "" || n.Frozen || v.hasDetour(name) {

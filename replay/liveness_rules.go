@@ -4,17 +4,43 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// noLeader checks rules.LeaderExists. Nobody leads now, and nobody has won an election in the window.
-func (w window) noLeader() (found rules.Violation, broken bool) {
-	if w.then.NewestLeader() != "" {
-		return found, false
+// stalls returns what should have happened in the window, and has not.
+func (w window) stalls() (all []rules.Violation) {
+	add := func(found rules.Violation, broken bool) {
+		if broken {
+			all = append(all, found)
+		}
 	}
+	leader := w.now.NewestLeader()
+	if w.then.NewestLeader() != leader || w.more(catalog.Election, "", catalog.Won) > 0 {
+		return nil // the wait begins again with each change of the leader
+	}
+	if leader == "" {
+		add(w.noLeader())
+		return all
+	}
+	members, _ := w.now.Members(leader)
+	if members == nil || !w.hasMajority(members.Voters) || !w.has(leader) && !w.hung[leader].Known() {
+		return nil
+	}
+	add(w.noCommit(leader))
+	for _, follower := range slices.Concat(members.Voters, members.Others) {
+		if follower != leader && w.has(leader) && w.has(follower) {
+			add(w.noCatchUp(leader, follower))
+		}
+	}
+	return all
+}
+
+// noLeader checks rules.LeaderExists. Nobody has led in the window.
+func (w window) noLeader() (found rules.Violation, broken bool) {
 	found = rules.Violation{Rule: rules.LeaderExists, Sentence: "nobody has led for " + tenths(w.length())}
 	if i := slices.IndexFunc(w.healthy, w.canWin); i >= 0 {
 		found.Nodes = slices.Concat(w.healthy[i:i+1], w.healthy[:i], w.healthy[i+1:])
@@ -98,7 +124,10 @@ func advanced(then, now NodeState) bool {
 func (w window) noCatchUp(leader, follower string) (found rules.Violation, broken bool) {
 	then, now := w.then.Node(follower), w.now.Node(follower)
 	members, _ := w.then.Members(leader)
-	if members == nil || members.Of(follower) == Outside || now.Commit >= w.then.Node(leader).Commit || advanced(then, now) || now.Last > then.Last {
+	if members == nil || members.Of(follower) == Outside || max(now.Commit, now.Snapshot) >= w.then.Node(leader).Commit {
+		return found, false
+	}
+	if advanced(then, now) || now.Last > then.Last {
 		return found, false
 	}
 	found = rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{follower, leader}}
@@ -113,19 +142,19 @@ func (w window) noCatchUp(leader, follower string) (found rules.Violation, broke
 
 // whyBehind says what a follower gets from its leader in the window, and returns the machine that shows it.
 func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
-	more := func(kind AnyKind, state string) int {
-		return w.now.CountOn(kind, follower, state) - w.then.CountOn(kind, follower, state)
-	}
 	if wait, ok := w.now.Paused(follower); ok && wait.Stuck {
 		return leader + "'s replication to it is stuck", w.now.Of(wait.Replication)
 	}
-	if n := more(catalog.Install, catalog.Done); n > 0 {
+	if n := w.more(catalog.Install, follower, catalog.Done); n > 0 {
 		return "it has installed " + Plural(n, "snapshot") + " in that time", w.now.Newest(catalog.Install, follower)
 	}
-	for m := range w.now.Recent(catalog.AppendFollower, follower, more(catalog.AppendFollower, "")) {
+	for m := range w.now.Recent(catalog.AppendFollower, follower, w.more(catalog.AppendFollower, follower, "")) {
 		if m.StateName() == catalog.Rejected {
-			return "it refuses entries (" + Clip(m.Reason(), aboutMax) + ")", m
+			return "it refuses all entries (" + m.Reason() + ")", m
 		}
 	}
 	return leader + " sends it nothing that helps", m
 }
+
+// tenths returns a time or a duration as "13.2 s".
+func tenths(d sm.Time) string { return fmt.Sprintf("%.1f s", time.Duration(d).Seconds()) }

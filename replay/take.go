@@ -35,9 +35,7 @@ func (t *Timeline) take(e *sm.Event) (refused string) {
 	case sm.Moved, sm.Failed:
 		t.addEvent(m, at)
 		t.move(m, e.State, at)
-		if m.model() == catalog.Node && m.group.kind.Is(e.State, sm.Final) {
-			t.live.calm.disturb(e, 0)
-		}
+		t.live.moved(m, e)
 		t.updatePending(m, e, at)
 	case sm.Linked:
 		t.addEvent(m, at)
@@ -153,7 +151,7 @@ func (t *Timeline) takeBirth(e *sm.Event) (refused string) {
 		t.nextStretch(t.rows.at(at).place, at)
 	}
 	if k.model == catalog.Node {
-		t.live.calm.disturb(e, 0)
+		t.live.calm.started(e)
 	}
 	m := t.newMachine()
 	*m = Machine{id: uint32(e.Machine), born: at, group: k.on(e.Node), life: t.lifeAt(t.rows.at(at).place, at),

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/engine/grammar"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 )
@@ -18,6 +19,15 @@ func (r *runner) tellBroken(v replay.View) {
 		r.w.printf("! %s  %s\n", replay.Seconds(b.At), frames.Clean(b.String()))
 		r.toldBroken++
 	}
+}
+
+// recordTime adds a last event if a liveness rule was broken after all others. A recording ends with its last event, so
+// otherwise it would not show the violation.
+func (r *runner) recordTime() error {
+	if t := r.session.Timeline(); t.View().CountBroken("") > t.At(t.Events()).CountBroken("") {
+		return r.session.Do(grammar.Note{Text: "the run ends here"})
+	}
+	return nil
 }
 
 // broken counts the violations, and those that the scenario does not expect. A scenario can expect

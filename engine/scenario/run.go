@@ -137,7 +137,7 @@ func (r *runner) run() error {
 			}
 		}
 	}
-	return nil
+	return r.recordTime()
 }
 
 func (r *runner) command(cmd grammar.Command) error {
