@@ -59,32 +59,21 @@ func (s *shrinker) dropChunks() {
 // settleTime is enough for an election, and for a follower to catch up.
 func settleTime(c grammar.Cluster) time.Duration { return 3 * c.ElectionTimeout }
 
-// skipped drops the steps from i up to j, and most of their time. It keeps the clients, the faults
-// that outlast these steps, and the ends of earlier faults.
+// skipped drops the steps from i up to j, and most of their time. It keeps clients, forged files, and the
+// ends of earlier faults.
 func skipped(s script, i, j int) script {
 	var kept []step
 	var took time.Duration
 	for _, st := range s.steps[i:j] {
 		if took += st.took; st.undoes() || is[grammar.Client](st) || is[grammar.Forge](st) {
+			st.before = scene{} // what led to it is gone
 			kept = append(kept, st)
 		}
 	}
-	if took == 0 {
-		return s.replace(i, j, kept...)
+	if took > 0 {
+		kept = append(kept, step{at: s.steps[j-1].at}.advance(min(took, settleTime(s.cluster))))
 	}
-	// Clients need not run while nobody leads.
-	clients := slices.DeleteFunc(slices.Clone(kept), func(st step) bool { return !is[grammar.Client](st) && !is[grammar.ClientStop](st) })
-	kept = slices.DeleteFunc(kept, func(st step) bool { return is[grammar.Client](st) || is[grammar.ClientStop](st) })
-	kept = append(kept, clients...)
-	for k := range kept {
-		kept[k].before.roles = slices.Clone(kept[k].before.roles)
-		for n := range kept[k].before.roles {
-			kept[k].before.roles[n].inCharge = false
-		}
-	}
-	wait := s.steps[j-1].advance(min(took, settleTime(s.cluster)))
-	wait.before = scene{}
-	return s.replace(i, j, append(kept, wait)...)
+	return s.replace(i, j, kept...)
 }
 
 // hurried shortens all long waits at once, which makes later runs cheaper.
@@ -95,6 +84,14 @@ func hurried(s script) script {
 		}
 	}
 	return s
+}
+
+// dropNeighbors drops step i together with the one or two before it. Such steps often need each other.
+func dropNeighbors(o *outcome, i int) (all []script) {
+	for from := i - 1; from >= max(0, i-2); from-- {
+		all = append(all, o.replace(from, i+1))
+	}
+	return all
 }
 
 // dropStep returns the ways to do without one step.

@@ -25,7 +25,7 @@ func joinSteps(o *outcome, i int) (all []script) {
 	case grammar.Clear:
 		all = append(all, limitRule(o.script, i, c)...)
 	case grammar.Crash:
-		all = append(all, crashAtRestart(o.script, i, c)...)
+		all = append(all, transferInstead(o.script, i, c)...)
 	}
 	return all
 }
@@ -75,9 +75,8 @@ func limitRule(s script, i int, c grammar.Clear) (all []script) {
 	return all
 }
 
-// crashAtRestart replaces the crash at i and the restart after it by a change of the leader, if the
-// node was leading.
-func crashAtRestart(s script, i int, c grammar.Crash) []script {
+// transferInstead replaces the crash of a leader by a transfer, which needs no restart.
+func transferInstead(s script, i int, c grammar.Crash) []script {
 	if leader := s.steps[i].before.leader(); leader < 0 || s.cluster.NodeNames()[leader] != c.Node {
 		return nil
 	}

@@ -66,10 +66,15 @@ func plainerClients(c grammar.Client) (all []grammar.Command) {
 	return append(all, plain)
 }
 
+// diskError is the error of a disk that fails, by default.
+const diskError = "EIO"
+
 // plainerFaults turns a rule that acts by chance into one that acts once or always, and drops options.
 func plainerFaults(f grammar.Fault) (all []grammar.Command) {
 	plain := f
-	plain.With = "" // the default
+	if f.Verb == grammar.Fail && f.Ops.Node != "" {
+		plain.With = diskError
+	}
 	if !isRule(f) {
 		return []grammar.Command{plain}
 	}

@@ -2,6 +2,7 @@ package shrink
 
 import (
 	"reflect"
+	"slices"
 
 	"raftscope/engine/grammar"
 )
@@ -78,6 +79,9 @@ func renameField(v reflect.Value, names map[string]string) (ok bool) {
 			if name(node) != "" {
 				left = append(left, name(node))
 			}
+		}
+		if slices.IsSorted(old) {
+			slices.Sort(left)
 		}
 		v.Set(reflect.ValueOf(left))
 		return len(old) == 0 || len(left) > 0

@@ -37,7 +37,6 @@ func (s *shrinker) search(budget Work) {
 		}
 	}
 	s.limit, s.dice = budget, 0
-	s.simplify()
 	s.polish()
 }
 
@@ -55,6 +54,9 @@ func (s *shrinker) shorten() {
 		}
 		s.eachStep(s.shorter, dropStep)
 		s.eachStep(s.shorter, joinSteps)
+		if s.best.size() == size {
+			s.eachStep(s.shorter, dropNeighbors)
+		}
 	}
 }
 
@@ -68,7 +70,9 @@ func (s *shrinker) simplify() {
 
 // polish makes numbers and names easy to read.
 func (s *shrinker) polish() {
+	s.simplify()
 	s.plainSeed()
+	s.eachStep(s.simplerWithAnySeed, conditionsForWait)
 	s.eachStep(s.simpler, roundNumbers)
 	s.simpler(plainValues(s.best.script))
 }
@@ -95,6 +99,18 @@ func (s *shrinker) shorter(c script) bool {
 // simpler also keeps a candidate with as many commands, if its run did not have to rewrite them.
 func (s *shrinker) simpler(c script) bool {
 	return s.try(c, func(o *outcome) bool { return o.size() < s.best.size() || o.size() == s.best.size() && !o.rewritten })
+}
+
+// simplerWithAnySeed is simpler, and also tries a few other seeds.
+func (s *shrinker) simplerWithAnySeed(c script) bool {
+	const seedsMax = 5
+	for seed := range uint64(seedsMax) {
+		if s.simpler(c) {
+			return true
+		}
+		c.cluster.Seed = seed + 1
+	}
+	return s.simpler(c)
 }
 
 // noLonger keeps any candidate that shows the class without more commands.

@@ -40,9 +40,20 @@ func write(o *outcome, base, dir string) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		b.WriteString(cmd.String() + "\n")
+		b.WriteString(typed(cmd) + "\n")
 	}
 	return b.String(), nil
+}
+
+// typed returns a command as you would type it: without the error of a fault, if that is the default.
+func typed(cmd grammar.Command) string {
+	if f, ok := cmd.(grammar.Fault); ok && f.With != "" {
+		short := strings.Replace(f.String(), " with="+f.With, "", 1)
+		if same := grammar.Recorded(short); same != nil && same.String() == f.String() {
+			return short
+		}
+	}
+	return cmd.String()
 }
 
 func comment(b *strings.Builder, text string) {
