@@ -43,15 +43,6 @@ type lab struct {
 	spent   Work
 }
 
-// outcome is a run that shows the class. Its script has the commands that really ran.
-type outcome struct {
-	script
-	diagnosis finding.Diagnosis
-	view      replay.View // at the end of the script
-	given     int         // commands of the candidate up to the violation, see Count
-	rewritten bool        // a command timed out, or waited longer than the candidate said
-}
-
 func newLab(file *grammar.File, class finding.Class) *lab {
 	return &lab{base: filepath.Dir(file.Name), class: class}
 }

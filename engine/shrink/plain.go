@@ -7,6 +7,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
 )
 
 // plainerCommands returns the ways to say step i with fewer options, the plainest first.
@@ -98,7 +99,7 @@ func conditionsForWait(o *outcome, i int) (all []script) {
 	before, after := t.At(st.from), t.At(st.to)
 	candidates := []cond.Cond{cond.Leader{}, newLeader(o.cluster.NodeNames(), st.before)}
 	for _, node := range o.cluster.NodeNames() {
-		candidates = append(candidates, cond.NodeState{Node: node, Role: "CRASHED"})
+		candidates = append(candidates, cond.NodeState{Node: node, Role: catalog.Crashed})
 	}
 	candidates = append(candidates, cond.LogsEqual{}, cond.Answered{})
 	for _, c := range candidates {

@@ -12,7 +12,6 @@ import (
 	"raftscope/engine/grammar"
 	"raftscope/engine/scenario"
 	"raftscope/replay"
-	"raftscope/replay/cond"
 	"raftscope/replay/finding"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -72,7 +71,7 @@ func (r *runner) run() *outcome {
 			r.do(st, cmd)
 		}
 	}
-	if r.mode == adaptive {
+	if r.mode == adaptive && !r.over() {
 		r.awaitViolation()
 	}
 	if !r.found && (r.broken > 0 || !rules.Known(r.lab.class.Rule)) {
@@ -142,7 +141,10 @@ func (r *runner) awaitViolation() {
 	if n := len(r.plan.steps); n > 0 {
 		took -= r.plan.steps[n-1].at
 	}
-	end := r.now() + max(took+took/4, patience(r.lab.class, r.plan.cluster)) + 3*r.plan.cluster.ElectionTimeout
+	if rules.IsLiveness(r.lab.class.Rule) {
+		took = max(took, r.view().Patience())
+	}
+	end := r.now() + took + took/4 + settleTime(r.plan.cluster)
 	for try := 0; !r.over() && end-r.now() >= grammar.DurationMin; try++ {
 		left := min(end-r.now(), grammar.DurationMax)
 		if rule := r.lab.class.Rule; rules.Known(rule) && try < triesMax {
@@ -255,60 +257,3 @@ func (r *runner) look() {
 		r.diagnosis, r.found = r.lab.diagnose(r.view())
 	}
 }
-
-// outcome returns what was done up to the violation. The waits at the end become one.
-func (r *runner) outcome() *outcome {
-	o := &outcome{diagnosis: r.diagnosis, view: r.view(), rewritten: r.rewritten}
-	t, v := r.session.Timeline(), r.diagnosis.Violation
-	exact := false
-	if shown := t.AtTime(v.At); r.err == nil || v.Rule != finding.ProcessRule {
-		if _, exact = r.lab.diagnose(shown); exact { // otherwise, the cause only became clear later
-			o.view = shown
-		}
-	}
-	last := o.view.Events()
-	if exact && v.Seq > 0 {
-		last = t.AtSeq(v.Seq).Events()
-	}
-	o.given, _ = slices.BinarySearch(r.begun, last)
-	o.given++ // cluster
-	o.cluster, o.end = r.plan.cluster, time.Duration(o.view.Now())
-	o.steps = slices.DeleteFunc(r.done, func(st step) bool { return st.from >= last })
-	if v.Rule == finding.ProcessRule {
-		return o // nobody knows when the process died, so the last command stays as it is
-	}
-	for n := len(o.steps); n > 0 && o.steps[n-1].waits(); n-- {
-		left := o.end - o.steps[n-1].at
-		o.steps = o.steps[:n-1]
-		if exact && rules.Known(v.Rule) {
-			o.ending = grammar.RunUntil{Cond: violations(v.Rule, ordinal(o.view, v)), Timeout: timeoutFor(left)}
-		} else {
-			o.ending = step{}.advance(left.Truncate(time.Millisecond) + time.Millisecond).cmd
-		}
-	}
-	return o
-}
-
-// ordinal says which violation of its rule v is, from 1.
-func ordinal(view replay.View, v rules.Violation) int {
-	return view.Timeline().AtSeq(v.Seq-1).CountBroken(v.Rule) + 1
-}
-
-// violations returns the condition that a rule has been broken n times.
-func violations(rule string, n int) cond.Cond {
-	if n == 1 {
-		return cond.Violation{Rule: rule}
-	}
-	return cond.Violations{Rule: rule, Op: cond.GreaterEqual, N: uint64(n)}
-}
-
-// timeoutFor returns a round timeout for a wait that takes d.
-func timeoutFor(d time.Duration) time.Duration {
-	if d < grammar.DefaultTimeout {
-		return grammar.DefaultTimeout
-	}
-	return min(d.Truncate(time.Minute)+time.Minute, grammar.DurationMax)
-}
-
-// patience returns how long a class needs to show, at least.
-func patience(finding.Class, grammar.Cluster) time.Duration { return 0 }

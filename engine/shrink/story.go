@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/engine/grammar"
 	"raftscope/replay"
 	"raftscope/replay/finding"
 	"raftscope/replay/narrate"
@@ -13,7 +14,7 @@ import (
 )
 
 // sentencesMax is how many things a comment lists. The cockpit shows it as one page.
-const sentencesMax = 8
+const sentencesMax = 12
 
 // head returns the paragraphs of the first comment: a title, what happens in the run, and why.
 func head(o *outcome) []string {
@@ -48,7 +49,7 @@ func leaders(v replay.View) []string {
 		return nil
 	case len(all) == 1:
 		return []string{all[0] + " leads."}
-	case len(all) > sentencesMax/2:
+	case len(all) > sentencesMax/3:
 		return []string{fmt.Sprintf("%s leads first. After %d changes of the leader, %s leads.", all[0], len(all)-1, all[len(all)-1])}
 	}
 	return []string{all[0] + " leads first, then " + strings.Join(all[1:], ", then ") + "."}
@@ -80,12 +81,21 @@ func sentences(v replay.View, from, to int, clause func(replay.View, int) string
 	return all
 }
 
-// faultClause says which fault hits what at event i. It is empty for other events.
+// faultClause says which fault hits what at event i, or what an operator does. It is empty for other events.
 func faultClause(v replay.View, i int) string {
 	e := v.Timeline().Event(i)
 	switch {
 	case e.Type == sm.Command && strings.HasPrefix(e.Text, "cut "):
 		return narrate.Brief(v, i)
+	case e.Type == sm.Command:
+		if f, ok := grammar.Recorded(e.Text).(grammar.Forge); ok {
+			return "the files of " + strings.Join(f.Nodes, " and ") + " are forged"
+		}
+	case e.Type == sm.Born:
+		switch v.Machine(e.Machine).Kind().Model() {
+		case catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
+			return narrate.Brief(v, i)
+		}
 	case e.Type == sm.Attributed && e.Key == catalog.AttrFault:
 		return diskFault(v, i)
 	case e.Type == sm.Attributed && slices.Contains([]string{catalog.AttrHeld, catalog.AttrFrozen, catalog.AttrDiskFull}, e.Key) && e.Num != 0,
