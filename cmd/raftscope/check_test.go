@@ -46,6 +46,21 @@ func TestCheckNamesTheRule(t *testing.T) {
 	}
 }
 
+// TestCheckFindsLiveness checks the recording of a run that ends in silence, long after its last operation.
+func TestCheckFindsLiveness(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	path := filepath.Join(t.TempDir(), "run.rsc")
+	if status, out, errs := command(t, "run", "--record", path, "../../testdata/scenarios/findings/hung-disk.txt"); status != statusOK {
+		t.Fatalf("status %d\n%s%s", status, out, errs)
+	}
+	status, out, errs := command(t, "check", path)
+	if status != statusFailed || !strings.Contains(out, "write-commits: n3 leads, but ") || !strings.Contains(out, ": 1 violation; ") {
+		t.Errorf("status %d\n%s%s", status, out, errs)
+	}
+}
+
 func TestCheckListsRules(t *testing.T) {
 	status, out, _ := command(t, "check", "--rules")
 	asJSON, list, _ := command(t, "check", "--rules", "--json")

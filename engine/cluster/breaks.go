@@ -51,6 +51,15 @@ func (a *watch) check(t *replay.Timeline) {
 	}
 }
 
+// checkSilence checks a view in which a liveness rule has broken since the last event.
+func (a *watch) checkSilence(v replay.View) {
+	if hit, ok := a.breaks.CheckSilence(v); ok {
+		a.stop = &breaks.Stop{Break: hit.N, Cond: hit.Cond, Seq: v.Seq(), Why: hit.Why, Also: hit.Also}
+	} else if a.goal != nil && !cond.AboutEvent(a.goal) && v.Holds(a.goal) {
+		a.reach(v)
+	}
+}
+
 // reach stops at the newest event of v, where the goal holds. Breakpoints that matched later in the
 // same instant are listed, too.
 func (a *watch) reach(v replay.View) {

@@ -38,7 +38,12 @@ const (
 // until runs the cluster until done returns true or a breakpoint matches. It checks done before it
 // advances the clock. After limit, it returns ErrTimeout.
 func (w *World) until(limit time.Duration, done func() bool) error {
-	return w.untilDone(limit, func() bool { return w.watch.stop != nil || done() })
+	return w.untilDone(limit, func() bool {
+		if w.watch.stop == nil && w.watch.active() && w.Timeline().Reach(w.Now()) {
+			w.watch.checkSilence(w.Timeline().View())
+		}
+		return w.watch.stop != nil || done()
+	})
 }
 
 // untilDone is until without breakpoints, for operations that must not stop halfway.
@@ -94,13 +99,7 @@ func (w *World) runUntil(cmd grammar.RunUntil) error {
 	}
 	w.watch.skipTo(w.Timeline())
 	w.watch.goal = cmd.Cond // so that it also stops for a condition that only holds within an instant
-	err := w.until(cmd.Timeout, func() bool {
-		// A liveness rule can break without an event.
-		if t := w.Timeline(); t.Reach(w.Now()) && t.View().Holds(cmd.Cond) {
-			w.watch.reach(t.View())
-		}
-		return w.watch.stop != nil
-	})
+	err := w.until(cmd.Timeout, func() bool { return false })
 	if errors.Is(err, ErrTimeout) {
 		return fmt.Errorf("%w: expected %q, but %s", err, cmd.Cond, w.Timeline().View().Saw(cmd.Cond))
 	}

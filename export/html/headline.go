@@ -17,7 +17,7 @@ func (b *builder) headline(n *census, findings []finding) string {
 	case b.v.Events() == 0:
 		return "This recording has no events."
 	case len(n.broken) > 0:
-		return narrate.Sentence(b.v, findings[0].clause) + " That breaks raft's safety rules."
+		return narrate.Sentence(b.v, findings[0].clause) + " That breaks raft's rules."
 	case !n.history.OK():
 		return "The answers that the clients got are not linearizable."
 	case b.t.Derived():

@@ -117,7 +117,7 @@ func TestSaysWhatMatters(t *testing.T) {
 			scenario("told-error-applied"), "n1 crashed and came back, 1 write was applied more than once, and 6 of 7 writes got an error.",
 			[]string{"This is a simulation", "2 writes were applied despite the error."}, "and then lost",
 		},
-		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's safety rules.", []string{"The rule “election-safety”"}, safe},
+		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's rules.", []string{"The rule “election-safety”"}, safe},
 		{
 			recorded("testdata/recordings/history/stale-answer.rsc"), "The answers that the clients got are not linearizable.",
 			[]string{"key x are not linearizable. read#5 (n3: get x) was told 1"}, "key y",
@@ -140,11 +140,11 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"This stale read missed set x new.", "This is the first read that returned old data."}, "is told old",
 		},
 		{
-			scenario("findings/torn-vote"), "1 acknowledged write was lost. That breaks raft's safety rules.",
+			scenario("findings/torn-vote"), "1 acknowledged write was lost. That breaks raft's rules.",
 			[]string{"its log lacks entry 5 (term 3)", "only 1 of 3 nodes may still have it: n2"}, "entry 3/5",
 		},
 		{
-			scenario("findings/wrong-commit"), "Nodes disagreed about committed data. That breaks raft's safety rules.",
+			scenario("findings/wrong-commit"), "Nodes disagreed about committed data. That breaks raft's rules.",
 			[]string{"A node removed an entry that it had already applied.", "on n3 went from APPLIED to TRUNCATED"}, "APPLIED > TRUNCATED",
 		},
 		{scenario("restart-replay"), "n1 crashed 3 times, but all 7 writes succeeded.", nil, "1 snapshot failed"},

@@ -25,30 +25,55 @@ func (s *Set) Check(t *replay.Timeline, from, to int) (first Hit, ok bool) {
 	if s.enabled == 0 {
 		return Hit{}, false
 	}
-	spent := false
 	for i := from; i < to; i++ {
 		v := t.At(i + 1)
 		command := v.LastType() == sm.Command
 		for k := range s.all {
-			w := &s.all[k]
-			if !w.meets(t, v, command) || !w.hit() {
-				continue
-			}
-			spent = spent || w.Once
-			switch {
-			case !ok:
-				first, ok = Hit{N: w.N, Cond: w.Cond.String(), Event: i, Why: w.why(t, v)}, true
-			case w.N != first.N && !slices.Contains(first.Also, w.N):
-				first.Also = append(first.Also, w.N)
+			if w := &s.all[k]; w.meets(t, v, command) && w.hit() {
+				first.add(w, v)
 			}
 		}
 	}
-	if spent {
-		s.all = slices.DeleteFunc(s.all, func(w watch) bool { return w.spent })
-		s.count()
+	return s.finish(first)
+}
+
+// CheckSilence is Check for a view that has changed without an event, because a liveness rule was broken.
+func (s *Set) CheckSilence(v replay.View) (first Hit, ok bool) {
+	for k := range s.all {
+		w := &s.all[k]
+		if w.Disabled || w.aboutEvent {
+			continue
+		}
+		before := v.Timeline().At(v.Events()).Holds(w.Cond)
+		if w.at == v.Events() {
+			before = w.held
+		}
+		if w.held, w.at = v.Holds(w.Cond), v.Events(); w.held && !before && w.hit() {
+			first.add(w, v)
+		}
 	}
+	return s.finish(first)
+}
+
+// add adds a breakpoint that stops time at the newest event of v.
+func (h *Hit) add(w *watch, v replay.View) {
+	switch {
+	case h.N == 0:
+		*h = Hit{N: w.N, Cond: w.Cond.String(), Event: v.Events() - 1, Why: w.why(v.Timeline(), v)}
+	case w.N != h.N && !slices.Contains(h.Also, w.N):
+		h.Also = append(h.Also, w.N)
+	}
+}
+
+// finish ends a check. It deletes the breakpoints that stop only once.
+func (s *Set) finish(first Hit) (Hit, bool) {
+	if first.N == 0 {
+		return first, false
+	}
+	s.all = slices.DeleteFunc(s.all, func(w watch) bool { return w.spent })
+	s.count()
 	slices.Sort(first.Also)
-	return first, ok
+	return first, true
 }
 
 // meets reports whether the newest event of v meets the breakpoint.

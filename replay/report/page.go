@@ -120,13 +120,13 @@ func Origin(v replay.View, src Source) string {
 // brokenMax is how many broken rules a page has.
 const brokenMax = 3
 
-// brokenRules writes which of raft's safety rules the run breaks.
+// brokenRules writes which of raft's rules the run breaks.
 func brokenRules(b *strings.Builder, v replay.View) {
 	all := v.BrokenRules()
 	if len(all) == 0 {
 		return
 	}
-	b.WriteString("\n**This run breaks raft's safety rules:**\n\n")
+	b.WriteString("\n**This run breaks raft's rules:**\n\n")
 	for _, broken := range all[:min(len(all), brokenMax)] {
 		fmt.Fprintf(b, "- %s: %s\n", prose(broken.Rule), prose(broken.Sentence))
 	}

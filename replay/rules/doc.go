@@ -1,5 +1,6 @@
 // Package rules checks a run's events for broken promises of raft: the five properties of figure
-// 3 in the raft paper, and what clients, disks and votes depend on.
+// 3 in the raft paper, and what clients, disks and votes depend on. It also names the
+// liveness rules, which package replay checks.
 //
 // Give a Watcher all events in order. The result only depends on them, so live runs, recordings
 // and the cockpit find the same violations. Its memory grows with the logs and the operations in
