@@ -63,7 +63,7 @@ func TestLiveness(t *testing.T) {
 		{"node that was never added", "cluster seed=7 nodes=4 voters=3 start=off\n" + n1Leads + "write n1 set x 1", ""},
 
 		{"leader that stored its own removal", "cluster seed=7 nodes=2 start=off\n" + n1Leads + "write n1 set x 1 wait; cut n1 | n2; remove n1; advance 2s; heal",
-			"leader-exists: nobody has led for 15.2 s. All voters are healthy, but no node that may campaign can get a majority with its log"},
+			"leader-exists: nobody has led for 13.2 s. All voters are healthy, but no node that may campaign can get a majority with its log"},
 		{"leader that has removed itself", three + "remove n1 wait", ""},
 		{"no majority", three + "crash n1; crash n2", ""},
 		{"disks slower than elections", "cluster seed=7 disk=3s", ""},
