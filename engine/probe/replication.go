@@ -172,6 +172,11 @@ func (p *Probe) replicationPauses(r *replication, atOnce bool) {
 	if r.idle {
 		pause += 2 * p.opt.CommitTimeout
 	}
+	if r.machine.State() == catalog.ReplicationBackoff {
+		// A peer that was removed and added again still has its old replication, whose requests look the same.
+		p.replicationDue(r, pause)
+		return
+	}
 	r.due = p.in(pause)
 	r.machine.MoveDue(catalog.ReplicationBackoff, r.due)
 }
