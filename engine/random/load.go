@@ -30,28 +30,9 @@ func (t *trial) writeOn(node string, n int, wait bool) {
 // read reads from the leader, or from a node that may still think it leads.
 func (t *trial) read() { t.on(t.one(t.leader(), t.target), "read %s get x") }
 
-// ask is like on, and waits for the answer. While something is held, it may never come, so ask
-// waits only for a moment.
+// ask is like on, and waits for the answer.
 func (t *trial) ask(node, format string, args ...any) bool {
-	if !t.mayHang() {
-		return t.on(node, format+" wait", args...)
-	}
-	return t.on(node, format, args...) && t.until(moment, "answered")
-}
-
-// mayHang reports whether an operation is held, or the next one may be.
-func (t *trial) mayHang() bool {
-	for _, r := range t.session.Status().Rules {
-		if !r.Spent && verbOf(r.Text) == "hold" {
-			return true
-		}
-	}
-	for _, node := range t.up() {
-		if t.view().Node(node).Frozen {
-			return true
-		}
-	}
-	return len(t.view().Held()) > 0
+	return t.on(node, format+" wait", args...)
 }
 
 // background starts a client that runs until the round ends. It uses few keys, so that calls conflict.

@@ -8,9 +8,12 @@ import (
 
 // Virtual time that a trial waits for something that faults may prevent.
 const (
-	moment   = 2 * time.Second // enough for a write or a message
+	answer   = 3 * time.Second // for a command with wait; enough for a write or a transfer
 	election = 5 * time.Second // enough for most elections
 )
+
+// eventsMax ends the faults of a trial. Usually only a node that installs snapshots in a loop gets this far.
+const eventsMax = 20_000
 
 // step is one use of an action.
 type step struct {
@@ -27,7 +30,7 @@ func (t *trial) play() {
 		t.steps = append(t.steps, step{action: a})
 		a.start(t)
 	}
-	t.until(4*election, "leader")
+	t.do("run until leader")
 	if t.chance(2) {
 		t.write()
 	}
@@ -48,6 +51,9 @@ func (t *trial) trouble() {
 	}
 	var last *action
 	for range pick(t.rnd, 2, 3, 4, 6, 8) {
+		if t.view().Events() > eventsMax {
+			return
+		}
 		a := pick(t.rnd, usable...)
 		if last != nil && t.chance(3) {
 			t.aim(last, a)

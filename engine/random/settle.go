@@ -4,71 +4,24 @@ import (
 	"slices"
 	"time"
 
-	raftfault "raftscope/engine/fault"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
 )
 
-// later adds a repair for a fault that repairs cannot see in the cluster's state.
-func (t *trial) later(undo func()) { t.undo = append(t.undo, undo) }
-
-// repairs returns one function for each fault that is still active. Restarts come last, so that a
-// node starts on a healthy disk.
-func (t *trial) repairs() (all []func()) {
-	add := func(needed bool, format string, args ...any) {
-		if needed {
-			all = append(all, func() { t.do(format, args...) })
-		}
-	}
-	v := t.view()
-	for i, undo := range t.undo {
-		all = append(all, func() {
-			t.undo = slices.Delete(t.undo, i, i+1)
-			undo()
-		})
-	}
-	add(t.anyCut(), "heal")
-	add(len(v.Held()) > 0 && len(t.session.Status().Rules) > 0 || slices.ContainsFunc(t.session.Status().Rules, isActive), "clear all")
-	for _, node := range t.nodes {
-		full, unreadable := v.BadDisk(node)
-		add(full || unreadable != "", "disk %s heal", node)
-		add(t.isUp(node) && v.Node(node).Frozen, "thaw %s", node)
-	}
-	for _, node := range t.nodes {
-		add(!t.isUp(node), "restart %s", node)
-	}
-	return all
-}
-
-func isActive(r raftfault.RuleState) bool { return !r.Spent }
-
-func (t *trial) anyCut() bool {
-	v := t.view()
-	return slices.ContainsFunc(t.nodes, func(from string) bool {
-		return slices.ContainsFunc(t.nodes, func(to string) bool { return v.IsCut(from, to) })
-	})
-}
-
-// repairAll ends all faults. A repair can fail, or let a node crash, so it gives up after a while.
-func (t *trial) repairAll() {
-	for range 4 * len(t.nodes) {
-		if all := t.repairs(); len(all) > 0 {
-			all[0]()
-		}
-	}
-}
-
-// settle ends all faults, and waits until the cluster works again.
+// settle ends all faults, and waits until the cluster works again. If it does not, the liveness
+// rules say so.
 func (t *trial) settle() {
-	const patience = 30 * time.Second
-	if t.chance(2) {
-		t.reconnect()
-	}
 	if t.view().RunningClients() > 0 {
 		t.do("client stop")
 	}
+	if t.chance(2) {
+		t.reconnect()
+		t.endure()
+	}
 	t.repairAll()
-	t.until(patience, "leader")
-	t.on(t.leader(), "write %s set x %d retry wait", t.value())
-	t.until(patience, "states equal")
+	if t.recover() && t.chance(3) {
+		t.rotate()
+	}
 }
 
 // reconnect brings all nodes back while the rules for faults still apply. So these hit the recovery.
@@ -84,4 +37,51 @@ func (t *trial) reconnect() {
 	}
 	t.until(election, "leader and logs equal")
 	t.write()
+}
+
+// endure lets an operation hang for as long as the cluster may take to work around it.
+func (t *trial) endure() {
+	if len(t.view().Held()) > 0 {
+		t.await("answered")
+	}
+}
+
+// recover reports whether the cluster commits a write on all its members. That takes milliseconds,
+// unless something is wrong. A leader may refuse writes until it has had its time, so the second
+// write decides.
+func (t *trial) recover() bool {
+	for range 2 {
+		if !t.await("leader") {
+			return false
+		}
+		if t.ask(t.leader(), "write %s set x %d", t.value()) && t.view().LastExec().StateName() == catalog.Done {
+			return t.await("states equal")
+		}
+		if t.view().LastExec().Open() && !t.await("answered") {
+			return false
+		}
+		t.do("advance %s", t.patience())
+	}
+	return false
+}
+
+// rotate lets each voter lead once. Some damage only shows in a leader.
+func (t *trial) rotate() {
+	voters, _ := t.members()
+	for _, node := range without(voters, t.leader()) {
+		if !t.ask(node, "transfer %s") || !t.recover() {
+			return
+		}
+	}
+}
+
+// await waits for a condition, but no longer than the liveness rules allow.
+func (t *trial) await(cond string) bool {
+	return t.until(answer, "%s", cond) || t.until(t.patience(), "%s or violation %s", cond, rules.FollowerCatchesUp) && t.err == nil
+}
+
+// patience returns how long a healed cluster may take, rounded up to the next check of the liveness rules.
+func (t *trial) patience() time.Duration {
+	const round = 5 * time.Second
+	return (t.view().Patience() + 2*time.Second + round).Truncate(round)
 }

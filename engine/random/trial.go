@@ -1,6 +1,7 @@
 package random
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,11 +11,13 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/engine/cluster"
 	"raftscope/engine/grammar"
 	"raftscope/engine/scenario"
 	"raftscope/replay"
 	"raftscope/replay/finding"
 	"raftscope/replay/rules"
+	"raftscope/sm"
 )
 
 // trial is the life of one cluster. Only one goroutine may use it.
@@ -81,13 +84,18 @@ func (t *trial) result() Trial {
 		r.Found = append(r.Found, t.death())
 	}
 	if len(r.Found) > 0 {
-		var b strings.Builder
-		for _, cmd := range t.script {
-			b.WriteString(cmd.String() + "\n")
-		}
-		r.Scenario = b.String()
+		r.Scenario = t.scenario()
 	}
 	return r
+}
+
+// scenario returns the script as text.
+func (t *trial) scenario() string {
+	var b strings.Builder
+	for _, cmd := range t.script {
+		b.WriteString(cmd.String() + "\n")
+	}
+	return b.String()
 }
 
 // death describes the end of the cluster's process, which leaves no trace in the events.
@@ -116,9 +124,15 @@ func (t *trial) do(format string, args ...any) bool {
 		panic(fmt.Sprintf("random: %q is no command", line))
 	}
 	began := t.now()
-	err := t.session.DoContext(t.ctx, cmd)
-	if _, failed := errors.AsType[*engine.CommandError](err); !failed {
-		t.script, t.err = append(t.script, cmd), err
+	var err error
+	if grammar.Waits(cmd) {
+		err = t.session.DoContext(t.ctx, cmd)
+	} else {
+		err = t.session.DoUntil(cmd, cluster.Moment{At: sm.Time(began + answer)})
+	}
+	_, failed := errors.AsType[*engine.CommandError](err)
+	if t.ctx.Err() != nil || !failed && !errors.Is(err, engine.ErrInterrupted) {
+		t.script, t.err = append(t.script, cmd), cmp.Or(t.ctx.Err(), err)
 	} else if took := t.now() - began; took > 0 {
 		t.script = append(t.script, scenario.Unfinished(cmd, took)...)
 	}
