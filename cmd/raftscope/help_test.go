@@ -37,6 +37,7 @@ func TestCompletes(t *testing.T) {
 	const recordings = "rsc\n:8\n" // files with this extension
 	for _, c := range []struct{ args, want string }{
 		{"re", "replay\t"}, {"open trunc", "truncation\tWhat happens"}, {"open raft.db ", ":0"}, {"run truncation ", ":4"}, {"run trunc", "truncation\tWhat happens"}, {"help KE", "KEYS"},
+		{"explore ", ":4"}, {"explore --merge ", ":16"}, {"explore --out ", ":16"}, {"explore --faults ", "crash"},
 		{"completion ", "powershell"}, {"--theme ", "light"}, {"--PreVoteDisabled ", "true"},
 		{"replay ", recordings}, {"replay x.rsc ", recordings}, {"merge x.rsc ", recordings}, {"share x.rsc ", ":4"}, {"check x.rsc ", recordings}, {"info ", recordings}, {"tree ", recordings},
 		{"events ", recordings}, {"logs ", recordings}, {"nodes ", recordings}, {"history ", recordings}, {"slow ", recordings},

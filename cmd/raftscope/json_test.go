@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/engine/explore"
 	"raftscope/export/ndjson"
 	"raftscope/replay"
 	"raftscope/replay/diff"
 	"raftscope/replay/dqlite"
+	"raftscope/replay/finding"
 	"raftscope/replay/history"
 	"raftscope/replay/latency"
 	"raftscope/replay/rules"
@@ -26,11 +28,12 @@ func TestJSONIsDocumented(t *testing.T) {
 		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.LeaderChange{},
 		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
 		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
+		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, finding.Class{},
 		checkJSON{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
 		typ := reflect.TypeOf(v)
 		for i := range typ.NumField() {
 			name, _, _ := strings.Cut(typ.Field(i).Tag.Get("json"), ",")
-			if typ.Field(i).IsExported() && (name == "" || !strings.Contains(string(doc), "`"+name+"`")) {
+			if typ.Field(i).IsExported() && !typ.Field(i).Anonymous && name != "-" && (name == "" || !strings.Contains(string(doc), "`"+name+"`")) {
 				t.Errorf("docs/json.md does not name %s of %s", name, typ.Name())
 			}
 		}

@@ -19,8 +19,8 @@ import (
 	"raftscope/replay/rules"
 )
 
-// The tests run in virtual time, with a model of packages random and shrink. So they can try many
-// orders in which workers finish. cmd/raftscope has tests with real clusters.
+// Most tests run in virtual time, with a model of packages random and shrink. So they can try many
+// orders in which workers finish.
 
 const (
 	modelSeed   = 10 * time.Minute
@@ -75,6 +75,10 @@ func trials(found func(seed uint64, number int) (classes []finding.Class, comman
 		}
 		return nil
 	}
+}
+
+func unshrinkable(context.Context, string, finding.Class, shrink.Options) (shrink.Result, error) {
+	return shrink.Result{}, shrink.ErrNotBroken
 }
 
 func sleep(ctx context.Context, d time.Duration) error {

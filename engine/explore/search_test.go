@@ -203,9 +203,7 @@ func TestKnownDoesNotStarveTheSearch(t *testing.T) {
 func TestScenarioThatDoesNotShowItAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
-		with.shrink = func(context.Context, string, finding.Class, shrink.Options) (shrink.Result, error) {
-			return shrink.Result{}, shrink.ErrNotBroken
-		}
+		with.shrink = unshrinkable
 		sum := finish(t, seeds(t, 12, 2), with)
 		if everything(t, sum); sum.New[0].Stage != search.Failed || sum.New[0].Commands != sum.New[0].Original {
 			t.Errorf("%+v", sum.New)
