@@ -26,9 +26,9 @@ func headline(p search.Progress) string {
 	}
 	switch known := len(p.Found) - fresh; {
 	case fresh > 0 && known > 0:
-		return replay.Plural(fresh, "new bug") + " and " + replay.Plural(known, "known one") + in
+		return replay.Plural(fresh, "new violation") + " and " + replay.Plural(known, "known bug") + in
 	case fresh > 0:
-		return replay.Plural(fresh, "new bug") + in
+		return replay.Plural(fresh, "new violation") + in
 	case known > 0:
 		return "Nothing new, and " + replay.Plural(known, "known bug") + in
 	case p.Clusters == 0:
@@ -43,7 +43,7 @@ func (m *model) drawBugs(c grid.Canvas, gap int) {
 	found := m.now.Found
 	c.Cut(1, 0, w-2, theme.Strong, headline(m.now))
 	if len(found) == 0 {
-		c.Cut(1, 1+gap, w-2, theme.Soft, "Each bug gets a row here, and a short scenario in "+grid.CleanFor(m.now.Dir, w)+".")
+		c.Cut(1, 1+gap, w-2, theme.Soft, "Each violation gets a row here, and a scenario in "+grid.CleanFor(m.now.Dir, w)+".")
 		return
 	}
 	top := 2 + gap
@@ -95,7 +95,7 @@ func newTable(found []search.Found, w int) table {
 }
 
 func (t table) drawTitles(c grid.Canvas, y int) {
-	for x, title := range map[int]string{nameColumn: "bug", t.count: "clusters", t.commands: "commands", t.file: "scenario", t.what: "what goes wrong"} {
+	for x, title := range map[int]string{nameColumn: "name", t.count: "clusters", t.commands: "commands", t.file: "scenario", t.what: "what goes wrong"} {
 		if x > 0 {
 			c.Text(x, y, theme.Soft, title)
 		}

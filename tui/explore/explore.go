@@ -62,8 +62,8 @@ const (
 	verbSuspend  keys.Verb = "suspend"
 )
 
-// Keys returns the keys of the screen. Those of pane.Motion work too.
-func Keys() *keys.Map {
+// keyMap returns the keys of the screen. Those of pane.Motion work too.
+func keyMap() *keys.Map {
 	return &keys.Map{Name: "raftscope explore", Bindings: []keys.Binding{
 		{Verb: verbQuit, Keys: []string{"q", "ctrl+c"}, Short: "stop", Help: "stop the search, and print what it has found"},
 		{Verb: pane.Down, Keys: []string{"up down"}, Short: "choose", Help: "choose a bug"},
@@ -146,7 +146,7 @@ func (m *model) poll() tea.Cmd {
 }
 
 func (m *model) onKey(key string) tea.Cmd {
-	switch Keys().Verb(key) {
+	switch keyMap().Verb(key) {
 	case verbQuit:
 		return tea.Quit
 	case verbSuspend:
