@@ -2,7 +2,6 @@ package explore
 
 import (
 	"fmt"
-	"strings"
 
 	"raftscope/replay"
 	"raftscope/replay/finding"
@@ -58,7 +57,7 @@ func (m *model) drawBugs(c grid.Canvas, gap int) {
 	c.Rune(0, y, theme.Ink, theme.Cursor)
 	c.Mark(0, y, w, grid.Selected)
 	if m.listRows < len(found) {
-		c.Right(w-1, 0, theme.Soft, fmt.Sprintf("rows %d–%d of %d", m.list.Top+1, m.list.Top+m.listRows, len(found)))
+		c.Text(nameColumn+len("name"), top-1, theme.Soft, fmt.Sprintf(" (%d–%d of %d)", m.list.Top+1, m.list.Top+m.listRows, len(found)))
 	}
 	y = top + m.listRows + gap
 	m.drawSelected(c.Sub(grid.Rect{Y: y, W: w, H: h - y}), found[m.list.At], gap)
@@ -179,52 +178,4 @@ func whatWentWrong(f search.Found) string {
 		return f.Classes[0].String() + ": " + f.Sentence
 	}
 	return f.Sentence
-}
-
-// columnMin is the smallest width of a column of commands, with the gap after it.
-const columnMin = 36
-
-// drawScenario draws the commands of a scenario, in as many columns as they need. If that is not
-// enough, it draws a part of them. It returns the number of parts.
-func drawScenario(c grid.Canvas, scenario string, part int) (parts int) {
-	w, h := c.Size()
-	if h < 1 {
-		return 0
-	}
-	var lines []string
-	columns := 1
-	for ; ; columns++ {
-		lines = commandLines(scenario, (w+2)/columns-2)
-		if len(lines) <= columns*h || (columns+1)*columnMin > w+2 {
-			break
-		}
-	}
-	width, room := (w+2)/columns, columns*h
-	parts = 1
-	if len(lines) > room {
-		room = max(1, room-1)
-		parts = (len(lines) + room - 1) / room
-		part %= parts
-		lines = lines[part*room:]
-		c.Text((columns-1)*width, h-1, theme.Soft, fmt.Sprintf("part %d of %d", part+1, parts))
-	}
-	for i, line := range lines[:min(len(lines), room)] {
-		c.Cut(i/h*width, i%h, width-2, theme.Ink, line)
-	}
-	return parts
-}
-
-// commandLines returns the lines of a scenario that are not comments, wrapped to w columns.
-func commandLines(scenario string, w int) (lines []string) {
-	const rowsMax = 6 // for one command
-	for line := range strings.Lines(scenario) {
-		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
-			continue
-		}
-		indent := ""
-		for _, row := range grid.Wrap(grid.CleanFor(line, rowsMax*w), w-2, rowsMax) {
-			lines, indent = append(lines, indent+row), "  "
-		}
-	}
-	return lines
 }

@@ -31,19 +31,16 @@ func share(p search.Progress) string {
 
 // growth says whether more time is likely to cover more. It looks at the last quarter of the search.
 func growth(p search.Progress) string {
-	var then search.Point // the last one before that quarter
+	var then search.Point // when the coverage last grew before that quarter
 	for _, point := range p.Growth {
 		if point.Virtual <= p.Virtual-p.Virtual/4 && point.Covered > then.Covered {
 			then = point
 		}
 	}
-	switch {
-	case then.Covered == 0:
-		return "just begun"
-	case then.Covered >= p.Covered:
-		return "no growth for " + span(p.Virtual-then.Virtual)
+	if then.Covered == 0 || then.Covered < p.Covered {
+		return "still growing"
 	}
-	return fmt.Sprintf("+%s in the last %s", pane.Count(p.Covered-then.Covered), span(p.Virtual/4))
+	return "no growth for " + span(p.Virtual-then.Virtual) + " virtual"
 }
 
 // heatMap has a row for each fault, and a column for each kind of machine.

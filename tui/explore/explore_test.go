@@ -105,7 +105,7 @@ func TestEveryCommandOfALongScenarioAppears(t *testing.T) {
 		all += m.text()
 	}
 	for i := range 100 {
-		if n := strings.Count(all, fmt.Sprintf("advance %dms", i)); n != 1 || strings.Contains(all, "not this") {
+		if n := strings.Count(all, fmt.Sprintf("advance %dms", i)); n != 1 || strings.Contains(all, "# not this") {
 			t.Fatalf("command %d appears %d times:\n%s", i, n, all)
 		}
 	}
@@ -114,9 +114,8 @@ func TestEveryCommandOfALongScenarioAppears(t *testing.T) {
 func TestGrowth(t *testing.T) {
 	points := []search.Point{{Virtual: time.Minute, Covered: 100}, {Virtual: 30 * time.Minute, Covered: 150}, {Virtual: 40 * time.Minute, Covered: 150}}
 	for want, p := range map[string]search.Progress{
-		"just begun":               {Virtual: time.Minute, Covered: 100, Growth: points[:1]},
-		"+50 in the last 8 min":    {Virtual: 32 * time.Minute, Covered: 150, Growth: points[:2]},
-		"no growth for 1 h 30 min": {Virtual: 2 * time.Hour, Covered: 150, Growth: points},
+		"still growing":                    {Virtual: 32 * time.Minute, Covered: 150, Growth: points[:2]},
+		"no growth for 1 h 30 min virtual": {Virtual: 2 * time.Hour, Covered: 150, Growth: points},
 	} {
 		if got := growth(p); got != want {
 			t.Errorf("got %q, expected %q", got, want)

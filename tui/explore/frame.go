@@ -71,7 +71,9 @@ func drawHeader(c grid.Canvas, p search.Progress) {
 		}
 	}
 	jobs := replay.Plural(exploring, "job") + " exploring"
-	if shrinking > 0 {
+	if exploring == 0 && shrinking > 0 {
+		jobs = replay.Plural(shrinking, "job") + " shrinking"
+	} else if shrinking > 0 {
 		jobs += fmt.Sprintf(", %d shrinking", shrinking)
 	}
 	end := c.Right(w-1, 0, theme.Soft, jobs) - 2
