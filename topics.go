@@ -104,6 +104,8 @@ var Topics = []Topic{
 		"empty-commit",
 		"stale-entries",
 		"long-lease",
+		"late-answer",
+		"nonvoter-read",
 		"late-snapshot",
 		"stuck-follower",
 		"stuck-replication",

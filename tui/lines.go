@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/replay"
+	"raftscope/replay/history"
 	"raftscope/tui/command"
 	"raftscope/tui/dialog"
 	"raftscope/tui/pane"
@@ -249,8 +250,8 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 		m.fail(errors.New("cluster: this cluster is already running. To start another one, type for example: raftscope --nodes 5"))
 		return true, false
 	case grammar.Expect:
-		saw := v.Saw(c.Cond)
-		if !v.Holds(c.Cond) {
+		holds, saw := history.Expect(v, c.Cond)
+		if !holds {
 			m.fail(fmt.Errorf("%s: no, %s", c, saw))
 			return true, false
 		}

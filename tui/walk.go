@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine/grammar"
 	"raftscope/lesson"
+	"raftscope/replay/history"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/command"
@@ -210,9 +211,9 @@ func (m *Model) pageExpects(w *walk, p *page, c grammar.Expect) {
 	if p.solved || p.Unsolved() {
 		return // it is about the author's solution, which has not run
 	}
-	if v := m.scene.Last; !v.Holds(c.Cond) {
+	if holds, saw := history.Expect(m.scene.Last, c.Cond); !holds {
 		p.unfit = w.changed
-		m.fail(m.pageError(w, fmt.Errorf("%s: no, %s", c, v.Saw(c.Cond))))
+		m.fail(m.pageError(w, fmt.Errorf("%s: no, %s", c, saw)))
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"raftscope/engine/scenario"
 	"raftscope/lesson"
 	"raftscope/replay"
+	"raftscope/replay/history"
 )
 
 // printHandout runs a lesson and prints it as Markdown. The logs are pictures in a folder, or text if there is none.
@@ -32,8 +33,10 @@ func printHandout(ctx context.Context, out io.Writer, l *lesson.Lesson, folder s
 		h.Figure = logsAsPictures(filepath.Join(folder, l.Name), force)
 	}
 	h.Do = func(c grammar.Command) (err error) {
-		if e, ok := c.(grammar.Expect); ok && !h.Timeline.View().Holds(e.Cond) {
-			err = fmt.Errorf("expected %q, but %s", e.Cond, h.Timeline.View().Saw(e.Cond))
+		if e, ok := c.(grammar.Expect); ok {
+			if holds, saw := history.Expect(h.Timeline.View(), e.Cond); !holds {
+				err = fmt.Errorf("expected %q, but %s", e.Cond, saw)
+			}
 		} else if !lesson.Silent(c) {
 			err = session.DoContext(ctx, c)
 		}

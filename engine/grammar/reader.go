@@ -175,6 +175,15 @@ func (r *Reader) Condition() (c cond.Cond) {
 	return c
 }
 
+func readExpect(r *Reader) Command {
+	if r.Peek().Is("violation") && r.PeekSecond().Is(cond.Linearizability) {
+		r.Take()
+		r.Take()
+		return Expect{r.At, cond.NotLinearizable()}
+	}
+	return Expect{r.At, r.Condition()}
+}
+
 // Filter reads all remaining words as a filter. It returns nil if there are none.
 func (r *Reader) Filter() (c cond.Cond) {
 	if r.Err == nil {

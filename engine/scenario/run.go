@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -43,6 +44,7 @@ type Verdict struct {
 	Broken       int             // all violations
 	Violations   int             // violations that the scenario does not expect
 	History      history.Verdict // of the client calls
+	Anomaly      bool            // the scenario expects that they are not linearizable
 	Digest       string
 	Events       int
 	Status       engine.Status
@@ -52,8 +54,10 @@ type Verdict struct {
 }
 
 // OK reports whether all expectations held, all violations were expected, and the history is
-// linearizable.
-func (v Verdict) OK() bool { return v.Failed == 0 && v.Violations == 0 && v.History.OK() }
+// linearizable or was expected not to be.
+func (v Verdict) OK() bool {
+	return v.Failed == 0 && v.Violations == 0 && (v.History.OK() || v.Anomaly)
+}
 
 // PlaceError is an error with its position in the file.
 type PlaceError struct {
@@ -98,7 +102,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return v, err
 	}
 	h := history.Of(s.Timeline().View())
-	v.History = h.Check()
+	v.History, v.Anomaly = h.Check(), slices.Contains(r.expects, cond.Linearizability)
 	r.w.history(v.History)
 	v.Diagnoses = finding.DiagnoseChecked(s.Timeline().View(), v.History)
 	r.w.diagnoses(v.Diagnoses)
@@ -194,14 +198,15 @@ func (r *runner) clients() {
 func (r *runner) expect(c grammar.Expect) {
 	r.verdict.Expectations++
 	t := r.session.Timeline()
-	if t.View().Holds(c.Cond) {
+	holds, saw := history.Expect(t.View(), c.Cond)
+	if holds {
 		r.expects = append(r.expects, cond.Expects(c.Cond, t.View().Holds)...)
 		r.w.say("ok")
 		return
 	}
 	r.verdict.Failed++
 	r.verdict.Missed = append(r.verdict.Missed, c.Position())
-	failure := fmt.Sprintf("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, t.View().Saw(c.Cond))
+	failure := fmt.Sprintf("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, saw)
 	r.w.say("%s", failure)
 	r.w.failure = cmp.Or(r.w.failure, failure)
 }

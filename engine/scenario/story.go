@@ -57,7 +57,7 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 				return "", nil, err
 			}
 		default:
-			if !v.History.OK() {
+			if !v.History.OK() && !v.Anomaly {
 				text += "# This scenario fails, because the client calls are not linearizable.\n"
 			}
 			return text, leftOf(marks, kept), nil

@@ -9,6 +9,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/frames"
+	"raftscope/replay/history"
 )
 
 const (
@@ -85,6 +86,9 @@ func expectations(o *outcome) (all []grammar.Command) {
 		if !slices.Contains(seen, v.Rule) {
 			seen, all = append(seen, v.Rule), append(all, grammar.Expect{Cond: cond.Violation{Rule: v.Rule}})
 		}
+	}
+	if holds, _ := history.Expect(o.view, cond.NotLinearizable()); holds {
+		all = append(all, grammar.Expect{Cond: cond.NotLinearizable()})
 	}
 	return all
 }

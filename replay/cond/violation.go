@@ -20,6 +20,13 @@ type Violations struct {
 	N    uint64
 }
 
+// Linearizability is the name under which a scenario expects answers that no order of the calls explains.
+const Linearizability = "linearizability"
+
+// NotLinearizable returns the condition "violation linearizability". Checking it takes too long to do
+// so at every event. So Read does not know it, and it can only be the whole condition of an expect.
+func NotLinearizable() Cond { return Violation{Rule: Linearizability} }
+
 func (Violation) isCond()  {}
 func (Violations) isCond() {}
 

@@ -4,13 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/replay/cond"
 	"raftscope/replay/rules"
 )
 
 // Rules that only Diagnose and random runs check. Package rules has the others.
 const (
 	// HistoryRule says that one order of the clients' calls explains all answers.
-	HistoryRule = "linearizability"
+	HistoryRule = cond.Linearizability
 	// PanicRule says that raft only panics if a disk operation fails.
 	PanicRule = "raft-does-not-panic"
 	// ProcessRule says that the cluster's process neither dies nor gets stuck. The events cannot show

@@ -36,7 +36,7 @@ const (
 	StopsWrites               // the cluster accepts no writes
 	CrashesNode               // raft panics on one node
 	StopsFollower             // one node falls behind, so the cluster tolerates one failure less
-	StaleReads                // reads without a barrier get old values
+	StaleReads                // reads get old values
 	Harmless                  // it breaks a rule, but no client notices
 )
 

@@ -20,6 +20,7 @@ func All() []Finding {
 	return []Finding{
 		wrongCommit, emptyCommit, staleEntries, tornVote, phantomConfiguration, lateSnapshot, leaderOverwrites,
 		stuckFollower, snapshotLoop, stuckInstall, trailingZero, stuckReplication, stuckTransfer, hungDisk, longLease,
+		lateAnswer, nonvoterRead,
 	}
 }
 

@@ -10,6 +10,7 @@ func (f Finding) Exhibit() (e Exhibit, ok bool) {
 const (
 	exitAtError = "Make your log store exit the process when a write fails."
 	compareData = "Compare a checksum of the data on all nodes."
+	avoidVerify = "Call Barrier instead of VerifyLeader before a read. That costs a disk write on a majority."
 	restartSoon = "Restart the node once its log is correct. If it has taken a snapshot by then, replace it with a new node."
 )
 
@@ -200,6 +201,30 @@ var exhibits = map[string]Exhibit{
 		Avoid:   "Make your log store exit the process when a write takes too long.",
 		Source:  Source{"raft.go", 1266, "r.logs.StoreLogs(logs)"},
 		Reports: []int{503},
+	},
+	lateAnswer.Name: {
+		Harm:   StaleReads,
+		Damage: "told read@last ok",
+		Show:   "root read@last",
+		Look:   "n1 leads, and has confirmed x=2. After that, a client has asked n3 for x, and n3 has called VerifyLeader.",
+		Next:   "An answer arrives that a follower sent before the election.",
+		After:  "n3 takes it as proof that it still leads. The client gets x=1.",
+		Notice: "Raft logs nothing about it. Only clients can notice, when a read misses a confirmed write.",
+		Repair: "There is nothing to repair on the nodes. The old leader steps down by itself.",
+		Avoid:  avoidVerify,
+		Source: Source{"replication.go", 437, "s.notifyAll(resp.Success)"},
+	},
+	nonvoterRead.Name: {
+		Harm:   StaleReads,
+		Damage: "told read@last ok",
+		Show:   "root read@last",
+		Look:   "n1 leads, and has confirmed x=2. n3 reaches only n4, which has no vote. It has called VerifyLeader for a read.",
+		Next:   "n4's answer arrives.",
+		After:  "n3 counts it as one of two votes. The client gets x=1.",
+		Notice: "Raft logs nothing about it. Only clients can notice, when a read misses a confirmed write.",
+		Repair: "There is nothing to repair on the nodes. The old leader steps down when its lease expires.",
+		Avoid:  avoidVerify,
+		Source: Source{"raft.go", 981, "range r.leaderState.replState"},
 	},
 	longLease.Name: {
 		Harm:   StaleReads,

@@ -1,0 +1,62 @@
+package finding
+
+import (
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+var lateAnswer = Finding{
+	Name:  "late-answer",
+	Title: "VerifyLeader trusts old answers, so a replaced leader serves a read",
+	Rules: []string{HistoryRule},
+	Place: "replication.go, notifyAll",
+	Cause: "VerifyLeader counts every answer that arrives after the call, even if the request was sent before it (replication.go, " +
+		"notifyAll). If such an answer is late, or the leader's process pauses, a successor may have committed writes meanwhile. " +
+		"The read misses them.",
+	explains: func(s *scene) bool {
+		voters, nonvoters, quorum := s.stillFollowing()
+		return voters+nonvoters < quorum
+	},
+}
+
+var nonvoterRead = Finding{
+	Name:  "nonvoter-read",
+	Title: "VerifyLeader counts non-voters, so a replaced leader serves a read",
+	Rules: []string{HistoryRule},
+	Place: "raft.go, verifyLeader",
+	Cause: "VerifyLeader needs as many answers as a majority of the voters, but it also asks and counts the non-voters (raft.go, " +
+		"verifyLeader). A leader that reaches only non-voters serves reads until its lease expires, even if it has a successor.",
+	explains: func(s *scene) bool {
+		voters, nonvoters, quorum := s.stillFollowing()
+		return voters < quorum && voters+nonvoters >= quorum
+	},
+}
+
+// stillFollowing is about a wrong read that VerifyLeader has confirmed. It counts the members that
+// could honestly confirm the leader when the read began, including the leader. For other
+// violations, all results are 0.
+func (s *scene) stillFollowing() (voters, nonvoters, quorum int) {
+	if !s.breaks(HistoryRule) || len(s.Violation.Machines) == 0 {
+		return 0, 0, 0
+	}
+	read := s.Machine(s.Violation.Machines[0])
+	if !is(read, catalog.Read) || read.Text(catalog.AttrPath) != "VerifyLeader" {
+		return 0, 0, 0
+	}
+	v, leader := s.before(read), read.Node()
+	members, _ := v.Members(leader)
+	if members == nil {
+		return 0, 0, 0
+	}
+	return following(v, leader, members.Voters), following(v, leader, members.Others), len(members.Voters)/2 + 1
+}
+
+// following counts the nodes that run, can answer a leader, and know of no later term.
+func following(v replay.View, leader string, nodes []string) (count int) {
+	for _, name := range nodes {
+		if n := v.Node(name); n.Up && n.Term <= v.Node(leader).Term && !v.IsCut(leader, name) && !v.IsCut(name, leader) {
+			count++
+		}
+	}
+	return count
+}
