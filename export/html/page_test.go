@@ -132,8 +132,8 @@ func TestSaysWhatMatters(t *testing.T) {
 		},
 		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
 		{
-			scenario("findings/stuck-install"), "n1 installed the same snapshot 10 times, but all 11 writes succeeded.",
-			[]string{"This is a snapshot that n1 installed.", "more snapshots, until"}, "✓ raftscope",
+			scenario("findings/stuck-install"), "A healthy node never caught up. That breaks raft's rules.",
+			[]string{"n1 installed the same snapshot 11 times.", "more snapshots, until"}, "✓ raftscope",
 		},
 		{
 			scenario("stale-read"), "Two nodes acted as leader for 488 ms, 1 leadership transfer failed, and 1 stale read returned old data.",
