@@ -211,6 +211,30 @@ func TestScenarioThatDoesNotShowItAgain(t *testing.T) {
 	})
 }
 
+func TestKilledShrinkingIsRepeated(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		with, calls := model(), 0
+		with.shrink = func(ctx context.Context, text string, class finding.Class, o shrink.Options) (shrink.Result, error) {
+			if calls++; calls%2 == 1 {
+				return shrink.Result{}, engine.ErrDied
+			}
+			return model().shrink(ctx, text, class, o)
+		}
+		if got, want := everything(t, finish(t, seeds(t, 4, 1), with)), everything(t, finish(t, seeds(t, 4, 1), model())); got != want {
+			t.Error(golden.Difference(got, want))
+		}
+	})
+}
+
+func TestPanicIsAnError(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		with := model()
+		with.byHand = func(context.Context, string) (int, error) { panic("oops") }
+		_, err := try(t, seeds(t, 12, 3), with, time.Hour)
+		wantError(t, err, "bug in raftscope: panic: oops")
+	})
+}
+
 func TestDeathsAreRepeated(t *testing.T) {
 	for _, tt := range []struct {
 		name string

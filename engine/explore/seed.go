@@ -67,7 +67,7 @@ func (w *worker) explore(ctx context.Context, run *seedRun) error {
 		switch {
 		case err == nil:
 			return w.count(run)
-		case errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck):
+		case isDeath(err):
 			flukes++
 		case !errors.Is(err, errSuspect):
 			return fmt.Errorf("seed %d: %w", run.seed, err)
@@ -76,6 +76,10 @@ func (w *worker) explore(ctx context.Context, run *seedRun) error {
 			return fmt.Errorf("seed %d: clusters died or got stuck %d times without a cause in raft. This computer may lack memory: try fewer --jobs", run.seed, flukes)
 		}
 	}
+}
+
+func isDeath(err error) bool {
+	return errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck)
 }
 
 // take adds a trial to its seed. If it shows something new, the seed waits while that is shrunk.
@@ -87,22 +91,25 @@ func (w *worker) take(ctx context.Context, run *seedRun, t random.Trial) error {
 			return err
 		}
 	}
-	w.mu.Lock()
-	err := w.note(run, t, commands)
-	w.workers[w.number].Virtual = min(run.Virtual, w.state.SeedLength)
-	was := w.workers[w.number]
+	var err error
+	w.locked(func() { err = w.note(run, t, commands) })
 	for err == nil {
-		job := w.takeNew()
+		var job *shrinkJob
+		w.locked(func() {
+			w.workers[w.number] = w.exploringSeed(run)
+			job = w.takeNew()
+		})
 		if job == nil {
 			break
 		}
-		w.mu.Unlock()
 		err = w.shrink(ctx, job)
-		w.mu.Lock()
-		w.workers[w.number] = was
 	}
-	w.mu.Unlock()
 	return err
+}
+
+// exploringSeed describes a worker that runs a seed.
+func (s *Search) exploringSeed(run *seedRun) search.Worker {
+	return search.Worker{Task: search.Exploring, Seed: run.seed, Virtual: min(run.Virtual, s.state.SeedLength), Length: s.state.SeedLength}
 }
 
 // note adds a trial's counts to its seed, and everything else to the state. The caller has the lock.

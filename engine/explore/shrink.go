@@ -57,12 +57,9 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 	if !b.isNew() {
 		defer w.spend(&w.shrinkingKnown, time.Now())
 	}
-	result, err := w.tools.shrink(ctx, given.text, given.Class, shrink.Options{Name: b.Name, Progress: func(step shrink.Step) {
-		w.locked(func() { job.result.text, job.result.Commands = step.Scenario, step.Commands })
-	}})
-	byHand := 0
-	if err == nil && !b.isNew() && !given.mixed() {
-		byHand, err = w.tools.byHand(ctx, b.Name)
+	result, long, err := w.attempt(ctx, job, given)
+	if isLost(err) && ctx.Err() == nil { // a busy computer may have killed a cluster
+		result, long, err = w.attempt(ctx, job, given)
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -72,14 +69,14 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 		return ctx.Err()
 	case !slices.Contains(b.Specimens, job.specimen): // earlier ones have replaced it
 		return nil
-	case errors.Is(err, shrink.ErrNotBroken):
+	case isLost(err):
 		given.Stage = search.Failed
 	case err != nil:
 		return fmt.Errorf("shrink %s: %w", b.Name, err)
 	default:
 		given.Stage, given.text, given.Commands = search.Shrunk, result.Scenario, result.After
 		given.Sentence = frames.Clean(result.Diagnosis.Violation.Sentence)
-		given.Long = byHand > 0 && 2*result.After > 3*byHand
+		given.Long = long
 		if err := w.folder.write(b.workFile(&given, given.Stage), given.text); err != nil {
 			return err
 		}
@@ -87,6 +84,21 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 	*job.specimen = given
 	return w.save()
 }
+
+// attempt shrinks a specimen once. long reports whether a person does much better.
+func (w *worker) attempt(ctx context.Context, job *shrinkJob, given specimen) (result shrink.Result, long bool, err error) {
+	result, err = w.tools.shrink(ctx, given.text, given.Class, shrink.Options{Name: job.bug.Name, Progress: func(step shrink.Step) {
+		w.locked(func() { job.result.text, job.result.Commands = step.Scenario, step.Commands })
+	}})
+	if err != nil || given.Class.New() || given.mixed() {
+		return result, false, err
+	}
+	n, err := w.tools.byHand(ctx, job.bug.Name)
+	return result, n > 0 && 2*result.After > 3*n, err
+}
+
+// isLost reports whether an error means that a scenario did not get to its violation.
+func isLost(err error) bool { return errors.Is(err, shrink.ErrNotBroken) || isDeath(err) }
 
 // byHand returns how many commands the scenario that ships with a finding needs, or 0 if that is unknown.
 func byHand(ctx context.Context, name string) (int, error) {

@@ -2,6 +2,8 @@ package explore
 
 import (
 	"context"
+	"fmt"
+	"runtime/debug"
 	"time"
 
 	"raftscope/replay/search"
@@ -17,9 +19,13 @@ type worker struct {
 }
 
 // work explores and shrinks until nothing is left.
-func (w *worker) work(ctx context.Context) error {
+func (w *worker) work(ctx context.Context) (err error) {
+	defer func() { // a crash would lose finished seeds, and leave the terminal unusable
+		if reason := recover(); reason != nil {
+			err = fmt.Errorf("please report this bug in raftscope: panic: %v\n%s", reason, debug.Stack())
+		}
+	}()
 	for {
-		var err error
 		switch run, job := w.next(ctx); {
 		case run != nil:
 			err = w.explore(ctx, run)
@@ -53,7 +59,7 @@ func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 		if p != nil {
 			run := &seedRun{part: p, seed: w.state.seed(p, p.Seeds+len(p.ahead))}
 			p.ahead = append(p.ahead, run)
-			w.workers[w.number] = search.Worker{Task: search.Exploring, Seed: run.seed, Length: w.state.SeedLength}
+			w.workers[w.number] = w.exploringSeed(run)
 			return run, nil
 		}
 		if w.busy(search.Idle) == len(w.workers) {
