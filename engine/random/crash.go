@@ -1,14 +1,21 @@
 package random
 
+import (
+	"math/rand/v2"
+
+	"raftscope/engine/grammar"
+)
+
 func crashFamily() family {
 	return family{
 		name: "crash", doc: "nodes that crash, stop, freeze, or lose power together",
 		actions: []action{
 			{name: "crash a node", weight: 3, fault: faultCrash, do: (*trial).crashOne},
 			{name: "restart a node", weight: 2, fault: faultCrash, do: (*trial).bounce},
-			{name: "fail over", weight: 4, fault: faultCrash, do: (*trial).failOver},
-			{name: "crash at a disk write", weight: 3, fault: faultCrash, do: (*trial).crashAtDisk},
-			{name: "crash at a term or vote", weight: 3, fault: faultCrash, do: (*trial).crashAtVote},
+			{name: "fail over", weight: 2, fault: faultCrash, do: (*trial).failOver},
+			{name: "elect with a stale candidate", weight: 2, fault: faultCrash, stages: onElection, do: (*trial).rollOutage},
+			{name: "crash at a disk write", weight: 3, fault: faultCrash, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk},
+			{name: "crash at a term or vote", weight: 4, fault: faultCrash, traps: onElection, do: (*trial).crashAtVote, shape: plainElections},
 			{name: "stop a node", weight: 1, fault: faultStop, do: (*trial).stopOne},
 			{name: "freeze a node", weight: 2, fault: faultFreeze, do: (*trial).freezeOne},
 			{name: "lose power", weight: 1, fault: faultCrash, do: (*trial).losePower},
@@ -39,14 +46,42 @@ func (t *trial) failOver() {
 	}
 }
 
+// rollOutage stages elections in which one candidate lacks a committed write. A follower misses the
+// write, and comes back when the leader crashes. Often it is a former leader.
+func (t *trial) rollOutage() {
+	for range pick(t.rnd, 1, 2, 3) {
+		t.restartAll()
+		t.until(election, "leader")
+		stale := t.leader()
+		if t.chance(4) || !t.on(stale, "crash %s") || !t.do("restart %s", stale) || !t.until(election, "leader") || stale == t.leader() {
+			stale = t.follower()
+		}
+		if !t.on(stale, "crash %s") {
+			return
+		}
+		t.writeOn(t.leader(), 1, true)
+		voter := t.follower()
+		t.trap(onElection, voter)
+		t.on(t.leader(), "crash %s")
+		t.do("restart %s", stale)
+		if voter != "" && t.until(election, "leader or state %s CRASHED", voter) && !t.isUp(voter) {
+			t.do("restart %s", voter)
+			t.until(election, "leader")
+		}
+	}
+}
+
+// plainElections often turns pre-votes off, so that more candidates ask for real votes.
+func plainElections(rnd *rand.Rand, c *grammar.Cluster) { c.PreVoteDisabled = rnd.IntN(4) > 0 }
+
 // crashAtDisk crashes a node right before or after its next disk operation of some kind.
 func (t *trial) crashAtDisk() {
-	t.do("crash %s %s %s count=1", t.one("append", "append", "truncate", "disk"), t.disks(), t.one("before", "after"))
+	t.do("crash %s %s %s count=1", t.one("append", "append", "truncate", "meta", "disk"), t.disks(), t.one("before", "after"))
 }
 
 // crashAtVote crashes a node between the single writes of its term and vote.
 func (t *trial) crashAtVote() {
-	t.do("crash %s %s %s count=1", t.metaKey(), t.disks(), t.one("before", "after"))
+	t.do("crash %s %s after count=1", t.one("current-term", "last-vote-term", "last-vote-term"), t.disks())
 }
 
 // losePower crashes all nodes at one instant, and starts them again.

@@ -1,6 +1,8 @@
 package random
 
 import (
+	"math/rand/v2"
+
 	"raftscope/engine/grammar"
 	"raftscope/replay/cond"
 )
@@ -9,25 +11,25 @@ func diskFamily() family {
 	return family{
 		name: "disk", doc: "disks that fail, are full, are slow, or hang",
 		actions: []action{
-			{name: "fail an append", weight: 3, fault: faultFail, do: (*trial).failAppend},
-			{name: "fail a truncation", weight: 3, fault: faultFail, do: (*trial).failTruncate},
-			{name: "fail a term or vote", weight: 3, fault: faultFail, do: (*trial).failVote},
+			{name: "fail an append", weight: 5, fault: faultFail, traps: onConflict | onChange, do: (*trial).failAppend},
+			{name: "fail a truncation", weight: 4, fault: faultFail, traps: onConflict, do: (*trial).failTruncate, shape: smallBatches},
+			{name: "fail a term or vote", weight: 3, fault: faultFail, traps: onElection, do: (*trial).failVote, shape: plainElections},
 			{name: "fail any disk operation", weight: 1, fault: faultFail, do: (*trial).failAny},
 			{name: "fill a disk", weight: 1, fault: faultFull, do: (*trial).fillDisk},
-			{name: "slow a disk down", weight: 2, fault: faultSlow, do: (*trial).slowDisk},
-			{name: "hang a disk", weight: 2, fault: faultHold, do: (*trial).hangDisk},
+			{name: "slow a disk down", weight: 2, fault: faultSlow, traps: onElection | onConflict, do: (*trial).slowDisk},
+			{name: "hang a disk", weight: 3, fault: faultHold, do: (*trial).hangDisk},
 		},
 	}
 }
 
 func (t *trial) failAppend()   { t.fail("append") }
 func (t *trial) failTruncate() { t.fail("truncate") }
-func (t *trial) failVote()     { t.fail(t.metaKey()) }
+func (t *trial) failVote()     { t.fail(t.one(grammar.MetaKeys()...)) }
 func (t *trial) failAny()      { t.fail("disk") }
 
 // fail makes disk operations of a kind fail. Some report the error although they are done.
 func (t *trial) fail(kind string) {
-	t.do("fail %s %s%s %s", kind, t.disks(), t.one("", "", "", " after"), t.one("count=1", "count=1", "count=3", "p=0.5"))
+	t.do("fail %s %s%s %s", kind, t.disks(), t.one("", "", "", "", "", " after"), t.one("count=1", "count=1", "count=1", "count=3", "p=0.5"))
 }
 
 func (t *trial) fillDisk() { t.on(t.victim(), "disk %s full") }
@@ -42,11 +44,13 @@ func (t *trial) hangDisk() {
 
 // disks draws a victim or all nodes, for a rule.
 func (t *trial) disks() string {
-	if node := t.victim(); node != "" && !t.chance(3) {
+	if node := t.victim(); node != "" && (t.aimed || !t.chance(3)) {
 		return node
 	}
 	return cond.AllNodes
 }
 
-// metaKey draws one of the single writes of a term or vote.
-func (t *trial) metaKey() string { return t.one(grammar.MetaKeys()...) }
+// smallBatches often lets a request carry only a part of the entries in which two logs differ.
+func smallBatches(rnd *rand.Rand, c *grammar.Cluster) {
+	c.MaxAppendEntries = pick(rnd, 1, 1, 2, c.MaxAppendEntries)
+}

@@ -22,6 +22,9 @@ type action struct {
 	weight int    // how many trials use it, compared to other actions; 2 is usual
 	fault  fault  // what it injects, for aiming at cells of the coverage
 
+	stages occasion // what it brings about; it calls trial.trap right before
+	traps  occasion // what its rule is worth setting for
+
 	// do injects the fault, if the cluster's state allows it. It need not undo it: see repairs. It draws
 	// only from trial.rnd, so that a trial can repeat it with the same choices. It is nil if the
 	// action only has a start.

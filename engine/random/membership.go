@@ -12,7 +12,7 @@ func membershipFamily() family {
 		name: "membership", doc: "nodes that are added, promoted, demoted or removed",
 		actions: []action{
 			{name: "add a node", weight: 2, fault: faultMembers, do: (*trial).addOne, shape: spareNodes},
-			{name: "change the members", weight: 4, fault: faultMembers, do: (*trial).changeMembers},
+			{name: "change the members", weight: 4, fault: faultMembers, stages: onChange, do: (*trial).changeMembers},
 		},
 	}
 }
@@ -26,6 +26,7 @@ func spareNodes(rnd *rand.Rand, c *grammar.Cluster) {
 // changeMembers removes or demotes a voter, perhaps the leader. If few are left, it adds one.
 func (t *trial) changeMembers() {
 	t.until(election, "leader")
+	t.trap(onChange, t.leader())
 	voters, _ := t.members()
 	if len(voters) < 3 || len(voters) < len(t.nodes) && t.chance(2) {
 		t.addOne()

@@ -9,10 +9,10 @@ func netFamily() family {
 	return family{
 		name: "net", doc: "cut links, and lost, late, duplicated or reordered messages",
 		actions: []action{
-			{name: "depose the leader", weight: 8, fault: faultCut, do: (*trial).depose},
+			{name: "depose the leader", weight: 6, fault: faultCut, stages: onConflict, do: (*trial).depose},
 			{name: "isolate a node", weight: 3, fault: faultCut, do: (*trial).isolate},
 			{name: "cut some links", weight: 2, fault: faultCut, do: (*trial).cutSome},
-			{name: "lose messages", weight: 2, fault: faultDrop, do: (*trial).lose},
+			{name: "lose messages", weight: 2, fault: faultDrop, traps: onConflict | onInstall, do: (*trial).lose},
 			{name: "break connections", weight: 1, fault: faultReset, do: (*trial).reset},
 			{name: "delay messages", weight: 1, fault: faultDelay, do: (*trial).slow},
 			{name: "duplicate messages", weight: 1, fault: faultDuplicate, do: (*trial).double},
@@ -38,8 +38,16 @@ func (t *trial) depose() {
 	}
 	t.target = old
 	t.writeOn(old, pick(t.rnd, 1, 3, 3, 10), false)
-	if t.until(election, "leader and not leader %s", old) && !t.chance(4) {
+	if !t.until(election, "leader and not leader %s", old) {
+		return
+	}
+	if !t.chance(4) {
 		t.write()
+	}
+	t.trap(onConflict, old)
+	if t.chance(2) {
+		t.do("heal")
+		t.until(answer, "logs equal")
 	}
 }
 

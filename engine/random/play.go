@@ -12,8 +12,8 @@ const (
 	election = 5 * time.Second // enough for most elections
 )
 
-// eventsMax ends the faults of a trial. Usually only a node that installs snapshots in a loop gets this far.
-const eventsMax = 20_000
+// eventsMax ends the faults of a trial. A node that installs snapshots in a loop gets there within two seconds.
+const eventsMax = 15_000
 
 // step is one use of an action.
 type step struct {
@@ -34,8 +34,8 @@ func (t *trial) play() {
 	if t.chance(2) {
 		t.write()
 	}
-	for range pick(t.rnd, 1, 1, 1, 1, 2, 3) {
-		if t.chance(8) {
+	for range pick(t.rnd, 1, 1, 1, 1, 1, 1, 2, 3) {
+		if t.chance(10) {
 			t.background()
 		}
 		t.trouble()
@@ -50,11 +50,14 @@ func (t *trial) trouble() {
 		return
 	}
 	var last *action
-	for range pick(t.rnd, 2, 3, 4, 6, 8) {
+	for range pick(t.rnd, 2, 3, 3, 4, 6) {
 		if t.view().Events() > eventsMax {
 			return
 		}
 		a := pick(t.rnd, usable...)
+		if a.traps != 0 { // its occasions set it too
+			a = pick(t.rnd, usable...)
+		}
 		if last != nil && t.chance(3) {
 			t.aim(last, a)
 		} else if last != nil {
@@ -70,9 +73,11 @@ func (t *trial) trouble() {
 func (t *trial) act(a *action) {
 	t.steps = append(t.steps, step{a, t.view().Events()})
 	rnd, seed := t.rnd, t.rnd.Uint64()
-	for range pick(rnd, 1, 1, 1, 1, 1, 2, 3) {
+	for range pick(rnd, 1, 1, 1, 1, 1, 1, 2, 3) {
 		t.rnd = rand.New(rand.NewPCG(seed, 0))
-		a.do(t)
+		if a.do(t); a.traps != 0 {
+			break // the same rule again would add nothing
+		}
 	}
 	t.rnd = rnd
 }

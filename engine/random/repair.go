@@ -46,6 +46,12 @@ func (t *trial) anyCut() bool {
 	})
 }
 
+func (t *trial) restartAll() {
+	for _, node := range without(t.nodes, t.up()...) {
+		t.do("restart %s", node)
+	}
+}
+
 // repairAll ends all faults. A repair can fail, or let a node crash, so it gives up after a while.
 func (t *trial) repairAll() {
 	for range 4 * len(t.nodes) {

@@ -14,12 +14,12 @@ func (t *trial) settle() {
 	if t.view().RunningClients() > 0 {
 		t.do("client stop")
 	}
-	if t.chance(2) {
+	if !t.chance(3) {
 		t.reconnect()
 		t.endure()
 	}
 	t.repairAll()
-	if t.recover() && t.chance(3) {
+	if t.recover() && t.chance(2) {
 		t.rotate()
 	}
 }
@@ -32,9 +32,7 @@ func (t *trial) reconnect() {
 	if t.anyCut() {
 		t.do("heal")
 	}
-	for _, node := range without(t.nodes, t.up()...) {
-		t.do("restart %s", node)
-	}
+	t.restartAll()
 	t.until(election, "leader and logs equal")
 	t.write()
 }

@@ -11,9 +11,9 @@ func snapshotsFamily() family {
 		name: "snapshots", doc: "short logs, nodes that need a snapshot, and snapshots that fail, get lost or arrive twice",
 		actions: []action{
 			{name: "take snapshots", weight: 5, fault: faultSnapshot, do: (*trial).snapshot, shape: shortLogs},
-			{name: "leave a node behind", weight: 3, fault: faultCrash, do: (*trial).leaveBehind, shape: shortLogs},
-			{name: "disturb an install", weight: 2, fault: faultDuplicate, do: (*trial).disturbInstall, shape: shortLogs},
-			{name: "disturb a snapshot's files", weight: 1, fault: faultFail, do: (*trial).disturbFiles, shape: shortLogs},
+			{name: "leave a node behind", weight: 3, fault: faultCrash, stages: onInstall, do: (*trial).leaveBehind, shape: shortLogs},
+			{name: "disturb an install", weight: 2, fault: faultDuplicate, traps: onInstall, do: (*trial).disturbInstall, shape: shortLogs},
+			{name: "disturb a snapshot's files", weight: 1, fault: faultFail, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},
 		},
 	}
 }
@@ -45,6 +45,7 @@ func (t *trial) leaveBehind() {
 	}
 	t.target = node
 	t.outrun()
+	t.trap(onInstall, node)
 	t.do("restart %s", node)
 	if t.chance(2) {
 		t.do("run until kind:install node:%s state:%s timeout=3s", node, t.one("processing", "DONE", "DONE"))
@@ -61,15 +62,9 @@ func (t *trial) outrun() {
 func (t *trial) disturbInstall() {
 	t.do("%s count=1", t.one("duplicate install-rpc all>all by=1s", "duplicate install-rpc all>all by=3s",
 		"drop install-rpc all>all answers", "drop install-rpc all>all", "delay install-rpc all>all by=2s"))
-	if t.chance(2) {
-		t.leaveBehind()
-	}
 }
 
 // disturbFiles fails or interrupts the next write or read of a snapshot, or the compaction after it.
 func (t *trial) disturbFiles() {
 	t.do(t.one("fail %s all", "fail %s all after", "crash %s all before", "crash %s all after")+" count=1", t.one("snapshot", "compact", "restore"))
-	if t.chance(2) {
-		t.leaveBehind()
-	}
 }

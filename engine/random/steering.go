@@ -12,7 +12,7 @@ import (
 // An action's favor multiplies its weight. It never falls to zero, because an action that is
 // part of one known bug may be part of others.
 const (
-	favorMin   = 4
+	favorMin   = 2
 	favorUsual = 8
 	favorMax   = 16
 )
@@ -39,13 +39,20 @@ func newSteering(families []family, blind bool) *steering {
 	return s
 }
 
-// swarm draws the actions of a trial.
+// swarm draws the actions of a trial. Each trap gets an action that stages an occasion for it.
 func (s *steering) swarm(rnd *rand.Rand) (some []*action) {
 	left := slices.Clone(s.actions)
-	for range min(pick(rnd, 2, 3, 3, 4, 4, 6), len(left)) {
+	for range min(pick(rnd, 2, 2, 3, 3, 4, 6), len(left)) {
 		a := weighed(rnd, left, func(a *action) int { return a.weight * s.favor[a] })
 		left = slices.DeleteFunc(left, func(b *action) bool { return b == a })
 		some = append(some, a)
+	}
+	for _, trap := range some {
+		fits := func(a *action) bool { return a.stages&trap.traps != 0 }
+		if !slices.ContainsFunc(some, fits) && slices.ContainsFunc(left, fits) {
+			stages := slices.DeleteFunc(slices.Clone(left), func(a *action) bool { return !fits(a) })
+			some = append(some, weighed(rnd, stages, func(a *action) int { return a.weight }))
+		}
 	}
 	return some
 }
@@ -80,7 +87,7 @@ func (s *steering) learn(steps []step, v replay.View, r Trial) {
 	change := min(s.coverage.Add(r.Coverage), 1)
 	for _, d := range r.Found {
 		if slices.ContainsFunc(s.classes, d.Class.Equal) {
-			change = -1
+			change = -2
 		} else {
 			s.classes = append(s.classes, d.Class)
 		}

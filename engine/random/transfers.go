@@ -12,7 +12,7 @@ func transfersFamily() family {
 		actions: []action{
 			{name: "transfer", weight: 3, fault: faultTransfer, do: (*trial).transfer},
 			{name: "transfer under load", weight: 1, fault: faultTransfer, do: (*trial).transferLoaded},
-			{name: "transfer to an unreachable node", weight: 2, fault: faultTransfer, do: (*trial).transferAway, shape: patientRPCs},
+			{name: "transfer to an unreachable node", weight: 3, fault: faultTransfer, do: (*trial).transferAway, shape: patientRPCs},
 			{name: "force an election", weight: 3, fault: faultElect, do: (*trial).elect},
 		},
 	}
@@ -43,7 +43,7 @@ func (t *trial) transferLoaded() {
 	t.transfer()
 }
 
-// transferAway transfers to a node that the leader cannot reach, and retries.
+// transferAway transfers to a node that the leader cannot reach, and retries. Then it may give up and force an election.
 func (t *trial) transferAway() {
 	leader, node := t.leader(), t.successor()
 	if node == "" || !t.view().IsCut(leader, node) && !t.do("cut %s | %s", leader, node) {
@@ -51,8 +51,11 @@ func (t *trial) transferAway() {
 	}
 	t.target = leader
 	t.write()
-	for range pick(t.rnd, 1, 2, 4) {
+	for range pick(t.rnd, 1, 3, 4, 5) {
 		t.ask(node, "transfer %s")
+	}
+	if !t.chance(3) && t.on(t.one(without(t.up(), leader, node)...), "elect %s") {
+		t.until(election, "not leader %s", leader)
 	}
 }
 

@@ -1,0 +1,27 @@
+package random
+
+import "slices"
+
+// occasion is a set of situations in which raft does rare work. A rule for a fault seldom hits such
+// work by luck. So some actions bring an occasion about, and let others set a trap right before it.
+type occasion uint8
+
+const (
+	onConflict occasion = 1 << iota // a node replaces entries of an old leader
+	onElection                      // a node votes or campaigns
+	onChange                        // a leader stores a new configuration
+	onInstall                       // a node needs a snapshot
+)
+
+// trap usually runs one of the trial's traps for an occasion, against the node that will do the work.
+func (t *trial) trap(o occasion, node string) {
+	traps := slices.DeleteFunc(slices.Clone(t.actions), func(a *action) bool { return a.traps&o == 0 })
+	if len(traps) == 0 || node == "" || t.chance(5) {
+		return
+	}
+	a := pick(t.rnd, traps...)
+	t.steps = append(t.steps, step{a, t.view().Events()})
+	t.target, t.aimed = node, true
+	a.do(t)
+	t.aimed = false
+}
