@@ -63,7 +63,7 @@ func TestOverlapsCountOnce(t *testing.T) {
 		finish(t, short, model())
 		for name, dirs := range map[string][]string{
 			"twice":             {halves[0], halves[1], halves[0]},
-			"a shorter search":  {halves[0], short.Dir, halves[1]},
+			"a shorter search":  {short.Dir, halves[0], short.Dir, halves[1]},
 			"an earlier merge":  {merge(t, thirds[0], thirds[1]).Dir, thirds[1], thirds[2]},
 			"the whole":         {thirds[1], whole.Dir},
 			"another split too": {thirds[1], halves[0], halves[1]},
