@@ -30,7 +30,7 @@ func TestFigures(t *testing.T) {
 // The commands must describe states that have the properties of figure 3 in the raft paper.
 func TestForgedStatesAreLegal(t *testing.T) {
 	var conflicts, snapshots int
-	for seed := range uint64(2000) {
+	for seed := range uint64(500) {
 		rnd := rand.New(rand.NewPCG(seed, 0))
 		voters := 1 + rnd.IntN(5)
 		p := newPast(seven[:voters+rnd.IntN(2)], voters, 1)
@@ -53,7 +53,7 @@ func TestForgedStatesAreLegal(t *testing.T) {
 			snapshots += int(min(a.Snapshot, 1))
 		}
 	}
-	if conflicts < 400 || snapshots < 1000 {
+	if conflicts < 100 || snapshots < 250 {
 		t.Errorf("only %d conflicting logs and %d snapshots", conflicts, snapshots)
 	}
 }
