@@ -115,6 +115,8 @@ var Topics = []Topic{
 		"phantom-configuration",
 		"hung-disk",
 		"trailing-zero",
+		"unknown-candidate",
+		"stuck-removal",
 	}},
 	{"Using raftscope", []string{
 		"breakpoints",

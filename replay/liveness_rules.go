@@ -62,7 +62,8 @@ func (w window) noLeader() (found rules.Violation, broken bool) {
 	return found, true
 }
 
-// canWin reports whether a node may campaign, and whether most of its voters are healthy and would vote for it (raft.go, requestVote).
+// canWin reports whether a node may campaign, and whether most of its voters are healthy and have no newer log. Their own
+// configurations must not matter (Ongaro's dissertation, section 4.1).
 func (w window) canWin(candidate string) bool {
 	members, _ := w.now.Members(candidate)
 	if members == nil || members.Of(candidate) != Voter {
@@ -70,10 +71,8 @@ func (w window) canWin(candidate string) bool {
 	}
 	own, votes := w.now.Node(candidate), 0
 	for _, name := range members.Voters {
-		theirs, _ := w.now.Members(name)
 		voter := w.now.Node(name)
-		knows := theirs == nil || theirs.Index == 0 || theirs.Of(candidate) == Voter
-		if w.has(name) && knows && cmp.Or(cmp.Compare(own.LastTerm, voter.LastTerm), cmp.Compare(own.Last, voter.Last)) >= 0 {
+		if w.has(name) && cmp.Or(cmp.Compare(own.LastTerm, voter.LastTerm), cmp.Compare(own.Last, voter.Last)) >= 0 {
 			votes++
 		}
 	}

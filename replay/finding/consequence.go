@@ -12,9 +12,7 @@ import (
 // the same cause.
 type damage struct {
 	cause
-	// entry was committed although it was lost. If it is nil, the cluster's history has forked: two
-	// leaders disagree on what is committed, or two logs differ where raft cannot see it.
-	entry *replay.Machine
+	reaches func(later *scene) bool
 }
 
 // remember keeps the damage that a violation does.
@@ -23,12 +21,19 @@ func (r *run) remember(s *scene, c cause) {
 		c.echo = true
 	}
 	entries := s.involved(catalog.Entry)
+	d := damage{cause: c}
 	switch {
-	case s.breaks(rules.StateMachineSafety) && len(entries) == 2:
-		r.damages = append(r.damages, damage{c, entries[1].Machine})
+	case s.breaks(rules.StateMachineSafety) && len(entries) == 2: // the second entry was lost, and is committed anyway
+		d.reaches = func(later *scene) bool { return later.touches(entries[1]) }
 	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.LogMatching, rules.OneConfiguration):
-		r.damages = append(r.damages, damage{cause: c})
+		// The history has forked: two leaders disagree on what is committed, or two logs differ where raft cannot see it.
+		d.reaches = func(*scene) bool { return true }
+	case s.lacksEntry():
+		d.reaches = func(later *scene) bool { return later.needsGapOf(s.culprit()) }
+	default:
+		return
 	}
+	r.damages = append(r.damages, d)
 }
 
 // earlierCause returns the cause of the first damage that leads to the violation.
@@ -37,11 +42,21 @@ func (s *scene) earlierCause() cause {
 		return cause{}
 	}
 	for _, d := range s.run.damages {
-		if d.entry == nil || s.touches(s.Of(d.entry)) {
+		if d.reaches(s) {
 			return d.cause
 		}
 	}
 	return cause{}
+}
+
+// needsGapOf reports whether the violation is that a node cannot apply or send entries, and its log still
+// has a gap.
+func (s *scene) needsGapOf(node string) bool {
+	if !s.lacksEntry() && !s.breaks(rules.WriteCommits, rules.FollowerCatchesUp) || !slices.Contains(s.Violation.Nodes, node) {
+		return false
+	}
+	n := s.Node(node)
+	return uint64(len(s.LogBetween(node, n.Snapshot+1, n.Last))) < n.Last-n.Snapshot
 }
 
 // touches reports whether the violation is about an entry, or about a node whose data includes it.

@@ -19,8 +19,8 @@ type Finding struct {
 func All() []Finding {
 	return []Finding{
 		wrongCommit, emptyCommit, staleEntries, tornVote, phantomConfiguration, lateSnapshot, leaderOverwrites,
-		stuckFollower, snapshotLoop, stuckInstall, trailingZero, stuckReplication, stuckTransfer, hungDisk, longLease,
-		lateAnswer, nonvoterRead,
+		stuckFollower, snapshotLoop, stuckInstall, trailingZero, stuckReplication, stuckTransfer, hungDisk,
+		unknownCandidate, stuckRemoval, longLease, lateAnswer, nonvoterRead,
 	}
 }
 

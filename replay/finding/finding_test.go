@@ -61,3 +61,33 @@ func TestDocHasTheFindings(t *testing.T) {
 	}
 	golden.Same(t, path, table.ReplaceAllLiteralString(string(data), marks[1]+b.String()+marks[2]))
 }
+
+// alsoShown are the other scenarios that run into a finding.
+var alsoShown = map[string]string{
+	"overwritten":    "leader-overwrites",
+	"broken-at-rest": "leader-overwrites",
+}
+
+var diagnosis = regexp.MustCompile(`(?m)^= (a|no) known bug explains .*$`)
+
+// TestScenariosShowTheirFinding reads the diagnoses in the transcripts. Package scenario checks that
+// these are up to date.
+func TestScenariosShowTheirFinding(t *testing.T) {
+	for _, path := range golden.Scenarios(t) {
+		path = strings.TrimSuffix(path, ".txt")
+		transcript, err := os.ReadFile(path + ".golden")
+		if err != nil {
+			t.Fatal(err)
+		}
+		name, got := filepath.Base(path), diagnosis.FindAllString(string(transcript), -1)
+		var want []string
+		if f, ok := finding.Named(name); ok && len(f.Rules) > 0 {
+			want = []string{"= a known bug explains " + strings.Join(f.Rules, ", ") + ": see raftscope bug " + name}
+		} else if len(got) == 1 && strings.HasSuffix(got[0], " raftscope bug "+alsoShown[name]) {
+			continue
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s says %q, expected %q", path, got, want)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 var hungDisk = Finding{
 	Name:  "hung-disk",
 	Title: "A leader whose disk hangs is never replaced",
+	Rules: []string{rules.WriteCommits},
 	Place: inDispatchLogs,
 	Cause: "A leader writes to its log in its main loop, without a timeout (raft.go, dispatchLogs). Other goroutines send " +
 		"the heartbeats. If its disk hangs, it answers no client, and nobody starts an election.",

@@ -14,7 +14,8 @@ var leaderOverwrites = Finding{
 	Rules: []string{rules.CachedLastEntry, rules.LeaderAppendOnly},
 	Place: inDispatchLogs,
 	Cause: "A leader's append reports an error although it was done. The leader continues from the entry before (raft.go, " +
-		"dispatchLogs). When it is elected again, it overwrites the entry on its disk.",
+		"dispatchLogs). When it is elected again, it overwrites the entry on its disk. A follower " +
+		"also loses track of such entries. If only some are replaced, old ones follow new ones, which breaks `log-matching`.",
 	explains: (*scene).hasUnknownEntry,
 }
 
@@ -41,7 +42,7 @@ func (s *scene) hasUnknownEntry() bool {
 		entries := s.involved(catalog.Entry)
 		return len(entries) > 0 && s.storedDespiteError(entries[0])
 	case s.breaks(rules.LogMatching):
-		return slices.ContainsFunc(s.involved(catalog.Entry), s.followsOverwritten)
+		return slices.ContainsFunc(s.involved(catalog.Entry), s.isLeftOver)
 	}
 	return false
 }
@@ -55,16 +56,12 @@ func (s *scene) storedDespiteError(entry replay.MachineView) bool {
 	return write.Known() && write.StateName() == catalog.Failed && write.Number(catalog.AttrWrote) > 0
 }
 
-// followsOverwritten reports whether an entry is the rest of a failed append whose beginning raft has
-// overwritten. The log then has an old entry after a new one.
-func (s *scene) followsOverwritten(entry replay.MachineView) bool {
-	term, index, _ := entry.Position()
-	for earlier := range newestFirst(s.View, catalog.Entry, entry.Node()) {
-		if t, i, _ := earlier.Position(); i == index-1 && t <= term && earlier.StateName() == catalog.Overwritten {
-			return s.storedDespiteError(earlier)
-		}
-	}
-	return false
+// isLeftOver reports whether an entry is the rest of a failed append, and raft has since stored another
+// entry before it. The log then has an old entry after a new one.
+func (s *scene) isLeftOver(entry replay.MachineView) bool {
+	_, index, _ := entry.Position()
+	before := s.LogBetween(entry.Node(), index-1, index-1)
+	return s.storedDespiteError(entry) && len(before) > 0 && before[0].BornEvent() > entry.BornEvent()
 }
 
 // missedTruncation reports whether a node's raft takes entries for stored that a truncation has

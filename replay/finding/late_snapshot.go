@@ -33,8 +33,8 @@ func (s *scene) wentBack() bool {
 			newest = max(newest, snapshot.Number(catalog.AttrIndex))
 		}
 	}
-	if s.breaks(rules.CachedLastEntry) {
-		return s.Node(node).RaftLast == index && index < newest
+	if s.breaks(rules.CachedLastEntry) && s.Node(node).RaftLast > newest {
+		return false
 	}
 	return index < newest && !inLog(s.View, node, index+1)
 }

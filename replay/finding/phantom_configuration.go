@@ -27,10 +27,7 @@ func (s *scene) hasPhantom() bool {
 	case s.breaks(rules.StoredConfiguration):
 		return uses(s.culprit())
 	case s.breaks(rules.LeaderExists):
-		return slices.ContainsFunc(s.View.Nodes(), uses)
-	case s.breaks(rules.FollowerCatchesUp):
-		newest, _ := s.Members(s.leader())
-		return uses(s.leader()) && !slices.Contains(newest.Voters, s.culprit()) && !slices.Contains(newest.Others, s.culprit())
+		return slices.ContainsFunc(s.Violation.Nodes, uses)
 	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety, HistoryRule):
 		return slices.ContainsFunc(s.Violation.Nodes, s.wonWithPhantom) && !s.differentData()
 	}

@@ -12,6 +12,7 @@ import (
 var snapshotLoop = Finding{
 	Name:  "snapshot-loop",
 	Title: "A follower with conflicting entries installs the same snapshot forever",
+	Rules: []string{rules.FollowerCatchesUp},
 	Place: inInstallSnapshot,
 	Cause: "After a follower installs a snapshot, its own log continues with conflicting entries. It refuses what follows, " +
 		"and gets the same snapshot again until the leader has one that covers this log. Others reported this as issue " +
@@ -22,6 +23,7 @@ var snapshotLoop = Finding{
 var stuckInstall = Finding{
 	Name:  "stuck-install",
 	Title: "One lost answer makes a follower install the same snapshot forever",
+	Rules: []string{rules.FollowerCatchesUp},
 	Place: inAppendEntries,
 	Cause: "One lost answer after a follower has installed a snapshot has the same effect, without any conflict. The " +
 		"leader repeats its request, and the follower looks for the snapshot's last entry in its log, which does not " +
@@ -32,6 +34,7 @@ var stuckInstall = Finding{
 var trailingZero = Finding{
 	Name:  "trailing-zero",
 	Title: "A follower refuses all entries if its log has none that matches",
+	Rules: []string{rules.FollowerCatchesUp},
 	Place: inAppendEntries,
 	Cause: "A follower compares a request with its log, but not with its snapshot (raft.go, appendEntries). With " +
 		"`TrailingLogs=0`, its log may only have entries that conflict with the leader's. It then refuses everything, " +

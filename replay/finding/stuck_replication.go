@@ -7,6 +7,7 @@ import (
 var stuckReplication = Finding{
 	Name:  "stuck-replication",
 	Title: "A leader never sends entries to a healthy follower again",
+	Rules: []string{rules.FollowerCatchesUp},
 	Place: "replication.go, pipelineDecode",
 	Cause: "After a follower refuses entries once, it may never get any again from this leader. Both ends of the pipeline " +
 		"wait for each other (replication.go, pipelineDecode and pipelineSend). Heartbeats continue, so no election " +

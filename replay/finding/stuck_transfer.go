@@ -8,6 +8,7 @@ import (
 var stuckTransfer = Finding{
 	Name:  "stuck-transfer",
 	Title: "A leader refuses all writes because of a transfer that is over",
+	Rules: []string{rules.WriteCommits},
 	Place: "raft.go, leadershipTransfer",
 	Cause: "A leader refuses all writes forever, because it never learns that its transfer is over. The goroutine that " +
 		"waits for replication misses the end while its channel is full (raft.go, leadershipTransfer).",
@@ -20,23 +21,15 @@ const transferRuns = "leadership transfer in progress"
 // isTransferStuck reports whether a leader refuses writes because of a transfer that ended while it
 // waited for replication.
 func (s *scene) isTransferStuck() bool {
-	if !s.breaks(rules.WriteCommits) {
+	writes := s.involved(catalog.Exec)
+	if !s.breaks(rules.WriteCommits) || len(writes) == 0 || writes[0].Text(catalog.AttrTold) != transferRuns {
 		return false
 	}
-	n := s.Node(s.culprit())
-	for write := range newestFirst(s.View, catalog.Exec, n.Name) {
-		if write.Open() {
-			continue
+	for transfer := range newestFirst(s.View, catalog.Transfer, s.culprit()) {
+		if _, began := entered(transfer, catalog.CatchingUp); began { // raft has refused the later ones
+			_, sent := entered(transfer, catalog.Sent)
+			return transfer.BornEvent() > s.Newest(catalog.Node, s.culprit()).BornEvent() && !transfer.Open() && !sent
 		}
-		if write.Text(catalog.AttrTold) != transferRuns {
-			return false
-		}
-		for transfer := range newestFirst(s.View, catalog.Transfer, n.Name) {
-			if _, waited := entered(transfer, catalog.CatchingUp); waited { // raft refuses later ones
-				return transfer.Life() == n.Life && !transfer.Open() && !effectOf(s.View, transfer, catalog.Sends).Known()
-			}
-		}
-		break
 	}
 	return false
 }

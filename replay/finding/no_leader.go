@@ -1,0 +1,74 @@
+package finding
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+var unknownCandidate = Finding{
+	Name:  "unknown-candidate",
+	Title: "A healthy majority elects nobody if one voter has missed a membership change",
+	Rules: []string{rules.LeaderExists},
+	Place: "raft.go, requestVote",
+	Cause: "A node only votes for servers that are voters in its own configuration (raft.go, requestPreVote and requestVote). " +
+		"If it was away while a server was added, it refuses that server, and cannot win itself. Ongaro's " +
+		"dissertation says that a vote must not depend on the voter's configuration (section 4.1).",
+	explains: func(s *scene) bool { return s.anyCandidate(s.isUnknownToVoter) },
+}
+
+var stuckRemoval = Finding{
+	Name:  "stuck-removal",
+	Title: "A leader that fails to remove itself can leave the cluster without any",
+	Rules: []string{rules.LeaderExists},
+	Place: "raft.go, runFollower",
+	Cause: "A node stops campaigning as soon as its own removal or demotion is in its log (raft.go, runFollower). If the " +
+		"others lack that entry and need its vote, nobody can win. Restarts do not help. Ongaro's dissertation says that " +
+		"the node must campaign until the change is committed (section 4.2.2).",
+	explains: func(s *scene) bool { return s.anyCandidate(s.isHalfRemoved) },
+}
+
+// anyCandidate reports whether nobody leads although a healthy node has the log to win, and is
+// hindered in some way.
+func (s *scene) anyCandidate(hindered func(node string) bool) bool {
+	return s.breaks(rules.LeaderExists) && slices.ContainsFunc(s.Violation.Nodes, func(node string) bool {
+		return 2*len(s.supporters(node)) > len(s.Voters(node)) && hindered(node)
+	})
+}
+
+// supporters returns the healthy voters in a node's configuration whose logs are not newer than its own.
+func (s *scene) supporters(node string) (all []string) {
+	own := s.Node(node)
+	for _, name := range s.Voters(node) {
+		if n := s.Node(name); slices.Contains(s.Violation.Nodes, name) && cmp.Or(cmp.Compare(n.LastTerm, own.LastTerm), cmp.Compare(n.Last, own.Last)) <= 0 {
+			all = append(all, name)
+		}
+	}
+	return all
+}
+
+// isUnknownToVoter reports whether a candidate lacks a majority because of voters that refuse it for
+// not being a voter.
+func (s *scene) isUnknownToVoter(candidate string) bool {
+	supporters := s.supporters(candidate)
+	willing := slices.DeleteFunc(slices.Clone(supporters), func(voter string) bool {
+		for vote := range newestFirst(s.View, catalog.Vote, voter) {
+			if from, _, _ := vote.Ends(); from == candidate && !vote.Open() {
+				reason := vote.Text(catalog.AttrReason)
+				return reason == "node is not in configuration" || reason == "node is not a voter"
+			}
+		}
+		return false
+	})
+	return slices.Contains(supporters, candidate) && 2*len(willing) <= len(s.Voters(candidate))
+}
+
+// isHalfRemoved reports whether a node has lost its vote by a change that it does not know to be
+// committed.
+func (s *scene) isHalfRemoved(node string) bool {
+	newest, committed := s.Members(node)
+	return newest != nil && committed != nil && newest.Of(node) != replay.Voter && committed.Of(node) == replay.Voter
+}
