@@ -2,6 +2,7 @@ package shrink
 
 import (
 	"slices"
+	"strconv"
 	"time"
 
 	"raftscope/engine/grammar"
@@ -108,6 +109,21 @@ func (s *shrinker) resetGroups(groups [][]grammar.Option) {
 	}
 	s.resetGroups(groups[:len(groups)/2])
 	s.resetGroups(groups[len(groups)/2:])
+}
+
+// lowerOptions lowers the counts that are not at their defaults, like TrailingLogs. Then fewer writes may be enough.
+func (s *shrinker) lowerOptions() {
+	for _, name := range []string{"TrailingLogs", "SnapshotThreshold", "MaxAppendEntries"} {
+		all := grammar.Options()
+		o := all[slices.IndexFunc(all, func(o grammar.Option) bool { return o.Name == name })]
+		now, _ := strconv.Atoi(o.Value(s.best.cluster))
+		for _, lower := range []int{0, 1, 2, 5, 10} {
+			c := s.best.script
+			if o.Value(c.cluster) == o.Default || lower >= now || o.Set(&c.cluster, strconv.Itoa(lower)) == nil && s.noLonger(c) {
+				break
+			}
+		}
+	}
 }
 
 // withDefaults resets options. If that makes elections slower, the waits get longer too.

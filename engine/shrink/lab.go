@@ -29,7 +29,7 @@ const (
 	DefaultBudget Work = 5_000_000
 
 	workPerRun    Work = 2500 // to start the process
-	workPerSecond Work = 30   // for the heartbeats of one node, which have no events
+	workPerSecond Work = 80   // for the heartbeats of one node, which have no events
 	workIfStuck        = DefaultBudget / 3
 )
 

@@ -42,10 +42,6 @@ func plainerCommands(o *outcome, i int) (all []script) {
 	return all
 }
 
-func plainWrite(node string, times int) grammar.Write {
-	return grammar.Write{Node: node, Op: grammar.Set, Key: "x", Args: []string{"1"}, Times: times}
-}
-
 func plainerWrites(w grammar.Write) (all []grammar.Command) {
 	plain := w
 	plain.Retry, plain.Timeout = false, 0
@@ -58,12 +54,13 @@ func plainerWrites(w grammar.Write) (all []grammar.Command) {
 	return append(all, plain)
 }
 
-// plainerClients replaces a client by writes, or else gives it only one kind of call.
+// plainerClients drops the options of a client, or else gives it only one kind of call.
 func plainerClients(c grammar.Client) (all []grammar.Command) {
-	all = append(all, plainWrite(c.Node, 0), plainWrite(c.Node, 20))
 	plain := grammar.DefaultClient()
 	all = append(all, plain)
-	plain.Rate, plain.Node, plain.Mix = c.Rate, c.Node, grammar.Mix{Set: 1}
+	plain.Rate = c.Rate
+	all = append(all, plain)
+	plain.Node, plain.Calls, plain.Mix = c.Node, c.Calls, grammar.Mix{Set: 1}
 	return append(all, plain)
 }
 
@@ -97,31 +94,20 @@ func conditionsForWait(o *outcome, i int) (all []script) {
 	}
 	t := o.view.Timeline()
 	before, after := t.At(st.from), t.At(st.to)
-	candidates := []cond.Cond{cond.Leader{}, newLeader(o.cluster.NodeNames(), st.before)}
-	for _, node := range o.cluster.NodeNames() {
+	candidates := []cond.Cond{cond.Leader{}}
+	for n, node := range o.cluster.NodeNames() {
+		if st.before.roles[n].leads {
+			candidates = append(candidates, cond.And{A: cond.Leader{}, B: cond.Not{C: cond.Leader{Node: node}}})
+		}
 		candidates = append(candidates, cond.NodeState{Node: node, Role: catalog.Crashed})
 	}
 	candidates = append(candidates, cond.LogsEqual{}, cond.Answered{})
 	for _, c := range candidates {
-		if c != nil && !before.Holds(c) && after.Holds(c) {
+		if !before.Holds(c) && after.Holds(c) {
 			all = append(all, o.set(i, grammar.RunUntil{Cond: c, Timeout: timeoutFor(st.took)}))
 		}
 	}
 	return all
-}
-
-// newLeader returns the condition that a node leads which does not lead in a scene. It is nil if there is no such node.
-func newLeader(nodes []string, s scene) (c cond.Cond) {
-	for i, r := range s.roles {
-		switch {
-		case r.leads || !r.up:
-		case c == nil:
-			c = cond.Leader{Node: nodes[i]}
-		default:
-			c = cond.Or{A: c, B: cond.Leader{Node: nodes[i]}}
-		}
-	}
-	return c
 }
 
 // roundNumbers returns step i with rounder times, the roundest first.

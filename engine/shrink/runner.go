@@ -142,7 +142,7 @@ func (r *runner) awaitViolation() {
 		took -= r.plan.steps[n-1].at
 	}
 	if rules.IsLiveness(r.lab.class.Rule) {
-		took = max(took, r.view().Patience())
+		took = max(took, min(r.view().Patience(), r.plan.end)) // some show much sooner
 	}
 	end := r.now() + took + took/4 + settleTime(r.plan.cluster)
 	for try := 0; !r.over() && end-r.now() >= grammar.DurationMin; try++ {

@@ -64,6 +64,8 @@ func (s *shrinker) shorten() {
 func (s *shrinker) simplify() {
 	s.dropNodes()
 	s.resetOptions()
+	s.lowerOptions()
+	s.replaceClients()
 	s.eachStep(s.simpler, plainerCommands)
 	s.eachStep(s.simpler, conditionsForWait)
 }

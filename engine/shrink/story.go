@@ -92,9 +92,13 @@ func faultClause(v replay.View, i int) string {
 			return "the files of " + strings.Join(f.Nodes, " and ") + " are forged"
 		}
 	case e.Type == sm.Born:
-		switch v.Machine(e.Machine).Kind().Model() {
-		case catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
-			return narrate.Brief(v, i)
+		switch m := v.Machine(e.Machine); m.Kind().Model() {
+		case catalog.ConfigChange:
+			return "an operator asks " + m.Node() + " to " + m.Label()
+		case catalog.Transfer:
+			return "an operator asks " + m.Node() + " to transfer its leadership"
+		case catalog.UserRestore:
+			return "an operator asks " + m.Node() + " to restore a backup"
 		}
 	case e.Type == sm.Attributed && e.Key == catalog.AttrFault:
 		return diskFault(v, i)
