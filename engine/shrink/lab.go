@@ -25,8 +25,8 @@ import (
 type Work int64
 
 const (
-	// DefaultBudget is about 45 s of processor time.
-	DefaultBudget Work = 5_000_000
+	// DefaultBudget takes 25 s to 50 s of processor time. Most searches end sooner.
+	DefaultBudget Work = 4_000_000
 
 	workPerRun    Work = 2500 // to start the process
 	workPerSecond Work = 80   // for the heartbeats of one node, which have no events

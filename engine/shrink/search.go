@@ -28,6 +28,7 @@ const roundsMax = 4
 func (s *shrinker) search(budget Work) {
 	s.limit = budget * 3 / 4
 	s.shorten()
+	s.replaceClients()
 	for failed := 0; failed < roundsMax && !s.stopped(); failed++ {
 		size := s.best.size()
 		s.simplify()
@@ -65,7 +66,6 @@ func (s *shrinker) simplify() {
 	s.dropNodes()
 	s.resetOptions()
 	s.lowerOptions()
-	s.replaceClients()
 	s.eachStep(s.simpler, plainerCommands)
 	s.eachStep(s.simpler, conditionsForWait)
 }

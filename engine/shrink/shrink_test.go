@@ -53,7 +53,7 @@ func runsAlone(t *testing.T, name string, r Result) {
 func TestShrink(t *testing.T) {
 	var sizes []int
 	r, err := Shrink(t.Context(), read(t, "testdata/noisy.txt"), finding.Class{}, Options{
-		Budget:   DefaultBudget / 16,
+		Budget:   DefaultBudget / 12,
 		Progress: func(s Step) { sizes = append(sizes, s.Commands) },
 	})
 	if err != nil {
