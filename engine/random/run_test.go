@@ -156,6 +156,20 @@ func TestFindsConsequence(t *testing.T) {
 	}
 }
 
+// A request that reaches a node before it has read its log must not look like lost entries.
+func TestRequestsDuringStart(t *testing.T) {
+	_, r := scripted(t, func(tr *trial) {
+		for _, request := range []string{"snapshot n2", "read n2 get x", "write n2 set x 1"} {
+			for _, line := range []string{"crash n2", "start all", request, "advance 100ms"} {
+				tr.do("%s", line)
+			}
+		}
+	})
+	if len(r.Found) > 0 {
+		t.Errorf("got %v", r.Found)
+	}
+}
+
 func TestReportsDeadProcess(t *testing.T) {
 	tr, r := scripted(t, func(tr *trial) { tr.session.Kill() })
 	if !errors.Is(tr.err, engine.ErrDied) || len(r.Found) != 1 || r.Found[0].Class.Rule != finding.ProcessRule || r.Scenario == "" {

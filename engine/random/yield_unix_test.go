@@ -54,7 +54,7 @@ func TestYield(t *testing.T) {
 		all.Add(covered)
 	}
 	cpu := processorTime()
-	fmt.Printf("%d trials, %d events, %s of CPU time\n", trials, events, cpu.Round(time.Second))
+	fmt.Printf("%d trials, %d events, %s of CPU time\n", trials, events, cpu.Round(100*time.Millisecond))
 	fmt.Printf("%d of %d cells, %d per seed\n", all.Covered(), all.Total(), perSeed / *yieldSeeds)
 	for _, class := range slices.Sorted(maps.Keys(hits)) {
 		fmt.Printf("%5d hits %6.1f per CPU minute  %s\n", hits[class], float64(hits[class])/cpu.Minutes(), class)

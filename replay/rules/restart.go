@@ -14,7 +14,8 @@ func (n *node) stopLoading(w *Watcher, e *sm.Event) {
 	switch e.Type {
 	case sm.Log:
 	case sm.Born:
-		if kind := w.kinds[e.Kind]; kind == catalog.Entry || kind == catalog.Apply {
+		switch w.kinds[e.Kind] {
+		case catalog.Entry, catalog.Apply, catalog.Exec, catalog.Read, catalog.Snapshot:
 			return
 		}
 	default:
