@@ -121,12 +121,19 @@ func advanced(then, now NodeState) bool {
 
 // noCatchUp checks rules.FollowerCatchesUp.
 func (w window) noCatchUp(leader, follower string) (found rules.Violation, broken bool) {
-	then, now := w.then.Node(follower), w.now.Node(follower)
+	then, now, goal := w.then.Node(follower), w.now.Node(follower), w.then.Node(leader)
 	members, _ := w.then.Members(leader)
-	if members == nil || members.Of(follower) == Outside || max(now.Commit, now.Snapshot) >= w.then.Node(leader).Commit {
+	if members == nil || members.Of(follower) == Outside || advanced(then, now) || now.Last > then.Last {
 		return found, false
 	}
-	if advanced(then, now) || now.Last > then.Last {
+	var ahead string
+	switch {
+	case max(now.Commit, now.Snapshot) < goal.Commit:
+		ahead = fmt.Sprintf("is at %d", w.now.Node(leader).Commit)
+	case now.LastTerm < goal.LastTerm, now.Last < goal.Last, w.more(catalog.Install, follower, catalog.Done) >= installsInVain:
+		// If the majority depends on this follower, the leader's commit index cannot get ahead.
+		ahead = fmt.Sprintf("has entries up to %d", goal.Last)
+	default:
 		return found, false
 	}
 	found = rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{follower, leader}}
@@ -134,8 +141,7 @@ func (w window) noCatchUp(leader, follower string) (found rules.Violation, broke
 	if m.Known() {
 		found.Machines, found.Events = []sm.ID{m.ID()}, []uint64{w.born(m)}
 	}
-	found.Sentence = fmt.Sprintf("%s has been stuck at commit index %d for %s, while its leader %s is at %d: %s",
-		follower, now.Commit, tenths(w.length()), leader, w.now.Node(leader).Commit, why)
+	found.Sentence = fmt.Sprintf("%s has been stuck at commit index %d for %s, while its leader %s %s: %s", follower, now.Commit, tenths(w.length()), leader, ahead, why)
 	return found, true
 }
 

@@ -55,6 +55,8 @@ func TestLiveness(t *testing.T) {
 
 		{"stuck follower", refusing, refuses},
 		{"stuck follower and a node down", refusing + "crash n2", refuses},
+		{"stuck follower that the majority needs", strings.Replace(refusing, "start all", "start n1 n3", 1),
+			"follower-catches-up: n3 has been stuck at commit index 4 for 17.2 s, while its leader n1 has entries up to 9: it refuses"},
 		{"stuck follower, down", refusing + "crash n3", ""},
 		{"stuck follower, removed", refusing + "remove n3 wait", ""},
 		{"follower in the longest backoff", three + "crash n3; write n1 set x 1; advance 21s; restart n3", ""},

@@ -163,7 +163,7 @@ var all = []Rule{
 	},
 	{
 		Name:   FollowerCatchesUp,
-		Doc:    "Once the faults are healed, a healthy member that lacks committed entries gets more of them in time. It does not install ten snapshots in vain.",
+		Doc:    "Once the faults are healed, a healthy member that lacks entries of its leader gets more of them in time. It does not install ten snapshots in vain.",
 		Source: "raft paper, sections 5.3 and 5.5",
 		Needs:  "the same; the commit index, the last index and the applied index of each member",
 		Beyond: onlySimulated + " A follower that moves forward, but more slowly than its leader.",
