@@ -37,11 +37,11 @@ func (r *run) remember(s *scene, c cause) {
 }
 
 // earlierCause returns the cause of the first damage that leads to the violation.
-func (s *scene) earlierCause() cause {
+func (r *run) earlierCause(s *scene) cause {
 	if s.breaks(rules.OneVote, rules.CachedLastEntry, rules.LeaderAppendOnly) { // each node keeps these by itself
 		return cause{}
 	}
-	for _, d := range s.run.damages {
+	for _, d := range r.damages {
 		if d.reaches(s) {
 			return d.cause
 		}

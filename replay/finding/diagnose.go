@@ -21,7 +21,7 @@ func Diagnose(v replay.View) []Diagnosis {
 func DiagnoseChecked(v replay.View, verdict history.Verdict) (all []Diagnosis) {
 	r := &run{}
 	for _, broken := range violations(v, verdict) {
-		d, matters := r.diagnose(&scene{View: v.Timeline().AtSeq(broken.Seq).Later(broken.At), Violation: broken, run: r})
+		d, matters := r.diagnose(sceneOf(v, broken))
 		if matters && !repeats(d.Class, all) {
 			all = append(all, d)
 		}
@@ -48,7 +48,7 @@ type run struct {
 // diagnose classifies the next violation of the run. It does not matter if a user caused it, or if
 // it only follows from an unexplained one.
 func (r *run) diagnose(s *scene) (d Diagnosis, matters bool) {
-	c := s.cause()
+	c := r.causeOf(s)
 	r.remember(s, c)
 	d = Diagnosis{Class: Class{Rule: s.Rule}, Violation: s.Violation}
 	if f := c.finding; f != nil {
@@ -66,8 +66,8 @@ type cause struct {
 	echo    bool // it follows from an earlier violation that nothing explains
 }
 
-// cause looks for the mechanism of each finding, and then for an earlier violation that leads to this one.
-func (s *scene) cause() cause {
+// causeOf looks for the mechanism of each finding, and then for an earlier violation that leads to this one.
+func (r *run) causeOf(s *scene) cause {
 	if s.byUser() {
 		return cause{byUser: true}
 	}
@@ -79,7 +79,7 @@ func (s *scene) cause() cause {
 			return cause{finding: &f}
 		}
 	}
-	return s.earlierCause()
+	return r.earlierCause(s)
 }
 
 // finding returns the first finding whose mechanism led to the violation.

@@ -41,9 +41,8 @@ func (s *scene) anyCandidate(hindered func(node string) bool) bool {
 
 // supporters returns the healthy voters in a node's configuration whose logs are not newer than its own.
 func (s *scene) supporters(node string) (all []string) {
-	own := s.Node(node)
 	for _, name := range s.Voters(node) {
-		if n := s.Node(name); slices.Contains(s.Violation.Nodes, name) && cmp.Or(cmp.Compare(n.LastTerm, own.LastTerm), cmp.Compare(n.Last, own.Last)) <= 0 {
+		if slices.Contains(s.Violation.Nodes, name) && s.compareLogs(name, node) <= 0 {
 			all = append(all, name)
 		}
 	}
@@ -67,8 +66,17 @@ func (s *scene) isUnknownToVoter(candidate string) bool {
 }
 
 // isHalfRemoved reports whether a node has lost its vote by a change that it does not know to be
-// committed.
+// committed, and no healthy voter has as good a log.
 func (s *scene) isHalfRemoved(node string) bool {
 	newest, committed := s.Members(node)
-	return newest != nil && committed != nil && newest.Of(node) != replay.Voter && committed.Of(node) == replay.Voter
+	if newest == nil || committed == nil || newest.Of(node) == replay.Voter || committed.Of(node) != replay.Voter {
+		return false
+	}
+	return !slices.ContainsFunc(s.supporters(node), func(voter string) bool { return s.compareLogs(voter, node) == 0 })
+}
+
+// compareLogs compares the logs of two nodes as a voter does. The newer log is greater.
+func (s *scene) compareLogs(a, b string) int {
+	x, y := s.Node(a), s.Node(b)
+	return cmp.Or(cmp.Compare(x.LastTerm, y.LastTerm), cmp.Compare(x.Last, y.Last))
 }

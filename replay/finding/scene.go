@@ -23,7 +23,11 @@ const (
 type scene struct {
 	replay.View
 	rules.Violation
-	run *run
+}
+
+// sceneOf returns the scene of a violation in a run.
+func sceneOf(v replay.View, broken rules.Violation) *scene {
+	return &scene{v.Timeline().AtSeq(broken.Seq).Later(broken.At), broken}
 }
 
 // breaks reports whether the violation is of one of these rules.

@@ -1,0 +1,97 @@
+package finding_test
+
+import (
+	"os"
+	"slices"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/scenariotest"
+	"raftscope/replay/finding"
+)
+
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+// If a detector also claims another finding's violation, it would claim those of new bugs too.
+func TestNoDetectorClaimsAnotherFinding(t *testing.T) {
+	for _, f := range finding.All() {
+		if len(f.Rules) == 0 {
+			continue
+		}
+		if got := finding.Claims(scenariotest.Run(t, f.Name).View()); !slices.Equal(got, []string{f.Name}) {
+			t.Errorf("the scenario %s is explained by %v", f.Name, got)
+		}
+	}
+}
+
+// oldLeader leaves n3 with entries 4 to 6, which the others have replaced.
+const oldLeader = `
+run until leader n3
+write n3 set x 0 wait
+run until idle
+cut n3 | n1 n2
+write n3 set x lost x3
+run until leader n1 or leader n2
+write leader set x 1 x3 wait
+`
+
+func TestVariants(t *testing.T) {
+	tests := []struct {
+		name, scenario string
+		want           []string
+	}{
+		{
+			name:     "the fault of wrong-commit without its mechanism",
+			scenario: "cluster seed=2" + oldLeader + "fail truncate n3 count=1\nheal\nrun until states equal",
+		},
+		{
+			name:     "a truncation that is done although it fails",
+			scenario: "cluster seed=2" + oldLeader + "fail truncate n3 after count=1\nheal\nadvance 30s\nexpect violation follower-catches-up\nexpect violation",
+			want:     []string{"cached-last-entry by stuck-follower in raft.go, appendEntries"},
+		},
+		{
+			name: "a second bug in the same run",
+			scenario: "cluster seed=2" + oldLeader + "fail append n3 count=1\nheal\nrun until violation cached-last-entry\n" +
+				"hold append n2\nwrite leader set x 2\ncrash n3\nrestart n3\nadvance 30s\nexpect violation",
+			want: []string{
+				"cached-last-entry by stuck-follower in raft.go, appendEntries",
+				"write-commits by hung-disk in raft.go, dispatchLogs",
+			},
+		},
+		{
+			name: "the rest of a torn append",
+			scenario: "cluster seed=2\nrun until leader n3\nwrite n3 set x 0 wait\ncut n3 | n1 n2\nwrite n3 set x 1\nadvance 10ms\n" +
+				"fail append n3 after count=1\nwrite n3 set x 2\nrun until leader n1 or leader n2\nheal\nrun until violation log-matching\nexpect violation",
+			want: []string{"cached-last-entry by leader-overwrites in raft.go, dispatchLogs"},
+		},
+		{
+			name:     "a panic at a disk error",
+			scenario: "cluster seed=2\nfail current-term n3\nrun until state n3 CRASHED",
+		},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			var got []string
+			for _, d := range finding.Diagnose(scenariotest.Lines(t, test.scenario).View()) {
+				got = append(got, d.Class.String())
+			}
+			if !slices.Equal(got, test.want) {
+				t.Errorf("got %q, expected %q", got, test.want)
+			}
+		})
+	}
+}
+
+func BenchmarkDiagnose(b *testing.B) {
+	for _, name := range []string{"truncation", "stale-entries"} {
+		v := scenariotest.Run(b, name).View()
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				finding.Diagnose(v)
+			}
+		})
+	}
+}
