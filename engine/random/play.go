@@ -12,9 +12,6 @@ const (
 	election = 5 * time.Second // enough for most elections
 )
 
-// eventsMax ends the faults of a trial. A node that installs snapshots in a loop gets there within two seconds.
-const eventsMax = 15_000
-
 // step is one use of an action.
 type step struct {
 	action *action
@@ -51,7 +48,7 @@ func (t *trial) trouble() {
 	}
 	var last *action
 	for range pick(t.rnd, 2, 3, 3, 4, 6) {
-		if t.view().Events() > eventsMax {
+		if t.looping {
 			return
 		}
 		a := pick(t.rnd, usable...)
@@ -75,7 +72,7 @@ func (t *trial) act(a *action) {
 	rnd, seed := t.rnd, t.rnd.Uint64()
 	for range pick(rnd, 1, 1, 1, 1, 1, 1, 2, 3) {
 		t.rnd = rand.New(rand.NewPCG(seed, 0))
-		if a.do(t); a.traps != 0 {
+		if a.do(t); a.traps != 0 || t.looping {
 			break // the same rule again would add nothing
 		}
 	}
@@ -93,7 +90,7 @@ func (t *trial) aim(last, next *action) {
 
 // interlude lets the cluster work between two faults.
 func (t *trial) interlude() {
-	for range t.rnd.IntN(3) {
+	for n := t.rnd.IntN(3); n > 0 && !t.looping; n-- {
 		switch t.rnd.IntN(8) {
 		case 0, 1, 2:
 			t.write()

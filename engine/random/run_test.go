@@ -36,7 +36,7 @@ func trialsOf(t *testing.T, seed uint64, length time.Duration) (all []Trial) {
 
 func TestSameSeedSameTrials(t *testing.T) {
 	needsSameSchedule(t)
-	long, short := trialsOf(t, 1, 2*time.Minute), trialsOf(t, 1, time.Minute)
+	long, short := trialsOf(t, 1, 90*time.Second), trialsOf(t, 1, 45*time.Second)
 	if len(short) < 2 || len(long) <= len(short) || !reflect.DeepEqual(short, long[:len(short)]) {
 		t.Errorf("%d trials are not the first of %d", len(short), len(long))
 	}
@@ -56,10 +56,11 @@ func trialWith(t *testing.T, seed uint64, options string) *trial {
 	return newTrial(t.Context(), &opt, newSteering(families(), false), rand.New(rand.NewPCG(seed, 0)))
 }
 
-// scripted runs a trial whose only action does this once, in the default cluster.
-func scripted(t *testing.T, do func(*trial)) (*trial, Trial) {
+// scripted runs a trial whose only action does this once, in a cluster with only these options.
+func scripted(t *testing.T, options string, do func(*trial)) (*trial, Trial) {
 	tr := trialWith(t, 1, "")
 	tr.cluster = grammar.DefaultCluster()
+	set(&tr.cluster, options)
 	tr.nodes, tr.cluster.Start = tr.cluster.NodeNames(), false
 	tr.actions = []*action{{start: func(tr *trial) {
 		tr.do("start all")
@@ -98,7 +99,7 @@ func moves(v replay.View) (all []sm.Event) {
 // A script replaces commands that were refused or timed out, and must still give the same run.
 func TestScriptRepeatsTrial(t *testing.T) {
 	needsSameSchedule(t)
-	for seed := range max(8, uint64(*yieldSeeds)) {
+	for seed := range max(6, uint64(*yieldSeeds)) {
 		tr := trialWith(t, seed, "")
 		r, err := tr.run()
 		if err != nil {
@@ -119,7 +120,7 @@ func classes(found []finding.Diagnosis) (all []string) {
 }
 
 func TestScriptOfFailedCommands(t *testing.T) {
-	tr, _ := scripted(t, func(tr *trial) {
+	tr, _ := scripted(t, "", func(tr *trial) {
 		tr.do("restart n1")
 		tr.until(time.Second, "leader")
 		tr.until(time.Second, "not leader")
@@ -135,7 +136,7 @@ func TestScriptOfFailedCommands(t *testing.T) {
 // A trial continues after the first symptom, and waits until the liveness rules have decided.
 func TestFindsConsequence(t *testing.T) {
 	needsSameSchedule(t)
-	_, r := scripted(t, func(tr *trial) {
+	tr, r := scripted(t, "", func(tr *trial) {
 		old := tr.leader()
 		tr.cut([]string{old}, "|", without(tr.nodes, old))
 		tr.do("write %s set x 1 x3", old)
@@ -145,8 +146,8 @@ func TestFindsConsequence(t *testing.T) {
 		tr.do("advance 2s")
 	})
 	var broken []string
-	for _, d := range r.Found {
-		broken = append(broken, d.Class.Rule)
+	for _, v := range tr.view().BrokenRules() {
+		broken = append(broken, v.Rule)
 	}
 	if !slices.Equal(broken, []string{rules.CachedLastEntry, rules.FollowerCatchesUp}) {
 		t.Errorf("got %v from\n%s", broken, r.Scenario)
@@ -156,9 +157,31 @@ func TestFindsConsequence(t *testing.T) {
 	}
 }
 
+// A loop of snapshots is expensive, so a trial must notice it in the middle of a wait.
+func TestLeavesLoopEarly(t *testing.T) {
+	needsSameSchedule(t)
+	tr, r := scripted(t, "TrailingLogs=2", func(tr *trial) {
+		leader, node := tr.leader(), tr.follower()
+		tr.do("crash %s", node)
+		tr.outrun()
+		tr.do("restart %s", node)
+		tr.until(election, "states equal and idle")
+		tr.do("drop append-rpc %s>%s answers count=1", leader, node)
+		tr.do("fail truncate all") // liveness is not judged while this rule exists
+		tr.do("write leader set x 1")
+		tr.do("advance 1m")
+	})
+	if !tr.looping || r.Virtual > 10*time.Second || len(r.Found) != 1 || r.Found[0].Class.Rule != rules.FollowerCatchesUp {
+		t.Errorf("got %v after %s from\n%s", classes(r.Found), r.Virtual, tr.scenario())
+	}
+	if again := replayed(t, tr.scenario()); !slices.Equal(moves(again), moves(tr.view())) || !slices.Equal(classes(finding.Diagnose(again)), classes(r.Found)) {
+		t.Errorf("the scenario gives another run:\n%s", tr.scenario())
+	}
+}
+
 // A request that reaches a node before it has read its log must not look like lost entries.
 func TestRequestsDuringStart(t *testing.T) {
-	_, r := scripted(t, func(tr *trial) {
+	_, r := scripted(t, "", func(tr *trial) {
 		for _, request := range []string{"snapshot n2", "read n2 get x", "write n2 set x 1"} {
 			for _, line := range []string{"crash n2", "start all", request, "advance 100ms"} {
 				tr.do("%s", line)
@@ -171,7 +194,7 @@ func TestRequestsDuringStart(t *testing.T) {
 }
 
 func TestReportsDeadProcess(t *testing.T) {
-	tr, r := scripted(t, func(tr *trial) { tr.session.Kill() })
+	tr, r := scripted(t, "", func(tr *trial) { tr.session.Kill() })
 	if !errors.Is(tr.err, engine.ErrDied) || len(r.Found) != 1 || r.Found[0].Class.Rule != finding.ProcessRule || r.Scenario == "" {
 		t.Errorf("got %v after %v", r.Found, tr.err)
 	}

@@ -14,7 +14,7 @@ func (t *trial) settle() {
 	if t.view().RunningClients() > 0 {
 		t.do("client stop")
 	}
-	if !t.chance(3) {
+	if !t.chance(3) && !t.looping {
 		t.reconnect()
 		t.endure()
 	}
@@ -39,7 +39,7 @@ func (t *trial) reconnect() {
 
 // endure lets an operation hang for as long as the cluster may take to work around it.
 func (t *trial) endure() {
-	if len(t.view().Held()) > 0 {
+	if len(t.view().Held()) > 0 && !t.looping {
 		t.await("answered")
 	}
 }
@@ -52,11 +52,12 @@ func (t *trial) recover() bool {
 		if !t.await("leader") {
 			return false
 		}
-		if t.ask(t.leader(), "write %s set x %d", t.value()) && t.view().LastExec().StateName() == catalog.Done {
-			return t.await("states equal")
-		}
+		t.ask(t.leader(), "write %s set x %d", t.value())
 		if t.view().LastExec().Open() && !t.await("answered") {
 			return false
+		}
+		if t.view().LastExec().StateName() == catalog.Done {
+			return t.await("states equal")
 		}
 		t.do("advance %s", t.patience())
 	}
@@ -75,7 +76,10 @@ func (t *trial) rotate() {
 
 // await waits for a condition, but no longer than the liveness rules allow.
 func (t *trial) await(cond string) bool {
-	return t.until(answer, "%s", cond) || t.until(t.patience(), "%s or violation %s", cond, rules.FollowerCatchesUp) && t.err == nil
+	if !t.looping && t.until(answer, "%s", cond) { // the usual case gets a plain command
+		return true
+	}
+	return t.until(t.patience(), "%s or violation %s", cond, rules.FollowerCatchesUp) && t.err == nil
 }
 
 // patience returns how long a healed cluster may take, rounded up to the next check of the liveness rules.

@@ -31,17 +31,23 @@ type trial struct {
 	nodes   []string
 	session *engine.Session
 
-	script []grammar.Command // repeats the trial so far
-	steps  []step
-	undo   []func() // see later
-	target string   // the last victim
-	aimed  bool     // the next victim must be target
-	writes int      // so far, without those of background clients
-	err    error    // why the trial has ended: errDamaged, or an error of the session
+	script  []grammar.Command // repeats the trial so far
+	steps   []step
+	undo    []func() // see later
+	target  string   // the last victim
+	aimed   bool     // the next victim must be target
+	looping bool     // see loopBreak
+	writes  int      // so far, without those of background clients
+	err     error    // why the trial has ended: errDamaged, or an error of the session
 }
 
 // errDamaged ends a trial after a violation. Whatever breaks next would only be its consequence.
 var errDamaged = errors.New("a rule is broken")
+
+// loopBreak stops a command when a node installs snapshots in a loop. That makes thousands of events
+// per virtual second, so the trial then heals at once. A breakpoint does not change the run, and the
+// script does not need it.
+const loopBreak = "break count install DONE >= 30 once"
 
 func newTrial(ctx context.Context, opt *Options, steer *steering, rnd *rand.Rand) *trial {
 	t := &trial{ctx: ctx, opt: opt, steer: steer, rnd: rnd, actions: steer.swarm(rnd)}
@@ -66,6 +72,7 @@ func (t *trial) run() (Trial, error) {
 		return Trial{}, err
 	}
 	t.session, t.script = session, []grammar.Command{t.cluster}
+	t.err = session.Do(grammar.Recorded(loopBreak))
 	t.play()
 	closed := session.Close()
 	switch {
@@ -129,6 +136,9 @@ func (t *trial) do(format string, args ...any) bool {
 		err = t.session.DoContext(t.ctx, cmd)
 	} else {
 		err = t.session.DoUntil(cmd, cluster.Moment{At: sm.Time(began + answer)})
+	}
+	if stop := t.session.Stop(); err == nil && stop != nil && stop.Break != 0 {
+		t.looping, err = true, engine.ErrInterrupted
 	}
 	_, failed := errors.AsType[*engine.CommandError](err)
 	if t.ctx.Err() != nil || !failed && !errors.Is(err, engine.ErrInterrupted) {
