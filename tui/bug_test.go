@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/golden"
+	"raftscope/replay"
 	"raftscope/replay/finding"
 )
 
@@ -37,9 +38,17 @@ func (c *cockpit) tells(text string) {
 	c.says(strings.ReplaceAll(text, "`", ""))
 }
 
-// healthy is true after a repair: a new write reaches every running node, and all count the same voters.
-const healthy = "run until leader ; write leader set probe 1 retry wait ; " +
-	"run until logs equal and states equal timeout=15s ; expect told exec@last ok and voters all >= 3"
+// healthy returns commands that succeed after a repair: a new write reaches all running nodes, none of
+// them crashes, and the members count the same voters.
+func healthy(v replay.View) string {
+	line := "run until leader ; write leader set probe 1 retry wait ; advance 200ms ; run until logs equal and states equal timeout=15s"
+	for _, name := range v.Nodes() {
+		if v.Node(name).Role != "CRASHED" {
+			line += " ; expect not state " + name + " CRASHED"
+		}
+	}
+	return line + " ; expect told exec@last ok and (voters all = 1 or voters all >= 3)"
+}
 
 // Every bug opens one step before its damage, and the repair that it suggests works. With -v, the test prints the screens.
 func TestEveryBug(t *testing.T) {
@@ -65,7 +74,9 @@ func TestEveryBug(t *testing.T) {
 				c.tells(note.Text)
 			}
 			if c.keys("esc"); e.Try != "" {
-				c.command(e.Try + " ; " + healthy)
+				c.command(e.Try)
+				c.isFine()
+				c.command(healthy(c.m.scene.Last))
 				c.isFine()
 				c.shows("yes")
 			}

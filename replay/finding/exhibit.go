@@ -76,7 +76,7 @@ func (e Exhibit) Trial() []Note {
 	if e.Try == "" {
 		return nil
 	}
-	return []Note{{"Try it", "After the step, type `:" + e.Try + "`"}}
+	return []Note{{"Try it", "After the damage, this repairs the cluster: `:" + e.Try + "`"}}
 }
 
 // Links returns the addresses of the source and of the reports. If there is no report, it says so.

@@ -11,7 +11,7 @@ const (
 	exitAtError = "Make your log store exit the process when a write fails."
 	compareData = "Compare a checksum of the data on all nodes."
 	avoidVerify = "Call Barrier instead of VerifyLeader before a read. That costs a disk write on a majority."
-	restartSoon = "Restart the node once its log is correct. If it has taken a snapshot by then, replace it with a new node."
+	restartSoon = "Restart the follower once its log is correct. If it has taken a snapshot by then, replace it."
 )
 
 var exhibits = map[string]Exhibit{
@@ -49,9 +49,9 @@ var exhibits = map[string]Exhibit{
 		Next:   "n1 stores them, and believes that they are committed. Watch the row `committed`.",
 		After:  "n1 has committed entries 4 and 5 of term 2. It will apply x=wrong, whose clients got an error.",
 		Notice: "Raft logs nothing about it. " + compareData,
-		Repair: "Move the leadership away from the node with the old entries. " + restartSoon,
+		Repair: "Transfer the leadership. " + restartSoon,
 		Try:    "crash n1 ; transfer n2 wait ; restart n1",
-		Avoid:  "Use a MonotonicLogStore, like raft-wal. Raft empties it when it installs a snapshot.",
+		Avoid:  "Use a MonotonicLogStore, like raft-wal. Raft empties it at an install. But issue 697 reports a panic with one.",
 		Source: Source{"raft.go", 1946, "r.compactLogs(req.LastLogIndex)"},
 	},
 	tornVote.Name: {
