@@ -25,7 +25,7 @@ func (t *trial) pauseOne() {
 func (t *trial) pauseLeader() {
 	old := t.leader()
 	if t.chance(2) {
-		t.on(old, "%[2]s", t.one("read "+old+" get x", "write "+old+" incr y"))
+		t.on(old, t.one("read %s get x", "write %s incr y"))
 		t.do("advance %s", t.one("1ms", "3ms", "10ms"))
 	}
 	others := without(t.up(), old)
