@@ -167,7 +167,7 @@ var exhibits = map[string]Exhibit{
 		Look:    "One disk write has failed on n3, so n3 has refused entries once. n1 no longer reads its answers.",
 		Next:    "n1 tries to send more entries. Watch the row of n3.",
 		After:   "n1 and its pipeline wait for each other forever. n3 only gets heartbeats, so it starts no election.",
-		Notice:  "The follower's last index stands still, although its last contact with the leader is recent.",
+		Notice:  "The follower's last index stops growing, although its last contact with the leader is recent.",
 		Repair:  "Transfer the leadership to another follower. Then kill the old leader, because its shutdown would hang.",
 		Try:     "client stop ; transfer n2 wait",
 		Avoid:   "Set MaxRPCsInFlight to 1 in the transport. That turns pipelining off.",
