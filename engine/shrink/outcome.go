@@ -35,7 +35,7 @@ func (r *runner) outcome() *outcome {
 	}
 	begun, _ := slices.BinarySearch(r.begun, events)
 	o.given = 1 + begun
-	o.cluster, o.end = r.plan.cluster, time.Duration(o.view.Now())
+	o.cluster, o.end, o.events = r.plan.cluster, time.Duration(o.view.Now()), events
 	o.steps = slices.DeleteFunc(r.done, func(st step) bool { return st.from >= events })
 	if v.Rule == finding.ProcessRule {
 		return o // nobody knows when the process died, so the last command stays as it is

@@ -58,7 +58,11 @@ func (r *runner) now() time.Duration { return time.Duration(r.session.Status().A
 
 func (r *runner) view() replay.View { return r.session.Timeline().View() }
 
-func (r *runner) over() bool { return r.found || r.err != nil }
+// over reports whether the run has a result, or has become much more expensive than the plan's own run.
+func (r *runner) over() bool {
+	const eventsMin = 5000
+	return r.found || r.err != nil || r.mode == adaptive && r.view().Events() > 2*r.plan.events+eventsMin
+}
 
 // run returns nil if the class does not show.
 func (r *runner) run() *outcome {
@@ -136,7 +140,7 @@ func (r *runner) awaitLeader() {
 
 // awaitViolation runs the cluster for a bit longer than the violation took after the plan's last step.
 func (r *runner) awaitViolation() {
-	const triesMax = 10 // other classes can break the same rule many times
+	const othersMax = 10 // other classes can break the same rule many times
 	took := r.plan.end
 	if n := len(r.plan.steps); n > 0 {
 		took -= r.plan.steps[n-1].at
@@ -145,14 +149,16 @@ func (r *runner) awaitViolation() {
 		took = max(took, min(r.view().Patience(), r.plan.end)) // some show much sooner
 	}
 	end := r.now() + took + took/4 + settleTime(r.plan.cluster)
-	for try := 0; !r.over() && end-r.now() >= grammar.DurationMin; try++ {
-		left := min(end-r.now(), grammar.DurationMax)
-		if rule := r.lab.class.Rule; rules.Known(rule) && try < triesMax {
-			r.do(step{took: left}, grammar.RunUntil{Cond: violations(rule, r.broken+1), Timeout: left})
+	rewritten, others := r.rewritten, r.broken+othersMax
+	for !r.over() && end-r.now() >= grammar.DurationMin {
+		slice := min(end-r.now(), r.plan.cluster.ElectionTimeout) // so that a busy run can be given up
+		if rule := r.lab.class.Rule; rules.Known(rule) && r.broken < others {
+			r.do(step{took: slice}, grammar.RunUntil{Cond: violations(rule, r.broken+1), Timeout: slice})
 		} else {
-			r.do(step{}, grammar.Advance{Duration: left})
+			r.do(step{}, grammar.Advance{Duration: slice})
 		}
 	}
+	r.rewritten = rewritten // these waits become the ending
 }
 
 // do runs a command for a step of the plan, and notes its effect.

@@ -14,6 +14,7 @@ type script struct {
 	steps   []step
 	ending  grammar.Command // waits for the violation; nil if it shows during the last step
 	end     time.Duration   // when the violation showed; 0 before the first run
+	events  int             // up to then
 }
 
 // step is a command, with what happened around it in its last run.

@@ -46,13 +46,13 @@ func (s *shrinker) shorten() {
 	for size := 0; size != s.best.size() && !s.stopped(); {
 		size = s.best.size()
 		s.shorter(withoutIdleRules(s.best))
+		s.dropBeginning()
 		if s.dice == 0 {
-			s.dropBeginning()
 			s.simpler(hurried(s.best.script))
 			s.dropByKind()
 			s.dropNodes()
-			s.dropChunks()
 		}
+		s.dropChunks()
 		s.eachStep(s.shorter, dropStep)
 		s.eachStep(s.shorter, joinSteps)
 		if s.best.size() == size {
