@@ -89,3 +89,12 @@ func TestRenamed(t *testing.T) {
 		}
 	}
 }
+
+func TestReplaceClients(t *testing.T) {
+	l, first := started(t, "cluster\nrun until leader\nclient rate=5\nhold append n2\nadvance 1m")
+	s := &shrinker{lab: l, ctx: t.Context(), best: first, tried: map[string]bool{}, limit: DefaultBudget / 50}
+	s.replaceClients()
+	if got := s.best.String(); strings.Contains(got, "client") || !strings.Contains(got, "write n2 set x 1") || s.err != nil {
+		t.Errorf("got (%v)\n%swant a write instead of the client", s.err, got)
+	}
+}
