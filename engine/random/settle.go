@@ -53,6 +53,9 @@ func (t *trial) recover() bool {
 			return false
 		}
 		t.ask(t.leader(), "write %s set x %d", t.value())
+		if !t.view().LastExec().Known() { // the cluster has refused the command
+			return false
+		}
 		if t.view().LastExec().Open() && !t.await("answered") {
 			return false
 		}
