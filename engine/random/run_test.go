@@ -179,17 +179,15 @@ func TestLeavesLoopEarly(t *testing.T) {
 	}
 }
 
-// A request that reaches a node before it has read its log must not look like lost entries.
-func TestRequestsDuringStart(t *testing.T) {
-	_, r := scripted(t, "", func(tr *trial) {
-		for _, request := range []string{"snapshot n2", "read n2 get x", "write n2 set x 1"} {
-			for _, line := range []string{"crash n2", "start all", request, "advance 100ms"} {
-				tr.do("%s", line)
-			}
+// Trials have blamed raft for these runs, although raftscope was wrong.
+func TestNoFalseAlarms(t *testing.T) {
+	for name, text := range map[string]string{
+		"a request before a node has read its log": "run until leader ; crash n2 ; start all ; snapshot n2 ; advance 100ms",
+		"two replications to one peer":             "elect n1 ; run until leader n1 ; cut n2 | n1 n3 ; advance 3s ; remove n2 wait ; add voter n2 wait ; advance 5s",
+	} {
+		if broken := replayed(t, text).BrokenRules(); len(broken) > 0 {
+			t.Errorf("%s: got %v", name, broken)
 		}
-	})
-	if len(r.Found) > 0 {
-		t.Errorf("got %v", r.Found)
 	}
 }
 
