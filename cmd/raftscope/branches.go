@@ -123,6 +123,7 @@ func (b *branches) Drop(c tui.Controller) {
 func (b *branches) stop(l *live) {
 	b.stopping.Go(func() {
 		l.end()
+		l.record.finish(l.session.Load().Timeline().View())
 		err := l.record.close()
 		b.mu.Lock()
 		defer b.mu.Unlock()

@@ -14,6 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/engine/grammar"
 	"raftscope/recorder"
+	"raftscope/replay"
 	"raftscope/replay/save"
 )
 
@@ -202,6 +203,13 @@ func (r *liveRecording) broken() (why error, isNew bool) {
 	isNew = r.err != nil && !r.seen
 	r.seen = r.err != nil
 	return r.err, isNew
+}
+
+// finish records the ending of a run whose session is closed.
+func (r *liveRecording) finish(run replay.View) {
+	if r != nil && r.file != nil {
+		r.file.Take(run.Ending()) // the file keeps its error
+	}
 }
 
 // close closes the recording and returns the error that stopped it, if any.

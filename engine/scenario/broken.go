@@ -21,11 +21,10 @@ func (r *runner) tellBroken(v replay.View) {
 	}
 }
 
-// recordTime adds a last event if a liveness rule was broken after all others. A recording ends with its last event, so
-// otherwise it would not show the violation.
+// recordTime adds the run's ending, if it needs one. See replay.View.Ending.
 func (r *runner) recordTime() error {
-	if t := r.session.Timeline(); t.View().CountBroken("") > t.At(t.Events()).CountBroken("") {
-		return r.session.Do(grammar.Note{Text: "the run ends here"})
+	if r.session.Timeline().View().Ending() != nil {
+		return r.session.Do(grammar.Note{Text: replay.EndNote})
 	}
 	return nil
 }

@@ -49,6 +49,7 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View) error {
 			return err
 		}
 	}
+	w.Take(v.Ending()) // the file keeps its error
 	return nil
 }
 
