@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -119,9 +118,9 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 	return nil
 }
 
-// check checks a run as a stream. The recordings of real servers can have any length, so it never keeps them in memory.
+// check checks a run as a stream. Only the liveness rules keep a part of it in memory.
 func check(ctx context.Context, in *input, warn io.Writer) (*checkJSON, error) {
-	c := &checker{watcher: rules.NewWatcher(), past: replay.NewTimeline()}
+	c := &checker{watcher: rules.NewWatcher(), liveness: newLivenessCheck(pastBytesMax)}
 	file, err := in.stream(ctx, c, warn)
 	if errors.Is(err, errNoRoles) {
 		err = fmt.Errorf("%s: %w", in, errNoRoles)
@@ -135,7 +134,7 @@ func check(ctx context.Context, in *input, warn io.Writer) (*checkJSON, error) {
 	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
 	got.Violations = append([]rules.Violation{}, w.Violations()...)
 	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
-	c.addLiveness()
+	c.liveness.addTo(got)
 	if got.Derived {
 		for _, r := range rules.All() {
 			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})
@@ -155,8 +154,7 @@ type checker struct {
 	facts   replay.JoinReader
 	got     checkJSON
 
-	// The liveness rules need the past. A simulated run fits into memory, because it was there when it was recorded.
-	past *replay.Timeline // nil if the run is not simulated
+	liveness *livenessCheck
 }
 
 // AddKinds implements load.Sink. It fails with errNoRoles.
@@ -170,9 +168,7 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 		return errNoRoles
 	}
 	c.watcher.AddKinds(kinds)
-	if c.past != nil && (c.got.Derived || c.past.AddKinds(kinds) != nil) {
-		c.past = nil
-	}
+	c.liveness.addKinds(kinds)
 	return nil
 }
 
@@ -184,29 +180,8 @@ func (c *checker) Take(events []sm.Event) error {
 		c.got.last = max(c.got.last, events[i].At)
 	}
 	c.got.Events += uint64(len(events))
-	if c.past != nil && (c.past.AppendPart(events) != nil || c.past.Joined()) {
-		c.past = nil
-	}
+	c.liveness.take(events)
 	return nil
-}
-
-// addLiveness adds the violations of the liveness rules to the others, or says why there can be none.
-func (c *checker) addLiveness() {
-	got := &c.got
-	if got.Join != nil {
-		got.Undecided = append(got.Undecided, rules.Undecided{Rule: rules.Liveness, Reason: "the faults of real servers are unknown, so nothing counts as too slow", Times: 1})
-	}
-	if c.past == nil {
-		return
-	}
-	c.past.EndInstant()
-	for _, v := range c.past.BrokenRules() {
-		if rules.IsLiveness(v.Rule) {
-			got.Violations = append(got.Violations, v)
-			got.Count++
-		}
-	}
-	slices.SortStableFunc(got.Violations, func(a, b rules.Violation) int { return cmp.Compare(a.Seq, b.Seq) })
 }
 
 // write prints the result for people.

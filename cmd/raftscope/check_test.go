@@ -3,15 +3,21 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"raftscope/engine"
+	"raftscope/engine/grammar"
 	"raftscope/internal/race"
+	"raftscope/recorder"
 	"raftscope/recorder/wire"
 	"raftscope/replay/rules"
+	"raftscope/sm"
 )
 
 const violations = "../../testdata/violations"
@@ -151,6 +157,61 @@ func TestCheckCutRecording(t *testing.T) {
 		}
 		if got.Complete != (test.keep == len(data)) || got.Lost > 0 != test.lost || len(got.Damage) > 0 != test.lost || got.Damage == nil {
 			t.Errorf("%d of %d bytes: %s", test.keep, len(data), out)
+		}
+	}
+}
+
+// TestLivenessCheckStaysInItsMemory gives the check a run that it has no room for.
+func TestLivenessCheckStaysInItsMemory(t *testing.T) {
+	l := newLivenessCheck(1 << 10)
+	l.take([]sm.Event{{Seq: 1, Type: sm.Command, Text: "cluster"}})
+	for i := range 100 {
+		l.take([]sm.Event{{Seq: uint64(i + 2), At: sm.Time(time.Second), Type: sm.Note, Text: "a note"}})
+	}
+	if l.past != nil {
+		t.Errorf("it keeps %d events", l.past.Events())
+	}
+	var got checkJSON
+	if l.addTo(&got); len(got.Undecided) != 1 || !strings.HasPrefix(got.Undecided[0].Reason, "only checked up to ") {
+		t.Errorf("not decided: %+v", got.Undecided)
+	}
+}
+
+// TestCockpitRecordsLastViolation: in an idle cluster, a liveness rule breaks after the last event.
+func TestCockpitRecordsLastViolation(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	recorded, saved := filepath.Join(t.TempDir(), "recorded.rsc"), filepath.Join(t.TempDir(), "saved.rsc")
+	file, err := readScenario("hung-disk", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	commands := file.Commands()
+	flags := recordFlags{path: recorded, payload: recorder.Payload{}.String()}
+	all := newBranches("", 1, flags, ownOrigin())
+	defer all.close()
+	session, err := engine.Start(commands[0].(grammar.Cluster), all.ahead.Options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	record, err := flags.begin(session, 1)
+	l, addErr := all.add(session, record)
+	if err := errors.Join(err, addErr); err != nil {
+		t.Fatal(err)
+	}
+	for _, cmd := range commands[1:] {
+		if session.Timeline().View().CountBroken("") == 0 {
+			l.Do(t.Context(), cmd) // it refuses print and expect
+		}
+	}
+	run := session.Timeline().View()
+	if err := errors.Join(newKeeper(all).save(t.Context(), run, saved, false), all.close()); err != nil || run.Ending() == nil {
+		t.Fatalf("%v, and the ending is %v", err, run.Ending())
+	}
+	for _, path := range []string{recorded, saved} {
+		if status, out, errs := command(t, "check", path); status != statusFailed || !strings.Contains(out, ": 1 violation; ") {
+			t.Errorf("status %d\n%s%s", status, out, errs)
 		}
 	}
 }
