@@ -30,7 +30,7 @@ func TestExploreRefuses(t *testing.T) {
 		"--faults net,crsh":           `--faults: unknown family of faults "crsh". Did you mean "crash"?`,
 		"--jobs 0":                    `--jobs: got "0", expected a number from 1 to 1024`,
 		"--clock=wall":                "random runs do not work on the wall clock",
-		"--from none.db":              "--from: read ",
+		"--from none.db":              "--from: none.db: ",
 		"--out=":                      "--out: got an empty name",
 		"1h --shard 0/2":              "--shard needs DURATION and --seed",
 		"--seed 1 --shard 0/2":        "--shard needs DURATION and --seed",

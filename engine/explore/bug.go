@@ -118,7 +118,7 @@ func (sp *specimen) mixed() bool { return len(sp.Class.Findings) > 1 }
 // scenarios. Otherwise, a long search would find a shorter one again and again.
 func compareSpecimens(a, b *specimen) int {
 	order := cmp.Or(falseFirst(a.mixed(), b.mixed()), cmp.Compare(a.Seed, b.Seed))
-	if !a.Class.New() { // a new one is shrunk before the seed's next trial is known
+	if !a.Class.New() { // for a new class, the seed's first trial wins: it is shrunk at once
 		order = cmp.Or(order, cmp.Compare(a.Original, b.Original))
 	}
 	return cmp.Or(order, cmp.Compare(a.Trial, b.Trial))
@@ -155,8 +155,8 @@ func (b *bug) pending() *specimen {
 	return nil
 }
 
-// best returns the specimen to show. In the end, specimens after the first good one do not count:
-// whether they were shrunk depends on the order in which they were found.
+// best returns the specimen to show. Once nothing is pending, it ignores those after the first good
+// one, because only some runs of the same search have shrunk them.
 func (b *bug) best() *specimen {
 	if b.pending() != nil {
 		return slices.MinFunc(b.Specimens, compareResults)

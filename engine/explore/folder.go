@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 
 	"raftscope/engine/safefile"
 	"raftscope/replay/save"
@@ -39,7 +38,7 @@ func openFolder(dir string) (*folder, *state, error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, nil, fmt.Errorf("create the folder %s: %w", dir, safefile.Reason(err))
 	}
-	if err := checkOurs(dir); err != nil {
+	if err := cmp.Or(checkOurs(dir), refuseLinks(dir, lockFile, knownFolder, workFolder)); err != nil {
 		return nil, nil, err
 	}
 	file, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_RDWR|os.O_CREATE, 0o666)
@@ -77,6 +76,18 @@ func checkOurs(dir string) error {
 	for _, name := range names {
 		if name != lockFile && name != "lost+found" && !save.IsTemporary(name) {
 			return fmt.Errorf("%s has other files, like %s. With --out, choose an empty or new folder, or one from raftscope explore", dir, name)
+		}
+	}
+	return nil
+}
+
+// refuseLinks fails if one of these names in a folder is a symbolic link. With links, a folder from
+// somebody else could make us read, write or remove files anywhere.
+func refuseLinks(dir string, names ...string) error {
+	for _, name := range names {
+		path := filepath.Join(dir, name)
+		if info, err := os.Lstat(path); err == nil && info.Mode()&fs.ModeSymlink != 0 {
+			return fmt.Errorf("%s is a symbolic link, but raftscope explore never makes one. Replace it with a copy", path)
 		}
 	}
 	return nil
@@ -121,7 +132,7 @@ func (f *folder) save(st *state) error {
 	return f.write(stateFile, string(data)+"\n")
 }
 
-// adopt notes which scenarios the folder already has. So a file that the user has edited stays, until
+// adopt notes which scenarios the folder already has. If the user has edited one, it stays until
 // there is a better one.
 func (f *folder) adopt(st *state) {
 	for _, b := range st.Bugs {
@@ -136,17 +147,17 @@ var workName = regexp.MustCompile(`^[\w-]+-\d+-\d+\.(txt|short)$`)
 // sweep removes the specimens that a saved state no longer has, and what a killed process was
 // writing. A file that stays does no harm, so it ignores errors.
 func (f *folder) sweep(st *state) {
-	var used []string
+	used := map[string]bool{}
 	for _, b := range st.Bugs {
 		for _, sp := range b.Specimens {
-			used = append(used, b.workFile(sp, search.Waiting), b.workFile(sp, search.Shrunk))
+			used[b.workFile(sp, search.Waiting)], used[b.workFile(sp, search.Shrunk)] = true, true
 		}
 	}
 	for _, sub := range []string{"", knownFolder, workFolder} {
 		names, _, _ := safefile.Names(filepath.Join(f.dir, sub), 100_000)
 		for _, name := range names {
 			path := filepath.Join(sub, name)
-			if save.IsTemporary(name) || sub == workFolder && workName.MatchString(name) && !slices.Contains(used, path) {
+			if save.IsTemporary(name) || sub == workFolder && workName.MatchString(name) && !used[path] {
 				os.Remove(filepath.Join(f.dir, path))
 			}
 		}

@@ -128,3 +128,27 @@ func TestMergeRefuses(t *testing.T) {
 		}
 	})
 }
+
+// A link in a folder from outside must not lead to other files.
+func TestLinksAreRefused(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for _, pattern := range []string{stateFile, lockFile, knownFolder, workFolder, workFolder + "/*.short"} {
+			opt := seeds(t, 4, 1)
+			finish(t, opt, model())
+			paths, _ := filepath.Glob(filepath.Join(opt.Dir, pattern))
+			target := filepath.Join(t.TempDir(), "target")
+			if err := os.Rename(paths[0], target); err != nil {
+				t.Fatal(err)
+			}
+			if err := os.Symlink(target, paths[0]); err != nil {
+				t.Skip(err) // Windows needs a privilege
+			}
+			_, err := try(t, opt, model(), time.Hour)
+			wantError(t, err, paths[0]+" is a symbolic link")
+			if pattern != lockFile && pattern != knownFolder { // Merge does not read those
+				_, err = Merge(t.TempDir(), opt.Dir)
+				wantError(t, err, paths[0]+" is a symbolic link")
+			}
+		}
+	})
+}

@@ -39,6 +39,9 @@ func Saved(dir string) (opt Options, ok bool, err error) {
 // readState returns the state in a folder, without the texts of its specimens. It returns nil if
 // there is none.
 func readState(dir string) (*state, error) {
+	if err := refuseLinks(dir, stateFile); err != nil {
+		return nil, err
+	}
 	path := filepath.Join(dir, stateFile)
 	data, err := safefile.Read(path, stateBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -141,7 +144,11 @@ func (st *state) readTexts(dir string) error {
 	size := 0
 	for _, b := range st.Bugs {
 		for _, sp := range b.Specimens {
-			path := filepath.Join(dir, b.workFile(sp, sp.Stage))
+			name := b.workFile(sp, sp.Stage)
+			if err := refuseLinks(dir, workFolder, name); err != nil {
+				return err
+			}
+			path := filepath.Join(dir, name)
 			data, err := safefile.Read(path, grammar.FileBytesMax)
 			if err != nil {
 				return fmt.Errorf("read %s: %w", path, err)

@@ -43,6 +43,12 @@ type tools struct {
 // Open starts a search in a folder, or continues the one that is there. The folder stays locked
 // until Close.
 func Open(opt Options) (*Search, error) {
+	if err := opt.Spec.Check(); err != nil {
+		return nil, err
+	}
+	if _, err := opt.Spec.random(); err != nil { // before identify, which would read all of a wrong path like /
+		return nil, fmt.Errorf("--from: %w", err)
+	}
 	id, err := identify(opt.Spec)
 	if err != nil {
 		return nil, err

@@ -23,7 +23,7 @@ type seedRun struct {
 }
 
 const (
-	// flukesMax is how often a seed may lose a cluster's process without a reason in the seed.
+	// flukesMax limits how often a seed restarts because of a death that does not repeat.
 	flukesMax = 5
 	// saveEvery limits how often finished seeds are saved, in real time.
 	saveEvery = time.Second

@@ -135,7 +135,7 @@ func digest(paths ...string) (string, error) {
 	return hex.EncodeToString(h.Sum(nil)[:8]), nil
 }
 
-// differs says what id has in place of what other has, like `"--seed 1", not "--seed 2"`. It returns ""
+// differs describes the first difference between id and other, like `"--seed 1", not "--seed 2"`. It returns ""
 // if both are the same.
 func (id identity) differs(other identity) string {
 	for _, name := range slices.Sorted(maps.Keys(union(id.Versions, other.Versions))) {
