@@ -77,7 +77,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 			if err := work(); err != nil {
 				return err
 			}
-			return os.WriteFile(name, []byte(result.Scenario), 0o600)
+			return os.WriteFile(name, []byte(result.Scenario), 0o666)
 		})
 	}
 	if errors.Is(err, fs.ErrExist) {

@@ -42,7 +42,7 @@ func parse(t *testing.T, name, text string) *grammar.File {
 func runsAlone(t *testing.T, name string, r Result) {
 	t.Helper()
 	file := parse(t, name, r.Scenario)
-	if v, err := scenario.Run(t.Context(), file, io.Discard, scenario.Options{}); err != nil || !v.OK() || v.Broken == 0 {
+	if v, err := scenario.Run(t.Context(), file, io.Discard, scenario.Options{}); err != nil || !v.OK() || v.Broken == 0 && v.History.OK() {
 		t.Errorf("the result does not run on its own: %v, %+v\n%s", err, v, r.Scenario)
 	}
 	if n, err := Count(t.Context(), file, r.Diagnosis.Class); n != r.After || err != nil {
@@ -82,6 +82,15 @@ func TestKeepsTheClass(t *testing.T) {
 	r, err := Shrink(t.Context(), text, class, Options{Budget: DefaultBudget / 100})
 	if err != nil || !r.Diagnosis.Class.Equal(class) || r.After >= r.Before {
 		t.Fatalf("got %s with %d of %d commands (%v), want %s", r.Diagnosis.Class, r.After, r.Before, err, class)
+	}
+	runsAlone(t, "result", r)
+}
+
+// A stale read breaks none of the rules, so only its own expectation lets the result end with status 0.
+func TestExpectsAStaleRead(t *testing.T) {
+	r, err := Shrink(t.Context(), read(t, findings+"late-answer.txt"), finding.Class{}, Options{Budget: DefaultBudget / 100})
+	if err != nil || r.Diagnosis.Class.Rule != finding.HistoryRule || !strings.HasSuffix(r.Scenario, "\nexpect violation linearizability\n") {
+		t.Fatalf("got %s (%v):\n%s", r.Diagnosis.Class, err, r.Scenario)
 	}
 	runsAlone(t, "result", r)
 }
