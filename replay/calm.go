@@ -30,17 +30,17 @@ type faultRule struct {
 	last sm.ID  // the operation that it has matched last
 }
 
-// faultRulesMax is how many rules a cluster accepts at once. It refuses more, and then the events do not show their numbers.
+// faultRulesMax is how many rules a cluster accepts at once. A refused rule gets no number, so after one we cannot match rules to numbers.
 const faultRulesMax = 100
 
-// disturb starts the wait again at an event, or that much later.
+// disturb restarts the wait at the end of a disturbance that begins with e.
 func (c *calm) disturb(e *sm.Event, lasts time.Duration) {
 	if until := e.At + sm.Time(min(max(lasts, 0), durationMax)); until >= c.since {
 		c.since, c.seq = until, e.Seq
 	}
 }
 
-// command handles a command. Clients, snapshots and the passing of time are a cluster's normal work. All else disturbs it.
+// command handles a command. Clients, snapshots and the passing of time are a cluster's normal work. Other commands disturb it.
 func (c *calm) command(e *sm.Event) {
 	verb, rest, _ := strings.Cut(e.Text, " ")
 	switch verb {
