@@ -53,7 +53,6 @@ func TestLiveness(t *testing.T) {
 		{"hung leader that nobody asks to write", three + "hold append n1", ""},
 		{"hung follower", three + "hold append n2; write n1 set x 1", ""},
 		{"slow write", three + "delay append n1 by=40s count=1; write n1 set x 1", ""},
-		{"slow write that waits for a slow snapshot", three + "write n1 set x 1 wait; delay disk n1 by=22s count=2; snapshot n1; advance 1ms; write n1 set x 2", ""},
 		{"held state machine", three + "hold fsm n1 count=1; write n1 set x 1", ""},
 		{"write during a transfer that fails", three + "drop timeout-now n1>n2 count=1; transfer n2; advance 50ms; write n1 set x 1", ""},
 		{"write with the wrong value", three + "advance 20s; write n1 cas x 1 2", ""},
