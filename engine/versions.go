@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"runtime"
 	"runtime/debug"
 
@@ -13,7 +14,8 @@ var shownModules = []string{
 	"github.com/hashicorp/raft", "github.com/hashicorp/raft-boltdb/v2", "go.etcd.io/bbolt",
 }
 
-// Versions returns the versions of raftscope, Go and shownModules by name.
+// Versions returns the versions of raftscope, Go and shownModules by name. A module that go.mod
+// replaces has the version of its replacement.
 func Versions() map[string]string {
 	v := map[string]string{"go": runtime.Version()}
 	info, ok := debug.ReadBuildInfo()
@@ -24,7 +26,7 @@ func Versions() map[string]string {
 	for _, dep := range info.Deps {
 		for _, name := range shownModules {
 			if dep.Path == name {
-				v[name] = dep.Version
+				v[name] = cmp.Or(dep.Replace, dep).Version
 			}
 		}
 	}

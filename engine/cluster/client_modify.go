@@ -68,11 +68,11 @@ func (c *call) awaitFSM(key string) error {
 		if !ok {
 			return errConnection
 		}
-		if term > 0 && term == r.CurrentTerm() || l.hasApplied(r.LastIndex()) {
+		if term > 0 && term == currentTerm(r) || l.hasApplied(r.LastIndex()) {
 			return nil
 		}
 		wait()
-		began := r.CurrentTerm() // a new leader's log can contain other entries
+		began := currentTerm(r) // a new leader's log can contain other entries
 		if err := c.barrier(); err != nil {
 			return err
 		}

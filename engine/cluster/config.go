@@ -36,7 +36,7 @@ func configOf(c grammar.Cluster) config {
 	if c.Wall {
 		c.Disk, c.Exec, c.Apply = grammar.Range{}, grammar.Range{}, grammar.Range{}
 	}
-	return config{
+	cfg := config{
 		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
 		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
@@ -55,7 +55,10 @@ func configOf(c grammar.Cluster) config {
 			LogLevel:                 c.LogLevel,
 			NoSnapshotRestoreOnStart: c.NoSnapshotRestoreOnStart,
 			PreVoteDisabled:          c.PreVoteDisabled,
-			NoLegacyTelemetry:        c.NoLegacyTelemetry,
 		},
 	}
+	if c.NoLegacyTelemetry {
+		withoutLegacyTelemetry(&cfg.Raft)
+	}
+	return cfg
 }
