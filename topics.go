@@ -103,6 +103,7 @@ var Topics = []Topic{
 		"wrong-commit",
 		"empty-commit",
 		"stale-entries",
+		"borrowed-term",
 		"long-lease",
 		"late-answer",
 		"nonvoter-read",

@@ -18,7 +18,7 @@ type Finding struct {
 // All returns the findings. Those that can lose or change data come first.
 func All() []Finding {
 	return []Finding{
-		wrongCommit, emptyCommit, staleEntries, tornVote, phantomConfiguration, lateSnapshot, leaderOverwrites,
+		wrongCommit, emptyCommit, staleEntries, borrowedTerm, tornVote, phantomConfiguration, lateSnapshot, leaderOverwrites,
 		stuckFollower, snapshotLoop, stuckInstall, trailingZero, stuckReplication, stuckTransfer, hungDisk,
 		unknownCandidate, stuckRemoval, longLease, lateAnswer, nonvoterRead,
 	}

@@ -15,8 +15,9 @@ var unknownCandidate = Finding{
 	Rules: []string{rules.LeaderExists},
 	Place: "raft.go, requestVote",
 	Cause: "A node only votes for servers that are voters in its own configuration (raft.go, requestPreVote and requestVote). " +
-		"If it was away while a server was added, it refuses that server, and cannot win itself. Ongaro's " +
-		"dissertation says that a vote must not depend on the voter's configuration (section 4.1).",
+		"If it was away while a server was added, it refuses that server, and cannot win itself. The check is deliberate: it " +
+		"keeps removed servers from disrupting the cluster (pull request 526). But in Ongaro's dissertation, a server also votes " +
+		"for candidates outside its configuration, to keep the cluster available (section 4.1).",
 	explains: func(s *scene) bool { return s.anyCandidate(s.isUnknownToVoter) },
 }
 
@@ -26,8 +27,9 @@ var stuckRemoval = Finding{
 	Rules: []string{rules.LeaderExists},
 	Place: "raft.go, runFollower",
 	Cause: "A node stops campaigning as soon as its own removal or demotion is in its log (raft.go, runFollower). If the " +
-		"others lack that entry and need its vote, nobody can win. Restarts do not help. Ongaro's dissertation says that " +
-		"the node must campaign until the change is committed (section 4.2.2).",
+		"others lack that entry and need its vote, nobody can win. That takes two voters, or an even number with some " +
+		"of them down. Restarts do not help. The check is meant to keep non-voters from campaigning (pull request 483). But in " +
+		"Ongaro's dissertation, the node campaigns until the change is committed (section 4.2.2).",
 	explains: func(s *scene) bool { return s.anyCandidate(s.isHalfRemoved) },
 }
 

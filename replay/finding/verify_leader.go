@@ -12,7 +12,7 @@ var lateAnswer = Finding{
 	Place: "replication.go, notifyAll",
 	Cause: "VerifyLeader counts every answer that arrives after the call, even if the request was sent before it (replication.go, " +
 		"notifyAll). If such an answer is late, or the leader's process pauses, a successor may have committed writes meanwhile. " +
-		"The read misses them.",
+		"The read misses them. Ongaro's dissertation asks for a new round of heartbeats (section 6.4).",
 	explains: func(s *scene) bool {
 		voters, nonvoters, quorum := s.stillFollowing()
 		return voters+nonvoters < quorum
@@ -25,7 +25,8 @@ var nonvoterRead = Finding{
 	Rules: []string{HistoryRule},
 	Place: "raft.go, verifyLeader",
 	Cause: "VerifyLeader needs as many answers as a majority of the voters, but it also asks and counts the non-voters (raft.go, " +
-		"verifyLeader). A leader that reaches only non-voters serves reads until its lease expires, even if it has a successor.",
+		"verifyLeader). A leader that reaches only non-voters serves reads until its lease expires, even if it has a successor. " +
+		"With the default timeouts, the lease usually expires before an election. A leadership transfer does not wait for that.",
 	explains: func(s *scene) bool {
 		voters, nonvoters, quorum := s.stillFollowing()
 		return voters < quorum && voters+nonvoters >= quorum

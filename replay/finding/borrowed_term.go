@@ -1,0 +1,52 @@
+package finding
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+var borrowedTerm = Finding{
+	Name:  "borrowed-term",
+	Title: "A replaced leader stores a write with its successor's term",
+	Rules: []string{rules.LogMatching, rules.StateMachineSafety},
+	Place: "raft.go, processHeartbeat",
+	Cause: "A heartbeat is handled on the transport's goroutine, and can end a leader's term there (raft.go, processHeartbeat). " +
+		"If the leader's loop is waiting, it takes one more write and stores it with the new term (raft.go, dispatchLogs). Raft " +
+		"cannot tell that entry from the new leader's, so the node keeps and applies it. Others reported this as issue 695.",
+	explains: (*scene).hasBorrowedTerm,
+}
+
+// hasBorrowedTerm reports whether the violation is about an entry with a borrowed term, about the
+// entry after it, or about a leader that was elected because of it.
+func (s *scene) hasBorrowedTerm() bool {
+	var suspects []replay.MachineView
+	switch leaders := s.involved(catalog.Node); {
+	case s.breaks(rules.LogMatching, rules.StateMachineSafety):
+		for _, entry := range s.involved(catalog.Entry) {
+			term, index, _ := entry.Position()
+			suspects = append(suspects, entry, s.Entry(entry.Node(), term, index-1))
+		}
+	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0:
+		n := s.Node(leaders[0].Node())
+		suspects = append(suspects, s.Entry(leaders[0].Node(), n.LastTerm, n.Last))
+	}
+	return slices.ContainsFunc(suspects, s.isBorrowed)
+}
+
+// isBorrowed reports whether a node created an entry itself, with a later term than the last one in
+// which it was elected.
+func (s *scene) isBorrowed(entry replay.MachineView) bool {
+	if !entry.Known() || causeOf(s.View, entry, catalog.Brings).Known() {
+		return false
+	}
+	life := s.before(entry).Newest(catalog.Node, entry.Node())
+	if !life.Known() {
+		return false
+	}
+	elected, ok := entered(life, catalog.Leader)
+	term, _, _ := entry.Position()
+	return ok && s.Timeline().At(elected+1).Node(entry.Node()).Term < term
+}
