@@ -1,11 +1,9 @@
 package plainraft
 
 import (
-	"errors"
 	"flag"
 	"io"
 	"slices"
-	"sync"
 	"testing"
 	"time"
 
@@ -130,27 +128,3 @@ func (c *cluster) expectValues(n *node, want ...string) {
 }
 
 func (n *node) leads() bool { return n.State() == raft.Leader }
-
-// list is a state machine that keeps all values.
-type list struct {
-	mu     sync.Mutex
-	values []string
-}
-
-var errNoSnapshots = errors.New("these tests take no snapshots")
-
-func (l *list) Snapshot() (raft.FSMSnapshot, error) { return nil, errNoSnapshots }
-func (l *list) Restore(io.ReadCloser) error         { return errNoSnapshots }
-
-func (l *list) Apply(entry *raft.Log) any {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.values = append(l.values, string(entry.Data))
-	return nil
-}
-
-func (l *list) read() []string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return slices.Clone(l.values)
-}

@@ -2,6 +2,7 @@ package plainraft
 
 import (
 	"errors"
+	"io"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -104,4 +105,10 @@ func (t *transport) RequestPreVote(to raft.ServerID, _ raft.ServerAddress, q *ra
 
 func (t *transport) TimeoutNow(to raft.ServerID, _ raft.ServerAddress, q *raft.TimeoutNowRequest, a *raft.TimeoutNowResponse) error {
 	return call(t, t.NetworkTransport.TimeoutNow, to, q, a)
+}
+
+func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, q *raft.InstallSnapshotRequest, a *raft.InstallSnapshotResponse, data io.Reader) error {
+	return call(t, func(to raft.ServerID, at raft.ServerAddress, q *raft.InstallSnapshotRequest, a *raft.InstallSnapshotResponse) error {
+		return t.NetworkTransport.InstallSnapshot(to, at, q, a, data)
+	}, to, q, a)
 }
