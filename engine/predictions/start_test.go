@@ -8,7 +8,9 @@ import (
 	"raftscope/engine/cluster"
 	"raftscope/engine/scenario"
 	"raftscope/internal/enginetest"
+	"raftscope/replay"
 	"raftscope/replay/evidence"
+	"raftscope/replay/finding"
 	"raftscope/replay/rules"
 )
 
@@ -49,10 +51,19 @@ func (c *check) startFromFiles(rnd *rand.Rand) {
 		c.errorf("%v: the leader is %q, want one of %v", commands, leader, leaders)
 	}
 	must(c.t, w.Do(enginetest.Commands(c.t, "advance 1s")[0]))
-	for _, v := range w.Timeline().View().BrokenRules() {
+	view := w.Timeline().View()
+	for _, v := range view.BrokenRules() {
+		if rules.IsLiveness(v.Rule) && isKnown(view, v.Rule) { // the files can lead raft into a loop of snapshots
+			continue
+		}
 		// A recovery of different logs commits entries that the leader can lack.
 		if alike || v.Rule != rules.StateMachineSafety && v.Rule != rules.LeaderCompleteness {
 			c.errorf("%v: %v", commands, v)
 		}
 	}
+}
+
+// isKnown reports whether known bugs of raft explain all violations of a rule.
+func isKnown(v replay.View, rule string) bool {
+	return !slices.ContainsFunc(finding.Diagnose(v), func(d finding.Diagnosis) bool { return d.Class.Rule == rule && d.Class.New() })
 }
