@@ -8,7 +8,7 @@ func clocksFamily() family {
 		actions: []action{
 			{name: "pause a node", weight: 2, fault: faultClock, do: (*trial).pauseOne},
 			{name: "pause the leader until it is replaced", weight: 2, fault: faultClock, do: (*trial).pauseLeader},
-			{name: "scale timeouts", weight: 1, fault: faultClock, do: (*trial).scaleTimeouts},
+			{name: "scale timeouts", weight: 1, fault: faultClock, brief: true, do: (*trial).scaleTimeouts},
 		},
 	}
 }

@@ -12,7 +12,7 @@ import (
 // empty, so that a scenario names few options.
 func shapes() [][]string {
 	return [][]string{
-		{"", "", "", "", "", "nodes=4", "nodes=5", "nodes=5"},
+		{"", "", "", "", "", "", "nodes=2", "nodes=4", "nodes=4 nonvoters=1", "nodes=5", "nodes=5", "nodes=5 nonvoters=2"},
 		{"", "", "", "", "net=5ms..40ms disk=3ms..30ms", "net=200us..1ms disk=100us..2ms"},
 		{"", "", "", "", "HeartbeatTimeout=500ms ElectionTimeout=500ms"},
 		{"", "", "PreVoteDisabled=true"},

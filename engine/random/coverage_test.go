@@ -8,8 +8,6 @@ import (
 	"testing"
 
 	"raftscope/engine/scenario"
-	"raftscope/replay"
-	"raftscope/replay/finding"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -101,29 +99,20 @@ func FuzzCoverage(f *testing.F) {
 	})
 }
 
-func TestSteeringAimsAtNewCells(t *testing.T) {
-	s := newSteering(families(), false)
-	last, next := s.actions[0], &action{fault: faultCrash}
-	old, fresh := stateOf(catalog.Append, "writing"), stateOf(catalog.Truncate, "deleting")
-	s.effects[last][rowOf()[old]], s.effects[last][rowOf()[fresh]] = true, true
-	s.coverage = cell(old, faultCrash)
-	for seed := range uint64(20) {
-		if got, _ := s.target(rand.New(rand.NewPCG(seed, 0)), last, next); got != fresh {
-			t.Fatalf("aims at %v", got)
+func TestSteeringFillsGaps(t *testing.T) {
+	s := newSteering(families())
+	a, row := s.actions[0], rowOf()[stateOf(catalog.Append, "writing")]
+	s.effects[a][row] = true
+	s.coverage = Coverage{make([]faultSet, len(rows()))}
+	s.coverage.faults[row] = (1<<faultCount - 1) &^ (1 << faultReset)
+	rnd := rand.New(rand.NewPCG(1, 0))
+	for range 20 {
+		if got := s.companion(rnd, a); got == nil || got.fault != faultReset {
+			t.Fatalf("got %+v, expected an action that resets connections", got)
 		}
 	}
-}
-
-func TestSteeringFavors(t *testing.T) {
-	s := newSteering(families(), false)
-	a, b, unused := s.actions[0], s.actions[1], s.actions[2]
-	none := replay.NewTimeline().View()
-	known := Trial{Found: []finding.Diagnosis{{Class: finding.Class{Rule: "one-vote"}}}}
-	s.learn([]step{{action: a}}, none, Trial{Coverage: cell(stateOf(catalog.Append, "writing"), faultCut)})
-	for range 20 {
-		s.learn([]step{{action: b}}, none, known)
-	}
-	if s.favor[a] <= favorUsual || s.favor[b] != favorMin || s.favor[unused] != favorUsual {
-		t.Errorf("got the favors %d, %d and %d", s.favor[a], s.favor[b], s.favor[unused])
+	s.coverage.faults[row] |= 1 << faultReset
+	if got := s.companion(rnd, a); got != nil {
+		t.Errorf("got %q, although no cell is missing", got.name)
 	}
 }

@@ -2,6 +2,7 @@ package random
 
 import (
 	"math/rand/v2"
+	"time"
 
 	"raftscope/engine/grammar"
 )
@@ -11,13 +12,14 @@ func crashFamily() family {
 		name: "crash", doc: "nodes that crash, stop, freeze, or lose power together",
 		actions: []action{
 			{name: "crash a node", weight: 3, fault: faultCrash, do: (*trial).crashOne},
-			{name: "restart a node", weight: 2, fault: faultCrash, do: (*trial).bounce},
+			{name: "restart a node", weight: 2, fault: faultCrash, brief: true, do: (*trial).bounce},
 			{name: "fail over", weight: 2, fault: faultCrash, do: (*trial).failOver},
+			{name: "crash the leader with unsent entries", weight: 2, fault: faultCrash, stages: onTakeover, do: (*trial).crashStranded},
 			{name: "elect with a stale candidate", weight: 2, fault: faultCrash, stages: onElection, do: (*trial).rollOutage},
 			{name: "crash at a disk write", weight: 3, fault: faultCrash, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk},
 			{name: "crash at a term or vote", weight: 4, fault: faultCrash, traps: onElection, do: (*trial).crashAtVote, shape: plainElections},
-			{name: "stop a node", weight: 1, fault: faultStop, do: (*trial).stopOne},
-			{name: "freeze a node", weight: 2, fault: faultFreeze, do: (*trial).freezeOne},
+			{name: "stop a node", weight: 1, fault: faultStop, brief: true, do: (*trial).stopOne},
+			{name: "freeze a node", weight: 2, fault: faultFreeze, brief: true, do: (*trial).freezeOne},
 			{name: "lose power", weight: 1, fault: faultCrash, do: (*trial).losePower},
 		},
 	}
@@ -44,6 +46,25 @@ func (t *trial) failOver() {
 	if t.until(election, "leader") {
 		t.write()
 	}
+}
+
+// crashStranded crashes a leader that has entries which nobody else has. It restarts as soon as its
+// successor has answered a write.
+func (t *trial) crashStranded() {
+	t.until(time.Second, "logs equal") // a successor that lags would lose
+	old, rest := t.strand()
+	if len(rest) < 2 {
+		return
+	}
+	t.do("advance 50ms")
+	t.do("crash %s", old)
+	t.heal()
+	next := t.one(rest...)
+	t.trap(onTakeover, next)
+	if t.do("elect %s", next) && t.until(time.Second, "leader %s", next) {
+		t.writeOn(next, 1, true)
+	}
+	t.do("restart %s", old)
 }
 
 // rollOutage stages elections in which one candidate lacks a committed write. A follower misses the

@@ -14,10 +14,11 @@ func diskFamily() family {
 			{name: "fail an append", weight: 5, fault: faultFail, traps: onConflict | onChange, do: (*trial).failAppend},
 			{name: "fail a truncation", weight: 4, fault: faultFail, traps: onConflict, do: (*trial).failTruncate, shape: smallBatches},
 			{name: "fail a term or vote", weight: 3, fault: faultFail, traps: onElection, do: (*trial).failVote, shape: plainElections},
-			{name: "fail any disk operation", weight: 1, fault: faultFail, do: (*trial).failAny},
-			{name: "fill a disk", weight: 1, fault: faultFull, do: (*trial).fillDisk},
-			{name: "slow a disk down", weight: 2, fault: faultSlow, traps: onElection | onConflict, do: (*trial).slowDisk},
-			{name: "hang a disk", weight: 3, fault: faultHold, do: (*trial).hangDisk},
+			{name: "fail any disk operation", weight: 1, fault: faultFail, brief: true, do: (*trial).failAny},
+			{name: "fill a disk", weight: 1, fault: faultFull, brief: true, do: (*trial).fillDisk},
+			{name: "slow a disk down", weight: 2, fault: faultSlow, brief: true, traps: onElection | onConflict, do: (*trial).slowDisk},
+			{name: "stall an append", weight: 2, fault: faultSlow, traps: onTakeover | onChange, do: (*trial).stallAppend},
+			{name: "hang a disk", weight: 4, fault: faultHold, brief: true, do: (*trial).hangDisk},
 		},
 	}
 }
@@ -36,6 +37,10 @@ func (t *trial) fillDisk() { t.on(t.victim(), "disk %s full") }
 
 func (t *trial) slowDisk() {
 	t.do("delay %s %s by=%s", t.one("disk", "append", "append", "fsm"), t.disks(), t.one("50ms", "10ms..300ms", "3s count=1"))
+}
+
+func (t *trial) stallAppend() {
+	t.on(t.victim(), "delay append %s by=%s count=1", t.one("300ms", "1s", "2s"))
 }
 
 func (t *trial) hangDisk() {

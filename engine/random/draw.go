@@ -8,19 +8,38 @@ import (
 // pick draws one of the values. Repeat a value to make it more likely.
 func pick[T any](rnd *rand.Rand, of ...T) T { return of[rnd.IntN(len(of))] }
 
-// weighed draws an element by weight. At least one weight must be positive.
-func weighed[T any](rnd *rand.Rand, all []T, weight func(T) int) T {
+// weighed draws an element by weight. It returns the zero value if all weights are zero.
+func weighed[T any](rnd *rand.Rand, all []T, weight func(T) int) (none T) {
 	sum := 0
 	for _, one := range all {
 		sum += weight(one)
 	}
-	n := rnd.IntN(sum)
+	n := rnd.IntN(max(sum, 1))
 	for _, one := range all {
 		if n -= weight(one); n < 0 {
 			return one
 		}
 	}
-	panic("random: weights do not add up")
+	return none
+}
+
+// swarm draws the actions of a trial. Each trap gets an action that stages an occasion for it.
+func swarm(rnd *rand.Rand, all []*action) (some []*action) {
+	draw := func(fits func(*action) bool) {
+		left := slices.DeleteFunc(slices.Clone(all), func(a *action) bool { return !fits(a) || slices.Contains(some, a) })
+		if len(left) > 0 {
+			some = append(some, weighed(rnd, left, func(a *action) int { return a.weight }))
+		}
+	}
+	for range pick(rnd, 2, 2, 3, 3, 4, 6) {
+		draw(func(*action) bool { return true })
+	}
+	for _, trap := range some {
+		if stages := func(a *action) bool { return a.stages&trap.traps != 0 }; !slices.ContainsFunc(some, stages) {
+			draw(stages)
+		}
+	}
+	return some
 }
 
 // chance returns true once in n times.

@@ -20,7 +20,8 @@ type family struct {
 type action struct {
 	name   string // unique among all families
 	weight int    // how many trials use it, compared to other actions; 2 is usual
-	fault  fault  // what it injects, for aiming at cells of the coverage
+	fault  fault  // what it injects
+	brief  bool   // it takes little or no time, so steering may add it to another action
 
 	stages occasion // what it brings about; it calls trial.trap right before
 	traps  occasion // what its rule is worth setting for

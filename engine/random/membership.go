@@ -11,7 +11,7 @@ func membershipFamily() family {
 	return family{
 		name: "membership", doc: "nodes that are added, promoted, demoted or removed",
 		actions: []action{
-			{name: "add a node", weight: 2, fault: faultMembers, do: (*trial).addOne, shape: spareNodes},
+			{name: "add a node", weight: 2, fault: faultMembers, brief: true, do: (*trial).addOne, shape: spareNodes},
 			{name: "change the members", weight: 4, fault: faultMembers, stages: onChange, do: (*trial).changeMembers},
 		},
 	}
@@ -23,12 +23,19 @@ func spareNodes(rnd *rand.Rand, c *grammar.Cluster) {
 	c.Voters, c.Nonvoters = 3, rnd.IntN(2)
 }
 
-// changeMembers removes or demotes a voter, perhaps the leader. If few are left, it adds one.
+// someNonvoters often adds a member without a vote.
+func someNonvoters(rnd *rand.Rand, c *grammar.Cluster) {
+	if rnd.IntN(2) == 0 {
+		c.Nodes, c.Voters, c.Nonvoters = 4, 3, 1
+	}
+}
+
+// changeMembers removes or demotes a voter, perhaps the leader. Or it adds one.
 func (t *trial) changeMembers() {
 	t.until(election, "leader")
 	t.trap(onChange, t.leader())
 	voters, _ := t.members()
-	if len(voters) < 3 || len(voters) < len(t.nodes) && t.chance(2) {
+	if len(voters) < 2 || len(voters) < len(t.nodes) && t.chance(2) {
 		t.addOne()
 		return
 	}

@@ -9,40 +9,53 @@ func netFamily() family {
 	return family{
 		name: "net", doc: "cut links, and lost, late, duplicated or reordered messages",
 		actions: []action{
-			{name: "depose the leader", weight: 6, fault: faultCut, stages: onConflict, do: (*trial).depose},
+			{name: "depose the leader", weight: 8, fault: faultCut, stages: onConflict, do: (*trial).depose},
 			{name: "isolate a node", weight: 3, fault: faultCut, do: (*trial).isolate},
-			{name: "cut some links", weight: 2, fault: faultCut, do: (*trial).cutSome},
-			{name: "lose messages", weight: 2, fault: faultDrop, traps: onConflict | onInstall, do: (*trial).lose},
-			{name: "break connections", weight: 1, fault: faultReset, do: (*trial).reset},
-			{name: "delay messages", weight: 1, fault: faultDelay, do: (*trial).slow},
-			{name: "duplicate messages", weight: 1, fault: faultDuplicate, do: (*trial).double},
-			{name: "reorder messages", weight: 1, fault: faultReorder, do: (*trial).overtake},
+			{name: "isolate a node at work", weight: 2, fault: faultCut, traps: onChange, do: (*trial).isolate},
+			{name: "cut some links", weight: 2, fault: faultCut, brief: true, do: (*trial).cutSome},
+			{name: "lose messages", weight: 2, fault: faultDrop, brief: true, traps: onConflict | onInstall, do: (*trial).lose},
+			{name: "break connections", weight: 1, fault: faultReset, brief: true, do: (*trial).reset},
+			{name: "delay messages", weight: 1, fault: faultDelay, brief: true, do: (*trial).slow},
+			{name: "duplicate messages", weight: 1, fault: faultDuplicate, brief: true, do: (*trial).double},
+			{name: "reorder messages", weight: 1, fault: faultReorder, brief: true, do: (*trial).overtake},
 		},
 	}
 }
 
-// depose cuts the leader off while clients write to it, and lets the others continue. The old leader
-// keeps a tail of entries that nobody else has.
-func (t *trial) depose() {
-	if t.anyCut() {
-		t.do("heal")
-	}
+// strand cuts the leader off while clients write to it, so it keeps a tail of entries that nobody else
+// has. Some nodes may stay with it. It returns the leader and the voters on the other side, who are
+// a majority if the cluster has over two. It returns no voters if it could not cut.
+func (t *trial) strand() (old string, rest []string) {
+	t.heal()
 	t.until(election, "leader")
-	old := t.leader()
+	old = t.leader()
+	voters, others := t.members()
 	side := []string{old}
-	if len(t.nodes) >= 5 && t.chance(3) {
-		side = append(side, t.one(without(t.nodes, old)...))
+	if len(voters) >= 5 && t.chance(3) {
+		side = append(side, t.one(without(voters, old)...))
+	}
+	if t.chance(2) {
+		side = append(side, without(others, old)...)
 	}
 	if old == "" || !t.cut(side, "|", without(t.nodes, side...)) {
-		return
+		return "", nil
 	}
 	t.target = old
 	t.writeOn(old, pick(t.rnd, 1, 3, 3, 10), false)
-	if !t.until(election, "leader and not leader %s", old) {
+	return old, without(voters, side...)
+}
+
+// depose strands the leader, and lets the others continue.
+func (t *trial) depose() {
+	old, rest := t.strand()
+	if len(rest) < 2 || !t.until(election, "leader and not leader %s", old) {
 		return
 	}
 	if !t.chance(4) {
 		t.write()
+	}
+	if t.cluster.TrailingLogs <= shortLog && t.chance(3) {
+		t.outrun()
 	}
 	t.trap(onConflict, old)
 	if t.chance(2) {

@@ -9,6 +9,7 @@ type occasion uint8
 const (
 	onConflict occasion = 1 << iota // a node replaces entries of an old leader
 	onElection                      // a node votes or campaigns
+	onTakeover                      // a new leader stores its first entry
 	onChange                        // a leader stores a new configuration
 	onInstall                       // a node needs a snapshot
 )
@@ -20,7 +21,6 @@ func (t *trial) trap(o occasion, node string) {
 		return
 	}
 	a := pick(t.rnd, traps...)
-	t.steps = append(t.steps, step{a, t.view().Events()})
 	t.target, t.aimed = node, true
 	a.do(t)
 	t.aimed = false

@@ -10,7 +10,7 @@ func oneVoterFamily() family {
 	return family{
 		name: "one-voter", doc: "clusters that shrink to one voter, and grow again",
 		actions: []action{
-			{name: "shrink to one voter", weight: 2, fault: faultMembers, do: (*trial).shrinkToOne},
+			{name: "shrink to one voter", weight: 2, fault: faultMembers, stages: onChange, do: (*trial).shrinkToOne},
 			{name: "grow from one voter", weight: 1, fault: faultMembers, do: (*trial).grow, shape: oneVoter},
 		},
 	}
@@ -23,9 +23,12 @@ func (t *trial) shrinkToOne() {
 	format := t.one("remove %s", "remove %s", "demote %s")
 	for range t.nodes {
 		t.until(election, "leader")
-		if voters, _ := t.members(); len(voters) > 1 {
-			t.ask(t.one(voters...), format)
+		voters, _ := t.members()
+		if len(voters) < 2 {
+			break
 		}
+		t.trap(onChange, t.leader())
+		t.ask(t.one(voters...), format)
 	}
 	if t.chance(2) {
 		t.write()

@@ -12,19 +12,12 @@ const (
 	election = 5 * time.Second // enough for most elections
 )
 
-// step is one use of an action.
-type step struct {
-	action *action
-	event  int // the number of events before it
-}
-
 // play starts the cluster, and alternates between trouble and recovery. Most trials have one round.
 func (t *trial) play() {
 	for _, cmd := range t.opt.first {
 		t.do("%s", cmd)
 	}
 	if a := t.starter(); a != nil && len(t.opt.first) == 0 {
-		t.steps = append(t.steps, step{action: a})
 		a.start(t)
 	}
 	t.do("run until leader")
@@ -46,7 +39,6 @@ func (t *trial) trouble() {
 	if len(usable) == 0 {
 		return
 	}
-	var last *action
 	for range pick(t.rnd, 2, 3, 3, 4, 6) {
 		if t.looping {
 			return
@@ -55,15 +47,12 @@ func (t *trial) trouble() {
 		if a.traps != 0 { // its occasions set it too
 			a = pick(t.rnd, usable...)
 		}
-		if last != nil && t.chance(3) {
-			t.aim(last, a)
-		} else if last != nil {
-			t.interlude()
+		if t.chance(3) {
+			t.accompany(a)
 		}
 		t.act(a)
-		last, t.aimed = a, false
+		t.interlude()
 	}
-	t.interlude()
 }
 
 // act runs an action. Sometimes it repeats it with the same choices, as an operator or a script would.
@@ -79,12 +68,10 @@ func (t *trial) act(a *action) {
 	t.rnd = rnd
 }
 
-// aim waits for a state that the last action tends to cause, so that the next one hits a machine in
-// this state.
-func (t *trial) aim(last, next *action) {
-	s, ok := t.steer.target(t.rnd, last, next)
-	if ok && t.do("run until kind:%s state:%s timeout=3s", s.Kind.Name(), s.Kind.StateName(s.To)) {
-		t.target, t.aimed = t.view().Newest(s.Kind, "").Node(), true
+// accompany injects a fault that the coverage lacks for the next action.
+func (t *trial) accompany(next *action) {
+	if extra := t.steer.companion(t.rnd, next); extra != nil {
+		extra.do(t)
 	}
 }
 

@@ -46,6 +46,12 @@ func (t *trial) anyCut() bool {
 	})
 }
 
+func (t *trial) heal() {
+	if t.anyCut() {
+		t.do("heal")
+	}
+}
+
 func (t *trial) restartAll() {
 	for _, node := range without(t.nodes, t.up()...) {
 		t.do("restart %s", node)

@@ -37,7 +37,7 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 		return err
 	}
 	families, _ := chosen(opt.Families) // prepare has looked at them
-	steer := newSteering(families, opt.blind)
+	steer := newSteering(families)
 	for number := 1; length > 0; number++ {
 		t := newTrial(ctx, &opt, steer, rand.New(rand.NewPCG(seed, uint64(number))))
 		result, err := t.run()
@@ -45,7 +45,9 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 			return err
 		}
 		result.Number = number
-		steer.learn(t.steps, t.view(), result)
+		if !opt.blind {
+			steer.learn(t.steps, t.view(), result.Coverage)
+		}
 		each(result)
 		length -= max(result.Virtual, time.Second) // a cluster may die at once
 	}

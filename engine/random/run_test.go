@@ -53,7 +53,7 @@ func trialWith(t *testing.T, seed uint64, options string) *trial {
 		name, _, _ := strings.Cut(word, "=")
 		opt.Given = append(opt.Given, name)
 	}
-	return newTrial(t.Context(), &opt, newSteering(families(), false), rand.New(rand.NewPCG(seed, 0)))
+	return newTrial(t.Context(), &opt, newSteering(families()), rand.New(rand.NewPCG(seed, 0)))
 }
 
 // scripted runs a trial whose only action does this once, in a cluster with only these options.

@@ -29,9 +29,7 @@ func (t *trial) reconnect() {
 	if !slices.ContainsFunc(t.session.Status().Rules, isActive) {
 		return
 	}
-	if t.anyCut() {
-		t.do("heal")
-	}
+	t.heal()
 	t.restartAll()
 	t.until(election, "leader and logs equal")
 	t.write()

@@ -10,7 +10,7 @@ func snapshotsFamily() family {
 	return family{
 		name: "snapshots", doc: "short logs, nodes that need a snapshot, and snapshots that fail, get lost or arrive twice",
 		actions: []action{
-			{name: "take snapshots", weight: 5, fault: faultSnapshot, do: (*trial).snapshot, shape: shortLogs},
+			{name: "take snapshots", weight: 5, fault: faultSnapshot, brief: true, do: (*trial).snapshot, shape: shortLogs},
 			{name: "leave a node behind", weight: 3, fault: faultCrash, stages: onInstall, do: (*trial).leaveBehind, shape: shortLogs},
 			{name: "disturb an install", weight: 2, fault: faultDuplicate, traps: onInstall, do: (*trial).disturbInstall, shape: shortLogs},
 			{name: "disturb a snapshot's files", weight: 1, fault: faultFail, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},
@@ -18,9 +18,12 @@ func snapshotsFamily() family {
 	}
 }
 
+// shortLog is the most entries that a trial writes to push others out of a log.
+const shortLog = 20
+
 // shortLogs makes a snapshot remove most entries. Some clusters also take snapshots by themselves.
 func shortLogs(rnd *rand.Rand, c *grammar.Cluster) {
-	c.TrailingLogs = pick[uint64](rnd, 0, 0, 1, 2, 2, 5, 20)
+	c.TrailingLogs = pick[uint64](rnd, 0, 0, 1, 2, 2, 5, shortLog)
 	if rnd.IntN(4) == 0 {
 		set(c, "SnapshotThreshold=5 SnapshotInterval=500ms")
 	}
@@ -54,7 +57,7 @@ func (t *trial) leaveBehind() {
 
 // outrun writes more entries than a snapshot leaves in the log, and makes the leader take one.
 func (t *trial) outrun() {
-	t.writeOn(t.leader(), int(min(t.cluster.TrailingLogs, 20))+pick(t.rnd, 1, 5), true)
+	t.writeOn(t.leader(), int(min(t.cluster.TrailingLogs, shortLog))+pick(t.rnd, 1, 5), true)
 	t.ask(t.leader(), "snapshot %s")
 }
 

@@ -2,6 +2,7 @@ package random
 
 import (
 	"math/rand/v2"
+	"time"
 
 	"raftscope/engine/grammar"
 )
@@ -10,10 +11,11 @@ func transfersFamily() family {
 	return family{
 		name: "transfers", doc: "leadership transfers under load or to nodes that do not answer, and forced elections",
 		actions: []action{
-			{name: "transfer", weight: 3, fault: faultTransfer, do: (*trial).transfer},
+			{name: "transfer", weight: 3, fault: faultTransfer, brief: true, do: (*trial).transfer},
 			{name: "transfer under load", weight: 1, fault: faultTransfer, do: (*trial).transferLoaded},
 			{name: "transfer to an unreachable node", weight: 3, fault: faultTransfer, do: (*trial).transferAway, shape: patientRPCs},
-			{name: "force an election", weight: 3, fault: faultElect, do: (*trial).elect},
+			{name: "cut the leader off during a transfer", weight: 2, fault: faultCut, do: (*trial).transferCut, shape: someNonvoters},
+			{name: "force an election", weight: 3, fault: faultElect, brief: true, do: (*trial).elect},
 		},
 	}
 }
@@ -60,3 +62,16 @@ func (t *trial) transferAway() {
 }
 
 func (t *trial) elect() { t.on(t.victim(), "elect %s") }
+
+// transferCut strands the leader while its successor campaigns. So two nodes lead until the lease of
+// the old one ends, and clients use both.
+func (t *trial) transferCut() {
+	next := t.successor()
+	if !t.on(next, "transfer %s") || !t.until(time.Second, "state %s candidate", next) {
+		return
+	}
+	if old, _ := t.strand(); old != "" && t.until(time.Second, "leader %s", next) {
+		t.writeOn(next, 1, true)
+		t.do("read %s get x", old)
+	}
+}

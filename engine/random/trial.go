@@ -50,7 +50,7 @@ var errDamaged = errors.New("a rule is broken")
 const loopBreak = "break count install DONE >= 30 once"
 
 func newTrial(ctx context.Context, opt *Options, steer *steering, rnd *rand.Rand) *trial {
-	t := &trial{ctx: ctx, opt: opt, steer: steer, rnd: rnd, actions: steer.swarm(rnd)}
+	t := &trial{ctx: ctx, opt: opt, steer: steer, rnd: rnd, actions: swarm(rnd, steer.actions)}
 	t.cluster = clusterOf(rnd, opt, t.actions)
 	t.cluster.Start = t.starter() == nil && len(opt.first) == 0
 	t.nodes = t.cluster.NodeNames()

@@ -56,6 +56,11 @@ func TestYield(t *testing.T) {
 	cpu := processorTime()
 	fmt.Printf("%d trials, %d events, %s of CPU time\n", trials, events, cpu.Round(100*time.Millisecond))
 	fmt.Printf("%d of %d cells, %d per seed\n", all.Covered(), all.Total(), perSeed / *yieldSeeds)
+	columns := map[string]int{}
+	for _, c := range all.Cells() {
+		columns[c.Fault] += c.Covered
+	}
+	fmt.Println("cells by fault:", columns)
 	for _, class := range slices.Sorted(maps.Keys(hits)) {
 		fmt.Printf("%5d hits %6.1f per CPU minute  %s\n", hits[class], float64(hits[class])/cpu.Minutes(), class)
 	}
