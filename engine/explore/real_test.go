@@ -35,6 +35,9 @@ func TestRealClusters(t *testing.T) {
 }
 
 func TestByHand(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
 	if n, err := byHand(t.Context(), "torn-vote"); n < 5 || n > 30 || err != nil {
 		t.Errorf("got %d commands, %v", n, err)
 	}
