@@ -22,7 +22,7 @@ const (
 )
 
 var bugKeys = keys.Map{Name: "raftscope bug", Bindings: []keys.Binding{
-	{Verb: verbAdvice, Keys: []string{"a"}, Short: "what to do", Help: "say how to notice, repair and avoid the bug, with links"},
+	{Verb: verbAdvice, Keys: []string{"a"}, Short: "what to do", Help: "say what causes the bug, and how to notice, repair and avoid it"},
 	{Verb: verbToBug, Keys: []string{"!"}, Short: "to the bug", Help: "return to one step before the damage"},
 }}
 
@@ -92,6 +92,9 @@ func (m *Model) atBug() (before, after bool) {
 // withBugKeys puts the keys for a bug before the other keys of the last row.
 func (m *Model) withBugKeys(others []keys.Binding) []keys.Binding {
 	advice, toBug := bugKeys.Bindings[0], bugKeys.Bindings[1]
+	if m.adviceShown() {
+		advice.Short = "cause, details"
+	}
 	run := binding(verbRun)
 	run.Short = "continue"
 	switch before, after := m.atBug(); {
@@ -113,6 +116,28 @@ const (
 	bugGap             = 3 // columns between them
 )
 
+// bugRoom reports where the screen has room for the advice.
+func (m *Model) bugRoom() (wide, high bool) {
+	return m.size.W >= bugWideW && m.size.H >= bugWideH, m.size.H >= heightHuge
+}
+
+// adviceShown reports whether the advice is on the screen without a dialog.
+func (m *Model) adviceShown() bool {
+	before, after := m.atBug()
+	wide, high := m.bugRoom()
+	return (before || after) && (wide || high)
+}
+
+// bugHeadline says what has just gone wrong, in the views whose own headline is about the whole
+// cluster. At other times, it is empty.
+func (m *Model) bugHeadline() string {
+	if _, after := m.atBug(); !after || m.view != viewLogs && m.view != viewMessages {
+		return ""
+	}
+	f, _ := finding.Named(m.src.Name)
+	return f.Title + "."
+}
+
 // bugRows returns what replaces the page of the scenario around the damage, or nil. It is equally
 // high before and after the step, so that the picture above it stays in place.
 func (m *Model) bugRows() [][]span {
@@ -122,7 +147,7 @@ func (m *Model) bugRows() [][]span {
 	}
 	e := m.src.Bug
 	width := min(m.size.W-2, finding.LabelWidth+pane.ProseWidth)
-	wide, high := m.size.W >= bugWideW && m.size.H >= bugWideH, m.size.H >= heightHuge
+	wide, high := m.bugRoom()
 	if wide {
 		width = min(width, (m.size.W-2-bugGap)/2)
 	}
@@ -173,12 +198,17 @@ func plainRow(row []span) (text string) {
 	return text
 }
 
-// showAdvice opens what an operator can do about the bug.
+// showAdvice opens what the screen does not say yet about the bug.
 func (m *Model) showAdvice() {
-	var lines []string
 	e := m.src.Bug
-	for _, row := range noteRows(min(m.size.W-4, finding.LabelWidth+pane.ProseWidth), theme.Soft, slices.Concat(e.Advice(), e.Trial(), e.Links())...) {
+	f, _ := finding.Named(m.src.Name)
+	title, notes := "more about ", append([]finding.Note{{Label: "Cause", Text: f.Cause}}, e.Details...)
+	if !m.adviceShown() {
+		title, notes = "what to do about ", slices.Concat(e.Advice(), e.Trial(), e.Details, notes[:1], e.Links())
+	}
+	var lines []string
+	for _, row := range noteRows(min(m.size.W-4, finding.LabelWidth+pane.ProseWidth), theme.Soft, notes...) {
 		lines = append(lines, plainRow(row))
 	}
-	m.open(dialog.NewText("what to do about "+m.src.Name, strings.Join(lines, "\n")))
+	m.open(dialog.NewText(title+m.src.Name, strings.Join(lines, "\n")))
 }

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -70,11 +71,15 @@ func TestEveryBug(t *testing.T) {
 			c.isFine()
 
 			c.keys("a")
-			for _, note := range append(e.Advice(), e.Links()...) {
+			for _, note := range slices.Concat(e.Advice(), e.Trial(), e.Details) {
+				c.tells(note.Text)
+			}
+			c.keys("G").tells(f.Cause)
+			for _, note := range e.Links() {
 				c.tells(note.Text)
 			}
 			if c.keys("esc"); e.Try != "" {
-				c.command(e.Try)
+				c.command(e.Commands() + " ; expect leader and states equal")
 				c.isFine()
 				c.command(healthy(c.m.scene.Last))
 				c.isFine()
@@ -90,8 +95,19 @@ func TestBugScreens(t *testing.T) {
 		c := bugCockpit(t, "torn-vote", size[0], size[1])
 		fmt.Fprintf(&all, "-- %dx%d --\n%s\n", size[0], size[1], c.screen())
 		fmt.Fprintf(&all, "-- after s --\n%s\n", c.keys("s").screen())
+		fmt.Fprintf(&all, "-- after a --\n%s\n", c.keys("a").screen())
 	}
 	golden.Same(t, "testdata/bug.golden", all.String())
+}
+
+// A stale read is answered with ok, so the words must say what is wrong with it.
+func TestBugStaleRead(t *testing.T) {
+	for _, name := range []string{"late-answer", "nonvoter-read"} {
+		c := bugCockpit(t, name, 120, 36).keys("s", "1")
+		c.says(`A stale read: get x returned "1"`)
+		c.says("although set x 2 was confirmed before")
+		c.says("n3 lacks the confirmed write set x 2")
+	}
 }
 
 // After the damage, the scenario continues as in raftscope run.

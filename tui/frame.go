@@ -174,6 +174,9 @@ func (m *Model) drawDialogs(c grid.Canvas) {
 	if m.lesson() != nil {
 		top = min(top, m.liftPage(c))
 	}
+	if _, text := m.top().(*dialog.Text); text && m.bugRows() != nil && top >= l.page.Y { // it would end in mid-sentence
+		c.Sub(grid.Rect{Y: l.page.Y - 1, W: m.size.W, H: top - l.page.Y + 1}).Clear()
+	}
 	if at := l.cluster; top > at.Y && top < at.Y+at.H { // a part of it would look like a smaller cluster
 		at.H = top - at.Y
 		c.Sub(at).Clear()

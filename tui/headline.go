@@ -3,6 +3,7 @@ package tui
 import (
 	"strings"
 
+	"raftscope/replay/narrate"
 	"raftscope/tui/grid"
 	"raftscope/tui/theme"
 )
@@ -25,6 +26,7 @@ type headlineFrom struct {
 	events, last, w, h int
 	scene, pane        uint64
 	view               view
+	bug                string
 }
 
 // headlineRows is the largest number of rows of a headline.
@@ -33,11 +35,14 @@ const headlineRows = 3
 // headline returns the headline of the current view.
 func (m *Model) headline() *headline {
 	h := &m.frame.headline
-	from := headlineFrom{m.scene.View.Events(), m.scene.Last.Events(), m.size.W, m.size.H, m.scene.Version, m.panes.views[m.view].Version(), m.view}
+	from := headlineFrom{m.scene.View.Events(), m.scene.Last.Events(), m.size.W, m.size.H, m.scene.Version, m.panes.views[m.view].Version(), m.view, m.bugHeadline()}
 	if h.from == from {
 		return h
 	}
 	is := m.panes.views[m.view].Headline(&m.scene)
+	if from.bug != "" {
+		is = narrate.Headline{Text: from.bug, More: is.Text}
+	}
 	shown := func(text string) string { return grid.Clean(m.scene.Alias.In(text)) }
 	if m.onFiles() { // they have no aliases
 		shown = grid.Clean

@@ -21,28 +21,33 @@ func newBug(s streams) *cobra.Command {
 	var look cockpitFlags
 	var text bool
 	c := &cobra.Command{
-		Use:   "bug [flags] [NAME]",
+		Use:   "bug [flags] [NAME | WORDS]",
 		Short: "Show a known bug of hashicorp/raft, one step before its damage",
 		Long: "Show a known bug of hashicorp/raft v1.7.3.\n\n" +
 			"The cockpit opens one step before the damage, and says what to look at. Press s to\n" +
 			"see it happen, and a to read how you can notice, repair and avoid it. The cluster\n" +
 			"is live, so you can also go back and act differently.\n\n" +
-			"Without a NAME, the command lists the bugs. Without a terminal, it prints the text.",
+			"Without a NAME, the command lists the bugs. Other WORDS search their titles, symptoms,\n" +
+			"log lines and issue numbers. Without a terminal, the command prints the text.",
 		Example: "  raftscope bug\n" +
 			"  raftscope bug torn-vote\n" +
+			"  raftscope bug \"Installed remote snapshot\"\n" +
 			"  raftscope bug --text hung-disk",
-		Args: arguments(0, 1, "one NAME"),
+		Args: cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := look.check(); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
+			all := bugs()
 			if len(args) == 0 {
-				return listBugs(s.out, columns(s.out))
+				return listBugs(s.out, columns(s.out), all)
 			}
-			b, err := bugNamed(args[0])
-			if err != nil {
-				return err
+			query := strings.Join(args, " ")
+			i := slices.IndexFunc(all, func(b bug) bool { return b.Name == query })
+			if i < 0 {
+				return searchBugs(s.out, columns(s.out), all, query)
 			}
+			b := all[i]
 			term, err := s.terminal("")
 			if err != nil || text {
 				return b.write(s.out, columns(s.out))
@@ -81,15 +86,39 @@ func bugs() (all []bug) {
 	return all
 }
 
-func bugNamed(name string) (bug, error) {
+// searchBugs lists the bugs that match a query. It fails if there are none.
+func searchBugs(w io.Writer, width int, all []bug, query string) error {
 	var names []string
-	for _, b := range bugs() {
-		if b.Name == name {
-			return b, nil
+	var found []bug
+	for _, b := range all {
+		if names = append(names, b.Name); b.matches(query) {
+			found = append(found, b)
 		}
-		names = append(names, b.Name)
 	}
-	return bug{}, words.Unknown("bug", name, names)
+	switch {
+	case len(found) > 0:
+		return listBugs(w, width, found)
+	case words.Nearest(query, names) != "":
+		return words.Unknown("bug", query, names)
+	}
+	return fmt.Errorf("no known bug matches %q. Try fewer words, or list all with: raftscope bug", replay.Clip(query, plainColumns/2))
+}
+
+// matches reports whether a query describes the bug, or has one of the log lines that Notice quotes.
+// Words like "my" and "a" do not count.
+func (b bug) matches(query string) bool {
+	query = strings.ToLower(query)
+	for i, line := range strings.Split(strings.ToLower(b.Notice), `"`) {
+		if i%2 == 1 && strings.Contains(query, line) {
+			return true
+		}
+	}
+	text := strings.ToLower(fmt.Sprintln(b.Name, b.Title, b.Harm, b.Notice))
+	for _, n := range b.Reports {
+		text += fmt.Sprintf("issue #%d\n", n)
+	}
+	wanted := slices.DeleteFunc(strings.Fields(query), func(word string) bool { return len(word) < 3 })
+	return len(wanted) > 0 && !slices.ContainsFunc(wanted, func(word string) bool { return !strings.Contains(text, word) })
 }
 
 // run returns the bug's scenario. A file of the same name in the working folder must not replace it.
@@ -106,9 +135,9 @@ func (b bug) run() (liveRun, error) {
 	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: b.Name, bug: &b.Exhibit}, nil
 }
 
-// listBugs prints the bugs by their harm. width is the largest length of a line.
-func listBugs(w io.Writer, width int) error {
-	all, column := bugs(), 0
+// listBugs prints bugs by their harm. width is the largest length of a line.
+func listBugs(w io.Writer, width int, all []bug) error {
+	column := 0
 	for _, b := range all {
 		column = max(column, len(b.Name)+4)
 	}
@@ -132,7 +161,7 @@ func (b bug) write(w io.Writer, width int) error {
 	_, err := io.WriteString(w, strings.Join([]string{
 		hanging(width, 0, "", b.Name+": "+b.Title),
 		notesText(width, finding.Note{Label: "Harm", Text: b.Harm.String()}, finding.Note{Label: "Cause", Text: b.Cause}),
-		notesText(width, b.Advice()...),
+		notesText(width, append(b.Advice(), b.Details...)...),
 		notesText(width, finding.Note{Label: "Before", Text: b.Look}, finding.Note{Label: "Damage", Text: b.After},
 			finding.Note{Label: "See it", Text: "raftscope run " + b.Name}),
 		notesText(width, b.Links()...),

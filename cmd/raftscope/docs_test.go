@@ -157,7 +157,7 @@ func generate(marker, args string) (string, error) {
 	case "bugs":
 		for _, bug := range bugs() {
 			fmt.Fprintf(&b, "\n## %s\n\n%s. **%s.**\n\n", bug.Name, bug.Title, bug.Harm)
-			for _, note := range append(bug.Advice(), bug.Links()...) {
+			for _, note := range slices.Concat(bug.Advice(), bug.Details, bug.Links()) {
 				fmt.Fprintf(&b, "- **%s:** %s\n", note.Label, note.Text)
 			}
 		}

@@ -22,7 +22,8 @@ var emptyCommit = Finding{
 	Title: "A request without entries makes a follower commit a lost write",
 	Rules: []string{rules.StateMachineSafety, rules.Catalogue},
 	Place: "replication.go, replicateTo",
-	Cause: "The same bug without a disk error. A new leader reads the end of its log, waits before it retries a follower, " +
+	Cause: "A follower commits up to the last index of its own log, even if the request has no entries (raft.go, appendEntries). " +
+		"This needs no disk error. A new leader reads the end of its log, waits before it retries a follower, " +
 		"and then reads its commit index (replication.go, replicateTo). If it has committed its first entry meanwhile, " +
 		"the request has no entries and a higher commit index. The follower applies its own entry at that index.",
 	explains: func(s *scene) bool { r := s.commitsTooFar(); return r.Known() && r.Number(catalog.AttrEntries) == 0 },

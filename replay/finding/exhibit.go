@@ -21,6 +21,7 @@ type Exhibit struct {
 
 	Notice, Repair, Avoid string
 	Try                   string // commands that repair the cluster after the step; empty if none can, or none have to
+	Details               []Note // how to tell it from similar bugs, and how to check or do the repair
 
 	Source  Source
 	Reports []int // public issues of hashicorp/raft that describe the bug
@@ -76,8 +77,11 @@ func (e Exhibit) Trial() []Note {
 	if e.Try == "" {
 		return nil
 	}
-	return []Note{{"Try it", "After the damage, this repairs the cluster: `:" + e.Try + "`"}}
+	return []Note{{"Try it", "After the damage, repair the cluster and let time pass: `:" + e.Commands() + "`"}}
 }
+
+// Commands returns the commands of Try, and one that gives the cluster the time to recover.
+func (e Exhibit) Commands() string { return e.Try + " ; advance 3s" }
 
 // Links returns the addresses of the source and of the reports. If there is no report, it says so.
 func (e Exhibit) Links() []Note {

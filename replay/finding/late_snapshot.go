@@ -11,7 +11,7 @@ var lateSnapshot = Finding{
 	Rules: []string{rules.DurableLog},
 	Place: inInstallSnapshot,
 	Cause: "A late InstallSnapshot takes raft back to an old snapshot, after the entries above it were compacted (raft.go, " +
-		"installSnapshot). No message needs to be late for that: as in stuck-install, a leader can send a snapshot that " +
+		"installSnapshot). No message needs to be late for that: a leader whose entries are refused can send a snapshot that " +
 		"is older than the follower's own.",
 	explains: (*scene).wentBack,
 }

@@ -14,9 +14,9 @@ var snapshotLoop = Finding{
 	Title: "A follower with conflicting entries installs the same snapshot forever",
 	Rules: []string{rules.FollowerCatchesUp},
 	Place: inInstallSnapshot,
-	Cause: "After a follower installs a snapshot, its own log continues with conflicting entries. It refuses what follows, " +
-		"and gets the same snapshot again until the leader has one that covers this log. Others reported this as issue " +
-		"697.",
+	Cause: "A follower that installs a snapshot keeps its entries after it, even if they conflict with the leader's (raft.go, " +
+		"installSnapshot). It refuses the leader's next entries, and gets the same snapshot again until the leader has one " +
+		"beyond the end of the follower's log. Others reported this as issue 697.",
 	explains: func(s *scene) bool { return s.refusesCovered() && s.installed() && s.conflicts() },
 }
 
@@ -25,9 +25,9 @@ var stuckInstall = Finding{
 	Title: "One lost answer makes a follower install the same snapshot forever",
 	Rules: []string{rules.FollowerCatchesUp},
 	Place: inAppendEntries,
-	Cause: "One lost answer after a follower has installed a snapshot has the same effect, without any conflict. The " +
-		"leader repeats its request, and the follower looks for the snapshot's last entry in its log, which does not " +
-		"have it (raft.go, appendEntries). Real clusters install the same snapshot hundreds of times per second.",
+	Cause: "A follower installs a snapshot and stores the next entry, but its answer is lost. The leader repeats its request. " +
+		"The follower looks for the snapshot's last entry in its log, which does not have it (raft.go, appendEntries). So it " +
+		"refuses, and gets the snapshot again. Real clusters install the same snapshot hundreds of times per second.",
 	explains: func(s *scene) bool { return s.refusesCovered() && s.installed() && !s.conflicts() },
 }
 

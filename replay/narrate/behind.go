@@ -43,6 +43,19 @@ func missedWrite(v replay.View, read replay.MachineView) (name string, entry *re
 	return "", nil
 }
 
+// missedEarlier is like missedWrite, but only names a write that was confirmed before the read began.
+// A consistent read must not miss that one.
+func missedEarlier(v replay.View, read replay.MachineView) string {
+	_, entry := missedWrite(v, read)
+	if entry == nil {
+		return ""
+	}
+	if name, earlier := missedWrite(v.Timeline().At(read.BornEvent()), read); earlier == entry {
+		return name
+	}
+	return ""
+}
+
 // whyMissed says why a node had not applied a committed entry.
 func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 	term, at, _ := entry.Position()

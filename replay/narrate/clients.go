@@ -50,7 +50,7 @@ func (s *scene) describeWriteOK(c *change) {
 	s.say(rankAnswer, "the client of ", called(c.m), " is told ok", result, why)
 }
 
-// readAnswer gives the result of a read, and why it is up to date.
+// readAnswer gives the result of a read, and what the node checked before it answered.
 func (s *scene) readAnswer(c *change) string {
 	value := replay.Clip(c.text(catalog.AttrResult), labelMax)
 	text := called(c.m) + " returns " + quoted(value)
@@ -62,7 +62,10 @@ func (s *scene) readAnswer(c *change) string {
 		if s.isOnlyNode(c.node) {
 			return text + ": " + c.node + " is the only node, so it leads"
 		}
-		return text + ": a majority has confirmed that " + c.node + " leads, and it has applied all that was committed when the read began"
+		if write := missedEarlier(s.after, c.m); write != "" {
+			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + write
+		}
+		return text + ": VerifyLeader has succeeded, and " + c.node + " has applied all that it knew to be committed when the read began"
 	case "Barrier":
 		s.markApply(c, catalog.WaitsFor)
 		return text + ": " + c.node + " led when the read came, and now that its barrier is committed, it has applied every earlier entry"

@@ -60,11 +60,15 @@ func readAnswered(v replay.View, m replay.MachineView, what, result string, took
 		text = what + " found no value after " + latency.Duration(took)
 	}
 	f := found(text, "")
+	then := atEnd(v, m)
 	if m.Text(catalog.AttrPath) != "stale" {
+		if write := missedEarlier(then, m); write != "" {
+			f.Text = "A stale read: " + text + ", although " + write + " was confirmed before."
+			f.why = m.Node() + " answered as the leader, but had not applied that write."
+		}
 		return f
 	}
 	f.why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
-	then := atEnd(v, m)
 	if write, entry := missedWrite(then, m); write != "" {
 		f.More, f.why = "This stale read missed "+write+".", whyMissed(then, m.Node(), entry)
 	}
