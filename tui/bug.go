@@ -153,15 +153,12 @@ func (m *Model) bugRows() [][]span {
 	}
 	rows := noteRows(width, theme.Strong, finding.Note{Label: "Look", Text: e.Look}, finding.Note{Label: "Press s", Text: e.Next})
 	done := noteRows(width, theme.Strong, finding.Note{Label: "Damage", Text: e.After})
-	if wide || high {
-		done = append(done, noteRows(width, theme.Soft, e.Trial()...)...)
-	}
 	height := max(len(rows), len(done))
 	if after {
 		rows = done
 	}
 	rows = append(rows, make([][]span, height-len(rows))...)
-	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(m.size.W-2, theme.Soft, e.Links()...), [][]span{nil}
+	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(m.size.W-2, theme.Soft, append(e.Trial(), e.Links()...)...), [][]span{nil}
 	switch {
 	case wide:
 		return slices.Concat(gap, sideBySide(rows, advice, width+bugGap), links)
