@@ -7,6 +7,9 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -41,7 +44,7 @@ func newExplore(s streams) *cobra.Command {
 		Long: "Run random clusters, clients and faults on all processors, for DURATION of\n" +
 			"virtual time or until you stop it. Each bug is named, counted, and written as a\n" +
 			"short scenario. If you stop the search, the same command continues it.\n\n" +
-			"The exit status is 1 if it finds something that no known finding explains.\n" +
+			"The exit status is 1 if it finds something that no known bug explains.\n" +
 			"docs/explore.md says more. --faults takes any of these, joined by commas:\n" + familiesText(),
 		Example: "  raftscope explore\n" +
 			"  raftscope explore 24h --seed 1\n" +
@@ -51,6 +54,9 @@ func newExplore(s streams) *cobra.Command {
 		Args: func(c *cobra.Command, args []string) error {
 			if f.merge {
 				return arguments(1, -1, "the folders to merge")(c, args)
+			}
+			if err := misplaced(args); err != nil {
+				return &usageError{c.CommandPath(), err}
 			}
 			return arguments(0, 1, "at most one DURATION")(c, args)
 		},
@@ -80,11 +86,11 @@ func newExplore(s streams) *cobra.Command {
 
 func (f *exploreFlags) add(c *cobra.Command) {
 	flags := c.Flags()
-	flags.StringVar(&f.out, "out", "", "keep the results in `DIR` (default: "+exploreFolder+", plus the seed and shard if you give them)")
+	flags.StringVarP(&f.out, "out", "o", "", "keep the results in `DIR` (default: "+exploreFolder+", plus the seed and shard if you give them)")
 	flags.StringVar(&f.faults, "faults", random.AllFamilies, "inject these `FAULTS`, like net,disk")
 	flags.StringArrayVar(&f.from, "from", nil, "start from a real server's files in `PATH`; repeat it for each server")
 	addNumber(flags, &f.jobs, "jobs", 1, explore.JobsMax, "run `N` clusters at once (default: one per processor, if they fit into memory)")
-	flags.BoolVar(&f.skipKnown, "skip-known", false, "do not shrink the scenarios of known findings")
+	flags.BoolVar(&f.skipKnown, "skip-known", false, "do not shrink the scenarios of known bugs")
 	flags.StringVar(&f.shard, "shard", "", "explore only shard `I/N` of the seeds, with I from 0; needs DURATION and --seed")
 	flags.BoolVar(&f.merge, "merge", false, "combine the results in the folders")
 	flags.BoolVar(&f.json, "json", false, "print the results as JSON")
@@ -104,6 +110,34 @@ func (f *exploreFlags) add(c *cobra.Command) {
 	c.MarkFlagDirname("out")
 }
 
+// misplaced says what the user probably meant with an argument that is no duration.
+func misplaced(args []string) error {
+	for _, arg := range args {
+		_, noDuration := time.ParseDuration(arg)
+		switch _, noFaults := random.ParseFamilies(arg); {
+		case noDuration == nil:
+		case noFaults == nil:
+			return fmt.Errorf("got %q, expected a DURATION. Join faults with commas and no spaces, like --faults net,crash", arg)
+		case isFolder(arg):
+			return fmt.Errorf("got the folder %q, expected a DURATION. To combine folders, add --merge. To continue a search, use --out DIR", arg)
+		}
+	}
+	return nil
+}
+
+// notResults fails if a path is the folder of a search, and names a scenario in it.
+func notResults(path string) error {
+	if _, ok, _ := explore.Saved(path); !ok {
+		return nil
+	}
+	for _, pattern := range []string{"new-*.txt", "known/*.txt"} {
+		if names, _ := fs.Glob(os.DirFS(path), pattern); len(names) > 0 {
+			return fmt.Errorf("%s has the results of raftscope explore. Open one of its scenarios: raftscope open %s", path, shellWord(filepath.Join(path, names[0])))
+		}
+	}
+	return fmt.Errorf("%s is a folder of raftscope explore, and has no scenario to open yet", path)
+}
+
 // familiesText lists the families of faults, one per line.
 func familiesText() string {
 	var b strings.Builder
@@ -118,8 +152,11 @@ func familiesText() string {
 func (f *exploreFlags) options(flags *pflag.FlagSet, args []string) (opt explore.Options, err error) {
 	opt = explore.Options{Dir: f.out, Jobs: f.jobs, SkipKnown: f.skipKnown, Spec: explore.Spec{From: f.from, Cluster: map[string]string{}}}
 	if len(args) > 0 {
-		if opt.Length, err = time.ParseDuration(args[0]); err != nil || opt.Length < explore.LengthMin || opt.Length > explore.LengthMax {
-			return opt, fmt.Errorf("DURATION: got %q, expected virtual time like 30m or 24h, from %s to %s", args[0], explore.LengthMin, grammar.FormatDuration(explore.LengthMax))
+		if opt.Length, err = time.ParseDuration(args[0]); err != nil {
+			return opt, fmt.Errorf("DURATION: got %q, expected virtual time like 30m or 24h. The units are s, m and h", args[0])
+		}
+		if opt.Length < explore.LengthMin || opt.Length > explore.LengthMax {
+			return opt, fmt.Errorf("DURATION: got %q, expected virtual time from %s to %s", args[0], explore.LengthMin, grammar.FormatDuration(explore.LengthMax))
 		}
 	}
 	if opt.Spec.Faults, err = random.ParseFamilies(f.faults); err != nil {

@@ -59,12 +59,15 @@ func newSearchLog(w io.Writer, p search.Progress) *searchLog {
 
 func (l *searchLog) update(p search.Progress) {
 	at := grammar.FormatDuration(p.Real.Round(time.Second))
-	fresh := 0
+	fresh, shrinking := 0, ""
 	for _, f := range p.Found {
 		kind := "known " + f.Name
 		if f.New {
 			kind = "NEW " + f.Classes[0].String()
 			fresh++
+		}
+		if f.Stage == search.Running {
+			shrinking += fmt.Sprintf("; shrinking %s, from %d to %d commands so far", f.Name, f.Original, f.Commands)
 		}
 		said, seen := l.stages[f.Name]
 		stage := stageWords(f.Stage, f.Original, f.Commands)
@@ -85,7 +88,7 @@ func (l *searchLog) update(p search.Progress) {
 	if p.Planned > 0 {
 		virtual += " of " + virtualWords(p.Planned)
 	}
-	fmt.Fprintf(l.w, "%7s  explored %s at %.0fx, coverage %d, %s\n", at, virtual, p.Speed, p.Covered, foundWords(fresh, len(p.Found)-fresh))
+	fmt.Fprintf(l.w, "%7s  explored %s at %.0fx, coverage %d, %s%s\n", at, virtual, p.Speed, p.Covered, foundWords(fresh, len(p.Found)-fresh), shrinking)
 }
 
 // measureSearch watches the memory of a search until done is closed. After that, write prints the

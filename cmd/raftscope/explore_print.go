@@ -9,8 +9,9 @@ import (
 
 	"raftscope/engine/explore"
 	"raftscope/engine/grammar"
+	"raftscope/engine/random"
+	"raftscope/engine/shrink"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/replay/search"
 )
 
@@ -25,30 +26,47 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 	var b strings.Builder
 	for _, bug := range sum.New {
 		fmt.Fprintf(&b, "NEW  %s\n", bug.Classes[0].Class)
-		fmt.Fprintf(&b, "     %s\n", bug.Sentence)
+		writeWrapped(&b, "     ", bug.Sentence)
 		fmt.Fprintf(&b, "     in %s, first with seed %d; %s\n", replay.Plural(bug.Count, "cluster"), bug.Seed, stageWords(bug.Stage, bug.Original, bug.Commands))
 		fmt.Fprintf(&b, "     raftscope open %s\n\n", shellWord(bug.File))
 	}
+	if len(sum.New) > 0 {
+		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+shrink.Advice)
+		b.WriteByte('\n')
+	}
 	if len(sum.Known) > 0 {
 		table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-		fmt.Fprintln(table, "KNOWN\tCLUSTERS\tFIRST SEED\tCOMMANDS\tSCENARIO")
+		fmt.Fprintln(table, "KNOWN BUG\tCLUSTERS\tFIRST SEED\tCOMMANDS")
 		for _, bug := range sum.Known {
 			commands := fmt.Sprint(bug.Commands)
-			if bug.Stage != search.Shrunk {
+			if bug.Stage != search.Shrunk && bug.Commands < bug.Original {
+				commands += ", partly shrunk"
+			} else if bug.Stage != search.Shrunk {
 				commands += ", not shrunk"
 			}
-			fmt.Fprintf(table, "%s\t%d\t%d\t%s\t%s\n", bug.Name, bug.Count, bug.Seed, commands, frames.Clean(bug.File))
+			fmt.Fprintf(table, "%s\t%d\t%d\t%s\n", bug.Name, bug.Count, bug.Seed, commands)
 		}
 		table.Flush()
-		b.WriteByte('\n')
+		first := sum.Known[0]
+		fmt.Fprintf(&b, "\nEach known bug has an explanation and a scenario. For example:\n  raftscope bug %s\n  raftscope open %s\n\n", first.Name, shellWord(first.File))
 	}
 	writeExplored(&b, sum)
 	fmt.Fprintf(&b, "= %s\n", foundWords(len(sum.New), len(sum.Known)))
 	if unfinished {
+		if sum.Covered > 0 && (sum.SeedsPlanned == 0 || len(sum.Missing) > 0) {
+			b.WriteString("Bugs and coverage also come from unfinished seeds. Those will run again.\n")
+		}
 		fmt.Fprintf(&b, "To continue, type: raftscope explore --out %s\n", shellWord(sum.Dir))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// writeWrapped writes a text so that it fits into 80 columns.
+func writeWrapped(b *strings.Builder, indent, text string) {
+	for _, line := range replay.Wrap(text, 79-len(indent)) {
+		b.WriteString(indent + line + "\n")
+	}
 }
 
 // writeExplored says what a search has explored, and what is missing.
@@ -61,7 +79,14 @@ func writeExplored(b *strings.Builder, sum explore.Summary) {
 		options += " --shard " + sum.Shard
 	}
 	fmt.Fprintf(b, "options   %s\n", options)
-	fmt.Fprintf(b, "explored  %s of virtual time: %s, %s, %d events\n", virtualWords(sum.Virtual), replay.Plural(sum.Seeds, "seed"), replay.Plural(sum.Clusters, "cluster"), sum.Events)
+	switch {
+	case sum.Shard != "" && sum.SeedsPlanned == 0:
+		fmt.Fprintf(b, "explored  nothing: this shard has no seed. DURATION needs %s for each shard\n", virtualWords(random.SeedLength))
+	case sum.Seeds == 0:
+		b.WriteString("explored  no seed to its end\n")
+	default:
+		fmt.Fprintf(b, "explored  %s of virtual time: %s, %s, %d events\n", virtualWords(sum.Virtual), replay.Plural(sum.Seeds, "seed"), replay.Plural(sum.Clusters, "cluster"), sum.Events)
+	}
 	fmt.Fprintf(b, "coverage  %d of %d pairs of a state or move and a fault\n", sum.Covered, sum.Coverable)
 	for _, gap := range sum.Missing[:min(len(sum.Missing), gapsMax)] {
 		of := ""
@@ -80,7 +105,7 @@ func foundWords(fresh, known int) string {
 	if fresh > 0 {
 		words = replay.Plural(fresh, "new violation")
 	}
-	return words + ", " + replay.Plural(known, "known finding")
+	return words + ", " + replay.Plural(known, "known bug")
 }
 
 func stageWords(stage search.Stage, original, commands int) string {
@@ -89,6 +114,9 @@ func stageWords(stage search.Stage, original, commands int) string {
 		return fmt.Sprintf("shrunk from %d to %s", original, replay.Plural(commands, "command"))
 	case search.Failed:
 		return replay.Plural(commands, "command") + ", which did not show it a second time"
+	}
+	if commands < original {
+		return fmt.Sprintf("shrunk from %d to %s so far", original, replay.Plural(commands, "command"))
 	}
 	return replay.Plural(commands, "command") + ", not shrunk yet"
 }

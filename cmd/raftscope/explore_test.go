@@ -25,6 +25,9 @@ func TestExploreRefuses(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for args, want := range map[string]string{
 		"60":                          `DURATION: got "60", expected virtual time like 30m or 24h`,
+		"1d":                          "The units are s, m and h",
+		"--faults net crash":          "Join faults with commas",
+		". ..":                        "To combine folders, add --merge",
 		"0s":                          `DURATION: got "0s"`,
 		"1h 2h":                       "got 2 arguments, expected at most one DURATION",
 		"--faults net,crsh":           `--faults: unknown family of faults "crsh". Did you mean "crash"?`,
@@ -67,10 +70,10 @@ func TestExplore(t *testing.T) {
 	stopped, stop := context.WithCancel(t.Context())
 	stop()
 	const options = "5s --seed 1 --faults net --nodes 3 --skip-known"
-	run(stopped, options, statusInterrupted, "missing   1 seed, from seed 1\n", "To continue, type: raftscope explore --out raftscope-explore-seed1\n")
+	run(stopped, options, statusInterrupted, "no seed to its end", "missing   1 seed, from seed 1\n", "To continue, type: raftscope explore --out raftscope-explore-seed1\n")
 	run(t.Context(), "--merge raftscope-explore-seed1", statusInput, "only 0 of 1 seeds")
 	first := run(t.Context(), "--out raftscope-explore-seed1 --skip-known --stats", statusOK, "--seed 1 --faults net --nodes=3\n", " 1 seed, ", "= nothing new", " virtual in ")
-	if again := run(t.Context(), options+" --out again", statusOK, "= nothing new"); !race.Enabled && again != strings.ReplaceAll(first, "raftscope-explore-seed1", "again") {
+	if again := run(t.Context(), options+" -o again", statusOK, "= nothing new"); !race.Enabled && again != strings.ReplaceAll(first, "raftscope-explore-seed1", "again") {
 		t.Errorf("printed\n%s\nand then\n%s", first, again)
 	}
 	run(t.Context(), "5s --seed 1", statusInput, `has a search with "--seed 1 --faults net --nodes=3", not "--seed 1"`)
@@ -86,8 +89,13 @@ func TestExplore(t *testing.T) {
 		t.Errorf("printed\n%s\nand then\n%s", first, again)
 	}
 
+	run(t.Context(), "30m --seed 1 --shard 1/2", statusOK, "this shard has no seed")
+
 	addNewBug(t, "again")
 	run(t.Context(), "--out again", statusFailed, "NEW  log-matching\n", "= 1 new violation")
+	if status, _, errs := command(t, "open", "again"); status != statusInput || !strings.Contains(errs, filepath.Join("again", "new-log-matching.txt")) {
+		t.Errorf("open: status %d, %s", status, errs)
+	}
 	run(t.Context(), "--merge again", statusFailed, filepath.Join("raftscope-explore-merged", "new-log-matching.txt"))
 }
 
@@ -131,6 +139,9 @@ func TestExplorePrints(t *testing.T) {
 		Missing: []explore.Gap{{Shard: "2/3", Seed: 31, Seeds: 8}}}
 	for _, stage := range []search.Stage{search.Shrunk, search.Waiting, search.Failed} {
 		bug := explore.Bug{Name: "torn-vote", Count: 12, Seed: 6, Classes: []explore.Class{{Class: class}}, File: "out/file.txt", Sentence: "n1 and n2 differ", Stage: stage, Original: 40, Commands: 9}
+		if stage == search.Failed {
+			bug.Commands = bug.Original
+		}
 		sum.New, sum.Known = append(sum.New, bug), append(sum.Known, bug)
 	}
 	if err := new(exploreFlags).print(&b, sum, true); err != nil {

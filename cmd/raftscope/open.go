@@ -55,6 +55,8 @@ func newOpen(s streams) *cobra.Command {
 				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
 			case len(args) == 1 && mustImport(args[0]) != nil:
 				return mustImport(args[0])
+			case len(args) == 1 && notResults(args[0]) != nil:
+				return notResults(args[0])
 			case len(args) == 0 && len(files.as) == 0 && !prints:
 				return listScenarios(s.out, columns(s.out))
 			case len(args) == 0 && len(files.as) == 0:

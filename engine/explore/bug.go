@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/engine/random"
+	"raftscope/engine/shrink"
 	"raftscope/replay/finding"
 	"raftscope/replay/search"
 )
@@ -35,7 +37,7 @@ type specimen struct {
 	Trial    int           `json:"trial"`
 	Class    finding.Class `json:"class"`
 	Sentence string        `json:"sentence"`
-	Stage    search.Stage  `json:"stage"`    // Waiting, Shrunk or Failed
+	Stage    search.Stage  `json:"stage"`    // Waiting, Shrunk or Failed; after a stop, a waiting one can be partly shrunk
 	Original int           `json:"original"` // commands before shrinking
 	Commands int           `json:"commands"`
 	Long     bool          `json:"long,omitempty"` // it is shrunk, but has over 1.5 times the commands that a person needs
@@ -114,10 +116,15 @@ func (b *bug) see(s sighting) {
 // mixed reports whether it takes several findings to explain the specimen.
 func (sp *specimen) mixed() bool { return len(sp.Class.Findings) > 1 }
 
+// compareClasses puts the specimen first that shows one finding alone, and then one that gets to the damage.
+func compareClasses(a, b *specimen) int {
+	return cmp.Or(falseFirst(a.mixed(), b.mixed()), falseFirst(!random.IsDamage(a.Class.Rule), !random.IsDamage(b.Class.Rule)))
+}
+
 // compareSpecimens is the order in which specimens are shrunk. It prefers early seeds to short
 // scenarios. Otherwise, a long search would find a shorter one again and again.
 func compareSpecimens(a, b *specimen) int {
-	order := cmp.Or(falseFirst(a.mixed(), b.mixed()), cmp.Compare(a.Seed, b.Seed))
+	order := cmp.Or(compareClasses(a, b), cmp.Compare(a.Seed, b.Seed))
 	if !a.Class.New() { // for a new class, the seed's first trial wins: it is shrunk at once
 		order = cmp.Or(order, cmp.Compare(a.Original, b.Original))
 	}
@@ -164,8 +171,20 @@ func (b *bug) best() *specimen {
 	return slices.MinFunc(b.tried(), compareResults)
 }
 
+// text returns what belongs in the bug's file. Until a specimen is shrunk, that follows the shrinking.
+func (b *bug) text() string {
+	sp := b.best()
+	if now := b.shrinking; now != nil && sp.Stage != search.Shrunk && now.Commands < sp.Commands {
+		sp = now
+	}
+	if strings.HasPrefix(sp.text, "#") { // the shrinker has written it
+		return sp.text
+	}
+	return shrink.Unshrunk(sp.Class, sp.Sentence) + sp.text
+}
+
 // compareResults puts the specimen first that a reader wants to see.
 func compareResults(a, b *specimen) int {
 	return cmp.Or(falseFirst(a.Stage != search.Shrunk, b.Stage != search.Shrunk), falseFirst(a.Stage == search.Failed, b.Stage == search.Failed),
-		falseFirst(a.mixed(), b.mixed()), cmp.Compare(a.Commands, b.Commands), compareSpecimens(a, b))
+		compareClasses(a, b), cmp.Compare(a.Commands, b.Commands), compareSpecimens(a, b))
 }

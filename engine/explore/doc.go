@@ -13,14 +13,15 @@
 //
 // The results do not depend on the order in which workers finish. A seed's result depends only on
 // the Spec. Counts are added once per seed, in the order of the seeds. Everything else is a union
-// or a minimum, so it does no harm to repeat a seed that was interrupted.
+// or a minimum, so it does no harm to repeat a seed that was interrupted. Only a scenario can
+// depend on a stop, because its shrinking continues from the best version so far.
 //
 // The folder looks like this:
 //
 //	explore.json         the state: options, finished seeds, counts and coverage
 //	new-NAME.txt         the best scenario of a class that no finding explains
 //	known/NAME.txt       the best scenario of a known finding
-//	work/NAME-S-T.txt    the scenario of trial T of seed S, as it was found
+//	work/NAME-S-T.txt    the scenario of trial T of seed S, as it was found or as a stop left it
 //	work/NAME-S-T.short  the same after shrinking
 //
 // Each file is replaced atomically. The state is written after the files that it refers to.

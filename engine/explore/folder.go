@@ -115,14 +115,22 @@ func (f *folder) write(name, text string) error {
 	return nil
 }
 
-// save writes the best scenario of each bug if that has changed, and then the state.
+// publish writes the best scenario of a bug, if that has changed.
+func (f *folder) publish(b *bug) error {
+	if text := b.text(); text != b.published {
+		if err := f.write(b.file(), text); err != nil {
+			return err
+		}
+		b.published = text
+	}
+	return nil
+}
+
+// save publishes each bug, and then writes the state.
 func (f *folder) save(st *state) error {
 	for _, b := range st.Bugs {
-		if best := b.best(); b.published != best.text {
-			if err := f.write(b.file(), best.text); err != nil {
-				return err
-			}
-			b.published = best.text
+		if err := f.publish(b); err != nil {
+			return err
 		}
 	}
 	data, err := json.MarshalIndent(st, "", " ")
@@ -137,7 +145,7 @@ func (f *folder) save(st *state) error {
 func (f *folder) adopt(st *state) {
 	for _, b := range st.Bugs {
 		if _, err := os.Lstat(filepath.Join(f.dir, b.file())); !errors.Is(err, fs.ErrNotExist) {
-			b.published = b.best().text
+			b.published = b.text()
 		}
 	}
 }

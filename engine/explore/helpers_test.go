@@ -48,12 +48,15 @@ func model() tools {
 			return classes, 10 + rnd.IntN(50)
 		}),
 		shrink: func(ctx context.Context, text string, class finding.Class, opt shrink.Options) (shrink.Result, error) {
-			n := strings.Count(text, "\n")
-			opt.Progress(shrink.Step{Scenario: scenarioOf(n - 1), Commands: n - 1})
+			n := strings.Count(text, "step\n")
+			opt.Progress(shrink.Step{Scenario: "# shorter\n" + scenarioOf(n-1), Commands: n - 1})
 			d := finding.Diagnosis{Class: class, Violation: rules.Violation{Sentence: "short"}}
-			return shrink.Result{Scenario: scenarioOf(n / 2), Diagnosis: d, Before: n, After: n / 2}, sleep(ctx, rand.N(time.Minute))
+			if err := sleep(ctx, rand.N(time.Minute)); err != nil {
+				return shrink.Result{}, err
+			}
+			return shrink.Result{Scenario: "# short\n" + scenarioOf(n/2), Diagnosis: d, Before: n, After: n / 2}, nil
 		},
-		byHand: func(context.Context, string) (int, error) { return 8, nil },
+		byHand: func(context.Context, finding.Class) (int, error) { return 8, nil },
 	}
 }
 
@@ -145,7 +148,7 @@ func everything(t testing.TB, sum Summary) string {
 	text := strings.ReplaceAll(string(data), sum.Dir, "DIR")
 	for _, b := range append(sum.New, sum.Known...) {
 		scenario, err := os.ReadFile(b.File)
-		if err != nil || string(scenario) != scenarioOf(b.Commands) {
+		if err != nil || !strings.HasPrefix(string(scenario), "#") || strings.Count(string(scenario), "step\n") != b.Commands {
 			t.Errorf("%s has %d bytes, expected %d commands; %v", b.File, len(scenario), b.Commands, err)
 		}
 	}

@@ -165,11 +165,14 @@ func (st *state) readTexts(dir string) error {
 	return nil
 }
 
-// countCommands returns the length of a scenario. It fails if the text is none.
+// countCommands returns the length of a scenario without its expectations. It fails if the text is none.
 func countCommands(name, text string) (int, error) {
 	file, err := grammar.ParseFile(name, strings.NewReader(text))
 	if err != nil {
 		return 0, err
 	}
-	return len(file.Commands()), nil
+	return len(slices.DeleteFunc(file.Commands(), func(cmd grammar.Command) bool {
+		_, expects := cmd.(grammar.Expect)
+		return expects
+	})), nil
 }

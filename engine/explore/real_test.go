@@ -38,7 +38,7 @@ func TestByHand(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	if n, err := byHand(t.Context(), "torn-vote"); n < 5 || n > 30 || err != nil {
+	if n, err := byHand(t.Context(), knownClass); n < 5 || n > 30 || err != nil {
 		t.Errorf("got %d commands, %v", n, err)
 	}
 }

@@ -37,7 +37,7 @@ type tools struct {
 	seedLength time.Duration
 	run        func(ctx context.Context, seed uint64, length time.Duration, opt random.Options, each func(random.Trial)) error
 	shrink     func(ctx context.Context, text string, class finding.Class, opt shrink.Options) (shrink.Result, error)
-	byHand     func(ctx context.Context, finding string) (int, error)
+	byHand     func(ctx context.Context, class finding.Class) (int, error)
 }
 
 // Open starts a search in a folder, or continues the one that is there. The folder stays locked

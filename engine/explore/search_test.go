@@ -116,7 +116,7 @@ func TestEndlessSearchIsBounded(t *testing.T) {
 	})
 }
 
-// A new class is on disk before it is shrunk, and is shrunk before the next trial.
+// A new class is shrunk before the next trial, and its file follows the shrinking.
 func TestNewIsShrunkAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		opt, with := seeds(t, 2, 1), model()
@@ -130,7 +130,7 @@ func TestNewIsShrunkAtOnce(t *testing.T) {
 			p := s.Progress()
 			f := p.Found[0]
 			saved, _ := os.ReadFile(f.File)
-			seen = append(seen, fmt.Sprint(p.Clusters, p.Workers, " ", f.Stage, " ", f.Commands, strings.Count(f.Scenario, "\n"), strings.Count(string(saved), "\n")))
+			seen = append(seen, fmt.Sprint(p.Clusters, p.Workers, " ", f.Stage, " ", f.Commands, strings.Count(f.Scenario, "step\n"), strings.Count(string(saved), "step\n")))
 			return result, err
 		}
 		s, err := open(opt, modelIdentity(opt.Spec), with)
@@ -141,11 +141,50 @@ func TestNewIsShrunkAtOnce(t *testing.T) {
 		if err := s.Run(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		if want := []string{"1 [{2 7 0s 0s new-log-matching-in-raft-appendEntries}] running 19 19 20"}; !slices.Equal(seen, want) {
+		if want := []string{"1 [{2 7 0s 0s new-log-matching-in-raft-appendEntries}] running 19 19 19"}; !slices.Equal(seen, want) {
 			t.Errorf("shrank %q, expected %q", seen, want)
 		}
 		if sum := s.Summary(); sum.New[0].Stage != search.Shrunk || sum.New[0].Count != 10 || sum.Known[0].Stage != search.Skipped {
 			t.Errorf("%+v", sum)
+		}
+	})
+}
+
+func TestStopKeepsWhatIsShrunk(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		opt, with := seeds(t, 1, 1), model()
+		with.run = trials(func(uint64, int) ([]finding.Class, int) { return []finding.Class{newClass}, 12 })
+		slow := with
+		slow.shrink = func(ctx context.Context, _ string, _ finding.Class, _ shrink.Options) (shrink.Result, error) {
+			<-ctx.Done()
+			return shrink.Result{Scenario: "# so far\n" + scenarioOf(8), After: 8}, ctx.Err()
+		}
+		stopped, _ := try(t, opt, slow, time.Minute)
+		everything(t, stopped)
+		a, b := stopped.New[0], finish(t, opt, with).New[0]
+		if got := fmt.Sprintln(a.Stage, a.Original, a.Commands, b.Stage, b.Original, b.Commands); got != "waiting 12 8 shrunk 12 4\n" {
+			t.Errorf("got %s", got)
+		}
+	})
+}
+
+// A later and longer scenario wins if it gets to the damage. Even unshrunk, its file says what it shows.
+func TestFileShowsTheDamage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		opt, with := seeds(t, 5, 1), model()
+		opt.SkipKnown = true
+		with.run = trials(func(seed uint64, _ int) ([]finding.Class, int) {
+			class := finding.Class{Rule: "cached-last-entry", Findings: []string{"leader-overwrites"}}
+			if seed == 11 {
+				class.Rule = "leader-append-only"
+			}
+			return []finding.Class{class}, int(seed)
+		})
+		text, _ := os.ReadFile(finish(t, opt, with).Known[0].File)
+		for _, want := range []string{"# The rule leader-append-only is broken: long.", "raftscope bug leader-overwrites", "raftscope shrink FILE"} {
+			if !strings.Contains(string(text), want) {
+				t.Errorf("%q is not in\n%s", want, text)
+			}
 		}
 	})
 }
@@ -229,7 +268,7 @@ func TestKilledShrinkingIsRepeated(t *testing.T) {
 func TestPanicIsAnError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
-		with.byHand = func(context.Context, string) (int, error) { panic("oops") }
+		with.byHand = func(context.Context, finding.Class) (int, error) { panic("oops") }
 		_, err := try(t, seeds(t, 12, 3), with, time.Hour)
 		wantError(t, err, "bug in raftscope: panic: oops")
 	})

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -50,8 +51,8 @@ func (w *worker) takeJob(ready func(*bug, *specimen) bool) (job *shrinkJob) {
 	return job
 }
 
-// shrink shrinks a specimen and saves it. If ctx ends, the specimen stays as it was found, so that
-// the next process gets the same result as this one would have.
+// shrink shrinks a specimen and saves it. If ctx ends, the specimen keeps its best version so far, and
+// the next process continues from there.
 func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 	b, given := job.bug, job.result
 	if !b.isNew() {
@@ -65,43 +66,49 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 	defer w.mu.Unlock()
 	b.shrinking = nil
 	switch {
-	case ctx.Err() != nil:
-		return ctx.Err()
 	case !slices.Contains(b.Specimens, job.specimen): // earlier ones have replaced it
-		return nil
+		return ctx.Err()
+	case ctx.Err() != nil && (result.Scenario == "" || result.After >= given.Commands):
+		return ctx.Err()
 	case isLost(err):
 		given.Stage = search.Failed
-	case err != nil:
+	case err != nil && ctx.Err() == nil:
 		return fmt.Errorf("shrink %s: %w", b.Name, err)
 	default:
-		given.Stage, given.text, given.Commands = search.Shrunk, result.Scenario, result.After
+		given.text, given.Commands = result.Scenario, result.After
 		given.Sentence = frames.Clean(result.Diagnosis.Violation.Sentence)
-		given.Long = long
+		if err == nil {
+			given.Stage, given.Long = search.Shrunk, long
+		}
 		if err := w.folder.write(b.workFile(&given, given.Stage), given.text); err != nil {
 			return err
 		}
 	}
 	*job.specimen = given
-	return w.save()
+	return cmp.Or(w.save(), ctx.Err())
 }
 
 // attempt shrinks a specimen once. long reports whether the scenario by hand is much shorter.
 func (w *worker) attempt(ctx context.Context, job *shrinkJob, given specimen) (result shrink.Result, long bool, err error) {
 	result, err = w.tools.shrink(ctx, given.text, given.Class, shrink.Options{Name: job.bug.Name, Progress: func(step shrink.Step) {
-		w.locked(func() { job.result.text, job.result.Commands = step.Scenario, step.Commands })
+		w.locked(func() {
+			job.result.text, job.result.Commands = step.Scenario, step.Commands
+			w.folder.publish(job.bug) // if that fails, the next save tries again and reports it
+		})
 	}})
 	if err != nil || given.Class.New() || given.mixed() {
 		return result, false, err
 	}
-	n, err := w.tools.byHand(ctx, job.bug.Name)
+	n, err := w.tools.byHand(ctx, given.Class)
 	return result, n > 0 && 2*result.After > 3*n, err
 }
 
 // isLost reports whether an error means that a scenario did not get to its violation.
 func isLost(err error) bool { return errors.Is(err, shrink.ErrNotBroken) || isDeath(err) }
 
-// byHand returns how many commands the scenario that ships with a finding needs, or 0 if that is unknown.
-func byHand(ctx context.Context, name string) (int, error) {
+// byHand returns how many commands the scenario that ships with a class's finding needs, or 0 if that is unknown.
+func byHand(ctx context.Context, class finding.Class) (int, error) {
+	name := class.Findings[0]
 	text, err := fs.ReadFile(raftscope.Scenarios, name+".txt")
 	if err != nil {
 		return 0, nil
@@ -110,7 +117,10 @@ func byHand(ctx context.Context, name string) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	n, err := shrink.Count(ctx, file, finding.Class{})
+	n, err := shrink.Count(ctx, file, class)
+	if errors.Is(err, shrink.ErrNotBroken) { // it breaks other rules, so take its first violation
+		n, err = shrink.Count(ctx, file, finding.Class{})
+	}
 	if errors.Is(err, shrink.ErrNotBroken) { // another release of raft may not have the bug in this form
 		return 0, nil
 	}

@@ -96,10 +96,10 @@ func (t *trial) result() Trial {
 	return r
 }
 
-// scenario returns the script as text.
+// scenario returns the script as text. It expects its violations.
 func (t *trial) scenario() string {
 	var b strings.Builder
-	for _, cmd := range t.script {
+	for _, cmd := range slices.Concat(t.script, scenario.Expectations(t.view())) {
 		b.WriteString(cmd.String() + "\n")
 	}
 	return b.String()
@@ -168,8 +168,10 @@ func (t *trial) until(timeout time.Duration, format string, args ...any) bool {
 	return t.do("%s", line)
 }
 
-// isDamage reports whether a violation ends a trial. Two rules only show that raft's memory and its
+// IsDamage reports whether breaking a rule ends a trial. Two rules only show that raft's memory and its
 // disk disagree. What follows from that is the interesting part.
-func isDamage(v rules.Violation) bool {
-	return v.Rule != rules.CachedLastEntry && v.Rule != rules.StoredConfiguration
+func IsDamage(rule string) bool {
+	return rule != rules.CachedLastEntry && rule != rules.StoredConfiguration
 }
+
+func isDamage(v rules.Violation) bool { return IsDamage(v.Rule) }

@@ -11,6 +11,7 @@ import (
 type shrinker struct {
 	*lab
 	ctx      context.Context
+	dir      string // see Options
 	progress func(Step)
 
 	best     *outcome
@@ -140,8 +141,11 @@ func (s *shrinker) try(c script, better func(*outcome) bool) bool {
 
 func (s *shrinker) keep(o *outcome) {
 	s.best, s.versions = o, append(s.versions, o.script)
-	if s.progress != nil {
-		s.progress(Step{Scenario: o.String(), Commands: o.size(), Runs: s.runs})
+	if s.progress == nil {
+		return
+	}
+	if text, err := write(o, s.base, s.dir); err == nil { // the result reports the error
+		s.progress(Step{Scenario: text, Commands: o.size(), Runs: s.runs})
 	}
 }
 

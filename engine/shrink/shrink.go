@@ -31,7 +31,7 @@ type Options struct {
 
 // Step is a version of the scenario on the way to the result.
 type Step struct {
-	Scenario string // the commands, one per line, without comments
+	Scenario string // like Result's, but it has not been run as a file
 	Commands int    // see Count
 	Runs     int    // so far
 }
@@ -57,7 +57,7 @@ func Shrink(ctx context.Context, scenario string, class finding.Class, opt Optio
 	if err != nil {
 		return Result{}, err
 	}
-	s := &shrinker{lab: newLab(file, class), ctx: ctx, progress: opt.Progress, tried: map[string]bool{}}
+	s := &shrinker{lab: newLab(file, class), ctx: ctx, dir: opt.Dir, progress: opt.Progress, tried: map[string]bool{}}
 	first, err := s.first(ctx, file)
 	if err != nil {
 		return Result{}, err
@@ -67,7 +67,7 @@ func Shrink(ctx context.Context, scenario string, class finding.Class, opt Optio
 	if s.err != nil && ctx.Err() == nil {
 		return Result{}, s.err
 	}
-	result, err := s.result(context.WithoutCancel(ctx), opt.Dir)
+	result, err := s.result(context.WithoutCancel(ctx))
 	if err != nil {
 		return Result{}, err
 	}
@@ -87,7 +87,7 @@ func Count(ctx context.Context, file *grammar.File, class finding.Class) (int, e
 
 // result writes the newest version that also works as a file. That is the best one, unless a command
 // that was left out had an effect after all.
-func (s *shrinker) result(ctx context.Context, dir string) (Result, error) {
+func (s *shrinker) result(ctx context.Context) (Result, error) {
 	for _, version := range slices.Backward(s.versions) {
 		file := version.file()
 		o, err := s.run(ctx, scriptOf(file), strict)
@@ -97,9 +97,9 @@ func (s *shrinker) result(ctx context.Context, dir string) (Result, error) {
 		if o == nil || o.given != version.size() {
 			continue
 		}
-		text, err := write(o, s.base, dir)
+		text, err := write(o, s.base, s.dir)
 		if err == nil {
-			err = s.check(ctx, text, filepath.Join(dir, "result"))
+			err = s.check(ctx, text, filepath.Join(s.dir, "result"))
 		}
 		if errors.Is(err, errUnlike) {
 			continue

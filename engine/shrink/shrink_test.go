@@ -95,6 +95,25 @@ func TestExpectsAStaleRead(t *testing.T) {
 	runsAlone(t, "result", r)
 }
 
+func TestCommentsFollowTheCommands(t *testing.T) {
+	r, err := Shrink(t.Context(), `cluster SnapshotInterval=500ms SnapshotThreshold=2
+run until leader
+write n2 set y 1 wait
+snapshot n2 wait
+write n2 set x 1 x5 wait
+advance 2s
+hold disk n2
+write n2 set x 2
+run until violation write-commits timeout=1m
+`, finding.Class{}, Options{Budget: 1})
+	text := strings.ReplaceAll(r.Scenario, "\n# ", " ")
+	for _, want := range []string{"n2 takes a snapshot.", "Raft takes snapshots on its own.", "disk hangs. Clients write to"} {
+		if !strings.Contains(text, want) || strings.Contains(text, "n1 takes a snapshot") {
+			t.Errorf("got %v, want %q in\n%s", err, want, r.Scenario)
+		}
+	}
+}
+
 func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()

@@ -1,7 +1,9 @@
 package shrink
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -16,43 +18,43 @@ import (
 // sentencesMax is how many things a comment lists. The cockpit shows it as one page.
 const sentencesMax = 12
 
-// head returns the paragraphs of the first comment: a title, what happens in the run, and why.
-func head(o *outcome) []string {
-	class, v := o.diagnosis.Class, o.diagnosis.Violation
-	title := "A run that breaks " + class.Rule
-	why := []string{"No known finding explains this."}
-	if class.Place != "" {
-		why[0] += " Look at " + class.Place + "."
-	}
-	for i, name := range class.Findings {
-		f, _ := finding.Named(name)
-		if i == 0 {
-			title, why = f.Title, nil
+// Advice says what to do with a violation that no finding explains.
+const Advice = "It may be a bug in raft, or a mistake in raftscope. Please report it to raftscope first, with the scenario. CONTRIBUTING.md says how."
+
+// explanation returns the title for a class, and paragraphs about its cause.
+func explanation(class finding.Class) (title string, why []string) {
+	if class.New() {
+		text := "No known bug explains this. " + Advice
+		if class.Place != "" {
+			text += " To look for the cause in raft, begin at " + class.Place + "."
 		}
-		why = append(why, fmt.Sprintf("The finding %s explains this. %s", name, strings.ReplaceAll(f.Cause, "`", "")))
+		return "A run that breaks " + class.Rule, []string{text}
 	}
-	what := slices.Concat(leaders(o.view), sentences(o.view, 0, o.view.Events(), faultClause))
-	what = append(what, fmt.Sprintf("After %.1f s, the rule %s is broken: %s.", float64(v.At)/1e9, v.Rule, strings.TrimSuffix(v.Sentence, ".")))
-	return slices.Concat([]string{title, strings.Join(what, " ")}, why)
+	for _, name := range class.Findings {
+		f, _ := finding.Named(name)
+		title = cmp.Or(title, f.Title)
+		why = append(why, fmt.Sprintf("The known bug %s explains this. %s", name, strings.ReplaceAll(f.Cause, "`", "")), "To learn more, type: raftscope bug "+name)
+	}
+	return title, why
 }
 
-// leaders says who leads, in one sentence or none.
-func leaders(v replay.View) []string {
-	var all []string
-	for i := range v.Events() {
-		if e := v.Timeline().Event(i); enters(v, e, catalog.Node, catalog.Leader) {
-			all = append(all, e.Node)
-		}
+// story says who leads, which faults hit, and what breaks.
+func story(o *outcome) string {
+	v := o.diagnosis.Violation
+	what := sentences(o.view, 0, o.view.Events(), outlineClause)
+	return strings.Join(append(what, fmt.Sprintf("After %.1f s, the rule %s", float64(v.At)/1e9, broken(v.Rule, v.Sentence))), " ")
+}
+
+// position matches the term and the index of an entry.
+var position = regexp.MustCompile(`\b(\d+)/(\d+)\b`)
+
+// broken says how a rule is broken, and explains the first position in a log.
+func broken(rule, sentence string) string {
+	text := rule + " is broken: " + strings.TrimSuffix(sentence, ".") + "."
+	if m := position.FindStringSubmatch(sentence); m != nil {
+		text += fmt.Sprintf(" %s means term %s, index %s.", m[0], m[1], m[2])
 	}
-	switch all = slices.Compact(all); {
-	case len(all) == 0:
-		return nil
-	case len(all) == 1:
-		return []string{all[0] + " leads."}
-	case len(all) > sentencesMax/3:
-		return []string{fmt.Sprintf("%s leads first. After %d changes of the leader, %s leads.", all[0], len(all)-1, all[len(all)-1])}
-	}
-	return []string{all[0] + " leads first, then " + strings.Join(all[1:], ", then ") + "."}
+	return text
 }
 
 func enters(v replay.View, e sm.Event, kind *sm.Kind, state string) bool {
@@ -63,14 +65,19 @@ func enters(v replay.View, e sm.Event, kind *sm.Kind, state string) bool {
 	return m.Known() && m.Kind().Model() == kind && m.Kind().StateName(e.State) == state
 }
 
-// sentences tells the events from one position up to another. It says each thing once. If there are too many,
-// it keeps the first and the last ones.
+// sentences tells the events from one position up to another. It says each thing once, except that a node
+// can lead again after another one. If there are too many, it keeps the first and the last ones.
 func sentences(v replay.View, from, to int, clause func(replay.View, int) string) (all []string) {
+	leader := ""
 	for i := from; i < min(to, v.Events()); i++ {
 		if text := clause(v, i); text != "" {
 			text = narrate.Sentence(v, text)
 			said := func(s string) bool { return s == text || strings.HasPrefix(s, strings.TrimSuffix(text, ".")+" ") }
-			if !slices.ContainsFunc(all, said) {
+			fresh := !slices.ContainsFunc(all, said)
+			if e := v.Timeline().Event(i); enters(v, e, catalog.Node, catalog.Leader) {
+				fresh, leader = e.Node != leader, e.Node
+			}
+			if fresh {
 				all = append(all, text)
 			}
 		}
@@ -81,12 +88,22 @@ func sentences(v replay.View, from, to int, clause func(replay.View, int) string
 	return all
 }
 
+// outlineClause is faultClause, and also says who becomes leader.
+func outlineClause(v replay.View, i int) string {
+	if enters(v, v.Timeline().Event(i), catalog.Node, catalog.Leader) {
+		return narrate.Brief(v, i)
+	}
+	return faultClause(v, i)
+}
+
 // faultClause says which fault hits what at event i, or what an operator does. It is empty for other events.
 func faultClause(v replay.View, i int) string {
 	e := v.Timeline().Event(i)
 	switch {
 	case e.Type == sm.Command && strings.HasPrefix(e.Text, "cut "):
 		return narrate.Brief(v, i)
+	case e.Type == sm.Command && strings.HasPrefix(e.Text, "hold "):
+		return nextHold(v, i)
 	case e.Type == sm.Command:
 		if f, ok := grammar.Recorded(e.Text).(grammar.Forge); ok {
 			return "the files of " + strings.Join(f.Nodes, " and ") + " are forged"
@@ -107,6 +124,16 @@ func faultClause(v replay.View, i int) string {
 		return narrate.Brief(v, i)
 	case e.Type == sm.Moved || e.Type == sm.Failed:
 		if m := v.Machine(e.Machine); m.Known() && m.Kind().Model() == catalog.Node && m.Kind().Is(e.State, sm.Final) {
+			return narrate.Brief(v, i)
+		}
+	}
+	return ""
+}
+
+// nextHold says what hangs next after event i. A reader expects that at the command, before the work that runs into it.
+func nextHold(v replay.View, i int) string {
+	for ; i < v.Events(); i++ {
+		if e := v.Timeline().Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrHeld && e.Num != 0 {
 			return narrate.Brief(v, i)
 		}
 	}
@@ -158,13 +185,15 @@ func storyClause(v replay.View, i int) string {
 		return narrate.Brief(v, i)
 	}
 	switch kind := m.Kind().Model(); {
-	case enters(v, e, catalog.Snapshot, catalog.Done):
+	case enters(v, e, catalog.Snapshot, catalog.Done) && m.Text(catalog.AttrWhy) == "threshold":
+		return "raft takes snapshots on its own"
+	case enters(v, e, catalog.Snapshot, catalog.Done) && m.Text(catalog.AttrWhy) == "asked":
 		return m.Node() + " takes a snapshot"
 	case enters(v, e, catalog.Install, catalog.Done):
 		return m.Node() + " installs the leader's snapshot"
 	case kind == catalog.Exec && e.Type == sm.Born:
 		return "clients write to " + m.Node()
-	case kind == catalog.Entry, kind == catalog.Exec, kind == catalog.Read:
+	case kind == catalog.Snapshot, kind == catalog.Entry, kind == catalog.Exec, kind == catalog.Read:
 		return ""
 	}
 	return narrate.Brief(v, i)

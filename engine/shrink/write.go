@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"raftscope/engine/grammar"
+	"raftscope/engine/scenario"
 	"raftscope/replay"
-	"raftscope/replay/cond"
+	"raftscope/replay/finding"
 	"raftscope/replay/frames"
-	"raftscope/replay/history"
 )
 
 const (
@@ -20,15 +20,10 @@ const (
 // write returns the text of an outcome. Its relative paths begin in base, and must begin in dir.
 func write(o *outcome, base, dir string) (string, error) {
 	var b strings.Builder
-	for i, text := range head(o) {
-		if i > 0 {
-			b.WriteString("#\n")
-		}
-		comment(&b, text)
-	}
+	b.WriteString(head(o.diagnosis.Class, story(o)))
 	commands := o.commands()
 	starts := paragraphs(o.steps)
-	for i, cmd := range slices.Concat(commands, expectations(o)) {
+	for i, cmd := range slices.Concat(commands, scenario.Expectations(o.view)) {
 		if p := slices.Index(starts, i-1); p >= 0 {
 			to := o.view.Events()
 			if p+1 < len(starts) {
@@ -44,6 +39,23 @@ func write(o *outcome, base, dir string) (string, error) {
 		b.WriteString(typed(cmd) + "\n")
 	}
 	return b.String(), nil
+}
+
+// Unshrunk returns the first comment for a scenario that is still as it was found. sentence is its violation's.
+func Unshrunk(class finding.Class, sentence string) string {
+	return head(class, "The rule "+broken(class.Rule, sentence), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
+}
+
+// head returns the first comment: a title, the paragraphs that say what happens, and why it does.
+func head(class finding.Class, what ...string) string {
+	var b strings.Builder
+	title, why := explanation(class)
+	comment(&b, title)
+	for _, text := range slices.Concat(what, why) {
+		b.WriteString("#\n")
+		comment(&b, text)
+	}
+	return b.String()
 }
 
 // typed returns a command as you would type it: without the error of a fault, if that is the default.
@@ -77,20 +89,6 @@ func paragraphs(steps []step) (starts []int) {
 		}
 	}
 	return starts
-}
-
-// expectations expects each rule that the run breaks.
-func expectations(o *outcome) (all []grammar.Command) {
-	var seen []string
-	for _, v := range o.view.Timeline().BrokenRules() {
-		if !slices.Contains(seen, v.Rule) {
-			seen, all = append(seen, v.Rule), append(all, grammar.Expect{Cond: cond.Violation{Rule: v.Rule}})
-		}
-	}
-	if holds, _ := history.Expect(o.view, cond.NotLinearizable()); holds {
-		all = append(all, grammar.Expect{Cond: cond.NotLinearizable()})
-	}
-	return all
 }
 
 // moved makes a relative path of a command begin in dir instead of base. Without dir, it becomes absolute.

@@ -132,7 +132,10 @@ func commands(f search.Found) string {
 	case search.Shrunk:
 		return fmt.Sprintf("%3d %c %d", f.Original, becomes, f.Commands)
 	case search.Waiting:
-		return fmt.Sprintf("%3d       waiting", f.Original)
+		if f.Commands < f.Original {
+			return fmt.Sprintf("%3d %c %-3d so far", f.Original, becomes, f.Commands)
+		}
+		return fmt.Sprintf("%3d waits to shrink", f.Original)
 	case search.Failed:
 		return fmt.Sprintf("%3d not repeatable", f.Original)
 	}
@@ -159,17 +162,27 @@ func (m *model) drawSelected(c grid.Canvas, f search.Found, gap int) {
 		c.Cut(1, y, w-2, theme.Ink, line)
 		y++
 	}
-	open := "raftscope open " + grid.CleanFor(f.File, w)
-	if more := "   raftscope bug " + grid.CleanFor(f.Name, w); !f.New && grid.Fits(open+more, w-2) {
-		open += more
-	}
-	if f.File != "" {
-		c.Cut(1, y, w-2, theme.Soft, open)
+	for _, line := range whatToType(f, w-2) {
+		c.Cut(1, y, w-2, theme.Soft, line)
 		y++
 	}
 	y += gap
 	m.parts = drawScenario(c.Sub(grid.Rect{X: 1, Y: y, W: w - 2, H: h - y}), f.Scenario, m.part)
 	m.part %= max(1, m.parts)
+}
+
+// whatToType returns the commands that open a scenario and explain a known bug, in one row if they fit.
+func whatToType(f search.Found, w int) []string {
+	open, explain := "raftscope open "+grid.CleanFor(f.File, w), "raftscope bug "+grid.CleanFor(f.Name, w)
+	switch both := open + "   " + explain; {
+	case f.File == "":
+		return nil
+	case f.New:
+		return []string{open}
+	case grid.Fits(both, w):
+		return []string{both}
+	}
+	return []string{open, explain}
 }
 
 // whatWentWrong returns the violation's sentence. For a new bug, it begins with the rule and the place in raft.

@@ -57,7 +57,11 @@ func (m *model) text() string {
 func TestScreens(t *testing.T) {
 	p := recorded(t)
 	begun := &search.Progress{Dir: p.Dir, Seed: p.Seed, Coverable: p.Coverable, Workers: []search.Worker{{Task: search.Exploring}}}
+	fresh := recorded(t) // as if nobody knew the first bug, and the search had been stopped while it shrank
+	f := &fresh.Found[0]
+	f.Name, f.File, f.New, f.Stage, f.Classes[0].Findings = "new-example", "found/new-example.txt", true, search.Waiting, nil
 	for name, m := range map[string]*model{
+		"new":      watch(fresh, Options{}, 80, 24).press("up"),
 		"80x24":    watch(p, Options{}, 80, 24),
 		"120x36":   watch(p, Options{}, 120, 36),
 		"200x60":   watch(p, Options{}, 200, 60),
