@@ -130,7 +130,7 @@ func (w window) noCatchUp(leader, follower string) (found rules.Violation, broke
 	switch {
 	case max(now.Commit, now.Snapshot) < goal.Commit:
 		ahead = fmt.Sprintf("is at %d", w.now.Node(leader).Commit)
-	case now.LastTerm < goal.LastTerm, now.Last < goal.Last, w.more(catalog.Install, follower, catalog.Done) >= installsInVain:
+	case w.lacksEntries(now, goal), w.more(catalog.Install, follower, catalog.Done) >= installsInVain:
 		// If the majority depends on this follower, the leader's commit index cannot get ahead.
 		ahead = fmt.Sprintf("has entries up to %d", goal.Last)
 	default:
@@ -145,6 +145,16 @@ func (w window) noCatchUp(leader, follower string) (found rules.Violation, broke
 	return found, true
 }
 
+// lacksEntries reports whether a follower's log is behind its leader's. A failed append can leave entries at the end of a store
+// that raft does not know of. They do not count, because raft neither sends nor removes them.
+func (w window) lacksEntries(follower, leader NodeState) bool {
+	term, index := cmp.Or(leader.RaftLastTerm, leader.LastTerm), cmp.Or(leader.RaftLast, leader.Last)
+	if follower.Snapshot <= index && follower.Commit >= index && w.now.Entry(follower.Name, term, index).Known() {
+		return false
+	}
+	return follower.LastTerm < term || follower.Last < index
+}
+
 // whyBehind says what a follower gets from its leader in the window, and returns the machine that shows it.
 func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
 	if wait, ok := w.now.Paused(follower); ok && wait.Stuck {
@@ -154,7 +164,7 @@ func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
 		return "it has installed " + Plural(n, "snapshot") + " in that time", w.now.Newest(catalog.Install, follower)
 	}
 	for m := range w.now.Recent(catalog.AppendFollower, follower, w.more(catalog.AppendFollower, follower, "")) {
-		if m.StateName() == catalog.Rejected {
+		if m.StateName() == catalog.Rejected && m.Number(catalog.AttrTerm) >= w.now.Node(leader).Term {
 			return "it refuses all entries (" + m.Reason() + ")", m
 		}
 	}
