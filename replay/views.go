@@ -141,14 +141,14 @@ func (v View) mismatch(leader, node string, match uint64) (d difference, wrong b
 }
 
 // kept returns the entry in a node's store at the index where its snapshot ends, if the snapshot
-// ends with another one.
+// ends with another one and the node has not got past it.
 func (v View) kept(node string) *Machine {
 	l := v.life(node)
 	if l.life == nil || !l.up() {
 		return nil
 	}
 	end := l.snapshot()
-	if e := l.slot(end.Index); e != nil && e.key.Term != end.Term {
+	if e := l.slot(end.Index); e != nil && e.key.Term != end.Term && l.commit() <= end.Index {
 		return e
 	}
 	return nil

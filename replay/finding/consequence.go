@@ -67,45 +67,17 @@ func (s *scene) touches(entry replay.MachineView) bool {
 	return slices.ContainsFunc(s.Violation.Nodes, func(node string) bool { return dataIncludes(s.View, node, entry) })
 }
 
-// dataIncludes reports whether a node's data comes from committing an entry. It follows the data
-// back through snapshots and restarts.
+// dataIncludes reports whether a node's data comes from committing an entry.
 func dataIncludes(v replay.View, node string, entry replay.MachineView) bool {
 	term, index, _ := entry.Position()
-	for {
-		life := v.Newest(catalog.Node, node)
-		if !life.Known() {
-			return false
-		}
-		since := life
-		if restore := newestDone(v, catalog.Restore, node); restore.Known() && restore.Life() == life.Life() {
-			since = restore
-		}
-		if m := v.Entry(node, term, index); m.Known() {
-			if at, ok := entered(m, catalog.Committed); ok && at > since.BornEvent() {
+	for s := range lineage(v, node) {
+		if m := s.end.Entry(s.since.Node(), term, index); m.Known() {
+			if at, ok := entered(m, catalog.Committed); ok && at > s.since.BornEvent() {
 				return true
 			}
 		}
-		if is(since, catalog.Restore) {
-			since = snapshotOf(v.Timeline().At(since.BornEvent()), since)
-		} else if life.Number(catalog.AttrData) == 0 { // the data was not on disk
-			return false
-		}
-		if !since.Known() {
-			return false
-		}
-		v, node = v.Timeline().At(since.BornEvent()), since.Node()
 	}
-}
-
-// snapshotOf returns the snapshot that a restore loads, on the node that took it.
-func snapshotOf(v replay.View, restore replay.MachineView) replay.MachineView {
-	for m := range newestFirst(v, catalog.Snapshot, "") {
-		if m.Text(catalog.AttrWhy) != whyInstall && m.Number(catalog.AttrIndex) == restore.Number(catalog.AttrIndex) &&
-			m.Text(catalog.AttrHash) == restore.Text(catalog.AttrHash) {
-			return m
-		}
-	}
-	return replay.MachineView{}
+	return false
 }
 
 // stuckMajority returns a scene for each follower that keeps a leader from committing, as if that

@@ -3,6 +3,7 @@ package finding_test
 import (
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftscope/engine"
@@ -38,6 +39,14 @@ run until leader n1 or leader n2
 write leader set x 1 x3 wait
 `
 
+// Parts of scenarios.
+const (
+	slow         = "cluster seed=2 net=20ms" // so that a node that is stuck causes few events
+	restored     = "\nrun until leader n3\nwrite n3 set x 0 wait\nsnapshot n3 wait\n"
+	lostRestore  = "run until idle\ncut n3 | n1 n2\nrestore from=n3 wait\nrun until leader n1 or leader n2\n"
+	commitTooFar = "fail truncate n3 count=1\nheal\nadvance 5s\nexpect violation"
+)
+
 func TestVariants(t *testing.T) {
 	tests := []struct {
 		name, scenario string
@@ -66,6 +75,48 @@ func TestVariants(t *testing.T) {
 			scenario: "cluster seed=2\nrun until leader n3\nwrite n3 set x 0 wait\ncut n3 | n1 n2\nwrite n3 set x 1\nadvance 10ms\n" +
 				"fail append n3 after count=1\nwrite n3 set x 2\nrun until leader n1 or leader n2\nheal\nrun until violation log-matching\nexpect violation",
 			want: []string{"cached-last-entry by leader-overwrites in raft.go, dispatchLogs"},
+		},
+		{
+			name: "a truncation whose append is done although it fails",
+			scenario: "cluster MaxAppendEntries=1 net=5ms\nrun until leader n2\nrun until idle\nadvance 1s\ncut n2 | n1 n3\nwrite n2 set x 1\n" +
+				"run until leader n1 or leader n3\nfail append n2 after count=1\nwrite leader set x 2 wait\nheal\n" +
+				"run until violation follower-catches-up\nexpect violation",
+			want: []string{"follower-catches-up by stuck-follower in raft.go, appendEntries"},
+		},
+		{
+			name: "a follower that has caught up, with an old entry after a gap",
+			scenario: "cluster seed=2\nrun until leader n3\nrun until idle\ncut n3 | n1 n2\nwrite n3 set x 1 x2\nadvance 20ms\n" +
+				"fail append n3 after count=1\nwrite n3 set x 2\nrun until leader n1 or leader n2\nheal\nadvance 30s\nexpect violation",
+			want: []string{"cached-last-entry by leader-overwrites in raft.go, dispatchLogs"},
+		},
+		{
+			name:     "a restore that succeeds excuses nothing",
+			scenario: slow + " MaxAppendEntries=1" + restored + "restore from=n3 wait\nrun until states equal" + strings.TrimPrefix(oldLeader, "\nrun until leader n3") + commitTooFar,
+			want: []string{
+				"state-machine-safety by wrong-commit in raft.go, appendEntries",
+				"catalogue by wrong-commit in raft.go, appendEntries",
+			},
+		},
+		{
+			name:     "a lost restore whose node refuses entries",
+			scenario: slow + restored + lostRestore + "write leader set y 1 wait\nheal\nrun until violation follower-catches-up\nexpect violation",
+			want:     []string{"follower-catches-up by lost-restore in raft.go, restoreUserSnapshot"},
+		},
+		{
+			name: "a lost restore whose node votes by it",
+			scenario: `cluster seed=2 net=5ms..40ms disk=3ms..30ms inflight=1
+advance 3.2s ; write n2 set x 1 x2 wait ; snapshot n2 wait ; write n2 set x 2 wait
+restore from=n2 ; cut n2 | n1 n3 ; write n2 set x 3 x3
+run until leader and not leader n2 ; write n3 set x 4 wait
+heal ; advance 7.35s ; write n3 set x 5 wait
+cut n3 | n1 n2 ; run until violation leader-completeness ; expect violation`,
+			want: []string{"leader-completeness by lost-restore in raft.go, restoreUserSnapshot"},
+		},
+		{
+			name: "a lost restore that another one has repaired",
+			scenario: slow + restored + lostRestore + "write leader set y 1 x2 wait\nrestore from=n3 wait\nheal\nrun until install@n3 DONE\n" +
+				"drop append-rpc all>n3 answers count=1\nrun until violation follower-catches-up\nexpect violation",
+			want: []string{"follower-catches-up by stuck-install in raft.go, appendEntries"},
 		},
 		{
 			name:     "a panic at a disk error",

@@ -18,9 +18,9 @@ type Finding struct {
 // All returns the findings. Those that can lose or change data come first.
 func All() []Finding {
 	return []Finding{
-		wrongCommit, emptyCommit, staleEntries, borrowedTerm, tornVote, phantomConfiguration, lateSnapshot, leaderOverwrites,
-		stuckFollower, snapshotLoop, stuckInstall, trailingZero, stuckReplication, stuckTransfer, hungDisk,
-		unknownCandidate, stuckRemoval, longLease, lateAnswer, nonvoterRead,
+		wrongCommit, emptyCommit, staleEntries, borrowedTerm, tornVote, phantomConfiguration, failedInstall, lostRestore,
+		lateSnapshot, leaderOverwrites, stuckFollower, snapshotRace, snapshotLoop, stuckInstall, trailingZero,
+		stuckReplication, stuckTransfer, hungDisk, unknownCandidate, stuckRemoval, longLease, lateAnswer, nonvoterRead,
 	}
 }
 

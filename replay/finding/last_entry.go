@@ -2,6 +2,7 @@ package finding
 
 import (
 	"slices"
+	"strings"
 
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -79,13 +80,24 @@ func (s *scene) missedTruncation() bool {
 			continue
 		}
 		if !s.lacksEntry() {
-			return truncate.Life() == n.Life && n.RaftLast == last
+			return truncate.Life() == n.Life && s.remembers(n, last)
 		}
 		if last > n.Snapshot && !inLog(s.View, n.Name, last) && !s.hadSince(n.Name, last, request) {
 			return true
 		}
 	}
 	return false
+}
+
+// remembers reports whether a node's raft still takes a truncated entry for its last one. The probe only
+// compares indexes. So it misses that if the failed append has stored another entry at the same index.
+func (s *scene) remembers(n replay.NodeState, truncated uint64) bool {
+	if n.RaftLast != 0 || n.Last != truncated {
+		return n.RaftLast == truncated
+	}
+	return s.storedDespiteError(s.Entry(n.Name, n.LastTerm, n.Last)) && slices.ContainsFunc(s.refusals(), func(m replay.MachineView) bool {
+		return m.Number(catalog.AttrPrevIndex) == truncated && strings.HasPrefix(m.Text(catalog.AttrReason), termDiffers)
+	})
 }
 
 // hadSince reports whether a node has stored an entry at an index after it handled a request.

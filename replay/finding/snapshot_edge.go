@@ -45,6 +45,9 @@ var trailingZero = Finding{
 // The three findings above have one root: a follower refuses a request because of an entry that its
 // snapshot covers. They differ in where the snapshot came from, and in what follows it in the log.
 
+// termDiffers begins the reason of a refusal if the follower has another entry before the request's.
+const termDiffers = "previous term differs"
+
 // refusesCovered reports whether a follower that is behind keeps refusing requests because of an entry
 // that its snapshot covers.
 func (s *scene) refusesCovered() bool {
@@ -55,7 +58,7 @@ func (s *scene) refusesCovered() bool {
 	return slices.ContainsFunc(s.refusals(), func(m replay.MachineView) bool {
 		reason := m.Text(catalog.AttrReason)
 		return strings.Contains(reason, " compacted: ") ||
-			strings.HasPrefix(reason, "previous term differs") && m.Number(catalog.AttrPrevIndex) <= covered
+			strings.HasPrefix(reason, termDiffers) && m.Number(catalog.AttrPrevIndex) <= covered
 	})
 }
 
@@ -86,9 +89,15 @@ const recentRequests = 16
 
 // refusals returns the recent requests of its leader that a follower has refused, newest first.
 func (s *scene) refusals() (all []replay.MachineView) {
-	n := s.Node(s.culprit())
-	for m := range s.Recent(catalog.AppendFollower, n.Name, recentRequests) {
-		if m.StateName() == catalog.Rejected && m.Life() == n.Life && m.Number(catalog.AttrTerm) == s.Node(s.leader()).Term {
+	n, term, seen := s.Node(s.culprit()), s.Node(s.leader()).Term, 0
+	for m := range newestFirst(s.View, catalog.AppendFollower, n.Name) {
+		if m.Life() != n.Life || seen == recentRequests {
+			break
+		}
+		if m.Number(catalog.AttrTerm) != term { // a replication that is stuck sends heartbeats even after its term
+			continue
+		}
+		if seen++; m.StateName() == catalog.Rejected {
 			all = append(all, m)
 		}
 	}

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"slices"
 	"strconv"
 
 	"raftscope/replay"
@@ -26,15 +27,20 @@ func (s *scene) electedByTornVote() bool {
 	if !s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) || len(leaders) == 0 {
 		return false
 	}
-	leader, term := leaders[0].Node(), leaders[0].Number(catalog.AttrTerm)
+	return slices.ContainsFunc(s.votesFor(leaders[0]), func(vote replay.MachineView) bool {
+		return isTorn(s.Timeline().At(int(lastEvent(vote))), vote.Node(), leaders[0].Number(catalog.AttrTerm))
+	})
+}
+
+// votesFor returns the votes that a leader was granted for its term.
+func (s *scene) votesFor(leader replay.MachineView) (all []replay.MachineView) {
+	label := "term " + strconv.FormatUint(leader.Number(catalog.AttrTerm), 10)
 	for vote := range newestFirst(s.View, catalog.Vote, "") {
-		from, _, _ := vote.Ends()
-		if from == leader && vote.Label() == "term "+strconv.FormatUint(term, 10) && vote.StateName() == catalog.Done &&
-			isTorn(s.Timeline().At(int(lastEvent(vote))), vote.Node(), term) {
-			return true
+		if from, _, _ := vote.Ends(); from == leader.Node() && vote.Label() == label && vote.StateName() == catalog.Done {
+			all = append(all, vote)
 		}
 	}
-	return false
+	return all
 }
 
 // isTorn reports whether the last thing that a node stored of its vote is this term, without the

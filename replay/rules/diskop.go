@@ -79,9 +79,6 @@ func (s *diskOp) attribute(w *Watcher, e *sm.Event) {
 		s.term = uint64(e.Num)
 	case catalog.AttrWhy:
 		s.install = e.Text == "install"
-		if e.Text == "backup" && s.kind == catalog.Snapshot {
-			s.n.restoresBackup(w, e.Seq)
-		}
 	case catalog.AttrHash:
 		s.hash = e.Text
 	}

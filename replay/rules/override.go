@@ -6,10 +6,9 @@ import (
 )
 
 // An operator can take away what raft relies on. RecoverCluster commits a node's whole log and
-// replaces its configuration, without asking any other node. Raft.Restore replaces the leader's data
-// before any other node knows. A wrong address makes one node answer for another. What breaks then
-// is really broken, so the rules report it. But they name the cause, and report each rule only once
-// for it.
+// replaces its configuration, without asking any other node. A wrong address makes one node answer
+// for another. What breaks then is really broken, so the rules report it. But they name the cause,
+// and report each rule only once for it.
 
 // cause is a way to override raft.
 type cause uint8
@@ -17,7 +16,6 @@ type cause uint8
 const (
 	causeRecovery cause = iota
 	causeAddress
-	causeBackup
 	causeOldData
 	causes // how many there are
 )
@@ -36,7 +34,7 @@ var quorumRules = []string{ElectionSafety, LogMatching, LeaderCompleteness, Stat
 // explains reports whether a cause can lead to a violation.
 func (c cause) explains(v *Violation) bool {
 	switch {
-	case c == causeBackup, c == causeOldData:
+	case c == causeOldData:
 		return v.Rule == StateMachineSafety
 	case v.Rule == OneVote: // raft stores the candidate's address
 		return c == causeAddress
@@ -56,11 +54,6 @@ func (n *node) recovers(w *Watcher, seq uint64) {
 func (n *node) misaddresses(w *Watcher, reaches string, seq uint64) {
 	o := &w.overrides[causeAddress]
 	o.what, o.seq, o.node = "a wrong address led a request of "+n.name+" to "+reaches, seq, n
-}
-
-// restoresBackup handles a leader that stores a user's backup as its snapshot.
-func (n *node) restoresBackup(w *Watcher, seq uint64) {
-	w.overrides[causeBackup] = override{what: "the restore of a backup on " + n.name, seq: seq, node: n}
 }
 
 // skips handles a node that starts without restoring its snapshot, although its data on disk is older.

@@ -116,7 +116,7 @@ var all = []Rule{
 			"Raft answers from memory. If the two differ, a node votes and refuses entries by a log that it does not have.",
 		Source: "hashicorp/raft, raft.go: appendEntries, \"leaving r.getLastLog() in the wrong state\"",
 		Needs:  "the attributes raft-last-index and raft-last-term of node machines, which are recorded when the two differ",
-		Beyond: "Recordings without these attributes.",
+		Beyond: "Recordings without these attributes. Two last entries that only differ in their term.",
 	},
 	{
 		Name:   OneConfiguration,

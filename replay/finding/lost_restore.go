@@ -1,0 +1,68 @@
+package finding
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+var lostRestore = Finding{
+	Name:  "lost-restore",
+	Title: "A restore that fails leaves the old leader with other data",
+	Rules: []string{rules.StateMachineSafety},
+	Place: "raft.go, restoreUserSnapshot",
+	Cause: "A leader stores and loads a backup before any other node has it (raft.go, restoreUserSnapshot). If the next leader " +
+		"lacks the backup, nothing undoes that. The old leader applies later entries to other data, or refuses them. It also " +
+		"votes as if its log ended with the backup, which can lose confirmed writes. The doc comment of Restore " +
+		"warns of this period, and says to use it only for disaster recovery.",
+	explains: func(s *scene) bool { return s.differsByBackup() || s.isStuckAtBackup() || s.votedByBackup() },
+}
+
+// differsByBackup reports whether two state machines differ, and only one of them comes from a backup.
+func (s *scene) differsByBackup() bool {
+	pair := s.comparedData()
+	if pair == nil {
+		return false
+	}
+	first, second := backups(pair[0].view, pair[0].node), backups(pair[1].view, pair[1].node)
+	return isLost(first, second) || isLost(second, first)
+}
+
+// isStuckAtBackup reports whether a follower ignores or refuses entries because of a backup that its
+// leader never had.
+func (s *scene) isStuckAtBackup() bool {
+	return s.breaks(rules.FollowerCatchesUp) && isLost(backups(s.View, s.culprit()), backups(s.View, s.leader())) &&
+		(s.Node(s.culprit()).Snapshot >= s.Node(s.leader()).Commit || s.refusesCovered())
+}
+
+// votedByBackup reports whether a leader that lacks an entry got the vote of a node that has it, but
+// takes a lost backup with a higher index and an older term for the end of its log.
+func (s *scene) votedByBackup() bool {
+	leaders, entries := s.involved(catalog.Node), s.involved(catalog.Entry)
+	if !s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) || len(leaders) == 0 || len(entries) == 0 {
+		return false
+	}
+	term, _, _ := entries[0].Position()
+	return slices.ContainsFunc(s.votesFor(leaders[0]), func(vote replay.MachineView) bool {
+		v := s.before(vote)
+		n := v.Node(vote.Node())
+		return copyOn(v, n.Name, entries[0]).Known() && n.Last == n.Snapshot && n.LastTerm < term && len(backups(v, n.Name)) > 0
+	})
+}
+
+// isLost reports whether the newest backup of one node is missing from those of another.
+func isLost(own, others []*replay.Machine) bool {
+	return len(own) > 0 && !slices.Contains(others, own[0])
+}
+
+// backups returns the snapshots of the backups in the past of a node's data, newest first.
+func backups(v replay.View, node string) (all []*replay.Machine) {
+	for from := range lineage(v, node) {
+		if from.snapshot.Known() && from.snapshot.Text(catalog.AttrWhy) == whyBackup {
+			all = append(all, from.snapshot.Machine)
+		}
+	}
+	return all
+}
