@@ -48,6 +48,24 @@ func all(t *testing.T) (releases []release) {
 	return releases
 }
 
+// bug is a row of the table.
+type bug struct {
+	finding.Finding
+	scenario []byte
+}
+
+// bugs returns the findings, and then the bugs in testdata, which only older releases have.
+func bugs(t *testing.T) (all []bug) {
+	for _, f := range finding.All() {
+		all = append(all, bug{f, read(t, "../testdata/scenarios/findings/"+f.Name+".txt")})
+	}
+	fixed, _ := filepath.Glob("testdata/*.txt")
+	for _, path := range fixed {
+		all = append(all, bug{finding.Finding{Name: strings.TrimSuffix(filepath.Base(path), ".txt")}, read(t, path)})
+	}
+	return all
+}
+
 // TestTable checks that the table has all findings and releases. It only runs the releases that
 // -build names, because each takes a minute. The other columns stay as they are.
 func TestTable(t *testing.T) {
@@ -63,13 +81,13 @@ func TestTable(t *testing.T) {
 		head, line = head+" "+r.version+" |", line+"---|"
 		if *build == "all" || slices.Contains(strings.Split(*build, ","), r.version) {
 			program := r.build(t)
-			for _, f := range finding.All() {
-				cells[cell{f.Name, r.version}] = try(t, program, f)
+			for _, b := range bugs(t) {
+				cells[cell{b.Name, r.version}] = try(t, program, b)
 			}
 		}
 	}
 	table := head + "\n" + line + "\n"
-	for _, f := range finding.All() {
+	for _, f := range bugs(t) {
 		table += fmt.Sprintf("| `%s` |", f.Name)
 		for _, r := range releases {
 			result, ok := cells[cell{f.Name, r.version}]
@@ -114,14 +132,13 @@ func (r release) build(t *testing.T) string {
 	return program
 }
 
-// try says whether a program shows a finding, as a cell of the table.
-func try(t *testing.T, program string, f finding.Finding) string {
-	scenario := read(t, "../testdata/scenarios/findings/"+f.Name+".txt")
-	if shows(t, program, f, scenario) {
+// try says whether a program shows a bug, as a cell of the table.
+func try(t *testing.T, program string, b bug) string {
+	if shows(t, program, b.Finding, b.scenario) {
 		return "yes"
 	}
 	for seed := 1; seed <= seedsMax; seed++ {
-		if shows(t, program, f, seedOption.ReplaceAll(scenario, fmt.Appendf(nil, "$1 seed=%d", seed))) {
+		if shows(t, program, b.Finding, seedOption.ReplaceAll(b.scenario, fmt.Appendf(nil, "$1 seed=%d", seed))) {
 			return fmt.Sprintf("yes, seed %d", seed)
 		}
 	}
