@@ -18,6 +18,7 @@ var comingTold = []string{"truncation", "freeze", "backoff", "restoring"}
 
 // surprising are the scenarios in which an answer does not come when it should.
 var surprising = map[string]string{
+	"borrowed-term":     "the deadlock of stuck-replication, in the old leader",
 	"restart-replay":    "a node restarts, and refuses what arrives on an older connection",
 	"stuck-replication": "a deadlock in raft: nobody reads the answer",
 }
