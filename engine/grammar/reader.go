@@ -176,10 +176,14 @@ func (r *Reader) Condition() (c cond.Cond) {
 }
 
 func readExpect(r *Reader) Command {
-	if r.Peek().Is("violation") && r.PeekSecond().Is(cond.Linearizability) {
-		r.Take()
-		r.Take()
-		return Expect{r.At, cond.NotLinearizable()}
+	if r.Peek().Is("violation") {
+		rule := r.PeekSecond()
+		r.Offer(rule, words.Choice{Text: cond.Linearizability, Doc: "no order of the clients' calls explains their answers"})
+		if rule.Is(cond.Linearizability) {
+			r.Take()
+			r.Take()
+			return Expect{r.At, cond.NotLinearizable()}
+		}
 	}
 	return Expect{r.At, r.Condition()}
 }
