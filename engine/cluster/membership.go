@@ -114,7 +114,7 @@ func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, ta
 		return
 	}
 	l.clients.changes.take()
-	call := l.probe.Change(a.machine)
+	call := l.probe.Change(a.machine, func(c raft.Configuration) bool { return isCarriedOut(cmd, c) })
 	future := callRaft(r, cmd, address)
 	l.clients.changes.pass()
 	err, ok := l.await(future)
@@ -128,6 +128,21 @@ func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, ta
 	default:
 		call.Answered()
 		a.done(catalog.ConfigChangeDone, "yes")
+	}
+}
+
+// isCarriedOut reports whether a configuration is as a change leaves it (configuration.go,
+// nextConfiguration).
+func isCarriedOut(cmd grammar.Change, c raft.Configuration) bool {
+	switch s := suffrage(c, cmd.Node); cmd.Verb {
+	case grammar.AddVoter, grammar.Promote:
+		return s == grammar.VoterWord
+	case grammar.AddNonvoter: // a voter keeps its vote
+		return s != ""
+	case grammar.Demote:
+		return s != grammar.VoterWord
+	default:
+		return s == ""
 	}
 }
 

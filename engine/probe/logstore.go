@@ -113,7 +113,7 @@ func (p *Probe) beginAppend(logs []*raft.Log) *appending {
 // addEntry creates the machine of an entry in a write, and links it to its cause. p.mu is held.
 func (p *Probe) addEntry(w *appending, log *Log) {
 	var e *entry
-	switch a, change := log.Apply, p.claimChange(log.Type); {
+	switch a, change := log.Apply, p.claimChange(log); {
 	case a != nil:
 		a.machine.Move(catalog.ApplyAppending)
 		e = p.bornEntry(log, catalog.EntryCreated, a.machine, catalog.Becomes)

@@ -15,28 +15,36 @@ type Change struct {
 	probe   *Probe
 	machine *sm.Machine // of kind config-change
 	entry   *entry      // nil until StoreLogs gets the entry
+	fits    func(raft.Configuration) bool
 }
 
 // Change records that raft is about to be called for the config-change m. Call it in the order in
-// which raft gets the calls.
-func (p *Probe) Change(m *sm.Machine) *Change {
+// which raft gets the calls. fits reports whether a configuration can be the result of the call.
+func (p *Probe) Change(m *sm.Machine, fits func(raft.Configuration) bool) *Change {
 	if p == nil {
 		return nil
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	c := &Change{probe: p, machine: m}
+	c := &Change{probe: p, machine: m, fits: fits}
 	p.changes = append(p.changes, c)
 	return c
 }
 
 // claimChange returns the change that a configuration entry comes from, or nil. p.mu is held.
-func (p *Probe) claimChange(t raft.LogType) *Change {
-	if typeName(t) != "configuration" || p.handling != nil || len(p.changes) == 0 {
+//
+// That need not be the oldest one. Raft can refuse a change and store the next one before the first
+// caller has seen its answer.
+func (p *Probe) claimChange(log *Log) *Change {
+	if typeName(log.Type) != "configuration" || p.handling != nil {
 		return nil
 	}
-	c := p.changes[0]
-	p.changes = p.changes[1:]
+	i := slices.IndexFunc(p.changes, func(c *Change) bool { return log.Members == nil || c.fits(*log.Members) })
+	if i < 0 {
+		return nil
+	}
+	c := p.changes[i]
+	p.changes = p.changes[i+1:]
 	return c
 }
 
