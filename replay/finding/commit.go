@@ -56,9 +56,15 @@ func (s *scene) committedBy(entry replay.MachineView) replay.MachineView {
 	}
 	_, index, _ := entry.Position()
 	v := s.Timeline().At(at)
+	// If a request has waited and needs no disk, its commit is reported before it begins.
+	var begins replay.MachineView
 	for m := range newestFirst(v, catalog.AppendFollower, entry.Node()) {
 		if m.Life() != entry.Life() {
 			break
+		}
+		if then, ok := entered(s.Timeline().View().Of(m.Machine), catalog.Done); ok && m.StateName() == catalog.Received &&
+			s.Timeline().At(then).Now() == v.Now() && m.Number(catalog.AttrCommit) >= index {
+			begins = m
 		}
 		if m.StateName() == catalog.Received || m.Number(catalog.AttrCommit) == 0 { // it waits, or is a heartbeat
 			continue
@@ -68,7 +74,7 @@ func (s *scene) committedBy(entry replay.MachineView) replay.MachineView {
 		}
 		break
 	}
-	return replay.MachineView{}
+	return begins
 }
 
 // lastOf returns the index up to which a request proves that two logs match.

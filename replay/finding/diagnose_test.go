@@ -71,6 +71,30 @@ func TestVariants(t *testing.T) {
 			},
 		},
 		{
+			name: "an empty request that waits for the disk",
+			scenario: "cluster seed=4 PreVoteDisabled=true\nrun until leader\ncut n3 | n1 n2\ncrash n3\nheal\ndelay append n1 by=2s count=1\n" +
+				"run until leader n1\nwrite n1 set x 1 wait\nrestart n3\nhold disk n3\nadvance 3s\nclear all\nrun until violation\nexpect violation",
+			want: []string{"state-machine-safety by empty-commit in replication.go, replicateTo"},
+		},
+		{
+			name: "a lost backup, and then an older snapshot",
+			scenario: "advance 3s\nsnapshot n2 wait\nrestore from=n2 wait\nrestore from=n1\nfreeze n2\nrun until leader n1 or leader n3\nthaw n2\n" +
+				"run until violation\nexpect violation",
+			want: []string{"cached-last-entry by lost-restore in raft.go, restoreUserSnapshot"},
+		},
+		{
+			name: "a change right after one that raft refuses",
+			scenario: "cluster seed=3\nrun until leader\nwrite n1 set x 1\nremove n3 wait\nfreeze n1\ndemote n2\ndemote n2\nadvance 1s\n" +
+				"demote n1\ndemote n2\nthaw n1\nrun until answered\nexpect config-change@last DONE",
+		},
+		{
+			name: "the entry of a failed append below an installed snapshot",
+			scenario: "cluster TrailingLogs=0\nrun until leader\nfail append n2 wrote=2 count=1\nwrite n2 set x 1\ncut n2 | n1 n3\n" +
+				"run until leader and not leader n2\nwrite n3 set x 2 wait\nsnapshot n3 wait\nheal\ntransfer n2 wait\nadvance 60ms\n" +
+				"crash n2\nrestart n2\nexpect violation log-matching\nexpect violation",
+			want: []string{"cached-last-entry by leader-overwrites in raft.go, dispatchLogs"},
+		},
+		{
 			name: "the rest of a torn append",
 			scenario: "cluster seed=2\nrun until leader n3\nwrite n3 set x 0 wait\ncut n3 | n1 n2\nwrite n3 set x 1\nadvance 10ms\n" +
 				"fail append n3 after count=1\nwrite n3 set x 2\nrun until leader n1 or leader n2\nheal\nrun until violation log-matching\nexpect violation",

@@ -43,7 +43,8 @@ func (s *scene) hasUnknownEntry() bool {
 		entries := s.involved(catalog.Entry)
 		return len(entries) > 0 && s.storedDespiteError(entries[0])
 	case s.breaks(rules.LogMatching):
-		return slices.ContainsFunc(s.involved(catalog.Entry), s.isLeftOver)
+		entries := s.involved(catalog.Entry)
+		return slices.ContainsFunc(entries, s.isLeftOver) || slices.ContainsFunc(entries, s.survivedInstall)
 	}
 	return false
 }
@@ -63,6 +64,18 @@ func (s *scene) isLeftOver(entry replay.MachineView) bool {
 	_, index, _ := entry.Position()
 	before := s.LogBetween(entry.Node(), index-1, index-1)
 	return s.storedDespiteError(entry) && len(before) > 0 && before[0].BornEvent() > entry.BornEvent()
+}
+
+// survivedInstall reports whether a node has loaded an entry of a failed append below its snapshot. Raft
+// did not know of it, so it did not remove it when it installed the snapshot.
+func (s *scene) survivedInstall(entry replay.MachineView) bool {
+	_, index, _ := entry.Position()
+	for m := range newestFirst(s.View, catalog.Entry, entry.Node()) {
+		if m.Life() != entry.Life() && replay.SameEntry(m.Machine, entry.Machine) && s.storedDespiteError(m) {
+			return index <= s.Node(entry.Node()).Snapshot
+		}
+	}
+	return false
 }
 
 // missedTruncation reports whether a node's raft takes entries for stored that a truncation has

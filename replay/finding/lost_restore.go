@@ -17,7 +17,9 @@ var lostRestore = Finding{
 		"lacks the backup, nothing undoes that. The old leader applies later entries to other data, or refuses them. It also " +
 		"votes as if its log ended with the backup, which can lose confirmed writes. The doc comment of Restore " +
 		"warns of this period, and says to use it only for disaster recovery.",
-	explains: func(s *scene) bool { return s.differsByBackup() || s.isStuckAtBackup() || s.votedByBackup() },
+	explains: func(s *scene) bool {
+		return s.differsByBackup() || s.isStuckAtBackup() || s.votedByBackup() || s.endsWithBackup()
+	},
 }
 
 // differsByBackup reports whether two state machines differ, and only one of them comes from a backup.
@@ -50,6 +52,21 @@ func (s *scene) votedByBackup() bool {
 		n := v.Node(vote.Node())
 		return copyOn(v, n.Name, entries[0]).Known() && n.Last == n.Snapshot && n.LastTerm < term && len(backups(v, n.Name)) > 0
 	})
+}
+
+// endsWithBackup reports whether a node's raft takes its own backup for the last entry, although the
+// snapshot of a leader that never had the backup has replaced it.
+func (s *scene) endsWithBackup() bool {
+	if !s.breaks(rules.CachedLastEntry) {
+		return false
+	}
+	n := s.Node(s.culprit())
+	for m := range newestFirst(s.View, catalog.Snapshot, n.Name) {
+		if m.Life() == n.Life && m.Text(catalog.AttrWhy) == whyBackup {
+			return m.Number(catalog.AttrIndex) == n.RaftLast && n.Snapshot < n.RaftLast && !slices.Contains(backups(s.View, n.Name), m.Machine)
+		}
+	}
+	return false
 }
 
 // isLost reports whether the newest backup of one node is missing from those of another.
