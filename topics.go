@@ -104,6 +104,7 @@ var Topics = []Topic{
 		"empty-commit",
 		"stale-entries",
 		"borrowed-term",
+		"falling-term",
 		"long-lease",
 		"late-answer",
 		"nonvoter-read",

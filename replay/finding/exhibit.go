@@ -34,6 +34,7 @@ type Harm int
 const (
 	LosesWrites   Harm = iota // a client was told ok, and its write is gone
 	WrongData                 // a state machine applies what was never committed
+	VotesTwice                // a node votes twice in a term, which allows two leaders
 	StopsWrites               // the cluster accepts no writes
 	CrashesNode               // raft panics on one node
 	StopsFollower             // one node falls behind, so the cluster tolerates one failure less
@@ -45,6 +46,7 @@ const (
 func (h Harm) String() string {
 	return [...]string{
 		LosesWrites: "Loses confirmed writes", WrongData: "Leaves wrong data on a node", StopsWrites: "Stops all writes",
+		VotesTwice:  "Allows two leaders in a term",
 		CrashesNode: "Crashes a node", StopsFollower: "Stops a follower", StaleReads: "Allows stale reads", Harmless: "Harms no client",
 	}[h]
 }

@@ -10,6 +10,7 @@ func (f Finding) Exhibit() (e Exhibit, ok bool) {
 const (
 	exitAtError = "Make your log store exit the process when a write fails."
 	compareData = "Compare a checksum of the data on all nodes."
+	noFastPath  = "Wrap your transport so that SetHeartbeatHandler does nothing. Heartbeats then wait for the follower's disk."
 	avoidVerify = "Call Barrier instead of VerifyLeader before a read. That costs a disk write on a majority."
 	restartSoon = "Restart the follower once its log is correct. If it has taken a snapshot by then, replace it."
 	sameInstall = `The follower installs the same snapshot again and again. It logs "Installed remote snapshot" and "failed to get previous log".`
@@ -70,10 +71,22 @@ var exhibits = map[string]Exhibit{
 		After:   "Two different entries have the same index and term. n3 will keep its own, and only n3 will apply x=2.",
 		Notice:  "Raft logs nothing about it. " + compareData,
 		Repair:  "Replace the node with an empty one, before it leads again. A restart does not help.",
-		Avoid:   "Wrap your transport so that SetHeartbeatHandler does nothing. Heartbeats then wait for the follower's disk.",
+		Avoid:   noFastPath,
 		Details: []Note{replaceNode},
 		Source:  Source{"raft.go", 1248, "term := r.getCurrentTerm()"},
 		Reports: []int{695},
+	},
+	fallingTerm.Name: {
+		Harm:   VotesTwice,
+		Damage: "violation one-vote",
+		Show:   "root vote@n3",
+		Look:   "n3 has voted for itself in terms 3 and 4. Then a heartbeat set its term back to 3. Now n2 asks for its vote in term 3.",
+		Next:   "n3 stores its vote for n2, and grants it.",
+		After:  "n3 has voted twice in term 3. Here, n2 had won without that vote. Otherwise, it could give a term a second leader.",
+		Notice: "Raft logs nothing about it. The term in a node's Stats goes down after its disk has stalled.",
+		Repair: "There is nothing to repair, unless two nodes have led in the same term. Then compare their data.",
+		Avoid:  noFastPath,
+		Source: Source{"raft.go", 2143, "r.stable.SetUint64(keyCurrentTerm, t)"},
 	},
 	tornVote.Name: {
 		Harm:    LosesWrites,
