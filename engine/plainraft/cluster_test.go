@@ -28,7 +28,7 @@ type cluster struct {
 type node struct {
 	*raft.Raft
 	id        raft.ServerID
-	store     *raft.InmemStore
+	store     *store
 	transport *transport
 	fsm       *list
 }
@@ -52,7 +52,7 @@ func (c *cluster) bootstrap(ids ...raft.ServerID) (nodes []*node) {
 
 // add starts an empty node.
 func (c *cluster) add(id raft.ServerID) *node {
-	n := &node{id: id, store: raft.NewInmemStore()}
+	n := &node{id: id, store: &store{InmemStore: raft.NewInmemStore()}}
 	c.start(n, never)
 	c.t.Cleanup(func() { c.stop(n) })
 	return n
@@ -81,9 +81,13 @@ func (c *cluster) stop(nodes ...*node) {
 
 // elect makes a node campaign now, and waits until it leads.
 func (c *cluster) elect(n *node) {
+	c.campaign(n)
+	c.await(string(n.id)+" to lead", n.leads)
+}
+
+func (c *cluster) campaign(n *node) {
 	request := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}
 	c.must(n.transport.NetworkTransport.TimeoutNow(n.id, raft.ServerAddress(n.id), request, &raft.TimeoutNowResponse{}))
-	c.await(string(n.id)+" to lead", n.leads)
 }
 
 // write commits a value, and waits until the leader and these followers have applied it.

@@ -1,0 +1,31 @@
+package plainraft
+
+import (
+	"sync"
+	"sync/atomic"
+
+	"github.com/hashicorp/raft"
+)
+
+// store writes one term at a time, as raft-boltdb does, in the order of the calls.
+type store struct {
+	*raft.InmemStore
+	last    atomic.Pointer[chan struct{}] // closed when the newest turn has ended
+	waiting atomic.Int32                  // writes in the queue
+}
+
+func (s *store) SetUint64(key []byte, value uint64) error {
+	defer s.turn()()
+	return s.InmemStore.SetUint64(key, value)
+}
+
+// turn waits for all earlier writes, and stalls later ones until end is called.
+func (s *store) turn() (end func()) {
+	ended := make(chan struct{})
+	if before := s.last.Swap(&ended); before != nil {
+		s.waiting.Add(1)
+		<-*before
+		s.waiting.Add(-1)
+	}
+	return sync.OnceFunc(func() { close(ended) })
+}
