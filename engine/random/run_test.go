@@ -3,6 +3,7 @@ package random
 import (
 	"context"
 	"errors"
+	"flag"
 	"io"
 	"math/rand/v2"
 	"reflect"
@@ -95,6 +96,8 @@ func moves(v replay.View) (all []sm.Event) {
 	}
 	return all
 }
+
+var yieldSeeds = flag.Int("seeds", 0, "measure what this many seeds find, and repeat as many scripts")
 
 // A script replaces commands that were refused or timed out, and must still give the same run.
 func TestScriptRepeatsTrial(t *testing.T) {

@@ -16,7 +16,6 @@ import (
 )
 
 var (
-	yieldSeeds    = flag.Int("seeds", 0, "measure what this many seeds find")
 	yieldFirst    = flag.Uint64("first", 1, "the first of these seeds")
 	yieldFamilies = flag.String("families", AllFamilies, "the families for these seeds")
 	yieldBlind    = flag.Bool("blind", false, "turn steering off")
