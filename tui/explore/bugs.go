@@ -48,17 +48,18 @@ func (m *model) drawBugs(c grid.Canvas, gap int) {
 	top := 2 + gap
 	m.listRows = min(len(found), max(2, (h-top)*2/5))
 	m.list.Fit(len(found), m.listRows)
-	t := newTable(found, w)
-	t.drawTitles(c, top-1)
+	nameTitle := "name"
+	if m.listRows < len(found) {
+		nameTitle += fmt.Sprintf(" (%d–%d of %d)", m.list.Top+1, m.list.Top+m.listRows, len(found))
+	}
+	t := newTable(found, nameTitle, w)
+	t.drawTitles(c, top-1, nameTitle)
 	for i, f := range found[m.list.Top:][:m.listRows] {
 		t.drawRow(c, top+i, f)
 	}
 	y := top + m.list.At - m.list.Top
 	c.Rune(0, y, theme.Ink, theme.Cursor)
 	c.Mark(0, y, w, grid.Selected)
-	if m.listRows < len(found) {
-		c.Text(nameColumn+len("name"), top-1, theme.Soft, fmt.Sprintf(" (%d–%d of %d)", m.list.Top+1, m.list.Top+m.listRows, len(found)))
-	}
 	y = top + m.listRows + gap
 	m.drawSelected(c.Sub(grid.Rect{Y: y, W: w, H: h - y}), found[m.list.At], gap)
 }
@@ -76,8 +77,11 @@ const (
 	whatMin       = 24
 )
 
-func newTable(found []search.Found, w int) table {
-	var names, files int
+const fileTitle = "scenario"
+
+// newTable makes each column as wide as its title and its rows. nameTitle is the title of the names.
+func newTable(found []search.Found, nameTitle string, w int) table {
+	names, files := grid.Width(nameTitle), len(fileTitle)
 	for _, f := range found {
 		names, files = max(names, grid.Width(grid.CleanFor(f.Name, w))), max(files, grid.Width(grid.CleanFor(f.File, w)))
 	}
@@ -93,11 +97,15 @@ func newTable(found []search.Found, w int) table {
 	return t
 }
 
-func (t table) drawTitles(c grid.Canvas, y int) {
-	for x, title := range map[int]string{nameColumn: "name", t.count: "clusters", t.commands: "commands", t.file: "scenario", t.what: "what goes wrong"} {
-		if x > 0 {
-			c.Text(x, y, theme.Soft, title)
-		}
+func (t table) drawTitles(c grid.Canvas, y int, nameTitle string) {
+	c.Cut(nameColumn, y, t.count-nameColumn-2, theme.Soft, nameTitle)
+	c.Text(t.count, y, theme.Soft, "clusters")
+	c.Text(t.commands, y, theme.Soft, "commands")
+	if t.file > 0 {
+		c.Text(t.file, y, theme.Soft, fileTitle)
+	}
+	if t.what > 0 {
+		c.Text(t.what, y, theme.Soft, "what goes wrong")
 	}
 }
 

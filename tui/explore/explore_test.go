@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -105,12 +106,26 @@ func TestEveryCommandOfALongScenarioAppears(t *testing.T) {
 	m := watch(&search.Progress{Found: []search.Found{{Name: "long", Scenario: scenario.String()}}}, Options{}, 80, 24)
 	first := m.text()
 	all := first
-	for m.press("space").text() != first {
-		all += m.text()
+	for range m.parts - 1 {
+		all += m.press("space").text()
+	}
+	if again := m.press("space").text(); again != first {
+		t.Errorf("after the last part, expected the first:\n%s", again)
 	}
 	for i := range 100 {
 		if n := strings.Count(all, fmt.Sprintf("advance %dms", i)); n != 1 || strings.Contains(all, "# not this") {
 			t.Fatalf("command %d appears %d times:\n%s", i, n, all)
+		}
+	}
+}
+
+func TestAColumnIsAsWideAsItsTitle(t *testing.T) {
+	titles := regexp.MustCompile(`(?m)^ +name( \(1–6 of 19\))?  +clusters  +commands(  +scenario)?(  +what goes wrong)? *$`)
+	for _, found := range [][]search.Found{{{Name: "x"}}, slices.Repeat([]search.Found{{Name: "torn-vote", File: "a.txt"}}, 19)} {
+		for w := widthMin; w < 100; w++ {
+			if text := watch(&search.Progress{Found: found}, Options{}, w, 24).text(); !titles.MatchString(text) {
+				t.Fatalf("in %d columns:\n%s", w, text)
+			}
 		}
 	}
 }
