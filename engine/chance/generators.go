@@ -8,6 +8,8 @@ import (
 	"runtime"
 	"sync"
 	"unsafe"
+
+	_ "raftscope/engine/chance/early" // the caches must be equal before the first seed
 )
 
 // chacha8 has the layout of the runtime's generator for maps and math/rand
