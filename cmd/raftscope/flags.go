@@ -124,7 +124,11 @@ func valueError(err *pflag.InvalidValueError) error {
 
 func nearestFlag(c *cobra.Command, name string) string {
 	var names []string
-	c.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	c.Flags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden {
+			names = append(names, f.Name)
+		}
+	})
 	return words.Nearest(name, names)
 }
 

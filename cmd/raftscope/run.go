@@ -36,7 +36,7 @@ type runFlags struct {
 
 func newRun(s streams) *cobra.Command {
 	var f runFlags
-	var clock clusterFlags
+	var random randomFlags
 	c := &cobra.Command{
 		Use:   "run [flags] SCENARIO",
 		Short: "Run a scenario and print what happens",
@@ -47,8 +47,11 @@ func newRun(s streams) *cobra.Command {
 			"  raftscope run truncation\n" +
 			"  raftscope run --clock=wall scenario.txt\n" +
 			"  echo 'run until leader; write leader set x 1 wait' | raftscope run -",
-		Args: arguments(1, 1, "one SCENARIO"),
+		Args: random.checkArgs,
 		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return random.run(c, s, f)
+			}
 			if err := cmp.Or(f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
@@ -57,13 +60,13 @@ func newRun(s streams) *cobra.Command {
 				return err
 			}
 			if c.Flags().Changed(grammar.ClockOption) {
-				file.Cluster.Wall = clock.cluster.Wall
+				file.Cluster.Wall = random.explore.cluster.cluster.Wall
 				if err := file.Cluster.Check(); err != nil {
 					return fmt.Errorf("%s: %w", file.Name, err)
 				}
 			}
 			if len(file.Commands()) == 0 {
-				return fmt.Errorf("%s has no commands: there is nothing to run", file.Name)
+				fmt.Fprintf(s.err, "raftscope: warning: %s has no commands, so nothing is checked\n", frames.Clean(file.Name))
 			}
 			if err := f.record.checkInputs(file); err != nil {
 				return err
@@ -80,12 +83,12 @@ func newRun(s streams) *cobra.Command {
 	addDuration(flags, &f.pause, "pause", 0, time.Minute, "make random pauses of up to `DURATION` of real time")
 	flags.BoolVar(&f.print.Real, "real", false, "print wall-clock durations too, which differ between runs")
 	flags.BoolVar(&f.print.Moves, "moves", false, "print every change of state in trees")
-	addNumber(flags, &f.print.Depth, "depth", 1, grammar.DepthMax, "print only `N` levels of trees (default: all)")
+	addNumber(flags, &f.print.Depth, "depth", 0, grammar.DepthMax, "print only `N` levels of trees (default: all)")
 	flags.StringSliceVar(&f.print.Kinds, "kind", nil, "print only these `KINDS` in trees, like exec,append")
 	flags.BoolVar(&f.print.JSON, "json", false, "print trees and events as JSON")
 	flags.StringVar(&f.files, "files", "", "put each node's data folder and log into a new `DIR`")
 	f.record.add(flags)
-	clock.addOption(c, grammar.ClockOption)
+	random.add(c)
 	return c
 }
 

@@ -73,6 +73,9 @@ func writeCommands(b *strings.Builder, c *cobra.Command) {
 func writeFlags(b *strings.Builder, c *cobra.Command, width int) {
 	sections := map[string][]*pflag.Flag{}
 	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Hidden {
+			return
+		}
 		name := flagsSection
 		if of := f.Annotations[sectionKey]; len(of) > 0 {
 			name = of[0]

@@ -53,7 +53,7 @@ func Open(opt Options) (*Search, error) {
 	if err != nil {
 		return nil, err
 	}
-	return open(opt, id, tools{random.SeedLength, random.Run, shrink.Shrink, byHand})
+	return open(opt, id, tools{cmp.Or(opt.SeedLength, random.SeedLength), random.Run, shrink.Shrink, byHand})
 }
 
 func open(opt Options, id identity, t tools) (*Search, error) {
@@ -66,6 +66,7 @@ func open(opt Options, id identity, t tools) (*Search, error) {
 	if s.random, err = id.random(); err != nil {
 		return nil, err
 	}
+	s.random.Scenarios = opt.Counted != nil
 	if s.folder, s.state, err = openFolder(opt.Dir); err != nil {
 		return nil, err
 	}

@@ -15,6 +15,8 @@ type Options struct {
 	Given    []string        // names of cluster options that are not random
 	From     []string        // paths of real servers' files, which all trials then start from
 
+	Scenarios bool // every trial gets a Scenario, even if it found nothing
+
 	first []grammar.Command // start the nodes from these files; see withFiles
 	blind bool              // turns steering off, to measure what it gains
 }

@@ -19,7 +19,7 @@ type Trial struct {
 	Events   int
 	Coverage Coverage
 	Found    []finding.Diagnosis // the first violation of each class
-	Scenario string              // runs on its own and gives the same violations; empty if nothing was found
+	Scenario string              // runs on its own and gives the same violations; see Options.Scenarios
 }
 
 // Run runs the trials of a seed until they have taken length of virtual time, and calls each after

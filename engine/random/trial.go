@@ -90,7 +90,7 @@ func (t *trial) result() Trial {
 	if t.err != nil && !errors.Is(t.err, errDamaged) {
 		r.Found = append(r.Found, t.death())
 	}
-	if len(r.Found) > 0 {
+	if len(r.Found) > 0 || t.opt.Scenarios {
 		r.Scenario = t.scenario()
 	}
 	return r
