@@ -10,6 +10,7 @@ import "sync/atomic"
 type Machine struct {
 	buf      *Buffer
 	kind     *Kind
+	holds    func(State) error // see Invariant; usually nil
 	bornAt   Time
 	birth    uint64 // how many machines its buffer had before
 	bornLane Lane
@@ -24,8 +25,8 @@ type Machine struct {
 	priorN uint32
 
 	// Written by Flush alone.
-	id  atomic.Uint64
 	out uint32 // records flushed so far
+	id  atomic.Uint64
 }
 
 // Kind returns the machine's kind, nil for a nil machine.
@@ -160,6 +161,10 @@ func (m *Machine) Close() {
 }
 
 func (m *Machine) step(typ EventType, to State, due Time, code int64, reason string) {
+	if m.holds != nil {
+		m.checkInvariant("before", to)
+		defer m.checkInvariant("after", to) // runs after the unlock
+	}
 	b := m.buf
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -73,7 +73,7 @@ const (
 	Unseen    = "UNSEEN"
 )
 
-// CurrentName returns today's name of a state. Recordings made before 2026-12-23 call Stored
+// CurrentName returns today's name of a state. Older recordings and scenarios call Stored
 // "durable".
 func CurrentName(kind, state string) string {
 	if kind == Entry.Name() && state == "durable" {
