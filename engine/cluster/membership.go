@@ -114,7 +114,7 @@ func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, ta
 		return
 	}
 	l.clients.changes.take()
-	call := l.probe.Change(a.machine, func(c raft.Configuration) bool { return isCarriedOut(cmd, c) })
+	call := l.probe.ChangeTo(a.machine, func(c raft.Configuration) bool { return isCarriedOut(cmd, c) })
 	future := callRaft(r, cmd, address)
 	l.clients.changes.pass()
 	err, ok := l.await(future)

@@ -14,7 +14,7 @@ import (
 func TestCallEnds(t *testing.T) {
 	appendEntries := &raft.AppendEntriesRequest{RPCHeader: header("n3"), Term: 2, Entries: entries(1, 2), LeaderCommitIndex: 1}
 	vote, preVote := &raft.RequestVoteRequest{Term: 2}, &raft.RequestPreVoteRequest{Term: 2}
-	all := func(c *probe.Call) { c.Delivered(); c.Answered(0) }
+	all := func(c *probe.Call) { c.Delivered(); c.Answered() }
 	none := func(*probe.Call) {}
 	for _, c := range []struct {
 		name   string
@@ -147,7 +147,7 @@ func TestQuietHeartbeatRefused(t *testing.T) {
 	r.Processing()
 	h.wantStories(t)
 	r.Answered(no, nil)
-	call.Answered(0)
+	call.Answered()
 	call.Done(no, nil)
 	h.wantStories(t,
 		"heartbeat n1>n2: sent>delivered>answered>REJECTED",
@@ -186,7 +186,7 @@ func TestLinksAcrossNodes(t *testing.T) {
 	r.Processing()
 	n2.LogStore(newStore()).StoreLogs(req.Entries)
 	r.Answered(&raft.AppendEntriesResponse{Success: true}, nil)
-	call.Answered(0)
+	call.Answered()
 	call.Done(&raft.AppendEntriesResponse{Success: true}, nil)
 	h.tracker.Flush()
 	follower := h.only(t, catalog.AppendFollower)

@@ -170,20 +170,25 @@ func (c *cluster) checkFollowers(t *testing.T) {
 	}
 }
 
+// connected returns n transports in memory that reach each other.
+func connected(n int) []raft.Transport {
+	var inner []raft.Transport
+	for i := range n {
+		_, tr := raft.NewInmemTransport(raft.ServerAddress(fmt.Sprintf("address %d", i+1)))
+		inner = append(inner, tr)
+	}
+	for _, a := range inner {
+		for _, b := range inner {
+			a.(*raft.InmemTransport).Connect(b.LocalAddr(), b)
+		}
+	}
+	return inner
+}
+
 // A cluster in memory and in virtual time. Any violation panics.
 func TestClusterInMemory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var inner []raft.Transport
-		for i := range 3 {
-			_, tr := raft.NewInmemTransport(raft.ServerAddress(fmt.Sprintf("address %d", i+1)))
-			inner = append(inner, tr)
-		}
-		for _, a := range inner {
-			for _, b := range inner {
-				a.(*raft.InmemTransport).Connect(b.LocalAddr(), b)
-			}
-		}
-		c := startCluster(t, 500*time.Millisecond, inner...)
+		c := startCluster(t, 500*time.Millisecond, connected(3)...)
 		leader := c.leader()
 		for range 60 {
 			if err := c.write(leader); err != nil {

@@ -9,5 +9,6 @@
 //
 // Each wrapper has exactly the optional interfaces of what it wraps, because raft behaves differently
 // with or without them. The wrappers add no delay and no faults, unless you set a [Device]. Only
-// [Probe.Arrivals] starts a goroutine. To record your own application, use package engine/record.
+// [Probe.Arrivals] and [Probe.Transport] start goroutines. To record your own application, use
+// package engine/record.
 package probe

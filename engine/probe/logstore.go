@@ -77,7 +77,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	}
 	p := s.probe
 	w := p.beginAppend(logs)
-	err := p.do(Op{Kind: catalog.Append.Name(), Bytes: w.bytes, Main: true, Unreported: p.unreportedAppend(w),
+	err := p.do(Op{Kind: catalog.Append.Name(), Bytes: w.bytes, Main: true, Dispatch: w.request == nil, Unreported: p.unreportedAppend(w),
 		Entries: len(logs), First: func(n int) error { return s.LogStore.StoreLogs(logs[:n]) }}, w.machine,
 		w.began,
 		func() error { return s.LogStore.StoreLogs(logs) })
@@ -128,7 +128,7 @@ func (p *Probe) addEntry(w *appending, log *Log) {
 		p.userRestore.last = e.machine
 	case log.Type == raft.LogNoop:
 		e = p.bornEntry(log, catalog.EntryCreated, p.elected, catalog.Asserts)
-		p.elected = nil
+		p.elected, p.noop = nil, log.Index
 	default:
 		e = p.bornEntry(log, catalog.EntryCreated, nil, "")
 	}

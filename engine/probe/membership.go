@@ -18,9 +18,9 @@ type Change struct {
 	fits    func(raft.Configuration) bool
 }
 
-// Change records that raft is about to be called for the config-change m. Call it in the order in
+// ChangeTo records that raft is about to be called for the config-change m. Call it in the order in
 // which raft gets the calls. fits reports whether a configuration can be the result of the call.
-func (p *Probe) Change(m *sm.Machine, fits func(raft.Configuration) bool) *Change {
+func (p *Probe) ChangeTo(m *sm.Machine, fits func(raft.Configuration) bool) *Change {
 	if p == nil {
 		return nil
 	}

@@ -117,7 +117,7 @@ func (r *received) answer(c calls.Answer) {
 	r.request.Answered(response(r.rpc, c.Response), nil)
 	if s := r.sender; s != nil && !s.answered {
 		s.answered = true
-		s.call.Answered(0)
+		s.call.Answered()
 	}
 }
 
@@ -132,7 +132,7 @@ func (l *life) endSent(s *sent, c calls.Answer) {
 	if err == nil {
 		if s.arrived && !s.answered { // the receiver's recording ended in between
 			s.answered = true
-			s.call.Answered(0)
+			s.call.Answered()
 		}
 		s.call.Done(response(s.rpc, c.Response), nil)
 		l.messages.forgetSent(c.Op)
