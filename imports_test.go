@@ -25,7 +25,7 @@ var rules = []rule{
 	{"charm.land/", []string{"tui", "internal/tuitest"}, "the screen belongs to tui and to the terminal that tests it"},
 	{"github.com/spf13/cobra", []string{"cmd"}, "the command line belongs to cmd"},
 	{"github.com/anishathalye/porcupine", []string{"replay/history"}, "linearizability is checked by replay/history alone"},
-	{"testing/synctest", []string{"engine", "export/otlp/collector", "recorder/spool", "replay/join", "internal/servertest"}, "virtual time belongs to engine, and to the tests of timeouts"},
+	{"testing/synctest", []string{"engine", "export/otlp/collector", "recorder/spool", "replay/join", "tui/internal/screen", "internal/servertest"}, "virtual time belongs to engine, and to the tests of timeouts"},
 	{"raftscope/cmd", nil, "nothing imports a command"},
 	{"raftscope/internal", []string{"internal"}, "test helpers are for tests"},
 	{"raftscope/tui", []string{"cmd", "tui"}, "only the command line starts the screen"},

@@ -7,6 +7,8 @@ import (
 	"runtime/debug"
 
 	tea "charm.land/bubbletea/v2"
+
+	"raftscope/tui/internal/screen"
 )
 
 // ErrPanic: the cockpit has crashed. The terminal is restored.
@@ -21,15 +23,7 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	m := New(ctx, src, opt)
 	opt = m.opt // with defaults
 	m.stats.on = opt.Stats != nil
-	p := tea.NewProgram(m,
-		tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithEnvironment(opt.Env),
-		tea.WithFilter(calm()),
-		tea.WithoutSignalHandler(), // the caller handles signals and cancels ctx
-		tea.WithFPS(60),
-	)
-	stop := context.AfterFunc(ctx, p.Quit)
-	defer stop()
-	_, err = p.Run()
+	_, err = screen.New(ctx, m, opt.Env, tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm()), tea.WithFPS(60)).Run()
 	m.entered.Save() // an error is not worth a message
 	unsaved := m.settings.save()
 	if opt.Stats != nil {

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 
 	"raftscope/replay/search"
 	"raftscope/tui/grid"
+	"raftscope/tui/internal/screen"
 	"raftscope/tui/keys"
 	"raftscope/tui/pane"
 	"raftscope/tui/theme"
@@ -36,19 +38,16 @@ const pollEvery = 250 * time.Millisecond
 // Run shows a search until the user quits, done is closed or ctx ends. Then it restores the terminal.
 // It fails if the terminal cannot be used.
 func Run(ctx context.Context, progress func() search.Progress, done <-chan struct{}, opt Options) error {
-	p := tea.NewProgram(newModel(progress, opt), tea.WithInput(opt.In), tea.WithOutput(opt.Out),
-		tea.WithoutSignalHandler(), // the caller handles signals and cancels ctx
-		tea.WithFPS(20),
-	)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
 		select {
 		case <-ctx.Done():
 		case <-done:
+			cancel()
 		}
-		p.Quit()
 	}()
+	p := screen.New(ctx, newModel(progress, opt), os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFPS(20))
 	if _, err := p.Run(); err != nil && !(errors.Is(err, tea.ErrProgramKilled) && ctx.Err() != nil) {
 		return fmt.Errorf("show the search: %w", err)
 	}
