@@ -7,8 +7,8 @@
 //
 // The runtime draws all of them from two generators that each thread owns (runtime2.go:
 // m.chacha8 and m.cheaprand). The package finds them by their names, so it does not
-// depend on their offsets in a Go release, and checks that they obey. [Reproducible] reports
-// whether that worked.
+// depend on their offsets in a Go release, and checks that they obey. [Seeded] reports
+// how much of that worked.
 //
 // A Source controls the thread that calls it. It makes a whole program repeatable
 // only if that program runs one goroutine at a time: GOMAXPROCS=1, no asynchronous

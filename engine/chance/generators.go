@@ -1,8 +1,7 @@
 package chance
 
 import (
-	"errors"
-	"fmt"
+	"math/bits"
 	"math/rand/v2"
 	"reflect"
 	"runtime"
@@ -23,10 +22,11 @@ type chacha8 struct {
 }
 
 // places are offsets in two structs of the runtime: m, which describes a thread, and p, which
-// describes a processor.
+// describes a processor. A generator that cannot be set has the offset zero, and is left alone.
 type places struct {
-	chacha8   uintptr
-	cheaprand uintptr // a uint64; decides selects and timers
+	chacha8   uintptr // decides maps and math/rand
+	cheaprand uintptr // decides selects and timers; the fields below are only valid with it
+	narrow    bool    // cheaprand is a uint32, as in Go 1.27, and no uint64
 
 	// The runtime also draws when it adds a function to its cache for stack walks (symtab.go,
 	// pcvalue), for example when a stack grows. While this counter, pcvalueCache.inUse, is above
@@ -43,6 +43,9 @@ type places struct {
 	schedtick uintptr // in p
 }
 
+// Go keeps the next three symbols for programs that link to them (go.dev/issue/67401). So this
+// package also builds with a release that it does not know.
+
 // getm returns the m of the calling thread. It is outside the heap and never moves.
 //
 //go:linkname getm runtime.getm
@@ -58,43 +61,52 @@ func cheaprand() uint32
 //go:linkname typesByString reflect.typesByString
 func typesByString(s string) []unsafe.Pointer
 
-// errUnsupported means that the runtime's generators were not found or cannot be set.
-var errUnsupported = errors.New("this Go runtime does not let raftscope set its random generators")
-
-// find finds the generators once and checks that setting them works.
-var find = sync.OnceValues(func() (places, error) {
-	p, found := look()
-	if !found || !p.obey() {
-		return places{}, fmt.Errorf("%w: %s on %s/%s", errUnsupported, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+// find finds the generators once, and keeps those that obey.
+var find = sync.OnceValue(func() places {
+	p := look(runtimeType("m"), runtimeType("p"))
+	if !p.obey(sampleDraws) {
+		return places{} // selects alone are of no use: any map could shift them
+	}
+	if !p.obey(sampleTurns) {
+		return places{chacha8: p.chacha8}
 	}
 	p.quiet = p.findQuiet()
-	return p, nil
+	return p
 })
 
-// look finds the offsets with the runtime's own type information.
-func look() (at places, found bool) {
-	m, p := runtimeType("m"), runtimeType("p")
-	if m == nil || p == nil {
-		return places{}, false
-	}
-	found = true
+// look finds the offsets with the type information of the runtime's m and p, which may be nil.
+func look(m, p reflect.Type) places {
+	found := true
 	place := func(in reflect.Type, name string, size uintptr) uintptr {
-		f, ok := in.FieldByName(name)
-		found = found && ok && f.Type.Size() == size
+		f := field(in, name)
+		found = found && f.Type != nil && f.Type.Size() == size
 		return f.Offset
 	}
-	at = places{
-		chacha8:   place(m, "chacha8", unsafe.Sizeof(chacha8{})),
-		cheaprand: place(m, "cheaprand", 8),
-		p:         place(m, "p", unsafe.Sizeof(uintptr(0))),
-		schedtick: place(p, "schedtick", 4),
+	at := places{chacha8: place(m, "chacha8", unsafe.Sizeof(chacha8{}))}
+	if !found {
+		return places{}
 	}
-	functions, ok := m.FieldByName("pcvalueCache")
-	if !ok || functions.Type.Kind() != reflect.Struct {
-		return places{}, false
+	state := field(m, "cheaprand")
+	if wide := field(m, "cheaprand64"); bits.UintSize == 32 && wide.Type != nil {
+		state = wide // Go 1.27 draws from this one on 32-bit systems
 	}
+	at.cheaprand, at.narrow = state.Offset, state.Type == reflect.TypeFor[uint32]()
+	functions := field(m, "pcvalueCache")
 	at.functionsInUse = functions.Offset + place(functions.Type, "inUse", unsafe.Sizeof(int(0)))
-	return at, found
+	at.p = place(m, "p", unsafe.Sizeof(uintptr(0)))
+	at.schedtick = place(p, "schedtick", 4)
+	if !found || !at.narrow && state.Type != reflect.TypeFor[uint64]() {
+		return places{chacha8: at.chacha8}
+	}
+	return at
+}
+
+// field returns a field of a struct. Its Type is nil if there is none.
+func field(in reflect.Type, name string) (f reflect.StructField) {
+	if in != nil && in.Kind() == reflect.Struct {
+		f, _ = in.FieldByName(name)
+	}
+	return f
 }
 
 // runtimeType returns a struct type of the runtime, or nil.
@@ -114,9 +126,11 @@ func runtimeType(name string) reflect.Type {
 //
 //go:norace
 func (p places) set(turns, draws uint64) {
-	m := getm()
-	*(*uint64)(unsafe.Add(m, p.cheaprand)) = mix(turns)
-	c := (*chacha8)(unsafe.Add(m, p.chacha8))
+	p.setCheaprand(mix(turns))
+	if p.chacha8 == 0 {
+		return
+	}
+	c := (*chacha8)(unsafe.Add(getm(), p.chacha8))
 	for i := range c.seed {
 		c.seed[i] = mix(draws + uint64(i))
 	}
@@ -130,34 +144,53 @@ type state struct {
 }
 
 //go:norace
-func (p places) state() state {
+func (p places) state() (s state) {
 	m := getm()
-	return state{*(*chacha8)(unsafe.Add(m, p.chacha8)), *(*uint64)(unsafe.Add(m, p.cheaprand))}
+	if p.chacha8 != 0 {
+		s.chacha8 = *(*chacha8)(unsafe.Add(m, p.chacha8))
+	}
+	if p.narrow {
+		s.cheaprand = uint64(*(*uint32)(unsafe.Add(m, p.cheaprand)))
+	} else if p.cheaprand != 0 {
+		s.cheaprand = *(*uint64)(unsafe.Add(m, p.cheaprand))
+	}
+	return s
 }
 
 //go:norace
 func (p places) setState(s state) {
-	m := getm()
-	*(*chacha8)(unsafe.Add(m, p.chacha8)) = s.chacha8
-	*(*uint64)(unsafe.Add(m, p.cheaprand)) = s.cheaprand
+	if p.chacha8 != 0 {
+		*(*chacha8)(unsafe.Add(getm(), p.chacha8)) = s.chacha8
+	}
+	p.setCheaprand(s.cheaprand)
 }
 
 // skipFunctions keeps the calling thread from drawing when it walks a stack.
 //
 //go:norace
-func (p places) skipFunctions() { *(*int)(unsafe.Add(getm(), p.functionsInUse)) = 1 }
+func (p places) skipFunctions() {
+	if p.cheaprand != 0 {
+		*(*int)(unsafe.Add(getm(), p.functionsInUse)) = 1
+	}
+}
 
 // firstTurn resets the schedtick of the calling thread's processor.
 //
 //go:norace
 func (p places) firstTurn() {
-	processor := *(*unsafe.Pointer)(unsafe.Add(getm(), p.p))
-	*(*uint32)(unsafe.Add(processor, p.schedtick)) = 0
+	if p.cheaprand != 0 {
+		processor := *(*unsafe.Pointer)(unsafe.Add(getm(), p.p))
+		*(*uint32)(unsafe.Add(processor, p.schedtick)) = 0
+	}
 }
 
 //go:norace
 func (p places) setCheaprand(state uint64) {
-	*(*uint64)(unsafe.Add(getm(), p.cheaprand)) = state
+	if p.narrow {
+		*(*uint32)(unsafe.Add(getm(), p.cheaprand)) = uint32(state)
+	} else if p.cheaprand != 0 {
+		*(*uint64)(unsafe.Add(getm(), p.cheaprand)) = state
+	}
 }
 
 // findQuiet returns a state after which about 6000 draws leave the type cache alone. The root
@@ -181,8 +214,8 @@ func (p places) findQuiet() (quiet uint64) {
 	return quiet
 }
 
-// obey reports whether equal seeds give equal picks, and different seeds different ones.
-func (p places) obey() bool {
+// obey reports whether equal seeds give equal samples, and different seeds different ones.
+func (p places) obey(sample func() uint64) bool {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	const seeds, tries = 8, 10
@@ -205,8 +238,8 @@ func (p places) obey() bool {
 	return len(picks) >= seeds
 }
 
-// sample returns what a select, a map and math/rand pick now.
-func sample() (picked uint64) {
+// sampleTurns returns what selects pick now.
+func sampleTurns() (picked uint64) {
 	const picks = 24
 	a, b := make(chan int, picks), make(chan int, picks)
 	for i := range picks {
@@ -221,6 +254,11 @@ func sample() (picked uint64) {
 			picked++
 		}
 	}
+	return picked
+}
+
+// sampleDraws returns what a map and math/rand pick now.
+func sampleDraws() (picked uint64) {
 	for key := range map[uint64]bool{1: true, 2: true, 3: true, 4: true, 5: true} {
 		picked = picked*7 + key
 	}

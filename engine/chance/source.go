@@ -2,12 +2,15 @@ package chance
 
 import (
 	"hash/fnv"
+	"math/rand"
+	"os"
 	"runtime"
 	"time"
 )
 
 // Source is the seed of one run. The zero value does not seed anything.
 type Source struct {
+	at    places
 	turns uint64 // decides selects and timers
 	draws uint64 // decides maps and math/rand
 	aside state  // see SetAside
@@ -20,9 +23,20 @@ type Source struct {
 // goroutines interleave differently.
 func New(seed, schedule uint64) *Source {
 	draws := mix(seed) | 1 // never zero
-	s := &Source{turns: mix(draws ^ schedule), draws: draws}
+	s := &Source{at: usable(), turns: mix(draws ^ schedule), draws: draws}
+	if s.at.reach() == OwnTimeouts {
+		seedMathRand(draws)
+	}
 	s.Seed(0)
 	return s
+}
+
+// seedMathRand gives the global functions of math/rand a generator of their own, without touching
+// the runtime. Raft draws its timeouts from them. It takes 10 µs, so a run does it only once.
+func seedMathRand(seed uint64) {
+	os.Setenv("GODEBUG", os.Getenv("GODEBUG")+",randseednop=0")
+	//lint:ignore SA1019 raft uses the global functions, so a local generator would not reach it
+	rand.Seed(int64(seed))
 }
 
 // Who identifies a goroutine or a group of goroutines for [Source.Seed].
@@ -42,43 +56,34 @@ func Name(names ...string) Who {
 // before returning into raft. Random numbers that were drawn before, for example for a log line,
 // then have no effect on what raft does next.
 func (s *Source) Seed(who Who) {
-	if s.draws == 0 {
-		return
-	}
-	p, err := find()
-	if err != nil {
+	if s.at.chacha8 == 0 {
 		return
 	}
 	now := mix(uint64(time.Now().UnixNano())) + uint64(who)
-	p.set(s.turns^now, s.draws^now)
-	p.skipFunctions()
+	s.at.set(s.turns^now, s.draws^now)
+	s.at.skipFunctions()
 }
 
 // Quiet prepares the calling thread so that thousands of operations leave the runtime's caches
 // alone. Otherwise, the first run of a program would draw more random numbers than the second. Call
 // it before the first run.
 func Quiet() {
-	if p, err := find(); err == nil {
-		p.setCheaprand(p.quiet)
-	}
+	p := usable()
+	p.setCheaprand(p.quiet)
 }
 
 // SetAside saves the state of the generators until PutBack. What the calling goroutine draws in
 // between has no effect on the run.
 func (s *Source) SetAside() {
-	if p, err := find(); err == nil {
-		s.aside = p.state()
-		p.setCheaprand(p.quiet)
-	}
+	s.aside = s.at.state()
+	s.at.setCheaprand(s.at.quiet)
 }
 
 // PutBack restores what SetAside saved, even on another thread.
 func (s *Source) PutBack() {
-	if p, err := find(); err == nil {
-		p.setState(s.aside)
-		p.firstTurn()
-		p.skipFunctions()
-	}
+	s.at.setState(s.aside)
+	s.at.firstTurn()
+	s.at.skipFunctions()
 }
 
 // PutBackDuring calls wait, which must block. What SetAside has saved is back as soon as it does, and is

@@ -117,16 +117,13 @@ func New(c grammar.Cluster, opt Options) *World {
 	return w
 }
 
-// seed seeds Go's runtime if it can. Otherwise it returns what the user should know about the run.
+// seed seeds Go's runtime. On the wall clock, it returns what the user should know about the run instead.
 func (w *World) seed() (remark string) {
 	if w.cfg.Wall {
 		return "this runs on the wall clock, and " + datadir.Describe(w.home())
 	}
-	defer func() { w.chance.SetAside() }()
-	if err := chance.Reproducible(); err != nil {
-		return err.Error()
-	}
 	w.chance = chance.New(w.cfg.Seed, w.cfg.Schedule)
+	w.chance.SetAside()
 	return ""
 }
 

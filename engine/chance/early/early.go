@@ -11,14 +11,8 @@ package early
 
 import "unsafe"
 
-const (
-	// step is what each draw adds to the generator's state (runtime, rand.go, cheaprand).
-	step = 0xa0761d6478bd642f
-	// quiet is a state after which 6000 draws fill no cache. Initialization takes about 230.
-	quiet = 0x1e06b63513fcbfe9
-	// wordsMax limits the search for that state in the runtime's m, which is at most 2 KiB.
-	wordsMax = 256
-)
+// bytesMax limits the search for the generator's state in the runtime's m, which is at most 2 KiB.
+const bytesMax = 2048
 
 //go:linkname getm runtime.getm
 func getm() unsafe.Pointer
@@ -31,8 +25,8 @@ func cheaprand() uint32
 //
 //go:norace
 func init() {
-	for i := range wordsMax {
-		word := (*uint64)(unsafe.Add(getm(), 8*i))
+	for offset := uintptr(0); offset < bytesMax; offset += unsafe.Sizeof(state(0)) {
+		word := (*state)(unsafe.Add(getm(), offset))
 		before := *word
 		if cheaprand(); *word-before == step {
 			*word = quiet
