@@ -11,6 +11,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// startsWithin is how long even a busy machine takes to start Go's runtime.
+const startsWithin = 10 * time.Second
+
 // stopMonitor stops the monitor thread of a Go process (runtime, sysmon) and returns its
 // number. That thread takes the processor from a goroutine that has used it for 10 ms, or
 // that is in a system call. On a busy machine, this would change the order of goroutines.
@@ -19,17 +22,19 @@ import (
 // thread becomes its tracer: it must stay until the process ends, and call awaitThread.
 func stopMonitor(pid int) (tid int, err error) {
 	const tries, pause = 2000, 50 * time.Microsecond
-	for range tries {
-		if tid = secondThread(pid); tid != 0 {
+	for deadline := time.Now().Add(startsWithin); ; time.Sleep(pause) {
+		if tid, err = secondThread(pid); err != nil {
+			return 0, err
+		}
+		if tid != 0 {
 			break
 		}
-		time.Sleep(pause)
-	}
-	if tid == 0 {
-		return 0, errors.New("the process has no second thread")
+		if exited(pid) || time.Now().After(deadline) {
+			return 0, errors.New("the process has no second thread")
+		}
 	}
 	if err := unix.PtraceSeize(tid); err != nil {
-		return 0, fmt.Errorf("trace the monitor thread: %w", err)
+		return 0, fmt.Errorf("ptrace: %w", err)
 	}
 	for range tries {
 		if err := unix.PtraceInterrupt(tid); err != nil {
@@ -45,22 +50,29 @@ func stopMonitor(pid int) (tid int, err error) {
 		unix.PtraceCont(tid, 0)
 		time.Sleep(pause)
 	}
-	return tid, unix.PtraceDetach(tid)
+	return tid, errors.New("the monitor thread never slept")
+}
+
+// exited reports whether a child has ended. It leaves the child's status to its owner.
+func exited(pid int) bool {
+	var info unix.Siginfo
+	err := unix.Waitid(unix.P_PID, pid, &info, unix.WEXITED|unix.WNOHANG|unix.WNOWAIT, nil)
+	return err != nil || info.Signo != 0
 }
 
 // secondThread returns the first thread that a Go process starts (runtime, main), or zero if it has
 // not started yet.
-func secondThread(pid int) (tid int) {
+func secondThread(pid int) (tid int, err error) {
 	dir, err := os.Open(fmt.Sprintf("/proc/%d/task", pid))
 	if err != nil {
-		return 0
+		return 0, err
 	}
 	defer dir.Close()
 	names, _ := dir.Readdirnames(2) // in the order in which the threads were started
 	if len(names) == 2 {
 		fmt.Sscan(names[1], &tid)
 	}
-	return tid
+	return tid, nil
 }
 
 // sleeps reports whether a stopped thread is in nanosleep.

@@ -95,6 +95,9 @@ func (s *Session) startProgram(wall bool) error {
 	if err := startChild(cmd, !wall, ended); err != nil {
 		return fmt.Errorf("start the cluster's process: %w", err)
 	}
+	if !wall {
+		ranVirtual.Store(true)
+	}
 	go receive(out, s.frames)
 	s.process, s.dir = cmd.Process, dir.Of(cmd.Process.Pid)
 	s.reap = func() *os.ProcessState {

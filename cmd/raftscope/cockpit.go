@@ -66,6 +66,9 @@ func (p *cockpit) show(parent context.Context, src tui.Source) error {
 	defer cancel(nil)
 	go p.term.watch(ctx, cancel)
 	opt := tui.Options{Theme: p.flags.theme, ASCII: p.flags.ascii, In: p.term.in, Out: p.term.out, History: userfile.State("history"), Settings: userfile.Config("settings")}
+	if src.Controller != nil {
+		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
+	}
 	if p.flags.stats {
 		opt.Stats = p.s.err
 	}

@@ -21,6 +21,6 @@ import (
 
 func main() {
 	engine.MaybeDebuggee()
-	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal}
+	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, shortfall: shortfall}
 	os.Exit(execute(context.Background(), os.Args[1:], s))
 }

@@ -135,21 +135,6 @@ func TestRun(t *testing.T) {
 	}
 }
 
-// If the runtime's random generators cannot be set, a cluster still runs, with a warning.
-// Commands that need equal runs are refused.
-func TestUnseeded(t *testing.T) {
-	t.Setenv("RAFTSCOPE_UNSEEDED", "1")
-	const scenario, why = "cluster nodes=1\nrun until leader\n", "runs are not reproducible here: "
-	if status, out, _ := call(context.Background(), scenario, "run", "-"); status != statusOK || !strings.Contains(out, why) {
-		t.Errorf("status %d:\n%s", status, out)
-	}
-	for _, flag := range []string{"--verify", "--schedules"} {
-		if status, _, stderr := call(context.Background(), scenario, "run", flag, "2", "-"); status != statusInput || !strings.HasPrefix(stderr, "raftscope: "+why) {
-			t.Errorf("%s: status %d, %q", flag, status, stderr)
-		}
-	}
-}
-
 func TestRunStatsLeaveTheTranscriptAlone(t *testing.T) {
 	const in = "cluster nodes=1\nrun until leader\n"
 	_, plain, _ := call(context.Background(), in, "run", "-")

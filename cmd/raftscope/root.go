@@ -47,6 +47,8 @@ type streams struct {
 
 	cockpit func(context.Context, tui.Source, tui.Options) error     // nil: tui.Run
 	signals func(context.Context) (ctx context.Context, stop func()) // nil: signals are not handled
+
+	shortfall func() string // nil: nothing is said about this system
 }
 
 // execute runs a command line and returns the exit status.
@@ -57,12 +59,19 @@ func execute(ctx context.Context, args []string, s streams) int {
 	if s.signals == nil {
 		s.signals = func(ctx context.Context) (context.Context, func()) { return ctx, func() {} }
 	}
+	if s.shortfall == nil {
+		s.shortfall = func() string { return "" }
+	}
 	root := newRoot(s)
 	root.SetArgs(append([]string{}, args...)) // with nil, cobra would read os.Args
 	root.SetIn(s.in)
 	root.SetOut(s.out)
 	root.SetErr(s.err)
-	return printError(root.ExecuteContext(ctx), s.err)
+	err := root.ExecuteContext(ctx)
+	if line := s.shortfall(); line != "" {
+		fmt.Fprintln(s.err, "raftscope:", line)
+	}
+	return printError(err, s.err)
 }
 
 // printError prints an error on one line, with a hint if the usage was wrong, and returns the
@@ -153,7 +162,7 @@ func newRoot(s streams) *cobra.Command {
 	cluster.add(root)
 	record.add(root.Flags())
 	look.add(root)
-	addVersionFlag(root)
+	addVersionFlag(root, s)
 	return root
 }
 
