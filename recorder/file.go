@@ -34,7 +34,8 @@ type FileOptions struct {
 	Header  Header  // a zero Start means now; Payload is ignored, unless Copy is set
 	Payload Payload // how much user data is kept
 	// Force replaces an existing file, and allows special files like devices.
-	// Without it, Create refuses both.
+	// Without it, Create refuses both. The old file is gone at once: to keep it until the
+	// new one is complete, record under another name and rename.
 	Force bool
 	// Plain leaves out the compression. Readers refuse a file with much more content than its size suggests. Only a run
 	// that repeats itself exactly can be like that, such as an imported trace that a program made up.

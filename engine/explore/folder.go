@@ -100,14 +100,7 @@ func (f *folder) write(name, text string) error {
 	path := filepath.Join(f.dir, name)
 	err := os.MkdirAll(filepath.Dir(path), 0o777)
 	if err == nil {
-		err = save.File(path, true, func(temporary string) error {
-			file, err := os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
-			if err != nil {
-				return err
-			}
-			_, err = file.WriteString(text)
-			return cmp.Or(err, file.Sync(), file.Close())
-		})
+		err = save.File(path, true, func(name string) error { return os.WriteFile(name, []byte(text), 0o666) })
 	}
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, safefile.Reason(err))
@@ -166,7 +159,7 @@ func (f *folder) sweep(st *state) {
 		for _, name := range names {
 			path := filepath.Join(sub, name)
 			if save.IsTemporary(name) || sub == workFolder && workName.MatchString(name) && !used[path] {
-				os.Remove(filepath.Join(f.dir, path))
+				os.RemoveAll(filepath.Join(f.dir, path))
 			}
 		}
 	}

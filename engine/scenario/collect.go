@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -9,16 +8,19 @@ import (
 
 	"raftscope/engine"
 	"raftscope/engine/logfile"
+	"raftscope/replay/save"
 )
 
 // saveFiles makes a folder with what an operator would collect: DIR/NODE and DIR/NODE.log for
 // each node that has started. The folder appears when it is complete.
 func saveFiles(s *engine.Session, nodes []string, dir string) error {
-	work, err := os.MkdirTemp(filepath.Dir(filepath.Clean(dir)), ".raftscope-files-")
-	if err != nil {
-		return fmt.Errorf("make %s: %w", dir, errors.Unwrap(err))
+	if err := save.Folder(dir, nil, false, func(work string) error { return copyFiles(s, nodes, work) }); err != nil {
+		return fmt.Errorf("make %s: %w", dir, err)
 	}
-	defer os.RemoveAll(work)
+	return nil
+}
+
+func copyFiles(s *engine.Session, nodes []string, work string) error {
 	for _, node := range nodes {
 		if _, err := fs.Stat(s.Files(node), "."); err != nil {
 			continue
@@ -27,8 +29,6 @@ func saveFiles(s *engine.Session, nodes []string, dir string) error {
 			return fmt.Errorf("copy the files of %s: %w", node, err)
 		}
 	}
-	if _, err := logfile.Save(work, s.Timeline().View(), logfile.Options{}); err != nil {
-		return err
-	}
-	return os.Rename(work, dir)
+	_, err := logfile.Save(work, s.Timeline().View(), logfile.Options{})
+	return err
 }

@@ -4,52 +4,25 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
-
-	"raftscope/recorder"
 )
 
-// File makes a file that appears at path when it is complete. Until then, it has another name in the
-// same folder, which File passes to create. If create fails, no file is left, and an existing one stays
-// as it was. File fails with fs.ErrExist if there is a file and force is not set, with the error of
-// create, or with an error of the system. The errors do not name the file.
+// File makes a file that appears at path when it is complete. Until then, it is in a hidden folder next to path, under the name that
+// File passes to create. If create fails or the process is killed, an existing file stays as it was. File fails with fs.ErrExist if
+// there is a file and force is not set, with the error of create, or with an error of the system. The errors do not name the file.
 func File(path string, force bool, create func(name string) error) error {
 	if err := mayWrite(path, force); err != nil { // before the work, not after it
 		return err
 	}
-	name := tempName(filepath.Dir(path))
-	if err := mayCreate(name); err != nil {
-		return err
-	}
-	err := create(name)
-	if err == nil {
-		err = place(name, path, force)
-	}
-	if gone := os.Remove(name); gone != nil && !errors.Is(gone, fs.ErrNotExist) {
-		err = errors.Join(err, gone)
-	}
-	return reason(err, name)
-}
-
-const tempPrefix = ".raftscope-save-"
-
-func tempName(folder string) string {
-	return filepath.Join(folder, fmt.Sprintf("%s%016x", tempPrefix, rand.Uint64()))
-}
-
-// IsTemporary reports whether File uses such a name while it writes. A killed process leaves that file behind.
-func IsTemporary(name string) bool { return strings.HasPrefix(name, tempPrefix) }
-
-// mayCreate returns an error if the folder does not take a new file.
-func mayCreate(name string) error {
-	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return recorder.WhyNotCreated(name, err)
-	}
-	return reason(errors.Join(f.Close(), os.Remove(name)), name)
+	return withWorkFolder(filepath.Dir(path), func(work string) error {
+		name := filepath.Join(work, "new")
+		if err := create(name); err != nil {
+			return err
+		}
+		return place(name, path, force)
+	})
 }
 
 // mayWrite returns an error if the path is unusable, or has a file that must not be replaced.
@@ -84,24 +57,25 @@ func reason(err error, name string) error {
 	return err
 }
 
-// place renames the file, and makes sure that the new name survives a crash of the system.
+// place renames a file or a folder. After a crash of the system, path has either the old contents or the new ones.
 func place(name, path string, force bool) error {
 	move := os.Rename
 	if !force {
 		move = moveNew
 	}
+	syncPath(name)
 	if err := move(name, path); err != nil {
 		return err
 	}
-	syncFolder(filepath.Dir(path))
+	syncPath(filepath.Dir(path))
 	return nil
 }
 
-// syncFolder ignores errors. Some systems cannot sync a folder, and the files are there even if nobody may read it.
-func syncFolder(path string) {
-	if folder, err := os.Open(path); err == nil {
-		folder.Sync()
-		folder.Close()
+// syncPath ignores errors. Some systems cannot sync a folder, and the files are there even if nobody may read it.
+func syncPath(path string) {
+	if f, err := os.Open(path); err == nil {
+		f.Sync()
+		f.Close()
 	}
 }
 
@@ -109,7 +83,7 @@ func syncFolder(path string) {
 func moveNew(name, path string) error {
 	err := os.Link(name, path)
 	if err == nil || errors.Is(err, fs.ErrExist) {
-		return err // write removes the old name
+		return err // the old name goes with the work folder
 	}
 	return takeAndMove(name, path) // some file systems have no links
 }

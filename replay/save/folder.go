@@ -6,8 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-
-	"raftscope/recorder"
+	"slices"
 )
 
 // Folder makes files that appear in the folder at path when they are all complete. create must write them into the temporary folder
@@ -16,32 +15,26 @@ import (
 // A new folder appears at once. An existing one keeps its other files, and gets the new ones one by one. Meanwhile the last of names
 // is missing, so that file says that the others belong together.
 //
-// Folder fails like [File], with fs.ErrExist if one of the files exists and force is not set.
+// Folder fails like [File], with fs.ErrExist if one of the files exists and force is not set. Without names, the folder must be new.
 func Folder(path string, names []string, force bool, create func(folder string) error) error {
 	path = filepath.Clean(path)
 	exists, err := mayFill(path, names, force)
 	if err != nil {
 		return err
 	}
-	temp := tempName(filepath.Dir(path))
+	parent := filepath.Dir(path)
 	if exists { // it can be a mount point, or the only place where the user may write
-		temp = tempName(path)
+		parent = path
 	}
-	if err := os.Mkdir(temp, 0o700); err != nil {
-		return recorder.WhyNotCreated(temp, err)
-	}
-	switch err = create(temp); {
-	case err != nil:
-	case exists:
-		err = placeAll(temp, path, names, force)
-	default:
-		syncFolder(temp)
-		err = place(temp, path, true) // os.Rename never replaces anything with a folder
-	}
-	if gone := os.RemoveAll(temp); gone != nil {
-		err = errors.Join(err, gone)
-	}
-	return reason(err, temp)
+	return withWorkFolder(parent, func(work string) error {
+		switch err := create(work); {
+		case err != nil:
+			return err
+		case exists:
+			return placeAll(work, path, names, force)
+		}
+		return place(work, path, true) // os.Rename never replaces anything with a folder
+	})
 }
 
 // mayFill returns an error if the path is no folder, or has a file that must not be replaced.
@@ -53,6 +46,8 @@ func mayFill(path string, names []string, force bool) (exists bool, err error) {
 		return false, reason(err, path)
 	} else if !info.IsDir() {
 		return false, errors.New("not a folder")
+	} else if len(names) == 0 {
+		return false, fs.ErrExist
 	}
 	for _, name := range names {
 		if err := mayWrite(filepath.Join(path, name), force); err != nil {
@@ -62,20 +57,40 @@ func mayFill(path string, names []string, force bool) (exists bool, err error) {
 	return true, nil
 }
 
-// placeAll moves files into an existing folder. If that fails, it removes those that it has moved.
-func placeAll(temp, path string, names []string, force bool) error {
-	if force {
-		if err := os.Remove(filepath.Join(path, names[len(names)-1])); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
+// placeAll moves files into an existing folder. If that fails, it puts back those that it has replaced. They wait in a folder that no
+// sweep removes, so they also survive a kill.
+func placeAll(work, path string, names []string, force bool) (err error) {
+	replaced, err := os.MkdirTemp(path, "replaced-")
+	if err != nil {
+		return err
 	}
-	for i, name := range names {
-		if err := place(filepath.Join(temp, name), filepath.Join(path, name), force); err != nil {
-			for _, moved := range names[:i] {
-				os.Remove(filepath.Join(path, moved)) // the first error is the one to report
-			}
+	var undo []func()
+	defer func() {
+		if err == nil {
+			err = os.RemoveAll(replaced)
+			return
+		}
+		for _, step := range slices.Backward(undo) {
+			step() // the first error is the one to report
+		}
+		os.Remove(replaced) // only if it is empty
+	}()
+	for i := len(names) - 1; force && i >= 0; i-- {
+		old, aside := filepath.Join(path, names[i]), filepath.Join(replaced, names[i])
+		if err := mayWrite(old, force); err != nil { // a folder may have appeared there
+			return fmt.Errorf("%s: %w", names[i], err)
+		}
+		if err := os.Rename(old, aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
+		undo = append(undo, func() { os.Rename(aside, old) })
+	}
+	for _, name := range names {
+		to := filepath.Join(path, name)
+		if err := place(filepath.Join(work, name), to, force); err != nil {
+			return err
+		}
+		undo = append(undo, func() { os.Remove(to) })
 	}
 	return nil
 }

@@ -60,6 +60,7 @@ func TestFolder(t *testing.T) {
 		{name: "a folder inside", before: "out/ out/b/", force: true, after: "out/ out/b/", err: "b: not a regular file"},
 		{name: "fails", fails: true, err: "full"},
 		{name: "fails when forced", before: "out/ out/b=old", force: true, fails: true, after: "out/ out/b=old", err: "full"},
+		{name: "cannot replace", before: "out/ out/b=old", meanwhile: "out/a/", force: true, after: "out/ out/a/ out/b=old", err: "a: not a regular file"},
 		{name: "a file comes first", before: "out/", meanwhile: "out/b=theirs", after: "out/ out/b=theirs", err: "exists"},
 		{name: "a folder comes first", meanwhile: "out/ out/c=theirs", force: true, after: "out/ out/c=theirs", err: " "},
 	} {

@@ -1,0 +1,11 @@
+//go:build !unix
+
+package save
+
+import (
+	"errors"
+	"io"
+)
+
+// lock fails, because this system cannot lock a folder.
+func lock(string) (io.Closer, error) { return nil, errors.ErrUnsupported }
