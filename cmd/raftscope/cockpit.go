@@ -128,12 +128,14 @@ func (r liveRun) base() string {
 // and closes their recordings.
 func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	all := newBranches(run.base(), run.cluster.Seed, run.record, ownOrigin())
+	var record *liveRecording
+	defer func() { err = record.settle(p.s.err, err) }()
 	defer p.closeBranches(all, &err)
 	session, notice, err := run.begin(ctx, all.ahead.Options)
 	if err != nil {
 		return err
 	}
-	record, err := run.record.begin(session, run.cluster.Seed)
+	record, err = run.record.begin(session, run.cluster.Seed)
 	if err != nil {
 		return errors.Join(err, session.Close())
 	}

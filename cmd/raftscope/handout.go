@@ -29,8 +29,9 @@ func printHandout(ctx context.Context, out io.Writer, l *lesson.Lesson, folder s
 	}
 	defer session.Close()
 	h := lesson.Handout{Timeline: session.Timeline(), Figure: logsAsText}
+	pictures := &logPictures{prefix: filepath.Join(folder, l.Name)}
 	if folder != "" {
-		h.Figure = logsAsPictures(filepath.Join(folder, l.Name), force)
+		h.Figure = pictures.add
 	}
 	h.Do = func(c grammar.Command) (err error) {
 		if e, ok := c.(grammar.Expect); ok {
@@ -47,6 +48,9 @@ func printHandout(ctx context.Context, out io.Writer, l *lesson.Lesson, folder s
 	}
 	text, err := h.Markdown(l)
 	if err == nil {
+		err = pictures.save(force)
+	}
+	if err == nil {
 		_, err = io.WriteString(out, cleanLines(text))
 	}
 	return err
@@ -61,19 +65,30 @@ func logsAsText(v replay.View) (string, error) {
 	return "```text\n" + b.String() + "```", err
 }
 
-// logsAsPictures returns a function that draws logs into the files PREFIX-1.svg, PREFIX-2.svg and so on.
-func logsAsPictures(prefix string, force bool) func(replay.View) (string, error) {
-	n := 0
-	return func(v replay.View) (string, error) {
-		n++
-		path := fmt.Sprintf("%s-%d.svg", prefix, n)
-		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-			return "", err
+// logPictures are the files PREFIX-1.svg, PREFIX-2.svg and so on. They wait until the lesson has run, so that a failure leaves the old ones.
+type logPictures struct {
+	prefix string
+	scenes []*scene.Scene
+}
+
+func (p *logPictures) path(i int) string { return fmt.Sprintf("%s-%d.svg", p.prefix, i+1) }
+
+// add draws the logs, and returns the Markdown that shows them.
+func (p *logPictures) add(v replay.View) (string, error) {
+	p.scenes = append(p.scenes, draw.Logs([]replay.View{v}, draw.Options{}))
+	return fmt.Sprintf("![The logs of all nodes](%s)", &url.URL{Path: filepath.ToSlash(p.path(len(p.scenes) - 1))}), nil
+}
+
+func (p *logPictures) save(force bool) error {
+	for i, picture := range p.scenes {
+		if err := os.MkdirAll(filepath.Dir(p.prefix), 0o777); err != nil {
+			return err
 		}
-		_, err := draw.Save(path, draw.Logs([]replay.View{v}, draw.Options{}), draw.Look{Theme: scene.Light}, force)
-		if errors.Is(err, fs.ErrExist) {
-			err = existsError("pictures", path)
+		if _, err := draw.Save(p.path(i), picture, draw.Look{Theme: scene.Light}, force); errors.Is(err, fs.ErrExist) {
+			return existsError("pictures", p.path(i))
+		} else if err != nil {
+			return err
 		}
-		return fmt.Sprintf("![The logs of all nodes](%s)", &url.URL{Path: filepath.ToSlash(path)}), err
 	}
+	return nil
 }

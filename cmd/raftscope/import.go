@@ -119,7 +119,7 @@ func importTraces(ctx context.Context, in io.Reader, paths []string, to string, 
 		traces, names = append(traces, canceledReader{ctx, trace}), append(names, name)
 	}
 	r := dqlite.NewReader(traces...)
-	err := save.File(to, force, func(name string) error { return dqlite.Save(name, r) })
+	err := save.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
 	case errors.Is(unread, dqlite.ErrNoMachines):
 		return r.Counts(), fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)

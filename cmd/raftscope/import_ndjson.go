@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,7 +34,7 @@ func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (
 			err = ndjson.Save(part, r)
 			got = r.Summary()
 		}
-		return err
+		return cmp.Or(err, ctx.Err()) // Ctrl-C also ends the program that feeds a pipe, which then looks complete
 	})
 	switch wrong, unread := errors.AsType[*ndjson.Error](err); {
 	case unread:

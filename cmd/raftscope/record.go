@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -84,19 +85,44 @@ func (f *recordFlags) checkReads(reads ...string) error {
 	return nil
 }
 
+// newRecording is a recording that is being written. If it is to overwrite a file, it has another name until the run has succeeded.
+type newRecording struct {
+	*recorder.File
+	path   string // where it is
+	target string // where it belongs
+}
+
+// settle gives a closed recording its final name, unless the run has failed. Then it says where the recording is.
+func (r *newRecording) settle(w io.Writer, failed bool) (err error) {
+	if r == nil || r.path == r.target {
+		return nil
+	}
+	if !failed {
+		if err = save.Replace(r.path, r.target); err == nil {
+			return nil
+		}
+	}
+	fmt.Fprintf(w, "raftscope: %s still has the old recording, because this run did not succeed. The new one is %s\n", shellWord(r.target), shellWord(r.path))
+	return err
+}
+
 // create starts a recording. If it stops early, failed is called once, and the run
 // continues.
-func (f *recordFlags) create(seed uint64, wall bool, failed func(error)) (*recorder.File, error) {
+func (f *recordFlags) create(seed uint64, wall bool, failed func(error)) (*newRecording, error) {
 	payload, err := recorder.ParsePayload(f.payload)
 	if err != nil {
 		return nil, err
 	}
-	rec, err := recorder.Create(f.path, recorder.FileOptions{
+	rec := &newRecording{path: f.path, target: f.path}
+	if f.force {
+		rec.path = save.Draft(f.path)
+	}
+	rec.File, err = recorder.Create(rec.path, recorder.FileOptions{
 		Header:  recorder.Header{Seed: seed, Versions: engine.Versions()},
-		Payload: payload, Force: f.force, Failed: failed,
+		Payload: payload, Force: f.force && rec.path == f.path, Failed: failed,
 	})
 	if errors.Is(err, fs.ErrExist) {
-		return nil, existsError("record", f.path)
+		return nil, existsError("record", rec.path)
 	}
 	if err != nil {
 		return nil, err
@@ -120,7 +146,7 @@ type liveRecording struct {
 	seed    uint64
 	branch  int // 0: it gets the file that the user has named
 	started bool
-	file    *recorder.File // nil if it has not started, or could not
+	file    *newRecording // nil if it has not started, or could not
 
 	mu   sync.Mutex
 	err  error // what stopped it
@@ -189,6 +215,9 @@ func (r *liveRecording) name() string {
 	if r == nil || !r.started {
 		return ""
 	}
+	if r.file != nil {
+		return r.file.path
+	}
 	return r.flags.path
 }
 
@@ -223,4 +252,12 @@ func (r *liveRecording) close() (err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return cmp.Or(err, r.err)
+}
+
+// settle lets a closed recording overwrite the old file, unless the cockpit has ended with an error.
+func (r *liveRecording) settle(w io.Writer, err error) error {
+	if r == nil {
+		return err
+	}
+	return cmp.Or(err, r.file.settle(w, err != nil))
 }

@@ -182,7 +182,7 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 	if err == nil && broken != nil {
 		err = errFailed
 	}
-	return verdict, err
+	return verdict, cmp.Or(err, rec.settle(s.err, err != nil || !verdict.OK()))
 }
 
 // writeStats prints the statistics of a run.

@@ -23,7 +23,6 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/finding"
 	"raftscope/replay/frames"
-	"raftscope/replay/save"
 )
 
 // randomFlags are the hidden flags of run --random, the predecessor of explore. Scripts still use it.
@@ -187,8 +186,8 @@ func (r *randomRun) epoch(ctx context.Context, seed uint64, trials []random.Tria
 		r.violations++
 		broken := t.Found[i].Violation
 		path := filepath.Join(r.flags.explore.out, fmt.Sprintf("violation-%s-seed%d-epoch%d-%d.txt", broken.Rule, r.opt.Spec.Seed, number, t.Number))
-		if err := save.File(path, true, func(name string) error { return os.WriteFile(name, []byte(t.Scenario), 0o600) }); err != nil {
-			return fmt.Errorf("write %s: %w", path, err)
+		if err := writeText(path, true, t.Scenario); err != nil {
+			return err
 		}
 		fmt.Fprintf(r.s.out, "! %s is broken in epoch %d, cluster %d: %s\n! to see it: raftscope run %s\n",
 			broken.Rule, number, r.clusters, frames.Clean(broken.Sentence), shellWord(path))

@@ -77,6 +77,13 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 			if err := work(); err != nil {
 				return err
 			}
+			if draft := save.Draft(f.output); stopped != nil && draft != f.output {
+				if err := writeText(draft, false, result.Scenario); err != nil {
+					return err
+				}
+				fmt.Fprintf(s.err, "raftscope: %s is unchanged. The best version so far is %s\n", shellWord(f.output), shellWord(draft))
+				return stopped
+			}
 			return os.WriteFile(name, []byte(result.Scenario), 0o666)
 		})
 	}
@@ -88,6 +95,14 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 	}
 	fmt.Fprintf(s.err, "%s: from %d to %s, in %s\n", result.Diagnosis.Class, result.Before, replay.Plural(result.After, "command"), replay.Plural(result.Runs, "run"))
 	return stopped
+}
+
+// writeText writes a file that appears when it is complete.
+func writeText(path string, force bool, text string) error {
+	if err := save.File(path, force, func(name string) error { return os.WriteFile(name, []byte(text), 0o666) }); err != nil {
+		return fmt.Errorf("write %s: %w", path, err)
+	}
+	return nil
 }
 
 // shorterVersions returns a function that prints a line whenever the scenario has lost commands.

@@ -91,7 +91,7 @@ func memory() uint64 {
 func TestSave(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "x.rsc")
 	r := dqlite.NewReader(&repeated{text: long(writes(2000)), left: 64 << 20})
-	if err := dqlite.Save(path, r); err != nil {
+	if err := dqlite.Save(t.Context(), path, r); err != nil {
 		t.Fatal(err)
 	}
 	l, err := load.Open(path, load.Options{})

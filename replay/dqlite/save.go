@@ -1,6 +1,8 @@
 package dqlite
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"io"
 	"os"
@@ -14,12 +16,12 @@ func (r *Reader) Header() recorder.Header {
 	return recorder.Header{Start: r.Start(), Versions: map[string]string{"dqlite": "trace"}}
 }
 
-// Save writes everything that r reads into a new recording, which only its owner can read. It fails with the error of r, with
+// Save writes everything that r reads into a new recording, which only its owner can read. It fails with the error of r or ctx, with
 // fs.ErrExist if there is a file, or with an error of the system. Then it may leave a part of the recording.
 //
 // A recording begins with the kinds, and only the whole trace shows them. So the events go to another file first, whose name ends
 // in ".events". Save removes it.
-func Save(path string, r *Reader) error {
+func Save(ctx context.Context, path string, r *Reader) error {
 	part := path + ".events"
 	defer os.Remove(part)
 	if err := saveEvents(part, r); err != nil {
@@ -36,7 +38,7 @@ func Save(path string, r *Reader) error {
 	}
 	err = rec.WriteKinds(r.Kinds())
 	if err == nil {
-		err = events.EachFrame(1, func(f frames.Frame) error { return rec.Take(f.Events) })
+		err = events.EachFrame(1, func(f frames.Frame) error { return cmp.Or(ctx.Err(), rec.Take(f.Events)) })
 	}
 	return errors.Join(err, rec.Close())
 }
