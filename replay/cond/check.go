@@ -34,9 +34,9 @@ func (k *checker) condition(c Cond, kind string) error {
 	k.next++
 	switch c := c.(type) {
 	case StateIs:
-		return k.p.scope.checkAnyState(k.p.Cursor, part(at, len("state:"), c.State), kind)
+		return k.p.scope.checkAnyState(k.p.Cursor, afterColon(at), kind)
 	case MoveIs:
-		from := part(at, len("move:"), c.From)
+		from := afterColon(at)
 		if c.From != "" {
 			if err := k.p.scope.checkAnyState(k.p.Cursor, from, kind); err != nil {
 				return err
@@ -47,6 +47,12 @@ func (k *checker) condition(c Cond, kind string) error {
 		}
 	}
 	return nil
+}
+
+// afterColon returns the value of an atom as it was typed.
+func afterColon(atom words.Word) words.Word {
+	name, value, _ := strings.Cut(atom.Text, ":")
+	return part(atom, len(name)+1, value)
 }
 
 // conjunction checks c. If it is an "and", all its parts must be able to hold together.
@@ -124,7 +130,7 @@ func (s Scope) checkAnyState(c *words.Cursor, w words.Word, kind string) error {
 	}
 	var all []string
 	for _, k := range s.Kinds {
-		if k.States == nil || slices.ContainsFunc(k.States, func(name string) bool { return strings.EqualFold(name, w.Text) }) {
+		if k.States == nil || k.has(s.currentState(k.Name, w.Text)) {
 			return nil
 		}
 		all = append(all, k.States...)

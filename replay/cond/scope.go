@@ -1,11 +1,13 @@
 package cond
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"raftscope/replay/cond/words"
 	"raftscope/replay/nodename"
+	"raftscope/sm/catalog"
 )
 
 // Scope has the names that a condition can use. A nil field allows any valid name, for example
@@ -19,6 +21,23 @@ type Scope struct {
 type Kind struct {
 	Name   string   // required
 	States []string // nil: any valid name
+}
+
+// has reports whether the kind lists a state, in any case.
+func (k Kind) has(state string) bool {
+	return slices.ContainsFunc(k.States, func(name string) bool { return strings.EqualFold(name, state) })
+}
+
+// currentState returns today's name for a former name of a state. If kind is empty, the state can be of
+// any kind.
+func (s Scope) currentState(kind, state string) string {
+	lower := strings.ToLower(state)
+	current := catalog.CurrentName(cmp.Or(kind, catalog.Entry.Name()), lower)
+	inUse := func(k Kind) bool { return (kind == "" || k.Name == kind) && k.has(state) }
+	if current == lower || slices.ContainsFunc(s.Kinds, inUse) {
+		return state
+	}
+	return current
 }
 
 // kind finds a kind by its name.
@@ -59,10 +78,8 @@ func (s Scope) checkState(c *words.Cursor, w words.Word, kind, or string) error 
 		}
 		return nil
 	}
-	for _, name := range k.States {
-		if !w.Quoted && strings.EqualFold(name, w.Text) {
-			return nil
-		}
+	if !w.Quoted && k.has(s.currentState(kind, w.Text)) {
+		return nil
 	}
 	c.Offer(w, words.Choices("a state of "+kind, k.States)...)
 	return c.Unknown(w, or+"a state of "+kind+": "+words.OneOf(k.States), k.States)
@@ -121,8 +138,7 @@ func (s Scope) meansNode(w words.Word, kind string) bool {
 		return s.HasNode(w)
 	}
 	k, _ := s.kind(kind)
-	isState := func(state string) bool { return strings.EqualFold(state, w.Text) }
-	return k.States != nil && !slices.ContainsFunc(k.States, isState) && nodename.Valid(w.Text)
+	return k.States != nil && !k.has(s.currentState(kind, w.Text)) && nodename.Valid(w.Text)
 }
 
 // isName reports whether s is a valid name: an ASCII letter, then letters, digits, hyphens,

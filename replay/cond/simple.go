@@ -98,7 +98,7 @@ func (p *parser) machineState() (Ref, string, error) {
 		return Ref{}, "", err
 	}
 	p.Take()
-	return m, w.Text, nil
+	return m, p.scope.currentState(m.Kind, w.Text), nil
 }
 
 // ref reads MACHINE.
@@ -205,7 +205,7 @@ func (p *parser) count() (Cond, error) {
 			return nil, err
 		}
 		p.Take()
-		c.State = w.Text
+		c.State = p.scope.currentState(c.Kind, w.Text)
 	}
 	var err error
 	c.Op, c.N, err = p.comparison()

@@ -110,7 +110,7 @@ func (p *parser) kindIs(w words.Word) (Cond, error) {
 }
 
 func (p *parser) stateIs(w words.Word) (Cond, error) {
-	return StateIs{State: w.Text}, p.stateName(w)
+	return StateIs{State: p.scope.currentState("", w.Text)}, p.stateName(w)
 }
 
 func (p *parser) hasAttr(w words.Word) (Cond, error) {
@@ -194,7 +194,7 @@ func (p *parser) offerStates(w words.Word, suffix string) {
 // word is the next condition.
 func (p *parser) move(from words.Word) (Cond, error) {
 	const expected = "FROM>TO without spaces, like pending>writing"
-	c := MoveIs{From: from.Text}
+	c := MoveIs{From: p.scope.currentState("", from.Text)}
 	if c.From != "" && !isName(c.From) {
 		p.offerStates(from, ">")
 		return nil, p.Fail(from, expected)
@@ -209,7 +209,7 @@ func (p *parser) move(from words.Word) (Cond, error) {
 			p.offerStates(to, "")
 			return nil, p.Fail(to, "a state")
 		}
-		c.To = p.Take().Text
+		c.To = p.scope.currentState("", p.Take().Text)
 	}
 	if c == (MoveIs{}) {
 		return nil, p.Fail(gt, expected)
