@@ -98,6 +98,27 @@ func (l *life) entryMoved(m *Machine, to role, event uint32) {
 	}
 }
 
+// removeReplaced takes the replaced entries out of the log once a removal has deleted them. Older
+// recordings need that: their entries stay REPLACED, because that state has no moves there.
+func (t *Timeline) removeReplaced(removal MachineView, event uint32) {
+	entry := t.Kind(catalog.Entry.Name())
+	if entry == nil || removal.StateName() != catalog.Done {
+		return
+	}
+	if replaced, ok := entry.State(catalog.Replaced); !ok || len(entry.spec.States[replaced].Next) > 0 {
+		return
+	}
+	deleted, _ := catalog.ParseRange(removal.subject)
+	g := &removal.life.log
+	from, _ := slices.BinarySearchFunc(g.now, deleted.First, bySlot)
+	to, _ := slices.BinarySearchFunc(g.now, deleted.Last+1, bySlot)
+	for _, s := range slices.Clone(g.now[from:max(from, to)]) {
+		if (MachineView{s.m, removal.n}).role() == roleReplaced {
+			g.remove(s.m, event)
+		}
+	}
+}
+
 func (l *life) commit(event uint32, index uint64) { raise(&l.commits, event, index) }
 
 func (l *life) compact(event uint32, index uint64) { raise(&l.compacts, event, index) }

@@ -192,6 +192,8 @@ func (t *Timeline) move(m *Machine, to sm.State, at uint32) {
 	switch {
 	case k.model == catalog.Entry && m.key != nil:
 		m.life.entryMoved(m, k.roles[to], at)
+	case k.model == catalog.Compact, k.model == catalog.Truncate:
+		t.removeReplaced(MachineView{m, at + 1}, at)
 	case k.model == catalog.Restore:
 		m.life.restoreMoved(m, to, at)
 	case k.model == catalog.Snapshot:
