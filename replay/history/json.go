@@ -1,6 +1,11 @@
 package history
 
-import "raftscope/sm"
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/sm"
+)
 
 // JSON is a history and its verdict as JSON. Times are virtual, in ns since the start of the
 // run. Fields never change their name or meaning, but there may be new ones.
@@ -50,6 +55,9 @@ func (h *History) JSON(v Verdict) JSON {
 			kj.Offending = k.Offending.Name
 		}
 		j.Keys = append(j.Keys, kj)
+	}
+	if len(v.Keys) > 0 && !slices.ContainsFunc(v.Keys, func(k KeyVerdict) bool { return k.Result != NotChecked }) {
+		j.Reason = cmp.Or(j.Reason, v.Keys[0].Reason)
 	}
 	for i := range h.Calls {
 		c := &h.Calls[i]
