@@ -95,7 +95,7 @@ func (f *drawFlags) add(c *cobra.Command) {
 	flags.StringVar(&f.from, "from", "", "begin the messages at this `EVENT|TIME` (default: just before something goes wrong)")
 	flags.StringVar(&f.to, "to", "", "end the messages at this `EVENT|TIME`")
 	flags.StringSliceVar(&f.options.Nodes, "nodes", nil, "draw the messages or logs of these `NODES`, in this order, like n2,n1,n3")
-	addNumber(flags, &f.options.Depth, "depth", 1, grammar.DepthMax, "draw only `N` levels of the tree below the root (default: all)")
+	addNumber(flags, &f.options.Depth, "depth", 0, grammar.DepthMax, "draw only `N` levels of the tree below the root (default: all)")
 	flags.BoolVar(&f.options.Unfold, "unfold", false, "draw each step of a large tree, also if many are alike")
 	c.RegisterFlagCompletionFunc("view", cobra.FixedCompletions(draw.Views(), cobra.ShellCompDirectiveNoFileComp))
 	c.RegisterFlagCompletionFunc("theme", cobra.FixedCompletions(scene.Themes[:], cobra.ShellCompDirectiveNoFileComp))
@@ -145,7 +145,7 @@ func (f *drawFlags) draw(r *recording, root string) (*scene.Scene, error) {
 		return nil, err
 	}
 	if f.view == draw.MessagesView {
-		from, to, err := f.part(r.timeline)
+		from, to, err := f.part(r)
 		if err != nil {
 			return nil, err
 		}
@@ -173,7 +173,7 @@ func (f *drawFlags) moments(r *recording) ([]replay.View, error) {
 	}
 	var all []replay.View
 	for _, at := range f.at {
-		v, err := viewAt(r.timeline, "at", at)
+		v, err := r.viewAt("at", at)
 		if err != nil {
 			return nil, err
 		}
@@ -199,16 +199,16 @@ func (f *drawFlags) checkNodes(known []string) error {
 }
 
 // part returns the times of --from and --to. Both are 0 if neither is given.
-func (f *drawFlags) part(t *replay.Timeline) (from, to sm.Time, err error) {
+func (f *drawFlags) part(r *recording) (from, to sm.Time, err error) {
 	if f.from == "" && f.to == "" {
 		return 0, 0, nil
 	}
-	begin, end := t.At(0), t.View()
+	begin, end := r.timeline.At(0), r.timeline.View()
 	if f.from != "" {
-		begin, err = viewAt(t, "from", f.from)
+		begin, err = r.viewAt("from", f.from)
 	}
 	if f.to != "" && err == nil {
-		end, err = viewAt(t, "to", f.to)
+		end, err = r.viewAt("to", f.to)
 	}
 	from, to = begin.Now(), end.Now()
 	if err == nil && from >= to {

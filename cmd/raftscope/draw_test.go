@@ -70,7 +70,7 @@ func TestDrawErrors(t *testing.T) {
 		{"run.rsc --view logs --nodes n1,n1", "--nodes: got n1 twice"},
 		{"run.rsc --view messages --from 5ms --to 2ms", "the picture would begin at 0.005000s and end at 0.002000s: expected --from before --to"},
 		{"run.rsc --view messages --to 0", "the picture would begin at 0.000000s and end at 0.000000s: expected --from before --to"},
-		{"run.rsc --view messages --to 9h", "--to: there is nothing at 9h, the last event is at "},
+		{"run.rsc --view messages --to 999999", "--to: there is no event 999999, the last one is "},
 	} {
 		status, out, errs := command(t, append([]string{"draw"}, strings.Fields(c.args)...)...)
 		if line, _, _ := strings.Cut(errs, "\n"); status != 2 || out != "" || !strings.HasPrefix(line, "raftscope: "+c.want) {

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"math"
 	"strconv"
 	"time"
 
@@ -33,6 +34,9 @@ func addNumber(flags *pflag.FlagSet, n *int, name string, low, high int, usage s
 func (f *numberFlag) Set(text string) error {
 	n, err := strconv.Atoi(text)
 	if err != nil || n < f.low || n > f.high {
+		if f.high == math.MaxInt {
+			return fmt.Errorf("got %q, expected a number of %d or more", text, f.low)
+		}
 		return fmt.Errorf("got %q, expected a number from %d to %d", text, f.low, f.high)
 	}
 	*f.n = n

@@ -31,6 +31,7 @@ type recording struct {
 	timeline *replay.Timeline
 	progress load.Progress // says what is missing
 	view     replay.View   // at the event or time asked for
+	warn     io.Writer
 }
 
 // readFlags are the flags of a command that asks about one moment of a recording.
@@ -72,8 +73,8 @@ func (in *input) read(ctx context.Context, at string, warn io.Writer) (*recordin
 	if !p.Complete && !p.Damage.Cut { // else the damage already says so
 		warnNotClosed(warn, in)
 	}
-	r := &recording{in: in, header: l.Header(), timeline: l.Timeline(), progress: p}
-	if r.view, err = viewAt(r.timeline, "at", at); err != nil {
+	r := &recording{in: in, header: l.Header(), timeline: l.Timeline(), progress: p, warn: warn}
+	if r.view, err = r.viewAt("at", at); err != nil {
 		return nil, err
 	}
 	return r, nil
@@ -131,8 +132,9 @@ func notRecording(path string, err error) error {
 }
 
 // viewAt returns the state at an event ("412") or a time ("1.5s"), or at the end if at is
-// empty. An error names the flag.
-func viewAt(t *replay.Timeline, flag, at string) (replay.View, error) {
+// empty. A time after the end gives the end, with a warning. Errors and warnings name the flag.
+func (r *recording) viewAt(flag, at string) (replay.View, error) {
+	t := r.timeline
 	if at == "" {
 		return t.View(), nil
 	}
@@ -148,7 +150,8 @@ func viewAt(t *replay.Timeline, flag, at string) (replay.View, error) {
 	if d, err := time.ParseDuration(at); err == nil && d >= 0 {
 		asked := sm.Time(d)
 		if last := t.View().Now(); asked > last {
-			return replay.View{}, fmt.Errorf("--%s: there is nothing at %s, the last event is at %s", flag, at, strings.TrimSpace(replay.Seconds(last)))
+			fmt.Fprintf(r.warn, "raftscope: --%s: %s is after the end, so the last event counts, at %s\n", flag, at, strings.TrimSpace(replay.Seconds(last)))
+			return t.View(), nil
 		}
 		if d%time.Microsecond == 0 {
 			d += time.Microsecond - 1 // times are printed to the microsecond, so include all of it

@@ -2,10 +2,10 @@ package main
 
 import (
 	"fmt"
+	"math"
 
 	"github.com/spf13/cobra"
 
-	"raftscope/engine/grammar"
 	"raftscope/replay"
 )
 
@@ -61,7 +61,7 @@ func newTree(s streams) *cobra.Command {
 	flags.BoolVar(&up, "up", false, "print what caused it instead")
 	flags.BoolVar(&style.Moves, "moves", false, "print every change of state")
 	flags.BoolVar(&style.Real, "real", false, "print wall-clock durations too")
-	addNumber(flags, &options.Depth, "depth", 1, grammar.DepthMax, "print only `N` levels below the root (default: all)")
+	addNumber(flags, &options.Depth, "depth", 0, math.MaxInt, "print only `N` levels below the root (default: all)")
 	flags.StringSliceVar(&options.Kinds, "kind", nil, "print only these `KINDS` and the path to them, like exec,append")
 	flags.BoolVar(&asJSON, "json", false, "print JSON")
 	return c

@@ -1,6 +1,8 @@
 package grammar
 
 import (
+	"cmp"
+
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -55,8 +57,8 @@ func (r *Reader) printOptions(o *PrintOptions, names []string) {
 		"--views": {doc: "the log according to raft, the store, the state machine and the leader", set: flag(&o.Views)},
 		"--json":  {doc: "print JSON", set: flag(&o.JSON)},
 		"--real":  {doc: "include real durations", set: flag(&o.Real)},
-		"--depth": {doc: "N: how many levels below the root", next: true, set: func(v words.Word) {
-			o.Depth = int(r.number(v, "a number of levels", 1, DepthMax))
+		"--depth": {doc: "N: how many levels below the root, 0 for all", next: true, set: func(v words.Word) {
+			o.Depth = cmp.Or(int(r.number(v, "a number of levels", 0, DepthMax)), DepthMax) // 0 is all, also under run --depth
 		}},
 		"--kind": {doc: "A,B: only machines of these kinds", next: true, set: func(v words.Word) {
 			o.Kinds, r.Err = cond.ReadKinds(r.Cursor, v, r.script.scope)
