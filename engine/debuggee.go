@@ -182,7 +182,7 @@ func (s *server) serve() error {
 		return err
 	}
 	s.began = rawio.Now()
-	s.world = cluster.New(c, cluster.Options{Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, GC: !c.Wall})
+	s.world = cluster.New(c, cluster.Options{Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, Alive: s.pulse(), GC: !c.Wall})
 	for {
 		if err := s.report("done", nil); err != nil {
 			return err
@@ -213,7 +213,7 @@ func (s *server) serve() error {
 // begin writes what comes before the events. A copy does it again, for its new session.
 func (s *server) begin() error {
 	s.enc = recorder.NewEncoder(s.out)
-	if err := s.enc.WriteHeader(recorder.Header{Seed: s.seed, Start: time.Unix(0, 0).UTC(), Versions: Versions()}); err != nil {
+	if err := s.enc.WriteHeader(recorder.Header{Seed: s.seed, Start: time.Unix(0, 0).UTC()}); err != nil {
 		return err
 	}
 	return s.enc.WriteKinds(KindSpecsOn(s.onWallClock()))

@@ -11,10 +11,11 @@ import (
 
 // clusterLine is what the first command of a run, cluster, says about the nodes. It never changes.
 type clusterLine struct {
-	event uint32
-	nodes []string // sorted
-	first Members  // at the start
-	wall  bool     // it runs on the wall clock
+	event    uint32
+	reserved bool     // only one node may campaign until it has won, see the option leader
+	nodes    []string // sorted
+	first    Members  // at the start
+	wall     bool     // it runs on the wall clock
 
 	timing timing
 	timed  bool // timing is known
@@ -63,6 +64,7 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 	}
 	c := &clusterLine{event: at, nodes: names, wall: ChoosesWallClock(e)}
 	c.timing, c.timed = readTiming(strings.Fields(e.Text)[1:])
+	c.reserved = strings.Contains(e.Text, " leader=")
 	// The entry at index 1 holds the first configuration.
 	c.first = Members{Index: 1, Voters: slices.Clone(c.nodes[:voters]), Others: slices.Clone(c.nodes[voters : voters+others])}
 	slices.Sort(c.nodes)

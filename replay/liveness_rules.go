@@ -41,6 +41,9 @@ func (w window) stalls() (all []rules.Violation) {
 
 // noLeader checks rules.LeaderExists. Nobody has led in the window.
 func (w window) noLeader() (found rules.Violation, broken bool) {
+	if w.now.clusterLine().reserved && w.now.Count(catalog.Election, catalog.Won) == 0 {
+		return found, false
+	}
 	found = rules.Violation{Rule: rules.LeaderExists, Sentence: "nobody has led for " + roughly(w.length())}
 	if i := slices.IndexFunc(w.healthy, w.canWin); i >= 0 {
 		found.Nodes = slices.Concat(w.healthy[i:i+1], w.healthy[:i], w.healthy[i+1:])

@@ -36,12 +36,19 @@ func (f *clusterFlags) addOption(c *cobra.Command, name string) {
 	o := all[slices.IndexFunc(all, func(o grammar.Option) bool { return o.Name == name })]
 	f.cluster = grammar.DefaultCluster()
 	c.Flags().VarPF(&clusterFlag{o, f}, o.Name, "", o.Doc+" ("+o.Range+")").DefValue = o.Default
-	if values := optionWords(o); values != nil {
+	if o.Unit == "node" {
+		c.RegisterFlagCompletionFunc(o.Name, f.completeVoter)
+	} else if values := optionWords(o); values != nil {
 		c.RegisterFlagCompletionFunc(o.Name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 	} else {
 		c.RegisterFlagCompletionFunc(o.Name, cobra.NoFileCompletions)
 	}
 	c.Flags().SortFlags = false // the most useful ones come first
+}
+
+// completeVoter offers the voters of the cluster that the flags so far describe.
+func (f *clusterFlags) completeVoter(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	return f.cluster.Electable(), cobra.ShellCompDirectiveNoFileComp
 }
 
 // optionWords returns the values of an option, or nil if there are too many to list.
@@ -88,6 +95,8 @@ func (f *clusterFlag) Type() string {
 		return strings.ReplaceAll(unit, " or ", "|")
 	case unit == "level":
 		return "LEVEL"
+	case unit == "node":
+		return "NODE"
 	case unit == "names":
 		return "NAME,..."
 	}

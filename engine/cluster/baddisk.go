@@ -90,6 +90,9 @@ func (s badLog) GetLog(index uint64, log *raft.Log) error {
 		s.life.awake()
 		return fmt.Errorf("read entry %d: %w", index, errorNamed("EIO"))
 	}
+	if !isClosed(s.life.ready) { // NewRaft reads the whole log. Later, endless reading must count as stuck.
+		s.life.world.alive()
+	}
 	defer s.life.hasRead(log)
 	return s.BoltStore.GetLog(index, log)
 }

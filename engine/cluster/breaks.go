@@ -30,7 +30,7 @@ func (a *watch) begin() { a.stop, a.goal = nil, nil }
 func (a *watch) end() { a.goal = nil }
 
 // check checks the events since the last call.
-func (a *watch) check(t *replay.Timeline) {
+func (a *watch) check(t *replay.Timeline, alive func()) {
 	from, to := a.seen, t.Events()
 	a.seen = to
 	if from == to {
@@ -44,6 +44,7 @@ func (a *watch) check(t *replay.Timeline) {
 		return
 	}
 	for i := from; i < to; i++ {
+		alive()
 		if v := t.At(i + 1); v.Holds(a.goal) {
 			a.reach(v)
 			return

@@ -14,7 +14,8 @@ type config struct {
 	Nodes      []string
 	Voters     []string // of the first configuration
 	Nonvoters  []string
-	Wall       bool // clock=wall
+	Leader     string // wins the first election; empty: any
+	Wall       bool   // clock=wall
 	Seed       uint64
 	Schedule   uint64
 	Net        vtime.Range
@@ -37,7 +38,7 @@ func configOf(c grammar.Cluster) config {
 		c.Disk, c.Exec, c.Apply = grammar.Range{}, grammar.Range{}, grammar.Range{}
 	}
 	cfg := config{
-		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
+		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Leader: c.Leader, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
 		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
 		Raft: raft.Config{

@@ -32,7 +32,7 @@ func (w *World) Do(cmd grammar.Command) error {
 	if err == nil {
 		err = w.err
 	}
-	return err
+	return w.blameReservation(err)
 }
 
 // Moment is a position in a run: the virtual time and the number of events before it. There can be

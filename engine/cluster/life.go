@@ -31,7 +31,8 @@ import (
 type node struct {
 	name   string
 	dir    string
-	synced bool // its database calls fsync
+	synced bool   // its database calls fsync
+	alive  func() // see Options.Alive
 	disk   *vtime.Stream
 	exec   *vtime.Stream
 	apply  *vtime.Stream
@@ -93,6 +94,7 @@ type life struct {
 	clients  clients
 	applying applying
 	shut     atomic.Bool // raft has shut itself down
+	yields   atomic.Bool // it leaves the first election to another node, see firstleader.go
 
 	paused atomic.Pointer[chan struct{}] // closed when the pause ends; nil without a pause
 
@@ -110,6 +112,7 @@ func (w *World) newLife(n *node) *life {
 	n.lives++
 	l := &life{world: w, node: n, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{}), store: kv.New()}
 	l.lease = n.config(w.cfg.Raft).LeaderLeaseTimeout
+	l.yields.Store(w.reservedAgainst(n))
 	l.device = l.disk()
 	l.clients.init(w.cfg.Wall)
 	returns := l.seed
@@ -134,7 +137,7 @@ func (w *World) newLife(n *node) *life {
 			CommitTimeout: w.cfg.Raft.CommitTimeout,
 
 			OnReturn:   returns,
-			OnLead:     func() { w.ledLast.Store(n) },
+			OnLead:     func() { w.leads(n) },
 			OnSnapshot: l.covered.Store,
 			ApplyDue:   l.beginApply,
 			WouldPanic: l.wouldPanic,
@@ -184,6 +187,9 @@ func (l *life) start() error {
 		return err
 	}
 	cfg := l.node.config(l.world.cfg.Raft)
+	if l.yields.Load() {
+		cfg.HeartbeatTimeout, cfg.ElectionTimeout = never, never
+	}
 	cfg.LocalID = raft.ServerID(l.node.name)
 	cfg.Logger = l.probe.Logger(hclog.LevelFromString(cfg.LogLevel))
 	snaps, err := nodedir.Snapshots(l.node.dir, cfg.Logger)
@@ -230,6 +236,10 @@ func (l *life) start() error {
 		r.RegisterObserver(l.probe.Observer())
 	}
 	r.RegisterObserver(l.shutdownObserver())
+	if l.yields.Load() {
+		r.RegisterObserver(l.candidateObserver())
+		go l.yield()
+	}
 	return nil
 }
 

@@ -43,6 +43,7 @@ func (n *node) loadEntries(db *raftboltdb.BoltStore, p *probe.Probe) error {
 			i = gap
 			continue
 		}
+		n.alive()
 		var log raft.Log
 		if err := db.GetLog(i, &log); err != nil {
 			return fmt.Errorf("read entry %d of %s: %w", i, n.name, err)

@@ -224,6 +224,9 @@ func (w *World) elect(cmd grammar.Elect) error {
 	if err != nil {
 		return err
 	}
+	if w.reservedAgainst(n) {
+		return refuse("with leader=%[1]s, the first election is for %[1]s. To wait for it, type: run until leader", w.cfg.Leader)
+	}
 	from := w.nodes[w.leader()]
 	for _, name := range w.names {
 		if from != nil && from != n {

@@ -18,6 +18,7 @@ type past struct {
 	timeline *replay.Timeline
 	inUse    bool // the current command has read the timeline, so its events go there directly
 	events   int
+	alive    func() // see Options.Alive
 
 	waiting waiting
 	enc     *recorder.Encoder // writes to waiting; nil if no events wait
@@ -39,7 +40,7 @@ func (w waiting) reader() io.Reader {
 	return io.MultiReader(all...)
 }
 
-func newPast() *past { return &past{timeline: replay.NewTimeline()} }
+func newPast(alive func()) *past { return &past{timeline: replay.NewTimeline(), alive: alive} }
 
 // begin is called before each command.
 func (p *past) begin() { p.inUse = false }
@@ -72,6 +73,7 @@ func (p *past) read() (*replay.Timeline, error) {
 	}
 	err := p.enc.Flush()
 	for r := frames.NewReader(p.waiting.reader()); err == nil; {
+		p.alive()
 		var f frames.Frame
 		if f, err = r.Next(); err == nil {
 			err = p.timeline.AppendPart(f.Events)

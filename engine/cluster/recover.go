@@ -148,6 +148,7 @@ type recoveryLog struct {
 
 // GetLog implements raft.LogStore.
 func (s recoveryLog) GetLog(index uint64, log *raft.Log) error {
+	s.of.world.alive()
 	if s.of.world.faults.IsUnreadable(s.of.node.name, index) {
 		return errorNamed("EIO")
 	}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -82,16 +83,24 @@ func (w *World) scaleTimeouts(c grammar.Timeouts) error {
 			n.name, cfg.HeartbeatTimeout, lease, n.name)
 	}
 	l.probe.Machine().AttrText(catalog.AttrTimeouts, fmt.Sprintf("x%v", c.Factor))
+	// A node that yields gets the timeouts later. Raft too only restarts its timer for a shorter one.
+	if l.yields.Load() && (w.reservedAgainst(n) || c.Factor >= cmp.Or(before, 1)) {
+		return nil
+	}
+	l.yields.Store(false)
 	go func() {
-		r, ok := l.running()
-		if !ok {
-			return
-		}
-		rc := r.ReloadableConfig()
-		rc.HeartbeatTimeout, rc.ElectionTimeout = cfg.HeartbeatTimeout, cfg.ElectionTimeout
-		if err := r.ReloadConfig(rc); err != nil {
-			w.fail(fmt.Errorf("reload the timeouts of %s: %w", n.name, err))
+		if _, ok := l.running(); ok {
+			l.reloadTimeouts(cfg)
 		}
 	}()
 	return nil
+}
+
+// reloadTimeouts gives the running raft the heartbeat and election timeouts of cfg.
+func (l *life) reloadTimeouts(cfg raft.Config) {
+	rc := l.raft.ReloadableConfig()
+	rc.HeartbeatTimeout, rc.ElectionTimeout = cfg.HeartbeatTimeout, cfg.ElectionTimeout
+	if err := l.raft.ReloadConfig(rc); err != nil {
+		l.world.fail(fmt.Errorf("reload the timeouts of %s: %w", l.node.name, err))
+	}
 }

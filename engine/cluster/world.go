@@ -44,6 +44,7 @@ type World struct {
 	nodes    map[string]*node
 	failures chan error // errors from other goroutines
 
+	elected       chan struct{}        // closed when the first election is won
 	ledLast       atomic.Pointer[node] // the last node that became leader
 	mu            sync.Mutex           // guards ordinal, which background clients use, and changes of request.call
 	ordinal       int                  // of the newest write or read
@@ -56,6 +57,7 @@ type World struct {
 	visible  bool   // the last instant had an event other than a log line
 	err      error  // why the cluster cannot continue
 	poll     func() error
+	alive    func()       // see Options.Alive
 	limit    *Moment      // where the current command is interrupted; may be nil
 	watch    watch        // for breakpoints and `run until`
 	gc       bool         // collect garbage at fixed instants
@@ -74,6 +76,10 @@ type Options struct {
 	Bare   bool         // run without probes
 	Poll   func() error // called at every instant; an error stops the current command
 
+	// Alive is called often during work that can take long in real time, without an instant in between. It may be nil.
+	// Any goroutine calls it, so it must not block, yield or draw random numbers.
+	Alive func()
+
 	// GC collects garbage at instants that depend only on the run. Without it, Go collects at any
 	// time, which changes the order of goroutines.
 	GC bool
@@ -81,10 +87,13 @@ type Options struct {
 
 // New returns a cluster. Its nodes start within a few milliseconds of virtual time.
 func New(c grammar.Cluster, opt Options) *World {
+	if opt.Alive == nil {
+		opt.Alive = func() {}
+	}
 	w := &World{
-		cfg: configOf(c), dir: opt.Dir, bare: opt.Bare, clock: newClock(), chance: new(chance.Source), out: opt.Out, poll: opt.Poll, gc: opt.GC,
+		cfg: configOf(c), dir: opt.Dir, bare: opt.Bare, clock: newClock(), chance: new(chance.Source), out: opt.Out, poll: opt.Poll, alive: opt.Alive, gc: opt.GC,
 		timer: time.NewTimer(time.Hour),
-		past:  newPast(), nodes: map[string]*node{}, failures: make(chan error, 16),
+		past:  newPast(opt.Alive), nodes: map[string]*node{}, failures: make(chan error, 16), elected: make(chan struct{}),
 	}
 	remark := w.seed()
 	w.names = w.cfg.Nodes
@@ -103,7 +112,7 @@ func New(c grammar.Cluster, opt Options) *World {
 	w.starts = w.stream("start")
 	for _, name := range w.names {
 		n := &node{
-			name: name, dir: filepath.Join(w.dir, name), synced: w.cfg.Wall,
+			name: name, dir: filepath.Join(w.dir, name), synced: w.cfg.Wall, alive: w.alive,
 			outside: !slices.Contains(w.cfg.Voters, name) && !slices.Contains(w.cfg.Nonvoters, name),
 			disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name), wake: w.stream("wake " + name),
 		}
@@ -199,7 +208,7 @@ func (w *World) flush() {
 		w.err = err
 	}
 	if w.watch.active() {
-		w.watch.check(w.Timeline())
+		w.watch.check(w.Timeline(), w.alive)
 	}
 	select {
 	case err := <-w.failures:
@@ -254,6 +263,7 @@ func (w *World) collect() {
 	w.garbage.Store(0)
 	if w.gc {
 		w.work = 0
+		w.alive()
 		runtime.GC()
 		for range 16 {
 			runtime.Gosched() // so that Go's cleanup does not run between raft's goroutines

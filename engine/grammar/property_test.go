@@ -208,6 +208,9 @@ func (m maker) cluster() Cluster {
 	if c.Nonvoters = m.Intn(c.Nodes); m.yes() {
 		c.Voters = 1 + m.Intn(c.Nodes-c.Nonvoters)
 	}
+	if m.yes() {
+		c.Leader = pick(m, c.Electable()...)
+	}
 	for _, r := range []*Range{&c.Net, &c.Disk, &c.Exec, &c.Apply} {
 		r.Lo = delayMin + time.Duration(m.Int63n(int64(delayMax-delayMin)))
 		r.Hi = r.Lo + time.Duration(m.Int63n(int64(delayMax-r.Lo)+1))

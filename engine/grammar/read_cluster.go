@@ -25,6 +25,9 @@ func (r *Reader) cluster() Command {
 		if o.Name == namesOption {
 			next.unless, next.set = []string{nodesOption + "="}, func(v words.Word) { r.names(&c, v) }
 		}
+		if o.Name == leaderOption {
+			next.set = func(v words.Word) { r.firstLeader(&c, o, v) }
+		}
 		all = append(all, next)
 	}
 	given := r.options(all)
@@ -96,6 +99,9 @@ func (c *Cluster) conflict() (conflict, bool) {
 			high = namesOption
 		}
 		return conflict{low, high, fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}, true
+	}
+	if conflict, ok := c.leaderConflict(); ok {
+		return conflict, true
 	}
 	return c.wallConflict()
 }

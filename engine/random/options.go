@@ -45,6 +45,8 @@ func (o Options) check() error {
 		return errors.New("the seed of a cluster cannot be set, because each trial draws its own")
 	case slices.Contains(o.Given, "start"):
 		return errors.New("start cannot be set, because each trial starts its own nodes")
+	case c.Leader != "":
+		return errors.New("leader cannot be set, because some trials start from logs with which that node cannot win")
 	case c.Wall:
 		return errors.New("random runs do not work on the wall clock, because it could not repeat what they find")
 	case c.NoSnapshotRestoreOnStart:

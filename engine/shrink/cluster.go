@@ -75,6 +75,7 @@ func withoutNodes(s script, gone []string) script {
 	for i, node := range s.cluster.NodeNames() {
 		names[left[i]] = node
 	}
+	s.cluster.Leader = names[s.cluster.Leader]
 	s = s.without(func(st step) bool { _, ok := renamed(st.cmd, names); return !ok })
 	for i, st := range s.steps {
 		s.steps[i].cmd, _ = renamed(st.cmd, names)
