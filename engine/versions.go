@@ -14,10 +14,16 @@ var shownModules = []string{
 	"github.com/hashicorp/raft", "github.com/hashicorp/raft-boltdb/v2", "go.etcd.io/bbolt",
 }
 
-// Versions returns the versions of raftscope, Go and shownModules by name. A module that go.mod
-// replaces has the version of its replacement.
+// BuildKey is the name of the program's hash in Versions.
+const BuildKey = "build"
+
+// Versions returns the versions of raftscope, Go and shownModules by name, and the program's hash.
+// A module that go.mod replaces has the version of its replacement.
 func Versions() map[string]string {
 	v := map[string]string{"go": runtime.Version()}
+	if hash, err := Build(); err == nil {
+		v[BuildKey] = hash
+	}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return v

@@ -7,6 +7,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -145,7 +146,8 @@ func TestResume(t *testing.T) {
 		args := append([]string{"resume"}, strings.Fields(line)...)
 		b.WriteString("$ raftscope " + strings.Join(args, " ") + "\n" + resumeShows(t, args) + "\n")
 	}
-	golden.Same(t, transcript, strings.ReplaceAll(b.String(), `"`+engine.Versions()["raftscope"]+`"`, "VERSION"))
+	said := regexp.MustCompile(` \(built with go.* now\)`).ReplaceAllString(b.String(), "")
+	golden.Same(t, transcript, strings.ReplaceAll(said, `"`+engine.Versions()["raftscope"]+`"`, "VERSION"))
 }
 
 // resumeShows returns where the cockpit opens, or the errors.

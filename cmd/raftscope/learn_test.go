@@ -69,6 +69,9 @@ func (c *classroom) solve(file, name, mark, commands string, flags ...string) {
 	}
 }
 
+// anotherBuild is a version for edit that only changes the hash of the program.
+const anotherBuild = "another build"
+
 // edit copies a recording, with other texts in its events, and another version of raftscope if there is one.
 func (c *classroom) edit(from, to, version string, texts ...string) {
 	c.t.Helper()
@@ -76,7 +79,11 @@ func (c *classroom) edit(from, to, version string, texts ...string) {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	if version != "" {
+	switch version {
+	case "":
+	case anotherBuild:
+		r.header.Versions[engine.BuildKey] = "0123456789abcdef"
+	default:
 		r.header.Versions["raftscope"] = version
 	}
 	events, replacer := make([]sm.Event, r.timeline.Events()), strings.NewReplacer(texts...)
@@ -129,6 +136,8 @@ func TestBadHomework(t *testing.T) {
 	c.learn(statusOK, "--check two-facts older.rsc")
 	c.edit("good.rsc", "other-events.rsc", "v0.0.1\x1b[2J", "entering leader state", "leading")
 	c.learn(statusFailed, "--check two-facts other-events.rsc")
+	c.edit("good.rsc", "other-build.rsc", anotherBuild, "entering leader state", "leading")
+	c.learn(statusFailed, "--check two-facts other-build.rsc")
 	c.edit("good.rsc", "nosy.rsc", "", "advance 5s", "forge n2 from=/etc/passwd")
 	c.learn(statusInput, "--check two-facts nosy.rsc")
 	c.solve("early.rsc", "two-facts", "#?", "")

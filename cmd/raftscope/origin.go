@@ -3,8 +3,8 @@ package main
 import (
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
+	"go/version"
+	"strings"
 
 	"raftscope/engine"
 	"raftscope/engine/chance"
@@ -36,16 +36,42 @@ func (o origin) journal(at replay.View) (*engine.Journal, error) {
 
 // excuse says why the commands of an honest recording may give other events here. It is empty if they must not.
 func (o origin) excuse() string {
-	own := engine.Versions()
-	for _, name := range slices.Backward(slices.Sorted(maps.Keys(own))) { // raftscope first
-		if o.Versions[name] != own[name] {
-			return fmt.Sprintf("it was recorded with %s %q, and this is %q", name, replay.Clip(o.Versions[name], 60), own[name])
-		}
+	if other := otherBuild(o.Versions, engine.Versions()); other != "" {
+		return "it was recorded with " + other
 	}
 	if err := chance.Reproducible(); err != nil {
 		return err.Error()
 	}
 	return ""
+}
+
+// otherBuild says how a recording's program differs from ours, or returns "". It only names what changes a run. All other
+// differences, like those of bbolt, are just another build.
+func otherBuild(theirs, ours map[string]string) string {
+	differs := func(name string) string {
+		return fmt.Sprintf("%s %q, and this is %q", name, replay.Clip(theirs[name], 60), ours[name])
+	}
+	const raft = "github.com/hashicorp/raft"
+	text := "another build of raftscope"
+	switch hash := theirs[engine.BuildKey]; {
+	case theirs["raftscope"] != ours["raftscope"]:
+		text = differs("raftscope")
+	case theirs[raft] != ours[raft]:
+		text = differs(raft)
+	case hash != "" && hash == ours[engine.BuildKey]:
+		return ""
+	}
+	// With another Go release, select picks differently.
+	if was, is := goRelease(theirs["go"]), goRelease(ours["go"]); was != is && was != "" && is != "" {
+		text += fmt.Sprintf(" (built with %s then, and with %s now)", was, is)
+	}
+	return text
+}
+
+// goRelease returns go1.26 for go1.26.8, or "" if that is no version of Go.
+func goRelease(v string) string {
+	v, _, _ = strings.Cut(v, " ") // experiments follow
+	return replay.Clip(version.Lang(v), 20)
 }
 
 // explain adds the likely reason to the error of a run that has diverged.

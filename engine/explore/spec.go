@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"maps"
 	"math"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -93,11 +92,9 @@ func identify(s Spec) (id identity, err error) {
 	if id.Files, err = digest(s.From...); err != nil {
 		return id, fmt.Errorf("--from: %w", err)
 	}
+	delete(id.Versions, engine.BuildKey) // the shards of a release may run on different systems
 	if v := id.Versions["raftscope"]; !strings.HasPrefix(v, "v") || strings.HasSuffix(v, "+dirty") { // many builds share such a version
-		program, err := os.Executable()
-		if err == nil {
-			program, err = digest(program)
-		}
+		program, err := engine.Build()
 		if err != nil {
 			return id, fmt.Errorf("find the version of raftscope: %w", err)
 		}

@@ -43,7 +43,7 @@ func (s *Story) Play(ctx context.Context, opt engine.SessionOptions) (*engine.Se
 			}
 		}
 		if !same {
-			return session, fmt.Errorf("%w here. The line probably comes from another version of raftscope", engine.ErrDiverged)
+			return session, fmt.Errorf("%w here. The line probably comes from another build of raftscope, or from one with another Go release", engine.ErrDiverged)
 		}
 		return session, nil
 	}

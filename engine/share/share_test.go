@@ -116,7 +116,7 @@ func TestOtherDigest(t *testing.T) {
 	}
 	story := parse(t, line)
 	story.digest++
-	if err := play(t, story); !errors.Is(err, engine.ErrDiverged) || !strings.Contains(err.Error(), "another version") {
+	if err := play(t, story); !errors.Is(err, engine.ErrDiverged) || !strings.Contains(err.Error(), "another build") {
 		t.Errorf("got %v", err)
 	}
 }
