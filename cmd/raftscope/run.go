@@ -29,6 +29,7 @@ type runFlags struct {
 	stats   bool
 	pause   time.Duration
 	explain bool
+	reseed  bool
 	print   grammar.PrintOptions
 	record  recordFlags
 	files   string
@@ -52,7 +53,7 @@ func newRun(s streams) *cobra.Command {
 			if len(args) == 0 {
 				return random.run(c, s, f)
 			}
-			if err := cmp.Or(f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
+			if err := cmp.Or(checkReseed(c.Flags()), f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
 			file, err := readScenario(args[0], s.in)
@@ -79,6 +80,7 @@ func newRun(s streams) *cobra.Command {
 	flags.BoolVar(&f.explain, "explain", false, "say in sentences what happened and why")
 	addNumber(flags, &f.verify, "verify", 1, verifyMax, "run `N` times, and report differences")
 	addNumber(flags, &f.many, "schedules", 1, verifyMax, "run `N` schedules, and say which expectations always hold")
+	addReseed(flags, &f.reseed)
 	flags.BoolVar(&f.stats, "stats", false, "print statistics to standard error at the end")
 	addDuration(flags, &f.pause, "pause", 0, time.Minute, "make random pauses of up to `DURATION` of real time")
 	flags.BoolVar(&f.print.Real, "real", false, "print wall-clock durations too, which differ between runs")
@@ -115,6 +117,9 @@ func (f *runFlags) check(given *pflag.FlagSet) error {
 }
 
 func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err error) {
+	if f.reseed {
+		return reseed(ctx, s, file, reseedMax)
+	}
 	opt := scenario.Options{Print: f.print, Pause: f.pause, Explain: f.explain, Files: f.files}
 	if f.many > 0 || f.verify > 0 {
 		if file.Cluster.Wall {
@@ -143,6 +148,7 @@ func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err er
 	} else {
 		verdict, err = runOnce(ctx, file, s, f.record, opt)
 	}
+	blameFirstElection(ctx, s.err, file, verdict, err)
 	if f.stats {
 		writeStats(s.err, verdict, file.Cluster.Wall)
 	}

@@ -19,11 +19,16 @@ const (
 	CommandsMax  = 100_000
 )
 
+// byteOrderMark begins the files of some editors.
+const byteOrderMark = "\ufeff"
+
 // File is a scenario.
 type File struct {
 	Name    string
 	Cluster Cluster // the default, without a position, if there is no cluster command
 	Lines   []Line
+
+	text string // as it was read
 }
 
 // Line is one line of a file. Blank lines and comments are included, because transcripts repeat
@@ -58,8 +63,8 @@ func ParseFile(name string, r io.Reader) (*File, error) {
 		}
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
-	f := &File{Name: name, Cluster: DefaultCluster()}
-	if err := f.parse(string(data)); err != nil {
+	f := &File{Name: name, Cluster: DefaultCluster(), text: string(data)}
+	if err := f.parse(f.text); err != nil {
 		var at *Error
 		if errors.As(err, &at) {
 			return nil, &FileError{File: name, Err: at}
@@ -83,7 +88,7 @@ func (f *File) parse(text string) error {
 	if tooLarge {
 		text = text[:FileBytesMax]
 	}
-	text = strings.TrimPrefix(text, "\ufeff") // some editors add a byte order mark
+	text = strings.TrimPrefix(text, byteOrderMark)
 	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}}
 	commands := 0
 	for number := 1; text != ""; number++ {

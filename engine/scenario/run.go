@@ -34,6 +34,8 @@ type Options struct {
 	// Explain prints a sentence for each instant, with the reasons, instead of only the notable
 	// events.
 	Explain bool
+
+	failFast bool // an expectation that fails ends the run, like an error
 }
 
 // Verdict is the result of a run.
@@ -150,8 +152,7 @@ func (r *runner) command(cmd grammar.Command) error {
 		r.narrate()
 		return nil
 	case grammar.Expect:
-		r.expect(c)
-		return nil
+		return r.expect(c)
 	case grammar.Print:
 		return r.print(c)
 	}
@@ -195,20 +196,24 @@ func (r *runner) clients() {
 }
 
 // expect checks a condition.
-func (r *runner) expect(c grammar.Expect) {
+func (r *runner) expect(c grammar.Expect) error {
 	r.verdict.Expectations++
 	t := r.session.Timeline()
 	holds, saw := history.Expect(t.View(), c.Cond)
 	if holds {
 		r.expects = append(r.expects, cond.Expects(c.Cond, t.View().Holds)...)
 		r.w.say("ok")
-		return
+		return nil
 	}
 	r.verdict.Failed++
 	r.verdict.Missed = append(r.verdict.Missed, c.Position())
 	failure := fmt.Sprintf("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, saw)
 	r.w.say("%s", failure)
 	r.w.failure = cmp.Or(r.w.failure, failure)
+	if r.opt.failFast {
+		return fmt.Errorf("expected %q, but %s", c.Cond, saw)
+	}
+	return nil
 }
 
 // narrate prints the notable events since the last call.

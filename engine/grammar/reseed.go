@@ -1,0 +1,48 @@
+package grammar
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/replay/cond/words"
+)
+
+// WithSeed returns the text that ParseFile has read, with a seed. All other bytes stay as they are. If the seed is new
+// and there is no cluster command, one is added before the first command.
+func (f *File) WithSeed(seed uint64) string {
+	at := slices.IndexFunc(f.Lines, func(l Line) bool { return len(l.Commands) > 0 })
+	if seed == f.Cluster.Seed || at < 0 {
+		return f.text
+	}
+	body := strings.TrimPrefix(f.text, byteOrderMark)
+	lines, option := slices.Collect(strings.Lines(body)), "seed="+strconv.FormatUint(seed, 10)
+	if _, ok := f.Lines[at].Commands[0].(Cluster); ok {
+		from, to, found := seedWord(f.Lines[at].Text)
+		if !found {
+			option = " " + option
+		}
+		line := []rune(lines[at])
+		lines[at] = string(line[:from]) + option + string(line[to:])
+	} else if strings.HasSuffix(lines[0], "\r\n") {
+		lines[at] = "cluster " + option + "\r\n" + lines[at]
+	} else {
+		lines[at] = "cluster " + option + "\n" + lines[at]
+	}
+	return strings.TrimSuffix(f.text, body) + strings.Join(lines, "")
+}
+
+// seedWord returns where the seed is in a valid line that begins with a cluster command, in runes. Without a seed, it
+// returns the end of that command.
+func seedWord(line string) (from, to int, found bool) {
+	s, _ := words.NewScanner(1, line)
+	for s.Separator() {
+		continue
+	}
+	for w, ok, _ := s.Next(); ok; w, ok, _ = s.Next() {
+		if to = s.Column() - 1; strings.HasPrefix(w.Text, "seed=") {
+			return w.Column - 1, to, true
+		}
+	}
+	return to, to, false
+}
