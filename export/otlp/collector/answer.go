@@ -2,6 +2,7 @@ package collector
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"mime"
 	"net/http"
@@ -14,8 +15,9 @@ const (
 	protobufType = "application/x-protobuf"
 	jsonType     = "application/json"
 
-	// answerMax limits the headers and the body of an answer, in bytes. Real ones have a few bytes, or a sentence.
-	answerMax = 64 << 10
+	// Limits of an answer, in bytes. A collector can give a reason for each span that it rejects, and quote the span.
+	headersMax = 64 << 10
+	bodyMax    = 16 << 20
 )
 
 // partialSuccess is OTLP's message ExportTracePartialSuccess. It is zero for a full success.
@@ -27,7 +29,7 @@ type partialSuccess struct {
 // read reads the answer to a batch.
 func (c *Client) read(response *http.Response) (partialSuccess, *failure) {
 	mediaType, _, _ := mime.ParseMediaType(response.Header.Get("Content-Type"))
-	body, err := io.ReadAll(io.LimitReader(response.Body, answerMax+1))
+	body, err := io.ReadAll(io.LimitReader(response.Body, bodyMax+1))
 	switch {
 	case strings.HasPrefix(mediaType, "application/grpc"):
 		return partialSuccess{}, &failure{what: "the answer is not OTLP/HTTP" + grpcHint}
@@ -35,10 +37,12 @@ func (c *Client) read(response *http.Response) (partialSuccess, *failure) {
 		return partialSuccess{}, c.refused(response, reasonIn(mediaType, body))
 	case err != nil:
 		return partialSuccess{}, c.broken(err)
+	case len(body) > bodyMax:
+		return partialSuccess{}, &failure{what: fmt.Sprintf("the answer has more than %d MiB, so it is unknown which spans of the last batch arrived", bodyMax>>20)}
 	}
 	// Jaeger's UI, like many web servers, answers any request with 200 OK and a page.
 	got, ok := parseSuccess(mediaType, body)
-	if !ok || len(body) > answerMax {
+	if !ok {
 		return partialSuccess{}, &failure{what: "the answer is not OTLP, expected a collector, usually on port 4318"}
 	}
 	got.message = c.secrets.quote(got.message)

@@ -47,7 +47,7 @@ func New(address string, headers http.Header) (*Client, error) {
 		return nil, err
 	}
 	c := &Client{url: u, headers: http.Header{"User-Agent": {"raftscope"}}, secrets: secretsOf(u, headers), zip: gzip.NewWriter(nil),
-		transport: &http.Transport{MaxResponseHeaderBytes: answerMax, Protocols: &http.Protocols{}}}
+		transport: &http.Transport{MaxResponseHeaderBytes: headersMax, Protocols: &http.Protocols{}}}
 	c.transport.Protocols.SetHTTP1(true) // HTTP/2 keeps a connection after a timeout, so a retry would use the dead one again
 	if u.User != nil {
 		password, _ := u.User.Password()

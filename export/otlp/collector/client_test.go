@@ -79,7 +79,7 @@ func TestSend(t *testing.T) {
 		okHead     = "HTTP/1.1 200 OK\r\n" + isProtobuf + "\r\n"
 		settings   = "\x00\x00\x06\x04\x00\x00\x00\x00\x00\x00\x05\x00\x00\x40\x00" // the first frame of a gRPC server
 	)
-	ok, busy := answer(200, ""), answer(503, "")
+	ok, busy, long := answer(200, ""), answer(503, ""), strings.Repeat("old ", 1<<18)
 	for _, tt := range []struct {
 		name        string
 		port        string
@@ -92,6 +92,9 @@ func TestSend(t *testing.T) {
 		{"partial", "4318", []reply{answer(200, "\x0a\x07\x08\x03\x12\x03old", isProtobuf)}, "Delivered 7 spans, but the collector rejected 3 more (old)", 1, 0, 0},
 		{"partial in JSON", "4318", []reply{answer(200, `{"partialSuccess":{"rejectedSpans":"99"}}`, "Content-Type: application/json")},
 			"Delivered 0 spans, but the collector rejected 10 more (it gave no reason)", 1, 0, 0},
+		{"long partial", "4318", []reply{answer(200, "\x0a\x86\x80\x40\x08\x03\x12\x80\x80\x40"+long, isProtobuf)}, "Delivered 7 spans, but the collector rejected 3 more (old old", 1, 0, 0},
+		{"long partial in JSON", "4318", []reply{answer(200, `{"partialSuccess":{"errorMessage":"`+long+`","rejectedSpans":3}}`, "Content-Type: application/json")},
+			"Delivered 7 spans, but the collector rejected 3 more (old old", 1, 0, 0},
 		{"busy for a while", "4318", []reply{busy, raw(""), hang, ok}, "Delivered 10 spans", 4, 13500 * time.Millisecond, 17 * time.Second},
 		{"always busy", "4318", []reply{busy}, "the collector answered 503 Service Unavailable, after 6 attempts", 6, 15 * time.Second, 31 * time.Second},
 		{"busy, then silent", "4318", []reply{answer(502, "", "Retry-After: 55"), hang}, "no complete answer within 10s, after 2 attempts", 2, 65 * time.Second, 65 * time.Second},
@@ -110,7 +113,7 @@ func TestSend(t *testing.T) {
 		{"closes", "4318", []reply{raw("")}, "the connection broke before the answer was complete", 1, 0, 0},
 		{"garbage", "4318", []reply{raw("s3cret\x1b\n")}, "the answer is not HTTP", 1, 0, 0},
 		{"gRPC", "4317", []reply{raw(settings)}, "the answer is not HTTP" + grpcHint, 1, 0, 0},
-		{"endless body", "4318", []reply{endless(okHead+"\r\n", strings.Repeat("\x10\x01", 500), 0)}, "the answer is not OTLP, expected a collector, usually on port 4318", 1, 0, 0},
+		{"endless body", "4318", []reply{endless(okHead+"\r\n", strings.Repeat("\x10\x01", 5000), 0)}, "the answer has more than 16 MiB, so it is unknown", 1, 0, 0},
 		{"endless headers", "4318", []reply{endless(okHead, "A: b\r\n", 0)}, "headers exceeded", 1, 0, 0},
 		{"slow body", "4318", []reply{endless(okHead+"\r\n", "x", time.Second)}, "no complete answer within 10s", 1, timeout, timeout},
 	} {
