@@ -19,9 +19,30 @@ type logStore struct {
 	before  calls.State
 }
 
+// commitTracker is what Config.RestoreCommittedLogs needs of a log store, in releases of raft after v1.7.3.
+type commitTracker interface {
+	StageCommitIndex(index uint64) error
+	GetCommitIndex() (uint64, error)
+}
+
+// wrapLogs keeps the optional interfaces that raft looks for.
 func (l *life) wrapLogs(inner raft.LogStore) raft.LogStore {
 	s := &logStore{LogStore: inner, life: l}
-	if m, ok := inner.(raft.MonotonicLogStore); ok {
+	m, isMonotonic := inner.(raft.MonotonicLogStore)
+	c, tracksCommits := inner.(commitTracker)
+	switch {
+	case isMonotonic && tracksCommits:
+		return struct {
+			*logStore
+			raft.MonotonicLogStore
+			commitTracker
+		}{s, m, c}
+	case tracksCommits:
+		return struct {
+			*logStore
+			commitTracker
+		}{s, c}
+	case isMonotonic:
 		return struct {
 			*logStore
 			raft.MonotonicLogStore

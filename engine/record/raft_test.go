@@ -240,6 +240,7 @@ type (
 	preVote            struct{ optional }
 	closes             struct{ optional }
 	monotonic          struct{ optional }
+	tracksCommits      struct{ optional }
 )
 
 func (o optional) note(name string) error {
@@ -255,6 +256,11 @@ func (o preVote) RequestPreVote(raft.ServerID, raft.ServerAddress, *raft.Request
 	return o.note("pre-vote")
 }
 
+func (o tracksCommits) StageCommitIndex(index uint64) error {
+	return o.note(fmt.Sprint("stage ", index))
+}
+func (o tracksCommits) GetCommitIndex() (uint64, error) { return 7, o.note("get") }
+
 func callOptional(parts ...any) {
 	for _, part := range parts {
 		if p, ok := part.(raft.BatchingFSM); ok {
@@ -265,6 +271,13 @@ func callOptional(parts ...any) {
 		}
 		if p, ok := part.(raft.MonotonicLogStore); ok {
 			p.IsMonotonic()
+		}
+		if p, ok := part.(interface {
+			StageCommitIndex(uint64) error
+			GetCommitIndex() (uint64, error)
+		}); ok {
+			index, _ := p.GetCommitIndex()
+			p.StageCommitIndex(index)
 		}
 		if p, ok := part.(raft.WithPreVote); ok {
 			p.RequestPreVote("n2", "n2:1", &raft.RequestPreVoteRequest{}, &raft.RequestPreVoteResponse{})
@@ -304,13 +317,20 @@ func TestOptionalInterfaces(t *testing.T) {
 	logs := []raft.LogStore{s.store, struct {
 		raft.LogStore
 		monotonic
-	}{s.store, monotonic{o}}}
+	}{s.store, monotonic{o}}, struct {
+		raft.LogStore
+		tracksCommits
+	}{s.store, tracksCommits{o}}, struct {
+		raft.LogStore
+		monotonic
+		tracksCommits
+	}{s.store, monotonic{o}, tracksCommits{o}}}
 	for i := range 4 {
 		called = nil
-		callOptional(fsms[i], logs[i%2], transports[i])
+		callOptional(fsms[i], logs[i], transports[i])
 		want := called
 		called = nil
-		w := s.rec.Wrap(s.conf, fsms[i], logs[i%2], s.store, s.snapshots, transports[i])
+		w := s.rec.Wrap(s.conf, fsms[i], logs[i], s.store, s.snapshots, transports[i])
 		callOptional(w.FSM, w.Logs, w.Transport)
 		if !slices.Equal(called, want) {
 			t.Errorf("wrapped, it has %v, want %v", called, want)
