@@ -89,13 +89,19 @@ func (l *life) propose(data []byte) (calls.Op, []byte) {
 		l.lock()
 	}
 	defer l.unlock()
-	op := l.newOp()
-	if op == 0 {
+	if !l.recording {
 		return 0, data
 	}
-	add(l, calls.Propose{Op: op, Size: len(data), Label: label})
-	l.proposals.add(data, op)
-	return op, data
+	l.lastOp++
+	addClient(l, calls.Propose{Op: l.lastOp, Size: len(data), Label: label})
+	l.proposals.add(data, l.lastOp)
+	return l.lastOp, data
+}
+
+// addClient is add for the call of a client, which can also come after the shutdown. The life must be recording.
+func addClient[C calls.Call](l *life, call C) {
+	calls.Add(&l.encoder, l.now, call)
+	l.urgent = true
 }
 
 // claimProposals links entries that raft begins to store to their proposals.
@@ -119,16 +125,22 @@ type proposal struct {
 
 // Error implements raft.Future.
 func (p *proposal) Error() error {
+	l := p.life
+	if l == nil {
+		return p.ApplyFuture.Error()
+	}
+	p.life = nil
+	l.waiting.Add(1)
+	defer l.waiting.Add(-1)
 	err := p.ApplyFuture.Error()
-	if l := p.life; l != nil {
-		p.life = nil
-		failure := errorText(err)
-		l.lock()
-		defer l.unlock()
-		if err != nil && l.proposals.waiting[p.data].op == p.op {
-			l.proposals.take(p.data)
-		}
-		l.done(p.op, 0, failure)
+	failure := errorText(err)
+	l.lock()
+	defer l.unlock()
+	if err != nil && l.proposals.waiting[p.data].op == p.op {
+		l.proposals.take(p.data)
+	}
+	if l.has(p.op) {
+		addClient(l, calls.Done{Op: p.op, Err: failure})
 	}
 	return err
 }

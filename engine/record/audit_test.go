@@ -159,7 +159,11 @@ func (a *audit) batch(b *calls.Batch) error {
 }
 
 func (a *audit) call(call calls.Call) (problem string) {
-	if a.state.Role == calls.Shutdown {
+	_, ofClient := call.(calls.Propose)
+	if done, ok := call.(calls.Done); ok {
+		_, ofClient = a.open[done.Op].(calls.Propose)
+	}
+	if a.state.Role == calls.Shutdown && !ofClient {
 		return "comes after the shutdown"
 	}
 	handled, _ := a.open[a.taken].(calls.Receive)

@@ -29,6 +29,7 @@ type batches struct {
 	operations uint64      // in all finished batches
 	lastOp     calls.Op
 	earlierOp  calls.Op // the last one before this stretch
+	unfinished int      // operations of raft in this stretch that have not ended
 }
 
 // add records a call, if the life is recording.
@@ -39,16 +40,17 @@ func add[C calls.Call](l *life, call C) {
 
 // addRoutine is add for the calls that an idle cluster makes too.
 func addRoutine[C calls.Call](l *life, call C) {
-	if l.recording {
+	if l.recording && !l.down {
 		calls.Add(&l.encoder, l.now, call)
 	}
 }
 
 // newOp numbers an operation. It returns zero if the life is not recording.
 func (l *life) newOp() calls.Op {
-	if !l.recording {
+	if !l.recording || l.down {
 		return 0
 	}
+	l.unfinished++
 	l.lastOp++
 	return l.lastOp
 }
@@ -59,28 +61,34 @@ func (l *life) has(op calls.Op) bool { return l.recording && op > l.earlierOp }
 // done records the end of an operation. failure is from errorText.
 func (l *life) done(op calls.Op, size int64, failure string) {
 	if l.has(op) {
+		l.unfinished--
 		add(l, calls.Done{Op: op, Size: size, Err: failure})
 	}
 }
 
 // resume begins a stretch.
 func (l *life) resume() {
-	l.recording, l.earlierOp, l.applying = true, l.lastOp, false
+	l.recording, l.earlierOp, l.unfinished, l.applying = true, l.lastOp, 0, false
 	l.beginBatch()
 	l.restateSnapshots()
 }
 
 // pause ends the stretch, if there is one.
 func (l *life) pause(why calls.After) {
-	if l.recording {
+	if l.hasBatch() {
 		l.finishBatch()
 	}
 	l.recording, l.after = false, why
 }
 
+// hasBatch reports whether a batch is worth writing. An empty one says that raft still runs.
+func (l *life) hasBatch() bool { return l.recording && (!l.down || l.encoder.Records() > 0) }
+
 func (l *life) cut() {
-	l.finishBatch()
-	l.beginBatch()
+	if l.hasBatch() {
+		l.finishBatch()
+		l.beginBatch()
+	}
 }
 
 func (l *life) beginBatch() {
@@ -103,14 +111,12 @@ func (l *life) finishBatch() {
 
 func (l *life) flush() {
 	if l.stopping.Load() {
-		l.end()
-		return
+		l.settle()
 	}
 	l.lock()
 	defer l.unlock()
-	if l.recording {
-		l.cut()
-	}
+	l.recordShutdown()
+	l.cut()
 }
 
 func (l *life) tickLater() {
@@ -124,7 +130,7 @@ func (l *life) tickLater() {
 // tick does what depends on time alone.
 func (l *life) tick() {
 	if l.stopping.Load() {
-		l.end()
+		l.linger()
 		return
 	}
 	l.lock()

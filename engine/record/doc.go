@@ -6,8 +6,13 @@
 //	if err != nil {
 //		log.Print(err) // continue: rec works, and keeps trying the file
 //	}
-//	defer rec.Close() // after raft has shut down
-//	r, err := rec.NewRaft(conf, fsm, logs, stable, snaps, trans) // instead of raft.NewRaft
+//	s.recorder = rec
+//	s.raft, err = rec.NewRaft(conf, fsm, logs, stable, snaps, trans) // instead of raft.NewRaft
+//
+// Keep the recorder as long as raft runs, and close it where your server stops:
+//
+//	s.raft.Shutdown().Error()
+//	s.recorder.Close()
 //
 // Do that on every server. Then copy the files to one machine, and follow your writes across the cluster:
 //
@@ -22,7 +27,7 @@
 // of snapshots. You can add more:
 //
 //   - Options.Describe gives each command a label.
-//   - [Recorder.Apply] adds the wait in raft's queue, and the error that your client got.
+//   - [Recorder.Apply] adds the wait in raft's queue, and the error that your client got, also up to 5 s after a shutdown.
 //   - [Recorder.Mark] adds a remark.
 //
 // To record less, set Options.Sample, or use [Recorder.Off] and [Recorder.On] while the program runs.

@@ -1,6 +1,7 @@
 package record_test
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -13,26 +14,39 @@ import (
 	"raftscope/engine/record"
 )
 
-// Record a server: open a recorder, let it start raft, and close it at the end. Then run "raftscope replay n1.rsc".
+// service keeps the recorder as long as raft runs.
+type service struct {
+	raft     *raft.Raft
+	recorder *record.Recorder
+}
+
+func (s *service) start(path string) (err error) {
+	conf, store, snapshots, transport := singleServer()
+	if s.recorder, err = record.Open(path, record.Options{}); err != nil {
+		log.Printf("not recording: %v", err) // the recorder still works
+	}
+	if s.raft, err = s.recorder.NewRaft(conf, &register{}, store, store, snapshots, transport); err != nil { // instead of raft.NewRaft
+		s.recorder.Close()
+	}
+	return err
+}
+
+func (s *service) stop() error { return errors.Join(s.raft.Shutdown().Error(), s.recorder.Close()) }
+
+// Record a server: open a recorder, let it start raft, and close it after the shutdown. Then run "raftscope replay n1.rsc".
 func Example() {
 	dir, _ := os.MkdirTemp("", "example")
 	defer os.RemoveAll(dir)
-	conf, store, snapshots, transport := singleServer()
 
-	rec, err := record.Open(filepath.Join(dir, "n1.rsc"), record.Options{})
-	if err != nil {
-		log.Printf("not recording: %v", err) // rec still works
-	}
-	defer rec.Close()
-	node, err := rec.NewRaft(conf, &register{}, store, store, snapshots, transport) // instead of raft.NewRaft
-	if err != nil {
+	var s service
+	if err := s.start(filepath.Join(dir, "n1.rsc")); err != nil {
 		log.Fatal(err)
 	}
 
-	<-node.LeaderCh()
-	future := node.Apply([]byte("hello"), time.Second)
+	<-s.raft.LeaderCh()
+	future := s.raft.Apply([]byte("hello"), time.Second)
 	fmt.Println(future.Error(), future.Response())
-	fmt.Println(node.Shutdown().Error())
+	fmt.Println(s.stop())
 	// Output:
 	// <nil> hello
 	// <nil>

@@ -30,10 +30,12 @@ type life struct {
 	stopping atomic.Bool               // raft was told to shut down; changed under mu
 	busy     atomic.Bool               // incoming is in use
 	scanning atomic.Bool               // raft starts, and searches its log for configurations
+	waiting  atomic.Int64              // clients in proposal.Error
 
 	mu        sync.Mutex
 	now       time.Duration // since start; read by lock while the life is on
 	stoppedAt time.Duration
+	down      bool // the shutdown is recorded, so only clients' calls can follow
 	ended     bool
 	state     calls.State // always current, except for Commit while the life is off
 	batches
@@ -90,8 +92,8 @@ func (l *life) turn(on bool) {
 	switch {
 	case l.ended:
 	case !on:
-		l.switchOff()
-	case !l.on.Load():
+		l.switchOff(calls.StopOff)
+	case !l.on.Load() && !l.down:
 		l.look()
 		l.on.Store(true)
 		l.keep(0)
@@ -99,12 +101,17 @@ func (l *life) turn(on bool) {
 	}
 }
 
-func (l *life) switchOff() {
+func (l *life) switchOff(why calls.Stop) {
+	l.recordShutdown()
+	if l.on.Load() && !l.down {
+		l.keep(0) // sampling may have ended the stretch
+		l.encoder.Stop(why)
+	}
 	l.pause(calls.AfterOff)
 	l.on.Store(false)
 	l.writes.forget()
 	l.proposals = proposals{}
-	if l.timer != nil {
+	if l.timer != nil && (l.ended || !l.stopping.Load()) { // otherwise the next tick ends the life
 		l.timer.Stop()
 	}
 }
@@ -114,24 +121,4 @@ func (l *life) mark(text string) {
 	defer l.unlock()
 	l.keep(keepAfterError)
 	add(l, calls.Mark{Text: text})
-}
-
-// end ends the recording. If raft still runs, the wrappers keep passing its calls on.
-//
-// Raft reports a shutdown before its goroutines have ended, and they can still store entries and respond. So the shutdown is recorded
-// here, after that. It gets its own time, or that of the last record.
-func (l *life) end() {
-	l.settle()
-	l.lock()
-	if l.stopping.Load() && l.on.Load() {
-		if l.recording {
-			l.now = l.stoppedAt
-		}
-		l.keep(0)
-		add(l, calls.Become{Role: calls.Shutdown})
-	}
-	l.switchOff()
-	l.ended, l.spare = true, nil
-	l.unlock()
-	l.recorder.lives.remove(l)
 }

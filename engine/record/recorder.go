@@ -16,6 +16,8 @@ import (
 // diskTimeout is how long Open, Close and Dump wait for a disk that hangs.
 const diskTimeout = 5 * time.Second
 
+const closedEarly = "the recorder is closed while raft is running, so the recording ends here. Call Close after Shutdown"
+
 var errNil = errors.New("there is no recorder")
 
 // Recorder records the servers that its NewRaft starts. Its methods are safe for concurrent use. A nil Recorder records nothing.
@@ -78,6 +80,12 @@ func (r *Recorder) start() {
 	r.close = sync.OnceValue(func() error {
 		defer giveUp()
 		defer time.AfterFunc(diskTimeout, giveUp).Stop()
+		for _, l := range r.lives.all() {
+			l.awaitClients()
+			if !l.stopping.Load() {
+				running.Go(func() { r.logger.Warn(closedEarly, "server", l.name()) }) // a logger can block
+			}
+		}
 		r.flush() // now, in case the wait below uses up the time
 		beginClose()
 		ended := make(chan struct{})
@@ -97,7 +105,9 @@ func (r *Recorder) start() {
 	})
 }
 
-// Close writes what is still waiting, and ends the recording. Call it after raft has shut down, so that the recording shows that.
+// Close writes what is still waiting, and ends the recording. Call it after raft has shut down, so do not defer it in a function
+// that only starts raft. If raft still runs, Close logs a warning, and the recording says that it was closed.
+//
 // It returns within 5 s. An error means that the end of the recording may be missing. Later calls return the same result.
 func (r *Recorder) Close() error {
 	if r == nil {

@@ -98,7 +98,7 @@ func (t closer) Close() error {
 	if t.life.stopping.Load() {
 		t.life.arrivals.Wait() // it may still have to pass on raft's last response
 	}
-	t.life.end()
+	t.life.flush()
 	return t.inner.Close()
 }
 
@@ -138,6 +138,7 @@ func (l *life) endRequest(x exchange, answer calls.Answer) {
 		l.inFlight--
 	}
 	if l.has(x.op) {
+		l.unfinished--
 		answer.Op = x.op
 		addRoutine(l, answer)
 		l.urgent = l.urgent || !x.routine || !answer.Response.Success

@@ -1,6 +1,8 @@
 package record
 
 import (
+	"time"
+
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 )
@@ -35,3 +37,19 @@ func (r *Recorder) Proposals() int {
 
 // ProposalsMax is the limit of Proposals.
 const ProposalsMax = proposalsMax
+
+// DelayAnswer makes the future of an Apply late, like a client that gets no processor.
+func DelayAnswer(future raft.ApplyFuture, d time.Duration) {
+	p := future.(*proposal)
+	p.ApplyFuture = delayed{p.ApplyFuture, d}
+}
+
+type delayed struct {
+	raft.ApplyFuture
+	by time.Duration
+}
+
+func (d delayed) Error() error {
+	time.Sleep(d.by)
+	return d.ApplyFuture.Error()
+}

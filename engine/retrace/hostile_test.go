@@ -84,7 +84,7 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 	}{
 		{"compressed", 0, two, func(f *forger) { f.store(1, 250) }, "unpacks to more than"},
 		{"the densest that raft can write", ratioMax, two, func(f *forger) {
-			for first := uint64(1); first < 25_000; first += 1000 {
+			for first := uint64(1); first < 17_000; first += 1000 {
 				apply := calls.Apply{}
 				for i := range uint64(1000) {
 					apply.Indexes = append(apply.Indexes, first+i)
@@ -95,7 +95,8 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 				f.add(1, calls.Commit{Index: first + 999}, apply, calls.Applied{})
 			}
 		}, ""},
-		{"one huge store", ratioMax, two, func(f *forger) { f.add(1, calls.Store{Op: 1, Entries: commands(1, 25_000)}) }, "25000 entries at once"},
+		{"one huge store", ratioMax, two, func(f *forger) { f.add(1, calls.Store{Op: 1, Entries: commands(1, 15_000)}) }, "15000 entries at once"},
+		{"one huge batch", ratioMax, two, func(f *forger) { f.store(1, 21) }, "one batch stores 21000 entries, expected at most 20000"},
 		{"sent again and again", ratioMax, two, func(f *forger) {
 			f.store(1, 1)
 			f.add(20_000, calls.Applied{})

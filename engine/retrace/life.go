@@ -65,6 +65,8 @@ func ending(e join.Ending) (state sm.State, reason string) {
 		return catalog.NodeCrashed, "the process ended without a shutdown, and its last moments are not recorded"
 	case join.Off:
 		return catalog.NodeUnseen, "the recorder was switched off"
+	case join.Closed:
+		return catalog.NodeUnseen, "the recorder was closed while raft was running"
 	case join.Sampled:
 		return catalog.NodeUnseen, catalog.SampledOut
 	case join.Dropped:
@@ -131,6 +133,9 @@ func (l *life) become(role raft.RaftState) {
 	if role != raft.Leader {
 		l.failInFlight(raft.ErrLeadershipLost) // raft.go, runLeader
 		l.endBackup(raft.ErrLeadershipLost)
+	}
+	if role == raft.Shutdown { // the stretch lasts as long as clients still get answers
+		l.probe.Stop(ending(join.ShutDown))
 	}
 }
 

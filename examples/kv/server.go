@@ -70,7 +70,7 @@ func serve(ctx context.Context, o options) error {
 	if err != nil {
 		log.Print(err) // the server also works without a recording
 	}
-	defer rec.Close() // raftscope, 3 of 4
+	defer rec.Close() // raftscope, 3 of 4: it runs after the shutdown, because serve only returns when the server stops
 
 	r, err := rec.NewRaft(config(o.id), fsm, logs, bolt, snaps, trans) // raftscope, 4 of 4: this was raft.NewRaft
 	if err != nil {

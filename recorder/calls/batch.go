@@ -6,8 +6,19 @@ import "time"
 type Batch struct {
 	Head
 	Until   time.Duration // the end of that time: the server still ran
+	Stop    Stop
 	Records []Record
 }
+
+// Stop says why the recorder stops after a batch, although raft continues.
+type Stop uint8
+
+// Why a recorder stops. Without a reason, the last batch of a life ends with a shutdown, a crash, or a copy of the file.
+const (
+	NoStop     Stop = iota
+	StopOff         // it was switched off
+	StopClosed      // it was closed
+)
 
 // Head says where a batch comes from, and what happened before it.
 type Head struct {

@@ -14,7 +14,7 @@ func everything() *Batch {
 	members := []Member{{"a", "10.0.0.1:1", 0}, {"b", "10.0.0.2:1", 1}}
 	config := Configuration{7, members}
 	entry := Entry{Position{3, 1 << 40}, ConfigurationEntry, 99, "set x", 5, members}
-	b := &Batch{Until: time.Minute, Head: Head{
+	b := &Batch{Until: time.Minute, Stop: StopClosed, Head: Head{
 		Server: Server{"a", "10.0.0.1:1", "east", "v1.7.3", time.Second, time.Millisecond, true, true},
 		Life:   1<<63 + 5, Number: 9, After: AfterSample, At: time.Second, Wall: time.Unix(1e9, 5).UTC(), Operations: 70, Dropped: 3,
 		State: State{Leader, 3, "a", 4, entry, 1 << 40, Position{2, 6}, 8, 7, config, Configuration{1, members[:1]}},
@@ -38,6 +38,7 @@ func encode(b *Batch) []byte {
 	for _, r := range b.Records {
 		Add(&e, r.At, r.Call)
 	}
+	e.Stop(b.Stop)
 	return e.Finish(b.Until)
 }
 

@@ -63,7 +63,9 @@ func decodeHead(h wire.FrameHeader, payload []byte, clean func(string) string) (
 	b.Wall = time.Unix(0, d.int()).UTC()
 	b.Operations, b.Dropped = d.uint(), d.uint()
 	b.Server, b.State = d.server(), d.state()
-	d.bytes(d.uint())
+	if more := d.bytes(d.uint()); len(more) > 0 {
+		b.Stop = Stop(more[0])
+	}
 	return d, b
 }
 

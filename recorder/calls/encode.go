@@ -21,6 +21,9 @@ const (
 	RatioMax = 64
 	// EntriesMax is the most entries in a Store. Raft stores at most 1,025 at once.
 	EntriesMax = 4096
+	// StoredMax is the most entries in all Stores of a batch. A recorder ends a batch at 64 KiB, and an entry takes at least 5 bytes.
+	// So with the Store that fills it, a batch has at most 17,204.
+	StoredMax = 20_000
 	// TextMax is the longest text in bytes. An Encoder cuts longer ones.
 	TextMax = 512
 	// itemsMax is the largest number of entries, indexes, members and arguments in a batch. Each needs much more memory than
@@ -60,6 +63,7 @@ type Encoder struct {
 	from       time.Duration
 	records    int
 	operations int
+	extension  int // the offset in buf of the length of the head's last field
 	base
 }
 
@@ -81,7 +85,15 @@ func (e *Encoder) Begin(buf []byte, h *Head) {
 	e.uint(h.Dropped)
 	e.server(&h.Server)
 	e.state(&h.State)
-	e.uint(0) // the length of fields that later versions may add
+	e.extension = len(e.buf)
+	e.uint(0)
+}
+
+// Stop says why no batch follows. Call it at most once for a batch. It goes into the part of the head that older readers skip.
+func (e *Encoder) Stop(why Stop) {
+	if why != NoStop {
+		e.buf = slices.Replace(e.buf, e.extension, e.extension+1, 1, byte(why))
+	}
 }
 
 // Add adds a call to the batch. A time before that of the last record counts as that time. Add keeps no reference to the call.
@@ -94,6 +106,9 @@ func Add[C Call](e *Encoder, at time.Duration, call C) {
 
 // Len returns the size of the batch so far, in bytes.
 func (e *Encoder) Len() int { return len(e.buf) }
+
+// Time returns the time of the last record, or else the beginning of the batch.
+func (e *Encoder) Time() time.Duration { return e.at }
 
 // Records returns the number of records in the batch so far.
 func (e *Encoder) Records() int { return e.records }

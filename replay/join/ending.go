@@ -3,6 +3,8 @@ package join
 import (
 	"slices"
 	"time"
+
+	"raftscope/recorder/calls"
 )
 
 const (
@@ -68,8 +70,13 @@ func (c *contacts) interrupt() { c.asked, c.failed = 0, 0 }
 
 // endingOf says why the last stretch of l ends. next is the server's next life, or nil.
 func endingOf(l, next *life) Ending {
-	if l.shutDown {
+	switch {
+	case l.shutDown:
 		return ShutDown
+	case l.last().stop == calls.StopOff:
+		return Off
+	case l.last().stop == calls.StopClosed:
+		return Closed
 	}
 	end, margin := l.clock.read(l.last().until)
 	limit, lost := never, false

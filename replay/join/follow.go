@@ -71,7 +71,7 @@ func (r *Run) isOver() bool {
 	shutDown := false
 	for _, l := range r.lives {
 		if l == l.server.lives[len(l.server.lives)-1] {
-			if r.isLive(l) || l.ending == Unknown {
+			if r.isLive(l) || l.ending == Unknown || l.ending == Off {
 				return false
 			}
 			shutDown = shutDown || l.shutDown

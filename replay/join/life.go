@@ -36,6 +36,7 @@ type entry struct {
 	at, until time.Duration
 	wall      time.Duration // since 1970
 	after     calls.After
+	stop      calls.Stop
 
 	before, dropped uint64 // Head.Operations and Head.Dropped
 	oldest, newest  uint64 // the indexes in the log
@@ -66,7 +67,7 @@ func (r *Run) addBatch(b *calls.Batch, e entry) error {
 		l.listed, r.lives, l.server.lives = true, append(r.lives, l), append(l.server.lives, l)
 	}
 	e.number, e.at, e.until, e.after, e.before, e.dropped = b.Number, b.At, b.Until, b.After, b.Operations, b.Dropped
-	e.oldest, e.newest = b.State.First, b.State.End
+	e.oldest, e.newest, e.stop = b.State.First, b.State.End, b.Stop
 	e.wall = min(max(time.Duration(b.Wall.UnixNano()), 0), wallMax)
 	l.found = append(l.found, e)
 	r.batches++

@@ -52,13 +52,14 @@ type Ending uint8
 // The endings.
 const (
 	Unknown  Ending = iota // the files end here; the server may have run on
-	ShutDown               // its last call is Become with the role Shutdown
+	ShutDown               // it has a Become with the role Shutdown; only clients' calls follow that
 	Died                   // the life ended without a shutdown: a later life is recorded, or its peers lost it here
 	Off                    // the recorder was switched off
 	Sampled                // sampling left out what follows
 	Dropped                // the recorder's disk was slow, or failed
 	Missing                // what follows was written, but is damaged or in a file that is not here
 	Long                   // its log has grown by 250,000 entries; the next stretch begins at once
+	Closed                 // the recorder was closed while raft ran
 )
 
 // Server is what the files say about one server.

@@ -104,11 +104,15 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 	if err != nil {
 		return err
 	}
+	if n := storedIn(b); n > calls.StoredMax {
+		return e.file.fail(fmt.Errorf("%w: one batch stores %d entries, expected at most %d. No recorder writes that", frames.ErrTooLarge, n, calls.StoredMax))
+	}
 	if len(l.batches) == 0 || !l.last().continues(&e) {
 		l.interrupt()
 	}
 	r.surveyMembers(l, b.State.Configuration.Members)
 	l.terms.restate(&b.Head)
+	l.shutDown = l.shutDown || b.State.Role == calls.Shutdown
 	peers := len(l.peers)
 	for _, record := range b.Records {
 		switch record.Call.(type) {
@@ -125,6 +129,16 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 	}
 	l.batches = append(l.batches, e)
 	return nil
+}
+
+// storedIn counts the entries that a batch stores. Each can become a write, which needs 4 kB in a timeline.
+func storedIn(b *calls.Batch) (n int) {
+	for _, record := range b.Records {
+		if c, ok := record.Call.(calls.Store); ok {
+			n += len(c.Entries)
+		}
+	}
+	return n
 }
 
 // interrupt notes that a stretch begins.

@@ -2,6 +2,7 @@ package join
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"raftscope/replay"
@@ -65,6 +66,9 @@ func (s *server) warnings() (all []string) {
 			a, b := &l.batches[j-1], &l.batches[j]
 			step = larger(step, b.wall-a.wall-(b.at-a.at))
 		}
+	}
+	if slices.ContainsFunc(s.lives, func(l *life) bool { return l.ending == Closed }) {
+		all = append(all, fmt.Sprintf("The recorder of %s was closed while raft was running, so the rest is missing. Call Close after Shutdown.", s.Node))
 	}
 	if paused >= jumpMin {
 		all = append(all, fmt.Sprintf("The clock of %s lost %v, as if its machine was paused. Its times around that may be too early.", s.Node, paused.Round(time.Millisecond)))
