@@ -27,7 +27,8 @@ func newRecover(s streams) *cobra.Command {
 			"choice. The command only reads. It recovers nothing.\n\n" +
 			"DIR is the data folder of a server, or a folder with several. Add those of lost\n" +
 			"servers if you have them: they show what you would lose. Without --keep, the\n" +
-			"command keeps the servers of a peers.json in DIR, or else all.\n\n" +
+			"command keeps the servers of a peers.json in DIR, or else all. It refuses a wrong\n" +
+			"peers.json, and first names each file that it cannot use.\n\n" +
 			"In a terminal, press space to try the recovery on copies, in virtual time.",
 		Example: "  raftscope recover incident --keep consul-1 consul-3\n" +
 			"  raftscope recover incident --keep consul-3 --peers > peers.json",
@@ -78,7 +79,7 @@ func writePeers(s streams, r *evidence.Recovery) error {
 	if r.Incomplete != "" {
 		return errors.New(r.Incomplete)
 	}
-	for _, warning := range r.Warnings {
+	for _, warning := range slices.Concat(r.Doubts, r.Warnings) {
 		fmt.Fprintln(s.err, "raftscope:", warning)
 	}
 	_, err := io.WriteString(s.out, r.PeersJSON())

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/engine/safefile"
 	"raftscope/engine/store"
 	"raftscope/replay"
 	"raftscope/replay/evidence"
@@ -39,6 +40,7 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 		return nil, err
 	}
 	files := evidence.Files{Names: map[string]string{}}
+	readPeers(&files, takePeers(&found))
 	addOthers(&files, found)
 	var failed error
 	for _, path := range found.Stores {
@@ -56,13 +58,6 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 		}
 		files.Stores, files.Names[s.Path] = append(files.Stores, s), names.of(path)
 	}
-	for _, path := range found.Texts {
-		if isPeers(path) { // with a mistake
-			found.Peers = append(found.Peers, path)
-		}
-	}
-	found.Texts = slices.DeleteFunc(found.Texts, isPeers)
-	readPeers(&files, found.Peers)
 	in := &Incident{}
 	if len(files.Stores) > 0 {
 		in.Cluster = evidence.New(files)
@@ -70,17 +65,19 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 	if in.Story, err = readLogs(ctx, &files, logsAmong(&files, found.Texts, paths, names), in.Cluster); err != nil {
 		return nil, err
 	}
+	unused := slices.Concat(files.Unreadable, files.BadPeers, files.Unused, lonePeers(files.Peers))
 	switch {
 	case in.Cluster != nil:
+		markIgnored(&files, slices.Concat(paths, names.paths()), usedPaths(found, files, in.Story), in.Story)
 		files.Known = identities(in.Story)
 		in.Cluster = evidence.New(files) // again: the logs may have told whose files these are
 		in.Unused = in.Cluster.Unused
 	case in.Story != nil:
-		in.Unused = slices.Concat(files.Unreadable, files.Unused, lonePeers(files.Peers))
+		in.Unused = unused
 	case failed != nil:
 		return nil, failed
 	default:
-		return nil, nothing(paths, slices.Concat(files.Unreadable, files.Unused, lonePeers(files.Peers)))
+		return nil, nothing(paths, unused)
 	}
 	return in, nil
 }
@@ -91,16 +88,32 @@ func addOthers(files *evidence.Files, found store.Found) {
 		files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a recording, which opens with raftscope replay"})
 	}
 	for _, other := range found.Others {
+		u := evidence.Unused{Path: other.Path, What: other.What, Matters: other.Role == store.MayBeData}
 		if isRaftDB(other.Path) {
-			files.Unreadable = append(files.Unreadable, evidence.Unused(other))
+			files.Unreadable = append(files.Unreadable, u)
 		} else {
-			files.Unused = append(files.Unused, evidence.Unused(other))
+			files.Unused = append(files.Unused, u)
 		}
 	}
 }
 
 func isRaftDB(path string) bool { return filepath.Base(path) == "raft.db" }
-func isPeers(path string) bool  { return filepath.Base(path) == "peers.json" }
+
+// takePeers removes the files that are meant as a peers.json from found, and returns them. Those with a mistake only have the name.
+func takePeers(found *store.Found) []string {
+	all := found.Peers
+	take := func(path string) bool {
+		name := strings.TrimSuffix(strings.ToLower(filepath.Base(path)), ".txt") // Notepad adds that
+		is := strings.Contains(name, "peers") && strings.HasSuffix(name, ".json")
+		if is {
+			all = append(all, path)
+		}
+		return is
+	}
+	found.Texts = slices.DeleteFunc(found.Texts, take)
+	found.Others = slices.DeleteFunc(found.Others, func(o store.Other) bool { return take(o.Path) })
+	return all
+}
 
 // hasUnusableLog reports whether the raft.db next to a folder of snapshots cannot be opened.
 func hasUnusableLog(snapshots string, found store.Found) bool {
@@ -122,13 +135,13 @@ const peersMax = 1 << 20
 
 func readPeers(files *evidence.Files, paths []string) {
 	for _, path := range paths {
-		data, err := begin(path, peersMax)
+		data, err := safefile.Read(path, peersMax)
 		var peers evidence.Peers
 		if err == nil {
 			peers, err = evidence.ParsePeers(path, data)
 		}
 		if err != nil {
-			files.Unreadable = append(files.Unreadable, evidence.Unused{Path: path, What: reason(path, err)})
+			files.BadPeers = append(files.BadPeers, evidence.Unused{Path: path, What: reason(path, err)})
 		} else {
 			files.Peers = append(files.Peers, peers)
 		}

@@ -43,6 +43,13 @@ func (names Names) of(path string) (server string) {
 	return server
 }
 
+func (names Names) paths() (all []string) {
+	for _, n := range names {
+		all = append(all, n.Path)
+	}
+	return all
+}
+
 // outside returns the named paths that are not in some others.
 func (names Names) outside(paths []string) (all []string) {
 	for _, n := range names {

@@ -25,12 +25,23 @@ type Found struct {
 type Other struct {
 	Path string
 	What string // completes "PATH is ...", like "an SQLite database" or "empty"
+	Role Role
 }
+
+// Role says what an Other has to do with the servers.
+type Role uint8
+
+// The roles.
+const (
+	MayBeData Role = iota // it may have entries that are in no store: an archive, or a file that is damaged or unknown
+	Unrelated
+	Part // of one of the stores
+)
 
 // depthMax is how many levels of folders Find searches below a path.
 const depthMax = 8
 
-// Find searches files and folders. It follows symbolic links, lists everything once, and leaves out
+// Find searches files and folders. It follows symbolic links, lists everything once, and does not search
 // hidden folders. It only fails if one of the paths does not exist, or if ctx ends.
 func Find(ctx context.Context, paths ...string) (Found, error) {
 	f, err := find(newSurvey(ctx), paths)
@@ -48,6 +59,7 @@ type finder struct {
 	seen    map[string]bool // identities
 	parts   map[string]bool // identities of the parts of layouts
 	loose   []string        // folders of snapshots, which may turn out to be parts
+	hidden  []string        // folders that look like a server's
 	rest    []file          // files that may turn out to be parts
 	tooMany bool            // Others says that there are too many files
 }
@@ -72,6 +84,11 @@ func find(s *survey, paths []string) (*finder, error) {
 	for _, dir := range f.loose {
 		if !hasMeta(dir) || !f.parts[identity(parent(dir))] { // a single snapshot can be in a folder that is a part
 			f.add(layout{snapshots: dir})
+		}
+	}
+	for _, dir := range f.hidden {
+		if f.isNew(dir) { // unless it is one of the paths
+			f.other(dir, "a hidden folder, which is only searched if you name it")
 		}
 	}
 	for _, file := range f.rest {
@@ -102,7 +119,7 @@ func (f *finder) search(dir string, depth int) {
 		f.tooMany = true
 		f.other(dir, "the first folder that was not searched to its end, because there are too many files")
 	case depth == 0 && !folder.more && len(folder.files)+len(folder.folders) == 0:
-		f.other(dir, "an empty folder")
+		f.rest = append(f.rest, file{dir, kindUnrelated, "an empty folder"})
 	}
 	isWAL, isSnapshots := f.isWAL(dir), f.isSnapshots(dir)
 	isSingle := depth == 0 && hasMeta(dir)
@@ -127,6 +144,8 @@ func (f *finder) search(dir string, depth int) {
 	}
 	for _, inside := range folder.folders {
 		switch {
+		case isHidden(inside) && looksLikeData(inside):
+			f.hidden = append(f.hidden, inside)
 		case isHidden(inside), isSnapshots && isSnapshot(inside):
 		case depth == depthMax:
 			f.other(inside, "a folder that was not searched, because it is too deep")
@@ -134,6 +153,10 @@ func (f *finder) search(dir string, depth int) {
 			f.search(inside, depth+1)
 		}
 	}
+}
+
+func looksLikeData(dir string) bool {
+	return slices.ContainsFunc([]string{usualLog, usualWAL, usualFolder}, func(name string) bool { return exists(filepath.Join(dir, name)) })
 }
 
 func isPartOfWAL(path string) bool {
@@ -180,9 +203,9 @@ func (f *finder) list(file file) {
 	isPart := f.parts[identity(file.path)]
 	switch {
 	case file.kind == kindVault && isPart:
-		f.Others = append(f.Others, Other{file.path, file.what + ", used as the snapshot"})
+		f.Others = append(f.Others, Other{file.path, file.what + ", used as the snapshot", Part})
 	case file.kind == kindVault:
-		f.Others = append(f.Others, Other{file.path, file.what + ", without the " + usualLog + " that belongs to it"})
+		f.Others = append(f.Others, Other{file.path, file.what + ", without the " + usualLog + " that belongs to it", MayBeData})
 	case file.kind == kindText && isPart:
 	case file.kind == kindText:
 		f.Texts = append(f.Texts, file.path)
@@ -190,7 +213,21 @@ func (f *finder) list(file file) {
 		f.Peers = append(f.Peers, file.path)
 	case file.kind == kindRecording:
 		f.Recordings = append(f.Recordings, file.path)
+	case file.kind == kindUnrelated, file.kind == kindDatabase && f.isWithLog(file.path):
+		f.Others = append(f.Others, Other{file.path, file.what, Unrelated})
 	default:
-		f.Others = append(f.Others, Other{file.path, file.what})
+		f.Others = append(f.Others, Other{file.path, file.what, MayBeData})
 	}
+}
+
+// isWithLog reports whether a file is in the data folder of one of the stores.
+func (f *finder) isWithLog(path string) bool {
+	return slices.ContainsFunc(f.Stores, func(store string) bool {
+		home := filepath.Dir(store)
+		if nameOf(home) == usualFolder {
+			home = parent(home)
+		}
+		rest, err := filepath.Rel(identity(home), identity(filepath.Dir(path)))
+		return err == nil && filepath.IsLocal(rest)
+	})
 }

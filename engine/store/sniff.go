@@ -12,6 +12,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"strings"
 	"unicode/utf8"
 
 	"raftscope/engine/boltfile"
@@ -24,7 +25,9 @@ import (
 type kind int
 
 const (
-	kindOther kind = iota
+	kindOther     kind = iota // it may have a server's data
+	kindUnrelated             // it cannot
+	kindDatabase              // of a program, without a raft log
 	kindText
 	kindPeers
 	kindRecording
@@ -66,11 +69,11 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 	case info.Mode()&fs.ModeNamedPipe != 0:
 		return kindOther, "a pipe (save it to a file first)"
 	case info.Mode()&fs.ModeSocket != 0:
-		return kindOther, "a socket"
+		return kindUnrelated, "a socket"
 	case !info.Mode().IsRegular():
 		return kindOther, "a device"
 	case info.Size() == 0: // files in /proc have size 0 too, and reading them may never end
-		return kindOther, "empty"
+		return kindUnrelated, "empty"
 	}
 	f, _, err := safefile.Open(path)
 	if err != nil {
@@ -86,8 +89,8 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 	case bytes.HasPrefix(begin, []byte("\x1f\x8b")):
 		return sniffGzip(io.NewSectionReader(f, 0, 1<<20))
 	}
-	if what := signature(begin); what != "" {
-		return kindOther, what
+	if k, what := signature(begin); what != "" {
+		return k, what
 	}
 	if db, err := boltfile.Open(path); err == nil { // also finds the second meta page if the first one is lost
 		defer db.Close()
@@ -96,6 +99,10 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 	switch {
 	case boltfile.IsDatabase(begin):
 		return kindOther, "a bbolt database whose meta pages are damaged"
+	case strings.HasSuffix(path, ".sqlite-shm"):
+		return kindDatabase, "the shared memory of an SQLite database"
+	case isPeers(path, begin) && filepath.Base(path) == "peers.info": // rqlite renames it
+		return kindUnrelated, "the peers.json of an earlier recovery"
 	case isPeers(path, begin):
 		return kindPeers, "a list of peers"
 	case isText(begin):
@@ -111,29 +118,30 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", safefile.Reason(err)) }
 
 // signature names the formats that are common next to raft's files, or returns "".
-func signature(begin []byte) string {
+func signature(begin []byte) (kind, string) {
 	for _, s := range []struct {
 		at          int
 		magic, what string
+		kind        kind
 	}{
-		{0, "SQLite format 3\x00", "an SQLite database"},
-		{0, "\x37\x7f\x06\x82", "the write-ahead log of an SQLite database"},
-		{0, "\x37\x7f\x06\x83", "the write-ahead log of an SQLite database"},
-		{0, walfile.Magic, "a segment of raft-wal without its wal-meta.db"},
-		{0, "PK\x03\x04", "a zip archive" + unpack},
-		{0, "\x28\xb5\x2f\xfd", "a zstd file" + unpack},
-		{0, "\xfd7zXZ\x00", "an xz file" + unpack},
-		{4, "1AY&SY", "a bzip2 file" + unpack},
-		{0, "LPKSHHRH", "a journal of systemd"},
-		{0, "\x7fELF", "a program"},
-		{0, "\x89PNG", "a picture"},
-		{257, "ustar", whatTar},
+		{0, "SQLite format 3\x00", "an SQLite database", kindDatabase},
+		{0, "\x37\x7f\x06\x82", "the write-ahead log of an SQLite database", kindDatabase},
+		{0, "\x37\x7f\x06\x83", "the write-ahead log of an SQLite database", kindDatabase},
+		{0, walfile.Magic, "a segment of raft-wal without its wal-meta.db", kindOther},
+		{0, "PK\x03\x04", "a zip archive" + unpack, kindOther},
+		{0, "\x28\xb5\x2f\xfd", "a zstd file" + unpack, kindOther},
+		{0, "\xfd7zXZ\x00", "an xz file" + unpack, kindOther},
+		{4, "1AY&SY", "a bzip2 file" + unpack, kindOther},
+		{0, "LPKSHHRH", "a journal of systemd", kindUnrelated},
+		{0, "\x7fELF", "a program", kindUnrelated},
+		{0, "\x89PNG", "a picture", kindUnrelated},
+		{257, "ustar", whatTar, kindOther},
 	} {
 		if len(begin) > s.at && bytes.HasPrefix(begin[s.at:], []byte(s.magic)) {
-			return s.what
+			return s.kind, s.what
 		}
 	}
-	return ""
+	return kindOther, ""
 }
 
 const (
@@ -147,10 +155,10 @@ func sniffGzip(r io.Reader) (kind, string) {
 		return kindOther, "a damaged gzip file"
 	}
 	begin, _ := io.ReadAll(io.LimitReader(z, sniffSize)) // a file that is cut off still has a beginning
-	switch {
-	case signature(begin) == whatTar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
+	switch _, what := signature(begin); {
+	case what == whatTar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
 		return kindOther, "a backup made by snapshot save, which has no log"
-	case signature(begin) == whatTar:
+	case what == whatTar:
 		return kindOther, "a compressed tar archive" + unpack
 	case isText(begin):
 		return kindText, "compressed text"
@@ -192,7 +200,7 @@ func sniffBolt(ctx context.Context, db *boltfile.File, path string) (kind, strin
 		case hasLogs && hasConf:
 			return kindBlank, whatRaft
 		}
-		return kindOther, "a bbolt database without a raft log"
+		return kindDatabase, "a bbolt database without a raft log"
 	}
 	switch filepath.Base(path) { // only the name is left
 	case walfile.MetaName:

@@ -19,6 +19,7 @@ type Files struct {
 	Unused []Unused
 
 	Unreadable []Unused // stores and the like, with the error
+	BadPeers   []Unused // files that are meant as a peers.json, likewise
 }
 
 // Identity says which ID and address belong to a name. ID and Address may be empty.
@@ -28,7 +29,11 @@ type Identity struct{ Name, ID, Address string }
 type Unused struct {
 	Path string `json:"path"`
 	What string `json:"what"` // like "a gzip file"
+
+	Matters bool `json:"-"` // it may have a server's data, or the user has asked for it
 }
+
+func (u Unused) sentence() string { return show(u.Path) + " is " + cleanSentences(u.What) }
 
 // Cluster is the servers of one cluster, compared. Its names and sentences are safe to print.
 // It does not change, so several goroutines may use it.
@@ -44,6 +49,8 @@ type Cluster struct {
 	Peers    []Peers
 	Unused   []Unused
 
+	unreadable []Unused
+	badPeers   []Unused
 	retired    []*Server // servers that only older configurations have
 	uneven     bool      // the files may be of different moments, so a server may have more than its files
 	incomplete bool      // Ranges ends early, because there are too many
@@ -77,12 +84,12 @@ type Server struct {
 // New compares the stores. There must be at least one. Stores that do not belong to the cluster
 // become Unused, with a finding that says why.
 func New(f Files) *Cluster {
-	c := &Cluster{Peers: f.Peers, Unused: slices.Clone(f.Unused)}
+	c := &Cluster{Peers: f.Peers, Unused: slices.Clone(f.Unused), unreadable: f.Unreadable, badPeers: f.BadPeers}
 	for _, store := range f.Stores {
 		c.Servers = append(c.Servers, newServer(store))
 	}
-	for _, u := range f.Unreadable {
-		c.add(Damaged, show(u.Path)+" is "+cleanSentences(u.What), "It is left out.")
+	for _, u := range slices.Concat(f.Unreadable, f.BadPeers) {
+		c.add(Damaged, u.sentence(), "It is left out.")
 	}
 	c.keepOneCluster()
 	c.lendConfigurations()

@@ -145,15 +145,13 @@ func (c *Cluster) anyAssumed() bool {
 
 func (c *Cluster) findAddresses() {
 	for _, problem := range c.addressProblems(c.Configuration.Members) {
-		c.add(Addresses, "In the configuration, "+problem, "")
+		c.add(Addresses, "In the configuration, "+problem.text, "")
 	}
-	for i, p := range c.Peers {
-		for _, problem := range c.checkPeers(p) {
-			c.add(Addresses, "In "+show(p.Path)+", "+problem, "")
-		}
-		if first := c.Peers[0]; i > 0 && !sameMembers(first.Members, p.Members) {
-			c.add(Addresses, show(p.Path)+" differs from "+show(first.Path)+".", "All servers need the same list. Otherwise they can form separate clusters.")
-		}
+	for _, problem := range c.peersProblems() {
+		c.add(Addresses, problem.text, "")
+	}
+	for _, text := range c.differentPeers() {
+		c.add(Addresses, text, sameList)
 	}
 }
 

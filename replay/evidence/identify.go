@@ -20,6 +20,7 @@ const membersMax = 128
 func (c *Cluster) keepOneCluster() {
 	for len(c.Servers) > ServersMax {
 		c.setAside(c.Servers[ServersMax], fmt.Sprintf("one server too many: at most %d are compared", ServersMax))
+		c.Unused[len(c.Unused)-1].Matters = true // the others get a finding
 	}
 	var largest []*Server
 	for _, s := range c.Servers {
@@ -81,7 +82,7 @@ func addMembers(to, members []Member) []Member {
 
 func (c *Cluster) setAside(s *Server, what string) {
 	c.Servers = slices.DeleteFunc(c.Servers, func(other *Server) bool { return other == s })
-	c.Unused = append(c.Unused, Unused{s.Store.Path, what})
+	c.Unused = append(c.Unused, Unused{Path: s.Store.Path, What: what})
 }
 
 // identify finds out whose files the stores are, and gives each server one name. A raft.db does

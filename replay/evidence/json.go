@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 )
 
@@ -109,6 +110,8 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Promoted  []Stretch `json:"newly_committed,omitempty"`
 	}
 	out := struct {
+		Doubts   []string   `json:"doubts,omitempty"`
+		Unread   []Unused   `json:"unread,omitempty"`
 		Keep     []string   `json:"keep"`
 		Outcomes []outcome  `json:"outcomes"`
 		Better   [][]string `json:"better,omitempty"`
@@ -116,7 +119,8 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Unseen   bool       `json:"absent_majority"`
 		Peers    []Member   `json:"peers"`
 		Warnings []string   `json:"warnings,omitempty"`
-	}{Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers, Warnings: r.Warnings}
+	}{Doubts: r.Doubts, Unread: r.Unread, Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers,
+		Warnings: slices.Concat(r.Doubts, r.Warnings)}
 	for _, o := range r.Outcomes {
 		out.Outcomes = append(out.Outcomes, outcome{names(o.Leaders), o.Survives.Index, o.Survives.Term, o.Lost, o.Dropped, o.Promoted})
 	}

@@ -1,29 +1,42 @@
 package evidence
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"slices"
+	"strconv"
+	"strings"
+	"unicode"
 )
 
 // Peers is a peers.json: the members that a server gets when it recovers (peersjson.go in raft).
 type Peers struct {
 	Path    string   `json:"path"`
 	Members []Member `json:"members"`
+
+	onlyAddresses bool // the format before raft protocol 3, in which addresses are also the IDs
+	hasRest       bool // there is more after the list
 }
 
-// ParsePeers parses a peers.json. Before raft protocol 3, it is a list of addresses, which are also the IDs.
+// ParsePeers parses a peers.json in either format. It accepts what raft's decoder accepts.
 func ParsePeers(path string, data []byte) (Peers, error) {
-	p := Peers{Path: path}
+	var list json.RawMessage
+	decoder := json.NewDecoder(bytes.NewReader(data))
+	if err := decoder.Decode(&list); err != nil {
+		return Peers{}, syntaxError(data, err)
+	}
+	p := Peers{Path: path, hasRest: len(bytes.TrimSpace(data[decoder.InputOffset():])) > 0}
 	var addresses []string
-	if json.Unmarshal(data, &addresses) == nil {
+	if json.Unmarshal(list, &addresses) == nil {
 		for _, address := range addresses {
-			p.Members = append(p.Members, Member{ID: address, Address: address})
+			p.Members, p.onlyAddresses = append(p.Members, Member{ID: address, Address: address}), true
 		}
-	} else if err := json.Unmarshal(data, &p.Members); err != nil {
-		return Peers{}, errors.New(`it is not a list like [{"id": "n1", "address": "10.0.0.1:8300"}]`)
+	} else if err := json.Unmarshal(list, &p.Members); err != nil {
+		return Peers{}, errors.New(`it is not a list like [{"id": "n1", "address": "10.0.0.1:8300", "non_voter": false}]`)
 	}
 	if len(p.Members) > membersMax {
 		return Peers{}, fmt.Errorf("it has %d servers, expected at most %d", len(p.Members), membersMax)
@@ -31,37 +44,160 @@ func ParsePeers(path string, data []byte) (Peers, error) {
 	return p, nil
 }
 
+// syntaxError says why data is not JSON, and where.
+func syntaxError(data []byte, err error) error {
+	switch {
+	case bytes.HasPrefix(data, []byte("\xef\xbb\xbf")):
+		return errors.New("it begins with a byte order mark (BOM). Raft refuses that, so save it as UTF-8 without one")
+	case bytes.HasPrefix(data, []byte("\xff\xfe")), bytes.IndexByte(data[:min(len(data), 4)], 0) >= 0:
+		return errors.New("it looks like UTF-16. Raft refuses that, so save it as UTF-8 without a BOM")
+	case err == io.EOF:
+		return errors.New("it is empty")
+	case err == io.ErrUnexpectedEOF:
+		return errors.New("it ends before its closing bracket. Raft refuses that")
+	}
+	// Unlike a Decoder, Unmarshal reports the offset after the wrong byte in all releases of Go.
+	syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(data, new(any)))
+	if !ok {
+		return err
+	}
+	at := min(max(int(syntax.Offset)-1, 0), len(data)-1)
+	line := func(before []byte) int { return bytes.Count(before, []byte("\n")) + 1 }
+	if before := bytes.TrimRight(data[:at], " \t\r\n"); bytes.HasSuffix(before, []byte(",")) && (data[at] == ']' || data[at] == '}') {
+		return fmt.Errorf("line %d has a comma before the closing %c. Raft refuses that", line(before), data[at])
+	}
+	return fmt.Errorf("line %d is not JSON at %+q. Raft refuses that", line(data[:at]), bytes.Runes(data[at:min(at+4, len(data))])[0])
+}
+
+// peersProblem is something that is wrong with a peers.json.
+type peersProblem struct {
+	text     string // sentences
+	severity severity
+}
+
+type severity uint8
+
+const (
+	unusual  severity = iota // the recovery can be what the operator wants
+	doubtful                 // the recovery may not be the one that is predicted
+	fatal                    // it is not
+)
+
+// peersProblems returns what is wrong with the files that could be parsed.
+func (c *Cluster) peersProblems() (all []peersProblem) {
+	for _, p := range c.Peers {
+		for _, problem := range c.checkPeers(p) {
+			all = append(all, peersProblem{"In " + show(p.Path) + ", " + problem.text, problem.severity})
+		}
+	}
+	return all
+}
+
 // checkPeers returns what is wrong with a peers.json, as ends of sentences. Raft itself accepts
 // any ID and any address (configuration.go, checkConfiguration).
-func (c *Cluster) checkPeers(p Peers) (problems []string) {
+func (c *Cluster) checkPeers(p Peers) (problems []peersProblem) {
+	add := func(s severity, format string, args ...any) {
+		problems = append(problems, peersProblem{fmt.Sprintf(format, args...), s})
+	}
+	if p.onlyAddresses {
+		const text = "the servers are only addresses. Raft needs protocol 2 for that, so today's Consul, Nomad, Vault and rqlite refuse it."
+		if slices.ContainsFunc(p.Members, func(m Member) bool { return c.byID(m.ID) == nil }) {
+			add(fatal, text+" Give each server its id and its address.")
+			return problems
+		}
+		add(doubtful, text)
+	}
+	if p.hasRest {
+		add(doubtful, "there is more after the list. Raft ignores that.")
+	}
 	if (Configuration{Members: p.Members}).Voters() == 0 {
-		problems = append(problems, "there is no voter. Raft refuses that.")
+		add(fatal, "there is no voter. Raft refuses that.")
 	}
 	for i, m := range p.Members {
 		switch s := c.byID(m.ID); {
 		case m.ID == "" || m.Address == "":
-			problems = append(problems, fmt.Sprintf("server number %d lacks its id or its address. Raft refuses that.", i+1))
+			add(fatal, "server number %d lacks its id or its address. Raft refuses that.", i+1)
 		case slices.ContainsFunc(p.Members[:i], func(other Member) bool { return other.ID == m.ID }):
-			problems = append(problems, "the ID "+show(m.ID)+" occurs twice. Raft refuses that.")
+			add(fatal, "the ID %s occurs twice. Raft refuses that.", show(m.ID))
 		case s == nil:
-			problems = append(problems, "the ID "+show(m.ID)+" is not that of any server in these files. Raft accepts it, and counts a member that may not exist.")
+			add(fatal, "the ID %s is not that of any server in these files. Raft accepts it, and counts a member that may not exist.", show(m.ID))
+		case s.Address != m.Address && strings.ContainsFunc(m.Address, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }):
+			add(fatal, "the address of %s is %s, with a space or an invisible character.", c.NameOf(m.ID), show(strconv.Quote(m.Address)))
 		case s.Address != "" && s.Address != m.Address:
-			problems = append(problems, fmt.Sprintf("%s is at %s, but it was at %s. Check that it has moved.", c.NameOf(m.ID), show(m.Address), show(s.Address)))
+			add(unusual, "%s is at %s, but it was at %s. Check that it has moved.", c.NameOf(m.ID), show(m.Address), show(s.Address))
 		}
 	}
 	return append(problems, c.addressProblems(p.Members)...)
 }
 
+// differentPeers returns a sentence for each peers.json that is unlike the first.
+func (c *Cluster) differentPeers() (all []string) {
+	for _, p := range c.Peers {
+		if first := c.Peers[0]; !sameMembers(first.Members, p.Members) {
+			all = append(all, show(p.Path)+" differs from "+show(first.Path)+".")
+		}
+	}
+	return all
+}
+
+const sameList = "All servers need the same list. Otherwise they can form separate clusters."
+
+// listed returns the voters of the peers.json. It fails unless a recovery with that file can be predicted.
+func (c *Cluster) listed() (kept []*Server, err error) {
+	refuse := func(why string) ([]*Server, error) {
+		return nil, errors.New(why + " Fix the file, or choose the servers to keep")
+	}
+	if len(c.badPeers) > 0 {
+		return refuse(c.badPeers[0].sentence())
+	}
+	for _, problem := range c.peersProblems() {
+		if problem.severity == fatal {
+			return refuse(problem.text)
+		}
+	}
+	if different := c.differentPeers(); len(different) > 0 {
+		return refuse(different[0] + " " + sameList)
+	}
+	p := c.Peers[0]
+	for _, m := range p.Members {
+		switch s, lists := c.byID(m.ID), show(p.Path)+" lists "+c.NameOf(m.ID); {
+		case m.Nonvoter:
+		case s.Store == nil:
+			return refuse(lists + ", whose files are not here.")
+		case s.Assumed && len(p.Members) < len(c.Configuration.Members):
+			return nil, errors.New(lists + ", but nothing says which files are its own. To say who is who, add --as ID=PATH")
+		case s.refusal() != "":
+			return refuse(lists + ", but " + s.refusal() + ".")
+		default:
+			kept = append(kept, s)
+		}
+	}
+	return c.sorted(kept), nil
+}
+
+// otherPeers says how the peers.json differs from the servers that are kept, or returns "".
+func (c *Cluster) otherPeers(kept []*Server) string {
+	if len(c.Peers) == 0 || len(c.Peers[0].Members) == 0 {
+		return ""
+	}
+	p := c.Peers[0]
+	listed := Configuration{Members: p.Members}
+	if len(p.Members) == len(kept) && !slices.ContainsFunc(kept, func(s *Server) bool { return !listed.isVoter(s.ID) }) {
+		return ""
+	}
+	return show(p.Path) + " lists " + c.Members(listed) + ", but this prediction is for " + list(kept) + "."
+}
+
 // addressProblems returns why members cannot reach each other, as ends of sentences.
-func (c *Cluster) addressProblems(members []Member) (problems []string) {
+func (c *Cluster) addressProblems(members []Member) (problems []peersProblem) {
 	members = members[:min(len(members), membersMax)]
 	oneMachine := !slices.ContainsFunc(members, func(m Member) bool { return !isLocal(m.Address) })
 	for i, m := range members {
 		at := c.NameOf(m.ID) + " is at " + show(m.Address)
 		if j := slices.IndexFunc(members[:i], func(other Member) bool { return other.Address == m.Address }); j >= 0 && m.Address != "" {
-			problems = append(problems, at+", and so is "+c.NameOf(members[j].ID)+". Raft refuses that.")
+			problems = append(problems, peersProblem{at + ", and so is " + c.NameOf(members[j].ID) + ". Raft refuses that.", fatal})
 		} else if isLocal(m.Address) && !oneMachine {
-			problems = append(problems, at+". On another machine, that address leads to the sender itself.")
+			problems = append(problems, peersProblem{at + ". On another machine, that address leads to the sender itself.", unusual})
 		}
 	}
 	return problems

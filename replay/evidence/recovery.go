@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
 )
@@ -17,6 +16,9 @@ import (
 // Each of them runs raft.RecoverCluster (api.go). That applies its whole log, committed or not,
 // and replaces the log with a snapshot. Then they elect a leader, whose snapshot replaces the others'.
 type Recovery struct {
+	Doubts []string // sentences about what can make the prediction wrong; show them first
+	Unread []Unused // the files among them
+
 	Keep     []*Server
 	Outcomes []Outcome // one for each log that can win the election, the most up-to-date one first
 	Better   []Choice  // sets of servers that lose less, the best one first
@@ -28,8 +30,7 @@ type Recovery struct {
 
 	Incomplete string // why Peers has placeholders; or empty
 
-	doubtful bool // the files are mixed up or damaged
-	cluster  *Cluster
+	cluster *Cluster
 }
 
 // Outcome is the result of a recovery if one of some servers leads.
@@ -49,7 +50,7 @@ type Choice struct {
 }
 
 // Recover predicts a recovery. Servers are named by their name, ID or address. Without any, it keeps
-// those of a peers.json, or else all. It fails if a server is unknown, or if raft would refuse.
+// those of a peers.json, or else all. It fails if a server is unknown, if that peers.json is wrong, or if raft would refuse.
 func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	if c.incomplete {
 		return nil, errors.New("the logs differ in too many places to predict a recovery: expected the files of one cluster")
@@ -61,8 +62,8 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 	r := &Recovery{cluster: c, Keep: kept, Outcomes: c.outcomes(kept)}
 	r.Unseen = c.absentSuffice(c.Configuration)
 	r.Needless = canElect(kept)
-	r.Better = c.better(r.Outcomes)
 	r.doubt()
+	r.Better = c.better(r.Outcomes, r.Unseen || len(r.Doubts) > 0)
 	r.writePeers()
 	r.warn()
 	return r, nil
@@ -81,14 +82,11 @@ func (r *Recovery) Names() []string { return names(r.Keep) }
 
 // chosen returns the servers to keep.
 func (c *Cluster) chosen(keep []string) (kept []*Server, err error) {
+	if len(keep) == 0 && len(c.Peers)+len(c.badPeers) > 0 {
+		return c.listed()
+	}
 	if len(keep) == 0 {
 		kept = slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return s.refusal() != "" })
-		if len(c.Peers) > 0 {
-			listed := Configuration{Members: c.Peers[0].Members}
-			if some := slices.DeleteFunc(slices.Clone(kept), func(s *Server) bool { return !listed.isVoter(s.ID) }); len(some) > 0 {
-				return some, nil
-			}
-		}
 		if len(kept) > 0 {
 			return kept, nil
 		}
@@ -187,8 +185,8 @@ const choicesMax = 2
 
 // better returns the choices that lose less than the worst of some outcomes. A choice only has
 // servers with the same log, so that no election decides its result. Of equal choices, the one with
-// the newer log comes first: committing an entry too many harms less than losing one.
-func (c *Cluster) better(outcomes []Outcome) (all []Choice) {
+// the newer log comes first: committing an entry too many harms less than losing one. partial says that the files may lack entries.
+func (c *Cluster) better(outcomes []Outcome, partial bool) (all []Choice) {
 	limit := worst(outcomes).lost()
 	var others []Outcome
 	for _, s := range c.Servers {
@@ -206,22 +204,36 @@ func (c *Cluster) better(outcomes []Outcome) (all []Choice) {
 	})
 	for _, o := range others[:min(len(others), choicesMax)] {
 		if o.lost() < limit || len(all) == 0 { // one way to avoid the election is enough
-			all = append(all, Choice{o.Leaders, o.summary(limit)})
+			all = append(all, Choice{o.Leaders, o.summary(limit, partial)})
 		}
 	}
 	return all
 }
 
-// doubt repeats the findings that can make the prediction wrong, for those who only ask for a recovery.
+// doubt sets Doubts and Unread. It repeats findings, for those who only ask for a recovery.
 func (r *Recovery) doubt() {
-	const most = 3
-	all := slices.DeleteFunc(slices.Clone(r.cluster.Findings), func(f Finding) bool { return f.Topic != Mixed && f.Topic != Damaged })
-	r.doubtful = len(all) > 0
-	for _, f := range all[:min(len(all), most)] {
-		r.Warnings = append(r.Warnings, strings.TrimSpace(f.Text+" "+f.More))
+	c := r.cluster
+	for _, u := range c.Unused {
+		if u.Matters {
+			r.Unread, r.Doubts = append(r.Unread, u), append(r.Doubts, u.sentence()+" It is left out.")
+		}
 	}
-	if len(all) > most {
-		r.warnf("The files have %s. To see all, use raftscope open.", replay.Plural(len(all)-most, "more problem"))
+	r.Unread = slices.Concat(r.Unread, c.unreadable, c.badPeers)
+	for _, f := range c.Findings {
+		if f.Topic == Mixed || f.Topic == Damaged {
+			r.Doubts = append(r.Doubts, strings.TrimSpace(f.Text+" "+f.More))
+		}
+	}
+	for _, problem := range c.peersProblems() {
+		if problem.severity == unusual {
+			r.Warnings = append(r.Warnings, problem.text)
+		} else {
+			r.Doubts = append(r.Doubts, problem.text)
+		}
+	}
+	r.Doubts = append(r.Doubts, c.differentPeers()...)
+	if text := c.otherPeers(r.Keep); text != "" {
+		r.Doubts = append(r.Doubts, text)
 	}
 }
 
@@ -251,13 +263,13 @@ func (r *Recovery) writePeers() {
 		r.warnf("This peers.json is not complete: %s.", r.Incomplete)
 	}
 	for _, problem := range r.cluster.addressProblems(r.Peers) {
-		r.warnf("In this peers.json, %s", problem)
+		r.warnf("In this peers.json, %s", problem.text)
 	}
 	if len(r.Peers) == 1 && isLocal(r.Peers[0].Address) && len(r.cluster.addressProblems(r.cluster.Configuration.Members)) > 0 {
 		r.warnf("Servers on other machines cannot reach %s at %s. Write its real address.", r.Keep[0].Name, show(r.Peers[0].Address))
 	}
 	if !slices.ContainsFunc(r.Peers, func(m Member) bool { return m.ID != m.Address || !strings.Contains(m.Address, ":") }) {
-		r.warnf(`The IDs are addresses, as before raft protocol 3. If the servers still use protocol 2, write only a list of them: ["%s"]`, show(r.Peers[0].Address))
+		r.warnf(`The IDs are addresses, as before raft protocol 3. Today's Consul, Nomad, Vault and rqlite need the form above. Only with protocol 2, write a list of addresses: ["%s"]`, show(r.Peers[0].Address))
 	}
 }
 

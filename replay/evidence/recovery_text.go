@@ -33,23 +33,39 @@ func (r *Recovery) Headline() (text, more string) {
 		}
 	case most.lost() > 0:
 		text += loses + most.lostText() + " for which clients may have been told ok."
+	case len(r.Doubts) > 0:
+		text += "raftscope cannot rule out a loss."
+		more = "It finds none in what it could use."
 	case r.Unseen:
 		text += "you keep all committed entries that are in these files."
-		more = "Servers whose logs are not here may have committed more."
 	default:
 		text += "you lose nothing that was committed."
 	}
+	if r.Unseen && most.lost() == 0 {
+		more += " Servers whose logs are not here may have committed more."
+	}
 	switch {
-	case r.Needless && most.lost() == 0 && !r.Unseen:
+	case r.Needless && most.lost() == 0 && !r.Unseen && len(r.Doubts) == 0:
 		text, more = "You need no recovery if you can start "+r.enough()+".", "If you recover "+verb(r.Keep, "it", "them")+" anyway, you lose nothing that was committed."
 	case r.Needless:
 		more += " You need no recovery if you can start " + verb(r.Keep, "it", "them") + "."
 	}
-	if r.doubtful {
-		more += " But the files have problems, so read the warnings first."
+	if len(r.Doubts) > 0 && most.lost() > 0 {
+		more += " The problems with the files can change that."
 	}
 	return text, strings.TrimSpace(more)
 }
+
+// FirstDoubts returns at most n sentences for Doubts. The last one may count the rest.
+func (r *Recovery) FirstDoubts(n int) []string {
+	if len(r.Doubts) <= n {
+		return r.Doubts
+	}
+	return append(r.Doubts[:n-1:n-1], "The files have "+replay.Plural(len(r.Doubts)-n+1, "more problem")+". To see all, use recover --json.")
+}
+
+// peersPlace says where programs look for a peers.json.
+const peersPlace = "Consul, Nomad and Vault read it next to raft.db. rqlite reads raft/peers.json in its data folder."
 
 // enough names the kept servers that have to start, if they need no recovery.
 func (r *Recovery) enough() string {
@@ -115,8 +131,11 @@ func (r *Recovery) Lines(o Outcome) []Line {
 }
 
 // summary says why an outcome is better than one that loses some entries.
-func (o Outcome) summary(others uint64) string {
+func (o Outcome) summary(others uint64, partial bool) string {
 	text := "Then you lose no committed entry."
+	if partial {
+		text = "Then you lose no committed entry that raftscope could read."
+	}
 	switch lost := o.lost(); {
 	case lost == others:
 		text = "If you recover at all, that is safer: no election decides the result."

@@ -192,6 +192,12 @@ func (c *Cluster) shareRows(ctx context.Context, s *Server, width int) (rows [][
 // Report returns the recovery as plain text, with sentences of at most width columns.
 func (r *Recovery) Report(width int) string {
 	p := &page{width: width}
+	for _, doubt := range r.FirstDoubts(rowsMax) {
+		p.say("! ", doubt)
+	}
+	if len(r.Doubts) > 0 {
+		p.WriteString("\n")
+	}
 	text, more := r.Headline()
 	p.say("", text+" "+more)
 	for _, o := range r.Outcomes {
@@ -206,8 +212,9 @@ func (r *Recovery) Report(width int) string {
 			p.say("  ", "Keep only "+list(choice.Keep)+". "+choice.Why)
 		}
 	}
-	p.section("peers.json for " + list(r.Keep) + ", usually next to raft.db")
+	p.section("peers.json for " + list(r.Keep))
 	p.WriteString(r.PeersJSON())
+	p.say("", peersPlace)
 	if len(r.Warnings) > 0 {
 		p.section("Before you recover")
 		for _, warning := range r.Warnings {

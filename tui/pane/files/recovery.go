@@ -117,13 +117,25 @@ func (p *View) choice(r *recovery) section {
 		column{name: "its term", cells: each(all, func(s *evidence.Server) string { return number(s.Last.Term) }), numbers: true},
 		column{name: "last append", cells: each(all, p.lastAppend), drop: 1},
 	)
-	return section{[]line{head}, len(all), func(i int) item {
+	return section{append(p.doubts(r), head), len(all), func(i int) item {
 		it := item{lines: rows[i : i+1], open: func() { p.toggle(r, all[i].Name) }, opens: "keep server"}
 		if kept(all[i]) {
 			it.opens = "leave server out"
 		}
 		return it
 	}}
+}
+
+// doubts returns what can make the prediction wrong. It is part of the head of the choice, so the cursor stays on its server when it changes.
+func (p *View) doubts(r *recovery) (lines []line) {
+	const most = 3
+	if r.result == nil || len(r.result.Doubts) == 0 {
+		return nil
+	}
+	for _, doubt := range r.result.FirstDoubts(most) {
+		lines = append(lines, labeled(at(margin, theme.Bad, string(theme.Failed)), margin+2, p.w, doubt)...)
+	}
+	return append(lines, nil)
 }
 
 // better returns a section with the choices that lose less.
