@@ -27,6 +27,7 @@ var rules = []rule{
 	{"github.com/anishathalye/porcupine", []string{"replay/history"}, "linearizability is checked by replay/history alone"},
 	{"testing/synctest", []string{"engine", "export/otlp/collector", "recorder/spool", "replay/join", "tui/internal/screen", "internal/servertest"}, "virtual time belongs to engine, and to the tests of timeouts"},
 	{"raftscope/cmd", nil, "nothing imports a command"},
+	{"raftscope/internal/memory", []string{"cmd", "engine", "tui"}, "a reader of recordings must not change the garbage collection of its program"},
 	{"raftscope/internal", []string{"internal"}, "test helpers are for tests"},
 	{"raftscope/tui", []string{"cmd", "tui"}, "only the command line starts the screen"},
 	{"raftscope/draw", []string{"cmd", "draw", "export/html", "tui"}, "pictures are for those who write files"},

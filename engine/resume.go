@@ -1,11 +1,13 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"strings"
 
+	"raftscope/internal/memory"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -92,12 +94,13 @@ func (s *Session) Skipped() int { return s.skipped }
 // fill copies a run into an empty timeline.
 func fill(ctx context.Context, t *replay.Timeline, past replay.View) error {
 	defer t.EndInstant()
+	var guard memory.Guard
 	err := t.AddKinds(KindSpecs())
 	for events := range past.Batches() {
 		if err != nil || ctx.Err() != nil {
 			break
 		}
-		err = t.AppendPart(events)
+		err = cmp.Or(t.AppendPart(events), guard.Check(0))
 	}
 	return errors.Join(err, ctx.Err())
 }

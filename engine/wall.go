@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -62,6 +63,9 @@ func (s *Session) Follow(ctx context.Context, reported func()) error {
 			if _, err := s.take(r); err != nil {
 				return errors.Join(err, s.Close())
 			}
+			if err := s.checkMemory(); err != nil {
+				return err
+			}
 			if r.status == nil {
 				continue
 			}
@@ -71,5 +75,5 @@ func (s *Session) Follow(ctx context.Context, reported func()) error {
 			reported()
 		}
 	}
-	return ErrDied
+	return cmp.Or(s.full, ErrDied)
 }

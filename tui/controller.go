@@ -57,6 +57,7 @@ type Report struct {
 	Interrupted bool // the user interrupted the command
 	Refused     bool // Err comes from the cluster, which has not done the command, or not all of it
 	TimedOut    bool // Err says that the command waited too long, in virtual time
+	Full        bool // Err says that memory is nearly full. A cluster on the wall clock has ended then
 
 	Stop   *breaks.Stop   // the breakpoint or condition that stopped the run, or nil
 	Breaks []breaks.State // all breakpoints

@@ -20,7 +20,7 @@ func (m *Model) quit() tea.Cmd {
 	if m.work.busy && m.work.job.task != nil { // a file may be half written
 		return m.whenIdle(m.quit)
 	}
-	unsaved, name, about := m.unsavedBranches(), fmt.Sprintf("run-%d.rsc", m.src.Seed), "This run is not saved."
+	unsaved, name, about := m.unsavedBranches(), m.src.fileName(), "This run is not saved."
 	if m.src.FromFiles { // the files give the same run again
 		unsaved = slices.DeleteFunc(unsaved, (*branch).onlyWatched)
 	}

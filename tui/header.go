@@ -169,7 +169,7 @@ func (m *Model) problems() (out []string) {
 	if m.last.Unrecorded != "" {
 		out = append(out, "not recorded: "+oneLine(m.last.Unrecorded))
 	}
-	if text := m.memory.warning(); text != "" {
+	if text := m.memory.warning(m.last.Full); text != "" {
 		out = append(out, text)
 	}
 	if l.Err != nil {

@@ -11,6 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine/grammar"
+	"raftscope/internal/memory"
 	"raftscope/recorder/wire"
 )
 
@@ -47,12 +48,9 @@ func TestHeaderLeavesRoom(t *testing.T) {
 func TestMemoryWarning(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.hides("of memory")
-	c.m.memory = memory{used: 3 << 30, limit: 2 << 30}
+	c.m.memory = memoryUse{limit: memory.Limit{Used: 3 << 30, Left: 2 << 30}}
 	c.m.frame.stale = true
 	c.shows("uses 3.0 GiB of memory")
-	if available() < 1<<20 {
-		t.Errorf("%d bytes are available", available())
-	}
 }
 
 // Next to the name of a branch, the views of a narrow screen stay apart.

@@ -1,54 +1,47 @@
 package tui
 
 import (
-	"bytes"
 	"fmt"
-	"os"
-	"runtime/metrics"
-	"strconv"
 	"time"
+
+	"raftscope/internal/memory"
+	"raftscope/tui/command"
 )
 
-// memory watches how much memory the run takes, here and in the cluster's process.
-type memory struct {
-	used    uint64 // bytes, at the last check
-	limit   uint64 // above this, the header warns
+// memoryUse watches how much memory the cockpit takes.
+type memoryUse struct {
+	limit   memory.Limit
 	checked time.Time
 }
 
-// memoryUnknown is assumed to be available if the system does not say how much is.
-const memoryUnknown = 4 << 30
-
-// check measures the memory, at most once per second. cluster is the memory of the cluster's
-// process.
-func (m *memory) check(cluster uint64) {
-	if time.Since(m.checked) < time.Second {
-		return
+// check measures the memory, at most once per second.
+func (u *memoryUse) check() {
+	if time.Since(u.checked) >= time.Second {
+		u.limit, u.checked = memory.Tightest(0), time.Now()
 	}
-	if m.limit == 0 {
-		m.limit = available() / 2
-	}
-	heap := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
-	metrics.Read(heap)
-	m.used, m.checked = heap[0].Value.Uint64()+cluster, time.Now()
 }
 
-// warning says how much memory the run takes if that is a lot, else it is empty.
-func (m *memory) warning() string {
-	if m.used <= m.limit {
-		return ""
+// warning says how much memory the run takes if that is more than is left, else it is empty.
+func (u *memoryUse) warning(full bool) string {
+	switch {
+	case full:
+		return memory.ErrFull.Error()
+	case u.limit.Used > u.limit.Left:
+		return "uses " + memory.Size(u.limit.Used) + " of memory"
 	}
-	return fmt.Sprintf("uses %.1f GiB of memory", float64(m.used)/(1<<30))
+	return ""
 }
 
-// available returns how much memory programs can still get, in bytes.
-func available() uint64 {
-	text, _ := os.ReadFile("/proc/meminfo") // only Linux has it
-	_, after, _ := bytes.Cut(text, []byte("MemAvailable:"))
-	if fields := bytes.Fields(after); len(fields) > 0 {
-		if kib, err := strconv.ParseUint(string(fields[0]), 10, 54); err == nil && kib > 0 {
-			return kib << 10
-		}
+// outOfMemory says why the run has stopped, and offers to save it. It opens no dialog, in which a key
+// that the user is just typing could discard the run.
+func (m *Model) outOfMemory() {
+	m.halt()
+	what, next := "paused", "The run is recorded in "+m.last.Recording
+	if m.onWallClock() {
+		what = "the cluster has ended"
 	}
-	return memoryUnknown
+	if m.last.Recording == "" || m.last.Unrecorded != "" {
+		next = fmt.Sprintf("Press q to save the run and quit, or type: %s", m.withUnusedName(command.Save{File: m.src.fileName()}))
+	}
+	m.fail(fmt.Errorf("%s, because %w. %s", what, m.last.Err, next))
 }

@@ -62,7 +62,7 @@ type Model struct {
 	warned   string // the warning that the last key has shown
 	clicked  clicked
 	stats    stats
-	memory   memory
+	memory   memoryUse
 	loading  Loading
 	ticking  bool  // a frame tick is pending
 	failure  error // a panic that ends the cockpit

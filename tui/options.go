@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"io"
 	"os"
 
@@ -54,6 +55,9 @@ type Source struct {
 	// Share returns the command line that opens a moment of a run. All three may be nil.
 	Share func(ctx context.Context, at replay.View) (string, error)
 }
+
+// fileName returns the name that the cockpit suggests for a recording.
+func (s *Source) fileName() string { return fmt.Sprintf("run-%d.rsc", s.Seed) }
 
 // Course connects a lesson with its course.
 type Course struct {

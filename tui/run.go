@@ -50,7 +50,7 @@ func guarded(do func() tea.Msg) tea.Cmd {
 	return func() (msg tea.Msg) {
 		defer func() {
 			if r := recover(); r != nil {
-				msg = panicMsg{fmt.Errorf("%w: %v\n%s", ErrPanic, r, debug.Stack())}
+				msg = panicMsg{fmt.Errorf("%w\npanic: %v\n%s", ErrPanic, r, debug.Stack())}
 			}
 		}()
 		return do()

@@ -114,7 +114,7 @@ func after(d time.Duration, msg tea.Msg) tea.Cmd {
 func (m *Model) onFrame() tea.Cmd {
 	m.ticking = false
 	m.stats.frame(m.timeline().Events())
-	m.memory.check(m.last.Heap)
+	m.memory.check()
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
 	}

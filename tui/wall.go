@@ -33,12 +33,14 @@ func (m *Model) onWallClock() bool { return m.controller != nil && m.timeline().
 
 // followWallClock takes what the cluster has reported since the last command.
 func (m *Model) followWallClock() {
-	if !m.onWallClock() || !m.live() || m.work.busy {
+	if !m.onWallClock() || !m.live() || m.work.busy || m.last.Full {
 		return
 	}
 	if m.last = m.controller.State(); m.last.Dead != nil {
 		m.halt()
 		m.died(m.last.Dead)
+	} else if m.last.Full {
+		m.outOfMemory()
 	}
 }
 

@@ -189,6 +189,8 @@ func (m *Model) onDone(msg doneMsg) tea.Cmd {
 	case r.Dead != nil:
 		m.halt()
 		m.died(r.Dead)
+	case r.Full:
+		m.outOfMemory()
 	case r.Interrupted:
 		m.halt()
 		m.say("interrupted")

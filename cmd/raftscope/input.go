@@ -16,6 +16,7 @@ import (
 	"raftscope/engine"
 	"raftscope/engine/retrace"
 	"raftscope/engine/store"
+	"raftscope/internal/memory"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/join"
@@ -215,16 +216,26 @@ func (in *input) source(follow bool) load.Source {
 // loader opens the input. It shows the progress of a long join on a terminal, which may be nil.
 func (in *input) loader(follow bool, terminal io.Writer) (*load.Loader, error) {
 	if in.servers != nil {
-		return load.From(withProgress(in.source(follow), terminal)), nil
+		return withinMemory(load.From(withProgress(in.source(follow), terminal))), nil
 	}
 	l, err := load.Open(in.paths[0], load.Options{Follow: follow, Kinds: engine.KindSpecs()})
-	return l, notRecording(in.paths[0], err)
+	if err != nil {
+		return nil, notRecording(in.paths[0], err)
+	}
+	return withinMemory(l), nil
+}
+
+// withinMemory makes a loader stop before memory is full.
+func withinMemory(l *load.Loader) *load.Loader {
+	var guard memory.Guard
+	l.StopIf(func() error { return guard.Check(0) })
+	return l
 }
 
 // explain says what to do if a joined run does not fit into memory. It returns other errors as they are.
 func (in *input) explain(err error, t *replay.Timeline) error {
 	switch {
-	case !t.Joined() || !errors.Is(err, frames.ErrTooLarge) && !errors.Is(err, replay.ErrFull):
+	case !t.Joined() || !errors.Is(err, frames.ErrTooLarge) && !errors.Is(err, replay.ErrFull) && !errors.Is(err, memory.ErrFull):
 		return err
 	case in.servers == nil:
 		return fmt.Errorf("%w. Merge a shorter time, with --from and --to", err)

@@ -13,6 +13,7 @@ import (
 	"raftscope/engine"
 	"raftscope/engine/fault"
 	"raftscope/engine/grammar"
+	"raftscope/internal/memory"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/tui"
@@ -73,7 +74,7 @@ func (l *live) Do(ctx context.Context, cmd grammar.Command) tui.Report {
 // The session belongs to it until unfollow returns.
 func (l *live) follow() {
 	s := l.session.Load()
-	if !s.Timeline().WallClock() || l.dead != nil || l.ended {
+	if !s.Timeline().WallClock() || l.dead != nil || l.ended || l.State().Full {
 		return
 	}
 	var refused error // the cockpit may not have seen it yet
@@ -141,8 +142,8 @@ func (l *live) end() error {
 	return l.session.Load().Close()
 }
 
-// report returns the result of a command. After a refused command, the cluster can still be
-// used. After any other error, it is dead.
+// report returns the result of a command. After a refused command, or if memory is full, the cluster
+// stays as it is. After any other error, it is dead.
 func (l *live) report(err error) tui.Report {
 	status := l.session.Load().Status()
 	l.keepRules(status.Rules)
@@ -155,6 +156,8 @@ func (l *live) report(err error) tui.Report {
 	case err == nil:
 	case errors.Is(err, engine.ErrInterrupted):
 		r.Interrupted = true
+	case errors.Is(err, memory.ErrFull):
+		r.Err, r.Full = plainError(err), true
 	case errors.As(err, &refused):
 		r.Err, r.Refused, r.TimedOut = plainError(err), true, refused.TimedOut()
 	default:

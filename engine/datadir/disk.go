@@ -3,6 +3,7 @@ package datadir
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 )
 
 // NewNameOnDisk is NewName for files that belong on a real disk.
@@ -14,6 +15,11 @@ func NewNameOnDisk() Name {
 		return newName(dir)
 	}
 	return newName(os.TempDir())
+}
+
+// Advice says where a folder from Make is, and how to choose another place.
+func Advice(dir string) string {
+	return fmt.Sprintf("the nodes' files are in %s; set %s to use another folder", filepath.Dir(dir), Env)
 }
 
 // Describe says where a folder is, for users who care what an fsync in it does.

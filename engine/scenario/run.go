@@ -13,6 +13,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/engine/grammar"
+	"raftscope/internal/memory"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/finding"
@@ -99,7 +100,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	v := r.verdict
 	v.Broken, v.Violations = r.broken()
 	v.Digest, v.Events, v.Status, v.Kept = s.Digest().String(), s.Timeline().Events(), s.Status(), s.Timeline()
-	if errors.Is(err, context.Canceled) {
+	if errors.Is(err, context.Canceled) || errors.Is(err, memory.ErrFull) { // the checks below need memory too
 		r.w.stopped(err)
 		return v, err
 	}

@@ -37,6 +37,7 @@ type Loader struct {
 	next     uint64   // number of the next event to read
 	kinds    int64    // offset from which to look for more kinds
 	room     frames.Room
+	check    func() error // see StopIf; may be nil
 }
 
 // MemoryMax is how many bytes the timeline of a loader may take. That is enough for about 40 million events.
@@ -101,6 +102,9 @@ func isCut(err error) bool {
 	var d *frames.Damage
 	return errors.As(err, &d) && d.Cut
 }
+
+// StopIf makes Run call check before it adds events, and fail with its error. Call it before Run.
+func (l *Loader) StopIf(check func() error) { l.check = check }
 
 // Timeline returns the timeline that Run fills.
 func (l *Loader) Timeline() *replay.Timeline { return l.timeline }

@@ -21,6 +21,7 @@ const batch = 4096
 //   - frames.ErrTooLarge
 //   - frames.ErrShrunk or frames.ErrReplaced if the file changed
 //   - replay.ErrKind or replay.ErrFull
+//   - the error of the function from StopIf
 //   - an error of the system
 //
 // The timeline keeps what was read. To continue, call Run again, but never twice at the same time.
@@ -125,6 +126,11 @@ func (l *Loader) add(ctx context.Context, events []sm.Event) error {
 	for rest := events; len(rest) > 0; {
 		if err := ctx.Err(); err != nil {
 			return err
+		}
+		if l.check != nil {
+			if err := l.check(); err != nil {
+				return err
+			}
 		}
 		part := rest[:min(batch, len(rest))]
 		rest = rest[len(part):]

@@ -1,0 +1,46 @@
+package engine
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+	"syscall"
+
+	"raftscope/engine/datadir"
+)
+
+// memoryError is a memory.ErrFull. It is also an ErrHost, because it says nothing about the cluster.
+type memoryError struct{ error }
+
+func (e memoryError) Unwrap() []error { return []error{e.error, ErrHost} }
+
+// checkMemory fails if the run must not grow any more. A cluster on the wall clock cannot pause, so it ends then.
+func (s *Session) checkMemory() error {
+	err := s.guard.Check(s.process.Pid)
+	if err == nil {
+		return nil
+	}
+	err = memoryError{err}
+	if s.timeline.WallClock() {
+		s.full = err
+		s.timeline.EndInstant()
+		return errors.Join(err, s.Close())
+	}
+	return err
+}
+
+// noSpace finds the system's error for a full disk, which raft and bbolt often pass on as text. Unlike an injected
+// fault, it names a path.
+var noSpace = regexp.MustCompile(`(/|mkdir )\S+: ` + syscall.ENOSPC.Error())
+
+// located adds to an error of this computer's disk where the nodes' files are.
+func located(st Status) Status {
+	host := st.Class == classHost || noSpace.MatchString(st.Error)
+	if host && !strings.Contains(st.Error, datadir.Env) {
+		st.Error += " (" + datadir.Advice(st.Dir) + ")"
+	}
+	if host && st.Class == classBroken {
+		st.Class = classHost
+	}
+	return st
+}

@@ -1,0 +1,28 @@
+package tui
+
+import (
+	"context"
+	"fmt"
+	"testing"
+
+	"raftscope/engine/grammar"
+	"raftscope/internal/memory"
+)
+
+// crowded is a cluster that fills the memory with its first command.
+type crowded struct{ Controller }
+
+func (c crowded) Do(ctx context.Context, cmd grammar.Command) Report {
+	r := c.Controller.Do(ctx, cmd)
+	r.Err, r.Full = fmt.Errorf("%w: the reason", memory.ErrFull), true
+	return r
+}
+
+func TestFullMemoryPauses(t *testing.T) {
+	src := liveSource(t, "cluster seed=7", "run until leader")
+	src.Controller = crowded{src.Controller}
+	c := newCockpit(t, src, Options{}, 120, 36)
+	c.command("pace max")
+	c.keys("space").shows("paused  memory is nearly full", "paused, because memory is nearly full: the reason", "Press q to save", "run-7.rsc")
+	c.keys("q").shows("save it as run-7.rsc and quit")
+}
