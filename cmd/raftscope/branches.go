@@ -134,6 +134,16 @@ func (b *branches) stop(l *live) {
 	})
 }
 
+// newest returns the run of the cluster that was used last, or nil.
+func (b *branches) newest() *replay.Timeline {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if len(b.all) == 0 {
+		return nil
+	}
+	return b.all[len(b.all)-1].session.Load().Timeline()
+}
+
 // death returns how the cluster that was used last has died, or nil.
 func (b *branches) death() *tui.Death {
 	b.mu.Lock()

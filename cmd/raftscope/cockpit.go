@@ -1,10 +1,12 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -49,10 +51,11 @@ func (f *cockpitFlags) check() error {
 
 // cockpit shows a live cluster or a recording.
 type cockpit struct {
-	s     streams
-	term  *terminal
-	flags cockpitFlags
-	stop  func() // stops the cluster and the recording if the cockpit hangs
+	s      streams
+	term   *terminal
+	flags  cockpitFlags
+	stop   func()  // stops the cluster and the recording if the cockpit hangs
+	backup *backup // nil if no cluster can run
 }
 
 // hungAfter is how long the cockpit may take to end. It may hang if the terminal no longer
@@ -61,7 +64,14 @@ const hungAfter = 5 * time.Second
 
 // show shows a source until the user quits, ctx ends or the terminal is closed. It always
 // leaves the terminal usable.
-func (p *cockpit) show(parent context.Context, src tui.Source) error {
+func (p *cockpit) show(ctx context.Context, src tui.Source) error {
+	var stats bytes.Buffer // standard error is redirected while the cockpit is open
+	defer stats.WriteTo(p.s.err)
+	return p.term.guarded(p.backup, func(release func()) error { return p.run(ctx, src, &stats, release) })
+}
+
+// run is show without the care for crashes.
+func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, release func()) error {
 	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
 	go p.term.watch(ctx, cancel)
@@ -70,7 +80,7 @@ func (p *cockpit) show(parent context.Context, src tui.Source) error {
 		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
 	}
 	if p.flags.stats {
-		opt.Stats = p.s.err
+		opt.Stats = stats
 	}
 	shown := make(chan struct{})
 	defer close(shown)
@@ -79,16 +89,11 @@ func (p *cockpit) show(parent context.Context, src tui.Source) error {
 		case <-shown:
 		case <-time.After(hungAfter):
 			p.stop()
+			release()
 			os.Exit(statusOf(context.Cause(ctx)))
 		}
 	})
 	defer stop()
-	defer func() {
-		if reason := recover(); reason != nil {
-			p.term.rescue()
-			panic(reason)
-		}
-	}()
 	err := p.s.cockpit(ctx, src, opt)
 	switch {
 	case ctx.Err() != nil:
@@ -184,8 +189,9 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 func (p *cockpit) showBranches(ctx context.Context, all *branches, src tui.Source) error {
 	files := newKeeper(all)
 	src.Brancher, src.Save, src.Story, src.Share = all, files.save, files.story, files.share
-	p.stop = func() { all.close() }
+	p.stop, p.backup = func() { all.close() }, &backup{opt: files.options(), newest: all.newest}
 	err := p.show(ctx, src)
+	p.backup = nil
 	files.list(p.s.out)
 	if dead := all.death(); dead != nil && err == nil {
 		err = fmt.Errorf("%w: %s", engine.ErrDied, dead.Reason) // the message in the cockpit is gone

@@ -12,7 +12,9 @@ func (s streams) watchSearch(parent context.Context, term *terminal, look cockpi
 	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
 	go term.watch(ctx, cancel)
-	err := explore.Run(ctx, progress, done, explore.Options{Theme: look.theme, ASCII: look.ascii, In: term.in, Out: term.out})
+	err := term.guarded(nil, func(func()) error {
+		return explore.Run(ctx, progress, done, explore.Options{Theme: look.theme, ASCII: look.ascii, In: term.in, Out: term.out})
+	})
 	if term.isGone() {
 		return hungUp
 	}

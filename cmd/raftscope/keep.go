@@ -32,14 +32,19 @@ func newKeeper(of *branches) *keeper {
 	return &keeper{of: of, header: recorder.Header{Seed: of.seed, Start: time.Now().UTC(), Versions: engine.Versions()}}
 }
 
+// options returns how to record a run.
+func (k *keeper) options() save.Options {
+	payload, _ := recorder.ParsePayload(cmp.Or(k.of.record.payload, recorder.Payload{}.String())) // the flag has checked it
+	return save.Options{Header: k.header, Payload: payload}
+}
+
 // save writes a run as a recording.
 func (k *keeper) save(ctx context.Context, run replay.View, path string, force bool) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	payload, err := recorder.ParsePayload(cmp.Or(k.of.record.payload, recorder.Payload{}.String()))
-	if err == nil {
-		err = save.Write(ctx, path, run, save.Options{Header: k.header, Payload: payload, Force: force})
-	}
+	opt := k.options()
+	opt.Force = force
+	err := save.Write(ctx, path, run, opt)
 	if err == nil {
 		k.saved("Saved. To open the recording, type: raftscope replay " + shellWord(path))
 	}

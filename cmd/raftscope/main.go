@@ -21,6 +21,7 @@ import (
 
 func main() {
 	engine.MaybeDebuggee()
-	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, shortfall: shortfall}
+	maybeWatchdog()
+	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, shortfall: shortfall, watched: true}
 	os.Exit(execute(context.Background(), os.Args[1:], s))
 }

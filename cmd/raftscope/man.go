@@ -33,7 +33,7 @@ Signal N ended the program. After an interrupt the status is 130.
 .SH ENVIRONMENT
 .TP
 NO_COLOR
-If it is set, the cockpit uses no colors.
+If it is not empty, no screen uses colors.
 .TP
 RAFTSCOPE_DATA
 The folder for the nodes' files. The default is /dev/shm, or else the system's temporary folder. With --clock=wall, it is TMPDIR, or else /var/tmp.

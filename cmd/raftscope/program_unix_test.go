@@ -27,12 +27,13 @@ const endsWithin = time.Minute
 
 // program is the test binary, running as raftscope on its own terminal.
 type program struct {
-	t    *testing.T
-	cmd  *exec.Cmd
-	wait func()   // waits for its end; may be called several times
-	tty  *os.File // the other side of its terminal
-	data string   // has the folders of its clusters
-	out  buffer
+	t     *testing.T
+	cmd   *exec.Cmd
+	wait  func()   // waits for its end; may be called several times
+	tty   *os.File // the other side of its terminal
+	data  string   // has the folders of its clusters
+	state string   // has the files of a crash
+	out   buffer
 }
 
 // buffer collects the output on a terminal.
@@ -66,9 +67,9 @@ func startProgram(t *testing.T, ready string, args ...string) *program {
 // output yet.
 func startCommand(t *testing.T, cockpit string, cmd *exec.Cmd) *program {
 	t.Helper()
-	p := &program{t: t, cmd: cmd, data: t.TempDir()}
+	p := &program{t: t, cmd: cmd, data: t.TempDir(), state: t.TempDir()}
 	p.wait = sync.OnceFunc(func() { p.cmd.Wait() })
-	p.cmd.Env = append(os.Environ(), cockpitEnv+"="+cockpit, "RAFTSCOPE_DATA="+p.data, "TERM=xterm-256color", "XDG_STATE_HOME="+t.TempDir(), "XDG_CONFIG_HOME="+t.TempDir())
+	p.cmd.Env = append(cmd.Environ(), cockpitEnv+"="+cockpit, "RAFTSCOPE_DATA="+p.data, "TERM=xterm-256color", "XDG_STATE_HOME="+p.state, "XDG_CONFIG_HOME="+t.TempDir())
 	tty, err := pty.StartWithSize(p.cmd, &pty.Winsize{Rows: 36, Cols: 120})
 	if err != nil {
 		t.Fatal(err)

@@ -49,6 +49,7 @@ type streams struct {
 	signals func(context.Context) (ctx context.Context, stop func()) // nil: signals are not handled
 
 	shortfall func() string // nil: nothing is said about this system
+	watched   bool          // the process is raftscope itself, so screens get a watchdog
 }
 
 // execute runs a command line and returns the exit status.

@@ -14,6 +14,7 @@ import (
 type terminal struct {
 	in, out *os.File
 	before  *term.State // rescue restores it; nil if it could not be read
+	watched bool        // see streams
 }
 
 // terminal returns the terminal. If there is none, the error names a command that works
@@ -31,7 +32,7 @@ func (s streams) terminal(without string) (*terminal, error) {
 		problem = "TERM is dumb"
 	default:
 		before, _ := term.GetState(in.Fd())
-		return &terminal{in: in, out: out, before: before}, nil
+		return &terminal{in: in, out: out, before: before, watched: s.watched}, nil
 	}
 	return nil, fmt.Errorf("the cockpit needs a terminal, but %s. To print to any output, type: %s", problem, without)
 }

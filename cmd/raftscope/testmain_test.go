@@ -14,6 +14,8 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/charmbracelet/x/term"
+
 	"raftscope/engine"
 	"raftscope/engine/grammar"
 	"raftscope/tui"
@@ -30,8 +32,9 @@ const (
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	maybeWatchdog()
 	if cockpit := os.Getenv(cockpitEnv); cockpit != "" {
-		s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal}
+		s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, watched: true}
 		if cockpit == scriptedCockpit {
 			s.cockpit = scripted
 		}
@@ -45,8 +48,8 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// scripted is a cockpit that reads lines: quit, panic, hang, wait, or commands of the
-// grammar. It prints "ready" at first, and a line for each command.
+// scripted is a cockpit that reads lines: quit, panic, panic elsewhere, fatal, hang, wait, or
+// commands of the grammar. It prints "ready" at first, and a line for each command.
 func scripted(ctx context.Context, src tui.Source, o tui.Options) error {
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -72,6 +75,13 @@ func scripted(ctx context.Context, src tui.Source, o tui.Options) error {
 				return nil
 			case line == "panic":
 				panic("a bug")
+			case line == "panic elsewhere":
+				term.MakeRaw(os.Stdin.Fd())
+				go panic("a bug")
+				continue
+			case line == "fatal": // like "out of memory", it cannot be recovered
+				term.MakeRaw(os.Stdin.Fd())
+				new(sync.Mutex).Unlock()
 			case line == "hang":
 				fmt.Fprintf(o.Out, "hangs\r\n")
 				select {}

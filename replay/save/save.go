@@ -30,7 +30,7 @@ func Write(ctx context.Context, path string, v replay.View, opt Options) error {
 
 func write(ctx context.Context, path string, v replay.View, opt Options) error {
 	return File(path, opt.Force, func(name string) error {
-		rec, err := recorder.Create(name, recorder.FileOptions{Header: opt.Header, Payload: opt.Payload})
+		rec, err := Begin(name, v.Timeline(), opt)
 		if err != nil {
 			return err
 		}
@@ -38,11 +38,17 @@ func write(ctx context.Context, path string, v replay.View, opt Options) error {
 	})
 }
 
-// fill writes the kinds and all events. If the recorder itself fails, only Close returns that error.
-func fill(ctx context.Context, rec *recorder.File, v replay.View) error {
-	if err := rec.WriteKinds(kindsOf(v.Timeline())); err != nil {
-		return err
+// Begin creates a new recording with the kinds of a run. A Writer adds the events. It ignores Options.Force.
+func Begin(path string, run *replay.Timeline, opt Options) (*recorder.File, error) {
+	rec, err := recorder.Create(path, recorder.FileOptions{Header: opt.Header, Payload: opt.Payload})
+	if err != nil {
+		return nil, err
 	}
+	return rec, rec.WriteKinds(kindsOf(run)) // it only fails after Close
+}
+
+// fill writes all events. If the recorder itself fails, only Close returns that error.
+func fill(ctx context.Context, rec *recorder.File, v replay.View) error {
 	w := NewWriter(rec)
 	for events := range v.Batches() {
 		if err := ctx.Err(); err != nil || w.Take(events) != nil {
