@@ -263,7 +263,9 @@ func (s *server) do(cmd grammar.Command, limit cluster.Moment) error {
 	// A copy continues a line of a journal, which begins with the command's own event. A truncate has
 	// no line: its copy would run the rest of the plan, which the journal has as lines of their own.
 	s.copyFrom = s.taken + 1
-	if _, plans := cmd.(grammar.Truncate); plans {
+	// A forge has files open that a copy would share.
+	switch cmd.(type) {
+	case grammar.Truncate, grammar.Forge:
 		s.copyFrom = math.MaxInt
 	}
 	err := s.world.DoUntil(cmd, limit)

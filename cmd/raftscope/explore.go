@@ -71,7 +71,12 @@ func newExplore(s streams) *cobra.Command {
 			if err := f.complete(&opt, c.Flags()); err != nil {
 				return err
 			}
-			return cleanly(c, s, func() error { return f.search(c.Context(), s, opt) })
+			search, err := explore.Open(opt) // reading --from can take long, and Ctrl-C may end that at any point
+			if err != nil {
+				return err
+			}
+			defer search.Close()
+			return cleanly(c, s, func() error { return f.search(c.Context(), s, search, opt.Length) })
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if f.merge {
@@ -219,12 +224,7 @@ func newSeed() uint64 {
 }
 
 // search runs a search until it ends or is stopped, and prints its results.
-func (f *exploreFlags) search(ctx context.Context, s streams, opt explore.Options) error {
-	search, err := explore.Open(opt)
-	if err != nil {
-		return err
-	}
-	defer search.Close()
+func (f *exploreFlags) search(ctx context.Context, s streams, search *explore.Search, length time.Duration) error {
 	running, stop := context.WithCancel(ctx)
 	defer stop()
 	done := make(chan struct{})
@@ -256,7 +256,7 @@ func (f *exploreFlags) search(ctx context.Context, s streams, opt explore.Option
 		return ended
 	case watched != nil && ctx.Err() == nil:
 		return watched
-	case stopped && opt.Length > 0: // a job runner must not take it for complete
+	case stopped && length > 0: // a job runner must not take it for complete
 		return ended
 	case len(sum.New) > 0:
 		return errFailed

@@ -12,8 +12,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// forge replaces the files of nodes that are not running. If one of the nodes is refused, none
-// of them changes.
+// forge replaces the files of nodes that are not running. If one of the nodes is refused, or a copy
+// is interrupted, none of them changes.
 func (w *World) forge(c grammar.Forge) error {
 	nodes, err := w.stopped(c.Nodes, c)
 	if err != nil {
@@ -39,20 +39,29 @@ func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, 
 	if c.From != "" {
 		defer w.collectFreely()() // the files can be large
 	}
+	ctx, before := newPolling(w.check), *w.forger
 	for _, n := range nodes {
-		f, err := w.forger.Build(forge.Node{Name: n.name, Dir: n.dir, Started: n.booted}, c)
-		if err != nil {
-			for _, f := range all {
-				os.RemoveAll(f.Dir)
-			}
-			if errors.As(err, new(forge.Refused)) {
-				return nil, refused(err)
-			}
-			return nil, err
+		var f *forge.Files
+		if f, err = w.forger.Build(ctx, forge.Node{Name: n.name, Dir: n.dir, Started: n.booted}, c); err != nil {
+			break
 		}
 		all = append(all, f)
 	}
-	return all, nil
+	switch {
+	case ctx.cause() != nil:
+		err, *w.forger = ctx.cause(), before
+	case errors.As(err, new(forge.Refused)):
+		err = refused(err)
+	case err != nil:
+	case c.From != "" && w.limit != nil && w.past.events >= w.limit.Events && w.Now() >= w.limit.At:
+		err, *w.forger = ErrInterrupted, before // a journal that ends the command without its note was interrupted here
+	default:
+		return all, nil
+	}
+	for _, f := range all {
+		os.RemoveAll(f.Dir)
+	}
+	return nil, err
 }
 
 // isClosed reports whether a channel on which nobody sends is closed or nil.

@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -339,5 +341,39 @@ func TestForgeFromDamagedFiles(t *testing.T) {
 	}
 	if refused == 0 || refused == tries {
 		t.Errorf("%d of %d were refused", refused, tries)
+	}
+}
+
+// An interrupted copy changes nothing, and a journal repeats that.
+func TestForgeFromIsInterrupted(t *testing.T) {
+	path := alien{servers: []string{"a", "b", "c"}, terms: slices.Repeat([]uint64{1}, 20*pollEvery), term: 1}.write(t, t.TempDir())
+	cmd := enginetest.Commands(t, "forge n1 n2 from="+strconv.Quote(path))[0]
+	var end Moment
+	var digests []string
+	for _, repeats := range []bool{false, true} {
+		inWorld(t, "cluster start=off", func(w *testWorld) {
+			var err error
+			if repeats {
+				err = w.DoUntil(cmd, end)
+			} else {
+				w.poll = func() error {
+					if _, err := os.Stat(filepath.Join(w.nodes["n2"].dir+".forged", nodedir.Database)); err == nil {
+						return ErrInterrupted
+					}
+					return nil
+				}
+				err = w.Do(cmd)
+				end = Moment{w.Now(), w.past.events}
+			}
+			if left, _ := filepath.Glob("*/" + nodedir.Database); !errors.Is(err, ErrInterrupted) || left != nil {
+				t.Errorf("got %v and the files %q", err, left)
+			}
+			w.poll = nil
+			w.do(cmd.String())
+			digests = append(digests, w.Digest().String())
+		})
+	}
+	if digests[0] != digests[1] {
+		t.Errorf("the journal gives another run: %q", digests)
 	}
 }

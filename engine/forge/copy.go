@@ -20,12 +20,12 @@ import (
 const TrackedMax = 1000
 
 // copy copies the files of a real server, and renames its servers to our nodes.
-func (b *Builder) copy(f *Files, cmd grammar.Forge) error {
+func (b *Builder) copy(ctx context.Context, f *Files, cmd grammar.Forge) error {
 	path := cmd.From
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(b.base, path)
 	}
-	from, err := store.Read(context.Background(), path)
+	from, err := store.Read(ctx, path)
 	if err != nil {
 		return Refused{err}
 	}
@@ -38,7 +38,7 @@ func (b *Builder) copy(f *Files, cmd grammar.Forge) error {
 		return err
 	}
 	c.servers.meet(c.configurations())
-	if err := c.copyLog(); err != nil {
+	if err := c.copyLog(ctx); err != nil {
 		return err
 	}
 	f.Copied, f.Entries, f.Text = true, len(from.Entries), c.logText()

@@ -6,6 +6,7 @@
 package forge
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -66,8 +67,8 @@ type Node struct {
 }
 
 // Build makes the files that cmd asks for, in a folder next to the node's. The caller moves them
-// into place.
-func (b *Builder) Build(n Node, cmd grammar.Forge) (*Files, error) {
+// into place. Copying a server's files stops when ctx ends.
+func (b *Builder) Build(ctx context.Context, n Node, cmd grammar.Forge) (*Files, error) {
 	f := &Files{node: n.Name, Dir: n.Dir + ".forged"}
 	os.RemoveAll(f.Dir) // an interrupted build may have left files
 	if err := os.MkdirAll(f.Dir, 0o700); err != nil {
@@ -80,7 +81,7 @@ func (b *Builder) Build(n Node, cmd grammar.Forge) (*Files, error) {
 	case len(cmd.Terms) > 0:
 		err = b.invent(f, cmd)
 	case cmd.From != "":
-		err = b.copy(f, cmd)
+		err = b.copy(ctx, f, cmd)
 	default:
 		err = keepLog(f, n, cmd)
 	}

@@ -19,7 +19,7 @@ func build(t *testing.T, dir, line string) (*forge.Files, error) {
 	t.Helper()
 	members := raft.Configuration{Servers: []raft.Server{{ID: "n1", Address: "n1"}, {ID: "n2", Address: "n2"}}}
 	cmd := enginetest.Commands(t, line)[0].(grammar.Forge)
-	return forge.New(dir, []string{"n1", "n2"}, members).Build(forge.Node{Name: "n1", Dir: filepath.Join(dir, "n1")}, cmd)
+	return forge.New(dir, []string{"n1", "n2"}, members).Build(t.Context(), forge.Node{Name: "n1", Dir: filepath.Join(dir, "n1")}, cmd)
 }
 
 func TestBuild(t *testing.T) {

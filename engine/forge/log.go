@@ -22,7 +22,7 @@ import (
 )
 
 // copyLog copies the entries. Only configurations change, because they name servers.
-func (c *copying) copyLog() error {
+func (c *copying) copyLog(ctx context.Context) error {
 	all := c.from.Entries
 	if len(all) == 0 {
 		return nil
@@ -37,7 +37,7 @@ func (c *copying) copyLog() error {
 	}
 	defer w.db.Close()
 	var damaged, failed error
-	err = c.from.Log.Read(context.Background(), all[0].Index, all[len(all)-1].Index, func(e evidence.Contents) bool {
+	err = c.from.Log.Read(ctx, all[0].Index, all[len(all)-1].Index, func(e evidence.Contents) bool {
 		log := raft.Log{Index: e.Index, Term: e.Term, Type: raft.LogType(e.Type), Data: e.Data, Extensions: e.Extensions, AppendedAt: e.Time()}
 		if e.Type == evidence.Config || e.Type == evidence.AddPeer || e.Type == evidence.RemovePeer {
 			if log.Data, damaged = c.renamed(e); damaged != nil {
