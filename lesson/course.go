@@ -27,6 +27,29 @@ func IsCourse(text string) bool {
 	return utf8.ValidString(text) && !strings.ContainsRune(text, 0) && !ofScenario.MatchString(text)
 }
 
+// IsLesson reports whether a file is surely meant as a lesson, even if it has mistakes: it has a question, or begins with a command.
+func IsLesson(text string) bool {
+	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+		if line = strings.TrimSpace(line); strings.HasPrefix(line, "#? ") {
+			return true
+		} else if line != "" && line[0] != '#' {
+			_, err := grammar.ParseRecorded(line)
+			return err == nil || strings.HasPrefix(line, "cluster ")
+		}
+	}
+	return false
+}
+
+// CourseEntries returns the names that ParseCourse would open.
+func CourseEntries(text string) (names []string) {
+	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+		if found := courseLine.FindStringSubmatch(strings.TrimSpace(line)); found != nil && found[0][0] != '#' && len(names) < lessonsMax {
+			names = append(names, found[1]+found[2])
+		}
+	}
+	return names
+}
+
 // courseLine matches a name, which may be in quotes, and the rest of the line.
 var courseLine = regexp.MustCompile(`^(?:"([^"]+)"|(\S+))\s*(.*)$`)
 

@@ -19,10 +19,11 @@ const processesMax = 3
 
 // branches has the clusters of a cockpit, one for each branch. It implements tui.Brancher.
 type branches struct {
-	ahead  engine.Ahead
-	record recordFlags
-	seed   uint64
-	origin origin
+	ahead   engine.Ahead
+	record  recordFlags
+	seed    uint64
+	origin  origin
+	unasked *unasked
 
 	mu       sync.Mutex
 	all      []*live // the one that was used last is at the end
@@ -72,7 +73,7 @@ func (b *branches) use(l *live) {
 
 // Check implements tui.Brancher.
 func (b *branches) Check(at replay.View) error {
-	if err := b.origin.check(at); err != nil {
+	if err := cmp.Or(b.origin.check(at), b.unasked.refuse(at)); err != nil {
 		return fmt.Errorf("this cannot continue live: %w", err)
 	}
 	return nil
@@ -86,6 +87,9 @@ func (b *branches) Progress() float64 { return b.ahead.Progress() }
 
 // Branch implements tui.Brancher.
 func (b *branches) Branch(ctx context.Context, at replay.View, number int) (*replay.Timeline, tui.Controller, error) {
+	if err := b.unasked.refuse(at); err != nil {
+		return nil, nil, err
+	}
 	s, err := b.ahead.Resume(ctx, at)
 	if err != nil {
 		return nil, nil, plainError(fmt.Errorf("cannot go back: %w", b.origin.explain(err)))
@@ -100,7 +104,7 @@ func (b *branches) Branch(ctx context.Context, at replay.View, number int) (*rep
 // Refused implements tui.Brancher.
 func (b *branches) Refused(ctx context.Context, at replay.View) (refused []int, err error) {
 	j, err := b.origin.journal(at)
-	if err == nil {
+	if err = cmp.Or(err, b.unasked.refuse(at)); err == nil {
 		refused, err = j.Refused(ctx, b.ahead.Options)
 	}
 	if err != nil {

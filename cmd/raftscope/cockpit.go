@@ -113,6 +113,7 @@ type liveRun struct {
 	name      string            // of the scenario
 	first     []grammar.Command // run before the cockpit opens
 	record    recordFlags
+	reach     *reach // of a resumed recording
 	fromFiles bool   // see tui.Source
 	notice    string // the first message, unless start returns one
 

@@ -12,6 +12,7 @@ import (
 
 	"raftscope"
 	"raftscope/engine/grammar"
+	"raftscope/engine/safefile"
 	"raftscope/lesson"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -22,15 +23,15 @@ import (
 const noLesson = -1
 
 // readCourse returns the course that the first argument names or belongs to, and the position of the lesson that it
-// names. Any other scenario is a course of one lesson.
-func readCourse(args []string) (all *lesson.Course, at int, err error) {
+// names. Any other scenario is a course of one lesson. Before it reads the lessons of a course, it calls allow.
+func readCourse(args []string, allow func(*reach) error) (all *lesson.Course, at int, err error) {
 	if len(args) == 0 {
-		all, err = lesson.ParseCourse("course", raftscope.Course, shippedLesson)
+		all, err = shippedCourse()
 		return all, noLesson, err
 	}
 	name := args[0]
 	if info, err := os.Stat(name); err != nil || info.IsDir() {
-		if all, _, err = readCourse(nil); err != nil {
+		if all, err = shippedCourse(); err != nil {
 			return nil, 0, err
 		}
 		for i, l := range all.Lessons {
@@ -40,8 +41,7 @@ func readCourse(args []string) (all *lesson.Course, at int, err error) {
 		}
 	} else if info.Mode().IsRegular() && info.Size() <= grammar.FileBytesMax {
 		if text, err := os.ReadFile(name); err == nil && lesson.IsCourse(string(text)) {
-			open := func(entry string) (*grammar.File, error) { return readLesson(filepath.Dir(name), entry) }
-			all, err = lesson.ParseCourse(name, string(text), open)
+			all, err = parseCourse(name, string(text), allow)
 			return all, noLesson, err
 		}
 	}
@@ -56,21 +56,59 @@ func readCourse(args []string) (all *lesson.Course, at int, err error) {
 	return &lesson.Course{Lessons: []*lesson.Lesson{l}}, 0, nil
 }
 
-// readLesson reads a file, whose name may lack .txt. If there is none, it reads the lesson or else the scenario with
-// this name that ships with the program.
-func readLesson(folder, name string) (*grammar.File, error) {
-	path := name
-	if !filepath.IsAbs(name) {
+func shippedCourse() (*lesson.Course, error) {
+	return lesson.ParseCourse("course", raftscope.Course, shippedLesson)
+}
+
+// parseCourse reads the lessons of a course. The course may be a link to any file, so an error only quotes it if it names a lesson.
+func parseCourse(name, text string, allow func(*reach) error) (*lesson.Course, error) {
+	folder, r := filepath.Dir(name), newReach(name)
+	isCourse := false
+	for _, entry := range lesson.CourseEntries(text) {
+		path, isFile := lessonPath(folder, entry)
+		if isFile {
+			r.add(absolute(path))
+		}
+		isCourse = isCourse || isFile || slices.Contains(scenarioNames(), entry) || slices.Contains(namesIn(raftscope.Lessons), lessonName(entry))
+	}
+	if err := allow(r); err != nil {
+		return nil, err
+	}
+	return lesson.ParseCourse(name, text, func(entry string) (*grammar.File, error) {
+		if !isCourse {
+			return nil, errors.New("expected a lesson, or a course with the name of a lesson on each line. To list the lessons, type: raftscope learn")
+		}
+		return readLesson(folder, entry)
+	})
+}
+
+// lessonPath returns the path that a name in a folder stands for. The name may lack .txt.
+func lessonPath(folder, name string) (path string, isFile bool) {
+	if path = filepath.Clean(name); !filepath.IsAbs(name) {
 		path = filepath.Join(folder, name)
 	}
 	for _, path := range []string{path, path + scenarioEnd} {
 		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && path != stdinName {
-			f, err := readScenario(path, nil)
-			if err == nil && f.Cluster.Wall {
-				return nil, errNoPages(f)
-			}
-			return f, err
+			return path, true
 		}
+	}
+	return path, false
+}
+
+// readLesson reads a file. If there is none, it reads the lesson or else the scenario with this name that ships with the program.
+func readLesson(folder, name string) (*grammar.File, error) {
+	path, isFile := lessonPath(folder, name)
+	if isFile {
+		f, err := readScenario(path, nil)
+		if err == nil && f.Cluster.Wall {
+			return nil, errNoPages(f)
+		}
+		if wrong, ok := errors.AsType[*grammar.Error](err); ok {
+			if text, _ := safefile.Read(path, grammar.FileBytesMax); !lesson.IsLesson(string(text)) { // so its words may be secret
+				return nil, fmt.Errorf("%s is no lesson: line %d is no command. For details, type: raftscope run %s", path, wrong.Line, shellWord(path))
+			}
+		}
+		return f, err
 	}
 	if f, err := shippedLesson(name); err == nil {
 		return f, nil

@@ -141,7 +141,7 @@ func generate(marker, args string) (string, error) {
 		}
 		b.WriteByte('\n')
 	case "lessons":
-		course, _, err := readCourse(nil)
+		course, err := shippedCourse()
 		if err != nil {
 			return "", err
 		}

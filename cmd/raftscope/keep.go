@@ -57,7 +57,7 @@ func (k *keeper) story(ctx context.Context, run replay.View, marks []tui.Mark, p
 	defer k.mu.Unlock()
 	err = save.File(path, force, func(name string) error {
 		j, err := k.of.origin.journal(run)
-		if err != nil {
+		if err = cmp.Or(err, k.of.unasked.refuse(run)); err != nil {
 			return err
 		}
 		var expected []scenario.Mark

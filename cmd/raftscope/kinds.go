@@ -104,6 +104,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 		if err != nil {
 			return err
 		}
+		reachOf(c.Context(), file).name(s.err)
 		verdict, err := scenario.Run(c.Context(), file, io.Discard, scenario.Options{})
 		if err != nil {
 			return err

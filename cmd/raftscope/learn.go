@@ -48,8 +48,19 @@ func newLearn(s streams) *cobra.Command {
 			if err := look.check(); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			all, at, err := readCourse(args)
+			var term *terminal
+			if !check && !handout {
+				term, _ = s.terminal("")
+			}
+			all, at, err := readCourse(args, func(r *reach) error { return s.allow(c.Context(), term, r) })
 			if err != nil {
+				return err
+			}
+			var reads []*reach
+			for _, l := range all.Lessons {
+				reads = append(reads, reachOf(c.Context(), l.File))
+			}
+			if err := s.allow(c.Context(), term, reads...); err != nil {
 				return err
 			}
 			return cleanly(c, s, func() error {
@@ -127,7 +138,7 @@ func (p *cockpit) showLessons(ctx context.Context, all *lesson.Course, at int, f
 
 // completeLesson completes the names of lessons, or else of files.
 func completeLesson(_ *cobra.Command, args []string, word string) (found []string, _ cobra.ShellCompDirective) {
-	if all, _, err := readCourse(nil); err == nil && len(args) == 0 {
+	if all, err := shippedCourse(); err == nil && len(args) == 0 {
 		for _, l := range all.Lessons {
 			if strings.HasPrefix(l.Name, word) {
 				found = append(found, cobra.CompletionWithDesc(l.Name, l.Title))

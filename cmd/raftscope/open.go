@@ -84,6 +84,11 @@ func newOpen(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if run.lesson != nil { // a shared line cannot read files
+				if err := s.allow(c.Context(), term, reachOf(c.Context(), run.lesson.File)); err != nil {
+					return err
+				}
+			}
 			p := &cockpit{s: s, term: term, flags: look}
 			return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
 		},

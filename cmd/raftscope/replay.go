@@ -66,6 +66,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *input, follow bool) (er
 	}
 	r := &reading{in: in, loader: l, over: make(chan struct{})}
 	all := newBranches("", l.Header().Seed, recordFlags{}, origin(l.Header()))
+	all.unasked = &unasked{recording: l.Timeline(), reach: newReach(in.paths[0])}
 	defer p.closeBranches(all, &err)
 	err = p.showBranches(ctx, all, tui.Source{
 		Timeline: l.Timeline(), Name: in.title(), Seed: l.Header().Seed, Load: r.run, Loading: r.loading, Follow: follow,

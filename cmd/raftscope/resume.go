@@ -44,6 +44,9 @@ func newResume(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
+				if err := s.allow(c.Context(), term, run.reach); err != nil {
+					return err
+				}
 				run.record = record
 				return (&cockpit{s: s, term: term, flags: look}).showLive(c.Context(), run)
 			})
@@ -67,7 +70,8 @@ func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, err
 	if err != nil {
 		return liveRun{}, fmt.Errorf("%s: %w", path, err)
 	}
-	run := liveRun{cluster: j.Cluster, name: filepath.Base(path)}
+	run := liveRun{cluster: j.Cluster, name: filepath.Base(path), reach: newReach(path)}
+	run.reach.addRecorded(ctx, r.timeline.View(), 0)
 	if j.Past().Events() < r.timeline.Events() {
 		run.resumed = r.timeline
 	}

@@ -72,6 +72,7 @@ func newRun(s streams) *cobra.Command {
 			if err := f.record.checkInputs(file); err != nil {
 				return err
 			}
+			reachOf(c.Context(), file).name(s.err)
 			return cleanly(c, s, func() error { return run(c.Context(), s, f, file) })
 		},
 		ValidArgsFunction: completeScenario,
