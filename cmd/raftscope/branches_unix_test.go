@@ -16,18 +16,11 @@ import (
 	"raftscope/engine/datadir"
 	"raftscope/engine/grammar"
 	"raftscope/internal/golden"
-	"raftscope/internal/race"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/save"
 	"raftscope/tui"
 )
-
-func needsEqualRuns(t *testing.T) {
-	if race.Enabled {
-		t.Skip("under the race detector Go's scheduler picks at random")
-	}
-}
 
 // tell runs a command that must succeed.
 func tell(t *testing.T, c tui.Controller, line string) tui.Report {

@@ -21,6 +21,12 @@ func call(ctx context.Context, in string, args ...string) (status int, out, err 
 	return status, o.String(), e.String()
 }
 
+func needsEqualRuns(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
+	}
+}
+
 func TestWrongUsageAndInput(t *testing.T) {
 	dir := t.TempDir()
 	file := func(name, text string) string {
