@@ -76,7 +76,7 @@ func Record(t *testing.T, o Options, script func(*Cluster)) (paths []string) {
 func (c *Cluster) end() {
 	for _, s := range c.Servers {
 		if s.life != nil {
-			c.check(s.life.recorder.Close())
+			s.copyFile()
 		}
 	}
 	for _, s := range c.Servers {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"sync/atomic"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -118,14 +119,27 @@ func (l *life) shutDown() error {
 // Kill ends the server like kill -9. Its file keeps only what the recorder had written.
 func (s *Server) Kill() {
 	c, l := s.cluster, s.life
-	info, err := os.Stat(s.path)
-	c.check(err)
 	l.listener.hangUp()
-	s.life, s.store = nil, c.copyOf(s.store)
-	c.check(l.recorder.Close())
-	c.check(os.Truncate(s.path, info.Size()))
+	store := c.copyOf(s.store)
+	s.freezeFile()
+	s.life, s.store = nil, store
 	// Its raft runs on without a network and with the old store, until it has failed all writes.
 	time.AfterFunc(10*time.Second, func() { _ = l.shutDown() })
+}
+
+// copyFile ends the recording like a copy of a running server's file, which has all calls so far.
+func (s *Server) copyFile() {
+	_, err := s.life.recorder.WriteTo(io.Discard) // it also sends them to the file
+	s.cluster.check(err)
+	synctest.Wait()
+	s.freezeFile()
+}
+
+// freezeFile closes the recorder, and removes what that adds to the file.
+func (s *Server) freezeFile() {
+	info, err := os.Stat(s.path)
+	s.cluster.check(err)
+	s.cluster.check(errors.Join(s.life.recorder.Close(), os.Truncate(s.path, info.Size())))
 }
 
 // LoseEntries removes the last n entries from the disk of a server that is down, as a store without fsync can.
