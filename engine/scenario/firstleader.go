@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -18,15 +19,16 @@ type WrongLeader struct {
 	Better []string    // with each of these as the first leader, the scenario gets past it
 }
 
-// blameEventsMax is the longest run that BlameLeader repeats. Nobody has asked for that work, so it must be quick.
+// blameEventsMax is how far into a run BlameLeader looks. Nobody has asked for that work, so it must be quick.
 const blameEventsMax = 50_000
 
 // BlameLeader takes what Run has returned, and finds out whether the first election is the cause of a failure. It runs the
 // scenario up to that failure with each voter as the first leader. The answer is yes if it fails again with the node
-// that has won, and passes with another one. The first of these keeps it from blaming what only depends on timing.
+// that has won, and passes with another one. If it passes with the same winner, the cause is only timing.
 func BlameLeader(ctx context.Context, f *grammar.File, v Verdict, failed error) (w WrongLeader, ok bool) {
 	w.At, ok = firstFailure(v, failed)
-	if !ok || f.Cluster.Leader != "" || f.Cluster.Wall || v.Events > blameEventsMax || len(grammar.FilesRead(f.Commands())) > 0 {
+	slow := cmp.Or(v.missedAfter, v.Events) > blameEventsMax || len(grammar.FilesRead(f.Commands())) > 0
+	if !ok || slow || f.Cluster.Leader != "" || f.Cluster.Wall {
 		return w, false
 	}
 	voters := f.Cluster.Electable()

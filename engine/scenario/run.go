@@ -54,6 +54,8 @@ type Verdict struct {
 	Kept         *replay.Timeline // the run
 
 	Diagnoses []finding.Diagnosis // which bugs explain the violations
+
+	missedAfter int // events before the first expectation that failed
 }
 
 // OK reports whether all expectations held, all violations were expected, and the history is
@@ -207,6 +209,7 @@ func (r *runner) expect(c grammar.Expect) error {
 		return nil
 	}
 	r.verdict.Failed++
+	r.verdict.missedAfter = cmp.Or(r.verdict.missedAfter, t.Events())
 	r.verdict.Missed = append(r.verdict.Missed, c.Position())
 	failure := fmt.Sprintf("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, saw)
 	r.w.say("%s", failure)
