@@ -38,6 +38,9 @@ func newBug(s streams) *cobra.Command {
 			if err := look.check(); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
+			if text || len(args) == 0 {
+				warnUnused(c, "without the cockpit", lookFlags...)
+			}
 			all := bugs()
 			if len(args) == 0 {
 				return listBugs(s.out, columns(s.out), all)

@@ -54,6 +54,9 @@ func newCheck(s streams) *cobra.Command {
 			"  raftscope check n1.rsc n2.rsc n3.rsc\n" +
 			"  raftscope check --rules",
 		RunE: func(c *cobra.Command, args []string) error {
+			if list {
+				warnUnused(c, "with --rules", "from", "to")
+			}
 			switch {
 			case list && len(args) > 0:
 				return &usageError{c.CommandPath(), errors.New("--rules takes no FILE: type only raftscope check --rules")}

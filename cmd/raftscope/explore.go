@@ -68,6 +68,9 @@ func newExplore(s streams) *cobra.Command {
 			if err := cmp.Or(err, f.look.check()); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
+			if f.json {
+				warnUnused(c, "with --json", "theme", "ascii")
+			}
 			if err := f.complete(&opt, c.Flags()); err != nil {
 				return err
 			}

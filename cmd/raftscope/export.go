@@ -86,6 +86,9 @@ func newExport(s streams) *cobra.Command {
 			if err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
+			if job.output == stdinName || job.toAddress() {
+				warnUnused(c, "without a file to overwrite", "force")
+			}
 			return cleanly(c, s, func() error {
 				if job.in, err = findInput(c.Context(), args, cutFlags{}); err != nil {
 					return err

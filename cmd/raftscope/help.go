@@ -22,6 +22,9 @@ func newHelp(s streams) *cobra.Command {
 			root := c.Root()
 			switch {
 			case man:
+				if len(args) > 0 {
+					fmt.Fprintln(s.err, "raftscope: warning: --man prints the page of all commands, and takes no argument")
+				}
 				return writeMan(s.out, root)
 			case len(args) == 0:
 				return root.Help()

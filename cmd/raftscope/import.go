@@ -76,7 +76,7 @@ func newImport(s streams) *cobra.Command {
 					_, err = fmt.Fprintf(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", replay.Plural(got.Events, "event"), shellWord(to))
 					return err
 				}
-				counts, err := importTraces(c.Context(), s.in, args[1:], to, force)
+				counts, err := importTraces(c.Context(), s, args[1:], to, force)
 				if err != nil {
 					return err
 				}
@@ -102,11 +102,11 @@ func newImport(s streams) *cobra.Command {
 }
 
 // importTraces writes a recording with the contents of dqlite's traces. If it fails, it leaves no file.
-func importTraces(ctx context.Context, in io.Reader, paths []string, to string, force bool) (dqlite.Counts, error) {
+func importTraces(ctx context.Context, s streams, paths []string, to string, force bool) (dqlite.Counts, error) {
 	var traces []io.Reader
 	var names []string
 	for _, path := range paths {
-		trace, name := in, "stdin"
+		trace, name := s.in, "stdin"
 		if path != stdinName {
 			name = path
 			file, err := openImported(path, "trace", to)
@@ -129,6 +129,9 @@ func importTraces(ctx context.Context, in io.Reader, paths []string, to string, 
 		return r.Counts(), existsError("output", to)
 	case err != nil:
 		return r.Counts(), fmt.Errorf("write %s: %w", to, err)
+	}
+	for _, i := range r.Unused() {
+		fmt.Fprintf(s.err, "raftscope: warning: %s has no lines about state machines\n", shellWord(names[i]))
 	}
 	return r.Counts(), nil
 }

@@ -49,8 +49,13 @@ func newLearn(s streams) *cobra.Command {
 				return &usageError{c.CommandPath(), err}
 			}
 			var term *terminal
-			if !check && !handout {
+			if check || handout {
+				warnUnused(c, "without the cockpit", lookFlags...)
+			} else {
 				term, _ = s.terminal("")
+			}
+			if pictures == "" {
+				warnUnused(c, "without --pictures FOLDER", "force")
 			}
 			all, at, err := readCourse(args, func(r *reach) error { return s.allow(c.Context(), term, r) })
 			if err != nil {

@@ -58,6 +58,7 @@ func newOpen(s streams) *cobra.Command {
 			case len(args) == 1 && notResults(args[0]) != nil:
 				return notResults(args[0])
 			case len(args) == 0 && len(files.as) == 0 && !prints:
+				warnUnused(c, "without a SCENARIO", append(lookFlags, "record")...)
 				return listScenarios(s.out, columns(s.out))
 			case len(args) == 0 && len(files.as) == 0:
 				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}

@@ -68,6 +68,7 @@ func execute(ctx context.Context, args []string, s streams) int {
 	root.SetIn(s.in)
 	root.SetOut(s.out)
 	root.SetErr(s.err)
+	warnRepeated(root, args)
 	err := root.ExecuteContext(ctx)
 	if line := s.shortfall(); line != "" {
 		fmt.Fprintln(s.err, "raftscope:", line)

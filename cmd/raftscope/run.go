@@ -56,6 +56,12 @@ func newRun(s streams) *cobra.Command {
 			if err := cmp.Or(checkReseed(c.Flags()), f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
+			if f.many > 0 {
+				warnUnused(c, "with --schedules", "stats", "explain", "real", "moves", "depth", "kind", "json")
+			}
+			if f.files == "" {
+				warnUnused(c, "without a folder", "files")
+			}
 			file, err := readScenario(args[0], s.in)
 			if err != nil {
 				return err

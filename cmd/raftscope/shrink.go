@@ -38,6 +38,9 @@ func newShrink(s streams) *cobra.Command {
 			"  raftscope shrink wrong-commit",
 		Args: arguments(1, 1, "a SCENARIO"),
 		RunE: func(c *cobra.Command, args []string) error {
+			if f.output == "" {
+				warnUnused(c, "without --output FILE", "force")
+			}
 			file, err := readScenario(args[0], s.in)
 			if err != nil {
 				return err

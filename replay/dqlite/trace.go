@@ -15,6 +15,7 @@ type trace struct {
 	parser parser
 	line   line // the next one about a machine, or of form other
 	ended  bool
+	used   bool // it had a line about a machine
 }
 
 // advance reads up to the next line about a machine, unless there is one already.
