@@ -6,6 +6,9 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 [ $# -gt 0 ] || set -- linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64
 
+# What an archive has besides the program. TestArchiveHasThePages checks it against the README.
+pages=(LICENSE README.md CHANGELOG.md CONTRIBUTING.md docs)
+
 dist=$PWD/dist
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -35,7 +38,7 @@ for target; do
   build "$program"
   git -c tar.umask=0022 archive --format="$format" --output="$dist/$name.$format" \
     --prefix="$name/completions/" "${completions[@]/#/--add-file=}" \
-    --prefix="$name/" --add-file="$program" --add-file="$work/raftscope.1" HEAD LICENSE README.md
+    --prefix="$name/" --add-file="$program" --add-file="$work/raftscope.1" HEAD "${pages[@]}"
   echo "dist/$name.$format"
 done
 cd "$dist"
