@@ -49,7 +49,7 @@ func TestUnseeded(t *testing.T) {
 // election returns the line of a transcript that says who became the leader, and when.
 func election(t *testing.T, transcript string) string {
 	t.Helper()
-	line := regexp.MustCompile(`(?m)^ .*leader.*$`).FindString(transcript)
+	line := regexp.MustCompile(`(?m)^ .* leads in term .*$`).FindString(transcript)
 	if line == "" {
 		t.Fatalf("no leader in:\n%s", transcript)
 	}
