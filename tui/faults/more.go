@@ -83,9 +83,10 @@ func (b *builder) recover(name string) dialog.Item {
 	c, is, n := grammar.Recover{Nodes: []string{name}}, b.Node(name), b.name(name)
 	it := able(edit("V", "recover it (peers.json)", c, n+" becomes the only voter, and its whole log counts as committed."), b.state(name), c)
 	_, unreadable := b.BadDisk(name)
+	log := b.lastLoaded(name)
 	lacks := slices.ContainsFunc(strings.Split(unreadable, ", "), func(text string) bool {
 		index, _ := strconv.ParseUint(text, 10, 64)
-		return is.Snapshot < index && index <= is.Last
+		return log.Snapshot < index && index <= log.Last
 	})
 	switch {
 	case it.Refused != "":
@@ -95,4 +96,16 @@ func (b *builder) recover(name string) dialog.Item {
 		it.Refused = n + " cannot read an entry, and a recovery reads them all."
 	}
 	return it
+}
+
+// lastLoaded returns a node as it was when it last showed a log. A life that ends before raft has read
+// the log shows none, although the files still have it.
+func (b *builder) lastLoaded(name string) replay.NodeState {
+	for v := b.View; ; {
+		is, life := v.Node(name), v.Newest(catalog.Node, name)
+		if is.Last > 0 || !life.Known() {
+			return is
+		}
+		v = v.Timeline().At(life.BornEvent())
+	}
 }
