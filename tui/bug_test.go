@@ -116,7 +116,7 @@ func TestBugContinues(t *testing.T) {
 	for c.keys("s"); !c.m.walk().over(); {
 		c.page().isFine()
 	}
-	if got, want := digest(c.m), goldenDigest(t, "phantom-configuration"); got != want {
+	if got, want := digest(c.m), headlessDigest(t, "phantom-configuration"); got != want {
 		t.Errorf("the digest is %s, expected %s", got, want)
 	}
 	c.keys("!").tells(c.m.src.Bug.Look)

@@ -1,15 +1,13 @@
 package tui
 
 import (
-	"errors"
 	"io/fs"
-	"os"
-	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"raftscope"
+	"raftscope/internal/scenariotest"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/pane"
 )
@@ -59,7 +57,7 @@ func TestWalkEveryScenario(t *testing.T) {
 				c.keys("space")
 			}
 			c.shows("This was the last page")
-			if got, want := digest(c.m), goldenDigest(t, name); got != want {
+			if got, want := digest(c.m), headlessDigest(t, name); got != want {
 				t.Errorf("the digest is %s, expected %s", got, want)
 			}
 		})
@@ -104,28 +102,19 @@ func TestActBetweenLines(t *testing.T) {
 	}
 }
 
-func digest(m *Model) string {
+func digest(m *Model) string { return digestOf(m.timeline()) }
+
+func digestOf(run *replay.Timeline) string {
 	var d sm.Digest
-	for i := range m.timeline().Events() {
-		e := m.timeline().Event(i)
+	for i := range run.Events() {
+		e := run.Event(i)
 		d.Add(&e)
 	}
 	return d.String()
 }
 
-// goldenDigest returns the digest at the end of a scenario's transcript.
-func goldenDigest(t *testing.T, name string) string {
+// headlessDigest returns the digest that raftscope run gives for a scenario.
+func headlessDigest(t *testing.T, name string) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "testdata", "scenarios", name+".golden"))
-	if errors.Is(err, fs.ErrNotExist) {
-		text, err = os.ReadFile(filepath.Join("..", "testdata", "scenarios", "findings", name+".golden"))
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	found := regexp.MustCompile(`digest ([0-9a-f]{16})`).FindAllSubmatch(text, -1)
-	if len(found) == 0 {
-		t.Fatalf("%s.golden has no digest", name)
-	}
-	return string(found[len(found)-1][1])
+	return digestOf(scenariotest.Run(t, name))
 }

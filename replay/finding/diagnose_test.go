@@ -130,10 +130,10 @@ func TestVariants(t *testing.T) {
 			name: "a lost restore whose node votes by it",
 			scenario: `cluster seed=2 net=5ms..40ms disk=3ms..30ms inflight=1
 advance 3.2s ; write n2 set x 1 x2 wait ; snapshot n2 wait ; write n2 set x 2 wait
-restore from=n2 ; cut n2 | n1 n3 ; write n2 set x 3 x3
+cut n2 | n1 n3 ; write n2 set x 3 x3 ; advance 100ms ; restore from=n2
 run until leader and not leader n2 ; write n3 set x 4 wait
-heal ; advance 7.35s ; write n3 set x 5 wait
-cut n3 | n1 n2 ; run until violation leader-completeness ; expect violation`,
+heal ; advance 7.35s ; cut n3 | n1 ; write n3 set x 5 wait
+cut n3 | n1 n2 ; elect n1 ; run until violation leader-completeness ; expect violation`,
 			want: []string{"leader-completeness by lost-restore in raft.go, restoreUserSnapshot"},
 		},
 		{
