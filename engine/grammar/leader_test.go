@@ -9,7 +9,7 @@ func TestFirstLeader(t *testing.T) {
 	for line, want := range map[string]string{
 		"cluster leader=n5 nodes=5":             "cluster nodes=5 leader=n5",
 		"cluster leader=b names=a,b":            "cluster names=a,b leader=b",
-		"cluster leader=none":                    "cluster",
+		"cluster leader=none":                   "cluster",
 		"cluster leader=n4":                     `1:9: got "leader=n4", expected a voter as the leader: one of n1, n2, n3`,
 		"cluster nonvoters=1 leader=n3":         `1:21: got "leader=n3", expected a voter as the leader: one of n1, n2`,
 		"cluster leader=n3 voters=2":            `1:9: got "leader=n3", expected a voter as the leader: one of n1, n2`,

@@ -165,7 +165,15 @@ func checkRefused(t *testing.T, s *engine.Session, items []dialog.Item, stopped 
 			if stopped[c.Node] {
 				continue
 			}
+		case grammar.Address:
+			if stopped[c.Node] {
+				continue
+			}
 		case grammar.Forge:
+			if stopped[c.Nodes[0]] {
+				continue
+			}
+		case grammar.Recover:
 			if stopped[c.Nodes[0]] {
 				continue
 			}
