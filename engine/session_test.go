@@ -355,7 +355,8 @@ func TestHostErrorReachesTheSession(t *testing.T) {
 		host bool
 	}{{fmt.Errorf("start n1: %w", cluster.HostError{Err: errors.New("full")}), true}, {errors.New("raft does not start"), false}} {
 		err := commandError(Status{Class: class(c.err), Error: c.err.Error()})
-		if !errors.Is(err, ErrBroken) || errors.Is(err, ErrHost) != c.host || !strings.HasSuffix(err.Error(), "cannot continue: "+c.err.Error()) {
+		if !errors.Is(err, ErrBroken) || errors.Is(err, ErrHost) != c.host || !strings.Contains(err.Error(), "cannot continue: "+c.err.Error()) ||
+			strings.Contains(err.Error(), "RAFTSCOPE_DATA") != c.host {
 			t.Errorf("%v came as %v", c.err, err)
 		}
 	}

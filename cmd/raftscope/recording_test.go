@@ -115,7 +115,7 @@ func TestBadRecordings(t *testing.T) {
 	}
 	for _, args := range [][]string{
 		{"tree", keptRecording, "exec#999999"}, {"tree", keptRecording, "nothing#1"}, {"tree", keptRecording, "exec"},
-		{"tree", keptRecording, "--at", "soon"}, {"logs", keptRecording, "--at", "-1s"}, {"nodes", keptRecording, "--at", "99h"}, {"events", keptRecording, "--filter", "kind:nothing"},
+		{"tree", keptRecording, "--at", "soon"}, {"logs", keptRecording, "--at", "-1s"}, {"nodes", keptRecording, "--at", "99999999"}, {"events", keptRecording, "--filter", "kind:nothing"},
 		{"run", "--record", file("there", nil), "../../testdata/scenarios/election.txt"},
 		{"run", "--record", filepath.Join(dir, "no", "folder.rsc"), "../../testdata/scenarios/election.txt"},
 		{"run", "--force", "--record", file("own", []byte("forge n1 from=db")), file("own", []byte("forge n1 from=db"))},
