@@ -34,7 +34,7 @@ func TestNames(t *testing.T) {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (d.Name() == "testdata" || path == "bench" || path == filepath.Join("sm", "catalog") || path == filepath.Join("engine", "grammar")):
+		case d.IsDir() && (d.Name() == "testdata" || path == "bench" || path == filepath.Join("sm", "catalog") || path == filepath.Join("internal", "grammar")):
 			return filepath.SkipDir
 		case !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
 			return nil

@@ -38,7 +38,7 @@ var phrases = []struct{ wrong, better string }{
 
 // plainFolders are those whose errors and help texts are checked, with their
 // subfolders.
-var plainFolders = []string{"cmd/raftscope", "engine", "examples", "recorder", "replay", "tui"}
+var plainFolders = []string{"engine", "examples", "internal", "recorder", "replay", "tui"}
 
 // plainCalls are the functions that take a text for people, plainFields the
 // fields that hold one.
@@ -93,7 +93,7 @@ func TestPlainEnglish(t *testing.T) {
 	})
 	for _, folder := range plainFolders {
 		each(t, folder, ".go", func(path string) {
-			if !strings.HasSuffix(path, "_test.go") {
+			if !strings.HasSuffix(path, "_test.go") && !under(path, "internal/testing") {
 				checkGo(t, path, check)
 			}
 		})

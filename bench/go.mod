@@ -1,4 +1,5 @@
-module raftscope/bench
+// The path is below engine, so that the peer in cost can use the recorder's tap.
+module raftscope/engine/bench
 
 go 1.26.0
 

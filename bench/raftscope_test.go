@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/sm"
 )
 

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/engine/grammar"
-	"raftscope/internal/enginetest"
+	"raftscope/internal/grammar"
+	"raftscope/internal/testing/enginetest"
 	"raftscope/replay"
 )
 

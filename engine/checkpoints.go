@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/engine/clone"
-	"raftscope/engine/cluster"
+	"raftscope/engine/internal/cluster"
+	"raftscope/engine/internal/forkproc"
 	"raftscope/sm"
 )
 
@@ -41,7 +41,7 @@ type Checkpoints struct {
 
 // checkpoint is a paused copy. Its moment and digest say which runs it belongs to.
 type checkpoint struct {
-	copy   *clone.Copy
+	copy   *forkproc.Copy
 	at     cluster.Moment
 	digest sm.Digest
 	inside bool // it is in the middle of a command
@@ -57,7 +57,7 @@ type checkpoint struct {
 
 // NewCheckpoints returns an empty set of checkpoints. The caller must close it.
 func NewCheckpoints() *Checkpoints {
-	return &Checkpoints{Every: 40 * time.Millisecond, Patience: 2 * time.Second, off: !clone.Supported}
+	return &Checkpoints{Every: 40 * time.Millisecond, Patience: 2 * time.Second, off: !forkproc.Supported}
 }
 
 // Close ends all checkpoints and removes their folders. Sessions continue, even those that began at a
@@ -166,7 +166,7 @@ func (cs *Checkpoints) fail(c *checkpoint) {
 }
 
 // discard kills a copy that is no checkpoint, and waits only if Close can no longer do that.
-func (cs *Checkpoints) discard(c *clone.Copy) {
+func (cs *Checkpoints) discard(c *forkproc.Copy) {
 	cs.mu.Lock()
 	closed := cs.closed
 	if !closed {

@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/engine/clone"
-	"raftscope/engine/datadir"
-	"raftscope/engine/grammar"
-	"raftscope/engine/nodedir"
+	"raftscope/engine/internal/forkproc"
+	"raftscope/internal/files/datadir"
+	"raftscope/internal/files/nodedir"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
 
@@ -26,7 +26,7 @@ var kills = flag.Int("kills", 3, "how often TestKilledAtRandom kills a parent, a
 // privateData gives a test a folder for its processes. At the end, it must be empty.
 func privateData(t *testing.T) (dir string) {
 	t.Helper()
-	if !clone.Supported {
+	if !forkproc.Supported {
 		t.Skip("this build does not copy processes")
 	}
 	dir, err := os.MkdirTemp(datadir.Base(), "checkpoints with a space ")

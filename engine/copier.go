@@ -4,8 +4,8 @@ import (
 	"os"
 	"time"
 
-	"raftscope/engine/chance"
-	"raftscope/engine/clone"
+	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/runtimeseed"
 )
 
 // checkpointsEnv is Checkpoints.Every. With zero, the debuggee has no link and leaves no checkpoints.
@@ -21,7 +21,7 @@ const (
 
 // copier is the part of a debuggee that leaves checkpoints.
 type copier struct {
-	orders clone.Orders
+	orders forkproc.Orders
 	every  time.Duration // the least work between two checkpoints; zero turns them off
 	pause  time.Duration // the work from the last checkpoint to the next, if the debuggee is never idle
 	last   time.Duration // the work up to the last checkpoint
@@ -32,7 +32,7 @@ type copier struct {
 func newCopier() *copier {
 	c := new(copier)
 	c.every, _ = time.ParseDuration(os.Getenv(checkpointsEnv))
-	c.plan(clone.Size{}, nil)
+	c.plan(forkproc.Size{}, nil)
 	return c
 }
 
@@ -54,7 +54,7 @@ func (c *copier) due(work time.Duration) bool {
 
 // plan sets the pause after a checkpoint. It begins short, because users expect more of a short run.
 // It is longer if the process is large, or could not be copied.
-func (c *copier) plan(size clone.Size, failed error) {
+func (c *copier) plan(size forkproc.Size, failed error) {
 	const shortest, longest = 2, 8 // times every
 	const large = 64 << 20
 	const folderWeight = 8 // files are copied in full, but of memory only the pages that change
@@ -121,10 +121,10 @@ func (s *server) park() error {
 	}
 }
 
-func (s *server) fork(order *clone.Order) (isCopy bool, size clone.Size, err error) {
+func (s *server) fork(order *forkproc.Order) (isCopy bool, size forkproc.Size, err error) {
 	// Copying must not fill the runtime's caches, or raft would draw other random numbers.
-	chance.Quiet()
-	defer chance.Quiet()
+	runtimeseed.Quiet()
+	defer runtimeseed.Quiet()
 	if isCopy, size, err = order.Fork(); isCopy {
 		s.dir, s.copier.isCopy = order.Dir(), true
 	}

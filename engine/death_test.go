@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/engine/grammar"
-	"raftscope/internal/enginetest"
+	"raftscope/internal/grammar"
+	"raftscope/internal/testing/enginetest"
 )
 
 // If a debuggee dies while it waits, the next command reports it.

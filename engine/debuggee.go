@@ -14,15 +14,15 @@ import (
 	"syscall"
 	"time"
 
-	"raftscope/engine/chance"
-	"raftscope/engine/clone"
-	"raftscope/engine/cluster"
-	"raftscope/engine/datadir"
-	"raftscope/engine/fault"
-	"raftscope/engine/grammar"
-	"raftscope/engine/rawio"
+	"raftscope/engine/internal/cluster"
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/runtimeseed"
+	"raftscope/internal/breaks"
+	"raftscope/internal/files/datadir"
+	"raftscope/internal/grammar"
+	"raftscope/internal/rawio"
 	"raftscope/recorder"
-	"raftscope/replay/breaks"
 	"raftscope/sm"
 )
 
@@ -45,7 +45,7 @@ func MaybeDebuggee() {
 	wall := os.Getenv(wallEnv) != ""
 	runtime.MemProfileRate = 0 // profiling draws random numbers
 	if !wall {
-		chance.Quiet()
+		runtimeseed.Quiet()
 	}
 	os.Exit(debuggee(wall))
 }
@@ -96,7 +96,7 @@ func cleanOnSignal(dir string, wall bool) {
 	// generators of that thread are not seeded, so this must happen before raft starts.
 	if !wall {
 		runtime.Gosched()
-		chance.Quiet()
+		runtimeseed.Quiet()
 	}
 	go func() {
 		<-c
@@ -349,7 +349,7 @@ func (s *server) status(phase string, failed error) statusFrame {
 
 func (s *server) send(st statusFrame) error {
 	if s.copier.isCopy {
-		clone.DieAfter(2 * stuckAfter) // a session that is still there ends it sooner
+		forkproc.DieAfter(2 * stuckAfter) // a session that is still there ends it sooner
 	}
 	payload, err := json.Marshal(st)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"syscall"
 
-	"raftscope/engine/datadir"
+	"raftscope/internal/files/datadir"
 )
 
 // memoryError is a memory.ErrFull. It is also an ErrHost, because it says nothing about the cluster.

@@ -6,8 +6,8 @@ import (
 	"sort"
 	"sync/atomic"
 
-	"raftscope/engine/cluster"
-	"raftscope/engine/grammar"
+	"raftscope/engine/internal/cluster"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/sm"
 )
 

@@ -5,7 +5,7 @@ import (
 	"os"
 	"time"
 
-	"raftscope/engine/rawio"
+	"raftscope/internal/rawio"
 )
 
 // pauseEnv makes a debuggee pause at random moments, for up to the given duration. With it, `run

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 )
 
 // errOutput: the session no longer reads the output.

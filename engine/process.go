@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"raftscope/engine/clone"
-	"raftscope/engine/datadir"
+	"raftscope/engine/internal/forkproc"
+	"raftscope/internal/files/datadir"
 )
 
 // setup is what a debuggee learns at its start. Its copies keep it.
@@ -67,7 +67,7 @@ func (s *Session) startProgram(wall bool) error {
 	}
 	var every time.Duration
 	if !wall && s.opt.Checkpoints.wanted() {
-		if link, far, err := clone.NewLink(); err == nil { // the session also works without
+		if link, far, err := forkproc.NewLink(); err == nil { // the session also works without
 			defer far.Close()
 			s.trail.link, cmd.ExtraFiles, every = link, []*os.File{far}, s.opt.Checkpoints.Every
 		}

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/engine/datadir"
-	"raftscope/engine/grammar"
+	"raftscope/internal/files/datadir"
+	"raftscope/internal/grammar"
 )
 
 func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }

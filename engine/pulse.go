@@ -5,8 +5,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftscope/engine/clone"
-	"raftscope/engine/rawio"
+	"raftscope/engine/internal/forkproc"
+	"raftscope/internal/rawio"
 	"raftscope/recorder"
 )
 
@@ -29,7 +29,7 @@ func (s *server) pulse() func() {
 		}
 		last.Store(now)
 		if s.copier.isCopy {
-			clone.DieAfter(2 * stuckAfter)
+			forkproc.DieAfter(2 * stuckAfter)
 		}
 		s.out(frame.Bytes()) // a pipe takes so few bytes at once. If it is closed, the next report fails.
 	}

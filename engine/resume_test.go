@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/race"
+	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -11,13 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/engine/cluster"
-	"raftscope/engine/grammar"
-	"raftscope/engine/nodedir"
-	"raftscope/internal/enginetest"
-	"raftscope/internal/race"
+	"raftscope/engine/internal/cluster"
+	"raftscope/internal/breaks"
+	"raftscope/internal/files/nodedir"
+	"raftscope/internal/grammar"
+	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/race"
 	"raftscope/replay"
-	"raftscope/replay/breaks"
 	"raftscope/sm"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"raftscope/engine/chance"
-	"raftscope/engine/clone"
-	"raftscope/engine/grammar"
+	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/runtimeseed"
+	"raftscope/internal/grammar"
 )
 
 // toolchain is the newest Go release with which everything works.
@@ -25,7 +25,7 @@ var (
 type Support struct {
 	goRelease, system string // like go1.27.3 and linux
 	newerGo           bool   // than toolchain
-	seeded            chance.Reach
+	seeded            runtimeseed.Reach
 	monitor           error // why Go's monitor thread cannot be stopped on Linux
 	checkpoints       bool
 	couldFork         bool // checkpoints only depend on the Go release
@@ -35,8 +35,8 @@ type Support struct {
 // in virtual time. Until then, the system may still refuse ptrace.
 func KnownSupport() (s Support, ran bool) {
 	s = Support{
-		goRelease: runtime.Version(), system: runtime.GOOS, newerGo: newerGo, seeded: chance.Seeded(),
-		checkpoints: clone.Supported, couldFork: runtime.GOOS == "linux" && runtime.GOARCH == "amd64",
+		goRelease: runtime.Version(), system: runtime.GOOS, newerGo: newerGo, seeded: runtimeseed.Seeded(),
+		checkpoints: forkproc.Supported, couldFork: runtime.GOOS == "linux" && runtime.GOARCH == "amd64",
 	}
 	if err := monitorErr.Load(); err != nil {
 		s.monitor = *err
@@ -67,11 +67,11 @@ type Guarantee struct {
 func (s Support) Guarantees() []Guarantee {
 	timeouts, selects := Guarantee{Name: "seeded election timeouts"}, Guarantee{Name: "deterministic runs"}
 	busy, fast := Guarantee{Name: "deterministic on a busy machine"}, Guarantee{Name: "checkpoints, for fast time travel"}
-	if s.seeded == chance.OwnTimeouts {
+	if s.seeded == runtimeseed.OwnTimeouts {
 		timeouts.Missing = "a seed gives other timeouts than with " + toolchain
 	}
 	switch {
-	case s.seeded != chance.Everything:
+	case s.seeded != runtimeseed.Everything:
 		selects.Missing = "raftscope cannot seed the selects of " + s.goRelease
 		busy.Missing = "needs deterministic runs"
 	case s.system != "linux":
@@ -95,9 +95,9 @@ func (s Support) Shortfall() string {
 	var parts []string
 	lost := ""
 	switch {
-	case s.seeded == chance.OwnTimeouts:
+	case s.seeded == runtimeseed.OwnTimeouts:
 		lost = "seeds give other elections, and undo can fail"
-	case s.seeded == chance.Timeouts:
+	case s.seeded == runtimeseed.Timeouts:
 		lost = "equal seeds can give different runs, and undo can fail"
 	case s.newerGo && s.couldFork:
 		lost = "checkpoints are off, so time travel is slower"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftscope/engine/chance"
+	"raftscope/engine/internal/runtimeseed"
 )
 
 func TestSupport(t *testing.T) {
@@ -23,13 +23,13 @@ func TestSupport(t *testing.T) {
 			"runs can differ on a busy machine (ptrace: permission denied). To fix that, allow ptrace"},
 		{"a newer Go that obeys", func(s *Support) { s.newerGo, s.checkpoints = true, false }, []bool{true, true, true, false},
 			"with go1.99, checkpoints are off, so time travel is slower. To fix that, build with GOTOOLCHAIN=" + toolchain},
-		{"a newer Go with other selects", func(s *Support) { s.newerGo, s.checkpoints, s.seeded = true, false, chance.Timeouts }, []bool{true, false, false, false},
+		{"a newer Go with other selects", func(s *Support) { s.newerGo, s.checkpoints, s.seeded = true, false, runtimeseed.Timeouts }, []bool{true, false, false, false},
 			"with go1.99, equal seeds can give different runs, and undo can fail. To fix that, build with GOTOOLCHAIN=" + toolchain},
-		{"nothing", func(s *Support) { s.checkpoints, s.seeded, s.monitor = false, chance.OwnTimeouts, denied }, []bool{false, false, false, false},
+		{"nothing", func(s *Support) { s.checkpoints, s.seeded, s.monitor = false, runtimeseed.OwnTimeouts, denied }, []bool{false, false, false, false},
 			"with go1.99, seeds give other elections, and undo can fail. To fix that, build with GOTOOLCHAIN=" + toolchain +
 				". Also, runs can differ on a busy machine (ptrace: permission denied). To fix that, allow ptrace"},
 	} {
-		s := Support{goRelease: "go1.99", system: "linux", seeded: chance.Everything, checkpoints: true, couldFork: true}
+		s := Support{goRelease: "go1.99", system: "linux", seeded: runtimeseed.Everything, checkpoints: true, couldFork: true}
 		c.change(&s)
 		var holds []bool
 		for _, g := range s.Guarantees() {

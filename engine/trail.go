@@ -3,17 +3,17 @@ package engine
 import (
 	"context"
 
-	"raftscope/engine/clone"
-	"raftscope/engine/cluster"
-	"raftscope/engine/datadir"
+	"raftscope/engine/internal/cluster"
+	"raftscope/engine/internal/forkproc"
+	"raftscope/internal/files/datadir"
 )
 
 // trail is a session's part in leaving checkpoints. The debuggee decides when one is due, but it
 // needs an order. So the session always keeps one order open, and owns that copy until it is reported.
 type trail struct {
-	link *clone.Link // nil if the session leaves no checkpoints
-	open *clone.Copy // may be nil
-	last *checkpoint // the newest one of this run; may be nil
+	link *forkproc.Link // nil if the session leaves no checkpoints
+	open *forkproc.Copy // may be nil
+	last *checkpoint    // the newest one of this run; may be nil
 }
 
 // extendTrail is called for each status. report may be nil.

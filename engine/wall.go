@@ -9,7 +9,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"raftscope/engine/rawio"
+	"raftscope/internal/rawio"
 )
 
 // wallEnv is set for a debuggee whose cluster runs on the wall clock. It is an ordinary Go program: no

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/engine/datadir"
+	"raftscope/internal/files/datadir"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
 )
 

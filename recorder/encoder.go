@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/wire"
 	"raftscope/recorder"
-	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

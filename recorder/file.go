@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

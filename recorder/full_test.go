@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 )
 
 // fullDisk is a file on a disk with little room left.

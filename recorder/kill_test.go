@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
-	"raftscope/replay/finding"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/testing/golden"
 )
 
 var build = flag.String("build", "", "build these releases, with commas between them, or all, and run the findings on them")

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/sm"
 )
 

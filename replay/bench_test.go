@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/replay/nodename"
+	"raftscope/internal/nodename"
 	"raftscope/sm"
 )
 

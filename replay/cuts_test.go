@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/sm"
 )
 

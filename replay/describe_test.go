@@ -5,7 +5,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"raftscope/replay/narrate"
+	"raftscope/internal/explain/narrate"
 	"raftscope/sm"
 )
 

@@ -3,7 +3,7 @@ package replay_test
 import (
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/sm"
 )
 

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
+	"raftscope/internal/testing/golden"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/replay/narrate"
+	"raftscope/internal/explain/narrate"
 	"raftscope/sm"
 )
 

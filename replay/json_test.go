@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
+	"raftscope/internal/testing/golden"
 )
 
 // TestJSON checks the JSON that other programs read. Only additions to its golden file are

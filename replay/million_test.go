@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/golden"
 	"raftscope/replay"
-	"raftscope/replay/narrate"
 	"raftscope/sm"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

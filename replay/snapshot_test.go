@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

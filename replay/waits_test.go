@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/replay/narrate"
 	"raftscope/sm"
 )
 

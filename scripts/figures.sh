@@ -14,11 +14,11 @@ measure ./sm '^BenchmarkMove(On|Off)$' -count 3
 measure ./recorder '^Benchmark(Encode|FileTake)$' -count 3
 measure ./replay/frames '^BenchmarkFile$' -count 3 -recording-events 10000000
 measure ./replay '^Benchmark(Timeline|Cursor)$' -count 3
-measure ./draw '^BenchmarkPictures$' -benchtime 10x
+measure ./internal/draw '^BenchmarkPictures$' -benchtime 10x
 measure ./tui '^BenchmarkView200x60$' -benchtime 300x
-measure ./engine/cluster '^BenchmarkWorld$' -benchtime 61x
+measure ./engine/internal/cluster '^BenchmarkWorld$' -benchtime 61x
 measure ./engine '^BenchmarkStepBack$' -benchtime 21x -events 100000
-measure ./engine/store '^BenchmarkRead$' -benchtime 5x -entries 200000
+measure ./internal/incident/store '^BenchmarkRead$' -benchtime 5x -entries 200000
 
 (cd bench && go run ./cost)
 scripts/figures-export.sh

@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 )
 
 // Other pages belong to a moment. A task that goes back stays open in the past, and in each branch that begins there.

@@ -11,13 +11,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/recordertest"
-	"raftscope/internal/timelinetest"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/timelinetest"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/pane"
 )
 
 // millionMachines returns a run with at least a million machines, and the script to extend

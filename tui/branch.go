@@ -3,10 +3,10 @@ package tui
 import (
 	"slices"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/pane"
 )
 
 // branch is one run, and where the user is in it.

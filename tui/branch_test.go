@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
+	"raftscope/internal/testing/golden"
 	"raftscope/replay"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/explain/diff"
 	"raftscope/replay"
-	"raftscope/replay/diff"
-	"raftscope/tui/command"
-	"raftscope/tui/dialog"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/dialog"
 )
 
 // listBranches opens the list of branches.

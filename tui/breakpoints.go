@@ -5,10 +5,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
-	"raftscope/replay/breaks"
+	"raftscope/internal/breaks"
+	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
-	"raftscope/tui/dialog"
+	"raftscope/tui/internal/dialog"
 )
 
 // breakpoints stop the cursor when it moves through the past. They belong to a recording,

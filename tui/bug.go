@@ -7,12 +7,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/replay/finding"
-	"raftscope/tui/dialog"
-	"raftscope/tui/grid"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
-	"raftscope/tui/theme"
+	"raftscope/internal/explain/finding"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
 )
 
 // Verbs that only exist while the cockpit shows a bug.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/testing/golden"
 	"raftscope/replay"
-	"raftscope/replay/finding"
 )
 
 func bugCockpit(t *testing.T, name string, w, h int) *cockpit {
@@ -16,7 +16,7 @@ func bugCockpit(t *testing.T, name string, w, h int) *cockpit {
 	f, _ := finding.Named(name)
 	e, ok := f.Exhibit()
 	if !ok {
-		t.Fatalf("replay/finding/gallery.go lacks %s", name)
+		t.Fatalf("internal/explain/finding/gallery.go lacks %s", name)
 	}
 	src := scenarioSource(t, name)
 	src.Bug = &e

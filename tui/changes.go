@@ -5,12 +5,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/replay/narrate"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/command"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/pane"
 )
 
 // target is something that changes: a machine, a node, or a cell of a node's log.

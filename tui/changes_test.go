@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/recordertest"
-	"raftscope/internal/timelinetest"
-	"raftscope/tui/complete"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/timelinetest"
+	"raftscope/tui/internal/complete"
 )
 
 // lostWrites returns a cluster in which n1 has truncated its entries 4 and 5, and then restarted.

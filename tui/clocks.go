@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/replay/narrate"
-	"raftscope/tui/grid"
-	"raftscope/tui/keys"
-	"raftscope/tui/theme"
+	"raftscope/internal/explain/narrate"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/theme"
 )
 
 // This file shows where a joined run comes from: the time of day, the error of its clocks, and what is missing from it.

@@ -9,7 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/golden"
+	"raftscope/internal/testing/golden"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

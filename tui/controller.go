@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/breaks"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )

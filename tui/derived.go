@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/command"
-	"raftscope/tui/grid"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
-	"raftscope/tui/pane/story"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/story"
+	"raftscope/tui/internal/theme"
 )
 
 // This file has what is different if the run is derived from server logs.

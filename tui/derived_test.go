@@ -12,11 +12,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/logfile"
-	"raftscope/internal/golden"
-	"raftscope/internal/scenariotest"
-	"raftscope/replay/serverlog"
-	"raftscope/replay/serverlog/derive"
+	"raftscope/internal/incident/serverlog"
+	"raftscope/internal/incident/serverlog/derive"
+	"raftscope/internal/script/logfile"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/sm/catalog"
 )
 

@@ -6,13 +6,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
-	"raftscope/tui/command"
-	"raftscope/tui/complete"
-	"raftscope/tui/dialog"
-	"raftscope/tui/faults"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
+	"raftscope/internal/grammar"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/complete"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/faults"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
 )
 
 // quit ends the cockpit. If something is not saved, it asks first.

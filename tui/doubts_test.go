@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/lesson"
+	"raftscope/internal/script/lesson"
 )
 
 // small is settled on the usual small terminal.

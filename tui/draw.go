@@ -8,12 +8,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/draw"
-	"raftscope/draw/scene"
+	"raftscope/internal/draw"
+	"raftscope/internal/draw/scene"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/command"
-	"raftscope/tui/pane/messages"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/pane/messages"
 )
 
 // drawnMsg is the result of drawing a picture.

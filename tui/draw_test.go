@@ -4,8 +4,8 @@ import (
 	"os"
 	"testing"
 
-	"raftscope/draw"
-	"raftscope/draw/scene"
+	"raftscope/internal/draw"
+	"raftscope/internal/draw/scene"
 	"raftscope/replay"
 )
 

@@ -13,8 +13,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine"
-	"raftscope/engine/grammar"
-	"raftscope/internal/race"
+	"raftscope/internal/grammar"
+	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"
 )

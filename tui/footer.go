@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/tui/grid"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
 )
 
 // busyShown is how long a command runs before the screen says so.

@@ -10,8 +10,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/replay"
-	"raftscope/tui/command"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/pane"
 )
 
 // Moving through time only looks. This file has what happens if the user acts in the past.

@@ -6,11 +6,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/sm"
-	"raftscope/tui/dialog"
-	"raftscope/tui/grid"
-	"raftscope/tui/pane"
-	"raftscope/tui/pane/story"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/story"
+	"raftscope/tui/internal/theme"
 )
 
 // frame is the last drawn screen, and what it was drawn from.

@@ -7,14 +7,14 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/command"
-	"raftscope/tui/grid"
-	"raftscope/tui/pane"
-	"raftscope/tui/pane/timeline"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/timeline"
+	"raftscope/tui/internal/theme"
 )
 
 // headerPart is a part of the header. Later parts are left out first.

@@ -10,9 +10,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/internal/memory"
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 )
 
 // TestHeaderLeavesRoom checks that the header always shows the moment and the state, even with

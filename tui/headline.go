@@ -3,9 +3,9 @@ package tui
 import (
 	"strings"
 
-	"raftscope/replay/narrate"
-	"raftscope/tui/grid"
-	"raftscope/tui/theme"
+	"raftscope/internal/explain/narrate"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
 )
 
 // headline is the headline of the view, laid out for the screen.

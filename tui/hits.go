@@ -11,9 +11,9 @@ import (
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 	"raftscope/sm"
-	"raftscope/tui/dialog"
-	"raftscope/tui/find"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/find"
+	"raftscope/tui/internal/pane"
 )
 
 // hits are the events that match what the user searches for. They are found in slices, so that

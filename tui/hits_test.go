@@ -3,9 +3,9 @@ package tui
 import (
 	"testing"
 
-	"raftscope/internal/recordertest"
-	"raftscope/internal/timelinetest"
-	"raftscope/tui/dialog"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/timelinetest"
+	"raftscope/tui/internal/dialog"
 )
 
 // The first hit is on the screen while you type. esc goes back, and enter stays there.

@@ -7,8 +7,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/golden"
-	"raftscope/internal/servertest"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/servertest"
 )
 
 // joinedCockpit opens some of the recordings that package servertest keeps.

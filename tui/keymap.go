@@ -1,6 +1,6 @@
 package tui
 
-import "raftscope/tui/keys"
+import "raftscope/tui/internal/keys"
 
 // Verbs of the cockpit. Their keys work in every pane.
 const (

@@ -3,8 +3,8 @@ package tui
 import (
 	"io"
 
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
 )
 
 // KeyMaps returns all key maps of the cockpit: first the global ones, then those of each

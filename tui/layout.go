@@ -1,8 +1,8 @@
 package tui
 
 import (
-	"raftscope/tui/dialog"
-	"raftscope/tui/grid"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
 )
 
 // Sizes of the screen at which the layout changes. Below widthMin and heightMin, nothing is

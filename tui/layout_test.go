@@ -3,7 +3,7 @@ package tui
 import (
 	"testing"
 
-	"raftscope/tui/grid"
+	"raftscope/tui/internal/grid"
 )
 
 // At every size and in every view, no region lies over another one, and each has room.

@@ -6,8 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
-	"raftscope/lesson"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
 )
 
 // learning is the part of a walk that depends on what the learner does.

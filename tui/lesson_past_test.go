@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/lesson"
+	"raftscope/internal/script/lesson"
 )
 
 // graded checks how the current branch does as homework. There is one text for the beginning of each grade.

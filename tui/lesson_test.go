@@ -12,8 +12,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope"
-	"raftscope/internal/golden"
-	"raftscope/lesson"
+	"raftscope/internal/script/lesson"
+	"raftscope/internal/testing/golden"
 )
 
 func lessonSource(t *testing.T, l *lesson.Lesson) Source {

@@ -7,12 +7,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/replay/history"
-	"raftscope/tui/command"
-	"raftscope/tui/dialog"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/pane"
 )
 
 // line runs a line of the prompt. It stops at the first command that fails.

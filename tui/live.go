@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/tui/faults"
+	"raftscope/tui/internal/faults"
 )
 
 // setPace sets the nearest available pace, in visible instants per second. 0 is full speed.

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/tui/command"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
 )
 
 // No key has two meanings in the same place.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/memory"
-	"raftscope/tui/command"
+	"raftscope/tui/internal/command"
 )
 
 // memoryUse watches how much memory the cockpit takes.

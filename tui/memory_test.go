@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/internal/memory"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/pane"
 )
 
 // doubleClick is the longest time between the two clicks of a double click.

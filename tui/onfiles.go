@@ -7,16 +7,16 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/incident/evidence"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/evidence"
 	"raftscope/sm/catalog"
-	"raftscope/tui/command"
-	"raftscope/tui/dialog"
-	"raftscope/tui/grid"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
-	"raftscope/tui/pane/files"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/files"
+	"raftscope/tui/internal/theme"
 )
 
 // Files are the files of a cluster's servers. They take the place of the logs in view 2.

@@ -3,7 +3,7 @@ package tui
 import (
 	"testing"
 
-	"raftscope/replay/evidence"
+	"raftscope/internal/incident/evidence"
 )
 
 func TestRecoveryNamesWhatWasNotUsed(t *testing.T) {

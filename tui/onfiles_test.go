@@ -12,10 +12,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/golden"
-	"raftscope/replay/evidence"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
+	"raftscope/internal/incident/evidence"
+	"raftscope/internal/testing/golden"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
 )
 
 // seeing presses keys like a user, who sees the screen before each.

@@ -10,10 +10,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/replay"
-	"raftscope/tui/command"
-	"raftscope/tui/dialog"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
 )
 
 // onKey passes a key to the uppermost dialog, else to the focused pane, else to the

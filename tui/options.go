@@ -7,12 +7,12 @@ import (
 	"io"
 	"os"
 
-	"raftscope/engine/grammar"
-	"raftscope/lesson"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
 	"raftscope/replay"
-	"raftscope/replay/finding"
-	"raftscope/tui/dialog"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/theme"
 )
 
 // Source is what the cockpit shows.

@@ -6,10 +6,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/command"
+	"raftscope/tui/internal/command"
 )
 
 // paces are the speeds of a run in visible instants per second. 0 is full speed.

@@ -3,9 +3,9 @@ package tui
 import (
 	"fmt"
 
-	"raftscope/tui/dialog"
-	"raftscope/tui/grid"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
 )
 
 // pageWords is how many rows of words there are below a page.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/lesson"
-	"raftscope/tui/grid"
-	"raftscope/tui/pane"
-	"raftscope/tui/theme"
+	"raftscope/internal/script/lesson"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
 )
 
 // verdict says whether an answer was right, or a task solved.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
-	"raftscope/internal/tuitest"
-	"raftscope/tui/theme"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tuitest"
+	"raftscope/tui/internal/theme"
 )
 
 // picturesFolder holds the pictures that documents show, each in dark and in light.

@@ -6,8 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
-	"raftscope/lesson"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm/catalog"

@@ -8,10 +8,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/breaks"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/replay/breaks"
-	"raftscope/replay/history"
 	"raftscope/sm"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/lesson"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
-	"raftscope/tui/theme"
+	"raftscope/internal/script/lesson"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
 )
 
 // reply is the answer to a question while the learner enters it.

@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/lesson"
+	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -7,7 +7,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/tui/command"
+	"raftscope/tui/internal/command"
 )
 
 // runBack moves the cursor to the last earlier moment at which a condition became true. Stopping

@@ -13,11 +13,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/save"
 	"raftscope/replay"
 	"raftscope/replay/frames"
-	"raftscope/replay/save"
-	"raftscope/tui/command"
-	"raftscope/tui/dialog"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/dialog"
 )
 
 // storyEnd ends the name of a file that gets a scenario instead of a recording.

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"raftscope"
-	"raftscope/internal/scenariotest"
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/pane"
 )
 
 // walked lists scenarios that together contain almost all commands.

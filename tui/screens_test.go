@@ -10,13 +10,13 @@ import (
 
 	"raftscope"
 	"raftscope/engine"
-	"raftscope/engine/grammar"
-	"raftscope/internal/golden"
-	"raftscope/lesson"
+	"raftscope/internal/grammar"
+	"raftscope/internal/save"
+	"raftscope/internal/script/lesson"
+	"raftscope/internal/testing/golden"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"
-	"raftscope/replay/save"
 )
 
 // TestScreens compares screens of real runs with the goldens, at all sizes that the layout

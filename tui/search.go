@@ -6,11 +6,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/tui/find"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/find"
+	"raftscope/tui/internal/pane"
 )
 
 // search looks for the end of a run in the past. It works in slices, so that keys never wait

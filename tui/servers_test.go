@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/replay/evidence"
+	"raftscope/internal/incident/evidence"
 )
 
 // madeLog is a log whose contents follow from the index and the term of an entry.

@@ -6,10 +6,10 @@ import (
 	"io/fs"
 	"slices"
 
+	"raftscope/internal/files/userfile"
 	"raftscope/replay/cond/words"
-	"raftscope/tui/command"
-	"raftscope/tui/theme"
-	"raftscope/tui/userfile"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/theme"
 )
 
 // settingsBytesMax is the largest size of the file with the settings.

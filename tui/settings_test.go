@@ -8,7 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/theme"
 )
 
 // Settings last until the next start. Lines that are not settings stay, and are named.

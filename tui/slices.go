@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/pane"
 )
 
 // workSlice is how long panes may work in each frame, so that keys never wait longer.

@@ -3,8 +3,8 @@ package tui
 import (
 	"testing"
 
-	"raftscope/internal/recordertest"
-	"raftscope/internal/timelinetest"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/timelinetest"
 )
 
 // A filter over a long run finishes in the background when the events are on the screen.

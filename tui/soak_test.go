@@ -16,7 +16,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine"
-	"raftscope/internal/race"
+	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -3,11 +3,11 @@ package tui
 import (
 	"strings"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/pane"
 )
 
 // trailMax is the largest number of remembered subjects.

@@ -6,9 +6,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/lesson"
+	"raftscope/internal/script/lesson"
 	"raftscope/sm"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/theme"
 )
 
 // During a task, the learner waits for a result. So the cluster runs at taskRate steps per second for

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftscope/sm"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/pane"
 )
 
 func plural(n int, what string) string {

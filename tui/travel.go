@@ -7,15 +7,15 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/replay/latency"
-	"raftscope/replay/narrate"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
 )
 
 // atNow reports whether time commands run the cluster. Otherwise they move the cursor.

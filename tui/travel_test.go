@@ -9,8 +9,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/recordertest"
-	"raftscope/internal/timelinetest"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/timelinetest"
 	"raftscope/sm"
 )
 

@@ -6,8 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
 
-	"raftscope/tui/grid"
-	"raftscope/tui/theme"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
 )
 
 // frameEvery is the time between frames while something is running.

@@ -7,13 +7,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
-	"raftscope/lesson"
-	"raftscope/replay/history"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
-	"raftscope/tui/command"
-	"raftscope/tui/grid"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/grid"
 )
 
 // walk runs a scenario, or the plan of a truncation, page by page.

@@ -8,7 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/lesson"
+	"raftscope/internal/script/lesson"
 )
 
 const walkedStory = `cluster seed=7

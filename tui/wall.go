@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
-	"raftscope/tui/command"
-	"raftscope/tui/keys"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/keys"
 )
 
 // This file has what is different if the cluster runs on the wall clock. It never stops, and its run

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftscope"
-	"raftscope/lesson"
+	"raftscope/internal/script/lesson"
 )
 
 func TestFirstScreenExplainsNoOpsOnce(t *testing.T) {

@@ -9,11 +9,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/engine/grammar"
-	"raftscope/replay/breaks"
+	"raftscope/internal/breaks"
+	"raftscope/internal/grammar"
 	"raftscope/sm"
-	"raftscope/tui/keys"
-	"raftscope/tui/pane"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
 )
 
 // queueMax is how many commands may wait for a running one.

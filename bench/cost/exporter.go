@@ -14,7 +14,7 @@ import (
 	otlp "go.opentelemetry.io/proto/otlp/trace/v1"
 	"google.golang.org/protobuf/proto"
 
-	"raftscope/engine/tap"
+	"raftscope/engine/internal/tap"
 )
 
 // spans is the instrument that uses OpenTelemetry's SDK.

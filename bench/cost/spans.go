@@ -7,7 +7,7 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 
-	"raftscope/engine/tap"
+	"raftscope/engine/internal/tap"
 )
 
 // This file makes a span wherever the recorder has an operation on the path of a write: for each StoreLogs, each Apply, and each

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 )
 
 // disk slows down a real node's files as the embedded cluster's disk does. The

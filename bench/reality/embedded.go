@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 )
 
 func main() {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 )
 
 // network is a TCP proxy between the real nodes. Raft's own transport dials a

@@ -13,8 +13,8 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 
-	"raftscope/engine/grammar"
-	"raftscope/engine/kv"
+	"raftscope/internal/grammar"
+	"raftscope/internal/kv"
 )
 
 // realCluster is hashicorp/raft on the wall clock: its own TCP transport, its own

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 )
 
 // cluster carries out commands. There are two: realCluster and embeddedCluster.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/engine/grammar"
+	"raftscope/internal/grammar"
 )
 
 // workload is one row of the comparison. Both clusters carry out the same

@@ -1,7 +1,4 @@
-// Command raftscope is a debugger for raft write paths.
-//
-// This package parses the command line, opens files and sets the exit status. Packages
-// engine, replay and tui do the work.
+// Command raftscope is a debugger for raft write paths. Its commands are in package internal/cli.
 //
 // Exit status:
 //
@@ -13,15 +10,9 @@
 package main
 
 import (
-	"context"
 	"os"
 
-	"raftscope/engine"
+	"raftscope/internal/cli"
 )
 
-func main() {
-	engine.MaybeDebuggee()
-	maybeWatchdog()
-	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, shortfall: shortfall, watched: true}
-	os.Exit(execute(context.Background(), os.Args[1:], s))
-}
+func main() { os.Exit(cli.Main()) }

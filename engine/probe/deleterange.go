@@ -1,7 +1,7 @@
 package probe
 
 import (
-	"raftscope/engine/tap"
+	"raftscope/engine/internal/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/tap"
+	"raftscope/engine/internal/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

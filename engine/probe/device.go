@@ -1,7 +1,7 @@
 package probe
 
 import (
-	"raftscope/engine/rawio"
+	"raftscope/internal/rawio"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -3,7 +3,7 @@ package probe
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/tap"
+	"raftscope/engine/internal/tap"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 func commandsOf(r recording) (all []calls.Entry) {

@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/race"
+	"raftscope/internal/testing/race"
 )
 
 func TestWhenBatchesAreCut(t *testing.T) {

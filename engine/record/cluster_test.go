@@ -19,7 +19,7 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/record"
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 type stores interface {

@@ -3,8 +3,8 @@ package record
 import (
 	"io/fs"
 
-	"raftscope/internal/disktest"
-	"raftscope/recorder/spool"
+	"raftscope/internal/servers/spool"
+	"raftscope/internal/testing/disktest"
 )
 
 // OpenOn is Open on a disk that a test can break.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftscope/engine/record"
-	"raftscope/internal/disktest"
+	"raftscope/internal/testing/disktest"
 )
 
 func TestDumpHasWhatCameBeforeAndAfter(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/golden"
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/golden"
 )
 
 // puppet is the transport of a follower whose peers are played by the test.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 // stateMachine records what raft gives to the application's state machine. Raft calls it on one goroutine at a time.

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 const (

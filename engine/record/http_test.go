@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"raftscope/engine/record"
-	"raftscope/internal/disktest"
+	"raftscope/internal/testing/disktest"
 )
 
 // get starts a request. The function that it returns waits for the response.

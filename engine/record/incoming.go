@@ -3,8 +3,8 @@ package record
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/tap"
-	"raftscope/recorder/calls"
+	"raftscope/engine/internal/tap"
+	"raftscope/internal/servers/calls"
 )
 
 // incoming is the request that is offered to raft's main goroutine, or that it handles. There is only one at a time, see

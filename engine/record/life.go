@@ -8,8 +8,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/tap"
-	"raftscope/recorder/calls"
+	"raftscope/engine/internal/tap"
+	"raftscope/internal/servers/calls"
 )
 
 // life records one raft, from NewRaft to its shutdown.

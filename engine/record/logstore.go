@@ -5,8 +5,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/tap"
-	"raftscope/recorder/calls"
+	"raftscope/engine/internal/tap"
+	"raftscope/internal/servers/calls"
 )
 
 // logStore records changes of the log.

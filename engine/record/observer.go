@@ -6,8 +6,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/tap"
-	"raftscope/recorder/calls"
+	"raftscope/engine/internal/tap"
+	"raftscope/internal/servers/calls"
 )
 
 // attach begins to observe raft, and to pass requests to it. Raft's goroutines start before NewRaft returns. So the logger calls

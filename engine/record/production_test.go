@@ -16,8 +16,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 
 	"raftscope/engine/record"
-	"raftscope/internal/disktest"
-	"raftscope/recorder/spool"
+	"raftscope/internal/servers/spool"
+	"raftscope/internal/testing/disktest"
 )
 
 func TestWarnsOnceAMinute(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 // NewRaft is raft.NewRaft, and records the server that it starts until that shuts down. You can call it several times, for other

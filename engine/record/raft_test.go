@@ -20,7 +20,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 // A program that records gets no more than raft, the recorder, and what they import.
@@ -30,7 +30,7 @@ func TestDependencies(t *testing.T) {
 		must(t, err)
 		return strings.Fields(string(out))
 	}
-	allowed := append(list("github.com/hashicorp/raft", "raftscope/recorder/spool"), "raftscope/engine/record", "raftscope/engine/tap")
+	allowed := append(list("github.com/hashicorp/raft", "raftscope/internal/servers/spool"), "raftscope/engine/record", "raftscope/engine/internal/tap")
 	for _, p := range list(".") {
 		if !slices.Contains(allowed, p) || strings.Contains(p, "bolt") || strings.Contains(p, "catalog") {
 			t.Errorf("it depends on %s", p)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 
-	"raftscope/recorder/spool"
+	"raftscope/internal/servers/spool"
 )
 
 // diskTimeout is how long Open, Close and Dump wait for a disk that hangs.

@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 // sampleBlock is how many consecutive entries sampling takes or leaves out together.

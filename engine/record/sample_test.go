@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"raftscope/engine/record"
-	"raftscope/internal/servertest"
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/servertest"
 )
 
 // indexesIn returns the indexes that a server has stored, sent to a peer, and applied.

@@ -10,8 +10,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/record"
-	"raftscope/internal/servertest"
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/servertest"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

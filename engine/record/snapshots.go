@@ -8,8 +8,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/tap"
-	"raftscope/recorder/calls"
+	"raftscope/engine/internal/tap"
+	"raftscope/internal/servers/calls"
 )
 
 // snapshots is the part of a life that knows which snapshots raft writes and restores.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/engine/tap"
-	"raftscope/recorder/calls"
+	"raftscope/engine/internal/tap"
+	"raftscope/internal/servers/calls"
 )
 
 // Keys in raft's stable store (raft.go).

@@ -3,7 +3,7 @@ package record
 import (
 	"github.com/hashicorp/raft"
 
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 // readState returns what a server knows before raft starts. It reads one entry, however long the log is. It ignores errors, because

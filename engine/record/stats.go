@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"raftscope/recorder/spool"
+	"raftscope/internal/servers/spool"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 // transport records the requests that raft sends.

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
 
-	"raftscope/recorder/calls"
+	"raftscope/internal/servers/calls"
 )
 
 // Limits of one record. They keep a batch below calls.BatchMax, and are far above what a real cluster has.

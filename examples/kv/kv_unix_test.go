@@ -23,7 +23,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// These tests are about the server and its launcher. internal/endtoend in raftscope's module tests "kv demo" and the recordings.
+// These tests are about the server and its launcher. internal/testing/endtoend in raftscope's module tests "kv demo" and the recordings.
 
 // mainEnv turns the test binary into kv.
 const mainEnv = "KV_TEST_MAIN"

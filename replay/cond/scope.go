@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/nodename"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/nodename"
 	"raftscope/sm/catalog"
 )
 

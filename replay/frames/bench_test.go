@@ -5,7 +5,7 @@ import (
 	"io"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

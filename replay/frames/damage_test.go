@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/recordertest"
-	"raftscope/recorder/wire"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 )
 
 var (

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/wire"
 	"raftscope/recorder"
-	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -3,7 +3,7 @@ package frames
 import (
 	"slices"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 )
 
 // openIndex lists the frames, from the index if possible, or else from the frames themselves. A

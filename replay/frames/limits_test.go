@@ -13,8 +13,8 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"raftscope/internal/recordertest"
-	"raftscope/recorder/wire"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

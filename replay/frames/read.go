@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"sort"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

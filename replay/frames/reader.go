@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"raftscope/recorder/wire"
+	"raftscope/internal/wire"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"runtime"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
 	"raftscope/replay/load"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/wire"
 	"raftscope/recorder"
-	"raftscope/recorder/wire"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/wire"
 	"raftscope/recorder"
-	"raftscope/recorder/wire"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/recordertest"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"

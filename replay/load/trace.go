@@ -6,8 +6,8 @@ import (
 	"io"
 	"os"
 
+	"raftscope/internal/dqlite"
 	"raftscope/recorder"
-	"raftscope/replay/dqlite"
 	"raftscope/sm"
 )
 

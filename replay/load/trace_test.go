@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/replay/dqlite"
+	"raftscope/internal/dqlite"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/golden"
+	"raftscope/internal/testing/golden"
 	"raftscope/replay/rules"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/servertest"
+	"raftscope/internal/testing/servertest"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/golden"
+	"raftscope/internal/testing/golden"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/replay/rules"

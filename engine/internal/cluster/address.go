@@ -1,0 +1,48 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/grammar"
+)
+
+// setAddress gives a node the address of its next lives.
+func (w *World) setAddress(c grammar.Address) error {
+	if w.cfg.Raft.ProtocolVersion < 3 {
+		return refuse("before ProtocolVersion 3, a node's address is also its ID, so it cannot change")
+	}
+	if _, err := w.stopped([]string{c.Node}, c); err != nil {
+		return err
+	}
+	w.net.SetAddress(c.Node, c.Address)
+	return nil
+}
+
+// address returns where a node listens, or will.
+func (w *World) address(node string) raft.ServerAddress {
+	return raft.ServerAddress(w.net.Address(node))
+}
+
+// checkAddresses refuses to start nodes if another one uses the address of one of them. The first
+// start makes the first configuration, so then its members count as well.
+func (w *World) checkAddresses(starting ...*node) error {
+	users := map[raft.ServerAddress]string{}
+	for _, name := range w.names {
+		n := w.nodes[name]
+		if n.up() == nil && !slices.Contains(starting, n) && (n.outside || w.first != nil) {
+			continue
+		}
+		if other, taken := users[w.address(name)]; taken {
+			return refuse("%s and %s both have the address %s. Give one of them another: address %[2]s ADDRESS", other, name, w.address(name))
+		}
+		users[w.address(name)] = name
+	}
+	return nil
+}
+
+// hasMoved reports whether a configuration has a node at another address than its present one.
+func (w *World) hasMoved(c raft.Configuration, node string) bool {
+	return slices.ContainsFunc(c.Servers, func(s raft.Server) bool { return string(s.ID) == node && s.Address != w.address(node) })
+}

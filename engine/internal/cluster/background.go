@@ -1,0 +1,200 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"raftscope/engine/internal/vtime"
+	"raftscope/internal/grammar"
+	"raftscope/sm/catalog"
+)
+
+// background is a background client. It makes calls at random moments without waiting for
+// responses. It has no goroutine: timers wake it.
+type background struct {
+	world  *World
+	n      int // its number
+	cmd    grammar.Client
+	stream *vtime.Stream
+
+	mu    sync.Mutex
+	timer *time.Timer
+	due   time.Time // of the next call
+	made  int       // without retries
+	open  int       // not finished
+	ended bool
+	known map[string]known // the last known value of each key
+}
+
+// known is a value that a response contained.
+type known struct {
+	value  string
+	exists bool
+	n      int // the number of the call
+}
+
+// openMax is how many unfinished calls a client may have. Beyond that it skips calls: if nothing is
+// ever answered, memory would grow without limit.
+const openMax = 10_000
+
+func (w *World) startClient(cmd grammar.Client) error {
+	running := 0
+	for _, b := range w.background {
+		if b.runs() {
+			running++
+		}
+	}
+	if running >= grammar.ClientsMax {
+		return refuse("%d clients are running, the maximum. Stop one first: client stop N", running)
+	}
+	if cmd.Node != grammar.LeaderNode {
+		if _, err := w.nodeFor(cmd.Node); err != nil {
+			return err
+		}
+	}
+	b := &background{world: w, n: len(w.background) + 1, cmd: cmd, known: map[string]known{}}
+	b.stream = w.stream(fmt.Sprintf("client %d", b.n))
+	w.background = append(w.background, b)
+	w.buffer.Note(catalog.Client{N: b.n, Starts: true}.String())
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.schedule()
+	return nil
+}
+
+// stopClients stops one client, or all.
+func (w *World) stopClients(cmd grammar.ClientStop) error {
+	if cmd.N > len(w.background) {
+		return refuse("there is no client %d", cmd.N)
+	}
+	stopped := 0
+	for _, b := range w.background {
+		if cmd.N != 0 && cmd.N != b.n || !b.stop() {
+			continue
+		}
+		stopped++
+		w.buffer.Note(catalog.Client{N: b.n}.String())
+	}
+	if stopped == 0 && cmd.N != 0 {
+		return refuse("client %d has already stopped", cmd.N)
+	}
+	if stopped == 0 {
+		return refuse("no client is running")
+	}
+	return nil
+}
+
+// stop stops the client. It returns false if it had stopped already. Its open calls continue.
+func (b *background) stop() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.ended {
+		return false
+	}
+	b.ended = true
+	b.timer.Stop()
+	return true
+}
+
+func (b *background) runs() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return !b.ended
+}
+
+// lateMax is how much a client catches up. Real timers are late, and that must not lower its rate.
+const lateMax = 100 * time.Millisecond
+
+// schedule plans the next call. b.mu is held.
+func (b *background) schedule() {
+	if now := time.Now(); now.Sub(b.due) > lateMax {
+		b.due = now
+	}
+	b.due = b.due.Add(b.stream.Exponential(time.Second / time.Duration(b.cmd.Rate)))
+	b.timer = time.AfterFunc(time.Until(b.due), b.arrive)
+}
+
+// arrive makes a call.
+func (b *background) arrive() {
+	r := b.next()
+	if r != nil {
+		r.send(b.world.clientNode(b.cmd.Node))
+	}
+}
+
+// next returns the client's next request, or nil.
+func (b *background) next() *request {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.ended {
+		return nil
+	}
+	if b.open >= openMax || b.world.unread() {
+		b.schedule()
+		return nil
+	}
+	b.made++
+	b.open++
+	r := &request{world: b.world, client: b.n, retry: b.cmd.Retry, cmd: b.choose()}
+	r.onFinish = func(c *call, err error) { b.finished(r, c, err) }
+	if b.made == b.cmd.Calls {
+		b.ended = true
+		b.world.buffer.Note(fmt.Sprintf("client %d has made its %d calls", b.n, b.made))
+		return r
+	}
+	b.schedule()
+	return r
+}
+
+// choose draws a call from the mix. Each write has a unique value, so that the history can be
+// checked.
+func (b *background) choose() grammar.Command {
+	k, m := 1+b.stream.IntN(b.cmd.Keys), b.cmd.Mix
+	key, value := fmt.Sprintf("k%d", k), fmt.Sprintf("c%d-%d", b.n, b.made)
+	set := grammar.Write{Node: b.cmd.Node, Op: grammar.Set, Key: key, Args: []string{value}}
+	pick := b.stream.IntN(m.Sum())
+	under := func(weight int) bool {
+		pick -= weight
+		return pick < 0
+	}
+	switch {
+	case under(m.Set):
+		return set
+	case under(m.Del):
+		return grammar.Write{Node: b.cmd.Node, Op: grammar.Del, Key: key}
+	case under(m.Incr):
+		return grammar.Write{Node: b.cmd.Node, Op: grammar.Incr, Key: fmt.Sprintf("i%d", k)}
+	case under(m.CAS):
+		if old := b.known[key]; old.exists {
+			return grammar.Write{Node: b.cmd.Node, Op: grammar.CAS, Key: key, Args: []string{old.value, value}}
+		}
+		return set
+	case under(m.Append):
+		return grammar.Write{Node: b.cmd.Node, Op: grammar.Append, Key: fmt.Sprintf("s%d", k), Args: []string{value + ","}}
+	default:
+		return grammar.Read{Node: b.cmd.Node, Op: grammar.Get, Key: key}
+	}
+}
+
+// finished handles the last response to a request. It also remembers the value of the key, which a
+// later cas needs. Responses can come out of order, so the newest call wins.
+func (b *background) finished(r *request, c *call, err error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.open--
+	if err != nil && !errors.Is(err, errCompare) || b.cmd.Mix.CAS == 0 {
+		return
+	}
+	key := ""
+	switch cmd := r.cmd.(type) {
+	case grammar.Write:
+		key = cmd.Key
+	case grammar.Read:
+		key = cmd.Key
+	}
+	if c.n > b.known[key].n {
+		b.known[key] = known{c.value, c.exists, c.n}
+	}
+}

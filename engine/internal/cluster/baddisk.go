@@ -1,0 +1,104 @@
+package cluster
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+
+	"raftscope/internal/grammar"
+)
+
+// Attributes of a node's machine.
+const (
+	diskFullAttr   = "disk-full"  // 1 if the disk is full
+	unreadableAttr = "unreadable" // the indexes of unreadable entries
+)
+
+// doDisk adds or heals disk faults. They stay when the node restarts.
+func (w *World) doDisk(c grammar.Disk) error {
+	n, err := w.able(c.Node, c)
+	if err != nil {
+		return err
+	}
+	full, unreadable := w.faults.Full(n.name), len(w.faults.Unreadable(n.name)) > 0
+	switch c.State {
+	case grammar.DiskFull:
+		full = w.faults.SetFull(n.name)
+	case grammar.DiskUnreadable:
+		if v := w.Timeline().View(); len(v.LogBetween(n.name, c.Index, c.Index)) == 0 && !v.LogSpan(n.name).Untracked.Has(c.Index) {
+			return refuse("%s has no entry %d", n.name, c.Index)
+		}
+		if !w.faults.SetUnreadable(n.name, c.Index) {
+			return refuse("entry %[2]d of %[1]s is already unreadable", n.name, c.Index)
+		}
+		unreadable = true
+	case grammar.DiskHeal:
+		w.faults.HealDisk(n.name)
+	}
+	if l := n.up(); l != nil {
+		l.showDisk(c.State != grammar.DiskUnreadable && full, c.State != grammar.DiskFull && unreadable)
+	}
+	return nil
+}
+
+// showDisk shows the disk's faults in the node's machine.
+func (l *life) showDisk(full, unreadable bool) {
+	m, faults, name := l.probe.Machine(), l.world.faults, l.node.name
+	if full {
+		m.Attr(diskFullAttr, asNumber(faults.Full(name)))
+	}
+	if unreadable {
+		var indexes []string
+		for _, index := range faults.Unreadable(name) {
+			indexes = append(indexes, strconv.FormatUint(index, 10))
+		}
+		m.AttrText(unreadableAttr, strings.Join(indexes, ", "))
+	}
+}
+
+func asNumber(yes bool) int64 {
+	if yes {
+		return 1
+	}
+	return 0
+}
+
+// badLog is a log on a disk that cannot read some entries.
+type badLog struct {
+	*raftboltdb.BoltStore
+	life *life
+}
+
+// noLastEntry begins raft's error when it cannot start, because it cannot read its last entry
+// (api.go, NewRaft).
+const noLastEntry = "failed to get last log"
+
+// readErrorTime is how long a failing read takes.
+const readErrorTime = time.Millisecond
+
+// GetLog implements raft.LogStore. A failing read must take time: raft can repeat it at once
+// (raft.go, leadershipTransfer), and then the clock would never advance.
+func (s badLog) GetLog(index uint64, log *raft.Log) error {
+	s.life.awake()
+	if s.life.world.faults.IsUnreadable(s.life.node.name, index) {
+		defer s.life.seed()
+		time.Sleep(readErrorTime)
+		s.life.awake()
+		return fmt.Errorf("read entry %d: %w", index, errorNamed("EIO"))
+	}
+	if !isClosed(s.life.ready) { // NewRaft reads the whole log. Later, endless reading must count as stuck.
+		s.life.world.alive()
+	}
+	defer s.life.hasRead(log)
+	return s.BoltStore.GetLog(index, log)
+}
+
+// LastIndex implements raft.LogStore. Raft calls it first when it checks whether a snapshot is due.
+func (s badLog) LastIndex() (uint64, error) {
+	s.life.awake()
+	return s.BoltStore.LastIndex()
+}

@@ -1,0 +1,309 @@
+package cluster
+
+import (
+	"errors"
+	"reflect"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/probe"
+	"raftscope/internal/grammar"
+	"raftscope/internal/kv"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Errors that clients get from us, not from raft.
+var (
+	errNodeDown    = errors.New("node is down")
+	errConnection  = errors.New("connection lost: the node went down")
+	errCompare     = errors.New("the value differs")
+	errNotANumber  = errors.New("the value is not a number")
+	errOutOfRange  = errors.New("the number is out of range")
+	errValueTooBig = errors.New("the value would be too long")
+)
+
+// clients is what the clients of one life share.
+type clients struct {
+	verifying chan struct{} // has one value for each VerifyLeader call in flight
+
+	serial chan struct{} // has a value while a read-modify-write is in progress; the others wait in order
+
+	mu      sync.Mutex
+	blind   map[string]int // unfinished writes that do not depend on the old value, by key
+	changed chan struct{}  // closed and replaced when blind changes
+
+	// These are nil in virtual time.
+	barriers, changes *turn
+	modifying         *keyLock
+}
+
+// verifyingMax is how many VerifyLeader calls a node has in flight. The others wait in
+// front of raft, for two reasons:
+//   - Raft keeps the calls in a map by address and answers them in the map's order
+//     (replication.go, notifyAll). For up to eight of them, that order follows from the
+//     seed.
+//   - At 64, raft blocks while it holds a lock (future.go, vote). Virtual time cannot
+//     pass while a goroutine waits for a lock, so the whole run would stop.
+const verifyingMax = 8
+
+func (c *clients) init(wall bool) {
+	if wall {
+		c.barriers, c.changes, c.modifying = new(turn), new(turn), new(keyLock)
+	}
+	c.verifying = make(chan struct{}, verifyingMax)
+	c.serial = make(chan struct{}, 1)
+	c.blind = map[string]int{}
+	c.changed = make(chan struct{})
+}
+
+// pend changes the number of unfinished blind writes of a key.
+func (c *clients) pend(key string, by int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.blind[key] += by; c.blind[key] == 0 {
+		delete(c.blind, key)
+	}
+	close(c.changed)
+	c.changed = make(chan struct{})
+}
+
+func (c *clients) pending(key string) (n int, changed <-chan struct{}) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.blind[key], c.changed
+}
+
+// call is one attempt of a client to write or read.
+type call struct {
+	life    *life
+	n       int // its number
+	machine *sm.Machine
+	request *request
+	timeout time.Duration // until raft takes an entry; zero means none
+
+	value  string // the key's value, according to the response
+	exists bool
+	path   string // how a read was served; empty for a write
+}
+
+// newCall creates the machine of a request's next call. The machine belongs to the client, not to
+// the node's life, so it can still report that the node went down.
+func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string, timeout time.Duration) *call {
+	w.buffer.Hold()
+	defer w.buffer.Release()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.ordinal++
+	c := &call{life: n.up(), n: w.ordinal, request: r, timeout: timeout}
+	var before *sm.Machine
+	if r.call != nil {
+		before = r.call.machine
+	}
+	c.machine = w.tracker.Buffer(n.name, 0).BornOf(before, catalog.RetriedAs, kind, kind.Initial()[0], probe.ClientLane(c.n), strconv.Itoa(c.n), label)
+	if r.client > 0 {
+		c.machine.Attr(catalog.AttrClient, int64(r.client))
+	}
+	if r.attempt > 1 {
+		c.machine.Attr(catalog.AttrAttempt, int64(r.attempt))
+	}
+	if timeout > 0 {
+		c.machine.Attr(catalog.AttrTimeout, int64(timeout))
+	}
+	r.call = c
+	return c
+}
+
+// write sends a client's write to a node. It runs in the background.
+func (w *World) write(n *node, r *request, cmd grammar.Write) {
+	c := w.newCall(n, r, catalog.Exec, writeLabel(cmd), cmd.Timeout)
+	if c.life == nil {
+		c.fail(catalog.ExecFailed, errNodeDown, "never")
+		return
+	}
+	// Drawn here, not on the new goroutine: goroutines that start at one instant would draw in
+	// random order.
+	go c.exec(cmd, n.exec.Draw(w.cfg.Exec))
+}
+
+func writeLabel(cmd grammar.Write) string {
+	s := string(cmd.Op) + " " + kv.Show(cmd.Key)
+	for _, a := range cmd.Args {
+		s += " " + kv.Show(a)
+	}
+	return s
+}
+
+// fail returns an error to the client.
+func (c *call) fail(state sm.State, err error, stored string) {
+	w := c.request.world
+	w.buffer.Hold()
+	c.showPath()
+	if errors.Is(err, errConnection) {
+		c.machine.After(c.life.probe.Machine()) // show the crash first, and then its effect
+	}
+	c.machine.AttrText(catalog.AttrTold, err.Error())
+	c.machine.AttrText(catalog.AttrStored, stored)
+	retry := c.request.shouldRetry(err, stored)
+	if retry {
+		c.machine.Attr(catalog.AttrRetry, int64(c.request.attempt+1))
+	}
+	c.machine.Fail(state, 0, err.Error())
+	w.buffer.Release()
+	if retry {
+		w.retries.add(c.request)
+		return
+	}
+	c.request.finish(err)
+}
+
+// done ends a successful call. show adds the response to its machine.
+func (c *call) done(state sm.State, show func()) {
+	w := c.request.world
+	w.buffer.Hold()
+	c.showPath()
+	c.machine.AttrText(catalog.AttrTold, "ok")
+	show()
+	c.machine.Move(state)
+	w.buffer.Release()
+	c.request.finish(nil)
+}
+
+// exec turns a write into a write set and proposes it. In the same way, dqlite's leader runs the
+// SQL and proposes the changed pages.
+func (c *call) exec(cmd grammar.Write, takes time.Duration) {
+	l := c.life
+	if !l.sleep(takes) {
+		c.fail(catalog.ExecFailed, errConnection, "never")
+		return
+	}
+	switch cmd.Op {
+	case grammar.Set, grammar.Del:
+		l.clients.modifying.whenFree(cmd.Key, func() { l.clients.pend(cmd.Key, +1) })
+		defer l.clients.pend(cmd.Key, -1)
+		ws := kv.WriteSet{Op: kv.OpDel, Key: cmd.Key}
+		if cmd.Op == grammar.Set {
+			ws = kv.WriteSet{Op: kv.OpSet, Key: cmd.Key, Value: cmd.Args[0]}
+		}
+		c.propose(ws)
+	default:
+		c.readModifyWrite(cmd)
+	}
+}
+
+// propose passes a write set to raft and returns the response to the client.
+func (c *call) propose(ws kv.WriteSet) {
+	l := c.life
+	c.machine.Move(catalog.ExecExecuted)
+	data := ws.Encode()
+	a := l.probe.Apply(c.machine, c.n, data, ws.String())
+	c.machine.Move(catalog.ExecProposed)
+	r, ok := l.running()
+	if !ok {
+		c.fail(catalog.ExecFailed, errConnection, "never")
+		return
+	}
+	future := r.ApplyLog(raft.Log{Data: data, Extensions: probe.Extension(c.n)}, c.timeout)
+	err, ok := l.await(future)
+	if !ok {
+		c.fail(catalog.ExecFailed, errConnection, "unknown")
+		return
+	}
+	a.Answered(err)
+	c.machine.After(a.Machine())
+	if err != nil {
+		c.fail(catalog.ExecFailed, err, a.Stored(err))
+		return
+	}
+	if failed, isError := future.Response().(error); isError {
+		c.fail(catalog.ExecFailed, failed, "yes")
+		return
+	}
+	c.value, c.exists = ws.Value, ws.Op == kv.OpSet
+	c.done(catalog.ExecDone, func() {
+		c.machine.AttrText(catalog.AttrStored, "yes")
+		if c.exists {
+			c.result(ws.Value)
+		}
+	})
+}
+
+// result shows a value that the client got. A long value is clipped, so its hash is kept as well.
+// That way, responses can still be compared.
+func (c *call) result(value string) {
+	c.machine.AttrText(catalog.AttrResult, kv.Show(value))
+	if kv.Clipped(value) {
+		c.machine.AttrText(catalog.AttrResultHash, kv.Sum(value))
+	}
+}
+
+// hasApplied reports whether the state machine has applied all entries up to index. Entries that a
+// snapshot covers count as applied.
+func (l *life) hasApplied(index uint64) bool {
+	for i := index; i > max(l.store.Applied(), l.covered.Load()); i-- {
+		var log raft.Log
+		if err := l.bolt.GetLog(i, &log); err != nil || l.reachesFSM(log.Type) {
+			return false
+		}
+	}
+	return true
+}
+
+// reachesFSM reports whether raft passes this type of entry to the state machine. It never does so
+// for no-ops and barriers, and for configurations only since protocol version 3 (raft.go,
+// prepareLog).
+func (l *life) reachesFSM(t raft.LogType) bool {
+	return t == raft.LogCommand || t == raft.LogConfiguration && l.world.cfg.Raft.ProtocolVersion > 2
+}
+
+// running returns the life's raft once it has started. It returns false if the life has ended.
+func (l *life) running() (*raft.Raft, bool) {
+	select {
+	case <-l.ready:
+	case <-l.dead:
+		return nil, false
+	}
+	l.awake()
+	return l.raft, l.raft != nil && !l.isDead()
+}
+
+// barrier calls raft.Barrier and waits for it.
+func (c *call) barrier() error {
+	r, ok := c.life.running()
+	if !ok {
+		return errConnection
+	}
+	c.life.clients.barriers.take()
+	a := c.life.probe.Barrier(c.machine, c.n)
+	future := r.Barrier(c.timeout)
+	c.life.clients.barriers.pass()
+	err, ok := c.life.await(future)
+	if !ok {
+		return errConnection
+	}
+	a.Answered(err)
+	c.machine.After(a.Machine())
+	return err
+}
+
+// await waits for one of raft's futures. It returns false if the life has ended.
+func (l *life) await(future raft.Future) (error, bool) {
+	endWith(future, l.dead)
+	err := future.Error()
+	l.awake() // raft's timeouts can answer during a pause
+	return err, !l.isDead()
+}
+
+// endWith ends a future when dead is closed. Raft forgets the futures in its channels when it shuts
+// down, and their callers would wait forever. All of raft's futures have the exported field
+// ShutdownCh for this, but their types are not exported.
+func endWith(future raft.Future, dead chan struct{}) {
+	v := reflect.ValueOf(future)
+	if v.Kind() != reflect.Pointer {
+		return // an error, not a pending future
+	}
+	v.Elem().FieldByName("ShutdownCh").Set(reflect.ValueOf(dead))
+}

@@ -1,0 +1,118 @@
+package cluster
+
+import (
+	"fmt"
+	"strconv"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/kv"
+	"raftscope/sm/catalog"
+)
+
+// readModifyWrite runs a write that depends on the old value. To read the right value, it waits for
+// its turn and for all earlier writes of the key. No virtual time passes between reading the value
+// and proposing the new one, so no other write can get in between. On the wall clock, a lock ensures that.
+func (c *call) readModifyWrite(cmd grammar.Write) {
+	l := c.life
+	select {
+	case l.clients.serial <- struct{}{}:
+	default:
+		c.machine.Move(catalog.ExecQueued)
+		select {
+		case l.clients.serial <- struct{}{}:
+		case <-l.dead:
+			c.fail(catalog.ExecFailed, errConnection, "never")
+			return
+		}
+	}
+	defer func() { <-l.clients.serial }()
+	l.clients.modifying.lock(cmd.Key)
+	defer l.clients.modifying.unlock()
+	if err := c.awaitFSM(cmd.Key); err != nil {
+		c.fail(catalog.ExecFailed, err, "never")
+		return
+	}
+	old, exists := l.store.Get(cmd.Key)
+	value, err := modify(cmd, old, exists)
+	if err != nil {
+		c.value, c.exists = old, exists
+		c.fail(catalog.ExecFailed, err, "never")
+		return
+	}
+	c.propose(kv.WriteSet{Op: kv.OpSet, Key: cmd.Key, Value: value})
+}
+
+// awaitFSM waits until the state machine has applied all earlier writes of the key. It is enough
+// that no blind write is unfinished and that the log up to a barrier is applied: other writes of
+// this kind wait for their turn. Under steady load, the whole log is never applied.
+func (c *call) awaitFSM(key string) error {
+	l := c.life
+	wait := func() {
+		if c.machine.State() != catalog.ExecAwaitFSM {
+			c.machine.Move(catalog.ExecAwaitFSM)
+		}
+	}
+	var term uint64 // of the last barrier
+	for {
+		n, changed := l.clients.pending(key)
+		if n > 0 {
+			wait()
+			select {
+			case <-changed:
+				continue
+			case <-l.dead:
+				return errConnection
+			}
+		}
+		r, ok := l.running()
+		if !ok {
+			return errConnection
+		}
+		if term > 0 && term == currentTerm(r) || l.hasApplied(r.LastIndex()) {
+			return nil
+		}
+		wait()
+		began := currentTerm(r) // a new leader's log can contain other entries
+		if err := c.barrier(); err != nil {
+			return err
+		}
+		term = began
+	}
+}
+
+// modify returns the new value.
+func modify(cmd grammar.Write, old string, exists bool) (string, error) {
+	switch cmd.Op {
+	case grammar.Incr:
+		return increment(cmd, old, exists)
+	case grammar.CAS:
+		if !exists || old != cmd.Args[0] {
+			return "", fmt.Errorf("cas %s: %w: it is %s", kv.Show(cmd.Key), errCompare, kv.Show(old))
+		}
+		return cmd.Args[1], nil
+	default:
+		if len(old)+len(cmd.Args[0]) > grammar.ValueBytesMax {
+			return "", fmt.Errorf("append to %s: %w", kv.Show(cmd.Key), errValueTooBig)
+		}
+		return old + cmd.Args[0], nil
+	}
+}
+
+func increment(cmd grammar.Write, old string, exists bool) (string, error) {
+	by, value := int64(1), int64(0)
+	var err error
+	if len(cmd.Args) > 0 {
+		if by, err = strconv.ParseInt(cmd.Args[0], 10, 64); err != nil {
+			return "", fmt.Errorf("incr %s by %s: %w", kv.Show(cmd.Key), kv.Show(cmd.Args[0]), errOutOfRange)
+		}
+	}
+	if exists {
+		if value, err = strconv.ParseInt(old, 10, 64); err != nil {
+			return "", fmt.Errorf("incr %s: %w: it is %s", kv.Show(cmd.Key), errNotANumber, kv.Show(old))
+		}
+	}
+	if sum := value + by; (sum > value) == (by > 0) || by == 0 {
+		return strconv.FormatInt(sum, 10), nil
+	}
+	return "", fmt.Errorf("incr %s: %w: %d plus %d", kv.Show(cmd.Key), errOutOfRange, value, by)
+}

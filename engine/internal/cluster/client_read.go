@@ -1,0 +1,92 @@
+package cluster
+
+import (
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/kv"
+	"raftscope/sm/catalog"
+)
+
+// read sends a client's read to a node. It runs in the background.
+func (w *World) read(n *node, r *request, cmd grammar.Read) {
+	c := w.newCall(n, r, catalog.Read, "get "+kv.Show(cmd.Key), 0)
+	if c.life == nil {
+		c.fail(catalog.ReadFailed, errNodeDown, "never")
+		return
+	}
+	go c.get(cmd, n.exec.Draw(w.cfg.Exec))
+}
+
+// get reads a key. A stale read takes what the node has. Any other read first makes raft confirm
+// that the node leads. It also calls Barrier if the state machine is behind, or if the leader has
+// not yet committed an entry of its own term: then its commit index can be old.
+func (c *call) get(cmd grammar.Read, takes time.Duration) {
+	l := c.life
+	if !l.sleep(takes) {
+		c.fail(catalog.ReadFailed, errConnection, "never")
+		return
+	}
+	c.path = "stale"
+	if !cmd.Stale {
+		var err error
+		if c.path, err = c.confirm(); err != nil {
+			c.fail(catalog.ReadFailed, err, "never")
+			return
+		}
+	}
+	c.value, c.exists = l.store.Get(cmd.Key)
+	c.done(catalog.ReadDone, func() {
+		if c.exists {
+			c.result(c.value)
+		} else {
+			c.machine.AttrText(catalog.AttrResult, kv.None)
+		}
+	})
+}
+
+// showPath shows how a read was served.
+func (c *call) showPath() {
+	if c.path != "" {
+		c.machine.AttrText(catalog.AttrPath, c.path)
+	}
+}
+
+// confirm makes sure that the node leads and that its state machine is current. It returns how it
+// did that, even if it failed.
+func (c *call) confirm() (path string, err error) {
+	const verify, barrier = "VerifyLeader", "Barrier"
+	l := c.life
+	c.machine.Move(catalog.ReadVerifying)
+	select {
+	case l.clients.verifying <- struct{}{}:
+		defer func() { <-l.clients.verifying }()
+	case <-l.dead:
+		return verify, errConnection
+	}
+	r, ok := l.running()
+	if !ok {
+		return verify, errConnection
+	}
+	index := r.CommitIndex()
+	err, ok = l.await(r.VerifyLeader())
+	switch {
+	case !ok:
+		return verify, errConnection
+	case err != nil:
+		return verify, err
+	}
+	if l.ownTerm(r, index) && l.hasApplied(index) {
+		return verify, nil
+	}
+	c.machine.Move(catalog.ReadAwaitFSM)
+	return barrier, c.barrier()
+}
+
+// ownTerm reports whether the entry at index has the node's current term.
+func (l *life) ownTerm(r *raft.Raft, index uint64) bool {
+	var log raft.Log
+	return index > 0 && l.bolt.GetLog(index, &log) == nil && log.Term == currentTerm(r)
+}

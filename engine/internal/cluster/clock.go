@@ -1,0 +1,37 @@
+package cluster
+
+import (
+	"time"
+
+	"raftscope/internal/rawio"
+	"raftscope/sm"
+)
+
+// clock measures virtual and real time since the start of the run. Each event reads it. That also
+// wakes the root goroutine, so the root can stop at every instant at which something happens.
+type clock struct {
+	start     time.Time // virtual
+	wallStart int64
+	wake      chan struct{}
+}
+
+func newClock() *clock {
+	return &clock{start: time.Now(), wallStart: rawio.Now(), wake: make(chan struct{}, 1)}
+}
+
+// Now implements sm.Clock.
+func (c *clock) Now() (sm.Time, int64) {
+	if len(c.wake) == 0 { // cheaper than a send that fails, as most do
+		select {
+		case c.wake <- struct{}{}:
+		default:
+		}
+	}
+	return sm.Time(time.Since(c.start)), rawio.Now() - c.wallStart
+}
+
+// now returns virtual time without waking the root.
+func (c *clock) now() sm.Time { return sm.Time(time.Since(c.start)) }
+
+// at converts a time of the bubble.
+func (c *clock) at(t time.Time) sm.Time { return sm.Time(t.Sub(c.start)) }

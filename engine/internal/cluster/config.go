@@ -1,0 +1,65 @@
+package cluster
+
+import (
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/vtime"
+	"raftscope/internal/grammar"
+)
+
+// config is a cluster command, converted to the types of this package.
+type config struct {
+	Nodes      []string
+	Voters     []string // of the first configuration
+	Nonvoters  []string
+	Leader     string // wins the first election; empty: any
+	Wall       bool   // clock=wall
+	Seed       uint64
+	Schedule   uint64
+	Net        vtime.Range
+	Disk       vtime.Range
+	Exec       vtime.Range
+	Apply      vtime.Range
+	Timeout    time.Duration
+	Pipelined  bool // disk-mode=pipelined
+	DataOnDisk bool // fsm=disk
+	InFlight   int
+	ShowQuiet  bool
+	FileSize   bool
+	Start      bool        // start the nodes at once
+	Raft       raft.Config // without LocalID and Logger, which differ per node
+}
+
+func configOf(c grammar.Cluster) config {
+	voters, nonvoters := c.Members()
+	if c.Wall {
+		c.Disk, c.Exec, c.Apply = grammar.Range{}, grammar.Range{}, grammar.Range{}
+	}
+	cfg := config{
+		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Leader: c.Leader, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
+		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
+		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
+		Raft: raft.Config{
+			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),
+			HeartbeatTimeout:         c.HeartbeatTimeout,
+			ElectionTimeout:          c.ElectionTimeout,
+			CommitTimeout:            c.CommitTimeout,
+			MaxAppendEntries:         c.MaxAppendEntries,
+			BatchApplyCh:             c.BatchApplyCh,
+			ShutdownOnRemove:         c.ShutdownOnRemove,
+			TrailingLogs:             c.TrailingLogs,
+			SnapshotInterval:         c.SnapshotInterval,
+			SnapshotThreshold:        c.SnapshotThreshold,
+			LeaderLeaseTimeout:       c.LeaderLeaseTimeout,
+			LogLevel:                 c.LogLevel,
+			NoSnapshotRestoreOnStart: c.NoSnapshotRestoreOnStart,
+			PreVoteDisabled:          c.PreVoteDisabled,
+		},
+	}
+	if c.NoLegacyTelemetry {
+		withoutLegacyTelemetry(&cfg.Raft)
+	}
+	return cfg
+}

@@ -1,0 +1,155 @@
+package cluster
+
+import (
+	"runtime"
+	"time"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/vtime"
+	"raftscope/engine/probe"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// mode returns the disk for the cluster's disk-mode.
+func (d *disk) mode() probe.Device {
+	if d.queue.pipelined {
+		return backgroundDisk{d}
+	}
+	return d
+}
+
+// backgroundDisk is a disk that works in the background: disk-mode=pipelined.
+type backgroundDisk struct{ *disk }
+
+// Defer implements probe.BackgroundDevice.
+func (d backgroundDisk) Defer(op probe.Op, began func(due sm.Time), call func() error, ended func(error)) {
+	at, o := d.enter(op)
+	go func() {
+		defer o.End()
+		err := d.carry(at, o, op, began, call)
+		ended(err)
+		at.leave(err)
+	}()
+}
+
+// disk simulates the disk of one life of a node. Operations wait in a queue, and each takes a
+// random time. The real bbolt call comes last, so the file contains exactly what the events call
+// stored. Faults take effect before that call.
+//
+// On the wall clock, only faults add time. A real call that has begun when the node crashes still
+// completes, like a write that a killed process has passed to the kernel.
+type disk struct {
+	clock  *clock
+	faults *fault.Board
+	node   string
+	stream *vtime.Stream
+	time   vtime.Range
+	dead   <-chan struct{}
+	crash  func(reason string) // ends the node's life
+	seed   func()              // called last before returning into raft
+	host   func(error)         // reports that this computer's disk failed
+	wall   bool                // the real call takes real time
+	queue  diskQueue
+
+	measure func(probe.Op) error // called after a successful real call; nil without file-size=on
+}
+
+// Do implements probe.Device. If the node dies first, the real call is never made, and Do ends the
+// calling goroutine of raft.
+func (d *disk) Do(op probe.Op, began func(due sm.Time), call func() error) error {
+	defer d.seed()
+	at, o := d.enter(op)
+	defer o.End() // also if the goroutine ends
+	err := d.carry(at, o, op, began, call)
+	at.leave(err)
+	return err
+}
+
+// enter adds an operation to the queue and registers it with the faults.
+func (d *disk) enter(op probe.Op) (*place, *fault.Op) {
+	at := d.queue.enter(op)
+	o := d.faults.Begin(fault.What{Class: fault.Disk, Kind: op.Kind, Part: op.Part, Node: d.node, Reads: op.Reads, Entries: op.Entries}, d.stream)
+	if op.Machine != nil {
+		o.SetMachine(op.Machine, nil)
+	}
+	at.op = o
+	return at, o
+}
+
+// carry runs an operation when its turn has come. If a fault ends it earlier, the operations behind
+// it still wait for those before it.
+func (d *disk) carry(at *place, o *fault.Op, op probe.Op, began func(due sm.Time), call func() error) error {
+	if len(at.blockers) > 0 {
+		showBarrier(op, catalog.DiskBarrierDraining)
+	}
+	for _, before := range at.blockers {
+		switch o.Queue(before.done, d.dead) {
+		case fault.Ended:
+			runtime.Goexit()
+		case fault.Failed:
+			return d.failed(o, op, call)
+		}
+	}
+	// Checked only now, so that operations that fail together fail in order.
+	if err := at.inheritedErr(); err != nil {
+		return err
+	}
+	if op.Passes {
+		showBarrier(op, catalog.DiskBarrierReleased)
+	} else {
+		showBarrier(op, catalog.DiskBarrierBlocking)
+	}
+	return d.run(at, o, op, began, call)
+}
+
+func showBarrier(op probe.Op, state sm.State) {
+	if op.Barrier != nil {
+		op.Barrier(state)
+	}
+}
+
+// run runs an operation whose turn has come, unless a fault ends it.
+func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time), call func() error) error {
+	switch o.Pass(d.dead) {
+	case fault.Ended:
+		runtime.Goexit()
+	case fault.Failed:
+		return d.failed(o, op, call)
+	}
+	at.begin()
+	took := d.stream.Draw(d.time.Plus(o.Extra()))
+	if d.wall {
+		began(0)
+	} else {
+		began(d.clock.at(time.Now().Add(took)))
+	}
+	switch o.Wait(took, d.dead) {
+	case fault.Ended:
+		runtime.Goexit()
+	case fault.Failed:
+		return d.failed(o, op, call)
+	}
+	return d.real(op, call)
+}
+
+// real makes the real call. If it fails, that is an error of this computer, not an injected fault.
+func (d *disk) real(op probe.Op, call func() error) error {
+	d.exitIfDead()
+	err := call()
+	d.exitIfDead()
+	if err == nil && d.measure != nil {
+		err = d.measure(op)
+	}
+	if err != nil && !op.Reads {
+		d.host(err)
+	}
+	return err
+}
+
+// exitIfDead ends the calling goroutine of raft if the life has ended. In virtual time, a wait notices that.
+func (d *disk) exitIfDead() {
+	if d.wall && isClosed(d.dead) {
+		runtime.Goexit()
+	}
+}

@@ -1,0 +1,312 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/internal/grammar"
+	"raftscope/sm"
+)
+
+// Do runs one command of the grammar. An error that wraps ErrTimeout, ErrRefused or ErrInterrupted
+// concerns only the command. After any other error, the cluster cannot continue. Commands that only
+// read events (expect, print) are not for a World.
+func (w *World) Do(cmd grammar.Command) error {
+	if err := w.check(); err != nil {
+		return err
+	}
+	if err := grammar.NotOnWallClock(cmd); err != nil && w.cfg.Wall {
+		return refused(err)
+	}
+	w.watch.begin()
+	w.past.begin()
+	if c, ok := cmd.(grammar.Truncate); ok {
+		return w.truncate(c) // the journal gets the commands of the plan instead
+	}
+	w.buffer.Command(cmd.String())
+	w.flush()
+	err := w.do(cmd)
+	w.settle()
+	w.watch.end()
+	if err == nil {
+		err = w.err
+	}
+	return w.blameReservation(err)
+}
+
+// Moment is a position in a run: the virtual time and the number of events before it. There can be
+// several instants at the same time.
+type Moment struct {
+	At     sm.Time
+	Events int
+}
+
+// DoUntil is Do with a limit, at which the command is interrupted. Time only passes during
+// commands. So the start of each command in a journal is also the end of the one before. With these
+// limits, a journal gives the same run again.
+func (w *World) DoUntil(cmd grammar.Command, limit Moment) error {
+	w.limit = &limit
+	defer func() { w.limit = nil }()
+	return w.Do(cmd)
+}
+
+// MoveLimit gives the running DoUntil another limit. Call it from Options.Poll. Between commands, it
+// has no effect.
+func (w *World) MoveLimit(limit Moment) {
+	if w.limit != nil {
+		*w.limit = limit
+	}
+}
+
+func (w *World) do(cmd grammar.Command) error {
+	switch c := cmd.(type) {
+	case grammar.RunUntil:
+		return w.runUntil(c)
+	case grammar.Run:
+		return w.run(c)
+	case grammar.Break, grammar.Enable, grammar.Disable, grammar.Delete:
+		return w.doBreak(cmd)
+	case grammar.Advance:
+		return w.advance(c.Duration)
+	case grammar.Step:
+		if c.N > 0 {
+			return w.step(c.N)
+		}
+		return w.stepMachine(c)
+	case grammar.Finish:
+		return w.finish(c)
+	case grammar.Write:
+		return w.doWrite(c)
+	case grammar.Read:
+		return w.doRead(c)
+	case grammar.Client:
+		return w.startClient(c)
+	case grammar.ClientStop:
+		return w.stopClients(c)
+	case grammar.Cut:
+		w.setCut(c.Left, c.Right, c.OneWay, true)
+		return nil
+	case grammar.Heal:
+		return w.heal(c)
+	case grammar.Fault, grammar.Release, grammar.Clear, grammar.Freeze, grammar.Thaw:
+		return w.doFault(cmd)
+	case grammar.Disk:
+		return w.doDisk(c)
+	case grammar.DiskQueue:
+		return w.diskQueue(c)
+	case grammar.Stop, grammar.Crash, grammar.Restart:
+		return w.power(cmd)
+	case grammar.Forge:
+		return w.forge(c)
+	case grammar.Recover:
+		return w.recover(c)
+	case grammar.Address:
+		return w.setAddress(c)
+	case grammar.Start:
+		return w.start(c)
+	case grammar.Timeouts:
+		return w.scaleTimeouts(c)
+	case grammar.Snapshot:
+		return w.snapshot(c)
+	case grammar.Restore:
+		return w.restore(c)
+	case grammar.Change:
+		return w.change(c)
+	case grammar.Transfer:
+		return w.transfer(c)
+	case grammar.Elect:
+		return w.elect(c)
+	case grammar.Note:
+		w.buffer.Note(c.Text)
+		return nil
+	default:
+		return refuse("the cluster cannot run %q", cmd)
+	}
+}
+
+// NoLeader is why a command for the leader is refused.
+const NoLeader = "there is no leader. To wait for one, type: run until leader"
+
+// nodeFor returns the node with this name, or the leader.
+func (w *World) nodeFor(name string) (*node, error) {
+	if name == grammar.LeaderNode {
+		if name = w.leader(); name == "" {
+			return nil, refuse(NoLeader)
+		}
+	}
+	n := w.nodes[name]
+	if n == nil {
+		return nil, refuse("there is no node %s", name)
+	}
+	return n, nil
+}
+
+// leader returns the node that leads in the highest term. The others may not know it yet.
+func (w *World) leader() (name string) {
+	var term uint64
+	for _, n := range w.names {
+		if l := w.nodes[n].up(); l != nil {
+			if t, leads := l.probe.Leads(); leads && t >= term {
+				name, term = n, t
+			}
+		}
+	}
+	return name
+}
+
+func (w *World) doWrite(cmd grammar.Write) error {
+	n, err := w.nodeFor(cmd.Node)
+	if err != nil {
+		return err
+	}
+	all := make([]*request, max(1, cmd.Times))
+	for i := range all {
+		all[i] = w.request(n, cmd, cmd.Retry)
+	}
+	return w.await(all, cmd.Wait)
+}
+
+func (w *World) doRead(cmd grammar.Read) error {
+	n, err := w.nodeFor(cmd.Node)
+	if err != nil {
+		return err
+	}
+	return w.await([]*request{w.request(n, cmd, cmd.Retry)}, cmd.Wait)
+}
+
+func (w *World) setCut(left, right []string, oneWay, cut bool) {
+	for _, a := range left {
+		for _, b := range right {
+			w.net.SetCut(a, b, cut)
+			if !oneWay {
+				w.net.SetCut(b, a, cut)
+			}
+		}
+	}
+}
+
+// heal undoes cuts. It refuses if there is no such cut: the user probably made a mistake.
+func (w *World) heal(c grammar.Heal) error {
+	if len(c.Left) == 0 {
+		w.setCut(w.names, w.names, false, false)
+		return nil
+	}
+	cut := slices.ContainsFunc(c.Left, func(a string) bool {
+		return slices.ContainsFunc(c.Right, func(b string) bool {
+			return w.net.IsCut(a, b) || !c.OneWay && w.net.IsCut(b, a)
+		})
+	})
+	if !cut {
+		return refuse("there is no cut between these nodes")
+	}
+	w.setCut(c.Left, c.Right, c.OneWay, false)
+	return nil
+}
+
+// power runs the commands that stop, crash and restart nodes.
+func (w *World) power(cmd grammar.Command) error {
+	switch c := cmd.(type) {
+	case grammar.Restart:
+		n, err := w.able(c.Node, c)
+		if err != nil {
+			return err
+		}
+		return w.restart(n)
+	case grammar.Stop: // impossible while its disk is held: raft's main goroutine waits for that
+		return w.endLife(c.Node, c, (*life).stop)
+	case grammar.Crash:
+		return w.endLife(c.Node, c, func(l *life) { l.crash("") })
+	}
+	return nil
+}
+
+// restart starts a node again. If it is still stopping, restart waits for that.
+func (w *World) restart(n *node) error {
+	if l := n.up(); l != nil {
+		if err := w.awaitStop(n, l.isDead); err != nil {
+			return err
+		}
+	}
+	if err := w.checkAddresses(n); err != nil {
+		return err
+	}
+	w.launch(n, 0)
+	return nil
+}
+
+// stopped returns the nodes of a command that needs their files, once they have closed them.
+func (w *World) stopped(names []string, c grammar.Command) (nodes []*node, err error) {
+	for _, name := range names {
+		n, err := w.able(name, c)
+		if err != nil {
+			return nil, err
+		}
+		nodes = append(nodes, n)
+	}
+	for _, n := range nodes {
+		if err := w.awaitStop(n, func() bool { return n.up() == nil && isClosed(n.gone) }); err != nil {
+			return nil, err
+		}
+	}
+	return nodes, nil
+}
+
+// awaitStop waits until a node has stopped.
+func (w *World) awaitStop(n *node, stopped func() bool) error {
+	err := w.untilDone(answerMax, stopped)
+	if err == nil {
+		return nil
+	}
+	if op := w.heldOnDisk(n.name); op != nil {
+		return fmt.Errorf("wait for %s to stop, while %s is held: %w", n.name, w.nameOf(op), err)
+	}
+	return fmt.Errorf("wait for %s to stop: %w", n.name, err)
+}
+
+// heldOnDisk returns a held operation of a node's disk, or nil. Freezes do not count.
+func (w *World) heldOnDisk(name string) *fault.Op {
+	return w.faults.Holding(func(what fault.What) bool { return what.Class == fault.Disk && what.Node == name })
+}
+
+func (w *World) endLife(name string, c grammar.Command, end func(*life)) error {
+	n, err := w.able(name, c)
+	if err != nil {
+		return err
+	}
+	if b := n.standaloneDisk(); b != nil {
+		b.crash("")
+		return nil
+	}
+	w.thaw(name)    // otherwise the stop would wait forever, and a stopped node cannot be thawed
+	if w.cfg.Wall { // settle cannot wait for a goroutine
+		end(n.life)
+	} else {
+		go end(n.life)
+	}
+	return nil
+}
+
+// able returns the node of a command, or the reason why the command is impossible now.
+func (w *World) able(name string, c grammar.Command) (*node, error) {
+	n, err := w.nodeFor(name)
+	if err == nil {
+		err = refused(w.now(n).Refuses(c))
+	}
+	return n, err
+}
+
+// now returns the state of a node that decides which commands are possible.
+func (w *World) now(n *node) grammar.Node {
+	s := grammar.Node{Name: n.name, Frozen: w.faults.Frozen(n.name), Full: w.faults.Full(n.name), Lost: len(w.faults.Unreadable(n.name)) > 0}
+	if l := n.up(); l != nil {
+		s.Up, s.Stopping, s.Snapshot = true, l.stopping.Load(), l.snapshotting.Load()
+	}
+	if b := n.standaloneDisk(); b != nil {
+		s.Queue, s.Stopping = true, b.closing
+	}
+	if op := w.heldOnDisk(n.name); op != nil {
+		s.Held = w.nameOf(op)
+	}
+	return s
+}

@@ -1,0 +1,153 @@
+package cluster
+
+import (
+	"errors"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/vtime"
+	"raftscope/internal/grammar"
+	"raftscope/replay/cond"
+)
+
+// doFault runs the commands that inject and remove faults.
+func (w *World) doFault(cmd grammar.Command) error {
+	switch c := cmd.(type) {
+	case grammar.Fault:
+		if c.Machine.Form == 0 {
+			_, err := w.faults.Add(ruleOf(c))
+			return refused(err)
+		}
+		return w.faultOne(c)
+	case grammar.Release:
+		if !c.All {
+			return w.release(c.Machine)
+		}
+		if w.faults.ReleaseAll() == 0 {
+			return refuse("nothing is held. To thaw a frozen node, type: thaw NODE")
+		}
+	case grammar.Clear:
+		if !c.All {
+			return refused(w.faults.Clear(c.Rule))
+		}
+		if w.faults.ClearAll() == 0 {
+			return refuse("there are no rules")
+		}
+	case grammar.Freeze:
+		return w.freeze(c)
+	case grammar.Thaw:
+		if _, err := w.able(c.Node, c); err != nil {
+			return err
+		}
+		w.thaw(c.Node)
+		w.nodes[c.Node].life.resume()
+	}
+	return nil
+}
+
+// Rules returns the fault rules.
+func (w *World) Rules() []fault.RuleState { return w.faults.Rules() }
+
+// refused turns an error into an ErrRefused.
+func refused(err error) error {
+	if err == nil {
+		return nil
+	}
+	return refuse("%w", err)
+}
+
+// ruleOf converts a command to a rule.
+func ruleOf(c grammar.Fault) fault.Rule {
+	return fault.Rule{
+		Verb: c.Verb, For: patternOf(c.Ops), Skip: c.Skip, Count: c.Count, Chance: c.Chance,
+		By: vtime.Range(c.By), Err: errorNamed(c.With), How: howOf(c), Text: c.String(),
+	}
+}
+
+func howOf(c grammar.Fault) fault.How {
+	return fault.How{After: c.After, Wrote: c.Wrote, Crash: c.Verb == grammar.CrashAt}
+}
+
+func patternOf(o grammar.Ops) fault.Pattern {
+	p := fault.Pattern{Class: fault.Disk, Kind: o.Kind, Node: o.Node, Answers: o.Answers}
+	switch {
+	case o.From != "":
+		p.Class, p.Node, p.Peer = fault.Message, o.From, o.To
+	case o.Kind == grammar.FSM:
+		p.Class = fault.FSM
+	}
+	if o.Kind == grammar.AnyMessage || o.Kind == grammar.AnyDisk {
+		p.Kind = ""
+	}
+	for _, name := range []*string{&p.Node, &p.Peer} {
+		if *name == cond.AllNodes {
+			*name = ""
+		}
+	}
+	return p
+}
+
+// errorNamed returns the error with this name in the grammar.
+func errorNamed(name string) error {
+	for _, e := range grammar.Errors() {
+		if e.Name == name {
+			return errors.New(e.Text)
+		}
+	}
+	return nil
+}
+
+// operation returns the operation in flight that a machine shows.
+func (w *World) operation(ref cond.Ref) (*fault.Op, error) {
+	m := w.Timeline().View().Find(ref).Machine
+	if m == nil {
+		return nil, refuse("there is no %s", ref)
+	}
+	if op := w.faults.Find(m.ID()); op != nil {
+		return op, nil
+	}
+	return nil, refuse("%s is %s, so no message, disk operation or apply of it is in flight", m.Name(), m.Now().StateName())
+}
+
+// faultOne injects a fault into one operation.
+func (w *World) faultOne(c grammar.Fault) error {
+	op, err := w.operation(c.Machine)
+	if err != nil {
+		return err
+	}
+	return refused(op.Do(ruleOf(c)))
+}
+
+func (w *World) release(ref cond.Ref) error {
+	op, err := w.operation(ref)
+	if err == nil {
+		err = refused(op.Release())
+	}
+	return err
+}
+
+// frozenAttr is an attribute of a node's machine: 1 while the node is frozen.
+const frozenAttr = "frozen"
+
+func (w *World) freeze(c grammar.Freeze) error {
+	n, err := w.able(c.Node, c)
+	if err != nil {
+		return err
+	}
+	w.faults.Freeze(n.name)
+	if c.Fully {
+		n.life.pause()
+	}
+	n.life.probe.Machine().Attr(frozenAttr, 1)
+	return nil
+}
+
+// thaw thaws the node if it is frozen.
+func (w *World) thaw(name string) {
+	if !w.faults.Frozen(name) {
+		return
+	}
+	w.faults.Thaw(name)
+	if l := w.nodes[name].up(); l != nil {
+		l.probe.Machine().Attr(frozenAttr, 0)
+	}
+}

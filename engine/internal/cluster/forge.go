@@ -1,0 +1,167 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"os"
+
+	"raftscope/engine/internal/forge"
+	"raftscope/engine/probe"
+	"raftscope/internal/files/nodedir"
+	"raftscope/internal/grammar"
+	"raftscope/sm/catalog"
+)
+
+// forge replaces the files of nodes that are not running. If one of the nodes is refused, or a copy
+// is interrupted, none of them changes.
+func (w *World) forge(c grammar.Forge) error {
+	nodes, err := w.stopped(c.Nodes, c)
+	if err != nil {
+		return err
+	}
+	all, err := w.buildFiles(nodes, c)
+	if err != nil {
+		return err
+	}
+	for i, n := range nodes {
+		if err := n.install(all[i]); err != nil {
+			return err
+		}
+		if err := w.recordForged(n, all[i]); err != nil {
+			return err
+		}
+		n.hasForged(all[i])
+	}
+	return nil
+}
+
+func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, err error) {
+	if c.From != "" {
+		defer w.collectFreely()() // the files can be large
+	}
+	ctx, before := newPolling(w.check), *w.forger
+	for _, n := range nodes {
+		var f *forge.Files
+		if f, err = w.forger.Build(ctx, forge.Node{Name: n.name, Dir: n.dir, Started: n.booted}, c); err != nil {
+			break
+		}
+		all = append(all, f)
+	}
+	switch {
+	case ctx.cause() != nil:
+		err, *w.forger = ctx.cause(), before
+	case errors.As(err, new(forge.Refused)):
+		err = refused(err)
+	case err != nil:
+	case c.From != "" && w.limit != nil && w.past.events >= w.limit.Events && w.Now() >= w.limit.At:
+		err, *w.forger = ErrInterrupted, before // a journal that ends the command without its note was interrupted here
+	default:
+		return all, nil
+	}
+	for _, f := range all {
+		os.RemoveAll(f.Dir)
+	}
+	return nil, err
+}
+
+// isClosed reports whether a channel on which nobody sends is closed or nil.
+func isClosed(c <-chan struct{}) bool {
+	if c == nil {
+		return true
+	}
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}
+
+// install moves forged files into place.
+func (n *node) install(f *forge.Files) error {
+	if err := os.RemoveAll(n.dir); err != nil {
+		return fmt.Errorf("remove the files of %s: %w", n.name, err)
+	}
+	if err := os.Rename(f.Dir, n.dir); err != nil {
+		return fmt.Errorf("put the forged files of %s in place: %w", n.name, err)
+	}
+	n.booted = true
+	if !f.SameLog {
+		n.copied, n.untracked = f.Copied, f.Untracked
+	}
+	return nil
+}
+
+// hasForged keeps what the node's next life will show about its files.
+func (n *node) hasForged(f *forge.Files) {
+	if before := n.forged; before != nil && f.SameLog { // the kept log can itself be forged
+		f.SameLog, f.Entries, f.Snapshot = before.SameLog, before.Entries, before.Snapshot
+	}
+	n.forged = f
+}
+
+// recordForged records what the node has on its disk now. Views also show the log of a stopped
+// node, so they need its new entries before it starts.
+func (w *World) recordForged(n *node, f *forge.Files) error {
+	verb := catalog.Forged
+	if f.Copied {
+		verb = catalog.Copied
+	}
+	text := verb + n.name + ": " + f.Text
+	if n.lives == 0 || w.bare {
+		w.buffer.Note(text)
+		return nil
+	}
+	b := w.tracker.Buffer(n.name, n.lives)
+	defer b.End()
+	if f.SameLog {
+		b.NoteOf("", int64(f.Term), text)
+		return nil
+	}
+	index, term, err := nodedir.NewestSnapshot(n.dir)
+	if err != nil {
+		return err
+	}
+	b.NoteOf(fmt.Sprintf("%d/%d", term, index), int64(f.Term), text)
+	db, err := n.openLog()
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	defer b.AbandonAll()
+	return n.loadEntries(db, probe.Files(b, describe, &n.untracked))
+}
+
+// start starts the named nodes, or all that are not running.
+func (w *World) start(c grammar.Start) error {
+	names := c.Nodes
+	if len(names) == 0 {
+		names = w.names
+	}
+	var all []*node
+	for _, name := range names {
+		if len(c.Nodes) == 0 {
+			if l := w.nodes[name].up(); l != nil && !l.stopping.Load() {
+				continue
+			}
+		}
+		n, err := w.able(name, c)
+		if err != nil {
+			return err
+		}
+		all = append(all, n)
+	}
+	if len(all) == 0 {
+		return refuse("all nodes are already running")
+	}
+	if err := w.checkAddresses(all...); err != nil {
+		return err
+	}
+	for _, n := range all {
+		if err := w.awaitStop(n, func() bool { return n.up() == nil }); err != nil {
+			return err
+		}
+		w.launch(n, w.starts.Draw(startTime))
+	}
+	return nil
+}

@@ -1,0 +1,359 @@
+package cluster
+
+import (
+	"fmt"
+	"os"
+	"runtime"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+
+	"raftscope/engine/internal/forge"
+	"raftscope/engine/internal/runtimeseed"
+	"raftscope/engine/internal/simnet"
+	"raftscope/engine/internal/vtime"
+	"raftscope/engine/probe"
+	"raftscope/internal/files/nodedir"
+	"raftscope/internal/incident/evidence"
+	"raftscope/internal/kv"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// node is what stays when a node restarts: its files and its random streams.
+type node struct {
+	name   string
+	dir    string
+	synced bool   // its database calls fsync
+	alive  func() // see Options.Alive
+	disk   *vtime.Stream
+	exec   *vtime.Stream
+	apply  *vtime.Stream
+	wake   *vtime.Stream
+
+	lives  uint32
+	mu     sync.Mutex    // guards life and scale, which other goroutines read
+	life   *life         // the newest; nil before the first start
+	gone   chan struct{} // closed when the newest life has closed its files; nil before the first start
+	booted bool          // it has files
+	forged *forge.Files  // the files that the next life starts with, if they are forged
+
+	copied    bool              // its log began as a copy of a real one
+	untracked probe.Untracked   // old entries of that copy
+	gaps      map[uint64]uint64 // in its log when it was opened, see nodedir.Gaps
+
+	scale      float64     // the factor of its timeouts; zero means 1
+	standalone *standalone // its standalone disk; nil if it was never used
+	quiet      uint64      // heartbeats in earlier lives
+
+	outside bool // not a member at first, so it starts without a configuration
+}
+
+// up returns the node's life if it is running, otherwise nil.
+func (n *node) up() *life {
+	n.mu.Lock()
+	l := n.life
+	n.mu.Unlock()
+	if l == nil || l.isDead() {
+		return nil
+	}
+	return l
+}
+
+// replacedTo returns the last entry on the node's disk that a leader's snapshot has replaced.
+func (n *node) replacedTo() uint64 {
+	if n.life == nil || n.forged != nil && !n.forged.SameLog {
+		return 0
+	}
+	return n.life.probe.ReplacedTo()
+}
+
+// life is one run of a node, from its start to its stop or crash. It has one raft.Raft.
+type life struct {
+	world    *World
+	node     *node
+	dead     chan struct{} // closed when the life ends
+	gone     chan struct{} // closed when it has closed its files
+	started  atomic.Bool   // on the wall clock: raft's goroutines may run
+	ready    chan struct{} // closed when raft has started, or failed to
+	once     sync.Once
+	stopping atomic.Bool // the node is shutting down
+	device   *disk
+	probe    *probe.Probe
+	endpoint *simnet.Endpoint
+	bolt     *raftboltdb.BoltStore
+	store    *kv.Store
+	raft     *raft.Raft
+	clients  clients
+	applying applying
+	shut     atomic.Bool // raft has shut itself down
+	yields   atomic.Bool // it leaves the first election to another node, see firstleader.go
+
+	paused atomic.Pointer[chan struct{}] // closed when the pause ends; nil without a pause
+
+	keepsData bool   // the state machine has read its data from the disk, and will write it back
+	reached   uint64 // the highest entry whose change is in the data; for raft's FSM goroutine while it runs
+
+	covered      atomic.Uint64 // the last entry in raft's newest snapshot
+	snapshotting atomic.Bool   // a user's snapshot is in progress
+	restoring    atomic.Bool   // a user's restore is in progress
+	lease        time.Duration // LeaderLeaseTimeout, which raft only reads when it starts
+}
+
+// newLife prepares a life. Nothing runs before start.
+func (w *World) newLife(n *node) *life {
+	n.lives++
+	l := &life{world: w, node: n, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{}), store: kv.New()}
+	l.lease = n.config(w.cfg.Raft).LeaderLeaseTimeout
+	l.yields.Store(w.reservedAgainst(n))
+	l.device = l.disk()
+	l.clients.init(w.cfg.Wall)
+	returns := l.seed
+	if w.cfg.Wall {
+		returns = l.awaitObservers
+	}
+	if !w.bare {
+		l.probe = probe.New(probe.Options{
+			Buffer:    w.tracker.Buffer(n.name, n.lives),
+			Node:      n.name,
+			Address:   w.net.Address(n.name),
+			Peers:     w.names,
+			Device:    l.device.mode(),
+			Describe:  describe,
+			ShowQuiet: w.cfg.ShowQuiet,
+			NoPreVote: w.cfg.Raft.PreVoteDisabled,
+
+			ReplacedTo: n.replacedTo(),
+			Untracked:  &n.untracked,
+
+			Clock:         w.clock.at,
+			CommitTimeout: w.cfg.Raft.CommitTimeout,
+
+			OnReturn:   returns,
+			OnLead:     func() { w.leads(n) },
+			OnSnapshot: l.covered.Store,
+			ApplyDue:   l.beginApply,
+			WouldPanic: l.wouldPanic,
+		})
+		n.showChanges(l.probe)
+	}
+	l.showDisk(w.faults.Full(n.name), len(w.faults.Unreadable(n.name)) > 0)
+	l.endpoint = w.net.Endpoint(n.name, l.probe, l.dead)
+	l.endpoint.Awake = l.awake
+	return l
+}
+
+func (l *life) disk() *disk {
+	w := l.world
+	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed, wall: w.cfg.Wall}
+	d.queue.pipelined = w.cfg.Pipelined
+	if w.cfg.FileSize {
+		d.measure = l.measureFile
+	}
+	return d
+}
+
+// describe returns the label of a command entry. A command of another application shows the text
+// in its beginning, and a hash that tells it from others.
+func describe(data []byte) string {
+	ws, err := kv.Decode(data)
+	if err == nil {
+		return ws.String()
+	}
+	const shown = 60 // characters
+	text := evidence.Printable(data, shown)
+	if text == "" || unicode.IsLetter(rune(text[0])) && text[0] < utf8.RuneSelf {
+		text = `"` + text + `"` // it must not look like one of our labels
+	}
+	return fmt.Sprintf("%s (%d B, %s)", text, len(data), kv.Sum(string(data))[:8])
+}
+
+// seed makes raft's next random choices depend only on the run's seed. Call it last before
+// returning into raft.
+func (l *life) seed() { l.world.chance.Seed(runtimeseed.Name(l.node.name)) }
+
+// start opens the node's files and starts raft. It must not run on the root goroutine, because
+// NewRaft writes to the disk.
+func (l *life) start() error {
+	defer close(l.ready)
+	if err := l.open(); err != nil {
+		return err
+	}
+	cfg := l.node.config(l.world.cfg.Raft)
+	if l.yields.Load() {
+		cfg.HeartbeatTimeout, cfg.ElectionTimeout = never, never
+	}
+	cfg.LocalID = raft.ServerID(l.node.name)
+	cfg.Logger = l.probe.Logger(hclog.LevelFromString(cfg.LogLevel))
+	snaps, err := nodedir.Snapshots(l.node.dir, cfg.Logger)
+	if err != nil {
+		return HostError{err}
+	}
+	if !l.node.booted && !l.node.outside {
+		if err := raft.BootstrapCluster(&cfg, l.bolt, l.bolt, snaps, l.endpoint, *l.world.first); err != nil {
+			return fmt.Errorf("bootstrap %s: %w", l.node.name, err)
+		}
+	}
+	l.node.booted = true
+	if all, err := snaps.List(); err == nil && len(all) > 0 { // newest first
+		l.probe.LoadedSnapshot(all[0].Configuration, all[0].ConfigurationIndex)
+	}
+	if err := l.loadData(); err != nil {
+		return err
+	}
+	if err := l.node.loadEntries(l.bolt, l.probe); err != nil {
+		return err
+	}
+	if err := l.skipRestore(snaps); err != nil {
+		return err
+	}
+	logs, stable := l.stores()
+	var transport raft.Transport = l.endpoint
+	if l.world.cfg.Wall {
+		transport = startingEndpoint{l.endpoint, l}
+		defer l.endpoint.Open() // raft handles heartbeats at once, and the probe must see what they cause
+	} else {
+		l.endpoint.Open() // as with raft's own transport, requests wait until raft runs
+	}
+	r, err := raft.NewRaft(&cfg, l.probe.FSM(&timedStore{l.store, l}), logs, stable, l.probe.SnapshotStore(hostSnapshots{snaps, l.hostFailed}), transport)
+	if err != nil && (err.Error() == noSnapshotLoads || strings.HasPrefix(err.Error(), noLastEntry)) {
+		l.crash(catalog.NoStart + err.Error())
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("start raft on %s: %w", l.node.name, err)
+	}
+	l.raft = r
+	if l.probe != nil {
+		l.probe.Attach(r)
+		r.RegisterObserver(l.probe.Observer())
+	}
+	r.RegisterObserver(l.shutdownObserver())
+	if l.yields.Load() {
+		r.RegisterObserver(l.candidateObserver())
+		go l.yield()
+	}
+	return nil
+}
+
+func (l *life) open() error {
+	if err := os.MkdirAll(l.node.dir, 0o700); err != nil {
+		return fmt.Errorf("make the folder of %s: %w", l.node.name, err)
+	}
+	store, err := l.node.openLog()
+	if err != nil {
+		return HostError{err}
+	}
+	l.bolt = store
+	return nil
+}
+
+// stores returns the stores for raft. Without a probe, they only take time.
+func (l *life) stores() (raft.LogStore, raft.StableStore) {
+	if l.probe != nil {
+		return l.probe.LogStore(badLog{l.bolt, l}), l.probe.StableStore(l.bolt)
+	}
+	b := bareStore{l.bolt, l.device}
+	return b, b
+}
+
+func (l *life) isDead() bool { return isClosed(l.dead) }
+
+// sleep waits, and then until a pause is over. It returns false if the life ended.
+func (l *life) sleep(d time.Duration) bool {
+	alive := l.wait(d)
+	if l.awake() {
+		return !l.isDead()
+	}
+	return alive
+}
+
+// wait waits. It returns false if the life ended.
+func (l *life) wait(d time.Duration) bool {
+	if d == 0 {
+		return !l.isDead()
+	}
+	t := time.NewTimer(d)
+	defer t.Stop()
+	select {
+	case <-t.C:
+		return true
+	case <-l.dead:
+		return false
+	}
+}
+
+// stopTime is how long it takes until a node notices that it must stop.
+const stopTime = time.Microsecond
+
+// wouldPanic crashes the node when raft is about to panic. It also ends the goroutine, so that the
+// process survives.
+func (l *life) wouldPanic(place string) {
+	l.crash(catalog.WouldPanic + place)
+	runtime.Goexit()
+}
+
+// crash ends the life at once. Unfinished disk operations never happen.
+func (l *life) crash(reason string) { l.end(catalog.NodeCrashed, reason) }
+
+// stop shuts the node down once raft's main goroutine is not waiting for the disk, like raft's own
+// shutdown. Raft begins its next disk operation at the instant at which the last one ended, so stop
+// checks again a little later.
+func (l *life) stop() {
+	l.stopping.Store(true)
+	l.resume()
+	if l.world.cfg.Wall {
+		go l.stopWhenIdle() // the root has called it
+		return
+	}
+	l.stopWhenIdle()
+}
+
+func (l *life) stopWhenIdle() {
+	for l.sleep(stopTime) {
+		op := l.device.queue.ofMain()
+		if op == nil {
+			l.end(catalog.NodeStopped, "")
+			return
+		}
+		if !op.wait(l.dead) {
+			return
+		}
+	}
+}
+
+// end ends the life. Raft's goroutines end at their next call into our code. Then raft shuts down,
+// and the files are closed.
+func (l *life) end(state sm.State, reason string) {
+	l.once.Do(func() {
+		l.probe.Stop(state, reason)
+		close(l.dead)
+		l.world.faults.Abandon(l.node.name)
+		l.world.faults.Thaw(l.node.name) // a fault may have crashed it: the next life is not frozen
+		l.endpoint.Close()
+		go func() {
+			<-l.ready
+			if l.probe.AwaitsRestore() {
+				time.Sleep(stopTime) // until the FSM goroutine has answered
+			}
+			if l.raft != nil {
+				l.raft.Shutdown().Error()
+			}
+			if l.shut.Load() {
+				time.Sleep(time.Millisecond) // a second Shutdown does not wait for raft's goroutines
+			}
+			if l.bolt != nil {
+				l.bolt.Close()
+			}
+			l.saveData()
+			close(l.gone)
+		}()
+	})
+}

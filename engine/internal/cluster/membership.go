@@ -1,0 +1,291 @@
+package cluster
+
+import (
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/simnet"
+	"raftscope/engine/probe"
+	"raftscope/internal/grammar"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// adminRequest is a request to the leader to change the configuration, to transfer leadership or
+// to restore a backup. Like a client's call, it does not belong to the node's life, so it can still report that the node
+// went down.
+type adminRequest struct {
+	life    *life
+	machine *sm.Machine
+	failed  sm.State
+	over    atomic.Bool
+}
+
+// newAdminRequest records an admin request to n.
+func (w *World) newAdminRequest(n *node, kind *sm.Kind, failed sm.State, label string) *adminRequest {
+	w.adminRequests++
+	a := &adminRequest{life: n.life, failed: failed}
+	a.machine = w.tracker.Buffer(n.name, 0).Born(kind, kind.Initial()[0], probe.AdminLane(w.adminRequests), "", label)
+	return a
+}
+
+// fail answers the request with err.
+func (a *adminRequest) fail(err error, stored string) {
+	if errors.Is(err, errConnection) {
+		a.machine.After(a.life.probe.Machine()) // show the crash first, and then its effect
+	}
+	a.life.world.buffer.Hold()
+	defer a.life.world.buffer.Release()
+	a.machine.AttrText(catalog.AttrTold, err.Error())
+	a.machine.AttrText(catalog.AttrStored, stored)
+	a.machine.Fail(a.failed, 0, err.Error())
+	a.over.Store(true)
+}
+
+// done answers the request with success.
+func (a *adminRequest) done(state sm.State, stored string) {
+	a.life.world.buffer.Hold()
+	defer a.life.world.buffer.Release()
+	a.machine.AttrText(catalog.AttrTold, "ok")
+	a.machine.AttrText(catalog.AttrStored, stored)
+	a.machine.Move(state)
+	a.over.Store(true)
+}
+
+// change asks the leader to change the configuration.
+func (w *World) change(cmd grammar.Change) error {
+	n, err := w.nodeFor(grammar.LeaderNode)
+	if err != nil {
+		return err
+	}
+	if err := w.refusesMember(n, cmd.Node, cmd); err != nil {
+		return err
+	}
+	a := w.newAdminRequest(n, catalog.ConfigChange, catalog.ConfigChangeFailed, string(cmd.Verb)+" "+cmd.Node)
+	go a.change(cmd, w.address(cmd.Node), n.exec.Draw(w.cfg.Exec))
+	return w.awaitAdmin(cmd.Wait, a.over.Load)
+}
+
+// refusesMember refuses a command that does not fit the leader's newest configuration.
+func (w *World) refusesMember(leader *node, name string, cmd grammar.Command) error {
+	if w.bare {
+		return refuse("this cluster is not observed, so its members are unknown")
+	}
+	c, _ := leader.life.probe.Configuration()
+	s := grammar.Node{Name: name, Leads: name == leader.name, Suffrage: suffrage(c, name), Members: probe.ConfigText(c), Moved: w.hasMoved(c, name)}
+	voters := 0
+	for _, server := range c.Servers {
+		if server.Suffrage == raft.Voter {
+			voters++
+		}
+	}
+	s.OnlyVoter = s.Suffrage == grammar.VoterWord && voters == 1
+	return refused(s.Refuses(cmd))
+}
+
+// suffrage returns whether a node is a voter or a nonvoter, or "".
+func suffrage(c raft.Configuration, node string) string {
+	for _, s := range c.Servers {
+		switch {
+		case string(s.ID) != node:
+		case s.Suffrage == raft.Voter:
+			return grammar.VoterWord
+		default:
+			return "nonvoter"
+		}
+	}
+	return ""
+}
+
+// change passes the request to raft. Raft takes it when the last change is committed (raft.go,
+// configurationChangeChIfStable).
+func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, takes time.Duration) {
+	l := a.life
+	if !l.sleep(takes) {
+		a.fail(errConnection, "never")
+		return
+	}
+	r, ok := l.running()
+	if !ok {
+		a.fail(errConnection, "never")
+		return
+	}
+	l.clients.changes.take()
+	call := l.probe.ChangeTo(a.machine, func(c raft.Configuration) bool { return isCarriedOut(cmd, c) })
+	future := callRaft(r, cmd, address)
+	l.clients.changes.pass()
+	err, ok := l.await(future)
+	switch {
+	case !ok:
+		a.fail(errConnection, "unknown")
+		return
+	case err != nil:
+		call.Answered()
+		a.fail(err, call.Stored(err))
+	default:
+		call.Answered()
+		a.done(catalog.ConfigChangeDone, "yes")
+	}
+}
+
+// isCarriedOut reports whether a configuration is as a change leaves it (configuration.go,
+// nextConfiguration).
+func isCarriedOut(cmd grammar.Change, c raft.Configuration) bool {
+	switch s := suffrage(c, cmd.Node); cmd.Verb {
+	case grammar.AddVoter, grammar.Promote:
+		return s == grammar.VoterWord
+	case grammar.AddNonvoter: // a voter keeps its vote
+		return s != ""
+	case grammar.Demote:
+		return s != grammar.VoterWord
+	default:
+		return s == ""
+	}
+}
+
+func callRaft(r *raft.Raft, cmd grammar.Change, address raft.ServerAddress) raft.Future {
+	id := raft.ServerID(cmd.Node)
+	switch cmd.Verb {
+	case grammar.AddVoter, grammar.Promote:
+		return r.AddVoter(id, address, 0, 0)
+	case grammar.AddNonvoter:
+		return r.AddNonvoter(id, address, 0, 0)
+	case grammar.Demote:
+		return r.DemoteVoter(id, 0, 0)
+	default:
+		return r.RemoveServer(id, 0, 0)
+	}
+}
+
+// transfer asks the leader to transfer its leadership.
+func (w *World) transfer(cmd grammar.Transfer) error {
+	n, err := w.nodeFor(grammar.LeaderNode)
+	if err != nil {
+		return err
+	}
+	label := "to whom raft takes"
+	if cmd.Node != "" {
+		label = "to " + cmd.Node
+	}
+	if err := w.refusesMember(n, cmd.Node, cmd); err != nil {
+		return err
+	}
+	a := w.newAdminRequest(n, catalog.Transfer, catalog.TransferFailed, label)
+	go a.transfer(cmd, n.exec.Draw(w.cfg.Exec))
+	return w.awaitAdmin(cmd.Wait, a.over.Load)
+}
+
+func (a *adminRequest) transfer(cmd grammar.Transfer, takes time.Duration) {
+	const stored = "never" // a transfer writes no entry
+	l := a.life
+	if !l.sleep(takes) {
+		a.fail(errConnection, stored)
+		return
+	}
+	r, ok := l.running()
+	if !ok {
+		a.fail(errConnection, stored)
+		return
+	}
+	call := l.probe.Transfer(a.machine)
+	var future raft.Future
+	if cmd.Node == "" {
+		future = r.LeadershipTransfer()
+	} else {
+		future = r.LeadershipTransferToServer(raft.ServerID(cmd.Node), l.world.address(cmd.Node))
+	}
+	err, ok := l.await(future)
+	call.Answered()
+	switch {
+	case !ok:
+		a.fail(errConnection, stored)
+	case err != nil:
+		a.fail(withoutAddress(err), stored)
+	default:
+		a.done(catalog.TransferDone, stored)
+	}
+}
+
+// withoutAddress removes a memory address from an error, because it differs from run to run.
+func withoutAddress(err error) error {
+	if text := probe.WithoutAddress(err.Error()); text != err.Error() {
+		return errors.New(text)
+	}
+	return err
+}
+
+// elect sends a node a TimeoutNow message. It comes from the leader if possible, otherwise from any
+// other running node.
+func (w *World) elect(cmd grammar.Elect) error {
+	n, err := w.able(cmd.Node, cmd)
+	if err != nil {
+		return err
+	}
+	if w.reservedAgainst(n) {
+		return refuse("with leader=%[1]s, the first election is for %[1]s. To wait for it, type: run until leader", w.cfg.Leader)
+	}
+	from := w.nodes[w.leader()]
+	for _, name := range w.names {
+		if from != nil && from != n {
+			break
+		}
+		if from = w.nodes[name]; from.up() == nil {
+			from = nil
+		}
+	}
+	if from == nil || from == n {
+		return refuse("no other node is running that could send %s a TimeoutNow", n.name)
+	}
+	c := &timeoutNow{sender: from.life}
+	go c.send(cmd.Node, from.exec.Draw(w.cfg.Exec))
+	err = w.awaitAdmin(cmd.Wait, func() bool {
+		return c.over.Load() && (c.err != nil || !w.runsFor(cmd.Node))
+	})
+	if cmd.Wait && c.over.Load() && c.err != nil {
+		return refuse("the TimeoutNow from %s to %s failed: %v", from.name, n.name, c.err)
+	}
+	return err
+}
+
+// timeoutNow is a TimeoutNow message that a user has sent.
+type timeoutNow struct {
+	sender *life
+	err    error
+	over   atomic.Bool
+}
+
+func (c *timeoutNow) send(to string, takes time.Duration) {
+	defer c.over.Store(true)
+	c.err = errConnection // if the sender's life ends first
+	l := c.sender
+	if !l.sleep(takes) {
+		return
+	}
+	if _, ok := l.running(); !ok {
+		return
+	}
+	header := raft.RPCHeader{ProtocolVersion: l.world.cfg.Raft.ProtocolVersion, ID: []byte(l.node.name), Addr: []byte(l.endpoint.LocalAddr())}
+	c.err = l.endpoint.TimeoutNow(raft.ServerID(to), simnet.Direct, &raft.TimeoutNowRequest{RPCHeader: header}, &raft.TimeoutNowResponse{})
+}
+
+// runsFor reports whether the node is a candidate.
+func (w *World) runsFor(node string) bool {
+	s := w.Timeline().View().Node(node)
+	if !s.Up || s.Role == catalog.Leader {
+		return false
+	}
+	m := w.Timeline().View().Newest(catalog.Election, node)
+	return m.Known() && m.Life() == s.Life && m.Open()
+}
+
+// awaitAdmin runs until the request is done, if the command says wait.
+func (w *World) awaitAdmin(wait bool, over func() bool) error {
+	w.settle()
+	if !wait {
+		return nil
+	}
+	return w.until(answerMax, over)
+}

@@ -1,0 +1,168 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+
+	"raftscope/engine/probe"
+	"raftscope/internal/files/nodedir"
+	"raftscope/internal/grammar"
+	"raftscope/internal/kv"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// recoveryTime passes before each node is recovered. The name of a snapshot has its last entry and
+// the millisecond (file_snapshot.go, snapshotName), and the new one must come after the old one.
+const recoveryTime = time.Millisecond
+
+// recover runs raft.RecoverCluster on nodes that are not running. If raft refuses one of the nodes,
+// none of them changes.
+func (w *World) recover(c grammar.Recover) error {
+	nodes, err := w.stopped(c.Nodes, c)
+	if err != nil {
+		return err
+	}
+	members := raft.Configuration{Servers: w.servers(c.Voters(), raft.Voter)}
+	for _, n := range nodes {
+		if err := w.withFiles(n, members, (*recovery).rehearse); err != nil {
+			return err
+		}
+	}
+	for _, n := range nodes {
+		if err := w.untilDone(recoveryTime, func() bool { return false }); !errors.Is(err, ErrTimeout) {
+			return err
+		}
+		if err := w.withFiles(n, members, (*recovery).run); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// recovery is one call of raft.RecoverCluster. It runs on the root goroutine, within one instant.
+type recovery struct {
+	world   *World
+	node    *node
+	members raft.Configuration
+	bolt    *raftboltdb.BoltStore
+	snaps   raft.SnapshotStore
+}
+
+// withFiles opens the files of a node for one step of its recovery.
+func (w *World) withFiles(n *node, members raft.Configuration, step func(*recovery) error) (err error) {
+	if err := os.MkdirAll(n.dir, 0o700); err != nil {
+		return HostError{fmt.Errorf("make the folder of %s: %w", n.name, err)}
+	}
+	r := &recovery{world: w, node: n, members: members}
+	if r.snaps, err = nodedir.Snapshots(n.dir, hclog.NewNullLogger()); err != nil {
+		return HostError{err}
+	}
+	if r.bolt, err = n.openLog(); err != nil {
+		return HostError{err}
+	}
+	defer r.bolt.Close()
+	if n.copied {
+		defer w.collectFreely()() // raft reads the whole log
+	}
+	return step(r)
+}
+
+// call calls raft. As raft's documentation demands, the state machine is thrown away afterward.
+func (r *recovery) call(p *probe.Probe, snaps raft.SnapshotStore) error {
+	cfg := r.node.config(r.world.cfg.Raft)
+	cfg.LocalID = raft.ServerID(r.node.name)
+	cfg.Logger = p.Logger(hclog.LevelFromString(cfg.LogLevel))
+	return raft.RecoverCluster(&cfg, p.FSM(kv.New()), p.LogStore(recoveryLog{r.bolt, r}), r.bolt, p.SnapshotStore(snaps), nodedir.PeerEncoder{}, r.members)
+}
+
+// rehearse returns raft's refusal, if there is one. It changes nothing: raft has checked and read
+// everything before it creates the snapshot, and the rehearsal ends there.
+func (r *recovery) rehearse() error {
+	snaps := &rehearsal{SnapshotStore: r.snaps}
+	err := r.call(nil, snaps)
+	if snaps.reached {
+		return nil
+	}
+	if has, _ := raft.HasExistingState(r.bolt, r.bolt, r.snaps); !has {
+		return refuse("%[1]s is empty, so raft answers: %[2]q. Recover the others, and name %[1]s in peers= or add it later", r.node.name, err)
+	}
+	return refuse("raft cannot recover %s: %w", r.node.name, err)
+}
+
+// run recovers the node. That is a life of its own, in which the probe sees what raft does.
+func (r *recovery) run() error {
+	w, n := r.world, r.node
+	replacedTo := n.replacedTo()
+	n.lives++
+	var p *probe.Probe
+	if !w.bare {
+		p = probe.New(probe.Options{
+			Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Address: w.net.Address(n.name), Peers: w.names,
+			Device: instantDisk{w}, Describe: describe, Alone: true, ReplacedTo: replacedTo, Untracked: &n.untracked,
+		})
+	}
+	term, err := nodedir.Term(r.bolt, nodedir.KeyTerm)
+	if err != nil {
+		return err
+	}
+	p.Recovers(r.members, term)
+	n.showChanges(p)
+	if err := n.loadEntries(r.bolt, p); err != nil {
+		return err
+	}
+	w.flush()
+	if err := r.call(p, r.snaps); err != nil { // the rehearsal went well
+		return HostError{fmt.Errorf("recover %s: %w", n.name, err)}
+	}
+	w.flush()
+	p.LoadedSnapshot(r.members, 1)
+	p.Stop(catalog.NodeStopped, "")
+	w.flush()
+	return nil
+}
+
+// rehearsal is a snapshot store that creates nothing.
+type rehearsal struct {
+	raft.SnapshotStore
+	reached bool // raft wanted to create a snapshot
+}
+
+// Create implements raft.SnapshotStore.
+func (s *rehearsal) Create(raft.SnapshotVersion, uint64, uint64, raft.Configuration, uint64, raft.Transport) (raft.SnapshotSink, error) {
+	s.reached = true
+	return nil, errors.ErrUnsupported
+}
+
+// recoveryLog is the log of a node that is being recovered. Unlike badLog, it never takes time.
+type recoveryLog struct {
+	*raftboltdb.BoltStore
+	of *recovery
+}
+
+// GetLog implements raft.LogStore.
+func (s recoveryLog) GetLog(index uint64, log *raft.Log) error {
+	s.of.world.alive()
+	if s.of.world.faults.IsUnreadable(s.of.node.name, index) {
+		return errorNamed("EIO")
+	}
+	return s.BoltStore.GetLog(index, log)
+}
+
+// instantDisk is a disk that takes no time. The events of an instant are sorted by goroutine, so it
+// flushes them to keep the steps in order. Only the root goroutine may use it.
+type instantDisk struct{ world *World }
+
+// Do implements probe.Device.
+func (d instantDisk) Do(_ probe.Op, began func(due sm.Time), call func() error) error {
+	d.world.flush()
+	began(0)
+	defer d.world.flush()
+	return call()
+}

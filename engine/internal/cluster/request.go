@@ -1,0 +1,149 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	"raftscope/engine/internal/vtime"
+	"raftscope/internal/grammar"
+)
+
+// request is a client's write or read: one call, or several if the client retries.
+type request struct {
+	world    *World
+	cmd      grammar.Command // a Write or a Read; its node gets the first call
+	client   int             // the background client's number, or zero
+	retry    bool
+	onFinish func(c *call, err error) // called with the last response; may be nil
+
+	attempt int   // calls made so far
+	call    *call // the newest
+	over    atomic.Bool
+}
+
+// request sends a client's request to n.
+func (w *World) request(n *node, cmd grammar.Command, retry bool) *request {
+	r := &request{world: w, cmd: cmd, retry: retry}
+	r.send(n)
+	return r
+}
+
+// send makes the next call, to n.
+func (r *request) send(n *node) {
+	r.attempt++
+	switch cmd := r.cmd.(type) {
+	case grammar.Write:
+		r.world.write(n, r, cmd)
+	case grammar.Read:
+		r.world.read(n, r, cmd)
+	}
+}
+
+// finish ends the request: the client will not retry.
+func (r *request) finish(err error) {
+	if r.onFinish != nil {
+		r.onFinish(r.call, err)
+	}
+	r.over.Store(true)
+}
+
+// attemptsMax is how many times a client tries.
+const attemptsMax = 10
+
+// shouldRetry reports whether the client tries again after err. stored says whether the write was
+// applied. If it was, it would fail in the same way again.
+func (r *request) shouldRetry(err error, stored string) bool {
+	return r.retry && r.attempt < attemptsMax && stored != "yes" && isTemporary(err)
+}
+
+// isTemporary reports whether the same call can succeed later. A client that retries must expect
+// that the first attempt may have succeeded.
+func isTemporary(err error) bool {
+	for _, answer := range []error{errCompare, errNotANumber, errOutOfRange, errValueTooBig} {
+		if errors.Is(err, answer) {
+			return false
+		}
+	}
+	return true
+}
+
+// retries sends requests again after an error.
+type retries struct {
+	seed   uint64
+	send   func(*request) // makes the call
+	closed atomic.Bool
+}
+
+// backoff returns how long a client waits before an attempt. The wait doubles from attempt 2 to
+// attempt 6. Ten attempts take about seven seconds. In that time, a cluster with raft's default
+// timeouts elects a new leader.
+func backoff(attempt int) vtime.Range {
+	const lo, hi = 50 * time.Millisecond, 100 * time.Millisecond
+	times := time.Duration(1) << min(attempt-2, 4)
+	return vtime.Range{Lo: lo * times, Hi: hi * times}
+}
+
+// add sends a request again after its backoff, unless the world is closed by then. Hundreds of
+// calls can fail at one instant, and their goroutines run in no fixed order. So each call has its
+// own random stream.
+func (rs *retries) add(r *request) {
+	stream := vtime.NewStream(rs.seed, "retry "+strconv.Itoa(r.call.n))
+	time.AfterFunc(stream.Draw(backoff(r.attempt+1)), func() {
+		if !rs.closed.Load() {
+			rs.send(r)
+		}
+	})
+}
+
+// clientNode returns the node for a client's call. It may be called from any goroutine. If there is
+// no leader, it returns the last one, like a client that does not know better, or the first node.
+func (w *World) clientNode(name string) *node {
+	if name != grammar.LeaderNode {
+		return w.nodes[name]
+	}
+	if name = w.leader(); name != "" {
+		return w.nodes[name]
+	}
+	if n := w.ledLast.Load(); n != nil {
+		return n
+	}
+	return w.nodes[w.names[0]]
+}
+
+// await runs until all requests are finished, if the command says wait.
+func (w *World) await(all []*request, wait bool) error {
+	w.settle()
+	if !wait {
+		return nil
+	}
+	next := 0 // all requests before it are finished
+	err := w.until(answerMax, func() bool {
+		for next < len(all) && all[next].over.Load() {
+			next++
+		}
+		return next == len(all)
+	})
+	if !errors.Is(err, ErrTimeout) {
+		return err
+	}
+	missing := 0
+	for _, r := range all[next:] {
+		if !r.over.Load() {
+			missing++
+		}
+	}
+	if len(all) > 1 {
+		err = fmt.Errorf("%w: %d of %d answers are missing", err, missing, len(all))
+	}
+	w.mu.Lock()
+	id := all[next].call.machine.ID()
+	w.mu.Unlock()
+	m := w.Timeline().Machine(id)
+	if m == nil {
+		return err // the cluster is not observed
+	}
+	return fmt.Errorf("%w: %s is still %s", err, m.Name(), m.Now().StateName())
+}

@@ -1,0 +1,99 @@
+package cluster
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/files/nodedir"
+	"raftscope/internal/grammar"
+	"raftscope/sm/catalog"
+)
+
+// backup is a snapshot that a user has copied.
+type backup struct {
+	meta *raft.SnapshotMeta
+	data []byte
+}
+
+// restore asks the leader to restore the newest snapshot of a node.
+func (w *World) restore(c grammar.Restore) error {
+	n, err := w.nodeFor(grammar.LeaderNode)
+	if err != nil {
+		return err
+	}
+	from, err := w.nodeFor(c.From)
+	if err != nil {
+		return err
+	}
+	b, err := from.backup()
+	if err != nil {
+		return err
+	}
+	if n.life.restoring.Swap(true) {
+		return refuse("%s is already restoring a backup", n.name)
+	}
+	w.buffer.Hold()
+	a := w.newAdminRequest(n, catalog.UserRestore, catalog.UserRestoreFailed, fmt.Sprintf("restore %s's snapshot up to entry %d", from.name, b.meta.Index))
+	a.machine.Attr(catalog.AttrBackup, int64(b.meta.Index))
+	w.buffer.Release()
+	go a.restore(b, n.exec.Draw(w.cfg.Exec))
+	return w.awaitAdmin(c.Wait, a.over.Load)
+}
+
+// backup reads the node's newest snapshot.
+func (n *node) backup() (b backup, err error) {
+	snaps, err := nodedir.Snapshots(n.dir, hclog.NewNullLogger())
+	if err != nil {
+		return b, HostError{err}
+	}
+	all, err := snaps.List() // newest first
+	if err != nil || len(all) == 0 {
+		return b, refuse("%s has no snapshot. To take one, type: snapshot %[1]s wait", n.name)
+	}
+	meta, r, err := snaps.Open(all[0].ID)
+	if err == nil {
+		defer r.Close()
+		b.meta = meta
+		b.data, err = io.ReadAll(r)
+	}
+	if err != nil {
+		return b, HostError{fmt.Errorf("read the snapshot of %s: %w", n.name, err)}
+	}
+	return b, nil
+}
+
+// restore calls Raft.Restore, and answers the request.
+func (a *adminRequest) restore(b backup, takes time.Duration) {
+	l := a.life
+	defer l.restoring.Store(false)
+	if !l.sleep(takes) {
+		a.fail(errConnection, "never")
+		return
+	}
+	r, ok := l.running()
+	if !ok {
+		a.fail(errConnection, "never")
+		return
+	}
+	call := l.probe.UserRestore(a.machine, b.meta.Index)
+	answer := make(chan error, 1)
+	go func() { answer <- r.Restore(b.meta, bytes.NewReader(b.data), 0) }() // it never returns if raft ends meanwhile
+	var err error
+	select {
+	case err = <-answer:
+	case <-l.dead:
+	}
+	switch stored := call.Answered(); {
+	case l.isDead():
+		a.fail(errConnection, "unknown")
+	case err != nil:
+		a.fail(err, stored)
+	default:
+		a.done(catalog.UserRestoreDone, "yes")
+	}
+}

@@ -1,0 +1,184 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+)
+
+// Errors of commands.
+var (
+	// ErrTimeout: the command waited too long, in virtual time.
+	ErrTimeout = errors.New("timed out")
+	// ErrRefused: the command does not make sense now.
+	ErrRefused     = errors.New("refused")
+	ErrInterrupted = errors.New("interrupted")
+)
+
+// refusal is an ErrRefused whose message is only the reason.
+type refusal struct{ error }
+
+func (refusal) Is(target error) bool { return target == ErrRefused }
+
+func (r refusal) Unwrap() error { return r.error }
+
+// refuse returns an ErrRefused with a reason.
+func refuse(format string, args ...any) error { return refusal{fmt.Errorf(format, args...)} }
+
+const (
+	// quietMax is how long a step waits for something visible.
+	quietMax = 2 * time.Second
+	// answerMax is how long `wait`, `finish` and a step to a machine wait.
+	answerMax = grammar.DefaultTimeout
+)
+
+// until runs the cluster until done returns true or a breakpoint matches. It checks done before it
+// advances the clock. After limit, it returns ErrTimeout.
+func (w *World) until(limit time.Duration, done func() bool) error {
+	return w.untilDone(limit, func() bool {
+		if w.watch.stop == nil && w.watch.active() && w.Timeline().Reach(w.Now()) {
+			w.watch.checkSilence(w.Timeline().View())
+		}
+		return w.watch.stop != nil || done()
+	})
+}
+
+// untilDone is until without breakpoints, for operations that must not stop halfway.
+//
+// It checks for interrupts only between two instants. So DoUntil can repeat an interrupted command
+// exactly.
+func (w *World) untilDone(limit time.Duration, done func() bool) error {
+	end := time.Now().Add(limit)
+	for first := true; ; first = false {
+		if w.err != nil {
+			return w.err
+		}
+		if done() {
+			return nil
+		}
+		if !time.Now().Before(end) {
+			if w.cfg.Wall {
+				return fmt.Errorf("%w after %s", ErrTimeout, limit)
+			}
+			return fmt.Errorf("%w after %s of virtual time", ErrTimeout, limit)
+		}
+		if !first {
+			if err := w.check(); err != nil {
+				return err
+			}
+		}
+		to := end
+		if w.limit != nil && w.past.events >= w.limit.Events { // only time is left to pass
+			left := time.Duration(w.limit.At - w.Now())
+			if left <= 0 {
+				return ErrInterrupted
+			}
+			to = time.Now().Add(min(left, time.Until(end)))
+		}
+		w.next(to)
+	}
+}
+
+// check returns why the cluster cannot continue, or ErrInterrupted.
+func (w *World) check() error {
+	if w.err != nil {
+		return w.err
+	}
+	if w.poll != nil {
+		return w.poll()
+	}
+	return nil
+}
+
+func (w *World) runUntil(cmd grammar.RunUntil) error {
+	if w.Timeline().View().Holds(cmd.Cond) {
+		return nil
+	}
+	w.watch.skipTo(w.Timeline())
+	w.watch.goal = cmd.Cond // so that it also stops for a condition that only holds within an instant
+	err := w.until(cmd.Timeout, func() bool { return false })
+	if errors.Is(err, ErrTimeout) {
+		return fmt.Errorf("%w: expected %q, but %s", err, cmd.Cond, w.Timeline().View().Saw(cmd.Cond))
+	}
+	return err
+}
+
+// run runs until a breakpoint matches.
+func (w *World) run(cmd grammar.Run) error {
+	if !w.watch.breaks.Active() {
+		return refuse("no breakpoint is enabled, so nothing would stop the run. Set one, like: break kind:append")
+	}
+	err := w.until(cmd.Timeout, func() bool { return false })
+	if errors.Is(err, ErrTimeout) {
+		return fmt.Errorf("%w: no breakpoint matched", err)
+	}
+	return err
+}
+
+// advance runs for exactly the given virtual time.
+func (w *World) advance(d time.Duration) error {
+	err := w.until(d, func() bool { return false })
+	if errors.Is(err, ErrTimeout) {
+		return nil
+	}
+	return err
+}
+
+// step runs n instants with visible events. It stops early at a breakpoint, or if nothing visible
+// happens for quietMax.
+func (w *World) step(n int) error {
+	for i := 0; i < n && w.watch.stop == nil; i++ {
+		first := true
+		err := w.until(quietMax, func() bool {
+			if first {
+				first = false
+				return false
+			}
+			return w.visible
+		})
+		if errors.Is(err, ErrTimeout) {
+			return fmt.Errorf("%w: nothing visible happened for %s of virtual time", ErrTimeout, quietMax)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// stepMachine runs until a machine changes its state.
+func (w *World) stepMachine(cmd grammar.Step) error {
+	m := w.Timeline().View().Find(cmd.Machine)
+	if !m.Known() {
+		return refuse("there is no %s", cmd.Machine)
+	}
+	if m.Abandoned() || !m.Open() && len(m.Kind().States()[m.State()].Next) == 0 {
+		return refuse("%s is %s, which is its last state", m.Name(), m.StateName())
+	}
+	moves, open := len(m.Moves()), m.Open()
+	err := w.until(answerMax, func() bool { return len(m.Now().Moves()) != moves || m.Now().Open() != open })
+	if errors.Is(err, ErrTimeout) {
+		return fmt.Errorf("%w: %s is still %s", err, m.Name(), m.Now().StateName())
+	}
+	return err
+}
+
+// finish runs until a machine is in a final state.
+func (w *World) finish(cmd grammar.Finish) error {
+	m := w.Timeline().View().Find(cmd.Machine)
+	if !m.Known() {
+		return refuse("there is no %s", cmd.Machine)
+	}
+	return w.finishMachine(m.Machine)
+}
+
+func (w *World) finishMachine(m *replay.Machine) error {
+	err := w.until(answerMax, func() bool { return !m.Now().Open() })
+	if errors.Is(err, ErrTimeout) {
+		return fmt.Errorf("%w: %s is still %s", err, m.Name(), m.Now().StateName())
+	}
+	return err
+}

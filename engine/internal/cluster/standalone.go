@@ -1,0 +1,284 @@
+package cluster
+
+import (
+	"fmt"
+	"strconv"
+	"sync"
+	"sync/atomic"
+
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+
+	"raftscope/engine/probe"
+	"raftscope/internal/files/nodedir"
+	"raftscope/internal/grammar"
+	"raftscope/internal/kv"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// standalone is the disk of a node that is not running. A user can queue more operations on it than
+// raft would. It uses the same queue and the same file as raft, and counts as a life of the node.
+type standalone struct {
+	world *World
+	node  *node
+	dead  chan struct{} // closed when it is closed or crashed
+	gone  chan struct{} // closed when the file is closed
+	once  sync.Once
+	over  atomic.Bool
+	disk  backgroundDisk
+	probe *probe.Probe
+	queue *probe.Queue
+	bolt  *raftboltdb.BoltStore
+
+	closing bool   // used by the root only
+	written int    // entries queued so far; used by the root only
+	term    uint64 // of new entries
+	covered uint64 // the last entry that a snapshot covers
+
+	mu  sync.Mutex
+	ops []*queuedOp // unfinished, in order
+}
+
+// queuedOp is an unfinished operation.
+type queuedOp struct {
+	end    uint64 // the index after the last entry once it is done; zero if the log's end stays the same
+	failed bool   // an operation before it has failed
+}
+
+// queueMax is how many operations a queue can have.
+const queueMax = 100
+
+// diskQueue runs the command disk-queue.
+func (w *World) diskQueue(c grammar.DiskQueue) error {
+	n, err := w.nodeFor(c.Node)
+	if err != nil {
+		return err
+	}
+	if !w.cfg.Pipelined {
+		return refuse("only pipelined disks have a queue. Begin the scenario with: cluster disk-mode=pipelined")
+	}
+	b := n.standaloneDisk()
+	switch {
+	case b == nil && c.Op == grammar.QueueClose:
+		return refuse("nothing is queued on the disk of %s", n.name)
+	case b == nil:
+		if b, err = w.openDisk(n); err != nil {
+			return err
+		}
+		defer b.release()
+	case b.closing:
+		return refuse("the disk of %s is being closed", n.name)
+	}
+	switch c.Op {
+	case grammar.QueueAppend:
+		return b.append(c.N)
+	case grammar.QueueTruncate:
+		return b.truncate(c.Index)
+	case grammar.QueueCompact:
+		return b.compact(c.Index)
+	default:
+		b.closing = true
+		go b.close()
+		return nil
+	}
+}
+
+// standaloneDisk returns the node's standalone disk if it is open, otherwise nil.
+func (n *node) standaloneDisk() *standalone {
+	if n.standalone == nil || n.standalone.over.Load() {
+		return nil
+	}
+	return n.standalone
+}
+
+// openDisk opens the disk of a stopped node. It becomes a life of the node in begin.
+func (w *World) openDisk(n *node) (*standalone, error) {
+	if l := n.up(); l != nil && !l.stopping.Load() {
+		return nil, refuse("%s is running. Stop or crash it first", n.name)
+	}
+	if err := w.awaitStop(n, func() bool { return n.up() == nil && isClosed(n.gone) }); err != nil {
+		return nil, err
+	}
+	if !n.booted {
+		return nil, refuse("%s has no files yet. Start or forge it first", n.name)
+	}
+	db, err := n.openLog()
+	if err != nil {
+		return nil, err
+	}
+	b := &standalone{world: w, node: n, dead: make(chan struct{}), gone: make(chan struct{}), bolt: db}
+	_, term, err := nodedir.LastEntry(db, n.dir)
+	if err == nil {
+		b.covered, _, err = nodedir.NewestSnapshot(n.dir)
+	}
+	if err != nil {
+		db.Close()
+		return nil, err
+	}
+	b.term = max(term, 1)
+	return b, nil
+}
+
+// begin begins the life before the first operation.
+func (b *standalone) begin() error {
+	if b.probe != nil {
+		return nil
+	}
+	w, n := b.world, b.node
+	n.lives++
+	b.disk = backgroundDisk{&disk{clock: w.clock, faults: w.faults, node: n.name, stream: n.disk, time: w.cfg.Disk, dead: b.dead, crash: b.crash, seed: func() {}, host: w.fail}}
+	b.disk.queue.pipelined = true
+	b.probe = probe.New(probe.Options{Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Peers: w.names, Device: b.disk, Describe: describe, Alone: true, Untracked: &n.untracked})
+	b.queue = b.probe.Queue(b.bolt)
+	n.standalone, n.gone = b, b.gone
+	if held, err := nodedir.Term(b.bolt, nodedir.KeyTerm); err == nil {
+		b.probe.Machine().Attr(catalog.AttrTerm, int64(held))
+	}
+	return n.loadEntries(b.bolt, b.probe)
+}
+
+// release closes a disk that was opened for a command that was then refused.
+func (b *standalone) release() {
+	if b.probe == nil {
+		b.bolt.Close()
+	}
+}
+
+// next returns the index after the last entry, once everything in the queue is done.
+func (b *standalone) next() (uint64, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for i := len(b.ops) - 1; i >= 0; i-- {
+		if op := b.ops[i]; !op.failed && op.end > 0 {
+			return op.end, nil
+		}
+	}
+	last, err := b.bolt.LastIndex()
+	if err != nil {
+		return 0, fmt.Errorf("read the log of %s: %w", b.node.name, err)
+	}
+	return max(last, b.covered) + 1, nil
+}
+
+// enter registers the next operation. The caller must call ended when it is over. If an operation
+// fails, those behind it fail, too.
+func (b *standalone) enter(end uint64) (ended func(error), err error) {
+	if err := b.begin(); err != nil {
+		return nil, err
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if len(b.ops) >= queueMax {
+		return nil, refuse("the disk queue of %[2]s is full: it has %[1]d operations", queueMax, b.node.name)
+	}
+	op := &queuedOp{end: end}
+	b.ops = append(b.ops, op)
+	return func(err error) { b.leave(op, err) }, nil
+}
+
+func (b *standalone) leave(op *queuedOp, err error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for i := range b.ops {
+		if b.ops[i] != op {
+			continue
+		}
+		for _, behind := range b.ops[i+1:] {
+			behind.failed = behind.failed || err != nil && op.end > 0
+		}
+		b.ops = append(b.ops[:i], b.ops[i+1:]...)
+		return
+	}
+}
+
+func (b *standalone) append(n int) error {
+	next, err := b.next()
+	if err != nil {
+		return err
+	}
+	ended, err := b.enter(next + uint64(n))
+	if err != nil {
+		return err
+	}
+	logs := make([]*raft.Log, n)
+	for i := range logs {
+		b.written++
+		set := kv.WriteSet{Op: kv.OpSet, Key: "disk-queue", Value: strconv.Itoa(b.written)}
+		logs[i] = &raft.Log{Index: next + uint64(i), Term: b.term, Type: raft.LogCommand, Data: set.Encode()}
+	}
+	b.queue.Append(logs, ended)
+	return nil
+}
+
+func (b *standalone) truncate(from uint64) error {
+	next, err := b.next()
+	if err != nil {
+		return err
+	}
+	first, err := b.first()
+	switch {
+	case err != nil:
+		return err
+	case from >= next:
+		return refuse("the log of %s ends at entry %d, including the queue", b.node.name, next-1)
+	case from <= b.covered:
+		return refuse("a snapshot of %s covers the entries up to %d", b.node.name, b.covered)
+	case from < first:
+		return refuse("the log of %s begins at entry %d", b.node.name, first)
+	}
+	ended, err := b.enter(from)
+	if err == nil {
+		b.queue.Truncate(from, next-1, ended)
+	}
+	return err
+}
+
+func (b *standalone) compact(to uint64) error {
+	first, err := b.first()
+	if err != nil {
+		return err
+	}
+	last, err := b.bolt.LastIndex()
+	switch {
+	case err != nil:
+		return fmt.Errorf("read the log of %s: %w", b.node.name, err)
+	case to < first || to >= last:
+		return refuse("the log of %s has entries %d to %d, and one must remain", b.node.name, first, last)
+	}
+	if to > b.covered {
+		return refuse("no snapshot of %s covers entry %d, so raft could not start without it", b.node.name, to)
+	}
+	ended, err := b.enter(0)
+	if err == nil {
+		b.queue.Compact(first, to, ended)
+	}
+	return err
+}
+
+func (b *standalone) first() (uint64, error) {
+	first, err := b.bolt.FirstIndex()
+	if err != nil {
+		return 0, fmt.Errorf("read the log of %s: %w", b.node.name, err)
+	}
+	return first, nil
+}
+
+// close cancels operations that have not begun, waits for the others, and closes the file.
+func (b *standalone) close() {
+	b.disk.queue.close(b.dead)
+	b.end(catalog.NodeStopped, "")
+}
+
+// crash ends the disk's life at once. Unfinished operations never happen.
+func (b *standalone) crash(reason string) { b.end(catalog.NodeCrashed, reason) }
+
+func (b *standalone) end(state sm.State, reason string) {
+	b.once.Do(func() {
+		b.probe.Stop(state, reason)
+		b.over.Store(true)
+		close(b.dead)
+		b.bolt.Close()
+		close(b.gone)
+	})
+}

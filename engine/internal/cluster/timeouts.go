@@ -1,0 +1,106 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/probe"
+	"raftscope/internal/grammar"
+	"raftscope/sm/catalog"
+)
+
+// config returns the cluster's configuration with the node's scaled timeouts. Raft requires that
+// the leader's lease is not longer than the heartbeat timeout, so the lease can get shorter as
+// well.
+func (n *node) config(c raft.Config) raft.Config {
+	scale := n.factor()
+	if scale == 0 {
+		return c
+	}
+	c.HeartbeatTimeout = scaled(c.HeartbeatTimeout, scale)
+	c.ElectionTimeout = scaled(c.ElectionTimeout, scale)
+	c.LeaderLeaseTimeout = min(c.LeaderLeaseTimeout, c.HeartbeatTimeout)
+	return c
+}
+
+// factor returns the factor of the node's timeouts, or zero. It may be called from any goroutine.
+func (n *node) factor() float64 {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.scale
+}
+
+func (n *node) setFactor(to float64) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.scale = to
+}
+
+// scaled scales a timeout. Raft requires at least 5 ms.
+func scaled(d time.Duration, factor float64) time.Duration {
+	const raftMin = 5 * time.Millisecond
+	return max(time.Duration(float64(d)*factor), raftMin)
+}
+
+// showChanges shows in a new life what the user has changed.
+func (n *node) showChanges(p *probe.Probe) {
+	if f := n.forged; f != nil {
+		p.Machine().AttrText(catalog.AttrForged, f.Text)
+		if !f.SameLog {
+			p.Machine().Attr(catalog.AttrForgedEntries, int64(f.Entries))
+			if f.Snapshot > 0 {
+				p.Machine().Attr(catalog.AttrForgedSnapshot, int64(f.Snapshot))
+			}
+		}
+		n.forged = nil
+	}
+	if scale := n.factor(); scale != 0 {
+		p.Machine().AttrText(catalog.AttrTimeouts, fmt.Sprintf("x%v", scale))
+	}
+}
+
+// scaleTimeouts scales the heartbeat and election timeouts of a node. A running node gets them at
+// once (raft.ReloadConfig). But raft cannot change the leader's lease while it runs, so a heartbeat
+// timeout below that is refused.
+func (w *World) scaleTimeouts(c grammar.Timeouts) error {
+	n, err := w.nodeFor(c.Node)
+	if err != nil {
+		return err
+	}
+	before := n.factor()
+	n.setFactor(c.Factor)
+	l := n.up()
+	if l == nil {
+		return nil
+	}
+	cfg := n.config(w.cfg.Raft)
+	if lease := l.lease; cfg.HeartbeatTimeout < lease {
+		n.setFactor(before)
+		return refuse("the heartbeat timeout of %s would be %s, which is below its LeaderLeaseTimeout of %s. Raft cannot change that one while it runs: stop %s first",
+			n.name, cfg.HeartbeatTimeout, lease, n.name)
+	}
+	l.probe.Machine().AttrText(catalog.AttrTimeouts, fmt.Sprintf("x%v", c.Factor))
+	// A node that yields gets the timeouts later. Raft too only restarts its timer for a shorter one.
+	if l.yields.Load() && (w.reservedAgainst(n) || c.Factor >= cmp.Or(before, 1)) {
+		return nil
+	}
+	l.yields.Store(false)
+	go func() {
+		if _, ok := l.running(); ok {
+			l.reloadTimeouts(cfg)
+		}
+	}()
+	return nil
+}
+
+// reloadTimeouts gives the running raft the heartbeat and election timeouts of cfg.
+func (l *life) reloadTimeouts(cfg raft.Config) {
+	rc := l.raft.ReloadableConfig()
+	rc.HeartbeatTimeout, rc.ElectionTimeout = cfg.HeartbeatTimeout, cfg.ElectionTimeout
+	if err := l.raft.ReloadConfig(rc); err != nil {
+		l.world.fail(fmt.Errorf("reload the timeouts of %s: %w", l.node.name, err))
+	}
+}

@@ -1,0 +1,88 @@
+package cluster
+
+import (
+	"fmt"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/plan"
+	"raftscope/internal/grammar"
+	"raftscope/sm/catalog"
+)
+
+// stagesMax is how many plans truncate tries. An election in between can make a plan useless.
+const stagesMax = 6
+
+// truncate plans a truncation and runs the plan. If the plan was incomplete, it plans again.
+// The journal contains the commands of the plan instead of the truncate command, so running the
+// journal gives the same run.
+func (w *World) truncate(cmd grammar.Truncate) error {
+	done := w.Timeline().View().Count(catalog.Truncate, catalog.Done)
+	for range stagesMax {
+		p, err := w.plan(cmd)
+		if err != nil {
+			return err
+		}
+		if err := w.Do(grammar.Note{Text: p.Note().String()}); err != nil {
+			return err
+		}
+		if cmd.Plan {
+			return nil
+		}
+		for i, line := range p.Commands {
+			if err := w.Do(line); err != nil {
+				return fmt.Errorf("line %d of the plan, %s: %w", i+1, line, err)
+			}
+			if rest := p.Commands[i+1:]; w.watch.atBreak() && len(rest) > 0 {
+				return w.leave(rest)
+			}
+		}
+		if !p.Incomplete {
+			return nil
+		}
+	}
+	if w.Timeline().View().Count(catalog.Truncate, catalog.Done) > done {
+		return nil
+	}
+	return fmt.Errorf("%w: the leader changed too often, so no plan worked", ErrTimeout)
+}
+
+// leave records which commands remain of a plan that a breakpoint stopped. The note itself
+// would reset the reason of the stop.
+func (w *World) leave(rest []grammar.Command) error {
+	stop := w.watch.stop
+	left := plan.Plan{Commands: rest}.Note()
+	left.Stopped = true
+	err := w.Do(grammar.Note{Text: left.String()})
+	w.watch.stop = stop
+	return err
+}
+
+// clear refuses to plan while a fault would get in the way.
+func (w *World) clear() error {
+	if op := w.faults.Holding(nil); op != nil {
+		return refuse("%s is held. Release it first", w.nameOf(op))
+	}
+	if r, ok := w.faults.InTheWay(); ok {
+		return refuse("rule %d (%s) is in the way. Clear it first", r.N, r.Text)
+	}
+	return nil
+}
+
+// nameOf returns the name of the machine that shows an operation.
+func (w *World) nameOf(op *fault.Op) string {
+	if m := w.Timeline().Machine(op.ID()); m != nil {
+		return m.Name()
+	}
+	return "something"
+}
+
+func (w *World) plan(cmd grammar.Truncate) (plan.Plan, error) {
+	if err := w.clear(); err != nil {
+		return plan.Plan{}, err
+	}
+	p, err := plan.Truncation(plan.Cluster{
+		View: w.Timeline().View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen,
+		PreVote: !w.cfg.Raft.PreVoteDisabled, Rules: w.faults.Made(),
+	}, cmd.Node, cmd.From)
+	return p, refused(err)
+}

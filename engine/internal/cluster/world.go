@@ -1,0 +1,357 @@
+package cluster
+
+import (
+	"fmt"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/forge"
+	"raftscope/engine/internal/runtimeseed"
+	"raftscope/engine/internal/simnet"
+	"raftscope/engine/internal/vtime"
+	"raftscope/internal/files/datadir"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// World is a cluster in virtual time. It must be created and used on the root goroutine of a
+// bubble. The root runs the cluster from instant to instant. It never calls anything in raft that
+// can block. With clock=wall, there is no bubble, and the root is the goroutine that called New.
+type World struct {
+	cfg      config
+	dir      string
+	forger   *forge.Builder
+	bare     bool // without probes, to measure what they cost
+	clock    *clock
+	tracker  *sm.Tracker
+	buffer   *sm.Buffer // for events of the cluster as a whole
+	past     *past
+	out      sm.Sink             // also receives all events; may be nil
+	chance   *runtimeseed.Source // the run's randomness; set aside while the root runs, because what the root does depends on real time
+	net      *simnet.Network
+	faults   *fault.Board
+	names    []string
+	first    *raft.Configuration // that nodes bootstrap with; nil before the first start
+	nodes    map[string]*node
+	failures chan error // errors from other goroutines
+
+	elected       chan struct{}        // closed when the first election is won
+	ledLast       atomic.Pointer[node] // the last node that became leader
+	mu            sync.Mutex           // guards ordinal, which background clients use, and changes of request.call
+	ordinal       int                  // of the newest write or read
+	adminRequests int                  // admin requests so far
+	retries       *retries
+	starts        *vtime.Stream // for the start times of nodes
+	background    []*background // all background clients, by number
+
+	instants uint64 // with events
+	visible  bool   // the last instant had an event other than a log line
+	err      error  // why the cluster cannot continue
+	poll     func() error
+	alive    func()       // see Options.Alive
+	limit    *Moment      // where the current command is interrupted; may be nil
+	watch    watch        // for breakpoints and `run until`
+	gc       bool         // collect garbage at fixed instants
+	work     uint64       // since the last garbage collection, in instants
+	garbage  atomic.Int64 // bytes that raft has read from copied logs since then
+	timer    *time.Timer  // for next
+	gathered atomic.Int64 // when the root last collected events on the wall clock
+}
+
+// Options of a world.
+type Options struct {
+	Dir    string       // an empty folder for the nodes' files; "" is the working directory
+	Base   string       // the folder in which relative paths of commands begin; "" is the working directory
+	Out    sm.Sink      // receives the events, instant by instant; may be nil
+	Strict bool         // panic on a violation, for tests
+	Bare   bool         // run without probes
+	Poll   func() error // called at every instant; an error stops the current command
+
+	// Alive is called often during work that can take long in real time, without an instant in between. It may be nil.
+	// Any goroutine calls it, so it must not block, yield or draw random numbers.
+	Alive func()
+
+	// GC collects garbage at instants that depend only on the run. Without it, Go collects at any
+	// time, which changes the order of goroutines.
+	GC bool
+}
+
+// New returns a cluster. Its nodes start within a few milliseconds of virtual time.
+func New(c grammar.Cluster, opt Options) *World {
+	if opt.Alive == nil {
+		opt.Alive = func() {}
+	}
+	w := &World{
+		cfg: configOf(c), dir: opt.Dir, bare: opt.Bare, clock: newClock(), chance: new(runtimeseed.Source), out: opt.Out, poll: opt.Poll, alive: opt.Alive, gc: opt.GC,
+		timer: time.NewTimer(time.Hour),
+		past:  newPast(opt.Alive), nodes: map[string]*node{}, failures: make(chan error, 16), elected: make(chan struct{}),
+	}
+	remark := w.seed()
+	w.names = w.cfg.Nodes
+	w.faults = fault.NewBoard(fault.Options{Seed: w.cfg.Seed, Clock: w.clock.at, Patience: 2 * w.cfg.Timeout, Full: errorNamed("ENOSPC")})
+	w.net = simnet.New(simnet.Options{Seed: w.cfg.Seed, Chance: w.chance, Latency: w.cfg.Net, Timeout: w.cfg.Timeout, InFlight: w.cfg.InFlight, Clock: w.clock.at, Faults: w.faults, Wall: w.cfg.Wall})
+	w.forger = forge.New(opt.Base, w.names, w.configuration())
+	if !w.bare {
+		w.tracker = sm.NewTracker(sm.Options{Clock: w.clock, Running: w.cfg.Wall, Sink: w, Strict: opt.Strict})
+		w.past.timeline.AddKinds(catalog.Specs())
+	}
+	w.buffer = w.tracker.Buffer("", 0)
+	w.buffer.Command(c.String())
+	if remark != "" {
+		w.buffer.Note(remark)
+	}
+	w.starts = w.stream("start")
+	for _, name := range w.names {
+		n := &node{
+			name: name, dir: filepath.Join(w.dir, name), synced: w.cfg.Wall, alive: w.alive,
+			outside: !slices.Contains(w.cfg.Voters, name) && !slices.Contains(w.cfg.Nonvoters, name),
+			disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name), wake: w.stream("wake " + name),
+		}
+		w.nodes[name] = n
+		if delay := w.starts.Draw(startTime); w.cfg.Start {
+			w.launch(n, delay)
+		}
+	}
+	w.retries = &retries{seed: w.cfg.Seed, send: func(r *request) { r.send(w.clientNode(grammar.LeaderNode)) }}
+	w.flush()
+	return w
+}
+
+// seed seeds Go's runtime. On the wall clock, it returns what the user should know about the run instead.
+func (w *World) seed() (remark string) {
+	if w.cfg.Wall {
+		return "this runs on the wall clock, and " + datadir.Describe(w.home())
+	}
+	w.chance = runtimeseed.New(w.cfg.Seed, w.cfg.Schedule)
+	w.chance.SetAside()
+	return ""
+}
+
+// stream returns the random stream with this name.
+func (w *World) stream(name string) *vtime.Stream { return vtime.NewStream(w.cfg.Seed, name) }
+
+// startTime is how long a node takes to start.
+var startTime = vtime.Range{Lo: time.Microsecond, Hi: 5 * time.Millisecond}
+
+// launch starts a node after a delay, once its last life has closed the files.
+func (w *World) launch(n *node, delay time.Duration) {
+	if w.first == nil {
+		w.first = new(w.configuration())
+	}
+	before := n.gone
+	if n.life != nil {
+		n.quiet += n.life.probe.Quiet()
+	}
+	n.gone = make(chan struct{})
+	l := w.newLife(n)
+	n.mu.Lock()
+	n.life = l
+	n.mu.Unlock()
+	go func() {
+		if before != nil {
+			<-before
+		}
+		time.Sleep(delay)
+		if err := l.start(); err != nil {
+			w.fail(err)
+		}
+	}()
+}
+
+// configuration returns the cluster's first configuration.
+func (w *World) configuration() raft.Configuration {
+	return raft.Configuration{Servers: append(w.servers(w.cfg.Voters, raft.Voter), w.servers(w.cfg.Nonvoters, raft.Nonvoter)...)}
+}
+
+// servers returns nodes as members of a configuration.
+func (w *World) servers(names []string, as raft.ServerSuffrage) (all []raft.Server) {
+	for _, name := range names {
+		all = append(all, raft.Server{Suffrage: as, ID: raft.ServerID(name), Address: w.address(name)})
+	}
+	return all
+}
+
+// Take implements sm.Sink. It gets the events of one instant.
+func (w *World) Take(events []sm.Event) error {
+	for i := range events {
+		if events[i].Type != sm.Log {
+			w.visible = true
+			break
+		}
+	}
+	if err := w.past.take(events); err != nil {
+		return fmt.Errorf("keep the events of an instant: %w", err)
+	}
+	if w.out != nil {
+		return w.out.Take(events)
+	}
+	return nil
+}
+
+// flush ends an instant: it numbers its events and passes them on.
+func (w *World) flush() {
+	w.visible = false
+	n, err := w.tracker.Flush()
+	if n > 0 {
+		w.instants++
+	}
+	if err != nil && w.err == nil {
+		w.err = err
+	}
+	if w.watch.active() {
+		w.watch.check(w.Timeline(), w.alive)
+	}
+	select {
+	case err := <-w.failures:
+		if w.err == nil {
+			w.err = err
+		}
+	default:
+	}
+}
+
+// tick is how long next runs at most, so that a command can always be interrupted.
+const tick = 250 * time.Millisecond
+
+// next runs the cluster to the next instant with events, but not beyond end, and at most for a
+// tick.
+func (w *World) next(end time.Time) {
+	if w.cfg.Wall {
+		w.gather(end, nil)
+		return
+	}
+	from := time.Now()
+	select {
+	case <-w.clock.wake: // this instant is not over
+	default:
+		w.timer.Reset(min(time.Until(end), tick))
+		w.chance.PutBackDuring(func() {
+			select {
+			case <-w.clock.wake:
+			case <-w.timer.C:
+			}
+		})
+	}
+	w.work += 1 + uint64(time.Since(from)/quietWork)
+	w.settle()
+	if w.work >= workMin+uint64(w.past.events/eventsKept) || w.garbage.Load() >= garbageMax {
+		w.collect()
+	}
+}
+
+// Garbage is collected after about 7 MB (an instant leaves 7 KB), plus an eighth of what is in use.
+// Collecting often keeps memory warm, but each collection costs more if more memory is in use.
+const (
+	workMin    = 1 << 10
+	eventsKept = 8 * 64 // 64 events in memory take as much as an instant leaves
+	// quietWork is how much virtual time without events counts as one instant. Heartbeats have no
+	// events, but they leave garbage, too.
+	quietWork = 30 * time.Millisecond
+)
+
+// collect collects garbage, unless Go does that by itself.
+func (w *World) collect() {
+	w.garbage.Store(0)
+	if w.gc {
+		w.work = 0
+		w.alive()
+		runtime.GC()
+		for range 16 {
+			runtime.Gosched() // so that Go's cleanup does not run between raft's goroutines
+		}
+	}
+}
+
+// settle runs everything that can happen without time passing, and passes the events on.
+func (w *World) settle() {
+	if !w.cfg.Wall {
+		w.chance.PutBack()
+		quiesce()
+		w.chance.SetAside()
+	}
+	for _, name := range w.names {
+		if l := w.nodes[name].up(); l != nil {
+			l.probe.Look() // raft does not report commits
+		}
+	}
+	select {
+	case <-w.clock.wake:
+	default:
+	}
+	w.flush()
+}
+
+// Close crashes all nodes and waits in virtual time until no goroutine of the cluster is left in
+// the bubble. A debuggee exits instead.
+func (w *World) Close() {
+	w.retries.closed.Store(true)
+	for _, b := range w.background {
+		b.stop()
+	}
+	for _, name := range w.names {
+		if l := w.nodes[name].up(); l != nil {
+			go l.crash("")
+		}
+		if b := w.nodes[name].standaloneDisk(); b != nil {
+			b.crash("")
+		}
+	}
+	for _, name := range w.names {
+		if gone := w.nodes[name].gone; gone != nil { // it has been started
+			<-gone
+		}
+	}
+	w.faults.Close()
+	if !w.cfg.Wall {
+		time.Sleep(20 * w.cfg.Timeout) // a snapshot has ten times the timeout of other calls
+	}
+	w.settle()
+	w.timer.Stop()
+	w.chance.Close()
+}
+
+// Timeline returns everything that has happened so far. It is updated until the next command
+// begins. Then call Timeline again.
+func (w *World) Timeline() *replay.Timeline {
+	t, err := w.past.read()
+	if err != nil && w.err == nil {
+		w.err = err
+	}
+	return t
+}
+
+// Now returns the time since the start.
+func (w *World) Now() sm.Time { return w.clock.now() }
+
+// Digest returns the digest of all events so far.
+func (w *World) Digest() sm.Digest { return w.tracker.Digest() }
+
+// Counts are statistics of a run.
+type Counts struct {
+	Instants   uint64 `json:"instants"` // with events
+	Events     uint64 `json:"events"`
+	Machines   uint64 `json:"machines"`
+	Violations uint64 `json:"violations"`
+	Quiet      uint64 `json:"quiet"` // heartbeats and empty AppendEntries, which are counted but not shown
+}
+
+func (w *World) Counts() Counts {
+	t := w.tracker.Totals()
+	c := Counts{Instants: w.instants, Events: t.Events, Machines: t.Machines, Violations: t.Violations}
+	for _, node := range w.nodes {
+		c.Quiet += node.quiet
+		if node.life != nil {
+			c.Quiet += node.life.probe.Quiet()
+		}
+	}
+	return c
+}

@@ -1,0 +1,223 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
+)
+
+// planner makes one plan.
+type planner struct {
+	Cluster
+	config replay.Configuration // the one that the leader uses
+}
+
+// byPreference lists the members: the leader first, nonvoters last.
+func (p *planner) byPreference() []string {
+	leader := p.View.Leader()
+	names := p.members()
+	slices.SortStableFunc(names, func(a, b string) int {
+		switch {
+		case a == leader:
+			return -1
+		case b == leader:
+			return 1
+		}
+		return 0
+	})
+	return names
+}
+
+// forNode plans for one node. Zero means the first possible index.
+func (p *planner) forNode(node string, from uint64) (Plan, error) {
+	if err := p.possible(node, from); err != nil {
+		return Plan{}, err
+	}
+	if leader := p.newerLeader(node); leader != "" {
+		if split, differ := p.View.Divergence(node, leader); differ && split.Terms[0] != 0 && split.Terms[1] != 0 {
+			return p.conflicting(node, leader, from, split)
+		}
+	}
+	if own := p.ownSuffix(node); own > 0 && p.isolated(node) {
+		return p.isolatedSuffix(node, from, own)
+	}
+	if last := p.View.Node(node).Last; from != 0 && from <= last {
+		return Plan{}, fmt.Errorf("entry %d of %s may still be committed, so it cannot be truncated", from, node)
+	}
+	if up := len(p.others(node)) - 1; p.config.Of(node) == replay.Nonvoter && up < p.majority() {
+		return Plan{}, fmt.Errorf("%s has no vote, so only a new leader can truncate its log, but too few other voters are running to elect one: %d of the required %d", node, up, p.majority())
+	}
+	if prepare := p.prepare(); len(prepare.Commands) > 0 {
+		return prepare, nil
+	}
+	return p.fresh(node, from)
+}
+
+// fillMax is how many entries a plan writes at most to reach an index.
+const fillMax = 1000
+
+// possible returns an error if no plan can exist, whatever the logs contain.
+func (p *planner) possible(node string, from uint64) error {
+	switch {
+	case p.config.Of(node) == replay.Outside:
+		return fmt.Errorf("%s is not a member of the cluster, so no leader sends it entries. Add it first", node)
+	case !p.runs(node):
+		return fmt.Errorf("%s is not running. Restart it first", node)
+	case p.IsFrozen(node):
+		return fmt.Errorf("%s is frozen. Thaw it first", node)
+	}
+	if err := p.electable(node); err != nil {
+		return err
+	}
+	var commit uint64
+	for _, name := range p.Nodes {
+		commit = max(commit, p.View.Node(name).Commit)
+	}
+	switch last := p.View.Node(node).Last; {
+	case from != 0 && from <= commit:
+		return fmt.Errorf("entry %d is committed, and raft never truncates committed entries", from)
+	case from > last+1+fillMax:
+		return fmt.Errorf("the log of %s ends at %d. A plan writes at most %d entries, which is too few to reach %d", node, last, fillMax, from)
+	}
+	return nil
+}
+
+// rest returns the other nodes.
+func (p *planner) rest(but ...string) (rest []string) {
+	for _, name := range p.Nodes {
+		if !slices.Contains(but, name) {
+			rest = append(rest, name)
+		}
+	}
+	return rest
+}
+
+// newerLeader returns another node that leads in the node's term or a later one.
+func (p *planner) newerLeader(node string) (leader string) {
+	term := p.View.Node(node).Term
+	for _, name := range p.others(node) {
+		if n := p.View.Node(name); n.Role == catalog.Leader && n.Term >= term {
+			leader, term = name, n.Term
+		}
+	}
+	return leader
+}
+
+// ownSuffix returns the first index of the node's log that no other running voter has, or
+// zero. A voter that lacks these entries can still win an election.
+func (p *planner) ownSuffix(node string) (first uint64) {
+	n := p.View.Node(node)
+	for _, other := range p.others(node) {
+		split, differ := p.View.Divergence(node, other)
+		if !differ || split.Terms[0] == 0 {
+			return 0
+		}
+		first = max(first, split.Index)
+	}
+	if first <= n.Commit {
+		return 0
+	}
+	return first
+}
+
+// isolated reports whether the node is cut off from all other voters.
+func (p *planner) isolated(node string) bool {
+	for _, other := range p.others(node) {
+		if !p.IsCut(node, other) || !p.IsCut(other, node) {
+			return false
+		}
+	}
+	return true
+}
+
+// healthy reports whether nothing is cut between the nodes.
+func (p *planner) healthy(names []string) bool {
+	for _, a := range names {
+		for _, b := range names {
+			if a != b && p.IsCut(a, b) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// truncated waits until the node has truncated once more.
+func (p *planner) truncated(node string) grammar.RunUntil {
+	return runUntil(cond.Count{
+		Kind: "truncate", Node: node, State: "DONE", Op: cond.Greater, N: uint64(p.View.CountOn(catalog.Truncate, node, catalog.Done)),
+	})
+}
+
+func runUntil(c cond.Cond) grammar.RunUntil {
+	return grammar.RunUntil{Cond: c, Timeout: planPatience}
+}
+
+// planPatience is how long each command of a plan waits. An election can take several rounds.
+const planPatience = time.Minute
+
+// someLeader holds if one of the nodes leads.
+func someLeader(names []string) (c cond.Cond) {
+	for _, name := range names {
+		one := cond.Leader{Node: name}
+		if c == nil {
+			c = one
+		} else {
+			c = cond.Or{A: c, B: one}
+		}
+	}
+	return c
+}
+
+// conflicting plans for a log that already conflicts with the leader's. The two nodes only
+// need a connection.
+func (p *planner) conflicting(node, leader string, from uint64, split replay.Divergence) (Plan, error) {
+	if from != 0 && from != split.Index {
+		return Plan{}, fmt.Errorf("the log of %s differs from that of %s, the leader, from entry %d on, so everything from there is truncated. Use from=%[3]d", node, leader, split.Index)
+	}
+	var pl Plan
+	if !p.healthy(p.members()) {
+		pl.add(grammar.Heal{})
+	}
+	pl.add(p.truncated(node))
+	return pl, nil
+}
+
+// isolatedSuffix plans for a node that is cut off and has entries that nobody else has. The
+// others only need to elect a leader. Its first entry replaces them.
+func (p *planner) isolatedSuffix(node string, from, own uint64) (Plan, error) {
+	if from != 0 && from != own {
+		return Plan{}, fmt.Errorf("%s is cut off, and only it has the entries from %d on, so all of them are truncated. Use from=%[2]d", node, own)
+	}
+	var pl Plan
+	others := p.others(node)
+	if !p.healthy(others) {
+		pl.add(grammar.Heal{}, grammar.Cut{Left: []string{node}, Right: p.rest(node)})
+	}
+	pl.add(runUntil(someLeader(others)), grammar.Heal{}, p.truncated(node))
+	return pl, nil
+}
+
+// prepare brings the cluster into the state that fresh needs: no cuts, a leader, equal logs,
+// and a committed configuration.
+func (p *planner) prepare() (pl Plan) {
+	if !p.healthy(p.members()) {
+		pl.add(grammar.Heal{})
+	}
+	if p.View.Leader() == "" || len(pl.Commands) > 0 {
+		pl.add(runUntil(cond.Leader{}))
+	}
+	if equal, _ := p.View.LogsEqual(); !equal || len(pl.Commands) > 0 {
+		pl.add(runUntil(cond.LogsEqual{}))
+	}
+	if p.config.Pending() {
+		pl.add(runUntil(cond.Index{What: cond.Commit, Node: cond.AllNodes, Op: cond.GreaterEqual, N: p.config.Newest.Index}))
+	}
+	pl.Incomplete = true
+	return pl
+}

@@ -1,0 +1,108 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay/cond"
+)
+
+// fresh plans for a cluster with no cuts, a leader and equal logs.
+func (p *planner) fresh(node string, from uint64) (Plan, error) {
+	leader, last := p.View.Leader(), p.View.Node(node).Last
+	if from == 0 {
+		from = last + 1
+	}
+	if from <= last {
+		return Plan{}, fmt.Errorf("entry %d is on all nodes and will be committed, so raft never truncates it", from)
+	}
+	var pl Plan
+	if fill := from - last - 1; fill > 0 {
+		pl.add(p.fill(fill), runUntil(cond.LogsEqual{}))
+	}
+	switch others := p.others(node); {
+	case node == leader:
+		p.leaderAlone(&pl, node, from)
+	case len(others)-1 >= p.majority():
+		p.withLeader(&pl, node, leader, from)
+	default:
+		p.electedAlone(&pl, node, leader, from)
+	}
+	return pl, nil
+}
+
+// key is the one that plans write to.
+const key = "demo"
+
+// fill writes n entries that are committed, so that the lost one gets the right index.
+func (p *planner) fill(n uint64) grammar.Command {
+	w := grammar.Write{Node: grammar.LeaderNode, Op: grammar.Set, Key: key, Args: []string{"1"}, Wait: true}
+	if n > 1 {
+		w.Times = int(n)
+	}
+	return w
+}
+
+// lost is the write that will be truncated.
+func (p *planner) lost(node string) grammar.Write {
+	return grammar.Write{Node: node, Op: grammar.Set, Key: key, Args: []string{"2"}}
+}
+
+func lastIs(node string, index uint64) grammar.RunUntil {
+	return runUntil(cond.Index{What: cond.Last, Node: node, Op: cond.GreaterEqual, N: index})
+}
+
+// leaderAlone plans for a node that leads. The plan cuts it off and writes to it before its
+// lease ends. Then the others elect a new leader.
+func (p *planner) leaderAlone(pl *Plan, node string, from uint64) {
+	pl.add(
+		grammar.Cut{Left: []string{node}, Right: p.rest(node)},
+		p.lost(node),
+		lastIs(node, from),
+		runUntil(someLeader(p.others(node))),
+		grammar.Heal{},
+		p.truncated(node),
+	)
+}
+
+// withLeader plans for a follower when the others are a majority without the leader. The plan
+// cuts off the leader together with the node, so only these two store the write.
+func (p *planner) withLeader(pl *Plan, node, leader string, from uint64) {
+	others := slices.DeleteFunc(p.others(node), func(name string) bool { return name == leader })
+	pl.add(
+		grammar.Cut{Left: []string{leader, node}, Right: p.rest(leader, node)},
+		p.lost(leader),
+		lastIs(node, from),
+		runUntil(someLeader(others)),
+		grammar.Heal{},
+		p.truncated(node),
+	)
+}
+
+// electedAlone plans for a follower that must lead first. The plan cuts off the leader and
+// drops the vote requests of all others. It cuts off the node as soon as it is elected, so the
+// first entry of its term is the one that is lost.
+func (p *planner) electedAlone(pl *Plan, node, leader string, from uint64) {
+	pl.add(grammar.Cut{Left: []string{leader}, Right: p.rest(leader)})
+	kind, rules := "prevote-rpc", 0
+	if !p.PreVote {
+		kind = "vote-rpc"
+	}
+	for _, other := range p.others(node) {
+		if other != leader {
+			pl.add(grammar.Fault{Verb: grammar.Drop, Ops: grammar.Ops{Kind: kind, From: other, To: cond.AllNodes}, Chance: 1})
+			rules++
+		}
+	}
+	pl.add(runUntil(cond.NodeState{Node: node, Role: "leader"}), grammar.Heal{}, grammar.Cut{Left: []string{node}, Right: p.rest(node)})
+	for i := range rules {
+		pl.add(grammar.Clear{Rule: p.Rules + i + 1})
+	}
+	pl.add(
+		lastIs(node, from),
+		runUntil(someLeader(p.others(node))),
+		grammar.Heal{},
+		p.truncated(node),
+	)
+}

@@ -1,0 +1,17 @@
+// Package runtimeseed seeds the random choices that Go's runtime makes.
+//
+// These choices are: which ready case a select takes, which of two timers of the same instant
+// fires first, where the iteration of a map begins, and what the global functions of
+// math/rand return. Raft depends on all four. With a [Source], they follow from a seed, so a
+// run can be repeated, and raft's goroutines can still interleave in every way.
+//
+// The runtime draws all of them from two generators that each thread owns (runtime2.go:
+// m.chacha8 and m.cheaprand). The package finds them by their names, so it does not
+// depend on their offsets in a Go release, and checks that they obey. [Seeded] reports
+// how much of that worked.
+//
+// A Source controls the thread that calls it. It makes a whole program repeatable
+// only if that program runs one goroutine at a time: GOMAXPROCS=1, no asynchronous
+// preemption, no garbage collection at moments of its own, and no heap profile,
+// whose samples draw random numbers too.
+package runtimeseed

@@ -1,0 +1,305 @@
+package simnet
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"reflect"
+	"runtime"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/vtime"
+	"raftscope/engine/probe"
+	"raftscope/sm/catalog"
+)
+
+// message is one request in flight.
+type message struct {
+	request  any    // what the sender passed; the receiver only gets its encoded form
+	answer   any    // an empty request of the same type, into which the receiver decodes
+	snapshot []byte // only with an InstallSnapshot
+	encoded  []byte
+	beat     bool          // a heartbeat; raft may reuse request once it is encoded
+	latency  time.Duration // on the way to the receiver
+	op       *fault.Op     // the request in flight, for package fault
+	copied   bool          // nobody waits for the response to a second copy
+	call     *probe.Call
+	route    route
+}
+
+// encode fixes the message's bytes, latency and faults, and reports it to the sender's probe.
+func (e *Endpoint) encode(to route, m *message, pipelined bool) error {
+	var err error
+	if m.encoded, err = e.net.wire.encode(m.request); err != nil {
+		return err
+	}
+	if r, ok := m.request.(*raft.AppendEntriesRequest); ok {
+		m.beat = probe.IsHeartbeat(r)
+	}
+	m.route = to
+	there := direction{e.name, to.node}
+	stream := e.net.stream(there)
+	m.op = e.net.opt.Faults.Begin(e.what(to, m, false), stream)
+	m.latency = stream.Draw(e.net.opt.Latency.Plus(m.op.Extra()))
+	sending := probe.Sending{Bytes: 1 + len(m.encoded) + len(m.snapshot), Pipelined: pipelined, Shown: m.op.Affected()}
+	if to.astray {
+		sending.Address = to.address
+	}
+	if to.node != to.id {
+		sending.Reaches = to.node
+	}
+	if m.op.HasDue() {
+		sending.Due = e.net.due(there, m.latency)
+	}
+	m.call = e.probe.SendAs(to.id, m.request, sending)
+	again := func(after time.Duration) { go e.net.copy(there, *m, after) }
+	m.op.SetMachine(m.call, again)
+	for _, after := range m.op.Copies() {
+		again(after)
+	}
+	return nil
+}
+
+// what describes a message for package fault.
+func (e *Endpoint) what(to route, m *message, answer bool) fault.What {
+	return fault.What{
+		Class: fault.Message, Kind: probe.KindOf(m.request), Node: e.name, Peer: to.node,
+		Answer: answer, Hidden: !probe.HasKind(m.request),
+	}
+}
+
+// reply is a response on its way back: encoded, or an error.
+type reply struct {
+	encoded []byte
+	err     error
+	broken  bool // the connection broke, because the other node went down
+	said    bool // the error is the peer's response
+}
+
+// call sends one message on a connection of its own and waits for the answer. If the
+// node dies meanwhile, it ends the calling goroutine.
+func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) error {
+	defer e.seed(to.id)
+	if !e.leave(to) {
+		runtime.Goexit()
+	}
+	if err := e.encode(to, m, false); err != nil {
+		return err
+	}
+	deadline := time.NewTimer(timeout)
+	defer deadline.Stop()
+	back := make(chan reply, 1)
+	go e.roundTrip(to, m, back)
+	var r reply
+	select {
+	case r = <-back:
+	case <-deadline.C:
+		r.err = fmt.Errorf("%w after %s", ErrTimeout, timeout)
+	case <-e.dead:
+		runtime.Goexit()
+	}
+	r, alive := e.read(r, back)
+	if !alive {
+		runtime.Goexit()
+	}
+	if r.err == nil {
+		r.err = e.net.wire.decode(r.encoded, resp)
+	}
+	m.call.Done(resp, r.err)
+	return r.err
+}
+
+// read returns the reply that a sender sees. That is r, unless it timed out during a pause. Then a
+// response that arrives before the sender continues still counts, as in Go's package net.
+func (e *Endpoint) read(r reply, back <-chan reply) (_ reply, alive bool) {
+	if !e.Awake() {
+		return r, true
+	}
+	if errors.Is(r.err, ErrTimeout) && len(back) > 0 {
+		r = <-back
+	}
+	return r, !isClosed(e.dead)
+}
+
+// leave waits until a message is on the wire; false means that the node died.
+func (e *Endpoint) leave(to route) bool {
+	e.Awake()
+	if dead := isClosed(e.dead); dead || e.net.opt.Wall {
+		return !dead
+	}
+	t := time.NewTimer(e.net.stream(direction{e.name, to.node}).Draw(sendTime))
+	defer t.Stop()
+	select {
+	case <-t.C:
+		return true
+	case <-e.dead:
+		return false
+	}
+}
+
+// isClosed checks a channel before a select in which another case could be ready, too.
+func isClosed(c <-chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}
+
+// roundTrip carries a message to the receiver and the response back, unless one is lost.
+func (e *Endpoint) roundTrip(to route, m *message, back chan<- reply) {
+	there, home := direction{e.name, to.node}, direction{to.node, e.name}
+	switch e.net.carry(there, m.op, m.latency) {
+	case fault.Arrived:
+	case fault.Failed:
+		back <- reply{err: m.op.Err()}
+		return
+	default:
+		return
+	}
+	r := e.net.deliver(there, m, e.net.at(to.node))
+	op, latency := e.answered(to, m, r)
+	switch e.net.carry(home, op, latency) {
+	case fault.Arrived:
+	case fault.Failed:
+		r = reply{err: op.Err()}
+	default:
+		return
+	}
+	back <- r
+}
+
+// answered starts a response on its way back. It returns the response and its latency, and tells
+// the probe if raft answered.
+func (e *Endpoint) answered(from route, m *message, r reply) (*fault.Op, time.Duration) {
+	home := direction{from.node, e.name}
+	stream := e.net.stream(home)
+	op := e.net.opt.Faults.Begin(e.what(from, m, true), stream)
+	latency := stream.Draw(e.net.opt.Latency.Plus(op.Extra()))
+	if !r.broken {
+		due := e.net.due(home, latency)
+		if !op.HasDue() {
+			due = 0
+		}
+		m.call.AnsweredDue(due)
+	}
+	op.SetMachine(m.call, nil)
+	return op, latency
+}
+
+// carry takes a message over a link. The message is lost (fault.Dropped) if the link was cut when
+// it left, or has been cut since. A message that was held waits out a cut, as TCP's data does: it is
+// only lost if the link is still cut.
+func (n *Network) carry(d direction, op *fault.Op, latency time.Duration) fault.Outcome {
+	defer op.End()
+	if cut, before := n.cuts(d); !cut {
+		outcome := op.Wait(latency, nil)
+		if cut, after := n.cuts(d); outcome != fault.Arrived || after == before || !cut && op.WasHeld() {
+			return outcome
+		}
+	}
+	op.Lost("the link is cut")
+	return fault.Dropped
+}
+
+// copy delivers a second copy of a message on a connection of its own. It arrives when the given
+// time has passed since the original arrived or was lost.
+func (n *Network) copy(d direction, m message, after time.Duration) {
+	select {
+	case <-m.op.Ended():
+	case <-n.opt.Faults.Closed():
+		return
+	}
+	stream := n.stream(d)
+	op := n.opt.Faults.BeginCopy(m.op.What(), stream)
+	op.SetMachine(m.call, nil)
+	if n.carry(d, op, stream.Draw(vtime.Range{Lo: after, Hi: after})) != fault.Arrived {
+		return
+	}
+	m.answer = reflect.New(reflect.TypeOf(m.answer).Elem()).Interface()
+	m.copied = true
+	n.deliver(d, &m, n.at(d.to))
+}
+
+// deliver gives a message to the node's life e, and waits for raft's answer. If that life
+// is over, or ends meanwhile, the node's system answers that the connection is gone.
+func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
+	if now := n.at(d.to); e != nil && now != nil && now != e { // a pipeline outlives the node it leads to
+		return reply{err: fmt.Errorf("%w: %s has restarted", ErrReset, d.to), broken: true}
+	}
+	if !m.route.leadsTo(e) {
+		return reply{err: fmt.Errorf("%w: %s%s", ErrRefused, catalog.NobodyAt, m.route.address), broken: true}
+	}
+	if e == nil || isClosed(e.dead) {
+		return reply{err: fmt.Errorf("%w: %s is down", ErrRefused, d.to), broken: true}
+	}
+	reset := reply{err: fmt.Errorf("%w: %s went down", ErrReset, d.to), broken: true}
+	if !m.copied {
+		m.call.Delivered()
+		n.opt.Faults.Overtook(m.op)
+	}
+	if err := n.wire.decode(m.encoded, m.answer); err != nil {
+		return reply{err: err}
+	}
+	answers := make(chan raft.RPCResponse, 1)
+	rpc := raft.RPC{Command: m.answer, RespChan: answers}
+	if m.snapshot != nil {
+		rpc.Reader = bytes.NewReader(m.snapshot)
+	}
+	if !e.hand(d.from, m, rpc) {
+		return reset
+	}
+	select {
+	case a := <-answers:
+		if isClosed(e.dead) { // raft's deferred answers of a dead life reach nobody
+			return reset
+		}
+		if a.Error != nil {
+			return reply{err: errors.New(a.Error.Error()), said: true}
+		}
+		r.encoded, r.err = n.wire.encode(a.Response)
+		return r
+	case <-e.dead:
+		return reset
+	}
+}
+
+// receive reports a message to the receiver's probe.
+func (e *Endpoint) receive(from string, m *message, fast bool) *probe.Request {
+	r := e.probe.Receive(from, m.call, m.answer, fast)
+	if m.copied {
+		r.Copy()
+	}
+	return r
+}
+
+// hand gives a request to raft: a heartbeat to its handler, anything else to its main
+// goroutine, when that takes it. False means that the node died.
+func (e *Endpoint) hand(from string, m *message, rpc raft.RPC) bool {
+	e.mu.Lock()
+	heartbeat := e.heartbeat
+	e.mu.Unlock()
+	defer e.seed(from)
+	if m.beat && heartbeat != nil {
+		request := e.receive(from, m, true)
+		e.seed(from)
+		request.Heartbeat(rpc, heartbeat)
+		return true
+	}
+	request := e.receive(from, m, false)
+	if request != nil { // without a probe, nobody would remove it again
+		e.mu.Lock()
+		e.requests[rpc.Command] = request
+		e.mu.Unlock()
+	}
+	select {
+	case e.arrived <- rpc:
+		return true
+	case <-e.dead:
+		return false
+	}
+}

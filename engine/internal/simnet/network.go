@@ -1,0 +1,138 @@
+package simnet
+
+import (
+	"sync"
+	"time"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/runtimeseed"
+	"raftscope/engine/internal/vtime"
+	"raftscope/sm"
+)
+
+// sendTime is how long a sender takes to encode a message and put it on the wire.
+var sendTime = vtime.Range{Lo: time.Microsecond, Hi: 20 * time.Microsecond}
+
+// Options of a network.
+type Options struct {
+	Seed     uint64
+	Chance   *runtimeseed.Source // reseeds raft after each call; required
+	Latency  vtime.Range         // of a message, one way
+	Timeout  time.Duration       // how long a call waits for its response
+	InFlight int                 // AppendEntries in flight on a pipeline; below 2 there are no pipelines
+
+	// Wall means that the network runs on the wall clock, where raft and the encoder take real time.
+	Wall bool
+
+	// Faults injects faults into messages. Nil means none.
+	Faults *fault.Board
+
+	// Clock converts a time in the bubble to the time in events. Nil means that events do not say
+	// when messages will arrive.
+	Clock func(time.Time) sm.Time
+}
+
+// Network connects endpoints. Its methods may be called from any goroutine.
+type Network struct {
+	opt  Options
+	wire *wire
+
+	mu        sync.Mutex
+	endpoints map[string]*Endpoint // open ones, by node
+	listening map[string]*Endpoint // the same, by address
+	addresses map[string]string    // by node; see SetAddress
+	links     map[direction]*link
+}
+
+// direction is one direction between two nodes.
+type direction struct{ from, to string }
+
+type link struct {
+	stream *vtime.Stream
+	cut    bool
+	cuts   int // how many times it was cut
+}
+
+func New(opt Options) *Network {
+	if opt.Faults == nil {
+		opt.Faults = fault.NewBoard(fault.Options{Seed: opt.Seed, Clock: func(time.Time) sm.Time { return 0 }, Patience: opt.Timeout})
+	}
+	return &Network{opt: opt, wire: newWire(), endpoints: map[string]*Endpoint{}, listening: map[string]*Endpoint{}, addresses: map[string]string{}, links: map[direction]*link{}}
+}
+
+// link returns the link in a direction. n.mu is held.
+func (n *Network) link(d direction) *link {
+	l := n.links[d]
+	if l == nil {
+		l = &link{stream: vtime.NewStream(n.opt.Seed, "net "+d.from+">"+d.to)}
+		n.links[d] = l
+	}
+	return l
+}
+
+// SetCut cuts or heals one direction. A cut loses the messages in flight.
+func (n *Network) SetCut(from, to string, cut bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	l := n.link(direction{from, to})
+	if cut && !l.cut {
+		l.cuts++
+	}
+	l.cut = cut
+}
+
+// IsCut reports whether a direction is cut.
+func (n *Network) IsCut(from, to string) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.link(direction{from, to}).cut
+}
+
+func (n *Network) isCut(d direction) bool {
+	cut, _ := n.cuts(d)
+	return cut
+}
+
+// cuts reports whether a direction is cut, and how many times it was cut so far.
+func (n *Network) cuts(d direction) (cut bool, times int) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	l := n.link(d)
+	return l.cut, l.cuts
+}
+
+// due returns when a message that leaves now arrives, or zero if it will be lost.
+func (n *Network) due(d direction, latency time.Duration) sm.Time {
+	if n.opt.Clock == nil || n.isCut(d) {
+		return 0
+	}
+	return n.opt.Clock(time.Now().Add(latency))
+}
+
+func (n *Network) stream(d direction) *vtime.Stream {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.link(d).stream
+}
+
+// at returns the endpoint of a node, or nil if it is down.
+func (n *Network) at(node string) *Endpoint {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.endpoints[node]
+}
+
+func (n *Network) attach(e *Endpoint) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.endpoints[e.name], n.listening[e.address] = e, e
+}
+
+func (n *Network) detach(e *Endpoint) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.endpoints[e.name] == e {
+		delete(n.endpoints, e.name)
+		delete(n.listening, e.address)
+	}
+}

@@ -1,0 +1,260 @@
+package simnet
+
+import (
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/fault"
+)
+
+// pipeline is one ordered connection for AppendEntries. It works like raft's own (net_transport.go,
+// netPipeline): raft sends without waiting for responses, until InFlight requests are unanswered.
+// Responses come in order. If a request gets no response in time, the connection closes and the
+// requests behind it fail at once.
+type pipeline struct {
+	from *Endpoint
+	to   route
+	peer *Endpoint // the peer's life when the pipeline was opened; nil if it was down
+
+	outgoing chan *inFlight         // to the connection, in order
+	waiting  chan *inFlight         // to readAnswers; blocks the sender when full
+	done     chan raft.AppendFuture // to raft
+	broken   chan struct{}          // closed when the connection breaks
+	closed   chan struct{}          // closed when raft is done with the pipeline
+	once     sync.Once
+	blocked  deadlock
+}
+
+// inFlight is one request on a pipeline. It implements raft.AppendFuture.
+type inFlight struct {
+	message
+	start    time.Time
+	arrives  time.Time
+	args     *raft.AppendEntriesRequest
+	resp     *raft.AppendEntriesResponse
+	back     chan reply
+	resolved chan struct{}
+	err      error
+}
+
+// AppendEntriesPipeline implements raft.Transport.
+func (e *Endpoint) AppendEntriesPipeline(id raft.ServerID, address raft.ServerAddress) (raft.AppendPipeline, error) {
+	inFlightMax := e.net.opt.InFlight
+	if inFlightMax < 2 {
+		return nil, raft.ErrPipelineReplicationNotSupported
+	}
+	to := e.route(id, address)
+	p := &pipeline{
+		from: e, to: to, peer: e.net.at(to.node),
+		outgoing: make(chan *inFlight, inFlightMax),
+		// readAnswers holds one more request, and the sender another.
+		waiting: make(chan *inFlight, inFlightMax-2),
+		done:    make(chan raft.AppendFuture, inFlightMax-2),
+		broken:  make(chan struct{}),
+		closed:  make(chan struct{}),
+	}
+	p.blocked.wall = e.net.opt.Wall
+	p.blocked.report = func() { e.probe.ReplicationStuck(to.id) }
+	go p.connection()
+	go p.readAnswers()
+	return p, nil
+}
+
+// AppendEntries implements raft.AppendPipeline. It blocks while too many requests are in
+// flight.
+func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+	defer p.from.seed(p.to.id)
+	if !p.from.leave(p.to) {
+		return nil, raft.ErrPipelineShutdown
+	}
+	if isClosed(p.broken) {
+		return nil, ErrClosed
+	}
+	f := &inFlight{
+		message: message{request: args, answer: new(raft.AppendEntriesRequest)},
+		start:   time.Now(), args: args, resp: resp,
+		back: make(chan reply, 1), resolved: make(chan struct{}),
+	}
+	if err := p.from.encode(p.to, &f.message, true); err != nil {
+		return nil, err
+	}
+	f.arrives = f.start.Add(f.latency)
+	p.outgoing <- f // never full: waiting below admits fewer
+	defer p.blocked.waits(&p.blocked.sender)()
+	select {
+	case p.waiting <- f:
+		return f, nil
+	case <-p.closed:
+	case <-p.from.dead:
+		f.op.End()
+	}
+	f.call.Done(nil, raft.ErrPipelineShutdown)
+	return nil, raft.ErrPipelineShutdown
+}
+
+// connection carries requests in order, one at a time through the other node, as raft's
+// transport handles a connection. A lost message breaks it: nothing that follows arrives.
+func (p *pipeline) connection() {
+	defer p.discard()
+	intact := true
+	carry := func(f *inFlight) {
+		if intact {
+			intact = p.carry(f)
+		} else {
+			f.op.Lost("an earlier message on its connection was lost")
+			f.op.End()
+		}
+	}
+	for {
+		select {
+		case f := <-p.outgoing:
+			carry(f)
+		case <-p.closed:
+			for len(p.outgoing) > 0 { // the peer still reads what was sent before
+				carry(<-p.outgoing)
+			}
+			return
+		case <-p.from.dead:
+			return
+		}
+	}
+}
+
+// discard ends the operations of requests that never left.
+func (p *pipeline) discard() {
+	for {
+		select {
+		case f := <-p.outgoing:
+			f.op.End()
+		default:
+			return
+		}
+	}
+}
+
+// carry takes one request to the peer and starts the response on its way back. It returns false if
+// the connection broke.
+func (p *pipeline) carry(f *inFlight) bool {
+	there, home := direction{p.from.name, p.to.node}, direction{p.to.node, p.from.name}
+	switch p.from.net.carry(there, f.op, max(time.Until(f.arrives), 0)) {
+	case fault.Arrived:
+	case fault.Failed:
+		f.back <- reply{err: f.op.Err()}
+		return false
+	default:
+		return false
+	}
+	r := p.from.net.deliver(there, &f.message, p.peer)
+	if p.from.net.isCut(home) {
+		return false
+	}
+	op, latency := p.from.answered(p.to, &f.message, r)
+	go func() {
+		switch p.from.net.carry(home, op, latency) {
+		case fault.Arrived:
+			f.back <- r
+		case fault.Failed:
+			f.back <- reply{err: op.Err()}
+		}
+	}()
+	return true
+}
+
+// readAnswers passes the responses to raft in the order of the requests.
+func (p *pipeline) readAnswers() {
+	defer p.abandon()
+	for {
+		select {
+		case f := <-p.waiting:
+			if !p.resolve(f) {
+				return
+			}
+		case <-p.closed:
+			return
+		case <-p.from.dead:
+			return
+		}
+	}
+}
+
+// abandon ends the calls whose responses nobody will read.
+func (p *pipeline) abandon() {
+	for {
+		select {
+		case f := <-p.waiting:
+			f.call.Done(nil, raft.ErrPipelineShutdown)
+		default:
+			return
+		}
+	}
+}
+
+// resolve waits for the response to a request and passes it to raft. It returns false if raft has
+// closed the pipeline or the node died.
+func (p *pipeline) resolve(f *inFlight) bool {
+	deadline := time.NewTimer(p.from.net.opt.Timeout)
+	defer deadline.Stop()
+	var r reply
+	select {
+	case r = <-f.back:
+	case <-deadline.C:
+		r.err = fmt.Errorf("%w after %s", ErrTimeout, p.from.net.opt.Timeout)
+	case <-p.broken:
+		r.err = ErrClosed
+	case <-p.closed:
+		f.call.Done(nil, raft.ErrPipelineShutdown)
+		return false
+	case <-p.from.dead:
+		return false
+	}
+	r, alive := p.from.read(r, f.back)
+	if !alive {
+		return false
+	}
+	if r.err == nil {
+		r.err = p.from.net.wire.decode(r.encoded, f.resp)
+	}
+	if r.err != nil && !r.said && !isClosed(p.broken) {
+		close(p.broken)
+	}
+	f.err = r.err
+	f.call.Done(f.resp, r.err)
+	close(f.resolved)
+	defer p.from.seed(p.to.id)
+	defer p.blocked.waits(&p.blocked.reader)()
+	select {
+	case p.done <- f:
+		return true
+	case <-p.closed:
+		return false
+	case <-p.from.dead:
+		return false
+	}
+}
+
+// Consumer implements raft.AppendPipeline.
+func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }
+
+// Close implements raft.AppendPipeline. Requests that were sent still reach the other node.
+func (p *pipeline) Close() error {
+	p.once.Do(func() { close(p.closed) })
+	return nil
+}
+
+// Error implements raft.AppendFuture.
+func (f *inFlight) Error() error {
+	<-f.resolved
+	return f.err
+}
+
+// Start implements raft.AppendFuture.
+func (f *inFlight) Start() time.Time { return f.start }
+
+// Request implements raft.AppendFuture.
+func (f *inFlight) Request() *raft.AppendEntriesRequest { return f.args }
+
+// Response implements raft.AppendFuture.
+func (f *inFlight) Response() *raft.AppendEntriesResponse { return f.resp }

@@ -1,0 +1,199 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+)
+
+func newBug(s streams) *cobra.Command {
+	var look cockpitFlags
+	var text bool
+	c := &cobra.Command{
+		Use:   "bug [flags] [NAME | WORDS]",
+		Short: "Show a known bug of hashicorp/raft, one step before its damage",
+		Long: "Show a known bug of hashicorp/raft v1.7.3.\n\n" +
+			"The cockpit opens one step before the damage, and says what to look at. Press s to\n" +
+			"see it happen, and a to read how you can notice, repair and avoid it. The cluster\n" +
+			"is live, so you can also go back and act differently.\n\n" +
+			"Without a NAME, the command lists the bugs. Other WORDS search their titles, symptoms,\n" +
+			"log lines and issue numbers. Without a terminal, the command prints the text.",
+		Example: "  raftscope bug\n" +
+			"  raftscope bug torn-vote\n" +
+			"  raftscope bug \"Installed remote snapshot\"\n" +
+			"  raftscope bug --text hung-disk",
+		Args: cobra.ArbitraryArgs,
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := look.check(); err != nil {
+				return &usageError{c.CommandPath(), err}
+			}
+			if text || len(args) == 0 {
+				warnUnused(c, "without the cockpit", lookFlags...)
+			}
+			all := bugs()
+			if len(args) == 0 {
+				return listBugs(s.out, columns(s.out), all)
+			}
+			query := strings.Join(args, " ")
+			i := slices.IndexFunc(all, func(b bug) bool { return b.Name == query })
+			if i < 0 {
+				return searchBugs(s.out, columns(s.out), all, query)
+			}
+			b := all[i]
+			term, err := s.terminal("")
+			if err != nil || text {
+				return b.write(s.out, columns(s.out))
+			}
+			run, err := b.run()
+			if err != nil {
+				return err
+			}
+			if err := cleanly(c, s, func() error { return (&cockpit{s: s, term: term, flags: look}).showLive(c.Context(), run) }); err != nil {
+				return err
+			}
+			_, err = io.WriteString(s.out, notesText(columns(s.out), b.Links()...)) // the cockpit takes the mouse, so nobody could click them
+			return err
+		},
+		ValidArgsFunction: completeBug,
+	}
+	c.Flags().BoolVar(&text, "text", false, "print the text instead of opening the cockpit")
+	look.add(c)
+	return c
+}
+
+// bug is a finding in the gallery.
+type bug struct {
+	finding.Finding
+	finding.Exhibit
+}
+
+// bugs returns the gallery, with the worst harm first.
+func bugs() (all []bug) {
+	for _, f := range finding.All() {
+		if e, ok := f.Exhibit(); ok {
+			all = append(all, bug{f, e})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b bug) int { return cmp.Compare(a.Harm, b.Harm) })
+	return all
+}
+
+// searchBugs lists the bugs that match a query. It fails if there are none.
+func searchBugs(w io.Writer, width int, all []bug, query string) error {
+	var names []string
+	var found []bug
+	for _, b := range all {
+		if names = append(names, b.Name); b.matches(query) {
+			found = append(found, b)
+		}
+	}
+	switch {
+	case len(found) > 0:
+		return listBugs(w, width, found)
+	case words.Nearest(query, names) != "":
+		return words.Unknown("bug", query, names)
+	}
+	return fmt.Errorf("no known bug matches %q. Try fewer words, or list all with: raftscope bug", replay.Clip(query, plainColumns/2))
+}
+
+// matches reports whether a query describes the bug, or has one of the log lines that Notice quotes.
+// Words like "my" and "a" do not count.
+func (b bug) matches(query string) bool {
+	query = strings.ToLower(query)
+	for i, line := range strings.Split(strings.ToLower(b.Notice), `"`) {
+		if i%2 == 1 && strings.Contains(query, line) {
+			return true
+		}
+	}
+	text := strings.ToLower(fmt.Sprintln(b.Name, b.Title, b.Harm, b.Notice))
+	for _, n := range b.Reports {
+		text += fmt.Sprintf("issue #%d\n", n)
+	}
+	wanted := slices.DeleteFunc(strings.Fields(query), func(word string) bool { return len(word) < 3 })
+	return len(wanted) > 0 && !slices.ContainsFunc(wanted, func(word string) bool { return !strings.Contains(text, word) })
+}
+
+// run returns the bug's scenario. A file of the same name in the working folder must not replace it.
+func (b bug) run() (liveRun, error) {
+	text, err := raftscope.Scenarios.Open(b.Name + scenarioEnd)
+	if err != nil {
+		return liveRun{}, err
+	}
+	defer text.Close()
+	file, err := grammar.ParseFile(b.Name, text)
+	if err != nil {
+		return liveRun{}, err
+	}
+	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: b.Name, bug: &b.Exhibit}, nil
+}
+
+// listBugs prints bugs by their harm. width is the largest length of a line.
+func listBugs(w io.Writer, width int, all []bug) error {
+	column := 0
+	for _, b := range all {
+		column = max(column, len(b.Name)+4)
+	}
+	var out strings.Builder
+	for i, b := range all {
+		if i == 0 || b.Harm != all[i-1].Harm {
+			if i > 0 {
+				out.WriteByte('\n')
+			}
+			out.WriteString(b.Harm.String() + "\n")
+		}
+		out.WriteString(hanging(width, column, "  "+b.Name, b.Title))
+	}
+	fmt.Fprintf(&out, "\nThese are bugs in hashicorp/raft v1.7.3. To see one happen, type:\n  raftscope bug %s\n", all[0].Name)
+	_, err := io.WriteString(w, out.String())
+	return err
+}
+
+// write prints what the cockpit says about the bug, and its cause.
+func (b bug) write(w io.Writer, width int) error {
+	_, err := io.WriteString(w, strings.Join([]string{
+		hanging(width, 0, "", b.Name+": "+b.Title),
+		notesText(width, finding.Note{Label: "Harm", Text: b.Harm.String()}, finding.Note{Label: "Cause", Text: b.Cause}),
+		notesText(width, append(b.Advice(), b.Details...)...),
+		notesText(width, finding.Note{Label: "Before", Text: b.Look}, finding.Note{Label: "Damage", Text: b.After},
+			finding.Note{Label: "See it", Text: "raftscope run " + b.Name}),
+		notesText(width, b.Links()...),
+	}, "\n"))
+	return err
+}
+
+// notesText returns notes as plain text, with their labels in a column.
+func notesText(width int, notes ...finding.Note) (text string) {
+	for _, n := range notes {
+		text += hanging(max(width, plainColumns), finding.LabelWidth, n.Label, strings.ReplaceAll(n.Text, "`", "")) // a link stays in one line
+	}
+	return text
+}
+
+// hanging wraps a text to the right of a label, from a column on.
+func hanging(width, column int, label, text string) (lines string) {
+	for _, line := range replay.Wrap(text, max(width-column, column)) {
+		lines += fmt.Sprintf("%-*s%s\n", column, label, line)
+		label = ""
+	}
+	return lines
+}
+
+func completeBug(_ *cobra.Command, args []string, word string) (found []string, _ cobra.ShellCompDirective) {
+	for _, b := range bugs() {
+		if len(args) == 0 && strings.HasPrefix(b.Name, word) {
+			found = append(found, cobra.CompletionWithDesc(b.Name, b.Title))
+		}
+	}
+	return found, cobra.ShellCompDirectiveNoFileComp
+}

@@ -1,0 +1,268 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// checkJSON is the output of `check --json` for a recording. Fields never change their
+// meaning. New ones may be added.
+type checkJSON struct {
+	File       string            `json:"file"`
+	Events     uint64            `json:"events"`
+	Violations []rules.Violation `json:"violations"` // the first thousand
+	Count      int               `json:"count"`      // of all violations
+	Undecided  []rules.Undecided `json:"undecided"`  // rules that could not be checked
+	Lost       uint64            `json:"lost"`       // events known to be lost
+	Damage     []damageJSON      `json:"damage"`
+	Complete   bool              `json:"complete"`          // the recording was closed properly
+	Derived    bool              `json:"derived,omitempty"` // it comes from server logs, so all rules are undecided
+	Join       *replay.Join      `json:"join,omitempty"`    // if it comes from real servers
+
+	last sm.Time // of the last event
+}
+
+func newCheck(s streams) *cobra.Command {
+	var cut cutFlags
+	var asJSON, list bool
+	c := &cobra.Command{
+		Use:   "check [flags] FILE...",
+		Short: "Check recordings for violations of raft's rules",
+		Long: "Check recordings for violations of raft's rules, like two leaders in one term,\n" +
+			"a lost write, or a follower that never catches up. --rules lists them all.\n\n" +
+			"If a recording is damaged or incomplete, the intact part is checked, and the\n" +
+			"last line says what is missing. The exit status is 1 if a rule is broken.\n\n" +
+			"Recordings of whole runs are checked one by one. The recordings of your servers,\n" +
+			"or their folder, are joined and checked as one run.",
+		Example: "  raftscope check run.rsc\n" +
+			"  raftscope check n1.rsc n2.rsc n3.rsc\n" +
+			"  raftscope check --rules",
+		RunE: func(c *cobra.Command, args []string) error {
+			if list {
+				warnUnused(c, "with --rules", "from", "to")
+			}
+			switch {
+			case list && len(args) > 0:
+				return &usageError{c.CommandPath(), errors.New("--rules takes no FILE: type only raftscope check --rules")}
+			case list && asJSON:
+				return writeJSON(s.out, rules.All())
+			case list:
+				return writeRules(s.out)
+			case len(args) == 0:
+				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one FILE")}
+			}
+			return checkFiles(c.Context(), s, args, cut, asJSON)
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	cut.add(c)
+	c.Flags().BoolVar(&asJSON, "json", false, "print a JSON object for each run")
+	c.Flags().BoolVar(&list, "rules", false, "list the rules, with their sources")
+	return c
+}
+
+func writeJSON(w io.Writer, v any) error {
+	var b bytes.Buffer
+	enc := json.NewEncoder(&b)
+	enc.SetIndent("", "  ")
+	enc.SetEscapeHTML(false)
+	if err := enc.Encode(v); err != nil {
+		return err
+	}
+	_, err := w.Write(frames.CleanJSON(b.Bytes()))
+	return err
+}
+
+// checkFiles checks runs one after the other. It stops at one that cannot be read.
+func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, asJSON bool) error {
+	perRun := 1
+	if slices.ContainsFunc(paths, holdsServers) {
+		perRun = len(paths)
+	}
+	broken := false
+	for run := range slices.Chunk(paths, perRun) {
+		in, err := findInput(ctx, run, cut)
+		if err != nil {
+			return err
+		}
+		got, err := check(ctx, in, s.err)
+		if err != nil {
+			return err
+		}
+		broken = broken || got.Count > 0
+		if asJSON {
+			err = writeJSON(s.out, got)
+		} else {
+			err = got.write(s.out)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if broken {
+		return errFailed
+	}
+	return nil
+}
+
+// check checks a run as a stream. Only the liveness rules keep a part of it in memory.
+func check(ctx context.Context, in *input, warn io.Writer) (*checkJSON, error) {
+	c := &checker{watcher: rules.NewWatcher(), liveness: newLivenessCheck(pastBytesMax)}
+	file, err := in.stream(ctx, c, warn)
+	if errors.Is(err, errNoRoles) {
+		err = fmt.Errorf("%s: %w", in, errNoRoles)
+	}
+	if err != nil {
+		return nil, err
+	}
+	w, got := c.watcher, &c.got
+	w.EndInstant()
+	got.File, got.Count, got.Join = in.String(), w.Count(), c.facts.Join()
+	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
+	got.Violations = append([]rules.Violation{}, w.Violations()...)
+	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
+	c.liveness.addTo(got)
+	if got.Derived {
+		for _, r := range rules.All() {
+			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})
+		}
+	}
+	for _, d := range got.Damage {
+		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, frames.Clean(d.What))
+	}
+	warnOfJoin(warn, got.Join)
+	return got, nil
+}
+
+// checker is the load.Sink that checks the rules.
+type checker struct {
+	unwatched
+	watcher *rules.Watcher
+	facts   replay.JoinReader
+	got     checkJSON
+
+	liveness *livenessCheck
+}
+
+// AddKinds implements load.Sink. It fails with errNoRoles.
+func (c *checker) AddKinds(kinds []sm.KindSpec) error {
+	switch {
+	case len(kinds) == 0: // their frame is damaged
+		kinds = engine.KindSpecs()
+	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDerived(catalog.Of(k)) }):
+		c.got.Derived = true
+	case !slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return k.Name == catalog.Node.Name() }):
+		return errNoRoles
+	}
+	c.watcher.AddKinds(kinds)
+	c.liveness.addKinds(kinds)
+	return nil
+}
+
+// Take implements load.Sink.
+func (c *checker) Take(events []sm.Event) error {
+	for i := range events {
+		c.watcher.Take(&events[i])
+		c.facts.Take(&events[i])
+		c.got.last = max(c.got.last, events[i].At)
+	}
+	c.got.Events += uint64(len(events))
+	c.liveness.take(events)
+	return nil
+}
+
+// write prints the result for people.
+func (c *checkJSON) write(w io.Writer) error {
+	var b strings.Builder
+	name := frames.Clean(c.File)
+	if c.Derived {
+		_, err := fmt.Fprintf(w, "%s: not decided: all %d rules need every event of a run, and this one is derived from server logs%s\n",
+			name, len(c.Undecided), c.limits())
+		return err
+	}
+	if c.Join != nil {
+		b.WriteString(narrate.JoinSummary(c.Join, c.last) + "\n")
+	}
+	for _, v := range c.Violations {
+		fmt.Fprintf(&b, "%s: %s  %s\n", name, strings.TrimSpace(replay.Seconds(v.At)), frames.Clean(v.String()))
+	}
+	c.writeUndecided(&b, name)
+	verdict := "no rule is broken"
+	if c.Count > 0 {
+		verdict = replay.Plural(c.Count, "violation")
+		if more := c.Count - len(c.Violations); more > 0 {
+			verdict += fmt.Sprintf(", %d of them not shown", more)
+		}
+	}
+	fmt.Fprintf(&b, "%s: %s; %s, %d rules%s\n", name, verdict, replay.Plural(c.Events, "event"), len(rules.All()), c.limits())
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// writeUndecided says what could not be checked. Real servers never record everything, so counts would only look like problems.
+func (c *checkJSON) writeUndecided(b *strings.Builder, name string) {
+	if c.Join == nil {
+		for _, u := range c.Undecided {
+			fmt.Fprintf(b, "%s: not decided, %s: %s: %s\n", name, u.Rule, replay.Plural(u.Times, "time"), frames.Clean(u.Reason))
+		}
+		return
+	}
+	if len(c.Undecided) == 0 {
+		return
+	}
+	b.WriteString("Limits of this check:\n")
+	for _, u := range c.Undecided {
+		rule := ""
+		if u.Rule != rules.AnyRule {
+			rule = " (" + u.Rule + ")"
+		}
+		fmt.Fprintf(b, "- %s%s\n", frames.Clean(u.Reason), rule)
+	}
+	b.WriteByte('\n')
+}
+
+// limits says which part of the recording could not be checked, if any.
+func (c *checkJSON) limits() (text string) {
+	switch {
+	case c.Lost > 0:
+		text = "; damaged, at least " + replay.Plural(c.Lost, "event") + " lost"
+	case len(c.Damage) > 0:
+		text = "; damaged"
+	}
+	if !c.Complete {
+		text += "; not closed, so the end may be missing"
+	}
+	return text
+}
+
+func writeRules(w io.Writer) error {
+	var b strings.Builder
+	for i, r := range rules.All() {
+		if i > 0 {
+			b.WriteByte('\n')
+		}
+		b.WriteString(r.Name + "\n")
+		wrap(&b, "  ", r.Doc)
+		wrap(&b, "  ", "Source: "+r.Source)
+		wrap(&b, "  ", "Needs: "+r.Needs)
+		wrap(&b, "  ", "Not decided: "+r.Beyond)
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}

@@ -1,0 +1,91 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+)
+
+// pastBytesMax limits the memory in which check keeps the past of a run.
+const pastBytesMax = 256 << 20
+
+// livenessCheck checks the liveness rules in a stream of events. They need the past, so it keeps the events until its memory is full.
+type livenessCheck struct {
+	past     *replay.Timeline // nil once the check has ended
+	room     frames.Room
+	bytesMax int64
+
+	found     []rules.Violation
+	undecided string // why the rules were not checked in the whole run
+}
+
+func newLivenessCheck(bytesMax int64) *livenessCheck {
+	return &livenessCheck{past: replay.NewTimeline(), bytesMax: bytesMax}
+}
+
+func (l *livenessCheck) addKinds(kinds []sm.KindSpec) {
+	if l.past == nil {
+		return
+	}
+	if err := l.past.AddKinds(kinds); err != nil {
+		l.end(err.Error())
+	}
+}
+
+func (l *livenessCheck) take(events []sm.Event) {
+	if l.past == nil || len(events) == 0 {
+		return
+	}
+	if l.room.Add(events); l.room.Used() > l.bytesMax {
+		l.end(fmt.Sprintf("only checked up to %s, because the events after that need too much memory. raftscope replay checks more",
+			strings.TrimSpace(replay.Seconds(l.past.Now()))))
+		return
+	}
+	switch err := l.past.AppendPart(events); {
+	case err != nil:
+		l.end(err.Error())
+	case l.past.Joined():
+		l.end("the faults of real servers are unknown, so nothing counts as too slow")
+	case l.past.WallClock():
+		l.end("on the wall clock, a busy computer can delay anything")
+	case l.past.Events() > 0 && len(l.past.View().Commands()) == 0: // a simulated run begins with the command cluster
+		l.end("")
+	}
+}
+
+// end keeps the violations so far, and frees the past.
+func (l *livenessCheck) end(undecided string) {
+	l.found = slices.DeleteFunc(l.past.BrokenRules(), func(v rules.Violation) bool { return !rules.IsLiveness(v.Rule) })
+	l.past, l.undecided = nil, undecided
+}
+
+// addTo adds the result to that of the other rules, after the last event.
+func (l *livenessCheck) addTo(got *checkJSON) {
+	if l.past != nil {
+		l.past.EndInstant()
+		l.end(whyNoPatience(l.past.View()))
+	}
+	if l.undecided != "" && !got.Derived {
+		got.Undecided = append(got.Undecided, rules.Undecided{Rule: rules.Liveness, Reason: l.undecided, Times: 1})
+	}
+	got.Count += len(l.found)
+	got.Violations = append(got.Violations, l.found...)
+	slices.SortStableFunc(got.Violations, func(a, b rules.Violation) int { return cmp.Compare(a.Seq, b.Seq) })
+}
+
+// whyNoPatience says why the liveness rules cannot be decided at the end of a simulated run. It returns "" if they can.
+func whyNoPatience(v replay.View) string {
+	switch {
+	case v.Events() == 0 || v.Patience() > 0:
+		return ""
+	case v.Missing() > 0:
+		return "the lost events may have had faults"
+	}
+	return "the timeouts are too short for the latencies of this cluster"
+}

@@ -1,0 +1,217 @@
+package cli
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/internal/testing/race"
+	"raftscope/internal/wire"
+	"raftscope/recorder"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+)
+
+const violations = "../../testdata/violations"
+
+// TestCheckNamesTheRule checks recordings that each break one rule. The file is named after
+// the rule.
+func TestCheckNamesTheRule(t *testing.T) {
+	for _, rule := range slices.DeleteFunc(rules.Names(), rules.IsLiveness) {
+		t.Run(rule, func(t *testing.T) {
+			broken, near := filepath.Join(violations, rule+".rsc"), filepath.Join(violations, rule+"-close.rsc")
+			status, out, errs := command(t, "check", broken)
+			if lines := strings.Split(out, "\n"); status != statusFailed || errs != "" || len(lines) != 3 ||
+				!strings.Contains(lines[0], rule+": ") || !strings.Contains(lines[0], "(event") || !strings.Contains(lines[1], ": 1 violation; ") {
+				t.Errorf("status %d, stderr %q, stdout:\n%s", status, errs, out)
+			}
+			if status, out, errs = command(t, "check", near); status != statusOK || errs != "" || !strings.Contains(out, "no rule is broken") {
+				t.Errorf("nearly broken: status %d, stderr %q, stdout:\n%s", status, errs, out)
+			}
+			status, out, _ = command(t, "check", "--json", near, broken)
+			dec := json.NewDecoder(strings.NewReader(out))
+			var first, second checkJSON
+			if err := dec.Decode(&first); err != nil {
+				t.Fatal(err)
+			}
+			if err := dec.Decode(&second); err != nil {
+				t.Fatal(err)
+			}
+			if status != statusFailed || first.Count != 0 || second.Count != 1 || second.Violations[0].Rule != rule || second.File != broken {
+				t.Errorf("as JSON: status %d\n%s", status, out)
+			}
+		})
+	}
+}
+
+// TestCheckFindsLiveness checks the recording of a run that ends in silence, long after its last operation.
+func TestCheckFindsLiveness(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	path := filepath.Join(t.TempDir(), "run.rsc")
+	if status, out, errs := command(t, "run", "--record", path, "../../testdata/scenarios/findings/hung-disk.txt"); status != statusOK {
+		t.Fatalf("status %d\n%s%s", status, out, errs)
+	}
+	status, out, errs := command(t, "check", path)
+	if status != statusFailed || !strings.Contains(out, "write-commits: n3 leads, but ") || !strings.Contains(out, ": 1 violation; ") {
+		t.Errorf("status %d\n%s%s", status, out, errs)
+	}
+}
+
+func TestCheckListsRules(t *testing.T) {
+	status, out, _ := command(t, "check", "--rules")
+	asJSON, list, _ := command(t, "check", "--rules", "--json")
+	var all []rules.Rule
+	if err := json.Unmarshal([]byte(list), &all); err != nil || status != 0 || asJSON != 0 || len(all) != len(rules.All()) {
+		t.Errorf("status %d and %d, %d rules, %v", status, asJSON, len(all), err)
+	}
+	for _, r := range rules.All() {
+		if !strings.Contains(out, r.Name+"\n") {
+			t.Errorf("%s is not in the list", r.Name)
+		}
+	}
+}
+
+// Errors take one line.
+func TestCheckBadInput(t *testing.T) {
+	dir := t.TempDir()
+	text := filepath.Join(dir, "text.rsc")
+	if err := os.WriteFile(text, []byte("no recording"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for name, args := range map[string][]string{
+		"nothing": {"check"}, "no such file": {"check", filepath.Join(dir, "none.rsc")}, "a text": {"check", text},
+		"a folder": {"check", dir}, "rules of a file": {"check", "--rules", text},
+	} {
+		status, out, errs := command(t, args...)
+		if status != statusInput || out != "" || !strings.HasPrefix(errs, "raftscope: ") || strings.Count(errs, "\n") > 2 {
+			t.Errorf("%s: status %d, stdout %q, stderr %q", name, status, out, errs)
+		}
+	}
+}
+
+// Lost events must not look like a broken rule.
+func TestCheckLostEvents(t *testing.T) {
+	whole := filepath.Join(t.TempDir(), "whole.rsc")
+	if status, _, errs := command(t, "run", "--record", whole, "../../testdata/scenarios/stress.txt"); status != 0 {
+		if race.Enabled { // then the run is another one, and its expectations may fail
+			t.Skip(errs)
+		}
+		t.Fatal(errs)
+	}
+	data, err := os.ReadFile(whole)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, at := range []int{len(data) / 8, len(data) / 3, len(data) / 2, len(data) * 3 / 4} {
+		damaged := filepath.Join(t.TempDir(), "damaged.rsc")
+		bad := bytes.Clone(data)
+		bad[at] ^= 0x55
+		if err := os.WriteFile(damaged, bad, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		status, out, errs := command(t, "check", damaged)
+		if status != statusOK || !strings.Contains(out, "no rule is broken") || !strings.Contains(out, "rules; damaged") || errs == "" {
+			t.Errorf("damaged at byte %d: status %d, stderr %q\n%s", at, status, errs, out)
+		}
+	}
+}
+
+// The result says that a recording is incomplete, even if it was cut between two frames.
+func TestCheckCutRecording(t *testing.T) {
+	data, err := os.ReadFile(keptRecording)
+	if err != nil {
+		t.Fatal(err)
+	}
+	between := bytes.LastIndex(data[:len(data)*2/3], []byte(wire.FrameMagic))
+	for _, test := range []struct {
+		keep          int
+		verdict, errs string
+		lost          bool
+	}{
+		{len(data), " rules\n", "", false},
+		{between, " rules; not closed, so the end may be missing\n", "", false},
+		{between + 100, " events lost; not closed, so the end may be missing\n", "frame is incomplete", true},
+	} {
+		path := filepath.Join(t.TempDir(), "cut.rsc")
+		if err := os.WriteFile(path, data[:test.keep], 0o600); err != nil {
+			t.Fatal(err)
+		}
+		status, out, errs := command(t, "check", path)
+		if status != statusOK || !strings.HasSuffix(out, test.verdict) || !strings.Contains(errs, test.errs) || errs != "" != test.lost {
+			t.Errorf("%d of %d bytes: status %d, stderr %q\n%s", test.keep, len(data), status, errs, out)
+		}
+		_, out, _ = command(t, "check", "--json", path)
+		var got checkJSON
+		if err := json.Unmarshal([]byte(out), &got); err != nil {
+			t.Fatal(err)
+		}
+		if got.Complete != (test.keep == len(data)) || got.Lost > 0 != test.lost || len(got.Damage) > 0 != test.lost || got.Damage == nil {
+			t.Errorf("%d of %d bytes: %s", test.keep, len(data), out)
+		}
+	}
+}
+
+// TestLivenessCheckStaysInItsMemory gives the check a run that it has no room for.
+func TestLivenessCheckStaysInItsMemory(t *testing.T) {
+	l := newLivenessCheck(1 << 10)
+	l.take([]sm.Event{{Seq: 1, Type: sm.Command, Text: "cluster"}})
+	for i := range 100 {
+		l.take([]sm.Event{{Seq: uint64(i + 2), At: sm.Time(time.Second), Type: sm.Note, Text: "a note"}})
+	}
+	if l.past != nil {
+		t.Errorf("it keeps %d events", l.past.Events())
+	}
+	var got checkJSON
+	if l.addTo(&got); len(got.Undecided) != 1 || !strings.HasPrefix(got.Undecided[0].Reason, "only checked up to ") {
+		t.Errorf("not decided: %+v", got.Undecided)
+	}
+}
+
+// TestCockpitRecordsLastViolation: in an idle cluster, a liveness rule breaks after the last event.
+func TestCockpitRecordsLastViolation(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	recorded, saved := filepath.Join(t.TempDir(), "recorded.rsc"), filepath.Join(t.TempDir(), "saved.rsc")
+	file, err := readScenario("hung-disk", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	commands := file.Commands()
+	flags := recordFlags{path: recorded, payload: recorder.Payload{}.String()}
+	all := newBranches("", 1, flags, ownOrigin())
+	defer all.close()
+	session, err := engine.Start(commands[0].(grammar.Cluster), all.ahead.Options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	record, err := flags.begin(session, 1)
+	l, addErr := all.add(session, record)
+	if err := errors.Join(err, addErr); err != nil {
+		t.Fatal(err)
+	}
+	for _, cmd := range commands[1:] {
+		if session.Timeline().View().CountBroken("") == 0 {
+			l.Do(t.Context(), cmd) // it refuses print and expect
+		}
+	}
+	run := session.Timeline().View()
+	if err := errors.Join(newKeeper(all).save(t.Context(), run, saved, false), all.close()); err != nil || run.Ending() == nil {
+		t.Fatalf("%v, and the ending is %v", err, run.Ending())
+	}
+	for _, path := range []string{recorded, saved} {
+		if status, out, errs := command(t, "check", path); status != statusFailed || !strings.Contains(out, ": 1 violation; ") {
+			t.Errorf("status %d\n%s%s", status, out, errs)
+		}
+	}
+}

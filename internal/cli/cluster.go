@@ -1,0 +1,104 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/grammar"
+)
+
+// clusterFlags are the options of a scenario's cluster line, as flags with the same names.
+type clusterFlags struct {
+	cluster grammar.Cluster
+	last    string // name of the last flag on the command line
+}
+
+// clusterFlag is one of these flags. It implements pflag.Value.
+type clusterFlag struct {
+	option grammar.Option
+	all    *clusterFlags
+}
+
+// add adds a flag for every option.
+func (f *clusterFlags) add(c *cobra.Command) {
+	for _, o := range grammar.Options() {
+		f.addOption(c, o.Name)
+		inSection(c.Flags(), clusterSection, o.Name)
+	}
+}
+
+// addOption adds the flag for one option.
+func (f *clusterFlags) addOption(c *cobra.Command, name string) {
+	all := grammar.Options()
+	o := all[slices.IndexFunc(all, func(o grammar.Option) bool { return o.Name == name })]
+	f.cluster = grammar.DefaultCluster()
+	c.Flags().VarPF(&clusterFlag{o, f}, o.Name, "", o.Doc+" ("+o.Range+")").DefValue = o.Default
+	if o.Unit == "node" {
+		c.RegisterFlagCompletionFunc(o.Name, f.completeVoter)
+	} else if values := optionWords(o); values != nil {
+		c.RegisterFlagCompletionFunc(o.Name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
+	} else {
+		c.RegisterFlagCompletionFunc(o.Name, cobra.NoFileCompletions)
+	}
+	c.Flags().SortFlags = false // the most useful ones come first
+}
+
+// completeVoter offers the voters of the cluster that the flags so far describe.
+func (f *clusterFlags) completeVoter(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	return f.cluster.Electable(), cobra.ShellCompDirectiveNoFileComp
+}
+
+// optionWords returns the values of an option, or nil if there are too many to list.
+func optionWords(o grammar.Option) []string {
+	if yes, no, ok := strings.Cut(o.Range, " or "); ok {
+		return []string{yes, no}
+	}
+	if o.Unit == "level" {
+		return strings.Split(o.Range, ", ")
+	}
+	return nil
+}
+
+// value returns the cluster after all flags are parsed.
+func (f *clusterFlags) value() (grammar.Cluster, error) {
+	if err := f.cluster.Check(); err != nil {
+		return grammar.Cluster{}, fmt.Errorf("--%s: %w", f.last, err)
+	}
+	return f.cluster, nil
+}
+
+// Set implements pflag.Value.
+func (f *clusterFlag) Set(value string) error {
+	f.all.last = f.option.Name
+	return f.option.Set(&f.all.cluster, value)
+}
+
+// String implements pflag.Value.
+func (f *clusterFlag) String() string {
+	if f.all == nil {
+		return "" // pflag compares with a zero flag
+	}
+	return f.option.Value(f.all.cluster)
+}
+
+// Type implements pflag.Value. The help shows it as the name of the value.
+func (f *clusterFlag) Type() string {
+	switch unit := f.option.Unit; {
+	case strings.HasPrefix(unit, "LO..HI"):
+		return "LO..HI"
+	case unit == "duration":
+		return "DURATION"
+	case strings.Contains(unit, " or "):
+		return strings.ReplaceAll(unit, " or ", "|")
+	case unit == "level":
+		return "LEVEL"
+	case unit == "node":
+		return "NODE"
+	case unit == "names":
+		return "NAME,..."
+	}
+	return "N"
+}

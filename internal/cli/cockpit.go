@@ -1,0 +1,223 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/files/datadir"
+	"raftscope/internal/files/userfile"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+	"raftscope/replay/frames"
+	"raftscope/tui"
+)
+
+// cockpitFlags are the flags for the look of the cockpit.
+type cockpitFlags struct {
+	theme        string
+	ascii, stats bool
+}
+
+func (f *cockpitFlags) add(c *cobra.Command) {
+	flags := c.Flags()
+	flags.StringVar(&f.theme, "theme", tui.AutoTheme, "color `THEME`: auto, dark, light or none")
+	flags.BoolVar(&f.ascii, "ascii", false, "use only ASCII characters")
+	flags.BoolVar(&f.stats, "stats", false, "print statistics of the cockpit to standard error at the end")
+	c.RegisterFlagCompletionFunc("theme", cobra.FixedCompletions(tui.Themes(), cobra.ShellCompDirectiveNoFileComp))
+}
+
+func (f *cockpitFlags) check() error {
+	if !slices.Contains(tui.Themes(), f.theme) {
+		return words.Unknown("theme", f.theme, tui.Themes())
+	}
+	return nil
+}
+
+// cockpit shows a live cluster or a recording.
+type cockpit struct {
+	s      streams
+	term   *terminal
+	flags  cockpitFlags
+	stop   func()  // stops the cluster and the recording if the cockpit hangs
+	backup *backup // nil if no cluster can run
+}
+
+// hungAfter is how long the cockpit may take to end. It may hang if the terminal no longer
+// accepts output.
+const hungAfter = 5 * time.Second
+
+// show shows a source until the user quits, ctx ends or the terminal is closed. It always
+// leaves the terminal usable.
+func (p *cockpit) show(ctx context.Context, src tui.Source) error {
+	var stats bytes.Buffer // standard error is redirected while the cockpit is open
+	defer stats.WriteTo(p.s.err)
+	return p.term.guarded(p.backup, func(release func()) error { return p.run(ctx, src, &stats, release) })
+}
+
+// run is show without the care for crashes.
+func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, release func()) error {
+	ctx, cancel := context.WithCancelCause(parent)
+	defer cancel(nil)
+	go p.term.watch(ctx, cancel)
+	opt := tui.Options{Theme: p.flags.theme, ASCII: p.flags.ascii, In: p.term.in, Out: p.term.out, History: userfile.State("history"), Settings: userfile.Config("settings")}
+	if src.Controller != nil {
+		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
+	}
+	if p.flags.stats {
+		opt.Stats = stats
+	}
+	shown := make(chan struct{})
+	defer close(shown)
+	stop := context.AfterFunc(ctx, func() {
+		select {
+		case <-shown:
+		case <-time.After(hungAfter):
+			p.stop()
+			release()
+			os.Exit(statusOf(context.Cause(ctx)))
+		}
+	})
+	defer stop()
+	err := p.s.cockpit(ctx, src, opt)
+	switch {
+	case ctx.Err() != nil:
+		return context.Cause(ctx) // more useful than the cockpit's error
+	case p.term.isGone():
+		return hungUp
+	}
+	return err
+}
+
+// liveRun is a cluster to show in the cockpit.
+type liveRun struct {
+	cluster   grammar.Cluster
+	lesson    *lesson.Lesson   // the scenario to walk through, or nil
+	bug       *finding.Exhibit // see tui.Source
+	course    tui.Course
+	name      string            // of the scenario
+	first     []grammar.Command // run before the cockpit opens
+	record    recordFlags
+	reach     *reach // of a resumed recording
+	fromFiles bool   // see tui.Source
+	notice    string // the first message, unless start returns one
+
+	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
+	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
+	resumed *replay.Timeline // the recording that it continues from the middle, or nil
+}
+
+// base is the folder for relative paths in its commands.
+func (r liveRun) base() string {
+	if r.lesson == nil {
+		return ""
+	}
+	return filepath.Dir(r.lesson.File.Name)
+}
+
+// showLive starts a cluster and shows it until the user quits. Then it stops all clusters
+// and closes their recordings.
+func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
+	all := newBranches(run.base(), run.cluster.Seed, run.record, ownOrigin())
+	var record *liveRecording
+	defer func() { err = record.settle(p.s.err, err) }()
+	defer p.closeBranches(all, &err)
+	session, notice, err := run.begin(ctx, all.ahead.Options)
+	if err != nil {
+		return err
+	}
+	record, err = run.record.begin(session, run.cluster.Seed)
+	if err != nil {
+		return errors.Join(err, session.Close())
+	}
+	l, err := all.add(session, record)
+	if err != nil {
+		return err
+	}
+	if err := p.prepare(ctx, l, run.first); err != nil {
+		return err
+	}
+	return p.showBranches(ctx, all, tui.Source{
+		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: notice, FromFiles: run.fromFiles,
+		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Bug: run.bug, Course: run.course,
+	})
+}
+
+// prepare runs the commands before the cockpit opens. If one fails, the cockpit shows that.
+func (p *cockpit) prepare(ctx context.Context, l *live, first []grammar.Command) error {
+	for _, cmd := range first {
+		done := func() {}
+		if forge, ok := cmd.(grammar.Forge); ok {
+			done = sayIfSlow(p.s.err, "copying the files of "+replay.JoinAnd(forge.Nodes))
+		}
+		r := l.Do(ctx, cmd)
+		if done(); r.Err != nil || ctx.Err() != nil {
+			return ctx.Err()
+		}
+	}
+	return nil
+}
+
+// begin returns the run's first session.
+func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
+	opt.Reads = grammar.FilesRead(r.first)
+	if r.start != nil {
+		return r.start(ctx, opt)
+	}
+	s, err = engine.Start(r.cluster, opt)
+	if err == nil && r.cluster.Wall {
+		return s, datadir.Describe(filepath.Dir(s.Status().Dir)), nil
+	}
+	return s, r.notice, err
+}
+
+// showBranches shows a source in which the user can start branches and save them.
+func (p *cockpit) showBranches(ctx context.Context, all *branches, src tui.Source) error {
+	files := newKeeper(all)
+	src.Brancher, src.Save, src.Story, src.Share = all, files.save, files.story, files.share
+	p.stop, p.backup = func() { all.close() }, &backup{opt: files.options(), newest: all.newest}
+	err := p.show(ctx, src)
+	p.backup = nil
+	files.list(p.s.out)
+	if dead := all.death(); dead != nil && err == nil {
+		err = fmt.Errorf("%w: %s", engine.ErrDied, dead.Reason) // the message in the cockpit is gone
+	}
+	return err
+}
+
+// closeBranches stops all clusters, and names the files of the later ones. If a recording is incomplete, it says why, and the command fails.
+func (p *cockpit) closeBranches(all *branches, err *error) {
+	broken := all.close()
+	slices.SortFunc(all.recorded, func(a, b *liveRecording) int { return a.branch - b.branch })
+	for _, r := range all.recorded {
+		fmt.Fprintf(p.s.out, "Branch %d is recorded in %s\n", r.branch, shellWord(r.name()))
+	}
+	if broken != nil {
+		fmt.Fprintf(p.s.err, "raftscope: %s\n", oneLine(broken))
+		*err = cmp.Or(*err, errFailed)
+	}
+}
+
+// shellWord quotes a text for a shell if necessary.
+func shellWord(text string) string {
+	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,:@%/"
+	text = frames.Clean(text)
+	if text != "" && text[0] != '-' && strings.Trim(text, plain) == "" {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+}

@@ -1,0 +1,179 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope"
+	"raftscope/internal/files/safefile"
+	"raftscope/internal/files/userfile"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+)
+
+// noLesson is the position in a course that stands for its list of lessons.
+const noLesson = -1
+
+// readCourse returns the course that the first argument names or belongs to, and the position of the lesson that it
+// names. Any other scenario is a course of one lesson. Before it reads the lessons of a course, it calls allow.
+func readCourse(args []string, allow func(*reach) error) (all *lesson.Course, at int, err error) {
+	if len(args) == 0 {
+		all, err = shippedCourse()
+		return all, noLesson, err
+	}
+	name := args[0]
+	if info, err := os.Stat(name); err != nil || info.IsDir() {
+		if all, err = shippedCourse(); err != nil {
+			return nil, 0, err
+		}
+		for i, l := range all.Lessons {
+			if lessonName(name) == l.Name || name == strconv.Itoa(i+1) {
+				return all, i, nil
+			}
+		}
+	} else if info.Mode().IsRegular() && info.Size() <= grammar.FileBytesMax {
+		if text, err := os.ReadFile(name); err == nil && lesson.IsCourse(string(text)) {
+			all, err = parseCourse(name, string(text), allow)
+			return all, noLesson, err
+		}
+	}
+	f, err := readLesson(".", name)
+	if err != nil {
+		return nil, 0, err
+	}
+	l := lesson.Of(f)
+	if len(l.Pages) == 0 {
+		return nil, 0, fmt.Errorf("%s has no text and no commands, expected a lesson", name)
+	}
+	return &lesson.Course{Lessons: []*lesson.Lesson{l}}, 0, nil
+}
+
+func shippedCourse() (*lesson.Course, error) {
+	return lesson.ParseCourse("course", raftscope.Course, shippedLesson)
+}
+
+// parseCourse reads the lessons of a course. The course may be a link to any file, so an error only quotes it if it names a lesson.
+func parseCourse(name, text string, allow func(*reach) error) (*lesson.Course, error) {
+	folder, r := filepath.Dir(name), newReach(name)
+	isCourse := false
+	for _, entry := range lesson.CourseEntries(text) {
+		path, isFile := lessonPath(folder, entry)
+		if isFile {
+			r.add(absolute(path))
+		}
+		isCourse = isCourse || isFile || slices.Contains(scenarioNames(), entry) || slices.Contains(namesIn(raftscope.Lessons), lessonName(entry))
+	}
+	if err := allow(r); err != nil {
+		return nil, err
+	}
+	return lesson.ParseCourse(name, text, func(entry string) (*grammar.File, error) {
+		if !isCourse {
+			return nil, errors.New("expected a lesson, or a course with the name of a lesson on each line. To list the lessons, type: raftscope learn")
+		}
+		return readLesson(folder, entry)
+	})
+}
+
+// lessonPath returns the path that a name in a folder stands for. The name may lack .txt.
+func lessonPath(folder, name string) (path string, isFile bool) {
+	if path = filepath.Clean(name); !filepath.IsAbs(name) {
+		path = filepath.Join(folder, name)
+	}
+	for _, path := range []string{path, path + scenarioEnd} {
+		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && path != stdinName {
+			return path, true
+		}
+	}
+	return path, false
+}
+
+// readLesson reads a file. If there is none, it reads the lesson or else the scenario with this name that ships with the program.
+func readLesson(folder, name string) (*grammar.File, error) {
+	path, isFile := lessonPath(folder, name)
+	if isFile {
+		f, err := readScenario(path, nil)
+		if err == nil && f.Cluster.Wall {
+			return nil, errNoPages(f)
+		}
+		if wrong, ok := errors.AsType[*grammar.Error](err); ok {
+			if text, _ := safefile.Read(path, grammar.FileBytesMax); !lesson.IsLesson(string(text)) { // so its words may be secret
+				return nil, fmt.Errorf("%s is no lesson: line %d is no command. For details, type: raftscope run %s", path, wrong.Line, shellWord(path))
+			}
+		}
+		return f, err
+	}
+	if f, err := shippedLesson(name); err == nil {
+		return f, nil
+	}
+	if slices.Contains(scenarioNames(), name) {
+		return readScenario(name, nil)
+	}
+	if _, err := os.Stat(path); err == nil {
+		return nil, fmt.Errorf("%s is not a file, expected a lesson", path)
+	}
+	hint := "To list the lessons, type: raftscope learn"
+	if near := words.Nearest(name, namesIn(raftscope.Lessons)); near != "" {
+		hint = fmt.Sprintf("Did you mean %q?", near)
+	}
+	return nil, fmt.Errorf("there is no lesson or file %q. %s", replay.Clip(name, 100), hint)
+}
+
+// lessonName removes what may surround the name of a lesson. "lessons/election" tells it from the scenario "election".
+func lessonName(name string) string {
+	return strings.TrimSuffix(strings.TrimPrefix(name, "lessons/"), scenarioEnd)
+}
+
+// shippedLesson reads a lesson that ships with the program.
+func shippedLesson(name string) (*grammar.File, error) {
+	f, err := raftscope.Lessons.Open(lessonName(name) + scenarioEnd)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	return grammar.ParseFile(lessonName(name), f)
+}
+
+// The file with the learner's progress, and its largest size.
+const (
+	progressFile     = "learn"
+	progressBytesMax = 1 << 20
+)
+
+// readProgress reads the learner's progress. The error says that none is saved, and why.
+func readProgress() (lesson.Progress, error) {
+	path := userfile.State(progressFile)
+	if path == "" {
+		return nil, errors.New("your progress is not saved, because you have no home folder. Set XDG_STATE_HOME to another folder")
+	}
+	lines, err := userfile.Read(path, progressBytesMax)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("your progress is not saved: %w", err)
+	}
+	progress, err := lesson.ParseProgress(lines)
+	if err != nil {
+		return nil, fmt.Errorf("your progress is not saved until you delete %s: %w", path, err)
+	}
+	return progress, nil
+}
+
+// saveProgress adds a result to the learner's progress. It reads the file again, because another raftscope may have
+// changed it. It never replaces a file that it does not understand.
+func saveProgress(l *lesson.Lesson, r lesson.Result) error {
+	progress, err := readProgress()
+	if err != nil {
+		return err
+	}
+	progress.Keep(l, r)
+	if err := userfile.Write(userfile.State(progressFile), progress.Lines()); err != nil {
+		return fmt.Errorf("your progress is not saved: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,111 @@
+//go:build unix
+
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/term"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+)
+
+// crashFiles returns the files that the program keeps for a crash.
+func (p *program) crashFiles(extension string) []string {
+	files, _ := filepath.Glob(filepath.Join(p.state, "raftscope", "crash-*"+extension))
+	return files
+}
+
+// modes returns the settings of the program's terminal.
+func (p *program) modes() (modes term.State) {
+	conn, err := p.tty.SyscallConn()
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	conn.Control(func(fd uintptr) {
+		if state, err := term.GetState(fd); err == nil {
+			modes = *state
+		}
+	})
+	return modes
+}
+
+func hasNote(t *testing.T, file, note string) bool {
+	_, out, _ := command(t, "events", file)
+	return strings.Contains(out, note)
+}
+
+func TestCrash(t *testing.T) {
+	for line, says := range map[string]string{
+		"panic":           "raftscope: crashed (panic: a bug)",
+		"panic elsewhere": "raftscope: crashed (panic: a bug)",
+		"fatal":           "raftscope: crashed (fatal error: sync: unlock of unlocked mutex)",
+	} {
+		t.Run(line, func(t *testing.T) {
+			t.Parallel()
+			p := startProgram(t, "ready")
+			debuggee, before := p.debuggee(), p.modes()
+			p.typed("note my work")
+			until(t, "the copy has the note", func() bool {
+				files := p.crashFiles(".rsc")
+				return len(files) == 1 && hasNote(t, files[0], "my work")
+			})
+			p.typed(line)
+			p.ended(2)
+			if p.modes() != before { // a shell would keep them from here on
+				t.Error("the terminal is still raw when the program has ended")
+			}
+			run, details := p.crashFiles(".rsc"), p.crashFiles(".txt")
+			if len(run) != 1 || len(details) != 1 {
+				t.Fatalf("the files are %q and %q", run, details)
+			}
+			p.await(says + ". The details are in " + shellWord(details[0]) + ". To open the run, type: raftscope replay " + shellWord(run[0]))
+			if out := p.out.String(); strings.Contains(out, "goroutine") || !strings.Contains(out, strings.TrimSpace(sane)) {
+				t.Error("the screen is not restored, or shows the stacks")
+			}
+			if stacks, _ := os.ReadFile(details[0]); !strings.Contains(string(stacks), "goroutine ") || !hasNote(t, run[0], "my work") {
+				t.Errorf("the run lacks the note, or the details lack the stacks:\n%s", stacks)
+			}
+			p.nothingLeft(debuggee)
+		})
+	}
+}
+
+func TestNoCrashLeavesNoFiles(t *testing.T) {
+	p := startProgram(t, "ready")
+	until(t, "there is a copy", func() bool { return len(p.crashFiles(".rsc")) == 1 })
+	p.typed("quit")
+	p.ended(statusOK)
+	if left := p.crashFiles(""); len(left) > 0 {
+		t.Errorf("%q are left", left)
+	}
+}
+
+func TestBackupFollowsTheBranch(t *testing.T) {
+	var newest *replay.Timeline
+	b := &backup{path: filepath.Join(t.TempDir(), "run.rsc"), newest: func() *replay.Timeline { return newest }}
+	for _, branch := range []string{"first", "second"} {
+		s, err := engine.Start(grammar.Recorded("cluster nodes=1").(grammar.Cluster), engine.SessionOptions{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+		newest = s.Timeline()
+		for _, note := range []string{branch + " begins", branch + " continues"} {
+			if err := s.Do(grammar.Note{Text: note}); err != nil {
+				t.Fatal(err)
+			}
+			if b.update(nil); !hasNote(t, b.path, note) {
+				t.Errorf("the copy lacks %q", note)
+			}
+		}
+	}
+	if b.file.Close(); hasNote(t, b.path, "first") {
+		t.Error("the copy mixes both branches")
+	}
+}

@@ -1,0 +1,51 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/recorder"
+	"raftscope/replay"
+	"raftscope/tui"
+)
+
+// The version entry that says what a recording is made from, unless that is a simulated cluster.
+const (
+	sourceKey     = "source"
+	sourceLogs    = "serverlog"
+	sourceServers = "servers"
+)
+
+// showLogs shows a run that is derived from server logs, until the user quits. The user can save it as a recording.
+func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
+	files := &keeper{of: &branches{}, header: recorder.Header{
+		Start: time.Now().UTC(), Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceLogs},
+	}}
+	src.Save, p.stop = files.save, func() {}
+	defer files.list(p.s.out)
+	return p.show(ctx, src)
+}
+
+// errDerived: server logs cannot answer a question.
+var errDerived = errors.New("this recording is derived from server logs, which do not show entries, messages and answers to clients. To see what they show, use events, tree or replay")
+
+// noRoles returns the error for a question that a recording without roles cannot answer.
+func (r *recording) noRoles() error {
+	if r.timeline.Derived() {
+		return fmt.Errorf("%s: %w", r.in, errDerived)
+	}
+	return fmt.Errorf("%s: %w", r.in, errNoRoles)
+}
+
+// viewAtDayTime returns the state of a run with a calendar at a time of day. An error names the flag.
+func viewAtDayTime(t *replay.Timeline, flag string, d replay.DayTime) (replay.View, error) {
+	c := t.Calendar()
+	at, ok := c.Find(d, 0)
+	if !ok {
+		return replay.View{}, fmt.Errorf("--%s: there is nothing at %s, the run goes from %s to %s", flag, d, c.Full(0), c.Full(t.Now()))
+	}
+	return t.AtTime(at).Later(at), nil
+}

@@ -1,0 +1,73 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/explain/diff"
+	"raftscope/internal/servers/join"
+)
+
+// errRealDiff: two runs of real servers have no common beginning, and no command that makes them part.
+var errRealDiff = errors.New("real servers recorded this run, and diff only compares simulated ones. To compare the logs of the servers, use logs")
+
+func newDiff(s streams) *cobra.Command {
+	var asJSON bool
+	c := &cobra.Command{
+		Use:   "diff [flags] A B",
+		Short: "Compare two recordings side by side",
+		Long: "Compare two recordings side by side: where they part and which command caused\n" +
+			"it, what clients were told, what became of the entries, and who led.\n\n" +
+			"If the runs differ, the exit status is 1. Notes do not count, nor do commands\n" +
+			"that only let time pass, like step and advance.",
+		Example: "  raftscope diff before.rsc after.rsc\n" +
+			"  raftscope diff --json before.rsc after.rsc",
+		Args: arguments(2, 2, "two recordings, A and B"),
+		RunE: func(c *cobra.Command, args []string) error {
+			var runs [2]diff.Run
+			for i, path := range args {
+				if join.IsServer(path) {
+					return fmt.Errorf("%s: %w", path, errRealDiff)
+				}
+				r, err := readRecording(c.Context(), []string{path}, readFlags{}, s.err)
+				if err != nil {
+					return err
+				}
+				if r.timeline.Joined() {
+					return fmt.Errorf("%s: %w", path, errRealDiff)
+				}
+				runs[i] = diff.Run{Name: shortPath(path, args[1-i]), View: r.view}
+			}
+			d := diff.Of(runs[0], runs[1])
+			var err error
+			if asJSON {
+				err = writeJSON(s.out, d.JSON())
+			} else {
+				_, err = io.WriteString(s.out, d.Text(columns(s.out), "To list all differences, add --json."))
+			}
+			if err == nil && !d.Same() {
+				err = errFailed
+			}
+			return err
+		},
+		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+			return completeRecording(c, args[min(1, len(args)):], word) // A and B alike
+		},
+	}
+	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	return c
+}
+
+// shortPath returns the shortest end of a path that tells it from the other one, like old/run.rsc.
+func shortPath(path, other string) string {
+	dir, name := filepath.Split(path)
+	otherDir, otherName := filepath.Split(other)
+	if name != otherName || dir == otherDir || dir == "" {
+		return name
+	}
+	return filepath.Join(shortPath(filepath.Clean(dir), filepath.Clean(otherDir)), name)
+}

@@ -1,0 +1,283 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/txtar"
+
+	"raftscope"
+	"raftscope/internal/hunt/random"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/race"
+)
+
+// docs returns README.md, CONTRIBUTING.md and the pages in docs.
+func docs(t *testing.T) []string {
+	t.Helper()
+	pages, err := filepath.Glob("../../docs/*.md")
+	if err != nil || len(pages) == 0 {
+		t.Fatal("no pages in docs:", err)
+	}
+	return append(pages, "../../README.md", "../../CONTRIBUTING.md")
+}
+
+func readDoc(t *testing.T, page string) string {
+	t.Helper()
+	text, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// generated are the markers of the parts that this test writes. The tests of tui write those about keys.
+//
+//	<!-- transcript FILE first="TEXT" lines=N -->   N lines of a golden transcript, from the first line with TEXT
+//	<!-- screen STORY/NAME first="TEXT" lines=N --> the same of a screen in a story of the terminal
+//	<!-- commands -->                               the commands of the command line
+//	<!-- scenarios -->                              the scenarios by topic
+//	<!-- lessons -->                                the lessons of the course
+//	<!-- families -->                               the families of random faults
+//	<!-- bugs -->                                   the gallery of bugs, with what operators can do
+var generated = []string{"transcript", "screen", "commands", "scenarios", "lessons", "families", "bugs"}
+
+// versioned matches code like `github.com/hashicorp/raft v1.7.3`.
+var versioned = regexp.MustCompile("`(\\S+) (v[0-9][^` ]*)`")
+
+// TestDocsGenerated fails if a generated part of the documentation is out of date. To write them all:
+//
+//	go test ./internal/cli -run Docs -update
+func TestDocsGenerated(t *testing.T) {
+	modules := map[string]string{}
+	for _, m := range regexp.MustCompile(`(?m)^\t(\S+) (v\S+)`).FindAllStringSubmatch(readDoc(t, "../../go.mod"), -1) {
+		modules[m[1]] = m[2]
+	}
+	for _, page := range docs(t) {
+		text := golden.Parts(t, readDoc(t, page), generated, generate)
+		text = versioned.ReplaceAllStringFunc(text, func(code string) string {
+			m := versioned.FindStringSubmatch(code)
+			return "`" + m[1] + " " + cmp.Or(modules[m[1]], m[2]) + "`"
+		})
+		golden.Same(t, page, text)
+	}
+}
+
+// generate returns what follows a marker with these arguments.
+func generate(marker, args string) (string, error) {
+	var b strings.Builder
+	switch marker {
+	case "transcript", "screen":
+		var name, first string
+		var n int
+		if _, err := fmt.Sscanf(args, " %s first=%q lines=%d", &name, &first, &n); err != nil {
+			return "", err
+		}
+		text, err := os.ReadFile("../../testdata/scenarios/" + name)
+		if marker == "screen" {
+			text, err = storyScreen(name)
+		}
+		lines := strings.SplitAfter(string(text), "\n")
+		i := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, first) })
+		if err == nil && (i < 0 || i+n > len(lines)) {
+			err = fmt.Errorf("no line has %q, or fewer than %d lines follow", first, n)
+		}
+		if err != nil {
+			return "", err
+		}
+		return "```text\n" + strings.Join(lines[i:i+n], ""), nil
+	case "commands":
+		b.WriteString("| command | what it does |\n|---|---|\n")
+		for _, c := range newRoot(streams{}).Commands() {
+			use := strings.ReplaceAll(strings.ReplaceAll(c.Use, " [flags]", ""), "|", `\|`)
+			fmt.Fprintf(&b, "| `raftscope %s` | %s |\n", use, c.Short)
+		}
+	case "scenarios":
+		for _, topic := range raftscope.Topics {
+			fmt.Fprintf(&b, "\n## %s\n\n| scenario | question |\n|---|---|\n", topic.Title)
+			for _, name := range topic.Scenarios {
+				file := "../testdata/scenarios/" + name + ".txt"
+				if _, err := os.Stat("../" + file); err != nil {
+					file = "../testdata/scenarios/findings/" + name + ".txt"
+				}
+				fmt.Fprintf(&b, "| [%s](%s) | %s |\n", name, file, raftscope.Question(name))
+			}
+		}
+		b.WriteByte('\n')
+	case "lessons":
+		course, err := shippedCourse()
+		if err != nil {
+			return "", err
+		}
+		b.WriteString("| | lesson | question |\n|--:|---|---|\n")
+		for i, l := range course.Lessons {
+			fmt.Fprintf(&b, "| %d | [%s](../testdata/scenarios/lessons/%[2]s.txt) | %s |\n", i+1, l.Name, l.Title)
+		}
+	case "families":
+		b.WriteString("| family | what goes wrong |\n|---|---|\n")
+		for _, f := range random.Families() {
+			fmt.Fprintf(&b, "| `%s` | %s |\n", f.Name, f.Doc)
+		}
+	case "bugs":
+		for _, bug := range bugs() {
+			fmt.Fprintf(&b, "\n## %s\n\n%s. **%s.**\n\n", bug.Name, bug.Title, bug.Harm)
+			for _, note := range slices.Concat(bug.Advice(), bug.Details, bug.Links()) {
+				fmt.Fprintf(&b, "- **%s:** %s\n", note.Label, note.Text)
+			}
+		}
+		b.WriteByte('\n')
+	}
+	return b.String(), nil
+}
+
+// guideStory plays the tour of docs/guide.md.
+const guideStory = "../../tui/testdata/stories/guide.txtar"
+
+// storyScreen returns a screen of a story that plays a tour of the documentation.
+func storyScreen(name string) ([]byte, error) {
+	file, name, _ := strings.Cut(name, "/")
+	story, err := txtar.ParseFile("../../tui/testdata/stories/" + file + ".txtar")
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range story.Files {
+		if f.Name == name {
+			return bytes.ReplaceAll(append([]byte("\n"), f.Data...), []byte("\n|"), []byte("\n"))[1:], nil
+		}
+	}
+	return nil, fmt.Errorf("%s has no screen %s", file, name)
+}
+
+// TestGuideKeys checks that the tour types what the guide tells the reader to type.
+func TestGuideKeys(t *testing.T) {
+	story := readDoc(t, guideStory)
+	typed := regexp.MustCompile("Press `(.)`, type `(.*?)`, and press `enter`").FindAllStringSubmatch(readDoc(t, "../../docs/guide.md"), -1)
+	if len(typed) == 0 {
+		t.Error("the guide types nothing")
+	}
+	for _, m := range typed {
+		if keys := m[1] + " '" + m[2] + "' enter\n"; !strings.Contains(story, keys) {
+			t.Errorf("%s has no %q", guideStory, keys)
+		}
+	}
+}
+
+// TestDocsLinks checks that relative links lead to files and headings that exist.
+func TestDocsLinks(t *testing.T) {
+	link := regexp.MustCompile(`\]\(([^)#:]*)(#[^)]*)?\)`)
+	heading := regexp.MustCompile(`(?m)^#+ (.*)$`)
+	punctuation := regexp.MustCompile(`[^\w -]`)
+	for _, page := range docs(t) {
+		for _, m := range link.FindAllStringSubmatch(readDoc(t, page), -1) {
+			file := page
+			if m[1] != "" {
+				file = filepath.Join(filepath.Dir(page), m[1])
+			}
+			if _, err := os.Stat(file); err != nil {
+				t.Errorf("%s links to %s: %v", page, m[1], err)
+				continue
+			}
+			if m[2] == "" {
+				continue
+			}
+			found := false
+			for _, h := range heading.FindAllStringSubmatch(readDoc(t, file), -1) {
+				anchor := strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(h[1]), ""), " ", "-")
+				found = found || m[2] == "#"+anchor
+			}
+			if !found {
+				t.Errorf("%s links to %s%s: no such heading", page, m[1], m[2])
+			}
+		}
+	}
+}
+
+// shellCommands returns the arguments of all raftscope command lines in a page's shell code.
+func shellCommands(t *testing.T, page string) (all [][]string) {
+	t.Helper()
+	block := regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
+	line := regexp.MustCompile(`(?m)^(?:go run \./cmd/)?raftscope\b(.*)$`)
+	end := regexp.MustCompile(` [#|<>&;].*`) // after the command
+	word := regexp.MustCompile(`('[^']*'|[^' ])+`)
+	for _, code := range block.FindAllStringSubmatch(readDoc(t, page), -1) {
+		for _, m := range line.FindAllStringSubmatch(code[1], -1) {
+			args := word.FindAllString(end.ReplaceAllString(m[1], ""), -1)
+			for i := range args {
+				args[i] = strings.ReplaceAll(args[i], "'", "")
+			}
+			all = append(all, args)
+		}
+	}
+	return all
+}
+
+// TestDocsCommands checks the commands, flags and numbers of arguments of all raftscope command lines.
+func TestDocsCommands(t *testing.T) {
+	for _, page := range docs(t) {
+		for _, all := range shellCommands(t, page) {
+			c, args, err := newRoot(streams{}).Find(all)
+			if err == nil {
+				err = c.ParseFlags(args)
+			}
+			if err == nil {
+				err = c.ValidateArgs(c.Flags().Args())
+			}
+			if err != nil {
+				t.Errorf("%s: raftscope %s: %v", page, strings.Join(all, " "), err)
+			}
+		}
+	}
+}
+
+// TestDocsPictures runs the commands in docs/pictures.md. The page must show the pictures that they
+// make.
+func TestDocsPictures(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	const page = "../../docs/pictures.md"
+	shown := regexp.MustCompile(`\]\((pictures/(\S+))\)`).FindAllStringSubmatch(readDoc(t, page), -1)
+	commands := shellCommands(t, page)
+	folder, err := filepath.Abs(filepath.Dir(page))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	for _, args := range commands {
+		if status, _, errs := command(t, args...); status != statusOK || errs != "" {
+			t.Fatalf("raftscope %s: status %d, %s", strings.Join(args, " "), status, errs)
+		}
+	}
+	for _, m := range shown {
+		svg, err := os.ReadFile(m[2])
+		if err != nil {
+			t.Errorf("the page shows a picture that it does not make: %v", err)
+			continue
+		}
+		golden.Same(t, filepath.Join(folder, m[1]), string(svg))
+	}
+	if made, _ := filepath.Glob("*.svg"); len(shown) == 0 || len(made) != len(shown) {
+		t.Errorf("the page makes %d pictures and shows %d", len(made), len(shown))
+	}
+}
+
+// TestDocsGuide runs the scenarios that the guides show.
+func TestDocsGuide(t *testing.T) {
+	scenarios := regexp.MustCompile("(?ms)^```raftscope\n(.*?)^```$").FindAllStringSubmatch(readDoc(t, "../../docs/guide.md")+readDoc(t, "../../docs/teaching.md"), -1)
+	if len(scenarios) == 0 {
+		t.Error("the guide shows no scenario")
+	}
+	for _, m := range scenarios {
+		if status, out, errs := call(context.Background(), m[1], "run", "-"); status != statusOK {
+			t.Errorf("status %d, %s\n%s", status, errs, out)
+		}
+	}
+}

@@ -1,0 +1,120 @@
+package cli
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+type eventFlags struct {
+	read         readFlags
+	filter       string
+	notable      bool
+	real, asJSON bool
+	explain      bool
+}
+
+func newEvents(s streams) *cobra.Command {
+	var f eventFlags
+	c := &cobra.Command{
+		Use:   "events [flags] FILE...",
+		Short: "Print the events of a recording",
+		Long: "Print the events of a recording, one per line.\n\n" +
+			"--filter prints only events that match all of its conditions:\n" +
+			"  node:n2  kind:append  state:DONE  move:pending>writing  type:move\n" +
+			"  slow>5ms  attr:entries = 3\n" +
+			"All other words are text to search for, like \"set x\". Between conditions, you\n" +
+			"can also use and, or, not and parentheses.",
+		Example: "  raftscope events run.rsc --explain\n" +
+			"  raftscope events run.rsc --filter \"node:n2 kind:append\"",
+		Args: arguments(1, -1, "at least one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := notBoth(c.Flags(), "explain", "filter", "notable", "real", "json"); err != nil {
+				return &usageError{c.CommandPath(), err}
+			}
+			r, err := readRecording(c.Context(), args, f.read, s.err)
+			if err != nil {
+				return err
+			}
+			if f.explain {
+				return writeExplained(s.out, r.view)
+			}
+			filter, err := r.timeline.ParseFilter(f.filter)
+			if err != nil {
+				return wrongText("--filter", err)
+			}
+			if first := r.timeline.NextNotable(-1, 1); f.notable && (first < 0 || first >= r.view.Events()) {
+				fmt.Fprintln(s.err, "There are no important events here.")
+			}
+			out := bufio.NewWriter(s.out)
+			if err := writeEvents(out, r.view, filter, f); err != nil {
+				return err
+			}
+			return out.Flush()
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	f.read.add(c)
+	flags := c.Flags()
+	flags.StringVar(&f.filter, "filter", "", "print only events that match `CONDITIONS`")
+	flags.BoolVar(&f.notable, "notable", false, "print only important events, like errors")
+	flags.BoolVar(&f.real, "real", false, "print wall-clock durations too")
+	flags.BoolVar(&f.asJSON, "json", false, "print a JSON object per line")
+	flags.BoolVar(&f.explain, "explain", false, "say in sentences what happened and why")
+	return c
+}
+
+// writeExplained prints the commands, and what happened at each instant and why.
+func writeExplained(w io.Writer, v replay.View) error {
+	t := v.Timeline()
+	out := bufio.NewWriter(w)
+	for i := 0; i < v.Events(); {
+		_, to := narrate.Bounds(t, i)
+		to = max(i+1, min(to, v.Events()))
+		for part := range narrate.Parts(t, i, to) {
+			at := t.Stamp(t.Event(part.From).At)
+			if part.Command {
+				fmt.Fprintf(out, "%s  > %s\n", at, t.Event(part.From).Text)
+			} else if text := narrate.Instant(t, part.From, part.To); text != "" {
+				fmt.Fprintf(out, "%s  %s\n", at, text)
+			}
+		}
+		i = to
+	}
+	return out.Flush()
+}
+
+func writeEvents(w io.Writer, v replay.View, filter replay.Filter, f eventFlags) error {
+	t := v.Timeline()
+	enc := json.NewEncoder(w)
+	enc.SetEscapeHTML(false)
+	for i := range v.Events() {
+		e := t.Event(i)
+		if !filter.Event(t, i) || !f.real && !f.asJSON && e.Type == sm.Attributed && sm.IsReal(e.Key) {
+			continue
+		}
+		if f.notable && !t.IsNotable(i) {
+			continue
+		}
+		var err error
+		switch {
+		case f.asJSON:
+			err = enc.Encode(t.EventJSON(i, f.real))
+		case f.notable:
+			_, err = fmt.Fprintf(w, "%8d  %s  %s\n", e.Seq, t.Stamp(e.At), narrate.Notable(t, i))
+		default:
+			_, err = fmt.Fprintf(w, "%8d  %s  %s\n", e.Seq, t.Stamp(e.At), t.Describe(i, f.real))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,130 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/hunt/explore"
+	"raftscope/internal/hunt/random"
+	"raftscope/internal/hunt/search"
+	"raftscope/internal/hunt/shrink"
+	"raftscope/replay"
+)
+
+// gapsMax is how many unfinished shards the summary lists.
+const gapsMax = 10
+
+// print prints the results of a search. If it is unfinished, the text says how to continue.
+func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) error {
+	if f.json {
+		return writeJSON(w, sum)
+	}
+	var b strings.Builder
+	for _, bug := range sum.New {
+		fmt.Fprintf(&b, "NEW  %s\n", bug.Classes[0].Class)
+		writeWrapped(&b, "     ", bug.Sentence)
+		fmt.Fprintf(&b, "     in %s, first with seed %d; %s\n", replay.Plural(bug.Count, "cluster"), bug.Seed, stageWords(bug.Stage, bug.Original, bug.Commands))
+		fmt.Fprintf(&b, "     raftscope open %s\n\n", shellWord(bug.File))
+	}
+	if len(sum.New) > 0 {
+		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+shrink.Advice)
+		b.WriteByte('\n')
+	}
+	if len(sum.Known) > 0 {
+		table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+		fmt.Fprintln(table, "KNOWN BUG\tCLUSTERS\tFIRST SEED\tCOMMANDS")
+		for _, bug := range sum.Known {
+			commands := fmt.Sprint(bug.Commands)
+			if bug.Stage != search.Shrunk && bug.Commands < bug.Original {
+				commands += ", partly shrunk"
+			} else if bug.Stage != search.Shrunk {
+				commands += ", not shrunk"
+			}
+			fmt.Fprintf(table, "%s\t%d\t%d\t%s\n", bug.Name, bug.Count, bug.Seed, commands)
+		}
+		table.Flush()
+		first := sum.Known[0]
+		fmt.Fprintf(&b, "\nEach known bug has an explanation and a scenario. For example:\n  raftscope bug %s\n  raftscope open %s\n\n", first.Name, shellWord(first.File))
+	}
+	writeExplored(&b, sum)
+	fmt.Fprintf(&b, "= %s\n", foundWords(len(sum.New), len(sum.Known)))
+	if unfinished {
+		if sum.Covered > 0 && (sum.SeedsPlanned == 0 || len(sum.Missing) > 0) {
+			b.WriteString("Bugs and coverage also come from unfinished seeds. Those will run again.\n")
+		}
+		fmt.Fprintf(&b, "To continue, type: raftscope explore --out %s\n", shellWord(sum.Dir))
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// writeWrapped writes a text so that it fits into 80 columns.
+func writeWrapped(b *strings.Builder, indent, text string) {
+	for _, line := range replay.Wrap(text, 79-len(indent)) {
+		b.WriteString(indent + line + "\n")
+	}
+}
+
+// writeExplored says what a search has explored, and what is missing.
+func writeExplored(b *strings.Builder, sum explore.Summary) {
+	options := sum.Flags()
+	for _, path := range sum.From {
+		options += " --from " + shellWord(path)
+	}
+	if sum.Shard != "" {
+		options += " --shard " + sum.Shard
+	}
+	fmt.Fprintf(b, "options   %s\n", options)
+	switch {
+	case sum.Shard != "" && sum.SeedsPlanned == 0:
+		fmt.Fprintf(b, "explored  nothing: this shard has no seed. DURATION needs %s for each shard\n", virtualWords(random.SeedLength))
+	case sum.Seeds == 0:
+		b.WriteString("explored  no seed to its end\n")
+	default:
+		fmt.Fprintf(b, "explored  %s of virtual time: %s, %s, %d events\n", virtualWords(sum.Virtual), replay.Plural(sum.Seeds, "seed"), replay.Plural(sum.Clusters, "cluster"), sum.Events)
+	}
+	fmt.Fprintf(b, "coverage  %d of %d pairs of a state or move and a fault\n", sum.Covered, sum.Coverable)
+	for _, gap := range sum.Missing[:min(len(sum.Missing), gapsMax)] {
+		of := ""
+		if gap.Shard != "" {
+			of = " of shard " + gap.Shard
+		}
+		fmt.Fprintf(b, "missing   %s%s, from seed %d\n", replay.Plural(gap.Seeds, "seed"), of, gap.Seed)
+	}
+	if more := len(sum.Missing) - gapsMax; more > 0 {
+		fmt.Fprintf(b, "missing   seeds of %s. --json lists them\n", replay.Plural(more, "more shard"))
+	}
+}
+
+func foundWords(fresh, known int) string {
+	words := "nothing new"
+	if fresh > 0 {
+		words = replay.Plural(fresh, "new violation")
+	}
+	return words + ", " + replay.Plural(known, "known bug")
+}
+
+func stageWords(stage search.Stage, original, commands int) string {
+	switch stage {
+	case search.Shrunk:
+		return fmt.Sprintf("shrunk from %d to %s", original, replay.Plural(commands, "command"))
+	case search.Failed:
+		return replay.Plural(commands, "command") + ", which did not show it a second time"
+	}
+	if commands < original {
+		return fmt.Sprintf("shrunk from %d to %s so far", original, replay.Plural(commands, "command"))
+	}
+	return replay.Plural(commands, "command") + ", not shrunk yet"
+}
+
+// virtualWords rounds virtual time: "45s", "12m", "24h3m".
+func virtualWords(d time.Duration) string {
+	if d >= 10*time.Minute {
+		return grammar.FormatDuration(d.Round(time.Minute))
+	}
+	return grammar.FormatDuration(d.Round(time.Second))
+}

@@ -1,0 +1,257 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/internal/export"
+	"raftscope/recorder"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+	"raftscope/replay/frames"
+	"raftscope/replay/load"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// exportFormat is a format that export can write.
+type exportFormat struct {
+	name    string
+	about   string // one line of the help
+	example string // a value for --output
+	// run exports, and returns a sentence that says how to open the result.
+	run func(context.Context, *exportJob) (next string, err error)
+}
+
+func exportFormats() []exportFormat {
+	return []exportFormat{
+		{"perfetto", "a trace for Perfetto: nodes, tracks and arrows", "run.pftrace", exportPerfetto},
+		{"otlp", "OpenTelemetry spans, as protobuf, as .json, or to an http(s) address", "run.json", exportOTLP},
+		{"parquet", "a folder of tables, for DuckDB, ClickHouse or Spark", "tables", exportParquet},
+		{"csv", "the same tables, for a spreadsheet or a script", "tables", exportCSV},
+		{ndjsonFormat, "a line of JSON per event, for jq. raftscope import reads it back", "run.ndjson", exportNDJSON},
+		{"html", "one page that shows the run to somebody who has only a browser", "run.html", exportHTML},
+	}
+}
+
+// exportJob is one use of the command export.
+type exportJob struct {
+	in     *input
+	output string // as the user typed it
+	force  bool
+	endNow bool
+	s      streams
+	events uint64 // how many were exported
+}
+
+// toAddress reports whether the output is a URL.
+func (j *exportJob) toAddress() bool { return strings.Contains(j.output, "://") }
+
+func newExport(s streams) *cobra.Command {
+	job := exportJob{s: s}
+	var to string
+	var names []string
+	var list strings.Builder
+	for _, f := range exportFormats() {
+		names = append(names, f.name)
+		fmt.Fprintf(&list, "  %-9s %s\n", f.name, f.about)
+	}
+	c := &cobra.Command{
+		Use:   "export [flags] FILE... --to FORMAT -o OUT",
+		Short: "Write a recording for Perfetto, a collector, SQL or a browser",
+		Long:  "Write a recording in a format that other programs read. FORMAT is one of:\n" + list.String() + "\n" + filesHelp,
+		Example: "  raftscope export run.rsc --to html -o run.html\n" +
+			"  raftscope export run.rsc --to otlp -o http://localhost:4318\n" +
+			"  raftscope export recordings/ --to parquet -o tables\n" +
+			"  raftscope export run.rsc --to ndjson -o - | jq 'select(.type == \"failed\")'",
+		Args: arguments(1, -1, "at least one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			format, err := findFormat(to, names)
+			if err == nil && job.output == "" {
+				err = fmt.Errorf("missing -o OUT: where to write it, like -o %s", format.example)
+			}
+			if err == nil && job.toAddress() && format.name != "otlp" { // do not quote it, because it may have a password
+				err = errors.New("--output: only --to otlp can send to an address, expected a path")
+			}
+			if err == nil && job.endNow && format.name != "otlp" {
+				err = errors.New("--end-now only works with --to otlp")
+			}
+			if err != nil {
+				return &usageError{c.CommandPath(), err}
+			}
+			if job.output == stdinName || job.toAddress() {
+				warnUnused(c, "without a file to overwrite", "force")
+			}
+			return cleanly(c, s, func() error {
+				if job.in, err = findInput(c.Context(), args, cutFlags{}); err != nil {
+					return err
+				}
+				next, err := format.run(c.Context(), &job)
+				if err != nil || job.output == stdinName {
+					return err
+				}
+				_, err = fmt.Fprintf(s.out, "Exported %s. %s\n", replay.Plural(job.events, "event"), next)
+				return err
+			})
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	flags := c.Flags()
+	flags.StringVar(&to, "to", "", "write this `FORMAT`")
+	flags.StringVarP(&job.output, "output", "o", "", "write to `OUT`. With -, write to standard output")
+	flags.BoolVar(&job.force, "force", false, "overwrite OUT")
+	flags.BoolVar(&job.endNow, "end-now", false, "with otlp, move all times so that the run ends now")
+	c.RegisterFlagCompletionFunc("to", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
+	return c
+}
+
+func findFormat(name string, names []string) (exportFormat, error) {
+	for _, f := range exportFormats() {
+		if f.name == name {
+			return f, nil
+		}
+	}
+	expected := words.OneOf(names)
+	switch {
+	case name == "":
+		return exportFormat{}, errors.New("missing --to FORMAT: expected " + expected)
+	case strings.ContainsAny(name[:1], "+-0123456789"): // as in merge --to 5s
+		return exportFormat{}, fmt.Errorf("--to: got %.40q, expected a format: %s. To export a part of your servers' recordings, "+
+			"first cut it out with raftscope merge", name, strings.Join(names, ", "))
+	}
+	return exportFormat{}, fmt.Errorf("--to: unknown format %.40q, expected %s", name, expected)
+}
+
+// stream gives the whole run to a writer, and warns of what is missing from it. It returns errors of the writer as a *writeError.
+// All others already name the file.
+func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
+	sink := &exportSink{run: export.Run{Name: frames.Clean(j.in.title())}, to: to}
+	got, err := j.read(ctx, sink)
+	if failed, ok := errors.AsType[*writeError](err); ok {
+		return failed
+	} else if err != nil {
+		return err
+	}
+	j.events = sink.events
+	warnOfJoin(j.s.err, sink.facts.Join())
+	got.warn(j.s.err, j.in)
+	return nil
+}
+
+// read gives the input to the sink and ends it. It shows the progress on a terminal.
+func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, err error) {
+	shown, erase := showProgress(j.s.err, "exporting", sink)
+	defer erase()
+	switch path := j.in.paths[0]; {
+	case j.in.servers != nil:
+		got, err = j.in.stream(ctx, shown, nil)
+	case errors.Is(checkRun(path), frames.ErrNotRecording) && load.IsTrace(path):
+		if sink.run.Header, err = load.Trace(path).Header(); err == nil {
+			got.complete, err = true, load.Trace(path).Read(ctx, shown)
+		}
+	default:
+		if sink.run.Header, err = recordedHeader(path); err == nil {
+			got, err = j.in.stream(ctx, shown, nil)
+		}
+	}
+	if err != nil {
+		return got, err
+	}
+	if sink.exporter == nil {
+		return got, j.noEvents(len(got.damage) > 0)
+	}
+	if err := sink.exporter.End(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost}); err != nil {
+		return got, writing(err)
+	}
+	return got, ctx.Err() // an interrupt during the end must not leave a file either
+}
+
+func (j *exportJob) noEvents(damaged bool) error {
+	if damaged {
+		return fmt.Errorf("%s is damaged, and has no intact events to export. For details, type: raftscope info %s", j.in, j.in.words())
+	}
+	return fmt.Errorf("%s has no events to export", j.in)
+}
+
+func recordedHeader(path string) (recorder.Header, error) {
+	file, err := openRecording(path)
+	if err != nil {
+		return recorder.Header{}, err // it already names the file
+	}
+	defer file.Close()
+	return file.Header(), nil
+}
+
+// warn says what is missing from a recording.
+func (got streamed) warn(w io.Writer, in *input) {
+	if n := len(got.damage); n > 0 {
+		fmt.Fprintf(w, "raftscope: %s: the recording is damaged in %s, so events are missing. For details, type: raftscope info %s\n", in, replay.Plural(n, "place"), in.words())
+	} else if !got.complete {
+		warnNotClosed(w, in)
+	}
+}
+
+// exportSink is the load.Sink that feeds an exporter.
+type exportSink struct {
+	unwatched
+	run      export.Run
+	to       export.Writer
+	kinds    []sm.KindSpec
+	facts    replay.JoinReader
+	events   uint64
+	exporter *export.Exporter // nil before the first events, because a joined run has its date in them
+}
+
+// AddKinds implements load.Sink.
+func (s *exportSink) AddKinds(kinds []sm.KindSpec) error {
+	s.kinds = append(s.kinds, kinds...)
+	return nil
+}
+
+// Take implements load.Sink.
+func (s *exportSink) Take(events []sm.Event) error {
+	if len(events) == 0 {
+		return nil
+	}
+	s.events += uint64(len(events))
+	for i := range events {
+		s.facts.Take(&events[i])
+		if start, ok := loggedStart(s.run.Header, &events[i]); ok {
+			s.run.Header.Start = start
+		}
+	}
+	if err := s.begin(); err != nil {
+		return err
+	}
+	return writing(s.exporter.Take(events))
+}
+
+// loggedStart returns the date of a run that is derived from server logs, if an event has it. The header only says when it was saved.
+func loggedStart(h recorder.Header, e *sm.Event) (start time.Time, ok bool) {
+	if e.Type != sm.Attributed || e.Key != catalog.AttrStart || h.Versions[sourceKey] != sourceLogs {
+		return time.Time{}, false
+	}
+	start, err := time.Parse(time.RFC3339Nano, e.Text)
+	return start.UTC(), err == nil
+}
+
+func (s *exportSink) begin() error {
+	if s.exporter != nil {
+		return nil
+	}
+	if j := s.facts.Join(); j != nil && s.run.Header.Start.IsZero() {
+		s.run.Header = joinedHeader(j)
+	}
+	if len(s.kinds) == 0 { // they are in a damaged part
+		s.kinds = engine.KindSpecs()
+	}
+	s.exporter = export.New(s.run, s.to)
+	return s.exporter.AddKinds(s.kinds)
+}

@@ -1,0 +1,101 @@
+package cli
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"slices"
+
+	"raftscope/internal/export"
+	"raftscope/internal/save"
+	"raftscope/replay/frames"
+)
+
+// writeError is an error of the output, not of the recording.
+type writeError struct{ error }
+
+func (e *writeError) Unwrap() error { return e.error }
+
+// writing marks an error of the output. It returns nil for nil.
+func writing(err error) error {
+	if err == nil {
+		return nil
+	}
+	return &writeError{err}
+}
+
+// streamToFile exports into one file, with the writer that open returns.
+func (j *exportJob) streamToFile(ctx context.Context, open func(io.Writer) export.Writer) error {
+	return j.toFile(func(w io.Writer) error { return j.stream(ctx, open(w)) })
+}
+
+// toFile lets fill write the output, through a buffer. fill must return errors of w as a *writeError. If anything fails, it leaves
+// no file.
+func (j *exportJob) toFile(fill func(w io.Writer) error) error {
+	if j.output == stdinName {
+		if isTerminal(j.s.out) {
+			return errors.New("--output: standard output is a terminal, expected a file or a pipe")
+		}
+		return buffered(j.s.out, fill)
+	}
+	if err := j.checkOutput(j.output); err != nil {
+		return err
+	}
+	// With --force, a link like /dev/stdout would be replaced, even if it leads to a file.
+	switch info, err := os.Lstat(j.output); {
+	case isFolder(j.output):
+		return fmt.Errorf("--output: %s is a folder, expected a file", frames.Clean(j.output))
+	case err == nil && !info.Mode().IsRegular():
+		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", frames.Clean(j.output))
+	}
+	var unread error
+	err := save.File(j.output, j.force, func(name string) error {
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return err
+		}
+		if err = buffered(file, fill); err == nil {
+			err = writing(file.Sync())
+		}
+		if _, written := errors.AsType[*writeError](err); !written {
+			unread = err
+		}
+		return cmp.Or(err, file.Close())
+	})
+	switch {
+	case unread != nil:
+		return unread // it already names the file
+	case errors.Is(err, fs.ErrExist):
+		return existsError("output", j.output)
+	case err != nil:
+		return fmt.Errorf("write %s: %w", frames.Clean(j.output), err)
+	}
+	return nil
+}
+
+func buffered(w io.Writer, fill func(io.Writer) error) error {
+	buffer := bufio.NewWriterSize(w, 256<<10)
+	if err := fill(buffer); err != nil {
+		return err
+	}
+	return writing(buffer.Flush())
+}
+
+// checkOutput refuses to overwrite a file that is being exported, even with --force.
+func (j *exportJob) checkOutput(path string) error {
+	out, err := os.Stat(path)
+	if err != nil {
+		return nil
+	}
+	for _, read := range slices.Concat(j.in.paths, j.in.servers) {
+		if in, err := os.Stat(read); err == nil && !in.IsDir() && os.SameFile(in, out) {
+			return fmt.Errorf("--output: %s is the recording, expected another file", frames.Clean(path))
+		}
+	}
+	return nil
+}

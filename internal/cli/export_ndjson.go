@@ -1,0 +1,17 @@
+package cli
+
+import (
+	"context"
+	"io"
+
+	"raftscope/internal/export"
+	"raftscope/internal/export/ndjson"
+)
+
+// ndjsonFormat is its name for both export and import.
+const ndjsonFormat = "ndjson"
+
+func exportNDJSON(ctx context.Context, j *exportJob) (next string, err error) {
+	err = j.streamToFile(ctx, func(w io.Writer) export.Writer { return ndjson.New(w) })
+	return "To read it, type for example: jq -c 'select(.type == \"failed\")' " + shellWord(j.output), err
+}

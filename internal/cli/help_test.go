@@ -1,0 +1,69 @@
+package cli
+
+import (
+	"os/exec"
+	"strings"
+	"testing"
+
+	"raftscope/tui"
+)
+
+// The help lists the keys of the cockpit, and there is a completion script for every shell.
+func TestKeysAndCompletion(t *testing.T) {
+	var keys strings.Builder
+	if err := tui.KeysText(&keys); err != nil {
+		t.Fatal(err)
+	}
+	if status, out, errs := command(t, "help", keysTopic); status != 0 || out != keys.String() || errs != "" || !strings.Contains(out, "truncation") {
+		t.Errorf("help %s: status %d, errors %q, %d bytes, want %d", keysTopic, status, errs, len(out), keys.Len())
+	}
+	for _, shell := range shells {
+		status, out, errs := command(t, "completion", shell)
+		if status != 0 || errs != "" || !strings.Contains(out, "raftscope") || !strings.Contains(out, "__complete") {
+			t.Errorf("completion %s: status %d, errors %q, %d bytes", shell, status, errs, len(out))
+		}
+		if path, err := exec.LookPath(shell); err == nil && shell != "powershell" {
+			parse := exec.Command(path, "-n")
+			parse.Stdin = strings.NewReader(out)
+			if text, err := parse.CombinedOutput(); err != nil {
+				t.Errorf("%s does not read its script: %v, %s", shell, err, text)
+			}
+		}
+	}
+}
+
+// Completion offers commands, scenarios, recordings and values of flags.
+func TestCompletes(t *testing.T) {
+	const recordings = "rsc\n:8\n" // files with this extension
+	for _, c := range []struct{ args, want string }{
+		{"re", "replay\t"}, {"open trunc", "truncation\tWhat happens"}, {"open raft.db ", ":0"}, {"run truncation ", ":4"}, {"run trunc", "truncation\tWhat happens"}, {"help KE", "KEYS"},
+		{"explore ", ":4"}, {"explore --merge ", ":16"}, {"explore --out ", ":16"}, {"explore --faults ", "crash"},
+		{"completion ", "powershell"}, {"--theme ", "light"}, {"--PreVoteDisabled ", "true"},
+		{"replay ", recordings}, {"replay x.rsc ", recordings}, {"merge x.rsc ", recordings}, {"share x.rsc ", ":4"}, {"check x.rsc ", recordings}, {"info ", recordings}, {"tree ", recordings},
+		{"events ", recordings}, {"logs ", recordings}, {"nodes ", recordings}, {"history ", recordings}, {"slow ", recordings},
+		{"draw ", recordings}, {"draw x.rsc --view ", "messages"}, {"draw x.rsc --theme ", "gray"}, {"draw x.rsc -o ", "svg\npng\n:8\n"},
+	} {
+		status, out, _ := command(t, append([]string{"__complete"}, strings.Split(c.args, " ")...)...)
+		if status != 0 || !strings.Contains(out, c.want) {
+			t.Errorf("%s: status %d, %q, expected %q", c.args, status, out, c.want)
+		}
+	}
+}
+
+// The manual page has every command, and each flag once.
+func TestManualPage(t *testing.T) {
+	status, out, errs := command(t, "help", "--man")
+	if status != 0 || errs != "" || !strings.HasPrefix(out, ".TH RAFTSCOPE 1 ") {
+		t.Fatalf("status %d, errors %q:\n%s", status, errs, out)
+	}
+	for _, name := range commandNames(newRoot(streams{})) {
+		if !strings.Contains(out, "\n.SS raftscope "+name) {
+			t.Errorf("%s is missing", name)
+		}
+	}
+	for _, flag := range []string{`\-\-nodes N`, `\-\-record FILE`} {
+		if n := strings.Count(out, "\n.B "+flag+"\n"); n != 1 {
+			t.Errorf("%s is explained %d times", flag, n)
+		}
+	}
+}

@@ -1,0 +1,207 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/dqlite"
+	"raftscope/internal/save"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+)
+
+// dqliteFormat is the name of dqlite's traces as a format.
+const dqliteFormat = "dqlite"
+
+func newImport(s streams) *cobra.Command {
+	var to string
+	var force, asJSON bool
+	formats := []string{dqliteFormat, ndjsonFormat}
+	c := &cobra.Command{
+		Use:   "import [flags] (dqlite TRACE... | ndjson LINES) -o FILE",
+		Short: "Turn traces of dqlite or NDJSON into a recording",
+		Long: "Turn traces of dqlite or NDJSON into a recording.\n\n" +
+			"LINES is a file from raftscope export --to ndjson, or - for standard input. You can\n" +
+			"edit or filter the lines, or write them from your own raft: see docs/export.md.\n\n" +
+			"dqlite is a database with a raft of its own.\n" +
+			"It prints a trace to standard error if LIBDQLITE_TRACE=1 is set. For dqlite's own\n" +
+			"tests, add --show-stderr. You can also look at a trace without importing it:\n" +
+			"raftscope replay TRACE\n\n" +
+			"TRACE is a file, or - for standard input. Several traces are merged by time.\n" +
+			"A trace does not name the nodes, so they are called by their thread, like t7530. Each\n" +
+			"test of dqlite's raft is a process of its own, like p5990.\n\n" +
+			"If the trace has problems, the command counts them:\n" +
+			"  damaged line   cut off, for example because dqlite was killed\n" +
+			"  unusable line  about a machine whose first line is missing\n" +
+			"  late line      older than the lines before it, so its time was changed\n" +
+			"  violation      a machine did something that dqlite does not allow, or lines are\n" +
+			"                 missing. To list them, type:\n" +
+			"                 raftscope events --filter type:violation FILE",
+		Example: "  LIBDQLITE_TRACE=1 ./integration-test --show-stderr cluster/restart 2> restart.trace\n" +
+			"  raftscope import dqlite restart.trace -o restart.rsc\n" +
+			"  raftscope import ndjson run.ndjson -o run.rsc",
+		Args: func(c *cobra.Command, args []string) error {
+			switch {
+			case len(args) > 0 && !slices.Contains(formats, args[0]):
+				return &usageError{c.CommandPath(), words.Unknown("format", args[0], formats)}
+			case len(args) == 0:
+				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite or ndjson, and a file")}
+			case args[0] == ndjsonFormat && len(args) != 2:
+				return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected one, or - for standard input", replay.Plural(len(args)-1, "file"))}
+			case len(args) < 2:
+				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite and at least one TRACE")}
+			case to == "":
+				return &usageError{c.CommandPath(), errors.New("missing -o FILE: where to write the recording")}
+			}
+			return nil
+		},
+		RunE: func(c *cobra.Command, args []string) error {
+			return cleanly(c, s, func() error {
+				if args[0] == ndjsonFormat {
+					got, err := importNDJSON(c.Context(), s, args[1], to, force)
+					if err != nil {
+						return err
+					}
+					if asJSON {
+						return writeJSON(s.out, got)
+					}
+					_, err = fmt.Fprintf(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", replay.Plural(got.Events, "event"), shellWord(to))
+					return err
+				}
+				counts, err := importTraces(c.Context(), s, args[1:], to, force)
+				if err != nil {
+					return err
+				}
+				if asJSON {
+					return writeJSON(s.out, counts)
+				}
+				return writeCounts(s.out, counts, to)
+			})
+		},
+		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+			if len(args) == 0 {
+				return formats, cobra.ShellCompDirectiveNoFileComp
+			}
+			return nil, cobra.ShellCompDirectiveDefault
+		},
+	}
+	flags := c.Flags()
+	flags.StringVarP(&to, "output", "o", "", "write the recording to `FILE`")
+	c.MarkFlagFilename("output", "rsc")
+	flags.BoolVar(&force, "force", false, "overwrite the FILE of --output")
+	flags.BoolVar(&asJSON, "json", false, "print the numbers as JSON")
+	return c
+}
+
+// importTraces writes a recording with the contents of dqlite's traces. If it fails, it leaves no file.
+func importTraces(ctx context.Context, s streams, paths []string, to string, force bool) (dqlite.Counts, error) {
+	var traces []io.Reader
+	var names []string
+	for _, path := range paths {
+		trace, name := s.in, "stdin"
+		if path != stdinName {
+			name = path
+			file, err := openImported(path, "trace", to)
+			if err != nil {
+				return dqlite.Counts{}, err
+			}
+			defer file.Close()
+			trace = file
+		}
+		traces, names = append(traces, canceledReader{ctx, trace}), append(names, name)
+	}
+	r := dqlite.NewReader(traces...)
+	err := save.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
+	switch unread := r.Err(); {
+	case errors.Is(unread, dqlite.ErrNoMachines):
+		return r.Counts(), fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)
+	case unread != nil:
+		return r.Counts(), unread // it already names the file
+	case errors.Is(err, fs.ErrExist):
+		return r.Counts(), existsError("output", to)
+	case err != nil:
+		return r.Counts(), fmt.Errorf("write %s: %w", to, err)
+	}
+	for _, i := range r.Unused() {
+		fmt.Fprintf(s.err, "raftscope: warning: %s has no lines about state machines\n", shellWord(names[i]))
+	}
+	return r.Counts(), nil
+}
+
+// openImported opens a file to import. It refuses the file that the recording would overwrite, and calls it what.
+func openImported(path, what, to string) (*os.File, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err // it already names the file
+	}
+	info, err := file.Stat()
+	old, missing := os.Stat(to)
+	if err == nil && missing == nil && os.SameFile(info, old) {
+		return nil, errors.Join(fmt.Errorf("--output: %s is the %s, expected another file", to, what), file.Close())
+	}
+	return file, nil
+}
+
+// canceledReader fails when the context ends, even if nothing arrives. Then it must not be used again.
+type canceledReader struct {
+	ctx context.Context
+	io.Reader
+}
+
+// Read implements io.Reader.
+func (r canceledReader) Read(b []byte) (int, error) {
+	type result struct {
+		n   int
+		err error
+	}
+	done := make(chan result, 1)
+	go func() {
+		n, err := r.Reader.Read(b)
+		done <- result{n, err}
+	}()
+	select {
+	case got := <-done:
+		return got.n, got.err
+	case <-r.ctx.Done():
+		return 0, r.ctx.Err()
+	}
+}
+
+// writeCounts says in sentences what was imported, and what to do with it.
+func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
+	about := c.StateLines + c.RelateLines + c.AttrLines
+	where := "on " + replay.Plural(c.Nodes, "node")
+	if c.Processes > 1 {
+		where = fmt.Sprintf("of %d separate processes", c.Processes)
+	}
+	text := fmt.Sprintf("Imported %s %s, with %s and %d inferred, from %d of %s.\n",
+		replay.Plural(c.Machines, "machine"), where, replay.Plural(c.Links, "link"), c.InferredLinks,
+		about, replay.Plural(about+c.OtherLines+c.BadLines, "line"))
+	var problems []string
+	for _, p := range []struct {
+		n    int
+		name string
+	}{
+		{c.BadLines, "damaged line"}, {c.SkippedLines, "unusable line"}, {c.LateLines, "late line"}, {c.Violations, "violation"},
+	} {
+		if p.n > 0 {
+			problems = append(problems, replay.Plural(p.n, p.name))
+		}
+	}
+	if len(problems) > 0 {
+		text += "It has " + replay.JoinAnd(problems) + ". To see what that means, type: raftscope help import\n"
+	}
+	if c.OtherThreads > 0 {
+		text += fmt.Sprintf("A recording has at most %d nodes, so %s share the node %s.\n", replay.NodesMax, replay.Plural(c.OtherThreads, "thread"), dqlite.OtherThreads)
+	}
+	_, err := fmt.Fprintf(w, "%sTo look at it, type: raftscope replay %s\n", text, shellWord(to))
+	return err
+}

@@ -1,0 +1,80 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"raftscope/internal/export/ndjson"
+	"raftscope/internal/save"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+)
+
+// importNDJSON writes a recording with the lines of a file, and warns of what is odd about them. If it fails, it leaves no file.
+func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (got ndjson.Summary, err error) {
+	in, name := s.in, "stdin"
+	if path != stdinName {
+		file, err := openImported(path, "input", to)
+		if err != nil {
+			return got, err
+		}
+		defer file.Close()
+		in, name = file, path
+	}
+	err = save.File(to, force, func(part string) error {
+		r, err := ndjson.NewReader(canceledReader{ctx, in})
+		if err == nil {
+			err = ndjson.Save(part, r)
+			got = r.Summary()
+		}
+		return cmp.Or(err, ctx.Err()) // Ctrl-C also ends the program that feeds a pipe, which then looks complete
+	})
+	switch wrong, unread := errors.AsType[*ndjson.Error](err); {
+	case unread:
+		return got, fmt.Errorf("%s:%d: %w", name, wrong.Line, wrong.Err)
+	case errors.Is(err, fs.ErrExist):
+		return got, existsError("output", to)
+	case err != nil:
+		return got, fmt.Errorf("write %s: %w", to, err)
+	}
+	warnOfLines(s.err, frames.Clean(name), got)
+	return got, nil
+}
+
+func warnOfLines(w io.Writer, name string, got ndjson.Summary) {
+	warn := func(p ndjson.Problem, unit, format string, args ...any) {
+		if p.Count > 0 {
+			fmt.Fprintf(w, "raftscope: %s:%d: %s (%s in all)\n", name, p.Line, fmt.Sprintf(format, args...), replay.Plural(p.Count, unit))
+		}
+	}
+	warn(got.Cleaned, "line", "control characters were removed")
+	warn(got.Missing, "event", "seq skips numbers, so the recording counts as damaged")
+	warn(got.Refused, "event", "%s, so most commands leave the event out", got.Refused.Why)
+	if got.Changed {
+		fmt.Fprintf(w, "raftscope: %s: the events are not those of the export, so the recording has a new digest\n", name)
+	}
+}
+
+// mustImport returns an error that says how to import a file of NDJSON. It returns nil for other files.
+func mustImport(path string) error {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // a pipe can only be read once
+		return nil
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	if !ndjson.IsExport(file) {
+		return nil
+	}
+	to := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)) + recordingEnd
+	return fmt.Errorf("%s is NDJSON. To turn it into a recording, type: raftscope import ndjson %s -o %s", path, shellWord(path), shellWord(to))
+}

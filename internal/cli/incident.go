@@ -1,0 +1,159 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/incident"
+	"raftscope/internal/incident/evidence"
+	"raftscope/internal/incident/serverlog/derive"
+	"raftscope/internal/script/scenario"
+	"raftscope/internal/servers/join"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui"
+)
+
+// incidentFlags are the flags of the commands that read the files of real servers.
+type incidentFlags struct {
+	as           []string
+	text, asJSON bool
+	entries      string // only of open
+}
+
+func (f *incidentFlags) add(c *cobra.Command) {
+	flags := c.Flags()
+	flags.StringArrayVar(&f.as, "as", nil, "say whose files these are: `NAME=PATH`. NAME can be an ID or an address")
+	flags.BoolVar(&f.text, "text", false, "print the result as text")
+	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
+}
+
+// open reads the files.
+func (f *incidentFlags) open(c *cobra.Command, s streams, paths []string) (*incident.Incident, error) {
+	names, err := incident.ParseNames(f.as)
+	switch {
+	case err != nil:
+		return nil, &usageError{c.CommandPath(), fmt.Errorf("--as: %w", err)}
+	case f.text && f.asJSON:
+		return nil, &usageError{c.CommandPath(), errors.New("got --text and --json, expected one of them")}
+	}
+	for _, name := range names {
+		if _, err := os.Stat(name.Path); err != nil {
+			return nil, fmt.Errorf("--as: %w", err)
+		}
+	}
+	if _, err := s.terminal(""); err == nil {
+		defer sayIfSlow(s.err, "reading the files")()
+	}
+	return incident.Open(c.Context(), paths, names)
+}
+
+// cockpit returns the cockpit for the result, or nil if it is printed.
+func (f *incidentFlags) cockpit(s streams, look cockpitFlags) *cockpit {
+	term, err := s.terminal("")
+	if err != nil || f.text || f.asJSON {
+		return nil
+	}
+	return &cockpit{s: s, term: term, flags: look, stop: func() {}}
+}
+
+// openIncident shows or prints what the files of real servers say.
+func openIncident(c *cobra.Command, s streams, look cockpitFlags, f incidentFlags, paths []string) error {
+	wanted, ok := parseEntries(f.entries)
+	if err := notBoth(c.Flags(), "entries", "json"); err != nil {
+		return &usageError{c.CommandPath(), err}
+	} else if !ok && f.entries != "" {
+		return &usageError{c.CommandPath(), fmt.Errorf("--entries: got %q, expected an index, a range like 291..302, or all", f.entries)}
+	}
+	return cleanly(c, s, func() error {
+		in, err := f.open(c, s, paths)
+		switch p := f.cockpit(s, look); {
+		case err != nil:
+			return err
+		case ok && in.Cluster == nil:
+			return errors.New("--entries: server logs have no entries, expected data folders")
+		case ok:
+			return in.Cluster.WriteEntries(c.Context(), s.out, wanted)
+		case p != nil:
+			return p.showIncident(c.Context(), in, titleOf(paths), nil)
+		case f.asJSON:
+			return writeJSON(s.out, in)
+		}
+		return in.WriteText(c.Context(), s.out, columns(s.out))
+	})
+}
+
+// parseEntries parses a range as you type it, or as raftscope prints it.
+func parseEntries(text string) (r catalog.Range, ok bool) {
+	if text == "all" {
+		return catalog.Range{First: 1, Last: math.MaxUint64}, true
+	}
+	first, last, found := strings.Cut(strings.NewReplacer("–", "..", "-", "..").Replace(text), "..")
+	if !found {
+		last = first
+	}
+	return catalog.ParseRange(first + ".." + last)
+}
+
+// titleOf returns the name of some paths for the header.
+func titleOf(paths []string) string {
+	if len(paths) == 1 {
+		abs, _ := filepath.Abs(paths[0]) // "." needs a name
+		return filepath.Base(abs)
+	}
+	return replay.Plural(len(paths), "path")
+}
+
+// showIncident shows the files, and in turn each cluster that the user starts from them. With
+// servers to keep, it begins with their recovery.
+func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name string, keep []string) (err error) {
+	src := tui.Source{Name: name}
+	if slices.ContainsFunc(in.Unused, func(u evidence.Unused) bool { return join.IsServer(u.Path) }) {
+		src.Notice = "These servers also have recordings. To see them, type raftscope replay in place of open."
+	}
+	if in.Story != nil {
+		if src.Timeline, err = derive.Timeline(in.Story); err != nil {
+			return err
+		}
+	}
+	for {
+		var run *liveRun
+		if in.Cluster != nil {
+			src.Files = &tui.Files{Cluster: in.Cluster, Keep: keep, Start: func(kept []string) error {
+				cluster, first, err := scenario.FromFiles(in.Cluster, kept)
+				if err == nil {
+					keep, run = kept, &liveRun{cluster: cluster, first: first, name: name, fromFiles: true, notice: madeUp(in.Cluster)}
+				}
+				return err
+			}}
+		}
+		if err := p.showLogs(ctx, src); err != nil || run == nil {
+			return err
+		}
+		if err := p.showLive(ctx, *run); err != nil {
+			return err
+		}
+	}
+}
+
+// madeUp says what a cluster gets that is not in the files of its servers. It returns "" if that is nothing.
+func madeUp(c *evidence.Cluster) string {
+	var names []string
+	for _, s := range c.Servers {
+		if s.SnapshotMissing {
+			names = append(names, s.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return "Snapshots and their members are made up: " + replay.JoinAnd(names) + " cannot start from these files alone."
+}

@@ -1,0 +1,260 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/incident/store"
+	"raftscope/internal/memory"
+	"raftscope/internal/servers/join"
+	"raftscope/internal/servers/retrace"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/replay/load"
+)
+
+// recordingEnd is the file extension of recordings.
+const recordingEnd = ".rsc"
+
+// filesHelp explains FILE... in the help of a command.
+const filesHelp = "FILE is a recording. If your own servers made the recordings, name them all, or\n" +
+	"their folder. raftscope joins them into one run."
+
+// splitRoot separates the files of a command from its ROOT, which is empty if there is none. The last of several arguments is the
+// ROOT, unless it is a file or a folder, or ends in .rsc. "write 448", as other commands print it, means exec@448.
+func splitRoot(args []string) (paths []string, root string) {
+	last := args[len(args)-1]
+	if _, err := os.Lstat(last); err == nil || len(args) == 1 || strings.HasSuffix(last, recordingEnd) {
+		return args, ""
+	}
+	paths = args[:len(args)-1]
+	number, isWrite := strings.CutPrefix(last, "write ")
+	if n := len(paths) - 1; n > 0 && paths[n] == "write" && !isWrite {
+		paths, isWrite = paths[:n], true
+	}
+	if isWrite {
+		return paths, "exec@" + number
+	}
+	return paths, last
+}
+
+// input is what a command reads as one run: a recording, a trace, or the recordings of real servers.
+type input struct {
+	paths   []string // as the user typed them
+	servers []string // the files with recordings of servers; nil if the only path is something else
+	ignored []string // files in its folders that end in .rsc, but are no recordings
+	cut     cutFlags
+}
+
+// findInput finds out what some paths are. If there is only one, and it is a file, it may still turn out to be unusable.
+func findInput(ctx context.Context, paths []string, cut cutFlags) (*input, error) {
+	in := &input{paths: paths, cut: cut}
+	if len(paths) == 1 && !holdsServers(paths[0]) {
+		if cut.given() {
+			return nil, cannotCut(paths[0])
+		}
+		return in, nil
+	}
+	var runs []string
+	for _, path := range paths {
+		switch err := checkRun(path); {
+		case isFolder(path):
+			found, ignored, err := serversIn(ctx, path)
+			if err != nil {
+				return nil, err
+			}
+			in.servers, in.ignored = append(in.servers, found...), append(in.ignored, ignored...)
+		case err == nil:
+			runs = append(runs, path)
+		case errors.Is(err, fs.ErrNotExist):
+			return nil, err // it already names the file
+		case failedDownload(path, err) != nil:
+			return nil, failedDownload(path, err)
+		default: // the join says what is wrong with it
+			in.servers = append(in.servers, path)
+		}
+	}
+	switch {
+	case len(runs) > 1:
+		return nil, fmt.Errorf("%s and %s are recordings of whole runs, expected only one. Only the recordings of servers can be joined", runs[0], runs[1])
+	case len(runs) > 0:
+		return nil, fmt.Errorf("%s is the recording of a whole run, expected it alone, or only recordings of servers", runs[0])
+	}
+	return in, nil
+}
+
+// cannotCut says why --from and --to do not work on a file.
+func cannotCut(path string) error {
+	if err := checkRun(path); err != nil && !load.IsTrace(path) {
+		return notRecording(path, err)
+	}
+	return fmt.Errorf("%s is a whole run, like a merged file, and cannot be cut. Use --from and --to with the servers' own files, or their folder", path)
+}
+
+// errorTextMax is the longest file that failedDownload takes for an error, in bytes.
+const errorTextMax = 200
+
+// failedDownload explains the error of opening a .rsc file that is one short line of text. It returns nil for other files.
+func failedDownload(path string, err error) error {
+	if !errors.Is(err, frames.ErrNotRecording) || !strings.HasSuffix(path, recordingEnd) {
+		return nil
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	data, _ := io.ReadAll(io.LimitReader(file, errorTextMax+1))
+	text := strings.TrimSpace(string(data))
+	if len(data) > errorTextMax || text == "" || strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' }) {
+		return nil
+	}
+	return fmt.Errorf("%s is %w, but the text %q. If a download saved this error, try again with curl -f", path, frames.ErrNotRecording, text)
+}
+
+// checkRun returns nil for the recording of a whole run, or else why a file is none.
+func checkRun(path string) error {
+	file, err := frames.OpenFile(path)
+	if err != nil {
+		return err
+	}
+	return file.Close()
+}
+
+func isFolder(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+// holdsServers reports whether a path can only stand for recordings of servers.
+func holdsServers(path string) bool { return isFolder(path) || join.IsServer(path) }
+
+// serversIn returns the recordings of servers in a folder and below it, and the files that only have the name of a recording.
+// It fails if there are no recordings of servers.
+func serversIn(ctx context.Context, folder string) (files, ignored []string, err error) {
+	found, err := store.Find(ctx, folder)
+	if err != nil {
+		return nil, nil, err
+	}
+	ignored = found.Texts
+	for _, other := range found.Others {
+		ignored = append(ignored, other.Path)
+	}
+	ignored = slices.DeleteFunc(ignored, func(path string) bool { return !strings.HasSuffix(path, recordingEnd) })
+	for _, path := range found.Recordings {
+		if join.IsServer(path) {
+			files = append(files, path)
+		}
+	}
+	switch {
+	case len(files) > 0:
+		return files, ignored, nil
+	case len(found.Recordings) > 0:
+		return nil, nil, fmt.Errorf("the folder %s has no recordings of servers. To read another recording, name it: %s", folder, shellWord(found.Recordings[0]))
+	case len(ignored) > 0:
+		return nil, nil, fmt.Errorf("the folder %s has no recordings. %s only has the name of one", folder, ignored[0])
+	}
+	return nil, nil, fmt.Errorf("the folder %s has no recordings", folder)
+}
+
+// String names the input in a message.
+func (in *input) String() string {
+	if more := len(in.paths) - 1; more > 0 {
+		return fmt.Sprintf("%s and %d more", frames.Clean(in.paths[0]), more)
+	}
+	return frames.Clean(in.paths[0])
+}
+
+// title names the input where there is little room.
+func (in *input) title() string {
+	if more := len(in.paths) - 1; more > 0 {
+		return fmt.Sprintf("%s +%d", filepath.Base(in.paths[0]), more)
+	}
+	return titleOf(in.paths)
+}
+
+// words returns the arguments that give another command the same run.
+func (in *input) words() string { return shellWords(in.paths) + in.cut.words() }
+
+// names is words without the folders, for somebody who gets the files.
+func (in *input) names() string {
+	names := make([]string, len(in.paths))
+	for i, path := range in.paths {
+		names[i] = titleOf([]string{path})
+	}
+	return strings.Join(names, " ") + in.cut.words()
+}
+
+func shellWords(texts []string) string {
+	words := make([]string, len(texts))
+	for i, text := range texts {
+		words[i] = shellWord(text)
+	}
+	return strings.Join(words, " ")
+}
+
+// source returns the run of the servers.
+func (in *input) source(follow bool) load.Source {
+	opt := join.Options{Follow: follow, Ignored: in.ignored}
+	if in.cut.given() {
+		opt.Cut = in.cut.times
+	}
+	return retrace.Files{Paths: in.servers, Options: opt}
+}
+
+// loader opens the input. It shows the progress of a long join on a terminal, which may be nil.
+func (in *input) loader(follow bool, terminal io.Writer) (*load.Loader, error) {
+	if in.servers != nil {
+		return withinMemory(load.From(withProgress(in.source(follow), terminal))), nil
+	}
+	l, err := load.Open(in.paths[0], load.Options{Follow: follow, Kinds: engine.KindSpecs()})
+	if err != nil {
+		return nil, notRecording(in.paths[0], err)
+	}
+	return withinMemory(l), nil
+}
+
+// withinMemory makes a loader stop before memory is full.
+func withinMemory(l *load.Loader) *load.Loader {
+	var guard memory.Guard
+	l.StopIf(func() error { return guard.Check(0) })
+	return l
+}
+
+// explain says what to do if a joined run does not fit into memory. It returns other errors as they are.
+func (in *input) explain(err error, t *replay.Timeline) error {
+	switch {
+	case !t.Joined() || !errors.Is(err, frames.ErrTooLarge) && !errors.Is(err, replay.ErrFull) && !errors.Is(err, memory.ErrFull):
+		return err
+	case in.servers == nil:
+		return fmt.Errorf("%w. Merge a shorter time, with --from and --to", err)
+	}
+	return fmt.Errorf("the run is too long for memory, which is full at %s. To keep only a part, type for example: raftscope merge %s --from -5m -o part.rsc",
+		t.Calendar().Rough(t.Now()), shellWords(in.paths))
+}
+
+// warnOfJoin prints what is wrong with the recordings of a joined run. j is nil for other runs.
+func warnOfJoin(w io.Writer, j *replay.Join) {
+	if j == nil {
+		return
+	}
+	for _, line := range narrate.JoinWarnings(j) {
+		fmt.Fprintln(w, "raftscope:", frames.Clean(line))
+	}
+}
+
+// completeRecordings completes the names of recordings.
+func completeRecordings(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	return []string{recordingEnd[1:]}, cobra.ShellCompDirectiveFilterFileExt
+}

@@ -1,0 +1,53 @@
+package cli
+
+import (
+	"os"
+	"reflect"
+	"strings"
+	"testing"
+
+	"raftscope/internal/dqlite"
+	"raftscope/internal/explain/diff"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/export/ndjson"
+	"raftscope/internal/hunt/explore"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+)
+
+// TestJSONIsDocumented checks that docs/json.md names every field.
+func TestJSONIsDocumented(t *testing.T) {
+	doc, err := os.ReadFile("../../docs/json.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, v := range []any{infoJSON{}, dqlite.Counts{}, damageJSON{}, replay.EventJSON{}, replay.NodeJSON{}, replay.MembersJSON{}, replay.EntryJSON{}, replay.ViewsJSON{}, replay.RaftViewJSON{},
+		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
+		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.LeaderChange{},
+		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
+		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
+		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, finding.Class{},
+		checkJSON{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
+		typ := reflect.TypeOf(v)
+		for i := range typ.NumField() {
+			name, _, _ := strings.Cut(typ.Field(i).Tag.Get("json"), ",")
+			if typ.Field(i).IsExported() && !typ.Field(i).Anonymous && name != "-" && (name == "" || !strings.Contains(string(doc), "`"+name+"`")) {
+				t.Errorf("docs/json.md does not name %s of %s", name, typ.Name())
+			}
+		}
+	}
+	_, out, _ := command(t, "tree", "--json", "--moves", keptRecording)
+	for _, line := range strings.Split(out, "\n") {
+		name, _, ok := strings.Cut(strings.TrimLeft(line, ` {"`), `":`)
+		if ok && !strings.ContainsAny(name, ` -"`) && !strings.Contains(string(doc), "`"+name+"`") && !isAttribute(name) {
+			t.Errorf("docs/json.md does not name %q", name)
+		}
+	}
+}
+
+// isAttribute reports whether a name is an attribute, which the catalog documents.
+func isAttribute(name string) bool {
+	return strings.Contains("term commit entries bytes type exec loaded hash told result stored path pipelined fast", name)
+}

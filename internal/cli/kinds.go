@@ -1,0 +1,130 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/script/scenario"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+func newKinds(s streams) *cobra.Command {
+	var asJSON, coverage bool
+	c := &cobra.Command{
+		Use:   "kinds [--json] | kinds --coverage SCENARIO...",
+		Short: "List the kinds of state machines, and what their states mean",
+		Long: "List the kinds of state machines, and what their states mean.\n\n" +
+			"With --coverage, run scenarios instead, and count which states and moves they\n" +
+			"reach.",
+		Example: "  raftscope kinds",
+		Args:    arguments(0, -1, "SCENARIOs"),
+		RunE: func(c *cobra.Command, args []string) error {
+			switch {
+			case coverage && asJSON:
+				return &usageError{c.CommandPath(), errors.New("--coverage and --json do not work together: use only one of them")}
+			case coverage && len(args) == 0:
+				return &usageError{c.CommandPath(), errors.New("--coverage needs at least one SCENARIO")}
+			case coverage:
+				return cleanly(c, s, func() error { return writeCoverage(c, s, args) })
+			case len(args) > 0:
+				return &usageError{c.CommandPath(), fmt.Errorf("unexpected argument %q: only --coverage takes a SCENARIO", args[0])}
+			case asJSON:
+				return writeJSON(s.out, catalog.Specs())
+			}
+			return writeKinds(s.out)
+		},
+	}
+	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	c.Flags().BoolVar(&coverage, "coverage", false, "run scenarios, and count the states and moves that they reach")
+	return c
+}
+
+const (
+	docWidth   = 116 // columns of text
+	docIndent  = "      "
+	stateWidth = 16
+)
+
+// writeKinds prints the catalog for people.
+func writeKinds(w io.Writer) error {
+	for i, k := range catalog.All() {
+		var b strings.Builder
+		if i > 0 {
+			b.WriteByte('\n')
+		}
+		b.WriteString(k.Name() + "\n")
+		wrap(&b, "  ", k.Doc())
+		for _, s := range k.States() {
+			fmt.Fprintf(&b, "    %-*s%s", stateWidth, s.Name, s.Flags)
+			if len(s.Next) > 0 {
+				if s.Flags != 0 {
+					b.WriteString("  ")
+				}
+				b.WriteString("> " + strings.Join(s.Next, ", "))
+			}
+			b.WriteByte('\n')
+			wrap(&b, docIndent, s.Doc)
+			if s.Unreached != "" {
+				wrap(&b, docIndent, "No scenario reaches it: "+s.Unreached)
+			}
+			for _, to := range s.Next {
+				if why := s.UnreachedNext[to]; why != "" {
+					wrap(&b, docIndent, "No scenario moves to "+to+": "+why)
+				}
+			}
+		}
+		if _, err := io.WriteString(w, b.String()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// wrap writes text in lines of at most docWidth columns.
+func wrap(b *strings.Builder, indent, text string) { wrapTo(b, docWidth, indent, text) }
+
+// wrapTo writes text in lines of at most width columns, each after indent.
+func wrapTo(b *strings.Builder, width int, indent, text string) {
+	for _, line := range replay.Wrap(strings.Join(strings.Fields(text), " "), width-len(indent)) {
+		b.WriteString(indent + line + "\n")
+	}
+}
+
+// writeCoverage runs scenarios and prints which states and moves they reach together.
+func writeCoverage(c *cobra.Command, s streams, names []string) error {
+	coverage := scenario.NewCoverage()
+	failed := false
+	for _, name := range names {
+		file, err := readScenario(name, s.in)
+		if err != nil {
+			return err
+		}
+		reachOf(c.Context(), file).name(s.err)
+		verdict, err := scenario.Run(c.Context(), file, io.Discard, scenario.Options{})
+		if err != nil {
+			return err
+		}
+		if !verdict.OK() {
+			failed = true
+			fmt.Fprintf(s.err, "raftscope: %s: %d of %d expectations failed, %d violations\n",
+				name, verdict.Failed, verdict.Expectations, verdict.Violations)
+		}
+		coverage.Add(verdict.Kept)
+	}
+	missing, err := coverage.Write(s.out)
+	if err != nil {
+		return err
+	}
+	if missing > 0 {
+		fmt.Fprintf(s.err, "raftscope: no scenario reaches %d states and moves, and the catalog does not say why\n", missing)
+	}
+	if missing > 0 || failed {
+		return errFailed
+	}
+	return nil
+}

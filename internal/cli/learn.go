@@ -1,0 +1,153 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/script/lesson"
+	"raftscope/replay"
+	"raftscope/tui"
+)
+
+func newLearn(s streams) *cobra.Command {
+	var look cockpitFlags
+	var check, handout, force bool
+	var pictures string
+	c := &cobra.Command{
+		Use:   "learn [flags] [LESSON | COURSE]",
+		Short: "Take a course on raft: answer questions and solve tasks",
+		Long: "Take a course on raft. Each lesson asks what you expect, and a real cluster shows\n" +
+			"what happens. Then you get a task.\n\n" +
+			"Without an argument, the command lists the lessons and your progress. LESSON is\n" +
+			"the name or number of a lesson, or a file. COURSE is a file with a name on each\n" +
+			"line. docs/teaching.md explains how to write both.\n\n" +
+			"With --check, the exit status is 0 if each recording solves all tasks, and 1 if not.",
+		Example: "  raftscope learn\n" +
+			"  raftscope learn figure8\n" +
+			"  raftscope learn --handout figure8 > figure8.md\n" +
+			"  raftscope learn --check figure8 figure8.rsc",
+		Args: func(c *cobra.Command, args []string) error {
+			switch {
+			case check && handout:
+				return &usageError{c.CommandPath(), errors.New("got --check and --handout, expected one of them")}
+			case !handout && pictures != "":
+				return &usageError{c.CommandPath(), errors.New("--pictures needs --handout")}
+			case check:
+				return arguments(2, -1, "a LESSON and at least one RECORDING")(c, args)
+			case handout:
+				return arguments(1, 1, "one LESSON")(c, args)
+			}
+			return arguments(0, 1, "a LESSON, a COURSE, or nothing")(c, args)
+		},
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := look.check(); err != nil {
+				return &usageError{c.CommandPath(), err}
+			}
+			var term *terminal
+			if check || handout {
+				warnUnused(c, "without the cockpit", lookFlags...)
+			} else {
+				term, _ = s.terminal("")
+			}
+			if pictures == "" {
+				warnUnused(c, "without --pictures FOLDER", "force")
+			}
+			all, at, err := readCourse(args, func(r *reach) error { return s.allow(c.Context(), term, r) })
+			if err != nil {
+				return err
+			}
+			var reads []*reach
+			for _, l := range all.Lessons {
+				reads = append(reads, reachOf(c.Context(), l.File))
+			}
+			if err := s.allow(c.Context(), term, reads...); err != nil {
+				return err
+			}
+			return cleanly(c, s, func() error {
+				switch {
+				case (check || handout) && at == noLesson:
+					return fmt.Errorf("%s is a course, expected one of its lessons", args[0])
+				case check:
+					return checkClass(c.Context(), s, all.Lessons[at], args[1:])
+				case handout:
+					return printHandout(c.Context(), s.out, all.Lessons[at], pictures, force)
+				}
+				return learn(c.Context(), s, look, all, at)
+			})
+		},
+		ValidArgsFunction: completeLesson,
+	}
+	look.add(c)
+	c.Flags().BoolVar(&check, "check", false, "check homework: the arguments are a LESSON and RECORDINGs")
+	c.Flags().BoolVar(&handout, "handout", false, "print the LESSON as Markdown, with the answers at the end")
+	c.Flags().StringVar(&pictures, "pictures", "", "draw the handout's logs as SVG files into `FOLDER`, not as text")
+	c.Flags().BoolVar(&force, "force", false, "overwrite the files of --pictures")
+	return c
+}
+
+// learn shows a course from a lesson on, or its list. Without a terminal, it prints the list.
+func learn(ctx context.Context, s streams, look cockpitFlags, all *lesson.Course, at int) error {
+	term, err := s.terminal("raftscope learn --handout LESSON")
+	p := &cockpit{s: s, term: term, flags: look, stop: func() {}}
+	switch {
+	case err == nil && at == noLesson:
+		err = p.showCourse(ctx, all)
+	case err == nil:
+		_, err = p.showLessons(ctx, all, at, lesson.Result{})
+	case at == noLesson:
+		progress, problem := readProgress()
+		if problem != nil {
+			fmt.Fprintln(s.err, "raftscope:", oneLine(problem))
+		}
+		_, err = fmt.Fprint(s.out, tui.NewCourseList(all, progress, nil, 0))
+	}
+	return err
+}
+
+// showCourse shows the list of lessons and the chosen lessons in turn, until the learner quits the list.
+func (p *cockpit) showCourse(ctx context.Context, all *lesson.Course) error {
+	for at := 0; ; {
+		progress, problem := readProgress()
+		list := tui.NewCourseList(all, progress, problem, at)
+		err := p.show(ctx, tui.Source{Timeline: replay.NewTimeline(), Name: "learn", Cover: list})
+		chosen, from, ok := list.Chosen()
+		if err != nil || !ok {
+			return err
+		}
+		if at, err = p.showLessons(ctx, all, chosen, from); err != nil {
+			return err
+		}
+	}
+}
+
+// showLessons shows a lesson, and the next ones as long as the learner asks for them. It returns the last one.
+func (p *cockpit) showLessons(ctx context.Context, all *lesson.Course, at int, from lesson.Result) (last int, err error) {
+	for ; ; at, from = at+1, (lesson.Result{}) {
+		l, next := all.Lessons[at], false
+		place := tui.Course{Number: at + 1, Of: len(all.Lessons), From: from}
+		place.Learned = func(r lesson.Result) error { return saveProgress(l, r) }
+		if place.Number < place.Of {
+			place.Next = func() { next = true }
+		}
+		run := liveRun{cluster: l.File.Cluster, lesson: l, course: place, name: l.Name}
+		if err := p.showLive(ctx, run); err != nil || !next {
+			return at, err
+		}
+	}
+}
+
+// completeLesson completes the names of lessons, or else of files.
+func completeLesson(_ *cobra.Command, args []string, word string) (found []string, _ cobra.ShellCompDirective) {
+	if all, err := shippedCourse(); err == nil && len(args) == 0 {
+		for _, l := range all.Lessons {
+			if strings.HasPrefix(l.Name, word) {
+				found = append(found, cobra.CompletionWithDesc(l.Name, l.Title))
+			}
+		}
+	}
+	return found, cobra.ShellCompDirectiveDefault
+}

@@ -1,0 +1,90 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/script/logfile"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+)
+
+// logsWidth is the width of printed logs in columns.
+const logsWidth = 120
+
+func newLogs(s streams) *cobra.Command {
+	var views bool
+	var read readFlags
+	c := newState(s, &read, "logs", "Print the raft logs of all nodes side by side", true,
+		func(v replay.View, w io.Writer) error {
+			if err := v.LogsText(w, logsWidth); err != nil || !views {
+				return err
+			}
+			return v.ViewsText(w)
+		})
+	c.Flags().BoolVar(&views, "views", false, "also compare raft, its store, the FSM and the leader's view")
+	addServerLogs(c, s, &read)
+	return c
+}
+
+// addServerLogs adds the flags that write what raft logged on each node, instead of printing the entries.
+func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
+	var dir string
+	var opt logfile.Options
+	flags, printEntries := c.Flags(), c.RunE
+	flags.StringVar(&dir, "server-logs", "", "write the lines that raft logged into `DIR`/NODE.log")
+	flags.StringVar(&opt.Level, "level", "", "the lowest `LEVEL` for --server-logs, like info")
+	c.Example += "\n  raftscope logs run.rsc --server-logs out --level info"
+	c.RunE = func(c *cobra.Command, args []string) error {
+		switch err := notBoth(flags, "server-logs", "views"); {
+		case err != nil:
+			return &usageError{c.CommandPath(), err}
+		case dir == "" && opt.Level != "":
+			return &usageError{c.CommandPath(), errors.New("--level only works with --server-logs")}
+		case dir == "":
+			return printEntries(c, args)
+		}
+		opt.JSON, _ = flags.GetBool("json")
+		r, err := readCluster(c.Context(), args, *read, s.err)
+		if err != nil {
+			return err
+		}
+		paths, err := logfile.Save(dir, r.view, opt)
+		for _, path := range paths {
+			fmt.Fprintln(s.out, frames.Clean(path))
+		}
+		return err
+	}
+}
+
+func newNodes(s streams) *cobra.Command {
+	return newState(s, &readFlags{}, "nodes", "Print the role, term and indexes of each node", false,
+		func(v replay.View, w io.Writer) error { return v.NodesText(w) })
+}
+
+// newState returns a command that prints the state of the nodes at a moment.
+func newState(s streams, read *readFlags, name, short string, logs bool, text func(replay.View, io.Writer) error) *cobra.Command {
+	var asJSON bool
+	c := &cobra.Command{
+		Use: name + " [flags] FILE...", Short: short,
+		Example: "  raftscope " + name + " run.rsc --at 1.5s",
+		Args:    arguments(1, -1, "at least one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			r, err := readCluster(c.Context(), args, *read, s.err)
+			if err != nil {
+				return err
+			}
+			if !asJSON {
+				return text(r.view, s.out)
+			}
+			return writeJSON(s.out, r.view.NodesJSON(r.timeline.View().Roster(), logs))
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	read.add(c)
+	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	return c
+}

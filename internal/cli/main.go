@@ -1,0 +1,19 @@
+// Package cli is the command line. It parses flags, opens files and sets the exit status. Packages
+// engine, replay and tui do the work.
+package cli
+
+import (
+	"context"
+	"os"
+
+	"raftscope/engine"
+)
+
+// Main runs the command in os.Args and returns its exit status. It must be the first call of a
+// program, because the program is started again as a cluster's process and as a watchdog.
+func Main() (status int) {
+	engine.MaybeDebuggee()
+	maybeWatchdog()
+	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, shortfall: shortfall, watched: true}
+	return execute(context.Background(), os.Args[1:], s)
+}

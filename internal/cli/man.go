@@ -1,0 +1,105 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+)
+
+// roff escapes text for a manual page.
+var roff = strings.NewReplacer(`\`, `\e`, "-", `\-`, "\n.", "\n\\&.", "\n'", "\n\\&'")
+
+// manEnd is the part of the manual page that no command's help contains.
+const manEnd = `.SH EXIT STATUS
+.TP
+0
+Success.
+.TP
+1
+An expectation failed, raft broke a rule, clients got answers that are not linearizable, or two runs differ. Or the cluster
+died or got stuck, or the recording had to stop.
+.TP
+2
+The command line or a file is wrong, or a scenario's command was refused or timed out.
+.TP
+128 + N
+Signal N ended the program. After an interrupt the status is 130.
+.SH ENVIRONMENT
+.TP
+NO_COLOR
+If it is not empty, no screen uses colors.
+.TP
+RAFTSCOPE_DATA
+The folder for the nodes' files. The default is /dev/shm, or else the system's temporary folder. With --clock=wall, it is TMPDIR, or else /var/tmp.
+.TP
+XDG_CONFIG_HOME
+The cockpit keeps your theme, pace and labels in raftscope/settings below this folder.
+.TP
+XDG_STATE_HOME
+The cockpit keeps the lines that you type in raftscope/history below this folder.
+`
+
+// writeMan writes the manual page, in roff. It consists of the help of all commands.
+func writeMan(w io.Writer, root *cobra.Command) error {
+	var b strings.Builder
+	fmt.Fprintf(&b, ".TH RAFTSCOPE 1 \"\" \"raftscope %s\"\n.ad l\n.nh\n", engine.Versions()["raftscope"])
+	fmt.Fprintf(&b, ".SH NAME\nraftscope \\- %s\n", roff.Replace(root.Short))
+	fmt.Fprintf(&b, ".SH SYNOPSIS\n.B raftscope\n[flags]\n.br\n.B raftscope\nCOMMAND [flags] [arguments]\n")
+	fmt.Fprintf(&b, ".SH DESCRIPTION\n%s", describe(root))
+	b.WriteString(".SH OPTIONS\n")
+	common := flagHelp(root)
+	for _, f := range common {
+		f.write(&b)
+	}
+	b.WriteString(".SH COMMANDS\n")
+	for _, c := range root.Commands() {
+		fmt.Fprintf(&b, ".SS %s\n%s", roff.Replace(c.UseLine()), describe(c))
+		var same []string
+		for _, f := range flagHelp(c) {
+			if slices.Contains(common, f) {
+				same = append(same, strings.Fields(f.name)[0])
+			} else {
+				f.write(&b)
+			}
+		}
+		if same != nil {
+			fmt.Fprintf(&b, ".PP\nFrom OPTIONS above: %s.\n", roff.Replace(strings.Join(same, ", ")))
+		}
+	}
+	b.WriteString(manEnd)
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// describe returns the description and the examples of a command, in roff.
+func describe(c *cobra.Command) string {
+	text := cmp.Or(c.Long, c.Short) + "\n"
+	if c.Example != "" {
+		text += "\nExamples:\n" + c.Example + "\n"
+	}
+	return roff.Replace(text)
+}
+
+// flagLine is a flag as in the help: "--record FILE", and its description.
+type flagLine struct{ name, usage string }
+
+func (f flagLine) write(b *strings.Builder) {
+	fmt.Fprintf(b, ".TP\n.B %s\n%s\n", roff.Replace(f.name), roff.Replace(f.usage))
+}
+
+// flagHelp returns the flags of a command, without --help.
+func flagHelp(c *cobra.Command) (flags []flagLine) {
+	for line := range strings.Lines(c.LocalFlags().FlagUsages()) {
+		name, usage, _ := strings.Cut(strings.TrimSpace(line), "   ") // pflag puts three spaces or more between them
+		if !strings.Contains(name, "--help") {
+			flags = append(flags, flagLine{name, strings.TrimSpace(usage)})
+		}
+	}
+	return flags
+}

@@ -1,0 +1,175 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/save"
+	"raftscope/internal/servers/join"
+	"raftscope/recorder"
+	"raftscope/replay"
+	"raftscope/replay/load"
+	"raftscope/sm"
+)
+
+// mergeJSON is the output of `merge --json`. Fields never change their meaning. New ones may be added.
+type mergeJSON struct {
+	File   string       `json:"file"`
+	Events uint64       `json:"events"`
+	Last   sm.Time      `json:"last"` // time of the last event, ns
+	Fits   bool         `json:"fits"` // it is small enough for the commands that keep a run in memory
+	Join   *replay.Join `json:"join"`
+}
+
+func newMerge(s streams) *cobra.Command {
+	var cut cutFlags
+	var to string
+	var force, asJSON bool
+	c := &cobra.Command{
+		Use:   "merge [flags] FILE... -o FILE",
+		Short: "Join the recordings of your servers into one recording",
+		Long: "Join the recordings of your servers into one recording, and print how exact their\n" +
+			"clocks are and what is missing. FILE is a server's recording, or a folder of them.\n\n" +
+			"The other commands join these files too, but they do it each time. A merged\n" +
+			"recording opens faster, and is one file to send.\n\n" +
+			"The files can be larger than memory. To look at the result, it must fit: about 40\n" +
+			"million events. So cut out the time that matters, with --from and --to.",
+		Example: "  raftscope merge n1.rsc n2.rsc n3.rsc -o all.rsc\n" +
+			"  raftscope merge recordings/ --from -5m -o last.rsc\n" +
+			"  raftscope merge recordings/ --from 16:35 --to 16:42 -o outage.rsc",
+		Args: arguments(1, -1, "at least one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			if to == "" {
+				return &usageError{c.CommandPath(), errors.New("missing -o FILE: where to write the recording")}
+			}
+			return cleanly(c, s, func() error {
+				in, err := findInput(c.Context(), args, cut)
+				if err == nil {
+					err = checkMerge(in, to)
+				}
+				if err != nil {
+					return err
+				}
+				got, err := merge(c.Context(), withProgress(in.source(false), s.err), to, force)
+				if err != nil {
+					return err
+				}
+				if warnOfJoin(s.err, got.Join); asJSON {
+					return writeJSON(s.out, got)
+				}
+				return got.write(s.out)
+			})
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	flags := c.Flags()
+	flags.StringVarP(&to, "output", "o", "", "write the recording to `FILE`")
+	c.MarkFlagFilename("output", "rsc")
+	flags.BoolVar(&force, "force", false, "overwrite the FILE of --output")
+	cut.add(c)
+	flags.BoolVar(&asJSON, "json", false, "print JSON")
+	return c
+}
+
+// checkMerge fails if there is nothing to merge, or if the result would replace what only a server can write.
+func checkMerge(in *input, to string) error {
+	if in.servers == nil {
+		return cmp.Or(checkRun(in.paths[0]), fmt.Errorf("%s is already the recording of a whole run, expected recordings of servers", in))
+	}
+	if join.IsServer(to) {
+		return fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
+	}
+	return nil
+}
+
+// merge writes a joined run as a recording. If it fails, it leaves no file.
+func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJSON, error) {
+	m := &merger{got: mergeJSON{File: to}}
+	var unread error
+	err := save.File(to, force, func(name string) error {
+		m.name = name
+		unread = src.Read(ctx, m)
+		if err := m.close(); err != nil {
+			unread = nil // it only stopped because of this
+			return err
+		}
+		return unread
+	})
+	switch {
+	case unread != nil:
+		return nil, unread // it already names the files
+	case errors.Is(err, fs.ErrExist):
+		return nil, existsError("output", to)
+	case err != nil:
+		return nil, fmt.Errorf("write %s: %w", to, err)
+	}
+	m.got.Join, m.got.Fits = m.facts.Join(), m.out.Memory() <= load.MemoryMax
+	return &m.got, nil
+}
+
+// merger is the load.Sink that writes a recording.
+type merger struct {
+	unwatched
+	name  string
+	kinds []sm.KindSpec
+	file  *recorder.File // nil before the first events, because the header needs their date
+	out   *save.Writer
+	err   error // of creating the file
+	facts replay.JoinReader
+	got   mergeJSON
+}
+
+// AddKinds implements load.Sink.
+func (m *merger) AddKinds(kinds []sm.KindSpec) error {
+	m.kinds = kinds
+	return nil
+}
+
+// Take implements load.Sink.
+func (m *merger) Take(events []sm.Event) error {
+	if len(events) == 0 {
+		return nil
+	}
+	for i := range events {
+		m.facts.Take(&events[i])
+	}
+	m.got.Events, m.got.Last = m.got.Events+uint64(len(events)), events[len(events)-1].At
+	if m.file == nil {
+		if m.file, m.err = recorder.Create(m.name, recorder.FileOptions{Header: joinedHeader(m.facts.Join())}); m.err != nil {
+			return m.err
+		}
+		m.file.WriteKinds(m.kinds) // the file keeps its error
+		m.out = save.NewWriter(m.file)
+	}
+	return m.out.Take(events)
+}
+
+func joinedHeader(j *replay.Join) recorder.Header {
+	return recorder.Header{Start: j.Start, Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceServers}}
+}
+
+// close completes the recording, and returns why it could not be written.
+func (m *merger) close() error {
+	if m.file == nil {
+		return m.err
+	}
+	return m.file.Close()
+}
+
+// write prints the result for people.
+func (got *mergeJSON) write(w io.Writer) error {
+	next := "To look at it, type: raftscope replay " + shellWord(got.File)
+	if !got.Fits {
+		next = "Only check and info can read that many. To look at a part, merge again with --from and --to."
+	}
+	_, err := fmt.Fprintf(w, "%s\nMerged %s. %s\n", narrate.JoinSummary(got.Join, got.Last), replay.Plural(got.Events, "event"), next)
+	return err
+}

@@ -1,0 +1,234 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope"
+	"raftscope/internal/grammar"
+	"raftscope/internal/incident"
+	"raftscope/internal/incident/store"
+	"raftscope/internal/script/lesson"
+	"raftscope/internal/script/share"
+	"raftscope/internal/servers/join"
+	"raftscope/replay/load"
+)
+
+func newOpen(s streams) *cobra.Command {
+	var look cockpitFlags
+	var record recordFlags
+	var files incidentFlags
+	c := &cobra.Command{
+		Use:   "open [flags] [SCENARIO | PATH... | LINE]",
+		Short: "Open a scenario, a recording, data folders or server logs",
+		Long: "Open something in the cockpit. raftscope recognizes files by their contents.\n\n" +
+			"SCENARIO is the name of a scenario that ships with raftscope, or a file. Each page\n" +
+			"says what will happen, and space makes it happen. Without an argument, the command\n" +
+			"lists the scenarios by topic.\n\n" +
+			"PATH is a file or a folder from your servers: a raft.db, a raft-wal folder, a data\n" +
+			"folder, a peers.json or a log. raftscope compares the servers, and tells what their\n" +
+			"logs show. It writes nothing there. Without a terminal, it prints the result.\n" +
+			"A recording, the recordings of your servers or a trace of dqlite open as with\n" +
+			"raftscope replay.\n\n" +
+			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
+			"run, live, at the moment that was shared.",
+		Example: "  raftscope open election\n" +
+			"  raftscope open incident/\n" +
+			"  raftscope open --text consul-*.log\n" +
+			"  raftscope open --as vault-1=a/raft.db --as vault-2=b/raft.db",
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := cmp.Or(look.check(), record.check(c.Flags())); err != nil {
+				return &usageError{c.CommandPath(), err}
+			}
+			prints := files.text || files.asJSON || files.entries != ""
+			switch what := kindOf(c.Context(), args); {
+			case slices.Contains(args, stdinName):
+				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
+			case len(args) == 1 && mustImport(args[0]) != nil:
+				return mustImport(args[0])
+			case len(args) == 1 && notResults(args[0]) != nil:
+				return notResults(args[0])
+			case len(args) == 0 && len(files.as) == 0 && !prints:
+				warnUnused(c, "without a SCENARIO", append(lookFlags, "record")...)
+				return listScenarios(s.out, columns(s.out))
+			case len(args) == 0 && len(files.as) == 0:
+				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
+			case what != isRun && c.Flags().Changed("record"):
+				return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
+			case what == isIncident || len(files.as) > 0 || prints && isPipe(args[0]):
+				return openIncident(c, s, look, files, args)
+			case what == isRecording && prints:
+				return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWords(args))
+			case what == isRecording:
+				return replayFiles(c, s, look, args, cutFlags{}, false)
+			}
+			run, err := opened(strings.Join(args, ""), record, s.err)
+			if err != nil && isPipe(args[0]) {
+				return fmt.Errorf("%w. A pipe can only hold a scenario: save anything else to a file first", err)
+			} else if err != nil {
+				return err
+			}
+			if prints {
+				return errors.New("--text, --json and --entries are for the files of servers. To print a scenario's run, type: raftscope run SCENARIO")
+			}
+			run.record = record
+			term, err := s.terminal("raftscope run SCENARIO")
+			if err != nil {
+				return err
+			}
+			if run.lesson != nil { // a shared line cannot read files
+				if err := s.allow(c.Context(), term, reachOf(c.Context(), run.lesson.File)); err != nil {
+					return err
+				}
+			}
+			p := &cockpit{s: s, term: term, flags: look}
+			return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
+		},
+		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+			if len(args) > 0 {
+				return nil, cobra.ShellCompDirectiveDefault // more paths
+			}
+			return completeScenario(c, args, word)
+		},
+	}
+	files.add(c)
+	c.Flags().StringVar(&files.entries, "entries", "", "print these entries of the servers: `FIRST..LAST`, or all")
+	look.add(c)
+	record.add(c.Flags())
+	return c
+}
+
+// argumentKind is what the arguments of open are.
+type argumentKind int
+
+const (
+	isRun       argumentKind = iota // a scenario, or a shared line
+	isRecording                     // or a trace of dqlite, or the recordings of servers
+	isIncident                      // files of servers, and anything else
+)
+
+func kindOf(ctx context.Context, args []string) argumentKind {
+	switch {
+	case len(args) > 0 && share.IsLine(args[0]): // it may have been broken into several words
+		return isRun
+	case areServers(ctx, args):
+		return isRecording
+	case len(args) != 1:
+		return isIncident
+	}
+	path := args[0]
+	info, err := os.Stat(path)
+	switch {
+	case err != nil: // the name of a scenario, perhaps mistyped
+		return isRun
+	case info.IsDir() || info.Mode()&fs.ModeDevice != 0:
+		return isIncident
+	case !info.Mode().IsRegular(): // a pipe can only be read once
+		return isRun
+	case load.IsTrace(path):
+		return isRecording
+	}
+	file, err := readScenario(path, nil)
+	switch {
+	case errors.Is(err, errRecording):
+		return isRecording
+	case err == nil && len(file.Commands()) > 0:
+		return isRun
+	case strings.HasSuffix(path, scenarioEnd) && !incident.IsLog(path): // the user wants to hear of its mistake
+		return isRun
+	}
+	return isIncident
+}
+
+// areServers reports whether the recordings of servers are what the user wants to see of some paths. A folder stands for them unless
+// it also has raft's own files. Server logs do not count, because the recordings have their lines too.
+func areServers(ctx context.Context, paths []string) bool {
+	if slices.ContainsFunc(paths, join.IsServer) {
+		return true
+	}
+	if len(paths) == 0 || slices.ContainsFunc(paths, func(path string) bool { return !isFolder(path) }) {
+		return false
+	}
+	found, err := store.Find(ctx, paths...)
+	return err == nil && len(found.Stores) == 0 && slices.ContainsFunc(found.Recordings, join.IsServer)
+}
+
+func isPipe(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode()&fs.ModeNamedPipe != 0
+}
+
+// opened returns the run of a scenario or of a shared line.
+func opened(what string, record recordFlags, w io.Writer) (liveRun, error) {
+	if share.IsLine(what) {
+		return shared(what, w)
+	}
+	file, err := readScenario(what, nil)
+	if err != nil {
+		return liveRun{}, err
+	}
+	if file.Cluster.Wall {
+		return liveRun{}, errNoPages(file)
+	}
+	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: file.Name}, record.checkInputs(file)
+}
+
+// scenarioNames returns the names of the scenarios that ship with the program.
+func scenarioNames() []string { return namesIn(raftscope.Scenarios) }
+
+func namesIn(shipped fs.FS) (names []string) {
+	files, _ := fs.ReadDir(shipped, ".") // it is in memory
+	for _, f := range files {
+		names = append(names, strings.TrimSuffix(f.Name(), scenarioEnd))
+	}
+	return names
+}
+
+// listScenarios prints the scenarios by topic, each with the question that it answers.
+// width is the largest length of a line.
+func listScenarios(w io.Writer, width int) error {
+	column := 0
+	for _, name := range scenarioNames() {
+		column = max(column, len(name))
+	}
+	column += 4 // spaces before and after the name
+	var b strings.Builder
+	for _, topic := range raftscope.Topics {
+		b.WriteString(topic.Title + "\n")
+		for _, name := range topic.Scenarios {
+			b.WriteString(hanging(width, column, "  "+name, raftscope.Question(name)))
+		}
+		b.WriteByte('\n')
+	}
+	fmt.Fprintf(&b, "To begin, type:  raftscope open %s\nThen press space to continue from page to page.\n", raftscope.Topics[0].Scenarios[0])
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// completeScenario completes the names of scenarios, or else of files.
+func completeScenario(_ *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+	if len(args) > 0 {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	var found []string
+	for _, name := range scenarioNames() {
+		if strings.HasPrefix(name, word) {
+			found = append(found, cobra.CompletionWithDesc(name, raftscope.Question(name)))
+		}
+	}
+	return found, cobra.ShellCompDirectiveDefault
+}
+
+// errNoPages is why a scenario on the wall clock cannot be shown page by page.
+func errNoPages(file *grammar.File) error {
+	return fmt.Errorf("%s runs on the wall clock, which cannot stop between pages. To run it, type: raftscope run %s", file.Name, shellWord(file.Name))
+}

@@ -1,0 +1,82 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"go/version"
+	"strings"
+
+	"raftscope/engine"
+	"raftscope/recorder"
+	"raftscope/replay"
+)
+
+// origin is the header of the recording that a run comes from. It says whether the run's commands can run again.
+type origin recorder.Header
+
+// ownOrigin is the origin of a run that this process has started.
+func ownOrigin() origin { return origin{Versions: engine.Versions()} }
+
+// check says why a run cannot be repeated up to a moment, or returns nil.
+func (o origin) check(at replay.View) error {
+	if o.Payload != "" {
+		return errors.New("it lacks what the clients wrote, expected a recording without --payload")
+	}
+	return engine.Resumable(at)
+}
+
+// journal returns the journal up to a moment.
+func (o origin) journal(at replay.View) (*engine.Journal, error) {
+	if err := o.check(at); err != nil {
+		return nil, err
+	}
+	return engine.JournalOf(at)
+}
+
+// excuse says why the commands of an honest recording may give other events here. It is empty if they must not.
+func (o origin) excuse() string {
+	if other := otherBuild(o.Versions, engine.Versions()); other != "" {
+		return "it was recorded with " + other
+	}
+	if err := engine.Reproducible(); err != nil {
+		return err.Error()
+	}
+	return ""
+}
+
+// otherBuild says how a recording's program differs from ours, or returns "". It only names what changes a run. All other
+// differences, like those of bbolt, are just another build.
+func otherBuild(theirs, ours map[string]string) string {
+	differs := func(name string) string {
+		return fmt.Sprintf("%s %q, and this is %q", name, replay.Clip(theirs[name], 60), ours[name])
+	}
+	const raft = "github.com/hashicorp/raft"
+	text := "another build of raftscope"
+	switch hash := theirs[engine.BuildKey]; {
+	case theirs["raftscope"] != ours["raftscope"]:
+		text = differs("raftscope")
+	case theirs[raft] != ours[raft]:
+		text = differs(raft)
+	case hash != "" && hash == ours[engine.BuildKey]:
+		return ""
+	}
+	// With another Go release, select picks differently.
+	if was, is := goRelease(theirs["go"]), goRelease(ours["go"]); was != is && was != "" && is != "" {
+		text += fmt.Sprintf(" (built with %s then, and with %s now)", was, is)
+	}
+	return text
+}
+
+// goRelease returns go1.26 for go1.26.8, or "" if that is no version of Go.
+func goRelease(v string) string {
+	v, _, _ = strings.Cut(v, " ") // experiments follow
+	return replay.Clip(version.Lang(v), 20)
+}
+
+// explain adds the likely reason to the error of a run that has diverged.
+func (o origin) explain(err error) error {
+	if excuse := o.excuse(); excuse != "" && errors.Is(err, engine.ErrDiverged) {
+		return fmt.Errorf("%s: %w", excuse, err)
+	}
+	return err
+}

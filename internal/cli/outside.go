@@ -1,0 +1,184 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/incident/store"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+)
+
+// reach collects what a scenario, a course or a recording reads outside its own folder. Anybody may have written it, and what it
+// reads ends up on the screen and in recordings. So the user hears of these files first.
+type reach struct {
+	file    string
+	outside []string // as they really are, without links
+
+	home, realHome string // the file's folder, as it was named and without links
+	seen           map[string]bool
+}
+
+// reachMax is how many files a reach looks at. A folder with more may have any link, so it counts as outside.
+const reachMax = 100_000
+
+func newReach(file string) *reach {
+	home := absolute(filepath.Dir(file))
+	return &reach{file: file, home: home, realHome: withoutLinks(home), seen: map[string]bool{}}
+}
+
+// reachOf returns the reach of a scenario.
+func reachOf(ctx context.Context, f *grammar.File) *reach {
+	r := newReach(f.Name)
+	for _, path := range grammar.FilesRead(f.Commands()) {
+		r.addStore(ctx, filepath.Dir(f.Name), path)
+	}
+	return r
+}
+
+// addRecorded adds what some commands of a recording read. Their paths begin in the current folder.
+func (r *reach) addRecorded(ctx context.Context, run replay.View, first int) {
+	for _, at := range run.Commands()[first:] {
+		if forge, ok := grammar.Recorded(run.Timeline().Event(int(at)).Text).(grammar.Forge); ok && forge.From != "" {
+			r.addStore(ctx, ".", forge.From)
+		}
+	}
+}
+
+// addStore adds the path of forge from=, and the files around it that belong to the same server.
+func (r *reach) addStore(ctx context.Context, base, path string) {
+	if !filepath.IsAbs(path) {
+		path = filepath.Join(absolute(base), path)
+	}
+	before := len(r.outside)
+	r.add(path)
+	r.add(filepath.Clean(path)) // after a link, ".." leads elsewhere than it seems to, and the store follows both
+	if len(r.outside) == before && r.isInside(path) {
+		parts, _ := store.Parts(ctx, path) // the command will say what is wrong
+		for _, part := range parts {
+			r.add(part)
+		}
+	}
+}
+
+// add adds an absolute path if it leads outside. Otherwise, it adds the links below it.
+func (r *reach) add(path string) {
+	real := withoutLinks(path)
+	switch {
+	case !r.isInside(path):
+		r.note(real)
+	case !r.seen[real]:
+		filepath.WalkDir(real, func(below string, d fs.DirEntry, err error) error {
+			if r.seen[below] = true; len(r.seen) > reachMax {
+				r.note(real)
+				return fs.SkipAll
+			}
+			if err == nil && d.Type() == fs.ModeSymlink && below != real {
+				r.add(below)
+			}
+			return nil
+		})
+	}
+}
+
+func (r *reach) note(path string) {
+	if !slices.Contains(r.outside, path) {
+		r.outside = append(r.outside, path)
+	}
+}
+
+// isInside also looks at the name, because a path like /proc/self/cwd leads elsewhere in the cluster's process.
+func (r *reach) isInside(path string) bool {
+	return (isBelow(r.home, path) || isBelow(r.realHome, path)) && isBelow(r.realHome, withoutLinks(path))
+}
+
+func isBelow(folder, path string) bool {
+	rel, err := filepath.Rel(folder, path)
+	return err == nil && filepath.IsLocal(rel)
+}
+
+func absolute(path string) string {
+	if abs, err := filepath.Abs(path); err == nil {
+		return abs
+	}
+	return path
+}
+
+// withoutLinks returns where a path leads, or the path itself if it leads nowhere.
+func withoutLinks(path string) string {
+	if real, err := filepath.EvalSymlinks(path); err == nil {
+		return real
+	}
+	return path
+}
+
+// name prints the files that are outside, one per line.
+func (r *reach) name(w io.Writer) {
+	for _, path := range r.outside {
+		fmt.Fprintf(w, "raftscope: %s reads %s, which is outside its folder\n", frames.Clean(r.file), shellWord(path))
+	}
+}
+
+var errNotAllowed = errors.New("not opened. To allow these files, answer y")
+
+// allow names the files that are outside. On a terminal, it then asks, and fails unless the user agrees. term may be nil.
+func (s streams) allow(ctx context.Context, term *terminal, all ...*reach) error {
+	ask := false
+	w := s.err
+	if term != nil {
+		w = term.out // standard error may go to a file
+	}
+	for _, r := range all {
+		r.name(w)
+		ask = ask || term != nil && len(r.outside) > 0
+	}
+	if !ask {
+		return nil
+	}
+	fmt.Fprint(w, "Allow this? [y/N] ")
+	answer := make([]byte, 4096) // a terminal gives one line for each read
+	n, err := canceledReader{ctx, term.in}.Read(answer)
+	if err != nil {
+		fmt.Fprintln(w)
+	}
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(string(answer[:n])))) {
+		return errNotAllowed
+	}
+	return nil
+}
+
+// unasked keeps a replayed recording from continuing live if it reads files outside its folder. The cockpit opens before all of it is
+// loaded, so there was no chance to ask. nil allows everything.
+type unasked struct {
+	recording *replay.Timeline
+	mu        sync.Mutex
+	reach     *reach
+	commands  int // that reach has
+}
+
+// refuse fails if running up to a moment needs the user's consent. The commands of later branches are the user's own.
+func (u *unasked) refuse(at replay.View) error {
+	if u == nil || at.Timeline() != u.recording {
+		return nil
+	}
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	run := u.recording.View()
+	u.reach.addRecorded(context.Background(), run, u.commands)
+	u.commands = len(run.Commands())
+	if len(u.reach.outside) == 0 {
+		return nil
+	}
+	return fmt.Errorf("it reads files outside its folder. To see and allow them, type: raftscope resume %s", shellWord(u.reach.file))
+}

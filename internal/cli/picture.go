@@ -1,0 +1,64 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+
+	"github.com/charmbracelet/x/term"
+	"github.com/spf13/pflag"
+
+	"raftscope/internal/draw"
+	"raftscope/internal/draw/scene"
+)
+
+// checkNames refuses files that are no pictures, and --scale without a PNG.
+func (f *drawFlags) checkNames(given *pflag.FlagSet) error {
+	png := false
+	for _, path := range f.files {
+		isPNG, err := draw.IsPNG(path)
+		if err != nil {
+			return fmt.Errorf("--output: %w", err)
+		}
+		png = png || isPNG
+	}
+	if given.Changed("scale") && !png {
+		return errors.New("--scale needs --output FILE.png")
+	}
+	return nil
+}
+
+// needsFile fails if the picture would be printed to a terminal.
+func (f *drawFlags) needsFile(s streams) error {
+	if out, ok := s.out.(*os.File); ok && f.files == nil && term.IsTerminal(out.Fd()) {
+		return errors.New("a terminal cannot show the picture. To write it to a file, add: -o picture.svg")
+	}
+	return nil
+}
+
+// write writes the picture to all files, or else to standard output.
+func (f *drawFlags) write(s streams, picture *scene.Scene) error {
+	look := draw.Look{Theme: scene.Theme(slices.Index(scene.Themes[:], f.theme)), Scale: float64(f.scale)}
+	if f.files == nil {
+		_, err := s.out.Write(picture.SVG(look.Theme))
+		return err
+	}
+	warning := ""
+	for _, path := range f.files {
+		text, err := draw.Save(path, picture, look, f.force)
+		if errors.Is(err, fs.ErrExist) {
+			return existsError("output", path)
+		}
+		if err != nil {
+			return err
+		}
+		warning = cmp.Or(warning, text)
+	}
+	if warning != "" {
+		fmt.Fprintf(s.err, "raftscope: %s\n", warning)
+	}
+	return nil
+}

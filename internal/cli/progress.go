@@ -1,0 +1,74 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"github.com/charmbracelet/x/term"
+
+	"raftscope/replay/load"
+)
+
+// withProgress returns a source that shows on w how far a join is: see showProgress.
+func withProgress(src load.Source, w io.Writer) load.Source { return shownSource{src, w} }
+
+type shownSource struct {
+	load.Source
+	terminal io.Writer
+}
+
+// Read implements load.Source.
+func (s shownSource) Read(ctx context.Context, to load.Sink) error {
+	to, erase := showProgress(s.terminal, "joining the recordings", to)
+	defer erase()
+	return s.Source.Read(ctx, to)
+}
+
+// showProgress returns a sink that shows on w how far its source is, once that has taken a second. If w is no terminal, it shows
+// nothing. erase leaves an empty line.
+func showProgress(w io.Writer, doing string, to load.Sink) (shown load.Sink, erase func()) {
+	if !isTerminal(w) {
+		return to, func() {}
+	}
+	line := &progressLine{Sink: to, terminal: w, doing: doing, due: time.Now().Add(slowAfter)}
+	return line, func() {
+		if line.width > 0 {
+			fmt.Fprintf(w, "\r%*s\r", line.width+len("^C"), "")
+		}
+	}
+}
+
+func isTerminal(w io.Writer) bool {
+	file, ok := w.(*os.File)
+	return ok && term.IsTerminal(file.Fd())
+}
+
+// progressLine is a line on a terminal that is written again and again.
+type progressLine struct {
+	load.Sink
+	terminal io.Writer
+	doing    string
+	due      time.Time // of the next update
+	width    int
+}
+
+// Reached implements load.Sink.
+func (p *progressLine) Reached(done, total int64) {
+	p.Sink.Reached(done, total)
+	if now := time.Now(); now.After(p.due) && total > 0 {
+		p.width, _ = fmt.Fprintf(p.terminal, "\rraftscope: %s: %2d%%", p.doing, min(99, 100*done/total))
+		p.due = now.Add(slowAfter / 4)
+	}
+}
+
+// unwatched has the methods of a load.Sink that only the cockpit needs.
+type unwatched struct{}
+
+// Reached implements load.Sink.
+func (unwatched) Reached(_, _ int64) {}
+
+// Waits implements load.Sink.
+func (unwatched) Waits(string) {}

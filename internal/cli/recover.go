@@ -1,0 +1,122 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/incident/evidence"
+	"raftscope/replay"
+)
+
+func newRecover(s streams) *cobra.Command {
+	var look cockpitFlags
+	var files incidentFlags
+	var keep keepFlag
+	var peers bool
+	c := &cobra.Command{
+		Use:   "recover [flags] DIR... [--keep SERVER...]",
+		Short: "Say what a recovery from a lost quorum would keep and lose",
+		Long: "Say what a recovery with a peers.json would do if you keep some servers: what\n" +
+			"survives, what is lost, what becomes committed, and which servers would be a better\n" +
+			"choice. The command only reads. It recovers nothing.\n\n" +
+			"DIR is the data folder of a server, or a folder with several. Add those of lost\n" +
+			"servers if you have them: they show what you would lose. Without --keep, the\n" +
+			"command keeps the servers of a peers.json in DIR, or else all. It refuses a wrong\n" +
+			"peers.json, and first names each file that it cannot use.\n\n" +
+			"In a terminal, press space to try the recovery on copies, in virtual time.",
+		Example: "  raftscope recover incident --keep consul-1 consul-3\n" +
+			"  raftscope recover incident --keep consul-3 --peers > peers.json",
+		RunE: func(c *cobra.Command, args []string) error {
+			paths, servers := keep.split(args)
+			switch err := look.check(); {
+			case err != nil:
+				return &usageError{c.CommandPath(), err}
+			case len(paths) == 0 && len(files.as) == 0:
+				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one DIR")}
+			case peers && (files.text || files.asJSON):
+				return &usageError{c.CommandPath(), errors.New("got --peers with --text or --json, expected one of them")}
+			}
+			return cleanly(c, s, func() error {
+				in, err := files.open(c, s, paths)
+				if err != nil {
+					return err
+				}
+				if in.Cluster == nil {
+					return fmt.Errorf("there are only server logs in %s, expected data folders", replay.JoinAnd(paths))
+				}
+				r, err := in.Cluster.Recover(servers)
+				switch p := files.cockpit(s, look); {
+				case err != nil:
+					return err
+				case peers:
+					return writePeers(s, r)
+				case p != nil:
+					return p.showIncident(c.Context(), in, titleOf(paths), r.Names())
+				case files.asJSON:
+					return writeJSON(s.out, r)
+				}
+				_, err = io.WriteString(s.out, r.Report(columns(s.out)))
+				return err
+			})
+		},
+	}
+	keep.args = c.Flags().NArg
+	c.Flags().Var(&keep, "keep", "keep these servers: `SERVER...`")
+	c.Flags().BoolVar(&peers, "peers", false, "print only the peers.json")
+	files.add(c)
+	look.add(c)
+	return c
+}
+
+// writePeers prints a peers.json for a script, and its warnings to standard error.
+func writePeers(s streams, r *evidence.Recovery) error {
+	if r.Incomplete != "" {
+		return errors.New(r.Incomplete)
+	}
+	for _, warning := range slices.Concat(r.Doubts, r.Warnings) {
+		fmt.Fprintln(s.err, "raftscope:", warning)
+	}
+	_, err := io.WriteString(s.out, r.PeersJSON())
+	return err
+}
+
+// keepFlag is --keep, which takes the arguments after it too.
+type keepFlag struct {
+	args    func() int // how many arguments have been parsed
+	before  int        // the number of arguments before the first --keep
+	servers []string
+}
+
+func (k *keepFlag) String() string { return strings.Join(k.servers, ",") }
+func (k *keepFlag) Type() string   { return "strings" }
+
+func (k *keepFlag) Set(value string) error {
+	if k.servers == nil {
+		k.before = k.args()
+	}
+	k.servers = append(k.servers, strings.Split(value, ",")...)
+	return nil
+}
+
+// split tells paths from servers. If --keep comes first, the last arguments that exist are the paths.
+func (k *keepFlag) split(args []string) (paths, servers []string) {
+	if k.servers == nil {
+		return args, nil
+	}
+	if k.before > 0 {
+		return args[:k.before], slices.Concat(k.servers, args[k.before:])
+	}
+	at := len(args)
+	for ; at > 0; at-- {
+		if _, err := os.Stat(args[at-1]); err != nil {
+			break
+		}
+	}
+	return args[at:], slices.Concat(k.servers, args[:at])
+}

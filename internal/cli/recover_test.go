@@ -1,0 +1,106 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestRecoverHidesNothing(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if status, _, errs := call(t.Context(), "", "run", "--files", "all", "outage"); status != statusOK {
+		t.Fatal(errs)
+	}
+	const alpha = `{"id": "alpha", "address": "alpha"}`
+	for path, text := range map[string]string{
+		"good/peers.json":    "[" + alpha + "]",
+		"id/peers.json":      `[{"id": "Alpha", "address": "alpha"}]`,
+		"addr/peers.json":    `[{"id": "alpha", "addr": "alpha"}]`,
+		"comma/peers.json":   "[\n" + alpha + ",\n]",
+		"quotes/peers.json":  "[\n{“id”: 1}]",
+		"space/peers.json":   `[{"id": "alpha", "address": "alpha\u00a0"}]`,
+		"bom/peers.json":     "\ufeff[" + alpha + "]",
+		"utf16/peers.json":   "\xff\xfe[\x00]\x00",
+		"empty/peers.json":   "",
+		"cut/new-peers.json": "[" + alpha,
+		"list/peers.json":    `["10.0.0.1:8300"]`,
+		"old/peers.json":     `["alpha"]`,
+		"twice/peers.json":   "[" + alpha + "][]",
+		"gamma/peers.json":   `[{"id": "gamma", "address": "gamma"}]`,
+		"done/peers.info":    "[" + alpha + "]",
+		"zip/beta.zip":       "PK\x03\x04",
+		"odd/beta.enc":       "\x01\x02\x03",
+		"cut.db/raft.db":     "\x01\x02\x03",
+		"dot/.beta/raft.db":  "",
+		"notes/notes.txt":    "nothing of raft",
+		"all/picture.png":    "\x89PNG",
+		"all/beta/db.sqlite": "SQLite format 3\x00",
+		"lone/db.sqlite":     "SQLite format 3\x00",
+	} {
+		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, c := range []struct{ args, begins string }{
+		{"all", "You need no recovery"},
+		{"all good/peers.json", "If you keep alpha, you lose"},
+		{"all id", "raftscope: In id/peers.json, the ID Alpha is not that of any server"},
+		{"all addr", "raftscope: In addr/peers.json, server number 1 lacks its id or its address. Raft refuses that."},
+		{"all comma", "raftscope: comma/peers.json is unreadable: line 2 has a comma before the closing ]."},
+		{"all quotes", `raftscope: quotes/peers.json is unreadable: line 2 is not JSON at '\u201c'.`},
+		{"all space", `raftscope: In space/peers.json, the address of alpha is "alpha\u00a0", with a space`},
+		{"all bom", "raftscope: bom/peers.json is unreadable: it begins with a byte order mark (BOM)."},
+		{"all utf16", "raftscope: utf16/peers.json is unreadable: it looks like UTF-16."},
+		{"all empty", "raftscope: empty/peers.json is unreadable: it is empty."},
+		{"all cut", "raftscope: cut/new-peers.json is unreadable: it ends before its closing bracket."},
+		{"all list", "raftscope: In list/peers.json, the servers are only addresses. Raft needs protocol 2"},
+		{"all good gamma", "raftscope: gamma/peers.json differs from good/peers.json."},
+		{"all/alpha gamma", "raftscope: gamma/peers.json lists gamma, whose files are not here."},
+		{"all old", "! In old/peers.json, the servers are only addresses."},
+		{"all twice", "! In twice/peers.json, there is more after the list."},
+		{"all id --keep gamma", "! In id/peers.json, the ID Alpha"},
+		{"all bom --keep gamma", "! bom/peers.json is unreadable"},
+		{"all good --keep gamma", "! good/peers.json lists alpha, but this prediction is for gamma."},
+		{"all done", "! done/peers.info is the peers.json of an earlier recovery."},
+		{"all/alpha zip", "! zip/beta.zip is a zip archive"},
+		{"all cut.db", "! cut.db/raft.db is a binary file"},
+		{"all dot", "! dot/.beta is a hidden folder"},
+		{"all notes", "! notes/notes.txt is text without lines of raft."},
+		{"all notes/notes.txt", "! notes/notes.txt is text without lines of raft."},
+		{"all --as beta=all/picture.png", "! all/picture.png is a picture."},
+	} {
+		args := append([]string{"recover"}, strings.Fields(c.args)...)
+		status, out, errs := call(t.Context(), "", args...)
+		got := strings.Join(strings.Fields(filepath.ToSlash(out+errs)), " ")
+		refused, doubts := strings.HasPrefix(c.begins, "raftscope:"), strings.HasPrefix(c.begins, "!")
+		if !strings.HasPrefix(got, c.begins) || (status == statusInput) != refused || doubts && strings.Contains(got, "you lose nothing") {
+			t.Errorf("%s: got status %d and %s, expected %s", c.args, status, got, c.begins)
+		}
+		var result struct{ Doubts []string }
+		status, out, _ = call(t.Context(), "", append(args, "--json")...)
+		if err := json.Unmarshal([]byte(out), &result); (err != nil) != refused || (status == statusInput) != refused || (len(result.Doubts) > 0) != doubts {
+			t.Errorf("%s --json: got status %d and %s", c.args, status, out)
+		}
+	}
+
+	// These are found, not named.
+	var result struct{ Unread []struct{ Path string } }
+	_, out, errs := call(t.Context(), "", "recover", ".", "--keep", "gamma", "--json")
+	if err := json.Unmarshal([]byte(out), &result); err != nil {
+		t.Fatal(err, errs)
+	}
+	var unread []string
+	for _, u := range result.Unread {
+		if !strings.HasSuffix(u.Path, "peers.json") {
+			unread = append(unread, filepath.ToSlash(u.Path))
+		}
+	}
+	if got, want := strings.Join(unread, " "), "lone/db.sqlite odd/beta.enc zip/beta.zip dot/.beta cut.db/raft.db"; got != want {
+		t.Errorf("unread: got %s, expected %s", got, want)
+	}
+}

@@ -1,0 +1,131 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/url"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/draw"
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/report"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/scenario"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+)
+
+func newReport(s streams) *cobra.Command {
+	var read readFlags
+	var force bool
+	c := &cobra.Command{
+		Use:   "report [flags] FILE... [ROOT]",
+		Short: "Print a page about a write, to paste into an issue",
+		Long: "Print a page about a write: what became of it and why, where the time went, what\n" +
+			"happened, and how to reproduce it. The page is Markdown. Its picture is a file in the\n" +
+			"current folder.\n\n" +
+			"ROOT is the write, or anything else. \"raftscope help tree\" explains it.\n" +
+			"Without ROOT, the page is about the newest write that failed or got lost. If there\n" +
+			"is none, it is about the newest entries that a node removed, or else about the\n" +
+			"slowest write.",
+		Example: "  raftscope report run.rsc\n" +
+			"  raftscope report run.rsc exec#12 > page.md",
+		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
+		RunE: func(c *cobra.Command, args []string) error {
+			paths, name := splitRoot(args)
+			r, err := readRecording(c.Context(), paths, read, s.err)
+			if err != nil {
+				return err
+			}
+			root, why := (*replay.Machine)(nil), ""
+			if name == "" {
+				root, why = report.Pick(r.view)
+			}
+			if root == nil {
+				if root, err = r.root(name); err != nil {
+					return err
+				}
+			}
+			picture, err := savePicture(r.view, root, r.in, force)
+			if err != nil {
+				return err
+			}
+			src := report.Source{
+				File: r.in.names(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
+				Copies: copiedFiles(r.timeline), Commands: commandsOf(r, s.err),
+			}
+			if _, err := io.WriteString(s.out, report.Page(r.view, root, src)); err != nil {
+				return err
+			}
+			if why != "" {
+				fmt.Fprintf(s.err, "The page is about %s, %s.\n", root.Name(), why)
+			}
+			_, err = fmt.Fprintf(s.err, "The picture is %s. Drop this file into the issue, in place of the line that begins with ![\n", frames.Clean(picture))
+			return err
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	read.add(c)
+	c.Flags().BoolVar(&force, "force", false, "overwrite the picture")
+	return c
+}
+
+// savePicture draws a machine and returns the name of the file.
+func savePicture(v replay.View, root *replay.Machine, in *input, force bool) (name string, err error) {
+	name = draw.Name(in.paths[0], root, ".png")
+	options := draw.Options{File: in.String()}
+	picture := draw.Tree(v, root, options)
+	if moments := report.Moments(v, root); moments != nil {
+		options.Title = narrate.HeadlineOf(v, root).Text
+		picture = draw.Logs(moments, options)
+	}
+	_, err = draw.Save(name, picture, draw.Look{Theme: scene.Light}, force)
+	if errors.Is(err, fs.ErrExist) {
+		err = fmt.Errorf("%s already exists and is another picture. To overwrite it, add --force", name)
+	}
+	return name, err
+}
+
+// scriptMax is the longest scenario in a page, in bytes. GitHub accepts 65,536 characters in an issue.
+const scriptMax = 30_000
+
+// commandsOf returns the scenario that gives a run again. If there is none, it tells the user what to do.
+func commandsOf(r *recording, warn io.Writer) []string {
+	lines, err := scenario.Recorded(r.view)
+	switch {
+	case r.timeline.Joined():
+		err = errors.New("it happened on real servers")
+	case err != nil:
+	case r.header.Payload != "":
+		err = errors.New("it does not have all that the clients wrote")
+	case len(lines) == 0:
+		err = errors.New("it has no commands")
+	case len(strings.Join(lines, "\n")) > scriptMax:
+		err = errors.New("there are too many commands")
+	default:
+		return lines
+	}
+	fmt.Fprintf(warn, "Attach the recording too, in a .zip file. The page cannot say how to reproduce the run: %s\n", oneLine(err))
+	return nil
+}
+
+// copiedFiles returns the raft.db files that the nodes started with: "n1 with alpha.db".
+func copiedFiles(t *replay.Timeline) (all []string) {
+	for i := range t.Events() {
+		e := t.Event(i)
+		if e.Type != sm.Command || !strings.HasPrefix(e.Text, "forge ") {
+			continue
+		}
+		if forge, ok := grammar.Recorded(e.Text).(grammar.Forge); ok && forge.From != "" {
+			all = append(all, strings.Join(forge.Nodes, " and ")+" with "+filepath.Base(forge.From))
+		}
+	}
+	return all
+}

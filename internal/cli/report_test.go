@@ -1,0 +1,61 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftscope/internal/testing/race"
+)
+
+// TestReport: the page says how to get the run again, and the picture never replaces another file.
+func TestReport(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	incident, err := filepath.Abs("../../testdata/stores/incident.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	run := func(want int, args ...string) (out, errs string) {
+		t.Helper()
+		status, out, errs := command(t, args...)
+		if status != want {
+			t.Fatalf("%v: status %d, %s", args, status, errs)
+		}
+		return out, errs
+	}
+	run(0, "run", "--record", "run.rsc", "lost-write")
+	page, errs := run(0, "report", "run.rsc")
+	if !strings.Contains(page, "](run-exec107.png)") || !strings.Contains(page, "\nraftscope run --force --record again-run.rsc - <<'END'\ncluster ") {
+		t.Error(page)
+	}
+	if strings.Count(errs, "\n") != 2 || !strings.Contains(errs, "run-exec107.png") {
+		t.Error(errs)
+	}
+	if again, _ := run(0, "report", "run.rsc"); again != page {
+		t.Errorf("the second page differs:\n%s", again)
+	}
+	if err := os.WriteFile("run-exec107.png", []byte("mine"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out, errs := run(2, "report", "run.rsc"); out != "" || !strings.Contains(errs, "--force") {
+		t.Errorf("%s%s", out, errs)
+	}
+	run(0, "report", "run.rsc", "--force")
+
+	// If the recording does not have all that the clients wrote, its commands would give another run.
+	run(0, "run", "--record", "own.rsc", "--payload", "prefix=5", "lost-write")
+	if out, errs := run(0, "report", "own.rsc"); strings.Contains(out, "<<") || !strings.Contains(errs, "Attach the recording") {
+		t.Errorf("%s%s", out, errs)
+	}
+
+	// Copies of raft.db files can have entries that got lost, though nobody wrote them in this run.
+	run(0, "run", "--record", "incident.rsc", incident)
+	out, _ := run(0, "report", "incident.rsc")
+	if !strings.HasPrefix(out, "## n1 removed its entries 6–7\n") || !strings.Contains(out, ": n1 with alpha.db, n2 with beta.db, n3 with gamma.db.") {
+		t.Error(out)
+	}
+}

@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/scenario"
+	"raftscope/replay/frames"
+)
+
+// reseedMax is the highest seed that --reseed tries.
+const reseedMax = 1000
+
+// addReseed adds the flag to run.
+func addReseed(flags *pflag.FlagSet, to *bool) {
+	flags.BoolVar(to, "reseed", false, fmt.Sprintf("print the scenario with a seed that passes, up to %d", reseedMax))
+}
+
+// checkReseed refuses the flags that are about a transcript or a single run.
+func checkReseed(given *pflag.FlagSet) error {
+	return notBoth(given, "reseed", "verify", "schedules", "record", "files", "explain", "stats", "pause",
+		"real", "moves", "depth", "kind", "json", grammar.ClockOption)
+}
+
+// reseed prints a scenario with the first seed that passes, up to last.
+func reseed(ctx context.Context, s streams, file *grammar.File, last uint64) error {
+	if err := engine.Reproducible(); err != nil {
+		return err
+	}
+	say := func(format string, args ...any) {
+		fmt.Fprintf(s.err, "raftscope: %s\n", frames.Clean(fmt.Sprintf(format, args...)))
+	}
+	const progressEvery = 5 * time.Second
+	due := time.Now().Add(progressEvery)
+	seed, err := scenario.Reseed(ctx, file, last, func(failed int) {
+		if now := time.Now(); now.After(due) {
+			due = now.Add(progressEvery)
+			say("tried %d of %d seeds. Ctrl-C stops", min(uint64(failed), last), last)
+		}
+	})
+	switch {
+	case errors.As(err, new(*scenario.NoSeedError)):
+		say("%s", err)
+		return errFailed
+	case err != nil:
+		return err
+	case seed == file.Cluster.Seed:
+		say("%s already passes with its seed %d", file.Name, seed)
+	default:
+		say("%s passes with seed %d instead of %d", file.Name, seed, file.Cluster.Seed)
+	}
+	_, err = io.WriteString(s.out, file.WithSeed(seed))
+	return err
+}
+
+// blameFirstElection says if a scenario has failed because of its first election. It takes what the run has returned.
+func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v scenario.Verdict, failed error) {
+	if chosen := file.Cluster.Leader; chosen != "" && v.Failed > 0 && failed == nil {
+		if why := engine.Unelected(v.Kept.View(), chosen); why != "" {
+			fmt.Fprintf(w, "raftscope: no election was won. %s\n", why)
+		}
+	}
+	wrong, ok := scenario.BlameLeader(ctx, file, v, failed)
+	if !ok {
+		return
+	}
+	name := shellWord(file.Name)
+	if file.Name == "stdin" {
+		name = stdinName
+	}
+	fmt.Fprintln(w, frames.Clean(fmt.Sprintf("raftscope: %s won the first election, but line %d passes if %s wins it.",
+		wrong.Won, wrong.At.Line, strings.Join(wrong.Better, " or "))))
+	fmt.Fprintln(w, frames.Clean(fmt.Sprintf("Add leader=%s to the cluster command, or search for a seed: raftscope run --reseed %s",
+		wrong.Better[0], name)))
+}

@@ -1,0 +1,231 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"syscall"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond/words"
+	"raftscope/replay/frames"
+	"raftscope/tui"
+)
+
+// Exit statuses.
+const (
+	statusOK          = 0
+	statusFailed      = 1
+	statusInput       = 2
+	statusInterrupted = 130
+)
+
+// errFailed is returned by a subcommand that has already printed what failed.
+var errFailed = errors.New("something failed")
+
+// usageError is an error in the command line.
+type usageError struct {
+	command string // its help is suggested
+	err     error
+}
+
+func (e *usageError) Error() string { return e.err.Error() }
+func (e *usageError) Unwrap() error { return e.err }
+
+// streams are the input and output of a subcommand. Tests replace them.
+type streams struct {
+	in       io.Reader
+	out, err io.Writer
+
+	cockpit func(context.Context, tui.Source, tui.Options) error     // nil: tui.Run
+	signals func(context.Context) (ctx context.Context, stop func()) // nil: signals are not handled
+
+	shortfall func() string // nil: nothing is said about this system
+	watched   bool          // the process is raftscope itself, so screens get a watchdog
+}
+
+// execute runs a command line and returns the exit status.
+func execute(ctx context.Context, args []string, s streams) int {
+	if s.cockpit == nil {
+		s.cockpit = tui.Run
+	}
+	if s.signals == nil {
+		s.signals = func(ctx context.Context) (context.Context, func()) { return ctx, func() {} }
+	}
+	if s.shortfall == nil {
+		s.shortfall = func() string { return "" }
+	}
+	root := newRoot(s)
+	root.SetArgs(append([]string{}, args...)) // with nil, cobra would read os.Args
+	root.SetIn(s.in)
+	root.SetOut(s.out)
+	root.SetErr(s.err)
+	warnRepeated(root, args)
+	err := root.ExecuteContext(ctx)
+	if line := s.shortfall(); line != "" {
+		fmt.Fprintln(s.err, "raftscope:", line)
+	}
+	return printError(err, s.err)
+}
+
+// printError prints an error on one line, with a hint if the usage was wrong, and returns the
+// exit status.
+func printError(err error, w io.Writer) int {
+	if err == nil {
+		return statusOK
+	}
+	if errors.Is(err, errFailed) {
+		return statusFailed
+	}
+	var sig *signalError
+	switch {
+	case errors.Is(err, syscall.EPIPE): // a reader like head has closed the pipe
+		return (&signalError{syscall.SIGPIPE}).status()
+	case errors.As(err, &sig):
+		fmt.Fprintln(w, "raftscope:", sig)
+		return sig.status()
+	case errors.Is(err, context.Canceled):
+		fmt.Fprintln(w, "raftscope: interrupted")
+		return statusInterrupted
+	}
+	fmt.Fprintln(w, "raftscope:", oneLine(err))
+	var usage *usageError
+	if errors.As(err, &usage) {
+		fmt.Fprintf(w, "For help, type: %s --help\n", usage.command)
+	}
+	if errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck) {
+		return statusFailed
+	}
+	return statusInput
+}
+
+func oneLine(err error) string {
+	return frames.Clean(strings.Join(strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' }), "; "))
+}
+
+func newRoot(s streams) *cobra.Command {
+	var look cockpitFlags
+	var cluster clusterFlags
+	var record recordFlags
+	root := &cobra.Command{
+		Use:   "raftscope [flags]",
+		Short: "An interactive terminal debugger for raft write paths",
+		Long: "raftscope is an interactive terminal debugger for raft write paths.\n\n" +
+			"It runs a cluster of unmodified hashicorp/raft in virtual time. You write, step\n" +
+			"and inject faults, and see every request, log entry, message and disk operation.\n\n" +
+			"Without a command, raftscope starts a cluster, waits for a leader and opens the\n" +
+			"cockpit. Press ? there for help.",
+		Example: "  raftscope                    start 3 nodes\n" +
+			"  raftscope --nodes 5          start 5 nodes\n" +
+			"  raftscope --clock=wall       run on real timers and disks, with fsync\n" +
+			"  raftscope open truncation    step through a scenario\n" +
+			"  raftscope open DIR           compare the data folders and logs of your servers\n" +
+			"  raftscope learn              take a course on raft",
+		SilenceErrors: true,
+		SilenceUsage:  true,
+	}
+	root.CompletionOptions.DisableDefaultCmd = true
+	root.SetUsageFunc(func(c *cobra.Command) error { return writeUsage(c.OutOrStderr(), c, columns(s.out)) })
+	root.SetFlagErrorFunc(flagError)
+	addGroup(root, "Run a cluster", newBug(s), newExplore(s), newLearn(s), newResume(s), newRun(s), newShrink(s))
+	addGroup(root, "Open scenarios, and the files and logs of your servers", newOpen(s), newRecover(s))
+	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDiff(s), newDraw(s), newEvents(s), newExport(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newMerge(s), newNodes(s), newReport(s), newShare(s), newSlow(s), newTree(s))
+	help := newHelp(s)
+	root.SetHelpCommand(help)
+	addGroup(root, "Other commands", newCompletion(s), help, newKinds(s), newVersion(s))
+	root.Args = func(c *cobra.Command, args []string) error {
+		if len(args) > 0 {
+			return unknownCommand(c, args...)
+		}
+		return nil
+	}
+	root.RunE = func(c *cobra.Command, _ []string) error {
+		what, err := cluster.value()
+		if err := cmp.Or(err, look.check(), record.check(c.Flags())); err != nil {
+			return &usageError{c.CommandPath(), err}
+		}
+		term, err := s.terminal("raftscope run SCENARIO")
+		if err != nil {
+			return err
+		}
+		p := &cockpit{s: s, term: term, flags: look}
+		return cleanly(c, s, func() error {
+			return p.showLive(c.Context(), liveRun{cluster: what, first: firstCommands(what), record: record})
+		})
+	}
+	cluster.add(root)
+	record.add(root.Flags())
+	look.add(root)
+	addVersionFlag(root, s)
+	return root
+}
+
+// firstCommands run before the cockpit opens. A cluster without a leader accepts no writes,
+// so they wait for one. Then they let the election's last messages arrive, so that the first steps are about the user's write.
+func firstCommands(c grammar.Cluster) []grammar.Command {
+	if !c.Start {
+		return nil
+	}
+	cmds, err := grammar.ParseLine(1, "run until leader ; advance 200ms")
+	if err != nil {
+		panic(err) // the command is valid
+	}
+	return cmds
+}
+
+// statusOf returns the exit status for an error that is not printed.
+func statusOf(err error) int {
+	var sig *signalError
+	if errors.As(err, &sig) {
+		return sig.status()
+	}
+	return statusInterrupted
+}
+
+// addGroup adds commands under a title in the help.
+func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: title, Title: title})
+	for _, c := range commands {
+		c.GroupID = title
+	}
+	root.AddCommand(commands...)
+}
+
+func unknownCommand(c *cobra.Command, args ...string) error {
+	word := args[0]
+	if _, err := os.Stat(word); err == nil {
+		return fmt.Errorf("%s is no command. To open it, type: raftscope open %s", word, shellWords(args))
+	}
+	return &usageError{c.CommandPath(), words.Unknown("command", word, commandNames(c))}
+}
+
+func commandNames(c *cobra.Command) []string {
+	var names []string
+	for _, sub := range c.Commands() {
+		if sub.IsAvailableCommand() && sub.Name() != "help" {
+			names = append(names, sub.Name())
+		}
+	}
+	return names
+}
+
+// arguments checks the number of arguments; a negative most means any number.
+func arguments(least, most int, what string) cobra.PositionalArgs {
+	return func(c *cobra.Command, args []string) error {
+		if len(args) < least || most >= 0 && len(args) > most {
+			if len(args) == 0 {
+				return &usageError{c.CommandPath(), fmt.Errorf("missing argument: expected %s", what)}
+			}
+			return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected %s", replay.Plural(len(args), "argument"), what)}
+		}
+		return nil
+	}
+}

@@ -1,0 +1,217 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/scenario"
+	"raftscope/replay/cond/words"
+	"raftscope/replay/frames"
+)
+
+// verifyMax is the largest number of runs for --verify and --schedules.
+const verifyMax = 1_000_000
+
+// runFlags are the flags of run.
+type runFlags struct {
+	verify  int
+	many    int // schedules
+	stats   bool
+	pause   time.Duration
+	explain bool
+	reseed  bool
+	print   grammar.PrintOptions
+	record  recordFlags
+	files   string
+}
+
+func newRun(s streams) *cobra.Command {
+	var f runFlags
+	var random randomFlags
+	c := &cobra.Command{
+		Use:   "run [flags] SCENARIO",
+		Short: "Run a scenario and print what happens",
+		Long: "Run a scenario and print what happens: each line with its effects.\n\n" +
+			"SCENARIO is a file, the name of a scenario that ships with raftscope, or - for\n" +
+			"standard input. docs/grammar.md describes all commands.",
+		Example: "  raftscope run scenario.txt\n" +
+			"  raftscope run truncation\n" +
+			"  raftscope run --clock=wall scenario.txt\n" +
+			"  echo 'run until leader; write leader set x 1 wait' | raftscope run -",
+		Args: random.checkArgs,
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return random.run(c, s, f)
+			}
+			if err := cmp.Or(checkReseed(c.Flags()), f.check(c.Flags()), f.record.check(c.Flags())); err != nil {
+				return &usageError{c.CommandPath(), err}
+			}
+			if f.many > 0 {
+				warnUnused(c, "with --schedules", "stats", "explain", "real", "moves", "depth", "kind", "json")
+			}
+			if f.files == "" {
+				warnUnused(c, "without a folder", "files")
+			}
+			file, err := readScenario(args[0], s.in)
+			if err != nil {
+				return err
+			}
+			if c.Flags().Changed(grammar.ClockOption) {
+				file.Cluster.Wall = random.explore.cluster.cluster.Wall
+				if err := file.Cluster.Check(); err != nil {
+					return fmt.Errorf("%s: %w", file.Name, err)
+				}
+			}
+			if len(file.Commands()) == 0 {
+				fmt.Fprintf(s.err, "raftscope: warning: %s has no commands, so nothing is checked\n", frames.Clean(file.Name))
+			}
+			if err := f.record.checkInputs(file); err != nil {
+				return err
+			}
+			reachOf(c.Context(), file).name(s.err)
+			return cleanly(c, s, func() error { return run(c.Context(), s, f, file) })
+		},
+		ValidArgsFunction: completeScenario,
+	}
+	flags := c.Flags()
+	flags.BoolVar(&f.explain, "explain", false, "say in sentences what happened and why")
+	addNumber(flags, &f.verify, "verify", 1, verifyMax, "run `N` times, and report differences")
+	addNumber(flags, &f.many, "schedules", 1, verifyMax, "run `N` schedules, and say which expectations always hold")
+	addReseed(flags, &f.reseed)
+	flags.BoolVar(&f.stats, "stats", false, "print statistics to standard error at the end")
+	addDuration(flags, &f.pause, "pause", 0, time.Minute, "make random pauses of up to `DURATION` of real time")
+	flags.BoolVar(&f.print.Real, "real", false, "print wall-clock durations too, which differ between runs")
+	flags.BoolVar(&f.print.Moves, "moves", false, "print every change of state in trees")
+	addNumber(flags, &f.print.Depth, "depth", 0, grammar.DepthMax, "print only `N` levels of trees (default: all)")
+	flags.StringSliceVar(&f.print.Kinds, "kind", nil, "print only these `KINDS` in trees, like exec,append")
+	flags.BoolVar(&f.print.JSON, "json", false, "print trees and events as JSON")
+	flags.StringVar(&f.files, "files", "", "put each node's data folder and log into a new `DIR`")
+	f.record.add(flags)
+	random.add(c)
+	return c
+}
+
+// check refuses flags that do not work together, and unknown kinds.
+func (f *runFlags) check(given *pflag.FlagSet) error {
+	if err := cmp.Or(notBoth(given, "verify", "schedules"), notBoth(given, "record", "verify", "schedules"), notBoth(given, "files", "verify", "schedules")); err != nil {
+		return err
+	}
+	if _, err := os.Lstat(f.files); err == nil {
+		return fmt.Errorf("--files: %s exists, expected a new folder", f.files)
+	}
+	var names []string
+	known := map[string]bool{}
+	for _, k := range grammar.Kinds() {
+		names = append(names, k.Name)
+		known[k.Name] = true
+	}
+	for _, kind := range f.print.Kinds {
+		if !known[kind] {
+			return fmt.Errorf("--kind: %w", words.Unknown("kind", kind, names))
+		}
+	}
+	return nil
+}
+
+func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err error) {
+	if f.reseed {
+		return reseed(ctx, s, file, reseedMax)
+	}
+	opt := scenario.Options{Print: f.print, Pause: f.pause, Explain: f.explain, Files: f.files}
+	if f.many > 0 || f.verify > 0 {
+		if file.Cluster.Wall {
+			return errors.New("--verify and --schedules need virtual time, because each run on the wall clock is different")
+		}
+		if err := engine.Reproducible(); err != nil {
+			return err
+		}
+	}
+	if f.many > 0 {
+		always, err := scenario.Schedules(ctx, file, f.many, s.out, opt)
+		if err == nil && !always {
+			err = errFailed
+		}
+		return err
+	}
+	var verdict scenario.Verdict
+	equal := true
+	if f.verify > 0 {
+		var v scenario.Verification
+		verdict, v, err = scenario.Verify(ctx, file, f.verify, s.out, s.out, opt)
+		if err == nil {
+			equal = v.Equal == v.Runs
+			_, err = fmt.Fprintf(s.out, "= %d of %d runs are equal, digest %s\n", v.Equal, v.Runs, v.Digest)
+		}
+	} else {
+		verdict, err = runOnce(ctx, file, s, f.record, opt)
+	}
+	blameFirstElection(ctx, s.err, file, verdict, err)
+	if f.stats {
+		writeStats(s.err, verdict, file.Cluster.Wall)
+	}
+	if err != nil {
+		return err
+	}
+	if f.files != "" {
+		fmt.Fprintf(s.out, "= the files are saved. To look at them, type: raftscope open %s\n", shellWord(f.files))
+	}
+	if !verdict.OK() || !equal {
+		return errFailed
+	}
+	return nil
+}
+
+// runOnce runs a scenario and records it if requested. If the recording stops early, the
+// error is printed immediately, and the run fails at its end.
+func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, opt scenario.Options) (scenario.Verdict, error) {
+	if f.path == "" {
+		return scenario.Run(ctx, file, s.out, opt)
+	}
+	if err := scenario.CheckClock(file, opt); err != nil { // before there is an empty recording
+		return scenario.Verdict{}, err
+	}
+	rec, err := f.create(file.Cluster.Seed, file.Cluster.Wall, func(err error) {
+		fmt.Fprintf(s.err, "raftscope: %s\n", frames.Clean(err.Error()))
+	})
+	if err != nil {
+		return scenario.Verdict{}, err
+	}
+	opt.Out = rec
+	verdict, err := scenario.Run(ctx, file, s.out, opt)
+	broken := rec.Err()
+	if closed := rec.Close(); err == nil {
+		err = closed
+	}
+	if err == nil && broken != nil {
+		err = errFailed
+	}
+	return verdict, cmp.Or(err, rec.settle(s.err, err != nil || !verdict.OK()))
+}
+
+// writeStats prints the statistics of a run.
+func writeStats(w io.Writer, v scenario.Verdict, wall bool) {
+	stats := v.Status.Stats
+	virtual, speed := time.Duration(v.Status.At), 0.0
+	if stats.Real > 0 {
+		speed = float64(virtual) / float64(stats.Real)
+	}
+	fmt.Fprintf(w, "instants    %d\nevents      %d\nmachines    %d\nviolations  %d\nquiet       %d messages, only counted\n",
+		stats.Instants, stats.Events, stats.Machines, stats.Violations, stats.Quiet)
+	if wall {
+		fmt.Fprintf(w, "time        %s on the wall clock\n", virtual.Round(time.Millisecond))
+	} else {
+		fmt.Fprintf(w, "time        %s virtual in %s real, %.0fx\n", virtual, stats.Real.Round(time.Millisecond), speed)
+	}
+	fmt.Fprintf(w, "goroutines  %d\nfiles       %d open\nmemory      %.1f MiB of heap\n",
+		stats.Goroutines, stats.Files, float64(stats.Heap)/(1<<20))
+}

@@ -1,0 +1,51 @@
+//go:build unix
+
+package cli
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/tui"
+)
+
+// The cockpit opens before the join has begun.
+func TestServersInTheCockpit(t *testing.T) {
+	recordServers(t)
+	for line, name := range map[string]string{"replay n1.rsc n2.rsc n3.rsc": "n1.rsc +2", "open n1.rsc n2.rsc": "n1.rsc +1", "open n2.rsc": "n2.rsc", "open .": "001"} {
+		status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
+			if l := src.Loading(); l.Done || l.Bytes > 0 || src.Name != name {
+				t.Errorf("%s: %q, before it was read: %+v", line, src.Name, l)
+			}
+			err := src.Load(ctx)
+			if l := src.Loading(); !l.Done || !l.Complete || l.Damage != "" || l.Size == 0 || l.Bytes != l.Size || !src.Timeline.Joined() {
+				t.Errorf("%s: after it was read: %+v", line, l)
+			}
+			if err := src.Brancher.Check(src.Timeline.View()); !errors.Is(err, engine.ErrReal) {
+				t.Errorf("%s: acting gives %v", line, err)
+			}
+			return err
+		}, strings.Fields(line)...)
+		if status != 0 || errs != "" {
+			t.Errorf("%s: status %d, errors %q", line, status, errs)
+		}
+	}
+}
+
+func TestServersFollowed(t *testing.T) {
+	recordServers(t)
+	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
+		go src.Load(ctx) // never canceled
+		until(t, "all writes were read", func() bool { return src.Loading().Following && src.Timeline.View().Calls() == 10 })
+		if l := src.Loading(); l.Done || l.Complete {
+			t.Errorf("the servers still run: %+v", l)
+		}
+		return nil
+	}, "replay", "--follow", ".")
+	if status != 0 || errs != "" {
+		t.Errorf("status %d, errors %q", status, errs)
+	}
+}

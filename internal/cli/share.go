@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/internal/script/share"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+)
+
+func newShare(s streams) *cobra.Command {
+	var at string
+	c := &cobra.Command{
+		Use:   "share [flags] FILE",
+		Short: "Print one line that opens the same run on another computer",
+		Long: "Print one line that opens the same run on another computer.\n\n" +
+			"Paste the line into a chat or an issue. It contains the commands of the run,\n" +
+			"with all keys, values and notes. The receiver's raftscope runs them again, and\n" +
+			"checks that they give the same events. That needs the same version.\n\n" +
+			"If the run is too long for a line, or reads files, send the recording instead.",
+		Example: "  raftscope share run.rsc              share the whole run\n" +
+			"  raftscope share run.rsc --at 412     share it up to event 412\n" +
+			"  raftscope share run.rsc --at 1.5s    share its first 1.5 seconds",
+		Args: arguments(1, -1, "one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			return cleanly(c, s, func() error {
+				if err := refuseServers(c.Context(), args); err != nil {
+					return err
+				}
+				r, err := readCluster(c.Context(), args, readFlags{at: at}, s.err)
+				if err != nil {
+					return err
+				}
+				line, err := origin(r.header).share(c.Context(), r.view)
+				if err != nil {
+					return fmt.Errorf("%s: %w", r.in, err)
+				}
+				_, err = fmt.Fprintln(s.out, line)
+				return err
+			})
+		},
+		ValidArgsFunction: completeRecording,
+	}
+	addAt(c, &at)
+	return c
+}
+
+// share returns the command line that opens a moment of a run.
+func (o origin) share(ctx context.Context, at replay.View) (string, error) {
+	j, err := o.journal(at)
+	if err != nil {
+		return "", err
+	}
+	line, err := share.Line(ctx, j, engine.SessionOptions{})
+	if why := o.excuse(); why != "" && errors.Is(err, engine.ErrDiverged) {
+		return "", fmt.Errorf("%w here, because %s. Send the recording instead", engine.ErrDiverged, why)
+	}
+	return "raftscope open " + line, err
+}
+
+// commandsShown is how many commands of a shared line are printed before they run.
+const commandsShown = 40
+
+// shared returns the run of a shared line. It prints the commands to w before it runs them, because they come from
+// somebody else and may take long.
+func shared(line string, w io.Writer) (liveRun, error) {
+	story, err := share.Parse(line)
+	if err != nil {
+		return liveRun{}, err
+	}
+	return liveRun{cluster: story.Cluster, name: "shared line", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
+		all := append([]string{story.Cluster.String()}, story.Commands()...)
+		fmt.Fprintln(w, "The line runs these commands:")
+		for _, text := range all[:min(len(all), commandsShown)] {
+			fmt.Fprintln(w, " ", frames.Clean(replay.Clip(text, 200)))
+		}
+		if more := len(all) - commandsShown; more > 0 {
+			fmt.Fprintf(w, "  and %d more\n", more)
+		}
+		defer sayIfSlow(w, "they are still running")()
+		s, err := story.Play(ctx, opt)
+		if s != nil && err != nil {
+			return s, "this is not what the sender saw: " + oneLine(err), nil
+		}
+		return s, "this is the shared moment, with the same events as the sender's. Press [ to look back", err
+	}}, nil
+}

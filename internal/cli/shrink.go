@@ -1,0 +1,121 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/grammar"
+	"raftscope/internal/hunt/shrink"
+	"raftscope/internal/save"
+	"raftscope/replay"
+)
+
+// shrinkFlags are the flags of shrink.
+type shrinkFlags struct {
+	output string
+	force  bool
+}
+
+func newShrink(s streams) *cobra.Command {
+	var f shrinkFlags
+	c := &cobra.Command{
+		Use:   "shrink [flags] SCENARIO",
+		Short: "Make a scenario that breaks a rule as short as possible",
+		Long: "Make a scenario shorter and simpler, as long as the same rule breaks for the same\n" +
+			"cause. It keeps the first violation, and prints the result with comments that say\n" +
+			"what happens.\n\n" +
+			"This takes up to a minute. Ctrl-C stops it and keeps the best version so far.",
+		Example: "  raftscope shrink long.txt -o short.txt\n" +
+			"  raftscope shrink wrong-commit",
+		Args: arguments(1, 1, "a SCENARIO"),
+		RunE: func(c *cobra.Command, args []string) error {
+			if f.output == "" {
+				warnUnused(c, "without --output FILE", "force")
+			}
+			file, err := readScenario(args[0], s.in)
+			if err != nil {
+				return err
+			}
+			reachOf(c.Context(), file).name(s.err)
+			return cleanly(c, s, func() error { return f.shrink(c.Context(), s, file) })
+		},
+		ValidArgsFunction: completeScenario,
+	}
+	c.Flags().StringVarP(&f.output, "output", "o", "", "write the result to `FILE`")
+	c.MarkFlagFilename("output", "txt")
+	c.Flags().BoolVar(&f.force, "force", false, "overwrite the FILE of --output")
+	return c
+}
+
+func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) error {
+	var text strings.Builder
+	for _, line := range file.Lines {
+		text.WriteString(line.Text + "\n")
+	}
+	opt := shrink.Options{Name: file.Name, Progress: shorterVersions(s.err)}
+	var result shrink.Result
+	var stopped error
+	work := func() error {
+		if result, stopped = shrink.Shrink(ctx, text.String(), finding.Class{}, opt); result.Scenario == "" {
+			return stopped
+		}
+		return nil
+	}
+	var err error
+	if f.output == "" {
+		if err = work(); err == nil {
+			_, err = io.WriteString(s.out, result.Scenario)
+		}
+	} else {
+		opt.Dir = filepath.Dir(f.output)
+		err = save.File(f.output, f.force, func(name string) error {
+			if err := work(); err != nil {
+				return err
+			}
+			if draft := save.Draft(f.output); stopped != nil && draft != f.output {
+				if err := writeText(draft, false, result.Scenario); err != nil {
+					return err
+				}
+				fmt.Fprintf(s.err, "raftscope: %s is unchanged. The best version so far is %s\n", shellWord(f.output), shellWord(draft))
+				return stopped
+			}
+			return os.WriteFile(name, []byte(result.Scenario), 0o666)
+		})
+	}
+	if errors.Is(err, fs.ErrExist) {
+		return existsError("output", f.output)
+	}
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(s.err, "%s: from %d to %s, in %s\n", result.Diagnosis.Class, result.Before, replay.Plural(result.After, "command"), replay.Plural(result.Runs, "run"))
+	return stopped
+}
+
+// writeText writes a file that appears when it is complete.
+func writeText(path string, force bool, text string) error {
+	if err := save.File(path, force, func(name string) error { return os.WriteFile(name, []byte(text), 0o666) }); err != nil {
+		return fmt.Errorf("write %s: %w", path, err)
+	}
+	return nil
+}
+
+// shorterVersions returns a function that prints a line whenever the scenario has lost commands.
+func shorterVersions(w io.Writer) func(shrink.Step) {
+	last := 0
+	return func(s shrink.Step) {
+		if s.Commands != last {
+			fmt.Fprintf(w, "%s after %s\n", replay.Plural(s.Commands, "command"), replay.Plural(s.Runs, "run"))
+		}
+		last = s.Commands
+	}
+}

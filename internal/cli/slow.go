@@ -1,0 +1,77 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// slowestMax is the largest number of slow writes that raftscope lists.
+const slowestMax = 10_000
+
+func newSlow(s streams) *cobra.Command {
+	var read readFlags
+	var asJSON bool
+	top := 10
+	c := &cobra.Command{
+		Use:   "slow [flags] FILE...",
+		Short: "Print where the time of writes went, and the slowest ones",
+		Long: "Print where the time of writes went: how long an average write was on disks, on\n" +
+			"the network and waiting, how many writes took how long, and the slowest ones.\n\n" +
+			filesHelp,
+		Example: "  raftscope slow run.rsc\n" +
+			"  raftscope slow --top 50 run.rsc\n" +
+			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
+		Args: arguments(1, -1, "at least one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			r, err := readRecording(c.Context(), args, read, s.err)
+			if err != nil {
+				return err
+			}
+			if r.timeline.Derived() {
+				return r.noRoles()
+			}
+			x := latency.NewIndex(r.timeline)
+			for x.Read(r.view, time.Second) < 100 {
+				if err := c.Context().Err(); err != nil {
+					return err
+				}
+			}
+			summary, slowest := x.At(r.view), x.Slowest(r.view, top)
+			summary.Measure(r.view)
+			if asJSON {
+				return writeJSON(s.out, latency.ToJSON(summary, slowest))
+			}
+			if err := latency.WriteText(s.out, summary, slowest); err != nil {
+				return err
+			}
+			return unanswered(s.out, r.view)
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	read.add(c)
+	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes")
+	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	return c
+}
+
+// unanswered counts the writes that still wait. They are in none of the numbers, although they may be the slowest.
+func unanswered(w io.Writer, v replay.View) error {
+	n := 0
+	for _, m := range v.ByKind(catalog.Exec) {
+		if v.Of(m).Open() {
+			n++
+		}
+	}
+	if n == 0 {
+		return nil
+	}
+	_, err := fmt.Fprintf(w, "\nNot counted: %s without an answer yet.\n", replay.Plural(n, "write"))
+	return err
+}

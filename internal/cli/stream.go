@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"os"
+
+	"raftscope/recorder"
+	"raftscope/replay/frames"
+	"raftscope/replay/load"
+	"raftscope/sm"
+)
+
+// streamed describes the files of a run that has been streamed. For the recordings of servers, the events describe them instead.
+type streamed struct {
+	header   recorder.Header
+	size     int64 // in bytes
+	frames   int
+	digest   sm.Digest // zero unless the recording has its own
+	complete bool
+	damage   []damageJSON
+	lost     uint64 // events
+}
+
+// stream gives a run to a sink, and keeps none of it. It shows the progress of a long join on a terminal.
+func (in *input) stream(ctx context.Context, to load.Sink, terminal io.Writer) (streamed, error) {
+	if in.servers == nil {
+		return streamRecording(ctx, in.paths[0], to)
+	}
+	got := streamed{header: recorder.Header{Versions: map[string]string{}}, complete: true, damage: []damageJSON{}}
+	for _, path := range in.servers {
+		if info, err := os.Stat(path); err == nil {
+			got.size += info.Size()
+		}
+	}
+	return got, withProgress(in.source(false), terminal).Read(ctx, to)
+}
+
+func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, error) {
+	file, err := openRecording(path)
+	if err != nil {
+		return streamed{}, err // it already names the file
+	}
+	defer file.Close()
+	if err := streamFrames(ctx, file, to); err != nil {
+		return streamed{}, fmt.Errorf("read %s: %w", path, err)
+	}
+	got := streamed{header: file.Header(), size: file.Size(), frames: file.Frames(), complete: file.Complete(), lost: file.Lost(), damage: []damageJSON{}}
+	if digest, ok := file.Digest(); ok {
+		got.digest = digest
+	}
+	for _, d := range file.Damage() {
+		got.damage = append(got.damage, damageJSON{Offset: d.Offset, Lost: d.Lost, What: d.Error()})
+	}
+	return got, nil
+}
+
+func streamFrames(ctx context.Context, file *frames.File, to load.Sink) error {
+	kinds, err := file.Kinds()
+	if err == nil {
+		err = to.AddKinds(kinds)
+	}
+	if err != nil {
+		return err
+	}
+	var room frames.Room
+	return file.EachFrame(0, func(f frames.Frame) error {
+		if err := room.Take(&f, file.Size(), 0); err != nil {
+			return err
+		}
+		to.Reached(f.Offset+int64(f.Length), file.Size())
+		return cmp.Or(to.Take(f.Events), ctx.Err())
+	})
+}

@@ -1,0 +1,72 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// slowTrace leaves out the statement that failed before it wrote anything.
+const slowTrace = `A write takes 1.21 ms. Most of that is t7101's disk and waiting for a majority.
+1 write: all ok
+
+on average                                                    ms
+executing               ▂▂▂▂▂▂▂▂▂▂                          0.16
+queue                   ··                                  0.05
+t7101's disk            ▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆▆    0.49
+waiting for a majority  ················                    0.26
+applying                ▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂▂                    0.25
+total                                                       1.21
+
+the slowest      ms  longest part      ms
+write          1.21  t7101's disk    0.49  exec#1
+`
+
+// TestTraceCommands: commands open a trace of dqlite directly. Those that need more than it has say so.
+func TestTraceCommands(t *testing.T) {
+	const trace = "../../testdata/traces/dqlite.trace"
+	imported := filepath.Join(t.TempDir(), "x.rsc")
+	if status, _, errs := command(t, "import", "dqlite", trace, "-o", imported); status != 0 {
+		t.Fatal(errs)
+	}
+	for _, name := range []string{"tree", "slow", "events"} {
+		_, want, _ := command(t, name, imported)
+		if status, out, errs := command(t, name, trace); status != 0 || errs != "" || out == "" || out != want {
+			t.Errorf("%s: status %d, errors %q, output\n%s\nof the imported trace:\n%s", name, status, errs, out, want)
+		}
+	}
+	if _, out, _ := command(t, "slow", trace); out != slowTrace {
+		t.Errorf("slow: got\n%s\nwant\n%s", out, slowTrace)
+	}
+	for _, c := range []struct{ command, path, want string }{
+		{"nodes", trace, "does not contain roles"}, {"logs", trace, "does not contain roles"}, {"history", trace, "does not contain roles"},
+		{"draw --view logs", trace, "does not contain roles"}, {"draw --view messages", trace, "does not contain roles"},
+		{"share", imported, "does not contain roles"}, {"check", imported, "does not contain roles"}, {"check", trace, "type: raftscope import dqlite"}, {"info", trace, "type: raftscope import dqlite"},
+	} {
+		if status, out, errs := command(t, append(strings.Fields(c.command), c.path)...); status != 2 || out != "" || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, c.want) {
+			t.Errorf("%s %s: status %d, output %q, errors %q", c.command, c.path, status, out, errs)
+		}
+	}
+}
+
+// TestTraceRoot: without a ROOT, a test of dqlite's raft shows an operation that did something.
+func TestTraceRoot(t *testing.T) {
+	var b strings.Builder
+	for i, move := range []string{"1 START", "1 BARRIER", "1 WORK", "1 LISTED", "1 REMOVED", "1 SYNCED", "1 DONE", "2 START", "2 BARRIER", "2 DONE"} {
+		fmt.Fprintf(&b, "LIBDQLITE[005966] 2026-11-22T11:02:17.%09d 005990 DEBUG sm_obs src/lib/sm.c:25 trunc pid: 5990 sm_id: %s |\n", i*1_000_000, move)
+	}
+	path := filepath.Join(t.TempDir(), "x.trace")
+	if err := os.WriteFile(path, []byte(b.String()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, tree, _ := command(t, "tree", path)
+	if _, want, _ := command(t, "tree", path, "trunc#1"); tree == "" || tree != want {
+		t.Errorf("got\n%s\nwant\n%s", tree, want)
+	}
+	want := "       7     0.006000s  p5990 removed entries from disk in 4.00 ms: trunc#1\n"
+	if _, out, _ := command(t, "events", "--notable", path); out != want {
+		t.Errorf("got %q, want %q", out, want)
+	}
+}

@@ -1,0 +1,68 @@
+package cli
+
+import (
+	"fmt"
+	"math"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/replay"
+)
+
+func newTree(s streams) *cobra.Command {
+	var read readFlags
+	var up, asJSON bool
+	var options replay.Options
+	var style replay.Style
+	c := &cobra.Command{
+		Use:   "tree [flags] FILE... [ROOT]",
+		Short: "Print a write, or anything else, with everything it caused",
+		Long: "Print a write, or anything else, with everything it caused on all nodes.\n\n" +
+			filesHelp + "\n\n" +
+			"ROOT says where to begin:\n" +
+			"  exec#12    the request with ID 12\n" +
+			"  exec@3     the third request\n" +
+			"  append@n2  the newest append on n2\n" +
+			"  n3:2/5     the entry on n3 with term 2 and index 5\n" +
+			"Without ROOT, the tree begins at the newest write or, if there is none, at the\n" +
+			"newest election. The last argument is ROOT, unless it is a file or ends in .rsc.",
+		Example: "  raftscope tree run.rsc\n" +
+			"  raftscope tree run.rsc exec@3 --moves\n" +
+			"  raftscope tree n1.rsc n2.rsc n3.rsc exec@3",
+		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
+		RunE: func(c *cobra.Command, args []string) error {
+			paths, name := splitRoot(args)
+			r, err := readRecording(c.Context(), paths, read, s.err)
+			if err != nil {
+				return err
+			}
+			root, err := r.root(name)
+			if err != nil {
+				return err
+			}
+			for _, kind := range options.Kinds {
+				if r.timeline.Kind(kind) == nil {
+					return fmt.Errorf("--kind: this recording has no kind %q. To list the kinds, type: raftscope kinds", kind)
+				}
+			}
+			tree := r.view.Tree(root, options)
+			if up {
+				tree = r.view.UpTree(root, options)
+			}
+			if asJSON {
+				return tree.JSON(s.out, style)
+			}
+			return tree.Text(s.out, style)
+		},
+		ValidArgsFunction: completeRecordings,
+	}
+	read.add(c)
+	flags := c.Flags()
+	flags.BoolVar(&up, "up", false, "print what caused it instead")
+	flags.BoolVar(&style.Moves, "moves", false, "print every change of state")
+	flags.BoolVar(&style.Real, "real", false, "print wall-clock durations too")
+	addNumber(flags, &options.Depth, "depth", 0, math.MaxInt, "print only `N` levels below the root (default: all)")
+	flags.StringSliceVar(&options.Kinds, "kind", nil, "print only these `KINDS` and the path to them, like exec,append")
+	flags.BoolVar(&asJSON, "json", false, "print JSON")
+	return c
+}

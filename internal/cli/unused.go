@@ -1,0 +1,41 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// lookFlags are the names of cockpitFlags.
+var lookFlags = []string{"theme", "ascii", "stats"}
+
+// warnUnused names those of some flags that are given, but have no effect. That is no error, because scripts may have them.
+func warnUnused(c *cobra.Command, when string, names ...string) {
+	for _, name := range names {
+		if c.Flags().Changed(name) {
+			fmt.Fprintf(c.ErrOrStderr(), "raftscope: warning: --%s has no effect %s\n", name, when)
+		}
+	}
+}
+
+// warnRepeated names the flags of a command line that take one value, but are given several.
+func warnRepeated(root *cobra.Command, args []string) {
+	c, args, err := root.Find(args)
+	if err != nil {
+		return
+	}
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	flags.SetOutput(io.Discard)
+	flags.AddFlagSet(c.Flags())
+	last := map[string]string{}
+	flags.ParseAll(args, func(f *pflag.Flag, value string) error { // the command reports errors
+		_, isList := f.Value.(pflag.SliceValue)
+		if before, ok := last[f.Name]; ok && before != value && !isList {
+			fmt.Fprintf(root.ErrOrStderr(), "raftscope: warning: --%s is given again, and only its last value counts\n", f.Name)
+		}
+		last[f.Name] = value
+		return nil
+	})
+}

@@ -1,0 +1,142 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/charmbracelet/x/term"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// Sections of flags in the help.
+const (
+	flagsSection   = "Flags"
+	clusterSection = "Cluster flags"
+)
+
+// sectionKey is the annotation with the section of a flag. The default is flagsSection.
+const sectionKey = "section"
+
+const (
+	nameColumns     = 24 // after a longer flag, the text starts on the next line
+	plainColumns    = 80 // if the output is no terminal
+	helpColumnsLeft = 20 // smallest width of the text, even on a narrow terminal
+)
+
+// columns returns the width of help texts on out.
+func columns(out io.Writer) int {
+	if f, ok := out.(*os.File); ok {
+		if width, _, err := term.GetSize(f.Fd()); err == nil && width > 0 {
+			return min(width, docWidth)
+		}
+	}
+	return plainColumns
+}
+
+// writeUsage prints the help of a command after its description.
+func writeUsage(out io.Writer, c *cobra.Command, width int) error {
+	var b strings.Builder
+	b.WriteString("Usage:\n")
+	for form := range strings.SplitSeq(c.Use, " | "+c.Name()) {
+		form = strings.TrimSpace(strings.TrimPrefix(form, c.Name()))
+		fmt.Fprintf(&b, "  %s\n", strings.TrimSpace(c.CommandPath()+" "+form))
+	}
+	if c.HasAvailableSubCommands() {
+		fmt.Fprintf(&b, "  %s COMMAND [flags]\n", c.CommandPath())
+	}
+	if c.HasExample() {
+		fmt.Fprintf(&b, "\nExamples:\n%s\n", c.Example)
+	}
+	writeCommands(&b, c)
+	writeFlags(&b, c, width)
+	if c.HasAvailableSubCommands() {
+		fmt.Fprintf(&b, "\nFor the help of a command, type %s COMMAND --help.\n", c.CommandPath())
+	}
+	_, err := io.WriteString(out, b.String())
+	return err
+}
+
+func writeCommands(b *strings.Builder, c *cobra.Command) {
+	for _, group := range c.Groups() {
+		fmt.Fprintf(b, "\n%s:\n", group.Title)
+		for _, sub := range c.Commands() {
+			if sub.GroupID == group.ID {
+				fmt.Fprintf(b, "  %-*s%s\n", sub.NamePadding()+2, sub.Name(), sub.Short)
+			}
+		}
+	}
+}
+
+func writeFlags(b *strings.Builder, c *cobra.Command, width int) {
+	sections := map[string][]*pflag.Flag{}
+	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Hidden {
+			return
+		}
+		name := flagsSection
+		if of := f.Annotations[sectionKey]; len(of) > 0 {
+			name = of[0]
+		}
+		sections[name] = append(sections[name], f)
+	})
+	for _, name := range []string{flagsSection, clusterSection} {
+		flags := sections[name]
+		switch {
+		case len(flags) == 0:
+			continue
+		case name == clusterSection && c.HasParent():
+			fmt.Fprintf(b, "\nIt also takes the cluster flags that %s --help lists.\n", c.Root().Name())
+			continue
+		}
+		fmt.Fprintf(b, "\n%s:\n", name)
+		column := 0
+		for _, f := range flags {
+			if n := len(flagName(f)); n <= nameColumns {
+				column = max(column, n)
+			}
+		}
+		for _, f := range flags {
+			writeFlag(b, f, column+4, max(width, column+4+helpColumnsLeft))
+		}
+	}
+}
+
+// flagName returns a flag with its value: "--record FILE".
+func flagName(f *pflag.Flag) string {
+	value, _ := pflag.UnquoteUsage(f)
+	name := strings.TrimSpace("--" + f.Name + " " + value)
+	if f.Shorthand != "" {
+		name = "-" + f.Shorthand + ", " + name
+	}
+	return name
+}
+
+// writeFlag prints a flag. Its text starts at the given column.
+func writeFlag(b *strings.Builder, f *pflag.Flag, column, width int) {
+	name := flagName(f)
+	_, text := pflag.UnquoteUsage(f)
+	switch {
+	case f.Name == "help":
+		text = "show this help"
+	case strings.HasSuffix(text, ")") && f.DefValue != "" && f.Value.Type() != "bool":
+		text = fmt.Sprintf("%s, default %s)", strings.TrimSuffix(text, ")"), f.DefValue)
+	case f.DefValue != "" && f.DefValue != "[]" && f.Value.Type() != "bool":
+		text += fmt.Sprintf(" (default %s)", f.DefValue)
+	}
+	if len(name)+4 > column {
+		name += "\n" + strings.Repeat(" ", column)
+	}
+	var lines strings.Builder
+	wrapTo(&lines, width, strings.Repeat(" ", column), text)
+	fmt.Fprintf(b, "  %-*s%s", column-2, name, lines.String()[column:])
+}
+
+// inSection sets the section of flags in the help.
+func inSection(flags *pflag.FlagSet, section string, names ...string) {
+	for _, name := range names {
+		flags.SetAnnotation(name, sectionKey, []string{section})
+	}
+}

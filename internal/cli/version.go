@@ -1,0 +1,86 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+)
+
+func newVersion(s streams) *cobra.Command {
+	return &cobra.Command{
+		Use:   "version",
+		Short: "Print the versions, and what works on this system",
+		Args:  arguments(0, 0, "none"),
+		RunE:  func(*cobra.Command, []string) error { return writeVersion(s.out) },
+	}
+}
+
+// addVersionFlag adds --version, which does the same as the command. Cobra's own flag needs its text
+// before every command.
+func addVersionFlag(root *cobra.Command, s streams) {
+	asked := root.Flags().Bool("version", false, "print the versions, like raftscope version")
+	args, run := root.Args, root.RunE
+	root.Args = func(c *cobra.Command, given []string) error {
+		if *asked {
+			return nil
+		}
+		return args(c, given)
+	}
+	root.RunE = func(c *cobra.Command, given []string) error {
+		if *asked {
+			return writeVersion(s.out)
+		}
+		return run(c, given)
+	}
+}
+
+func writeVersion(w io.Writer) error {
+	_, err := io.WriteString(w, versions()+"\n"+guarantees())
+	return err
+}
+
+// versions returns a line for each version, starting with raftscope's.
+func versions() string {
+	all := engine.Versions()
+	var b strings.Builder
+	fmt.Fprintf(&b, "raftscope %s\n", cmp.Or(all["raftscope"], "(unknown)"))
+	delete(all, "raftscope")
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		fmt.Fprintf(&b, "  %s %s\n", name, all[name])
+	}
+	return b.String()
+}
+
+// guarantees returns a line for each thing that depends on the Go release or on the system.
+func guarantees() string {
+	support, err := engine.ProbeSupport()
+	if err != nil {
+		return "Clusters do not start here: " + oneLine(err) + "\n"
+	}
+	var b strings.Builder
+	b.WriteString("On this system:\n")
+	for _, g := range support.Guarantees() {
+		holds := "yes"
+		if g.Missing != "" {
+			holds = "no: " + g.Missing
+		}
+		fmt.Fprintf(&b, "  %-35s%s\n", g.Name, holds)
+	}
+	return b.String()
+}
+
+// shortfall returns what this Go release or system has cost the clusters so far, in one line. It is
+// empty if everything worked, or if no cluster has run in virtual time.
+func shortfall() string {
+	if support, ran := engine.KnownSupport(); ran {
+		return support.Shortfall()
+	}
+	return ""
+}

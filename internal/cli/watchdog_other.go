@@ -1,0 +1,9 @@
+//go:build !unix
+
+package cli
+
+import "os"
+
+func maybeWatchdog() {}
+
+func startWatchdog(*terminal, crashFiles, *os.File) (dismiss func()) { return func() {} }

@@ -1,0 +1,92 @@
+package draw
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/save"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+)
+
+// Name returns the usual file name for a picture of a machine: run-exec12 and the extension, such as
+// ".svg". Without a machine, it is run and the extension. The file is in the current folder.
+func Name(recording string, m *replay.Machine, ext string) string {
+	base := filepath.Base(recording)
+	if base = strings.TrimSuffix(base, filepath.Ext(base)); base == "" || base == "." || base == string(filepath.Separator) {
+		base = "run"
+	}
+	if m == nil {
+		return base + ext
+	}
+	return filepath.Base(fmt.Sprintf("%s-%s%d%s", base, m.Kind().Name(), m.ID(), ext)) // a recording can name kinds
+}
+
+// Look says how a picture looks in a file.
+type Look struct {
+	Theme scene.Theme
+	Scale float64 // pixels per unit of a PNG; 0 means 2
+}
+
+// Save writes a picture to a file, as SVG or PNG. The extension says which. The file is complete, or
+// there is none. Save fails with fs.ErrExist if there is another file and force is not set. The warning
+// says what a PNG cannot show.
+func Save(path string, s *scene.Scene, look Look, force bool) (warning string, err error) {
+	png, err := IsPNG(path)
+	if err != nil {
+		return "", err
+	}
+	var picture bytes.Buffer
+	if !png {
+		picture.Write(s.SVG(look.Theme))
+	} else if err := s.PNG(&picture, look.Theme, cmp.Or(look.Scale, 2)); err != nil {
+		return "", err
+	} else {
+		warning = boxes(s.Missing())
+	}
+	err = save.File(path, force, func(name string) error {
+		return os.WriteFile(name, picture.Bytes(), 0o666)
+	})
+	if errors.Is(err, fs.ErrExist) {
+		if old, _ := os.ReadFile(path); bytes.Equal(old, picture.Bytes()) {
+			return warning, nil // the same command was run before
+		}
+	}
+	if err != nil {
+		return "", &fs.PathError{Op: "write", Path: path, Err: err}
+	}
+	return warning, nil
+}
+
+// IsPNG reports whether Save writes a file as PNG, and not as SVG. It fails if the extension is
+// another one.
+func IsPNG(path string) (bool, error) {
+	switch strings.ToLower(filepath.Ext(path)) {
+	case ".svg":
+		return false, nil
+	case ".png":
+		return true, nil
+	default:
+		return false, fmt.Errorf("got %q, expected a file that ends in .svg or .png", path)
+	}
+}
+
+// boxes says which characters look like boxes in a PNG.
+func boxes(missing []rune) string {
+	const most = 20
+	if len(missing) == 0 {
+		return ""
+	}
+	more := ""
+	if len(missing) > most {
+		missing, more = missing[:most], " and others"
+	}
+	return fmt.Sprintf("the PNG has boxes instead of %s%s. An SVG shows them", frames.Clean(string(missing)), more)
+}

@@ -1,0 +1,76 @@
+package draw
+
+import (
+	"fmt"
+	"strconv"
+
+	"raftscope/internal/explain/compare"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// cell is a box in the log of a node. It stands for an entry, or for several.
+type cell struct {
+	catalog.Range
+	replay.MachineView        // the entry; unknown for several, and if the node has never started
+	term               uint64 // of the entry; 0 for several
+	snapshot           bool   // only a snapshot has them
+	text               string // what the entry does, or a word about several
+}
+
+// cells returns the boxes of a node: one for what is before the window, one for each entry, one for all
+// entries in a row that only a snapshot has, and one for what is after the window.
+func (p *logsPicture) cells(l *logsPanel, n *compare.Node) (all []cell) {
+	first := p.from
+	if text, _ := n.Before(p.from - 1); p.from > 1 && text != "" {
+		first = 1
+		if text != compare.Snapshot || !cellAt(&l.Logs, n, p.from).snapshot {
+			all = append(all, cell{Range: catalog.Range{First: 1, Last: p.from - 1}, text: text})
+			first = p.from
+		}
+	}
+	for index := p.from; index <= p.to; index++ {
+		c := cellAt(&l.Logs, n, index)
+		if c.snapshot && index < p.to && cellAt(&l.Logs, n, index+1).snapshot {
+			continue
+		}
+		if c.Range = (catalog.Range{First: first, Last: index}); c.snapshot {
+			c.text = c.Range.Text() + " " + compare.Snapshot
+		}
+		if c.term > 0 || c.snapshot {
+			all = append(all, c)
+		}
+		first = index + 1
+	}
+	if last := n.Last(); last > p.to {
+		all = append(all, cell{Range: catalog.Range{First: p.to + 1, Last: last}, text: "up to " + strconv.FormatUint(last, 10)})
+	}
+	return all
+}
+
+// cellAt returns what a node has at a loaded index.
+func cellAt(l *compare.Logs, n *compare.Node, index uint64) cell {
+	if e, _ := l.At(n, index); e.Known() && e.StateName() != catalog.Replaced {
+		return cellOf(e)
+	}
+	term := n.Forged.At(index)
+	return cell{term: term, snapshot: term == 0 && index <= n.Span.Covered()}
+}
+
+// cellOf returns the cell of an entry, or the zero cell.
+func cellOf(e replay.MachineView) cell {
+	if !e.Known() {
+		return cell{}
+	}
+	term, _, _ := e.Position()
+	return cell{MachineView: e, term: term, text: clean(compare.Contents(e.Machine))}
+}
+
+// tip says which entry a cell stands for, and what it does.
+func (c *cell) tip() string {
+	tip := fmt.Sprintf("entry %d of term %d", c.Last, c.term)
+	if c.text != "" {
+		tip += ": " + c.text
+	}
+	return tip
+}

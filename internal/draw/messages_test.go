@@ -1,0 +1,77 @@
+package draw_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/draw"
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/timelinetest"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// TestMessages compares two pictures with golden files. After a change, look at them.
+func TestMessages(t *testing.T) {
+	for _, test := range []struct {
+		scenario string
+		nodes    []string
+	}{{"truncation", nil}, {"figure7", []string{"n1", "n7"}}} {
+		t.Run(test.scenario, func(t *testing.T) {
+			s := draw.Messages(scenariotest.Run(t, test.scenario).View(), 0, 0, draw.Options{File: test.scenario + ".rsc", Nodes: test.nodes})
+			golden.Same(t, "testdata/messages-"+test.scenario+".svg", string(s.SVG(scene.Light)))
+		})
+	}
+}
+
+// TestMessagesTitle checks that titles are about the time of the picture.
+func TestMessagesTitle(t *testing.T) {
+	v := scenariotest.Run(t, "lost-write").View()
+	for _, test := range []struct {
+		from, to time.Duration
+		want     string
+	}{
+		{0, 0, "n1 removed its entry 5. set x newer is lost."},
+		{5300 * time.Millisecond, 5500 * time.Millisecond, "n1 removed its entry 5"}, // without the lost write
+		{2200 * time.Millisecond, 3700 * time.Millisecond, "n1 won the election of term 3 in 26.0 ms, with 2 of 3 votes"},
+		{3 * time.Second, 3200 * time.Millisecond, "n2 is asking whether the others would vote for it. 1 of 3 said yes, and 2 are needed."},
+		{3200 * time.Millisecond, 3300 * time.Millisecond, "Nothing happened between the nodes"},
+	} {
+		if got := draw.Messages(v, sm.Time(test.from), sm.Time(test.to), draw.Options{}).Title; got != test.want {
+			t.Errorf("from %v to %v, the title is %q, expected %q", test.from, test.to, got, test.want)
+		}
+	}
+}
+
+// TestMessagesLong checks that a picture of a long run ends early, and says so.
+func TestMessagesLong(t *testing.T) {
+	v := timelinetest.Large(t, 100_000).View()
+	s := draw.Messages(v, 1, v.Now(), draw.Options{})
+	says := false
+	for text := range s.Texts() {
+		says = says || strings.HasPrefix(text.Text, "The picture ends at ")
+	}
+	if !says || s.H > 6200 || len(s.Desc) > 100_000 {
+		t.Errorf("the picture is %.0f high and described in %d bytes. It says that it is full: %v", s.H, len(s.Desc), says)
+	}
+}
+
+// TestMessagesHostile draws runs that make no sense. Their texts must still stay apart.
+func TestMessagesHostile(t *testing.T) {
+	for seed := range uint64(5) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		run := timelinetest.Hostile(t, r, 1+r.IntN(replay.NodesMax))
+		draw.Messages(run.At(r.IntN(3)), 0, 0, draw.Options{}) // hardly anything has happened
+		from := sm.Time(r.Int64N(int64(run.Now())))
+		s := draw.Messages(run.View(), from, 0, draw.Options{})
+		check(t, s, fmt.Sprint("hostile run ", seed))
+		if s.H > 6200 {
+			t.Errorf("seed %d: the picture is %.0f high", seed, s.H)
+		}
+	}
+}

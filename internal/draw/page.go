@@ -1,0 +1,80 @@
+package draw
+
+import (
+	"path/filepath"
+	"strings"
+
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/narrate"
+)
+
+// The measures that all pictures share.
+const (
+	margin    = 28.0
+	pageWidth = 1200.0
+)
+
+// The styles that all pictures share.
+var (
+	titleStyle = scene.Style{Size: 22, Bold: true}
+	whyStyle   = scene.Style{Size: 14}
+	noteStyle  = scene.Style{Size: 13, Role: scene.Soft} // of the lines below the title
+	boldStyle  = scene.Style{Size: 12, Bold: true}
+	softStyle  = scene.Style{Size: 12, Role: scene.Soft}
+	softCenter = scene.Style{Size: 12, Role: scene.Soft, Align: scene.Center}
+)
+
+// head draws the title, why it is so, and a note on how to read the picture. The title includes its second sentence if
+// there is room. head returns where the picture can begin.
+func head(s *scene.Scene, title narrate.Headline, why, note, file string) (y float64) {
+	width := s.W - 2*margin
+	s.Title = clean(title.Text)
+	if both := s.Title + " " + clean(title.More); title.More != "" && titleStyle.Width(both) <= width {
+		s.Title = both
+	}
+	if !strings.Contains(s.Title, ". ") {
+		s.Title = strings.TrimSuffix(s.Title, ".") // a title with a single sentence has no period
+	}
+	const titleHeight = 27
+	y = margin + 20 - titleHeight
+	for _, line := range titleStyle.Wrap(s.Title, width) {
+		y += titleHeight
+		s.Text(margin, y, titleStyle.Cut(line, width), titleStyle)
+	}
+	if why != "" {
+		y += 3
+		for _, line := range whyStyle.Wrap(why, width) {
+			y += 20
+			s.Text(margin, y, whyStyle.Cut(line, width), whyStyle)
+		}
+	}
+	if file != "" {
+		note = clean(filepath.Base(file)) + ". " + note
+	}
+	for _, line := range noteStyle.Wrap(note, width) {
+		y += 19
+		s.Text(margin, y, noteStyle.Cut(line, width), noteStyle)
+	}
+	return y + 20
+}
+
+// legend explains the marks of a picture, below it.
+type legend struct {
+	*scene.Scene
+	left float64 // where each line begins
+	x, y float64 // of the next mark
+}
+
+// add explains a mark if it occurs. mark draws it above and to the right of a point.
+func (l *legend) add(occurs bool, width float64, text string, mark func(x, y float64)) {
+	if !occurs {
+		return
+	}
+	room := width + 7 + softStyle.Width(text)
+	if l.x > l.left && l.x+room > l.W-margin {
+		l.x, l.y = l.left, l.y+20
+	}
+	mark(l.x, l.y)
+	l.Text(l.x+width+7, l.y, text, softStyle)
+	l.x += room + 22
+}

@@ -1,0 +1,41 @@
+package scene_test
+
+import (
+	"os"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/draw"
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+// TestTextsAreReadable checks the colors of texts and of what is behind them, and that texts stay in
+// their boxes.
+func TestTextsAreReadable(t *testing.T) {
+	run := scenariotest.Run(t, "truncation")
+	v := run.View()
+	pictures := []*scene.Scene{
+		draw.Messages(v, 0, 0, draw.Options{}),
+		draw.Logs([]replay.View{run.AtTime(v.Now() * 9 / 10), v}, draw.Options{}),
+	}
+	for _, kind := range []replay.AnyKind{catalog.Exec, catalog.AppendFollower, catalog.Election} {
+		for _, m := range v.ByKind(kind) {
+			pictures = append(pictures, draw.Tree(v, m, draw.Options{}))
+		}
+	}
+	for _, s := range pictures {
+		for _, theme := range []scene.Theme{scene.Light, scene.Dark} {
+			for _, mistake := range s.Mistakes(theme) {
+				t.Errorf("%s: %s: %s", s.Title, theme, mistake)
+			}
+		}
+	}
+}

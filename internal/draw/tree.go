@@ -1,0 +1,202 @@
+package draw
+
+import (
+	"strings"
+
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Tree draws a machine and everything that it caused until it ended. Each machine has a row, which
+// shows what it did over time. Machines of other nodes have another background.
+func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
+	t := &treePicture{Scene: &scene.Scene{W: pageWidth}, steps: stepsOf(v, v.Of(root), opt)}
+	t.measure()
+	note := "Each row is a step, below the one that caused it."
+	switch {
+	case v.Timeline().Derived():
+		note = "Derived from server logs: each row below the first is a line. Time 0 is " + root.Calendar().Full(root.Born()) + "."
+	case root.Born() > 0:
+		note += " Time 0 is " + seconds(root.Born(), 3) + " into the run."
+	}
+	y := head(t.Scene, opt.title(narrate.HeadlineOf(v, root)), narrate.Explain(v, root), note, opt.File)
+	t.top = t.waits(y) + 34
+	t.background()
+	t.ticks()
+	t.causes()
+	for i := range t.rows {
+		t.label(i)
+		t.bar(i)
+	}
+	t.H = t.legend(t.top+t.size.row*float64(len(t.rows))+30) + 18
+	t.Desc = t.words.String()
+	return t.Scene
+}
+
+// treePicture is a picture of a tree while it is drawn.
+type treePicture struct {
+	*scene.Scene
+	*steps
+	size        sizes
+	labels      float64                   // left edge of the labels
+	left, right float64                   // edges of the time axis
+	top         float64                   // of the first row
+	length      sm.Time                   // of the time axis
+	used        [latency.Network + 1]bool // what the legend explains
+	unanswered  bool                      // it explains messages without an answer
+	continues   bool                      // it explains what continues after the picture
+	words       strings.Builder           // the picture in words
+}
+
+// sizes are the sizes of a row, its text and its bar. Large trees are drawn smaller.
+type sizes struct{ row, text, bar float64 }
+
+// The columns of a tree.
+const (
+	indent      = 12.0
+	depthShown  = 14    // deeper rows have the same indent
+	nodeMax     = 110.0 // widths
+	labelMin    = 165.0
+	labelMax    = 350.0
+	tookWidth   = 70.0
+	besideBar   = 20.0  // from a bar to the words after it
+	besideWidth = 112.0 // for these words
+	reasonMax   = 220.0 // for them if they say why something failed
+)
+
+// The shortest and the longest time axis. Times in a damaged recording can be anything.
+const (
+	lengthMin = sm.Time(1e3)
+	lengthMax = sm.Time(1e18)
+)
+
+// measure decides on the sizes, the columns and the length of the time axis.
+func (t *treePicture) measure() {
+	switch n := len(t.rows); {
+	case n <= 16:
+		t.size = sizes{34, 14, 20}
+	case n <= 40:
+		t.size = sizes{25, 12.5, 15.5}
+	default:
+		t.size = sizes{17, 10.5, 10.5}
+	}
+	node, label := 0.0, labelMin
+	plain, bold := scene.Style{Size: t.size.text}, scene.Style{Size: t.size.text, Bold: true}
+	for i := range t.rows {
+		r := &t.rows[i]
+		node = max(node, bold.Width(clean(r.Node())))
+		l := t.labelOf(i)
+		label = max(label, t.indent(i)+bold.Width(l.What)+7+plain.Width(l.Detail))
+	}
+	t.labels = margin + min(node, nodeMax) + 24
+	t.left = t.labels + min(label, labelMax) + 18
+	t.length = t.window()
+	t.right = t.W - margin - tookWidth - besideWidth
+	for i := range t.rows {
+		t.makeRoom(i)
+	}
+}
+
+// makeRoom moves the end of the time axis so far that the reason of a failure fits after its bar.
+func (t *treePicture) makeRoom(i int) {
+	reason := t.reasonOf(i)
+	if reason == "" {
+		return
+	}
+	_, end := t.life(t.rows[i].last())
+	part := float64(end-t.rows[0].Born()) / float64(t.length)                     // of the axis, up to the words
+	words := min((scene.Style{Size: t.size.text - 2}).Width(reason)+1, reasonMax) // 1 more, because of rounding
+	room := t.W - margin - tookWidth - besideBar - words - t.left
+	t.right = min(t.right, t.left+room/min(max(part, 0.1), 1))
+}
+
+func (t *treePicture) indent(i int) float64 {
+	return indent * float64(min(t.rows[i].depth, depthShown))
+}
+
+// life returns whether a machine has finished, and when. A machine that is older than the root is in
+// the tree because of its last move.
+func (t *treePicture) life(m replay.MachineView) (replay.Motion, sm.Time) {
+	motion, took := t.v.Motion(m)
+	if motion != replay.Running && m.Born() < t.rows[0].Born() {
+		return motion, m.Since()
+	}
+	return motion, m.Born() + took
+}
+
+// window returns how much time the picture shows: until the root has ended, and a little longer if
+// other machines end soon after.
+func (t *treePicture) window() sm.Time {
+	_, end := t.life(t.rows[0].MachineView)
+	took := end - t.rows[0].Born()
+	length := took
+	for i := range t.rows {
+		_, end := t.life(t.rows[i].last())
+		if later := end - t.rows[0].Born(); took == 0 || later < took/5*8 {
+			length = max(length, later)
+		}
+	}
+	return min(max(length, lengthMin), lengthMax)
+}
+
+// x returns the place of a time. It can be outside of the axis.
+func (t *treePicture) x(at sm.Time) float64 {
+	return t.left + float64(at-t.rows[0].Born())/float64(t.length)*(t.right-t.left)
+}
+
+// middle returns the height of a row's middle.
+func (t *treePicture) middle(i int) float64 { return t.top + t.size.row*(float64(i)+0.5) }
+
+// back returns the color behind a row.
+func (t *treePicture) back(i int) scene.Role {
+	if t.rows[i].Node() != t.rows[0].Node() {
+		return scene.Band
+	}
+	return scene.Paper
+}
+
+// background draws a bracket along the rows of a node, and a band behind those of other nodes.
+func (t *treePicture) background() {
+	t.Line(scene.Rule, 1, scene.Pt(margin-8, t.top), scene.Pt(t.W-margin+8, t.top))
+	style := scene.Style{Size: t.size.text, Bold: true}
+	for from, to := 0, 0; from < len(t.rows); from = to {
+		for to < len(t.rows) && t.rows[to].Node() == t.rows[from].Node() {
+			to++
+		}
+		y, end := t.top+t.size.row*float64(from), t.top+t.size.row*float64(to)
+		if t.back(from) == scene.Band {
+			t.Fill(scene.Box{X: margin - 8, Y: y + 1, W: t.W - 2*margin + 16, H: end - y - 2}, 4, scene.Band, "")
+		}
+		name := style.Cut(clean(t.rows[from].Node()), nodeMax)
+		if name == "" {
+			continue
+		}
+		t.Text(margin, t.middle(from)+t.size.text*0.36, name, style)
+		t.Line(scene.Ink, 2, scene.Pt(t.labels-13, y+4), scene.Pt(t.labels-13, end-4))
+	}
+}
+
+// ticks draws the time axis.
+func (t *treePicture) ticks() {
+	step := latency.Step(t.length / 8)
+	unit, bottom := latency.UnitOf(t.length), t.middle(len(t.rows)-1)+t.size.row/2+6
+	for at := sm.Time(0); at <= t.length; at += step {
+		x := t.x(t.rows[0].Born() + at)
+		t.Line(scene.Rule, 1, scene.Pt(x, t.top-6), scene.Pt(x, bottom))
+		t.Text(x, t.top-11, unit.Tick(at, step), softCenter)
+	}
+	t.Text(t.W-margin, t.top-11, "took", scene.Style{Size: 12, Role: scene.Soft, Align: scene.Right})
+}
+
+// causes draws a line from each row down to what it caused.
+func (t *treePicture) causes() {
+	for i, r := range t.rows {
+		if r.parent >= 0 && r.Born() >= t.rows[0].Born() {
+			x := t.x(r.Born())
+			t.Line(scene.Edge, 1, scene.Pt(x, t.middle(r.parent)), scene.Pt(x, t.middle(i)))
+		}
+	}
+}

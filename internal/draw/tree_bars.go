@@ -1,0 +1,232 @@
+package draw
+
+import (
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// bar draws what the machine of a row did over time.
+type bar struct {
+	*treePicture
+	row   int
+	m     replay.MachineView
+	holds replay.Holds
+	y     float64
+	stop  sm.Time // when the machine ended, or now
+	free  float64 // right end of what is drawn so far
+	note  string  // the last work, if its bar is too short for words
+	said  int     // states in the picture's description
+}
+
+// fills are the colors of what is busy.
+var fills = [...]scene.Role{latency.Waiting: scene.Paper, latency.Computing: scene.Compute, latency.Disk: scene.Disk, latency.Network: scene.Network}
+
+// The sizes of bars.
+const (
+	shortest  = 0.7  // shorter parts of a bar are left out, unless they are work
+	waitMin   = 5.0  // a shorter hollow box would look solid
+	workMin   = 1.5  // work is visible even if it is very short
+	pad       = 6.0  // on each side of a text in a bar
+	older     = 8.0  // how far the bar of an older machine begins before the axis
+	wordsMin  = 40.0 // room for words after a bar
+	markWidth = 16.0 // of the mark after a bar
+	explained = 10.0 // the legend explains arrows that are longer than this
+	saidMax   = 12   // states of a machine in the picture's description
+)
+
+// bar draws the bar of a row, how it ended, and how long it took.
+func (t *treePicture) bar(i int) {
+	r := &t.rows[i]
+	b := &bar{treePicture: t, row: i, y: t.middle(i), free: max(t.x(r.Born()), t.left)}
+	t.begin(i)
+	b.machine(r.MachineView)
+	for _, m := range r.more {
+		if b.m.Failed() && b.free+markWidth < b.x(m.Born()) {
+			b.mark(false)
+		}
+		b.machine(m)
+	}
+	motion, end := t.life(r.last())
+	took := end - r.Born()
+	t.end(r.last(), motion, took)
+	b.finish(motion)
+	if took <= 0 {
+		return
+	}
+	text := latency.Duration(took)
+	if motion == replay.Running {
+		text += "…"
+	}
+	t.Text(t.W-margin, b.y+t.size.text*0.36, text, scene.Style{Size: t.size.text - 1, Align: scene.Right})
+}
+
+// machine draws the states of one machine.
+func (b *bar) machine(m replay.MachineView) {
+	b.m, b.holds = m, m.Holds()
+	_, b.stop = b.life(m)
+	state, since := m.State(), m.Born()
+	for mv := range m.EachMove {
+		if mv.Event != m.BornEvent() {
+			if mv.At >= b.stop {
+				break // an applied entry can still be compacted
+			}
+			b.state(state, since, mv.At)
+		}
+		state, since = mv.State, mv.At
+	}
+	b.state(state, since, b.stop)
+}
+
+// state draws the part of the bar in which the machine was in one state.
+func (b *bar) state(state sm.State, from, to sm.Time) {
+	name := clean(b.m.Kind().StateName(state))
+	class := latency.StateClass(b.m.Kind().Model(), name)
+	if name == catalog.Start && class == latency.Computing {
+		name = latency.Executing.String() // as in the strip above it
+	}
+	b.holds.Split(from, to, func(from, to sm.Time, held bool) {
+		if held {
+			b.piece(latency.Waiting, catalog.AttrHeld, "", from, to)
+		} else {
+			b.piece(class, name, meaning(b.m, state), from, to)
+		}
+	})
+}
+
+// piece draws a part of a state.
+func (b *bar) piece(class latency.Class, name, means string, from, to sm.Time) {
+	x, end := max(b.free, b.x(from)), min(b.x(to), b.right)
+	if class != latency.Waiting && to > from {
+		end = max(end, b.x(from)+workMin)
+	}
+	if end-x < shortest || class == latency.Waiting && end-x < waitMin || x > b.right || to < b.rows[0].Born() {
+		return
+	}
+	b.free, b.note = end, ""
+	took := latency.Duration(to - from)
+	if b.said++; b.said <= saidMax {
+		b.say(" " + name + " " + took + ",")
+	}
+	tip := name + " " + took + means
+	switch {
+	case class == latency.Network:
+		b.message(x, end, to, took, tip)
+	case class == latency.Waiting && from < b.rows[0].Born():
+		b.waiting(b.left-older, end, name, tip)
+		b.openEdge()
+	case class == latency.Waiting:
+		b.waiting(x, end, name, tip)
+	default:
+		b.work(x, end, class, name, took, tip)
+	}
+}
+
+func (b *bar) box(x, end float64) scene.Box {
+	return scene.Box{X: x, Y: b.y - b.size.bar/2, W: max(end-x-1, 1), H: b.size.bar}
+}
+
+func (b *bar) waiting(x, end float64, name, tip string) {
+	b.used[latency.Waiting] = true
+	b.Outline(b.box(x, end), 2, scene.Paper, scene.Edge, tip)
+	b.inside(x, end, scene.OnWait, name)
+}
+
+// openEdge dashes the left edge of a bar that begins before the axis.
+func (b *bar) openEdge() {
+	x, y, height := b.left-older, b.y-b.size.bar/2, b.size.bar
+	b.Fill(scene.Box{X: x - 1, Y: y - 1, W: 4, H: height + 2}, 0, b.back(b.row), "")
+	b.Dashed(scene.Edge, 1, scene.Pt(x+3, y), scene.Pt(x+3, y+height))
+}
+
+func (b *bar) work(x, end float64, class latency.Class, name, took, tip string) {
+	ink := scene.OnCompute
+	if class == latency.Disk {
+		ink = scene.OnDisk
+	}
+	b.used[class] = true
+	b.Fill(b.box(x, end), 2, fills[class], tip)
+	if len(b.rows[b.row].more) > 0 {
+		return // words would only be about one of the machines
+	}
+	if !b.inside(x, end, ink, name+" "+took) && !b.inside(x, end, ink, name) {
+		b.note = name + " " + took
+	}
+}
+
+// inside writes a text into a part of the bar. It reports whether there is room.
+func (b *bar) inside(x, end float64, role scene.Role, text string) bool {
+	style := scene.Style{Size: b.size.text - 1.5, Role: role}
+	if style.Width(text)+2*pad > end-x-1 {
+		return false
+	}
+	b.Text(x+pad, b.y+style.Size*0.35, text, style)
+	return true
+}
+
+// message draws an arrow for a message on its way. It is dashed if no answer arrived.
+func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
+	b.Fill(b.box(x, end), 0, scene.None, tip)
+	left, right := scene.Pt(x, b.y), scene.Pt(end, b.y)
+	_, lost := b.v.Lost(b.m.Machine)
+	if to == b.stop && (lost || b.m.StateName() == catalog.Failed || b.m.Abandoned()) {
+		b.unanswered = b.unanswered || end-x > explained
+		b.Dashed(scene.Bad, 1.6, left, right)
+		return
+	}
+	b.used[latency.Network] = b.used[latency.Network] || end-x > explained
+	b.Arrow(scene.Network, 2, left, right)
+	style := scene.Style{Size: b.size.text - 2, Role: scene.Soft, Align: scene.Center, Halo: b.back(b.row)}
+	if style.Width(took)+4*pad < end-x {
+		b.Text((x+end-pad)/2, b.y+style.Size*0.35, took, style)
+	}
+}
+
+// finish draws how the machine ended, and says why it failed.
+func (b *bar) finish(motion replay.Motion) {
+	text := b.note
+	why, lost := b.v.Lost(b.m.Machine)
+	bad := lost || b.m.Failed() || b.m.Removed()
+	later := !lost && (motion == replay.Running || b.x(b.stop) > b.right+1)
+	switch {
+	case b.m.Kind().Model() == catalog.LoggedLine:
+		text = narrate.Source(b.m)
+	case lost:
+		text = why
+	case b.m.Failed():
+		text = b.reasonOf(b.row)
+	case b.m.Interrupted():
+		text = b.m.Reason()
+	case b.m.Removed() && later:
+		text = "removed later"
+	case b.m.IsHeld():
+		text = b.m.Fault().String()
+	case motion == replay.NeverMoved:
+		text = b.m.StateName()
+	}
+	switch {
+	case later:
+		b.continues = true
+		b.Arrow(scene.Edge, 1, scene.Pt(b.free+2, b.y), scene.Pt(b.free+11, b.y))
+	case b.m.Interrupted(): // nobody knows how it ended
+	case motion != replay.NeverMoved || bad: // else its state says more than a mark
+		b.mark(!bad)
+	}
+	style := scene.Style{Size: b.size.text - 2, Role: scene.Soft, Halo: b.back(b.row)}
+	if room := b.W - margin - tookWidth - b.free - besideBar; room > wordsMin {
+		b.Text(b.free+besideBar, b.y+style.Size*0.35, style.Cut(clean(text), room), style)
+	}
+}
+
+// mark draws a check mark or a cross after the bar, so that no line runs through it.
+func (b *bar) mark(good bool) {
+	b.Fill(scene.Box{X: b.free + 3, Y: b.y - 7, W: 14, H: 14}, 0, b.back(b.row), "")
+	if at := scene.Pt(b.free+10, b.y); good {
+		b.Check(scene.Good, at, 4.8)
+	} else {
+		b.Cross(scene.Bad, at, 4.6)
+	}
+}

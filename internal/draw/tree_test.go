@@ -1,0 +1,63 @@
+package draw_test
+
+import (
+	"strings"
+	"testing"
+
+	"raftscope/internal/draw"
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// TestTree compares pictures of real runs with the kept ones: a write, a lost write, and a follower
+// that replaces its entries.
+func TestTree(t *testing.T) {
+	run := scenariotest.Run(t, "truncation")
+	v := run.View()
+	for _, c := range []struct {
+		name string
+		root *replay.Machine
+	}{
+		{"write", v.Exec(5).Machine},
+		{"lost", v.Exec(2).Machine},
+		{"replaced", v.Newest(catalog.Truncate, "n3").Causes()[0].Machine},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := draw.Tree(v, c.root, draw.Options{File: "truncation.rsc"})
+			golden.Same(t, "testdata/tree-"+c.name+".svg", string(s.SVG(scene.Auto)))
+		})
+	}
+}
+
+// A machine with a hundred thousand effects, of a kind that nobody knows, makes a picture of normal
+// size that says what is missing.
+func TestTreeIsBounded(t *testing.T) {
+	s := recordertest.New()
+	kinds := append(recordertest.Kinds(), sm.KindSpec{Name: "odd", States: []sm.StateSpec{{Name: "busy", Flags: sm.Initial}}})
+	root := s.Born("exec", "n1", 1, "", "1", "set x 1")
+	for range 100_000 {
+		s.Wait(1)
+		e := s.Born("append", "n1", 1, "", "", strings.Repeat("long ", 100))
+		s.Events[len(s.Events)-1].Kind = "odd"
+		s.Link(root, e, "")
+	}
+	run := replay.NewTimeline()
+	if err := run.AddKinds(kinds); err != nil {
+		t.Fatal(err)
+	}
+	if err := run.Append(s.Events); err != nil {
+		t.Fatal(err)
+	}
+	for _, unfold := range []bool{false, true} {
+		picture := draw.Tree(run.View(), run.Machine(root), draw.Options{Unfold: unfold})
+		svg := string(picture.SVG(scene.Light))
+		if len(svg) > 200_000 || !strings.Contains(svg, "Not shown: steps after the first 120 rows.") {
+			t.Errorf("with %v, the picture has %d bytes and ends with %s", unfold, len(svg), svg[max(0, len(svg)-300):])
+		}
+	}
+}

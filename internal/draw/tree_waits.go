@@ -1,0 +1,97 @@
+package draw
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/latency"
+)
+
+// waits draws what the client of a write waited for, as a bar with words above it. It returns where
+// the picture continues.
+func (t *treePicture) waits(y float64) float64 {
+	parts := latency.InOrder(t.v, t.rows[0].Machine)
+	if len(parts) == 0 {
+		return y
+	}
+	labels := t.partLabels(parts)
+	y += 22
+	if slices.ContainsFunc(labels, func(l partLabel) bool { return l.line == 1 }) {
+		y += lineHeight
+	}
+	for _, l := range labels {
+		base := y - 10 - lineHeight*float64(l.line)
+		t.Line(scene.Edge, 1, scene.Pt(l.middle, base+4), scene.Pt(l.middle, y-1))
+		t.Text(l.x, base, l.text, partStyle)
+	}
+	const height = 16
+	for _, p := range parts {
+		b := scene.Box{X: t.x(p.From), Y: y, W: t.x(p.From+p.Took) - t.x(p.From), H: height}
+		if b.W < shortest {
+			continue
+		}
+		b.W = max(b.W-1, 1)
+		tip := clean(p.Name()) + " " + latency.Duration(p.Took)
+		switch class := p.Class(); class {
+		case latency.Waiting:
+			t.Outline(b, 0, scene.Paper, scene.Edge, tip)
+		case latency.Network:
+			t.Fill(b, 0, scene.None, tip)
+			t.Arrow(scene.Network, 3, scene.Pt(b.X, y+height/2), scene.Pt(b.X+b.W, y+height/2))
+		default:
+			t.Fill(b, 0, fills[class], tip)
+		}
+	}
+	t.Text(t.left-18, y+12.5, "what the client waited for", scene.Style{Size: partStyle.Size, Role: scene.Soft, Align: scene.Right})
+	return y + height
+}
+
+// partStyle is the style of the texts above the parts, whose lines are lineHeight apart.
+var partStyle = scene.Style{Size: 12.5}
+
+const lineHeight = 17.0
+
+// partLabel is the text above a part of a write.
+type partLabel struct {
+	text     string
+	x, width float64
+	middle   float64 // of the part
+	line     int     // above the bar, from 0
+}
+
+// partLabels finds room for the texts above the parts, the longest parts first. A text without room
+// is only in the tooltip of its part.
+func (t *treePicture) partLabels(parts []latency.Part) (placed []partLabel) {
+	parts = slices.Clone(parts)
+	slices.SortStableFunc(parts, func(a, b latency.Part) int { return cmp.Compare(b.Took, a.Took) })
+	total := t.x(t.rows[0].Born()+t.length) - t.left
+	for _, p := range parts {
+		from, end := t.x(p.From), t.x(p.From+p.Took)
+		if end-from < 1.5 || p.Class() == latency.Waiting && end-from < total*0.04 {
+			continue
+		}
+		l := partLabel{text: clean(p.Name()) + " " + latency.Duration(p.Took), middle: (from + end) / 2}
+		l.width = partStyle.Width(l.text)
+		l.x = min(max(l.middle-l.width/2, margin), t.W-margin-l.width)
+		for l.line = range 2 {
+			if !slices.ContainsFunc(placed, l.hits) {
+				placed = append(placed, l)
+				break
+			}
+		}
+	}
+	return placed
+}
+
+// hits reports whether two texts overlap, or if the line below one of them runs through the other.
+func (l partLabel) hits(other partLabel) bool {
+	const gap = 8
+	switch {
+	case l.line == other.line:
+		return l.x < other.x+other.width+gap && other.x < l.x+l.width+gap
+	case l.line < other.line:
+		return other.middle > l.x-gap/2 && other.middle < l.x+l.width+gap/2
+	}
+	return other.hits(l)
+}

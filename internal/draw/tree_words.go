@@ -1,0 +1,164 @@
+package draw
+
+import (
+	"strconv"
+	"strings"
+
+	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// labelOf returns what a row is about.
+func (t *treePicture) labelOf(i int) narrate.Label {
+	r := &t.rows[i]
+	l := narrate.LabelOf(t.v, r.Machine)
+	switch {
+	case len(r.more) == 0:
+	case r.Kind().Model() == catalog.Entry:
+		_, first, _ := r.Position()
+		_, last, _ := r.last().Position()
+		return narrate.Label{What: catalog.Range{First: first, Last: last}.Entries()}
+	case catalog.IsMessage(r.Kind().Model()):
+		l.Detail += ", " + strconv.Itoa(1+len(r.more)) + " times"
+	default: // the first write of a vote has the term, the last one the candidate
+		l.What += "s"
+		l.Detail += ", " + narrate.LabelOf(t.v, r.last().Machine).Detail
+	}
+	return l
+}
+
+// removed reports whether a row is about an entry that was removed. A restart makes a new machine for the entry.
+func (t *treePicture) removed(i int) bool {
+	m := t.rows[i].MachineView
+	if term, index, ok := m.Position(); ok && m.Kind().Model() == catalog.Entry && m.Abandoned() {
+		m = t.v.Entry(m.Node(), term, index)
+	}
+	return m.Removed()
+}
+
+// reasonOf returns why the machine of a row failed, to write it after its bar.
+func (t *treePicture) reasonOf(i int) string {
+	m := t.rows[i].last()
+	if !m.Failed() {
+		return ""
+	}
+	text := clean(m.Reason())
+	if text == t.labelOf(i).Detail {
+		return "" // a refused vote request has its term as the reason
+	}
+	if t.removed(i) {
+		text += ", removed later"
+	}
+	return text
+}
+
+// label writes what a row is about. Entries that were removed are struck out.
+func (t *treePicture) label(i int) {
+	l := t.labelOf(i)
+	what, detail := scene.Style{Size: t.size.text, Bold: true}, scene.Style{Size: t.size.text, Role: scene.Soft}
+	if t.removed(i) {
+		what.Role, what.Struck = scene.Bad, true
+		detail.Role, detail.Struck = scene.Bad, true
+	}
+	x, y, end := t.labels+t.indent(i), t.middle(i)+t.size.text*0.36, t.left-18
+	x = t.Text(x, y, what.Cut(l.What, end-x), what) + 7
+	if end-x > 12 {
+		t.Text(x, y, detail.Cut(l.Detail, end-x+1), detail)
+	}
+}
+
+// say adds words to the description of the picture.
+func (t *treePicture) say(text string) { t.words.WriteString(text) }
+
+// begin begins the sentence about a row: "set x 10 on n1:".
+func (t *treePicture) begin(i int) {
+	l := t.labelOf(i)
+	t.say(strings.TrimSpace(l.What + " " + l.Detail))
+	if node := t.rows[i].Node(); node != "" {
+		t.say(" on " + clean(node))
+	}
+	t.say(":")
+}
+
+// end ends the sentence about a machine.
+func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Time) {
+	how := " done"
+	switch {
+	case motion == replay.NeverMoved && !m.Failed() && !m.Removed():
+		t.say(" " + clean(m.StateName()) + ".\n")
+		return
+	case motion == replay.Running:
+		how = " still running"
+	case m.Interrupted():
+		how = " no longer recorded"
+	case m.Failed():
+		how = " failed"
+	case m.Removed():
+		how = " removed"
+	}
+	t.say(how + " after " + latency.Duration(took) + ".\n")
+}
+
+// meaning returns the first sentence about a state, for a tooltip.
+func meaning(m replay.MachineView, state sm.State) string {
+	states := m.Kind().States()
+	if int(state) >= len(states) || states[state].Doc == "" {
+		return ""
+	}
+	doc, _, _ := strings.Cut(states[state].Doc, ". ")
+	return ". " + strings.TrimSuffix(clean(doc), ".") + "."
+}
+
+// legend explains the marks that occur, and says what was left out. It returns its lower edge.
+func (t *treePicture) legend(y float64) float64 {
+	l := legend{t.Scene, margin, margin, y}
+	box := func(x, y float64) scene.Box { return scene.Box{X: x, Y: y - 10, W: 26, H: 12} }
+	l.add(t.used[latency.Disk], 26, "disk at work", func(x, y float64) { t.Fill(box(x, y), 2, scene.Disk, "") })
+	l.add(t.used[latency.Computing], 26, "executing, applying", func(x, y float64) { t.Fill(box(x, y), 2, scene.Compute, "") })
+	l.add(t.used[latency.Network], 26, "message in flight", func(x, y float64) {
+		t.Arrow(scene.Network, 2, scene.Pt(x, y-4), scene.Pt(x+26, y-4))
+	})
+	l.add(t.unanswered, 26, "no answer", func(x, y float64) {
+		t.Dashed(scene.Bad, 1.6, scene.Pt(x, y-4), scene.Pt(x+26, y-4))
+	})
+	l.add(t.continues, 9, "continues", func(x, y float64) {
+		t.Arrow(scene.Edge, 1, scene.Pt(x, y-4), scene.Pt(x+9, y-4))
+	})
+	waiting := "waiting"
+	if len(t.rows) > 1 {
+		waiting = "waiting for the steps below, or for others"
+	}
+	l.add(t.used[latency.Waiting], 26, waiting, func(x, y float64) {
+		t.Outline(box(x, y), 2, scene.Paper, scene.Edge, "")
+	})
+	if text := t.leftOut(); text != "" {
+		l.y += 22
+		t.Text(margin, l.y, text, softStyle)
+	}
+	return l.y
+}
+
+// leftOut says what the picture does not show.
+func (s *steps) leftOut() string {
+	var all []string
+	if s.full {
+		all = append(all, "steps after the first "+strconv.Itoa(treeRowsMax)+" rows")
+	}
+	if s.others {
+		all = append(all, "other entries in the same messages")
+	}
+	if s.deeper {
+		all = append(all, "deeper steps")
+	}
+	if s.later {
+		all = append(all, "later steps")
+	}
+	if len(all) == 0 {
+		return ""
+	}
+	return "Not shown: " + replay.JoinAnd(all) + "."
+}

@@ -1,0 +1,157 @@
+package diff
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+const (
+	shownMax = 12 // how many differences a list shows
+	aloneMax = 3  // how many in a row it shows that are in only one run
+)
+
+// list adds a row for each pair that differs, and folds the others.
+func (d *Diff) list(t *table, all []pair) {
+	for shown := 0; len(all) > 0; {
+		if n := leading(all, func(p pair) bool { return p.likeness() != different }); n > 0 {
+			d.fold(t, all[:n])
+			all = all[n:]
+			continue
+		}
+		if shown >= shownMax {
+			differ := slices.DeleteFunc(slices.Clone(all), func(p pair) bool { return p.likeness() != different })
+			t.note("… and " + replay.Plural(len(differ), "more difference"))
+			t.shortened = true
+			return
+		}
+		n := 1
+		s := slices.Index(all[0][:], nil) // the run that lacks it
+		if s >= 0 {
+			n = leading(all, func(p pair) bool { return p[s] == nil })
+		}
+		rows := n
+		if n > aloneMax+1 {
+			rows = aloneMax
+		}
+		for _, p := range all[:rows] {
+			t.add(indent+p.about(), func(s int) string { return d.cell(p, s) })
+		}
+		if rows < n {
+			t.note(fmt.Sprintf("… and %d more that only %s has", n-rows, d.runs[1-s].Name))
+			t.shortened = true
+		}
+		all, shown = all[n:], shown+rows
+	}
+}
+
+// leading returns how many pairs at the start of a list pass a test.
+func leading(all []pair, test func(pair) bool) (n int) {
+	for n < len(all) && test(all[n]) {
+		n++
+	}
+	return n
+}
+
+// fold adds a line for pairs that do not differ. If their times do, it adds the averages.
+func (d *Diff) fold(t *table, all []pair) {
+	if n := leading(all, func(p pair) bool { return p.likeness() == equal }); n > 0 {
+		t.note(counted(all[:n], "is", "are") + " the same")
+		all = all[n:]
+	}
+	if len(all) == 0 {
+		return
+	}
+	order := ""
+	if slices.ContainsFunc(all, func(p pair) bool { return p[1].Moved }) {
+		order = " but another order"
+	}
+	if all[0][0].Type == typeEntry {
+		t.note(counted(all, "has", "have") + " the same fate" + order)
+		return
+	}
+	var sum [2]sm.Time
+	ended := sm.Time(0)
+	for _, p := range all {
+		if p[0].Ended {
+			sum[0], sum[1], ended = sum[0]+p[0].Took, sum[1]+p[1].Took, ended+1
+		}
+	}
+	text := counted(all, "has", "have") + " the same outcome" + order
+	if a, b := latency.Duration(sum[0]/max(ended, 1)), latency.Duration(sum[1]/max(ended, 1)); a != b {
+		text += ", in " + a + " and " + b
+		if ended > 1 {
+			text += " on average"
+		}
+	}
+	t.note(text)
+}
+
+// counted returns how many items of each type there are, with a verb: "2 writes and 1 read are".
+func counted(all []pair, one, many string) string {
+	counts := map[string]int{}
+	for _, p := range all {
+		counts[p.item().Type]++
+	}
+	var parts []string
+	for _, typ := range []string{typeWrite, typeRead, typeEntry, typeLeader} {
+		if counts[typ] > 0 {
+			parts = append(parts, replay.Plural(counts[typ], typ))
+		}
+	}
+	if len(all) == 1 {
+		return parts[0] + " " + one
+	}
+	return replay.JoinAnd(parts) + " " + many
+}
+
+// cell describes the item of a pair in run s.
+func (d *Diff) cell(p pair, s int) string {
+	it, v := p[s], d.runs[s].View
+	switch {
+	case it == nil:
+		return "–"
+	case it.Type == typeLeader && it.Ended:
+		return short(it.Node) + ", " + strings.TrimSuffix(seconds(it.At), " s") + " to " + seconds(it.At+it.Took)
+	case it.Type == typeLeader:
+		return short(it.Node) + " since " + seconds(it.At)
+	case it.Type == typeEntry:
+		text := fmt.Sprintf("%d of term %d: %s", it.Index, it.Term, it.Fate)
+		if nodes := reached(v, it); len(nodes) > 0 && len(nodes) < len(v.Nodes()) {
+			text += ", reached " + short(strings.Join(nodes, " "))
+		}
+		return text
+	}
+	return answer(it, p[1-s])
+}
+
+// answer says what a client was told and when, and the fate of its write. What a write returned
+// only matters if the same write returned something else in the other run.
+func answer(it, other *Item) string {
+	text, more := "no answer yet", ""
+	when := "at once"
+	if it.Took > 0 {
+		when = "after " + latency.Duration(it.Took)
+	}
+	switch {
+	case it.Told == "ok":
+		text = "ok " + when
+		if it.Result != "" && (it.Type == typeRead || other != nil && other.Told == "ok" && !sameText(it.Result, other.Result)) {
+			more = "\nreturned " + short(it.Result)
+		}
+	case it.Told == "an error": // a trace does not say which
+		text = "error " + when
+	case it.Told != "":
+		text, more = "error "+when, "\n"+short(it.Node)+": "+short(it.Told)
+	case it.Ended:
+		text, more = "no answer", "\n"+short(it.Node)+" went down"
+	}
+	if it.Fate != "" {
+		text += ", " + it.Fate
+	}
+	return text + more
+}

@@ -1,0 +1,131 @@
+package diff
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+)
+
+// Text returns the diff as lines of at most width characters, without colors. It is at least 40
+// characters wide. It shows the first differences and counts the others, so even huge runs give only
+// a few pages. If it leaves some out, it ends with the sentence seeAll.
+func (d *Diff) Text(width int, seeAll string) string {
+	var t table
+	t.say(d.parting.sentence())
+	if !d.Same() && d.effect.same() {
+		t.say("Only the commands differ. The cluster does the same in both.")
+	}
+	for _, caveat := range d.caveats() {
+		t.say(caveat)
+	}
+	if d.effect.same() || d.runs[0].View.Events() == 0 || d.runs[1].View.Events() == 0 {
+		return t.text(width)
+	}
+	t.say("")
+	t.add("", func(s int) string { return d.runs[s].Name })
+	t.rule()
+	t.add("length", func(s int) string {
+		v := d.runs[s].View
+		return replay.Plural(v.Events(), "event") + ", " + seconds(v.Now())
+	})
+	if e := &d.effect; d.parting.shared && !e.ended(0) && !e.ended(1) && !e.gap[0] && !e.gap[1] {
+		t.add("first difference", d.firstDifference)
+	}
+	t.say("")
+	t.add("writes", func(s int) string { return Writes(d.runs[s].View) })
+	if d.reads(0)+d.reads(1) > 0 {
+		t.add("reads", func(s int) string { return count(d.reads(s)) })
+	}
+	d.list(&t, d.calls)
+	if d.haveRoles() {
+		t.say("")
+		t.add("entries", d.countEntries)
+		d.list(&t, d.entries)
+		t.say("")
+		t.add("leaders", func(s int) string { return count(len(d.items[s].leaders)) })
+		d.list(&t, d.leaders)
+	}
+	if t.shortened {
+		t.say("")
+		t.say(seeAll)
+	}
+	return t.text(width)
+}
+
+// caveats says what the diff could not compare.
+func (d *Diff) caveats() (all []string) {
+	for s, r := range d.runs {
+		if n := r.View.Missing(); n > 0 {
+			all = append(all, fmt.Sprintf("Only the intact part of %s is compared. It lacks %s.", r.Name, replay.Plural(n, "event")))
+		}
+		switch kept := d.items[s].kept; kept {
+		case whole:
+		case 0:
+			all = append(all, fmt.Sprintf("Keys and values are left out of %s, so only their lengths are compared.", r.Name))
+		default:
+			all = append(all, fmt.Sprintf("Keys and values are shortened in %s, so only their lengths and beginnings are compared.", r.Name))
+		}
+	}
+	if !d.haveRoles() && !d.Same() {
+		all = append(all, "Entries and leaders are not compared, because a trace has no logs and terms.")
+	}
+	return all
+}
+
+// firstDifference says what happens at the first event of run s that differs and is no command.
+func (d *Diff) firstDifference(s int) string {
+	i, what := d.effect.next[s], d.firstSentence(s)
+	if what == "" || what == d.firstSentence(1-s) { // the difference is too small for a sentence
+		what = replay.Clip(d.runs[s].View.Timeline().Describe(i, false), 2*textMax)
+	}
+	e := d.effect.event(s, i)
+	return fmt.Sprintf("at %s (event %d)\n%s", seconds(e.At), e.Seq, frames.Clean(what))
+}
+
+// firstSentence is about that event, and the rest of its instant up to the next command.
+func (d *Diff) firstSentence(s int) string {
+	v, i := d.runs[s].View, d.effect.next[s]
+	t, end := v.Timeline(), i+1
+	for end < v.Events() && t.Event(end).At == t.Event(i).At && t.Event(end).Type != sm.Command {
+		end++
+	}
+	return replay.Clip(narrate.Instant(t, i, end), 2*textMax)
+}
+
+func (d *Diff) countEntries(s int) string {
+	text := count(len(d.items[s].entries))
+	if n := d.items[s].barriers; n > 0 {
+		text += ", not counting " + replay.Plural(n, "barrier")
+	}
+	return text
+}
+
+func (d *Diff) reads(s int) (n int) {
+	for _, it := range d.items[s].calls {
+		if it.Type == typeRead {
+			n++
+		}
+	}
+	return n
+}
+
+func count(n int) string {
+	if n == 0 {
+		return "none"
+	}
+	return strconv.Itoa(n)
+}
+
+// about returns what the items of a pair have in common.
+func (p pair) about() string {
+	it := p.item()
+	if it.Type == typeLeader {
+		return fmt.Sprintf("term %d", it.Term)
+	}
+	return cmp.Or(short(it.Label), it.Type)
+}

@@ -1,0 +1,185 @@
+package latency_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/servertest"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+func record(t *testing.T, script func(*servertest.Cluster)) *replay.Timeline {
+	return servertest.Join(t, servertest.Record(t, servertest.Options{Tell: true}, script)...)
+}
+
+// slowSays checks that the text of `slow` matches each pattern, or does not match it if it begins with "!".
+func slowSays(t *testing.T, v replay.View, patterns ...string) {
+	t.Helper()
+	s := summaryOf(v)
+	s.Measure(v)
+	var b strings.Builder
+	if err := latency.WriteText(&b, s, nil); err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range patterns {
+		if pattern, not := strings.CutPrefix(p, "!"); regexp.MustCompile("(?m)"+pattern).MatchString(b.String()) == not {
+			t.Errorf("expected %s in:\n%s", p, &b)
+		}
+	}
+}
+
+func TestSaysWhyThereWasNoLeader(t *testing.T) {
+	run := record(t, func(c *servertest.Cluster) {
+		c.Write(4, 5)
+		c.Sleep(time.Second)
+		c.Servers[0].Kill()
+		c.Servers[1].Write(3, 1)()
+		c.Write(4, 5)
+		c.Servers[0].Start()
+		c.Sleep(15 * time.Second)
+	})
+	const crash = `n1 crashed at [\d.]+ s`
+	slowSays(t, run.View(), `^There was no leader for [\d.]+ m?s, because `+crash+`\. Then n[23] won the election\.$`,
+		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `^`+crash+`, was back at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
+	s := summaryOf(run.View())
+	if len(s.LeaderChanges) != 1 || len(s.Downtimes) != 1 {
+		t.Fatalf("got %+v and %+v", s.LeaderChanges, s.Downtimes)
+	}
+	slowSays(t, run.AtTime(s.LeaderChanges[0].From-1), `!crashed|leader`)
+	slowSays(t, run.AtTime(s.LeaderChanges[0].To-1), `^The leader `+crash+`\. No recorded server has led since then\.$`, `!was back`)
+	slowSays(t, run.AtTime(s.Downtimes[0].CaughtUp-1), `and has not caught up\.$`)
+}
+
+func TestOtherEndsOfALeader(t *testing.T) {
+	for want, end := range map[string]func(*servertest.Server){
+		"stepped down": func(s *servertest.Server) { s.Cut(true) },
+		"shut down":    (*servertest.Server).Stop,
+		"crashed":      (*servertest.Server).Kill, // and it never comes back
+	} {
+		t.Run(want, func(t *testing.T) {
+			run := record(t, func(c *servertest.Cluster) {
+				c.Write(1, 2)
+				c.Sleep(time.Second)
+				end(c.Servers[0])
+				c.Sleep(20 * time.Second)
+				c.Write(1, 2)
+			})
+			// The others can elect a leader before one that is cut off steps down.
+			if s := summaryOf(run.View()); want == "stepped down" && len(s.LeaderChanges) > 0 && s.LeaderChanges[0].Ending == "" {
+				slowSays(t, run.View(), `won an election at [\d.]+ s\. Before that, n1 led\.`)
+			} else {
+				slowSays(t, run.View(), `There was no leader for .* because n1 `+want)
+			}
+		})
+	}
+}
+
+func TestFinalShutdownIsNoTrouble(t *testing.T) {
+	run := record(t, func(c *servertest.Cluster) {
+		c.Write(1, 2)
+		for _, s := range c.Servers {
+			s.Stop()
+		}
+	})
+	slowSays(t, run.View(), `!shut down|leader`)
+}
+
+func TestShutdownDoesNotHideThatAServerIsBehind(t *testing.T) {
+	run := record(t, func(c *servertest.Cluster) {
+		c.Sleep(time.Second)
+		c.Servers[1].Stop()
+		c.Sleep(time.Second)
+		c.Write(1, 5)
+		c.Servers[1].Cut(true)
+		c.Servers[1].Start()
+		c.Sleep(time.Millisecond)
+		c.Servers[1].Stop()
+	})
+	slowSays(t, run.View(), `^n2 shut down at [\d.]+ s, was back at [\d.]+ s, and has not caught up\.$`)
+}
+
+func TestSaysWhyASlowFollowerMatters(t *testing.T) {
+	for slow, reason := range map[int]string{2: `^Commits had to wait for n3, because n2 was down\.$`, 0: `!Commits had to wait`} {
+		run := record(t, func(c *servertest.Cluster) {
+			c.Write(16, 20)
+			c.Sleep(time.Second)
+			c.Servers[1].Kill()
+			c.Servers[slow].SlowDisk(40 * time.Millisecond)
+			c.Write(16, 3)
+			c.Sleep(time.Second)
+			c.Servers[1].Start()
+			c.Sleep(15 * time.Second)
+		})
+		slowSays(t, run.View(), `^n2 crashed at`, reason, `!no leader`)
+	}
+}
+
+func TestQueueIsNotApply(t *testing.T) {
+	run := record(t, func(c *servertest.Cluster) {
+		c.Write(4, 20)
+		c.Leader().SlowApply(40 * time.Millisecond)
+		c.Write(16, 2)
+	})
+	slowSays(t, run.View(), `\AThe median write takes \d\.\d\d ms\. The average is \d\d\d ms, and .* of that is n1's FSM queue\.$`,
+		`^The slow writes spent \d\d\.\d ms in their own FSM.Apply`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`,
+		`^an average write waits for`, `!applying`) // the parts would be a second table with the same total
+	if most, _ := latency.Most(latency.Parts(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {
+		t.Errorf("the longest part of the last write is %s", most)
+	}
+}
+
+func TestSlowSnapshot(t *testing.T) {
+	run := record(t, func(c *servertest.Cluster) {
+		c.Write(4, 20)
+		leader := c.Leader()
+		leader.Snapshot()
+		c.Write(1, 1)
+		leader.SlowSnapshot(1500 * time.Millisecond)
+		snapshot := leader.Raft().Snapshot()
+		c.Sleep(time.Millisecond)
+		c.Write(4, 1)
+		if err := snapshot.Error(); err != nil {
+			t.Error(err)
+		}
+	})
+	slowSays(t, run.View(), `^4 writes took more than .* because of n1's FSM.Snapshot\.$`, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
+	waitsAddUp(t, run.View(), summaryOf(run.View()))
+	took := map[string]sm.Time{}
+	for _, p := range latency.Parts(run.View(), run.View().LastExec().Machine) {
+		took[p.Name()] = p.Took
+	}
+	if took["n1's FSM.Snapshot"] < 1400e6 || took["applying"] > 1e6 {
+		t.Errorf("the parts of the last write are %v", took)
+	}
+	var said []string
+	for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
+		if line := narrate.Notable(run, i); strings.Contains(line, "FSM.Snapshot") {
+			born := run.Machine(run.Event(i).Machine).BornEvent()
+			said = append(said, line, narrate.Instant(run, i, run.EndOfInstant(i)), narrate.Instant(run, born, run.EndOfInstant(born)))
+		}
+	}
+	const want = "n1's FSM.Snapshot took 1.50 s"
+	if len(said) != 3 || !strings.Contains(said[0], want) || !strings.Contains(said[1], want) || !strings.Contains(said[2], "n1 calls FSM.Snapshot") {
+		t.Errorf("expected one notable event with %q, got %q", want, said)
+	}
+}
+
+func TestBurstsStayApart(t *testing.T) {
+	run := record(t, func(c *servertest.Cluster) {
+		c.Write(4, 20)
+		for _, writes := range []int{1, 5, 2} {
+			c.Sleep(10 * time.Second)
+			c.Leader().SlowDisk(50 * time.Millisecond)
+			c.Write(1, writes)
+		}
+	})
+	slowSays(t, run.View(), `^n1's disk +8 .* 2\d\.\d+–2\d\.\d+ s \(.* UTC\), and 2 more bursts$`)
+	if b := summaryOf(run.View()).Slow[0].Bursts; b.Worst.To-b.Worst.From > 1e9 || b.To-b.From < 20e9 {
+		t.Errorf("got %+v", b)
+	}
+}

@@ -1,0 +1,188 @@
+package narrate
+
+import (
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// This file has the words for a run that is derived from server logs. Its lines and findings bring their own sentences, as labels.
+
+// derivedInstant returns the notes, and the sentences of the lines with their sources.
+func derivedInstant(t *replay.Timeline, from, to int) string {
+	var all []string
+	for i := from; i < to; i++ {
+		e := t.Event(i)
+		switch m := t.View().Machine(e.Machine); {
+		case e.Type == sm.Note:
+			all = append(all, strings.TrimSuffix(e.Text, "."))
+		case e.Type == sm.Born && m.Known() && m.Kind().Model() == catalog.LoggedLine:
+			all = append(all, derivedLine(m, &e))
+		}
+	}
+	return strings.Join(all, "; ")
+}
+
+// derivedLine describes the birth of a line, or a change of role.
+func derivedLine(m replay.MachineView, e *sm.Event) string {
+	switch m.Kind().Model() {
+	case catalog.LoggedLine:
+		return replay.Clip(m.Label(), clauseMax) + after(", ", Repeats(m)) + " (" + Source(m) + ")"
+	case catalog.LoggedServer:
+		if e.Type != sm.Born {
+			return serverWords(m)
+		}
+	}
+	return ""
+}
+
+// Source says where a line of a derived run is: "consul.log:12", or "after consul.log:12" for a gap.
+func Source(line replay.MachineView) string {
+	if line.State() == catalog.LineGap {
+		return "after " + line.Subject()
+	}
+	return line.Subject()
+}
+
+// Repeats says how often a line of a derived run was logged: "12 times until 16:39:53.998". It is empty if that was once.
+func Repeats(line replay.MachineView) string {
+	n := line.Now().Number(catalog.AttrRepeats)
+	if n < 2 {
+		return ""
+	}
+	return itoa(n) + " times until " + line.Calendar().Short(sm.Time(line.Now().Number(catalog.AttrUntil)))
+}
+
+func after(prefix, text string) string {
+	if text == "" {
+		return ""
+	}
+	return prefix + text
+}
+
+func derivedLabel(m replay.MachineView) Label {
+	switch m.Kind().Model() {
+	case catalog.LoggedStory:
+		return Label{What: "server logs"}
+	case catalog.LoggedServer:
+		return Label{What: strings.ToLower(m.StateName())}
+	case catalog.LoggedLine:
+		return Label{What: strings.TrimPrefix(m.Label(), m.Node()+" ")}
+	case catalog.LoggedFinding:
+		return Label{What: "finding"}
+	}
+	return Label{What: m.Label()}
+}
+
+func derivedFinding(m replay.MachineView) finding {
+	label := replay.Clip(m.Label(), clauseMax)
+	switch m.Kind().Model() {
+	case catalog.LoggedServer:
+		return found(serverWords(m), Clock(m.Machine))
+	case catalog.LoggedLine:
+		level, text := m.Logged()
+		return found(label, strings.TrimSpace(Source(m)+" "+level+" "+replay.Clip(text, clauseMax)))
+	case catalog.LoggedFinding:
+		return found(label, m.Now().Text(catalog.AttrDetail))
+	case catalog.LoggedElection:
+		return found("The "+label+" "+electionEnds[min(int(m.State()), len(electionEnds)-1)], "")
+	case catalog.LoggedSilence:
+		if !m.Open() {
+			return found(m.Node()+" logs no more failures to reach "+m.Subject(), "")
+		}
+		return found(label, "")
+	}
+	return found(stateDoc(m), "")
+}
+
+var electionEnds = [...]string{
+	catalog.CampaignRunning: "is running", catalog.CampaignWon: "was won", catalog.CampaignLost: "was lost",
+	catalog.CampaignTimeout: "timed out", catalog.CampaignUnknown: "has no end in the log",
+}
+
+// serverWords says which role a server has.
+func serverWords(m replay.MachineView) string {
+	term := ""
+	if n := m.Number(catalog.AttrTerm); n > 0 {
+		term = "term " + itoa(n)
+	}
+	switch m.State() {
+	case catalog.ServerFollower:
+		return m.Node() + " is a follower"
+	case catalog.ServerCandidate:
+		return m.Node() + " is a candidate" + after(" for ", term)
+	case catalog.ServerLeader:
+		return m.Node() + " leads" + after(" in ", term)
+	case catalog.ServerStopped:
+		return m.Node() + " has stopped"
+	}
+	return "No line shows the role of " + m.Node()
+}
+
+// loggedLeaders says who leads, as far as the logs show.
+func loggedLeaders(v replay.View) finding {
+	leaders := v.LoggedLeaders()
+	var names []string
+	aligned := true
+	for _, m := range leaders {
+		names = append(names, m.Node())
+		of := m.AtBirth().Text(catalog.AttrClockOf)
+		aligned = aligned && of != "" && of == leaders[0].AtBirth().Text(catalog.AttrClockOf)
+	}
+	switch {
+	case len(leaders) == 1:
+		return found(serverWords(leaders[0]), "")
+	case len(leaders) > 1 && aligned:
+		return found(replay.JoinAnd(names)+" each take themselves for the leader", "")
+	case len(leaders) > 1:
+		return found(replay.JoinAnd(names)+" may lead at the same time, or their clocks differ", "")
+	case v.Events() > 0 && v.Count(catalog.LoggedServer, catalog.LoggedServer.StateName(catalog.ServerUnknown)) == 0:
+		return found("No server leads", "")
+	}
+	return found("No log shows a leader at this moment", "")
+}
+
+// Clock says what is known about the clock of a server in a derived run. It is empty if the server has no log.
+func Clock(of *replay.Machine) string {
+	m, server := of.AtBirth(), of.Node()
+	if m.Text(catalog.AttrFiles) == "" {
+		return ""
+	}
+	ahead, _ := m.Attr(catalog.AttrAhead)
+	by, way, moved := latency.Duration(sm.Time(max(ahead.Num, -ahead.Num))), " ahead of", " earlier"
+	if ahead.Num < 0 {
+		way, moved = " behind", " later"
+	}
+	margin := latency.Duration(sm.Time(m.Number(catalog.AttrMargin)))
+	switch of := m.Text(catalog.AttrClockOf); {
+	case of == server:
+		return "Other clocks are compared with that of " + server + "."
+	case of != "" && ahead.Num == 0:
+		return "The clock of " + server + " agrees with that of " + of + ", give or take " + margin + "."
+	case of != "":
+		return "The clock of " + server + " is " + by + way + " that of " + of + ", give or take " + margin + ". Its lines are shown that much" + moved + "."
+	case ahead.Num != 0:
+		return "The lines do not decide the clock offset of " + server + ". They are shown " + by + moved + ", so that no effect comes before its cause."
+	}
+	return "The lines do not decide the clock offset of " + server + ". They are shown with their own times."
+}
+
+// Clocks is Clock for several servers. One sentence covers those about whose clocks nothing is known.
+func Clocks(servers []*replay.Machine) (all []string) {
+	var undecided []string
+	for _, of := range servers {
+		m := of.AtBirth()
+		if _, moved := m.Attr(catalog.AttrAhead); !moved && m.Text(catalog.AttrClockOf) == "" {
+			undecided = append(undecided, of.Node())
+		} else if m.Text(catalog.AttrClockOf) != of.Node() {
+			all = append(all, Clock(of))
+		}
+	}
+	if len(undecided) > 0 {
+		all = append(all, "The lines do not decide the clock offset of "+replay.JoinAnd(undecided)+". They are shown with their own times.")
+	}
+	return all
+}

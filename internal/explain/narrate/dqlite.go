@@ -1,0 +1,166 @@
+package narrate
+
+import (
+	"strconv"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// dqliteLabels say what machines from a trace of dqlite do. The trace does not say which statement or which entries they are about,
+// so entries have the numbers of their machines.
+var dqliteLabels = map[*sm.Kind]string{
+	catalog.DqliteExec:           "SQL statement",
+	catalog.DqliteNewExec:        "SQL statement",
+	catalog.DqliteApply:          "proposal",
+	catalog.DqliteEntry:          "entry",
+	catalog.DqliteAppendFollower: "gets AppendEntries",
+	catalog.DqliteAppend:         "disk write",
+	catalog.DqliteFixtureAppend:  "disk write",
+	catalog.DqliteTrunc:          "removes entries",
+	catalog.DqliteFixtureTrunc:   "removes entries",
+}
+
+// dqliteLabel is the label of a machine from a trace of dqlite.
+func dqliteLabel(m replay.MachineView) Label {
+	l := Label{What: dqliteLabels[m.Kind().Model()]}
+	switch m.Kind().Model() {
+	case catalog.DqliteEntry:
+		l.What += " #" + strconv.Itoa(int(m.ID()))
+		if m.StateName() == catalog.Truncated {
+			l.Detail = "removed"
+		}
+	case catalog.DqliteAppendFollower:
+		l.What = dqliteStores(m)
+	case catalog.DqliteAppend, catalog.DqliteFixtureAppend:
+		if n := written(m); n > 0 {
+			l.Detail = replay.Plural(n, "entry")
+		}
+	}
+	return l
+}
+
+// dqliteStores says what a node of dqlite does with an AppendEntries request. The attribute is missing if the node has rejected the
+// request.
+func dqliteStores(m replay.MachineView) string {
+	n, known := m.Attr(catalog.AttrDqliteNewEntries)
+	switch {
+	case known && n.Num > 0:
+		return "stores " + replay.Plural(uint64(n.Num), "entry")
+	case known:
+		return "stores no new entries"
+	case m.StateName() == catalog.Done:
+		return "rejects AppendEntries"
+	}
+	return dqliteLabels[m.Kind().Model()]
+}
+
+// written returns how many entries a disk write of dqlite stores, or 0 if the trace does not say.
+func written(m replay.MachineView) (n uint64) {
+	for _, l := range m.Causes() {
+		switch {
+		case l.Machine == nil:
+		case l.Machine.Kind().Model() == catalog.DqliteEntry:
+			n++
+		case l.Machine.Kind().Model() == catalog.DqliteAppendFollower:
+			n += l.Machine.Now().Number(catalog.AttrDqliteNewEntries)
+		}
+	}
+	return n
+}
+
+// dqliteFinding describes a machine from a trace of dqlite: how long it took, or what its state means.
+func dqliteFinding(v replay.View, m replay.MachineView) finding {
+	_, took := m.Motion()
+	switch kind := m.Kind().Model(); {
+	case kind == catalog.DqliteAppend && m.Open() && removalBefore(v, m).Known():
+		return found("The disk write is waiting until other entries are removed", "")
+	case m.Open(), m.Kind().Is(m.State(), sm.Failure):
+	case catalog.IsDqliteExec(kind):
+		text := "The SQL statement took " + latency.Duration(took)
+		if most := longest(latency.Parts(v, m.Machine), took); most != "" {
+			text += "; " + most
+		}
+		return found(text, "")
+	case kind == catalog.DqliteAppendFollower:
+		return requestOfDqlite(m, took)
+	case kind == catalog.DqliteAppend:
+		text, why := m.Node()+" wrote entries to disk in ", ""
+		if n := written(m); n > 0 {
+			text = m.Node() + " wrote " + replay.Plural(n, "entry") + " to disk in "
+		}
+		if removalBefore(v, m).Known() {
+			why = " until other entries were removed"
+		}
+		return found(text+afterWaiting(m, took, why), "")
+	case kind == catalog.DqliteTrunc && m.DiskBegan() < 0:
+		return found(m.Node()+" removed nothing, because it was stopping", "")
+	case kind == catalog.DqliteFixtureTrunc:
+		return found(m.Node()+" removed entries from a simulated disk", "")
+	case kind == catalog.DqliteTrunc:
+		return found(m.Node()+" removed entries from disk in "+afterWaiting(m, took, " for earlier writes"), "")
+	}
+	return found(stateDoc(m), "")
+}
+
+// dqliteLine says that an operation of dqlite has failed, or that a node has removed entries: "append#3 on p5990: the entries were
+// not written", "p5990 removed entries from disk in 2.1 ms: trunc#2".
+func dqliteLine(v replay.View, m replay.MachineView) string {
+	text := strings.TrimSuffix(dqliteFinding(v, m).Text, ".")
+	if m.Kind().Is(m.State(), sm.Failure) {
+		return m.Name() + " on " + m.Node() + colon(lower(text))
+	}
+	return text + colon(m.Name())
+}
+
+// requestOfDqlite describes an AppendEntries request that a node has handled. See dqliteStores for what the attribute means.
+func requestOfDqlite(m replay.MachineView, took sm.Time) finding {
+	n, known := m.Attr(catalog.AttrDqliteNewEntries)
+	switch {
+	case !known:
+		return found(m.Node()+" rejected AppendEntries, because its log does not match the leader's", "")
+	case n.Num > 0:
+		did := " stored "
+		if removed := removedBy(m); removed > 0 {
+			did = " removed " + replay.Plural(removed, "entry") + " and stored "
+		}
+		return found(m.Node()+did+replay.Plural(uint64(n.Num), "new entry")+" in "+latency.Duration(took), "")
+	}
+	return found("AppendEntries brought no new entries to "+m.Node(), "")
+}
+
+// removedBy returns how many entries gave way to those of an AppendEntries request.
+func removedBy(m replay.MachineView) (n uint64) {
+	for l := range m.EffectsBack {
+		if l.Role == catalog.Removes {
+			n++
+		}
+	}
+	return n
+}
+
+// afterWaiting returns how long the disk worked for a finished operation. If the operation waited for longer than that, it also
+// says how long, and for what.
+func afterWaiting(m replay.MachineView, took sm.Time, why string) string {
+	waited := max(0, m.DiskBegan()-m.Born())
+	text := latency.Duration(took - waited)
+	if 2*waited > took {
+		text += ", after it had waited " + latency.Duration(waited) + why
+	}
+	return text
+}
+
+// removalBefore returns the newest removal of entries that a disk write had to wait for. dqlite finishes a removal before it begins
+// with later writes.
+func removalBefore(v replay.View, write replay.MachineView) replay.MachineView {
+	const back = 16
+	for m := range v.Recent(catalog.DqliteTrunc, write.Node(), back) {
+		if _, took := m.Motion(); m.Born() <= write.Born() && (m.Open() || m.Born()+took > write.Born()) {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}

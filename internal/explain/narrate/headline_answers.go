@@ -1,0 +1,266 @@
+package narrate
+
+import (
+	"strconv"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// succeeded says how long a request took, and what took the longest.
+func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
+	_, took := m.Motion()
+	f := found(what+" took "+latency.Duration(took), "")
+	switch m.Kind().Model() {
+	case catalog.Read:
+		return readAnswered(v, m, what, o.Result, took)
+	case catalog.Transfer:
+		f = found(m.Node()+" handed over its leadership in "+latency.Duration(took), "")
+		if leader := v.NewestLeader(); leader != "" && leader != m.Node() {
+			f.More = leader + " is the leader now."
+		}
+	case catalog.ConfigChange:
+		if now := v.Cluster(); now != nil {
+			f.More = list(now.Voters) + plural(len(now.Voters), " is the only voter now.", " are the voters now.")
+			if down := downOf(v, now.Voters); len(down) > 0 {
+				f.why = stillCount(down) + ": a majority is " + strconv.Itoa(len(now.Voters)/2+1) + " of " + replay.Plural(len(now.Voters), "voter") + "."
+			}
+		}
+	default:
+		if v.Timeline().Joined() {
+			return tookOnServers(v, m, what)
+		}
+		parts := latency.Parts(v, m.Machine)
+		if most := longest(parts, took); most != "" {
+			why := whyLong(v, parts, took)
+			if slow := notAwaited(v, m, o.Entry); slow != "" && why == "" { // the user wants to know what the fault cost
+				most, why = "it did not wait for "+slow, "The other nodes are a majority."
+			}
+			f = found(what+" took "+latency.Duration(took)+"; "+most, why)
+		}
+	}
+	return f
+}
+
+// quoted puts the result of a read in quotes, unless it has them.
+func quoted(result string) string {
+	if strings.HasPrefix(result, `"`) {
+		return result
+	}
+	return `"` + result + `"`
+}
+
+func readAnswered(v replay.View, m replay.MachineView, what, result string, took sm.Time) finding {
+	result = quoted(result)
+	text := what + " returned " + replay.Clip(result, labelMax) + " after " + latency.Duration(took)
+	if result == `"(none)"` {
+		text = what + " found no value after " + latency.Duration(took)
+	}
+	f := found(text, "")
+	then := atEnd(v, m)
+	if m.Text(catalog.AttrPath) != "stale" {
+		if write := missedEarlier(then, m); write != "" {
+			f.Text = "A stale read: " + text + ", although " + write + " was confirmed before."
+			f.why = m.Node() + " answered as the leader, but had not applied that write."
+		}
+		return f
+	}
+	f.why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
+	if write, entry := missedWrite(then, m); write != "" {
+		f.More, f.why = "This stale read missed "+write+".", whyMissed(then, m.Node(), entry)
+	}
+	return f
+}
+
+// longest names what took most of the time of a write: "half of it was n1's disk".
+func longest(parts []latency.Part, took sm.Time) string {
+	most, spent := latency.Most(parts)
+	if took <= 0 || most == "" {
+		return ""
+	}
+	if share := latency.Share(spent, took); share != "" {
+		return share + " of it was " + most
+	}
+	return most + " took the longest"
+}
+
+// whyLong explains the part that took at least half of the time of a write. Mostly, a user did something to it.
+func whyLong(v replay.View, parts []latency.Part, took sm.Time) string {
+	for _, p := range parts {
+		m := v.Of(p.Machine)
+		if latency.Share(p.Took, took) == "" || !m.Known() {
+			continue
+		}
+		what := "a message"
+		switch {
+		case p.Stage == latency.Applying && waitedToApply(m, p):
+			return p.Node + " had to apply earlier entries first."
+		case p.Stage == latency.Applying:
+			what = p.Node + "'s state machine"
+		case p.Stage.Class() == latency.Disk:
+			what = p.Node + "'s disk"
+		case !catalog.IsMessage(m.Kind().Model()): // a fault of the entry is about its apply
+			continue
+		}
+		if disk := newest(v, m, catalog.Append, ""); disk.Known() && p.Stage == latency.FollowerDisk {
+			m = disk
+		}
+		switch m.Fault().Verb {
+		case catalog.FaultHeld:
+			if catalog.IsMessage(m.Kind().Model()) {
+				return "A user held back a message."
+			}
+			return "A user made " + what + " hang" + othersDown(v.Timeline().At(m.BornEvent()), p) + "."
+		case catalog.FaultDelayed:
+			return "A user slowed down " + what + "."
+		}
+	}
+	return ""
+}
+
+// notAwaited names the disks that a user has slowed down, and that a write did not wait for.
+func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) string {
+	event, _, ok := call.Entered(call.State())
+	if !ok || entry == nil {
+		return ""
+	}
+	then := v.Timeline().At(event + 1)
+	var slow []string
+	for _, name := range then.Voters(call.Node()) {
+		if name != call.Node() && butUser(then.Newest(catalog.Append, name)) != "" {
+			slow = append(slow, name)
+		}
+	}
+	if len(slow) == 0 {
+		return ""
+	}
+	return possessive(slow) + plural(len(slow), " slow disk", " slow disks")
+}
+
+// waitedToApply reports whether an entry spent most of a part before its own apply began.
+func waitedToApply(entry replay.MachineView, p latency.Part) bool {
+	state, _ := entry.Kind().State(catalog.Applying)
+	_, began, ok := entry.Entered(state)
+	return ok && entry.Kind().Model() == catalog.Entry && began-p.From > p.Took/2
+}
+
+// othersDown names the voters that could not store a write in place of a follower: ", and n1 was down".
+func othersDown(v replay.View, p latency.Part) string {
+	if p.Stage != latency.FollowerDisk {
+		return ""
+	}
+	down := downOf(v, v.Voters(p.Node))
+	if len(down) == 0 {
+		return ""
+	}
+	return ", and " + list(down) + plural(len(down), " was down", " were down")
+}
+
+// refused describes a request whose client got an error. What happened to its entry is another
+// matter.
+func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
+	f := fateFinding(v, what, o)
+	if o.Fate == "" || o.Fate == replay.FateNeverStored {
+		f = found(what+" failed", whyError(v, m, o.Told))
+		if o.Fate != "" {
+			f.Text += " Nothing was stored."
+		}
+	}
+	if entry := v.Of(o.Entry); f.why == "" && entry.Known() && entry.StateName() == catalog.Failed {
+		f.why = m.Node() + " could not write entry " + indexOf(entry) + " to its own disk, so it stepped down. Nothing keeps it from running for leader again."
+	}
+	if next := v.RetriedAs(m.Machine); next.Known() {
+		f.More = "The client has tried again."
+	}
+	return f
+}
+
+// whyError explains an error of raft.
+func whyError(v replay.View, m replay.MachineView, told string) string {
+	if strings.HasPrefix(told, "node is not the leader") {
+		if leader := v.Leader(); leader != "" && leader != m.Node() {
+			if atEnd(v, m).Node(m.Node()).Leader == "" {
+				return m.Node() + " was not the leader, and knew of none. " + leader + " is the leader now."
+			}
+			return m.Node() + " was not the leader. " + leader + " is the leader now."
+		}
+		return strings.TrimSpace(m.Node() + " was not the leader, and only the leader accepts requests. " + unelectableSince(v, m))
+	}
+	if strings.HasPrefix(told, "leadership transfer timeout") {
+		return m.Node() + " was still the leader after ElectionTimeout."
+	}
+	if disk := busyDisk(atEnd(v, m), m.Node()); disk.Known() && strings.HasPrefix(told, "timed out enqueuing") {
+		return m.Node() + " was still " + working(disk) + " when the timeout ended. Raft never got the write, so the client can safely try again."
+	}
+	why := replay.Refusal(told)
+	if rest, ok := strings.CutPrefix(why, "it "); ok {
+		return sentence(m.Node() + " " + rest)
+	}
+	return sentence(capital(why))
+}
+
+// fateFinding says what happened to the entry of a write that was not answered with ok.
+func fateFinding(v replay.View, what string, o replay.Outcome) finding {
+	but := ", although the client got an error"
+	if !o.Answered {
+		but = ""
+	}
+	if o.Entry == nil {
+		return found(what+" failed", "")
+	}
+	term, at, _ := o.Entry.Position()
+	node, index, state := o.Entry.Node(), "entry "+itoa(at), ""
+	if e := v.Entry(node, term, at); e.Known() { // a restart makes a new machine for the entry
+		state = e.StateName()
+	}
+	switch o.Fate {
+	case replay.FateApplied:
+		if o.Stored == "yes" {
+			return found(what+" was applied, and the state machine returned an error", "")
+		}
+		return found(what+" was applied"+but, whyApplied(v, o)+" A client that tries again may apply its write twice.")
+	case replay.FateCommitted:
+		return found(what+" is committed"+but, "A majority has "+index+", so it cannot be lost.")
+	case replay.FateTruncated:
+		if event, ok := v.Decided(o); ok && state == catalog.Truncated {
+			return found(what+" is lost. "+node+" removed its "+index, whyRemoved(v, o.Entry, event))
+		}
+		return found(what+" is lost. No log has its "+index+" anymore", "")
+	case replay.FateUnknown:
+		return found(what+" may have taken effect"+but, "The recordings do not show what became of "+index+" of term "+itoa(term)+".")
+	case replay.FateLost:
+		return lostFinding(v, what, o.Entry)
+	case replay.FateUndecided:
+		f := found(what+" may still take effect"+but, "It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.")
+		if state == catalog.Stored {
+			f.More = capital(index) + " is on " + node + "'s disk."
+		}
+		return f
+	}
+	return found(what+" is lost. No log has its "+index+" anymore", whyUncommitted(v, o.Entry))
+}
+
+// lostFinding says which committed entry conflicts with the one of a write, and which nodes still have the write's.
+func lostFinding(v replay.View, what string, entry *replay.Machine) finding {
+	_, at, _ := entry.Position()
+	instead := at
+	if other := v.CommittedInstead(entry); other != nil {
+		_, instead, _ = other.Position()
+	}
+	f := found(what+" is lost. Another entry "+itoa(instead)+" is committed", whyUncommitted(v, entry))
+	nodes := nodesWith(v, entry, catalog.Stored)
+	n, old := len(nodes), "the old entry "+itoa(instead)
+	hear := plural(n, " when it hears", " when they hear") + " from the leader."
+	switch {
+	case n == 0:
+	case instead == at:
+		f.why += " " + list(nodes) + plural(n, " still has ", " still have ") + old + plural(n, ". It removes it", ". They remove it") + hear
+	default:
+		f.why += " On " + list(nodes) + ", entry " + itoa(at) + " comes after " + old + ". " + list(nodes) + plural(n, " removes both", " remove both") + hear
+	}
+	f.why = strings.TrimSpace(f.why)
+	return f
+}

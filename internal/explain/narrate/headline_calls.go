@@ -1,0 +1,239 @@
+package narrate
+
+import (
+	"strconv"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// callFinding describes what a client or a user asked for: a write, a read, a configuration change
+// or a transfer.
+func callFinding(v replay.View, m replay.MachineView) finding {
+	what, o := replay.Clip(request(m), labelMax), v.Outcome(m.Machine)
+	if m.Kind().Model() == catalog.Transfer {
+		what = "The leadership transfer"
+	}
+	f, lost := lostInRecovery(v, what, o)
+	if !lost {
+		f, lost = undoneByBackup(v, what, o)
+	}
+	switch {
+	case lost:
+	case m.Kind().Model() == catalog.UserRestore:
+		f = userRestoreFinding(v, m)
+	case !o.Answered && m.Interrupted():
+		f = interruptedCall(m, what, o)
+	case !o.Answered && m.Abandoned():
+		f = found(what+" got no answer, because "+m.Node()+" went down", "")
+	case !o.Answered && o.IsGone():
+		f = fateFinding(v, what, o)
+	case !o.Answered:
+		f = callWaits(v, m, what)
+	case o.Told == "ok":
+		f = succeeded(v, m, what, o)
+	default:
+		f = refused(v, m, what, o)
+	}
+	f.Side, f.Value = "client", told(m, o)
+	return f
+}
+
+// told is what the client knows.
+func told(m replay.MachineView, o replay.Outcome) string {
+	switch {
+	case !o.Answered && m.Interrupted():
+		return NotRecorded
+	case !o.Answered:
+		return "no answer yet"
+	case o.Told != "ok":
+		return "error: " + replay.Clip(strings.TrimSuffix(o.Told, " while committing log"), reasonMax)
+	case o.Result != "" && m.Kind().Model() == catalog.Exec && !strings.HasPrefix(m.Label(), "set "):
+		return "ok, result " + replay.Clip(o.Result, labelMax)
+	}
+	return "ok"
+}
+
+// callWaits describes a request that has not been answered.
+func callWaits(v replay.View, m replay.MachineView, what string) finding {
+	if node := v.Node(m.Node()); node.Frozen {
+		return found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
+	}
+	switch m.Kind().Model() {
+	case catalog.Read:
+		return readWaits(v, m, what)
+	case catalog.ConfigChange:
+		return changeWaits(v, m, what)
+	case catalog.Transfer:
+		return transferWaits(v, m, what)
+	}
+	node := m.Node()
+	switch m.StateName() {
+	case catalog.Start:
+		if v.Node(node).Role != catalog.Leader {
+			return found(node+" is executing "+what, "Only a leader can store writes, and "+node+" is not the leader.")
+		}
+		return found(node+" is executing "+what, "Then it passes the result to raft, which replicates it.")
+	case catalog.Queued:
+		return found(what+" is waiting for earlier writes on "+node, "It reads before it writes, so it must see what they wrote.")
+	case catalog.AwaitFSM:
+		return awaitApplied(v, m, what)
+	}
+	apply := newest(v, m, catalog.Apply, catalog.Proposes)
+	f := applyWaits(v, apply, what, node)
+	f.why = strings.TrimSpace(f.why + " " + timeoutWords(m, apply))
+	return f
+}
+
+// timeoutWords says what the timeout of a write means for it now. It is "" if there is none.
+func timeoutWords(write, apply replay.MachineView) string {
+	timeout := sm.Time(write.Number(catalog.AttrTimeout))
+	switch {
+	case timeout == 0 || !apply.Known():
+		return ""
+	case apply.StateName() == catalog.Queued:
+		return "The write fails if it cannot enter raft's queue within " + latency.Duration(timeout) + "."
+	}
+	return "Its timeout no longer applies, because raft has taken it."
+}
+
+// readWaits describes a read that has not been answered.
+func readWaits(v replay.View, m replay.MachineView, what string) finding {
+	node := m.Node()
+	switch m.StateName() {
+	case catalog.Start:
+		return found(node+" is handling "+what, "")
+	case catalog.AwaitFSM:
+		return awaitApplied(v, m, what)
+	}
+	q := confirmations(v, node)
+	f := found(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
+	switch needed := q.needs - q.known; {
+	case needed > len(q.open):
+		f.Text = sentence(what + " is waiting for a majority, but " + q.absent())
+	case needed > 0:
+		f.Text = sentence(what + " is waiting for " + choice(nodesOf(q.open), needed) + " to confirm that " + node + " is still the leader")
+	}
+	return f
+}
+
+// awaitApplied describes a request that must see all earlier writes. It may have a barrier, which is
+// an entry that is applied after all of them.
+func awaitApplied(v replay.View, m replay.MachineView, what string) finding {
+	if barrier := newest(v, m, catalog.Apply, catalog.WaitsFor); barrier.Known() && barrier.Open() {
+		f := applyWaits(v, barrier, "The barrier of "+what, m.Node())
+		f.why = "Once " + m.Node() + " has applied the barrier, it has applied all earlier writes too. Then " + what + " sees them."
+		return f
+	}
+	return found(what+" is waiting until "+m.Node()+" has applied all earlier entries", "It must see all earlier writes.")
+}
+
+// changeWaits describes a configuration change that has not been answered.
+func changeWaits(v replay.View, m replay.MachineView, what string) finding {
+	if entry := newest(v, m, catalog.Entry, ""); entry.Known() {
+		return entryWaits(v, entry, what)
+	}
+	newest, committed := v.Members(m.Node())
+	if newest != nil && committed != nil && newest.Index != committed.Index {
+		return found(what+" is waiting until the change before it is committed", "Raft changes one member at a time, so that the old and the new majority always overlap.")
+	}
+	return queueFinding(v, what+" is", m.Node())
+}
+
+// applyFinding describes a request to raft like the call that made it.
+func applyFinding(v replay.View, m replay.MachineView) finding {
+	s := moment(v)
+	for _, role := range []string{catalog.Proposes, catalog.WaitsFor} {
+		if call := s.cause(m, role); call.Known() && isCall(call.Kind().Model()) {
+			return callFinding(v, call)
+		}
+	}
+	if !m.Open() {
+		return otherFinding(m)
+	}
+	return applyWaits(v, m, replay.Clip(m.Label(), labelMax), m.Node())
+}
+
+// applyWaits describes a request to raft that has not been answered.
+func applyWaits(v replay.View, apply replay.MachineView, what, node string) finding {
+	if !apply.Known() {
+		return found(what+" is waiting for "+node, "")
+	}
+	if entry := newest(v, apply, catalog.Entry, ""); entry.Known() {
+		return entryWaits(v, entry, what)
+	}
+	return queueFinding(v, what+" is", node)
+}
+
+// queueFinding describes something that a node's raft has not begun to handle, such as "set x 1 is".
+func queueFinding(v replay.View, whatIs, node string) finding {
+	if entry := blockingApply(v, node); entry.Known() {
+		return found(whatIs+" waiting for "+node+"'s state machine"+byUser(entry), node+" is still applying entry "+indexOf(entry)+
+			", and has committed up to "+itoa(v.Node(node).Commit)+". The queue of its state machine is full, so its raft waits.")
+	}
+	disk := busyDisk(v, node)
+	if !disk.Known() {
+		return found(whatIs+" waiting for "+node, "")
+	}
+	return found(whatIs+" waiting for "+node+"'s disk"+byUser(disk), node+" is still "+working(disk)+". Its raft does one thing at a time.")
+}
+
+// entryWaits describes a request whose entry is in the leader's log, or on its way there.
+func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
+	_, at, _ := entry.Position()
+	node, index := entry.Node(), "entry "+itoa(at)
+	switch entry.StateName() {
+	case catalog.Created:
+		disk := newest(v, entry, catalog.Append, "")
+		return found(what+" is waiting for "+node+"'s disk"+byUser(disk), node+" first writes "+index+" to its own disk. Then it sends it to the other nodes.")
+	case catalog.Stored:
+		return quorumFinding(v, entry, what)
+	case catalog.Committed, catalog.Applying:
+		return committedFinding(v, entry, what)
+	case catalog.Applied, catalog.Compacted:
+		return found(what+" is applied. The answer is on its way", "")
+	}
+	return found(what+" is waiting for "+node, "")
+}
+
+// quorumFinding describes a request that waits for a majority.
+func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
+	q := quorumOf(v, entry)
+	if q.known >= q.needs {
+		return commitFinding(v, q, what)
+	}
+	f := found(what+" "+q.waits(), q.next())
+	if q.stored < q.needs && q.unseen > 0 {
+		f.More = q.have(q.stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.needs) + " are needed."
+	} else if q.stored < q.needs {
+		f.More = q.have(q.stored) + " stored it; " + strconv.Itoa(q.needs) + plural(q.needs, " is", " are") + " needed."
+	} else {
+		f.More = q.have(q.stored) + " stored it, but " + q.leader + " does not know that yet."
+	}
+	return f
+}
+
+// commitFinding describes a request that a majority has stored, as the leader knows.
+func commitFinding(v replay.View, q quorum, what string) finding {
+	majority := strconv.Itoa(q.known) + " of " + strconv.Itoa(q.voters) + q.nouns() + " have entry " + itoa(q.index)
+	if blockingApply(v, q.leader).Known() {
+		return queueFinding(v, what+" is", q.leader)
+	}
+	disk := busyDisk(v, q.leader)
+	if !disk.Known() {
+		return found(q.leader+" is about to commit "+what, majority+". That is a majority.")
+	}
+	return found(what+" is waiting for "+q.leader+"'s disk"+byUser(disk), majority+", so it can be committed. But "+q.leader+" is still "+working(disk)+", and its raft does one thing at a time.")
+}
+
+// isCall reports whether a kind stands for requests of clients or users.
+func isCall(kind *sm.Kind) bool {
+	switch kind {
+	case catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
+		return true
+	}
+	return false
+}

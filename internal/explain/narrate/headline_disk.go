@@ -1,0 +1,198 @@
+package narrate
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// action is what a disk operation does, in the forms that sentences need.
+type action struct {
+	do, doing, did, done string // "write", "writing", "wrote", "written"
+	what                 string // "entries 4–6 to disk"
+}
+
+func actionOf(m replay.MachineView) action {
+	switch m.Kind().Model() {
+	case catalog.Append:
+		return action{"write", "writing", "wrote", "written", span(m) + " to disk"}
+	case catalog.Truncate, catalog.Compact:
+		return action{"remove", "removing", "removed", "removed", "its " + span(m)}
+	case catalog.Meta:
+		return action{"write", "writing", "wrote", "written", savedWords(m) + " to disk"}
+	case catalog.Restore:
+		return action{"load", "loading", "loaded", "loaded", "the snapshot" + covers(m)}
+	}
+	return action{"save", "saving", "saved", "saved", "a snapshot" + covers(m)}
+}
+
+// savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
+func savedWords(m replay.MachineView) string {
+	label := replay.Clip(m.Label(), labelMax)
+	switch {
+	case label == "vote for "+m.Node():
+		return "its vote for itself"
+	case strings.HasPrefix(label, "vote"):
+		return "its " + label
+	}
+	return label
+}
+
+// covers is " of entries 1–14" for a snapshot.
+func covers(m replay.MachineView) string {
+	if last := max(m.Number(catalog.AttrIndex), m.Number(catalog.AttrLastIndex)); last > 0 {
+		return " of " + entries(1, last)
+	}
+	return ""
+}
+
+// diskFinding describes one operation of a disk.
+func diskFinding(v replay.View, m replay.MachineView) finding {
+	a, node := actionOf(m), m.Node()
+	switch state := m.StateName(); {
+	case m.Abandoned() && m.DoneAnyway():
+		return found(node+" "+a.did+" "+a.what+", and went down right after that", "")
+	case m.DoneAnyway():
+		reason, _, _ := m.Failure()
+		return found(node+" "+a.did+" "+a.what+", but got an error"+colon(replay.Clip(reason, reasonMax)), "")
+	case m.Abandoned():
+		return found(wentDown(m)+" before it had "+a.done+" "+a.what, "")
+	case state == catalog.Done:
+		_, took := m.Motion()
+		return found(node+" "+a.did+" "+a.what+" in "+latency.Duration(took)+fileAfter(m), "")
+	case state == catalog.Failed:
+		reason, _, _ := m.Failure()
+		return found(node+" could not "+a.do+" "+a.what+colon(replay.Clip(reason, reasonMax)), "")
+	case state == catalog.Writing, state == catalog.Deleting:
+		return found(node+" is "+a.doing+" "+a.what+butUser(m), "")
+	}
+	f := found(node+" is about to "+a.do+" "+a.what+butUser(m), "")
+	if other := busyDisk(v, node); other.Known() && other.Machine != m.Machine {
+		f.why = "Its disk is still busy " + working(other) + "."
+	}
+	return f
+}
+
+// fileAfter is a second sentence about the database after a disk operation, or "" if the run did not
+// measure it.
+func fileAfter(m replay.MachineView) string {
+	size, free := m.Number(catalog.AttrFileSize), m.Number(catalog.AttrFreePages)
+	if size == 0 {
+		return ""
+	}
+	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + itoa(free) + plural(int(free), " free page", " free pages")
+}
+
+// working is what a disk does: "writing entries 4–6 to disk".
+func working(m replay.MachineView) string {
+	a := actionOf(m)
+	return a.doing + " " + a.what
+}
+
+// butUser says what a user does to a disk operation, as the end of a sentence.
+func butUser(m replay.MachineView) string {
+	switch by := byUser(m); by {
+	case youHold:
+		return ", but you hold its disk"
+	case youDelay:
+		return ", but you slow down its disk"
+	default:
+		return by
+	}
+}
+
+// truncateFinding describes a removal of entries that conflict with the leader's.
+func truncateFinding(v replay.View, m replay.MachineView) finding {
+	f := diskFinding(v, m)
+	s := moment(v)
+	request := s.cause(m, catalog.TruncatesBy)
+	if !request.Known() || m.Abandoned() {
+		return f
+	}
+	leader, _ := ends(request)
+	first, _, _ := m.Range()
+	switch m.StateName() {
+	case catalog.Done:
+		f.Text = strings.TrimSpace(m.Node() + " removed its " + span(m) + ". " + lostWrites(v, m))
+		for _, entry := range v.Timeline().At(m.BornEvent()).LogBetween(m.Node(), first, first) {
+			f.why = whyRemoved(v, entry, m.BornEvent())
+		}
+		if _, to, ok := strings.Cut(m.Text(catalog.AttrRollsBack), " to "); ok {
+			_, members, _ := strings.Cut(to, ": ")
+			f.why += " This restored the configuration " + replay.Clip(members, labelMax) + "."
+		}
+	case catalog.Failed:
+		f.why = "So it refused " + leader + "'s entries, and " + leader + " has to send them again."
+	default:
+		f.why = m.Node() + s.conflict(m, request, leader) + ". " + m.Node() + " stores " + leader + "'s entries once its own are gone."
+	}
+	return f
+}
+
+// lostWrites names the client writes that no log has after a truncation: "set a 1 is lost."
+func lostWrites(v replay.View, truncate replay.MachineView) string {
+	const most = 16 // each one costs a search through all copies of the entry
+	var lost []string
+	looked := 0
+	for l := range truncate.EffectsBack {
+		if looked++; looked > most {
+			break
+		}
+		if l.Machine == nil || l.Role != catalog.Removes {
+			continue
+		}
+		if w := v.Writer(l.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
+			lost = append([]string{replay.Clip(request(w), labelMax)}, lost...)
+		}
+	}
+	if len(lost) == 0 {
+		return ""
+	}
+	if len(lost) > 1 && !slices.ContainsFunc(lost, func(name string) bool { return name != lost[0] }) {
+		return "Several writes of " + lost[0] + " are lost."
+	}
+	return list(lost) + plural(len(lost), " is lost.", " are lost.")
+}
+
+// snapshotFinding describes a snapshot that a node takes or gets.
+func snapshotFinding(v replay.View, m replay.MachineView) finding {
+	reason, _, failed := m.Failure()
+	if failed && m.Number(catalog.AttrIndex) == 0 {
+		if why := replay.Refusal(reason); why != "" {
+			reason = why
+		}
+		return found(m.Node()+" takes no snapshot"+colon(replay.Clip(reason, reasonMax)), "")
+	}
+	f := diskFinding(v, m)
+	switch why := m.Text(catalog.AttrWhy); {
+	case failed || m.Abandoned():
+	case why == whyBackup:
+		f.why = "It holds a user's backup, under an index that no entry has."
+	case why == "recovery":
+		f.why = "RecoverCluster wrote it. It holds the whole log, and the new configuration."
+	case why == "install" && m.Open():
+		f.why = "It got the snapshot from the leader. Next, it loads it into its state machine."
+	case why == "install":
+		f.why = "It got the snapshot from the leader."
+	case m.StateName() == catalog.Done:
+		f.why = "Entries that the snapshot covers can be removed from the log. The newest stay for followers that are behind. TrailingLogs says how many."
+	case why == "threshold":
+		f.why = "Its log has grown by SnapshotThreshold entries since the last snapshot."
+	}
+	return f
+}
+
+// barrierFinding describes a barrier in the queue of a disk.
+func barrierFinding(m replay.MachineView) finding {
+	node, what := m.Node(), span(m)
+	switch {
+	case !m.Open():
+		return found(node+" no longer holds back disk writes", "")
+	case m.StateName() == catalog.Draining || m.Number(catalog.AttrBlocks) == 0:
+		return found(node+" finishes earlier disk writes before it removes its "+what, "")
+	}
+	return found("New disk writes wait until "+node+" has removed its "+what, "They use the indexes that the removal frees.")
+}

@@ -1,0 +1,182 @@
+package narrate
+
+import (
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// electionFinding describes an attempt to become leader. If no election can succeed now, that matters
+// more than the details of this one.
+func electionFinding(v replay.View, m replay.MachineView) finding {
+	f := attemptFinding(v, m)
+	text := unelectable(v)
+	if v.Timeline().Joined() { // many recordings end with the shutdown of all servers
+		text = unelectableSince(v, m)
+	}
+	if text != "" && v.Newest(catalog.Election, m.Node()).Machine == m.Machine {
+		f.why = whoCounts(v)
+		if !m.Open() {
+			f.More = text
+		}
+	}
+	return f
+}
+
+func attemptFinding(v replay.View, m replay.MachineView) finding {
+	node, term := m.Node(), m.Subject()
+	if m.Abandoned() {
+		return found(wentDown(m)+" during its election of "+term, "")
+	}
+	n := v.Node(node)
+	if event, _, ok := m.Entered(m.State()); ok && !m.Open() { // votes and voters that came later do not count
+		v = v.Timeline().At(min(v.Timeline().EndOfInstant(event), v.Events()))
+		m = v.Of(m.Machine)
+	}
+	s := moment(v)
+	kind := requestKind(m)
+	b := s.ballot(m, kind)
+	switch {
+	case m.StateName() == catalog.Won:
+		_, took := m.Motion()
+		f := found(node+" won the election of "+term+" in "+latency.Duration(took)+", with "+b.share()+" votes",
+			"A leader first adds a no-op entry to its log. It can commit older entries only together with one of its own term.")
+		if n.Role != catalog.Leader {
+			f.More = "It no longer leads."
+		}
+		return f
+	case m.StateName() == catalog.Lost && kind == catalog.PreVoteRPC:
+		return found(node+" gave up during its pre-vote", whyGivenUp(s, m))
+	case m.StateName() == catalog.Lost:
+		return found(node+" gave up its election of "+term, whyGivenUp(s, m))
+	case !m.Open() && kind == catalog.PreVoteRPC:
+		f := found(node+" found no majority that would vote for it", s.firstDenial(m, kind))
+		f.More = b.share() + " said yes, and " + b.needs() + " are needed."
+		return f
+	case !m.Open():
+		f := found(node+" did not win "+term+": it got "+b.share()+" votes and needed "+b.needs(), "It tries again in a new term. Election timeouts are random, so two candidates rarely collide twice.")
+		f.More = s.rival(m)
+		return f
+	}
+	f := campaign(s, m, kind, b)
+	if q := confirmations(v, node); q.needs-q.known > len(q.open) {
+		f.Text = node + " wants to become leader, but " + strings.Replace(q.absent(), node+" ", "it ", 1) + "."
+	}
+	return f
+}
+
+// campaign describes an election that has not ended.
+func campaign(s *scene, m replay.MachineView, kind *sm.Kind, b ballot) finding {
+	node, term := m.Node(), m.Subject()
+	f := finding{why: s.firstDenial(m, kind)}
+	switch {
+	case kind == catalog.PreVoteRPC:
+		f.Text = node + " is asking whether the others would vote for it."
+		f.More = b.share() + " said yes, and " + b.needs() + " are needed."
+		if f.why == "" {
+			f.why = "It has heard from no leader for its HeartbeatTimeout. If a majority would vote for it, it starts a real election, of " + term + "."
+		}
+		return f
+	case len(b.granted)+len(b.open)+len(b.denied)+len(b.silent) == 0:
+		return found(node+" is voting for itself in "+term+butUser(busyDisk(s.after, node)), "It writes the term and its vote to disk. Then it asks the others for their votes.")
+	case b.voters-len(b.denied)-len(b.silent) <= b.voters/2:
+		f.Text = node + " cannot win " + term + " anymore."
+	default:
+		f.Text = node + " is asking for votes in " + term + "."
+	}
+	f.More = "It has " + replay.Plural(len(b.granted)+1, "vote") + " and needs " + b.needs() + "."
+	if f.why == "" {
+		f.why = "Each node has one vote per term. It votes for the first candidate whose log is at least as up to date as its own."
+	}
+	return f
+}
+
+// firstDenial says why the first node refused to vote for a candidate, or "".
+func (s *scene) firstDenial(m replay.MachineView, kind *sm.Kind) string {
+	for _, l := range m.Effects() {
+		if l.Machine == nil || l.Machine.Kind().Model() != kind {
+			continue
+		}
+		rpc := s.after.Of(l.Machine)
+		if vote := s.effect(rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
+			return inPast(vote.Node()+" "+voteWords(vote)) + ". " + s.whyNoVote(vote)
+		}
+	}
+	return ""
+}
+
+// whyNoVote says why a node refused to vote: "It still follows n3."
+func (s *scene) whyNoVote(vote replay.MachineView) string {
+	from, to := ends(vote)
+	why := s.denial(vote)
+	if who, ok := diskVote(vote); ok {
+		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
+	}
+	if strings.HasPrefix(vote.Text(catalog.AttrReason), "node is not in configuration") {
+		why = to + " does not know " + from + " as a member"
+	}
+	if rest, ok := strings.CutPrefix(why, to+" "); ok {
+		why = "It " + rest
+	} else if rest, ok := strings.CutPrefix(why, to+"'s "); ok {
+		why = "Its " + rest
+	}
+	return s.begin(inPast(why))
+}
+
+// whyGivenUp says what a candidate learned when it gave up.
+func whyGivenUp(s *scene, m replay.MachineView) string {
+	from, to := Bounds(s.t, s.after.Events()-1)
+	then := newScene(s.t, from, min(to, from+eventsMax))
+	return s.begin(inPast(then.newerTerm(m.Node(), then.before.Node(m.Node()))))
+}
+
+// rivalsBack limits the search for other candidates.
+const rivalsBack = 16
+
+// rival names another candidate of the same term with its votes.
+func (s *scene) rival(m replay.MachineView) string {
+	for other := range s.after.Recent(catalog.Election, "", rivalsBack) {
+		if other.Node() != m.Node() && other.Subject() == m.Subject() && requestKind(other) == catalog.VoteRPC {
+			return other.Node() + " got " + s.ballot(other, catalog.VoteRPC).share() + "."
+		}
+	}
+	return ""
+}
+
+// voteFinding describes how a node handles a request for its vote.
+func voteFinding(v replay.View, m replay.MachineView) finding {
+	from, to := ends(m)
+	term := " in term " + itoa(m.Number(catalog.AttrTerm))
+	switch {
+	case m.Abandoned():
+		return found(wentDown(m)+" before it had answered "+from, "")
+	case m.Open() && isPreVote(m):
+		return found(to+" is deciding whether it would vote for "+from+term, "")
+	case m.Open():
+		return found(to+" is deciding whether to vote for "+from+term, "It writes its vote to disk before it answers, so that it cannot vote twice in a term.")
+	}
+	f := found(inPast(to+" "+voteWords(m))+term, "")
+	if m.StateName() == catalog.Rejected {
+		f.why = moment(v).whyNoVote(m)
+		f.More = f.why // a narrow screen has no other room for it
+	}
+	return f
+}
+
+// transferWaits describes a leadership transfer that is still running.
+func transferWaits(v replay.View, m replay.MachineView, what string) finding {
+	node, to := m.Node(), "another node"
+	if call := newest(v, m, catalog.TimeoutNow, catalog.Sends); call.Known() {
+		_, to = ends(call)
+	}
+	switch m.StateName() {
+	case catalog.CatchingUp:
+		return found(node+" is sending the next leader the entries that it lacks", "Meanwhile, "+node+" refuses writes. They are not stored, so clients can safely try again.")
+	case catalog.Sent:
+		return found(node+" has asked "+to+" to start an election", node+" still leads, but it refuses writes. It steps down when "+to+" asks for its vote.")
+	}
+	return queueFinding(v, what+" is", node)
+}

@@ -1,0 +1,54 @@
+package narrate_test
+
+import (
+	"testing"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/scenariotest"
+)
+
+// TestHeadlineOfLostWrites checks two writes of a leader that was cut off. The next leader has
+// committed an entry at the index of the first, and nothing yet at that of the second.
+func TestHeadlineOfLostWrites(t *testing.T) {
+	run := scenariotest.Lines(t, `
+cluster nodes=3 seed=11
+run until leader n3
+write n3 set a 0 wait
+run until idle
+cut n3 | n1 n2
+write n3 set x 1
+run until entry n3:2/4 stored
+write n3 set y 2
+run until commit n1 >= 4 or commit n2 >= 4
+`)
+	v := run.View()
+	for ordinal, want := range map[int][2]string{
+		1: {"set x 1 is lost. Another entry 4 is committed.",
+			"n3 was cut off before it could commit entry 4. n3 still has the old entry 4. It removes it when it hears from the leader."},
+		2: {"set y 2 is lost. Another entry 4 is committed.",
+			"n3 was cut off before it could commit entry 5. On n3, entry 5 comes after the old entry 4. n3 removes both when it hears from the leader."},
+	} {
+		m := v.Exec(ordinal + 1).Machine
+		if got := [2]string{narrate.HeadlineOf(v, m).Text, narrate.Explain(v, m)}; got != want {
+			t.Errorf("write %d:\n got %q\nwant %q", ordinal, got, want)
+		}
+	}
+}
+
+// TestEveryNodeWithLostEntry checks that the explanation names all nodes with the entry of a lost write.
+func TestEveryNodeWithLostEntry(t *testing.T) {
+	v := scenariotest.Lines(t, `
+cluster nodes=5 seed=3
+run until leader n5
+write n5 set a 1 wait
+run until idle
+cut n5 n4 | n1 n2 n3
+write n5 set b 2
+run until entry n4:2/4 stored
+run until commit n1 >= 4 and commit n2 >= 4
+`).View()
+	const want = "n5 was cut off before it could commit entry 4. n4 and n5 still have the old entry 4. They remove it when they hear from the leader."
+	if got := narrate.Explain(v, v.Exec(2).Machine); got != want {
+		t.Errorf("got %q\nwant %q", got, want)
+	}
+}

@@ -1,0 +1,157 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Source says where a run comes from, and how to get it again.
+type Source struct {
+	File     string            // of the recording
+	Picture  string            // the file with the picture, as a link needs it
+	Versions map[string]string // of the programs and libraries in the run
+	Copies   []string          // the raft.db files that the nodes started with: "n1 with alpha.db"
+	Commands []string          // the lines of a scenario that gives the same run, as package grammar prints them; nil if there is none
+}
+
+// Page returns a page about a machine: what became of it and why, what kind of run it is from, where the time went,
+// what happened, and how to get the same run.
+func Page(v replay.View, m *replay.Machine, src Source) string {
+	var b strings.Builder
+	h := narrate.HeadlineOf(v, m)
+	finding := prose(strings.TrimSuffix(h.Text, "."))
+	fmt.Fprintf(&b, "## %s\n", finding)
+	paragraph(&b, prose(h.More+" "+narrate.Explain(v, m))+answer(v, m)+alsoLost(v, m))
+	paragraph(&b, prose(Origin(v, src)))
+	brokenRules(&b, v)
+	fmt.Fprintf(&b, "\n![%s](%s)\n", finding, src.Picture)
+	times(&b, v, m)
+	happened(&b, v, m)
+	again(&b, m, src)
+	return b.String()
+}
+
+func paragraph(b *strings.Builder, text string) {
+	if text = strings.TrimSpace(text); text != "" {
+		fmt.Fprintf(b, "\n%s\n", text)
+	}
+}
+
+// answer says what the client was told. It has the whole error, so that people find it.
+func answer(v replay.View, m *replay.Machine) string {
+	o := v.Outcome(m)
+	switch {
+	case !o.Answered || o.Told == "":
+		return ""
+	case m.Kind().Model() == catalog.DqliteNewExec && o.Entry == nil:
+		return "" // it ends in the same state if it fails
+	case o.Told == "ok" && v.Of(m).Inferred():
+		return "" // the explanation says how that is known
+	case o.Told == "ok":
+		return " The client was told ok."
+	}
+	_, took := v.Of(m).Motion()
+	return " The client got the error " + code(o.Told) + " after " + latency.Duration(took) + "."
+}
+
+// alsoLostMax is how many other lost writes a page names.
+const alsoLostMax = 8
+
+// alsoLost names the other writes that got lost, if the page is about a lost one.
+func alsoLost(v replay.View, m *replay.Machine) string {
+	if !v.Outcome(m).IsGone() {
+		return ""
+	}
+	var names []string
+	more := 0
+	for _, w := range v.ByKind(catalog.Exec) {
+		switch {
+		case w == m || !v.Outcome(w).IsGone():
+		case len(names) == alsoLostMax:
+			more++
+		default:
+			names = append(names, prose(narrate.LabelOf(v, w).What)+" ("+code(w.Name())+")")
+		}
+	}
+	if more > 0 {
+		names = append(names, fmt.Sprintf("%d more", more))
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return " This run also lost " + replay.JoinAnd(names) + "."
+}
+
+// raftModule is the name of hashicorp/raft in Source.Versions.
+const raftModule = "github.com/hashicorp/raft"
+
+// Origin says in plain text what kind of run this is, and what raftscope is.
+func Origin(v replay.View, src Source) string {
+	t := v.Timeline()
+	raft := strings.TrimSpace("hashicorp/raft " + src.Versions[raftModule])
+	switch {
+	case t.Derived():
+		return "This is derived from the logs of servers by raftscope, a debugger for raft."
+	case !t.HasRoles() && t.Kind(catalog.DqliteExec.Name()) == nil && t.Kind(catalog.DqliteNewExec.Name()) == nil:
+		return "This is a trace, in raftscope, a debugger for raft."
+	case !t.HasRoles():
+		return "This is a trace of dqlite, in raftscope, a debugger for raft."
+	case t.Joined():
+		return "This is joined from the recordings of real servers by raftscope, a debugger for raft."
+	case v.Events() == 0 || t.Event(0).Type != sm.Command:
+		return "This is a recording of an application with " + raft + ", in raftscope, a debugger for raft."
+	}
+	text := "This is a simulation: raftscope, a debugger for raft, ran a cluster of real " + raft + "."
+	if t.WallClock() {
+		text = "raftscope, a debugger for raft, ran a cluster of real " + raft + " on the wall clock and on real disks. Only the network is simulated."
+	}
+	if len(src.Copies) > 0 {
+		text += " The nodes started with copies of raft.db files: " + strings.Join(src.Copies, ", ") + "."
+	}
+	return text
+}
+
+// brokenMax is how many broken rules a page has.
+const brokenMax = 3
+
+// brokenRules writes which of raft's rules the run breaks.
+func brokenRules(b *strings.Builder, v replay.View) {
+	all := v.BrokenRules()
+	if len(all) == 0 {
+		return
+	}
+	b.WriteString("\n**This run breaks raft's rules:**\n\n")
+	for _, broken := range all[:min(len(all), brokenMax)] {
+		fmt.Fprintf(b, "- %s: %s\n", prose(broken.Rule), prose(broken.Sentence))
+	}
+	if n := v.CountBroken("") - brokenMax; n > 0 {
+		fmt.Fprintf(b, "- %d more\n", n)
+	}
+}
+
+// times writes where the time of a write went. It leaves out parts below a hundredth.
+func times(b *strings.Builder, v replay.View, m *replay.Machine) {
+	_, total := v.Of(m).Motion()
+	var rows []string
+	for _, p := range latency.Parts(v, m) {
+		if p.Took >= total/100 {
+			rows = append(rows, "| "+cell(p.Name())+" | "+latency.Duration(p.Took)+" |\n")
+		}
+	}
+	sum := "total"
+	if v.Of(m).Open() {
+		sum = "so far"
+	}
+	if len(rows) > 0 {
+		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **%s** | **%s** |\n", strings.Join(rows, ""), sum, latency.Duration(total))
+	}
+	if len(rows) > 0 && v.Of(m).Open() { // a recording ends with its last event, not when its clock stopped
+		paragraph(b, "The write had no answer yet at "+strings.TrimSpace(replay.Seconds(v.Now()))+", where this page ends. It may have waited much longer.")
+	}
+}

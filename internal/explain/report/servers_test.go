@@ -1,0 +1,185 @@
+package report_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/explain/compare"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/report"
+	"raftscope/internal/explain/sequence"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/servertest"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// keptServers joins some of the recordings that package servertest keeps.
+func keptServers(t *testing.T, numbers string) *replay.Timeline {
+	paths, err := filepath.Glob(repo.Root + "/testdata/recordings/servers/consul-server-[" + numbers + "].rsc")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return servertest.Join(t, paths...)
+}
+
+// TestServers has all texts about real servers: with all files, with the leader's, and with those of the followers.
+func TestServers(t *testing.T) {
+	for _, numbers := range []string{"123", "1", "23"} {
+		run := keptServers(t, numbers)
+		v := run.View()
+		var b strings.Builder
+		part := func(name string, err error) {
+			if err != nil {
+				t.Fatal(err)
+			}
+			fmt.Fprintf(&b, "---- end of %s\n", name)
+		}
+		for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
+			fmt.Fprintln(&b, replay.Seconds(run.Event(i).At), narrate.Notable(run, i))
+		}
+		part("notable events", nil)
+		part("nodes", v.NodesText(&b))
+		part("logs", v.LogsText(&b, 120))
+		x := latency.NewIndex(run)
+		for x.Read(v, time.Second) < 100 {
+		}
+		s := x.At(v)
+		s.Measure(v)
+		part("slow", latency.WriteText(&b, s, x.Slowest(v, 3)))
+		h := history.Of(v)
+		part("history", h.Check().WriteLines(&b))
+		if w := v.SlowestWrite(); w.Known() {
+			part("tree", v.Tree(w.Machine, replay.Options{}).Text(&b, replay.Style{}))
+			b.WriteString(report.Page(v, w.Machine, report.Source{File: "servers", Picture: "write.png"}))
+			b.WriteString(report.Page(v, v.LastExec().Machine, report.Source{File: "servers", Picture: "write.png"}))
+		}
+		golden.Same(t, "testdata/servers-"+numbers+".txt", b.String())
+	}
+}
+
+// TestNothingUntrueAboutServers reads all that is said at each instant. There is always a majority, and only consul-server-2 is
+// ever down. Without its file, nobody knows that.
+func TestNothingUntrueAboutServers(t *testing.T) {
+	const always = `simulat|virtual|went down|entry 0 |no voter is running|can be elected|NoSnapshotRestore|wrong address|is lost|has executed|` +
+		`(server-[13]|server-2 and \S+) (is|are) down|has not started|shut down|steps down`
+	for numbers, more := range map[string]string{"123": "", "13": "|is down|crashed", "3": "|is down|crashed|took"} {
+		run, untrue := keptServers(t, numbers), regexp.MustCompile(always+more)
+		var logs compare.Logs
+		for from, to := 0, 0; from < run.Events(); from = to {
+			to = run.EndOfInstant(from)
+			v := run.At(to)
+			logs.Read(v, func(name string) string { return name })
+			m := run.Machine(run.Event(to - 1).Machine)
+			said := fmt.Sprintln(narrate.Instant(run, from, to), narrate.HeadlineOf(v, nil), narrate.HeadlineOf(v, m), narrate.Explain(v, m),
+				narrate.HeadlineOf(v, v.LastExec().Machine), sequence.Headline(v), logs.Headline())
+			if untrue.MatchString(said) {
+				t.Fatalf("files %s, event %d: %s", numbers, to, said)
+			}
+			for _, l := range v.LogViews() {
+				if len(l.Differences) > 0 {
+					t.Fatalf("files %s, event %d: %v", numbers, to, l.Differences)
+				}
+			}
+		}
+		for _, m := range sequence.Of(run.View(), 0, run.Events()).Messages {
+			if m.Fate == sequence.Lost && run.View().Of(m.Machine).StateName() != catalog.Failed {
+				t.Fatalf("files %s: %s is shown as lost", numbers, m.Machine.Name())
+			}
+		}
+	}
+}
+
+func TestNoKindOfServersIsSimulated(t *testing.T) {
+	for _, kind := range catalog.JoinedSpecs() {
+		for _, s := range kind.States {
+			if doc := kind.Doc + " " + s.Doc; s.Doc == "" || strings.Contains(doc, "simulat") {
+				t.Errorf("%s %s: %s", kind.Name, s.Name, doc)
+			}
+		}
+	}
+}
+
+func TestGapsOfSamplingAreNotNotable(t *testing.T) {
+	var o servertest.Options
+	o.Record.Sample = 4
+	run := servertest.Join(t, servertest.Record(t, o, func(c *servertest.Cluster) {
+		c.Sleep(time.Minute) // the time after an election is always recorded
+		c.Write(64, 80)
+	})...)
+	v := run.View()
+	if len(v.ByKind(catalog.Node)) <= 3 {
+		t.Fatal("there is no gap")
+	}
+	for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
+		if line := narrate.Notable(run, i); strings.Contains(line, "sampling") || strings.Contains(line, "continues") || strings.Contains(line, "broken") {
+			t.Error(line)
+		}
+	}
+	for _, exec := range v.ByKind(catalog.Exec) {
+		if o := v.Outcome(exec); o.IsGone() || o.Fate == replay.FateNeverStored {
+			t.Fatalf("%s is %s", exec.Name(), o.Fate)
+		}
+	}
+}
+
+func TestMarkChangesNoServer(t *testing.T) {
+	run := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		c.Leader().Recorder().Mark("deploy")
+	})...)
+	if term := run.View().Node("n1").Term; term < 2 {
+		t.Errorf("after a mark, the leader is in term %d", term)
+	}
+}
+
+// The shutdown at the end of a recording is not why an earlier write failed.
+func TestLaterShutdownExplainsNothing(t *testing.T) {
+	v := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		follower := c.Followers()[0]
+		follower.Recorder().Apply(follower.Raft(), []byte("x"), time.Second).Error()
+		c.Sleep(time.Second)
+		for _, s := range c.Servers {
+			s.Stop()
+		}
+	})...).View()
+	for _, m := range []replay.MachineView{v.LastExec(), v.Newest(catalog.Election, "")} {
+		if !m.Known() {
+			t.Fatal("the write or the election is missing")
+		}
+		if page := report.Page(v, m.Machine, report.Source{}); strings.Contains(page, "can be elected") {
+			t.Error(page)
+		}
+	}
+}
+
+func TestRestartedServerWaitsForBackoff(t *testing.T) {
+	var node string
+	run := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		follower := c.Followers()[0]
+		node = follower.ID()
+		c.Sleep(time.Second)
+		follower.Stop()
+		c.Write(1, 5)
+		c.Sleep(30 * time.Second)
+		follower.Start()
+		c.Sleep(15 * time.Second)
+	})...)
+	c, ok := run.View().CatchUp(node)
+	if !ok || c.Start == nil {
+		t.Fatalf("no catch-up after a start: %+v", c)
+	}
+	waiting := run.AtTime((c.Start.Born() + c.First.Born()) / 2)
+	if got, want := narrate.Doing(waiting, node).Text, "5 behind, leader in backoff"; got != want {
+		t.Errorf("got %q, expected %q", got, want)
+	}
+	if c.SinceStart() <= c.Took() {
+		t.Errorf("%v since the start, and the entries took %v", c.SinceStart(), c.Took())
+	}
+}

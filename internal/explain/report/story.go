@@ -1,0 +1,157 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// stepsMax is the largest number of steps of a page. If there are more, it has the first and the last ones.
+const stepsMax = 14
+
+// Story is what happened to a machine, with a step for each time.
+type Story struct {
+	Steps   []Step
+	Notable bool // more happened than what every write does
+	skipped int  // steps that are left out in the middle
+}
+
+// Step is what happened at one time, in plain text.
+type Step struct {
+	At      string // on the clock of the picture
+	Text    string
+	Skipped int // how many steps are left out before this one
+}
+
+func (s *Story) add(at, text string) {
+	if last := len(s.Steps) - 1; last >= 0 && s.Steps[last].At == at {
+		if !strings.Contains(s.Steps[last].Text, text) {
+			s.Steps[last].Text += " " + text
+		}
+		return
+	}
+	if s.Steps = append(s.Steps, Step{At: at, Text: text}); len(s.Steps) > stepsMax {
+		s.Steps = slices.Delete(s.Steps, stepsMax/2, stepsMax/2+1)
+		s.skipped++
+		s.Steps[stepsMax/2].Skipped = s.skipped
+	}
+}
+
+// happened writes the story of a machine. If nothing happened except what every write does, it writes nothing.
+func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
+	s := StoryOf(v, m, v.Events())
+	if !s.Notable || len(s.Steps) < 2 { // a single step would repeat the title
+		return
+	}
+	b.WriteString("\n### What happened\n\n")
+	for _, step := range s.Steps {
+		if step.Skipped > 0 {
+			fmt.Fprintf(b, "- … %d more\n", step.Skipped)
+		}
+		fmt.Fprintf(b, "- **%s:** %s\n", step.At, prose(step.Text))
+	}
+}
+
+// StoryOf returns what happened until it was decided what became of a machine. The story is empty if it would have to read more than
+// eventsMax events.
+func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
+	t, clock, last := v.Timeline(), clockOf(v, m), end(v, m)
+	entry, first := beginning(v, m)
+	if last-first > eventsMax {
+		return s
+	}
+	for i := first; i < last; i++ {
+		e := t.Event(i)
+		other := v.Machine(e.Machine)
+		if e.Type != sm.Command && !concerns(other, m, entry) {
+			continue
+		}
+		text := narrate.Brief(v, i)
+		if text == "" {
+			continue
+		}
+		s.Notable = s.Notable || other.Machine != m && (!other.Known() || other.Kind().Model() != catalog.Entry)
+		at := clock(e.At)
+		s.add(at, narrate.Sentence(v, text))
+		if i == m.BornEvent() {
+			if absent := narrate.Absent(t.At(i), m.Node()); absent != "" {
+				s.add(at, narrate.Sentence(v, absent))
+			}
+		}
+	}
+	return s
+}
+
+// beginning returns the entry that a page is about, nil if there is none, and the event with which its story begins.
+// The story of a removal begins when a node first had the entry.
+func beginning(v replay.View, m *replay.Machine) (entry *replay.Machine, event int) {
+	w := v.Of(m)
+	first, _, ok := w.Range()
+	if w.Kind().Model() != catalog.Truncate || !ok || !v.Timeline().HasRoles() {
+		return v.Outcome(m).Entry, m.BornEvent()
+	}
+	for _, removed := range v.Timeline().At(m.BornEvent()).LogBetween(m.Node(), first, first) {
+		for _, entry := range v.ByKind(catalog.Entry) {
+			if replay.SameEntry(entry, removed) {
+				return entry, entry.BornEvent()
+			}
+		}
+	}
+	return nil, m.BornEvent()
+}
+
+// clockOf returns how to write times as the picture does: those of logs are since the start of the run, those of a
+// tree since the birth of its root.
+func clockOf(v replay.View, m *replay.Machine) func(at sm.Time) string {
+	if Moments(v, m) != nil {
+		return func(at sm.Time) string { return fmt.Sprintf("%.3f s", time.Duration(at).Seconds()) }
+	}
+	return func(at sm.Time) string {
+		if at < m.Born()+sameInstant {
+			return "0 ms"
+		}
+		return latency.Duration(at - m.Born())
+	}
+}
+
+// sameInstant is the time within which things happen together. Events in a node are a microsecond apart.
+const sameInstant sm.Time = 10e3
+
+// end returns the number of events after which the client had an answer, and it was decided what became of its write.
+func end(v replay.View, m *replay.Machine) int {
+	w := v.Of(m)
+	if !w.Known() || w.Open() {
+		return v.Events()
+	}
+	events := w.Events()
+	decided, _ := decided(v, m, v.Outcome(m))
+	return max(int(events[len(events)-1]), decided) + 1
+}
+
+// concerns reports whether a page needs the events of a machine. The page can be about a write with an entry.
+func concerns(other replay.MachineView, m, entry *replay.Machine) bool {
+	if !other.Known() {
+		return false
+	}
+	switch kind := other.Kind().Model(); {
+	case other.Machine == m, kind == catalog.Node, kind == catalog.Truncate:
+		return true
+	case entry == nil || catalog.IsCall(kind):
+		return false
+	case kind == catalog.Entry:
+		return replay.SameEntry(other.Machine, entry)
+	}
+	_, index, _ := entry.Position()
+	if before := other.Number(catalog.AttrPrevIndex); catalog.IsMessage(other.Kind().Model()) {
+		return before < index && index <= before+other.Number(catalog.AttrEntries)
+	}
+	first, last, ok := other.Range()
+	return ok && first <= index && index <= last
+}

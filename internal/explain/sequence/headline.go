@@ -1,0 +1,166 @@
+package sequence
+
+import (
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Headline says what the nodes are doing with each other at a moment.
+func Headline(v replay.View) narrate.Headline {
+	leader := v.NewestLeader()
+	var asking, answering, silent, retried, down []string
+	for _, node := range v.Roster() {
+		if e := v.Newest(catalog.Election, node); e.Known() && e.Open() && (leader == "" || !v.CutOff(node)) {
+			asking = append(asking, node)
+			continue
+		}
+		switch {
+		case node == leader || leader == "":
+		case !v.Node(node).Up && !v.Unseen(node):
+			down = append(down, node)
+		case isSilent(v, leader, node):
+			silent = append(silent, node)
+		case backsOff(v, leader, node):
+			retried = append(retried, node)
+		default:
+			answering = append(answering, node)
+		}
+	}
+	var h narrate.Headline
+	switch text := replicates(v, leader, answering); {
+	case len(asking) > 0:
+		h.Text = areAll(asking) + " asking the others for their votes."
+	case leader == "" && v.Timeline().Joined():
+		h.Text = narrate.HeadlineOf(v, nil).Text
+	case leader == "":
+		h.Text = "There is no leader."
+	case text != "":
+		h.Text = text
+	case len(retried) > 0:
+		h.Text = leader + " is waiting before it retries " + replay.JoinAnd(retried) + "."
+	default:
+		h.Text, h.More = leader+" is the leader.", "It only sends heartbeats."
+	}
+	switch held := heldWords(v); {
+	case held != "":
+		h.More = held
+	case len(silent) > 0:
+		h.More = areAll(silent) + " not answering."
+	case len(down) > 0:
+		h.More = areAll(down) + " down."
+	}
+	return h
+}
+
+// heldWords says what the user holds, or "". If that is a lot, it names the newest.
+func heldWords(v replay.View) string {
+	for _, node := range v.Nodes() {
+		if v.Node(node).Frozen {
+			return node + " is frozen."
+		}
+	}
+	all := v.Held()
+	if len(all) == 0 {
+		return ""
+	}
+	m := all[len(all)-1].Machine
+	if from, to, ok := m.Ends(); ok {
+		return "The message from " + from + " to " + to + " is held."
+	}
+	return m.Node() + "'s disk write is held."
+}
+
+// areAll is "n1 is" or "n1 and n2 are".
+func areAll(names []string) string {
+	if len(names) == 1 {
+		return names[0] + " is"
+	}
+	return replay.JoinAnd(names) + " are"
+}
+
+// isSilent reports whether a peer does not answer its leader: their link is cut, or a request was lost.
+func isSilent(v replay.View, leader, peer string) bool {
+	if v.IsCut(leader, peer) || v.IsCut(peer, leader) {
+		return true
+	}
+	for _, m := range v.Progress(leader, peer).Requests {
+		if _, lost := v.Lost(m); lost {
+			return true
+		}
+	}
+	return false
+}
+
+// backsOff reports whether a leader is waiting after a request that got no answer.
+func backsOff(v replay.View, leader, peer string) bool {
+	for m := range v.Recent(catalog.Replication, leader, replay.NodesMax) {
+		if _, to, _ := m.Ends(); to == peer {
+			return m.StateName() == catalog.Backoff
+		}
+	}
+	return false
+}
+
+// replicates says what a leader is sending to some of its peers and what they do with it, or else what it stores. It
+// returns "" if there is nothing. Entries come first.
+func replicates(v replay.View, leader string, among []string) string {
+	var best traffic
+	var peers []string
+	for _, peer := range among {
+		requests := v.Progress(leader, peer).Requests
+		if len(requests) == 0 {
+			continue
+		}
+		switch is := trafficOf(v, v.Of(requests[0])); { // the later ones follow it
+		case is == best:
+			peers = append(peers, peer)
+		case is.rank > best.rank:
+			best, peers = is, []string{peer}
+		}
+	}
+	switch own := v.Newest(catalog.Append, leader); {
+	case best.answer == refused:
+		return areAll(peers) + " refusing " + best.text + " from " + leader + "."
+	case best.answer != "":
+		return areAll(peers) + " confirming " + best.text + " to " + leader + "."
+	case best.work != "":
+		return areAll(peers) + " " + best.work + " " + best.text + " from " + leader + "."
+	case best.rank > 0:
+		return leader + " is sending " + best.text + " to " + replay.JoinAnd(peers) + "."
+	case own.Known() && own.Open():
+		r, _ := catalog.ParseRange(own.Subject())
+		return leader + " is storing " + r.Entries() + "."
+	}
+	return ""
+}
+
+// traffic is a request or an answer between a leader and a peer.
+type traffic struct {
+	rank   int    // how much it matters; 0: not at all
+	text   string // of the request
+	work   string // what the peer is doing with it; empty: it is still on its way, or waits
+	answer string // empty: not yet
+}
+
+func trafficOf(v replay.View, w replay.MachineView) traffic {
+	is := traffic{rank: 3, text: requestWords(w)}
+	if w.Kind().Model() == catalog.AppendRPC && w.Number(catalog.AttrEntries) == 0 {
+		is.rank, is.text = 1, "a request without entries"
+	}
+	switch h := handling(v, w); {
+	case !h.Known():
+	case h.StateName() == catalog.Truncating:
+		is.work = "making room for"
+	case h.StateName() == catalog.Appending:
+		is.work = "storing"
+	}
+	if w.StateName() == catalog.Answered {
+		is.rank--
+		is.answer = answerWords(v, w)
+		if refuses(v, w) {
+			is.answer = refused
+		}
+	}
+	return is
+}

@@ -1,0 +1,96 @@
+// Package csv writes a table as CSV, following RFC 4180.
+//
+// The first line has the names of the columns. NULL is an empty field. Times follow RFC 3339.
+//
+// A spreadsheet runs a field that begins with =, +, - or @ as a formula, even in quotes. So such a text gets an apostrophe in front.
+// In many countries a spreadsheet splits lines at semicolons, so the same happens after each semicolon.
+package csv
+
+import (
+	"io"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"raftscope/internal/export/table"
+)
+
+// encoder does not use encoding/csv, which needs a string for each number.
+type encoder struct {
+	w       io.Writer
+	columns []table.Column
+	line    []byte // not yet written
+}
+
+// New returns an encoder that writes each row with one call of w. It fails with the errors of w.
+func New(w io.Writer, t table.Table) table.Encoder {
+	var names []string
+	for _, c := range t.Columns {
+		names = append(names, c.Name)
+	}
+	return &encoder{w, t.Columns, []byte(strings.Join(names, ",") + "\r\n")}
+}
+
+func (e *encoder) Row(row []table.Value) error {
+	for i, v := range row {
+		if i > 0 {
+			e.line = append(e.line, ',')
+		}
+		if v.Valid {
+			e.line = appendValue(e.line, e.columns[i].Type, v)
+		}
+	}
+	e.line = append(e.line, "\r\n"...)
+	return e.flush()
+}
+
+func (e *encoder) End() error { return e.flush() }
+
+func (e *encoder) flush() error {
+	_, err := e.w.Write(e.line)
+	e.line = e.line[:0]
+	return err
+}
+
+func appendValue(b []byte, t table.Type, v table.Value) []byte {
+	switch t {
+	case table.Int:
+		return strconv.AppendInt(b, v.Num, 10)
+	case table.Bool:
+		return strconv.AppendBool(b, v.Num != 0)
+	case table.Time:
+		return time.UnixMicro(v.Num).UTC().AppendFormat(b, "2006-01-02T15:04:05.000000Z")
+	}
+	s := defuse(v.Text)
+	if !strings.ContainsAny(s, `,;"`) { // a text has no line ends
+		return append(b, s...)
+	}
+	return append(append(append(b, '"'), strings.ReplaceAll(s, `"`, `""`)...), '"')
+}
+
+// defuse puts an apostrophe wherever a formula could begin. It also doubles an apostrophe there, so that you can undo it.
+func defuse(s string) string {
+	if !strings.Contains(s, ";") {
+		return defuseStart(s)
+	}
+	parts := strings.Split(s, ";")
+	for i, part := range parts {
+		parts[i] = defuseStart(part)
+	}
+	return strings.Join(parts, ";")
+}
+
+// defuseStart looks past spaces and quotes, because a spreadsheet may remove them. Some also accept the full-width signs.
+func defuseStart(s string) string {
+	for _, r := range s {
+		switch r {
+		case '=', '+', '-', '@', '＝', '＋', '－', '＠', '\'':
+			return "'" + s
+		}
+		if r != '"' && !unicode.IsSpace(r) {
+			break
+		}
+	}
+	return s
+}

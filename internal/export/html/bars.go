@@ -1,0 +1,135 @@
+package html
+
+import (
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// axis is the time that a tree shows.
+type axis struct {
+	Ticks        []string // at equal distances; the end of the axis has none
+	from, length sm.Time
+}
+
+// The shortest and the longest axis. Times in a damaged recording can be anything.
+const (
+	lengthMin = sm.Time(1e3)
+	lengthMax = sm.Time(1e18)
+)
+
+// ticksMax is the largest number of ticks. tree.css has a class for each number.
+const ticksMax = 8
+
+// axisOf returns an axis until the root has ended, and a little longer if other machines end soon after.
+func (b *builder) axisOf(rows []*row) axis {
+	a := axis{from: rows[0].m.Born()}
+	took := b.endOf(rows[0].m, a) - a.from
+	length := took
+	for _, r := range rows {
+		if later := b.endOf(r.m, a) - a.from; took == 0 || later < took/5*8 {
+			length = max(length, later)
+		}
+	}
+	length = min(max(length, lengthMin), lengthMax)
+	step := latency.Step((length + ticksMax - 1) / ticksMax)
+	for ; a.length < length; a.length += step {
+		a.Ticks = append(a.Ticks, latency.UnitOf(length).Tick(a.length, step))
+	}
+	return a
+}
+
+// endOf returns when a machine ended, or now. A machine that is older than the root is in the tree because of its last move.
+func (b *builder) endOf(m replay.MachineView, a axis) sm.Time {
+	motion, took := b.v.Motion(m)
+	if motion != replay.Running && m.Born() < a.from {
+		return m.Since()
+	}
+	return m.Born() + took
+}
+
+func (a axis) at(t sm.Time) percent { return share(t-a.from, a.length) }
+
+// piece is the part of a bar in which a machine was in one state.
+type piece struct {
+	X, Width percent
+	Class    string
+	State    string
+	Took     string
+}
+
+// End returns the right edge.
+func (p piece) End() percent { return p.X + p.Width }
+
+// Caption returns the state, if it fits into the piece on a wide screen.
+func (p piece) Caption() string { return fitting(p.State, p.Width, 1.25) }
+
+// IsWide reports whether the caption also fits on a phone.
+func (p piece) IsWide() bool { return fitting(p.State, p.Width, 2.3) != "" }
+
+// IsLine reports whether the piece is a message on its way, with room for an arrow.
+func (p piece) IsLine() bool {
+	return p.Class == classes[latency.Network] && p.Width >= arrowMin || p.Class == classLost
+}
+
+// The classes of a bar that reaches beyond the axis.
+const (
+	beginsLater = "later"
+	endsLater   = "continues"
+)
+
+// classLost is the class of a message that got no answer.
+const classLost = "lost"
+
+// The narrowest pieces. Work is visible even if it is very short, but a narrow hollow box would look solid.
+const (
+	workMin  percent = 0.3
+	waitMin  percent = 0.7
+	arrowMin percent = 2
+)
+
+// piecesOf returns the bar of a machine, and its class if it reaches beyond the axis.
+func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond string) {
+	end, holds := b.endOf(m, a), m.Holds()
+	if m.Born()-a.from >= a.length {
+		return nil, beginsLater
+	}
+	_, lost := b.v.Lost(m.Machine)
+	lost = lost || m.StateName() == catalog.Failed || m.Abandoned()
+	add := func(state sm.State, from, to sm.Time) {
+		holds.Split(from, to, func(from, to sm.Time, held bool) {
+			name := short(m.Kind().StateName(state))
+			class := latency.StateClass(m.Kind().Model(), name)
+			if held {
+				name, class = catalog.AttrHeld, latency.Waiting
+			}
+			p := piece{a.at(from), a.at(to) - a.at(from), classes[class], name, latency.Duration(to - from)}
+			if p.Width <= 0 || class == latency.Waiting && p.Width < waitMin || len(all) == listMax {
+				return
+			}
+			if p.Width = max(p.Width, workMin); class == latency.Network && lost && to == end {
+				p.Class = classLost
+			}
+			all = append(all, p)
+		})
+	}
+	state, since := m.State(), m.Born()
+	for mv := range m.EachMove {
+		if mv.Event != m.BornEvent() {
+			if mv.At >= end {
+				break // an applied entry can still be compacted
+			}
+			add(state, since, mv.At)
+		}
+		state, since = mv.State, mv.At
+	}
+	add(state, since, end)
+	if len(all) == 0 { // it was over too soon to be seen
+		all = []piece{{a.at(m.Born()), workMin, "tally", short(m.StateName()), latency.Duration(end - m.Born())}}
+	}
+	if end-a.from > a.length {
+		beyond = endsLater
+	}
+	return all, beyond
+}

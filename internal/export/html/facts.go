@@ -1,0 +1,74 @@
+package html
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/report"
+	"raftscope/sm/catalog"
+)
+
+// The largest numbers of warnings and of versions on a page.
+const (
+	warningsMax = 20
+	versionsMax = 8
+)
+
+// namesMax is how many bytes the names of the nodes may take in the facts. The overview has them too.
+const namesMax = 28
+
+// describe says what run this is.
+func (b *builder) describe(c *content, n *census, src Source) {
+	c.Name, c.Files = short(src.Name), clean(src.Files)
+	c.Origin = "This file is from raftscope, a debugger for raft."
+	if b.v.Events() > 0 {
+		c.Origin = clean(report.Origin(b.v, report.Source{Versions: src.Header.Versions, Copies: src.Copies}))
+	}
+	warnings := src.Warnings
+	if j := b.t.Join(); j != nil {
+		warnings = slices.Concat(warnings, narrate.JoinWarnings(j))
+	}
+	for _, text := range warnings[:min(len(warnings), warningsMax)] {
+		c.Warnings = append(c.Warnings, clean(narrate.Sentence(b.v, text)))
+	}
+	if more := len(warnings) - len(c.Warnings); more > 0 {
+		c.Warnings = append(c.Warnings, "raftscope info shows "+count(more, "more warning")+".")
+	}
+	names := slices.Sorted(maps.Keys(src.Header.Versions))
+	for _, name := range names[:min(len(names), versionsMax)] {
+		c.Versions = append(c.Versions, pair{short(name), short(src.Header.Versions[name])})
+	}
+	c.Facts = slices.DeleteFunc(b.facts(n, src), func(p pair) bool { return p.Value == "" })
+	c.LongNames = slices.ContainsFunc(b.v.Roster(), func(node string) bool { return len(node) > 4 })
+}
+
+func (b *builder) facts(n *census, src Source) []pair {
+	nodes := strings.Join(b.v.Roster(), ", ")
+	if len(nodes) > namesMax {
+		nodes = number(len(b.v.Roster()))
+	}
+	length := latency.Duration(b.v.Now())
+	if b.t.HasRoles() && !b.t.Derived() {
+		length = b.moment(b.v.Now()) // as at the end of the overview
+	}
+	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", number(b.v.Events())}}
+	if n.writes > 0 {
+		all = append(all, pair{"writes", number(n.writes)})
+	}
+	if reads := len(b.v.ByKind(catalog.Read)); reads > 0 {
+		all = append(all, pair{"reads", number(reads)})
+	}
+	if b.t.Dated() {
+		all = append(all, pair{"began", sentences(b.t.Calendar().Full(0), b.t.Calendar().Zone())})
+	} else if b.t.HasRoles() && len(b.v.Commands()) > 0 {
+		all = append(all, pair{"seed", strconv.FormatUint(src.Header.Seed, 10)})
+	}
+	if j := b.t.Join(); j != nil {
+		all = append(all, pair{"clocks", clean(strings.TrimPrefix(narrate.ClockError(j), "clocks "))})
+	}
+	return append(all, pair{"payload", short(src.Header.Payload)})
+}

@@ -1,0 +1,205 @@
+package html
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/overview"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// The size of the overview.
+const (
+	columns   = 240
+	lanesMax  = 12
+	timesMax  = 12
+	markRoom  = 5  // columns that a mark needs on a wide screen
+	phoneRoom = 14 // and on a phone
+)
+
+// lanes show the whole run, with a lane for each node.
+type lanes struct {
+	Lanes []lane
+	Ticks []tick
+}
+
+type lane struct {
+	Node  string // empty for what happens to the whole cluster
+	Spans []span
+	Marks []laneMark
+}
+
+// span is a time in which a node had the same role.
+type span struct {
+	X, Width percent
+	status
+}
+
+// status is what a lane shows of a node.
+type status struct {
+	Class string // leads, follows, down or slow; empty if nothing is known
+	Term  string // its class
+	Text  string
+	Cut   bool // the node is cut off or frozen
+}
+
+type laneMark struct {
+	X percent
+	line
+	Crowded bool // a phone has no room for it
+	column  int
+}
+
+type tick struct {
+	X    percent
+	Text string // empty if there is no room
+}
+
+func atColumn(c int) percent { return percent(100 * float64(c) / columns) }
+
+// overview returns nil if the run has no time or no roles.
+func (b *builder) overview(story []line, slow *slowness) *lanes {
+	if b.v.Now() <= 0 || !b.t.HasRoles() && !b.t.Derived() {
+		return nil
+	}
+	scale, nodes := overview.Scale{Run: b.v, Width: columns}, b.v.Roster()
+	nodes = nodes[:min(len(nodes), lanesMax)]
+	o := &lanes{Lanes: make([]lane, len(nodes)+1)}
+	for c, cell := range overview.NewOverview(b.t).Cells(scale) {
+		then := scale.At(c)
+		for i, node := range nodes {
+			o.Lanes[i].Node = short(node)
+			o.Lanes[i].extend(c, statusOf(then, node, cell))
+		}
+	}
+	o.Ticks = b.ticks(scale)
+	story = slices.Clone(story)
+	slices.SortStableFunc(story, func(x, y line) int { return cmp.Compare(y.weight, x.weight) }) // the heavier ones get the room
+	for _, l := range story {
+		if l.Mark == markBad || l.Mark == markRemoved || l.Mark == markFault || l.Mark == markWarning && l.node != "" {
+			i := slices.Index(nodes, l.node)
+			if i < 0 {
+				i = len(nodes)
+			}
+			o.Lanes[i].mark(scale.Column(b.t.At(l.Event+1)), l)
+			for k := 0; k < len(l.later) && l.Mark == markWarning; k += len(l.later)/timesMax + 1 { // errors would pile up
+				o.Lanes[i].mark(scale.Column(b.t.At(l.later[k]+1)), l)
+			}
+		}
+	}
+	if len(o.Lanes[len(nodes)].Marks) == 0 {
+		o.Lanes = o.Lanes[:len(nodes)]
+	}
+	if slow != nil {
+		from, to := b.column(scale, slow.From), b.column(scale, slow.To)
+		bar := span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: slow.caption}}
+		o.Lanes = append(o.Lanes, lane{Spans: []span{bar}})
+	}
+	return o
+}
+
+func (b *builder) column(scale overview.Scale, at sm.Time) int {
+	return scale.Column(b.t.AtTime(at).Later(at))
+}
+
+// ticks returns a tick at each round time. Their uneven distances show that the scale is not linear.
+func (b *builder) ticks(scale overview.Scale) []tick {
+	end := b.v.Now()
+	step := latency.Step(min(end/timesMax+1, math.MaxInt64/100))
+	text := b.moment
+	if !b.t.Derived() {
+		text = func(at sm.Time) string { return latency.UnitOf(end).Tick(at, step) }
+	}
+	room := func(text string) int { return 2*len(text) + 3 } // in columns
+	all, free := []tick{{0, text(0)}}, room(text(0))
+	for i := sm.Time(1); i <= min((end-1)/step, timesMax); i++ {
+		c, label := b.column(scale, i*step), text(i*step)
+		if half := room(label) / 2; c-half < free || c+half > columns-room(b.moment(end)) {
+			label = ""
+		} else {
+			free = c + half
+		}
+		all = append(all, tick{atColumn(c), label})
+	}
+	return append(all, tick{100, b.moment(end)})
+}
+
+func statusOf(then replay.View, node string, cell overview.Cell) status {
+	n := then.Node(node)
+	fault := narrate.FaultOn(then, n)
+	s := status{Class: "follows", Term: termClass(n.Term), Text: fmt.Sprint(short(n.Role), ", term ", n.Term), Cut: fault != ""}
+	switch down := narrate.Down(then, n); {
+	case cell.Leader == node || n.Up && n.Role == catalog.Leader:
+		term := n.Term
+		if cell.Leader == node {
+			term = cell.Term
+		}
+		s.Class, s.Term, s.Text = "leads", termClass(term), "leader"
+		if term > 0 {
+			s.Text += fmt.Sprint(", term ", term)
+		}
+	case then.Timeline().Derived():
+		return status{}
+	case down != "":
+		return status{Class: "down", Text: down}
+	}
+	if s.Cut {
+		s.Text += ", " + fault
+	}
+	return s
+}
+
+// extend adds a column to a lane.
+func (l *lane) extend(column int, s status) {
+	if last := len(l.Spans) - 1; last < 0 || l.Spans[last].status != s {
+		l.Spans = append(l.Spans, span{X: atColumn(column), status: s})
+	}
+	last := &l.Spans[len(l.Spans)-1]
+	last.Width = atColumn(column+1) - last.X
+}
+
+// mark adds the sign of a line, if there is room.
+func (l *lane) mark(column int, of line) {
+	crowded := false
+	for _, m := range l.Marks {
+		distance := max(column-m.column, m.column-column)
+		if distance < markRoom {
+			return
+		}
+		crowded = crowded || distance < phoneRoom && !m.Crowded
+	}
+	of.Text = replay.Clip(cmp.Or(of.Text, of.Command), 2*nameMax)
+	l.Marks = append(l.Marks, laneMark{atColumn(column), of, crowded, column})
+}
+
+// Has reports whether a class or a mark occurs, so that the legend must explain it.
+func (o *lanes) Has(class string) bool {
+	return slices.ContainsFunc(o.Lanes, func(l lane) bool {
+		return slices.ContainsFunc(l.Spans, func(s span) bool { return s.Class == class || s.Cut && class == "cut" }) ||
+			slices.ContainsFunc(l.Marks, func(m laneMark) bool { return m.Mark == mark(class) })
+	})
+}
+
+// Caption returns the words that fit into a span on a wide screen.
+func (s span) Caption() string {
+	if s.Class == "follows" {
+		return ""
+	}
+	role, _, _ := strings.Cut(s.Text, ",")
+	return cmp.Or(fitting(s.Text, s.Width, 0.65), fitting(role, s.Width, 0.65))
+}
+
+// fitting returns a text if it fits into a width, and else nothing. letter is the width of a character.
+func fitting(text string, width, letter percent) string {
+	if percent(len(text)+2)*letter > width {
+		return ""
+	}
+	return text
+}

@@ -1,0 +1,132 @@
+package html
+
+import (
+	"context"
+	"html/template"
+	"io"
+
+	"raftscope/recorder"
+	"raftscope/replay"
+)
+
+// Budget is about the largest size of a page, in bytes. In a mail, it grows by a third.
+const Budget = 5_000_000
+
+// Source says where a run comes from.
+type Source struct {
+	Name     string // of the run
+	Files    string // the arguments that give raftscope the same run, without folders
+	Header   recorder.Header
+	Copies   []string // the raft.db files that the nodes started with: "n1 with alpha.db"
+	Warnings []string // what is missing from the recording
+}
+
+// Page is a run as it is shown.
+type Page struct {
+	template *template.Template
+	content  content
+}
+
+// content is what the templates get.
+type content struct {
+	assets
+	Name, Files string
+	Headline    string
+	Origin      string
+	Warnings    []string
+	Facts       []pair
+	Versions    []pair
+	Overview    *lanes
+	Findings    []finding
+	First       *first
+	Story       story
+	Messages    picture
+	Logs        *logs
+	Times       *times
+	Groups      []*group
+	LongNames   bool // of nodes
+	Kinds       []kindEntry
+	LeftOut     []string
+	Steps       int // machines in the trees; one that is in several counts once
+}
+
+// pair is a line of a list of names and values.
+type pair struct{ Name, Value string }
+
+// builder has what the parts of a page share while they are made.
+type builder struct {
+	v       replay.View
+	t       *replay.Timeline
+	refs    map[*replay.Machine]*ref
+	kindIDs map[*replay.Kind]string // in the glossary
+	read    int                     // how many moves, attributes and links the rows have looked at
+}
+
+// New makes the page of a run. It has as many trees as fit into the [Budget], the most important first. New fails if ctx ends.
+func New(ctx context.Context, v replay.View, src Source) (*Page, error) {
+	return newPage(ctx, v, src, Budget)
+}
+
+func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Page, err error) {
+	p = new(Page)
+	if p.template, p.content.assets, err = loadAssets(); err != nil {
+		return nil, err
+	}
+	b := &builder{v: v, t: v.Timeline(), refs: make(map[*replay.Machine]*ref)}
+	n, err := b.census(ctx)
+	if err != nil {
+		return nil, err
+	}
+	c := &p.content
+	b.describe(c, n, src)
+	c.Findings = b.findings(n)
+	c.Headline, c.First, c.Story = b.headline(n, c.Findings), b.first(n), b.story(n)
+	c.Overview = b.overview(c.Story.Lines, n.slow)
+	c.Messages, c.Logs, c.Times, c.Kinds = b.messages(), b.logs(), b.times(n), b.glossary()
+
+	rest, err := p.measure("page.html", c)
+	if err != nil {
+		return nil, err
+	}
+	groups := b.groups(n)
+	if err := b.fill(ctx, groups, budget-rest, p); err != nil {
+		return nil, err
+	}
+	c.Groups, c.Steps = groups, b.place(groups)
+	c.LeftOut = leftOut(c)
+	return p, nil
+}
+
+// measure returns how many bytes a template gives.
+func (p *Page) measure(name string, data any) (int, error) {
+	var n byteCount
+	err := p.template.ExecuteTemplate(&n, name, data)
+	return int(n), err
+}
+
+type byteCount int
+
+func (n *byteCount) Write(b []byte) (int, error) {
+	*n += byteCount(len(b))
+	return len(b), nil
+}
+
+// Write writes the page. The same run gives the same bytes. It returns the error of w.
+func (p *Page) Write(w io.Writer) error {
+	return p.template.ExecuteTemplate(w, "page.html", &p.content)
+}
+
+// LeftOut lists what did not fit: "20 of 700 elections". It is empty if the page has all trees and the whole story.
+func (p *Page) LeftOut() []string { return p.content.LeftOut }
+
+func leftOut(c *content) (all []string) {
+	for _, g := range c.Groups {
+		if n := g.Missing(); n > 0 {
+			all = append(all, number(n)+" of "+count(g.Total(), g.noun))
+		}
+	}
+	if n := c.Story.Missing; n > 0 {
+		all = append(all, count(n, "event")+" of the story")
+	}
+	return all
+}

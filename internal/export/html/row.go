@@ -1,0 +1,131 @@
+package html
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// listMax is the largest number of states, attributes and causes of a row.
+const listMax = 16
+
+// row is a machine in a tree.
+type row struct {
+	Ref          *ref
+	HasID        bool // links to the machine lead here
+	Node         string
+	NewNode      bool // the row above it can be of another node
+	What, Detail string
+	Mark         mark
+	Why          string // it failed
+	Began, Took  string
+	Pieces       []piece
+	Beyond       string // beginsLater, endsLater or ""
+
+	Says   string // what the cockpit says about it
+	Kind   term
+	Moves  []move
+	Attrs  []pair
+	Causes []link // only of a root, and of a machine with several
+
+	Depth    int
+	Children []*row
+	Below    int // rows
+	Omitted  int // effects without a row
+	Folded   bool
+
+	m replay.MachineView
+}
+
+// move is a state that a machine entered.
+type move struct {
+	State  term
+	After  string // its birth
+	Reason string
+}
+
+func (b *builder) row(m replay.MachineView, depth int) *row {
+	l, h := narrate.LabelOf(b.v, m.Machine), b.headlineOf(m.Machine)
+	moves, attrs, causes := m.Moves(), m.Attrs(), m.Causes()
+	b.read += len(moves) + len(attrs) + len(causes)
+	r := &row{
+		m: m, Ref: b.ref(m.Machine), HasID: true, Depth: depth, NewNode: depth == 0, Node: short(m.Node()), What: short(l.What), Detail: short(l.Detail),
+		Began: b.moment(m.Born()), Says: sentences(h.Text, h.More, narrate.Explain(b.v, m.Machine)), Kind: term{ID: b.kindIDs[m.Kind()], Name: short(m.Kind().Name())},
+		Moves: b.movesOf(m, moves), Attrs: attrsOf(attrs),
+	}
+	if motion, took := b.v.Motion(m); motion == replay.Running {
+		r.Took = latency.Duration(took) + "…"
+	} else if motion != replay.NeverMoved {
+		r.Took = latency.Duration(took)
+	}
+	if r.Mark, r.Why = b.ending(m); r.Why == r.Detail {
+		r.Why = "" // a refused vote request has its term as the reason
+	}
+	if depth == 0 || len(causes) > 1 {
+		for _, c := range causes[:min(len(causes), listMax)] {
+			if b.v.Of(c.Machine).Known() {
+				r.Causes = append(r.Causes, link{b.ref(c.Machine), short(c.Machine.Name())})
+			}
+		}
+	}
+	return r
+}
+
+// leaves reports whether a row, or one below it, is not on a node.
+func (r *row) leaves(node string) bool {
+	return r.m.Node() != node || slices.ContainsFunc(r.Children, func(child *row) bool { return child.leaves(node) })
+}
+
+// ending says how a machine ended, and why if that is bad.
+func (b *builder) ending(m replay.MachineView) (mark, string) {
+	why, lost := b.v.Lost(m.Machine)
+	switch {
+	case lost:
+		return markBad, short(why)
+	case m.Removed():
+		return markRemoved, strings.ToLower(short(m.StateName()))
+	case m.Failed():
+		return markBad, short(cmp.Or(m.Text(catalog.AttrTold), m.Reason()))
+	case m.Interrupted(): // nobody knows how it ended
+		return markNone, short(m.Reason())
+	case m.IsHeld():
+		return markFault, short(m.Fault().String())
+	case m.Open():
+		return markOpen, ""
+	case catalog.IsDerived(m.Kind().Model()): // a log line neither succeeds nor fails
+		return markNone, ""
+	}
+	return markGood, ""
+}
+
+// movesOf returns the states of a machine. Of too many, it keeps the first one and the last ones.
+func (b *builder) movesOf(m replay.MachineView, moves []replay.Move) (all []move) {
+	if len(moves) > listMax {
+		moves = slices.Delete(moves, 1, 1+len(moves)-listMax)
+	}
+	for _, mv := range moves {
+		state := term{ID: b.stateID(m.Kind(), mv.State), Name: short(m.Kind().StateName(mv.State))}
+		all = append(all, move{state, latency.Duration(mv.At - m.Born()), clean(mv.Reason)})
+	}
+	return all
+}
+
+func attrsOf(attrs []replay.Attr) (all []pair) {
+	for _, a := range attrs {
+		if sm.IsReal(a.Key) || a.Key == catalog.AttrDue || len(all) == listMax {
+			continue
+		}
+		value := a.String()
+		if !a.IsText && catalog.IsTime(a.Key) {
+			value = latency.Duration(sm.Time(a.Num))
+		}
+		all = append(all, pair{short(a.Key), clean(value)})
+	}
+	return all
+}

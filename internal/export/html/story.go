@@ -1,0 +1,211 @@
+package html
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Limits of the story.
+const (
+	storyMax   = 400 // events
+	storyOpen  = 24  // lines that are not folded away
+	storyCalls = 12  // if a run has no more calls of clients, the story has them all
+)
+
+// story is what decided how a run continued, in sentences.
+type story struct {
+	Lines   []line
+	Missing int // events that did not fit
+}
+
+// Open returns the lines that are visible at first, and Folded the others.
+func (s story) Open() []line   { return s.Lines[:s.open()] }
+func (s story) Folded() []line { return s.Lines[s.open():] }
+
+func (s story) open() int {
+	if len(s.Lines) < storyOpen*3/2 {
+		return len(s.Lines)
+	}
+	return storyOpen
+}
+
+// line is one instant of the story, or one command.
+type line struct {
+	Event   int // its position in the timeline
+	At      string
+	Mark    mark
+	Text    string
+	Repeats string // how often the same happened after it
+	Command string // what a user typed
+	Ref     *ref   // may be nil
+	node    string
+	weight  weight
+	later   []int // the events of Repeats
+}
+
+// weight says which events stay if the story is too long. Heavier ones do.
+type weight uint8
+
+const (
+	weightOther weight = iota
+	weightError
+	weightTruncation
+	weightFault
+	weightRole
+	weightViolation
+)
+
+// weighed is an event of the story.
+type weighed struct {
+	event  int
+	weight weight
+	mark   mark
+}
+
+func (b *builder) story(n *census) (s story) {
+	events, repeats := b.withoutRepeats(b.storyEvents(n))
+	slices.SortStableFunc(events, func(x, y weighed) int { return cmp.Compare(y.weight, x.weight) })
+	s.Missing = max(len(events)-storyMax, 0)
+	told := make(map[narrate.Part]int) // the place of its line
+	for _, w := range events[:len(events)-s.Missing] {
+		part := b.partOf(w.event)
+		if i, ok := told[part]; ok { // the sentence of a heavier event has it
+			if l := &s.Lines[i]; l.Mark == markNone {
+				l.Mark, l.Ref = w.mark, cmp.Or(l.Ref, b.subject(w))
+			}
+			b.repeat(&s.Lines[i], repeats[w.event])
+		} else if l := b.line(w, part); l.Text != "" || l.Command != "" {
+			b.repeat(&l, repeats[w.event])
+			told[part] = len(s.Lines)
+			s.Lines = append(s.Lines, l)
+		}
+	}
+	slices.SortFunc(s.Lines, func(x, y line) int { return cmp.Compare(x.Event, y.Event) })
+	if n.slow != nil {
+		w := n.slow.write
+		event := b.t.AtTime(n.slow.From).Events() - 1
+		if !b.t.Joined() { // it is a single write, whose start may have a line already
+			event, _, _ = b.v.Of(w).Entered(b.v.Of(w).State())
+		}
+		s.add(line{Event: event, At: b.moment(b.t.Event(event).At), Mark: markWarning, Text: n.slow.story, Ref: b.ref(w)})
+	}
+	return s
+}
+
+// add inserts a line, or adds its text to the line of the same event.
+func (s *story) add(l line) {
+	i, found := slices.BinarySearchFunc(s.Lines, l.Event, func(l line, event int) int { return cmp.Compare(l.Event, event) })
+	if found {
+		s.Lines[i].Text = sentences(s.Lines[i].Text, l.Text)
+	} else {
+		s.Lines = slices.Insert(s.Lines, i, l)
+	}
+}
+
+// storyEvents returns the notable events, the faults and their ends, installs, stale reads, and the calls of a short run. They are in order.
+func (b *builder) storyEvents(n *census) (all []weighed) {
+	for _, m := range slices.Concat(n.staleReads, n.installs) {
+		i, _, _ := b.v.Of(m).Entered(b.v.Of(m).State())
+		all = append(all, weighed{i, weightTruncation, markWarning})
+	}
+	for i := range b.notable {
+		all = append(all, b.weigh(i))
+	}
+	for _, i := range b.v.Commands() {
+		if _, isFault := slices.BinarySearch(b.v.Faults(), i); isFault {
+			all = append(all, weighed{int(i), weightFault, markFault})
+		} else if narrate.Brief(b.v, int(i)) != "" {
+			all = append(all, weighed{int(i), weightFault, markNone})
+		}
+	}
+	if writes, reads := b.v.ByKind(catalog.Exec), b.v.ByKind(catalog.Read); len(writes)+len(reads) <= storyCalls && b.t.HasRoles() {
+		for _, m := range slices.Concat(writes, reads) {
+			all = append(all, weighed{m.BornEvent(), weightOther, markNone})
+			if call := b.v.Of(m); call.StateName() == catalog.Done {
+				i, _, _ := call.Entered(call.State())
+				all = append(all, weighed{i, weightOther, markGood})
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(x, y weighed) int { return cmp.Compare(x.event, y.event) })
+	return slices.CompactFunc(all, func(x, y weighed) bool { return x.event == y.event })
+}
+
+// weigh says how important a notable event is.
+func (b *builder) weigh(i int) weighed {
+	e := b.t.Event(i)
+	m := b.v.Machine(e.Machine)
+	switch {
+	case e.Type == sm.Violation || e.Type == sm.Log || len(b.t.BrokenAt(i)) > 0:
+		return weighed{i, weightViolation, markBad}
+	case !m.Known() || !isMove(e):
+		return weighed{i, weightOther, markNone}
+	}
+	kind, failed := m.Kind().Model(), m.Kind().Is(e.State, sm.Failure)
+	switch {
+	case kind == catalog.Node && m.Kind().StateName(e.State) == catalog.Leader, kind == catalog.LoggedServer && e.State == catalog.ServerLeader:
+		return weighed{i, weightRole, markLeader}
+	case kind == catalog.Node && failed:
+		return weighed{i, weightRole, markBad}
+	case kind == catalog.Node:
+		return weighed{i, weightRole, markNone}
+	case kind == catalog.Replication:
+		return weighed{i, weightError, markBad} // it is stuck
+	case kind == catalog.AppendFollower: // rejections are part of how raft works
+	case failed:
+		return weighed{i, weightError, markBad}
+	case isTruncation(kind):
+		return weighed{i, weightTruncation, markRemoved}
+	}
+	return weighed{i, weightOther, markNone}
+}
+
+// partOf returns the events that share a sentence with one.
+func (b *builder) partOf(i int) narrate.Part {
+	from, to := narrate.Bounds(b.t, i)
+	for p := range narrate.Parts(b.t, from, to) {
+		if p.From <= i && i < p.To {
+			return p
+		}
+	}
+	return narrate.Part{From: i, To: i + 1} // time goes back in this recording
+}
+
+func (b *builder) line(w weighed, part narrate.Part) line {
+	e := b.t.Event(w.event)
+	l := line{Event: w.event, At: b.moment(e.At), Mark: w.mark, Ref: b.subject(w), node: e.Node, weight: w.weight}
+	var text string
+	if e.Type == sm.Command {
+		l.Command, text = short(e.Text), narrate.Brief(b.v, w.event)
+	} else {
+		text = cmp.Or(narrate.Instant(b.t, part.From, part.To), narrate.Notable(b.t, w.event))
+	}
+	if l.Ref != nil {
+		text = strings.Replace(text, " ("+l.Ref.Name+")", "", 1) // the link says it
+	}
+	if w.weight == weightViolation && !b.t.Derived() {
+		text = spelledOut(text)
+	}
+	if text != "" {
+		l.Text = clean(narrate.Sentence(b.v, text))
+	}
+	return l
+}
+
+// subject returns the machine that a line links to, or nil.
+func (b *builder) subject(w weighed) *ref {
+	e := b.t.Event(w.event)
+	m := b.v.Machine(e.Machine)
+	if w.mark == markLeader {
+		m = b.t.At(w.event+1).Newest(catalog.Election, e.Node)
+	}
+	if !m.Known() || m.Kind().Model() == catalog.Node {
+		return nil
+	}
+	return b.ref(m.Machine)
+}

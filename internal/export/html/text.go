@@ -1,0 +1,87 @@
+package html
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+)
+
+// The largest numbers of characters that a page takes of a text.
+const (
+	nameMax = 80
+	textMax = 700
+)
+
+// clean returns a text from a recording as it can be on a page.
+func clean(text string) string { return frames.Clean(replay.Clip(text, textMax)) }
+
+// short is clean for names and labels.
+func short(text string) string { return frames.Clean(replay.Clip(text, nameMax)) }
+
+// sentences joins the texts that are not empty.
+func sentences(texts ...string) string {
+	return clean(strings.Join(strings.Fields(strings.Join(texts, " ")), " "))
+}
+
+// number returns a count with commas: 12,345.
+func number(n int) string {
+	text := strconv.Itoa(n)
+	for i := len(text) - 3; i > 0; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return text
+}
+
+func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
+
+// count returns a number of things: "1 write", "12,345 writes". In "write that failed", the noun is the word before "that".
+func count(n int, thing string) string {
+	noun, rest, _ := strings.Cut(thing, " that ")
+	_, noun, _ = strings.Cut(replay.Plural(n, noun), " ")
+	if rest != "" {
+		noun += " that " + rest
+	}
+	return number(n) + " " + noun
+}
+
+// often returns "once", "twice" or "3 times".
+func often(n int) string {
+	switch n {
+	case 1:
+		return "once"
+	case 2:
+		return "twice"
+	}
+	return number(n) + " times"
+}
+
+// moment returns a time in the run: "3.330 s", or a time of day if the run comes from server logs.
+func (b *builder) moment(at sm.Time) string {
+	if b.t.Derived() {
+		return b.t.Calendar().Short(at)
+	}
+	return fmt.Sprintf("%.3f\u00a0s", float64(at)/1e9)
+}
+
+// label says what a machine does, in one text.
+func (b *builder) label(m *replay.Machine) string {
+	l := narrate.LabelOf(b.v, m)
+	return short(strings.TrimSpace(l.What + " " + l.Detail))
+}
+
+// percent is a place on an axis, from 0 to 100.
+type percent float64
+
+func (p percent) String() string {
+	return strings.TrimSuffix(strings.TrimRight(strconv.FormatFloat(float64(p), 'f', 2, 64), "0"), ".") + "%"
+}
+
+// share returns which part of a whole a time is. Times in a damaged recording can be anything, so it stays on the axis.
+func share(part, whole sm.Time) percent {
+	return percent(100 * min(max(float64(part)/float64(max(whole, 1)), 0), 1))
+}

@@ -1,0 +1,76 @@
+package html
+
+import (
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/sm"
+)
+
+// times says where the time of the writes went.
+type times struct {
+	Headline  string
+	Notes     []string
+	Figures   []pair
+	Parts     []amount // of an average write
+	Histogram []amount
+	Unit      string // of the histogram
+}
+
+// amount is a row of a bar chart.
+type amount struct {
+	Name, Value string
+	Class       string
+	X, Width    percent
+}
+
+// classes are the names of latency's classes in the style sheets.
+var classes = [...]string{latency.Waiting: "wait", latency.Computing: "compute", latency.Disk: "disk", latency.Network: "network"}
+
+// times returns nil if no write has succeeded.
+func (b *builder) times(n *census) *times {
+	s := &n.summary
+	if s.OK == 0 {
+		return nil
+	}
+	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(s.Parts)}
+	t.Figures = []pair{{"what the clients know", s.Answers()}, {"median", latency.Duration(s.Median)}}
+	if s.OK >= 100 {
+		t.Figures = append(t.Figures, pair{"99th percentile", latency.Duration(s.P99)})
+	}
+	for _, text := range append(s.Troubles(short), s.Limits()...) {
+		t.Notes = append(t.Notes, clean(text))
+	}
+	unit, most := latency.UnitOf(s.Median), 0
+	for _, bar := range s.Histogram {
+		most = max(most, bar.Writes)
+	}
+	for _, bar := range s.Histogram {
+		t.Histogram = append(t.Histogram, amount{Name: unit.Range(bar), Value: number(bar.Writes), Class: "tally", Width: share(sm.Time(bar.Writes), sm.Time(most))})
+	}
+	t.Unit = unit.Name
+	return t
+}
+
+// typical says how long a write takes, and that this is an average. The sentence about real servers already does.
+func (b *builder) typical(s *latency.Summary) string {
+	if took := latency.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
+		return strings.Replace(s.Headline(), took, took+" on average", 1)
+	}
+	return s.Headline()
+}
+
+// partsOf returns the parts of a write's time. Each begins where the one before it ends. Parts below a hundredth are left out.
+func partsOf(parts []latency.Part) (all []amount) {
+	var total, from sm.Time
+	for _, p := range parts {
+		total += p.Took
+	}
+	for _, p := range parts {
+		if p.Took > 0 && p.Took >= total/100 {
+			all = append(all, amount{short(p.Name()), latency.Duration(p.Took), classes[p.Class()], share(from, total), share(p.Took, total)})
+		}
+		from += p.Took
+	}
+	return all
+}

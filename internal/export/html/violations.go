@@ -1,0 +1,131 @@
+package html
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// brokenRule is the first violation of a rule.
+type brokenRule struct {
+	rules.Violation
+	involved []*replay.Machine // without nodes, whose trees say nothing about it
+}
+
+// brokenRules returns the rules that a run breaks, in order.
+func (b *builder) brokenRules() (all []brokenRule) {
+	for _, violation := range b.v.BrokenRules() {
+		if slices.ContainsFunc(all, func(r brokenRule) bool { return r.Rule == violation.Rule }) {
+			continue
+		}
+		r := brokenRule{Violation: violation}
+		for _, id := range violation.Machines {
+			if m := b.v.Machine(id); m.Known() && m.Kind().Model() != catalog.Node && len(r.involved) < examplesMax {
+				r.involved = append(r.involved, m.Machine)
+			}
+		}
+		all = append(all, r)
+	}
+	return all
+}
+
+// breach says in plain words what a violation of a rule means.
+type breach struct{ rule, clause string }
+
+// breaches has the worst first.
+var breaches = [...]breach{
+	{rules.AcknowledgedWrite, "an acknowledged write went missing"},
+	{rules.ElectionSafety, "two nodes were elected leader of the same term"},
+	{rules.StateMachineSafety, "nodes disagreed about committed data"},
+	{rules.LeaderCompleteness, "a leader lacked a committed entry"},
+	{rules.LeaderAppendOnly, "a leader replaced entries in its own log"},
+	{rules.LogMatching, "two logs with the same entry did not match"},
+	{rules.DurableLog, "entries were missing from a node's log"},
+	{rules.OneVote, "a node voted twice in the same term"},
+	{rules.OneConfiguration, "nodes disagreed about the members of the cluster"},
+	{rules.StoredConfiguration, "a node used a list of members that is not in its log"},
+	{rules.CachedLastEntry, "a node was wrong about where its log ends"},
+	{rules.LeaderExists, "a healthy cluster elected no leader"},
+	{rules.WriteCommits, "a leader could not write, and nobody took over"},
+	{rules.FollowerCatchesUp, "a healthy node never caught up"},
+	{rules.Catalogue, "a step took a course that must never happen"},
+}
+
+func rankOf(r brokenRule) int {
+	return slices.IndexFunc(breaches[:], func(x breach) bool { return x.rule == r.Rule })
+}
+
+// The short forms in the sentences of violations.
+var (
+	position = regexp.MustCompile(`\b([Ee]ntry|last is|the other|it has) (\d+)/(\d+)`)
+	badMove  = regexp.MustCompile(`\b[Mm]oved (\S+) > ([^\s,]+)`)
+)
+
+// spelledOut rewrites the sentence of a violation for a reader who does not know that 3/5 is a term and an index.
+func spelledOut(text string) string {
+	text = position.ReplaceAllString(text, "$1 $3 (term $2)")
+	return badMove.ReplaceAllString(text, "it went from $1 to $2")
+}
+
+// headlineOf is narrate.HeadlineOf with violations spelled out.
+func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
+	h := narrate.HeadlineOf(b.v, m)
+	if strings.HasPrefix(h.Text, "A rule of raft is broken") {
+		h.Text = spelledOut(h.Text)
+	}
+	return h
+}
+
+// violations returns a finding for each broken rule, the worst first.
+func (b *builder) violations(n *census) (all []finding) {
+	on := func(m *replay.Machine) string { return b.label(m) + " on " + short(m.Node()) }
+	for _, r := range slices.SortedStableFunc(slices.Values(n.broken), func(x, y brokenRule) int { return cmp.Compare(rankOf(x), rankOf(y)) }) {
+		f := finding{Mark: markBad, clause: "something went wrong", Links: b.examples(r.involved, on)}
+		if i := rankOf(r); i >= 0 {
+			f.clause = breaches[i].clause
+		}
+		text := spelledOut(r.Sentence)
+		if len(r.involved) > 0 {
+			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the rule "+short(r.Rule)
+		}
+		switch {
+		case r.Rule == rules.AcknowledgedWrite && len(n.lostButOK) > 0:
+			f.clause, f.pick, f.pickWhy = n.lostButOKClause(), n.lostButOK[0], lostButOKWhy
+		case r.Rule == rules.Catalogue && f.pick != nil && badMove.MatchString(r.Sentence):
+			if text = strings.Replace(text, "it went", on(f.pick)+" went", 1); strings.Contains(r.Sentence, catalog.Applied+" > "+catalog.Truncated) {
+				f.clause = "a node removed an entry that it had already applied"
+			}
+		}
+		f.Texts = []string{"At " + b.moment(r.At) + ", " + clean(strings.TrimSuffix(text, ".")) + "."}
+		if times := b.v.CountBroken(r.Rule); times > 1 {
+			f.Texts = append(f.Texts, "The rule was broken "+often(times)+".")
+		}
+		for _, rule := range rules.All() {
+			if rule.Name == r.Rule {
+				f.Note = "The rule “" + rule.Name + "”: " + rule.Doc
+			}
+		}
+		if r.Rule == rules.Catalogue {
+			f.Note = "The rule “catalogue”: raftscope knows in which order the states of each step can come. The glossary explains them."
+		}
+		all = append(all, f)
+	}
+	return all
+}
+
+// anomalies returns a finding for each of the first keys whose answers are not linearizable.
+func (b *builder) anomalies(n *census) (all []finding) {
+	for _, k := range n.history.Keys {
+		if k.Result == history.NotLinearizable && len(all) < examplesMax {
+			all = append(all, finding{Mark: markBad, Title: "The answers for the key " + short(k.Key) + " are not linearizable.", Texts: []string{clean(k.Reason) + "."}})
+		}
+	}
+	return all
+}

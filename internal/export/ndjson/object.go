@@ -1,0 +1,84 @@
+package ndjson
+
+import (
+	"bytes"
+	"encoding/json"
+	"strconv"
+
+	"raftscope/internal/export"
+	"raftscope/replay/frames"
+)
+
+// object is a JSON object without its last brace. The names of its fields need no escapes.
+type object []byte
+
+// next returns the object with what comes before another field.
+func (o object) next() object {
+	if len(o) == 0 {
+		return append(o, '{')
+	}
+	return append(o, ',')
+}
+
+func (o object) field(name string) object {
+	return append(append(append(o.next(), '"'), name...), '"', ':')
+}
+
+func (o *object) raw(name string, value []byte) { *o = append(o.field(name), value...) }
+func (o *object) bool(name string, value bool)  { *o = strconv.AppendBool(o.field(name), value) }
+func (o *object) text(name, value string)       { *o = appendString(o.field(name), value) }
+
+func (o *object) int(name string, n int64) {
+	if isExact(n) {
+		*o = strconv.AppendInt(o.field(name), n, 10)
+	} else {
+		o.text(name, strconv.FormatInt(n, 10))
+	}
+}
+
+func (o *object) uint(name string, n uint64) {
+	if n <= exactMax {
+		o.int(name, int64(n))
+	} else {
+		o.text(name, strconv.FormatUint(n, 10))
+	}
+}
+
+func isExact(n int64) bool { return -exactMax <= n && n <= exactMax }
+
+// someText leaves out an empty text.
+func (o *object) someText(name, value string) {
+	if value != "" {
+		o.text(name, value)
+	}
+}
+
+// someInt leaves out zero.
+func (o *object) someInt(name string, n int64) {
+	if n != 0 {
+		o.int(name, n)
+	}
+}
+
+// machine writes kind#id, or #id if the machine is unknown. The name of a kind needs no escapes.
+func (o *object) machine(name string, m export.Ref) {
+	b := append(o.field(name), '"')
+	if m.Known() {
+		b = append(b, m.Kind.Name()...)
+	}
+	*o = append(strconv.AppendUint(append(b, '#'), uint64(m.ID), 10), '"')
+}
+
+// appendString appends s as a JSON string that cannot control a terminal.
+func appendString(b []byte, s string) []byte {
+	for i := range len(s) {
+		if c := s[i]; c < ' ' || c > '~' || c == '"' || c == '\\' {
+			var quoted bytes.Buffer
+			enc := json.NewEncoder(&quoted)
+			enc.SetEscapeHTML(false)
+			enc.Encode(s) // a string cannot fail
+			return append(b, frames.CleanJSON(bytes.TrimSpace(quoted.Bytes()))...)
+		}
+	}
+	return append(append(append(b, '"'), s...), '"')
+}

@@ -1,0 +1,126 @@
+// Package collector sends spans to an OpenTelemetry collector, as OTLP/HTTP with protobuf and gzip.
+//
+// It only connects to the address that it is given. It follows no redirects, and uses no proxy.
+package collector
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/klauspost/compress/gzip"
+
+	"raftscope/internal/export/otlp"
+	"raftscope/replay"
+)
+
+const (
+	// timeout limits one request with its whole answer. It is the default in OpenTelemetry's specification.
+	timeout = 10 * time.Second
+	// patience is how long a batch is retried.
+	patience = time.Minute
+	// attemptsMax is how often a batch is sent.
+	attemptsMax = 6
+	// firstBackoff is the longest pause after the first attempt. It doubles with each further one.
+	firstBackoff = time.Second
+)
+
+// Client sends batches to one collector. It is not safe for concurrent use. Its errors are one line, and contain no credentials.
+type Client struct {
+	url       *url.URL
+	headers   http.Header
+	secrets   secrets
+	transport *http.Transport
+	zip       *gzip.Writer
+	answered  bool // the address has answered in HTTP
+	receipt   Receipt
+}
+
+// New returns a client for an http or https address. It adds /v1/traces if that has no path. It does not connect yet.
+func New(address string, headers http.Header) (*Client, error) {
+	u, err := parseAddress(address)
+	if err != nil {
+		return nil, err
+	}
+	c := &Client{url: u, headers: http.Header{"User-Agent": {"raftscope"}}, secrets: secretsOf(u, headers), zip: gzip.NewWriter(nil),
+		transport: &http.Transport{MaxResponseHeaderBytes: headersMax, Protocols: &http.Protocols{}}}
+	c.transport.Protocols.SetHTTP1(true) // HTTP/2 keeps a connection after a timeout, so a retry would use the dead one again
+	if u.User != nil {
+		password, _ := u.User.Password()
+		(&http.Request{Header: c.headers}).SetBasicAuth(u.User.Username(), password)
+	}
+	for key, values := range headers {
+		c.headers[key] = values
+	}
+	c.headers.Set("Content-Type", protobufType)
+	c.headers.Set("Content-Encoding", "gzip")
+	return c, nil
+}
+
+// String returns the scheme, host and port. The rest of an address may contain credentials, even its path.
+func (c *Client) String() string { return (&url.URL{Scheme: c.url.Scheme, Host: c.url.Host}).String() }
+
+// Receipt returns what the collector has confirmed so far. A batch that failed may have arrived too.
+func (c *Client) Receipt() Receipt { return c.receipt }
+
+// Close closes the connection.
+func (c *Client) Close() { c.transport.CloseIdleConnections() }
+
+// Send delivers a batch in protobuf, and retries as OTLP specifies. It returns within 70 s. If the collector only rejects some spans,
+// that is no error, see [Client.Receipt].
+func (c *Client) Send(ctx context.Context, batch otlp.Batch) error {
+	var body bytes.Buffer // a new one, because the transport may still read the previous one
+	c.zip.Reset(&body)
+	c.zip.Write(batch.Body) // Close returns its error
+	if err := c.zip.Close(); err != nil {
+		return err
+	}
+	deadline := time.Now().Add(patience)
+	for attempt := 1; ; attempt++ {
+		got, failed := c.post(ctx, body.Bytes())
+		if failed == nil {
+			c.receipt.add(batch.Spans, got)
+			return nil
+		}
+		backoff := firstBackoff << (attempt - 1)
+		pause := max(failed.retryAfter, backoff/2+rand.N(backoff/2))
+		switch {
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case !failed.temporary:
+			return failed
+		case failed.retryAfter > patience:
+			return fmt.Errorf("%w, and asks to wait %s", failed, failed.retryAfter.Round(time.Second))
+		case attempt == attemptsMax || pause > time.Until(deadline):
+			return fmt.Errorf("%w, after %s", failed, replay.Plural(attempt, "attempt"))
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(pause):
+		}
+	}
+}
+
+// post makes one attempt. It uses the transport directly, because an http.Client follows redirects and puts the URL into errors.
+func (c *Client) post(ctx context.Context, body []byte) (partialSuccess, *failure) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, c.url.String(), bytes.NewReader(body))
+	if err != nil {
+		return partialSuccess{}, &failure{what: "the address is invalid"}
+	}
+	request.Header = c.headers
+	response, err := c.transport.RoundTrip(request)
+	if err != nil {
+		return partialSuccess{}, c.broken(err)
+	}
+	defer response.Body.Close()
+	got, failed := c.read(response)
+	c.answered = true
+	return got, failed
+}

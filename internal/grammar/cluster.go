@@ -1,0 +1,133 @@
+package grammar
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftscope/internal/nodename"
+)
+
+// NodesMax is the largest cluster.
+const NodesMax = 9
+
+// Range is a simulated delay. Each one is random, evenly distributed from Lo to Hi.
+type Range struct {
+	Lo, Hi time.Duration // Lo <= Hi
+}
+
+// String returns LO..HI, or a single duration.
+func (r Range) String() string {
+	if r.Lo == r.Hi {
+		return FormatDuration(r.Lo)
+	}
+	return FormatDuration(r.Lo) + ".." + FormatDuration(r.Hi)
+}
+
+// Cluster sets the options of the embedded cluster. Options documents the fields, and
+// DefaultCluster returns the defaults.
+type Cluster struct {
+	Pos
+
+	Nodes      int
+	Names      string // of all nodes, joined by commas; empty: n1, n2 and so on. Set it with Name.
+	Voters     int    // at first; 0: all nodes except the non-voters
+	Nonvoters  int    // at first; they are the nodes after the voters
+	Leader     string // the voter that wins the first election; empty: any
+	Wall       bool   // clock
+	Seed       uint64
+	Schedule   uint64
+	Net        Range
+	Disk       Range
+	Pipelined  bool // disk-mode
+	DataOnDisk bool // fsm
+	Exec       Range
+	Apply      Range
+	RPCTimeout time.Duration
+	Inflight   int
+	Quiet      bool
+	FileSize   bool
+	Start      bool
+
+	// Fields of raft.Config.
+
+	ProtocolVersion          int
+	HeartbeatTimeout         time.Duration
+	ElectionTimeout          time.Duration
+	CommitTimeout            time.Duration
+	MaxAppendEntries         int
+	BatchApplyCh             bool
+	ShutdownOnRemove         bool
+	TrailingLogs             uint64
+	SnapshotInterval         time.Duration
+	SnapshotThreshold        uint64
+	LeaderLeaseTimeout       time.Duration
+	LogLevel                 string
+	NoSnapshotRestoreOnStart bool
+	PreVoteDisabled          bool
+	NoLegacyTelemetry        bool
+}
+
+// DefaultCluster returns the cluster of a scenario without a cluster command.
+func DefaultCluster() Cluster {
+	var c Cluster
+	for _, o := range options() {
+		if !o.set(&c, o.Default) {
+			panic("grammar: invalid default of " + o.Name)
+		}
+	}
+	return c
+}
+
+// Name gives the cluster one node for each name. The error says which names are allowed.
+func (c *Cluster) Name(names []string) error {
+	if len(names) == 0 || len(names) > NodesMax {
+		return fmt.Errorf("1 to %d names", NodesMax)
+	}
+	for i, name := range names {
+		if err := nodename.Check(name); err != nil {
+			return err
+		}
+		if nodename.Taken(name, names[:i]) {
+			return errors.New("each name only once")
+		}
+	}
+	c.Nodes, c.Names = len(names), strings.Join(names, ",")
+	return nil
+}
+
+// NodeNames returns the names of the nodes, in order.
+func (c Cluster) NodeNames() []string {
+	if c.Names != "" {
+		return strings.Split(c.Names, ",")
+	}
+	names := make([]string, c.Nodes)
+	for i := range names {
+		names[i] = "n" + strconv.Itoa(i+1)
+	}
+	return names
+}
+
+// Members returns the members of the first configuration. The other nodes start empty, and wait
+// to be added.
+func (c Cluster) Members() (voters, nonvoters []string) {
+	names, n := c.NodeNames(), c.Voters
+	if n == 0 {
+		n = c.Nodes - c.Nonvoters
+	}
+	return names[:n], names[n : n+c.Nonvoters]
+}
+
+// String returns the command as text, with the options that differ from their defaults.
+func (c Cluster) String() string {
+	var b strings.Builder
+	b.WriteString("cluster")
+	for _, o := range options() {
+		if v := o.get(&c); v != o.Default && (o.Name != nodesOption || c.Names == "") {
+			b.WriteString(" " + o.Name + "=" + v)
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,149 @@
+package grammar
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"raftscope/internal/nodename"
+	"raftscope/internal/testing/golden"
+)
+
+const docFile = "../../docs/grammar.md"
+
+func readDoc(t *testing.T) string {
+	t.Helper()
+	data, err := os.ReadFile(docFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data)
+}
+
+// blocks returns the code blocks of the documentation in one language.
+func blocks(doc, language string) []string {
+	var all []string
+	for _, rest := range strings.Split(doc, "\n```"+language+"\n")[1:] {
+		block, _, _ := strings.Cut(rest, "```")
+		all = append(all, block)
+	}
+	return all
+}
+
+func TestDocExamplesParse(t *testing.T) {
+	examples := blocks(readDoc(t), "raftscope")
+	if len(examples) < 8 {
+		t.Fatalf("%d blocks of examples", len(examples))
+	}
+	verbs := map[string]bool{}
+	for _, block := range examples {
+		if _, err := ParseFile("docs/grammar.md", strings.NewReader(block)); err != nil {
+			t.Errorf("%v in:\n%s", err, block)
+		}
+		for _, line := range strings.Split(block, "\n") {
+			all, err := ParseLine(1, line)
+			if err != nil {
+				t.Errorf("%q: %v", line, err)
+			}
+			for _, c := range all {
+				verbs[strings.Fields(c.String())[0]] = true
+			}
+		}
+	}
+	for _, v := range Verbs() {
+		if !verbs[v.Name] {
+			t.Errorf("no example of %s", v.Name)
+		}
+	}
+	wrong := blocks(readDoc(t), "raftscope-error")
+	if len(wrong) != 1 {
+		t.Fatalf("%d blocks of wrong lines", len(wrong))
+	}
+	for _, line := range strings.Split(strings.TrimSpace(wrong[0]), "\n") {
+		if _, err := ParseFile("a.txt", strings.NewReader(line)); err == nil {
+			t.Errorf("%q is shown as wrong but is not", line)
+		}
+	}
+}
+
+func TestDocOptionsAreCurrent(t *testing.T) {
+	var table strings.Builder
+	table.WriteString("| option | default | meaning |\n|---|---|---|\n")
+	for _, o := range Options() {
+		fmt.Fprintf(&table, "| `%s` | `%s` | %s |\n", o.Name, o.Default, o.Doc)
+	}
+	current(t, "options", table.String())
+}
+
+func TestDocCommandsAreCurrent(t *testing.T) {
+	var table strings.Builder
+	table.WriteString("| command | what it does |\n|---|---|\n")
+	for _, v := range Verbs() {
+		fmt.Fprintf(&table, "| `%s` | %s |\n", strings.ReplaceAll(v.Usage, "|", `\|`), v.Doc)
+	}
+	current(t, "verbs", table.String())
+}
+
+func TestDocClientOptionsAreCurrent(t *testing.T) {
+	var table strings.Builder
+	table.WriteString("| option | default | meaning |\n|---|---|---|\n")
+	for _, o := range clientOptions() {
+		fmt.Fprintf(&table, "| `%s` | %s | %s |\n", o.Name, o.Default, o.Doc)
+	}
+	current(t, "client options", table.String())
+}
+
+// current checks that the documentation has the current version of a table. With -update, it writes
+// the table.
+func current(t *testing.T, name, table string) {
+	t.Helper()
+	begin := "<!-- " + name + ": this table is written by go test ./internal/grammar -run Doc -update -->\n"
+	end := "<!-- end of " + name + " -->"
+	doc := readDoc(t)
+	before, rest, ok := strings.Cut(doc, begin)
+	_, after, alsoOK := strings.Cut(rest, end)
+	if !ok || !alsoOK {
+		t.Fatalf("docs/grammar.md has no place for the table of %s", name)
+	}
+	golden.Same(t, docFile, before+begin+table+end+after)
+}
+
+func TestOptionDefaults(t *testing.T) {
+	c := DefaultCluster()
+	seen := map[string]bool{}
+	for _, o := range Options() {
+		if o.Name == "" || o.Unit == "" || o.Range == "" || o.Doc == "" || seen[o.Name] {
+			t.Errorf("option %q is incomplete or twice there", o.Name)
+		}
+		seen[o.Name] = true
+		if got := o.get(&c); got != o.Default {
+			t.Errorf("%s: the default %q prints as %q", o.Name, o.Default, got)
+		}
+		for _, wrong := range []string{"", "x", "-1", "0x10", "1e400", "99999999999999999999999", "1,5s"} {
+			if (o.Name != namesOption && o.Name != leaderOption || !nodename.Valid(wrong)) && o.set(&c, wrong) {
+				t.Errorf("%s=%s is accepted", o.Name, wrong)
+			}
+		}
+	}
+	if c.String() != "cluster" || strings.Join(c.NodeNames(), " ") != "n1 n2 n3" {
+		t.Errorf("default cluster is %q of %v", c, c.NodeNames())
+	}
+}
+
+func TestClientOptionDefaults(t *testing.T) {
+	c := DefaultClient()
+	for _, o := range clientOptions() {
+		if o.Name == "" || o.Range == "" || o.Doc == "" {
+			t.Errorf("option %q is incomplete", o.Name)
+		}
+		if got := o.get(&c); got != o.Default {
+			t.Errorf("%s: the default %q prints as %q", o.Name, o.Default, got)
+		}
+		for _, wrong := range []string{"", "x", "-1", "0x10", "1e400", "99999999999999999999999", "1,5"} {
+			if _, err := ParseLine(1, "client "+o.Name+"="+wrong); err == nil {
+				t.Errorf("%s=%s is accepted", o.Name, wrong)
+			}
+		}
+	}
+}

@@ -1,0 +1,114 @@
+package random
+
+import (
+	"math/rand/v2"
+	"time"
+
+	"raftscope/internal/grammar"
+)
+
+func crashFamily() family {
+	return family{
+		name: "crash", doc: "nodes that crash, stop, freeze, or lose power together",
+		actions: []action{
+			{name: "crash a node", weight: 3, fault: faultCrash, do: (*trial).crashOne},
+			{name: "restart a node", weight: 2, fault: faultCrash, brief: true, do: (*trial).bounce},
+			{name: "fail over", weight: 2, fault: faultCrash, do: (*trial).failOver},
+			{name: "crash the leader with unsent entries", weight: 2, fault: faultCrash, stages: onTakeover, do: (*trial).crashStranded},
+			{name: "elect with a stale candidate", weight: 4, fault: faultCrash, stages: onElection, do: (*trial).rollOutage},
+			{name: "crash at a disk write", weight: 3, fault: faultCrash, traps: onConflict | onChange | onInstall, do: (*trial).crashAtDisk},
+			{name: "crash at a term or vote", weight: 6, fault: faultCrash, traps: onElection, do: (*trial).crashAtVote, shape: plainElections},
+			{name: "stop a node", weight: 1, fault: faultStop, brief: true, do: (*trial).stopOne},
+			{name: "freeze a node", weight: 2, fault: faultFreeze, brief: true, do: (*trial).freezeOne},
+			{name: "lose power", weight: 1, fault: faultCrash, do: (*trial).losePower},
+		},
+	}
+}
+
+func (t *trial) crashOne()  { t.on(t.victim(), "crash %s") }
+func (t *trial) stopOne()   { t.on(t.victim(), "stop %s") }
+func (t *trial) freezeOne() { t.on(t.victim(), "freeze %s") }
+
+// bounce crashes a node and restarts it at once.
+func (t *trial) bounce() {
+	if node := t.victim(); t.on(node, "crash %s") {
+		t.do("restart %s", node)
+	}
+}
+
+// failOver crashes the leader, and lets the others continue. Nodes that were down come back for that.
+func (t *trial) failOver() {
+	down, old := without(t.nodes, t.up()...), t.leader()
+	t.on(old, "crash %s")
+	for _, node := range down {
+		t.do("restart %s", node)
+	}
+	if t.until(election, "leader") {
+		t.write()
+	}
+}
+
+// crashStranded crashes a leader that has entries which nobody else has. It restarts as soon as its
+// successor has answered a write.
+func (t *trial) crashStranded() {
+	t.until(time.Second, "logs equal") // a successor that lags would lose
+	old, rest := t.strand()
+	if len(rest) < 2 {
+		return
+	}
+	t.do("advance 50ms")
+	t.do("crash %s", old)
+	t.heal()
+	next := t.one(rest...)
+	t.trap(onTakeover, next)
+	if t.do("elect %s", next) && t.until(time.Second, "leader %s", next) {
+		t.writeOn(next, 1, true)
+	}
+	t.do("restart %s", old)
+}
+
+// rollOutage stages elections in which one candidate lacks a committed write. A follower misses the
+// write, and comes back when the leader crashes. Often it is a former leader.
+func (t *trial) rollOutage() {
+	for range pick(t.rnd, 1, 2, 3) {
+		t.restartAll()
+		t.until(election, "leader")
+		stale := t.leader()
+		if t.chance(4) || !t.on(stale, "crash %s") || !t.do("restart %s", stale) || !t.until(election, "leader") || stale == t.leader() {
+			stale = t.follower()
+		}
+		if !t.on(stale, "crash %s") {
+			return
+		}
+		t.writeOn(t.leader(), 1, true)
+		voter := t.follower()
+		t.trap(onElection, voter)
+		t.on(t.leader(), "crash %s")
+		t.do("restart %s", stale)
+		if voter != "" && t.until(election, "leader or state %s CRASHED", voter) && !t.isUp(voter) {
+			t.do("restart %s", voter)
+			t.until(election, "leader")
+		}
+	}
+}
+
+// plainElections often turns pre-votes off, so that more candidates ask for real votes.
+func plainElections(rnd *rand.Rand, c *grammar.Cluster) { c.PreVoteDisabled = rnd.IntN(4) > 0 }
+
+// crashAtDisk crashes a node right before or after its next disk operation of some kind.
+func (t *trial) crashAtDisk() {
+	t.do("crash %s %s %s count=1", t.one("append", "append", "truncate", "meta", "disk"), t.disks(), t.one("before", "after"))
+}
+
+// crashAtVote crashes a node between the single writes of its term and vote.
+func (t *trial) crashAtVote() {
+	t.do("crash %s %s after count=1", t.one("current-term", "last-vote-term", "last-vote-term"), t.disks())
+}
+
+// losePower crashes all nodes at one instant, and starts them again.
+func (t *trial) losePower() {
+	for _, node := range t.up() {
+		t.do("crash %s", node)
+	}
+	t.do("start all")
+}

@@ -1,0 +1,61 @@
+package random
+
+import (
+	"math/rand/v2"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay/cond"
+)
+
+func diskFamily() family {
+	return family{
+		name: "disk", doc: "disks that fail, are full, are slow, or hang",
+		actions: []action{
+			{name: "fail an append", weight: 5, fault: faultFail, traps: onConflict | onChange, do: (*trial).failAppend},
+			{name: "fail a truncation", weight: 4, fault: faultFail, traps: onConflict, do: (*trial).failTruncate, shape: smallBatches},
+			{name: "fail a term or vote", weight: 3, fault: faultFail, traps: onElection, do: (*trial).failVote, shape: plainElections},
+			{name: "fail any disk operation", weight: 1, fault: faultFail, brief: true, do: (*trial).failAny},
+			{name: "fill a disk", weight: 1, fault: faultFull, brief: true, do: (*trial).fillDisk},
+			{name: "slow a disk down", weight: 2, fault: faultSlow, brief: true, traps: onElection | onConflict, do: (*trial).slowDisk},
+			{name: "stall an append", weight: 2, fault: faultSlow, traps: onTakeover | onChange, do: (*trial).stallAppend},
+			{name: "hang a disk", weight: 4, fault: faultHold, brief: true, do: (*trial).hangDisk},
+		},
+	}
+}
+
+func (t *trial) failAppend()   { t.fail("append") }
+func (t *trial) failTruncate() { t.fail("truncate") }
+func (t *trial) failVote()     { t.fail(t.one(grammar.MetaKeys()...)) }
+func (t *trial) failAny()      { t.fail("disk") }
+
+// fail makes disk operations of a kind fail. Some report the error although they are done.
+func (t *trial) fail(kind string) {
+	t.do("fail %s %s%s %s", kind, t.disks(), t.one("", "", "", "", "", " after"), t.one("count=1", "count=1", "count=1", "count=3", "p=0.5"))
+}
+
+func (t *trial) fillDisk() { t.on(t.victim(), "disk %s full") }
+
+func (t *trial) slowDisk() {
+	t.do("delay %s %s by=%s", t.one("disk", "append", "append", "fsm"), t.disks(), t.one("50ms", "10ms..300ms", "3s count=1"))
+}
+
+func (t *trial) stallAppend() {
+	t.on(t.victim(), "delay append %s by=%s count=1", t.one("300ms", "1s", "2s"))
+}
+
+func (t *trial) hangDisk() {
+	t.on(t.victim(), "hold %[2]s %[1]s", t.one("append", "append", "disk", "meta", "fsm"))
+}
+
+// disks draws a victim or all nodes, for a rule.
+func (t *trial) disks() string {
+	if node := t.victim(); node != "" && (t.aimed || !t.chance(3)) {
+		return node
+	}
+	return cond.AllNodes
+}
+
+// smallBatches often lets a request carry only a part of the entries in which two logs differ.
+func smallBatches(rnd *rand.Rand, c *grammar.Cluster) {
+	c.MaxAppendEntries = pick(rnd, 1, 1, 2, c.MaxAppendEntries)
+}

@@ -1,0 +1,98 @@
+package random
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay/cond/words"
+)
+
+// family is a group of actions that users choose by name.
+type family struct {
+	name    string
+	doc     string // for the help
+	actions []action
+}
+
+// action is one kind of trouble. It is general: it must not replay a known bug.
+type action struct {
+	name   string // unique among all families
+	weight int    // how many trials use it, compared to other actions; 2 is usual
+	fault  fault  // what it injects
+	brief  bool   // it takes little or no time, so steering may add it to another action
+
+	stages occasion // what it brings about; it calls trial.trap right before
+	traps  occasion // what its rule is worth setting for
+
+	// do injects the fault, if the cluster's state allows it. It need not undo it: see repairs. It draws
+	// only from trial.rnd, so that a trial can repeat it with the same choices. It is nil if the
+	// action only has a start.
+	do func(*trial)
+
+	// shape changes the cluster's options so that the action has an effect. It may be nil. The
+	// user's options win, so do and start must work with any cluster.
+	shape func(*rand.Rand, *grammar.Cluster)
+
+	// start prepares the nodes, and starts them. Its cluster has start=off. A trial uses at most one
+	// start. It may be nil.
+	start func(*trial)
+}
+
+// families returns all families in the order of the help.
+func families() []family {
+	return []family{
+		netFamily(),
+		crashFamily(),
+		diskFamily(),
+		membershipFamily(),
+		snapshotsFamily(),
+		transfersFamily(),
+		unreadableFamily(),
+		tornFamily(),
+		oneVoterFamily(),
+		restoresFamily(),
+		clocksFamily(),
+		forgedFamily(),
+	}
+}
+
+// AllFamilies stands for all families.
+const AllFamilies = "all"
+
+// Family describes a family of faults.
+type Family struct{ Name, Doc string }
+
+// Families describes all families of faults.
+func Families() (all []Family) {
+	for _, f := range families() {
+		all = append(all, Family{f.name, f.doc})
+	}
+	return all
+}
+
+// ParseFamilies reads names that are separated by commas.
+func ParseFamilies(text string) ([]string, error) {
+	names := strings.Split(text, ",")
+	_, err := chosen(names)
+	return names, err
+}
+
+// chosen returns the families with these names. No names mean AllFamilies.
+func chosen(names []string) ([]family, error) {
+	var expected []string
+	for _, f := range families() {
+		expected = append(expected, f.name)
+	}
+	expected = append(expected, AllFamilies)
+	for _, name := range names {
+		if !slices.Contains(expected, name) {
+			return nil, words.Unknown("family of faults", name, expected)
+		}
+	}
+	if len(names) == 0 || slices.Contains(names, AllFamilies) {
+		return families(), nil
+	}
+	return slices.DeleteFunc(families(), func(f family) bool { return !slices.Contains(names, f.name) }), nil
+}

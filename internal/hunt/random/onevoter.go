@@ -1,0 +1,44 @@
+package random
+
+import (
+	"math/rand/v2"
+
+	"raftscope/internal/grammar"
+)
+
+func oneVoterFamily() family {
+	return family{
+		name: "one-voter", doc: "clusters that shrink to one voter, and grow again",
+		actions: []action{
+			{name: "shrink to one voter", weight: 2, fault: faultMembers, stages: onChange, do: (*trial).shrinkToOne},
+			{name: "grow from one voter", weight: 1, fault: faultMembers, do: (*trial).grow, shape: oneVoter},
+		},
+	}
+}
+
+func oneVoter(rnd *rand.Rand, c *grammar.Cluster) { c.Voters, c.Nonvoters = 1, rnd.IntN(2) }
+
+// shrinkToOne removes or demotes all voters but one, who need not be the leader. Sometimes the cluster grows again.
+func (t *trial) shrinkToOne() {
+	format := t.one("remove %s", "remove %s", "demote %s")
+	for range t.nodes {
+		t.until(election, "leader")
+		voters, _ := t.members()
+		if len(voters) < 2 {
+			break
+		}
+		t.trap(onChange, t.leader())
+		t.ask(t.one(voters...), format)
+	}
+	if t.chance(2) {
+		t.write()
+		t.grow()
+	}
+}
+
+// grow asks for two more members. A removed leader has shut itself down, so it may be added before it runs again.
+func (t *trial) grow() {
+	t.until(election, "leader")
+	t.addOne()
+	t.addOne()
+}

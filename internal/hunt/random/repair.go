@@ -1,0 +1,68 @@
+package random
+
+import (
+	"slices"
+
+	"raftscope/engine"
+)
+
+// later adds a repair for a fault that repairs cannot see in the cluster's state.
+func (t *trial) later(undo func()) { t.undo = append(t.undo, undo) }
+
+// repairs returns one function for each fault that is still active. Restarts come last, so that a
+// node starts on a healthy disk.
+func (t *trial) repairs() (all []func()) {
+	add := func(needed bool, format string, args ...any) {
+		if needed {
+			all = append(all, func() { t.do(format, args...) })
+		}
+	}
+	v := t.view()
+	for i, undo := range t.undo {
+		all = append(all, func() {
+			t.undo = slices.Delete(t.undo, i, i+1)
+			undo()
+		})
+	}
+	add(t.anyCut(), "heal")
+	add(len(v.Held()) > 0 && len(t.session.Status().Rules) > 0 || slices.ContainsFunc(t.session.Status().Rules, isActive), "clear all")
+	for _, node := range t.nodes {
+		full, unreadable := v.BadDisk(node)
+		add(full || unreadable != "", "disk %s heal", node)
+		add(t.isUp(node) && v.Node(node).Frozen, "thaw %s", node)
+	}
+	for _, node := range t.nodes {
+		add(!t.isUp(node), "restart %s", node)
+	}
+	return all
+}
+
+func isActive(r engine.RuleState) bool { return !r.Spent }
+
+func (t *trial) anyCut() bool {
+	v := t.view()
+	return slices.ContainsFunc(t.nodes, func(from string) bool {
+		return slices.ContainsFunc(t.nodes, func(to string) bool { return v.IsCut(from, to) })
+	})
+}
+
+func (t *trial) heal() {
+	if t.anyCut() {
+		t.do("heal")
+	}
+}
+
+func (t *trial) restartAll() {
+	for _, node := range without(t.nodes, t.up()...) {
+		t.do("restart %s", node)
+	}
+}
+
+// repairAll ends all faults. A repair can fail, or let a node crash, so it gives up after a while.
+func (t *trial) repairAll() {
+	for range 4 * len(t.nodes) {
+		if all := t.repairs(); len(all) > 0 {
+			all[0]()
+		}
+	}
+}

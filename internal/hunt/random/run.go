@@ -1,0 +1,55 @@
+package random
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"time"
+
+	"raftscope/internal/explain/finding"
+)
+
+// SeedLength is the virtual time that one seed stands for.
+const SeedLength = 30 * time.Minute
+
+// Trial is the result of one cluster.
+type Trial struct {
+	Number   int // within its seed, from 1
+	Virtual  time.Duration
+	Events   int
+	Coverage Coverage
+	Found    []finding.Diagnosis // the first violation of each class
+	Scenario string              // runs on its own and gives the same violations; see Options.Scenarios
+}
+
+// Run runs the trials of a seed until they have taken length of virtual time, and calls each after
+// every one. The last trial runs to its end, so all of them take a little longer.
+//
+// The trials depend only on the seed and the options. A shorter length gives the first of them.
+// A violation is no error. Run fails if the options are invalid, ctx ends, or this computer cannot
+// run a cluster.
+func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, each func(Trial)) error {
+	if length <= 0 || length > SeedLength {
+		return fmt.Errorf("got %s for one seed, expected at most %s", length, SeedLength)
+	}
+	opt, err := opt.prepare(ctx)
+	if err != nil {
+		return err
+	}
+	families, _ := chosen(opt.Families) // prepare has looked at them
+	steer := newSteering(families)
+	for number := 1; length > 0; number++ {
+		t := newTrial(ctx, &opt, steer, rand.New(rand.NewPCG(seed, uint64(number))))
+		result, err := t.run()
+		if err != nil {
+			return err
+		}
+		result.Number = number
+		if !opt.blind {
+			steer.learn(t.steps, t.view(), result.Coverage)
+		}
+		each(result)
+		length -= max(result.Virtual, time.Second) // a cluster may die at once
+	}
+	return nil
+}

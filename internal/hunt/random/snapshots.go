@@ -1,0 +1,73 @@
+package random
+
+import (
+	"math/rand/v2"
+
+	"raftscope/internal/grammar"
+)
+
+func snapshotsFamily() family {
+	return family{
+		name: "snapshots", doc: "short logs, nodes that need a snapshot, and snapshots that fail, get lost or arrive twice",
+		actions: []action{
+			{name: "take snapshots", weight: 5, fault: faultSnapshot, brief: true, do: (*trial).snapshot, shape: shortLogs},
+			{name: "leave a node behind", weight: 3, fault: faultCrash, stages: onInstall, do: (*trial).leaveBehind, shape: shortLogs},
+			{name: "disturb an install", weight: 2, fault: faultDuplicate, traps: onInstall, do: (*trial).disturbInstall, shape: shortLogs},
+			{name: "disturb a snapshot's files", weight: 1, fault: faultFail, traps: onInstall, do: (*trial).disturbFiles, shape: shortLogs},
+		},
+	}
+}
+
+// shortLog is the most entries that a trial writes to push others out of a log.
+const shortLog = 20
+
+// shortLogs makes a snapshot remove most entries. Some clusters also take snapshots by themselves.
+func shortLogs(rnd *rand.Rand, c *grammar.Cluster) {
+	c.TrailingLogs = pick[uint64](rnd, 0, 0, 1, 2, 2, 5, shortLog)
+	if rnd.IntN(4) == 0 {
+		set(c, "SnapshotThreshold=5 SnapshotInterval=500ms")
+	}
+}
+
+// snapshot makes one node take a snapshot, or all of them.
+func (t *trial) snapshot() {
+	if t.chance(2) {
+		t.request(t.victim(), "snapshot %s")
+		return
+	}
+	for _, node := range t.up() {
+		t.ask(node, "snapshot %s")
+	}
+}
+
+// leaveBehind keeps a follower down until the leader no longer has the entries that it needs.
+func (t *trial) leaveBehind() {
+	node := t.follower()
+	if !t.on(node, "crash %s") {
+		return
+	}
+	t.target = node
+	t.outrun()
+	t.trap(onInstall, node)
+	t.do("restart %s", node)
+	if t.chance(2) {
+		t.do("run until kind:install node:%s state:%s timeout=3s", node, t.one("processing", "DONE", "DONE"))
+	}
+}
+
+// outrun writes more entries than a snapshot leaves in the log, and makes the leader take one.
+func (t *trial) outrun() {
+	t.writeOn(t.leader(), int(min(t.cluster.TrailingLogs, shortLog))+pick(t.rnd, 1, 5), true)
+	t.ask(t.leader(), "snapshot %s")
+}
+
+// disturbInstall loses, delays or duplicates the next snapshot that a leader sends.
+func (t *trial) disturbInstall() {
+	t.do("%s count=1", t.one("duplicate install-rpc all>all by=1s", "duplicate install-rpc all>all by=3s",
+		"drop install-rpc all>all answers", "drop install-rpc all>all", "delay install-rpc all>all by=2s"))
+}
+
+// disturbFiles fails or interrupts the next write or read of a snapshot, or the compaction after it.
+func (t *trial) disturbFiles() {
+	t.do(t.one("fail %s all", "fail %s all after", "crash %s all before", "crash %s all after")+" count=1", t.one("snapshot", "compact", "restore"))
+}

@@ -1,0 +1,77 @@
+package random
+
+import (
+	"math/rand/v2"
+	"time"
+
+	"raftscope/internal/grammar"
+)
+
+func transfersFamily() family {
+	return family{
+		name: "transfers", doc: "leadership transfers under load or to nodes that do not answer, and forced elections",
+		actions: []action{
+			{name: "transfer", weight: 3, fault: faultTransfer, brief: true, do: (*trial).transfer},
+			{name: "transfer under load", weight: 1, fault: faultTransfer, do: (*trial).transferLoaded},
+			{name: "transfer to an unreachable node", weight: 3, fault: faultTransfer, do: (*trial).transferAway, shape: patientRPCs},
+			{name: "cut the leader off during a transfer", weight: 2, fault: faultCut, do: (*trial).transferCut, shape: someNonvoters},
+			{name: "force an election", weight: 3, fault: faultElect, brief: true, do: (*trial).elect},
+		},
+	}
+}
+
+// patientRPCs often sets the timeout that Consul and Nomad use. A request then outlasts a transfer.
+func patientRPCs(rnd *rand.Rand, c *grammar.Cluster) {
+	set(c, pick(rnd, "", "rpc-timeout=10s", "rpc-timeout=10s"))
+}
+
+// successor draws a voter that does not lead, or returns "".
+func (t *trial) successor() string {
+	voters, _ := t.members()
+	return t.one(without(voters, t.leader())...)
+}
+
+func (t *trial) transfer() {
+	if t.chance(4) {
+		t.do("transfer")
+	} else {
+		t.request(t.successor(), "transfer %s")
+	}
+}
+
+func (t *trial) transferLoaded() {
+	t.background()
+	t.writeOn(t.leader(), 10, false)
+	t.transfer()
+}
+
+// transferAway transfers to a node that the leader cannot reach, and retries. Then it may give up and force an election.
+func (t *trial) transferAway() {
+	leader, node := t.leader(), t.successor()
+	if node == "" || !t.view().IsCut(leader, node) && !t.do("cut %s | %s", leader, node) {
+		return
+	}
+	t.target = leader
+	t.write()
+	for range pick(t.rnd, 1, 3, 4, 5) {
+		t.ask(node, "transfer %s")
+	}
+	if !t.chance(3) && t.on(t.one(without(t.up(), leader, node)...), "elect %s") {
+		t.until(election, "not leader %s", leader)
+	}
+}
+
+func (t *trial) elect() { t.on(t.victim(), "elect %s") }
+
+// transferCut strands the leader while its successor campaigns. So two nodes lead until the lease of
+// the old one ends, and clients use both.
+func (t *trial) transferCut() {
+	next := t.successor()
+	if !t.on(next, "transfer %s") || !t.until(time.Second, "state %s candidate", next) {
+		return
+	}
+	if old, _ := t.strand(); old != "" && t.until(time.Second, "leader %s", next) {
+		t.writeOn(next, 1, true)
+		t.do("read %s get x", old)
+	}
+}

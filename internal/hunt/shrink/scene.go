@@ -1,0 +1,144 @@
+package shrink
+
+import (
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// scene is the state of the cluster before a command.
+type scene struct {
+	roles []role // by node
+}
+
+// role is what makes a node the target of a command.
+type role struct {
+	up, frozen bool
+	leads      bool // in any term
+	inCharge   bool // it leads in the highest term, and reaches a majority
+	faulty     bool // a rule for faults names it, or its disk is bad
+	stale      bool // other nodes have entries of a later term
+	suffrage   string
+	cut        [grammar.NodesMax]bool // from it to other nodes
+}
+
+// sceneOf looks at a cluster. faults are the rules that still apply.
+func sceneOf(v replay.View, nodes []string, faults []grammar.Command) scene {
+	states := make([]replay.NodeState, len(nodes))
+	var lastTerm, leaderTerm uint64
+	for i, name := range nodes {
+		states[i] = v.Node(name)
+		lastTerm = max(lastTerm, states[i].LastTerm)
+		if states[i].Role == catalog.Leader {
+			leaderTerm = max(leaderTerm, states[i].Term)
+		}
+	}
+	s := scene{roles: make([]role, len(nodes))}
+	for i, n := range states {
+		full, unreadable := v.BadDisk(nodes[i])
+		r := role{up: n.Up, frozen: n.Frozen, leads: n.Role == catalog.Leader, stale: n.LastTerm < lastTerm, suffrage: v.Suffrage(nodes[i])}
+		r.inCharge = r.leads && n.Term == leaderTerm && reachesMajority(v, nodes[i])
+		r.faulty = full || unreadable != "" || slices.ContainsFunc(faults, func(f grammar.Command) bool { return mentions(f, nodes[i]) })
+		for j, other := range nodes {
+			r.cut[j] = v.IsCut(nodes[i], other)
+		}
+		s.roles[i] = r
+	}
+	return s
+}
+
+// reachesMajority reports whether a node can talk to a majority of its voters.
+func reachesMajority(v replay.View, node string) bool {
+	runs := func(name string) bool { n := v.Node(name); return n.Up && !n.Frozen }
+	voters, reached := v.Voters(node), 0
+	for _, other := range voters {
+		if runs(other) && !v.IsCut(node, other) && !v.IsCut(other, node) {
+			reached++
+		}
+	}
+	return runs(node) && 2*reached > len(voters)
+}
+
+// leader returns the position of the leader that reaches a majority, or -1.
+func (s scene) leader() int {
+	return slices.IndexFunc(s.roles, func(r role) bool { return r.inCharge })
+}
+
+// only returns the scene of some nodes, in the given order.
+func (s scene) only(nodes []int) (fewer scene) {
+	if s.roles == nil {
+		return s
+	}
+	for _, i := range nodes {
+		r := s.roles[i]
+		r.cut = [grammar.NodesMax]bool{}
+		for to, j := range nodes {
+			r.cut[to] = s.roles[i].cut[j]
+		}
+		fewer.roles = append(fewer.roles, r)
+	}
+	return fewer
+}
+
+// cast says which node of a run plays each node of a script.
+type cast []int
+
+func newCast(nodes int) cast {
+	c := make(cast, nodes)
+	for i := range c {
+		c[i] = i
+	}
+	return c
+}
+
+// fit swaps nodes as long as that makes the present scene more like the wanted one.
+func (c cast) fit(want, now scene) {
+	for better := len(want.roles) == len(c); better; {
+		better = false
+		for a := range c {
+			for b := range a {
+				before := c.distance(want, now)
+				if c[a], c[b] = c[b], c[a]; c.distance(want, now) < before {
+					better = true
+				} else {
+					c[a], c[b] = c[b], c[a]
+				}
+			}
+		}
+	}
+}
+
+// distance says how much two scenes differ. Faults weigh most, because the command that ends a fault
+// must go to the node that has it.
+func (c cast) distance(want, now scene) (sum int) {
+	add := func(differs bool, weight int) {
+		if differs {
+			sum += weight
+		}
+	}
+	for i, w := range want.roles {
+		n := now.roles[c[i]]
+		add(w.up != n.up, 8)
+		add(w.frozen != n.frozen, 8)
+		add(w.suffrage != n.suffrage, 8)
+		add(w.faulty != n.faulty, 6)
+		add(w.inCharge != n.inCharge, 3)
+		add(w.leads != n.leads, 2)
+		add(w.stale != n.stale, 1)
+		for j := range c {
+			add(w.cut[j] != n.cut[c[j]], 4)
+		}
+	}
+	return sum
+}
+
+// names returns the cast as a map for renamed.
+func (c cast) names(nodes []string) map[string]string {
+	names := map[string]string{}
+	for i, j := range c {
+		names[nodes[i]] = nodes[j]
+	}
+	return names
+}

@@ -1,0 +1,110 @@
+package shrink
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/grammar"
+)
+
+// ErrNotBroken means that a scenario does not show the violation.
+var ErrNotBroken = errors.New("nothing to shrink")
+
+// Options of Shrink. The zero value works.
+type Options struct {
+	// Name is the scenario's file. Errors use it, and relative paths begin in its folder.
+	Name string
+	// Dir is the folder in which the result will be saved. Relative paths in the result begin there.
+	// Without it, they become absolute.
+	Dir string
+	// Budget limits the work. Zero means DefaultBudget.
+	Budget Work
+	// Progress gets the scenario up to its violation, and then each better version. It may be nil.
+	Progress func(Step)
+}
+
+// Step is a version of the scenario on the way to the result.
+type Step struct {
+	Scenario string // like Result's, but it has not been run as a file
+	Commands int    // see Count
+	Runs     int    // so far
+}
+
+// Result is a scenario that has been shrunk.
+type Result struct {
+	// Scenario has comments and expects its violations. It has been run once more, to check it.
+	Scenario      string
+	Diagnosis     finding.Diagnosis // of that run
+	Before, After int               // commands, see Count
+	Runs          int
+	Work          Work
+}
+
+// Shrink returns a short scenario that shows the same class of violation. The zero class means the
+// first violation. If the scenario does not show it, the error wraps ErrNotBroken.
+//
+// When ctx ends, Shrink returns the context's error together with the best result so far. That result
+// is empty if the first run had not finished.
+func Shrink(ctx context.Context, scenario string, class finding.Class, opt Options) (Result, error) {
+	opt.Name = cmp.Or(opt.Name, "scenario")
+	file, err := grammar.ParseFile(opt.Name, strings.NewReader(scenario))
+	if err != nil {
+		return Result{}, err
+	}
+	s := &shrinker{lab: newLab(file, class), ctx: ctx, dir: opt.Dir, progress: opt.Progress, tried: map[string]bool{}}
+	first, err := s.first(ctx, file)
+	if err != nil {
+		return Result{}, err
+	}
+	s.keep(first)
+	s.search(cmp.Or(opt.Budget, DefaultBudget))
+	if s.err != nil && ctx.Err() == nil {
+		return Result{}, s.err
+	}
+	result, err := s.result(context.WithoutCancel(ctx))
+	if err != nil {
+		return Result{}, err
+	}
+	result.Before = first.given
+	return result, ctx.Err()
+}
+
+// Count runs a scenario and counts its commands up to the one during which the class shows. It
+// includes cluster, and leaves out print, expect and note. Class and errors are as for Shrink.
+func Count(ctx context.Context, file *grammar.File, class finding.Class) (int, error) {
+	first, err := newLab(file, class).first(ctx, file)
+	if err != nil {
+		return 0, err
+	}
+	return first.given, nil
+}
+
+// result writes the newest version that also works as a file. That is the best one, unless a command
+// that was left out had an effect after all.
+func (s *shrinker) result(ctx context.Context) (Result, error) {
+	for _, version := range slices.Backward(s.versions) {
+		file := version.file()
+		o, err := s.run(ctx, scriptOf(file), strict)
+		if err != nil {
+			return Result{}, err
+		}
+		if o == nil || o.given != version.size() {
+			continue
+		}
+		text, err := write(o, s.base, s.dir)
+		if err == nil {
+			err = s.check(ctx, text, filepath.Join(s.dir, "result"))
+		}
+		if errors.Is(err, errUnlike) {
+			continue
+		}
+		return Result{Scenario: text, Diagnosis: o.diagnosis, After: o.size(), Runs: s.runs, Work: s.spent}, err
+	}
+	return Result{}, fmt.Errorf("%w: %s did not show again in a second run", ErrNotBroken, s.class)
+}

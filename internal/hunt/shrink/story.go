@@ -1,0 +1,200 @@
+package shrink
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// sentencesMax is how many things a comment lists. The cockpit shows it as one page.
+const sentencesMax = 12
+
+// Advice says what to do with a violation that no finding explains.
+const Advice = "It may be a bug in raft, or a mistake in raftscope. Please report it to raftscope first, with the scenario. CONTRIBUTING.md says how."
+
+// explanation returns the title for a class, and paragraphs about its cause.
+func explanation(class finding.Class) (title string, why []string) {
+	if class.New() {
+		text := "No known bug explains this. " + Advice
+		if class.Place != "" {
+			text += " To look for the cause in raft, begin at " + class.Place + "."
+		}
+		return "A run that breaks " + class.Rule, []string{text}
+	}
+	for _, name := range class.Findings {
+		f, _ := finding.Named(name)
+		title = cmp.Or(title, f.Title)
+		why = append(why, fmt.Sprintf("The known bug %s explains this. %s", name, strings.ReplaceAll(f.Cause, "`", "")), "To learn more, type: raftscope bug "+name)
+	}
+	return title, why
+}
+
+// story says who leads, which faults hit, and what breaks.
+func story(o *outcome) string {
+	v := o.diagnosis.Violation
+	what := sentences(o.view, 0, o.view.Events(), outlineClause)
+	return strings.Join(append(what, fmt.Sprintf("After %.1f s, the rule %s", float64(v.At)/1e9, broken(v.Rule, v.Sentence))), " ")
+}
+
+// position matches the term and the index of an entry.
+var position = regexp.MustCompile(`\b(\d+)/(\d+)\b`)
+
+// broken says how a rule is broken, and explains the first position in a log.
+func broken(rule, sentence string) string {
+	text := rule + " is broken: " + strings.TrimSuffix(sentence, ".") + "."
+	if m := position.FindStringSubmatch(sentence); m != nil {
+		text += fmt.Sprintf(" %s means term %s, index %s.", m[0], m[1], m[2])
+	}
+	return text
+}
+
+func enters(v replay.View, e sm.Event, kind *sm.Kind, state string) bool {
+	if e.Type != sm.Moved {
+		return false
+	}
+	m := v.Machine(e.Machine)
+	return m.Known() && m.Kind().Model() == kind && m.Kind().StateName(e.State) == state
+}
+
+// sentences tells the events from one position up to another. It says each thing once, except that a node
+// can lead again after another one. If there are too many, it keeps the first and the last ones.
+func sentences(v replay.View, from, to int, clause func(replay.View, int) string) (all []string) {
+	leader := ""
+	for i := from; i < min(to, v.Events()); i++ {
+		if text := clause(v, i); text != "" {
+			text = narrate.Sentence(v, text)
+			said := func(s string) bool { return s == text || strings.HasPrefix(s, strings.TrimSuffix(text, ".")+" ") }
+			fresh := !slices.ContainsFunc(all, said)
+			if e := v.Timeline().Event(i); enters(v, e, catalog.Node, catalog.Leader) {
+				fresh, leader = e.Node != leader, e.Node
+			}
+			if fresh {
+				all = append(all, text)
+			}
+		}
+	}
+	if len(all) > sentencesMax {
+		all = slices.Replace(all, sentencesMax/2, len(all)-sentencesMax/2, "Later:")
+	}
+	return all
+}
+
+// outlineClause is faultClause, and also says who becomes leader.
+func outlineClause(v replay.View, i int) string {
+	if enters(v, v.Timeline().Event(i), catalog.Node, catalog.Leader) {
+		return narrate.Brief(v, i)
+	}
+	return faultClause(v, i)
+}
+
+// faultClause says which fault hits what at event i, or what an operator does. It is empty for other events.
+func faultClause(v replay.View, i int) string {
+	e := v.Timeline().Event(i)
+	switch {
+	case e.Type == sm.Command && strings.HasPrefix(e.Text, "cut "):
+		return narrate.Brief(v, i)
+	case e.Type == sm.Command && strings.HasPrefix(e.Text, "hold "):
+		return nextHold(v, i)
+	case e.Type == sm.Command:
+		if f, ok := grammar.Recorded(e.Text).(grammar.Forge); ok {
+			return "the files of " + strings.Join(f.Nodes, " and ") + " are forged"
+		}
+	case e.Type == sm.Born:
+		switch m := v.Machine(e.Machine); m.Kind().Model() {
+		case catalog.ConfigChange:
+			return "an operator asks " + m.Node() + " to " + m.Label()
+		case catalog.Transfer:
+			return "an operator asks " + m.Node() + " to transfer its leadership"
+		case catalog.UserRestore:
+			return "an operator asks " + m.Node() + " to restore a backup"
+		}
+	case e.Type == sm.Attributed && e.Key == catalog.AttrFault:
+		return diskFault(v, i)
+	case e.Type == sm.Attributed && slices.Contains([]string{catalog.AttrHeld, catalog.AttrFrozen, catalog.AttrDiskFull}, e.Key) && e.Num != 0,
+		e.Type == sm.Attributed && e.Key == catalog.AttrUnreadable && e.Text != "":
+		return narrate.Brief(v, i)
+	case e.Type == sm.Moved || e.Type == sm.Failed:
+		if m := v.Machine(e.Machine); m.Known() && m.Kind().Model() == catalog.Node && m.Kind().Is(e.State, sm.Final) {
+			return narrate.Brief(v, i)
+		}
+	}
+	return ""
+}
+
+// nextHold says what hangs next after event i. A reader expects that at the command, before the work that runs into it.
+func nextHold(v replay.View, i int) string {
+	for ; i < v.Events(); i++ {
+		if e := v.Timeline().Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrHeld && e.Num != 0 {
+			return narrate.Brief(v, i)
+		}
+	}
+	return ""
+}
+
+// diskFault is narrate.Brief for a fault, and also names the operation if it is one of a disk.
+func diskFault(v replay.View, i int) string {
+	e := v.Timeline().Event(i)
+	m := v.Machine(e.Machine)
+	f, _ := catalog.ParseFault(e.Text)
+	if _, disk := catalog.DiskWorkOf(m.Kind().Model()); !disk {
+		return narrate.Brief(v, i)
+	}
+	operation := operationName(m.Machine)
+	switch crashes := f.Verb == catalog.FaultCrashes || f.Verb == catalog.FaultCrashed; {
+	case crashes && f.How == catalog.WhenDone:
+		return m.Node() + " crashes right after its " + operation
+	case crashes:
+		return m.Node() + " crashes during its " + operation
+	case f.Error != "" && f.How == catalog.WhenDone:
+		return m.Node() + "'s " + operation + " is done, but reports an error"
+	case f.Error != "":
+		return m.Node() + "'s " + operation + " fails"
+	}
+	return narrate.Brief(v, i)
+}
+
+func operationName(m *replay.Machine) string {
+	switch m.Kind().Model() {
+	case catalog.Truncate:
+		return "truncation"
+	case catalog.Compact:
+		return "compaction"
+	case catalog.Meta:
+		return "write of " + m.Subject()
+	}
+	return m.Kind().Name()
+}
+
+// storyClause says what event i does, if a reader needs it to follow the run.
+func storyClause(v replay.View, i int) string {
+	e := v.Timeline().Event(i)
+	if text := faultClause(v, i); text != "" {
+		return text
+	}
+	m := v.Machine(e.Machine)
+	if !m.Known() {
+		return narrate.Brief(v, i)
+	}
+	switch kind := m.Kind().Model(); {
+	case enters(v, e, catalog.Snapshot, catalog.Done) && m.Text(catalog.AttrWhy) == "threshold":
+		return "raft takes snapshots on its own"
+	case enters(v, e, catalog.Snapshot, catalog.Done) && m.Text(catalog.AttrWhy) == "asked":
+		return m.Node() + " takes a snapshot"
+	case enters(v, e, catalog.Install, catalog.Done):
+		return m.Node() + " installs the leader's snapshot"
+	case kind == catalog.Exec && e.Type == sm.Born:
+		return "clients write to " + m.Node()
+	case kind == catalog.Snapshot, kind == catalog.Entry, kind == catalog.Exec, kind == catalog.Read:
+		return ""
+	}
+	return narrate.Brief(v, i)
+}

@@ -1,0 +1,142 @@
+package evidence
+
+import (
+	"slices"
+
+	"raftscope/internal/nodename"
+	"raftscope/sm/catalog"
+)
+
+// ServersMax is the largest number of stores that are compared.
+const ServersMax = 32
+
+// Files is everything that is known about a cluster from outside.
+type Files struct {
+	Stores []*Store
+	Names  map[string]string // by Store.Path: a name, an ID or an address that the user gave
+	Known  []Identity        // servers that are known from elsewhere, like their logs
+	Peers  []Peers
+	Unused []Unused
+
+	Unreadable []Unused // stores and the like, with the error
+	BadPeers   []Unused // files that are meant as a peers.json, likewise
+}
+
+// Identity says which ID and address belong to a name. ID and Address may be empty.
+type Identity struct{ Name, ID, Address string }
+
+// Unused is a file or a folder that plays no part.
+type Unused struct {
+	Path string `json:"path"`
+	What string `json:"what"` // like "a gzip file"
+
+	Matters bool `json:"-"` // it may have a server's data, or the user has asked for it
+}
+
+func (u Unused) sentence() string { return show(u.Path) + " is " + cleanSentences(u.What) }
+
+// Cluster is the servers of one cluster, compared. Its names and sentences are safe to print.
+// It does not change, so several goroutines may use it.
+type Cluster struct {
+	Servers []*Server // those with files, sorted by name
+	Absent  []*Server // members whose files are not here
+
+	// Configuration is the latest one of the most up-to-date server. It has no members if the files have none.
+	Configuration Configuration
+
+	Ranges   []Range   // the logs from index 1 to the highest one
+	Findings []Finding // the most important one first; never empty
+	Peers    []Peers
+	Unused   []Unused
+
+	unreadable []Unused
+	badPeers   []Unused
+	retired    []*Server // servers that only older configurations have
+	uneven     bool      // the files may be of different moments, so a server may have more than its files
+	incomplete bool      // Ranges ends early, because there are too many
+}
+
+// Server is one server of the cluster.
+type Server struct {
+	Name    string // valid as the name of a node
+	ID      string // as in the configuration, not cleaned; empty if it is unknown or no member
+	Address string // likewise
+	Assumed bool   // nothing says whose files these are, so ID and Address are those of any free member
+	Voter   bool   // in the cluster's configuration
+	Member  bool
+
+	Store *Store // nil if the server is absent
+
+	Last      catalog.Position // of its log or its snapshot, as raft compares it in an election
+	Committed uint64           // its entries up to here are known to be committed
+	Broken    string           // why raft cannot start from its files; or empty
+	Election  Election
+
+	// SnapshotMissing is set if the log needs a snapshot, and none is here. Usually only the
+	// raft.db was copied, so the server is taken to have one that reaches its log.
+	SnapshotMissing bool
+
+	snapshot Snapshot // the one that raft would restore, or zero
+	log      []Entry  // Store.Entries without leftovers from before the snapshot
+	configs  []Configuration
+}
+
+// New compares the stores. There must be at least one. Stores that do not belong to the cluster
+// become Unused, with a finding that says why.
+func New(f Files) *Cluster {
+	c := &Cluster{Peers: f.Peers, Unused: slices.Clone(f.Unused), unreadable: f.Unreadable, badPeers: f.BadPeers}
+	for _, store := range f.Stores {
+		c.Servers = append(c.Servers, newServer(store))
+	}
+	for _, u := range slices.Concat(f.Unreadable, f.BadPeers) {
+		c.add(Damaged, u.sentence(), "It is left out.")
+	}
+	c.keepOneCluster()
+	c.lendConfigurations()
+	c.identify(f)
+	c.compare()
+	for _, s := range c.Servers {
+		s.Election = c.election(s)
+	}
+	c.find()
+	return c
+}
+
+// Named returns the server with a name, or nil. It may be absent.
+func (c *Cluster) Named(name string) *Server {
+	return c.first(func(s *Server) bool { return s.Name == name })
+}
+
+// NameOf returns the name of the server with an ID or an address. If there is none, it returns
+// the text itself, cleaned.
+func (c *Cluster) NameOf(idOrAddress string) string {
+	s := c.byID(idOrAddress)
+	if s == nil {
+		s = c.first(func(s *Server) bool { return s.Address == idOrAddress })
+	}
+	if s == nil || idOrAddress == "" {
+		return show(idOrAddress)
+	}
+	if s.Assumed { // the name of its files may be that of another member
+		return show(nodename.ShortID(idOrAddress))
+	}
+	return s.Name
+}
+
+func (c *Cluster) byID(id string) *Server {
+	return c.first(func(s *Server) bool { return id != "" && s.ID == id })
+}
+
+func (c *Cluster) first(is func(*Server) bool) *Server {
+	for _, all := range [][]*Server{c.Servers, c.Absent, c.retired} {
+		if i := slices.IndexFunc(all, is); i >= 0 {
+			return all[i]
+		}
+	}
+	return nil
+}
+
+// best returns the server with the most up-to-date log.
+func best(servers []*Server) *Server {
+	return slices.MaxFunc(servers, func(a, b *Server) int { return compareLogs(a.Last, b.Last) })
+}

@@ -1,0 +1,300 @@
+package evidence
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/nodename"
+	"raftscope/replay"
+)
+
+// membersMax limits the members that get a name. A real cluster has far fewer.
+const membersMax = 128
+
+// keepOneCluster sets aside stores that have no member in common with the largest group.
+func (c *Cluster) keepOneCluster() {
+	for len(c.Servers) > ServersMax {
+		c.setAside(c.Servers[ServersMax], fmt.Sprintf("one server too many: at most %d are compared", ServersMax))
+		c.Unused[len(c.Unused)-1].Matters = true // the others get a finding
+	}
+	var largest []*Server
+	for _, s := range c.Servers {
+		if group := c.groupOf(s); len(group) > len(largest) && len(s.configs) > 0 {
+			largest = group
+		}
+	}
+	for _, s := range slices.Clone(c.Servers) {
+		if len(s.configs) > 0 && !slices.Contains(largest, s) {
+			c.setAside(s, "a server of another cluster")
+			c.add(Mixed, show(s.Store.Path)+" belongs to another cluster, so it is left out.",
+				"It has no member in common with "+show(largest[0].Store.Path)+". Either the folders are mixed up, or it has bootstrapped or recovered a cluster of its own.")
+		}
+	}
+}
+
+// groupOf returns the servers that share members with s, directly or through others.
+func (c *Cluster) groupOf(s *Server) []*Server {
+	group, ids := []*Server{s}, map[string]bool{}
+	for i := 0; i < len(group); i++ {
+		for _, m := range group[i].everMembers() {
+			ids[m.ID] = true
+		}
+		for _, other := range c.Servers {
+			if !slices.Contains(group, other) && slices.ContainsFunc(other.everMembers(), func(m Member) bool { return ids[m.ID] }) {
+				group = append(group, other)
+			}
+		}
+	}
+	return group
+}
+
+// everMembers returns the members of the server's configurations, the latest ones first.
+func (s *Server) everMembers() (all []Member) {
+	configs := slices.Clone(s.configs)
+	slices.Reverse(configs)
+	for _, snap := range s.Store.Snapshots {
+		configs = append(configs, snap.Configuration)
+	}
+	for _, c := range slices.Backward(s.Store.Configurations) {
+		configs = append(configs, c)
+	}
+	for _, c := range configs {
+		if all = addMembers(all, c.Members); len(all) == membersMax {
+			break
+		}
+	}
+	return all
+}
+
+func addMembers(to, members []Member) []Member {
+	for _, m := range members {
+		if len(to) < membersMax && !slices.ContainsFunc(to, func(old Member) bool { return old.ID == m.ID }) {
+			to = append(to, m)
+		}
+	}
+	return to
+}
+
+func (c *Cluster) setAside(s *Server, what string) {
+	c.Servers = slices.DeleteFunc(c.Servers, func(other *Server) bool { return other == s })
+	c.Unused = append(c.Unused, Unused{Path: s.Store.Path, What: what})
+}
+
+// identify finds out whose files the stores are, and gives each server one name. A raft.db does
+// not say whose it is, so the answer comes from the user, a file next to it, or its path.
+func (c *Cluster) identify(f Files) {
+	var members []Member
+	for _, s := range slices.SortedStableFunc(slices.Values(c.Servers), func(a, b *Server) int { return compareLogs(b.Last, a.Last) }) {
+		if len(c.Configuration.Members) == 0 {
+			c.Configuration = s.Latest()
+		}
+		members = addMembers(members, s.everMembers())
+	}
+	labels := labelsOf(c.Servers)
+	for _, s := range c.Servers {
+		given := f.Names[s.Store.Path]
+		s.ID = cmp.Or(idOf(given, members, f.Known), s.Store.ID)
+		if s.Store.ID != "" && !slices.ContainsFunc(members, func(m Member) bool { return m.ID == s.ID }) {
+			s.ID = cmp.Or(idOf(labels[s], members, f.Known), s.ID) // before raft protocol 3, the ID is the address
+		}
+	}
+	for _, s := range c.Servers {
+		if parts := partsOf(s.Store.Path); s.ID == "" && len(parts) > 0 {
+			s.ID = cmp.Or(idOf(labels[s], members, f.Known), idOf(parts[len(parts)-1], members, f.Known))
+		}
+	}
+	c.matchSnapshots()
+	c.dropCopies()
+	c.assume()
+	for _, m := range members {
+		s := c.byID(m.ID)
+		if s == nil {
+			s = &Server{ID: m.ID}
+			if _, ok := c.Configuration.member(m.ID); ok {
+				c.Absent = append(c.Absent, s)
+			} else {
+				c.retired = append(c.retired, s)
+			}
+		}
+		_, s.Member = c.Configuration.member(m.ID)
+		s.Address, s.Voter = m.Address, c.Configuration.isVoter(m.ID)
+	}
+	c.name(f, labelsOf(c.Servers)) // without the copies
+}
+
+// idOf returns the ID of the one member that a word stands for, or "".
+func idOf(word string, members []Member, known []Identity) string {
+	const prefixMin = 6 // a shorter word could begin a UUID by chance
+	if word == "" {
+		return ""
+	}
+	tests := []func(Member) bool{
+		func(m Member) bool { return m.ID == word },
+		func(m Member) bool {
+			return slices.ContainsFunc(known, func(k Identity) bool {
+				return k.Name == word && (k.ID == m.ID || k.ID == "" && k.Address == m.Address)
+			})
+		},
+		func(m Member) bool { return m.Address == word },
+		func(m Member) bool { return hostOf(m.Address) == word },
+		func(m Member) bool { return strings.HasPrefix(hostOf(m.Address), word+".") && !isIP(hostOf(m.Address)) },
+		func(m Member) bool {
+			return len(word) >= prefixMin && nodename.IsUUID(m.ID) && strings.HasPrefix(m.ID, word)
+		},
+	}
+	for _, fits := range tests {
+		if i := slices.IndexFunc(members, fits); i >= 0 && !slices.ContainsFunc(members[i+1:], fits) {
+			return members[i].ID
+		}
+	}
+	return ""
+}
+
+func hostOf(address string) string {
+	if host, _, err := net.SplitHostPort(address); err == nil {
+		return host
+	}
+	return address
+}
+
+func isIP(host string) bool { return net.ParseIP(host) != nil }
+
+// labelsOf returns for each server the part of its path that tells it from the others.
+func labelsOf(servers []*Server) map[*Server]string {
+	parts, uses := map[*Server][]string{}, map[string]int{}
+	for _, s := range servers {
+		parts[s] = partsOf(s.Store.Path)
+		for _, part := range slices.Compact(slices.Sorted(slices.Values(parts[s]))) {
+			uses[part]++
+		}
+	}
+	labels := map[*Server]string{}
+	for _, s := range servers {
+		fewest := len(servers) + 1
+		for _, part := range slices.Backward(parts[s]) {
+			if uses[part] < fewest {
+				labels[s], fewest = part, uses[part]
+			}
+		}
+	}
+	return labels
+}
+
+// partsOf returns the parts of a path that can be the name of a server.
+func partsOf(path string) (parts []string) {
+	abs, _ := filepath.Abs(path) // it only fails without a working directory
+	for part := range strings.SplitSeq(filepath.ToSlash(cmp.Or(abs, path)), "/") {
+		for _, end := range []string{".db", ".raft", "-raft", "_raft"} {
+			part = strings.TrimSuffix(part, end)
+		}
+		if !slices.Contains([]string{"", "raft", "wal", "data", "server", "logs", "log", "stable", "snapshots", "rsnapshots", "wsnapshots"}, part) {
+			parts = append(parts, part)
+		}
+	}
+	return parts
+}
+
+// snapshotName is how FileSnapshotStore names a snapshot: term, index, and the server's clock in ms.
+var snapshotName = regexp.MustCompile(`^\d+-\d+-\d{12,}$`)
+
+// matchSnapshots recognizes a copy of a known server by a snapshot of the same millisecond.
+// Otherwise the copy would be taken for another member, and would count towards majorities.
+func (c *Cluster) matchSnapshots() {
+	owners := map[string]string{}
+	for _, known := range []bool{true, false} {
+		for _, s := range c.Servers {
+			for _, snap := range s.Store.Snapshots {
+				switch name := filepath.Base(snap.Path); {
+				case known && s.ID != "" && snapshotName.MatchString(name):
+					owners[name] = s.ID
+				case !known && s.ID == "":
+					s.ID = owners[name]
+				}
+			}
+		}
+	}
+}
+
+// dropCopies keeps one store of each server, so that no server votes twice.
+func (c *Cluster) dropCopies() {
+	for _, s := range slices.Clone(c.Servers) {
+		same := slices.DeleteFunc(slices.Clone(c.Servers), func(other *Server) bool { return s.ID == "" || other.ID != s.ID })
+		if len(same) < 2 || best(same) == s {
+			continue
+		}
+		kept := show(best(same).Store.Path)
+		if index := firstTwin(s, best(same)); index > 0 {
+			c.setAside(s, "a server of another cluster")
+			c.add(Mixed, show(s.Store.Path)+" has the same ID as "+kept+", but another history, so it is left out.",
+				fmt.Sprintf("Their entry %d differs, with the same term. Open the folders of one cluster at a time.", index))
+			continue
+		}
+		c.setAside(s, "the same server as "+kept)
+		c.add(Mixed, show(s.Store.Path)+" is the same server as "+kept+", so it is left out.",
+			"Both have the ID "+show(s.ID)+", and its log is not newer. It is a copy, or a server was cloned with its ID.")
+	}
+}
+
+// firstTwin returns the first index after 1 at which two logs have the same term and different contents, or 0.
+func firstTwin(a, b *Server) uint64 {
+	for _, e := range a.log {
+		if other, ok := b.Entry(e.Index); ok && e.Index > 1 && other.Term == e.Term && other.Hash != e.Hash {
+			return e.Index
+		}
+	}
+	return 0
+}
+
+// assume gives the stores that are still unknown to the members that have none, voters first.
+func (c *Cluster) assume() {
+	unknown := slices.DeleteFunc(slices.Clone(c.Servers), func(s *Server) bool { return s.ID != "" || len(s.configs) == 0 })
+	var free []Member
+	for _, nonvoters := range []bool{false, true} {
+		for _, m := range c.Configuration.Members {
+			if m.Nonvoter == nonvoters && c.byID(m.ID) == nil {
+				free = append(free, m)
+			}
+		}
+	}
+	slices.SortStableFunc(unknown, func(a, b *Server) int { return compareLogs(b.Last, a.Last) })
+	for i, s := range unknown[:min(len(unknown), len(free))] {
+		s.ID, s.Assumed = free[i].ID, len(unknown) > 1 || len(free) > 1
+		if !s.Assumed && len(c.Servers) > 1 {
+			c.add(Remark, show(s.Store.Path)+" is taken to be of "+show(s.ID)+", the only member that is left.", "If it is a copy of another server, the majorities here are wrong. Then add --as ID=PATH.")
+		}
+	}
+	if len(unknown) > len(free) {
+		c.add(Mixed, fmt.Sprintf("There are files of %s, but the cluster has %s.", replay.Plural(len(c.Servers), "server"), replay.Plural(len(c.Configuration.Members), "member")),
+			"A server may be here twice, or it was removed. Until you say who is who with --as ID=PATH, the majorities here may be wrong.")
+	}
+}
+
+// name names all servers, and sorts them.
+func (c *Cluster) name(f Files, labels map[*Server]string) {
+	var taken []string
+	for _, s := range slices.Concat(c.Servers, c.Absent, c.retired) {
+		var given, plain, known string
+		if s.Store != nil {
+			given = f.Names[s.Store.Path]
+		}
+		if !s.Assumed && !nodename.IsUUID(s.ID) && nodename.Valid(s.ID) {
+			plain = s.ID
+		}
+		if i := slices.IndexFunc(f.Known, func(k Identity) bool { return !s.Assumed && k.ID != "" && k.ID == s.ID }); i >= 0 {
+			known = f.Known[i].Name
+		}
+		if !nodename.Valid(given) || nodename.IsUUID(given) { // it was only given to find the member
+			given = ""
+		}
+		s.Name = nodename.Make(cmp.Or(given, known, plain, nodename.ShortID(labels[s]), nodename.ShortID(s.ID), "server"), taken)
+		taken = append(taken, s.Name)
+	}
+	byName := func(a, b *Server) int { return nodename.Compare(a.Name, b.Name) }
+	slices.SortFunc(c.Servers, byName)
+	slices.SortFunc(c.Absent, byName)
+}

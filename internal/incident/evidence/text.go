@@ -1,0 +1,225 @@
+package evidence
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+	"unicode/utf8"
+
+	"raftscope/internal/nodename"
+	"raftscope/replay"
+)
+
+// page is plain text with sections. Sentences are wrapped, tables are not.
+type page struct {
+	strings.Builder
+	width int
+}
+
+// say writes sentences after a margin. Further lines are indented as far.
+func (p *page) say(margin, text string) {
+	indent := utf8.RuneCountInString(margin)
+	for _, line := range replay.Wrap(strings.TrimSpace(text), max(p.width-indent, 20)) {
+		p.WriteString(strings.TrimRight(margin+line, " ") + "\n")
+		margin = strings.Repeat(" ", indent)
+	}
+}
+
+func (p *page) section(title string) { p.WriteString("\n" + title + "\n") }
+
+func (p *page) table(rows [][]string) {
+	var b strings.Builder
+	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	for _, row := range rows {
+		fmt.Fprintln(w, "  "+strings.Join(row, "\t"))
+	}
+	w.Flush()
+	for line := range strings.Lines(b.String()) {
+		p.WriteString(strings.TrimRight(line, " \n") + "\n")
+	}
+}
+
+// rowsMax limits the lists of a report. Its JSON has everything.
+const rowsMax = 20
+
+// Report returns everything about the cluster as plain text, with sentences of at most width columns.
+// It reads a few entries from the files.
+func (c *Cluster) Report(ctx context.Context, width int) string {
+	p := &page{width: width}
+	for _, f := range c.Findings {
+		mark := "- "
+		if f.Topic < Behind {
+			mark = "! "
+		}
+		p.say(mark, f.Text+" "+f.More)
+	}
+	p.section("Servers")
+	p.table(c.serverRows())
+	if len(c.Ranges) > 0 {
+		title := "Entries"
+		if slices.ContainsFunc(c.Ranges, Range.Conflict) {
+			title += " (! conflicts with another server's)"
+		}
+		p.section(title)
+		p.table(c.rangeRows())
+	}
+	if s := best(c.Servers); len(s.Store.Entries) > 0 {
+		p.section("What fills the log of " + s.Name + ", with the largest entry of each kind")
+		p.table(c.shareRows(ctx, s, width))
+	}
+	return p.String()
+}
+
+// serverRows has one column for each server.
+func (c *Cluster) serverRows() [][]string {
+	var rows [][]string
+	add := func(label string, cell func(*Server) string) {
+		row := []string{label}
+		for _, s := range c.Servers {
+			row = append(row, cmp.Or(cell(s), "-"))
+		}
+		if label == "" || slices.ContainsFunc(row[1:], func(cell string) bool { return cell != "-" }) {
+			rows = append(rows, row)
+		}
+	}
+	known := func(s *Server, text string) string {
+		if s.Assumed {
+			return "unknown"
+		}
+		return show(text)
+	}
+	add("", func(s *Server) string { return s.Name })
+	add("term", func(s *Server) string { return fmt.Sprint(s.Store.Term) })
+	add("voted for", c.VoteText)
+	add("log", func(s *Server) string { return unlessZero(s.Span().Last, s.Span().Text()) })
+	add("last entry", func(s *Server) string { return entryText(s.Last.Index, s.Last.Term) })
+	add("snapshot to", func(s *Server) string { return entryText(s.Snapshot().Index, s.Snapshot().Term) })
+	add("last append, UTC", func(s *Server) string {
+		if s.LastAppended().IsZero() {
+			return ""
+		}
+		return s.LastAppended().Format(time.DateTime + ".000")
+	})
+	add("size", func(s *Server) string { return Bytes(s.Store.Size) })
+	add("free", func(s *Server) string { return fmt.Sprintf("%d%%", s.Store.Free*100/max(s.Store.Size, 1)) })
+	add("ID", func(s *Server) string { return known(s, nodename.ShortID(s.ID)) })
+	add("address", func(s *Server) string { return known(s, s.Address) })
+	add("can win", func(s *Server) string { return s.Election.Text })
+	add("format", func(s *Server) string { return string(s.Store.Format) })
+	return rows
+}
+
+// VoteText returns a server's last vote, like "n2 in term 3", or "".
+func (c *Cluster) VoteText(s *Server) string {
+	vote := s.Store.Vote
+	return unlessZero(vote.Term, fmt.Sprintf("%s in term %d", c.NameOf(vote.Candidate), vote.Term))
+}
+
+func entryText(index, term uint64) string {
+	return unlessZero(index, fmt.Sprintf("%d of term %d", index, term))
+}
+
+func unlessZero(n uint64, text string) string {
+	if n == 0 {
+		return ""
+	}
+	return text
+}
+
+func (c *Cluster) rangeRows() [][]string {
+	rows := [][]string{append(append([]string{""}, names(c.Servers)...), "")}
+	for _, r := range c.Ranges[:min(len(c.Ranges), rowsMax)] {
+		row := []string{r.Text()}
+		for i := range r.Cells {
+			row = append(row, r.cellText(i))
+		}
+		rows = append(rows, append(row, c.Fate(r)))
+	}
+	if more := len(c.Ranges) - rowsMax; more > 0 {
+		rows = append(rows, []string{fmt.Sprintf("%d more", more)})
+	}
+	return rows
+}
+
+// cellText says what a server has in the range. "!" marks entries that conflict with others, unless only they are committed.
+func (r Range) cellText(server int) string {
+	cell := r.Cells[server]
+	if cell.In == Nowhere {
+		return "-"
+	}
+	v, text := r.Versions[cell.Version], "compacted"
+	switch {
+	case r.Alike() && len(r.Cells) > 1:
+		return "alike"
+	case cell.In == InSnapshot:
+	case v.FirstTerm == v.LastTerm:
+		text = fmt.Sprint("term ", v.LastTerm)
+	case v.FirstTerm == 0:
+		text = fmt.Sprint("terms up to ", v.LastTerm)
+	default:
+		text = fmt.Sprintf("terms %d–%d", v.FirstTerm, v.LastTerm)
+	}
+	if r.Twins && cell.In != InSnapshot {
+		text += string(rune('a' + cell.Version%26))
+	}
+	rivals := slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed })
+	if r.Conflict() && !v.Unmatched && (v.Standing != Committed || len(rivals) > 1) {
+		text += "!"
+	}
+	return text
+}
+
+func (c *Cluster) shareRows(ctx context.Context, s *Server, width int) (rows [][]string) {
+	const most, before = 5, 50 // rows, and columns before the example
+	shares := s.Shares()
+	for _, share := range shares[:min(len(shares), most)] {
+		text, err := c.Text(ctx, s, share.Largest, max(width-before, 20))
+		if err != nil {
+			text = show(err.Error())
+		}
+		if share.Bytes == 0 {
+			text = ""
+		}
+		rows = append(rows, []string{share.Kind, replay.Plural(share.Entries, "entry"), Bytes(share.Bytes), text})
+	}
+	return rows
+}
+
+// Report returns the recovery as plain text, with sentences of at most width columns.
+func (r *Recovery) Report(width int) string {
+	p := &page{width: width}
+	for _, doubt := range r.FirstDoubts(rowsMax) {
+		p.say("! ", doubt)
+	}
+	if len(r.Doubts) > 0 {
+		p.WriteString("\n")
+	}
+	text, more := r.Headline()
+	p.say("", text+" "+more)
+	for _, o := range r.Outcomes {
+		p.section(r.Title(o))
+		for _, line := range r.Lines(o) {
+			p.say(fmt.Sprintf("  %-13s ", line.Label), line.Text)
+		}
+	}
+	if len(r.Better) > 0 {
+		p.section("Better")
+		for _, choice := range r.Better {
+			p.say("  ", "Keep only "+list(choice.Keep)+". "+choice.Why)
+		}
+	}
+	p.section("peers.json for " + list(r.Keep))
+	p.WriteString(r.PeersJSON())
+	p.say("", peersPlace)
+	if len(r.Warnings) > 0 {
+		p.section("Before you recover")
+		for _, warning := range r.Warnings {
+			p.say("- ", warning)
+		}
+	}
+	return p.String()
+}

@@ -1,0 +1,184 @@
+// Package incident opens everything that an operator has collected from a cluster: data folders,
+// single files and server logs.
+//
+// It finds out what each file is, and gives each server one name in all of them. It only reads.
+package incident
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftscope/internal/files/safefile"
+	"raftscope/internal/incident/evidence"
+	"raftscope/internal/incident/serverlog"
+	"raftscope/internal/incident/store"
+	"raftscope/replay"
+)
+
+// Incident is what the files of a cluster say. It has a Cluster, a Story, or both.
+type Incident struct {
+	Cluster *evidence.Cluster `json:"files,omitempty"` // nil without data folders
+	Story   *serverlog.Story  `json:"logs,omitempty"`  // nil without server logs
+	Unused  []evidence.Unused `json:"unused,omitempty"`
+}
+
+// ErrNothing says that the paths have neither a server's data nor its log.
+var ErrNothing = errors.New("expected a raft.db, a data folder, a server's log, a recording or a scenario")
+
+// Open reads files and folders, and those that are named. A file that cannot be used does not
+// stop it if there are others.
+func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
+	paths = slices.Concat(paths, names.outside(paths))
+	found, err := store.Find(ctx, paths...)
+	if err != nil {
+		return nil, err
+	}
+	files := evidence.Files{Names: map[string]string{}}
+	readPeers(&files, takePeers(&found))
+	addOthers(&files, found)
+	var failed error
+	for _, path := range found.Stores {
+		s, err := store.Read(ctx, path)
+		if ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+		if err != nil {
+			failed = err
+			files.Unreadable = append(files.Unreadable, evidence.Unused{Path: path, What: reason(path, err)})
+			continue
+		}
+		if s.Format == "" && hasUnusableLog(path, found) { // its snapshots alone would look like a short log
+			continue
+		}
+		files.Stores, files.Names[s.Path] = append(files.Stores, s), names.of(path)
+	}
+	in := &Incident{}
+	if len(files.Stores) > 0 {
+		in.Cluster = evidence.New(files)
+	}
+	if in.Story, err = readLogs(ctx, &files, logsAmong(&files, found.Texts, paths, names), in.Cluster); err != nil {
+		return nil, err
+	}
+	unused := slices.Concat(files.Unreadable, files.BadPeers, files.Unused, lonePeers(files.Peers))
+	switch {
+	case in.Cluster != nil:
+		markIgnored(&files, slices.Concat(paths, names.paths()), usedPaths(found, files, in.Story), in.Story)
+		files.Known = identities(in.Story)
+		in.Cluster = evidence.New(files) // again: the logs may have told whose files these are
+		in.Unused = in.Cluster.Unused
+	case in.Story != nil:
+		in.Unused = unused
+	case failed != nil:
+		return nil, failed
+	default:
+		return nil, nothing(paths, unused)
+	}
+	return in, nil
+}
+
+// addOthers lists the files that cannot be opened. A raft.db among them is worth a finding.
+func addOthers(files *evidence.Files, found store.Found) {
+	for _, path := range found.Recordings {
+		files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a recording, which opens with raftscope replay"})
+	}
+	for _, other := range found.Others {
+		u := evidence.Unused{Path: other.Path, What: other.What, Matters: other.Role == store.MayBeData}
+		if isRaftDB(other.Path) {
+			files.Unreadable = append(files.Unreadable, u)
+		} else {
+			files.Unused = append(files.Unused, u)
+		}
+	}
+}
+
+func isRaftDB(path string) bool { return filepath.Base(path) == "raft.db" }
+
+// takePeers removes the files that are meant as a peers.json from found, and returns them. Those with a mistake only have the name.
+func takePeers(found *store.Found) []string {
+	all := found.Peers
+	take := func(path string) bool {
+		name := strings.TrimSuffix(strings.ToLower(filepath.Base(path)), ".txt") // Notepad adds that
+		is := strings.Contains(name, "peers") && strings.HasSuffix(name, ".json")
+		if is {
+			all = append(all, path)
+		}
+		return is
+	}
+	found.Texts = slices.DeleteFunc(found.Texts, take)
+	found.Others = slices.DeleteFunc(found.Others, func(o store.Other) bool { return take(o.Path) })
+	return all
+}
+
+// hasUnusableLog reports whether the raft.db next to a folder of snapshots cannot be opened.
+func hasUnusableLog(snapshots string, found store.Found) bool {
+	return slices.ContainsFunc(found.Others, func(o store.Other) bool {
+		return isRaftDB(o.Path) && filepath.Dir(o.Path) == filepath.Dir(snapshots)
+	})
+}
+
+// reason returns an error as the end of "PATH is ...".
+func reason(path string, err error) string {
+	if rest, ok := strings.CutPrefix(err.Error(), path+" is "); ok {
+		return rest
+	}
+	return "unreadable: " + strings.TrimPrefix(err.Error(), path+": ")
+}
+
+// peersMax is the largest peers.json, in bytes.
+const peersMax = 1 << 20
+
+func readPeers(files *evidence.Files, paths []string) {
+	for _, path := range paths {
+		data, err := safefile.Read(path, peersMax)
+		var peers evidence.Peers
+		if err == nil {
+			peers, err = evidence.ParsePeers(path, data)
+		}
+		if err != nil {
+			files.BadPeers = append(files.BadPeers, evidence.Unused{Path: path, What: reason(path, err)})
+		} else {
+			files.Peers = append(files.Peers, peers)
+		}
+	}
+}
+
+// lonePeers describes files that can only be checked against data folders.
+func lonePeers(peers []evidence.Peers) (all []evidence.Unused) {
+	for _, p := range peers {
+		what := "a peers.json with " + replay.Plural(len(p.Members), "server") + ", which can only be checked against their data folders"
+		all = append(all, evidence.Unused{Path: p.Path, What: what})
+	}
+	return all
+}
+
+// begin returns the first bytes of a regular file.
+func begin(path string, n int64) ([]byte, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return io.ReadAll(io.LimitReader(file, n))
+}
+
+// nothing returns the error for paths without anything to open. It says what they are instead.
+func nothing(paths []string, unused []evidence.Unused) error {
+	const most = 3
+	var all []string
+	for _, u := range unused[:min(len(unused), most)] {
+		all = append(all, u.Path+" is "+u.What)
+	}
+	if len(unused) > most {
+		all = append(all, "there are "+replay.Plural(len(unused)-most, "other file"))
+	}
+	if len(all) == 0 {
+		return fmt.Errorf("there are no files in %s: %w", replay.JoinAnd(paths), ErrNothing)
+	}
+	return fmt.Errorf("%s: %w", replay.JoinAnd(all), ErrNothing)
+}

@@ -1,0 +1,80 @@
+package incident
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftscope/internal/incident/evidence"
+	"raftscope/internal/incident/serverlog"
+	"raftscope/replay/load"
+)
+
+// IsLog reports whether a regular file has lines of raft near its beginning.
+func IsLog(path string) bool {
+	data, err := begin(path, serverlog.RecognizeSize)
+	return err == nil && serverlog.Recognize(data)
+}
+
+// logsAmong returns the texts that may be server logs. A healthy raft is silent for days, so a
+// file is also read to its end if the user has asked for it, or if it is called a log.
+func logsAmong(files *evidence.Files, texts, asked []string, names Names) (logs []serverlog.Input) {
+	for _, path := range texts {
+		switch {
+		case load.IsTrace(path):
+			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a trace of dqlite, which only opens on its own"})
+		case slices.Contains(asked, path) || strings.Contains(filepath.Base(path), "log") || IsLog(path):
+			logs = append(logs, serverlog.Input{Path: path, Name: names.of(path)})
+		case !inDataFolder(path, files.Stores): // nobody wonders about the other files of a program
+			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: plainText})
+		}
+	}
+	return logs
+}
+
+// inDataFolder reports whether a file is in the data folder of one server, as Consul, Nomad and Vault lay it out.
+func inDataFolder(path string, stores []*evidence.Store) bool {
+	return slices.ContainsFunc(stores, func(s *evidence.Store) bool {
+		folder := filepath.Dir(s.Path)
+		return filepath.Base(folder) == "raft" && within(path, filepath.Dir(folder))
+	})
+}
+
+const plainText = "text without lines of raft"
+
+// readLogs reads the logs with the names of a cluster, which may be nil. It returns nil if they have no lines of raft.
+func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input, c *evidence.Cluster) (*serverlog.Story, error) {
+	if len(logs) == 0 {
+		return nil, nil
+	}
+	var opt serverlog.Options
+	if c != nil {
+		for _, s := range c.Servers {
+			known := serverlog.Known{Name: s.Name}
+			if !s.Assumed {
+				known.ID, known.Address = s.ID, s.Address
+			}
+			opt.Known = append(opt.Known, known)
+		}
+	}
+	story, err := serverlog.Read(ctx, logs, opt)
+	if errors.Is(err, serverlog.ErrNoLines) {
+		for _, log := range logs {
+			files.Unused = append(files.Unused, evidence.Unused{Path: log.Path, What: plainText})
+		}
+		return nil, nil
+	}
+	return story, err
+}
+
+// identities returns who is who in a story, which may be nil.
+func identities(story *serverlog.Story) (all []evidence.Identity) {
+	if story != nil {
+		for _, s := range story.Servers {
+			all = append(all, evidence.Identity{Name: s.Name, ID: s.ID, Address: s.Address})
+		}
+	}
+	return all
+}

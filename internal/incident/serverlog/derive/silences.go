@@ -1,0 +1,83 @@
+package derive
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/incident/serverlog"
+	"raftscope/sm/catalog"
+)
+
+// silence is a time in which a server fails to reach a peer.
+type silence struct {
+	machine machine
+	peer    string
+	until   time.Time // of its latest failure so far
+	ending  bool      // no more failures follow
+}
+
+// isFailure reports whether a line says that a peer was not reached. A snapshot can also fail because of a disk.
+func isFailure(e *serverlog.Event) bool {
+	return e.Peer != "" && (e.Kind == serverlog.NoContact || e.Kind == serverlog.RequestFailed && e.Reason != serverlog.Snapshot)
+}
+
+// failsUntil returns how long a failure lasts: until its last repeat, unless the repeats are too far apart to be one silence.
+func failsUntil(e *serverlog.Event) time.Time {
+	if e.Count > 1 && e.Until.Sub(e.At)/time.Duration(e.Count-1) <= retryMax {
+		return e.Until
+	}
+	return e.At
+}
+
+// isAnswer reports whether a line says that a peer has answered.
+func isAnswer(e *serverlog.Event) bool {
+	switch e.Kind {
+	case serverlog.Pipelining, serverlog.GotVote, serverlog.AppendRejected, serverlog.PeerNewerTerm:
+		return true
+	}
+	return false
+}
+
+// silenceOf returns the silence between a server and a peer, or nil.
+func (b *builder) silenceOf(s *server, peer string) *silence {
+	for _, q := range b.silences {
+		if q.machine.node == s.Name && q.peer == peer {
+			return q
+		}
+	}
+	return nil
+}
+
+// silencesMax limits the work for each line. A real cluster has a few silences at a time.
+const silencesMax = 256
+
+// followSilences begins, continues and ends silences at a line.
+func (b *builder) followSilences(s *server, st *step, line machine) {
+	b.endSilences(st.At)
+	if !isFailure(st.Event) {
+		return
+	}
+	q := b.silenceOf(s, st.Peer)
+	if q == nil {
+		if len(b.silences) == silencesMax {
+			return
+		}
+		q = &silence{peer: st.Peer, machine: b.born(catalog.LoggedSilence, s.Name, catalog.SilenceLasts, st.Peer, s.Name+" fails to reach "+st.Peer)}
+		b.silences = append(b.silences, q)
+	}
+	b.link(q.machine, line)
+	if q.ending = st.lastFailure; failsUntil(st.Event).After(q.until) {
+		q.until = failsUntil(st.Event)
+	}
+}
+
+// endSilences ends the silences whose last failure was before now.
+func (b *builder) endSilences(now time.Time) {
+	b.silences = slices.DeleteFunc(b.silences, func(q *silence) bool {
+		over := q.ending && now.After(q.until)
+		if over {
+			b.move(&q.machine, catalog.SilenceEnded)
+		}
+		return over
+	})
+}

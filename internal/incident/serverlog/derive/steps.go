@@ -1,0 +1,88 @@
+package derive
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/incident/serverlog"
+)
+
+// step is a line or the beginning of a gap, with what only later lines tell about it.
+type step struct {
+	*serverlog.Event                // of a gap, only At and Server
+	gap              *serverlog.Gap // nil for a line
+	findings         []int          // that the line shows
+
+	next        time.Time // of the server's next step; zero if there is none
+	lastFailure bool      // it is a failure to reach a peer, and no other one follows soon
+}
+
+// logEnds is the cause of the gap after a server's last line.
+const logEnds serverlog.GapCause = "end"
+
+// stepsOf returns the lines and the gaps of a story, by time.
+func stepsOf(story *serverlog.Story) []step {
+	steps := linesOf(story)
+	for _, s := range story.Servers {
+		gaps := slices.DeleteFunc(slices.Clone(s.Gaps), func(g serverlog.Gap) bool { return !g.From.Before(g.To) })
+		if s.HasLog() {
+			gaps = append(gaps, serverlog.Gap{From: s.Last, Why: logEnds})
+		}
+		for _, g := range gaps {
+			steps = append(steps, step{Event: &serverlog.Event{At: g.From, Server: s.Name}, gap: &g})
+		}
+	}
+	slices.SortStableFunc(steps, func(a, b step) int { return a.At.Compare(b.At) }) // a gap stays after the lines of its time
+	lookAhead(steps)
+	return steps
+}
+
+// linesOf returns the lines of a story. It adds those of its findings that were thinned out.
+func linesOf(story *serverlog.Story) []step {
+	type place struct {
+		file   string
+		number int
+	}
+	shows := map[place][]int{}
+	for i, f := range story.Findings {
+		for _, e := range f.Events {
+			if at := (place{e.Line.File, e.Line.Number}); !slices.Contains(shows[at], i) {
+				shows[at] = append(shows[at], i)
+			}
+		}
+	}
+	steps := make([]step, 0, len(story.Events)+len(shows))
+	add := func(events []serverlog.Event, all bool) {
+		for i := range events {
+			if at := (place{events[i].Line.File, events[i].Line.Number}); all || shows[at] != nil {
+				steps = append(steps, step{Event: &events[i], findings: shows[at]})
+				delete(shows, at)
+			}
+		}
+	}
+	add(story.Events, true)
+	for _, f := range story.Findings {
+		add(f.Events, false)
+	}
+	return steps
+}
+
+// retryMax is the longest time between two failures of one silence. Raft waits up to 10.24 s before it retries (backoff in util.go),
+// and the timeout of a transport is usually 10 s.
+const retryMax = 30 * time.Second
+
+// lookAhead tells each step what follows it.
+func lookAhead(steps []step) {
+	next, failsAgain := map[string]time.Time{}, map[[2]string]time.Time{}
+	for i := len(steps) - 1; i >= 0; i-- {
+		st := &steps[i]
+		st.next, next[st.Server] = next[st.Server], st.At
+		switch link := [2]string{st.Server, st.Peer}; {
+		case isFailure(st.Event):
+			again, ok := failsAgain[link]
+			st.lastFailure, failsAgain[link] = !ok || again.Sub(failsUntil(st.Event)) > retryMax, st.At
+		case isAnswer(st.Event):
+			delete(failsAgain, link)
+		}
+	}
+}

@@ -1,0 +1,292 @@
+package serverlog
+
+import (
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/incident/serverlog/envelope"
+)
+
+// maxLogs is how many servers can have a log.
+const maxLogs = 64
+
+// server is a Server while the story is put together.
+type server struct {
+	Server
+	streams   []*stream
+	records   []*record
+	given     string   // the name that the user gave it
+	ids       []string // oldest first
+	addresses []string
+}
+
+// untangle returns the streams, with those split that have the lines of several servers but no hosts.
+func (r *reader) untangle() (all []*stream) {
+	for _, s := range r.streams {
+		ids, addresses := selves(s.records)
+		if len(ids) <= 1 && len(addresses) <= 1 {
+			all = append(all, s)
+			continue
+		}
+		var parts [][]*record
+		skipped := 0
+		for _, run := range runs(s.records) {
+			if !interleaved(run) {
+				parts = append(parts, run)
+				continue
+			}
+			own, rest := bySelf(run)
+			parts, skipped = append(parts, own...), skipped+rest
+		}
+		if skipped > 0 {
+			r.note("%s mixes the lines of several servers, and most do not say who wrote them. So raftscope skips %s. "+
+				"Give each server a file of its own, or put its name before each line.", s.file.Path, count(skipped, "line"))
+		}
+		for _, records := range parts[:min(len(parts), maxLogs)] {
+			part := *s
+			part.records, part.part = records, len(parts) > 1
+			all = append(all, &part)
+		}
+	}
+	return all
+}
+
+// selves returns the IDs and the addresses that lines give as their server's own, the newest last.
+func selves(records []*record) (ids, addresses []string) {
+	add := func(all []string, one string) []string {
+		if one == "" || len(all) > maxLogs {
+			return all
+		}
+		return append(slices.DeleteFunc(all, func(s string) bool { return s == one }), one)
+	}
+	for _, rec := range records {
+		ids, addresses = add(ids, rec.self.id), add(addresses, rec.self.address)
+	}
+	return ids, addresses
+}
+
+// runs cuts records where the time goes back, as it does between files that were concatenated.
+func runs(records []*record) (all [][]*record) {
+	start := 0
+	for i := 1; i < len(records); i++ {
+		if records[i-1].At.Sub(records[i].At) > time.Second && records[i-1].Count == 1 && records[i].Count == 1 {
+			all, start = append(all, records[start:i]), i
+		}
+	}
+	return append(all, records[start:])
+}
+
+// interleaved reports whether a server's own address or ID changes without a restart.
+func interleaved(records []*record) bool {
+	var self ref
+	changes := func(old *string, now string) bool {
+		was := *old
+		if now != "" {
+			*old = now
+		}
+		return was != "" && was != *old
+	}
+	for _, rec := range records {
+		if rec.Kind == Started || rec.thinned || rec.afterDrop {
+			self = ref{}
+		} else if changes(&self.id, rec.self.id) || changes(&self.address, rec.self.address) {
+			return true
+		}
+	}
+	return false
+}
+
+// bySelf sorts the lines that have their server's address by it, and counts the others.
+func bySelf(records []*record) (own [][]*record, rest int) {
+	_, addresses := selves(records)
+	own = make([][]*record, len(addresses))
+	for _, rec := range records {
+		if i := slices.Index(addresses, rec.self.address); i >= 0 {
+			own[i] = append(own[i], rec)
+		} else {
+			rest += rec.Count
+		}
+	}
+	return own, rest
+}
+
+// source is a stream, with what tells which server wrote it.
+type source struct {
+	*stream
+	given          string
+	stem           string // its file's path without what rotation adds
+	ids, addresses []string
+	first, last    time.Time
+}
+
+// group puts the streams of each server together.
+func (r *reader) group(streams []*stream) (all []*server) {
+	var groups [][]source
+	skipped := 0
+	for _, s := range r.sources(streams) {
+		i := slices.IndexFunc(groups, func(g []source) bool {
+			return slices.ContainsFunc(g, s.sameServer) && !slices.ContainsFunc(g, s.otherServer)
+		})
+		switch {
+		case i >= 0:
+			groups[i] = append(groups[i], s)
+		case len(groups) < maxLogs:
+			groups = append(groups, []source{s})
+		default:
+			skipped++
+		}
+	}
+	if skipped > 0 {
+		r.note("There are logs of more than %d servers, so raftscope skips %s.", maxLogs, count(skipped, "log"))
+	}
+	for _, g := range groups {
+		all = append(all, r.merge(g))
+	}
+	return all
+}
+
+// sources describes the streams, and sorts them by time.
+func (r *reader) sources(streams []*stream) (all []source) {
+	hosts := map[*file][]string{}
+	for _, s := range streams {
+		if s.host != "" {
+			hosts[s.file] = addNew(hosts[s.file], s.host)
+		}
+	}
+	for _, f := range r.files {
+		if f.name != "" && len(hosts[f]) > 1 {
+			r.note("%s has the lines of %s, so the name that you gave it is not used.", f.Path, count(len(hosts[f]), "host"))
+		}
+	}
+	for _, s := range streams {
+		if jumps := len(runs(s.records)) - 1; jumps > 0 {
+			r.note("In %s, the time goes back %s. Its lines are sorted by time.", s.file.Path, times(jumps))
+		}
+		sortByTime(s.records)
+		src := source{stream: s, stem: stemOf(s.file.Path)}
+		if !s.part && len(hosts[s.file]) <= 1 {
+			src.given = s.file.name
+		}
+		src.ids, src.addresses = selves(s.records)
+		src.first, src.last = span(s.records)
+		all = append(all, src)
+	}
+	slices.SortStableFunc(all, func(a, b source) int { return a.first.Compare(b.first) })
+	return all
+}
+
+// rotation matches what follows the name of a log: .log.2.gz, .log-20240131, -1706659200000000000.log.
+var rotation = regexp.MustCompile(`(?i)([-_.](\d{8,}|\d{4}-\d\d-\d\d[-T_.\d]*))?(\.(log|txt|jsonl?|out|err)([-_.][-_\d]+)?|\.\d{1,2})?(\.gz)?$`)
+
+func stemOf(path string) string {
+	dir, name := filepath.Split(path)
+	return dir + strings.TrimSuffix(name, rotation.FindString(name))
+}
+
+// sameServer reports whether anything says that one server wrote both.
+func (a source) sameServer(b source) bool {
+	switch {
+	case a.given != "" && a.given == b.given, shareAny(a.ids, b.ids):
+		return true
+	case a.host != "" && b.host != "" && !a.part && !b.part:
+		return a.host == b.host
+	case shareAny(a.addresses, b.addresses):
+		return true
+	case a.part || b.part:
+		return false
+	}
+	return a.stem == b.stem && a.host == b.host || len(a.records) == len(b.records) && len(a.records) > 2 && shared(a, b) == len(a.records)
+}
+
+// otherServer reports whether anything says that different servers wrote them.
+func (a source) otherServer(b source) bool {
+	switch {
+	case a.given != "" && b.given != "":
+		return a.given != b.given
+	case a.app != "" && b.app != "" && a.app != b.app:
+		return true
+	case a.file == b.file && a.host == b.host && !a.part:
+		return false // only some of its loggers tell the application
+	case !a.first.Before(b.last) || !b.first.Before(a.last):
+		return false
+	}
+	differ := func(a, b []string) bool { return len(a) > 0 && len(b) > 0 && !shareAny(a, b) }
+	return differ(a.ids, b.ids) || differ(a.addresses, b.addresses) || shared(a, b) == 0
+}
+
+func shareAny(a, b []string) bool {
+	return slices.ContainsFunc(a, func(s string) bool { return slices.Contains(b, s) })
+}
+
+// lineKey is what copies of a line have in common.
+type lineKey struct {
+	at   int64
+	text string
+}
+
+func (r *record) key() lineKey { return lineKey{r.At.UnixMilli(), r.Line.Text} }
+
+// shared counts the records of b that a has too.
+func shared(a, b source) (n int) {
+	if a.first.After(b.last) || b.first.After(a.last) {
+		return 0
+	}
+	has := make(map[lineKey]bool, len(a.records))
+	for _, rec := range a.records {
+		has[rec.key()] = true
+	}
+	for _, rec := range b.records {
+		if has[rec.key()] {
+			n++
+		}
+	}
+	return n
+}
+
+// merge makes a server from its sources. A line that several of them have counts once.
+func (r *reader) merge(sources []source) *server {
+	v := &server{}
+	seen := map[lineKey]*stream{}
+	for _, s := range sources {
+		var original *stream
+		copies := 0
+		for _, rec := range s.records {
+			if other := seen[rec.key()]; other != nil && other != s.stream {
+				original, copies = other, copies+rec.Count
+				continue
+			}
+			if len(sources) > 1 {
+				seen[rec.key()] = s.stream
+			}
+			v.records = append(v.records, rec)
+		}
+		if copies > 0 {
+			r.note("%s repeats %s of %s. Each line counts once.", s.file.Path, count(copies, "line"), original.file.Path)
+		}
+		if s.given != "" {
+			v.given = s.given
+		}
+		v.streams, v.Files = append(v.streams, s.stream), addNew(v.Files, s.file.Path)
+	}
+	sortByTime(v.records)
+	v.ids, v.addresses = selves(v.records)
+	return v
+}
+
+// app returns the application that wrote the server's log, if its lines tell.
+func (v *server) app() string {
+	for _, s := range v.streams {
+		if s.app != "" {
+			return s.app
+		}
+	}
+	return ""
+}
+
+// timed reports whether all the server's files have times.
+func (v *server) timed() bool {
+	return !slices.ContainsFunc(v.streams, func(s *stream) bool { return s.form == envelope.NoTime })
+}

@@ -1,0 +1,133 @@
+package serverlog
+
+import (
+	"cmp"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/nodename"
+)
+
+// vague matches the names of files and folders that say nothing about which server they belong to.
+var vague = regexp.MustCompile(`(?i)^(\d*|\.+|[/\\]|logs?|var|tmp|data|server|agent|raft|consul|nomad|vault|rqlited?|std(out|err)|out(put)?|syslog|messages|journal|current)$`)
+
+// wishedNames returns for each log the name that the user, its host, its file or its folder gives it.
+// That is empty if none of them tells it from the other logs.
+func wishedNames(logs []*server) []string {
+	names := make([]string, len(logs))
+	for _, nameOf := range []func(*server) string{givenName, hostName, hostAndApp, fileName, folderName} {
+		offers := make([]string, len(logs))
+		for i, v := range logs {
+			offers[i] = nameOf(v)
+		}
+		for i, name := range offers {
+			unique := slices.Index(offers, name) == i && !slices.Contains(offers[i+1:], name)
+			if names[i] == "" && unique && !slices.Contains(names, name) {
+				names[i] = name
+			}
+		}
+	}
+	return names
+}
+
+func givenName(v *server) string { return v.given }
+
+func hostName(v *server) string {
+	for _, s := range slices.Backward(v.streams) {
+		if s.host == "" || s.part {
+			continue
+		}
+		host := filepath.Base(stemOf(s.host)) // grep puts the name of a file there
+		return cmp.Or(shortHost(host), host)
+	}
+	return ""
+}
+
+func hostAndApp(v *server) string {
+	if hostName(v) == "" || v.app() == "" {
+		return ""
+	}
+	return hostName(v) + "-" + v.app()
+}
+
+func fileName(v *server) string {
+	if name := filepath.Base(stemOf(v.Files[len(v.Files)-1])); !vague.MatchString(name) {
+		return name
+	}
+	return ""
+}
+
+func folderName(v *server) string {
+	dir := filepath.Dir(v.Files[len(v.Files)-1])
+	for range 3 {
+		if name := filepath.Base(dir); !vague.MatchString(name) {
+			return name
+		}
+		dir = filepath.Dir(dir)
+	}
+	return ""
+}
+
+// giveNames names all servers. The first ones have logs, and wishes.
+func giveNames(all []*server, wishes []string, known []Known) {
+	var taken []string
+	for _, nameOf := range []func(i int, v *server) string{
+		func(_ int, v *server) string { return v.given },
+		func(_ int, v *server) string {
+			return knownName(known, taken, func(k Known) bool { return k.ID != "" && k.ID == v.ID })
+		},
+		func(_ int, v *server) string {
+			return knownName(known, taken, func(k Known) bool {
+				return k.Address != "" && k.Address == v.Address && (k.ID == "" || v.ID == "")
+			})
+		},
+		func(i int, _ *server) string {
+			if i < len(wishes) {
+				return wishes[i]
+			}
+			return ""
+		},
+		func(_ int, v *server) string { return ownName(v, all) },
+	} {
+		for i, v := range all {
+			if name := nameOf(i, v); v.Name == "" && name != "" {
+				v.Name = nodename.Make(name, taken)
+				taken = append(taken, v.Name)
+			}
+		}
+	}
+}
+
+func knownName(known []Known, taken []string, is func(Known) bool) string {
+	for _, k := range known {
+		if k.Name != "" && is(k) && !slices.Contains(taken, k.Name) {
+			return k.Name
+		}
+	}
+	return ""
+}
+
+// uuid matches the IDs that Consul, Nomad and Vault generate.
+var uuid = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f]{4}-`)
+
+// ownName makes a name from a server's ID or address.
+func ownName(v *server, all []*server) string {
+	address := cmp.Or(v.Address, v.ID)
+	shared := slices.ContainsFunc(all, func(other *server) bool { return other != v && hostOf(other.Address) == hostOf(address) })
+	switch {
+	case v.ID != "" && hostOf(v.ID) == v.ID && !uuid.MatchString(v.ID):
+		return v.ID
+	case v.Address != "" && shortHost(address) != "" && !shared:
+		return shortHost(address)
+	case uuid.MatchString(v.ID):
+		short, _, _ := strings.Cut(v.ID, "-")
+		return short
+	case address == "":
+		return "server"
+	case shared:
+		return address
+	}
+	return hostOf(address)
+}

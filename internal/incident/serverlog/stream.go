@@ -1,0 +1,204 @@
+package serverlog
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"raftscope/internal/incident/serverlog/envelope"
+	"raftscope/replay/frames"
+)
+
+// stream is the lines in one file that have the same host and application.
+type stream struct {
+	file    *file
+	host    string // empty if the lines do not say
+	app     string // consul, nomad or vault; empty for others
+	part    bool   // the file has other servers with the same host
+	records []*record
+	open    map[sameness]*record // those that can take a repeat
+
+	form          envelope.Form // the least complete of its times
+	whole         bool          // its times are whole seconds
+	east          time.Duration // of its first time
+	previous      time.Time
+	forward, back int // how often the time moves in each direction
+}
+
+// streamOf returns the stream that a line belongs to, or nil if there is none.
+func (r *reader) streamOf(f *file, l envelope.Line, k Kind) *stream {
+	host, app := l.Host, appOf(l)
+	if len(host) == 0 && k != Recovered {
+		host = hostOfLogger(l.Logger)
+	}
+	host = host[:min(len(host), maxName)]
+	if k == Panicked { // it has no logger, and only counts in a process that runs raft
+		for _, s := range slices.Backward(r.streams) {
+			if s.file == f && s.host == string(host) {
+				return s
+			}
+		}
+		return nil
+	}
+	f.key = append(append(append(f.key[:0], host...), ' '), app...)
+	if s := f.streams[string(f.key)]; s != nil {
+		return s
+	}
+	if len(r.streams) >= maxStreams {
+		f.homeless++
+		return nil
+	}
+	if f.streams == nil {
+		f.streams = map[string]*stream{}
+	}
+	s := &stream{file: f, host: frames.Clean(string(host)), app: app, open: map[sameness]*record{}}
+	f.streams[string(f.key)] = s
+	r.streams = append(r.streams, s)
+	return s
+}
+
+// appOf tells applications apart that often share a host, and with it a syslog.
+func appOf(l envelope.Line) string {
+	first, _, _ := bytes.Cut(l.Logger, []byte("."))
+	for _, word := range [][]byte{l.Program, first} {
+		switch string(word) {
+		case "consul", "agent":
+			return "consul"
+		case "nomad":
+			return "nomad"
+		case "vault", "storage":
+			return "vault"
+		}
+	}
+	return ""
+}
+
+// hostOfLogger returns the name of the server in the name of its logger, like node1 in node1.raft.
+// Tests that run several servers in one process name their loggers like this.
+func hostOfLogger(logger []byte) []byte {
+	first, _, _ := bytes.Cut(logger, []byte("."))
+	if !slices.ContainsFunc(first, func(c byte) bool { return c >= '0' && c <= '9' }) {
+		return nil
+	}
+	return first
+}
+
+// timeOf returns the time of the next line. One without a time gets that of the line before.
+func (s *stream) timeOf(stamp envelope.Stamp) time.Time {
+	if stamp.Form == envelope.NoTime {
+		return s.previous
+	}
+	t := stamp.Time
+	if s.form == envelope.NoTime {
+		s.form, s.east, s.whole, s.previous = stamp.Form, stamp.East, true, t
+		for _, rec := range s.records {
+			rec.At, rec.Until = t, t
+		}
+	}
+	if stamp.Form == envelope.NoYear {
+		t = nearestYear(t, s.previous)
+	}
+	switch t.Compare(s.previous) {
+	case 1:
+		s.forward++
+	case -1:
+		s.back++
+	}
+	s.form, s.whole, s.previous = min(s.form, stamp.Form), s.whole && stamp.Whole, t
+	return t
+}
+
+// nearestYear moves t into the year in which it is closest to another time.
+func nearestYear(t, to time.Time) time.Time {
+	const halfYear = 183 * 24 * time.Hour
+	if t.Sub(to).Abs() < halfYear {
+		return t
+	}
+	years := min(max(to.Year(), 1971), 2099) - t.Year()
+	switch apart := t.AddDate(years, 0, 0).Sub(to); {
+	case apart > halfYear:
+		years--
+	case apart < -halfYear:
+		years++
+	}
+	return t.AddDate(years, 0, 0)
+}
+
+// order turns the streams of a file around if its newest line comes first.
+func (r *reader) order(f *file) {
+	forward, back := 0, 0
+	for _, s := range f.streams {
+		forward, back = forward+s.forward, back+s.back
+		s.open = nil
+	}
+	if back <= 2*forward {
+		return
+	}
+	r.note("%s has its newest line first. It is read from the end.", f.Path)
+	for _, s := range f.streams {
+		slices.Reverse(s.records)
+	}
+}
+
+// completeTimes gives a year to the streams that have none, and a time to those without any.
+// It reports whether no stream has a year.
+func (r *reader) completeTimes() (noYear bool) {
+	r.streams = slices.DeleteFunc(r.streams, func(s *stream) bool { return len(s.records) == 0 })
+	anchor, best := time.Date(envelope.AnyYear, 1, 1, 0, 0, 0, 0, time.UTC), envelope.NoTime
+	for _, s := range r.streams {
+		if s.form > best {
+			anchor, best = s.records[0].At, s.form
+		}
+	}
+	var files [envelope.Zoned + 1][]string
+	var whole []string
+	for _, s := range r.streams {
+		files[s.form] = addNew(files[s.form], s.file.Path)
+		if s.whole {
+			whole = addNew(whole, s.file.Path)
+		}
+		years := nearestYear(s.records[0].At, anchor).Year() - s.records[0].At.Year()
+		for _, rec := range s.records {
+			switch s.form {
+			case envelope.NoTime:
+				rec.At = anchor.Add(time.Duration(rec.Line.Number) * time.Millisecond)
+				rec.Until = rec.At
+			case envelope.NoYear:
+				rec.At, rec.Until = rec.At.AddDate(years, 0, 0), rec.Until.AddDate(years, 0, 0)
+			}
+		}
+	}
+	if paths := files[envelope.NoTime]; paths != nil {
+		r.note("The lines in %s have no times. They are shown in their order, 1 ms apart.", list(paths))
+	}
+	if paths := files[envelope.NoYear]; paths != nil && best > envelope.NoYear {
+		r.note("The times in %s have no year and no time zone. They are taken as UTC, in the year of the other logs.", list(paths))
+	} else if paths != nil {
+		r.note("The times in %s have no year and no time zone. They are taken as UTC.", list(paths))
+	}
+	if paths := files[envelope.NoZone]; paths != nil {
+		r.note("The times in %s have no time zone. They are taken as UTC.", list(paths))
+	}
+	if whole != nil {
+		r.note("The times in %s are whole seconds. Within a second, the order of different servers' lines is unknown.", list(whole))
+	}
+	return best <= envelope.NoYear
+}
+
+// zone returns the time zone of the first stream that has one.
+func (r *reader) zone() *time.Location {
+	i := slices.IndexFunc(r.streams, func(s *stream) bool { return s.form == envelope.Zoned })
+	if i < 0 || r.streams[i].east == 0 || r.streams[i].east.Abs() > 18*time.Hour {
+		return time.UTC
+	}
+	seconds := int(r.streams[i].east.Seconds())
+	return time.FixedZone(time.Time{}.In(time.FixedZone("", seconds)).Format("UTC-07:00"), seconds)
+}
+
+// addNew appends an element unless the slice has it.
+func addNew[T comparable](all []T, one T) []T {
+	if slices.Contains(all, one) {
+		return all
+	}
+	return append(all, one)
+}

@@ -1,0 +1,255 @@
+package store
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"math"
+	"os"
+	"path/filepath"
+	"strings"
+	"unicode/utf8"
+
+	"raftscope/internal/files/safefile"
+	"raftscope/internal/incident/boltfile"
+	"raftscope/internal/incident/walfile"
+	"raftscope/internal/wire"
+)
+
+// kind is what a file is, judging by its contents.
+type kind int
+
+const (
+	kindOther     kind = iota // it may have a server's data
+	kindUnrelated             // it cannot
+	kindDatabase              // of a program, without a raft log
+	kindText
+	kindPeers
+	kindRecording
+	kindWALMeta
+	kindVault
+
+	// Files of raft-boltdb. It creates both buckets even if a program only uses one.
+	kindComplete // entries and a term; or too damaged to tell
+	kindLog      // entries, but no term
+	kindStable   // a term, but no entries
+	kindBlank    // neither
+)
+
+func (k kind) isRaftBolt() bool { return k >= kindComplete }
+
+// file is a file that has been looked at.
+type file struct {
+	path string
+	kind kind
+	what string // a noun phrase, like "a gzip file"
+}
+
+const (
+	sniffSize    = 4096
+	peersSizeMax = 1 << 20
+)
+
+// sniff looks at the beginning of a file.
+func sniff(ctx context.Context, path string) file {
+	k, what := sniffKind(ctx, path)
+	return file{path, k, what}
+}
+
+func sniffKind(ctx context.Context, path string) (kind, string) {
+	info, err := os.Stat(path)
+	switch {
+	case err != nil:
+		return kindOther, unreadable(err)
+	case info.Mode()&fs.ModeNamedPipe != 0:
+		return kindOther, "a pipe (save it to a file first)"
+	case info.Mode()&fs.ModeSocket != 0:
+		return kindUnrelated, "a socket"
+	case !info.Mode().IsRegular():
+		return kindOther, "a device"
+	case info.Size() == 0: // files in /proc have size 0 too, and reading them may never end
+		return kindUnrelated, "empty"
+	}
+	f, _, err := safefile.Open(path)
+	if err != nil {
+		return kindOther, unreadable(err)
+	}
+	defer f.Close()
+	begin, err := io.ReadAll(io.LimitReader(f, sniffSize))
+	switch {
+	case err != nil:
+		return kindOther, unreadable(err)
+	case bytes.HasPrefix(begin, []byte(wire.Magic)):
+		return kindRecording, "a recording"
+	case bytes.HasPrefix(begin, []byte("\x1f\x8b")):
+		return sniffGzip(io.NewSectionReader(f, 0, 1<<20))
+	}
+	if k, what := signature(begin); what != "" {
+		return k, what
+	}
+	if db, err := boltfile.Open(path); err == nil { // also finds the second meta page if the first one is lost
+		defer db.Close()
+		return sniffBolt(ctx, db, path)
+	}
+	switch {
+	case boltfile.IsDatabase(begin):
+		return kindOther, "a bbolt database whose meta pages are damaged"
+	case strings.HasSuffix(path, ".sqlite-shm"):
+		return kindDatabase, "the shared memory of an SQLite database"
+	case isPeers(path, begin) && filepath.Base(path) == "peers.info": // rqlite renames it
+		return kindUnrelated, "the peers.json of an earlier recovery"
+	case isPeers(path, begin):
+		return kindPeers, "a list of peers"
+	case isText(begin):
+		return kindText, "text"
+	case len(bytes.Trim(begin, "\x00")) == 0:
+		return kindOther, "a file that begins with zeros"
+	case isRandom(begin):
+		return kindOther, "random bytes, perhaps encrypted"
+	}
+	return kindOther, "a binary file of an unknown format"
+}
+
+func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", safefile.Reason(err)) }
+
+// signature names the formats that are common next to raft's files, or returns "".
+func signature(begin []byte) (kind, string) {
+	for _, s := range []struct {
+		at          int
+		magic, what string
+		kind        kind
+	}{
+		{0, "SQLite format 3\x00", "an SQLite database", kindDatabase},
+		{0, "\x37\x7f\x06\x82", "the write-ahead log of an SQLite database", kindDatabase},
+		{0, "\x37\x7f\x06\x83", "the write-ahead log of an SQLite database", kindDatabase},
+		{0, walfile.Magic, "a segment of raft-wal without its wal-meta.db", kindOther},
+		{0, "PK\x03\x04", "a zip archive" + unpack, kindOther},
+		{0, "\x28\xb5\x2f\xfd", "a zstd file" + unpack, kindOther},
+		{0, "\xfd7zXZ\x00", "an xz file" + unpack, kindOther},
+		{4, "1AY&SY", "a bzip2 file" + unpack, kindOther},
+		{0, "LPKSHHRH", "a journal of systemd", kindUnrelated},
+		{0, "\x7fELF", "a program", kindUnrelated},
+		{0, "\x89PNG", "a picture", kindUnrelated},
+		{257, "ustar", whatTar, kindOther},
+	} {
+		if len(begin) > s.at && bytes.HasPrefix(begin[s.at:], []byte(s.magic)) {
+			return s.kind, s.what
+		}
+	}
+	return kindOther, ""
+}
+
+const (
+	unpack  = " (unpack it first)"
+	whatTar = "a tar archive" + unpack
+)
+
+func sniffGzip(r io.Reader) (kind, string) {
+	z, err := gzip.NewReader(r)
+	if err != nil {
+		return kindOther, "a damaged gzip file"
+	}
+	begin, _ := io.ReadAll(io.LimitReader(z, sniffSize)) // a file that is cut off still has a beginning
+	switch _, what := signature(begin); {
+	case what == whatTar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
+		return kindOther, "a backup made by snapshot save, which has no log"
+	case what == whatTar:
+		return kindOther, "a compressed tar archive" + unpack
+	case isText(begin):
+		return kindText, "compressed text"
+	}
+	return kindOther, "a gzip file" + unpack
+}
+
+// sniffBolt tells databases apart by their buckets. It only reads a few pages.
+func sniffBolt(ctx context.Context, db *boltfile.File, path string) (kind, string) {
+	const whatRaft = "a database of raft-boltdb"
+	for _, state := range db.States() {
+		var damage error
+		peek := func(bucket, from string) (exists bool, key string) {
+			err := state.Range(ctx, bucket, []byte(from), func(k, _ []byte) bool { key = string(k); return false })
+			if err != nil && !errors.Is(err, boltfile.ErrNoBucket) {
+				damage = err
+			}
+			return err == nil, key
+		}
+		hasConf, key := peek(bucketConf, keyTerm)
+		hasWAL, _ := peek(walfile.MetaBucket, "")
+		hasConfig, _ := peek(vaultBucketConfig, "")
+		hasData, _ := peek(vaultBucketData, "")
+		readable := damage == nil
+		hasLogs, first := peek(bucketLogs, "")
+		switch hasEntries, hasTerm := len(first) == 8 || damage != nil, key == keyTerm; {
+		case hasWAL:
+			return kindWALMeta, "the list of segments of raft-wal"
+		case hasConfig && hasData:
+			return kindVault, "Vault's data"
+		case !readable:
+			continue
+		case hasEntries && hasTerm:
+			return kindComplete, whatRaft
+		case hasEntries:
+			return kindLog, whatRaft
+		case hasTerm:
+			return kindStable, whatRaft
+		case hasLogs && hasConf:
+			return kindBlank, whatRaft
+		}
+		return kindDatabase, "a bbolt database without a raft log"
+	}
+	switch filepath.Base(path) { // only the name is left
+	case walfile.MetaName:
+		return kindWALMeta, "the list of segments of raft-wal"
+	case vaultName:
+		return kindVault, "Vault's data"
+	}
+	return kindComplete, whatRaft
+}
+
+// isPeers recognizes both formats of peers.json (raft's peersjson.go): addresses, or objects with ID and address.
+func isPeers(path string, begin []byte) bool {
+	if !bytes.HasPrefix(bytes.TrimSpace(begin), []byte("[")) {
+		return false
+	}
+	b, err := safefile.Read(path, peersSizeMax)
+	if err != nil {
+		return false
+	}
+	var addresses []string
+	if json.Unmarshal(b, &addresses) == nil {
+		return len(addresses) > 0 && bytes.Contains([]byte(addresses[0]), []byte(":")) || filepath.Base(path) == "peers.json"
+	}
+	var peers []struct{ ID, Address *string }
+	return json.Unmarshal(b, &peers) == nil && (peers[0].ID != nil && peers[0].Address != nil || filepath.Base(path) == "peers.json")
+}
+
+// isText allows a few odd bytes, since logs can quote anything.
+func isText(begin []byte) bool {
+	odd := 0
+	for _, r := range string(begin) {
+		if r == utf8.RuneError || r < ' ' && !bytes.ContainsRune([]byte("\t\n\r\x1b"), r) {
+			odd++
+		}
+	}
+	return len(begin) > 0 && odd <= len(begin)/20
+}
+
+// isRandom reports whether the bytes have nearly 8 bits of entropy each.
+func isRandom(begin []byte) bool {
+	var counts [256]float64
+	for _, b := range begin {
+		counts[b]++
+	}
+	entropy := 0.0
+	for _, count := range counts {
+		if share := count / float64(len(begin)); share > 0 {
+			entropy -= share * math.Log2(share)
+		}
+	}
+	return entropy > 7.5
+}

@@ -1,0 +1,73 @@
+package lesson
+
+import (
+	"fmt"
+	"hash/fnv"
+	"path/filepath"
+	"strings"
+
+	"raftscope/internal/grammar"
+)
+
+// Lesson is a scenario, divided into pages.
+type Lesson struct {
+	File      *grammar.File
+	Name      string // of the file, without its folder and .txt
+	Title     string // the question that the scenario begins with, or empty
+	Pages     []Page
+	Questions []*Question
+	Tasks     []*Task
+}
+
+// Page is a text with the commands that it is about.
+type Page struct {
+	Text     []string          // paragraphs
+	Commands []grammar.Command // without cluster
+
+	// A page can end with a question or with a task.
+	Question *Question
+	Task     *Task
+
+	// The next page then answers or solves it, with its first expect. Its text explains what has happened.
+	Answers *Question
+	Solves  *Task
+}
+
+// Of divides a scenario into pages. docs/teaching.md has the rules.
+func Of(f *grammar.File) *Lesson {
+	l := &Lesson{File: f, Name: strings.TrimSuffix(filepath.Base(f.Name), ".txt")}
+	l.divide(paragraphsOf(f.Lines))
+	if len(l.Pages) > 0 && len(l.Pages[0].Text) > 0 && strings.HasSuffix(l.Pages[0].Text[0], "?") {
+		l.Title = l.Pages[0].Text[0]
+	}
+	return l
+}
+
+// Asks reports whether there is a question or a task. Without either, the lesson is a plain scenario.
+func (l *Lesson) Asks() bool { return len(l.Questions)+len(l.Tasks) > 0 }
+
+// edition returns a hash of the lesson's text.
+func (l *Lesson) edition() string {
+	h := fnv.New32a()
+	for _, line := range l.File.Lines {
+		fmt.Fprintln(h, line.Text)
+	}
+	return fmt.Sprintf("%08x", h.Sum32())
+}
+
+// Explains reports whether the page answers a question or solves a task. Its text must stay hidden until its commands
+// have run.
+func (p *Page) Explains() bool { return p.Answers != nil || p.Solves != nil }
+
+// Unsolved reports whether the page belongs to a task without a solution, as in a copy for students. Its expectations
+// are about a solution that has not run.
+func (p *Page) Unsolved() bool { return p.Solves != nil && len(p.Solves.Solution) == 0 }
+
+// Silent reports whether a command only looks at the cluster.
+func Silent(c grammar.Command) bool {
+	switch c.(type) {
+	case grammar.Expect, grammar.Print:
+		return true
+	}
+	return false
+}

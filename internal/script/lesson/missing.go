@@ -1,0 +1,159 @@
+package lesson
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Missing says what is true instead of the goal: "the client of set x 1 was told ok". It is about the first part of the
+// goal that does not hold, and empty if there are no plain words for that. The task began after from events.
+func (task *Task) Missing(v replay.View, from int) string {
+	for _, c := range parts(task.Goal) {
+		ref := machineOf(c)
+		m := v.Find(ref)
+		if request := requests[ref.Kind]; request != "" && ref.Form == cond.Newest && (!m.Known() || m.BornEvent() < from) {
+			return "there is no new " + request
+		}
+		if !v.Holds(c) {
+			return cmp.Or(notYet(v.Timeline().At(from), v, c), instead(v, c, m))
+		}
+	}
+	return ""
+}
+
+// Hopeless reports whether the goal needs a certain write to be committed, but that write is lost.
+func (task *Task) Hopeless(v replay.View) bool {
+	return slices.ContainsFunc(parts(task.Goal), func(c cond.Cond) bool { return needsLost(v, c) })
+}
+
+func needsLost(v replay.View, c cond.Cond) bool {
+	switch c := c.(type) {
+	case cond.Or:
+		return needsLost(v, c.A) && needsLost(v, c.B)
+	case cond.Fate: // another write can take the place of the newest one
+		return (c.Fate == replay.FateCommitted || c.Fate == replay.FateApplied) && c.Machine.Form != cond.Newest && v.Holds(lost(c.Machine))
+	}
+	return false
+}
+
+// requests has words for the machines that a learner starts.
+var requests = map[string]string{
+	catalog.Exec.Name(): "write", catalog.Read.Name(): "read", catalog.ConfigChange.Name(): "membership change",
+}
+
+// achievements has words for a machine that a node has brought into a state.
+var achievements = []struct {
+	kind         *sm.Kind
+	state, words string
+}{
+	{catalog.Election, catalog.Won, "won an election"},
+	{catalog.Vote, catalog.Rejected, "refused a vote"},
+	{catalog.Entry, catalog.Truncated, "removed an entry"},
+	{catalog.Truncate, catalog.Done, "removed an entry"},
+	{catalog.Snapshot, catalog.Done, "taken a snapshot"},
+	{catalog.Restore, catalog.Done, "loaded a snapshot"},
+}
+
+// notYet says that what a condition counts or waits for has not happened between two moments. It is empty if it has,
+// or if there are no words for it.
+func notYet(began, now replay.View, c cond.Cond) string {
+	var kind, node, state string
+	switch c := c.(type) {
+	case cond.Count:
+		kind, node, state = c.Kind, c.Node, c.State
+	case cond.MachineIs:
+		kind, node, state = c.Machine.Kind, c.Machine.Node, c.State
+	}
+	for _, a := range achievements {
+		switch {
+		case a.kind.Name() != kind || !strings.EqualFold(a.state, state):
+		case now.CountOn(a.kind, node, a.state) > began.CountOn(a.kind, node, a.state):
+		case node == "":
+			return "no node has " + a.words + " since the task began"
+		default:
+			return node + " has not " + a.words + " since the task began"
+		}
+	}
+	return ""
+}
+
+// parts splits a condition at each "and".
+func parts(c cond.Cond) []cond.Cond {
+	if both, ok := c.(cond.And); ok {
+		return append(parts(both.A), parts(both.B)...)
+	}
+	return []cond.Cond{c}
+}
+
+// machineOf returns the machine that a condition is about, or the zero Ref.
+func machineOf(c cond.Cond) cond.Ref {
+	switch c := c.(type) {
+	case cond.Not:
+		return machineOf(c.C)
+	case cond.Told:
+		return c.Machine
+	case cond.Fate:
+		return c.Machine
+	case cond.Spent:
+		return c.Machine
+	case cond.Attr:
+		return c.Machine
+	case cond.MachineIs:
+		return c.Machine
+	}
+	return cond.Ref{}
+}
+
+// instead is View.Saw without the names of machines and attributes. m is the machine of c, if there is one.
+func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
+	switch c := c.(type) {
+	case cond.Not:
+		return instead(v, c.C, m)
+	case cond.Or:
+		a, b := instead(v, c.A, v.Find(machineOf(c.A))), instead(v, c.B, v.Find(machineOf(c.B)))
+		if a == b || a == "" || b == "" || reflect.TypeOf(c.A) != reflect.TypeOf(c.B) { // the first one is the usual way
+			return a
+		}
+		return a + ", and " + b
+	case cond.Order:
+		var steps []string
+		texts := stepTexts(c.Steps)
+		for _, s := range c.Steps {
+			steps = append(steps, texts[s])
+		}
+		return "the order must be that " + strings.Join(steps, ", then ")
+	case cond.Index, cond.Leader, cond.NodeState, cond.LogsEqual, cond.StatesEqual:
+		return v.Saw(c)
+	}
+	if !m.Known() {
+		return ""
+	}
+	name := narrate.LabelOf(v, m.Machine).What
+	if attr, ok := c.(cond.Attr); ok && attr.Key == cond.Label && requests[m.Kind().Name()] != "" {
+		return fmt.Sprintf("the newest %s is %s", requests[m.Kind().Name()], name)
+	}
+	if fate, ok := c.(cond.Fate); ok && v.Holds(lost(fate.Machine)) {
+		return name + " is lost"
+	}
+	if requests[m.Kind().Name()] == "" {
+		name += " on " + m.Node()
+	} else if m.Open() {
+		return name + " has no answer"
+	}
+	if attr, ok := c.(cond.Attr); ok {
+		if result, ok := m.Attr(attr.Key); ok && attr.Key == catalog.AttrResult {
+			return fmt.Sprintf("%s returned %s", name, result)
+		}
+		c = cond.Told{Machine: attr.Machine}
+	}
+	return strings.NewReplacer(m.Name(), name, m.StateName(), strings.ToLower(m.StateName())).Replace(v.Saw(c))
+}

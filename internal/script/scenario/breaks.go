@@ -1,0 +1,126 @@
+package scenario
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"raftscope/internal/breaks"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+)
+
+// restMax is how many events are shown after the one that stopped the command, in the same instant.
+const restMax = 20
+
+// movesTime reports whether a command runs the cluster.
+func movesTime(cmd grammar.Command) bool {
+	switch c := cmd.(type) {
+	case grammar.Run, grammar.RunUntil, grammar.Step, grammar.Finish, grammar.Advance:
+		return true
+	case grammar.Truncate:
+		return !c.Plan
+	}
+	return false
+}
+
+// waits reports whether a command runs the cluster until a client has its response.
+func waits(cmd grammar.Command) bool {
+	switch c := cmd.(type) {
+	case grammar.Write:
+		return c.Wait
+	case grammar.Read:
+		return c.Wait
+	case grammar.Snapshot:
+		return c.Wait
+	}
+	return false
+}
+
+// stop shows which event stopped a command, and what else happened at that instant. It shows
+// nothing if a `run until` has reached its condition, unless the condition was only true within the
+// instant.
+func (r *runner) stop(cmd grammar.Command) {
+	s, t := r.session.Stop(), r.session.Timeline()
+	if s == nil {
+		return
+	}
+	until, ok := cmd.(grammar.RunUntil)
+	if s.Break == 0 && len(s.Also) == 0 && (!ok || t.View().Holds(until.Cond)) {
+		return
+	}
+	next := t.AtSeq(s.Seq).Events()
+	at := t.Event(next - 1).At
+	text := fmt.Sprintf("at event %d: %s", s.Seq, s.Why)
+	switch {
+	case s.Break == 0:
+		text = "it was true " + text
+	case movesTime(cmd) || waits(cmd):
+		text = fmt.Sprintf("stopped by breakpoint %d (%s) %s", s.Break, s.Cond, text)
+	default:
+		text = fmt.Sprintf("met breakpoint %d (%s) %s", s.Break, s.Cond, text)
+	}
+	r.w.event(at, text)
+	if len(s.Also) > 0 {
+		r.w.say("also met in this instant: breakpoint %s", replay.JoinNumbers(s.Also))
+	}
+	if step, ok := cmd.(grammar.Step); !ok || step.N == 0 { // a step by instants has already shown everything
+		r.rest(next, at)
+	}
+}
+
+// rest shows the events of an instant from a position on.
+func (r *runner) rest(from int, at sm.Time) {
+	t := r.session.Timeline()
+	shown, more := 0, 0
+	for i := from; i < t.Events() && t.Event(i).At == at; i++ {
+		switch {
+		case !r.visible(t.Event(i)):
+			continue
+		case shown == restMax:
+			more++
+			continue
+		case shown == 0:
+			r.w.say("later in the same instant:")
+		}
+		shown++
+		r.w.event(at, t.Describe(i, r.opt.Print.Real))
+	}
+	if more > 0 {
+		r.w.say("... %d more", more)
+	}
+}
+
+// isSet shows the number of a new breakpoint.
+func (r *runner) isSet(c grammar.Break) {
+	all := r.session.Breaks()
+	if len(all) == 0 {
+		return
+	}
+	text := fmt.Sprintf("breakpoint %d", all[len(all)-1].N)
+	if t := r.session.Timeline(); !cond.AboutEvent(c.Cond) && t.View().Holds(c.Cond) {
+		text += ": already true, so it is met when it becomes true again; " + t.View().Saw(c.Cond)
+	}
+	r.w.say("%s", text)
+}
+
+func printBreaks(w io.Writer, all []breaks.State) {
+	if len(all) == 0 {
+		fmt.Fprintln(w, "no breakpoints")
+	}
+	for _, b := range all {
+		about := []string{"met " + replay.Plural(b.Hits, "time")}
+		if b.Ignore > 0 {
+			about = append(about, "ignores the next "+replay.Plural(b.Ignore, "hit"))
+		}
+		if b.Once {
+			about = append(about, "once")
+		}
+		if b.Disabled {
+			about = append(about, "disabled")
+		}
+		fmt.Fprintf(w, "breakpoint %d: %s (%s)\n", b.N, b.Cond, strings.Join(about, ", "))
+	}
+}

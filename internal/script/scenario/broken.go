@@ -1,0 +1,56 @@
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/replay/frames"
+)
+
+// tellBroken prints the violations up to a moment that are not printed yet.
+func (r *runner) tellBroken(v replay.View) {
+	if v.CountBroken("") <= r.toldBroken {
+		return
+	}
+	for _, b := range v.BrokenRules()[r.toldBroken:] {
+		r.w.printf("! %s  %s\n", replay.Seconds(b.At), frames.Clean(b.String()))
+		r.toldBroken++
+	}
+}
+
+// recordTime adds the run's ending, if it needs one. See replay.View.Ending.
+func (r *runner) recordTime() error {
+	if r.session.Timeline().View().Ending() != nil {
+		return r.session.Do(grammar.Note{Text: replay.EndNote})
+	}
+	return nil
+}
+
+// broken counts the violations, and those that the scenario does not expect. A scenario can expect
+// a violation to show a bug in raft.
+func (r *runner) broken() (all, unexpected int) {
+	found := r.session.Timeline().BrokenRules()
+	for _, v := range found {
+		if !slices.Contains(r.expects, v.Rule) && !slices.Contains(r.expects, "") {
+			unexpected++
+		}
+	}
+	return len(found), unexpected
+}
+
+// brokenText returns the number of violations for the last line.
+func brokenText(v Verdict) string {
+	switch expected := v.Broken - v.Violations; {
+	case v.Broken == 0:
+		return ""
+	case v.Violations == 0:
+		return fmt.Sprintf(", %s as expected", replay.Plural(expected, "violation"))
+	case expected == 0:
+		return ", " + strings.ToUpper(replay.Plural(v.Violations, "violation"))
+	default:
+		return fmt.Sprintf(", %s besides %d that were expected", strings.ToUpper(replay.Plural(v.Violations, "violation")), expected)
+	}
+}

@@ -1,0 +1,34 @@
+package scenario
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"raftscope/engine"
+	"raftscope/internal/save"
+	"raftscope/internal/script/logfile"
+)
+
+// saveFiles makes a folder with what an operator would collect: DIR/NODE and DIR/NODE.log for
+// each node that has started. The folder appears when it is complete.
+func saveFiles(s *engine.Session, nodes []string, dir string) error {
+	if err := save.Folder(dir, nil, false, func(work string) error { return copyFiles(s, nodes, work) }); err != nil {
+		return fmt.Errorf("make %s: %w", dir, err)
+	}
+	return nil
+}
+
+func copyFiles(s *engine.Session, nodes []string, work string) error {
+	for _, node := range nodes {
+		if _, err := fs.Stat(s.Files(node), "."); err != nil {
+			continue
+		}
+		if err := os.CopyFS(filepath.Join(work, node), s.Files(node)); err != nil {
+			return fmt.Errorf("copy the files of %s: %w", node, err)
+		}
+	}
+	_, err := logfile.Save(work, s.Timeline().View(), logfile.Options{})
+	return err
+}

@@ -1,0 +1,80 @@
+package scenario
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/race"
+	"raftscope/replay"
+)
+
+// comingTold are the scenarios with a golden file of what comes next.
+var comingTold = []string{"truncation", "freeze", "backoff", "restoring"}
+
+// surprising are the scenarios in which an answer does not come when it should.
+var surprising = map[string]string{
+	"borrowed-term":     "the deadlock of stuck-replication, in the old leader",
+	"restart-replay":    "a node restarts, and refuses what arrives on an older connection",
+	"stuck-replication": "a deadlock in raft: nobody reads the answer",
+}
+
+// sendTime is the longest time between the end of a timer and the message that it sends.
+const sendTime = 20_000 // ns
+
+// TestComing checks at each visible instant of every scenario that the next one comes no later than
+// foretold, and compares the golden files.
+func TestComing(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	for _, path := range golden.Scenarios(t) {
+		name := strings.TrimSuffix(filepath.Base(path), ".txt")
+		t.Run(name, func(t *testing.T) {
+			if why := surprising[name]; why != "" {
+				t.Skip(why)
+			}
+			r := runOnce(t, path)
+			if r.err != nil {
+				t.Fatal(r.err)
+			}
+			story := comingStory(t, r.verdict.Kept)
+			if slices.Contains(comingTold, name) {
+				golden.Same(t, strings.TrimSuffix(path, ".txt")+".coming", story)
+			}
+		})
+	}
+}
+
+// comingStory lists what comes next at each visible instant. It leaves out the times, and lines
+// that were there before.
+func comingStory(t *testing.T, tl *replay.Timeline) string {
+	var b strings.Builder
+	var next, before []narrate.Next
+	for at, ok := tl.NextVisible(0, 1); ok; {
+		v := tl.At(at)
+		next, before = narrate.Coming(v, 4, before[:0]), next
+		fmt.Fprintln(&b, replay.Seconds(v.Now()))
+		for _, n := range next {
+			if slices.Contains(before, n) {
+				continue
+			}
+			when := ""
+			if n.At != 0 {
+				when = replay.Plus(n.At - v.Now())
+			}
+			fmt.Fprintf(&b, "%12s  %s\n", when, n.Text)
+		}
+		if at, ok = tl.NextVisible(at, 1); !ok || next[0].At == 0 {
+			continue
+		}
+		if late := tl.At(at).Now() - next[0].At; late > sendTime {
+			t.Errorf("%s: %q comes %s late", replay.Seconds(v.Now()), next[0].Text, replay.Duration(late))
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,81 @@
+package scenario
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// WrongLeader says that a scenario fails because of who won the first election.
+type WrongLeader struct {
+	Won    string
+	At     grammar.Pos // of the first failure
+	Better []string    // with each of these as the first leader, the scenario gets past it
+}
+
+// blameEventsMax is how far into a run BlameLeader looks. Nobody has asked for that work, so it must be quick.
+const blameEventsMax = 50_000
+
+// BlameLeader takes what Run has returned, and finds out whether the first election is the cause of a failure. It runs the
+// scenario up to that failure with each voter as the first leader. The answer is yes if it fails again with the node
+// that has won, and passes with another one. If it passes with the same winner, the cause is only timing.
+func BlameLeader(ctx context.Context, f *grammar.File, v Verdict, failed error) (w WrongLeader, ok bool) {
+	w.At, ok = firstFailure(v, failed)
+	slow := cmp.Or(v.missedAfter, v.Events) > blameEventsMax || len(grammar.FilesRead(f.Commands())) > 0
+	if !ok || slow || f.Cluster.Leader != "" || f.Cluster.Wall {
+		return w, false
+	}
+	voters := f.Cluster.Electable()
+	if w.Won = firstLeader(v.Kept.View()); len(voters) < 2 || !slices.Contains(voters, w.Won) {
+		return w, false
+	}
+	var clusters []grammar.Cluster
+	for _, node := range slices.Concat([]string{w.Won}, slices.DeleteFunc(voters, func(n string) bool { return n == w.Won })) {
+		c := f.Cluster
+		c.Leader = node
+		clusters = append(clusters, c)
+	}
+	for t := range trials(ctx, upTo(f, w.At), clusters) {
+		switch {
+		case t.err != nil, t.cluster.Leader == w.Won && (t.stopped == nil || t.stopped.Pos != w.At):
+			return w, false
+		case t.stopped == nil:
+			w.Better = append(w.Better, t.cluster.Leader)
+		}
+	}
+	return w, len(w.Better) > 0
+}
+
+// firstFailure returns the position of the first expectation or command that failed.
+func firstFailure(v Verdict, failed error) (at grammar.Pos, ok bool) {
+	var stopped *PlaceError
+	switch {
+	case len(v.Missed) > 0:
+		return v.Missed[0], true
+	case errors.As(failed, &stopped) && errors.As(failed, new(*engine.CommandError)):
+		return stopped.Pos, true
+	}
+	return at, false
+}
+
+// firstLeader returns the winner of the first election, or "".
+func firstLeader(v replay.View) string {
+	for _, m := range v.ByKind(catalog.Election) {
+		if v.Of(m).StateName() == catalog.Won {
+			return m.Node()
+		}
+	}
+	return ""
+}
+
+// upTo returns a scenario without the commands after a position.
+func upTo(f *grammar.File, last grammar.Pos) *grammar.File {
+	commands := slices.DeleteFunc(f.Commands(), func(c grammar.Command) bool { return comparePos(c.Position(), last) > 0 })
+	return &grammar.File{Name: f.Name, Cluster: f.Cluster, Lines: []grammar.Line{{Commands: commands}}}
+}

@@ -1,0 +1,99 @@
+package scenario
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/race"
+	"raftscope/replay"
+)
+
+// again runs the journal of a run.
+func again(t *testing.T, kept *replay.Timeline) *engine.Session {
+	t.Helper()
+	j, err := engine.JournalOf(kept.View())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := engine.Resume(t.Context(), j, engine.SessionOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.Close() })
+	return s
+}
+
+// TestJournalsRunAgain: the journal of a run gives the same run again. After that, all databases
+// contain what the machines show.
+func TestJournalsRunAgain(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
+	}
+	for _, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
+		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			first := runOnce(t, path).verdict
+			s := again(t, first.Kept)
+			if s.Digest().String() != first.Digest {
+				t.Errorf("the journal's run parts at %s", difference(first.Kept, s.Timeline()))
+			}
+			sameDatabases(t, s, parse(t, path).Cluster.NodeNames())
+		})
+	}
+}
+
+// TestInterruptedJournalsRunAgain does the same with interrupted commands.
+func TestInterruptedJournalsRunAgain(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
+	}
+	const lines = `advance 24h ; write leader set x 1 ; advance 24h ; run until count exec DONE >= 100000 ; step 100000
+		hold append n2 ; write leader incr x retry wait ; cut n1 | n2 n3 ; write leader set y 1 x20 wait ; clear 1 ; heal
+		truncate ; stop n2 ; restart n2 ; finish exec@last ; break kind:truncate ; run timeout=20s ; client rate=500 ; step exec@last ; advance 24h`
+	cmds, err := grammar.ParseLine(1, strings.ReplaceAll(lines, "\n", ";"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	interrupted := 0
+	for round := range 6 {
+		s, err := engine.Start(clusterOf(uint64(round)), engine.SessionOptions{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+		if err := s.Do(grammar.Advance{Duration: 5 * time.Second}); err != nil {
+			t.Fatal(err)
+		}
+		for i, cmd := range cmds {
+			ctx, cancel := context.WithTimeout(context.Background(), time.Duration((round*7+i*3)%23)*250*time.Microsecond)
+			err := s.DoContext(ctx, cmd)
+			cancel()
+			var refused *engine.CommandError
+			switch {
+			case errors.Is(err, engine.ErrInterrupted):
+				interrupted++
+			case err != nil && !errors.As(err, &refused):
+				t.Fatalf("%s: %v", cmd, err)
+			}
+		}
+		if other := again(t, s.Timeline()); other.Digest() != s.Digest() {
+			t.Errorf("round %d: the journal's run parts at %s", round, difference(s.Timeline(), other.Timeline()))
+		}
+	}
+	if interrupted < 40 {
+		t.Errorf("only %d commands were interrupted", interrupted)
+	}
+}
+
+func clusterOf(seed uint64) grammar.Cluster {
+	c := grammar.DefaultCluster()
+	c.Seed = seed
+	return c
+}

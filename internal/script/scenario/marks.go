@@ -1,0 +1,73 @@
+package scenario
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+)
+
+// Mark is an expectation that a user has noted while looking at a moment of a run. The moment can be in
+// the middle of a command, or of an instant.
+type Mark struct {
+	Events int     // how many events had happened
+	At     sm.Time // virtual time, which can be later than the last of them
+	Cond   cond.Cond
+}
+
+// placed is a mark at a moment at which a scenario can stop.
+type placed struct {
+	engine.Moment
+	cond   cond.Cond
+	index  int  // among the marks
+	line   int  // it comes during or after this line of the journal; -1 is the cluster
+	splits bool // the line is still running
+}
+
+// place moves marks to the end of their instants, and sorts them. It leaves out those that are outside the
+// journal, or that do not hold.
+func place(j *engine.Journal, marks []Mark) (all []placed) {
+	past, t := j.Past(), j.Past().Timeline()
+	parser := grammar.Parser{Nodes: j.Cluster.NodeNames(), Kinds: grammar.Kinds()}
+	for i, m := range marks {
+		if m.Cond == nil || m.Events < 0 || m.Events > past.Events() || m.At > past.Now() {
+			continue
+		}
+		n := max(1, m.Events)
+		at := max(m.At, t.Event(n-1).At)
+		for n < past.Events() && t.Event(n).At <= at && t.Event(n).Type != sm.Command {
+			n++
+		}
+		if n < past.Events() {
+			at = min(at, t.Event(n).At)
+		}
+		if _, err := parser.Line(1, grammar.Expect{Cond: m.Cond}.String()); err != nil || !t.At(n).Later(at).Holds(m.Cond) {
+			continue
+		}
+		line := sort.Search(len(j.Lines), func(k int) bool { return j.Lines[k].Start.Events >= n }) - 1
+		end := engine.Moment{At: at}
+		if line >= 0 {
+			end = j.Lines[line].End
+		}
+		if n == end.Events && end.At-at < sm.Time(grammar.DurationMin) { // no command could wait for the rest
+			at = end.At
+		}
+		all = append(all, placed{Moment: engine.Moment{At: at, Events: n}, cond: m.Cond, index: i, line: line, splits: at < end.At})
+	}
+	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Or(cmp.Compare(a.Events, b.Events), cmp.Compare(a.At, b.At)) })
+	return all
+}
+
+// leftOf returns the marks that were not kept.
+func leftOf(marks []Mark, kept []placed) (left []Mark) {
+	for i, m := range marks {
+		if !slices.ContainsFunc(kept, func(p placed) bool { return p.index == i }) {
+			left = append(left, m)
+		}
+	}
+	return left
+}

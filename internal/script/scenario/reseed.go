@@ -1,0 +1,66 @@
+package scenario
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+
+	"raftscope/internal/grammar"
+)
+
+// NoSeedError says that a scenario fails with all seeds that were tried.
+type NoSeedError struct {
+	Last  uint64 // the seeds were the scenario's own, and 1 to Last
+	Best  uint64 // the first one that got furthest
+	Alike int    // how many others got as far
+	Why   string // Best failed
+}
+
+// Error returns one line.
+func (e *NoSeedError) Error() string {
+	best := fmt.Sprintf("Seed %d gets furthest", e.Best)
+	if e.Alike > 0 {
+		best += fmt.Sprintf(", like %d more", e.Alike)
+	}
+	return fmt.Sprintf("no seed up to %d works. %s: %s", e.Last, best, e.Why)
+}
+
+// Reseed returns the first seed with which a scenario passes. It tries the scenario's own, and then 1 to last. If there is
+// none, the error is a *NoSeedError. progress gets the number of seeds that have failed so far.
+func Reseed(ctx context.Context, f *grammar.File, last uint64, progress func(failed int)) (uint64, error) {
+	if f.Cluster.Wall {
+		return 0, errors.New("a seed does not decide what happens on the wall clock, expected a scenario in virtual time")
+	}
+	clusters := []grammar.Cluster{f.Cluster}
+	for seed := uint64(1); seed <= last; seed++ {
+		if c := f.Cluster; seed != c.Seed {
+			c.Seed = seed
+			clusters = append(clusters, c)
+		}
+	}
+	none, furthest, failed := &NoSeedError{Last: last}, grammar.Pos{}, 0
+	for t := range trials(ctx, f, clusters) {
+		if t.err != nil || t.passed() {
+			return t.cluster.Seed, t.err
+		}
+		reached, why := grammar.Pos{Line: math.MaxInt}, "all expectations hold, but "+t.broken
+		if t.stopped != nil {
+			reached, why = t.stopped.Pos, t.stopped.Error()
+		}
+		switch order := comparePos(reached, furthest); {
+		case order > 0:
+			furthest, none.Best, none.Alike, none.Why = reached, t.cluster.Seed, 0, why
+		case order == 0:
+			none.Alike++
+		}
+		failed++
+		progress(failed)
+	}
+	return 0, none
+}
+
+func comparePos(a, b grammar.Pos) int {
+	return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))
+}

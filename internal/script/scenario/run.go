@@ -1,0 +1,370 @@
+package scenario
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/internal/memory"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+)
+
+// Options of a run.
+type Options struct {
+	Print grammar.PrintOptions // defaults for print commands
+	Pause time.Duration        // see engine.SessionOptions
+	Out   sm.Sink              // also receives all events; may be nil
+
+	// Files is a folder that does not exist yet, or empty. It gets each node's data folder and log, as they are at the end.
+	Files string
+
+	// Explain prints a sentence for each instant, with the reasons, instead of only the notable
+	// events.
+	Explain bool
+
+	failFast bool // an expectation that fails ends the run, like an error
+}
+
+// Verdict is the result of a run.
+type Verdict struct {
+	Expectations int             // all of them
+	Failed       int             // expectations that did not hold
+	Missed       []grammar.Pos   // their positions
+	Broken       int             // all violations
+	Violations   int             // violations that the scenario does not expect
+	History      history.Verdict // of the client calls
+	Anomaly      bool            // the scenario expects that they are not linearizable
+	Digest       string
+	Events       int
+	Status       engine.Status
+	Kept         *replay.Timeline // the run
+
+	Diagnoses []finding.Diagnosis // which bugs explain the violations
+
+	missedAfter int // events before the first expectation that failed
+}
+
+// OK reports whether all expectations held, all violations were expected, and the history is
+// linearizable or was expected not to be.
+func (v Verdict) OK() bool {
+	return v.Failed == 0 && v.Violations == 0 && (v.History.OK() || v.Anomaly)
+}
+
+// PlaceError is an error with its position in the file.
+type PlaceError struct {
+	File string
+	Pos  grammar.Pos
+	Err  error
+}
+
+// Error returns "FILE:LINE:COLUMN: what is wrong".
+func (e *PlaceError) Error() string {
+	return frames.Clean(fmt.Sprintf("%s:%d:%d: %s", e.File, e.Pos.Line, e.Pos.Column, e.Err))
+}
+
+func (e *PlaceError) Unwrap() error { return e.Err }
+
+// Run runs a scenario and writes its transcript. The first error of a command ends the run, as a
+// *PlaceError. A failed expectation does not. When ctx ends, the run ends at once.
+func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verdict, error) {
+	if err := CheckClock(f, opt); err != nil {
+		return Verdict{}, err
+	}
+	s, err := engine.Start(f.Cluster, engine.SessionOptions{Pause: opt.Pause, Out: opt.Out, Base: filepath.Dir(f.Name), Reads: grammar.FilesRead(f.Commands())})
+	if err != nil {
+		return Verdict{}, err
+	}
+	defer s.Close()
+	stop := context.AfterFunc(ctx, s.Interrupt)
+	defer stop()
+	r := &runner{ctx: ctx, session: s, file: f, opt: opt, w: newTranscript(out)}
+	err = r.run()
+	if err == nil && opt.Files != "" {
+		err = saveFiles(s, f.Cluster.NodeNames(), opt.Files)
+	}
+	if e := s.Close(); err == nil {
+		err = e
+	}
+	v := r.verdict
+	v.Broken, v.Violations = r.broken()
+	v.Digest, v.Events, v.Status, v.Kept = s.Digest().String(), s.Timeline().Events(), s.Status(), s.Timeline()
+	if errors.Is(err, context.Canceled) || errors.Is(err, memory.ErrFull) { // the checks below need memory too
+		r.w.stopped(err)
+		return v, err
+	}
+	h := history.Of(s.Timeline().View())
+	v.History, v.Anomaly = h.Check(), slices.Contains(r.expects, cond.Linearizability)
+	r.w.history(v.History)
+	v.Diagnoses = finding.DiagnoseChecked(s.Timeline().View(), v.History)
+	r.w.diagnoses(v.Diagnoses)
+	if err != nil {
+		r.w.stopped(err)
+		return v, err
+	}
+	r.w.unused(v.Status.Rules)
+	r.clients()
+	r.w.end(v)
+	return v, r.w.err
+}
+
+type runner struct {
+	ctx        context.Context
+	session    *engine.Session
+	file       *grammar.File
+	opt        Options
+	w          *transcript
+	verdict    Verdict
+	told       int      // events printed so far
+	toldBroken int      // violations printed so far
+	expects    []string // rules that the scenario expects to be broken; "" means any
+	planned    bool     // the command is a plan, whose commands are printed
+}
+
+func (r *runner) run() error {
+	for _, line := range r.file.Lines {
+		r.w.line(line)
+		for _, cmd := range line.Commands {
+			if err := r.command(cmd); err != nil {
+				return &PlaceError{File: r.file.Name, Pos: cmd.Position(), Err: err}
+			}
+			if r.w.err != nil && r.opt.Out == nil { // the recording continues without a transcript
+				return r.w.err
+			}
+		}
+	}
+	return r.recordTime()
+}
+
+func (r *runner) command(cmd grammar.Command) error {
+	switch c := cmd.(type) {
+	case grammar.Cluster:
+		r.narrate()
+		return nil
+	case grammar.Expect:
+		return r.expect(c)
+	case grammar.Print:
+		return r.print(c)
+	}
+	before, rules := r.session.Timeline().Events(), r.session.Status().Rules
+	_, r.planned = cmd.(grammar.Truncate)
+	err := r.session.Do(cmd)
+	if ctxErr := r.ctx.Err(); ctxErr != nil {
+		return ctxErr
+	}
+	if step, ok := cmd.(grammar.Step); ok && step.N > 0 && !r.opt.Explain {
+		r.steps(before)
+	} else {
+		r.narrate()
+	}
+	if errors.Is(err, engine.ErrDied) {
+		return err
+	}
+	r.stop(cmd)
+	if c, ok := cmd.(grammar.Fault); ok && err == nil {
+		r.ruleNumber(c)
+	}
+	if _, ok := cmd.(grammar.Clear); ok {
+		r.cleared(rules)
+	}
+	if movesTime(cmd) {
+		r.w.at(r.session.Status().At)
+	}
+	if c, ok := cmd.(grammar.Break); ok && err == nil {
+		r.isSet(c)
+	}
+	return err
+}
+
+// clients summarizes the calls of background clients, and retries.
+func (r *runner) clients() {
+	var b strings.Builder
+	r.session.Timeline().View().ClientsText(&b) // a Builder never fails
+	for line := range strings.Lines(b.String()) {
+		r.w.summary(strings.TrimSuffix(line, "\n"))
+	}
+}
+
+// expect checks a condition.
+func (r *runner) expect(c grammar.Expect) error {
+	r.verdict.Expectations++
+	t := r.session.Timeline()
+	holds, saw := history.Expect(t.View(), c.Cond)
+	if holds {
+		r.expects = append(r.expects, cond.Expects(c.Cond, t.View().Holds)...)
+		r.w.say("ok")
+		return nil
+	}
+	r.verdict.Failed++
+	r.verdict.missedAfter = cmp.Or(r.verdict.missedAfter, t.Events())
+	r.verdict.Missed = append(r.verdict.Missed, c.Position())
+	failure := fmt.Sprintf("FAILED at %s:%d:%d: %s", r.file.Name, c.Line, c.Column, saw)
+	r.w.say("%s", failure)
+	r.w.failure = cmp.Or(r.w.failure, failure)
+	if r.opt.failFast {
+		return fmt.Errorf("expected %q, but %s", c.Cond, saw)
+	}
+	return nil
+}
+
+// narrate prints the notable events since the last call.
+func (r *runner) narrate() {
+	t := r.session.Timeline()
+	defer r.tellBroken(t.View())
+	if r.opt.Explain {
+		r.explain(t)
+		return
+	}
+	for ; r.told < t.Events(); r.told++ {
+		e := t.Event(r.told)
+		r.tellBroken(t.At(r.told).Later(e.At))
+		if e.Type == sm.Command && r.planned && !strings.HasPrefix(e.Text, "note ") {
+			r.w.event(e.At, "> "+e.Text)
+		} else if text := narrate.Line(t, r.told); text != "" {
+			r.w.event(e.At, text)
+		}
+	}
+}
+
+// explain prints a sentence for each instant since the last call.
+func (r *runner) explain(t *replay.Timeline) {
+	for from := r.told; from < t.Events(); from = r.told {
+		_, r.told = narrate.Bounds(t, from)
+		for part := range narrate.Parts(t, from, r.told) {
+			e := t.Event(part.From)
+			r.tellBroken(t.At(part.From).Later(e.At))
+			if !part.Command {
+				r.explainPart(t, part.From, part.To)
+			} else if r.planned {
+				r.w.event(e.At, "> "+e.Text)
+			} else if text := narrate.Line(t, part.From); text != "" {
+				r.w.event(e.At, text)
+			}
+		}
+	}
+}
+
+// explainPart explains the events from (included) to (excluded). Notes with plans are printed as
+// they are, because they can be long.
+func (r *runner) explainPart(t *replay.Timeline, from, to int) {
+	for i := from; r.planned && i < to; i++ {
+		if t.Event(i).Type != sm.Note {
+			continue
+		}
+		if i > from {
+			r.explainPart(t, from, i)
+		}
+		if text := narrate.Line(t, i); text != "" {
+			r.w.event(t.Event(i).At, text)
+		}
+		from = i + 1
+	}
+	if text := narrate.Instant(t, from, to); text != "" {
+		r.w.event(t.Event(from).At, text)
+	}
+}
+
+// steps prints all events of a step.
+func (r *runner) steps(from int) {
+	t := r.session.Timeline()
+	for i := from; i < t.Events(); i++ {
+		e := t.Event(i)
+		r.tellBroken(t.At(i).Later(e.At))
+		if r.visible(e) {
+			r.w.event(e.At, t.Describe(i, r.opt.Print.Real))
+		}
+	}
+	r.tellBroken(t.View())
+	r.told = t.Events()
+}
+
+// visible reports whether steps prints an event. It leaves out commands, raft's log and real
+// durations.
+func (r *runner) visible(e sm.Event) bool {
+	real := e.Type == sm.Attributed && sm.IsReal(e.Key)
+	return e.Type != sm.Command && e.Type != sm.Log && (!real || r.opt.Print.Real)
+}
+
+// transcript writes the output of a run. It keeps the writer's first error.
+type transcript struct {
+	failure string // of the first expectation that failed
+	w       io.Writer
+	err     error
+}
+
+func newTranscript(w io.Writer) *transcript { return &transcript{w: w} }
+
+func (t *transcript) printf(format string, args ...any) {
+	if t.err == nil {
+		_, t.err = fmt.Fprintf(t.w, format, args...)
+	}
+}
+
+// line repeats a line of the scenario. Commands get a prompt.
+func (t *transcript) line(l grammar.Line) {
+	text := frames.Clean(strings.TrimRight(l.Text, " \t"))
+	if len(l.Commands) > 0 {
+		text = "> " + text
+	}
+	t.printf("%s\n", text)
+}
+
+// indent begins each line that a command prints.
+const indent = "  "
+
+// say writes one line without control characters.
+func (t *transcript) say(format string, args ...any) {
+	t.printf("%s%s\n", indent, frames.Clean(fmt.Sprintf(format, args...)))
+}
+
+func (t *transcript) event(at sm.Time, text string) { t.say("%s  %s", replay.Seconds(at), text) }
+
+func (t *transcript) at(now sm.Time) { t.say("%s  now", replay.Seconds(now)) }
+
+// history prints whether the client calls are linearizable.
+func (t *transcript) history(v history.Verdict) {
+	for _, line := range v.Lines() {
+		t.printf("= %s\n", frames.Clean(line))
+	}
+}
+
+// stopped ends the transcript after an error.
+func (t *transcript) stopped(err error) {
+	if errors.Is(err, context.Canceled) {
+		t.printf("= interrupted\n")
+		return
+	}
+	t.printf("= stopped: %s\n", frames.Clean(err.Error()))
+}
+
+// summary writes a line above the verdict.
+func (t *transcript) summary(text string) { t.printf("= %s\n", frames.Clean(text)) }
+
+// end ends the transcript with the verdict.
+func (t *transcript) end(v Verdict) {
+	verdict := "nothing expected"
+	switch {
+	case v.Failed > 0:
+		verdict = fmt.Sprintf("%d of %d expectations FAILED", v.Failed, v.Expectations)
+	case v.Expectations > 0:
+		verdict = fmt.Sprintf("%d of %d expectations met", v.Expectations, v.Expectations)
+	}
+	verdict += brokenText(v)
+	if t.failure != "" { // it may be hundreds of lines above
+		t.summary(t.failure)
+	}
+	t.printf("= %s; %d events, digest %s\n", verdict, v.Events, v.Digest)
+}

@@ -1,0 +1,107 @@
+package scenario
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/repo"
+)
+
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+var scenarios = repo.Root + "/testdata/scenarios"
+
+func parse(t *testing.T, path string) *grammar.File {
+	t.Helper()
+	in, err := os.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	f, err := grammar.ParseFile(filepath.Base(path), in)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
+
+// ran is a run of a scenario file. Several tests share it.
+type ran struct {
+	verdict    Verdict
+	transcript string
+	err        error
+}
+
+// ranOnce has the runs by path. The tests of this package do not run in parallel.
+var ranOnce = map[string]ran{}
+
+func runOnce(t *testing.T, path string) ran {
+	t.Helper()
+	r, ok := ranOnce[path]
+	if !ok {
+		var out bytes.Buffer
+		r.verdict, r.err = Run(context.Background(), parse(t, path), &out, Options{})
+		r.transcript = out.String()
+		ranOnce[path] = r
+	}
+	return r
+}
+
+func isLesson(path string) bool { return filepath.Base(filepath.Dir(path)) == "lessons" }
+
+// overridesRaft reports whether an operator does something that raft's promises do not cover.
+// Then the schedule decides which of them break.
+func overridesRaft(f *grammar.File) bool {
+	return slices.ContainsFunc(f.Commands(), func(cmd grammar.Command) bool {
+		switch cmd.(type) {
+		case grammar.Recover, grammar.Restore, grammar.Address:
+			return true
+		}
+		return false
+	})
+}
+
+// TestScenarios compares the transcript of each scenario with its golden file.
+func TestScenarios(t *testing.T) {
+	for _, path := range golden.Scenarios(t) {
+		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			if race.Enabled && isLesson(path) {
+				t.Skip("lessons need their seed, and use nothing that the scenarios do not")
+			}
+			r := runOnce(t, path)
+			v, err := r.verdict, r.err
+			if race.Enabled {
+				// The race detector makes Go's scheduler random, so each run is different. It must
+				// still break no rule and have no races.
+				var place *PlaceError
+				if err != nil && !errors.As(err, &place) || v.Violations > 0 && !overridesRaft(parse(t, path)) {
+					t.Errorf("%d violations, %v", v.Violations, err)
+				}
+				return
+			}
+			if err != nil {
+				t.Errorf("%v", err)
+			}
+			if !v.OK() {
+				t.Errorf("%d expectations failed, %d violations", v.Failed, v.Violations)
+			}
+			if damage := v.Kept.Damage(); damage.Events > 0 {
+				t.Errorf("the timeline left out %d events: %v", damage.Events, damage.Reasons)
+			}
+			golden.Same(t, strings.TrimSuffix(path, ".txt")+".golden", r.transcript)
+		})
+	}
+}

@@ -1,0 +1,160 @@
+package scenario
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftscope/engine"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// draftsMax is how many scenarios Story tries. Each one is plainer than the one before.
+const draftsMax = 3
+
+// Story returns a scenario that gives the events of a journal, apart from the commands themselves. Each
+// mark becomes an expect at its moment. left has the marks for which that is impossible, mostly because
+// they do not hold there. Story has run the scenario to check all this, and opt.Out got no events.
+//
+// The scenario expects the violations of the run, so it passes. It only fails if the client calls are not
+// linearizable, and then a comment says so.
+//
+// Story fails with engine.ErrDiverged if the journal or the scenario gives other events.
+func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.SessionOptions) (text string, left []Mark, err error) {
+	base, err := filepath.Abs(opt.Base)
+	if err != nil {
+		return "", nil, fmt.Errorf("find the folder %s: %w", opt.Base, err)
+	}
+	lines, err := endsOf(ctx, j, opt)
+	for try := 1; try < engine.TriesMax && errors.Is(err, engine.ErrDiverged); try++ {
+		lines, err = endsOf(ctx, j, opt)
+	}
+	if err != nil {
+		return "", nil, err
+	}
+	kept := place(j, marks)
+	for plain := 0; ; {
+		d := draft{journal: j, base: base, plain: plain > 0}
+		text = d.write(lines, kept)
+		v, err := runDraft(ctx, text, j.Past(), opt)
+		switch {
+		case ctx.Err() != nil:
+			return "", nil, ctx.Err()
+		case err != nil && plain == draftsMax-1:
+			return "", nil, fmt.Errorf("the run cannot be written as a scenario: %w. Save it as a recording instead", err)
+		case err != nil:
+			if plain++; plain == draftsMax-1 { // perhaps a command cannot be split
+				kept = slices.DeleteFunc(kept, func(m placed) bool { return m.splits })
+			}
+		case v.Failed > 0:
+			if kept, err = d.without(kept, v.Missed); err != nil {
+				return "", nil, err
+			}
+		default:
+			if !v.History.OK() && !v.Anomaly {
+				text += "# This scenario fails, because the client calls are not linearizable.\n"
+			}
+			return text, leftOf(marks, kept), nil
+		}
+	}
+}
+
+// ended is a line of a journal, and how it ended.
+type ended struct {
+	engine.Line
+	failed      bool   // it was refused, or it timed out
+	interrupted bool   // by the user, or by the end of the journal
+	breakpoint  string // the condition of the breakpoint that matched, or ""
+}
+
+// endsOf runs a journal to see how each line ends. Journal.Rerun would not tell about breakpoints.
+func endsOf(ctx context.Context, j *engine.Journal, opt engine.SessionOptions) (all []ended, err error) {
+	same := &sameEvents{past: j.Past()}
+	opt.Out = same
+	opt.Reads = j.Files()
+	s, err := engine.Start(j.Cluster, opt)
+	if err != nil {
+		return nil, err
+	}
+	defer s.Close()
+	defer context.AfterFunc(ctx, s.Kill)()
+	for _, line := range j.Lines {
+		err := s.DoUntil(line.Command, line.End)
+		e := ended{Line: line, failed: errors.As(err, new(*engine.CommandError)), interrupted: errors.Is(err, engine.ErrInterrupted)}
+		switch stop := s.Stop(); {
+		case ctx.Err() != nil:
+			return nil, ctx.Err()
+		case err != nil && !e.failed && !e.interrupted:
+			return nil, err
+		case stop != nil && stop.Break > 0:
+			e.breakpoint = stop.Cond
+		}
+		all = append(all, e)
+	}
+	return all, same.end()
+}
+
+// runDraft runs a scenario. It fails at the first event that differs from the past.
+func runDraft(ctx context.Context, text string, past replay.View, opt engine.SessionOptions) (Verdict, error) {
+	file, err := grammar.ParseFile("scenario", strings.NewReader(text))
+	if err != nil {
+		return Verdict{}, err
+	}
+	same := &sameEvents{past: past}
+	v, err := Run(ctx, file, io.Discard, Options{Pause: opt.Pause, Out: same})
+	if err != nil {
+		return v, err
+	}
+	return v, same.end()
+}
+
+// sameEvents compares events with those of an earlier run. It ignores commands, and the numbers of events.
+type sameEvents struct {
+	past replay.View
+	next int // the position in past
+}
+
+// Take implements sm.Sink.
+func (s *sameEvents) Take(events []sm.Event) error {
+	for _, e := range events {
+		if e.Type == sm.Command {
+			continue
+		}
+		want, ok := s.expected()
+		switch e.Seq = want.Seq; {
+		case ok && sm.SameEvent(e, want):
+			s.next++
+		case ok || e.At > s.past.Now(): // a recording can be cut off in the middle of an instant
+			return s.diverged()
+		}
+	}
+	return nil
+}
+
+// expected returns the next event that is no command.
+func (s *sameEvents) expected() (e sm.Event, ok bool) {
+	for ; s.next < s.past.Events(); s.next++ {
+		if e := s.past.Timeline().Event(s.next); e.Type != sm.Command {
+			return e, true
+		}
+	}
+	return sm.Event{}, false
+}
+
+// end fails if events are missing.
+func (s *sameEvents) end() error {
+	if _, ok := s.expected(); ok {
+		return s.diverged()
+	}
+	return nil
+}
+
+func (s *sameEvents) diverged() error {
+	return fmt.Errorf("%w from event %d on", engine.ErrDiverged, s.next+1)
+}

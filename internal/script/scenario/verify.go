@@ -1,0 +1,57 @@
+package scenario
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Verification counts the runs that were equal to the first.
+type Verification struct {
+	Runs, Equal int
+	Digest      string // of the first run
+}
+
+// Verify runs a scenario n times. The first run's transcript goes to first. For each run
+// that differs from it, out gets a line that says where. Verify stops at the first error of
+// a run.
+func Verify(ctx context.Context, f *grammar.File, n int, first, out io.Writer, opt Options) (Verdict, Verification, error) {
+	verdict, err := Run(ctx, f, first, opt)
+	if err != nil {
+		return verdict, Verification{}, err
+	}
+	v := Verification{Runs: 1, Equal: 1, Digest: verdict.Digest}
+	for v.Runs < n {
+		again, err := Run(ctx, f, io.Discard, opt)
+		if err != nil {
+			return verdict, v, fmt.Errorf("run %d of %d: %w", v.Runs+1, n, err)
+		}
+		v.Runs++
+		if again.Digest == verdict.Digest {
+			v.Equal++
+			continue
+		}
+		fmt.Fprintf(out, "run %d differs from the first at %s\n", v.Runs, difference(verdict.Kept, again.Kept))
+	}
+	return verdict, v, nil
+}
+
+// difference describes the first event that differs between two runs.
+func difference(a, b *replay.Timeline) string {
+	i := 1
+	for i < a.Events() && i < b.Events() && sm.SameEvent(a.Event(i), b.Event(i)) {
+		i++
+	}
+	in := func(t *replay.Timeline) string {
+		if i >= t.Events() {
+			return "the end"
+		}
+		return strings.TrimSpace(replay.Seconds(t.Event(i).At)) + " " + t.Describe(i, false)
+	}
+	return fmt.Sprintf("event %d: %s, instead of %s", i+1, in(b), in(a))
+}

@@ -1,0 +1,139 @@
+package join
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"raftscope/internal/servers/calls"
+	"raftscope/replay/frames"
+)
+
+// life is what the files have of one call of raft.NewRaft.
+type life struct {
+	number  int // in the order in which the lives were found
+	server  *server
+	batches []entry // by number, without duplicates
+	found   []entry // by a scan; the survey moves them to batches
+
+	survey
+	clock  clock
+	group  *group
+	tied   bool      // messages tie it to another life
+	grew   time.Time // when its last batch was found
+	listed bool      // it is in Run.lives
+	ending Ending    // of its last stretch
+}
+
+// entry describes a batch, and says where it is.
+type entry struct {
+	file        *file
+	offset      int64
+	length, sum uint32 // of the frame; sum is the checksum of its payload
+
+	number    uint64
+	at, until time.Duration
+	wall      time.Duration // since 1970
+	after     calls.After
+	stop      calls.Stop
+
+	before, dropped uint64 // Head.Operations and Head.Dropped
+	oldest, newest  uint64 // the indexes in the log
+	operations      uint32 // how many begin in it; set by the survey
+}
+
+// wallMax keeps sums and differences of wall clocks far from an overflow.
+const wallMax = 150 * 365 * 24 * time.Hour
+
+// addBatch adds a batch to its life. e says where it is.
+func (r *Run) addBatch(b *calls.Batch, e entry) error {
+	key := lifeKey{b.Server.ID, b.Life}
+	l := r.lifeOf[key]
+	switch {
+	case r.batches == batchesMax:
+		return fmt.Errorf("%w: more than %d batches. Open fewer files", frames.ErrTooLarge, batchesMax)
+	case l == nil && len(r.lifeOf) == livesMax:
+		return fmt.Errorf("%w: more than %d starts of servers. Open fewer files", frames.ErrTooLarge, livesMax)
+	case l == nil:
+		s, err := r.roster.recorded(b.Server)
+		if err != nil {
+			return err
+		}
+		l = &life{number: len(r.lifeOf), server: s}
+		r.lifeOf[key] = l
+	}
+	if l.grew = r.polled; !l.listed {
+		l.listed, r.lives, l.server.lives = true, append(r.lives, l), append(l.server.lives, l)
+	}
+	e.number, e.at, e.until, e.after, e.before, e.dropped = b.Number, b.At, b.Until, b.After, b.Operations, b.Dropped
+	e.oldest, e.newest, e.stop = b.State.First, b.State.End, b.Stop
+	e.wall = min(max(time.Duration(b.Wall.UnixNano()), 0), wallMax)
+	l.found = append(l.found, e)
+	r.batches++
+	e.file.batches++
+	r.roster.addFile(l.server, e.file.path)
+	return nil
+}
+
+type lifeKey struct {
+	server calls.ServerID
+	life   calls.Life
+}
+
+// takeFound returns the batches that scans have found since the last call, in order. Of two copies, the longer one is first.
+func (l *life) takeFound() []entry {
+	found := l.found
+	l.found = nil
+	slices.SortStableFunc(found, func(a, b entry) int { return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(b.until, a.until)) })
+	return found
+}
+
+func (l *life) first() *entry { return &l.batches[0] }
+func (l *life) last() *entry  { return &l.batches[len(l.batches)-1] }
+
+func (l *life) path() string { return frames.Clean(l.first().file.path) }
+
+// begin and end return the times of the life's first and last step on the axis.
+func (l *life) begin() time.Duration { return l.clock.at(l.first().at) }
+func (l *life) end() time.Duration   { return l.clock.at(l.last().until) }
+
+// near returns the index of the last batch that begins at or before a time of the life, or 0.
+func (l *life) near(own time.Duration) int {
+	i, _ := slices.BinarySearchFunc(l.batches, own+1, func(e entry, t time.Duration) int { return cmp.Compare(e.at, t) })
+	return max(i-1, 0)
+}
+
+// wall returns the server's wall clock at a time of the life.
+func (l *life) wall(own time.Duration) time.Duration {
+	e := &l.batches[l.near(own)]
+	return e.wall + own - e.at
+}
+
+// continues reports whether next is in the same stretch as e, the batch before it.
+func (e *entry) continues(next *entry) bool {
+	return next.number == e.number+1 && next.after == calls.AfterBatch && (next.dropped == e.dropped || e.lost(next) == 0)
+}
+
+// lost returns how many operations are missing between e and next.
+func (e *entry) lost(next *entry) uint64 {
+	return next.before - min(next.before, e.before+uint64(e.operations))
+}
+
+// gap says why a stretch ends with batch i, which is not the last one.
+func (l *life) gap(i int) Ending {
+	e, next := &l.batches[i], &l.batches[i+1]
+	if next.number == e.number+1 {
+		switch next.after {
+		case calls.AfterOff:
+			return Off
+		case calls.AfterSample:
+			return Sampled
+		}
+	}
+	// The recorder learns of a failed write later, when it has already begun other batches.
+	if l.batches[max(l.near(next.until+time.Second), i+1)].dropped > e.dropped {
+		return Dropped
+	}
+	return Missing
+}

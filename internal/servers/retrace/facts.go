@@ -1,0 +1,92 @@
+package retrace
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"raftscope/internal/servers/join"
+	"raftscope/replay/frames"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// factsEvery is how often the counts of the servers are updated, in the time of the run.
+const factsEvery = sm.Time(5 * time.Second)
+
+// facts records what the join has found out, so that a merged recording keeps it. replay.JoinReader reads it.
+type facts struct {
+	source  Source
+	buffer  *sm.Buffer
+	join    *sm.Machine
+	servers map[string]*serverFacts
+	warned  map[string]bool
+	at      sm.Time // of the last update
+}
+
+type serverFacts struct {
+	machine *sm.Machine
+	said    join.Server
+}
+
+// newFacts records the first events of a run.
+func newFacts(buffer *sm.Buffer, source Source) *facts {
+	f := &facts{source: source, buffer: buffer, servers: map[string]*serverFacts{}, warned: map[string]bool{}}
+	f.join = buffer.Born(catalog.Join, 0, 0, "", "")
+	f.join.AttrText(catalog.AttrStart, source.Start().UTC().Format(time.RFC3339Nano))
+	f.update(0)
+	return f
+}
+
+// update records what has changed.
+func (f *facts) update(now sm.Time) {
+	f.at = now
+	for _, s := range f.source.Servers() {
+		if f.servers[s.Node] == nil {
+			state := catalog.ServerRecorded
+			if len(s.Files) == 0 {
+				state = catalog.ServerMentioned
+			}
+			f.servers[s.Node] = &serverFacts{machine: f.buffer.BornOf(f.join, catalog.Joins, catalog.JoinedServer, state, 0, s.Node, "")}
+		}
+		f.servers[s.Node].update(s)
+	}
+	for _, warning := range f.source.Warnings() {
+		if !f.warned[warning] {
+			f.warned[warning] = true
+			f.join.AttrText(catalog.AttrWarning, warning)
+		}
+	}
+}
+
+func (f *serverFacts) update(s join.Server) {
+	m, was := f.machine, f.said
+	f.said = s
+	if len(s.Files) > 0 && m.State() == catalog.ServerMentioned {
+		m.Move(catalog.ServerRecorded)
+	}
+	text := func(key, now, before string) {
+		if now != before {
+			m.AttrText(key, now)
+		}
+	}
+	number := func(key string, now, before int64) {
+		if now != before {
+			m.Attr(key, now)
+		}
+	}
+	text(catalog.AttrID, string(s.ID), string(was.ID))
+	text(catalog.AttrAddress, s.Address, was.Address)
+	for _, path := range s.Files {
+		if !slices.Contains(was.Files, path) {
+			m.AttrText(catalog.AttrFile, frames.Clean(path))
+		}
+	}
+	text(catalog.AttrClockOf, s.ClockOf, was.ClockOf)
+	number(catalog.AttrAhead, int64(s.Ahead), int64(was.Ahead))
+	number(catalog.AttrDrift, int64(math.Round(1000*s.Drift)), int64(math.Round(1000*was.Drift)))
+	number(catalog.AttrMargin, int64(s.Margin), int64(was.Margin))
+	number(catalog.AttrReceived, int64(s.Received), int64(was.Received))
+	number(catalog.AttrUnlinked, int64(s.Unlinked), int64(was.Unlinked))
+	number(catalog.AttrLost, int64(s.Lost), int64(was.Lost))
+}

@@ -1,0 +1,127 @@
+// Package retrace turns the recordings of real servers into the events of a run.
+//
+// A server only records raft's calls. This package repeats them for a probe, as if raft ran here. So a real cluster has the same
+// machines and links as a simulated one, from the same code.
+package retrace
+
+import (
+	"context"
+	"iter"
+	"slices"
+	"time"
+
+	"raftscope/internal/servers/calls"
+	"raftscope/internal/servers/join"
+	"raftscope/sm"
+)
+
+// Source is the joined recordings. The methods are those of join.Run.
+type Source interface {
+	Start() time.Time
+	Servers() []join.Server
+	Warnings() []string
+	Node(calls.ServerID) string
+	Steps(context.Context) iter.Seq2[join.Step, error]
+}
+
+const (
+	// flushSteps is how many steps are passed to the sink together. A step counts once more for each flushEffort of its effort,
+	// and for each entry that it stores.
+	flushSteps  = 1024
+	flushEffort = 8
+	// instantMax is how many of those an instant can have before it is split. Raft's have a few calls.
+	instantMax = 8 * flushSteps
+)
+
+// Events passes the events of a run to sink. Their kinds are catalog.JoinedSpecs. It fails with the error of the source or the sink,
+// or with frames.ErrTooLarge.
+func Events(ctx context.Context, source Source, sink sm.Sink) error {
+	r := &run{source: source, nodes: map[string]*node{}}
+	r.tracker = sm.NewTracker(sm.Options{Clock: &r.clock, Sink: sink})
+	for _, s := range source.Servers() {
+		r.names = append(r.names, s.Node)
+	}
+	facts := newFacts(r.tracker.Buffer("", 0), source)
+	waiting := 0
+	for step, err := range source.Steps(ctx) {
+		if err != nil {
+			r.tracker.Flush() // the first error is the better one
+			return err
+		}
+		// An instant of raft is never split, because rules judge its end.
+		if step.Stretch == nil || r.clock.advance(step) && waiting >= flushSteps || waiting >= instantMax {
+			if r.clock.now >= facts.at+factsEvery {
+				facts.update(r.clock.now)
+			}
+			if _, err := r.tracker.Flush(); err != nil {
+				return err
+			}
+			waiting = 0
+		}
+		if step.Stretch != nil {
+			effort, err := r.take(step)
+			if err != nil {
+				r.tracker.Flush() // as above
+				return err
+			}
+			waiting += 1 + effort/flushEffort + stores(step.Call)
+		}
+	}
+	facts.update(r.clock.now)
+	_, err := r.tracker.Flush()
+	return err
+}
+
+// run is the state of Events.
+type run struct {
+	source  Source
+	tracker *sm.Tracker
+	clock   clock
+	names   []string
+	nodes   map[string]*node
+	writes  int64 // so far, on all servers
+	effort  int64 // beyond what the steps so far allow
+}
+
+// node is a server.
+type node struct {
+	lives  uint32
+	life   *life // nil between two stretches
+	before *life // the last one that has ended; its requests can still arrive
+}
+
+// take repeats a step, and returns its effort. It fails like life.spend.
+func (r *run) take(step join.Step) (effort int, err error) {
+	n := r.nodes[step.Stretch.Node]
+	if n == nil {
+		n = &node{}
+		r.nodes[step.Stretch.Node] = n
+	}
+	switch {
+	case step.Phase == join.Begins:
+		if n.before == nil || n.before.stretch.Head.Life != step.Stretch.Head.Life {
+			n.lives++
+		}
+		n.life = r.begin(step.Stretch, n.lives)
+	case n.life == nil:
+	case step.Phase == join.Ends:
+		n.life.end()
+		n.life, n.before = nil, n.life
+	default:
+		return n.life.spend(step)
+	}
+	return 0, nil
+}
+
+// lifeOf returns the life of a stretch, or nil if that ended long ago.
+func (r *run) lifeOf(s *join.Stretch) *life {
+	if s == nil || r.nodes[s.Node] == nil {
+		return nil
+	}
+	n := r.nodes[s.Node]
+	both := []*life{n.life, n.before}
+	if i := slices.IndexFunc(both, func(l *life) bool { return l != nil && l.stretch == s }); i >= 0 {
+		return both[i]
+	}
+	return nil
+}

@@ -1,0 +1,19 @@
+package servertest
+
+import (
+	"testing"
+
+	"raftscope/internal/servers/retrace"
+	"raftscope/replay"
+	"raftscope/replay/load"
+)
+
+// Join joins the recordings of servers into one run.
+func Join(t testing.TB, paths ...string) *replay.Timeline {
+	t.Helper()
+	l := load.From(retrace.Files{Paths: paths})
+	if err := l.Run(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	return l.Timeline()
+}

@@ -1,0 +1,45 @@
+// Package dialog has everything that opens as a band at the bottom of the screen: the prompt,
+// menus, help and questions.
+//
+// A dialog changes nothing itself. It returns an Action, which the cockpit carries out.
+package dialog
+
+import (
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// Dialog receives all keys while it is the uppermost dialog.
+type Dialog interface {
+	// Key handles a key. key is its name ("esc", "enter", "a"), and text the
+	// characters that it types, if any.
+	Key(key, text string) Result
+	// Paste handles pasted text, which may contain anything.
+	Paste(text string) Result
+	// Click handles a click at a position on the screen. Wheel scrolls, down if
+	// lines is positive.
+	Click(x, y int) Result
+	Wheel(lines int) Result
+	// Draw draws the dialog as a band at the bottom of the screen c. If cursor is
+	// true, the terminal's cursor belongs at x, y.
+	Draw(c grid.Canvas) (x, y int, cursor bool)
+	// Keys returns the keys of the dialog, for the footer.
+	Keys() *keys.Map
+}
+
+// Result is the effect of a key, a click or pasted text.
+type Result struct {
+	Close  bool        // close the dialog
+	Action pane.Action // to carry out after that, or nil
+}
+
+// listKeys move the cursor of a dialog that is a list.
+var listKeys = []keys.Binding{
+	{Verb: pane.Down, Keys: []string{"j", "down", "tab"}, Help: "down"},
+	{Verb: pane.Up, Keys: []string{"k", "up", "shift+tab"}, Help: "up"},
+	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "a page down"},
+	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
+	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
+	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
+}

@@ -1,0 +1,291 @@
+package dialog
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
+	"raftscope/tui/internal/theme"
+)
+
+// Help explains keys, commands, terms and signs, with a page for each. You can filter the
+// lines of a page.
+type Help struct {
+	pages  []helpPage
+	page   int
+	filter prompt.Line
+	typing bool // keys go into the filter
+
+	// From the last drawing, because they depend on the size.
+	laid  helpLaid
+	top   int
+	shown int       // lines that fit
+	tabs  []tabSpan // where the names of the pages are
+}
+
+// helpLaid is a page after it was broken into lines.
+type helpLaid struct {
+	from    helpLaidFrom
+	columns [][]helpRow
+	lines   int // of the longest column
+	found   int // entries that match the filter
+}
+
+// helpLaidFrom is everything that the lines depend on.
+type helpLaidFrom struct {
+	page, w, h int
+	filter     string
+}
+
+type tabSpan struct{ y, from, to int }
+
+// helpKeys are the keys of Help.
+var helpKeys = keys.Map{Name: "help", Bindings: []keys.Binding{
+	{Verb: "next page", Keys: []string{"tab", "l", "right"}, Short: "next page", Help: "the next page"},
+	{Verb: "previous page", Keys: []string{"shift+tab", "h", "left"}, Help: "the previous page"},
+	{Verb: "filter", Keys: []string{"/"}, Short: "filter", Help: "show only lines that contain a text"},
+	{Verb: "scroll", Keys: []string{"up/down"}, Short: "scroll", Help: "scroll"},
+	{Verb: pane.Down, Keys: []string{"j", "down"}, Help: "down"},
+	{Verb: pane.Up, Keys: []string{"k", "up"}, Help: "up"},
+	{Verb: pane.PageDown, Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down"},
+	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
+	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
+	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
+	{Verb: "copy", Keys: []string{"y"}, Help: "copy the page as text"},
+	{Verb: "close", Keys: []string{"esc", "q", "?", "f1", "ctrl+c"}, Short: "close", Help: "end the filter, then close"},
+}}
+
+// NewHelp returns the help, open at a page: command.KeysTopic, CommandsPage or the name of
+// a command. If about is empty, it opens the first page. maps are the keys to explain.
+func NewHelp(about string, maps []keys.Map) *Help {
+	d := &Help{pages: helpPages(about, maps)}
+	d.page = max(0, slices.IndexFunc(d.pages, func(p helpPage) bool { return p.name == about }))
+	return d
+}
+
+// Nodes adds the short names of nodes to the page of signs, with their full names.
+func (d *Help) Nodes(short, long []string) {
+	if len(short) == 0 {
+		return
+	}
+	b := helpBlock{head: "nodes of this run", about: "Their names are too long for columns."}
+	for i := range short {
+		b.entries = append(b.entries, helpEntry{grid.Clean(short[i]), theme.Strong, grid.Clean(long[i])})
+	}
+	for i := range d.pages {
+		if p := &d.pages[i]; p.name == marksPage {
+			p.blocks = append([]helpBlock{b}, p.blocks...)
+		}
+	}
+}
+
+// Key implements Dialog.
+func (d *Help) Key(key, text string) Result {
+	if d.typing {
+		d.typeKey(key, text)
+		return Result{}
+	}
+	switch helpKeys.Verb(key) {
+	case "next page":
+		d.turn(d.page + 1)
+	case "previous page":
+		d.turn(d.page - 1)
+	case "filter":
+		d.typing = true
+	case pane.Down:
+		d.top++
+	case pane.Up:
+		d.top--
+	case pane.PageDown:
+		d.top += max(1, d.shown-1)
+	case pane.PageUp:
+		d.top -= max(1, d.shown-1)
+	case pane.Top:
+		d.top = 0
+	case pane.Bottom:
+		d.top = d.laid.lines
+	case "copy":
+		return Result{Action: pane.Copy{Text: d.pages[d.page].text()}}
+	case "close":
+		if d.filter.Empty() {
+			return Result{Close: true}
+		}
+		d.filter.Set("")
+		d.top = 0
+	}
+	return Result{}
+}
+
+// typeKey handles a key while you type a filter.
+func (d *Help) typeKey(key, text string) {
+	d.top = 0
+	switch {
+	case text != "":
+		d.filter.Insert(text)
+	case key == "esc" || key == "ctrl+c":
+		d.filter.Set("")
+		d.typing = false
+	case key == "enter" || key == "down" || key == "tab":
+		d.typing = false
+	case key == "backspace" && d.filter.Empty():
+		d.typing = false
+	default:
+		edit(&d.filter, key)
+	}
+}
+
+func (d *Help) turn(page int) {
+	d.page = (page + len(d.pages)) % len(d.pages)
+	d.top = 0
+}
+
+// filterMax is the largest size of a filter in bytes after pasting.
+const filterMax = 1000
+
+// Paste implements Dialog.
+func (d *Help) Paste(text string) Result {
+	if d.typing && len(text)+len(d.filter.Text()) < filterMax {
+		d.filter.Insert(text)
+		d.top = 0
+	}
+	return Result{}
+}
+
+// Click implements Dialog. It opens the page whose name was clicked.
+func (d *Help) Click(x, y int) Result {
+	for i, s := range d.tabs {
+		if y == s.y && x >= s.from && x < s.to {
+			d.turn(i)
+		}
+	}
+	return Result{}
+}
+
+// Wheel implements Dialog.
+func (d *Help) Wheel(lines int) Result {
+	d.top += lines
+	return Result{}
+}
+
+// Keys implements Dialog.
+func (d *Help) Keys() *keys.Map { return &helpKeys }
+
+// helpWidest is the width of a page that has only one column.
+const helpWidest = 100
+
+// Draw implements Dialog. The help is always as high as possible, so that it does not jump
+// when you turn its pages.
+func (d *Help) Draw(c grid.Canvas) (x, y int, cursor bool) {
+	_, sh := c.Size()
+	in, area := band(c, helpKeys.Name, "", sh)
+	d.drawTabs(in, area)
+	const head = 2
+	body := grid.Rect{X: indent, Y: head, W: area.W - indent, H: area.H - head}
+	if d.pages[d.page].narrow {
+		body.W = min(body.W, helpWidest)
+	}
+	if d.typing || !d.filter.Empty() {
+		body.H--
+	}
+	d.drawRows(in.Sub(body))
+	hidden(c, area, d.top, d.shown, d.laid.lines)
+	if !d.typing && d.filter.Empty() {
+		return 0, 0, false
+	}
+	bottom, w := area.H-1, area.W-indent-20
+	in.Rune(0, bottom, theme.Strong, '/')
+	line := d.filter.Layout(w, 1)
+	in.Text(indent, bottom, theme.Ink, line.Rows[0])
+	in.Right(area.W, bottom, theme.Soft, pane.Count(d.laid.found)+" found")
+	return area.X + indent + line.X, area.Y + bottom, d.typing
+}
+
+// drawTabs draws the names of the pages.
+func (d *Help) drawTabs(in grid.Canvas, area grid.Rect) {
+	d.tabs = d.tabs[:0]
+	x := indent
+	for i, p := range d.pages {
+		from, style := x, theme.Soft
+		if i == d.page {
+			style = theme.Strong | grid.Selected
+			in.Rune(x-1, 0, theme.Ink, theme.Cursor)
+		}
+		x = in.Cut(x, 0, area.W-x, style, p.name) + 3
+		d.tabs = append(d.tabs, tabSpan{area.Y, area.X + from, area.X + x - 2})
+	}
+}
+
+// drawRows draws the visible part of the page.
+func (d *Help) drawRows(c grid.Canvas) {
+	w, h := c.Size()
+	d.lay(w, h)
+	d.shown = h
+	d.top = max(0, min(d.top, d.laid.lines-h))
+	for k, rows := range d.laid.columns {
+		width := columnWidth(w, len(d.laid.columns))
+		for y := range min(h, len(rows)-d.top) {
+			rows[d.top+y].draw(c.Sub(grid.Rect{X: k * (width + columnGap), Y: y, W: width, H: 1}))
+		}
+	}
+	if d.laid.lines == 0 {
+		c.Cut(0, 0, w, theme.Soft, "no matches on this page")
+	}
+}
+
+// Columns of a page that has several.
+const (
+	columnNarrow = 46
+	columnWide   = 66
+	columnsMax   = 3
+	columnGap    = 3
+)
+
+// columnWidth returns the width of each column.
+func columnWidth(w, columns int) int {
+	if columns == 1 {
+		return w
+	}
+	return min(columnWide, (w-(columns-1)*columnGap)/columns)
+}
+
+// lay breaks the page into lines, unless nothing has changed. It uses the smallest number
+// of columns that shows everything, or the largest that fits.
+func (d *Help) lay(w, h int) {
+	from := helpLaidFrom{page: d.page, w: w, h: h, filter: d.filter.Text()}
+	if d.laid.from == from {
+		return
+	}
+	d.laid = helpLaid{from: from}
+	p := &d.pages[d.page]
+	most := max(1, min(columnsMax, w/columnNarrow))
+	if p.narrow {
+		most = 1
+	}
+	var kept []helpBlock
+	words := strings.Fields(strings.ToLower(from.filter))
+	for _, b := range p.blocks {
+		b = b.filtered(words)
+		if len(b.entries) > 0 {
+			d.laid.found += len(b.entries)
+			kept = append(kept, b)
+		}
+	}
+	for n := 1; n <= most; n++ {
+		var rows []helpRow
+		width := columnWidth(w, n)
+		at := p.textColumn(width)
+		for _, b := range kept {
+			rows = b.lay(rows, width, at)
+		}
+		d.laid.columns, d.laid.lines = columns(rows, n), 0
+		for _, c := range d.laid.columns {
+			d.laid.lines = max(d.laid.lines, len(c))
+		}
+		if d.laid.lines <= h {
+			break
+		}
+	}
+}

@@ -1,0 +1,191 @@
+package dialog
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"raftscope/internal/grammar"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/theme"
+)
+
+// helpPages returns the pages. If about is a command, its page comes first.
+func helpPages(about string, maps []keys.Map) []helpPage {
+	pages := []helpPage{
+		{name: "keys", blocks: keyBlocks(maps)},
+		{name: WordsPage, narrow: true, blocks: raftWords},
+		{name: pathPage, narrow: true, blocks: stages},
+		{name: machinesPage, narrow: true, blocks: kindBlocks(catalog.Specs())},
+		{name: marksPage, blocks: signBlocks()},
+		{name: CommandsPage, narrow: true, blocks: commandBlocks()},
+	}
+	if p, ok := commandPage(about); ok {
+		pages = append([]helpPage{p}, pages...)
+	}
+	return pages
+}
+
+func keyBlocks(maps []keys.Map) (all []helpBlock) {
+	for _, m := range maps {
+		if len(m.Bindings) == 0 {
+			continue
+		}
+		b := helpBlock{head: grid.Clean(m.Name)}
+		for _, k := range m.Bindings {
+			b.entries = append(b.entries, helpEntry{grid.Clean(k.Plain()), theme.Strong, grid.Clean(k.Help)})
+		}
+		all = append(all, b)
+	}
+	return all
+}
+
+// stages explains the path of a write, in the terms of the Raft paper and hashicorp/raft.
+var stages = []helpBlock{
+	{
+		head: "the path of a write", about: "What happens to a write in a cluster of hashicorp/raft, and which machines show it.",
+		entries: []helpEntry{
+			{"client", theme.Ink, "A client sends a command to the leader. The leader runs it on its own data, passes the resulting write set " +
+				"to Raft.ApplyLog, and waits for the future. Machines: exec, apply."},
+			{"leader main", theme.Strong, "The leader's main goroutine (leaderLoop) takes all waiting requests from applyCh. It gives them their index " +
+				"and term, and writes them to its own disk before it sends them (dispatchLogs). Machines: entry, append."},
+			{"replicate", theme.Ink, "For each other node, one goroutine sends AppendEntries. It has the new entries, and the index and term of " +
+				"the previous entry (replicateTo, pipelineSend). Machine: append-rpc."},
+			{"follower main", theme.Ink, "The follower's main goroutine (appendEntries) rejects the request if its term is old, or if the previous " +
+				"entry is missing. It truncates conflicting entries and stores new ones. Then it answers. Machines: append-follower, truncate, append, entry."},
+			{"commit", theme.Good, "When a majority has an entry of the leader's own term on disk, the leader commits it and all entries before it. " +
+				"From then on, they are safe. A majority with an entry of an older term is not enough (figure 8 of the paper). The other nodes learn of the commit with the next message, or after CommitTimeout. State committed of entry and apply."},
+			{"fsm", theme.Ink, "On each node, the FSM goroutine (runFSM) applies committed entries, in the order of the log. States applying and APPLIED of entry."},
+			{"respond", theme.Ink, "The leader answers the future, and the client gets ok. After an error, the write may still have succeeded. " +
+				"State DONE or FAILED of apply and exec."},
+		},
+	},
+	{
+		head: "the result of a write", about: "The screen shows both. They may differ for a while.",
+		entries: []helpEntry{
+			{"told", theme.Ink, "The answer to the client: ok, an error, or nothing yet."},
+			{"fate", theme.Ink, "What happened to the entry: applied, committed, truncated, lost, undecided, or never stored."},
+		},
+	},
+	{
+		head: "time",
+		entries: []helpEntry{
+			{"instant", theme.Soft, "A moment at which something visible happened. Each step goes to the next one."},
+			{"present", theme.Strong, "The newest event of a running cluster. If you look at an earlier moment, the header says PAST."},
+			{"machine", theme.Ink, "Anything that takes time and has states: a write, an entry, a message, a disk operation, an election, a node from its start to its end. " +
+				"Its name is its kind and number: append#57."},
+			{"final state", theme.Good, "A machine in a final state has finished. Most final states are in capitals."},
+		},
+	},
+}
+
+const (
+	pathPage     = "path of a write"
+	machinesPage = "machines"
+)
+
+// realClient replaces the first of the stages on real servers, where raftscope's own client does not run.
+const realClient = "The application passes a command to Raft.Apply on the leader, and waits for the future. If it uses Recorder.Apply, the write " +
+	"begins with that call. Otherwise it begins when the leader stores the entry, and its answer is derived. Machines: exec, apply."
+
+func kindBlocks(kinds []sm.KindSpec) (all []helpBlock) {
+	for _, k := range kinds {
+		b := helpBlock{head: k.Name, about: k.Doc}
+		for _, s := range k.States {
+			b.entries = append(b.entries, helpEntry{s.Name, theme.Ink, s.Doc})
+		}
+		all = append(all, b)
+	}
+	return all
+}
+
+func commandBlocks() []helpBlock {
+	scenario := helpBlock{head: "commands for the cluster", stacked: true,
+		about: "They also work in scenarios, see docs/grammar.md. To write several on one line, put ; between them."}
+	for _, v := range grammar.Verbs() {
+		scenario.entries = append(scenario.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
+	}
+	viewer := helpBlock{head: "commands for the cockpit", stacked: true, about: "Scenarios cannot contain them."}
+	for _, v := range command.Verbs() {
+		viewer.entries = append(viewer.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
+	}
+	return []helpBlock{scenario, viewer, {head: "placeholders", entries: placeholders}}
+}
+
+// commandPage returns a page about one command and its placeholders.
+func commandPage(verb string) (helpPage, bool) {
+	usage, forms := "", []helpEntry(nil)
+	for _, v := range grammar.Verbs() {
+		if v.Name == verb {
+			usage, forms = v.Usage, append(forms, helpEntry{v.Usage, theme.Strong, v.Doc})
+		}
+	}
+	for _, v := range command.Verbs() {
+		if first, _, _ := strings.Cut(v.Name, " "); first == verb {
+			usage, forms = usage+" "+v.Usage, append(forms, helpEntry{v.Usage, theme.Strong, v.Doc})
+		}
+	}
+	if usage == "" {
+		return helpPage{}, false
+	}
+	blocks := []helpBlock{{entries: forms, stacked: true}}
+	if named := named(usage); len(named) > 0 {
+		blocks = append(blocks, helpBlock{head: "where", entries: named})
+	}
+	return helpPage{name: verb, narrow: true, blocks: blocks}, true
+}
+
+// named returns the placeholders in a usage, in order.
+func named(usage string) (all []helpEntry) {
+	seen := map[string]bool{}
+	for _, word := range strings.FieldsFunc(usage, func(r rune) bool { return !unicode.IsUpper(r) }) {
+		for _, p := range placeholders {
+			if !seen[p.word] && word == p.word {
+				seen[word] = true
+				all = append(all, p)
+			}
+		}
+	}
+	return all
+}
+
+// placeholders explains the words in capitals in usages.
+var placeholders = []helpEntry{
+	{"NODE", theme.Strong, "a node by its name: n1"},
+	{"MACHINE", theme.Ink, "a machine by its number: exec#12. The newest of its kind: exec@last, or on a node: append@n2. An entry by node, term and index: entry n3:2/4"},
+	{"CONDITION", theme.Ink, "about a moment: leader, answered, idle, commit n2 >= 5, append@n2 writing, logs equal. About an event: " +
+		"node:n2 kind:append state:writing slow>5ms text:\"lost\". Combine conditions with and, or, not and parentheses"},
+	{"DURATION", theme.Soft, "a duration: 500ms, 1.5s, 100us"},
+	{"TIME", theme.Soft, "time since the start of the run: 1.318s"},
+	{"KIND", theme.Ink, "a kind of machine, see the page machines. message, disk and fsm mean several kinds"},
+	{"FROM", theme.Strong, "the node that sends a request, or all"},
+	{"TO", theme.Strong, "the node that receives it, or all"},
+	{"OPTION", theme.Ink, "an option of a rule: skip=N ignores the first N matches, count=N acts at most N times, p=P acts with probability P. Completion lists all options"},
+	{"ERROR", theme.Bad, "EIO, ENOSPC, EROFS, ETIMEDOUT, ECONNRESET"},
+	{"INDEX", theme.Ink, "the index of an entry in the log, from 1"},
+	{"N", theme.Ink, "a count, or the number of a breakpoint, a rule, a client, a view or an event"},
+	{"KEY", theme.Ink, "a key in the replicated store"},
+	{"VALUE", theme.Ink, "the value of a key or an option"},
+	{"TEXT", theme.Ink, "a text, in double quotes if it contains spaces"},
+	{"FILE", theme.Ink, "the name of a file, in double quotes if it contains spaces"},
+}
+
+// RealServers changes the help for a run that is joined from the recordings of real servers.
+func (d *Help) RealServers() {
+	for i := range d.pages {
+		switch p := &d.pages[i]; p.name {
+		case pathPage:
+			p.blocks = slices.Clone(stages)
+			p.blocks[0].entries = append([]helpEntry{{"client", theme.Ink, realClient}}, stages[0].entries[1:]...)
+		case machinesPage:
+			p.blocks = kindBlocks(catalog.JoinedSpecs())
+		case marksPage:
+			unknown := helpEntry{string(theme.Unknown), theme.Soft, "not recorded: whether a message arrived, or how an operation ended"}
+			p.blocks = append([]helpBlock{{head: "real servers", entries: []helpEntry{unknown}}}, p.blocks...)
+		}
+	}
+}

@@ -1,0 +1,111 @@
+package dialog
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftscope/internal/breaks"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/replay/load"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/complete"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
+	"raftscope/tui/internal/theme"
+)
+
+// recorded reads a real run; testdata of package pane says how it was made.
+func recorded(tb testing.TB, name string) *replay.Timeline {
+	tb.Helper()
+	l, err := load.Open("../pane/testdata/"+name+".rsc", load.Options{})
+	if err != nil {
+		tb.Fatal(err)
+	}
+	defer l.Close()
+	if err := l.Run(tb.Context()); err != nil || l.Progress().Damage.String() != "" {
+		tb.Fatalf("%s: %v, damage %q", name, err, l.Progress().Damage.Reasons())
+	}
+	return l.Timeline()
+}
+
+// promptOf returns a prompt for a run.
+func promptOf(t *replay.Timeline, text string, h *prompt.History) *Prompt {
+	return NewPrompt(text, PromptOptions{
+		Parser: command.ParserOf(t), History: h,
+		Scope: func() complete.Scope { return complete.Scope{Parser: command.ParserOf(t), View: t.View()} },
+	})
+}
+
+// sizes are the screen sizes of the goldens.
+var sizes = [][2]int{{60, 16}, {80, 24}, {120, 36}}
+
+// shownAt draws a dialog on a screen of dots and returns the text. Lines with only dots are
+// left out. A lower block is the cursor.
+func shownAt(d Dialog, w, h int, ascii map[rune]byte) string {
+	g := grid.New(w, h)
+	g.ASCII = ascii
+	for y := range h {
+		g.All().Fill(0, y, w, theme.Ink, '.')
+	}
+	if x, y, ok := d.Draw(g.All()); ok {
+		g.All().Rune(x, y, theme.Ink, '▄')
+	}
+	var b strings.Builder
+	for line := range strings.Lines(g.Plain()) {
+		if line == "\n" || strings.Trim(line, ".\n") != "" {
+			b.WriteString(line)
+		}
+	}
+	return b.String()
+}
+
+// allSizes draws a new dialog for each size.
+func allSizes(make func() Dialog) string {
+	var b strings.Builder
+	for _, s := range sizes {
+		fmt.Fprintf(&b, "%dx%d\n%s\n", s[0], s[1], shownAt(make(), s[0], s[1], nil))
+	}
+	return b.String()
+}
+
+// press sends keys to a dialog by name. Text in quotes is typed.
+func press(t *testing.T, d Dialog, all ...string) Result {
+	t.Helper()
+	var r Result
+	for _, k := range all {
+		if text, ok := strings.CutPrefix(k, "'"); ok {
+			for _, c := range text {
+				r = d.Key(string(c), string(c))
+			}
+			continue
+		}
+		text := ""
+		switch {
+		case k == "space":
+			text = " "
+		case len(k) == 1:
+			text = k
+		}
+		r = d.Key(k, text)
+	}
+	return r
+}
+
+// mustBreak returns a breakpoint with a condition.
+func mustBreak(t *testing.T, n int, text string) breaks.Break {
+	t.Helper()
+	c, err := cond.Parse(1, text, cond.Scope{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return breaks.Break{N: n, Cond: c}
+}
+
+// someMaps returns key maps of dialogs and panes.
+func someMaps() []keys.Map {
+	return []keys.Map{pane.Motion, promptKeys, textKeys}
+}

@@ -1,0 +1,156 @@
+package dialog
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
+
+func newScreen(w, h int) grid.Canvas { return grid.New(w, h).All() }
+
+// drawnAt returns a dialog after it was drawn, because keys may depend on that.
+func drawnAt(d Dialog, w, h int) Dialog {
+	d.Draw(newScreen(w, h))
+	return d
+}
+
+func TestKeys(t *testing.T) {
+	closes := Result{Close: true}
+	do := func(line string) Result { return Result{Action: pane.Command{Line: line}} }
+	ask := func(text string) Result { return Result{Close: true, Action: pane.Prompt{Text: text}} }
+	for _, c := range []struct {
+		name string
+		d    Dialog
+		keys string
+		want Result
+	}{
+		{"menu: the marked one", someMenu(), "enter", Result{true, pane.Command{Line: "cut n2 | n1 n3"}}},
+		{"menu: the next one", someMenu(), "down enter", Result{true, pane.Command{Line: "cut n2 > n1 n3"}}},
+		{"menu: the next column", someMenu(), "right enter", Result{true, pane.Command{Line: "heal n3 | n1 n2"}}},
+		{"menu: beyond the end", someMenu(), "down down down down right right enter", Result{true, pane.Command{Line: "heal"}}},
+		{"menu: another column", someMenu(), "left down enter", Result{}},
+		{"menu: by letter", someMenu(), "o", Result{true, pane.Command{Line: "cut n2 > n1 n3"}}},
+		{"menu: no such letter", someMenu(), "x", Result{}},
+		{"menu: impossible", someMenu(), "r enter", Result{}},
+		{"menu: a letter", someMenu(), "c", Result{true, pane.Command{Line: "crash n2"}}},
+		{"menu: edit", someMenu(), ":", ask("cut n2 | n1 n3")},
+		{"menu: another menu", someMenu(), "m g", Result{true, pane.Command{Line: "snapshot n2"}}},
+		{"menu: and back", someMenu(), "m esc", Result{}},
+		{"menu: and closed", someMenu(), "m esc esc", closes},
+		{"menu: another page", someMenu(), "tab h", Result{true, pane.Command{Line: "hold append n2"}}},
+		{"menu: another page keeps the mark", someMenu(), "tab enter", Result{true, pane.Command{Line: "cut n2 | n1 n3"}}},
+		{"menu: and back to the first", someMenu(), "tab tab m g", Result{true, pane.Command{Line: "snapshot n2"}}},
+		{"menu: nothing to choose", NewMenu(Page{}), "down enter :", Result{}},
+		{"menu: nothing to choose, close", NewMenu(Page{}), "q", closes},
+
+		{"quit: save", NewQuit(command.Save{File: "a b.rsc"}, "This run is not saved."), "s", Result{true, pane.Quit{Save: "a b.rsc"}}},
+		{"quit: another name", NewQuit(command.Save{File: "a b.rsc"}, "This run is not saved."), "n", ask(`save "a b.rsc"`)},
+		{"quit: discard", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "d", Result{true, pane.Quit{}}},
+		{"quit: stay", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "esc", closes},
+		{"quit: another key", NewQuit(command.Save{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
+
+		{"prompt: enter alone", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{true, pane.Command{Line: "write leader set x 1"}}},
+		{"prompt: the line was changed", NewPrompt("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
+		{"text: copy", NewText("t", "a\tb\r\nc\x1b[m"), "y", Result{Action: pane.Copy{Text: "a    b\n\"c\\x1b[m\""}}},
+		{"text: close", NewText("t", ""), "q", closes},
+
+		{"breaks: switch off", NewBreaks(someBreaks(t)), "space", do("disable 1")},
+		{"breaks: switch on", NewBreaks(someBreaks(t)), "j space", do("enable 2")},
+		{"breaks: delete", NewBreaks(someBreaks(t)), "G d", do("delete 12")},
+		{"breaks: delete all", NewBreaks(someBreaks(t)), "D", do("delete all")},
+		{"breaks: add", NewBreaks(someBreaks(t)), "a", ask("break ")},
+		{"breaks: add to none", NewBreaks(nil), "enter", ask("break ")},
+		{"breaks: one like it", NewBreaks(someBreaks(t)), "j e", ask("break commit n2 >= 5 once")},
+		{"breaks: none to delete", NewBreaks(nil), "d", Result{}},
+		{"breaks: close", NewBreaks(nil), "B", closes},
+
+		{"help: close", NewHelp("", someMaps()), "?", closes},
+		{"help: a filter takes letters", NewHelp("", someMaps()), "/ q", Result{}},
+		{"help: escape ends the filter first", NewHelp("", someMaps()), "/ q enter esc", Result{}},
+		{"help: and then closes", NewHelp("", someMaps()), "/ q enter esc esc", closes},
+		{"help: escape while typing", NewHelp("", someMaps()), "/ q esc q", closes},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if got := press(t, drawnAt(c.d, 80, 24), strings.Fields(c.keys)...); !reflect.DeepEqual(got, c.want) {
+				t.Errorf("%+v, expected %+v", got, c.want)
+			}
+		})
+	}
+}
+
+// The cursor stays at its breakpoint when the list changes.
+func TestBreaksSet(t *testing.T) {
+	all := someBreaks(t)
+	d := NewBreaks(all)
+	press(t, drawnAt(d, 80, 24), "j")
+	for _, c := range []struct {
+		then []int // the remaining breakpoints
+		want string
+	}{{[]int{0, 1, 2}, "delete 2"}, {[]int{1, 2}, "delete 2"}, {[]int{2}, "delete 12"}, {nil, ""}, {[]int{0}, "delete 1"}} {
+		now := d.all[:0:0]
+		for _, i := range c.then {
+			now = append(now, all[i])
+		}
+		d.Set(now)
+		drawnAt(d, 80, 24)
+		line, _ := d.Key("d", "d").Action.(pane.Command)
+		if line.Line != c.want {
+			t.Errorf("with %v left d is %q, expected %q", c.then, line.Line, c.want)
+		}
+	}
+}
+
+// Clicks reach what is on the screen.
+func TestClicks(t *testing.T) {
+	screen := grid.New(80, 24)
+	for text, want := range map[string]Result{"block what it sends": {true, pane.Command{Line: "cut n2 > n1 n3"}}, "clear all": {true, pane.Command{Line: "heal"}}, "network": {}, "faults on n2": {}} {
+		m := someMenu()
+		m.Draw(screen.All())
+		for y, line := range strings.Split(screen.Plain(), "\n") {
+			if before, _, ok := strings.Cut(line, text); ok {
+				if r := m.Click(grid.Width(before), y); r != want {
+					t.Errorf("a click on %s: %+v", text, r)
+				}
+			}
+		}
+		if r := m.Click(0, 0); !r.Close {
+			t.Error("a click above the menu does not close it")
+		}
+	}
+	h := NewHelp("", someMaps())
+	h.Draw(screen.All())
+	line := strings.Split(screen.Plain(), "\n")[h.tabs[0].y]
+	h.Click(len([]rune(line[:strings.Index(line, "signs")])), h.tabs[0].y)
+	if got := h.pages[h.page].name; got != "signs" {
+		t.Errorf("a click on signs shows %s", got)
+	}
+	q := NewQuit(command.Save{File: "a.rsc"}, "This run is not saved.")
+	q.Draw(screen.All())
+	for y, line := range strings.Split(screen.Plain(), "\n") {
+		if strings.Contains(line, "quit without saving") {
+			if r := q.Click(30, y); r.Action != (pane.Quit{}) {
+				t.Errorf("a click on %q: %+v", line, r)
+			}
+		}
+	}
+	b := NewBreaks(someBreaks(t))
+	b.Draw(screen.All())
+	b.Click(b.area.X+3, b.area.Y+2)
+	if r := b.Click(b.area.X+3, b.area.Y+2); r.Action != (pane.Command{Line: "disable 12"}) {
+		t.Errorf("two clicks on the third breakpoint: %+v", r)
+	}
+}
+
+func TestKeyMaps(t *testing.T) {
+	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(command.Save{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", nil), NewPrompt("", PromptOptions{})} {
+		for _, b := range d.Keys().Bindings {
+			if b.Help == "" || len(b.Keys) == 0 || b.Verb == "" {
+				t.Errorf("%s: %+v", d.Keys().Name, b)
+			}
+		}
+	}
+}

@@ -1,0 +1,222 @@
+package dialog
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// Item is a choice in a menu. It shows its command, so that you learn the commands while
+// you use the menu. All texts must be clean.
+type Item struct {
+	Key     string // one character, which means the same in every menu
+	Label   string
+	Command string      // a line of the grammar
+	Effect  string      // what it will do, in a sentence or two
+	Refused string      // why it is impossible now; empty if it is possible
+	Action  pane.Action // or
+	Menu    *Menu       // a menu that it opens
+}
+
+// Column is a group of choices under a heading.
+type Column struct {
+	Name  string
+	Items []Item
+	Row   bool // its choices are in one row if there is no room next to the other columns
+}
+
+// Page is the content of a menu.
+type Page struct {
+	Title string
+	About string // follows the title; may be empty
+	Scope string // what the choices act on, if there are several pages: "this one"
+	First string // the key of the choice that is marked at first; empty: the first possible one
+
+	Columns []Column
+}
+
+// Menu has choices with their keys. If it has several pages, tab switches between them.
+type Menu struct {
+	Notice string // replaces what follows the title on each page, also of the menus below; may be empty
+
+	pages []Page
+	page  int
+	at    int   // the marked item
+	from  *Menu // the menu that opened this one
+
+	top   int // first visible row of the choices
+	laid  menuLaid
+	drawn menuDrawn
+}
+
+// menuKeys are the keys of Menu. Its items have their own.
+var menuKeys = keys.Map{Name: "menu", Bindings: []keys.Binding{
+	{Verb: "choose", Keys: []string{"letter"}, Short: "do it", Help: "do what the letter stands for. If · replaces the letter: say why it is impossible"},
+	{Verb: "do", Keys: []string{"enter"}, Short: "do the marked one", Help: "do the marked one"},
+	{Verb: "close", Keys: []string{"esc", "q", "ctrl+c"}, Short: "close", Help: "close, or go back to the menu before"},
+	{Verb: "edit", Keys: []string{":"}, Short: "edit the command", Help: "edit the command in the prompt before you run it"},
+	{Verb: "scope", Keys: []string{"tab"}, Short: "this one, the next one, every one", Help: "change what the letters act on: this one, the next one, or every one"},
+	{Verb: "scope back", Keys: []string{"shift+tab"}, Help: "the same, backwards"},
+	{Verb: pane.Down, Keys: []string{"down"}, Help: "down"},
+	{Verb: pane.Up, Keys: []string{"up"}, Help: "up"},
+	{Verb: pane.Fold, Keys: []string{"left"}, Help: "to the left"},
+	{Verb: pane.Unfold, Keys: []string{"right"}, Help: "to the right"},
+}}
+
+// widthAtFirst is the width of a menu until it is drawn.
+const widthAtFirst = 78
+
+// NewMenu returns a menu of one or more pages.
+func NewMenu(pages ...Page) *Menu {
+	d := &Menu{pages: pages}
+	d.show(0, pages[0].First)
+	return d
+}
+
+// turn shows the next page, or the previous one if by is -1. The cursor stays on the same action.
+func (d *Menu) turn(by int) {
+	key := ""
+	if len(d.items()) > 0 {
+		key = d.items()[d.at].Key
+	}
+	d.show((d.page+by+len(d.pages))%len(d.pages), key)
+}
+
+// show shows a page, and marks the choice with a key. If there is none, it marks the first possible one.
+func (d *Menu) show(page int, key string) {
+	d.page, d.top = page, 0
+	if d.at = d.find(key); d.at < 0 {
+		d.at = max(0, slices.IndexFunc(d.items(), func(it Item) bool { return it.Refused == "" }))
+	}
+	d.laid = layMenu(&d.pages[d.page], cmp.Or(d.laid.w, widthAtFirst)) // keys may come before it is drawn
+}
+
+// items returns all choices of the page.
+func (d *Menu) items() (all []Item) {
+	for _, c := range d.pages[d.page].Columns {
+		all = append(all, c.Items...)
+	}
+	return all
+}
+
+// find returns the item with this key, or -1.
+func (d *Menu) find(key string) int {
+	for i, it := range d.items() {
+		if it.Key == key {
+			return i
+		}
+	}
+	return -1
+}
+
+// Key implements Dialog.
+func (d *Menu) Key(key, _ string) Result {
+	if i := d.find(key); i >= 0 {
+		return d.press(i)
+	}
+	v := menuKeys.Verb(key)
+	if v == "" && d.openMenuWith(key) {
+		return Result{}
+	}
+	if v == "do" && len(d.items()) > 0 {
+		return d.press(d.at)
+	}
+	switch v {
+	case "edit":
+		if len(d.items()) > 0 && d.items()[d.at].Command != "" {
+			return Result{Close: true, Action: pane.Prompt{Text: d.items()[d.at].Command}}
+		}
+	case "close":
+		if d.from == nil {
+			return Result{Close: true}
+		}
+		*d = *d.from
+	case "scope":
+		d.turn(1)
+	case "scope back":
+		d.turn(-1)
+	default:
+		d.at = d.laid.move(d.at, v)
+	}
+	return Result{}
+}
+
+// openMenuWith opens the first menu below this one that has a letter, and marks its item. It does not
+// choose the item, because the letter may be meant for something else. It returns false if there is none.
+func (d *Menu) openMenuWith(key string) bool {
+	for _, it := range d.items() {
+		if it.Menu == nil {
+			continue
+		}
+		if i := it.Menu.find(key); i >= 0 {
+			d.open(it.Menu)
+			d.at = i
+			return true
+		}
+	}
+	return false
+}
+
+// open shows another menu. Closing that returns to this one.
+func (d *Menu) open(menu *Menu) {
+	from := *d
+	*d = *menu
+	d.from, d.Notice = &from, from.Notice
+}
+
+// press chooses an item. If that is impossible, it only marks the item, and the screen says why.
+func (d *Menu) press(i int) Result {
+	d.at = i
+	it := d.items()[i]
+	switch {
+	case it.Refused != "":
+	case it.Menu != nil:
+		d.open(it.Menu)
+	default:
+		return Result{Close: true, Action: it.Action}
+	}
+	return Result{}
+}
+
+// Paste implements Dialog; nothing can be typed here.
+func (d *Menu) Paste(string) Result { return Result{} }
+
+// Click implements Dialog. It chooses an item. A click above the menu closes it.
+func (d *Menu) Click(x, y int) Result {
+	if y < d.drawn.top {
+		return Result{Close: true}
+	}
+	at := d.drawn.items
+	if !at.Contains(x, y) {
+		return Result{}
+	}
+	for _, c := range d.laid.cells {
+		if c.item >= 0 && c.y == y-at.Y+d.top && x-at.X >= c.x && x-at.X < c.x+c.w {
+			return d.press(c.item)
+		}
+	}
+	return Result{}
+}
+
+// Wheel implements Dialog; a menu scrolls with its mark.
+func (d *Menu) Wheel(int) Result { return Result{} }
+
+// Keys implements Dialog.
+func (d *Menu) Keys() *keys.Map {
+	if len(d.pages) == 1 {
+		return &onePageKeys
+	}
+	return &menuKeys
+}
+
+// onePageKeys are menuKeys without those that need several pages.
+var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}
+
+// menuDrawn is where a menu was last drawn.
+type menuDrawn struct {
+	top   int       // row of the title
+	items grid.Rect // the choices
+}

@@ -1,0 +1,338 @@
+package dialog
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/replay/cond/words"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/complete"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
+)
+
+// PromptOptions configure a prompt.
+type PromptOptions struct {
+	Parser  command.Parser        // checks lines before they are accepted
+	Scope   func() complete.Scope // what completion can offer; nil for only the words of the language
+	History *prompt.History       // may be nil
+
+	// Notice returns what follows the title, for the line so far. It may be nil.
+	Notice func(line string) string
+
+	// Rest completes the line if the user presses enter without changing it.
+	Rest string
+}
+
+// Prompt is the line at the bottom of the screen where you type commands.
+type Prompt struct {
+	o    PromptOptions
+	line prompt.Line
+
+	failed *problem // why the line was not accepted, until it changes
+	says   string   // message about pasted text, until the next key
+
+	found complete.Result
+	wrong *problem  // the error in found
+	fresh bool      // found and wrong are up to date
+	list  pane.List // the candidates
+	taken *taken    // the candidate that tab has put into the line
+
+	past bool // the line is from the history
+
+	drawn promptDrawn
+}
+
+// taken is a candidate that the next tab replaces.
+type taken struct {
+	typed string // the text that it replaced
+	from  int    // its position
+	to    int
+}
+
+// Verbs of the prompt.
+const (
+	promptAccept   keys.Verb = "accept"
+	promptClose    keys.Verb = "close"
+	promptNext     keys.Verb = "next candidate"
+	promptPrevious keys.Verb = "previous candidate"
+	promptTake     keys.Verb = "take"
+	promptDown     keys.Verb = "down"
+	promptUp       keys.Verb = "up"
+	promptOlder    keys.Verb = "older"
+	promptNewer    keys.Verb = "newer"
+)
+
+// promptKeys are the keys of the prompt. right has two meanings: at the end of the line it
+// takes a candidate, elsewhere it moves the cursor.
+var promptKeys = keys.Map{Name: "prompt", Bindings: slices.Concat([]keys.Binding{
+	{Verb: promptAccept, Keys: []string{"enter", "ctrl+j"}, Short: "run", Help: "run the line. If it has an error, you can fix it"},
+	{Verb: promptNext, Keys: []string{"tab"}, Short: "complete", Help: "insert the next word of the list, or the word that an error suggests"},
+	{Verb: promptPrevious, Keys: []string{"shift+tab"}, Help: "insert the previous word of the list"},
+	{Verb: promptUp, Keys: []string{"up"}, Short: "earlier lines", Help: "the previous line that starts like this one. After tab: the word above"},
+	{Verb: promptDown, Keys: []string{"down"}, Help: "back to newer lines, or the word below"},
+	{Verb: promptOlder, Keys: []string{"ctrl+p"}, Help: "the previous line that starts like this one"},
+	{Verb: promptNewer, Keys: []string{"ctrl+n"}, Help: "back to newer lines"},
+	{Verb: promptClose, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "close", Help: "close without doing anything"},
+	{Verb: promptTake, Keys: []string{"right"}, Help: "at the end of the line: insert the selected word of the list, or the first one"},
+}, lineKeys.Bindings)}
+
+// NewPrompt returns a prompt that already contains a text.
+func NewPrompt(text string, o PromptOptions) *Prompt {
+	p := &Prompt{o: o}
+	p.line.Set(text)
+	return p
+}
+
+// Key implements Dialog.
+func (p *Prompt) Key(key, text string) Result {
+	p.says = ""
+	if text != "" {
+		p.insert(text)
+		return Result{}
+	}
+	switch v := promptKeys.Verb(key); v {
+	case promptAccept:
+		return p.accept()
+	case promptClose:
+		return Result{Close: true}
+	case promptNext:
+		if !p.correct() {
+			p.choose(1)
+		}
+	case promptPrevious:
+		p.choose(-1)
+	case promptUp:
+		if p.taken != nil {
+			p.choose(-1)
+		} else {
+			p.recall(true)
+		}
+	case promptDown:
+		if p.past {
+			p.recall(false)
+		} else {
+			p.choose(1)
+		}
+	case promptOlder, promptNewer:
+		p.recall(v == promptOlder)
+	default:
+		if rest := p.o.Rest; rest != "" && (v == promptTake || key == "backspace") { // it looks like typed text
+			p.insert(rest)
+			if v == promptTake {
+				break
+			}
+		}
+		if (v != promptTake || !p.line.AtEnd() || !p.take()) && edit(&p.line, key) {
+			p.changed()
+		}
+	}
+	return Result{}
+}
+
+// insert inserts text, unless the line gets too long.
+func (p *Prompt) insert(text string) {
+	if !p.line.Insert(text) {
+		p.says = tooLong(len(text) + len(p.line.Text()))
+		return
+	}
+	p.changed()
+}
+
+func tooLong(n int) string {
+	return fmt.Sprintf("the line would have %s bytes, expected at most %s", pane.Count(n), pane.Count(words.LineBytesMax))
+}
+
+// recall shows the next older or newer line of the history.
+func (p *Prompt) recall(older bool) {
+	if p.o.History == nil {
+		return
+	}
+	look := p.o.History.Next
+	if older {
+		look = p.o.History.Prev
+	}
+	if text, ok := look(p.line.Text()); ok {
+		p.line.Set(text)
+		p.changed()
+		p.past = true
+	}
+}
+
+// changed is called when the user has changed the line or moved in it.
+func (p *Prompt) changed() {
+	p.fresh, p.failed, p.taken, p.past, p.o.Rest = false, nil, nil, false, ""
+	p.list = pane.List{}
+}
+
+// complete updates the candidates, unless they are up to date.
+func (p *Prompt) complete() {
+	if p.fresh {
+		return
+	}
+	scope := complete.Scope{Parser: p.o.Parser}
+	if p.o.Scope != nil {
+		scope = p.o.Scope()
+	}
+	p.found = complete.Complete(p.line.Text(), p.line.Cursor(), scope)
+	p.wrong = nil
+	if _, ok := p.place(); p.found.Err != nil && !ok {
+		p.wrong = newProblem(p.line.Text(), p.found.Err)
+	}
+	p.fresh = true
+}
+
+// problem returns the error that the prompt shows, or nil.
+func (p *Prompt) problem() *problem {
+	if p.failed == nil && p.taken == nil {
+		return p.wrong
+	}
+	return p.failed
+}
+
+// correct replaces a wrong word with the one that its error suggests. It returns false if there is none.
+func (p *Prompt) correct() bool {
+	p.complete()
+	wrong, atEnd := p.problem(), p.line.AtEnd()
+	if wrong == nil || wrong.meant == "" {
+		return false
+	}
+	p.line.Replace(wrong.from, wrong.to, wrong.meant)
+	if atEnd {
+		p.line.Set(p.line.Text())
+	}
+	p.changed()
+	return true
+}
+
+// choose inserts the next candidate, or the previous one. Before the first one, it restores
+// the typed text.
+func (p *Prompt) choose(by int) {
+	p.complete()
+	n := len(p.found.Candidates)
+	switch {
+	case n == 0:
+		return
+	case n == 1 && p.taken == nil:
+		p.take()
+		return
+	case p.taken == nil:
+		line := []rune(p.line.Text())
+		from, to := p.found.From, min(p.found.To, len(line))
+		p.taken = &taken{typed: string(line[from:to]), from: from, to: to}
+		p.list.At = -1
+		if by < 0 {
+			p.list.At = n
+		}
+	}
+	at := p.list.At + by
+	if at < 0 || at >= n {
+		t := *p.taken
+		p.line.Replace(t.from, t.to, t.typed)
+		p.taken = nil
+		p.list = pane.List{}
+		return
+	}
+	p.list.At = at
+	p.line.Replace(p.taken.from, p.taken.to, p.found.Candidates[at].Text)
+	p.o.Rest = ""
+	p.taken.to = p.line.Cursor()
+	p.failed = nil
+}
+
+// take inserts the selected candidate, or the first one, and moves the cursor after it. It
+// returns false if there is none.
+func (p *Prompt) take() bool {
+	if strings.TrimSpace(p.line.Text()) == "" && p.taken == nil {
+		return false // the line is empty
+	}
+	p.complete()
+	if len(p.found.Candidates) == 0 {
+		return false
+	}
+	if p.taken == nil {
+		p.line.Replace(p.found.From, p.found.To, p.found.Candidates[0].Text)
+	}
+	// After these characters, a value follows without a space.
+	if p.line.AtEnd() && !strings.ContainsAny(p.line.Text()[len(p.line.Text())-1:], "=:>(@#") {
+		p.line.Insert(" ")
+	}
+	p.changed()
+	return true
+}
+
+// accept closes the prompt and runs its line. If the line has an error, the prompt stays
+// open.
+func (p *Prompt) accept() Result {
+	text := p.line.Text() + p.o.Rest
+	if place, ok := p.place(); ok {
+		text = command.GoTo{Place: place}.String()
+	}
+	if strings.TrimSpace(text) == "q" { // as in vim
+		text = command.Quit{}.String()
+	}
+	all, err := p.o.Parser.Line(text)
+	if err != nil {
+		p.failed = newProblem(p.line.Text(), err)
+		p.taken = nil
+		return Result{}
+	}
+	if len(all) == 0 {
+		return Result{Close: true}
+	}
+	text = strings.TrimSpace(text)
+	if p.o.History != nil {
+		p.o.History.Add(text)
+	}
+	return Result{Close: true, Action: pane.Command{Line: text}}
+}
+
+// place parses the line as a place to go to. Here #412 is an event. In other commands, #
+// starts a comment.
+func (p *Prompt) place() (command.Place, bool) {
+	rest, ok := strings.CutPrefix(strings.TrimSpace(p.line.Text()), "goto ")
+	if !ok || !strings.HasPrefix(strings.TrimSpace(rest), "#") {
+		return command.Place{}, false
+	}
+	place, err := command.ParsePlace(rest)
+	return place, err == nil
+}
+
+// Paste implements Dialog. It joins several lines into one, with separators.
+func (p *Prompt) Paste(text string) Result {
+	p.says = ""
+	if n := len(text) + len(p.line.Text()); n > words.LineBytesMax {
+		p.says = "not pasted: " + tooLong(n)
+		return Result{}
+	}
+	text = strings.Trim(strings.ReplaceAll(text, "\r\n", "\n"), "\r\n")
+	text = strings.ReplaceAll(text, "\r", "\n") // terminals send these
+	if strings.Contains(text, "\n") && !p.inText() {
+		joined, err := command.Join(text)
+		if err != nil {
+			p.says = "not pasted: " + err.Error()
+			return Result{}
+		}
+		text = joined
+	}
+	p.insert(text)
+	return Result{}
+}
+
+// inText reports whether the cursor is in a text that may contain anything: a note, or an
+// open quote.
+func (p *Prompt) inText() bool {
+	before := string([]rune(p.line.Text())[:p.line.Cursor()])
+	spans := command.Split(before)
+	all := spans[len(spans)-1].Words
+	if len(all) == 0 {
+		return false
+	}
+	last := all[len(all)-1]
+	return last.Open || last.Rest || len(all) == 1 && last.Text == "note" && strings.HasSuffix(before, " ")
+}
+
+// Keys implements Dialog.
+func (p *Prompt) Keys() *keys.Map { return &promptKeys }

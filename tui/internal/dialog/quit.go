@@ -1,0 +1,107 @@
+package dialog
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/save"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// Quit asks whether to save the run before quitting.
+type Quit struct {
+	about string // why it asks
+	save  command.Save
+	back  bool      // it returns to the files instead of quitting
+	area  grid.Rect // of the choices when they were last drawn
+}
+
+// quitKeys are the keys of Quit.
+var quitKeys = keys.Map{Name: "quit", Bindings: []keys.Binding{
+	{Verb: "save", Keys: []string{"s", "enter"}, Short: "save and quit", Help: "save the run and quit"},
+	{Verb: "name", Keys: []string{"n"}, Short: "another name", Help: "save it under another name"},
+	{Verb: "discard", Keys: []string{"d", "ctrl+c"}, Short: "discard and quit", Help: "quit without saving"},
+	{Verb: "stay", Keys: []string{"esc", "q"}, Short: "stay", Help: "do not quit"},
+}}
+
+// NewQuit returns the question. c is what it suggests, and about says why.
+func NewQuit(c command.Save, about string) *Quit { return &Quit{about: about, save: c} }
+
+// Returning makes the question say that the files come next.
+func (d *Quit) Returning() *Quit {
+	d.back = true
+	return d
+}
+
+// Key implements Dialog.
+func (d *Quit) Key(key, _ string) Result {
+	switch quitKeys.Verb(key) {
+	case "save":
+		return Result{Close: true, Action: pane.Quit{Save: d.save.File, All: d.save.All}}
+	case "name":
+		return Result{Close: true, Action: pane.Prompt{Text: d.save.String()}}
+	case "discard":
+		return Result{Close: true, Action: pane.Quit{}}
+	case "stay":
+		return Result{Close: true}
+	}
+	return Result{}
+}
+
+// Paste implements Dialog; nothing can be typed here.
+func (d *Quit) Paste(string) Result { return Result{} }
+
+// Click implements Dialog.
+func (d *Quit) Click(x, y int) Result {
+	if !d.area.Contains(x, y) {
+		return Result{}
+	}
+	return d.Key(quitKeys.Bindings[y-d.area.Y].Keys[0], "")
+}
+
+// Wheel implements Dialog.
+func (d *Quit) Wheel(int) Result { return Result{} }
+
+// Keys implements Dialog.
+func (d *Quit) Keys() *keys.Map {
+	if !d.back {
+		return &quitKeys
+	}
+	m := keys.Map{Name: "return to the files", Bindings: slices.Clone(quitKeys.Bindings)}
+	for i, b := range m.Bindings {
+		m.Bindings[i].Short, m.Bindings[i].Help = d.words(b.Short), d.words(b.Help)
+	}
+	return &m
+}
+
+// words returns a text about quitting with what really happens.
+func (d *Quit) words(text string) string {
+	if d.back {
+		return strings.ReplaceAll(text, "quit", "return")
+	}
+	return text
+}
+
+// Draw implements Dialog.
+func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
+	in, area := band(c, d.Keys().Name, d.about, len(quitKeys.Bindings))
+	d.area = area
+	for i, b := range quitKeys.Bindings {
+		text := d.words(b.Help)
+		if b.Verb == "save" {
+			text = "save it as " + grid.Clean(d.save.File) + d.words(" and quit")
+			if d.save.All {
+				text = "save each branch, as " + grid.Clean(d.save.File+", "+save.OfBranch(d.save.File, 2)) + d.words(" and so on, and quit")
+			}
+			in.Rune(0, i, theme.Ink, theme.Cursor) // for enter
+			in.Mark(0, i, area.W, grid.Selected)
+		}
+		in.Text(indent, i, theme.Strong, b.Keys[0])
+		in.Cut(indent+5, i, area.W-indent-5, theme.Ink, text)
+	}
+	return 0, 0, false
+}

@@ -1,0 +1,145 @@
+package dialog
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// Text shows a long text. You can scroll and copy it.
+type Text struct {
+	title string
+	about string // follows the title
+	line  string // a text of one line that is broken to fit the screen; may be empty
+	lines []string
+	width int // of the longest line
+	top   int
+	left  int
+	shown int  // visible lines when it was last drawn
+	cut   bool // some of the text did not fit then
+}
+
+// textKeys are the keys of Text.
+var textKeys = keys.Map{Name: "text", Bindings: []keys.Binding{
+	{Verb: pane.Down, Keys: []string{"j", "down"}, Help: "down"},
+	{Verb: pane.Up, Keys: []string{"k", "up"}, Help: "up"},
+	{Verb: pane.PageDown, Keys: []string{"pgdown", "space", "ctrl+d"}, Help: "a page down. At the end, space closes"},
+	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "a page up"},
+	{Verb: pane.Unfold, Keys: []string{"l", "right"}, Help: "to the right"},
+	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "to the left"},
+	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
+	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
+	{Verb: "copy", Keys: []string{"y"}, Short: "copy", Help: "copy the whole text"},
+	{Verb: "close", Keys: []string{"esc", "q", "enter", "ctrl+c"}, Short: "close", Help: "close"},
+}}
+
+// longTextKeys are the keys of a Text that does not fit.
+var longTextKeys = keys.Map{Name: textKeys.Name, Bindings: slices.Concat(
+	[]keys.Binding{{Verb: "scroll", Keys: []string{"arrows"}, Short: "scroll", Help: "scroll"}}, textKeys.Bindings)}
+
+// NewText returns a dialog that shows a text.
+func NewText(title, text string) *Text {
+	d := &Text{title: grid.Clean(title)}
+	for line := range strings.SplitSeq(text, "\n") {
+		line = grid.Clean(strings.ReplaceAll(strings.TrimRight(line, "\r"), "\t", "    "))
+		d.lines = append(d.lines, line)
+		d.width = max(d.width, grid.Width(line))
+	}
+	return d
+}
+
+// NewLine returns a dialog that shows one long line, such as a command to copy. about follows the title.
+func NewLine(title, about, line string) *Text {
+	d := NewText(title, line)
+	d.about, d.line = about, d.lines[0]
+	return d
+}
+
+// sideways is how many columns a key scrolls.
+const sideways = 8
+
+// Key implements Dialog.
+func (d *Text) Key(key, _ string) Result {
+	switch textKeys.Verb(key) {
+	case pane.Down:
+		d.top++
+	case pane.Up:
+		d.top--
+	case pane.PageDown:
+		if key == "space" && d.shown > 0 && d.top+d.shown >= len(d.lines) {
+			return Result{Close: true}
+		}
+		d.top += max(1, d.shown-1)
+	case pane.PageUp:
+		d.top -= max(1, d.shown-1)
+	case pane.Unfold:
+		d.left += sideways
+	case pane.Fold:
+		d.left -= sideways
+	case pane.Top:
+		d.top, d.left = 0, 0
+	case pane.Bottom:
+		d.top = len(d.lines)
+	case "copy":
+		return Result{Action: pane.Copy{Text: cmp.Or(d.line, strings.Join(d.lines, "\n"))}}
+	case "close":
+		return Result{Close: true}
+	}
+	return Result{}
+}
+
+// Paste implements Dialog; nothing can be typed here.
+func (d *Text) Paste(string) Result { return Result{} }
+
+// Click implements Dialog.
+func (d *Text) Click(int, int) Result { return Result{} }
+
+// Wheel implements Dialog.
+func (d *Text) Wheel(lines int) Result {
+	d.top += lines
+	return Result{}
+}
+
+// Keys implements Dialog.
+func (d *Text) Keys() *keys.Map {
+	if d.cut {
+		return &longTextKeys
+	}
+	return &textKeys
+}
+
+// Draw implements Dialog.
+func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
+	if sw, _ := c.Size(); d.line != "" {
+		d.lines, d.width = nil, 0
+		for part := range slices.Chunk([]rune(d.line), max(1, sw-2-2*indent)) {
+			d.lines = append(d.lines, string(part))
+		}
+	}
+	in, area := band(c, d.title, d.about, len(d.lines))
+	w := area.W - indent
+	d.shown, d.cut = area.H, len(d.lines) > area.H || d.width > w
+	d.top = max(0, min(d.top, len(d.lines)-area.H))
+	d.left = max(0, min(d.left, d.width-w))
+	for i := range min(area.H, len(d.lines)-d.top) {
+		in.Cut(indent, i, w, theme.Ink, skip(d.lines[d.top+i], d.left))
+	}
+	hidden(c, area, d.top, area.H, len(d.lines))
+	return 0, 0, false
+}
+
+// skip returns a clean text without its first columns.
+func skip(text string, columns int) string {
+	for i, r := range text {
+		if columns <= 0 {
+			return text[i:]
+		}
+		columns -= grid.RuneWidth(r)
+	}
+	return ""
+}

@@ -1,0 +1,202 @@
+package explore
+
+import (
+	"fmt"
+
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/hunt/search"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// headline says what the search has found.
+func headline(p search.Progress) string {
+	fresh := 0
+	for _, f := range p.Found {
+		if f.New {
+			fresh++
+		}
+	}
+	in := " in " + pane.Count(p.Clusters) + " clusters."
+	if p.Clusters == 1 {
+		in = " in 1 cluster."
+	}
+	switch known := len(p.Found) - fresh; {
+	case fresh > 0 && known > 0:
+		return replay.Plural(fresh, "new violation") + " and " + replay.Plural(known, "known bug") + in
+	case fresh > 0:
+		return replay.Plural(fresh, "new violation") + in
+	case known > 0:
+		return "Nothing new, and " + replay.Plural(known, "known bug") + in
+	case p.Clusters == 0:
+		return "The first clusters are running."
+	}
+	return "Nothing found" + in
+}
+
+// drawBugs draws the headline, the list, and the selected bug below it.
+func (m *model) drawBugs(c grid.Canvas, gap int) {
+	w, h := c.Size()
+	found := m.now.Found
+	c.Cut(1, 0, w-2, theme.Strong, headline(m.now))
+	if len(found) == 0 {
+		c.Cut(1, 1+gap, w-2, theme.Soft, "Each violation gets a row here, and a scenario in "+grid.CleanFor(m.now.Dir, w)+".")
+		return
+	}
+	top := 2 + gap
+	m.listRows = min(len(found), max(2, (h-top)*2/5))
+	m.list.Fit(len(found), m.listRows)
+	nameTitle := "name"
+	if m.listRows < len(found) {
+		nameTitle += fmt.Sprintf(" (%d–%d of %d)", m.list.Top+1, m.list.Top+m.listRows, len(found))
+	}
+	t := newTable(found, nameTitle, w)
+	t.drawTitles(c, top-1, nameTitle)
+	for i, f := range found[m.list.Top:][:m.listRows] {
+		t.drawRow(c, top+i, f)
+	}
+	y := top + m.list.At - m.list.Top
+	c.Rune(0, y, theme.Ink, theme.Cursor)
+	c.Mark(0, y, w, grid.Selected)
+	y = top + m.listRows + gap
+	m.drawSelected(c.Sub(grid.Rect{Y: y, W: w, H: h - y}), found[m.list.At], gap)
+}
+
+// table has the columns of the list. Each field is the position of one, or 0 if there is no room for it.
+type table struct {
+	w, count, commands, file, what int
+}
+
+// Widths in the list, with the gaps that follow.
+const (
+	nameColumn    = 9 // after the cursor and "✗ new" or "known"
+	countWidth    = 10
+	commandsWidth = 22
+	whatMin       = 24
+)
+
+const fileTitle = "scenario"
+
+// newTable makes each column as wide as its title and its rows. nameTitle is the title of the names.
+func newTable(found []search.Found, nameTitle string, w int) table {
+	names, files := grid.Width(nameTitle), len(fileTitle)
+	for _, f := range found {
+		names, files = max(names, grid.Width(grid.CleanFor(f.Name, w))), max(files, grid.Width(grid.CleanFor(f.File, w)))
+	}
+	t := table{w: w, count: min(nameColumn+names+2, w-countWidth-commandsWidth+1)}
+	t.commands = t.count + countWidth
+	x := t.commands + commandsWidth
+	if x+files < w {
+		t.file, x = x, x+files+2
+	}
+	if x+whatMin < w {
+		t.what = x
+	}
+	return t
+}
+
+func (t table) drawTitles(c grid.Canvas, y int, nameTitle string) {
+	c.Cut(nameColumn, y, t.count-nameColumn-2, theme.Soft, nameTitle)
+	c.Text(t.count, y, theme.Soft, "clusters")
+	c.Text(t.commands, y, theme.Soft, "commands")
+	if t.file > 0 {
+		c.Text(t.file, y, theme.Soft, fileTitle)
+	}
+	if t.what > 0 {
+		c.Text(t.what, y, theme.Soft, "what goes wrong")
+	}
+}
+
+func (t table) drawRow(c grid.Canvas, y int, f search.Found) {
+	name, rest := theme.Soft, theme.Soft
+	if f.New {
+		name, rest = theme.Strong, theme.Ink
+		c.Text(2, y, theme.Bad|grid.Strong, string(theme.Failed)+" new")
+	} else {
+		c.Text(2, y, theme.Soft, "known")
+	}
+	c.Cut(nameColumn, y, t.count-nameColumn-2, name, grid.CleanFor(f.Name, t.w))
+	c.Right(t.commands-2, y, rest, pane.Count(f.Count))
+	c.Cut(t.commands, y, commandsWidth-2, rest, commands(f))
+	if t.file > 0 {
+		c.Text(t.file, y, rest, grid.CleanFor(f.File, t.w))
+	}
+	if t.what > 0 {
+		what := f.Sentence
+		if known, ok := finding.Named(f.Name); ok && !f.New {
+			what = known.Title
+		}
+		c.Cut(t.what, y, t.w-t.what-1, rest, grid.CleanFor(what, t.w))
+	}
+}
+
+// commands says how long a scenario was, and how long it is.
+func commands(f search.Found) string {
+	switch f.Stage {
+	case search.Running:
+		return fmt.Sprintf("%3d %c %-3d shrinking", f.Original, becomes, f.Commands)
+	case search.Shrunk:
+		return fmt.Sprintf("%3d %c %d", f.Original, becomes, f.Commands)
+	case search.Waiting:
+		if f.Commands < f.Original {
+			return fmt.Sprintf("%3d %c %-3d so far", f.Original, becomes, f.Commands)
+		}
+		return fmt.Sprintf("%3d waits to shrink", f.Original)
+	case search.Failed:
+		return fmt.Sprintf("%3d not repeatable", f.Original)
+	}
+	return fmt.Sprintf("%3d", f.Original)
+}
+
+// sentenceRows is the largest number of rows for what went wrong.
+const sentenceRows = 3
+
+// drawSelected draws what went wrong, the scenario, and how to open it.
+func (m *model) drawSelected(c grid.Canvas, f search.Found, gap int) {
+	w, h := c.Size()
+	c.Fill(0, 0, w, theme.Line, theme.Shaft)
+	end := w - 2
+	if f.Stage == search.Running && f.Original > 0 { // the scenario itself may be far too long for the screen
+		const barWidth = 20
+		end = c.Right(end, 0, theme.Ink, fmt.Sprintf(" %*s %3d commands ", barWidth, "", f.Commands))
+		drawBar(c, end+1, 0, barWidth, theme.CPU, float64(f.Commands)/float64(f.Original))
+	}
+	c.Cut(2, 0, end-3, theme.Strong, " "+grid.CleanFor(f.Name, w)+" ")
+
+	y := 1 + gap
+	for _, line := range grid.Wrap(grid.CleanFor(whatWentWrong(f), sentenceRows*w), w-2, sentenceRows) {
+		c.Cut(1, y, w-2, theme.Ink, line)
+		y++
+	}
+	for _, line := range whatToType(f, w-2) {
+		c.Cut(1, y, w-2, theme.Soft, line)
+		y++
+	}
+	y += gap
+	m.parts = drawScenario(c.Sub(grid.Rect{X: 1, Y: y, W: w - 2, H: h - y}), f.Scenario, m.part)
+	m.part %= max(1, m.parts)
+}
+
+// whatToType returns the commands that open a scenario and explain a known bug, in one row if they fit.
+func whatToType(f search.Found, w int) []string {
+	open, explain := "raftscope open "+grid.CleanFor(f.File, w), "raftscope bug "+grid.CleanFor(f.Name, w)
+	switch both := open + "   " + explain; {
+	case f.File == "":
+		return nil
+	case f.New:
+		return []string{open}
+	case grid.Fits(both, w):
+		return []string{both}
+	}
+	return []string{open, explain}
+}
+
+// whatWentWrong returns the violation's sentence. For a new bug, it begins with the rule and the place in raft.
+func whatWentWrong(f search.Found) string {
+	if f.New && len(f.Classes) > 0 {
+		return f.Classes[0].String() + ": " + f.Sentence
+	}
+	return f.Sentence
+}

@@ -1,0 +1,109 @@
+package cluster
+
+import (
+	"strconv"
+
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane/entries"
+	"raftscope/tui/internal/theme"
+)
+
+// drawRow draws the row of a node. If here is set, the cursor is on the node, or on the entry at
+// index if that is not 0.
+func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, signs *entries.Signs) {
+	lay, l := &p.lay, &p.logs
+	name := theme.Strong
+	if !n.State.Up {
+		name = theme.Soft
+	}
+	c.Text(1, y, name, n.Short)
+	if n.State.Role == catalog.Leader {
+		c.Rune(lay.star, y, theme.Strong, theme.Leader)
+	}
+	p.drawRole(c, y, n)
+	if lay.sameW > 0 {
+		l.DrawBefore(c, lay.same, y, lay.sameW, n.Node, lay.first-1)
+	}
+	for i := lay.first; i > 0 && i <= lay.last; i++ {
+		l.Draw(c, lay.x(i), y, lay.cellW, n.Node, i, here && index == i, signs)
+	}
+	if at := n.Committed; at > 0 && at+1 >= lay.first && at <= lay.last {
+		signs.Committed = true
+		c.Rune(lay.x(at+1)-1, y, theme.Strong, theme.Committed)
+	}
+	n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
+	if !here {
+		return
+	}
+	c.Rune(0, y, theme.Strong, theme.Cursor)
+	if index < max(1, lay.first) || index > lay.last { // no cell is selected
+		w, _ := c.Size()
+		c.Mark(0, y, w, grid.Selected)
+	}
+}
+
+// drawRole draws the role and the term of a node.
+func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
+	lay, word, term := &p.lay, "t", n.State.Term
+	if lay.role > 0 {
+		style := theme.Soft
+		if !n.IsUsual() || n.Name == p.logs.Leader {
+			style = theme.Strong
+		}
+		c.Text(lay.role, y, style, n.Role)
+		word = "term "
+	}
+	if term == 0 {
+		c.Text(lay.term, y, theme.Soft, word+"–")
+		return
+	}
+	entries.Number(c, c.Text(lay.term, y, theme.Term(term), word), y, theme.Term(term), term)
+}
+
+// caption is before the indexes. It says how to read a cell like "2 x=1".
+const caption = "term, contents of entry"
+
+// drawHeader draws the indexes, the signs that are on the screen, and how many nodes are not.
+func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
+	lay, captioned := &p.lay, false
+	if more := len(p.nodes) - len(p.shown); more > 0 {
+		c.Cut(1, 0, lay.same-2, theme.Soft, strconv.Itoa(more)+" more")
+	} else if lay.last > 0 {
+		if captioned = lay.same > len(caption)+1; captioned {
+			c.Right(lay.same-1, 0, theme.Soft, caption)
+		} else {
+			c.Right(lay.same-1, 0, theme.Soft, "entry")
+		}
+	}
+	if lay.sameW > 0 {
+		c.Text(lay.same+1, 0, theme.Soft, catalog.Range{First: 1, Last: lay.first - 1}.Text())
+	}
+	for i := lay.first; i > 0 && i <= min(lay.last, p.logs.Last); i++ {
+		entries.Number(c, lay.x(i)+1, 0, theme.Soft, i)
+	}
+	if lay.last < p.logs.Last && lay.last > 0 {
+		c.Rune(lay.x(lay.last+1), 0, theme.Soft, grid.Ellipsis)
+	}
+	x, end := lay.doing, lay.doing+lay.doingW
+	for _, l := range [...]struct {
+		is    bool
+		style grid.Style
+		sign  rune
+		text  string
+	}{
+		{signs.Committed, theme.Strong, theme.Committed, "committed"},
+		{signs.Conflict, theme.Bad, theme.Conflict, "conflict"},
+		{signs.Removed, theme.Bad, theme.Removed, "removed"},
+		{signs.Writing, theme.Ink, theme.Writing, "being written"},
+	} {
+		if l.is && x+2+len(l.text) <= end {
+			x = c.Rune(x, 0, l.style, l.sign)
+			x = c.Text(x+1, 0, theme.Soft, l.text) + 2
+		}
+	}
+	const isTerm = " = term"
+	if term := signs.Term; !captioned && term > 0 && x+entries.Digits(term)+len(isTerm) <= end {
+		c.Text(entries.Number(c, x, 0, theme.Term(term)|grid.Strong, term), 0, theme.Soft, isTerm)
+	}
+}

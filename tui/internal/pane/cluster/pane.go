@@ -1,0 +1,43 @@
+package cluster
+
+import (
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/entries"
+)
+
+// Pane is the cluster region. It implements pane.Pane.
+type Pane struct {
+	cursor  cursor
+	version uint64
+
+	// Of the last drawing:
+	logs  entries.Logs
+	nodes []node
+	shown []int // nodes with a row
+	lay   layout
+}
+
+// New returns the pane. The cursor is on the first node.
+func New() *Pane { return &Pane{} }
+
+// Draw implements pane.Pane.
+func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	c.Clear()
+	w, h := c.Size()
+	if w <= 0 || h <= 0 {
+		return
+	}
+	p.read(s)
+	at := p.at(s)
+	p.choose(h-1, at.node)
+	p.arrange(w, at)
+	var signs entries.Signs
+	for y, i := range p.shown {
+		p.drawRow(c, y+1, &p.nodes[i], focused && p.nodes[i].Name == at.node, at.index, &signs)
+	}
+	p.drawHeader(c, &signs)
+}
+
+// Version implements pane.Pane.
+func (p *Pane) Version() uint64 { return p.version }

@@ -1,0 +1,33 @@
+package entries
+
+import (
+	"raftscope/internal/explain/compare"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// DrawBefore draws one cell for all entries of a node up to an index. It says how they compare with
+// the best log, see compare.Node.Before.
+func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *compare.Node, to uint64) {
+	text, short := n.Before(to)
+	if text == "" {
+		return
+	}
+	if len(text) > w-1 {
+		text = short
+	}
+	style := theme.Soft
+	if n.Committed >= min(n.Last(), to) {
+		style = theme.Same
+	}
+	c.Fill(x, y, w-1, style, ' ')
+	drawWord(c, x, y, w-1, style, text)
+}
+
+// drawWord draws a word in a cell of w columns, with a blank before it if there is room.
+func drawWord(c grid.Canvas, x, y, w int, s grid.Style, word string) {
+	if len(word) < w {
+		x, w = x+1, w-1
+	}
+	c.Cut(x, y, w, s, word)
+}

@@ -1,0 +1,94 @@
+package entries
+
+import (
+	"raftscope/internal/explain/compare"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// ContentsMin is the smallest width for contents. If there is less room, a cell only has the term.
+const ContentsMin = 6
+
+// Signs are the signs that were drawn, for a legend.
+type Signs struct {
+	Committed, Conflict, Removed, Writing bool
+	Term                                  uint64 // the highest one
+}
+
+// CellW returns the width of a cell for contents of w columns. It includes the column between two
+// cells, which can also hold theme.Committed.
+func (l *Logs) CellW(w int) int { return 1 + l.TermW + 1 + w + 1 }
+
+// Draw draws what a node has at a loaded index in w columns: "~3 x=20", with ! at the end if the
+// entry conflicts with the leader's. If picked is set, the entry is selected.
+func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, picked bool, signs *Signs) {
+	c = c.Sub(grid.Rect{X: x, Y: y, W: w, H: 1})
+	e, removed := l.At(n, index)
+	sign, end, term := ' ', w-1, n.Forged.At(index)
+	switch {
+	case term > 0:
+	case e.Known() && e.StateName() == catalog.Created:
+		sign, signs.Writing = theme.Writing, true
+	case e.Known():
+	case removed.Known():
+		e, sign, signs.Removed = removed, theme.Removed, true
+	case n.Span.Untracked.Has(index):
+		c.Fill(0, 0, end, look(theme.Same, picked), ' ')
+		drawWord(c, 0, 0, end, look(theme.Same, picked), compare.Untracked)
+		return
+	case index <= n.Span.Covered():
+		c.Fill(0, 0, end, look(theme.Same, picked), ' ')
+		drawWord(c, 0, 0, end, look(theme.Same, picked), compare.Snapshot)
+		return
+	default:
+		c.Fill(0, 0, end, look(theme.Ink, picked), ' ')
+		return
+	}
+	if e.Known() {
+		term, _, _ = e.Position()
+	}
+	signs.Term = max(signs.Term, term)
+	style := theme.Term(term)
+	if index <= n.Committed && !picked {
+		style = theme.Box(term)
+	}
+	style = look(style, picked)
+	c.Fill(0, 0, end, style, ' ')
+	if at := c.Rune(0, 0, style, sign); sign == theme.Removed {
+		c.Mark(at-1, 0, 1, look(theme.Bad, picked))
+	}
+	Number(c, 1+l.TermW-Digits(term), 0, style|grid.Strong, term)
+	conflict := sign != theme.Removed && l.Conflicts(n, e, index)
+	at := 1 + l.TermW
+	if room := w - at - 2; room >= ContentsMin && e.Known() {
+		at = c.Cut(at+1, 0, room, style, Contents(e.Machine, room))
+	}
+	if conflict {
+		signs.Conflict = true
+		c.Rune(at, 0, look(theme.Bad, picked), theme.Conflict)
+	}
+}
+
+// look adds the marks of the selected cell. Without colors, selected text is only bold, and so is every term.
+func look(s grid.Style, picked bool) grid.Style {
+	if picked {
+		return s | grid.Selected | grid.Underline
+	}
+	return s
+}
+
+// Contents returns what an entry holds, see compare.Contents, for about w columns.
+func Contents(e *replay.Machine, w int) string { return grid.CleanFor(compare.Contents(e), w) }
+
+// Number draws a number and returns the next column.
+func Number(c grid.Canvas, x, y int, s grid.Style, n uint64) int {
+	x += Digits(n)
+	for at := x - 1; ; at-- {
+		c.Rune(at, y, s, rune('0'+n%10))
+		if n /= 10; n == 0 {
+			return x
+		}
+	}
+}

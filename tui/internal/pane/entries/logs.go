@@ -1,0 +1,31 @@
+package entries
+
+import (
+	"raftscope/internal/explain/compare"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
+
+// Logs are the logs of all nodes at the moment of a scene.
+type Logs struct {
+	compare.Logs
+	TermW int // columns that a term needs
+}
+
+// Read reads how far the logs reach. It keeps the memory of the last call.
+func (l *Logs) Read(s *pane.Scene) {
+	l.Logs.Read(s.View, func(node string) string { return grid.CleanFor(s.Alias.Of(node), pane.NameMax) })
+	for i := range l.Nodes {
+		l.Nodes[i].Role, l.Nodes[i].Fault = grid.Clean(l.Nodes[i].Role), grid.Clean(l.Nodes[i].Fault)
+	}
+	l.TermW = Digits(l.Term)
+}
+
+// Digits returns how many columns a number needs.
+func Digits(n uint64) int {
+	d := 1
+	for ; n >= 10; n /= 10 {
+		d++
+	}
+	return d
+}

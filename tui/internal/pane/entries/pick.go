@@ -1,0 +1,35 @@
+package entries
+
+import (
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
+
+// Select returns the action that selects an entry of a node. If there is none at the index, it
+// selects the node.
+func (l *Logs) Select(node string, index uint64) pane.Select {
+	for _, e := range l.View.LogBetween(node, index, index) {
+		return pane.Select{Machine: e.ID()}
+	}
+	return pane.SelectNode(l.View, node)
+}
+
+// Next returns the node that comes a number of nodes after another one, or before it if by is
+// negative. It stops at the first and the last node.
+func (l *Logs) Next(node string, by int) string {
+	for i := range l.Nodes {
+		if l.Nodes[i].Name == node {
+			return l.Nodes[max(0, min(i+by, len(l.Nodes)-1))].Name
+		}
+	}
+	return node
+}
+
+// copyMax is the largest number of characters that Copy takes of an entry's contents.
+const copyMax = 4096
+
+// Copy returns an entry as text: "n1 2/5 set x=1 stored".
+func Copy(e replay.MachineView) string {
+	return grid.Clean(e.Node()) + " " + e.Subject() + " " + grid.Clean(replay.Clip(e.Label(), copyMax)) + " " + grid.Clean(e.StateName())
+}

@@ -1,0 +1,240 @@
+package events
+
+import (
+	"strconv"
+	"time"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/find"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// Events is the view. It has a cursor, which follows the moment on the screen whenever that
+// changes.
+type Events struct {
+	list    list
+	version uint64
+	scene   uint64       // version of the last scene
+	moment  int          // its View.Events()
+	focused bool         // at the last drawing, or entered since
+	moved   bool         // the machine at the cursor is not selected yet
+	search  *find.Search // for the first or last event that matches; nil: none
+	said    progress     // at the last headline, or the last change of version
+}
+
+// progress is what the headline says about the list. Drawing the list can change it.
+type progress struct{ looked, at int }
+
+func (l *list) progress() progress {
+	p := progress{at: l.at}
+	if l.index != nil {
+		_, p.looked = l.index.Count()
+	}
+	return p
+}
+
+// New returns the view.
+func New() *Events { return &Events{moment: -1} }
+
+// Keys implements pane.Pane.
+func (p *Events) Keys() *keys.Map { return &pane.NoKeys }
+
+// Version implements pane.Pane.
+func (p *Events) Version() uint64 { return p.version }
+
+// Budgets for finding events that match the filter.
+const (
+	drawBudget = 200 * time.Microsecond
+	keyBudget  = 8 * time.Millisecond // the user waits for it
+)
+
+// filterOf returns what the list shows. A search filters it, too.
+func filterOf(s *pane.Scene) replay.Filter {
+	if !s.Found.Empty() {
+		return s.Found
+	}
+	return s.Filter
+}
+
+// follow updates the list for a new scene.
+func (p *Events) follow(s *pane.Scene) {
+	t := s.Last.Timeline()
+	if t != p.list.t {
+		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, version: p.version + 1, scene: s.Version - 1, moment: -1}
+	}
+	if p.scene != s.Version {
+		p.scene = s.Version
+		if p.list.filter(filterOf(s)) {
+			p.search = nil
+		}
+	}
+	if n := s.View.Events(); n != p.moment {
+		p.moved = p.moment >= 0
+		p.moment, p.search = n, nil
+		if p.list.at != n-1 {
+			p.list.goTo(p.newest(s))
+		}
+	}
+}
+
+// newest returns the last event. After a whole instant, it prefers one that moved a machine, and
+// most of all the selected one. In the middle of an instant, the user has chosen the last event.
+func (p *Events) newest(s *pane.Scene) int {
+	t, last := s.Last.Timeline(), s.View.Events()-1
+	start, end := narrate.Bounds(t, last)
+	if end > last+1 || !filterOf(s).Empty() {
+		return last
+	}
+	best := last
+	for i := last; i >= max(start, last-instantMax); i-- {
+		e := t.Event(i)
+		if e.Type != sm.Born && e.Type != sm.Moved && e.Type != sm.Failed {
+			continue
+		}
+		if e.Machine == s.Selected {
+			return i
+		}
+		if best == last {
+			best = i
+		}
+	}
+	return best
+}
+
+// instantMax is how many events of an instant newest checks.
+const instantMax = 200
+
+// Enter implements pane.Pane.
+func (p *Events) Enter(s *pane.Scene) pane.Action {
+	p.follow(s)
+	p.focused = true // Work may have to finish the selection before the next drawing
+	return p.selection(s)
+}
+
+// selection selects the machine of the event under the cursor, or the node if it has none. If it takes
+// long to find the event, Work does it later.
+func (p *Events) selection(s *pane.Scene) pane.Action {
+	p.version++
+	p.list.settle(time.Now().Add(keyBudget))
+	p.moved = p.list.unsure && p.list.t.Events() > 0 // otherwise there is nothing to find
+	if p.moved || !p.list.has() {
+		return nil
+	}
+	e := p.list.t.Event(p.list.at)
+	switch m := p.list.t.Machine(e.Machine); {
+	case m != nil:
+		return pane.SelectMachine(s.View, m)
+	case e.Node != "":
+		return pane.SelectNode(s.View, e.Node)
+	}
+	return pane.Select{}
+}
+
+// Do implements pane.Pane.
+func (p *Events) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	p.follow(s)
+	l := &p.list
+	until := time.Now().Add(keyBudget)
+	l.settle(until)
+	p.search = nil
+	switch v {
+	case pane.Up:
+		l.move(-1, until)
+	case pane.Down:
+		l.move(1, until)
+	case pane.PageUp:
+		l.page(-1, until)
+	case pane.PageDown:
+		l.page(1, until)
+	case pane.Top:
+		return p.seek(s, find.NewSearch(l.t, filterOf(s), -1, 1))
+	case pane.Bottom:
+		return p.seek(s, find.NewSearch(l.t, filterOf(s), l.t.Events(), -1))
+	case pane.Open:
+		if l.has() {
+			return pane.GoTo{Events: l.at + 1}
+		}
+		return nil
+	default:
+		return nil
+	}
+	return p.selection(s)
+}
+
+// seek moves the cursor to the result of a search. If that takes long, Work continues it.
+func (p *Events) seek(s *pane.Scene, search *find.Search) pane.Action {
+	p.search = search
+	return p.continueSearch(s, keyBudget)
+}
+
+func (p *Events) continueSearch(s *pane.Scene, budget time.Duration) pane.Action {
+	search := p.search
+	state := search.Go(budget)
+	if state == find.More {
+		return nil
+	}
+	p.search = nil
+	if state == find.None {
+		return nil
+	}
+	p.list.goTo(search.At)
+	return p.selection(s)
+}
+
+// Busy implements pane.Worker.
+func (p *Events) Busy(s *pane.Scene) bool {
+	p.follow(s)
+	return p.search != nil || p.moved && p.focused || !p.list.complete() || p.said != p.list.progress()
+}
+
+// Work implements pane.Worker.
+func (p *Events) Work(s *pane.Scene, budget time.Duration) pane.Action {
+	if !p.Busy(s) {
+		return nil
+	}
+	p.version++
+	defer func() { p.said = p.list.progress() }()
+	if p.search != nil {
+		return p.continueSearch(s, budget)
+	}
+	p.list.work(budget)
+	if p.moved && p.focused && !p.list.unsure {
+		return p.selection(s)
+	}
+	return nil
+}
+
+// Click implements pane.Pane.
+func (p *Events) Click(_, y int, s *pane.Scene) pane.Action {
+	p.follow(s)
+	if y -= headRows; y < 0 || y >= len(p.list.rows) {
+		return nil
+	}
+	p.search = nil
+	p.list.goTo(p.list.rows[y])
+	return p.selection(s)
+}
+
+// Wheel implements pane.Pane. It moves the cursor only if it would leave the screen.
+func (p *Events) Wheel(lines int, s *pane.Scene) pane.Action {
+	p.follow(s)
+	p.version++
+	if p.list.scroll(lines, time.Now().Add(keyBudget)) {
+		return p.selection(s)
+	}
+	return nil
+}
+
+// Copy implements pane.Pane. It returns the event's number, its time and what happened.
+func (p *Events) Copy(s *pane.Scene) string {
+	p.follow(s)
+	if !p.list.has() {
+		return ""
+	}
+	e := p.list.t.Event(p.list.at)
+	return strconv.FormatUint(e.Seq, 10) + " " + p.list.t.Stamp(e.At) + " " + grid.Clean(p.list.t.Describe(p.list.at, false))
+}

@@ -1,0 +1,76 @@
+package events
+
+import (
+	"fmt"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+)
+
+// Headline implements pane.View. It says what happened at the cursor, or how many events match the
+// filter.
+func (p *Events) Headline(s *pane.Scene) narrate.Headline {
+	p.follow(s)
+	l := &p.list
+	p.said = l.progress()
+	if l.index != nil {
+		return narrate.Headline{Text: matches(l), More: p.sentence()}
+	}
+	if !l.has() {
+		return narrate.Headline{Text: "Nothing has happened yet."}
+	}
+	number := pane.Count(int(l.t.Event(l.at).Seq)) + " of " + pane.Count(int(l.t.LastSeq()))
+	return narrate.Headline{Text: p.sentence(), Side: "event", Value: number}
+}
+
+// matches returns a sentence like "12 of 2,000 events match node:n2."
+func matches(l *list) string {
+	all := pane.Count(l.t.Events())
+	f := l.index.Filter()
+	one, many, what := "matches", "match", f.String()
+	if text, ok := f.Cond.(cond.Says); ok {
+		one, many, what = "contains", "contain", `"`+text.Text+`"`
+	}
+	what = grid.Clean(replay.Clip(what, filterMax))
+	switch n, _ := l.index.Count(); {
+	case !l.index.Done():
+		return fmt.Sprintf("%s events %s %s so far.", pane.Count(n), many, what)
+	case n == 0:
+		return fmt.Sprintf("No event %s %s.", one, what)
+	case n == 1:
+		return fmt.Sprintf("1 of %s events %s %s.", all, one, what)
+	default:
+		return fmt.Sprintf("%s of %s events %s %s.", pane.Count(n), all, many, what)
+	}
+}
+
+// filterMax is how much of a filter the headline shows.
+const filterMax = 60
+
+// sentence says what matters about the machine at the cursor, after the whole instant: in the middle
+// of one, a leader may not have counted its votes yet.
+func (p *Events) sentence() string {
+	l := &p.list
+	if !l.has() {
+		return ""
+	}
+	e := l.t.Event(l.at)
+	text := grid.Clean(replay.Clip(e.Text, sentenceMax))
+	switch m := l.t.Machine(e.Machine); {
+	case m != nil && e.Type != sm.Log:
+		return narrate.HeadlineOf(l.t.At(l.t.EndOfInstant(l.at)), m).Text
+	case e.Type == sm.Command:
+		return `The command "` + text + `" began.`
+	case e.Type == sm.Log:
+		return grid.Clean(replay.Clip(e.Node, nodeMax)) + ` logged "` + text + `".`
+	default:
+		return text
+	}
+}
+
+// sentenceMax is how much of an event's text the headline shows.
+const sentenceMax = 200

@@ -1,0 +1,189 @@
+package events
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/find"
+)
+
+// list is a window into the events that match a filter.
+type list struct {
+	t      *replay.Timeline
+	index  *find.Index // nil: there is no filter
+	at     int         // position of the event under the cursor
+	row    int         // its preferred row in the window
+	unsure bool        // the event at the cursor may not match
+
+	height int
+	rows   []int // positions of the visible events
+	more   bool  // there may be more events below them that are not found yet
+}
+
+// has reports whether there is an event under the cursor.
+func (l *list) has() bool { return l.at >= 0 && l.t != nil && l.at < l.t.Events() }
+
+// complete reports whether all events are checked.
+func (l *list) complete() bool { return l.index == nil || l.index.Done() }
+
+// filter changes the filter. It returns false if it is the same as before.
+func (l *list) filter(f replay.Filter) (changed bool) {
+	if f.Empty() && l.index == nil || l.index.Is(l.t, f) {
+		return false
+	}
+	l.index = nil
+	if !f.Empty() {
+		l.index = find.NewIndex(l.t, f)
+	}
+	l.unsure = true
+	l.at = max(0, l.at)
+	return true
+}
+
+// goTo moves the cursor to an event, or to the nearest one that matches. The window only scrolls
+// if the event is outside of it.
+func (l *list) goTo(i int) {
+	i = max(0, min(i, l.t.Events()-1))
+	if k, ok := slices.BinarySearch(l.rows, i); ok {
+		l.row = k
+	} else if i > l.at {
+		l.row = l.height - 1 - l.height/4 // leave some rows for what comes next
+	} else {
+		l.row = l.height / 4
+	}
+	l.at, l.unsure = i, true
+}
+
+// next returns the nearest event after position i that matches or, if dir is negative, before it.
+func (l *list) next(i, dir int, until time.Time) (int, find.State) {
+	if l.index != nil {
+		return l.index.Next(i, dir, until)
+	}
+	for i += dir; i >= 0 && i < l.t.Events(); i += dir {
+		if !l.repeats(i) {
+			return i, find.Found
+		}
+	}
+	return 0, find.None
+}
+
+// repeats reports whether an event is the same step as the one before. While the clock runs, the cockpit sends several
+// each second, and in an idle cluster they would fill the list.
+func (l *list) repeats(i int) bool {
+	isStep := func(e sm.Event) bool { return e.Type == sm.Command && e.Text == "step 1" }
+	return i > 0 && isStep(l.t.Event(i)) && isStep(l.t.Event(i-1))
+}
+
+// settle moves the cursor to an event that matches: the one that it is on, the nearest one before
+// it, or the nearest one after it.
+func (l *list) settle(until time.Time) {
+	if !l.unsure || l.t.Events() == 0 {
+		return
+	}
+	for _, dir := range []int{-1, 1} {
+		switch i, state := l.next(max(0, l.at)-dir, dir, until); state {
+		case find.More:
+			return
+		case find.Found:
+			l.at, l.unsure = i, false
+			return
+		}
+	}
+	l.at, l.unsure = -1, false
+}
+
+// fill finds the visible events.
+func (l *list) fill(height int, until time.Time) {
+	if l.height == 0 {
+		l.row = height - 1 - height/4
+	}
+	l.height, l.rows, l.more = height, l.rows[:0], false
+	l.settle(until)
+	if l.unsure || !l.has() || height <= 0 {
+		return
+	}
+	l.row = max(0, min(l.row, height-1))
+	l.rows = append(l.rows, l.at)
+	l.extend(-1, l.row, until)
+	l.more = l.extend(1, height-len(l.rows), until)
+	l.extend(-1, height-len(l.rows), until) // at the end of the run, show more of what was before
+	l.row, _ = slices.BinarySearch(l.rows, l.at)
+}
+
+// rowBefore returns the row of the last event among the first ones of the run, or -1 if it is not
+// visible.
+func (l *list) rowBefore(events int, until time.Time) int {
+	row, _ := slices.BinarySearch(l.rows, events)
+	if row == len(l.rows) && row > 0 {
+		if i, state := l.next(l.rows[row-1], 1, until); state != find.None && i < events {
+			return -1
+		}
+	}
+	return row - 1
+}
+
+// extend adds up to n events at one end of the window. It reports whether the time was up.
+func (l *list) extend(dir, n int, until time.Time) (more bool) {
+	if dir < 0 {
+		slices.Reverse(l.rows)
+		defer func() { slices.Reverse(l.rows) }()
+	}
+	for ; n > 0; n-- {
+		i, state := l.next(l.rows[len(l.rows)-1], dir, until)
+		if state != find.Found {
+			return state == find.More
+		}
+		l.rows = append(l.rows, i)
+	}
+	return false
+}
+
+// move moves the cursor to the next event, or to the previous one. It returns false if there is
+// none.
+func (l *list) move(dir int, until time.Time) bool {
+	i, state := l.next(l.at, dir, until)
+	if state != find.Found {
+		return false
+	}
+	l.at = i
+	l.row += dir
+	return true
+}
+
+// page moves the cursor by almost a window. It stays in its row.
+func (l *list) page(dir int, until time.Time) {
+	row := l.row
+	for n := max(1, l.height-1); n > 0 && l.move(dir, until); n-- {
+	}
+	l.row = row
+}
+
+// scroll moves the window. The cursor only moves if it would leave the window, and scroll reports
+// whether it did.
+func (l *list) scroll(lines int, until time.Time) (moved bool) {
+	dir := 1
+	if lines < 0 {
+		dir, lines = -1, -lines
+	}
+	for ; lines > 0; lines-- {
+		if l.row -= dir; l.row >= 0 && l.row < l.height {
+			continue
+		}
+		if !l.move(dir, until) {
+			l.row += dir
+			return moved
+		}
+		moved = true
+	}
+	return moved
+}
+
+// work checks more events for matches.
+func (l *list) work(budget time.Duration) {
+	l.settle(time.Now().Add(budget))
+	if l.index != nil && !l.index.Work(budget) {
+		l.settle(time.Now()) // this is the last slice, and the index now answers at once
+	}
+}

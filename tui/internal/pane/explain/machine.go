@@ -1,0 +1,184 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// listMax is the largest number of states, fields and links in a list.
+const listMax = 30
+
+// title writes what something is, and its name to type.
+func (p *page) title(text string, m replay.MachineView) {
+	p.pair(theme.Strong, text, theme.Soft, m.Name())
+}
+
+// label returns what a machine does, in full.
+func label(p *page, m replay.MachineView) string {
+	l := narrate.LabelOf(p.v, m.Machine)
+	switch {
+	case strings.HasSuffix(l.What, "…"):
+		return m.Label()
+	case strings.HasSuffix(l.Detail, "…"):
+		return l.What + " " + m.Label()
+	}
+	return strings.TrimSpace(l.What + " " + l.Detail)
+}
+
+// why writes what matters about a machine, and then why. The headline already has the former for the subject. It leaves out
+// what the meaning of the machine's state says too.
+func (p *page) why(m replay.MachineView) {
+	p.gap()
+	meaning := stateDoc(m)
+	add := func(text string) {
+		if !strings.HasPrefix(meaning, strings.TrimSuffix(text, ".")) {
+			p.text(theme.Ink, text)
+		}
+	}
+	if m.ID() != p.s.Subject {
+		h := narrate.HeadlineOf(p.v, m.Machine)
+		add(strings.TrimSpace(h.Text + " " + h.More))
+	}
+	add(narrate.Explain(p.v, m.Machine))
+}
+
+// stateDoc returns what the machine's state means.
+func stateDoc(m replay.MachineView) string {
+	if states := m.Kind().States(); int(m.State()) < len(states) {
+		return states[m.State()].Doc
+	}
+	return ""
+}
+
+// unitOf returns the unit that the tree has too: milliseconds below 10 s.
+func unitOf(took sm.Time) latency.Unit {
+	if took < 10e9 {
+		return latency.UnitOf(1e6)
+	}
+	return latency.UnitOf(took)
+}
+
+// states lists when the machine entered each state, and what the last one means.
+func (p *page) states(m replay.MachineView) {
+	_, took := p.v.Motion(m)
+	unit := unitOf(took)
+	p.heading("states", "from ("+unit.Name+")")
+	var moves []replay.Move
+	for mv := range m.EachMove {
+		if len(moves) == listMax {
+			moves = slices.Delete(moves, 1, 2) // keep the first and the last ones
+		}
+		moves = append(moves, mv)
+	}
+	for _, mv := range moves {
+		p.pair(theme.Ink, m.Kind().StateName(mv.State), theme.Soft, unit.Text(mv.At-m.Born()))
+		if mv.Reason != "" {
+			p.text(theme.Soft, mv.Reason)
+			p.text(theme.Soft, replay.Refusal(mv.Reason))
+		}
+	}
+	began := pane.Seconds(m.Born()) + " s"
+	if p.v.Timeline().Derived() {
+		began = m.Calendar().Short(m.Born())
+	}
+	p.pair(theme.Soft, "began at", theme.Soft, began)
+	if _, late := p.v.Late(m.Machine); !late { // it would say that the message may be lost
+		p.gap()
+		p.text(theme.Soft, stateDoc(m))
+	}
+}
+
+// fields lists the machine's attributes.
+func (p *page) fields(m replay.MachineView) {
+	attrs := slices.DeleteFunc(m.Attrs(), func(a replay.Attr) bool { return sm.IsReal(a.Key) || a.Key == catalog.AttrDue })
+	if len(attrs) == 0 {
+		return
+	}
+	p.heading("fields", "")
+	for _, a := range attrs[:min(len(attrs), listMax)] {
+		value := a.String()
+		if !a.IsText && catalog.IsTime(a.Key) {
+			value = latency.Duration(sm.Time(a.Num))
+		}
+		p.pair(theme.Soft, a.Key, theme.Ink, value)
+	}
+}
+
+// links lists what a machine caused, or what caused it.
+func (p *page) links(heading string, m replay.MachineView, effects bool) {
+	links := m.Causes
+	if effects {
+		links = m.Effects
+	}
+	all := links()
+	if len(all) == 0 {
+		return
+	}
+	p.heading(heading, "")
+	if more := len(all) - listMax; more > 0 {
+		p.text(theme.Soft, pane.Count(more)+" earlier ones")
+		all = all[more:]
+	}
+	for _, l := range all {
+		if w := p.v.Of(l.Machine); w.Known() {
+			p.pair(theme.Ink, narrate.LabelOf(p.v, l.Machine).What, theme.Soft, w.Name())
+		}
+	}
+}
+
+// parts shows where the time of a write went, the longest part first.
+func (p *page) parts(m replay.MachineView) {
+	parts := latency.Parts(p.v, m.Machine)
+	if len(parts) == 0 {
+		return
+	}
+	slices.SortStableFunc(parts, func(a, b latency.Part) int { return cmp.Compare(b.Took, a.Took) })
+	took, names := make([]sm.Time, len(parts)), 0
+	for i, x := range parts {
+		took[i] = x.Took
+	}
+	_, all := p.v.Motion(m)
+	unit := unitOf(all)
+	texts, total := unit.Column(took)
+	for i, x := range parts {
+		if texts[i] != "" {
+			names = max(names, grid.Width(p.clean(x.Name()))+2)
+		}
+	}
+	p.gap()
+	end := min(p.w, pairWidth)
+	long := names+5 > end && p.v.Timeline().Joined() // a long name has a line of its own
+	if long {
+		names = 0
+	}
+	for i, x := range parts {
+		if texts[i] == "" {
+			continue // it would be zero
+		}
+		if long {
+			p.text(theme.Ink, x.Name())
+		} else {
+			p.c.Text(0, p.y, theme.Ink, p.clean(x.Name()))
+		}
+		if room := end - names - 7; room > 1 { // in one cell, all bars would be equal
+			pane.DrawBar(p.c, names, p.y, int(sm.Time(room)*x.Took/max(1, parts[0].Took)), x.Class())
+		}
+		p.c.Right(end, p.y, theme.Ink, texts[i])
+		p.line()
+	}
+	word := "total"
+	if m.Open() {
+		word = "so far"
+	}
+	p.pair(theme.Soft, word, theme.Strong, total+" "+unit.Name)
+}

@@ -1,0 +1,99 @@
+package files
+
+import (
+	"strconv"
+	"strings"
+
+	"raftscope/internal/incident/evidence"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// columns says where the servers are in a table whose rows are entries.
+type columns struct {
+	x, w     int  // where the first cell begins, and the width of each
+	from, to int  // the servers with a column; to is the one after the last
+	letters  bool // there is no room for names
+	head     line
+}
+
+// inSnapshot is the text of a cell whose entries are only in a snapshot, and its short form.
+const inSnapshot, inSnapshotShort = "snapshot", "snap"
+
+// columns arranges the servers after indexes of a width. A cell needs least columns, and wanted ones for all its
+// words. The text after the cells should get after columns.
+func (p *View) columns(indexW, least, wanted, after int) columns {
+	const around = 2 // a blank before the text, and one between cells
+	all := names(p.cluster.Servers)
+	c := columns{x: margin + indexW + gap}
+	room := p.w - 1 - c.x
+	fits := func(heads []string, cell int) bool {
+		c.w = max(column{cells: heads}.width(), cell) + around
+		return c.w*len(all) <= room-after
+	}
+	switch short := shortNames(all); {
+	case fits(all, wanted+1), fits(all, least):
+	case fits(short, wanted+1), fits(short, least), c.w == least+around:
+		all = short
+	default:
+		c.letters, c.w = true, least+around
+	}
+	shown := max(1, min(len(all), room/c.w))
+	p.sideways = min(p.sideways, len(all)-shown)
+	c.from, c.to = p.sideways, p.sideways+shown
+	if p.page().wide = shown < len(all); p.page().wide {
+		c.head = line{at(margin, theme.Soft, strconv.Itoa(len(all)-shown)+" more")}
+	}
+	for i := c.from; i < c.to; i++ {
+		name := all[i]
+		if c.letters {
+			name = letterOf(i)
+		}
+		c.head = append(c.head, at(c.at(i)+1, theme.Strong, name))
+	}
+	return c
+}
+
+// at returns where the cell of a server begins.
+func (c columns) at(server int) int { return c.x + (server-c.from)*c.w }
+
+// after returns where the text after the cells begins.
+func (c columns) after() int { return c.at(c.to) + 1 }
+
+// index returns the beginning of a row.
+func (c columns) index(text string) line { return line{right(c.x-gap, theme.Soft, text)} }
+
+// cell appends what a server has in a range. texts are the ways to say that, the longest one first.
+func (c columns) cell(l line, r *evidence.Range, server int, term uint64, texts ...string) line {
+	v := r.Versions[r.Cells[server].Version]
+	style, sign := theme.Term(term), ""
+	switch {
+	case term == 0:
+		style = theme.Same
+	case v.Standing == evidence.Committed:
+		style = theme.Box(term)
+	}
+	if conflicts(r, v) {
+		sign = string(theme.Conflict)
+	}
+	text, room := "", c.w-2-len(sign)
+	for _, text = range texts {
+		if grid.Fits(text, room) {
+			break
+		}
+	}
+	x, used := c.at(server), min(room, grid.Width(text))
+	return append(l, span{x, 1 + used, style, " " + text}, at(x+1+used, theme.Bad, sign),
+		at(x+1+used+len(sign), style, strings.Repeat(" ", room-used)))
+}
+
+// conflicts reports whether a version gets the sign of a conflict. If only one is committed, that one does not.
+func conflicts(r *evidence.Range, v evidence.Version) bool {
+	committed := 0
+	for _, other := range r.Versions {
+		if other.Standing == evidence.Committed {
+			committed++
+		}
+	}
+	return r.Conflict() && !v.Unmatched && (v.Standing != evidence.Committed || committed > 1)
+}

@@ -1,0 +1,190 @@
+package files
+
+import (
+	"fmt"
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/incident/evidence"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// openEntries shows the list of all entries, at a row.
+func (p *View) openEntries(row int) {
+	next := &page{entries: true, lay: p.entries, shows: p.nearby}
+	for _, b := range p.blocks {
+		next.stops = append(next.stops, b.start)
+	}
+	p.push(next)
+	next.at, next.top, next.whole = row, max(0, row-p.h/4), p.h
+}
+
+// nearby returns the entries around the cursor. It rounds outward, so that most moves need no new ones.
+func (p *View) nearby() (all []entryRef) {
+	const step = 64
+	at, around := p.page().at/step*step, max(p.h, step)+step
+	for row := max(0, at-around); row < min(p.page().count, at+step+around); row++ {
+		if b := p.blocks.at(row); b.reader != nil {
+			all = append(all, entryRef{b.reader, b.entries[row-b.start].Index})
+		}
+	}
+	return all
+}
+
+// opensEntries lets an item open the list of entries at an index, as a server has it. The server may be nil.
+func (p *View) opensEntries(it item, index uint64, s *evidence.Server) item {
+	if row, ok := p.blocks.find(index, s); ok {
+		it.open, it.opens = func() { p.openEntries(row) }, "entries"
+	}
+	return it
+}
+
+// entriesHeadline is about the block that the cursor is in.
+func (p *View) entriesHeadline() narrate.Headline {
+	b := p.blocks.at(p.page().at)
+	switch {
+	case len(b.of.Versions) == 0:
+		return narrate.Headline{Text: "No server has " + b.Entries() + "."}
+	case b.reader == nil:
+		return narrate.Headline{Text: "Only snapshots have " + b.Entries() + "."}
+	}
+	v := b.of.Versions[b.version]
+	return narrate.Headline{Text: fmt.Sprintf("%s %s: %s.", p.have(v), b.Entries(), v.Standing)}
+}
+
+// Widths in the list of entries.
+const (
+	sizeW       = len("1023 KiB")
+	contentsMin = 30 // with less room, the time is left out, and then the size
+)
+
+// entries returns the list of all entries.
+func (p *View) entries() []section {
+	indexW, termW, timed := len("entry"), len(inSnapshotShort), false
+	for _, b := range p.blocks {
+		if indexW = max(indexW, len(number(b.Last))); b.reader == nil {
+			indexW = max(indexW, grid.Width(b.Text()))
+		}
+	}
+	for _, s := range p.cluster.Servers {
+		termW, timed = max(termW, len(number(s.Last.Term))+1), timed || !s.LastAppended().IsZero()
+	}
+	c := p.columns(indexW, termW, len("term ")+termW-1, contentsMin)
+	head, x := c.head, c.after()
+	if c.to-c.from == len(p.cluster.Servers) {
+		head = append(c.index("entry"), head...)
+	}
+	var sizeEnd, timeX int // 0: left out
+	if p.w-1-x >= sizeW+gap+contentsMin {
+		sizeEnd, x = x+sizeW-1, x+sizeW-1+gap
+		head = append(head, right(sizeEnd, theme.Soft, "size"))
+	}
+	if timed && p.w-1-x >= len(timeOfDay)+gap+contentsMin {
+		timeX, x = x, x+len(timeOfDay)+gap
+		head = append(head, at(timeX, theme.Soft, "appended"))
+	}
+	head = append(head, at(x, theme.Soft, "contents"))
+	heads := []line{head}
+	if c.letters {
+		heads = append(p.legend(), head)
+	}
+	return []section{{heads, p.blocks.rows(), func(row int) item {
+		b := p.blocks.at(row)
+		if b.reader == nil {
+			return p.withoutEntries(c, b, x)
+		}
+		e := b.entries[row-b.start]
+		ref := entryRef{b.reader, e.Index}
+		l, text := p.entryCells(c, b.of, b.version, e), p.texts.of(ref)
+		if sizeEnd > 0 {
+			l = append(l, right(sizeEnd, theme.Ink, evidence.Bytes(int64(e.Size))))
+		}
+		if timeX > 0 && e.Appended != 0 {
+			l = append(l, at(timeX, theme.Soft, e.Time().Format(timeOfDay)))
+		}
+		words := []string{about(e, b.of.Versions[b.version])}
+		if e.Size > 0 {
+			words = append(words, text)
+		}
+		return item{
+			lines: []line{append(l, p.marked(x, p.w-1-x, p.distinct(b, row, p.w-1-x))...)}, words: words, copy: func() string { return strings.Join(words, "\n") },
+			open: func() { p.openEntry(ref) }, opens: "read it",
+		}
+	}}}
+}
+
+// distinct returns the text of a row for w columns. If it is too long, it leaves out a beginning that the rows around it share.
+// Programs often write many names of fields before the key.
+func (p *View) distinct(b *block, row, w int) string {
+	const around, sharedMin = 3, 16 // rows, bytes
+	at := row - b.start
+	text := p.texts.of(entryRef{b.reader, b.entries[at].Index})
+	if grid.Fits(text, w) || evidence.Find([]byte(text), p.search.found) >= 0 {
+		return text
+	}
+	shared := len(text)
+	for _, e := range b.entries[max(0, at-around):min(len(b.entries), at+around+1)] {
+		other, n := p.texts.of(entryRef{b.reader, e.Index}), 0
+		for n < min(len(text), len(other)) && text[n] == other[n] {
+			n++
+		}
+		if n >= sharedMin {
+			shared = min(shared, n)
+		}
+	}
+	word := strings.LastIndexAny(text[:shared], "·/") // where the part that differs begins
+	if shared == len(text) || word < sharedMin || grid.Fits(text[:shared], w/2) {
+		return text
+	}
+	return string(grid.Ellipsis) + text[word:]
+}
+
+// legend says which letter is which server.
+func (p *View) legend() []line {
+	var all []string
+	for i, name := range shortNames(names(p.cluster.Servers)) {
+		all = append(all, letterOf(i)+"="+name)
+	}
+	lines := prose(margin, p.w, theme.Soft, strings.Join(all, " "))
+	return lines[:min(len(lines), 2)]
+}
+
+// entryCells returns the index of an entry, and a cell for each server that has it.
+func (p *View) entryCells(c columns, r *evidence.Range, version int, e evidence.Entry) line {
+	l := c.index(number(e.Index))
+	for i := c.from; i < c.to; i++ {
+		switch _, inLog := p.cluster.Servers[i].Entry(e.Index); {
+		case r.Cells[i].In == evidence.Nowhere || r.Cells[i].Version != version:
+		case inLog:
+			term := fmt.Sprint(e.Term)
+			l = c.cell(l, r, i, max(1, e.Term), "term "+term, term)
+		default:
+			l = c.cell(l, r, i, 0, inSnapshot, inSnapshotShort)
+		}
+	}
+	return l
+}
+
+// withoutEntries returns the row of a block that no log has. Its text begins in column x.
+func (p *View) withoutEntries(c columns, b *block, x int) item {
+	l, text := c.index(b.Text()), "missing"
+	for i := c.from; i < c.to; i++ {
+		if b.of.Cells[i].In != evidence.Nowhere {
+			l = c.cell(l, b.of, i, 0, inSnapshot, inSnapshotShort)
+		}
+	}
+	if len(b.of.Versions) > 0 {
+		text = "no longer in a log"
+	}
+	return item{lines: []line{append(l, at(x, theme.Soft, text))}, words: p.versions(b.of)}
+}
+
+// about describes an entry without its contents.
+func about(e evidence.Entry, v evidence.Version) string {
+	text := fmt.Sprintf("Entry %d of term %d: %s, %s, %s", e.Index, e.Term, e.Type, evidence.Bytes(int64(e.Size)), v.Standing)
+	if e.Appended != 0 {
+		text += ", appended " + fullTime(e.Time())
+	}
+	return text + "."
+}

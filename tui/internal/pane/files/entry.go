@@ -1,0 +1,112 @@
+package files
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/incident/evidence"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// contentsMax is how many bytes of an entry its page shows.
+const contentsMax = 1 << 20
+
+// contents are the bytes of the entry on a page.
+type contents struct {
+	ref   entryRef
+	asked bool // a job reads them, or has read them
+
+	text             string
+	data, extensions []byte // at most contentsMax each
+	err              error
+}
+
+// readContents returns the contents of an entry. It reads the files.
+func readContents(ctx context.Context, c *evidence.Cluster, ref entryRef) contents {
+	got := contents{ref: ref, asked: true}
+	if got.text, got.err = c.Text(ctx, ref.server, ref.index, contentsMax); got.err != nil {
+		return got
+	}
+	got.text = grid.Clean(got.text)
+	got.err = ref.server.Store.Log.Read(ctx, ref.index, ref.index, func(e evidence.Contents) bool {
+		got.data = bytes.Clone(e.Data[:min(len(e.Data), contentsMax)])
+		got.extensions = bytes.Clone(e.Extensions[:min(len(e.Extensions), contentsMax)])
+		return false
+	})
+	return got
+}
+
+// openEntry shows one entry.
+func (p *View) openEntry(ref entryRef) {
+	got := &contents{ref: ref}
+	i, _ := slices.BinarySearchFunc(ref.server.Store.Entries, ref.index, func(e evidence.Entry, index uint64) int { return cmp.Compare(e.Index, index) })
+	e, servers := ref.server.Store.Entries[i], ref.server.Name
+	headline := narrate.Headline{Text: fmt.Sprintf("Entry %d of term %d is not compared with other logs.", e.Index, e.Term)}
+	if _, inLog := ref.server.Entry(e.Index); inLog { // else a snapshot has replaced it
+		if row, ok := p.blocks.find(e.Index, ref.server); ok {
+			b := p.blocks.at(row)
+			v := b.of.Versions[b.version]
+			headline.Text, servers = fmt.Sprintf("Entry %d of term %d %s.", e.Index, e.Term, standings[v.Standing]), p.holders(v)
+		}
+	}
+	all := []fact{{"servers", servers}, {"type", e.Type.String()}, {"size", plural(int(e.Size), "byte", "bytes")}, {"appended", fullTime(e.Time())}}
+	p.push(&page{
+		entry: got, headline: headline, copy: func() string { return got.text },
+		words: []string{"raftscope does not decode entries. In the text, a dot stands for other bytes."},
+		lay: func() []section {
+			if got.err != nil {
+				return []section{p.facts(nil, append(all, fact{"problem", got.err.Error()})...)}
+			}
+			part := ""
+			if e.Size > contentsMax {
+				part = "the first " + evidence.Bytes(contentsMax)
+			}
+			return []section{p.facts(nil, all...), p.text(got), p.dump(title("bytes", part), got.data), p.dump(title("extensions", ""), got.extensions)}
+		},
+	})
+}
+
+// standings says what the files prove about one entry.
+var standings = [...]string{
+	evidence.Undecided:   "may be committed",
+	evidence.Committed:   "is committed",
+	evidence.Uncommitted: "is not committed",
+}
+
+// text returns a section with the text in an entry.
+func (p *View) text(got *contents) section {
+	if len(got.data) == 0 {
+		return section{}
+	}
+	lines := grid.Wrap(got.text, p.w-2, 0)
+	return section{title("text", ""), len(lines), func(i int) item { return item{lines: []line{p.marked(margin, p.w-2, lines[i])}} }}
+}
+
+// dump returns a section with bytes, in hexadecimal and as characters.
+func (p *View) dump(head []line, data []byte) section {
+	const offsetW = 6
+	perRow := 8
+	for perRow < 32 && margin+offsetW+2*gap+2*perRow*4 <= p.w {
+		perRow *= 2
+	}
+	return section{head, (len(data) + perRow - 1) / perRow, func(i int) item {
+		row := data[i*perRow : min(len(data), (i+1)*perRow)]
+		var text strings.Builder
+		for _, b := range row {
+			if b < ' ' || b > '~' {
+				b = '.'
+			}
+			text.WriteByte(b)
+		}
+		x := margin + offsetW + gap
+		return item{lines: []line{{
+			at(margin, theme.Soft, fmt.Sprintf("%06x", i*perRow)), at(x, theme.Ink, fmt.Sprintf("% x", row)), at(x+3*perRow-1+gap, theme.Soft, text.String()),
+		}}}
+	}}
+}

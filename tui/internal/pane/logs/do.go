@@ -1,0 +1,153 @@
+package logs
+
+import (
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/entries"
+)
+
+// cursor is a place in a log. There may be no entry.
+type cursor struct {
+	node  string
+	index uint64
+}
+
+// chosen returns the place of what is selected. It reports false if that has none here.
+func (p *View) chosen(s *pane.Scene) (at cursor, ok bool) {
+	m := s.Machine()
+	if m.Known() && m.Kind().Model() == catalog.Exec {
+		m = s.View.Of(s.View.Outcome(m.Machine).Entry)
+	}
+	if !m.Known() || m.Kind().Model() != catalog.Entry || p.logs.Find(m.Node()) == nil {
+		return cursor{}, false
+	}
+	_, index, _ := m.Position()
+	return cursor{m.Node(), min(index, p.logs.Last)}, true
+}
+
+// at returns where the cursor is: on what is selected, if that has a place here.
+func (p *View) at(s *pane.Scene) cursor {
+	if at, ok := p.chosen(s); ok {
+		return at
+	}
+	l, at := &p.logs, p.cursor
+	if s.Node != "" {
+		at.node = s.Node
+	}
+	if best := l.Best(); best != nil && l.Find(at.node) == nil {
+		at.node = best.Name
+	}
+	if at.index == 0 || at.index > l.Last {
+		at.index = l.Last
+	}
+	return at
+}
+
+// Keys implements pane.Pane.
+func (p *View) Keys() *keys.Map { return &pane.NoKeys }
+
+// Enter implements pane.Pane. It scrolls to what is selected.
+func (p *View) Enter(s *pane.Scene) pane.Action {
+	p.logs.Read(s)
+	_, p.moved = p.chosen(s)
+	return p.pick(p.at(s))
+}
+
+// Do implements pane.Pane.
+func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	p.logs.Read(s)
+	at, page := p.cursor, max(1, p.lay.rows-2)
+	if p.logs.Find(at.node) == nil {
+		at = p.at(s)
+	}
+	switch v {
+	case pane.Up:
+		at = p.entry(at, -1)
+	case pane.Down:
+		at = p.entry(at, 1)
+	case pane.PageUp:
+		at = p.entry(at, -page)
+	case pane.PageDown:
+		at = p.entry(at, page)
+	case pane.Top:
+		at.index = max(1, p.logs.First)
+	case pane.Bottom:
+		at.index, p.top = p.logs.Last, 0
+	case pane.Fold:
+		at.node = p.logs.Next(at.node, -1)
+	case pane.Unfold:
+		at.node = p.logs.Next(at.node, 1)
+	case pane.Open:
+		if a, ok := p.pick(at).(pane.Select); ok && a.Machine != 0 {
+			return pane.Subject{Machine: a.Machine}
+		}
+		return nil
+	default:
+		return nil
+	}
+	p.moved = v != pane.Bottom
+	return p.pick(at)
+}
+
+// entry returns the cursor on an entry further down, or up if by is negative.
+func (p *View) entry(at cursor, by int) cursor {
+	if by < 0 {
+		at.index -= min(at.index, uint64(-by))
+		at.index = max(at.index, p.logs.First, 1)
+	} else {
+		at.index += min(uint64(by), p.logs.Last-min(at.index, p.logs.Last))
+	}
+	return at
+}
+
+// pick moves the cursor. It selects the entry there, or the node if there is none.
+func (p *View) pick(at cursor) pane.Action {
+	if at.node == "" {
+		return nil
+	}
+	p.cursor = at
+	p.version++
+	return p.logs.Select(at.node, at.index)
+}
+
+// Click implements pane.Pane.
+func (p *View) Click(x, y int, s *pane.Scene) pane.Action {
+	lay := &p.lay
+	p.logs.Read(s)
+	at := p.at(s)
+	if i := lay.first + (x-lay.cells)/max(1, lay.cellW); x >= lay.cells && i < min(lay.more, len(p.logs.Nodes)) {
+		at.node = p.logs.Nodes[i].Name
+	}
+	for index := lay.from; index > 0 && index <= lay.to; index++ {
+		if lay.y(index) == y {
+			at.index, p.moved = index, true
+			return p.pick(at)
+		}
+	}
+	return nil
+}
+
+// Wheel implements pane.Pane. The cursor moves too, so that it stays on the screen.
+func (p *View) Wheel(lines int, s *pane.Scene) pane.Action {
+	p.logs.Read(s)
+	p.moved = true
+	return p.pick(p.entry(p.at(s), lines))
+}
+
+// Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored".
+func (p *View) Copy(s *pane.Scene) string {
+	p.logs.Read(s)
+	at := p.at(s)
+	if e := s.View.Machine(p.logs.Select(at.node, at.index).Machine); e.Known() {
+		return entries.Copy(e)
+	}
+	return ""
+}
+
+// Cell implements pane.Cells.
+func (p *View) Cell(s *pane.Scene) (node string, index uint64) {
+	p.logs.Read(s)
+	at := p.at(s)
+	return at.node, at.index
+}

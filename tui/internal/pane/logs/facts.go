@@ -1,0 +1,159 @@
+package logs
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/compare"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/entries"
+	"raftscope/tui/internal/theme"
+)
+
+// fact is a row below the entries: a number or a word for each node, or a sentence.
+type fact struct {
+	label  string // empty: text is the whole row
+	number func(*compare.Node) uint64
+	word   func(*compare.Node) string
+	text   string // what the row means
+	zeros  bool   // show 0 for nodes that are up
+}
+
+// readFacts collects the rows that have something to say.
+func (p *View) readFacts(s *pane.Scene) {
+	p.facts = p.facts[:0]
+	leader := ""
+	if best := p.logs.Best(); best != nil {
+		leader = best.Short
+	}
+	p.peers = map[string]replay.Progress{}
+	for _, n := range p.logs.Nodes {
+		if n.Name != p.logs.Leader && n.State.Life > 0 && n.Member != replay.Outside {
+			p.peers[n.Name] = s.View.Progress(p.logs.Leader, n.Name)
+		}
+	}
+	p.addRoles(s)
+	p.addFact(fact{label: "term", text: "each entry begins with its own term",
+		number: func(n *compare.Node) uint64 { return n.State.Term }})
+	p.addFact(fact{label: "committed", zeros: true, number: func(n *compare.Node) uint64 { return n.Committed }})
+	p.addFact(fact{label: "applied", text: "to the state machine, except no-ops", zeros: true,
+		number: func(n *compare.Node) uint64 { return n.State.Applied }})
+	p.addFact(fact{label: "next", text: "the next entry " + leader + " will send",
+		number: func(n *compare.Node) uint64 { return p.peers[n.Name].Next }})
+	p.addFact(fact{label: "match", text: "the last entry confirmed to " + leader,
+		number: func(n *compare.Node) uint64 { return p.peers[n.Name].Match }})
+	p.addFact(fact{label: "snapshot", text: "the last entry in the snapshot",
+		number: func(n *compare.Node) uint64 { return n.Span.Snapshot }})
+	for _, l := range s.View.LogViews() {
+		for _, d := range l.Differences {
+			p.facts = append(p.facts, fact{text: d.Text})
+		}
+	}
+}
+
+// addFact adds a row with a number for each node, unless all are zero.
+func (p *View) addFact(f fact) {
+	for i := range p.logs.Nodes {
+		if f.number(&p.logs.Nodes[i]) > 0 {
+			p.facts = append(p.facts, f)
+			return
+		}
+	}
+}
+
+// addRoles adds a row for nodes that are neither leader nor follower, and for members that a change
+// concerns.
+func (p *View) addRoles(s *pane.Scene) {
+	config, text := s.View.Configuration(), ""
+	if config.Pending() {
+		text = "the change of members is not committed yet"
+	}
+	word := func(n *compare.Node) string {
+		switch {
+		case config.Was(n.Name) != "":
+			return n.Member
+		case n.IsUsual():
+			return ""
+		}
+		return n.Role
+	}
+	for i := range p.logs.Nodes {
+		if word(&p.logs.Nodes[i]) != "" {
+			p.facts = append(p.facts, fact{label: "role", word: word, text: text})
+			return
+		}
+	}
+}
+
+// addFaults adds a first row for the faults that have no room next to the names of their nodes.
+func (p *View) addFaults(lay *layout) {
+	word := func(n *compare.Node) string {
+		if lay.faultRoom(n) < grid.Width(n.Fault) {
+			return n.Fault
+		}
+		return ""
+	}
+	for i := range p.logs.Nodes {
+		if word(&p.logs.Nodes[i]) != "" {
+			p.facts = slices.Insert(p.facts, 0, fact{label: "fault", word: word})
+			return
+		}
+	}
+}
+
+// drawFacts draws the rows below the entries, as many as fit.
+func (p *View) drawFacts(c grid.Canvas) {
+	lay, y := &p.lay, p.lay.facts
+	w, _ := c.Size()
+	for _, f := range p.facts {
+		if f.label == "" {
+			for _, line := range grid.Wrap(grid.Clean(f.text), min(w-2, pane.ProseWidth), 0) {
+				c.Text(1, y, theme.Ink, line)
+				y++
+			}
+			continue
+		}
+		c.Text(1, y, theme.Soft, f.label)
+		if f.word == nil || p.drawWords(c, y, f.word) {
+			p.explain(c, y, f.text)
+		}
+		for i := lay.first; i < lay.more && f.number != nil; i++ {
+			if n := &p.logs.Nodes[i]; f.number(n) > 0 || f.zeros && n.State.Up {
+				entries.Number(c, lay.x(i)+1, y, theme.Ink, f.number(n))
+			}
+		}
+		y++
+	}
+}
+
+// drawWords draws a word below each node. If the columns are too narrow, it draws them next to each
+// other, "n1 and n2 not started, n5 crashed", and reports false.
+func (p *View) drawWords(c grid.Canvas, y int, word func(*compare.Node) string) (fit bool) {
+	lay := &p.lay
+	fit = true
+	var words []string
+	names := map[string][]string{}
+	for i := range p.logs.Nodes {
+		n := &p.logs.Nodes[i]
+		if w := word(n); w != "" {
+			if names[w] == nil {
+				words = append(words, w)
+			}
+			names[w] = append(names[w], n.Short)
+			fit = fit && grid.Width(w) < lay.cellW
+		}
+	}
+	for i := lay.first; i < lay.more && fit; i++ {
+		c.Text(lay.x(i)+1, y, theme.Ink, word(&p.logs.Nodes[i]))
+	}
+	if !fit {
+		for i, w := range words {
+			words[i] = replay.JoinAnd(names[w]) + " " + w
+		}
+		w, _ := c.Size()
+		c.Cut(lay.cells+1, y, w-lay.cells-1, theme.Ink, strings.Join(words, ", "))
+	}
+	return fit
+}

@@ -1,0 +1,110 @@
+package logs
+
+import (
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/entries"
+	"raftscope/tui/internal/theme"
+)
+
+// Widths of a column for one write and its answer.
+const (
+	toldLeast = 10 // "x=1  error"
+	toldMin   = 17 // "x=10  no answer"
+	toldGood  = 21 // "x=10  no answer yet"
+	toldMax   = 30
+)
+
+// drawTold draws what the clients were told whose writes are at an index. If there are several
+// writes, the one in the best log comes first. The others conflict with it, or were removed. It reports
+// whether there are such clients.
+func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyTold bool) {
+	w, _ := c.Size()
+	x := p.lay.words
+	width := toldMax
+	if w-x < 2*toldMax {
+		width = max(toldMin, min(w-x-toldLeast, toldGood))
+	}
+	all := p.different(index)
+	if !all[1].Known() {
+		width = w - x
+	}
+	short := p.lay.cellW < p.logs.CellW(entries.ContentsMin) // the cells have no contents
+	for i, e := range all {
+		if !e.Known() || w-x < toldLeast {
+			break
+		}
+		at, end, told := x, min(w, x+width-2), told(s.View, e)
+		contents := entries.Contents(e.Machine, width)
+		if contents == "" && told == "" { // a forged entry
+			continue
+		}
+		anyTold = anyTold || told != ""
+		if i == len(all)-1 || !all[i+1].Known() {
+			end = w
+		}
+		if e.StateName() == catalog.Truncated {
+			at = c.Rune(at, y, theme.Bad, theme.Removed) + 1
+		}
+		if short || told != "" && all[1].Known() {
+			at = c.Cut(at, y, end-at, theme.Ink, contents) + 2
+		}
+		if !grid.Fits(told, end-at) { // an answer is never cut; the explanation of the write has all of it
+			told, _, _ = strings.Cut(strings.TrimSuffix(told, " yet"), ", ")
+		}
+		c.Cut(at, y, end-at, theme.Soft, told)
+		x += width
+	}
+	return anyTold
+}
+
+// different returns the different entries that the nodes have at an index, or had a moment ago. It
+// returns at most four, and the zero view for the rest.
+func (p *View) different(index uint64) (all [4]replay.MachineView) {
+	l, n := &p.logs, 0
+	add := func(e replay.MachineView) {
+		if !e.Known() || n == len(all) {
+			return
+		}
+		for _, other := range all[:n] {
+			if replay.SameEntry(other.Machine, e.Machine) {
+				return
+			}
+		}
+		all[n] = e
+		n++
+	}
+	is, _ := l.At(l.Best(), index)
+	add(is)
+	for i := p.lay.first; i < p.lay.more; i++ {
+		is, was := l.At(&l.Nodes[i], index)
+		add(is)
+		add(was)
+	}
+	return all
+}
+
+// told returns what the client was told whose write is in an entry. It returns "" if there is no
+// such client.
+func told(v replay.View, e replay.MachineView) string {
+	exec := v.Writer(e.Machine)
+	if !exec.Known() {
+		return ""
+	}
+	switch o := v.Outcome(exec.Machine); o.Told {
+	case "":
+		if exec.Interrupted() {
+			return narrate.NotRecorded
+		}
+		return "no answer yet"
+	case "ok":
+		return o.Told
+	default:
+		return "error, " + grid.Clean(strings.TrimSuffix(replay.Clip(o.Told, 100), " while committing log"))
+	}
+}

@@ -1,0 +1,74 @@
+package logs
+
+import (
+	"time"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/entries"
+)
+
+// View is the logs view. It implements pane.View.
+type View struct {
+	cursor  cursor
+	moved   bool   // the user has chosen an entry, so it stays on the screen
+	top     uint64 // the first entry on the screen; 0: the newest ones are
+	version uint64
+
+	// Of the last drawing:
+	focused bool
+	logs    entries.Logs
+	facts   []fact
+	peers   map[string]replay.Progress // what the leader knows of the others
+	lay     layout
+}
+
+// New returns the view. It shows the newest entries until the user moves.
+func New() *View { return &View{} }
+
+// Draw implements pane.Pane.
+func (p *View) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	c.Clear()
+	w, h := c.Size()
+	if w <= 0 || h <= 0 {
+		return
+	}
+	p.focused = focused
+	p.logs.Read(s)
+	p.readFacts(s)
+	at := p.at(s)
+	p.arrange(w, h, &at)
+	p.cursor = at
+	p.drawHeader(c, at, focused)
+	p.drawEntries(c, s, at, focused)
+	p.drawFacts(c)
+}
+
+// Headline implements pane.View. It says how the logs differ.
+func (p *View) Headline(s *pane.Scene) narrate.Headline {
+	p.logs.Read(s)
+	return p.logs.Headline()
+}
+
+// Busy implements pane.Worker. Until the user moves, the view shows the newest entries. What is selected
+// may have no row anymore, but keys must act on what the cursor is on.
+func (p *View) Busy(s *pane.Scene) bool {
+	if !p.focused || p.moved || p.lay.to == 0 {
+		return false
+	}
+	p.logs.Read(s)
+	return p.at(s).index+p.lay.to-p.lay.from < p.logs.Last
+}
+
+// Work implements pane.Worker. It moves the cursor to the newest entry.
+func (p *View) Work(s *pane.Scene, _ time.Duration) pane.Action {
+	if !p.Busy(s) {
+		return nil
+	}
+	return p.pick(cursor{p.at(s).node, p.logs.Last})
+}
+
+// Version implements pane.Pane.
+func (p *View) Version() uint64 { return p.version }

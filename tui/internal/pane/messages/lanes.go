@@ -1,0 +1,79 @@
+package messages
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/tui/internal/pane"
+)
+
+// Columns of the picture.
+const (
+	timeWidth = 11 // the cursor, the time and its unit
+	pitchMin  = 21 // from one lane to the next
+	pitchMax  = 42
+	wordsMin  = 18 // for the words next to the last lane
+	lanesMax  = 20
+)
+
+// lane is the column of a node.
+type lane struct {
+	node string
+	x    int
+}
+
+// lanes returns the nodes that fit into w columns, in the cluster's order. If not all fit, it takes those that the
+// user cares about, and fills up with the others from the one that the user has scrolled to. Nodes that get no messages
+// come last.
+func lanes(s *pane.Scene, w, scrolled int) (fit []lane) {
+	names := s.View.Roster()
+	room := max(1, min(len(names), lanesMax, 1+(w-timeWidth-wordsMin)/pitchMin))
+	show := names
+	if room < len(names) {
+		show = wanted(s, names)
+		show = show[:min(len(show), room)]
+		leader := s.View.NewestLeader()
+		names = slices.Clone(names)
+		slices.SortStableFunc(names, func(a, b string) int { return silent(s.View, leader, a) - silent(s.View, leader, b) })
+		for i := range names {
+			if name := names[(i+scrolled)%len(names)]; len(show) < room && !slices.Contains(show, name) {
+				show = append(show, name)
+			}
+		}
+		slices.Sort(show)
+	}
+	pitch := pitchMax
+	if len(show) > 1 {
+		pitch = min(pitch, (w-timeWidth-wordsMin)/(len(show)-1))
+	}
+	for i, name := range show {
+		fit = append(fit, lane{name, timeWidth + i*pitch})
+	}
+	return fit
+}
+
+// silent returns 1 for a node that is down or cannot exchange messages with the leader, else 0.
+func silent(v replay.View, leader, node string) int {
+	if !v.Node(node).Up || v.IsCut(leader, node) || v.IsCut(node, leader) {
+		return 1
+	}
+	return 0
+}
+
+// wanted returns the nodes that stay visible: the leader, and those of the selected message or machine.
+func wanted(s *pane.Scene, names []string) (show []string) {
+	add := func(name string) {
+		if slices.Contains(names, name) && !slices.Contains(show, name) {
+			show = append(show, name)
+		}
+	}
+	add(s.View.NewestLeader())
+	if m := s.Machine(); m.Known() {
+		if from, to, ok := m.Ends(); ok {
+			add(from)
+			add(to)
+		}
+		add(m.Node())
+	}
+	return show
+}

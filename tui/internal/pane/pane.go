@@ -1,0 +1,68 @@
+package pane
+
+import (
+	"raftscope/internal/explain/narrate"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+)
+
+// Pane is a region of the screen that the cursor can enter: the cluster, the subject or the
+// words. It keeps its own scrolling and folding. What is selected is in the Scene, and panes
+// change it with an Action.
+type Pane interface {
+	// Draw draws the pane. The cockpit calls it only if the scene, the size or the
+	// Version has changed. If focused is set, the pane marks exactly one row with
+	// theme.Cursor and grid.Selected: the one that keys act on.
+	Draw(c grid.Canvas, s *Scene, focused bool)
+	// Keys returns the pane's own keys. It is always the same.
+	Keys() *keys.Map
+	// Do carries out a verb of Keys or of Motion.
+	Do(v keys.Verb, s *Scene) Action
+	// Enter is called when the cursor moves into the pane. It returns the Select for
+	// the row that the cursor is on, or nil if there is none.
+	Enter(s *Scene) Action
+	// Click handles a click at a position in the pane. It selects, like the cursor.
+	// Wheel scrolls, down if lines is positive.
+	Click(x, y int, s *Scene) Action
+	Wheel(lines int, s *Scene) Action
+	// Version changes when the pane would draw something else for the same scene.
+	Version() uint64
+	// Copy returns the selection as text, for y.
+	Copy(s *Scene) string
+}
+
+// View is a pane for the subject region, which has a headline above it. The headline is a
+// finding: somebody who reads nothing else knows what is going on. The cockpit draws it.
+type View interface {
+	Pane
+	Headline(s *Scene) narrate.Headline
+}
+
+// Verbs that every pane understands, as far as they make sense there.
+const (
+	Up       keys.Verb = "up"
+	Down     keys.Verb = "down"
+	PageUp   keys.Verb = "page-up"
+	PageDown keys.Verb = "page-down"
+	Top      keys.Verb = "top"
+	Bottom   keys.Verb = "bottom"
+	Fold     keys.Verb = "fold"
+	Unfold   keys.Verb = "unfold"
+	Open     keys.Verb = "open"
+)
+
+// NoKeys is for panes that only have the keys of Motion.
+var NoKeys keys.Map
+
+// Motion has the keys for them.
+var Motion = keys.Map{Name: "move", Bindings: []keys.Binding{
+	{Verb: Down, Keys: []string{"j", "down"}, Help: "move down"},
+	{Verb: Up, Keys: []string{"k", "up"}, Help: "move up"},
+	{Verb: Fold, Keys: []string{"h", "left"}, Help: "fold, or move left"},
+	{Verb: Unfold, Keys: []string{"l", "right"}, Help: "unfold, or move right"},
+	{Verb: PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "move down a page"},
+	{Verb: PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "move up a page"},
+	{Verb: Top, Keys: []string{"g"}, Help: "go to the first row"},
+	{Verb: Bottom, Keys: []string{"G"}, Help: "go to the last row"},
+	{Verb: Open, Keys: []string{"enter"}, Short: "open", Help: "make the selected thing the subject"},
+}}

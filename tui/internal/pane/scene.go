@@ -1,0 +1,62 @@
+package pane
+
+import (
+	"raftscope/internal/breaks"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/theme"
+)
+
+// Mode says what the moment on the screen is.
+type Mode uint8
+
+const (
+	// Live: the newest event of a cluster that you control.
+	Live Mode = iota
+	// History: an earlier moment of it.
+	History
+	// Replay: a moment of a recording.
+	Replay
+)
+
+// String returns what the header says.
+func (m Mode) String() string {
+	switch m {
+	case Live:
+		return "LIVE"
+	case History:
+		return "HISTORY"
+	case Replay:
+		return "REPLAY"
+	}
+	return "?"
+}
+
+// Scene is what a frame shows: a moment, and what the user has chosen. The cockpit owns it.
+// Panes only read it. All panes of a frame get the same one, so they always agree.
+type Scene struct {
+	View replay.View // the moment on the screen
+	Last replay.View // the newest event
+	Mode Mode
+	Fork replay.View // where this branch began; zero if it is the first one
+
+	Subject  sm.ID  // the root of the tree; 0: none
+	Selected sm.ID  // the machine under the cursor; 0: none
+	Node     string // the node under the cursor, if it is on a node
+
+	Filter replay.Filter // which machines and events are shown
+	Found  replay.Filter // what was searched for; the zero value: nothing
+	Names  bool          // the tree shows names like append#94 instead of words
+
+	Breaks  []breaks.Break // the cluster's or the recording's
+	Refused []int          // the commands that the cluster refused, as positions of their events
+	Theme   *theme.Theme
+	Alias   *Aliases
+
+	// Version changes with every field except View and Last. So two scenes are equal
+	// if View.Events(), Last.Events() and Version are equal.
+	Version uint64
+}
+
+// Machine returns the selected machine at the scene's moment.
+func (s *Scene) Machine() replay.MachineView { return s.View.Machine(s.Selected) }

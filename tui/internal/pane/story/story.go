@@ -1,0 +1,177 @@
+// Package story shows a run that is derived from server logs. Its three panes take the places of the cluster, the tree and the words:
+//
+//   - Servers has a row for each server, with its role over the whole time.
+//   - Story shows a finding with its lines, or else the lines of all servers around the moment.
+//   - Band lists the findings, or else shows the line of the moment as the server wrote it.
+package story
+
+import (
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// Story is view 1. It implements pane.View. The zero value shows the lines.
+type Story struct {
+	listing  bool // it shows the findings
+	moment   int  // the number of events at which it does
+	findings findings
+	lines    lines
+	version  uint64
+}
+
+// ShowFindings shows the findings again, until the moment changes. It returns the number of events at the selected one.
+func (p *Story) ShowFindings(s *pane.Scene) (events int) {
+	p.findings.read(s.Last)
+	p.listing, p.moment = true, p.findings.moment(s.Last)
+	p.version++
+	return p.moment
+}
+
+// ShowLines shows the lines around the moment.
+func (p *Story) ShowLines() {
+	p.listing = false
+	p.version++
+}
+
+// Follow shows the lines if the user has gone to another moment than that of the finding.
+func (p *Story) Follow(s *pane.Scene) {
+	if p.listing && s.View.Events() != p.moment {
+		p.ShowLines()
+	}
+}
+
+// Listing reports whether the findings are on the screen.
+func (p *Story) Listing() bool { return p.listing }
+
+// Finding returns the finding that was selected last, or nil.
+func (p *Story) Finding() *replay.Machine { return p.findings.selected() }
+
+// Headline implements pane.View.
+func (p *Story) Headline(s *pane.Scene) narrate.Headline {
+	switch f, all := p.findings.selected(), len(p.findings.all); {
+	case !p.listing:
+		return narrate.HeadlineOf(whole(s.View), nil)
+	case f != nil:
+		return narrate.HeadlineOf(s.Last, f)
+	case all == 0:
+		return narrate.Headline{Text: "These logs have no findings.", More: "Press enter to read their lines."}
+	}
+	return narrate.Headline{Text: "What was read, and what is known about the clocks."}
+}
+
+// Draw implements pane.Pane.
+func (p *Story) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	c.Clear()
+	if p.listing {
+		p.findings.drawSelected(c, s)
+	} else {
+		p.lines.draw(c, s, p.findings.selected(), focused)
+	}
+}
+
+// Keys implements pane.Pane.
+func (p *Story) Keys() *keys.Map { return &pane.NoKeys }
+
+// Do implements pane.Pane. The cursor takes the moment with it.
+func (p *Story) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	p.version++
+	switch {
+	case !p.listing:
+		return p.lines.do(v, s)
+	case v == pane.Open, v == pane.Unfold:
+		p.ShowLines()
+	case v == pane.PageDown:
+		p.findings.top += max(1, p.findings.height-1)
+	case v == pane.PageUp:
+		p.findings.top -= max(1, p.findings.height-1)
+	case p.findings.list.Do(v, p.findings.rows(), 1):
+		return p.chosen(s)
+	}
+	return nil
+}
+
+// chosen goes to the finding that the cursor has moved to.
+func (p *Story) chosen(s *pane.Scene) pane.Action {
+	p.findings.top = 0
+	return pane.GoTo{Events: p.ShowFindings(s)}
+}
+
+// Enter implements pane.Pane.
+func (p *Story) Enter(s *pane.Scene) pane.Action {
+	if s.Node == "" {
+		return nil
+	}
+	return pane.Select{Machine: s.Subject}
+}
+
+// Click implements pane.Pane. It goes to a line.
+func (p *Story) Click(_, y int, s *pane.Scene) pane.Action {
+	if p.listing {
+		return goTo(s, p.findings.lineAt(y))
+	}
+	return goTo(s, p.lines.at(y))
+}
+
+// Wheel implements pane.Pane.
+func (p *Story) Wheel(lines int, s *pane.Scene) pane.Action {
+	if !p.listing {
+		return p.lines.move(s, lines)
+	}
+	p.findings.top += lines
+	p.version++
+	return nil
+}
+
+// Version implements pane.Pane.
+func (p *Story) Version() uint64 { return p.version }
+
+// Copy implements pane.Pane. It returns the finding with its lines, or the line of the moment.
+func (p *Story) Copy(s *pane.Scene) string {
+	if !p.listing {
+		return quote(s.View.Newest(catalog.LoggedLine, ""))
+	}
+	f := p.findings.selected()
+	if f == nil {
+		return about(s.Last)
+	}
+	text := f.Label() + "\n"
+	if detail := f.Now().Text(catalog.AttrDetail); detail != "" {
+		text += detail + "\n"
+	}
+	for _, l := range f.Now().Effects() {
+		text += quote(s.Last.Of(l.Machine))
+	}
+	return text
+}
+
+// quote returns a line for a ticket, or "" if there is none.
+func quote(line replay.MachineView) string {
+	if !line.Known() {
+		return ""
+	}
+	level, text := line.Logged()
+	if text == "" {
+		text = line.Label()
+	}
+	return line.Calendar().Full(line.Born()) + " " + line.Node() + " " + narrate.Source(line) + " " + level + " " + text + "\n"
+}
+
+// goTo goes to the moment of a line, which may be nil.
+func goTo(s *pane.Scene, line *replay.Machine) pane.Action {
+	if line == nil {
+		return nil
+	}
+	return pane.GoTo{Events: s.Last.Timeline().EndOfInstant(line.BornEvent())}
+}
+
+// whole returns a moment at the end of its instant, with everything that its line shows. A search stops in the middle of one.
+func whole(v replay.View) replay.View {
+	if v.Events() == 0 {
+		return v
+	}
+	return v.Timeline().At(v.Timeline().EndOfInstant(v.Events() - 1))
+}

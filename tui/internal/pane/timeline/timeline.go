@@ -1,0 +1,150 @@
+package timeline
+
+import (
+	"strconv"
+	"time"
+
+	"raftscope/internal/explain/overview"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// Timeline shows who led when, what failed, and what the user did. The zero value is ready.
+type Timeline struct {
+	run   *replay.Timeline
+	cells *overview.Overview
+	left  int            // the first column of the line
+	scale overview.Scale // of the last drawing, which is what clicks are about
+}
+
+// start is the label at the left end.
+const start = " 0 s "
+
+// Draw draws the row.
+func (p *Timeline) Draw(c grid.Canvas, s *pane.Scene) {
+	w, _ := c.Size()
+	end := End(s.Last)
+	p.draw(c, s, len(start), w-len(start)-len(end)-2, start, end)
+}
+
+// DrawDated draws the row of a run that is derived from server logs. Its line begins at column x, and its ends have times of day.
+func (p *Timeline) DrawDated(c grid.Canvas, s *pane.Scene, x, width int) {
+	calendar := s.Last.Timeline().Calendar()
+	start := calendar.Rough(0) + " "
+	p.draw(c, s, x, width, start, calendar.Rough(s.Last.Now()))
+	if note := "not to scale"; len(note)+len(start)+2 <= x { // with times of day, people expect an even axis
+		c.Text(1, 0, theme.Soft, note)
+	}
+}
+
+func (p *Timeline) draw(c grid.Canvas, s *pane.Scene, left, width int, start, end string) {
+	c.Clear()
+	if t := s.Last.Timeline(); p.run != t {
+		p.run, p.cells = t, overview.NewOverview(t)
+	}
+	p.left, p.scale = left, overview.Scale{Run: s.Last, Width: width}
+	if p.scale.Width <= 0 {
+		return
+	}
+	c.Right(left, 0, theme.Soft, start)
+	c.Text(p.left+p.scale.Width+1, 0, theme.Soft, end)
+	line := c.Sub(grid.Rect{X: p.left, W: p.scale.Width, H: 1})
+	cells, now := p.cells.Cells(p.scale), p.scale.Column(s.View)
+	drawLine(line, cells)
+	drawMarks(line, cells)
+	line.Repaint(now+1, 0, p.scale.Width, theme.Line)
+	if s.Fork.Timeline() != nil { // just before the first thing that happened in the branch
+		line.Rune(max(0, p.scale.Column(s.Fork)-1), 0, theme.Strong, theme.Fork)
+	}
+	line.Rune(now, 0, theme.Strong, theme.Now)
+	drawNames(line, cells, now, s.Alias)
+}
+
+// drawLine draws who led, as colors.
+func drawLine(c grid.Canvas, cells []overview.Cell) {
+	for x, cell := range cells {
+		if cell.Leader == "" {
+			c.Rune(x, 0, theme.Line, theme.Waiting)
+		} else {
+			c.Rune(x, 0, theme.Term(cell.Term), theme.Led)
+		}
+	}
+}
+
+// drawNames names each leader just before its leadership begins. Without room there, the name moves
+// right, as long as a part of that leadership follows it.
+func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *pane.Aliases) {
+	free := 0 // the first column after the last name and the line that follows it
+	for begin, end := 0, 0; begin < len(cells); begin = end {
+		cell := cells[begin]
+		for end < len(cells) && cells[end].Leader == cell.Leader && cells[end].Term == cell.Term {
+			end++
+		}
+		if cell.Leader == "" {
+			continue
+		}
+		name := grid.Clean(replay.Clip(alias.Of(cell.Leader), len(cells))) + " "
+		w := grid.Width(name)
+		from := max(free, begin-w)
+		for from+w < end && hasSign(c, from, from+w) {
+			from++
+		}
+		if from+w >= end {
+			continue
+		}
+		style := theme.Term(cell.Term) | grid.Strong
+		if from > now {
+			style = theme.Soft
+		}
+		c.Text(from, 0, style, name)
+		free = from + w + 1
+	}
+}
+
+// hasSign reports whether the columns from..to-1 have anything but the line.
+func hasSign(c grid.Canvas, from, to int) bool {
+	for x := from; x < to; x++ {
+		if r := c.At(x, 0); r != theme.Led && r != theme.Waiting {
+			return true
+		}
+	}
+	return false
+}
+
+func drawMarks(c grid.Canvas, cells []overview.Cell) {
+	for x, cell := range cells {
+		switch cell.Mark {
+		case overview.MarkFault:
+			c.Rune(x, 0, theme.Strong, theme.Fault)
+		case overview.MarkTruncation:
+			c.Rune(x, 0, theme.Bad, theme.Removed)
+		case overview.MarkFailure:
+			c.Rune(x, 0, theme.Bad, theme.Failed)
+		}
+	}
+}
+
+// Click goes to the moment at a column.
+func (p *Timeline) Click(x int) pane.Action {
+	if p.scale.Width <= 0 {
+		return nil
+	}
+	return pane.GoTo{Events: p.scale.At(x - p.left).Events()}
+}
+
+// End returns the time at the right end of the line, with three digits: 510 ms, 3.32 s, 12.4 s.
+func End(last replay.View) string {
+	d := time.Duration(max(0, last.Now()))
+	if d > 0 && d < time.Second {
+		return strconv.FormatInt(d.Milliseconds(), 10) + " ms"
+	}
+	decimals := 0
+	for _, limit := range []time.Duration{100 * time.Second, 10 * time.Second} {
+		if d < limit && d > 0 {
+			decimals++
+		}
+	}
+	return strconv.FormatFloat(d.Seconds(), 'f', decimals, 64) + " s"
+}

@@ -1,0 +1,187 @@
+package times
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// Columns of the screen.
+const (
+	barAt       = 24 // the bars of the averages
+	barCells    = 28 // the longest of them, if there is room
+	numberEnd   = barAt + barCells + 9
+	moreEnd     = numberEnd + labelMax + 3 // the parts of one write
+	histogramAt = moreEnd + 5
+)
+
+// Draw implements pane.Pane.
+func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	p.height, p.focused = 0, focused
+	if p.percent < 100 {
+		return
+	}
+	w, h := c.Size()
+	y := p.drawTroubles(c, s)
+	p.drawFigures(c.Sub(grid.Rect{Y: y, W: w, H: h - y}), s, focused)
+	p.top += y
+}
+
+// figuresMin is how many rows the sentences about troubles leave for the figures.
+const figuresMin = 12
+
+// drawTroubles draws what else happened to real servers, as far as there is room, and returns its height.
+func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
+	w, h := c.Size()
+	lines := p.summary.Troubles(s.Alias.Of)
+	if reason := p.summary.SlowReason(s.Alias.Of); reason != "" {
+		lines = slices.Insert(lines, 0, reason)
+	}
+	lines = lines[:min(len(lines), max(0, (h-figuresMin+1)/2))]
+	for y, line := range lines {
+		c.Cut(1, y, w-2, theme.Ink, grid.Clean(line))
+	}
+	if len(lines) > 0 && h-len(lines) > figuresMin {
+		return len(lines) + 1
+	}
+	return len(lines)
+}
+
+func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
+	w, h := c.Size()
+	t := p.table(s, w > moreEnd)
+	gap, list := 0, min(len(p.slowest), 2)
+	if h >= 10 {
+		gap = 1
+	}
+	if len(p.slowest) > 0 {
+		list += gap + 1 // a header
+	}
+	slow := p.summary.Slow[:min(len(p.summary.Slow), max(0, (h-4)/4))]
+	if len(slow) > 0 {
+		list += gap + 1 + len(slow)
+	}
+	t.fold(h - list)
+	y := t.draw(c, min(numberEnd, w-1))
+	if len(slow) > 0 {
+		y += gap
+		y += p.drawSlow(c.Sub(grid.Rect{Y: y, W: min(w, histogramAt-1), H: h - y}), s, slow, min(numberEnd, w-1))
+	}
+	if w >= histogramAt+24 {
+		p.histogram(c.Sub(grid.Rect{X: histogramAt, W: min(w-histogramAt-1, 60), H: h}))
+	}
+	if len(p.slowest) > 0 {
+		if y > 0 {
+			y += gap
+		}
+		p.top, p.height = y+1, max(0, h-y-1)
+		p.drawSlowest(c, s, min(numberEnd, w-1), focused)
+	}
+}
+
+func (p *Pane) histogram(c grid.Canvas) {
+	bars := p.summary.Histogram
+	if len(bars) == 0 {
+		return
+	}
+	w, _ := c.Size()
+	unit, median := latency.UnitOf(p.summary.Median), p.summary.Median
+	limits, label, most := make([]string, len(bars)), len(unit.Name), 0
+	for i, b := range bars {
+		limits[i] = unit.Range(b)
+		label, most = max(label, grid.Width(limits[i])), max(most, b.Writes)
+	}
+	label += 3
+	c.Text(0, 0, theme.Soft, unit.Name)
+	c.Text(label, 0, theme.Soft, "writes")
+	room := w - label - 1 - len(pane.Count(most))
+	for i, b := range bars {
+		style := theme.Soft
+		if b.From <= median && (median < b.To || b.To == 0) {
+			style = theme.Strong
+		}
+		c.Text(0, i+1, style, limits[i])
+		x := label
+		if b.Writes > 0 {
+			cells := max(1, int(int64(room)*int64(b.Writes)/int64(most)))
+			c.Fill(x, i+1, cells, theme.Soft, theme.DiskLane)
+			x += cells + 1
+		}
+		c.Text(x, i+1, theme.Ink, pane.Count(b.Writes))
+	}
+	c.Text(0, len(bars)+2, theme.Soft, "median "+latency.Duration(median)+", p99 "+latency.Duration(p.summary.P99))
+}
+
+// drawSlow draws what the slow writes of real servers waited for, and returns its height. The numbers end before column end.
+func (p *Pane) drawSlow(c grid.Canvas, s *pane.Scene, slow []latency.Slow, end int) int {
+	c.Text(1, 0, theme.Soft, "slower than "+latency.Round(p.summary.Limit))
+	c.Text(barAt, 0, theme.Soft, "when")
+	c.Right(end-9, 0, theme.Soft, "writes")
+	c.Right(end, 0, theme.Soft, "average")
+	for i, x := range slow {
+		x.Node = s.Alias.Of(x.Node)
+		c.Cut(1, i+1, barAt-2, theme.Ink, x.Name())
+		c.Cut(barAt, i+1, end-barAt-16, theme.Ink, when(x.Bursts))
+		c.Right(end-9, i+1, theme.Ink, pane.Count(x.Writes))
+		c.Right(end, i+1, theme.Ink, latency.Duration(x.Average()))
+	}
+	return 1 + len(slow)
+}
+
+// when returns the time of the worst burst, and how many others there are.
+func when(b latency.Bursts) string {
+	if b.Count > 1 {
+		return fmt.Sprintf("%.1f s and %d more", float64(b.Worst.From)/1e9, b.Count-1)
+	}
+	return b.When()
+}
+
+// drawSlowest draws the list of the slowest writes, and its header above it. The numbers end before
+// column end.
+func (p *Pane) drawSlowest(c grid.Canvas, s *pane.Scene, end int, focused bool) {
+	if !p.moved {
+		p.list.Top = 0
+	}
+	p.list.Fit(len(p.slowest), p.height)
+	unit := latency.UnitOf(cmp.Or(p.summary.Took, p.slowest[0].Took))
+	header := p.top - 1
+	title := "the slowest"
+	if p.skips() {
+		title = fmt.Sprintf("slowest and no. %d", p.list.At+1)
+	} else if p.list.Top > 0 {
+		title = fmt.Sprintf("slowest %d–%d of %d", p.list.Top+1, p.list.Top+p.height, len(p.slowest))
+	}
+	c.Text(1, header, theme.Soft, title)
+	c.Text(barAt, header, theme.Soft, "longest part")
+	c.Right(end, header, theme.Soft, unit.Name)
+	for i := range min(p.height, len(p.slowest)-p.list.Top) {
+		y, w := p.top+i, &p.slowest[p.inRow(i)]
+		c.Cut(1, y, barAt-4, theme.Ink, grid.Clean(cmp.Or(w.Exec.Command(), w.Exec.Name())))
+		if w.Answer == latency.Failed || w.Answer == latency.Unknown {
+			c.Rune(barAt-2, y, theme.Bad, theme.Failed)
+		}
+		if name, took := w.Longest(s.Alias.Of); took > 0 {
+			c.Cut(barAt, y, end-barAt-15, theme.Ink, name)
+			c.Right(end-9, y, theme.Soft, unit.Text(took))
+		}
+		c.Right(end, y, theme.Ink, unit.Text(w.Took))
+		if focused && p.inRow(i) == p.list.At {
+			c.Rune(0, y, theme.Ink, theme.Cursor)
+			c.Mark(0, y, end+1, grid.Selected)
+		}
+	}
+}
+
+// total returns the sum of durations.
+func total(all []sm.Time) (sum sm.Time) {
+	for _, d := range all {
+		sum += d
+	}
+	return sum
+}

@@ -1,0 +1,159 @@
+// Package times shows where the time of the writes went.
+package times
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// slowestMax is how many writes the list has.
+const slowestMax = 100
+
+// Pane shows how long an average write was in each of its parts, how many writes took how long, and
+// a list of the slowest ones. The cursor is in the list. The zero value is ready.
+type Pane struct {
+	index   *latency.Index
+	percent int // of the run that is read
+	moment  int // number of events that the figures are for
+	summary latency.Summary
+	slowest []latency.Write
+
+	list    pane.List
+	moved   bool // the user has moved the cursor since a write was selected elsewhere
+	focused bool // at the last drawing
+	top     int  // row of the first write in the list
+	height  int  // rows of the list
+	version uint64
+}
+
+// Busy implements pane.Worker.
+func (p *Pane) Busy(s *pane.Scene) bool {
+	return p.index == nil || p.index.Timeline() != s.View.Timeline() || p.percent < 100 || p.moment != s.View.Events()
+}
+
+// Work implements pane.Worker.
+func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
+	p.version++
+	if t := s.View.Timeline(); p.index == nil || p.index.Timeline() != t {
+		p.index, p.slowest = latency.NewIndex(t), nil
+	}
+	if p.percent = p.index.Read(s.View, budget); p.percent < 100 {
+		return nil
+	}
+	on := p.selected()
+	p.moment, p.summary, p.slowest = s.View.Events(), p.index.At(s.View), p.index.Slowest(s.View, slowestMax)
+	at := func(m *replay.Machine) int {
+		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
+	}
+	if i := at(s.Machine().Machine); i >= 0 {
+		p.moved = p.moved && p.slowest[i].Exec == on
+		p.list.Set(i)
+	} else if i := at(on); i >= 0 {
+		p.list.Set(i) // slower writes may have come before it
+	}
+	if on := p.selected(); p.focused && on != nil && on.ID() != s.Selected {
+		return p.Enter(s) // keys act on what the cursor is on
+	}
+	return nil
+}
+
+// selected returns the write under the cursor, or nil.
+func (p *Pane) selected() *replay.Machine {
+	if p.list.At < len(p.slowest) {
+		return p.slowest[p.list.At].Exec
+	}
+	return nil
+}
+
+// skips reports whether the list leaves out the writes between the slowest ones and the selected one.
+// Until the user moves the cursor, the slowest ones matter more than its neighbors.
+func (p *Pane) skips() bool { return !p.moved && p.list.Top > 0 && p.height > 1 }
+
+// inRow returns the position of the write in a row of the list.
+func (p *Pane) inRow(y int) int {
+	if p.skips() && y < p.height-1 {
+		return y
+	}
+	return p.list.Top + y
+}
+
+// Headline implements pane.View.
+func (p *Pane) Headline(*pane.Scene) narrate.Headline {
+	if p.percent < 100 {
+		return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", p.percent)}
+	}
+	h := narrate.Headline{Text: p.summary.Headline(), More: p.summary.SlowHeadline()}
+	if n := p.summary.Finished(); n > 0 {
+		h.Side, h.Value = writes(n), "all ok"
+		if ok := p.summary.OK; ok < n {
+			h.Value = pane.Count(ok) + " ok"
+		}
+	}
+	return h
+}
+
+func writes(n int) string {
+	if n == 1 {
+		return "1 write"
+	}
+	return pane.Count(n) + " writes"
+}
+
+// Keys implements pane.Pane.
+func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
+
+// Do implements pane.Pane.
+func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	if v == pane.Open {
+		if on := p.selected(); on != nil {
+			return pane.Subject{Machine: on.ID()}
+		}
+		return nil
+	}
+	p.moved = p.list.Do(v, len(p.slowest), p.height) || p.moved
+	return p.Enter(s)
+}
+
+// Enter implements pane.Pane.
+func (p *Pane) Enter(*pane.Scene) pane.Action {
+	if on := p.selected(); on != nil {
+		return pane.Select{Machine: on.ID()}
+	}
+	return nil
+}
+
+// Click implements pane.Pane.
+func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+	if y -= p.top; y < 0 || y >= p.height || p.list.Top+y >= len(p.slowest) {
+		return nil
+	}
+	p.list.Set(p.inRow(y))
+	return p.Enter(s)
+}
+
+// Wheel implements pane.Pane.
+func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
+	p.moved = true
+	p.list.Wheel(lines, len(p.slowest), p.height)
+	return p.Enter(s)
+}
+
+// Version implements pane.Pane.
+func (p *Pane) Version() uint64 { return p.version + p.list.Version() }
+
+// Copy implements pane.Pane.
+func (p *Pane) Copy(*pane.Scene) string {
+	if p.selected() == nil {
+		return ""
+	}
+	w := p.slowest[p.list.At]
+	return fmt.Sprintf("%s  %s  %s", w.Exec.Name(), grid.Clean(w.Label()), latency.Duration(w.Took))
+}

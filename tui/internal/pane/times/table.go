@@ -1,0 +1,180 @@
+package times
+
+import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// table has the parts of an average write and, next to them, those of one write: the selected one, or
+// else the subject. Without an average, it only has that write.
+type table struct {
+	title string // of the first column of numbers
+	more  string // of the second one; empty if there is none
+	rows  []row
+	short bool // there is no room for the total, which the headline says too
+}
+
+// row is a part of a write's time, in both columns.
+type row struct {
+	name   string
+	stage  latency.Stage // not in a joined run
+	class  latency.Class
+	took   [2]sm.Time
+	folded bool // it is the sum of several parts
+}
+
+// labelMax is how many characters of that write's command are above its column.
+const labelMax = 14
+
+// table reads the table. If wide is not set, there is only room for one column.
+func (p *Pane) table(s *pane.Scene, wide bool) table {
+	var t table
+	column := 0
+	if p.summary.OK > 0 {
+		t.title = "on average"
+		t.add(p.summary.Parts, p.summary.Waits, s.Alias, column)
+		column++
+	}
+	m := s.Machine()
+	if !isWrite(m) {
+		m = s.View.Machine(s.Subject)
+	}
+	if isWrite(m) && (wide || column == 0) {
+		label := replay.Clip(grid.Clean(cmp.Or(m.Command(), m.Name())), labelMax)
+		if t.more = label; column == 0 {
+			t.title, t.more = label, ""
+		}
+		t.add(latency.Parts(s.View, m.Machine), latency.Waits(s.View, m.Machine), s.Alias, column)
+	}
+	slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.stage, b.stage) })
+	return t
+}
+
+func isWrite(m replay.MachineView) bool {
+	return m.Known() && (m.Kind().Model() == catalog.Exec || catalog.IsDqliteExec(m.Kind().Model()))
+}
+
+// add puts parts into a column of the table. If a part belongs to different nodes in the two
+// columns, its name has none. A joined run has waits, which replace the parts.
+func (t *table) add(parts []latency.Part, waits []latency.Wait, alias *pane.Aliases, column int) {
+	if len(waits) > 0 {
+		t.addWaits(waits, alias, column)
+		return
+	}
+	for _, part := range parts {
+		part.Node = alias.Of(part.Node)
+		name := part.Name()
+		i := slices.IndexFunc(t.rows, func(r row) bool { return r.stage == part.Stage })
+		if i < 0 {
+			i = len(t.rows)
+			t.rows = append(t.rows, row{name: name, stage: part.Stage, class: part.Stage.Class()})
+		}
+		if t.rows[i].name != name {
+			t.rows[i].name = part.Stage.String()
+		}
+		t.rows[i].took[column] = part.Took
+	}
+}
+
+func (t *table) addWaits(waits []latency.Wait, alias *pane.Aliases, column int) {
+	for _, w := range waits {
+		w.Node = alias.Of(w.Node)
+		name := w.Name()
+		i := slices.IndexFunc(t.rows, func(r row) bool { return r.name == name })
+		if i < 0 {
+			i = len(t.rows)
+			t.rows = append(t.rows, row{name: name, class: w.Class()})
+		}
+		t.rows[i].took[column] = w.Took
+	}
+}
+
+// fold adds up the shortest parts until the table fits into that many rows, with its header.
+func (t *table) fold(height int) {
+	if len(t.rows)+2 <= height {
+		return
+	}
+	t.short = true
+	room := max(1, height-1)
+	if len(t.rows) <= room {
+		return
+	}
+	var all [2]sm.Time
+	for _, r := range t.rows {
+		all[0], all[1] = all[0]+r.took[0], all[1]+r.took[1]
+	}
+	share := func(r row) float64 { // of the column in which the part matters most
+		return max(float64(r.took[0])/float64(max(1, all[0])), float64(r.took[1])/float64(max(1, all[1])))
+	}
+	other := row{name: "other parts", folded: true}
+	for len(t.rows) >= room && len(t.rows) > 0 {
+		i := 0
+		for k, r := range t.rows {
+			if share(r) < share(t.rows[i]) {
+				i = k
+			}
+		}
+		other.took[0] += t.rows[i].took[0]
+		other.took[1] += t.rows[i].took[1]
+		t.rows = slices.Delete(t.rows, i, i+1)
+	}
+	t.rows = append(t.rows, other)
+}
+
+// draw draws the table, with numbers that end before column end, and returns its height. It leaves
+// out parts that would print as zero.
+func (t *table) draw(c grid.Canvas, end int) int {
+	if len(t.rows) == 0 {
+		return 0
+	}
+	var took [2][]sm.Time
+	for _, r := range t.rows {
+		took[0], took[1] = append(took[0], r.took[0]), append(took[1], r.took[1])
+	}
+	unit := latency.UnitOf(total(took[0]))
+	numbers, sum := unit.Column(took[0])
+	more, moreSum := unit.Column(took[1])
+	if t.more == "" {
+		more, moreSum = make([]string, len(more)), ""
+	}
+	title, number := t.title, unit.Name
+	if moreSum != "" { // both columns have the unit
+		title, number = "time in "+unit.Name, t.title
+		c.Right(moreEnd, 0, theme.Soft, t.more)
+	}
+	c.Text(1, 0, theme.Soft, title)
+	c.Right(end, 0, theme.Soft, number)
+	at := barAt
+	for _, r := range t.rows {
+		at = max(at, min(grid.Width(r.name)+2, barAt+barCells/2))
+	}
+	longest, y := max(1, slices.Max(took[0])), 1
+	for i, r := range t.rows {
+		if numbers[i] == "" && more[i] == "" {
+			continue
+		}
+		c.Cut(1, y, at-2, theme.Ink, r.name)
+		if numbers[i] != "" && !r.folded {
+			cells := int(int64(end-9-at) * int64(r.took[0]) / int64(longest))
+			pane.DrawBar(c, at, y, cells, r.class)
+		}
+		c.Right(end, y, theme.Ink, numbers[i])
+		c.Right(moreEnd, y, theme.Ink, more[i])
+		y++
+	}
+	if t.short {
+		return y
+	}
+	c.Text(1, y, theme.Strong, "total")
+	c.Right(end, y, theme.Strong, sum)
+	c.Right(moreEnd, y, theme.Strong, moreSum)
+	return y + 1
+}

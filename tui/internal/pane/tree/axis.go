@@ -1,0 +1,121 @@
+package tree
+
+import (
+	"strconv"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// axisRows returns how many rows the axis takes in a view of that height.
+func axisRows(height int) int {
+	if height < 3 {
+		return 0
+	}
+	return 1
+}
+
+// axis maps time to columns. All bars of a tree share one.
+type axis struct {
+	from, to sm.Time
+	w        int // columns; one more is left for the mark at the end of a bar
+	now      int // the column of the moment on the screen, -1 if that is later than the axis
+	unit     latency.Unit
+	one      sm.Time // of the unit
+}
+
+// axisMin and axisMax are the shortest and the longest time that an axis covers. As long as the first
+// row is running, the shortest one is axisRunning, which is enough for most writes.
+const (
+	axisMin     = sm.Time(1e5)
+	axisRunning = sm.Time(10e6)
+	axisMax     = sm.Time(1e18)
+)
+
+// tenths are the round lengths between a power of ten and the next one. The first three are far apart.
+var tenths = []sm.Time{10, 20, 50, 12, 15, 25, 30, 40, 60, 80}
+
+// newAxis returns an axis for the life of the first row. It leaves room for what is still to come,
+// and for what happens soon after.
+func newAxis(v replay.View, rows []row, w int) axis {
+	root := rows[0]
+	motion, took := v.Motion(root.MachineView)
+	took = min(took, axisMax)
+	a := axis{from: root.Born(), w: max(1, w-1), now: -1}
+	end, most := a.from+took, a.from+took*3/2
+	if motion == replay.Running {
+		most = a.from + max(2*took, axisMin*10)
+	}
+	for i := range rows {
+		if p, ok := v.PendingOf(rows[i].Machine); ok && p.Known() {
+			end = max(end, min(p.Due, most))
+		} else if _, took := v.Motion(rows[i].MachineView); rows[i].Born() < most {
+			end = max(end, min(rows[i].Born()+took, most))
+		}
+	}
+	length := round(max(end-a.from, axisMin), tenths)
+	if motion == replay.Running { // it grows at every step, and its bars should not move each time
+		length = round(max(end-a.from, axisRunning), tenths[:3])
+	}
+	a.to, a.one = a.from+length, 1e6
+	if length >= 10e9 {
+		a.one = 1e9
+	}
+	a.unit = latency.UnitOf(a.one)
+	if v.Now() <= a.to {
+		a.now = a.column(v.Now())
+	}
+	return a
+}
+
+// round returns the shortest round time that is not shorter than d. So the bars do not move at every step.
+func round(d sm.Time, tenths []sm.Time) sm.Time {
+	ten := sm.Time(1)
+	for ten < d/10 {
+		ten *= 10
+	}
+	best := ten * 10
+	for _, t := range tenths {
+		if at := ten * t / 10; at >= d {
+			best = min(best, at)
+		}
+	}
+	return best
+}
+
+// column returns the column of a time. Earlier times are in the first one, later ones in the last.
+func (a *axis) column(at sm.Time) int {
+	at = min(max(at, a.from), a.to)
+	return int(float64(at-a.from) / float64(a.to-a.from) * float64(a.w))
+}
+
+// tickSpace is the smallest distance between two ticks.
+const tickSpace = 5
+
+// draw draws the ticks and the moment on the screen, in the first row.
+func (a *axis) draw(c grid.Canvas, x int) {
+	if a.w < tickSpace {
+		return
+	}
+	step := latency.Step(max(a.one/100, (a.to-a.from)/sm.Time(a.w)*tickSpace))
+	var b [24]byte
+	free := x
+	for at := sm.Time(0); at <= a.to-a.from; at += step {
+		text := append(strconv.AppendFloat(b[:0], float64(at)/float64(a.one), 'f', -1, 64), ' ')
+		if at == 0 {
+			text = append(append(text, a.unit.Name...), ' ')
+		}
+		col := x + a.column(a.from+at)
+		clash := a.now >= 0 && col <= x+a.now+1 && col+len(text) > x+a.now
+		if clash || col < free || col+len(text) > x+a.w+2 {
+			continue
+		}
+		free = c.Text(col, 0, theme.Soft, string(text))
+	}
+	if a.now >= 0 {
+		c.Rune(x+a.now, 0, theme.Strong, theme.Now)
+	}
+}

@@ -1,0 +1,182 @@
+package tree
+
+import (
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// bar draws what a machine did along the axis.
+type bar struct {
+	c    grid.Canvas // one row, from the first column of the axis on
+	a    *axis
+	v    replay.View
+	m    replay.MachineView
+	free int // the column after everything drawn so far
+
+	parts []latency.Part // of a write; nil for other machines
+	holds replay.Holds
+}
+
+// draw draws the bar. due is when a running machine continues, 0 if that is unknown. It reports whether the
+// bar shows how the machine ended.
+func (b *bar) draw(due sm.Time) (ended bool) {
+	motion, took := b.v.Motion(b.m)
+	end := b.m.Born() + took
+	switch {
+	case b.m.Born() > b.a.to:
+		text := b.at(b.m.Born())
+		b.c.Text(max(0, b.a.w+1-len(text)), 0, theme.Soft, text)
+		return false
+	case end < b.a.from:
+		b.c.Text(0, 0, theme.Soft, b.at(end))
+		return false
+	case motion == replay.NeverMoved:
+		b.text(b.a.column(end), b.m.StateName())
+		return true
+	}
+	if b.parts != nil {
+		for _, p := range b.parts {
+			b.piece(p.From, p.From+p.Took, p.Class(), "")
+		}
+	} else {
+		b.states(end)
+	}
+	if motion != replay.Running {
+		if end <= b.a.to {
+			b.end(end)
+		}
+		return end <= b.a.to
+	}
+	now := b.a.column(b.v.Now())
+	if why, lost := b.v.Lost(b.m.Machine); lost {
+		b.text(b.c.Rune(now, 0, theme.Bad, theme.Failed)+1, why)
+	} else if due > b.v.Now() {
+		style := theme.Line
+		class := latency.StateClass(b.m.Kind().Model(), b.m.StateName())
+		if len(b.parts) > 0 {
+			class = b.parts[len(b.parts)-1].Class()
+		}
+		if class != latency.Waiting {
+			style = pane.BarStyles[class]
+		}
+		b.c.Fill(now, 0, max(1, b.a.column(due)-now), style, theme.NextBar)
+	}
+	return false
+}
+
+// at returns where a time is that the axis does not show: "at 510 ms".
+func (b *bar) at(t sm.Time) string {
+	if t < b.a.from {
+		return "at −" + latency.Duration(b.a.from-t)
+	}
+	return "at " + latency.Duration(t-b.a.from)
+}
+
+// states draws the machine's states up to a time. A machine can have a million of them, but only the
+// last one in a column is visible.
+func (b *bar) states(end sm.Time) {
+	b.holds = b.m.Holds()
+	last, from := "", b.m.Born()
+	for mv := range b.m.EachMove {
+		if mv.Event == b.m.BornEvent() {
+			last = b.m.Kind().StateName(mv.State)
+			continue
+		}
+		if mv.At >= end {
+			break // an applied entry can still be compacted
+		}
+		if b.a.column(mv.At) > b.a.column(from) {
+			b.state(last, from, mv.At)
+			from = mv.At
+		}
+		last = b.m.Kind().StateName(mv.State)
+	}
+	b.state(last, from, end)
+}
+
+func (b *bar) state(name string, from, to sm.Time) {
+	b.holds.Split(from, to, func(from, to sm.Time, held bool) {
+		if held {
+			b.piece(from, to, latency.Waiting, catalog.AttrHeld)
+		} else {
+			b.piece(from, to, latency.StateClass(b.m.Kind().Model(), name), name)
+		}
+	})
+}
+
+// piece draws a part of the bar. Work is visible even if it is very short.
+func (b *bar) piece(from, to sm.Time, class latency.Class, name string) {
+	x, end := max(b.free, b.a.column(from)), b.a.column(to)
+	if class != latency.Waiting && to > from {
+		end = max(end, b.a.column(from)+1)
+	}
+	if end <= x || from >= b.a.to {
+		return
+	}
+	b.free = end
+	if class != latency.Waiting {
+		pane.DrawBar(b.c, x, 0, end-x, class)
+		return
+	}
+	b.c.Fill(x, 0, end-x, theme.Line, theme.Waiting) // so that work stands out
+	if name = grid.CleanFor(name, end-x); name != "" && grid.Width(name) < end-x {
+		b.c.Rune(b.c.Text(x, 0, theme.Soft, name), 0, theme.Line, ' ')
+	}
+}
+
+// end draws how the machine ended.
+func (b *bar) end(at sm.Time) {
+	mark, style := endMark(b.m)
+	x := b.c.Rune(max(b.free, b.a.column(at)), 0, style, mark)
+	if mark == theme.Failed {
+		b.text(x+1, b.m.Reason())
+	}
+}
+
+// endMark returns the mark for how a machine ended.
+func endMark(m replay.MachineView) (mark rune, style grid.Style) {
+	switch {
+	case m.Interrupted():
+		return theme.Unknown, theme.Soft
+	case m.Failed():
+		return theme.Failed, theme.Bad
+	case m.Removed():
+		return theme.Removed, theme.Bad
+	}
+	return theme.Done, theme.Good
+}
+
+// textMin is the smallest room for a text, in columns.
+const textMin = 8
+
+// text draws a text in the rest of the row, if there is room for enough of it.
+func (b *bar) text(x int, text string) {
+	end, _ := b.c.Size()
+	if w := end - 1 - x; w >= textMin { // the last column is for a mark
+		b.c.Cut(x, 0, w, theme.Soft, wholeWords(grid.CleanFor(text, w), w))
+	}
+}
+
+// wholeWords cuts a text that is wider than w columns after a word that says something: "lost…", not "lost on a …".
+// It returns "" if no such word fits.
+func wholeWords(text string, w int) string {
+	if grid.Fits(text, w) {
+		return text
+	}
+	const wordMin = 4
+	for end := strings.LastIndexByte(text, ' '); end > 0; {
+		before := strings.LastIndexByte(text[:end], ' ')
+		if end-before > wordMin && grid.Fits(text[:end], w-1) {
+			return strings.TrimRight(text[:end], ",:") + string(grid.Ellipsis)
+		}
+		end = before
+	}
+	return ""
+}

@@ -1,0 +1,264 @@
+package tree
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// group is a choice of what to list.
+type group struct {
+	name  string
+	what  string     // for the headline; empty: it says how the cluster is
+	kinds []*sm.Kind // nil: all
+}
+
+// groups are the choices. The first one has what people ask about.
+var groups = [...]group{
+	{"main", "", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.Election, catalog.Truncate,
+		catalog.Snapshot, catalog.Restore, catalog.InstallRPC, catalog.DqliteTrunc, catalog.DqliteFixtureTrunc}},
+	{"requests", "All requests", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore}},
+	{"entries", "All entries on all nodes", []*sm.Kind{catalog.Entry}},
+	{"disk", "All disk operations", append(catalog.DiskKinds(), catalog.DqliteTrunc, catalog.DqliteFixtureAppend, catalog.DqliteFixtureTrunc)},
+	{"messages", "All messages", []*sm.Kind{catalog.AppendRPC, catalog.VoteRPC, catalog.PreVoteRPC, catalog.InstallRPC, catalog.TimeoutNow, catalog.Heartbeat,
+		catalog.DqliteAppendFollower}},
+	{"elections", "All elections", []*sm.Kind{catalog.Election}},
+	{"truncations", "All truncations", []*sm.Kind{catalog.Truncate, catalog.DqliteTrunc, catalog.DqliteFixtureTrunc}},
+	{"nodes", "All nodes since each start", []*sm.Kind{catalog.Node}},
+	{"all", "All state machines", nil},
+}
+
+// raftOfDqlite are what people ask about in a trace of dqlite without any statement: it is from a test of its raft.
+var raftOfDqlite = []*sm.Kind{catalog.DqliteAppendFollower, catalog.DqliteAppend, catalog.DqliteTrunc, catalog.DqliteFixtureAppend, catalog.DqliteFixtureTrunc}
+
+// roots is the list of everything that can be the subject.
+type roots struct {
+	group  int
+	list   pane.List
+	height int  // of the pane, when last drawn
+	fresh  bool // nothing has been written, and the user has not asked for another list
+	all    merged
+	window []*replay.Machine
+	labels labels
+	turned uint64 // how often the group has changed
+}
+
+func (r *roots) version() uint64 { return r.list.Version() + r.turned }
+
+// filteredMax is how many of the newest machines a filter checks.
+const filteredMax = 1000
+
+// sync makes the list for the scene, and moves the cursor to the selected machine.
+func (r *roots) sync(s *pane.Scene) {
+	written, isTrace := s.View.LastExec().Known(), !s.View.Timeline().HasRoles()
+	r.fresh = r.group == 0 && s.Filter.Empty() && !written && !isTrace
+	r.all = r.all[:0]
+	kinds := groups[r.group].kinds
+	if r.group == 0 && isTrace && !written {
+		kinds = raftOfDqlite
+	}
+	if kinds == nil {
+		r.all = append(r.all, s.View.Machines())
+	} else {
+		for _, k := range kinds {
+			r.all = append(r.all, s.View.ByKind(k))
+		}
+	}
+	if !s.Filter.Empty() {
+		hits := slices.DeleteFunc(r.all.slice(nil, 0, filteredMax), func(m *replay.Machine) bool { return !s.Filter.Machine(s.View.Of(m)) })
+		slices.Reverse(hits)
+		r.all = append(r.all[:0], hits)
+	}
+	r.list.At = 0
+	if m := s.Machine(); m.Known() {
+		r.list.At = max(0, r.all.find(m.Machine))
+	}
+	r.list.Fit(r.all.size(), r.rows())
+}
+
+// head returns the number of rows above the list. In a new cluster, there are no other lists to choose.
+func (r *roots) head() int {
+	if r.fresh {
+		return 1
+	}
+	return 2
+}
+
+func (r *roots) rows() int { return max(1, r.height-r.head()) }
+
+func (r *roots) headline(s *pane.Scene) narrate.Headline {
+	r.sync(s)
+	if r.group == 0 && s.Filter.Empty() {
+		return narrate.HeadlineOf(s.View, nil)
+	}
+	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: pane.Count(r.all.size())}
+	if !s.Filter.Empty() {
+		h.More = "The filter checks the newest " + pane.Count(filteredMax) + "."
+	}
+	return h
+}
+
+// selected selects the machine at the cursor.
+func (r *roots) selected() pane.Action {
+	for _, m := range r.all.slice(nil, r.list.At, 1) {
+		return pane.Select{Machine: m.ID()}
+	}
+	return nil
+}
+
+func (r *roots) enter(s *pane.Scene) pane.Action {
+	r.sync(s)
+	return r.selected()
+}
+
+func (r *roots) do(v keys.Verb, s *pane.Scene) pane.Action {
+	r.sync(s)
+	switch v {
+	case pane.Unfold:
+		return r.turn(1, s)
+	case pane.Fold:
+		return r.turn(len(groups)-1, s)
+	case pane.Open:
+		if at, ok := r.selected().(pane.Select); ok {
+			return pane.Subject{Machine: at.Machine}
+		}
+		return nil
+	}
+	r.list.Do(v, r.all.size(), r.rows())
+	return r.selected()
+}
+
+// turn changes the group.
+func (r *roots) turn(by int, s *pane.Scene) pane.Action {
+	r.group = (r.group + by) % len(groups)
+	r.turned++
+	return r.enter(s)
+}
+
+func (r *roots) click(y int, s *pane.Scene) pane.Action {
+	r.sync(s)
+	if at := r.list.Top + y - r.head(); at >= r.list.Top && at < r.all.size() {
+		r.list.Set(at)
+	}
+	return r.selected()
+}
+
+func (r *roots) wheel(lines int, s *pane.Scene) pane.Action {
+	r.sync(s)
+	r.list.Wheel(lines, r.all.size(), r.rows())
+	return r.selected()
+}
+
+// copy returns the visible part of the list as text.
+func (r *roots) copy(s *pane.Scene) string {
+	g := grid.New(copyWidth, r.height)
+	r.draw(g.All(), s, false)
+	return g.Plain()
+}
+
+// rootColumns are the first columns after the numbers, and of the outcome.
+type rootColumns struct{ label, began, took, ended int }
+
+func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	w, h := c.Size()
+	r.height = h
+	r.sync(s)
+	r.window = r.all.slice(r.window[:0], r.list.Top, r.rows())
+	cols := rootColumns{label: layOut(s, w).label}
+	cols.began = min(w*42/100, 50) + 10
+	cols.took, cols.ended = cols.began+11, cols.began+13
+	head := r.head()
+	if !r.fresh {
+		r.drawGroups(c)
+		c.Text(c.Text(1, 1, theme.Strong, "h l")+1, 1, theme.Soft, "other lists")
+	}
+	if len(r.window) > 0 {
+		c.Right(cols.began, head-1, theme.Soft, "began (s)")
+		c.Right(cols.took, head-1, theme.Soft, "took (ms)")
+	}
+	for i, m := range r.window {
+		r.drawRow(c, s, cols, head+i, s.View.Of(m))
+		if focused && r.list.Top+i == r.list.At {
+			c.Rune(0, head+i, theme.Strong, theme.Cursor)
+			c.Mark(0, head+i, w, grid.Selected)
+		}
+	}
+	switch leader := s.View.Leader(); {
+	case r.fresh && leader != "" && s.Mode == pane.Live && !s.View.CutOff(leader):
+		drawOffers(c, head+len(r.window)+1, grid.CleanFor(s.Alias.Of(leader), nameMax))
+	case r.fresh && len(r.window) == 0:
+		for y, line := range grid.Wrap(s.Alias.In(narrate.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0) {
+			c.Text(1, y, theme.Ink, line)
+		}
+	case len(r.window) == 0:
+		c.Text(1, head, theme.Soft, "nothing yet")
+	}
+}
+
+// drawOffers says what to do first in a new cluster.
+func drawOffers(c grid.Canvas, y int, leader string) {
+	for i, offer := range [...][2]string{{"w enter", "write x = 1 and follow it"}, {"enter", "see how " + leader + " was elected"}} {
+		c.Text(1, y+i, theme.Strong, offer[0])
+		c.Text(10, y+i, theme.Ink, offer[1])
+	}
+}
+
+// drawGroups draws the choices. The current one is always visible.
+func (r *roots) drawGroups(c grid.Canvas) {
+	w, _ := c.Size()
+	first, used := r.group, 0
+	for ; first >= 0; first-- {
+		if used += len(groups[first].name) + 2; used > w {
+			break
+		}
+	}
+	x := 1
+	for i := first + 1; i < len(groups); i++ {
+		style := theme.Soft
+		if i == r.group {
+			style = theme.Strong | grid.Underline
+		}
+		if x+len(groups[i].name) > w {
+			break
+		}
+		x = c.Text(x, 0, style, groups[i].name) + 2
+	}
+}
+
+func (r *roots) drawRow(c grid.Canvas, s *pane.Scene, cols rootColumns, y int, m replay.MachineView) {
+	w, _ := c.Size()
+	c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(m.Node()), cols.label))
+	l := r.labels.of(s, m)
+	end := cols.began - 11
+	x := c.Cut(cols.label, y, end-cols.label, theme.Ink, l.What)
+	if end-x > 3 {
+		c.Cut(x+1, y, end-x-1, theme.Soft, l.Detail)
+	}
+	var b [24]byte
+	c.Right(cols.began, y, theme.Soft, string(strconv.AppendFloat(b[:0], float64(m.Born())/1e9, 'f', 3, 64)))
+	motion, took := s.View.Motion(m)
+	if motion != replay.NeverMoved {
+		c.Right(cols.took, y, theme.Ink, latency.UnitOf(1e6).Text(took))
+	}
+	x = cols.ended
+	text := m.StateName()
+	if mark, style := endMark(m); !m.Open() {
+		x = c.Rune(x, y, style, mark) + 1
+		text = cmp.Or(m.Text(catalog.AttrTold), m.Reason())
+		if mark != theme.Done {
+			text = cmp.Or(text, strings.ToLower(m.StateName()))
+		}
+	}
+	c.Cut(x, y, w-x, theme.Soft, grid.CleanFor(text, w))
+}

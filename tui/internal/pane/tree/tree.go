@@ -1,0 +1,181 @@
+// Package tree shows a request, or anything else, with everything it caused on all nodes.
+//
+// Each row is a machine, below the one that caused it. All bars have the same axis, so you see
+// what happened at the same time, and what waited for what.
+package tree
+
+import (
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// Tree is the view of the scene's subject. Without a subject, it lists everything that can be one.
+type Tree struct {
+	grower
+	folds   map[*replay.Machine]int
+	root    *replay.Machine // that folds belong to
+	list    pane.List
+	size    grid.Rect // when last drawn
+	version uint64
+	labels  labels
+	roots   roots
+}
+
+// New returns the view.
+func New() *Tree {
+	return &Tree{
+		grower: grower{seen: map[*replay.Machine]bool{}, checked: map[*replay.Machine]bool{}},
+		labels: labels{},
+		roots:  roots{labels: labels{}},
+	}
+}
+
+// Keys implements pane.Pane.
+func (t *Tree) Keys() *keys.Map { return &pane.NoKeys }
+
+// Version implements pane.Pane.
+func (t *Tree) Version() uint64 { return t.version + t.list.Version() + t.roots.version() }
+
+// Headline implements pane.View.
+func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
+	if s.Subject == 0 {
+		return t.roots.headline(s)
+	}
+	return narrate.HeadlineOf(s.View, s.View.Machine(s.Subject).Machine)
+}
+
+// window returns the number of visible rows, without the axis.
+func (t *Tree) window() int { return max(1, t.size.H-axisRows(t.size.H)) }
+
+// sync makes the rows for the scene, and moves the list's cursor to the selected machine.
+func (t *Tree) sync(s *pane.Scene) {
+	if root := s.View.Timeline().Machine(s.Subject); root != t.root {
+		t.root, t.folds, t.list.Top = root, map[*replay.Machine]int{}, 0
+	}
+	t.grow(s, t.folds, t.window())
+	selected := s.View.Timeline().Machine(s.Selected)
+	if selected == nil || len(t.rows) == 0 {
+		t.list.At = 0
+		return
+	}
+	at := t.find(selected)
+	if at < 0 && t.reveal(selected) {
+		t.grow(s, t.folds, t.window())
+		at = t.find(selected)
+	}
+	t.list.At = max(0, at)
+}
+
+// Enter implements pane.Pane.
+func (t *Tree) Enter(s *pane.Scene) pane.Action {
+	if s.Subject == 0 {
+		return t.roots.enter(s)
+	}
+	t.sync(s)
+	return t.selected()
+}
+
+func (t *Tree) selected() pane.Action {
+	if len(t.rows) == 0 {
+		return nil
+	}
+	return pane.Select{Machine: t.rows[t.list.At].ID()}
+}
+
+// Do implements pane.Pane.
+func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	if s.Subject == 0 {
+		return t.roots.do(v, s)
+	}
+	t.sync(s)
+	if len(t.rows) == 0 {
+		return nil
+	}
+	at := t.list.At
+	r := &t.rows[at]
+	switch v {
+	case pane.Open:
+		return pane.Subject{Machine: r.ID()}
+	case pane.Unfold:
+		if r.hidden > 0 {
+			t.folds[r.Machine] = r.shown + childrenAdd
+			t.version++
+			return nil
+		}
+		if r.shown > 0 {
+			t.list.Set(at + 1)
+		}
+	case pane.Fold:
+		switch {
+		case r.shown > 0:
+			t.folds[r.Machine] = 0
+			t.version++
+			return nil
+		case r.parent >= 0:
+			t.list.Set(r.parent)
+		default:
+			return cause(r)
+		}
+	default:
+		t.list.Do(v, len(t.rows), t.window())
+	}
+	return t.selected()
+}
+
+// cause makes the cause of the root the subject.
+func cause(root *row) pane.Action {
+	for _, l := range root.Causes() {
+		if l.Machine != nil {
+			return pane.Subject{Machine: l.Machine.ID()}
+		}
+	}
+	return nil
+}
+
+// Click implements pane.Pane.
+func (t *Tree) Click(_, y int, s *pane.Scene) pane.Action {
+	if s.Subject == 0 {
+		return t.roots.click(y, s)
+	}
+	t.sync(s)
+	at := t.list.Top + y - axisRows(t.size.H)
+	if at < t.list.Top || at >= len(t.rows) {
+		return nil
+	}
+	t.list.Set(at)
+	return t.selected()
+}
+
+// Wheel implements pane.Pane.
+func (t *Tree) Wheel(lines int, s *pane.Scene) pane.Action {
+	if s.Subject == 0 {
+		return t.roots.wheel(lines, s)
+	}
+	t.sync(s)
+	before := t.list.At
+	t.list.Wheel(lines, len(t.rows), t.window())
+	if t.list.At == before {
+		return nil
+	}
+	return t.selected()
+}
+
+// copyWidth and copyRows are the largest size of a copied tree.
+const (
+	copyWidth = 120
+	copyRows  = 1000
+)
+
+// Copy implements pane.Pane. It returns the whole tree as the screen shows it.
+func (t *Tree) Copy(s *pane.Scene) string {
+	if s.Subject == 0 {
+		return t.roots.copy(s)
+	}
+	t.sync(s)
+	g := grid.New(copyWidth, min(len(t.rows), copyRows)+1)
+	t.drawRows(g.All(), s, 0, false)
+	return g.Plain()
+}

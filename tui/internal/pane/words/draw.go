@@ -1,0 +1,99 @@
+package words
+
+import (
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// Columns of the band.
+const (
+	whenEnd = 11
+	textAt  = 13
+	textMax = 100 // the present wraps here, since longer lines are hard to read
+)
+
+// shown is everything that the lines depend on.
+type shown struct {
+	timeline *replay.Timeline
+	alias    *pane.Aliases
+	events   int
+	refused  int // number of refused commands
+	now      sm.Time
+	w, h     int
+}
+
+// Draw implements pane.Pane.
+func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	w, h := c.Size()
+	if h == 0 {
+		return
+	}
+	p.update(s, min(textMax, w-textAt-1), h)
+	p.unfold(focused)
+	y, cursor := -p.top, 0
+	for i := range p.lines {
+		l, style := &p.lines[i], theme.Soft
+		if i == p.now {
+			style = theme.Strong
+			c.Rune(1, y, style, theme.Now)
+			c.Text(3, y, style, l.when)
+		} else {
+			c.Right(whenEnd, y, style, l.when)
+		}
+		if i == p.now+p.cursor {
+			cursor = y
+		}
+		for _, row := range l.rows {
+			c.Cut(textAt, y, w-textAt-1, style, row)
+			y++
+		}
+	}
+	if focused {
+		c.Rune(0, cursor, theme.Strong, theme.Cursor)
+		c.Mark(0, cursor, w, grid.Selected)
+	}
+}
+
+// unfold wraps the line under the cursor, so that you can read all of it, and scrolls to it.
+func (p *Pane) unfold(focused bool) {
+	rows, now := 0, 0  // now: the end of the present
+	begin, end := 0, 0 // of the line under the cursor
+	for i := range p.lines {
+		l, on := &p.lines[i], focused && i == p.now+p.cursor
+		if i != p.now && l.unfolded != on {
+			l.unfolded, l.rows = on, []string{l.text}
+			if on {
+				l.rows = fit(l.text, p.shown.w, p.shown.h)
+			}
+		}
+		if i == p.now+p.cursor {
+			begin, end = rows, rows+len(l.rows)
+		}
+		if rows += len(l.rows); i == p.now {
+			now = rows
+		}
+	}
+	p.top = max(0, end-p.shown.h, min(begin, now-p.shown.h))
+}
+
+// update asks for the lines of another moment or size. At another moment, the cursor returns to the
+// present.
+func (p *Pane) update(s *pane.Scene, w, h int) {
+	v := s.View
+	from := shown{v.Timeline(), s.Alias, v.Events(), len(s.Refused), v.Now(), w, h}
+	if p.shown == from {
+		return
+	}
+	if p.shown.events != from.events || p.shown.now != from.now {
+		p.cursor = 0
+	}
+	if p.shown.timeline != from.timeline || p.shown.alias != from.alias {
+		p.lines = nil
+	}
+	p.shown = from
+	p.lines, p.now = story(s, w, h, p.lines)
+	p.cursor = max(-p.now, min(p.cursor, len(p.lines)-1-p.now))
+}

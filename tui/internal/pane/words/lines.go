@@ -1,0 +1,162 @@
+package words
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// line is one sentence of the band.
+type line struct {
+	when     string   // relative to the present: "−2.50 ms"; empty if that is not known
+	text     string   // clean
+	rows     []string // text, as it is drawn
+	unfolded bool     // it has all its rows, although it is not the present
+	machine  *replay.Machine
+	at       sm.Time
+	part     narrate.Part // what it describes, unless it comes next
+}
+
+const (
+	// instantsBack is how many instants are searched for sentences. Some only have lines of raft's log.
+	instantsBack = 64
+	// eventsBack is how many events of one instant are searched.
+	eventsBack = 4096
+	// commandMax is how many characters of a command are shown.
+	commandMax = 200
+)
+
+// past returns the newest sentences, at most n, the newest first. It takes those that are among the old
+// lines from there.
+func past(s *pane.Scene, n int, old []line) (lines []line) {
+	v, t := s.View, s.View.Timeline()
+	for to, tries := wholeInstant(v), 0; to > 0 && tries < instantsBack && len(lines) < n; tries++ {
+		from, _ := narrate.Bounds(t, to-1)
+		told := false // a command needs no line if its effects have one
+		for _, part := range slices.Backward(slices.Collect(narrate.Parts(t, max(from, to-eventsBack), to))) {
+			l := line{part: part, at: t.At(part.To).Now()}
+			known := slices.IndexFunc(old, func(l line) bool { return l.part == part })
+			switch {
+			case part.Command && (told || slices.Contains(s.Refused, part.From)):
+			case known >= 0:
+				l.text, l.machine = old[known].text, old[known].machine
+			case part.Command:
+				l.text = command(t.Event(part.From).Text)
+			default:
+				l.machine = subject(t, part)
+				l.text = s.Alias.In(narrate.Sentence(v, narrate.Instant(t, part.From, part.To)))
+			}
+			if told = l.text != "" && !part.Command; l.text != "" {
+				lines = append(lines, l)
+			}
+		}
+		to = from
+	}
+	return lines[:min(n, len(lines))]
+}
+
+// wholeInstant returns the number of events at the end of the view's last instant, or before its next
+// command. In the middle of it, a sentence could miss what made it true.
+func wholeInstant(v replay.View) int {
+	t, n := v.Timeline(), v.Events()
+	if n == 0 {
+		return 0
+	}
+	for end := min(t.EndOfInstant(n-1), n+eventsBack); n < end && t.Event(n).Type != sm.Command; n++ {
+	}
+	return n
+}
+
+// subject returns the first machine that changes.
+func subject(t *replay.Timeline, part narrate.Part) *replay.Machine {
+	for i := part.From; i < part.To; i++ {
+		switch e := t.Event(i); e.Type {
+		case sm.Born, sm.Moved, sm.Failed, sm.Attributed:
+			return t.Machine(e.Machine)
+		}
+	}
+	return nil
+}
+
+// command returns the line for a command whose effects have none. It is empty for commands that
+// only let time pass, for plans, which the cockpit shows by itself, and for refused commands, which
+// would have effects at once otherwise.
+func command(text string) string {
+	if _, plan := catalog.ParsePlan(strings.TrimPrefix(text, "note ")); plan {
+		return ""
+	}
+	switch word, _, _ := strings.Cut(text, " "); word {
+	case "step", "finish", "advance", "run", "write", "read", "crash", "restart", "stop":
+		return ""
+	}
+	return string(theme.Fault) + " " + grid.Clean(replay.Clip(text, commandMax))
+}
+
+// story returns the lines for a number of rows, and which one is the present. The present may take
+// several rows. Two earlier lines and one that comes next have room next to it, more if the band is
+// high.
+func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
+	v := s.View
+	earlier := past(s, max(2, h/2)+1, old)
+	present := line{when: "now", text: "Nothing new.", at: v.Now()}
+	switch {
+	case v.Events() == 0:
+		present.text = "Nothing has happened yet."
+	case len(earlier) > 0 && earlier[0].at >= v.Now():
+		present = earlier[0]
+		present.when = "now"
+		earlier = earlier[1:]
+	}
+	present.rows = fit(present.text, w, h)
+	room := h - len(present.rows)
+	lines, rows := make([]line, 0, h+1), make([]string, 0, h+1) // a frame must not allocate much
+	row := func(text string) []string {
+		rows = append(rows, text)
+		return rows[len(rows)-1:]
+	}
+	earlier = earlier[:max(0, min(len(earlier), max(2, h/2), room-1))]
+	for _, l := range slices.Backward(earlier) {
+		if l.when = "just now"; l.at < v.Now() {
+			l.when = "−" + latency.Duration(v.Now()-l.at)
+		}
+		l.rows = row(l.text)
+		lines = append(lines, l)
+	}
+	lines = append(lines, present)
+	for _, n := range narrate.Coming(v, room-len(earlier), nil) {
+		text := s.Alias.In(n.Text)
+		l := line{text: text, rows: row(text), machine: n.Machine, at: n.At}
+		switch held := n.Machine != nil && v.Of(n.Machine).IsHeld(); {
+		case n.At != 0:
+			l.when = "+" + latency.Duration(max(0, n.At-v.Now()))
+		case len(lines) == len(earlier)+1 && !held:
+			l.when = "next"
+		}
+		lines = append(lines, l)
+	}
+	return lines, len(earlier)
+}
+
+// fit breaks a sentence into at most h rows. If it is too long, it leaves out the last clauses, which
+// are the least important ones, and then the reasons.
+func fit(text string, w, h int) []string {
+	rows := grid.Wrap(text, w, 0)
+	for _, end := range []string{"; ", ". ", ": "} {
+		for i := strings.LastIndex(text, end); len(rows) > h && i > 0; i = strings.LastIndex(text, end) {
+			text = text[:i]
+			rows = grid.Wrap(text+".", w, 0)
+		}
+	}
+	if len(rows) > h {
+		rows = append(rows[:h-1], strings.Join(rows[h-1:], " "))
+	}
+	return rows
+}

@@ -1,0 +1,99 @@
+// Package words draws the band of words: what happened just now, what happens at this moment, and
+// what comes next.
+package words
+
+import (
+	"strings"
+
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// Pane says in sentences what happened just now, what happens at this moment and what comes next. The
+// cursor is on the present until you move it. The zero value is ready.
+type Pane struct {
+	shown   shown
+	lines   []line
+	now     int // the line of the present
+	cursor  int // relative to the present
+	top     int // the first visible row
+	version uint64
+}
+
+// Keys implements pane.Pane.
+func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
+
+// Version implements pane.Pane.
+func (p *Pane) Version() uint64 { return p.version }
+
+// selected returns the line under the cursor. It is nil before the first drawing.
+func (p *Pane) selected() *line {
+	if i := p.now + p.cursor; i >= 0 && i < len(p.lines) {
+		return &p.lines[i]
+	}
+	return nil
+}
+
+// Enter implements pane.Pane.
+func (p *Pane) Enter(s *pane.Scene) pane.Action {
+	on := p.selected()
+	if on == nil || on.machine == nil {
+		return nil
+	}
+	return pane.SelectMachine(s.View, on.machine)
+}
+
+// Do implements pane.Pane.
+func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	switch v {
+	case pane.Up:
+		return p.move(s, p.cursor-1)
+	case pane.Down:
+		return p.move(s, p.cursor+1)
+	case pane.Top, pane.PageUp:
+		return p.move(s, -p.now)
+	case pane.Bottom, pane.PageDown:
+		return p.move(s, len(p.lines))
+	case pane.Open:
+		switch on := p.selected(); {
+		case on == nil:
+		case p.cursor < 0:
+			return pane.GoTo{Events: on.part.To}
+		case on.machine != nil:
+			return pane.Subject{Machine: on.machine.ID()}
+		}
+	}
+	return nil
+}
+
+// move puts the cursor on a line, counted from the present.
+func (p *Pane) move(s *pane.Scene, to int) pane.Action {
+	to = max(-p.now, min(to, len(p.lines)-1-p.now))
+	if to != p.cursor {
+		p.cursor = to
+		p.version++
+	}
+	return p.Enter(s)
+}
+
+// Click implements pane.Pane.
+func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+	y += p.top
+	for i := range p.lines {
+		if y -= len(p.lines[i].rows); y < 0 {
+			return p.move(s, i-p.now)
+		}
+	}
+	return nil
+}
+
+// Wheel implements pane.Pane.
+func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action { return p.move(s, p.cursor+lines) }
+
+// Copy implements pane.Pane.
+func (p *Pane) Copy(*pane.Scene) string {
+	if on := p.selected(); on != nil {
+		return strings.TrimSpace(on.when + "  " + on.text)
+	}
+	return ""
+}

@@ -1,0 +1,110 @@
+package theme
+
+import (
+	"strings"
+
+	"charm.land/lipgloss/v2"
+
+	"raftscope/tui/internal/grid"
+)
+
+// Styles, by their role. The screen keeps the terminal's own background.
+const (
+	Ink   grid.Style = iota // text
+	Soft                    // labels, units, the past, descriptions of keys
+	Line                    // hairlines and dots
+	Pale                    // the subject behind an open menu, and what is still to come
+	Disk                    // bars and arrows only: a disk at work
+	CPU                     // executing, applying
+	Net                     // messages
+	Bad                     // the signs for failures, never whole sentences
+	Good                    // the sign for success
+	Past                    // the chip that says that you are looking at the past
+	Found                   // a hit of a search
+	Term1                   // entries that are not committed, by term; see Term
+	Term2
+	Term3
+	Term4
+	Term5
+	Term6
+	Box1 // committed entries, by term; see Box
+	Box2
+	Box3
+	Box4
+	Box5
+	Box6
+	Same // entries that are the same on all nodes, as one cell
+	stylesEnd
+
+	// Strong is for the headline, the current instant, names of nodes, and keys.
+	Strong = Ink | grid.Strong
+)
+
+// Term returns the style of uncommitted entries of a term.
+func Term(term uint64) grid.Style { return Term1 + grid.Style((term+5)%6) }
+
+// Box returns the style of committed entries of a term.
+func Box(term uint64) grid.Style { return Box1 + grid.Style((term+5)%6) }
+
+// Theme is a palette.
+type Theme struct {
+	Name    string
+	Palette grid.Palette
+}
+
+// Names of the themes. Auto is dark or light, depending on the background of the terminal.
+const (
+	Auto  = "auto"
+	Dark  = "dark"
+	Light = "light"
+	None  = "none" // without colors
+)
+
+// Names returns the values of --theme.
+func Names() []string { return []string{Auto, Dark, Light, None} }
+
+// New returns a theme by name. Auto counts as dark.
+func New(name string) *Theme {
+	t := &Theme{Name: name}
+	looks, pick := &darkLooks, look{bg: darkPick}
+	switch name {
+	case Light:
+		looks, pick = &lightLooks, look{bg: lightPick}
+	case None:
+		looks, pick = &plainLooks, look{bold: true}
+	default:
+		t.Name = Dark
+	}
+	for s := range stylesEnd {
+		for marks := grid.Style(0); marks < 8; marks++ {
+			t.Palette[s|marks<<8] = looks[s].begin(marks<<8, pick)
+		}
+	}
+	return t
+}
+
+// look is the definition of a style.
+type look struct {
+	fg, bg                          string
+	bold, faint, underline, reverse bool
+}
+
+// begin returns the escape sequence that starts a style. pick is the look of selected text.
+func (l look) begin(marks grid.Style, pick look) string {
+	if marks&grid.Selected != 0 {
+		if l.bg == "" {
+			l.bg = pick.bg
+		}
+		l.bold = l.bold || pick.bold
+	}
+	s := lipgloss.NewStyle().Bold(l.bold || marks&grid.Strong != 0).Faint(l.faint).Reverse(l.reverse).
+		Underline(l.underline || marks&grid.Underline != 0)
+	if l.fg != "" {
+		s = s.Foreground(lipgloss.Color(l.fg))
+	}
+	if l.bg != "" {
+		s = s.Background(lipgloss.Color(l.bg))
+	}
+	before, _, _ := strings.Cut(s.Render("x"), "x")
+	return before
+}

@@ -1,0 +1,32 @@
+package tui
+
+import (
+	"context"
+
+	hunt "raftscope/internal/hunt/search"
+	"raftscope/internal/script/lesson"
+	"raftscope/tui/internal/course"
+	"raftscope/tui/internal/explore"
+	"raftscope/tui/internal/theme"
+)
+
+// AutoTheme follows the terminal's background.
+const AutoTheme = theme.Auto
+
+// Themes returns the values of Options.Theme.
+func Themes() []string { return theme.Names() }
+
+// CourseList lists the lessons of a course. Use it as a Source's Cover, or print it.
+type CourseList = course.List
+
+// NewCourseList returns the list, with the cursor on the first lesson from position at on that is not
+// done. problem says why there is no progress, or is nil.
+func NewCourseList(c *lesson.Course, p lesson.Progress, problem error, at int) *CourseList {
+	return course.New(c, p, problem, at)
+}
+
+// WatchSearch shows a search for bugs until the user quits, done is closed or ctx ends. It uses the
+// theme and the terminal of the options.
+func WatchSearch(ctx context.Context, progress func() hunt.Progress, done <-chan struct{}, o Options) error {
+	return explore.Run(ctx, progress, done, explore.Options{Theme: o.Theme, ASCII: o.ASCII, In: o.In, Out: o.Out})
+}
