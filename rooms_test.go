@@ -32,7 +32,8 @@ var rooms = []room{
 	{[]string{"internal/grammar", "internal/breaks"}, "the scenario language, and breakpoints", nil},
 	{[]string{"replay/load", "internal/dqlite", "internal/save"}, "open and save recordings and traces", nil},
 
-	{[]string{"replay", "internal/nodename"}, "the timeline, its queries, and raft's rules", nil},
+	{[]string{"replay"}, "the timeline, its queries, and raft's rules", nil},
+	{[]string{"internal/human", "internal/nodename"}, "plurals, durations, tables, clean text", nil},
 	{[]string{"recorder", "internal/wire"}, "the format of recordings", nil},
 	{[]string{"sm"}, "tracked state machines, and their kinds", nil},
 	{[]string{"internal/files", "internal/memory", "internal/rawio"}, "files, memory and raw system calls", nil},

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -46,7 +47,7 @@ func JournalOf(v replay.View) (*Journal, error) {
 		e := v.Timeline().Event(int(at))
 		c := grammar.Recorded(e.Text)
 		if c == nil {
-			return nil, fmt.Errorf("event %d is an unknown command, %q", e.Seq, replay.Clip(e.Text, 60))
+			return nil, fmt.Errorf("event %d is an unknown command, %q", e.Seq, human.Clip(e.Text, 60))
 		}
 		start := cluster.Moment{At: e.At, Events: int(at)}
 		if n := len(lines); n > 0 {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/memory"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -230,12 +231,12 @@ func (r *repetition) take(events []sm.Event) error {
 func (r *repetition) diverged() error {
 	t := r.journal.past.Timeline()
 	if r.events == r.journal.past.Events() {
-		return fmt.Errorf("%w: it has more than %s", ErrDiverged, replay.Plural(r.events, "event"))
+		return fmt.Errorf("%w: it has more than %s", ErrDiverged, human.Plural(r.events, "event"))
 	}
 	e := t.Event(r.events)
-	err := fmt.Errorf("%w from event %d on, at %s", ErrDiverged, e.Seq, strings.TrimSpace(replay.Seconds(e.At)))
+	err := fmt.Errorf("%w from event %d on, at %s", ErrDiverged, e.Seq, strings.TrimSpace(human.Seconds(e.At)))
 	if files := r.journal.Files(); len(files) > 0 {
-		return fmt.Errorf("%w. They read %s, which may have changed or moved since then", err, replay.Clip(files[0], 200))
+		return fmt.Errorf("%w. They read %s, which may have changed or moved since then", err, human.Clip(files[0], 200))
 	}
-	return fmt.Errorf("%w. The event was: %s", err, replay.Clip(t.Describe(r.events, false), 100))
+	return fmt.Errorf("%w. The event was: %s", err, human.Clip(t.Describe(r.events, false), 100))
 }

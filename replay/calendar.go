@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -147,5 +148,5 @@ func (t *Timeline) Stamp(at sm.Time) string {
 	if t.Derived() {
 		return t.Calendar().Full(at)
 	}
-	return Seconds(at)
+	return human.Seconds(at)
 }

@@ -3,6 +3,7 @@ package replay
 import (
 	"strconv"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -55,7 +56,7 @@ func (t *Timeline) appendWhat(b []byte, m *Machine, e *sm.Event, real bool) []by
 		if b = appendMove(b, kind, e); e.Text == "" {
 			return b
 		}
-		return appendClip(append(b, ": "...), e.Text, reasonMax)
+		return human.AppendClip(append(b, ": "...), e.Text, reasonMax)
 	case sm.Linked:
 		b = append(b, "caused by "...)
 		if c := t.machine(e.Other); c != nil {
@@ -81,7 +82,7 @@ func appendDue(b []byte, e *sm.Event) []byte {
 	if e.Due <= e.At {
 		return b
 	}
-	return appendDuration(append(b, ", due +"...), e.Due-e.At)
+	return human.AppendExact(append(b, ", due +"...), e.Due-e.At)
 }
 
 func appendValue(b []byte, e *sm.Event, real bool) []byte {
@@ -89,9 +90,9 @@ func appendValue(b []byte, e *sm.Event, real bool) []byte {
 	case sm.IsReal(e.Key) && !real:
 		return append(b, "..."...)
 	case e.IsText:
-		return appendClip(b, e.Text, reasonMax)
+		return human.AppendClip(b, e.Text, reasonMax)
 	case catalog.IsTime(e.Key):
-		return appendDuration(b, sm.Time(e.Num))
+		return human.AppendExact(b, sm.Time(e.Num))
 	}
 	return strconv.AppendInt(b, e.Num, 10)
 }
@@ -101,7 +102,7 @@ func appendValue(b []byte, e *sm.Event, real bool) []byte {
 func (t *Timeline) What(i int, real bool, width int) string {
 	e := t.Event(i)
 	width = max(0, width-1)
-	e.Text, e.Key = Clip(e.Text, width), Clip(e.Key, width) // a value can have a million characters
+	e.Text, e.Key = human.Clip(e.Text, width), human.Clip(e.Key, width) // a value can have a million characters
 	b := make([]byte, 0, 128)
 	switch m := t.machine(e.Machine); {
 	case e.Type == sm.Note || e.Type == sm.Command:
@@ -113,5 +114,5 @@ func (t *Timeline) What(i int, real bool, width int) string {
 	default:
 		b = t.appendWhat(b, m, &e, real)
 	}
-	return Clip(string(b), width)
+	return human.Clip(string(b), width)
 }

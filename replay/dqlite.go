@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -41,7 +42,7 @@ func dqliteOutcome(exec MachineView) Outcome {
 // newEntries says how many entries an AppendEntries request brought to a node of dqlite, or "".
 func (m MachineView) newEntries() string {
 	if n := m.Number(catalog.AttrDqliteNewEntries); n > 0 {
-		return Plural(n, "new entry")
+		return human.Plural(n, "new entry")
 	}
 	return ""
 }

@@ -1,6 +1,10 @@
 package replay
 
-import "fmt"
+import (
+	"fmt"
+
+	"raftscope/internal/human"
+)
 
 // difference is where two nodes differ. The zero value means that no node is up.
 type difference struct {
@@ -174,7 +178,7 @@ func (d difference) inLogs() string {
 		return "no node is up"
 	case d.entries[0] != nil:
 		return fmt.Sprintf("entry %d/%d is %s on %s, and %s on %s", d.terms[0], d.index,
-			Clip(d.entries[0].label, aboutMax), d.a.node.name, Clip(d.entries[1].label, aboutMax), d.b.node.name)
+			human.Clip(d.entries[0].label, aboutMax), d.a.node.name, human.Clip(d.entries[1].label, aboutMax), d.b.node.name)
 	case d.terms == [2]uint64{}: // one of them has it in a snapshot
 		if d.a.reach() < d.index {
 			d.a, d.b = d.b, d.a

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -107,8 +108,8 @@ func TestDuration(t *testing.T) {
 		{-1500, "-1µs"}, {-1 << 63, "-9223372036.854775s"},
 	}
 	for _, test := range tests {
-		if got := replay.Duration(test.d); got != test.want {
-			t.Errorf("Duration(%d) = %s, expected %s", test.d, got, test.want)
+		if got := human.Exact(test.d); got != test.want {
+			t.Errorf("human.Exact(%d) = %s, expected %s", test.d, got, test.want)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -165,7 +166,7 @@ func (v View) HeldText(w io.Writer) error {
 	tab.add("held", "node", "about", "in", "since", "by", "what waits for it")
 	for _, h := range held {
 		m := v.Of(h.Machine)
-		tab.add(m.Name(), m.Node(), m.Machine.About(), m.StateName(), Seconds(h.Since), h.By, names(h.Waits))
+		tab.add(m.Name(), m.Node(), m.Machine.About(), m.StateName(), human.Seconds(h.Since), h.By, names(h.Waits))
 	}
 	return tab.write(w, true)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -58,5 +59,5 @@ func (v View) Hung(node string) MachineView {
 
 // hungText describes a leader's write that hangs.
 func (v View) hungText(m MachineView) string {
-	return fmt.Sprintf("%s leads, but its disk has been busy with %s %s since %s: %s", m.Node(), m.Name(), m.Machine.About(), Duration(m.Born()), v.whileHung(m.Node()))
+	return fmt.Sprintf("%s leads, but its disk has been busy with %s %s since %s: %s", m.Node(), m.Name(), m.Machine.About(), human.Exact(m.Born()), v.whileHung(m.Node()))
 }

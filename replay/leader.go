@@ -3,6 +3,8 @@ package replay
 import (
 	"slices"
 	"strconv"
+
+	"raftscope/internal/human"
 )
 
 // Leader returns the name of the leader, or "" if the cluster does not agree on one. There must be
@@ -33,9 +35,9 @@ func (v View) TooFewVoters() string {
 	case up == 0:
 		return "no voter is running"
 	case up == 1:
-		return "only 1 of " + Plural(len(all), "voter") + " is running"
+		return "only 1 of " + human.Plural(len(all), "voter") + " is running"
 	}
-	return "only " + strconv.Itoa(up) + " of " + Plural(len(all), "voter") + " are running"
+	return "only " + strconv.Itoa(up) + " of " + human.Plural(len(all), "voter") + " are running"
 }
 
 // leads returns the leader that the cluster agrees on, or the zero value.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -164,7 +165,7 @@ func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
 		return leader + "'s replication to it is stuck", w.now.Of(wait.Replication)
 	}
 	if n := w.more(catalog.Install, follower, catalog.Done); n > 0 {
-		return "it has installed " + Plural(n, "snapshot") + " in that time", w.now.Newest(catalog.Install, follower)
+		return "it has installed " + human.Plural(n, "snapshot") + " in that time", w.now.Newest(catalog.Install, follower)
 	}
 	for m := range w.now.Recent(catalog.AppendFollower, follower, w.more(catalog.AppendFollower, follower, "")) {
 		if m.StateName() == catalog.Rejected && m.Number(catalog.AttrTerm) >= w.now.Node(leader).Term {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strconv"
 
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -83,7 +84,7 @@ func (v View) diskNote(node string) (note string) {
 		note = ", disk full"
 	}
 	if unreadable != "" {
-		note += ", cannot read " + Clip(unreadable, reasonMax)
+		note += ", cannot read " + human.Clip(unreadable, reasonMax)
 	}
 	return note
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strconv"
 
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -41,9 +42,9 @@ func (v View) OutcomesText(w io.Writer) error {
 		told, entry := "nothing yet", ""
 		switch {
 		case o.Told == "ok" && m.model() == catalog.Read:
-			told = "ok: " + Clip(o.Result, aboutMax)
+			told = "ok: " + human.Clip(o.Result, aboutMax)
 		case o.Told != "":
-			told = Clip(o.Told, reasonMax)
+			told = human.Clip(o.Told, reasonMax)
 		case m.Interrupted():
 			told = "not recorded"
 		case o.Answered:
@@ -62,7 +63,7 @@ func (v View) OutcomesText(w io.Writer) error {
 		if n := m.client(); n > 0 {
 			by = strconv.Itoa(n)
 		}
-		tab.add(m.Name(), m.Node(), Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by)
+		tab.add(m.Name(), m.Node(), human.Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by)
 	}
 	for _, f := range fateMeanings {
 		if occurs[f.fate] {

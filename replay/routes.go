@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -16,7 +17,7 @@ type Detour struct {
 
 // String says where the address leads: "n1 has n3 at the address 10.0.0.3, where nobody listens".
 func (d Detour) String() string {
-	text := d.From + " has " + d.To + " at the address " + Clip(d.Address, aboutMax)
+	text := d.From + " has " + d.To + " at the address " + human.Clip(d.Address, aboutMax)
 	if d.Address == d.To { // a node's first address is its name
 		text = d.From + " has " + d.To + " at its old address"
 	}
@@ -26,7 +27,7 @@ func (d Detour) String() string {
 	case d.From:
 		return text + ", which leads " + d.From + " to itself"
 	}
-	return text + ", which leads to " + Clip(d.Reaches, aboutMax)
+	return text + ", which leads to " + human.Clip(d.Reaches, aboutMax)
 }
 
 // Address returns the address of a node in its newest life.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -55,7 +56,7 @@ func (v View) sawEvent() string {
 	text := fmt.Sprintf("event %d: %s", v.Seq(), v.t.Describe(int(v.n-1), false))
 	w, m := v.t.eventAt(v.n - 1)
 	if d, ok := timeInState(w, m, v.n-1); ok && d > 0 {
-		text += fmt.Sprintf(", after %s in %s", Duration(d), m.group.kind.StateName(w.from))
+		text += fmt.Sprintf(", after %s in %s", human.Exact(d), m.group.kind.StateName(w.from))
 	}
 	return text
 }
@@ -157,7 +158,7 @@ func (v View) sawOrder(c cond.Order) string {
 		s := &c.Steps[i]
 		word := s.Machine.String() + " " + s.State
 		if _, at, ok := v.entered(s); ok {
-			parts = append(parts, fmt.Sprintf("%s at %s", word, Duration(at)))
+			parts = append(parts, fmt.Sprintf("%s at %s", word, human.Exact(at)))
 		} else if !v.Find(s.Machine).Known() {
 			parts = append(parts, "there is no "+s.Machine.String())
 		} else {

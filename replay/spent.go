@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -58,5 +59,5 @@ func (v View) sawSpent(m MachineView, part string) string {
 	if node != "" && part == cond.FollowerDisk && v.outcome(m).Told == "ok" {
 		where += ". It did not wait for a slower follower, because " + node + "'s answer completed the majority"
 	}
-	return fmt.Sprintf("%s has spent %s %s", m.Name(), Duration(took), where)
+	return fmt.Sprintf("%s has spent %s %s", m.Name(), human.Exact(took), where)
 }

@@ -1,96 +1,30 @@
 package replay
 
 import (
-	"fmt"
-	"strings"
+	"raftscope/internal/human"
+	"raftscope/sm"
 )
 
 // Plural returns a number with its noun: "1 event", "2 events", "2 entries".
-func Plural[N int | uint64](n N, thing string) string {
-	if n == 1 {
-		return "1 " + thing
-	}
-	if stem, ok := strings.CutSuffix(thing, "ry"); ok {
-		thing = stem + "rie"
-	}
-	return fmt.Sprintf("%d %ss", n, thing)
-}
+func Plural[N int | uint64](n N, thing string) string { return human.Plural(n, thing) }
 
 // JoinAnd joins names: "n1", "n1 and n2", "n1, n2 and n3".
-func JoinAnd(names []string) string {
-	last := len(names) - 1
-	if last < 1 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:last], ", ") + " and " + names[last]
-}
+func JoinAnd(names []string) string { return human.JoinAnd(names) }
 
 // JoinNumbers joins numbers: "1, 2, 3".
-func JoinNumbers[N int | uint64](all []N) string {
-	var b strings.Builder
-	for i, n := range all {
-		if i > 0 {
-			b.WriteString(", ")
-		}
-		fmt.Fprint(&b, n)
-	}
-	return b.String()
-}
+func JoinNumbers[N int | uint64](all []N) string { return human.JoinNumbers(all) }
 
 // Clip shortens s to n characters and adds an ellipsis if it was longer.
-func Clip(s string, n int) string {
-	if len(s) <= n {
-		return s
-	}
-	return string(appendClip(nil, s, n))
-}
-
-// appendClip appends the result of Clip.
-func appendClip(b []byte, s string, n int) []byte {
-	if b, n = appendPart(b, s, n); n < 0 {
-		b = append(b, "…"...)
-	}
-	return b
-}
-
-// appendPart appends up to left characters of s. It returns how many characters are left, or -1 if
-// it cut s.
-func appendPart(b []byte, s string, left int) ([]byte, int) {
-	if left < 0 || s == "" {
-		return b, left
-	}
-	for i := range s {
-		if left--; left < 0 {
-			return append(b, s[:i]...), -1
-		}
-	}
-	return append(b, s...), left
-}
+func Clip(s string, n int) string { return human.Clip(s, n) }
 
 // Wrap breaks a text into lines, at spaces where it can. It keeps a number and its unit together.
-func Wrap(text string, width int) (lines []string) {
-	width = max(width, 1)
-	for line := range strings.SplitSeq(text, "\n") {
-		rest := []rune(line)
-		for len(rest) > width {
-			end := width
-			for end > 0 && (rest[end] != ' ' || isUnit(rest[end+1:])) {
-				end--
-			}
-			next := end + 1
-			if end == 0 {
-				end, next = width, width
-			}
-			lines, rest = append(lines, string(rest[:end])), rest[next:]
-		}
-		lines = append(lines, string(rest))
-	}
-	return lines
-}
+func Wrap(text string, width int) (lines []string) { return human.Wrap(text, width) }
 
-// isUnit reports whether a text begins with a unit of time.
-func isUnit(text []rune) bool {
-	word, _, _ := strings.Cut(string(text[:min(len(text), 4)]), " ")
-	word = strings.TrimRight(word, ".,")
-	return word == "s" || word == "ms" || word == "µs"
-}
+// Duration returns d with all digits down to the microsecond: 0, 312µs, 7.841ms, 1.318420s.
+func Duration(d sm.Time) string { return human.Exact(d) }
+
+// Plus is Duration with a sign: +3.120ms, +0.
+func Plus(d sm.Time) string { return human.Plus(d) }
+
+// Seconds returns a virtual time in seconds, padded so that times align in a column.
+func Seconds(at sm.Time) string { return human.Seconds(at) }

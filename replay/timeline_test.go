@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -282,7 +283,7 @@ func TestMotion(t *testing.T) {
 		h.Add(sm.Event{Type: sm.Note, Text: "later"})
 		motion, took := h.timeline().View().Machine(e).Motion()
 		if motion != test.want || took != sm.Time(test.took*time.Millisecond) {
-			t.Errorf("%s: %d, %s; expected %d, %dms", test.name, motion, replay.Duration(took), test.want, test.took)
+			t.Errorf("%s: %d, %s; expected %d, %dms", test.name, motion, human.Exact(took), test.want, test.took)
 		}
 	}
 }

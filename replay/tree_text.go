@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -50,7 +51,7 @@ func (p *treePrinter) branch(b *branch, first, rest string) {
 		p.table.add(first+m.Name()+" (above)", "", "", "", "", "", "", "")
 		return
 	}
-	p.table.add(first+m.Name(), cmp.Or(m.Machine.About(), m.newEntries()), m.Node(), m.StateName(), Plus(m.Born()-p.start), b.how(), p.real(m), b.remark())
+	p.table.add(first+m.Name(), cmp.Or(m.Machine.About(), m.newEntries()), m.Node(), m.StateName(), human.Plus(m.Born()-p.start), b.how(), p.real(m), b.remark())
 	if p.style.Moves {
 		below := rest + "   "
 		if len(b.children) > 0 {
@@ -71,7 +72,7 @@ func (p *treePrinter) branch(b *branch, first, rest string) {
 func (p *treePrinter) moves(m MachineView, indent string) {
 	line := indent
 	for _, mv := range m.Moves() {
-		word := m.group.kind.StateName(mv.State) + " " + Plus(mv.At-m.Born())
+		word := m.group.kind.StateName(mv.State) + " " + human.Plus(mv.At-m.Born())
 		if line != indent && utf8.RuneCountInString(line)+2+utf8.RuneCountInString(word) > textWidth {
 			p.table.text(line)
 			line = indent
@@ -89,7 +90,7 @@ func (p *treePrinter) real(m MachineView) string {
 	if !p.style.Real || !ok {
 		return ""
 	}
-	return Duration(sm.Time(v.Num))
+	return human.Exact(sm.Time(v.Num))
 }
 
 // About returns the subject and the label of m, with the subject as users type it.
@@ -110,13 +111,13 @@ func appendAbout(b []byte, m *Machine) []byte {
 	if catalog.IsDerived(m.model()) { // the label is all that it has
 		left = reasonMax
 	}
-	b, left = appendPart(b, sign, left)
-	b, left = appendPart(b, subject, left)
+	b, left = human.AppendPart(b, sign, left)
+	b, left = human.AppendPart(b, subject, left)
 	if label != "" {
 		if sign != "" || subject != "" {
-			b, left = appendPart(b, " ", left)
+			b, left = human.AppendPart(b, " ", left)
 		}
-		b, left = appendPart(b, label, left)
+		b, left = human.AppendPart(b, label, left)
 	}
 	if left < 0 {
 		b = append(b, "…"...)
@@ -128,11 +129,11 @@ func appendAbout(b []byte, m *Machine) []byte {
 func (b *branch) how() string {
 	switch b.motion {
 	case Running:
-		return "running " + Duration(b.took)
+		return "running " + human.Exact(b.took)
 	case Ended:
-		return "ended " + Duration(b.took)
+		return "ended " + human.Exact(b.took)
 	case Finished:
-		return Duration(b.took)
+		return human.Exact(b.took)
 	}
 	return ""
 }
@@ -151,7 +152,7 @@ func (b *branch) remark() string {
 		reason = strings.TrimSpace(fmt.Sprintf("%s (code %d)", reason, code))
 	}
 	if reason != "" {
-		parts = append(parts, Clip(reason, reasonMax))
+		parts = append(parts, human.Clip(reason, reasonMax))
 	}
 	if fate := cmp.Or(b.m.AfterRestart(), b.m.fateRemark()); fate != "" {
 		parts = append(parts, fate)

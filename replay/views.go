@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -176,7 +177,7 @@ func (v View) compareMatch(l *LogViews, store string, differ func(WhichView, str
 	case !wrong:
 	case d.entries[0] != nil:
 		differ(DerivedView, "%s takes entry %d of term %d (%s) for stored on %s, which has another one of that term there (%s)",
-			l.Leader, d.index, d.terms[0], Clip(d.entries[0].label, aboutMax), name, Clip(d.entries[1].label, aboutMax))
+			l.Leader, d.index, d.terms[0], human.Clip(d.entries[0].label, aboutMax), name, human.Clip(d.entries[1].label, aboutMax))
 	case d.terms[0] != 0 && d.terms[1] != 0:
 		differ(DerivedView, "%s takes entry %d of term %d for stored on %s, which has one of term %d there", l.Leader, d.index, d.terms[0], name, d.terms[1])
 	}

@@ -20,6 +20,8 @@ type Wait struct {
 // waitMin is the shortest wait that is worth a message.
 const waitMin = second
 
+const second = sm.Time(1e9)
+
 // Waits returns why a node gets no entries from its leader. It returns false if the node does get
 // them, or will within a second.
 func (v View) Waits(peer string) (w Wait, ok bool) {

@@ -9,7 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/explain/diff"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
@@ -87,7 +87,7 @@ func (m *Model) noBranch(number int) error {
 	for _, b := range m.branches {
 		all = append(all, b.number)
 	}
-	return fmt.Errorf("there is no branch %d, only %s", number, replay.JoinNumbers(all))
+	return fmt.Errorf("there is no branch %d, only %s", number, human.JoinNumbers(all))
 }
 
 func (b *branch) named() diff.Run {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
@@ -131,7 +131,7 @@ func (m *Model) state() headerPart {
 	case m.work.busy && m.work.job.forks && time.Since(m.work.since) > busyShown:
 		return headerPart{fmt.Sprintf("going back: %.0f%%, esc stops", 100*m.src.Brancher.Progress()), theme.Strong}
 	case m.work.busy && !m.work.job.pace && time.Since(m.work.since) > busyShown:
-		return headerPart{replay.Clip(m.work.job.cmd.String(), commandMax) + runningFor(time.Since(m.work.since)) + ", esc stops", theme.Strong}
+		return headerPart{human.Clip(m.work.job.cmd.String(), commandMax) + runningFor(time.Since(m.work.since)) + ", esc stops", theme.Strong}
 	case m.work.seeking:
 		return headerPart{"running until something matters, esc stops", theme.Strong}
 	case m.search.on:

@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
@@ -132,7 +133,7 @@ func (m *Model) seekMore(budget time.Duration) {
 	i, state := h.index.Next(h.from, h.dir, time.Now().Add(budget))
 	switch {
 	case state == find.Found:
-		h.seeking, h.at, h.what = false, i, replay.Clip(find.Why(m.timeline(), h.index.Filter(), i), whatMax)
+		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(m.timeline(), h.index.Filter(), i), whatMax)
 		m.goToEvent(i)
 		if m.view != viewEvents { // the others show what an event has caused at once
 			m.jump(m.timeline().EndOfInstant(i))

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // message is a text for the user. It stays while the user only looks around, and ends with
@@ -29,7 +29,7 @@ func (m *Model) fail(err error) {
 }
 
 func oneLine(text string) string {
-	return frames.Clean(strings.Join(strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' }), "; "))
+	return human.Clean(strings.Join(strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' }), "; "))
 }
 
 func firstWord(text string) string {

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -61,7 +62,7 @@ func newPlanWalk(t *replay.Timeline, node string, plan catalog.Plan) *walk {
 func planWords(c grammar.Command) string {
 	switch c := c.(type) {
 	case grammar.Cut:
-		return fmt.Sprintf("Cut %s off, so that the other nodes do not get the next entry.", replay.JoinAnd(c.Left))
+		return fmt.Sprintf("Cut %s off, so that the other nodes do not get the next entry.", human.JoinAnd(c.Left))
 	case grammar.Heal:
 		return "Connect all nodes again."
 	case grammar.Write:

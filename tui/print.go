@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/breaks"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -128,7 +129,7 @@ func printEvents(b *bytes.Buffer, v replay.View, want func(sm.Event) bool) {
 	var lines []string
 	for i := v.Events() - 1; i >= 0 && len(lines) < printMax; i-- {
 		if e := t.Event(i); want(e) {
-			lines = append(lines, fmt.Sprintf("%s  %s", replay.Seconds(e.At), t.Describe(i, false)))
+			lines = append(lines, fmt.Sprintf("%s  %s", human.Seconds(e.At), t.Describe(i, false)))
 		}
 	}
 	if len(lines) == printMax {

@@ -13,9 +13,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
@@ -97,10 +97,10 @@ func (m *Model) saved(all []saving, c command.Save) error {
 	case len(left) > 0:
 		return fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", plural(len(left), "mark"), left[0].Cond)
 	case len(all) > 1:
-		m.say("saved " + replay.JoinAnd(paths))
+		m.say("saved " + human.JoinAnd(paths))
 	case all[0].story && len(all[0].marks) == 0:
 		m.say("saved, but it expects nothing. To make it a test, press m where it matters, and type: " + c.String())
-	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != frames.Clean(paths[0]) || paths[0][0] == '-':
+	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != human.Clean(paths[0]) || paths[0][0] == '-':
 		m.say("saved") // a shell needs quotes, so the command is printed at the end
 	case all[0].story:
 		m.say(fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", plural(len(all[0].marks), "expectation"), paths[0]))

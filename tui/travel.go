@@ -7,9 +7,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -210,7 +210,7 @@ func (m *Model) runToNotable() tea.Cmd {
 
 // sayQuiet says that nothing has happened for a time, and that faults may be the reason.
 func (m *Model) sayQuiet(quiet sm.Time) {
-	text, v := "nothing that matters has happened for "+latency.Duration(quiet), m.timeline().View()
+	text, v := "nothing that matters has happened for "+human.Duration(quiet), m.timeline().View()
 	if len(v.Held()) > 0 || slices.ContainsFunc(v.Nodes(), func(n string) bool { return narrate.FaultOn(v, v.Node(n)) != "" }) {
 		text += ". To heal all faults, press x and 0"
 	}

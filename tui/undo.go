@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 
@@ -30,7 +31,7 @@ func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
 			return nil
 		}
 		first := all[n-1]
-		what := replay.Clip(first.cmd.String(), 2*commandMax)
+		what := human.Clip(first.cmd.String(), 2*commandMax)
 		if n > 1 {
 			what += " and " + plural(n-1, "later command")
 		}
@@ -62,7 +63,7 @@ func (m *Model) redo(then func() tea.Cmd) tea.Cmd {
 		}
 		parent := m.parent
 		all := parent.actionsAfter(m.shared, 2)
-		redid := "redid " + replay.Clip(all[0].cmd.String(), 2*commandMax)
+		redid := "redid " + human.Clip(all[0].cmd.String(), 2*commandMax)
 		if len(all) > 1 {
 			return m.forkUndone(parent, all[1].before, redid, then)
 		}

@@ -15,6 +15,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/files/datadir"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
 	"raftscope/recorder"
@@ -146,7 +147,7 @@ func TestResume(t *testing.T) {
 // resumeShows returns where the cockpit opens, or the errors.
 func resumeShows(t *testing.T, args []string) (text string) {
 	status, errs := onTerminal(t, func(_ context.Context, src tui.Source, _ tui.Options) error {
-		text = strings.TrimSpace(replay.Seconds(src.Controller.Now())) + ", " + replay.Plural(src.Timeline.Events(), "event")
+		text = strings.TrimSpace(human.Seconds(src.Controller.Now())) + ", " + human.Plural(src.Timeline.Events(), "event")
 		if src.Resumed != nil {
 			text += ", next to the recording"
 		}

@@ -12,8 +12,8 @@ import (
 	"raftscope"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
-	"raftscope/replay"
 	"raftscope/replay/cond/words"
 )
 
@@ -104,7 +104,7 @@ func searchBugs(w io.Writer, width int, all []bug, query string) error {
 	case words.Nearest(query, names) != "":
 		return words.Unknown("bug", query, names)
 	}
-	return fmt.Errorf("no known bug matches %q. Try fewer words, or list all with: raftscope bug", replay.Clip(query, plainColumns/2))
+	return fmt.Errorf("no known bug matches %q. Try fewer words, or list all with: raftscope bug", human.Clip(query, plainColumns/2))
 }
 
 // matches reports whether a query describes the bug, or has one of the log lines that Notice quotes.
@@ -182,7 +182,7 @@ func notesText(width int, notes ...finding.Note) (text string) {
 
 // hanging wraps a text to the right of a label, from a column on.
 func hanging(width, column int, label, text string) (lines string) {
-	for _, line := range replay.Wrap(text, max(width-column, column)) {
+	for _, line := range human.Wrap(text, max(width-column, column)) {
 		lines += fmt.Sprintf("%-*s%s\n", column, label, line)
 		label = ""
 	}

@@ -14,8 +14,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -85,7 +85,7 @@ func writeJSON(w io.Writer, v any) error {
 	if err := enc.Encode(v); err != nil {
 		return err
 	}
-	_, err := w.Write(frames.CleanJSON(b.Bytes()))
+	_, err := w.Write(human.CleanJSON(b.Bytes()))
 	return err
 }
 
@@ -144,7 +144,7 @@ func check(ctx context.Context, in *input, warn io.Writer) (*checkJSON, error) {
 		}
 	}
 	for _, d := range got.Damage {
-		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, frames.Clean(d.What))
+		fmt.Fprintf(warn, "raftscope: %s: %s\n", in, human.Clean(d.What))
 	}
 	warnOfJoin(warn, got.Join)
 	return got, nil
@@ -190,7 +190,7 @@ func (c *checker) Take(events []sm.Event) error {
 // write prints the result for people.
 func (c *checkJSON) write(w io.Writer) error {
 	var b strings.Builder
-	name := frames.Clean(c.File)
+	name := human.Clean(c.File)
 	if c.Derived {
 		_, err := fmt.Fprintf(w, "%s: not decided: all %d rules need every event of a run, and this one is derived from server logs%s\n",
 			name, len(c.Undecided), c.limits())
@@ -200,17 +200,17 @@ func (c *checkJSON) write(w io.Writer) error {
 		b.WriteString(narrate.JoinSummary(c.Join, c.last) + "\n")
 	}
 	for _, v := range c.Violations {
-		fmt.Fprintf(&b, "%s: %s  %s\n", name, strings.TrimSpace(replay.Seconds(v.At)), frames.Clean(v.String()))
+		fmt.Fprintf(&b, "%s: %s  %s\n", name, strings.TrimSpace(human.Seconds(v.At)), human.Clean(v.String()))
 	}
 	c.writeUndecided(&b, name)
 	verdict := "no rule is broken"
 	if c.Count > 0 {
-		verdict = replay.Plural(c.Count, "violation")
+		verdict = human.Plural(c.Count, "violation")
 		if more := c.Count - len(c.Violations); more > 0 {
 			verdict += fmt.Sprintf(", %d of them not shown", more)
 		}
 	}
-	fmt.Fprintf(&b, "%s: %s; %s, %d rules%s\n", name, verdict, replay.Plural(c.Events, "event"), len(rules.All()), c.limits())
+	fmt.Fprintf(&b, "%s: %s; %s, %d rules%s\n", name, verdict, human.Plural(c.Events, "event"), len(rules.All()), c.limits())
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -219,7 +219,7 @@ func (c *checkJSON) write(w io.Writer) error {
 func (c *checkJSON) writeUndecided(b *strings.Builder, name string) {
 	if c.Join == nil {
 		for _, u := range c.Undecided {
-			fmt.Fprintf(b, "%s: not decided, %s: %s: %s\n", name, u.Rule, replay.Plural(u.Times, "time"), frames.Clean(u.Reason))
+			fmt.Fprintf(b, "%s: not decided, %s: %s: %s\n", name, u.Rule, human.Plural(u.Times, "time"), human.Clean(u.Reason))
 		}
 		return
 	}
@@ -232,7 +232,7 @@ func (c *checkJSON) writeUndecided(b *strings.Builder, name string) {
 		if u.Rule != rules.AnyRule {
 			rule = " (" + u.Rule + ")"
 		}
-		fmt.Fprintf(b, "- %s%s\n", frames.Clean(u.Reason), rule)
+		fmt.Fprintf(b, "- %s%s\n", human.Clean(u.Reason), rule)
 	}
 	b.WriteByte('\n')
 }
@@ -241,7 +241,7 @@ func (c *checkJSON) writeUndecided(b *strings.Builder, name string) {
 func (c *checkJSON) limits() (text string) {
 	switch {
 	case c.Lost > 0:
-		text = "; damaged, at least " + replay.Plural(c.Lost, "event") + " lost"
+		text = "; damaged, at least " + human.Plural(c.Lost, "event") + " lost"
 	case len(c.Damage) > 0:
 		text = "; damaged"
 	}

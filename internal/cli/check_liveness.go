@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/rules"
@@ -44,7 +45,7 @@ func (l *livenessCheck) take(events []sm.Event) {
 	}
 	if l.room.Add(events); l.room.Used() > l.bytesMax {
 		l.end(fmt.Sprintf("only checked up to %s, because the events after that need too much memory. raftscope replay checks more",
-			strings.TrimSpace(replay.Seconds(l.past.Now()))))
+			strings.TrimSpace(human.Seconds(l.past.Now()))))
 		return
 	}
 	switch err := l.past.AppendPart(events); {

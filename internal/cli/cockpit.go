@@ -20,10 +20,10 @@ import (
 	"raftscope/internal/files/datadir"
 	"raftscope/internal/files/userfile"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/frames"
 	"raftscope/tui"
 )
 
@@ -162,7 +162,7 @@ func (p *cockpit) prepare(ctx context.Context, l *live, first []grammar.Command)
 	for _, cmd := range first {
 		done := func() {}
 		if forge, ok := cmd.(grammar.Forge); ok {
-			done = sayIfSlow(p.s.err, "copying the files of "+replay.JoinAnd(forge.Nodes))
+			done = sayIfSlow(p.s.err, "copying the files of "+human.JoinAnd(forge.Nodes))
 		}
 		r := l.Do(ctx, cmd)
 		if done(); r.Err != nil || ctx.Err() != nil {
@@ -215,7 +215,7 @@ func (p *cockpit) closeBranches(all *branches, err *error) {
 // shellWord quotes a text for a shell if necessary.
 func shellWord(text string) string {
 	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,:@%/"
-	text = frames.Clean(text)
+	text = human.Clean(text)
 	if text != "" && text[0] != '-' && strings.Trim(text, plain) == "" {
 		return text
 	}

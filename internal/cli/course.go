@@ -14,8 +14,8 @@ import (
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/files/userfile"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
-	"raftscope/replay"
 	"raftscope/replay/cond/words"
 )
 
@@ -123,7 +123,7 @@ func readLesson(folder, name string) (*grammar.File, error) {
 	if near := words.Nearest(name, namesIn(raftscope.Lessons)); near != "" {
 		hint = fmt.Sprintf("Did you mean %q?", near)
 	}
-	return nil, fmt.Errorf("there is no lesson or file %q. %s", replay.Clip(name, 100), hint)
+	return nil, fmt.Errorf("there is no lesson or file %q. %s", human.Clip(name, 100), hint)
 }
 
 // lessonName removes what may surround the name of a lesson. "lessons/election" tells it from the scenario "election".

@@ -11,8 +11,7 @@ import (
 	"time"
 
 	"raftscope/internal/files/userfile"
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 	"raftscope/tui"
 )
 
@@ -55,7 +54,7 @@ func (c crashFiles) report() string {
 func crashReason(details string) string {
 	for line := range strings.Lines(details) {
 		if strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ") || strings.HasPrefix(line, "SIG") {
-			return " (" + replay.Clip(frames.Clean(strings.TrimSpace(line)), 80) + ")"
+			return " (" + human.Clip(human.Clean(strings.TrimSpace(line)), 80) + ")"
 		}
 	}
 	return ""

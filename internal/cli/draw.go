@@ -12,9 +12,9 @@ import (
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 )
 
@@ -73,7 +73,7 @@ func newDraw(s streams) *cobra.Command {
 			}
 			if n := len(r.view.Roster()); f.view == draw.MessagesView && f.options.Nodes == nil && n > lanesMax {
 				fmt.Fprintf(s.err, "raftscope: the picture has %d nodes. To choose some, and their order, add for example: --nodes %s\n",
-					n, frames.Clean(strings.Join(r.view.Roster()[:3], ",")))
+					n, human.Clean(strings.Join(r.view.Roster()[:3], ",")))
 			}
 			return f.write(s, picture)
 		},
@@ -139,7 +139,7 @@ func (f *drawFlags) check(given *pflag.FlagSet, root string) error {
 // draw makes the picture.
 func (f *drawFlags) draw(r *recording, root string) (*scene.Scene, error) {
 	if r.view.Events() == 0 {
-		return nil, fmt.Errorf("%s has no events: there is nothing to draw", frames.Clean(f.options.File))
+		return nil, fmt.Errorf("%s has no events: there is nothing to draw", human.Clean(f.options.File))
 	}
 	if err := f.checkNodes(r.view.Roster()); err != nil {
 		return nil, err
@@ -213,7 +213,7 @@ func (f *drawFlags) part(r *recording) (from, to sm.Time, err error) {
 	from, to = begin.Now(), end.Now()
 	if err == nil && from >= to {
 		err = fmt.Errorf("the picture would begin at %s and end at %s: expected --from before --to",
-			strings.TrimSpace(replay.Seconds(from)), strings.TrimSpace(replay.Seconds(to)))
+			strings.TrimSpace(human.Seconds(from)), strings.TrimSpace(human.Seconds(to)))
 	}
 	return from, to, err
 }

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/search"
-	"raftscope/replay/frames"
 )
 
 // How often a search is looked at, in real time.
@@ -50,7 +50,7 @@ func newSearchLog(w io.Writer, p search.Progress) *searchLog {
 	if p.Seeds > 0 {
 		verb = fmt.Sprintf("continuing after %s,", virtualWords(p.Virtual))
 	}
-	fmt.Fprintf(w, "%s with --seed %d and --jobs %d. The results are in %s\n", verb, p.Seed, len(p.Workers), frames.Clean(p.Dir))
+	fmt.Fprintf(w, "%s with --seed %d and --jobs %d. The results are in %s\n", verb, p.Seed, len(p.Workers), human.Clean(p.Dir))
 	for _, f := range p.Found {
 		l.stages[f.Name] = stageWords(f.Stage, f.Original, f.Commands)
 	}
@@ -72,11 +72,11 @@ func (l *searchLog) update(p search.Progress) {
 		said, seen := l.stages[f.Name]
 		stage := stageWords(f.Stage, f.Original, f.Commands)
 		if !seen {
-			fmt.Fprintf(l.w, "%7s  %s, with seed %d: %s\n", at, kind, f.Seed, frames.Clean(f.File))
+			fmt.Fprintf(l.w, "%7s  %s, with seed %d: %s\n", at, kind, f.Seed, human.Clean(f.File))
 			l.stages[f.Name] = ""
 		}
 		if (f.Stage == search.Shrunk || f.Stage == search.Failed) && stage != said {
-			fmt.Fprintf(l.w, "%7s  %s: %s\n", at, frames.Clean(f.File), stage)
+			fmt.Fprintf(l.w, "%7s  %s: %s\n", at, human.Clean(f.File), stage)
 			l.stages[f.Name] = stage
 		}
 	}

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/hunt/shrink"
-	"raftscope/replay"
 )
 
 // gapsMax is how many unfinished shards the summary lists.
@@ -27,7 +27,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 	for _, bug := range sum.New {
 		fmt.Fprintf(&b, "NEW  %s\n", bug.Classes[0].Class)
 		writeWrapped(&b, "     ", bug.Sentence)
-		fmt.Fprintf(&b, "     in %s, first with seed %d; %s\n", replay.Plural(bug.Count, "cluster"), bug.Seed, stageWords(bug.Stage, bug.Original, bug.Commands))
+		fmt.Fprintf(&b, "     in %s, first with seed %d; %s\n", human.Plural(bug.Count, "cluster"), bug.Seed, stageWords(bug.Stage, bug.Original, bug.Commands))
 		fmt.Fprintf(&b, "     raftscope open %s\n\n", shellWord(bug.File))
 	}
 	if len(sum.New) > 0 {
@@ -64,7 +64,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 
 // writeWrapped writes a text so that it fits into 80 columns.
 func writeWrapped(b *strings.Builder, indent, text string) {
-	for _, line := range replay.Wrap(text, 79-len(indent)) {
+	for _, line := range human.Wrap(text, 79-len(indent)) {
 		b.WriteString(indent + line + "\n")
 	}
 }
@@ -85,7 +85,7 @@ func writeExplored(b *strings.Builder, sum explore.Summary) {
 	case sum.Seeds == 0:
 		b.WriteString("explored  no seed to its end\n")
 	default:
-		fmt.Fprintf(b, "explored  %s of virtual time: %s, %s, %d events\n", virtualWords(sum.Virtual), replay.Plural(sum.Seeds, "seed"), replay.Plural(sum.Clusters, "cluster"), sum.Events)
+		fmt.Fprintf(b, "explored  %s of virtual time: %s, %s, %d events\n", virtualWords(sum.Virtual), human.Plural(sum.Seeds, "seed"), human.Plural(sum.Clusters, "cluster"), sum.Events)
 	}
 	fmt.Fprintf(b, "coverage  %d of %d pairs of a state or move and a fault\n", sum.Covered, sum.Coverable)
 	for _, gap := range sum.Missing[:min(len(sum.Missing), gapsMax)] {
@@ -93,32 +93,32 @@ func writeExplored(b *strings.Builder, sum explore.Summary) {
 		if gap.Shard != "" {
 			of = " of shard " + gap.Shard
 		}
-		fmt.Fprintf(b, "missing   %s%s, from seed %d\n", replay.Plural(gap.Seeds, "seed"), of, gap.Seed)
+		fmt.Fprintf(b, "missing   %s%s, from seed %d\n", human.Plural(gap.Seeds, "seed"), of, gap.Seed)
 	}
 	if more := len(sum.Missing) - gapsMax; more > 0 {
-		fmt.Fprintf(b, "missing   seeds of %s. --json lists them\n", replay.Plural(more, "more shard"))
+		fmt.Fprintf(b, "missing   seeds of %s. --json lists them\n", human.Plural(more, "more shard"))
 	}
 }
 
 func foundWords(fresh, known int) string {
 	words := "nothing new"
 	if fresh > 0 {
-		words = replay.Plural(fresh, "new violation")
+		words = human.Plural(fresh, "new violation")
 	}
-	return words + ", " + replay.Plural(known, "known bug")
+	return words + ", " + human.Plural(known, "known bug")
 }
 
 func stageWords(stage search.Stage, original, commands int) string {
 	switch stage {
 	case search.Shrunk:
-		return fmt.Sprintf("shrunk from %d to %s", original, replay.Plural(commands, "command"))
+		return fmt.Sprintf("shrunk from %d to %s", original, human.Plural(commands, "command"))
 	case search.Failed:
-		return replay.Plural(commands, "command") + ", which did not show it a second time"
+		return human.Plural(commands, "command") + ", which did not show it a second time"
 	}
 	if commands < original {
-		return fmt.Sprintf("shrunk from %d to %s so far", original, replay.Plural(commands, "command"))
+		return fmt.Sprintf("shrunk from %d to %s so far", original, human.Plural(commands, "command"))
 	}
-	return replay.Plural(commands, "command") + ", not shrunk yet"
+	return human.Plural(commands, "command") + ", not shrunk yet"
 }
 
 // virtualWords rounds virtual time: "45s", "12m", "24h3m".

@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/export"
+	"raftscope/internal/human"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -97,7 +98,7 @@ func newExport(s streams) *cobra.Command {
 				if err != nil || job.output == stdinName {
 					return err
 				}
-				_, err = fmt.Fprintf(s.out, "Exported %s. %s\n", replay.Plural(job.events, "event"), next)
+				_, err = fmt.Fprintf(s.out, "Exported %s. %s\n", human.Plural(job.events, "event"), next)
 				return err
 			})
 		},
@@ -132,7 +133,7 @@ func findFormat(name string, names []string) (exportFormat, error) {
 // stream gives the whole run to a writer, and warns of what is missing from it. It returns errors of the writer as a *writeError.
 // All others already name the file.
 func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
-	sink := &exportSink{run: export.Run{Name: frames.Clean(j.in.title())}, to: to}
+	sink := &exportSink{run: export.Run{Name: human.Clean(j.in.title())}, to: to}
 	got, err := j.read(ctx, sink)
 	if failed, ok := errors.AsType[*writeError](err); ok {
 		return failed
@@ -192,7 +193,7 @@ func recordedHeader(path string) (recorder.Header, error) {
 // warn says what is missing from a recording.
 func (got streamed) warn(w io.Writer, in *input) {
 	if n := len(got.damage); n > 0 {
-		fmt.Fprintf(w, "raftscope: %s: the recording is damaged in %s, so events are missing. For details, type: raftscope info %s\n", in, replay.Plural(n, "place"), in.words())
+		fmt.Fprintf(w, "raftscope: %s: the recording is damaged in %s, so events are missing. For details, type: raftscope info %s\n", in, human.Plural(n, "place"), in.words())
 	} else if !got.complete {
 		warnNotClosed(w, in)
 	}

@@ -12,8 +12,8 @@ import (
 	"slices"
 
 	"raftscope/internal/export"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
-	"raftscope/replay/frames"
 )
 
 // writeError is an error of the output, not of the recording.
@@ -49,9 +49,9 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 	// With --force, a link like /dev/stdout would be replaced, even if it leads to a file.
 	switch info, err := os.Lstat(j.output); {
 	case isFolder(j.output):
-		return fmt.Errorf("--output: %s is a folder, expected a file", frames.Clean(j.output))
+		return fmt.Errorf("--output: %s is a folder, expected a file", human.Clean(j.output))
 	case err == nil && !info.Mode().IsRegular():
-		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", frames.Clean(j.output))
+		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", human.Clean(j.output))
 	}
 	var unread error
 	err := save.File(j.output, j.force, func(name string) error {
@@ -73,7 +73,7 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 	case errors.Is(err, fs.ErrExist):
 		return existsError("output", j.output)
 	case err != nil:
-		return fmt.Errorf("write %s: %w", frames.Clean(j.output), err)
+		return fmt.Errorf("write %s: %w", human.Clean(j.output), err)
 	}
 	return nil
 }
@@ -94,7 +94,7 @@ func (j *exportJob) checkOutput(path string) error {
 	}
 	for _, read := range slices.Concat(j.in.paths, j.in.servers) {
 		if in, err := os.Stat(read); err == nil && !in.IsDir() && os.SameFile(in, out) {
-			return fmt.Errorf("--output: %s is the recording, expected another file", frames.Clean(path))
+			return fmt.Errorf("--output: %s is the recording, expected another file", human.Clean(path))
 		}
 	}
 	return nil

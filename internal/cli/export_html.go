@@ -6,8 +6,7 @@ import (
 	"io"
 
 	"raftscope/internal/export/html"
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // exportHTML writes a page for a browser. Unlike the other formats, it needs the whole run in memory.
@@ -31,9 +30,9 @@ func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	}
 	if left := page.LeftOut(); len(left) > 0 {
 		fmt.Fprintf(j.s.err, "raftscope: to stay within about %d MB, the page leaves out %s. To see everything, type: raftscope replay %s\n",
-			html.Budget/1_000_000, replay.JoinAnd(left), j.in.words())
+			html.Budget/1_000_000, human.JoinAnd(left), j.in.words())
 	}
-	return "Open " + frames.Clean(j.output) + " in a browser, or send it to somebody.", nil
+	return "Open " + human.Clean(j.output) + " in a browser, or send it to somebody.", nil
 }
 
 func pageSource(r *recording) html.Source {

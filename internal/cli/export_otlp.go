@@ -15,7 +15,7 @@ import (
 	"raftscope/internal/export"
 	"raftscope/internal/export/otlp"
 	"raftscope/internal/export/otlp/collector"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -78,7 +78,7 @@ func (j *exportJob) sendSpans(ctx context.Context) (next string, err error) {
 	case got.Message != "":
 		fmt.Fprintf(j.s.err, "raftscope: the collector warns: %s\n", got.Message)
 	}
-	return fmt.Sprintf("Sent %s to %s.\nSearch for raftscope.run=%s. %s", replay.Plural(got.Delivered, "span"), to, w.RunID(), run.when(time.Now())), nil
+	return fmt.Sprintf("Sent %s to %s.\nSearch for raftscope.run=%s. %s", human.Plural(got.Delivered, "span"), to, w.RunID(), run.when(time.Now())), nil
 }
 
 // runOutline is what OTLP must know about a run before the first span. It is an export.Writer.

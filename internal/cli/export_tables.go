@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/export/csv"
 	"raftscope/internal/export/parquet"
 	"raftscope/internal/export/table"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
-	"raftscope/replay/frames"
 )
 
 func exportParquet(ctx context.Context, j *exportJob) (next string, err error) {
@@ -35,7 +35,7 @@ type tableFormat struct {
 
 func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err error) {
 	if j.output == stdinName || filepath.Ext(j.output) == f.extension && !isFolder(j.output) {
-		return "", fmt.Errorf("--output: each table is a file of its own, expected a folder instead of %s", frames.Clean(j.output))
+		return "", fmt.Errorf("--output: each table is a file of its own, expected a folder instead of %s", human.Clean(j.output))
 	}
 	var names []string
 	for _, t := range table.All() {
@@ -56,11 +56,11 @@ func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err
 	case unread != nil:
 		return "", unread // it already names the file
 	case errors.Is(err, fs.ErrExist):
-		return "", fmt.Errorf("--output: %s: %w. To overwrite the tables, add --force", frames.Clean(j.output), err)
+		return "", fmt.Errorf("--output: %s: %w. To overwrite the tables, add --force", human.Clean(j.output), err)
 	case err != nil:
-		return "", fmt.Errorf("write %s: %w", frames.Clean(j.output), err)
+		return "", fmt.Errorf("write %s: %w", human.Clean(j.output), err)
 	}
-	return "To open a table, type: duckdb " + shellWord(frames.Clean(filepath.Join(j.output, names[0]))), nil
+	return "To open a table, type: duckdb " + shellWord(human.Clean(filepath.Join(j.output, names[0]))), nil
 }
 
 // fill writes the files into a folder. It returns their errors as a *writeError.

@@ -10,9 +10,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // rerunMax is how long the commands of a homework may run, in real time. A few bytes can ask for years of virtual time.
@@ -59,7 +59,7 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	say := func(format string, args ...any) {
-		fmt.Fprintln(s.out, frames.Clean(path+": "+fmt.Sprintf(format, args...)))
+		fmt.Fprintln(s.out, human.Clean(path+": "+fmt.Sprintf(format, args...)))
 	}
 	excuse := origin(r.header).excuse()
 	switch err := rerun(ctx, l, r.view); {

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/dqlite"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -55,7 +56,7 @@ func newImport(s streams) *cobra.Command {
 			case len(args) == 0:
 				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite or ndjson, and a file")}
 			case args[0] == ndjsonFormat && len(args) != 2:
-				return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected one, or - for standard input", replay.Plural(len(args)-1, "file"))}
+				return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected one, or - for standard input", human.Plural(len(args)-1, "file"))}
 			case len(args) < 2:
 				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite and at least one TRACE")}
 			case to == "":
@@ -73,7 +74,7 @@ func newImport(s streams) *cobra.Command {
 					if asJSON {
 						return writeJSON(s.out, got)
 					}
-					_, err = fmt.Fprintf(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", replay.Plural(got.Events, "event"), shellWord(to))
+					_, err = fmt.Fprintf(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", human.Plural(got.Events, "event"), shellWord(to))
 					return err
 				}
 				counts, err := importTraces(c.Context(), s, args[1:], to, force)
@@ -178,13 +179,13 @@ func (r canceledReader) Read(b []byte) (int, error) {
 // writeCounts says in sentences what was imported, and what to do with it.
 func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
 	about := c.StateLines + c.RelateLines + c.AttrLines
-	where := "on " + replay.Plural(c.Nodes, "node")
+	where := "on " + human.Plural(c.Nodes, "node")
 	if c.Processes > 1 {
 		where = fmt.Sprintf("of %d separate processes", c.Processes)
 	}
 	text := fmt.Sprintf("Imported %s %s, with %s and %d inferred, from %d of %s.\n",
-		replay.Plural(c.Machines, "machine"), where, replay.Plural(c.Links, "link"), c.InferredLinks,
-		about, replay.Plural(about+c.OtherLines+c.BadLines, "line"))
+		human.Plural(c.Machines, "machine"), where, human.Plural(c.Links, "link"), c.InferredLinks,
+		about, human.Plural(about+c.OtherLines+c.BadLines, "line"))
 	var problems []string
 	for _, p := range []struct {
 		n    int
@@ -193,14 +194,14 @@ func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
 		{c.BadLines, "damaged line"}, {c.SkippedLines, "unusable line"}, {c.LateLines, "late line"}, {c.Violations, "violation"},
 	} {
 		if p.n > 0 {
-			problems = append(problems, replay.Plural(p.n, p.name))
+			problems = append(problems, human.Plural(p.n, p.name))
 		}
 	}
 	if len(problems) > 0 {
-		text += "It has " + replay.JoinAnd(problems) + ". To see what that means, type: raftscope help import\n"
+		text += "It has " + human.JoinAnd(problems) + ". To see what that means, type: raftscope help import\n"
 	}
 	if c.OtherThreads > 0 {
-		text += fmt.Sprintf("A recording has at most %d nodes, so %s share the node %s.\n", replay.NodesMax, replay.Plural(c.OtherThreads, "thread"), dqlite.OtherThreads)
+		text += fmt.Sprintf("A recording has at most %d nodes, so %s share the node %s.\n", replay.NodesMax, human.Plural(c.OtherThreads, "thread"), dqlite.OtherThreads)
 	}
 	_, err := fmt.Fprintf(w, "%sTo look at it, type: raftscope replay %s\n", text, shellWord(to))
 	return err

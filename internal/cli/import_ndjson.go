@@ -12,9 +12,8 @@ import (
 	"strings"
 
 	"raftscope/internal/export/ndjson"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
-	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // importNDJSON writes a recording with the lines of a file, and warns of what is odd about them. If it fails, it leaves no file.
@@ -44,14 +43,14 @@ func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (
 	case err != nil:
 		return got, fmt.Errorf("write %s: %w", to, err)
 	}
-	warnOfLines(s.err, frames.Clean(name), got)
+	warnOfLines(s.err, human.Clean(name), got)
 	return got, nil
 }
 
 func warnOfLines(w io.Writer, name string, got ndjson.Summary) {
 	warn := func(p ndjson.Problem, unit, format string, args ...any) {
 		if p.Count > 0 {
-			fmt.Fprintf(w, "raftscope: %s:%d: %s (%s in all)\n", name, p.Line, fmt.Sprintf(format, args...), replay.Plural(p.Count, unit))
+			fmt.Fprintf(w, "raftscope: %s:%d: %s (%s in all)\n", name, p.Line, fmt.Sprintf(format, args...), human.Plural(p.Count, unit))
 		}
 	}
 	warn(got.Cleaned, "line", "control characters were removed")

@@ -12,12 +12,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog/derive"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/servers/join"
-	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui"
 )
@@ -109,7 +109,7 @@ func titleOf(paths []string) string {
 		abs, _ := filepath.Abs(paths[0]) // "." needs a name
 		return filepath.Base(abs)
 	}
-	return replay.Plural(len(paths), "path")
+	return human.Plural(len(paths), "path")
 }
 
 // showIncident shows the files, and in turn each cluster that the user starts from them. With
@@ -155,5 +155,5 @@ func madeUp(c *evidence.Cluster) string {
 	if len(names) == 0 {
 		return ""
 	}
-	return "Snapshots and their members are made up: " + replay.JoinAnd(names) + " cannot start from these files alone."
+	return "Snapshots and their members are made up: " + human.JoinAnd(names) + " cannot start from these files alone."
 }

@@ -15,6 +15,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/store"
 	"raftscope/internal/memory"
 	"raftscope/internal/servers/join"
@@ -171,9 +172,9 @@ func serversIn(ctx context.Context, folder string) (files, ignored []string, err
 // String names the input in a message.
 func (in *input) String() string {
 	if more := len(in.paths) - 1; more > 0 {
-		return fmt.Sprintf("%s and %d more", frames.Clean(in.paths[0]), more)
+		return fmt.Sprintf("%s and %d more", human.Clean(in.paths[0]), more)
 	}
-	return frames.Clean(in.paths[0])
+	return human.Clean(in.paths[0])
 }
 
 // title names the input where there is little room.
@@ -250,7 +251,7 @@ func warnOfJoin(w io.Writer, j *replay.Join) {
 		return
 	}
 	for _, line := range narrate.JoinWarnings(j) {
-		fmt.Fprintln(w, "raftscope:", frames.Clean(line))
+		fmt.Fprintln(w, "raftscope:", human.Clean(line))
 	}
 }
 

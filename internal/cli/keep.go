@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/internal/script/scenario"
 	"raftscope/recorder"
@@ -88,7 +89,7 @@ func (k *keeper) share(ctx context.Context, at replay.View) (string, error) {
 	if err != nil {
 		return "", plainError(fmt.Errorf("share: %w", err))
 	}
-	k.saved("To open " + strings.TrimSpace(replay.Seconds(at.Now())) + " of this run on any computer, type:\n" + line)
+	k.saved("To open " + strings.TrimSpace(human.Seconds(at.Now())) + " of this run on any computer, type:\n" + line)
 	return line, nil
 }
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
-	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -90,7 +90,7 @@ func wrap(b *strings.Builder, indent, text string) { wrapTo(b, docWidth, indent,
 
 // wrapTo writes text in lines of at most width columns, each after indent.
 func wrapTo(b *strings.Builder, width int, indent, text string) {
-	for _, line := range replay.Wrap(strings.Join(strings.Fields(text), " "), width-len(indent)) {
+	for _, line := range human.Wrap(strings.Join(strings.Fields(text), " "), width-len(indent)) {
 		b.WriteString(indent + line + "\n")
 	}
 }

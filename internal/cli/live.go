@@ -12,8 +12,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/memory"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/tui"
 )
@@ -184,7 +184,7 @@ func (l *live) die(err error) {
 	}
 	l.dead = &tui.Death{Reason: oneLine(err)}
 	if d := l.session.Load().Death(); d != nil {
-		l.dead.Reason, l.dead.Stacks = frames.Clean(d.Reason), cleanLines(d.Stacks)
+		l.dead.Reason, l.dead.Stacks = human.Clean(d.Reason), cleanLines(d.Stacks)
 	}
 }
 
@@ -219,7 +219,7 @@ func (e *lineError) Unwrap() error { return e.err }
 func cleanLines(text string) string {
 	var b strings.Builder
 	for line := range strings.Lines(text) {
-		b.WriteString(frames.Clean(strings.TrimRight(line, "\r\n")) + "\n")
+		b.WriteString(human.Clean(strings.TrimRight(line, "\r\n")) + "\n")
 	}
 	return b.String()
 }

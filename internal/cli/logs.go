@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/human"
 	"raftscope/internal/script/logfile"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // logsWidth is the width of printed logs in columns.
@@ -54,7 +54,7 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 		}
 		paths, err := logfile.Save(dir, r.view, opt)
 		for _, path := range paths {
-			fmt.Fprintln(s.out, frames.Clean(path))
+			fmt.Fprintln(s.out, human.Clean(path))
 		}
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/internal/servers/join"
 	"raftscope/recorder"
@@ -170,6 +171,6 @@ func (got *mergeJSON) write(w io.Writer) error {
 	if !got.Fits {
 		next = "Only check and info can read that many. To look at a part, merge again with --from and --to."
 	}
-	_, err := fmt.Fprintf(w, "%s\nMerged %s. %s\n", narrate.JoinSummary(got.Join, got.Last), replay.Plural(got.Events, "event"), next)
+	_, err := fmt.Fprintf(w, "%s\nMerged %s. %s\n", narrate.JoinSummary(got.Join, got.Last), human.Plural(got.Events, "event"), next)
 	return err
 }

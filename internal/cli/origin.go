@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/engine"
+	"raftscope/internal/human"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -48,7 +49,7 @@ func (o origin) excuse() string {
 // differences, like those of bbolt, are just another build.
 func otherBuild(theirs, ours map[string]string) string {
 	differs := func(name string) string {
-		return fmt.Sprintf("%s %q, and this is %q", name, replay.Clip(theirs[name], 60), ours[name])
+		return fmt.Sprintf("%s %q, and this is %q", name, human.Clip(theirs[name], 60), ours[name])
 	}
 	const raft = "github.com/hashicorp/raft"
 	text := "another build of raftscope"
@@ -70,7 +71,7 @@ func otherBuild(theirs, ours map[string]string) string {
 // goRelease returns go1.26 for go1.26.8, or "" if that is no version of Go.
 func goRelease(v string) string {
 	v, _, _ = strings.Cut(v, " ") // experiments follow
-	return replay.Clip(version.Lang(v), 20)
+	return human.Clip(version.Lang(v), 20)
 }
 
 // explain adds the likely reason to the error of a run that has diverged.

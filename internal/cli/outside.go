@@ -12,9 +12,9 @@ import (
 	"sync"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/store"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // reach collects what a scenario, a course or a recording reads outside its own folder. Anybody may have written it, and what it
@@ -123,7 +123,7 @@ func withoutLinks(path string) string {
 // name prints the files that are outside, one per line.
 func (r *reach) name(w io.Writer) {
 	for _, path := range r.outside {
-		fmt.Fprintf(w, "raftscope: %s reads %s, which is outside its folder\n", frames.Clean(r.file), shellWord(path))
+		fmt.Fprintf(w, "raftscope: %s reads %s, which is outside its folder\n", human.Clean(r.file), shellWord(path))
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/human"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -150,7 +151,7 @@ func (r *recording) viewAt(flag, at string) (replay.View, error) {
 	if d, err := time.ParseDuration(at); err == nil && d >= 0 {
 		asked := sm.Time(d)
 		if last := t.View().Now(); asked > last {
-			fmt.Fprintf(r.warn, "raftscope: --%s: %s is after the end, so the last event counts, at %s\n", flag, at, strings.TrimSpace(replay.Seconds(last)))
+			fmt.Fprintf(r.warn, "raftscope: --%s: %s is after the end, so the last event counts, at %s\n", flag, at, strings.TrimSpace(human.Seconds(last)))
 			return t.View(), nil
 		}
 		if d%time.Microsecond == 0 {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
-	"raftscope/replay"
 )
 
 func newRecover(s streams) *cobra.Command {
@@ -48,7 +48,7 @@ func newRecover(s streams) *cobra.Command {
 					return err
 				}
 				if in.Cluster == nil {
-					return fmt.Errorf("there are only server logs in %s, expected data folders", replay.JoinAnd(paths))
+					return fmt.Errorf("there are only server logs in %s, expected data folders", human.JoinAnd(paths))
 				}
 				r, err := in.Cluster.Recover(servers)
 				switch p := files.cockpit(s, look); {

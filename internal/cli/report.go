@@ -16,9 +16,9 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 )
 
@@ -67,7 +67,7 @@ func newReport(s streams) *cobra.Command {
 			if why != "" {
 				fmt.Fprintf(s.err, "The page is about %s, %s.\n", root.Name(), why)
 			}
-			_, err = fmt.Fprintf(s.err, "The picture is %s. Drop this file into the issue, in place of the line that begins with ![\n", frames.Clean(picture))
+			_, err = fmt.Fprintf(s.err, "The picture is %s. Drop this file into the issue, in place of the line that begins with ![\n", human.Clean(picture))
 			return err
 		},
 		ValidArgsFunction: completeRecordings,

@@ -12,8 +12,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
-	"raftscope/replay/frames"
 )
 
 // reseedMax is the highest seed that --reseed tries.
@@ -36,7 +36,7 @@ func reseed(ctx context.Context, s streams, file *grammar.File, last uint64) err
 		return err
 	}
 	say := func(format string, args ...any) {
-		fmt.Fprintf(s.err, "raftscope: %s\n", frames.Clean(fmt.Sprintf(format, args...)))
+		fmt.Fprintf(s.err, "raftscope: %s\n", human.Clean(fmt.Sprintf(format, args...)))
 	}
 	const progressEvery = 5 * time.Second
 	due := time.Now().Add(progressEvery)
@@ -76,8 +76,8 @@ func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v 
 	if file.Name == "stdin" {
 		name = stdinName
 	}
-	fmt.Fprintln(w, frames.Clean(fmt.Sprintf("raftscope: %s won the first election, but line %d passes if %s wins it.",
+	fmt.Fprintln(w, human.Clean(fmt.Sprintf("raftscope: %s won the first election, but line %d passes if %s wins it.",
 		wrong.Won, wrong.At.Line, strings.Join(wrong.Better, " or "))))
-	fmt.Fprintln(w, frames.Clean(fmt.Sprintf("Add leader=%s to the cluster command, or search for a seed: raftscope run --reseed %s",
+	fmt.Fprintln(w, human.Clean(fmt.Sprintf("Add leader=%s to the cluster command, or search for a seed: raftscope run --reseed %s",
 		wrong.Better[0], name)))
 }

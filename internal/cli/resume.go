@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 func newResume(s streams) *cobra.Command {
@@ -76,7 +76,7 @@ func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, err
 		run.resumed = r.timeline
 	}
 	run.start = func(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
-		defer sayIfSlow(warn, "running the commands of "+frames.Clean(path)+" again")()
+		defer sayIfSlow(warn, "running the commands of "+human.Clean(path)+" again")()
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
 			return nil, "", fmt.Errorf("%s: %w", path, from.explain(err))
 		}

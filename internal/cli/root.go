@@ -14,9 +14,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/frames"
 	"raftscope/tui"
 )
 
@@ -108,7 +107,7 @@ func printError(err error, w io.Writer) int {
 }
 
 func oneLine(err error) string {
-	return frames.Clean(strings.Join(strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' }), "; "))
+	return human.Clean(strings.Join(strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' }), "; "))
 }
 
 func newRoot(s streams) *cobra.Command {
@@ -224,7 +223,7 @@ func arguments(least, most int, what string) cobra.PositionalArgs {
 			if len(args) == 0 {
 				return &usageError{c.CommandPath(), fmt.Errorf("missing argument: expected %s", what)}
 			}
-			return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected %s", replay.Plural(len(args), "argument"), what)}
+			return &usageError{c.CommandPath(), fmt.Errorf("got %s, expected %s", human.Plural(len(args), "argument"), what)}
 		}
 		return nil
 	}

@@ -14,9 +14,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/frames"
 )
 
 // verifyMax is the largest number of runs for --verify and --schedules.
@@ -73,7 +73,7 @@ func newRun(s streams) *cobra.Command {
 				}
 			}
 			if len(file.Commands()) == 0 {
-				fmt.Fprintf(s.err, "raftscope: warning: %s has no commands, so nothing is checked\n", frames.Clean(file.Name))
+				fmt.Fprintf(s.err, "raftscope: warning: %s has no commands, so nothing is checked\n", human.Clean(file.Name))
 			}
 			if err := f.record.checkInputs(file); err != nil {
 				return err
@@ -181,7 +181,7 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 		return scenario.Verdict{}, err
 	}
 	rec, err := f.create(file.Cluster.Seed, file.Cluster.Wall, func(err error) {
-		fmt.Fprintf(s.err, "raftscope: %s\n", frames.Clean(err.Error()))
+		fmt.Fprintf(s.err, "raftscope: %s\n", human.Clean(err.Error()))
 	})
 	if err != nil {
 		return scenario.Verdict{}, err

@@ -18,11 +18,10 @@ import (
 
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/script/scenario"
-	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // randomFlags are the hidden flags of run --random, the predecessor of explore. Scripts still use it.
@@ -157,7 +156,7 @@ func (r *randomRun) search(ctx context.Context, stats bool) (err error) {
 	case err != nil && !errors.Is(err, errFound):
 		return err
 	case r.violations > 0:
-		fmt.Fprintf(r.s.out, "= %s\n", replay.Plural(r.violations, "violation"))
+		fmt.Fprintf(r.s.out, "= %s\n", human.Plural(r.violations, "violation"))
 		return errFailed
 	}
 	_, err = fmt.Fprintln(r.s.out, "= no violation")
@@ -167,7 +166,7 @@ func (r *randomRun) search(ctx context.Context, stats bool) (err error) {
 // epoch reports the clusters of one seed.
 func (r *randomRun) epoch(ctx context.Context, seed uint64, trials []random.Trial) error {
 	number := seed - r.opt.Spec.Seed + 1
-	if _, err := fmt.Fprintf(r.s.out, "epoch %d: seed %d, %s\n", number, seed, replay.Plural(len(trials), "cluster")); err != nil {
+	if _, err := fmt.Fprintf(r.s.out, "epoch %d: seed %d, %s\n", number, seed, human.Plural(len(trials), "cluster")); err != nil {
 		return err
 	}
 	known := slices.Contains(strings.Split(r.flags.explore.faults, ","), knownFaults)
@@ -190,7 +189,7 @@ func (r *randomRun) epoch(ctx context.Context, seed uint64, trials []random.Tria
 			return err
 		}
 		fmt.Fprintf(r.s.out, "! %s is broken in epoch %d, cluster %d: %s\n! to see it: raftscope run %s\n",
-			broken.Rule, number, r.clusters, frames.Clean(broken.Sentence), shellWord(path))
+			broken.Rule, number, r.clusters, human.Clean(broken.Sentence), shellWord(path))
 		if !r.flags.keepGoing {
 			return errFound
 		}

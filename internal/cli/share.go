@@ -9,9 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/human"
 	"raftscope/internal/script/share"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 func newShare(s streams) *cobra.Command {
@@ -78,7 +78,7 @@ func shared(line string, w io.Writer) (liveRun, error) {
 		all := append([]string{story.Cluster.String()}, story.Commands()...)
 		fmt.Fprintln(w, "The line runs these commands:")
 		for _, text := range all[:min(len(all), commandsShown)] {
-			fmt.Fprintln(w, " ", frames.Clean(replay.Clip(text, 200)))
+			fmt.Fprintln(w, " ", human.Clean(human.Clip(text, 200)))
 		}
 		if more := len(all) - commandsShown; more > 0 {
 			fmt.Fprintf(w, "  and %d more\n", more)

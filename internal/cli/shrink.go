@@ -14,9 +14,9 @@ import (
 
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/shrink"
 	"raftscope/internal/save"
-	"raftscope/replay"
 )
 
 // shrinkFlags are the flags of shrink.
@@ -97,7 +97,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(s.err, "%s: from %d to %s, in %s\n", result.Diagnosis.Class, result.Before, replay.Plural(result.After, "command"), replay.Plural(result.Runs, "run"))
+	fmt.Fprintf(s.err, "%s: from %d to %s, in %s\n", result.Diagnosis.Class, result.Before, human.Plural(result.After, "command"), human.Plural(result.Runs, "run"))
 	return stopped
 }
 
@@ -114,7 +114,7 @@ func shorterVersions(w io.Writer) func(shrink.Step) {
 	last := 0
 	return func(s shrink.Step) {
 		if s.Commands != last {
-			fmt.Fprintf(w, "%s after %s\n", replay.Plural(s.Commands, "command"), replay.Plural(s.Runs, "run"))
+			fmt.Fprintf(w, "%s after %s\n", human.Plural(s.Commands, "command"), human.Plural(s.Runs, "run"))
 		}
 		last = s.Commands
 	}

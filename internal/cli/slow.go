@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -72,6 +73,6 @@ func unanswered(w io.Writer, v replay.View) error {
 	if n == 0 {
 		return nil
 	}
-	_, err := fmt.Fprintf(w, "\nNot counted: %s without an answer yet.\n", replay.Plural(n, "write"))
+	_, err := fmt.Fprintf(w, "\nNot counted: %s without an answer yet.\n", human.Plural(n, "write"))
 	return err
 }

@@ -3,7 +3,7 @@ package dqlite
 import (
 	"cmp"
 
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -105,7 +105,7 @@ func (y *memory) record(trace int, l *line) *record {
 	if l.form == relate {
 		r.cause = y.machine(trace, l.cause)
 	} else {
-		r.word, r.value = y.text(l.word), frames.Clean(string(l.value))
+		r.word, r.value = y.text(l.word), human.Clean(string(l.value))
 	}
 	if r.m == nil || r.m == r.cause || l.form == relate && r.cause == nil {
 		return nil
@@ -179,7 +179,7 @@ func (y *memory) text(b []byte) string {
 	if s, ok := y.texts[string(b)]; ok {
 		return s
 	}
-	s := cmp.Or(frames.Clean(string(b)), "?")
+	s := cmp.Or(human.Clean(string(b)), "?")
 	if len(y.texts) < textsMax {
 		y.texts[string(b)] = s
 	}

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"raftscope/internal/draw/scene"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // Name returns the usual file name for a picture of a machine: run-exec12 and the extension, such as
@@ -88,5 +88,5 @@ func boxes(missing []rune) string {
 	if len(missing) > most {
 		missing, more = missing[:most], " and others"
 	}
-	return fmt.Sprintf("the PNG has boxes instead of %s%s. An SVG shows them", frames.Clean(string(missing)), more)
+	return fmt.Sprintf("the PNG has boxes instead of %s%s. An SVG shows them", human.Clean(string(missing)), more)
 }

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/compare"
 	"raftscope/internal/explain/narrate"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -82,9 +82,9 @@ func (p *logsPicture) removed(last *logsPanel) string {
 		what = " its " + gone.Entries()
 	}
 	if replaced {
-		return replay.JoinAnd(names) + " replaced" + what + " with " + clean(last.Leader) + "'s"
+		return human.JoinAnd(names) + " replaced" + what + " with " + clean(last.Leader) + "'s"
 	}
-	return replay.JoinAnd(names) + " removed" + what
+	return human.JoinAnd(names) + " removed" + what
 }
 
 // describe returns a sentence about each node at each moment.

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -85,7 +86,7 @@ func newMessages(v replay.View, from, to sm.Time, opt Options) *messagesPicture 
 	p.keep()
 	note := "Time runs down."
 	if p.counted > 0 {
-		note += " Left out: " + replay.Plural(p.counted, "call") + " of clients in the background."
+		note += " Left out: " + human.Plural(p.counted, "call") + " of clients in the background."
 	}
 	top := head(p.Scene, opt.title(p.finding()), "", note, opt.File) + namesHeight
 	p.layLanes()

@@ -4,8 +4,8 @@ import (
 	"math"
 
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/human"
 )
 
 // laneArrow is a message in the picture.
@@ -97,7 +97,7 @@ func (a *laneArrow) enter() {
 func (a *laneArrow) split(gap float64) (sent, arrives laneArrow) {
 	leaves, enters := *a.Message, *a.Message
 	leaves.Fate = sequence.Flying
-	enters.Text += ", after " + latency.Duration(a.Arrives-a.Sent)
+	enters.Text += ", after " + human.Duration(a.Arrives-a.Sent)
 	way := math.Copysign(gap, a.to.X-a.from.X)
 	sent = laneArrow{Message: &leaves, room: a.room, from: a.from, to: scene.Pt(a.from.X+way*unknownPart, a.from.Y+unknownDrop)}
 	arrives = laneArrow{Message: &enters, room: gap, from: scene.Pt(a.to.X-way*0.9, a.to.Y-unknownDrop/2), to: a.to, rest: true}

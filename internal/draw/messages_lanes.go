@@ -5,9 +5,9 @@ import (
 
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/compare"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -97,7 +97,7 @@ func (p *messagesPicture) drawWork() {
 		tip := clean(narrate.LabelOf(p.v, w.Machine).What)
 		if w.To > 0 && w.To <= p.To {
 			to = p.clock.height(w.To)
-			tip += ", " + latency.Duration(w.To-w.From)
+			tip += ", " + human.Duration(w.To-w.From)
 		}
 		b := scene.Box{X: p.left(p.lane(w.Node)) + 6, Y: from, W: workWidth, H: max(to-from-1.5, 2)}
 		switch w.Machine.Kind().Model() {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -35,7 +35,7 @@ func (p *messagesPicture) describe() string {
 		}
 		switch m.Fate {
 		case sequence.Arrived:
-			text += ", which takes " + latency.Duration(m.Arrives-m.Sent)
+			text += ", which takes " + human.Duration(m.Arrives-m.Sent)
 		case sequence.Flying:
 			text += ", which is still on its way at the end"
 		case sequence.Held:

@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -181,8 +182,8 @@ func (t *treePicture) background() {
 
 // ticks draws the time axis.
 func (t *treePicture) ticks() {
-	step := latency.Step(t.length / 8)
-	unit, bottom := latency.UnitOf(t.length), t.middle(len(t.rows)-1)+t.size.row/2+6
+	step := human.Step(t.length / 8)
+	unit, bottom := human.UnitOf(t.length), t.middle(len(t.rows)-1)+t.size.row/2+6
 	for at := sm.Time(0); at <= t.length; at += step {
 		x := t.x(t.rows[0].Born() + at)
 		t.Line(scene.Rule, 1, scene.Pt(x, t.top-6), scene.Pt(x, bottom))

@@ -4,6 +4,7 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -57,7 +58,7 @@ func (t *treePicture) bar(i int) {
 	if took <= 0 {
 		return
 	}
-	text := latency.Duration(took)
+	text := human.Duration(took)
 	if motion == replay.Running {
 		text += "…"
 	}
@@ -107,7 +108,7 @@ func (b *bar) piece(class latency.Class, name, means string, from, to sm.Time) {
 		return
 	}
 	b.free, b.note = end, ""
-	took := latency.Duration(to - from)
+	took := human.Duration(to - from)
 	if b.said++; b.said <= saidMax {
 		b.say(" " + name + " " + took + ",")
 	}

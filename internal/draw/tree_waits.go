@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 )
 
 // waits draws what the client of a write waited for, as a bar with words above it. It returns where
@@ -32,7 +33,7 @@ func (t *treePicture) waits(y float64) float64 {
 			continue
 		}
 		b.W = max(b.W-1, 1)
-		tip := clean(p.Name()) + " " + latency.Duration(p.Took)
+		tip := clean(p.Name()) + " " + human.Duration(p.Took)
 		switch class := p.Class(); class {
 		case latency.Waiting:
 			t.Outline(b, 0, scene.Paper, scene.Edge, tip)
@@ -71,7 +72,7 @@ func (t *treePicture) partLabels(parts []latency.Part) (placed []partLabel) {
 		if end-from < 1.5 || p.Class() == latency.Waiting && end-from < total*0.04 {
 			continue
 		}
-		l := partLabel{text: clean(p.Name()) + " " + latency.Duration(p.Took), middle: (from + end) / 2}
+		l := partLabel{text: clean(p.Name()) + " " + human.Duration(p.Took), middle: (from + end) / 2}
 		l.width = partStyle.Width(l.text)
 		l.x = min(max(l.middle-l.width/2, margin), t.W-margin-l.width)
 		for l.line = range 2 {

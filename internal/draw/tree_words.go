@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -100,7 +101,7 @@ func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Ti
 	case m.Removed():
 		how = " removed"
 	}
-	t.say(how + " after " + latency.Duration(took) + ".\n")
+	t.say(how + " after " + human.Duration(took) + ".\n")
 }
 
 // meaning returns the first sentence about a state, for a tooltip.
@@ -160,5 +161,5 @@ func (s *steps) leftOut() string {
 	if len(all) == 0 {
 		return ""
 	}
-	return "Not shown: " + replay.JoinAnd(all) + "."
+	return "Not shown: " + human.JoinAnd(all) + "."
 }

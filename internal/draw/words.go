@@ -5,8 +5,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/explain/compare"
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -28,7 +27,7 @@ func termText(term uint64) string { return "term " + strconv.FormatUint(term, 10
 const textMax = 200
 
 // clean returns a text from a recording as it can be in a picture.
-func clean(text string) string { return frames.Clean(replay.Clip(text, textMax)) }
+func clean(text string) string { return human.Clean(human.Clip(text, textMax)) }
 
 // seconds returns a time in the run: "3.330 s".
 func seconds(at sm.Time, decimals int) string {

@@ -15,10 +15,10 @@ import (
 	"strings"
 
 	"raftscope/internal/files/safefile"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/store"
-	"raftscope/replay"
 )
 
 // Incident is what the files of a cluster say. It has a Cluster, a Story, or both.
@@ -151,7 +151,7 @@ func readPeers(files *evidence.Files, paths []string) {
 // lonePeers describes files that can only be checked against data folders.
 func lonePeers(peers []evidence.Peers) (all []evidence.Unused) {
 	for _, p := range peers {
-		what := "a peers.json with " + replay.Plural(len(p.Members), "server") + ", which can only be checked against their data folders"
+		what := "a peers.json with " + human.Plural(len(p.Members), "server") + ", which can only be checked against their data folders"
 		all = append(all, evidence.Unused{Path: p.Path, What: what})
 	}
 	return all
@@ -175,10 +175,10 @@ func nothing(paths []string, unused []evidence.Unused) error {
 		all = append(all, u.Path+" is "+u.What)
 	}
 	if len(unused) > most {
-		all = append(all, "there are "+replay.Plural(len(unused)-most, "other file"))
+		all = append(all, "there are "+human.Plural(len(unused)-most, "other file"))
 	}
 	if len(all) == 0 {
-		return fmt.Errorf("there are no files in %s: %w", replay.JoinAnd(paths), ErrNothing)
+		return fmt.Errorf("there are no files in %s: %w", human.JoinAnd(paths), ErrNothing)
 	}
-	return fmt.Errorf("%s: %w", replay.JoinAnd(all), ErrNothing)
+	return fmt.Errorf("%s: %w", human.JoinAnd(all), ErrNothing)
 }

@@ -6,8 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // unusedMax is how many unused files a report lists.
@@ -35,7 +34,7 @@ func (in *Incident) WriteText(ctx context.Context, w io.Writer, width int) error
 		b.WriteString("\nOther files\n")
 	}
 	for _, u := range in.Unused[:min(len(in.Unused), unusedMax)] {
-		fmt.Fprintf(&b, "  %s\n", strings.Join(replay.Wrap(frames.Clean(u.Path+": "+u.What), width-4), "\n    "))
+		fmt.Fprintf(&b, "  %s\n", strings.Join(human.Wrap(human.Clean(u.Path+": "+u.What), width-4), "\n    "))
 	}
 	if more := len(in.Unused) - unusedMax; more > 0 {
 		fmt.Fprintf(&b, "  and %d more\n", more)

@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"raftscope/internal/human"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -28,7 +29,7 @@ func TestClean(t *testing.T) {
 		{"a\u2028b", "a b"},
 	}
 	for _, test := range tests {
-		if got := frames.Clean(test.in); got != test.want {
+		if got := human.Clean(test.in); got != test.want {
 			t.Errorf("Clean(%q) = %q, expected %q", test.in, got, test.want)
 		}
 	}

@@ -4,8 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // reasonsMax is how many damaged places of a file Reasons describes.
@@ -35,13 +34,13 @@ func (d Damage) String() string {
 	var parts []string
 	switch {
 	case d.lost > 0 && d.firstLost == 0:
-		parts = append(parts, replay.Plural(d.lost, "event")+" missing")
+		parts = append(parts, human.Plural(d.lost, "event")+" missing")
 	case d.lost == 1:
 		parts = append(parts, fmt.Sprintf("event %d missing", d.firstLost))
 	case d.lost > 0 && d.lastLost-d.firstLost+1 == d.lost:
 		parts = append(parts, fmt.Sprintf("events %d–%d missing", d.firstLost, d.lastLost))
 	case d.lost > 0:
-		parts = append(parts, fmt.Sprintf("%s missing from event %d on", replay.Plural(d.lost, "event"), d.firstLost))
+		parts = append(parts, fmt.Sprintf("%s missing from event %d on", human.Plural(d.lost, "event"), d.firstLost))
 	}
 	switch {
 	case d.Cut && d.last == 0:
@@ -53,7 +52,7 @@ func (d Damage) String() string {
 	case len(parts) > 0:
 		return strings.Join(parts, ", ")
 	case d.leftOut > 0:
-		return replay.Plural(d.leftOut, "event") + " left out"
+		return human.Plural(d.leftOut, "event") + " left out"
 	case d.places == 1:
 		return fmt.Sprintf("damaged at byte %d", d.offset)
 	case d.places > 1:
@@ -110,7 +109,7 @@ func (l *Loader) describeFile(places int, withTail bool) {
 			d.offset = bad.Offset
 		}
 		if i < reasonsMax {
-			d.reasons = append(d.reasons, frames.Clean(bad.Error()))
+			d.reasons = append(d.reasons, human.Clean(bad.Error()))
 		}
 		switch {
 		case bad.Cut:

@@ -10,9 +10,9 @@ import (
 
 	"raftscope/internal/files/nodedir"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/store"
-	"raftscope/replay/frames"
 	"raftscope/sm/catalog"
 )
 
@@ -32,7 +32,7 @@ func (b *Builder) copy(ctx context.Context, f *Files, cmd grammar.Forge) error {
 	c := &copying{files: f, from: from, servers: b.servers.clone()}
 	c.server = evidence.New(evidence.Files{Stores: []*evidence.Store{from}}).Servers[0]
 	if err := Check(c.server); err != nil {
-		return refuse("%s: %w", frames.Clean(path), err)
+		return refuse("%s: %w", human.Clean(path), err)
 	}
 	if err := c.servers.assign(cmd.Servers, c.server.Latest()); err != nil {
 		return err
@@ -49,7 +49,7 @@ func (b *Builder) copy(ctx context.Context, f *Files, cmd grammar.Forge) error {
 		return err
 	}
 	for _, text := range append(c.servers.since(b.servers), from.Problems...) {
-		f.Text += "; " + frames.Clean(strings.TrimSuffix(text, "."))
+		f.Text += "; " + human.Clean(strings.TrimSuffix(text, "."))
 	}
 	b.servers = c.servers
 	return nil
@@ -60,7 +60,7 @@ func Check(s *evidence.Server) error {
 	from, snapshot := s.Store, s.Snapshot()
 	switch {
 	case from.Damaged:
-		return fmt.Errorf("a part of its log cannot be read. %s", frames.Clean(strings.TrimSuffix(strings.Join(from.Problems, " "), ".")))
+		return fmt.Errorf("a part of its log cannot be read. %s", human.Clean(strings.TrimSuffix(strings.Join(from.Problems, " "), ".")))
 	case s.Broken != "":
 		return fmt.Errorf("raft cannot start from these files: %s", s.Broken)
 	case from.Skipped > 0 && from.Entries[0].Index > snapshot.Index+1 && !s.SnapshotMissing:

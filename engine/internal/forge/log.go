@@ -16,8 +16,8 @@ import (
 	"go.etcd.io/bbolt"
 
 	"raftscope/internal/files/nodedir"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
-	"raftscope/replay/frames"
 	"raftscope/sm/catalog"
 )
 
@@ -52,7 +52,7 @@ func (c *copying) copyLog(ctx context.Context) error {
 		return failed == nil
 	})
 	if err = errors.Join(err, damaged); err != nil {
-		return refuse("copy %s: %w", frames.Clean(c.from.Path), err)
+		return refuse("copy %s: %w", human.Clean(c.from.Path), err)
 	}
 	if failed == nil {
 		failed = w.flush()

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -91,9 +92,9 @@ func (l *Logs) leftOut() string {
 		is, has, own = " is no longer a member", ", and has other entries.", ", and keeps its own log."
 	}
 	if other {
-		return replay.JoinAnd(names) + is + has
+		return human.JoinAnd(names) + is + has
 	}
-	return replay.JoinAnd(names) + is + own
+	return human.JoinAnd(names) + is + own
 }
 
 // diverged says which member has another entry than the best log, although raft takes the logs for equal there.
@@ -156,7 +157,7 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 			reached = reached && other.State.Up && !l.isCut(other.Name)
 		}
 	}
-	them, name := they.say("it", "them"), replay.JoinAnd(names)
+	them, name := they.say("it", "them"), human.JoinAnd(names)
 	if l.Leader == "" || l.View.CutOff(l.Leader) {
 		h := narrate.Headline{
 			Text: name + "'s " + they.String() + they.say(" differs", " differ") + " from " + best + "'s.",
@@ -208,7 +209,7 @@ func (l *Logs) writing() (h narrate.Headline, ok bool) {
 	} else if len(names) == 0 {
 		return h, false
 	}
-	h.Text = replay.JoinAnd(names) + is + they.String() + " to disk."
+	h.Text = human.JoinAnd(names) + is + they.String() + " to disk."
 	for _, held := range l.View.Held() {
 		if node := held.Machine.Node(); catalog.IsDisk(held.Machine.Kind().Model()) && slices.Contains(names, node) {
 			h.More = "You hold " + node + "'s disk."
@@ -234,9 +235,9 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 		}
 	}
 	if len(cut) > 0 {
-		reasons = append(reasons, l.Best().Name+" cannot reach "+replay.JoinAnd(cut))
+		reasons = append(reasons, l.Best().Name+" cannot reach "+human.JoinAnd(cut))
 	}
-	h := narrate.Headline{Text: replay.JoinAnd(names) + " lack " + they.String() + "."}
+	h := narrate.Headline{Text: human.JoinAnd(names) + " lack " + they.String() + "."}
 	if len(names) == 1 {
 		h.Text = n.Name + " lacks " + they.String() + "."
 	}
@@ -252,7 +253,7 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 	case l.View.CutOff(l.Leader):
 		h.More = l.Best().Name + " is cut off."
 	case len(reasons) > 0:
-		h.More = replay.JoinAnd(reasons) + "."
+		h.More = human.JoinAnd(reasons) + "."
 	}
 	return h
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -85,9 +86,9 @@ func (l *Logs) cutLinks(n *Node) string {
 	}
 	switch {
 	case len(both) > 0:
-		return "cut off from " + replay.JoinAnd(both)
+		return "cut off from " + human.JoinAnd(both)
 	case len(oneWay) > 0:
-		return "cannot reach " + replay.JoinAnd(oneWay)
+		return "cannot reach " + human.JoinAnd(oneWay)
 	}
 	return ""
 }

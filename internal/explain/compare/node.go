@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm/catalog"
 )
 
@@ -131,4 +131,4 @@ func (n *Node) truncated(v replay.View) catalog.Range {
 }
 
 // clean returns the beginning of a word that may come from an unknown version.
-func clean(word string) string { return frames.Clean(replay.Clip(word, 40)) }
+func clean(word string) string { return human.Clean(human.Clip(word, 40)) }

@@ -1,8 +1,8 @@
 package diff
 
 import (
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // Run is one of the two runs.
@@ -18,7 +18,7 @@ const nameMax = 60
 func ready(a, b Run) [2]Run {
 	runs := [2]Run{a, b}
 	for s, r := range runs {
-		runs[s].Name = replay.Clip(frames.Clean(r.Name), nameMax)
+		runs[s].Name = human.Clip(human.Clean(r.Name), nameMax)
 		if r.View.Timeline() == nil {
 			runs[s].View = replay.NewTimeline().View()
 		}

@@ -5,8 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/latency"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -25,7 +24,7 @@ func (d *Diff) list(t *table, all []pair) {
 		}
 		if shown >= shownMax {
 			differ := slices.DeleteFunc(slices.Clone(all), func(p pair) bool { return p.likeness() != different })
-			t.note("… and " + replay.Plural(len(differ), "more difference"))
+			t.note("… and " + human.Plural(len(differ), "more difference"))
 			t.shortened = true
 			return
 		}
@@ -82,7 +81,7 @@ func (d *Diff) fold(t *table, all []pair) {
 		}
 	}
 	text := counted(all, "has", "have") + " the same outcome" + order
-	if a, b := latency.Duration(sum[0]/max(ended, 1)), latency.Duration(sum[1]/max(ended, 1)); a != b {
+	if a, b := human.Duration(sum[0]/max(ended, 1)), human.Duration(sum[1]/max(ended, 1)); a != b {
 		text += ", in " + a + " and " + b
 		if ended > 1 {
 			text += " on average"
@@ -100,13 +99,13 @@ func counted(all []pair, one, many string) string {
 	var parts []string
 	for _, typ := range []string{typeWrite, typeRead, typeEntry, typeLeader} {
 		if counts[typ] > 0 {
-			parts = append(parts, replay.Plural(counts[typ], typ))
+			parts = append(parts, human.Plural(counts[typ], typ))
 		}
 	}
 	if len(all) == 1 {
 		return parts[0] + " " + one
 	}
-	return replay.JoinAnd(parts) + " " + many
+	return human.JoinAnd(parts) + " " + many
 }
 
 // cell describes the item of a pair in run s.
@@ -135,7 +134,7 @@ func answer(it, other *Item) string {
 	text, more := "no answer yet", ""
 	when := "at once"
 	if it.Took > 0 {
-		when = "after " + latency.Duration(it.Took)
+		when = "after " + human.Duration(it.Took)
 	}
 	switch {
 	case it.Told == "ok":

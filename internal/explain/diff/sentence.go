@@ -4,8 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -86,11 +85,11 @@ func (p *parting) does(s int) string {
 
 // seconds returns a moment of a run: "1.564146 s".
 func seconds(at sm.Time) string {
-	return strings.TrimSuffix(strings.TrimSpace(replay.Seconds(at)), "s") + " s"
+	return strings.TrimSuffix(strings.TrimSpace(human.Seconds(at)), "s") + " s"
 }
 
 // textMax is how many characters of a command, a value or an error are shown.
 const textMax = 60
 
 // short returns a text from a run in a form that is safe to print.
-func short(text string) string { return frames.Clean(replay.Clip(text, textMax)) }
+func short(text string) string { return human.Clean(human.Clip(text, textMax)) }

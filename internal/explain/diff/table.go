@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 const (
@@ -63,13 +63,13 @@ func (t *table) text(width int) string {
 		case r.rule:
 			put("", strings.Repeat("─", other), strings.Repeat("─", other))
 		case r.cells == nil:
-			for _, line := range replay.Wrap(r.line, width-len(r.margin)) {
+			for _, line := range human.Wrap(r.line, width-len(r.margin)) {
 				b.WriteString(r.margin + line + "\n")
 			}
 		default:
-			about, left, right := r.cells[:1], replay.Wrap(r.cells[1], other), replay.Wrap(r.cells[2], other)
+			about, left, right := r.cells[:1], human.Wrap(r.cells[1], other), human.Wrap(r.cells[2], other)
 			if utf8.RuneCountInString(about[0]) > first {
-				about = []string{replay.Clip(about[0], first-1)}
+				about = []string{human.Clip(about[0], first-1)}
 			}
 			for i := range max(len(left), len(right)) {
 				put(nth(about, i), nth(left, i), nth(right, i))

@@ -6,8 +6,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -31,7 +30,7 @@ func (d *Diff) Text(width int, seeAll string) string {
 	t.rule()
 	t.add("length", func(s int) string {
 		v := d.runs[s].View
-		return replay.Plural(v.Events(), "event") + ", " + seconds(v.Now())
+		return human.Plural(v.Events(), "event") + ", " + seconds(v.Now())
 	})
 	if e := &d.effect; d.parting.shared && !e.ended(0) && !e.ended(1) && !e.gap[0] && !e.gap[1] {
 		t.add("first difference", d.firstDifference)
@@ -61,7 +60,7 @@ func (d *Diff) Text(width int, seeAll string) string {
 func (d *Diff) caveats() (all []string) {
 	for s, r := range d.runs {
 		if n := r.View.Missing(); n > 0 {
-			all = append(all, fmt.Sprintf("Only the intact part of %s is compared. It lacks %s.", r.Name, replay.Plural(n, "event")))
+			all = append(all, fmt.Sprintf("Only the intact part of %s is compared. It lacks %s.", r.Name, human.Plural(n, "event")))
 		}
 		switch kept := d.items[s].kept; kept {
 		case whole:
@@ -81,10 +80,10 @@ func (d *Diff) caveats() (all []string) {
 func (d *Diff) firstDifference(s int) string {
 	i, what := d.effect.next[s], d.firstSentence(s)
 	if what == "" || what == d.firstSentence(1-s) { // the difference is too small for a sentence
-		what = replay.Clip(d.runs[s].View.Timeline().Describe(i, false), 2*textMax)
+		what = human.Clip(d.runs[s].View.Timeline().Describe(i, false), 2*textMax)
 	}
 	e := d.effect.event(s, i)
-	return fmt.Sprintf("at %s (event %d)\n%s", seconds(e.At), e.Seq, frames.Clean(what))
+	return fmt.Sprintf("at %s (event %d)\n%s", seconds(e.At), e.Seq, human.Clean(what))
 }
 
 // firstSentence is about that event, and the rest of its instant up to the next command.
@@ -94,13 +93,13 @@ func (d *Diff) firstSentence(s int) string {
 	for end < v.Events() && t.Event(end).At == t.Event(i).At && t.Event(end).Type != sm.Command {
 		end++
 	}
-	return replay.Clip(narrate.Instant(t, i, end), 2*textMax)
+	return human.Clip(narrate.Instant(t, i, end), 2*textMax)
 }
 
 func (d *Diff) countEntries(s int) string {
 	text := count(len(d.items[s].entries))
 	if n := d.items[s].barriers; n > 0 {
-		text += ", not counting " + replay.Plural(n, "barrier")
+		text += ", not counting " + human.Plural(n, "barrier")
 	}
 	return text
 }

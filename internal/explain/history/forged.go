@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -70,7 +71,7 @@ func forgedIn(v replay.View) (f forged) {
 // writes adds the key that an entry writes. Labels are "set KEY=VALUE" and "del KEY". The key
 // may contain "=", too, so it adds everything before any "=".
 func (f *forged) writes(m *replay.Machine) {
-	name := fmt.Sprintf("entry %s of %s", replay.Clip(m.Subject(), commandMax), m.Node())
+	name := fmt.Sprintf("entry %s of %s", human.Clip(m.Subject(), commandMax), m.Node())
 	label := m.Label()
 	if len(label) > forgedLabelMax || len(f.keys) > forgedKeysMax {
 		f.problem = name + " was forged, and is too long to be looked at"

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 
@@ -68,7 +69,7 @@ func (h *History) rows(do func(cells []string)) {
 				told += ": " + c.Result
 			}
 		}
-		row(c.Name, c.Node, replay.Clip(c.Client, clientMax), replay.Clip(c.Command, commandMax), seconds(c.Start), end, replay.Clip(told, toldMax), h.effect(c))
+		row(c.Name, c.Node, human.Clip(c.Client, clientMax), human.Clip(c.Command, commandMax), seconds(c.Start), end, human.Clip(told, toldMax), h.effect(c))
 	}
 }
 
@@ -95,13 +96,13 @@ func (v Verdict) Lines() []string {
 	if v.Calls == 0 {
 		return nil
 	}
-	head := "history of " + replay.Plural(v.Calls, "call")
+	head := "history of " + human.Plural(v.Calls, "call")
 	if v.Reason == "" {
-		head += " on " + replay.Plural(len(v.Keys), "key")
+		head += " on " + human.Plural(len(v.Keys), "key")
 	}
 	head += ": " + v.summary()
 	if v.Stale > 0 {
-		head += "; " + replay.Plural(v.Stale, "stale read") + " left out"
+		head += "; " + human.Plural(v.Stale, "stale read") + " left out"
 	}
 	lines := []string{head}
 	more := 0
@@ -117,7 +118,7 @@ func (v Verdict) Lines() []string {
 		}
 	}
 	if more > 0 {
-		lines = append(lines, fmt.Sprintf("and %s that are not linearizable, not checked or not decided", replay.Plural(more, "more key")))
+		lines = append(lines, fmt.Sprintf("and %s that are not linearizable, not checked or not decided", human.Plural(more, "more key")))
 	}
 	return lines
 }

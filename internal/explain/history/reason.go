@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -49,7 +49,7 @@ func (g *keyCheck) sentence(k *KeyVerdict, first bool) string {
 		}
 		parts = append(parts, c.String()+" was told "+c.answer()+" at "+seconds(c.End))
 	}
-	return s + ", but " + replay.JoinAnd(parts) + ": no single order explains these answers"
+	return s + ", but " + human.JoinAnd(parts) + ": no single order explains these answers"
 }
 
 // mayUndo reports whether another call may have restored the value that the offending one saw,
@@ -102,7 +102,7 @@ func (g *keyCheck) impossible(off *Call) string {
 	case n > namedMax:
 		writes = append(writes, fmt.Sprintf("%d more", n-namedMax))
 	}
-	return "all that was written to " + off.Key + " by then is " + replay.JoinAnd(writes)
+	return "all that was written to " + off.Key + " by then is " + human.JoinAnd(writes)
 }
 
 // String names the call: read#57 (n3: get x).
@@ -120,7 +120,7 @@ func (c *Call) answer() string {
 }
 
 // seconds prints a time like tables do.
-func seconds(at sm.Time) string { return strings.TrimSpace(replay.Seconds(at)) }
+func seconds(at sm.Time) string { return strings.TrimSpace(human.Seconds(at)) }
 
 // lostInRecovery names the first acknowledged write that a recovery has lost, or returns "".
 func (h *History) lostInRecovery(calls []*Call) string {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -26,9 +26,9 @@ func (s *Summary) Headline() string {
 	}
 	if s.joined && s.OK > 1 && s.Took > 0 { // a few slow writes can make the average a time that no write took
 		share, what := s.mostOfAverage()
-		return fmt.Sprintf("The median %s takes %s. The average is %s, and %s of that is %s.", write, Duration(s.Median), Duration(s.Took), share, what)
+		return fmt.Sprintf("The median %s takes %s. The average is %s, and %s of that is %s.", write, human.Duration(s.Median), human.Duration(s.Took), share, what)
 	}
-	text := "A " + write + " takes " + Duration(s.Took) + "."
+	text := "A " + write + " takes " + human.Duration(s.Took) + "."
 	if s.Took == 0 {
 		return text
 	}
@@ -59,7 +59,7 @@ func (s *Summary) SlowHeadline() string {
 		return ""
 	}
 	most := s.Slow[0]
-	return fmt.Sprintf("%s took more than %s because of %s.", replay.Plural(most.Writes, "write"), Round(s.Limit), most.Name())
+	return fmt.Sprintf("%s took more than %s because of %s.", human.Plural(most.Writes, "write"), Round(s.Limit), most.Name())
 }
 
 // Share says which part of a time is spent: "almost all", "most" or "half". It returns "" for less.

@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
@@ -136,7 +137,7 @@ run until answered
 `).View()
 	parts := latency.Parts(v, v.LastExec().Machine)
 	if what, took := latency.Most(parts); what != "n2's disk" || took < 2e9 {
-		t.Errorf("most of the time went to %s, %s: %v", what, latency.Duration(took), parts)
+		t.Errorf("most of the time went to %s, %s: %v", what, human.Duration(took), parts)
 	}
 }
 
@@ -145,7 +146,7 @@ func TestLostAnswer(t *testing.T) {
 	v := scenariotest.Run(t, "told-error-applied").View()
 	var parts []string
 	for _, p := range latency.Parts(v, v.Exec(1).Machine) {
-		parts = append(parts, p.Name()+" "+latency.Duration(p.Took))
+		parts = append(parts, p.Name()+" "+human.Duration(p.Took))
 	}
 	want := []string{"executing 174 µs", "n3's disk 2.26 ms", "waiting to send 7.56 µs", "to n1 1.31 ms", "n1's disk 1.35 ms", "waiting for an answer from n1 495 ms"}
 	if !slices.Equal(parts, want) {
@@ -160,7 +161,7 @@ func TestHeld(t *testing.T) {
 		var parts []string
 		for _, p := range latency.InOrder(v, v.Exec(2).Machine) {
 			if strings.HasPrefix(p.Name(), "n2's disk") {
-				parts = append(parts, p.Name()+" "+latency.Duration(p.Took)+" "+p.Class().Bar(1))
+				parts = append(parts, p.Name()+" "+human.Duration(p.Took)+" "+p.Class().Bar(1))
 			}
 		}
 		want := []string{"n2's disk, held 303 ms ·", "n2's disk 2.78 ms ▆"}
@@ -183,7 +184,7 @@ drop append-rpc n3>n2 count=1
 write leader set x 1 wait`).View()
 	for i, p := range latency.Parts(v, v.Exec(2).Machine) {
 		if p.Took > 500e6 && p.Stage != latency.Majority || p.Stage == latency.ToSend {
-			t.Errorf("part %d is %s for %s", i, p.Name(), latency.Duration(p.Took))
+			t.Errorf("part %d is %s for %s", i, p.Name(), human.Duration(p.Took))
 		}
 	}
 }

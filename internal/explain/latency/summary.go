@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -59,7 +60,7 @@ func (x *Index) At(v replay.View) Summary {
 	if s.OK > 0 {
 		s.Median, s.P99 = x.nth(n, s.OK/2), x.nth(n, s.OK*99/100)
 		if s.Waits = sum.waits.average(s.OK); len(s.Waits) > 0 {
-			s.Limit = Step(slowFactor * min(s.Median, stepMax))
+			s.Limit = human.Step(slowFactor * min(s.Median, stepMax))
 			s.Slow = x.slow(n, s.Limit)
 		}
 		if s.OK >= histogramMin {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -43,7 +44,7 @@ type totals struct{ took, applied sm.Time }
 // addToTail adds the newest write, which has these waits.
 func (x *Index) addToTail(waited []Wait) {
 	w, cause := x.writes[len(x.writes)-1], waited[0].Cause
-	key := tailKey{cause, Step(min(w.took, stepMax)), cause.Node != w.exec.Node()}
+	key := tailKey{cause, human.Step(min(w.took, stepMax)), cause.Node != w.exec.Node()}
 	i := slices.IndexFunc(x.tails, func(t tail) bool { return t.tailKey == key })
 	if i < 0 {
 		i, x.tails = len(x.tails), append(x.tails, tail{tailKey: key})

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -25,7 +25,7 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 		}
 	}
 	if s.Finished() > 0 {
-		fmt.Fprintf(&b, "%s: %s\n", replay.Plural(s.Finished(), "write"), s.Answers())
+		fmt.Fprintf(&b, "%s: %s\n", human.Plural(s.Finished(), "write"), s.Answers())
 	}
 	if troubles := s.Troubles(fullName); len(troubles) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(troubles, "\n"))
@@ -41,7 +41,7 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 		s.histogramText(&b)
 	}
 	if len(slowest) > 0 {
-		slowestText(&b, slowest, UnitOf(cmp.Or(s.Took, slowest[0].Took)))
+		slowestText(&b, slowest, human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
 	}
 	if limits := s.Limits(); len(limits) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(limits, "\n"))
@@ -59,7 +59,7 @@ func (s *Summary) averageText(b *strings.Builder) {
 		for _, p := range s.Parts {
 			bars = append(bars, bar{p.Name(), p.Stage.Class(), p.Took})
 		}
-		barsText(b, "on average", bars, UnitOf(s.Took))
+		barsText(b, "on average", bars, human.UnitOf(s.Took))
 		return
 	}
 	kept, rest := major(s.Waits)
@@ -69,7 +69,7 @@ func (s *Summary) averageText(b *strings.Builder) {
 	if rest > 0 {
 		bars = append(bars, bar{"all others", Waiting, rest})
 	}
-	barsText(b, "an average write waits for", bars, UnitOf(s.Took))
+	barsText(b, "an average write waits for", bars, human.UnitOf(s.Took))
 }
 
 // bar is a row of barsText.
@@ -79,7 +79,7 @@ type bar struct {
 	took  sm.Time
 }
 
-func barsText(b *strings.Builder, title string, bars []bar, unit Unit) {
+func barsText(b *strings.Builder, title string, bars []bar, unit human.Unit) {
 	names, took := []string{title}, []sm.Time(nil)
 	for _, x := range bars {
 		names, took = append(names, x.name), append(took, x.took)
@@ -101,10 +101,10 @@ func barsText(b *strings.Builder, title string, bars []bar, unit Unit) {
 }
 
 func (s *Summary) histogramText(b *strings.Builder) {
-	unit := UnitOf(s.Median)
+	unit := human.UnitOf(s.Median)
 	limits, most := []string{unit.Name}, 0
 	for _, x := range s.Histogram {
-		limits, most = append(limits, unit.Range(x)), max(most, x.Writes)
+		limits, most = append(limits, unit.Range(x.From, x.To)), max(most, x.Writes)
 	}
 	width := widest(limits)
 	fmt.Fprintf(b, "\n%-*s  writes\n", width, unit.Name)
@@ -112,10 +112,10 @@ func (s *Summary) histogramText(b *strings.Builder) {
 		cells := (barCells*x.Writes + most - 1) / most
 		fmt.Fprintf(b, "%-*s  %s\n", width, limits[i+1], strings.TrimLeft(fmt.Sprintf("%s %d", strings.Repeat("█", cells), x.Writes), " "))
 	}
-	fmt.Fprintf(b, "median %s, p99 %s\n", Duration(s.Median), Duration(s.P99))
+	fmt.Fprintf(b, "median %s, p99 %s\n", human.Duration(s.Median), human.Duration(s.P99))
 }
 
-func slowestText(b *strings.Builder, slowest []Write, unit Unit) {
+func slowestText(b *strings.Builder, slowest []Write, unit human.Unit) {
 	labels, names := []string{"the slowest"}, []string{"longest part"}
 	times := []string{unit.Name}
 	for _, x := range slowest {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -16,12 +17,12 @@ func (s *Summary) slowText(b *strings.Builder) {
 	width := widest(names)
 	fmt.Fprintf(b, "\n%-*s  %7s  %8s  when\n", width, names[0], "writes", "average")
 	for _, x := range s.Slow {
-		fmt.Fprintf(b, "%-*s  %7d  %8s  %s (%s UTC)%s\n", width, x.Name(), x.Writes, Duration(x.Average()), x.Worst.text(), s.calendar.Rough(x.Worst.From), x.others())
+		fmt.Fprintf(b, "%-*s  %7d  %8s  %s (%s UTC)%s\n", width, x.Name(), x.Writes, human.Duration(x.Average()), x.Worst.text(), s.calendar.Rough(x.Worst.From), x.others())
 	}
 }
 
 // Round returns a Step with its unit: 20 ms.
-func Round(step sm.Time) string { return UnitOf(step).Tick(step, step) }
+func Round(step sm.Time) string { return human.UnitOf(step).Tick(step, step) }
 
 // Limits says in sentences what the figures cannot show.
 func (s *Summary) Limits() (all []string) {
@@ -66,6 +67,6 @@ func callsTable(b *strings.Builder, title, counted string, rows []callsRow) {
 	width := widest(names)
 	fmt.Fprintf(b, "\n%-*s  %7s  %8s  %8s  %8s\n", width, title, counted, "median", "p99", "longest")
 	for _, r := range rows {
-		fmt.Fprintf(b, "%-*s  %7d  %8s  %8s  %8s\n", width, r.name, r.calls, Duration(r.Median), Duration(r.P99), Duration(r.Longest))
+		fmt.Fprintf(b, "%-*s  %7d  %8s  %8s  %8s\n", width, r.name, r.calls, human.Duration(r.Median), human.Duration(r.P99), human.Duration(r.Longest))
 	}
 }

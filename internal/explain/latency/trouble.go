@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -37,7 +37,7 @@ func largest[T any](things []T, noun string, describe func(T) (size int64, sente
 		sentences = append(sentences, texts[i])
 	}
 	if more := len(things) - len(order); more > 0 {
-		sentences = append(sentences, "Not listed: "+replay.Plural(more, "more "+noun)+". slow --json has them all.")
+		sentences = append(sentences, "Not listed: "+human.Plural(more, "more "+noun)+". slow --json has them all.")
 	}
 	return sentences
 }
@@ -54,18 +54,18 @@ func (c LeaderChange) sentence(short func(string) string) string {
 	case !c.Elected:
 		return fmt.Sprintf("The leader %s %s at %s. By %s, %s led.", old, c.Ending, moment(c.From), moment(c.To), next)
 	}
-	return fmt.Sprintf("There was no leader for %s, because %s %s at %s. Then %s won the election.", Duration(c.gap()), old, c.Ending, moment(c.From), next)
+	return fmt.Sprintf("There was no leader for %s, because %s %s at %s. Then %s won the election.", human.Duration(c.gap()), old, c.Ending, moment(c.From), next)
 }
 
 func (f Failure) sentence() string {
 	err, outcome := "other errors", ""
 	if f.Error != "" {
-		err = fmt.Sprintf("%q", replay.Clip(f.Error, errorMax))
+		err = fmt.Sprintf("%q", human.Clip(f.Error, errorMax))
 	}
 	if f.Unknown {
 		outcome = " Such a write may still be applied."
 	}
-	return fmt.Sprintf("%s got %s at %s.%s", replay.Plural(f.Writes, "write"), err, f.When(), outcome)
+	return fmt.Sprintf("%s got %s at %s.%s", human.Plural(f.Writes, "write"), err, f.When(), outcome)
 }
 
 func (d Downtime) sentence(short func(string) string) string {
@@ -88,7 +88,7 @@ func (s *Summary) SlowReason(short func(node string) string) string {
 	}
 	most := s.Slow[0]
 	if most.Resource == OnApplyQueue {
-		return "The slow writes spent " + Duration(most.applied/sm.Time(most.Writes)) + " in their own FSM.Apply, on average. Before that, the state machine had other work."
+		return "The slow writes spent " + human.Duration(most.applied/sm.Time(most.Writes)) + " in their own FSM.Apply, on average. Before that, the state machine had other work."
 	}
 	if 2*most.onFollower <= most.Writes {
 		return ""

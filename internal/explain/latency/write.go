@@ -3,6 +3,7 @@ package latency
 import (
 	"cmp"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -43,7 +44,7 @@ const labelMax = 40
 
 // Label returns the command of a write, and its answer if that is not ok.
 func (w *Write) Label() string {
-	label := replay.Clip(cmp.Or(w.Exec.Command(), "write"), labelMax)
+	label := human.Clip(cmp.Or(w.Exec.Command(), "write"), labelMax)
 	switch w.Answer {
 	case Failed:
 		label += " (failed)"

@@ -1,7 +1,7 @@
 package narrate
 
 import (
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -16,9 +16,9 @@ func (s *scene) describeUserRestore(c *change) {
 	case c.entered(catalog.Done):
 		s.say(rankAnswer, c.node, " answers the request to restore the backup: ok, a majority has it")
 	case c.entered(catalog.Failed):
-		s.say(rankAnswer, c.node, " answers the request to restore the backup: \"", replay.Clip(told, reasonMax), "\"", meaning(told))
+		s.say(rankAnswer, c.node, " answers the request to restore the backup: \"", human.Clip(told, reasonMax), "\"", meaning(told))
 	case c.born:
-		s.say(rankClient, c.node, " is asked to ", replay.Clip(c.m.Label(), reasonMax))
+		s.say(rankClient, c.node, " is asked to ", human.Clip(c.m.Label(), reasonMax))
 	default:
 		s.say(rankLife, setBack(s.after, c.m))
 	}
@@ -39,7 +39,7 @@ func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 	switch m.StateName() {
 	case catalog.Done:
 		_, took := m.Motion()
-		return found("Restoring the backup took "+latency.Duration(took), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, also those whose clients were told ok.")
+		return found("Restoring the backup took "+human.Duration(took), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, also those whose clients were told ok.")
 	case catalog.Failed:
 		f := found("Restoring the backup failed", whyError(v, m, told))
 		if snapshot := newest(v, m, catalog.Snapshot, ""); snapshot.Known() && (snapshot.StateName() == catalog.Done || snapshot.DoneAnyway()) {

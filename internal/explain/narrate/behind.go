@@ -3,8 +3,8 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm/catalog"
 )
 
@@ -18,7 +18,7 @@ func MissedWrite(v replay.View, read *replay.Machine) string {
 		return ""
 	}
 	name, _ := missedWrite(atEnd(v, m), m)
-	return frames.Clean(name)
+	return human.Clean(name)
 }
 
 // missedWrite names the newest confirmed write to the key of a read, if the read's node has not
@@ -36,7 +36,7 @@ func missedWrite(v replay.View, read replay.MachineView) (name string, entry *re
 			continue
 		}
 		if _, index, _ := entry.Position(); index > v.Node(read.Node()).Applied && index > keptData(v, read.Node()) {
-			return replay.Clip(request(w), labelMax), entry
+			return human.Clip(request(w), labelMax), entry
 		}
 		break
 	}

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strconv"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -18,7 +19,7 @@ func (s *scene) describeBrokenRules() {
 			switch {
 			case v.Rule == rules.Catalogue:
 			case first == "":
-				first = "the rule " + v.Rule + " is broken: " + replay.Clip(v.Sentence, reasonMax)
+				first = "the rule " + v.Rule + " is broken: " + human.Clip(v.Sentence, reasonMax)
 			default:
 				more++
 			}
@@ -46,7 +47,7 @@ func (s *scene) describeRunEvents() {
 				continue
 			}
 			s.loaded(e.Node, e.Life) // the note on a forged log already lists its entries
-			s.say(rankUser, "note: ", replay.Clip(e.Text, reasonMax))
+			s.say(rankUser, "note: ", human.Clip(e.Text, reasonMax))
 		}
 	}
 }
@@ -57,7 +58,7 @@ func violation(m replay.MachineView, e *sm.Event) string {
 	if m.Known() {
 		name = m.Name()
 	}
-	return "a rule is broken by " + name + ": " + replay.Clip(e.Text, reasonMax)
+	return "a rule is broken by " + name + ": " + human.Clip(e.Text, reasonMax)
 }
 
 // death describes a panic of raft. It ends the whole process of the cluster.
@@ -66,5 +67,5 @@ func death(e *sm.Event) string {
 	if e.Node == "" { // killed from outside, or not the fault of one node
 		what = "the cluster's process dies"
 	}
-	return what + ": " + replay.Clip(e.Text, reasonMax)
+	return what + ": " + human.Clip(e.Text, reasonMax)
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -21,7 +21,7 @@ func (s *scene) describeNewCalls() {
 			if n := c.num(catalog.AttrAttempt); n > 0 {
 				attempt = ", attempt " + itoa(n)
 			}
-			s.say(rankClient, "the client of ", before.Name(), " retries on ", c.node, ": ", replay.Clip(c.m.Label(), labelMax), " (", c.m.Name(), attempt, ")")
+			s.say(rankClient, "the client of ", before.Name(), " retries on ", c.node, ": ", human.Clip(c.m.Label(), labelMax), " (", c.m.Name(), attempt, ")")
 			continue
 		}
 		var calls []*change
@@ -67,13 +67,13 @@ func callNames(calls []*change) string {
 	first, last := calls[0].m, calls[len(calls)-1].m
 	switch {
 	case len(calls) > 1 && same:
-		return replay.Clip(first.Label(), labelMax) + " (" + first.Name() + " to " + last.Name() + ")"
+		return human.Clip(first.Label(), labelMax) + " (" + first.Name() + " to " + last.Name() + ")"
 	case len(calls) > listed:
 		return "do " + strconv.Itoa(len(calls)) + " different things (" + first.Name() + " to " + last.Name() + ")"
 	}
 	var names []string
 	for _, c := range calls {
-		names = append(names, replay.Clip(c.m.Label(), labelMax)+" ("+c.m.Name()+")")
+		names = append(names, human.Clip(c.m.Label(), labelMax)+" ("+c.m.Name()+")")
 	}
 	return list(names)
 }

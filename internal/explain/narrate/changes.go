@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -54,13 +54,13 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	case e.Type != sm.Born:
 		text = name + " went from " + strings.ToLower(t.At(c.From).Of(c.Of).StateName()) + " to " + state
 	}
-	return frames.Clean(text)
+	return human.Clean(text)
 }
 
 // CellChange says how a node's log changed at an index.
 func CellChange(t *replay.Timeline, c replay.Change, node string, index uint64) string {
 	if c.Of == nil {
-		return frames.Clean(node + " has entry " + itoa(index) + " in a snapshot")
+		return human.Clean(node + " has entry " + itoa(index) + " in a snapshot")
 	}
 	return MachineChange(t, c)
 }
@@ -94,5 +94,5 @@ func FieldChange(t *replay.Timeline, c replay.Change, node string, fields []repl
 			text += " when it restarted"
 		}
 	}
-	return frames.Clean(text)
+	return human.Clean(text)
 }

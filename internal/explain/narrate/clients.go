@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -34,7 +35,7 @@ func (s *scene) describeWriteOK(c *change) {
 	o := s.after.Outcome(c.m.Machine)
 	result := ""
 	if r := c.text(catalog.AttrResult); r != "" && !strings.HasPrefix(c.m.Label(), "set ") {
-		result = ", result " + replay.Clip(r, labelMax)
+		result = ", result " + human.Clip(r, labelMax)
 	}
 	why := ""
 	if o.Entry != nil {
@@ -52,7 +53,7 @@ func (s *scene) describeWriteOK(c *change) {
 
 // readAnswer gives the result of a read, and what the node checked before it answered.
 func (s *scene) readAnswer(c *change) string {
-	value := replay.Clip(c.text(catalog.AttrResult), labelMax)
+	value := human.Clip(c.text(catalog.AttrResult), labelMax)
 	text := called(c.m) + " returns " + quoted(value)
 	if value == "(none)" {
 		text = called(c.m) + " finds no value"
@@ -134,10 +135,10 @@ func retrying(again, clients int) string {
 // toldError is the error that the client gets.
 func (c *change) toldError() string {
 	if told := c.text(catalog.AttrTold); told != "" {
-		return replay.Clip(told, reasonMax)
+		return human.Clip(told, reasonMax)
 	}
 	m, _ := c.moveTo(catalog.Failed)
-	return replay.Clip(m.reason, reasonMax)
+	return human.Clip(m.reason, reasonMax)
 }
 
 // meaning explains a raft error in parentheses. It is empty if the error is clear by itself.
@@ -152,7 +153,7 @@ func meaning(err string) string {
 func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64, never bool) string {
 	refused := meaning(c.toldError())
 	if n := s.after.Node(c.node); n.Role != catalog.Leader && n.Leader != "" && c.toldError() == "node is not the leader" {
-		refused = " (" + replay.Clip(n.Leader, labelMax) + " is, as far as " + c.node + " knows)"
+		refused = " (" + human.Clip(n.Leader, labelMax) + " is, as far as " + c.node + " knows)"
 	}
 	switch {
 	case c.kind == catalog.Read:
@@ -267,12 +268,12 @@ func (s *scene) generic(c *change) string {
 	}
 	last := c.moves[len(c.moves)-1]
 	if last.reason != "" {
-		return name + " fails: " + replay.Clip(last.reason, reasonMax)
+		return name + " fails: " + human.Clip(last.reason, reasonMax)
 	}
 	for _, state := range c.m.Kind().States() {
 		if state.Name == last.state && state.Doc != "" {
 			return name + ": " + lower(firstClause(state.Doc))
 		}
 	}
-	return name + " is in the state " + strconv.Quote(replay.Clip(last.state, labelMax))
+	return name + " is in the state " + strconv.Quote(human.Clip(last.state, labelMax))
 }

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -124,7 +124,7 @@ func changeNow(m replay.MachineView) *change {
 // Sentence turns a clause into a sentence: with a capital letter, unless it begins with the name of
 // a node or a machine, and with a period. The result is safe to print to a terminal.
 func Sentence(v replay.View, clause string) string {
-	clause = frames.Clean(clause)
+	clause = human.Clean(clause)
 	first, _, _ := strings.Cut(clause, " ")
 	name, _, _ := strings.Cut(first, "'")
 	if strings.Contains(first, "#") || slices.Contains(v.Roster(), strings.TrimRight(name, ",;:")) {

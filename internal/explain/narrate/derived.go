@@ -3,7 +3,7 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -30,7 +30,7 @@ func derivedInstant(t *replay.Timeline, from, to int) string {
 func derivedLine(m replay.MachineView, e *sm.Event) string {
 	switch m.Kind().Model() {
 	case catalog.LoggedLine:
-		return replay.Clip(m.Label(), clauseMax) + after(", ", Repeats(m)) + " (" + Source(m) + ")"
+		return human.Clip(m.Label(), clauseMax) + after(", ", Repeats(m)) + " (" + Source(m) + ")"
 	case catalog.LoggedServer:
 		if e.Type != sm.Born {
 			return serverWords(m)
@@ -78,13 +78,13 @@ func derivedLabel(m replay.MachineView) Label {
 }
 
 func derivedFinding(m replay.MachineView) finding {
-	label := replay.Clip(m.Label(), clauseMax)
+	label := human.Clip(m.Label(), clauseMax)
 	switch m.Kind().Model() {
 	case catalog.LoggedServer:
 		return found(serverWords(m), Clock(m.Machine))
 	case catalog.LoggedLine:
 		level, text := m.Logged()
-		return found(label, strings.TrimSpace(Source(m)+" "+level+" "+replay.Clip(text, clauseMax)))
+		return found(label, strings.TrimSpace(Source(m)+" "+level+" "+human.Clip(text, clauseMax)))
 	case catalog.LoggedFinding:
 		return found(label, m.Now().Text(catalog.AttrDetail))
 	case catalog.LoggedElection:
@@ -136,9 +136,9 @@ func loggedLeaders(v replay.View) finding {
 	case len(leaders) == 1:
 		return found(serverWords(leaders[0]), "")
 	case len(leaders) > 1 && aligned:
-		return found(replay.JoinAnd(names)+" each take themselves for the leader", "")
+		return found(human.JoinAnd(names)+" each take themselves for the leader", "")
 	case len(leaders) > 1:
-		return found(replay.JoinAnd(names)+" may lead at the same time, or their clocks differ", "")
+		return found(human.JoinAnd(names)+" may lead at the same time, or their clocks differ", "")
 	case v.Events() > 0 && v.Count(catalog.LoggedServer, catalog.LoggedServer.StateName(catalog.ServerUnknown)) == 0:
 		return found("No server leads", "")
 	}
@@ -152,11 +152,11 @@ func Clock(of *replay.Machine) string {
 		return ""
 	}
 	ahead, _ := m.Attr(catalog.AttrAhead)
-	by, way, moved := latency.Duration(sm.Time(max(ahead.Num, -ahead.Num))), " ahead of", " earlier"
+	by, way, moved := human.Duration(sm.Time(max(ahead.Num, -ahead.Num))), " ahead of", " earlier"
 	if ahead.Num < 0 {
 		way, moved = " behind", " later"
 	}
-	margin := latency.Duration(sm.Time(m.Number(catalog.AttrMargin)))
+	margin := human.Duration(sm.Time(m.Number(catalog.AttrMargin)))
 	switch of := m.Text(catalog.AttrClockOf); {
 	case of == server:
 		return "Other clocks are compared with that of " + server + "."
@@ -182,7 +182,7 @@ func Clocks(servers []*replay.Machine) (all []string) {
 		}
 	}
 	if len(undecided) > 0 {
-		all = append(all, "The lines do not decide the clock offset of "+replay.JoinAnd(undecided)+". They are shown with their own times.")
+		all = append(all, "The lines do not decide the clock offset of "+human.JoinAnd(undecided)+". They are shown with their own times.")
 	}
 	return all
 }

@@ -3,6 +3,7 @@ package narrate
 import (
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -30,7 +31,7 @@ func ownRequest(v replay.View, leader string) string {
 	const back = 4
 	for m := range v.Recent(catalog.AppendFollower, leader, back) {
 		if d, ok := moment(v).cause(m, catalog.ArrivesAs).Detour(); ok && m.Open() && d.From == leader {
-			return ": its request for " + d.To + " went to " + replay.Clip(d.Address, labelMax) + ", so it got it itself"
+			return ": its request for " + d.To + " went to " + human.Clip(d.Address, labelMax) + ", so it got it itself"
 		}
 	}
 	return ""
@@ -77,7 +78,7 @@ func detourOf(v replay.View, m replay.MachineView) (replay.Detour, bool) {
 // atAddress is " at the address 10.0.0.9" for a life in which a node's address is not its name.
 func atAddress(life replay.MachineView) string {
 	if address := life.Text(catalog.AttrAddress); address != "" {
-		return " at the address " + replay.Clip(address, labelMax)
+		return " at the address " + human.Clip(address, labelMax)
 	}
 	return ""
 }

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strconv"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -148,7 +149,7 @@ func (s *scene) describeDispatch(c *change) {
 		if write := s.after.Writer(e.m.Machine); write.Known() && s.t.Joined() {
 			label = write.Command()
 		}
-		if label = replay.Clip(label, labelMax); label != "" {
+		if label = human.Clip(label, labelMax); label != "" {
 			labels = append(labels, label)
 		}
 	})

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -19,7 +19,7 @@ type Activity struct {
 // Doing returns what a node's raft is doing. The text is safe to print to a terminal.
 func Doing(v replay.View, node string) Activity {
 	a := doing(v, node)
-	a.Text = frames.Clean(a.Text)
+	a.Text = human.Clean(a.Text)
 	return a
 }
 
@@ -195,7 +195,7 @@ func diskText(m replay.MachineView) string {
 	case catalog.Meta:
 		object = "its vote"
 		if strings.HasPrefix(m.Label(), "term ") {
-			object = replay.Clip(m.Label(), labelMax)
+			object = human.Clip(m.Label(), labelMax)
 		}
 	}
 	if m.IsHeld() {
@@ -220,7 +220,7 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 			needed--
 			continue
 		}
-		missing = append(missing, replay.Clip(name, labelMax))
+		missing = append(missing, human.Clip(name, labelMax))
 		if whyAbsent(v, leader.Name, name, replay.MachineView{}) == present {
 			able = append(able, missing[len(missing)-1])
 		}
@@ -236,7 +236,7 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 		entry = at[0]
 	}
 	if len(missing) > 3 || 1 < needed && needed < len(missing) {
-		return Activity{"waiting for " + strconv.Itoa(needed) + " of " + replay.Plural(len(missing), "follower"), entry}
+		return Activity{"waiting for " + strconv.Itoa(needed) + " of " + human.Plural(len(missing), "follower"), entry}
 	}
 	return Activity{"waiting for " + choice(missing, needed), entry}
 }

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
-	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -98,7 +98,7 @@ func TestDoingWaitsForOwnTerm(t *testing.T) {
 			}
 			found++
 			if term, index, _ := does.Machine.Position(); term != v.Node(node).Term {
-				t.Errorf("%s: %s leads in term %d and is %s to store entry %d of term %d", replay.Seconds(v.Now()), node, v.Node(node).Term, does.Text, index, term)
+				t.Errorf("%s: %s leads in term %d and is %s to store entry %d of term %d", human.Seconds(v.Now()), node, v.Node(node).Term, does.Text, index, term)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -37,7 +38,7 @@ func dqliteLabel(m replay.MachineView) Label {
 		l.What = dqliteStores(m)
 	case catalog.DqliteAppend, catalog.DqliteFixtureAppend:
 		if n := written(m); n > 0 {
-			l.Detail = replay.Plural(n, "entry")
+			l.Detail = human.Plural(n, "entry")
 		}
 	}
 	return l
@@ -49,7 +50,7 @@ func dqliteStores(m replay.MachineView) string {
 	n, known := m.Attr(catalog.AttrDqliteNewEntries)
 	switch {
 	case known && n.Num > 0:
-		return "stores " + replay.Plural(uint64(n.Num), "entry")
+		return "stores " + human.Plural(uint64(n.Num), "entry")
 	case known:
 		return "stores no new entries"
 	case m.StateName() == catalog.Done:
@@ -80,7 +81,7 @@ func dqliteFinding(v replay.View, m replay.MachineView) finding {
 		return found("The disk write is waiting until other entries are removed", "")
 	case m.Open(), m.Kind().Is(m.State(), sm.Failure):
 	case catalog.IsDqliteExec(kind):
-		text := "The SQL statement took " + latency.Duration(took)
+		text := "The SQL statement took " + human.Duration(took)
 		if most := longest(latency.Parts(v, m.Machine), took); most != "" {
 			text += "; " + most
 		}
@@ -90,7 +91,7 @@ func dqliteFinding(v replay.View, m replay.MachineView) finding {
 	case kind == catalog.DqliteAppend:
 		text, why := m.Node()+" wrote entries to disk in ", ""
 		if n := written(m); n > 0 {
-			text = m.Node() + " wrote " + replay.Plural(n, "entry") + " to disk in "
+			text = m.Node() + " wrote " + human.Plural(n, "entry") + " to disk in "
 		}
 		if removalBefore(v, m).Known() {
 			why = " until other entries were removed"
@@ -125,9 +126,9 @@ func requestOfDqlite(m replay.MachineView, took sm.Time) finding {
 	case n.Num > 0:
 		did := " stored "
 		if removed := removedBy(m); removed > 0 {
-			did = " removed " + replay.Plural(removed, "entry") + " and stored "
+			did = " removed " + human.Plural(removed, "entry") + " and stored "
 		}
-		return found(m.Node()+did+replay.Plural(uint64(n.Num), "new entry")+" in "+latency.Duration(took), "")
+		return found(m.Node()+did+human.Plural(uint64(n.Num), "new entry")+" in "+human.Duration(took), "")
 	}
 	return found("AppendEntries brought no new entries to "+m.Node(), "")
 }
@@ -146,9 +147,9 @@ func removedBy(m replay.MachineView) (n uint64) {
 // says how long, and for what.
 func afterWaiting(m replay.MachineView, took sm.Time, why string) string {
 	waited := max(0, m.DiskBegan()-m.Born())
-	text := latency.Duration(took - waited)
+	text := human.Duration(took - waited)
 	if 2*waited > took {
-		text += ", after it had waited " + latency.Duration(waited) + why
+		text += ", after it had waited " + human.Duration(waited) + why
 	}
 	return text
 }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -19,7 +20,7 @@ func contact(line string) (peer, after string, ok bool) {
 		return "", "", false
 	}
 	peer, after, ok = strings.Cut(rest, " time=")
-	return replay.Clip(peer, labelMax), replay.Clip(after, labelMax), ok
+	return human.Clip(peer, labelMax), human.Clip(after, labelMax), ok
 }
 
 // newerTerm says why a node became follower: it saw a newer term or the leader of its own.
@@ -33,7 +34,7 @@ func (s *scene) newerTerm(node string, old replay.NodeState) string {
 		case catalog.AppendRPC:
 			if term, ok := newer(c.text(catalog.AttrReason)); ok && c.entered(catalog.Rejected) {
 				c.described = true
-				return ": " + to + "'s answer shows term " + replay.Clip(term, 20) + ", newer than its " + itoa(old.Term)
+				return ": " + to + "'s answer shows term " + human.Clip(term, 20) + ", newer than its " + itoa(old.Term)
 			}
 		case catalog.VoteRPC, catalog.PreVoteRPC:
 			term, ok := strings.CutPrefix(c.text(catalog.AttrReason), "term ")
@@ -252,7 +253,7 @@ func (s *scene) describeNewLeaders() {
 		case c.node:
 			s.say(rankVote, c.node, " knows itself as leader")
 		default:
-			s.say(rankVote, c.node, " hears from ", replay.Clip(e.Text, labelMax), " as leader of term ", itoa(s.after.Node(c.node).Term), " and follows it")
+			s.say(rankVote, c.node, " hears from ", human.Clip(e.Text, labelMax), " as leader of term ", itoa(s.after.Node(c.node).Term), " and follows it")
 		}
 	})
 }

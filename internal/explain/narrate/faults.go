@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -13,13 +13,13 @@ import (
 // their text is a sentence already.
 func parseFault(text string) (f catalog.Fault, ok bool) {
 	f, ok = catalog.ParseFault(text)
-	f.By, f.How, f.Error = injected(f.By), replay.Clip(f.How, reasonMax), replay.Clip(f.Error, reasonMax)
+	f.By, f.How, f.Error = injected(f.By), human.Clip(f.How, reasonMax), human.Clip(f.Error, reasonMax)
 	return f, ok && f.Verb != catalog.FaultLost
 }
 
 // injected says what a rule is, because the faults menu does not show its number.
 func injected(by string) string {
-	if by = replay.Clip(by, labelMax); strings.HasPrefix(by, "rule ") {
+	if by = human.Clip(by, labelMax); strings.HasPrefix(by, "rule ") {
 		return "an injected fault (" + by + ")"
 	}
 	return by
@@ -52,7 +52,7 @@ func (s *scene) faultsOn(c *change, answer bool) (all []fault) {
 		case e.Key == catalog.AttrFault && e.IsText && e.Text != "":
 			var ok bool
 			if f.Fault, ok = parseFault(e.Text); !ok {
-				f.Fault, f.text = catalog.Fault{}, replay.Clip(e.Text, reasonMax)
+				f.Fault, f.text = catalog.Fault{}, human.Clip(e.Text, reasonMax)
 			}
 		case e.IsText:
 			continue

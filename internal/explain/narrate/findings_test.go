@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
@@ -69,7 +70,7 @@ func (s *storyteller) tell(tl *replay.Timeline) {
 		for _, m := range all {
 			h := narrate.HeadlineOf(v, m)
 			if text := strings.TrimSpace(h.Text + "  " + h.More); s.isNew(m, text) {
-				fmt.Fprintf(&s.text, "%s  %s", replay.Seconds(v.Now()), text)
+				fmt.Fprintf(&s.text, "%s  %s", human.Seconds(v.Now()), text)
 				if h.Side != "" {
 					fmt.Fprintf(&s.text, "  [%s: %s]", h.Side, h.Value)
 				}
@@ -84,7 +85,7 @@ func (s *storyteller) tell(tl *replay.Timeline) {
 		}
 		for _, name := range v.Nodes() {
 			if is := narrate.Doing(v, name).Text; is != "" && s.isNew(nil, "doing "+is) {
-				fmt.Fprintf(&s.text, "%s  %s: %s\n", replay.Seconds(v.Now()), name, is)
+				fmt.Fprintf(&s.text, "%s  %s: %s\n", human.Seconds(v.Now()), name, is)
 			}
 		}
 	}

@@ -3,8 +3,8 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
@@ -21,13 +21,13 @@ type Headline struct {
 // or how it ended. If m is nil or was not born yet, it says what the cluster as a whole does.
 func HeadlineOf(v replay.View, m *replay.Machine) Headline {
 	h := findingOf(v, m).Headline
-	return Headline{frames.Clean(h.Text), frames.Clean(h.More), frames.Clean(h.Side), frames.Clean(h.Value)}
+	return Headline{human.Clean(h.Text), human.Clean(h.More), human.Clean(h.Side), human.Clean(h.Value)}
 }
 
 // Explain says why a machine is where it is and what must happen next, in one to three short
 // sentences. It is empty if there is nothing to add to the headline.
 func Explain(v replay.View, m *replay.Machine) string {
-	return frames.Clean(findingOf(v, m).why)
+	return human.Clean(findingOf(v, m).why)
 }
 
 // finding is a headline with its explanation.
@@ -48,10 +48,10 @@ func findingOf(v replay.View, m *replay.Machine) finding {
 	f = withData(v, f, w)
 	if b, ok := brokenBy(v, w); ok {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
-			f.More = "This breaks the rule " + replay.Clip(b.Rule, labelMax) + "."
+			f.More = "This breaks the rule " + human.Clip(b.Rule, labelMax) + "."
 			return f
 		}
-		f.Text, f.More = "A rule of raft is broken: "+sentence(replay.Clip(b.Sentence, sentenceMax)), ""
+		f.Text, f.More = "A rule of raft is broken: "+sentence(human.Clip(b.Sentence, sentenceMax)), ""
 		f.why = ruleDoc(b.Rule)
 	}
 	return f

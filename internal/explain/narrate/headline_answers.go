@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -13,12 +14,12 @@ import (
 // succeeded says how long a request took, and what took the longest.
 func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
 	_, took := m.Motion()
-	f := found(what+" took "+latency.Duration(took), "")
+	f := found(what+" took "+human.Duration(took), "")
 	switch m.Kind().Model() {
 	case catalog.Read:
 		return readAnswered(v, m, what, o.Result, took)
 	case catalog.Transfer:
-		f = found(m.Node()+" handed over its leadership in "+latency.Duration(took), "")
+		f = found(m.Node()+" handed over its leadership in "+human.Duration(took), "")
 		if leader := v.NewestLeader(); leader != "" && leader != m.Node() {
 			f.More = leader + " is the leader now."
 		}
@@ -26,7 +27,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 		if now := v.Cluster(); now != nil {
 			f.More = list(now.Voters) + plural(len(now.Voters), " is the only voter now.", " are the voters now.")
 			if down := downOf(v, now.Voters); len(down) > 0 {
-				f.why = stillCount(down) + ": a majority is " + strconv.Itoa(len(now.Voters)/2+1) + " of " + replay.Plural(len(now.Voters), "voter") + "."
+				f.why = stillCount(down) + ": a majority is " + strconv.Itoa(len(now.Voters)/2+1) + " of " + human.Plural(len(now.Voters), "voter") + "."
 			}
 		}
 	default:
@@ -39,7 +40,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 			if slow := notAwaited(v, m, o.Entry); slow != "" && why == "" { // the user wants to know what the fault cost
 				most, why = "it did not wait for "+slow, "The other nodes are a majority."
 			}
-			f = found(what+" took "+latency.Duration(took)+"; "+most, why)
+			f = found(what+" took "+human.Duration(took)+"; "+most, why)
 		}
 	}
 	return f
@@ -55,9 +56,9 @@ func quoted(result string) string {
 
 func readAnswered(v replay.View, m replay.MachineView, what, result string, took sm.Time) finding {
 	result = quoted(result)
-	text := what + " returned " + replay.Clip(result, labelMax) + " after " + latency.Duration(took)
+	text := what + " returned " + human.Clip(result, labelMax) + " after " + human.Duration(took)
 	if result == `"(none)"` {
-		text = what + " found no value after " + latency.Duration(took)
+		text = what + " found no value after " + human.Duration(took)
 	}
 	f := found(text, "")
 	then := atEnd(v, m)

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -13,7 +13,7 @@ import (
 // callFinding describes what a client or a user asked for: a write, a read, a configuration change
 // or a transfer.
 func callFinding(v replay.View, m replay.MachineView) finding {
-	what, o := replay.Clip(request(m), labelMax), v.Outcome(m.Machine)
+	what, o := human.Clip(request(m), labelMax), v.Outcome(m.Machine)
 	if m.Kind().Model() == catalog.Transfer {
 		what = "The leadership transfer"
 	}
@@ -50,9 +50,9 @@ func told(m replay.MachineView, o replay.Outcome) string {
 	case !o.Answered:
 		return "no answer yet"
 	case o.Told != "ok":
-		return "error: " + replay.Clip(strings.TrimSuffix(o.Told, " while committing log"), reasonMax)
+		return "error: " + human.Clip(strings.TrimSuffix(o.Told, " while committing log"), reasonMax)
 	case o.Result != "" && m.Kind().Model() == catalog.Exec && !strings.HasPrefix(m.Label(), "set "):
-		return "ok, result " + replay.Clip(o.Result, labelMax)
+		return "ok, result " + human.Clip(o.Result, labelMax)
 	}
 	return "ok"
 }
@@ -95,7 +95,7 @@ func timeoutWords(write, apply replay.MachineView) string {
 	case timeout == 0 || !apply.Known():
 		return ""
 	case apply.StateName() == catalog.Queued:
-		return "The write fails if it cannot enter raft's queue within " + latency.Duration(timeout) + "."
+		return "The write fails if it cannot enter raft's queue within " + human.Duration(timeout) + "."
 	}
 	return "Its timeout no longer applies, because raft has taken it."
 }
@@ -154,7 +154,7 @@ func applyFinding(v replay.View, m replay.MachineView) finding {
 	if !m.Open() {
 		return otherFinding(m)
 	}
-	return applyWaits(v, m, replay.Clip(m.Label(), labelMax), m.Node())
+	return applyWaits(v, m, human.Clip(m.Label(), labelMax), m.Node())
 }
 
 // applyWaits describes a request to raft that has not been answered.

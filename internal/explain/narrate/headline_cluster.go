@@ -3,6 +3,7 @@ package narrate
 import (
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -39,9 +40,9 @@ func clusterFinding(v replay.View) finding {
 		f.Text += " Nothing has been written yet."
 	case last.Open() || last.Interrupted() || last.Kind().Model() != catalog.Exec:
 	case v.Outcome(last.Machine).Told == "ok":
-		f.More = "The last write was " + replay.Clip(request(last), labelMax) + "."
+		f.More = "The last write was " + human.Clip(request(last), labelMax) + "."
 	default:
-		f.More = "The last write, " + replay.Clip(request(last), labelMax) + ", got an error."
+		f.More = "The last write, " + human.Clip(request(last), labelMax) + ", got an error."
 	}
 	return f
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -31,7 +31,7 @@ func actionOf(m replay.MachineView) action {
 
 // savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
 func savedWords(m replay.MachineView) string {
-	label := replay.Clip(m.Label(), labelMax)
+	label := human.Clip(m.Label(), labelMax)
 	switch {
 	case label == "vote for "+m.Node():
 		return "its vote for itself"
@@ -57,15 +57,15 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 		return found(node+" "+a.did+" "+a.what+", and went down right after that", "")
 	case m.DoneAnyway():
 		reason, _, _ := m.Failure()
-		return found(node+" "+a.did+" "+a.what+", but got an error"+colon(replay.Clip(reason, reasonMax)), "")
+		return found(node+" "+a.did+" "+a.what+", but got an error"+colon(human.Clip(reason, reasonMax)), "")
 	case m.Abandoned():
 		return found(wentDown(m)+" before it had "+a.done+" "+a.what, "")
 	case state == catalog.Done:
 		_, took := m.Motion()
-		return found(node+" "+a.did+" "+a.what+" in "+latency.Duration(took)+fileAfter(m), "")
+		return found(node+" "+a.did+" "+a.what+" in "+human.Duration(took)+fileAfter(m), "")
 	case state == catalog.Failed:
 		reason, _, _ := m.Failure()
-		return found(node+" could not "+a.do+" "+a.what+colon(replay.Clip(reason, reasonMax)), "")
+		return found(node+" could not "+a.do+" "+a.what+colon(human.Clip(reason, reasonMax)), "")
 	case state == catalog.Writing, state == catalog.Deleting:
 		return found(node+" is "+a.doing+" "+a.what+butUser(m), "")
 	}
@@ -122,7 +122,7 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 		}
 		if _, to, ok := strings.Cut(m.Text(catalog.AttrRollsBack), " to "); ok {
 			_, members, _ := strings.Cut(to, ": ")
-			f.why += " This restored the configuration " + replay.Clip(members, labelMax) + "."
+			f.why += " This restored the configuration " + human.Clip(members, labelMax) + "."
 		}
 	case catalog.Failed:
 		f.why = "So it refused " + leader + "'s entries, and " + leader + " has to send them again."
@@ -145,7 +145,7 @@ func lostWrites(v replay.View, truncate replay.MachineView) string {
 			continue
 		}
 		if w := v.Writer(l.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
-			lost = append([]string{replay.Clip(request(w), labelMax)}, lost...)
+			lost = append([]string{human.Clip(request(w), labelMax)}, lost...)
 		}
 	}
 	if len(lost) == 0 {
@@ -164,7 +164,7 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 		if why := replay.Refusal(reason); why != "" {
 			reason = why
 		}
-		return found(m.Node()+" takes no snapshot"+colon(replay.Clip(reason, reasonMax)), "")
+		return found(m.Node()+" takes no snapshot"+colon(human.Clip(reason, reasonMax)), "")
 	}
 	f := diskFinding(v, m)
 	switch why := m.Text(catalog.AttrWhy); {

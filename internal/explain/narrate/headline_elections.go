@@ -3,7 +3,7 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -42,7 +42,7 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 	switch {
 	case m.StateName() == catalog.Won:
 		_, took := m.Motion()
-		f := found(node+" won the election of "+term+" in "+latency.Duration(took)+", with "+b.share()+" votes",
+		f := found(node+" won the election of "+term+" in "+human.Duration(took)+", with "+b.share()+" votes",
 			"A leader first adds a no-op entry to its log. It can commit older entries only together with one of its own term.")
 		if n.Role != catalog.Leader {
 			f.More = "It no longer leads."
@@ -87,7 +87,7 @@ func campaign(s *scene, m replay.MachineView, kind *sm.Kind, b ballot) finding {
 	default:
 		f.Text = node + " is asking for votes in " + term + "."
 	}
-	f.More = "It has " + replay.Plural(len(b.granted)+1, "vote") + " and needs " + b.needs() + "."
+	f.More = "It has " + human.Plural(len(b.granted)+1, "vote") + " and needs " + b.needs() + "."
 	if f.why == "" {
 		f.why = "Each node has one vote per term. It votes for the first candidate whose log is at least as up to date as its own."
 	}

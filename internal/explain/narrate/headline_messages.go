@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -77,7 +77,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	if why := brokenConnection(from, to, reason); why != "" {
 		f.why = moment(v).begin(inPast(why))
 	} else if reason != "" && v.Timeline().Joined() {
-		f.why = "Its transport says: " + sentence(replay.Clip(reason, reasonMax))
+		f.why = "Its transport says: " + sentence(human.Clip(reason, reasonMax))
 	}
 	if r := newest(v, m, catalog.AppendFollower, ""); r.Known() && !r.Open() {
 		what := appendFinding(v, r)
@@ -148,7 +148,7 @@ func appendFinding(v replay.View, m replay.MachineView) finding {
 // storedFinding describes how a node stored new entries, and what it removed to make room for them.
 func storedFinding(v replay.View, m replay.MachineView, to, what string) finding {
 	_, took := m.Motion()
-	in := " in " + latency.Duration(took)
+	in := " in " + human.Duration(took)
 	removal := newest(v, m, catalog.Truncate, "")
 	if !removal.Known() {
 		return found(to+" stored "+what+in, "")
@@ -172,7 +172,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 	case state == catalog.Done:
 		_, took := m.Motion()
 		event, _, _ := m.Entered(m.State())
-		return found(to+" installed "+from+"'s snapshot"+covers(m)+" in "+latency.Duration(took),
+		return found(to+" installed "+from+"'s snapshot"+covers(m)+" in "+human.Duration(took),
 			cmp.Or(outdated(v.Timeline().At(event+1), m), "It continues with the entries after the snapshot."))
 	case state == catalog.Rejected, state == catalog.Failed:
 		return found(to+" did not install "+from+"'s snapshot", "")
@@ -221,7 +221,7 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Backoff:
 		f := found(from+" is waiting before it tries "+to+" again", "The wait doubles with each failure, up to 10 s. A healed network does not shorten it.")
 		if w, ok := v.Waits(to); ok && w.Due > v.Now() {
-			f.Text = from + " tries " + to + " again in " + latency.Duration(w.Due-v.Now()) + "."
+			f.Text = from + " tries " + to + " again in " + human.Duration(w.Due-v.Now()) + "."
 		}
 		return f
 	case catalog.SendingSnapshot:
@@ -243,7 +243,7 @@ func endingFinding(v replay.View, m replay.MachineView) finding {
 	f := found(from+" has removed "+to+", but may try to reach it once more",
 		"Raft tries to tell a removed node, up to three times. Each try waits for the backoff, and heartbeats continue until the last one.")
 	if wait := nextTry(v, m); wait > 0 {
-		f.Text = from + " has removed " + to + ", but tries it again in " + latency.Duration(wait) + "."
+		f.Text = from + " has removed " + to + ", but tries it again in " + human.Duration(wait) + "."
 	}
 	return f
 }

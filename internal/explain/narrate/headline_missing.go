@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -174,7 +175,7 @@ func byUser(m replay.MachineView) string {
 	_, node, isFrozen := strings.Cut(m.Text(catalog.AttrHeldBy), "freeze ")
 	switch {
 	case m.IsHeld() && isFrozen:
-		return ", but " + replay.Clip(node, labelMax) + " is frozen"
+		return ", but " + human.Clip(node, labelMax) + " is frozen"
 	case m.IsHeld():
 		return youHold
 	case m.Fault().Verb == catalog.FaultDelayed:

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -19,7 +20,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 			return found(node+" cannot start: "+cause, rule)
 		}
 		if why := m.Text(catalog.AttrReason); why != "" {
-			return found(node+" crashed", sentence(capital(replay.Clip(why, reasonMax))))
+			return found(node+" crashed", sentence(capital(human.Clip(why, reasonMax))))
 		}
 		return found(node+" crashed", "What is on its disk survives. Everything in its memory is lost.")
 	case state == catalog.Stopped, m.Abandoned():
@@ -57,7 +58,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	switch disk, entry := busyDisk(v, node), slowApply(v, node); {
 	case lacks > 0:
 		f.More = "It is " + itoa(lacks) + " behind, and " + wait.Leader + " waits before it retries."
-		f.why = wait.Leader + " backs off after " + replay.Plural(wait.Failures, "failed request") + ". The wait doubles with each failure, up to 10 s. A restart of " + node + " does not shorten it."
+		f.why = wait.Leader + " backs off after " + human.Plural(wait.Failures, "failed request") + ". The wait doubles with each failure, up to 10 s. A restart of " + node + " does not shorten it."
 	case catchingUp(v, n) != "":
 		f.More = "It is " + catchingUp(v, n) + "."
 	case disk.Known():

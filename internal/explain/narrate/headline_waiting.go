@@ -5,8 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/explain/latency"
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 // waits says what a request is waiting for: "is waiting for n2's disk".
@@ -81,7 +80,7 @@ func (q *quorum) absent() string {
 	for i, gone := range reasons {
 		parts[i] = gone.words(q.leader, nodes[gone])
 	}
-	return replay.JoinAnd(parts)
+	return human.JoinAnd(parts)
 }
 
 // next says what happens once enough voters have answered.
@@ -95,7 +94,7 @@ func (q *quorum) next() string {
 		return "When " + q.leader + " hears that " + majority + " have stored entry " + index + ", it commits it and tells the client ok."
 	}
 	if x := group[0]; x.retry > 0 {
-		return q.leader + " tries " + x.node + " again in " + latency.Duration(x.retry) + ". The wait doubles with each failure, and a healed network does not shorten it."
+		return q.leader + " tries " + x.node + " again in " + human.Duration(x.retry) + ". The wait doubles with each failure, and a healed network does not shorten it."
 	}
 	who := choice(nodesOf(group), needed)
 	if more := q.needs - q.stored; more != needed { // others must store it as well, and are closer to that
@@ -121,7 +120,7 @@ func choice(names []string, needed int) string {
 // owned is choice for something that each node has: "n2's disk", "n2's or n3's disk", "2 of 3 disks".
 func owned(names []string, needed int, thing string) string {
 	if 1 < needed && needed < len(names) {
-		return strconv.Itoa(needed) + " of " + replay.Plural(len(names), thing)
+		return strconv.Itoa(needed) + " of " + human.Plural(len(names), thing)
 	}
 	all := make([]string, len(names))
 	for i := range names {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 )
 
@@ -65,13 +65,13 @@ func Instant(t *replay.Timeline, from, to int) string {
 		return ""
 	}
 	if t.Derived() {
-		return frames.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
+		return human.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
 	}
 	s := newScene(t, from, min(to, from+eventsMax))
 	for _, describe := range passes {
 		describe(s)
 	}
-	return frames.Clean(s.sentence())
+	return human.Clean(s.sentence())
 }
 
 // passes run in order of importance. Each one skips the changes that earlier ones described.
@@ -162,7 +162,7 @@ func (s *scene) sentence() string {
 		default:
 			b.WriteString("; ")
 		}
-		b.WriteString(replay.Clip(c.text, clauseMax))
+		b.WriteString(human.Clip(c.text, clauseMax))
 	}
 	return b.String()
 }

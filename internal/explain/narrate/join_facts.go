@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -34,7 +34,7 @@ func ClockError(j *replay.Join) string {
 		}
 		margin = max(margin, s.Margin)
 	}
-	return "clocks ±" + latency.Duration(sm.Time(margin))
+	return "clocks ±" + human.Duration(sm.Time(margin))
 }
 
 // JoinGaps says in a few words what is missing from a joined run, the worst first: "no file of n3", "12 lost", "3 unlinked".
@@ -50,13 +50,13 @@ func JoinGaps(j *replay.Join) (gaps []string) {
 	if len(absent) == 1 {
 		gaps = append(gaps, "no file of "+absent[0])
 	} else if len(absent) > 1 {
-		gaps = append(gaps, "no file of "+replay.Plural(len(absent), "server"))
+		gaps = append(gaps, "no file of "+human.Plural(len(absent), "server"))
 	}
 	if lost > 0 {
 		gaps = append(gaps, fmt.Sprintf("%d lost", lost))
 	}
 	if len(j.Warnings) > 0 {
-		gaps = append(gaps, replay.Plural(len(j.Warnings), "warning"))
+		gaps = append(gaps, human.Plural(len(j.Warnings), "warning"))
 	}
 	if unlinked > 0 {
 		gaps = append(gaps, fmt.Sprintf("%d unlinked", unlinked))
@@ -79,7 +79,7 @@ func JoinWarnings(j *replay.Join) []string {
 			lines = append(lines, "no messages tie the clock of "+s.Node+" to the others. Its times are those of its own wall clock")
 		}
 		if s.Lost > 0 {
-			lines = append(lines, "the recording of "+s.Node+" lacks "+replay.Plural(s.Lost, "operation"))
+			lines = append(lines, "the recording of "+s.Node+" lacks "+human.Plural(s.Lost, "operation"))
 		}
 	}
 	return lines
@@ -90,7 +90,7 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 	var b strings.Builder
 	c := j.Calendar(end)
 	fmt.Fprintf(&b, "%s, %s to %s %s (%s)\n\n",
-		replay.Plural(len(recorded(j)), "server"), c.Full(0), c.Short(end), c.Zone(), latency.Duration(end))
+		human.Plural(len(recorded(j)), "server"), c.Full(0), c.Short(end), c.Zone(), human.Duration(end))
 	writeTable(&b, serverRows(j))
 	b.WriteByte('\n')
 	writeTable(&b, clockRows(j, end))
@@ -139,7 +139,7 @@ func clockRows(j *replay.Join, end sm.Time) [][]string {
 		if s.ClockOf == s.Node {
 			clock = "reference"
 		} else if s.ClockOf != "" {
-			clock, margin = clockOffset(j, s), "±"+replay.Duration(sm.Time(s.Margin))
+			clock, margin = clockOffset(j, s), "±"+human.Exact(sm.Time(s.Margin))
 			if math.Abs(s.Drift/1e6*float64(end)) > 2*float64(s.Margin) { // else the error could explain it
 				drift = fmt.Sprintf("%+.1f ppm", s.Drift)
 			}
@@ -153,9 +153,9 @@ func clockRows(j *replay.Join, end sm.Time) [][]string {
 func clockOffset(j *replay.Join, s replay.JoinedServer) string {
 	text := "agrees"
 	if s.Ahead > s.Margin {
-		text = replay.Duration(sm.Time(s.Ahead)) + " ahead"
+		text = human.Exact(sm.Time(s.Ahead)) + " ahead"
 	} else if s.Ahead < -s.Margin {
-		text = replay.Duration(sm.Time(s.Ahead.Abs())) + " behind"
+		text = human.Exact(sm.Time(s.Ahead.Abs())) + " behind"
 	}
 	if slices.ContainsFunc(j.Servers, func(o replay.JoinedServer) bool { return o.ClockOf != "" && o.ClockOf != s.ClockOf }) {
 		text += " (" + s.ClockOf + ")"

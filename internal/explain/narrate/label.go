@@ -3,8 +3,8 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm/catalog"
 )
 
@@ -26,7 +26,7 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 		return Label{}
 	}
 	l := labelOf(w)
-	return Label{frames.Clean(replay.Clip(l.What, wordsMax)), frames.Clean(replay.Clip(l.Detail, wordsMax))}
+	return Label{human.Clean(human.Clip(l.What, wordsMax)), human.Clean(human.Clip(l.Detail, wordsMax))}
 }
 
 func labelOf(m replay.MachineView) Label {

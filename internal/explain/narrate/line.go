@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -114,7 +115,7 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 	case e.Type == sm.Born:
 		return startsAgain(m)
 	case state == catalog.Stopped, state == catalog.Crashed:
-		return node + " " + endOf(state) + colon(replay.Clip(m.Text(catalog.AttrReason), reasonMax))
+		return node + " " + endOf(state) + colon(human.Clip(m.Text(catalog.AttrReason), reasonMax))
 	case state == catalog.Leader:
 		return leads(v, node)
 	case state == catalog.Candidate:
@@ -156,7 +157,7 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 // v is the view right after the event.
 func attributeLine(v replay.View, e *sm.Event) string {
 	m, node := v.Machine(e.Machine), e.Node
-	value := replay.Clip(e.Text, reasonMax)
+	value := human.Clip(e.Text, reasonMax)
 	switch e.Key {
 	case catalog.AttrRollsBack:
 		return node + " goes back from configuration " + value

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -113,7 +114,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	} else if at := s.crashAt(c); at != "" {
 		text += at
 	} else if why := c.text(catalog.AttrReason); why != "" {
-		text += ", because " + replay.Clip(why, reasonMax)
+		text += ", because " + human.Clip(why, reasonMax)
 	}
 	var writing, lost []string
 	for _, o := range s.changes {
@@ -197,7 +198,7 @@ func (s *scene) describeStart(c *change) {
 	}
 	s.firstTerm(c.node)
 	if at, ok := c.attr(catalog.AttrSnapshot); ok { // otherwise, its restore has a clause of its own
-		text += ". It does not restore its snapshot (" + replay.Clip(at.Text, labelMax) + ") because of NoSnapshotRestoreOnStart"
+		text += ". It does not restore its snapshot (" + human.Clip(at.Text, labelMax) + ") because of NoSnapshotRestoreOnStart"
 		if c.num(catalog.AttrData) == 0 && c.text(catalog.AttrSkipped) == "" {
 			text += ", so a state machine in memory lacks its data"
 		}
@@ -213,7 +214,7 @@ func (s *scene) describeLoaded() {
 		}
 		label := ""
 		if isConfiguration(c.m) {
-			label = ", " + replay.Clip(configuration(c.m.Label()), labelMax) + ","
+			label = ", " + human.Clip(configuration(c.m.Label()), labelMax) + ","
 		}
 		found := s.loaded(c.node, c.m.Life())
 		if found != "entry 1" {

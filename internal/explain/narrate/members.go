@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -41,16 +42,16 @@ func members(m *replay.Members) string {
 	if m.Index == 0 {
 		return "none, and knows nobody"
 	}
-	return replay.Clip(m.String(), reasonMax)
+	return human.Clip(m.String(), reasonMax)
 }
 
 func (s *scene) describeConfigChange(c *change) {
-	what := replay.Clip(c.m.Label(), labelMax)
+	what := human.Clip(c.m.Label(), labelMax)
 	switch {
 	case c.entered(catalog.Done):
 		s.say(rankAnswer, c.node, " answers the request to ", what, ": ok")
 	case c.entered(catalog.Failed):
-		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", replay.Clip(c.text(catalog.AttrTold), reasonMax), "\"", meaning(c.text(catalog.AttrTold)), s.storedWords(c))
+		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", human.Clip(c.text(catalog.AttrTold), reasonMax), "\"", meaning(c.text(catalog.AttrTold)), s.storedWords(c))
 	case c.entered(catalog.Committed):
 		s.say(rankCommit, "the change to ", what, " is committed: it cannot be rolled back now")
 	case c.born: // other clauses cover the steps in between
@@ -75,7 +76,7 @@ func (s *scene) storedWords(c *change) string {
 }
 
 func (s *scene) describeTransfer(c *change) {
-	to := replay.Clip(c.m.Label(), labelMax)
+	to := human.Clip(c.m.Label(), labelMax)
 	if to == "to whom raft takes" {
 		to = "to the voter that has most of its log"
 	}
@@ -83,7 +84,7 @@ func (s *scene) describeTransfer(c *change) {
 	case c.entered(catalog.Done):
 		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: ok, it has stepped down")
 	case c.entered(catalog.Failed):
-		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: \"", replay.Clip(c.text(catalog.AttrTold), reasonMax), "\"", s.whyNotTransferred(c))
+		s.say(rankAnswer, c.node, " answers the request to hand over its leadership: \"", human.Clip(c.text(catalog.AttrTold), reasonMax), "\"", s.whyNotTransferred(c))
 	case c.entered(catalog.Sent):
 		s.say(rankVote, "the node that ", c.node, " hands over to has its whole log")
 	case c.entered(catalog.CatchingUp):

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -125,7 +126,7 @@ func (s *scene) describeFailed(c *change) {
 // unanswered says how far a message got before its sender gave up.
 func (s *scene) unanswered(c *change, what string) string {
 	from, to := ends(c.m)
-	reason := replay.Clip(c.failure(), reasonMax)
+	reason := human.Clip(c.failure(), reasonMax)
 	text := from + " gets no answer from " + to + " to " + what
 	was := ""
 	if m := s.before.Of(c.m.Machine); m.Known() {

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -57,10 +58,10 @@ func (s *scene) metaWords(m replay.MachineView) string {
 		if who == m.Node() {
 			who = "itself"
 		}
-		return "the candidate it votes for (" + replay.Clip(who, labelMax) + ")"
+		return "the candidate it votes for (" + human.Clip(who, labelMax) + ")"
 	}
 	if term, ok := strings.CutPrefix(label, "vote in term "); ok {
-		return "the term of its vote (" + replay.Clip(term, labelMax) + ")"
+		return "the term of its vote (" + human.Clip(term, labelMax) + ")"
 	}
 	if term, ok := strings.CutPrefix(label, "term "); ok {
 		if n, err := strconv.ParseUint(term, 10, 64); err == nil {
@@ -71,7 +72,7 @@ func (s *scene) metaWords(m replay.MachineView) string {
 			return "its new term " + term
 		}
 	}
-	return replay.Clip(label, labelMax)
+	return human.Clip(label, labelMax)
 }
 
 // withoutVote says what a candidate does if it cannot write its own vote.

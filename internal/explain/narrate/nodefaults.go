@@ -3,7 +3,7 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -19,7 +19,7 @@ func (s *scene) describeDiskFaults() {
 			s.say(rankUser, diskFull(c.node, false))
 		}
 		if e, ok := c.attr(catalog.AttrUnreadable); ok && e.Text != "" {
-			s.say(rankUser, unreadable(c.node, replay.Clip(e.Text, labelMax)), " until it is healed")
+			s.say(rankUser, unreadable(c.node, human.Clip(e.Text, labelMax)), " until it is healed")
 		} else if ok {
 			s.say(rankUser, unreadable(c.node, ""))
 		}

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -12,10 +13,10 @@ import (
 func whyNoStart(v replay.View, life replay.MachineView) (cause, rule string) {
 	reason := life.Text(catalog.AttrReason)
 	if err, ok := strings.CutPrefix(reason, catalog.NoStart); ok {
-		rule = "NewRaft returns \"" + replay.Clip(err, sentenceMax) + "\"."
+		rule = "NewRaft returns \"" + human.Clip(err, sentenceMax) + "\"."
 		if failed := failedRestore(v, life); failed.Known() {
 			why, _, _ := failed.Failure()
-			return "it cannot load any of its snapshots (" + replay.Clip(why, reasonMax) + ")", rule
+			return "it cannot load any of its snapshots (" + human.Clip(why, reasonMax) + ")", rule
 		}
 		return "it cannot read its last entry", rule
 	}
@@ -23,7 +24,7 @@ func whyNoStart(v replay.View, life replay.MachineView) (cause, rule string) {
 	if !ok {
 		return "", ""
 	}
-	entry, err, _ := strings.Cut(replay.Clip(rest, sentenceMax), ": ")
+	entry, err, _ := strings.Cut(human.Clip(rest, sentenceMax), ": ")
 	rule = "At a start, raft reads every entry after the snapshot that it has loaded, and panics if it cannot."
 	switch {
 	case err != "log not found":

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -68,9 +69,9 @@ func whyRejected(v replay.View, m replay.MachineView) (why string, r rejection) 
 		}
 		return why + " like the snapshot that " + to + " has. Raft compares with the old entry, which is still in the log", prevReplaced
 	case strings.HasPrefix(reason, "store failed"):
-		return "its disk failed" + strings.TrimPrefix(replay.Clip(reason, reasonMax), "store failed"), storeFailed
+		return "its disk failed" + strings.TrimPrefix(human.Clip(reason, reasonMax), "store failed"), storeFailed
 	}
-	return replay.Clip(reason, reasonMax), unexplained
+	return human.Clip(reason, reasonMax), unexplained
 }
 
 // refusal explains a rejection and says what the sender will do.
@@ -203,12 +204,12 @@ func (s *scene) describeRejectionReceived(c *change) {
 	term, isNewer := newer(reason)
 	switch {
 	case isNewer && c.kind == catalog.Heartbeat:
-		s.say(rankRejection, from, " learns that ", to, " rejected its heartbeat, but raft does not look at the newer term ", replay.Clip(term, 20),
+		s.say(rankRejection, from, " learns that ", to, " rejected its heartbeat, but raft does not look at the newer term ", human.Clip(term, 20),
 			" in such an answer (only a read that verifies the leader would fail over it)")
 	case isNewer && s.after.Node(from).Role != catalog.Leader:
-		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", replay.Clip(term, 20), ", newer than the ", itoa(c.num(catalog.AttrTerm)), " it led")
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", human.Clip(term, 20), ", newer than the ", itoa(c.num(catalog.AttrTerm)), " it led")
 	case isNewer:
-		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", replay.Clip(term, 20), ", newer than its ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", human.Clip(term, 20), ", newer than its ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
 	case !s.leadsIn(from, c.num(catalog.AttrTerm)):
 		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m),
 			", but it no longer leads, so it ignores that")

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -49,7 +50,7 @@ func (c *coming) done(m replay.MachineView) result {
 
 // stored returns the result of a write of the term or the vote.
 func (c *coming) stored(m replay.MachineView) result {
-	label := replay.Clip(m.Label(), labelMax)
+	label := human.Clip(m.Label(), labelMax)
 	switch who, isVote := strings.CutPrefix(label, "vote for "); {
 	case isVote && who == m.Node():
 		return result{what: who + "'s vote for itself is on its disk"}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -227,7 +228,7 @@ func (s *scene) in(word string, due sm.Time) string {
 	if due <= s.at {
 		return ""
 	}
-	return " (" + word + " in " + replay.Duration(due-s.at) + ")"
+	return " (" + word + " in " + human.Exact(due-s.at) + ")"
 }
 
 // simulated reports whether the network was simulated. Every message that will arrive then has an

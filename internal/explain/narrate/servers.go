@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -76,7 +77,7 @@ func (s *scene) markAbandoned(node string) {
 
 // unseenWords says why a server is no longer recorded.
 func unseenWords(m replay.MachineView) string {
-	return m.Node() + " is no longer recorded" + colon(replay.Clip(m.Text(catalog.AttrReason), reasonMax))
+	return m.Node() + " is no longer recorded" + colon(human.Clip(m.Text(catalog.AttrReason), reasonMax))
 }
 
 // nameOfID returns the name of the node with an ID of raft. They only differ for real servers.
@@ -95,7 +96,7 @@ func roleWords(role string) string {
 	if role == catalog.Leader {
 		return "the leader"
 	}
-	return "a " + replay.Clip(role, labelMax)
+	return "a " + human.Clip(role, labelMax)
 }
 
 // whyUnseen says in a few words why a server is not recorded.
@@ -106,7 +107,7 @@ func whyUnseen(v replay.View, n replay.NodeState) string {
 	case n.Life == 0:
 		return "its recording begins later"
 	}
-	return "last seen as " + replay.Clip(v.LastRole(n.Name), labelMax)
+	return "last seen as " + human.Clip(v.LastRole(n.Name), labelMax)
 }
 
 // unseenLeader says who leads if no recorded node does, and some node is not recorded.
@@ -128,13 +129,13 @@ func unseenLeader(v replay.View) (f finding, ok bool) {
 // tookOnServers says what a write of a joined run waited for: "most of it was n1's disk".
 func tookOnServers(v replay.View, m replay.MachineView, what string) finding {
 	_, took := m.Motion()
-	f := found(what+" took "+latency.Duration(took), "")
+	f := found(what+" took "+human.Duration(took), "")
 	if waits := latency.Waits(v, m.Machine); len(waits) > 0 {
 		most := waits[0].Name() + " took the longest"
 		if share := latency.Share(waits[0].Took, took); share != "" {
 			most = share + " of it was " + waits[0].Name()
 		}
-		f = found(what+" took "+latency.Duration(took)+"; "+most, "")
+		f = found(what+" took "+human.Duration(took)+"; "+most, "")
 	}
 	if m.Inferred() {
 		f.why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
@@ -166,9 +167,9 @@ func caughtUp(v replay.View, request replay.MachineView) string {
 	}
 	when := ""
 	if c.Start != nil {
-		when = " " + latency.Duration(c.SinceStart()) + " after its start"
+		when = " " + human.Duration(c.SinceStart()) + " after its start"
 	}
-	return request.Node() + " has caught up" + when + ": it got " + entries(c.From, c.Has) + " in " + latency.Duration(c.Took()) + how
+	return request.Node() + " has caught up" + when + ": it got " + entries(c.From, c.Has) + " in " + human.Duration(c.Took()) + how
 }
 
 func (s *scene) describeCatchUps() {
@@ -182,7 +183,7 @@ func (s *scene) describeCatchUps() {
 // captured says how long FSM.Snapshot took for a snapshot.
 func captured(snapshot replay.MachineView) string {
 	took := sm.Time(snapshot.Number(catalog.AttrCaptured))
-	return snapshot.Node() + "'s FSM.Snapshot took " + latency.Duration(took) + ", and no entry was applied there in that time"
+	return snapshot.Node() + "'s FSM.Snapshot took " + human.Duration(took) + ", and no entry was applied there in that time"
 }
 
 func (s *scene) describeCaptures() {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -37,7 +37,7 @@ func (c *coming) executing() {
 	const back = 8
 	for _, m := range slices.Backward(slices.Collect(c.after.Recent(catalog.Exec, "", back))) {
 		if m.Open() && m.StateName() == catalog.Start {
-			c.say(m.Machine, m.Node(), " has executed ", replay.Clip(m.Label(), labelMax))
+			c.say(m.Machine, m.Node(), " has executed ", human.Clip(m.Label(), labelMax))
 		}
 	}
 	if m := c.after.Newest(catalog.Read, ""); m.Known() && m.Open() && m.StateName() == catalog.Verifying {
@@ -150,7 +150,7 @@ func (c *coming) elections() {
 	if len(silent) > 0 && !campaigns {
 		scaled := ""
 		if factor := c.after.Newest(catalog.Node, silent[0]).Text(catalog.AttrTimeouts); factor != "" && len(silent) == 1 {
-			scaled = ". Its timeouts are " + replay.Clip(factor, labelMax)
+			scaled = ". Its timeouts are " + human.Clip(factor, labelMax)
 		}
 		c.say(nil, strings.Replace(list(silent), " and ", " or ", 1), " starts an election, because it hears from no leader", scaled)
 	}
@@ -195,6 +195,6 @@ func (c *coming) heartbeats() {
 		c.say(nil, "only heartbeats and timers")
 	default: // each wait is random, up to twice the interval
 		within := 2 * sm.Time(r.Number(catalog.AttrHeartbeatEvery))
-		c.say(nil, "only heartbeats: ", leader, " sends the next one within ", latency.Duration(within))
+		c.say(nil, "only heartbeats: ", leader, " sends the next one within ", human.Duration(within))
 	}
 }

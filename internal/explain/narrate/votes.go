@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -74,7 +75,7 @@ func diskVote(vote replay.MachineView) (who string, ok bool) {
 	if _, to := ends(vote); who == to {
 		who = "itself"
 	}
-	return replay.Clip(who, labelMax), ok
+	return human.Clip(who, labelMax), ok
 }
 
 // whyGranted lists raft's conditions for a vote: no other leader (or a leadership transfer), no
@@ -124,7 +125,7 @@ func (s *scene) otherVote(node, candidate string, term uint64) string {
 			who = name
 		}
 		if m.Label() == "vote in term "+itoa(term) && who != "" && who != candidate {
-			return "its disk no longer says that it voted for " + replay.Clip(who, labelMax) + " in that term"
+			return "its disk no longer says that it voted for " + human.Clip(who, labelMax) + " in that term"
 		}
 	}
 	return "it has given no other vote in that term"
@@ -155,7 +156,7 @@ func (s *scene) denial(vote replay.MachineView) string {
 		case to:
 			return to + " is leader itself"
 		}
-		return to + " still follows " + replay.Clip(nameOfID(s.t, leader), labelMax)
+		return to + " still follows " + human.Clip(nameOfID(s.t, leader), labelMax)
 	case reason == "our last term is greater" && lastTerm > vote.Number(catalog.AttrLastTerm):
 		return to + "'s log ends with an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
 	case reason == "our last index is greater" && last > vote.Number(catalog.AttrLastIndex):
@@ -165,7 +166,7 @@ func (s *scene) denial(vote replay.MachineView) string {
 			return to + " is in term " + itoa(n[1]) + " already"
 		}
 	case strings.HasPrefix(reason, "store failed"):
-		why := strings.TrimPrefix(replay.Clip(reason, reasonMax), "store failed")
+		why := strings.TrimPrefix(human.Clip(reason, reasonMax), "store failed")
 		if write := newest(s.after, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
 			return to + " has written " + savedWords(write) + " to its disk" + butError + why
 		}
@@ -175,7 +176,7 @@ func (s *scene) denial(vote replay.MachineView) string {
 	case reason == "":
 		return "the events do not say why"
 	}
-	return replay.Clip(reason, reasonMax)
+	return human.Clip(reason, reasonMax)
 }
 
 func (s *scene) describeVoteWrite(c *change, vote string) {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -22,7 +23,7 @@ func list(names []string) string {
 	if len(names) > namesMax {
 		return strings.Join(names[:namesMax-1], ", ") + " and " + strconv.Itoa(len(names)-namesMax+1) + " more"
 	}
-	return replay.JoinAnd(names)
+	return human.JoinAnd(names)
 }
 
 // add appends a name unless the list has it.
@@ -98,8 +99,8 @@ func (s *scene) byTerm(leader string, first, last uint64, peers ...string) strin
 	for _, peer := range peers {
 		if theirs, own := s.after.SameTermDifference(leader, peer, first, last); own != nil {
 			_, index, _ := own.Position()
-			return " by index and term (but entry " + itoa(index) + " is " + replay.Clip(own.Label(), labelMax) + " on " + peer +
-				" and " + replay.Clip(theirs.Label(), labelMax) + " on " + leader + ")"
+			return " by index and term (but entry " + itoa(index) + " is " + human.Clip(own.Label(), labelMax) + " on " + peer +
+				" and " + human.Clip(theirs.Label(), labelMax) + " on " + leader + ")"
 		}
 	}
 	return ""
@@ -110,11 +111,11 @@ func named(m replay.MachineView) string {
 	if m.Label() == "" {
 		return m.Name()
 	}
-	return m.Name() + " (" + replay.Clip(m.Label(), labelMax) + ")"
+	return m.Name() + " (" + human.Clip(m.Label(), labelMax) + ")"
 }
 
 // called names a client's request by its command: "set x 1".
-func called(m replay.MachineView) string { return replay.Clip(request(m), labelMax) }
+func called(m replay.MachineView) string { return human.Clip(request(m), labelMax) }
 
 // firstClause returns the beginning of a doc up to its first punctuation mark.
 func firstClause(doc string) string {
@@ -124,7 +125,7 @@ func firstClause(doc string) string {
 			end = min(end, i)
 		}
 	}
-	return replay.Clip(strings.TrimSuffix(doc[:end], "."), reasonMax)
+	return human.Clip(strings.TrimSuffix(doc[:end], "."), reasonMax)
 }
 
 // lower makes the first letter lower case, unless the first word is an acronym or a name in code.
@@ -145,9 +146,9 @@ func content(m replay.MachineView) string {
 	case label == "":
 		return ""
 	case isConfiguration(m):
-		return " (" + replay.Clip(configuration(label), labelMax) + ")"
+		return " (" + human.Clip(configuration(label), labelMax) + ")"
 	}
-	return " (" + replay.Clip(m.Label(), labelMax) + ")"
+	return " (" + human.Clip(m.Label(), labelMax) + ")"
 }
 
 func isConfiguration(m replay.MachineView) bool { return m.Text(catalog.AttrType) == "configuration" }
@@ -176,7 +177,7 @@ func colon(text string) string {
 
 // because is the recorded reason of a failure.
 func because(c *change) string {
-	return colon(replay.Clip(c.failure(), reasonMax))
+	return colon(human.Clip(c.failure(), reasonMax))
 }
 
 // inBrackets turns ": why" into " (why)".

@@ -4,8 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // textMax is the largest number of characters of a text from the run. The sentences of package narrate are
@@ -22,7 +21,7 @@ var live = regexp.MustCompile(`(?i)[@#:$]|www\.|\bgh-\d|\b[0-9a-f]{7,40}\b`)
 // prose returns a text as it has to be written in a paragraph, a heading or a list. Words like exec#12 become
 // code, which GitHub leaves alone.
 func prose(s string) string {
-	words := strings.Fields(replay.Clip(frames.Clean(s), textMax))
+	words := strings.Fields(human.Clip(human.Clean(s), textMax))
 	for i, word := range words {
 		core := strings.TrimLeft(word, `("'`)
 		before := word[:len(word)-len(core)]
@@ -42,7 +41,7 @@ func cell(s string) string { return strings.ReplaceAll(prose(s), "|", "&#124;") 
 
 // code returns a text as code inside a line.
 func code(s string) string {
-	s = replay.Clip(frames.Clean(s), textMax)
+	s = human.Clip(human.Clean(s), textMax)
 	if strings.TrimSpace(s) == "" {
 		return ""
 	}

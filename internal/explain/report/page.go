@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -57,7 +58,7 @@ func answer(v replay.View, m *replay.Machine) string {
 		return " The client was told ok."
 	}
 	_, took := v.Of(m).Motion()
-	return " The client got the error " + code(o.Told) + " after " + latency.Duration(took) + "."
+	return " The client got the error " + code(o.Told) + " after " + human.Duration(took) + "."
 }
 
 // alsoLostMax is how many other lost writes a page names.
@@ -85,7 +86,7 @@ func alsoLost(v replay.View, m *replay.Machine) string {
 	if len(names) == 0 {
 		return ""
 	}
-	return " This run also lost " + replay.JoinAnd(names) + "."
+	return " This run also lost " + human.JoinAnd(names) + "."
 }
 
 // raftModule is the name of hashicorp/raft in Source.Versions.
@@ -141,7 +142,7 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 	var rows []string
 	for _, p := range latency.Parts(v, m) {
 		if p.Took >= total/100 {
-			rows = append(rows, "| "+cell(p.Name())+" | "+latency.Duration(p.Took)+" |\n")
+			rows = append(rows, "| "+cell(p.Name())+" | "+human.Duration(p.Took)+" |\n")
 		}
 	}
 	sum := "total"
@@ -149,9 +150,9 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 		sum = "so far"
 	}
 	if len(rows) > 0 {
-		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **%s** | **%s** |\n", strings.Join(rows, ""), sum, latency.Duration(total))
+		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **%s** | **%s** |\n", strings.Join(rows, ""), sum, human.Duration(total))
 	}
 	if len(rows) > 0 && v.Of(m).Open() { // a recording ends with its last event, not when its clock stopped
-		paragraph(b, "The write had no answer yet at "+strings.TrimSpace(replay.Seconds(v.Now()))+", where this page ends. It may have waited much longer.")
+		paragraph(b, "The write had no answer yet at "+strings.TrimSpace(human.Seconds(v.Now()))+", where this page ends. It may have waited much longer.")
 	}
 }

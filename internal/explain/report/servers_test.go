@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
@@ -43,7 +44,7 @@ func TestServers(t *testing.T) {
 			fmt.Fprintf(&b, "---- end of %s\n", name)
 		}
 		for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
-			fmt.Fprintln(&b, replay.Seconds(run.Event(i).At), narrate.Notable(run, i))
+			fmt.Fprintln(&b, human.Seconds(run.Event(i).At), narrate.Notable(run, i))
 		}
 		part("notable events", nil)
 		part("nodes", v.NodesText(&b))

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -117,7 +117,7 @@ func clockOf(v replay.View, m *replay.Machine) func(at sm.Time) string {
 		if at < m.Born()+sameInstant {
 			return "0 ms"
 		}
-		return latency.Duration(at - m.Born())
+		return human.Duration(at - m.Born())
 	}
 }
 

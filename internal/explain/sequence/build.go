@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -124,7 +125,7 @@ func (b *builder) command(e *sm.Event, before replay.View) {
 	if frozen := before.Node(node).Frozen; word == "freeze" && frozen || word == "thaw" && !frozen {
 		return // the cluster refused it
 	}
-	text := replay.Clip(e.Text, labelMax)
+	text := human.Clip(e.Text, labelMax)
 	switch word {
 	case "cut", "heal", "freeze", "thaw":
 		if node == "" { // heal
@@ -163,14 +164,14 @@ func (b *builder) note(e *sm.Event, m *replay.Machine, sign Sign, text string) {
 
 // call adds what a client asks for, or is told. Real servers handle writes in batches, so those in a row share a note.
 func (b *builder) call(e *sm.Event, m *replay.Machine, sign Sign, answer string) {
-	n := Note{At: e.At, Node: e.Node, Sign: sign, Text: replay.Clip(m.Command(), labelMax) + answer, Machine: m}
+	n := Note{At: e.At, Node: e.Node, Sign: sign, Text: human.Clip(m.Command(), labelMax) + answer, Machine: m}
 	b.endCommits()
 	if b.v.Timeline().Joined() && m.Kind().Model() == catalog.Exec {
 		n.writes = 1
 		for i := len(b.Notes) - 1; i >= max(0, len(b.Notes)-2) && b.Notes[i].writes > 0; i-- { // questions and answers alternate
 			if o := b.Notes[i]; o.Node == n.Node && o.Sign == sign && strings.HasSuffix(o.Text, answer) && n.At-o.At < batchGap {
 				n.writes += o.writes
-				n.Text = replay.Plural(n.writes, "write") + answer
+				n.Text = human.Plural(n.writes, "write") + answer
 				b.Notes = slices.Delete(b.Notes, i, i+1)
 				break
 			}

@@ -2,6 +2,7 @@ package sequence
 
 import (
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -38,7 +39,7 @@ func Headline(v replay.View) narrate.Headline {
 	case text != "":
 		h.Text = text
 	case len(retried) > 0:
-		h.Text = leader + " is waiting before it retries " + replay.JoinAnd(retried) + "."
+		h.Text = leader + " is waiting before it retries " + human.JoinAnd(retried) + "."
 	default:
 		h.Text, h.More = leader+" is the leader.", "It only sends heartbeats."
 	}
@@ -76,7 +77,7 @@ func areAll(names []string) string {
 	if len(names) == 1 {
 		return names[0] + " is"
 	}
-	return replay.JoinAnd(names) + " are"
+	return human.JoinAnd(names) + " are"
 }
 
 // isSilent reports whether a peer does not answer its leader: their link is cut, or a request was lost.
@@ -127,7 +128,7 @@ func replicates(v replay.View, leader string, among []string) string {
 	case best.work != "":
 		return areAll(peers) + " " + best.work + " " + best.text + " from " + leader + "."
 	case best.rank > 0:
-		return leader + " is sending " + best.text + " to " + replay.JoinAnd(peers) + "."
+		return leader + " is sending " + best.text + " to " + human.JoinAnd(peers) + "."
 	case own.Known() && own.Open():
 		r, _ := catalog.ParseRange(own.Subject())
 		return leader + " is storing " + r.Entries() + "."

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
@@ -46,7 +47,7 @@ func TestHeadlines(t *testing.T) {
 			text := strings.TrimSpace(h.Text + "  " + h.More)
 			if key := number.ReplaceAllString(text, "0"); !said[key] {
 				said[key] = true
-				fmt.Fprintf(&b, "%s  %s\n", replay.Seconds(tl.At(at).Now()), text)
+				fmt.Fprintf(&b, "%s  %s\n", human.Seconds(tl.At(at).Now()), text)
 			}
 		}
 	}
@@ -68,7 +69,7 @@ func TestForetold(t *testing.T) {
 		v := tl.At(at)
 		for _, m := range sequence.Of(v, at, at).Messages {
 			if is := arrived[way{m.Machine, m.Answer}]; m.Fate == sequence.Flying && m.Arrives > 0 && m.Arrives != is {
-				t.Errorf("%s: %s from %s to %s arrives at %s, but is foretold for %s", replay.Seconds(v.Now()), m.Text, m.From, m.To, replay.Seconds(is), replay.Seconds(m.Arrives))
+				t.Errorf("%s: %s from %s to %s arrives at %s, but is foretold for %s", human.Seconds(v.Now()), m.Text, m.From, m.To, human.Seconds(is), human.Seconds(m.Arrives))
 			}
 		}
 	}
@@ -124,13 +125,13 @@ func text(s *sequence.Sequence) string {
 		fate := [...]string{sequence.Arrived: "", sequence.Flying: ", in flight", sequence.Held: ", held", sequence.Lost: " ✗"}[m.Fate]
 		lines = append(lines, line{m.Sent, fmt.Sprintf("%s ──▶ %s  %s%s", m.From, m.To, m.Text, fate)})
 		if m.Arrives > 0 {
-			lines = append(lines, line{m.Arrives, fmt.Sprintf("%s ──▶ %s  %s, sent %s ago", m.From, m.To, m.Text, replay.Duration(m.Arrives-m.Sent))})
+			lines = append(lines, line{m.Arrives, fmt.Sprintf("%s ──▶ %s  %s, sent %s ago", m.From, m.To, m.Text, human.Exact(m.Arrives-m.Sent))})
 		}
 	}
 	slices.SortStableFunc(lines, func(a, b line) int { return int(a.at - b.at) })
 	var b strings.Builder
 	for _, l := range lines {
-		fmt.Fprintf(&b, "%s  %s\n", replay.Seconds(l.at), strings.TrimSpace(l.text))
+		fmt.Fprintf(&b, "%s  %s\n", human.Seconds(l.at), strings.TrimSpace(l.text))
 	}
 	return b.String()
 }
@@ -155,6 +156,6 @@ run until answered`)
 		}
 	}
 	if took < 10e6 || worked != took-10e6 {
-		t.Errorf("the disk worked for %s of %s", replay.Duration(worked), replay.Duration(took))
+		t.Errorf("the disk worked for %s of %s", human.Exact(worked), human.Exact(took))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -55,13 +56,13 @@ func metaWords(m *replay.Machine, done bool) string {
 		if who == m.Node() {
 			who = "itself"
 		}
-		return tense(done, "votes for ", "voted for ") + replay.Clip(who, labelMax)
+		return tense(done, "votes for ", "voted for ") + human.Clip(who, labelMax)
 	}
 	term, ofVote := strings.CutPrefix(m.Label(), "vote in ")
 	if ofVote && !done {
 		return ""
 	}
-	return tense(done, "stores ", "stored ") + replay.Clip(term, labelMax)
+	return tense(done, "stores ", "stored ") + human.Clip(term, labelMax)
 }
 
 func tense(done bool, present, past string) string {
@@ -80,7 +81,7 @@ func about(before string, m *replay.Machine) string {
 	if r, ok := catalog.ParseRange(m.Subject()); ok {
 		return r.After(before)
 	}
-	return before + replay.Clip(m.Label(), labelMax)
+	return before + human.Clip(m.Label(), labelMax)
 }
 
 // requestWords says what a request is about.
@@ -106,7 +107,7 @@ func requestWords(w replay.MachineView) string {
 		}
 		return "do you have entry " + strconv.FormatUint(first-1, 10) + "?"
 	}
-	return replay.Clip(w.Label(), labelMax)
+	return human.Clip(w.Label(), labelMax)
 }
 
 // refused is the answer to entries that a node does not accept.

@@ -2,6 +2,7 @@ package html
 
 import (
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -33,9 +34,9 @@ func (b *builder) axisOf(rows []*row) axis {
 		}
 	}
 	length = min(max(length, lengthMin), lengthMax)
-	step := latency.Step((length + ticksMax - 1) / ticksMax)
+	step := human.Step((length + ticksMax - 1) / ticksMax)
 	for ; a.length < length; a.length += step {
-		a.Ticks = append(a.Ticks, latency.UnitOf(length).Tick(a.length, step))
+		a.Ticks = append(a.Ticks, human.UnitOf(length).Tick(a.length, step))
 	}
 	return a
 }
@@ -104,7 +105,7 @@ func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond st
 			if held {
 				name, class = catalog.AttrHeld, latency.Waiting
 			}
-			p := piece{a.at(from), a.at(to) - a.at(from), classes[class], name, latency.Duration(to - from)}
+			p := piece{a.at(from), a.at(to) - a.at(from), classes[class], name, human.Duration(to - from)}
 			if p.Width <= 0 || class == latency.Waiting && p.Width < waitMin || len(all) == listMax {
 				return
 			}
@@ -126,7 +127,7 @@ func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond st
 	}
 	add(state, since, end)
 	if len(all) == 0 { // it was over too soon to be seen
-		all = []piece{{a.at(m.Born()), workMin, "tally", short(m.StateName()), latency.Duration(end - m.Born())}}
+		all = []piece{{a.at(m.Born()), workMin, "tally", short(m.StateName()), human.Duration(end - m.Born())}}
 	}
 	if end-a.from > a.length {
 		beyond = endsLater

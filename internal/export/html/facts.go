@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -51,7 +51,7 @@ func (b *builder) facts(n *census, src Source) []pair {
 	if len(nodes) > namesMax {
 		nodes = number(len(b.v.Roster()))
 	}
-	length := latency.Duration(b.v.Now())
+	length := human.Duration(b.v.Now())
 	if b.t.HasRoles() && !b.t.Derived() {
 		length = b.moment(b.v.Now()) // as at the end of the overview
 	}

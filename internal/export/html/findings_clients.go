@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -136,21 +137,21 @@ func (b *builder) slownessOf(n *census) *slowness {
 	s, w := &n.summary, n.slowest[0]
 	if len(s.Slow) > 0 && s.Slow[0].Average() >= slowFactor/2*s.Median && 4*float64(s.Slow[0].Took) >= float64(s.Took)*float64(s.OK) { // real servers always have a few
 		most := s.Slow[0]
-		cause, took := short(most.Name()), latency.Duration(most.Average())
+		cause, took := short(most.Name()), human.Duration(most.Average())
 		when := "That was"
 		if most.Count > 1 {
 			when = "The worst time was"
 		}
 		return &slowness{
 			Span: most.Worst, write: w.Exec, clause: cause + " slowed down " + count(most.Writes, "write"), caption: cause,
-			detail: sentences(when+" from "+b.moment(most.Worst.From)+" to "+b.moment(most.Worst.To)+".", "They took "+took+" on average, and the median of all writes is "+latency.Duration(s.Median)+".", s.SlowReason(short)),
+			detail: sentences(when+" from "+b.moment(most.Worst.From)+" to "+b.moment(most.Worst.To)+".", "They took "+took+" on average, and the median of all writes is "+human.Duration(s.Median)+".", s.SlowReason(short)),
 			story:  "Writes are slow until " + b.moment(most.Worst.To) + ", because of " + cause + ".",
 		}
 	}
 	if b.t.Joined() || w.Took < slowAlways && (w.Took < slowMin || w.Took/slowFactor < n.fastest) {
 		return nil
 	}
-	took := latency.Duration(w.Took)
+	took := human.Duration(w.Took)
 	return &slowness{
 		Span: latency.Span{From: w.Exec.Born(), To: w.Exec.Born() + w.Took}, write: w.Exec, clause: "the slowest write took " + took,
 		detail: b.about(w.Exec), caption: b.label(w.Exec) + ", " + took, story: "The slowest write, " + b.label(w.Exec) + ", took " + took + ".",
@@ -173,7 +174,7 @@ func (b *builder) speed(n *census) finding {
 		f.Texts = []string{slow}
 	}
 	if w := n.slowest[0]; n.summary.OK > 1 {
-		f.Links = []link{{b.ref(w.Exec), "the slowest: " + b.label(w.Exec) + ", " + latency.Duration(w.Took)}}
+		f.Links = []link{{b.ref(w.Exec), "the slowest: " + b.label(w.Exec) + ", " + human.Duration(w.Took)}}
 	}
 	return f
 }

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/overview"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -57,7 +58,7 @@ func (b *builder) crashes(n *census) finding {
 const gapMin sm.Time = 100e6
 
 func (b *builder) leaders(n *census) finding {
-	changes, gap := slices.Compact(slices.Clone(n.leaders)), latency.Duration(n.gap.To-n.gap.From)
+	changes, gap := slices.Compact(slices.Clone(n.leaders)), human.Duration(n.gap.To-n.gap.From)
 	long := n.gap.To-n.gap.From >= gapMin
 	f := finding{Mark: markLeader, isCause: true}
 	switch {
@@ -95,7 +96,7 @@ func (b *builder) twoLeaders(n *census) finding {
 		return finding{}
 	}
 	return finding{
-		Mark: markWarning, isCause: true, clause: "two nodes acted as leader for " + latency.Duration(took),
+		Mark: markWarning, isCause: true, clause: "two nodes acted as leader for " + human.Duration(took),
 		Texts: []string{"That began at " + b.moment(n.overlap.From) + ". An old leader keeps its role until it learns of the newer term, or its lease expires."},
 	}
 }
@@ -222,7 +223,7 @@ func (b *builder) lag() (f finding) {
 			if debts[name] = owed; len(owed) > 0 && then.Now()-owed[0].since > longest {
 				longest = then.Now() - owed[0].since
 				f = finding{
-					Mark: markWarning, clause: short(name) + " was behind for at least " + latency.Duration(longest),
+					Mark: markWarning, clause: short(name) + " was behind for at least " + human.Duration(longest),
 					Texts: []string{"From " + b.moment(owed[0].since) + " to " + b.moment(then.Now()) + ", it ran without the committed entry " + itoa(owed[0].commit) + "."},
 				}
 			}
@@ -262,7 +263,7 @@ func (b *builder) end(n *census) string {
 	var texts []string
 	for _, end := range [][2]string{{catalog.Crashed, " had crashed."}, {catalog.Stopped, " shut down cleanly."}, {catalog.Unseen, " stopped recording, and may have run on."}} {
 		if names := nodes[end[0]]; len(names) > 0 {
-			texts = append(texts, replay.JoinAnd(names)+end[1])
+			texts = append(texts, human.JoinAnd(names)+end[1])
 		}
 	}
 	if len(n.leaders) > 0 {

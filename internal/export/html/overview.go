@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/overview"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -112,10 +112,10 @@ func (b *builder) column(scale overview.Scale, at sm.Time) int {
 // ticks returns a tick at each round time. Their uneven distances show that the scale is not linear.
 func (b *builder) ticks(scale overview.Scale) []tick {
 	end := b.v.Now()
-	step := latency.Step(min(end/timesMax+1, math.MaxInt64/100))
+	step := human.Step(min(end/timesMax+1, math.MaxInt64/100))
 	text := b.moment
 	if !b.t.Derived() {
-		text = func(at sm.Time) string { return latency.UnitOf(end).Tick(at, step) }
+		text = func(at sm.Time) string { return human.UnitOf(end).Tick(at, step) }
 	}
 	room := func(text string) int { return 2*len(text) + 3 } // in columns
 	all, free := []tick{{0, text(0)}}, room(text(0))
@@ -175,7 +175,7 @@ func (l *lane) mark(column int, of line) {
 		}
 		crowded = crowded || distance < phoneRoom && !m.Crowded
 	}
-	of.Text = replay.Clip(cmp.Or(of.Text, of.Command), 2*nameMax)
+	of.Text = human.Clip(cmp.Or(of.Text, of.Command), 2*nameMax)
 	l.Marks = append(l.Marks, laneMark{atColumn(column), of, crowded, column})
 }
 

@@ -15,6 +15,7 @@ import (
 	"unicode"
 
 	"raftscope/engine"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/serverlog/derive"
 	"raftscope/internal/servers/retrace"
@@ -199,7 +200,7 @@ func TestBudget(t *testing.T) {
 			t.Errorf("%q names something that is left out", f.Title)
 		}
 	}
-	if left := replay.JoinAnd(p.LeftOut()); !strings.Contains(left, "other writes") || !strings.Contains(text(page), "leaves out "+left+".") {
+	if left := human.JoinAnd(p.LeftOut()); !strings.Contains(left, "other writes") || !strings.Contains(text(page), "leaves out "+left+".") {
 		t.Errorf("the page leaves out %q, or does not say so", left)
 	}
 }

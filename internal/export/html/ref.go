@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 
@@ -34,7 +35,7 @@ func anchor(m *replay.Machine) string {
 			return r
 		}
 		return '_'
-	}, replay.Clip(m.Kind().Name(), nameMax))
+	}, human.Clip(m.Kind().Name(), nameMax))
 	return fmt.Sprintf("%s-%d", kind, m.ID())
 }
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -60,9 +60,9 @@ func (b *builder) row(m replay.MachineView, depth int) *row {
 		Moves: b.movesOf(m, moves), Attrs: attrsOf(attrs),
 	}
 	if motion, took := b.v.Motion(m); motion == replay.Running {
-		r.Took = latency.Duration(took) + "…"
+		r.Took = human.Duration(took) + "…"
 	} else if motion != replay.NeverMoved {
-		r.Took = latency.Duration(took)
+		r.Took = human.Duration(took)
 	}
 	if r.Mark, r.Why = b.ending(m); r.Why == r.Detail {
 		r.Why = "" // a refused vote request has its term as the reason
@@ -111,7 +111,7 @@ func (b *builder) movesOf(m replay.MachineView, moves []replay.Move) (all []move
 	}
 	for _, mv := range moves {
 		state := term{ID: b.stateID(m.Kind(), mv.State), Name: short(m.Kind().StateName(mv.State))}
-		all = append(all, move{state, latency.Duration(mv.At - m.Born()), clean(mv.Reason)})
+		all = append(all, move{state, human.Duration(mv.At - m.Born()), clean(mv.Reason)})
 	}
 	return all
 }
@@ -123,7 +123,7 @@ func attrsOf(attrs []replay.Attr) (all []pair) {
 		}
 		value := a.String()
 		if !a.IsText && catalog.IsTime(a.Key) {
-			value = latency.Duration(sm.Time(a.Num))
+			value = human.Duration(sm.Time(a.Num))
 		}
 		all = append(all, pair{short(a.Key), clean(value)})
 	}

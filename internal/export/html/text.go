@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 )
 
@@ -18,10 +18,10 @@ const (
 )
 
 // clean returns a text from a recording as it can be on a page.
-func clean(text string) string { return frames.Clean(replay.Clip(text, textMax)) }
+func clean(text string) string { return human.Clean(human.Clip(text, textMax)) }
 
 // short is clean for names and labels.
-func short(text string) string { return frames.Clean(replay.Clip(text, nameMax)) }
+func short(text string) string { return human.Clean(human.Clip(text, nameMax)) }
 
 // sentences joins the texts that are not empty.
 func sentences(texts ...string) string {
@@ -42,7 +42,7 @@ func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
 // count returns a number of things: "1 write", "12,345 writes". In "write that failed", the noun is the word before "that".
 func count(n int, thing string) string {
 	noun, rest, _ := strings.Cut(thing, " that ")
-	_, noun, _ = strings.Cut(replay.Plural(n, noun), " ")
+	_, noun, _ = strings.Cut(human.Plural(n, noun), " ")
 	if rest != "" {
 		noun += " that " + rest
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -34,19 +35,19 @@ func (b *builder) times(n *census) *times {
 		return nil
 	}
 	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(s.Parts)}
-	t.Figures = []pair{{"what the clients know", s.Answers()}, {"median", latency.Duration(s.Median)}}
+	t.Figures = []pair{{"what the clients know", s.Answers()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
-		t.Figures = append(t.Figures, pair{"99th percentile", latency.Duration(s.P99)})
+		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})
 	}
 	for _, text := range append(s.Troubles(short), s.Limits()...) {
 		t.Notes = append(t.Notes, clean(text))
 	}
-	unit, most := latency.UnitOf(s.Median), 0
+	unit, most := human.UnitOf(s.Median), 0
 	for _, bar := range s.Histogram {
 		most = max(most, bar.Writes)
 	}
 	for _, bar := range s.Histogram {
-		t.Histogram = append(t.Histogram, amount{Name: unit.Range(bar), Value: number(bar.Writes), Class: "tally", Width: share(sm.Time(bar.Writes), sm.Time(most))})
+		t.Histogram = append(t.Histogram, amount{Name: unit.Range(bar.From, bar.To), Value: number(bar.Writes), Class: "tally", Width: share(sm.Time(bar.Writes), sm.Time(most))})
 	}
 	t.Unit = unit.Name
 	return t
@@ -54,7 +55,7 @@ func (b *builder) times(n *census) *times {
 
 // typical says how long a write takes, and that this is an average. The sentence about real servers already does.
 func (b *builder) typical(s *latency.Summary) string {
-	if took := latency.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
+	if took := human.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
 		return strings.Replace(s.Headline(), took, took+" on average", 1)
 	}
 	return s.Headline()
@@ -68,7 +69,7 @@ func partsOf(parts []latency.Part) (all []amount) {
 	}
 	for _, p := range parts {
 		if p.Took > 0 && p.Took >= total/100 {
-			all = append(all, amount{short(p.Name()), latency.Duration(p.Took), classes[p.Class()], share(from, total), share(p.Took, total)})
+			all = append(all, amount{short(p.Name()), human.Duration(p.Took), classes[p.Class()], share(from, total), share(p.Took, total)})
 		}
 		from += p.Took
 	}

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 const (
@@ -95,7 +95,7 @@ func (l *line) fail(format string, args ...any) {
 }
 
 func (l *line) wrong(name string, got []byte, expected string) {
-	l.fail("%s: got %s, expected %s", name, frames.Clean(fmt.Sprintf("%.60s", got)), expected)
+	l.fail("%s: got %s, expected %s", name, human.Clean(fmt.Sprintf("%.60s", got)), expected)
 }
 
 // done returns the first mistake. A field that nobody took is one too, because it would be lost.
@@ -162,7 +162,7 @@ func (l *line) text(name string) string {
 }
 
 func (l *line) clean(s string) string {
-	cleaned := frames.Clean(s)
+	cleaned := human.Clean(s)
 	l.cleaned = l.cleaned || cleaned != s
 	return cleaned
 }

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/export"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // object is a JSON object without its last brace. The names of its fields need no escapes.
@@ -77,7 +77,7 @@ func appendString(b []byte, s string) []byte {
 			enc := json.NewEncoder(&quoted)
 			enc.SetEscapeHTML(false)
 			enc.Encode(s) // a string cannot fail
-			return append(b, frames.CleanJSON(bytes.TrimSpace(quoted.Bytes()))...)
+			return append(b, human.CleanJSON(bytes.TrimSpace(quoted.Bytes()))...)
 		}
 	}
 	return append(append(append(b, '"'), s...), '"')

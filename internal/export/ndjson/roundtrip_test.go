@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/export"
 	"raftscope/internal/export/ndjson"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/exporttest"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/timelinetest"
@@ -203,7 +204,7 @@ func FuzzLines(f *testing.F) {
 	f.Fuzz(func(t *testing.T, lines string) {
 		want, _, err := readAll(strings.NewReader(lines))
 		if err != nil {
-			if message := err.Error(); frames.Clean(message) != message || len(message) > 1000 {
+			if message := err.Error(); human.Clean(message) != message || len(message) > 1000 {
 				t.Errorf("the error is %q", message)
 			}
 			return

@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // These limits and export.ListMax keep the largest span below [BatchMax], even in JSON with every character escaped.
@@ -97,7 +97,7 @@ func (s *span) addText(key, value string) {
 // cut returns at most size bytes of valid UTF-8 without control characters. A collector refuses a whole batch for one invalid byte.
 func cut(s string, size int) string {
 	const more = "…"
-	if s = frames.Clean(s); len(s) > size {
+	if s = human.Clean(s); len(s) > size {
 		return strings.ToValidUTF8(s[:size-len(more)], "") + more
 	}
 	return s

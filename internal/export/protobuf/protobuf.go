@@ -6,7 +6,7 @@ import (
 
 	"google.golang.org/protobuf/encoding/protowire"
 
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // Field is the number of a field.
@@ -30,9 +30,9 @@ func (m *Message) Bytes(f Field, b []byte) {
 	*m = protowire.AppendBytes(protowire.AppendTag(*m, f, protowire.BytesType), b)
 }
 
-// Text adds a string, after [frames.Clean]. Readers refuse invalid UTF-8, and some print strings to a terminal.
+// Text adds a string, after [human.Clean]. Readers refuse invalid UTF-8, and some print strings to a terminal.
 func (m *Message) Text(f Field, s string) {
-	*m = protowire.AppendString(protowire.AppendTag(*m, f, protowire.BytesType), frames.Clean(s))
+	*m = protowire.AppendString(protowire.AppendTag(*m, f, protowire.BytesType), human.Clean(s))
 }
 
 // Nested adds a message with the fields that fill adds to m.

@@ -6,7 +6,7 @@ package table
 import (
 	"math"
 
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // Table describes a table.
@@ -49,7 +49,7 @@ type Encoder interface {
 
 // text returns NULL for an empty text, because programs that read CSV cannot tell them apart.
 func text(s string) Value {
-	s = frames.Clean(s)
+	s = human.Clean(s)
 	return Value{Valid: s != "", Text: s}
 }
 

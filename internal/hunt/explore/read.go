@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
-	"raftscope/replay/frames"
 )
 
 // Limits for a folder from outside. Real ones are far smaller.
@@ -136,7 +136,7 @@ func (b *bug) isValid() bool {
 }
 
 func isClean(texts ...string) bool {
-	return !slices.ContainsFunc(texts, func(s string) bool { return frames.Clean(s) != s })
+	return !slices.ContainsFunc(texts, func(s string) bool { return human.Clean(s) != s })
 }
 
 // readTexts reads the scenarios of all specimens.

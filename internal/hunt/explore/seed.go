@@ -9,9 +9,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
-	"raftscope/replay/frames"
 )
 
 // seedRun is a seed that has started, but is not counted yet.
@@ -126,7 +126,7 @@ func (s *Search) note(run *seedRun, t random.Trial, commands int) error {
 		}
 		for _, name := range namesOf(d.Class) {
 			counts[name] = 1
-			ok, err := s.offer(name, &specimen{Seed: run.seed, Trial: t.Number, Class: d.Class, Sentence: frames.Clean(d.Violation.Sentence),
+			ok, err := s.offer(name, &specimen{Seed: run.seed, Trial: t.Number, Class: d.Class, Sentence: human.Clean(d.Violation.Sentence),
 				Stage: search.Waiting, Original: commands, Commands: commands, text: t.Scenario})
 			if err != nil {
 				return err

@@ -13,9 +13,9 @@ import (
 	"raftscope"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/hunt/shrink"
-	"raftscope/replay/frames"
 )
 
 // shrinkJob is a specimen that a worker has taken.
@@ -79,7 +79,7 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 		return fmt.Errorf("shrink %s: %w", b.Name, err)
 	default:
 		given.text, given.Commands = result.Scenario, result.After
-		given.Sentence = frames.Clean(result.Diagnosis.Violation.Sentence)
+		given.Sentence = human.Clean(result.Diagnosis.Violation.Sentence)
 		if err == nil {
 			given.Stage, given.Long = search.Shrunk, long
 		}

@@ -14,9 +14,9 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 	"raftscope/replay/rules"
 )
 
@@ -62,7 +62,7 @@ func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
 			why = "does not show " + l.class.String()
 		}
 		if l.failure != "" {
-			why += ". " + frames.Clean(l.failure)
+			why += ". " + human.Clean(l.failure)
 		}
 		return nil, fmt.Errorf("%w: %s %s", ErrNotBroken, file.Name, why)
 	}

@@ -7,9 +7,8 @@ import (
 
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
-	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 const (
@@ -73,7 +72,7 @@ func comment(b *strings.Builder, text string) {
 	if text == "" {
 		return
 	}
-	for _, line := range replay.Wrap(frames.Clean(text), commentWidth) {
+	for _, line := range human.Wrap(human.Clean(text), commentWidth) {
 		b.WriteString("# " + line + "\n")
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 // Finding is something that an operator should know about the files.
@@ -126,11 +126,11 @@ func (c *Cluster) findQuorum() {
 	case absent == 0:
 		c.add(Quorum, "No server can win an election, so the cluster needs a recovery.", "")
 	default:
-		others := replay.Plural(absent, "voter")
+		others := human.Plural(absent, "voter")
 		if !c.anyAssumed() {
 			others = list(slices.DeleteFunc(slices.Clone(c.Absent), func(s *Server) bool { return !s.Voter }))
 		}
-		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader alone: that takes %d of %s.", list(c.Servers), config.Quorum(), replay.Plural(config.Voters(), "voter")),
+		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader alone: that takes %d of %s.", list(c.Servers), config.Quorum(), human.Plural(config.Voters(), "voter")),
 			"The files of "+others+" are not here. If no other server comes back, the cluster needs a recovery.")
 	}
 }
@@ -260,7 +260,7 @@ func (c *Cluster) Members(config Configuration) string {
 		}
 		all = append(all, name)
 	}
-	return cmp.Or(replay.JoinAnd(all), "no members")
+	return cmp.Or(human.JoinAnd(all), "no members")
 }
 
 func (c *Cluster) findBehind() {
@@ -273,7 +273,7 @@ func (c *Cluster) findBehind() {
 		if _, ok := newest.Entry(s.Last.Index); !ok && newest.snapshot.Index > s.Last.Index {
 			more = newest.Name + "'s log no longer has them all, so it would send a snapshot."
 		}
-		c.addAt(Behind, s.Last.Index+1, fmt.Sprintf("%s lacks %s.", s.Name, replay.Plural(newest.Committed-s.Last.Index, "committed entry")), more)
+		c.addAt(Behind, s.Last.Index+1, fmt.Sprintf("%s lacks %s.", s.Name, human.Plural(newest.Committed-s.Last.Index, "committed entry")), more)
 	}
 	if slices.ContainsFunc(c.Ranges, Range.Conflict) {
 		return

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/nodename"
-	"raftscope/replay"
 )
 
 // membersMax limits the members that get a name. A real cluster has far fewer.
@@ -269,7 +269,7 @@ func (c *Cluster) assume() {
 		}
 	}
 	if len(unknown) > len(free) {
-		c.add(Mixed, fmt.Sprintf("There are files of %s, but the cluster has %s.", replay.Plural(len(c.Servers), "server"), replay.Plural(len(c.Configuration.Members), "member")),
+		c.add(Mixed, fmt.Sprintf("There are files of %s, but the cluster has %s.", human.Plural(len(c.Servers), "server"), human.Plural(len(c.Configuration.Members), "member")),
 			"A server may be here twice, or it was removed. Until you say who is who with --as ID=PATH, the majorities here may be wrong.")
 	}
 }

@@ -1,6 +1,6 @@
 package evidence
 
-import "raftscope/replay"
+import "raftscope/internal/human"
 
 // Outlook says in sentences whether a server can win the next election, and what is lost if it does.
 func (c *Cluster) Outlook(s *Server) string {
@@ -21,5 +21,5 @@ func (c *Cluster) Outlook(s *Server) string {
 	if len(lost) > choicesMax {
 		lost = append(lost[:choicesMax], "more")
 	}
-	return text + " Then " + replay.JoinAnd(lost) + pick(all.Range, " is", " are") + " lost. " + all.told()
+	return text + " Then " + human.JoinAnd(lost) + pick(all.Range, " is", " are") + " lost. " + all.told()
 }

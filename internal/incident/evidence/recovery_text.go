@@ -6,8 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // Line is a sentence about a recovery, with a label for the margin.
@@ -61,7 +60,7 @@ func (r *Recovery) FirstDoubts(n int) []string {
 	if len(r.Doubts) <= n {
 		return r.Doubts
 	}
-	return append(r.Doubts[:n-1:n-1], "The files have "+replay.Plural(len(r.Doubts)-n+1, "more problem")+". To see all, use recover --json.")
+	return append(r.Doubts[:n-1:n-1], "The files have "+human.Plural(len(r.Doubts)-n+1, "more problem")+". To see all, use recover --json.")
 }
 
 // peersPlace says where programs look for a peers.json.
@@ -83,13 +82,13 @@ func (o Outcome) lostText() string {
 	commands := 0
 	for _, s := range o.Lost {
 		if commands += s.Commands; s.Partial {
-			return replay.Plural(o.lost(), "entry")
+			return human.Plural(o.lost(), "entry")
 		}
 	}
 	if commands == 0 {
-		return replay.Plural(o.lost(), "entry")
+		return human.Plural(o.lost(), "entry")
 	}
-	return replay.Plural(commands, "command")
+	return human.Plural(commands, "command")
 }
 
 // Title says when the outcome happens: "n1 leads" or "If n1 or n2 leads".
@@ -159,5 +158,5 @@ func (r *Recovery) PeersJSON() string {
 
 func quoteJSON(text string) []byte {
 	quoted, _ := json.Marshal(text) // strings cannot fail
-	return frames.CleanJSON(quoted)
+	return human.CleanJSON(quoted)
 }

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/testing/golden"
-	"raftscope/replay/frames"
 	"raftscope/sm/catalog"
 )
 
@@ -114,7 +114,7 @@ func peers(t *testing.T, path, text string) evidence.Peers {
 func safe(t *testing.T, text string) {
 	t.Helper()
 	for line := range strings.SplitSeq(text, "\n") {
-		if frames.Clean(line) != line {
+		if human.Clean(line) != line {
 			t.Fatalf("a line can control the terminal: %q", line)
 		}
 	}

@@ -3,7 +3,7 @@ package evidence
 import (
 	"slices"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -88,9 +88,9 @@ func (s Stretch) count() string {
 	case s.Partial && s.Commands == 0:
 		return ""
 	case s.Partial:
-		return " (at least " + replay.Plural(s.Commands, "command") + ")"
+		return " (at least " + human.Plural(s.Commands, "command") + ")"
 	case s.Commands == 0:
 		return " (no commands)"
 	}
-	return " (" + replay.Plural(s.Commands, "command") + ")"
+	return " (" + human.Plural(s.Commands, "command") + ")"
 }

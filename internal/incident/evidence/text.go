@@ -10,8 +10,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftscope/internal/human"
 	"raftscope/internal/nodename"
-	"raftscope/replay"
 )
 
 // page is plain text with sections. Sentences are wrapped, tables are not.
@@ -23,7 +23,7 @@ type page struct {
 // say writes sentences after a margin. Further lines are indented as far.
 func (p *page) say(margin, text string) {
 	indent := utf8.RuneCountInString(margin)
-	for _, line := range replay.Wrap(strings.TrimSpace(text), max(p.width-indent, 20)) {
+	for _, line := range human.Wrap(strings.TrimSpace(text), max(p.width-indent, 20)) {
 		p.WriteString(strings.TrimRight(margin+line, " ") + "\n")
 		margin = strings.Repeat(" ", indent)
 	}
@@ -184,7 +184,7 @@ func (c *Cluster) shareRows(ctx context.Context, s *Server, width int) (rows [][
 		if share.Bytes == 0 {
 			text = ""
 		}
-		rows = append(rows, []string{share.Kind, replay.Plural(share.Entries, "entry"), Bytes(share.Bytes), text})
+		rows = append(rows, []string{share.Kind, human.Plural(share.Entries, "entry"), Bytes(share.Bytes), text})
 	}
 	return rows
 }

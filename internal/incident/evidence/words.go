@@ -4,13 +4,12 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
 // show returns a text from outside so that it fits into a sentence.
-func show(text string) string { return replay.Clip(frames.Clean(text), 200) }
+func show(text string) string { return human.Clip(human.Clean(text), 200) }
 
 func names(servers []*Server) []string {
 	all := make([]string, len(servers))
@@ -21,7 +20,7 @@ func names(servers []*Server) []string {
 }
 
 // list returns "n1, n2 and n3".
-func list(servers []*Server) string { return replay.JoinAnd(names(servers)) }
+func list(servers []*Server) string { return human.JoinAnd(names(servers)) }
 
 // either returns "n1, n2 or n3".
 func either(servers []*Server) string { return strings.Replace(list(servers), " and ", " or ", 1) }
@@ -71,5 +70,5 @@ func (t Type) String() string {
 
 // cleanSentences makes sentences that quote outside texts safe to print.
 func cleanSentences(text string) string {
-	return strings.TrimSuffix(replay.Clip(frames.Clean(text), 1000), ".") + "."
+	return strings.TrimSuffix(human.Clip(human.Clean(text), 1000), ".") + "."
 }

@@ -9,8 +9,8 @@ import (
 	"io"
 	"os"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog/envelope"
-	"raftscope/replay/frames"
 )
 
 // Limits for what comes from outside.
@@ -37,7 +37,7 @@ type file struct {
 }
 
 func (r *reader) readFile(ctx context.Context, in Input) error {
-	path := frames.Clean(in.Path)
+	path := human.Clean(in.Path)
 	info, err := os.Stat(in.Path)
 	if err == nil && !info.Mode().IsRegular() { // opening a pipe can block forever
 		return fmt.Errorf("%s is not a regular file, expected a log", path)
@@ -74,7 +74,7 @@ func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 		return ctx.Err()
 	}
 	if err != nil {
-		r.note("%s cannot be read after line %d: %s.", f.Path, f.Lines, frames.Clean(err.Error()))
+		r.note("%s cannot be read after line %d: %s.", f.Path, f.Lines, human.Clean(err.Error()))
 	}
 	r.finish(f)
 	return nil
@@ -128,7 +128,7 @@ func (r *reader) readLine(f *file, raw []byte) {
 	if !ok {
 		return
 	}
-	text := frames.Clean(string(l.Message[:min(len(l.Message), maxMessage)]))
+	text := human.Clean(string(l.Message[:min(len(l.Message), maxMessage)]))
 	rec := record{Event: Event{Count: 1, Line: Line{File: f.Path, Number: f.Lines, Level: l.Level, Text: text}}}
 	if r.words.parse(text, &rec); !f.isRafts(l, rec.Kind) {
 		return

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // record is an Event whose servers have no names yet.
@@ -132,7 +132,7 @@ func cutValue(text string) (value, rest string) {
 		}
 		if value = text[1:end]; strings.Contains(value, `\`) {
 			if plain, err := strconv.Unquote(text[:end+1]); err == nil {
-				value = frames.Clean(plain)
+				value = human.Clean(plain)
 			}
 		}
 		return value, text[end+1:]

@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/nodename"
 	"raftscope/internal/testing/golden"
-	"raftscope/replay/frames"
 )
 
 // readFiles writes files into a new current folder and reads them. Names and contents alternate.
@@ -72,7 +72,7 @@ func TestCases(t *testing.T) {
 func checkStory(t testing.TB, s *Story) {
 	t.Helper()
 	for line := range strings.Lines(textOf(t, s)) {
-		if line = strings.TrimSuffix(line, "\n"); frames.Clean(line) != line {
+		if line = strings.TrimSuffix(line, "\n"); human.Clean(line) != line {
 			t.Errorf("the text has a control character: %q", line)
 		}
 	}
@@ -93,7 +93,7 @@ func checkStory(t testing.TB, s *Story) {
 		if s.Server(e.Server) == nil || e.Peer != "" && s.Server(e.Peer) == nil || e.Count < 1 || e.Until.Before(e.At) || i > 0 && e.At.Before(s.Events[i-1].At) {
 			t.Errorf("event %d is %+v", i, e)
 		}
-		if all := e.Line.Text + " " + e.Err + " " + e.Address; frames.Clean(all) != all {
+		if all := e.Line.Text + " " + e.Err + " " + e.Address; human.Clean(all) != all {
 			t.Errorf("event %d has a control character: %q", i, all)
 		}
 	}

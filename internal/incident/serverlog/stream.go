@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog/envelope"
-	"raftscope/replay/frames"
 )
 
 // stream is the lines in one file that have the same host and application.
@@ -51,7 +51,7 @@ func (r *reader) streamOf(f *file, l envelope.Line, k Kind) *stream {
 	if f.streams == nil {
 		f.streams = map[string]*stream{}
 	}
-	s := &stream{file: f, host: frames.Clean(string(host)), app: app, open: map[sameness]*record{}}
+	s := &stream{file: f, host: human.Clean(string(host)), app: app, open: map[sameness]*record{}}
 	f.streams[string(f.key)] = s
 	r.streams = append(r.streams, s)
 	return s

@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 // WriteText writes the findings with their lines, the servers and the notes. It wraps sentences at width
@@ -119,7 +119,7 @@ func wrap(b *strings.Builder, mark, text string, width int) {
 	if text == "" {
 		return
 	}
-	for _, line := range replay.Wrap(text, width-len(mark)) {
+	for _, line := range human.Wrap(text, width-len(mark)) {
 		b.WriteString(mark + line + "\n")
 		mark = strings.Repeat(" ", len(mark))
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // maxServers is how many servers a story can have. Further ones have no name.
@@ -32,7 +32,7 @@ type directory struct {
 func (r *reader) identify(logs []*server, known []Known) []*server {
 	known = slices.Clone(known)
 	for i, k := range known {
-		known[i] = Known{k.Name, frames.Clean(k.ID), frames.Clean(k.Address)}
+		known[i] = Known{k.Name, human.Clean(k.ID), human.Clean(k.Address)}
 	}
 	d := &directory{servers: logs, pairs: pairsOf(logs, known)}
 	wishes := wishedNames(logs)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -48,7 +49,7 @@ func (l *Lesson) Check(t *replay.Timeline) (grades []Grade, err error) {
 // quote lists a learner's actions.
 func quote(actions []string) string {
 	const bytesMax = 300
-	return "[" + replay.Clip(strings.Join(actions, " ; "), bytesMax) + "]"
+	return "[" + human.Clip(strings.Join(actions, " ; "), bytesMax) + "]"
 }
 
 // homework reads a run from its beginning to its end.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -119,7 +120,7 @@ func (task *Task) Par() (n int) {
 
 // Score compares the number of actions that solved the task with the author's.
 func (task *Task) Score(actions int) string {
-	score := "with " + replay.Plural(actions, "action") + "."
+	score := "with " + human.Plural(actions, "action") + "."
 	if par := task.Par(); par > 0 {
 		score += fmt.Sprintf(" The author needed %d.", par)
 	}

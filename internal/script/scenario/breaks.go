@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )
@@ -64,7 +64,7 @@ func (r *runner) stop(cmd grammar.Command) {
 	}
 	r.w.event(at, text)
 	if len(s.Also) > 0 {
-		r.w.say("also met in this instant: breakpoint %s", replay.JoinNumbers(s.Also))
+		r.w.say("also met in this instant: breakpoint %s", human.JoinNumbers(s.Also))
 	}
 	if step, ok := cmd.(grammar.Step); !ok || step.N == 0 { // a step by instants has already shown everything
 		r.rest(next, at)
@@ -111,9 +111,9 @@ func printBreaks(w io.Writer, all []breaks.State) {
 		fmt.Fprintln(w, "no breakpoints")
 	}
 	for _, b := range all {
-		about := []string{"met " + replay.Plural(b.Hits, "time")}
+		about := []string{"met " + human.Plural(b.Hits, "time")}
 		if b.Ignore > 0 {
-			about = append(about, "ignores the next "+replay.Plural(b.Ignore, "hit"))
+			about = append(about, "ignores the next "+human.Plural(b.Ignore, "hit"))
 		}
 		if b.Once {
 			about = append(about, "once")

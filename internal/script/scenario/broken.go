@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/frames"
 )
 
 // tellBroken prints the violations up to a moment that are not printed yet.
@@ -16,7 +16,7 @@ func (r *runner) tellBroken(v replay.View) {
 		return
 	}
 	for _, b := range v.BrokenRules()[r.toldBroken:] {
-		r.w.printf("! %s  %s\n", replay.Seconds(b.At), frames.Clean(b.String()))
+		r.w.printf("! %s  %s\n", human.Seconds(b.At), human.Clean(b.String()))
 		r.toldBroken++
 	}
 }
@@ -47,10 +47,10 @@ func brokenText(v Verdict) string {
 	case v.Broken == 0:
 		return ""
 	case v.Violations == 0:
-		return fmt.Sprintf(", %s as expected", replay.Plural(expected, "violation"))
+		return fmt.Sprintf(", %s as expected", human.Plural(expected, "violation"))
 	case expected == 0:
-		return ", " + strings.ToUpper(replay.Plural(v.Violations, "violation"))
+		return ", " + strings.ToUpper(human.Plural(v.Violations, "violation"))
 	default:
-		return fmt.Sprintf(", %s besides %d that were expected", strings.ToUpper(replay.Plural(v.Violations, "violation")), expected)
+		return fmt.Sprintf(", %s besides %d that were expected", strings.ToUpper(human.Plural(v.Violations, "violation")), expected)
 	}
 }

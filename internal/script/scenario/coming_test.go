@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
@@ -58,14 +59,14 @@ func comingStory(t *testing.T, tl *replay.Timeline) string {
 	for at, ok := tl.NextVisible(0, 1); ok; {
 		v := tl.At(at)
 		next, before = narrate.Coming(v, 4, before[:0]), next
-		fmt.Fprintln(&b, replay.Seconds(v.Now()))
+		fmt.Fprintln(&b, human.Seconds(v.Now()))
 		for _, n := range next {
 			if slices.Contains(before, n) {
 				continue
 			}
 			when := ""
 			if n.At != 0 {
-				when = replay.Plus(n.At - v.Now())
+				when = human.Plus(n.At - v.Now())
 			}
 			fmt.Fprintf(&b, "%12s  %s\n", when, n.Text)
 		}
@@ -73,7 +74,7 @@ func comingStory(t *testing.T, tl *replay.Timeline) string {
 			continue
 		}
 		if late := tl.At(at).Now() - next[0].At; late > sendTime {
-			t.Errorf("%s: %q comes %s late", replay.Seconds(v.Now()), next[0].Text, replay.Duration(late))
+			t.Errorf("%s: %q comes %s late", human.Seconds(v.Now()), next[0].Text, human.Exact(late))
 		}
 	}
 	return b.String()

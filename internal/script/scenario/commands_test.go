@@ -14,6 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -80,7 +81,7 @@ func playStory(t *testing.T, cluster string, text []string, pause time.Duration)
 	tl := s.Timeline()
 	for _, v := range tl.BrokenRules() {
 		if !slices.Contains(known, v.Rule) {
-			t.Errorf("at %s %s", replay.Seconds(v.At), v)
+			t.Errorf("at %s %s", human.Seconds(v.At), v)
 		}
 	}
 	if held := tl.View().Held(); len(held) > 0 {

@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
@@ -85,7 +86,7 @@ func checkSentences(t *testing.T, tl *replay.Timeline) {
 		}
 		for part := range narrate.Parts(tl, from, to) {
 			text := narrate.Instant(tl, part.From, part.To)
-			at := replay.Seconds(tl.Event(part.From).At)
+			at := human.Seconds(tl.Event(part.From).At)
 			switch {
 			case text == "" && visible(tl, part):
 				t.Errorf("%s: nothing is told of %s", at, tl.Describe(part.From, false))

@@ -8,8 +8,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
-	"raftscope/replay/frames"
 )
 
 // FromFiles returns a cluster with a node for each server, and the commands that start it from copies of
@@ -64,7 +64,7 @@ func FromFiles(c *evidence.Cluster, keep []string) (grammar.Cluster, []grammar.C
 		if len(keep) > 0 && slices.Contains(chosen, s) {
 			return cluster, nil, refused
 		}
-		all = append(all, grammar.Note{Text: frames.Clean(fmt.Sprintf("%s stays down, and is empty here: %v", s.Name, err))})
+		all = append(all, grammar.Note{Text: human.Clean(fmt.Sprintf("%s stays down, and is empty here: %v", s.Name, err))})
 	}
 	if len(start) == 0 {
 		return cluster, nil, refused

@@ -10,6 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -101,7 +102,7 @@ func printEvents(w io.Writer, t *replay.Timeline, opt grammar.PrintOptions, show
 		if opt.JSON {
 			err = enc.Encode(t.EventJSON(i, opt.Real))
 		} else {
-			_, err = fmt.Fprintf(w, "%s  %s\n", replay.Seconds(e.At), t.Describe(i, opt.Real))
+			_, err = fmt.Fprintf(w, "%s  %s\n", human.Seconds(e.At), t.Describe(i, opt.Real))
 		}
 		if err != nil {
 			return err

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -64,7 +65,7 @@ func happened(t *replay.Timeline) string {
 	var b strings.Builder
 	for i := range t.Events() {
 		if e := t.Event(i); e.Type != sm.Command {
-			b.WriteString(replay.Seconds(e.At) + " " + t.Describe(i, false) + "\n")
+			b.WriteString(human.Seconds(e.At) + " " + t.Describe(i, false) + "\n")
 		}
 	}
 	return b.String()

@@ -16,10 +16,10 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/memory"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 )
 
@@ -73,7 +73,7 @@ type PlaceError struct {
 
 // Error returns "FILE:LINE:COLUMN: what is wrong".
 func (e *PlaceError) Error() string {
-	return frames.Clean(fmt.Sprintf("%s:%d:%d: %s", e.File, e.Pos.Line, e.Pos.Column, e.Err))
+	return human.Clean(fmt.Sprintf("%s:%d:%d: %s", e.File, e.Pos.Line, e.Pos.Column, e.Err))
 }
 
 func (e *PlaceError) Unwrap() error { return e.Err }
@@ -315,7 +315,7 @@ func (t *transcript) printf(format string, args ...any) {
 
 // line repeats a line of the scenario. Commands get a prompt.
 func (t *transcript) line(l grammar.Line) {
-	text := frames.Clean(strings.TrimRight(l.Text, " \t"))
+	text := human.Clean(strings.TrimRight(l.Text, " \t"))
 	if len(l.Commands) > 0 {
 		text = "> " + text
 	}
@@ -327,17 +327,17 @@ const indent = "  "
 
 // say writes one line without control characters.
 func (t *transcript) say(format string, args ...any) {
-	t.printf("%s%s\n", indent, frames.Clean(fmt.Sprintf(format, args...)))
+	t.printf("%s%s\n", indent, human.Clean(fmt.Sprintf(format, args...)))
 }
 
-func (t *transcript) event(at sm.Time, text string) { t.say("%s  %s", replay.Seconds(at), text) }
+func (t *transcript) event(at sm.Time, text string) { t.say("%s  %s", human.Seconds(at), text) }
 
-func (t *transcript) at(now sm.Time) { t.say("%s  now", replay.Seconds(now)) }
+func (t *transcript) at(now sm.Time) { t.say("%s  now", human.Seconds(now)) }
 
 // history prints whether the client calls are linearizable.
 func (t *transcript) history(v history.Verdict) {
 	for _, line := range v.Lines() {
-		t.printf("= %s\n", frames.Clean(line))
+		t.printf("= %s\n", human.Clean(line))
 	}
 }
 
@@ -347,11 +347,11 @@ func (t *transcript) stopped(err error) {
 		t.printf("= interrupted\n")
 		return
 	}
-	t.printf("= stopped: %s\n", frames.Clean(err.Error()))
+	t.printf("= stopped: %s\n", human.Clean(err.Error()))
 }
 
 // summary writes a line above the verdict.
-func (t *transcript) summary(text string) { t.printf("= %s\n", frames.Clean(text)) }
+func (t *transcript) summary(text string) { t.printf("= %s\n", human.Clean(text)) }
 
 // end ends the transcript with the verdict.
 func (t *transcript) end(v Verdict) {

@@ -8,7 +8,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // check is an expectation, or a command that stopped a run. A run that stopped earlier is in
@@ -147,7 +147,7 @@ func commandAt(f *grammar.File, pos grammar.Pos) grammar.Command {
 func (c *check) text() string {
 	text := fmt.Sprintf("line %d: %s", c.cmd.Position().Line, c.cmd)
 	if c.why != nil {
-		text += " (" + frames.Clean(c.why.Error()) + ")"
+		text += " (" + human.Clean(c.why.Error()) + ")"
 	}
 	return text
 }

@@ -13,6 +13,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/script/share"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
@@ -94,7 +95,7 @@ func saved(t *testing.T, j *engine.Journal, marks []Mark, opt engine.SessionOpti
 	var want strings.Builder
 	for i := range j.Past().Events() {
 		if tl := j.Past().Timeline(); tl.Event(i).Type != sm.Command {
-			want.WriteString(replay.Seconds(tl.Event(i).At) + " " + tl.Describe(i, false) + "\n")
+			want.WriteString(human.Seconds(tl.Event(i).At) + " " + tl.Describe(i, false) + "\n")
 		}
 	}
 	if got := happened(v.Kept); got != want.String() {

@@ -11,7 +11,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 // trial is the result of a scenario with another cluster.
@@ -35,7 +35,7 @@ func try(ctx context.Context, f grammar.File, c grammar.Cluster) trial {
 	case err != nil && (errors.Is(err, engine.ErrHost) || !errors.As(err, &t.stopped)):
 		t.err = err
 	case err == nil && v.Violations > 0:
-		t.broken = "it has " + replay.Plural(v.Violations, "unexpected violation")
+		t.broken = "it has " + human.Plural(v.Violations, "unexpected violation")
 	case err == nil && !v.OK():
 		t.broken = "its history is not linearizable"
 	}

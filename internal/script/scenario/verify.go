@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -51,7 +52,7 @@ func difference(a, b *replay.Timeline) string {
 		if i >= t.Events() {
 			return "the end"
 		}
-		return strings.TrimSpace(replay.Seconds(t.Event(i).At)) + " " + t.Describe(i, false)
+		return strings.TrimSpace(human.Seconds(t.Event(i).At)) + " " + t.Describe(i, false)
 	}
 	return fmt.Sprintf("event %d: %s, instead of %s", i+1, in(b), in(a))
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"raftscope/engine"
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 // Line returns the line for a journal. It runs the journal, because a run does not say which commands
@@ -15,7 +15,7 @@ import (
 func Line(ctx context.Context, j *engine.Journal, opt engine.SessionOptions) (string, error) {
 	past := j.Past()
 	if files := j.Files(); len(files) > 0 {
-		return "", fmt.Errorf("the run reads the file %s, which does not fit into a line. Send the recording instead", replay.Clip(files[0], 200))
+		return "", fmt.Errorf("the run reads the file %s, which does not fit into a line. Send the recording instead", human.Clip(files[0], 200))
 	}
 	if past.Events() > eventsMax {
 		return "", fmt.Errorf("the run has more than %d events, too many for a line. Send the recording instead", eventsMax)

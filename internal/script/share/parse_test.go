@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // kept are lines that people may have in their chats. They must always mean the same. Never update them.
@@ -47,7 +47,7 @@ func withText(text string) string { return packed{text: text}.word() }
 // checkError checks that an error is one short line that is safe to print.
 func checkError(t *testing.T, err error) {
 	t.Helper()
-	if text := err.Error(); text != frames.Clean(text) || len([]rune(text)) > 800 {
+	if text := err.Error(); text != human.Clean(text) || len([]rune(text)) > 800 {
 		t.Errorf("the error is %q", text)
 	}
 }
@@ -125,7 +125,7 @@ func checkLine(t *testing.T, line string) {
 		}
 	}
 	for _, line := range s.Commands() {
-		if line != frames.Clean(line) {
+		if line != human.Clean(line) {
 			t.Errorf("shows %q", line)
 		}
 	}

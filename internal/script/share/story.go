@@ -9,8 +9,7 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -87,7 +86,7 @@ func Parse(word string) (*Story, error) {
 	first, rest, _ := strings.Cut(p.text, "\n")
 	cluster, ok := grammar.Recorded(first).(grammar.Cluster)
 	if !ok || cluster.Wall {
-		return nil, fmt.Errorf("the shared line begins with the command %q, expected a cluster that this version knows", replay.Clip(first, 60))
+		return nil, fmt.Errorf("the shared line begins with the command %q, expected a cluster that this version knows", human.Clip(first, 60))
 	}
 	s := &Story{Cluster: cluster, events: int(p.events), digest: p.digest}
 	parser := grammar.Parser{Nodes: cluster.NodeNames(), Kinds: grammar.Kinds()}
@@ -96,7 +95,7 @@ func Parse(word string) (*Story, error) {
 		line = strings.TrimSuffix(line, "\n")
 		c, err := parseCommand(parser, line)
 		if err != nil {
-			return nil, fmt.Errorf("the shared line has the command %q: %w", replay.Clip(line, 60), err)
+			return nil, fmt.Errorf("the shared line has the command %q: %w", human.Clip(line, 60), err)
 		}
 		if all += c.times; all > grammar.CommandsMax {
 			return nil, fmt.Errorf("the shared line has more than %d commands", grammar.CommandsMax)
@@ -131,7 +130,7 @@ func parseCommand(parser grammar.Parser, line string) (command, error) {
 	var wrong *grammar.Error
 	switch {
 	case errors.As(err, &wrong):
-		return c, errors.New(replay.Clip(frames.Clean(wrong.Message()), 120))
+		return c, errors.New(human.Clip(human.Clean(wrong.Message()), 120))
 	case len(all) != 1:
 		return c, errors.New("expected exactly one command")
 	case len(grammar.FilesRead(all)) > 0:
@@ -151,7 +150,7 @@ func (s *Story) Commands() (lines []string) {
 		if step, ok := c.Command.(grammar.Step); ok && step.N == 1 && c.cut == (cut{}) {
 			c.Command, c.times = grammar.Step{N: c.times}, 1
 		}
-		line := frames.Clean(c.String())
+		line := human.Clean(c.String())
 		if c.cut != (cut{}) {
 			line += fmt.Sprintf(" (interrupted after %s)", grammar.FormatDuration(time.Duration(c.cut.after).Round(time.Microsecond)))
 		}

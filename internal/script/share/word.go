@@ -12,7 +12,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 // Prefix begins each line of this version.
@@ -103,7 +103,7 @@ func unseal(word string) (body []byte, err error) {
 	text, ours := strings.CutPrefix(word, Prefix)
 	switch version := anyVersion.FindString(word); {
 	case version == "":
-		return nil, fmt.Errorf("got %q, expected a shared line that begins with %q", replay.Clip(word, 20), Prefix)
+		return nil, fmt.Errorf("got %q, expected a shared line that begins with %q", human.Clip(word, 20), Prefix)
 	case !ours:
 		return nil, fmt.Errorf("the shared line begins with %q, expected %q. Open it with the version of raftscope that made it", version, Prefix)
 	case len(word) > lineMax:

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/wire"
 	"raftscope/replay/frames"
@@ -72,7 +73,7 @@ func (f *file) fail(err error) error {
 	if named, ok := errors.AsType[*fs.PathError](err); ok {
 		err = named.Err
 	}
-	return fmt.Errorf("open recording %s: %w", frames.Clean(f.path), err)
+	return fmt.Errorf("open recording %s: %w", human.Clean(f.path), err)
 }
 
 func openRegular(path string) (*os.File, fs.FileInfo, error) {
@@ -200,7 +201,7 @@ func (r *reader) batch(e *entry) (*calls.Batch, error) {
 	if err != nil {
 		return nil, e.file.fail(err)
 	}
-	return calls.Decode(h, payload, frames.Clean)
+	return calls.Decode(h, payload, human.Clean)
 }
 
 func isBad(err error) bool {

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/nodename"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/wire"
@@ -35,7 +36,7 @@ func wantError(t *testing.T, want string, paths ...string) {
 		r.Close()
 		t.Fatalf("no error, want %q", want)
 	}
-	if got := err.Error(); !strings.Contains(got, want) || frames.Clean(got) != got {
+	if got := err.Error(); !strings.Contains(got, want) || human.Clean(got) != got {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/wire"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 )
 
@@ -31,7 +31,7 @@ func readAll(t *testing.T, path string, data []byte) {
 	}
 	r, err := Open(t.Context(), []string{path}, Options{})
 	if err != nil {
-		if frames.Clean(err.Error()) != err.Error() {
+		if human.Clean(err.Error()) != err.Error() {
 			t.Fatalf("%q", err)
 		}
 		return

@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/servers/calls"
-	"raftscope/replay/frames"
 )
 
 // Options are the options of Open.
@@ -143,7 +143,7 @@ func (r *Run) Servers() (servers []Server) {
 
 // Node returns the name in the run for a server's ID or address. It is a valid name, see package nodename.
 func (r *Run) Node(id calls.ServerID) string {
-	id = calls.ServerID(frames.Clean(string(id)))
+	id = calls.ServerID(human.Clean(string(id)))
 	if s := r.roster.find(id, true); s != nil {
 		return s.Node
 	}

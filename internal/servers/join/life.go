@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/servers/calls"
 	"raftscope/replay/frames"
 )
@@ -92,7 +93,7 @@ func (l *life) takeFound() []entry {
 func (l *life) first() *entry { return &l.batches[0] }
 func (l *life) last() *entry  { return &l.batches[len(l.batches)-1] }
 
-func (l *life) path() string { return frames.Clean(l.first().file.path) }
+func (l *life) path() string { return human.Clean(l.first().file.path) }
 
 // begin and end return the times of the life's first and last step on the axis.
 func (l *life) begin() time.Duration { return l.clock.at(l.first().at) }

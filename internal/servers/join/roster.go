@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"raftscope/internal/human"
 	"raftscope/internal/nodename"
 	"raftscope/internal/servers/calls"
 	"raftscope/replay"
@@ -51,8 +52,8 @@ func (r *roster) recorded(head calls.Server) (*server, error) {
 func (r *roster) addFile(s *server, path string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if n := len(s.Files); n == 0 || s.Files[n-1] != frames.Clean(path) && !slices.Contains(s.Files, frames.Clean(path)) {
-		s.Files = append(s.Files, frames.Clean(path))
+	if n := len(s.Files); n == 0 || s.Files[n-1] != human.Clean(path) && !slices.Contains(s.Files, human.Clean(path)) {
+		s.Files = append(s.Files, human.Clean(path))
 	}
 }
 

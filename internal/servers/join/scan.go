@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/wire"
 	"raftscope/replay/frames"
@@ -101,7 +102,7 @@ func (r *Run) scanAt(f *file, at int64) (h wire.FrameHeader, length int64, err e
 	if h.Kind != wire.FrameCalls { // a later version may add other frames
 		return h, length, nil
 	}
-	b, err := calls.DecodeHead(h, payload, frames.Clean)
+	b, err := calls.DecodeHead(h, payload, human.Clean)
 	if err != nil {
 		return h, 0, err
 	}

@@ -10,7 +10,7 @@ import (
 // Step is one thing that happened on one server.
 //
 // Steps come in an order that could have happened: times never fall, the steps of a server keep their order, a Receive comes after
-// its Send, and the receiver's Answer comes before the sender's. Texts from the files are cleaned with frames.Clean.
+// its Send, and the receiver's Answer comes before the sender's. Texts from the files are cleaned with human.Clean.
 type Step struct {
 	At      sm.Time // since the run began, on the clock of the run
 	Stretch *Stretch

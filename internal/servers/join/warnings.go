@@ -5,8 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 const (
@@ -22,7 +21,7 @@ func (r *Run) warn() {
 		all = append(all, "The files also have an earlier cluster, which is left out. It ran until "+date(r.replaced).Format(time.DateTime)+" UTC.")
 	}
 	for _, path := range r.options.Ignored {
-		all = append(all, frames.Clean(path)+" is not a recording, so it is left out.")
+		all = append(all, human.Clean(path)+" is not a recording, so it is left out.")
 	}
 	for _, f := range r.files {
 		all = append(all, f.warnings(r.options.Follow)...)
@@ -37,9 +36,9 @@ func (r *Run) warn() {
 }
 
 func (f *file) warnings(grows bool) []string {
-	switch path := frames.Clean(f.path); {
+	switch path := human.Clean(f.path); {
 	case f.damaged > 0:
-		return []string{fmt.Sprintf("%s is damaged in %s, first at byte %d.", path, replay.Plural(f.damaged, "place"), f.first)}
+		return []string{fmt.Sprintf("%s is damaged in %s, first at byte %d.", path, human.Plural(f.damaged, "place"), f.first)}
 	case grows:
 	case f.scanned < f.info.Size():
 		return []string{fmt.Sprintf("%s is incomplete or damaged after byte %d of %d.", path, f.scanned, f.info.Size())}

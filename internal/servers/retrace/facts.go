@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/servers/join"
-	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -79,7 +79,7 @@ func (f *serverFacts) update(s join.Server) {
 	text(catalog.AttrAddress, s.Address, was.Address)
 	for _, path := range s.Files {
 		if !slices.Contains(was.Files, path) {
-			m.AttrText(catalog.AttrFile, frames.Clean(path))
+			m.AttrText(catalog.AttrFile, human.Clean(path))
 		}
 	}
 	text(catalog.AttrClockOf, s.ClockOf, was.ClockOf)

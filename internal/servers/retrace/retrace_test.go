@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/internal/human"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/retrace"
@@ -141,7 +142,7 @@ func TestStory(t *testing.T) {
 	var got strings.Builder
 	for i := range run.Events() {
 		if e := run.Event(i); e.Node != "" {
-			got.WriteString(replay.Seconds(e.At) + "  " + run.Describe(i, false) + "\n")
+			got.WriteString(human.Seconds(e.At) + "  " + run.Describe(i, false) + "\n")
 		}
 	}
 	golden.Same(t, "testdata/story.golden", got.String())

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
-	"raftscope/replay"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -133,7 +133,7 @@ func (d *List) total() string {
 			done++
 		}
 	}
-	return fmt.Sprintf("%d of %s done", done, replay.Plural(len(d.results), "lesson"))
+	return fmt.Sprintf("%d of %s done", done, human.Plural(len(d.results), "lesson"))
 }
 
 const (

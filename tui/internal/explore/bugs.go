@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
-	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -25,11 +25,11 @@ func headline(p search.Progress) string {
 	}
 	switch known := len(p.Found) - fresh; {
 	case fresh > 0 && known > 0:
-		return replay.Plural(fresh, "new violation") + " and " + replay.Plural(known, "known bug") + in
+		return human.Plural(fresh, "new violation") + " and " + human.Plural(known, "known bug") + in
 	case fresh > 0:
-		return replay.Plural(fresh, "new violation") + in
+		return human.Plural(fresh, "new violation") + in
 	case known > 0:
-		return "Nothing new, and " + replay.Plural(known, "known bug") + in
+		return "Nothing new, and " + human.Plural(known, "known bug") + in
 	case p.Clusters == 0:
 		return "The first clusters are running."
 	}

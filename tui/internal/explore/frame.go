@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
-	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -70,9 +70,9 @@ func drawHeader(c grid.Canvas, p search.Progress) {
 			shrinking++
 		}
 	}
-	jobs := replay.Plural(exploring, "job") + " exploring"
+	jobs := human.Plural(exploring, "job") + " exploring"
 	if exploring == 0 && shrinking > 0 {
-		jobs = replay.Plural(shrinking, "job") + " shrinking"
+		jobs = human.Plural(shrinking, "job") + " shrinking"
 	} else if shrinking > 0 {
 		jobs += fmt.Sprintf(", %d shrinking", shrinking)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
@@ -60,7 +61,7 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 		add(label, grammar.Release{Machine: h.Machine.Ref()}, b.released(b.Of(h.Machine)))
 	}
 	for _, r := range b.rules {
-		add(grid.Clean(replay.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The rule ends, and what it holds continues.")
+		add(grid.Clean(human.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The rule ends, and what it holds continues.")
 	}
 	if len(b.rules) > 0 {
 		clear = append(clear, grammar.Clear{All: true}.String())

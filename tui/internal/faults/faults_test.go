@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -116,7 +117,7 @@ func TestMenusTellTheTruth(t *testing.T) {
 				continue // the race detector makes each run different, so a request may already have arrived
 			}
 			if err != nil && !isStopping(err) {
-				t.Fatalf("seed %d, at %s, after %d: %q: %v", seed+1, replay.Seconds(v.Now()), i, it.Command, err)
+				t.Fatalf("seed %d, at %s, after %d: %q: %v", seed+1, human.Seconds(v.Now()), i, it.Command, err)
 			}
 			err = s.Do(parsed(t, "step")[0])
 			if d := s.Death(); d != nil {
@@ -182,7 +183,7 @@ func checkRefused(t *testing.T, s *engine.Session, items []dialog.Item, stopped 
 			continue
 		}
 		if err := s.Do(parsed(t, it.Command)[0]); !errors.As(err, new(*engine.CommandError)) {
-			t.Fatalf("at %s, %q is impossible (%s), but the cluster does it: %v", replay.Seconds(s.Timeline().View().Now()), it.Command, it.Refused, err)
+			t.Fatalf("at %s, %q is impossible (%s), but the cluster does it: %v", human.Seconds(s.Timeline().View().Now()), it.Command, it.Refused, err)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
@@ -16,7 +17,7 @@ import (
 func (b *builder) operation(m, selected replay.MachineView) []dialog.Page {
 	title, about := b.called(m)
 	if catalog.IsCall(selected.Kind().Model()) {
-		about = grid.Clean(replay.Clip(selected.Label(), 40)) + " is waiting for it"
+		about = grid.Clean(human.Clip(selected.Label(), 40)) + " is waiting for it"
 	}
 	if catalog.IsMessage(selected.Kind().Model()) && selected.ID() != m.ID() {
 		about = "the message has arrived, and is waiting for this"

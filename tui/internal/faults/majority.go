@@ -3,7 +3,7 @@ package faults
 import (
 	"slices"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 // without says whether a majority is left once a node no longer takes part. If not, it says
@@ -48,7 +48,7 @@ func (b *builder) without(node string, also missing) string {
 	if len(why) == 0 {
 		return "No majority is left."
 	}
-	return replay.JoinAnd(why) + ", so no majority is left."
+	return human.JoinAnd(why) + ", so no majority is left."
 }
 
 // missing is why a node does not take part.

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
@@ -110,7 +111,7 @@ func (b *builder) names(nodes []string) string {
 	for i, n := range nodes {
 		all[i] = b.name(n)
 	}
-	return replay.JoinAnd(all)
+	return human.JoinAnd(all)
 }
 
 // item returns a choice that runs a command.

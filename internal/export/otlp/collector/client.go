@@ -15,7 +15,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"raftscope/internal/export/otlp"
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 const (
@@ -96,7 +96,7 @@ func (c *Client) Send(ctx context.Context, batch otlp.Batch) error {
 		case failed.retryAfter > patience:
 			return fmt.Errorf("%w, and asks to wait %s", failed, failed.retryAfter.Round(time.Second))
 		case attempt == attemptsMax || pause > time.Until(deadline):
-			return fmt.Errorf("%w, after %s", failed, replay.Plural(attempt, "attempt"))
+			return fmt.Errorf("%w, after %s", failed, human.Plural(attempt, "attempt"))
 		}
 		select {
 		case <-ctx.Done():

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"raftscope/replay"
+	"raftscope/internal/human"
 )
 
 // Receipt says what the collector has confirmed.
@@ -16,7 +16,7 @@ type Receipt struct {
 
 // String returns a sentence without its period, like "Delivered 12 spans".
 func (r Receipt) String() string {
-	delivered := "Delivered " + replay.Plural(r.Delivered, "span")
+	delivered := "Delivered " + human.Plural(r.Delivered, "span")
 	if r.Rejected == 0 {
 		return delivered
 	}

@@ -11,8 +11,7 @@ import (
 	"strings"
 	"unicode"
 
-	"raftscope/replay"
-	"raftscope/replay/frames"
+	"raftscope/internal/human"
 )
 
 // usualPath is where OTLP/HTTP takes spans.
@@ -90,9 +89,9 @@ func secretsOf(u *url.URL, headers http.Header) secrets {
 // quote makes a text from the collector safe to print: one short line without secrets.
 func (all secrets) quote(s string) string {
 	const quoteMax = 200
-	s = frames.Clean(s)
+	s = human.Clean(s)
 	for _, secret := range all {
 		s = strings.ReplaceAll(s, secret, "***")
 	}
-	return replay.Clip(strings.TrimSpace(s), quoteMax)
+	return human.Clip(strings.TrimSpace(s), quoteMax)
 }

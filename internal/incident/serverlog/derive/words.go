@@ -4,9 +4,8 @@ import (
 	"cmp"
 	"strconv"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog"
-	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -70,7 +69,7 @@ func electionWords(e *serverlog.Event) string {
 	case serverlog.AskedForVote:
 		return "asks " + peer + " for its " + vote + term(" for", e.Term)
 	case serverlog.VotesNeeded:
-		return "needs " + replay.Plural(e.Tally, "vote")
+		return "needs " + human.Plural(e.Tally, "vote")
 	case serverlog.GotVote:
 		if e.Peer == e.Server {
 			return "counts its own " + vote
@@ -146,9 +145,9 @@ func replicationWords(e *serverlog.Event) string {
 			return "has no answer from " + peer
 		}
 		if e.Count > 1 { // Silence is the longest of these lines
-			return "has no answer from " + peer + " for up to " + latency.Duration(sm.Time(e.Silence))
+			return "has no answer from " + peer + " for up to " + human.Duration(sm.Time(e.Silence))
 		}
-		return "has had no answer from " + peer + " for " + latency.Duration(sm.Time(e.Silence))
+		return "has had no answer from " + peer + " for " + human.Duration(sm.Time(e.Silence))
 	case serverlog.RequestFailed:
 		return "fails to send " + cmp.Or(requests[e.Reason], "a request") + " to " + peer + after(": ", e.Err)
 	case serverlog.PeerNewerTerm:
@@ -220,7 +219,7 @@ func plural(n int, thing string) string {
 	if n <= 0 {
 		return ""
 	}
-	return replay.Plural(n, thing)
+	return human.Plural(n, thing)
 }
 
 func term(preposition string, n uint64) string { return after(preposition+" term ", count(n)) }
@@ -246,5 +245,5 @@ func members(prefix string, all []serverlog.Member) string {
 	if len(all) == 0 {
 		return ""
 	}
-	return prefix + " " + replay.Plural(voters, "voter") + after(" and ", plural(len(all)-voters, "non-voter"))
+	return prefix + " " + human.Plural(voters, "voter") + after(" and ", plural(len(all)-voters, "non-voter"))
 }

@@ -1,6 +1,7 @@
 package entries
 
 import (
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -31,5 +32,5 @@ const copyMax = 4096
 
 // Copy returns an entry as text: "n1 2/5 set x=1 stored".
 func Copy(e replay.MachineView) string {
-	return grid.Clean(e.Node()) + " " + e.Subject() + " " + grid.Clean(replay.Clip(e.Label(), copyMax)) + " " + grid.Clean(e.StateName())
+	return grid.Clean(e.Node()) + " " + e.Subject() + " " + grid.Clean(human.Clip(e.Label(), copyMax)) + " " + grid.Clean(e.StateName())
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"raftscope/internal/explain/narrate"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -35,7 +35,7 @@ func matches(l *list) string {
 	if text, ok := f.Cond.(cond.Says); ok {
 		one, many, what = "contains", "contain", `"`+text.Text+`"`
 	}
-	what = grid.Clean(replay.Clip(what, filterMax))
+	what = grid.Clean(human.Clip(what, filterMax))
 	switch n, _ := l.index.Count(); {
 	case !l.index.Done():
 		return fmt.Sprintf("%s events %s %s so far.", pane.Count(n), many, what)
@@ -59,14 +59,14 @@ func (p *Events) sentence() string {
 		return ""
 	}
 	e := l.t.Event(l.at)
-	text := grid.Clean(replay.Clip(e.Text, sentenceMax))
+	text := grid.Clean(human.Clip(e.Text, sentenceMax))
 	switch m := l.t.Machine(e.Machine); {
 	case m != nil && e.Type != sm.Log:
 		return narrate.HeadlineOf(l.t.At(l.t.EndOfInstant(l.at)), m).Text
 	case e.Type == sm.Command:
 		return `The command "` + text + `" began.`
 	case e.Type == sm.Log:
-		return grid.Clean(replay.Clip(e.Node, nodeMax)) + ` logged "` + text + `".`
+		return grid.Clean(human.Clip(e.Node, nodeMax)) + ` logged "` + text + `".`
 	default:
 		return text
 	}

@@ -3,7 +3,7 @@
 package explain
 
 import (
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -104,7 +104,7 @@ func (p *page) write() {
 		m := p.s.View.Timeline().Machine(p.s.Selected)
 		p.pair(theme.Strong, "not yet", theme.Soft, m.Name())
 		p.gap()
-		p.text(theme.Ink, "This begins at "+latency.Duration(m.Born())+".")
+		p.text(theme.Ink, "This begins at "+human.Duration(m.Born())+".")
 	}
 	if m.Known() {
 		p.states(m)

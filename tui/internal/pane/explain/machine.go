@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -61,11 +62,11 @@ func stateDoc(m replay.MachineView) string {
 }
 
 // unitOf returns the unit that the tree has too: milliseconds below 10 s.
-func unitOf(took sm.Time) latency.Unit {
+func unitOf(took sm.Time) human.Unit {
 	if took < 10e9 {
-		return latency.UnitOf(1e6)
+		return human.UnitOf(1e6)
 	}
-	return latency.UnitOf(took)
+	return human.UnitOf(took)
 }
 
 // states lists when the machine entered each state, and what the last one means.
@@ -108,7 +109,7 @@ func (p *page) fields(m replay.MachineView) {
 	for _, a := range attrs[:min(len(attrs), listMax)] {
 		value := a.String()
 		if !a.IsText && catalog.IsTime(a.Key) {
-			value = latency.Duration(sm.Time(a.Num))
+			value = human.Duration(sm.Time(a.Num))
 		}
 		p.pair(theme.Soft, a.Key, theme.Ink, value)
 	}

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -77,4 +78,4 @@ func (p *page) text(style grid.Style, text string) {
 // textMax is the largest number of characters of one text.
 const textMax = 5000
 
-func (p *page) clean(text string) string { return grid.Clean(p.s.Alias.In(replay.Clip(text, textMax))) }
+func (p *page) clean(text string) string { return grid.Clean(p.s.Alias.In(human.Clip(text, textMax))) }

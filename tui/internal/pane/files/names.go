@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
-	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 )
 
@@ -27,7 +27,7 @@ func shortNames(all []string) []string {
 			if runes := []rune(name); from > 0 && len(runes) > nameShort {
 				name = string(grid.Ellipsis) + string(runes[min(from, len(runes)-nameShort+1):])
 			}
-			return replay.Clip(name, nameShort)
+			return human.Clip(name, nameShort)
 		})
 	}
 	for from := 0; from < min(longest, cellMax); from += nameShort / 2 {

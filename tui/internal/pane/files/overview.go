@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
-	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -66,7 +66,7 @@ func (p *View) findings(head []line, all []evidence.Finding) section {
 // unused returns a section with the files that play no part.
 func (p *View) unused() section {
 	all := p.cluster.Unused
-	return section{title("other files", replay.Plural(len(all), "path")), len(all), func(i int) item {
+	return section{title("other files", human.Plural(len(all), "path")), len(all), func(i int) item {
 		text := grid.Clean(all[i].Path) + ": " + grid.Clean(all[i].What)
 		return item{lines: prose(margin, p.w, theme.Ink, text), copy: func() string { return text }}
 	}}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
-	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -140,7 +140,7 @@ func (p *View) versions(r *evidence.Range) (all []string) {
 		}
 	}
 	if len(compacted) > 0 {
-		all = append(all, "The first ones are in a snapshot. The log begins "+replay.JoinAnd(compacted)+".")
+		all = append(all, "The first ones are in a snapshot. The log begins "+human.JoinAnd(compacted)+".")
 	}
 	return all
 }
@@ -166,5 +166,5 @@ func (p *View) holders(v evidence.Version) string {
 			names = append(names, s.Name)
 		}
 	}
-	return replay.JoinAnd(names)
+	return human.JoinAnd(names)
 }

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
-	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -146,7 +146,7 @@ func (p *View) better(all []evidence.Choice) section {
 			p.predict(keep)
 			p.page().move(0)
 		}
-		return item{lines: prose(margin+2, p.w, theme.Ink, "Keep only "+replay.JoinAnd(keep)+". "+all[i].Why), open: choose, opens: "choose it"}
+		return item{lines: prose(margin+2, p.w, theme.Ink, "Keep only "+human.JoinAnd(keep)+". "+all[i].Why), open: choose, opens: "choose it"}
 	}}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/compare"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -150,7 +151,7 @@ func (p *View) drawWords(c grid.Canvas, y int, word func(*compare.Node) string) 
 	}
 	if !fit {
 		for i, w := range words {
-			words[i] = replay.JoinAnd(names[w]) + " " + w
+			words[i] = human.JoinAnd(names[w]) + " " + w
 		}
 		w, _ := c.Size()
 		c.Cut(lay.cells+1, y, w-lay.cells-1, theme.Ink, strings.Join(words, ", "))

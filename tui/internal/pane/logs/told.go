@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -105,6 +106,6 @@ func told(v replay.View, e replay.MachineView) string {
 	case "ok":
 		return o.Told
 	default:
-		return "error, " + grid.Clean(strings.TrimSuffix(replay.Clip(o.Told, 100), " while committing log"))
+		return "error, " + grid.Clean(strings.TrimSuffix(human.Clip(o.Told, 100), " while committing log"))
 	}
 }

@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -66,7 +66,7 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 		if node.Resumed() && node.Since() == node.Born() {
 			h.Value = "before its recording"
 		} else if d := s.View.Now() - node.Since(); d > 0 {
-			h.Value = latency.Duration(d) + " ago"
+			h.Value = human.Duration(d) + " ago"
 		}
 	}
 	return h

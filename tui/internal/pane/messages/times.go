@@ -3,7 +3,7 @@ package messages
 import (
 	"strings"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -32,8 +32,8 @@ func (d *drawing) drawTimes() {
 		if away < 0 {
 			sign, away = '−', -away
 		}
-		u := latency.UnitOf(max(away, 1e6)) // never µs
-		text := u.Text(max(away, 1e4))      // no row is at −0.00
+		u := human.UnitOf(max(away, 1e6)) // never µs
+		text := u.Text(max(away, 1e4))    // no row is at −0.00
 		if text == before && u.Name == unit {
 			continue
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -100,7 +101,7 @@ func (f *findings) layOut(s *pane.Scene, w, h int) (page []row) {
 		prose = m.Now().Text(catalog.AttrDetail)
 	}
 	for paragraph := range strings.Lines(prose) {
-		for _, text := range grid.Wrap(grid.Clean(s.Alias.In(replay.Clip(strings.TrimSpace(paragraph), detailMax))), min(w-2, proseMax), 0) {
+		for _, text := range grid.Wrap(grid.Clean(s.Alias.In(human.Clip(strings.TrimSpace(paragraph), detailMax))), min(w-2, proseMax), 0) {
 			page = append(page, row{text: text})
 		}
 	}
@@ -181,7 +182,7 @@ func (f *findings) drawList(c grid.Canvas, s *pane.Scene) {
 		i, text, style := f.list.Top+y, "The files, the clocks, and what was skipped", theme.Soft
 		if i < len(f.all) {
 			m := f.all[i].Now()
-			text, style = s.Alias.In(replay.Clip(m.Label(), 2*w)), theme.Ink
+			text, style = s.Alias.In(human.Clip(m.Label(), 2*w)), theme.Ink
 			c.Right(numberW+1, y, theme.Soft, pane.Count(i+1))
 			if m.State() == catalog.FindingProblem {
 				c.Rune(numberW+2, y, theme.Bad, theme.Failed)

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -52,7 +53,7 @@ func hasLog(server *replay.Machine) bool { return server.AtBirth().Text(catalog.
 
 // name returns what the screen calls the server of a machine.
 func name(s *pane.Scene, m *replay.Machine) string {
-	return replay.Clip(grid.CleanFor(s.Alias.Of(m.Node()), pane.NameMax+1), pane.NameMax)
+	return human.Clip(grid.CleanFor(s.Alias.Of(m.Node()), pane.NameMax+1), pane.NameMax)
 }
 
 // draw draws the row of a line: when, who, and what it means.
@@ -74,7 +75,7 @@ func (cols columns) draw(c grid.Canvas, y int, s *pane.Scene, line replay.Machin
 		times = " (" + pane.Count(int(n)) + " times)"
 	}
 	room := end - cols.text - len(times)
-	text := s.Alias.In(replay.Clip(strings.TrimPrefix(line.Label(), line.Node()+" "), 2*cols.w))
+	text := s.Alias.In(human.Clip(strings.TrimPrefix(line.Label(), line.Node()+" "), 2*cols.w))
 	c.Text(c.Cut(cols.text, y, room, style, grid.Clean(text)), y, theme.Soft, times)
 }
 

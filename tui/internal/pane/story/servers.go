@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/overview"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -173,9 +173,9 @@ func clockWords(server replay.MachineView) string {
 	case ahead.Num == 0:
 		return "agrees"
 	case ahead.Num < 0:
-		return "−" + latency.Duration(sm.Time(-ahead.Num))
+		return "−" + human.Duration(sm.Time(-ahead.Num))
 	}
-	return "+" + latency.Duration(sm.Time(ahead.Num))
+	return "+" + human.Duration(sm.Time(ahead.Num))
 }
 
 // Keys implements pane.Pane.

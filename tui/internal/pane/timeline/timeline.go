@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/overview"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -85,7 +86,7 @@ func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *pane.Aliase
 		if cell.Leader == "" {
 			continue
 		}
-		name := grid.Clean(replay.Clip(alias.Of(cell.Leader), len(cells))) + " "
+		name := grid.Clean(human.Clip(alias.Of(cell.Leader), len(cells))) + " "
 		w := grid.Width(name)
 		from := max(free, begin-w)
 		for from+w < end && hasSign(c, from, from+w) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -91,10 +92,10 @@ func (p *Pane) histogram(c grid.Canvas) {
 		return
 	}
 	w, _ := c.Size()
-	unit, median := latency.UnitOf(p.summary.Median), p.summary.Median
+	unit, median := human.UnitOf(p.summary.Median), p.summary.Median
 	limits, label, most := make([]string, len(bars)), len(unit.Name), 0
 	for i, b := range bars {
-		limits[i] = unit.Range(b)
+		limits[i] = unit.Range(b.From, b.To)
 		label, most = max(label, grid.Width(limits[i])), max(most, b.Writes)
 	}
 	label += 3
@@ -115,7 +116,7 @@ func (p *Pane) histogram(c grid.Canvas) {
 		}
 		c.Text(x, i+1, theme.Ink, pane.Count(b.Writes))
 	}
-	c.Text(0, len(bars)+2, theme.Soft, "median "+latency.Duration(median)+", p99 "+latency.Duration(p.summary.P99))
+	c.Text(0, len(bars)+2, theme.Soft, "median "+human.Duration(median)+", p99 "+human.Duration(p.summary.P99))
 }
 
 // drawSlow draws what the slow writes of real servers waited for, and returns its height. The numbers end before column end.
@@ -129,7 +130,7 @@ func (p *Pane) drawSlow(c grid.Canvas, s *pane.Scene, slow []latency.Slow, end i
 		c.Cut(1, i+1, barAt-2, theme.Ink, x.Name())
 		c.Cut(barAt, i+1, end-barAt-16, theme.Ink, when(x.Bursts))
 		c.Right(end-9, i+1, theme.Ink, pane.Count(x.Writes))
-		c.Right(end, i+1, theme.Ink, latency.Duration(x.Average()))
+		c.Right(end, i+1, theme.Ink, human.Duration(x.Average()))
 	}
 	return 1 + len(slow)
 }
@@ -149,7 +150,7 @@ func (p *Pane) drawSlowest(c grid.Canvas, s *pane.Scene, end int, focused bool) 
 		p.list.Top = 0
 	}
 	p.list.Fit(len(p.slowest), p.height)
-	unit := latency.UnitOf(cmp.Or(p.summary.Took, p.slowest[0].Took))
+	unit := human.UnitOf(cmp.Or(p.summary.Took, p.slowest[0].Took))
 	header := p.top - 1
 	title := "the slowest"
 	if p.skips() {

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -155,5 +156,5 @@ func (p *Pane) Copy(*pane.Scene) string {
 		return ""
 	}
 	w := p.slowest[p.list.At]
-	return fmt.Sprintf("%s  %s  %s", w.Exec.Name(), grid.Clean(w.Label()), latency.Duration(w.Took))
+	return fmt.Sprintf("%s  %s  %s", w.Exec.Name(), grid.Clean(w.Label()), human.Duration(w.Took))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -48,7 +49,7 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 		m = s.View.Machine(s.Subject)
 	}
 	if isWrite(m) && (wide || column == 0) {
-		label := replay.Clip(grid.Clean(cmp.Or(m.Command(), m.Name())), labelMax)
+		label := human.Clip(grid.Clean(cmp.Or(m.Command(), m.Name())), labelMax)
 		if t.more = label; column == 0 {
 			t.title, t.more = label, ""
 		}
@@ -139,7 +140,7 @@ func (t *table) draw(c grid.Canvas, end int) int {
 	for _, r := range t.rows {
 		took[0], took[1] = append(took[0], r.took[0]), append(took[1], r.took[1])
 	}
-	unit := latency.UnitOf(total(took[0]))
+	unit := human.UnitOf(total(took[0]))
 	numbers, sum := unit.Column(took[0])
 	more, moreSum := unit.Column(took[1])
 	if t.more == "" {

@@ -3,7 +3,7 @@ package tree
 import (
 	"strconv"
 
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -23,7 +23,7 @@ type axis struct {
 	from, to sm.Time
 	w        int // columns; one more is left for the mark at the end of a bar
 	now      int // the column of the moment on the screen, -1 if that is later than the axis
-	unit     latency.Unit
+	unit     human.Unit
 	one      sm.Time // of the unit
 }
 
@@ -64,7 +64,7 @@ func newAxis(v replay.View, rows []row, w int) axis {
 	if length >= 10e9 {
 		a.one = 1e9
 	}
-	a.unit = latency.UnitOf(a.one)
+	a.unit = human.UnitOf(a.one)
 	if v.Now() <= a.to {
 		a.now = a.column(v.Now())
 	}
@@ -100,7 +100,7 @@ func (a *axis) draw(c grid.Canvas, x int) {
 	if a.w < tickSpace {
 		return
 	}
-	step := latency.Step(max(a.one/100, (a.to-a.from)/sm.Time(a.w)*tickSpace))
+	step := human.Step(max(a.one/100, (a.to-a.from)/sm.Time(a.w)*tickSpace))
 	var b [24]byte
 	free := x
 	for at := sm.Time(0); at <= a.to-a.from; at += step {

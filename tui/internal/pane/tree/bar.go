@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -74,9 +75,9 @@ func (b *bar) draw(due sm.Time) (ended bool) {
 // at returns where a time is that the axis does not show: "at 510 ms".
 func (b *bar) at(t sm.Time) string {
 	if t < b.a.from {
-		return "at −" + latency.Duration(b.a.from-t)
+		return "at −" + human.Duration(b.a.from-t)
 	}
-	return "at " + latency.Duration(t-b.a.from)
+	return "at " + human.Duration(t-b.a.from)
 }
 
 // states draws the machine's states up to a time. A machine can have a million of them, but only the

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -66,7 +67,7 @@ func (t *Tree) drawRows(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 	w, h := c.Size()
 	if len(t.rows) == 0 {
 		if m := s.View.Timeline().Machine(s.Subject); m != nil {
-			c.Cut(1, 0, w-1, theme.Soft, "This begins at "+latency.Duration(m.Born())+".")
+			c.Cut(1, 0, w-1, theme.Soft, "This begins at "+human.Duration(m.Born())+".")
 		}
 		return
 	}
@@ -207,7 +208,7 @@ func (l labels) of(s *pane.Scene, m replay.MachineView) narrate.Label {
 		return old.Label
 	}
 	if is.names {
-		is.Label = narrate.Label{What: replay.Clip(m.Name(), copyWidth), Detail: replay.Clip(m.About(), copyWidth)}
+		is.Label = narrate.Label{What: human.Clip(m.Name(), copyWidth), Detail: human.Clip(m.About(), copyWidth)}
 	} else {
 		is.Label = narrate.LabelOf(s.View, m.Machine)
 	}

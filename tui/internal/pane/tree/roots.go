@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -249,7 +249,7 @@ func (r *roots) drawRow(c grid.Canvas, s *pane.Scene, cols rootColumns, y int, m
 	c.Right(cols.began, y, theme.Soft, string(strconv.AppendFloat(b[:0], float64(m.Born())/1e9, 'f', 3, 64)))
 	motion, took := s.View.Motion(m)
 	if motion != replay.NeverMoved {
-		c.Right(cols.took, y, theme.Ink, latency.UnitOf(1e6).Text(took))
+		c.Right(cols.took, y, theme.Ink, human.UnitOf(1e6).Text(took))
 	}
 	x = cols.ended
 	text := m.StateName()

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -97,7 +97,7 @@ func command(text string) string {
 	case "step", "finish", "advance", "run", "write", "read", "crash", "restart", "stop":
 		return ""
 	}
-	return string(theme.Fault) + " " + grid.Clean(replay.Clip(text, commandMax))
+	return string(theme.Fault) + " " + grid.Clean(human.Clip(text, commandMax))
 }
 
 // story returns the lines for a number of rows, and which one is the present. The present may take
@@ -125,7 +125,7 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 	earlier = earlier[:max(0, min(len(earlier), max(2, h/2), room-1))]
 	for _, l := range slices.Backward(earlier) {
 		if l.when = "just now"; l.at < v.Now() {
-			l.when = "−" + latency.Duration(v.Now()-l.at)
+			l.when = "−" + human.Duration(v.Now()-l.at)
 		}
 		l.rows = row(l.text)
 		lines = append(lines, l)
@@ -136,7 +136,7 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 		l := line{text: text, rows: row(text), machine: n.Machine, at: n.At}
 		switch held := n.Machine != nil && v.Of(n.Machine).IsHeld(); {
 		case n.At != 0:
-			l.when = "+" + latency.Duration(max(0, n.At-v.Now()))
+			l.when = "+" + human.Duration(max(0, n.At-v.Now()))
 		case len(lines) == len(earlier)+1 && !held:
 			l.when = "next"
 		}

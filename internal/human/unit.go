@@ -1,4 +1,4 @@
-package latency
+package human
 
 import (
 	"slices"
@@ -107,14 +107,14 @@ func (u Unit) Tick(at, step sm.Time) string {
 	return u.text(at, last) + " " + u.Name
 }
 
-// Range returns the limits of a bar: 4–6, 0.5–1.0, 30+.
-func (u Unit) Range(b Bar) string {
+// Range returns the limits of a bar: 4–6, 0.5–1.0, or 30+ if to is zero.
+func (u Unit) Range(from, to sm.Time) string {
 	last := u.size
-	for (b.From%last != 0 || b.To%last != 0) && last%10 == 0 {
+	for (from%last != 0 || to%last != 0) && last%10 == 0 {
 		last /= 10
 	}
-	if b.To == 0 {
-		return u.text(b.From, last) + "+"
+	if to == 0 {
+		return u.text(from, last) + "+"
 	}
-	return u.text(b.From, last) + "–" + u.text(b.To, last)
+	return u.text(from, last) + "–" + u.text(to, last)
 }

@@ -1,4 +1,4 @@
-package replay
+package human
 
 import (
 	"fmt"
@@ -13,19 +13,20 @@ const (
 	second      = 1000 * millisecond
 )
 
-// Duration returns d in a unit that suits it, truncated to the microsecond and with all digits: 0,
+// Exact returns d in a unit that suits it, truncated to the microsecond and with all digits: 0,
 // 312µs, 7.841ms, 1.318420s.
-func Duration(d sm.Time) string { return string(appendDuration(nil, d)) }
+func Exact(d sm.Time) string { return string(AppendExact(nil, d)) }
 
-// Plus is Duration with a sign: +3.120ms, +0.
+// Plus is Exact with a sign: +3.120ms, +0.
 func Plus(d sm.Time) string {
 	if d < 0 {
-		return Duration(d)
+		return Exact(d)
 	}
-	return "+" + Duration(d)
+	return "+" + Exact(d)
 }
 
-func appendDuration(b []byte, d sm.Time) []byte {
+// AppendExact appends the result of Exact.
+func AppendExact(b []byte, d sm.Time) []byte {
 	if d < 0 {
 		b = append(b, '-')
 		if d = -d; d < 0 { // the smallest number has no positive counterpart
