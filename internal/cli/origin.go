@@ -56,7 +56,7 @@ func otherBuild(theirs, ours map[string]string) string {
 	switch hash := theirs[engine.BuildKey]; {
 	case theirs["raftscope"] != ours["raftscope"]:
 		text = differs("raftscope")
-	case theirs[raft] != ours[raft]:
+	case theirs[raft] != ours[raft] && ours[raft] != "": // a test binary does not know its dependencies
 		text = differs(raft)
 	case hash != "" && hash == ours[engine.BuildKey]:
 		return ""
