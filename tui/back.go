@@ -35,13 +35,13 @@ func (m *Model) undoForAuthor(old *walk, c grammar.Undo) tea.Cmd {
 	m.moveTo(moment{end: true})
 	m.look()
 	return m.undo(c.N, func() tea.Cmd {
-		w, n := m.lesson(), m.timeline().Events()
+		w, n := m.lesson(), m.run.Events()
 		w.stepwise, w.ahead, w.arrived = old.stepwise, old.ahead, old.arrived
 		old.closeFrom(old.at)
 		old.stepwise, old.ahead, old.arrived = false, 0, nil
-		if m.message = (message{}); w.spoiled != "" {
+		if m.message.clear(); w.spoiled != "" {
 			w.stepwise, w.ahead = false, 0
-			m.fail(fmt.Errorf("line %d: %s goes back into the first page, which must stay in the run", c.Line, c))
+			m.message.fail(fmt.Errorf("line %d: %s goes back into the first page, which must stay in the run", c.Line, c))
 			return nil
 		}
 		w.turn(n)

@@ -177,7 +177,7 @@ func BenchmarkOpenMillion(b *testing.B) {
 		m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
 		done := make(chan error)
 		go func() { done <- src.Load(b.Context()) }()
-		for m.timeline().Events() < 1000 {
+		for m.run.Events() < 1000 {
 			time.Sleep(time.Millisecond)
 		}
 		m.Update(frameMsg{})

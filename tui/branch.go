@@ -1,8 +1,10 @@
 package tui
 
 import (
+	"fmt"
 	"slices"
 
+	"raftscope/internal/explain/diff"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -164,38 +166,87 @@ func (b *branch) rulesAt(v replay.View) (rules []Rule) {
 	return rules
 }
 
-// branches are the runs of a cockpit, by number. There is always at least one.
-type branches []*branch
+// live reports whether there is a running cluster.
+func (b *branch) live() bool { return b.controller != nil && b.last.Dead == nil }
 
-// branchesMax is how many there can be. Each one keeps all its events in memory.
-const branchesMax = 99
+// atNow reports whether time commands run the cluster. Otherwise they move the cursor.
+func (b *branch) atNow() bool { return b.live() && b.moment.end }
 
-// find returns the branch with a number, or nil.
-func (all branches) find(number int) *branch {
-	if i := slices.IndexFunc(all, func(b *branch) bool { return b.number == number }); i >= 0 {
-		return all[i]
+// onWallClock reports whether the cockpit controls a cluster on the wall clock.
+func (b *branch) onWallClock() bool { return b.controller != nil && b.run.WallClock() }
+
+// walk returns the current walk, or nil.
+func (b *branch) walk() *walk {
+	if n := len(b.walks); n > 0 {
+		return b.walks[n-1]
 	}
 	return nil
 }
 
-// next returns the number of the next branch. If the user leaves an empty one for it, it takes that place.
-func (all branches) next(leaving *branch) int {
-	if leaving.empty() {
-		return leaving.number
+// lesson returns the current walk if it is a lesson, else nil.
+func (b *branch) lesson() *walk {
+	if w := b.walk(); w != nil && w.lesson {
+		return w
 	}
-	return all[len(all)-1].number + 1
+	return nil
 }
 
-// children returns the branches that began in one. Those of nil have no parent.
-func (all branches) children(of *branch) branches {
-	return slices.DeleteFunc(slices.Clone(all), func(b *branch) bool { return b.parent != of })
+func (b *branch) leaveWalk(w *walk) {
+	if n := len(b.walks); n > 0 && b.walks[n-1] == w {
+		b.walks = b.walks[:n-1]
+	}
 }
 
-// without returns all other branches. The children of b become those of its parent.
-func (all branches) without(b *branch) branches {
-	for _, child := range all.children(b) {
-		child.parent, child.undone = b.parent, child.undone && b.empty() && b.undone
-		child.shared, child.began = min(child.shared, b.shared), min(child.began, b.began)
+// refused remembers that the cluster refused the newest command, which began after some events.
+// The events do not tell: a command is recorded before it runs. If something happened after it, it was not refused, but failed later.
+func (b *branch) refused(since int) {
+	t := b.run
+	if last := t.Events() - 1; last >= since && t.Event(last).Type == sm.Command {
+		b.refusals = append(b.refusals, last)
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(other *branch) bool { return other == b })
+}
+
+// activeRules returns the fault rules that are not cleared at the moment on the screen.
+func (b *branch) activeRules(shown replay.View) (out []Rule) {
+	if !b.atNow() {
+		return b.rules.of(shown, b.rulesAt)
+	}
+	for _, r := range b.last.Rules {
+		if !r.Cleared {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+// beganWith returns the first thing that makes a branch differ from its parent. name is that of the recording.
+func (b *branch) beganWith(name string) string {
+	own, all := b.actionsAfter(b.shared, 1), b.run.View().Commands()
+	switch {
+	case b.controller == nil:
+		return "the recording " + name
+	case b.parent == nil && len(all) > 0:
+		return b.run.Event(int(all[0])).Text
+	case b.again > 0: // its first commands are the same as those of its parent
+		return fmt.Sprintf("page %d again", b.again)
+	case len(own) > 0:
+		return own[0].cmd.String()
+	case b.undone:
+		return "undo " + b.parent.actionsAfter(b.shared, 1)[0].cmd.String()
+	case b.run.Events() > b.shared:
+		return b.run.Event(b.shared).Text
+	}
+	return "nothing yet"
+}
+
+// onlyWatched reports whether the user has only let time pass since the branch was saved or opened.
+func (b *branch) onlyWatched() bool {
+	return !slices.ContainsFunc(b.run.View().Commands(), func(at uint32) bool {
+		_, acts := b.action(at)
+		return acts && int(at) >= b.savedAt
+	})
+}
+
+func (b *branch) named() diff.Run {
+	return diff.Run{Name: fmt.Sprintf("branch %d", b.number), View: b.end()}
 }

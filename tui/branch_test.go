@@ -155,13 +155,13 @@ func (b stuckBrancher) Branch(ctx context.Context, _ replay.View, _ int) (*repla
 func TestBranchDoesNotStart(t *testing.T) {
 	t.Parallel()
 	c := written(t, 120, 36)
-	c.m.src.Brancher = stuckBrancher{}
+	c.m.branches.brancher = stuckBrancher{}
 	c.press("u", "w")
-	c.m.work.since = c.m.work.since.Add(-waitMax)
+	c.m.queue.since = c.m.queue.since.Add(-waitMax)
 	c.shows("going back: 40%, esc stops")
 	c.keys("esc").shows("interrupted", "paused")
 	c.hides("── command") // the key w was for the other branch
-	c.m.src.Brancher = stuckBrancher{err: errors.New("the disk is full")}
+	c.m.branches.brancher = stuckBrancher{err: errors.New("the disk is full")}
 	c.keys("{", "H").shows("PAST")
 	c.command("heal")
 	c.shows("the disk is full", "PAST")
@@ -287,16 +287,16 @@ func TestImpatientTraveler(t *testing.T) {
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), written(t, 100, 30)
 			for range 300 {
-				if r.IntN(8) == 0 && !(c.m.work.busy && c.m.work.job.forks) {
+				if r.IntN(8) == 0 && !c.m.queue.forking() {
 					c.begin(c.m.line(lines[r.IntN(len(lines))]))
 				}
 				c.press(keys[r.IntN(len(keys))])
-				for n := r.IntN(4); n > 0 && c.m.work.busy; n-- {
+				for n := r.IntN(4); n > 0 && c.m.queue.busy; n-- {
 					c.one(nil)
 				}
 				wholeFrame(t, c.m)
-				if rows := c.m.branchRows(nil, 0); len(rows) != len(c.m.branches) || c.m.branches.find(c.m.number) != c.m.branch {
-					t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(c.m.branches))
+				if rows := c.m.branches.rows(c.m.branch, "", false); len(rows) != len(c.m.branches.all) || !slices.Contains(c.m.branches.all, c.m.branch) {
+					t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(c.m.branches.all))
 				}
 			}
 			c.keys("esc", "esc", "esc")

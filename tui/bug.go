@@ -40,31 +40,31 @@ func (m *Model) seekBug() tea.Cmd {
 		return nil
 	}
 	if w.over() {
-		m.fail(fmt.Errorf("the scenario has ended without %s", m.src.Bug.Damage))
+		m.message.fail(fmt.Errorf("the scenario has ended without %s", m.src.Bug.Damage))
 		return nil
 	}
 	w.ahead, w.arrived = w.at+1, func() tea.Cmd {
 		step, ok, err := m.src.Bug.StepIn(m.scene.Last)
 		switch {
 		case err != nil:
-			m.fail(err)
+			m.message.fail(err)
 			return nil
 		case !ok:
 			return m.seekBug()
 		}
-		m.bug, m.savedAt = bugPlace{m.branch, w.at - 1, step}, m.timeline().Events()
+		m.bug, m.savedAt = bugPlace{m.branch, w.at - 1, step}, m.run.Events()
 		return m.showBug()
 	}
 	return m.nextPage()
 }
 
 // seekingBug reports whether the scenario is running toward the damage. A command of the user would change its way.
-func (m *Model) seekingBug() bool { return m.src.Bug != nil && m.bug.branch == nil && m.work.busy }
+func (m *Model) seekingBug() bool { return m.src.Bug != nil && m.bug.branch == nil && m.queue.busy }
 
 // showBug goes to one step before the damage.
 func (m *Model) showBug() tea.Cmd {
-	if !slices.Contains(m.branches, m.bug.branch) {
-		m.say("no branch has the damage")
+	if !slices.Contains(m.branches.all, m.bug.branch) {
+		m.message.say("no branch has the damage")
 		return nil
 	}
 	return m.whenIdle(func() tea.Cmd {

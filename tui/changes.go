@@ -53,7 +53,7 @@ func (m *Model) target() target {
 
 // isAtChange reports whether the cursor has stayed at the change that it last went to.
 func (m *Model) isAtChange() bool {
-	c, t := m.changed, m.timeline()
+	c, t := m.changed, m.run
 	if c.run != t || m.scene.View.Events() != c.Event+1 {
 		return false
 	}
@@ -68,7 +68,7 @@ func (m *Model) selectedChanged() {
 		of = m.changed.of
 	}
 	if of.node == "" && !m.scene.View.Machine(of.machine).Known() {
-		m.say("first select a machine, a node or an entry that exists at this moment")
+		m.message.say("first select a machine, a node or an entry that exists at this moment")
 		return
 	}
 	m.goToChange(of)
@@ -88,7 +88,7 @@ func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
 func (m *Model) goToChange(of target) bool {
 	v := m.scene.View
 	if m.isAtChange() && m.changed.of == of {
-		v = m.timeline().At(m.changed.From)
+		v = m.run.At(m.changed.From)
 	}
 	c, text, ok := of.lastChange(v)
 	if !ok {
@@ -104,8 +104,8 @@ func (m *Model) goToChange(of target) bool {
 	if of.machine != 0 && m.view == viewTree && m.focus == regionSubject && !m.roots {
 		m.showSelected()
 	}
-	m.changed = lastChange{c, m.timeline(), of, m.target()}
-	m.say(m.scene.Alias.In(text))
+	m.changed = lastChange{c, m.run, of, m.target()}
+	m.message.say(m.scene.Alias.In(text))
 	return true
 }
 
@@ -138,7 +138,7 @@ func (of target) lastChange(v replay.View) (c replay.Change, text string, ok boo
 // goBack is jump, but the last event is in the past too if time has passed since.
 func (m *Model) goBack(events int) {
 	m.jump(events)
-	if m.timeline().At(events).Now() < m.scene.Last.Now() {
+	if m.run.At(events).Now() < m.scene.Last.Now() {
 		m.moment = moment{events: events}
 	}
 	m.look()

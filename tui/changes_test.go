@@ -32,7 +32,7 @@ func (c *cockpit) changes(texts ...string) {
 
 func TestChangesOfAMachine(t *testing.T) {
 	live := lostWrites(t)
-	for _, c := range []*cockpit{live, newCockpit(t, Source{Timeline: live.m.timeline()}, Options{}, 120, 36).keys("end")} {
+	for _, c := range []*cockpit{live, newCockpit(t, Source{Timeline: live.m.run}, Options{}, 120, 36).keys("end")} {
 		c.command("root exec@1")
 		c.changes(`"set x 1" on n1 went from proposed to done`, "from executed to proposed", "from start to executed",
 			`"set x 1" on n1 began`, "there is no earlier change of this machine")
@@ -93,7 +93,7 @@ func TestChangesOfACellInASnapshot(t *testing.T) {
 
 func TestRunBack(t *testing.T) {
 	c := lostWrites(t)
-	run := c.m.timeline()
+	run := c.m.run
 	var stops []int
 	for range 2 { // it holds at first, so this goes to where it became true
 		c.command("run back until leader")
@@ -124,8 +124,8 @@ func TestRunBack(t *testing.T) {
 func TestRunBackToTheLastEvent(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "run until idle", "cut n1 | n2 n3", "advance 1us")
 	c.command("run back until type:command")
-	if c.shows("PAST"); c.m.scene.View.Events() != c.m.timeline().Events() {
-		t.Errorf("it went to %d of %d events", c.m.scene.View.Events(), c.m.timeline().Events())
+	if c.shows("PAST"); c.m.scene.View.Events() != c.m.run.Events() {
+		t.Errorf("it went to %d of %d events", c.m.scene.View.Events(), c.m.run.Events())
 	}
 }
 

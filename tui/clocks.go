@@ -24,7 +24,7 @@ const widthTimed, widthDated = 80, 120
 
 // joinedParts returns the first parts of the header, given the state of the run.
 func (m *Model) joinedParts(state headerPart) (parts []headerPart) {
-	switch c, now := m.timeline().Calendar(), m.scene.View.Now(); {
+	switch c, now := m.run.Calendar(), m.scene.View.Now(); {
 	case m.size.W >= widthDated:
 		parts = []headerPart{{c.Full(now) + " " + c.Zone(), theme.Ink}}
 	case m.size.W >= widthTimed:
@@ -41,7 +41,7 @@ func (m *Model) joinedParts(state headerPart) (parts []headerPart) {
 
 // trustParts returns the parts of the header that say how far you can trust a joined run. Other runs have none.
 func (m *Model) trustParts() (parts []headerPart) {
-	j := m.timeline().Join()
+	j := m.run.Join()
 	if j == nil {
 		return nil
 	}
@@ -56,7 +56,7 @@ func (m *Model) trustParts() (parts []headerPart) {
 
 // showClocks opens a dialog with the facts about a joined run.
 func (m *Model) showClocks() {
-	j := m.timeline().Join()
+	j := m.run.Join()
 	var b strings.Builder
 	for _, warning := range narrate.JoinWarnings(j) {
 		for i, line := range grid.Wrap(grid.Clean(warning), m.size.W-10, m.size.H) {
@@ -74,7 +74,7 @@ func (m *Model) showClocks() {
 // openAtMark goes to the last mark of a joined run. If a flight recorder wrote the files, the trouble is just before it. It returns
 // false if there is none, or if a later one may still be read.
 func (m *Model) openAtMark() bool {
-	t := m.timeline()
+	t := m.run
 	j := t.Join()
 	if j == nil || len(j.Marks) == 0 || m.stillReading() {
 		return false
@@ -82,7 +82,7 @@ func (m *Model) openAtMark() bool {
 	mark := j.Marks[len(j.Marks)-1]
 	m.moment, m.opening = m.at(t.EndOfInstant(t.AtSeq(mark.Seq).Events()-1)), false
 	if !m.message.bad {
-		m.say(fmt.Sprintf("this is the last mark, from %s: %s", mark.Node, mark.Text))
+		m.message.say(fmt.Sprintf("this is the last mark, from %s: %s", mark.Node, mark.Text))
 	}
 	return true
 }
@@ -90,7 +90,7 @@ func (m *Model) openAtMark() bool {
 // openAtSlowest goes to the answer to the slowest write of a joined run. It returns false if there is none, or if a slower one may
 // still be read.
 func (m *Model) openAtSlowest() bool {
-	t := m.timeline()
+	t := m.run
 	w := t.View().SlowestWrite()
 	if !w.Known() || m.stillReading() {
 		return false
@@ -99,7 +99,7 @@ func (m *Model) openAtSlowest() bool {
 	m.moment, m.opening = m.at(t.EndOfInstant(answered)), false
 	m.pick(w.ID())
 	if !m.message.bad {
-		m.say("this is the slowest write. Press 4 to see where the time of all writes went")
+		m.message.say("this is the slowest write. Press 4 to see where the time of all writes went")
 	}
 	return true
 }

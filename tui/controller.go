@@ -73,6 +73,9 @@ type Report struct {
 	Heap       uint64 // bytes
 }
 
+// recorded reports whether the whole run is in a file.
+func (r Report) recorded() bool { return r.Recording != "" && r.Unrecorded == "" }
+
 // Rule is a fault rule.
 type Rule struct {
 	N       int

@@ -52,7 +52,7 @@ func (m *Model) openFindings() {
 
 // showFindings shows the list of the findings, and goes to the moment of the selected one.
 func (m *Model) showFindings() {
-	m.scene.Last = m.timeline().View()
+	m.scene.Last = m.run.View()
 	m.view, m.focus = viewTree, regionSubject
 	m.choose(pane.Select{})
 	m.jump(m.logged.story.ShowFindings(&m.scene))
@@ -78,9 +78,9 @@ func (m *Model) derivedSubject() sm.ID {
 func (m *Model) derivedVerb(v keys.Verb) bool {
 	switch {
 	case actKeys.Has(v) && v != verbPrompt:
-		m.fail(errDerived)
+		m.message.fail(errDerived)
 	case v == verbEarlier, v == verbLater:
-		m.say("server logs do not show writes and reads. Press e for the next line that matters")
+		m.message.say("server logs do not show writes and reads. Press e for the next line that matters")
 	default:
 		return false
 	}
@@ -128,7 +128,7 @@ func (m *Model) derivedKeys() []keys.Binding {
 
 // derivedTime returns the time for the header.
 func (m *Model) derivedTime() string {
-	c := m.timeline().Calendar()
+	c := m.run.Calendar()
 	switch now := m.scene.View.Now(); {
 	case m.size.W < widthBeside:
 		return c.Short(now)
@@ -160,14 +160,14 @@ func (m *Model) drawTimeline(c grid.Canvas) {
 
 // jumpToDayTime goes to a time of day. It returns false on an error.
 func (m *Model) jumpToDayTime(d replay.DayTime) bool {
-	if !m.timeline().Dated() {
-		m.fail(fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d))
+	if !m.run.Dated() {
+		m.message.fail(fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d))
 		return false
 	}
-	c := m.timeline().Calendar()
+	c := m.run.Calendar()
 	at, ok := c.Find(d, m.scene.View.Now())
 	if !ok {
-		m.fail(fmt.Errorf("goto %s: the run goes from %s to %s", d, c.Full(0), c.Full(m.scene.Last.Now())))
+		m.message.fail(fmt.Errorf("goto %s: the run goes from %s to %s", d, c.Full(0), c.Full(m.scene.Last.Now())))
 		return false
 	}
 	m.jumpToTime(at)

@@ -17,41 +17,33 @@ import (
 
 // quit ends the cockpit. If something is not saved, it asks first.
 func (m *Model) quit() tea.Cmd {
-	if m.work.busy && m.work.job.task != nil { // a file may be half written
+	if m.queue.busy && m.queue.job.task != nil { // a file may be half written
 		return m.whenIdle(m.quit)
 	}
-	unsaved, name, about := m.unsavedBranches(), m.src.fileName(), "This run is not saved."
+	unsaved, name, about := m.branches.unsaved(m.branch, m.queue.commanding()), m.src.fileName(), "This run is not saved."
 	if m.src.FromFiles { // the files give the same run again
 		unsaved = slices.DeleteFunc(unsaved, (*branch).onlyWatched)
 	}
 	switch {
 	case len(unsaved) == 0:
-		unsaved = slices.DeleteFunc(slices.Clone(m.branches), func(b *branch) bool { return b.newMarks == 0 || m.src.Story == nil })
+		unsaved = m.branches.those(func(b *branch) bool { return b.newMarks > 0 && m.src.Story != nil })
 		name, about = "story"+storyEnd, "Only a scenario keeps what you have marked."
 	case m.lesson() != nil:
 		name, about = m.src.Lesson.Name+".rsc", "You only need to save this run if you hand it in."
 	case len(unsaved) > 1:
 		about = fmt.Sprintf("%d branches are not saved.", len(unsaved))
-	case len(m.branches) > 1:
+	case len(m.branches.all) > 1:
 		about = fmt.Sprintf("Branch %d is not saved.", unsaved[0].number)
 	}
 	if m.quits = len(unsaved) == 0; !m.quits {
 		m.pace.on = false
-		d := dialog.NewQuit(m.withUnusedName(command.Save{File: name, All: len(unsaved) > 1 || unsaved[0] != m.branch}), about)
+		d := dialog.NewQuit(m.branches.withUnusedName(command.Save{File: name, All: len(unsaved) > 1 || unsaved[0] != m.branch}), about)
 		if m.src.FromFiles {
 			d = d.Returning()
 		}
 		m.open(d)
 	}
 	return nil
-}
-
-// onlyWatched reports whether the user has only let time pass since the branch was saved or opened.
-func (b *branch) onlyWatched() bool {
-	return !slices.ContainsFunc(b.run.View().Commands(), func(at uint32) bool {
-		_, acts := b.action(at)
-		return acts && int(at) >= b.savedAt
-	})
 }
 
 // showText shows a text in a dialog.
@@ -89,7 +81,7 @@ func (m *Model) completion() complete.Scope {
 	for _, b := range m.scene.Breaks {
 		s.Breaks = append(s.Breaks, complete.Number{N: b.N, Doc: b.Cond.String()})
 	}
-	for _, r := range m.activeRules() {
+	for _, r := range m.activeRules(m.scene.View) {
 		s.Rules = append(s.Rules, complete.Number{N: r.N, Doc: r.Text})
 	}
 	s.Without = []string{"cluster"} // the cluster is already running
@@ -127,7 +119,7 @@ func (m *Model) keyMaps() []keys.Map {
 		maps = []keys.Map{storyKeys, timeKeys}
 	} else if m.onWallClock() {
 		maps = wallKeyMaps()
-	} else if m.timeline().Joined() {
+	} else if m.run.Joined() {
 		maps = []keys.Map{joinedKeys, timeKeys}
 	} else if m.src.Bug != nil {
 		maps = []keys.Map{bugKeys, timeKeys, actKeys}
@@ -145,7 +137,7 @@ func (m *Model) help(about string) {
 		return
 	}
 	d := dialog.NewHelp(about, m.keyMaps())
-	if m.timeline().Joined() {
+	if m.run.Joined() {
 		d.RealServers()
 	}
 	d.Nodes(m.scene.Alias.Legend())
@@ -155,11 +147,11 @@ func (m *Model) help(about string) {
 // faults opens the menu of faults for what the cursor is on.
 func (m *Model) faults() {
 	var rules []faults.Rule
-	for _, r := range m.activeRules() {
+	for _, r := range m.activeRules(m.scene.View) {
 		rules = append(rules, faults.Rule{N: r.N, Text: r.Text, Fired: r.Fired})
 	}
 	menu := faults.Menu(&m.scene, rules)
-	menu.Notice = m.forkNotice()
+	menu.Notice = m.branches.notice(m.branch, m.scene.View)
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
 	m.open(menu)
 }

@@ -16,49 +16,41 @@ import (
 	"raftscope/tui/internal/pane/messages"
 )
 
-// drawnMsg is the result of drawing a picture.
-type drawnMsg struct {
-	cmd     command.Draw // with the file and the view
-	warning string
-	err     error
-	then    func() tea.Cmd
-}
-
 // drawPicture draws what a view shows, and writes it to a file in the background.
 func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
 	c.View = cmp.Or(c.View, m.drawnView())
 	picture, name, err := m.picture(c.View)
-	if err != nil {
-		m.fail(err)
+	if m.message.fail(err) {
 		return nil
 	}
 	if c.File == "" && !c.Force {
 		name = unusedName(name, nil)
 	}
 	c.File = cmp.Or(c.File, name)
-	m.say("drawing " + c.File)
+	m.message.say("drawing " + c.File)
 	return guarded(func() tea.Msg {
 		warning, err := draw.Save(c.File, picture(), draw.Look{}, c.Force)
-		return drawnMsg{cmd: c, warning: warning, err: err, then: then}
+		text, err := drawnText(c, warning, err)
+		return resumeMsg(func() tea.Cmd {
+			if m.message.fail(err) {
+				return nil
+			}
+			m.message.say(text)
+			return then()
+		})
 	})
 }
 
-func (m *Model) onDrawn(msg drawnMsg) tea.Cmd {
-	switch {
-	case errors.Is(msg.err, fs.ErrExist):
-		msg.cmd.Force = true
-		m.fail(fmt.Errorf("%s already exists. To overwrite it, type: %s", msg.cmd.File, msg.cmd))
-		return nil
-	case msg.err != nil:
-		m.fail(msg.err)
-		return nil
+// drawnText says what came of drawing a picture.
+func drawnText(c command.Draw, warning string, err error) (string, error) {
+	if c.Force = true; errors.Is(err, fs.ErrExist) {
+		return "", errExists(c.File, c)
 	}
-	text := fmt.Sprintf("the picture of the %s is in %s", msg.cmd.View, msg.cmd.File)
-	if msg.warning != "" {
-		text += ". But " + msg.warning
+	text := fmt.Sprintf("the picture of the %s is in %s", c.View, c.File)
+	if warning != "" {
+		text += ". But " + warning
 	}
-	m.say(text)
-	return msg.then()
+	return text, err
 }
 
 // drawnView returns the name of the current view. Views without a picture are about the selected

@@ -16,7 +16,7 @@ func TestDrawBegun(t *testing.T) {
 	c.keys("end", "{")
 	c.command("draw a.svg")
 	c.shows("is in a.svg")
-	run := c.m.timeline()
+	run := c.m.run
 	want := draw.Tree(run.View(), run.View().LastExec().Machine, draw.Options{File: "truncation.rsc"}).SVG(scene.Auto)
 	if got, err := os.ReadFile("a.svg"); err != nil || string(got) != string(want) {
 		t.Errorf("%v, the picture has %d bytes, expected %d", err, len(got), len(want))
@@ -27,7 +27,7 @@ func TestDrawBegun(t *testing.T) {
 func TestDraw(t *testing.T) {
 	c := newCockpit(t, readSource(t, recordedTruncation(t)), Options{}, 120, 36)
 	t.Chdir(t.TempDir())
-	run := c.m.timeline()
+	run := c.m.run
 	opt := draw.Options{File: "truncation.rsc"}
 	for _, step := range []struct {
 		at, line, shows string

@@ -235,7 +235,7 @@ func clipboardText(msg tea.Msg) (string, bool) {
 func (c *cockpit) settle() {
 	c.t.Helper()
 	deadline := time.After(time.Minute)
-	for c.waiting > 0 && !(c.m.pace.on && !c.m.work.busy) {
+	for c.waiting > 0 && !(c.m.pace.on && !c.m.queue.busy) {
 		c.one(deadline)
 	}
 }
@@ -327,7 +327,7 @@ func (c *cockpit) page() *cockpit {
 // command runs a line like the prompt.
 func (c *cockpit) command(line string) {
 	c.t.Helper()
-	c.m.message = message{}
+	c.m.message.clear()
 	c.begin(c.m.line(line))
 	c.m.look()
 	c.m.frame.stale = true

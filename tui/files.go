@@ -30,13 +30,13 @@ func (m *Model) onLoaded(msg loadedMsg) {
 	}
 	m.loading.Done = true
 	switch {
-	case msg.err != nil && m.ctx.Err() == nil && m.timeline().Events() == 0 && m.src.QuitIfEmpty:
+	case msg.err != nil && m.ctx.Err() == nil && m.run.Events() == 0 && m.src.QuitIfEmpty:
 		m.quits = true
 	case msg.err != nil && m.ctx.Err() == nil:
 		m.loading.Err = msg.err
-		m.fail(fmt.Errorf("cannot read the rest of the recording: %w", msg.err))
+		m.message.fail(fmt.Errorf("cannot read the rest of the recording: %w", msg.err))
 	case len(m.loading.Reasons) > 0:
-		m.fail(damaged(m.loading.Reasons))
+		m.message.fail(damaged(m.loading.Reasons))
 	}
 	m.touch()
 }
@@ -56,7 +56,7 @@ const openingEvents = 100
 // before. One that does not say who leads opens at its end, server logs open at their findings, and the recordings of
 // servers at their last mark or their slowest write. If the user has already moved, it does nothing.
 func (m *Model) findOpening() {
-	t := m.timeline()
+	t := m.run
 	if !m.opening || t.Events() == 0 {
 		return
 	}
@@ -85,10 +85,4 @@ func (m *Model) findOpening() {
 			m.moment = m.at(to)
 		}
 	}
-}
-
-// failBusy says that a command is still running. The message ends with the command.
-func (m *Model) failBusy() {
-	m.fail(fmt.Errorf("%s is still running. Press esc to interrupt it", m.work.job.cmd))
-	m.message.busy = true
 }

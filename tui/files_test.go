@@ -31,7 +31,7 @@ func TestQuitWhileSaving(t *testing.T) {
 		}}, Options{}, 80, 24)
 		c.keys("s", "s")
 		c.begin(c.m.line("save a.rsc"))
-		c.m.work.since = time.Now().Add(time.Hour) // so that it is not slow on a slow computer
+		c.m.queue.since = time.Now().Add(time.Hour) // so that it is not slow on a slow computer
 		if c.press(strings.Fields(keys)...); c.m.quits {
 			t.Errorf("%s: it quits before the file is complete", keys)
 		}
@@ -49,7 +49,7 @@ func TestSaveFails(t *testing.T) {
 		return errors.New("save run-7.rsc: no space left on device")
 	}}, Options{}, 80, 24)
 	c.keys("s", "q", "s").shows("no space left")
-	if c.quit || !c.m.unsavedIn(c.m.branch) {
+	if c.quit || len(c.m.branches.unsaved(c.m.branch, false)) == 0 {
 		t.Error("the run is lost")
 	}
 }
@@ -82,7 +82,7 @@ func TestFollowedRunIsTold(t *testing.T) {
 	appendAll(t, tl, script)
 	m := New(t.Context(), Source{Timeline: tl, Follow: true, Load: func(context.Context) error { return nil }}, Options{Theme: "none"})
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 36})
-	m.say("something")
+	m.message.say("something")
 	m.message.since = time.Now().Add(time.Hour) // so that it stays on a slow computer
 	m.Update(frameMsg{})
 	m.message.since = time.Now().Add(-2 * messageShown)

@@ -2,38 +2,16 @@ package tui
 
 import (
 	"slices"
-	"time"
 
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
-
-// busyShown is how long a command runs before the screen says so.
-const busyShown = 300 * time.Millisecond
-
-// runningFor returns how long a command has been running, if it is long. Without visible
-// events, this is the only sign of progress.
-func runningFor(d time.Duration) string {
-	if d < waitMax {
-		return ""
-	}
-	return " for " + d.Truncate(time.Second).String()
-}
-
-// messageLines returns the message as it is drawn.
-func (m *Model) messageLines() []string {
-	if m.message.text == "" {
-		return nil
-	}
-	return grid.Wrap(m.message.text, min(m.size.W-4, pane.ProseWidth+20), m.size.H)
-}
 
 // drawMessage draws a message at the end of the words, or above the page of a scenario if there
 // is no room for words.
 func (m *Model) drawMessage(c grid.Canvas) {
-	w, lines := m.size.W, m.messageLines()
+	w, lines := m.size.W, m.message.lines(m.size)
 	end := m.layout.keys.Y
 	if at := &m.layout; !at.page.Empty() && at.words.Empty() {
 		end = at.page.Y - 1
@@ -85,7 +63,7 @@ func (m *Model) likelyKeys() []keys.Binding {
 		return m.derivedKeys()
 	case m.onWallClock() && m.atNow():
 		return likelyWallKeys()
-	case m.playing():
+	case m.pace.playing():
 		run.Short = "skip to the end"
 		return []keys.Binding{run, bothWays}
 	case m.pace.on:
@@ -110,7 +88,7 @@ func (m *Model) likelyKeys() []keys.Binding {
 		if m.controller != nil {
 			all = append(all, binding(verbEnd))
 		}
-		if m.timeline().Joined() {
+		if m.run.Joined() {
 			all = append(all, joinedKeys.Bindings...)
 		}
 		all = append(m.withBranches(all), binding(verbNotable), binding(verbSearch))
@@ -132,7 +110,7 @@ func (m *Model) likelyKeys() []keys.Binding {
 
 // withBranches adds the key for the list of branches, if there are several.
 func (m *Model) withBranches(all []keys.Binding) []keys.Binding {
-	if len(m.branches) > 1 {
+	if len(m.branches.all) > 1 {
 		return append(all, binding(verbBranches))
 	}
 	return all
@@ -157,7 +135,7 @@ func (m *Model) lessonKeys() (all []keys.Binding) {
 	switch {
 	case !m.live() || m.message.text == errChanged.Error():
 		return bindings(verbAgain, verbQuit)
-	case w.ahead > 0 && m.work.busy:
+	case w.ahead > 0 && m.queue.busy:
 		return bindings(verbQuit)
 	case m.answering():
 		all = append(answerKeys(m.question()), as(verbFocus, "look around"))
@@ -174,7 +152,7 @@ func (m *Model) lessonKeys() (all []keys.Binding) {
 		all = append(all, as(verbRun, "next command"))
 	case w.over() && m.waiting() != nil:
 		quit := binding(verbQuit)
-		if len(m.unsavedBranches()) > 0 {
+		if len(m.branches.unsaved(m.branch, m.queue.commanding())) > 0 {
 			quit.Short = "save or quit"
 		}
 		return append(append(m.withNextLesson(all), quit), bindings(verbWrite, verbFaults, verbRun, verbStep, verbWords)...)

@@ -76,7 +76,7 @@ func (m *Model) title() string {
 
 // shape returns everything that the layout depends on.
 func (m *Model) shape() shape {
-	s := shape{w: m.size.W, h: m.size.H, view: m.view, nodes: m.frame.nodes, explain: m.explain, zoom: m.zoom, noRoles: !m.timeline().HasRoles()}
+	s := shape{w: m.size.W, h: m.size.H, view: m.view, nodes: m.frame.nodes, explain: m.explain, zoom: m.zoom, noRoles: !m.run.HasRoles()}
 	s.files = m.onFiles()
 	if s.derived = m.derived(); s.derived && !s.files {
 		s.nodes, s.band = m.logged.servers.Rows(&m.scene, s.h), story.Band{Story: m.logged.story}.Rows(&m.scene)
@@ -143,7 +143,7 @@ func (m *Model) drawRun(c grid.Canvas) {
 	for r := range regionsEnd {
 		at := l.region(r)
 		if r == regionWords {
-			at.H = max(0, at.H-len(m.messageLines()))
+			at.H = max(0, at.H-len(m.message.lines(m.size)))
 		}
 		m.drawPane(&m.frame.regions[r], m.panes.of(r, m.view), at, r == m.focus && !m.answering())
 	}

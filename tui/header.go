@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
@@ -47,12 +46,12 @@ func (m *Model) drawHeader(c grid.Canvas) {
 	x := c.Text(1, 0, theme.Strong, first)
 	needed := grid.Width(parts[0].text)
 	trust := m.trustParts()
-	if m.timeline().Joined() {
+	if m.run.Joined() {
 		for _, part := range append(m.joinedParts(m.state())[1:], trust...) {
 			needed += 2 + grid.Width(part.text)
 		}
 	}
-	if name := m.branchName(); name != "" {
+	if name := m.branches.name(m.branch, m.size.W); name != "" {
 		needed += 2 + len(name)
 	}
 	if all := m.problems(); len(all) > 0 {
@@ -90,17 +89,17 @@ func (m *Model) headerParts() []headerPart {
 	parts := []headerPart{m.state()}
 	if m.derived() {
 		parts = m.derivedParts(parts[0])
-	} else if m.timeline().Joined() {
+	} else if m.run.Joined() {
 		parts = m.joinedParts(parts[0])
 	}
 	switch {
-	case !m.timeline().WallClock(), parts[0].text == wallClock:
+	case !m.run.WallClock(), parts[0].text == wallClock:
 	case parts[0].text == atRest:
 		parts[0].text = "recorded on the " + wallClock
 	default:
 		parts = append(parts, headerPart{wallClock, theme.Ink})
 	}
-	if name := m.branchName(); name != "" {
+	if name := m.branches.name(m.branch, m.size.W); name != "" {
 		parts = append(parts, headerPart{name, theme.Ink})
 	}
 	if m.scene.Mode == pane.History && !m.pace.on {
@@ -111,7 +110,7 @@ func (m *Model) headerParts() []headerPart {
 	}
 	parts = append(parts, m.trustParts()...)
 	switch {
-	case m.last.Recording != "" && m.last.Unrecorded == "":
+	case m.last.recorded():
 		parts = append(parts, headerPart{"recording to " + grid.Clean(filepath.Base(m.last.Recording)), theme.Soft})
 	case m.src.Name != "":
 		parts = append(parts, headerPart{grid.Clean(filepath.Base(m.src.Name)), theme.Soft})
@@ -124,16 +123,9 @@ func (m *Model) headerParts() []headerPart {
 
 // state says what the run is doing.
 func (m *Model) state() headerPart {
-	l := m.loading
-	switch {
-	case m.work.busy && m.work.stopped && time.Since(m.work.since) > busyShown:
-		return headerPart{"stopping, waiting for the cluster", theme.Strong}
-	case m.work.busy && m.work.job.forks && time.Since(m.work.since) > busyShown:
-		return headerPart{fmt.Sprintf("going back: %.0f%%, esc stops", 100*m.src.Brancher.Progress()), theme.Strong}
-	case m.work.busy && !m.work.job.pace && time.Since(m.work.since) > busyShown:
-		return headerPart{human.Clip(m.work.job.cmd.String(), commandMax) + runningFor(time.Since(m.work.since)) + ", esc stops", theme.Strong}
-	case m.work.seeking:
-		return headerPart{"running until something matters, esc stops", theme.Strong}
+	switch l, doing := m.loading, m.queue.doing(m.branches.brancher); {
+	case doing != "":
+		return headerPart{doing, theme.Strong}
 	case m.search.on:
 		return headerPart{"searching, esc stops", theme.Strong}
 	case m.pace.on && !m.pace.live:
@@ -175,7 +167,7 @@ func (m *Model) problems() (out []string) {
 	if l.Err != nil {
 		out = append(out, "reading stopped: "+oneLine(l.Err.Error()))
 	}
-	switch d := m.timeline().Damage(); {
+	switch d := m.run.Damage(); {
 	case l.Damage != "":
 		out = append(out, oneLine(l.Damage))
 	case l.Done && !l.Complete && !l.Following:

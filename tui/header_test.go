@@ -78,7 +78,7 @@ func TestOneEnd(t *testing.T) {
 func TestHeaderWhileStopping(t *testing.T) {
 	t.Parallel()
 	m := liveCockpit(t, "cluster seed=7", 120, 36).m
-	m.work = work{busy: true, job: job{cmd: grammar.Advance{Duration: time.Hour}}, cancel: func() {}, since: time.Now().Add(-time.Minute)}
+	m.queue = queue{busy: true, job: job{cmd: grammar.Advance{Duration: time.Hour}}, cancel: func() {}, since: time.Now().Add(-time.Minute)}
 	m.interrupt()
 	if got := m.state().text; !strings.HasPrefix(got, "stopping") {
 		t.Errorf("the header says %q after esc", got)

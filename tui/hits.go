@@ -62,7 +62,7 @@ func (m *Model) searchFor(text string) tea.Cmd {
 	m.moment, m.chosen, m.roots = began.moment, began.chosen, began.roots
 	m.look()
 	m.choose(began.selected)
-	f, err := m.timeline().ParseFilter(text)
+	f, err := m.run.ParseFilter(text)
 	m.hits = &hits{began: began}
 	var wrong *words.Error
 	if errors.As(err, &wrong) {
@@ -82,11 +82,11 @@ func (m *Model) find(f replay.Filter, dir int, then func() tea.Cmd) tea.Cmd {
 	m.scene.Found = f
 	m.touch()
 	from := m.scene.View.Events() - 1
-	if at := m.hits.at; m.hits.index != nil && at >= 0 && m.timeline().EndOfInstant(at) == from+1 {
+	if at := m.hits.at; m.hits.index != nil && at >= 0 && m.run.EndOfInstant(at) == from+1 {
 		from = at // there can be more hits in this instant
 	}
 	index := m.hits.index
-	if t := m.timeline(); !index.Is(t, f) {
+	if t := m.run; !index.Is(t, f) {
 		index = find.NewIndex(t, f)
 	}
 	m.hits = &hits{index: index, at: -1, seeking: true, from: from, dir: dir, then: then, began: m.hits.began}
@@ -96,7 +96,7 @@ func (m *Model) find(f replay.Filter, dir int, then func() tea.Cmd) tea.Cmd {
 // next goes to the next hit of the search.
 func (m *Model) next(dir int) tea.Cmd {
 	if m.scene.Found.Empty() {
-		m.say("press / to search first")
+		m.message.say("press / to search first")
 		return nil
 	}
 	return m.find(m.scene.Found, dir, nil)
@@ -133,10 +133,10 @@ func (m *Model) seekMore(budget time.Duration) {
 	i, state := h.index.Next(h.from, h.dir, time.Now().Add(budget))
 	switch {
 	case state == find.Found:
-		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(m.timeline(), h.index.Filter(), i), whatMax)
+		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(m.run, h.index.Filter(), i), whatMax)
 		m.goToEvent(i)
 		if m.view != viewEvents { // the others show what an event has caused at once
-			m.jump(m.timeline().EndOfInstant(i))
+			m.jump(m.run.EndOfInstant(i))
 			m.look()
 		}
 		m.showSelected()
@@ -146,7 +146,7 @@ func (m *Model) seekMore(budget time.Duration) {
 		h.wrapped = true
 		h.from = -1
 		if h.dir < 0 {
-			h.from = m.timeline().Events()
+			h.from = m.run.Events()
 		}
 	}
 }
@@ -158,7 +158,7 @@ func (m *Model) sayHits() {
 	if _, typing := m.top().(*dialog.Search); typing || h.said != "" && h.said != m.message.text {
 		return
 	}
-	m.say(h.aboutWrap() + m.aboutHits())
+	m.message.say(h.aboutWrap() + m.aboutHits())
 	h.said = m.message.text
 }
 

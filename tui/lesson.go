@@ -35,18 +35,10 @@ func (l *learning) change() {
 	}
 }
 
-// lesson returns the current walk if it is a lesson, else nil.
-func (m *Model) lesson() *walk {
-	if w := m.walk(); w != nil && w.lesson {
-		return w
-	}
-	return nil
-}
-
 // waiting returns the newest page of a lesson if it has played and is on the screen, else nil.
 func (m *Model) waiting() *page {
 	w := m.lesson()
-	if w == nil || w.open != w.at || w.ahead > 0 || m.playing() || w.shown(m.scene.View.Events()) != w.at-1 {
+	if w == nil || w.open != w.at || w.ahead > 0 || m.pace.playing() || w.shown(m.scene.View.Events()) != w.at-1 {
 		return nil
 	}
 	return &w.pages[w.at-1]
@@ -112,7 +104,7 @@ func (m *Model) reading() bool {
 		return false
 	}
 	events := m.scene.View.Events()
-	return w.busy || m.playing() || events == w.pages[w.shown(events)].end
+	return w.busy || m.pace.playing() || events == w.pages[w.shown(events)].end
 }
 
 // confirm says that a learner's command has worked, if nothing else on the screen does.
@@ -120,7 +112,7 @@ func (m *Model) confirm(cmd grammar.Command) {
 	switch cmd.(type) {
 	case grammar.Fault, grammar.Elect, grammar.Clear, grammar.Release, grammar.Restart:
 		if w := m.lesson(); w != nil && !w.busy && !m.pace.on && m.size.H < heightTall {
-			m.say(cmd.String() + ": you will see the effect when the clock runs")
+			m.message.say(cmd.String() + ": you will see the effect when the clock runs")
 		}
 	}
 }
@@ -131,7 +123,7 @@ func (m *Model) learned(w *walk) {
 	if c := &m.src.Course; c.Learned != nil && w.lesson {
 		if err := c.Learned(w.result); err != nil {
 			c.Learned = nil
-			m.fail(err)
+			m.message.fail(err)
 		}
 	}
 }
@@ -152,7 +144,7 @@ func (m *Model) farewell(w *walk) string {
 	}
 	if c := m.src.Course; c.Next != nil {
 		text += fmt.Sprintf(" Press enter for lesson %d.", c.Number+1)
-		if len(m.unsavedBranches()) > 0 {
+		if len(m.branches.unsaved(m.branch, m.queue.commanding())) > 0 {
 			text += " If this is homework, press q instead, to save it."
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // graded checks how the current branch does as homework. There is one text for the beginning of each grade.
 func (c *cockpit) graded(want ...string) {
 	c.t.Helper()
-	grades, err := c.m.src.Lesson.Check(c.m.timeline())
+	grades, err := c.m.src.Lesson.Check(c.m.run)
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -225,13 +225,13 @@ func TestImpatientLearnerInThePast(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), lessonAt(t, "second-chance", 3)
-			c.m.setPace(0)
+			c.m.pace.set(0)
 			for range 100 {
 				if r.IntN(5) == 0 {
 					c.begin(c.m.line(lines[r.IntN(len(lines))]))
 				}
 				c.press(keys[r.IntN(len(keys))])
-				for n := r.IntN(6); n > 0 && c.m.work.busy; n-- {
+				for n := r.IntN(6); n > 0 && c.m.queue.busy; n-- {
 					c.one(nil)
 				}
 				wholeFrame(t, c.m)

@@ -36,7 +36,7 @@ func shippedLesson(t *testing.T, name string) *lesson.Lesson {
 func (c *cockpit) played(keys ...string) *cockpit {
 	c.t.Helper()
 	for _, key := range keys {
-		if c.keys(key); c.m.playing() {
+		if c.keys(key); c.m.pace.playing() {
 			c.keys("space")
 		}
 	}
@@ -92,7 +92,7 @@ func TestEveryLesson(t *testing.T) {
 
 func playLesson(c *cockpit, right bool) {
 	l := c.m.src.Lesson
-	c.m.setPace(0)
+	c.m.pace.set(0)
 	for number, p := range l.Pages {
 		c.t.Logf("\n%s", c.screen())
 		c.shows(fmt.Sprintf("page %d of %d", number+1, len(l.Pages)))
@@ -128,7 +128,7 @@ func playLesson(c *cockpit, right bool) {
 		}
 	}
 	c.shows("Remember: ", "Try next: ", "Lesson done: ")
-	if grades, err := l.Check(c.m.timeline()); err != nil || grades[0].Solved != right {
+	if grades, err := l.Check(c.m.run); err != nil || grades[0].Solved != right {
 		c.t.Errorf("as homework: %v, %v", grades, err)
 	}
 }
@@ -253,7 +253,7 @@ func TestTwoTasks(t *testing.T) {
 		c.one(nil)
 	}
 	c.shows("Solved with 2 actions")
-	grades, err := c.m.src.Lesson.Check(c.m.timeline())
+	grades, err := c.m.src.Lesson.Check(c.m.run)
 	if err != nil || !grades[0].Solved || !grades[1].Solved {
 		t.Errorf("as homework: %v, %v", grades, err)
 	}
@@ -305,13 +305,13 @@ func TestImpatientLearner(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), smallCockpit(t, seed*3%10)
-			c.m.setPace(0)
+			c.m.pace.set(0)
 			for range 150 {
 				if r.IntN(15) == 0 {
 					c.begin(c.m.line(lines[r.IntN(len(lines))]))
 				}
 				c.press(keys[r.IntN(len(keys))])
-				for n := r.IntN(6); n > 0 && c.m.work.busy; n-- {
+				for n := r.IntN(6); n > 0 && c.m.queue.busy; n-- {
 					c.one(nil)
 				}
 				wholeFrame(t, c.m)

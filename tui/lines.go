@@ -18,8 +18,7 @@ import (
 // line runs a line of the prompt. It stops at the first command that fails.
 func (m *Model) line(text string) tea.Cmd {
 	all, err := m.parser().Line(text)
-	if err != nil {
-		m.fail(err)
+	if m.message.fail(err) {
 		return nil
 	}
 	return m.carryOut(all, m.atNow(), nil)
@@ -32,8 +31,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		rest := all[i+1:]
 		next := func() tea.Cmd { m.look(); return m.carryOut(rest, m.atNow(), then) }
 		if m.onWallClock() {
-			if err := commandNotOnWallClock(c, now); err != nil {
-				m.fail(err)
+			if m.message.fail(commandNotOnWallClock(c, now)) {
 				return nil
 			}
 		}
@@ -48,7 +46,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			continue
 		}
 		if m.derived() && !worksOnLogs(c) {
-			m.fail(errDerived)
+			m.message.fail(errDerived)
 			return nil
 		}
 		stay := m.staying(now, func() tea.Cmd { return m.carryOut(rest, now, then) }, len(rest))
@@ -75,7 +73,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		case now:
 			return m.do(job{cmd: c, after: func(Report) tea.Cmd {
 				m.look()
-				if m.work.stopped && len(rest) > 0 {
+				if m.queue.stopped && len(rest) > 0 {
 					return nil
 				}
 				return m.carryOut(rest, true, then)
@@ -97,7 +95,7 @@ func (m *Model) staying(now bool, rest func() tea.Cmd, n int) func() tea.Cmd {
 	branch, moment := m.branch, m.moment
 	return func() tea.Cmd {
 		if m.look(); n > 0 && (m.branch != branch || !now && m.moment != moment) {
-			m.fail(errMoved)
+			m.message.fail(errMoved)
 			return nil
 		}
 		return rest()
@@ -126,8 +124,8 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 		m.chooseTheme(c.Name)
 		m.settings.keep(c)
 	case command.Pace:
-		m.setPace(c.PerSecond)
-		m.say("pace: " + m.pace.about())
+		m.pace.set(c.PerSecond)
+		m.message.say("pace: " + m.pace.about())
 		m.settings.keep(c)
 	case command.Labels:
 		m.showNames(c.Names)
@@ -189,11 +187,11 @@ func (m *Model) machineCommand(c command.Command) bool {
 	}
 	w := m.scene.View.Find(which)
 	if !w.Known() {
-		if w = m.timeline().View().Find(which); !w.Known() {
-			m.fail(fmt.Errorf("there is no %s", which))
+		if w = m.run.View().Find(which); !w.Known() {
+			m.message.fail(fmt.Errorf("there is no %s", which))
 			return false
 		}
-		m.jump(ended(m.timeline(), w.Machine))
+		m.jump(ended(m.run, w.Machine))
 		m.look()
 	}
 	if isRoot {
@@ -207,7 +205,7 @@ func (m *Model) machineCommand(c command.Command) bool {
 
 // place moves the cursor to a place. It returns false on an error.
 func (m *Model) place(p command.Place) bool {
-	t := m.timeline()
+	t := m.run
 	switch p.Form {
 	case command.AtTime:
 		m.jumpToTime(p.Time)
@@ -222,9 +220,9 @@ func (m *Model) place(p command.Place) bool {
 			m.goToEvent(v.Events() - 1)
 		case p.Seq < t.LastSeq():
 			m.jump(v.Events())
-			m.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
+			m.message.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
 		default:
-			m.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, t.LastSeq()))
+			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, t.LastSeq()))
 			return false
 		}
 	case command.AtHome:
@@ -247,20 +245,20 @@ func (m *Model) momentFor(now bool) replay.View {
 func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 	switch c := c.(type) {
 	case grammar.Cluster:
-		m.fail(errors.New("cluster: this cluster is already running. To start another one, type for example: raftscope --nodes 5"))
+		m.message.fail(errors.New("cluster: this cluster is already running. To start another one, type for example: raftscope --nodes 5"))
 		return true, false
 	case grammar.Expect:
 		holds, saw := history.Expect(v, c.Cond)
 		if !holds {
-			m.fail(fmt.Errorf("%s: no, %s", c, saw))
+			m.message.fail(fmt.Errorf("%s: no, %s", c, saw))
 			return true, false
 		}
-		if m.timeline().WallClock() { // no scenario can keep it
-			m.say(fmt.Sprintf("%s: yes, %s", c, saw))
+		if m.run.WallClock() { // no scenario can keep it
+			m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
 			return true, true
 		}
 		m.marks, m.newMarks = append(m.marks, Mark{v.Events(), v.Now(), c.Cond}), m.newMarks+1
-		m.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))
+		m.message.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))
 	default:
 		return false, false
 	}
@@ -282,7 +280,7 @@ func (m *Model) onlyLooks(c grammar.Command) bool {
 // machine reports whether a machine exists, and shows an error if not.
 func (m *Model) machine(c grammar.Command, v replay.MachineView) bool {
 	if !v.Known() {
-		m.fail(fmt.Errorf("%s: there is no such machine at this moment", c))
+		m.message.fail(fmt.Errorf("%s: there is no such machine at this moment", c))
 	}
 	return v.Known()
 }

@@ -1,10 +1,13 @@
 package tui
 
 import (
+	"errors"
 	"strings"
 	"time"
 
 	"raftscope/internal/human"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
 )
 
 // message is a text for the user. It stays while the user only looks around, and ends with
@@ -14,18 +17,65 @@ type message struct {
 	bad   bool // an error
 	busy  bool // only true while the running command runs
 	since time.Time
+
+	warning, warned string // the warnings of this key and of the one before
 }
 
 // messageShown is how long, in real time, a message stays during a run, where no next key
 // may come.
 const messageShown = time.Second
 
-// say shows a message.
-func (m *Model) say(text string) { m.message = message{text: oneLine(text), since: time.Now()} }
+// say shows a text, unless it is empty.
+func (g *message) say(text string) {
+	if text != "" {
+		g.text, g.bad, g.busy, g.since = oneLine(text), false, false, time.Now()
+	}
+}
 
-// fail shows an error.
-func (m *Model) fail(err error) {
-	m.message = message{text: oneLine(err.Error()), bad: true, since: time.Now()}
+// fail shows an error. It returns false if that is nil.
+func (g *message) fail(err error) bool {
+	if err != nil {
+		g.say(err.Error())
+		g.bad, g.busy = true, errors.As(err, &busyError{})
+	}
+	return err != nil
+}
+
+func (g *message) clear() { g.text, g.bad, g.busy = "", false, false }
+
+// expire removes a message that has been there long enough.
+func (g *message) expire() {
+	if time.Since(g.since) > messageShown {
+		g.clear()
+	}
+}
+
+// jobEnded removes the message that a command is still running.
+func (g *message) jobEnded() {
+	if g.busy {
+		g.clear()
+	}
+}
+
+// key notes that a key is pressed. A warning is only for the next key.
+func (g *message) key() { g.warned, g.warning = g.warning, "" }
+
+// insists reports whether the last key has shown a warning. If not, it shows the warning.
+func (g *message) insists(text string) bool {
+	if g.warned != text && g.warning != text {
+		g.warning = text
+		g.say(text)
+		return false
+	}
+	return true
+}
+
+// lines returns the message as it is drawn on a screen.
+func (g *message) lines(screen grid.Rect) []string {
+	if g.text == "" {
+		return nil
+	}
+	return grid.Wrap(g.text, min(screen.W-4, pane.ProseWidth+20), screen.H)
 }
 
 func oneLine(text string) string {

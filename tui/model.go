@@ -52,14 +52,13 @@ type Model struct {
 
 	bug      bugPlace
 	files    openFiles
-	work     work
+	queue    queue
 	pace     pace
 	search   search
 	hits     *hits
 	entered  *prompt.History // lines of the prompt
 	settings settings
 	message  message
-	warned   string // the warning that the last key has shown
 	clicked  clicked
 	stats    stats
 	memory   memoryUse
@@ -81,11 +80,10 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	}
 	m := &Model{ctx: ctx, src: src, opt: opt, after: after, view: viewTree, focus: regionSubject, hits: &hits{}}
 	m.branch = &branch{number: 1, run: src.Timeline, controller: src.Controller, moment: moment{end: true}}
-	m.branches = branches{m.branch}
+	m.branches = branches{all: []*branch{m.branch}, brancher: src.Brancher, saves: src.Save != nil}
 	if src.Resumed != nil {
 		m.run, m.controller, m.savedAt = src.Resumed, nil, src.Resumed.Events()
-		m.branch = m.sprout(2, src.Timeline, src.Controller)
-		m.branches = append(m.branches, m.branch)
+		m.branch = m.branches.add(m.sprout(2, src.Timeline, src.Controller))
 	}
 	if opt.ASCII {
 		m.frame.screen.ASCII = theme.ASCII
@@ -109,7 +107,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	}
 	if src.Controller != nil {
 		m.last = src.Controller.State()
-		m.opened = m.timeline().Events()
+		m.opened = m.run.Events()
 		m.unseen.to = m.opened
 	} else {
 		m.unseen.to = math.MaxInt
@@ -119,17 +117,15 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	}
 	m.look()
 	m.enter(regionSubject)
-	if src.Notice != "" {
-		m.say(src.Notice)
-	}
+	m.message.say(src.Notice)
 	switch {
 	case m.last.Dead != nil:
-		m.died(m.last.Dead)
+		m.clusterEnded()
 	case m.last.Err != nil:
-		m.fail(m.last.Err)
+		m.message.fail(m.last.Err)
 		fallthrough
 	default:
-		m.savedAt = m.timeline().Events() // the user has done nothing yet that needs saving
+		m.savedAt = m.run.Events() // the user has done nothing yet that needs saving
 	}
 	return m
 }
@@ -178,14 +174,9 @@ func (m *Model) Init() tea.Cmd {
 	return cmd
 }
 
-func (m *Model) timeline() *replay.Timeline { return m.branch.run }
-
-// live reports whether there is a running cluster.
-func (m *Model) live() bool { return m.controller != nil && m.last.Dead == nil }
-
 // look updates the scene from the timeline and the current moment.
 func (m *Model) look() {
-	t, s := m.timeline(), &m.scene
+	t, s := m.run, &m.scene
 	before, when, mode := s.View.Events(), s.View.Now(), s.Mode
 	if w := m.walk(); w != nil && w.plan && w.over() && m.moment.end {
 		m.leaveWalk(w)
@@ -230,7 +221,7 @@ func (m *Model) look() {
 		s.Alias = pane.NewAliases(nodes)
 		m.frame.nodes = len(nodes)
 		if short, _ := s.Alias.Legend(); len(short) > 0 {
-			m.say("the screen shortens the long names of the nodes. Press ? to see them in full")
+			m.message.say("the screen shortens the long names of the nodes. Press ? to see them in full")
 		}
 		s.Version++
 	}

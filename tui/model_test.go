@@ -47,9 +47,9 @@ func TestStepAWrite(t *testing.T) {
 func TestNothingMovesByItself(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader")
 	c.keys("x", "esc", "?", "esc", "1", "tab", "tab", "z", "z")
-	n := c.m.timeline().Events()
+	n := c.m.run.Events()
 	c.keys("s")
-	after := c.m.timeline().Events()
+	after := c.m.run.Events()
 	if after == n {
 		t.Error("a step brought nothing")
 	}

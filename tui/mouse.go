@@ -20,7 +20,7 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	if top := m.top(); top != nil {
 		return m.result(top.Click(at.X, at.Y))
 	}
-	m.message = message{}
+	m.message.clear()
 	again := at == m.clicked.at && time.Since(m.clicked.when) < doubleClick
 	m.clicked = clicked{at, time.Now()}
 	l := &m.layout

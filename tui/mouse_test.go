@@ -8,7 +8,7 @@ import (
 
 // Dragging from the timeline moves through the run, also below its row.
 func TestDrag(t *testing.T) {
-	c := replayCockpit(t, "pane/testdata/truncation.rsc", Options{}, 120, 36)
+	c := replayCockpit(t, "internal/pane/testdata/truncation.rsc", Options{}, 120, 36)
 	c.shows("5 events") // clicks need a drawn screen
 	mouse := func(x, y int) tea.Mouse { return tea.Mouse{X: x, Y: y, Button: tea.MouseLeft} }
 	c.tell(tea.MouseClickMsg(mouse(60, 1)))

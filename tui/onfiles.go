@@ -84,7 +84,7 @@ func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
 	if m.files.starting && v != verbInterrupt { // the cockpit is about to end
 		return nil
 	}
-	m.message = message{}
+	m.message.clear()
 	switch v {
 	case verbRun:
 		return m.startFiles()
@@ -121,7 +121,7 @@ func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
 		if pane.Motion.Has(v) {
 			return m.act(view.Do(v, &m.scene))
 		}
-		m.say(m.noRun())
+		m.message.say(m.noRun())
 	}
 	return nil
 }
@@ -137,9 +137,6 @@ func (m *Model) noRun() string {
 	return "that needs a run, and these are only files. Press space to start the servers from them"
 }
 
-// filesMsg is the result of work in the background. It continues on the goroutine of the cockpit.
-type filesMsg func()
-
 // readFiles starts what the files view wants to read, and shows what it has to say.
 func (m *Model) readFiles() tea.Cmd {
 	if m.files.view == nil {
@@ -147,14 +144,14 @@ func (m *Model) readFiles() tea.Cmd {
 	}
 	var all []tea.Cmd
 	for _, job := range m.files.view.Jobs(m.ctx) {
-		all = append(all, guarded(func() tea.Msg { return filesMsg(job()) }))
+		all = append(all, guarded(func() tea.Msg {
+			done := job()
+			return resumeMsg(func() tea.Cmd { done(); return nil })
+		}))
 	}
 	if _, typing := m.top().(*dialog.Search); !typing && m.onFiles() {
-		switch text, err := m.files.view.News(); {
-		case err != nil:
-			m.fail(err)
-		case text != "":
-			m.say(text)
+		if text, err := m.files.view.News(); !m.message.fail(err) {
+			m.message.say(text)
 		}
 	}
 	return tea.Batch(all...)
@@ -166,26 +163,25 @@ func (m *Model) startFiles() tea.Cmd {
 	keep, recovers := m.files.view.Kept()
 	switch {
 	case start == nil:
-		m.fail(errors.New("these servers cannot be started here"))
+		m.message.fail(errors.New("these servers cannot be started here"))
 		return nil
 	case recovers && len(keep) == 0:
-		m.fail(errors.New("no server is kept. Select one, and press enter"))
+		m.message.fail(errors.New("no server is kept. Select one, and press enter"))
 		return nil
 	}
 	m.files.starting = true
 	return guarded(func() tea.Msg {
 		err := start(keep)
-		return filesMsg(func() {
-			if m.files.starting, m.quits = false, err == nil; err != nil {
-				m.fail(err)
-			}
+		return resumeMsg(func() tea.Cmd {
+			m.files.starting, m.quits = false, !m.message.fail(err)
+			return nil
 		})
 	})
 }
 
 // parser returns the parser for the prompt.
 func (m *Model) parser() command.Parser {
-	p := command.ParserOf(m.timeline())
+	p := command.ParserOf(m.run)
 	if m.files.view != nil {
 		p.NoRun = m.files.alone
 		for _, s := range m.src.Files.Cluster.Servers {
@@ -281,7 +277,7 @@ func (m *Model) drawFiles(c grid.Canvas) {
 	m.drawHeadline(c.Sub(l.headline))
 	m.drawPane(&m.frame.regions[regionSubject], m.files.view, l.subject, true)
 	if len(l.rules) > 0 {
-		at := grid.Rect{Y: l.rules[0], W: m.size.W, H: l.keys.Y - l.rules[0] - len(m.messageLines())}
+		at := grid.Rect{Y: l.rules[0], W: m.size.W, H: l.keys.Y - l.rules[0] - len(m.message.lines(m.size))}
 		m.files.view.DrawWords(c.Sub(at))
 	}
 }

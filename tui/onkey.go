@@ -24,7 +24,7 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 		return tea.Suspend
 	}
 	if top := m.top(); top != nil {
-		m.message = message{}
+		m.message.clear()
 		return m.result(top.Key(key, text))
 	}
 	if m.onFiles() {
@@ -42,7 +42,7 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 			return m.act(p.Do(v, &m.scene))
 		}
 	}
-	if m.timeline().Joined() && global == "" {
+	if m.run.Joined() && global == "" {
 		global = joinedKeys.Verb(key)
 	}
 	if m.src.Bug != nil && global == "" {
@@ -51,7 +51,7 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 	if global == "" || m.lookAround(global) {
 		return nil
 	}
-	m.message = message{}
+	m.message.clear()
 	return m.verb(global)
 }
 
@@ -104,7 +104,7 @@ func (m *Model) onPaste(text string) tea.Cmd {
 	if top := m.top(); top != nil {
 		return m.result(top.Paste(text))
 	}
-	m.say("you can only paste into the prompt. Press : to open it")
+	m.message.say("you can only paste into the prompt. Press : to open it")
 	return nil
 }
 
@@ -130,9 +130,9 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Copy:
 		text := clip(a.Text)
 		if len(text) < len(a.Text) {
-			m.say(fmt.Sprintf("copied the first %s of %s bytes", pane.Count(len(text)), pane.Count(len(a.Text))))
+			m.message.say(fmt.Sprintf("copied the first %s of %s bytes", pane.Count(len(text)), pane.Count(len(a.Text))))
 		} else {
-			m.say("copied " + plural(strings.Count(strings.TrimSpace(text), "\n")+1, "line"))
+			m.message.say("copied " + plural(strings.Count(strings.TrimSpace(text), "\n")+1, "line"))
 		}
 		return tea.SetClipboard(text)
 	case pane.Quit:
@@ -157,8 +157,7 @@ func (m *Model) verb(v keys.Verb) tea.Cmd {
 
 // runVerb carries out a verb while a run is on the screen.
 func (m *Model) runVerb(v keys.Verb) tea.Cmd {
-	if m.work.waits(v) {
-		m.work.later = append(m.work.later, v)
+	if m.queue.postpone(v) {
 		return nil
 	}
 	if m.seekingBug() && v != verbQuit && v != verbInterrupt {
@@ -168,8 +167,7 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 		return nil
 	}
 	if m.onWallClock() {
-		if err := notOnWallClock(v, m.atNow()); err != nil {
-			m.fail(err)
+		if m.message.fail(notOnWallClock(v, m.atNow())) {
 			return nil
 		}
 	}
@@ -224,10 +222,13 @@ func (m *Model) changeRun(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	switch v {
 	case verbWrite:
 		value := m.scene.View.Calls() + 1 // a new one, so that you can tell the writes apart in the logs
-		m.offer(func() { m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10)) })
+		if !m.message.fail(m.canAct()) {
+			m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10))
+		}
 	case verbFaults:
-		m.selectCursor()
-		m.offer(m.faults)
+		if m.selectCursor(); !m.message.fail(m.canAct()) {
+			m.faults()
+		}
 	case verbTruncate:
 		if m.agrees("X") {
 			cmd = m.act(pane.Truncate{Node: m.scene.Node})
@@ -301,7 +302,7 @@ func (m *Model) lookAround(v keys.Verb) bool {
 // change what is selected in the others.
 func (m *Model) show(v view) {
 	if m.files.alone && v != viewLogs {
-		m.say(m.noRun())
+		m.message.say(m.noRun())
 		return
 	}
 	if m.selection() == m.looked.at {
@@ -384,7 +385,7 @@ func clip(text string) string {
 func (m *Model) copy() tea.Cmd {
 	text := m.focused().Copy(&m.scene)
 	if text == "" {
-		m.say("there is nothing to copy here")
+		m.message.say("there is nothing to copy here")
 		return nil
 	}
 	return m.act(pane.Copy{Text: text})

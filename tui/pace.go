@@ -59,6 +59,72 @@ func (p *pace) rate() int {
 	return max(paces[p.step], p.page.rate, p.least)
 }
 
+// set sets the nearest available pace, in visible instants per second. 0 is full speed.
+func (p *pace) set(perSecond int) {
+	best := len(paces) - 1
+	for i, n := range paces {
+		if perSecond > 0 && n > 0 && (paces[best] == 0 || abs(n-perSecond) < abs(paces[best]-perSecond)) {
+			best = i
+		}
+	}
+	p.step = best
+}
+
+func abs(n int) int { return max(n, -n) }
+
+func (p *pace) about() string {
+	switch n := paces[p.step]; n {
+	case 0:
+		return "full speed"
+	case 1:
+		return "1 visible instant per second"
+	default:
+		return fmt.Sprintf("%d visible instants per second", n)
+	}
+}
+
+// playing reports whether the screen plays what happened on a page.
+func (p *pace) playing() bool { return p.on && p.page != (hurry{}) }
+
+// change makes the current run and later ones faster or slower, and returns the command for the new pace.
+func (p *pace) change(by int) command.Pace {
+	if p.on && p.least > 0 {
+		p.set(p.least)
+	}
+	p.least, p.step = 0, max(0, min(p.step+by, len(paces)-1))
+	return command.Pace{PerSecond: paces[p.step]}
+}
+
+// start starts a run, and returns its first tick.
+func (p *pace) start(live bool, page hurry) paceMsg {
+	*p = pace{on: true, live: live, step: p.step, gen: p.gen + 1, far: farMin, page: page}
+	return paceMsg{p.gen}
+}
+
+// During a task, the learner waits for a result. So the cluster runs at taskRate steps per second for
+// each pair of nodes, and stops after taskPatience, which is longer than raft's longest backoff.
+const (
+	taskRate     = 6
+	taskPatience = sm.Time(20 * time.Second)
+)
+
+// forTask adapts a run to a learner who waits for the result of a task.
+func (p *pace) forTask(now sm.Time, nodes int) {
+	if p.until = now + taskPatience; p.step == paceDefault {
+		p.least = taskRate * nodes * (nodes - 1) / 2
+	}
+}
+
+// took adapts the next command at full speed to the real time that the last one took.
+func (p *pace) took(d time.Duration) {
+	switch {
+	case d < farReal/2:
+		p.far = min(2*p.far, farMax)
+	case d > 2*farReal:
+		p.far = max(p.far/2, farMin)
+	}
+}
+
 // goOn starts or stops a run. In a scenario, it continues to the next page: it runs the
 // commands, plays what happened, and skips to the end if it is pressed again.
 func (m *Model) goOn() tea.Cmd {
@@ -66,10 +132,10 @@ func (m *Model) goOn() tea.Cmd {
 	switch {
 	case w != nil && w.over() && m.moment.end && !m.pace.on && m.readOn():
 		return nil
-	case m.playing(): // a plan ends before its last page has played
+	case m.pace.playing(): // a plan ends before its last page has played
 		m.moveTo(moment{end: true})
 		return nil
-	case m.branch == m.bug.branch && !m.pace.on && m.scene.View.Events() < m.timeline().Events(): // the rest of the page can have thousands of instants
+	case m.branch == m.bug.branch && !m.pace.on && m.scene.View.Events() < m.run.Events(): // the rest of the page can have thousands of instants
 		return m.playFrom(m.scene.View.Events())
 	case m.lesson() != nil && !m.pace.on && m.readOn():
 		return nil
@@ -90,9 +156,6 @@ func (m *Model) goOn() tea.Cmd {
 	return m.nextPage()
 }
 
-// playing reports whether the screen plays what happened on a page.
-func (m *Model) playing() bool { return m.pace.on && m.pace.page != (hurry{}) }
-
 // A page of a scenario plays in pageSeconds or less, in up to pageRate steps per second.
 const (
 	pageSeconds = 5
@@ -101,12 +164,12 @@ const (
 
 // playFrom goes back to a moment and plays until the present.
 func (m *Model) playFrom(events int) tea.Cmd {
-	if events >= m.timeline().Events() {
+	if events >= m.run.Events() {
 		return nil
 	}
 	m.moment = moment{events: events}
 	m.look()
-	return m.start(hurryFrom(m.timeline(), events))
+	return m.onPace(m.pace.start(false, hurryFrom(m.run, events)))
 }
 
 // hurryFrom returns how fast to play from a moment to the end.
@@ -128,47 +191,21 @@ func (m *Model) runOrStop() tea.Cmd {
 		m.pace.on = false
 		return nil
 	}
-	if m.atNow() && m.work.busy && !m.work.job.pace {
-		m.failBusy()
+	if m.atNow() && m.queue.blocked() {
+		m.message.fail(m.queue.errBusy())
 		return nil
 	}
-	return m.start(hurry{})
-}
-
-func (m *Model) start(page hurry) tea.Cmd {
-	m.pace.on, m.pace.live, m.pace.page = true, m.atNow(), page
-	m.pace.gen++
-	m.pace.far, m.pace.least, m.pace.until = farMin, 0, 0
-	if m.task() != nil && m.pace.live {
-		m.pace.until = m.scene.Last.Now() + taskPatience
-		if m.pace.step == paceDefault {
-			m.pace.least = taskRate * m.frame.nodes * (m.frame.nodes - 1) / 2
-		}
+	first := m.pace.start(m.atNow(), hurry{})
+	if m.task() != nil && m.atNow() {
+		m.pace.forTask(m.scene.Last.Now(), m.frame.nodes)
 	}
-	return m.onPace(paceMsg{m.pace.gen})
+	return m.onPace(first)
 }
 
 // changePace changes the speed of the current run and of later ones.
 func (m *Model) changePace(by int) {
-	if m.pace.on && m.pace.least > 0 {
-		m.setPace(m.pace.least)
-	}
-	m.pace.least = 0
-	m.pace.step = max(0, min(m.pace.step+by, len(paces)-1))
-	m.settings.keep(command.Pace{PerSecond: paces[m.pace.step]})
-	if !m.pace.on { // else the header shows it
-		m.say("pace: " + m.pace.about())
-	}
-}
-
-func (p *pace) about() string {
-	switch n := paces[p.step]; n {
-	case 0:
-		return "full speed"
-	case 1:
-		return "1 visible instant per second"
-	default:
-		return fmt.Sprintf("%d visible instants per second", n)
+	if m.settings.keep(m.pace.change(by)); !m.pace.on { // else the header shows it
+		m.message.say("pace: " + m.pace.about())
 	}
 }
 
@@ -181,12 +218,10 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 		m.pace.on = false
 		return nil
 	}
-	if time.Since(m.message.since) > messageShown {
-		m.message = message{}
-	}
+	m.message.expire()
 	if m.pace.until > 0 && m.scene.Last.Now() > m.pace.until {
 		m.pace.on = false
-		m.say("the clock has stopped, because waiting does not reach the goal. Try something else, or press r to start over")
+		m.message.say("the clock has stopped, because waiting does not reach the goal. Try something else, or press r to start over")
 		return nil
 	}
 	rate := m.pace.rate()
@@ -195,7 +230,7 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	}
 	tick := m.after(time.Second/time.Duration(rate), msg)
 	if m.atNow() {
-		if m.work.busy {
+		if m.queue.busy {
 			return tick
 		}
 		return tea.Batch(m.do(job{cmd: grammar.Step{N: 1}, pace: true}), tick)
@@ -227,17 +262,12 @@ func (m *Model) runFast() tea.Cmd {
 		}
 		return m.after(frameEvery, next)
 	}
-	if m.work.busy || len(m.work.queue) > 0 { // let other commands run first
+	if m.queue.busy || len(m.queue.waiting) > 0 { // let other commands run first
 		return m.after(frameEvery, next)
 	}
 	began := time.Now()
 	return m.do(job{cmd: grammar.Advance{Duration: m.pace.far}, pace: true, after: func(Report) tea.Cmd {
-		switch took := time.Since(began); {
-		case took < farReal/2:
-			m.pace.far = min(2*m.pace.far, farMax)
-		case took > 2*farReal:
-			m.pace.far = max(m.pace.far/2, farMin)
-		}
+		m.pace.took(time.Since(began))
 		return m.onPace(next)
 	}})
 }
@@ -245,7 +275,7 @@ func (m *Model) runFast() tea.Cmd {
 // onward moves the cursor forward by a visible instant, or by several events. It returns
 // false if a breakpoint or the end has stopped it.
 func (m *Model) onward(events int) bool {
-	t, here := m.timeline(), m.scene.View.Events()
+	t, here := m.run, m.scene.View.Events()
 	to, ok := t.NextVisible(here, 1)
 	if events > 1 {
 		to, ok = instantEnd(t, min(here+events, t.Events())), here < t.Events()
@@ -255,13 +285,13 @@ func (m *Model) onward(events int) bool {
 	}
 	if here >= t.Events() && !m.live() {
 		m.pace.on = false
-		m.say(m.edge(true))
+		m.message.say(m.edge(true))
 		return false
 	}
-	if hit, met := m.checkBreaks(here, to); met {
+	if stop, event := m.checkBreaks(here, to); stop != "" {
 		m.pace.on = false
-		m.goToEvent(hit.Event)
-		m.say(fmt.Sprintf("breakpoint %d (%s): %s", hit.N, hit.Cond, hit.Why))
+		m.goToEvent(event)
+		m.message.say(stop)
 		return false
 	}
 	m.moment = m.at(to)

@@ -60,7 +60,7 @@ func (m *Model) pageRows() [][]span {
 
 func (m *Model) layPage(t *pageText, w *walk, number int) {
 	p := &w.pages[number]
-	played := number < w.at && !m.playing()
+	played := number < w.at && !m.pace.playing()
 	switch {
 	case p.Answers != nil && !played:
 		t.paragraph(theme.Strong, p.Answers.Text)
@@ -119,7 +119,7 @@ func (m *Model) layTask(t *pageText, p *page) {
 		return
 	}
 	text := "Not solved yet."
-	began, _ := p.Task.Began(m.timeline(), p.end)
+	began, _ := p.Task.Began(m.run, p.end)
 	if missing := p.Task.Missing(m.scene.Last, began); missing != "" {
 		text = "Not solved yet: " + missing + "."
 		if !p.Task.GoesBack && p.Task.Hopeless(m.scene.Last) {

@@ -13,7 +13,7 @@ import (
 // past runs a time command in the past. It moves the cursor to where the cluster would have
 // stopped.
 func (m *Model) past(c grammar.Command, then func() tea.Cmd) tea.Cmd {
-	t, here := m.timeline(), m.scene.View.Events()
+	t, here := m.run, m.scene.View.Events()
 	switch c := c.(type) {
 	case grammar.Step:
 		if c.N == 0 {
@@ -22,7 +22,7 @@ func (m *Model) past(c grammar.Command, then func() tea.Cmd) tea.Cmd {
 		for range c.N {
 			to, ok := t.NextVisible(here, 1)
 			if !ok {
-				m.say(m.edge(true))
+				m.message.say(m.edge(true))
 				break
 			}
 			here = to
@@ -40,7 +40,14 @@ func (m *Model) past(c grammar.Command, then func() tea.Cmd) tea.Cmd {
 	case grammar.Run:
 		return m.seek(c, nil, then)
 	default:
-		return m.pastBreak(c, then)
+		if m.live() { // the past has the breakpoints of the cluster
+			return m.do(job{cmd: c, after: func(Report) tea.Cmd { return then() }})
+		}
+		text, err := m.local.do(c, m.scene.View)
+		if m.showBreaks(); m.message.fail(err) {
+			return nil
+		}
+		m.message.say(text)
 	}
 	return then()
 }
@@ -51,15 +58,15 @@ func (m *Model) pastMachine(c grammar.Command, which cond.Ref, then func() tea.C
 	if !m.machine(c, w) {
 		return nil
 	}
-	events, ok := m.timeline().NextMove(w.Machine, m.scene.View.Events())
+	events, ok := m.run.NextMove(w.Machine, m.scene.View.Events())
 	if _, finish := c.(grammar.Finish); finish {
 		if !w.Open() {
 			return then()
 		}
-		events, ok = m.timeline().RestOf(w.Machine)
+		events, ok = m.run.RestOf(w.Machine)
 	}
 	if !ok || events <= m.scene.View.Events() {
-		m.fail(fmt.Errorf("%s: this does not happen later", c))
+		m.message.fail(fmt.Errorf("%s: this does not happen later", c))
 		return nil
 	}
 	m.jump(events)

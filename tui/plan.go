@@ -19,16 +19,16 @@ import (
 // plan.
 func (m *Model) truncate(node string) tea.Cmd {
 	c := grammar.Truncate{Node: node, Plan: true}
-	before := m.timeline().Events()
+	before := m.run.Events()
 	return m.do(job{cmd: c, after: func(Report) tea.Cmd {
-		t := m.timeline()
+		t := m.run
 		for i := t.Events() - 1; i >= before; i-- { // older plans are for other commands
 			if plan, ok := catalog.ParsePlan(t.Event(i).Text); ok {
 				m.walks = append(m.walks, newPlanWalk(t, node, plan))
 				return nil
 			}
 		}
-		m.fail(fmt.Errorf("%s: the cluster has no plan for this", c))
+		m.message.fail(fmt.Errorf("%s: the cluster has no plan for this", c))
 		return nil
 	}})
 }

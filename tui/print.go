@@ -33,33 +33,23 @@ type printer struct {
 	dead   *Death // nil if the cluster is running, or was at this moment
 }
 
-// printedMsg is the result of a print command.
-type printedMsg struct {
-	text string
-	err  error
-	then func(text string) tea.Cmd
-}
-
 // print runs a print command for a moment, and then calls then with its output.
 func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea.Cmd) tea.Cmd {
 	p := printer{view: v, breaks: slices.Clone(m.scene.Breaks)}
-	if m.controller != nil && v.Events() == m.timeline().Events() {
+	if m.controller != nil && v.Events() == m.run.Events() {
 		p.rules, p.counts, p.dead = m.last.Rules, true, m.last.Dead
 	} else if p.later = m.live(); c.What == grammar.PrintRules {
 		p.rules = m.rulesAt(v)
 	}
 	return guarded(func() tea.Msg {
 		text, err := p.print(c)
-		return printedMsg{text, err, then}
+		return resumeMsg(func() tea.Cmd {
+			if m.message.fail(err) {
+				return nil
+			}
+			return then(text)
+		})
 	})
-}
-
-func (m *Model) onPrinted(msg printedMsg) tea.Cmd {
-	if msg.err != nil {
-		m.fail(msg.err)
-		return nil
-	}
-	return msg.then(msg.text)
 }
 
 // print returns the output of a print command.
@@ -177,17 +167,4 @@ func (p printer) printBreaks(b *bytes.Buffer) {
 		}
 		fmt.Fprintf(b, "breakpoint %d: %s (%s)\n", k.N, k.Cond, state)
 	}
-}
-
-// activeRules returns the fault rules that are not cleared at the moment on the screen.
-func (m *Model) activeRules() (out []Rule) {
-	if !m.atNow() {
-		return m.rules.of(m.scene.View, m.rulesAt)
-	}
-	for _, r := range m.last.Rules {
-		if !r.Cleared {
-			out = append(out, r)
-		}
-	}
-	return out
 }

@@ -43,7 +43,8 @@ func (m *Model) leaveQuestion() bool {
 	if !m.answering() {
 		return false
 	}
-	m.lesson().reply.aside, m.message = true, message{}
+	m.lesson().reply.aside = true
+	m.message.clear()
 	return true
 }
 
@@ -57,8 +58,8 @@ func (m *Model) lessonKey(key string) (cmd tea.Cmd, ok bool) {
 		return m.typeDigit(digit), true
 	case m.answering():
 		return m.questionKey(key)
-	case err == nil && (m.playing() || w.busy) && (w.pages[w.open-1].Question != nil || w.pages[w.open-1].Answers != nil):
-		m.say("the cluster is still running. Press space to skip ahead")
+	case err == nil && (m.pace.playing() || w.busy) && (w.pages[w.open-1].Question != nil || w.pages[w.open-1].Answers != nil):
+		m.message.say("the cluster is still running. Press space to skip ahead")
 		return nil, true
 	case key == "enter" && m.offersNext():
 		return m.verb(verbNextLesson), true
@@ -91,7 +92,7 @@ func (m *Model) questionKey(key string) (cmd tea.Cmd, ok bool) {
 
 func (m *Model) typeDigit(digit int) tea.Cmd {
 	q, r := m.question(), &m.lesson().reply
-	m.message = message{}
+	m.message.clear()
 	switch choice := strings.IndexByte(choiceKeys, byte('0'+digit)); {
 	case q.Form != lesson.Number && (choice < 0 || choice >= len(q.Choices)):
 		m.sayHowToAnswer()
@@ -126,14 +127,14 @@ func (m *Model) pickChoice(choice int) tea.Cmd {
 func (m *Model) answer(said lesson.Answer) tea.Cmd {
 	w := m.lesson()
 	switch {
-	case m.work.busy:
-		m.failBusy()
+	case m.queue.busy:
+		m.message.fail(m.queue.errBusy())
 		return nil
 	case !m.live():
-		m.fail(errDead)
+		m.message.fail(errDead)
 		return nil
 	}
-	m.message = message{}
+	m.message.clear()
 	m.moveTo(moment{end: true})
 	w.pages[w.at].said, w.reply = said, reply{}
 	return m.nextPage()
@@ -165,11 +166,11 @@ func (m *Model) judge(w *walk, p *page) {
 func (m *Model) sayHowToAnswer() {
 	switch q := m.question(); q.Form {
 	case lesson.Choice:
-		m.say("to answer, press the number of a choice")
+		m.message.say("to answer, press the number of a choice")
 	case lesson.Number:
-		m.say("to answer, type a number and press enter")
+		m.message.say("to answer, type a number and press enter")
 	case lesson.Order:
-		m.say("to answer, press the numbers of all steps, in the order in which they happen")
+		m.message.say("to answer, press the numbers of all steps, in the order in which they happen")
 	}
 }
 

@@ -21,7 +21,7 @@ type checkpoint struct {
 // again starts the page on the screen again. From an explanation, it goes back to its question or task.
 func (m *Model) again() tea.Cmd {
 	if len(m.walks) == 0 || m.walks[0].plan || len(m.walks[0].pages) == 0 {
-		m.say("only a scenario or a lesson has pages to start again")
+		m.message.say("only a scenario or a lesson has pages to start again")
 		return nil
 	}
 	w := m.walks[0]
@@ -30,15 +30,15 @@ func (m *Model) again() tea.Cmd {
 		number--
 	}
 	return m.restart(number, func() tea.Cmd {
-		m.say("the cluster is back to how this page left it")
+		m.message.say("the cluster is back to how this page left it")
 		return nil
 	})
 }
 
 // restart starts a branch without what the user did, and runs the pages up to and including one. Then it calls then.
 func (m *Model) restart(number int, then func() tea.Cmd) tea.Cmd {
-	if m.work.busy && !m.work.job.pace {
-		m.failBusy()
+	if m.queue.blocked() {
+		m.message.fail(m.queue.errBusy())
 		return nil
 	}
 	m.halt()

@@ -13,7 +13,7 @@ import (
 // runBack moves the cursor to the last earlier moment at which a condition became true. Stopping
 // wherever it holds would only go back one step at a time, for as long as it holds.
 func (m *Model) runBack(c command.RunBack, then func() tea.Cmd) tea.Cmd {
-	t, here := m.timeline(), m.scene.View
+	t, here := m.run, m.scene.View
 	latest := here.Events() - 1 // the latest moment before this one
 	if t.At(here.Events()).Now() < here.Now() {
 		latest++
@@ -37,20 +37,22 @@ func (m *Model) runBack(c command.RunBack, then func() tea.Cmd) tea.Cmd {
 		if since == 0 {
 			when = "was true from the beginning"
 		}
-		m.say(fmt.Sprintf("%q %s", c.Cond, when))
+		m.message.say(fmt.Sprintf("%q %s", c.Cond, when))
 		return then()
 	}
-	s.none = func() { m.fail(fmt.Errorf("%s: this was never true before this moment (%s)", c, here.Saw(c.Cond))) }
+	s.none = func() {
+		m.message.fail(fmt.Errorf("%s: this was never true before this moment (%s)", c, here.Saw(c.Cond)))
+	}
 	if cond.AboutEvent(c.Cond) { // it only holds for one event, so each match counts
 		s.at = latest - 1
 		s.meets = func(i int) bool { return replay.Filter{Cond: c.Cond}.Event(t, i) }
 		s.found = func(i int) tea.Cmd {
 			m.goToEvent(i)
 			m.goBack(i + 1)
-			m.say(m.scene.Alias.In(t.Describe(i, false)))
+			m.message.say(m.scene.Alias.In(t.Describe(i, false)))
 			return then()
 		}
-		s.none = func() { m.fail(fmt.Errorf("%s: no earlier event matches", c)) }
+		s.none = func() { m.message.fail(fmt.Errorf("%s: no earlier event matches", c)) }
 	}
 	return m.begin(s)
 }

@@ -38,7 +38,7 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		story := strings.HasSuffix(c.File, storyEnd)
 		var all []saving
-		for _, b := range m.branches {
+		for _, b := range m.branches.all {
 			switch s := (saving{branch: b, run: b.end(), marks: slices.Clone(b.marks), path: c.File, story: story}); {
 			case b.controller == nil && !story && !(m.derived() && m.src.Load == nil):
 			case c.All:
@@ -49,40 +49,49 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 			}
 		}
 		if len(all) == 0 && m.derived() {
-			m.fail(fmt.Errorf("%s: this is already a recording", c))
+			m.message.fail(fmt.Errorf("%s: this is already a recording", c))
 			return nil
 		}
 		if len(all) == 0 || m.src.Save == nil {
-			m.fail(fmt.Errorf("%s: this is already a recording. To save it as a scenario, end the name in %s", c, storyEnd))
+			m.message.fail(fmt.Errorf("%s: this is already a recording. To save it as a scenario, end the name in %s", c, storyEnd))
 			return nil
 		}
 		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
 			var err error
 			for i := 0; i < len(all); i++ {
-				if err = m.write(ctx, &all[i], c); err != nil {
+				if err = all[i].write(ctx, &m.src, c); err != nil {
 					all = all[:i]
 				}
 			}
-			return func() (func() tea.Cmd, error) { return then, cmp.Or(err, m.saved(all, c)) }
+			return func(bool) (func() tea.Cmd, error) {
+				text, incomplete := saved(all, c)
+				m.message.say(text)
+				return then, cmp.Or(err, incomplete)
+			}
 		}})
 	})
 }
 
 // write writes one file. It runs in the background.
-func (m *Model) write(ctx context.Context, s *saving, c command.Save) (err error) {
+func (s *saving) write(ctx context.Context, to *Source, c command.Save) (err error) {
 	if s.story {
-		s.left, err = m.src.Story(ctx, s.run, s.marks, s.path, c.Force)
+		s.left, err = to.Story(ctx, s.run, s.marks, s.path, c.Force)
 	} else {
-		err = m.src.Save(ctx, s.run, s.path, c.Force)
+		err = to.Save(ctx, s.run, s.path, c.Force)
 	}
 	if c.Force = true; errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("%s already exists. To overwrite it, type: %s", s.path, c)
+		return errExists(s.path, c)
 	}
 	return err
 }
 
-// saved notes that branches are in files, and says so. It fails if marks are missing there.
-func (m *Model) saved(all []saving, c command.Save) error {
+// errExists says that a file exists, and which command overwrites it.
+func errExists(path string, force command.Command) error {
+	return fmt.Errorf("%s already exists. To overwrite it, type: %s", path, force)
+}
+
+// saved notes that branches are in files, and returns what to say. It fails if marks are missing there.
+func saved(all []saving, c command.Save) (text string, err error) {
 	var paths []string
 	var left []Mark
 	for _, s := range all {
@@ -95,39 +104,19 @@ func (m *Model) saved(all []saving, c command.Save) error {
 	switch c.Force = true; {
 	case len(all) == 0:
 	case len(left) > 0:
-		return fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", plural(len(left), "mark"), left[0].Cond)
+		err = fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", plural(len(left), "mark"), left[0].Cond)
 	case len(all) > 1:
-		m.say("saved " + human.JoinAnd(paths))
+		text = "saved " + human.JoinAnd(paths)
 	case all[0].story && len(all[0].marks) == 0:
-		m.say("saved, but it expects nothing. To make it a test, press m where it matters, and type: " + c.String())
+		text = "saved, but it expects nothing. To make it a test, press m where it matters, and type: " + c.String()
 	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != human.Clean(paths[0]) || paths[0][0] == '-':
-		m.say("saved") // a shell needs quotes, so the command is printed at the end
+		text = "saved" // a shell needs quotes, so the command is printed at the end
 	case all[0].story:
-		m.say(fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", plural(len(all[0].marks), "expectation"), paths[0]))
+		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", plural(len(all[0].marks), "expectation"), paths[0])
 	default:
-		m.say("saved. To open it, type: raftscope replay " + paths[0])
+		text = "saved. To open it, type: raftscope replay " + paths[0]
 	}
-	return nil
-}
-
-// unsavedBranches returns the branches with work that the user would lose.
-func (m *Model) unsavedBranches() branches {
-	return slices.DeleteFunc(slices.Clone(m.branches), func(b *branch) bool { return !m.unsavedIn(b) })
-}
-
-// unsavedIn reports whether a branch has events of its own that are in no file.
-func (m *Model) unsavedIn(b *branch) bool {
-	if b.controller == nil || m.src.Save == nil || b.last.Recording != "" && b.last.Unrecorded == "" {
-		return false
-	}
-	if len(b.walks) > 0 && b.walks[0].lesson { // only work on a task is worth keeping
-		w := b.walks[0]
-		if b != m.branch {
-			return w.solvedAfter(b.savedAt) && w.solved() > m.walks[0].solved()
-		}
-		return w.solvedAfter(b.savedAt) || !w.over() && w.pages[w.at].Solves != nil && w.changed && b.run.Events() > b.savedAt
-	}
-	return b.run.Events() > b.savedAt && !b.empty() || b == m.branch && m.work.busy && m.work.job.task == nil // a running command will add events
+	return text, err
 }
 
 // solved returns how many tasks the learner has solved.
@@ -143,14 +132,6 @@ func (w *walk) solved() (n int) {
 // solvedAfter reports whether the learner has solved a task after a number of events.
 func (w *walk) solvedAfter(events int) bool {
 	return slices.ContainsFunc(w.pages, func(p page) bool { return p.solved && p.end > events })
-}
-
-// withUnusedName changes the file of a command so that it replaces none.
-func (m *Model) withUnusedName(c command.Save) command.Save {
-	c.File = unusedName(c.File, func(name string) bool {
-		return c.All && slices.ContainsFunc(m.branches, func(b *branch) bool { return exists(save.OfBranch(name, b.number)) })
-	})
-	return c
 }
 
 // unusedName returns the name of a file. If there already is one, or the name is taken, it adds a number:
@@ -172,7 +153,7 @@ func exists(path string) bool {
 func (m *Model) share(c command.Share, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		if m.src.Share == nil {
-			m.fail(errors.New("share: there is no run here"))
+			m.message.fail(errors.New("share: there is no run here"))
 			return nil
 		}
 		at := m.scene.View

@@ -102,7 +102,7 @@ func TestActBetweenLines(t *testing.T) {
 	}
 }
 
-func digest(m *Model) string { return digestOf(m.timeline()) }
+func digest(m *Model) string { return digestOf(m.run) }
 
 func digestOf(run *replay.Timeline) string {
 	var d sm.Digest

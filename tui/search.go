@@ -48,7 +48,7 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 	if !s.on || msg.gen != s.gen {
 		return nil
 	}
-	all := m.timeline().Events()
+	all := m.run.Events()
 	dir, end := 1, all
 	if s.back {
 		dir, end = -1, all+1 // it can also check the moment after the last event
@@ -60,7 +60,7 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 		s.none()
 	case find.Found:
 		s.on = false
-		m.message = message{} // removes the progress
+		m.message.clear() // removes the progress
 		return s.found(i)
 	case find.More:
 		s.at = i + dir
@@ -68,7 +68,7 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 		if s.back {
 			done = all - i
 		}
-		m.say(fmt.Sprintf("%s: searched %s of %s events (esc stops)", s.label, pane.Count(done), pane.Count(all)))
+		m.message.say(fmt.Sprintf("%s: searched %s of %s events (esc stops)", s.label, pane.Count(done), pane.Count(all)))
 		return func() tea.Msg { return msg }
 	}
 	return nil
@@ -80,32 +80,29 @@ func (m *Model) setFilter(f replay.Filter) {
 	m.hits = &hits{}
 	m.touch()
 	if !f.Empty() {
-		m.say("showing only " + f.String() + " (n next, N previous, esc ends)")
+		m.message.say("showing only " + f.String() + " (n next, N previous, esc ends)")
 	}
 }
 
 // seek moves the cursor to where a run until want would have stopped. If want is nil, only
 // a breakpoint stops it.
 func (m *Model) seek(c grammar.Command, want cond.Cond, then func() tea.Cmd) tea.Cmd {
-	t, here := m.timeline(), m.scene.View.Events()
+	t, here := m.run, m.scene.View.Events()
 	if want == nil && !m.local.set.Active() {
-		m.fail(fmt.Errorf("%s: no breakpoint is enabled, so nothing would stop the run. Set one, like: break kind:append", c))
+		m.message.fail(fmt.Errorf("%s: no breakpoint is enabled, so nothing would stop the run. Set one, like: break kind:append", c))
 		return nil
 	}
 	stop := ""
 	return m.begin(search{
 		at: here, label: c.String(),
 		meets: func(i int) bool {
-			if hit, met := m.checkBreaks(i, i+1); met {
-				stop = fmt.Sprintf("breakpoint %d (%s): %s", hit.N, hit.Cond, hit.Why)
-				return true
-			}
-			return want != nil && t.At(i+1).Holds(want)
+			stop, _ = m.checkBreaks(i, i+1)
+			return stop != "" || want != nil && t.At(i+1).Holds(want)
 		},
 		found: func(i int) tea.Cmd {
 			if stop != "" {
 				m.goToEvent(i)
-				m.say(stop)
+				m.message.say(stop)
 			} else {
 				m.jump(instantEnd(t, i+1))
 			}
@@ -119,7 +116,7 @@ func (m *Model) seek(c grammar.Command, want cond.Cond, then func() tea.Cmd) tea
 			if want != nil {
 				why = m.scene.View.Saw(want)
 			}
-			m.fail(fmt.Errorf("%s: this did not happen before the end (%s)", c, why))
+			m.message.fail(fmt.Errorf("%s: this did not happen before the end (%s)", c, why))
 		},
 	})
 }

@@ -28,14 +28,14 @@ func (m *Model) readSettings() {
 	lines, err := userfile.Read(m.opt.Settings, settingsBytesMax)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		if m.opt.Settings != "" {
-			m.fail(fmt.Errorf("your settings cannot be read: %w", err))
+			m.message.fail(fmt.Errorf("your settings cannot be read: %w", err))
 		}
 		return
 	}
 	m.settings = settings{file: m.opt.Settings, lines: lines}
 	wrong := func(i int, text string) {
 		if m.message.text == "" { // the first wrong line is enough
-			m.fail(fmt.Errorf("%s, line %d: %s", m.opt.Settings, i+1, text))
+			m.message.fail(fmt.Errorf("%s, line %d: %s", m.opt.Settings, i+1, text))
 		}
 	}
 	for i, line := range lines {
@@ -52,7 +52,7 @@ func (m *Model) readSettings() {
 					m.chooseTheme(c.Name)
 				}
 			case command.Pace:
-				m.setPace(c.PerSecond)
+				m.pace.set(c.PerSecond)
 			case command.Labels:
 				m.scene.Names = c.Names
 			default:

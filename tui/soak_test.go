@@ -161,7 +161,7 @@ func soak(t *testing.T, inputs int, seed uint64, next func(t testing.TB) Source)
 	}()
 	began, slowest, which := time.Now(), time.Duration(0), ""
 	for i := range inputs {
-		if s.cockpit == nil || s.quit || s.m.last.Dead != nil || s.m.timeline().Events() > soakEvents || i%1000 == 999 {
+		if s.cockpit == nil || s.quit || s.m.last.Dead != nil || s.m.run.Events() > soakEvents || i%1000 == 999 {
 			if s.cockpit != nil {
 				s.sane(t)
 			}
@@ -256,7 +256,7 @@ func (s *soaker) follow() {
 			continue
 		default:
 		}
-		if !s.m.work.busy {
+		if !s.m.queue.busy {
 			return
 		}
 		select {

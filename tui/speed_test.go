@@ -89,12 +89,12 @@ func BenchmarkKeyAtFullSpeed(b *testing.B) {
 	m, press, end := running(b)
 	keys := []string{"tab", "j", "j", "k", "2", "G", "g", "5", "j", "pgup", "1", "tab", "z", "z", "shift+tab", "j", "?", "esc", "home", "end"}
 	var took []time.Duration
-	began := m.timeline().Events()
+	began := m.run.Events()
 	for i := 0; b.Loop(); i++ {
 		took = append(took, press(keys[i%len(keys)]))
 		time.Sleep(7 * time.Millisecond) // faster than a key that is held down
 	}
-	grew := m.timeline().Events() - began
+	grew := m.run.Events() - began
 	end()
 	p50, p99 := quantiles(took)
 	b.ReportMetric(float64(p50)/1e6, "ms/key-p50")
@@ -181,7 +181,7 @@ func TestStats(t *testing.T) {
 		t.Errorf("a key took %vms at most, but %v from outside", longest, worst)
 	case peak <= 0 || peak > events || waiting > queueMax:
 		t.Errorf("queue: %d events, %d commands", peak, waiting)
-	case events > m.timeline().Events() || events <= 0 || machines <= 0 || machines > events:
+	case events > m.run.Events() || events <= 0 || machines <= 0 || machines > events:
 		t.Errorf("%d events, %d machines", events, machines)
 	case here <= 0 || here > before+5:
 		t.Errorf("%d goroutines, %d from outside", here, before)

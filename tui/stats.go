@@ -83,7 +83,7 @@ func (s *stats) write(w io.Writer, m *Model) {
 	}
 	var mem runtime.MemStats
 	runtime.ReadMemStats(&mem)
-	t := m.timeline()
+	t := m.run
 	fmt.Fprintf(w, "views       %d, %dus p50, %dus p99, %dus at most, %d allocations\n",
 		s.count, p50.Microseconds(), p99.Microseconds(), s.worst.Microseconds(), allocs)
 	fmt.Fprintf(w, "keys        %d, %.1fms at most from key to view\n", s.keys, float64(s.answer)/1e6)

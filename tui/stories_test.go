@@ -42,7 +42,7 @@ func TestStoryBreakHoldDrop(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.keys(":", "break kind:append node:n1 state:writing", "enter", "w", "x 1", "enter", "+", "+", "+", "+", "+")
 	c.press("space")
-	c.until(func() bool { return !c.m.pace.on && !c.m.work.busy })
+	c.until(func() bool { return !c.m.pace.on && !c.m.queue.busy })
 	c.settle()
 	c.shows("breakpoint 1", "append#")
 	w := c.m.scene.Machine()
@@ -74,17 +74,17 @@ func TestStoryBreakHoldDrop(t *testing.T) {
 func TestStoryPace(t *testing.T) {
 	c := seven(t, 80, 24)
 	c.keys("w", "x 1", "enter", "+", "+", "+", "space").shows("32/s")
-	began := c.m.timeline().Events()
-	c.until(func() bool { return c.m.timeline().Events() > began+20 })
+	began := c.m.run.Events()
+	c.until(func() bool { return c.m.run.Events() > began+20 })
 	c.press("+")
 	c.press("+")
 	c.shows("max")
 	c.until(func() bool { return c.m.scene.View.Exec(1).StateName() == catalog.Done })
 	c.press("space")
 	c.settle()
-	stopped := c.m.timeline().Events()
+	stopped := c.m.run.Events()
 	time.Sleep(50 * time.Millisecond)
-	if c.m.pace.on || c.m.work.busy || c.m.timeline().Events() != stopped {
+	if c.m.pace.on || c.m.queue.busy || c.m.run.Events() != stopped {
 		t.Error("it continues")
 	}
 	c.begin(c.m.line("run until commit all >= 1000 timeout=23h"))
@@ -149,7 +149,7 @@ func TestStoryDeath(t *testing.T) {
 		c.keys("w", "x 1", "enter", "s")
 		if running {
 			c.keys("+", "+", "+", "+", "+").press("space")
-			c.until(func() bool { return c.m.work.busy })
+			c.until(func() bool { return c.m.queue.busy })
 		}
 		src.Controller.(session).s.Kill()
 		if !running {
@@ -162,7 +162,7 @@ func TestStoryDeath(t *testing.T) {
 		c.command("print log")
 		c.shows("print log", "process died: "+c.m.last.Dead.Reason, "before that:")
 		c.keys("esc")
-		if c.m.pace.on || c.m.work.busy || c.m.running() {
+		if c.m.pace.on || c.m.queue.busy || c.m.running() {
 			t.Error("something is running")
 		}
 		for _, k := range []string{"w", "x", "X", "s", "S", "f", "H", "space", "n"} {

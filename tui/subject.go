@@ -153,7 +153,7 @@ func (m *Model) openSubject(id sm.ID) {
 	s := &m.scene
 	if w := s.Last.Machine(id); m.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
 		m.view, m.focus = viewTree, regionSubject
-		m.jump(m.timeline().EndOfInstant(w.BornEvent()))
+		m.jump(m.run.EndOfInstant(w.BornEvent()))
 		m.logged.story.ShowLines()
 		return
 	}

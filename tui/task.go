@@ -2,20 +2,11 @@ package tui
 
 import (
 	"errors"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/script/lesson"
-	"raftscope/sm"
 	"raftscope/tui/internal/theme"
-)
-
-// During a task, the learner waits for a result. So the cluster runs at taskRate steps per second for
-// each pair of nodes, and stops after taskPatience, which is longer than raft's longest backoff.
-const (
-	taskRate     = 6
-	taskPatience = sm.Time(20 * time.Second)
 )
 
 // task returns the task that the learner is working on, or nil.
@@ -29,11 +20,11 @@ func (m *Model) task() *lesson.Task {
 // checkGoal looks at what has happened since its last call. If the goal of the open task was met,
 // the lesson continues after the author's solution.
 func (m *Model) checkGoal() tea.Cmd {
-	w, t := m.lesson(), m.timeline()
+	w, t := m.lesson(), m.run
 	if w == nil || w.over() || w.open != w.at || w.pages[w.at].Solves == nil || w.events == t.Events() {
 		return nil
 	}
-	if m.work.busy && !m.work.job.pace {
+	if m.queue.blocked() {
 		return nil // the rest of the learner's line runs first
 	}
 	p := &w.pages[w.at]
@@ -46,7 +37,7 @@ func (m *Model) checkGoal() tea.Cmd {
 		w.events = t.Events()
 		return nil
 	}
-	if m.halt(); m.work.busy {
+	if m.halt(); m.queue.busy {
 		return nil // until the last step of the run has ended
 	}
 	began, _ := p.Solves.Began(t, w.pages[w.at-1].end)
@@ -54,7 +45,7 @@ func (m *Model) checkGoal() tea.Cmd {
 	w.result.Solved(p.Solves.N, actions)
 	p.verdict, p.solved = verdict{theme.Done, "Solved " + p.Solves.Score(actions)}, true
 	w.done = len(p.Solves.Solution) + 1 // and the goal
-	m.message = message{}
+	m.message.clear()
 	m.moveTo(moment{end: true})
 	return m.nextPage()
 }
@@ -69,11 +60,11 @@ func (m *Model) solve(stepwise bool) tea.Cmd {
 		}
 	}
 	if number < 0 {
-		m.fail(errors.New("solution: there is no task here"))
+		m.message.fail(errors.New("solution: there is no task here"))
 		return nil
 	}
 	if stepwise && len(w.pages[number].Task.Solution) == 0 {
-		m.fail(errors.New("solution: this lesson does not contain one"))
+		m.message.fail(errors.New("solution: this lesson does not contain one"))
 		return nil
 	}
 	begin := func() tea.Cmd {
@@ -81,7 +72,7 @@ func (m *Model) solve(stepwise bool) tea.Cmd {
 		m.lesson().stepwise = stepwise
 		return m.nextPage()
 	}
-	if w.changed || w.open > number+1 || m.work.busy {
+	if w.changed || w.open > number+1 || m.queue.busy {
 		return m.restart(number, begin)
 	}
 	return begin()

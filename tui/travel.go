@@ -18,9 +18,6 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// atNow reports whether time commands run the cluster. Otherwise they move the cursor.
-func (m *Model) atNow() bool { return m.live() && m.moment.end }
-
 // travel carries out verbs about time. ok is false for other verbs.
 func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	if timeKeys.Has(v) && v != verbFaster && v != verbSlower {
@@ -79,9 +76,9 @@ func (m *Model) jump(events int) {
 
 // jumpToTime moves the cursor to a time, even if nothing happens then. The user may want to act there.
 func (m *Model) jumpToTime(at sm.Time) {
-	v := m.timeline().AtTime(at)
+	v := m.run.AtTime(at)
 	if time.Duration(at)%time.Microsecond == 0 { // times are shown to the microsecond, so include all of it
-		v = m.timeline().AtTime(at + sm.Time(time.Microsecond) - 1)
+		v = m.run.AtTime(at + sm.Time(time.Microsecond) - 1)
 	}
 	m.jump(v.Events())
 	if v.Now() < at && at < m.scene.Last.Now() {
@@ -100,7 +97,7 @@ func (m *Model) moved() {
 // hop moves the cursor by a visible instant. If only invisible events are left, it goes to
 // the end. If time has passed since the last instant, that is in the past too.
 func (m *Model) hop(dir int) {
-	t, here := m.timeline(), m.scene.View.Events()
+	t, here := m.run, m.scene.View.Events()
 	to, ok := t.NextVisible(here, dir)
 	isPast := func(events int) bool { return m.live() && t.At(events).Now() < m.scene.Last.Now() }
 	if dir < 0 && (m.atNow() || m.moment.later > 0) {
@@ -116,7 +113,7 @@ func (m *Model) hop(dir int) {
 	case dir > 0 && (here < t.Events() || m.live() && !m.moment.end):
 		m.jump(t.Events())
 	default:
-		m.say(m.edge(dir > 0))
+		m.message.say(m.edge(dir > 0))
 	}
 }
 
@@ -132,10 +129,10 @@ func (m *Model) moveTo(to moment) {
 // at returns the moment after a number of events. While a recording is still being read,
 // its last event is not the end, so that the cursor stays there.
 func (m *Model) at(events int) moment {
-	if m.controller == nil && events >= m.timeline().Events() && !m.loading.Done && m.src.Load != nil {
+	if m.controller == nil && events >= m.run.Events() && !m.loading.Done && m.src.Load != nil {
 		return moment{events: events}
 	}
-	return at(m.timeline(), events)
+	return at(m.run, events)
 }
 
 // edge returns the message for the beginning or the end of the run.
@@ -161,7 +158,7 @@ func (m *Model) edge(forward bool) string {
 // machine the root of the tree. Going back, it skips the event that is already on the
 // screen.
 func (m *Model) jumpToNotable(dir int) {
-	t, here := m.timeline(), m.scene.View.Events()
+	t, here := m.run, m.scene.View.Events()
 	i := -1
 	if dir > 0 {
 		i = t.NextNotable(here-1, 1)
@@ -186,22 +183,22 @@ const quietMax = sm.Time(30 * time.Second)
 
 // runToNotable runs the cluster until something happens that matters.
 func (m *Model) runToNotable() tea.Cmd {
-	began, since := m.timeline().Events(), m.scene.Last.Now()
-	m.work.seeking = true
+	began, since := m.run.Events(), m.scene.Last.Now()
+	m.queue.seeking = true
 	var step func() tea.Cmd
 	step = func() tea.Cmd {
 		return m.do(job{cmd: grammar.Step{N: 1}, quiet: true, after: func(Report) tea.Cmd {
-			i := m.timeline().NextNotable(began-1, 1)
+			i := m.run.NextNotable(began-1, 1)
 			switch quiet := m.scene.Last.Now() - since; {
 			case i >= 0:
-				m.pick(m.timeline().Event(i).Machine)
-			case m.work.stopped:
+				m.pick(m.run.Event(i).Machine)
+			case m.queue.stopped:
 			case quiet < quietMax:
 				return step()
 			default:
 				m.sayQuiet(quiet)
 			}
-			m.work.seeking = false
+			m.queue.seeking = false
 			return nil
 		}})
 	}
@@ -210,18 +207,18 @@ func (m *Model) runToNotable() tea.Cmd {
 
 // sayQuiet says that nothing has happened for a time, and that faults may be the reason.
 func (m *Model) sayQuiet(quiet sm.Time) {
-	text, v := "nothing that matters has happened for "+human.Duration(quiet), m.timeline().View()
+	text, v := "nothing that matters has happened for "+human.Duration(quiet), m.run.View()
 	if len(v.Held()) > 0 || slices.ContainsFunc(v.Nodes(), func(n string) bool { return narrate.FaultOn(v, v.Node(n)) != "" }) {
 		text += ". To heal all faults, press x and 0"
 	}
-	m.say(text)
+	m.message.say(text)
 }
 
 // goToEvent moves the cursor after the event at position i and selects its machine.
 func (m *Model) goToEvent(i int) {
 	m.jump(i + 1)
 	m.look()
-	if id := m.timeline().Event(i).Machine; id != 0 {
+	if id := m.run.Event(i).Machine; id != 0 {
 		m.choose(pane.Select{Machine: id})
 	}
 }
@@ -232,11 +229,11 @@ func (m *Model) jumpToWrite(dir int) {
 		m.turnPage(dir)
 		return
 	}
-	if m.timeline().Joined() {
+	if m.run.Joined() {
 		m.jumpToAnswer(dir)
 		return
 	}
-	w := m.timeline().NextWrite(m.scene.View.Events(), dir)
+	w := m.run.NextWrite(m.scene.View.Events(), dir)
 	if w == nil {
 		m.sayNone(dir, "write or read")
 		return
@@ -248,7 +245,7 @@ func (m *Model) jumpToWrite(dir int) {
 
 // jumpToAnswer goes to the end of the next write of real servers. Many of them overlap, so it continues from the one on the screen.
 func (m *Model) jumpToAnswer(dir int) {
-	t, from := m.timeline(), m.scene.View.Events()
+	t, from := m.run, m.scene.View.Events()
 	if on := m.scene.View.Machine(m.scene.Subject); on.Known() && on.Kind().Model() == catalog.Exec {
 		if end, ok := t.RestOf(on.Machine); !ok || from <= end {
 			from = on.BornEvent() + 1
@@ -274,7 +271,7 @@ func (m *Model) sayNone(dir int, what string) {
 	if dir < 0 {
 		where = "earlier"
 	}
-	m.say("there is no " + where + " " + what)
+	m.message.say("there is no " + where + " " + what)
 }
 
 // step advances by a visible instant.
@@ -294,19 +291,19 @@ func (m *Model) step() tea.Cmd {
 func (m *Model) stepThis() tea.Cmd {
 	w := m.scene.Machine()
 	if !w.Known() {
-		m.say("no machine is selected")
+		m.message.say("no machine is selected")
 		return nil
 	}
 	if m.atNow() {
 		if w.Abandoned() || !w.Open() && len(w.Kind().States()[w.State()].Next) == 0 {
-			m.say(fmt.Sprintf("%s has finished, so it will not move again", m.scene.Alias.In(narrate.LabelOf(m.scene.View, w.Machine).What)))
+			m.message.say(fmt.Sprintf("%s has finished, so it will not move again", m.scene.Alias.In(narrate.LabelOf(m.scene.View, w.Machine).What)))
 			return nil
 		}
 		return m.do(job{cmd: grammar.Step{Machine: w.Ref()}, late: "this has not changed for a long time"})
 	}
-	events, ok := m.timeline().NextMove(w.Machine, m.scene.View.Events())
+	events, ok := m.run.NextMove(w.Machine, m.scene.View.Events())
 	if !ok {
-		m.say("this does not change later")
+		m.message.say("this does not change later")
 		return nil
 	}
 	m.jump(events)
@@ -322,12 +319,12 @@ func (m *Model) finish() tea.Cmd {
 	w := m.scene.Machine()
 	if w.Known() && w.Kind().Model() == catalog.Node { // a node never finishes
 		if w = m.scene.View.Machine(m.scene.Subject); !w.Known() || w.Kind().Model() == catalog.Node {
-			m.say("a node does not finish. Press S to run until it changes")
+			m.message.say("a node does not finish. Press S to run until it changes")
 			return nil
 		}
 	}
 	if !w.Known() {
-		m.say("no machine is selected")
+		m.message.say("no machine is selected")
 		return nil
 	}
 	if m.atNow() {
@@ -336,14 +333,14 @@ func (m *Model) finish() tea.Cmd {
 				late: "this write may still take effect: neither its entry nor another one in its place is committed yet"})
 		}
 		if !w.Open() {
-			m.say("this has already finished. Press s or space to see what follows")
+			m.message.say("this has already finished. Press s or space to see what follows")
 			return nil
 		}
 		return m.do(job{cmd: grammar.Finish{Machine: w.Ref()}, late: "this has not finished for a long time"})
 	}
-	events, ok := m.timeline().RestOf(w.Machine)
+	events, ok := m.run.RestOf(w.Machine)
 	if !ok || events <= m.scene.View.Events() {
-		m.say("this does not finish later")
+		m.message.say("this does not finish later")
 		return nil
 	}
 	m.jump(events)

@@ -17,7 +17,7 @@ import (
 // At both ends of a run, each time key says so and does not move.
 func TestEdges(t *testing.T) {
 	live := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "write leader set x 1", "step 3")
-	recorded := newCockpit(t, Source{Timeline: live.m.timeline()}, Options{}, 120, 36)
+	recorded := newCockpit(t, Source{Timeline: live.m.run}, Options{}, 120, 36)
 	const beginning, now, end = "this is the beginning of the run", "this is the present", "the recording ends here"
 	for _, test := range []struct {
 		c         *cockpit
@@ -42,8 +42,8 @@ func TestEdges(t *testing.T) {
 // You can reach the present even if only invisible events are left.
 func TestForthOverWhatIsNotVisible(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "advance 1us", "cut n1 | n2 n3", "advance 1us", "heal")
-	n := c.m.timeline().Events()
-	if to, ok := c.m.timeline().NextVisible(n-1, 1); ok {
+	n := c.m.run.Events()
+	if to, ok := c.m.run.NextVisible(n-1, 1); ok {
 		t.Fatalf("the last event of %d is visible: %d", n, to)
 	}
 	c.m.jump(n - 10)
@@ -132,7 +132,7 @@ func TestFinishFindsTheFate(t *testing.T) {
 	c.keys("f").shows("may still take effect")
 	c.keys("f").shows("set x 1 is lost")
 	c.keys("e")
-	if c.m.work.busy || c.m.work.seeking {
+	if c.m.queue.busy || c.m.queue.seeking {
 		t.Error("e is still running")
 	}
 }
@@ -140,7 +140,7 @@ func TestFinishFindsTheFate(t *testing.T) {
 // After a quiet time, [ first goes to the newest instant, and ] returns from there to the present.
 func TestBackAfterAQuietTime(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 80, 24, "run until leader", "run until logs equal", "advance 1s")
-	run := c.m.timeline()
+	run := c.m.run
 	before, _ := run.NextVisible(run.Events(), -1)
 	last, _ := run.NextVisible(before, 1)
 	newest, present := run.At(last).Now(), c.m.scene.View.Now()

@@ -21,13 +21,13 @@ func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		all := m.actionsBefore(m.scene.View.Events(), n)
 		switch {
-		case slices.ContainsFunc(all, m.mayBeRefused) && m.canFork(m.scene.View) == nil:
+		case slices.ContainsFunc(all, m.mayBeRefused) && m.branches.canFork(m.branch, m.scene.View) == nil:
 			return m.findRefusals(func() tea.Cmd { return m.undo(n, then) })
 		case len(all) == 0:
-			m.fail(errors.New("there is nothing to undo: no command has changed the cluster so far"))
+			m.message.fail(errors.New("there is nothing to undo: no command has changed the cluster so far"))
 			return nil
 		case len(all) < n:
-			m.fail(fmt.Errorf("undo %d: only %s changed the cluster so far", n, plural(len(all), "command")))
+			m.message.fail(fmt.Errorf("undo %d: only %s changed the cluster so far", n, plural(len(all), "command")))
 			return nil
 		}
 		first := all[n-1]
@@ -41,10 +41,10 @@ func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
 
 // findRefusals learns which commands up to the moment on the screen were refused. The events do not tell.
 func (m *Model) findRefusals(then func() tea.Cmd) tea.Cmd {
-	b, at, brancher := m.branch, m.scene.View, m.src.Brancher
+	b, at, brancher := m.branch, m.scene.View, m.branches.brancher
 	return m.do(job{cmd: grammar.Undo{N: 1}, forks: true, task: func(ctx context.Context) finish {
 		refused, err := brancher.Refused(ctx, at)
-		return func() (func() tea.Cmd, error) {
+		return func(bool) (func() tea.Cmd, error) {
 			if err == nil {
 				b.refusals, b.unseen.from = append(b.refusals, refused...), at.Events()
 				m.touch()
@@ -58,7 +58,7 @@ func (m *Model) findRefusals(then func() tea.Cmd) tea.Cmd {
 func (m *Model) redo(then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
 		if !m.undone || len(m.actionsAfter(m.shared, 1)) > 0 {
-			m.fail(errors.New("there is nothing to redo. Press | to see all branches"))
+			m.message.fail(errors.New("there is nothing to redo. Press | to see all branches"))
 			return nil
 		}
 		parent := m.parent
@@ -69,7 +69,7 @@ func (m *Model) redo(then func() tea.Cmd) tea.Cmd {
 		}
 		parent.moment = moment{end: true}
 		m.switchTo(parent)
-		m.say(redid)
+		m.message.say(redid)
 		return then()
 	})
 }
@@ -77,7 +77,7 @@ func (m *Model) redo(then func() tea.Cmd) tea.Cmd {
 func (m *Model) forkUndone(from *branch, at replay.View, message string, then func() tea.Cmd) tea.Cmd {
 	return m.fork(from, at, func() tea.Cmd {
 		m.undone = m.parent != nil && len(m.parent.actionsAfter(m.shared, 1)) > 0
-		m.say(message)
+		m.message.say(message)
 		return then()
 	})
 }

@@ -21,9 +21,12 @@ var repaint = tea.Sequence(tea.Raw("\x1b[r"), tea.ClearScreen)
 // frameMsg is a tick for the next frame.
 type frameMsg struct{}
 
+// resumeMsg is the result of work in the background that is no job. It continues on the goroutine of the cockpit.
+type resumeMsg func() tea.Cmd
+
 // Update implements tea.Model. It passes each message to its handler.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if m.work.typeAhead(msg) {
+	if m.queue.typeAhead(msg) {
 		return m, nil
 	}
 	stale := m.frame.stale // an earlier change is not drawn yet
@@ -37,10 +40,8 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.size = grid.Rect{W: msg.Width, H: msg.Height}
 	case tea.KeyPressMsg:
 		m.stats.key()
-		warned := m.warned
-		if cmd = m.onKey(msg.String(), msg.Text); m.warned == warned {
-			m.warned = "" // a warning is only for the next key
-		}
+		m.message.key()
+		cmd = m.onKey(msg.String(), msg.Text)
 	case tea.PasteMsg:
 		cmd = m.onPaste(msg.Content)
 	case tea.MouseClickMsg:
@@ -60,7 +61,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case paceMsg:
 		cmd = m.onPace(msg)
 	case doneMsg:
-		cmd = m.onDone(msg)
+		cmd = m.onDone(msg.report)
 	case taskMsg:
 		cmd = m.onTask(msg)
 	case searchMsg:
@@ -69,12 +70,8 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		cmd = m.onHits(msg)
 	case loadedMsg:
 		m.onLoaded(msg)
-	case drawnMsg:
-		cmd = m.onDrawn(msg)
-	case printedMsg:
-		cmd = m.onPrinted(msg)
-	case filesMsg:
-		msg()
+	case resumeMsg:
+		cmd = msg()
 	case panicMsg:
 		m.failure, m.quits = msg.err, true
 	default:
@@ -82,7 +79,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return m, nil
 	}
 	m.look()
-	if !m.work.busy { // a plan may have hidden the task until now
+	if !m.queue.busy { // a plan may have hidden the task until now
 		cmd = tea.Batch(cmd, m.checkGoal())
 	}
 	cmd = tea.Batch(cmd, m.readFiles())
@@ -113,19 +110,19 @@ func after(d time.Duration, msg tea.Msg) tea.Cmd {
 
 func (m *Model) onFrame() tea.Cmd {
 	m.ticking = false
-	m.stats.frame(m.timeline().Events())
+	m.stats.frame(m.run.Events())
 	m.memory.check()
 	if m.src.Loading != nil {
 		m.loading = m.src.Loading()
 	}
 	m.followWallClock()
-	n := m.timeline().Events()
+	n := m.run.Events()
 	grown := n != m.frame.seen
 	if grown {
 		m.frame.seen = n
 		// A user who only watches presses no key, so the message ends by itself.
-		if m.src.Follow && m.moment.end && time.Since(m.message.since) > messageShown {
-			m.message = message{}
+		if m.src.Follow && m.moment.end {
+			m.message.expire()
 		}
 	}
 	cmd := m.paneWork()
@@ -140,5 +137,5 @@ func (m *Model) onFrame() tea.Cmd {
 
 // running reports whether the timeline may grow, or a search continue, without a key.
 func (m *Model) running() bool {
-	return m.work.busy || m.search.on || m.src.Load != nil && !m.loading.Done
+	return m.queue.busy || m.search.on || m.src.Load != nil && !m.loading.Done
 }

@@ -101,25 +101,17 @@ func (w *walk) shown(events int) int {
 	return max(0, sort.Search(w.open, func(i int) bool { return w.pages[i].begin > events })-1)
 }
 
-// walk returns the current walk, or nil.
-func (m *Model) walk() *walk {
-	if n := len(m.walks); n > 0 {
-		return m.walks[n-1]
-	}
-	return nil
-}
-
 // nextPage shows the next page and runs its commands.
 func (m *Model) nextPage() tea.Cmd {
 	w := m.walk()
 	switch {
-	case w.busy && m.work.busy: // an eager second press
+	case w.busy && m.queue.busy: // an eager second press
 		return nil
-	case m.work.busy:
-		m.failBusy()
+	case m.queue.busy:
+		m.message.fail(m.queue.errBusy())
 		return nil
 	}
-	p, events := &w.pages[w.at], m.timeline().Events()
+	p, events := &w.pages[w.at], m.run.Events()
 	w.busy, w.began = true, events
 	if events != w.events {
 		w.change()
@@ -146,7 +138,7 @@ func (m *Model) nextPage() tea.Cmd {
 // giveUp notes in the run that the author's solution follows, and continues with it.
 func (m *Model) giveUp(w *walk) tea.Cmd {
 	return m.do(job{cmd: w.pages[w.at].Solves.GiveUp(), after: func(Report) tea.Cmd {
-		if w.events = m.timeline().Events(); w.stepwise {
+		if w.events = m.run.Events(); w.stepwise {
 			return nil
 		}
 		return m.runPage(w)
@@ -175,7 +167,7 @@ func (w *walk) turn(events int) {
 // scenario.
 func (m *Model) runPage(w *walk) tea.Cmd {
 	p := &w.pages[w.at]
-	w.events = m.timeline().Events()
+	w.events = m.run.Events()
 	for ; w.done < len(p.Commands); w.done++ {
 		p.ran(w.done, w.events)
 		switch c := p.Commands[w.done].(type) {
@@ -186,7 +178,7 @@ func (m *Model) runPage(w *walk) tea.Cmd {
 		case grammar.Undo:
 			return m.undoForAuthor(w, c)
 		default:
-			if m.work.stopped {
+			if m.queue.stopped {
 				return nil
 			}
 			if w.stepwise && w.events > w.began && w.done < len(p.Solves.Solution) {
@@ -213,7 +205,7 @@ func (m *Model) pageExpects(w *walk, p *page, c grammar.Expect) {
 	}
 	if holds, saw := history.Expect(m.scene.Last, c.Cond); !holds {
 		p.unfit = w.changed
-		m.fail(m.pageError(w, fmt.Errorf("%s: no, %s", c, saw)))
+		m.message.fail(m.pageError(w, fmt.Errorf("%s: no, %s", c, saw)))
 	}
 }
 
@@ -234,7 +226,7 @@ func (m *Model) pagePrints(w *walk, p *page, c grammar.Print) {
 // pageDone plays what happened on a page, or shows what the page printed.
 func (m *Model) pageDone(w *walk) tea.Cmd {
 	p := &w.pages[w.at]
-	p.end, p.clock, p.subject = m.timeline().Events(), m.scene.Last.Now(), m.chosen
+	p.end, p.clock, p.subject = m.run.Events(), m.scene.Last.Now(), m.chosen
 	p.ran(len(p.Commands), p.end)
 	w.at, w.done, w.busy, w.stepwise = w.at+1, 0, false, false
 	if p.Task != nil { // the old subject says nothing about what the learner causes
@@ -242,10 +234,10 @@ func (m *Model) pageDone(w *walk) tea.Cmd {
 	}
 	if p.Task != nil && p.Task.Spoiled(m.scene.Last) {
 		w.spoiled = spoils(p.Task, m.scene.Last, p.end)
-		m.fail(m.pageError(w, fmt.Errorf("the goal of this task holds before it begins: %s", p.Task.Goal)))
+		m.message.fail(m.pageError(w, fmt.Errorf("the goal of this task holds before it begins: %s", p.Task.Goal)))
 	}
 	if p.Question != nil && w.changed && m.message.text == "" {
-		m.say("you changed the cluster, so this text may not fit. Press r to undo that")
+		m.message.say("you changed the cluster, so this text may not fit. Press r to undo that")
 	}
 	if p.solved {
 		w.checkpoint, w.changed = checkpoint{w.at, p.end, p.clock}, false
@@ -255,7 +247,7 @@ func (m *Model) pageDone(w *walk) tea.Cmd {
 	}
 	switch {
 	case w.plan && !w.over(): // its text says what comes next
-		w.turn(m.timeline().Events())
+		w.turn(m.run.Events())
 	case w.plan: // look removes it when its last page has been played
 		if cmd := m.planDone(w); cmd != nil {
 			return cmd
@@ -308,12 +300,6 @@ func printedLines(c grammar.Print, text string) []string {
 	return lines
 }
 
-func (m *Model) leaveWalk(w *walk) {
-	if n := len(m.walks); n > 0 && m.walks[n-1] == w {
-		m.walks = m.walks[:n-1]
-	}
-}
-
 // turnPage goes to the end of the previous or the next page that has run, with the subject that
 // it had.
 func (m *Model) turnPage(dir int) {
@@ -325,7 +311,7 @@ func (m *Model) turnPage(dir int) {
 	w.read = 0
 	switch {
 	case to < 0:
-		m.say("this is the first page")
+		m.message.say("this is the first page")
 	case to >= w.at:
 		m.moveTo(moment{end: true})
 	default:

@@ -88,7 +88,7 @@ func TestPageTime(t *testing.T) {
 		c := liveCockpit(t, "cluster seed=7", 80, 24, commands...)
 		c.m.moment = moment{}
 		c.m.look()
-		h := hurryFrom(c.m.timeline(), 0)
+		h := hurryFrom(c.m.run, 0)
 		steps := 0
 		for ; !c.m.moment.end; steps++ {
 			c.m.onward(max(1, h.events))

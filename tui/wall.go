@@ -28,19 +28,13 @@ var (
 	errWallUndo  = errors.New("the wall clock cannot go back, so there is no undo and no branch. To heal faults, press x")
 )
 
-// onWallClock reports whether the cockpit controls a cluster on the wall clock.
-func (m *Model) onWallClock() bool { return m.controller != nil && m.timeline().WallClock() }
-
 // followWallClock takes what the cluster has reported since the last command.
 func (m *Model) followWallClock() {
-	if !m.onWallClock() || !m.live() || m.work.busy || m.last.Full {
+	if !m.onWallClock() || !m.live() || m.queue.busy || m.last.Full {
 		return
 	}
-	if m.last = m.controller.State(); m.last.Dead != nil {
-		m.halt()
-		m.died(m.last.Dead)
-	} else if m.last.Full {
-		m.outOfMemory()
+	if m.last = m.controller.State(); m.last.Dead != nil || m.last.Full {
+		m.clusterEnded()
 	}
 }
 
