@@ -9,6 +9,7 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/walk"
 )
 
 // branch is one run, and where the user is in it.
@@ -29,7 +30,7 @@ type branch struct {
 	unseen   stretch // the events whose commands ran elsewhere, so that refusals may lack some
 	marks    []Mark  // what the user expects
 	newMarks int     // how many of the last ones are in no file
-	walks    []*walk
+	walks    []*walk.Walk
 	local    breakpoints
 	opened   int // number of events when the cockpit opened the cluster
 
@@ -80,8 +81,8 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 	if run.Machine(b.chosen) == nil { // its number will be given to another machine
 		next.chosen = 0
 	}
-	if len(b.walks) > 0 && !b.walks[0].plan {
-		next.walks = []*walk{b.walks[0].until(next.end())}
+	if w := b.scenario(); w != nil {
+		next.walks = []*walk.Walk{w.Until(next.end())}
 	}
 	return next
 }
@@ -176,22 +177,22 @@ func (b *branch) atNow() bool { return b.live() && b.moment.end }
 func (b *branch) onWallClock() bool { return b.controller != nil && b.run.WallClock() }
 
 // walk returns the current walk, or nil.
-func (b *branch) walk() *walk {
+func (b *branch) walk() *walk.Walk {
 	if n := len(b.walks); n > 0 {
 		return b.walks[n-1]
 	}
 	return nil
 }
 
-// lesson returns the current walk if it is a lesson, else nil.
-func (b *branch) lesson() *walk {
-	if w := b.walk(); w != nil && w.lesson {
-		return w
+// scenario returns the walk through the scenario or the lesson, even during a plan. It is nil if there is none.
+func (b *branch) scenario() *walk.Walk {
+	if len(b.walks) == 0 || b.walks[0].IsPlan() {
+		return nil
 	}
-	return nil
+	return b.walks[0]
 }
 
-func (b *branch) leaveWalk(w *walk) {
+func (b *branch) leaveWalk(w *walk.Walk) {
 	if n := len(b.walks); n > 0 && b.walks[n-1] == w {
 		b.walks = b.walks[:n-1]
 	}

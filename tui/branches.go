@@ -81,8 +81,8 @@ func (bs *branches) drop(b *branch) {
 
 // leave notes that the user goes to another branch. An empty branch ends then.
 func (bs *branches) leave(here, to *branch) {
-	if w := here.lesson(); w != nil && len(to.walks) > 0 {
-		to.walks[0].result = w.result // it belongs to the learner
+	if w := here.walk(); w.IsLesson() && to.scenario() != nil {
+		to.scenario().TakeResult(w)
 	}
 	if here != to && here.empty() {
 		here.parent.keepMarks(here)
@@ -197,14 +197,10 @@ func (bs *branches) unsaved(here *branch, running bool) []*branch {
 		switch {
 		case b.controller == nil || !bs.saves || b.last.recorded():
 			return false
-		case len(b.walks) == 0 || !b.walks[0].lesson:
-			return b.run.Events() > b.savedAt && !b.empty() || b == here && running
+		case b.scenario().IsLesson(): // only work on a task is worth keeping
+			return b.scenario().Unsaved(b.savedAt, b.run.Events(), here.scenario())
 		}
-		w := b.walks[0] // in a lesson, only work on a task is worth keeping
-		if b != here {
-			return w.solvedAfter(b.savedAt) && w.solved() > here.walks[0].solved()
-		}
-		return w.solvedAfter(b.savedAt) || !w.over() && w.pages[w.at].Solves != nil && w.changed && b.run.Events() > b.savedAt
+		return b.run.Events() > b.savedAt && !b.empty() || b == here && running
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/walk"
 )
 
 // Verbs that only exist while the cockpit shows a bug.
@@ -29,33 +30,31 @@ var bugKeys = keys.Map{Name: "raftscope bug", Bindings: []keys.Binding{
 // bugPlace is where the scenario of a bug does its damage.
 type bugPlace struct {
 	branch *branch // nil until the scenario has come that far
-	page   int
+	pages  int     // that have run by then
 	finding.Step
 }
 
-// seekBug runs the next page of a bug's scenario, and more pages until one does the damage.
+// seekBug runs the pages of a bug's scenario until one does the damage.
 func (m *Model) seekBug() tea.Cmd {
 	w := m.walk()
 	if m.src.Bug == nil || w == nil {
 		return nil
 	}
-	if w.over() {
+	if ran := w.Progress().Ran; ran > 0 {
+		switch step, ok, err := m.src.Bug.StepIn(m.scene.Last); {
+		case m.message.fail(err):
+			return nil
+		case ok:
+			m.bug, m.savedAt = bugPlace{m.branch, ran, step}, m.run.Events()
+			return m.showBug()
+		}
+	}
+	if w.Over() {
 		m.message.fail(fmt.Errorf("the scenario has ended without %s", m.src.Bug.Damage))
 		return nil
 	}
-	w.ahead, w.arrived = w.at+1, func() tea.Cmd {
-		step, ok, err := m.src.Bug.StepIn(m.scene.Last)
-		switch {
-		case err != nil:
-			m.message.fail(err)
-			return nil
-		case !ok:
-			return m.seekBug()
-		}
-		m.bug, m.savedAt = bugPlace{m.branch, w.at - 1, step}, m.run.Events()
-		return m.showBug()
-	}
-	return m.nextPage()
+	w.Hurry(walk.FindBug)
+	return m.play(w, walk.Next{})
 }
 
 // seekingBug reports whether the scenario is running toward the damage. A command of the user would change its way.
@@ -86,7 +85,7 @@ func (m *Model) atBug() (before, after bool) {
 	}
 	v := m.scene.View
 	return v.Events() == m.bug.Before.Events() && v.Now() < m.bug.After.Now(),
-		v.Now() == m.bug.After.Now() && (m.walk().open == m.bug.page+1 || !m.moment.end)
+		v.Now() == m.bug.After.Now() && (m.walk().Progress().Shown == m.bug.pages || !m.moment.end)
 }
 
 // withBugKeys puts the keys for a bug before the other keys of the last row.
@@ -140,7 +139,7 @@ func (m *Model) bugHeadline() string {
 
 // bugRows returns what replaces the page of the scenario around the damage, or nil. It is equally
 // high before and after the step, so that the picture above it stays in place.
-func (m *Model) bugRows() [][]span {
+func (m *Model) bugRows() [][]walk.Span {
 	before, after := m.atBug()
 	if !before && !after {
 		return nil
@@ -157,8 +156,8 @@ func (m *Model) bugRows() [][]span {
 	if after {
 		rows = done
 	}
-	rows = append(rows, make([][]span, height-len(rows))...)
-	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(m.size.W-2, theme.Soft, append(e.Trial(), e.Links()...)...), [][]span{nil}
+	rows = append(rows, make([][]walk.Span, height-len(rows))...)
+	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(m.size.W-2, theme.Soft, append(e.Trial(), e.Links()...)...), [][]walk.Span{nil}
 	switch {
 	case wide:
 		return slices.Concat(gap, sideBySide(rows, advice, width+bugGap), links)
@@ -169,28 +168,27 @@ func (m *Model) bugRows() [][]span {
 }
 
 // noteRows wraps notes to the right of their labels, which get a style.
-func noteRows(width int, label grid.Style, notes ...finding.Note) [][]span {
-	t := &pageText{width: width}
+func noteRows(width int, label grid.Style, notes ...finding.Note) (rows [][]walk.Span) {
 	for _, n := range notes {
-		t.item(span{text: fmt.Sprintf("%-*s", finding.LabelWidth, n.Label), style: label}, span{text: n.Text})
+		rows = append(rows, walk.Item(width, walk.Span{Text: fmt.Sprintf("%-*s", finding.LabelWidth, n.Label), Style: label}, walk.Span{Text: n.Text})...)
 	}
-	return t.rows
+	return rows
 }
 
 // sideBySide returns the rows of left, with those of right from column x on.
-func sideBySide(left, right [][]span, x int) [][]span {
+func sideBySide(left, right [][]walk.Span, x int) [][]walk.Span {
 	for y, row := range right {
 		if y == len(left) {
 			left = append(left, nil)
 		}
-		left[y] = slices.Concat(left[y], []span{{text: strings.Repeat(" ", max(1, x-grid.Width(plainRow(left[y]))))}}, row)
+		left[y] = slices.Concat(left[y], []walk.Span{{Text: strings.Repeat(" ", max(1, x-grid.Width(plainRow(left[y]))))}}, row)
 	}
 	return left
 }
 
-func plainRow(row []span) (text string) {
+func plainRow(row []walk.Span) (text string) {
 	for _, s := range row {
-		text += s.text
+		text += s.Text
 	}
 	return text
 }

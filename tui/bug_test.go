@@ -113,7 +113,7 @@ func TestBugStaleRead(t *testing.T) {
 // After the damage, the scenario continues as in raftscope run.
 func TestBugContinues(t *testing.T) {
 	c := bugCockpit(t, "phantom-configuration", 80, 24)
-	for c.keys("s"); !c.m.walk().over(); {
+	for c.keys("s"); !c.m.walk().Over(); {
 		c.page().isFine()
 	}
 	if got, want := digest(c.m), headlessDigest(t, "phantom-configuration"); got != want {

@@ -28,7 +28,7 @@ func (m *Model) quit() tea.Cmd {
 	case len(unsaved) == 0:
 		unsaved = m.branches.those(func(b *branch) bool { return b.newMarks > 0 && m.src.Story != nil })
 		name, about = "story"+storyEnd, "Only a scenario keeps what you have marked."
-	case m.lesson() != nil:
+	case m.walk().IsLesson():
 		name, about = m.src.Lesson.Name+".rsc", "You only need to save this run if you hand it in."
 	case len(unsaved) > 1:
 		about = fmt.Sprintf("%d branches are not saved.", len(unsaved))

@@ -98,7 +98,7 @@ func TestNextLessonWhileTheClockRuns(t *testing.T) {
 	src := lessonSource(t, shippedLesson(t, "election"))
 	src.Course = Course{Number: 1, Of: 2, Next: func() {}}
 	c := newCockpit(t, src, Options{}, 80, 24)
-	for !c.m.walk().over() {
+	for !c.m.walk().Over() {
 		c.played("}")
 	}
 	c.keys("space").shows("space stop", "enter next lesson")

@@ -6,6 +6,7 @@ import (
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/walk"
 )
 
 // drawMessage draws a message at the end of the words, or above the page of a scenario if there
@@ -73,12 +74,12 @@ func (m *Model) likelyKeys() []keys.Binding {
 			all = append(all, bindings(verbWrite, verbFaults)...)
 		}
 		return append(all, bindings(verbFocus, verbPrompt)...)
-	case m.lesson() != nil:
+	case m.walk().IsLesson():
 		return m.lessonKeys()
-	case w != nil && m.live() && !(w.over() && m.moment.end):
+	case w != nil && m.live() && !(w.Over() && m.moment.end):
 		run.Short = "continue"
 		all := []keys.Binding{run}
-		if w.at > 0 && !w.plan {
+		if w.Progress().Ran > 0 && !w.IsPlan() {
 			all = append(all, turnPage)
 		}
 		return append(append(all, bothWays), bindings(verbStep, verbWrite, verbFaults, verbFocus, verbPrompt)...)
@@ -118,7 +119,7 @@ func (m *Model) withBranches(all []keys.Binding) []keys.Binding {
 
 // withNextLesson adds the key for the next lesson, at the end of one.
 func (m *Model) withNextLesson(all []keys.Binding) []keys.Binding {
-	if m.offersNext() {
+	if m.stage().OffersNext() {
 		return append(all, keys.Binding{Verb: verbNextLesson, Keys: []string{"enter"}, Short: "next lesson"})
 	}
 	return all
@@ -131,26 +132,26 @@ func (m *Model) lessonKeys() (all []keys.Binding) {
 		b.Short = does
 		return b
 	}
-	w := m.lesson()
+	w := m.walk()
 	switch {
-	case !m.live() || m.message.text == errChanged.Error():
+	case !m.live() || m.message.text == walk.ErrChanged.Error():
 		return bindings(verbAgain, verbQuit)
-	case w.ahead > 0 && m.queue.busy:
+	case w.Hurrying() && m.queue.busy:
 		return bindings(verbQuit)
-	case m.answering():
-		all = append(answerKeys(m.question()), as(verbFocus, "look around"))
-	case m.question() != nil:
+	case m.stage().Answering():
+		all = append(walk.AnswerKeys(m.stage().Question()), as(verbFocus, "look around"))
+	case m.stage().Question() != nil:
 		all = append(all, as(verbRun, "back to the question"), binding(verbFocus))
-	case m.task() != nil:
+	case m.stage().Task() != nil:
 		solution := keys.Binding{Verb: verbSolution, Keys: []string{":solution"}, Short: "(give up)"}
-		if all = bindings(verbWrite, verbFaults, verbRun); m.task().GoesBack {
+		if all = bindings(verbWrite, verbFaults, verbRun); m.stage().Task().GoesBack {
 			all = bindings(verbUndo, verbBack, verbRun)
 		}
 		return append(all, as(verbAgain, "again"), solution,
 			binding(verbStep), as(verbLater, "skip"), binding(verbFocus), binding(verbWords))
-	case w.stepwise:
+	case w.Stepwise():
 		all = append(all, as(verbRun, "next command"))
-	case w.over() && m.waiting() != nil:
+	case m.stage().Ended():
 		quit := binding(verbQuit)
 		if len(m.branches.unsaved(m.branch, m.queue.commanding())) > 0 {
 			quit.Short = "save or quit"
@@ -160,7 +161,7 @@ func (m *Model) lessonKeys() (all []keys.Binding) {
 		all = append(all, as(verbRun, "continue"))
 	}
 	all = append(all, binding(verbWords))
-	if w.open > 1 {
+	if w.Progress().Shown > 1 {
 		all = append(all, turnPage)
 	}
 	return append(all, bindings(verbQuit, verbAgain, verbWrite, verbFaults)...)

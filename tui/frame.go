@@ -11,6 +11,7 @@ import (
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/story"
 	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/walk"
 )
 
 // frame is the last drawn screen, and what it was drawn from.
@@ -83,7 +84,7 @@ func (m *Model) shape() shape {
 	}
 	if !s.tooSmall() {
 		s.headline = m.headline().height()
-		s.page, s.reading = len(m.pageRows()), m.reading()
+		s.page, s.reading = len(m.sheet().Rows), m.stage().Reading()
 		s.quiet = s.reading && !m.explain && m.scene.Selected == m.scene.Subject
 	}
 	return s
@@ -145,11 +146,11 @@ func (m *Model) drawRun(c grid.Canvas) {
 		if r == regionWords {
 			at.H = max(0, at.H-len(m.message.lines(m.size)))
 		}
-		m.drawPane(&m.frame.regions[r], m.panes.of(r, m.view), at, r == m.focus && !m.answering())
+		m.drawPane(&m.frame.regions[r], m.panes.of(r, m.view), at, r == m.focus && !m.stage().Answering())
 	}
 	m.drawPane(&m.frame.explain, m.panes.explain, l.explain, false)
 	m.drawPane(&m.frame.messages, m.panes.views[viewMessages], l.messages, false)
-	m.drawPage(c)
+	m.sheet().Draw(c, l.page)
 }
 
 // drawDialogs draws the dialogs over the rest of the screen.
@@ -171,8 +172,8 @@ func (m *Model) drawDialogs(c grid.Canvas) {
 		}
 		top = min(top, dialog.BandTop(c))
 	}
-	if m.lesson() != nil {
-		top = min(top, m.liftPage(c))
+	if m.walk().IsLesson() {
+		top = min(top, m.liftPage(c, m.sheet()))
 	}
 	if _, text := m.top().(*dialog.Text); text && m.bugRows() != nil && top >= l.page.Y { // it would end in mid-sentence
 		c.Sub(grid.Rect{Y: l.page.Y - 1, W: m.size.W, H: top - l.page.Y + 1}).Clear()
@@ -203,4 +204,47 @@ func (m *Model) drawPane(d *drawn, p pane.Pane, at grid.Rect, focused bool) {
 		d.from = from
 	}
 	m.frame.screen.Copy(&d.grid, at.X, at.Y)
+}
+
+// sheet returns the page on the screen.
+func (m *Model) sheet() walk.Sheet {
+	if m.walk() == nil {
+		return walk.Sheet{}
+	}
+	const others = 14 // rows for the frame and a small tree
+	r := walk.Room{
+		Width: min(pane.ProseWidth, m.size.W-2), Rows: m.size.H - m.frame.nodes - others, Tall: m.size.H >= heightTall, Low: m.size.H < heightSmall,
+		Unsaved: len(m.branches.unsaved(m.branch, m.queue.commanding())) > 0,
+	}
+	if r.Tall {
+		r.Rows -= 6 // for blank rows
+	}
+	sheet := m.stage().Sheet(r)
+	if rows := m.bugRows(); rows != nil {
+		sheet.Rows = rows
+	}
+	return sheet
+}
+
+// liftPage draws the page of a lesson again, above the prompt or menu that hides it. Learners need
+// to read a task while they solve it. Without room, it leaves out the first rows. It returns the first row
+// that it covers, or the height of the screen.
+func (m *Model) liftPage(c grid.Canvas, sheet walk.Sheet) int {
+	top := m.layout.timeline.Y + 2
+	switch m.top().(type) {
+	case *dialog.Prompt:
+	case *dialog.Menu: // it acts on the selected node, so that must stay visible
+		top = m.layout.headline.Y
+	default:
+		return m.size.H
+	}
+	end, all := dialog.BandTop(c), len(sheet.Rows)
+	const rowsMin = 3
+	if rows := min(all, end-top); all > 0 && rows >= min(all, rowsMin) && end < m.layout.page.Y+m.layout.page.H {
+		c.Sub(grid.Rect{Y: end - rows - 1, W: m.size.W, H: rows + 1}).Clear()
+		c.Fill(0, end-rows-1, m.size.W, theme.Line, theme.Shaft)
+		sheet.DrawEnd(c, grid.Rect{Y: end - rows, W: m.size.W, H: rows})
+		return end - rows - 1
+	}
+	return m.size.H
 }

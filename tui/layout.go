@@ -168,3 +168,6 @@ func (l *layout) at(x, y int) (region, bool) {
 	}
 	return 0, false
 }
+
+// pageWords is how many rows of words there are below a page.
+const pageWords = 2

@@ -33,12 +33,14 @@ func lessonAt(t *testing.T, name string, page int) *cockpit {
 func TestUndoAnAnswer(t *testing.T) {
 	t.Parallel()
 	c := smallCockpit(t, 1)
+	var result lesson.Result
+	c.m.src.Course.Learned = func(r lesson.Result) error { result = r; return nil }
 	c.played("2").shows("page 2 of", "You expected")
 	answered := digest(c.m)
 	c.keys("u").shows("page 1 of", "What is the client told?", "1  ok")
 	c.keys("U").shows("page 2 of", "You expected")
 	c.played("u", "1").shows("Right: ok.", "A majority has it.")
-	if digest(c.m) != answered || c.m.lesson().result.Right[1] {
+	if digest(c.m) != answered || result.Pages != 2 || result.Right[1] {
 		t.Error("the second answer gave another run, or replaced the first answer")
 	}
 	c.command("branch 1")
@@ -237,7 +239,7 @@ func TestImpatientLearnerInThePast(t *testing.T) {
 				wholeFrame(t, c.m)
 			}
 			c.keys("esc", "esc", "home", "r")
-			if c.m.question() != nil {
+			if c.m.stage().Question() != nil {
 				c.played("2", "space")
 			}
 			c.command("undo ; step ; crash n3 ; advance 3s")

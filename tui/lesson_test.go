@@ -123,7 +123,7 @@ func playLesson(c *cockpit, right bool) {
 			c.shows("Not solved", ":solution")
 			c.t.Logf("\n%s", c.screen())
 			c.played("}").shows("the author's solution")
-		case !c.m.lesson().over():
+		case !c.m.walk().Over():
 			c.played("space")
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/walk"
 )
 
 // line runs a line of the prompt. It stops at the first command that fails.
@@ -166,7 +167,7 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 	case command.Again:
 		return m.again(), true
 	case command.Solution:
-		return m.solve(true), true
+		return m.solve(walk.SolveStepwise), true
 	case command.RunBack:
 		return m.runBack(c, then), true
 	case command.Changed:

@@ -38,7 +38,7 @@ func TestFaultsOfAWrite(t *testing.T) {
 func TestLastStepOfATruncation(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 80, 24, "run until leader")
 	c.keys("X")
-	for w := c.m.walk(); w.more || w.at < len(w.pages)-1; w = c.m.walk() {
+	for c.m.walk() != nil && !strings.Contains(c.screen(), "Watch how") {
 		c.page()
 	}
 	c.keys("space").shows("Watch how", "space skip to the end")

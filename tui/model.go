@@ -22,6 +22,7 @@ import (
 	"raftscope/tui/internal/pane/words"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/walk"
 )
 
 // Model is the cockpit as a Bubble Tea model. Only the goroutine of Bubble Tea uses it.
@@ -100,7 +101,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	m.pace.step = paceDefault
 	m.readSettings()
 	if src.Lesson != nil {
-		m.walks = append(m.walks, newWalk(src))
+		m.walks = append(m.walks, walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))
 	}
 	if src.Cover != nil {
 		m.open(src.Cover)
@@ -167,7 +168,7 @@ func (p *panes) withoutRoles() bool {
 
 // Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
-	cmd := tea.Batch(m.load(), m.beginLesson(), m.seekBug(), tea.RequestBackgroundColor)
+	cmd := tea.Batch(m.load(), m.play(m.walk(), m.walk().Start()...), m.seekBug(), tea.RequestBackgroundColor)
 	if m.onWallClock() {
 		return tea.Batch(cmd, m.frames())
 	}
@@ -178,7 +179,7 @@ func (m *Model) Init() tea.Cmd {
 func (m *Model) look() {
 	t, s := m.run, &m.scene
 	before, when, mode := s.View.Events(), s.View.Now(), s.Mode
-	if w := m.walk(); w != nil && w.plan && w.over() && m.moment.end {
+	if w := m.walk(); w.IsPlan() && w.Over() && m.moment.end {
 		m.leaveWalk(w)
 	}
 	switch {

@@ -38,8 +38,8 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 		}
 		return nil
 	case l.page.Contains(at.X, at.Y):
-		if choice, ok := m.choiceAt(at.X, at.Y-l.page.Y); ok {
-			return m.pickChoice(choice)
+		if choice, ok := m.sheet().ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {
+			return m.play(m.walk(), m.stage().Pick(choice))
 		}
 		return nil
 	case l.keys.Contains(at.X, at.Y):

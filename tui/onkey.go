@@ -14,6 +14,7 @@ import (
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/walk"
 )
 
 // onKey passes a key to the uppermost dialog, else to the focused pane, else to the
@@ -30,8 +31,8 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 	if m.onFiles() {
 		return m.filesKey(key)
 	}
-	if cmd, ok := m.lessonKey(key); ok {
-		return cmd
+	if actions, ok := m.stage().Key(key); ok {
+		return m.play(m.walk(), actions...)
 	}
 	p := m.focused()
 	for _, keyMap := range []*keys.Map{p.Keys(), &pane.Motion} {
@@ -199,9 +200,9 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 	case verbToBug:
 		return m.showBug()
 	case verbSolution:
-		return m.solve(true)
+		return m.solve(walk.SolveStepwise)
 	case verbNextLesson:
-		m.nextLesson()
+		m.showPage(walk.NextLesson{})
 	case verbClose:
 		return m.close()
 	case verbQuit:
@@ -353,7 +354,7 @@ func (m *Model) close() tea.Cmd {
 	case m.interrupt():
 	case !m.scene.Found.Empty() || !m.scene.Filter.Empty():
 		m.setFilter(replay.Filter{})
-	case m.walk() != nil && m.walk().plan:
+	case m.walk().IsPlan():
 		m.leaveWalk(m.walk())
 	case m.explain:
 		m.explain = false

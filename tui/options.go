@@ -13,6 +13,7 @@ import (
 	"raftscope/replay"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/walk"
 )
 
 // Source is what the cockpit shows.
@@ -60,13 +61,7 @@ type Source struct {
 func (s *Source) fileName() string { return fmt.Sprintf("run-%d.rsc", s.Seed) }
 
 // Course connects a lesson with its course.
-type Course struct {
-	Number, Of int           // the lesson's place, from 1
-	From       lesson.Result // what the learner has done before; the lesson continues there
-
-	Learned func(lesson.Result) error // called after each page; may be nil
-	Next    func()                    // called if the learner leaves for the next lesson; nil if there is none
-}
+type Course = walk.Course
 
 // Options configure the cockpit.
 type Options struct {

@@ -10,6 +10,7 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/walk"
 )
 
 // paces are the speeds of a run in visible instants per second. 0 is full speed.
@@ -128,32 +129,28 @@ func (p *pace) took(d time.Duration) {
 // goOn starts or stops a run. In a scenario, it continues to the next page: it runs the
 // commands, plays what happened, and skips to the end if it is pressed again.
 func (m *Model) goOn() tea.Cmd {
-	w := m.walk()
+	s, w, paused := m.stage(), m.walk(), !m.pace.on
+	readOn := func() bool { return m.sheet().ReadOn(arrange(m.shape()).page.H) }
 	switch {
-	case w != nil && w.over() && m.moment.end && !m.pace.on && m.readOn():
-		return nil
-	case m.pace.playing(): // a plan ends before its last page has played
+	case w != nil && w.Over() && m.moment.end && paused && readOn():
+	case s.Playing: // a plan ends before its last page has played
 		m.moveTo(moment{end: true})
-		return nil
-	case m.branch == m.bug.branch && !m.pace.on && m.scene.View.Events() < m.run.Events(): // the rest of the page can have thousands of instants
-		return m.playFrom(m.scene.View.Events())
-	case m.lesson() != nil && !m.pace.on && m.readOn():
-		return nil
-	case m.lesson() != nil && !m.pace.on && w.shown(m.scene.View.Events()) < w.open-1:
-		m.turnPage(1)
-		return nil
-	case m.answering():
-		m.sayHowToAnswer()
-		return nil
-	case m.question() != nil:
-		w.reply.aside, m.zoom = false, false
-		return nil
-	case w == nil || w.over() || m.task() != nil || !m.live() || m.pace.on || !m.moment.end:
+	case m.branch == m.bug.branch && paused && s.View.Events() < m.run.Events(): // the rest of the page can have thousands of instants
+		return m.playFrom(s.View.Events())
+	case w.IsLesson() && paused && readOn():
+	case w.IsLesson() && paused && s.Behind():
+		return m.play(w, w.Turn(s.View.Events(), 1)...)
+	case s.Answering():
+		return m.play(w, s.HowToAnswer())
+	case s.Question() != nil:
+		w.LookAround(false)
+		m.zoom = false
+	case w == nil || w.Over() || s.Task() != nil || !paused || !m.atNow():
 		return m.runOrStop()
-	case m.readOn():
-		return nil
+	case !readOn():
+		return m.play(w, walk.Next{})
 	}
-	return m.nextPage()
+	return nil
 }
 
 // A page of a scenario plays in pageSeconds or less, in up to pageRate steps per second.
@@ -196,7 +193,7 @@ func (m *Model) runOrStop() tea.Cmd {
 		return nil
 	}
 	first := m.pace.start(m.atNow(), hurry{})
-	if m.task() != nil && m.atNow() {
+	if m.stage().Task() != nil && m.atNow() {
 		m.pace.forTask(m.scene.Last.Now(), m.frame.nodes)
 	}
 	return m.onPace(first)

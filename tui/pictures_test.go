@@ -95,7 +95,7 @@ func (p picture) source(t *testing.T) Source {
 func (p picture) draw(t *testing.T, src Source, name string) string {
 	t.Helper()
 	c := newCockpit(t, src, Options{Theme: name}, pictureCols, p.rows)
-	for p.lesson != "" && c.m.question() == nil {
+	for p.lesson != "" && c.m.stage().Question() == nil {
 		c.page()
 	}
 	c.command(p.look)

@@ -119,21 +119,6 @@ func saved(all []saving, c command.Save) (text string, err error) {
 	return text, err
 }
 
-// solved returns how many tasks the learner has solved.
-func (w *walk) solved() (n int) {
-	for _, p := range w.pages {
-		if p.solved {
-			n++
-		}
-	}
-	return n
-}
-
-// solvedAfter reports whether the learner has solved a task after a number of events.
-func (w *walk) solvedAfter(events int) bool {
-	return slices.ContainsFunc(w.pages, func(p page) bool { return p.solved && p.end > events })
-}
-
 // unusedName returns the name of a file. If there already is one, or the name is taken, it adds a number:
 // run.rsc, run-1.rsc, run-2.rsc. taken may be nil.
 func unusedName(name string, taken func(string) bool) string {

@@ -38,7 +38,7 @@ func TestWalkEveryScenario(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := newCockpit(t, scenarioSource(t, name), Options{}, 80+20*(i%4), 24+6*(i%4))
-			for pages := 0; !c.m.walk().over(); pages++ {
+			for pages := 0; !c.m.walk().Over(); pages++ {
 				c.page()
 				if m := c.m.message; m.bad {
 					t.Fatalf("page %d: %s", pages+1, m.text)
@@ -79,10 +79,10 @@ func TestActBetweenLines(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := newCockpit(t, scenarioSource(t, name), Options{}, 120, 36)
-			for pages, stuck := 0, 0; !c.m.walk().over() && stuck < 3; pages++ {
-				before, done := c.m.walk().at, c.m.walk().done
+			for pages, stuck := 0, 0; !c.m.walk().Over() && stuck < 3; pages++ {
+				before := c.m.walk().Progress()
 				c.page()
-				if c.m.walk().at == before && c.m.walk().done == done { // its next command is no longer possible
+				if now := c.m.walk().Progress(); now.Ran == before.Ran && now.Commands == before.Commands { // its next command is no longer possible
 					if c.m.message.text == "" {
 						t.Fatalf("space does nothing:\n%s", c.screen())
 					}

@@ -44,8 +44,10 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	case verbEarlier:
 		m.jumpToWrite(-1)
 	case verbLater:
-		if cmd, ok := m.skip(); ok {
-			return cmd, true
+		if m.live() {
+			if a := m.stage().Skip(); a != nil {
+				return m.play(m.walk(), a), true
+			}
 		}
 		m.jumpToWrite(1)
 	case verbNotable:
@@ -89,9 +91,7 @@ func (m *Model) jumpToTime(at sm.Time) {
 // moved forgets where the cursor would have gone by itself, and which page the user turned to.
 func (m *Model) moved() {
 	m.opening = false
-	if w := m.walk(); w != nil {
-		w.turned = w.open
-	}
+	m.walk().Moved()
 }
 
 // hop moves the cursor by a visible instant. If only invisible events are left, it goes to
@@ -225,8 +225,8 @@ func (m *Model) goToEvent(i int) {
 
 // jumpToWrite goes to another request. In a scenario, it turns the pages.
 func (m *Model) jumpToWrite(dir int) {
-	if w := m.walk(); w != nil && !w.plan {
-		m.turnPage(dir)
+	if w := m.walk(); w != nil && !w.IsPlan() {
+		m.play(w, w.Turn(m.scene.View.Events(), dir)...)
 		return
 	}
 	if m.run.Joined() {

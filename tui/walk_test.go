@@ -8,7 +8,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/script/lesson"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/walk"
 )
 
 const walkedStory = `cluster seed=7
@@ -41,7 +42,7 @@ func TestPageStaysAtWhatWasInterrupted(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory)
 	c.page()
 	g.late = true
-	c.start(g, func() tea.Cmd { return c.m.nextPage() })
+	c.start(g, func() tea.Cmd { return c.m.play(c.m.walk(), walk.Next{}) })
 	c.press("esc")
 	c.finish(g)
 	wantDone(t, g, "run until leader", "step 1")
@@ -103,11 +104,7 @@ func TestPageTime(t *testing.T) {
 // A plan whose last line fails is not finished. If you drop it, the scenario continues.
 func TestPlanThatFails(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory)
-	src := c.m.src
-	src.Lesson = lesson.Of(mustParse(t, "cluster seed=7\n# The next step is: step 4\nstep 4\n"))
-	w := newWalk(src)
-	w.plan, w.open = true, 1
-	c.m.walks = append(c.m.walks, w)
+	c.m.walks = append(c.m.walks, walk.OfPlan(c.m.run, "", catalog.Plan{Lines: []string{"step 4"}}))
 	g.fail["step 4"] = errors.New("refused")
 	c.page().shows("refused", "step 4")
 	delete(g.fail, "step 4")

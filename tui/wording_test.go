@@ -50,7 +50,7 @@ func TestTaskSaysWhenAnAttemptHasFailed(t *testing.T) {
 func taskOf(t *testing.T, name string) *cockpit {
 	page := slices.IndexFunc(shippedLesson(t, name).Pages, func(p lesson.Page) bool { return p.Task != nil })
 	c := lessonAt(t, name, page)
-	for i := 0; c.m.task() == nil && i < 3; i++ {
+	for i := 0; c.m.stage().Task() == nil && i < 3; i++ {
 		c.played("space")
 	}
 	return c

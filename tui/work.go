@@ -79,7 +79,9 @@ func (m *Model) onDone(r Report) (cmd tea.Cmd) {
 	m.look()
 	if r.Err == nil {
 		m.finished(j)
-		m.confirm(j.cmd)
+		if m.size.H < heightTall { // else the words confirm it
+			m.message.say(m.stage().Confirm(j.cmd))
+		}
 	}
 	if o.halt {
 		m.halt()
@@ -96,8 +98,8 @@ func (m *Model) onDone(r Report) (cmd tea.Cmd) {
 	if o.next != nil {
 		cmd = o.next(r)
 	}
-	if w := m.walk(); w != nil && !m.queue.busy {
-		w.busy = false
+	if !m.queue.busy {
+		m.walk().Idle()
 	}
 	m.queue.stopped, m.branches.forked = false, nil
 	cmd = tea.Batch(cmd, m.checkGoal())
@@ -115,8 +117,8 @@ func (m *Model) failed(j job, err error) {
 		b.refused(j.events)
 		m.touch()
 	}
-	if w := m.walk(); w != nil && w.busy {
-		err = m.pageError(w, err)
+	if w := m.walk(); w.Busy() {
+		err = w.Explain(err)
 	}
 	if r.Refused && !r.TimedOut && m.branches.forked == b && b.run.Events() == b.shared+1 {
 		m.switchTo(b.parent)

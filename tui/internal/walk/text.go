@@ -1,13 +1,13 @@
-package tui
+package walk
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"raftscope/internal/script/lesson"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -17,50 +17,24 @@ type verdict struct {
 	text string
 }
 
-// span is a part of a row of a page.
-type span struct {
-	text   string
-	style  grid.Style
+// Span is a part of a row of a page.
+type Span struct {
+	Text   string
+	Style  grid.Style
 	choice int // the choice that a click on it picks, from 1; 0: none
 }
 
 // pageText lays out the rows of a page.
 type pageText struct {
-	rows  [][]span
-	width int
-	tall  bool // there is room for lists
+	rows    [][]Span
+	width   int
+	tall    bool // there is room for lists
+	unsaved bool // the learner has work that is in no file
 }
 
-// pageRows returns the page on the screen, row by row. Paragraphs have a blank row between them,
-// if there is room for that.
-func (m *Model) pageRows() [][]span {
-	w := m.walk()
-	if w == nil || len(w.pages) == 0 {
-		return nil
-	}
-	if rows := m.bugRows(); rows != nil {
-		return rows
-	}
-	number := w.shown(m.scene.View.Events())
-	t := &pageText{width: min(pane.ProseWidth, m.size.W-2), tall: m.size.H >= heightTall}
-	m.layPage(t, w, number)
-	const others = 14 // rows for the frame and a small tree
-	room := m.size.H - m.frame.nodes - others
-	if t.tall {
-		room -= 6 // for blank rows
-	}
-	if m.size.H < heightSmall || !t.tall && w.pages[number].printed != nil || w.lesson && len(t.rows) > room {
-		return slices.DeleteFunc(t.rows, func(row []span) bool { return row == nil })
-	}
-	if t.tall && (w.lesson || len(t.rows) < room) {
-		return slices.Insert(t.rows, 0, nil)
-	}
-	return t.rows
-}
-
-func (m *Model) layPage(t *pageText, w *walk, number int) {
+func (s Stage) layPage(t *pageText, w *Walk, number int) {
 	p := &w.pages[number]
-	played := number < w.at && !m.pace.playing()
+	played := number < w.at && !s.Playing
 	switch {
 	case p.Answers != nil && !played:
 		t.paragraph(theme.Strong, p.Answers.Text)
@@ -83,59 +57,83 @@ func (m *Model) layPage(t *pageText, w *walk, number int) {
 	for _, paragraph := range text {
 		t.paragraph(theme.Ink, paragraph)
 	}
-	if p.printed != nil && m.scene.View.Events() >= p.end {
+	if p.printed != nil && s.View.Events() >= p.end {
 		t.gap()
 		for _, line := range p.printed {
-			t.row(span{text: line})
+			t.row(Span{Text: line})
 		}
 	}
-	switch last := w.over() && m.moment.end && number == len(w.pages)-1; {
+	switch last := w.Over() && s.End && number == len(w.pages)-1; {
 	case p.Question != nil && (played || t.rows == nil):
 		t.paragraph(theme.Strong, p.Question.Text)
-		if m.question() != nil {
-			t.choices(p.Question, w.reply, m.answering())
+		if s.Question() != nil {
+			t.choices(p.Question, w.reply, s.Answering())
 		}
 	case p.Task != nil && (played || t.rows == nil):
-		m.layTask(t, p)
+		s.layTask(t, p)
 	case last && w.lesson:
-		t.paragraph(theme.Strong, m.farewell(w))
+		t.paragraph(theme.Strong, w.farewell(t.unsaved))
 	case last:
-		t.paragraph(theme.Ink, m.farewell(w))
+		t.paragraph(theme.Ink, w.farewell(t.unsaved))
 	}
 }
 
 // layTask adds a task. Once the learner has begun, the text above it is about the past, so it makes
 // room for what is still missing.
-func (m *Model) layTask(t *pageText, p *page) {
-	begun := m.task() != nil && (m.scene.View.Events() != p.end || p.elsewhere)
+func (s Stage) layTask(t *pageText, p *page) {
+	begun := s.Task() != nil && (s.View.Events() != p.end || p.elsewhere)
 	if begun {
 		t.rows = nil
 	}
 	t.paragraph(theme.Strong, "Your task: "+p.Task.Text)
 	if p.Task.Hint != "" {
-		t.item(span{}, span{text: p.Task.Hint})
+		t.item(Span{}, Span{Text: p.Task.Hint})
 	}
 	if !begun {
 		return
 	}
 	text := "Not solved yet."
-	began, _ := p.Task.Began(m.run, p.end)
-	if missing := p.Task.Missing(m.scene.Last, began); missing != "" {
+	began, _ := p.Task.Began(s.Last.Timeline(), p.end)
+	if missing := p.Task.Missing(s.Last, began); missing != "" {
 		text = "Not solved yet: " + missing + "."
-		if !p.Task.GoesBack && p.Task.Hopeless(m.scene.Last) {
+		if !p.Task.GoesBack && p.Task.Hopeless(s.Last) {
 			text = "Not solved: " + missing + ". This attempt has failed. Press `r` to start over."
 		}
 	}
-	if why := m.lesson().spoiled; why != "" {
+	if why := s.Walk.spoiled; why != "" {
 		text = why + " Press `r` to start over."
 	}
-	if m.pace.on {
+	if s.Running {
 		text += " The clock is running."
 	}
 	t.paragraph(theme.Soft, text)
 }
 
-func (t *pageText) row(spans ...span) { t.rows = append(t.rows, spans) }
+// farewell returns the last words of a walk.
+func (w *Walk) farewell(unsaved bool) string {
+	text := "This was the last page. The cluster is yours."
+	if !w.lesson {
+		return text
+	}
+	if summary := w.result.Summary(w.source); summary != "" {
+		text = "Lesson done: " + summary + "."
+	}
+	if c := w.course; c.Next != nil {
+		text += fmt.Sprintf(" Press enter for lesson %d.", c.Number+1)
+		if unsaved {
+			text += " If this is homework, press q instead, to save it."
+		}
+	}
+	return text
+}
+
+// Item returns the rows of a text that is wrapped to the right of a mark.
+func Item(width int, mark, s Span) [][]Span {
+	t := pageText{width: width}
+	t.item(mark, s)
+	return t.rows
+}
+func (t *pageText) row(spans ...Span) { t.rows = append(t.rows, spans) }
 
 func (t *pageText) gap() {
 	if len(t.rows) > 0 {
@@ -145,7 +143,7 @@ func (t *pageText) gap() {
 
 func (t *pageText) paragraph(style grid.Style, text string) {
 	t.gap()
-	t.item(span{}, span{text: text, style: style})
+	t.item(Span{}, Span{Text: text, Style: style})
 }
 
 // quoted matches a key or a command in a text.
@@ -159,34 +157,34 @@ var (
 
 // item wraps a text to the right of a mark. Keys and commands in `backquotes` are strong, and stay
 // in one row.
-func (t *pageText) item(mark, s span) {
-	text := quoted.ReplaceAllStringFunc(grid.Clean(s.text), beforeWrap.Replace)
-	indent := grid.Width(mark.text)
+func (t *pageText) item(mark, s Span) {
+	text := quoted.ReplaceAllStringFunc(grid.Clean(s.Text), beforeWrap.Replace)
+	indent := grid.Width(mark.Text)
 	for _, line := range grid.Wrap(text, t.width-indent, 100) {
-		row, from := []span{mark}, 0
+		row, from := []Span{mark}, 0
 		line = afterWrap.Replace(line)
 		for _, at := range quoted.FindAllStringIndex(line, -1) {
-			row = append(row, span{text: line[from:at[0]], style: s.style}, span{text: line[at[0]+1 : at[1]-1], style: theme.Strong})
+			row = append(row, Span{Text: line[from:at[0]], Style: s.Style}, Span{Text: line[at[0]+1 : at[1]-1], Style: theme.Strong})
 			from = at[1]
 		}
-		t.row(append(row, span{text: line[from:], style: s.style})...)
-		mark.text = strings.Repeat(" ", indent)
+		t.row(append(row, Span{Text: line[from:], Style: s.Style})...)
+		mark.Text = strings.Repeat(" ", indent)
 	}
 }
 
 func (t *pageText) verdict(p *page) {
-	text := span{text: p.verdict.text, style: theme.Strong}
+	text := Span{Text: p.verdict.text, Style: theme.Strong}
 	switch {
 	case p.verdict.mark == theme.Done:
-		t.item(span{text: string(theme.Done) + " ", style: theme.Good}, text)
+		t.item(Span{Text: string(theme.Done) + " ", Style: theme.Good}, text)
 	case p.verdict.mark == theme.Failed:
-		t.item(span{text: string(theme.Failed) + " ", style: theme.Bad}, text)
+		t.item(Span{Text: string(theme.Failed) + " ", Style: theme.Bad}, text)
 	case p.Unsolved():
 		t.paragraph(theme.Strong, "You skipped the task. Press r to try it.")
 	case p.Solves != nil:
 		t.paragraph(theme.Strong, "That was the author's solution. Press r to try your own.")
 	case p.Answers != nil:
-		t.item(span{}, text)
+		t.item(Span{}, text)
 	}
 }
 
@@ -201,17 +199,17 @@ func (t *pageText) choices(q *lesson.Question, r reply, focused bool) {
 	}
 	if q.Form == lesson.Number {
 		mark, style := cursor(true)
-		t.row(span{text: mark + "Type a number: ", style: style}, span{text: q.Say(r.said) + "_ ", style: style | theme.Strong})
+		t.row(Span{Text: mark + "Type a number: ", Style: style}, Span{Text: q.Say(r.said) + "_ ", Style: style | theme.Strong})
 	}
 	used := t.width
 	for i, text := range q.Choices {
 		mark, style := cursor(i == r.cursor)
-		key := span{mark + choiceKeys[i:i+1] + "  ", style | theme.Strong, i + 1}
-		choice := span{grid.Clean(text) + "  ", style, i + 1}
+		key := Span{mark + choiceKeys[i:i+1] + "  ", style | theme.Strong, i + 1}
+		choice := Span{grid.Clean(text) + "  ", style, i + 1}
 		if slices.Contains(r.said, i) {
-			key.style, choice.style = style|theme.Soft, style|theme.Soft
+			key.Style, choice.Style = style|theme.Soft, style|theme.Soft
 		}
-		width := grid.Width(key.text + choice.text)
+		width := grid.Width(key.Text + choice.Text)
 		if used += width; t.tall && len(q.Choices) <= listMax || q.Form == lesson.Order || used > t.width {
 			t.row()
 			used = width
@@ -219,7 +217,7 @@ func (t *pageText) choices(q *lesson.Question, r reply, focused bool) {
 		row := &t.rows[len(t.rows)-1]
 		*row = append(*row, key, choice)
 		if at := slices.Index(r.said, i); at >= 0 {
-			*row = append(*row, span{text: ordinals[at], style: theme.Strong})
+			*row = append(*row, Span{Text: ordinals[at], Style: theme.Strong})
 		}
 	}
 }
@@ -230,7 +228,7 @@ const listMax = 4
 var ordinals = [...]string{"first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth"}
 
 // solution lists the author's commands around the next one.
-func (t *pageText) solution(task *lesson.Task, w *walk, over bool) {
+func (t *pageText) solution(task *lesson.Task, w *Walk, over bool) {
 	steps := task.Steps()
 	next := len(steps)
 	if !over && w.done < len(task.Solution) {
@@ -243,16 +241,16 @@ func (t *pageText) solution(task *lesson.Task, w *walk, over bool) {
 	}
 	first := max(0, min(next-1, len(steps)-rows))
 	for i := first; i < min(first+rows, len(steps)); i++ {
-		mark, style := span{text: "      "}, theme.Soft
+		mark, style := Span{Text: "      "}, theme.Soft
 		switch {
 		case i < next:
-			mark = span{text: "   " + string(theme.Done) + "  ", style: theme.Good}
+			mark = Span{Text: "   " + string(theme.Done) + "  ", Style: theme.Good}
 		case i == next:
-			mark, style = span{text: "next  ", style: theme.Soft}, theme.Strong
+			mark, style = Span{Text: "next  ", Style: theme.Soft}, theme.Strong
 		}
-		t.item(mark, span{text: steps[i].String(), style: style})
+		t.item(mark, Span{Text: steps[i].String(), Style: style})
 		if remark := task.Remarks[steps[i].Position()]; remark != "" && i == next {
-			t.item(span{text: "      "}, span{text: remark})
+			t.item(Span{Text: "      "}, Span{Text: remark})
 		}
 	}
 }

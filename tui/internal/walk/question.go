@@ -1,4 +1,4 @@
-package tui
+package walk
 
 import (
 	"fmt"
@@ -6,9 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"raftscope/internal/script/lesson"
+	"raftscope/replay"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -27,59 +26,44 @@ const choiceKeys = "1234567890"
 // numberMax is the largest number that you can type.
 const numberMax = 999_999_999
 
-// question returns the question that is waiting for an answer, or nil.
-func (m *Model) question() *lesson.Question {
-	if p := m.waiting(); p != nil {
-		return p.Question
-	}
-	return nil
-}
+// Answering reports whether a question has the cursor.
+func (s Stage) Answering() bool { return s.Question() != nil && !s.Walk.reply.aside && !s.Zoom }
 
-// answering reports whether a question has the cursor.
-func (m *Model) answering() bool { return m.question() != nil && !m.lesson().reply.aside && !m.zoom }
+// LookAround moves the cursor from the question to the panes, or back.
+func (w *Walk) LookAround(aside bool) { w.reply.aside = aside }
 
-// leaveQuestion moves the cursor from a question to the panes. It returns false if it is there already.
-func (m *Model) leaveQuestion() bool {
-	if !m.answering() {
-		return false
-	}
-	m.lesson().reply.aside = true
-	m.message.clear()
-	return true
-}
-
-// lessonKey handles the keys that mean something else in a lesson. ok is false for all others.
-func (m *Model) lessonKey(key string) (cmd tea.Cmd, ok bool) {
-	w := m.lesson()
+// Key handles the keys that mean something else in a lesson. ok is false for all others.
+func (s Stage) Key(key string) (all []Action, ok bool) {
+	w := s.Walk
 	digit, err := strconv.Atoi(key)
 	switch {
-	case w == nil:
-	case m.answering() && err == nil:
-		return m.typeDigit(digit), true
-	case m.answering():
-		return m.questionKey(key)
-	case err == nil && (m.pace.playing() || w.busy) && (w.pages[w.open-1].Question != nil || w.pages[w.open-1].Answers != nil):
-		m.message.say("the cluster is still running. Press space to skip ahead")
-		return nil, true
-	case key == "enter" && m.offersNext():
-		return m.verb(verbNextLesson), true
+	case !w.IsLesson():
+	case s.Answering() && err == nil:
+		return []Action{Say(""), s.typeDigit(digit)}, true
+	case s.Answering():
+		a, ok := s.questionKey(key)
+		return []Action{a}, ok
+	case err == nil && (s.Playing || w.busy) && (w.pages[w.open-1].Question != nil || w.pages[w.open-1].Answers != nil):
+		return []Action{Say("the cluster is still running. Press space to skip ahead")}, true
+	case key == "enter" && s.OffersNext():
+		return []Action{NextLesson{}}, true
 	}
 	return nil, false
 }
 
-func (m *Model) questionKey(key string) (cmd tea.Cmd, ok bool) {
-	q, r := m.question(), &m.lesson().reply
+func (s Stage) questionKey(key string) (a Action, ok bool) {
+	q, r := s.Question(), &s.Walk.reply
 	switch motion := pane.Motion.Verb(key); {
 	case motion == pane.Up || motion == pane.Fold:
 		r.cursor = max(0, r.cursor-1)
 	case motion == pane.Down || motion == pane.Unfold:
 		r.cursor = min(r.cursor+1, len(q.Choices)-1)
 	case motion == pane.Open && q.Form != lesson.Number:
-		return m.pickChoice(r.cursor), true
+		return s.Pick(r.cursor), true
 	case motion == pane.Open && len(r.said) > 0:
-		return m.answer(r.said), true
+		return Answer{r.said}, true
 	case motion == pane.Open:
-		m.sayHowToAnswer()
+		return s.HowToAnswer(), true
 	case key == "backspace" && q.Form == lesson.Number && len(r.said) > 0 && r.said[0] > 9:
 		r.said[0] /= 10
 	case key == "backspace":
@@ -90,14 +74,13 @@ func (m *Model) questionKey(key string) (cmd tea.Cmd, ok bool) {
 	return nil, true
 }
 
-func (m *Model) typeDigit(digit int) tea.Cmd {
-	q, r := m.question(), &m.lesson().reply
-	m.message.clear()
+func (s Stage) typeDigit(digit int) Action {
+	q, r := s.Question(), &s.Walk.reply
 	switch choice := strings.IndexByte(choiceKeys, byte('0'+digit)); {
 	case q.Form != lesson.Number && (choice < 0 || choice >= len(q.Choices)):
-		m.sayHowToAnswer()
+		return s.HowToAnswer()
 	case q.Form != lesson.Number:
-		return m.pickChoice(choice)
+		return s.Pick(choice)
 	case len(r.said) == 0:
 		r.said = lesson.Answer{digit}
 	case r.said[0] <= numberMax/10:
@@ -106,15 +89,15 @@ func (m *Model) typeDigit(digit int) tea.Cmd {
 	return nil
 }
 
-// pickChoice answers with a choice, or adds it to an order.
-func (m *Model) pickChoice(choice int) tea.Cmd {
-	q, r := m.question(), &m.lesson().reply
+// Pick answers with a choice, or adds it to an order.
+func (s Stage) Pick(choice int) Action {
+	q, r := s.Question(), &s.Walk.reply
 	if slices.Contains(r.said, choice) {
 		return nil
 	}
 	said := append(r.said, choice)
 	if q.Form == lesson.Choice || len(said) == len(q.Choices) {
-		return m.answer(said)
+		return Answer{said}
 	}
 	r.said, r.cursor = said, 0
 	for slices.Contains(said, r.cursor) {
@@ -123,27 +106,16 @@ func (m *Model) pickChoice(choice int) tea.Cmd {
 	return nil
 }
 
-// answer runs the commands that the question is about.
-func (m *Model) answer(said lesson.Answer) tea.Cmd {
-	w := m.lesson()
-	switch {
-	case m.queue.busy:
-		m.message.fail(m.queue.errBusy())
-		return nil
-	case !m.live():
-		m.message.fail(errDead)
-		return nil
-	}
-	m.message.clear()
-	m.moveTo(moment{end: true})
-	w.pages[w.at].said, w.reply = said, reply{}
-	return m.nextPage()
+// Answered keeps an answer for the page that runs the commands that the question is about.
+func (w *Walk) Answered(a Answer) []Action {
+	w.pages[w.at].said, w.reply = a.Said, reply{}
+	return []Action{Say(""), ToEnd{}, Next{}}
 }
 
 // judge compares the learner's answer with the run.
-func (m *Model) judge(w *walk, p *page) {
+func (w *Walk) judge(p *page, last replay.View) {
 	q := p.Answers
-	right := q.Right(m.scene.Last, p.said)
+	right := q.Right(last, p.said)
 	switch {
 	case right == nil:
 		p.verdict = verdict{text: "In this run, no answer fits."}
@@ -163,19 +135,19 @@ func (m *Model) judge(w *walk, p *page) {
 	w.result.Answered(q.N, slices.Equal(right, p.said))
 }
 
-func (m *Model) sayHowToAnswer() {
-	switch q := m.question(); q.Form {
-	case lesson.Choice:
-		m.message.say("to answer, press the number of a choice")
+// HowToAnswer says which keys answer the waiting question.
+func (s Stage) HowToAnswer() Say {
+	switch s.Question().Form {
 	case lesson.Number:
-		m.message.say("to answer, type a number and press enter")
+		return "to answer, type a number and press enter"
 	case lesson.Order:
-		m.message.say("to answer, press the numbers of all steps, in the order in which they happen")
+		return "to answer, press the numbers of all steps, in the order in which they happen"
 	}
+	return "to answer, press the number of a choice"
 }
 
-// answerKeys returns the keys that answer a question, for the last row.
-func answerKeys(q *lesson.Question) []keys.Binding {
+// AnswerKeys returns the keys that answer a question, for the last row.
+func AnswerKeys(q *lesson.Question) []keys.Binding {
 	key := func(name, does string) keys.Binding { return keys.Binding{Keys: []string{name}, Short: does} }
 	digits := fmt.Sprint("1–", len(q.Choices))
 	if len(q.Choices) == len(choiceKeys) {

@@ -1,10 +1,7 @@
-package tui
+package walk
 
 import (
 	"fmt"
-	"strings"
-
-	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
@@ -14,28 +11,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// truncate makes a node truncate its log, step by step: it asks the cluster for a plan, and
-// shows a page for each step. Without a node, the cluster chooses the one with the shortest
-// plan.
-func (m *Model) truncate(node string) tea.Cmd {
-	c := grammar.Truncate{Node: node, Plan: true}
-	before := m.run.Events()
-	return m.do(job{cmd: c, after: func(Report) tea.Cmd {
-		t := m.run
-		for i := t.Events() - 1; i >= before; i-- { // older plans are for other commands
-			if plan, ok := catalog.ParsePlan(t.Event(i).Text); ok {
-				m.walks = append(m.walks, newPlanWalk(t, node, plan))
-				return nil
-			}
-		}
-		m.message.fail(fmt.Errorf("%s: the cluster has no plan for this", c))
-		return nil
-	}})
-}
-
-// newPlanWalk returns the walk through a plan. It ends before a line that cannot be parsed.
-func newPlanWalk(t *replay.Timeline, node string, plan catalog.Plan) *walk {
-	w := &walk{name: grammar.Truncate{Node: node}.String(), plan: true, open: 1, node: node, more: plan.Depends}
+// OfPlan returns the walk through a plan. It ends before a line that cannot be parsed.
+func OfPlan(t *replay.Timeline, node string, plan catalog.Plan) *Walk {
+	w := &Walk{name: grammar.Truncate{Node: node}.String(), plan: true, open: 1, node: node, more: plan.Depends}
 	parser := grammar.Parser{Nodes: t.View().Roster()}
 	for _, line := range plan.Lines {
 		commands, err := parser.Line(1, line)
@@ -92,20 +70,4 @@ func waitWords(c cond.Cond) string {
 		return fmt.Sprintf("The leader has another entry at this index. Watch how %s removes its own.", c.Node)
 	}
 	return "" // until the entry is stored
-}
-
-// planDone is called when a plan has run. If the plan was incomplete, it makes a new one for
-// the rest. Else the subject is what was lost.
-func (m *Model) planDone(w *walk) tea.Cmd {
-	if w.more {
-		m.leaveWalk(w)
-		return m.truncate(w.node)
-	}
-	v := m.scene.Last
-	if lost := v.Outcome(v.Machine(m.scene.Subject).Machine); !strings.Contains(lost.Fate, replay.FateTruncated) {
-		if t := v.Newest(catalog.Truncate, ""); t.Known() {
-			m.openSubject(t.ID())
-		}
-	}
-	return nil
 }

@@ -1,0 +1,56 @@
+package walk
+
+import (
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
+	"raftscope/sm"
+)
+
+// Action is something that the cockpit must do for a walk: an error to show, an Errand, or one of the types below.
+type Action any
+
+// Actions that keep a page running.
+type (
+	Next     struct{}                       // call Begin, unless the cluster is busy
+	Continue struct{}                       // call Continue
+	Run      struct{ Cmd grammar.Command }  // run it, and call Ran
+	GiveUp   struct{ Note grammar.Command } // run it, and call GaveUp
+	Undo     struct{ Cmd grammar.Undo }     // do it, and call Undone for the walk of the new branch
+	Finish   struct{}                       // call Finish
+	Rest     struct{}                       // call Rest
+	Answer   struct{ Said lesson.Answer }   // call Answered and Begin, unless the cluster is busy
+	Skip     struct{}                       // run the author's solution at once
+	Replan   struct{ Node string }          // replace the walk by a plan for the rest
+	Print    struct {                       // run it, and call Printed
+		Cmd  grammar.Print
+		Page int
+	}
+)
+
+// Actions that change what the screen shows.
+type (
+	Say        string                  // replace the message
+	Remark     string                  // show it unless there is a message
+	Show       struct{ Logs bool }     // the view of the logs, or else the tree
+	Open       struct{ Machine sm.ID } // make it the subject
+	OpenLoss   struct{}                // make what a truncation has removed the subject
+	Await      struct{ Events int }    // make the first election after them the subject
+	Play       struct{ Events int }    // play what has happened after them
+	ToEnd      struct{}                // go to the present
+	NextLesson struct{}                // leave for the next lesson of the course
+	Revisit    struct {                // go to the end of a page, with the subject that it had
+		Events  int
+		Subject sm.ID
+	}
+)
+
+// Errand says why a walk runs pages without waiting for the user. It comes back as an action when they have run.
+type Errand int
+
+const (
+	Resume        Errand = iota // the learner continues a lesson
+	Again                       // a page starts again
+	Solve                       // the author's solution follows at once
+	SolveStepwise               // or one command at a time
+	FindBug                     // the page may do the damage of a bug
+)

@@ -1,0 +1,103 @@
+package walk
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// checkpoint is where a restart of a page begins. It is after the last solved task, so that the
+// solution stays in the run. The zero value is the beginning of the lesson.
+type checkpoint struct {
+	pages  int // that have run
+	events int
+	at     sm.Time
+}
+
+// Again returns the page that starts again for a user who looks at a moment. From an explanation, it goes back to its
+// question or task. ok is false if there is no such page.
+func (w *Walk) Again(events int) (number int, ok bool) {
+	if w == nil || w.plan || len(w.pages) == 0 {
+		return 0, false
+	}
+	if number = w.shown(events); w.pages[number].Explains() {
+		number--
+	}
+	return number, true
+}
+
+// Restart is a page that starts again, in a branch without what the user did.
+type Restart struct {
+	page int
+	from checkpoint
+}
+
+// Restart returns how a page starts again.
+func (w *Walk) Restart(number int) Restart {
+	if number < w.checkpoint.pages {
+		return Restart{page: number}
+	}
+	return Restart{number, w.checkpoint}
+}
+
+// At returns the moment of a run at which the new branch begins.
+func (r Restart) At(t *replay.Timeline) replay.View { return t.At(r.from.events).Later(r.from.at) }
+
+// Restarted makes the walk of that branch, which has some events, run up to and including the page.
+func (w *Walk) Restarted(r Restart, events int, e Errand) []Action {
+	w.closeFrom(r.from.pages)
+	w.learning = learning{result: w.result, events: events, changes: w.changes, checkpoint: r.from, ahead: r.page + 1, errand: e}
+	return []Action{Next{}}
+}
+
+// TakeResult takes over what the learner has done in the walk of another branch.
+func (w *Walk) TakeResult(of *Walk) { w.result = of.result }
+
+// closeFrom forgets that the pages from one on have run.
+func (w *Walk) closeFrom(number int) {
+	for i := number; i < len(w.pages); i++ {
+		w.pages[i] = page{Page: w.pages[i].Page}
+	}
+	w.at, w.open, w.done, w.print = number, max(1, number), 0, nil
+}
+
+// Until returns the walk as it was at the end of a branch's run. In the middle of a page, the page
+// stays open, and continues with the command that was running.
+func (w *Walk) Until(v replay.View) *Walk {
+	n, c := v.Events(), *w
+	c.pages = slices.Clone(w.pages)
+	ran := 0
+	for ran < w.at && w.pages[ran].end <= n {
+		ran++
+	}
+	c.closeFrom(ran)
+	c.busy, c.read, c.learning = false, 0, learning{result: w.result, events: min(w.events, n)}
+	if ran < w.open && w.pages[ran].begin < n {
+		c.pages[ran], c.open, c.stepwise = w.pages[ran], ran+1, w.stepwise && ran == w.at
+		c.done = c.pages[ran].cut(n)
+	}
+	w.keepTask(&c, n)
+	c.turned = c.open
+	for i, p := range c.pages[:min(ran, w.checkpoint.pages)] {
+		if p.solved {
+			c.checkpoint = checkpoint{i + 1, p.end, p.clock}
+		}
+	}
+	c.changes = slices.DeleteFunc(slices.Clone(w.changes), func(at int) bool { return at >= n })
+	c.changed = slices.ContainsFunc(c.changes, func(at int) bool { return at >= c.checkpoint.events })
+	if c.open == c.at && c.at > 0 && c.pages[c.at-1].Task != nil {
+		p := &c.pages[c.at-1]
+		c.spoiled, c.changed = spoils(p.Task, v, p.end), c.changed || p.elsewhere
+	}
+	return &c
+}
+
+// cut forgets what a page did after a moment. It returns how many of its commands have run.
+func (p *page) cut(events int) (done int) {
+	for done < len(p.ends) && p.ends[done] <= events {
+		done++
+	}
+	p.ends, p.end, p.printed, p.unfit = slices.Clone(p.ends[:done]), 0, nil, false
+	return done
+}

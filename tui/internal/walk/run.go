@@ -1,0 +1,233 @@
+package walk
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"raftscope/internal/explain/history"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+)
+
+// ErrChanged replaces the error of a page that the learner has caused.
+var ErrChanged = errors.New("you changed the cluster, so this page no longer fits. Press r to start it again")
+
+// Start runs a lesson up to the page at which the learner left it, or its first page. Other walks wait for the user.
+func (w *Walk) Start() []Action {
+	if !w.IsLesson() || len(w.pages) == 0 {
+		return nil
+	}
+	w.ahead = max(1, min(w.result.Pages, len(w.pages)))
+	for i, p := range w.pages[:w.ahead] {
+		if p.Task != nil && len(w.result.Actions) > 0 { // the new run would lack the learner's solution
+			w.ahead = i + 1
+			break
+		}
+	}
+	return []Action{Next{}}
+}
+
+// Hurry makes the next page run without being played.
+func (w *Walk) Hurry(e Errand) { w.ahead, w.errand = w.at+1, e }
+
+// Hurrying reports whether pages run without waiting for the user.
+func (w *Walk) Hurrying() bool { return w.ahead > 0 }
+
+// Begin shows the next page, in a run that has some events so far, and starts its commands.
+func (w *Walk) Begin(events int) (all []Action) {
+	p := &w.pages[w.at]
+	w.busy, w.began = true, events
+	if events != w.events {
+		w.change()
+	}
+	if w.open > w.at {
+		return []Action{Continue{}}
+	}
+	w.turn(events)
+	w.spoiled = ""
+	switch {
+	case p.Solves == nil && w.lesson:
+		all = append(all, Show{p.logs})
+	case p.Solves == nil || p.solved:
+	case !p.Solves.GoesBack || p.Unsolved():
+		return []Action{GiveUp{p.Solves.GiveUp()}}
+	case w.stepwise: // undo would remove the note of GiveUp, so that comes later
+		w.busy = false
+		return nil
+	}
+	return append(all, Continue{})
+}
+
+// GaveUp continues after the note in the run that the author's solution follows.
+func (w *Walk) GaveUp(events int) []Action {
+	if w.events = events; w.stepwise {
+		return nil
+	}
+	return []Action{Continue{}}
+}
+
+// Continue goes through the current page up to its next command for the cluster, unless the user has stopped it. If a
+// command fails or is interrupted, the next call tries it again. A failed expectation does not stop the walk, as in a
+// run of the scenario.
+func (w *Walk) Continue(last replay.View, stopped bool) (all []Action) {
+	p := &w.pages[w.at]
+	w.events = last.Timeline().Events()
+	for ; w.done < len(p.Commands); w.done++ {
+		p.ran(w.done, w.events)
+		switch c := p.Commands[w.done].(type) {
+		case grammar.Expect:
+			all = append(all, w.expect(p, c, last))
+		case grammar.Print:
+			all = append(all, w.pointAt(p, c, last))
+		case grammar.Undo:
+			w.busy = false
+			return append(all, ToEnd{}, Undo{c})
+		default:
+			if stopped {
+				return all
+			}
+			if w.stepwise && w.events > w.began && w.done < len(p.Solves.Solution) {
+				return append(all, Play{w.began})
+			}
+			return append(all, Run{c})
+		}
+	}
+	return append(all, Finish{})
+}
+
+// Ran continues after a command has succeeded.
+func (w *Walk) Ran(r Run) []Action {
+	if w.done++; grammar.Acts(r.Cmd) { // after its first event, it only waits
+		w.pages[w.at].ran(w.done, w.events+1)
+	}
+	return []Action{Continue{}}
+}
+
+func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
+	if p.Answers != nil && p.Answers.Expect == c.Position() {
+		w.judge(p, last)
+	}
+	if p.solved || p.Unsolved() {
+		return nil // it is about the author's solution, which has not run
+	}
+	holds, saw := history.Expect(last, c.Cond)
+	if holds {
+		return nil
+	}
+	p.unfit = w.changed
+	return w.Explain(fmt.Errorf("%s: no, %s", c, saw))
+}
+
+// pointAt points at what a page prints. The action is nil if the screen shows that anyway.
+func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
+	switch at := last.Find(c.Machine); {
+	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory:
+		w.print = &c
+	case c.What == grammar.PrintTree && at.Known():
+		p.logs = false
+		return Open{at.ID()}
+	case c.What == grammar.PrintLogs && w.lesson:
+		p.logs = true
+		return Show{Logs: true}
+	}
+	return nil
+}
+
+// Explain returns what to say if a command or an expectation of a page has failed.
+func (w *Walk) Explain(err error) error {
+	switch {
+	case w.plan:
+		return err
+	case w.changed:
+		return ErrChanged
+	case w.checkpoint.pages > 0: // the page only works after the author's solution
+		w.checkpoint = checkpoint{}
+		return errors.New("this page does not fit your solution of the task. Press r to continue from the author's")
+	}
+	return err
+}
+
+// Finish ends a page whose commands have run. subject is what the user has chosen to see.
+func (w *Walk) Finish(last replay.View, subject sm.ID) (all []Action) {
+	p := &w.pages[w.at]
+	p.end, p.clock, p.subject = last.Timeline().Events(), last.Now(), subject
+	p.ran(len(p.Commands), p.end)
+	w.at, w.done, w.busy, w.stepwise = w.at+1, 0, false, false
+	if p.Task != nil { // the old subject says nothing about what the learner causes
+		all = append(all, Await{p.end})
+	}
+	if p.Task != nil && p.Task.Spoiled(last) {
+		w.spoiled = spoils(p.Task, last, p.end)
+		all = append(all, w.Explain(fmt.Errorf("the goal of this task holds before it begins: %s", p.Task.Goal)))
+	}
+	if p.Question != nil && w.changed {
+		all = append(all, Remark("you changed the cluster, so this text may not fit. Press r to undo that"))
+	}
+	if p.solved {
+		w.checkpoint, w.changed = checkpoint{w.at, p.end, p.clock}, false
+	}
+	if w.at > w.ahead {
+		all = append(all, w.learned())
+	}
+	switch {
+	case w.plan && !w.Over(): // its text says what comes next
+		w.turn(p.end)
+	case w.plan && w.more:
+		return append(all, Replan{w.node})
+	case w.plan:
+		all = append(all, OpenLoss{})
+	case w.print != nil:
+		all, w.print = append(all, Print{*w.print, w.at - 1}), nil
+	}
+	return append(all, Rest{})
+}
+
+// Rest plays what happened on a page, unless there is an error to read, or the walk is on its way to a later page.
+func (w *Walk) Rest(failed bool) []Action {
+	var then Action = Play{w.began}
+	if w.at < w.ahead {
+		return []Action{Next{}}
+	}
+	if w.ahead > 0 {
+		if then, w.ahead, w.errand = w.errand, 0, Resume; w.Over() {
+			if err := w.learned(); err != nil {
+				return []Action{err}
+			}
+		}
+	}
+	if failed {
+		return nil
+	}
+	return []Action{then}
+}
+
+// learned tells the course how far the learner has come. It does not repeat an error.
+func (w *Walk) learned() (err error) {
+	w.result.Pages = max(w.result.Pages, w.at)
+	if c := w.course; w.lesson && c.Learned != nil {
+		if err = c.Learned(w.result); err != nil {
+			c.Learned = nil
+		}
+	}
+	return err
+}
+
+// Printed keeps the output of a print command for its page. It leaves out the columns of
+// the outcomes that contain names to type, so that the others fit.
+func (w *Walk) Printed(p Print, text string) {
+	lines := strings.Split(text, "\n")
+	from, to := 0, len(text)
+	if p.Cmd.What == grammar.PrintOutcomes {
+		from = max(0, strings.Index(lines[0], "node "))
+		if i := strings.Index(lines[0], "  retry of"); i > 0 {
+			to = i
+		}
+	}
+	for i, line := range lines {
+		lines[i] = grid.Clean(line[min(from, len(line)):min(to, len(line))])
+	}
+	w.pages[p.Page].printed = lines
+}

@@ -1,0 +1,121 @@
+package walk
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// Room is what the layout of a page depends on.
+type Room struct {
+	Width   int
+	Rows    int  // that the page may take without squeezing the picture
+	Tall    bool // there is room for lists and blank rows
+	Low     bool // there is no room for blank rows
+	Unsaved bool // the learner has work that is in no file
+}
+
+// Sheet is a page as the screen shows it. Without a page, it has no rows.
+type Sheet struct {
+	Rows [][]Span
+
+	walk    *Walk
+	number  int
+	keepEnd bool // it ends with a question or a task, of which as much as possible stays on the screen
+}
+
+// Sheet lays out the page on the screen. Paragraphs have a blank row between them, if there is room for that.
+func (s Stage) Sheet(r Room) Sheet {
+	w := s.Walk
+	if w == nil || len(w.pages) == 0 {
+		return Sheet{}
+	}
+	number := w.shown(s.View.Events())
+	t := &pageText{width: r.Width, tall: r.Tall, unsaved: r.Unsaved}
+	s.layPage(t, w, number)
+	switch {
+	case r.Low || !r.Tall && w.pages[number].printed != nil || w.lesson && len(t.rows) > r.Rows:
+		t.rows = slices.DeleteFunc(t.rows, func(row []Span) bool { return row == nil })
+	case r.Tall && (w.lesson || len(t.rows) < r.Rows):
+		t.rows = slices.Insert(t.rows, 0, nil)
+	}
+	return Sheet{t.rows, w, number, s.Question() != nil || s.Task() != nil}
+}
+
+// Draw draws the part that fits into a rectangle, and the title into the hairline above it.
+func (s Sheet) Draw(c grid.Canvas, at grid.Rect) {
+	if at.Empty() {
+		return
+	}
+	lines, more := s.unread(at.H)
+	s.draw(c, at, lines)
+	if more {
+		c.Sub(at).Text(1, at.H-1, theme.Soft, "space shows the rest")
+	}
+}
+
+// DrawEnd is like Draw, but leaves out the first rows if not all fit.
+func (s Sheet) DrawEnd(c grid.Canvas, at grid.Rect) { s.draw(c, at, s.Rows[len(s.Rows)-at.H:]) }
+
+func (s Sheet) draw(c grid.Canvas, at grid.Rect, lines [][]Span) {
+	w := s.walk
+	where := fmt.Sprintf(" page %d of %d ", s.number+1, len(w.pages))
+	if w.more { // nobody knows yet how many steps the rest has
+		where = ""
+	}
+	end := at.W - grid.Width(where) - 5
+	x := c.Cut(2, at.Y-1, end-2, theme.Strong, " "+grid.Clean(w.name)+" ")
+	if (s.number > 0 || w.lesson) && w.title != "" && end-x > 10 {
+		x = c.Cut(x, at.Y-1, end-x-1, theme.Ink, " "+grid.Clean(w.title))
+		c.Text(x, at.Y-1, theme.Ink, " ")
+	}
+	c.Right(at.W-2, at.Y-1, theme.Soft, where)
+	for y, line := range lines {
+		x := 1
+		for _, part := range line {
+			x = c.Sub(at).Cut(x, y, at.W-1-x, part.Style, part.Text)
+		}
+	}
+}
+
+// unread returns the part of the page that fits into a number of rows. If more is true, the
+// last row is left for a hint.
+func (s Sheet) unread(rows int) (lines [][]Span, more bool) {
+	if len(s.Rows) <= rows {
+		return s.Rows, false
+	}
+	last := len(s.Rows) - 1
+	if s.keepEnd {
+		last = len(s.Rows) - rows
+	}
+	lines = s.Rows[min(s.walk.read, last):]
+	if len(lines) <= rows {
+		return lines, false
+	}
+	return lines[:max(0, rows-1)], true
+}
+
+// ReadOn shows the next part of a page that is too long for a number of rows. It returns false if there is none.
+func (s Sheet) ReadOn(rows int) bool {
+	lines, more := s.unread(rows)
+	if more {
+		s.walk.read += max(1, len(lines))
+	}
+	return more
+}
+
+// ChoiceAt returns the choice of a question at a cell of a page that has a number of rows.
+func (s Sheet) ChoiceAt(x, y, rows int) (choice int, ok bool) {
+	lines, _ := s.unread(rows)
+	if y >= len(lines) {
+		return 0, false
+	}
+	for _, part := range lines[y] {
+		if x -= grid.Width(part.Text); x < 1 {
+			return part.choice - 1, part.choice > 0
+		}
+	}
+	return 0, false
+}

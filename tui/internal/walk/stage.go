@@ -1,0 +1,89 @@
+package walk
+
+import (
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
+	"raftscope/replay"
+)
+
+// Stage is a walk at the moment on the screen.
+type Stage struct {
+	Walk       *Walk       // nil if there is none
+	View, Last replay.View // that moment, and the newest one
+	End        bool        // the cursor follows the newest event
+	Running    bool        // time advances by itself
+	Playing    bool        // it does so to play what happened on a page
+	Zoom       bool        // the page is hidden
+}
+
+// waiting returns the newest page of a lesson if it has played and is on the screen, else nil.
+func (s Stage) waiting() *page {
+	w := s.Walk
+	if !w.IsLesson() || w.open != w.at || w.ahead > 0 || s.Playing || w.shown(s.View.Events()) != w.at-1 {
+		return nil
+	}
+	return &w.pages[w.at-1]
+}
+
+// Question returns the question that is waiting for an answer, or nil.
+func (s Stage) Question() *lesson.Question {
+	if p := s.waiting(); p != nil {
+		return p.Question
+	}
+	return nil
+}
+
+// Task returns the task that the learner is working on, or nil.
+func (s Stage) Task() *lesson.Task {
+	if p := s.waiting(); p != nil {
+		return p.Task
+	}
+	return nil
+}
+
+// Behind reports whether the screen shows an earlier page than the newest one.
+func (s Stage) Behind() bool { return s.Walk.shown(s.View.Events()) < s.Walk.open-1 }
+
+// Ended reports whether the last page of a lesson has played and is on the screen.
+func (s Stage) Ended() bool { return s.waiting() != nil && s.Walk.Over() }
+
+// OffersNext reports whether the lesson has ended, and the course has another one.
+func (s Stage) OffersNext() bool { return s.Ended() && s.Walk.course.Next != nil }
+
+// Reading reports whether a lesson shows only its own words. The explanation and what comes next
+// would give its answers away, so they are for learners who look around or act.
+func (s Stage) Reading() bool {
+	w := s.Walk
+	if !w.IsLesson() || len(w.pages) == 0 || w.reply.aside || s.Task() != nil {
+		return false
+	}
+	events := s.View.Events()
+	return w.busy || s.Playing || events == w.pages[w.shown(events)].end
+}
+
+// Skip goes to the next page of a lesson without an answer or a solution. It returns nil in the past, and on
+// the last page.
+func (s Stage) Skip() Action {
+	switch w := s.Walk; {
+	case !w.IsLesson() || w.Over() || !s.End:
+	case s.Question() != nil:
+		return Answer{}
+	case s.Task() != nil:
+		return Skip{}
+	case s.waiting() != nil || w.stepwise:
+		w.stepwise = false
+		return Next{}
+	}
+	return nil
+}
+
+// Confirm returns what to say after a learner's command whose effect is not visible yet. For others, it is empty.
+func (s Stage) Confirm(cmd grammar.Command) string {
+	switch cmd.(type) {
+	case grammar.Fault, grammar.Elect, grammar.Clear, grammar.Release, grammar.Restart:
+		if s.Walk.IsLesson() && !s.Walk.busy && !s.Running {
+			return cmd.String() + ": you will see the effect when the clock runs"
+		}
+	}
+	return ""
+}

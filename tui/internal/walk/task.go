@@ -1,0 +1,138 @@
+package walk
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/script/lesson"
+	"raftscope/replay"
+	"raftscope/tui/internal/theme"
+)
+
+// GoalMet looks at what has happened since its last call. It reports whether the goal of the open task was met, and
+// after how many events. w may be nil.
+func (w *Walk) GoalMet(t *replay.Timeline) (events int, ok bool) {
+	if !w.IsLesson() || w.Over() || w.open != w.at || w.pages[w.at].Solves == nil || w.events == t.Events() {
+		return 0, false
+	}
+	task := w.pages[w.at].Solves
+	if met, ok := task.Met(t, w.events, t.Events()); ok && w.spoiled == "" {
+		return met, true
+	}
+	if _, forged := task.Forbidden(t, w.events, t.Events()); forged {
+		w.spoiled = spoils(task, t.View(), w.pages[w.at-1].end)
+	}
+	w.change()
+	w.events = t.Events()
+	return 0, false
+}
+
+// Solved notes that the goal was met after some events. The lesson continues after the author's solution.
+func (w *Walk) Solved(t *replay.Timeline, met int) []Action {
+	p := &w.pages[w.at]
+	began, _ := p.Solves.Began(t, w.pages[w.at-1].end)
+	actions := len(lesson.Actions(t, began, met))
+	w.result.Solved(p.Solves.N, actions)
+	p.verdict, p.solved = verdict{theme.Done, "Solved " + p.Solves.Score(actions)}, true
+	w.done = len(p.Solves.Solution) + 1 // and the goal
+	return []Action{Say(""), ToEnd{}, Next{}}
+}
+
+// Solution returns the page of the newest task up to a moment. fresh is false if that page must start again before
+// the author's solution can run. w may be nil.
+func (w *Walk) Solution(events int, e Errand) (number int, fresh bool, err error) {
+	number = -1
+	for i := 0; w != nil && i < w.at && i <= w.shown(events); i++ {
+		if w.pages[i].Task != nil {
+			number = i
+		}
+	}
+	switch {
+	case number < 0:
+		return 0, false, errors.New("solution: there is no task here")
+	case e == SolveStepwise && len(w.pages[number].Task.Solution) == 0:
+		return 0, false, errors.New("solution: this lesson does not contain one")
+	}
+	return number, !w.changed && w.open <= number+1, nil
+}
+
+// Solve starts the author's solution of the open task.
+func (w *Walk) Solve(e Errand) []Action {
+	w.stepwise = e == SolveStepwise
+	return []Action{ToEnd{}, Next{}}
+}
+
+// Stepwise reports whether a solution runs one command at a time.
+func (w *Walk) Stepwise() bool { return w.stepwise }
+
+// spoils says why a task that appeared after some events can no longer be solved at a moment. It is empty if it can.
+func spoils(task *lesson.Task, v replay.View, shown int) string {
+	began, ok := task.Began(v.Timeline(), shown)
+	if !ok {
+		return "You went back too far."
+	}
+	if task.Spoiled(v.Timeline().At(began)) {
+		return "You changed too much before the task began."
+	}
+	if _, forged := task.Forbidden(v.Timeline(), began, v.Events()); forged {
+		return "Forged logs do not count."
+	}
+	return ""
+}
+
+// Unsaved reports whether there is work on a task after the first saved of a branch's events. shown is the walk of the
+// branch on the screen.
+func (w *Walk) Unsaved(saved, events int, shown *Walk) bool {
+	solved := slices.ContainsFunc(w.pages, func(p page) bool { return p.solved && p.end > saved })
+	if w != shown {
+		return solved && w.solved() > shown.solved()
+	}
+	return solved || !w.Over() && w.pages[w.at].Solves != nil && w.changed && events > saved
+}
+
+// solved returns how many tasks the learner has solved.
+func (w *Walk) solved() (n int) {
+	for _, p := range w.pages {
+		if p.solved {
+			n++
+		}
+	}
+	return n
+}
+
+// Other pages belong to a moment. A task that goes back stays open in the past, and in each branch that begins there.
+
+// goesBack reports whether the newest page has such a task.
+func (w *Walk) goesBack() bool {
+	return w.at > 0 && w.open == w.at && w.pages[w.at-1].Task != nil && w.pages[w.at-1].Task.GoesBack
+}
+
+// keepTask opens such a task in c, the walk of a branch that begins before the task did.
+func (w *Walk) keepTask(c *Walk, events int) {
+	for number := c.at; number < w.at; number++ {
+		if task := w.pages[number].Task; task == nil || !task.GoesBack {
+			continue
+		}
+		for i := c.at; i <= number; i++ {
+			c.pages[i] = page{Page: w.pages[i].Page, begin: events, end: events, elsewhere: true}
+		}
+		c.at, c.open, c.done = number+1, number+1, 0
+	}
+}
+
+// Undone continues a solution after its undo. The rest of it runs in w, the walk of the new branch, which has some
+// events. The task stays open in the old one.
+func (w *Walk) Undone(u Undo, old *Walk, events int) []Action {
+	stepwise, ahead, errand := old.stepwise, old.ahead, old.errand
+	old.closeFrom(old.at)
+	old.stepwise, old.ahead, old.errand = false, 0, Resume
+	if w.spoiled != "" {
+		w.stepwise = false
+		return []Action{fmt.Errorf("line %d: %s goes back into the first page, which must stay in the run", u.Cmd.Line, u.Cmd)}
+	}
+	w.turn(events)
+	w.stepwise, w.ahead, w.errand = stepwise, ahead, errand
+	w.busy, w.began, w.done, w.changed = true, events, 1, false
+	return []Action{Say(""), GiveUp{w.pages[w.at].Solves.GiveUp()}}
+}

@@ -1,0 +1,190 @@
+// Package walk runs a scenario, a lesson or the plan of a truncation, page by page.
+//
+// A Walk knows which pages have run, and what the learner has answered and solved. It runs nothing itself: its methods
+// return Actions, which the cockpit carries out. A Stage is a walk at the moment on the screen, and lays out a Sheet.
+package walk
+
+import (
+	"fmt"
+	"sort"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/script/lesson"
+	"raftscope/sm"
+)
+
+// Course connects a lesson with its course.
+type Course struct {
+	Number, Of int           // the lesson's place, from 1
+	From       lesson.Result // what the learner has done before; the lesson continues there
+
+	Learned func(lesson.Result) error // called after each page; may be nil
+	Next    func()                    // called if the learner leaves for the next lesson; nil if there is none
+}
+
+// Walk is the progress through the pages, in one branch of a run.
+type Walk struct {
+	name  string
+	title string
+	pages []page
+	at    int            // the next page to run
+	open  int            // how many pages were shown
+	done  int            // how many of its commands have run
+	began int            // number of events before the commands that run now
+	busy  bool           // its commands are running
+	print *grammar.Print // what the page prints, unless the screen shows that anyway
+	read  int            // rows of its text that were read, if it is too long for the screen
+
+	turned int // the page that the user turned to, until the cursor moves; open if none
+
+	lesson bool // it has questions or tasks, or belongs to a course
+	source *lesson.Lesson
+	course *Course
+	learning
+
+	plan bool   // remove the walk when it ends
+	node string // the one that the plan is for; empty: any
+	more bool   // plan again when this plan ends, because it is incomplete
+}
+
+// learning is the part of a walk that depends on what the learner does.
+type learning struct {
+	result lesson.Result
+	reply  reply
+
+	events   int    // of the run when the walk last ran a command, or last looked at the goal of a task
+	changed  bool   // the learner has run commands since the checkpoint
+	changes  []int  // the moments at which changed became true; a branch from the past needs the earlier ones too
+	spoiled  string // why the open task can no longer be solved, or empty
+	stepwise bool   // a solution runs one command at a time
+
+	checkpoint checkpoint
+	ahead      int    // the pages before this one run without waiting for the learner
+	errand     Errand // what follows them
+}
+
+// change notes that the learner has run commands after the walk's last one.
+func (l *learning) change() {
+	if !l.changed {
+		l.changed, l.changes = true, append(l.changes, l.events)
+	}
+}
+
+// page is a text with the commands below it. The text of a scenario explains what its commands
+// do, so it appears when they run. It stays until the next page, and comes back when the user
+// goes back to its time.
+type page struct {
+	lesson.Page
+	begin int // number of events when the page appeared
+
+	ends    []int    // for each command that has run: the number of events from which a branch must not repeat it
+	end     int      // number of events when all of them had run
+	clock   sm.Time  // the time then
+	subject sm.ID    // what the user had chosen to see then
+	printed []string // what its commands printed, shown below the text
+	logs    bool     // it shows the view of the logs
+
+	elsewhere bool // it ran in another branch, before a task that goes back
+
+	said    lesson.Answer // to the question that it answers, or nil
+	solved  bool          // the learner has solved its task
+	unfit   bool          // an expectation has failed, so its explanation is about another run
+	verdict verdict
+}
+
+// ran notes that the first n commands of a page had run at a moment.
+func (p *page) ran(n, events int) {
+	for len(p.ends) < n {
+		p.ends = append(p.ends, events)
+	}
+}
+
+// New returns the walk through a scenario, in a run that has some events so far. name is that of its file.
+func New(l *lesson.Lesson, name string, c *Course, events int) *Walk {
+	w := &Walk{name: name, title: l.Title, open: 1, lesson: l.Asks() || c.Of > 0, source: l, course: c}
+	if c.Of > 1 {
+		w.name = fmt.Sprintf("lesson %d of %d", c.Number, c.Of)
+	}
+	w.result, w.events = c.From, events
+	for _, p := range l.Pages {
+		w.pages = append(w.pages, page{Page: p})
+	}
+	return w
+}
+
+// IsLesson reports whether the walk has questions or tasks, or belongs to a course. w may be nil.
+func (w *Walk) IsLesson() bool { return w != nil && w.lesson }
+
+// IsPlan reports whether the walk follows a plan, and is to be removed when that ends. w may be nil.
+func (w *Walk) IsPlan() bool { return w != nil && w.plan }
+
+// Over reports whether the last page has run.
+func (w *Walk) Over() bool { return w.at >= len(w.pages) }
+
+// Progress is how far a walk has come.
+type Progress struct {
+	Ran, Shown int // pages
+	Commands   int // of the next page that have run
+}
+
+// Progress returns how far the walk has come.
+func (w *Walk) Progress() Progress { return Progress{w.at, w.open, w.done} }
+
+// Busy reports whether the commands of a page are running. w may be nil.
+func (w *Walk) Busy() bool { return w != nil && w.busy }
+
+// Idle notes that no command is running. w may be nil.
+func (w *Walk) Idle() {
+	if w != nil {
+		w.busy = false
+	}
+}
+
+// Moved forgets which page the user turned to, because the cursor has moved. w may be nil.
+func (w *Walk) Moved() {
+	if w != nil {
+		w.turned = w.open
+	}
+}
+
+// shown returns the number of the page that belongs to a moment, from 0. The end of a page is
+// also the beginning of the next one. There, it is the one that the user turned to, or else the
+// last one.
+func (w *Walk) shown(events int) int {
+	if len(w.pages) == 0 {
+		return 0
+	}
+	if w.turned < w.open && w.pages[w.turned].end == events {
+		return w.turned
+	}
+	if w.goesBack() {
+		return w.at - 1
+	}
+	return max(0, sort.Search(w.open, func(i int) bool { return w.pages[i].begin > events })-1)
+}
+
+// turn shows the next page from a moment on.
+func (w *Walk) turn(events int) {
+	w.pages[w.at].begin, w.open, w.read = events, w.at+1, 0
+	w.turned = w.open
+}
+
+// Turn goes from a moment to the end of the previous or the next page that has run.
+func (w *Walk) Turn(events, dir int) []Action {
+	to := w.shown(events) + dir
+	for to > 0 && to < w.at && w.pages[to].elsewhere && w.pages[to].Task == nil {
+		to += dir
+	}
+	w.read = 0
+	switch {
+	case to < 0:
+		return []Action{Say("this is the first page")}
+	case to >= w.at:
+		return []Action{ToEnd{}}
+	}
+	p := &w.pages[to]
+	if w.turned = to; w.lesson {
+		return []Action{Revisit{p.end, p.subject}, Show{p.logs}}
+	}
+	return []Action{Revisit{p.end, p.subject}}
+}

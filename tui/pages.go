@@ -1,0 +1,214 @@
+package tui
+
+import (
+	"fmt"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/walk"
+)
+
+// This file carries out what the walk through a scenario, a lesson or a plan asks for.
+
+// stage returns the current walk at the moment on the screen.
+func (m *Model) stage() walk.Stage {
+	return walk.Stage{
+		Walk: m.walk(), View: m.scene.View, Last: m.scene.Last, End: m.moment.end, Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.zoom,
+	}
+}
+
+// play carries out actions of a walk, in order.
+func (m *Model) play(w *walk.Walk, all ...walk.Action) (cmd tea.Cmd) {
+	for _, a := range all {
+		cmd = tea.Batch(cmd, m.runPage(w, a))
+	}
+	return cmd
+}
+
+// runPage carries out the actions that keep a page running, and passes on the others.
+func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
+	switch a := a.(type) {
+	case walk.Next:
+		if !m.queue.busy {
+			return m.play(w, w.Begin(m.run.Events())...)
+		}
+		if !w.Busy() { // else it is an eager second press
+			m.message.fail(m.queue.errBusy())
+		}
+	case walk.Continue:
+		return m.play(w, w.Continue(m.scene.Last, m.queue.stopped)...)
+	case walk.Run:
+		return m.carryOut([]command.Command{a.Cmd}, true, func() tea.Cmd { return m.play(w, w.Ran(a)...) })
+	case walk.GiveUp:
+		return m.do(job{cmd: a.Note, after: func(Report) tea.Cmd { return m.play(w, w.GaveUp(m.run.Events())...) }})
+	case walk.Undo:
+		m.look()
+		return m.undo(a.Cmd.N, func() tea.Cmd { return m.play(m.walk(), m.walk().Undone(a, w, m.run.Events())...) })
+	case walk.Finish:
+		return m.play(w, w.Finish(m.scene.Last, m.chosen)...)
+	case walk.Rest:
+		return m.play(w, w.Rest(m.message.bad)...)
+	case walk.Print:
+		return m.print(a.Cmd, m.scene.Last, func(text string) tea.Cmd { w.Printed(a, text); return nil })
+	case walk.Replan:
+		m.leaveWalk(w)
+		return m.truncate(a.Node)
+	case walk.Skip:
+		return m.solve(walk.Solve)
+	case walk.Answer:
+		switch {
+		case m.queue.busy:
+			m.message.fail(m.queue.errBusy())
+		case !m.live():
+			m.message.fail(errDead)
+		default:
+			return m.play(w, w.Answered(a)...)
+		}
+	case walk.Errand:
+		switch a {
+		case walk.Again:
+			m.message.say("the cluster is back to how this page left it")
+		case walk.Solve, walk.SolveStepwise:
+			return m.play(w, w.Solve(a)...)
+		case walk.FindBug:
+			return m.seekBug()
+		}
+	case walk.Play:
+		return m.playFrom(a.Events)
+	default:
+		m.showPage(a)
+	}
+	return nil
+}
+
+// showPage carries out the actions of a walk that change what the screen shows.
+func (m *Model) showPage(a walk.Action) {
+	switch a := a.(type) {
+	case error:
+		m.message.fail(a)
+	case walk.Say:
+		m.message.clear()
+		m.message.say(string(a))
+	case walk.Remark:
+		if m.message.text == "" {
+			m.message.say(string(a))
+		}
+	case walk.Show:
+		v := viewTree
+		if a.Logs {
+			v = viewLogs
+		}
+		if m.view != v {
+			m.show(v)
+		}
+	case walk.Open:
+		m.awaited = awaited{}
+		m.openSubject(a.Machine)
+	case walk.OpenLoss:
+		v := m.scene.Last
+		lost, t := v.Outcome(v.Machine(m.scene.Subject).Machine), v.Newest(catalog.Truncate, "")
+		if !strings.Contains(lost.Fate, replay.FateTruncated) && t.Known() {
+			m.openSubject(t.ID())
+		}
+	case walk.Await:
+		m.awaited = awaited{catalog.Election, a.Events}
+	case walk.ToEnd:
+		m.moveTo(moment{end: true})
+	case walk.Revisit:
+		m.moment, m.pace.on, m.chosen, m.roots = at(m.run, a.Events), false, a.Subject, false
+		m.look()
+	case walk.NextLesson: // the course opens it once the cockpit has ended
+		m.src.Course.Next()
+		m.quits = true
+	}
+}
+
+// checkGoal lets a lesson continue if the goal of its open task was met.
+func (m *Model) checkGoal() tea.Cmd {
+	if m.queue.blocked() {
+		return nil // the rest of the learner's line runs first
+	}
+	w := m.walk()
+	met, ok := w.GoalMet(m.run)
+	if !ok {
+		return nil
+	}
+	if m.halt(); m.queue.busy {
+		return nil // until the last step of the run has ended
+	}
+	return m.play(w, w.Solved(m.run, met)...)
+}
+
+// solve runs the author's solution of the newest task. If the learner has changed the cluster, it first starts the
+// task's page again.
+func (m *Model) solve(how walk.Errand) tea.Cmd {
+	number, fresh, err := m.walk().Solution(m.scene.View.Events(), how)
+	switch {
+	case m.message.fail(err):
+		return nil
+	case !fresh || m.queue.busy:
+		return m.restart(number, how)
+	}
+	return m.play(m.walk(), how)
+}
+
+// again starts the page on the screen again.
+func (m *Model) again() tea.Cmd {
+	number, ok := m.scenario().Again(m.scene.View.Events())
+	if !ok {
+		m.message.say("only a scenario or a lesson has pages to start again")
+		return nil
+	}
+	return m.restart(number, walk.Again)
+}
+
+// restart starts a branch without what the user did, and runs the pages up to and including one.
+func (m *Model) restart(number int, why walk.Errand) tea.Cmd {
+	if m.queue.blocked() {
+		m.message.fail(m.queue.errBusy())
+		return nil
+	}
+	m.halt()
+	r := m.scenario().Restart(number)
+	return m.whenIdle(func() tea.Cmd {
+		return m.fork(m.branch, r.At(m.run), func() tea.Cmd {
+			m.view, m.dialogs, m.branch.again = viewTree, nil, number+1
+			m.pick(0)
+			return m.play(m.walk(), m.walk().Restarted(r, m.run.Events(), why)...)
+		})
+	})
+}
+
+// leaveQuestion moves the cursor from a question to the panes. It returns false if it is there already.
+func (m *Model) leaveQuestion() bool {
+	if !m.stage().Answering() {
+		return false
+	}
+	m.walk().LookAround(true)
+	m.message.clear()
+	return true
+}
+
+// truncate makes a node truncate its log, step by step: it asks the cluster for a plan, and
+// shows a page for each step. Without a node, the cluster chooses the one with the shortest
+// plan.
+func (m *Model) truncate(node string) tea.Cmd {
+	c := grammar.Truncate{Node: node, Plan: true}
+	before := m.run.Events()
+	return m.do(job{cmd: c, after: func(Report) tea.Cmd {
+		t := m.run
+		for i := t.Events() - 1; i >= before; i-- { // older plans are for other commands
+			if plan, ok := catalog.ParsePlan(t.Event(i).Text); ok {
+				m.walks = append(m.walks, walk.OfPlan(t, node, plan))
+				return nil
+			}
+		}
+		m.message.fail(fmt.Errorf("%s: the cluster has no plan for this", c))
+		return nil
+	}})
+}
