@@ -68,7 +68,7 @@ func BenchmarkView200x60(b *testing.B) {
 				for i := 0; b.Loop(); i++ {
 					change(i)
 					m.look()
-					m.frame.stale = true
+					m.display.frame.stale = true
 					m.View()
 				}
 			}
@@ -79,7 +79,7 @@ func BenchmarkView200x60(b *testing.B) {
 			})
 			m.moment = moment{events: at.events}
 			b.Run(name+"/selected", func(b *testing.B) {
-				frame(b, func(i int) { m.choose(pane.Select{Machine: selected - sm.ID(i%32)}) })
+				frame(b, func(i int) { m.scene.Choose(pane.Select{Machine: selected - sm.ID(i%32)}) })
 			})
 			b.Run(name+"/rooted", func(b *testing.B) {
 				execs := m.scene.View.ByKind(catalog.Exec)
@@ -92,7 +92,7 @@ func BenchmarkView200x60(b *testing.B) {
 					frame(b, func(int) {
 						script.Write()
 						appendAll(b, t, script)
-						took = append(took, timed(func() { m.look(); m.frame.stale = true; m.View() }))
+						took = append(took, timed(func() { m.look(); m.display.frame.stale = true; m.View() }))
 					})
 					p50, p99 := quantiles(took)
 					b.ReportMetric(float64(p50), "ns/frame-p50")
@@ -123,7 +123,7 @@ func TestFrameAllocations(t *testing.T) {
 		selected, execs := m.scene.Selected, m.scene.View.ByKind(catalog.Exec)
 		nothing := func(int) {}
 		move := func(i int) { m.moment = moment{events: tl.Events() - i} }
-		choose := func(i int) { m.choose(pane.Select{Machine: selected - sm.ID(i)}) }
+		choose := func(i int) { m.scene.Choose(pane.Select{Machine: selected - sm.ID(i)}) }
 		root := func(i int) { m.pick(execs[len(execs)-1-i].ID()) }
 		for step, change := range []func(i int){nothing, move, choose, move, root, move, choose, nothing} {
 			i := 0
@@ -131,7 +131,7 @@ func TestFrameAllocations(t *testing.T) {
 				i++
 				change(i)
 				m.look()
-				m.frame.stale = true
+				m.display.frame.stale = true
 				m.View()
 			})
 			if allocs > frameAllocs {

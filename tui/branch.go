@@ -32,17 +32,13 @@ type branch struct {
 	newMarks int     // how many of the last ones are in no file
 	walks    []*walk.Walk
 	local    breakpoints
-	opened   int // number of events when the cockpit opened the cluster
 
 	writes perMoment[string] // what became of them
 	rules  perMoment[[]Rule] // in the past
 
 	moment   moment
-	chosen   sm.ID       // the subject that the user chose; 0: the newest request
-	roots    bool        // show the list of all subjects
+	subjects subjects
 	selected pane.Select // when the user left it
-	awaited  awaited
-	trail    trail
 }
 
 // stretch is the events from one position up to another one, which is not included.
@@ -72,15 +68,12 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 	n := run.Events()
 	next := &branch{
 		number: number, run: run, controller: c, last: c.State(), parent: b, shared: n, savedAt: min(b.savedAt, n),
-		opened: min(b.opened, n), moment: moment{end: true}, chosen: b.chosen, roots: b.roots, selected: b.selected,
+		moment: moment{end: true}, subjects: b.subjects.until(run), selected: b.selected,
 	}
 	next.unseen = stretch{min(b.unseen.from, n), min(b.unseen.to, n)}
 	next.began = next.end().Now()
 	next.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })
 	next.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > next.began })
-	if run.Machine(b.chosen) == nil { // its number will be given to another machine
-		next.chosen = 0
-	}
 	if w := b.scenario(); w != nil {
 		next.walks = []*walk.Walk{w.Until(next.end())}
 	}

@@ -17,7 +17,7 @@ import (
 func (m *Model) listBranches() {
 	m.pace.on = false
 	parting := func(number int) string { return m.scene.Alias.In(m.branches.parting(m.branch, number)) }
-	m.open(dialog.NewBranches(m.branches.rows(m.branch, m.src.Name, m.queue.commanding()), parting))
+	m.display.dialogs.open(dialog.NewBranches(m.branches.rows(m.branch, m.src.Name, m.queue.commanding()), parting))
 }
 
 const seeAll = "To list all differences, type :save run.rsc all, and compare the files with raftscope diff --json."
@@ -29,11 +29,11 @@ func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
 		if m.message.fail(err) {
 			return nil
 		}
-		left, right, width := a.named(), b.named(), m.size.W-4
+		left, right, width := a.named(), b.named(), m.display.size.W-4
 		return m.do(job{cmd: c, task: func(context.Context) finish {
 			text := strings.TrimRight(diff.Of(left, right).Text(width, seeAll), "\n")
 			return followedBy(nil, func() tea.Cmd {
-				m.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
+				m.display.dialogs.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
 				return then()
 			})
 		}})
@@ -58,8 +58,8 @@ func (m *Model) branchCommand(c command.Branch, then func() tea.Cmd) tea.Cmd {
 			m.switchTo(m.branches.relative(b))
 		}
 		m.branches.drop(b)
-		m.touch()
-		if d, ok := m.top().(*dialog.Branches); ok {
+		m.scene.Touch()
+		if d, ok := m.display.dialogs.top().(*dialog.Branches); ok {
 			d.Set(m.branches.rows(m.branch, m.src.Name, m.queue.commanding()))
 		} else {
 			m.message.say(fmt.Sprintf("dropped branch %d", c.Number))

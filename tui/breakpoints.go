@@ -85,8 +85,8 @@ func (k *breakpoints) do(c grammar.Command, v replay.View) (text string, err err
 // showBreaks updates everything that shows breakpoints.
 func (m *Model) showBreaks() {
 	m.scene.Breaks = m.local.list()
-	m.touch()
-	if d, ok := m.top().(*dialog.Breaks); ok {
+	m.scene.Touch()
+	if d, ok := m.display.dialogs.top().(*dialog.Breaks); ok {
 		d.Set(m.scene.Breaks)
 	}
 }

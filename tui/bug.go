@@ -57,9 +57,6 @@ func (m *Model) seekBug() tea.Cmd {
 	return m.play(w, walk.Next{})
 }
 
-// seekingBug reports whether the scenario is running toward the damage. A command of the user would change its way.
-func (m *Model) seekingBug() bool { return m.src.Bug != nil && m.bug.branch == nil && m.queue.busy }
-
 // showBug goes to one step before the damage.
 func (m *Model) showBug() tea.Cmd {
 	if !slices.Contains(m.branches.all, m.bug.branch) {
@@ -71,39 +68,53 @@ func (m *Model) showBug() tea.Cmd {
 			m.switchTo(m.bug.branch)
 		}
 		m.moveTo(moment{events: m.bug.Before.Events()})
-		m.view, m.trail = viewTree, nil
+		m.display.view, m.subjects.trail = viewTree, nil
 		m.look()
 		return m.line(m.src.Bug.Show)
 	})
 }
 
-// atBug reports whether the screen shows the moment before the damage, or the one after it. A later
-// page of the scenario can begin at that moment, and then has priority.
-func (m *Model) atBug() (before, after bool) {
-	if m.branch != m.bug.branch || m.pace.on || len(m.walks) != 1 {
-		return false, false
-	}
-	v := m.scene.View
-	return v.Events() == m.bug.Before.Events() && v.Now() < m.bug.After.Now(),
-		v.Now() == m.bug.After.Now() && (m.walk().Progress().Shown == m.bug.pages || !m.moment.end)
+// bugView is how the moment on the screen relates to the damage of a bug. It is zero if there is no bug.
+type bugView struct {
+	*finding.Exhibit
+	name          string
+	size          grid.Rect // of the screen
+	seeking       bool      // the scenario is running toward the damage. A command of the user would change its way
+	found         bool      // it has come that far, and is paused
+	before, after bool      // the screen shows the moment before the damage, or the one after it
 }
 
-// withBugKeys puts the keys for a bug before the other keys of the last row.
-func (m *Model) withBugKeys(others []keys.Binding) []keys.Binding {
+// bugView returns the bug at the moment on the screen. A later page of the scenario can begin right after the damage,
+// and then has priority.
+func (m *Model) bugView() bugView {
+	if m.src.Bug == nil {
+		return bugView{}
+	}
+	p, v := &m.bug, m.scene.View
+	b := bugView{Exhibit: m.src.Bug, name: m.src.Name, size: m.display.size, seeking: p.branch == nil && m.queue.busy, found: p.branch != nil && !m.pace.on}
+	if b.found && m.branch == p.branch && len(m.walks) == 1 {
+		b.before = v.Events() == p.Before.Events() && v.Now() < p.After.Now()
+		b.after = v.Now() == p.After.Now() && (m.walk().Progress().Shown == p.pages || !m.moment.end)
+	}
+	return b
+}
+
+// withKeys puts the keys for a bug before the other keys of the last row.
+func (b bugView) withKeys(others []keys.Binding) []keys.Binding {
 	advice, toBug := bugKeys.Bindings[0], bugKeys.Bindings[1]
-	if m.adviceShown() {
+	if b.adviceShown() {
 		advice.Short = "cause, details"
 	}
 	run := binding(verbRun)
 	run.Short = "continue"
-	switch before, after := m.atBug(); {
-	case m.seekingBug():
+	switch {
+	case b.seeking:
 		return bindings(verbQuit)
-	case before:
+	case b.before:
 		return append([]keys.Binding{binding(verbStep), advice, run, bothWays}, bindings(verbFaults, verbWrite, verbQuit)...)
-	case after:
+	case b.after:
 		return append([]keys.Binding{advice, run, bothWays}, bindings(verbStep, verbFaults, verbWrite, verbQuit)...)
-	case m.bug.branch != nil && !m.pace.on:
+	case b.found:
 		return slices.Insert(others, min(2, len(others)), toBug, advice)
 	}
 	return others
@@ -115,49 +126,47 @@ const (
 	bugGap             = 3 // columns between them
 )
 
-// bugRoom reports where the screen has room for the advice.
-func (m *Model) bugRoom() (wide, high bool) {
-	return m.size.W >= bugWideW && m.size.H >= bugWideH, m.size.H >= heightHuge
+// room reports where the screen has room for the advice.
+func (b bugView) room() (wide, high bool) {
+	return b.size.W >= bugWideW && b.size.H >= bugWideH, b.size.H >= heightHuge
 }
 
 // adviceShown reports whether the advice is on the screen without a dialog.
-func (m *Model) adviceShown() bool {
-	before, after := m.atBug()
-	wide, high := m.bugRoom()
-	return (before || after) && (wide || high)
+func (b bugView) adviceShown() bool {
+	wide, high := b.room()
+	return (b.before || b.after) && (wide || high)
 }
 
-// bugHeadline says what has just gone wrong, in the views whose own headline is about the whole
+// headline says what has just gone wrong, in the views whose own headline is about the whole
 // cluster. At other times, it is empty.
-func (m *Model) bugHeadline() string {
-	if _, after := m.atBug(); !after || m.view != viewLogs && m.view != viewMessages {
+func (b bugView) headline(v view) string {
+	if !b.after || v != viewLogs && v != viewMessages {
 		return ""
 	}
-	f, _ := finding.Named(m.src.Name)
+	f, _ := finding.Named(b.name)
 	return f.Title + "."
 }
 
-// bugRows returns what replaces the page of the scenario around the damage, or nil. It is equally
+// rows returns what replaces the page of the scenario around the damage, or nil. It is equally
 // high before and after the step, so that the picture above it stays in place.
-func (m *Model) bugRows() [][]walk.Span {
-	before, after := m.atBug()
-	if !before && !after {
+func (b bugView) rows() [][]walk.Span {
+	if !b.before && !b.after {
 		return nil
 	}
-	e := m.src.Bug
-	width := min(m.size.W-2, finding.LabelWidth+pane.ProseWidth)
-	wide, high := m.bugRoom()
+	e := b.Exhibit
+	width := min(b.size.W-2, finding.LabelWidth+pane.ProseWidth)
+	wide, high := b.room()
 	if wide {
-		width = min(width, (m.size.W-2-bugGap)/2)
+		width = min(width, (b.size.W-2-bugGap)/2)
 	}
 	rows := noteRows(width, theme.Strong, finding.Note{Label: "Look", Text: e.Look}, finding.Note{Label: "Press s", Text: e.Next})
 	done := noteRows(width, theme.Strong, finding.Note{Label: "Damage", Text: e.After})
 	height := max(len(rows), len(done))
-	if after {
+	if b.after {
 		rows = done
 	}
 	rows = append(rows, make([][]walk.Span, height-len(rows))...)
-	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(m.size.W-2, theme.Soft, append(e.Trial(), e.Links()...)...), [][]walk.Span{nil}
+	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(b.size.W-2, theme.Soft, append(e.Trial(), e.Links()...)...), [][]walk.Span{nil}
 	switch {
 	case wide:
 		return slices.Concat(gap, sideBySide(rows, advice, width+bugGap), links)
@@ -193,17 +202,17 @@ func plainRow(row []walk.Span) (text string) {
 	return text
 }
 
-// showAdvice opens what the screen does not say yet about the bug.
-func (m *Model) showAdvice() {
-	e := m.src.Bug
-	f, _ := finding.Named(m.src.Name)
+// advice returns a dialog with what the screen does not say yet about the bug.
+func (b bugView) advice() dialog.Dialog {
+	e := b.Exhibit
+	f, _ := finding.Named(b.name)
 	title, notes := "more about ", append([]finding.Note{{Label: "Cause", Text: f.Cause}}, e.Details...)
-	if !m.adviceShown() {
+	if !b.adviceShown() {
 		title, notes = "what to do about ", slices.Concat(e.Advice(), e.Trial(), e.Details, notes[:1], e.Links())
 	}
 	var lines []string
-	for _, row := range noteRows(min(m.size.W-4, finding.LabelWidth+pane.ProseWidth), theme.Soft, notes...) {
+	for _, row := range noteRows(min(b.size.W-4, finding.LabelWidth+pane.ProseWidth), theme.Soft, notes...) {
 		lines = append(lines, plainRow(row))
 	}
-	m.open(dialog.NewText(title+m.src.Name, strings.Join(lines, "\n")))
+	return dialog.NewText(title+b.name, strings.Join(lines, "\n"))
 }

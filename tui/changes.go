@@ -35,9 +35,9 @@ type lastChange struct {
 }
 
 // target returns what the cursor is on.
-func (m *Model) target() target {
-	s := &m.scene
-	if p, ok := m.focused().(pane.Cells); ok {
+func (d *display) target() target {
+	s := d.scene
+	if p, ok := d.focused().(pane.Cells); ok {
 		if node, index := p.Cell(s); node != "" {
 			return target{node: node, index: index}
 		}
@@ -58,12 +58,12 @@ func (m *Model) isAtChange() bool {
 		return false
 	}
 	// The list of events selects the machine of the newest event by itself.
-	return m.target() == c.selected || m.view == viewEvents && m.scene.Selected == t.Event(c.Event).Machine
+	return m.display.target() == c.selected || m.display.view == viewEvents && m.scene.Selected == t.Event(c.Event).Machine
 }
 
 // selectedChanged goes to the last change of what is selected.
 func (m *Model) selectedChanged() {
-	of := m.target()
+	of := m.display.target()
 	if m.isAtChange() {
 		of = m.changed.of
 	}
@@ -97,14 +97,14 @@ func (m *Model) goToChange(of target) bool {
 	}
 	m.goBack(c.Event + 1)
 	if c.Of != nil {
-		m.choose(pane.Select{Machine: c.Of.ID()})
+		m.scene.Choose(pane.Select{Machine: c.Of.ID()})
 	} else {
-		m.choose(pane.SelectNode(m.scene.View, of.node))
+		m.scene.Choose(pane.SelectNode(m.scene.View, of.node))
 	}
-	if of.machine != 0 && m.view == viewTree && m.focus == regionSubject && !m.roots {
+	if of.machine != 0 && m.display.view == viewTree && m.display.focus == regionSubject && !m.subjects.roots {
 		m.showSelected()
 	}
-	m.changed = lastChange{c, m.run, of, m.target()}
+	m.changed = lastChange{c, m.run, of, m.display.target()}
 	m.message.say(m.scene.Alias.In(text))
 	return true
 }

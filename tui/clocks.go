@@ -23,11 +23,11 @@ var joinedKeys = keys.Map{Name: "real servers", Bindings: []keys.Binding{
 const widthTimed, widthDated = 80, 120
 
 // joinedParts returns the first parts of the header, given the state of the run.
-func (m *Model) joinedParts(state headerPart) (parts []headerPart) {
-	switch c, now := m.run.Calendar(), m.scene.View.Now(); {
-	case m.size.W >= widthDated:
+func (st *status) joinedParts(state headerPart) (parts []headerPart) {
+	switch c, now := st.run.Calendar(), st.scene.View.Now(); {
+	case st.width >= widthDated:
 		parts = []headerPart{{c.Full(now) + " " + c.Zone(), theme.Ink}}
-	case m.size.W >= widthTimed:
+	case st.width >= widthTimed:
 		parts = []headerPart{{c.Short(now) + " " + c.Zone(), theme.Ink}}
 	case state.text == atRest:
 		return []headerPart{state}
@@ -40,8 +40,8 @@ func (m *Model) joinedParts(state headerPart) (parts []headerPart) {
 }
 
 // trustParts returns the parts of the header that say how far you can trust a joined run. Other runs have none.
-func (m *Model) trustParts() (parts []headerPart) {
-	j := m.run.Join()
+func (st *status) trustParts() (parts []headerPart) {
+	j := st.run.Join()
 	if j == nil {
 		return nil
 	}
@@ -55,11 +55,11 @@ func (m *Model) trustParts() (parts []headerPart) {
 }
 
 // showClocks opens a dialog with the facts about a joined run.
-func (m *Model) showClocks() {
-	j := m.run.Join()
+func (d *display) showClocks() {
+	j := d.scene.Last.Timeline().Join()
 	var b strings.Builder
 	for _, warning := range narrate.JoinWarnings(j) {
-		for i, line := range grid.Wrap(grid.Clean(warning), m.size.W-10, m.size.H) {
+		for i, line := range grid.Wrap(grid.Clean(warning), d.size.W-10, d.size.H) {
 			if i == 0 {
 				b.WriteString("! " + line + "\n")
 			} else {
@@ -67,8 +67,8 @@ func (m *Model) showClocks() {
 			}
 		}
 	}
-	b.WriteString("\n" + narrate.JoinSummary(j, m.scene.Last.Now()))
-	m.showText("Servers and clocks", strings.TrimSpace(b.String()))
+	b.WriteString("\n" + narrate.JoinSummary(j, d.scene.Last.Now()))
+	d.dialogs.showText("Servers and clocks", strings.TrimSpace(b.String()))
 }
 
 // openAtMark goes to the last mark of a joined run. If a flight recorder wrote the files, the trouble is just before it. It returns
@@ -76,7 +76,7 @@ func (m *Model) showClocks() {
 func (m *Model) openAtMark() bool {
 	t := m.run
 	j := t.Join()
-	if j == nil || len(j.Marks) == 0 || m.stillReading() {
+	if j == nil || len(j.Marks) == 0 || !m.loading.Done {
 		return false
 	}
 	mark := j.Marks[len(j.Marks)-1]
@@ -92,7 +92,7 @@ func (m *Model) openAtMark() bool {
 func (m *Model) openAtSlowest() bool {
 	t := m.run
 	w := t.View().SlowestWrite()
-	if !w.Known() || m.stillReading() {
+	if !w.Known() || !m.loading.Done {
 		return false
 	}
 	answered, _, _ := w.Entered(w.State())

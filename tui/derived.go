@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -27,51 +26,43 @@ type derivedPanes struct {
 var errDerived = errors.New("this run is derived from server logs. It has no cluster, so you can only look at it")
 
 // derived reports whether the run is derived from server logs.
-func (m *Model) derived() bool { return m.logged.story != nil }
+func (d *display) derived() bool { return d.logged.story != nil }
 
 // showDerived replaces the panes that need all events of a run.
-func (m *Model) showDerived() {
-	m.logged = derivedPanes{&story.Story{}, &story.Servers{}}
-	p := &m.panes
-	p.regions[regionCluster], p.regions[regionWords], p.views[viewTree] = m.logged.servers, story.Band{Story: m.logged.story}, m.logged.story
+func (d *display) showDerived() {
+	d.logged = derivedPanes{&story.Story{}, &story.Servers{}}
+	p := &d.panes
+	p.regions[regionCluster], p.regions[regionWords], p.views[viewTree] = d.logged.servers, story.Band{Story: d.logged.story}, d.logged.story
 	p.views[viewMessages] = pane.Missing("Server logs do not show the messages, only some that failed. Press 1 to see those lines.")
 	p.views[viewTime] = pane.Missing("Server logs do not show writes, or how long they took. Press 1 to see what they show.")
-	if m.src.Files == nil {
+	if d.files.view == nil {
 		p.views[viewLogs] = pane.Missing("Server logs do not name the entries. To see them, open the servers' data folders together with their logs.")
 	}
-	m.touch()
+	d.scene.Touch()
 }
 
 // openFindings is the first screen. If there are files, they stay on it.
 func (m *Model) openFindings() {
-	files := m.onFiles()
+	files := m.display.onFiles()
 	if m.showFindings(); files {
-		m.view = viewLogs
+		m.display.view = viewLogs
 	}
 }
 
 // showFindings shows the list of the findings, and goes to the moment of the selected one.
 func (m *Model) showFindings() {
 	m.scene.Last = m.run.View()
-	m.view, m.focus = viewTree, regionSubject
-	m.choose(pane.Select{})
-	m.jump(m.logged.story.ShowFindings(&m.scene))
+	m.display.view, m.display.focus = viewTree, regionSubject
+	m.scene.Choose(pane.Select{})
+	m.jump(m.display.logged.story.ShowFindings(&m.scene))
 }
 
 // followStory keeps the story up to date. Only view 1 has the findings.
-func (m *Model) followStory() {
-	if m.view != viewTree && !m.onFiles() && m.logged.story.Listing() {
-		m.logged.story.ShowLines()
+func (d *display) followStory() {
+	if d.view != viewTree && !d.onFiles() && d.logged.story.Listing() {
+		d.logged.story.ShowLines()
 	}
-	m.logged.story.Follow(&m.scene)
-}
-
-// derivedSubject returns the selected finding if it has begun, else 0.
-func (m *Model) derivedSubject() sm.ID {
-	if w := m.scene.View.Of(m.logged.story.Finding()); w.Known() {
-		return w.ID()
-	}
-	return 0
+	d.logged.story.Follow(d.scene)
 }
 
 // derivedVerb refuses the verbs that need more than logs show. It reports whether it has.
@@ -108,29 +99,29 @@ var storyKeys = keys.Map{Name: "server logs", Bindings: []keys.Binding{
 }}
 
 // derivedKeys returns the keys for the last row.
-func (m *Model) derivedKeys() []keys.Binding {
+func (d *display) derivedKeys() []keys.Binding {
 	key := func(v keys.Verb, name, does string) keys.Binding {
 		return keys.Binding{Verb: v, Keys: []string{name}, Short: does}
 	}
 	findings, servers := key(verbLeave, "backspace", "findings"), key(verbFocus, "tab", "servers")
 	files := keys.Binding{} // without words, it is not drawn
-	if m.src.Files != nil {
+	if d.files.view != nil {
 		files = key(verbLogs, "2", "files")
 	}
 	switch {
-	case m.focus == regionCluster:
+	case d.focus == regionCluster:
 		return []keys.Binding{key("", "j k", "servers"), key("", "enter", "only its lines"), findings, files, binding(verbQuit)}
-	case m.logged.story.Listing():
+	case d.logged.story.Listing():
 		return []keys.Binding{key("", "j k", "findings"), key("", "enter", "lines around it"), files, binding(verbQuit), servers, binding(verbSearch), binding(verbCopy)}
 	}
 	return []keys.Binding{bothWays, key(verbNotable, "e", "next change"), findings, files, binding(verbQuit), key(verbGoTo, "t", "go to"), binding(verbSearch), servers}
 }
 
 // derivedTime returns the time for the header.
-func (m *Model) derivedTime() string {
-	c := m.run.Calendar()
-	switch now := m.scene.View.Now(); {
-	case m.size.W < widthBeside:
+func (st *status) derivedTime() string {
+	c := st.run.Calendar()
+	switch now := st.scene.View.Now(); {
+	case st.width < widthBeside:
 		return c.Short(now)
 	case c.Zone() != "":
 		return c.Full(now) + " " + c.Zone()
@@ -140,7 +131,7 @@ func (m *Model) derivedTime() string {
 }
 
 // derivedParts returns the first parts of the header, given the state of the run.
-func (m *Model) derivedParts(state headerPart) []headerPart {
+func (st *status) derivedParts(state headerPart) []headerPart {
 	parts := []headerPart{{" DERIVED FROM LOGS ", theme.Past}}
 	if state.text != atRest {
 		parts = append(parts, state)
@@ -149,13 +140,13 @@ func (m *Model) derivedParts(state headerPart) []headerPart {
 }
 
 // drawTimeline draws the second row. In a derived run, it has the same columns as the roles below it.
-func (m *Model) drawTimeline(c grid.Canvas) {
-	if !m.derived() {
-		m.panes.timeline.Draw(c, &m.scene)
+func (d *display) drawTimeline(c grid.Canvas) {
+	if !d.derived() {
+		d.panes.timeline.Draw(c, d.scene)
 		return
 	}
-	x, w := m.logged.servers.Span(&m.scene, m.size.W)
-	m.panes.timeline.DrawDated(c, &m.scene, x, w)
+	x, w := d.logged.servers.Span(d.scene, d.size.W)
+	d.panes.timeline.DrawDated(c, d.scene, x, w)
 }
 
 // jumpToDayTime goes to a time of day. It returns false on an error.
@@ -171,8 +162,8 @@ func (m *Model) jumpToDayTime(d replay.DayTime) bool {
 		return false
 	}
 	m.jumpToTime(at)
-	if m.derived() {
-		m.logged.story.ShowLines()
+	if m.display.derived() {
+		m.display.logged.story.ShowLines()
 	}
 	return true
 }

@@ -75,7 +75,7 @@ func TestDerivedKeys(t *testing.T) {
 	c := derivedCockpit(t, story)
 	first := c.screen()
 	c.keys("j")
-	if got := c.m.logged.story.Finding().Label(); got != story.Findings[1].Headline || c.line(0) == strings.Split(first, "\n")[0] {
+	if got := c.m.display.logged.story.Finding().Label(); got != story.Findings[1].Headline || c.line(0) == strings.Split(first, "\n")[0] {
 		t.Errorf("the cursor is on %q, and the time has not moved:\n%s", got, c.screen())
 	}
 	c.keys("k", "enter").shows("backspace findings")
@@ -135,7 +135,7 @@ func TestDerivedHostile(t *testing.T) {
 		}
 		c.keys(keys[rnd.IntN(len(keys))])
 		c.screen()
-		at := tea.Mouse{X: rnd.IntN(c.m.size.W), Y: 1 + rnd.IntN(c.m.size.H-2), Button: tea.MouseLeft}
+		at := tea.Mouse{X: rnd.IntN(c.m.display.size.W), Y: 1 + rnd.IntN(c.m.display.size.H-2), Button: tea.MouseLeft}
 		c.tell([]tea.Msg{tea.MouseClickMsg(at), tea.MouseWheelMsg{X: at.X, Y: at.Y, Button: tea.MouseWheelDown}}[i%2])
 		wholeFrame(t, c.m)
 	}

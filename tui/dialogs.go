@@ -11,9 +11,51 @@ import (
 	"raftscope/tui/internal/complete"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/faults"
-	"raftscope/tui/internal/keys"
-	"raftscope/tui/internal/pane"
 )
+
+// dialogs are the open dialogs, the uppermost one last.
+type dialogs []dialog.Dialog
+
+// top returns the uppermost dialog, or nil.
+func (all dialogs) top() dialog.Dialog {
+	if n := len(all); n > 0 {
+		return all[n-1]
+	}
+	return nil
+}
+
+// open opens a dialog above all others. If the user is typing a line, the line stays
+// on top, so that no key gets lost.
+func (all *dialogs) open(d dialog.Dialog) {
+	at := len(*all)
+	switch all.top().(type) {
+	case *dialog.Prompt, *dialog.Search:
+		at--
+	}
+	*all = slices.Insert(*all, at, d)
+}
+
+// showText shows a text in a dialog, unless it is empty.
+func (all *dialogs) showText(title, text string) {
+	if text != "" {
+		all.open(dialog.NewText(title, text))
+	}
+}
+
+// offered reports whether a dialog is open whose commands may act.
+func (all dialogs) offered() bool {
+	switch all.top().(type) {
+	case *dialog.Prompt, *dialog.Menu:
+		return true
+	}
+	return false
+}
+
+// searching reports whether the user is typing what to search for.
+func (all dialogs) searching() bool {
+	_, ok := all.top().(*dialog.Search)
+	return ok
+}
 
 // quit ends the cockpit. If something is not saved, it asks first.
 func (m *Model) quit() tea.Cmd {
@@ -41,17 +83,9 @@ func (m *Model) quit() tea.Cmd {
 		if m.src.FromFiles {
 			d = d.Returning()
 		}
-		m.open(d)
+		m.display.dialogs.open(d)
 	}
 	return nil
-}
-
-// showText shows a text in a dialog.
-func (m *Model) showText(title, text string) {
-	if text == "" {
-		return
-	}
-	m.open(dialog.NewText(title, text))
 }
 
 // prompt opens the prompt with the beginning of a command.
@@ -61,23 +95,14 @@ func (m *Model) prompt(text string) { m.promptOr(text, "") }
 // rest completes it.
 func (m *Model) promptOr(text, rest string) {
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user types
-	m.open(dialog.NewPrompt(text, dialog.PromptOptions{
-		Parser: m.parser(), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.lineNotice,
+	m.display.dialogs.open(dialog.NewPrompt(text, dialog.PromptOptions{
+		Parser: m.display.files.parser(m.run), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.lineNotice,
 	}))
-}
-
-// offered reports whether a dialog is open whose commands may act.
-func (m *Model) offered() bool {
-	switch m.top().(type) {
-	case *dialog.Prompt, *dialog.Menu:
-		return true
-	}
-	return false
 }
 
 // completion returns what the prompt can complete at this moment.
 func (m *Model) completion() complete.Scope {
-	s := complete.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected}
+	s := complete.Scope{Parser: m.display.files.parser(m.run), View: m.scene.View, Selected: m.scene.Selected}
 	for _, b := range m.scene.Breaks {
 		s.Breaks = append(s.Breaks, complete.Number{N: b.N, Doc: b.Cond.String()})
 	}
@@ -86,9 +111,9 @@ func (m *Model) completion() complete.Scope {
 	}
 	s.Without = []string{"cluster"} // the cluster is already running
 	if m.canAct() != nil {
-		s.Without = slices.DeleteFunc(clusterVerbs(), func(name string) bool { return m.files.view != nil && name == command.Recover{}.String() })
+		s.Without = slices.DeleteFunc(clusterVerbs(), func(name string) bool { return m.display.files.view != nil && name == command.Recover{}.String() })
 	}
-	if m.derived() {
+	if m.display.derived() {
 		s.Without = append(s.Without, "run", "finish", "break", "enable", "disable", "delete", "print", "expect", "undo", "redo", "branch", "diff", "share")
 	}
 	if m.onWallClock() {
@@ -112,36 +137,19 @@ func clusterVerbs() (out []string) {
 	return out
 }
 
-// keyMaps returns all key maps, in the order of the help.
-func (m *Model) keyMaps() []keys.Map {
-	maps := []keys.Map{timeKeys, actKeys}
-	if m.derived() {
-		maps = []keys.Map{storyKeys, timeKeys}
-	} else if m.onWallClock() {
-		maps = wallKeyMaps()
-	} else if m.run.Joined() {
-		maps = []keys.Map{joinedKeys, timeKeys}
-	} else if m.src.Bug != nil {
-		maps = []keys.Map{bugKeys, timeKeys, actKeys}
-	}
-	if k := m.focused().Keys(); len(k.Bindings) > 0 {
-		maps = append(maps, *k)
-	}
-	return append(maps, pane.Motion, lookKeys)
-}
-
 // help opens the help, at a topic or a command.
 func (m *Model) help(about string) {
-	if m.onFiles() {
-		m.open(m.filesHelp(about))
+	if m.display.onFiles() {
+		m.display.dialogs.open(m.display.files.help(about, m.run))
 		return
 	}
-	d := dialog.NewHelp(about, m.keyMaps())
+	st := m.status()
+	d := dialog.NewHelp(about, m.display.keyMaps(&st))
 	if m.run.Joined() {
 		d.RealServers()
 	}
 	d.Nodes(m.scene.Alias.Legend())
-	m.open(d)
+	m.display.dialogs.open(d)
 }
 
 // faults opens the menu of faults for what the cursor is on.
@@ -153,7 +161,5 @@ func (m *Model) faults() {
 	menu := faults.Menu(&m.scene, rules)
 	menu.Notice = m.branches.notice(m.branch, m.scene.View)
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
-	m.open(menu)
+	m.display.dialogs.open(menu)
 }
-
-func (m *Model) breaksDialog() { m.open(dialog.NewBreaks(m.scene.Breaks)) }

@@ -17,14 +17,14 @@ func small(t *testing.T) *cockpit {
 func TestTallDialogSaysWhichNodesItCovers(t *testing.T) {
 	c := settled(t)
 	for h, want := range map[int]string{27: "1 more", 28: "2 more"} {
-		c.m.showText("tall", strings.Repeat("line\n", h-1)+"last")
+		c.m.display.dialogs.showText("tall", strings.Repeat("line\n", h-1)+"last")
 		if c.keys("g"); !strings.Contains(c.line(3), want) || strings.TrimSpace(c.line(-2)) != "" {
 			t.Errorf("expected %q above the nodes, and a blank row above the keys:\n%s", want, c.screen())
 		}
 		c.hides("scroll")
 		c.keys("esc").shows("n1 ★", "n2 ", "n3 ")
 	}
-	c.m.showText("too tall", strings.Repeat("line\n", 50))
+	c.m.display.dialogs.showText("too tall", strings.Repeat("line\n", 50))
 	c.keys("g").shows("arrows scroll")
 }
 

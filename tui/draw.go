@@ -18,8 +18,8 @@ import (
 
 // drawPicture draws what a view shows, and writes it to a file in the background.
 func (m *Model) drawPicture(c command.Draw, then func() tea.Cmd) tea.Cmd {
-	c.View = cmp.Or(c.View, m.drawnView())
-	picture, name, err := m.picture(c.View)
+	c.View = cmp.Or(c.View, m.display.view.drawn())
+	picture, name, err := m.display.picture(c.View, cmp.Or(m.last.Recording, m.src.Name), m.src.Seed)
 	if m.message.fail(err) {
 		return nil
 	}
@@ -53,10 +53,10 @@ func drawnText(c command.Draw, warning string, err error) (string, error) {
 	return text, err
 }
 
-// drawnView returns the name of the current view. Views without a picture are about the selected
+// drawn returns the name of the picture of a view. Views without a picture are about the selected
 // machine, so they get its tree.
-func (m *Model) drawnView() string {
-	switch m.view {
+func (v view) drawn() string {
+	switch v {
 	case viewMessages:
 		return draw.MessagesView
 	case viewLogs:
@@ -65,23 +65,23 @@ func (m *Model) drawnView() string {
 	return draw.TreeView
 }
 
-// picture returns a function that draws a view as it is now, and the usual name for the file.
-func (m *Model) picture(view string) (picture func() *scene.Scene, name string, err error) {
-	s, v := &m.scene, m.scene.View
+// picture returns a function that draws a view as it is now, and the usual name for the file. run is the
+// file of the run, or empty.
+func (d *display) picture(view, run string, seed uint64) (picture func() *scene.Scene, name string, err error) {
+	s, v := d.scene, d.scene.View
 	if v.Events() == 0 {
 		return nil, "", errors.New("nothing has happened yet: there is nothing to draw")
 	}
 	if view != draw.TreeView && !v.Timeline().HasRoles() {
 		return nil, "", errors.New("this recording has no logs and messages. To draw what is selected, type: draw tree")
 	}
-	run := cmp.Or(m.last.Recording, m.src.Name)
 	opt := draw.Options{File: run}
-	run = cmp.Or(run, fmt.Sprintf("run-%d", m.src.Seed))
+	run = cmp.Or(run, fmt.Sprintf("run-%d", seed))
 	switch view {
 	case draw.MessagesView:
 		var from, to sm.Time // all that went wrong, unless the messages are on the screen
-		if m.view == viewMessages {
-			from, to, opt.Nodes = m.panes.views[viewMessages].(*messages.Pane).Part(s)
+		if d.view == viewMessages {
+			from, to, opt.Nodes = d.panes.views[viewMessages].(*messages.Pane).Part(s)
 		}
 		return func() *scene.Scene { return draw.Messages(v, from, to, opt) }, draw.Name(run, nil, "-messages.svg"), nil
 	case draw.LogsView:
@@ -91,8 +91,8 @@ func (m *Model) picture(view string) (picture func() *scene.Scene, name string, 
 	if s.Node != "" || !root.Known() {
 		root = v.Machine(s.Subject)
 	}
-	if m.derived() && m.view == viewTree { // all of the finding, wherever the moment is
-		if v, root = s.Last, s.Last.Of(m.logged.story.Finding()); !root.Known() {
+	if d.derived() && d.view == viewTree { // all of the finding, wherever the moment is
+		if v, root = s.Last, s.Last.Of(d.logged.story.Finding()); !root.Known() {
 			return nil, "", errors.New("no finding is selected. Press backspace to see them")
 		}
 	}

@@ -318,7 +318,7 @@ func (c *cockpit) page() *cockpit {
 	if c.m.pace.on {
 		c.keys("space")
 	}
-	if c.m.top() != nil { // what the page printed
+	if c.m.display.dialogs.top() != nil { // what the page printed
 		c.keys("esc")
 	}
 	return c
@@ -330,11 +330,11 @@ func (c *cockpit) command(line string) {
 	c.m.message.clear()
 	c.begin(c.m.line(line))
 	c.m.look()
-	c.m.frame.stale = true
+	c.m.display.frame.stale = true
 	c.settle()
-	for c.m.busyPane() != nil && !c.m.running() && !c.m.onWallClock() { // after a key, Update asks for frames until then
+	for c.m.display.busyPane() != nil && !c.m.running() && !c.m.onWallClock() { // after a key, Update asks for frames until then
 		c.begin(c.m.paneWork())
-		c.m.frame.stale = true
+		c.m.display.frame.stale = true
 		c.settle()
 	}
 }
@@ -342,7 +342,7 @@ func (c *cockpit) command(line string) {
 // screen returns the screen as plain text.
 func (c *cockpit) screen() string {
 	c.m.View()
-	return c.m.frame.screen.Plain()
+	return c.m.display.frame.screen.Plain()
 }
 
 // shows checks that the screen shows all of the texts.

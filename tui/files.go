@@ -20,9 +20,6 @@ func (m *Model) load() tea.Cmd {
 	return tea.Batch(guarded(func() tea.Msg { return loadedMsg{m.src.Load(m.ctx)} }), m.frames())
 }
 
-// stillReading reports whether more events of a recording may follow.
-func (m *Model) stillReading() bool { return m.src.Load != nil && !m.loading.Done }
-
 // onLoaded records how reading ended. The cursor stays where it is.
 func (m *Model) onLoaded(msg loadedMsg) {
 	if m.src.Loading != nil {
@@ -38,7 +35,7 @@ func (m *Model) onLoaded(msg loadedMsg) {
 	case len(m.loading.Reasons) > 0:
 		m.message.fail(damaged(m.loading.Reasons))
 	}
-	m.touch()
+	m.scene.Touch()
 }
 
 // damaged returns an error with the first damage and the number of others.
@@ -60,8 +57,8 @@ func (m *Model) findOpening() {
 	if !m.opening || t.Events() == 0 {
 		return
 	}
-	if m.derived() {
-		if !m.stillReading() { // the most important finding can be the last one
+	if m.display.derived() {
+		if m.loading.Done { // the most important finding can be the last one
 			m.openFindings()
 		}
 		return
@@ -73,11 +70,11 @@ func (m *Model) findOpening() {
 		// The node's own state counts. The others may learn of the leader much later.
 		v := t.At(t.EndOfInstant(i))
 		if w := v.Machine(t.Event(i).Machine); w.Known() && w.Kind().Model() == catalog.Node && w.StateName() == catalog.Leader {
-			m.moment, m.opening = m.at(v.Events()), t.Joined() && m.stillReading()
+			m.moment, m.opening = m.at(v.Events()), t.Joined() && !m.loading.Done
 			return
 		}
 	}
-	if !m.stillReading() {
+	if m.loading.Done {
 		m.opening = false
 		if !t.HasRoles() {
 			m.moment = m.at(t.Events())

@@ -11,10 +11,10 @@ import (
 
 // drawMessage draws a message at the end of the words, or above the page of a scenario if there
 // is no room for words.
-func (m *Model) drawMessage(c grid.Canvas) {
-	w, lines := m.size.W, m.message.lines(m.size)
-	end := m.layout.keys.Y
-	if at := &m.layout; !at.page.Empty() && at.words.Empty() {
+func (d *display) drawMessage(c grid.Canvas, st *status) {
+	w, lines := d.size.W, st.message.lines(d.size)
+	end := d.layout.keys.Y
+	if at := &d.layout; !at.page.Empty() && at.words.Empty() {
 		end = at.page.Y - 1
 	}
 	for i, line := range lines {
@@ -22,7 +22,7 @@ func (m *Model) drawMessage(c grid.Canvas) {
 		c.Fill(0, y, w, theme.Ink, ' ')
 		c.Cut(3, y, w-4, theme.Strong, line)
 	}
-	if m.message.bad && len(lines) > 0 {
+	if st.message.bad && len(lines) > 0 {
 		c.Rune(1, end-len(lines), theme.Bad, theme.Failed)
 	}
 }
@@ -34,17 +34,26 @@ type keySpan struct {
 }
 
 // drawKeys draws the last row: the keys that make sense now, the most likely one first.
-func (m *Model) drawKeys(c grid.Canvas) {
+func (d *display) drawKeys(c grid.Canvas, st *status) {
 	w, _ := c.Size()
-	m.frame.keys = m.frame.keys[:0]
-	if top := m.top(); top != nil {
-		m.drawBindings(c, top.Keys().Bindings, w)
+	d.frame.keys = d.frame.keys[:0]
+	if top := d.dialogs.top(); top != nil {
+		d.drawBindings(c, top.Keys().Bindings, w)
 		return
+	}
+	var all []keys.Binding
+	switch {
+	case d.onFiles():
+		all = d.files.likelyKeys()
+	case d.derived() && !st.pace.on:
+		all = d.derivedKeys()
+	default:
+		all = st.bug.withKeys(st.likelyKeys())
 	}
 	help := binding(verbHelp)
 	end := w - bindingWidth(help) - 1
-	m.drawBindings(c, m.withBugKeys(m.likelyKeys()), end-2)
-	m.drawBinding(c, end, help)
+	d.drawBindings(c, all, end-2)
+	d.drawBinding(c, end, help)
 }
 
 // These stand for two keys each, which go back and forward.
@@ -53,110 +62,106 @@ var (
 	turnPage = keys.Binding{Verb: verbEarlier, Keys: []string{"{ }"}, Short: "pages"}
 )
 
-// likelyKeys returns the keys for the last row.
-func (m *Model) likelyKeys() []keys.Binding {
+// likelyKeys returns the keys for the last row of a run.
+func (st *status) likelyKeys() []keys.Binding {
 	run := binding(verbRun)
-	w := m.walk()
+	w := st.stage.Walk
 	switch {
-	case m.onFiles():
-		return m.likelyFilesKeys()
-	case m.derived() && !m.pace.on:
-		return m.derivedKeys()
-	case m.onWallClock() && m.atNow():
+	case st.wall && st.now:
 		return likelyWallKeys()
-	case m.pace.playing():
+	case st.pace.playing():
 		run.Short = "skip to the end"
 		return []keys.Binding{run, bothWays}
-	case m.pace.on:
+	case st.pace.on:
 		run.Short = "stop"
-		all := append(m.withNextLesson(nil), run, bothWays)
-		if m.pace.live {
+		all := append(st.withNextLesson(nil), run, bothWays)
+		if st.pace.live {
 			all = append(all, bindings(verbWrite, verbFaults)...)
 		}
 		return append(all, bindings(verbFocus, verbPrompt)...)
-	case m.walk().IsLesson():
-		return m.lessonKeys()
-	case w != nil && m.live() && !(w.Over() && m.moment.end):
+	case st.stage.Walk.IsLesson():
+		return st.lessonKeys()
+	case w != nil && st.live && !(w.Over() && st.stage.End):
 		run.Short = "continue"
 		all := []keys.Binding{run}
 		if w.Progress().Ran > 0 && !w.IsPlan() {
 			all = append(all, turnPage)
 		}
 		return append(append(all, bothWays), bindings(verbStep, verbWrite, verbFaults, verbFocus, verbPrompt)...)
-	case !m.atNow():
+	case !st.now:
 		run.Short = "play"
 		all := []keys.Binding{bothWays, run}
-		if m.controller != nil {
+		if st.cluster {
 			all = append(all, binding(verbEnd))
 		}
-		if m.run.Joined() {
+		if st.run.Joined() {
 			all = append(all, joinedKeys.Bindings...)
 		}
-		all = append(m.withBranches(all), binding(verbNotable), binding(verbSearch))
-		if m.canAct() == nil {
+		all = append(st.withBranches(all), binding(verbNotable), binding(verbSearch))
+		if st.canAct {
 			all = append(all, binding(verbWrite), binding(verbFaults))
 		}
 		return append(all, binding(verbFocus), binding(verbChanged))
 	}
 	all := []keys.Binding{binding(verbStep), run, binding(verbWrite)}
-	switch w := m.scene.View.Machine(m.scene.Subject); {
+	switch w := st.scene.View.Machine(st.scene.Subject); {
 	case w.Known() && w.Open():
 		all = slices.Insert(all, 1, binding(verbFinish))
-	case m.awaited.kind == nil && m.scene.View.NewestLeader() != "": // nothing to follow
+	case !st.awaits && st.scene.View.NewestLeader() != "": // nothing to follow
 		all[0], all[2] = all[2], all[0]
 	}
-	all = append(m.withBranches(append(all, binding(verbFaults))), bothWays)
+	all = append(st.withBranches(append(all, binding(verbFaults))), bothWays)
 	return append(all, bindings(verbFocus, verbPrompt, verbUndo)...)
 }
 
 // withBranches adds the key for the list of branches, if there are several.
-func (m *Model) withBranches(all []keys.Binding) []keys.Binding {
-	if len(m.branches.all) > 1 {
+func (st *status) withBranches(all []keys.Binding) []keys.Binding {
+	if st.branch != "" {
 		return append(all, binding(verbBranches))
 	}
 	return all
 }
 
 // withNextLesson adds the key for the next lesson, at the end of one.
-func (m *Model) withNextLesson(all []keys.Binding) []keys.Binding {
-	if m.stage().OffersNext() {
+func (st *status) withNextLesson(all []keys.Binding) []keys.Binding {
+	if st.stage.OffersNext() {
 		return append(all, keys.Binding{Verb: verbNextLesson, Keys: []string{"enter"}, Short: "next lesson"})
 	}
 	return all
 }
 
 // lessonKeys returns the keys for the last row in a lesson.
-func (m *Model) lessonKeys() (all []keys.Binding) {
+func (st *status) lessonKeys() (all []keys.Binding) {
 	as := func(v keys.Verb, does string) keys.Binding {
 		b := binding(v)
 		b.Short = does
 		return b
 	}
-	w := m.walk()
+	w := st.stage.Walk
 	switch {
-	case !m.live() || m.message.text == walk.ErrChanged.Error():
+	case !st.live || st.message.text == walk.ErrChanged.Error():
 		return bindings(verbAgain, verbQuit)
-	case w.Hurrying() && m.queue.busy:
+	case w.Hurrying() && st.busy:
 		return bindings(verbQuit)
-	case m.stage().Answering():
-		all = append(walk.AnswerKeys(m.stage().Question()), as(verbFocus, "look around"))
-	case m.stage().Question() != nil:
+	case st.stage.Answering():
+		all = append(walk.AnswerKeys(st.stage.Question()), as(verbFocus, "look around"))
+	case st.stage.Question() != nil:
 		all = append(all, as(verbRun, "back to the question"), binding(verbFocus))
-	case m.stage().Task() != nil:
+	case st.stage.Task() != nil:
 		solution := keys.Binding{Verb: verbSolution, Keys: []string{":solution"}, Short: "(give up)"}
-		if all = bindings(verbWrite, verbFaults, verbRun); m.stage().Task().GoesBack {
+		if all = bindings(verbWrite, verbFaults, verbRun); st.stage.Task().GoesBack {
 			all = bindings(verbUndo, verbBack, verbRun)
 		}
 		return append(all, as(verbAgain, "again"), solution,
 			binding(verbStep), as(verbLater, "skip"), binding(verbFocus), binding(verbWords))
 	case w.Stepwise():
 		all = append(all, as(verbRun, "next command"))
-	case m.stage().Ended():
+	case st.stage.Ended():
 		quit := binding(verbQuit)
-		if len(m.branches.unsaved(m.branch, m.queue.commanding())) > 0 {
+		if st.unsaved {
 			quit.Short = "save or quit"
 		}
-		return append(append(m.withNextLesson(all), quit), bindings(verbWrite, verbFaults, verbRun, verbStep, verbWords)...)
+		return append(append(st.withNextLesson(all), quit), bindings(verbWrite, verbFaults, verbRun, verbStep, verbWords)...)
 	default:
 		all = append(all, as(verbRun, "continue"))
 	}
@@ -176,7 +181,7 @@ func bindings(verbs ...keys.Verb) []keys.Binding {
 }
 
 // drawBindings draws as many keys as fit before column end.
-func (m *Model) drawBindings(c grid.Canvas, all []keys.Binding, end int) {
+func (d *display) drawBindings(c grid.Canvas, all []keys.Binding, end int) {
 	x := 1
 	for _, b := range all {
 		if b.Short == "" {
@@ -185,17 +190,17 @@ func (m *Model) drawBindings(c grid.Canvas, all []keys.Binding, end int) {
 		if x+bindingWidth(b) > end {
 			return
 		}
-		x = m.drawBinding(c, x, b) + 3
+		x = d.drawBinding(c, x, b) + 3
 	}
 }
 
 func bindingWidth(b keys.Binding) int { return grid.Width(b.Keys[0]) + 1 + grid.Width(b.Short) }
 
-func (m *Model) drawBinding(c grid.Canvas, x int, b keys.Binding) int {
+func (d *display) drawBinding(c grid.Canvas, x int, b keys.Binding) int {
 	from := x
 	x = c.Text(x, 0, theme.Strong, b.Keys[0])
 	x = c.Text(x+1, 0, theme.Soft, b.Short)
-	m.frame.keys = append(m.frame.keys, keySpan{from, x, b.Verb})
+	d.frame.keys = append(d.frame.keys, keySpan{from, x, b.Verb})
 	return x
 }
 

@@ -23,7 +23,7 @@ func (m *Model) canAct() error { return m.branches.canAct(m.branch, m.scene.View
 
 // lineNotice is the notice of the branches for a line at the prompt. It is empty if the line begins with a command that only looks.
 func (m *Model) lineNotice(line string) string {
-	if m.files.alone {
+	if m.display.files.alone {
 		return "all others need a run, and these are only files"
 	}
 	word, _, complete := strings.Cut(strings.TrimLeft(line, " "), " ")
@@ -77,7 +77,7 @@ func (m *Model) fork(from *branch, at replay.View, then func() tea.Cmd) tea.Cmd 
 				case stopped:
 					brancher.Drop(c)
 				default:
-					m.selected = m.selection()
+					m.selected = m.scene.Selection()
 					m.switchTo(m.branches.add(from.sprout(number, run, c)))
 				}
 				return then, err
@@ -87,7 +87,7 @@ func (m *Model) fork(from *branch, at replay.View, then func() tea.Cmd) tea.Cmd 
 
 // switchTo shows another branch, as the user left it.
 func (m *Model) switchTo(b *branch) {
-	m.selected = m.selection()
+	m.selected = m.scene.Selection()
 	m.branches.leave(m.branch, b)
 	m.branch = b
 	m.pace.on, m.opening, m.queue.later = false, false, nil
@@ -96,10 +96,10 @@ func (m *Model) switchTo(b *branch) {
 	*s = pane.Scene{
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
 	}
-	m.panes, m.hits, m.looked = newPanes(), &hits{}, looked{}
+	m.display.panes, m.hits, m.display.looked = newPanes(), &hits{}, looked{}
 	m.look()
 	if b.selected.Node != "" || s.View.Machine(b.selected.Machine).Known() {
-		m.choose(b.selected)
+		m.scene.Choose(b.selected)
 	}
 	if m.live() {
 		m.local.sync(m.last.Breaks, s.View)
@@ -110,7 +110,7 @@ func (m *Model) switchTo(b *branch) {
 // prepare tells the Brancher where the user may act soon. It runs nothing for a user who only looks at a recording.
 func (m *Model) prepare() {
 	var at replay.View
-	if !m.atNow() && !m.pace.on && (m.controller != nil || m.offered()) && m.canAct() == nil {
+	if !m.atNow() && !m.pace.on && (m.controller != nil || m.display.dialogs.offered()) && m.canAct() == nil {
 		at = m.scene.View
 	}
 	if m.branches.brancher != nil && !m.queue.forking() {

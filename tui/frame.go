@@ -48,179 +48,152 @@ type drawnFrom struct {
 	focused      bool
 }
 
-// View implements tea.Model.
-func (m *Model) View() tea.View {
-	if m.frame.stale || m.frame.text == "" {
-		end := m.stats.view()
-		m.draw()
-		end()
-		m.frame.stale = false
-	}
-	v := tea.NewView(m.frame.text)
-	v.AltScreen = true
-	v.MouseMode = tea.MouseModeCellMotion
-	v.WindowTitle = m.title()
-	v.Cursor = m.frame.cursor
-	return v
-}
-
-// title returns the title of the terminal window.
-func (m *Model) title() string {
-	if m.src.Name != "" {
-		return "raftscope " + grid.Clean(m.src.Name)
-	}
-	if m.src.Files != nil {
-		return "raftscope files"
-	}
-	return fmt.Sprintf("raftscope seed %d", m.src.Seed)
-}
-
 // shape returns everything that the layout depends on.
-func (m *Model) shape() shape {
-	s := shape{w: m.size.W, h: m.size.H, view: m.view, nodes: m.frame.nodes, explain: m.explain, zoom: m.zoom, noRoles: !m.run.HasRoles()}
-	s.files = m.onFiles()
-	if s.derived = m.derived(); s.derived && !s.files {
-		s.nodes, s.band = m.logged.servers.Rows(&m.scene, s.h), story.Band{Story: m.logged.story}.Rows(&m.scene)
+func (d *display) shape(st *status, sheet walk.Sheet) shape {
+	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.explain, zoom: d.zoom, noRoles: !d.scene.Last.Timeline().HasRoles()}
+	s.files = d.onFiles()
+	if s.derived = d.derived(); s.derived && !s.files {
+		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
 	}
-	if !s.tooSmall() {
-		s.headline = m.headline().height()
-		s.page, s.reading = len(m.sheet().Rows), m.stage().Reading()
-		s.quiet = s.reading && !m.explain && m.scene.Selected == m.scene.Subject
+	if !d.tooSmall() {
+		s.headline = d.headline(st.bug).height()
+		s.page, s.reading = len(sheet.Rows), st.stage.Reading()
+		s.quiet = s.reading && !d.explain && d.scene.Selected == d.scene.Subject
 	}
 	return s
 }
 
 // draw draws the whole screen.
-func (m *Model) draw() {
-	f := &m.frame
+func (d *display) draw(st *status) {
+	f := &d.frame
 	f.cursor = nil
-	if w, h := f.screen.Size(); w != m.size.W || h != m.size.H {
-		f.screen.Resize(m.size.W, m.size.H)
+	if w, h := f.screen.Size(); w != d.size.W || h != d.size.H {
+		f.screen.Resize(d.size.W, d.size.H)
 	} else {
 		f.screen.Clear()
 	}
 	c := f.screen.All()
-	shape := m.shape()
 	switch {
-	case m.size.Empty():
-	case shape.tooSmall():
-		text := fmt.Sprintf("raftscope needs at least %dx%d. This terminal is %dx%d.", widthMin, heightMin, m.size.W, m.size.H)
-		for y, line := range grid.Wrap(text, m.size.W, m.size.H) {
-			c.Cut(0, y, m.size.W, theme.Ink, line)
+	case d.size.Empty():
+	case d.tooSmall():
+		text := fmt.Sprintf("raftscope needs at least %dx%d. This terminal is %dx%d.", widthMin, heightMin, d.size.W, d.size.H)
+		for y, line := range grid.Wrap(text, d.size.W, d.size.H) {
+			c.Cut(0, y, d.size.W, theme.Ink, line)
 		}
 	default:
-		m.layout = arrange(shape)
-		m.drawAll(c)
+		sheet := d.sheet(st)
+		d.layout = arrange(d.shape(st, sheet))
+		d.drawAll(c, st, sheet)
 	}
-	f.text = f.screen.String(&m.scene.Theme.Palette)
+	f.text = f.screen.String(&d.scene.Theme.Palette)
 }
 
-func (m *Model) drawAll(c grid.Canvas) {
-	l := &m.layout
-	if l.region(m.focus).Empty() {
-		m.focus = regionSubject
+func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
+	l := &d.layout
+	if l.region(d.focus).Empty() {
+		d.focus = regionSubject
 	}
-	m.drawHeader(c.Sub(l.header))
+	d.drawHeader(c.Sub(l.header), st)
 	for _, y := range l.rules {
-		c.Fill(0, y, m.size.W, theme.Line, theme.Shaft)
+		c.Fill(0, y, d.size.W, theme.Line, theme.Shaft)
 	}
-	if m.onFiles() {
-		m.drawFiles(c)
+	if d.onFiles() {
+		d.drawFiles(c, st)
 	} else {
-		m.drawRun(c)
+		d.drawRun(c, st)
+		sheet.Draw(c, l.page)
 	}
-	m.drawMessage(c)
-	if len(m.dialogs) > 0 {
-		m.drawDialogs(c)
+	d.drawMessage(c, st)
+	if len(d.dialogs) > 0 {
+		d.drawDialogs(c, st, sheet)
 	}
-	m.drawKeys(c.Sub(l.keys)) // those of a dialog depend on what fits into it
+	d.drawKeys(c.Sub(l.keys), st) // those of a dialog depend on what fits into it
 }
 
-// drawRun draws everything between the header and the keys.
-func (m *Model) drawRun(c grid.Canvas) {
-	l := &m.layout
-	m.drawTimeline(c.Sub(l.timeline))
-	m.drawHeadline(c.Sub(l.headline))
+// drawRun draws everything between the header and the page or the keys.
+func (d *display) drawRun(c grid.Canvas, st *status) {
+	l := &d.layout
+	d.drawTimeline(c.Sub(l.timeline))
+	d.frame.headline.draw(c.Sub(l.headline))
 	for r := range regionsEnd {
 		at := l.region(r)
 		if r == regionWords {
-			at.H = max(0, at.H-len(m.message.lines(m.size)))
+			at.H = max(0, at.H-len(st.message.lines(d.size)))
 		}
-		m.drawPane(&m.frame.regions[r], m.panes.of(r, m.view), at, r == m.focus && !m.stage().Answering())
+		d.drawPane(&d.frame.regions[r], d.panes.of(r, d.view), at, r == d.focus && !st.stage.Answering())
 	}
-	m.drawPane(&m.frame.explain, m.panes.explain, l.explain, false)
-	m.drawPane(&m.frame.messages, m.panes.views[viewMessages], l.messages, false)
-	m.sheet().Draw(c, l.page)
+	d.drawPane(&d.frame.explain, d.panes.explain, l.explain, false)
+	d.drawPane(&d.frame.messages, d.panes.views[viewMessages], l.messages, false)
 }
 
 // drawDialogs draws the dialogs over the rest of the screen.
-func (m *Model) drawDialogs(c grid.Canvas) {
-	l := &m.layout
-	if _, searching := m.top().(*dialog.Search); !searching { // dim the subject
+func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
+	l := &d.layout
+	if !d.dialogs.searching() { // dim the subject
 		for y := l.headline.Y; y < l.subject.Y+max(l.subject.H, l.explain.H); y++ {
-			c.Repaint(0, y, m.size.W, theme.Pale)
+			c.Repaint(0, y, d.size.W, theme.Pale)
 		}
 	}
 	if l.page.Empty() { // a dialog takes the place of the words, but not of a scenario's page
-		c.Sub(grid.Rect{Y: l.words.Y - 1, W: m.size.W, H: l.words.H + 1}).Clear()
+		c.Sub(grid.Rect{Y: l.words.Y - 1, W: d.size.W, H: l.words.H + 1}).Clear()
 	}
-	top := m.size.H // the first covered row
-	for _, d := range m.dialogs {
-		if x, y, ok := d.Draw(c); ok {
-			m.frame.cursor = tea.NewCursor(x, y)
-			m.frame.cursor.Blink = false // each blink would need a frame
+	top := d.size.H // the first covered row
+	for _, one := range d.dialogs {
+		if x, y, ok := one.Draw(c); ok {
+			d.frame.cursor = tea.NewCursor(x, y)
+			d.frame.cursor.Blink = false // each blink would need a frame
 		}
 		top = min(top, dialog.BandTop(c))
 	}
-	if m.walk().IsLesson() {
-		top = min(top, m.liftPage(c, m.sheet()))
+	if st.stage.Walk.IsLesson() {
+		top = min(top, d.liftPage(c, sheet))
 	}
-	if _, text := m.top().(*dialog.Text); text && m.bugRows() != nil && top >= l.page.Y { // it would end in mid-sentence
-		c.Sub(grid.Rect{Y: l.page.Y - 1, W: m.size.W, H: top - l.page.Y + 1}).Clear()
+	if _, text := d.dialogs.top().(*dialog.Text); text && (st.bug.before || st.bug.after) && top >= l.page.Y { // it would end in mid-sentence
+		c.Sub(grid.Rect{Y: l.page.Y - 1, W: d.size.W, H: top - l.page.Y + 1}).Clear()
 	}
 	if at := l.cluster; top > at.Y && top < at.Y+at.H { // a part of it would look like a smaller cluster
 		at.H = top - at.Y
 		c.Sub(at).Clear()
 		if at.H >= clusterMin {
-			m.panes.of(regionCluster, m.view).Draw(c.Sub(at), &m.scene, m.focus == regionCluster)
-			m.frame.regions[regionCluster].from = drawnFrom{} // clicks are about the pane's last drawing
+			d.panes.of(regionCluster, d.view).Draw(c.Sub(at), d.scene, d.focus == regionCluster)
+			d.frame.regions[regionCluster].from = drawnFrom{} // clicks are about the pane's last drawing
 		}
 	}
 }
 
 // drawPane draws a pane. It reuses the last drawing if nothing has changed.
-func (m *Model) drawPane(d *drawn, p pane.Pane, at grid.Rect, focused bool) {
+func (d *display) drawPane(last *drawn, p pane.Pane, at grid.Rect, focused bool) {
 	if at.Empty() {
 		return
 	}
 	from := drawnFrom{
-		events: m.scene.View.Events(), last: m.scene.Last.Events(), scene: m.scene.Version, pane: p.Version(),
-		view: m.view, w: at.W, h: at.H, focused: focused,
+		events: d.scene.View.Events(), last: d.scene.Last.Events(), scene: d.scene.Version, pane: p.Version(),
+		view: d.view, w: at.W, h: at.H, focused: focused,
 	}
-	if d.from != from {
-		d.grid.Resize(at.W, at.H)
-		p.Draw(d.grid.All(), &m.scene, focused)
+	if last.from != from {
+		last.grid.Resize(at.W, at.H)
+		p.Draw(last.grid.All(), d.scene, focused)
 		from.pane = p.Version() // drawing may scroll the pane
-		d.from = from
+		last.from = from
 	}
-	m.frame.screen.Copy(&d.grid, at.X, at.Y)
+	d.frame.screen.Copy(&last.grid, at.X, at.Y)
 }
 
 // sheet returns the page on the screen.
-func (m *Model) sheet() walk.Sheet {
-	if m.walk() == nil {
+func (d *display) sheet(st *status) walk.Sheet {
+	if st.stage.Walk == nil {
 		return walk.Sheet{}
 	}
 	const others = 14 // rows for the frame and a small tree
 	r := walk.Room{
-		Width: min(pane.ProseWidth, m.size.W-2), Rows: m.size.H - m.frame.nodes - others, Tall: m.size.H >= heightTall, Low: m.size.H < heightSmall,
-		Unsaved: len(m.branches.unsaved(m.branch, m.queue.commanding())) > 0,
+		Width: min(pane.ProseWidth, d.size.W-2), Rows: d.size.H - d.frame.nodes - others, Tall: d.size.H >= heightTall, Low: d.size.H < heightSmall,
+		Unsaved: st.unsaved,
 	}
 	if r.Tall {
 		r.Rows -= 6 // for blank rows
 	}
-	sheet := m.stage().Sheet(r)
-	if rows := m.bugRows(); rows != nil {
+	sheet := st.stage.Sheet(r)
+	if rows := st.bug.rows(); rows != nil {
 		sheet.Rows = rows
 	}
 	return sheet
@@ -229,22 +202,22 @@ func (m *Model) sheet() walk.Sheet {
 // liftPage draws the page of a lesson again, above the prompt or menu that hides it. Learners need
 // to read a task while they solve it. Without room, it leaves out the first rows. It returns the first row
 // that it covers, or the height of the screen.
-func (m *Model) liftPage(c grid.Canvas, sheet walk.Sheet) int {
-	top := m.layout.timeline.Y + 2
-	switch m.top().(type) {
+func (d *display) liftPage(c grid.Canvas, sheet walk.Sheet) int {
+	top := d.layout.timeline.Y + 2
+	switch d.dialogs.top().(type) {
 	case *dialog.Prompt:
 	case *dialog.Menu: // it acts on the selected node, so that must stay visible
-		top = m.layout.headline.Y
+		top = d.layout.headline.Y
 	default:
-		return m.size.H
+		return d.size.H
 	}
 	end, all := dialog.BandTop(c), len(sheet.Rows)
 	const rowsMin = 3
-	if rows := min(all, end-top); all > 0 && rows >= min(all, rowsMin) && end < m.layout.page.Y+m.layout.page.H {
-		c.Sub(grid.Rect{Y: end - rows - 1, W: m.size.W, H: rows + 1}).Clear()
-		c.Fill(0, end-rows-1, m.size.W, theme.Line, theme.Shaft)
-		sheet.DrawEnd(c, grid.Rect{Y: end - rows, W: m.size.W, H: rows})
+	if rows := min(all, end-top); all > 0 && rows >= min(all, rowsMin) && end < d.layout.page.Y+d.layout.page.H {
+		c.Sub(grid.Rect{Y: end - rows - 1, W: d.size.W, H: rows + 1}).Clear()
+		c.Fill(0, end-rows-1, d.size.W, theme.Line, theme.Shaft)
+		sheet.DrawEnd(c, grid.Rect{Y: end - rows, W: d.size.W, H: rows})
 		return end - rows - 1
 	}
-	return m.size.H
+	return d.size.H
 }

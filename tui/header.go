@@ -38,26 +38,26 @@ const wallClock = "wall clock"
 const commandMax = 24
 
 // drawHeader draws the first row: the time, what the run is doing, and the views.
-func (m *Model) drawHeader(c grid.Canvas) {
-	first, parts := m.now(), m.headerParts()
-	if m.onFiles() {
-		first, parts = m.filesHeader()
+func (d *display) drawHeader(c grid.Canvas, st *status) {
+	first, parts := st.time(), st.headerParts()
+	if d.onFiles() {
+		first, parts = d.files.header(st.name)
 	}
 	x := c.Text(1, 0, theme.Strong, first)
 	needed := grid.Width(parts[0].text)
-	trust := m.trustParts()
-	if m.run.Joined() {
-		for _, part := range append(m.joinedParts(m.state())[1:], trust...) {
+	trust := st.trustParts()
+	if st.run.Joined() {
+		for _, part := range append(st.joinedParts(st.state())[1:], trust...) {
 			needed += 2 + grid.Width(part.text)
 		}
 	}
-	if name := m.branches.name(m.branch, m.size.W); name != "" {
-		needed += 2 + len(name)
+	if st.branch != "" {
+		needed += 2 + len(st.branch)
 	}
-	if all := m.problems(); len(all) > 0 {
+	if all := st.problems(); len(all) > 0 {
 		needed += 2 + grid.Width(all[0])
 	}
-	right := m.drawViews(c, x+2+needed)
+	right := d.drawViews(c, x+2+needed)
 	for _, part := range parts {
 		room := right - x - 3
 		if strings.HasPrefix(part.text, endReturns) && !grid.Fits(part.text, room) {
@@ -73,72 +73,70 @@ func (m *Model) drawHeader(c grid.Canvas) {
 	}
 }
 
-// now returns the time of the moment on the screen.
-func (m *Model) now() string {
-	if m.derived() {
-		return m.derivedTime()
+// time returns the time of the moment on the screen.
+func (st *status) time() string {
+	if st.run.Derived() {
+		return st.derivedTime()
 	}
-	return seconds(m.scene.View.Now())
+	return seconds(st.scene.View.Now())
 }
 
 // seconds returns a virtual time as text: 3.322899 s.
 func seconds(at sm.Time) string { return pane.Seconds(max(0, at)) + " s" }
 
 // headerParts returns the state of the run first, then problems, then the rest.
-func (m *Model) headerParts() []headerPart {
-	parts := []headerPart{m.state()}
-	if m.derived() {
-		parts = m.derivedParts(parts[0])
-	} else if m.run.Joined() {
-		parts = m.joinedParts(parts[0])
+func (st *status) headerParts() []headerPart {
+	parts := []headerPart{st.state()}
+	if st.run.Derived() {
+		parts = st.derivedParts(parts[0])
+	} else if st.run.Joined() {
+		parts = st.joinedParts(parts[0])
 	}
 	switch {
-	case !m.run.WallClock(), parts[0].text == wallClock:
+	case !st.run.WallClock(), parts[0].text == wallClock:
 	case parts[0].text == atRest:
 		parts[0].text = "recorded on the " + wallClock
 	default:
 		parts = append(parts, headerPart{wallClock, theme.Ink})
 	}
-	if name := m.branches.name(m.branch, m.size.W); name != "" {
-		parts = append(parts, headerPart{name, theme.Ink})
+	if st.branch != "" {
+		parts = append(parts, headerPart{st.branch, theme.Ink})
 	}
-	if m.scene.Mode == pane.History && !m.pace.on {
-		parts = append(parts, headerPart{endReturns + timeline.End(m.scene.Last), theme.Soft})
+	if st.scene.Mode == pane.History && !st.pace.on {
+		parts = append(parts, headerPart{endReturns + timeline.End(st.scene.Last), theme.Soft})
 	}
-	for _, text := range m.problems() {
+	for _, text := range st.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
 	}
-	parts = append(parts, m.trustParts()...)
+	parts = append(parts, st.trustParts()...)
 	switch {
-	case m.last.recorded():
-		parts = append(parts, headerPart{"recording to " + grid.Clean(filepath.Base(m.last.Recording)), theme.Soft})
-	case m.src.Name != "":
-		parts = append(parts, headerPart{grid.Clean(filepath.Base(m.src.Name)), theme.Soft})
+	case st.last.recorded():
+		parts = append(parts, headerPart{"recording to " + grid.Clean(filepath.Base(st.last.Recording)), theme.Soft})
+	case st.name != "":
+		parts = append(parts, headerPart{grid.Clean(filepath.Base(st.name)), theme.Soft})
 	}
-	if m.controller != nil && !m.onWallClock() {
-		parts = append(parts, headerPart{fmt.Sprintf("seed %d", m.src.Seed), theme.Soft})
+	if st.cluster && !st.wall {
+		parts = append(parts, headerPart{fmt.Sprintf("seed %d", st.seed), theme.Soft})
 	}
 	return parts
 }
 
 // state says what the run is doing.
-func (m *Model) state() headerPart {
-	switch l, doing := m.loading, m.queue.doing(m.branches.brancher); {
-	case doing != "":
-		return headerPart{doing, theme.Strong}
-	case m.search.on:
-		return headerPart{"searching, esc stops", theme.Strong}
-	case m.pace.on && !m.pace.live:
-		return headerPart{"playing " + m.pace.String(), theme.Ink}
-	case m.pace.on:
-		return headerPart{"running " + m.pace.String(), theme.Ink}
-	case m.scene.Mode == pane.History:
+func (st *status) state() headerPart {
+	switch l := &st.loading; {
+	case st.doing != "":
+		return headerPart{st.doing, theme.Strong}
+	case st.pace.on && !st.pace.live:
+		return headerPart{"playing " + st.pace.String(), theme.Ink}
+	case st.pace.on:
+		return headerPart{"running " + st.pace.String(), theme.Ink}
+	case st.scene.Mode == pane.History:
 		return headerPart{" PAST ", theme.Past}
-	case m.last.Dead != nil:
+	case st.last.Dead != nil:
 		return headerPart{"the cluster's process has died", theme.Strong}
-	case m.onWallClock():
+	case st.wall:
 		return headerPart{wallClock, theme.Ink}
-	case m.controller != nil:
+	case st.cluster:
 		return headerPart{"paused", theme.Ink}
 	case l.Awaited != "":
 		return headerPart{"recording, waiting for " + l.Awaited, theme.Strong}
@@ -146,28 +144,28 @@ func (m *Model) state() headerPart {
 		return headerPart{"recording, no news for " + grammar.FormatDuration(l.Stale.Truncate(time.Second)), theme.Strong}
 	case l.Following:
 		return headerPart{"recording, following", theme.Ink}
-	case m.src.Load != nil && !l.Done && l.Size > 0:
+	case !l.Done && l.Size > 0:
 		return headerPart{fmt.Sprintf("recording, reading %d%%", min(99, 100*l.Bytes/l.Size)), theme.Ink}
 	}
 	return headerPart{atRest, theme.Ink}
 }
 
 // problems returns what is wrong with the recording.
-func (m *Model) problems() (out []string) {
+func (st *status) problems() (out []string) {
 	var l Loading
-	if m.controller == nil {
-		l = m.loading
+	if !st.cluster {
+		l = st.loading
 	}
-	if m.last.Unrecorded != "" {
-		out = append(out, "not recorded: "+oneLine(m.last.Unrecorded))
+	if st.last.Unrecorded != "" {
+		out = append(out, "not recorded: "+oneLine(st.last.Unrecorded))
 	}
-	if text := m.memory.warning(m.last.Full); text != "" {
-		out = append(out, text)
+	if st.memory != "" {
+		out = append(out, st.memory)
 	}
 	if l.Err != nil {
 		out = append(out, "reading stopped: "+oneLine(l.Err.Error()))
 	}
-	switch d := m.run.Damage(); {
+	switch d := st.run.Damage(); {
 	case l.Damage != "":
 		out = append(out, oneLine(l.Damage))
 	case l.Done && !l.Complete && !l.Following:
@@ -180,7 +178,7 @@ func (m *Model) problems() (out []string) {
 
 // drawViews draws the views at the right end, after column from. It returns the column where
 // they begin. Without room, it only names the current one.
-func (m *Model) drawViews(c grid.Canvas, from int) int {
+func (d *display) drawViews(c grid.Canvas, from int) int {
 	w, _ := c.Size()
 	all := command.Views()
 	for _, try := range []struct {
@@ -190,13 +188,13 @@ func (m *Model) drawViews(c grid.Canvas, from int) int {
 		texts, width := make([]string, len(all)), 1
 		for i, v := range all {
 			texts[i] = fmt.Sprint(v.Number)
-			if m.derived() && view(v.Number) == viewTree {
+			if d.derived() && view(v.Number) == viewTree {
 				v.Name = "story"
 			}
-			if m.files.view != nil && view(v.Number) == viewLogs {
+			if d.files.view != nil && view(v.Number) == viewLogs {
 				v.Name = "files"
 			}
-			if both := m.derived() && m.src.Files != nil; try.names || view(v.Number) == m.view || both && view(v.Number) <= viewLogs {
+			if both := d.derived() && d.files.view != nil; try.names || view(v.Number) == d.view || both && view(v.Number) <= viewLogs {
 				texts[i] += " " + v.Name
 			}
 			width += len(texts[i]) + try.gap
@@ -204,12 +202,12 @@ func (m *Model) drawViews(c grid.Canvas, from int) int {
 		if x := w - width; x >= from+2 || try.gap == 1 {
 			for i, v := range all {
 				style := theme.Soft
-				if view(v.Number) == m.view {
+				if view(v.Number) == d.view {
 					style = theme.Strong | grid.Underline
-				} else if m.files.alone {
+				} else if d.files.alone {
 					style = theme.Line
 				}
-				m.frame.views[v.Number] = x + try.gap
+				d.frame.views[v.Number] = x + try.gap
 				x = c.Text(x+try.gap, 0, style, texts[i])
 			}
 			return w - width

@@ -49,7 +49,7 @@ func TestMemoryWarning(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.hides("of memory")
 	c.m.memory = memoryUse{limit: memory.Limit{Used: 3 << 30, Left: 2 << 30}}
-	c.m.frame.stale = true
+	c.m.display.frame.stale = true
 	c.shows("uses 3.0 GiB of memory")
 }
 
@@ -80,7 +80,8 @@ func TestHeaderWhileStopping(t *testing.T) {
 	m := liveCockpit(t, "cluster seed=7", 120, 36).m
 	m.queue = queue{busy: true, job: job{cmd: grammar.Advance{Duration: time.Hour}}, cancel: func() {}, since: time.Now().Add(-time.Minute)}
 	m.interrupt()
-	if got := m.state().text; !strings.HasPrefix(got, "stopping") {
+	st := m.status()
+	if got := st.state().text; !strings.HasPrefix(got, "stopping") {
 		t.Errorf("the header says %q after esc", got)
 	}
 }

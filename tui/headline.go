@@ -33,24 +33,24 @@ type headlineFrom struct {
 const headlineRows = 3
 
 // headline returns the headline of the current view.
-func (m *Model) headline() *headline {
-	h := &m.frame.headline
-	from := headlineFrom{m.scene.View.Events(), m.scene.Last.Events(), m.size.W, m.size.H, m.scene.Version, m.panes.views[m.view].Version(), m.view, m.bugHeadline()}
+func (d *display) headline(bug bugView) *headline {
+	h := &d.frame.headline
+	from := headlineFrom{d.scene.View.Events(), d.scene.Last.Events(), d.size.W, d.size.H, d.scene.Version, d.panes.views[d.view].Version(), d.view, bug.headline(d.view)}
 	if h.from == from {
 		return h
 	}
-	is := m.panes.views[m.view].Headline(&m.scene)
+	is := d.panes.views[d.view].Headline(d.scene)
 	if from.bug != "" {
 		is = narrate.Headline{Text: from.bug, More: is.Text}
 	}
-	shown := func(text string) string { return grid.Clean(m.scene.Alias.In(text)) }
-	if m.onFiles() { // they have no aliases
+	shown := func(text string) string { return grid.Clean(d.scene.Alias.In(text)) }
+	if d.onFiles() { // they have no aliases
 		shown = grid.Clean
 	}
 	*h = headline{from: from, side: shown(is.Side)}
-	room := m.size.W - 2
+	room := d.size.W - 2
 	if value := shown(is.Value); value != "" { // an error may be long
-		most := max(1, m.size.W/2-grid.Width(h.side))
+		most := max(1, d.size.W/2-grid.Width(h.side))
 		const space, hard = "error: ", "error:\u00a0" // "error:" is never alone on a row
 		h.value = grid.Wrap(strings.Replace(value, space, hard, 1), most, headlineRows)
 		h.value[0] = strings.Replace(h.value[0], hard, space, 1)
@@ -60,17 +60,17 @@ func (m *Model) headline() *headline {
 		room -= h.sideWidth() + 2
 	}
 	text := shown(is.Text)
-	if all := m.size.W - 2; len(h.value) == 1 && !grid.Fits(text, room) && grid.Fits(text, all) {
+	if all := d.size.W - 2; len(h.value) == 1 && !grid.Fits(text, room) && grid.Fits(text, all) {
 		room, h.valueRow = all, 1 // it takes two rows anyway, and a sentence should not run into the label
 	}
 	rows := headlineRows
-	if m.onFiles() { // its findings can name long paths
-		rows = max(rows, m.size.H/6)
+	if d.onFiles() { // its findings can name long paths
+		rows = max(rows, d.size.H/6)
 	}
 	h.lines = grid.Wrap(text, room, rows)
 	if more := shown(is.More); len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {
 		h.more = more
-	} else if more != "" && m.onFiles() { // no explanation has it
+	} else if more != "" && d.onFiles() { // no explanation has it
 		h.below = grid.Wrap(more, room, rows)
 	}
 	return h
@@ -82,8 +82,7 @@ func (h *headline) height() int { return max(len(h.lines)+len(h.below), h.valueR
 // sideWidth returns the number of columns of the value with its label.
 func (h *headline) sideWidth() int { return grid.Width(h.side) + 2 + h.valueWidth }
 
-func (m *Model) drawHeadline(c grid.Canvas) {
-	h := m.headline()
+func (h *headline) draw(c grid.Canvas) {
 	w, _ := c.Size()
 	x := 0
 	for y, line := range h.lines {

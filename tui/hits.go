@@ -50,18 +50,18 @@ type hitsMsg struct{ of *hits }
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
 	s := &m.scene
-	m.hits = &hits{began: place{m.moment, m.chosen, m.roots, pane.Select{Machine: s.Selected, Node: s.Node}, s.Found}}
+	m.hits = &hits{began: place{m.moment, m.subjects.chosen, m.subjects.roots, pane.Select{Machine: s.Selected, Node: s.Node}, s.Found}}
 	m.pace.on = false
-	m.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, m.aboutHits))
+	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, m.aboutHits))
 }
 
 // searchFor goes to the first hit of a text. It starts where the search began. Without a text, it
 // only goes back there.
 func (m *Model) searchFor(text string) tea.Cmd {
 	began := m.hits.began
-	m.moment, m.chosen, m.roots = began.moment, began.chosen, began.roots
+	m.moment, m.subjects.chosen, m.subjects.roots = began.moment, began.chosen, began.roots
 	m.look()
-	m.choose(began.selected)
+	m.scene.Choose(began.selected)
 	f, err := m.run.ParseFilter(text)
 	m.hits = &hits{began: began}
 	var wrong *words.Error
@@ -72,7 +72,7 @@ func (m *Model) searchFor(text string) tea.Cmd {
 		return m.find(f, 1, nil)
 	}
 	m.scene.Found = began.found
-	m.touch()
+	m.scene.Touch()
 	return nil
 }
 
@@ -80,7 +80,7 @@ func (m *Model) searchFor(text string) tea.Cmd {
 // end of the run, it continues at the other end. Then it calls then, which may be nil.
 func (m *Model) find(f replay.Filter, dir int, then func() tea.Cmd) tea.Cmd {
 	m.scene.Found = f
-	m.touch()
+	m.scene.Touch()
 	from := m.scene.View.Events() - 1
 	if at := m.hits.at; m.hits.index != nil && at >= 0 && m.run.EndOfInstant(at) == from+1 {
 		from = at // there can be more hits in this instant
@@ -135,7 +135,7 @@ func (m *Model) seekMore(budget time.Duration) {
 	case state == find.Found:
 		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(m.run, h.index.Filter(), i), whatMax)
 		m.goToEvent(i)
-		if m.view != viewEvents { // the others show what an event has caused at once
+		if m.display.view != viewEvents { // the others show what an event has caused at once
 			m.jump(m.run.EndOfInstant(i))
 			m.look()
 		}
@@ -155,7 +155,7 @@ func (m *Model) seekMore(budget time.Duration) {
 // key has removed.
 func (m *Model) sayHits() {
 	h := m.hits
-	if _, typing := m.top().(*dialog.Search); typing || h.said != "" && h.said != m.message.text {
+	if m.display.dialogs.searching() || h.said != "" && h.said != m.message.text {
 		return
 	}
 	m.message.say(h.aboutWrap() + m.aboutHits())

@@ -63,7 +63,7 @@ func TestSearchCounts(t *testing.T) {
 	for i := 0; i < 50 && m.hits.at < 0; i++ { // a slice may be short on a busy computer
 		m.Update(hitsMsg{m.hits})
 	}
-	if _, ok := m.top().(*dialog.Search); !ok || m.hits.at < 0 {
+	if _, ok := m.display.dialogs.top().(*dialog.Search); !ok || m.hits.at < 0 {
 		t.Fatalf("no hit after the first slices: %s", m.hits)
 	}
 }

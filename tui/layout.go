@@ -58,9 +58,6 @@ type shape struct {
 	derived  bool // it comes from server logs: the servers take the place of the cluster, and view 1 needs no explanation
 }
 
-// tooSmall reports whether the screen is too small to show anything useful.
-func (s shape) tooSmall() bool { return s.w < widthMin || s.h < heightMin }
-
 // wordsHeight returns the usual number of rows for the words.
 func (s shape) wordsHeight() int {
 	switch {

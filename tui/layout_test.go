@@ -64,7 +64,7 @@ func checkLayout(t *testing.T, s shape) {
 func TestLessonUsesTheWidth(t *testing.T) {
 	c := newCockpit(t, lessonSource(t, shippedLesson(t, "two-facts")), Options{}, 120, 36).played()
 	c.hides("exec#")
-	if w := c.m.layout.subject.W; w != 120 {
+	if w := c.m.display.layout.subject.W; w != 120 {
 		t.Errorf("the tree has %d of 120 columns", w)
 	}
 	c.keys("down").shows("apply#")

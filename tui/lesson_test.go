@@ -98,7 +98,7 @@ func playLesson(c *cockpit, right bool) {
 		c.shows(fmt.Sprintf("page %d of %d", number+1, len(l.Pages)))
 		c.hides("space shows the rest")
 		wholeFrame(c.t.(*testing.T), c.m)
-		if c.m.message.text != "" || c.m.view == viewTree && c.m.layout.cluster.H <= l.File.Cluster.Nodes {
+		if c.m.message.text != "" || c.m.display.view == viewTree && c.m.display.layout.cluster.H <= l.File.Cluster.Nodes {
 			c.t.Fatalf("there is a message, or a node is hidden:\n%s", c.screen())
 		}
 		switch q := p.Question; {

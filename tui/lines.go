@@ -18,7 +18,7 @@ import (
 
 // line runs a line of the prompt. It stops at the first command that fails.
 func (m *Model) line(text string) tea.Cmd {
-	all, err := m.parser().Line(text)
+	all, err := m.display.files.parser(m.run).Line(text)
 	if m.message.fail(err) {
 		return nil
 	}
@@ -46,7 +46,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			}
 			continue
 		}
-		if m.derived() && !worksOnLogs(c) {
+		if m.display.derived() && !worksOnLogs(c) {
 			m.message.fail(errDerived)
 			return nil
 		}
@@ -60,7 +60,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		}
 		if p, ok := c.(grammar.Print); ok {
 			return m.print(p, m.momentFor(now), func(text string) tea.Cmd {
-				m.showText(p.String(), text)
+				m.display.dialogs.showText(p.String(), text)
 				return stay()
 			})
 		}
@@ -122,7 +122,7 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 	case command.Root, command.Select:
 		return true, m.machineCommand(c)
 	case command.Theme:
-		m.chooseTheme(c.Name)
+		m.display.chooseTheme(c.Name)
 		m.settings.keep(c)
 	case command.Pace:
 		m.pace.set(c.PerSecond)
@@ -134,9 +134,9 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 		m.listBranches()
 	case command.Recover:
 		m.show(viewLogs)
-		m.files.view.Recover(c.Keep)
+		m.display.files.view.Recover(c.Keep)
 	case command.Zoom:
-		m.zoom = !m.zoom
+		m.display.zoom = !m.display.zoom
 	case command.Help:
 		m.help(cmp.Or(c.About, dialog.CommandsPage))
 	default:
@@ -198,7 +198,7 @@ func (m *Model) machineCommand(c command.Command) bool {
 	if isRoot {
 		m.openSubject(w.ID())
 	} else {
-		m.choose(pane.Select{Machine: w.ID()})
+		m.scene.Choose(pane.Select{Machine: w.ID()})
 		m.showSelected()
 	}
 	return true

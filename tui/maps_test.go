@@ -25,7 +25,7 @@ func TestNoKeyTwice(t *testing.T) {
 		}
 	}
 	for name, c := range dialogCockpits(t) {
-		if twice := boundTwice(*c.m.top().Keys()); twice != "" && name != "prompt" {
+		if twice := boundTwice(*c.m.display.dialogs.top().Keys()); twice != "" && name != "prompt" {
 			t.Errorf("%s: %s", name, twice)
 		}
 	}
@@ -84,7 +84,7 @@ func TestPanesHideNoKeys(t *testing.T) {
 func TestKeysHaveNames(t *testing.T) {
 	maps := KeyMaps()
 	for _, c := range dialogCockpits(t) {
-		maps = append(maps, *c.m.top().Keys())
+		maps = append(maps, *c.m.display.dialogs.top().Keys())
 	}
 	for _, m := range maps {
 		for _, b := range m.Bindings {
@@ -160,8 +160,8 @@ func TestNoDeadKey(t *testing.T) {
 			if !slices.ContainsFunc(all, func(s situation) bool {
 				c := s.make()
 				c.m.show(at.view)
-				c.m.enter(at.region)
-				c.m.frame.stale = true
+				c.m.display.enter(at.region)
+				c.m.display.frame.stale = true
 				return does(c, b.Keys[0]) || does(c.keys("down", "down"), b.Keys[0]) // up needs a row above
 			}) {
 				t.Errorf("%s (pane %v, %s) does nothing anywhere", b.Keys[0], at, b.Verb)
@@ -190,7 +190,7 @@ func dialogCockpits(t *testing.T) map[string]*cockpit {
 		"text": open(":", "print events", "enter"), "breaks": open(":", "break kind:append", "enter", ":", "break kind:vote", "enter", "B"),
 	}
 	for name, c := range all {
-		if c.m.top() == nil {
+		if c.m.display.dialogs.top() == nil {
 			t.Fatalf("%s: no dialog is open:\n%s", name, c.screen())
 		}
 	}
@@ -215,7 +215,7 @@ var openings = map[string][][]string{
 func TestNoDeadDialogKey(t *testing.T) {
 	t.Parallel()
 	for name, c := range dialogCockpits(t) {
-		for _, b := range c.m.top().Keys().Bindings {
+		for _, b := range c.m.display.dialogs.top().Keys().Bindings {
 			for _, k := range b.Keys {
 				if k == "letter" || b.Verb == "scroll" { // these stand for several keys
 					continue
@@ -239,8 +239,8 @@ func TestNoDeadDialogKey(t *testing.T) {
 
 // doesInDialog is does for a dialog, where perhaps only the cursor moves.
 func doesInDialog(c *cockpit, key string) bool {
-	before, dialogs := c.m.View(), len(c.m.dialogs)
-	if does(c, key) || len(c.m.dialogs) != dialogs {
+	before, dialogs := c.m.View(), len(c.m.display.dialogs)
+	if does(c, key) || len(c.m.display.dialogs) != dialogs {
 		return true
 	}
 	after := c.m.View()

@@ -8,20 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/replay"
-	"raftscope/tui/internal/dialog"
-	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/pane/cluster"
-	"raftscope/tui/internal/pane/events"
-	"raftscope/tui/internal/pane/explain"
-	"raftscope/tui/internal/pane/logs"
-	"raftscope/tui/internal/pane/messages"
-	"raftscope/tui/internal/pane/timeline"
-	"raftscope/tui/internal/pane/times"
-	"raftscope/tui/internal/pane/tree"
-	"raftscope/tui/internal/pane/words"
 	"raftscope/tui/internal/prompt"
-	"raftscope/tui/internal/theme"
 	"raftscope/tui/internal/walk"
 )
 
@@ -37,22 +25,10 @@ type Model struct {
 	branches branches
 
 	scene   pane.Scene
-	looked  looked
+	display display
 	changed lastChange
 
-	size    grid.Rect
-	view    view
-	focus   region
-	zoom    bool
-	explain bool // on a narrow screen: show the explanation instead of the view
-	panes   panes
-	logged  derivedPanes
-	dialogs []dialog.Dialog
-	layout  layout
-	frame   frame
-
 	bug      bugPlace
-	files    openFiles
 	queue    queue
 	pace     pace
 	search   search
@@ -68,8 +44,6 @@ type Model struct {
 	failure  error // a panic that ends the cockpit
 	quits    bool
 	opening  bool // move to the first leader of a recording once it is loaded
-
-	background string // the theme that fits the terminal: dark until it reports its background
 }
 
 // New returns the cockpit for a source. When ctx ends, its background work stops.
@@ -79,24 +53,21 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if alone {
 		src.Timeline = replay.NewTimeline()
 	}
-	m := &Model{ctx: ctx, src: src, opt: opt, after: after, view: viewTree, focus: regionSubject, hits: &hits{}}
+	m := &Model{ctx: ctx, src: src, opt: opt, after: after, hits: &hits{}}
 	m.branch = &branch{number: 1, run: src.Timeline, controller: src.Controller, moment: moment{end: true}}
 	m.branches = branches{all: []*branch{m.branch}, brancher: src.Brancher, saves: src.Save != nil}
 	if src.Resumed != nil {
 		m.run, m.controller, m.savedAt = src.Resumed, nil, src.Resumed.Events()
 		m.branch = m.branches.add(m.sprout(2, src.Timeline, src.Controller))
 	}
-	if opt.ASCII {
-		m.frame.screen.ASCII = theme.ASCII
-	}
-	m.background = theme.Dark
-	m.chooseTheme(opt.Theme)
+	m.display = newDisplay(&m.scene, opt)
 	m.scene.Mode = pane.Live
 	m.entered = prompt.Open(opt.History)
-	m.panes = newPanes()
+	if src.Load == nil {
+		m.loading = Loading{Done: true, Complete: true}
+	}
 	if src.Files != nil {
-		m.files.alone = alone
-		m.showFiles(src.Files)
+		m.display.showFiles(src.Files, alone)
 	}
 	m.pace.step = paceDefault
 	m.readSettings()
@@ -104,12 +75,12 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		m.walks = append(m.walks, walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))
 	}
 	if src.Cover != nil {
-		m.open(src.Cover)
+		m.display.dialogs.open(src.Cover)
 	}
 	if src.Controller != nil {
 		m.last = src.Controller.State()
-		m.opened = m.run.Events()
-		m.unseen.to = m.opened
+		m.subjects.opened = m.run.Events()
+		m.unseen.to = m.subjects.opened
 	} else {
 		m.unseen.to = math.MaxInt
 		m.scene.Mode = pane.Replay
@@ -117,7 +88,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		m.opening = !src.Follow
 	}
 	m.look()
-	m.enter(regionSubject)
+	m.display.enter(regionSubject)
 	m.message.say(src.Notice)
 	switch {
 	case m.last.Dead != nil:
@@ -129,41 +100,6 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		m.savedAt = m.run.Events() // the user has done nothing yet that needs saving
 	}
 	return m
-}
-
-// panes are the parts of the screen.
-type panes struct {
-	timeline timeline.Timeline
-	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
-	views    [viewsEnd]pane.View
-	explain  pane.Pane
-}
-
-func newPanes() panes {
-	return panes{
-		regions: [regionsEnd]pane.Pane{regionCluster: cluster.New(), regionWords: &words.Pane{}},
-		views:   [viewsEnd]pane.View{viewTree: tree.New(), viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New()},
-		explain: explain.New(),
-	}
-}
-
-// of returns the pane in a region.
-func (p *panes) of(r region, v view) pane.Pane {
-	if r == regionSubject {
-		return p.views[v]
-	}
-	return p.regions[r]
-}
-
-// withoutRoles replaces the views that need to know which node leads and what is in the logs. It returns false if that has been
-// done before.
-func (p *panes) withoutRoles() bool {
-	if _, done := p.views[viewLogs].(pane.Missing); done {
-		return false
-	}
-	p.views[viewLogs] = pane.Missing("This recording does not say where the entries are in the logs. Press 5 to see all events.")
-	p.views[viewMessages] = pane.Missing("This recording does not contain the messages between the nodes. Press 5 to see all events.")
-	return true
 }
 
 // Init implements tea.Model.
@@ -182,13 +118,7 @@ func (m *Model) look() {
 	if w := m.walk(); w.IsPlan() && w.Over() && m.moment.end {
 		m.leaveWalk(w)
 	}
-	switch {
-	case m.derived():
-	case t.Derived():
-		m.showDerived()
-	case !t.HasRoles() && m.panes.withoutRoles():
-		s.Version++
-	}
+	m.display.fit(t)
 	m.findOpening()
 	s.Last = t.View()
 	s.View = m.moment.view(t)
@@ -205,7 +135,7 @@ func (m *Model) look() {
 		s.Mode = pane.History
 	}
 	if s.Mode != mode || s.Mode != pane.Live && s.View.Events() == before && s.View.Now() != when { // the same events can be several moments
-		s.Version++
+		s.Touch()
 	}
 	if s.Mode != pane.Replay {
 		now := max(m.last.At, m.controller.Now()) // the clock also advances without events
@@ -213,27 +143,24 @@ func (m *Model) look() {
 		if s.Mode == pane.Live {
 			s.View = s.View.Later(now)
 		}
-		if now != m.frame.now {
-			m.frame.now = now
-			s.Version++
+		if now != m.display.frame.now {
+			m.display.frame.now = now
+			s.Touch()
 		}
 	}
-	if nodes := s.Last.Roster(); s.Alias == nil || len(nodes) != m.frame.nodes {
+	if nodes := s.Last.Roster(); s.Alias == nil || len(nodes) != m.display.frame.nodes {
 		s.Alias = pane.NewAliases(nodes)
-		m.frame.nodes = len(nodes)
+		m.display.frame.nodes = len(nodes)
 		if short, _ := s.Alias.Legend(); len(short) > 0 {
 			m.message.say("the screen shortens the long names of the nodes. Press ? to see them in full")
 		}
-		s.Version++
+		s.Touch()
 	}
-	if m.derived() {
-		m.followStory()
+	if m.display.derived() {
+		m.display.followStory()
 	}
 	m.follow()
-	if m.view == viewMessages && m.focus == regionSubject && s.View.Events() != before {
-		m.enter(regionSubject) // its cursor stays on the moment shown
+	if m.display.view == viewMessages && m.display.focus == regionSubject && s.View.Events() != before {
+		m.display.enter(regionSubject) // its cursor stays on the moment shown
 	}
 }
-
-// touch marks the scene as changed.
-func (m *Model) touch() { m.scene.Version++ }

@@ -80,7 +80,7 @@ func TestFirstKeys(t *testing.T) {
 	if line := c.keys("w", "enter").line(-1); !strings.HasPrefix(line, " s step   f finish   space run") {
 		t.Errorf("during a write: %q", line)
 	}
-	if maps := c.m.keyMaps(); maps[0].Name != "time" || maps[1].Name != "cluster" {
+	if maps := c.m.display.keyMaps(&status{}); maps[0].Name != "time" || maps[1].Name != "cluster" {
 		t.Errorf("the help begins with %s and %s", maps[0].Name, maps[1].Name)
 	}
 }

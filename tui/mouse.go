@@ -14,36 +14,37 @@ const doubleClick = 400 * time.Millisecond
 // onClick selects what is under the mouse. A double click opens it, and the right button
 // opens its faults.
 func (m *Model) onClick(at tea.Mouse) tea.Cmd {
-	if m.shape().tooSmall() || at.Button != tea.MouseLeft && at.Button != tea.MouseRight {
+	if m.display.tooSmall() || at.Button != tea.MouseLeft && at.Button != tea.MouseRight {
 		return nil
 	}
-	if top := m.top(); top != nil {
+	if top := m.display.dialogs.top(); top != nil {
 		return m.result(top.Click(at.X, at.Y))
 	}
 	m.message.clear()
 	again := at == m.clicked.at && time.Since(m.clicked.when) < doubleClick
 	m.clicked = clicked{at, time.Now()}
-	l := &m.layout
+	l := &m.display.layout
 	switch {
-	case m.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
+	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
 		return nil
 	case l.timeline.Contains(at.X, at.Y):
-		return m.act(m.panes.timeline.Click(at.X - l.timeline.X))
+		return m.act(m.display.panes.timeline.Click(at.X - l.timeline.X))
 	case l.header.Contains(at.X, at.Y):
 		for v := viewsEnd - 1; v >= viewTree; v-- {
-			if at.X >= m.frame.views[v] {
+			if at.X >= m.display.frame.views[v] {
 				m.show(v)
 				break
 			}
 		}
 		return nil
 	case l.page.Contains(at.X, at.Y):
-		if choice, ok := m.sheet().ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {
-			return m.play(m.walk(), m.stage().Pick(choice))
+		st := m.status()
+		if choice, ok := m.display.sheet(&st).ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {
+			return m.play(m.walk(), st.stage.Pick(choice))
 		}
 		return nil
 	case l.keys.Contains(at.X, at.Y):
-		for _, k := range m.frame.keys {
+		for _, k := range m.display.frame.keys {
 			if at.X >= k.from && at.X < k.to {
 				return m.verb(k.verb)
 			}
@@ -55,14 +56,14 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 		return nil
 	}
 	m.leaveQuestion()
-	m.focus = r
+	m.display.focus = r
 	in := l.region(r)
-	cmd := m.act(m.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
+	cmd := m.act(m.display.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
 	switch {
-	case at.Button == tea.MouseRight && !m.onFiles():
+	case at.Button == tea.MouseRight && !m.display.onFiles():
 		return tea.Batch(cmd, m.verb(verbFaults))
 	case again:
-		return tea.Batch(cmd, m.act(m.focused().Do(pane.Open, &m.scene)))
+		return tea.Batch(cmd, m.act(m.display.focused().Do(pane.Open, &m.scene)))
 	}
 	return cmd
 }
@@ -75,11 +76,11 @@ type clicked struct {
 
 // onDrag moves through the run while you drag from the timeline. The mouse may leave its row.
 func (m *Model) onDrag(at tea.Mouse) tea.Cmd {
-	if from := m.clicked.at; at.Button != tea.MouseLeft || m.top() != nil || m.onFiles() || !m.layout.timeline.Contains(from.X, from.Y) {
-		m.frame.stale = false
+	if from := m.clicked.at; at.Button != tea.MouseLeft || m.display.dialogs.top() != nil || m.display.onFiles() || !m.display.layout.timeline.Contains(from.X, from.Y) {
+		m.display.frame.stale = false
 		return nil
 	}
-	return m.act(m.panes.timeline.Click(at.X - m.layout.timeline.X))
+	return m.act(m.display.panes.timeline.Click(at.X - m.display.layout.timeline.X))
 }
 
 // wheelLines is the number of lines per turn of the wheel.
@@ -94,27 +95,27 @@ func (m *Model) onWheel(at tea.Mouse) tea.Cmd {
 	default:
 		return nil
 	}
-	if top := m.top(); top != nil {
+	if top := m.display.dialogs.top(); top != nil {
 		return m.result(top.Wheel(lines))
 	}
-	if m.onFiles() {
-		return m.act(m.files.view.Wheel(lines, &m.scene))
+	if m.display.onFiles() {
+		return m.act(m.display.files.view.Wheel(lines, &m.scene))
 	}
-	l := &m.layout
+	l := &m.display.layout
 	if l.timeline.Contains(at.X, at.Y) {
 		if lines < 0 {
 			return m.verb(verbBack)
 		}
 		return m.verb(verbForward)
 	}
-	if m.shape().tooSmall() {
+	if m.display.tooSmall() {
 		return nil
 	}
 	if l.explain.Contains(at.X, at.Y) {
-		return m.act(m.panes.explain.Wheel(lines, &m.scene))
+		return m.act(m.display.panes.explain.Wheel(lines, &m.scene))
 	}
 	if r, ok := l.at(at.X, at.Y); ok {
-		return m.act(m.panes.of(r, m.view).Wheel(lines, &m.scene))
+		return m.act(m.display.panes.of(r, m.display.view).Wheel(lines, &m.scene))
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/incident/evidence"
+	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/command"
@@ -31,22 +32,23 @@ type Files struct {
 
 // openFiles is the state of the cockpit's files.
 type openFiles struct {
-	view     *files.View // nil if there are no files
-	alone    bool        // there is no run
-	starting bool        // Files.Start is running
+	*Files   // nil if there are none
+	view     *files.View
+	alone    bool // there is no run
+	starting bool // Files.Start is running
 }
 
 // showFiles makes the files view 2, and shows it.
-func (m *Model) showFiles(f *Files) {
-	m.files.view = files.New(f.Cluster)
-	m.panes.views[viewLogs], m.view = m.files.view, viewLogs
+func (d *display) showFiles(f *Files, alone bool) {
+	d.files = openFiles{Files: f, view: files.New(f.Cluster), alone: alone}
+	d.panes.views[viewLogs], d.view = d.files.view, viewLogs
 	if f.Keep != nil {
-		m.files.view.Recover(f.Keep)
+		d.files.view.Recover(f.Keep)
 	}
 }
 
 // onFiles reports whether the files are on the screen.
-func (m *Model) onFiles() bool { return m.files.view != nil && m.view == viewLogs }
+func (d *display) onFiles() bool { return d.files.view != nil && d.view == viewLogs }
 
 const verbRecover keys.Verb = "recover"
 
@@ -80,8 +82,8 @@ func (m *Model) filesKey(key string) tea.Cmd {
 
 // filesVerb carries out any verb while the files are on the screen.
 func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
-	view := m.files.view
-	if m.files.starting && v != verbInterrupt { // the cockpit is about to end
+	view := m.display.files.view
+	if m.display.files.starting && v != verbInterrupt { // the cockpit is about to end
 		return nil
 	}
 	m.message.clear()
@@ -94,7 +96,7 @@ func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
 		view.Back()
 	case verbClose:
 		if !view.Close() {
-			m.zoom = false
+			m.display.zoom = false
 		}
 	case verbInterrupt:
 		m.quits = !view.Stop()
@@ -108,7 +110,7 @@ func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
 		view.Do(pane.Bottom, &m.scene)
 	case verbSearch:
 		view.BeginSearch()
-		m.open(dialog.NewSearch("a text in the contents of entries", view.Hits))
+		m.display.dialogs.open(dialog.NewSearch("a text in the contents of entries", view.Hits))
 	case verbNext:
 		view.Next(1)
 	case verbPrevious:
@@ -121,17 +123,17 @@ func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
 		if pane.Motion.Has(v) {
 			return m.act(view.Do(v, &m.scene))
 		}
-		m.message.say(m.noRun())
+		m.message.say(m.display.files.noRun())
 	}
 	return nil
 }
 
 // noRun says why a key or a view needs more than files.
-func (m *Model) noRun() string {
+func (f *openFiles) noRun() string {
 	switch {
-	case !m.files.alone:
+	case !f.alone:
 		return "the files only show how the servers ended. Press 1 to see what their logs say about the time before"
-	case m.src.Files.Start == nil:
+	case f.Start == nil:
 		return "that needs a run, and these are only files"
 	}
 	return "that needs a run, and these are only files. Press space to start the servers from them"
@@ -139,18 +141,18 @@ func (m *Model) noRun() string {
 
 // readFiles starts what the files view wants to read, and shows what it has to say.
 func (m *Model) readFiles() tea.Cmd {
-	if m.files.view == nil {
+	if m.display.files.view == nil {
 		return nil
 	}
 	var all []tea.Cmd
-	for _, job := range m.files.view.Jobs(m.ctx) {
+	for _, job := range m.display.files.view.Jobs(m.ctx) {
 		all = append(all, guarded(func() tea.Msg {
 			done := job()
 			return resumeMsg(func() tea.Cmd { done(); return nil })
 		}))
 	}
-	if _, typing := m.top().(*dialog.Search); !typing && m.onFiles() {
-		if text, err := m.files.view.News(); !m.message.fail(err) {
+	if !m.display.dialogs.searching() && m.display.onFiles() {
+		if text, err := m.display.files.view.News(); !m.message.fail(err) {
 			m.message.say(text)
 		}
 	}
@@ -160,7 +162,7 @@ func (m *Model) readFiles() tea.Cmd {
 // startFiles ends the cockpit for a cluster that runs from the files.
 func (m *Model) startFiles() tea.Cmd {
 	start := m.src.Files.Start
-	keep, recovers := m.files.view.Kept()
+	keep, recovers := m.display.files.view.Kept()
 	switch {
 	case start == nil:
 		m.message.fail(errors.New("these servers cannot be started here"))
@@ -169,30 +171,30 @@ func (m *Model) startFiles() tea.Cmd {
 		m.message.fail(errors.New("no server is kept. Select one, and press enter"))
 		return nil
 	}
-	m.files.starting = true
+	m.display.files.starting = true
 	return guarded(func() tea.Msg {
 		err := start(keep)
 		return resumeMsg(func() tea.Cmd {
-			m.files.starting, m.quits = false, !m.message.fail(err)
+			m.display.files.starting, m.quits = false, !m.message.fail(err)
 			return nil
 		})
 	})
 }
 
 // parser returns the parser for the prompt.
-func (m *Model) parser() command.Parser {
-	p := command.ParserOf(m.run)
-	if m.files.view != nil {
-		p.NoRun = m.files.alone
-		for _, s := range m.src.Files.Cluster.Servers {
+func (f *openFiles) parser(t *replay.Timeline) command.Parser {
+	p := command.ParserOf(t)
+	if f.view != nil {
+		p.NoRun = f.alone
+		for _, s := range f.Cluster.Servers {
 			p.Servers = append(p.Servers, words.Choice{Text: s.Name, Doc: files.About(s)})
 		}
 	}
 	return p
 }
 
-// filesHelp returns the help for the files.
-func (m *Model) filesHelp(about string) *dialog.Help {
+// help returns the help for the files.
+func (f *openFiles) help(about string, t *replay.Timeline) *dialog.Help {
 	move := keys.Map{Name: pane.Motion.Name}
 	for _, b := range pane.Motion.Bindings {
 		switch b.Verb {
@@ -206,15 +208,15 @@ func (m *Model) filesHelp(about string) *dialog.Help {
 		move.Bindings = append(move.Bindings, b)
 	}
 	look := keys.Map{Name: lookKeys.Name}
-	if !m.files.alone {
+	if !f.alone {
 		look.Bindings = bindings(verbTree, verbMessages, verbTime, verbEvents)
 	}
 	look.Bindings = append(look.Bindings, bindings(filesShared...)...)
-	return dialog.NewFilesHelp(about, []keys.Map{filesKeys, move, look}, m.parser().Verbs())
+	return dialog.NewFilesHelp(about, []keys.Map{filesKeys, move, look}, f.parser(t).Verbs())
 }
 
-// likelyFilesKeys returns the keys for the last row.
-func (m *Model) likelyFilesKeys() (all []keys.Binding) {
+// likelyKeys returns the keys for the last row.
+func (f *openFiles) likelyKeys() (all []keys.Binding) {
 	add := func(v keys.Verb, does string) {
 		b := filesKeys.Bindings[slices.IndexFunc(filesKeys.Bindings, func(b keys.Binding) bool { return b.Verb == v })]
 		if does != "" {
@@ -222,7 +224,7 @@ func (m *Model) likelyFilesKeys() (all []keys.Binding) {
 		}
 		all = append(all, b)
 	}
-	view := m.files.view
+	view := f.view
 	keep, recovers := view.Kept()
 	if view.Found() {
 		all = append(all, keys.Binding{Verb: verbNext, Keys: []string{"n N"}, Short: "next, previous hit"})
@@ -238,13 +240,13 @@ func (m *Model) likelyFilesKeys() (all []keys.Binding) {
 	if !recovers {
 		add(verbRecover, "")
 	}
-	if m.src.Files.Start != nil && (!recovers || len(keep) > 0) {
+	if f.Start != nil && (!recovers || len(keep) > 0) {
 		add(verbRun, "")
 	}
 	if !recovers {
 		add(verbSearch, "")
 	}
-	if !m.files.alone {
+	if !f.alone {
 		all = append(all, keys.Binding{Verb: verbTree, Keys: []string{"1"}, Short: "story"})
 	}
 	add(verbFocus, "")
@@ -254,41 +256,41 @@ func (m *Model) likelyFilesKeys() (all []keys.Binding) {
 	return append(all, binding(verbQuit))
 }
 
-// filesHeader returns the first word of the header, and its other parts.
-func (m *Model) filesHeader() (string, []headerPart) {
+// header returns the first word of the header, and its other parts.
+func (f *openFiles) header(name string) (string, []headerPart) {
 	parts := []headerPart{{"offline, nothing is written", theme.Ink}}
 	switch {
-	case m.files.starting:
+	case f.starting:
 		parts[0] = headerPart{"starting the servers", theme.Strong}
-	case m.files.view.Searching():
+	case f.view.Searching():
 		parts[0] = headerPart{"searching, esc stops", theme.Strong}
 	}
-	if m.src.Name != "" {
-		parts = append(parts, headerPart{grid.Clean(filepath.Base(m.src.Name)), theme.Soft})
+	if name != "" {
+		parts = append(parts, headerPart{grid.Clean(filepath.Base(name)), theme.Soft})
 	}
 	return "files", parts
 }
 
 // drawFiles draws everything between the header and the keys.
-func (m *Model) drawFiles(c grid.Canvas) {
-	l := &m.layout
-	m.focus = regionSubject
-	m.drawFilesNote(c.Sub(l.timeline))
-	m.drawHeadline(c.Sub(l.headline))
-	m.drawPane(&m.frame.regions[regionSubject], m.files.view, l.subject, true)
+func (d *display) drawFiles(c grid.Canvas, st *status) {
+	l := &d.layout
+	d.focus = regionSubject
+	d.drawFilesNote(c.Sub(l.timeline))
+	d.frame.headline.draw(c.Sub(l.headline))
+	d.drawPane(&d.frame.regions[regionSubject], d.files.view, l.subject, true)
 	if len(l.rules) > 0 {
-		at := grid.Rect{Y: l.rules[0], W: m.size.W, H: l.keys.Y - l.rules[0] - len(m.message.lines(m.size))}
-		m.files.view.DrawWords(c.Sub(at))
+		at := grid.Rect{Y: l.rules[0], W: d.size.W, H: l.keys.Y - l.rules[0] - len(st.message.lines(d.size))}
+		d.files.view.DrawWords(c.Sub(at))
 	}
 }
 
 // drawFilesNote draws the second row. If server logs are open too, it has their most important problem.
-func (m *Model) drawFilesNote(c grid.Canvas) {
+func (d *display) drawFilesNote(c grid.Canvas) {
 	const key = "  1 tells the story"
-	for _, f := range m.scene.Last.Findings() {
+	for _, f := range d.scene.Last.Findings() {
 		if f.Now().State() == catalog.FindingProblem {
 			x := c.Text(1, 0, theme.Soft, "server logs: ")
-			room := m.size.W - 1 - x - len(key)
+			room := d.size.W - 1 - x - len(key)
 			x = c.Cut(x, 0, room, theme.Ink, grid.CleanFor(f.Label(), room))
 			c.Text(x, 0, theme.Soft, key)
 			c.Mark(x+2, 0, 1, theme.Strong)
@@ -300,7 +302,7 @@ func (m *Model) drawFilesNote(c grid.Canvas) {
 
 // aboutHits says what the search in a run has found. Without a hit, it points to the files.
 func (m *Model) aboutHits() string {
-	if h := m.hits; m.files.view != nil && h.index != nil && !h.seeking && h.at < 0 {
+	if h := m.hits; m.display.files.view != nil && h.index != nil && !h.seeking && h.at < 0 {
 		return h.String() + " To search the entries in the files, press 2 first."
 	}
 	return m.hits.String()

@@ -80,7 +80,7 @@ func TestFilesRandomKeys(t *testing.T) {
 		random := rand.New(rand.NewPCG(uint64(i), 1))
 		c := newCockpit(t, filesSource(files), Options{Theme: "dark"}, 80, 24)
 		for range 400 {
-			at := tea.Mouse{X: random.IntN(c.m.size.W), Y: random.IntN(c.m.size.H - 1), Button: tea.MouseLeft}
+			at := tea.Mouse{X: random.IntN(c.m.display.size.W), Y: random.IntN(c.m.display.size.H - 1), Button: tea.MouseLeft}
 			switch n := random.IntN(20); {
 			case n == 0:
 				c.tell(tea.WindowSizeMsg{Width: 58 + random.IntN(90), Height: 15 + random.IntN(30)})
@@ -89,7 +89,7 @@ func TestFilesRandomKeys(t *testing.T) {
 			case n == 2:
 				at.Button = tea.MouseWheelUp + tea.MouseButton(random.IntN(2))
 				c.tell(tea.MouseWheelMsg(at))
-			case n < 8 && c.m.top() != nil:
+			case n < 8 && c.m.display.dialogs.top() != nil:
 				c.keys("enter", "esc")
 			default:
 				c.keys(press[random.IntN(len(press))])
@@ -282,10 +282,10 @@ func TestFilesReadLittle(t *testing.T) {
 	c := newCockpit(t, filesSource(longFiles(&reads)), Options{}, 200, 60)
 	c.seeing("g", "tab", "enter", "G", "pgup").shows("199,9")
 	before := reads.Load()
-	if c.m.files.view.Do(pane.Top, nil); before > 1000 {
+	if c.m.display.files.view.Do(pane.Top, nil); before > 1000 {
 		t.Errorf("%d entries were read", before)
 	}
-	c.m.frame.stale = true
+	c.m.display.frame.stale = true
 	if c.shows("›     1"); reads.Load() != before {
 		t.Error("a frame has read the files")
 	}

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -24,21 +23,21 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 	if global == verbSuspend { // in dialogs, too
 		return tea.Suspend
 	}
-	if top := m.top(); top != nil {
+	if top := m.display.dialogs.top(); top != nil {
 		m.message.clear()
 		return m.result(top.Key(key, text))
 	}
-	if m.onFiles() {
+	if m.display.onFiles() {
 		return m.filesKey(key)
 	}
 	if actions, ok := m.stage().Key(key); ok {
 		return m.play(m.walk(), actions...)
 	}
-	p := m.focused()
+	p := m.display.focused()
 	for _, keyMap := range []*keys.Map{p.Keys(), &pane.Motion} {
 		if v := keyMap.Verb(key); v != "" {
-			if m.pagesExplanation(v) {
-				p = m.panes.explain
+			if m.display.pagesExplanation(v) {
+				p = m.display.panes.explain
 			}
 			return m.act(p.Do(v, &m.scene))
 		}
@@ -56,53 +55,18 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 	return m.verb(global)
 }
 
-// pagesExplanation reports whether a verb scrolls the explanation next to the tree. The tree itself is
-// rarely longer than a page.
-func (m *Model) pagesExplanation(v keys.Verb) bool {
-	return (v == pane.PageUp || v == pane.PageDown) && m.focus == regionSubject && m.view == viewTree &&
-		m.scene.Subject != 0 && !m.layout.explain.Empty()
-}
-
-// top returns the uppermost dialog, or nil.
-func (m *Model) top() dialog.Dialog {
-	if n := len(m.dialogs); n > 0 {
-		return m.dialogs[n-1]
-	}
-	return nil
-}
-
-// open opens a dialog above all others. If the user is typing a line, the line stays
-// on top, so that no key gets lost.
-func (m *Model) open(d dialog.Dialog) {
-	switch m.top().(type) {
-	case *dialog.Prompt, *dialog.Search:
-		m.dialogs = slices.Insert(m.dialogs, len(m.dialogs)-1, d)
-		return
-	}
-	m.dialogs = append(m.dialogs, d)
-}
-
 // result handles the result of a dialog.
 func (m *Model) result(r dialog.Result) tea.Cmd {
 	if r.Close {
-		m.dialogs = m.dialogs[:len(m.dialogs)-1]
+		m.display.dialogs = m.display.dialogs[:len(m.display.dialogs)-1]
 	}
 	return m.act(r.Action)
-}
-
-// focused returns the pane that gets the keys. On a narrow screen, the explanation can be in the
-// place of the subject.
-func (m *Model) focused() pane.Pane {
-	if m.focus == regionSubject && m.layout.subject.Empty() && !m.layout.explain.Empty() {
-		return m.panes.explain
-	}
-	return m.panes.of(m.focus, m.view)
 }
 
 // onPaste passes pasted text to a dialog. Elsewhere it is ignored, because its characters
 // are not meant as keys.
 func (m *Model) onPaste(text string) tea.Cmd {
-	if top := m.top(); top != nil {
+	if top := m.display.dialogs.top(); top != nil {
 		return m.result(top.Paste(text))
 	}
 	m.message.say("you can only paste into the prompt. Press : to open it")
@@ -113,7 +77,7 @@ func (m *Model) onPaste(text string) tea.Cmd {
 func (m *Model) act(a pane.Action) tea.Cmd {
 	switch a := a.(type) {
 	case pane.Select:
-		m.choose(a)
+		m.scene.Choose(a)
 	case pane.Subject:
 		m.openSubject(a.Machine)
 	case pane.GoTo:
@@ -123,8 +87,8 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Prompt:
 		m.prompt(a.Text)
 	case pane.Search:
-		if m.onFiles() {
-			m.files.view.Search(a.Text)
+		if m.display.onFiles() {
+			m.display.files.view.Search(a.Text)
 			return nil
 		}
 		return m.searchFor(a.Text)
@@ -150,7 +114,7 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 
 // verb carries out a verb of the cockpit.
 func (m *Model) verb(v keys.Verb) tea.Cmd {
-	if m.onFiles() {
+	if m.display.onFiles() {
 		return m.filesVerb(v)
 	}
 	return m.runVerb(v)
@@ -161,10 +125,10 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 	if m.queue.postpone(v) {
 		return nil
 	}
-	if m.seekingBug() && v != verbQuit && v != verbInterrupt {
+	if m.bugView().seeking && v != verbQuit && v != verbInterrupt {
 		return nil
 	}
-	if m.derived() && m.derivedVerb(v) {
+	if m.display.derived() && m.derivedVerb(v) {
 		return nil
 	}
 	if m.onWallClock() {
@@ -227,7 +191,7 @@ func (m *Model) changeRun(v keys.Verb) (cmd tea.Cmd, ok bool) {
 			m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10))
 		}
 	case verbFaults:
-		if m.selectCursor(); !m.message.fail(m.canAct()) {
+		if m.display.selectCursor(); !m.message.fail(m.canAct()) {
 			m.faults()
 		}
 	case verbTruncate:
@@ -235,7 +199,7 @@ func (m *Model) changeRun(v keys.Verb) (cmd tea.Cmd, ok bool) {
 			cmd = m.act(pane.Truncate{Node: m.scene.Node})
 		}
 	case verbHold:
-		m.selectCursor()
+		m.display.selectCursor()
 		cmd = m.hold()
 	case verbUndo:
 		if m.agrees("u") {
@@ -255,7 +219,7 @@ func (m *Model) openDialog(v keys.Verb) bool {
 	case verbBranches:
 		m.listBranches()
 	case verbBreaks:
-		m.breaksDialog()
+		m.display.dialogs.open(dialog.NewBreaks(m.scene.Breaks))
 	case verbPrompt:
 		m.prompt("")
 	case verbSearch:
@@ -265,7 +229,7 @@ func (m *Model) openDialog(v keys.Verb) bool {
 	case verbHelp:
 		m.help("")
 	case verbAdvice:
-		m.showAdvice()
+		m.display.dialogs.open(m.bugView().advice())
 	case verbWords:
 		m.help(dialog.WordsPage)
 	default:
@@ -279,18 +243,22 @@ func (m *Model) lookAround(v keys.Verb) bool {
 	switch v {
 	case verbTree, verbLogs, verbMessages, verbTime, verbEvents:
 		m.show(view(v[len(v)-1] - '0'))
-	case verbFocus:
-		m.moveFocus(-1) // people look for the nodes first
-	case verbFocusBack:
-		m.moveFocus(1)
+	case verbFocus, verbFocusBack:
+		by := -1 // people look for the nodes first
+		if v == verbFocusBack {
+			by = 1
+		}
+		if !m.leaveQuestion() {
+			m.display.moveFocus(by, m.status())
+		}
 	case verbLeave:
 		m.back()
 	case verbZoom:
-		m.zoom = !m.zoom
+		m.display.zoom = !m.display.zoom
 	case verbExplain:
-		m.explain = !m.explain
+		m.display.explain = !m.display.explain
 	case verbClocks:
-		m.showClocks()
+		m.display.showClocks()
 	case verbLabels:
 		m.showNames(!m.scene.Names)
 	default:
@@ -299,52 +267,13 @@ func (m *Model) lookAround(v keys.Verb) bool {
 	return true
 }
 
-// show shows a view. The cursor moves to it. If the user has only looked at the last view, its cursor does not
-// change what is selected in the others.
+// show shows a view, unless that needs a run and there are only files.
 func (m *Model) show(v view) {
-	if m.files.alone && v != viewLogs {
-		m.message.say(m.noRun())
+	if m.display.files.alone && v != viewLogs {
+		m.message.say(m.display.files.noRun())
 		return
 	}
-	if m.selection() == m.looked.at {
-		m.choose(m.looked.before)
-	}
-	before := m.selection()
-	m.view, m.zoom = v, false
-	m.enter(regionSubject)
-	m.looked = looked{before, m.selection()}
-}
-
-// moveFocus moves the cursor to the visible region below, or above if by is -1.
-func (m *Model) moveFocus(by int) {
-	if m.leaveQuestion() {
-		return
-	}
-	l := arrange(m.shape())
-	to := m.focus
-	for range regionsEnd {
-		to = (to + region(by) + regionsEnd) % regionsEnd
-		if !l.region(to).Empty() && !(m.derived() && to == regionWords) { // there, the band has the keys of the subject
-			break
-		}
-	}
-	m.enter(to)
-}
-
-// enter moves the cursor into a region, and selects what it is on.
-func (m *Model) enter(r region) {
-	m.focus = r
-	if a, ok := m.focused().Enter(&m.scene).(pane.Select); ok {
-		m.choose(a)
-	}
-}
-
-// selectCursor selects what the cursor is on. Among the messages, the cursor follows the time while the selection
-// stays, so that f still finishes the write.
-func (m *Model) selectCursor() {
-	if m.view == viewMessages && m.focus == regionSubject {
-		m.enter(regionSubject)
-	}
+	m.display.show(v)
 }
 
 // close ends the first of these that is active: a running command, a search, a plan, a
@@ -356,10 +285,10 @@ func (m *Model) close() tea.Cmd {
 		m.setFilter(replay.Filter{})
 	case m.walk().IsPlan():
 		m.leaveWalk(m.walk())
-	case m.explain:
-		m.explain = false
-	case m.zoom:
-		m.zoom = false
+	case m.display.explain:
+		m.display.explain = false
+	case m.display.zoom:
+		m.display.zoom = false
 	case m.controller != nil && !m.moment.end:
 		m.moment = moment{end: true}
 	}
@@ -384,7 +313,7 @@ func clip(text string) string {
 
 // copy copies the selection to the terminal's clipboard (OSC 52).
 func (m *Model) copy() tea.Cmd {
-	text := m.focused().Copy(&m.scene)
+	text := m.display.focused().Copy(&m.scene)
 	if text == "" {
 		m.message.say("there is nothing to copy here")
 		return nil

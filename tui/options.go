@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 	"raftscope/tui/internal/walk"
 )
@@ -90,4 +91,15 @@ func (o *Options) withDefaults() {
 	if o.Env == nil {
 		o.Env = os.Environ()
 	}
+}
+
+// title returns the title of the terminal window.
+func (s *Source) title() string {
+	if s.Name != "" {
+		return "raftscope " + grid.Clean(s.Name)
+	}
+	if s.Files != nil {
+		return "raftscope files"
+	}
+	return fmt.Sprintf("raftscope seed %d", s.Seed)
 }

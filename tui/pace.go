@@ -130,7 +130,7 @@ func (p *pace) took(d time.Duration) {
 // commands, plays what happened, and skips to the end if it is pressed again.
 func (m *Model) goOn() tea.Cmd {
 	s, w, paused := m.stage(), m.walk(), !m.pace.on
-	readOn := func() bool { return m.sheet().ReadOn(arrange(m.shape()).page.H) }
+	readOn := func() bool { return m.display.readOn(m.status()) }
 	switch {
 	case w != nil && w.Over() && m.moment.end && paused && readOn():
 	case s.Playing: // a plan ends before its last page has played
@@ -144,7 +144,7 @@ func (m *Model) goOn() tea.Cmd {
 		return m.play(w, s.HowToAnswer())
 	case s.Question() != nil:
 		w.LookAround(false)
-		m.zoom = false
+		m.display.zoom = false
 	case w == nil || w.Over() || s.Task() != nil || !paused || !m.atNow():
 		return m.runOrStop()
 	case !readOn():
@@ -194,7 +194,7 @@ func (m *Model) runOrStop() tea.Cmd {
 	}
 	first := m.pace.start(m.atNow(), hurry{})
 	if m.stage().Task() != nil && m.atNow() {
-		m.pace.forTask(m.scene.Last.Now(), m.frame.nodes)
+		m.pace.forTask(m.scene.Last.Now(), m.display.frame.nodes)
 	}
 	return m.onPace(first)
 }

@@ -18,7 +18,7 @@ import (
 // stage returns the current walk at the moment on the screen.
 func (m *Model) stage() walk.Stage {
 	return walk.Stage{
-		Walk: m.walk(), View: m.scene.View, Last: m.scene.Last, End: m.moment.end, Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.zoom,
+		Walk: m.walk(), View: m.scene.View, Last: m.scene.Last, End: m.moment.end, Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
 	}
 }
 
@@ -50,7 +50,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 		m.look()
 		return m.undo(a.Cmd.N, func() tea.Cmd { return m.play(m.walk(), m.walk().Undone(a, w, m.run.Events())...) })
 	case walk.Finish:
-		return m.play(w, w.Finish(m.scene.Last, m.chosen)...)
+		return m.play(w, w.Finish(m.scene.Last, m.subjects.chosen)...)
 	case walk.Rest:
 		return m.play(w, w.Rest(m.message.bad)...)
 	case walk.Print:
@@ -103,11 +103,11 @@ func (m *Model) showPage(a walk.Action) {
 		if a.Logs {
 			v = viewLogs
 		}
-		if m.view != v {
+		if m.display.view != v {
 			m.show(v)
 		}
 	case walk.Open:
-		m.awaited = awaited{}
+		m.subjects.awaited = awaited{}
 		m.openSubject(a.Machine)
 	case walk.OpenLoss:
 		v := m.scene.Last
@@ -116,11 +116,11 @@ func (m *Model) showPage(a walk.Action) {
 			m.openSubject(t.ID())
 		}
 	case walk.Await:
-		m.awaited = awaited{catalog.Election, a.Events}
+		m.subjects.awaited = awaited{catalog.Election, a.Events}
 	case walk.ToEnd:
 		m.moveTo(moment{end: true})
 	case walk.Revisit:
-		m.moment, m.pace.on, m.chosen, m.roots = at(m.run, a.Events), false, a.Subject, false
+		m.moment, m.pace.on, m.subjects.chosen, m.subjects.roots = at(m.run, a.Events), false, a.Subject, false
 		m.look()
 	case walk.NextLesson: // the course opens it once the cockpit has ended
 		m.src.Course.Next()
@@ -177,7 +177,7 @@ func (m *Model) restart(number int, why walk.Errand) tea.Cmd {
 	r := m.scenario().Restart(number)
 	return m.whenIdle(func() tea.Cmd {
 		return m.fork(m.branch, r.At(m.run), func() tea.Cmd {
-			m.view, m.dialogs, m.branch.again = viewTree, nil, number+1
+			m.display.view, m.display.dialogs, m.branch.again = viewTree, nil, number+1
 			m.pick(0)
 			return m.play(m.walk(), m.walk().Restarted(r, m.run.Events(), why)...)
 		})

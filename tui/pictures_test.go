@@ -101,7 +101,7 @@ func (p picture) draw(t *testing.T, src Source, name string) string {
 	c.command(p.look)
 	terminal := tuitest.NewEmulator(pictureCols, p.rows, tuitest.Features{}, io.Discard)
 	io.WriteString(terminal, strings.ReplaceAll(c.m.View().Content, "\n", "\r\n"))
-	from, to := p.part(c.m.layout)
+	from, to := p.part(c.m.display.layout)
 	svg, err := terminal.Screen().Part(from+1, to).SVG(p.title, name == theme.Light)
 	if err != nil {
 		t.Fatal(err)

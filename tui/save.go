@@ -40,7 +40,7 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 		var all []saving
 		for _, b := range m.branches.all {
 			switch s := (saving{branch: b, run: b.end(), marks: slices.Clone(b.marks), path: c.File, story: story}); {
-			case b.controller == nil && !story && !(m.derived() && m.src.Load == nil):
+			case b.controller == nil && !story && !(m.display.derived() && m.src.Load == nil):
 			case c.All:
 				s.path = save.OfBranch(c.File, b.number)
 				fallthrough
@@ -48,7 +48,7 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 				all = append(all, s)
 			}
 		}
-		if len(all) == 0 && m.derived() {
+		if len(all) == 0 && m.display.derived() {
 			m.message.fail(fmt.Errorf("%s: this is already a recording", c))
 			return nil
 		}
@@ -145,7 +145,7 @@ func (m *Model) share(c command.Share, then func() tea.Cmd) tea.Cmd {
 		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
 			line, err := m.src.Share(ctx, at)
 			return followedBy(err, func() tea.Cmd {
-				m.open(dialog.NewLine("share", "copied, and printed when you quit. It opens "+milliseconds(at.Now()), line))
+				m.display.dialogs.open(dialog.NewLine("share", "copied, and printed when you quit. It opens "+milliseconds(at.Now()), line))
 				return tea.Batch(tea.SetClipboard(line), then())
 			})
 		}})

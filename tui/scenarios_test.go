@@ -49,7 +49,7 @@ func TestWalkEveryScenario(t *testing.T) {
 						c.keys(key)
 					}
 				}
-				if c.m.scene.Mode != pane.Live || c.m.top() != nil {
+				if c.m.scene.Mode != pane.Live || c.m.display.dialogs.top() != nil {
 					t.Fatalf("after looking around by %v:\n%s", around[(i+pages)%len(around)], c.screen())
 				}
 			}
@@ -89,7 +89,7 @@ func TestActBetweenLines(t *testing.T) {
 					stuck++
 				}
 				c.keys(acts[(i+pages)%len(acts)]...)
-				for c.m.top() != nil {
+				for c.m.display.dialogs.top() != nil {
 					c.keys("esc")
 				}
 				c.keys("end")

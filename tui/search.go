@@ -78,7 +78,7 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 func (m *Model) setFilter(f replay.Filter) {
 	m.scene.Filter, m.scene.Found = f, f
 	m.hits = &hits{}
-	m.touch()
+	m.scene.Touch()
 	if !f.Empty() {
 		m.message.say("showing only " + f.String() + " (n next, N previous, esc ends)")
 	}

@@ -48,8 +48,8 @@ func (m *Model) readSettings() {
 		for _, c := range all {
 			switch c := c.(type) {
 			case command.Theme:
-				if m.opt.Theme == theme.Auto {
-					m.chooseTheme(c.Name)
+				if m.display.theme == theme.Auto {
+					m.display.chooseTheme(c.Name)
 				}
 			case command.Pace:
 				m.pace.set(c.PerSecond)
@@ -89,26 +89,5 @@ func (s *settings) save() error {
 func (m *Model) showNames(names bool) {
 	m.scene.Names = names
 	m.settings.keep(command.Labels{Names: names})
-	m.touch()
-}
-
-// chooseTheme changes the theme.
-func (m *Model) chooseTheme(name string) {
-	m.opt.Theme = name
-	if name == theme.Auto {
-		name = m.background
-	}
-	m.scene.Theme = theme.New(name)
-	m.touch()
-}
-
-// onBackground remembers the background of the terminal, which decides what the theme auto is.
-func (m *Model) onBackground(dark bool) {
-	m.background = theme.Light
-	if dark {
-		m.background = theme.Dark
-	}
-	if m.opt.Theme == theme.Auto {
-		m.chooseTheme(theme.Auto)
-	}
+	m.scene.Touch()
 }

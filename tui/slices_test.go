@@ -19,7 +19,7 @@ func TestPaneWork(t *testing.T) {
 	c.keys("5")
 	c.shows("29 of 131,145")
 	c.hides("so far.")
-	if c.waiting > 0 || c.m.busyPane() != nil {
+	if c.waiting > 0 || c.m.display.busyPane() != nil {
 		t.Error("something is still running")
 	}
 }

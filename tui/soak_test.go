@@ -212,7 +212,7 @@ func (s *soaker) input() time.Duration {
 		}
 		return s.send(fmt.Sprintf("%dx%d", w, h), tea.WindowSizeMsg{Width: w, Height: h})
 	}
-	at := tea.Mouse{X: s.chance.IntN(s.m.size.W+2) - 1, Y: s.chance.IntN(s.m.size.H+2) - 1, Button: tea.MouseLeft}
+	at := tea.Mouse{X: s.chance.IntN(s.m.display.size.W+2) - 1, Y: s.chance.IntN(s.m.display.size.H+2) - 1, Button: tea.MouseLeft}
 	if s.chance.IntN(5) == 0 {
 		at.Y = 1 // the overview
 	}
@@ -278,7 +278,7 @@ func (s *soaker) sane(t *testing.T) {
 	s.m.interrupt() // a run at full speed would never settle
 	s.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	for range 200 {
-		if len(s.m.dialogs) == 0 || s.quit {
+		if len(s.m.display.dialogs) == 0 || s.quit {
 			break
 		}
 		s.key("esc")
@@ -287,7 +287,7 @@ func (s *soaker) sane(t *testing.T) {
 		s.settle()
 	}
 	s.keys("q")
-	if s.m.top() != nil {
+	if s.m.display.dialogs.top() != nil {
 		s.keys("d")
 	}
 	if !s.quit {

@@ -124,9 +124,9 @@ func BenchmarkKeysMillion(b *testing.B) {
 				}
 				for _, k := range press {
 					if took := timed(func() { m.Update(pressOf(k)); m.View() }); took > worst {
-						worst, which = took, fmt.Sprintf("%s in view %s, focus on view %d", k, view, m.view)
+						worst, which = took, fmt.Sprintf("%s in view %s, focus on view %d", k, view, m.display.view)
 					}
-					m.dialogs, m.quits, m.pace.on = nil, false, false
+					m.display.dialogs, m.quits, m.pace.on = nil, false, false
 				}
 			}
 		}

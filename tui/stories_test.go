@@ -167,7 +167,7 @@ func TestStoryDeath(t *testing.T) {
 		}
 		for _, k := range []string{"w", "x", "X", "s", "S", "f", "H", "space", "n"} {
 			c.keys(k)
-			if c.m.top() != nil {
+			if c.m.display.dialogs.top() != nil {
 				t.Fatalf("%s opens something:\n%s", k, c.screen())
 			}
 			wholeFrame(t, c.m)
@@ -205,7 +205,7 @@ func TestStorySaveAndOpen(t *testing.T) {
 	}
 	c.keys("s", "q").shows("This run")
 	c.keys("esc")
-	if c.quit || c.m.top() != nil {
+	if c.quit || c.m.display.dialogs.top() != nil {
 		t.Error("esc does not stay")
 	}
 	t.Chdir(t.TempDir())

@@ -8,13 +8,29 @@ import (
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/story"
 )
 
 // trailMax is the largest number of remembered subjects.
 const trailMax = 100
 
-// trail remembers earlier subjects, to go back.
-type trail []stop
+// subjects decides what the subject of a branch is: what the user chose or caused, or else the newest request.
+type subjects struct {
+	chosen  sm.ID // 0: the newest request
+	roots   bool  // show the list of all subjects
+	awaited awaited
+	trail   []stop // the way back
+	opened  int    // number of events when the cockpit opened the cluster
+}
+
+// until returns the subjects of a branch that begins at the end of a run.
+func (u *subjects) until(run *replay.Timeline) subjects {
+	next := subjects{roots: u.roots, opened: min(u.opened, run.Events())}
+	if run.Machine(u.chosen) != nil { // else its number will be given to another machine
+		next.chosen = u.chosen
+	}
+	return next
+}
 
 // stop is an earlier subject, and the view and the selection at that time.
 type stop struct {
@@ -67,29 +83,47 @@ func isNoStart(reason string) bool {
 	return strings.HasPrefix(reason, catalog.NoStart) || strings.HasPrefix(reason, catalog.WouldPanic+catalog.StartFrom)
 }
 
-// follow keeps the subject of the scene up to date. It is what the user chose or caused, or else
-// the newest request. If neither exists at this moment, it is the newest election.
-func (m *Model) follow() {
-	s := &m.scene
-	if a := m.awaited; a.kind != nil && m.moment.end {
-		switch w := s.View.Newest(a.kind, ""); {
-		case !w.Known() || w.BornEvent() < a.events:
-		case a.kind == catalog.Election && m.onWallClock():
-			m.followElections(w)
-		default:
-			m.pick(w.ID())
+// await makes what a command has caused the subject, once it has begun. It reports whether it has. A cluster on the wall
+// clock does not stop after an election that failed, so there the newest one is the subject until one is won.
+func (u *subjects) await(s *pane.Scene, wall bool) bool {
+	v, a := s.View, u.awaited
+	if a.kind == nil {
+		return false
+	}
+	w := v.Newest(a.kind, "")
+	if !w.Known() || w.BornEvent() < a.events {
+		return false
+	}
+	if a.kind != catalog.Election || !wall {
+		u.pick(s, w.ID())
+		return true
+	}
+	if leader := v.NewestLeader(); leader != "" {
+		if won := v.Newest(catalog.Election, leader); won.Known() && won.BornEvent() >= a.events {
+			u.pick(s, won.ID())
+			return true
 		}
 	}
+	if u.chosen == w.ID() {
+		return false
+	}
+	u.pick(s, w.ID())
+	u.awaited = a
+	return true
+}
+
+// follow keeps the subject of a scene up to date. logs is the story of a derived run, or nil.
+func (u *subjects) follow(s *pane.Scene, logs *story.Story) {
 	if s.Node != "" { // each life of a node is another machine
-		m.choose(pane.SelectNode(s.View, s.Node))
+		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
 	id := sm.ID(0)
 	switch {
-	case m.roots:
-	case s.View.Machine(m.chosen).Known():
-		id = m.chosen
+	case u.roots:
+	case s.View.Machine(u.chosen).Known():
+		id = u.chosen
 	default:
-		id = m.newest()
+		id = u.newest(s, logs)
 	}
 	if id == s.Subject {
 		return
@@ -98,100 +132,111 @@ func (m *Model) follow() {
 		s.Selected = id // the cursor was on the old subject, or in the list of all
 	}
 	s.Subject = id
-	m.touch()
+	s.Touch()
 }
 
-// newest returns the newest request at this moment. Clients in the background write all the
+// newest returns the newest request at this moment, or else the newest election.
+// Clients in the background write all the
 // time, so a request of theirs is not replaced by another one. A write of real servers stays until it is answered.
-func (m *Model) newest() sm.ID {
-	v := m.scene.View
-	if m.derived() {
-		return m.derivedSubject()
+func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
+	v := s.View
+	if logs != nil { // the selected finding, if it has begun
+		if w := v.Of(logs.Finding()); w.Known() {
+			return w.ID()
+		}
+		return 0
 	}
 	if w := v.LastExec(); w.Known() {
-		if now := v.Machine(m.scene.Subject); (v.Client(w.Machine) > 0 || v.Timeline().Joined() && now.Known() && now.Open()) && now.Known() && catalog.IsCall(now.Kind().Model()) {
+		if now := v.Machine(s.Subject); (v.Client(w.Machine) > 0 || v.Timeline().Joined() && now.Known() && now.Open()) && now.Known() && catalog.IsCall(now.Kind().Model()) {
 			return now.ID()
 		}
 		return w.ID()
 	}
-	if e := v.Newest(catalog.Election, ""); e.Known() && e.BornEvent() >= m.opened {
+	if e := v.Newest(catalog.Election, ""); e.Known() && e.BornEvent() >= u.opened {
 		return e.ID()
 	}
 	return 0 // the list says what you can do first
 }
 
-// looked is what was selected before a view was shown, and what its cursor was at then.
-type looked struct{ before, at pane.Select }
-
-func (m *Model) selection() pane.Select {
-	return pane.Select{Machine: m.scene.Selected, Node: m.scene.Node}
-}
-
-// choose moves the selection.
-func (m *Model) choose(a pane.Select) {
-	s := &m.scene
-	if a.Machine != s.Selected || a.Node != s.Node {
-		s.Selected, s.Node = a.Machine, a.Node
-		m.touch()
-	}
-}
-
 // pick makes a machine the subject and selects it.
-func (m *Model) pick(id sm.ID) {
-	m.roots, m.awaited, m.looked = false, awaited{}, looked{}
-	m.chosen = id
-	m.choose(pane.Select{Machine: id})
-	if m.scene.Subject != id {
-		m.scene.Subject = id
-		m.touch()
+func (u *subjects) pick(s *pane.Scene, id sm.ID) {
+	u.chosen, u.roots, u.awaited = id, false, awaited{}
+	s.Choose(pane.Select{Machine: id})
+	if s.Subject != id {
+		s.Subject = id
+		s.Touch()
 	}
-	m.focus = regionSubject // the cursor shows what is selected
+}
+
+// leave remembers the way back to the subject of a scene in a view.
+func (u *subjects) leave(s *pane.Scene, v view) {
+	if len(u.trail) == trailMax {
+		u.trail = u.trail[1:]
+	}
+	u.trail = append(u.trail, stop{v, s.Subject, s.Selected})
+}
+
+// back returns the previous subject, and forgets it. ok is false if there is none.
+func (u *subjects) back() (to stop, ok bool) {
+	n := len(u.trail)
+	if n > 0 {
+		to, u.trail = u.trail[n-1], u.trail[:n-1]
+	}
+	return to, n > 0
+}
+
+// follow keeps the subject up to date.
+func (m *Model) follow() {
+	if m.moment.end && m.subjects.await(&m.scene, m.onWallClock()) {
+		m.display.picked()
+	}
+	m.subjects.follow(&m.scene, m.display.logged.story)
+}
+
+// pick makes a machine the subject, and moves the cursor to it.
+func (m *Model) pick(id sm.ID) {
+	m.subjects.pick(&m.scene, id)
+	m.display.picked()
 }
 
 // openSubject makes a machine the subject, shows the tree, and remembers the way back.
 func (m *Model) openSubject(id sm.ID) {
 	s := &m.scene
-	if w := s.Last.Machine(id); m.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
-		m.view, m.focus = viewTree, regionSubject
+	if w := s.Last.Machine(id); m.display.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
+		m.display.view, m.display.focus = viewTree, regionSubject
 		m.jump(m.run.EndOfInstant(w.BornEvent()))
-		m.logged.story.ShowLines()
+		m.display.logged.story.ShowLines()
 		return
 	}
-	if m.view == viewTree && s.Subject == id {
+	if m.display.view == viewTree && s.Subject == id {
 		return
 	}
-	if len(m.trail) == trailMax {
-		m.trail = m.trail[1:]
-	}
-	m.trail = append(m.trail, stop{m.view, s.Subject, s.Selected})
-	m.view = viewTree
+	m.subjects.leave(s, m.display.view)
+	m.display.view = viewTree
 	m.pick(id)
 }
 
 // back returns to the previous subject. From the first one, it goes to the list of all.
 func (m *Model) back() {
-	if m.derived() {
+	if m.display.derived() {
 		m.showFindings()
 		return
 	}
-	n := len(m.trail)
-	if n == 0 {
-		m.view, m.roots = viewTree, true
+	to, ok := m.subjects.back()
+	if !ok {
+		m.display.view, m.subjects.roots = viewTree, true
 		m.follow()
-		m.enter(regionSubject)
+		m.display.enter(regionSubject)
 		return
 	}
-	to := m.trail[n-1]
-	m.trail = m.trail[:n-1]
-	m.view, m.focus = to.view, regionSubject
+	m.display.view, m.display.focus = to.view, regionSubject
 	if to.subject == 0 {
-		m.roots = true
+		m.subjects.roots = true
 		m.follow()
-		m.choose(pane.Select{Machine: to.selected})
-		return
+	} else {
+		m.pick(to.subject)
 	}
-	m.pick(to.subject)
-	m.choose(pane.Select{Machine: to.selected})
+	m.scene.Choose(pane.Select{Machine: to.selected})
 }
 
 // showSelected makes the selected machine the subject if the tree does not contain it.

@@ -15,7 +15,7 @@ func TestNewestSubject(t *testing.T) {
 	c.keys("w", "enter").shows("›n1  set x 1")
 	c.keys("f")
 	c.command("crash n3")
-	if c.m.awaited.kind != nil {
+	if c.m.subjects.awaited.kind != nil {
 		t.Error("n1 still leads, but an election is expected")
 	}
 	c.command("restart n3")
@@ -27,7 +27,7 @@ func TestNewestSubject(t *testing.T) {
 		c.command(step.command)
 		c.shows(step.shows)
 	}
-	if c.m.awaited.kind != catalog.Election {
+	if c.m.subjects.awaited.kind != catalog.Election {
 		t.Error("nobody leads anymore, but no election is expected")
 	}
 	c.keys("s", "s")

@@ -129,7 +129,7 @@ func (m *Model) moveTo(to moment) {
 // at returns the moment after a number of events. While a recording is still being read,
 // its last event is not the end, so that the cursor stays there.
 func (m *Model) at(events int) moment {
-	if m.controller == nil && events >= m.run.Events() && !m.loading.Done && m.src.Load != nil {
+	if m.controller == nil && events >= m.run.Events() && !m.loading.Done {
 		return moment{events: events}
 	}
 	return at(m.run, events)
@@ -140,7 +140,7 @@ func (m *Model) edge(forward bool) string {
 	switch {
 	case !forward:
 		return "this is the beginning of the run"
-	case m.derived() && (m.src.Load == nil || m.loading.Done):
+	case m.display.derived() && m.loading.Done:
 		return "the logs end here"
 	case m.last.Dead != nil:
 		return "this is the end: the cluster's process died here"
@@ -148,7 +148,7 @@ func (m *Model) edge(forward bool) string {
 		return "this is the present"
 	case m.controller != nil:
 		return "this is the present: s steps"
-	case m.src.Load != nil && !m.loading.Done:
+	case !m.loading.Done:
 		return "later events are not loaded yet"
 	}
 	return "the recording ends here"
@@ -219,7 +219,7 @@ func (m *Model) goToEvent(i int) {
 	m.jump(i + 1)
 	m.look()
 	if id := m.run.Event(i).Machine; id != 0 {
-		m.choose(pane.Select{Machine: id})
+		m.scene.Choose(pane.Select{Machine: id})
 	}
 }
 
@@ -279,7 +279,7 @@ func (m *Model) step() tea.Cmd {
 	if m.atNow() {
 		return m.do(job{cmd: grammar.Step{N: 1}})
 	}
-	if before, _ := m.atBug(); before { // the damage can be that nothing happens
+	if m.bugView().before { // the damage can be that nothing happens
 		m.jumpToTime(m.bug.After.Now())
 		return nil
 	}

@@ -96,7 +96,7 @@ func TestTinyAndBack(t *testing.T) {
 			c.tell(tea.MouseClickMsg{X: 200, Y: 2, Button: tea.MouseLeft})
 		}
 		c.tell(tea.WindowSizeMsg{Width: 200, Height: 60})
-		if c.m.top() != nil && c.screen() != before {
+		if c.m.display.dialogs.top() != nil && c.screen() != before {
 			t.Errorf("after %s the screen is another:\n%s\nbefore:\n%s", k, c.screen(), before)
 		}
 		c.keys("esc")

@@ -47,7 +47,7 @@ func (m *Model) findRefusals(then func() tea.Cmd) tea.Cmd {
 		return func(bool) (func() tea.Cmd, error) {
 			if err == nil {
 				b.refusals, b.unseen.from = append(b.refusals, refused...), at.Events()
-				m.touch()
+				m.scene.Touch()
 			}
 			return then, err
 		}

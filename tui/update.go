@@ -29,15 +29,15 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.queue.typeAhead(msg) {
 		return m, nil
 	}
-	stale := m.frame.stale // an earlier change is not drawn yet
-	m.frame.stale = true
+	stale := m.display.frame.stale // an earlier change is not drawn yet
+	m.display.frame.stale = true
 	var cmd tea.Cmd
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
-		if m.size != (grid.Rect{}) { // before the first frame, it would move the shell's cursor to the top
+		if m.display.size != (grid.Rect{}) { // before the first frame, it would move the shell's cursor to the top
 			cmd = repaint
 		}
-		m.size = grid.Rect{W: msg.Width, H: msg.Height}
+		m.display.size = grid.Rect{W: msg.Width, H: msg.Height}
 	case tea.KeyPressMsg:
 		m.stats.key()
 		m.message.key()
@@ -51,10 +51,10 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.MouseWheelMsg:
 		cmd = m.onWheel(msg.Mouse())
 	case tea.BackgroundColorMsg:
-		m.onBackground(msg.IsDark())
+		m.display.onBackground(msg.IsDark())
 	case tea.ColorProfileMsg:
 		if msg.Profile < colorprofile.ANSI { // NO_COLOR, or a terminal without colors
-			m.chooseTheme(theme.None)
+			m.display.chooseTheme(theme.None)
 		}
 	case frameMsg:
 		cmd = m.onFrame()
@@ -75,7 +75,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case panicMsg:
 		m.failure, m.quits = msg.err, true
 	default:
-		m.frame.stale = stale
+		m.display.frame.stale = stale
 		return m, nil
 	}
 	m.look()
@@ -87,7 +87,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.quits {
 		return m, tea.Quit
 	}
-	if m.busyPane() != nil {
+	if m.display.busyPane() != nil {
 		cmd = tea.Batch(cmd, m.frames())
 	}
 	return m, cmd
@@ -117,9 +117,9 @@ func (m *Model) onFrame() tea.Cmd {
 	}
 	m.followWallClock()
 	n := m.run.Events()
-	grown := n != m.frame.seen
+	grown := n != m.display.frame.seen
 	if grown {
-		m.frame.seen = n
+		m.display.frame.seen = n
 		// A user who only watches presses no key, so the message ends by itself.
 		if m.src.Follow && m.moment.end {
 			m.message.expire()
@@ -129,7 +129,7 @@ func (m *Model) onFrame() tea.Cmd {
 	switch wall := m.onWallClock() && m.live(); {
 	case m.running(), wall && grown:
 		return tea.Batch(cmd, m.frames())
-	case wall && m.busyPane() == nil:
+	case wall && m.display.busyPane() == nil:
 		return tea.Batch(cmd, m.frameAfter(idleFrameEvery))
 	}
 	return cmd
@@ -137,5 +137,5 @@ func (m *Model) onFrame() tea.Cmd {
 
 // running reports whether the timeline may grow, or a search continue, without a key.
 func (m *Model) running() bool {
-	return m.queue.busy || m.search.on || m.src.Load != nil && !m.loading.Done
+	return m.queue.busy || m.search.on || !m.loading.Done
 }

@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
-	"raftscope/replay"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
 )
@@ -35,21 +33,6 @@ func (m *Model) followWallClock() {
 	}
 	if m.last = m.controller.State(); m.last.Dead != nil || m.last.Full {
 		m.clusterEnded()
-	}
-}
-
-// followElections shows the newest of the awaited elections, until one is won. The cluster does not stop after one that failed.
-func (m *Model) followElections(newest replay.MachineView) {
-	v, a := m.scene.View, m.awaited
-	if leader := v.NewestLeader(); leader != "" {
-		if won := v.Newest(catalog.Election, leader); won.Known() && won.BornEvent() >= a.events {
-			m.pick(won.ID())
-			return
-		}
-	}
-	if m.chosen != newest.ID() {
-		m.pick(newest.ID())
-		m.awaited = a
 	}
 }
 

@@ -26,7 +26,7 @@ func wholeFrame(t testing.TB, m *Model) {
 // frameFault returns what is wrong with the frame, or nil.
 func frameFault(m *Model) error {
 	content := m.View().Content
-	if m.size.Empty() {
+	if m.display.size.Empty() {
 		if strings.Trim(content, "\n") != "" {
 			return fmt.Errorf("there is a frame without a screen")
 		}
@@ -40,8 +40,8 @@ func frameFault(m *Model) error {
 		return fmt.Errorf("the frame is no text")
 	}
 	lines := strings.Split(text, "\n")
-	if len(lines) != m.size.H {
-		return fmt.Errorf("the frame has %d lines, expected %d", len(lines), m.size.H)
+	if len(lines) != m.display.size.H {
+		return fmt.Errorf("the frame has %d lines, expected %d", len(lines), m.display.size.H)
 	}
 	for y, line := range lines {
 		for _, r := range line {
@@ -49,12 +49,12 @@ func frameFault(m *Model) error {
 				return fmt.Errorf("line %d has %U: %q", y, r, strings.TrimSpace(line))
 			}
 		}
-		if w := ansi.StringWidth(line); w != m.size.W {
-			return fmt.Errorf("line %d is %d columns wide, expected %d: %q", y, w, m.size.W, line)
+		if w := ansi.StringWidth(line); w != m.display.size.W {
+			return fmt.Errorf("line %d is %d columns wide, expected %d: %q", y, w, m.display.size.W, line)
 		}
 	}
-	if c := m.View().Cursor; c != nil && (c.X < 0 || c.Y < 0 || c.X >= m.size.W || c.Y >= m.size.H) {
-		return fmt.Errorf("the cursor is at %d,%d, outside of %dx%d", c.X, c.Y, m.size.W, m.size.H)
+	if c := m.View().Cursor; c != nil && (c.X < 0 || c.Y < 0 || c.X >= m.display.size.W || c.Y >= m.display.size.H) {
+		return fmt.Errorf("the cursor is at %d,%d, outside of %dx%d", c.X, c.Y, m.display.size.W, m.display.size.H)
 	}
 	return nil
 }

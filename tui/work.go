@@ -79,7 +79,7 @@ func (m *Model) onDone(r Report) (cmd tea.Cmd) {
 	m.look()
 	if r.Err == nil {
 		m.finished(j)
-		if m.size.H < heightTall { // else the words confirm it
+		if m.display.size.H < heightTall { // else the words confirm it
 			m.message.say(m.stage().Confirm(j.cmd))
 		}
 	}
@@ -115,7 +115,7 @@ func (m *Model) failed(j job, err error) {
 	b, r := m.branch, m.last
 	if r.Refused {
 		b.refused(j.events)
-		m.touch()
+		m.scene.Touch()
 	}
 	if w := m.walk(); w.Busy() {
 		err = w.Explain(err)
@@ -144,7 +144,7 @@ func (m *Model) finished(j job) {
 		return
 	}
 	if kind := causes(j.cmd, m.scene.Last); kind != nil {
-		m.awaited = awaited{kind, j.events}
+		m.subjects.awaited = awaited{kind, j.events}
 		m.follow()
 		return
 	}
@@ -162,7 +162,7 @@ func (m *Model) stopped(s *breaks.Stop) {
 	t := m.run
 	if n := t.AtSeq(s.Seq).Events(); n > 0 {
 		if id := t.Event(n - 1).Machine; id != 0 {
-			m.choose(pane.Select{Machine: id})
+			m.scene.Choose(pane.Select{Machine: id})
 			m.showSelected()
 		}
 	}
@@ -191,7 +191,7 @@ func (m *Model) clusterEnded() {
 		m.local.takeOver()
 		m.showBreaks()
 		m.message.fail(fmt.Errorf("the cluster's process died: %s", d.Reason))
-		m.showText("the cluster's process died: "+d.Reason, d.Stacks)
+		m.display.dialogs.showText("the cluster's process died: "+d.Reason, d.Stacks)
 		return
 	}
 	what, next := "paused", "The run is recorded in "+m.last.Recording

@@ -1,0 +1,215 @@
+package tui
+
+import (
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/cluster"
+	"raftscope/tui/internal/pane/events"
+	"raftscope/tui/internal/pane/explain"
+	"raftscope/tui/internal/pane/logs"
+	"raftscope/tui/internal/pane/messages"
+	"raftscope/tui/internal/pane/timeline"
+	"raftscope/tui/internal/pane/times"
+	"raftscope/tui/internal/pane/tree"
+	"raftscope/tui/internal/pane/words"
+	"raftscope/tui/internal/theme"
+)
+
+// display is the screen: its size, its panes and dialogs, where the cursor is, and the last frame. It draws the scene
+// and a status, and knows nothing else about the run.
+type display struct {
+	scene   *pane.Scene
+	size    grid.Rect
+	view    view
+	focus   region
+	zoom    bool
+	explain bool // on a narrow screen: show the explanation instead of the view
+	looked  looked
+
+	panes   panes
+	logged  derivedPanes
+	files   openFiles
+	dialogs dialogs
+
+	theme      string // as the user has chosen it
+	background string // the theme that fits the terminal: dark until it reports its background
+
+	layout layout
+	frame  frame
+}
+
+func newDisplay(s *pane.Scene, opt Options) display {
+	d := display{scene: s, view: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
+	if opt.ASCII {
+		d.frame.screen.ASCII = theme.ASCII
+	}
+	d.chooseTheme(opt.Theme)
+	return d
+}
+
+// looked is what was selected before a view was shown, and what its cursor was at then.
+type looked struct{ before, at pane.Select }
+
+// panes are the parts of the screen.
+type panes struct {
+	timeline timeline.Timeline
+	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
+	views    [viewsEnd]pane.View
+	explain  pane.Pane
+}
+
+func newPanes() panes {
+	return panes{
+		regions: [regionsEnd]pane.Pane{regionCluster: cluster.New(), regionWords: &words.Pane{}},
+		views:   [viewsEnd]pane.View{viewTree: tree.New(), viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New()},
+		explain: explain.New(),
+	}
+}
+
+// of returns the pane in a region.
+func (p *panes) of(r region, v view) pane.Pane {
+	if r == regionSubject {
+		return p.views[v]
+	}
+	return p.regions[r]
+}
+
+// withoutRoles replaces the views that need to know which node leads and what is in the logs. It returns false if that has been
+// done before.
+func (p *panes) withoutRoles() bool {
+	if _, done := p.views[viewLogs].(pane.Missing); done {
+		return false
+	}
+	p.views[viewLogs] = pane.Missing("This recording does not say where the entries are in the logs. Press 5 to see all events.")
+	p.views[viewMessages] = pane.Missing("This recording does not contain the messages between the nodes. Press 5 to see all events.")
+	return true
+}
+
+// fit replaces the panes that need more than a run has.
+func (d *display) fit(t *replay.Timeline) {
+	switch {
+	case d.derived():
+	case t.Derived():
+		d.showDerived()
+	case !t.HasRoles() && d.panes.withoutRoles():
+		d.scene.Touch()
+	}
+}
+
+// tooSmall reports whether the screen is too small to show anything useful.
+func (d *display) tooSmall() bool { return d.size.W < widthMin || d.size.H < heightMin }
+
+// picked moves the cursor to a new subject, because it shows what is selected.
+func (d *display) picked() { d.focus, d.looked = regionSubject, looked{} }
+
+// readOn shows the next rows of a page that is too long for the screen. It returns false if there are none.
+func (d *display) readOn(st status) bool {
+	sheet := d.sheet(&st)
+	return sheet.ReadOn(arrange(d.shape(&st, sheet)).page.H)
+}
+
+// show shows a view. The cursor moves to it. If the user has only looked at the last view, its cursor does not
+// change what is selected in the others.
+func (d *display) show(v view) {
+	if d.scene.Selection() == d.looked.at {
+		d.scene.Choose(d.looked.before)
+	}
+	before := d.scene.Selection()
+	d.view, d.zoom = v, false
+	d.enter(regionSubject)
+	d.looked = looked{before, d.scene.Selection()}
+}
+
+// moveFocus moves the cursor to the visible region below, or above if by is -1.
+func (d *display) moveFocus(by int, st status) {
+	l := arrange(d.shape(&st, d.sheet(&st)))
+	to := d.focus
+	for range regionsEnd {
+		to = (to + region(by) + regionsEnd) % regionsEnd
+		if !l.region(to).Empty() && !(d.derived() && to == regionWords) { // there, the band has the keys of the subject
+			break
+		}
+	}
+	d.enter(to)
+}
+
+// enter moves the cursor into a region, and selects what it is on.
+func (d *display) enter(r region) {
+	d.focus = r
+	if a, ok := d.focused().Enter(d.scene).(pane.Select); ok {
+		d.scene.Choose(a)
+	}
+}
+
+// selectCursor selects what the cursor is on. Among the messages, the cursor follows the time while the selection
+// stays, so that f still finishes the write.
+func (d *display) selectCursor() {
+	if d.view == viewMessages && d.focus == regionSubject {
+		d.enter(regionSubject)
+	}
+}
+
+// focused returns the pane that gets the keys. On a narrow screen, the explanation can be in the
+// place of the subject.
+func (d *display) focused() pane.Pane {
+	if d.focus == regionSubject && d.layout.subject.Empty() && !d.layout.explain.Empty() {
+		return d.panes.explain
+	}
+	return d.panes.of(d.focus, d.view)
+}
+
+// pagesExplanation reports whether a verb scrolls the explanation next to the tree. The tree itself is
+// rarely longer than a page.
+func (d *display) pagesExplanation(v keys.Verb) bool {
+	return (v == pane.PageUp || v == pane.PageDown) && d.focus == regionSubject && d.view == viewTree &&
+		d.scene.Subject != 0 && !d.layout.explain.Empty()
+}
+
+// busyPane returns a visible pane with background work, or nil.
+func (d *display) busyPane() pane.Worker {
+	if w, ok := d.panes.views[d.view].(pane.Worker); ok && w.Busy(d.scene) {
+		return w
+	}
+	return nil
+}
+
+// chooseTheme changes the theme.
+func (d *display) chooseTheme(name string) {
+	d.theme = name
+	if name == theme.Auto {
+		name = d.background
+	}
+	d.scene.Theme = theme.New(name)
+	d.scene.Touch()
+}
+
+// onBackground remembers the background of the terminal, which decides what the theme auto is.
+func (d *display) onBackground(dark bool) {
+	d.background = theme.Light
+	if dark {
+		d.background = theme.Dark
+	}
+	if d.theme == theme.Auto {
+		d.chooseTheme(theme.Auto)
+	}
+}
+
+// keyMaps returns all key maps, in the order of the help.
+func (d *display) keyMaps(st *status) []keys.Map {
+	maps := []keys.Map{timeKeys, actKeys}
+	if d.derived() {
+		maps = []keys.Map{storyKeys, timeKeys}
+	} else if st.wall {
+		maps = wallKeyMaps()
+	} else if d.scene.Last.Timeline().Joined() {
+		maps = []keys.Map{joinedKeys, timeKeys}
+	} else if st.bug.Exhibit != nil {
+		maps = []keys.Map{bugKeys, timeKeys, actKeys}
+	}
+	if k := d.focused().Keys(); len(k.Bindings) > 0 {
+		maps = append(maps, *k)
+	}
+	return append(maps, pane.Motion, lookKeys)
+}
