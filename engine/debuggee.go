@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"raftscope/engine/internal/cluster"
-	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/breaks"
@@ -140,9 +139,9 @@ type Status struct {
 	Digest string  `json:"digest"`
 	Stats  Stats   `json:"stats"`
 
-	Rules  []fault.RuleState `json:"rules,omitempty"`  // all fault rules
-	Stop   *breaks.Stop      `json:"stop,omitempty"`   // why the last command stopped early, or nil
-	Breaks []breaks.State    `json:"breaks,omitempty"` // all breakpoints; empty while a command runs
+	Rules  []grammar.RuleState `json:"rules,omitempty"`  // all fault rules
+	Stop   *breaks.Stop        `json:"stop,omitempty"`   // why the last command stopped early, or nil
+	Breaks []breaks.State      `json:"breaks,omitempty"` // all breakpoints; empty while a command runs
 }
 
 // statusFrame is a Status as it is sent.

@@ -2,10 +2,10 @@ package engine
 
 import (
 	"raftscope/engine/internal/cluster"
-	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/forge"
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/runtimeseed"
+	"raftscope/internal/grammar"
 	"raftscope/internal/incident/evidence"
 	"raftscope/replay"
 )
@@ -16,7 +16,7 @@ type (
 	// Moment is a point in a run at which a command can stop.
 	Moment = cluster.Moment
 	// RuleState is a fault rule, and how often it has fired.
-	RuleState = fault.RuleState
+	RuleState = grammar.RuleState
 )
 
 // NoLeader is why a command for the leader is refused.

@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
-	"raftscope/replay/cond"
 	"raftscope/sm"
 )
 
@@ -43,11 +42,7 @@ type Brancher interface {
 }
 
 // Mark is a condition that the user expects at a moment.
-type Mark struct {
-	Events int // before the moment
-	At     sm.Time
-	Cond   cond.Cond
-}
+type Mark = grammar.ExpectAt
 
 // Report is the result of a command and the state of the cluster after it.
 type Report struct {
@@ -77,12 +72,7 @@ type Report struct {
 func (r Report) recorded() bool { return r.Recording != "" && r.Unrecorded == "" }
 
 // Rule is a fault rule.
-type Rule struct {
-	N       int
-	Text    string // the command that made it
-	Fired   uint64
-	Cleared bool
-}
+type Rule = grammar.RuleState
 
 // Death says how the cluster's process died.
 type Death struct {

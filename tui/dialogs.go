@@ -154,11 +154,7 @@ func (m *Model) help(about string) {
 
 // faults opens the menu of faults for what the cursor is on.
 func (m *Model) faults() {
-	var rules []faults.Rule
-	for _, r := range m.activeRules(m.scene.View) {
-		rules = append(rules, faults.Rule{N: r.N, Text: r.Text, Fired: r.Fired})
-	}
-	menu := faults.Menu(&m.scene, rules)
+	menu := faults.Menu(&m.scene, m.activeRules(m.scene.View))
 	menu.Notice = m.branches.notice(m.branch, m.scene.View)
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
 	m.display.dialogs.open(menu)

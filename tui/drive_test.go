@@ -50,11 +50,7 @@ func (c session) Do(ctx context.Context, cmd grammar.Command) Report {
 func (c session) Now() sm.Time { return c.s.Now() }
 
 func (c session) State() Report {
-	r := Report{At: c.s.Status().At, Breaks: c.s.Breaks(), Stop: c.s.Stop()}
-	for _, rule := range c.s.Status().Rules {
-		r.Rules = append(r.Rules, Rule{N: rule.N, Text: rule.Text, Fired: rule.Fired})
-	}
-	return r
+	return Report{At: c.s.Status().At, Breaks: c.s.Breaks(), Stop: c.s.Stop(), Rules: c.s.Status().Rules}
 }
 
 // brancher starts branches without preparing them.

@@ -258,7 +258,7 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 			m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
 			return true, true
 		}
-		m.marks, m.newMarks = append(m.marks, Mark{v.Events(), v.Now(), c.Cond}), m.newMarks+1
+		m.marks, m.newMarks = append(m.marks, Mark{Events: v.Events(), At: v.Now(), Cond: c.Cond}), m.newMarks+1
 		m.message.say(fmt.Sprintf("%s: yes, %s. :save story.txt keeps this", c, saw))
 	default:
 		return false, false

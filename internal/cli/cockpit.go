@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -204,20 +203,10 @@ func (p *cockpit) closeBranches(all *branches, err *error) {
 	broken := all.close()
 	slices.SortFunc(all.recorded, func(a, b *liveRecording) int { return a.branch - b.branch })
 	for _, r := range all.recorded {
-		fmt.Fprintf(p.s.out, "Branch %d is recorded in %s\n", r.branch, shellWord(r.name()))
+		fmt.Fprintf(p.s.out, "Branch %d is recorded in %s\n", r.branch, human.ShellWord(r.name()))
 	}
 	if broken != nil {
-		fmt.Fprintf(p.s.err, "raftscope: %s\n", oneLine(broken))
+		fmt.Fprintf(p.s.err, "raftscope: %s\n", human.OneLine(broken))
 		*err = cmp.Or(*err, errFailed)
 	}
-}
-
-// shellWord quotes a text for a shell if necessary.
-func shellWord(text string) string {
-	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,:@%/"
-	text = human.Clean(text)
-	if text != "" && text[0] != '-' && strings.Trim(text, plain) == "" {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }

@@ -105,7 +105,7 @@ func readLesson(folder, name string) (*grammar.File, error) {
 		}
 		if wrong, ok := errors.AsType[*grammar.Error](err); ok {
 			if text, _ := safefile.Read(path, grammar.FileBytesMax); !lesson.IsLesson(string(text)) { // so its words may be secret
-				return nil, fmt.Errorf("%s is no lesson: line %d is no command. For details, type: raftscope run %s", path, wrong.Line, shellWord(path))
+				return nil, fmt.Errorf("%s is no lesson: line %d is no command. For details, type: raftscope run %s", path, wrong.Line, human.ShellWord(path))
 			}
 		}
 		return f, err

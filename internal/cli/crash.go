@@ -39,13 +39,13 @@ func newCrashFiles() (c crashFiles, details *os.File, err error) {
 func (c crashFiles) report() string {
 	line := "killed"
 	if details, _ := os.ReadFile(c.details()); len(details) > 0 {
-		line = fmt.Sprintf("crashed%s. The details are in %s", crashReason(string(details)), shellWord(c.details()))
+		line = fmt.Sprintf("crashed%s. The details are in %s", crashReason(string(details)), human.ShellWord(c.details()))
 	} else {
 		os.Remove(c.details())
 	}
 	os.Remove(c.run() + ".new")
 	if _, err := os.Stat(c.run()); err == nil {
-		line += ". To open the run, type: raftscope replay " + shellWord(c.run())
+		line += ". To open the run, type: raftscope replay " + human.ShellWord(c.run())
 	}
 	return line
 }

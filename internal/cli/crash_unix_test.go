@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 
@@ -64,7 +65,7 @@ func TestCrash(t *testing.T) {
 			if len(run) != 1 || len(details) != 1 {
 				t.Fatalf("the files are %q and %q", run, details)
 			}
-			p.await(says + ". The details are in " + shellWord(details[0]) + ". To open the run, type: raftscope replay " + shellWord(run[0]))
+			p.await(says + ". The details are in " + human.ShellWord(details[0]) + ". To open the run, type: raftscope replay " + human.ShellWord(run[0]))
 			if out := p.out.String(); strings.Contains(out, "goroutine") || !strings.Contains(out, strings.TrimSpace(sane)) {
 				t.Error("the screen is not restored, or shows the stacks")
 			}

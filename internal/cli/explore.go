@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
 )
@@ -140,7 +141,7 @@ func notResults(path string) error {
 	}
 	for _, pattern := range []string{"new-*.txt", "known/*.txt"} {
 		if names, _ := fs.Glob(os.DirFS(path), pattern); len(names) > 0 {
-			return fmt.Errorf("%s has the results of raftscope explore. Open one of its scenarios: raftscope open %s", path, shellWord(filepath.Join(path, names[0])))
+			return fmt.Errorf("%s has the results of raftscope explore. Open one of its scenarios: raftscope open %s", path, human.ShellWord(filepath.Join(path, names[0])))
 		}
 	}
 	return fmt.Errorf("%s is a folder of raftscope explore, and has no scenario to open yet", path)

@@ -71,7 +71,7 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 	case unread != nil:
 		return unread // it already names the file
 	case errors.Is(err, fs.ErrExist):
-		return existsError("output", j.output)
+		return save.ExistsError("output", j.output)
 	case err != nil:
 		return fmt.Errorf("write %s: %w", human.Clean(j.output), err)
 	}

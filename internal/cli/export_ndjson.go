@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/export"
 	"raftscope/internal/export/ndjson"
+	"raftscope/internal/human"
 )
 
 // ndjsonFormat is its name for both export and import.
@@ -13,5 +14,5 @@ const ndjsonFormat = "ndjson"
 
 func exportNDJSON(ctx context.Context, j *exportJob) (next string, err error) {
 	err = j.streamToFile(ctx, func(w io.Writer) export.Writer { return ndjson.New(w) })
-	return "To read it, type for example: jq -c 'select(.type == \"failed\")' " + shellWord(j.output), err
+	return "To read it, type for example: jq -c 'select(.type == \"failed\")' " + human.ShellWord(j.output), err
 }

@@ -60,7 +60,7 @@ func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err
 	case err != nil:
 		return "", fmt.Errorf("write %s: %w", human.Clean(j.output), err)
 	}
-	return "To open a table, type: duckdb " + shellWord(human.Clean(filepath.Join(j.output, names[0]))), nil
+	return "To open a table, type: duckdb " + human.ShellWord(human.Clean(filepath.Join(j.output, names[0]))), nil
 }
 
 // fill writes the files into a folder. It returns their errors as a *writeError.

@@ -12,6 +12,7 @@ import (
 
 	"raftscope"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/boltfile"
 	"raftscope/internal/script/share"
 	"raftscope/internal/wire"
@@ -64,10 +65,10 @@ func readScenario(name string, in io.Reader) (*grammar.File, error) {
 	}
 	text := bufio.NewReader(f)
 	if begin, _ := text.Peek(len(wire.Magic)); string(begin) == wire.Magic {
-		return nil, fmt.Errorf("%s %w. To open it, type: raftscope open %s", name, errRecording, shellWord(name))
+		return nil, fmt.Errorf("%s %w. To open it, type: raftscope open %s", name, errRecording, human.ShellWord(name))
 	}
 	if begin, _ := text.Peek(boltfile.BeginMax); boltfile.IsDatabase(begin) {
-		return nil, fmt.Errorf("%s %w. To look into it, type: raftscope open %s", name, errDatabase, shellWord(name))
+		return nil, fmt.Errorf("%s %w. To look into it, type: raftscope open %s", name, errDatabase, human.ShellWord(name))
 	}
 	return grammar.ParseFile(name, text)
 }

@@ -16,6 +16,8 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
+	"raftscope/internal/save"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
@@ -51,7 +53,7 @@ func printHandout(ctx context.Context, out io.Writer, l *lesson.Lesson, folder s
 		err = pictures.save(force)
 	}
 	if err == nil {
-		_, err = io.WriteString(out, cleanLines(text))
+		_, err = io.WriteString(out, human.CleanLines(text))
 	}
 	return err
 }
@@ -85,7 +87,7 @@ func (p *logPictures) save(force bool) error {
 			return err
 		}
 		if _, err := draw.Save(p.path(i), picture, draw.Look{Theme: scene.Light}, force); errors.Is(err, fs.ErrExist) {
-			return existsError("pictures", p.path(i))
+			return save.ExistsError("pictures", p.path(i))
 		} else if err != nil {
 			return err
 		}

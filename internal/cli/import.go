@@ -74,7 +74,7 @@ func newImport(s streams) *cobra.Command {
 					if asJSON {
 						return writeJSON(s.out, got)
 					}
-					_, err = fmt.Fprintf(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", human.Plural(got.Events, "event"), shellWord(to))
+					_, err = fmt.Fprintf(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", human.Plural(got.Events, "event"), human.ShellWord(to))
 					return err
 				}
 				counts, err := importTraces(c.Context(), s, args[1:], to, force)
@@ -127,12 +127,12 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 	case unread != nil:
 		return r.Counts(), unread // it already names the file
 	case errors.Is(err, fs.ErrExist):
-		return r.Counts(), existsError("output", to)
+		return r.Counts(), save.ExistsError("output", to)
 	case err != nil:
 		return r.Counts(), fmt.Errorf("write %s: %w", to, err)
 	}
 	for _, i := range r.Unused() {
-		fmt.Fprintf(s.err, "raftscope: warning: %s has no lines about state machines\n", shellWord(names[i]))
+		fmt.Fprintf(s.err, "raftscope: warning: %s has no lines about state machines\n", human.ShellWord(names[i]))
 	}
 	return r.Counts(), nil
 }
@@ -203,6 +203,6 @@ func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
 	if c.OtherThreads > 0 {
 		text += fmt.Sprintf("A recording has at most %d nodes, so %s share the node %s.\n", replay.NodesMax, human.Plural(c.OtherThreads, "thread"), dqlite.OtherThreads)
 	}
-	_, err := fmt.Fprintf(w, "%sTo look at it, type: raftscope replay %s\n", text, shellWord(to))
+	_, err := fmt.Fprintf(w, "%sTo look at it, type: raftscope replay %s\n", text, human.ShellWord(to))
 	return err
 }

@@ -39,7 +39,7 @@ func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (
 	case unread:
 		return got, fmt.Errorf("%s:%d: %w", name, wrong.Line, wrong.Err)
 	case errors.Is(err, fs.ErrExist):
-		return got, existsError("output", to)
+		return got, save.ExistsError("output", to)
 	case err != nil:
 		return got, fmt.Errorf("write %s: %w", to, err)
 	}
@@ -75,5 +75,5 @@ func mustImport(path string) error {
 		return nil
 	}
 	to := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)) + recordingEnd
-	return fmt.Errorf("%s is NDJSON. To turn it into a recording, type: raftscope import ndjson %s -o %s", path, shellWord(path), shellWord(to))
+	return fmt.Errorf("%s is NDJSON. To turn it into a recording, type: raftscope import ndjson %s -o %s", path, human.ShellWord(path), human.ShellWord(to))
 }

@@ -162,7 +162,7 @@ func serversIn(ctx context.Context, folder string) (files, ignored []string, err
 	case len(files) > 0:
 		return files, ignored, nil
 	case len(found.Recordings) > 0:
-		return nil, nil, fmt.Errorf("the folder %s has no recordings of servers. To read another recording, name it: %s", folder, shellWord(found.Recordings[0]))
+		return nil, nil, fmt.Errorf("the folder %s has no recordings of servers. To read another recording, name it: %s", folder, human.ShellWord(found.Recordings[0]))
 	case len(ignored) > 0:
 		return nil, nil, fmt.Errorf("the folder %s has no recordings. %s only has the name of one", folder, ignored[0])
 	}
@@ -200,7 +200,7 @@ func (in *input) names() string {
 func shellWords(texts []string) string {
 	words := make([]string, len(texts))
 	for i, text := range texts {
-		words[i] = shellWord(text)
+		words[i] = human.ShellWord(text)
 	}
 	return strings.Join(words, " ")
 }

@@ -47,7 +47,7 @@ func (k *keeper) save(ctx context.Context, run replay.View, path string, force b
 	opt.Force = force
 	err := save.Write(ctx, path, run, opt)
 	if err == nil {
-		k.saved("Saved. To open the recording, type: raftscope replay " + shellWord(path))
+		k.saved("Saved. To open the recording, type: raftscope replay " + human.ShellWord(path))
 	}
 	return err
 }
@@ -61,23 +61,17 @@ func (k *keeper) story(ctx context.Context, run replay.View, marks []tui.Mark, p
 		if err = cmp.Or(err, k.of.unasked.refuse(run)); err != nil {
 			return err
 		}
-		var expected []scenario.Mark
-		for _, m := range marks {
-			expected = append(expected, scenario.Mark(m))
-		}
-		text, without, err := scenario.Story(ctx, j, expected, engine.SessionOptions{Base: k.of.ahead.Options.Base})
+		text, without, err := scenario.Story(ctx, j, marks, engine.SessionOptions{Base: k.of.ahead.Options.Base})
 		if err != nil {
 			return k.of.origin.explain(err)
 		}
-		for _, m := range without {
-			left = append(left, tui.Mark(m))
-		}
+		left = without
 		return os.WriteFile(name, []byte(text), 0o666)
 	})
 	if err != nil {
 		return nil, fmt.Errorf("save %s: %w", path, err)
 	}
-	k.saved("Saved. To run the scenario, type: raftscope run " + shellWord(path))
+	k.saved("Saved. To run the scenario, type: raftscope run " + human.ShellWord(path))
 	return left, nil
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/tui"
@@ -101,7 +102,7 @@ func learn(ctx context.Context, s streams, look cockpitFlags, all *lesson.Course
 	case at == noLesson:
 		progress, problem := readProgress()
 		if problem != nil {
-			fmt.Fprintln(s.err, "raftscope:", oneLine(problem))
+			fmt.Fprintln(s.err, "raftscope:", human.OneLine(problem))
 		}
 		_, err = fmt.Fprint(s.out, tui.NewCourseList(all, progress, nil, 0))
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -166,7 +165,7 @@ func (l *live) report(err error) tui.Report {
 	r.Dead, r.Recording = l.dead, l.record.name()
 	why, isNew := l.record.broken()
 	if why != nil {
-		r.Unrecorded = oneLine(why)
+		r.Unrecorded = human.OneLine(why)
 	}
 	if isNew && r.Err == nil {
 		r.Err = plainError(why)
@@ -182,20 +181,19 @@ func (l *live) die(err error) {
 	if l.dead != nil {
 		return
 	}
-	l.dead = &tui.Death{Reason: oneLine(err)}
+	l.dead = &tui.Death{Reason: human.OneLine(err)}
 	if d := l.session.Load().Death(); d != nil {
-		l.dead.Reason, l.dead.Stacks = human.Clean(d.Reason), cleanLines(d.Stacks)
+		l.dead.Reason, l.dead.Stacks = human.Clean(d.Reason), human.CleanLines(d.Stacks)
 	}
 }
 
 // keepRules updates the list of rules. The session only knows rules that are not cleared.
-func (l *live) keepRules(now []engine.RuleState) {
+func (l *live) keepRules(now []tui.Rule) {
 	for i := range l.rules {
-		l.rules[i].Cleared = !slices.ContainsFunc(now, func(r engine.RuleState) bool { return r.N == l.rules[i].N })
+		l.rules[i].Cleared = true
 	}
-	for _, r := range now {
-		rule := tui.Rule{N: r.N, Text: r.Text, Fired: r.Fired}
-		if i := slices.IndexFunc(l.rules, func(old tui.Rule) bool { return old.N == r.N }); i >= 0 {
+	for _, rule := range now {
+		if i := slices.IndexFunc(l.rules, func(old tui.Rule) bool { return old.N == rule.N }); i >= 0 {
 			l.rules[i] = rule
 		} else {
 			l.rules = append(l.rules, rule)
@@ -204,7 +202,7 @@ func (l *live) keepRules(now []engine.RuleState) {
 }
 
 // plainError makes the text of an error safe to print and puts it on one line.
-func plainError(err error) error { return &lineError{oneLine(err), err} }
+func plainError(err error) error { return &lineError{human.OneLine(err), err} }
 
 type lineError struct {
 	line string
@@ -213,13 +211,3 @@ type lineError struct {
 
 func (e *lineError) Error() string { return e.line }
 func (e *lineError) Unwrap() error { return e.err }
-
-// cleanLines removes everything from a text that could control a terminal, except line
-// breaks.
-func cleanLines(text string) string {
-	var b strings.Builder
-	for line := range strings.Lines(text) {
-		b.WriteString(human.Clean(strings.TrimRight(line, "\r\n")) + "\n")
-	}
-	return b.String()
-}

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/tui"
 )
 
@@ -103,7 +104,7 @@ func TestLiveDies(t *testing.T) {
 	if r := do("step"); r.Dead == nil || *r.Dead != *first.Dead {
 		t.Errorf("the next command: %+v", r)
 	}
-	if got := cleanLines("goroutine 1\x1b[2J\n\tmain\n"); strings.ContainsAny(got, "\x1b\r") || strings.Count(got, "\n") != 2 {
+	if got := human.CleanLines("goroutine 1\x1b[2J\n\tmain\n"); strings.ContainsAny(got, "\x1b\r") || strings.Count(got, "\n") != 2 {
 		t.Errorf("stacks %q", got)
 	}
 }

@@ -108,7 +108,7 @@ func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJ
 	case unread != nil:
 		return nil, unread // it already names the files
 	case errors.Is(err, fs.ErrExist):
-		return nil, existsError("output", to)
+		return nil, save.ExistsError("output", to)
 	case err != nil:
 		return nil, fmt.Errorf("write %s: %w", to, err)
 	}
@@ -167,7 +167,7 @@ func (m *merger) close() error {
 
 // write prints the result for people.
 func (got *mergeJSON) write(w io.Writer) error {
-	next := "To look at it, type: raftscope replay " + shellWord(got.File)
+	next := "To look at it, type: raftscope replay " + human.ShellWord(got.File)
 	if !got.Fits {
 		next = "Only check and info can read that many. To look at a part, merge again with --from and --to."
 	}

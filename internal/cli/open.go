@@ -15,6 +15,7 @@ import (
 
 	"raftscope"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/incident"
 	"raftscope/internal/incident/store"
 	"raftscope/internal/script/lesson"
@@ -230,5 +231,5 @@ func completeScenario(_ *cobra.Command, args []string, word string) ([]string, c
 
 // errNoPages is why a scenario on the wall clock cannot be shown page by page.
 func errNoPages(file *grammar.File) error {
-	return fmt.Errorf("%s runs on the wall clock, which cannot stop between pages. To run it, type: raftscope run %s", file.Name, shellWord(file.Name))
+	return fmt.Errorf("%s runs on the wall clock, which cannot stop between pages. To run it, type: raftscope run %s", file.Name, human.ShellWord(file.Name))
 }

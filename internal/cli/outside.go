@@ -123,7 +123,7 @@ func withoutLinks(path string) string {
 // name prints the files that are outside, one per line.
 func (r *reach) name(w io.Writer) {
 	for _, path := range r.outside {
-		fmt.Fprintf(w, "raftscope: %s reads %s, which is outside its folder\n", human.Clean(r.file), shellWord(path))
+		fmt.Fprintf(w, "raftscope: %s reads %s, which is outside its folder\n", human.Clean(r.file), human.ShellWord(path))
 	}
 }
 
@@ -180,5 +180,5 @@ func (u *unasked) refuse(at replay.View) error {
 	if len(u.reach.outside) == 0 {
 		return nil
 	}
-	return fmt.Errorf("it reads files outside its folder. To see and allow them, type: raftscope resume %s", shellWord(u.reach.file))
+	return fmt.Errorf("it reads files outside its folder. To see and allow them, type: raftscope resume %s", human.ShellWord(u.reach.file))
 }

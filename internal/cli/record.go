@@ -14,6 +14,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -102,7 +103,7 @@ func (r *newRecording) settle(w io.Writer, failed bool) (err error) {
 			return nil
 		}
 	}
-	fmt.Fprintf(w, "raftscope: %s still has the old recording, because this run did not succeed. The new one is %s\n", shellWord(r.target), shellWord(r.path))
+	fmt.Fprintf(w, "raftscope: %s still has the old recording, because this run did not succeed. The new one is %s\n", human.ShellWord(r.target), human.ShellWord(r.path))
 	return err
 }
 
@@ -122,7 +123,7 @@ func (f *recordFlags) create(seed uint64, wall bool, failed func(error)) (*newRe
 		Payload: payload, Force: f.force && rec.path == f.path, Failed: failed,
 	})
 	if errors.Is(err, fs.ErrExist) {
-		return nil, existsError("record", rec.path)
+		return nil, save.ExistsError("record", rec.path)
 	}
 	if err != nil {
 		return nil, err
@@ -131,11 +132,6 @@ func (f *recordFlags) create(seed uint64, wall bool, failed func(error)) (*newRe
 		return nil, errors.Join(err, rec.Close())
 	}
 	return rec, nil
-}
-
-// existsError says that the file of a flag would be overwritten.
-func existsError(flag, path string) error {
-	return fmt.Errorf("--%s: %s already exists. To overwrite it, add --force", flag, path)
 }
 
 // liveRecording is the recording of a run in the cockpit. Nothing else may write to the

@@ -110,7 +110,7 @@ func refuseServers(ctx context.Context, paths []string) error {
 func openRecording(path string) (*frames.File, error) {
 	file, err := frames.OpenFile(path)
 	if errors.Is(err, frames.ErrNotRecording) && load.IsTrace(path) {
-		return nil, fmt.Errorf("%s is a trace of dqlite. To turn it into a recording, type: raftscope import dqlite %s -o FILE", path, shellWord(path))
+		return nil, fmt.Errorf("%s is a trace of dqlite. To turn it into a recording, type: raftscope import dqlite %s -o FILE", path, human.ShellWord(path))
 	}
 	return file, notRecording(path, err)
 }
@@ -123,13 +123,13 @@ func notRecording(path string, err error) error {
 	}
 	file, wrong := readScenario(path, strings.NewReader(""))
 	if errors.Is(wrong, errDatabase) {
-		return fmt.Errorf("%s is a database, expected a recording. To look into it, type: raftscope open %s", path, shellWord(path))
+		return fmt.Errorf("%s is a database, expected a recording. To look into it, type: raftscope open %s", path, human.ShellWord(path))
 	}
 	if wrong != nil || len(file.Commands()) == 0 {
 		return cmp.Or(mustImport(path), failedDownload(path, err), err)
 	}
 	to := strings.TrimSuffix(filepath.Base(path), scenarioEnd) + recordingEnd
-	return fmt.Errorf("%s is a scenario. To record it, type: raftscope run --record %s %s", path, shellWord(to), shellWord(path))
+	return fmt.Errorf("%s is a scenario. To record it, type: raftscope run --record %s %s", path, human.ShellWord(to), human.ShellWord(path))
 }
 
 // viewAt returns the state at an event ("412") or a time ("1.5s"), or at the end if at is

@@ -112,7 +112,7 @@ func commandsOf(r *recording, warn io.Writer) []string {
 	default:
 		return lines
 	}
-	fmt.Fprintf(warn, "Attach the recording too, in a .zip file. The page cannot say how to reproduce the run: %s\n", oneLine(err))
+	fmt.Fprintf(warn, "Attach the recording too, in a .zip file. The page cannot say how to reproduce the run: %s\n", human.OneLine(err))
 	return nil
 }
 

@@ -72,7 +72,7 @@ func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v 
 	if !ok {
 		return
 	}
-	name := shellWord(file.Name)
+	name := human.ShellWord(file.Name)
 	if file.Name == "stdin" {
 		name = stdinName
 	}

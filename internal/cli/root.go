@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -95,7 +94,7 @@ func printError(err error, w io.Writer) int {
 		fmt.Fprintln(w, "raftscope: interrupted")
 		return statusInterrupted
 	}
-	fmt.Fprintln(w, "raftscope:", oneLine(err))
+	fmt.Fprintln(w, "raftscope:", human.OneLine(err))
 	var usage *usageError
 	if errors.As(err, &usage) {
 		fmt.Fprintf(w, "For help, type: %s --help\n", usage.command)
@@ -104,10 +103,6 @@ func printError(err error, w io.Writer) int {
 		return statusFailed
 	}
 	return statusInput
-}
-
-func oneLine(err error) string {
-	return human.Clean(strings.Join(strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' }), "; "))
 }
 
 func newRoot(s streams) *cobra.Command {

@@ -21,6 +21,7 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
+	"raftscope/internal/save"
 	"raftscope/internal/script/scenario"
 )
 
@@ -189,7 +190,7 @@ func (r *randomRun) epoch(ctx context.Context, seed uint64, trials []random.Tria
 			return err
 		}
 		fmt.Fprintf(r.s.out, "! %s is broken in epoch %d, cluster %d: %s\n! to see it: raftscope run %s\n",
-			broken.Rule, number, r.clusters, human.Clean(broken.Sentence), shellWord(path))
+			broken.Rule, number, r.clusters, human.Clean(broken.Sentence), human.ShellWord(path))
 		if !r.flags.keepGoing {
 			return errFound
 		}
@@ -225,7 +226,7 @@ func (r *randomRun) checkRecordings() error {
 	for _, e := range entries {
 		rest, ours := strings.CutPrefix(e.Name(), strings.TrimSuffix(name, ext)+"-")
 		if ours && rest != ext && strings.TrimLeft(rest, "0123456789") == ext {
-			return existsError("record", folder+e.Name())
+			return save.ExistsError("record", folder+e.Name())
 		}
 	}
 	return nil

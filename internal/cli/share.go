@@ -86,7 +86,7 @@ func shared(line string, w io.Writer) (liveRun, error) {
 		defer sayIfSlow(w, "they are still running")()
 		s, err := story.Play(ctx, opt)
 		if s != nil && err != nil {
-			return s, "this is not what the sender saw: " + oneLine(err), nil
+			return s, "this is not what the sender saw: " + human.OneLine(err), nil
 		}
 		return s, "this is the shared moment, with the same events as the sender's. Press [ to look back", err
 	}}, nil

@@ -85,14 +85,14 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 				if err := writeText(draft, false, result.Scenario); err != nil {
 					return err
 				}
-				fmt.Fprintf(s.err, "raftscope: %s is unchanged. The best version so far is %s\n", shellWord(f.output), shellWord(draft))
+				fmt.Fprintf(s.err, "raftscope: %s is unchanged. The best version so far is %s\n", human.ShellWord(f.output), human.ShellWord(draft))
 				return stopped
 			}
 			return os.WriteFile(name, []byte(result.Scenario), 0o666)
 		})
 	}
 	if errors.Is(err, fs.ErrExist) {
-		return existsError("output", f.output)
+		return save.ExistsError("output", f.output)
 	}
 	if err != nil {
 		return err

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/human"
 )
 
 func newVersion(s streams) *cobra.Command {
@@ -62,7 +63,7 @@ func versions() string {
 func guarantees() string {
 	support, err := engine.ProbeSupport()
 	if err != nil {
-		return "Clusters do not start here: " + oneLine(err) + "\n"
+		return "Clusters do not start here: " + human.OneLine(err) + "\n"
 	}
 	var b strings.Builder
 	b.WriteString("On this system:\n")

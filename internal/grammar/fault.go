@@ -235,3 +235,12 @@ func Errors() []struct{ Name, Text string } {
 		{"ETIMEDOUT", "connection timed out"},
 	}
 }
+
+// RuleState is the rule that a Fault has made, and what has become of it.
+type RuleState struct {
+	N       int    `json:"n"`     // from 1, never reused
+	Text    string `json:"text"`  // the command that made it
+	Fired   uint64 `json:"fired"` // operations so far
+	Spent   bool   `json:"spent"` // the rule has reached its Count
+	Cleared bool   `json:"-"`     // a cluster forgets such a rule, but the cockpit still lists it
+}

@@ -5,7 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
+	"raftscope/sm"
 )
 
 const (
@@ -164,4 +166,12 @@ func FormatDuration(d time.Duration) string {
 		s = s[:len(s)-2]
 	}
 	return s
+}
+
+// ExpectAt is an expectation that a user has noted while looking at a moment of a run. The moment can be in
+// the middle of a command, or of an instant.
+type ExpectAt struct {
+	Events int     // how many events had happened
+	At     sm.Time // virtual time, which can be later than the last of them
+	Cond   cond.Cond
 }

@@ -108,3 +108,8 @@ func OfBranch(path string, branch int) string {
 	ext := filepath.Ext(path)
 	return fmt.Sprintf("%s-%d%s", path[:len(path)-len(ext)], branch, ext)
 }
+
+// ExistsError says that the file of a flag would be overwritten.
+func ExistsError(flag, path string) error {
+	return fmt.Errorf("--%s: %s already exists. To overwrite it, add --force", flag, path)
+}

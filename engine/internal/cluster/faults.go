@@ -45,7 +45,7 @@ func (w *World) doFault(cmd grammar.Command) error {
 }
 
 // Rules returns the fault rules.
-func (w *World) Rules() []fault.RuleState { return w.faults.Rules() }
+func (w *World) Rules() []grammar.RuleState { return w.faults.Rules() }
 
 // refused turns an error into an ErrRefused.
 func refused(err error) error {

@@ -113,10 +113,10 @@ func (b *Board) ClearAll() (cleared int) {
 }
 
 // Rules returns the rules by number.
-func (b *Board) Rules() []RuleState {
+func (b *Board) Rules() []grammar.RuleState {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	var all []RuleState
+	var all []grammar.RuleState
 	for _, r := range b.rules {
 		all = append(all, r.state())
 	}
@@ -124,7 +124,7 @@ func (b *Board) Rules() []RuleState {
 }
 
 // InTheWay returns a rule that can still hold or lose operations.
-func (b *Board) InTheWay() (r RuleState, ok bool) {
+func (b *Board) InTheWay() (r grammar.RuleState, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, r := range b.rules {
@@ -132,7 +132,7 @@ func (b *Board) InTheWay() (r RuleState, ok bool) {
 			return r.state(), true
 		}
 	}
-	return RuleState{}, false
+	return grammar.RuleState{}, false
 }
 
 // Holding returns the oldest operation that a rule or a user holds and that match accepts. A nil

@@ -23,14 +23,6 @@ type Rule struct {
 	Text   string      // the command that made the rule
 }
 
-// RuleState is the state of a rule.
-type RuleState struct {
-	N     int    `json:"n"` // from 1, never reused
-	Text  string `json:"text"`
-	Fired uint64 `json:"fired"` // operations so far
-	Spent bool   `json:"spent"` // the rule has reached its Count
-}
-
 // rule is a rule on a board. The board's lock guards it.
 type rule struct {
 	Rule
@@ -47,8 +39,8 @@ func (r *rule) holds(reason string) bool {
 	return reason == r.name() || reason == overtaking+" by "+r.name()
 }
 
-func (r *rule) state() RuleState {
-	return RuleState{N: r.n, Text: r.Text, Fired: r.fired, Spent: r.spent()}
+func (r *rule) state() grammar.RuleState {
+	return grammar.RuleState{N: r.n, Text: r.Text, Fired: r.fired, Spent: r.spent()}
 }
 
 func (r *rule) spent() bool { return r.Count > 0 && r.fired >= r.Count }

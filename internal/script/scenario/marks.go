@@ -11,13 +11,8 @@ import (
 	"raftscope/sm"
 )
 
-// Mark is an expectation that a user has noted while looking at a moment of a run. The moment can be in
-// the middle of a command, or of an instant.
-type Mark struct {
-	Events int     // how many events had happened
-	At     sm.Time // virtual time, which can be later than the last of them
-	Cond   cond.Cond
-}
+// Mark is an expectation at a moment.
+type Mark = grammar.ExpectAt
 
 // placed is a mark at a moment at which a scenario can stop.
 type placed struct {

@@ -53,7 +53,7 @@ func carryOut(tb testing.TB, s *engine.Session, lines ...string) {
 }
 
 // everything returns all items of all menus at a moment.
-func everything(v replay.View, rules []Rule) (all []dialog.Item) {
+func everything(v replay.View, rules []grammar.RuleState) (all []dialog.Item) {
 	b := &builder{View: v, rules: rules}
 	add := func(pages ...dialog.Page) {
 		for _, p := range pages {
@@ -77,13 +77,6 @@ func everything(v replay.View, rules []Rule) (all []dialog.Item) {
 	return slices.DeleteFunc(all, func(it dialog.Item) bool { return it.Menu != nil || strings.HasPrefix(it.Command, "truncate") })
 }
 
-func rulesOf(s *engine.Session) (all []Rule) {
-	for _, r := range s.Status().Rules {
-		all = append(all, Rule{r.N, r.Text, r.Fired})
-	}
-	return all
-}
-
 // TestMenusTellTheTruth runs clusters and injects faults from the menus. The cluster must accept
 // everything that a menu offers, and refuse everything that a menu shows as impossible.
 func TestMenusTellTheTruth(t *testing.T) {
@@ -98,7 +91,7 @@ func TestMenusTellTheTruth(t *testing.T) {
 		stopped := map[string]bool{} // by a command
 		for i := range 150 {
 			v := s.Timeline().View()
-			items := everything(v, rulesOf(s))
+			items := everything(v, s.Status().Rules)
 			offered := slices.DeleteFunc(slices.Clone(items), func(it dialog.Item) bool { return it.Refused != "" })
 			if i%10 == 0 {
 				checkItems(t, items)

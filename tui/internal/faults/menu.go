@@ -13,23 +13,10 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Rule is a fault rule that nobody has cleared.
-type Rule struct {
-	N     int
-	Text  string // the command that made it
-	Fired uint64 // how many operations it has hit
-}
-
-// isSpent reports whether the rule has reached its count, so that it does nothing anymore.
-func (r Rule) isSpent() bool {
-	f, ok := grammar.Recorded(r.Text).(grammar.Fault)
-	return ok && f.Count > 0 && r.Fired >= f.Count
-}
-
 // Menu returns the menu for what the cursor is on: a node, an operation in flight, an entry,
 // or a client's call. For a call, it is about what the call is waiting for.
-func Menu(s *pane.Scene, rules []Rule) *dialog.Menu {
-	b := &builder{View: s.View, alias: s.Alias, rules: slices.DeleteFunc(slices.Clone(rules), Rule.isSpent)}
+func Menu(s *pane.Scene, rules []grammar.RuleState) *dialog.Menu {
+	b := &builder{View: s.View, alias: s.Alias, rules: slices.DeleteFunc(slices.Clone(rules), func(r grammar.RuleState) bool { return r.Spent })}
 	name, entry := s.Node, uint64(0)
 	if m := s.Machine(); name == "" && m.Known() {
 		if o := Operation(s.View, m); o.Known() {
@@ -100,7 +87,7 @@ func caused(v replay.View, m replay.MachineView, left *int) replay.MachineView {
 type builder struct {
 	replay.View
 	alias *pane.Aliases
-	rules []Rule
+	rules []grammar.RuleState
 }
 
 // name returns what a node is called on the screen.
