@@ -1,0 +1,106 @@
+package catalog
+
+import "strings"
+
+// This file has the errors that clients are told and that messages fail with. Their texts are file format: see wordings.
+
+// Failure is an error that raftscope knows, by the beginning of its text. Most are hashicorp/raft's.
+type Failure string
+
+// The failures that need more than their Meaning.
+const (
+	FailNotLeader        Failure = "node is not the leader"
+	FailTransferring     Failure = "leadership transfer in progress"
+	FailTransferTimeout  Failure = "leadership transfer timeout"
+	FailEnqueueTimeout   Failure = "timed out enqueuing operation"
+	FailPipelineClosed   Failure = "append pipeline closed" // the pipeline broke on an earlier request
+	FailConnectionClosed Failure = "connection closed"      // the sender closed the pipeline's connection
+)
+
+const whileCommitting = " while committing log"
+
+var failures = []struct {
+	begins Failure
+	means  string
+}{
+	{FailNotLeader, ""},
+	{FailTransferring, "it takes no requests while it hands over its leadership"},
+	{FailTransferTimeout, "it still leads after ElectionTimeout"},
+	{FailEnqueueTimeout, "raft's main loop was busy for longer than the caller waited"},
+	{FailPipelineClosed, "the sender stopped waiting for an answer"},
+	{FailConnectionClosed, "an earlier message on this connection got no answer"},
+	{"nothing new to snapshot", "no entry has reached its state machine since the node started. No-ops never do"},
+	{"replication failed", "sending to the other node failed or ended before it had the whole log"},
+	{"failed to make TimeoutNow RPC", "the other node did not answer when it was told to start an election"},
+	{"cannot find peer", "there is no other voter"},
+	{"configuration changed since", "somebody else changed the members first"},
+	{"found duplicate address", "another member has this address in the configuration. Remove that one first"},
+	{"snapshot restored" + whileCommitting, "a user restored a backup, which aborts all writes in flight"},
+	{"cannot restore snapshot now", "a change of the members is not committed yet"},
+	{"need at least one voter", "somebody must be left to vote"},
+}
+
+// ParseFailure returns the known failure that an error begins with, or "".
+func ParseFailure(err string) Failure {
+	f, _ := findFailure(err)
+	return f
+}
+
+func findFailure(err string) (f Failure, means string) {
+	for _, f := range failures {
+		if strings.HasPrefix(err, string(f.begins)) {
+			return f.begins, f.means
+		}
+	}
+	return "", ""
+}
+
+// Meaning explains an error. It returns "" if the error is unknown, or clear on its own.
+func Meaning(err string) string {
+	const notApplied = "cannot take snapshot now, wait until the configuration entry at {index} has been applied (have applied {last}){text}"
+	if v, ok := scan(notApplied, err); ok {
+		return v.fill("entry {index} changes the members, and its state machine is only at entry {last}")
+	}
+	_, means := findFailure(err)
+	return means
+}
+
+// ShortError returns an error without the words that say nothing about it: "leadership lost".
+func ShortError(err string) string { return strings.TrimSuffix(err, whileCommitting) }
+
+// DisconnectCause says why a connection failed. It is zero for all other errors.
+type DisconnectCause uint8
+
+// The causes of a Disconnect.
+const (
+	PeerUnknown   DisconnectCause = 1 + iota // no node has the address
+	PeerDown                                 // it was down when the message arrived
+	PeerRestarted                            // a pipeline led to an earlier life
+	PeerWentDown                             // it went down while it had the request
+	PeerReset                                // a fault of the user
+)
+
+var disconnects = wordings{
+	PeerUnknown:   {"connection refused: " + NobodyAt + "{text}"},
+	PeerDown:      {"connection refused: {text} is down", "connection refused"},
+	PeerRestarted: {"connection reset: {text} has restarted"},
+	PeerWentDown:  {"connection reset: {text} went down"},
+	PeerReset:     {"connection reset by peer"},
+}
+
+// Disconnect is the error of a message whose connection failed.
+type Disconnect struct {
+	Cause DisconnectCause
+	Peer  string // the node; for PeerUnknown, the address
+}
+
+// String returns the error, like "connection refused: n3 is down".
+func (d Disconnect) String() string { return disconnects.format(uint8(d.Cause), values{text: d.Peer}) }
+
+// ParseDisconnect parses the result of String. It returns the zero Disconnect for other errors.
+func ParseDisconnect(err string) Disconnect {
+	if cause, v := disconnects.parse(err); cause != 0 {
+		return Disconnect{DisconnectCause(cause), v.text}
+	}
+	return Disconnect{}
+}
