@@ -72,14 +72,15 @@ func (p Payload) String() string {
 // fixed are texts of raft and raftscope in the place of user data: labels of
 // raft's own entries, and answers to clients.
 var fixed = map[string]bool{
-	"": true, "ok": true, "(none)": true, "no-op": true, "barrier": true, "configuration": true,
+	"": true, catalog.ToldOK: true, catalog.ResultNone: true,
+	catalog.TypeNoOp: true, catalog.TypeBarrier: true, catalog.TypeConfiguration: true,
 	"node is down":                           true,
 	"connection lost: the node went down":    true,
-	"node is not the leader":                 true,
+	string(catalog.FailNotLeader):            true,
 	"leadership lost while committing log":   true,
-	"leadership transfer in progress":        true,
+	string(catalog.FailTransferring):         true,
 	"raft is already shutdown":               true,
-	"timed out enqueuing operation":          true,
+	string(catalog.FailEnqueueTimeout):       true,
 	"snapshot restored while committing log": true,
 	"nothing new to snapshot":                true,
 	"node is the leader":                     true,
@@ -137,8 +138,5 @@ func (c *cutter) text(s string) string {
 	for len(kept) > 0 && !utf8.ValidString(kept) && utf8.ValidString(s) {
 		kept = kept[:len(kept)-1] // the cut went through a character
 	}
-	if kept != "" {
-		kept += "..."
-	}
-	return kept + "[" + strconv.Itoa(len(s)) + " bytes]"
+	return catalog.Clipped{Kept: kept, Bytes: len(s)}.String()
 }

@@ -28,7 +28,7 @@ func (p *Probe) Apply(cause *sm.Machine, n int, data []byte, label string) *Appl
 // Barrier records that raft.Barrier is about to be called. Call it in the order in which raft gets
 // the calls.
 func (p *Probe) Barrier(cause *sm.Machine, n int) *Apply {
-	return p.apply(cause, n, nil, "barrier", "barrier")
+	return p.apply(cause, n, nil, "barrier", catalog.TypeBarrier)
 }
 
 func (p *Probe) apply(cause *sm.Machine, n int, data []byte, label, role string) *Apply {
@@ -114,13 +114,13 @@ func (p *Probe) drop(a *Apply) {
 func (a *Apply) Stored(err error) string {
 	switch {
 	case err == nil:
-		return "yes"
+		return catalog.StoredYes
 	case a != nil && a.entry != nil:
-		return "unknown"
+		return catalog.StoredUnknown
 	case errors.Is(err, raft.ErrNotLeader), errors.Is(err, raft.ErrEnqueueTimeout),
 		errors.Is(err, raft.ErrLeadershipTransferInProgress):
-		return "never"
+		return catalog.StoredNever
 	default:
-		return "unknown"
+		return catalog.StoredUnknown
 	}
 }

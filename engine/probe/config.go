@@ -17,13 +17,12 @@ type config struct {
 	index uint64
 }
 
-// text returns the configuration as an attribute: "3: n1 n2 n3, n4 nonvoter".
-func (c config) text() string {
-	if c.index == 0 && len(c.Servers) == 0 {
-		return "none"
-	}
-	return itoa(c.index) + ": " + ConfigText(c.Configuration)
+// recorded returns the configuration as events have it.
+func (c config) recorded() catalog.Config {
+	return catalog.Config{Index: c.index, Members: ConfigText(c.Configuration)}
 }
+
+func (c config) text() string { return c.recorded().String() }
 
 // addresses lists the members whose address is not their name: "n1=10.0.0.9 n3=n2".
 func (c config) addresses() string {
@@ -131,7 +130,7 @@ func (p *Probe) rollBack(from uint64, by *sm.Machine) {
 	if from > p.config.index {
 		return
 	}
-	by.AttrText(catalog.AttrRollsBack, p.config.text()+" to "+p.configCommitted.text())
+	by.AttrText(catalog.AttrRollsBack, catalog.Rollback{From: p.config.recorded(), To: p.configCommitted.recorded()}.String())
 	p.setConfigs(p.configCommitted, p.configCommitted)
 }
 

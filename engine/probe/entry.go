@@ -18,13 +18,13 @@ func span(first, last uint64) string { return catalog.Range{First: first, Last: 
 func typeName(t raft.LogType) string {
 	switch t {
 	case raft.LogCommand:
-		return "command"
+		return catalog.TypeCommand
 	case raft.LogNoop:
-		return "no-op"
+		return catalog.TypeNoOp
 	case raft.LogBarrier:
-		return "barrier"
+		return catalog.TypeBarrier
 	case raft.LogConfiguration, raft.LogAddPeerDeprecated, raft.LogRemovePeerDeprecated:
-		return "configuration"
+		return catalog.TypeConfiguration
 	default:
 		return t.String()
 	}
@@ -42,7 +42,9 @@ type Log struct {
 }
 
 // SizeLabel returns the label of a command that nobody has described.
-func SizeLabel(bytes int) string { return strconv.Itoa(bytes) + " B" }
+func SizeLabel(bytes int) string {
+	return catalog.Label{Form: catalog.LabelSize, Bytes: uint64(bytes)}.String()
+}
 
 func (p *Probe) logOf(log *raft.Log) Log {
 	l := Log{Position: catalog.Position{Term: log.Term, Index: log.Index}, Type: log.Type, Bytes: len(log.Data), Exec: ordinal(log.Extensions)}
@@ -67,7 +69,7 @@ func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role stri
 	e := &entry{term: log.Term, index: log.Index, exec: log.Exec}
 	if log.Members != nil {
 		e.config = &config{*log.Members, log.Index}
-		label += " " + ConfigText(e.config.Configuration)
+		label = catalog.Label{Form: catalog.LabelConfiguration, Text: ConfigText(e.config.Configuration)}.String()
 	}
 	e.machine = p.opt.Buffer.BornOf(cause, role, catalog.Entry, state, laneMain, subject(log.Term, log.Index), label)
 	e.machine.AttrText(catalog.AttrType, typeName(log.Type))

@@ -1,7 +1,6 @@
 package probe
 
 import (
-	"fmt"
 	"sync"
 	"sync/atomic"
 
@@ -46,24 +45,24 @@ func (s *logStore) GetLog(index uint64, log *raft.Log) error {
 	err := s.get(index, log)
 	first := !s.read.Swap(true)
 	if err != nil && s.probe.opt.WouldPanic != nil {
-		if place := readPlace(tap.CalledBy(tap.ProcessLogs, tap.NewRaft), first); place != "" {
-			s.probe.opt.WouldPanic(fmt.Sprintf("%s entry %d: %v", place, index, err))
+		if cause := readPlace(tap.CalledBy(tap.ProcessLogs, tap.NewRaft), first); cause != 0 {
+			s.probe.opt.WouldPanic(catalog.Crash{Cause: cause, Index: index, Text: err.Error()}.Place())
 		}
 	}
 	return err
 }
 
 // readPlace says why raft reads an entry, if it panics when that fails (raft.go, processLogs;
-// api.go, NewRaft). Otherwise it returns "". NewRaft first reads the last entry, and only returns an
+// api.go, NewRaft). Otherwise it returns 0. NewRaft first reads the last entry, and only returns an
 // error if that fails.
-func readPlace(function tap.Function, first bool) string {
+func readPlace(function tap.Function, first bool) catalog.CrashCause {
 	switch {
 	case function == tap.ProcessLogs:
-		return "apply"
+		return catalog.PanicAtApply
 	case function == tap.NewRaft && !first:
-		return catalog.StartFrom
+		return catalog.PanicAtStart
 	}
-	return ""
+	return 0
 }
 
 // StoreLog implements raft.LogStore.

@@ -36,7 +36,7 @@ func (p *Probe) ChangeTo(m *sm.Machine, fits func(raft.Configuration) bool) *Cha
 // That need not be the oldest one. Raft can refuse a change and store the next one before the first
 // caller has seen its answer.
 func (p *Probe) claimChange(log *Log) *Change {
-	if typeName(log.Type) != "configuration" || p.handling != nil {
+	if typeName(log.Type) != catalog.TypeConfiguration || p.handling != nil {
 		return nil
 	}
 	i := slices.IndexFunc(p.changes, func(c *Change) bool { return log.Members == nil || c.fits(*log.Members) })
@@ -67,11 +67,11 @@ func (c *Change) Answered() {
 func (c *Change) Stored(err error) string {
 	switch {
 	case err == nil:
-		return "yes"
+		return catalog.StoredYes
 	case c != nil && c.entry == nil: // raft refused it before it became an entry
-		return "never"
+		return catalog.StoredNever
 	default:
-		return "unknown"
+		return catalog.StoredUnknown
 	}
 }
 

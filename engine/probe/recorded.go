@@ -183,7 +183,7 @@ func (r *Recorded) deletes(d *deleting) (end func(error)) {
 // SetsNumber begins SetUint64 of the stable store.
 func (r *Recorded) SetsNumber(key string, val uint64) (end func(error)) {
 	const size = 8
-	if key != keyCurrentTerm {
+	if key != catalog.KeyCurrentTerm {
 		return r.sets(key, numberLabel(key, val), size)
 	}
 	r.beginTerm()
@@ -196,8 +196,8 @@ func (r *Recorded) SetsNumber(key string, val uint64) (end func(error)) {
 
 // Sets begins Set of the stable store. If the value is a vote, candidate is the name of that node.
 func (r *Recorded) Sets(key string, size int, candidate string) (end func(error)) {
-	if key == keyLastVoteCand {
-		return r.sets(key, "vote for "+candidate, size)
+	if key == catalog.KeyLastVoteCand {
+		return r.sets(key, catalog.Label{Form: catalog.LabelVoteFor, Text: candidate}.String(), size)
 	}
 	return r.sets(key, SizeLabel(size), size)
 }

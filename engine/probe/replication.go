@@ -37,7 +37,7 @@ const heartbeatPart = 10
 // replicationBegins records that raft starts to replicate to a peer. p.mu is held.
 func (p *Probe) replicationBegins(peer string) {
 	r := &replication{peer: peer, term: p.term}
-	r.machine = p.opt.Buffer.Born(catalog.Replication, catalog.ReplicationSequential, p.outLane(peer), p.opt.Node+">"+peer, "term "+itoa(p.term))
+	r.machine = p.opt.Buffer.Born(catalog.Replication, catalog.ReplicationSequential, p.outLane(peer), p.opt.Node+">"+peer, termLabel(p.term))
 	if raft := p.raft.Load(); raft != nil {
 		if c, ok := (*raft).(scheduler); ok {
 			r.machine.Attr(catalog.AttrHeartbeatEvery, int64(c.ReloadableConfig().HeartbeatTimeout/heartbeatPart))

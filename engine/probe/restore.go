@@ -117,14 +117,14 @@ func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
 	buf := p.opt.Buffer
 	switch {
 	case w.request != nil:
-		w.machine = buf.BornOf(w.request.born(), catalog.RestoresBy, catalog.Restore, catalog.RestoreStart, laneFSM, name, "from "+w.request.from)
-		w.machine.AttrText(catalog.AttrWhy, whyInstall)
+		w.machine = buf.BornOf(w.request.born(), catalog.RestoresBy, catalog.Restore, catalog.RestoreStart, laneFSM, name, w.request.sentBy())
+		w.machine.AttrText(catalog.AttrWhy, catalog.WhyInstall)
 	case p.userRestore != nil && p.AwaitsRestore():
 		w.user = p.userRestore
 		w.machine = w.user.bornRestore(name)
 	default:
 		w.machine = buf.Born(catalog.Restore, catalog.RestoreStart, laneFSM, name, "found at the start")
-		w.machine.AttrText(catalog.AttrWhy, whyStart)
+		w.machine.AttrText(catalog.AttrWhy, catalog.WhyStart)
 	}
 	if meta != nil {
 		w.machine.Attr(catalog.AttrIndex, int64(meta.Index))

@@ -8,16 +8,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// The values of the attribute why: the reason for a snapshot or a restore.
-const (
-	whyThreshold = "threshold" // enough entries since the last one (Config.SnapshotThreshold)
-	whyAsked     = "asked"     // a user called Raft.Snapshot
-	whyInstall   = "install"   // the leader sent it
-	whyRecovery  = "recovery"  // RecoverCluster wrote it
-	whyBackup    = "backup"    // a user called Raft.Restore
-	whyStart     = "start"     // it was on the disk when the node started
-)
-
 // SnapshotStore wraps inner. Each snapshot gets a machine and is one disk operation. It begins when
 // raft closes the sink, because an incomplete snapshot does not count. A nil probe returns inner.
 func (p *Probe) SnapshotStore(inner raft.SnapshotStore) raft.SnapshotStore {
@@ -43,7 +33,7 @@ func (p *Probe) AskSnapshot() *sm.Machine {
 	if p.stopped.Load() {
 		return nil
 	}
-	return p.bornSnapshot(whyAsked, "")
+	return p.bornSnapshot(catalog.WhyAsked, "")
 }
 
 // bornSnapshot creates the machine of a snapshot that raft's snapshot goroutine takes. at is its
@@ -51,9 +41,9 @@ func (p *Probe) AskSnapshot() *sm.Machine {
 func (p *Probe) bornSnapshot(why, at string) *sm.Machine {
 	label := "due"
 	switch why {
-	case whyAsked:
+	case catalog.WhyAsked:
 		label = "asked for"
-	case whyRecovery:
+	case catalog.WhyRecovery:
 		label = "of the recovery"
 	}
 	m := p.opt.Buffer.Born(catalog.Snapshot, catalog.SnapshotStart, laneSnap, at, label)
@@ -100,9 +90,9 @@ func (p *Probe) takes(at string) *sm.Machine {
 	case p.asked != nil && !p.due:
 		p.taking, p.asked = p.asked, nil
 	case p.due:
-		p.taking = p.bornSnapshot(whyThreshold, at)
+		p.taking = p.bornSnapshot(catalog.WhyThreshold, at)
 	default:
-		p.taking = p.bornSnapshot(whyAsked, at) // somebody called Raft.Snapshot without AskSnapshot
+		p.taking = p.bornSnapshot(catalog.WhyAsked, at) // somebody called Raft.Snapshot without AskSnapshot
 	}
 	return p.taking
 }
@@ -142,13 +132,13 @@ func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configurati
 	buf, at := p.opt.Buffer, subject(term, index)
 	switch r := p.handledInstall(); {
 	case r != nil && caller != tap.TakeSnapshot:
-		m, install = buf.BornOf(r.born(), catalog.Writes, catalog.Snapshot, catalog.SnapshotStart, laneMain, at, "from "+r.from), true
-		m.AttrText(catalog.AttrWhy, whyInstall)
+		m, install = buf.BornOf(r.born(), catalog.Writes, catalog.Snapshot, catalog.SnapshotStart, laneMain, at, r.sentBy()), true
+		m.AttrText(catalog.AttrWhy, catalog.WhyInstall)
 	case caller == tap.RestoreUserSnapshot && p.userRestore != nil:
 		m, install = p.userRestore.bornSnapshot(at), true
 	case p.recovering:
 		p.commit(index) // also the entries that no state machine gets
-		p.taking = p.bornSnapshot(whyRecovery, at)
+		p.taking = p.bornSnapshot(catalog.WhyRecovery, at)
 		m = p.taking
 	default:
 		m = p.takes(at)
@@ -258,3 +248,8 @@ func (p *Probe) cover(index, term uint64) {
 // end returns the last index as raft counts it: that of the log or of the snapshot, whichever is
 // later (state.go, getLastEntry). p.mu is held.
 func (p *Probe) end() uint64 { return max(p.bounds().Last, p.covered.Index) }
+
+// sentBy returns the label of the snapshot that a request brings, and of its restore.
+func (r *Request) sentBy() string {
+	return catalog.Label{Form: catalog.LabelSentBy, Text: r.from}.String()
+}

@@ -30,7 +30,7 @@ func (p *Probe) UserRestore(m *sm.Machine, backup uint64) *UserRestore {
 // Apply.Stored. After that, only the caller moves the machine.
 func (u *UserRestore) Answered() (stored string) {
 	if u == nil {
-		return "unknown"
+		return catalog.StoredUnknown
 	}
 	p := u.probe
 	p.mu.Lock()
@@ -42,9 +42,9 @@ func (u *UserRestore) Answered() (stored string) {
 	}
 	u.machine.After(u.last)
 	if u.written {
-		return "unknown"
+		return catalog.StoredUnknown
 	}
-	return "never"
+	return catalog.StoredNever
 }
 
 // AwaitsRestore reports whether raft's main goroutine may be waiting for the state machine to
@@ -76,7 +76,7 @@ func (u *UserRestore) bornSnapshot(at string) *sm.Machine {
 	u.probe.awaitsRestore.Store(true)
 	u.written = true
 	u.last = u.probe.opt.Buffer.BornOf(u.machine, catalog.Writes, catalog.Snapshot, catalog.SnapshotStart, laneMain, at, "of the backup")
-	u.last.AttrText(catalog.AttrWhy, whyBackup)
+	u.last.AttrText(catalog.AttrWhy, catalog.WhyBackup)
 	if u.backup > 0 {
 		u.last.Attr(catalog.AttrBackup, int64(u.backup))
 	}
@@ -86,7 +86,7 @@ func (u *UserRestore) bornSnapshot(at string) *sm.Machine {
 // bornRestore creates the machine in which the state machine loads that snapshot. probe.mu is held.
 func (u *UserRestore) bornRestore(at string) *sm.Machine {
 	u.last = u.probe.opt.Buffer.BornOf(u.machine, catalog.RestoresBy, catalog.Restore, catalog.RestoreStart, laneFSM, at, "of the backup")
-	u.last.AttrText(catalog.AttrWhy, whyBackup)
+	u.last.AttrText(catalog.AttrWhy, catalog.WhyBackup)
 	return u.last
 }
 

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"raftscope/sm/catalog"
 )
 
 // Op is what a write set does to its key.
@@ -57,7 +59,7 @@ func (w WriteSet) String() string {
 const showMax = 60
 
 // None is what a read shows if the key does not exist.
-const None = "(none)"
+const None = catalog.ResultNone
 
 // Show returns a key or a value for a label. It is quoted if necessary, and clipped if it is long.
 // Different texts look different, and anything that is not clipped can be parsed again. Package

@@ -121,7 +121,7 @@ func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string, timeou
 func (w *World) write(n *node, r *request, cmd grammar.Write) {
 	c := w.newCall(n, r, catalog.Exec, writeLabel(cmd), cmd.Timeout)
 	if c.life == nil {
-		c.fail(catalog.ExecFailed, errNodeDown, "never")
+		c.fail(catalog.ExecFailed, errNodeDown, catalog.StoredNever)
 		return
 	}
 	// Drawn here, not on the new goroutine: goroutines that start at one instant would draw in
@@ -130,7 +130,7 @@ func (w *World) write(n *node, r *request, cmd grammar.Write) {
 }
 
 func writeLabel(cmd grammar.Write) string {
-	s := string(cmd.Op) + " " + kv.Show(cmd.Key)
+	s := catalog.Request{Verb: string(cmd.Op), Args: kv.Show(cmd.Key)}.String()
 	for _, a := range cmd.Args {
 		s += " " + kv.Show(a)
 	}
@@ -165,7 +165,7 @@ func (c *call) done(state sm.State, show func()) {
 	w := c.request.world
 	w.buffer.Hold()
 	c.showPath()
-	c.machine.AttrText(catalog.AttrTold, "ok")
+	c.machine.AttrText(catalog.AttrTold, catalog.ToldOK)
 	show()
 	c.machine.Move(state)
 	w.buffer.Release()
@@ -177,7 +177,7 @@ func (c *call) done(state sm.State, show func()) {
 func (c *call) exec(cmd grammar.Write, takes time.Duration) {
 	l := c.life
 	if !l.sleep(takes) {
-		c.fail(catalog.ExecFailed, errConnection, "never")
+		c.fail(catalog.ExecFailed, errConnection, catalog.StoredNever)
 		return
 	}
 	switch cmd.Op {
@@ -203,13 +203,13 @@ func (c *call) propose(ws kv.WriteSet) {
 	c.machine.Move(catalog.ExecProposed)
 	r, ok := l.running()
 	if !ok {
-		c.fail(catalog.ExecFailed, errConnection, "never")
+		c.fail(catalog.ExecFailed, errConnection, catalog.StoredNever)
 		return
 	}
 	future := r.ApplyLog(raft.Log{Data: data, Extensions: probe.Extension(c.n)}, c.timeout)
 	err, ok := l.await(future)
 	if !ok {
-		c.fail(catalog.ExecFailed, errConnection, "unknown")
+		c.fail(catalog.ExecFailed, errConnection, catalog.StoredUnknown)
 		return
 	}
 	a.Answered(err)
@@ -219,12 +219,12 @@ func (c *call) propose(ws kv.WriteSet) {
 		return
 	}
 	if failed, isError := future.Response().(error); isError {
-		c.fail(catalog.ExecFailed, failed, "yes")
+		c.fail(catalog.ExecFailed, failed, catalog.StoredYes)
 		return
 	}
 	c.value, c.exists = ws.Value, ws.Op == kv.OpSet
 	c.done(catalog.ExecDone, func() {
-		c.machine.AttrText(catalog.AttrStored, "yes")
+		c.machine.AttrText(catalog.AttrStored, catalog.StoredYes)
 		if c.exists {
 			c.result(ws.Value)
 		}

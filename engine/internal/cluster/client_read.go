@@ -12,9 +12,9 @@ import (
 
 // read sends a client's read to a node. It runs in the background.
 func (w *World) read(n *node, r *request, cmd grammar.Read) {
-	c := w.newCall(n, r, catalog.Read, "get "+kv.Show(cmd.Key), 0)
+	c := w.newCall(n, r, catalog.Read, catalog.Request{Verb: catalog.VerbGet, Args: kv.Show(cmd.Key)}.String(), 0)
 	if c.life == nil {
-		c.fail(catalog.ReadFailed, errNodeDown, "never")
+		c.fail(catalog.ReadFailed, errNodeDown, catalog.StoredNever)
 		return
 	}
 	go c.get(cmd, n.exec.Draw(w.cfg.Exec))
@@ -26,14 +26,14 @@ func (w *World) read(n *node, r *request, cmd grammar.Read) {
 func (c *call) get(cmd grammar.Read, takes time.Duration) {
 	l := c.life
 	if !l.sleep(takes) {
-		c.fail(catalog.ReadFailed, errConnection, "never")
+		c.fail(catalog.ReadFailed, errConnection, catalog.StoredNever)
 		return
 	}
-	c.path = "stale"
+	c.path = catalog.PathStale
 	if !cmd.Stale {
 		var err error
 		if c.path, err = c.confirm(); err != nil {
-			c.fail(catalog.ReadFailed, err, "never")
+			c.fail(catalog.ReadFailed, err, catalog.StoredNever)
 			return
 		}
 	}
@@ -57,32 +57,31 @@ func (c *call) showPath() {
 // confirm makes sure that the node leads and that its state machine is current. It returns how it
 // did that, even if it failed.
 func (c *call) confirm() (path string, err error) {
-	const verify, barrier = "VerifyLeader", "Barrier"
 	l := c.life
 	c.machine.Move(catalog.ReadVerifying)
 	select {
 	case l.clients.verifying <- struct{}{}:
 		defer func() { <-l.clients.verifying }()
 	case <-l.dead:
-		return verify, errConnection
+		return catalog.PathVerify, errConnection
 	}
 	r, ok := l.running()
 	if !ok {
-		return verify, errConnection
+		return catalog.PathVerify, errConnection
 	}
 	index := r.CommitIndex()
 	err, ok = l.await(r.VerifyLeader())
 	switch {
 	case !ok:
-		return verify, errConnection
+		return catalog.PathVerify, errConnection
 	case err != nil:
-		return verify, err
+		return catalog.PathVerify, err
 	}
 	if l.ownTerm(r, index) && l.hasApplied(index) {
-		return verify, nil
+		return catalog.PathVerify, nil
 	}
 	c.machine.Move(catalog.ReadAwaitFSM)
-	return barrier, c.barrier()
+	return catalog.PathBarrier, c.barrier()
 }
 
 // ownTerm reports whether the entry at index has the node's current term.

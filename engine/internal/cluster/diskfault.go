@@ -34,7 +34,7 @@ func (d *disk) failed(o *fault.Op, op probe.Op, call func() error) error {
 		if op.Part != "" {
 			what = op.Part
 		}
-		d.crash(catalog.CrashAt + when + " this " + what)
+		d.crash(catalog.Crash{Cause: catalog.CrashInjected, Text: when + " this " + what}.String())
 		runtime.Goexit()
 	}
 	switch {

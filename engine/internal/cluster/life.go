@@ -224,7 +224,7 @@ func (l *life) start() error {
 	}
 	r, err := raft.NewRaft(&cfg, l.probe.FSM(&timedStore{l.store, l}), logs, stable, l.probe.SnapshotStore(hostSnapshots{snaps, l.hostFailed}), transport)
 	if err != nil && (err.Error() == noSnapshotLoads || strings.HasPrefix(err.Error(), noLastEntry)) {
-		l.crash(catalog.NoStart + err.Error())
+		l.crash(catalog.Crash{Cause: catalog.CrashNoStart, Text: err.Error()}.String())
 		return nil
 	}
 	if err != nil {
@@ -296,7 +296,7 @@ const stopTime = time.Microsecond
 // wouldPanic crashes the node when raft is about to panic. It also ends the goroutine, so that the
 // process survives.
 func (l *life) wouldPanic(place string) {
-	l.crash(catalog.WouldPanic + place)
+	l.crash(catalog.Crash{Cause: catalog.PanicOther, Text: place}.String())
 	runtime.Goexit()
 }
 

@@ -49,7 +49,7 @@ func (a *adminRequest) fail(err error, stored string) {
 func (a *adminRequest) done(state sm.State, stored string) {
 	a.life.world.buffer.Hold()
 	defer a.life.world.buffer.Release()
-	a.machine.AttrText(catalog.AttrTold, "ok")
+	a.machine.AttrText(catalog.AttrTold, catalog.ToldOK)
 	a.machine.AttrText(catalog.AttrStored, stored)
 	a.machine.Move(state)
 	a.over.Store(true)
@@ -105,12 +105,12 @@ func suffrage(c raft.Configuration, node string) string {
 func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, takes time.Duration) {
 	l := a.life
 	if !l.sleep(takes) {
-		a.fail(errConnection, "never")
+		a.fail(errConnection, catalog.StoredNever)
 		return
 	}
 	r, ok := l.running()
 	if !ok {
-		a.fail(errConnection, "never")
+		a.fail(errConnection, catalog.StoredNever)
 		return
 	}
 	l.clients.changes.take()
@@ -120,14 +120,14 @@ func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, ta
 	err, ok := l.await(future)
 	switch {
 	case !ok:
-		a.fail(errConnection, "unknown")
+		a.fail(errConnection, catalog.StoredUnknown)
 		return
 	case err != nil:
 		call.Answered()
 		a.fail(err, call.Stored(err))
 	default:
 		call.Answered()
-		a.done(catalog.ConfigChangeDone, "yes")
+		a.done(catalog.ConfigChangeDone, catalog.StoredYes)
 	}
 }
 
@@ -166,7 +166,7 @@ func (w *World) transfer(cmd grammar.Transfer) error {
 	if err != nil {
 		return err
 	}
-	label := "to whom raft takes"
+	label := catalog.LabelAnyPeer
 	if cmd.Node != "" {
 		label = "to " + cmd.Node
 	}
@@ -179,7 +179,7 @@ func (w *World) transfer(cmd grammar.Transfer) error {
 }
 
 func (a *adminRequest) transfer(cmd grammar.Transfer, takes time.Duration) {
-	const stored = "never" // a transfer writes no entry
+	const stored = catalog.StoredNever // a transfer writes no entry
 	l := a.life
 	if !l.sleep(takes) {
 		a.fail(errConnection, stored)

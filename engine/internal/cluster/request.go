@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
+	"raftscope/sm/catalog"
 )
 
 // request is a client's write or read: one call, or several if the client retries.
@@ -56,7 +57,7 @@ const attemptsMax = 10
 // shouldRetry reports whether the client tries again after err. stored says whether the write was
 // applied. If it was, it would fail in the same way again.
 func (r *request) shouldRetry(err error, stored string) bool {
-	return r.retry && r.attempt < attemptsMax && stored != "yes" && isTemporary(err)
+	return r.retry && r.attempt < attemptsMax && stored != catalog.StoredYes && isTemporary(err)
 }
 
 // isTemporary reports whether the same call can succeed later. A client that retries must expect

@@ -72,12 +72,12 @@ func (a *adminRequest) restore(b backup, takes time.Duration) {
 	l := a.life
 	defer l.restoring.Store(false)
 	if !l.sleep(takes) {
-		a.fail(errConnection, "never")
+		a.fail(errConnection, catalog.StoredNever)
 		return
 	}
 	r, ok := l.running()
 	if !ok {
-		a.fail(errConnection, "never")
+		a.fail(errConnection, catalog.StoredNever)
 		return
 	}
 	call := l.probe.UserRestore(a.machine, b.meta.Index)
@@ -90,10 +90,10 @@ func (a *adminRequest) restore(b backup, takes time.Duration) {
 	}
 	switch stored := call.Answered(); {
 	case l.isDead():
-		a.fail(errConnection, "unknown")
+		a.fail(errConnection, catalog.StoredUnknown)
 	case err != nil:
 		a.fail(err, stored)
 	default:
-		a.done(catalog.UserRestoreDone, "yes")
+		a.done(catalog.UserRestoreDone, catalog.StoredYes)
 	}
 }

@@ -58,7 +58,7 @@ func (n *node) showChanges(p *probe.Probe) {
 		n.forged = nil
 	}
 	if scale := n.factor(); scale != 0 {
-		p.Machine().AttrText(catalog.AttrTimeouts, fmt.Sprintf("x%v", scale))
+		p.Machine().AttrText(catalog.AttrTimeouts, catalog.Factor(scale).String())
 	}
 }
 
@@ -82,7 +82,7 @@ func (w *World) scaleTimeouts(c grammar.Timeouts) error {
 		return refuse("the heartbeat timeout of %s would be %s, which is below its LeaderLeaseTimeout of %s. Raft cannot change that one while it runs: stop %s first",
 			n.name, cfg.HeartbeatTimeout, lease, n.name)
 	}
-	l.probe.Machine().AttrText(catalog.AttrTimeouts, fmt.Sprintf("x%v", c.Factor))
+	l.probe.Machine().AttrText(catalog.AttrTimeouts, catalog.Factor(c.Factor).String())
 	// A node that yields gets the timeouts later. Raft too only restarts its timer for a shorter one.
 	if l.yields.Load() && (w.reservedAgainst(n) || c.Factor >= cmp.Or(before, 1)) {
 		return nil

@@ -141,7 +141,7 @@ func (b *Board) Holding(match func(What) bool) *Op {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, o := range b.inOrder() {
-		if (match == nil || match(o.what)) && slices.ContainsFunc(o.reasons, func(r string) bool { return !isFreeze(r) }) {
+		if (match == nil || match(o.what)) && slices.ContainsFunc(o.reasons, func(r catalog.Hold) bool { return !isFreeze(r) }) {
 			return o
 		}
 	}
@@ -172,7 +172,7 @@ func (b *Board) Thaw(node string) {
 		return
 	}
 	delete(b.frozen, node)
-	b.release(func(reason string) bool { return reason == freezeOf(node) })
+	b.release(func(reason catalog.Hold) bool { return reason == freezeOf(node) })
 }
 
 func (b *Board) Frozen(node string) bool {
@@ -181,13 +181,13 @@ func (b *Board) Frozen(node string) bool {
 	return b.frozen[node]
 }
 
-func freezeOf(node string) string { return "freeze " + node }
+func freezeOf(node string) catalog.Hold { return catalog.Hold{Cause: catalog.HoldFreeze, Node: node} }
 
 // ReleaseAll releases everything except frozen nodes. It returns the number of operations.
 func (b *Board) ReleaseAll() (released int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	ours := func(by string) bool { return !isFreeze(by) }
+	ours := func(by catalog.Hold) bool { return !isFreeze(by) }
 	for _, o := range b.inOrder() {
 		if slices.ContainsFunc(o.reasons, ours) { // a freeze can still hold it
 			released++
@@ -205,13 +205,13 @@ func (b *Board) Abandon(node string) {
 	for _, o := range b.inOrder() {
 		if o.what.Class == Message && o.what.Node == node {
 			o.machine = nil
-			o.release(func(reason string) bool { return !isFreeze(reason) || reason == freezeOf(node) })
+			o.release(func(reason catalog.Hold) bool { return !isFreeze(reason) || reason == freezeOf(node) })
 		}
 	}
 }
 
 // release removes the matching reasons from all operations. b.mu is held.
-func (b *Board) release(match func(reason string) bool) {
+func (b *Board) release(match func(reason catalog.Hold) bool) {
 	for _, o := range b.inOrder() {
 		o.release(match)
 	}

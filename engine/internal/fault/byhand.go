@@ -3,7 +3,6 @@ package fault
 import (
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/engine/internal/vtime"
@@ -14,6 +13,7 @@ import (
 func (o *Op) Hold() error {
 	o.board.mu.Lock()
 	defer o.board.mu.Unlock()
+	byHand := catalog.Hold{Cause: catalog.HoldByHand}
 	if slices.Contains(o.reasons, byHand) {
 		return unfit("it is already held")
 	}
@@ -22,7 +22,7 @@ func (o *Op) Hold() error {
 }
 
 // hold adds a reason to hold the operation and shows it. b.mu is held.
-func (o *Op) hold(reason string) {
+func (o *Op) hold(reason catalog.Hold) {
 	held := o.isHeld()
 	o.addReason(reason)
 	if held {
@@ -38,7 +38,7 @@ func (o *Op) hold(reason string) {
 }
 
 // addReason adds a reason to hold the operation. b.mu is held.
-func (o *Op) addReason(reason string) {
+func (o *Op) addReason(reason catalog.Hold) {
 	o.reasons = append(o.reasons, reason)
 	o.wasHeld = true
 	if isOvertaking(reason) {
@@ -47,8 +47,8 @@ func (o *Op) addReason(reason string) {
 }
 
 // removeReasons removes the matching reasons. b.mu is held.
-func (o *Op) removeReasons(match func(string) bool) {
-	o.reasons = slices.DeleteFunc(o.reasons, func(reason string) bool {
+func (o *Op) removeReasons(match func(catalog.Hold) bool) {
+	o.reasons = slices.DeleteFunc(o.reasons, func(reason catalog.Hold) bool {
 		if !match(reason) {
 			return false
 		}
@@ -66,7 +66,7 @@ func (o *Op) Release() error {
 	if !o.isHeld() {
 		return ErrNotHeld
 	}
-	o.release(func(string) bool { return true })
+	o.release(func(catalog.Hold) bool { return true })
 	return nil
 }
 
@@ -82,12 +82,12 @@ func (o *Op) Reorder() error {
 	}
 	o.limit = time.Now().Add(o.board.opt.Patience)
 	o.show(catalog.Fault{Verb: catalog.FaultReordered})
-	o.hold(overtaking)
+	o.hold(catalog.Hold{Cause: catalog.HoldOvertaking})
 	return nil
 }
 
 // release removes the matching reasons. An operation without reasons continues. b.mu is held.
-func (o *Op) release(match func(string) bool) {
+func (o *Op) release(match func(catalog.Hold) bool) {
 	before := len(o.reasons)
 	o.removeReasons(match)
 	switch {
@@ -107,7 +107,7 @@ func (o *Op) release(match func(string) bool) {
 // endHold ends the hold of an operation that will not continue. b.mu is held.
 func (o *Op) endHold() {
 	if o.isHeld() {
-		o.removeReasons(func(string) bool { return true })
+		o.removeReasons(func(catalog.Hold) bool { return true })
 		o.set(catalog.AttrHeld, 0)
 	}
 }
@@ -115,7 +115,7 @@ func (o *Op) endHold() {
 // showReasons shows what holds the operation. b.mu is held.
 func (o *Op) showReasons() {
 	if o.machine != nil {
-		o.machine.AttrText(catalog.AttrHeldBy, strings.Join(o.reasons, ", "))
+		o.machine.AttrText(catalog.AttrHeldBy, o.reasons.String())
 	}
 }
 

@@ -3,7 +3,6 @@ package fault
 import (
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/engine/internal/vtime"
@@ -28,14 +27,8 @@ const (
 	Ended                      // the node's life is over, or the board is closed
 )
 
-// Reasons to hold an operation, besides rules and freezes.
-const (
-	byHand     = "hand"
-	overtaking = "overtaking"
-)
-
-func isFreeze(reason string) bool     { return strings.HasPrefix(reason, "freeze ") }
-func isOvertaking(reason string) bool { return strings.HasPrefix(reason, overtaking) }
+func isFreeze(h catalog.Hold) bool     { return h.Cause == catalog.HoldFreeze }
+func isOvertaking(h catalog.Hold) bool { return h.Cause == catalog.HoldOvertaking }
 
 // unfit is an ErrUnfit with a reason.
 type unfit string
@@ -58,7 +51,7 @@ type Op struct {
 	wasHeld bool       // it has been held at some time
 	rng     *rand.Rand // for the durations in a user's commands
 
-	reasons []string      // why it is held; empty if it is not
+	reasons catalog.Holds // why it is held; empty if it is not
 	waiting bool          // Wait was called
 	now     bool          // the outcome takes effect before the operation's time has passed
 	due     time.Time     // when its time has passed, if it waits and is not held
@@ -275,7 +268,7 @@ func (o *Op) End() {
 	if o.what.Class == Message { // it was lost while it was held; other operations stay held until the node's life ends
 		o.endHold()
 	}
-	o.removeReasons(func(string) bool { return true })
+	o.removeReasons(func(catalog.Hold) bool { return true })
 	if o.ended != nil {
 		close(o.ended)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
+	"raftscope/sm/catalog"
 )
 
 // Rule injects a fault into operations that begin while the rule exists.
@@ -32,12 +33,10 @@ type rule struct {
 	draws   map[string]*rand.Rand // by lane
 }
 
-func (r *rule) name() string { return fmt.Sprintf("rule %d", r.n) }
+func (r *rule) name() string { return catalog.Hold{Cause: catalog.HoldByRule, Rule: r.n}.String() }
 
 // holds reports whether a reason to hold comes from this rule.
-func (r *rule) holds(reason string) bool {
-	return reason == r.name() || reason == overtaking+" by "+r.name()
-}
+func (r *rule) holds(reason catalog.Hold) bool { return reason.Rule == r.n }
 
 func (r *rule) state() grammar.RuleState {
 	return grammar.RuleState{N: r.n, Text: r.Text, Fired: r.fired, Spent: r.spent()}

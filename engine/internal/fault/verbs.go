@@ -31,7 +31,7 @@ func (o *Op) apply(r *rule) {
 	seed := o.board.opt.Seed
 	switch r.Verb {
 	case grammar.Hold:
-		o.addReason(r.name())
+		o.addReason(catalog.Hold{Cause: catalog.HoldByRule, Rule: r.n})
 		o.show(catalog.Fault{Verb: catalog.FaultHeld, By: r.name()})
 	case grammar.Fail:
 		o.outcome, o.err, o.how = Failed, r.Err, r.How.of(o.what.Entries)
@@ -50,7 +50,7 @@ func (o *Op) apply(r *rule) {
 		o.copies = append(o.copies, r.by(o.what, seed))
 		o.show(catalog.Fault{Verb: catalog.FaultDuplicated, By: r.name()})
 	case grammar.Reorder:
-		o.addReason(overtaking + " by " + r.name())
+		o.addReason(catalog.Hold{Cause: catalog.HoldOvertaking, Rule: r.n})
 		o.show(catalog.Fault{Verb: catalog.FaultReordered, By: r.name()})
 	}
 }

@@ -229,15 +229,15 @@ func (n *Network) copy(d direction, m message, after time.Duration) {
 // is over, or ends meanwhile, the node's system answers that the connection is gone.
 func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 	if now := n.at(d.to); e != nil && now != nil && now != e { // a pipeline outlives the node it leads to
-		return reply{err: fmt.Errorf("%w: %s has restarted", ErrReset, d.to), broken: true}
+		return reply{err: Disconnect{Cause: catalog.PeerRestarted, Peer: d.to}, broken: true}
 	}
 	if !m.route.leadsTo(e) {
-		return reply{err: fmt.Errorf("%w: %s%s", ErrRefused, catalog.NobodyAt, m.route.address), broken: true}
+		return reply{err: Disconnect{Cause: catalog.PeerUnknown, Peer: m.route.address}, broken: true}
 	}
 	if e == nil || isClosed(e.dead) {
-		return reply{err: fmt.Errorf("%w: %s is down", ErrRefused, d.to), broken: true}
+		return reply{err: Disconnect{Cause: catalog.PeerDown, Peer: d.to}, broken: true}
 	}
-	reset := reply{err: fmt.Errorf("%w: %s went down", ErrReset, d.to), broken: true}
+	reset := reply{err: Disconnect{Cause: catalog.PeerWentDown, Peer: d.to}, broken: true}
 	if !m.copied {
 		m.call.Delivered()
 		n.opt.Faults.Overtook(m.op)

@@ -11,20 +11,22 @@ import (
 
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/probe"
+	"raftscope/sm/catalog"
 )
 
 // Errors of calls.
 var (
 	// ErrTimeout: no response came in time.
 	ErrTimeout = errors.New("rpc timeout")
-	// ErrRefused: nothing listens at the address.
-	ErrRefused = errors.New("connection refused")
-	// ErrReset: the other node went down while it had the request.
-	ErrReset = errors.New("connection reset")
 	// ErrClosed: an earlier request on the same pipeline got no response, which closed its
 	// connection.
-	ErrClosed = errors.New("connection closed")
+	ErrClosed = errors.New(string(catalog.FailConnectionClosed))
 )
+
+// Disconnect is the error of a call that nobody takes, or whose receiver goes down.
+type Disconnect catalog.Disconnect
+
+func (d Disconnect) Error() string { return catalog.Disconnect(d).String() }
 
 // Endpoint is one life of one node on the network. It implements raft.Transport,
 // raft.WithPreVote and raft.WithClose.

@@ -131,7 +131,7 @@ func (l *life) answerWrite(w *write, err error) {
 
 // tell ends the machine of a client's call with its answer.
 func tell(m *sm.Machine, err error, stored string, done, failed sm.State) {
-	told := "ok"
+	told := catalog.ToldOK
 	if err != nil {
 		told = err.Error()
 	}

@@ -139,7 +139,7 @@ func (l *life) endBackup(err error) {
 		l.backup = nil
 		stored := b.call.Answered()
 		if err == nil {
-			stored = "yes"
+			stored = catalog.StoredYes
 		}
 		tell(b.machine, err, stored, catalog.UserRestoreDone, catalog.UserRestoreFailed)
 	}

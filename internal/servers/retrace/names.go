@@ -2,7 +2,6 @@ package retrace
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
@@ -58,14 +57,11 @@ func (l *life) line(c calls.Line) {
 	var args []any
 	for _, a := range c.Args {
 		var value any = a.Value
-		index, err := strconv.ParseUint(a.Value, 10, 64)
 		switch {
 		case a.Server:
 			value = raft.ServerID(l.run.name(calls.ServerID(a.Value)))
 		case a.Key == "error":
 			value = errorOf(a.Value)
-		case a.Key == "index" && err == nil:
-			value = index
 		}
 		args = append(args, a.Key, value)
 	}

@@ -94,7 +94,7 @@ func (b *builder) step(s *server, st *step) {
 func (b *builder) line(s *server, st *step) machine {
 	b.advance(b.since(st.At))
 	s.source = b.files[st.Line.File] + ":" + strconv.Itoa(st.Line.Number)
-	m := b.born(catalog.LoggedLine, s.Name, b.weight(s, st.Event), s.source, s.Name+" "+sentence(st.Event))
+	m := b.born(catalog.LoggedLine, s.Name, b.weight(s, st.Event), s.source, catalog.Line{Server: s.Name, Sentence: sentence(st.Event)}.String())
 	b.add(sm.Event{Type: sm.Log, Node: s.Name, Key: st.Line.Level, Text: st.Line.Text})
 	if st.Count > 1 {
 		b.number(m, catalog.AttrRepeats, int64(st.Count))

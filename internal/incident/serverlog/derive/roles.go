@@ -117,7 +117,7 @@ func (b *builder) lose(s *server, at time.Time, why string) {
 
 // unknown makes a server's role unknown, and says after which line.
 func (b *builder) unknown(s *server, why string) {
-	gap := b.born(catalog.LoggedLine, s.Name, catalog.LineGap, s.source, s.Name+" "+why)
+	gap := b.born(catalog.LoggedLine, s.Name, catalog.LineGap, s.source, catalog.Line{Server: s.Name, Sentence: why}.String())
 	b.followElection(s, &serverlog.Event{}, catalog.ServerUnknown, gap)
 	b.become(s, catalog.ServerUnknown, 0)
 }
