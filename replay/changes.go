@@ -127,14 +127,14 @@ func (v View) vote(node string) (value string, event int) {
 	event = -1
 	for _, m := range slices.Backward(v.on(catalog.Meta.Name(), node)) {
 		write := MachineView{m, v.n}
-		if who, ok := strings.CutPrefix(m.Label(), "vote for "); ok && event < 0 && (write.StateName() == catalog.Done || write.DoneAnyway()) {
+		if label := catalog.ParseLabel(m.Label()); label.Form == catalog.LabelVoteFor && event < 0 && (write.StateName() == catalog.Done || write.DoneAnyway()) {
 			c, _ := write.LastChange()
-			if value, event = who, c.Event; write.Abandoned() {
+			if value, event = label.Text, c.Event; write.Abandoned() {
 				events := write.events()
 				event = int(events[len(events)-1])
 			}
-		} else if term, ok := strings.CutPrefix(m.Label(), "vote in term "); ok && event >= 0 {
-			return value + " in term " + term, event
+		} else if label.Form == catalog.LabelVoteTerm && event >= 0 {
+			return value + " in term " + strconv.FormatUint(label.Term, 10), event
 		}
 	}
 	return value, event

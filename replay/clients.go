@@ -76,7 +76,7 @@ func (v View) tally(m MachineView, byClient map[int]*ClientTally) {
 	switch o := v.outcome(m); {
 	case again || !o.Answered:
 		c.Open++
-	case o.Told == "ok":
+	case o.Told == catalog.ToldOK:
 		c.OK++
 	default:
 		c.Errors++
@@ -103,7 +103,7 @@ func (v View) Doubtful() (twice, untold [][]*Machine) {
 		switch {
 		case len(applied) > 1:
 			twice = append(twice, applied)
-		case len(applied) == 1 && told != "" && told != "ok":
+		case len(applied) == 1 && told != "" && told != catalog.ToldOK:
 			untold = append(untold, applied)
 		}
 	}

@@ -29,11 +29,11 @@ func dqliteOutcome(exec MachineView) Outcome {
 	switch {
 	case !o.Answered:
 	case !failed:
-		o.Told = "ok"
+		o.Told = catalog.ToldOK
 	default:
-		o.Told = "an error"
+		o.Told = catalog.ToldError
 		if o.Fate == FateUndecided {
-			o.Stored = "unknown"
+			o.Stored = catalog.StoredUnknown
 		}
 	}
 	return o

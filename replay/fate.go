@@ -2,7 +2,6 @@ package replay
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/sm/catalog"
 )
@@ -272,7 +271,7 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 		return false
 	}
 	if len(r) > 0 && (c == nil || r[0].born > c.newest.born) {
-		from := v.t.roster.Load().find(strings.TrimPrefix(r[0].label, sentBy))
+		from := v.t.roster.Load().find(catalog.ParseLabel(r[0].label).Text)
 		if from == nil || installs == 0 {
 			return false
 		}
@@ -298,9 +297,6 @@ func (l lifeView) hasRead() bool {
 	return forged
 }
 
-// sentBy starts the label of a restore whose snapshot came from a leader.
-const sentBy = "from "
-
 // installed returns the newest snapshots from leaders that cover an index, newest first. They are
 // those of one node, or of all if n is nil.
 func (v View) installed(n *node, index uint64) (all []MachineView) {
@@ -311,7 +307,7 @@ func (v View) installed(n *node, index uint64) (all []MachineView) {
 	machines := born(k.machines.all(), v.n)
 	for i := len(machines) - 1; i >= 0 && len(all) < installsMax && len(machines)-i < installsBack; i-- {
 		r := MachineView{machines[i], v.n}
-		if (n == nil || r.life.node == n) && r.key != nil && r.key.Index >= index && strings.HasPrefix(r.label, sentBy) && r.StateName() == catalog.Done {
+		if (n == nil || r.life.node == n) && r.key != nil && r.key.Index >= index && catalog.ParseLabel(r.label).Form == catalog.LabelSentBy && r.StateName() == catalog.Done {
 			all = append(all, r)
 		}
 	}

@@ -195,7 +195,7 @@ func (m MachineView) CrashedAt() bool {
 		return false
 	}
 	node, ok := lifeView{m.life, m.n}.machine()
-	return ok && strings.HasPrefix(node.Text(catalog.AttrReason), catalog.CrashAt)
+	return ok && catalog.ParseCrash(node.Text(catalog.AttrReason)).Cause == catalog.CrashInjected
 }
 
 // DoneAnyway reports whether a disk operation was done completely, although it returned an error or its node crashed.

@@ -106,7 +106,7 @@ func (v View) told(m MachineView) cond.Answer {
 	switch {
 	case !o.Answered:
 		return cond.ToldNothing
-	case o.Told == "ok", o.Told == "" && !m.group.kind.Is(m.State(), sm.Failure):
+	case o.Told == catalog.ToldOK, o.Told == "" && !m.group.kind.Is(m.State(), sm.Failure):
 		return cond.ToldOK
 	}
 	return cond.ToldError

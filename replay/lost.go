@@ -1,8 +1,6 @@
 package replay
 
 import (
-	"strings"
-
 	"raftscope/sm/catalog"
 )
 
@@ -38,11 +36,11 @@ func (m MachineView) lostAlone() (why string, lost bool) {
 	if fault := m.Fault(); fault.Over() {
 		return fault.String(), true
 	}
-	from := m.Node()
-	to, ok := strings.CutPrefix(m.subject, from+">")
-	if !ok {
+	route, ok := catalog.ParseRoute(m.subject)
+	if !ok || route.From != m.Node() {
 		return "", false
 	}
+	from, to := route.From, route.To
 	if state == catalog.Answered {
 		from, to = to, from
 	}

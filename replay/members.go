@@ -43,29 +43,22 @@ func (m *Members) Of(node string) string {
 // nonvoter".
 func (m *Members) String() string {
 	if m.Index == 0 {
-		return noMembers
+		return catalog.Config{}.String()
 	}
-	s := strconv.FormatUint(m.Index, 10) + ": " + strings.Join(m.Voters, " ")
+	s := strings.Join(m.Voters, " ")
 	for _, other := range m.Others {
 		s += ", " + other + " " + Nonvoter
 	}
-	return s
+	return catalog.Config{Index: m.Index, Members: s}.String()
 }
-
-// noMembers is the text of an empty configuration.
-const noMembers = "none"
 
 // parseMembers parses the result of String. It returns nil if the text is invalid.
 func parseMembers(text string) *Members {
-	if text == noMembers {
-		return &Members{}
-	}
-	index, rest, ok := strings.Cut(text, ": ")
-	n, err := strconv.ParseUint(index, 10, 64)
-	if !ok || err != nil || n == 0 {
+	c, ok := catalog.ParseConfig(text)
+	if !ok || c.Index == 0 && c.Members != "" {
 		return nil
 	}
-	m := &Members{Index: n}
+	m, rest := &Members{Index: c.Index}, c.Members
 	for first := true; rest != ""; first = false {
 		var names []string
 		if names, rest, ok = memberNames(rest); !ok || len(m.Voters)+len(m.Others)+len(names) > NodesMax {

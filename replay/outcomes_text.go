@@ -41,7 +41,7 @@ func (v View) OutcomesText(w io.Writer) error {
 		occurs[o.Fate] = true
 		told, entry := "nothing yet", ""
 		switch {
-		case o.Told == "ok" && m.model() == catalog.Read:
+		case o.Told == catalog.ToldOK && m.model() == catalog.Read:
 			told = "ok: " + human.Clip(o.Result, aboutMax)
 		case o.Told != "":
 			told = human.Clip(o.Told, reasonMax)

@@ -106,10 +106,7 @@ func (v View) timeoutFactors() (fast, slow float64) {
 		if !ok || !m.Open() {
 			continue
 		}
-		factor, err := strconv.ParseFloat(strings.TrimPrefix(m.Text(catalog.AttrTimeouts), "x"), 64)
-		if err != nil || !(factor > 0) {
-			factor = 1
-		}
+		factor := float64(catalog.ParseFactor(m.Text(catalog.AttrTimeouts)))
 		fast, slow = min(fast, factor), max(slow, factor)
 	}
 	if slow == 0 {

@@ -2,8 +2,6 @@ package replay
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -178,22 +176,11 @@ func (m MachineView) next(q request, p Progress) (next uint64, ok bool) {
 	case q.pipelined && state != catalog.Done: // the pipeline ended, and raft repeats the request
 		return p.Next, false
 	case state == catalog.Rejected:
-		if last, ok := endsAt(m.Text(catalog.AttrReason)); ok {
-			return max(min(q.prev, last+1), 1), true
+		if r := catalog.ParseRefusal(m.Text(catalog.AttrReason)); r.Cause == catalog.RefuseLog {
+			return max(min(q.prev, r.Last+1), 1), true
 		}
 	}
 	return q.prev + 1, true
-}
-
-// endsAt parses the last index of the peer's log from the reason of a rejection.
-func endsAt(reason string) (index uint64, ok bool) {
-	rest, ok := strings.CutPrefix(reason, "its log ends at ")
-	if !ok {
-		return 0, false
-	}
-	number, _, _ := strings.Cut(rest, " ")
-	index, err := strconv.ParseUint(number, 10, 63)
-	return index, err == nil
 }
 
 // firstNext returns the first index that a leader sends to a peer, and the event since when

@@ -61,5 +61,5 @@ func (m MachineView) client() int {
 // IsCounted reports whether transcripts count the call instead of printing it. They do so for
 // background clients, unless the call failed with an unknown outcome.
 func (m MachineView) IsCounted(state string) bool {
-	return m.client() > 0 && (state != catalog.Failed || m.Text(catalog.AttrStored) == "never")
+	return m.client() > 0 && (state != catalog.Failed || m.Text(catalog.AttrStored) == catalog.StoredNever)
 }

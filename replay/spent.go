@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/human"
 	"raftscope/replay/cond"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // spentOn says which part of a write's time each phase belongs to.
@@ -56,7 +57,7 @@ func (v View) sawSpent(m MachineView, part string) string {
 	if node != "" {
 		where = "on " + node + "'s disk"
 	}
-	if node != "" && part == cond.FollowerDisk && v.outcome(m).Told == "ok" {
+	if node != "" && part == cond.FollowerDisk && v.outcome(m).Told == catalog.ToldOK {
 		where += ". It did not wait for a slower follower, because " + node + "'s answer completed the majority"
 	}
 	return fmt.Sprintf("%s has spent %s %s", m.Name(), human.Exact(took), where)

@@ -172,7 +172,7 @@ func (m MachineView) fateRemark() string {
 		return ""
 	}
 	switch o := (View{t: m.t(), n: m.n}).outcome(m); {
-	case !o.Answered || o.Told == "ok" || o.Entry == nil:
+	case !o.Answered || o.Told == catalog.ToldOK || o.Entry == nil:
 		return ""
 	case o.Fate == FateUndecided:
 		return "(its entry may still be committed)"

@@ -2,7 +2,6 @@ package replay
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -182,8 +181,7 @@ func (m *Machine) Command() string {
 
 // OnlySize reports whether a real server recorded nothing but the size of a write or an entry. Then its label is like "64 B".
 func (m *Machine) OnlySize() bool {
-	size, ok := strings.CutSuffix(m.label, " B")
-	return ok && strings.Trim(size, "0123456789") == "" && m.group.kind.t.Joined()
+	return m.group.kind.t.Joined() && catalog.ParseLabel(m.label).Form == catalog.LabelSize
 }
 
 // followsUnrecorded reports whether a running server learns of a leader that has no file. No other event shows that election.

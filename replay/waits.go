@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"strings"
 	"time"
 
 	"raftscope/sm"
@@ -34,7 +33,7 @@ func (v View) Waits(peer string) (w Wait, ok bool) {
 // Paused is like Waits, but also reports a backoff that is short, or whose end is not known.
 func (v View) Paused(peer string) (w Wait, ok bool) {
 	for _, m := range v.openOf(catalog.Replication) {
-		leader, to, _ := strings.Cut(m.Subject(), ">")
+		leader, to, _ := m.Ends()
 		if to != peer || !v.Node(leader).Up {
 			continue
 		}
@@ -69,7 +68,7 @@ func (w Wait) Short(now sm.Time) string {
 // then, requests to the node have to wait.
 func (v View) Restoring(node string) MachineView {
 	m := v.Newest(catalog.Restore, node)
-	if n := v.Node(node); !m.Known() || !m.Open() || !n.Up || m.Life() != n.Life || m.Text(catalog.AttrWhy) != "start" {
+	if n := v.Node(node); !m.Known() || !m.Open() || !n.Up || m.Life() != n.Life || m.Text(catalog.AttrWhy) != catalog.WhyStart {
 		return MachineView{}
 	}
 	return m

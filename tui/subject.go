@@ -1,8 +1,6 @@
 package tui
 
 import (
-	"strings"
-
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -80,7 +78,8 @@ func failedStart(t *replay.Timeline, events int) sm.ID {
 }
 
 func isNoStart(reason string) bool {
-	return strings.HasPrefix(reason, catalog.NoStart) || strings.HasPrefix(reason, catalog.WouldPanic+catalog.StartFrom)
+	cause := catalog.ParseCrash(reason).Cause
+	return cause == catalog.CrashNoStart || cause == catalog.PanicAtStart
 }
 
 // await makes what a command has caused the subject, once it has begun. It reports whether it has. A cluster on the wall

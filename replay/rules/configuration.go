@@ -1,22 +1,17 @@
 package rules
 
 import (
-	"strconv"
-	"strings"
-
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
-
-// configurationLabel starts the label of a configuration entry. Its members follow.
-const configurationLabel = "configuration "
 
 // usesConfig handles a new configuration of a node: "4: n2 n3" comes from entry 4. The check
 // waits until the instant is over, because the node may still be writing the entry or reading
 // its log.
 func (n *node) usesConfig(w *Watcher, text string, seq uint64) {
-	index, members, _ := strings.Cut(text, ": ")
-	n.config, n.configSeq = configurationLabel+members, seq
-	n.configIndex, _ = strconv.ParseUint(index, 10, 64) // 0 for "none"
+	c, _ := catalog.ParseConfig(text)
+	n.config = catalog.Label{Form: catalog.LabelConfiguration, Text: c.Members}.String()
+	n.configIndex, n.configSeq = c.Index, seq
 	n.queueConfig(w)
 }
 

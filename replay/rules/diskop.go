@@ -78,7 +78,7 @@ func (s *diskOp) attribute(w *Watcher, e *sm.Event) {
 	case catalog.AttrTerm:
 		s.term = uint64(e.Num)
 	case catalog.AttrWhy:
-		s.install = e.Text == "install"
+		s.install = e.Text == catalog.WhyInstall
 	case catalog.AttrHash:
 		s.hash = e.Text
 	}

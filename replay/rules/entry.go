@@ -3,7 +3,6 @@ package rules
 import (
 	"fmt"
 	"strconv"
-	"strings"
 
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -47,7 +46,7 @@ func (w *Watcher) bornEntry(e *sm.Event, at state) {
 		return
 	}
 	x := &entry{node: n, index: p.Index, term: p.Term, label: e.Text, born: e.Seq, id: e.Machine, life: e.Life, state: at}
-	x.cut = strings.HasSuffix(e.Text, " bytes]")
+	_, x.cut = catalog.ParseClipped(e.Text)
 	w.machines[e.Machine] = x
 	if at == stateStored {
 		if n.loading {
@@ -71,7 +70,7 @@ func hashed(key, value string) uint64 {
 func (x *entry) attribute(w *Watcher, e *sm.Event) {
 	switch e.Key {
 	case catalog.AttrType:
-		x.config = e.Text == "configuration"
+		x.config = e.Text == catalog.TypeConfiguration
 	case catalog.AttrBytes:
 		x.size = e.Num
 	case catalog.AttrAgain:

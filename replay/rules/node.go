@@ -1,9 +1,6 @@
 package rules
 
 import (
-	"strconv"
-	"strings"
-
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -188,15 +185,9 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 // crashed checks the reason of a crash. raft panics if it needs an entry that its store does not
 // have.
 func (n *node) crashed(w *Watcher, e *sm.Event) {
-	rest, ok := strings.CutPrefix(e.Text, catalog.WouldPanic)
-	if !ok || !strings.HasSuffix(rest, ": log not found") {
+	crash := catalog.ParseCrash(e.Text)
+	if crash.Index == 0 || !crash.LacksEntry() || crash.Index > n.maxIndex || !n.complete {
 		return
 	}
-	_, rest, ok = strings.Cut(rest, "entry ")
-	number, _, _ := strings.Cut(rest, ":")
-	index, err := strconv.ParseUint(number, 10, 64)
-	if !ok || err != nil || index > n.maxIndex || !n.complete {
-		return
-	}
-	w.found(DurableLog, "%s needs entry %d, which it had stored, and its log no longer has it", n.name, index).event(e.Seq, n).machine(e.Machine).report()
+	w.found(DurableLog, "%s needs entry %d, which it had stored, and its log no longer has it", n.name, crash.Index).event(e.Seq, n).machine(e.Machine).report()
 }

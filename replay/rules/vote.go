@@ -1,9 +1,6 @@
 package rules
 
 import (
-	"strconv"
-	"strings"
-
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -30,11 +27,9 @@ func (b *voteRequest) machineKind() *sm.Kind { return catalog.Vote }
 
 // bornVote adds a request that arrived. Pre-votes do not count.
 func (w *Watcher) bornVote(e *sm.Event) {
-	who, ok := strings.CutSuffix(e.Key, ">"+e.Node)
-	number, isVote := strings.CutPrefix(e.Text, "term ")
-	term, err := strconv.ParseUint(number, 10, 64)
-	if ok && isVote && err == nil {
-		w.machines[e.Machine] = &voteRequest{w.nodeOf(e.Node), who, term}
+	route, ok := catalog.ParseRoute(e.Key)
+	if label := catalog.ParseLabel(e.Text); ok && route.To == e.Node && label.Form == catalog.LabelTerm {
+		w.machines[e.Machine] = &voteRequest{w.nodeOf(e.Node), route.From, label.Term}
 	}
 }
 
@@ -60,16 +55,11 @@ type voteWrite struct {
 func (s *voteWrite) machineKind() *sm.Kind { return catalog.Meta }
 
 func (w *Watcher) bornMeta(e *sm.Event) {
-	switch e.Key {
-	case "LastVoteTerm":
-		number, _ := strings.CutPrefix(e.Text, "vote in term ")
-		if term, err := strconv.ParseUint(number, 10, 64); err == nil {
-			w.machines[e.Machine] = &voteWrite{n: w.nodeOf(e.Node), term: term}
-		}
-	case "LastVoteCand":
-		if who, ok := strings.CutPrefix(e.Text, "vote for "); ok && who != "" {
-			w.machines[e.Machine] = &voteWrite{n: w.nodeOf(e.Node), who: who}
-		}
+	switch label := catalog.ParseLabel(e.Text); {
+	case label.Form == catalog.LabelVoteTerm:
+		w.machines[e.Machine] = &voteWrite{n: w.nodeOf(e.Node), term: label.Term}
+	case label.Form == catalog.LabelVoteFor && label.Text != "":
+		w.machines[e.Machine] = &voteWrite{n: w.nodeOf(e.Node), who: label.Text}
 	}
 }
 

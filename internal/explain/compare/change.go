@@ -1,8 +1,6 @@
 package compare
 
 import (
-	"strings"
-
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -31,9 +29,8 @@ func Contents(e *replay.Machine) string {
 	if e.OnlySize() { // next to the term, it would read like one number
 		return ""
 	}
-	text := narrate.Contents(e)
-	if strings.HasPrefix(text, "configuration") {
+	if e.Label() == catalog.TypeConfiguration || catalog.ParseLabel(e.Label()).Form == catalog.LabelConfiguration {
 		return "config"
 	}
-	return text
+	return narrate.Contents(e)
 }

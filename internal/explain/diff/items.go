@@ -17,12 +17,6 @@ const (
 	typeLeader = "leader"
 )
 
-// The labels of raft's own entries.
-const (
-	labelNoOp    = "no-op"
-	labelBarrier = "barrier"
-)
-
 // Item is a client's call, an entry or a leader in one of the runs.
 type Item struct {
 	Type    string  `json:"type"`            // write, read, entry or leader
@@ -64,7 +58,7 @@ func itemsOf(v replay.View) items {
 			if !ok || seen[id] {
 				continue
 			}
-			if seen[id] = true; m.Label() == labelBarrier {
+			if seen[id] = true; m.Label() == catalog.TypeBarrier {
 				all.barriers++
 			} else {
 				all.entries = append(all.entries, Item{Type: typeEntry, Label: m.Label(), At: m.Born(), Fate: v.Fate(m), Term: term, Index: index, Machine: m.Name()})

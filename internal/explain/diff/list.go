@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/human"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 const (
@@ -137,12 +138,12 @@ func answer(it, other *Item) string {
 		when = "after " + human.Duration(it.Took)
 	}
 	switch {
-	case it.Told == "ok":
+	case it.Told == catalog.ToldOK:
 		text = "ok " + when
-		if it.Result != "" && (it.Type == typeRead || other != nil && other.Told == "ok" && !sameText(it.Result, other.Result)) {
+		if it.Result != "" && (it.Type == typeRead || other != nil && other.Told == catalog.ToldOK && !sameText(it.Result, other.Result)) {
 			more = "\nreturned " + short(it.Result)
 		}
-	case it.Told == "an error": // a trace does not say which
+	case it.Told == catalog.ToldError:
 		text = "error " + when
 	case it.Told != "":
 		text, more = "error "+when, "\n"+short(it.Node)+": "+short(it.Told)

@@ -3,6 +3,8 @@ package diff
 import (
 	"slices"
 	"time"
+
+	"raftscope/sm/catalog"
 )
 
 // pair is an item in both runs. One of the two is nil if that run does not have it.
@@ -87,7 +89,7 @@ func (k keyring) keys(all []Item) []int {
 	for i, it := range all {
 		begin, length := uncut(it.Label)
 		t := topic{typ: it.Type, begin: begin[:min(k.kept, len(begin))], length: length}
-		if it.Type == typeLeader || it.Label == labelNoOp {
+		if it.Type == typeLeader || it.Label == catalog.TypeNoOp {
 			t.term = it.Term
 		}
 		if keys[i] = k.numbers[t]; keys[i] == 0 {

@@ -2,27 +2,18 @@ package diff
 
 import (
 	"math"
-	"strconv"
 	"strings"
+
+	"raftscope/sm/catalog"
 )
 
 // whole is how many bytes of each text a recording keeps if it has all of its payload.
 const whole = math.MaxInt
 
-// uncut returns the beginning of a text and its full length. A recording can have "set p...[16
-// bytes]" or "[16 bytes]" in place of a text, see recorder.Payload.
+// uncut returns the beginning of a text and its full length. See recorder.Payload.
 func uncut(text string) (begin string, length int) {
-	rest, ok := strings.CutSuffix(text, " bytes]")
-	if !ok {
-		return text, len(text)
-	}
-	if i := strings.LastIndexByte(rest, '['); i >= 0 {
-		begin, dots := strings.CutSuffix(rest[:i], "...")
-		if n, err := strconv.Atoi(rest[i+1:]); err == nil && n > len(begin) && (dots || i == 0) {
-			return begin, n
-		}
-	}
-	return text, len(text)
+	c, _ := catalog.ParseClipped(text)
+	return c.Kept, c.Bytes
 }
 
 // sameText reports whether two texts are equal, as far as the recordings have kept them.

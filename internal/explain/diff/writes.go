@@ -44,7 +44,7 @@ func resultOf(o replay.Outcome) string {
 		return ""
 	case o.IsGone(): // even if the client was told ok
 		return "lost"
-	case o.Told == "ok":
+	case o.Told == catalog.ToldOK:
 		return "ok"
 	case !o.Answered:
 		return "pending"

@@ -2,7 +2,6 @@ package finding
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -109,7 +108,7 @@ func (s *scene) remembers(n replay.NodeState, truncated uint64) bool {
 		return n.RaftLast == truncated
 	}
 	return s.storedDespiteError(s.Entry(n.Name, n.LastTerm, n.Last)) && slices.ContainsFunc(s.refusals(), func(m replay.MachineView) bool {
-		return m.Number(catalog.AttrPrevIndex) == truncated && strings.HasPrefix(m.Text(catalog.AttrReason), termDiffers)
+		return m.Number(catalog.AttrPrevIndex) == truncated && rejection(m).Cause == catalog.RejectPrevDiffers
 	})
 }
 

@@ -24,7 +24,7 @@ func (s *scene) wentBack() bool {
 		return false
 	}
 	restore := newestDone(s.View, catalog.Restore, node)
-	if !restore.Known() || restore.Text(catalog.AttrWhy) != whyInstall || restore.Life() != s.Node(node).Life {
+	if !restore.Known() || restore.Text(catalog.AttrWhy) != catalog.WhyInstall || restore.Life() != s.Node(node).Life {
 		return false
 	}
 	index, newest := restore.Number(catalog.AttrIndex), uint64(0)

@@ -59,8 +59,8 @@ func snapshotOf(v replay.View, restore replay.MachineView) replay.MachineView {
 	same := func(m replay.MachineView, key string) bool { return m.Number(key) == restore.Number(key) }
 	for m := range newestFirst(v, catalog.Snapshot, "") {
 		switch why := m.Text(catalog.AttrWhy); {
-		case why == whyInstall || !same(m, catalog.AttrIndex):
-		case why == whyBackup && same(m, catalog.AttrTerm): // no state machine wrote it, so it has no hash
+		case why == catalog.WhyInstall || !same(m, catalog.AttrIndex):
+		case why == catalog.WhyBackup && same(m, catalog.AttrTerm): // no state machine wrote it, so it has no hash
 			return m
 		case m.Text(catalog.AttrHash) == restore.Text(catalog.AttrHash):
 			return m

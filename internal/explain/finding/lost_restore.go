@@ -62,7 +62,7 @@ func (s *scene) endsWithBackup() bool {
 	}
 	n := s.Node(s.culprit())
 	for m := range newestFirst(s.View, catalog.Snapshot, n.Name) {
-		if m.Life() == n.Life && m.Text(catalog.AttrWhy) == whyBackup {
+		if m.Life() == n.Life && m.Text(catalog.AttrWhy) == catalog.WhyBackup {
 			return m.Number(catalog.AttrIndex) == n.RaftLast && n.Snapshot < n.RaftLast && !slices.Contains(backups(s.View, n.Name), m.Machine)
 		}
 	}
@@ -77,7 +77,7 @@ func isLost(own, others []*replay.Machine) bool {
 // backups returns the snapshots of the backups in the past of a node's data, newest first.
 func backups(v replay.View, node string) (all []*replay.Machine) {
 	for from := range lineage(v, node) {
-		if from.snapshot.Known() && from.snapshot.Text(catalog.AttrWhy) == whyBackup {
+		if from.snapshot.Known() && from.snapshot.Text(catalog.AttrWhy) == catalog.WhyBackup {
 			all = append(all, from.snapshot.Machine)
 		}
 	}

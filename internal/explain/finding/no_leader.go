@@ -58,8 +58,8 @@ func (s *scene) isUnknownToVoter(candidate string) bool {
 	willing := slices.DeleteFunc(slices.Clone(supporters), func(voter string) bool {
 		for vote := range newestFirst(s.View, catalog.Vote, voter) {
 			if from, _, _ := vote.Ends(); from == candidate && !vote.Open() {
-				reason := vote.Text(catalog.AttrReason)
-				return reason == "node is not in configuration" || reason == "node is not a voter"
+				cause := rejection(vote).Cause
+				return cause == catalog.RejectNotMember || cause == catalog.RejectNotVoter
 			}
 		}
 		return false

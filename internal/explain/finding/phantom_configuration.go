@@ -2,7 +2,6 @@ package finding
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -57,10 +56,11 @@ func usesPhantom(v replay.View, node string) bool {
 	if node == "" || newest == nil {
 		return false
 	}
-	_, members, _ := strings.Cut(life.Text(catalog.AttrConfig), ": ")
+	config, _ := catalog.ParseConfig(life.Text(catalog.AttrConfig))
+	label := catalog.Label{Form: catalog.LabelConfiguration, Text: config.Members}
 	for change := range newestFirst(v, catalog.ConfigChange, "") {
 		entry := effectOf(v, change, catalog.Becomes)
-		if !entry.Known() || entry.Label() != "configuration "+members {
+		if !entry.Known() || catalog.ParseLabel(entry.Label()) != label {
 			continue
 		}
 		write := effectOf(v, entry, catalog.StoredBy)

@@ -1,8 +1,6 @@
 package finding
 
 import (
-	"strings"
-
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -34,7 +32,7 @@ func (s *scene) place() string {
 	case s.breaks(rules.LeaderAppendOnly):
 		return inDispatchLogs
 	case s.lacksEntry() && len(s.involved(catalog.Node)) > 0:
-		if strings.Contains(s.involved(catalog.Node)[0].Text(catalog.AttrReason), "apply entry") {
+		if crashOf(s.involved(catalog.Node)[0]).Cause == catalog.PanicAtApply {
 			return inProcessLogs
 		}
 		return "api.go, NewRaft"
@@ -103,11 +101,11 @@ func (s *scene) placeOfEntry(m replay.MachineView) string {
 
 func (s *scene) placeOfSnapshot(m replay.MachineView) string {
 	switch why := m.Text(catalog.AttrWhy); {
-	case why == whyInstall || is(causeOf(s.View, m, catalog.CompactsBy), catalog.Install):
+	case why == catalog.WhyInstall || is(causeOf(s.View, m, catalog.CompactsBy), catalog.Install):
 		return inInstallSnapshot
-	case why == whyStart:
+	case why == catalog.WhyStart:
 		return "api.go, restoreSnapshot"
-	case why == whyBackup:
+	case why == catalog.WhyBackup:
 		return "raft.go, restoreUserSnapshot"
 	}
 	return "snapshot.go, takeSnapshot"
@@ -126,10 +124,7 @@ func (s *scene) lastChange(node string) (last replay.MachineView) {
 // placeOfLag says where replication to a follower fails, and why the follower refuses.
 func (s *scene) placeOfLag() string {
 	for _, m := range s.refusals() {
-		why, _, _ := strings.Cut(m.Text(catalog.AttrReason), ":")
-		why, _, _ = strings.Cut(why, ",")
-		words := strings.FieldsFunc(why, func(r rune) bool { return r < 'a' || r > 'z' })
-		return inAppendEntries + " (" + strings.Join(words, " ") + ")"
+		return inAppendEntries + " (" + rejection(m).Summary() + ")"
 	}
 	for _, m := range s.involved(catalog.Replication) {
 		if m.StateName() == catalog.SendingSnapshot {

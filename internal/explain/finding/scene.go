@@ -12,13 +12,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Values of the attribute why of snapshots and restores.
-const (
-	whyInstall = "install" // it comes from the leader
-	whyStart   = "start"   // the node found it on its disk
-	whyBackup  = "backup"  // a user restores it
-)
-
 // scene is a violation, and the cluster at that moment.
 type scene struct {
 	replay.View
@@ -139,4 +132,14 @@ func lost(v replay.View, entry replay.MachineView) bool {
 		}
 	}
 	return first != nil && !replay.SameEntry(first, entry.Machine)
+}
+
+// rejection returns why a node rejected the request that m handles.
+func rejection(m replay.MachineView) catalog.Rejection {
+	return catalog.ParseRejection(m.Text(catalog.AttrReason))
+}
+
+// crashOf returns why a node's life ended.
+func crashOf(life replay.MachineView) catalog.Crash {
+	return catalog.ParseCrash(life.Text(catalog.AttrReason))
 }

@@ -2,7 +2,6 @@ package finding
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -45,9 +44,6 @@ var trailingZero = Finding{
 // The three findings above have one root: a follower refuses a request because of an entry that its
 // snapshot covers. They differ in where the snapshot came from, and in what follows it in the log.
 
-// termDiffers begins the reason of a refusal if the follower has another entry before the request's.
-const termDiffers = "previous term differs"
-
 // refusesCovered reports whether a follower that is behind keeps refusing requests because of an entry
 // that its snapshot covers.
 func (s *scene) refusesCovered() bool {
@@ -56,16 +52,16 @@ func (s *scene) refusesCovered() bool {
 	}
 	covered := s.Node(s.culprit()).Snapshot
 	return slices.ContainsFunc(s.refusals(), func(m replay.MachineView) bool {
-		reason := m.Text(catalog.AttrReason)
-		return strings.Contains(reason, " compacted: ") ||
-			strings.HasPrefix(reason, termDiffers) && m.Number(catalog.AttrPrevIndex) <= covered
+		cause := rejection(m).Cause
+		return cause == catalog.RejectPrevCompacted || cause == catalog.RejectCompacted ||
+			cause == catalog.RejectPrevDiffers && m.Number(catalog.AttrPrevIndex) <= covered
 	})
 }
 
 // installed reports whether the follower's last snapshot came from a leader.
 func (s *scene) installed() bool {
 	snapshot := newestDone(s.View, catalog.Snapshot, s.culprit())
-	return snapshot.Known() && snapshot.Text(catalog.AttrWhy) == whyInstall
+	return snapshot.Known() && snapshot.Text(catalog.AttrWhy) == catalog.WhyInstall
 }
 
 // conflicts reports whether the follower's log ends with an entry that the leader does not have.

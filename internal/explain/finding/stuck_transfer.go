@@ -15,14 +15,11 @@ var stuckTransfer = Finding{
 	explains: (*scene).isTransferStuck,
 }
 
-// transferRuns is raft's ErrLeadershipTransferInProgress.
-const transferRuns = "leadership transfer in progress"
-
 // isTransferStuck reports whether a leader refuses writes because of a transfer that ended while it
 // waited for replication.
 func (s *scene) isTransferStuck() bool {
 	writes := s.involved(catalog.Exec)
-	if !s.breaks(rules.WriteCommits) || len(writes) == 0 || writes[0].Text(catalog.AttrTold) != transferRuns {
+	if !s.breaks(rules.WriteCommits) || len(writes) == 0 || catalog.ParseFailure(writes[0].Text(catalog.AttrTold)) != catalog.FailTransferring {
 		return false
 	}
 	for transfer := range newestFirst(s.View, catalog.Transfer, s.culprit()) {

@@ -2,7 +2,6 @@ package finding
 
 import (
 	"slices"
-	"strconv"
 
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -34,7 +33,7 @@ func (s *scene) electedByTornVote() bool {
 
 // votesFor returns the votes that a leader was granted for its term.
 func (s *scene) votesFor(leader replay.MachineView) (all []replay.MachineView) {
-	label := "term " + strconv.FormatUint(leader.Number(catalog.AttrTerm), 10)
+	label := catalog.Label{Form: catalog.LabelTerm, Term: leader.Number(catalog.AttrTerm)}.String()
 	for vote := range newestFirst(s.View, catalog.Vote, "") {
 		if from, _, _ := vote.Ends(); from == leader.Node() && vote.Label() == label && vote.StateName() == catalog.Done {
 			all = append(all, vote)
@@ -48,10 +47,10 @@ func (s *scene) votesFor(leader replay.MachineView) (all []replay.MachineView) {
 func isTorn(v replay.View, node string, term uint64) bool {
 	for write := range newestFirst(v, catalog.Meta, node) {
 		switch stored := write.StateName() == catalog.Done || write.DoneAnyway(); {
-		case write.Subject() == "LastVoteCand" && stored:
+		case write.Subject() == catalog.KeyLastVoteCand && stored:
 			return false
-		case write.Subject() == "LastVoteTerm" && (stored || write.Abandoned()):
-			return write.Label() == "vote in term "+strconv.FormatUint(term, 10)
+		case write.Subject() == catalog.KeyLastVoteTerm && (stored || write.Abandoned()):
+			return catalog.ParseLabel(write.Label()) == catalog.Label{Form: catalog.LabelVoteTerm, Term: term}
 		}
 	}
 	return false

@@ -2,7 +2,6 @@ package finding
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -34,7 +33,7 @@ func (s *scene) forgedBroken() bool {
 		return len(entries) > 0 && !slices.ContainsFunc(entries, func(m replay.MachineView) bool { return !s.isForged(m) })
 	}
 	life := s.Newest(catalog.Node, s.culprit())
-	starting := strings.Contains(s.Sentence, catalog.StartFrom) || s.Restoring(s.culprit()).Known()
+	starting := s.breaks(PanicRule) && life.Known() && crashOf(life).Cause == catalog.PanicAtStart || s.Restoring(s.culprit()).Known()
 	return s.lacksEntry() && starting && life.Known() && life.Text(catalog.AttrForged) != ""
 }
 
@@ -49,7 +48,7 @@ func (s *scene) isForged(entry replay.MachineView) bool {
 func (s *scene) snapshotUnreadable() bool {
 	n := s.Node(s.culprit())
 	for restore := range newestFirst(s.View, catalog.Restore, n.Name) {
-		if restore.Life() == n.Life && restore.Text(catalog.AttrWhy) == whyStart && restore.Failed() {
+		if restore.Life() == n.Life && restore.Text(catalog.AttrWhy) == catalog.WhyStart && restore.Failed() {
 			return s.lacksEntry() && n.Commit < restore.Number(catalog.AttrIndex)
 		}
 	}

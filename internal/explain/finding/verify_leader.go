@@ -41,7 +41,7 @@ func (s *scene) stillFollowing() (voters, nonvoters, quorum int) {
 		return 0, 0, 0
 	}
 	read := s.Machine(s.Violation.Machines[0])
-	if !is(read, catalog.Read) || read.Text(catalog.AttrPath) != "VerifyLeader" {
+	if !is(read, catalog.Read) || read.Text(catalog.AttrPath) != catalog.PathVerify {
 		return 0, 0, 0
 	}
 	v, leader := s.before(read), read.Node()

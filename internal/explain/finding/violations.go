@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftscope/internal/explain/history"
 	"raftscope/replay"
@@ -31,17 +30,13 @@ func violations(v replay.View, verdict history.Verdict) []rules.Violation {
 	return all
 }
 
-// notFound ends the reason of a crash if raft needs an entry that its store does not have. All other
-// errors that make raft panic come from a disk that a user has broken.
-const notFound = "log not found"
-
 // panics returns where raft would panic or does not start, although the disk works.
 func panics(v replay.View) (all []rules.Violation) {
 	if v.Count(catalog.Node, catalog.Crashed) == 0 {
 		return nil
 	}
 	for _, m := range v.ByKind(catalog.Node) {
-		if !strings.HasSuffix(v.Of(m).Text(catalog.AttrReason), notFound) {
+		if !crashOf(v.Of(m)).LacksEntry() {
 			continue
 		}
 		for _, a := range v.Of(m).Attrs() {

@@ -14,7 +14,7 @@ func (h *History) setBack(k *KeyVerdict, calls []*Call) string {
 	}
 	for _, m := range h.view.ByKind(catalog.UserRestore) {
 		r := h.view.Of(m)
-		if m.BornEvent() > k.Offending.to || r.Text(catalog.AttrStored) == "never" {
+		if m.BornEvent() > k.Offending.to || r.Text(catalog.AttrStored) == catalog.StoredNever {
 			continue
 		}
 		end := open

@@ -137,9 +137,8 @@ func (c *Call) indexOf(o replay.Outcome) uint64 {
 	if o.Entry == nil || c.Effect == MayTake && o.Fate != replay.FateApplied && o.Fate != replay.FateCommitted {
 		return 0
 	}
-	_, index, _ := strings.Cut(o.Entry.Subject(), "/")
-	n, _ := strconv.ParseUint(index, 10, 64)
-	return n
+	_, index, _ := o.Entry.Position()
+	return index
 }
 
 func callOf(m replay.MachineView, read bool) Call {
@@ -159,17 +158,17 @@ func callOf(m replay.MachineView, read bool) Call {
 		case catalog.AttrClient:
 			c.Client = a.String()
 		case catalog.AttrPath:
-			stale = a.Text == "stale"
+			stale = a.Text == catalog.PathStale
 		}
 	}
 	c.parse(read)
 	switch {
 	case stale && read:
 		c.Effect = Stale
-	case c.Told == "ok":
+	case c.Told == catalog.ToldOK:
 		c.Effect = Took
 		c.observe(hash)
-	case read, c.Stored == "never":
+	case read, c.Stored == catalog.StoredNever:
 		c.Effect = None
 	default:
 		c.Effect = MayTake
@@ -179,8 +178,9 @@ func callOf(m replay.MachineView, read bool) Call {
 
 // parse reads the operation from the call's label. Key stays empty if it is unknown.
 func (c *Call) parse(read bool) {
-	label, cut := withoutPayload(c.Command)
-	name, rest, _ := strings.Cut(label, " ")
+	label, cut := catalog.ParseClipped(c.Command)
+	request := catalog.ParseRequest(label.Kept)
+	name, rest := request.Verb, request.Args
 	key, args, ok := scan(rest)
 	known, isOp := ops[name]
 	if keyLen := len(rest) - len(args); cut && ok && (args != "" || strings.HasSuffix(rest, " ")) && isOp {
@@ -250,7 +250,7 @@ func (c *Call) observe(hash string) {
 		c.saw = observation{known: true, none: true}
 		return
 	}
-	_, cut := withoutPayload(c.Result)
+	_, cut := catalog.ParseClipped(c.Result)
 	t, rest, ok := scan(c.Result)
 	if cut || !ok || rest != "" {
 		if c.problem == "" {

@@ -61,7 +61,7 @@ func forgedIn(v replay.View) (f forged) {
 		r := v.Of(m)
 		why, _ := r.Attr(catalog.AttrWhy)
 		index, _ := r.Attr(catalog.AttrIndex)
-		if lives[life(m)] && why.Text == "start" && uint64(max(index.Num, 0)) > f.upTo {
+		if lives[life(m)] && why.Text == catalog.WhyStart && uint64(max(index.Num, 0)) > f.upTo {
 			f.problem = "a snapshot of " + m.Node() + " was forged, and nobody told what it holds"
 		}
 	}
@@ -77,14 +77,14 @@ func (f *forged) writes(m *replay.Machine) {
 		f.problem = name + " was forged, and is too long to be looked at"
 		return
 	}
-	if key, ok := strings.CutPrefix(label, "del "); ok {
-		f.keys[key] = name
-		return
-	}
-	rest, ok := strings.CutPrefix(label, "set ")
-	for i := range len(rest) {
-		if ok && rest[i] == '=' {
-			f.keys[rest[:i]] = name
+	switch request := catalog.ParseRequest(label); request.Verb {
+	case catalog.VerbDelete:
+		f.keys[request.Args] = name
+	case catalog.VerbSet:
+		for i := range len(request.Args) {
+			if request.Args[i] == '=' {
+				f.keys[request.Args[:i]] = name
+			}
 		}
 	}
 }

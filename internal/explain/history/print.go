@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/human"
 	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 // Maximum widths of the table's columns, in characters.
@@ -65,7 +66,7 @@ func (h *History) rows(do func(cells []string)) {
 		end, told := "", "nothing yet"
 		if c.Answered {
 			end, told = seconds(c.End), c.Told
-			if c.Told == "ok" && c.Result != "" && c.op != opSet {
+			if c.Told == catalog.ToldOK && c.Result != "" && c.op != opSet {
 				told += ": " + c.Result
 			}
 		}

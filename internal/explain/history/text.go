@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"raftscope/sm/catalog"
 )
 
 // headMax is how many bytes of a value the engine shows in labels and results. The rest is
@@ -11,7 +13,7 @@ import (
 const headMax = 60
 
 // noValue is the result of a read if the key does not exist.
-const noValue = "(none)"
+const noValue = catalog.ResultNone
 
 // shown is a key or value, as far as a label or a result shows it.
 type shown struct {
@@ -61,21 +63,6 @@ func scan(s string) (t shown, rest string, ok bool) {
 		return shown{}, s, false
 	}
 	return t, strings.TrimPrefix(rest, " "), true
-}
-
-// omitted is what a recording without payload has instead of it.
-var omitted = regexp.MustCompile(`(?:^|\.\.\.)\[\d+ bytes\]$`)
-
-// withoutPayload reports whether the recording omits the end of s, and returns the rest.
-func withoutPayload(s string) (kept string, cut bool) {
-	if !strings.HasSuffix(s, " bytes]") { // most texts are complete, and the regular expression is slow
-		return s, false
-	}
-	at := omitted.FindStringIndex(s)
-	if at == nil {
-		return s, false
-	}
-	return s[:at[0]], true
 }
 
 // sumOf parses the attribute result-hash, the 64-bit FNV-1a hash of a whole value.

@@ -32,9 +32,9 @@ func answer(v replay.View, exec *replay.Machine) Answer {
 		told, stored = o.Told, o.Stored
 	}
 	switch {
-	case told == "ok":
+	case told == catalog.ToldOK:
 		return OK
-	case told != "" && stored != "unknown":
+	case told != "" && stored != catalog.StoredUnknown:
 		return Failed
 	case told == "" && w.Interrupted():
 		return Unseen

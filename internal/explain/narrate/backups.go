@@ -6,9 +6,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// whyBackup is the attribute why of the snapshot and the restore that Raft.Restore causes.
-const whyBackup = "backup"
-
 // describeUserRestore describes a call of Raft.Restore. Other clauses cover its work on the disk.
 func (s *scene) describeUserRestore(c *change) {
 	told := c.text(catalog.AttrTold)

@@ -1,8 +1,6 @@
 package narrate
 
 import (
-	"strings"
-
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -14,7 +12,7 @@ const writesBack = 64
 // MissedWrite names the acknowledged write that a stale read did not see: "set x 1". It is empty for all other machines.
 func MissedWrite(v replay.View, read *replay.Machine) string {
 	m := v.Of(read)
-	if !m.Known() || m.Text(catalog.AttrPath) != "stale" || m.StateName() != catalog.Done {
+	if !m.Known() || m.Text(catalog.AttrPath) != catalog.PathStale || m.StateName() != catalog.Done {
 		return ""
 	}
 	name, _ := missedWrite(atEnd(v, m), m)
@@ -24,12 +22,12 @@ func MissedWrite(v replay.View, read *replay.Machine) string {
 // missedWrite names the newest confirmed write to the key of a read, if the read's node has not
 // applied it. Otherwise it returns "".
 func missedWrite(v replay.View, read replay.MachineView) (name string, entry *replay.Machine) {
-	key, ok := strings.CutPrefix(read.Label(), "get ")
-	if !ok {
+	get := catalog.ParseRequest(read.Label())
+	if get.Verb != catalog.VerbGet {
 		return "", nil
 	}
 	for w := range v.Recent(catalog.Exec, "", writesBack) {
-		if _, rest, _ := strings.Cut(w.Label(), " "); w.StateName() != catalog.Done || !strings.HasPrefix(rest+" ", key+" ") {
+		if w.StateName() != catalog.Done || !catalog.ParseRequest(w.Label()).HasKey(get.Args) {
 			continue
 		}
 		if entry = v.Outcome(w.Machine).Entry; entry == nil {

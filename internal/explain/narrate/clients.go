@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"strconv"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -34,7 +33,7 @@ func (s *scene) describeAnswers() {
 func (s *scene) describeWriteOK(c *change) {
 	o := s.after.Outcome(c.m.Machine)
 	result := ""
-	if r := c.text(catalog.AttrResult); r != "" && !strings.HasPrefix(c.m.Label(), "set ") {
+	if r := c.text(catalog.AttrResult); r != "" && !isSet(c.m) {
 		result = ", result " + human.Clip(r, labelMax)
 	}
 	why := ""
@@ -55,11 +54,11 @@ func (s *scene) describeWriteOK(c *change) {
 func (s *scene) readAnswer(c *change) string {
 	value := human.Clip(c.text(catalog.AttrResult), labelMax)
 	text := called(c.m) + " returns " + quoted(value)
-	if value == "(none)" {
+	if value == catalog.ResultNone {
 		text = called(c.m) + " finds no value"
 	}
 	switch c.text(catalog.AttrPath) {
-	case "VerifyLeader":
+	case catalog.PathVerify:
 		if s.isOnlyNode(c.node) {
 			return text + ": " + c.node + " is the only node, so it leads"
 		}
@@ -67,10 +66,10 @@ func (s *scene) readAnswer(c *change) string {
 			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + write
 		}
 		return text + ": VerifyLeader has succeeded, and " + c.node + " has applied all that it knew to be committed when the read began"
-	case "Barrier":
+	case catalog.PathBarrier:
 		s.markApply(c, catalog.WaitsFor)
 		return text + ": " + c.node + " led when the read came, and now that its barrier is committed, it has applied every earlier entry"
-	case "stale":
+	case catalog.PathStale:
 		if write, _ := missedWrite(s.after, c.m); write != "" {
 			return text + " from " + c.node + "'s own data, which lacks " + write + ": the client asked for a stale read"
 		}
@@ -89,7 +88,7 @@ func (s *scene) describeErrors(c *change) {
 		if o.described || o.kind != catalog.Exec && o.kind != catalog.Read || o.node != c.node || !o.entered(catalog.Failed) || o.toldError() != told || o.text(catalog.AttrStored) != stored && o.kind == c.kind {
 			continue
 		}
-		if (o.kind == catalog.Read) != (c.kind == catalog.Read) && stored != "never" {
+		if (o.kind == catalog.Read) != (c.kind == catalog.Read) && stored != catalog.StoredNever {
 			continue
 		}
 		o.described = true
@@ -152,15 +151,15 @@ func meaning(err string) string {
 // consequence says what the error means for the write: whether it is stored, lost or open.
 func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64, never bool) string {
 	refused := meaning(c.toldError())
-	if n := s.after.Node(c.node); n.Role != catalog.Leader && n.Leader != "" && c.toldError() == "node is not the leader" {
+	if n := s.after.Node(c.node); n.Role != catalog.Leader && n.Leader != "" && catalog.ParseFailure(c.toldError()) == catalog.FailNotLeader {
 		refused = " (" + human.Clip(n.Leader, labelMax) + " is, as far as " + c.node + " knows)"
 	}
 	switch {
 	case c.kind == catalog.Read:
 		return refused
-	case stored == "never":
+	case stored == catalog.StoredNever:
 		return refused + ": nothing was stored"
-	case stored == "yes":
+	case stored == catalog.StoredYes:
 		return ": the entry is in the log, but the command failed"
 	case len(open)+len(safe)+len(lost) > 0:
 		var facts []string

@@ -70,7 +70,7 @@ func derivedLabel(m replay.MachineView) Label {
 	case catalog.LoggedServer:
 		return Label{What: strings.ToLower(m.StateName())}
 	case catalog.LoggedLine:
-		return Label{What: strings.TrimPrefix(m.Label(), m.Node()+" ")}
+		return Label{What: catalog.ParseLine(m.Node(), m.Label()).Sentence}
 	case catalog.LoggedFinding:
 		return Label{What: "finding"}
 	}

@@ -173,11 +173,11 @@ func (s *scene) describeDispatch(c *change) {
 // article turns the label of an entry into a noun phrase.
 func article(label string) string {
 	switch label {
-	case "no-op":
+	case catalog.TypeNoOp:
 		return "its no-op"
-	case "barrier":
+	case catalog.TypeBarrier:
 		return "the barrier"
-	case "configuration":
+	case catalog.TypeConfiguration:
 		return "the new configuration"
 	}
 	return label

@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"strconv"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -194,7 +193,7 @@ func diskText(m replay.MachineView) string {
 		object = "a snapshot"
 	case catalog.Meta:
 		object = "its vote"
-		if strings.HasPrefix(m.Label(), "term ") {
+		if formOf(m) == catalog.LabelTerm {
 			object = human.Clip(m.Label(), labelMax)
 		}
 	}

@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"strconv"
 	"strings"
 
 	"raftscope/internal/human"
@@ -10,8 +9,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// newer returns the newer term that a rejection showed the sender.
-func newer(reason string) (term string, ok bool) { return strings.CutPrefix(reason, "newer term ") }
+// refusalIn returns what the answer to a message showed its sender.
+func refusalIn(c *change) catalog.Refusal { return catalog.ParseRefusal(c.text(catalog.AttrReason)) }
 
 // contact parses raft's log line on a peer that the leader has not heard from.
 func contact(line string) (peer, after string, ok bool) {
@@ -32,22 +31,21 @@ func (s *scene) newerTerm(node string, old replay.NodeState) string {
 		from, to := ends(c.m)
 		switch c.kind {
 		case catalog.AppendRPC:
-			if term, ok := newer(c.text(catalog.AttrReason)); ok && c.entered(catalog.Rejected) {
+			if r := refusalIn(c); r.Cause == catalog.RefuseNewerTerm && c.entered(catalog.Rejected) {
 				c.described = true
-				return ": " + to + "'s answer shows term " + human.Clip(term, 20) + ", newer than its " + itoa(old.Term)
+				return ": " + to + "'s answer shows term " + itoa(r.Term) + ", newer than its " + itoa(old.Term)
 			}
 		case catalog.VoteRPC, catalog.PreVoteRPC:
-			term, ok := strings.CutPrefix(c.text(catalog.AttrReason), "term ")
 			asked := old.Term
 			if c.kind == catalog.PreVoteRPC { // raft asks for, and compares with, the next term
 				asked++
 			}
-			if n, err := strconv.ParseUint(term, 10, 64); ok && err == nil && c.entered(catalog.Rejected) && n > asked {
+			if r := refusalIn(c); r.Cause == catalog.RefuseVote && c.entered(catalog.Rejected) && r.Term > asked {
 				c.described = true
-				return ": " + to + "'s answer shows term " + term + ", newer than its " + itoa(old.Term)
+				return ": " + to + "'s answer shows term " + itoa(r.Term) + ", newer than its " + itoa(old.Term)
 			}
 		case catalog.Vote:
-			if c.entered(catalog.Processing) && c.num(catalog.AttrTerm) > old.Term && !strings.HasPrefix(c.m.Label(), "pre-vote") {
+			if c.entered(catalog.Processing) && c.num(catalog.AttrTerm) > old.Term && !isPreVote(c.m) {
 				return ": " + from + " asks for its vote in term " + itoa(c.num(catalog.AttrTerm)) + ", newer than its " + itoa(old.Term)
 			}
 		case catalog.AppendFollower:
@@ -144,7 +142,7 @@ func (s *scene) firstStep(e *change, term uint64) string {
 // markTermWrite marks the write of a candidate's new term. It returns the fault on that write.
 func (s *scene) markTermWrite(node string) (fault string) {
 	s.find(catalog.Meta, node, "", func(c *change) {
-		if c.born && c.m.Subject() == "CurrentTerm" {
+		if c.born && c.m.Subject() == catalog.KeyCurrentTerm {
 			c.described = true
 			fault = s.withFault(c, false)
 		}
@@ -175,7 +173,7 @@ func (s *scene) describeElections() {
 		s.mark(catalog.PreVoteRPC, c.node, catalog.Done)
 		b := s.ballot(c.m, catalog.PreVoteRPC)
 		s.say(rankRole, c.node, " would get ", b.share(), " votes, ", b.by(), ", so it raises its term to ",
-			strings.TrimPrefix(c.m.Subject(), "term "), ". It writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
+			itoa(catalog.ParseLabel(c.m.Subject()).Term), ". It writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
 	})
 	s.find(catalog.Election, "", catalog.Lost, func(c *change) {
 		c.described = true

@@ -19,7 +19,8 @@ func parseFault(text string) (f catalog.Fault, ok bool) {
 
 // injected says what a rule is, because the faults menu does not show its number.
 func injected(by string) string {
-	if by = human.Clip(by, labelMax); strings.HasPrefix(by, "rule ") {
+	by = human.Clip(by, labelMax)
+	if _, isRule := catalog.ParseHolds(by).Find(catalog.HoldByRule); isRule {
 		return "an injected fault (" + by + ")"
 	}
 	return by

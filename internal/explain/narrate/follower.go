@@ -43,9 +43,9 @@ func (s *scene) describeAccepted(c *change, back string) {
 		s.say(rankArrived, to, " has ", entries(first, last), " already", s.byTerm(from, first, last, to), " and says yes again", back)
 	case ok:
 		s.say(rankArrived, to, " has ", entries(first, last), " already", s.byTerm(from, first, last, to), ", and says so to ", from, back)
-	case c.m.Label() == "heartbeat" && isCopy(c.m):
+	case c.m.Label() == catalog.LabelHeartbeat && isCopy(c.m):
 		s.say(rankArrived, to, " answers a second copy of ", message(c.m), back)
-	case c.m.Label() == "heartbeat":
+	case c.m.Label() == catalog.LabelHeartbeat:
 		s.mark(catalog.Meta, to, catalog.Done)
 		s.say(rankArrived, to, " answers ", from, "'s heartbeat: ", from, " is its leader", follows, back)
 	default:

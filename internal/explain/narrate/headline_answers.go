@@ -57,12 +57,12 @@ func quoted(result string) string {
 func readAnswered(v replay.View, m replay.MachineView, what, result string, took sm.Time) finding {
 	result = quoted(result)
 	text := what + " returned " + human.Clip(result, labelMax) + " after " + human.Duration(took)
-	if result == `"(none)"` {
+	if result == strconv.Quote(catalog.ResultNone) {
 		text = what + " found no value after " + human.Duration(took)
 	}
 	f := found(text, "")
 	then := atEnd(v, m)
-	if m.Text(catalog.AttrPath) != "stale" {
+	if m.Text(catalog.AttrPath) != catalog.PathStale {
 		if write := missedEarlier(then, m); write != "" {
 			f.Text = "A stale read: " + text + ", although " + write + " was confirmed before."
 			f.why = m.Node() + " answered as the leader, but had not applied that write."
@@ -181,7 +181,8 @@ func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome)
 
 // whyError explains an error of raft.
 func whyError(v replay.View, m replay.MachineView, told string) string {
-	if strings.HasPrefix(told, "node is not the leader") {
+	failure := catalog.ParseFailure(told)
+	if failure == catalog.FailNotLeader {
 		if leader := v.Leader(); leader != "" && leader != m.Node() {
 			if atEnd(v, m).Node(m.Node()).Leader == "" {
 				return m.Node() + " was not the leader, and knew of none. " + leader + " is the leader now."
@@ -190,10 +191,10 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 		}
 		return strings.TrimSpace(m.Node() + " was not the leader, and only the leader accepts requests. " + unelectableSince(v, m))
 	}
-	if strings.HasPrefix(told, "leadership transfer timeout") {
+	if failure == catalog.FailTransferTimeout {
 		return m.Node() + " was still the leader after ElectionTimeout."
 	}
-	if disk := busyDisk(atEnd(v, m), m.Node()); disk.Known() && strings.HasPrefix(told, "timed out enqueuing") {
+	if disk := busyDisk(atEnd(v, m), m.Node()); disk.Known() && failure == catalog.FailEnqueueTimeout {
 		return m.Node() + " was still " + working(disk) + " when the timeout ended. Raft never got the write, so the client can safely try again."
 	}
 	why := replay.Refusal(told)
@@ -219,7 +220,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	}
 	switch o.Fate {
 	case replay.FateApplied:
-		if o.Stored == "yes" {
+		if o.Stored == catalog.StoredYes {
 			return found(what+" was applied, and the state machine returned an error", "")
 		}
 		return found(what+" was applied"+but, whyApplied(v, o)+" A client that tries again may apply its write twice.")

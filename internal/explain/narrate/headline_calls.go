@@ -33,7 +33,7 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 		f = fateFinding(v, what, o)
 	case !o.Answered:
 		f = callWaits(v, m, what)
-	case o.Told == "ok":
+	case o.Told == catalog.ToldOK:
 		f = succeeded(v, m, what, o)
 	default:
 		f = refused(v, m, what, o)
@@ -49,9 +49,9 @@ func told(m replay.MachineView, o replay.Outcome) string {
 		return NotRecorded
 	case !o.Answered:
 		return "no answer yet"
-	case o.Told != "ok":
-		return "error: " + human.Clip(strings.TrimSuffix(o.Told, " while committing log"), reasonMax)
-	case o.Result != "" && m.Kind().Model() == catalog.Exec && !strings.HasPrefix(m.Label(), "set "):
+	case o.Told != catalog.ToldOK:
+		return "error: " + human.Clip(catalog.ShortError(o.Told), reasonMax)
+	case o.Result != "" && m.Kind().Model() == catalog.Exec && !isSet(m):
 		return "ok, result " + human.Clip(o.Result, labelMax)
 	}
 	return "ok"

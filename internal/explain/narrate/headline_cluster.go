@@ -39,7 +39,7 @@ func clusterFinding(v replay.View) finding {
 	case !last.Known():
 		f.Text += " Nothing has been written yet."
 	case last.Open() || last.Interrupted() || last.Kind().Model() != catalog.Exec:
-	case v.Outcome(last.Machine).Told == "ok":
+	case v.Outcome(last.Machine).Told == catalog.ToldOK:
 		f.More = "The last write was " + human.Clip(request(last), labelMax) + "."
 	default:
 		f.More = "The last write, " + human.Clip(request(last), labelMax) + ", got an error."

@@ -32,10 +32,10 @@ func actionOf(m replay.MachineView) action {
 // savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
 func savedWords(m replay.MachineView) string {
 	label := human.Clip(m.Label(), labelMax)
-	switch {
-	case label == "vote for "+m.Node():
+	switch l := catalog.ParseLabel(m.Label()); {
+	case l.Form == catalog.LabelVoteFor && l.Text == m.Node():
 		return "its vote for itself"
-	case strings.HasPrefix(label, "vote"):
+	case l.Form == catalog.LabelVoteFor, l.Form == catalog.LabelVoteTerm:
 		return "its " + label
 	}
 	return label
@@ -120,9 +120,8 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 		for _, entry := range v.Timeline().At(m.BornEvent()).LogBetween(m.Node(), first, first) {
 			f.why = whyRemoved(v, entry, m.BornEvent())
 		}
-		if _, to, ok := strings.Cut(m.Text(catalog.AttrRollsBack), " to "); ok {
-			_, members, _ := strings.Cut(to, ": ")
-			f.why += " This restored the configuration " + human.Clip(members, labelMax) + "."
+		if r, ok := catalog.ParseRollback(m.Text(catalog.AttrRollsBack)); ok {
+			f.why += " This restored the configuration " + human.Clip(r.To.Members, labelMax) + "."
 		}
 	case catalog.Failed:
 		f.why = "So it refused " + leader + "'s entries, and " + leader + " has to send them again."
@@ -169,17 +168,17 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 	f := diskFinding(v, m)
 	switch why := m.Text(catalog.AttrWhy); {
 	case failed || m.Abandoned():
-	case why == whyBackup:
+	case why == catalog.WhyBackup:
 		f.why = "It holds a user's backup, under an index that no entry has."
-	case why == "recovery":
+	case why == catalog.WhyRecovery:
 		f.why = "RecoverCluster wrote it. It holds the whole log, and the new configuration."
-	case why == "install" && m.Open():
+	case why == catalog.WhyInstall && m.Open():
 		f.why = "It got the snapshot from the leader. Next, it loads it into its state machine."
-	case why == "install":
+	case why == catalog.WhyInstall:
 		f.why = "It got the snapshot from the leader."
 	case m.StateName() == catalog.Done:
 		f.why = "Entries that the snapshot covers can be removed from the log. The newest stay for followers that are behind. TrailingLogs says how many."
-	case why == "threshold":
+	case why == catalog.WhyThreshold:
 		f.why = "Its log has grown by SnapshotThreshold entries since the last snapshot."
 	}
 	return f

@@ -115,7 +115,7 @@ func (s *scene) whyNoVote(vote replay.MachineView) string {
 	if who, ok := diskVote(vote); ok {
 		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
 	}
-	if strings.HasPrefix(vote.Text(catalog.AttrReason), "node is not in configuration") {
+	if rejectionOf(vote).Cause == catalog.RejectNotMember {
 		why = to + " does not know " + from + " as a member"
 	}
 	if rest, ok := strings.CutPrefix(why, to+" "); ok {

@@ -23,7 +23,7 @@ func sentBy(m replay.MachineView) (what, is string) {
 		what = from + "'s snapshot"
 	case kind == catalog.TimeoutNow:
 		what = from + "'s request to start an election"
-	case kind == catalog.Heartbeat || m.Label() == "heartbeat":
+	case kind == catalog.Heartbeat || m.Label() == catalog.LabelHeartbeat:
 		what = from + "'s heartbeat"
 	case ok && first == last:
 		what = from + "'s " + entries(first, last)
@@ -159,7 +159,7 @@ func storedFinding(v replay.View, m replay.MachineView, to, what string) finding
 }
 
 func whyRefused(v replay.View, m replay.MachineView) string {
-	why, _ := whyRejected(v, m)
+	why := whyRejected(v, m)
 	return moment(v).begin(inPast(why))
 }
 

@@ -1,8 +1,6 @@
 package narrate
 
 import (
-	"strings"
-
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -172,10 +170,10 @@ func byUser(m replay.MachineView) string {
 	if !m.Known() || !m.Open() && !m.IsHeld() {
 		return ""
 	}
-	_, node, isFrozen := strings.Cut(m.Text(catalog.AttrHeldBy), "freeze ")
+	freeze, isFrozen := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldFreeze)
 	switch {
 	case m.IsHeld() && isFrozen:
-		return ", but " + human.Clip(node, labelMax) + " is frozen"
+		return ", but " + human.Clip(freeze.Node, labelMax) + " is frozen"
 	case m.IsHeld():
 		return youHold
 	case m.Fault().Verb == catalog.FaultDelayed:

@@ -111,7 +111,7 @@ func (s *scene) describeRelease(iv intervention) {
 		return // describeDisk covers it
 	}
 	text := s.operation(iv.c, iv.answer)
-	if last, ok := iv.c.m.Attr(catalog.AttrFault); ok && strings.HasPrefix(last.Text, "reordered") && !iv.answer {
+	if last, _ := catalog.ParseFault(iv.c.m.Text(catalog.AttrFault)); last.Verb == catalog.FaultReordered && !iv.answer {
 		text = s.overtaken(iv, text)
 	} else {
 		text += " continues"

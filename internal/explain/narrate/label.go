@@ -36,7 +36,7 @@ func labelOf(m replay.MachineView) Label {
 	case catalog.Transfer, catalog.UserRestore:
 		return Label{What: request(m)}
 	case catalog.Apply:
-		if m.Label() == "barrier" {
+		if m.Label() == catalog.TypeBarrier {
 			return Label{What: "barrier"}
 		}
 		return Label{What: "proposal"}
@@ -82,7 +82,7 @@ func labelOf(m replay.MachineView) Label {
 // request is what a client or a user asked for.
 func request(m replay.MachineView) string {
 	switch label := m.Command(); {
-	case m.Kind().Model() == catalog.Transfer && (label == "" || strings.HasPrefix(label, "to whom")):
+	case m.Kind().Model() == catalog.Transfer && (label == "" || label == catalog.LabelAnyPeer):
 		return "leadership transfer"
 	case m.Kind().Model() == catalog.Transfer:
 		return "leadership transfer " + label
@@ -114,11 +114,14 @@ func entryLabel(m replay.MachineView) Label {
 // Contents returns what an entry holds: "x=10", "no-op". It is empty for forged entries like "index5=term2", which only
 // repeat their position.
 func Contents(e *replay.Machine) string {
-	text := strings.TrimPrefix(e.Label(), "set ")
-	if term, index, _ := e.Position(); strings.HasPrefix(text, "index") && text == "index"+itoa(index)+"=term"+itoa(term) {
+	r := catalog.ParseRequest(e.Label())
+	switch term, index, _ := e.Position(); {
+	case r.Verb == catalog.VerbSet && r.IsForged(catalog.Position{Term: term, Index: index}):
 		return ""
+	case r.Verb == catalog.VerbSet:
+		return r.Args
 	}
-	return text
+	return e.Label()
 }
 
 func diskLabel(m replay.MachineView) Label {
@@ -192,7 +195,7 @@ func appendWords(m replay.MachineView) string {
 		return "rejects " + span(m)
 	case state == catalog.Rejected:
 		return "rejects the message"
-	case !brings && m.Label() == "heartbeat":
+	case !brings && m.Label() == catalog.LabelHeartbeat:
 		return "answers a heartbeat"
 	case !brings:
 		return "learns the commit index"
@@ -223,7 +226,7 @@ func voteWords(m replay.MachineView) string {
 	return "considers " + from + "'s vote request"
 }
 
-func isPreVote(m replay.MachineView) bool { return strings.HasPrefix(m.Label(), "pre-vote") }
+func isPreVote(m replay.MachineView) bool { return formOf(m) == catalog.LabelPreVote }
 
 func installWords(m replay.MachineView) string {
 	if m.StateName() == catalog.Rejected {

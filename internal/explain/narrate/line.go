@@ -73,7 +73,7 @@ func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 		}
 	case catalog.AppendFollower:
 		if state == catalog.Rejected {
-			why, _ := whyRejected(v, m)
+			why := whyRejected(v, m)
 			return m.Node() + " rejects " + m.Name() + colon(why)
 		}
 	case catalog.Snapshot:

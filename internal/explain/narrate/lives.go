@@ -107,7 +107,7 @@ func (s *scene) describeEnd(c *change, how string) {
 		return
 	}
 	text := c.node + ", " + was + ", " + how
-	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == "CurrentTerm" && how == "crashes" {
+	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == catalog.KeyCurrentTerm && how == "crashes" {
 		m.described = true
 		text += ": it" + cannot(m, "write", "written", s.metaWords(m.m)+" to its disk") + inBrackets(because(m)) +
 			", so raft panics: a node that forgets its term could vote twice in it"
@@ -227,7 +227,7 @@ func (s *scene) describeLoaded() {
 // firstTerm describes the write of the term that raft does at every start.
 func (s *scene) firstTerm(node string) (and string) {
 	s.find(catalog.Meta, node, "", func(c *change) {
-		if c.born && c.m.Subject() == "CurrentTerm" && !s.cause(c.m, catalog.Persists).Known() {
+		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !s.cause(c.m, catalog.Persists).Known() {
 			c.described = true
 			and = ". It writes its " + c.m.Label() + " there again, as raft does at every start"
 		}

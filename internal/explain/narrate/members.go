@@ -61,7 +61,7 @@ func (s *scene) describeConfigChange(c *change) {
 
 // storedWords says what became of a change that failed.
 func (s *scene) storedWords(c *change) string {
-	if c.text(catalog.AttrStored) == "never" {
+	if c.text(catalog.AttrStored) == catalog.StoredNever {
 		return ": nothing was stored"
 	}
 	switch s.after.Outcome(c.m.Machine).Fate {
@@ -77,7 +77,7 @@ func (s *scene) storedWords(c *change) string {
 
 func (s *scene) describeTransfer(c *change) {
 	to := human.Clip(c.m.Label(), labelMax)
-	if to == "to whom raft takes" {
+	if to == catalog.LabelAnyPeer {
 		to = "to the voter that has most of its log"
 	}
 	switch {
@@ -100,7 +100,7 @@ func (s *scene) whyNotTransferred(c *change) string {
 	told := c.text(catalog.AttrTold)
 	before := s.before.Of(c.m.Machine)
 	switch {
-	case told != "leadership transfer timeout" || !before.Known():
+	case catalog.ParseFailure(told) != catalog.FailTransferTimeout || !before.Known():
 		return meaning(told)
 	case before.StateName() == catalog.Sent:
 		return " (the other node was sent TimeoutNow, but did not take over within ElectionTimeout)"

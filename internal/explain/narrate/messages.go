@@ -3,7 +3,6 @@ package narrate
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -78,12 +77,6 @@ func (s *scene) describeConfirmed(c *change) {
 	s.say(rankArrived, text)
 }
 
-// pipelineEnded is the error of a request whose pipeline broke on an earlier one.
-const pipelineEnded = "append pipeline closed"
-
-// connectionClosed is the error of a request whose sender closed the pipeline's connection.
-const connectionClosed = "connection closed"
-
 func (c *change) failure() string { return c.moves[len(c.moves)-1].reason }
 
 // describeFailed describes messages without an answer. All requests on a pipeline fail together,
@@ -101,7 +94,7 @@ func (s *scene) describeFailed(c *change) {
 			return
 		}
 		o.described = true
-		if o.failure() != pipelineEnded && c.failure() == pipelineEnded {
+		if catalog.ParseFailure(o.failure()) != catalog.FailPipelineClosed && catalog.ParseFailure(c.failure()) == catalog.FailPipelineClosed {
 			c = o
 		}
 		all = append(all, o)
@@ -326,21 +319,22 @@ func (s *scene) hasUnanswered(c *change) bool {
 
 // brokenConnection explains why a request failed, or returns "" if it merely timed out.
 func brokenConnection(from, to, reason string) string {
-	if _, address, ok := strings.Cut(reason, catalog.NobodyAt); ok {
-		return replay.Detour{From: from, To: to, Address: address}.String()
-	}
-	switch {
-	case strings.HasPrefix(reason, "connection refused"):
+	switch d := catalog.ParseDisconnect(reason); d.Cause {
+	case catalog.PeerUnknown:
+		return replay.Detour{From: from, To: to, Address: d.Peer}.String()
+	case catalog.PeerDown:
 		return to + " is down and refuses the connection"
-	case strings.HasPrefix(reason, "connection reset") && strings.HasSuffix(reason, "has restarted"):
+	case catalog.PeerRestarted:
 		return to + " has restarted, which ended the connection"
-	case strings.HasPrefix(reason, "connection reset by peer"): // only a fault of the user
+	case catalog.PeerReset:
 		return "the connection broke"
-	case strings.HasPrefix(reason, "connection reset"):
+	case catalog.PeerWentDown:
 		return to + " went down before it answered"
-	case reason == pipelineEnded:
+	}
+	switch catalog.ParseFailure(reason) {
+	case catalog.FailPipelineClosed:
 		return "the pipeline it was sent on has ended"
-	case reason == connectionClosed:
+	case catalog.FailConnectionClosed:
 		return from + " closed the connection, because an earlier request on it got no answer"
 	}
 	return ""

@@ -1,9 +1,6 @@
 package narrate
 
 import (
-	"strconv"
-	"strings"
-
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -36,14 +33,14 @@ func (s *scene) describeMeta(c *change) {
 		return
 	}
 	switch {
-	case !cause.Known() && strings.HasPrefix(c.m.Label(), "term ") && !s.before.HasStarted(c.node) && s.changeOf(s.after.Newest(catalog.Restore, c.node)) == nil:
+	case !cause.Known() && formOf(c.m) == catalog.LabelTerm && !s.before.HasStarted(c.node) && s.changeOf(s.after.Newest(catalog.Restore, c.node)) == nil:
 		if !s.after.Node(c.node).Up {
 			return // the start failed: it cannot read its disk
 		}
 		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", s.awaitsLeader(c.node))
-	case cause.Known() && cause.Kind().Model() == catalog.Election && strings.HasPrefix(c.m.Label(), "vote for") && !cause.Open():
+	case cause.Known() && cause.Kind().Model() == catalog.Election && formOf(c.m) == catalog.LabelVoteFor && !cause.Open():
 		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
-	case cause.Known() && cause.Kind().Model() == catalog.Election && strings.HasPrefix(c.m.Label(), "vote for"):
+	case cause.Known() && cause.Kind().Model() == catalog.Election && formOf(c.m) == catalog.LabelVoteFor:
 		b := s.ballot(cause, catalog.VoteRPC)
 		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", b.share(), " votes and needs ", b.needs())
 	default:
@@ -53,31 +50,27 @@ func (s *scene) describeMeta(c *change) {
 
 // metaWords names what a write of the term or the vote contains.
 func (s *scene) metaWords(m replay.MachineView) string {
-	label := m.Label()
-	if who, ok := strings.CutPrefix(label, "vote for "); ok {
-		if who == m.Node() {
-			who = "itself"
+	switch label := catalog.ParseLabel(m.Label()); label.Form {
+	case catalog.LabelVoteFor:
+		if label.Text == m.Node() {
+			label.Text = "itself"
 		}
-		return "the candidate it votes for (" + human.Clip(who, labelMax) + ")"
-	}
-	if term, ok := strings.CutPrefix(label, "vote in term "); ok {
-		return "the term of its vote (" + human.Clip(term, labelMax) + ")"
-	}
-	if term, ok := strings.CutPrefix(label, "term "); ok {
-		if n, err := strconv.ParseUint(term, 10, 64); err == nil {
-			was := s.t.At(m.BornEvent()).Node(m.Node()).Term
-			if was == 0 || was == n { // raft writes an unchanged term at a start and after a pre-vote
-				return "its term " + term
-			}
-			return "its new term " + term
+		return "the candidate it votes for (" + human.Clip(label.Text, labelMax) + ")"
+	case catalog.LabelVoteTerm:
+		return "the term of its vote (" + itoa(label.Term) + ")"
+	case catalog.LabelTerm:
+		was := s.t.At(m.BornEvent()).Node(m.Node()).Term
+		if was == 0 || was == label.Term { // raft writes an unchanged term at a start and after a pre-vote
+			return "its term " + itoa(label.Term)
 		}
+		return "its new term " + itoa(label.Term)
 	}
-	return human.Clip(label, labelMax)
+	return human.Clip(m.Label(), labelMax)
 }
 
 // withoutVote says what a candidate does if it cannot write its own vote.
 func (s *scene) withoutVote(c *change) string {
-	if cause := s.cause(c.m, catalog.Persists); !cause.Known() || cause.Kind().Model() != catalog.Election || c.m.Subject() == "CurrentTerm" {
+	if cause := s.cause(c.m, catalog.Persists); !cause.Known() || cause.Kind().Model() != catalog.Election || c.m.Subject() == catalog.KeyCurrentTerm {
 		return ""
 	}
 	if c.m.DoneAnyway() {

@@ -1,7 +1,7 @@
 package narrate
 
 import (
-	"strings"
+	"fmt"
 
 	"raftscope/internal/human"
 	"raftscope/sm/catalog"
@@ -46,7 +46,7 @@ func (s *scene) describeTimeouts() {
 	for _, c := range s.changes {
 		if e, ok := c.attr(catalog.AttrTimeouts); c.kind == catalog.Node && ok && e.IsText && c.ends() == "" {
 			s.important = true
-			s.say(rankUser, c.node, "'s heartbeat and election timeouts are ", strings.TrimPrefix(e.Text, "x"), " times the cluster's")
+			s.say(rankUser, c.node, "'s heartbeat and election timeouts are ", fmt.Sprint(float64(catalog.ParseFactor(e.Text))), " times the cluster's")
 		}
 	}
 }

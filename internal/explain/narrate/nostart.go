@@ -1,8 +1,6 @@
 package narrate
 
 import (
-	"strings"
-
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -11,23 +9,22 @@ import (
 // whyNoStart says why raft did not start in a node's life, and which rule of raft is behind it
 // (api.go, NewRaft). Both are empty if the life ended in another way.
 func whyNoStart(v replay.View, life replay.MachineView) (cause, rule string) {
-	reason := life.Text(catalog.AttrReason)
-	if err, ok := strings.CutPrefix(reason, catalog.NoStart); ok {
-		rule = "NewRaft returns \"" + human.Clip(err, sentenceMax) + "\"."
+	crash := catalog.ParseCrash(life.Text(catalog.AttrReason))
+	if crash.Cause == catalog.CrashNoStart {
+		rule = "NewRaft returns \"" + human.Clip(crash.Text, sentenceMax) + "\"."
 		if failed := failedRestore(v, life); failed.Known() {
 			why, _, _ := failed.Failure()
 			return "it cannot load any of its snapshots (" + human.Clip(why, reasonMax) + ")", rule
 		}
 		return "it cannot read its last entry", rule
 	}
-	rest, ok := strings.CutPrefix(reason, catalog.WouldPanic+catalog.StartFrom+" ")
-	if !ok {
+	if crash.Cause != catalog.PanicAtStart {
 		return "", ""
 	}
-	entry, err, _ := strings.Cut(human.Clip(rest, sentenceMax), ": ")
+	entry := "entry " + itoa(crash.Index)
 	rule = "At a start, raft reads every entry after the snapshot that it has loaded, and panics if it cannot."
 	switch {
-	case err != "log not found":
+	case !crash.LacksEntry():
 		return "it cannot read " + entry, rule
 	case failedRestore(v, life).Known():
 		return "it cannot load its newest snapshot, and its log no longer has " + entry, "Raft falls back to an older snapshot. It then needs every entry after that one, and panics with \"log not found\"."

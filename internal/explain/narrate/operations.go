@@ -108,7 +108,7 @@ func message(m replay.MachineView) string {
 	if first, last, ok := carried(m); ok {
 		return "AppendEntries " + catalog.Range{First: first, Last: last}.Text() + " from " + from
 	}
-	if m.Label() == "heartbeat" {
+	if m.Label() == catalog.LabelHeartbeat {
 		return "the heartbeat from " + from
 	}
 	return "the AppendEntries without entries from " + from
@@ -132,9 +132,8 @@ func messageOrCopy(m replay.MachineView) string {
 
 // carried returns the range of entries in a request.
 func carried(m replay.MachineView) (first, last uint64, ok bool) {
-	rest, found := strings.CutPrefix(m.Label(), "entries ")
-	if r, ok := catalog.ParseRange(rest); found && ok {
-		return r.First, r.Last, true
+	if l := catalog.ParseLabel(m.Label()); l.Form == catalog.LabelEntries && l.Entries.First <= l.Entries.Last {
+		return l.Entries.First, l.Entries.Last, true
 	}
 	if n := m.Number(catalog.AttrEntries); n > 0 {
 		first = m.Number(catalog.AttrPrevIndex) + 1

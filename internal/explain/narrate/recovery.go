@@ -85,7 +85,7 @@ func lostInRecovery(v replay.View, what string, o replay.Outcome) (f finding, ok
 	}
 	_, index, _ := o.Entry.Position()
 	text := what + " is lost"
-	if o.Told == "ok" {
+	if o.Told == catalog.ToldOK {
 		text += ", although the client was told ok"
 	}
 	return found(text, "Entry "+itoa(index)+" was committed. But since the recovery of "+r.Node()+", no member of the cluster has it."), true

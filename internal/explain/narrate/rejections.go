@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"cmp"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -28,68 +27,61 @@ func (s *scene) describeRejections() {
 	}
 }
 
-// rejection is why a node rejected an AppendEntries. The leader's next step depends on it.
-type rejection uint8
+// rejectionOf returns why a node rejected the request that m handles.
+func rejectionOf(m replay.MachineView) catalog.Rejection {
+	return catalog.ParseRejection(m.Text(catalog.AttrReason))
+}
 
-const (
-	unexplained    rejection = iota
-	olderTerm                // the request is of an older term
-	onlyInSnapshot           // a new entry is compacted here
-	prevCompacted            // the previous entry is compacted here
-	prevMissing              // the log ends before the previous entry
-	prevDiffers              // the previous entry has another term
-	prevReplaced             // the same, but a snapshot covers that entry
-	storeFailed              // the disk failed
-)
+// diskError returns ": " and the error of a store that failed.
+func diskError(r catalog.Rejection) string { return colon(human.Clip(r.Text, reasonMax)) }
+
+// isReplaced reports whether the previous entry has another term, although a snapshot covers it.
+func isReplaced(v replay.View, node string, r catalog.Rejection) bool {
+	return r.Cause == catalog.RejectPrevDiffers && r.Index <= v.Node(node).Snapshot
+}
 
 // whyRejected explains a rejection.
-func whyRejected(v replay.View, m replay.MachineView) (why string, r rejection) {
+func whyRejected(v replay.View, m replay.MachineView) string {
 	from, to := ends(m)
-	reason := m.Text(catalog.AttrReason)
-	n := numbers(reason)
-	switch {
-	case strings.HasPrefix(reason, "older term") && len(n) == 2:
-		return "it is of term " + itoa(n[0]) + ", " + to + " is in term " + itoa(n[1]), olderTerm
-	case strings.Contains(reason, "compacted: ") && len(n) > 0:
-		r = onlyInSnapshot
-		if strings.HasPrefix(reason, "previous") {
-			r = prevCompacted
+	switch r := rejectionOf(m); r.Cause {
+	case catalog.RejectOlderTerm:
+		return "it is of term " + itoa(r.Asked) + ", " + to + " is in term " + itoa(r.Term)
+	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
+		return to + " has entry " + itoa(r.Index) + " in its snapshot only, and raft looks for it in the log"
+	case catalog.RejectLogEnds:
+		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log " + endsWith(r.Last)
+	case catalog.RejectLogBegins:
+		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log begins with entry " + itoa(r.First)
+	case catalog.RejectPrevDiffers:
+		why := "its entry " + itoa(r.Index) + " is of term " + itoa(r.Term) + ", " + from + "'s of term " + itoa(r.Asked)
+		if isReplaced(v, to, r) {
+			return why + " like the snapshot that " + to + " has. Raft compares with the old entry, which is still in the log"
 		}
-		return to + " has entry " + itoa(n[0]) + " in its snapshot only, and raft looks for it in the log", r
-	case strings.HasPrefix(reason, "previous entry") && len(n) == 2:
-		log := to + "'s log " + endsWith(n[1])
-		if strings.Contains(reason, "begins") {
-			log = to + "'s log begins with entry " + itoa(n[1])
-		}
-		return "entry " + itoa(n[0]) + ", which comes before, is missing: " + log, prevMissing
-	case strings.HasPrefix(reason, "previous term differs") && len(n) == 3:
-		why = "its entry " + itoa(n[0]) + " is of term " + itoa(n[1]) + ", " + from + "'s of term " + itoa(n[2])
-		if n[0] > v.Node(to).Snapshot {
-			return why, prevDiffers
-		}
-		return why + " like the snapshot that " + to + " has. Raft compares with the old entry, which is still in the log", prevReplaced
-	case strings.HasPrefix(reason, "store failed"):
-		return "its disk failed" + strings.TrimPrefix(human.Clip(reason, reasonMax), "store failed"), storeFailed
+		return why
+	case catalog.RejectStoreFailed:
+		return "its disk failed" + diskError(r)
 	}
-	return human.Clip(reason, reasonMax), unexplained
+	return human.Clip(m.Text(catalog.AttrReason), reasonMax)
 }
 
 // refusal explains a rejection and says what the sender will do.
 func (s *scene) refusal(c *change, call replay.MachineView) string {
 	from, to := ends(c.m)
-	switch why, r := whyRejected(s.after, c.m); r {
-	case olderTerm:
+	switch why, r := whyRejected(s.after, c.m), rejectionOf(c.m); r.Cause {
+	case catalog.RejectOlderTerm:
 		return why + s.steppingDown(c, call)
-	case onlyInSnapshot: // the leader has no older entry to try
+	case catalog.RejectCompacted: // the leader has no older entry to try
 		return why + ". This ends when " + from + "'s own log lacks that entry too, since it sends a snapshot then"
-	case prevCompacted, prevReplaced:
-		if log := s.after.LogSpan(from); r == prevCompacted && cmp.Or(log.Untracked.First, log.First) > c.m.Number(catalog.AttrPrevIndex) {
+	case catalog.RejectPrevCompacted, catalog.RejectPrevDiffers, catalog.RejectLogEnds, catalog.RejectLogBegins:
+		compacted := r.Cause == catalog.RejectPrevCompacted
+		if !compacted && !isReplaced(s.after, to, r) {
+			return why + s.retriesFrom(c, call)
+		}
+		if log := s.after.LogSpan(from); compacted && cmp.Or(log.Untracked.First, log.First) > c.m.Number(catalog.AttrPrevIndex) {
 			return why + "; " + from + "'s log lacks it too, so " + from + " will send its snapshot"
 		}
 		return why + s.retriesFrom(c, call) + ". A snapshot up to entry " + itoa(s.after.Node(to).Last) + " or later ends this"
-	case prevMissing, prevDiffers:
-		return why + s.retriesFrom(c, call)
-	case storeFailed:
+	case catalog.RejectStoreFailed:
 		return s.whyNotStored(c, why) + s.willRetry(c, call)
 	default:
 		if why == "" {
@@ -108,7 +100,7 @@ func (s *scene) steppingDown(c *change, call replay.MachineView) string {
 		return ""
 	case leader.Role != catalog.Leader || leader.Term != c.num(catalog.AttrTerm):
 		return "; " + from + " no longer leads that term"
-	case c.m.Label() == "heartbeat":
+	case c.m.Label() == catalog.LabelHeartbeat:
 		return "; raft does not look at the term in a heartbeat's answer, so " + from + " keeps leading"
 	}
 	return "; when " + from + " hears that, it will step down"
@@ -141,7 +133,7 @@ func (s *scene) whyNotStored(c *change, why string) string {
 			return "it has truncated its " + entriesOf(t.m.Subject()) + butError + inBrackets(because(t))
 		}
 		from, _ := ends(c.m)
-		return "its disk failed to truncate its " + entriesOf(t.m.Subject()) + inBrackets(strings.TrimPrefix(why, "its disk failed")) + ", which must go before it can store " + from + "'s"
+		return "its disk failed to truncate its " + entriesOf(t.m.Subject()) + inBrackets(diskError(rejectionOf(c.m))) + ", which must go before it can store " + from + "'s"
 	}
 	if a := s.failed(catalog.Append, c.node); a != nil {
 		why += kept(a.m)
@@ -200,22 +192,22 @@ func (s *scene) leadsIn(node string, term uint64) bool {
 // describeRejectionReceived describes what the sender does when it learns of a rejection.
 func (s *scene) describeRejectionReceived(c *change) {
 	from, to := ends(c.m)
-	reason := c.text(catalog.AttrReason)
-	term, isNewer := newer(reason)
+	refusal := refusalIn(c)
+	term, isNewer := itoa(refusal.Term), refusal.Cause == catalog.RefuseNewerTerm
 	switch {
 	case isNewer && c.kind == catalog.Heartbeat:
-		s.say(rankRejection, from, " learns that ", to, " rejected its heartbeat, but raft does not look at the newer term ", human.Clip(term, 20),
+		s.say(rankRejection, from, " learns that ", to, " rejected its heartbeat, but raft does not look at the newer term ", term,
 			" in such an answer (only a read that verifies the leader would fail over it)")
 	case isNewer && s.after.Node(from).Role != catalog.Leader:
-		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", human.Clip(term, 20), ", newer than the ", itoa(c.num(catalog.AttrTerm)), " it led")
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than the ", itoa(c.num(catalog.AttrTerm)), " it led")
 	case isNewer:
-		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", human.Clip(term, 20), ", newer than its ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than its ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
 	case !s.leadsIn(from, c.num(catalog.AttrTerm)):
 		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m),
 			", but it no longer leads, so it ignores that")
-	case strings.HasPrefix(reason, "its log ends at ") && c.m.Number(catalog.AttrPipelined) == 0 && len(numbers(reason)) == 1:
-		last := numbers(reason)[0]
-		if r := s.effect(c.m, catalog.ArrivesAs); r.Known() && strings.HasPrefix(r.Text(catalog.AttrReason), "store failed") {
+	case refusal.Cause == catalog.RefuseLog && c.m.Number(catalog.AttrPipelined) == 0:
+		last := refusal.Last
+		if r := s.effect(c.m, catalog.ArrivesAs); r.Known() && rejectionOf(r).Cause == catalog.RejectStoreFailed {
 			s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", but not that the disk failed: raft's answer holds only ", to,
 				"'s last index, ", itoa(last), ", so ", from, " will try from ", nextIndex(c, last))
 			return

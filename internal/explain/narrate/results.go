@@ -1,8 +1,6 @@
 package narrate
 
 import (
-	"strings"
-
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -50,16 +48,15 @@ func (c *coming) done(m replay.MachineView) result {
 
 // stored returns the result of a write of the term or the vote.
 func (c *coming) stored(m replay.MachineView) result {
-	label := human.Clip(m.Label(), labelMax)
-	switch who, isVote := strings.CutPrefix(label, "vote for "); {
-	case isVote && who == m.Node():
-		return result{what: who + "'s vote for itself is on its disk"}
-	case isVote:
-		return result{what: m.Node() + "'s vote for " + who + " is on its disk"}
-	case strings.HasPrefix(label, "vote in "):
+	switch label := catalog.ParseLabel(m.Label()); {
+	case label.Form == catalog.LabelVoteFor && label.Text == m.Node():
+		return result{what: m.Node() + "'s vote for itself is on its disk"}
+	case label.Form == catalog.LabelVoteFor:
+		return result{what: m.Node() + "'s vote for " + human.Clip(label.Text, labelMax) + " is on its disk"}
+	case label.Form == catalog.LabelVoteTerm:
 		return result{what: "the term of " + m.Node() + "'s vote is on its disk"}
 	}
-	return result{label + " is on", []string{m.Node()}, true}
+	return result{human.Clip(m.Label(), labelMax) + " is on", []string{m.Node()}, true}
 }
 
 // arrival returns the result of a message or its answer. isDue means that its time of arrival is

@@ -151,7 +151,7 @@ func (s *scene) lateRejection(node string) replay.MachineView {
 			continue
 		}
 		m := s.after.Machine(e.Machine)
-		if _, ok := newer(e.Text); ok && m.Known() && m.Kind().Model() == catalog.AppendRPC {
+		if catalog.ParseRefusal(e.Text).Cause == catalog.RefuseNewerTerm && m.Known() && m.Kind().Model() == catalog.AppendRPC {
 			return m
 		}
 	}

@@ -20,7 +20,7 @@ func covering(m replay.MachineView) string {
 // isPartOfInstall reports whether m is a step of installing a leader's snapshot. Raft's main
 // goroutine waits for these.
 func (s *scene) isPartOfInstall(m replay.MachineView) bool {
-	return m.Text(catalog.AttrWhy) == "install" || m.Kind().Model() == catalog.Compact && s.cause(m, catalog.CompactsBy).Known() &&
+	return m.Text(catalog.AttrWhy) == catalog.WhyInstall || m.Kind().Model() == catalog.Compact && s.cause(m, catalog.CompactsBy).Known() &&
 		s.cause(m, catalog.CompactsBy).Kind().Model() == catalog.Install
 }
 
@@ -64,7 +64,7 @@ func (s *scene) describeSnapshots() {
 
 // waitsForLeader says what a node does after it has restored its own snapshot.
 func (s *scene) waitsForLeader(c *change) string {
-	if s.isPartOfInstall(c.m) || c.text(catalog.AttrWhy) == whyBackup || !s.after.Node(c.node).Up {
+	if s.isPartOfInstall(c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup || !s.after.Node(c.node).Up {
 		return ""
 	}
 	return "; it " + s.awaitsLeader(c.node)
@@ -72,12 +72,12 @@ func (s *scene) waitsForLeader(c *change) string {
 
 func (s *scene) whySnapshot(c *change) string {
 	switch c.text(catalog.AttrWhy) {
-	case whyBackup:
+	case catalog.WhyBackup:
 		return c.node + " writes the backup to its disk, as its " + covering(c.m)
-	case "install":
+	case catalog.WhyInstall:
 		return c.node + " writes " + senderOf(s.cause(c.m, catalog.Writes)) + covering(c.m) + " to its own disk"
 	}
-	if c.text(catalog.AttrWhy) == "asked" {
+	if c.text(catalog.AttrWhy) == catalog.WhyAsked {
 		return c.node + " takes the snapshot that it was asked for: it writes its " + covering(c.m) + " to its disk"
 	}
 	return c.node + " has reached SnapshotThreshold, so it writes its " + covering(c.m) + " to its disk"
@@ -98,14 +98,14 @@ func (s *scene) describeNoSnapshot(c *change) {
 		if means := replay.Refusal(m.reason); means != "" {
 			why = ": " + means
 		}
-		if c.text(catalog.AttrWhy) == "threshold" {
+		if c.text(catalog.AttrWhy) == catalog.WhyThreshold {
 			next = ". Raft tries again after SnapshotInterval"
 		}
 		s.say(rankDiskDone, c.node, " takes no snapshot", why, next)
 		return
 	}
 	what := "; its log is not compacted"
-	if s.isPartOfInstall(c.m) || c.text(catalog.AttrWhy) == whyBackup {
+	if s.isPartOfInstall(c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup {
 		what = ""
 	}
 	s.say(rankDiskDone, c.node, cannot(c, "write", "written", "its "+covering(c.m)+" to its disk"), because(c), what)

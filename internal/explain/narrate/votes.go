@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -17,7 +16,7 @@ func (s *scene) describeVotes() {
 		call := s.cause(c.m, catalog.ArrivesAs)
 		s.markChange(call)
 		vote := "vote"
-		if strings.HasPrefix(c.m.Label(), "pre-vote") {
+		if isPreVote(c.m) {
 			vote = "pre-vote"
 		}
 		switch {
@@ -70,8 +69,8 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 // diskVote returns the candidate that the voter's disk names. If the disk names one, raft decides
 // without comparing logs.
 func diskVote(vote replay.MachineView) (who string, ok bool) {
-	who, ok = strings.CutPrefix(vote.Text(catalog.AttrReason), "its disk says it voted for ")
-	who = strings.TrimSuffix(who, " in this term")
+	r := rejectionOf(vote)
+	who, ok = r.Text, r.Cause == catalog.RejectVoted && r.Text != "" // old recordings do not name it
 	if _, to := ends(vote); who == to {
 		who = "itself"
 	}
@@ -121,10 +120,11 @@ func (s *scene) otherVote(node, candidate string, term uint64) string {
 	const back = 16
 	who := ""
 	for m := range s.after.Recent(catalog.Meta, node, back) {
-		if name, ok := strings.CutPrefix(m.Label(), "vote for "); ok && m.StateName() == catalog.Done {
-			who = name
+		label := catalog.ParseLabel(m.Label())
+		if label.Form == catalog.LabelVoteFor && m.StateName() == catalog.Done {
+			who = label.Text
 		}
-		if m.Label() == "vote in term "+itoa(term) && who != "" && who != candidate {
+		if label.Form == catalog.LabelVoteTerm && label.Term == term && who != "" && who != candidate {
 			return "its disk no longer says that it voted for " + human.Clip(who, labelMax) + " in that term"
 		}
 	}
@@ -147,32 +147,31 @@ func (s *scene) denial(vote replay.MachineView) string {
 	if who, ok := diskVote(vote); ok {
 		return to + "'s disk says that it voted for " + who + " in that term"
 	}
-	switch {
-	case strings.HasPrefix(reason, "we have a leader"):
-		leader := strings.TrimSuffix(strings.TrimPrefix(reason, "we have a leader ("), ")")
-		switch leader {
-		case reason:
+	switch r := catalog.ParseRejection(reason); {
+	case r.Cause == catalog.RejectHasLeader:
+		switch r.Text {
+		case "":
 			return to + " still knows a leader"
 		case to:
 			return to + " is leader itself"
 		}
-		return to + " still follows " + human.Clip(nameOfID(s.t, leader), labelMax)
-	case reason == "our last term is greater" && lastTerm > vote.Number(catalog.AttrLastTerm):
+		return to + " still follows " + human.Clip(nameOfID(s.t, r.Text), labelMax)
+	case r.Cause == catalog.RejectLastTerm && lastTerm > vote.Number(catalog.AttrLastTerm):
 		return to + "'s log ends with an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
-	case reason == "our last index is greater" && last > vote.Number(catalog.AttrLastIndex):
+	case r.Cause == catalog.RejectLastIndex && last > vote.Number(catalog.AttrLastIndex):
 		return to + "'s log reaches entry " + itoa(last) + ", " + from + "'s ends with entry " + itoa(vote.Number(catalog.AttrLastIndex))
-	case strings.HasPrefix(reason, "older term"):
-		if n := numbers(reason); len(n) == 2 {
-			return to + " is in term " + itoa(n[1]) + " already"
-		}
-	case strings.HasPrefix(reason, "store failed"):
-		why := strings.TrimPrefix(human.Clip(reason, reasonMax), "store failed")
+	case r.Cause == catalog.RejectOlderTerm:
+		return to + " is in term " + itoa(r.Term) + " already"
+	case r.Cause == catalog.RejectStoreFailed:
+		why := diskError(r)
 		if write := newest(s.after, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
 			return to + " has written " + savedWords(write) + " to its disk" + butError + why
 		}
 		return to + " must not vote, because it cannot write its vote to its disk" + why
-	case strings.HasPrefix(reason, "node is not"):
-		return from + strings.TrimPrefix(reason, "node")
+	case r.Cause == catalog.RejectNotMember:
+		return from + " is not in configuration"
+	case r.Cause == catalog.RejectNotVoter:
+		return from + " is not a voter"
 	case reason == "":
 		return "the events do not say why"
 	}
@@ -189,11 +188,11 @@ func (s *scene) describeVoteWrite(c *change, vote string) {
 	meta.described = true
 	s.markNoLeader(to)
 	was, term := s.before.Node(to).Term, c.num(catalog.AttrTerm)
-	if meta.m.Subject() == "CurrentTerm" && slices.Contains(s.stepped, to) {
+	if meta.m.Subject() == catalog.KeyCurrentTerm && slices.Contains(s.stepped, to) {
 		s.say(rankArrived, to, s.writes(meta), "that term to its disk before it answers", s.withFault(meta, false))
 		return
 	}
-	if meta.m.Subject() == "CurrentTerm" && term > was {
+	if meta.m.Subject() == catalog.KeyCurrentTerm && term > was {
 		s.say(rankArrived, to, " handles ", from, "'s ", vote, " request: term ", itoa(term), " is new to ", to,
 			", so it", s.writes(meta), "that term to its disk first", s.withFault(meta, false))
 		return

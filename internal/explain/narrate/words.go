@@ -83,15 +83,11 @@ func entriesOf(subject string) string {
 	return "entries"
 }
 
-// numbers returns the numbers in a text. The digits of a name such as n3 do not count.
-func numbers(s string) (out []uint64) {
-	for _, word := range strings.FieldsFunc(s, func(r rune) bool { return strings.ContainsRune(" ,:;()", r) }) {
-		if n, err := strconv.ParseUint(word, 10, 64); err == nil {
-			out = append(out, n)
-		}
-	}
-	return out
-}
+// formOf returns what a machine's label is.
+func formOf(m replay.MachineView) catalog.LabelForm { return catalog.ParseLabel(m.Label()).Form }
+
+// isSet reports whether a client's call only sets a key, so that its result says nothing.
+func isSet(m replay.MachineView) bool { return catalog.ParseRequest(m.Label()).Verb == catalog.VerbSet }
 
 // byTerm names an entry that differs although raft treats it as equal. Raft compares only index
 // and term.
@@ -151,12 +147,14 @@ func content(m replay.MachineView) string {
 	return " (" + human.Clip(m.Label(), labelMax) + ")"
 }
 
-func isConfiguration(m replay.MachineView) bool { return m.Text(catalog.AttrType) == "configuration" }
+func isConfiguration(m replay.MachineView) bool {
+	return m.Text(catalog.AttrType) == catalog.TypeConfiguration
+}
 
 // configuration names the content of a configuration entry.
 func configuration(label string) string {
-	if members, ok := strings.CutPrefix(label, "configuration "); ok {
-		return "the configuration " + members
+	if l := catalog.ParseLabel(label); l.Form == catalog.LabelConfiguration {
+		return "the configuration " + l.Text
 	}
 	return "the cluster's configuration"
 }

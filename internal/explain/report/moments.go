@@ -19,7 +19,7 @@ func Moments(v replay.View, m *replay.Machine) []replay.View {
 	}
 	o := v.Outcome(m)
 	decided, ok := decided(v, m, o)
-	if !ok || o.Told == "ok" && !o.IsGone() {
+	if !ok || o.Told == catalog.ToldOK && !o.IsGone() {
 		return nil
 	}
 	told, _ := t.RestOf(m)
@@ -37,7 +37,7 @@ func Moments(v replay.View, m *replay.Machine) []replay.View {
 func decided(v replay.View, m *replay.Machine, o replay.Outcome) (event int, ok bool) {
 	event, ok = v.Decided(o)
 	told, rests := v.Timeline().RestOf(m)
-	if o.Fate != replay.FateApplied || o.Told == "ok" || !rests {
+	if o.Fate != replay.FateApplied || o.Told == catalog.ToldOK || !rests {
 		return event, ok
 	}
 	first := v.Events()

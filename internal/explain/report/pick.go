@@ -53,5 +53,5 @@ func removal(v replay.View) *replay.Machine {
 }
 
 func hasFailed(v replay.View, write *replay.Machine, o replay.Outcome) bool {
-	return o.Answered && o.Told != "ok" && !v.RetriedAs(write).Known()
+	return o.Answered && o.Told != catalog.ToldOK && !v.RetriedAs(write).Known()
 }

@@ -49,7 +49,7 @@ func (b *builder) event(e *sm.Event, m *replay.Machine) {
 			b.role(e, b.roleOf(e.Node).Role, uint64(e.Num))
 		case e.Key == catalog.AttrCopy:
 			b.copy(m)
-		case e.Key == catalog.AttrHeldBy && e.Text != "" && !strings.HasPrefix(e.Text, "freeze"):
+		case e.Key == catalog.AttrHeldBy && e.Text != "" && catalog.ParseHolds(e.Text)[0].Cause != catalog.HoldFreeze:
 			b.held(e, m)
 		}
 	}

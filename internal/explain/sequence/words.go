@@ -2,7 +2,6 @@ package sequence
 
 import (
 	"strconv"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -52,17 +51,17 @@ func diskWords(m *replay.Machine, done bool) string {
 // metaWords is diskWords for the term and the vote of a node. A vote takes three writes: the node's term, the term of
 // the vote, and whom it is for. The second one has no words while it runs.
 func metaWords(m *replay.Machine, done bool) string {
-	if who, ok := strings.CutPrefix(m.Label(), "vote for "); ok {
-		if who == m.Node() {
-			who = "itself"
+	label := catalog.ParseLabel(m.Label())
+	switch label.Form {
+	case catalog.LabelVoteFor:
+		if label.Text == m.Node() {
+			label.Text = "itself"
 		}
-		return tense(done, "votes for ", "voted for ") + human.Clip(who, labelMax)
+		return tense(done, "votes for ", "voted for ") + human.Clip(label.Text, labelMax)
+	case catalog.LabelVoteTerm:
+		return tense(done, "", "stored term "+strconv.FormatUint(label.Term, 10))
 	}
-	term, ofVote := strings.CutPrefix(m.Label(), "vote in ")
-	if ofVote && !done {
-		return ""
-	}
-	return tense(done, "stores ", "stored ") + human.Clip(term, labelMax)
+	return tense(done, "stores ", "stored ") + human.Clip(m.Label(), labelMax)
 }
 
 func tense(done bool, present, past string) string {

@@ -93,7 +93,7 @@ func (n *census) addWrite(m replay.MachineView, o replay.Outcome) {
 	switch {
 	case o.IsGone():
 		n.lost = append(n.lost, m.Machine)
-		if o.Told == "ok" {
+		if o.Told == catalog.ToldOK {
 			n.lostButOK = append(n.lostButOK, m.Machine)
 		}
 	case m.Failed():

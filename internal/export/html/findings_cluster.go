@@ -2,7 +2,6 @@ package html
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -46,7 +45,7 @@ func (b *builder) crashes(n *census) finding {
 		f.Texts = []string{"It crashed at " + b.moment(first.Since()) + "."}
 	}
 	for _, m := range n.crashed {
-		if why := b.v.Of(m).Text(catalog.AttrReason); strings.HasPrefix(why, catalog.WouldPanic) {
+		if why := b.v.Of(m).Text(catalog.AttrReason); catalog.ParseCrash(why).IsPanic() {
 			f.Texts = append(f.Texts, "The reason on "+short(m.Node())+": “"+clean(why)+"”.")
 			break
 		}

@@ -123,7 +123,7 @@ func (m *machine) waits() bool {
 		return false
 	}
 	state := m.Kind.StateName(m.state)
-	isCommand := !slices.ContainsFunc(m.args, func(a export.Attribute) bool { return a.Key == catalog.AttrType && a.Text != "command" })
+	isCommand := !slices.ContainsFunc(m.args, func(a export.Attribute) bool { return a.Key == catalog.AttrType && a.Text != catalog.TypeCommand })
 	return state == catalog.Committed && isCommand || state == catalog.DqliteEntry.StateName(0) // dqlite's CREATED is final
 }
 

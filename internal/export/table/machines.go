@@ -1,9 +1,6 @@
 package table
 
 import (
-	"strconv"
-	"strings"
-
 	"raftscope/internal/export"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -77,9 +74,8 @@ func parse(from *export.Machine) *machine {
 
 // termIn parses "term 7".
 func termIn(s string) Value {
-	digits, ok := strings.CutPrefix(s, "term ")
-	term, err := strconv.ParseUint(digits, 10, 64)
-	return when(ok && err == nil, unsigned(term))
+	label := catalog.ParseLabel(s)
+	return when(label.Form == catalog.LabelTerm, unsigned(label.Term))
 }
 
 func (m *machine) number(key string) Value {

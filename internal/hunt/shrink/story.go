@@ -185,9 +185,9 @@ func storyClause(v replay.View, i int) string {
 		return narrate.Brief(v, i)
 	}
 	switch kind := m.Kind().Model(); {
-	case enters(v, e, catalog.Snapshot, catalog.Done) && m.Text(catalog.AttrWhy) == "threshold":
+	case enters(v, e, catalog.Snapshot, catalog.Done) && m.Text(catalog.AttrWhy) == catalog.WhyThreshold:
 		return "raft takes snapshots on its own"
-	case enters(v, e, catalog.Snapshot, catalog.Done) && m.Text(catalog.AttrWhy) == "asked":
+	case enters(v, e, catalog.Snapshot, catalog.Done) && m.Text(catalog.AttrWhy) == catalog.WhyAsked:
 		return m.Node() + " takes a snapshot"
 	case enters(v, e, catalog.Install, catalog.Done):
 		return m.Node() + " installs the leader's snapshot"

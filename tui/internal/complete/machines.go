@@ -266,11 +266,11 @@ func (p *place) keys(add func(text, doc string)) {
 		if !m.Known() {
 			continue
 		}
-		label := strings.Fields(m.Label())
-		if len(label) < 2 || seen[label[1]] || words.Quote(label[1]) != label[1] {
+		key, _, _ := strings.Cut(catalog.ParseRequest(m.Label()).Args, " ")
+		if key == "" || seen[key] || words.Quote(key) != key {
 			continue
 		}
-		seen[label[1]] = true
-		add(label[1], tidy("last "+m.Label()))
+		seen[key] = true
+		add(key, tidy("last "+m.Label()))
 	}
 }

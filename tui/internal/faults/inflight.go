@@ -108,7 +108,8 @@ func (b *builder) onThis(m replay.MachineView) []dialog.Item {
 			*it = refuse(*it, op != request, "It has arrived already. Only a request in flight can be delivered twice.")
 		case "v":
 			*it = refuse(*it, op != request, "It has arrived already. Only a request in flight can be overtaken.")
-			*it = refuse(*it, strings.Contains(m.Text(catalog.AttrHeldBy), "overtaking"), "It is already waiting for a later request to overtake it.")
+			_, waits := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldOvertaking)
+			*it = refuse(*it, waits, "It is already waiting for a later request to overtake it.")
 		case "a", "j":
 			*it = refuse(*it, m.StateName() == catalog.Pending, "It has not begun, because the disk is still busy with an earlier operation.")
 		}

@@ -85,7 +85,7 @@ func (b *builder) isAskedForSnapshot(name string) bool {
 	}
 	const back = 64
 	for m := range b.Recent(catalog.Snapshot, name, back) {
-		if m.Text(catalog.AttrWhy) == "asked" {
+		if m.Text(catalog.AttrWhy) == catalog.WhyAsked {
 			return m.Open()
 		}
 	}
@@ -94,5 +94,5 @@ func (b *builder) isAskedForSnapshot(name string) bool {
 
 // frozenOnly reports whether nothing but freezes holds an operation.
 func frozenOnly(by string) bool {
-	return !slices.ContainsFunc(strings.Split(by, ", "), func(reason string) bool { return !strings.HasPrefix(reason, "freeze ") })
+	return by != "" && !slices.ContainsFunc(catalog.ParseHolds(by), func(h catalog.Hold) bool { return h.Cause != catalog.HoldFreeze })
 }

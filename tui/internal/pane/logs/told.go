@@ -103,9 +103,9 @@ func told(v replay.View, e replay.MachineView) string {
 			return narrate.NotRecorded
 		}
 		return "no answer yet"
-	case "ok":
+	case catalog.ToldOK:
 		return o.Told
 	default:
-		return "error, " + grid.Clean(strings.TrimSuffix(human.Clip(o.Told, 100), " while committing log"))
+		return "error, " + grid.Clean(human.Clip(catalog.ShortError(o.Told), 100))
 	}
 }

@@ -1,8 +1,6 @@
 package story
 
 import (
-	"strings"
-
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -75,7 +73,7 @@ func (cols columns) draw(c grid.Canvas, y int, s *pane.Scene, line replay.Machin
 		times = " (" + pane.Count(int(n)) + " times)"
 	}
 	room := end - cols.text - len(times)
-	text := s.Alias.In(human.Clip(strings.TrimPrefix(line.Label(), line.Node()+" "), 2*cols.w))
+	text := s.Alias.In(human.Clip(catalog.ParseLine(line.Node(), line.Label()).Sentence, 2*cols.w))
 	c.Text(c.Cut(cols.text, y, room, style, grid.Clean(text)), y, theme.Soft, times)
 }
 
