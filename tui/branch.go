@@ -244,3 +244,15 @@ func (b *branch) onlyWatched() bool {
 func (b *branch) named() diff.Run {
 	return diff.Run{Name: fmt.Sprintf("branch %d", b.number), View: b.end()}
 }
+
+// onlyLooks reports whether a command in the past only changes where the cursor stops. A new breakpoint of a live
+// cluster belongs to its moment, like a fault.
+func (b *branch) onlyLooks(c grammar.Command) bool {
+	switch c.(type) {
+	case grammar.Break:
+		return !b.live()
+	case grammar.Enable, grammar.Disable, grammar.Delete:
+		return true
+	}
+	return false
+}

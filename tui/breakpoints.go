@@ -103,3 +103,16 @@ func (m *Model) checkBreaks(from, to int) (text string, event int) {
 	}
 	return fmt.Sprintf("breakpoint %d (%s): %s", hit.N, hit.Cond, hit.Why), hit.Event
 }
+
+// breakLike returns the command for a breakpoint on machines like one.
+func breakLike(w replay.MachineView) string {
+	text := "break "
+	if w.Known() {
+		text += "kind:" + w.Kind().Name()
+		if w.Node() != "" {
+			text += " node:" + w.Node()
+		}
+		text += " state:" + w.StateName()
+	}
+	return text
+}

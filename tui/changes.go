@@ -51,20 +51,20 @@ func (d *display) target() target {
 	return target{machine: s.Selected}
 }
 
-// isAtChange reports whether the cursor has stayed at the change that it last went to.
-func (m *Model) isAtChange() bool {
-	c, t := m.changed, m.run
-	if c.run != t || m.scene.View.Events() != c.Event+1 {
+// holds reports whether the cursor has stayed at the change.
+func (c *lastChange) holds(d *display) bool {
+	t := d.scene.View.Timeline()
+	if c.run != t || d.scene.View.Events() != c.Event+1 {
 		return false
 	}
 	// The list of events selects the machine of the newest event by itself.
-	return m.display.target() == c.selected || m.display.view == viewEvents && m.scene.Selected == t.Event(c.Event).Machine
+	return d.target() == c.selected || d.view == viewEvents && d.scene.Selected == t.Event(c.Event).Machine
 }
 
 // selectedChanged goes to the last change of what is selected.
 func (m *Model) selectedChanged() {
 	of := m.display.target()
-	if m.isAtChange() {
+	if m.changed.holds(&m.display) {
 		of = m.changed.of
 	}
 	if of.node == "" && !m.scene.View.Machine(of.machine).Known() {
@@ -87,15 +87,16 @@ func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
 // false if there is none.
 func (m *Model) goToChange(of target) bool {
 	v := m.scene.View
-	if m.isAtChange() && m.changed.of == of {
+	if m.changed.holds(&m.display) && m.changed.of == of {
 		v = m.run.At(m.changed.From)
 	}
 	c, text, ok := of.lastChange(v)
 	if !ok {
-		m.sayNone(-1, "change of "+m.scene.Alias.In(text))
+		m.take(none(-1, "change of "+m.scene.Alias.In(text)))
 		return false
 	}
-	m.goBack(c.Event + 1)
+	m.take(m.cursor().jumpBack(c.Event + 1))
+	m.look()
 	if c.Of != nil {
 		m.scene.Choose(pane.Select{Machine: c.Of.ID()})
 	} else {
@@ -133,13 +134,4 @@ func (of target) lastChange(v replay.View) (c replay.Change, text string, ok boo
 		return c, name, false
 	}
 	return c, narrate.FieldChange(t, c, of.node, fields), true
-}
-
-// goBack is jump, but the last event is in the past too if time has passed since.
-func (m *Model) goBack(events int) {
-	m.jump(events)
-	if m.run.At(events).Now() < m.scene.Last.Now() {
-		m.moment = moment{events: events}
-	}
-	m.look()
 }

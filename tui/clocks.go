@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"fmt"
 	"strings"
 
 	"raftscope/internal/explain/narrate"
@@ -69,37 +68,4 @@ func (d *display) showClocks() {
 	}
 	b.WriteString("\n" + narrate.JoinSummary(j, d.scene.Last.Now()))
 	d.dialogs.showText("Servers and clocks", strings.TrimSpace(b.String()))
-}
-
-// openAtMark goes to the last mark of a joined run. If a flight recorder wrote the files, the trouble is just before it. It returns
-// false if there is none, or if a later one may still be read.
-func (m *Model) openAtMark() bool {
-	t := m.run
-	j := t.Join()
-	if j == nil || len(j.Marks) == 0 || !m.loading.Done {
-		return false
-	}
-	mark := j.Marks[len(j.Marks)-1]
-	m.moment, m.opening = m.at(t.EndOfInstant(t.AtSeq(mark.Seq).Events()-1)), false
-	if !m.message.bad {
-		m.message.say(fmt.Sprintf("this is the last mark, from %s: %s", mark.Node, mark.Text))
-	}
-	return true
-}
-
-// openAtSlowest goes to the answer to the slowest write of a joined run. It returns false if there is none, or if a slower one may
-// still be read.
-func (m *Model) openAtSlowest() bool {
-	t := m.run
-	w := t.View().SlowestWrite()
-	if !w.Known() || !m.loading.Done {
-		return false
-	}
-	answered, _, _ := w.Entered(w.State())
-	m.moment, m.opening = m.at(t.EndOfInstant(answered)), false
-	m.pick(w.ID())
-	if !m.message.bad {
-		m.message.say("this is the slowest write. Press 4 to see where the time of all writes went")
-	}
-	return true
 }

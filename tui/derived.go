@@ -2,11 +2,9 @@ package tui
 
 import (
 	"errors"
-	"fmt"
 	"strings"
 
 	"raftscope/internal/grammar"
-	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -39,14 +37,6 @@ func (d *display) showDerived() {
 		p.views[viewLogs] = pane.Missing("Server logs do not name the entries. To see them, open the servers' data folders together with their logs.")
 	}
 	d.scene.Touch()
-}
-
-// openFindings is the first screen. If there are files, they stay on it.
-func (m *Model) openFindings() {
-	files := m.display.onFiles()
-	if m.showFindings(); files {
-		m.display.view = viewLogs
-	}
 }
 
 // showFindings shows the list of the findings, and goes to the moment of the selected one.
@@ -147,23 +137,4 @@ func (d *display) drawTimeline(c grid.Canvas) {
 	}
 	x, w := d.logged.servers.Span(d.scene, d.size.W)
 	d.panes.timeline.DrawDated(c, d.scene, x, w)
-}
-
-// jumpToDayTime goes to a time of day. It returns false on an error.
-func (m *Model) jumpToDayTime(d replay.DayTime) bool {
-	if !m.run.Dated() {
-		m.message.fail(fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d))
-		return false
-	}
-	c := m.run.Calendar()
-	at, ok := c.Find(d, m.scene.View.Now())
-	if !ok {
-		m.message.fail(fmt.Errorf("goto %s: the run goes from %s to %s", d, c.Full(0), c.Full(m.scene.Last.Now())))
-		return false
-	}
-	m.jumpToTime(at)
-	if m.display.derived() {
-		m.display.logged.story.ShowLines()
-	}
-	return true
 }

@@ -5,8 +5,6 @@ import (
 	"fmt"
 
 	tea "charm.land/bubbletea/v2"
-
-	"raftscope/sm/catalog"
 )
 
 // loadedMsg says that reading the recording has ended.
@@ -46,40 +44,25 @@ func damaged(reasons []string) error {
 	return fmt.Errorf("%s, and %s. To list them, type: raftscope info", reasons[0], plural(len(reasons)-1, "more problem"))
 }
 
-// openingEvents is how many notable events findOpening checks.
-const openingEvents = 100
-
-// findOpening moves a new recording to its first leader, because there is little to see
-// before. One that does not say who leads opens at its end, server logs open at their findings, and the recordings of
-// servers at their last mark or their slowest write. If the user has already moved, it does nothing.
+// findOpening moves a new recording to where it opens, unless the user has already moved. Server logs open at their findings.
 func (m *Model) findOpening() {
-	t := m.run
-	if !m.opening || t.Events() == 0 {
-		return
-	}
-	if m.display.derived() {
-		if m.loading.Done { // the most important finding can be the last one
-			m.openFindings()
+	switch d := &m.display; {
+	case !m.opening || m.run.Events() == 0:
+	case !d.derived():
+		t, final := m.cursor().opening()
+		if m.opening = !final; t.moves {
+			m.moment = t.to
 		}
-		return
-	}
-	if m.openAtMark() || m.openAtSlowest() {
-		return
-	}
-	for i, n := t.NextNotable(-1, 1), 0; i >= 0 && n < openingEvents; i, n = t.NextNotable(i, 1), n+1 {
-		// The node's own state counts. The others may learn of the leader much later.
-		v := t.At(t.EndOfInstant(i))
-		if w := v.Machine(t.Event(i).Machine); w.Known() && w.Kind().Model() == catalog.Node && w.StateName() == catalog.Leader {
-			m.moment, m.opening = m.at(v.Events()), t.Joined() && !m.loading.Done
-			return
+		if t.pick != 0 {
+			m.pick(t.pick)
 		}
-	}
-	if m.loading.Done {
-		m.opening = false
-		if !t.HasRoles() {
-			m.moment = m.at(t.Events())
-		} else if to, ok := t.NextVisible(0, 1); ok {
-			m.moment = m.at(to)
+		if !m.message.bad {
+			m.message.say(t.say)
+		}
+	case m.loading.Done: // the most important finding can be the last one
+		files := d.onFiles()
+		if m.showFindings(); files { // they stay on the screen
+			d.view = viewLogs
 		}
 	}
 }

@@ -50,9 +50,10 @@ type hitsMsg struct{ of *hits }
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
 	s := &m.scene
-	m.hits = &hits{began: place{m.moment, m.subjects.chosen, m.subjects.roots, pane.Select{Machine: s.Selected, Node: s.Node}, s.Found}}
+	m.hits = &hits{began: place{m.moment, m.subjects.chosen, m.subjects.roots, s.Selection(), s.Found}}
 	m.pace.on = false
-	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, m.aboutHits))
+	about := func() string { return m.hits.about(m.src.Files != nil) }
+	m.display.dialogs.open(dialog.NewSearch(`words on the screen, like "leads in term", or a condition like node:n2`, about))
 }
 
 // searchFor goes to the first hit of a text. It starts where the search began. Without a text, it
@@ -81,15 +82,8 @@ func (m *Model) searchFor(text string) tea.Cmd {
 func (m *Model) find(f replay.Filter, dir int, then func() tea.Cmd) tea.Cmd {
 	m.scene.Found = f
 	m.scene.Touch()
-	from := m.scene.View.Events() - 1
-	if at := m.hits.at; m.hits.index != nil && at >= 0 && m.run.EndOfInstant(at) == from+1 {
-		from = at // there can be more hits in this instant
-	}
-	index := m.hits.index
-	if t := m.run; !index.Is(t, f) {
-		index = find.NewIndex(t, f)
-	}
-	m.hits = &hits{index: index, at: -1, seeking: true, from: from, dir: dir, then: then, began: m.hits.began}
+	m.hits = m.hits.again(m.scene.View, f, dir)
+	m.hits.then = then
 	return m.onHits(hitsMsg{m.hits})
 }
 
@@ -109,57 +103,74 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 		return nil // there is a newer search
 	}
 	next := func() tea.Msg { return msg }
-	if !h.seeking {
-		more := h.index.Work(sliceTime)
-		m.sayHits()
-		if !more {
-			return nil
-		}
-		return next
+	found := false
+	if h.seeking {
+		found = h.seek(m.run)
+	} else if !h.index.Work(sliceTime) {
+		next = nil
 	}
-	m.seekMore(sliceTime)
-	m.sayHits()
-	if then := h.then; then != nil && !h.seeking && h.at >= 0 {
-		h.then = nil
+	if found {
+		m.goToEvent(h.at)
+		if m.display.view != viewEvents { // the others show what an event has caused at once
+			m.jump(m.run.EndOfInstant(h.at))
+			m.look()
+		}
+		m.showSelected()
+	}
+	if !m.display.dialogs.searching() {
+		h.tell(&m.message, m.src.Files != nil)
+	}
+	if found && h.then != nil {
 		m.look()
-		return tea.Batch(then(), next)
+		return tea.Batch(h.then(), next)
 	}
 	return next
 }
 
-// seekMore looks for the next hit, and shows it.
-func (m *Model) seekMore(budget time.Duration) {
-	h := m.hits
-	i, state := h.index.Next(h.from, h.dir, time.Now().Add(budget))
+// again returns the search for the next hit of a filter after a moment, or before it if dir is negative.
+func (h *hits) again(v replay.View, f replay.Filter, dir int) *hits {
+	t, from, index := v.Timeline(), v.Events()-1, h.index
+	if index != nil && h.at >= 0 && t.EndOfInstant(h.at) == from+1 {
+		from = h.at // there can be more hits in this instant
+	}
+	if !index.Is(t, f) {
+		index = find.NewIndex(t, f)
+	}
+	return &hits{index: index, at: -1, seeking: true, from: from, dir: dir, began: h.began}
+}
+
+// seek looks for the next hit, for a slice of time. It reports whether it has found it.
+func (h *hits) seek(t *replay.Timeline) bool {
+	i, state := h.index.Next(h.from, h.dir, time.Now().Add(sliceTime))
 	switch {
 	case state == find.Found:
-		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(m.run, h.index.Filter(), i), whatMax)
-		m.goToEvent(i)
-		if m.display.view != viewEvents { // the others show what an event has caused at once
-			m.jump(m.run.EndOfInstant(i))
-			m.look()
-		}
-		m.showSelected()
+		h.seeking, h.at, h.what = false, i, human.Clip(find.Why(t, h.index.Filter(), i), whatMax)
 	case state == find.None && h.wrapped:
 		h.seeking = false
 	case state == find.None:
 		h.wrapped = true
 		h.from = -1
 		if h.dir < 0 {
-			h.from = m.run.Events()
+			h.from = t.Events()
 		}
+	}
+	return state == find.Found
+}
+
+// tell updates the message about the search. It never replaces another message, or one that a key has removed.
+func (h *hits) tell(g *message, files bool) {
+	if h.said == "" || h.said == g.text {
+		g.say(h.aboutWrap() + h.about(files))
+		h.said = g.text
 	}
 }
 
-// sayHits updates the message about the search. It never replaces another message, or one that a
-// key has removed.
-func (m *Model) sayHits() {
-	h := m.hits
-	if m.display.dialogs.searching() || h.said != "" && h.said != m.message.text {
-		return
+// about says what the search has found. Without a hit, it points to the files of the servers, if these are open.
+func (h *hits) about(files bool) string {
+	if files && h.index != nil && !h.seeking && h.at < 0 {
+		return h.String() + " To search the entries in the files, press 2 first."
 	}
-	m.message.say(h.aboutWrap() + m.aboutHits())
-	h.said = m.message.text
+	return h.String()
 }
 
 // aboutWrap says that the search has continued at the other end of the run, because the time then moves

@@ -204,36 +204,6 @@ func (m *Model) machineCommand(c command.Command) bool {
 	return true
 }
 
-// place moves the cursor to a place. It returns false on an error.
-func (m *Model) place(p command.Place) bool {
-	t := m.run
-	switch p.Form {
-	case command.AtTime:
-		m.jumpToTime(p.Time)
-	case command.AtDayTime:
-		return m.jumpToDayTime(p.Day)
-	case command.ByTime:
-		m.jumpToTime(max(0, m.scene.View.Now()+p.Time))
-	case command.AtEvent:
-		v := t.AtSeq(p.Seq)
-		switch {
-		case v.Seq() == p.Seq:
-			m.goToEvent(v.Events() - 1)
-		case p.Seq < t.LastSeq():
-			m.jump(v.Events())
-			m.message.say(fmt.Sprintf("event %d is lost. You are after event %d", p.Seq, v.Seq()))
-		default:
-			m.message.fail(fmt.Errorf("there is no event %d, the last one is %d", p.Seq, t.LastSeq()))
-			return false
-		}
-	case command.AtHome:
-		m.moveTo(moment{})
-	case command.AtEnd:
-		m.moveTo(moment{end: true})
-	}
-	return true
-}
-
 // momentFor returns the moment that a command is about.
 func (m *Model) momentFor(now bool) replay.View {
 	if now {
@@ -264,24 +234,4 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 		return false, false
 	}
 	return true, true
-}
-
-// onlyLooks reports whether a command in the past only changes where the cursor stops. A new breakpoint of a live
-// cluster belongs to its moment, like a fault.
-func (m *Model) onlyLooks(c grammar.Command) bool {
-	switch c.(type) {
-	case grammar.Break:
-		return !m.live()
-	case grammar.Enable, grammar.Disable, grammar.Delete:
-		return true
-	}
-	return false
-}
-
-// machine reports whether a machine exists, and shows an error if not.
-func (m *Model) machine(c grammar.Command, v replay.MachineView) bool {
-	if !v.Known() {
-		m.message.fail(fmt.Errorf("%s: there is no such machine at this moment", c))
-	}
-	return v.Known()
 }

@@ -9,11 +9,6 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// markHere opens the prompt with an expectation that describes the selection. The command expect keeps it.
-func (m *Model) markHere() {
-	m.prompt("expect " + strings.Join(describe(m.scene.View, m.scene.Node, m.scene.Machine()), " and "))
-}
-
 // describe returns conditions that hold for a node, or else for a machine.
 func describe(v replay.View, node string, w replay.MachineView) (all []string) {
 	add := func(format string, args ...any) {

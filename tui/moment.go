@@ -20,15 +20,6 @@ func (m moment) view(t *replay.Timeline) replay.View {
 	return t.At(m.events).Later(m.later)
 }
 
-// at returns the moment after a number of events. After the last event, it is the end, and
-// follows new events.
-func at(t *replay.Timeline, events int) moment {
-	if events >= t.Events() {
-		return moment{end: true}
-	}
-	return moment{events: max(0, events)}
-}
-
 // instantEnd returns the number of events at the end of the current instant.
 func instantEnd(t *replay.Timeline, events int) int {
 	if events <= 0 {

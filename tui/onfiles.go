@@ -299,11 +299,3 @@ func (d *display) drawFilesNote(c grid.Canvas) {
 	}
 	c.Text(1, 0, theme.Soft, "This is what the servers have on their disks.")
 }
-
-// aboutHits says what the search in a run has found. Without a hit, it points to the files.
-func (m *Model) aboutHits() string {
-	if h := m.hits; m.display.files.view != nil && h.index != nil && !h.seeking && h.at < 0 {
-		return h.String() + " To search the entries in the files, press 2 first."
-	}
-	return m.hits.String()
-}

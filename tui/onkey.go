@@ -11,6 +11,7 @@ import (
 	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/faults"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
@@ -150,9 +151,9 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 	}
 	switch v {
 	case verbMark:
-		m.markHere()
+		m.prompt("expect " + strings.Join(describe(m.scene.View, m.scene.Node, m.scene.Machine()), " and "))
 	case verbBreak:
-		m.breakHere()
+		m.prompt(breakLike(m.scene.Machine()))
 	case verbNext:
 		return m.next(1)
 	case verbPrevious:
@@ -319,4 +320,27 @@ func (m *Model) copy() tea.Cmd {
 		return nil
 	}
 	return m.act(pane.Copy{Text: text})
+}
+
+// hold holds or releases the selected operation.
+func (m *Model) hold() tea.Cmd {
+	w := m.scene.Machine()
+	if !w.Known() {
+		m.message.say("no machine is selected")
+		return nil
+	}
+	if o := faults.Operation(m.scene.View, w); o.Known() {
+		w = o
+	} else if !w.IsHeld() {
+		m.message.say("no message or disk write of this is in flight, so there is nothing to hold")
+		return nil
+	}
+	if !m.agrees("H") {
+		return nil
+	}
+	verb := "hold "
+	if w.IsHeld() {
+		verb = "release "
+	}
+	return m.line(verb + w.Name())
 }

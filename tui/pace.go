@@ -139,7 +139,7 @@ func (m *Model) goOn() tea.Cmd {
 		return m.playFrom(s.View.Events())
 	case w.IsLesson() && paused && readOn():
 	case w.IsLesson() && paused && s.Behind():
-		return m.play(w, w.Turn(s.View.Events(), 1)...)
+		return m.turn(1)
 	case s.Answering():
 		return m.play(w, s.HowToAnswer())
 	case s.Question() != nil:
@@ -282,7 +282,7 @@ func (m *Model) onward(events int) bool {
 	}
 	if here >= t.Events() && !m.live() {
 		m.pace.on = false
-		m.message.say(m.edge(true))
+		m.message.say(m.cursor().edge(true))
 		return false
 	}
 	if stop, event := m.checkBreaks(here, to); stop != "" {
@@ -291,7 +291,7 @@ func (m *Model) onward(events int) bool {
 		m.message.say(stop)
 		return false
 	}
-	m.moment = m.at(to)
+	m.moment = m.cursor().at(to)
 	if m.moment.end && m.controller != nil {
 		m.pace.on = false
 		return false

@@ -120,7 +120,7 @@ func (m *Model) showPage(a walk.Action) {
 	case walk.ToEnd:
 		m.moveTo(moment{end: true})
 	case walk.Revisit:
-		m.moment, m.pace.on, m.subjects.chosen, m.subjects.roots = at(m.run, a.Events), false, a.Subject, false
+		m.moment, m.pace.on, m.subjects.chosen, m.subjects.roots = m.cursor().at(a.Events), false, a.Subject, false
 		m.look()
 	case walk.NextLesson: // the course opens it once the cockpit has ended
 		m.src.Course.Next()

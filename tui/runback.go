@@ -32,7 +32,8 @@ func (m *Model) runBack(c command.RunBack, then func() tea.Cmd) tea.Cmd {
 		return since >= 0
 	}
 	s.found = func(int) tea.Cmd {
-		m.goBack(since)
+		m.take(m.cursor().jumpBack(since))
+		m.look()
 		when := "became true here"
 		if since == 0 {
 			when = "was true from the beginning"
@@ -48,7 +49,8 @@ func (m *Model) runBack(c command.RunBack, then func() tea.Cmd) tea.Cmd {
 		s.meets = func(i int) bool { return replay.Filter{Cond: c.Cond}.Event(t, i) }
 		s.found = func(i int) tea.Cmd {
 			m.goToEvent(i)
-			m.goBack(i + 1)
+			m.take(m.cursor().jumpBack(i + 1))
+			m.look()
 			m.message.say(m.scene.Alias.In(t.Describe(i, false)))
 			return then()
 		}
