@@ -30,7 +30,7 @@ var rules = []rule{
 	{"github.com/parquet-go/", []string{"internal/export/parquet"}, "programs that import our packages must not get the Parquet library"},
 	{"raftscope/internal/export/parquet", []string{"internal/cli", "internal/export/parquet"}, "programs that import our packages must not get the Parquet library"},
 	{"golang.org/x/image", []string{"internal/draw"}, "pictures belong to draw"},
-	{"raftscope/internal/memory", []string{"internal/cli", "internal/hunt", "internal/script", "engine", "tui"}, "a reader of recordings must not change the garbage collection of its program"},
+	{"raftscope/internal/memory", []string{"internal/cli", "internal/live", "internal/hunt", "internal/script", "engine", "tui"}, "a reader of recordings must not change the garbage collection of its program"},
 }
 
 func under(path, prefix string) bool {

@@ -20,6 +20,7 @@ type room struct {
 // rooms are in the order in which imports go. The last ones are the foundation, which all earlier rooms may use.
 var rooms = []room{
 	{[]string{"cmd/raftscope", "internal/cli"}, "flags, help and exit statuses", []string{"tui", "engine", "replay/load", "internal"}},
+	{[]string{"internal/live"}, "the cockpit's sessions, one for each branch", []string{"tui", "internal/script", "engine", "internal/grammar", "internal/save"}},
 	{[]string{"tui"}, "the screens", []string{"internal/hunt/search", "internal/script/lesson", "internal/draw", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save"}},
 	{[]string{"internal/hunt"}, "search for bugs, and shrink them", []string{"internal/script/scenario", "engine", "internal/incident", "internal/explain", "internal/grammar", "internal/save"}},
 	{[]string{"internal/script"}, "run scenarios, lessons and share lines", []string{"engine", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save"}},

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/files/datadir"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/live"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
 	"raftscope/recorder"
@@ -42,7 +43,7 @@ func TestBranchesAreRecorded(t *testing.T) {
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		at := src.Timeline.At(100)
 		runs, all := []*replay.Timeline{src.Timeline}, []tui.Controller{src.Controller}
-		for n := 2; n <= processesMax+3; n++ {
+		for n := 2; n <= live.ProcessesMax+3; n++ {
 			src.Brancher.Prepare(at)
 			run, c, err := src.Brancher.Branch(ctx, at, n)
 			if err != nil {

@@ -13,9 +13,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/live"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/wire"
-	"raftscope/recorder"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )
@@ -188,16 +188,14 @@ func TestCockpitRecordsLastViolation(t *testing.T) {
 		t.Fatal(err)
 	}
 	commands := file.Commands()
-	flags := recordFlags{path: recorded, payload: recorder.Payload{}.String()}
-	all := newBranches("", 1, flags, ownOrigin())
-	defer all.close()
-	session, err := engine.Start(commands[0].(grammar.Cluster), all.ahead.Options)
+	all := live.NewPool(live.Options{Seed: 1, Record: live.Target{Path: recorded}})
+	defer all.Close()
+	session, err := engine.Start(commands[0].(grammar.Cluster), all.SessionOptions())
 	if err != nil {
 		t.Fatal(err)
 	}
-	record, err := flags.begin(session, 1)
-	l, addErr := all.add(session, record)
-	if err := errors.Join(err, addErr); err != nil {
+	l, err := all.Adopt(session)
+	if err != nil {
 		t.Fatal(err)
 	}
 	for _, cmd := range commands[1:] {
@@ -206,7 +204,7 @@ func TestCockpitRecordsLastViolation(t *testing.T) {
 		}
 	}
 	run := session.Timeline().View()
-	if err := errors.Join(newKeeper(all).save(t.Context(), run, saved, false), all.close()); err != nil || run.Ending() == nil {
+	if err := errors.Join(all.Save(t.Context(), run, saved, false), all.Close()); err != nil || run.Ending() == nil {
 		t.Fatalf("%v, and the ending is %v", err, run.Ending())
 	}
 	for _, path := range []string{recorded, saved} {

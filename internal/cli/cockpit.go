@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -20,6 +19,7 @@ import (
 	"raftscope/internal/files/userfile"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/live"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -49,11 +49,10 @@ func (f *cockpitFlags) check() error {
 
 // cockpit shows a live cluster or a recording.
 type cockpit struct {
-	s      streams
-	term   *terminal
-	flags  cockpitFlags
-	stop   func()  // stops the cluster and the recording if the cockpit hangs
-	backup *backup // nil if no cluster can run
+	s     streams
+	term  *terminal
+	flags cockpitFlags
+	pool  *live.Pool // nil if no cluster can run
 }
 
 // hungAfter is how long the cockpit may take to end. It may hang if the terminal no longer
@@ -65,7 +64,7 @@ const hungAfter = 5 * time.Second
 func (p *cockpit) show(ctx context.Context, src tui.Source) error {
 	var stats bytes.Buffer // standard error is redirected while the cockpit is open
 	defer stats.WriteTo(p.s.err)
-	return p.term.guarded(p.backup, func(release func()) error { return p.run(ctx, src, &stats, release) })
+	return p.term.guarded(p.pool, func(release func()) error { return p.run(ctx, src, &stats, release) })
 }
 
 // run is show without the care for crashes.
@@ -80,13 +79,15 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	if p.flags.stats {
 		opt.Stats = stats
 	}
-	shown := make(chan struct{})
+	shown, pool := make(chan struct{}), p.pool
 	defer close(shown)
 	stop := context.AfterFunc(ctx, func() {
 		select {
 		case <-shown:
 		case <-time.After(hungAfter):
-			p.stop()
+			if pool != nil {
+				pool.Close() // the recordings are complete then
+			}
 			release()
 			os.Exit(statusOf(context.Cause(ctx)))
 		}
@@ -131,19 +132,13 @@ func (r liveRun) base() string {
 // showLive starts a cluster and shows it until the user quits. Then it stops all clusters
 // and closes their recordings.
 func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
-	all := newBranches(run.base(), run.cluster.Seed, run.record, ownOrigin())
-	var record *liveRecording
-	defer func() { err = record.settle(p.s.err, err) }()
+	all := live.NewPool(live.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: live.OwnOrigin()})
 	defer p.closeBranches(all, &err)
-	session, notice, err := run.begin(ctx, all.ahead.Options)
+	session, notice, err := run.begin(ctx, all.SessionOptions())
 	if err != nil {
 		return err
 	}
-	record, err = run.record.begin(session, run.cluster.Seed)
-	if err != nil {
-		return errors.Join(err, session.Close())
-	}
-	l, err := all.add(session, record)
+	l, err := all.Adopt(session)
 	if err != nil {
 		return err
 	}
@@ -157,7 +152,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 }
 
 // prepare runs the commands before the cockpit opens. If one fails, the cockpit shows that.
-func (p *cockpit) prepare(ctx context.Context, l *live, first []grammar.Command) error {
+func (p *cockpit) prepare(ctx context.Context, l tui.Controller, first []grammar.Command) error {
 	for _, cmd := range first {
 		done := func() {}
 		if forge, ok := cmd.(grammar.Forge); ok {
@@ -185,28 +180,25 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 }
 
 // showBranches shows a source in which the user can start branches and save them.
-func (p *cockpit) showBranches(ctx context.Context, all *branches, src tui.Source) error {
-	files := newKeeper(all)
-	src.Brancher, src.Save, src.Story, src.Share = all, files.save, files.story, files.share
-	p.stop, p.backup = func() { all.close() }, &backup{opt: files.options(), newest: all.newest}
+func (p *cockpit) showBranches(ctx context.Context, all *live.Pool, src tui.Source) error {
+	src.Brancher, src.Save, src.Story, src.Share = all, all.Save, all.Story, all.Share
+	p.pool = all
 	err := p.show(ctx, src)
-	p.backup = nil
-	files.list(p.s.out)
-	if dead := all.death(); dead != nil && err == nil {
+	p.pool = nil
+	all.ListSaved(p.s.out)
+	if dead := all.Death(); dead != nil && err == nil {
 		err = fmt.Errorf("%w: %s", engine.ErrDied, dead.Reason) // the message in the cockpit is gone
 	}
 	return err
 }
 
 // closeBranches stops all clusters, and names the files of the later ones. If a recording is incomplete, it says why, and the command fails.
-func (p *cockpit) closeBranches(all *branches, err *error) {
-	broken := all.close()
-	slices.SortFunc(all.recorded, func(a, b *liveRecording) int { return a.branch - b.branch })
-	for _, r := range all.recorded {
-		fmt.Fprintf(p.s.out, "Branch %d is recorded in %s\n", r.branch, human.ShellWord(r.name()))
-	}
+func (p *cockpit) closeBranches(all *live.Pool, err *error) {
+	broken := all.Close()
+	all.ListBranches(p.s.out)
 	if broken != nil {
 		fmt.Fprintf(p.s.err, "raftscope: %s\n", human.OneLine(broken))
 		*err = cmp.Or(*err, errFailed)
 	}
+	*err = cmp.Or(*err, all.Settle(p.s.err, *err != nil))
 }

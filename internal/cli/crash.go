@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/files/userfile"
 	"raftscope/internal/human"
+	"raftscope/internal/live"
 	"raftscope/tui"
 )
 
@@ -62,7 +63,7 @@ func crashReason(details string) string {
 
 // guarded shows a screen. If raftscope crashes meanwhile, the terminal works again, the run is on disk, and one line
 // says where. run may be nil. show must call release before it exits the program.
-func (t *terminal) guarded(run *backup, show func(release func()) error) (err error) {
+func (t *terminal) guarded(run *live.Pool, show func(release func()) error) (err error) {
 	if !t.watched {
 		return show(func() {})
 	}
@@ -72,8 +73,7 @@ func (t *terminal) guarded(run *backup, show func(release func()) error) (err er
 	}
 	dismiss, stopBackup := startWatchdog(t, files, details), func(bool) {}
 	if run != nil {
-		run.path = files.run()
-		stopBackup = run.start()
+		stopBackup = run.Backup(files.run())
 	}
 	var once sync.Once
 	end := func(crashed bool) {

@@ -10,10 +10,7 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"raftscope/engine"
-	"raftscope/internal/grammar"
 	"raftscope/internal/human"
-	"raftscope/replay"
 )
 
 // crashFiles returns the files that the program keeps for a crash.
@@ -84,29 +81,5 @@ func TestNoCrashLeavesNoFiles(t *testing.T) {
 	p.ended(statusOK)
 	if left := p.crashFiles(""); len(left) > 0 {
 		t.Errorf("%q are left", left)
-	}
-}
-
-func TestBackupFollowsTheBranch(t *testing.T) {
-	var newest *replay.Timeline
-	b := &backup{path: filepath.Join(t.TempDir(), "run.rsc"), newest: func() *replay.Timeline { return newest }}
-	for _, branch := range []string{"first", "second"} {
-		s, err := engine.Start(grammar.Recorded("cluster nodes=1").(grammar.Cluster), engine.SessionOptions{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer s.Close()
-		newest = s.Timeline()
-		for _, note := range []string{branch + " begins", branch + " continues"} {
-			if err := s.Do(grammar.Note{Text: note}); err != nil {
-				t.Fatal(err)
-			}
-			if b.update(nil); !hasNote(t, b.path, note) {
-				t.Errorf("the copy lacks %q", note)
-			}
-		}
-	}
-	if b.file.Close(); hasNote(t, b.path, "first") {
-		t.Error("the copy mixes both branches")
 	}
 }

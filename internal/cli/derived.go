@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/live"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"
@@ -21,11 +22,11 @@ const (
 
 // showLogs shows a run that is derived from server logs, until the user quits. The user can save it as a recording.
 func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
-	files := &keeper{of: &branches{}, header: recorder.Header{
+	files := &live.Saver{Header: recorder.Header{
 		Start: time.Now().UTC(), Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceLogs},
 	}}
-	src.Save, p.stop = files.save, func() {}
-	defer files.list(p.s.out)
+	src.Save = files.Save
+	defer files.ListSaved(p.s.out)
 	return p.show(ctx, src)
 }
 

@@ -11,6 +11,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/live"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 )
@@ -61,7 +62,7 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 	say := func(format string, args ...any) {
 		fmt.Fprintln(s.out, human.Clean(path+": "+fmt.Sprintf(format, args...)))
 	}
-	excuse := origin(r.header).excuse()
+	excuse := live.Origin(r.header).Excuse()
 	switch err := rerun(ctx, l, r.view); {
 	case err == nil && excuse != "":
 		say("notice: %s. Its commands still give the same events.", excuse)

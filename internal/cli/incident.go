@@ -62,7 +62,7 @@ func (f *incidentFlags) cockpit(s streams, look cockpitFlags) *cockpit {
 	if err != nil || f.text || f.asJSON {
 		return nil
 	}
-	return &cockpit{s: s, term: term, flags: look, stop: func() {}}
+	return &cockpit{s: s, term: term, flags: look}
 }
 
 // openIncident shows or prints what the files of real servers say.

@@ -93,7 +93,7 @@ func newLearn(s streams) *cobra.Command {
 // learn shows a course from a lesson on, or its list. Without a terminal, it prints the list.
 func learn(ctx context.Context, s streams, look cockpitFlags, all *lesson.Course, at int) error {
 	term, err := s.terminal("raftscope learn --handout LESSON")
-	p := &cockpit{s: s, term: term, flags: look, stop: func() {}}
+	p := &cockpit{s: s, term: term, flags: look}
 	switch {
 	case err == nil && at == noLesson:
 		err = p.showCourse(ctx, all)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -260,5 +261,16 @@ func TestScenarioByName(t *testing.T) {
 	}
 	if _, out, stderr := call(context.Background(), "", "kinds", "--coverage", "election"); !strings.Contains(out, "election") || !strings.Contains(stderr, "no scenario reaches") {
 		t.Errorf("kinds --coverage election: stderr %q", stderr)
+	}
+}
+
+func TestFirstCommands(t *testing.T) {
+	c := grammar.DefaultCluster()
+	if got := firstCommands(c); len(got) != 2 || got[0].String() != "run until leader" {
+		t.Errorf("before the cockpit: %v", got)
+	}
+	c.Start = false
+	if got := firstCommands(c); len(got) > 0 {
+		t.Errorf("where no node starts: %v", got)
 	}
 }

@@ -159,7 +159,7 @@ func (s streams) allow(ctx context.Context, term *terminal, all ...*reach) error
 }
 
 // unasked keeps a replayed recording from continuing live if it reads files outside its folder. The cockpit opens before all of it is
-// loaded, so there was no chance to ask. nil allows everything.
+// loaded, so there was no chance to ask.
 type unasked struct {
 	recording *replay.Timeline
 	mu        sync.Mutex
@@ -169,7 +169,7 @@ type unasked struct {
 
 // refuse fails if running up to a moment needs the user's consent. The commands of later branches are the user's own.
 func (u *unasked) refuse(at replay.View) error {
-	if u == nil || at.Timeline() != u.recording {
+	if at.Timeline() != u.recording {
 		return nil
 	}
 	u.mu.Lock()

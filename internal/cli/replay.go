@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/live"
 	"raftscope/replay/load"
 	"raftscope/tui"
 )
@@ -65,8 +66,8 @@ func (p *cockpit) showRecording(ctx context.Context, in *input, follow bool) (er
 		return err
 	}
 	r := &reading{in: in, loader: l, over: make(chan struct{})}
-	all := newBranches("", l.Header().Seed, recordFlags{}, origin(l.Header()))
-	all.unasked = &unasked{recording: l.Timeline(), reach: newReach(in.paths[0])}
+	outside := &unasked{recording: l.Timeline(), reach: newReach(in.paths[0])}
+	all := live.NewPool(live.Options{Seed: l.Header().Seed, Origin: live.Origin(l.Header()), Refuse: outside.refuse})
 	defer p.closeBranches(all, &err)
 	err = p.showBranches(ctx, all, tui.Source{
 		Timeline: l.Timeline(), Name: in.title(), Seed: l.Header().Seed, Load: r.run, Loading: r.loading, Follow: follow,

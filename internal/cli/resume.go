@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/human"
+	"raftscope/internal/live"
 )
 
 func newResume(s streams) *cobra.Command {
@@ -65,8 +66,8 @@ func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, err
 	if err != nil {
 		return liveRun{}, err
 	}
-	from := origin(r.header)
-	j, err := from.journal(r.view)
+	from := live.Origin(r.header)
+	j, err := from.Journal(r.view)
 	if err != nil {
 		return liveRun{}, fmt.Errorf("%s: %w", path, err)
 	}
@@ -78,9 +79,9 @@ func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, err
 	run.start = func(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
 		defer sayIfSlow(warn, "running the commands of "+human.Clean(path)+" again")()
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
-			return nil, "", fmt.Errorf("%s: %w", path, from.explain(err))
+			return nil, "", fmt.Errorf("%s: %w", path, from.Explain(err))
 		}
-		if excuse := from.excuse(); excuse != "" {
+		if excuse := from.Excuse(); excuse != "" {
 			notice = excuse + ". Its commands still give the same events"
 		}
 		return s, notice, nil

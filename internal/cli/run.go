@@ -174,13 +174,13 @@ func run(ctx context.Context, s streams, f runFlags, file *grammar.File) (err er
 // runOnce runs a scenario and records it if requested. If the recording stops early, the
 // error is printed immediately, and the run fails at its end.
 func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, opt scenario.Options) (scenario.Verdict, error) {
-	if f.path == "" {
+	if f.Path == "" {
 		return scenario.Run(ctx, file, s.out, opt)
 	}
 	if err := scenario.CheckClock(file, opt); err != nil { // before there is an empty recording
 		return scenario.Verdict{}, err
 	}
-	rec, err := f.create(file.Cluster.Seed, file.Cluster.Wall, func(err error) {
+	rec, err := f.Create(file.Cluster.Seed, file.Cluster.Wall, func(err error) {
 		fmt.Fprintf(s.err, "raftscope: %s\n", human.Clean(err.Error()))
 	})
 	if err != nil {
@@ -195,7 +195,7 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 	if err == nil && broken != nil {
 		err = errFailed
 	}
-	return verdict, cmp.Or(err, rec.settle(s.err, err != nil || !verdict.OK()))
+	return verdict, cmp.Or(err, rec.Settle(s.err, err != nil || !verdict.OK()))
 }
 
 // writeStats prints the statistics of a run.

@@ -202,13 +202,13 @@ func (r *randomRun) epoch(ctx context.Context, seed uint64, trials []random.Tria
 // epoch, the first one is run.rsc.
 func (r *randomRun) recordCluster(ctx context.Context, t random.Trial) error {
 	record := r.record
-	if record.path == "" {
+	if record.Path == "" {
 		return nil
 	}
-	if ext := filepath.Ext(record.path); r.clusters > 1 || r.opt.Length > r.opt.SeedLength {
-		record.path = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(record.path, ext), r.clusters, ext)
+	if ext := filepath.Ext(record.Path); r.clusters > 1 || r.opt.Length > r.opt.SeedLength {
+		record.Path = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(record.Path, ext), r.clusters, ext)
 	}
-	file, err := grammar.ParseFile(record.path, strings.NewReader(t.Scenario))
+	file, err := grammar.ParseFile(record.Path, strings.NewReader(t.Scenario))
 	if err == nil {
 		_, err = runOnce(ctx, file, streams{out: io.Discard, err: r.s.err}, record, scenario.Options{})
 	}
@@ -217,10 +217,10 @@ func (r *randomRun) recordCluster(ctx context.Context, t random.Trial) error {
 
 // checkRecordings refuses to start if a later cluster would find its file taken.
 func (r *randomRun) checkRecordings() error {
-	if r.record.path == "" || r.record.force {
+	if r.record.Path == "" || r.record.Force {
 		return nil
 	}
-	folder, name := filepath.Split(r.record.path)
+	folder, name := filepath.Split(r.record.Path)
 	ext := filepath.Ext(name)
 	entries, _ := os.ReadDir(cmp.Or(folder, ".")) // the first recording reports what is wrong with the folder
 	for _, e := range entries {

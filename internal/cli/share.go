@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 
@@ -10,8 +9,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/human"
+	"raftscope/internal/live"
 	"raftscope/internal/script/share"
-	"raftscope/replay"
 )
 
 func newShare(s streams) *cobra.Command {
@@ -37,7 +36,7 @@ func newShare(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				line, err := origin(r.header).share(c.Context(), r.view)
+				line, err := live.Origin(r.header).Share(c.Context(), r.view)
 				if err != nil {
 					return fmt.Errorf("%s: %w", r.in, err)
 				}
@@ -49,19 +48,6 @@ func newShare(s streams) *cobra.Command {
 	}
 	addAt(c, &at)
 	return c
-}
-
-// share returns the command line that opens a moment of a run.
-func (o origin) share(ctx context.Context, at replay.View) (string, error) {
-	j, err := o.journal(at)
-	if err != nil {
-		return "", err
-	}
-	line, err := share.Line(ctx, j, engine.SessionOptions{})
-	if why := o.excuse(); why != "" && errors.Is(err, engine.ErrDiverged) {
-		return "", fmt.Errorf("%w here, because %s. Send the recording instead", engine.ErrDiverged, why)
-	}
-	return "raftscope open " + line, err
 }
 
 // commandsShown is how many commands of a shared line are printed before they run.

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/live"
 	"raftscope/internal/script/share"
 	"raftscope/internal/testing/race"
 )
@@ -60,7 +61,7 @@ func TestShare(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.header.Versions["raftscope"] = "v0.0.1"
-	if _, err := origin(r.header).share(t.Context(), r.view); err == nil || !strings.Contains(err.Error(), `because it was recorded with raftscope "v0.0.1"`) {
+	if _, err := live.Origin(r.header).Share(t.Context(), r.view); err == nil || !strings.Contains(err.Error(), `because it was recorded with raftscope "v0.0.1"`) {
 		t.Errorf("another version: %v", err)
 	}
 }

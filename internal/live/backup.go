@@ -1,6 +1,7 @@
-package cli
+package live
 
 import (
+	"context"
 	"os"
 	"sync"
 	"time"
@@ -23,22 +24,23 @@ type backup struct {
 	to     *save.Writer
 }
 
-// start keeps the copy up to date until stop is called. With complete, stop adds the last events.
-func (b *backup) start() (stop func(complete bool)) {
-	over := make(chan struct{})
+// Backup keeps a copy at path up to date until stop is called. With complete, stop adds the last events.
+func (p *Pool) Backup(path string) (stop func(complete bool)) {
+	b := &backup{path: path, opt: save.Options{Header: p.Header, Payload: p.payload}, newest: p.newest}
+	ctx, cancel := context.WithCancel(context.Background())
 	var working sync.WaitGroup
 	working.Go(func() {
-		for b.update(over); !isClosed(over); b.update(over) {
+		for b.update(ctx); ctx.Err() == nil; b.update(ctx) {
 			select {
-			case <-over:
+			case <-ctx.Done():
 			case <-time.After(recorder.FlushAfter):
 			}
 		}
 	})
 	return func(complete bool) {
-		close(over)
+		cancel()
 		if working.Wait(); complete {
-			b.update(nil)
+			b.update(context.Background())
 		}
 		if b.file != nil {
 			b.file.Close()
@@ -46,12 +48,12 @@ func (b *backup) start() (stop func(complete bool)) {
 	}
 }
 
-// update adds the new events to the copy, unless over is closed first.
-func (b *backup) update(over <-chan struct{}) {
+// update adds the new events to the copy, unless ctx ends first.
+func (b *backup) update(ctx context.Context) {
 	switch run := b.newest(); run {
 	case nil:
 	case b.run:
-		b.catchUp(over)
+		b.catchUp(ctx)
 	default:
 		// The copy of the old branch stays until that of the new one is complete.
 		next := b.path + ".new"
@@ -64,7 +66,7 @@ func (b *backup) update(over <-chan struct{}) {
 			b.file.Close()
 		}
 		b.run, b.events, b.file, b.to = run, 0, file, save.NewWriter(file)
-		if b.catchUp(over) {
+		if b.catchUp(ctx) {
 			os.Rename(next, b.path)
 		} else {
 			b.run = nil
@@ -72,9 +74,9 @@ func (b *backup) update(over <-chan struct{}) {
 	}
 }
 
-func (b *backup) catchUp(over <-chan struct{}) (done bool) {
+func (b *backup) catchUp(ctx context.Context) (done bool) {
 	for events := range b.run.View().BatchesFrom(b.events) {
-		if isClosed(over) {
+		if ctx.Err() != nil {
 			return false
 		}
 		if b.to.Take(events) != nil {
@@ -84,13 +86,4 @@ func (b *backup) catchUp(over <-chan struct{}) (done bool) {
 	}
 	b.file.Flush()
 	return true
-}
-
-func isClosed(c <-chan struct{}) bool {
-	select {
-	case <-c:
-		return true
-	default:
-		return false
-	}
 }

@@ -1,6 +1,7 @@
-package cli
+package live
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"go/version"
@@ -8,34 +9,35 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/human"
+	"raftscope/internal/script/share"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
 
-// origin is the header of the recording that a run comes from. It says whether the run's commands can run again.
-type origin recorder.Header
+// Origin is the header of the recording that a run comes from. It says whether the run's commands can run again.
+type Origin recorder.Header
 
-// ownOrigin is the origin of a run that this process has started.
-func ownOrigin() origin { return origin{Versions: engine.Versions()} }
+// OwnOrigin is the origin of a run that this process has started.
+func OwnOrigin() Origin { return Origin{Versions: engine.Versions()} }
 
 // check says why a run cannot be repeated up to a moment, or returns nil.
-func (o origin) check(at replay.View) error {
+func (o Origin) check(at replay.View) error {
 	if o.Payload != "" {
 		return errors.New("it lacks what the clients wrote, expected a recording without --payload")
 	}
 	return engine.Resumable(at)
 }
 
-// journal returns the journal up to a moment.
-func (o origin) journal(at replay.View) (*engine.Journal, error) {
+// Journal returns the journal up to a moment.
+func (o Origin) Journal(at replay.View) (*engine.Journal, error) {
 	if err := o.check(at); err != nil {
 		return nil, err
 	}
 	return engine.JournalOf(at)
 }
 
-// excuse says why the commands of an honest recording may give other events here. It is empty if they must not.
-func (o origin) excuse() string {
+// Excuse says why the commands of an honest recording may give other events here. It is empty if they must not.
+func (o Origin) Excuse() string {
 	if other := otherBuild(o.Versions, engine.Versions()); other != "" {
 		return "it was recorded with " + other
 	}
@@ -74,10 +76,23 @@ func goRelease(v string) string {
 	return human.Clip(version.Lang(v), 20)
 }
 
-// explain adds the likely reason to the error of a run that has diverged.
-func (o origin) explain(err error) error {
-	if excuse := o.excuse(); excuse != "" && errors.Is(err, engine.ErrDiverged) {
+// Explain adds the likely reason to the error of a run that has diverged.
+func (o Origin) Explain(err error) error {
+	if excuse := o.Excuse(); excuse != "" && errors.Is(err, engine.ErrDiverged) {
 		return fmt.Errorf("%s: %w", excuse, err)
 	}
 	return err
+}
+
+// Share returns the command line that opens a moment of a run.
+func (o Origin) Share(ctx context.Context, at replay.View) (string, error) {
+	j, err := o.Journal(at)
+	if err != nil {
+		return "", err
+	}
+	line, err := share.Line(ctx, j, engine.SessionOptions{})
+	if why := o.Excuse(); why != "" && errors.Is(err, engine.ErrDiverged) {
+		return "", fmt.Errorf("%w here, because %s. Send the recording instead", engine.ErrDiverged, why)
+	}
+	return "raftscope open " + line, err
 }

@@ -1,8 +1,9 @@
-package cli
+package live
 
 import (
 	"context"
 	"errors"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -14,8 +15,13 @@ import (
 	"raftscope/tui"
 )
 
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
 // startLive starts a controller and stops it when the test ends.
-func startLive(t testing.TB, line string) (l *live, do func(line string) tui.Report) {
+func startLive(t testing.TB, line string) (l *cluster, do func(line string) tui.Report) {
 	t.Helper()
 	parsed := func(line string) grammar.Command {
 		cmds, err := grammar.ParseLine(1, line)
@@ -28,7 +34,7 @@ func startLive(t testing.TB, line string) (l *live, do func(line string) tui.Rep
 	if err != nil {
 		t.Fatal(err)
 	}
-	l = newLive(s, nil)
+	l = newCluster(s, nil)
 	t.Cleanup(func() {
 		if err := l.end(); err != nil {
 			t.Error(err)
@@ -65,17 +71,6 @@ func TestLive(t *testing.T) {
 	}
 	if last := l.State(); last.At != r.At || last.Err != nil {
 		t.Errorf("the state is %+v, the last report %+v", last, r)
-	}
-}
-
-func TestFirstCommands(t *testing.T) {
-	c := grammar.DefaultCluster()
-	if got := firstCommands(c); len(got) != 2 || got[0].String() != "run until leader" {
-		t.Errorf("before the cockpit: %v", got)
-	}
-	c.Start = false
-	if got := firstCommands(c); len(got) > 0 {
-		t.Errorf("where no node starts: %v", got)
 	}
 }
 
