@@ -20,6 +20,7 @@ type room struct {
 // rooms are in the order in which imports go. The last ones are the foundation, which all earlier rooms may use.
 var rooms = []room{
 	{[]string{"cmd/raftscope", "internal/cli"}, "flags, help and exit statuses", []string{"tui", "engine", "replay/load", "internal"}},
+	{[]string{"internal/input"}, "say what a path is", []string{"internal/hunt/explore", "internal/script/share", "internal/export/ndjson", "internal/incident", "internal/input/magic", "internal/grammar", "replay/load"}},
 	{[]string{"internal/live"}, "the cockpit's sessions, one for each branch", []string{"tui", "internal/script", "engine", "internal/grammar", "internal/save"}},
 	{[]string{"tui"}, "the screens", []string{"internal/hunt/search", "internal/script/lesson", "internal/draw", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save"}},
 	{[]string{"internal/hunt"}, "search for bugs, and shrink them", []string{"internal/script/scenario", "engine", "internal/incident", "internal/explain", "internal/grammar", "internal/save"}},
@@ -28,7 +29,7 @@ var rooms = []room{
 	{[]string{"engine", "internal/kv"}, "the cluster's process: raft, network, disks, faults", []string{"engine/probe", "internal/incident", "internal/grammar", "internal/breaks"}},
 	{[]string{"engine/record", "internal/servers"}, "record real servers, and join their recordings", []string{"engine/probe", "engine/internal/tap", "replay/load"}},
 	{[]string{"engine/probe", "engine/internal/tap"}, "turn raft's calls into events", nil},
-	{[]string{"internal/incident", "engine/store", "replay/evidence"}, "read an operator's data folders and logs", []string{"internal/explain/latency", "replay/load"}},
+	{[]string{"internal/incident", "internal/input/magic", "engine/store", "replay/evidence"}, "read an operator's data folders and logs", []string{"internal/explain/latency", "replay/load"}},
 	{[]string{"internal/explain"}, "sentences, latency, comparisons, known bugs", nil},
 	{[]string{"internal/grammar", "internal/breaks"}, "the scenario language, and breakpoints", nil},
 	{[]string{"replay/load", "internal/dqlite", "internal/save"}, "open and save recordings and traces", nil},

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope"
@@ -126,7 +128,7 @@ func (b bug) matches(query string) bool {
 
 // run returns the bug's scenario. A file of the same name in the working folder must not replace it.
 func (b bug) run() (liveRun, error) {
-	text, err := raftscope.Scenarios.Open(b.Name + scenarioEnd)
+	text, err := raftscope.Scenarios.Open(b.Name + input.ScenarioEnd)
 	if err != nil {
 		return liveRun{}, err
 	}

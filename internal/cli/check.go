@@ -122,7 +122,7 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 }
 
 // check checks a run as a stream. Only the liveness rules keep a part of it in memory.
-func check(ctx context.Context, in *input, warn io.Writer) (*checkJSON, error) {
+func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
 	c := &checker{watcher: rules.NewWatcher(), liveness: newLivenessCheck(pastBytesMax)}
 	file, err := in.stream(ctx, c, warn)
 	if errors.Is(err, errNoRoles) {

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/input"
+
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/live"
@@ -183,7 +185,7 @@ func TestCockpitRecordsLastViolation(t *testing.T) {
 		t.Skip("the race detector makes runs differ")
 	}
 	recorded, saved := filepath.Join(t.TempDir(), "recorded.rsc"), filepath.Join(t.TempDir(), "saved.rsc")
-	file, err := readScenario("hung-disk", nil)
+	file, err := input.ReadScenario("hung-disk", nil)
 	if err != nil {
 		t.Fatal(err)
 	}

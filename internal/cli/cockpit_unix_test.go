@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/input"
+
 	"github.com/creack/pty"
 
 	"raftscope"
@@ -164,11 +166,11 @@ func TestOpenLists(t *testing.T) {
 			t.Fatal(err)
 		}
 		text := strings.Join(strings.Fields(b.String()), " ")
-		for _, name := range scenarioNames() {
+		for _, name := range input.ScenarioNames() {
 			if want := " " + name + " " + raftscope.Question(name) + " "; !strings.Contains(text, want) {
 				t.Errorf("%d columns: no line%s", width, want)
 			}
-			if _, err := readScenario(name, nil); err != nil {
+			if _, err := input.ReadScenario(name, nil); err != nil {
 				t.Errorf("%s: %v", name, err)
 			}
 		}

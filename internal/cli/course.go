@@ -8,7 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
+
+	"raftscope/internal/input"
 
 	"raftscope"
 	"raftscope/internal/files/safefile"
@@ -35,7 +36,7 @@ func readCourse(args []string, allow func(*reach) error) (all *lesson.Course, at
 			return nil, 0, err
 		}
 		for i, l := range all.Lessons {
-			if lessonName(name) == l.Name || name == strconv.Itoa(i+1) {
+			if input.LessonName(name) == l.Name || name == strconv.Itoa(i+1) {
 				return all, i, nil
 			}
 		}
@@ -57,7 +58,7 @@ func readCourse(args []string, allow func(*reach) error) (all *lesson.Course, at
 }
 
 func shippedCourse() (*lesson.Course, error) {
-	return lesson.ParseCourse("course", raftscope.Course, shippedLesson)
+	return lesson.ParseCourse("course", raftscope.Course, input.ShippedLesson)
 }
 
 // parseCourse reads the lessons of a course. The course may be a link to any file, so an error only quotes it if it names a lesson.
@@ -69,7 +70,7 @@ func parseCourse(name, text string, allow func(*reach) error) (*lesson.Course, e
 		if isFile {
 			r.add(absolute(path))
 		}
-		isCourse = isCourse || isFile || slices.Contains(scenarioNames(), entry) || slices.Contains(namesIn(raftscope.Lessons), lessonName(entry))
+		isCourse = isCourse || isFile || slices.Contains(input.ScenarioNames(), entry) || slices.Contains(input.NamesIn(raftscope.Lessons), input.LessonName(entry))
 	}
 	if err := allow(r); err != nil {
 		return nil, err
@@ -87,8 +88,8 @@ func lessonPath(folder, name string) (path string, isFile bool) {
 	if path = filepath.Clean(name); !filepath.IsAbs(name) {
 		path = filepath.Join(folder, name)
 	}
-	for _, path := range []string{path, path + scenarioEnd} {
-		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && path != stdinName {
+	for _, path := range []string{path, path + input.ScenarioEnd} {
+		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && path != input.Stdin {
 			return path, true
 		}
 	}
@@ -99,7 +100,7 @@ func lessonPath(folder, name string) (path string, isFile bool) {
 func readLesson(folder, name string) (*grammar.File, error) {
 	path, isFile := lessonPath(folder, name)
 	if isFile {
-		f, err := readScenario(path, nil)
+		f, err := input.ReadScenario(path, nil)
 		if err == nil && f.Cluster.Wall {
 			return nil, errNoPages(f)
 		}
@@ -110,35 +111,20 @@ func readLesson(folder, name string) (*grammar.File, error) {
 		}
 		return f, err
 	}
-	if f, err := shippedLesson(name); err == nil {
+	if f, err := input.ShippedLesson(name); err == nil {
 		return f, nil
 	}
-	if slices.Contains(scenarioNames(), name) {
-		return readScenario(name, nil)
+	if slices.Contains(input.ScenarioNames(), name) {
+		return input.ReadScenario(name, nil)
 	}
 	if _, err := os.Stat(path); err == nil {
 		return nil, fmt.Errorf("%s is not a file, expected a lesson", path)
 	}
 	hint := "To list the lessons, type: raftscope learn"
-	if near := words.Nearest(name, namesIn(raftscope.Lessons)); near != "" {
+	if near := words.Nearest(name, input.NamesIn(raftscope.Lessons)); near != "" {
 		hint = fmt.Sprintf("Did you mean %q?", near)
 	}
 	return nil, fmt.Errorf("there is no lesson or file %q. %s", human.Clip(name, 100), hint)
-}
-
-// lessonName removes what may surround the name of a lesson. "lessons/election" tells it from the scenario "election".
-func lessonName(name string) string {
-	return strings.TrimSuffix(strings.TrimPrefix(name, "lessons/"), scenarioEnd)
-}
-
-// shippedLesson reads a lesson that ships with the program.
-func shippedLesson(name string) (*grammar.File, error) {
-	f, err := raftscope.Lessons.Open(lessonName(name) + scenarioEnd)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	return grammar.ParseFile(lessonName(name), f)
 }
 
 // The file with the learner's progress, and its largest size.

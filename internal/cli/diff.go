@@ -6,10 +6,11 @@ import (
 	"io"
 	"path/filepath"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/diff"
-	"raftscope/internal/servers/join"
 )
 
 // errRealDiff: two runs of real servers have no common beginning, and no command that makes them part.
@@ -30,7 +31,7 @@ func newDiff(s streams) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			var runs [2]diff.Run
 			for i, path := range args {
-				if join.IsServer(path) {
+				if input.IsServer(path) {
 					return fmt.Errorf("%s: %w", path, errRealDiff)
 				}
 				r, err := readRecording(c.Context(), []string{path}, readFlags{}, s.err)

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
@@ -127,18 +129,15 @@ func misplaced(args []string) error {
 		case noDuration == nil:
 		case noFaults == nil:
 			return fmt.Errorf("got %q, expected a DURATION. Join faults with commas and no spaces, like --faults net,crash", arg)
-		case isFolder(arg):
+		case input.Of(arg).IsFolder():
 			return fmt.Errorf("got the folder %q, expected a DURATION. To combine folders, add --merge. To continue a search, use --out DIR", arg)
 		}
 	}
 	return nil
 }
 
-// notResults fails if a path is the folder of a search, and names a scenario in it.
+// notResults says that the folder of a search does not open, and names a scenario in it.
 func notResults(path string) error {
-	if _, ok, _ := explore.Saved(path); !ok {
-		return nil
-	}
 	for _, pattern := range []string{"new-*.txt", "known/*.txt"} {
 		if names, _ := fs.Glob(os.DirFS(path), pattern); len(names) > 0 {
 			return fmt.Errorf("%s has the results of raftscope explore. Open one of its scenarios: raftscope open %s", path, human.ShellWord(filepath.Join(path, names[0])))

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
@@ -16,7 +18,6 @@ import (
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -44,7 +45,7 @@ func exportFormats() []exportFormat {
 
 // exportJob is one use of the command export.
 type exportJob struct {
-	in     *input
+	in     *runFiles
 	output string // as the user typed it
 	force  bool
 	endNow bool
@@ -87,7 +88,7 @@ func newExport(s streams) *cobra.Command {
 			if err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			if job.output == stdinName || job.toAddress() {
+			if job.output == input.Stdin || job.toAddress() {
 				warnUnused(c, "without a file to overwrite", "force")
 			}
 			return cleanly(c, s, func() error {
@@ -95,7 +96,7 @@ func newExport(s streams) *cobra.Command {
 					return err
 				}
 				next, err := format.run(c.Context(), &job)
-				if err != nil || job.output == stdinName {
+				if err != nil || job.output == input.Stdin {
 					return err
 				}
 				_, err = fmt.Fprintf(s.out, "Exported %s. %s\n", human.Plural(job.events, "event"), next)
@@ -153,7 +154,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	switch path := j.in.paths[0]; {
 	case j.in.servers != nil:
 		got, err = j.in.stream(ctx, shown, nil)
-	case errors.Is(checkRun(path), frames.ErrNotRecording) && load.IsTrace(path):
+	case input.Of(path) == input.Trace:
 		if sink.run.Header, err = load.Trace(path).Header(); err == nil {
 			got.complete, err = true, load.Trace(path).Read(ctx, shown)
 		}
@@ -191,7 +192,7 @@ func recordedHeader(path string) (recorder.Header, error) {
 }
 
 // warn says what is missing from a recording.
-func (got streamed) warn(w io.Writer, in *input) {
+func (got streamed) warn(w io.Writer, in *runFiles) {
 	if n := len(got.damage); n > 0 {
 		fmt.Fprintf(w, "raftscope: %s: the recording is damaged in %s, so events are missing. For details, type: raftscope info %s\n", in, human.Plural(n, "place"), in.words())
 	} else if !got.complete {

@@ -11,6 +11,8 @@ import (
 	"os"
 	"slices"
 
+	"raftscope/internal/input"
+
 	"raftscope/internal/export"
 	"raftscope/internal/human"
 	"raftscope/internal/save"
@@ -37,7 +39,7 @@ func (j *exportJob) streamToFile(ctx context.Context, open func(io.Writer) expor
 // toFile lets fill write the output, through a buffer. fill must return errors of w as a *writeError. If anything fails, it leaves
 // no file.
 func (j *exportJob) toFile(fill func(w io.Writer) error) error {
-	if j.output == stdinName {
+	if j.output == input.Stdin {
 		if isTerminal(j.s.out) {
 			return errors.New("--output: standard output is a terminal, expected a file or a pipe")
 		}
@@ -48,7 +50,7 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 	}
 	// With --force, a link like /dev/stdout would be replaced, even if it leads to a file.
 	switch info, err := os.Lstat(j.output); {
-	case isFolder(j.output):
+	case input.Of(j.output).IsFolder():
 		return fmt.Errorf("--output: %s is a folder, expected a file", human.Clean(j.output))
 	case err == nil && !info.Mode().IsRegular():
 		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", human.Clean(j.output))

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/input"
+
 	"raftscope/internal/export"
 	"raftscope/internal/export/otlp"
 	"raftscope/internal/export/otlp/collector"
@@ -30,7 +32,7 @@ func exportOTLP(ctx context.Context, j *exportJob) (next string, err error) {
 }
 
 func (j *exportJob) writeSpans(ctx context.Context) (next string, err error) {
-	isJSON := j.output == stdinName || slices.Contains([]string{".json", ".jsonl", ".ndjson"}, strings.ToLower(filepath.Ext(j.output)))
+	isJSON := j.output == input.Stdin || slices.Contains([]string{".json", ".jsonl", ".ndjson"}, strings.ToLower(filepath.Ext(j.output)))
 	var run *runOutline
 	err = j.toFile(func(w io.Writer) (err error) {
 		if run, err = j.outline(ctx); err != nil {

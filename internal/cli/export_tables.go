@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"raftscope/internal/input"
+
 	"raftscope/internal/export/csv"
 	"raftscope/internal/export/parquet"
 	"raftscope/internal/export/table"
@@ -34,7 +36,7 @@ type tableFormat struct {
 }
 
 func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err error) {
-	if j.output == stdinName || filepath.Ext(j.output) == f.extension && !isFolder(j.output) {
+	if j.output == input.Stdin || filepath.Ext(j.output) == f.extension && !input.Of(j.output).IsFolder() {
 		return "", fmt.Errorf("--output: each table is a file of its own, expected a folder instead of %s", human.Clean(j.output))
 	}
 	var names []string

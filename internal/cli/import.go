@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/dqlite"
@@ -108,7 +110,7 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 	var names []string
 	for _, path := range paths {
 		trace, name := s.in, "stdin"
-		if path != stdinName {
+		if path != input.Stdin {
 			name = path
 			file, err := openImported(path, "trace", to)
 			if err != nil {

@@ -7,9 +7,10 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
+
+	"raftscope/internal/input"
 
 	"raftscope/internal/export/ndjson"
 	"raftscope/internal/human"
@@ -19,7 +20,7 @@ import (
 // importNDJSON writes a recording with the lines of a file, and warns of what is odd about them. If it fails, it leaves no file.
 func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (got ndjson.Summary, err error) {
 	in, name := s.in, "stdin"
-	if path != stdinName {
+	if path != input.Stdin {
 		file, err := openImported(path, "input", to)
 		if err != nil {
 			return got, err
@@ -61,19 +62,8 @@ func warnOfLines(w io.Writer, name string, got ndjson.Summary) {
 	}
 }
 
-// mustImport returns an error that says how to import a file of NDJSON. It returns nil for other files.
+// mustImport returns an error that says how to import a file of NDJSON.
 func mustImport(path string) error {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // a pipe can only be read once
-		return nil
-	}
-	file, err := os.Open(path)
-	if err != nil {
-		return nil
-	}
-	defer file.Close()
-	if !ndjson.IsExport(file) {
-		return nil
-	}
-	to := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)) + recordingEnd
+	to := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)) + input.RecordingEnd
 	return fmt.Errorf("%s is NDJSON. To turn it into a recording, type: raftscope import ndjson %s -o %s", path, human.ShellWord(path), human.ShellWord(to))
 }

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/human"
@@ -17,7 +19,6 @@ import (
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog/derive"
 	"raftscope/internal/script/scenario"
-	"raftscope/internal/servers/join"
 	"raftscope/sm/catalog"
 	"raftscope/tui"
 )
@@ -116,7 +117,7 @@ func titleOf(paths []string) string {
 // servers to keep, it begins with their recovery.
 func (p *cockpit) showIncident(ctx context.Context, in *incident.Incident, name string, keep []string) (err error) {
 	src := tui.Source{Name: name}
-	if slices.ContainsFunc(in.Unused, func(u evidence.Unused) bool { return join.IsServer(u.Path) }) {
+	if slices.ContainsFunc(in.Unused, func(u evidence.Unused) bool { return input.IsServer(u.Path) }) {
 		src.Notice = "These servers also have recordings. To see them, type raftscope replay in place of open."
 	}
 	if in.Story != nil {

@@ -84,7 +84,7 @@ func newInfo(s streams) *cobra.Command {
 
 // readInfo reads a run as a stream. It counts the events itself and does not trust
 // the numbers in the recording.
-func readInfo(ctx context.Context, in *input, warn io.Writer) (*infoJSON, error) {
+func readInfo(ctx context.Context, in *runFiles, warn io.Writer) (*infoJSON, error) {
 	c := &counter{nodes: map[string]bool{}}
 	file, err := in.stream(ctx, c, warn)
 	if err != nil {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -11,10 +12,13 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/files/safefile"
 	"raftscope/internal/human"
 	"raftscope/internal/incident/store"
 	"raftscope/internal/memory"
@@ -25,9 +29,6 @@ import (
 	"raftscope/replay/load"
 )
 
-// recordingEnd is the file extension of recordings.
-const recordingEnd = ".rsc"
-
 // filesHelp explains FILE... in the help of a command.
 const filesHelp = "FILE is a recording. If your own servers made the recordings, name them all, or\n" +
 	"their folder. raftscope joins them into one run."
@@ -36,7 +37,7 @@ const filesHelp = "FILE is a recording. If your own servers made the recordings,
 // ROOT, unless it is a file or a folder, or ends in .rsc. "write 448", as other commands print it, means exec@448.
 func splitRoot(args []string) (paths []string, root string) {
 	last := args[len(args)-1]
-	if _, err := os.Lstat(last); err == nil || len(args) == 1 || strings.HasSuffix(last, recordingEnd) {
+	if _, err := os.Lstat(last); err == nil || len(args) == 1 || strings.HasSuffix(last, input.RecordingEnd) {
 		return args, ""
 	}
 	paths = args[:len(args)-1]
@@ -50,8 +51,8 @@ func splitRoot(args []string) (paths []string, root string) {
 	return paths, last
 }
 
-// input is what a command reads as one run: a recording, a trace, or the recordings of real servers.
-type input struct {
+// runFiles is what a command reads as one run: a recording, a trace, or the recordings of real servers.
+type runFiles struct {
 	paths   []string // as the user typed them
 	servers []string // the files with recordings of servers; nil if the only path is something else
 	ignored []string // files in its folders that end in .rsc, but are no recordings
@@ -59,8 +60,8 @@ type input struct {
 }
 
 // findInput finds out what some paths are. If there is only one, and it is a file, it may still turn out to be unusable.
-func findInput(ctx context.Context, paths []string, cut cutFlags) (*input, error) {
-	in := &input{paths: paths, cut: cut}
+func findInput(ctx context.Context, paths []string, cut cutFlags) (*runFiles, error) {
+	in := &runFiles{paths: paths, cut: cut}
 	if len(paths) == 1 && !holdsServers(paths[0]) {
 		if cut.given() {
 			return nil, cannotCut(paths[0])
@@ -69,8 +70,8 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*input, error
 	}
 	var runs []string
 	for _, path := range paths {
-		switch err := checkRun(path); {
-		case isFolder(path):
+		switch kind, err := input.Of(path), checkRun(path); {
+		case kind.IsFolder():
 			found, ignored, err := serversIn(ctx, path)
 			if err != nil {
 				return nil, err
@@ -80,8 +81,8 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*input, error
 			runs = append(runs, path)
 		case errors.Is(err, fs.ErrNotExist):
 			return nil, err // it already names the file
-		case failedDownload(path, err) != nil:
-			return nil, failedDownload(path, err)
+		case kind == input.FailedDownload:
+			return nil, failedDownload(path)
 		default: // the join says what is wrong with it
 			in.servers = append(in.servers, path)
 		}
@@ -97,31 +98,16 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*input, error
 
 // cannotCut says why --from and --to do not work on a file.
 func cannotCut(path string) error {
-	if err := checkRun(path); err != nil && !load.IsTrace(path) {
+	if err := checkRun(path); err != nil && input.Of(path) != input.Trace {
 		return notRecording(path, err)
 	}
 	return fmt.Errorf("%s is a whole run, like a merged file, and cannot be cut. Use --from and --to with the servers' own files, or their folder", path)
 }
 
-// errorTextMax is the longest file that failedDownload takes for an error, in bytes.
-const errorTextMax = 200
-
-// failedDownload explains the error of opening a .rsc file that is one short line of text. It returns nil for other files.
-func failedDownload(path string, err error) error {
-	if !errors.Is(err, frames.ErrNotRecording) || !strings.HasSuffix(path, recordingEnd) {
-		return nil
-	}
-	file, err := os.Open(path)
-	if err != nil {
-		return nil
-	}
-	defer file.Close()
-	data, _ := io.ReadAll(io.LimitReader(file, errorTextMax+1))
-	text := strings.TrimSpace(string(data))
-	if len(data) > errorTextMax || text == "" || strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' }) {
-		return nil
-	}
-	return fmt.Errorf("%s is %w, but the text %q. If a download saved this error, try again with curl -f", path, frames.ErrNotRecording, text)
+// failedDownload explains a file of the kind input.FailedDownload.
+func failedDownload(path string) error {
+	text, _ := safefile.Read(path, input.ErrorTextMax)
+	return fmt.Errorf("%s is %w, but the text %q. If a download saved this error, try again with curl -f", path, frames.ErrNotRecording, bytes.TrimSpace(text))
 }
 
 // checkRun returns nil for the recording of a whole run, or else why a file is none.
@@ -133,13 +119,8 @@ func checkRun(path string) error {
 	return file.Close()
 }
 
-func isFolder(path string) bool {
-	info, err := os.Stat(path)
-	return err == nil && info.IsDir()
-}
-
 // holdsServers reports whether a path can only stand for recordings of servers.
-func holdsServers(path string) bool { return isFolder(path) || join.IsServer(path) }
+func holdsServers(path string) bool { return input.Of(path).IsFolder() || input.IsServer(path) }
 
 // serversIn returns the recordings of servers in a folder and below it, and the files that only have the name of a recording.
 // It fails if there are no recordings of servers.
@@ -152,9 +133,9 @@ func serversIn(ctx context.Context, folder string) (files, ignored []string, err
 	for _, other := range found.Others {
 		ignored = append(ignored, other.Path)
 	}
-	ignored = slices.DeleteFunc(ignored, func(path string) bool { return !strings.HasSuffix(path, recordingEnd) })
+	ignored = slices.DeleteFunc(ignored, func(path string) bool { return !strings.HasSuffix(path, input.RecordingEnd) })
 	for _, path := range found.Recordings {
-		if join.IsServer(path) {
+		if input.IsServer(path) {
 			files = append(files, path)
 		}
 	}
@@ -170,7 +151,7 @@ func serversIn(ctx context.Context, folder string) (files, ignored []string, err
 }
 
 // String names the input in a message.
-func (in *input) String() string {
+func (in *runFiles) String() string {
 	if more := len(in.paths) - 1; more > 0 {
 		return fmt.Sprintf("%s and %d more", human.Clean(in.paths[0]), more)
 	}
@@ -178,7 +159,7 @@ func (in *input) String() string {
 }
 
 // title names the input where there is little room.
-func (in *input) title() string {
+func (in *runFiles) title() string {
 	if more := len(in.paths) - 1; more > 0 {
 		return fmt.Sprintf("%s +%d", filepath.Base(in.paths[0]), more)
 	}
@@ -186,10 +167,10 @@ func (in *input) title() string {
 }
 
 // words returns the arguments that give another command the same run.
-func (in *input) words() string { return shellWords(in.paths) + in.cut.words() }
+func (in *runFiles) words() string { return shellWords(in.paths) + in.cut.words() }
 
 // names is words without the folders, for somebody who gets the files.
-func (in *input) names() string {
+func (in *runFiles) names() string {
 	names := make([]string, len(in.paths))
 	for i, path := range in.paths {
 		names[i] = titleOf([]string{path})
@@ -206,7 +187,7 @@ func shellWords(texts []string) string {
 }
 
 // source returns the run of the servers.
-func (in *input) source(follow bool) load.Source {
+func (in *runFiles) source(follow bool) load.Source {
 	opt := join.Options{Follow: follow, Ignored: in.ignored}
 	if in.cut.given() {
 		opt.Cut = in.cut.times
@@ -215,7 +196,7 @@ func (in *input) source(follow bool) load.Source {
 }
 
 // loader opens the input. It shows the progress of a long join on a terminal, which may be nil.
-func (in *input) loader(follow bool, terminal io.Writer) (*load.Loader, error) {
+func (in *runFiles) loader(follow bool, terminal io.Writer) (*load.Loader, error) {
 	if in.servers != nil {
 		return withinMemory(load.From(withProgress(in.source(follow), terminal))), nil
 	}
@@ -234,7 +215,7 @@ func withinMemory(l *load.Loader) *load.Loader {
 }
 
 // explain says what to do if a joined run does not fit into memory. It returns other errors as they are.
-func (in *input) explain(err error, t *replay.Timeline) error {
+func (in *runFiles) explain(err error, t *replay.Timeline) error {
 	switch {
 	case !t.Joined() || !errors.Is(err, frames.ErrTooLarge) && !errors.Is(err, replay.ErrFull) && !errors.Is(err, memory.ErrFull):
 		return err
@@ -257,5 +238,5 @@ func warnOfJoin(w io.Writer, j *replay.Join) {
 
 // completeRecordings completes the names of recordings.
 func completeRecordings(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-	return []string{recordingEnd[1:]}, cobra.ShellCompDirectiveFilterFileExt
+	return []string{input.RecordingEnd[1:]}, cobra.ShellCompDirectiveFilterFileExt
 }

@@ -6,6 +6,8 @@ import (
 	"io"
 	"strings"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/human"
@@ -100,7 +102,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 	coverage := scenario.NewCoverage()
 	failed := false
 	for _, name := range names {
-		file, err := readScenario(name, s.in)
+		file, err := input.ReadScenario(name, s.in)
 		if err != nil {
 			return err
 		}

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/input"
+
 	"raftscope"
 	"raftscope/engine"
 	"raftscope/internal/script/lesson"
@@ -62,7 +64,7 @@ func (c *classroom) learn(want int, args string) {
 // solve records a lesson up to a mark, and then some commands.
 func (c *classroom) solve(file, name, mark, commands string, flags ...string) {
 	c.t.Helper()
-	text, _ := fs.ReadFile(raftscope.Lessons, name+scenarioEnd)
+	text, _ := fs.ReadFile(raftscope.Lessons, name+input.ScenarioEnd)
 	before, _, _ := strings.Cut(string(text), mark)
 	if status, _, errs := call(c.t.Context(), before+commands, append([]string{"run", "--record", file, "-"}, flags...)...); status == statusInput {
 		c.t.Fatalf("%s: %s", file, errs)

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/input"
+
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
 	"raftscope/sm"
@@ -252,7 +254,7 @@ func TestScenarioByName(t *testing.T) {
 		"election.txt": true, "./election.txt": true, "freeze": true,
 		"election": false, "truncation.txt": false, "backoff": false,
 	} {
-		if file, err := readScenario(arg, nil); err != nil || (len(file.Commands()) == 0) != mine {
+		if file, err := input.ReadScenario(arg, nil); err != nil || (len(file.Commands()) == 0) != mine {
 			t.Errorf("%s: %v, %v; want the user's own file: %t", arg, file, err, mine)
 		}
 	}

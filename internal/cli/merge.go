@@ -8,13 +8,14 @@ import (
 	"io"
 	"io/fs"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
 	"raftscope/internal/save"
-	"raftscope/internal/servers/join"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -81,11 +82,11 @@ func newMerge(s streams) *cobra.Command {
 }
 
 // checkMerge fails if there is nothing to merge, or if the result would replace what only a server can write.
-func checkMerge(in *input, to string) error {
+func checkMerge(in *runFiles, to string) error {
 	if in.servers == nil {
 		return cmp.Or(checkRun(in.paths[0]), fmt.Errorf("%s is already the recording of a whole run, expected recordings of servers", in))
 	}
-	if join.IsServer(to) {
+	if input.IsServer(to) {
 		return fmt.Errorf("--output: %s is the recording of a server, expected another file", to)
 	}
 	return nil

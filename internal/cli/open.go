@@ -2,26 +2,21 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
 	"slices"
 	"strings"
+
+	"raftscope/internal/input"
 
 	"github.com/spf13/cobra"
 
 	"raftscope"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
-	"raftscope/internal/incident"
-	"raftscope/internal/incident/store"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/script/share"
-	"raftscope/internal/servers/join"
-	"raftscope/replay/load"
 )
 
 func newOpen(s streams) *cobra.Command {
@@ -51,29 +46,33 @@ func newOpen(s streams) *cobra.Command {
 				return &usageError{c.CommandPath(), err}
 			}
 			prints := files.text || files.asJSON || files.entries != ""
-			switch what := kindOf(c.Context(), args); {
-			case slices.Contains(args, stdinName):
+			kind := input.OfAll(c.Context(), args)
+			// A missing file may be a mistyped scenario, and the user wants to hear of the mistake in a bad one.
+			isRun := slices.Contains([]input.Kind{input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.ShareLine, input.Pipe}, kind)
+			isRecording := kind == input.Recording || kind == input.ServerRecording || kind == input.Trace
+			switch {
+			case slices.Contains(args, input.Stdin):
 				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
-			case len(args) == 1 && mustImport(args[0]) != nil:
+			case kind == input.NDJSON:
 				return mustImport(args[0])
-			case len(args) == 1 && notResults(args[0]) != nil:
+			case kind == input.ExploreFolder:
 				return notResults(args[0])
 			case len(args) == 0 && len(files.as) == 0 && !prints:
 				warnUnused(c, "without a SCENARIO", append(lookFlags, "record")...)
 				return listScenarios(s.out, columns(s.out))
 			case len(args) == 0 && len(files.as) == 0:
 				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
-			case what != isRun && c.Flags().Changed("record"):
+			case !isRun && c.Flags().Changed("record"):
 				return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
-			case what == isIncident || len(files.as) > 0 || prints && isPipe(args[0]):
+			case !isRun && !isRecording || len(files.as) > 0 || prints && kind == input.Pipe:
 				return openIncident(c, s, look, files, args)
-			case what == isRecording && prints:
+			case isRecording && prints:
 				return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWords(args))
-			case what == isRecording:
+			case isRecording:
 				return replayFiles(c, s, look, args, cutFlags{}, false)
 			}
 			run, err := opened(strings.Join(args, ""), record, s.err)
-			if err != nil && isPipe(args[0]) {
+			if err != nil && kind == input.Pipe {
 				return fmt.Errorf("%w. A pipe can only hold a scenario: save anything else to a file first", err)
 			} else if err != nil {
 				return err
@@ -108,72 +107,12 @@ func newOpen(s streams) *cobra.Command {
 	return c
 }
 
-// argumentKind is what the arguments of open are.
-type argumentKind int
-
-const (
-	isRun       argumentKind = iota // a scenario, or a shared line
-	isRecording                     // or a trace of dqlite, or the recordings of servers
-	isIncident                      // files of servers, and anything else
-)
-
-func kindOf(ctx context.Context, args []string) argumentKind {
-	switch {
-	case len(args) > 0 && share.IsLine(args[0]): // it may have been broken into several words
-		return isRun
-	case areServers(ctx, args):
-		return isRecording
-	case len(args) != 1:
-		return isIncident
-	}
-	path := args[0]
-	info, err := os.Stat(path)
-	switch {
-	case err != nil: // the name of a scenario, perhaps mistyped
-		return isRun
-	case info.IsDir() || info.Mode()&fs.ModeDevice != 0:
-		return isIncident
-	case !info.Mode().IsRegular(): // a pipe can only be read once
-		return isRun
-	case load.IsTrace(path):
-		return isRecording
-	}
-	file, err := readScenario(path, nil)
-	switch {
-	case errors.Is(err, errRecording):
-		return isRecording
-	case err == nil && len(file.Commands()) > 0:
-		return isRun
-	case strings.HasSuffix(path, scenarioEnd) && !incident.IsLog(path): // the user wants to hear of its mistake
-		return isRun
-	}
-	return isIncident
-}
-
-// areServers reports whether the recordings of servers are what the user wants to see of some paths. A folder stands for them unless
-// it also has raft's own files. Server logs do not count, because the recordings have their lines too.
-func areServers(ctx context.Context, paths []string) bool {
-	if slices.ContainsFunc(paths, join.IsServer) {
-		return true
-	}
-	if len(paths) == 0 || slices.ContainsFunc(paths, func(path string) bool { return !isFolder(path) }) {
-		return false
-	}
-	found, err := store.Find(ctx, paths...)
-	return err == nil && len(found.Stores) == 0 && slices.ContainsFunc(found.Recordings, join.IsServer)
-}
-
-func isPipe(path string) bool {
-	info, err := os.Stat(path)
-	return err == nil && info.Mode()&fs.ModeNamedPipe != 0
-}
-
 // opened returns the run of a scenario or of a shared line.
 func opened(what string, record recordFlags, w io.Writer) (liveRun, error) {
 	if share.IsLine(what) {
 		return shared(what, w)
 	}
-	file, err := readScenario(what, nil)
+	file, err := input.ReadScenario(what, nil)
 	if err != nil {
 		return liveRun{}, err
 	}
@@ -183,22 +122,11 @@ func opened(what string, record recordFlags, w io.Writer) (liveRun, error) {
 	return liveRun{cluster: file.Cluster, lesson: lesson.Of(file), name: file.Name}, record.checkInputs(file)
 }
 
-// scenarioNames returns the names of the scenarios that ship with the program.
-func scenarioNames() []string { return namesIn(raftscope.Scenarios) }
-
-func namesIn(shipped fs.FS) (names []string) {
-	files, _ := fs.ReadDir(shipped, ".") // it is in memory
-	for _, f := range files {
-		names = append(names, strings.TrimSuffix(f.Name(), scenarioEnd))
-	}
-	return names
-}
-
 // listScenarios prints the scenarios by topic, each with the question that it answers.
 // width is the largest length of a line.
 func listScenarios(w io.Writer, width int) error {
 	column := 0
-	for _, name := range scenarioNames() {
+	for _, name := range input.ScenarioNames() {
 		column = max(column, len(name))
 	}
 	column += 4 // spaces before and after the name
@@ -221,7 +149,7 @@ func completeScenario(_ *cobra.Command, args []string, word string) ([]string, c
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
 	var found []string
-	for _, name := range scenarioNames() {
+	for _, name := range input.ScenarioNames() {
 		if strings.HasPrefix(name, word) {
 			found = append(found, cobra.CompletionWithDesc(name, raftscope.Question(name)))
 		}

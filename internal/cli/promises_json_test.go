@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftscope/internal/input"
 )
 
 // corrections are the only differences from the JSON that a release printed, by release and file.
@@ -87,7 +89,7 @@ func releasedJSON(t *testing.T, release string) map[string]string {
 func commandOf(name string) []string {
 	run, verb, _ := strings.Cut(name, ".")
 	if run != "servers" {
-		run = "recordings/" + run + recordingEnd
+		run = "recordings/" + run + input.RecordingEnd
 	}
 	switch {
 	case name == "kinds":

@@ -11,6 +11,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"raftscope/internal/input"
 )
 
 // The releases, by commit hash.
@@ -148,7 +150,7 @@ func TestPromiseRecordingsOpenWhole(t *testing.T) {
 // can depend on the picks of Go's select.
 func TestPromiseScenariosParse(t *testing.T) {
 	for _, path := range append(releasedFiles(t, 53, firstRelease, "scenarios/*.txt"), releasedFiles(t, 6, secondRelease, "explore/*/*.txt")...) {
-		if _, err := readScenario(path, nil); err != nil {
+		if _, err := input.ReadScenario(path, nil); err != nil {
 			t.Error(err)
 		}
 	}

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"raftscope/internal/input"
 
 	"github.com/spf13/cobra"
 
@@ -27,7 +28,7 @@ import (
 
 // recording is a recording that is loaded into memory.
 type recording struct {
-	in       *input
+	in       *runFiles
 	header   recorder.Header
 	timeline *replay.Timeline
 	progress load.Progress // says what is missing
@@ -57,7 +58,7 @@ func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Wri
 }
 
 // read is readRecording for an input that is already found.
-func (in *input) read(ctx context.Context, at string, warn io.Writer) (*recording, error) {
+func (in *runFiles) read(ctx context.Context, at string, warn io.Writer) (*recording, error) {
 	l, err := in.loader(false, warn)
 	if err != nil {
 		return nil, err
@@ -81,7 +82,7 @@ func (in *input) read(ctx context.Context, at string, warn io.Writer) (*recordin
 	return r, nil
 }
 
-func warnNotClosed(w io.Writer, in *input) {
+func warnNotClosed(w io.Writer, in *runFiles) {
 	fmt.Fprintf(w, "raftscope: %s: the recording was not closed. Its end may be missing, or raftscope is still writing it\n", in)
 }
 
@@ -109,7 +110,7 @@ func refuseServers(ctx context.Context, paths []string) error {
 // openRecording opens a recording that is read frame by frame. A trace has no frames.
 func openRecording(path string) (*frames.File, error) {
 	file, err := frames.OpenFile(path)
-	if errors.Is(err, frames.ErrNotRecording) && load.IsTrace(path) {
+	if err != nil && input.Of(path) == input.Trace {
 		return nil, fmt.Errorf("%s is a trace of dqlite. To turn it into a recording, type: raftscope import dqlite %s -o FILE", path, human.ShellWord(path))
 	}
 	return file, notRecording(path, err)
@@ -121,15 +122,18 @@ func notRecording(path string, err error) error {
 	if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, frames.ErrNotRecording) {
 		return err
 	}
-	file, wrong := readScenario(path, strings.NewReader(""))
-	if errors.Is(wrong, errDatabase) {
+	switch input.Of(path) {
+	case input.Database:
 		return fmt.Errorf("%s is a database, expected a recording. To look into it, type: raftscope open %s", path, human.ShellWord(path))
+	case input.NDJSON:
+		return mustImport(path)
+	case input.FailedDownload:
+		return failedDownload(path)
+	case input.Scenario, input.Shipped:
+		to := strings.TrimSuffix(filepath.Base(path), input.ScenarioEnd) + input.RecordingEnd
+		return fmt.Errorf("%s is a scenario. To record it, type: raftscope run --record %s %s", path, human.ShellWord(to), human.ShellWord(path))
 	}
-	if wrong != nil || len(file.Commands()) == 0 {
-		return cmp.Or(mustImport(path), failedDownload(path, err), err)
-	}
-	to := strings.TrimSuffix(filepath.Base(path), scenarioEnd) + recordingEnd
-	return fmt.Errorf("%s is a scenario. To record it, type: raftscope run --record %s %s", path, human.ShellWord(to), human.ShellWord(path))
+	return err
 }
 
 // viewAt returns the state at an event ("412") or a time ("1.5s"), or at the end if at is

@@ -60,7 +60,7 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, paths []string,
 
 // showRecording shows a recording until the user quits. The cockpit opens before all of it
 // is read.
-func (p *cockpit) showRecording(ctx context.Context, in *input, follow bool) (err error) {
+func (p *cockpit) showRecording(ctx context.Context, in *runFiles, follow bool) (err error) {
 	l, err := in.loader(follow, nil)
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *input, follow bool) (er
 
 // reading is a recording that is being loaded.
 type reading struct {
-	in     *input
+	in     *runFiles
 	loader *load.Loader
 	over   chan struct{} // closed by end
 

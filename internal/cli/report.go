@@ -78,7 +78,7 @@ func newReport(s streams) *cobra.Command {
 }
 
 // savePicture draws a machine and returns the name of the file.
-func savePicture(v replay.View, root *replay.Machine, in *input, force bool) (name string, err error) {
+func savePicture(v replay.View, root *replay.Machine, in *runFiles, force bool) (name string, err error) {
 	name = draw.Name(in.paths[0], root, ".png")
 	options := draw.Options{File: in.String()}
 	picture := draw.Tree(v, root, options)

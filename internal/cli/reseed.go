@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/pflag"
 
 	"raftscope/engine"
@@ -74,7 +76,7 @@ func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v 
 	}
 	name := human.ShellWord(file.Name)
 	if file.Name == "stdin" {
-		name = stdinName
+		name = input.Stdin
 	}
 	fmt.Fprintln(w, human.Clean(fmt.Sprintf("raftscope: %s won the first election, but line %d passes if %s wins it.",
 		wrong.Won, wrong.At.Line, strings.Join(wrong.Better, " or "))))

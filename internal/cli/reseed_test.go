@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftscope/internal/input"
 )
 
 // loserOfSeed1 returns a node that does not win the first election of the default cluster.
@@ -44,7 +46,7 @@ func TestReseed(t *testing.T) {
 }
 
 func TestReseedFindsNone(t *testing.T) {
-	file, err := readScenario(stdinName, strings.NewReader("run until leader\nexpect leader "+loserOfSeed1(t)+"\nexpect not leader\n"))
+	file, err := input.ReadScenario(input.Stdin, strings.NewReader("run until leader\nexpect leader "+loserOfSeed1(t)+"\nexpect not leader\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,8 @@ import (
 	"os"
 	"time"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
@@ -62,7 +64,7 @@ func newRun(s streams) *cobra.Command {
 			if f.files == "" {
 				warnUnused(c, "without a folder", "files")
 			}
-			file, err := readScenario(args[0], s.in)
+			file, err := input.ReadScenario(args[0], s.in)
 			if err != nil {
 				return err
 			}

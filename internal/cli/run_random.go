@@ -13,6 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
@@ -85,7 +87,7 @@ func (f *randomFlags) options(flags *pflag.FlagSet) (opt explore.Options, err er
 	if err != nil || length < explore.LengthMin || length > explore.LengthMax {
 		return opt, fmt.Errorf("--random: got %q, expected seconds of virtual time from 1, or a duration like 24h", f.length)
 	}
-	if out := cmp.Or(f.explore.out, "."); !isFolder(out) {
+	if out := cmp.Or(f.explore.out, "."); !input.Of(out).IsFolder() {
 		return opt, fmt.Errorf("--out: there is no folder %s", out)
 	}
 	as := f.explore

@@ -248,7 +248,7 @@ func TestMergeInterrupted(t *testing.T) {
 		t.Fatal(err)
 	}
 	before, _ := filepath.Glob("*")
-	in := &input{servers: []string{"n1.rsc"}}
+	in := &runFiles{servers: []string{"n1.rsc"}}
 	_, err := merge(t.Context(), sourceFunc(func(ctx context.Context, to load.Sink) error {
 		return cmp.Or(in.source(false).Read(ctx, to), context.Canceled)
 	}), "old.rsc", true)
@@ -267,7 +267,7 @@ func TestFullTimelineSaysWhatToDo(t *testing.T) {
 		t.Fatal(err)
 	}
 	paths := []string{"n1.rsc", "my n2.rsc"}
-	got := (&input{paths: paths, servers: paths}).explain(frames.ErrTooLarge, run)
+	got := (&runFiles{paths: paths, servers: paths}).explain(frames.ErrTooLarge, run)
 	if !strings.HasSuffix(got.Error(), "raftscope merge n1.rsc 'my n2.rsc' --from -5m -o part.rsc") {
 		t.Errorf("got %v", got)
 	}

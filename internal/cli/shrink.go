@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"raftscope/internal/input"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/finding"
@@ -41,7 +43,7 @@ func newShrink(s streams) *cobra.Command {
 			if f.output == "" {
 				warnUnused(c, "without --output FILE", "force")
 			}
-			file, err := readScenario(args[0], s.in)
+			file, err := input.ReadScenario(args[0], s.in)
 			if err != nil {
 				return err
 			}

@@ -25,7 +25,7 @@ type streamed struct {
 }
 
 // stream gives a run to a sink, and keeps none of it. It shows the progress of a long join on a terminal.
-func (in *input) stream(ctx context.Context, to load.Sink, terminal io.Writer) (streamed, error) {
+func (in *runFiles) stream(ctx context.Context, to load.Sink, terminal io.Writer) (streamed, error) {
 	if in.servers == nil {
 		return streamRecording(ctx, in.paths[0], to)
 	}

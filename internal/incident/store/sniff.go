@@ -18,7 +18,7 @@ import (
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/incident/boltfile"
 	"raftscope/internal/incident/walfile"
-	"raftscope/internal/wire"
+	"raftscope/internal/input/magic"
 )
 
 // kind is what a file is, judging by its contents.
@@ -50,10 +50,7 @@ type file struct {
 	what string // a noun phrase, like "a gzip file"
 }
 
-const (
-	sniffSize    = 4096
-	peersSizeMax = 1 << 20
-)
+const peersSizeMax = 1 << 20
 
 // sniff looks at the beginning of a file.
 func sniff(ctx context.Context, path string) file {
@@ -80,24 +77,31 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 		return kindOther, unreadable(err)
 	}
 	defer f.Close()
-	begin, err := io.ReadAll(io.LimitReader(f, sniffSize))
-	switch {
-	case err != nil:
+	begin, err := io.ReadAll(io.LimitReader(f, magic.Size))
+	if err != nil {
 		return kindOther, unreadable(err)
-	case bytes.HasPrefix(begin, []byte(wire.Magic)):
-		return kindRecording, "a recording"
-	case bytes.HasPrefix(begin, []byte("\x1f\x8b")):
-		return sniffGzip(io.NewSectionReader(f, 0, 1<<20))
 	}
-	if k, what := signature(begin); what != "" {
-		return k, what
+	format, what := magic.Of(begin)
+	switch format {
+	case magic.Recording, magic.ServerRecording:
+		return kindRecording, what
+	case magic.SQLite:
+		return kindDatabase, what
+	case magic.Unrelated:
+		return kindUnrelated, what
+	case magic.Segment:
+		return kindOther, what
+	case magic.Tar, magic.Packed:
+		return kindOther, what + unpack
+	case magic.Gzip:
+		return sniffGzip(io.NewSectionReader(f, 0, 1<<20))
 	}
 	if db, err := boltfile.Open(path); err == nil { // also finds the second meta page if the first one is lost
 		defer db.Close()
 		return sniffBolt(ctx, db, path)
 	}
 	switch {
-	case boltfile.IsDatabase(begin):
+	case format == magic.Bolt:
 		return kindOther, "a bbolt database whose meta pages are damaged"
 	case strings.HasSuffix(path, ".sqlite-shm"):
 		return kindDatabase, "the shared memory of an SQLite database"
@@ -117,48 +121,18 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 
 func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", safefile.Reason(err)) }
 
-// signature names the formats that are common next to raft's files, or returns "".
-func signature(begin []byte) (kind, string) {
-	for _, s := range []struct {
-		at          int
-		magic, what string
-		kind        kind
-	}{
-		{0, "SQLite format 3\x00", "an SQLite database", kindDatabase},
-		{0, "\x37\x7f\x06\x82", "the write-ahead log of an SQLite database", kindDatabase},
-		{0, "\x37\x7f\x06\x83", "the write-ahead log of an SQLite database", kindDatabase},
-		{0, walfile.Magic, "a segment of raft-wal without its wal-meta.db", kindOther},
-		{0, "PK\x03\x04", "a zip archive" + unpack, kindOther},
-		{0, "\x28\xb5\x2f\xfd", "a zstd file" + unpack, kindOther},
-		{0, "\xfd7zXZ\x00", "an xz file" + unpack, kindOther},
-		{4, "1AY&SY", "a bzip2 file" + unpack, kindOther},
-		{0, "LPKSHHRH", "a journal of systemd", kindUnrelated},
-		{0, "\x7fELF", "a program", kindUnrelated},
-		{0, "\x89PNG", "a picture", kindUnrelated},
-		{257, "ustar", whatTar, kindOther},
-	} {
-		if len(begin) > s.at && bytes.HasPrefix(begin[s.at:], []byte(s.magic)) {
-			return s.kind, s.what
-		}
-	}
-	return kindOther, ""
-}
-
-const (
-	unpack  = " (unpack it first)"
-	whatTar = "a tar archive" + unpack
-)
+const unpack = " (unpack it first)"
 
 func sniffGzip(r io.Reader) (kind, string) {
 	z, err := gzip.NewReader(r)
 	if err != nil {
 		return kindOther, "a damaged gzip file"
 	}
-	begin, _ := io.ReadAll(io.LimitReader(z, sniffSize)) // a file that is cut off still has a beginning
-	switch _, what := signature(begin); {
-	case what == whatTar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
+	begin, _ := io.ReadAll(io.LimitReader(z, magic.Size)) // a file that is cut off still has a beginning
+	switch format, _ := magic.Of(begin); {
+	case format == magic.Tar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
 		return kindOther, "a backup made by snapshot save, which has no log"
-	case what == whatTar:
+	case format == magic.Tar:
 		return kindOther, "a compressed tar archive" + unpack
 	case isText(begin):
 		return kindText, "compressed text"

@@ -15,16 +15,6 @@ import (
 	"raftscope/replay/frames"
 )
 
-// IsServer reports whether the file at path begins like the recording of a server.
-func IsServer(path string) bool {
-	f, _, err := openRegular(path)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	return checkMagic(f) == nil
-}
-
 // file is one of the files of a run.
 type file struct {
 	path string

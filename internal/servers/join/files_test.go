@@ -165,17 +165,12 @@ func TestBadFiles(t *testing.T) {
 		if os.WriteFile(path, []byte(c.data), 0o600) != nil {
 			continue // not every system allows the name
 		}
-		if wantError(t, c.want, good, path); IsServer(path) {
-			t.Errorf("%q is taken for a server's file", name)
-		}
+		wantError(t, c.want, good, path)
 	}
 	wantError(t, "gone.rsc: ", good, filepath.Join(dir, "gone.rsc"))
 	wantError(t, "not a regular file", good, dir)
 	wantError(t, "n1.rsc: it has no calls", write(t, "n1.rsc"))
 	wantError(t, "no recordings")
-	if !IsServer(good) || IsServer(dir) {
-		t.Error("IsServer is wrong")
-	}
 }
 
 func TestLimits(t *testing.T) {

@@ -1,0 +1,150 @@
+// Package input says what a path on the command line is. Contents count, and a name only decides where they cannot. A file of the
+// user always hides a scenario that ships with the program.
+package input
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"raftscope/internal/export/ndjson"
+	"raftscope/internal/files/safefile"
+	"raftscope/internal/grammar"
+	"raftscope/internal/hunt/explore"
+	"raftscope/internal/incident"
+	"raftscope/internal/incident/store"
+	"raftscope/internal/input/magic"
+	"raftscope/internal/script/share"
+	"raftscope/replay/load"
+)
+
+// Kind is what a path is.
+type Kind int
+
+// The kinds.
+const (
+	Other           Kind = iota // a device, or a file that is none of these
+	Missing                     // or out of reach
+	Shipped                     // the name of a scenario or a lesson that ships with the program
+	ShareLine                   // even a damaged one
+	Pipe                        // it can only be read once, so its contents are unknown
+	Folder                      // with the data, logs or recordings of servers, if anything
+	ExploreFolder               // with the results of a search
+	Recording                   // of a whole run, even a damaged one
+	ServerRecording             // of one real server
+	Database                    // of bbolt
+	NDJSON                      // an export
+	Trace                       // of dqlite
+	Scenario                    // with at least one command
+	Log                         // with lines of raft near its beginning
+	BadScenario                 // it has the name of a scenario, but a mistake or no command
+	FailedDownload              // it has the name of a recording, but is one short line of text
+)
+
+// The file extensions.
+const (
+	ScenarioEnd  = ".txt"
+	RecordingEnd = ".rsc"
+)
+
+// IsFolder reports whether the path is any folder.
+func (k Kind) IsFolder() bool { return k == Folder || k == ExploreFolder }
+
+// Of returns what a path is. It only reads regular files, and only a limited part of them.
+func Of(path string) Kind {
+	switch info, err := os.Stat(path); {
+	case err != nil && shipped(path) != nil:
+		return Shipped
+	case err != nil && share.IsLine(path):
+		return ShareLine
+	case err != nil:
+		return Missing
+	case info.IsDir():
+		if _, ok, _ := explore.Saved(path); ok {
+			return ExploreFolder
+		}
+		return Folder
+	case info.Mode()&os.ModeNamedPipe != 0:
+		return Pipe
+	case !info.Mode().IsRegular():
+		return Other
+	}
+	return ofFile(path)
+}
+
+// ofBytes returns the kind that the first bytes prove, or Other.
+func ofBytes(begin []byte) Kind {
+	format, _ := magic.Of(begin)
+	return map[magic.Format]Kind{magic.Recording: Recording, magic.ServerRecording: ServerRecording, magic.Bolt: Database}[format]
+}
+
+// ofFile tries the cheap and certain signs first. If the file cannot be read, only its name counts.
+func ofFile(path string) Kind {
+	if kind := ofBytes(head(path, magic.Size)); kind != Other {
+		return kind
+	}
+	switch text := head(path, grammar.FileBytesMax+1); {
+	case ndjson.IsExport(bytes.NewReader(text)):
+		return NDJSON
+	case load.IsTrace(path):
+		return Trace
+	case isScenario(text):
+		return Scenario
+	case incident.IsLog(path):
+		return Log
+	case strings.HasSuffix(path, ScenarioEnd):
+		return BadScenario
+	case strings.HasSuffix(path, RecordingEnd) && isErrorText(text):
+		return FailedDownload
+	}
+	return Other
+}
+
+// head returns up to n bytes of a regular file, and nothing for other paths.
+func head(path string, n int64) []byte {
+	file, _, err := safefile.Open(path)
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	data, _ := io.ReadAll(io.LimitReader(file, n)) // the command reports the error when it reads the file
+	return data
+}
+
+func isScenario(text []byte) bool {
+	file, err := grammar.ParseFile("", bytes.NewReader(text))
+	return err == nil && len(file.Commands()) > 0
+}
+
+// ErrorTextMax is the size of the largest FailedDownload, in bytes.
+const ErrorTextMax = 200
+
+func isErrorText(data []byte) bool {
+	text := strings.TrimSpace(string(data))
+	return len(data) <= ErrorTextMax && text != "" && !strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' })
+}
+
+// IsServer reports whether a path is a ServerRecording. It reads less than Of, for long lists of files.
+func IsServer(path string) bool { return ofBytes(head(path, magic.Size)) == ServerRecording }
+
+// OfAll returns what some paths are together. Folders stand for the recordings of servers in them, unless they also have raft's own
+// files. Logs do not count, because the recordings have their lines too. Any other mix is Other.
+func OfAll(ctx context.Context, paths []string) Kind {
+	switch {
+	case len(paths) > 0 && share.IsLine(paths[0]): // it may have been broken into several words
+		return ShareLine
+	case slices.ContainsFunc(paths, IsServer):
+		return ServerRecording
+	case len(paths) == 1 && Of(paths[0]) != Folder:
+		return Of(paths[0])
+	case len(paths) == 0 || slices.ContainsFunc(paths, func(path string) bool { return !Of(path).IsFolder() }):
+		return Other
+	}
+	if found, err := store.Find(ctx, paths...); err == nil && len(found.Stores) == 0 && slices.ContainsFunc(found.Recordings, IsServer) {
+		return ServerRecording
+	}
+	return Folder
+}
