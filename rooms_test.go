@@ -22,7 +22,7 @@ var rooms = []room{
 	{[]string{"cmd/raftscope", "internal/cli"}, "flags, help and exit statuses", []string{"tui", "engine", "replay/load", "internal"}},
 	{[]string{"internal/input"}, "say what a path is", []string{"internal/hunt/explore", "internal/script/share", "internal/export/ndjson", "internal/incident", "internal/input/magic", "internal/grammar", "replay/load"}},
 	{[]string{"internal/live"}, "the cockpit's sessions, one for each branch", []string{"tui", "internal/script", "engine", "internal/grammar", "internal/save"}},
-	{[]string{"tui"}, "the screens", []string{"internal/hunt/search", "internal/script/lesson", "internal/draw", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save"}},
+	{[]string{"tui"}, "the screens", []string{"internal/hunt/search", "internal/script/lesson", "internal/draw", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save", "replay/load"}},
 	{[]string{"internal/hunt"}, "search for bugs, and shrink them", []string{"internal/script/scenario", "engine", "internal/incident", "internal/explain", "internal/grammar", "internal/save"}},
 	{[]string{"internal/script"}, "run scenarios, lessons and share lines", []string{"engine", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save"}},
 	{[]string{"internal/export", "internal/draw"}, "other formats, and pictures", []string{"internal/explain", "internal/save"}},

@@ -2,11 +2,11 @@ package tui
 
 import (
 	"context"
-	"time"
 
 	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
+	"raftscope/replay/load"
 	"raftscope/sm"
 )
 
@@ -82,13 +82,6 @@ type Death struct {
 
 // Loading is the progress of reading a recording.
 type Loading struct {
-	Bytes, Size int64  // read so far, and in total; Size is 0 if unknown
-	Done        bool   // reading has ended
-	Following   bool   // waiting for new events
-	Awaited     string // what holds them up for longer than usual, like "n2's file"; or empty
-	Complete    bool   // the recording was closed properly
-	Stale       time.Duration
-	Damage      string   // summary of the lost parts, or empty
-	Reasons     []string // the details, one line each
-	Err         error    // why reading stopped
+	load.Progress
+	Done bool // reading has ended
 }

@@ -21,7 +21,7 @@ func (m *Model) load() tea.Cmd {
 // onLoaded records how reading ended. The cursor stays where it is.
 func (m *Model) onLoaded(msg loadedMsg) {
 	if m.src.Loading != nil {
-		m.loading = m.src.Loading()
+		m.loading.Progress = m.src.Loading()
 	}
 	m.loading.Done = true
 	switch {
@@ -30,8 +30,8 @@ func (m *Model) onLoaded(msg loadedMsg) {
 	case msg.err != nil && m.ctx.Err() == nil:
 		m.loading.Err = msg.err
 		m.message.fail(fmt.Errorf("cannot read the rest of the recording: %w", msg.err))
-	case len(m.loading.Reasons) > 0:
-		m.message.fail(damaged(m.loading.Reasons))
+	case len(m.loading.Damage.Reasons()) > 0:
+		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}
 	m.scene.Touch()
 }

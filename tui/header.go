@@ -145,7 +145,7 @@ func (st *status) state() headerPart {
 	case l.Following:
 		return headerPart{"recording, following", theme.Ink}
 	case !l.Done && l.Size > 0:
-		return headerPart{fmt.Sprintf("recording, reading %d%%", min(99, 100*l.Bytes/l.Size)), theme.Ink}
+		return headerPart{fmt.Sprintf("recording, reading %d%%", min(99, 100*l.Read/l.Size)), theme.Ink}
 	}
 	return headerPart{atRest, theme.Ink}
 }
@@ -166,8 +166,8 @@ func (st *status) problems() (out []string) {
 		out = append(out, "reading stopped: "+oneLine(l.Err.Error()))
 	}
 	switch d := st.run.Damage(); {
-	case l.Damage != "":
-		out = append(out, oneLine(l.Damage))
+	case l.Damage.String() != "":
+		out = append(out, oneLine(l.Damage.String()))
 	case l.Done && !l.Complete && !l.Following:
 		out = append(out, "not closed properly")
 	case d.Events > 0:

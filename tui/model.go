@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/replay"
+	"raftscope/replay/load"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/walk"
@@ -64,7 +65,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	m.scene.Mode = pane.Live
 	m.entered = prompt.Open(opt.History)
 	if src.Load == nil {
-		m.loading = Loading{Done: true, Complete: true}
+		m.loading = Loading{Progress: load.Progress{Complete: true}, Done: true}
 	}
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)

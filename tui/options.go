@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
+	"raftscope/replay/load"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -45,7 +46,7 @@ type Source struct {
 	// Loading returns the progress, and may be called from any goroutine. Both are
 	// nil for a live cluster.
 	Load    func(ctx context.Context) error
-	Loading func() Loading
+	Loading func() load.Progress
 	Follow  bool // stay at the newest event while more are read
 	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.
 	QuitIfEmpty bool

@@ -3,7 +3,6 @@ package tui
 import (
 	"context"
 	"path/filepath"
-	"sync/atomic"
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
@@ -177,18 +176,9 @@ func recordingSource(t testing.TB, path string) Source {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { l.Close() })
-	var done atomic.Bool
 	return Source{
 		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Brancher: brancher{t}, Save: saver,
-		Load: func(ctx context.Context) error {
-			defer done.Store(true)
-			return l.Run(ctx)
-		},
-		Loading: func() Loading {
-			over := done.Load() // first, so that the progress below is final if it is true
-			p := l.Progress()
-			return Loading{Done: over, Bytes: p.Read, Size: p.Size, Following: p.Following, Complete: p.Complete, Damage: p.Damage.String(), Reasons: p.Damage.Reasons(), Err: p.Err}
-		},
+		Load: l.Run, Loading: l.Progress,
 	}
 }
 
@@ -197,10 +187,10 @@ func readSource(t testing.TB, path string) Source {
 	t.Helper()
 	src := replayCockpit(t, path, Options{}, 120, 36).m.src
 	read := src.Loading()
-	if !read.Done || read.Err != nil {
+	if read.Read == 0 || read.Err != nil {
 		t.Fatalf("%s: %+v", path, read)
 	}
-	src.Load, src.Loading = nil, func() Loading { return read }
+	src.Load, src.Loading = nil, func() load.Progress { return read }
 	return src
 }
 

@@ -228,11 +228,11 @@ func TestStoryCutRecording(t *testing.T) {
 		}
 		c := replayCockpit(t, path, Options{}, 120, 36).keys("end", "e", "E", "5", "G")
 		wholeFrame(t, c.m)
-		if !c.m.loading.Done || c.m.loading.Damage == "" && c.m.loading.Complete {
+		if !c.m.loading.Done || c.m.loading.Damage.String() == "" && c.m.loading.Complete {
 			t.Errorf("%d of %d bytes: %+v", keep, len(text), c.m.loading)
 		}
 		// The cockpit says where the file is damaged.
-		if r := c.m.loading.Reasons; len(r) > 0 {
+		if r := c.m.loading.Damage.Reasons(); len(r) > 0 {
 			replayCockpit(t, path, Options{}, 200, 36).shows(r[0])
 		}
 	}

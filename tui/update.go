@@ -113,7 +113,7 @@ func (m *Model) onFrame() tea.Cmd {
 	m.stats.frame(m.run.Events())
 	m.memory.check()
 	if m.src.Loading != nil {
-		m.loading = m.src.Loading()
+		m.loading.Progress = m.src.Loading()
 	}
 	m.followWallClock()
 	n := m.run.Events()

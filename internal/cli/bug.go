@@ -7,14 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
-	"raftscope"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay/cond/words"
 )
@@ -128,12 +125,7 @@ func (b bug) matches(query string) bool {
 
 // run returns the bug's scenario. A file of the same name in the working folder must not replace it.
 func (b bug) run() (liveRun, error) {
-	text, err := raftscope.Scenarios.Open(b.Name + input.ScenarioEnd)
-	if err != nil {
-		return liveRun{}, err
-	}
-	defer text.Close()
-	file, err := grammar.ParseFile(b.Name, text)
+	file, err := input.ShippedScenario(b.Name)
 	if err != nil {
 		return liveRun{}, err
 	}

@@ -11,10 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/input"
-
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/input"
 	"raftscope/internal/live"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/wire"

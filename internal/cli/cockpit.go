@@ -132,7 +132,7 @@ func (r liveRun) base() string {
 // showLive starts a cluster and shows it until the user quits. Then it stops all clusters
 // and closes their recordings.
 func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
-	all := live.NewPool(live.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: live.OwnOrigin()})
+	all := live.NewPool(live.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: live.Origin{Versions: engine.Versions()}})
 	defer p.closeBranches(all, &err)
 	session, notice, err := run.begin(ctx, all.SessionOptions())
 	if err != nil {

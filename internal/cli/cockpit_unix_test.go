@@ -11,12 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/input"
-
 	"github.com/creack/pty"
 
 	"raftscope"
 	"raftscope/internal/grammar"
+	"raftscope/internal/input"
 	"raftscope/sm"
 	"raftscope/tui"
 )
@@ -200,13 +199,13 @@ func TestReplay(t *testing.T) {
 		if src.Controller != nil || src.Seed != 3 || src.Name != "saved.rsc" {
 			t.Errorf("source %+v", src)
 		}
-		if l := src.Loading(); l.Done || src.Timeline.Events() > 0 {
+		if l := src.Loading(); l.Read > 0 || src.Timeline.Events() > 0 {
 			t.Errorf("before it was read: %+v, %d events", l, src.Timeline.Events())
 		}
 		if err := src.Load(ctx); err != nil {
 			t.Error(err)
 		}
-		if l := src.Loading(); !l.Done || !l.Complete || l.Err != nil || l.Damage != "" || l.Bytes != l.Size || src.Timeline.Events() != digest {
+		if l := src.Loading(); !l.Complete || l.Err != nil || l.Damage.String() != "" || l.Read != l.Size || src.Timeline.Events() != digest {
 			t.Errorf("after it was read: %+v, %d events, want %d", l, src.Timeline.Events(), digest)
 		}
 		return nil
@@ -246,7 +245,7 @@ func TestReplayFollows(t *testing.T) {
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		go src.Load(ctx) // never canceled
 		until(t, "all there is was read", func() bool { return src.Loading().Following })
-		if l := src.Loading(); l.Done || l.Complete {
+		if l := src.Loading(); l.Complete {
 			t.Errorf("it grows: %+v", l)
 		}
 		return nil

@@ -9,13 +9,12 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/input"
-
 	"raftscope"
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/files/userfile"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay/cond/words"
 )

@@ -6,11 +6,10 @@ import (
 	"io"
 	"path/filepath"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/diff"
+	"raftscope/internal/input"
 )
 
 // errRealDiff: two runs of real servers have no common beginning, and no command that makes them part.

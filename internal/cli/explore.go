@@ -14,8 +14,6 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
@@ -23,6 +21,7 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
+	"raftscope/internal/input"
 )
 
 // exploreFolder begins the name of the default folder for results.

@@ -8,13 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
 	"raftscope/internal/export"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"

@@ -11,10 +11,9 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/input"
-
 	"raftscope/internal/export"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/save"
 )
 
@@ -90,14 +89,8 @@ func buffered(w io.Writer, fill func(io.Writer) error) error {
 
 // checkOutput refuses to overwrite a file that is being exported, even with --force.
 func (j *exportJob) checkOutput(path string) error {
-	out, err := os.Stat(path)
-	if err != nil {
-		return nil
-	}
-	for _, read := range slices.Concat(j.in.paths, j.in.servers) {
-		if in, err := os.Stat(read); err == nil && !in.IsDir() && os.SameFile(in, out) {
-			return fmt.Errorf("--output: %s is the recording, expected another file", human.Clean(path))
-		}
+	if input.Overwrites(path, slices.Concat(j.in.paths, j.in.servers)...) {
+		return fmt.Errorf("--output: %s is the recording, expected another file", human.Clean(path))
 	}
 	return nil
 }

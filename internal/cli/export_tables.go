@@ -12,12 +12,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftscope/internal/input"
-
 	"raftscope/internal/export/csv"
 	"raftscope/internal/export/parquet"
 	"raftscope/internal/export/table"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/save"
 )
 

@@ -10,12 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/dqlite"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/save"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
@@ -141,16 +140,10 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 
 // openImported opens a file to import. It refuses the file that the recording would overwrite, and calls it what.
 func openImported(path, what, to string) (*os.File, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err // it already names the file
+	if input.Overwrites(to, path) {
+		return nil, fmt.Errorf("--output: %s is the %s, expected another file", to, what)
 	}
-	info, err := file.Stat()
-	old, missing := os.Stat(to)
-	if err == nil && missing == nil && os.SameFile(info, old) {
-		return nil, errors.Join(fmt.Errorf("--output: %s is the %s, expected another file", to, what), file.Close())
-	}
-	return file, nil
+	return os.Open(path)
 }
 
 // canceledReader fails when the context ends, even if nothing arrives. Then it must not be used again.

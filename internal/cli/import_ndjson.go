@@ -10,10 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftscope/internal/input"
-
 	"raftscope/internal/export/ndjson"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/save"
 )
 

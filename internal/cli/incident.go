@@ -10,14 +10,13 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/human"
 	"raftscope/internal/incident"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog/derive"
+	"raftscope/internal/input"
 	"raftscope/internal/script/scenario"
 	"raftscope/sm/catalog"
 	"raftscope/tui"

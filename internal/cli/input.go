@@ -12,8 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
@@ -21,6 +19,7 @@ import (
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/human"
 	"raftscope/internal/incident/store"
+	"raftscope/internal/input"
 	"raftscope/internal/memory"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/retrace"
@@ -120,7 +119,7 @@ func checkRun(path string) error {
 }
 
 // holdsServers reports whether a path can only stand for recordings of servers.
-func holdsServers(path string) bool { return input.Of(path).IsFolder() || input.IsServer(path) }
+func holdsServers(path string) bool { return input.IsServer(path) || input.Of(path).IsFolder() }
 
 // serversIn returns the recordings of servers in a folder and below it, and the files that only have the name of a recording.
 // It fails if there are no recordings of servers.

@@ -6,11 +6,10 @@ import (
 	"io"
 	"strings"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/script/scenario"
 	"raftscope/sm/catalog"
 )

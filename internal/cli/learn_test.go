@@ -10,10 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/input"
-
 	"raftscope"
 	"raftscope/engine"
+	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"

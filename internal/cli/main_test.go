@@ -9,9 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/input"
-
 	"raftscope/internal/grammar"
+	"raftscope/internal/input"
 	"raftscope/internal/testing/race"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

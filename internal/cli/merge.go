@@ -8,13 +8,12 @@ import (
 	"io"
 	"io/fs"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"

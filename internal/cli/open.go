@@ -8,13 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/script/share"
 )

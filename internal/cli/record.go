@@ -3,12 +3,12 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/input"
 	"raftscope/internal/live"
 	"raftscope/recorder"
 )
@@ -62,14 +62,8 @@ func (f *recordFlags) checkInputs(scenario *grammar.File) error {
 
 // checkReads fails if the recording would overwrite one of some files.
 func (f *recordFlags) checkReads(reads ...string) error {
-	old, err := os.Stat(f.Path)
-	if err != nil {
-		return nil // nothing to overwrite; Create reports other problems
-	}
-	for _, path := range reads {
-		if info, err := os.Stat(path); err == nil && os.SameFile(old, info) {
-			return fmt.Errorf("--record: this run reads %s, expected another file", f.Path)
-		}
+	if input.Overwrites(f.Path, reads...) {
+		return fmt.Errorf("--record: this run reads %s, expected another file", f.Path)
 	}
 	return nil
 }

@@ -11,12 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -110,14 +109,11 @@ func refuseServers(ctx context.Context, paths []string) error {
 // openRecording opens a recording that is read frame by frame. A trace has no frames.
 func openRecording(path string) (*frames.File, error) {
 	file, err := frames.OpenFile(path)
-	if err != nil && input.Of(path) == input.Trace {
-		return nil, fmt.Errorf("%s is a trace of dqlite. To turn it into a recording, type: raftscope import dqlite %s -o FILE", path, human.ShellWord(path))
-	}
 	return file, notRecording(path, err)
 }
 
-// notRecording returns the error of opening a recording, which names the file. If path is a scenario, it says how to
-// record it.
+// notRecording returns the error of opening a recording, which names the file. If path is something else that we
+// know, it says what to type.
 func notRecording(path string, err error) error {
 	if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, frames.ErrNotRecording) {
 		return err
@@ -125,6 +121,8 @@ func notRecording(path string, err error) error {
 	switch input.Of(path) {
 	case input.Database:
 		return fmt.Errorf("%s is a database, expected a recording. To look into it, type: raftscope open %s", path, human.ShellWord(path))
+	case input.Trace:
+		return fmt.Errorf("%s is a trace of dqlite. To turn it into a recording, type: raftscope import dqlite %s -o FILE", path, human.ShellWord(path))
 	case input.NDJSON:
 		return mustImport(path)
 	case input.FailedDownload:

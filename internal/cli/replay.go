@@ -5,12 +5,10 @@ import (
 	"context"
 	"errors"
 	"sync"
-	"sync/atomic"
 
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/live"
-	"raftscope/replay/load"
 	"raftscope/tui"
 )
 
@@ -65,65 +63,29 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, follow bool) 
 	if err != nil {
 		return err
 	}
-	r := &reading{in: in, loader: l, over: make(chan struct{})}
+	wanted, stop := context.WithCancel(ctx)
+	var reading sync.Mutex // held while the loader runs
+	read := func(shown context.Context) error {
+		reading.Lock()
+		defer reading.Unlock()
+		defer context.AfterFunc(shown, stop)()
+		return in.explain(l.Run(wanted), l.Timeline())
+	}
 	outside := &unasked{recording: l.Timeline(), reach: newReach(in.paths[0])}
 	all := live.NewPool(live.Options{Seed: l.Header().Seed, Origin: live.Origin(l.Header()), Refuse: outside.refuse})
 	defer p.closeBranches(all, &err)
 	err = p.showBranches(ctx, all, tui.Source{
-		Timeline: l.Timeline(), Name: in.title(), Seed: l.Header().Seed, Load: r.run, Loading: r.loading, Follow: follow,
+		Timeline: l.Timeline(), Name: in.title(), Seed: l.Header().Seed, Load: read, Loading: l.Progress, Follow: follow,
 		QuitIfEmpty: in.servers != nil,
 	})
-	r.end()
+	stop()
+	reading.Lock()
+	defer reading.Unlock()
 	// The cockpit has room for a part of this error only.
 	if failed := l.Progress().Err; err == nil && !errors.Is(failed, context.Canceled) {
 		err = in.explain(failed, l.Timeline())
 	}
 	return errors.Join(err, l.Close())
-}
-
-// reading is a recording that is being loaded.
-type reading struct {
-	in     *runFiles
-	loader *load.Loader
-	over   chan struct{} // closed by end
-
-	mu   sync.Mutex // held by run
-	done atomic.Bool
-}
-
-// run loads the recording until its end, until ctx ends, or until end is called.
-func (r *reading) run(ctx context.Context) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	go func() {
-		select {
-		case <-r.over:
-			cancel()
-		case <-ctx.Done():
-		}
-	}()
-	err := r.loader.Run(ctx)
-	r.done.Store(true)
-	return r.in.explain(err, r.loader.Timeline())
-}
-
-// end stops run and waits for it.
-func (r *reading) end() {
-	close(r.over)
-	r.mu.Lock()
-	defer r.mu.Unlock()
-}
-
-// loading returns the progress for the cockpit.
-func (r *reading) loading() tui.Loading {
-	done := r.done.Load() // first, so that the progress below is final if done is true
-	p := r.loader.Progress()
-	return tui.Loading{
-		Bytes: p.Read, Size: p.Size, Done: done, Following: p.Following, Awaited: p.Awaited,
-		Complete: p.Complete, Damage: p.Damage.String(), Reasons: p.Damage.Reasons(), Err: p.Err, Stale: p.Stale,
-	}
 }
 
 // completeRecording completes the name of one recording.

@@ -8,13 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/pflag"
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/script/scenario"
 )
 

@@ -9,14 +9,13 @@ import (
 	"os"
 	"time"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay/cond/words"
 )

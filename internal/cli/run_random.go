@@ -13,8 +13,6 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
@@ -23,6 +21,7 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
+	"raftscope/internal/input"
 	"raftscope/internal/save"
 	"raftscope/internal/script/scenario"
 )

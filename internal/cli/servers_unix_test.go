@@ -17,11 +17,11 @@ func TestServersInTheCockpit(t *testing.T) {
 	recordServers(t)
 	for line, name := range map[string]string{"replay n1.rsc n2.rsc n3.rsc": "n1.rsc +2", "open n1.rsc n2.rsc": "n1.rsc +1", "open n2.rsc": "n2.rsc", "open .": "001"} {
 		status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
-			if l := src.Loading(); l.Done || l.Bytes > 0 || src.Name != name {
+			if l := src.Loading(); l.Read > 0 || src.Name != name {
 				t.Errorf("%s: %q, before it was read: %+v", line, src.Name, l)
 			}
 			err := src.Load(ctx)
-			if l := src.Loading(); !l.Done || !l.Complete || l.Damage != "" || l.Size == 0 || l.Bytes != l.Size || !src.Timeline.Joined() {
+			if l := src.Loading(); !l.Complete || l.Damage.String() != "" || l.Size == 0 || l.Read != l.Size || !src.Timeline.Joined() {
 				t.Errorf("%s: after it was read: %+v", line, l)
 			}
 			if err := src.Brancher.Check(src.Timeline.View()); !errors.Is(err, engine.ErrReal) {
@@ -40,7 +40,7 @@ func TestServersFollowed(t *testing.T) {
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		go src.Load(ctx) // never canceled
 		until(t, "all writes were read", func() bool { return src.Loading().Following && src.Timeline.View().Calls() == 10 })
-		if l := src.Loading(); l.Done || l.Complete {
+		if l := src.Loading(); l.Complete {
 			t.Errorf("the servers still run: %+v", l)
 		}
 		return nil

@@ -10,14 +10,13 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftscope/internal/input"
-
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/hunt/shrink"
+	"raftscope/internal/input"
 	"raftscope/internal/save"
 )
 

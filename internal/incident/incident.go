@@ -8,8 +8,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -155,16 +153,6 @@ func lonePeers(peers []evidence.Peers) (all []evidence.Unused) {
 		all = append(all, evidence.Unused{Path: p.Path, What: what})
 	}
 	return all
-}
-
-// begin returns the first bytes of a regular file.
-func begin(path string, n int64) ([]byte, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return io.ReadAll(io.LimitReader(file, n))
 }
 
 // nothing returns the error for paths without anything to open. It says what they are instead.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/files/safefile"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/replay/load"
@@ -14,7 +15,7 @@ import (
 
 // IsLog reports whether a regular file has lines of raft near its beginning.
 func IsLog(path string) bool {
-	data, err := begin(path, serverlog.RecognizeSize)
+	data, err := safefile.Head(path, serverlog.RecognizeSize)
 	return err == nil && serverlog.Recognize(data)
 }
 

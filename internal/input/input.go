@@ -5,7 +5,6 @@ package input
 import (
 	"bytes"
 	"context"
-	"io"
 	"os"
 	"slices"
 	"strings"
@@ -83,10 +82,11 @@ func ofBytes(begin []byte) Kind {
 
 // ofFile tries the cheap and certain signs first. If the file cannot be read, only its name counts.
 func ofFile(path string) Kind {
-	if kind := ofBytes(head(path, magic.Size)); kind != Other {
+	begin, _ := safefile.Head(path, magic.Size) // the command reports the error when it reads the file
+	if kind := ofBytes(begin); kind != Other {
 		return kind
 	}
-	switch text := head(path, grammar.FileBytesMax+1); {
+	switch text, _ := safefile.Head(path, grammar.FileBytesMax+1); {
 	case ndjson.IsExport(bytes.NewReader(text)):
 		return NDJSON
 	case load.IsTrace(path):
@@ -103,17 +103,6 @@ func ofFile(path string) Kind {
 	return Other
 }
 
-// head returns up to n bytes of a regular file, and nothing for other paths.
-func head(path string, n int64) []byte {
-	file, _, err := safefile.Open(path)
-	if err != nil {
-		return nil
-	}
-	defer file.Close()
-	data, _ := io.ReadAll(io.LimitReader(file, n)) // the command reports the error when it reads the file
-	return data
-}
-
 func isScenario(text []byte) bool {
 	file, err := grammar.ParseFile("", bytes.NewReader(text))
 	return err == nil && len(file.Commands()) > 0
@@ -128,7 +117,10 @@ func isErrorText(data []byte) bool {
 }
 
 // IsServer reports whether a path is a ServerRecording. It reads less than Of, for long lists of files.
-func IsServer(path string) bool { return ofBytes(head(path, magic.Size)) == ServerRecording }
+func IsServer(path string) bool {
+	begin, _ := safefile.Head(path, magic.Size)
+	return ofBytes(begin) == ServerRecording
+}
 
 // OfAll returns what some paths are together. Folders stand for the recordings of servers in them, unless they also have raft's own
 // files. Logs do not count, because the recordings have their lines too. Any other mix is Other.
@@ -147,4 +139,13 @@ func OfAll(ctx context.Context, paths []string) Kind {
 		return ServerRecording
 	}
 	return Folder
+}
+
+// Overwrites reports whether writing to output would replace one of the files that a command reads.
+func Overwrites(output string, reads ...string) bool {
+	old, err := os.Stat(output)
+	return err == nil && !old.IsDir() && slices.ContainsFunc(reads, func(path string) bool {
+		info, err := os.Stat(path)
+		return err == nil && os.SameFile(old, info)
+	})
 }

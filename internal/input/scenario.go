@@ -2,7 +2,7 @@ package input
 
 import (
 	"bufio"
-	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -63,13 +63,9 @@ func ReadScenario(name string, in io.Reader) (*grammar.File, error) {
 
 // shipped returns the scenario or else the lesson with this name that ships with the program, or nil.
 func shipped(name string) *grammar.File {
-	short := strings.TrimSuffix(name, ScenarioEnd)
-	if text, err := fs.ReadFile(raftscope.Scenarios, short+ScenarioEnd); err == nil {
-		f, _ := grammar.ParseFile(short, bytes.NewReader(text)) // tests run them all
-		return f
-	}
-	f, _ := ShippedLesson(name)
-	return f
+	scenario, _ := ShippedScenario(name)
+	lesson, _ := ShippedLesson(name)
+	return cmp.Or(scenario, lesson)
 }
 
 // ScenarioNames returns the names of the scenarios that ship with the program.
@@ -89,12 +85,21 @@ func LessonName(name string) string {
 	return strings.TrimSuffix(strings.TrimPrefix(name, "lessons/"), ScenarioEnd)
 }
 
+// ShippedScenario reads a scenario that ships with the program, even if a file has its name.
+func ShippedScenario(name string) (*grammar.File, error) {
+	return parseIn(raftscope.Scenarios, strings.TrimSuffix(name, ScenarioEnd))
+}
+
 // ShippedLesson reads a lesson that ships with the program.
 func ShippedLesson(name string) (*grammar.File, error) {
-	f, err := raftscope.Lessons.Open(LessonName(name) + ScenarioEnd)
+	return parseIn(raftscope.Lessons, LessonName(name))
+}
+
+func parseIn(shipped fs.FS, name string) (*grammar.File, error) {
+	f, err := shipped.Open(name + ScenarioEnd)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
-	return grammar.ParseFile(LessonName(name), f)
+	return grammar.ParseFile(name, f)
 }

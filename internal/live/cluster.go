@@ -24,7 +24,6 @@ type cluster struct {
 	using   func(*cluster)                 // called before each command
 
 	mu     sync.Mutex // held while a command runs, and by end
-	rules  []tui.Rule // including cleared ones
 	dead   *tui.Death
 	asleep bool
 	ended  bool
@@ -144,9 +143,8 @@ func (c *cluster) end() error {
 // stays as it is. After any other error, it is dead.
 func (c *cluster) report(err error) tui.Report {
 	status := c.session.Load().Status()
-	c.keepRules(status.Rules)
 	r := tui.Report{
-		Rules: slices.Clone(c.rules), Breaks: c.session.Load().Breaks(), Stop: c.session.Load().Stop(),
+		Rules: withCleared(status.Rules, c.State().Rules), Breaks: c.session.Load().Breaks(), Stop: c.session.Load().Stop(),
 		At: status.At, Goroutines: status.Stats.Goroutines, Heap: status.Stats.Heap,
 	}
 	var refused *engine.CommandError
@@ -187,18 +185,17 @@ func (c *cluster) die(err error) {
 	}
 }
 
-// keepRules updates the list of rules. The session only knows rules that are not cleared.
-func (c *cluster) keepRules(now []tui.Rule) {
-	for i := range c.rules {
-		c.rules[i].Cleared = true
-	}
-	for _, rule := range now {
-		if i := slices.IndexFunc(c.rules, func(old tui.Rule) bool { return old.N == rule.N }); i >= 0 {
-			c.rules[i] = rule
-		} else {
-			c.rules = append(c.rules, rule)
+// withCleared returns the rules of a session, and those that it had before. It forgets a rule that is cleared.
+func withCleared(now, before []tui.Rule) []tui.Rule {
+	all := slices.Clone(now)
+	for _, rule := range before {
+		if !slices.ContainsFunc(now, func(r tui.Rule) bool { return r.N == rule.N }) {
+			rule.Cleared = true
+			all = append(all, rule)
 		}
 	}
+	slices.SortFunc(all, func(a, b tui.Rule) int { return a.N - b.N })
+	return all
 }
 
 // plainError makes the text of an error safe to print and puts it on one line.

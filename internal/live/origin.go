@@ -17,9 +17,6 @@ import (
 // Origin is the header of the recording that a run comes from. It says whether the run's commands can run again.
 type Origin recorder.Header
 
-// OwnOrigin is the origin of a run that this process has started.
-func OwnOrigin() Origin { return Origin{Versions: engine.Versions()} }
-
 // check says why a run cannot be repeated up to a moment, or returns nil.
 func (o Origin) check(at replay.View) error {
 	if o.Payload != "" {

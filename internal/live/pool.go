@@ -39,7 +39,7 @@ type Pool struct {
 	Saver
 	opt   Options
 	ahead engine.Ahead
-	first *recording // of the cluster from Adopt, or nil
+	first *File // the recording of the cluster from Adopt, or nil
 
 	mu       sync.Mutex
 	all      []*cluster // the one that was used last is at the end
@@ -65,11 +65,14 @@ func (p *Pool) SessionOptions() engine.SessionOptions { return p.ahead.Options }
 
 // Adopt takes over the first session and starts its recording. If it fails, it closes the session.
 func (p *Pool) Adopt(s *engine.Session) (tui.Controller, error) {
-	p.first = p.recording(0)
-	if p.first.start(s); p.first != nil && p.first.file == nil {
-		return nil, errors.Join(p.first.err, s.Close())
+	r := p.recording(0)
+	if r != nil {
+		if r.start(s); r.file == nil {
+			return nil, errors.Join(r.err, s.Close())
+		}
+		p.first = r.file
 	}
-	return p.add(s, p.first)
+	return p.add(s, r)
 }
 
 // add takes over a session. record may be nil.
@@ -83,7 +86,7 @@ func (p *Pool) add(s *engine.Session, record *recording) (tui.Controller, error)
 	}
 	p.mu.Unlock()
 	if closed {
-		return nil, errors.Join(context.Canceled, c.end(), record.close())
+		return nil, errors.Join(context.Canceled, c.end(), record.close(s.Timeline().View()))
 	}
 	p.use(c)
 	return c, nil
@@ -162,8 +165,7 @@ func (p *Pool) Drop(dropped tui.Controller) {
 func (p *Pool) stop(c *cluster) {
 	p.stopping.Go(func() {
 		c.end()
-		c.record.finish(c.session.Load().Timeline().View())
-		err := c.record.close()
+		err := c.record.close(c.session.Load().Timeline().View())
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.broken = cmp.Or(p.broken, err)
@@ -218,9 +220,4 @@ func (p *Pool) ListBranches(w io.Writer) {
 }
 
 // Settle is File.Settle for the first recording, after Close.
-func (p *Pool) Settle(w io.Writer, failed bool) error {
-	if p.first == nil {
-		return nil
-	}
-	return p.first.file.Settle(w, failed)
-}
+func (p *Pool) Settle(w io.Writer, failed bool) error { return p.first.Settle(w, failed) }

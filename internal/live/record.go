@@ -80,7 +80,6 @@ type recording struct {
 	mu   sync.Mutex
 	err  error // what stopped it
 	seen bool  // broken has returned err
-	once sync.Once
 }
 
 // recording returns the recording of a branch, or nil if the pool records nothing. It has not started: a later branch without a
@@ -153,20 +152,14 @@ func (r *recording) broken() (why error, isNew bool) {
 	return r.err, isNew
 }
 
-// finish records the ending of a run whose session is closed.
-func (r *recording) finish(run replay.View) {
-	if r != nil && r.file != nil {
-		r.file.Take(run.Ending()) // the file keeps its error
-	}
-}
-
-// close closes the recording and returns the error that stopped it, if any.
-func (r *recording) close() (err error) {
+// close adds the ending of a run whose session is closed, and closes the recording. It returns the error that stopped it, if any.
+func (r *recording) close(run replay.View) (err error) {
 	if r == nil {
 		return nil
 	}
 	if r.file != nil {
-		r.once.Do(func() { err = r.file.Close() })
+		r.file.Take(run.Ending()) // the file keeps its error
+		err = r.file.Close()
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()

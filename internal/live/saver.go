@@ -47,11 +47,10 @@ func (p *Pool) Story(ctx context.Context, run replay.View, marks []tui.Mark, pat
 		if err != nil {
 			return err
 		}
-		text, without, err := scenario.Story(ctx, j, marks, engine.SessionOptions{Base: p.opt.Base})
-		if err != nil {
+		var text string
+		if text, left, err = scenario.Story(ctx, j, marks, engine.SessionOptions{Base: p.opt.Base}); err != nil {
 			return p.opt.Origin.Explain(err)
 		}
-		left = without
 		return os.WriteFile(name, []byte(text), 0o666)
 	})
 	if err != nil {

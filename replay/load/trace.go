@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"raftscope/internal/dqlite"
+	"raftscope/internal/files/safefile"
 	"raftscope/recorder"
 	"raftscope/sm"
 )
@@ -19,14 +20,8 @@ const sniffed = 64 << 10
 
 // IsTrace reports whether the file at path is a trace of dqlite, and can be read.
 func IsTrace(path string) bool {
-	file, err := os.Open(path)
-	if err != nil {
-		return false
-	}
-	defer file.Close()
-	start := make([]byte, sniffed)
-	n, _ := file.ReadAt(start, 0) // it may be shorter
-	return dqlite.IsTrace(start[:n])
+	start, _ := safefile.Head(path, sniffed)
+	return dqlite.IsTrace(start)
 }
 
 // Header returns the header that the trace gets when it is imported.

@@ -46,15 +46,21 @@ func open(path string, is func(fs.FileMode) bool, wrongType error) (*os.File, fs
 
 // Read returns the contents of a regular file of at most sizeMax bytes. Its errors do not name the path.
 func Read(path string, sizeMax int64) ([]byte, error) {
+	b, err := Head(path, sizeMax+1)
+	if int64(len(b)) > sizeMax {
+		return nil, fmt.Errorf("it has more than %d bytes", sizeMax)
+	}
+	return b, err
+}
+
+// Head returns up to n bytes from the beginning of a regular file.
+func Head(path string, n int64) ([]byte, error) {
 	f, _, err := Open(path)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, sizeMax+1))
-	if int64(len(b)) > sizeMax {
-		return nil, fmt.Errorf("it has more than %d bytes", sizeMax)
-	}
+	b, err := io.ReadAll(io.LimitReader(f, n))
 	return b, Reason(err)
 }
 

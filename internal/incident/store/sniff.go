@@ -72,12 +72,7 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 	case info.Size() == 0: // files in /proc have size 0 too, and reading them may never end
 		return kindUnrelated, "empty"
 	}
-	f, _, err := safefile.Open(path)
-	if err != nil {
-		return kindOther, unreadable(err)
-	}
-	defer f.Close()
-	begin, err := io.ReadAll(io.LimitReader(f, magic.Size))
+	begin, err := safefile.Head(path, magic.Size)
 	if err != nil {
 		return kindOther, unreadable(err)
 	}
@@ -94,7 +89,7 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 	case magic.Tar, magic.Packed:
 		return kindOther, what + unpack
 	case magic.Gzip:
-		return sniffGzip(io.NewSectionReader(f, 0, 1<<20))
+		return sniffGzip(path)
 	}
 	if db, err := boltfile.Open(path); err == nil { // also finds the second meta page if the first one is lost
 		defer db.Close()
@@ -123,8 +118,9 @@ func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", safefi
 
 const unpack = " (unpack it first)"
 
-func sniffGzip(r io.Reader) (kind, string) {
-	z, err := gzip.NewReader(r)
+func sniffGzip(path string) (kind, string) {
+	packed, _ := safefile.Head(path, 1<<20)
+	z, err := gzip.NewReader(bytes.NewReader(packed))
 	if err != nil {
 		return kindOther, "a damaged gzip file"
 	}
