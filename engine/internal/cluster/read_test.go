@@ -47,13 +47,21 @@ func TestReadBehindBarrier(t *testing.T) {
 
 // Right after an election, the new leader may not know yet what is committed.
 func TestReadAfterElection(t *testing.T) {
+	answered := 0
 	for seed := 1; seed <= 8; seed++ {
 		inWorld(t, fmt.Sprintf("cluster nodes=3 seed=%d", seed), func(w *testWorld) {
 			w.do("run until leader", "write leader set x 1 wait", "write leader set x 2 wait")
 			w.do("crash "+w.leads(), "run until leader", "read leader get x wait")
-			if m := w.call(3); textAttr(m, "told") == "ok" && textAttr(m, "result") != "2" {
+			m := w.call(3)
+			if textAttr(m, "told") != "ok" {
+				return
+			}
+			if answered++; textAttr(m, "result") != "2" {
 				t.Errorf("the new leader read %q by %s, want 2", textAttr(m, "result"), textAttr(m, "path"))
 			}
 		})
+	}
+	if answered < 6 { // a new leader may lose its role again
+		t.Errorf("%d of 8 reads were answered, want at least 6", answered)
 	}
 }
