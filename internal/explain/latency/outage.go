@@ -3,6 +3,7 @@ package latency
 import (
 	"slices"
 
+	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -17,6 +18,9 @@ const (
 	ShutDown    Ending = "shut down"
 	SteppedDown Ending = "stepped down"
 )
+
+// endings has the ending for each state of a node that can follow that of a leader.
+var endings = map[string]Ending{catalog.Crashed: Crashed, catalog.Stopped: ShutDown, catalog.Follower: SteppedDown, catalog.Candidate: SteppedDown}
 
 // LeaderChange is the end of a leadership in a joined run, and the beginning of the next one.
 type LeaderChange struct {
@@ -48,27 +52,24 @@ type Downtime struct {
 
 // outages follows the leaders and the lives of real servers.
 type outages struct {
-	next  int // the event to continue at
-	turns []turn
+	next    int // the event to continue at
+	turns   []turn
+	leaders leaders.History
 }
 
-// turn is a notable event that begins or ends an outage.
+// turn is a notable event that begins or ends a downtime.
 type turn struct {
-	event   int
-	at      sm.Time
-	node    string
-	kind    turnKind
-	ending  Ending // of stops and resigns
-	elected bool   // of leads
-	term    uint64 // of leads
+	event  int
+	at     sm.Time
+	node   string
+	kind   turnKind
+	ending Ending // of stops
 }
 
 type turnKind uint8
 
 const (
-	leads turnKind = iota
-	resigns
-	stops
+	stops turnKind = iota
 	starts
 	catchesUp
 )
@@ -77,6 +78,7 @@ const (
 func (o *outages) read(v replay.View) {
 	t := v.Timeline()
 	for i := t.NextNotable(o.next-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
+		o.leaders.Note(t, i)
 		e := t.Event(i)
 		if m := t.Machine(e.Machine); m != nil {
 			o.take(t, i, &e, m)
@@ -86,64 +88,33 @@ func (o *outages) read(v replay.View) {
 }
 
 func (o *outages) take(t *replay.Timeline, i int, e *sm.Event, m *replay.Machine) {
-	kind := m.Kind()
-	if k := kind.Model(); k != catalog.Node && k != catalog.AppendFollower {
-		return
-	}
-	v, node := t.At(t.EndOfInstant(i)), m.Node()
-	add := func(x turn) {
-		x.event, x.at = i, e.At
-		o.turns = append(o.turns, x)
-	}
-	if kind.Model() == catalog.AppendFollower {
-		if c, ok := v.CatchUp(node); ok && c.Done() && c.Last == m && c.Start != nil {
-			add(turn{kind: catchesUp, node: node})
+	add := func(kind turnKind, ending Ending) { o.turns = append(o.turns, turn{i, e.At, m.Node(), kind, ending}) }
+	switch kind := m.Kind(); {
+	case kind.Model() == catalog.AppendFollower:
+		if c, ok := t.At(t.EndOfInstant(i)).CatchUp(m.Node()); ok && c.Done() && c.Last == m && c.Start != nil {
+			add(catchesUp, "")
 		}
-		return
-	}
-	n := v.Node(node)
-	switch e.Type {
-	case sm.Born, sm.Attributed:
-		if e.Type == sm.Born {
-			add(turn{kind: starts, node: node})
-		}
-		if n.Role == catalog.Leader {
-			add(turn{kind: leads, node: node, term: n.Term})
-		} else if n.Leader != "" && v.Unseen(n.Leader) {
-			add(turn{kind: leads, node: n.Leader, term: n.Term})
-		}
-	case sm.Moved, sm.Failed:
-		switch kind.StateName(e.State) {
-		case catalog.Leader:
-			add(turn{kind: leads, node: node, term: n.Term, elected: true})
-		case catalog.Crashed:
-			add(turn{kind: stops, node: node, ending: Crashed})
-		case catalog.Stopped:
-			add(turn{kind: stops, node: node, ending: ShutDown})
-		case catalog.Follower, catalog.Candidate: // only notable for a leader
-			add(turn{kind: resigns, node: node, ending: SteppedDown})
+	case kind.Model() != catalog.Node:
+	case e.Type == sm.Born:
+		add(starts, "")
+	case e.Type == sm.Moved, e.Type == sm.Failed:
+		if ending := endings[kind.StateName(e.State)]; ending == Crashed || ending == ShutDown {
+			add(stops, ending)
 		}
 	}
 }
 
 // leaderChanges returns the changes in a view, oldest first.
 func (o *outages) leaderChanges(v replay.View) (all []LeaderChange) {
-	var now LeaderChange
-	var term uint64
-	for _, x := range o.turns {
-		switch {
-		case x.event >= v.Events():
-		case x.kind == leads && x.term > term:
-			if now.New, now.To, now.Elected = x.node, x.at, x.elected; now.Old != "" {
-				all = append(all, now)
-			}
-			now, term = LeaderChange{Old: x.node}, x.term
-		case x.node == now.Old && x.ending != "" && (now.Ending == "" || x.at == now.From):
-			now.Ending, now.From = x.ending, x.at
+	tenures := o.leaders.Tenures(v)
+	for i, old := range tenures {
+		c := LeaderChange{Old: old.Node, Ending: endings[old.End], From: old.To, To: v.Now()}
+		if i+1 < len(tenures) {
+			c.New, c.To, c.Elected = tenures[i+1].Node, tenures[i+1].From, tenures[i+1].Elected
 		}
-	}
-	if now.To = v.Now(); now.Ending != "" {
-		all = append(all, now)
+		if c.New != "" || c.Ending != "" {
+			all = append(all, c)
+		}
 	}
 	return all
 }

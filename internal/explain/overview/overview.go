@@ -3,6 +3,7 @@ package overview
 import (
 	"slices"
 
+	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -30,21 +31,15 @@ const (
 // only once. It is not safe for concurrent use.
 type Overview struct {
 	t       *replay.Timeline
-	last    int      // position of the last notable event that it has read, or -1
-	events  byMark   // without the faults, which the timeline has
-	leaders []leader // one for each position in events[0]
-	scale   Scale    // of cells
+	last    int             // position of the last notable event that it has read, or -1
+	events  byMark          // without the faults, which the timeline has
+	leaders leaders.History // a turn for each position in events[0]
+	scale   Scale           // of cells
 	cells   []Cell
 }
 
-// byMark has the positions of the events with each mark. At 0, it has the changes of leaders.
+// byMark has the positions of the events with each mark. At 0, it has the turns of the leaders.
 type byMark [marksEnd][]uint32
-
-// leader is who leads after a change, or the zero value if nobody does.
-type leader struct {
-	node string
-	term uint64
-}
 
 // NewOverview returns an overview of a run.
 func NewOverview(t *replay.Timeline) *Overview { return &Overview{t: t, last: -1} }
@@ -59,17 +54,17 @@ func (o *Overview) Cells(s Scale) []Cell {
 	o.scale, o.cells = s, slices.Grow(o.cells[:0], max(0, s.Width))[:max(0, s.Width)]
 	left := o.events
 	left[MarkFault] = s.Run.Faults()
-	next, now := left.next(s), leader{}
+	next, now := left.next(s), leaders.Leader{}
 	for c := range o.cells {
 		mark := Mark(0)
 		if c == next {
 			mark = left.skip(s.At(c))
 			if seen := len(o.leaders) - len(left[0]); seen > 0 {
-				now = o.leaders[seen-1]
+				now = o.leaders[seen-1].Leader
 			}
 			next = left.next(s)
 		}
-		o.cells[c] = Cell{now.node, now.term, mark}
+		o.cells[c] = Cell{now.Node, now.Term, mark}
 	}
 	return o.cells
 }
@@ -110,26 +105,9 @@ func (o *Overview) read(run replay.View) {
 		if mark := markOf(o.t, i); mark != 0 {
 			o.events[mark] = append(o.events[mark], uint32(i))
 		}
-		if m := o.t.Machine(o.t.Event(i).Machine); m != nil && (m.Kind().Model() == catalog.Node || m.Kind().Model() == catalog.LoggedServer) {
-			o.readLeader(i)
+		if o.leaders.Note(o.t, i) {
+			o.events[0] = append(o.events[0], uint32(i))
 		}
-	}
-}
-
-// readLeader notes who leads after the instant of an event, if that has changed.
-func (o *Overview) readLeader(i int) {
-	then := o.t.At(o.t.EndOfInstant(i))
-	now := leader{node: then.NewestLeader()}
-	if now.node != "" {
-		now.term = then.Node(now.node).Term
-	} else if o.t.Joined() {
-		now.node, now.term = then.PresumedLeader()
-	} else if logged := then.LoggedLeaders(); len(logged) > 0 {
-		now = leader{logged[0].Node(), logged[0].Number(catalog.AttrTerm)}
-	}
-	if n := len(o.leaders); n == 0 && now.node != "" || n > 0 && o.leaders[n-1] != now {
-		o.events[0] = append(o.events[0], uint32(i))
-		o.leaders = append(o.leaders, now)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/leaders"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -35,9 +36,7 @@ type census struct {
 	installs    []*replay.Machine // of snapshots, that succeeded
 	stuck       []int             // the events at which a replication got stuck
 
-	leading      map[string]bool // who acts as leader
-	since        sm.Time         // when that last changed
-	gap, overlap latency.Span    // the longest time between two leaders, and with several
+	gap, overlap latency.Span // the longest time between two leaders, and with several
 
 	pick    *replay.Machine // what the reader should look at first; may be nil
 	pickWhy string
@@ -48,12 +47,14 @@ const slowestMax = 10
 
 func (b *builder) census(ctx context.Context) (*census, error) {
 	calls := history.Of(b.v)
-	n := &census{broken: b.brokenRules(), history: calls.Check(), leading: make(map[string]bool), fastest: math.MaxInt64}
+	n := &census{broken: b.brokenRules(), history: calls.Check(), fastest: math.MaxInt64}
 	n.staleReads, n.installs = b.oldReads(), b.inState(catalog.Install, catalog.Done)
 	for _, m := range b.v.ByKind(catalog.Exec) {
 		n.addWrite(b.v.Of(m), b.v.Outcome(m))
 	}
+	var led leaders.History
 	for i := range b.notable {
+		led.Note(b.t, i)
 		n.addEvent(b.v.Machine(b.t.Event(i).Machine), i, b.t.Event(i))
 	}
 	index := latency.NewIndex(b.t)
@@ -68,12 +69,8 @@ func (b *builder) census(ctx context.Context) (*census, error) {
 			n.slowest = append(n.slowest, w)
 		}
 	}
-	if len(n.leading) > 1 {
-		n.overlap = longer(n.overlap, latency.Span{From: n.since, To: b.v.Now()})
-	}
-	if b.t.Joined() {
-		n.addLeaderChanges()
-	}
+	n.addTenures(led.Tenures(b.v))
+	n.overlap.From, n.overlap.To = led.Overlap(b.v)
 	n.slow = b.slownessOf(n)
 	n.pick, n.pickWhy = report.Pick(b.v)
 	return n, ctx.Err()
@@ -113,14 +110,9 @@ func (n *census) addEvent(m replay.MachineView, i int, e sm.Event) {
 		return
 	}
 	kind, state := m.Kind().Model(), m.Kind().StateName(e.State)
-	if kind == catalog.Node {
-		n.addRole(m.Node(), state == catalog.Leader, e.At)
-	}
 	switch {
 	case kind == catalog.Replication:
 		n.stuck = append(n.stuck, i)
-	case kind == catalog.Node && state == catalog.Leader, kind == catalog.LoggedServer && e.State == catalog.ServerLeader:
-		n.leaders = append(n.leaders, m.Node())
 	case kind == catalog.Node && state == catalog.Crashed:
 		n.crashed = append(n.crashed, m.Machine)
 	case isTruncation(kind) && !m.Kind().Is(e.State, sm.Failure):
@@ -128,43 +120,15 @@ func (n *census) addEvent(m replay.MachineView, i int, e sm.Event) {
 	}
 }
 
-// addRole notes whether a node acts as leader from now on.
-func (n *census) addRole(node string, leads bool, at sm.Time) {
-	if n.leading[node] == leads {
-		return
-	}
-	switch ended := (latency.Span{From: n.since, To: at}); {
-	case len(n.leading) == 0 && len(n.leaders) > 0:
-		n.gap = longer(n.gap, ended)
-	case len(n.leading) > 1:
-		n.overlap = longer(n.overlap, ended)
-	}
-	if n.leading[node], n.since = true, at; !leads {
-		delete(n.leading, node)
-	}
-}
-
-// addLeaderChanges takes the leaders of real servers from the summary, which also knows those that are not recorded.
-func (n *census) addLeaderChanges() {
-	changes := n.summary.LeaderChanges
-	if n.gap = (latency.Span{}); len(changes) > 0 {
-		n.leaders = []string{changes[0].Old}
-	}
-	for _, c := range changes {
-		if c.New != "" {
-			n.leaders = append(n.leaders, c.New)
+// addTenures notes the leaders, and the longest gap with a known beginning and end.
+func (n *census) addTenures(all []leaders.Tenure) {
+	var before leaders.Tenure
+	for _, t := range all {
+		if before.End != "" && t.Elected && t.From-before.To > n.gap.To-n.gap.From {
+			n.gap = latency.Span{From: before.To, To: t.From}
 		}
-		if c.Ending != "" && c.Elected {
-			n.gap = longer(n.gap, latency.Span{From: c.From, To: c.To})
-		}
+		n.leaders, before = append(n.leaders, t.Node), t
 	}
-}
-
-func longer(x, y latency.Span) latency.Span {
-	if y.To-y.From > x.To-x.From {
-		return y
-	}
-	return x
 }
 
 func isMove(e sm.Event) bool { return e.Type == sm.Born || e.Type == sm.Moved || e.Type == sm.Failed }
