@@ -120,17 +120,6 @@ type health struct {
 
 func (h health) has(node string) bool { return slices.Contains(h.healthy, node) }
 
-// hasMajority reports whether most of these voters are healthy.
-func (h health) hasMajority(voters []string) bool {
-	n := 0
-	for _, voter := range voters {
-		if h.has(voter) {
-			n++
-		}
-	}
-	return majority(n, len(voters))
-}
-
 // health returns the state of the nodes. healed is false if there is a fault that raft does not have to overcome.
 func (c *calm) health(v View) (h health, healed bool) {
 	if c.lost || len(v.cuts().links) > 0 || slices.ContainsFunc(c.rules, func(r faultRule) bool { return r.node == "" }) {

@@ -50,17 +50,8 @@ func (v View) CutOff(node string) bool {
 	if len(v.cuts().links) == 0 {
 		return false
 	}
-	voters := v.Voters(node)
-	if len(voters) == 0 {
-		return false // it needs nobody
-	}
-	reached := 0
-	for _, other := range voters {
-		if !v.IsCut(node, other) && !v.IsCut(other, node) {
-			reached++ // the node always reaches itself
-		}
-	}
-	return !majority(reached, len(voters))
+	q := v.Quorum(node)
+	return len(q.voters) > 0 && !q.Majority(q.linked) // without voters, it needs nobody
 }
 
 // cuts returns the links that were cut. It keeps the newest answer, because a frame asks for every

@@ -3,6 +3,7 @@ package replay
 import (
 	"slices"
 
+	"raftscope/internal/majority"
 	"raftscope/sm/catalog"
 )
 
@@ -116,7 +117,7 @@ func (v View) majorityLacks(entry *Machine) bool {
 			lack++
 		}
 	}
-	return lack > len(members.Voters)/2
+	return lack >= majority.Of(len(members.Voters))
 }
 
 // history is what happened to an entry so far.

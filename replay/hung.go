@@ -19,13 +19,7 @@ func (v View) whileHung(node string) string {
 	if v.Node(node).Frozen {
 		return "it is frozen, so the others elect a new leader, but it steps down only when its disk is done"
 	}
-	voters, unreachable := v.Voters(node), 0
-	for _, other := range voters {
-		if v.IsCut(node, other) {
-			unreachable++
-		}
-	}
-	if majority(unreachable, len(voters)) {
+	if v.Quorum(node).Majority(func(voter string) bool { return v.IsCut(node, voter) }) {
 		return "it is cut off, so the others elect a new leader, but it steps down only when its disk is done"
 	}
 	return "it still sends heartbeats, so nobody else is elected, and its clients wait"

@@ -1,10 +1,10 @@
 package replay
 
 import (
-	"slices"
 	"strconv"
 
 	"raftscope/internal/human"
+	"raftscope/internal/majority"
 )
 
 // Leader returns the name of the leader, or "" if the cluster does not agree on one. There must be
@@ -30,7 +30,7 @@ func (v View) TooFewVoters() string {
 		}
 	}
 	switch {
-	case len(all) == 0 || majority(up, len(all)):
+	case len(all) == 0 || up >= majority.Of(len(all)):
 		return ""
 	case up == 0:
 		return "no voter is running"
@@ -61,20 +61,14 @@ func (v View) leads() lifeView {
 			return lifeView{}
 		}
 	}
-	if voters := v.votersOf(leader); !majority(v.know(leader.node.name, voters)+v.countUnseen(voters), len(voters)) {
+	follows := func(voter string) bool {
+		l := v.life(voter)
+		return v.Unseen(voter) || l.life != nil && l.up() && l.leader() == leader.node.name
+	}
+	if !v.Quorum(leader.node.name).Majority(follows) {
 		return lifeView{}
 	}
 	return leader
-}
-
-// know counts the running voters that know a node as their leader.
-func (v View) know(leader string, voters []string) (n int) {
-	for l := range v.eachLife {
-		if l.up() && l.leader() == leader && slices.Contains(voters, l.node.name) {
-			n++
-		}
-	}
-	return n
 }
 
 // newestLeader returns the leader in the highest term. The others will have to follow its log.

@@ -28,7 +28,7 @@ func (w window) stalls() (all []rules.Violation) {
 		return all
 	}
 	members, _ := w.now.Members(leader)
-	if members == nil || !w.hasMajority(members.Voters) || !w.has(leader) && !w.hung[leader].Known() {
+	if members == nil || !w.now.Quorum(leader).Majority(w.has) || !w.has(leader) && !w.hung[leader].Known() {
 		return nil
 	}
 	add(w.noCommit(leader))
@@ -66,21 +66,10 @@ func (w window) noLeader() (found rules.Violation, broken bool) {
 	return found, true
 }
 
-// canWin reports whether a node may campaign, and whether most of its voters are healthy and have no newer log. Their own
-// configurations must not matter (Ongaro's dissertation, section 4.1).
+// canWin reports whether the healthy nodes could elect a node whose configuration is known.
 func (w window) canWin(candidate string) bool {
 	members, _ := w.now.Members(candidate)
-	if members == nil || members.Of(candidate) != Voter {
-		return false
-	}
-	own, votes := w.now.Node(candidate), 0
-	for _, name := range members.Voters {
-		voter := w.now.Node(name)
-		if w.has(name) && cmp.Or(cmp.Compare(own.LastTerm, voter.LastTerm), cmp.Compare(own.Last, voter.Last)) >= 0 {
-			votes++
-		}
-	}
-	return majority(votes, len(members.Voters))
+	return members != nil && w.now.Quorum(candidate).CanWin(w.has)
 }
 
 // noCommit checks rules.WriteCommits with the last write that the leader got before the window.

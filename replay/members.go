@@ -159,13 +159,12 @@ func (v View) Members(node string) (newest, committed *Members) {
 
 // Voters returns the voters in a node's newest configuration. If the events do not say, it returns
 // all nodes. The caller must not change the slice.
-func (v View) Voters(node string) []string { return v.votersOf(v.life(node)) }
-
-func (v View) votersOf(l lifeView) []string {
+func (v View) Voters(node string) []string {
+	l := v.life(node)
 	if m := l.membersNow(); m != nil {
 		return m.Voters
 	}
-	if v.t.Joined() {
+	if v.t.Joined() || l.life == nil {
 		return v.Roster()
 	}
 	return v.Nodes()
@@ -180,6 +179,3 @@ func (v View) eachMember(yield func(lifeView) bool) {
 		}
 	}
 }
-
-// majority reports whether n nodes are a majority of all.
-func majority(n, all int) bool { return n > all/2 }

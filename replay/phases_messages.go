@@ -158,9 +158,9 @@ func (v View) deciding(entry MachineView) (route, bool) {
 	if isCommitted {
 		at = v.t.At(int(event) + 1)
 	}
-	voters := at.Voters(entry.Node())
-	needed := len(voters)/2 + 1
-	if slices.Contains(voters, entry.Node()) {
+	q := at.Quorum(entry.Node())
+	voters, needed := q.voters, q.Needs()
+	if q.HasVote() {
 		needed-- // the leader counts itself
 	}
 	if needed == 0 {

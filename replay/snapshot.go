@@ -21,18 +21,14 @@ func (l *life) snapshotMoved(m MachineView) {
 
 // save keeps the snapshot that the node would start from. The store sorts them by term and index.
 func (l *life) save(p catalog.Position) {
-	if isNewer(p, l.saved) {
+	if p.Compare(l.saved) > 0 {
 		l.saved = p
 	}
 }
 
-func isNewer(p, than catalog.Position) bool {
-	return p.Term > than.Term || p.Term == than.Term && p.Index > than.Index
-}
-
 // showSaved shows the newest snapshot on the disk, because the node's raft does not run.
 func (l *life) showSaved(event uint32) {
-	if shown, _ := l.snapshots.last(); isNewer(l.saved, shown.value) {
+	if shown, _ := l.snapshots.last(); l.saved.Compare(shown.value) > 0 {
 		set(&l.snapshots, event, l.saved)
 	}
 }

@@ -66,16 +66,6 @@ func (v View) UnseenLeader() string {
 	return newest.leader()
 }
 
-// countUnseen counts the unseen ones among some nodes.
-func (v View) countUnseen(nodes []string) (n int) {
-	for _, name := range nodes {
-		if v.Unseen(name) {
-			n++
-		}
-	}
-	return n
-}
-
 // withServers adds the servers of a joined run to the sorted names of some nodes.
 func (j *Join) withServers(nodes []string) []string {
 	all := nodes

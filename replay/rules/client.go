@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/majority"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -77,7 +78,7 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 			holders = append(holders, n.name)
 		}
 	}
-	if 2*len(holders) > others {
+	if len(holders) >= majority.Of(others) {
 		return
 	}
 	p.lossReported = true

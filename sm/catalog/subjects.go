@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 )
@@ -12,6 +13,11 @@ type Position struct{ Term, Index uint64 }
 // String returns the subject: "TERM/INDEX".
 func (p Position) String() string {
 	return strconv.FormatUint(p.Term, 10) + "/" + strconv.FormatUint(p.Index, 10)
+}
+
+// Compare orders the ends of logs by how up-to-date they are (Raft paper, section 5.4.1). The newer one is greater.
+func (p Position) Compare(other Position) int {
+	return cmp.Or(cmp.Compare(p.Term, other.Term), cmp.Compare(p.Index, other.Index))
 }
 
 // ParsePosition parses "TERM/INDEX".

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -80,15 +79,14 @@ func Unelected(v replay.View, chosen string) string {
 		return ""
 	}
 	text := fmt.Sprintf("With leader=%[1]s, no other node campaigns until %[1]s has won", chosen)
-	own := v.Node(chosen)
 	var ahead []string
 	for _, name := range v.Nodes() {
-		if other := v.Node(name); cmp.Or(cmp.Compare(other.LastTerm, own.LastTerm), cmp.Compare(other.Last, own.Last)) > 0 {
+		if !v.Quorum(chosen).UpToDate(name) {
 			ahead = append(ahead, name)
 		}
 	}
 	switch {
-	case !own.Up:
+	case !v.Node(chosen).Up:
 		return text + ", and it is not running"
 	case v.Suffrage(chosen) != replay.Voter:
 		return text + ", and it is not a voter"

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -49,7 +50,7 @@ func (p *planner) nonvoters() []string {
 func (p *planner) members() []string { return append(p.voters(), p.nonvoters()...) }
 
 // majority is how many votes a leader needs.
-func (p *planner) majority() int { return len(p.voters())/2 + 1 }
+func (p *planner) majority() int { return majority.Of(len(p.voters())) }
 
 // runs reports whether raft runs on the node.
 func (p *planner) runs(node string) bool {

@@ -290,25 +290,10 @@ func (l *Logs) isCut(node string) bool {
 	return l.View.IsCut(l.Leader, node) || l.View.IsCut(node, l.Leader)
 }
 
-// anyCanWin reports whether one of some nodes may win an election: a majority of the voters that it
-// knows do not have a log that is more up-to-date.
+// anyCanWin reports whether one of some nodes may win an election, once all nodes run and reach each other.
 func (l *Logs) anyCanWin(some func(*Node) bool) bool {
 	for i := range l.Nodes {
-		n := &l.Nodes[i]
-		if !some(n) {
-			continue
-		}
-		known, voters, votes := l.View.Voters(n.Name), 0, 0
-		for k := range l.Nodes {
-			other := &l.Nodes[k]
-			if len(known) > 0 && !slices.Contains(known, other.Name) || len(known) == 0 && other.Member != replay.Voter {
-				continue
-			}
-			if voters++; !isNewer(&other.State, &n.State) {
-				votes++
-			}
-		}
-		if votes > voters/2 {
+		if n := &l.Nodes[i]; some(n) && l.View.Quorum(n.Name).CanWin(func(string) bool { return true }) {
 			return true
 		}
 	}

@@ -119,17 +119,12 @@ func firstDifference(a, b *Node) uint64 {
 	return low
 }
 
-// isNewer reports whether a's log is more up-to-date than b's, as voters see it.
-func isNewer(a, b *replay.NodeState) bool {
-	return a.LastTerm > b.LastTerm || a.LastTerm == b.LastTerm && a.Last > b.Last
-}
-
 // countsMore reports whether the cluster would rather continue with a node's log than with another's.
 func (n *Node) countsMore(other *Node) bool {
 	if n.LeftOut != other.LeftOut {
 		return other.LeftOut
 	}
-	return isNewer(&n.State, &other.State)
+	return !n.view.Quorum(other.Name).UpToDate(n.Name)
 }
 
 // Best returns the node whose log counts: the leader, or else the most up-to-date one that no recovery

@@ -87,8 +87,8 @@ func (s *scene) stuckMajority() (stuck []*scene) {
 	if !s.breaks(rules.WriteCommits) || leader == "" {
 		return nil
 	}
-	voters, current := s.Voters(leader), 0
-	for _, node := range voters {
+	current := 0
+	for _, node := range s.Voters(leader) {
 		switch n := s.Node(node); {
 		case !n.Up:
 		case n.Term == s.Node(leader).Term && n.Last == s.Node(leader).Last && n.LastTerm == n.Term && !s.refuses(node):
@@ -99,7 +99,7 @@ func (s *scene) stuckMajority() (stuck []*scene) {
 			stuck = append(stuck, &follower)
 		}
 	}
-	if 2*current > len(voters) {
+	if current >= s.Quorum(leader).Needs() {
 		return nil
 	}
 	return stuck

@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"cmp"
 	"slices"
 
 	"raftscope/replay"
@@ -37,25 +36,19 @@ var stuckRemoval = Finding{
 // hindered in some way.
 func (s *scene) anyCandidate(hindered func(node string) bool) bool {
 	return s.breaks(rules.LeaderExists) && slices.ContainsFunc(s.Violation.Nodes, func(node string) bool {
-		return 2*len(s.supporters(node)) > len(s.Voters(node)) && hindered(node)
+		return s.Quorum(node).Majority(func(voter string) bool { return s.supports(voter, node) }) && hindered(node)
 	})
 }
 
-// supporters returns the healthy voters in a node's configuration whose logs are not newer than its own.
-func (s *scene) supporters(node string) (all []string) {
-	for _, name := range s.Voters(node) {
-		if slices.Contains(s.Violation.Nodes, name) && s.compareLogs(name, node) <= 0 {
-			all = append(all, name)
-		}
-	}
-	return all
+// supports reports whether a voter is healthy, and its log is not newer than a node's.
+func (s *scene) supports(voter, node string) bool {
+	return slices.Contains(s.Violation.Nodes, voter) && s.Quorum(node).UpToDate(voter)
 }
 
 // isUnknownToVoter reports whether a candidate lacks a majority because of voters that refuse it for
 // not being a voter.
 func (s *scene) isUnknownToVoter(candidate string) bool {
-	supporters := s.supporters(candidate)
-	willing := slices.DeleteFunc(slices.Clone(supporters), func(voter string) bool {
+	refuses := func(voter string) bool {
 		for vote := range newestFirst(s.View, catalog.Vote, voter) {
 			if from, _, _ := vote.Ends(); from == candidate && !vote.Open() {
 				cause := rejection(vote).Cause
@@ -63,8 +56,9 @@ func (s *scene) isUnknownToVoter(candidate string) bool {
 			}
 		}
 		return false
-	})
-	return slices.Contains(supporters, candidate) && 2*len(willing) <= len(s.Voters(candidate))
+	}
+	q := s.Quorum(candidate)
+	return q.HasVote() && !q.Majority(func(voter string) bool { return s.supports(voter, candidate) && !refuses(voter) })
 }
 
 // isHalfRemoved reports whether a node has lost its vote by a change that it does not know to be
@@ -74,11 +68,5 @@ func (s *scene) isHalfRemoved(node string) bool {
 	if newest == nil || committed == nil || newest.Of(node) == replay.Voter || committed.Of(node) != replay.Voter {
 		return false
 	}
-	return !slices.ContainsFunc(s.supporters(node), func(voter string) bool { return s.compareLogs(voter, node) == 0 })
-}
-
-// compareLogs compares the logs of two nodes as a voter does. The newer log is greater.
-func (s *scene) compareLogs(a, b string) int {
-	x, y := s.Node(a), s.Node(b)
-	return cmp.Or(cmp.Compare(x.LastTerm, y.LastTerm), cmp.Compare(x.Last, y.Last))
+	return !slices.ContainsFunc(s.Voters(node), func(voter string) bool { return s.supports(voter, node) && s.Quorum(voter).UpToDate(node) })
 }

@@ -49,7 +49,7 @@ func (s *scene) stillFollowing() (voters, nonvoters, quorum int) {
 	if members == nil {
 		return 0, 0, 0
 	}
-	return following(v, leader, members.Voters), following(v, leader, members.Others), len(members.Voters)/2 + 1
+	return following(v, leader, members.Voters), following(v, leader, members.Others), v.Quorum(leader).Needs()
 }
 
 // following counts the nodes that run, can answer a leader, and know of no later term.

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strconv"
 
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -42,7 +43,10 @@ func (s *scene) ballot(election replay.MachineView, kind *sm.Kind) (b ballot) {
 }
 
 // needs is the size of a majority.
-func (b ballot) needs() string { return strconv.Itoa(b.voters/2 + 1) }
+func (b ballot) needs() string { return strconv.Itoa(majority.Of(b.voters)) }
+
+// isLost reports whether too few voters are left for a majority.
+func (b ballot) isLost() bool { return b.voters-len(b.denied)-len(b.silent) < majority.Of(b.voters) }
 
 // share is "2 of 3".
 func (b ballot) share() string {
@@ -150,7 +154,7 @@ func (s *scene) progress(c *change, kind *sm.Kind) string {
 		return "; it has a majority of pre-votes already"
 	}
 	b := s.ballot(e, kind)
-	if b.voters-len(b.denied)-len(b.silent) <= b.voters/2 {
+	if b.isLost() {
 		return "; it can no longer get " + b.needs() + " of " + strconv.Itoa(b.voters) + " votes"
 	}
 	return "; it has " + b.share() + " now and needs " + b.needs()

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -74,7 +75,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 	byTerm := s.byTerm(node, slices.Min(indexes), last, confirmed(s.after, node, last)...)
 	own := s.first(catalog.Append, node, catalog.Done)
 	switch {
-	case len(earlier) > 0 && len(s.counted(node, earlier)) > n/2: // the majority was there before
+	case len(earlier) > 0 && len(s.counted(node, earlier)) >= majority.Of(n): // the majority was there before
 		also := ""
 		if len(acks) > 0 {
 			also = ", and now " + list(acks) + plural(len(acks), " has ", " have ") + it + " too"
@@ -107,7 +108,7 @@ func (s *scene) acks(leader string, index uint64) (peers []string) {
 // share names a majority: " (n1 and n2, 2 of 3)". It is empty if there is none.
 func (s *scene) share(leader string, peers []string) string {
 	n, who := s.voters(leader), s.counted(leader, peers)
-	if len(who) <= n/2 {
+	if len(who) < majority.Of(n) {
 		return ""
 	}
 	return " (" + list(who) + ", " + strconv.Itoa(len(who)) + " of " + strconv.Itoa(n) + ")"

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/human"
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -90,11 +91,11 @@ func (s *scene) describeStored(c *change) {
 	first, last, _ := c.m.Range()
 	counts := ""
 	if n := s.voters(c.node); s.after.Node(c.node).Role == catalog.Leader {
-		switch own := len(s.counted(c.node, nil)) == 1; {
+		switch own := s.after.Quorum(c.node).HasVote(); {
 		case own && n > 1:
-			counts = " (1 of " + strconv.Itoa(n) + s.nodesOrVoters(c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(n/2+1) + " are needed)"
+			counts = " (1 of " + strconv.Itoa(n) + s.nodesOrVoters(c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
 		case !own:
-			counts = ", which does not count: " + c.node + " is no longer a voter (" + strconv.Itoa(n/2+1) + " of " + strconv.Itoa(n) + " others are needed to commit)"
+			counts = ", which does not count: " + c.node + " is no longer a voter (" + strconv.Itoa(majority.Of(n)) + " of " + strconv.Itoa(n) + " others are needed to commit)"
 		}
 	}
 	s.say(rankDiskDone, onDisk(c.m), counts, s.sends(c))

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"slices"
 	"strconv"
 
 	"raftscope/internal/human"
@@ -211,24 +212,16 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 	if index == 0 {
 		return Activity{}
 	}
-	voters := v.Voters(leader.Name)
-	needed := len(voters)/2 + 1
-	var missing, able []string
-	for _, name := range voters {
-		if name == leader.Name || v.Progress(leader.Name, name).Match >= index {
-			needed--
-			continue
-		}
-		missing = append(missing, human.Clip(name, labelMax))
-		if whyAbsent(v, leader.Name, name, replay.MachineView{}) == present {
-			able = append(able, missing[len(missing)-1])
-		}
-	}
+	missing, needed := v.Quorum(leader.Name).Awaited(index)
 	if needed <= 0 {
 		return Activity{} // the leader is about to count the answers
 	}
-	if len(able) >= needed {
+	absent := func(name string) bool { return whyAbsent(v, leader.Name, name, replay.MachineView{}) != present }
+	if able := slices.DeleteFunc(slices.Clone(missing), absent); len(able) >= needed {
 		missing = able
+	}
+	for i, name := range missing {
+		missing[i] = human.Clip(name, labelMax)
 	}
 	var entry *replay.Machine
 	if at := v.LogBetween(leader.Name, index, index); len(at) > 0 {

@@ -243,7 +243,7 @@ func (s *scene) describeNewLeaders() {
 		c.described = true
 		switch e.Text {
 		case "":
-			if !isVoter(s.after, c.node) && !s.writesMeta(c.node) { // there is no newer term, so it was raft's timer
+			if !s.after.Quorum(c.node).HasVote() && !s.writesMeta(c.node) { // there is no newer term, so it was raft's timer
 				s.say(rankRole, c.node, " has heard nothing from its leader ", s.before.Node(c.node).Leader, " for its HeartbeatTimeout. It is not a voter, so it starts no election, and knows no leader until one reaches it")
 				return
 			}

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,7 +28,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 		if now := v.Cluster(); now != nil {
 			f.More = list(now.Voters) + plural(len(now.Voters), " is the only voter now.", " are the voters now.")
 			if down := downOf(v, now.Voters); len(down) > 0 {
-				f.why = stillCount(down) + ": a majority is " + strconv.Itoa(len(now.Voters)/2+1) + " of " + human.Plural(len(now.Voters), "voter") + "."
+				f.why = stillCount(down) + ": a majority is " + strconv.Itoa(majority.Of(len(now.Voters))) + " of " + human.Plural(len(now.Voters), "voter") + "."
 			}
 		}
 	default:

@@ -47,7 +47,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 			switch {
 			case v.Restoring(node).Known():
 				f = found(node+" is starting", "Until its snapshot is loaded, it answers no other node and starts no election.")
-			case !isVoter(v, node):
+			case !v.Quorum(node).HasVote():
 				f.why = "It is not a voter, so it does not start an election."
 				f.More = unelectable(v)
 			}

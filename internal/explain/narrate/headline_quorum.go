@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"raftscope/replay"
@@ -25,10 +26,7 @@ type quorum struct {
 // quorumOf counts the voters that have an entry of the leader.
 func quorumOf(v replay.View, entry replay.MachineView) quorum {
 	term, index, _ := entry.Position()
-	q := newQuorum(v, entry.Node(), requestsWith(v, entry), func(name string) bool {
-		return name == entry.Node() || v.Progress(entry.Node(), name).Match >= index
-	})
-	q.index = index
+	q := newQuorum(v, entry.Node(), index, requestsWith(v, entry))
 	for _, name := range v.Voters(q.leader) {
 		switch unseen := v.Unseen(name); {
 		case stores(v, name, term, index), unseen && v.Progress(q.leader, name).Match >= index:
@@ -42,18 +40,15 @@ func quorumOf(v replay.View, entry replay.MachineView) quorum {
 
 // confirmations counts the voters that can confirm that a node leads.
 func confirmations(v replay.View, leader string) quorum {
-	return newQuorum(v, leader, nil, func(name string) bool { return name == leader })
+	return newQuorum(v, leader, math.MaxUint64, nil) // no earlier answer counts
 }
 
 // newQuorum asks every voter of a leader how close its answer is, unless the leader has it already.
-func newQuorum(v replay.View, leader string, requests map[string]replay.MachineView, known func(string) bool) quorum {
-	voters := v.Voters(leader)
-	q := quorum{leader: leader, voters: len(voters), needs: len(voters)/2 + 1, isVoter: slices.Contains(voters, leader)}
-	for _, name := range voters {
-		if known(name) {
-			q.known++
-			continue
-		}
+func newQuorum(v replay.View, leader string, index uint64, requests map[string]replay.MachineView) quorum {
+	all := v.Quorum(leader)
+	awaited, needed := all.Awaited(index)
+	q := quorum{leader: leader, index: index, voters: len(v.Voters(leader)), isVoter: all.HasVote(), needs: all.Needs(), known: all.Needs() - needed}
+	for _, name := range awaited {
 		x := missing{node: name, request: requests[name]}
 		if x.locate(v, leader); x.gone != present {
 			q.away = append(q.away, x)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/human"
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -65,8 +66,8 @@ func (s *scene) describeConfirmed(c *change) {
 		text += ", which does not count: it has no vote"
 	case s.after.Node(from).Role == catalog.Leader:
 		have := len(s.counted(from, peers))
-		if have <= n/2 {
-			text += ": " + strconv.Itoa(have) + " of " + strconv.Itoa(n) + " have entry " + itoa(last) + ", " + strconv.Itoa(n/2+1) + " are needed"
+		if have < majority.Of(n) {
+			text += ": " + strconv.Itoa(have) + " of " + strconv.Itoa(n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
 		} else {
 			text += ", which makes a majority, " + strconv.Itoa(have) + " of " + strconv.Itoa(n)
 			if busy := s.busy(from); busy != "" {

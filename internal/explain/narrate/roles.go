@@ -158,13 +158,9 @@ func (s *scene) lateRejection(node string) replay.MachineView {
 	return replay.MachineView{}
 }
 
-// isVoter reports whether a node has a vote by its own newest configuration. Only then does it start
-// elections (raft.go, runFollower).
-func isVoter(v replay.View, node string) bool { return slices.Contains(v.Voters(node), node) }
-
 // awaitsLeader says how long a node that has just started waits for a leader.
 func (s *scene) awaitsLeader(node string) string {
-	if !isVoter(s.after, node) {
+	if !s.after.Quorum(node).HasVote() {
 		return "waits for a leader: it is not a voter, so it starts no election"
 	}
 	return "waits for a leader until its HeartbeatTimeout expires"

@@ -139,7 +139,7 @@ func (c *coming) elections() {
 	for _, name := range c.after.Nodes() {
 		n := c.after.Node(name)
 		switch {
-		case !n.Up, n.Frozen, !isVoter(c.after, name), c.after.Restoring(name).Known():
+		case !n.Up, n.Frozen, !c.after.Quorum(name).HasVote(), c.after.Restoring(name).Known():
 		case n.Role == catalog.Candidate:
 			campaigns = true
 			c.say(c.after.Newest(catalog.Election, name).Machine, name, " starts another election if it gets no majority")
@@ -165,16 +165,7 @@ func (s *scene) reaches(leader, node string) bool {
 // leases names the leaders that cannot reach a majority.
 func (c *coming) leases() {
 	for _, name := range c.after.Nodes() {
-		n, voters, reached := c.after.Node(name), c.after.Voters(name), 0
-		if !n.Up || n.Frozen || n.Role != catalog.Leader {
-			continue
-		}
-		for _, peer := range voters {
-			if p := c.after.Node(peer); p.Up && !p.Frozen && !c.after.IsCut(name, peer) && !c.after.IsCut(peer, name) {
-				reached++
-			}
-		}
-		if reached <= len(voters)/2 {
+		if n, q := c.after.Node(name), c.after.Quorum(name); n.Up && !n.Frozen && n.Role == catalog.Leader && !q.Majority(q.Reaches) {
 			c.say(nil, name, " steps down, because it reaches no majority")
 		}
 	}
@@ -189,7 +180,7 @@ func (c *coming) heartbeats() {
 		c.say(nil, "nothing: no node has started")
 	case !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up }):
 		c.say(nil, "nothing: all nodes are down")
-	case c.after.NewestLeader() == "" && !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up && isVoter(c.after, name) }):
+	case c.after.NewestLeader() == "" && !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up && c.after.Quorum(name).HasVote() }):
 		c.say(nil, "no election: no running node has a vote")
 	case leader == "" || !r.Known() || r.Number(catalog.AttrHeartbeatEvery) == 0:
 		c.say(nil, "only heartbeats and timers")

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/majority"
 )
 
 // past invents what a cluster did before a trial. It only takes the steps of figure 2 in the raft paper, so every state that it
@@ -50,7 +51,7 @@ func (p *past) campaign(candidate int, asked ...int) bool {
 			}
 		}
 	}
-	if votes > p.voters/2 {
+	if votes >= majority.Of(p.voters) {
 		p.leader, p.commit = candidate, c.commit
 	}
 	return p.leader >= 0
@@ -97,7 +98,7 @@ func (p *past) advanceCommit() {
 				copies++
 			}
 		}
-		if copies > p.voters/2 {
+		if copies >= majority.Of(p.voters) {
 			p.commit, l.commit = index, index
 		}
 	}

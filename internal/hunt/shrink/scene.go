@@ -51,14 +51,8 @@ func sceneOf(v replay.View, nodes []string, faults []grammar.Command) scene {
 
 // reachesMajority reports whether a node can talk to a majority of its voters.
 func reachesMajority(v replay.View, node string) bool {
-	runs := func(name string) bool { n := v.Node(name); return n.Up && !n.Frozen }
-	voters, reached := v.Voters(node), 0
-	for _, other := range voters {
-		if runs(other) && !v.IsCut(node, other) && !v.IsCut(other, node) {
-			reached++
-		}
-	}
-	return runs(node) && 2*reached > len(voters)
+	q := v.Quorum(node)
+	return q.Majority(q.Reaches)
 }
 
 // leader returns the position of the leader that reaches a majority, or -1.

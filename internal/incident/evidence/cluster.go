@@ -138,5 +138,5 @@ func (c *Cluster) first(is func(*Server) bool) *Server {
 
 // best returns the server with the most up-to-date log.
 func best(servers []*Server) *Server {
-	return slices.MaxFunc(servers, func(a, b *Server) int { return compareLogs(a.Last, b.Last) })
+	return slices.MaxFunc(servers, func(a, b *Server) int { return a.Last.Compare(b.Last) })
 }

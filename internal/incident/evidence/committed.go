@@ -139,7 +139,7 @@ func (c *Cluster) neverOnMajority(p piece, server int) bool {
 // absentSuffice reports whether the voters whose logs are not here can commit on their own, or are unknown.
 // Half of the voters can: a leader that removes one of the others uses the new majority at once.
 func (c *Cluster) absentSuffice(config Configuration) bool {
-	return 2*c.unknownVoters(config) >= config.Voters()
+	return config.Voters()-c.unknownVoters(config) < config.Quorum()
 }
 
 // unknownVoters returns how many voters of a configuration may have had entries that no file shows.

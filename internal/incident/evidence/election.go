@@ -3,6 +3,8 @@ package evidence
 import (
 	"slices"
 	"strings"
+
+	"raftscope/internal/majority"
 )
 
 // Election says how a server would do in the next election, if all servers started as they are.
@@ -49,7 +51,7 @@ func (c *Cluster) election(s *Server) Election {
 		if voter == s || !config.isVoter(voter.ID) || voter.Broken != "" {
 			continue
 		}
-		if compareLogs(s.Last, voter.Last) < 0 {
+		if s.Last.Compare(voter.Last) < 0 {
 			older = true
 		} else if own := voter.Latest(); len(own.Members) == 0 || own.isVoter(s.ID) {
 			e.Voters = append(e.Voters, voter)
@@ -82,11 +84,11 @@ func (c *Cluster) election(s *Server) Election {
 
 // electionAmongAll is election if the members are unknown. It takes the servers that are here for all the voters.
 func (c *Cluster) electionAmongAll(s *Server) Election {
-	voters := slices.DeleteFunc(slices.Clone(c.Servers), func(v *Server) bool { return v == s || compareLogs(s.Last, v.Last) < 0 })
+	voters := slices.DeleteFunc(slices.Clone(c.Servers), func(v *Server) bool { return v == s || s.Last.Compare(v.Last) < 0 })
 	switch {
 	case len(c.Servers) == 1:
 		return Election{Chance: MayWin, Text: "unknown"}
-	case len(voters) < len(c.Servers)/2:
+	case len(voters)+1 < majority.Of(len(c.Servers)):
 		return Election{Voters: voters, Text: "no, its log is too old"}
 	}
 	return Election{Chance: MayWin, Voters: voters, Text: "yes, if all voters are here", Lost: c.lackedBy(s)}

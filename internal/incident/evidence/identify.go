@@ -89,7 +89,7 @@ func (c *Cluster) setAside(s *Server, what string) {
 // not say whose it is, so the answer comes from the user, a file next to it, or its path.
 func (c *Cluster) identify(f Files) {
 	var members []Member
-	for _, s := range slices.SortedStableFunc(slices.Values(c.Servers), func(a, b *Server) int { return compareLogs(b.Last, a.Last) }) {
+	for _, s := range slices.SortedStableFunc(slices.Values(c.Servers), func(a, b *Server) int { return b.Last.Compare(a.Last) }) {
 		if len(c.Configuration.Members) == 0 {
 			c.Configuration = s.Latest()
 		}
@@ -261,7 +261,7 @@ func (c *Cluster) assume() {
 			}
 		}
 	}
-	slices.SortStableFunc(unknown, func(a, b *Server) int { return compareLogs(b.Last, a.Last) })
+	slices.SortStableFunc(unknown, func(a, b *Server) int { return b.Last.Compare(a.Last) })
 	for i, s := range unknown[:min(len(unknown), len(free))] {
 		s.ID, s.Assumed = free[i].ID, len(unknown) > 1 || len(free) > 1
 		if !s.Assumed && len(c.Servers) > 1 {

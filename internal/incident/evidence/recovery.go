@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/majority"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
 )
@@ -132,10 +133,10 @@ func (s *Server) recovered() catalog.Position {
 
 // outcomes returns what happens for each log that a majority of the kept servers would vote for.
 func (c *Cluster) outcomes(kept []*Server) (all []Outcome) {
-	newestFirst := slices.SortedStableFunc(slices.Values(kept), func(a, b *Server) int { return compareLogs(b.recovered(), a.recovered()) })
-	oldestWinner := newestFirst[(len(kept)-1)/2].recovered()
+	newestFirst := slices.SortedStableFunc(slices.Values(kept), func(a, b *Server) int { return b.recovered().Compare(a.recovered()) })
+	oldestWinner := newestFirst[len(kept)-majority.Of(len(kept))].recovered()
 	for _, s := range newestFirst {
-		if compareLogs(s.recovered(), oldestWinner) < 0 {
+		if s.recovered().Compare(oldestWinner) < 0 {
 			break
 		}
 		if i := slices.IndexFunc(all, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) }); i >= 0 {
@@ -200,7 +201,7 @@ func (c *Cluster) better(outcomes []Outcome, partial bool) (all []Choice) {
 		}
 	}
 	slices.SortStableFunc(others, func(a, b Outcome) int {
-		return cmp.Or(cmp.Compare(a.lost(), b.lost()), compareLogs(b.Survives, a.Survives))
+		return cmp.Or(cmp.Compare(a.lost(), b.lost()), b.Survives.Compare(a.Survives))
 	})
 	for _, o := range others[:min(len(others), choicesMax)] {
 		if o.lost() < limit || len(all) == 0 { // one way to avoid the election is enough

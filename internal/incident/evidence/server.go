@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/majority"
 	"raftscope/sm/catalog"
 )
 
@@ -177,11 +178,6 @@ func (s *Server) mayHaveLost() bool { return s.isEmpty() || s.lacksLog() || s.St
 // lacksLog reports whether the server's log was deleted, or was not copied.
 func (s *Server) lacksLog() bool { return s.Store.Format == "" }
 
-// compareLogs orders logs by how up-to-date they are (section 5.4.1 of the Raft paper).
-func compareLogs(a, b catalog.Position) int {
-	return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index))
-}
-
 // member returns the member with an ID.
 func (c Configuration) member(id string) (m Member, ok bool) {
 	if i := slices.IndexFunc(c.Members, func(m Member) bool { return m.ID == id }); i >= 0 && id != "" {
@@ -206,7 +202,7 @@ func (c Configuration) Voters() (n int) {
 }
 
 // Quorum returns the smallest majority of the voters.
-func (c Configuration) Quorum() int { return c.Voters()/2 + 1 }
+func (c Configuration) Quorum() int { return majority.Of(c.Voters()) }
 
 // sameMembers reports whether two lists have the same members in any order.
 func sameMembers(a, b []Member) bool {

@@ -34,32 +34,20 @@ func (b *builder) elect(name string, is grammar.Node) dialog.Item {
 // outcome says whether a node can win an election now. A voter refuses if its own log is newer.
 func (b *builder) outcome(name string) string {
 	_, members := b.leader()
-	voters := members.Voters
-	if !slices.Contains(voters, name) {
+	q := b.Quorum(name)
+	if !slices.Contains(members.Voters, name) || !q.HasVote() {
 		return "It has no vote, so nobody votes for it."
 	}
-	term, index := b.RaftEnd(name)
-	var newer []string
-	votes, sure := 1, true
-	for _, o := range voters {
-		if o == name || b.missing(o) != "" || b.IsCut(name, o) || b.IsCut(o, name) {
-			continue
-		}
-		if t, i := b.RaftEnd(o); t > term || t == term && i > index {
-			newer = append(newer, o)
-			continue
-		}
-		votes++
-		sure = sure && b.Node(o).Term <= b.Node(name).Term // otherwise it may have voted already
-	}
+	newer := slices.DeleteFunc(slices.Clone(b.Voters(name)), func(o string) bool { return !q.Reaches(o) || q.UpToDate(o) })
+	mayHaveVoted := func(o string) bool { return q.Reaches(o) && b.Node(o).Term > b.Node(name).Term }
 	can := "cannot win"
-	switch {
-	case votes > len(voters)/2 && len(newer) > 0: // the others may get these entries before they vote
+	switch wins := q.CanWin(q.Reaches); {
+	case wins && len(newer) > 0: // the others may get these entries before they vote
 		can = "can lose"
-	case votes > len(voters)/2 && sure:
-		return "It can win."
-	case votes > len(voters)/2:
+	case wins && slices.ContainsFunc(b.Voters(name), mayHaveVoted):
 		return ""
+	case wins:
+		return "It can win."
 	case len(newer) == 0:
 		return "It cannot win, because no majority can hear it."
 	}

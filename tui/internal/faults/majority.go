@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/human"
+	"raftscope/internal/majority"
 )
 
 // without says whether a majority is left once a node no longer takes part. If not, it says
@@ -19,7 +20,7 @@ func (b *builder) without(node string, also missing) string {
 	if len(others) == len(voters) {
 		return b.name(node) + " has no vote, so the others do not need it."
 	}
-	if left := b.largestGroup(others); len(left) > len(voters)/2 {
+	if left := b.largestGroup(others); len(left) >= majority.Of(len(voters)) {
 		if b.NewestLeader() == node {
 			return b.names(left) + " can elect a new leader."
 		}
@@ -86,9 +87,8 @@ func (b *builder) others(node string) []string {
 
 // largestGroup returns the most nodes that one of them can work with, itself included.
 func (b *builder) largestGroup(nodes []string) (best []string) {
-	nodes = slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !b.up(n) || b.Node(n).Frozen })
 	for _, a := range nodes {
-		group := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return b.IsCut(a, n) || b.IsCut(n, a) })
+		group := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !b.Quorum(a).Reaches(n) })
 		if len(group) > len(best) {
 			best = group
 		}

@@ -1,0 +1,80 @@
+package replay
+
+import (
+	"slices"
+
+	"raftscope/internal/majority"
+	"raftscope/sm/catalog"
+)
+
+// Quorum says whom a node needs to win an election, to keep its lease and to commit. Raft counts the voters of the node's
+// newest configuration, committed or not. The node itself only counts if it is one of them.
+type Quorum struct {
+	v      View
+	node   string
+	voters []string
+}
+
+// Quorum returns the quorum of a node. See Voters for who belongs to it.
+func (v View) Quorum(node string) Quorum { return Quorum{v, node, v.Voters(node)} }
+
+// Needs returns how many voters are a majority.
+func (q Quorum) Needs() int { return majority.Of(len(q.voters)) }
+
+// HasVote reports whether the node is one of its voters. Only then does it start elections (raft.go, runFollower).
+func (q Quorum) HasVote() bool { return slices.Contains(q.voters, q.node) }
+
+// Majority reports whether something is true of a majority of the voters.
+func (q Quorum) Majority(counts func(voter string) bool) bool {
+	n := 0
+	for _, voter := range q.voters {
+		if counts(voter) {
+			n++
+		}
+	}
+	return n >= q.Needs()
+}
+
+// Reaches reports whether the node can ask a voter and get its answer: both run, neither is frozen, and no link is cut.
+func (q Quorum) Reaches(voter string) bool {
+	works := func(n NodeState) bool { return n.Up && !n.Frozen && n.Role != catalog.Alone }
+	return q.linked(voter) && works(q.v.Node(q.node)) && works(q.v.Node(voter))
+}
+
+func (q Quorum) linked(voter string) bool {
+	return !q.v.IsCut(q.node, voter) && !q.v.IsCut(voter, q.node)
+}
+
+// UpToDate reports whether the node's log is good enough for a voter: the voter's own is not newer (raft.go, requestVote).
+func (q Quorum) UpToDate(voter string) bool {
+	return q.v.lastEntry(q.node).Compare(q.v.lastEntry(voter)) >= 0
+}
+
+// CanWin reports whether the node may campaign, and has the log for the votes of a majority that takes part. It ignores the
+// voters' own configurations, as Ongaro's dissertation does (section 4.1). Raft's voters refuse a candidate that has no vote there.
+func (q Quorum) CanWin(takesPart func(voter string) bool) bool {
+	return q.HasVote() && q.Majority(func(voter string) bool { return takesPart(voter) && q.UpToDate(voter) })
+}
+
+// Awaited returns the other voters that have not confirmed an index to the leader, and how many of them it needs to commit.
+// That is 0 or less if it has its majority. The leader counts itself, because it stores an entry before it sends it.
+func (q Quorum) Awaited(index uint64) (voters []string, needed int) {
+	voters = slices.DeleteFunc(slices.Clone(q.voters), func(voter string) bool {
+		return voter == q.node || q.v.Progress(q.node, voter).Match >= index
+	})
+	return voters, q.Needs() - (len(q.voters) - len(voters))
+}
+
+// lastEntry returns the entry that a node compares in an election (state.go, getLastEntry). After a disk error, raft goes by
+// its memory and not by its store. Unlike in RaftEnd, an entry that is being written counts: raft handles no vote until it is done.
+func (v View) lastEntry(node string) catalog.Position {
+	switch n := v.Node(node); {
+	case n.Life == 0:
+		forged := v.ForgedLog(node)
+		return catalog.Position{Term: forged.At(forged.Last()), Index: forged.Last()}
+	case n.Up && n.RaftLast != 0:
+		return catalog.Position{Term: n.RaftLastTerm, Index: n.RaftLast}
+	default:
+		return catalog.Position{Term: n.LastTerm, Index: n.Last}
+	}
+}
