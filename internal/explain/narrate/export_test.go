@@ -1,0 +1,4 @@
+package narrate
+
+// ByUser is byUser.
+var ByUser = byUser
