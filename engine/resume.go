@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/internal/memory"
@@ -234,7 +233,7 @@ func (r *repetition) diverged() error {
 		return fmt.Errorf("%w: it has more than %s", ErrDiverged, human.Plural(r.events, "event"))
 	}
 	e := t.Event(r.events)
-	err := fmt.Errorf("%w from event %d on, at %s", ErrDiverged, e.Seq, strings.TrimSpace(human.Seconds(e.At)))
+	err := fmt.Errorf("%w from event %d on, at %s", ErrDiverged, e.Seq, human.Instant(e.At))
 	if files := r.journal.Files(); len(files) > 0 {
 		return fmt.Errorf("%w. They read %s, which may have changed or moved since then", err, human.Clip(files[0], 200))
 	}

@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -96,20 +95,4 @@ func crashed(t *testing.T) *history {
 	h.Move(n2, "CRASHED")
 	h.End(writing, sm.Abandoned)
 	return h
-}
-
-func TestDuration(t *testing.T) {
-	tests := []struct {
-		d    sm.Time
-		want string
-	}{
-		{0, "0"}, {1, "0µs"}, {999, "0µs"}, {1000, "1µs"}, {999_999, "999µs"}, {1_000_000, "1.000ms"},
-		{7_841_999, "7.841ms"}, {999_999_999, "999.999ms"}, {1_318_420_000, "1.318420s"}, {61_000_000_000, "61.000000s"},
-		{-1500, "-1µs"}, {-1 << 63, "-9223372036.854775s"},
-	}
-	for _, test := range tests {
-		if got := human.Exact(test.d); got != test.want {
-			t.Errorf("human.Exact(%d) = %s, expected %s", test.d, got, test.want)
-		}
-	}
 }

@@ -162,13 +162,13 @@ func (v View) HeldText(w io.Writer) error {
 		_, err := io.WriteString(w, "nothing is held\n")
 		return err
 	}
-	var tab table
-	tab.add("held", "node", "about", "in", "since", "by", "what waits for it")
+	tab := human.Table{Sparse: true}
+	tab.Add("held", "node", "about", "in", "since", "by", "what waits for it")
 	for _, h := range held {
 		m := v.Of(h.Machine)
-		tab.add(m.Name(), m.Node(), m.Machine.About(), m.StateName(), human.Seconds(h.Since), h.By, names(h.Waits))
+		tab.Add(m.Name(), m.Node(), m.Machine.About(), m.StateName(), human.Seconds(h.Since), h.By, names(h.Waits))
 	}
-	return tab.write(w, true)
+	return tab.Print(w)
 }
 
 func names(machines []*Machine) string {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"raftscope/internal/human"
 	"raftscope/replay/rules"
@@ -45,7 +44,7 @@ func (w window) noLeader() (found rules.Violation, broken bool) {
 	if w.now.clusterLine().reserved && w.now.Count(catalog.Election, catalog.Won) == 0 {
 		return found, false
 	}
-	found = rules.Violation{Rule: rules.LeaderExists, Sentence: "nobody has led for " + roughly(w.length())}
+	found = rules.Violation{Rule: rules.LeaderExists, Sentence: "nobody has led for " + human.Roughly(w.length())}
 	if i := slices.IndexFunc(w.healthy, w.canWin); i >= 0 {
 		found.Nodes = slices.Concat(w.healthy[i:i+1], w.healthy[:i], w.healthy[i+1:])
 		found.Sentence += ", although " + w.healthy[i] + " could win an election"
@@ -79,7 +78,7 @@ func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
 		return found, false
 	}
 	found = rules.Violation{Rule: rules.WriteCommits, Nodes: []string{leader}, Machines: []sm.ID{write.ID()}, Events: []uint64{w.born(write)}}
-	before, why := w.then, fmt.Sprintf("%s (%s) has had no answer since %s", write.Name(), write.Command(), roughly(write.Born()))
+	before, why := w.then, fmt.Sprintf("%s (%s) has had no answer since %s", write.Name(), write.Command(), human.Roughly(write.Born()))
 	if !write.Open() {
 		// An error only counts if it is raft's, and if this leader had had the time to recover.
 		before = w.now.t.At(write.BornEvent())
@@ -93,10 +92,10 @@ func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
 		return found, false
 	}
 	if op := w.hung[leader]; op.Known() {
-		why = fmt.Sprintf("its disk has hung in %s since %s, and no other node takes over", op.Name(), roughly(op.Born()))
+		why = fmt.Sprintf("its disk has hung in %s since %s, and no other node takes over", op.Name(), human.Roughly(op.Born()))
 		found.Machines, found.Events = append(found.Machines, op.ID()), append(found.Events, w.born(op))
 	}
-	found.Sentence = fmt.Sprintf("%s leads, but has committed no write for %s: %s", leader, roughly(w.length()), why)
+	found.Sentence = fmt.Sprintf("%s leads, but has committed no write for %s: %s", leader, human.Roughly(w.length()), why)
 	return found, true
 }
 
@@ -134,7 +133,7 @@ func (w window) noCatchUp(leader, follower string) (found rules.Violation, broke
 	if m.Known() {
 		found.Machines, found.Events = []sm.ID{m.ID()}, []uint64{w.born(m)}
 	}
-	found.Sentence = fmt.Sprintf("%s has been stuck at commit index %d for %s, while its leader %s %s: %s", follower, now.Commit, roughly(w.length()), leader, ahead, why)
+	found.Sentence = fmt.Sprintf("%s has been stuck at commit index %d for %s, while its leader %s %s: %s", follower, now.Commit, human.Roughly(w.length()), leader, ahead, why)
 	return found, true
 }
 
@@ -162,13 +161,4 @@ func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
 		}
 	}
 	return leader + " sends it nothing that helps", m
-}
-
-// roughly returns a time or a duration as "13.2 s", or as "31 ms" if that would be no time at all.
-func roughly(t sm.Time) string {
-	d := time.Duration(t)
-	if d < 50*time.Millisecond {
-		return fmt.Sprintf("%d ms", d.Milliseconds())
-	}
-	return fmt.Sprintf("%.1f s", d.Seconds())
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -100,7 +101,7 @@ func (l lifeView) head(leader lifeView) string {
 }
 
 func (v *logView) print() string {
-	var t table
+	var t human.Table
 	var cells strings.Builder
 	for i, index := range v.indexes {
 		title := strconv.FormatUint(index, 10)
@@ -109,12 +110,12 @@ func (v *logView) print() string {
 		}
 		fmt.Fprintf(&cells, "%*s ", v.cell-1, title)
 	}
-	t.right = []bool{2: true, 3: true, 4: true}
+	t.Right = []bool{2: true, 3: true, 4: true}
 	add := func(snapshot string, cells ...string) {
 		if v.snapshots {
 			cells = append(cells, snapshot)
 		}
-		t.add(cells...)
+		t.Add(cells...)
 	}
 	add("snapshot", "index", cells.String(), "commit", "applied")
 	lives := v.lives
@@ -128,7 +129,7 @@ func (v *logView) print() string {
 		add(entryOrDash(l.snapshot()), l.head(v.leader), v.cells(l), strconv.FormatUint(l.commit(), 10), strconv.FormatUint(l.applied(), 10))
 	}
 	var b strings.Builder
-	t.write(&b, false) // a Builder never fails
+	t.Print(&b) // a Builder never fails
 	if v.hidden > 0 {
 		fmt.Fprintf(&b, "(%d earlier indexes not shown)\n", v.hidden)
 	}

@@ -11,8 +11,8 @@ import (
 
 // NodesText prints a table of the nodes. It returns w's error.
 func (v View) NodesText(w io.Writer) error {
-	var tab table
-	tab.right = []bool{1: true, 4: true, 5: true, 6: true, 7: true}
+	var tab human.Table
+	tab.Right = []bool{1: true, 4: true, 5: true, 6: true, 7: true}
 	head := []string{"node", "life", "role", "leader", "term", "last", "commit", "applied"}
 	hashes := !v.t.Joined()
 	if hashes {
@@ -22,7 +22,7 @@ func (v View) NodesText(w io.Writer) error {
 	if !all {
 		head = append(head, "member", "configuration")
 	}
-	tab.add(head...)
+	tab.Add(head...)
 	for _, name := range v.Roster() {
 		n := v.Node(name)
 		last := entryOrDash(catalog.Position{Term: n.LastTerm, Index: n.Last})
@@ -38,19 +38,19 @@ func (v View) NodesText(w io.Writer) error {
 		if !all {
 			row = append(row, v.Suffrage(name), v.configurationText(name))
 		}
-		tab.add(row...)
+		tab.Add(row...)
 	}
 	for _, name := range v.Nodes() {
 		if m := v.Hung(name); m.Known() {
-			tab.text(v.hungText(m))
+			tab.AddLine(v.hungText(m))
 		}
 	}
 	for _, name := range v.Roster() {
 		if d, ok := v.DetourTo(name); ok {
-			tab.text(d.String())
+			tab.AddLine(d.String())
 		}
 	}
-	return tab.write(w, false)
+	return tab.Print(w)
 }
 
 // roleText returns what a node is doing, and what is wrong with it.

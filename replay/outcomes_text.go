@@ -29,8 +29,8 @@ func (v View) OutcomesText(w io.Writer) error {
 		_, err := io.WriteString(w, "no client has made a call\n")
 		return err
 	}
-	var tab table
-	tab.add("call", "node", "command", "client was told", "entry", "its fate", "retry of", "by client")
+	tab := human.Table{Sparse: true}
+	tab.Add("call", "node", "command", "client was told", "entry", "its fate", "retry of", "by client")
 	occurs := map[string]bool{}
 	for n := 1; v.Exec(n).Known(); n++ {
 		m := v.Exec(n)
@@ -63,12 +63,12 @@ func (v View) OutcomesText(w io.Writer) error {
 		if n := m.client(); n > 0 {
 			by = strconv.Itoa(n)
 		}
-		tab.add(m.Name(), m.Node(), human.Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by)
+		tab.Add(m.Name(), m.Node(), human.Clip(m.Label(), aboutMax), told, entry, o.Fate, before, by)
 	}
 	for _, f := range fateMeanings {
 		if occurs[f.fate] {
-			tab.text(f.fate + ": " + f.means)
+			tab.AddLine(f.fate + ": " + f.means)
 		}
 	}
-	return tab.write(w, true)
+	return tab.Print(w)
 }

@@ -31,14 +31,14 @@ func (tr *Tree) Text(w io.Writer, s Style) error {
 		return nil
 	}
 	p := treePrinter{style: s, start: tr.root.m.Born()}
-	p.table.right = []bool{4: true, 5: true, 6: true}
-	p.table.add("machine", "about", "node", "state", "start", "took", "real", "")
+	p.table = human.Table{Right: []bool{4: true, 5: true, 6: true}, Sparse: true}
+	p.table.Add("machine", "about", "node", "state", "start", "took", "real", "")
 	p.branch(tr.root, "", "")
-	return p.table.write(w, true)
+	return p.table.Print(w)
 }
 
 type treePrinter struct {
-	table table
+	table human.Table
 	style Style
 	start sm.Time
 }
@@ -48,10 +48,10 @@ type treePrinter struct {
 func (p *treePrinter) branch(b *branch, first, rest string) {
 	m := b.m
 	if b.above {
-		p.table.add(first+m.Name()+" (above)", "", "", "", "", "", "", "")
+		p.table.Add(first+m.Name()+" (above)", "", "", "", "", "", "", "")
 		return
 	}
-	p.table.add(first+m.Name(), cmp.Or(m.Machine.About(), m.newEntries()), m.Node(), m.StateName(), human.Plus(m.Born()-p.start), b.how(), p.real(m), b.remark())
+	p.table.Add(first+m.Name(), cmp.Or(m.Machine.About(), m.newEntries()), m.Node(), m.StateName(), human.Plus(m.Born()-p.start), b.how(), p.real(m), b.remark())
 	if p.style.Moves {
 		below := rest + "   "
 		if len(b.children) > 0 {
@@ -74,7 +74,7 @@ func (p *treePrinter) moves(m MachineView, indent string) {
 	for _, mv := range m.Moves() {
 		word := m.group.kind.StateName(mv.State) + " " + human.Plus(mv.At-m.Born())
 		if line != indent && utf8.RuneCountInString(line)+2+utf8.RuneCountInString(word) > textWidth {
-			p.table.text(line)
+			p.table.AddLine(line)
 			line = indent
 		}
 		if line != indent {
@@ -82,7 +82,7 @@ func (p *treePrinter) moves(m MachineView, indent string) {
 		}
 		line += word
 	}
-	p.table.text(line)
+	p.table.AddLine(line)
 }
 
 func (p *treePrinter) real(m MachineView) string {

@@ -189,13 +189,13 @@ const differs = " !"
 // ViewsText prints the four views of each node's log as a table, and explains the contradictions
 // below. It returns w's error.
 func (v View) ViewsText(w io.Writer) error {
-	var t table
+	var t human.Table
 	leader := v.NewestLeader()
 	knows := "the leader knows (derived)"
 	if leader != "" {
 		knows = leader + " knows (derived)"
 	}
-	t.add("node", "raft believes", "the store holds", "the FSM applied", knows)
+	t.Add("node", "raft believes", "the store holds", "the FSM applied", knows)
 	var wrong []string
 	for _, l := range v.LogViews() {
 		cells := []string{l.Node.Name, l.raftCell(), v.storeCell(&l), l.fsmCell(), l.derivedCell(leader)}
@@ -204,7 +204,7 @@ func (v View) ViewsText(w io.Writer) error {
 				cells[1+which] += differs
 			}
 		}
-		t.add(cells...)
+		t.Add(cells...)
 		for _, d := range l.Differences {
 			wrong = append(wrong, d.Text)
 		}
@@ -213,9 +213,9 @@ func (v View) ViewsText(w io.Writer) error {
 		wrong = []string{"the four views agree"}
 	}
 	for _, text := range wrong {
-		t.text(text)
+		t.AddLine(text)
 	}
-	return t.write(w, false)
+	return t.Print(w)
 }
 
 func (l *LogViews) raftCell() string {

@@ -181,8 +181,8 @@ func (bs *branches) rows(here *branch, name string, running bool) (rows []dialog
 	add = func(below *branch, depth int) {
 		for _, b := range bs.children(below) {
 			rows = append(rows, dialog.Branch{
-				Number: b.number, Depth: depth, Began: milliseconds(b.began), With: b.beganWith(name), Writes: b.writes.of(b.end(), diff.Writes),
-				Until: milliseconds(b.end().Now()), Here: b == here, Unsaved: slices.Contains(unsaved, b) || b.newMarks > 0,
+				Number: b.number, Depth: depth, Began: human.Rounded(b.began, 3), With: b.beganWith(name), Writes: b.writes.of(b.end(), diff.Writes),
+				Until: human.Rounded(b.end().Now(), 3), Here: b == here, Unsaved: slices.Contains(unsaved, b) || b.newMarks > 0,
 			})
 			add(b, depth+1)
 		}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/human"
 )
 
 // loadedMsg says that reading the recording has ended.
@@ -41,7 +43,7 @@ func damaged(reasons []string) error {
 	if len(reasons) == 1 {
 		return errors.New(reasons[0])
 	}
-	return fmt.Errorf("%s, and %s. To list them, type: raftscope info", reasons[0], plural(len(reasons)-1, "more problem"))
+	return fmt.Errorf("%s, and %s. To list them, type: raftscope info", reasons[0], human.Count(len(reasons)-1, "more problem"))
 }
 
 // findOpening moves a new recording to where it opens, unless the user has already moved. Server logs open at their findings.

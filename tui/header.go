@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
@@ -82,7 +83,7 @@ func (st *status) time() string {
 }
 
 // seconds returns a virtual time as text: 3.322899 s.
-func seconds(at sm.Time) string { return pane.Seconds(max(0, at)) + " s" }
+func seconds(at sm.Time) string { return human.Micros(max(0, at)) + " s" }
 
 // headerParts returns the state of the run first, then problems, then the rest.
 func (st *status) headerParts() []headerPart {
@@ -171,7 +172,7 @@ func (st *status) problems() (out []string) {
 	case l.Done && !l.Complete && !l.Following:
 		out = append(out, "not closed properly")
 	case d.Events > 0:
-		out = append(out, plural(d.Events, "event")+" skipped")
+		out = append(out, human.Count(d.Events, "event")+" skipped")
 	}
 	return out
 }

@@ -195,7 +195,7 @@ func (h *hits) String() string {
 		return h.problem
 	}
 	n, _ := h.index.Count()
-	all := pane.Count(n)
+	all := human.Thousands(n)
 	if !h.index.Done() {
 		all += "+"
 	}
@@ -208,7 +208,7 @@ func (h *hits) String() string {
 	case !ok:
 		return all + " hits  " + h.what
 	}
-	return pane.Count(rank) + " of " + all + "  " + h.what
+	return human.Thousands(rank) + " of " + all + "  " + h.what
 }
 
 func nothingFound(f replay.Filter) string {

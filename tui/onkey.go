@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
@@ -96,9 +97,9 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Copy:
 		text := clip(a.Text)
 		if len(text) < len(a.Text) {
-			m.message.say(fmt.Sprintf("copied the first %s of %s bytes", pane.Count(len(text)), pane.Count(len(a.Text))))
+			m.message.say(fmt.Sprintf("copied the first %s of %s bytes", human.Thousands(len(text)), human.Thousands(len(a.Text))))
 		} else {
-			m.message.say("copied " + plural(strings.Count(strings.TrimSpace(text), "\n")+1, "line"))
+			m.message.say("copied " + human.Count(strings.Count(strings.TrimSpace(text), "\n")+1, "line"))
 		}
 		return tea.SetClipboard(text)
 	case pane.Quit:

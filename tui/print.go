@@ -139,7 +139,7 @@ func (p printer) printRules(b *bytes.Buffer) {
 			fmt.Fprintf(b, "rule %d: %s\n", r.N, r.Text)
 			continue
 		}
-		state := fmt.Sprintf("matched %s", plural(int(r.Fired), "time"))
+		state := fmt.Sprintf("matched %s", human.Count(int(r.Fired), "time"))
 		if r.Cleared {
 			state += ", cleared"
 		}
@@ -155,9 +155,9 @@ func (p printer) printBreaks(b *bytes.Buffer) {
 		fmt.Fprintln(b, "no breakpoints")
 	}
 	for _, k := range p.breaks {
-		state := fmt.Sprintf("met %s", plural(k.Hits, "time"))
+		state := fmt.Sprintf("met %s", human.Count(k.Hits, "time"))
 		if k.Ignore > 0 {
-			state += fmt.Sprintf(", ignores the next %s", plural(k.Ignore, "hit"))
+			state += fmt.Sprintf(", ignores the next %s", human.Count(k.Ignore, "hit"))
 		}
 		if k.Once {
 			state += ", once"

@@ -104,7 +104,7 @@ func saved(all []saving, c command.Save) (text string, err error) {
 	switch c.Force = true; {
 	case len(all) == 0:
 	case len(left) > 0:
-		err = fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", plural(len(left), "mark"), left[0].Cond)
+		err = fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", human.Count(len(left), "mark"), left[0].Cond)
 	case len(all) > 1:
 		text = "saved " + human.JoinAnd(paths)
 	case all[0].story && len(all[0].marks) == 0:
@@ -112,7 +112,7 @@ func saved(all []saving, c command.Save) (text string, err error) {
 	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != human.Clean(paths[0]) || paths[0][0] == '-':
 		text = "saved" // a shell needs quotes, so the command is printed at the end
 	case all[0].story:
-		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", plural(len(all[0].marks), "expectation"), paths[0])
+		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", human.Count(len(all[0].marks), "expectation"), paths[0])
 	default:
 		text = "saved. To open it, type: raftscope replay " + paths[0]
 	}
@@ -145,7 +145,7 @@ func (m *Model) share(c command.Share, then func() tea.Cmd) tea.Cmd {
 		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
 			line, err := m.src.Share(ctx, at)
 			return followedBy(err, func() tea.Cmd {
-				m.display.dialogs.open(dialog.NewLine("share", "copied, and printed when you quit. It opens "+milliseconds(at.Now()), line))
+				m.display.dialogs.open(dialog.NewLine("share", "copied, and printed when you quit. It opens "+human.Rounded(at.Now(), 3), line))
 				return tea.Batch(tea.SetClipboard(line), then())
 			})
 		}})

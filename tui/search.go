@@ -7,10 +7,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/find"
-	"raftscope/tui/internal/pane"
 )
 
 // search looks for the end of a run in the past. It works in slices, so that keys never wait
@@ -68,7 +68,7 @@ func (m *Model) onSearch(msg searchMsg) tea.Cmd {
 		if s.back {
 			done = all - i
 		}
-		m.message.say(fmt.Sprintf("%s: searched %s of %s events (esc stops)", s.label, pane.Count(done), pane.Count(all)))
+		m.message.say(fmt.Sprintf("%s: searched %s of %s events (esc stops)", s.label, human.Thousands(done), human.Thousands(all)))
 		return func() tea.Msg { return msg }
 	}
 	return nil

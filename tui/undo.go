@@ -27,13 +27,13 @@ func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
 			m.message.fail(errors.New("there is nothing to undo: no command has changed the cluster so far"))
 			return nil
 		case len(all) < n:
-			m.message.fail(fmt.Errorf("undo %d: only %s changed the cluster so far", n, plural(len(all), "command")))
+			m.message.fail(fmt.Errorf("undo %d: only %s changed the cluster so far", n, human.Count(len(all), "command")))
 			return nil
 		}
 		first := all[n-1]
 		what := human.Clip(first.cmd.String(), 2*commandMax)
 		if n > 1 {
-			what += " and " + plural(n-1, "later command")
+			what += " and " + human.Count(n-1, "later command")
 		}
 		return m.forkUndone(m.branch, first.before, "undid "+what+". Press U to redo", then)
 	})

@@ -148,7 +148,7 @@ func TestResume(t *testing.T) {
 // resumeShows returns where the cockpit opens, or the errors.
 func resumeShows(t *testing.T, args []string) (text string) {
 	status, errs := onTerminal(t, func(_ context.Context, src tui.Source, _ tui.Options) error {
-		text = strings.TrimSpace(human.Seconds(src.Controller.Now())) + ", " + human.Plural(src.Timeline.Events(), "event")
+		text = human.Instant(src.Controller.Now()) + ", " + human.Plural(src.Timeline.Events(), "event")
 		if src.Resumed != nil {
 			text += ", next to the recording"
 		}

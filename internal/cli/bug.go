@@ -13,7 +13,6 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
-	"raftscope/replay/cond/words"
 )
 
 func newBug(s streams) *cobra.Command {
@@ -100,8 +99,8 @@ func searchBugs(w io.Writer, width int, all []bug, query string) error {
 	switch {
 	case len(found) > 0:
 		return listBugs(w, width, found)
-	case words.Nearest(query, names) != "":
-		return words.Unknown("bug", query, names)
+	case human.Nearest(query, names) != "":
+		return human.Unknown("bug", query, names)
 	}
 	return fmt.Errorf("no known bug matches %q. Try fewer words, or list all with: raftscope bug", human.Clip(query, plainColumns/2))
 }
@@ -175,12 +174,8 @@ func notesText(width int, notes ...finding.Note) (text string) {
 }
 
 // hanging wraps a text to the right of a label, from a column on.
-func hanging(width, column int, label, text string) (lines string) {
-	for _, line := range human.Wrap(text, max(width-column, column)) {
-		lines += fmt.Sprintf("%-*s%s\n", column, label, line)
-		label = ""
-	}
-	return lines
+func hanging(width, column int, label, text string) string {
+	return human.Hang(fmt.Sprintf("%-*s", column, label), text, max(width, 2*column))
 }
 
 func completeBug(_ *cobra.Command, args []string, word string) (found []string, _ cobra.ShellCompDirective) {

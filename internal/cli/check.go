@@ -200,7 +200,7 @@ func (c *checkJSON) write(w io.Writer) error {
 		b.WriteString(narrate.JoinSummary(c.Join, c.last) + "\n")
 	}
 	for _, v := range c.Violations {
-		fmt.Fprintf(&b, "%s: %s  %s\n", name, strings.TrimSpace(human.Seconds(v.At)), human.Clean(v.String()))
+		fmt.Fprintf(&b, "%s: %s  %s\n", name, human.Instant(v.At), human.Clean(v.String()))
 	}
 	c.writeUndecided(&b, name)
 	verdict := "no rule is broken"

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -45,7 +44,7 @@ func (l *livenessCheck) take(events []sm.Event) {
 	}
 	if l.room.Add(events); l.room.Used() > l.bytesMax {
 		l.end(fmt.Sprintf("only checked up to %s, because the events after that need too much memory. raftscope replay checks more",
-			strings.TrimSpace(human.Seconds(l.past.Now()))))
+			human.Instant(l.past.Now())))
 		return
 	}
 	switch err := l.past.AppendPart(events); {

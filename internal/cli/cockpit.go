@@ -22,7 +22,6 @@ import (
 	"raftscope/internal/live"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
-	"raftscope/replay/cond/words"
 	"raftscope/tui"
 )
 
@@ -42,7 +41,7 @@ func (f *cockpitFlags) add(c *cobra.Command) {
 
 func (f *cockpitFlags) check() error {
 	if !slices.Contains(tui.Themes(), f.theme) {
-		return words.Unknown("theme", f.theme, tui.Themes())
+		return human.Unknown("theme", f.theme, tui.Themes())
 	}
 	return nil
 }

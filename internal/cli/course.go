@@ -16,7 +16,6 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
-	"raftscope/replay/cond/words"
 )
 
 // noLesson is the position in a course that stands for its list of lessons.
@@ -120,7 +119,7 @@ func readLesson(folder, name string) (*grammar.File, error) {
 		return nil, fmt.Errorf("%s is not a file, expected a lesson", path)
 	}
 	hint := "To list the lessons, type: raftscope learn"
-	if near := words.Nearest(name, input.NamesIn(raftscope.Lessons)); near != "" {
+	if near := human.Nearest(name, input.NamesIn(raftscope.Lessons)); near != "" {
 		hint = fmt.Sprintf("Did you mean %q?", near)
 	}
 	return nil, fmt.Errorf("there is no lesson or file %q. %s", human.Clip(name, 100), hint)

@@ -14,7 +14,6 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/replay/cond/words"
 	"raftscope/sm"
 )
 
@@ -105,10 +104,10 @@ func (f *drawFlags) add(c *cobra.Command) {
 // check refuses unknown names, and flags that do not fit the view.
 func (f *drawFlags) check(given *pflag.FlagSet, root string) error {
 	if !slices.Contains(draw.Views(), f.view) {
-		return fmt.Errorf("--view: %w", words.Unknown("view", f.view, draw.Views()))
+		return fmt.Errorf("--view: %w", human.Unknown("view", f.view, draw.Views()))
 	}
 	if !slices.Contains(scene.Themes[:], f.theme) {
-		return fmt.Errorf("--theme: %w", words.Unknown("theme", f.theme, scene.Themes[:]))
+		return fmt.Errorf("--theme: %w", human.Unknown("theme", f.theme, scene.Themes[:]))
 	}
 	for _, only := range []struct {
 		name  string
@@ -189,7 +188,7 @@ func (f *drawFlags) moments(r *recording) ([]replay.View, error) {
 func (f *drawFlags) checkNodes(known []string) error {
 	for i, name := range f.options.Nodes {
 		if !slices.Contains(known, name) {
-			return fmt.Errorf("--nodes: %w", words.Unknown("node", name, known))
+			return fmt.Errorf("--nodes: %w", human.Unknown("node", name, known))
 		}
 		if slices.Contains(f.options.Nodes[:i], name) {
 			return fmt.Errorf("--nodes: got %s twice", name)
@@ -213,7 +212,7 @@ func (f *drawFlags) part(r *recording) (from, to sm.Time, err error) {
 	from, to = begin.Now(), end.Now()
 	if err == nil && from >= to {
 		err = fmt.Errorf("the picture would begin at %s and end at %s: expected --from before --to",
-			strings.TrimSpace(human.Seconds(from)), strings.TrimSpace(human.Seconds(to)))
+			human.Instant(from), human.Instant(to))
 	}
 	return from, to, err
 }

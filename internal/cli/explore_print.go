@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"raftscope/internal/grammar"
@@ -35,8 +34,8 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		b.WriteByte('\n')
 	}
 	if len(sum.Known) > 0 {
-		table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-		fmt.Fprintln(table, "KNOWN BUG\tCLUSTERS\tFIRST SEED\tCOMMANDS")
+		var table human.Table
+		table.Add("KNOWN BUG", "CLUSTERS", "FIRST SEED", "COMMANDS")
 		for _, bug := range sum.Known {
 			commands := fmt.Sprint(bug.Commands)
 			if bug.Stage != search.Shrunk && bug.Commands < bug.Original {
@@ -44,9 +43,9 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 			} else if bug.Stage != search.Shrunk {
 				commands += ", not shrunk"
 			}
-			fmt.Fprintf(table, "%s\t%d\t%d\t%s\n", bug.Name, bug.Count, bug.Seed, commands)
+			table.Add(bug.Name, fmt.Sprint(bug.Count), fmt.Sprint(bug.Seed), commands)
 		}
-		table.Flush()
+		b.WriteString(table.String())
 		first := sum.Known[0]
 		fmt.Fprintf(&b, "\nEach known bug has an explanation and a scenario. For example:\n  raftscope bug %s\n  raftscope open %s\n\n", first.Name, human.ShellWord(first.File))
 	}
@@ -64,9 +63,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 
 // writeWrapped writes a text so that it fits into 80 columns.
 func writeWrapped(b *strings.Builder, indent, text string) {
-	for _, line := range human.Wrap(text, 79-len(indent)) {
-		b.WriteString(indent + line + "\n")
-	}
+	b.WriteString(human.Indent(indent, text, 79))
 }
 
 // writeExplored says what a search has explored, and what is missing.

@@ -16,7 +16,6 @@ import (
 	"raftscope/internal/input"
 	"raftscope/recorder"
 	"raftscope/replay"
-	"raftscope/replay/cond/words"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -119,7 +118,7 @@ func findFormat(name string, names []string) (exportFormat, error) {
 			return f, nil
 		}
 	}
-	expected := words.OneOf(names)
+	expected := human.OneOf(names)
 	switch {
 	case name == "":
 		return exportFormat{}, errors.New("missing --to FORMAT: expected " + expected)

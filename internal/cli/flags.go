@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/grammar"
-	"raftscope/replay/cond/words"
+	"raftscope/internal/human"
 )
 
 // numberFlag is a flag that takes a whole number from low to high. It
@@ -133,7 +133,7 @@ func nearestFlag(c *cobra.Command, name string) string {
 			names = append(names, f.Name)
 		}
 	})
-	return words.Nearest(name, names)
+	return human.Nearest(name, names)
 }
 
 // notBoth returns an error if a flag is used together with one of others.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/replay/cond/words"
+	"raftscope/internal/human"
 	"raftscope/tui"
 )
 
@@ -53,7 +53,7 @@ func newHelp(s streams) *cobra.Command {
 }
 
 func unknownTopic(root *cobra.Command, word string) error {
-	return &usageError{root.CommandPath(), words.Unknown("help topic", word, append(commandNames(root), keysTopic))}
+	return &usageError{root.CommandPath(), human.Unknown("help topic", word, append(commandNames(root), keysTopic))}
 }
 
 // shells lists the shells with a completion script.
@@ -70,7 +70,7 @@ func newCompletion(s streams) *cobra.Command {
 			"  fish        raftscope completion fish | source\n" +
 			"  powershell  raftscope completion powershell | Out-String | Invoke-Expression\n\n" +
 			"bash needs the package bash-completion. In zsh, the line goes after compinit.",
-		Args:      arguments(1, 1, "a SHELL: "+words.OneOf(shells)),
+		Args:      arguments(1, 1, "a SHELL: "+human.OneOf(shells)),
 		ValidArgs: shells,
 		RunE: func(c *cobra.Command, args []string) error {
 			root := c.Root()
@@ -84,7 +84,7 @@ func newCompletion(s streams) *cobra.Command {
 			case "powershell":
 				return root.GenPowerShellCompletionWithDesc(s.out)
 			}
-			return &usageError{c.CommandPath(), words.Unknown("shell", args[0], shells)}
+			return &usageError{c.CommandPath(), human.Unknown("shell", args[0], shells)}
 		},
 	}
 }

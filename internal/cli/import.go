@@ -17,7 +17,6 @@ import (
 	"raftscope/internal/input"
 	"raftscope/internal/save"
 	"raftscope/replay"
-	"raftscope/replay/cond/words"
 )
 
 // dqliteFormat is the name of dqlite's traces as a format.
@@ -53,7 +52,7 @@ func newImport(s streams) *cobra.Command {
 		Args: func(c *cobra.Command, args []string) error {
 			switch {
 			case len(args) > 0 && !slices.Contains(formats, args[0]):
-				return &usageError{c.CommandPath(), words.Unknown("format", args[0], formats)}
+				return &usageError{c.CommandPath(), human.Unknown("format", args[0], formats)}
 			case len(args) == 0:
 				return &usageError{c.CommandPath(), errors.New("missing argument: expected dqlite or ndjson, and a file")}
 			case args[0] == ndjsonFormat && len(args) != 2:

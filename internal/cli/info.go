@@ -173,7 +173,7 @@ func (info *infoJSON) write(w io.Writer) error {
 	if info.Format != 0 {
 		row("complete", "%s", complete)
 	}
-	row("events", "%d, until %s", info.Events, strings.TrimSpace(human.Seconds(info.Last)))
+	row("events", "%d, until %s", info.Events, human.Instant(info.Last))
 	row("machines", "%d", info.Machines)
 	row("links", "%d", info.Links)
 	row("attributes", "%d", info.Attributes)

@@ -87,13 +87,8 @@ func writeKinds(w io.Writer) error {
 }
 
 // wrap writes text in lines of at most docWidth columns.
-func wrap(b *strings.Builder, indent, text string) { wrapTo(b, docWidth, indent, text) }
-
-// wrapTo writes text in lines of at most width columns, each after indent.
-func wrapTo(b *strings.Builder, width int, indent, text string) {
-	for _, line := range human.Wrap(strings.Join(strings.Fields(text), " "), width-len(indent)) {
-		b.WriteString(indent + line + "\n")
-	}
+func wrap(b *strings.Builder, indent, text string) {
+	b.WriteString(human.Indent(indent, strings.Join(strings.Fields(text), " "), docWidth))
 }
 
 // writeCoverage runs scenarios and prints which states and moves they reach together.

@@ -14,7 +14,6 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
-	"raftscope/replay/cond/words"
 	"raftscope/tui"
 )
 
@@ -198,7 +197,7 @@ func unknownCommand(c *cobra.Command, args ...string) error {
 	if _, err := os.Stat(word); err == nil {
 		return fmt.Errorf("%s is no command. To open it, type: raftscope open %s", word, shellWords(args))
 	}
-	return &usageError{c.CommandPath(), words.Unknown("command", word, commandNames(c))}
+	return &usageError{c.CommandPath(), human.Unknown("command", word, commandNames(c))}
 }
 
 func commandNames(c *cobra.Command) []string {

@@ -17,7 +17,6 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/input"
 	"raftscope/internal/script/scenario"
-	"raftscope/replay/cond/words"
 )
 
 // verifyMax is the largest number of runs for --verify and --schedules.
@@ -118,7 +117,7 @@ func (f *runFlags) check(given *pflag.FlagSet) error {
 	}
 	for _, kind := range f.print.Kinds {
 		if !known[kind] {
-			return fmt.Errorf("--kind: %w", words.Unknown("kind", kind, names))
+			return fmt.Errorf("--kind: %w", human.Unknown("kind", kind, names))
 		}
 	}
 	return nil

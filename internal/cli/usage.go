@@ -9,6 +9,8 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"raftscope/internal/human"
 )
 
 // Sections of flags in the help.
@@ -127,11 +129,10 @@ func writeFlag(b *strings.Builder, f *pflag.Flag, column, width int) {
 		text += fmt.Sprintf(" (default %s)", f.DefValue)
 	}
 	if len(name)+4 > column {
-		name += "\n" + strings.Repeat(" ", column)
+		b.WriteString("  " + name + "\n")
+		name = ""
 	}
-	var lines strings.Builder
-	wrapTo(&lines, width, strings.Repeat(" ", column), text)
-	fmt.Fprintf(b, "  %-*s%s", column-2, name, lines.String()[column:])
+	b.WriteString(human.Hang(fmt.Sprintf("  %-*s", column-2, name), strings.Join(strings.Fields(text), " "), width))
 }
 
 // inSection sets the section of flags in the help.

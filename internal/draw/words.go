@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"fmt"
 	"strconv"
 
 	"raftscope/internal/explain/compare"
@@ -30,6 +29,4 @@ const textMax = 200
 func clean(text string) string { return human.Clean(human.Clip(text, textMax)) }
 
 // seconds returns a time in the run: "3.330 s".
-func seconds(at sm.Time, decimals int) string {
-	return fmt.Sprintf("%.*f\u00a0s", decimals, float64(at)/1e9)
-}
+func seconds(at sm.Time, decimals int) string { return human.NoBreak(human.Rounded(at, decimals)) }

@@ -21,7 +21,7 @@ func Clean(s string) string {
 }
 
 func cleanFrom(s string, start int) string {
-	if utf8.ValidString(s[start:]) && strings.IndexFunc(s[start:], unwanted) < 0 {
+	if utf8.ValidString(s[start:]) && strings.IndexFunc(s[start:], Unsafe) < 0 {
 		return s
 	}
 	var b strings.Builder
@@ -34,7 +34,7 @@ func cleanFrom(s string, start int) string {
 		switch {
 		case r == '\t' || r == '\n' || r == '\r' || r == '\u2028' || r == '\u2029':
 			b.WriteByte(' ')
-		case !unwanted(r) && !(was && broken):
+		case !Unsafe(r) && !(was && broken):
 			b.WriteRune(r) // U+FFFD for a byte that is not UTF-8
 		}
 	}
@@ -61,7 +61,9 @@ func brokenRuns(s string) int {
 	return n
 }
 
-func unwanted(r rune) bool {
+// Unsafe reports whether Clean removes or replaces r. Readers of recordings clean every text, so another
+// set would change what existing recordings say.
+func Unsafe(r rune) bool {
 	switch {
 	case r < 0x20, r >= 0x7f && r < 0xa0:
 		return true

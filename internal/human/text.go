@@ -3,18 +3,9 @@ package human
 import (
 	"fmt"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
-
-// Plural returns a number with its noun: "1 event", "2 events", "2 entries".
-func Plural[N int | uint64](n N, thing string) string {
-	if n == 1 {
-		return "1 " + thing
-	}
-	if stem, ok := strings.CutSuffix(thing, "ry"); ok {
-		thing = stem + "rie"
-	}
-	return fmt.Sprintf("%d %ss", n, thing)
-}
 
 // JoinAnd joins names: "n1", "n1 and n2", "n1, n2 and n3".
 func JoinAnd(names []string) string {
@@ -67,30 +58,19 @@ func AppendPart(b []byte, s string, left int) ([]byte, int) {
 	return append(b, s...), left
 }
 
-// Wrap breaks a text into lines, at spaces where it can. It keeps a number and its unit together.
-func Wrap(text string, width int) (lines []string) {
-	width = max(width, 1)
-	for line := range strings.SplitSeq(text, "\n") {
-		rest := []rune(line)
-		for len(rest) > width {
-			end := width
-			for end > 0 && (rest[end] != ' ' || isUnit(rest[end+1:])) {
-				end--
-			}
-			next := end + 1
-			if end == 0 {
-				end, next = width, width
-			}
-			lines, rest = append(lines, string(rest[:end])), rest[next:]
-		}
-		lines = append(lines, string(rest))
+// Capital returns a text with its first letter in upper case. Do not use it for names.
+func Capital(text string) string {
+	r, n := utf8.DecodeRuneInString(text)
+	if n == 0 {
+		return ""
 	}
-	return lines
+	return string(unicode.ToUpper(r)) + text[n:]
 }
 
-// isUnit reports whether a text begins with a unit of time.
-func isUnit(text []rune) bool {
-	word, _, _ := strings.Cut(string(text[:min(len(text), 4)]), " ")
-	word = strings.TrimRight(word, ".,")
-	return word == "s" || word == "ms" || word == "µs"
+// Sentence ends a text with a period, unless it has one or is empty.
+func Sentence(text string) string {
+	if text == "" || strings.HasSuffix(text, ".") {
+		return text
+	}
+	return text + "."
 }

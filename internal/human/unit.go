@@ -24,12 +24,6 @@ func UnitOf(d sm.Time) Unit {
 	return Unit{"s", 1e9}
 }
 
-// Duration returns the first three digits of a duration, and its unit: 8.26 ms, 12.4 ms, 510 ms.
-func Duration(d sm.Time) string {
-	u := UnitOf(d)
-	return u.Text(d) + " " + u.Name
-}
-
 // Text returns the first three digits of a duration, or all digits before the point if there are
 // more.
 func (u Unit) Text(d sm.Time) string { return u.text(d, u.last(d)) }

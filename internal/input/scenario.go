@@ -15,7 +15,6 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/input/magic"
 	"raftscope/internal/script/share"
-	"raftscope/replay/cond/words"
 )
 
 // Stdin means standard input on the command line.
@@ -38,7 +37,7 @@ func ReadScenario(name string, in io.Reader) (*grammar.File, error) {
 		if share.IsLine(name) {
 			return nil, errors.New("got a shared line, expected a scenario. To open it, type raftscope open before it")
 		}
-		if near := words.Nearest(strings.TrimSuffix(name, ScenarioEnd), ScenarioNames()); near != "" {
+		if near := human.Nearest(strings.TrimSuffix(name, ScenarioEnd), ScenarioNames()); near != "" {
 			return nil, fmt.Errorf("there is no scenario or file %q. Did you mean %q?", name, near)
 		}
 		return nil, fmt.Errorf("there is no scenario or file %q. To list the scenarios, type: raftscope open", name)

@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strings"
 	"sync"
 
 	"raftscope/engine"
@@ -68,7 +67,7 @@ func (p *Pool) Share(ctx context.Context, at replay.View) (string, error) {
 	if err != nil {
 		return "", plainError(fmt.Errorf("share: %w", err))
 	}
-	p.saved("To open " + strings.TrimSpace(human.Seconds(at.Now())) + " of this run on any computer, type:\n" + line)
+	p.saved("To open " + human.Instant(at.Now()) + " of this run on any computer, type:\n" + line)
 	return line, nil
 }
 

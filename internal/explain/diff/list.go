@@ -116,7 +116,7 @@ func (d *Diff) cell(p pair, s int) string {
 	case it == nil:
 		return "–"
 	case it.Type == typeLeader && it.Ended:
-		return short(it.Node) + ", " + strings.TrimSuffix(seconds(it.At), " s") + " to " + seconds(it.At+it.Took)
+		return short(it.Node) + ", " + human.Micros(it.At) + " to " + seconds(it.At+it.Took)
 	case it.Type == typeLeader:
 		return short(it.Node) + " since " + seconds(it.At)
 	case it.Type == typeEntry:

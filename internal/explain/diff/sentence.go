@@ -2,7 +2,6 @@ package diff
 
 import (
 	"fmt"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/sm"
@@ -84,9 +83,7 @@ func (p *parting) does(s int) string {
 }
 
 // seconds returns a moment of a run: "1.564146 s".
-func seconds(at sm.Time) string {
-	return strings.TrimSuffix(strings.TrimSpace(human.Seconds(at)), "s") + " s"
-}
+func seconds(at sm.Time) string { return human.Micros(at) + " s" }
 
 // textMax is how many characters of a command, a value or an error are shown.
 const textMax = 60

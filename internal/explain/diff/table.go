@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"fmt"
 	"strings"
 	"unicode/utf8"
 
@@ -56,16 +57,15 @@ func (t *table) text(width int) string {
 	first, other := t.widths(width)
 	var b strings.Builder
 	put := func(about, left, right string) {
-		b.WriteString(strings.TrimRight(pad(about, first)+between+pad(left, other)+between+right, " ") + "\n")
+		line := fmt.Sprintf("%-*s%s%-*s%s%s", first, about, between, other, left, between, right)
+		b.WriteString(strings.TrimRight(line, " ") + "\n")
 	}
 	for _, r := range t.rows {
 		switch {
 		case r.rule:
 			put("", strings.Repeat("─", other), strings.Repeat("─", other))
 		case r.cells == nil:
-			for _, line := range human.Wrap(r.line, width-len(r.margin)) {
-				b.WriteString(r.margin + line + "\n")
-			}
+			b.WriteString(human.Indent(r.margin, r.line, width))
 		default:
 			about, left, right := r.cells[:1], human.Wrap(r.cells[1], other), human.Wrap(r.cells[2], other)
 			if utf8.RuneCountInString(about[0]) > first {
@@ -77,10 +77,6 @@ func (t *table) text(width int) string {
 		}
 	}
 	return b.String()
-}
-
-func pad(s string, width int) string {
-	return s + strings.Repeat(" ", max(0, width-utf8.RuneCountInString(s)))
 }
 
 func nth(lines []string, i int) string {

@@ -65,12 +65,12 @@ func (h *History) rows(do func(cells []string)) {
 		c := &h.Calls[i]
 		end, told := "", "nothing yet"
 		if c.Answered {
-			end, told = seconds(c.End), c.Told
+			end, told = human.Instant(c.End), c.Told
 			if c.Told == catalog.ToldOK && c.Result != "" && c.op != opSet {
 				told += ": " + c.Result
 			}
 		}
-		row(c.Name, c.Node, human.Clip(c.Client, clientMax), human.Clip(c.Command, commandMax), seconds(c.Start), end, human.Clip(told, toldMax), h.effect(c))
+		row(c.Name, c.Node, human.Clip(c.Client, clientMax), human.Clip(c.Command, commandMax), human.Instant(c.Start), end, human.Clip(told, toldMax), h.effect(c))
 	}
 }
 

@@ -3,10 +3,8 @@ package history
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftscope/internal/human"
-	"raftscope/sm"
 )
 
 // namedMax is how many calls a sentence names.
@@ -25,7 +23,7 @@ func (g *keyCheck) explain(k *KeyVerdict, first bool) {
 
 func (g *keyCheck) sentence(k *KeyVerdict, first bool) string {
 	off := k.Offending
-	s := off.String() + " was told " + off.answer() + " at " + seconds(off.End)
+	s := off.String() + " was told " + off.answer() + " at " + human.Instant(off.End)
 	if k.AgainstUnknown {
 		s += ", and no order explains all answers up to this one"
 		if !first {
@@ -39,7 +37,7 @@ func (g *keyCheck) sentence(k *KeyVerdict, first bool) string {
 	last := k.Against[len(k.Against)-1]
 	if !g.mayUndo(k, last) {
 		return fmt.Sprintf("%s, but %s had been told %s at %s and nothing set it back since: no single order explains these answers",
-			s, last.String(), last.answer(), seconds(last.End))
+			s, last.String(), last.answer(), human.Instant(last.End))
 	}
 	var parts []string
 	for i, c := range k.Against {
@@ -47,7 +45,7 @@ func (g *keyCheck) sentence(k *KeyVerdict, first bool) string {
 			parts = append(parts, fmt.Sprintf("%d more", len(k.Against)-i))
 			break
 		}
-		parts = append(parts, c.String()+" was told "+c.answer()+" at "+seconds(c.End))
+		parts = append(parts, c.String()+" was told "+c.answer()+" at "+human.Instant(c.End))
 	}
 	return s + ", but " + human.JoinAnd(parts) + ": no single order explains these answers"
 }
@@ -118,9 +116,6 @@ func (c *Call) answer() string {
 	}
 	return "nothing"
 }
-
-// seconds prints a time like tables do.
-func seconds(at sm.Time) string { return strings.TrimSpace(human.Seconds(at)) }
 
 // lostInRecovery names the first acknowledged write that a recovery has lost, or returns "".
 func (h *History) lostInRecovery(calls []*Call) string {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -26,7 +27,7 @@ func (s Span) text() string {
 }
 
 // moment returns a time of the run: "12.041 s".
-func moment(at sm.Time) string { return fmt.Sprintf("%.3f s", float64(at)/1e9) }
+func moment(at sm.Time) string { return human.Rounded(at, 3) }
 
 // Bursts says when some writes happened. A pause of more than a second separates two bursts.
 type Bursts struct {

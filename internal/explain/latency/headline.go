@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/sm"
@@ -33,7 +32,7 @@ func (s *Summary) Headline() string {
 		return text
 	}
 	share, what := s.mostOfAverage()
-	return fmt.Sprintf("%s %s of that is %s.", text, strings.ToUpper(share[:1])+share[1:], what)
+	return fmt.Sprintf("%s %s of that is %s.", text, human.Capital(share), what)
 }
 
 // mostOfAverage returns the one or two largest causes, and their share of an average write.

@@ -49,7 +49,7 @@ func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return found(node+" is about to restore the backup", "It aborts all writes in flight. Then it stores the backup as a snapshot, and loads it.")
 	}
-	return found("Restoring the backup is waiting for a majority to install it", sentence(setBack(v, m)))
+	return found("Restoring the backup is waiting for a majority to install it", human.Sentence(setBack(v, m)))
 }
 
 // undoneByBackup describes a write that the restore of a backup has taken back. ok is false for other writes.

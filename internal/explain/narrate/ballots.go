@@ -3,6 +3,7 @@ package narrate
 import (
 	"strconv"
 
+	"raftscope/internal/human"
 	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -117,7 +118,7 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 	}
 	text := from + " asks " + list(peers) + " for a " + vote + " in term " + itoa(term)
 	if vote == "pre-vote" {
-		text = from + " asks " + list(peers) + " whether " + plural(len(peers), "it", "they") + " would vote for " + from + " in term " + itoa(term) + " (pre-vote)"
+		text = from + " asks " + list(peers) + " whether " + human.Pick(len(peers), "it", "they") + " would vote for " + from + " in term " + itoa(term) + " (pre-vote)"
 	}
 	if index, of := requests[0].num(catalog.AttrLastIndex), requests[0].num(catalog.AttrLastTerm); index > 0 && vote == "vote" {
 		text += " (its log ends with entry " + itoa(index) + " of term " + itoa(of) + ")"

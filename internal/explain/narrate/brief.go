@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -94,7 +95,7 @@ func briefNetwork(command string) string {
 	case word == "heal":
 		return list(from) + " can reach " + list(to) + " again"
 	case word == "cut" && both:
-		return list(from) + plural(len(from), " is", " are") + " cut off from " + list(to)
+		return list(from) + human.Pick(len(from), " is", " are") + " cut off from " + list(to)
 	case word == "cut":
 		return "messages from " + list(from) + " no longer reach " + list(to)
 	}
@@ -157,10 +158,10 @@ func Absent(v replay.View, node string) string {
 		parts = append(parts, node+" is cut off from "+list(cut))
 	}
 	if len(down) > 0 {
-		parts = append(parts, list(down)+plural(len(down), " is down", " are down"))
+		parts = append(parts, list(down)+human.Pick(len(down), " is down", " are down"))
 	}
 	if len(frozen) > 0 {
-		parts = append(parts, list(frozen)+plural(len(frozen), " is frozen", " are frozen"))
+		parts = append(parts, list(frozen)+human.Pick(len(frozen), " is frozen", " are frozen"))
 	}
 	return strings.Join(parts, ". ")
 }

@@ -114,7 +114,7 @@ func (s *scene) describeErrors(c *change) {
 		}
 	}
 	s.mark(catalog.Apply, c.node, catalog.Failed)
-	s.say(rankAnswer, "the ", plural(len(names), "client of ", "clients of "), list(names), plural(len(names), " is", " are"), " told ", strconv.Quote(told), s.consequence(c, stored, open, safe, lost, never == len(names)),
+	s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), list(names), human.Pick(len(names), " is", " are"), " told ", strconv.Quote(told), s.consequence(c, stored, open, safe, lost, never == len(names)),
 		retrying(again, len(names)))
 }
 
@@ -164,13 +164,13 @@ func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64,
 	case len(open)+len(safe)+len(lost) > 0:
 		var facts []string
 		if len(safe) > 0 {
-			facts = append(facts, entryList(safe)+plural(len(safe), " is", " are")+" committed anyway")
+			facts = append(facts, entryList(safe)+human.Pick(len(safe), " is", " are")+" committed anyway")
 		}
 		if len(open) > 0 {
-			facts = append(facts, entryList(open)+plural(len(open), " was", " were")+" not committed yet, and may still be lost")
+			facts = append(facts, entryList(open)+human.Pick(len(open), " was", " were")+" not committed yet, and may still be lost")
 		}
 		if len(lost) > 0 {
-			facts = append(facts, entryList(lost)+plural(len(lost), " is", " are")+" lost, because a conflicting entry is committed")
+			facts = append(facts, entryList(lost)+human.Pick(len(lost), " is", " are")+" lost, because a conflicting entry is committed")
 		}
 		return ": " + list(facts)
 	}

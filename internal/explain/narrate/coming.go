@@ -65,7 +65,7 @@ type result struct {
 func (r result) text() string {
 	switch {
 	case r.onDisk:
-		return r.what + " " + possessive(r.nodes) + plural(len(r.nodes), " disk", " disks")
+		return r.what + " " + possessive(r.nodes) + human.Pick(len(r.nodes), " disk", " disks")
 	case len(r.nodes) > 0:
 		return r.what + " " + list(r.nodes)
 	}
@@ -128,7 +128,7 @@ func Sentence(v replay.View, clause string) string {
 	first, _, _ := strings.Cut(clause, " ")
 	name, _, _ := strings.Cut(first, "'")
 	if strings.Contains(first, "#") || slices.Contains(v.Roster(), strings.TrimRight(name, ",;:")) {
-		return sentence(clause)
+		return human.Sentence(clause)
 	}
-	return sentence(capital(clause))
+	return human.Sentence(human.Capital(clause))
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -49,7 +50,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 	what := entryList(indexes)
 	f := s.first(catalog.AppendFollower, node, catalog.Done)
 	if f == nil {
-		s.say(rankCommit, node, " knows that ", what, plural(len(indexes), " is", " are"), " committed", applies)
+		s.say(rankCommit, node, " knows that ", what, human.Pick(len(indexes), " is", " are"), " committed", applies)
 		return
 	}
 	f.described = true
@@ -60,10 +61,10 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 		a.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
 		s.say(rankCommit, node, " has ", entriesOf(a.m.Subject()), " on its disk and answers ", from, "; the same message told it that ", what,
-			plural(len(indexes), " is", " are"), " committed, so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
+			human.Pick(len(indexes), " is", " are"), " committed, so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
 		return
 	}
-	s.say(rankCommit, node, " learns from ", from, " that ", what, plural(len(indexes), " is", " are"), " committed", s.follows(node, from), applies, s.answerLost(f, call))
+	s.say(rankCommit, node, " learns from ", from, " that ", what, human.Pick(len(indexes), " is", " are"), " committed", s.follows(node, from), applies, s.answerLost(f, call))
 }
 
 // describeLeaderCommits says whose answers gave the leader a majority.
@@ -78,11 +79,11 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 	case len(earlier) > 0 && len(s.counted(node, earlier)) >= majority.Of(n): // the majority was there before
 		also := ""
 		if len(acks) > 0 {
-			also = ", and now " + list(acks) + plural(len(acks), " has ", " have ") + it + " too"
+			also = ", and now " + list(acks) + human.Pick(len(acks), " has ", " have ") + it + " too"
 		}
 		s.say(rankCommit, node, " has committed ", what, applies, ": a majority", s.share(node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
 	case len(acks) > 0:
-		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), plural(len(acks), " answer completes", " answers complete"), " a majority",
+		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), human.Pick(len(acks), " answer completes", " answers complete"), " a majority",
 			s.share(node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
 	case own != nil && n == 1:
 		own.described = true
@@ -157,7 +158,7 @@ func (s *scene) olderEntries(node string, indexes []uint64) string {
 	if len(old) == 0 || len(old) == len(indexes) {
 		return ""
 	}
-	return ". " + capital(entryList(old)) + plural(len(old), " is", " are") + " of an older term, and had to wait for an entry of term " + itoa(term)
+	return ". " + human.Capital(entryList(old)) + human.Pick(len(old), " is", " are") + " of an older term, and had to wait for an entry of term " + itoa(term)
 }
 
 // wasCommitted reports whether any node had committed an entry before this instant. Then the entry has not waited:

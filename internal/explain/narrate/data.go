@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -47,14 +48,14 @@ func appliedAgain(entry replay.MachineView) string {
 func withData(v replay.View, f finding, m replay.MachineView) finding {
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.Entry && m.Number(catalog.AttrAgain) > 0:
-		f.More = sentence(appliedAgain(m))
+		f.More = human.Sentence(appliedAgain(m))
 		f.why = "Raft does not remember what it has applied. After a restart, it applies all entries after its snapshot. Until it reaches entry " +
 			itoa(m.Number(catalog.AttrAgain)) + ", old values can come back."
 	case kind == catalog.Node && m.Open() && m.Text(catalog.AttrSkipped) != "":
 		if r := v.Newest(catalog.Restore, m.Node()); r.Known() && r.Life() == m.Life() && r.StateName() == catalog.Done {
 			break // a leader's snapshot has repaired it
 		}
-		f.More, f.why = sentence(skipsEntries(m)), "With NoSnapshotRestoreOnStart, raft trusts that the data on disk is as new as the snapshot."
+		f.More, f.why = human.Sentence(skipsEntries(m)), "With NoSnapshotRestoreOnStart, raft trusts that the data on disk is as new as the snapshot."
 	}
 	return f
 }

@@ -39,7 +39,7 @@ func ownRequest(v replay.View, leader string) string {
 
 // withDetour adds to a finding that a node's address is wrong, and what repairs that.
 func withDetour(f finding, d replay.Detour) finding {
-	f.More = sentence(d.String())
+	f.More = human.Sentence(d.String())
 	switch d.Reaches {
 	case "":
 		f.why = "Raft only uses the addresses in its configuration, even if " + d.To + "'s own messages arrive."

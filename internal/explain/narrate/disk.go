@@ -194,7 +194,7 @@ func kept(append replay.MachineView) string {
 	if append.DoneAnyway() {
 		return "; raft does not know that " + entriesAre(first, last, "is", "are") + " on the disk"
 	}
-	return "; but " + entries(first, min(last, first+n-1)) + plural(int(n), " is", " are") + " on the disk, which raft does not know"
+	return "; but " + entries(first, min(last, first+n-1)) + human.Pick(int(n), " is", " are") + " on the disk, which raft does not know"
 }
 
 // queued says that a disk operation waits for earlier ones.

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -22,7 +23,7 @@ func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
 		case len(own) == 0:
 			s.say(rankUser, freezes(c.node, false))
 		default:
-			s.say(rankUser, freezes(c.node, false), ": ", tally(own), plural(len(own), " continues", " continue"), s.givenUp(own))
+			s.say(rankUser, freezes(c.node, false), ": ", tally(own), human.Pick(len(own), " continues", " continue"), s.givenUp(own))
 		}
 	}
 	return rest
@@ -52,7 +53,7 @@ func stopped(all []intervention) string {
 	if len(all) == 0 {
 		return ""
 	}
-	return " (" + tally(all) + plural(len(all), " is", " are") + " stopped)"
+	return " (" + tally(all) + human.Pick(len(all), " is", " are") + " stopped)"
 }
 
 // ifItLasts says what happens if the node stays frozen. The goroutine that reacts to raft's timers

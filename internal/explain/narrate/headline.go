@@ -1,8 +1,6 @@
 package narrate
 
 import (
-	"strings"
-
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -51,7 +49,7 @@ func findingOf(v replay.View, m *replay.Machine) finding {
 			f.More = "This breaks the rule " + human.Clip(b.Rule, labelMax) + "."
 			return f
 		}
-		f.Text, f.More = "A rule of raft is broken: "+sentence(human.Clip(b.Sentence, sentenceMax)), ""
+		f.Text, f.More = "A rule of raft is broken: "+human.Sentence(human.Clip(b.Sentence, sentenceMax)), ""
 		f.why = ruleDoc(b.Rule)
 	}
 	return f
@@ -110,7 +108,7 @@ func kindFinding(v replay.View, m replay.MachineView) finding {
 
 // found returns a finding of one sentence.
 func found(text, why string) finding {
-	return finding{Headline{Text: sentence(text)}, why}
+	return finding{Headline{Text: human.Sentence(text)}, why}
 }
 
 // otherFinding describes a machine by its label and its state.
@@ -122,18 +120,10 @@ func otherFinding(m replay.MachineView) finding {
 func stateDoc(m replay.MachineView) string {
 	for i, s := range m.Kind().States() {
 		if i == int(m.State()) {
-			return sentence(firstClause(s.Doc))
+			return human.Sentence(firstClause(s.Doc))
 		}
 	}
 	return ""
-}
-
-// sentence adds a period.
-func sentence(text string) string {
-	if text == "" || strings.HasSuffix(text, ".") {
-		return text
-	}
-	return text + "."
 }
 
 // ruleDoc is what the rule demands.

@@ -26,7 +26,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 		}
 	case catalog.ConfigChange:
 		if now := v.Cluster(); now != nil {
-			f.More = list(now.Voters) + plural(len(now.Voters), " is the only voter now.", " are the voters now.")
+			f.More = list(now.Voters) + human.Pick(len(now.Voters), " is the only voter now.", " are the voters now.")
 			if down := downOf(v, now.Voters); len(down) > 0 {
 				f.why = stillCount(down) + ": a majority is " + strconv.Itoa(majority.Of(len(now.Voters))) + " of " + human.Plural(len(now.Voters), "voter") + "."
 			}
@@ -139,7 +139,7 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) s
 	if len(slow) == 0 {
 		return ""
 	}
-	return possessive(slow) + plural(len(slow), " slow disk", " slow disks")
+	return possessive(slow) + human.Pick(len(slow), " slow disk", " slow disks")
 }
 
 // waitedToApply reports whether an entry spent most of a part before its own apply began.
@@ -158,7 +158,7 @@ func othersDown(v replay.View, p latency.Part) string {
 	if len(down) == 0 {
 		return ""
 	}
-	return ", and " + list(down) + plural(len(down), " was down", " were down")
+	return ", and " + list(down) + human.Pick(len(down), " was down", " were down")
 }
 
 // refused describes a request whose client got an error. What happened to its entry is another
@@ -200,9 +200,9 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 	}
 	why := replay.Refusal(told)
 	if rest, ok := strings.CutPrefix(why, "it "); ok {
-		return sentence(m.Node() + " " + rest)
+		return human.Sentence(m.Node() + " " + rest)
 	}
-	return sentence(capital(why))
+	return human.Sentence(human.Capital(why))
 }
 
 // fateFinding says what happened to the entry of a write that was not answered with ok.
@@ -239,7 +239,7 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	case replay.FateUndecided:
 		f := found(what+" may still take effect"+but, "It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.")
 		if state == catalog.Stored {
-			f.More = capital(index) + " is on " + node + "'s disk."
+			f.More = human.Capital(index) + " is on " + node + "'s disk."
 		}
 		return f
 	}
@@ -256,13 +256,13 @@ func lostFinding(v replay.View, what string, entry *replay.Machine) finding {
 	f := found(what+" is lost. Another entry "+itoa(instead)+" is committed", whyUncommitted(v, entry))
 	nodes := nodesWith(v, entry, catalog.Stored)
 	n, old := len(nodes), "the old entry "+itoa(instead)
-	hear := plural(n, " when it hears", " when they hear") + " from the leader."
+	hear := human.Pick(n, " when it hears", " when they hear") + " from the leader."
 	switch {
 	case n == 0:
 	case instead == at:
-		f.why += " " + list(nodes) + plural(n, " still has ", " still have ") + old + plural(n, ". It removes it", ". They remove it") + hear
+		f.why += " " + list(nodes) + human.Pick(n, " still has ", " still have ") + old + human.Pick(n, ". It removes it", ". They remove it") + hear
 	default:
-		f.why += " On " + list(nodes) + ", entry " + itoa(at) + " comes after " + old + ". " + list(nodes) + plural(n, " removes both", " remove both") + hear
+		f.why += " On " + list(nodes) + ", entry " + itoa(at) + " comes after " + old + ". " + list(nodes) + human.Pick(n, " removes both", " remove both") + hear
 	}
 	f.why = strings.TrimSpace(f.why)
 	return f

@@ -113,9 +113,9 @@ func readWaits(v replay.View, m replay.MachineView, what string) finding {
 	f := found(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
 	switch needed := q.needs - q.known; {
 	case needed > len(q.open):
-		f.Text = sentence(what + " is waiting for a majority, but " + q.absent())
+		f.Text = human.Sentence(what + " is waiting for a majority, but " + q.absent())
 	case needed > 0:
-		f.Text = sentence(what + " is waiting for " + choice(nodesOf(q.open), needed) + " to confirm that " + node + " is still the leader")
+		f.Text = human.Sentence(what + " is waiting for " + choice(nodesOf(q.open), needed) + " to confirm that " + node + " is still the leader")
 	}
 	return f
 }
@@ -209,7 +209,7 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 	if q.stored < q.needs && q.unseen > 0 {
 		f.More = q.have(q.stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.needs) + " are needed."
 	} else if q.stored < q.needs {
-		f.More = q.have(q.stored) + " stored it; " + strconv.Itoa(q.needs) + plural(q.needs, " is", " are") + " needed."
+		f.More = q.have(q.stored) + " stored it; " + strconv.Itoa(q.needs) + human.Pick(q.needs, " is", " are") + " needed."
 	} else {
 		f.More = q.have(q.stored) + " stored it, but " + q.leader + " does not know that yet."
 	}

@@ -32,7 +32,7 @@ func clusterFinding(v replay.View) finding {
 	case v.Leader() == "":
 		return found(leader+" is the leader, but not all nodes follow it yet", "")
 	}
-	f := found(leader+" is the leader", sentence(stillWaiting(v)))
+	f := found(leader+" is the leader", human.Sentence(stillWaiting(v)))
 	switch last := v.LastExec(); {
 	case !last.Known() && v.Timeline().Joined():
 		f.Text += " No write is recorded so far."
@@ -88,11 +88,11 @@ func whoCounts(v replay.View) string {
 		return text
 	}
 	if down := downOf(v, members.Voters); len(down) > 0 && slices.ContainsFunc(v.Nodes(), func(name string) bool { return v.Node(name).Up }) {
-		text += " " + stillCount(down) + " until a leader removes " + plural(len(down), "it.", "them.")
+		text += " " + stillCount(down) + " until a leader removes " + human.Pick(len(down), "it.", "them.")
 	}
 	others := slices.DeleteFunc(slices.Clone(v.Nodes()), func(name string) bool { return !v.Node(name).Up || members.Of(name) == replay.Voter })
 	if len(others) > 0 {
-		text += " " + list(others) + plural(len(others), " has", " have") + " no vote, and only a leader can change that."
+		text += " " + list(others) + human.Pick(len(others), " has", " have") + " no vote, and only a leader can change that."
 	}
 	return text
 }
@@ -107,5 +107,5 @@ func downOf(v replay.View, nodes []string) []string {
 
 // stillCount is "n3 is down, but it counts".
 func stillCount(down []string) string {
-	return list(down) + plural(len(down), " is down, but it counts", " are down, but they count")
+	return list(down) + human.Pick(len(down), " is down, but it counts", " are down, but they count")
 }

@@ -83,7 +83,7 @@ func fileAfter(m replay.MachineView) string {
 	if size == 0 {
 		return ""
 	}
-	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + itoa(free) + plural(int(free), " free page", " free pages")
+	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + itoa(free) + human.Pick(int(free), " free page", " free pages")
 }
 
 // working is what a disk does: "writing entries 4–6 to disk".
@@ -153,7 +153,7 @@ func lostWrites(v replay.View, truncate replay.MachineView) string {
 	if len(lost) > 1 && !slices.ContainsFunc(lost, func(name string) bool { return name != lost[0] }) {
 		return "Several writes of " + lost[0] + " are lost."
 	}
-	return list(lost) + plural(len(lost), " is lost.", " are lost.")
+	return list(lost) + human.Pick(len(lost), " is lost.", " are lost.")
 }
 
 // snapshotFinding describes a snapshot that a node takes or gets.

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -18,7 +19,7 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Stored:
 		return uncommittedFinding(v, m, entry)
 	case catalog.Committed:
-		return found(capital(entry)+" is committed", "It can no longer be lost.")
+		return found(human.Capital(entry)+" is committed", "It can no longer be lost.")
 	case catalog.Applying:
 		return found(node+" is applying "+entry, "")
 	case catalog.Applied:
@@ -41,13 +42,13 @@ func uncommittedFinding(v replay.View, m replay.MachineView, entry string) findi
 	node := m.Node()
 	switch fate := v.Fate(m.Machine); {
 	case (fate == replay.FateCommitted || fate == replay.FateApplied) && m.Open():
-		return found(capital(entry)+" is committed, but "+node+" does not know that yet", whyUntold(v, node))
+		return found(human.Capital(entry)+" is committed, but "+node+" does not know that yet", whyUntold(v, node))
 	case fate == replay.FateCommitted || fate == replay.FateApplied:
-		return found(capital(entry)+" is committed, but "+wentDown(m)+" before it heard that", "")
+		return found(human.Capital(entry)+" is committed, but "+wentDown(m)+" before it heard that", "")
 	case fate == replay.FateUnknown:
-		return found(capital(entry)+" was on "+node+"'s disk", "The recordings do not show whether it was committed.")
+		return found(human.Capital(entry)+" was on "+node+"'s disk", "The recordings do not show whether it was committed.")
 	case fate == replay.FateLost:
-		return found(capital(entry)+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
+		return found(human.Capital(entry)+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
 	}
-	return found(capital(entry)+" is on "+node+"'s disk, but it is not committed yet", "A newer leader can still replace it.")
+	return found(human.Capital(entry)+" is on "+node+"'s disk, but it is not committed yet", "A newer leader can still replace it.")
 }

@@ -77,7 +77,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	if why := brokenConnection(from, to, reason); why != "" {
 		f.why = moment(v).begin(inPast(why))
 	} else if reason != "" && v.Timeline().Joined() {
-		f.why = "Its transport says: " + sentence(human.Clip(reason, reasonMax))
+		f.why = "Its transport says: " + human.Sentence(human.Clip(reason, reasonMax))
 	}
 	if r := newest(v, m, catalog.AppendFollower, ""); r.Known() && !r.Open() {
 		what := appendFinding(v, r)
@@ -179,7 +179,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 	}
 	f := found(to+" is installing "+from+"'s snapshot"+covers(m), outdated(v, m))
 	if request := moment(v).cause(m, catalog.ArrivesAs); f.why == "" && request.Known() {
-		f.why = sentence(inPast(whySnapshotSent(v.Timeline().At(request.BornEvent()), from, to)))
+		f.why = human.Sentence(inPast(whySnapshotSent(v.Timeline().At(request.BornEvent()), from, to)))
 	}
 	switch disk := busyDisk(v, to); {
 	case !disk.Known():
@@ -225,7 +225,7 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return f
 	case catalog.SendingSnapshot:
-		return found(from+" is sending "+to+" a snapshot", sentence(whySnapshotSent(v, from, to)))
+		return found(from+" is sending "+to+" a snapshot", human.Sentence(whySnapshotSent(v, from, to)))
 	case catalog.Stuck:
 		return found(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")
 	case catalog.Ending:

@@ -54,7 +54,7 @@ const (
 
 // words says which voters are absent for this reason: "n1 and n2 are down".
 func (a absence) words(leader string, who []string) string {
-	are := plural(len(who), " is ", " are ")
+	are := human.Pick(len(who), " is ", " are ")
 	switch a {
 	case isDown:
 		return list(who) + are + "down"

@@ -20,7 +20,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 			return found(node+" cannot start: "+cause, rule)
 		}
 		if why := m.Text(catalog.AttrReason); why != "" {
-			return found(node+" crashed", sentence(capital(human.Clip(why, reasonMax))))
+			return found(node+" crashed", human.Sentence(human.Capital(human.Clip(why, reasonMax))))
 		}
 		return found(node+" crashed", "What is on its disk survives. Everything in its memory is lost.")
 	case state == catalog.Stopped, m.Abandoned():

@@ -100,7 +100,7 @@ func (q *quorum) next() string {
 	if more := q.needs - q.stored; more != needed { // others must store it as well, and are closer to that
 		who, needed = strconv.Itoa(more)+" more"+q.nouns(), more
 	}
-	return "Entry " + index + " is on " + q.leader + "'s disk. Once " + who + plural(needed, " stores", " store") + " it too, " + majority +
+	return "Entry " + index + " is on " + q.leader + "'s disk. Once " + who + human.Pick(needed, " stores", " store") + " it too, " + majority +
 		" have it. That is a majority, so " + q.leader + " commits it and tells the client ok."
 }
 
@@ -126,5 +126,5 @@ func owned(names []string, needed int, thing string) string {
 	for i := range names {
 		all[i] = names[i] + "'s"
 	}
-	return choice(all, needed) + " " + plural(needed, thing, thing+"s")
+	return choice(all, needed) + " " + human.Pick(needed, thing, thing+"s")
 }

@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"raftscope/internal/human"
@@ -91,9 +90,9 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 	c := j.Calendar(end)
 	fmt.Fprintf(&b, "%s, %s to %s %s (%s)\n\n",
 		human.Plural(len(recorded(j)), "server"), c.Full(0), c.Short(end), c.Zone(), human.Duration(end))
-	writeTable(&b, serverRows(j))
+	b.WriteString(human.Columns("", serverRows(j)))
 	b.WriteByte('\n')
-	writeTable(&b, clockRows(j, end))
+	b.WriteString(human.Columns("", clockRows(j, end)))
 	if slices.ContainsFunc(j.Servers, func(s replay.JoinedServer) bool { return s.Unlinked > 0 }) {
 		b.WriteString("UNLINKED: requests that are missing in the recording of their sender\n")
 	}
@@ -106,7 +105,7 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 			rows = append(rows, []string{c.Short(m.At), m.Node, m.Text})
 		}
 		b.WriteByte('\n')
-		writeTable(&b, rows)
+		b.WriteString(human.Columns("", rows))
 	}
 	return b.String()
 }
@@ -161,12 +160,4 @@ func clockOffset(j *replay.Join, s replay.JoinedServer) string {
 		text += " (" + s.ClockOf + ")"
 	}
 	return text
-}
-
-func writeTable(b *strings.Builder, rows [][]string) {
-	w := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
-	for _, row := range rows {
-		fmt.Fprintln(w, strings.Join(row, "\t"))
-	}
-	w.Flush() // a Builder does not fail
 }

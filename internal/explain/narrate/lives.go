@@ -52,7 +52,7 @@ func (s *scene) describeLives() {
 		s.describeStart(c)
 	})
 	if len(first) > 0 {
-		s.say(rankLife, list(first), plural(len(first), " starts as follower", " start as followers"))
+		s.say(rankLife, list(first), human.Pick(len(first), " starts as follower", " start as followers"))
 	}
 	s.describeLoaded()
 }

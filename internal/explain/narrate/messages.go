@@ -209,7 +209,7 @@ func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
 	switch {
 	case commit == 0 || !before.Known() || before.Number(catalog.AttrTerm) != c.num(catalog.AttrTerm):
 		s.say(rankSent, c.node, ", as leader of term ", itoa(c.num(catalog.AttrTerm)), ", asks ", list(peers), " without sending entries whether ",
-			plural(len(peers), "it has", "they have"), " entry ", itoa(c.num(catalog.AttrPrevIndex)), " of term ", itoa(c.num(catalog.AttrPrevTerm)), " too", cut)
+			human.Pick(len(peers), "it has", "they have"), " entry ", itoa(c.num(catalog.AttrPrevIndex)), " of term ", itoa(c.num(catalog.AttrPrevTerm)), " too", cut)
 	case news:
 		s.say(rankSent, c.node, " tells ", list(peers), " that it has committed up to entry ", itoa(commit), cut)
 	default:

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -27,7 +28,7 @@ func tally(all []intervention) string {
 		one, many string
 	}{{messages, " message", " messages"}, {disks, " disk operation", " disk operations"}, {applies, " apply", " applies"}} {
 		if p.n > 0 {
-			parts = append(parts, strconv.Itoa(p.n)+plural(p.n, p.one, p.many))
+			parts = append(parts, strconv.Itoa(p.n)+human.Pick(p.n, p.one, p.many))
 		}
 	}
 	return list(parts)

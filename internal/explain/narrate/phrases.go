@@ -2,21 +2,10 @@ package narrate
 
 import (
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"raftscope/replay"
 	"raftscope/sm"
 )
-
-// capital makes the first letter upper case.
-func capital(text string) string {
-	r, n := utf8.DecodeRuneInString(text)
-	if n == 0 {
-		return ""
-	}
-	return string(unicode.ToUpper(r)) + text[n:]
-}
 
 // begin makes a text that continues a sentence into a sentence of its own.
 func (s *scene) begin(text string) string { return Sentence(s.after, strings.TrimPrefix(text, ": ")) }

@@ -3,6 +3,7 @@ package narrate
 import (
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -34,7 +35,7 @@ func recoveryLine(t *replay.Timeline, life replay.MachineView) string {
 }
 
 func recoveredVoters(r replay.Recovery) string {
-	return list(r.Members.Voters) + plural(len(r.Members.Voters), " as the only voter", " as voters")
+	return list(r.Members.Voters) + human.Pick(len(r.Members.Voters), " as the only voter", " as voters")
 }
 
 func recoveredLog(r replay.Recovery) string {
@@ -70,9 +71,9 @@ func recoveryFinding(v replay.View, life replay.MachineView) finding {
 	if !ok {
 		return found(life.Node()+" was recovered", "")
 	}
-	f := found(life.Node()+" was recovered with "+recoveredVoters(r), sentence(capital(recoveredLog(r)))+" RecoverCluster applies every entry, committed or not.")
+	f := found(life.Node()+" was recovered with "+recoveredVoters(r), human.Sentence(human.Capital(recoveredLog(r)))+" RecoverCluster applies every entry, committed or not.")
 	if cost := recoveryCost(life.Node(), r); cost != "" {
-		f.More = sentence(cost)
+		f.More = human.Sentence(cost)
 	}
 	return f
 }

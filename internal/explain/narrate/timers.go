@@ -25,7 +25,7 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 	c.retries(pending)
 	c.elections()
 	if n := c.after.RunningClients(); n > 0 {
-		c.say(nil, plural(n, "the client", "one of the clients"), " in the background sends its next request")
+		c.say(nil, human.Pick(n, "the client", "one of the clients"), " in the background sends its next request")
 	}
 	if len(c.out) == before && !held {
 		c.heartbeats()

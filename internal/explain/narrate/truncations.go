@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -98,7 +99,7 @@ func (s *scene) lostWrites(truncate replay.MachineView) string {
 	if len(names) == 0 {
 		return ""
 	}
-	return ": " + list(names) + plural(len(names), " is lost, since no log has it anymore", " are lost, since no log has them anymore")
+	return ": " + list(names) + human.Pick(len(names), " is lost, since no log has it anymore", " are lost, since no log has them anymore")
 }
 
 // describeBackgroundTruncation describes a truncation that raft does not wait for. Only the

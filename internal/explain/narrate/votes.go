@@ -109,7 +109,7 @@ func (s *scene) whyGranted(c *change, vote string) string {
 // Raft marks the request as a transfer after any TimeoutNow, also after one that the command elect sent.
 func noLeader(c *change, otherVote string) string {
 	if from, to := ends(c.m); c.num(catalog.AttrTransfer) != 0 {
-		return from + " was told to campaign (TimeoutNow), so " + to + " may vote even if it knows a leader. " + capital(otherVote)
+		return from + " was told to campaign (TimeoutNow), so " + to + " may vote even if it knows a leader. " + human.Capital(otherVote)
 	}
 	return "It knows no other leader, " + otherVote
 }

@@ -159,13 +159,6 @@ func configuration(label string) string {
 	return "the cluster's configuration"
 }
 
-func plural(n int, one, many string) string {
-	if n == 1 {
-		return one
-	}
-	return many
-}
-
 func colon(text string) string {
 	if text == "" {
 		return ""

@@ -153,6 +153,6 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **%s** | **%s** |\n", strings.Join(rows, ""), sum, human.Duration(total))
 	}
 	if len(rows) > 0 && v.Of(m).Open() { // a recording ends with its last event, not when its clock stopped
-		paragraph(b, "The write had no answer yet at "+strings.TrimSpace(human.Seconds(v.Now()))+", where this page ends. It may have waited much longer.")
+		paragraph(b, "The write had no answer yet at "+human.Instant(v.Now())+", where this page ends. It may have waited much longer.")
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
@@ -111,7 +110,7 @@ func beginning(v replay.View, m *replay.Machine) (entry *replay.Machine, event i
 // tree since the birth of its root.
 func clockOf(v replay.View, m *replay.Machine) func(at sm.Time) string {
 	if Moments(v, m) != nil {
-		return func(at sm.Time) string { return fmt.Sprintf("%.3f s", time.Duration(at).Seconds()) }
+		return func(at sm.Time) string { return human.Rounded(at, 3) }
 	}
 	return func(at sm.Time) string {
 		if at < m.Born()+sameInstant {

@@ -49,18 +49,18 @@ func (b *builder) describe(c *content, n *census, src Source) {
 func (b *builder) facts(n *census, src Source) []pair {
 	nodes := strings.Join(b.v.Roster(), ", ")
 	if len(nodes) > namesMax {
-		nodes = number(len(b.v.Roster()))
+		nodes = human.Thousands(len(b.v.Roster()))
 	}
 	length := human.Duration(b.v.Now())
 	if b.t.HasRoles() && !b.t.Derived() {
 		length = b.moment(b.v.Now()) // as at the end of the overview
 	}
-	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", number(b.v.Events())}}
+	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", human.Thousands(b.v.Events())}}
 	if n.writes > 0 {
-		all = append(all, pair{"writes", number(n.writes)})
+		all = append(all, pair{"writes", human.Thousands(n.writes)})
 	}
 	if reads := len(b.v.ByKind(catalog.Read)); reads > 0 {
-		all = append(all, pair{"reads", number(reads)})
+		all = append(all, pair{"reads", human.Thousands(reads)})
 	}
 	if b.t.Dated() {
 		all = append(all, pair{"began", sentences(b.t.Calendar().Full(0), b.t.Calendar().Zone())})

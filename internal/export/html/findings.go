@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -126,7 +127,7 @@ func some[T any](things []T, separator string, name func(T) string) string {
 	}
 	text := strings.Join(names, separator)
 	if more := len(things) - len(names); more > 0 {
-		text += ", and " + number(more) + " more"
+		text += ", and " + human.Thousands(more) + " more"
 	}
 	return text
 }

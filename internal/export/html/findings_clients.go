@@ -81,7 +81,7 @@ func (b *builder) failed(n *census) finding {
 	}
 	f := finding{Mark: markBad, Title: count(len(n.failed), "other write") + " got an error.", Links: b.examples(n.failed, b.label)}
 	if len(n.lost) == 0 {
-		f.Title, f.clause = "", number(len(n.failed))+" of "+count(n.writes, b.writeNoun())+" got an error"
+		f.Title, f.clause = "", human.Thousands(len(n.failed))+" of "+count(n.writes, b.writeNoun())+" got an error"
 	}
 	if m := b.v.Of(n.failed[0]); len(n.summary.Failures) > 0 && len(n.lost) == 0 {
 		f.Texts = troubles(latency.Summary{Failures: n.summary.Failures})

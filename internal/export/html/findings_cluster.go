@@ -27,9 +27,9 @@ func (b *builder) crashes(n *census) finding {
 		return finding{}
 	}
 	first := b.v.Of(n.crashed[0])
-	f := finding{Mark: markBad, isCause: true, clause: "nodes crashed " + often(len(n.crashed))}
+	f := finding{Mark: markBad, isCause: true, clause: "nodes crashed " + human.Times(len(n.crashed))}
 	if !slices.ContainsFunc(n.crashed, func(m *replay.Machine) bool { return m.Node() != first.Node() }) {
-		f.clause = short(first.Node()) + " crashed " + often(len(n.crashed))
+		f.clause = short(first.Node()) + " crashed " + human.Times(len(n.crashed))
 	}
 	if len(n.crashed) == 1 {
 		if f.clause = short(first.Node()) + " crashed"; b.v.Node(first.Node()).Life > first.Life() {
@@ -64,11 +64,11 @@ func (b *builder) leaders(n *census) finding {
 	case len(n.leaders) < 2:
 		return finding{}
 	case len(changes) < len(n.leaders): // a leader followed itself
-		f.clause = "a leader was elected " + often(len(n.leaders))
+		f.clause = "a leader was elected " + human.Times(len(n.leaders))
 	case len(n.leaders) == 2 && long:
 		f.clause, long = short(changes[1])+" took over after "+gap+" without a leader", false
 	default:
-		f.clause = "the leader changed " + often(len(changes)-1)
+		f.clause = "the leader changed " + human.Times(len(changes)-1)
 	}
 	if n.overlap.To-n.overlap.From >= gapMin { // the headline has that instead
 		f.Title, f.clause = narrate.Sentence(b.v, f.clause), ""
@@ -138,7 +138,7 @@ func (b *builder) installs(n *census, several bool) finding {
 		pick:  same, pickWhy: "a snapshot that " + node + " installed",
 	}
 	if again := times[index(same)]; again > 1 && index(same) > 0 {
-		f.clause = node + " installed the same snapshot " + often(again)
+		f.clause = node + " installed the same snapshot " + human.Times(again)
 		f.Texts = []string{"That snapshot ends with entry " + itoa(index(same)) + ". Once should be enough."}
 		if again < len(most) {
 			f.Texts = append(f.Texts, "In all, "+node+" installed "+count(len(most), "snapshot")+".")
@@ -175,7 +175,7 @@ func (b *builder) requests() (refused, granted []finding) {
 		if len(failed) > 0 {
 			h, share := b.headlineOf(failed[0]), count(len(failed), r.noun)
 			if len(failed) < len(all) {
-				share = number(len(failed)) + " of " + count(len(all), r.noun)
+				share = human.Thousands(len(failed)) + " of " + count(len(all), r.noun)
 			}
 			if h.Text == "The "+r.noun+" failed." { // the title says that
 				h.Text = ""
@@ -187,7 +187,7 @@ func (b *builder) requests() (refused, granted []finding) {
 		}
 		if len(done) > 0 && (len(failed) == 0 || r.note != "") {
 			granted = append(granted, finding{
-				Mark: markNone, isCause: true, clause: r.done + " " + often(len(done)), Texts: []string{r.note},
+				Mark: markNone, isCause: true, clause: r.done + " " + human.Times(len(done)), Texts: []string{r.note},
 				Links: b.examples(done, b.label), pick: done[0], pickWhy: "the first " + r.noun,
 			})
 		}
@@ -235,9 +235,9 @@ func (b *builder) removals(n *census) finding {
 	if len(n.truncations) == 0 {
 		return finding{}
 	}
-	f := finding{Mark: markRemoved, Title: "Nodes removed entries from their logs " + often(len(n.truncations)) + ".", Links: b.examples(n.truncations, b.placed("removal on"))}
+	f := finding{Mark: markRemoved, Title: "Nodes removed entries from their logs " + human.Times(len(n.truncations)) + ".", Links: b.examples(n.truncations, b.placed("removal on"))}
 	if len(n.lost) == 0 {
-		f.clause = "entries were removed from a log " + often(len(n.truncations))
+		f.clause = "entries were removed from a log " + human.Times(len(n.truncations))
 	}
 	if len(n.truncations) == 1 {
 		f.Title = clean(b.headlineOf(n.truncations[0]).Text)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 
@@ -65,12 +66,7 @@ func (b *builder) headline(n *census, findings []finding) string {
 }
 
 // were returns "1 write was" or "2 writes were".
-func were(n int, noun string) string {
-	if n == 1 {
-		return count(n, noun) + " was"
-	}
-	return count(n, noun) + " were"
-}
+func were(n int, noun string) string { return count(n, noun) + human.Pick(n, " was", " were") }
 
 // writesClause says how the writes ended, unless some were lost or got an error. Their findings say that.
 func (b *builder) writesClause(n *census) string {
@@ -78,7 +74,7 @@ func (b *builder) writesClause(n *census) string {
 	switch ok := n.summary.OK; {
 	case len(n.lost)+len(n.failed) > 0:
 	case ok > 0 && ok < n.writes:
-		return number(ok) + " of " + count(n.writes, write) + " succeeded"
+		return human.Thousands(ok) + " of " + count(n.writes, write) + " succeeded"
 	case ok == 1:
 		return "the only " + write + " succeeded"
 	case ok == 2:

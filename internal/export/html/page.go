@@ -5,6 +5,7 @@ import (
 	"html/template"
 	"io"
 
+	"raftscope/internal/human"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -122,7 +123,7 @@ func (p *Page) LeftOut() []string { return p.content.LeftOut }
 func leftOut(c *content) (all []string) {
 	for _, g := range c.Groups {
 		if n := g.Missing(); n > 0 {
-			all = append(all, number(n)+" of "+count(g.Total(), g.noun))
+			all = append(all, human.Thousands(n)+" of "+count(g.Total(), g.noun))
 		}
 	}
 	if n := c.Story.Missing; n > 0 {

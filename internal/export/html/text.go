@@ -1,7 +1,6 @@
 package html
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -28,36 +27,12 @@ func sentences(texts ...string) string {
 	return clean(strings.Join(strings.Fields(strings.Join(texts, " ")), " "))
 }
 
-// number returns a count with commas: 12,345.
-func number(n int) string {
-	text := strconv.Itoa(n)
-	for i := len(text) - 3; i > 0; i -= 3 {
-		text = text[:i] + "," + text[i:]
-	}
-	return text
-}
-
 func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
 
 // count returns a number of things: "1 write", "12,345 writes". In "write that failed", the noun is the word before "that".
 func count(n int, thing string) string {
-	noun, rest, _ := strings.Cut(thing, " that ")
-	_, noun, _ = strings.Cut(human.Plural(n, noun), " ")
-	if rest != "" {
-		noun += " that " + rest
-	}
-	return number(n) + " " + noun
-}
-
-// often returns "once", "twice" or "3 times".
-func often(n int) string {
-	switch n {
-	case 1:
-		return "once"
-	case 2:
-		return "twice"
-	}
-	return number(n) + " times"
+	noun, _, _ := strings.Cut(thing, " that ")
+	return human.Count(n, noun) + thing[len(noun):]
 }
 
 // moment returns a time in the run: "3.330 s", or a time of day if the run comes from server logs.
@@ -65,7 +40,7 @@ func (b *builder) moment(at sm.Time) string {
 	if b.t.Derived() {
 		return b.t.Calendar().Short(at)
 	}
-	return fmt.Sprintf("%.3f\u00a0s", float64(at)/1e9)
+	return human.NoBreak(human.Rounded(at, 3))
 }
 
 // label says what a machine does, in one text.

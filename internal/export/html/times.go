@@ -47,7 +47,7 @@ func (b *builder) times(n *census) *times {
 		most = max(most, bar.Writes)
 	}
 	for _, bar := range s.Histogram {
-		t.Histogram = append(t.Histogram, amount{Name: unit.Range(bar.From, bar.To), Value: number(bar.Writes), Class: "tally", Width: share(sm.Time(bar.Writes), sm.Time(most))})
+		t.Histogram = append(t.Histogram, amount{Name: unit.Range(bar.From, bar.To), Value: human.Thousands(bar.Writes), Class: "tally", Width: share(sm.Time(bar.Writes), sm.Time(most))})
 	}
 	t.Unit = unit.Name
 	return t

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -105,7 +106,7 @@ func (b *builder) violations(n *census) (all []finding) {
 		}
 		f.Texts = []string{"At " + b.moment(r.At) + ", " + clean(strings.TrimSuffix(text, ".")) + "."}
 		if times := b.v.CountBroken(r.Rule); times > 1 {
-			f.Texts = append(f.Texts, "The rule was broken "+often(times)+".")
+			f.Texts = append(f.Texts, "The rule was broken "+human.Times(times)+".")
 		}
 		for _, rule := range rules.All() {
 			if rule.Name == r.Rule {

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/wire"
-	"raftscope/replay/cond/words"
 	"raftscope/sm"
 )
 
@@ -75,7 +75,7 @@ func parseType(word string) (sm.EventType, error) {
 	for t := sm.Born; t <= sm.Violation; t++ {
 		known = append(known, t.Word())
 	}
-	return 0, words.Unknown("type", word, append(known, typeEnd))
+	return 0, human.Unknown("type", word, append(known, typeEnd))
 }
 
 // readMachines takes the machines, the kind and the states.
@@ -125,7 +125,7 @@ func (r *Reader) machine(name string, required, isNew bool) (sm.ID, *sm.Kind) {
 		for _, spec := range r.kinds {
 			known = append(known, spec.Name)
 		}
-		l.fail("%s: %.500s", name, words.Unknown("kind", kind, known))
+		l.fail("%s: %.500s", name, human.Unknown("kind", kind, known))
 	}
 	return sm.ID(id), k
 }
@@ -153,7 +153,7 @@ func (l *line) state(name string, required bool, k *sm.Kind) sm.State {
 		for _, spec := range k.States() {
 			known = append(known, spec.Name)
 		}
-		l.fail("%s: %.500s", name, words.Unknown(k.Name()+" state", text, known))
+		l.fail("%s: %.500s", name, human.Unknown(k.Name()+" state", text, known))
 	}
 	return s
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
-	"raftscope/replay/cond/words"
+	"raftscope/internal/human"
 )
 
 // family is a group of actions that users choose by name.
@@ -88,7 +88,7 @@ func chosen(names []string) ([]family, error) {
 	expected = append(expected, AllFamilies)
 	for _, name := range names {
 		if !slices.Contains(expected, name) {
-			return nil, words.Unknown("family of faults", name, expected)
+			return nil, human.Unknown("family of faults", name, expected)
 		}
 	}
 	if len(names) == 0 || slices.Contains(names, AllFamilies) {

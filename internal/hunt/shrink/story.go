@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -42,7 +43,7 @@ func explanation(class finding.Class) (title string, why []string) {
 func story(o *outcome) string {
 	v := o.diagnosis.Violation
 	what := sentences(o.view, 0, o.view.Events(), outlineClause)
-	return strings.Join(append(what, fmt.Sprintf("After %.1f s, the rule %s", float64(v.At)/1e9, broken(v.Rule, v.Sentence))), " ")
+	return strings.Join(append(what, fmt.Sprintf("After %s, the rule %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence))), " ")
 }
 
 // position matches the term and the index of an entry.

@@ -69,11 +69,8 @@ func typed(cmd grammar.Command) string {
 }
 
 func comment(b *strings.Builder, text string) {
-	if text == "" {
-		return
-	}
-	for _, line := range human.Wrap(human.Clean(text), commentWidth) {
-		b.WriteString("# " + line + "\n")
+	if text != "" {
+		b.WriteString(human.Indent("# ", human.Clean(text), len("# ")+commentWidth))
 	}
 }
 

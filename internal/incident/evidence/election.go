@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/majority"
 )
 
@@ -148,9 +149,9 @@ func (c *Cluster) fateOf(r Range, v Version) string {
 		}
 		return "Committed."
 	case len(remove) == 0 && len(keep) == 0:
-		return upper(v.Standing.String()) + "."
+		return human.Capital(v.Standing.String()) + "."
 	case len(remove) == 0 && (c.absentVoters(c.Configuration) > 0 || len(c.Configuration.Members) == 0):
-		return upper(v.Standing.String()) + ". If " + either(keep) + " wins, it commits " + them(r.Range) + "."
+		return human.Capital(v.Standing.String()) + ". If " + either(keep) + " wins, it commits " + them(r.Range) + "."
 	case len(remove) == 0:
 		return "The next leader commits " + them(r.Range) + "."
 	case len(keep) == 0:

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -36,7 +37,7 @@ func (c *Cluster) WriteEntries(ctx context.Context, to io.Writer, wanted catalog
 			var failed error
 			err := longest.Store.Log.Read(ctx, entries[0].Index, part.Last, func(e Contents) bool {
 				_, failed = fmt.Fprintf(w, "%d\tterm %d\t%s\t%s\t%s\t%s\t%s\n", e.Index, e.Term, v.Standing,
-					strings.Join(names(holders), ","), e.timeText(), Bytes(int64(e.Size)), c.wholeText(longest, e))
+					strings.Join(names(holders), ","), e.timeText(), human.Bytes(int64(e.Size)), c.wholeText(longest, e))
 				return failed == nil
 			})
 			if err = cmp.Or(failed, err); err != nil {

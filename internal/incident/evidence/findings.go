@@ -328,7 +328,7 @@ func (c *Cluster) findRemarks() {
 	}
 	for _, s := range c.Servers {
 		if store := s.Store; store.Format == BoltDB && store.Free >= wasteMin && store.Free > store.Size/2 {
-			c.add(Remark, fmt.Sprintf("%s of %s's %s are free pages.", Bytes(store.Free), s.Name, Bytes(store.Size)),
+			c.add(Remark, fmt.Sprintf("%s of %s's %s are free pages.", human.Bytes(store.Free), s.Name, human.Bytes(store.Size)),
 				"The log was once much longer, and bbolt never shrinks its file.")
 		}
 		if s.Store.Skipped > 0 {

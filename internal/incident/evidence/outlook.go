@@ -5,7 +5,7 @@ import "raftscope/internal/human"
 // Outlook says in sentences whether a server can win the next election, and what is lost if it does.
 func (c *Cluster) Outlook(s *Server) string {
 	e := s.Election
-	text := "Can " + s.Name + " win an election? " + upper(e.Text) + "."
+	text := "Can " + s.Name + " win an election? " + human.Capital(e.Text) + "."
 	if len(e.Lost) == 0 {
 		return text
 	}

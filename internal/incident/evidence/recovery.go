@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/majority"
-	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
 )
 
@@ -97,7 +97,7 @@ func (c *Cluster) chosen(keep []string) (kept []*Server, err error) {
 		s := cmp.Or(c.Named(word), c.Named(c.NameOf(word)))
 		switch {
 		case s == nil:
-			return nil, words.Unknown("server", word, names(c.Servers))
+			return nil, human.Unknown("server", word, names(c.Servers))
 		case s.Store == nil:
 			return nil, fmt.Errorf("the files of %s are not here, expected %s", s.Name, either(c.Servers))
 		case s.refusal() != "":

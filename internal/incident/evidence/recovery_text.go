@@ -110,13 +110,13 @@ func (r *Recovery) Lines(o Outcome) []Line {
 		if s.Standing == Undecided {
 			was = pick(s.Range, "It", "They") + " may be committed, so clients may have been told ok."
 		}
-		all = append(all, Line{"lost", upper(s.Text()) + ". " + was, true, s})
+		all = append(all, Line{"lost", human.Capital(s.Text()) + ". " + was, true, s})
 	}
 	if r.Unseen {
 		all = append(all, Line{"may be lost", "Entries that are in none of these files. The other servers can have committed them on their own.", true, Stretch{}})
 	}
 	for _, s := range o.Promoted {
-		text := upper(s.Entries()) + " of " + list(o.Leaders) + s.count() + ". "
+		text := human.Capital(s.Entries()) + " of " + list(o.Leaders) + s.count() + ". "
 		if s.Standing == Uncommitted {
 			all = append(all, Line{"takes effect", text + "Clients got an error or no answer for " + them(s.Range) + s.unless() + " The recovery commits " + them(s.Range) + ".", s.Commands > 0, s})
 		} else {
@@ -124,7 +124,7 @@ func (r *Recovery) Lines(o Outcome) []Line {
 		}
 	}
 	for _, s := range o.Dropped {
-		all = append(all, Line{Label: "dropped", About: s, Text: upper(s.Text()) + ". " + s.told()})
+		all = append(all, Line{Label: "dropped", About: s, Text: human.Capital(s.Text()) + ". " + s.told()})
 	}
 	return all
 }

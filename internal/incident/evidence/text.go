@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 	"unicode/utf8"
 
@@ -22,26 +21,12 @@ type page struct {
 
 // say writes sentences after a margin. Further lines are indented as far.
 func (p *page) say(margin, text string) {
-	indent := utf8.RuneCountInString(margin)
-	for _, line := range human.Wrap(strings.TrimSpace(text), max(p.width-indent, 20)) {
-		p.WriteString(strings.TrimRight(margin+line, " ") + "\n")
-		margin = strings.Repeat(" ", indent)
-	}
+	p.WriteString(human.Hang(margin, strings.TrimSpace(text), max(p.width, utf8.RuneCountInString(margin)+20)))
 }
 
 func (p *page) section(title string) { p.WriteString("\n" + title + "\n") }
 
-func (p *page) table(rows [][]string) {
-	var b strings.Builder
-	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	for _, row := range rows {
-		fmt.Fprintln(w, "  "+strings.Join(row, "\t"))
-	}
-	w.Flush()
-	for line := range strings.Lines(b.String()) {
-		p.WriteString(strings.TrimRight(line, " \n") + "\n")
-	}
-}
+func (p *page) table(rows [][]string) { p.WriteString(human.Columns("  ", rows)) }
 
 // rowsMax limits the lists of a report. Its JSON has everything.
 const rowsMax = 20
@@ -66,6 +51,9 @@ func (c *Cluster) Report(ctx context.Context, width int) string {
 		}
 		p.section(title)
 		p.table(c.rangeRows())
+		if more := len(c.Ranges) - rowsMax; more > 0 {
+			fmt.Fprintf(p, "  %d more\n", more)
+		}
 	}
 	if s := best(c.Servers); len(s.Store.Entries) > 0 {
 		p.section("What fills the log of " + s.Name + ", with the largest entry of each kind")
@@ -104,7 +92,7 @@ func (c *Cluster) serverRows() [][]string {
 		}
 		return s.LastAppended().Format(time.DateTime + ".000")
 	})
-	add("size", func(s *Server) string { return Bytes(s.Store.Size) })
+	add("size", func(s *Server) string { return human.Bytes(s.Store.Size) })
 	add("free", func(s *Server) string { return fmt.Sprintf("%d%%", s.Store.Free*100/max(s.Store.Size, 1)) })
 	add("ID", func(s *Server) string { return known(s, nodename.ShortID(s.ID)) })
 	add("address", func(s *Server) string { return known(s, s.Address) })
@@ -138,9 +126,6 @@ func (c *Cluster) rangeRows() [][]string {
 			row = append(row, r.cellText(i))
 		}
 		rows = append(rows, append(row, c.Fate(r)))
-	}
-	if more := len(c.Ranges) - rowsMax; more > 0 {
-		rows = append(rows, []string{fmt.Sprintf("%d more", more)})
 	}
 	return rows
 }
@@ -184,7 +169,7 @@ func (c *Cluster) shareRows(ctx context.Context, s *Server, width int) (rows [][
 		if share.Bytes == 0 {
 			text = ""
 		}
-		rows = append(rows, []string{share.Kind, human.Plural(share.Entries, "entry"), Bytes(share.Bytes), text})
+		rows = append(rows, []string{share.Kind, human.Plural(share.Entries, "entry"), human.Bytes(share.Bytes), text})
 	}
 	return rows
 }

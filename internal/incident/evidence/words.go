@@ -26,10 +26,7 @@ func list(servers []*Server) string { return human.JoinAnd(names(servers)) }
 func either(servers []*Server) string { return strings.Replace(list(servers), " and ", " or ", 1) }
 
 func verb(subject []*Server, one, several string) string {
-	if len(subject) == 1 {
-		return one
-	}
-	return several
+	return human.Pick(len(subject), one, several)
 }
 
 func pick(r catalog.Range, one, several string) string {
@@ -41,24 +38,6 @@ func pick(r catalog.Range, one, several string) string {
 
 func them(r catalog.Range) string  { return pick(r, "it", "them") }
 func these(r catalog.Range) string { return pick(r, "this entry", "these entries") }
-
-// upper begins a sentence. Do not use it for names.
-func upper(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
-
-// Bytes returns a size for people: "812 B", "1.5 KiB", "400 MiB".
-func Bytes(n int64) string {
-	if n < 1<<10 {
-		return fmt.Sprintf("%d B", n)
-	}
-	size, units := float64(n)/(1<<10), []string{"KiB", "MiB", "GiB", "TiB"}
-	for ; size >= 1<<10 && len(units) > 1; units = units[1:] {
-		size /= 1 << 10
-	}
-	if size < 10 {
-		return strings.TrimSuffix(fmt.Sprintf("%.1f", size), ".0") + " " + units[0]
-	}
-	return fmt.Sprintf("%.0f %s", size, units[0])
-}
 
 // String returns the type in a word.
 func (t Type) String() string {

@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"raftscope/internal/human"
 )
 
 // Clocks are aligned by causes and effects. If a line of a causes a line of b, then b's clock is
@@ -155,7 +157,7 @@ func (r *reader) noteClocks(logs []*server) {
 		r.note("The lines do not tell whether the clocks agree. The times are left as they are.")
 	} else if undecided != nil {
 		r.note("The lines do not tell whether the %s of %s %s with the others. The times are left as they are.",
-			pick(len(undecided), "clock", "clocks"), list(undecided), pick(len(undecided), "agrees", "agree"))
+			human.Pick(len(undecided), "clock", "clocks"), list(undecided), human.Pick(len(undecided), "agrees", "agree"))
 	}
 }
 
@@ -170,7 +172,7 @@ func (r *reader) noteApart(all []Server) {
 			if apart > zoneStep && apart < 26*time.Hour {
 				zones = " They may be in different time zones."
 			}
-			r.note("The logs do not overlap: raft's lines of %s start %s after those of %s end.%s", v.Name, lasting(apart), latest.Name, zones)
+			r.note("The logs do not overlap: raft's lines of %s start %s after those of %s end.%s", v.Name, human.Lasting(apart), latest.Name, zones)
 		}
 		if v.Last.After(latest.Last) {
 			latest = v

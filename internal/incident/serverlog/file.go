@@ -171,13 +171,13 @@ func (r *reader) finish(f *file) {
 		r.note("%s has no line of raft's.", f.Path)
 	}
 	if f.binary > 0 {
-		r.note("%s has binary data in %s. It is skipped.", f.Path, count(f.binary, "line"))
+		r.note("%s has binary data in %s. It is skipped.", f.Path, human.Count(f.binary, "line"))
 	}
 	if f.cut > 0 {
-		r.note("%s has %s of more than 4 KiB. Only the beginning counts.", f.Path, count(f.cut, "message"))
+		r.note("%s has %s of more than 4 KiB. Only the beginning counts.", f.Path, human.Count(f.cut, "message"))
 	}
 	if f.homeless > 0 {
-		r.note("%s names too many hosts, so raftscope skips %s.", f.Path, count(f.homeless, "line"))
+		r.note("%s names too many hosts, so raftscope skips %s.", f.Path, human.Count(f.homeless, "line"))
 	}
 	r.order(f)
 	f.streams, f.loggers = nil, nil

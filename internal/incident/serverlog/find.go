@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	"raftscope/internal/human"
 )
 
 // Topic is the kind of a finding, for scripts.
@@ -172,7 +174,7 @@ func (c *scene) summary() {
 	}
 	unseen := ""
 	if absent != nil {
-		unseen = fmt.Sprintf("There is no log of %s, so raftscope cannot know what %s did.", list(absent), pick(len(absent), "it", "they"))
+		unseen = fmt.Sprintf("There is no log of %s, so raftscope cannot know what %s did.", list(absent), human.Pick(len(absent), "it", "they"))
 	}
 	c.leaders(unseen)
 	if slices.ContainsFunc(c.findings, func(f Finding) bool { return f.Severity == Problem }) {
@@ -192,7 +194,7 @@ func (c *scene) summary() {
 	}
 	slices.SortStableFunc(errors, func(a, b *Event) int { return cmp.Compare(b.Count, a.Count) })
 	c.report(Notice, TopicHealthy, "These lines show no problem that raftscope knows.",
-		sentences(fmt.Sprintf("They have %s, which may be harmless.", count(errors.lines(), "error")), gaps), errors[:min(len(errors), 3)]...)
+		sentences(fmt.Sprintf("They have %s, which may be harmless.", human.Count(errors.lines(), "error")), gaps), errors[:min(len(errors), 3)]...)
 }
 
 // sameClock reports whether the times of two servers can be compared to within a second or two.

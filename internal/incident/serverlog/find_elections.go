@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"raftscope/internal/human"
 )
 
 // minRounds is how many campaigns in a row are a problem. A split vote explains two.
@@ -94,9 +96,9 @@ func (c *scene) campaignsAlone(name string, rounds, signs events) {
 	if own := signs.where(func(e *Event) bool { return e.Role == Leader }).names(writerOf); own != nil {
 		while = fmt.Sprintf("while %s led", list(own))
 	}
-	headline := fmt.Sprintf("%s campaigned %s in %s %s.", name, times(rounds.lines()), lasting(rounds.duration()), while)
+	headline := fmt.Sprintf("%s campaigned %s in %s %s.", name, human.Times(rounds.lines()), human.Lasting(rounds.duration()), while)
 	if first, last := rounds[0].Term, rounds.last().Term; first > 0 && last > first {
-		headline = fmt.Sprintf("%s kept campaigning for %s, from term %d to term %d, %s.", name, lasting(rounds.duration()), first, last, while)
+		headline = fmt.Sprintf("%s kept campaigning for %s, from term %d to term %d, %s.", name, human.Lasting(rounds.duration()), first, last, while)
 	}
 
 	refusals = refusals.because(HasLeader)
@@ -108,7 +110,7 @@ func (c *scene) campaignsAlone(name string, rounds, signs events) {
 		detail = append(detail, fmt.Sprintf("%s got requests from it, and refused them because there is a leader.", list(refusers)))
 	}
 	if err := failed.commonError(); err != nil {
-		detail = append(detail, fmt.Sprintf("%s to %s failed: %s.", count(failed.lines(), "request"), list(failed.names(peerOf)), gist(err.Err)))
+		detail = append(detail, fmt.Sprintf("%s to %s failed: %s.", human.Count(failed.lines(), "request"), list(failed.names(peerOf)), gist(err.Err)))
 	}
 	switch err := unanswered.commonError(); {
 	case err != nil:
@@ -140,7 +142,7 @@ func (c *scene) noLeader(rounds events) {
 	behind := lines.of(RefusedVote).where(func(e *Event) bool { return e.Reason == OlderTerm || e.Reason == ShorterLog })
 	after := c.events.after(rounds.last()).where(showsLeader).first()
 
-	headline := fmt.Sprintf("%s campaigned %s in %s, and no line shows a leader in that time.", list(candidates), times(rounds.lines()), lasting(to.Sub(from)))
+	headline := fmt.Sprintf("%s campaigned %s in %s, and no line shows a leader in that time.", list(candidates), human.Times(rounds.lines()), human.Lasting(to.Sub(from)))
 	var detail []string
 	if err := failed.commonError(); err != nil {
 		detail = append(detail, fmt.Sprintf("There may be no quorum. Requests for votes to %s failed: %s.", list(failed.names(peerOf)), gist(err.Err)))
@@ -183,7 +185,7 @@ func (c *scene) silentLeader(v *Server) {
 		detail = fmt.Sprintf("The log of %s may say why.", v.Name)
 	}
 	if n := timeouts.lines(); n > 1 {
-		detail = sentences(fmt.Sprintf("There are %s.", count(n, "heartbeat timeout")), detail)
+		detail = sentences(fmt.Sprintf("There are %s.", human.Count(n, "heartbeat timeout")), detail)
 	}
 	c.report(Problem, TopicSilentLeader, fmt.Sprintf("%s stopped hearing from the leader %s, and started an election.",
 		list(timeouts.names(writerOf)), v.Name), detail, timeouts[0], timeouts.last())

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"raftscope/internal/human"
 )
 
 const (
@@ -98,9 +100,9 @@ func (c *scene) successor(r *reign) string {
 	case next.start().Kind != BecameLeader || after < 0 && !c.sameClock(r.leader, next.leader):
 		return fmt.Sprintf("The next leader in these lines is %s.", next)
 	case after < 0:
-		return fmt.Sprintf("%s had won %s earlier.", next, lasting(-after))
+		return fmt.Sprintf("%s had won %s earlier.", next, human.Lasting(-after))
 	}
-	return fmt.Sprintf("The next leader in these lines is %s, %s later.", next, lasting(after))
+	return fmt.Sprintf("The next leader in these lines is %s, %s later.", next, human.Lasting(after))
 }
 
 func (c *scene) lostLease(r *reign) {
@@ -119,7 +121,7 @@ func (c *scene) lostLease(r *reign) {
 	}
 	why := "too few servers answered it"
 	if peers := silent.names(peerOf); peers != nil {
-		why = fmt.Sprintf("%s had not answered for %s", list(peers), lasting(shortest(silent)))
+		why = fmt.Sprintf("%s had not answered for %s", list(peers), human.Lasting(shortest(silent)))
 		if longestSilence(silent) > shortest(silent)*5/4 {
 			why += " or more"
 		}
@@ -140,7 +142,7 @@ func shortLease(silent events) string {
 	if silent == nil || shortest(silent) == 0 || shortest(silent) > defaultLease/2 {
 		return ""
 	}
-	return fmt.Sprintf("LeaderLeaseTimeout is less than %s, and raft's default is %s.", lasting(shortest(silent)), lasting(defaultLease))
+	return fmt.Sprintf("LeaderLeaseTimeout is less than %s, and raft's default is %s.", human.Lasting(shortest(silent)), human.Lasting(defaultLease))
 }
 
 // overtaken reports whether the next leader won before this one stepped down.
@@ -156,7 +158,7 @@ func (c *scene) paused(r *reign) string {
 	}
 	if !c.sameClock(r.leader, r.next.leader) {
 		return fmt.Sprintf("By their clocks, that was %s earlier, and %s logged nothing in between. Its process may have been paused.",
-			lasting(r.end.At.Sub(won)), r.leader)
+			human.Lasting(r.end.At.Sub(won)), r.leader)
 	}
 	return fmt.Sprintf("%s logged nothing in between, so its process may have been paused.", r.leader)
 }
@@ -240,7 +242,7 @@ func (c *scene) vanished(r *reign) {
 		c.report(severity, TopicLostLeader, fmt.Sprintf("%s stopped or crashed while it was the leader.", r.leader),
 			fmt.Sprintf("The next leader in these lines is %s.", next), cmp.Or(timeout, next.start()), r.lines.last(), next.start(), r.end)
 	case outlived > maxError:
-		c.report(Problem, TopicTwoLeaders, fmt.Sprintf("%s and %s may both have acted as leader for %s.", r.leader, next.leader, lasting(outlived)),
+		c.report(Problem, TopicTwoLeaders, fmt.Sprintf("%s and %s may both have acted as leader for %s.", r.leader, next.leader, human.Lasting(outlived)),
 			fmt.Sprintf("%s still logs as the leader after %s has begun to. Their clocks may differ, or they may have different configurations.",
 				r.leader, next), next.start(), r.lines.last())
 	default:
@@ -279,13 +281,13 @@ func (c *scene) flapping() {
 		return
 	}
 	silent = c.events.of(NoContact).during(from, to)
-	headline := fmt.Sprintf("The leadership flaps: it was lost at least %s in %s.", times(spell.lines()), lasting(to.Sub(from)))
+	headline := fmt.Sprintf("The leadership flaps: it was lost at least %s in %s.", human.Times(spell.lines()), human.Lasting(to.Sub(from)))
 	if shortLease(silent) != "" {
 		headline = headline[:len(headline)-1] + ", and the timeouts may be too short."
 	}
 	leases := ""
 	if n := spell.because(NoQuorum).lines(); n > 0 {
-		leases = fmt.Sprintf("A leader's lease expired %s. Slow disks, busy CPUs or the network may have delayed the answers.", times(n))
+		leases = fmt.Sprintf("A leader's lease expired %s. Slow disks, busy CPUs or the network may have delayed the answers.", human.Times(n))
 	}
 	c.report(Problem, TopicFlapping, headline, sentences(terms, shortLease(silent), leases),
 		spell[0], spell[len(spell)/2], spell.last(), silent.first(), campaigns.first(), campaigns.last())
@@ -314,6 +316,6 @@ func (c *scene) leaders(unseen string) {
 	if !overlap {
 		unseen = sentences("No line shows two leaders at the same time.", unseen)
 	}
-	headline := fmt.Sprintf(pick(len(names), "The only leader %s is %s.", "The leaders %s are %s."), c.where, list(names))
+	headline := fmt.Sprintf(human.Pick(len(names), "The only leader %s is %s.", "The leaders %s are %s."), c.where, list(names))
 	c.report(Notice, TopicLeaders, headline, unseen, lines[:min(len(lines), 5)]...)
 }

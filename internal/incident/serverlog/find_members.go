@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"raftscope/internal/human"
 )
 
 // outsider reports a server that is not a voter, for the others or in its own configuration.
@@ -28,7 +30,7 @@ func (c *scene) outsider(v *Server) {
 			why = "The configuration of those that refuse may be out of date."
 		}
 		c.report(Problem, TopicNotMember, fmt.Sprintf("%s asked for votes, but is not %s the configuration of %s.", v.Name, what, list(refusers)),
-			sentences(fmt.Sprintf("It was refused %s.", times(refusals.lines())), why), refusals[0], removal, refusals.last())
+			sentences(fmt.Sprintf("It was refused %s.", human.Times(refusals.lines())), why), refusals[0], removal, refusals.last())
 		return
 	}
 	last := c.by[v.Name].of(CannotCampaign).last()
@@ -58,7 +60,7 @@ func (c *scene) membership() {
 		}
 	}
 	if parts != nil {
-		c.report(Notice, TopicMembership, fmt.Sprintf("Leaders proposed %s of the configuration.", count(changes.lines(), "change")),
+		c.report(Notice, TopicMembership, fmt.Sprintf("Leaders proposed %s of the configuration.", human.Count(changes.lines(), "change")),
 			"They "+strings.Join(parts, ". They ")+".", changes.last())
 	}
 }
@@ -90,7 +92,7 @@ func (c *scene) recoveries() {
 		if start := starts.last(); start != nil && start.Members != nil {
 			members = fmt.Sprintf("The new configuration has %s.", list(memberNames(start.Members)))
 		}
-		c.report(Notice, TopicRecovery, fmt.Sprintf("%s %s recovered from peers.json.", list(names), pick(len(names), "was", "were")),
+		c.report(Notice, TopicRecovery, fmt.Sprintf("%s %s recovered from peers.json.", list(names), human.Pick(len(names), "was", "were")),
 			sentences(members, effect), append(said, starts.last())...)
 	} else if guessed != nil {
 		c.report(Notice, TopicRecovery, fmt.Sprintf("%s may have been recovered from peers.json.", list(guessed.names(writerOf))),
@@ -131,10 +133,10 @@ func (c *scene) restarts(v *Server) {
 	}
 	switch loop := largest(starts.spells(5*time.Minute, nil)); {
 	case loop.lines() >= 3:
-		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s in %s.", v.Name, times(loop.lines()), lasting(loop.duration())),
+		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s in %s.", v.Name, human.Times(loop.lines()), human.Lasting(loop.duration())),
 			"It may be crashing. Look at the other lines of its log before each start.", loop[0], loop.last())
 	case starts != nil:
-		c.report(Notice, TopicRestart, fmt.Sprintf("%s restarted raft %s.", v.Name, times(starts.lines())),
+		c.report(Notice, TopicRestart, fmt.Sprintf("%s restarted raft %s.", v.Name, human.Times(starts.lines())),
 			"Raft logs nothing when it stops. The process may have restarted, or only raft within it, as when Vault is unsealed.", starts[0], starts.last())
 	}
 }

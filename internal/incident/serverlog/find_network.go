@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"raftscope/internal/human"
 )
 
 // isLoopback reports whether an address leads every caller to its own host.
@@ -126,7 +128,7 @@ func (c *scene) partitions() {
 		}
 		reported[cut.name] = true
 		slices.SortFunc(all, inOrder)
-		detail := fmt.Sprintf("Requests in both directions got no answer, over %s", lasting(all.duration()))
+		detail := fmt.Sprintf("Requests in both directions got no answer, over %s", human.Lasting(all.duration()))
 		if err := all.commonError(); err != nil {
 			detail += ": " + gist(err.Err)
 		}
@@ -167,11 +169,11 @@ func (c *scene) unreachable(v *Server) {
 		return
 	}
 	from, to, callers := spell[0].At, spell.end(), spell.names(writerOf)
-	headline := fmt.Sprintf("%s got no answer from %s for %s.", list(callers), v.Name, lasting(longestSilence(spell)))
+	headline := fmt.Sprintf("%s got no answer from %s for %s.", list(callers), v.Name, human.Lasting(longestSilence(spell)))
 	err := spell.commonError()
 	if err != nil {
 		headline = fmt.Sprintf("Requests from %s to %s failed %s in %s: %s.",
-			list(callers), v.Name, times(spell.of(RequestFailed).lines()), lasting(to.Sub(from)), gist(err.Err))
+			list(callers), v.Name, human.Times(spell.of(RequestFailed).lines()), human.Lasting(to.Sub(from)), gist(err.Err))
 	}
 	back := c.contactAfter(v.Name, spell)
 	severity, outcome := Problem, c.outcome(back)

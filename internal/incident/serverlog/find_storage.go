@@ -4,13 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"time"
+
+	"raftscope/internal/human"
 )
 
 // failures reports a server's panics, and the errors of its disk and its snapshots.
 func (c *scene) failures(v *Server) {
 	lines := c.by[v.Name]
 	if panics := lines.of(Panicked); panics != nil {
-		c.report(Problem, TopicPanic, fmt.Sprintf("%s panicked %s: %s.", v.Name, times(panics.lines()), gist(panics[0].Line.Text)),
+		c.report(Problem, TopicPanic, fmt.Sprintf("%s panicked %s: %s.", v.Name, human.Times(panics.lines()), gist(panics[0].Line.Text)),
 			"A panic has no time of its own, so it has that of raft's line before it.", panics[0], panics.last())
 	}
 	for _, what := range []struct {
@@ -22,7 +24,7 @@ func (c *scene) failures(v *Server) {
 		if failed == nil {
 			continue
 		}
-		headline, err := fmt.Sprintf(what.words, v.Name, times(failed.lines())), failed.commonError()
+		headline, err := fmt.Sprintf(what.words, v.Name, human.Times(failed.lines())), failed.commonError()
 		if err != nil {
 			headline += ": " + gist(err.Err)
 		}
@@ -45,11 +47,11 @@ func (c *scene) snapshots(v *Server) {
 	down := c.about[v.Name].because(Heartbeat).during(spell[0].At, spell.end()) != nil
 	switch arrived := max(installed.lines(), sent.lines()-failed.lines()); {
 	case arrived >= 2:
-		c.report(Problem, TopicSnapshotLoop, fmt.Sprintf("%s was sent %s in a row in %s.", v.Name, count(arrived, "snapshot"), lasting(spell.duration())),
+		c.report(Problem, TopicSnapshotLoop, fmt.Sprintf("%s was sent %s in a row in %s.", v.Name, human.Count(arrived, "snapshot"), human.Lasting(spell.duration())),
 			"While it installs one, the leader may delete the entries that follow it. A larger TrailingLogs would keep them.",
 			spell[0], sent.last(), installed.first(), installed.last())
 	case failed.lines() >= 3 && !down:
-		headline := fmt.Sprintf("Sending a snapshot to %s failed %s in %s", v.Name, times(failed.lines()), lasting(spell.duration()))
+		headline := fmt.Sprintf("Sending a snapshot to %s failed %s in %s", v.Name, human.Times(failed.lines()), human.Lasting(spell.duration()))
 		if err := failed.commonError(); err != nil {
 			headline += ": " + gist(err.Err)
 		}
@@ -57,7 +59,7 @@ func (c *scene) snapshots(v *Server) {
 			failed[0], failed.commonError(), failed.last())
 	case lines.of(InstalledSnapshot) != nil:
 		installed = lines.of(InstalledSnapshot)
-		c.report(Notice, TopicSnapshot, fmt.Sprintf("%s installed %s from a leader.", v.Name, count(installed.lines(), "snapshot")),
+		c.report(Notice, TopicSnapshot, fmt.Sprintf("%s installed %s from a leader.", v.Name, human.Count(installed.lines(), "snapshot")),
 			"A leader sends one if its log no longer has the entries that a follower needs.", installed[0], installed.last())
 	}
 }
@@ -68,7 +70,7 @@ func (c *scene) truncation(v *Server) {
 	if cuts == nil {
 		return
 	}
-	headline := fmt.Sprintf("%s began to delete the end of its log %s, because it conflicted with the leader's.", v.Name, times(cuts.lines()))
+	headline := fmt.Sprintf("%s began to delete the end of its log %s, because it conflicted with the leader's.", v.Name, human.Times(cuts.lines()))
 	failed := c.by[v.Name].of(DiskFailed).during(cuts[0].At, cuts.end().Add(time.Second)).first()
 	if e := cuts[0]; cuts.lines() == 1 && failed == nil {
 		entries := fmt.Sprintf("its entries %d to %d", e.Index, e.Last)

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 	"unsafe"
+
+	"raftscope/internal/human"
 )
 
 // sameness is what lines have in common if one repeats the other.
@@ -168,6 +170,6 @@ func (r *reader) noteThinning() {
 			"and those between them are only counted. For more detail, open a shorter part of the logs.")
 	}
 	if r.dropped > 0 {
-		r.note("Too many lines differ from each other, so %s had to be dropped.", count(r.dropped, "line"))
+		r.note("Too many lines differ from each other, so %s had to be dropped.", human.Count(r.dropped, "line"))
 	}
 }

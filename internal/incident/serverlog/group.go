@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog/envelope"
 )
 
@@ -43,7 +44,7 @@ func (r *reader) untangle() (all []*stream) {
 		}
 		if skipped > 0 {
 			r.note("%s mixes the lines of several servers, and most do not say who wrote them. So raftscope skips %s. "+
-				"Give each server a file of its own, or put its name before each line.", s.file.Path, count(skipped, "line"))
+				"Give each server a file of its own, or put its name before each line.", s.file.Path, human.Count(skipped, "line"))
 		}
 		for _, records := range parts[:min(len(parts), maxLogs)] {
 			part := *s
@@ -140,7 +141,7 @@ func (r *reader) group(streams []*stream) (all []*server) {
 		}
 	}
 	if skipped > 0 {
-		r.note("There are logs of more than %d servers, so raftscope skips %s.", maxLogs, count(skipped, "log"))
+		r.note("There are logs of more than %d servers, so raftscope skips %s.", maxLogs, human.Count(skipped, "log"))
 	}
 	for _, g := range groups {
 		all = append(all, r.merge(g))
@@ -158,12 +159,12 @@ func (r *reader) sources(streams []*stream) (all []source) {
 	}
 	for _, f := range r.files {
 		if f.name != "" && len(hosts[f]) > 1 {
-			r.note("%s has the lines of %s, so the name that you gave it is not used.", f.Path, count(len(hosts[f]), "host"))
+			r.note("%s has the lines of %s, so the name that you gave it is not used.", f.Path, human.Count(len(hosts[f]), "host"))
 		}
 	}
 	for _, s := range streams {
 		if jumps := len(runs(s.records)) - 1; jumps > 0 {
-			r.note("In %s, the time goes back %s. Its lines are sorted by time.", s.file.Path, times(jumps))
+			r.note("In %s, the time goes back %s. Its lines are sorted by time.", s.file.Path, human.Times(jumps))
 		}
 		sortByTime(s.records)
 		src := source{stream: s, stem: stemOf(s.file.Path)}
@@ -264,7 +265,7 @@ func (r *reader) merge(sources []source) *server {
 			v.records = append(v.records, rec)
 		}
 		if copies > 0 {
-			r.note("%s repeats %s of %s. Each line counts once.", s.file.Path, count(copies, "line"), original.file.Path)
+			r.note("%s repeats %s of %s. Each line counts once.", s.file.Path, human.Count(copies, "line"), original.file.Path)
 		}
 		if s.given != "" {
 			v.given = s.given

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"sort"
 	"time"
+
+	"raftscope/internal/human"
 )
 
 // roleRule returns the role that a server must have to write a line, and the role that it has after it.
@@ -142,7 +144,7 @@ func (r *reader) noteGaps(all []*server) {
 		case missing > 0 && quiet:
 			r.note("The log of %s has only warnings and errors. Raft logs changes of role as INFO, so its role is often unknown.", v.Name)
 		case missing > 0:
-			r.note("The log of %s lacks lines in %s. Its role is unknown there.", v.Name, count(missing, "place"))
+			r.note("The log of %s lacks lines in %s. Its role is unknown there.", v.Name, human.Count(missing, "place"))
 		}
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"io"
 	"path/filepath"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"raftscope/internal/human"
@@ -22,32 +21,32 @@ func (s *Story) WriteText(w io.Writer, width int) error {
 		if f.Severity == Problem {
 			mark = "! "
 		}
-		wrap(&b, mark, f.Headline, width)
-		wrap(&b, "  ", f.Detail, width)
-		table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-		for _, e := range f.Events {
-			fmt.Fprintf(table, "    %s\t%s\t%s:%d\t%s", s.timeText(e.At), e.Server, s.shortPath(e.Line.File), e.Line.Number, e.Line.Text)
-			if e.Count > 1 {
-				fmt.Fprintf(table, " (%s, until %s)", times(e.Count), s.timeText(e.Until))
-			}
-			fmt.Fprintln(table)
+		b.WriteString(human.Hang(mark, f.Headline, width))
+		if f.Detail != "" {
+			b.WriteString(human.Hang("  ", f.Detail, width))
 		}
-		table.Flush()
-		b.WriteByte('\n')
+		table := human.Table{Margin: "    "}
+		for _, e := range f.Events {
+			text := e.Line.Text
+			if e.Count > 1 {
+				text += fmt.Sprintf(" (%s, until %s)", human.Times(e.Count), s.timeText(e.Until))
+			}
+			table.Add(s.timeText(e.At), e.Server, fmt.Sprintf("%s:%d", s.shortPath(e.Line.File), e.Line.Number), text)
+		}
+		b.WriteString(table.String() + "\n")
 	}
-	s.writeServers(&b)
-	b.WriteByte('\n')
-	wrap(&b, "", s.summary(), width)
+	b.WriteString(s.serversTable() + "\n")
+	b.WriteString(human.Hang("", s.summary(), width))
 	for _, note := range s.Notes {
-		wrap(&b, "- ", note, width)
+		b.WriteString(human.Hang("- ", note, width))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
-func (s *Story) writeServers(b *strings.Builder) {
-	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "server\tID\taddress\tlines of raft\tclock")
+func (s *Story) serversTable() string {
+	var table human.Table
+	table.Add("server", "ID", "address", "lines of raft", "clock")
 	for _, v := range s.Servers {
 		id := cmp.Or(v.ID, "?")
 		if uuid.MatchString(id) {
@@ -57,9 +56,9 @@ func (s *Story) writeServers(b *strings.Builder) {
 		if v.HasLog() {
 			lines, clock = s.timeText(v.First)+" to "+s.timeText(v.Last), v.clockText()
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", v.Name, id, cmp.Or(v.Address, "?"), lines, clock)
+		table.Add(v.Name, id, cmp.Or(v.Address, "?"), lines, clock)
 	}
-	table.Flush()
+	return table.String()
 }
 
 func (s *Server) clockText() string {
@@ -72,9 +71,9 @@ func (s *Server) clockText() string {
 	case !c.Decided():
 		return "undecided, taken as " + offsetText(c.Offset)
 	case c.Offset == 0:
-		return "same ±" + lasting(c.Error)
+		return "same ±" + human.Lasting(c.Error)
 	}
-	return offsetText(c.Offset) + " ±" + lasting(c.Error)
+	return offsetText(c.Offset) + " ±" + human.Lasting(c.Error)
 }
 
 // summary says what was read.
@@ -83,9 +82,9 @@ func (s *Story) summary() string {
 	for _, f := range s.Files {
 		lines, rafts = lines+f.Lines, rafts+f.RaftLines
 	}
-	text := fmt.Sprintf("Derived from %s of raft in %s.", count(rafts, "line"), count(len(s.Files), "file"))
+	text := fmt.Sprintf("Derived from %s of raft in %s.", human.Count(rafts, "line"), human.Count(len(s.Files), "file"))
 	if other := lines - rafts; other > 0 {
-		text += fmt.Sprintf(" %s %s skipped.", count(other, "other line"), pick(other, "is", "are"))
+		text += fmt.Sprintf(" %s %s skipped.", human.Count(other, "other line"), human.Pick(other, "is", "are"))
 	}
 	if s.NoYear {
 		return text
@@ -112,15 +111,4 @@ func (s *Story) shortPath(path string) string {
 		}
 	}
 	return path[len(dir):]
-}
-
-// wrap writes text in lines of at most width columns, indented as far as its mark is long.
-func wrap(b *strings.Builder, mark, text string, width int) {
-	if text == "" {
-		return
-	}
-	for _, line := range human.Wrap(text, width-len(mark)) {
-		b.WriteString(mark + line + "\n")
-		mark = strings.Repeat(" ", len(mark))
-	}
 }

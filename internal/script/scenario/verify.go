@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"strings"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
@@ -52,7 +51,7 @@ func difference(a, b *replay.Timeline) string {
 		if i >= t.Events() {
 			return "the end"
 		}
-		return strings.TrimSpace(human.Seconds(t.Event(i).At)) + " " + t.Describe(i, false)
+		return human.Instant(t.Event(i).At) + " " + t.Describe(i, false)
 	}
 	return fmt.Sprintf("event %d: %s, instead of %s", i+1, in(b), in(a))
 }

@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
-	"strings"
-)
 
-// shownRunesMax limits the wrong word in an error, which can be a whole line.
-const shownRunesMax = 60
+	"raftscope/internal/human"
+)
 
 // emptyWord is an empty quoted word in an error.
 const emptyWord = `""`
@@ -45,7 +43,7 @@ func (e *Error) Message() string {
 	if e.Word == "" {
 		return "got nothing, expected " + e.Expected
 	}
-	got := strconv.Quote(shorten(e.Word))
+	got := human.QuoteWord(e.Word)
 	if e.Word == emptyWord {
 		got = emptyWord
 	}
@@ -63,33 +61,11 @@ func (e *Error) Suggestion() string {
 	return ""
 }
 
-// Unknown returns an error for an unknown name. It suggests the most similar known name. If there
-// is none, it lists all.
-func Unknown(what, name string, known []string) error {
-	if near := Nearest(name, known); near != "" {
-		return fmt.Errorf("unknown %s %q. Did you mean %q?", what, shorten(name), near)
-	}
-	return fmt.Errorf("unknown %s %q, expected %s", what, shorten(name), OneOf(known))
-}
+// Nearest returns the known word that is most similar to a word, or "".
+func Nearest(word string, known []string) string { return human.Nearest(word, known) }
+
+// Unknown returns an error for an unknown name. It suggests the most similar known name, or else lists all.
+func Unknown(what, name string, known []string) error { return human.Unknown(what, name, known) }
 
 // OneOf returns the known words as a phrase for Error.Expected.
-func OneOf(known []string) string {
-	switch len(known) {
-	case 0:
-		return "nothing more"
-	case 1:
-		return known[0]
-	}
-	return "one of " + strings.Join(known, ", ")
-}
-
-func shorten(s string) string {
-	n := 0
-	for i := range s {
-		if n == shownRunesMax {
-			return s[:i] + "..."
-		}
-		n++
-	}
-	return s
-}
+func OneOf(known []string) string { return human.OneOf(known) }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"raftscope/internal/human"
 )
 
 // LineBytesMax is the largest length of a line, in bytes.
@@ -85,14 +87,7 @@ func validAt(s string, i int) bool {
 // control characters except tab, line and paragraph separators, and characters that change the
 // direction of text.
 func IsControl(r rune) bool {
-	switch {
-	case r == '\t':
-		return false
-	case unicode.IsControl(r):
-		return true
-	}
-	return r == 0x2028 || r == 0x2029 || r == 0x061c || r == 0x200e || r == 0x200f ||
-		r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069
+	return r != '\t' && human.Unsafe(r) || unicode.Is(unicode.Bidi_Control, r)
 }
 
 // Line returns the number of the line.

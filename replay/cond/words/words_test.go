@@ -64,19 +64,6 @@ func TestLabel(t *testing.T) {
 	}
 }
 
-func TestNearest(t *testing.T) {
-	known := []string{"leader", "logs", "last", "--moves", "HeartbeatTimeout", "truncation-pipelined", "truncation"}
-	for word, want := range map[string]string{
-		"leader": "leader", "LEADER": "leader", "laeder": "leader", "leadre": "leader", "leder": "leader", "ledr": "",
-		"log": "logs", "lst": "last", "las": "last", "xyz": "", "": "", "--move": "--moves", "heartbeattimeut": "HeartbeatTimeout", "heart": "HeartbeatTimeout", "truncatio": "truncation",
-		strings.Repeat("l", 70): "",
-	} {
-		if got := Nearest(word, known); got != want {
-			t.Errorf("Nearest(%q) = %q, want %q", word, got, want)
-		}
-	}
-}
-
 func TestQuote(t *testing.T) {
 	for text, want := range map[string]string{
 		"a": "a", "": `""`, "a b": `"a b"`, "#a": `"#a"`, "a#": "a#", "a;b": `"a;b"`, `a"b`: `"a\"b"`, `a\b`: `a\b`,

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
@@ -200,14 +201,7 @@ func docOf(m replay.MachineView) string {
 
 // tidy makes text from the run safe to show: one short line without control characters.
 func tidy(text string) string {
-	n := 0
-	for i := range text {
-		if n == docMax {
-			text = text[:i] + "…"
-			break
-		}
-		n++
-	}
+	text = human.Clip(text, docMax)
 	clean := strings.IndexFunc(text, words.IsControl) < 0 && utf8.ValidString(text)
 	if clean {
 		return text

@@ -1,8 +1,8 @@
 package dialog
 
 import (
+	"raftscope/internal/human"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -64,11 +64,11 @@ func hidden(c grid.Canvas, band grid.Rect, top, shown, all int) {
 	text := ""
 	switch {
 	case top > 0 && below > 0:
-		text = pane.Count(top) + " above, " + pane.Count(below) + " more"
+		text = human.Thousands(top) + " above, " + human.Thousands(below) + " more"
 	case top > 0:
-		text = pane.Count(top) + " above"
+		text = human.Thousands(top) + " above"
 	case below > 0:
-		text = pane.Count(below) + " more"
+		text = human.Thousands(below) + " more"
 	default:
 		return
 	}

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -158,7 +159,7 @@ func (d *Breaks) drawBreak(in grid.Canvas, y, i, number int) {
 	}
 	in.Right(indent+number, y, theme.Strong, strconv.Itoa(b.N))
 	in.Text(indent+number+2, y, style, state)
-	in.Right(number+breakColumns-2, y, style, pane.Count(b.Hits))
+	in.Right(number+breakColumns-2, y, style, human.Thousands(b.Hits))
 	in.Cut(number+breakColumns, y, w-number-breakColumns, style, d.text[i])
 	if i == d.list.At {
 		in.Rune(0, y, theme.Ink, theme.Cursor)
@@ -173,7 +174,7 @@ func stopsAt(b *breaks.Break) string {
 		text += "  once"
 	}
 	if b.Ignore > 0 {
-		text += "  ignores the next " + pane.Count(b.Ignore)
+		text += "  ignores the next " + human.Thousands(b.Ignore)
 	}
 	return text
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -199,7 +200,7 @@ func (d *Help) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	in.Rune(0, bottom, theme.Strong, '/')
 	line := d.filter.Layout(w, 1)
 	in.Text(indent, bottom, theme.Ink, line.Rows[0])
-	in.Right(area.W, bottom, theme.Soft, pane.Count(d.laid.found)+" found")
+	in.Right(area.W, bottom, theme.Soft, human.Thousands(d.laid.found)+" found")
 	return area.X + indent + line.X, area.Y + bottom, d.typing
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/complete"
@@ -142,7 +143,7 @@ func (p *Prompt) insert(text string) {
 }
 
 func tooLong(n int) string {
-	return fmt.Sprintf("the line would have %s bytes, expected at most %s", pane.Count(n), pane.Count(words.LineBytesMax))
+	return fmt.Sprintf("the line would have %s bytes, expected at most %s", human.Thousands(n), human.Thousands(words.LineBytesMax))
 }
 
 // recall shows the next older or newer line of the history.

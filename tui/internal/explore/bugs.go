@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -19,7 +18,7 @@ func headline(p search.Progress) string {
 			fresh++
 		}
 	}
-	in := " in " + pane.Count(p.Clusters) + " clusters."
+	in := " in " + human.Thousands(p.Clusters) + " clusters."
 	if p.Clusters == 1 {
 		in = " in 1 cluster."
 	}
@@ -118,7 +117,7 @@ func (t table) drawRow(c grid.Canvas, y int, f search.Found) {
 		c.Text(2, y, theme.Soft, "known")
 	}
 	c.Cut(nameColumn, y, t.count-nameColumn-2, name, grid.CleanFor(f.Name, t.w))
-	c.Right(t.commands-2, y, rest, pane.Count(f.Count))
+	c.Right(t.commands-2, y, rest, human.Thousands(f.Count))
 	c.Cut(t.commands, y, commandsWidth-2, rest, commands(f))
 	if t.file > 0 {
 		c.Text(t.file, y, rest, grid.CleanFor(f.File, t.w))

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -26,7 +26,7 @@ func ascii() map[rune]byte {
 
 // share says how much is covered.
 func share(p search.Progress) string {
-	return fmt.Sprintf("%s of %s (%d%%)", pane.Count(p.Covered), pane.Count(p.Coverable), 100*p.Covered/max(1, p.Coverable))
+	return fmt.Sprintf("%s of %s (%d%%)", human.Thousands(p.Covered), human.Thousands(p.Coverable), 100*p.Covered/max(1, p.Coverable))
 }
 
 // growth says whether more time is likely to cover more. It looks at the last quarter of the search.
@@ -40,7 +40,7 @@ func growth(p search.Progress) string {
 	if then.Covered == 0 || then.Covered < p.Covered {
 		return "still growing"
 	}
-	return "no growth for " + span(p.Virtual-then.Virtual) + " virtual"
+	return "no growth for " + human.Span(p.Virtual-then.Virtual) + " virtual"
 }
 
 // heatMap has a row for each fault, and a column for each kind of machine.

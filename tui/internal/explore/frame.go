@@ -2,7 +2,6 @@ package explore
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"raftscope/internal/human"
@@ -82,20 +81,20 @@ func drawHeader(c grid.Canvas, p search.Progress) {
 		about += "  shard " + grid.CleanFor(p.Shard, w)
 	}
 	x := c.Text(1, 0, theme.Strong, "explore") + 2
-	c.Cut(x, 0, end-x, theme.Soft, about+"  running for "+span(p.Real))
+	c.Cut(x, 0, end-x, theme.Soft, about+"  running for "+human.Span(p.Real))
 }
 
 // drawTime shows how much virtual time is explored, and how fast that goes.
 func drawTime(c grid.Canvas, p search.Progress) {
 	w, _ := c.Size()
-	x := c.Text(1, 0, theme.Strong, span(p.Virtual))
+	x := c.Text(1, 0, theme.Strong, human.Span(p.Virtual))
 	if p.Planned > 0 {
-		x = c.Text(x, 0, theme.Ink, " of "+span(p.Planned))
+		x = c.Text(x, 0, theme.Ink, " of "+human.Span(p.Planned))
 	}
 	x = c.Text(x, 0, theme.Ink, " virtual") + 2
 	var speed string
 	if p.Speed > 0 {
-		speed = pane.Count(int(p.Speed+0.5)) + "x real time"
+		speed = human.Thousands(int(p.Speed+0.5)) + "x real time"
 		if left := p.Planned - p.Virtual; left > 0 {
 			speed += ", " + roughly(time.Duration(float64(left)/p.Speed)) + " left"
 		}
@@ -132,25 +131,10 @@ func (m *model) drawKeys(c grid.Canvas, beside bool) {
 	}
 }
 
-// span returns a duration in its two largest units, like "3 h 10 min". It never rounds up.
-func span(d time.Duration) string {
-	large, small := fmt.Sprintf("%d h", d/time.Hour), fmt.Sprintf(" %d min", d%time.Hour/time.Minute)
-	switch {
-	case d < time.Minute:
-		return fmt.Sprintf("%d s", d/time.Second)
-	case d < time.Hour:
-		large, small = fmt.Sprintf("%d min", d/time.Minute), fmt.Sprintf(" %d s", d%time.Minute/time.Second)
-	}
-	if strings.HasPrefix(small, " 0 ") {
-		return large
-	}
-	return large + small
-}
-
-// roughly is span for an estimate, which should not change with every frame.
+// roughly is human.Span for an estimate, which should not change with every frame.
 func roughly(d time.Duration) string {
 	if d < time.Minute {
 		return "under 1 min"
 	}
-	return "about " + span(d.Round(time.Minute))
+	return "about " + human.Span(d.Round(time.Minute))
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
@@ -15,18 +16,9 @@ import (
 // node's state.
 func able(it dialog.Item, n grammar.Node, c grammar.Command) dialog.Item {
 	if err := n.Refuses(c); err != nil {
-		it.Refused = sentence(strings.ReplaceAll(err.Error(), "type: restart "+n.Name, "press r"))
+		it.Refused = human.Sentence(grid.Clean(strings.ReplaceAll(err.Error(), "type: restart "+n.Name, "press r")))
 	}
 	return it
-}
-
-// sentence turns an error into a sentence.
-func sentence(text string) string {
-	text = grid.Clean(text)
-	if !strings.HasSuffix(text, ".") {
-		text += "."
-	}
-	return text
 }
 
 // state returns what decides which commands about a node are possible.

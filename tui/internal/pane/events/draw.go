@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -78,7 +79,7 @@ func columnsOf(s *pane.Scene) columns {
 			kind = max(kind, min(kindMax, len(k.Name()))+1+machines)
 		}
 	}
-	c := columns{time: pane.Seconds, unit: "s"}
+	c := columns{time: human.Micros, unit: "s"}
 	if t := s.Last.Timeline(); t.Derived() {
 		c.time, c.unit = t.Calendar().Short, "time"
 	}

@@ -23,13 +23,13 @@ func (p *Events) Headline(s *pane.Scene) narrate.Headline {
 	if !l.has() {
 		return narrate.Headline{Text: "Nothing has happened yet."}
 	}
-	number := pane.Count(int(l.t.Event(l.at).Seq)) + " of " + pane.Count(int(l.t.LastSeq()))
+	number := human.Thousands(int(l.t.Event(l.at).Seq)) + " of " + human.Thousands(int(l.t.LastSeq()))
 	return narrate.Headline{Text: p.sentence(), Side: "event", Value: number}
 }
 
 // matches returns a sentence like "12 of 2,000 events match node:n2."
 func matches(l *list) string {
-	all := pane.Count(l.t.Events())
+	all := human.Thousands(l.t.Events())
 	f := l.index.Filter()
 	one, many, what := "matches", "match", f.String()
 	if text, ok := f.Cond.(cond.Says); ok {
@@ -38,13 +38,13 @@ func matches(l *list) string {
 	what = grid.Clean(human.Clip(what, filterMax))
 	switch n, _ := l.index.Count(); {
 	case !l.index.Done():
-		return fmt.Sprintf("%s events %s %s so far.", pane.Count(n), many, what)
+		return fmt.Sprintf("%s events %s %s so far.", human.Thousands(n), many, what)
 	case n == 0:
 		return fmt.Sprintf("No event %s %s.", one, what)
 	case n == 1:
 		return fmt.Sprintf("1 of %s events %s %s.", all, one, what)
 	default:
-		return fmt.Sprintf("%s of %s events %s %s.", pane.Count(n), all, many, what)
+		return fmt.Sprintf("%s of %s events %s %s.", human.Thousands(n), all, many, what)
 	}
 }
 

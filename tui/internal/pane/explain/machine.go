@@ -88,7 +88,7 @@ func (p *page) states(m replay.MachineView) {
 			p.text(theme.Soft, replay.Refusal(mv.Reason))
 		}
 	}
-	began := pane.Seconds(m.Born()) + " s"
+	began := human.Micros(m.Born()) + " s"
 	if p.v.Timeline().Derived() {
 		began = m.Calendar().Short(m.Born())
 	}
@@ -127,7 +127,7 @@ func (p *page) links(heading string, m replay.MachineView, effects bool) {
 	}
 	p.heading(heading, "")
 	if more := len(all) - listMax; more > 0 {
-		p.text(theme.Soft, pane.Count(more)+" earlier ones")
+		p.text(theme.Soft, human.Thousands(more)+" earlier ones")
 		all = all[more:]
 	}
 	for _, l := range all {

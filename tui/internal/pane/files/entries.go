@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -98,7 +99,7 @@ func (p *View) entries() []section {
 		ref := entryRef{b.reader, e.Index}
 		l, text := p.entryCells(c, b.of, b.version, e), p.texts.of(ref)
 		if sizeEnd > 0 {
-			l = append(l, right(sizeEnd, theme.Ink, evidence.Bytes(int64(e.Size))))
+			l = append(l, right(sizeEnd, theme.Ink, human.Bytes(int64(e.Size))))
 		}
 		if timeX > 0 && e.Appended != 0 {
 			l = append(l, at(timeX, theme.Soft, e.Time().Format(timeOfDay)))
@@ -182,7 +183,7 @@ func (p *View) withoutEntries(c columns, b *block, x int) item {
 
 // about describes an entry without its contents.
 func about(e evidence.Entry, v evidence.Version) string {
-	text := fmt.Sprintf("Entry %d of term %d: %s, %s, %s", e.Index, e.Term, e.Type, evidence.Bytes(int64(e.Size)), v.Standing)
+	text := fmt.Sprintf("Entry %d of term %d: %s, %s, %s", e.Index, e.Term, e.Type, human.Bytes(int64(e.Size)), v.Standing)
 	if e.Appended != 0 {
 		text += ", appended " + fullTime(e.Time())
 	}

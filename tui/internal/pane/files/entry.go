@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -55,7 +56,7 @@ func (p *View) openEntry(ref entryRef) {
 			headline.Text, servers = fmt.Sprintf("Entry %d of term %d %s.", e.Index, e.Term, standings[v.Standing]), p.holders(v)
 		}
 	}
-	all := []fact{{"servers", servers}, {"type", e.Type.String()}, {"size", plural(int(e.Size), "byte", "bytes")}, {"appended", fullTime(e.Time())}}
+	all := []fact{{"servers", servers}, {"type", e.Type.String()}, {"size", human.Count(int(e.Size), "byte")}, {"appended", fullTime(e.Time())}}
 	p.push(&page{
 		entry: got, headline: headline, copy: func() string { return got.text },
 		words: []string{"raftscope does not decode entries. In the text, a dot stands for other bytes."},
@@ -65,7 +66,7 @@ func (p *View) openEntry(ref entryRef) {
 			}
 			part := ""
 			if e.Size > contentsMax {
-				part = "the first " + evidence.Bytes(contentsMax)
+				part = "the first " + human.Bytes(contentsMax)
 			}
 			return []section{p.facts(nil, all...), p.text(got), p.dump(title("bytes", part), got.data), p.dump(title("extensions", ""), got.extensions)}
 		},

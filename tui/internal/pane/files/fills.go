@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -38,15 +38,15 @@ func (p *View) fills(s *evidence.Server, n int) section {
 	for _, share := range all {
 		total += share.Bytes
 	}
-	about := plural(len(s.Store.Entries), "entry", "entries") + ", " + evidence.Bytes(total)
+	about := human.Count(len(s.Store.Entries), "entry") + ", " + human.Bytes(total)
 	if len(all) > n {
 		about += fmt.Sprintf(", the largest %d of %d kinds", n, len(all))
 	}
 	all = all[:min(n, len(all))]
 	head, rows := table(p.w,
 		column{cells: each(all, func(s evidence.Share) string { return s.Kind })},
-		column{name: "entries", cells: each(all, func(s evidence.Share) string { return pane.Count(s.Entries) }), numbers: true},
-		column{name: "size", cells: each(all, func(s evidence.Share) string { return evidence.Bytes(s.Bytes) }), numbers: true},
+		column{name: "entries", cells: each(all, func(s evidence.Share) string { return human.Thousands(s.Entries) }), numbers: true},
+		column{name: "size", cells: each(all, func(s evidence.Share) string { return human.Bytes(s.Bytes) }), numbers: true},
 		column{cells: each(all, func(s evidence.Share) string {
 			if len(all) == 1 {
 				return ""
@@ -69,11 +69,4 @@ func (p *View) fills(s *evidence.Server, n int) section {
 			open:  func() { p.openEntry(ref) }, opens: "read the largest",
 		}
 	}}
-}
-
-func plural(n int, one, several string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return pane.Count(n) + " " + several
 }

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -141,7 +141,7 @@ func (p *View) toHit(skip, dir int) {
 // Hits says what the search has found, like "3 of 12".
 func (p *View) Hits() string {
 	s := &p.search
-	all := pane.Count(len(s.rows))
+	all := human.Thousands(len(s.rows))
 	if len(s.rows) == evidence.MatchesMax {
 		all = "the first " + all
 	}
@@ -153,7 +153,7 @@ func (p *View) Hits() string {
 	case len(s.rows) == 0:
 		return fmt.Sprintf(`No entry in the logs contains "%s".`, s.found)
 	case onHit && p.page().entries:
-		return pane.Count(i+1) + " of " + all
+		return human.Thousands(i+1) + " of " + all
 	}
 	return all + " found"
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
@@ -65,7 +66,7 @@ func (p *View) servers(letters bool) section {
 		column{name: "voted for", cells: cells(p.vote), short: shortVotes, shorten: 3, drop: 8},
 		column{name: "log", cells: logs},
 		column{name: "snapshot", cells: cells(func(s *evidence.Server) string { return number(s.Snapshot().Index) }), numbers: true, drop: 10},
-		column{name: "size", cells: cells(func(s *evidence.Server) string { return evidence.Bytes(s.Store.Size) }), numbers: true, drop: 7},
+		column{name: "size", cells: cells(func(s *evidence.Server) string { return human.Bytes(s.Store.Size) }), numbers: true, drop: 7},
 		column{name: "free", cells: cells(free), numbers: true, drop: 6},
 		column{name: "last append", cells: cells(p.lastAppend), drop: 9},
 		column{name: "ID", cells: ids, short: shortIDs(ids), shorten: 1, drop: 3, style: theme.Soft},
@@ -180,7 +181,7 @@ func identity(s *evidence.Server) string {
 }
 
 func sizeOf(s *evidence.Server) string {
-	text := evidence.Bytes(s.Store.Size)
+	text := human.Bytes(s.Store.Size)
 	if part := free(s); part != "" {
 		text += ", " + part + " free"
 	}
@@ -213,7 +214,7 @@ func (p *View) openServer(s *evidence.Server) {
 		{"files", store.Path}, {"format", string(store.Format)}, {"size", sizeOf(s)},
 	}
 	for _, snap := range store.Snapshots {
-		text := fmt.Sprintf("up to entry %d of term %d, %s, in %s", snap.Index, snap.Term, evidence.Bytes(snap.Size), grid.Clean(snap.Path))
+		text := fmt.Sprintf("up to entry %d of term %d, %s, in %s", snap.Index, snap.Term, human.Bytes(snap.Size), grid.Clean(snap.Path))
 		if snap.Problem != "" {
 			text += ". It cannot be restored: " + grid.Clean(snap.Problem)
 		}

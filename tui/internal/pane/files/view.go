@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -138,10 +139,10 @@ func (p *View) DrawWords(c grid.Canvas) {
 	w, h := c.Size()
 	var hidden []string
 	if p.above > 0 {
-		hidden = append(hidden, pane.Count(p.above)+" above")
+		hidden = append(hidden, human.Thousands(p.above)+" above")
 	}
 	if p.below > 0 {
-		hidden = append(hidden, pane.Count(p.below)+" more")
+		hidden = append(hidden, human.Thousands(p.below)+" more")
 	}
 	if len(hidden) > 0 {
 		c.Right(w-2, 0, theme.Soft, " "+strings.Join(hidden, ", ")+" ")

@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/human"
 	"raftscope/sm"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
 )
 
@@ -63,6 +62,6 @@ func (d *drawing) drawClock() {
 
 // clock returns a time in seconds, to the microsecond if there is room.
 func clock(at sm.Time) string {
-	text := pane.Seconds(at)
+	text := human.Micros(at)
 	return strings.TrimSuffix(text[:min(len(text), timeWidth-2)], ".")
 }

@@ -147,7 +147,7 @@ func (f *findings) drawSelected(c grid.Canvas, s *pane.Scene) {
 	for y, r := range f.page[f.top:min(f.top+h, len(f.page))] {
 		switch line, more := s.Last.Of(r.line), len(f.page)-f.top-y; {
 		case y == h-1 && y > 0 && more > 1:
-			c.Text(3, y, theme.Soft, string(grid.Ellipsis)+" "+pane.Count(more)+" more rows: pgdown")
+			c.Text(3, y, theme.Soft, string(grid.Ellipsis)+" "+human.Thousands(more)+" more rows: pgdown")
 		case r.line == nil && r.raw:
 			c.Cut(3, y, w-4, theme.Soft, r.text)
 		case r.line == nil:
@@ -177,20 +177,20 @@ func (f *findings) lineAt(y int) *replay.Machine {
 func (f *findings) drawList(c grid.Canvas, s *pane.Scene) {
 	w, h := c.Size()
 	f.list.Fit(f.rows(), h)
-	numberW := len(pane.Count(len(f.all))) + 1
+	numberW := len(human.Thousands(len(f.all))) + 1
 	for y := range min(h, f.rows()-f.list.Top) {
 		i, text, style := f.list.Top+y, "The files, the clocks, and what was skipped", theme.Soft
 		if i < len(f.all) {
 			m := f.all[i].Now()
 			text, style = s.Alias.In(human.Clip(m.Label(), 2*w)), theme.Ink
-			c.Right(numberW+1, y, theme.Soft, pane.Count(i+1))
+			c.Right(numberW+1, y, theme.Soft, human.Thousands(i+1))
 			if m.State() == catalog.FindingProblem {
 				c.Rune(numberW+2, y, theme.Bad, theme.Failed)
 			}
 		}
 		end := w - 1
 		if more := len(f.all) - i - 1; y == h-1 && more > 0 {
-			end = c.Right(end, y, theme.Soft, pane.Count(more)+" more") - 2
+			end = c.Right(end, y, theme.Soft, human.Thousands(more)+" more") - 2
 		}
 		c.Cut(numberW+4, y, end-numberW-4, style, grid.Clean(text))
 		if i == f.list.At {

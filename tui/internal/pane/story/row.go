@@ -70,7 +70,7 @@ func (cols columns) draw(c grid.Canvas, y int, s *pane.Scene, line replay.Machin
 		c.Text(cols.source, y, theme.Soft, source(line, cols.w-cols.source-1))
 	}
 	if n := line.Number(catalog.AttrRepeats); n > 1 {
-		times = " (" + pane.Count(int(n)) + " times)"
+		times = " (" + human.Thousands(int(n)) + " times)"
 	}
 	room := end - cols.text - len(times)
 	text := s.Alias.In(human.Clip(catalog.ParseLine(line.Node(), line.Label()).Sentence, 2*cols.w))

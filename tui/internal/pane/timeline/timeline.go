@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/overview"
 	"raftscope/internal/human"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -147,5 +148,5 @@ func End(last replay.View) string {
 			decimals++
 		}
 	}
-	return strconv.FormatFloat(d.Seconds(), 'f', decimals, 64) + " s"
+	return human.Rounded(sm.Time(d), decimals)
 }

@@ -101,7 +101,7 @@ func (p *Pane) histogram(c grid.Canvas) {
 	label += 3
 	c.Text(0, 0, theme.Soft, unit.Name)
 	c.Text(label, 0, theme.Soft, "writes")
-	room := w - label - 1 - len(pane.Count(most))
+	room := w - label - 1 - len(human.Thousands(most))
 	for i, b := range bars {
 		style := theme.Soft
 		if b.From <= median && (median < b.To || b.To == 0) {
@@ -114,7 +114,7 @@ func (p *Pane) histogram(c grid.Canvas) {
 			c.Fill(x, i+1, cells, theme.Soft, theme.DiskLane)
 			x += cells + 1
 		}
-		c.Text(x, i+1, theme.Ink, pane.Count(b.Writes))
+		c.Text(x, i+1, theme.Ink, human.Thousands(b.Writes))
 	}
 	c.Text(0, len(bars)+2, theme.Soft, "median "+human.Duration(median)+", p99 "+human.Duration(p.summary.P99))
 }
@@ -129,7 +129,7 @@ func (p *Pane) drawSlow(c grid.Canvas, s *pane.Scene, slow []latency.Slow, end i
 		x.Node = s.Alias.Of(x.Node)
 		c.Cut(1, i+1, barAt-2, theme.Ink, x.Name())
 		c.Cut(barAt, i+1, end-barAt-16, theme.Ink, when(x.Bursts))
-		c.Right(end-9, i+1, theme.Ink, pane.Count(x.Writes))
+		c.Right(end-9, i+1, theme.Ink, human.Thousands(x.Writes))
 		c.Right(end, i+1, theme.Ink, human.Duration(x.Average()))
 	}
 	return 1 + len(slow)
@@ -138,7 +138,7 @@ func (p *Pane) drawSlow(c grid.Canvas, s *pane.Scene, slow []latency.Slow, end i
 // when returns the time of the worst burst, and how many others there are.
 func when(b latency.Bursts) string {
 	if b.Count > 1 {
-		return fmt.Sprintf("%.1f s and %d more", float64(b.Worst.From)/1e9, b.Count-1)
+		return fmt.Sprintf("%s and %d more", human.Rounded(b.Worst.From, 1), b.Count-1)
 	}
 	return b.When()
 }

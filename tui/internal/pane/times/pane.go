@@ -93,19 +93,12 @@ func (p *Pane) Headline(*pane.Scene) narrate.Headline {
 	}
 	h := narrate.Headline{Text: p.summary.Headline(), More: p.summary.SlowHeadline()}
 	if n := p.summary.Finished(); n > 0 {
-		h.Side, h.Value = writes(n), "all ok"
+		h.Side, h.Value = human.Count(n, "write"), "all ok"
 		if ok := p.summary.OK; ok < n {
-			h.Value = pane.Count(ok) + " ok"
+			h.Value = human.Thousands(ok) + " ok"
 		}
 	}
 	return h
-}
-
-func writes(n int) string {
-	if n == 1 {
-		return "1 write"
-	}
-	return pane.Count(n) + " writes"
 }
 
 // Keys implements pane.Pane.

@@ -102,9 +102,9 @@ func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	if r.group == 0 && s.Filter.Empty() {
 		return narrate.HeadlineOf(s.View, nil)
 	}
-	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: pane.Count(r.all.size())}
+	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.all.size())}
 	if !s.Filter.Empty() {
-		h.More = "The filter checks the newest " + pane.Count(filteredMax) + "."
+		h.More = "The filter checks the newest " + human.Thousands(filteredMax) + "."
 	}
 	return h
 }

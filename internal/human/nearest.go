@@ -1,7 +1,9 @@
-package words
+package human
 
 import (
 	"cmp"
+	"fmt"
+	"strconv"
 	"strings"
 )
 
@@ -55,4 +57,33 @@ func distance(a, b string) int {
 		before, previous, row = previous, row, before
 	}
 	return previous[len(b)]
+}
+
+// Unknown returns an error for an unknown name. It suggests the most similar known name. If there
+// is none, it lists all.
+func Unknown(what, name string, known []string) error {
+	if near := Nearest(name, known); near != "" {
+		return fmt.Errorf("unknown %s %s. Did you mean %q?", what, QuoteWord(name), near)
+	}
+	return fmt.Errorf("unknown %s %s, expected %s", what, QuoteWord(name), OneOf(known))
+}
+
+// OneOf returns the known words as a phrase that follows "expected".
+func OneOf(known []string) string {
+	switch len(known) {
+	case 0:
+		return "nothing more"
+	case 1:
+		return known[0]
+	}
+	return "one of " + strings.Join(known, ", ")
+}
+
+// QuoteWord quotes a wrong word for an error. It cuts a long one, which can be a whole line.
+func QuoteWord(word string) string {
+	shown, left := AppendPart(nil, word, 60)
+	if left < 0 {
+		shown = append(shown, "..."...)
+	}
+	return strconv.Quote(string(shown))
 }
