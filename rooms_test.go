@@ -23,9 +23,10 @@ var rooms = []room{
 	{[]string{"internal/input"}, "say what a path is", []string{"internal/hunt/explore", "internal/script/share", "internal/export/ndjson", "internal/incident", "internal/input/magic", "internal/grammar", "replay/load"}},
 	{[]string{"internal/live"}, "the cockpit's sessions, one for each branch", []string{"tui", "internal/script", "engine", "internal/grammar", "internal/save"}},
 	{[]string{"tui"}, "the screens", []string{"internal/hunt/search", "internal/script/lesson", "internal/draw", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save", "replay/load"}},
-	{[]string{"internal/hunt"}, "search for bugs, and shrink them", []string{"internal/script/scenario", "engine", "internal/incident", "internal/explain", "internal/grammar", "internal/save"}},
-	{[]string{"internal/script"}, "run scenarios, lessons and share lines", []string{"engine", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save"}},
-	{[]string{"internal/export", "internal/draw"}, "other formats, and pictures", []string{"internal/explain", "internal/save"}},
+	{[]string{"internal/hunt"}, "search for bugs, and shrink them", []string{"internal/script/scenario", "engine", "internal/incident", "internal/explain", "internal/grammar"}},
+	{[]string{"internal/script"}, "run scenarios, lessons and share lines", []string{"engine", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks"}},
+	{[]string{"internal/export"}, "other formats", []string{"internal/draw", "internal/explain", "internal/save"}},
+	{[]string{"internal/draw"}, "pictures", []string{"internal/explain"}},
 	{[]string{"engine", "internal/kv"}, "the cluster's process: raft, network, disks, faults", []string{"engine/probe", "internal/incident", "internal/grammar", "internal/breaks"}},
 	{[]string{"engine/record", "internal/servers"}, "record real servers, and join their recordings", []string{"engine/probe", "engine/internal/tap", "replay/load"}},
 	{[]string{"engine/probe", "engine/internal/tap"}, "turn raft's calls into events", nil},
@@ -38,7 +39,7 @@ var rooms = []room{
 	{[]string{"internal/human", "internal/nodename", "internal/majority"}, "plurals, durations, tables, clean text, the size of a majority", nil},
 	{[]string{"recorder", "internal/wire"}, "the format of recordings", nil},
 	{[]string{"sm"}, "tracked state machines, and their kinds", nil},
-	{[]string{"internal/files", "internal/memory", "internal/rawio"}, "files, memory and raw system calls", nil},
+	{[]string{"internal/files", "internal/memory", "internal/rawio"}, "atomic writes, locks, memory and raw system calls", nil},
 }
 
 // foundation is the position of the first room that needs no entry in uses.

@@ -7,12 +7,12 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 	"sync"
 	"syscall"
 	"time"
 
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/wire"
 	"raftscope/sm"
 )
@@ -117,20 +117,8 @@ func create(path string, force bool) (*os.File, error) {
 	return file, err
 }
 
-// WhyNotCreated returns the cause of an error from creating a file, without the file's name. Folders like /proc exist, but
-// answer "no such file or directory".
-func WhyNotCreated(path string, err error) error {
-	if errors.Is(err, fs.ErrNotExist) {
-		if _, err := os.Stat(filepath.Dir(path)); err != nil {
-			return errors.New("the folder does not exist")
-		}
-		return errors.New("no file can be created in this folder")
-	}
-	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		return e.Err
-	}
-	return err
-}
+// WhyNotCreated returns the cause of an error from creating a file, without the file's name.
+func WhyNotCreated(path string, err error) error { return atomicwrite.WhyNotCreated(path, err) }
 
 func newFile(file output, opt FileOptions) (*File, error) {
 	f := &File{opt: opt, file: file}

@@ -12,9 +12,9 @@ import (
 	"slices"
 
 	"raftscope/internal/export"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/human"
 	"raftscope/internal/input"
-	"raftscope/internal/save"
 )
 
 // writeError is an error of the output, not of the recording.
@@ -55,7 +55,7 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 		return fmt.Errorf("--output: %s is a link, a device or a pipe, expected a file. To write to standard output, use -o -", human.Clean(j.output))
 	}
 	var unread error
-	err := save.File(j.output, j.force, func(name string) error {
+	err := atomicwrite.File(j.output, j.force, func(name string) error {
 		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 		if err != nil {
 			return err
@@ -72,7 +72,7 @@ func (j *exportJob) toFile(fill func(w io.Writer) error) error {
 	case unread != nil:
 		return unread // it already names the file
 	case errors.Is(err, fs.ErrExist):
-		return save.ExistsError("output", j.output)
+		return atomicwrite.ExistsError("output", j.output)
 	case err != nil:
 		return fmt.Errorf("write %s: %w", human.Clean(j.output), err)
 	}

@@ -15,9 +15,9 @@ import (
 	"raftscope/internal/export/csv"
 	"raftscope/internal/export/parquet"
 	"raftscope/internal/export/table"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/human"
 	"raftscope/internal/input"
-	"raftscope/internal/save"
 )
 
 func exportParquet(ctx context.Context, j *exportJob) (next string, err error) {
@@ -46,7 +46,7 @@ func (f tableFormat) export(ctx context.Context, j *exportJob) (next string, err
 		}
 	}
 	var unread error
-	err = save.Folder(j.output, names, j.force, func(folder string) error {
+	err = atomicwrite.Folder(j.output, names, j.force, func(folder string) error {
 		err := f.fill(ctx, j, folder, names)
 		if _, written := errors.AsType[*writeError](err); !written {
 			unread = err

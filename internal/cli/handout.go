@@ -15,9 +15,9 @@ import (
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
-	"raftscope/internal/save"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
@@ -87,7 +87,7 @@ func (p *logPictures) save(force bool) error {
 			return err
 		}
 		if _, err := draw.Save(p.path(i), picture, draw.Look{Theme: scene.Light}, force); errors.Is(err, fs.ErrExist) {
-			return save.ExistsError("pictures", p.path(i))
+			return atomicwrite.ExistsError("pictures", p.path(i))
 		} else if err != nil {
 			return err
 		}

@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/dqlite"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/human"
 	"raftscope/internal/input"
-	"raftscope/internal/save"
 	"raftscope/replay"
 )
 
@@ -120,14 +120,14 @@ func importTraces(ctx context.Context, s streams, paths []string, to string, for
 		traces, names = append(traces, canceledReader{ctx, trace}), append(names, name)
 	}
 	r := dqlite.NewReader(traces...)
-	err := save.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
+	err := atomicwrite.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
 	case errors.Is(unread, dqlite.ErrNoMachines):
 		return r.Counts(), fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)
 	case unread != nil:
 		return r.Counts(), unread // it already names the file
 	case errors.Is(err, fs.ErrExist):
-		return r.Counts(), save.ExistsError("output", to)
+		return r.Counts(), atomicwrite.ExistsError("output", to)
 	case err != nil:
 		return r.Counts(), fmt.Errorf("write %s: %w", to, err)
 	}

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"raftscope/internal/export/ndjson"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/human"
 	"raftscope/internal/input"
-	"raftscope/internal/save"
 )
 
 // importNDJSON writes a recording with the lines of a file, and warns of what is odd about them. If it fails, it leaves no file.
@@ -27,7 +27,7 @@ func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (
 		defer file.Close()
 		in, name = file, path
 	}
-	err = save.File(to, force, func(part string) error {
+	err = atomicwrite.File(to, force, func(part string) error {
 		r, err := ndjson.NewReader(canceledReader{ctx, in})
 		if err == nil {
 			err = ndjson.Save(part, r)
@@ -39,7 +39,7 @@ func importNDJSON(ctx context.Context, s streams, path, to string, force bool) (
 	case unread:
 		return got, fmt.Errorf("%s:%d: %w", name, wrong.Line, wrong.Err)
 	case errors.Is(err, fs.ErrExist):
-		return got, save.ExistsError("output", to)
+		return got, atomicwrite.ExistsError("output", to)
 	case err != nil:
 		return got, fmt.Errorf("write %s: %w", to, err)
 	}

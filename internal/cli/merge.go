@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/human"
 	"raftscope/internal/input"
 	"raftscope/internal/save"
@@ -95,7 +96,7 @@ func checkMerge(in *runFiles, to string) error {
 func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJSON, error) {
 	m := &merger{got: mergeJSON{File: to}}
 	var unread error
-	err := save.File(to, force, func(name string) error {
+	err := atomicwrite.File(to, force, func(name string) error {
 		m.name = name
 		unread = src.Read(ctx, m)
 		if err := m.close(); err != nil {
@@ -108,7 +109,7 @@ func merge(ctx context.Context, src load.Source, to string, force bool) (*mergeJ
 	case unread != nil:
 		return nil, unread // it already names the files
 	case errors.Is(err, fs.ErrExist):
-		return nil, save.ExistsError("output", to)
+		return nil, atomicwrite.ExistsError("output", to)
 	case err != nil:
 		return nil, fmt.Errorf("write %s: %w", to, err)
 	}

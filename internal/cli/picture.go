@@ -13,7 +13,7 @@ import (
 
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/save"
+	"raftscope/internal/files/atomicwrite"
 )
 
 // checkNames refuses files that are no pictures, and --scale without a PNG.
@@ -51,7 +51,7 @@ func (f *drawFlags) write(s streams, picture *scene.Scene) error {
 	for _, path := range f.files {
 		text, err := draw.Save(path, picture, look, f.force)
 		if errors.Is(err, fs.ErrExist) {
-			return save.ExistsError("output", path)
+			return atomicwrite.ExistsError("output", path)
 		}
 		if err != nil {
 			return err

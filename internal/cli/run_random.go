@@ -17,12 +17,12 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/input"
-	"raftscope/internal/save"
 	"raftscope/internal/script/scenario"
 )
 
@@ -227,7 +227,7 @@ func (r *randomRun) checkRecordings() error {
 	for _, e := range entries {
 		rest, ours := strings.CutPrefix(e.Name(), strings.TrimSuffix(name, ext)+"-")
 		if ours && rest != ext && strings.TrimLeft(rest, "0123456789") == ext {
-			return save.ExistsError("record", folder+e.Name())
+			return atomicwrite.ExistsError("record", folder+e.Name())
 		}
 	}
 	return nil

@@ -13,11 +13,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/hunt/shrink"
 	"raftscope/internal/input"
-	"raftscope/internal/save"
 )
 
 // shrinkFlags are the flags of shrink.
@@ -78,11 +78,11 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 		}
 	} else {
 		opt.Dir = filepath.Dir(f.output)
-		err = save.File(f.output, f.force, func(name string) error {
+		err = atomicwrite.File(f.output, f.force, func(name string) error {
 			if err := work(); err != nil {
 				return err
 			}
-			if draft := save.Draft(f.output); stopped != nil && draft != f.output {
+			if draft := atomicwrite.Draft(f.output); stopped != nil && draft != f.output {
 				if err := writeText(draft, false, result.Scenario); err != nil {
 					return err
 				}
@@ -93,7 +93,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 		})
 	}
 	if errors.Is(err, fs.ErrExist) {
-		return save.ExistsError("output", f.output)
+		return atomicwrite.ExistsError("output", f.output)
 	}
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) 
 
 // writeText writes a file that appears when it is complete.
 func writeText(path string, force bool, text string) error {
-	if err := save.File(path, force, func(name string) error { return os.WriteFile(name, []byte(text), 0o666) }); err != nil {
+	if err := atomicwrite.Bytes(path, force, []byte(text), 0o666); err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
 	}
 	return nil

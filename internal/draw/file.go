@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"raftscope/internal/draw/scene"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/human"
-	"raftscope/internal/save"
 	"raftscope/replay"
 )
 
@@ -51,9 +51,7 @@ func Save(path string, s *scene.Scene, look Look, force bool) (warning string, e
 	} else {
 		warning = boxes(s.Missing())
 	}
-	err = save.File(path, force, func(name string) error {
-		return os.WriteFile(name, picture.Bytes(), 0o666)
-	})
+	err = atomicwrite.Bytes(path, force, picture.Bytes(), 0o666)
 	if errors.Is(err, fs.ErrExist) {
 		if old, _ := os.ReadFile(path); bytes.Equal(old, picture.Bytes()) {
 			return warning, nil // the same command was run before

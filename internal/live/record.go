@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"raftscope/engine"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/recorder"
@@ -36,7 +37,7 @@ func (r *File) Settle(w io.Writer, failed bool) (err error) {
 		return nil
 	}
 	if !failed {
-		if err = save.Replace(r.path, r.target); err == nil {
+		if err = atomicwrite.Replace(r.path, r.target); err == nil {
 			return nil
 		}
 	}
@@ -49,14 +50,14 @@ func (r *File) Settle(w io.Writer, failed bool) (err error) {
 func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, err error) {
 	rec = &File{path: t.Path, target: t.Path}
 	if t.Force {
-		rec.path = save.Draft(t.Path)
+		rec.path = atomicwrite.Draft(t.Path)
 	}
 	rec.File, err = recorder.Create(rec.path, recorder.FileOptions{
 		Header:  recorder.Header{Seed: seed, Versions: engine.Versions()},
 		Payload: t.Payload, Force: t.Force && rec.path == t.Path, Failed: failed,
 	})
 	if errors.Is(err, fs.ErrExist) {
-		return nil, save.ExistsError("record", rec.path)
+		return nil, atomicwrite.ExistsError("record", rec.path)
 	}
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"raftscope/engine"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/internal/script/scenario"
@@ -41,7 +42,7 @@ func (s *Saver) Save(ctx context.Context, run replay.View, path string, force bo
 func (p *Pool) Story(ctx context.Context, run replay.View, marks []tui.Mark, path string, force bool) (left []tui.Mark, err error) {
 	p.busy.Lock()
 	defer p.busy.Unlock()
-	err = save.File(path, force, func(name string) error {
+	err = atomicwrite.File(path, force, func(name string) error {
 		j, err := p.journal(run)
 		if err != nil {
 			return err

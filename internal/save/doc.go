@@ -1,8 +1,7 @@
 // Package save writes a run into a recording after it has happened.
 //
 // The recording has the same events, kinds and digest as one that was written during the run.
-// If something fails, no file is left. An existing file is only overwritten if you say so. [File] and [Folder] do the same for any
-// other output.
+// If something fails, no file is left. An existing file is only overwritten if you say so.
 //
 //	err := save.Write(ctx, "run.rsc", timeline.View(), save.Options{
 //		Header: recorder.Header{Seed: 7, Start: start, Versions: engine.Versions()},

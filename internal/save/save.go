@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -29,7 +31,7 @@ func Write(ctx context.Context, path string, v replay.View, opt Options) error {
 }
 
 func write(ctx context.Context, path string, v replay.View, opt Options) error {
-	return File(path, opt.Force, func(name string) error {
+	return atomicwrite.File(path, opt.Force, func(name string) error {
 		rec, err := Begin(name, v.Timeline(), opt)
 		if err != nil {
 			return err
@@ -65,4 +67,13 @@ func kindsOf(t *replay.Timeline) []sm.KindSpec {
 		specs = append(specs, sm.KindSpec{Name: k.Name(), Doc: k.Doc(), States: k.States()})
 	}
 	return specs
+}
+
+// OfBranch returns the name of a branch's file, if that of the first branch is path: run.rsc, run-2.rsc, run-3.rsc.
+func OfBranch(path string, branch int) string {
+	if branch == 1 {
+		return path
+	}
+	ext := filepath.Ext(path)
+	return fmt.Sprintf("%s-%d%s", path[:len(path)-len(ext)], branch, ext)
 }

@@ -156,18 +156,6 @@ func TestFolderTakesNoFiles(t *testing.T) {
 	}
 }
 
-// An error about another file must not look like one about the new file.
-func TestErrorOfAnotherFile(t *testing.T) {
-	folder := t.TempDir()
-	err := save.File(filepath.Join(folder, "new"), false, func(string) error {
-		_, err := os.ReadFile(filepath.Join(folder, "input"))
-		return err
-	})
-	if err == nil || !strings.Contains(err.Error(), "input") {
-		t.Errorf("got %v, expected an error that names the input", err)
-	}
-}
-
 // TestForce: with Options.Force, Write replaces a file. It replaces a link, but not the file behind it.
 func TestForce(t *testing.T) {
 	folder := t.TempDir()

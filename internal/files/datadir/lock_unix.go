@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"raftscope/internal/files/filelock"
 )
 
 // lock locks the folder until the process ends: the descriptor is never closed. The file gets its
@@ -19,7 +21,7 @@ func lock(dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := unix.Flock(fd, unix.LOCK_EX|unix.LOCK_NB); err != nil {
+	if err := filelock.Lock(uintptr(fd)); err != nil {
 		return err
 	}
 	return os.Rename(name+".new", name)
@@ -37,5 +39,5 @@ func isAbandoned(dir string, age time.Duration) bool {
 	if err := unix.Fstat(fd, &st); err != nil || st.Mode&unix.S_IFMT != unix.S_IFREG {
 		return false
 	}
-	return unix.Flock(fd, unix.LOCK_EX|unix.LOCK_NB) == nil
+	return filelock.Lock(uintptr(fd)) == nil
 }

@@ -4,7 +4,6 @@ package userfile
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +11,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"raftscope/internal/files/atomicwrite"
 )
 
 // State returns the path of a file for state, such as a history. It is raftscope/NAME in
@@ -92,29 +93,11 @@ func Write(path string, lines []string) error {
 	if to, err := filepath.EvalSymlinks(path); err == nil {
 		path = to
 	}
-	folder := filepath.Dir(path)
-	if err := os.MkdirAll(folder, 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	f, err := os.CreateTemp(folder, "."+filepath.Base(path)+"-*") // with mode 0600
-	if err != nil {
-		return writeError(path, err)
-	}
-	_, err = f.WriteString(strings.Join(lines, "\n") + "\n")
-	if closed := f.Close(); err == nil {
-		err = closed
-	}
-	if err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		_ = os.Remove(f.Name())
-		return writeError(path, err)
+	if err := atomicwrite.Bytes(path, true, []byte(strings.Join(lines, "\n")+"\n"), 0o600); err != nil {
+		return &fs.PathError{Op: "write", Path: path, Err: err}
 	}
 	return nil
-}
-
-// writeError names the user's file in an error about the temporary one.
-func writeError(path string, err error) error {
-	return &fs.PathError{Op: "write", Path: path, Err: cmp.Or(errors.Unwrap(err), err)}
 }

@@ -55,7 +55,7 @@ func TestErrorNamesTheFile(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, "x"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := Write(folder, nil); err == nil || strings.Contains(err.Error(), "."+filepath.Base(folder)+"-") {
+	if err := Write(folder, nil); err == nil || err.Error() != "write "+folder+": not a regular file" {
 		t.Errorf("got %v, expected an error without the temporary name", err)
 	}
 }

@@ -10,9 +10,10 @@ import (
 	"path/filepath"
 	"regexp"
 
+	"raftscope/internal/files/atomicwrite"
+	"raftscope/internal/files/filelock"
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/hunt/search"
-	"raftscope/internal/save"
 )
 
 // Names in the folder.
@@ -22,9 +23,6 @@ const (
 	knownFolder = "known"
 	workFolder  = "work"
 )
-
-// errLocked means that another process has the lock.
-var errLocked = errors.New("locked")
 
 // folder is the folder of a search, locked by this process.
 type folder struct {
@@ -45,9 +43,9 @@ func openFolder(dir string) (*folder, *state, error) {
 	if err != nil {
 		return nil, nil, fmt.Errorf("write to %s: %w", dir, safefile.Reason(err))
 	}
-	if err := lock(file); err != nil {
+	if err := evenWithoutLocks(filelock.Lock(file.Fd())); err != nil {
 		file.Close()
-		if errors.Is(err, errLocked) {
+		if errors.Is(err, filelock.ErrLocked) {
 			return nil, nil, fmt.Errorf("%s is in use by another raftscope explore. Stop that one, or choose another folder with --out", dir)
 		}
 		return nil, nil, fmt.Errorf("lock %s: %w", dir, err)
@@ -74,7 +72,7 @@ func checkOurs(dir string) error {
 		return fmt.Errorf("read %s: %w", dir, err)
 	}
 	for _, name := range names {
-		if name != lockFile && name != "lost+found" && !save.IsTemporary(name) {
+		if name != lockFile && name != "lost+found" && !atomicwrite.IsTemporary(name) {
 			return fmt.Errorf("%s has other files, like %s. With --out, choose an empty or new folder, or one from raftscope explore", dir, name)
 		}
 	}
@@ -93,14 +91,24 @@ func refuseLinks(dir string, names ...string) error {
 	return nil
 }
 
-func (f *folder) close() error { return cmp.Or(unlock(f.lock), f.lock.Close()) }
+func (f *folder) close() error {
+	return cmp.Or(evenWithoutLocks(filelock.Unlock(f.lock.Fd())), f.lock.Close())
+}
+
+// evenWithoutLocks lets a search run on a file system that cannot lock.
+func evenWithoutLocks(err error) error {
+	if errors.Is(err, errors.ErrUnsupported) {
+		return nil
+	}
+	return err
+}
 
 // write replaces a file atomically.
 func (f *folder) write(name, text string) error {
 	path := filepath.Join(f.dir, name)
 	err := os.MkdirAll(filepath.Dir(path), 0o777)
 	if err == nil {
-		err = save.File(path, true, func(name string) error { return os.WriteFile(name, []byte(text), 0o666) })
+		err = atomicwrite.Bytes(path, true, []byte(text), 0o666)
 	}
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, safefile.Reason(err))
@@ -158,7 +166,7 @@ func (f *folder) sweep(st *state) {
 		names, _, _ := safefile.Names(filepath.Join(f.dir, sub), 100_000)
 		for _, name := range names {
 			path := filepath.Join(sub, name)
-			if save.IsTemporary(name) || sub == workFolder && workName.MatchString(name) && !used[path] {
+			if atomicwrite.IsTemporary(name) || sub == workFolder && workName.MatchString(name) && !used[path] {
 				os.RemoveAll(filepath.Join(f.dir, path))
 			}
 		}

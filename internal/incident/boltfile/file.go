@@ -10,6 +10,7 @@ import (
 	"os"
 	"slices"
 
+	"raftscope/internal/files/filelock"
 	"raftscope/internal/files/safefile"
 )
 
@@ -79,6 +80,10 @@ func (f *File) Close() error { return f.file.Close() }
 
 // Size returns the file's size in bytes when it was opened.
 func (f *File) Size() int64 { return f.info.Size() }
+
+// InUse reports whether a process has the database open for writing. Only Unix can tell, but Changed notices the writes everywhere.
+// A server that starts in this instant tries again after 50 ms (bbolt's flockRetryTimeout).
+func (f *File) InUse() bool { return filelock.IsLocked(f.file.Fd()) }
 
 // States returns the states of the valid meta pages, newest first. There are one or two.
 func (f *File) States() []*State { return f.states }

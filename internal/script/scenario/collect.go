@@ -7,14 +7,14 @@ import (
 	"path/filepath"
 
 	"raftscope/engine"
-	"raftscope/internal/save"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/script/logfile"
 )
 
 // saveFiles makes a folder with what an operator would collect: DIR/NODE and DIR/NODE.log for
 // each node that has started. The folder appears when it is complete.
 func saveFiles(s *engine.Session, nodes []string, dir string) error {
-	if err := save.Folder(dir, nil, false, func(work string) error { return copyFiles(s, nodes, work) }); err != nil {
+	if err := atomicwrite.Folder(dir, nil, false, func(work string) error { return copyFiles(s, nodes, work) }); err != nil {
 		return fmt.Errorf("make %s: %w", dir, err)
 	}
 	return nil

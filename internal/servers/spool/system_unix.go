@@ -5,6 +5,8 @@ package spool
 import (
 	"os"
 	"syscall"
+
+	"raftscope/internal/files/filelock"
 )
 
 // carefully are the flags for a path that may have become a link or a pipe since it was checked.
@@ -16,7 +18,7 @@ func openLocked(path string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == syscall.EWOULDBLOCK {
+	if filelock.Lock(file.Fd()) == filelock.ErrLocked {
 		file.Close()
 		return nil, ErrLocked
 	}

@@ -1,4 +1,7 @@
-package save
+// Package atomicwrite writes files and folders that appear when they are complete.
+//
+// If a write fails or the process is killed, what was there stays as it was.
+package atomicwrite
 
 import (
 	"errors"
@@ -23,6 +26,11 @@ func File(path string, force bool, create func(name string) error) error {
 		}
 		return place(name, path, force)
 	})
+}
+
+// Bytes is File for contents that are at hand.
+func Bytes(path string, force bool, data []byte, perm fs.FileMode) error {
+	return File(path, force, func(name string) error { return os.WriteFile(name, data, perm) })
 }
 
 // mayWrite returns an error if the path is unusable, or has a file that must not be replaced.
@@ -52,6 +60,21 @@ func reason(err error, name string) error {
 		return e.Err
 	}
 	if e, ok := errors.AsType[*os.LinkError](err); ok {
+		return e.Err
+	}
+	return err
+}
+
+// WhyNotCreated returns the cause of an error from creating a file, without the file's name. Folders like /proc exist, but
+// answer "no such file or directory".
+func WhyNotCreated(path string, err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		if _, err := os.Stat(filepath.Dir(path)); err != nil {
+			return errors.New("the folder does not exist")
+		}
+		return errors.New("no file can be created in this folder")
+	}
+	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return e.Err
 	}
 	return err
@@ -98,15 +121,6 @@ func takeAndMove(name, path string) error {
 		return errors.Join(err, os.Remove(path))
 	}
 	return nil
-}
-
-// OfBranch returns the name of a branch's file, if that of the first branch is path: run.rsc, run-2.rsc, run-3.rsc.
-func OfBranch(path string, branch int) string {
-	if branch == 1 {
-		return path
-	}
-	ext := filepath.Ext(path)
-	return fmt.Sprintf("%s-%d%s", path[:len(path)-len(ext)], branch, ext)
 }
 
 // ExistsError says that the file of a flag would be overwritten.

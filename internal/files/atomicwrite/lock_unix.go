@@ -1,6 +1,6 @@
 //go:build unix
 
-package save
+package atomicwrite
 
 import (
 	"errors"
@@ -9,13 +9,15 @@ import (
 	"os"
 
 	"golang.org/x/sys/unix"
+
+	"raftscope/internal/files/filelock"
 )
 
 // lock locks a folder until it is closed or the process ends. It fails with errTaken, or because the file system has no such locks.
 func lock(path string) (io.Closer, error) {
 	folder, err := os.OpenFile(path, os.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW, 0)
 	if err == nil {
-		if err = unix.Flock(int(folder.Fd()), unix.LOCK_EX|unix.LOCK_NB); err == nil {
+		if err = filelock.Lock(folder.Fd()); err == nil {
 			_, err = os.Lstat(path) // the last holder may have removed it
 		}
 		if err == nil {
@@ -23,7 +25,7 @@ func lock(path string) (io.Closer, error) {
 		}
 		folder.Close()
 	}
-	if errors.Is(err, unix.EWOULDBLOCK) || errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, filelock.ErrLocked) || errors.Is(err, fs.ErrNotExist) {
 		return nil, errTaken
 	}
 	return nil, err

@@ -1,13 +1,13 @@
 //go:build unix
 
-package save_test
+package atomicwrite_test
 
 import (
 	"os"
 	"path/filepath"
 	"testing"
 
-	"raftscope/internal/save"
+	"raftscope/internal/files/atomicwrite"
 )
 
 // TestSweep: a save removes what a killed one has left. It keeps the files of a running one, and does not follow links.
@@ -18,11 +18,11 @@ func TestSweep(t *testing.T) {
 	if err := os.Symlink("mine", link); err != nil {
 		t.Fatal(err)
 	}
-	err := save.File(filepath.Join(root, "slow"), false, func(name string) error {
+	err := atomicwrite.File(filepath.Join(root, "slow"), false, func(name string) error {
 		if err := os.WriteFile(name, []byte("1"), 0o600); err != nil {
 			return err
 		}
-		return save.File(filepath.Join(root, "quick"), false, func(name string) error { return os.WriteFile(name, []byte("2"), 0o600) })
+		return atomicwrite.File(filepath.Join(root, "quick"), false, func(name string) error { return os.WriteFile(name, []byte("2"), 0o600) })
 	})
 	os.Remove(link)
 	if got, want := planted(root), "mine/ mine/a=mine quick=2 slow=1"; err != nil || got != want {
@@ -34,7 +34,7 @@ func TestSweep(t *testing.T) {
 func TestFolderPutsBack(t *testing.T) {
 	root := t.TempDir()
 	plant(t, root, "a=old b=old")
-	err := save.Folder(root, []string{"a", "b"}, true, func(folder string) error {
+	err := atomicwrite.Folder(root, []string{"a", "b"}, true, func(folder string) error {
 		plant(t, folder, "a=new")
 		return nil
 	})

@@ -1,4 +1,4 @@
-package save_test
+package atomicwrite_test
 
 import (
 	"errors"
@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/save"
+	"raftscope/internal/files/atomicwrite"
 )
 
 // plant creates files like "out/a=text", and folders like "out/".
@@ -67,7 +67,7 @@ func TestFolder(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			root := t.TempDir()
 			plant(t, root, c.before)
-			err := save.Folder(filepath.Join(root, "out")+"/", []string{"a", "b"}, c.force, func(folder string) error {
+			err := atomicwrite.Folder(filepath.Join(root, "out")+"/", []string{"a", "b"}, c.force, func(folder string) error {
 				plant(t, folder, "a=new b=new")
 				plant(t, root, c.meanwhile)
 				if c.fails {
@@ -82,5 +82,17 @@ func TestFolder(t *testing.T) {
 				t.Errorf("got %q, want %q", got, c.after)
 			}
 		})
+	}
+}
+
+// An error about another file must not look like one about the new file.
+func TestErrorOfAnotherFile(t *testing.T) {
+	folder := t.TempDir()
+	err := atomicwrite.File(filepath.Join(folder, "new"), false, func(string) error {
+		_, err := os.ReadFile(filepath.Join(folder, "input"))
+		return err
+	})
+	if err == nil || !strings.Contains(err.Error(), "input") {
+		t.Errorf("got %v, expected an error that names the input", err)
 	}
 }

@@ -1,4 +1,4 @@
-package save
+package atomicwrite
 
 import (
 	"errors"
@@ -7,8 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-
-	"raftscope/recorder"
 )
 
 const tempPrefix = ".raftscope-save-"
@@ -26,7 +24,7 @@ func withWorkFolder(parent string, do func(work string) error) error {
 	for {
 		work := filepath.Join(parent, fmt.Sprintf("%s%016x", tempPrefix, rand.Uint64()))
 		if err := os.Mkdir(work, 0o700); err != nil {
-			return recorder.WhyNotCreated(work, err)
+			return WhyNotCreated(work, err)
 		}
 		switch held, err := lock(work); {
 		case errors.Is(err, errTaken): // by a sweep that came before our lock
