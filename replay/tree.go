@@ -10,16 +10,21 @@ import (
 // DepthMax is the largest depth of a tree. The tree of a write has about ten levels.
 const DepthMax = 64
 
-// Options say what a tree shows.
+// Options say what a tree shows. Without Story and All, it has every effect, except for the entries of other
+// writes in recordings of real servers.
 type Options struct {
 	Depth int      // levels below the root, 0 for all
 	Kinds []string // if set, only machines of these kinds and their ancestors
+	Story bool     // only the root's story, as on the screen: see TreeWalk. UpTree ignores it
+	All   bool     // every effect, even if Story is set
 }
 
 // Tree is a machine with its effects, their effects and so on, or with its causes. A machine that
 // occurs twice is only shown in full the first time.
 type Tree struct {
-	root *branch // nil if the machine was not born yet
+	root    *branch  // nil if the machine was not born yet
+	size    int      // machines
+	leftOut []string // what Options.All adds to a story
 }
 
 // branch is a machine in a tree.
@@ -30,85 +35,97 @@ type branch struct {
 	role     string // of its link to the parent
 	children []*branch
 	above    bool // it was shown in full further up
-	more     int  // children that were left out because of the depth
+	more     int  // children that were left out because of the depth, or because they are its past
 	others   int  // entries that were left out, because they belong to other writes
 }
 
 // Tree returns the tree of root's effects, in order of the links.
-func (v View) Tree(root *Machine, o Options) *Tree { return v.tree(root, o, MachineView.Effects) }
+func (v View) Tree(root *Machine, o Options) *Tree {
+	tr := v.tree(root, o, MachineView.Effects)
+	if o.All = true; tr.leftOut != nil && v.tree(root, o, MachineView.Effects).size <= tr.size {
+		tr.leftOut = nil // the depth or the kinds would leave it out anyway
+	}
+	return tr
+}
 
 // UpTree returns the tree of root's causes, in order of the links.
-func (v View) UpTree(root *Machine, o Options) *Tree { return v.tree(root, o, MachineView.Causes) }
+func (v View) UpTree(root *Machine, o Options) *Tree {
+	o.Story = false
+	return v.tree(root, o, MachineView.Causes)
+}
 
 func (v View) tree(root *Machine, o Options, links func(MachineView) []Link) *Tree {
-	depth := o.Depth
-	if depth <= 0 || depth > DepthMax {
-		depth = DepthMax
+	if o.Depth <= 0 || o.Depth > DepthMax {
+		o.Depth = DepthMax
 	}
 	m := v.Of(root)
 	if !m.Known() {
 		return &Tree{}
 	}
-	g := treeBuilder{v: v, shown: make(map[*Machine]bool), kinds: o.Kinds, links: links}
-	if v.t.Joined() {
-		if g.entry = root; m.model() != catalog.Entry {
-			_, g.entry = m.entryOf()
-		}
+	w := TreeWalk{
+		All:   func(int) bool { return o.All },
+		links: func(m MachineView) []Link { return distinct(links(m)) },
 	}
-	return &Tree{root: g.grow(m, "", depth)}
+	w.Place = func(at int, _ MachineView, _ int) Placement {
+		if w.Rows[at].Depth == o.Depth {
+			return PlaceOmit
+		}
+		return PlaceRow
+	}
+	if !o.Story {
+		w.outside = m.outsideBatch()
+	}
+	w.Walk(m)
+	tr := v.branches(w.Rows, o)
+	if o.Story {
+		tr.leftOut = w.LeftOut()
+	}
+	return tr
 }
 
-type treeBuilder struct {
-	v     View
-	shown map[*Machine]bool
-	kinds []string
-	links func(MachineView) []Link
-	entry *Machine // of a real server's write; the other entries of its batch are left out
+// distinct removes the second link to a machine that is linked in two roles.
+func distinct(links []Link) []Link {
+	seen := make(map[*Machine]bool)
+	return slices.DeleteFunc(links, func(l Link) bool {
+		again := seen[l.Machine]
+		seen[l.Machine] = true
+		return again
+	})
 }
 
-// grow returns the branch of m with everything below it. It marks m as shown first, so a circle of
-// links ends.
-func (g *treeBuilder) grow(m MachineView, role string, depth int) *branch {
-	b := &branch{m: m, role: role}
-	b.motion, b.took = g.v.Motion(m)
-	g.shown[m.Machine] = true
-	var seen map[*Machine]bool
-	for _, link := range g.links(m) {
-		child := link.Machine
-		if seen[child] {
-			continue // linked twice, in two roles
-		}
-		if seen == nil {
-			seen = make(map[*Machine]bool)
-		}
-		seen[child] = true
-		if g.entry != nil && m.model() == catalog.AppendFollower && child.model() == catalog.Entry && !SameEntry(child, g.entry) {
-			b.others++
+// outsideBatch returns the only rule of a tree without Options.Story, on which programs rely: a
+// real server's write leaves out the other entries of its batch.
+func (m MachineView) outsideBatch() func(*TreeRow, *Machine) bool {
+	entry := m.Machine
+	if m.model() != catalog.Entry {
+		_, entry = m.entryOf()
+	}
+	return func(r *TreeRow, effect *Machine) bool {
+		return m.t().Joined() && entry != nil && r.model() == catalog.AppendFollower && effect.model() == catalog.Entry && !SameEntry(effect, entry)
+	}
+}
+
+// branches returns the tree of the rows. It drops those that o.Kinds leave out.
+func (v View) branches(rows []TreeRow, o Options) *Tree {
+	all := make([]branch, len(rows))
+	tr := &Tree{root: &all[0]}
+	for i, r := range slices.Backward(rows) {
+		b := &all[i]
+		if i > 0 && len(b.children) == 0 && len(o.Kinds) > 0 && !slices.Contains(o.Kinds, r.kindName()) {
 			continue
 		}
-		if depth == 0 {
-			b.more++
-			continue
+		b.m, b.role, b.above, b.more, b.others = r.MachineView, r.role, r.above, r.Omitted, r.Outside
+		if o.Story && r.Older {
+			b.more, b.others = r.Omitted+r.Outside, 0
 		}
-		if c := g.child(MachineView{child, g.v.n}, link.Role, depth-1); c != nil {
-			b.children = append(b.children, c)
+		b.motion, b.took = v.Motion(b.m)
+		slices.Reverse(b.children)
+		if i > 0 {
+			all[r.Parent].children = append(all[r.Parent].children, b)
+		}
+		if !r.above {
+			tr.size++
 		}
 	}
-	return b
-}
-
-// child returns the branch of a child, nil if the options leave it out.
-func (g *treeBuilder) child(m MachineView, role string, depth int) *branch {
-	wanted := len(g.kinds) == 0 || slices.Contains(g.kinds, m.kindName())
-	if g.shown[m.Machine] {
-		if !wanted {
-			return nil
-		}
-		return &branch{m: m, role: role, above: true}
-	}
-	c := g.grow(m, role, depth)
-	if !wanted && len(c.children) == 0 {
-		return nil
-	}
-	return c
+	return tr
 }

@@ -34,6 +34,9 @@ func (tr *Tree) Text(w io.Writer, s Style) error {
 	p.table = human.Table{Right: []bool{4: true, 5: true, 6: true}, Sparse: true}
 	p.table.Add("machine", "about", "node", "state", "start", "took", "real", "")
 	p.branch(tr.root, "", "")
+	if tr.leftOut != nil {
+		p.table.AddLine("Not shown: " + human.JoinAnd(tr.leftOut) + ". --all shows them.")
+	}
 	return p.table.Print(w)
 }
 

@@ -115,7 +115,7 @@ func (t *treePicture) makeRoom(i int) {
 }
 
 func (t *treePicture) indent(i int) float64 {
-	return indent * float64(min(t.rows[i].depth, depthShown))
+	return indent * float64(min(t.rows[i].Depth, depthShown))
 }
 
 // life returns whether a machine has finished, and when. A machine that is older than the root is in
@@ -195,9 +195,9 @@ func (t *treePicture) ticks() {
 // causes draws a line from each row down to what it caused.
 func (t *treePicture) causes() {
 	for i, r := range t.rows {
-		if r.parent >= 0 && r.Born() >= t.rows[0].Born() {
+		if r.Parent >= 0 && r.Born() >= t.rows[0].Born() {
 			x := t.x(r.Born())
-			t.Line(scene.Edge, 1, scene.Pt(x, t.middle(r.parent)), scene.Pt(x, t.middle(i)))
+			t.Line(scene.Edge, 1, scene.Pt(x, t.middle(r.Parent)), scene.Pt(x, t.middle(i)))
 		}
 	}
 }

@@ -15,11 +15,8 @@ const (
 
 // row is a step in a tree: a machine, or several that are alike.
 type row struct {
-	replay.MachineView                      // the first one
-	more               []replay.MachineView // the others
-	depth              int
-	parent             int             // its row; -1 for the root
-	about              *replay.Machine // the nearest entry from here up, or nil
+	replay.TreeRow                      // the first one
+	more           []replay.MachineView // the others
 }
 
 // last returns the last machine in the row.
@@ -33,7 +30,8 @@ func (r *row) last() replay.MachineView {
 // steps collects the rows of a tree, and remembers what it leaves out.
 type steps struct {
 	rows []row
-	seen map[*replay.Machine]bool
+	walk replay.TreeWalk
+	more map[int][]replay.MachineView // of each row, during the walk
 	v    replay.View
 	end  sm.Time // of the root
 
@@ -41,16 +39,20 @@ type steps struct {
 	fold   bool // entries share a row
 	deeper bool // left out: what is below the last level
 	later  bool // left out: what began after the root's end
-	others bool // left out: other entries in the messages of the one that the tree is about
 	full   bool // left out: what has no room
 }
 
-// stepsOf returns the rows for a machine and what it caused until it ended.
+// stepsOf returns the rows for a machine and what it caused.
 func stepsOf(v replay.View, root replay.MachineView, opt Options) *steps {
 	_, took := v.Motion(root)
 	collect := func(fold bool) *steps {
-		s := &steps{v: v, seen: make(map[*replay.Machine]bool), end: root.Born() + took, opt: opt, fold: fold}
-		s.add(root, 0, -1)
+		s := &steps{v: v, more: make(map[int][]replay.MachineView), end: root.Born() + took, opt: opt, fold: fold}
+		s.walk.Place = s.place
+		s.walk.All = func(at int) bool { return opt.Unfold && !s.walk.Rows[at].Older } // the past is before the axis
+		s.walk.Walk(root)
+		for at, r := range s.walk.Rows {
+			s.rows = append(s.rows, row{r, s.more[at]})
+		}
 		return s
 	}
 	s := collect(false)
@@ -60,40 +62,22 @@ func stepsOf(v replay.View, root replay.MachineView, opt Options) *steps {
 	return s
 }
 
-func (s *steps) add(m replay.MachineView, depth, parent int) {
-	at := len(s.rows)
-	s.seen[m.Machine] = true
-	r := row{MachineView: m, depth: depth, parent: parent}
-	switch {
-	case m.Kind().Model() == catalog.Entry:
-		r.about = m.Machine
-	case parent >= 0:
-		r.about = s.rows[parent].about
+// place decides on an effect of a row.
+func (s *steps) place(at int, m replay.MachineView, _ int) replay.Placement {
+	switch depth := s.walk.Rows[at].Depth; {
+	case s.full:
+	case depth == s.opt.Depth && depth > 0:
+		s.deeper = true
+	case m.Born() > s.end:
+		s.later = true
+	case s.joins(m, at):
+		return replay.PlaceSkip
+	case len(s.walk.Rows) == treeRowsMax:
+		s.full = true
+	default:
+		return replay.PlaceRow
 	}
-	s.rows = append(s.rows, r)
-	if m.Born() < s.rows[0].Born() {
-		return // a removed entry has a story of its own
-	}
-	if depth == s.opt.Depth && depth > 0 {
-		s.deeper = s.deeper || causes(m)
-		return
-	}
-	for _, link := range m.Effects() {
-		e := s.v.Of(link.Machine)
-		switch {
-		case !e.Known() || s.seen[e.Machine]:
-		case e.Born() > s.end:
-			s.later = true
-		case !s.opt.Unfold && r.about != nil && e.Kind().Model() == catalog.Entry && !replay.SameEntry(r.about, e.Machine):
-			s.others = true
-		case s.joins(e, at):
-		case len(s.rows) == treeRowsMax:
-			s.full = true
-			return
-		default:
-			s.add(e, depth+1, at)
-		}
-	}
+	return replay.PlaceOmit
 }
 
 // joins adds a machine to the row of one that is alike. It reports false if there is none.
@@ -101,10 +85,9 @@ func (s *steps) joins(m replay.MachineView, parent int) bool {
 	if s.opt.Unfold || causes(m) {
 		return false
 	}
-	for i := len(s.rows) - 1; i > parent; i-- {
-		if r := &s.rows[i]; r.parent == parent && s.alike(r.last(), m) {
-			s.seen[m.Machine] = true
-			r.more = append(r.more, m)
+	for i := len(s.walk.Rows) - 1; i > parent; i-- {
+		if r := (row{s.walk.Rows[i], s.more[i]}); r.Parent == parent && s.alike(r.last(), m) {
+			s.more[i] = append(r.more, m)
 			return true
 		}
 	}

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -149,8 +150,8 @@ func (s *steps) leftOut() string {
 	if s.full {
 		all = append(all, "steps after the first "+strconv.Itoa(treeRowsMax)+" rows")
 	}
-	if s.others {
-		all = append(all, "other entries in the same messages")
+	if slices.ContainsFunc(s.rows, func(r row) bool { return r.Outside > 0 && !r.Older }) {
+		all = append(all, s.walk.LeftOut()[0])
 	}
 	if s.deeper {
 		all = append(all, "deeper steps")

@@ -31,12 +31,11 @@ type tree struct {
 
 	place int // in its group
 	rows  []*row
-	seen  map[*replay.Machine]bool
 }
 
 func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 	h := b.headlineOf(root)
-	t := &tree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, narrate.Explain(b.v, root)), seen: make(map[*replay.Machine]bool)}
+	t := &tree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, narrate.Explain(b.v, root))}
 	t.Parts = partsOf(latency.Parts(b.v, root))
 	events := storyEvents
 	if featured {
@@ -48,7 +47,7 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 			t.Steps = append(t.Steps, step)
 		}
 	}
-	t.Root = b.grow(t, b.v.Of(root), 0, nil)
+	b.grow(t, b.v.Of(root))
 	t.Axis = b.axisOf(t.rows)
 	for _, r := range t.rows {
 		r.Pieces, r.Beyond = b.piecesOf(r.m, t.Axis)
@@ -58,37 +57,39 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 	return t
 }
 
-// grow returns the row of a machine, with what it caused. As in the cockpit, a machine with several causes is below the first one.
-// about is the nearest entry above the row, or nil.
-func (b *builder) grow(t *tree, m replay.MachineView, depth int, about *replay.Machine) *row {
-	r := b.row(m, depth)
-	t.rows, t.seen[m.Machine] = append(t.rows, r), true
-	if m.BornEvent() < t.rows[0].m.BornEvent() {
-		return r // a removed entry has a story of its own
+// grow makes the rows of a machine and what it caused.
+func (b *builder) grow(t *tree, root replay.MachineView) {
+	var w replay.TreeWalk
+	w.Place = func(at int, _ replay.MachineView, _ int) replay.Placement {
+		if r := &w.Rows[at]; len(w.Rows) == rowsMax || r.Shown == childrenMax || r.Depth == depthMax {
+			return replay.PlaceOmit
+		}
+		return replay.PlaceRow
 	}
-	if m.Kind().Model() == catalog.Entry {
-		about = m.Machine
-	}
-	before := len(t.rows)
-	for _, l := range m.Effects() {
-		b.read++
-		switch e := b.v.Of(l.Machine); {
-		case !e.Known() || t.seen[e.Machine]:
-		case about != nil && e.Kind().Model() == catalog.Entry && !replay.SameEntry(about, e.Machine):
-			t.Others = true
-		case len(t.rows) == rowsMax || len(r.Children) == childrenMax || depth == depthMax:
-			r.Omitted++
-		default:
-			child := b.grow(t, e, depth+1, about)
-			if last := len(r.Children) - 1; e.Node() != m.Node() || last >= 0 && r.Children[last].leaves(e.Node()) {
-				child.NewNode = true
-			}
-			if child.Why == r.Why {
-				child.Why = "" // its details have it
-			}
-			r.Children = append(r.Children, child)
+	w.Walk(root)
+	for _, step := range w.Rows {
+		r := b.row(step.MachineView, step.Depth)
+		r.Omitted = step.Omitted
+		b.read += step.Shown + step.Omitted + step.Outside
+		t.Others = t.Others || step.Outside > 0 && !step.Older
+		t.rows = append(t.rows, r)
+		if step.Parent >= 0 {
+			t.rows[step.Parent].adopt(r)
 		}
 	}
-	r.Below = len(t.rows) - before
-	return r
+	for at := len(t.rows) - 1; at > 0; at-- {
+		r, parent := t.rows[at], t.rows[w.Rows[at].Parent]
+		parent.Below += 1 + r.Below
+		if r.Why == parent.Why {
+			r.Why = "" // its details have it
+		}
+	}
+	t.Root = t.rows[0]
+}
+
+// adopt adds a child, after the earlier ones have got all of theirs.
+func (r *row) adopt(child *row) {
+	node, last := child.m.Node(), len(r.Children)-1
+	child.NewNode = node != r.m.Node() || last >= 0 && r.Children[last].leaves(node)
+	r.Children = append(r.Children, child)
 }

@@ -142,7 +142,7 @@ func (t *Tree) next(at int, parts []latency.Part) (due sm.Time) {
 	if at = t.find(current); at < 0 {
 		return 0
 	}
-	for i := at; i < len(t.rows) && (i == at || t.rows[i].depth > t.rows[at].depth); i++ {
+	for i := at; i < len(t.rows) && (i == at || t.rows[i].Depth > t.rows[at].Depth); i++ {
 		if p, ok := t.v.PendingOf(t.rows[i].Machine); ok {
 			due = max(due, p.Due)
 		}
@@ -158,14 +158,14 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 	if r.Fault().Verb != "" || r.IsHeld() {
 		fault = " " + string(theme.Fault)
 	}
-	if r.hidden > 0 {
-		folded = " +" + strconv.Itoa(r.hidden)
+	if hidden(r) > 0 {
+		folded = " +" + strconv.Itoa(hidden(r))
 	}
 	l := t.labels.of(s, r.MachineView)
-	if r.parent >= 0 && r.Kind().Model() != catalog.Meta && strings.HasSuffix(t.labels.of(s, t.rows[r.parent].MachineView).What, l.Detail) {
+	if r.Parent >= 0 && r.Kind().Model() != catalog.Meta && strings.HasSuffix(t.labels.of(s, t.rows[r.Parent].MachineView).What, l.Detail) {
 		l.Detail = "" // "entry 6", "disk write entry 6"
 	}
-	from, end := cols.label+cols.indent*min(r.depth, depthShown), cols.bar-1-grid.Width(fault)-len(folded)
+	from, end := cols.label+cols.indent*min(r.Depth, depthShown), cols.bar-1-grid.Width(fault)-len(folded)
 	x := c.Cut(from, y, end-from, theme.Ink, keepReceiver(l.What, end-from))
 	room, detail := end-x-1, grid.Width(l.Detail)
 	if isEntry := r.Kind().Model() == catalog.Entry; detail > 0 && (detail <= room || isEntry && room >= detailMin) {

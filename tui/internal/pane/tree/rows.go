@@ -19,19 +19,15 @@ const (
 )
 
 // row is a machine in the tree.
-type row struct {
-	replay.MachineView
-	depth  int
-	parent int // its row; -1 for the root
-	shown  int // effects in the rows below
-	hidden int // effects that are folded away
-}
+type row = replay.TreeRow
 
-// grower makes the rows of a tree. A machine with several causes is shown below the first one.
+// hidden returns how many effects of a row are folded away.
+func hidden(r *row) int { return r.Omitted + r.Outside }
+
+// grower makes the rows of a tree.
 type grower struct {
+	walk    replay.TreeWalk
 	rows    []row
-	seen    map[*replay.Machine]bool
-	effects []*replay.Machine // of all machines from the root to the current one
 	checked map[*replay.Machine]bool
 
 	v      replay.View
@@ -47,16 +43,13 @@ type grower struct {
 func (g *grower) grow(s *pane.Scene, folds map[*replay.Machine]int, height int) {
 	g.v, g.filter, g.folds = s.View, s.Filter, folds
 	for _, g.brief = range [...]bool{false, true} {
-		g.rows = g.rows[:0]
-		clear(g.seen)
 		clear(g.checked)
-		if root := g.v.Machine(s.Subject); root.Known() {
-			if g.waited = nil; g.brief {
-				g.waited = waitedFor(g.v, root.Machine)
-			}
-			g.add(root, 0, -1)
+		root := g.v.Machine(s.Subject)
+		if g.waited = nil; g.brief {
+			g.waited = waitedFor(g.v, root.Machine)
 		}
-		if len(g.rows) <= height {
+		g.walk.Walk(root)
+		if g.rows = g.walk.Rows; len(g.rows) <= height {
 			return
 		}
 	}
@@ -73,66 +66,40 @@ func waitedFor(v replay.View, write *replay.Machine) *replay.Machine {
 	return nil
 }
 
-func (g *grower) add(m replay.MachineView, depth, parent int) {
-	at := len(g.rows)
-	g.seen[m.Machine] = true
-	g.rows = append(g.rows, row{MachineView: m, depth: depth, parent: parent})
-	from := len(g.effects)
-	for l := range m.EffectsBack {
-		if l.Machine != nil && !g.seen[l.Machine] && g.v.Of(l.Machine).Known() {
-			g.effects = append(g.effects, l.Machine)
-		}
-	}
-	effects := g.effects[from:]
-	slices.Reverse(effects)
-	limit, asked := g.folds[m.Machine]
+// asked reports whether the user has folded or unfolded a row. Unfolding also shows what is outside the story.
+func (g *grower) asked(at int) bool {
+	_, asked := g.folds[g.walk.Rows[at].Machine]
+	return asked
+}
+
+// place decides on an effect of a row. The newest ones matter most.
+func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement {
+	r := &g.walk.Rows[at]
+	limit, asked := g.folds[r.Machine]
 	if !asked {
 		limit = g.limit(at)
 	}
-	if depth >= depthMax {
-		limit = 0
+	switch {
+	case newer >= limit || r.Depth >= depthMax:
+		return replay.PlaceOmit
+	case !g.wanted(m.Machine, r.Depth):
+		return replay.PlaceSkip
+	case !asked && g.brief && r.Entry != nil && m.Kind().Model() == catalog.Entry:
+		return replay.PlaceOmit
 	}
-	if skip := len(effects) - limit; skip > 0 { // the newest ones matter most
-		g.rows[at].hidden, effects = skip, effects[skip:]
-	}
-	for _, e := range effects {
-		switch {
-		case g.seen[e] || !g.wanted(e, depth):
-		case !asked && !g.matters(e, at):
-			g.rows[at].hidden++
-		default:
-			g.rows[at].shown++
-			g.add(g.v.Of(e), depth+1, at)
-		}
-	}
-	g.effects = g.effects[:from]
+	return replay.PlaceRow
 }
 
 // limit returns how many effects of a row are shown unless the user decides.
 func (g *grower) limit(at int) int {
-	r := &g.rows[at]
+	r := &g.walk.Rows[at]
 	switch {
 	case at == 0:
-	case len(g.rows) > rowsMax,
-		r.BornEvent() < g.rows[0].BornEvent(), // a removed entry has a story of its own
+	case at >= rowsMax,
 		g.brief && catalog.IsMessage(r.Kind().Model()) && r.Machine != g.waited && (g.waited != nil || !r.Open()):
 		return 0
 	}
 	return childrenMax
-}
-
-// matters reports whether a machine is part of the story of the row that caused it. If the story is
-// about one entry, other entries in the same message are not.
-func (g *grower) matters(m *replay.Machine, parent int) bool {
-	if m.Kind().Model() != catalog.Entry {
-		return true
-	}
-	for at := parent; at >= 0; at = g.rows[at].parent {
-		if r := &g.rows[at]; r.Kind().Model() == catalog.Entry {
-			return !g.brief && replay.SameEntry(r.Machine, m)
-		}
-	}
-	return true
 }
 
 // wanted reports whether the filter selects a machine or something that it caused. If that takes too

@@ -26,11 +26,9 @@ type Tree struct {
 
 // New returns the view.
 func New() *Tree {
-	return &Tree{
-		grower: grower{seen: map[*replay.Machine]bool{}, checked: map[*replay.Machine]bool{}},
-		labels: labels{},
-		roots:  roots{labels: labels{}},
-	}
+	t := &Tree{grower: grower{checked: map[*replay.Machine]bool{}}, labels: labels{}, roots: roots{labels: labels{}}}
+	t.walk.Place, t.walk.All = t.place, t.asked
+	return t
 }
 
 // Keys implements pane.Pane.
@@ -100,22 +98,22 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case pane.Open:
 		return pane.Subject{Machine: r.ID()}
 	case pane.Unfold:
-		if r.hidden > 0 {
-			t.folds[r.Machine] = r.shown + childrenAdd
+		if hidden(r) > 0 {
+			t.folds[r.Machine] = r.Shown + childrenAdd
 			t.version++
 			return nil
 		}
-		if r.shown > 0 {
+		if r.Shown > 0 {
 			t.list.Set(at + 1)
 		}
 	case pane.Fold:
 		switch {
-		case r.shown > 0:
+		case r.Shown > 0:
 			t.folds[r.Machine] = 0
 			t.version++
 			return nil
-		case r.parent >= 0:
-			t.list.Set(r.parent)
+		case r.Parent >= 0:
+			t.list.Set(r.Parent)
 		default:
 			return cause(r)
 		}
