@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
@@ -118,14 +119,9 @@ func (t *treePicture) indent(i int) float64 {
 	return indent * float64(min(t.rows[i].Depth, depthShown))
 }
 
-// life returns whether a machine has finished, and when. A machine that is older than the root is in
-// the tree because of its last move.
+// life returns whether a machine has finished, and when.
 func (t *treePicture) life(m replay.MachineView) (replay.Motion, sm.Time) {
-	motion, took := t.v.Motion(m)
-	if motion != replay.Running && m.Born() < t.rows[0].Born() {
-		return motion, m.Since()
-	}
-	return motion, m.Born() + took
+	return bars.End(t.v, m, t.rows[0].Born())
 }
 
 // window returns how much time the picture shows: until the root has ended, and a little longer if

@@ -2,6 +2,7 @@ package draw
 
 import (
 	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
@@ -13,14 +14,13 @@ import (
 // bar draws what the machine of a row did over time.
 type bar struct {
 	*treePicture
-	row   int
-	m     replay.MachineView
-	holds replay.Holds
-	y     float64
-	stop  sm.Time // when the machine ended, or now
-	free  float64 // right end of what is drawn so far
-	note  string  // the last work, if its bar is too short for words
-	said  int     // states in the picture's description
+	row  int
+	m    replay.MachineView
+	y    float64
+	stop sm.Time // when the machine ended, or now
+	free float64 // right end of what is drawn so far
+	note string  // the last work, if its bar is too short for words
+	said int     // states in the picture's description
 }
 
 // fills are the colors of what is busy.
@@ -67,34 +67,17 @@ func (t *treePicture) bar(i int) {
 
 // machine draws the states of one machine.
 func (b *bar) machine(m replay.MachineView) {
-	b.m, b.holds = m, m.Holds()
+	b.m = m
 	_, b.stop = b.life(m)
-	state, since := m.State(), m.Born()
-	for mv := range m.EachMove {
-		if mv.Event != m.BornEvent() {
-			if mv.At >= b.stop {
-				break // an applied entry can still be compacted
-			}
-			b.state(state, since, mv.At)
+	bars.Spans(m, b.stop, nil, func(s bars.Span) {
+		name, means := clean(s.Name), ""
+		if !s.Held {
+			means = meaning(m, s.State)
 		}
-		state, since = mv.State, mv.At
-	}
-	b.state(state, since, b.stop)
-}
-
-// state draws the part of the bar in which the machine was in one state.
-func (b *bar) state(state sm.State, from, to sm.Time) {
-	name := clean(b.m.Kind().StateName(state))
-	class := latency.StateClass(b.m.Kind().Model(), name)
-	if name == catalog.Start && class == latency.Computing {
-		name = latency.Executing.String() // as in the strip above it
-	}
-	b.holds.Split(from, to, func(from, to sm.Time, held bool) {
-		if held {
-			b.piece(latency.Waiting, catalog.AttrHeld, "", from, to)
-		} else {
-			b.piece(class, name, meaning(b.m, state), from, to)
+		if name == catalog.Start && s.Class == latency.Computing {
+			name = latency.Executing.String() // as in the strip above it
 		}
+		b.piece(s.Class, name, means, s.From, s.To)
 	})
 }
 
@@ -172,8 +155,7 @@ func (b *bar) inside(x, end float64, role scene.Role, text string) bool {
 func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
 	b.Fill(b.box(x, end), 0, scene.None, tip)
 	left, right := scene.Pt(x, b.y), scene.Pt(end, b.y)
-	_, lost := b.v.Lost(b.m.Machine)
-	if to == b.stop && (lost || b.m.StateName() == catalog.Failed || b.m.Abandoned()) {
+	if to == b.stop && bars.Unanswered(b.v, b.m) {
 		b.unanswered = b.unanswered || end-x > explained
 		b.Dashed(scene.Bad, 1.6, left, right)
 		return
@@ -188,23 +170,18 @@ func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
 
 // finish draws how the machine ended, and says why it failed.
 func (b *bar) finish(motion replay.Motion) {
+	ending, why := bars.EndingOf(b.v, b.m)
+	later := ending != bars.Lost && (motion == replay.Running || b.x(b.stop) > b.right+1)
 	text := b.note
-	why, lost := b.v.Lost(b.m.Machine)
-	bad := lost || b.m.Failed() || b.m.Removed()
-	later := !lost && (motion == replay.Running || b.x(b.stop) > b.right+1)
 	switch {
 	case b.m.Kind().Model() == catalog.LoggedLine:
 		text = narrate.Source(b.m)
-	case lost:
-		text = why
-	case b.m.Failed():
+	case ending == bars.Failed:
 		text = b.reasonOf(b.row)
-	case b.m.Interrupted():
-		text = b.m.Reason()
-	case b.m.Removed() && later:
+	case why != "":
+		text = why
+	case ending == bars.Removed && later:
 		text = "removed later"
-	case b.m.IsHeld():
-		text = b.m.Fault().String()
 	case motion == replay.NeverMoved:
 		text = b.m.StateName()
 	}
@@ -212,9 +189,9 @@ func (b *bar) finish(motion replay.Motion) {
 	case later:
 		b.continues = true
 		b.Arrow(scene.Edge, 1, scene.Pt(b.free+2, b.y), scene.Pt(b.free+11, b.y))
-	case b.m.Interrupted(): // nobody knows how it ended
-	case motion != replay.NeverMoved || bad: // else its state says more than a mark
-		b.mark(!bad)
+	case ending == bars.Interrupted: // nobody knows how it ended
+	case motion != replay.NeverMoved || ending.IsBad(): // else its state says more than a mark
+		b.mark(!ending.IsBad())
 	}
 	style := scene.Style{Size: b.size.text - 2, Role: scene.Soft, Halo: b.back(b.row)}
 	if room := b.W - margin - tookWidth - b.free - besideBar; room > wordsMin {

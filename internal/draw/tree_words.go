@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
@@ -89,17 +90,17 @@ func (t *treePicture) begin(i int) {
 // end ends the sentence about a machine.
 func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Time) {
 	how := " done"
-	switch {
-	case motion == replay.NeverMoved && !m.Failed() && !m.Removed():
+	switch ending, _ := bars.EndingOf(t.v, m); {
+	case motion == replay.NeverMoved && !ending.IsBad():
 		t.say(" " + clean(m.StateName()) + ".\n")
 		return
 	case motion == replay.Running:
 		how = " still running"
-	case m.Interrupted():
+	case ending == bars.Interrupted:
 		how = " no longer recorded"
-	case m.Failed():
+	case ending == bars.Failed:
 		how = " failed"
-	case m.Removed():
+	case ending == bars.Removed:
 		how = " removed"
 	}
 	t.say(how + " after " + human.Duration(took) + ".\n")

@@ -1,11 +1,11 @@
 package html
 
 import (
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // axis is the time that a tree shows.
@@ -41,13 +41,10 @@ func (b *builder) axisOf(rows []*row) axis {
 	return a
 }
 
-// endOf returns when a machine ended, or now. A machine that is older than the root is in the tree because of its last move.
+// endOf returns when a machine ended, or now.
 func (b *builder) endOf(m replay.MachineView, a axis) sm.Time {
-	motion, took := b.v.Motion(m)
-	if motion != replay.Running && m.Born() < a.from {
-		return m.Since()
-	}
-	return m.Born() + took
+	_, end := bars.End(b.v, m, a.from)
+	return end
 }
 
 func (a axis) at(t sm.Time) percent { return share(t-a.from, a.length) }
@@ -92,40 +89,20 @@ const (
 
 // piecesOf returns the bar of a machine, and its class if it reaches beyond the axis.
 func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond string) {
-	end, holds := b.endOf(m, a), m.Holds()
+	end := b.endOf(m, a)
 	if m.Born()-a.from >= a.length {
 		return nil, beginsLater
 	}
-	_, lost := b.v.Lost(m.Machine)
-	lost = lost || m.StateName() == catalog.Failed || m.Abandoned()
-	add := func(state sm.State, from, to sm.Time) {
-		holds.Split(from, to, func(from, to sm.Time, held bool) {
-			name := short(m.Kind().StateName(state))
-			class := latency.StateClass(m.Kind().Model(), name)
-			if held {
-				name, class = catalog.AttrHeld, latency.Waiting
-			}
-			p := piece{a.at(from), a.at(to) - a.at(from), classes[class], name, human.Duration(to - from)}
-			if p.Width <= 0 || class == latency.Waiting && p.Width < waitMin || len(all) == listMax {
-				return
-			}
-			if p.Width = max(p.Width, workMin); class == latency.Network && lost && to == end {
-				p.Class = classLost
-			}
-			all = append(all, p)
-		})
-	}
-	state, since := m.State(), m.Born()
-	for mv := range m.EachMove {
-		if mv.Event != m.BornEvent() {
-			if mv.At >= end {
-				break // an applied entry can still be compacted
-			}
-			add(state, since, mv.At)
+	bars.Spans(m, end, nil, func(s bars.Span) {
+		p := piece{a.at(s.From), a.at(s.To) - a.at(s.From), classes[s.Class], short(s.Name), human.Duration(s.To - s.From)}
+		if p.Width <= 0 || s.Class == latency.Waiting && p.Width < waitMin || len(all) == listMax {
+			return
 		}
-		state, since = mv.State, mv.At
-	}
-	add(state, since, end)
+		if p.Width = max(p.Width, workMin); s.Class == latency.Network && s.To == end && bars.Unanswered(b.v, m) {
+			p.Class = classLost
+		}
+		all = append(all, p)
+	})
 	if len(all) == 0 { // it was over too soon to be seen
 		all = []piece{{a.at(m.Born()), workMin, "tally", short(m.StateName()), human.Duration(end - m.Born())}}
 	}

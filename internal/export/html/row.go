@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -84,21 +85,21 @@ func (r *row) leaves(node string) bool {
 
 // ending says how a machine ended, and why if that is bad.
 func (b *builder) ending(m replay.MachineView) (mark, string) {
-	why, lost := b.v.Lost(m.Machine)
-	switch {
-	case lost:
+	switch ending, why := bars.EndingOf(b.v, m); ending {
+	case bars.Lost:
 		return markBad, short(why)
-	case m.Removed():
+	case bars.Removed:
 		return markRemoved, strings.ToLower(short(m.StateName()))
-	case m.Failed():
-		return markBad, short(cmp.Or(m.Text(catalog.AttrTold), m.Reason()))
-	case m.Interrupted(): // nobody knows how it ended
-		return markNone, short(m.Reason())
-	case m.IsHeld():
-		return markFault, short(m.Fault().String())
-	case m.Open():
+	case bars.Failed:
+		return markBad, short(cmp.Or(m.Text(catalog.AttrTold), why))
+	case bars.Interrupted: // nobody knows how it ended
+		return markNone, short(why)
+	case bars.Held:
+		return markFault, short(why)
+	case bars.Running:
 		return markOpen, ""
-	case catalog.IsDerived(m.Kind().Model()): // a log line neither succeeds nor fails
+	}
+	if catalog.IsDerived(m.Kind().Model()) { // a log line neither succeeds nor fails
 		return markNone, ""
 	}
 	return markGood, ""

@@ -3,11 +3,11 @@ package tree
 import (
 	"strings"
 
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -22,7 +22,6 @@ type bar struct {
 	free int // the column after everything drawn so far
 
 	parts []latency.Part // of a write; nil for other machines
-	holds replay.Holds
 }
 
 // draw draws the bar. due is when a running machine continues, 0 if that is unknown. It reports whether the
@@ -80,36 +79,10 @@ func (b *bar) at(t sm.Time) string {
 	return "at " + human.Duration(t-b.a.from)
 }
 
-// states draws the machine's states up to a time. A machine can have a million of them, but only the
-// last one in a column is visible.
+// states draws the machine's states up to a time. Only the last one in a column is visible.
 func (b *bar) states(end sm.Time) {
-	b.holds = b.m.Holds()
-	last, from := "", b.m.Born()
-	for mv := range b.m.EachMove {
-		if mv.Event == b.m.BornEvent() {
-			last = b.m.Kind().StateName(mv.State)
-			continue
-		}
-		if mv.At >= end {
-			break // an applied entry can still be compacted
-		}
-		if b.a.column(mv.At) > b.a.column(from) {
-			b.state(last, from, mv.At)
-			from = mv.At
-		}
-		last = b.m.Kind().StateName(mv.State)
-	}
-	b.state(last, from, end)
-}
-
-func (b *bar) state(name string, from, to sm.Time) {
-	b.holds.Split(from, to, func(from, to sm.Time, held bool) {
-		if held {
-			b.piece(from, to, latency.Waiting, catalog.AttrHeld)
-		} else {
-			b.piece(from, to, latency.StateClass(b.m.Kind().Model(), name), name)
-		}
-	})
+	visible := func(from, to sm.Time) bool { return b.a.column(to) > b.a.column(from) }
+	bars.Spans(b.m, end, visible, func(s bars.Span) { b.piece(s.From, s.To, s.Class, s.Name) })
 }
 
 // piece draws a part of the bar. Work is visible even if it is very short.
@@ -134,7 +107,7 @@ func (b *bar) piece(from, to sm.Time, class latency.Class, name string) {
 
 // end draws how the machine ended.
 func (b *bar) end(at sm.Time) {
-	mark, style := endMark(b.m)
+	mark, style := endMark(b.v, b.m)
 	x := b.c.Rune(max(b.free, b.a.column(at)), 0, style, mark)
 	if mark == theme.Failed {
 		b.text(x+1, b.m.Reason())
@@ -142,13 +115,13 @@ func (b *bar) end(at sm.Time) {
 }
 
 // endMark returns the mark for how a machine ended.
-func endMark(m replay.MachineView) (mark rune, style grid.Style) {
-	switch {
-	case m.Interrupted():
+func endMark(v replay.View, m replay.MachineView) (mark rune, style grid.Style) {
+	switch ending, _ := bars.EndingOf(v, m); ending {
+	case bars.Interrupted:
 		return theme.Unknown, theme.Soft
-	case m.Failed():
+	case bars.Failed:
 		return theme.Failed, theme.Bad
-	case m.Removed():
+	case bars.Removed:
 		return theme.Removed, theme.Bad
 	}
 	return theme.Done, theme.Good

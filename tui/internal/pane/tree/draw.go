@@ -120,7 +120,7 @@ func (t *Tree) drawTime(c grid.Canvas, cols columns, a *axis, y, at int) {
 	}
 	c.Right(cols.took, y, theme.Ink, a.unit.Text(took))
 	if !marked {
-		mark, style := endMark(r.MachineView)
+		mark, style := endMark(t.v, r.MachineView)
 		c.Rune(cols.took+1, y, style, mark)
 	}
 }

@@ -253,7 +253,7 @@ func (r *roots) drawRow(c grid.Canvas, s *pane.Scene, cols rootColumns, y int, m
 	}
 	x = cols.ended
 	text := m.StateName()
-	if mark, style := endMark(m); !m.Open() {
+	if mark, style := endMark(s.View, m); !m.Open() {
 		x = c.Rune(x, y, style, mark) + 1
 		text = cmp.Or(m.Text(catalog.AttrTold), m.Reason())
 		if mark != theme.Done {

@@ -1,0 +1,97 @@
+// Package bars cuts the life of a machine into the spans of a bar, and says how it ended. The screen,
+// pictures and pages only differ in how they draw that.
+package bars
+
+import (
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Span is a time in which a machine was in one state, or in which a user held it.
+type Span struct {
+	From, To sm.Time
+	State    sm.State
+	Held     bool
+	Name     string // of the state, or "held". It is not cleaned
+	Class    latency.Class
+}
+
+// Spans calls do for each span of a machine up to end. If visible is set, a state that it rejects becomes
+// part of the next one: a machine can have a million states.
+func Spans(m replay.MachineView, end sm.Time, visible func(from, to sm.Time) bool, do func(Span)) {
+	holds, state, since := m.Holds(), m.State(), m.Born()
+	emit := func(from, to sm.Time, held bool) {
+		s := Span{from, to, state, held, catalog.AttrHeld, latency.Waiting}
+		if !held {
+			s.Name = m.Kind().StateName(state)
+			s.Class = latency.StateClass(m.Kind().Model(), s.Name)
+		}
+		do(s)
+	}
+	for mv := range m.EachMove {
+		if mv.Event != m.BornEvent() {
+			if mv.At >= end {
+				break // an applied entry can still be compacted
+			}
+			if visible == nil || visible(since, mv.At) {
+				holds.Split(since, mv.At, emit)
+				since = mv.At
+			}
+		}
+		state = mv.State
+	}
+	holds.Split(since, end, emit)
+}
+
+// End returns whether a machine has finished, and when, or else the present. A machine that was born before
+// the start of its tree is there because of its last move.
+func End(v replay.View, m replay.MachineView, start sm.Time) (replay.Motion, sm.Time) {
+	motion, took := v.Motion(m)
+	if motion != replay.Running && m.Born() < start {
+		return motion, m.Since()
+	}
+	return motion, m.Born() + took
+}
+
+// Ending is how a machine ended, or why it has not.
+type Ending uint8
+
+const (
+	Done        Ending = iota
+	Failed             // or its node went down
+	Removed            // an entry that gave way to another one
+	Interrupted        // its recording ended, so nobody knows
+	Lost               // a message whose sender still waits
+	Held
+	Running
+)
+
+// IsBad reports whether the machine did not or will not get its job done.
+func (e Ending) IsBad() bool { return e == Failed || e == Removed || e == Lost }
+
+// EndingOf returns how a machine ended, and the reason if there is one. The reason is not cleaned.
+func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
+	switch why, lost := v.Lost(m.Machine); {
+	case lost:
+		return Lost, why
+	case m.Interrupted():
+		return Interrupted, m.Reason()
+	case m.Failed():
+		return Failed, m.Reason()
+	case m.Removed():
+		return Removed, ""
+	case m.IsHeld():
+		return Held, m.Fault().String()
+	case m.Open():
+		return Running, ""
+	}
+	return Done, ""
+}
+
+// Unanswered reports whether a message got no answer, or will get none.
+func Unanswered(v replay.View, m replay.MachineView) bool {
+	_, lost := v.Lost(m.Machine)
+	return lost || m.StateName() == catalog.Failed || m.Abandoned()
+}
