@@ -57,7 +57,7 @@ func newRun(s streams) *cobra.Command {
 				return &usageError{c.CommandPath(), err}
 			}
 			if f.many > 0 {
-				warnUnused(c, "with --schedules", "stats", "explain", "real", "moves", "depth", "kind", "json")
+				warnUnused(c, "with --schedules", "stats", "explain", "real", "moves", "all", "depth", "kind", "json")
 			}
 			if f.files == "" {
 				warnUnused(c, "without a folder", "files")
@@ -92,6 +92,7 @@ func newRun(s streams) *cobra.Command {
 	addDuration(flags, &f.pause, "pause", 0, time.Minute, "make random pauses of up to `DURATION` of real time")
 	flags.BoolVar(&f.print.Real, "real", false, "print wall-clock durations too, which differ between runs")
 	flags.BoolVar(&f.print.Moves, "moves", false, "print every change of state in trees")
+	flags.BoolVar(&f.print.All, "all", false, "print trees with other writes' entries and the past of older ones")
 	addNumber(flags, &f.print.Depth, "depth", 0, grammar.DepthMax, "print only `N` levels of trees (default: all)")
 	flags.StringSliceVar(&f.print.Kinds, "kind", nil, "print only these `KINDS` in trees, like exec,append")
 	flags.BoolVar(&f.print.JSON, "json", false, "print trees and events as JSON")

@@ -45,6 +45,7 @@ func newTree(s streams) *cobra.Command {
 					return fmt.Errorf("--kind: this recording has no kind %q. To list the kinds, type: raftscope kinds", kind)
 				}
 			}
+			options.Story = !asJSON // programs rely on the rows of JSON
 			tree := r.view.Tree(root, options)
 			if up {
 				tree = r.view.UpTree(root, options)
@@ -59,6 +60,7 @@ func newTree(s streams) *cobra.Command {
 	read.add(c)
 	flags := c.Flags()
 	flags.BoolVar(&up, "up", false, "print what caused it instead")
+	flags.BoolVar(&options.All, "all", false, "print other writes' entries and the past of older ones too")
 	flags.BoolVar(&style.Moves, "moves", false, "print every change of state")
 	flags.BoolVar(&style.Real, "real", false, "print wall-clock durations too")
 	addNumber(flags, &options.Depth, "depth", 0, math.MaxInt, "print only `N` levels below the root (default: all)")

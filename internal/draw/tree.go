@@ -12,7 +12,7 @@ import (
 	"raftscope/sm"
 )
 
-// Tree draws a machine and everything that it caused until it ended. Each machine has a row, which
+// Tree draws a machine and everything that it caused. Each machine has a row, which
 // shows what it did over time. Machines of other nodes have another background.
 func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
 	t := &treePicture{Scene: &scene.Scene{W: pageWidth}, steps: stepsOf(v, v.Of(root), opt)}
@@ -144,6 +144,9 @@ func (t *treePicture) x(at sm.Time) float64 {
 	return t.left + float64(at-t.rows[0].Born())/float64(t.length)*(t.right-t.left)
 }
 
+// isLate reports whether a machine begins after the end of the axis.
+func (t *treePicture) isLate(m replay.MachineView) bool { return m.Born()-t.rows[0].Born() > t.length }
+
 // middle returns the height of a row's middle.
 func (t *treePicture) middle(i int) float64 { return t.top + t.size.row*(float64(i)+0.5) }
 
@@ -191,7 +194,7 @@ func (t *treePicture) ticks() {
 // causes draws a line from each row down to what it caused.
 func (t *treePicture) causes() {
 	for i, r := range t.rows {
-		if r.Parent >= 0 && r.Born() >= t.rows[0].Born() {
+		if r.Parent >= 0 && r.Born() >= t.rows[0].Born() && !t.isLate(r.MachineView) {
 			x := t.x(r.Born())
 			t.Line(scene.Edge, 1, scene.Pt(x, t.middle(r.Parent)), scene.Pt(x, t.middle(i)))
 		}

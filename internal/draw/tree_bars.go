@@ -44,9 +44,12 @@ func (t *treePicture) bar(i int) {
 	r := &t.rows[i]
 	b := &bar{treePicture: t, row: i, y: t.middle(i), free: max(t.x(r.Born()), t.left)}
 	t.begin(i)
+	if t.isLate(r.MachineView) {
+		b.late(r.Born())
+	}
 	b.machine(r.MachineView)
 	for _, m := range r.more {
-		if b.m.Failed() && b.free+markWidth < b.x(m.Born()) {
+		if b.m.Failed() && !t.isLate(m) && b.free+markWidth < b.x(m.Born()) {
 			b.mark(false)
 		}
 		b.machine(m)
@@ -65,10 +68,21 @@ func (t *treePicture) bar(i int) {
 	t.Text(t.W-margin, b.y+t.size.text*0.36, text, scene.Style{Size: t.size.text - 1, Align: scene.Right})
 }
 
+// late says when a machine begins, in place of a bar that is beyond the axis.
+func (b *bar) late(born sm.Time) {
+	text := "later, at " + human.Duration(born-b.rows[0].Born())
+	b.say(" " + text + ",")
+	style := scene.Style{Size: b.size.text - 2, Role: scene.Soft, Align: scene.Right, Halo: b.back(b.row)}
+	b.Text(b.right, b.y+style.Size*0.35, text, style)
+	b.free = b.right
+}
+
 // machine draws the states of one machine.
 func (b *bar) machine(m replay.MachineView) {
 	b.m = m
-	_, b.stop = b.life(m)
+	if _, b.stop = b.life(m); b.isLate(m) {
+		return
+	}
 	bars.Spans(m, b.stop, nil, func(s bars.Span) {
 		name, means := clean(s.Name), ""
 		if !s.Held {
@@ -171,7 +185,7 @@ func (b *bar) message(x, end float64, to sm.Time, took, tip string) {
 // finish draws how the machine ended, and says why it failed.
 func (b *bar) finish(motion replay.Motion) {
 	ending, why := bars.EndingOf(b.v, b.m)
-	later := ending != bars.Lost && (motion == replay.Running || b.x(b.stop) > b.right+1)
+	later := ending != bars.Lost && (motion == replay.Running || b.x(b.stop) > b.right+1 && !b.isLate(b.rows[b.row].MachineView))
 	text := b.note
 	switch {
 	case b.m.Kind().Model() == catalog.LoggedLine:

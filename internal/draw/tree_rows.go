@@ -3,7 +3,6 @@ package draw
 import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -33,20 +32,17 @@ type steps struct {
 	walk replay.TreeWalk
 	more map[int][]replay.MachineView // of each row, during the walk
 	v    replay.View
-	end  sm.Time // of the root
 
 	opt    Options
 	fold   bool // entries share a row
 	deeper bool // left out: what is below the last level
-	later  bool // left out: what began after the root's end
 	full   bool // left out: what has no room
 }
 
 // stepsOf returns the rows for a machine and what it caused.
 func stepsOf(v replay.View, root replay.MachineView, opt Options) *steps {
-	_, took := v.Motion(root)
 	collect := func(fold bool) *steps {
-		s := &steps{v: v, more: make(map[int][]replay.MachineView), end: root.Born() + took, opt: opt, fold: fold}
+		s := &steps{v: v, more: make(map[int][]replay.MachineView), opt: opt, fold: fold}
 		s.walk.Place = s.place
 		s.walk.All = func(at int) bool { return opt.Unfold && !s.walk.Rows[at].Older } // the past is before the axis
 		s.walk.Walk(root)
@@ -68,8 +64,6 @@ func (s *steps) place(at int, m replay.MachineView, _ int) replay.Placement {
 	case s.full:
 	case depth == s.opt.Depth && depth > 0:
 		s.deeper = true
-	case m.Born() > s.end:
-		s.later = true
 	case s.joins(m, at):
 		return replay.PlaceSkip
 	case len(s.walk.Rows) == treeRowsMax:

@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -151,14 +150,9 @@ func (s *steps) leftOut() string {
 	if s.full {
 		all = append(all, "steps after the first "+strconv.Itoa(treeRowsMax)+" rows")
 	}
-	if slices.ContainsFunc(s.rows, func(r row) bool { return r.Outside > 0 && !r.Older }) {
-		all = append(all, s.walk.LeftOut()[0])
-	}
+	all = append(all, s.walk.LeftOut()...)
 	if s.deeper {
 		all = append(all, "deeper steps")
-	}
-	if s.later {
-		all = append(all, "later steps")
 	}
 	if len(all) == 0 {
 		return ""

@@ -206,6 +206,7 @@ type Print struct {
 // PrintOptions are the options of Print.
 type PrintOptions struct {
 	Moves bool     // all moves of all machines
+	All   bool     // PrintTree: also what is outside the root's story
 	Views bool     // PrintLogs: the four views of each log
 	Depth int      // levels below the root; 0 for all
 	Kinds []string // only these kinds, and the machines above them in the tree; empty for all
@@ -216,6 +217,7 @@ type PrintOptions struct {
 // WithDefaults returns o, with the values of d for options that are not set.
 func (o PrintOptions) WithDefaults(d PrintOptions) PrintOptions {
 	o.Moves = o.Moves || d.Moves
+	o.All = o.All || d.All
 	o.JSON = o.JSON || d.JSON
 	o.Real = o.Real || d.Real
 	if o.Depth == 0 {

@@ -106,6 +106,7 @@ func TestParseLine(t *testing.T) {
 		{text: "print tree exec@last", want: Print{What: PrintTree, Machine: last}},
 		{text: "print tree entry n3:2/4 --moves --depth 2 --kind entry,append --json --real", want: Print{What: PrintTree, Machine: entry,
 			Options: PrintOptions{Moves: true, Depth: 2, Kinds: []string{"entry", "append"}, JSON: true, Real: true}}},
+		{text: "print tree exec@last --all", want: Print{What: PrintTree, Machine: last, Options: PrintOptions{All: true}}},
 		{text: "print tree exec#1 --kind=entry --depth=1", want: Print{What: PrintTree, Machine: exec1,
 			Options: PrintOptions{Depth: 1, Kinds: []string{"entry"}}}, print: "print tree exec#1 --depth 1 --kind entry"},
 		{text: "print logs", want: Print{What: PrintLogs}},

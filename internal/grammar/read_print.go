@@ -17,7 +17,7 @@ type PrintChoice struct {
 // Prints lists all subjects of print.
 func Prints() []PrintChoice {
 	return []PrintChoice{
-		{PrintTree, "MACHINE: what it caused, on all nodes", []string{"--moves", "--depth", "--kind", "--json", "--real"}},
+		{PrintTree, "MACHINE: what it caused, on all nodes", []string{"--moves", "--all", "--depth", "--kind", "--json", "--real"}},
 		{PrintLogs, "the logs of all nodes side by side", []string{"--views"}},
 		{PrintNodes, "role, term and indexes of every node", nil},
 		{PrintDigest, "the digest of all events", nil},
@@ -54,6 +54,7 @@ func (r *Reader) printOptions(o *PrintOptions, names []string) {
 	flag := func(field *bool) func(words.Word) { return func(words.Word) { *field = true } }
 	all := map[string]option{
 		"--moves": {doc: "all moves of all machines", set: flag(&o.Moves)},
+		"--all":   {doc: "also other writes' entries, and the past of older ones", set: flag(&o.All)},
 		"--views": {doc: "the log according to raft, the store, the state machine and the leader", set: flag(&o.Views)},
 		"--json":  {doc: "print JSON", set: flag(&o.JSON)},
 		"--real":  {doc: "include real durations", set: flag(&o.Real)},

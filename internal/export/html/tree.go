@@ -4,6 +4,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -27,7 +28,7 @@ type tree struct {
 	Parts    []amount // of a write's time
 	Picture  picture
 	Axis     axis
-	Others   bool // it leaves out the entries of other writes
+	LeftOut  string // what is outside the story
 
 	place int // in its group
 	rows  []*row
@@ -71,7 +72,6 @@ func (b *builder) grow(t *tree, root replay.MachineView) {
 		r := b.row(step.MachineView, step.Depth)
 		r.Omitted = step.Omitted
 		b.read += step.Shown + step.Omitted + step.Outside
-		t.Others = t.Others || step.Outside > 0 && !step.Older
 		t.rows = append(t.rows, r)
 		if step.Parent >= 0 {
 			t.rows[step.Parent].adopt(r)
@@ -84,7 +84,7 @@ func (b *builder) grow(t *tree, root replay.MachineView) {
 			r.Why = "" // its details have it
 		}
 	}
-	t.Root = t.rows[0]
+	t.Root, t.LeftOut = t.rows[0], human.JoinAnd(w.LeftOut())
 }
 
 // adopt adds a child, after the earlier ones have got all of theirs.

@@ -69,7 +69,8 @@ func printTree(w io.Writer, v replay.View, c grammar.Print, opt grammar.PrintOpt
 	if !root.Known() {
 		return refuse("there is no %s", c.Machine)
 	}
-	tree, style := v.Tree(root.Machine, replay.Options{Depth: opt.Depth, Kinds: opt.Kinds}), replay.Style{Moves: opt.Moves, Real: opt.Real}
+	tree := v.Tree(root.Machine, replay.Options{Depth: opt.Depth, Kinds: opt.Kinds, Story: !opt.JSON, All: opt.All})
+	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
 	if opt.JSON {
 		return tree.JSON(w, style)
 	}

@@ -1,0 +1,120 @@
+package tree_test
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	picture "raftscope/internal/draw"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/export/html"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane/tree"
+)
+
+// TestMain makes the test binary a cluster if a session started it as one.
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+// TestViewsAgree: the text, the screen, the page and the picture of a tree have the same machines. The runs have
+// batches, removed entries, and messages that begin long after the client's answer.
+func TestViewsAgree(t *testing.T) {
+	for _, name := range []string{"batching", "truncation", "follower-batch", "told-error-applied"} {
+		t.Run(name, func(t *testing.T) {
+			v := scenariotest.Run(t, name).View()
+			page := pageOf(t, v)
+			writes := v.ByKind(catalog.Exec)
+			for _, root := range slices.Concat(writes[:min(len(writes), 6)], v.ByKind(catalog.Truncate)) {
+				want := inText(t, v, root)
+				if got := onScreen(v, root); !slices.Equal(got, want) {
+					t.Errorf("the screen has\n%v, the text\n%v", got, want)
+				}
+				if got := onPage(page, root); root.Kind().Model() == catalog.Exec && !slices.Equal(got, want) {
+					t.Errorf("the page has\n%v, the text\n%v", got, want)
+				}
+				if got, want := inPicture(v, root), described(v, want); !slices.Equal(got, want) {
+					t.Errorf("%s: the picture has\n%q, the text\n%q", root.Name(), got, want)
+				}
+			}
+		})
+	}
+}
+
+// machines returns the first group of each match.
+func machines(pattern, text string) (names []string) {
+	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
+		names = append(names, match[1])
+	}
+	return names
+}
+
+// firstName matches the first name of a machine in a line.
+const firstName = `(?m)^.*?([a-z-]+#\d+)`
+
+func inText(t *testing.T, v replay.View, root *replay.Machine) []string {
+	var b strings.Builder
+	if err := v.Tree(root, replay.Options{Story: true}).Text(&b, replay.Style{}); err != nil {
+		t.Fatal(err)
+	}
+	return machines(firstName, regexp.MustCompile(`.*\(above\)`).ReplaceAllString(b.String(), ""))
+}
+
+func onScreen(v replay.View, root *replay.Machine) []string {
+	s := scene(v, root)
+	s.Names = true
+	return machines(firstName, draw(tree.New(), s, 200, 200))
+}
+
+func pageOf(t *testing.T, v replay.View) string {
+	var b strings.Builder
+	page, err := html.New(t.Context(), v, html.Source{})
+	if err == nil {
+		err = page.Write(&b)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+func onPage(page string, root *replay.Machine) []string {
+	_, rows, _ := strings.Cut(page, fmt.Sprintf(`<details class="tree" id="exec-%d">`, root.ID()))
+	rows, _, _ = strings.Cut(rows, `<p class="legend">`)
+	names := machines(`<a class="ref" href="#([a-z-]+\d+)">`, rows)
+	for i, anchor := range names {
+		at := strings.LastIndexByte(anchor, '-')
+		names[i] = anchor[:at] + "#" + anchor[at+1:]
+	}
+	return names
+}
+
+// inPicture returns what the description of a picture calls its machines, sorted. Attempts that are alike share a row.
+func inPicture(v replay.View, root *replay.Machine) (all []string) {
+	row := regexp.MustCompile(`(?m)^(.*?)(?:, (\d+) times)?( on n\d):`)
+	for _, match := range row.FindAllStringSubmatch(picture.Tree(v, root, picture.Options{}).Desc, -1) {
+		times, _ := strconv.Atoi(match[2])
+		all = append(all, slices.Repeat([]string{match[1] + match[3]}, max(times, 1))...)
+	}
+	return slices.Sorted(slices.Values(all))
+}
+
+// described returns what inPicture would for these machines.
+func described(v replay.View, names []string) (all []string) {
+	for _, name := range names {
+		id, _ := strconv.Atoi(name[strings.IndexByte(name, '#')+1:])
+		m := v.Machine(sm.ID(id))
+		l := narrate.LabelOf(v, m.Machine)
+		all = append(all, strings.TrimSpace(l.What+" "+l.Detail)+" on "+m.Node())
+	}
+	return slices.Sorted(slices.Values(all))
+}
