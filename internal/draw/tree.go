@@ -69,12 +69,6 @@ const (
 	reasonMax   = 220.0 // for them if they say why something failed
 )
 
-// The shortest and the longest time axis. Times in a damaged recording can be anything.
-const (
-	lengthMin = sm.Time(1e3)
-	lengthMax = sm.Time(1e18)
-)
-
 // measure decides on the sizes, the columns and the length of the time axis.
 func (t *treePicture) measure() {
 	switch n := len(t.rows); {
@@ -95,7 +89,7 @@ func (t *treePicture) measure() {
 	}
 	t.labels = margin + min(node, nodeMax) + 24
 	t.left = t.labels + min(label, labelMax) + 18
-	t.length = t.window()
+	t.length = bars.Length(t.v, len(t.rows), func(i int) replay.MachineView { return t.rows[i].last() })
 	t.right = t.W - margin - tookWidth - besideWidth
 	for i := range t.rows {
 		t.makeRoom(i)
@@ -122,21 +116,6 @@ func (t *treePicture) indent(i int) float64 {
 // life returns whether a machine has finished, and when.
 func (t *treePicture) life(m replay.MachineView) (replay.Motion, sm.Time) {
 	return bars.End(t.v, m, t.rows[0].Born())
-}
-
-// window returns how much time the picture shows: until the root has ended, and a little longer if
-// other machines end soon after.
-func (t *treePicture) window() sm.Time {
-	_, end := t.life(t.rows[0].MachineView)
-	took := end - t.rows[0].Born()
-	length := took
-	for i := range t.rows {
-		_, end := t.life(t.rows[i].last())
-		if later := end - t.rows[0].Born(); took == 0 || later < took/5*8 {
-			length = max(length, later)
-		}
-	}
-	return min(max(length, lengthMin), lengthMax)
 }
 
 // x returns the place of a time. It can be outside of the axis.

@@ -55,6 +55,26 @@ func End(v replay.View, m replay.MachineView, start sm.Time) (replay.Motion, sm.
 	return motion, m.Born() + took
 }
 
+// The shortest and the longest axis. Times in a damaged recording can be anything.
+const (
+	lengthMin = sm.Time(1e3)
+	lengthMax = sm.Time(1e18)
+)
+
+// Length returns how much time the axis of a picture or a page shows: until the root has ended, and a little
+// longer if other machines end soon after. row returns the machine of a row, and the root for 0.
+func Length(v replay.View, rows int, row func(int) replay.MachineView) sm.Time {
+	start := row(0).Born()
+	_, took := v.Motion(row(0))
+	length := took
+	for i := range rows {
+		if _, end := End(v, row(i), start); took == 0 || end-start < took/5*8 {
+			length = max(length, end-start)
+		}
+	}
+	return min(max(length, lengthMin), lengthMax)
+}
+
 // Ending is how a machine ended, or why it has not.
 type Ending uint8
 

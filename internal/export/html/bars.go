@@ -14,37 +14,18 @@ type axis struct {
 	from, length sm.Time
 }
 
-// The shortest and the longest axis. Times in a damaged recording can be anything.
-const (
-	lengthMin = sm.Time(1e3)
-	lengthMax = sm.Time(1e18)
-)
-
 // ticksMax is the largest number of ticks. tree.css has a class for each number.
 const ticksMax = 8
 
-// axisOf returns an axis until the root has ended, and a little longer if other machines end soon after.
+// axisOf returns the axis for the rows of a tree.
 func (b *builder) axisOf(rows []*row) axis {
 	a := axis{from: rows[0].m.Born()}
-	took := b.endOf(rows[0].m, a) - a.from
-	length := took
-	for _, r := range rows {
-		if later := b.endOf(r.m, a) - a.from; took == 0 || later < took/5*8 {
-			length = max(length, later)
-		}
-	}
-	length = min(max(length, lengthMin), lengthMax)
+	length := bars.Length(b.v, len(rows), func(i int) replay.MachineView { return rows[i].m })
 	step := human.Step((length + ticksMax - 1) / ticksMax)
 	for ; a.length < length; a.length += step {
 		a.Ticks = append(a.Ticks, human.UnitOf(length).Tick(a.length, step))
 	}
 	return a
-}
-
-// endOf returns when a machine ended, or now.
-func (b *builder) endOf(m replay.MachineView, a axis) sm.Time {
-	_, end := bars.End(b.v, m, a.from)
-	return end
 }
 
 func (a axis) at(t sm.Time) percent { return share(t-a.from, a.length) }
@@ -89,7 +70,7 @@ const (
 
 // piecesOf returns the bar of a machine, and its class if it reaches beyond the axis.
 func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond string) {
-	end := b.endOf(m, a)
+	_, end := bars.End(b.v, m, a.from)
 	if m.Born()-a.from >= a.length {
 		return nil, beginsLater
 	}
