@@ -55,7 +55,7 @@ func (st *status) trustParts() (parts []headerPart) {
 
 // showClocks opens a dialog with the facts about a joined run.
 func (d *display) showClocks() {
-	j := d.scene.Last.Timeline().Join()
+	j := d.run().Join()
 	var b strings.Builder
 	for _, warning := range narrate.JoinWarnings(j) {
 		for i, line := range grid.Wrap(grid.Clean(warning), d.size.W-10, d.size.H) {

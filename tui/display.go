@@ -98,6 +98,8 @@ func (d *display) fit(t *replay.Timeline) {
 	}
 }
 
+func (d *display) run() *replay.Timeline { return d.scene.Last.Timeline() }
+
 // tooSmall reports whether the screen is too small to show anything useful.
 func (d *display) tooSmall() bool { return d.size.W < widthMin || d.size.H < heightMin }
 
@@ -203,7 +205,7 @@ func (d *display) keyMaps(st *status) []keys.Map {
 		maps = []keys.Map{storyKeys, timeKeys}
 	} else if st.wall {
 		maps = wallKeyMaps()
-	} else if d.scene.Last.Timeline().Joined() {
+	} else if d.run().Joined() {
 		maps = []keys.Map{joinedKeys, timeKeys}
 	} else if st.bug.Exhibit != nil {
 		maps = []keys.Map{bugKeys, timeKeys, actKeys}

@@ -12,6 +12,6 @@
 // never floods it, and no event is lost.
 //
 // Subpackages: grid has the cells of the screen, theme their colors and signs, keys the key
-// maps, pane what the regions show, and dialog what opens at the bottom.
-// docs/screens.md describes the design of the screen.
+// maps, pane what the regions show, dialog what opens at the bottom, and walk the pages of lessons.
+// docs/screens.md describes the design of the screen, and the parts of Model.
 package tui

@@ -81,7 +81,7 @@ func (st *status) likelyKeys() []keys.Binding {
 		return append(all, bindings(verbFocus, verbPrompt)...)
 	case st.stage.Walk.IsLesson():
 		return st.lessonKeys()
-	case w != nil && st.live && !(w.Over() && st.stage.End):
+	case w != nil && st.live && !(w.Over() && st.moment.end):
 		run.Short = "continue"
 		all := []keys.Binding{run}
 		if w.Progress().Ran > 0 && !w.IsPlan() {

@@ -14,7 +14,8 @@ import (
 	"raftscope/tui/internal/walk"
 )
 
-// Model is the cockpit as a Bubble Tea model. Only the goroutine of Bubble Tea uses it.
+// Model is the cockpit as a Bubble Tea model. It passes input to its parts, and carries out what they return. No part
+// refers to it. Only the goroutine of Bubble Tea uses it.
 type Model struct {
 	ctx context.Context
 	src Source

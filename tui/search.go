@@ -26,7 +26,7 @@ type search struct {
 	none  func()              // called if there is no match
 }
 
-// sliceTime is the largest duration of a slice.
+// sliceTime is the largest duration of a slice of a search, or of the work of a pane.
 const sliceTime = 8 * time.Millisecond
 
 // searchMsg asks for the next slice.

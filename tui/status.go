@@ -3,27 +3,19 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/replay"
-	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
 )
 
 // status is what a frame says about the run, besides the scene. It is a copy, from which the header and the last row
 // are worked out.
 type status struct {
-	scene pane.Scene
-	run   *replay.Timeline
+	cursor
 	width int // of the screen
 	name  string
 	seed  uint64
 
-	cluster bool // it is no recording
-	live    bool // the cluster has not died
-	now     bool // time commands run it
-	wall    bool // it runs on the wall clock
 	canAct  bool // at the moment on the screen
 	last    Report
-
 	busy    bool   // a job is running
 	doing   string // what the user waits for, or empty
 	awaits  bool   // a command will soon cause the next subject
@@ -41,8 +33,8 @@ type status struct {
 // status takes the copy.
 func (m *Model) status() status {
 	st := status{
-		scene: m.scene, run: m.run, width: m.display.size.W, name: m.src.Name, seed: m.src.Seed,
-		cluster: m.controller != nil, live: m.live(), now: m.atNow(), wall: m.onWallClock(), canAct: m.canAct() == nil, last: m.last,
+		cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.src.Seed,
+		canAct: m.canAct() == nil, last: m.last,
 		busy: m.queue.busy, doing: m.queue.doing(m.branches.brancher), awaits: m.subjects.awaited.kind != nil,
 		pace: m.pace, loading: m.loading, memory: m.memory.warning(m.last.Full),
 		branch: m.branches.name(m.branch, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,

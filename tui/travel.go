@@ -23,7 +23,7 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 		m.search.stop() // else it would move the cursor again later
 		m.hits.seeking = false
 	}
-	switch c, w := m.cursor(), m.walk(); v {
+	switch c := m.cursor(); v {
 	case verbStep:
 		if m.bugView().before && !c.now { // the damage can be that nothing happens
 			return m.take(c.toTime(m.bug.After.Now())), true
@@ -46,10 +46,8 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	case verbEarlier:
 		return m.turn(-1), true
 	case verbLater:
-		if m.live() {
-			if a := m.stage().Skip(); a != nil {
-				return m.play(w, a), true
-			}
+		if a := m.stage().Skip(c.now); a != nil {
+			return m.play(m.walk(), a), true
 		}
 		return m.turn(1), true
 	case verbNotable:

@@ -139,3 +139,11 @@ func (m *Model) onFrame() tea.Cmd {
 func (m *Model) running() bool {
 	return m.queue.busy || m.search.on || !m.loading.Done
 }
+
+// paneWork lets a visible pane do a slice of its background work.
+func (m *Model) paneWork() tea.Cmd {
+	if w := m.display.busyPane(); w != nil {
+		return m.act(w.Work(&m.scene, sliceTime))
+	}
+	return nil
+}

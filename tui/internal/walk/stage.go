@@ -61,11 +61,11 @@ func (s Stage) Reading() bool {
 	return w.busy || s.Playing || events == w.pages[w.shown(events)].end
 }
 
-// Skip goes to the next page of a lesson without an answer or a solution. It returns nil in the past, and on
-// the last page.
-func (s Stage) Skip() Action {
+// Skip goes to the next page of a lesson without an answer or a solution. now means that the cluster stands at
+// the moment on the screen. It returns nil in the past, and on the last page.
+func (s Stage) Skip(now bool) Action {
 	switch w := s.Walk; {
-	case !w.IsLesson() || w.Over() || !s.End:
+	case !w.IsLesson() || w.Over() || !now:
 	case s.Question() != nil:
 		return Answer{}
 	case s.Task() != nil:
