@@ -144,10 +144,11 @@ func TestStoryByHand(t *testing.T) {
 func TestStoryLeavesMarks(t *testing.T) {
 	j := byHand(t, "cluster", []string{"run until leader ; restart n1"}, engine.SessionOptions{})
 	n, now, leader := j.Past().Events(), j.Past().Now(), condOf(t, "leader")
+	mark := func(events int, at sm.Time, c cond.Cond) Mark { return Mark{Events: events, At: at, Cond: c} }
 	marks := []Mark{
-		{n, now, leader}, {0, 0, condOf(t, "not leader")},
-		{1, 0, leader}, {n + 1, now, leader}, {n, now + 1, leader}, {-1, 0, leader}, {n, now, nil}, {n, now, condOf(t, "not leader n9")},
-		{n, now, condOf(t, "text:restart")}, // it holds, but the scenario lacks that command
+		mark(n, now, leader), mark(0, 0, condOf(t, "not leader")),
+		mark(1, 0, leader), mark(n+1, now, leader), mark(n, now+1, leader), mark(-1, 0, leader), mark(n, now, nil), mark(n, now, condOf(t, "not leader n9")),
+		mark(n, now, condOf(t, "text:restart")), // it holds, but the scenario lacks that command
 	}
 	if text, left := saved(t, j, marks, engine.SessionOptions{}); fmt.Sprint(left) != fmt.Sprint(marks[2:]) {
 		t.Errorf("left %v of\n%s", left, text)
