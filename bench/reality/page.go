@@ -24,7 +24,7 @@ type comparison struct {
 const page = `# Real raft and the embedded cluster
 
 raftscope runs raft in virtual time, with a simulated network and simulated disks. Does raft still behave as in real time?
-**%[8]d of %[9]d workloads give the same results.**
+**%[8]d of %[9]d workloads give the same results,** apart from tail latency, which is not compared.
 
 Each workload ran %[1]d times in real hashicorp/raft %[2]s, on the wall clock, and %[3]d times in raftscope's embedded cluster.
 Both had the same delays. [bench/reality](../bench/reality/README.md) says how the two clusters are built and what is not compared.

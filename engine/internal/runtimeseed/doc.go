@@ -3,7 +3,8 @@
 // These choices are: which ready case a select takes, which of two timers of the same instant
 // fires first, where the iteration of a map begins, and what the global functions of
 // math/rand return. Raft depends on all four. With a [Source], they follow from a seed, so a
-// run can be repeated, and raft's goroutines can still interleave in every way.
+// run can be repeated, and another seed gives other choices. Goroutines switch only where
+// they block, so no seed shows a data race or preemption between two statements.
 //
 // The runtime draws all of them from two generators that each thread owns (runtime2.go:
 // m.chacha8 and m.cheaprand). The package finds them by their names, so it does not
