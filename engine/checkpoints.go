@@ -23,7 +23,7 @@ const (
 
 // Checkpoints keeps paused copies of the cluster's process, so that Resume need not repeat a run from
 // its beginning. Sessions leave them as they run, and they outlive these sessions. It only does
-// something where package clone works. It may be used from any goroutine.
+// something where package forkproc works. It may be used from any goroutine.
 type Checkpoints struct {
 	// Every is the least work between two checkpoints, as the time that it takes to repeat it. A busy
 	// cluster leaves fewer. Patience is how long a copy may be silent before Resume gives up on it.

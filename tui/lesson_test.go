@@ -43,7 +43,7 @@ func (c *cockpit) played(keys ...string) *cockpit {
 	return c
 }
 
-// rightAnswers has the keys that answer each question. They are written by hand, so that they test the verdicts.
+// rightAnswers has the keys that answer each question. They are not derived from the run, so that they test the verdicts.
 var rightAnswers = map[string][]string{
 	"one-write":     {"2", "231"},
 	"election":      {"4", "2"},

@@ -91,7 +91,7 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 	return cmp.Or(w.save(), ctx.Err())
 }
 
-// attempt shrinks a specimen once. long reports whether the scenario by hand is much shorter.
+// attempt shrinks a specimen once. long reports whether the shipped scenario is much shorter.
 func (w *worker) attempt(ctx context.Context, job *shrinkJob, given specimen) (result shrink.Result, long bool, err error) {
 	result, err = w.tools.shrink(ctx, given.text, given.Class, shrink.Options{Name: job.bug.Name, Progress: func(step shrink.Step) {
 		w.locked(func() {

@@ -21,7 +21,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// script is a source whose steps are written by hand. A server's name is the beginning of its ID.
+// script is a source whose steps the test lists. A server's name is the beginning of its ID.
 type script struct {
 	steps []join.Step
 	now   sm.Time
