@@ -6,9 +6,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/race"
 )
 
 func TestRecoverHidesNothing(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the files follow from the seed, and under the race detector runs are not equal")
+	}
 	t.Chdir(t.TempDir())
 	if status, _, errs := call(t.Context(), "", "run", "--files", "all", "outage"); status != statusOK {
 		t.Fatal(errs)

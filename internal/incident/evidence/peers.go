@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // Peers is a peers.json: the members that a server gets when it recovers (peersjson.go in raft).
@@ -56,12 +57,15 @@ func syntaxError(data []byte, err error) error {
 	case err == io.ErrUnexpectedEOF:
 		return errors.New("it ends before its closing bracket. Raft refuses that")
 	}
-	// Unlike a Decoder, Unmarshal reports the offset after the wrong byte in all releases of Go.
+	// Unlike a Decoder, Unmarshal reports an offset after the mistake: after its first byte in Go 1.26, after its character in Go 1.27.
 	syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(data, new(any)))
 	if !ok {
 		return err
 	}
 	at := min(max(int(syntax.Offset)-1, 0), len(data)-1)
+	for at > 0 && !utf8.RuneStart(data[at]) {
+		at--
+	}
 	line := func(before []byte) int { return bytes.Count(before, []byte("\n")) + 1 }
 	if before := bytes.TrimRight(data[:at], " \t\r\n"); bytes.HasSuffix(before, []byte(",")) && (data[at] == ']' || data[at] == '}') {
 		return fmt.Errorf("line %d has a comma before the closing %c. Raft refuses that", line(before), data[at])
