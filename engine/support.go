@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"go/version"
 	"runtime"
 	"strings"
 	"sync/atomic"
@@ -35,13 +36,19 @@ type Support struct {
 // in virtual time. Until then, the system may still refuse ptrace.
 func KnownSupport() (s Support, ran bool) {
 	s = Support{
-		goRelease: runtime.Version(), system: runtime.GOOS, newerGo: newerGo, seeded: runtimeseed.Seeded(),
+		goRelease: runtime.Version(), system: runtime.GOOS, newerGo: isNewer(runtime.Version()), seeded: runtimeseed.Seeded(),
 		checkpoints: forkproc.Supported, couldFork: runtime.GOOS == "linux" && runtime.GOARCH == "amd64",
 	}
 	if err := monitorErr.Load(); err != nil {
 		s.monitor = *err
 	}
 	return s, ranVirtual.Load()
+}
+
+// isNewer reports whether a version of Go belongs to a later release than toolchain.
+func isNewer(goVersion string) bool {
+	goVersion, _, _ = strings.Cut(goVersion, " ") // experiments follow
+	return version.Compare(version.Lang(goVersion), version.Lang(toolchain)) > 0
 }
 
 // ProbeSupport starts a cluster's process, to see what the system allows.
