@@ -129,6 +129,7 @@ type randomRun struct {
 	opt    explore.Options
 
 	clusters, violations int
+	excused              int // violations by known bugs, which do not fail the run
 }
 
 // errFound ends a search at its first violation.
@@ -160,6 +161,9 @@ func (r *randomRun) search(ctx context.Context, stats bool) (err error) {
 	case r.violations > 0:
 		fmt.Fprintf(r.s.out, "= %s\n", human.Plural(r.violations, "violation"))
 		return errFailed
+	case r.excused > 0:
+		_, err = fmt.Fprintf(r.s.out, "= nothing new, but %s by known bugs\n", human.Plural(r.excused, "violation"))
+		return err
 	}
 	_, err = fmt.Fprintln(r.s.out, "= no violation")
 	return err
@@ -179,6 +183,7 @@ func (r *randomRun) epoch(ctx context.Context, seed uint64, trials []random.Tria
 		}
 		i := slices.IndexFunc(t.Found, func(d finding.Diagnosis) bool { return known || d.Class.New() })
 		if i < 0 {
+			r.excused += len(t.Found)
 			for _, d := range t.Found {
 				fmt.Fprintf(r.s.out, "  cluster %d met a known bug: %s. It only counts with --faults %s\n", r.clusters, d.Class, knownFaults)
 			}

@@ -18,7 +18,8 @@ func TestRunRandom(t *testing.T) {
 	t.Chdir(t.TempDir())
 	args := []string{"run", "--random", "61", "--epoch", "1m", "--seed", "7", "--faults", "net", "--nodes", "3"}
 	status, first, errs := command(t, append(args, "--jobs", "1", "--stats", "--record", "run.rsc")...)
-	if status != statusOK || !strings.HasSuffix(first, "\n= no violation\n") || !strings.Contains(first, "\nepoch 2: seed 8, ") || !strings.Contains(errs, "virtual in ") {
+	clean := !strings.Contains(first, "met a known bug")
+	if status != statusOK || strings.HasSuffix(first, "\n= no violation\n") != clean || !strings.Contains(first, "\nepoch 2: seed 8, ") || !strings.Contains(errs, "virtual in ") {
 		t.Fatalf("status %d\n%s%s", status, first, errs)
 	}
 	if _, again, _ := command(t, append(args, "--jobs", "2")...); again != first {
