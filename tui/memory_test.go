@@ -19,6 +19,7 @@ func (c crowded) Do(ctx context.Context, cmd grammar.Command) Report {
 }
 
 func TestFullMemoryPauses(t *testing.T) {
+	t.Chdir(t.TempDir()) // the suggested name depends on the files there
 	src := liveSource(t, "cluster seed=7", "run until leader")
 	src.Controller = crowded{src.Controller}
 	c := newCockpit(t, src, Options{}, 120, 36)
