@@ -2,8 +2,11 @@ package theme
 
 import (
 	"fmt"
+	"image/color"
 	"math"
 	"testing"
+
+	"charm.land/lipgloss/v2"
 )
 
 // luminance returns the relative luminance of a color like "#1f6f99", as defined by WCAG 2.
@@ -26,11 +29,20 @@ func luminance(t *testing.T, color string) float64 {
 	return sum
 }
 
+// hex returns a color like "#1f6f99", or "" if a style has none.
+func hex(c color.Color) string {
+	if c == (lipgloss.NoColor{}) {
+		return ""
+	}
+	r, g, b, _ := c.RGBA()
+	return fmt.Sprintf("#%02x%02x%02x", r>>8, g>>8, b>>8)
+}
+
 // Text and bars are readable on the backgrounds of common terminals, and in a selected row.
 func TestContrast(t *testing.T) {
 	for _, theme := range []struct {
 		name        string
-		looks       *[stylesEnd]look
+		looks       *[stylesEnd]lipgloss.Style
 		backgrounds []string
 	}{
 		{Dark, &darkLooks, []string{"#000000", "#0d1117", "#1e1e1e", "#282a36", darkPick}},
@@ -44,15 +56,15 @@ func TestContrast(t *testing.T) {
 			case Disk, CPU, Net, Bad, Good: // bars and signs
 				least = 3
 			}
-			is := theme.looks[s]
+			fg, own := hex(theme.looks[s].GetForeground()), hex(theme.looks[s].GetBackground())
 			backgrounds := theme.backgrounds
-			if is.bg != "" {
-				backgrounds = []string{is.bg}
+			if own != "" {
+				backgrounds = []string{own}
 			}
 			for _, bg := range backgrounds {
-				a, b := luminance(t, is.fg), luminance(t, bg)
+				a, b := luminance(t, fg), luminance(t, bg)
 				if got := (max(a, b) + 0.05) / (min(a, b) + 0.05); got < least {
-					t.Errorf("%s: style %d, %s on %s: contrast %.2f, expected at least %.1f", theme.name, s, is.fg, bg, got, least)
+					t.Errorf("%s: style %d, %s on %s: contrast %.2f, expected at least %.1f", theme.name, s, fg, bg, got, least)
 				}
 			}
 		}

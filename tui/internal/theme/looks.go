@@ -1,5 +1,7 @@
 package theme
 
+import "charm.land/lipgloss/v2"
+
 // The colors are readable on common dark and light backgrounds: text has a contrast of at least
 // 4.5:1, bars and signs at least 3:1. See TestContrast.
 
@@ -9,26 +11,32 @@ const (
 	lightPick = "#e8f0fa"
 )
 
-var darkLooks = [stylesEnd]look{
-	Soft: {fg: "#9ca7b6"}, Line: {fg: "#454f5d"}, Pale: {fg: "#3b4654"},
-	Disk: {fg: "#5aa2ea"}, CPU: {fg: "#ffcf7d"}, Net: {fg: "#6fcf97"},
-	Bad: {fg: "#ff7a70"}, Good: {fg: "#5fd38d"}, Past: {fg: "#1a1400", bg: "#ffb454"}, Found: {underline: true},
-	Term1: {fg: "#8ecae6"}, Term2: {fg: "#ffb703"}, Term3: {fg: "#c792ea"}, Term4: {fg: "#80ed99"}, Term5: {fg: "#ff8fab"}, Term6: {fg: "#d4d4aa"},
-	Box1: {fg: "#e8ecf1", bg: "#1d3f52"}, Box2: {fg: "#e8ecf1", bg: "#5f4a17"}, Box3: {fg: "#e8ecf1", bg: "#44305f"},
-	Box4: {fg: "#e8ecf1", bg: "#2c6b43"}, Box5: {fg: "#e8ecf1", bg: "#5c2036"}, Box6: {fg: "#e8ecf1", bg: "#5f5f2e"},
-	Same: {fg: "#9ca7b6", bg: "#232c38"},
+var darkLooks = [stylesEnd]lipgloss.Style{
+	Soft: ink("#9ca7b6"), Line: ink("#454f5d"), Pale: ink("#3b4654"),
+	Disk: ink("#5aa2ea"), CPU: ink("#ffcf7d"), Net: ink("#6fcf97"),
+	Bad: ink("#ff7a70"), Good: ink("#5fd38d"), Past: on("#1a1400", "#ffb454"), Found: plain.Underline(true),
+	Term1: ink("#8ecae6"), Term2: ink("#ffb703"), Term3: ink("#c792ea"), Term4: ink("#80ed99"), Term5: ink("#ff8fab"), Term6: ink("#d4d4aa"),
+	Box1: on("#e8ecf1", "#1d3f52"), Box2: on("#e8ecf1", "#5f4a17"), Box3: on("#e8ecf1", "#44305f"),
+	Box4: on("#e8ecf1", "#2c6b43"), Box5: on("#e8ecf1", "#5c2036"), Box6: on("#e8ecf1", "#5f5f2e"),
+	Same: on("#9ca7b6", "#232c38"),
 }
 
-var lightLooks = [stylesEnd]look{
-	Soft: {fg: "#525c69"}, Line: {fg: "#b9c1cb"}, Pale: {fg: "#c3ccd7"},
-	Disk: {fg: "#1f5fa8"}, CPU: {fg: "#b36b00"}, Net: {fg: "#2f7d4c"},
-	Bad: {fg: "#b3261e"}, Good: {fg: "#1b7f4b"}, Past: {fg: "#ffffff", bg: "#a65b00"}, Found: {underline: true},
-	Term1: {fg: "#1f6f99"}, Term2: {fg: "#8f6200"}, Term3: {fg: "#7b3fa0"}, Term4: {fg: "#197a47"}, Term5: {fg: "#a81e55"}, Term6: {fg: "#5c5c2e"},
-	Box1: {fg: "#1a1f26", bg: "#aed6ec"}, Box2: {fg: "#1a1f26", bg: "#fde0a0"}, Box3: {fg: "#1a1f26", bg: "#cdb4e4"},
-	Box4: {fg: "#1a1f26", bg: "#d3f0d2"}, Box5: {fg: "#1a1f26", bg: "#f2a9ba"}, Box6: {fg: "#1a1f26", bg: "#f0efcf"},
-	Same: {fg: "#525c69", bg: "#eceff3"},
+var lightLooks = [stylesEnd]lipgloss.Style{
+	Soft: ink("#525c69"), Line: ink("#b9c1cb"), Pale: ink("#c3ccd7"),
+	Disk: ink("#1f5fa8"), CPU: ink("#b36b00"), Net: ink("#2f7d4c"),
+	Bad: ink("#b3261e"), Good: ink("#1b7f4b"), Past: on("#ffffff", "#a65b00"), Found: plain.Underline(true),
+	Term1: ink("#1f6f99"), Term2: ink("#8f6200"), Term3: ink("#7b3fa0"), Term4: ink("#197a47"), Term5: ink("#a81e55"), Term6: ink("#5c5c2e"),
+	Box1: on("#1a1f26", "#aed6ec"), Box2: on("#1a1f26", "#fde0a0"), Box3: on("#1a1f26", "#cdb4e4"),
+	Box4: on("#1a1f26", "#d3f0d2"), Box5: on("#1a1f26", "#f2a9ba"), Box6: on("#1a1f26", "#f0efcf"),
+	Same: on("#525c69", "#eceff3"),
 }
 
-var plainLooks = [stylesEnd]look{
-	Line: {faint: true}, Pale: {faint: true}, Past: {reverse: true}, Found: {underline: true},
+var plainLooks = [stylesEnd]lipgloss.Style{
+	Line: plain.Faint(true), Pale: plain.Faint(true), Past: plain.Reverse(true), Found: plain.Underline(true),
 }
+
+var plain = lipgloss.NewStyle()
+
+func ink(fg string) lipgloss.Style { return plain.Foreground(lipgloss.Color(fg)) }
+
+func on(fg, bg string) lipgloss.Style { return ink(fg).Background(lipgloss.Color(bg)) }

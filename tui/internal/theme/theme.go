@@ -66,44 +66,33 @@ func Names() []string { return []string{Auto, Dark, Light, None} }
 // New returns a theme by name. Auto counts as dark.
 func New(name string) *Theme {
 	t := &Theme{Name: name}
-	looks, pick := &darkLooks, look{bg: darkPick}
+	looks, pick := &darkLooks, plain.Background(lipgloss.Color(darkPick))
 	switch name {
 	case Light:
-		looks, pick = &lightLooks, look{bg: lightPick}
+		looks, pick = &lightLooks, plain.Background(lipgloss.Color(lightPick))
 	case None:
-		looks, pick = &plainLooks, look{bold: true}
+		looks, pick = &plainLooks, plain.Bold(true)
 	default:
 		t.Name = Dark
 	}
 	for s := range stylesEnd {
 		for marks := grid.Style(0); marks < 8; marks++ {
-			t.Palette[s|marks<<8] = looks[s].begin(marks<<8, pick)
+			t.Palette[s|marks<<8] = begin(looks[s], marks<<8, pick)
 		}
 	}
 	return t
 }
 
-// look is the definition of a style.
-type look struct {
-	fg, bg                          string
-	bold, faint, underline, reverse bool
-}
-
-// begin returns the escape sequence that starts a style. pick is the look of selected text.
-func (l look) begin(marks grid.Style, pick look) string {
+// begin returns the escape sequence that starts a style. pick is the style of selected text.
+func begin(s lipgloss.Style, marks grid.Style, pick lipgloss.Style) string {
 	if marks&grid.Selected != 0 {
-		if l.bg == "" {
-			l.bg = pick.bg
-		}
-		l.bold = l.bold || pick.bold
+		s = s.Inherit(pick)
 	}
-	s := lipgloss.NewStyle().Bold(l.bold || marks&grid.Strong != 0).Faint(l.faint).Reverse(l.reverse).
-		Underline(l.underline || marks&grid.Underline != 0)
-	if l.fg != "" {
-		s = s.Foreground(lipgloss.Color(l.fg))
+	if marks&grid.Strong != 0 {
+		s = s.Bold(true)
 	}
-	if l.bg != "" {
-		s = s.Background(lipgloss.Color(l.bg))
+	if marks&grid.Underline != 0 {
+		s = s.Underline(true)
 	}
 	before, _, _ := strings.Cut(s.Render("x"), "x")
 	return before
