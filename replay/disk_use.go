@@ -59,3 +59,34 @@ func (v View) uses(all *list[use]) []use {
 func usesUntil(uses []use, at sm.Time) int {
 	return sort.Search(len(uses), func(i int) bool { return uses[i].at > at })
 }
+
+// ByKindOn is ByKind for the machines on one node, or on any if node is empty.
+func (v View) ByKindOn(kind AnyKind, node string) []*Machine { return v.on(kind.Name(), node) }
+
+// Pauses returns when the whole process of a node was paused, as far as that overlaps a time.
+func (v View) Pauses(node string, from, to sm.Time) (all Holds) {
+	n := v.t.roster.Load().find(node)
+	if n == nil {
+		return nil
+	}
+	at := func(event uint32) sm.Time { return v.t.rows.at(event).at }
+	lives := firstOf(n.lives.all(), v.n, func(s step[*life]) uint32 { return s.event })
+	first := sort.Search(len(lives), func(i int) bool { return at(lives[i].event) > from })
+	for k := max(0, first-1); k < len(lives) && at(lives[k].event) < to; k++ {
+		steps := firstOf(lives[k].value.pauses.all(), v.n, func(s step[bool]) uint32 { return s.event })
+		next := sort.Search(len(steps), func(i int) bool { return at(steps[i].event) > from })
+		for i := max(0, next-1); i < len(steps) && at(steps[i].event) < to; i++ {
+			if !steps[i].value {
+				continue
+			}
+			pause := Hold{at(steps[i].event), to}
+			if i+1 < len(steps) {
+				pause.To = at(steps[i+1].event)
+			} else if m, ok := (lifeView{lives[k].value, v.n}).machine(); ok && !m.Open() {
+				pause.To = m.Since()
+			}
+			all = append(all, pause)
+		}
+	}
+	return all
+}

@@ -3,12 +3,13 @@ package latency
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// Resource is something that a write can wait for on real servers.
+// Resource is something that a write can wait for.
 type Resource uint8
 
 // The resources.
@@ -24,12 +25,41 @@ const (
 	OnReplication                 // the leader has not sent the entry to a follower whose disk is idle
 	OnMajority                    // too few followers have answered
 	OnApplication                 // the code around raft
+	OnFullQueue                   // a state machine that is so far behind that it blocks raft's main goroutine
+	OnCompaction                  // the removal of old entries, which has the log store
+	OnRestore                     // a node installs a snapshot, or restores one
+	OnProcess                     // a node's process is paused, or has ended
+	OnKey                         // raftscope's own application lets a command that reads wait for earlier writes of its key
+	OnTurn                        // it also runs such commands one at a time
+	resources
 )
 
-var resourceNames = [...]string{"disk", "FSM.Apply", "FSM queue", "FSM.Snapshot", "raft's queue", "raft", "network", "follower or network", "replication", "majority", "application"}
+// resourceWords has the name of each resource in JSON, its noun with @ for the node, and what is busy.
+var resourceWords = [resources]struct {
+	name, noun string
+	class      Class
+}{
+	OnDisk:        {"disk", "@'s disk", Disk},
+	OnApply:       {"FSM.Apply", "@'s FSM.Apply", Computing},
+	OnApplyQueue:  {"FSM queue", "@'s FSM queue", Waiting},
+	OnSnapshot:    {"FSM.Snapshot", "@'s FSM.Snapshot", Computing},
+	OnRaft:        {"raft's queue", "@'s raft queue", Waiting},
+	OnHandling:    {"raft", "@'s raft", Computing},
+	OnNetwork:     {"network", "the network to @", Network},
+	OnPeer:        {"follower or network", "@ or its network", Network},
+	OnReplication: {"replication", "replication to @", Waiting},
+	OnMajority:    {"majority", "waiting for a majority", Waiting},
+	OnApplication: {"application", "@'s application", Computing},
+	OnFullQueue:   {"full FSM queue", "@'s full FSM queue", Waiting},
+	OnCompaction:  {"compaction", "@'s log compaction", Disk},
+	OnRestore:     {"restore", "@'s restore of a snapshot", Disk},
+	OnProcess:     {"process", "@'s halted process", Waiting},
+	OnKey:         {"earlier writes on the key", "earlier writes on the key", Waiting},
+	OnTurn:        {"earlier writes that read", "earlier writes that read first", Waiting},
+}
 
 // String returns the name of a resource in JSON.
-func (r Resource) String() string { return resourceNames[r] }
+func (r Resource) String() string { return resourceWords[r].name }
 
 // Cause is a resource of one node.
 type Cause struct {
@@ -38,38 +68,10 @@ type Cause struct {
 }
 
 // Name returns a cause as a noun: "n1's disk", "the network to n2".
-func (c Cause) Name() string {
-	switch c.Resource {
-	case OnDisk:
-		return c.Node + "'s disk"
-	case OnApply, OnApplyQueue, OnSnapshot, OnHandling:
-		return c.Node + "'s " + c.Resource.String()
-	case OnRaft:
-		return c.Node + "'s raft queue"
-	case OnNetwork:
-		return "the network to " + c.Node
-	case OnPeer:
-		return c.Node + " or its network"
-	case OnReplication:
-		return "replication to " + c.Node
-	case OnApplication:
-		return c.Node + "'s application"
-	}
-	return "waiting for a majority"
-}
+func (c Cause) Name() string { return strings.Replace(resourceWords[c.Resource].noun, "@", c.Node, 1) }
 
 // Class says what is busy.
-func (c Cause) Class() Class {
-	switch c.Resource {
-	case OnDisk:
-		return Disk
-	case OnApply, OnSnapshot, OnHandling, OnApplication:
-		return Computing
-	case OnNetwork, OnPeer:
-		return Network
-	}
-	return Waiting
-}
+func (c Cause) Class() Class { return resourceWords[c.Resource].class }
 
 // Wait is how long a write waited for a cause.
 type Wait struct {

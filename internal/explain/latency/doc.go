@@ -1,7 +1,14 @@
-// Package latency says where the time of writes went.
+// Package latency says where the time of writes went, and what blocked them.
 //
-// Parts divides the time of one write. An Index has the figures for all finished writes of a run,
-// at any moment:
+// Path is the critical path of one write, in a simulated run, on the wall clock or on real servers. The write may have
+// succeeded, failed or still wait. Each Stretch is its own work, or a wait with a chain of blockers that ends at the root:
+//
+//	s := latency.Longest(latency.Path(v, exec))
+//	s.Name()      // commit waits for n2's disk
+//	s.Sentence()  // waited 62 ms for n2's main goroutine, which was writing entry 7 to a slow disk (rule 1)
+//	s.Operation() // append#9
+//
+// Waits adds up a path by Cause, and Parts by Stage. An Index has the figures for all finished writes of a run, at any moment:
 //
 //	x := latency.NewIndex(t)
 //	for x.Read(v, 8*time.Millisecond) < 100 {
@@ -10,6 +17,8 @@
 //	s := x.At(v)
 //	fmt.Println(s.Headline()) // A write takes 9.38 ms. Half of that is two disk writes, one after the other.
 //
-// On real servers, Waits also names what a write waited for, such as n1's disk. A Summary also has the
-// leader changes, the downtimes and the errors.
+// A Summary also has the leader changes, the downtimes and the errors.
+//
+// A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
+// wait for a node's main goroutine, disk or state machine to its root.
 package latency

@@ -19,6 +19,8 @@ type Part struct {
 	Behind  string          // a real server whose disk was busy with other writes for most of this wait; empty in averages
 }
 
+func (p Part) end() sm.Time { return p.From + p.Took }
+
 // Class says what is busy during a part. That is nothing if a user holds it.
 func (p Part) Class() Class {
 	if p.Held {

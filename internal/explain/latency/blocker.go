@@ -1,0 +1,169 @@
+package latency
+
+import (
+	"strconv"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Blocker is something that a write, or the blocker before it in a chain, waits for. Blockers are comparable values.
+type Blocker interface {
+	// Noun returns what follows "waited for": "n2's main goroutine".
+	Noun() string
+}
+
+// continuer is a Blocker with its own words for when it continues a sentence. Others get ", which waited for" and their noun.
+type continuer interface {
+	// after returns the words that follow those of another blocker, or of the write's own work if that is nil. is is "is" or "was".
+	after(before Blocker, is string) string
+}
+
+// merger is a Blocker that can stand for several of its sort. Others only merge if they are equal.
+type merger interface {
+	alike(Blocker) bool
+	merge(Blocker) Blocker
+}
+
+func alike(a, b Blocker) bool {
+	if m, ok := a.(merger); ok {
+		return m.alike(b)
+	}
+	return a == b
+}
+
+// clauses returns the words of a chain that follows a blocker.
+func clauses(before Blocker, chain []Blocker, open bool) (text string) {
+	is, waits := "was", "waited"
+	if open {
+		is, waits = "is", "waits"
+	}
+	for _, b := range chain {
+		if c, ok := b.(continuer); ok {
+			text += c.after(before, is)
+		} else {
+			text += ", which " + waits + " for " + b.Noun()
+		}
+		before = b
+	}
+	return text
+}
+
+// MainGoroutine is the goroutine of a node's raft that stores entries, commits them and handles requests, one thing at a time.
+type MainGoroutine struct{ Node string }
+
+// Noun implements Blocker.
+func (g MainGoroutine) Noun() string { return g.Node + "'s main goroutine" }
+
+// StateMachine is the goroutine of a node's raft that calls the FSM.
+type StateMachine struct{ Node string }
+
+// Noun implements Blocker.
+func (g StateMachine) Noun() string { return g.Node + "'s state machine" }
+
+func (g StateMachine) after(before Blocker, is string) string {
+	if _, ok := before.(FullQueue); ok {
+		return ", behind " + g.Noun()
+	}
+	return " and waiting for " + g.Noun()
+}
+
+// FullQueue is a queue or buffer without room. The next blocker is what keeps it full.
+type FullQueue struct {
+	What string // "FSM queue"
+	Name string // in raft's source, or the option that sets its size
+	Size int
+	Unit string // plural
+}
+
+// fsmQueue is made in NewRaft. No option sets its size.
+var fsmQueue = FullQueue{"FSM queue", "fsmMutateCh", 128, "batches"}
+
+// Noun implements Blocker.
+func (q FullQueue) Noun() string {
+	return "the full " + q.What + " (" + q.Name + ", " + strconv.Itoa(q.Size) + " " + q.Unit + ")"
+}
+
+func (q FullQueue) after(_ Blocker, is string) string {
+	return ", which " + is + " blocked by " + q.Noun()
+}
+
+// Fault is a user's rule or command that delays or holds the operation before it in the chain.
+type Fault struct {
+	Held bool         // else delayed
+	By   catalog.Hold // a rule, a command (HoldByHand), or a frozen node
+}
+
+// Noun implements Blocker.
+func (f Fault) Noun() string { return f.By.String() }
+
+func (f Fault) after(before Blocker, is string) string {
+	op, _ := before.(Operation)
+	switch {
+	case f.By.Cause == catalog.HoldFreeze:
+		return ", while " + f.By.Node + " " + is + " frozen"
+	case f.Held:
+		return ", held by " + f.Noun()
+	case op.Machine == nil || !catalog.IsDisk(op.kind()):
+		return ", delayed by " + f.Noun()
+	}
+	by := f.Noun()
+	if f.By.Cause == catalog.HoldByHand {
+		by = "delayed by hand"
+	}
+	if op.kind() == catalog.Append || op.kind() == catalog.Meta {
+		return " to a slow disk (" + by + ")"
+	}
+	return " on a slow disk (" + by + ")"
+}
+
+// delayOf returns the fault that delayed an operation.
+func delayOf(m replay.MachineView) (f Fault, ok bool) {
+	fault := m.Fault()
+	if fault.Verb != catalog.FaultDelayed {
+		return Fault{}, false
+	}
+	f.By.Cause = catalog.HoldByHand
+	if by := catalog.ParseHolds(fault.By); len(by) > 0 {
+		f.By = by[0]
+	}
+	return f, true
+}
+
+// Halted is a node whose process does not run.
+type Halted struct {
+	Node string
+	How  Halt
+}
+
+// Halt is why a process does not run.
+type Halt uint8
+
+// The halts.
+const (
+	HaltPaused Halt = iota // by freeze NODE fully
+	HaltStopped
+	HaltCrashed
+)
+
+// Noun implements Blocker.
+func (h Halted) Noun() string {
+	return [...]string{"the paused process of ", "the stopped node ", "the crashed node "}[h.How] + h.Node
+}
+
+func (h Halted) after(before Blocker, is string) string {
+	if g, ok := before.(MainGoroutine); ok && g.Node == h.Node && h.How == HaltPaused {
+		return ", which " + is + " paused with the whole process"
+	}
+	return ", behind " + h.Noun()
+}
+
+// Unexplained ends a chain whose root the events do not show.
+type Unexplained struct{}
+
+// Noun implements Blocker.
+func (Unexplained) Noun() string { return "something that is not recorded" }
+
+func (Unexplained) after(Blocker, string) string {
+	return ", for a reason that is not recorded"
+}

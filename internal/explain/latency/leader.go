@@ -1,0 +1,56 @@
+package latency
+
+import (
+	"raftscope/sm"
+)
+
+// leader explains a part in which a write only depends on its own node.
+func (t *tracer) leader(p Part) {
+	node, from, to := t.exec.Node(), p.From, p.end()
+	switch p.Stage {
+	case Queue, ToCommit:
+		t.main(node, from, to, OnRaft)
+	case LeaderDisk:
+		t.ownDisk(p.Machine, from, to)
+	case FSMQueue:
+		t.fsm(node, from, to)
+	case FSMSnapshot:
+		t.capture(Cause{OnSnapshot, node}, from, to, t.then(nil, StateMachine{node}))
+	case Applying:
+		t.applying(p)
+	default:
+		t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
+			if paused {
+				t.wait(Cause{OnProcess, node}, from, to, Halted{node, HaltPaused})
+			} else {
+				t.add(Cause{OnApplication, node}, true, from, to, nil)
+			}
+		})
+	}
+}
+
+// applying explains the call that applies the write. In a batch, a fault of another entry slows it down too.
+func (t *tracer) applying(p Part) {
+	entry := p.Machine
+	if t.explains {
+		_, index, _ := entry.Position()
+		if call, ok := t.callAt(p.Node, p.From); ok && call.entries.Has(index) {
+			entry = call.entry
+		}
+	}
+	t.own(Cause{OnApply, p.Node}, entry, p.From, p.end())
+}
+
+// dqlite explains a part of an SQL statement. A trace does not say what blocks one.
+func (t *tracer) dqlite(p Part) {
+	c := Cause{OnApplication, p.Node}
+	switch p.Stage {
+	case LeaderDisk:
+		c.Resource = OnDisk
+	case Applying:
+		c.Resource = OnApply
+	case Majority:
+		c = Cause{Resource: OnMajority}
+	}
+	t.add(c, p.Stage.Class() != Waiting, p.From, p.end(), nil)
+}

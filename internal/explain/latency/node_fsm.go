@@ -1,0 +1,105 @@
+package latency
+
+import (
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// fsm adds a wait for a node's state machine, which has earlier work all that time.
+func (t *tracer) fsm(node string, from, to sm.Time, via ...Blocker) {
+	t.applies(Cause{OnApplyQueue, node}, from, to, t.then(via, StateMachine{node}))
+}
+
+// applies adds a wait for the calls of the state machine of c's node: FSM.Restore, FSM.Snapshot and FSM.Apply.
+func (t *tracer) applies(c Cause, from, to sm.Time, via []Blocker) {
+	if !t.explains {
+		t.wait(c, from, to)
+		return
+	}
+	t.during(catalog.Restore, c.Node, from, to, func(restore *replay.Machine, from, to sm.Time) {
+		if restore != nil {
+			t.behind(c, restore, from, to, via...)
+			return
+		}
+		t.v.Captures(c.Node, from, to).Split(from, to, func(from, to sm.Time, captures bool) {
+			if captures {
+				t.capture(c, from, to, via)
+			} else {
+				t.entries(c, from, to, via)
+			}
+		})
+	})
+}
+
+// capture adds a wait for a call of FSM.Snapshot.
+func (t *tracer) capture(c Cause, from, to sm.Time, via []Blocker) {
+	if m := t.at(from).Newest(catalog.Snapshot, c.Node); m.Known() && t.explains {
+		via = t.then(via, operation(m.Machine, to-from))
+	}
+	t.wait(c, from, to, via...)
+}
+
+// entries adds a wait for calls of FSM.Apply. On a real clock, the time between two calls counts for the second.
+func (t *tracer) entries(c Cause, from, to sm.Time, via []Blocker) {
+	for empty := from == to; from < to || empty; empty = false {
+		call, ok := t.callAt(c.Node, from)
+		if !ok {
+			t.wait(c, from, to, t.then(via, Unexplained{})...)
+			return
+		}
+		end := min(call.end, to)
+		t.faults(call.entry, from, end, func(from, to sm.Time, fault []Blocker) {
+			op := operation(call.entry, to-from)
+			op.Entries = call.entries
+			t.wait(c, from, to, t.then(t.then(via, op), fault...)...)
+		})
+		from = end
+	}
+}
+
+// fsmCall is a call of FSM.Apply or ApplyBatch.
+type fsmCall struct {
+	entry   *replay.Machine // one with a fault, or else the first
+	entries catalog.Range
+	end     sm.Time
+}
+
+// batchMax is the largest value of MaxAppendEntries, which limits a batch.
+const batchMax = 1024
+
+// callAt returns the call that a node's state machine is in at a time, or else its next one.
+func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
+	then := t.at(at)
+	n := then.Node(node)
+	var began sm.Time
+	var found []*replay.Machine
+	next := n.Applied + 1
+	if span := then.LogSpan(node); n.Applied < span.Covered() && len(then.AppendLog(found, node, next, next)) == 0 {
+		next = span.Covered() + 1
+	}
+	for ; next <= n.Commit && next <= max(n.Applied, n.Snapshot)+batchMax; next++ {
+		if found = then.AppendLog(found[:0], node, next, next); len(found) == 0 {
+			continue
+		}
+		entry := t.v.Of(found[0])
+		span, returned := applyCall(entry)
+		if !returned {
+			span.To = forever
+		}
+		switch {
+		case span.From == 0 && !ok, span.To <= at: // raft does not pass no-ops and barriers to the FSM
+			continue
+		case !ok:
+			call, began, ok = fsmCall{entry.Machine, catalog.Range{First: next}, span.To}, span.From, true
+		case span.From == 0 && entry.Text(catalog.AttrType) != "command":
+			continue
+		case span.From == 0 || span.From >= call.end || span.From < began:
+			return call, true
+		case entry.Fault().Verb != "" || len(entry.Holds()) > 0:
+			call.entry = entry.Machine
+		}
+		call.entries.Last = next
+	}
+	return call, ok
+}

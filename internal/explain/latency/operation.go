@@ -1,0 +1,120 @@
+package latency
+
+import (
+	"cmp"
+	"strconv"
+
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Operation is a Blocker that has a machine: a disk operation, an entry in FSM.Apply, a message or another call. It can stand for
+// several of the same kind and node.
+type Operation struct {
+	Machine *replay.Machine // the one that took longest
+	Count   int
+	Entries catalog.Range // that they write, remove or apply; zero if there are none
+
+	took sm.Time // of Machine
+}
+
+// operation returns the blocker for a machine that blocked for some time.
+func operation(m *replay.Machine, took sm.Time) Operation {
+	op := Operation{Machine: m, Count: 1, took: took}
+	if op.kind() == catalog.Entry {
+		_, index, _ := m.Position()
+		op.Entries = catalog.Range{First: index, Last: index}
+	} else if first, last, ok := m.Range(); ok {
+		op.Entries = catalog.Range{First: first, Last: last}
+	}
+	return op
+}
+
+func (op Operation) kind() *sm.Kind { return op.Machine.Kind().Model() }
+
+func (op Operation) alike(b Blocker) bool {
+	other, ok := b.(Operation)
+	return ok && op.Machine.Kind() == other.Machine.Kind() && op.Machine.Node() == other.Machine.Node()
+}
+
+func (op Operation) merge(b Blocker) Blocker {
+	other := b.(Operation)
+	if other.Machine == op.Machine {
+		op.took += other.took
+		return op
+	}
+	op.Count += other.Count
+	op.Entries = catalog.Range{First: min(op.Entries.First, other.Entries.First), Last: max(op.Entries.Last, other.Entries.Last)}
+	if other.took > op.took {
+		op.Machine, op.took = other.Machine, other.took
+	}
+	return op
+}
+
+// Noun implements Blocker.
+func (op Operation) Noun() string {
+	_, noun := op.words()
+	return noun
+}
+
+func (op Operation) after(before Blocker, is string) string {
+	doing, noun := op.words()
+	switch before.(type) {
+	case MainGoroutine, StateMachine:
+		if doing != "" {
+			return ", which " + is + " " + doing
+		}
+	}
+	return ", behind " + noun
+}
+
+// words returns what a goroutine does during the operation, or "", and the operation as a noun.
+func (op Operation) words() (doing, noun string) {
+	m, its := op.Machine, op.Machine.Node()+"'s "
+	switch op.kind() {
+	case catalog.Append:
+		return "writing " + op.entries() + op.batches(), its + "write of " + op.entries()
+	case catalog.Truncate:
+		return "truncating " + op.entries(), its + "truncation of " + op.entries()
+	case catalog.Compact:
+		return "compacting " + op.entries(), its + "compaction of " + op.entries()
+	case catalog.Meta:
+		return "writing its term or vote", its + "write of its term or vote"
+	case catalog.Entry:
+		return "applying " + op.entries(), its + "FSM.Apply of " + op.entries()
+	case catalog.Snapshot:
+		return "in FSM.Snapshot", "the write of the snapshot"
+	case catalog.Restore:
+		return "in FSM.Restore", "FSM.Restore"
+	case catalog.Install:
+		return "installing a snapshot", its + "install of a snapshot"
+	case catalog.UserRestore:
+		return "restoring a backup", its + "restore of a backup"
+	case catalog.Apply:
+		return "", "its barrier"
+	case catalog.Exec:
+		return "", human.Clip(cmp.Or(m.Command(), "another write"), labelMax)
+	}
+	if _, to, ok := m.Ends(); ok && catalog.IsMessage(op.kind()) {
+		return "", its + "message to " + to
+	}
+	return "", m.Name()
+}
+
+// entries returns "entry 7" or "entries 4 to 17".
+func (op Operation) entries() string {
+	first := strconv.FormatUint(op.Entries.First, 10)
+	if op.Entries.First == op.Entries.Last {
+		return "entry " + first
+	}
+	return "entries " + first + " to " + strconv.FormatUint(op.Entries.Last, 10)
+}
+
+func (op Operation) batches() string {
+	if op.Count < 2 {
+		return ""
+	}
+	return " in " + strconv.Itoa(op.Count) + " batches"
+}

@@ -1,0 +1,177 @@
+package latency
+
+import (
+	"slices"
+
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Stretch is a time in which a write did its own work, or waited for one reason.
+type Stretch struct {
+	Part            // the stage that it belongs to, with the time of the stretch; Held if a user holds the root
+	Cause Cause     // the resource at the root
+	Own   bool      // it is the write's own work
+	Open  bool      // the write is still in it
+	Chain []Blocker // of a wait: the direct blocker first, the root last; of own work: at most a Fault
+}
+
+// Path returns the critical path of a write, or nil for other machines. Each stretch begins where the last one ended, from the
+// request to the answer, or to now. If reasons alternate many times within a stage, each gets one stretch with its total.
+//
+// It looks at every operation that the write waited for. For many writes, use an Index.
+func Path(v replay.View, exec *replay.Machine) []Stretch {
+	t := tracer{v: v, explains: true}
+	return t.trace(exec, inOrder(v, exec))
+}
+
+// Longest returns the reason that took most time, or the zero Stretch. Stretches of one stage and reason count as one.
+func Longest(path []Stretch) (most Stretch) {
+	for _, s := range condense(slices.Clone(path)) {
+		if s.Took > most.Took {
+			most = s
+		}
+	}
+	return most
+}
+
+// Root returns the last blocker, or nil.
+func (s Stretch) Root() Blocker {
+	if len(s.Chain) == 0 {
+		return nil
+	}
+	return s.Chain[len(s.Chain)-1]
+}
+
+// Operation returns the operation nearest to the root, or nil if a wait has none. For own work, it is Machine.
+func (s Stretch) Operation() *replay.Machine {
+	for _, b := range slices.Backward(s.Chain) {
+		if op, ok := b.(Operation); ok {
+			return op.Machine
+		}
+	}
+	if s.Own {
+		return s.Machine
+	}
+	return nil
+}
+
+// Unnamed reports whether the events do not say what the write waited for.
+func (s Stretch) Unnamed() bool {
+	_, unknown := s.Root().(Unexplained)
+	return !s.Own && (unknown || len(s.Chain) == 0)
+}
+
+// Class says what is busy. That is nothing if a user holds it.
+func (s Stretch) Class() Class {
+	switch {
+	case s.Held:
+		return Waiting
+	case s.Own:
+		return s.Stage.Class()
+	}
+	return s.Cause.Class()
+}
+
+// Name returns a short noun: "n3's disk", "commit waits for n1's disk".
+func (s Stretch) Name() string {
+	name := s.Cause.Name()
+	switch prefix := waitingFor[s.Stage]; {
+	case s.Own:
+		name = Part{Stage: s.Stage, Node: s.Node}.Name()
+	case prefix != "" && s.Cause.Resource != OnRaft && s.Cause.Resource != OnReplication:
+		name = prefix + name
+	case prefix != "":
+		name = Part{Stage: s.Stage, Node: s.Node}.Name()
+	case s.Cause.Resource == OnKey || s.Cause.Resource == OnTurn:
+		name = "waiting for " + name
+	}
+	if s.Held {
+		name += ", held"
+	}
+	return name
+}
+
+// Sentence says what a write did, without a subject and a period: "waited 62 ms for n2's main goroutine, which was writing
+// entry 7 to a slow disk (rule 1)". If the stretch is open, it begins with "has waited" or "has spent".
+func (s Stretch) Sentence() string {
+	has := ""
+	if s.Open {
+		has = "has "
+	}
+	if s.Own {
+		return has + "spent " + human.Duration(s.Took) + " " + s.Reason()
+	}
+	return has + "waited " + human.Duration(s.Took) + " for " + s.Reason()
+}
+
+// Reason returns the end of Sentence: what the write waited for, or how it spent the time ("on n2's disk").
+func (s Stretch) Reason() string {
+	switch {
+	case s.Own:
+		return s.ownWork() + clauses(nil, s.Chain, s.Open)
+	case len(s.Chain) == 0:
+		return s.Cause.Name()
+	}
+	return s.Chain[0].Noun() + clauses(s.Chain[0], s.Chain[1:], s.Open)
+}
+
+func (s Stretch) ownWork() string {
+	switch s.Stage {
+	case LeaderDisk, FollowerDisk:
+		return "on " + s.Node + "'s disk"
+	case ToFollower:
+		return "on the way to " + s.Node
+	case Reply:
+		return "on the way back from " + s.Node
+	case RoundTrip:
+		return "on the way to " + s.Node + " and back"
+	case FollowerRaft:
+		return "in " + s.Node + "'s raft"
+	case Applying:
+		return "in " + s.Node + "'s FSM.Apply"
+	}
+	return s.Stage.String()
+}
+
+// absorb adds a later stretch with the same stage and reason. It reports false for others.
+func (s *Stretch) absorb(next Stretch) bool {
+	if s.Stage != next.Stage || s.Node != next.Node || s.Cause != next.Cause || s.Own != next.Own || !slices.EqualFunc(s.Chain, next.Chain, alike) {
+		return false
+	}
+	s.Chain = slices.Clone(s.Chain)
+	for i, b := range s.Chain {
+		if m, ok := b.(merger); ok {
+			s.Chain[i] = m.merge(next.Chain[i])
+		}
+	}
+	s.Took, s.Open = s.Took+next.Took, next.Open
+	return true
+}
+
+// reasonsMax limits the stretches that condense compares a new one with.
+const reasonsMax = 64
+
+// condense keeps one stretch for each stage and reason, in place.
+func condense(all []Stretch) []Stretch {
+	kept := all[:0]
+next:
+	for _, s := range all {
+		for i := max(0, len(kept)-reasonsMax); i < len(kept); i++ {
+			if kept[i].absorb(s) {
+				continue next
+			}
+		}
+		kept = append(kept, s)
+	}
+	return kept
+}
+
+// lineUp lets each stretch begin where the one before ends.
+func lineUp(all []Stretch, from sm.Time) {
+	for i := range all {
+		all[i].From = from
+		from += all[i].Took
+	}
+}

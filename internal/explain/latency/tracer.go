@@ -1,0 +1,222 @@
+package latency
+
+import (
+	"math"
+	"slices"
+	"sort"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// tracer builds the paths of writes. Its methods add stretches to the part that it is at. They ignore empty times. Those of a
+// part must add up to it, and the tracer lines them up.
+//
+// The parameter via is the start of a chain: the blockers between the write and what the method explains.
+type tracer struct {
+	v replay.View
+
+	// explains says that stretches get chains. Without it, only their stages, causes and times count, and the work for a write
+	// must not grow with the number of operations that it waited for.
+	explains bool
+	nested   bool               // it explains another write's blocker
+	ledgers  map[string]*ledger // by node; only an Index has them
+
+	cluster string // see option
+
+	exec *replay.Machine
+	part Part
+	path []Stretch
+}
+
+// stretchesMax is how many stretches a part can have before those with the same reason become one.
+const stretchesMax = 8
+
+// trace returns the path of a write with these parts. The next call overwrites it.
+func (t *tracer) trace(exec *replay.Machine, parts []Part) []Stretch {
+	t.exec, t.path = exec, t.path[:0]
+	if len(parts) == 0 {
+		return nil
+	}
+	parts, orphaned, halt := t.untilHalt(parts)
+	for i, p := range parts {
+		first := len(t.path)
+		t.part = p
+		switch {
+		case exec.Kind().Model() != catalog.Exec:
+			t.dqlite(p)
+		case p.Stage > LeaderDisk && p.Stage < ToCommit:
+			t.replication(parts, i)
+		default:
+			t.leader(p)
+		}
+		if len(t.path)-first > stretchesMax {
+			t.path = t.path[:first+len(condense(t.path[first:]))]
+		}
+	}
+	if t.part = orphaned; orphaned.Took > 0 {
+		t.wait(Cause{OnProcess, halt.Node}, orphaned.From, orphaned.end(), halt)
+	}
+	lineUp(t.path, exec.Born())
+	for i := range t.path {
+		t.path[i].Open = false
+	}
+	if n := len(t.path); n > 0 && t.explains {
+		t.path[n-1].Open = t.v.Of(exec).Open()
+	}
+	return t.path
+}
+
+// untilHalt cuts off the time after the write's node has stopped. Raft never answers some callers then.
+func (t *tracer) untilHalt(parts []Part) (before []Part, after Part, halt Halted) {
+	node := t.v.Timeline().At(t.exec.BornEvent()).Newest(catalog.Node, t.exec.Node())
+	if node = t.v.Of(node.Machine); !node.Known() || node.Open() {
+		return parts, Part{}, Halted{}
+	}
+	at, end := node.Since(), parts[len(parts)-1].end()
+	how, halted := map[string]Halt{catalog.Stopped: HaltStopped, catalog.Crashed: HaltCrashed}[node.StateName()]
+	if !halted || at >= end || at < t.exec.Born() {
+		return parts, Part{}, Halted{}
+	}
+	i := slices.IndexFunc(parts, func(p Part) bool { return p.end() > at })
+	before, after = slices.Clone(parts[:i+1]), parts[i]
+	before[i].Took = at - after.From
+	after.From, after.Took = at, end-at
+	return before, after, Halted{t.exec.Node(), how}
+}
+
+// wait adds a time in which the write waits for a chain of blockers.
+func (t *tracer) wait(c Cause, from, to sm.Time, chain ...Blocker) { t.add(c, false, from, to, chain) }
+
+// own adds the write's own work in an operation, with the faults that delay or hold it.
+func (t *tracer) own(c Cause, op *replay.Machine, from, to sm.Time) {
+	if !t.explains {
+		t.add(c, true, from, to, nil)
+		return
+	}
+	t.faults(op, from, to, func(from, to sm.Time, fault []Blocker) { t.add(c, true, from, to, fault) })
+}
+
+// behind adds a wait for an operation, with the faults that delay or hold it.
+func (t *tracer) behind(c Cause, op *replay.Machine, from, to sm.Time, via ...Blocker) {
+	if !t.explains {
+		t.wait(c, from, to)
+		return
+	}
+	t.faults(op, from, to, func(from, to sm.Time, fault []Blocker) {
+		t.wait(c, from, to, slices.Concat(via, []Blocker{operation(op, to-from)}, fault)...)
+	})
+}
+
+// faults divides a time by the fault that slows an operation down. That is one Fault, or none.
+func (t *tracer) faults(op *replay.Machine, from, to sm.Time, do func(from, to sm.Time, fault []Blocker)) {
+	m := t.v.Of(op)
+	if !m.Known() {
+		do(from, to, nil)
+		return
+	}
+	m.Holds().Split(from, to, func(from, to sm.Time, held bool) {
+		var fault []Blocker
+		if held {
+			f := Fault{Held: true, By: catalog.Hold{Cause: catalog.HoldByHand}}
+			if then := t.at(from).Of(op); then.Known() {
+				if by := catalog.ParseHolds(then.Text(catalog.AttrHeldBy)); len(by) > 0 {
+					f.By = by[0]
+				}
+			}
+			fault = []Blocker{f}
+		} else if f, ok := delayOf(m); ok {
+			fault = []Blocker{f}
+		}
+		do(from, to, fault)
+	})
+}
+
+func (t *tracer) add(c Cause, own bool, from, to sm.Time, chain []Blocker) {
+	// A write that has just entered a stage has no time in it yet, but may have a blocker.
+	if to < from || to == from && (t.part.Took > 0 || !t.explains) {
+		return
+	}
+	s := Stretch{Part: t.part, Cause: c, Own: own}
+	s.From, s.Took, s.Behind = from, to-from, ""
+	if t.explains {
+		s.Chain = slices.Clone(chain)
+		f, _ := s.Root().(Fault)
+		s.Held = f.Held
+	}
+	if n := len(t.path); n == 0 || t.path[n-1].Machine != s.Machine || !t.path[n-1].absorb(s) {
+		t.path = append(t.path, s)
+	}
+}
+
+// then returns a chain with more blockers, or nil if the tracer does not explain. It never changes via.
+func (t *tracer) then(via []Blocker, more ...Blocker) []Blocker {
+	if !t.explains {
+		return nil
+	}
+	return slices.Concat(via, more)
+}
+
+// at returns the view at a time, but none after the tracer's own.
+func (t *tracer) at(at sm.Time) replay.View {
+	if then := t.v.Timeline().AtTime(at); then.Events() < t.v.Events() {
+		return then
+	}
+	return t.v
+}
+
+// virtual reports whether the clock is simulated. Then code takes no time.
+func (t *tracer) virtual() bool { return !t.v.Timeline().Joined() && !t.v.Timeline().WallClock() }
+
+// forever is the end of an operation that has not ended.
+const forever sm.Time = math.MaxInt64
+
+// endOf returns when a machine finished.
+func (t *tracer) endOf(m *replay.Machine) sm.Time {
+	motion, took := t.v.Of(m).Motion()
+	if motion == replay.Running {
+		return forever
+	}
+	return m.Born() + took
+}
+
+// entered returns when a machine first entered one of some states, or forever.
+func (t *tracer) entered(m *replay.Machine, states ...string) sm.Time {
+	for mv := range t.v.Of(m).EachMove {
+		if slices.Contains(states, m.Kind().StateName(mv.State)) {
+			return mv.At
+		}
+	}
+	return forever
+}
+
+// during divides a time by the machine of a kind that is open on a node. do gets nil for the times without one. The machines
+// must end in the order of their births, and the oldest one counts.
+func (t *tracer) during(kind *sm.Kind, node string, from, to sm.Time, do func(m *replay.Machine, from, to sm.Time)) {
+	all := t.v.ByKindOn(kind, node)
+	i := sort.Search(len(all), func(i int) bool { return all[i].Born() > from })
+	if i > 0 && t.endOf(all[i-1]) > from {
+		if i--; i > 0 && t.endOf(all[i-1]) > from {
+			i = sort.Search(i, func(i int) bool { return t.endOf(all[i]) > from })
+		}
+		if from == to {
+			do(all[i], from, to)
+			return
+		}
+	}
+	for ; i < len(all) && all[i].Born() < to; i++ {
+		born, end := max(from, all[i].Born()), min(to, t.endOf(all[i]))
+		if end <= born {
+			continue
+		}
+		if born > from {
+			do(nil, from, born)
+		}
+		do(all[i], born, end)
+		if from = end; from == to {
+			return
+		}
+	}
+	do(nil, from, to)
+}
