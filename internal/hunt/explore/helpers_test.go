@@ -56,7 +56,7 @@ func model() tools {
 			}
 			return shrink.Result{Scenario: "# short\n" + scenarioOf(n/2), Diagnosis: d, Before: n, After: n / 2}, nil
 		},
-		byHand: func(context.Context, finding.Class) (int, error) { return 8, nil },
+		bundled: func(context.Context, finding.Class) (int, error) { return 8, nil },
 	}
 }
 

@@ -34,11 +34,11 @@ func TestRealClusters(t *testing.T) {
 	}
 }
 
-func TestByHand(t *testing.T) {
+func TestBundledLength(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	if n, err := byHand(t.Context(), knownClass); n < 5 || n > 30 || err != nil {
+	if n, err := bundledLength(t.Context(), knownClass); n < 5 || n > 30 || err != nil {
 		t.Errorf("got %d commands, %v", n, err)
 	}
 }

@@ -37,7 +37,7 @@ type tools struct {
 	seedLength time.Duration
 	run        func(ctx context.Context, seed uint64, length time.Duration, opt random.Options, each func(random.Trial)) error
 	shrink     func(ctx context.Context, text string, class finding.Class, opt shrink.Options) (shrink.Result, error)
-	byHand     func(ctx context.Context, class finding.Class) (int, error)
+	bundled    func(ctx context.Context, class finding.Class) (int, error)
 }
 
 // Open starts a search in a folder, or continues the one that is there. The folder stays locked
@@ -53,7 +53,7 @@ func Open(opt Options) (*Search, error) {
 	if err != nil {
 		return nil, err
 	}
-	return open(opt, id, tools{cmp.Or(opt.SeedLength, random.SeedLength), random.Run, shrink.Shrink, byHand})
+	return open(opt, id, tools{cmp.Or(opt.SeedLength, random.SeedLength), random.Run, shrink.Shrink, bundledLength})
 }
 
 func open(opt Options, id identity, t tools) (*Search, error) {

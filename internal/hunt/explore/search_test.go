@@ -268,7 +268,7 @@ func TestKilledShrinkingIsRepeated(t *testing.T) {
 func TestPanicIsAnError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
-		with.byHand = func(context.Context, finding.Class) (int, error) { panic("oops") }
+		with.bundled = func(context.Context, finding.Class) (int, error) { panic("oops") }
 		_, err := try(t, seeds(t, 12, 3), with, time.Hour)
 		wantError(t, err, "bug in raftscope: panic: oops")
 	})

@@ -102,15 +102,15 @@ func (w *worker) attempt(ctx context.Context, job *shrinkJob, given specimen) (r
 	if err != nil || given.Class.New() || given.mixed() {
 		return result, false, err
 	}
-	n, err := w.tools.byHand(ctx, given.Class)
+	n, err := w.tools.bundled(ctx, given.Class)
 	return result, n > 0 && 2*result.After > 3*n, err
 }
 
 // isLost reports whether an error means that a scenario did not get to its violation.
 func isLost(err error) bool { return errors.Is(err, shrink.ErrNotBroken) || isDeath(err) }
 
-// byHand returns how many commands the scenario that ships with a class's finding needs, or 0 if that is unknown.
-func byHand(ctx context.Context, class finding.Class) (int, error) {
+// bundledLength returns how many commands the scenario that ships with a class's finding needs, or 0 if that is unknown.
+func bundledLength(ctx context.Context, class finding.Class) (int, error) {
 	name := class.Findings[0]
 	text, err := fs.ReadFile(raftscope.Scenarios, name+".txt")
 	if err != nil {

@@ -65,9 +65,9 @@ func TestShrink(t *testing.T) {
 	if slices.Reverse(sizes); !slices.IsSorted(sizes) || sizes[0] != r.After || r.Before != 34 {
 		t.Errorf("from %d to %d commands, but progress was %v, newest first", r.Before, r.After, sizes)
 	}
-	byHand, err := Count(t.Context(), parse(t, "by hand", read(t, findings+"wrong-commit.txt")), r.Diagnosis.Class)
-	if err != nil || byHand != 16 || r.After > byHand {
-		t.Errorf("%d commands, and %d by hand (%v)", r.After, byHand, err)
+	bundled, err := Count(t.Context(), parse(t, "bundled", read(t, findings+"wrong-commit.txt")), r.Diagnosis.Class)
+	if err != nil || bundled != 16 || r.After > bundled {
+		t.Errorf("%d commands, and %d in the bundled scenario (%v)", r.After, bundled, err)
 	}
 }
 
