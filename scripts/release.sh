@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 [ $# -gt 0 ] || set -- linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64
 
 # What an archive has besides the program. TestArchiveHasThePages checks it against the README.
-pages=(LICENSE README.md CHANGELOG.md CONTRIBUTING.md docs)
+pages=(LICENSE README.md CHANGELOG.md CONTRIBUTING.md docs examples/ci examples/sql)
 
 dist=$PWD/dist
 work=$(mktemp -d)

@@ -152,23 +152,20 @@ func TestExplorePrints(t *testing.T) {
 
 // TestDocsShards checks that each example for a job runner has valid flags, and runs every shard once.
 func TestDocsShards(t *testing.T) {
-	examples := regexp.MustCompile("(?ms)^```yaml\n(.*?)^```$").FindAllStringSubmatch(readDoc(t, "../../docs/explore.md"), -1)
-	if len(examples) != 2 {
-		t.Fatalf("%d examples", len(examples))
-	}
 	index := regexp.MustCompile(`\$\{\{ matrix.shard }}|\$\(JOB_COMPLETION_INDEX\)`)
-	for _, example := range examples {
+	for _, name := range []string{"github-actions.yml", "kubernetes-job.yml"} {
+		example := readDoc(t, "../../examples/ci/"+name)
 		var indexes []string
-		if m := regexp.MustCompile(`shard: \[(.*)]`).FindStringSubmatch(example[1]); m != nil {
+		if m := regexp.MustCompile(`shard: \[(.*)]`).FindStringSubmatch(example); m != nil {
 			indexes = strings.Split(m[1], ", ")
-		} else if m := regexp.MustCompile(`completions: (\d+)`).FindStringSubmatch(example[1]); m != nil {
+		} else if m := regexp.MustCompile(`completions: (\d+)`).FindStringSubmatch(example); m != nil {
 			n, _ := strconv.Atoi(m[1])
 			for i := range n {
 				indexes = append(indexes, strconv.Itoa(i))
 			}
 		}
 		shards, folders := map[explore.Shard]bool{}, map[string]bool{}
-		for _, line := range regexp.MustCompile(`raftscope,? explore,? ([^]\n]*)`).FindAllStringSubmatch(example[1], -1) {
+		for _, line := range regexp.MustCompile(`raftscope,? explore,? ([^]\n]*)`).FindAllStringSubmatch(example, -1) {
 			line[1] = strings.ReplaceAll(line[1], "${{ github.run_number }}", "57")
 			for _, i := range indexes {
 				var f exploreFlags
@@ -186,7 +183,7 @@ func TestDocsShards(t *testing.T) {
 			}
 		}
 		if len(indexes) < 2 || len(shards) != len(indexes) || len(folders) != len(indexes) {
-			t.Errorf("%d jobs have %d shards and %d folders:\n%s", len(indexes), len(shards), len(folders), example[1])
+			t.Errorf("%d jobs have %d shards and %d folders:\n%s", len(indexes), len(shards), len(folders), example)
 		}
 	}
 }

@@ -17,32 +17,30 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// sqlDoc is the section SQL of docs/export.md.
+// sqlDoc has the queries of examples/sql and of docs/export.md, and what they are said to print.
 type sqlDoc struct {
 	scenario, views  string
 	queries, outputs []string
 }
 
 func readSQLDoc(t *testing.T) (d sqlDoc) {
-	text, err := os.ReadFile(repo.Root + "/docs/export.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, section, _ := strings.Cut(string(text), "\n## SQL\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	for _, block := range regexp.MustCompile("(?s)```(\\w+)\n(.*?)```\n\n((?:\\|[^\n]*\n)*)").FindAllStringSubmatch(section, -1) {
-		switch language, code, output := block[1], block[2], block[3]; {
-		case language == "raftscope":
-			d.scenario = code
-		case language == "sql" && output == "":
-			d.views += code
-		case language == "sql":
-			d.queries, d.outputs = append(d.queries, code), append(d.outputs, output)
+	read := func(path string) string {
+		text, err := os.ReadFile(filepath.Join(repo.Root, path))
+		if err != nil {
+			t.Fatal(err)
 		}
+		return string(text)
 	}
-	if len(d.queries) != 5 {
-		t.Fatalf("found %d queries, want 5", len(d.queries))
+	d.scenario, d.views = read("examples/sql/slow.txt"), read("examples/sql/views.sql")
+	for _, name := range []string{"deciding-follower", "slowest-writes", "failovers", "truncated-entries"} {
+		query, output, _ := strings.Cut(read("examples/sql/"+name+".sql"), "\n-- For slow.txt, it prints:\n")
+		d.queries, d.outputs = append(d.queries, query), append(d.outputs, output)
 	}
+	shown := regexp.MustCompile("(?s)\n## SQL\n.*?```sql\n(.*?)```\n\n((?:\\|[^\n]*\n)+)").FindStringSubmatch(read("docs/export.md"))
+	if shown == nil {
+		t.Fatal("the section SQL of docs/export.md has no query with its output")
+	}
+	d.queries, d.outputs = append(d.queries, shown[1]), append(d.outputs, shown[2])
 	return d
 }
 
@@ -67,7 +65,7 @@ func TestQueriesPrintWhatTheDocsSay(t *testing.T) {
 	got := strings.Join(duckdb(t, exportParquet(t, recordScenario(t, d.scenario)), d.views+strings.Join(d.queries, ""), "-markdown", "-header"), "\n")
 	padding := regexp.MustCompile(`\s|--+:?`)
 	if padding.ReplaceAllString(got, "") != padding.ReplaceAllString(strings.Join(d.outputs, ""), "") {
-		t.Errorf("docs/export.md must show:\n%s", got)
+		t.Errorf("examples/sql and docs/export.md must show:\n%s", got)
 	}
 }
 
@@ -91,8 +89,8 @@ func TestQueriesAreTrue(t *testing.T) {
 	sql := strings.NewReplacer("round(ns / 1e6, 1)", "ns", " LIMIT 3", "").Replace(d.views +
 		"SELECT node, decided FROM (" + strings.TrimSuffix(d.queries[0], ";\n") + ") ORDER BY node;" +
 		d.queries[1] +
-		"SELECT at_ms, successor, leaderless_ms FROM (" + strings.TrimSuffix(d.queries[3], ";\n") + ");" +
-		"SELECT name, told FROM (" + strings.TrimSuffix(d.queries[4], ";\n") + ") WHERE name IS NOT NULL AND NOT committed;")
+		"SELECT at_ms, successor, leaderless_ms FROM (" + strings.TrimSuffix(d.queries[2], ";\n") + ");" +
+		"SELECT name, told FROM (" + strings.TrimSuffix(d.queries[3], ";\n") + ") WHERE name IS NOT NULL AND NOT committed;")
 	for name, path := range map[string]string{
 		"docs": recordScenario(t, d.scenario), "five nodes": recordScenario(t, fiveNodes), "servers": recording("servers"),
 	} {
