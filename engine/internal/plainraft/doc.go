@@ -1,5 +1,5 @@
-// Package plainraft has only tests. They reproduce findings with hashicorp/raft alone: on the wall
-// clock, over its TCP transport, and without any code of raftscope. A test passes if the bug is there.
+// Package plainraft has only tests. They reproduce findings with hashicorp/raft alone, without any code
+// of raftscope. Most run on the wall clock, over its TCP transport. A test passes if the bug is there.
 //
 // To run them elsewhere, copy this folder into a module that requires hashicorp/raft.
 //

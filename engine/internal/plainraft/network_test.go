@@ -36,6 +36,9 @@ func isolate(n *node) filter { return func(m message) bool { return !m.involves(
 type network struct {
 	ports  sync.Map // the TCP address of each raft.ServerID
 	filter atomic.Pointer[filter]
+
+	virtual bool     // use pipes instead of TCP
+	pipes   sync.Map // the *pipes at each raft.ServerAddress
 }
 
 // deliver replaces the filter.
@@ -55,13 +58,18 @@ func (n *network) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
 }
 
 func (n *network) listen(id raft.ServerID) (*transport, error) {
-	tcp, err := raft.NewTCPTransportWithConfig("127.0.0.1:0", nil, &raft.NetworkTransportConfig{
+	config := &raft.NetworkTransportConfig{
 		ServerAddressProvider: n,
 		MaxPool:               2,
 		MaxRPCsInFlight:       1, // no pipeline, so that all entries pass AppendEntries below
 		Timeout:               time.Minute,
 		Logger:                hclog.NewNullLogger(),
-	})
+	}
+	if n.virtual {
+		config.Stream, config.ServerAddressProvider = n.listenInMemory(id), nil
+		return &transport{raft.NewNetworkTransportWithConfig(config), n, id}, nil
+	}
+	tcp, err := raft.NewTCPTransportWithConfig("127.0.0.1:0", nil, config)
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,14 @@ type store struct {
 	*raft.InmemStore
 	last    atomic.Pointer[chan struct{}] // closed when the newest turn has ended
 	waiting atomic.Int32                  // writes in the queue
+	stall   atomic.Pointer[chan struct{}] // if set, appends wait until it is closed
+}
+
+func (s *store) StoreLogs(entries []*raft.Log) error {
+	if stall := s.stall.Load(); stall != nil {
+		<-*stall
+	}
+	return s.InmemStore.StoreLogs(entries)
 }
 
 func (s *store) SetUint64(key []byte, value uint64) error {
