@@ -57,12 +57,27 @@ func (w window) noLeader() (found rules.Violation, broken bool) {
 	}
 	for _, name := range slices.Concat(w.healthy, members.Voters) {
 		if !w.has(name) || slices.ContainsFunc(w.now.Voters(name), func(voter string) bool { return !w.has(voter) }) {
-			return found, false
+			return w.halfRemoved(found)
 		}
 	}
 	found.Nodes = w.healthy
 	found.Sentence += ". All voters are healthy, but no node that may campaign can get a majority with its log"
 	return found, true
+}
+
+// halfRemoved completes a violation if a node could win, but does not campaign because of a change that it does not know to be
+// committed. Ongaro's dissertation lets it campaign (section 4.2.2).
+func (w window) halfRemoved(found rules.Violation) (_ rules.Violation, broken bool) {
+	for _, node := range w.healthy {
+		q := w.now.Quorum(node)
+		if _, committed := w.now.Members(node); committed != nil && committed.Of(node) == Voter &&
+			q.Majority(func(voter string) bool { return w.has(voter) && q.UpToDate(voter) }) {
+			found.Nodes = w.healthy
+			found.Sentence += ", although " + node + " could win an election if it campaigned until its removal is committed"
+			return found, true
+		}
+	}
+	return found, false
 }
 
 // canWin reports whether the healthy nodes could elect a node whose configuration is known.
