@@ -117,6 +117,7 @@ var Topics = []Topic{
 		"stuck-transfer",
 		"snapshot-loop",
 		"leader-overwrites",
+		"leftover-entries",
 		"phantom-configuration",
 		"hung-disk",
 		"trailing-zero",

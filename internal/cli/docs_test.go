@@ -128,8 +128,12 @@ func generate(marker, args string) (string, error) {
 		}
 	case "bugs":
 		for _, bug := range bugs() {
-			fmt.Fprintf(&b, "\n## %s\n\n%s. **%s.**\n\n", bug.Name, bug.Title, bug.Harm)
-			for _, note := range slices.Concat(bug.Advice(), bug.Details, bug.Links()) {
+			fmt.Fprintf(&b, "\n## %s\n\n%s. **%s.**", bug.Name, bug.Title, bug.Harm)
+			for _, link := range bug.Links() {
+				fmt.Fprintf(&b, " [%s](%s)", link.Label, link.Text)
+			}
+			b.WriteString("\n\n")
+			for _, note := range bug.Advice() {
 				fmt.Fprintf(&b, "- **%s:** %s\n", note.Label, note.Text)
 			}
 		}

@@ -15,25 +15,37 @@ var borrowedTerm = Finding{
 	Place: "raft.go, processHeartbeat",
 	Cause: "A heartbeat is handled on the transport's goroutine, and can end a leader's term there (raft.go, processHeartbeat). " +
 		"If the leader's loop is waiting, it takes one more write and stores it with the new term (raft.go, dispatchLogs). Raft " +
-		"cannot tell that entry from the new leader's, so the node keeps and applies it. Others reported this as issue 695.",
+		"cannot tell that entry from the new leader's, so the node keeps and applies it. " +
+		"A candidate can also count late votes for the new term, which then has two leaders.",
 	explains: (*scene).hasBorrowedTerm,
 }
 
 // hasBorrowedTerm reports whether the violation is about an entry with a borrowed term, about the
-// entry after it, or about a leader that was elected because of it.
+// entry after it, or about a leader that was elected because of it or has borrowed its term.
 func (s *scene) hasBorrowedTerm() bool {
 	var suspects []replay.MachineView
 	switch leaders := s.involved(catalog.Node); {
+	case s.breaks(rules.ElectionSafety):
+		return slices.ContainsFunc(leaders, s.leadsBorrowed)
 	case s.breaks(rules.LogMatching, rules.StateMachineSafety):
 		for _, entry := range s.involved(catalog.Entry) {
 			term, index, _ := entry.Position()
 			suspects = append(suspects, entry, s.Entry(entry.Node(), term, index-1))
 		}
 	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0:
+		if s.leadsBorrowed(leaders[0]) {
+			return true
+		}
 		n := s.Node(leaders[0].Node())
 		suspects = append(suspects, s.Entry(leaders[0].Node(), n.LastTerm, n.Last))
 	}
 	return slices.ContainsFunc(suspects, s.isBorrowed)
+}
+
+// leadsBorrowed reports whether a node last became leader after it had given up its election.
+func (s *scene) leadsBorrowed(life replay.MachineView) bool {
+	elected, ok := entered(life, catalog.Leader)
+	return ok && s.Timeline().At(elected).Node(life.Node()).Role == catalog.Follower
 }
 
 // isBorrowed reports whether a node created an entry itself, with a later term than the last one in

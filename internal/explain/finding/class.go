@@ -25,20 +25,25 @@ type Class struct {
 	Rule     string   `json:"rule"`
 	Findings []string `json:"findings"` // names of the findings that explain it, sorted; none if it is new
 	Place    string   `json:"place"`    // file and function in raft, like "raft.go, appendEntries"; "" if unknown
+
+	// NearMiss says that a disk error has made raft's memory differ from its log, but no finding's damage has come of it.
+	NearMiss bool `json:"-"`
 }
 
-// New reports whether no finding explains the class.
-func (c Class) New() bool { return len(c.Findings) == 0 }
+// New reports whether nothing explains the class.
+func (c Class) New() bool { return len(c.Findings) == 0 && !c.NearMiss }
 
-// Equal reports whether both have the same rule, findings and place.
+// Equal reports whether both have the same rule, explanation and place.
 func (c Class) Equal(o Class) bool {
-	return c.Rule == o.Rule && c.Place == o.Place && slices.Equal(c.Findings, o.Findings)
+	return c.Rule == o.Rule && c.NearMiss == o.NearMiss && c.Place == o.Place && slices.Equal(c.Findings, o.Findings)
 }
 
 // String returns one line, like "state-machine-safety by wrong-commit in raft.go, appendEntries".
 func (c Class) String() string {
 	s := c.Rule
-	if !c.New() {
+	if c.NearMiss {
+		s += " after a disk error"
+	} else if !c.New() {
 		s += " by " + strings.Join(c.Findings, " and ")
 	}
 	if c.Place != "" {

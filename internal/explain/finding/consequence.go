@@ -17,6 +17,9 @@ type damage struct {
 
 // remember keeps the damage that a violation does.
 func (r *run) remember(s *scene, c cause) {
+	if c.nearMiss {
+		return
+	}
 	if c.finding == nil && !c.byUser {
 		c.echo = true
 	}
@@ -28,6 +31,14 @@ func (r *run) remember(s *scene, c cause) {
 	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.LogMatching, rules.OneConfiguration):
 		// The history has forked: two leaders disagree on what is committed, or two logs differ where raft cannot see it.
 		d.reaches = func(*scene) bool { return true }
+	case s.differentData():
+		d.reaches = func(later *scene) bool {
+			return later.breaks(HistoryRule) && slices.ContainsFunc(s.comparedData(), later.servesFrom)
+		}
+	case s.breaks(rules.StoredConfiguration):
+		d.reaches = func(later *scene) bool {
+			return rules.IsLiveness(later.Rule) && slices.ContainsFunc(later.Violation.Nodes, func(node string) bool { return usesPhantom(later.View, node) })
+		}
 	case s.lacksEntry():
 		d.reaches = func(later *scene) bool { return later.needsGapOf(s.culprit()) }
 	default:
@@ -47,6 +58,16 @@ func (r *run) earlierCause(s *scene) cause {
 		}
 	}
 	return cause{}
+}
+
+// servesFrom reports whether the data of a node of the violation comes from some earlier data.
+func (s *scene) servesFrom(d data) bool {
+	for first := range lineage(d.view, d.node) {
+		return slices.ContainsFunc(s.Violation.Nodes, func(node string) bool {
+			return slices.ContainsFunc(slices.Collect(lineage(s.View, node)), func(o stretch) bool { return o.since.Machine == first.since.Machine })
+		})
+	}
+	return false
 }
 
 // needsGapOf reports whether the violation is that a node cannot apply or send entries, and its log still

@@ -7,22 +7,27 @@ import (
 	"raftscope/replay"
 )
 
-// Diagnose returns the first violation of each class in a run, in the order in which they happened.
+// Diagnose returns what a search counts in a run: the classes of Explain, without near misses.
 //
 // One bug can break many rules in a row. So once a finding was reported, it is only reported again
-// for the rules that its own scenario breaks. Violations that a user caused are left out, like those
-// after a forced recovery.
-func Diagnose(v replay.View) []Diagnosis {
+// for its Rules.
+func Diagnose(v replay.View) (all []Diagnosis) {
 	h := history.Of(v)
-	return DiagnoseChecked(v, h.Check())
+	for _, d := range Explain(v, h.Check()) {
+		if !d.Class.NearMiss && !repeats(d.Class, all) {
+			all = append(all, d)
+		}
+	}
+	return all
 }
 
-// DiagnoseChecked is Diagnose for callers that have already checked the history of the clients.
-func DiagnoseChecked(v replay.View, verdict history.Verdict) (all []Diagnosis) {
+// Explain returns the first violation of each class in a run, in the order in which they happened.
+// Violations that a user caused are left out, like those after a forced recovery.
+func Explain(v replay.View, verdict history.Verdict) (all []Diagnosis) {
 	r := &run{}
 	for _, broken := range violations(v, verdict) {
 		d, matters := r.diagnose(sceneOf(v, broken))
-		if matters && !repeats(d.Class, all) {
+		if matters && !slices.ContainsFunc(all, func(o Diagnosis) bool { return o.Class.Equal(d.Class) }) {
 			all = append(all, d)
 		}
 	}
@@ -31,12 +36,9 @@ func DiagnoseChecked(v replay.View, verdict history.Verdict) (all []Diagnosis) {
 
 // repeats reports whether a class adds nothing to the diagnoses before it.
 func repeats(c Class, before []Diagnosis) bool {
-	return slices.ContainsFunc(before, func(d Diagnosis) bool {
-		if c.New() || !slices.Equal(c.Findings, d.Class.Findings) {
-			return c.Equal(d.Class)
-		}
+	return !c.New() && slices.ContainsFunc(before, func(d Diagnosis) bool {
 		f, _ := Named(c.Findings[0])
-		return c.Rule == d.Class.Rule || !slices.Contains(f.Rules, c.Rule)
+		return slices.Equal(c.Findings, d.Class.Findings) && !slices.Contains(f.Rules, c.Rule)
 	})
 }
 
@@ -50,10 +52,10 @@ type run struct {
 func (r *run) diagnose(s *scene) (d Diagnosis, matters bool) {
 	c := r.causeOf(s)
 	r.remember(s, c)
-	d = Diagnosis{Class: Class{Rule: s.Rule}, Violation: s.Violation}
+	d = Diagnosis{Class: Class{Rule: s.Rule, NearMiss: c.nearMiss}, Violation: s.Violation}
 	if f := c.finding; f != nil {
 		d.Class.Findings, d.Class.Place = []string{f.Name}, f.Place
-	} else {
+	} else if !c.nearMiss {
 		d.Class.Place = s.place()
 	}
 	return d, !c.byUser && !c.echo
@@ -61,9 +63,10 @@ func (r *run) diagnose(s *scene) (d Diagnosis, matters bool) {
 
 // cause is what explains a violation. The zero value means that nothing does.
 type cause struct {
-	finding *Finding
-	byUser  bool // a user took away what raft relies on
-	echo    bool // it follows from an earlier violation that nothing explains
+	finding  *Finding
+	byUser   bool // a user took away what raft relies on
+	nearMiss bool // see Class
+	echo     bool // it follows from an earlier violation that nothing explains
 }
 
 // causeOf looks for the mechanism of each finding, and then for an earlier violation that leads to this one.
@@ -78,6 +81,9 @@ func (r *run) causeOf(s *scene) cause {
 		if f, ok := follower.finding(); ok {
 			return cause{finding: &f}
 		}
+	}
+	if s.isNearMiss() {
+		return cause{nearMiss: true}
 	}
 	return r.earlierCause(s)
 }

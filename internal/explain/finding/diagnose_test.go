@@ -63,7 +63,7 @@ func TestVariants(t *testing.T) {
 		},
 		{
 			name: "a second bug in the same run",
-			scenario: "cluster seed=2" + oldLeader + "fail append n3 count=1\nheal\nrun until violation cached-last-entry\n" +
+			scenario: "cluster seed=2" + oldLeader + "fail append n3 count=1\nheal\nrun until violation cached-last-entry\nadvance 1s\n" +
 				"hold append n2\nwrite leader set x 2\ncrash n3\nrestart n3\nadvance 30s\nexpect violation",
 			want: []string{
 				"cached-last-entry by stuck-follower in raft.go, appendEntries",
@@ -92,13 +92,13 @@ func TestVariants(t *testing.T) {
 			scenario: "cluster TrailingLogs=0\nrun until leader\nfail append n2 wrote=2 count=1\nwrite n2 set x 1\ncut n2 | n1 n3\n" +
 				"run until leader and not leader n2\nwrite n3 set x 2 wait\nsnapshot n3 wait\nheal\ntransfer n2 wait\nadvance 60ms\n" +
 				"crash n2\nrestart n2\nexpect violation log-matching\nexpect violation",
-			want: []string{"cached-last-entry by leader-overwrites in raft.go, dispatchLogs"},
+			want: []string{"log-matching by leftover-entries in raft.go, appendEntries"},
 		},
 		{
 			name: "the rest of a torn append",
 			scenario: "cluster seed=2\nrun until leader n3\nwrite n3 set x 0 wait\ncut n3 | n1 n2\nwrite n3 set x 1\nadvance 10ms\n" +
 				"fail append n3 after count=1\nwrite n3 set x 2\nrun until leader n1 or leader n2\nheal\nrun until violation log-matching\nexpect violation",
-			want: []string{"cached-last-entry by leader-overwrites in raft.go, dispatchLogs"},
+			want: []string{"cached-last-entry by leftover-entries in raft.go, appendEntries", "log-matching by leftover-entries in raft.go, appendEntries"},
 		},
 		{
 			name: "a truncation whose append is done although it fails",
@@ -111,7 +111,7 @@ func TestVariants(t *testing.T) {
 			name: "a follower that has caught up, with an old entry after a gap",
 			scenario: "cluster seed=2\nrun until leader n3\nrun until idle\ncut n3 | n1 n2\nwrite n3 set x 1 x2\nadvance 20ms\n" +
 				"fail append n3 after count=1\nwrite n3 set x 2\nrun until leader n1 or leader n2\nheal\nadvance 30s\nexpect violation",
-			want: []string{"cached-last-entry by leader-overwrites in raft.go, dispatchLogs"},
+			want: []string{"cached-last-entry by leftover-entries in raft.go, appendEntries"},
 		},
 		{
 			name:     "a restore that succeeds excuses nothing",

@@ -34,7 +34,6 @@ type Harm int
 const (
 	LosesWrites   Harm = iota // a client was told ok, and its write is gone
 	WrongData                 // a state machine applies what was never committed
-	VotesTwice                // a node votes twice in a term, which allows two leaders
 	StopsWrites               // the cluster accepts no writes
 	CrashesNode               // raft panics on one node
 	StopsFollower             // one node falls behind, so the cluster tolerates one failure less
@@ -46,7 +45,6 @@ const (
 func (h Harm) String() string {
 	return [...]string{
 		LosesWrites: "Loses confirmed writes", WrongData: "Leaves wrong data on a node", StopsWrites: "Stops all writes",
-		VotesTwice:  "Allows two leaders in a term",
 		CrashesNode: "Crashes a node", StopsFollower: "Stops a follower", StaleReads: "Allows stale reads", Harmless: "Harms no client",
 	}[h]
 }
@@ -85,14 +83,11 @@ func (e Exhibit) Trial() []Note {
 // Commands returns the commands of Try, and one that gives the cluster the time to recover.
 func (e Exhibit) Commands() string { return e.Try + " ; advance 3s" }
 
-// Links returns the addresses of the source and of the reports. If there is no report, it says so.
+// Links returns the addresses of the source and of the reports.
 func (e Exhibit) Links() []Note {
 	all := []Note{{"Source", e.Source.URL()}}
 	for _, n := range e.Reports {
 		all = append(all, Note{"Report", fmt.Sprintf("%s/issues/%d", repository, n)})
-	}
-	if len(e.Reports) == 0 {
-		all = append(all, Note{"Report", "We know of no public report."})
 	}
 	return all
 }

@@ -1,6 +1,9 @@
 package finding
 
 import (
+	"slices"
+
+	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -8,32 +11,76 @@ import (
 
 var fallingTerm = Finding{
 	Name:  "falling-term",
-	Title: "A node's term goes down, and it votes twice in one term",
+	Title: "A node's term goes down, so it votes twice or follows a replaced leader",
 	Rules: []string{rules.OneVote},
 	Place: "raft.go, setCurrentTerm",
 	Cause: "A heartbeat is handled on the transport's goroutine, and can write the term while the main loop writes a higher one " +
-		"(raft.go, setCurrentTerm). If the lower term comes last, the node is back in a term whose vote it has forgotten. " +
-		"The root is the same as that of borrowed-term.",
-	explains: (*scene).votesInOldTerm,
+		"(raft.go, setCurrentTerm). If the lower term comes last, the node forgets its vote and the newer leader. That allows two " +
+		"leaders in a term, with or without pre-votes. The root is the same as that of borrowed-term.",
+	explains: func(s *scene) bool { return slices.ContainsFunc(s.falls(), s.followsFrom) },
 }
 
-// votesInOldTerm reports whether a node has voted twice in a term to which it has fallen back while it
-// was running.
-func (s *scene) votesInOldTerm() bool {
-	if !s.breaks(rules.OneVote) {
-		return false
-	}
-	now := int64(s.Node(s.culprit()).Term)
-	terms := map[sm.ID]int64{} // of each life
-	for i := range s.View.Events() {
-		e := s.Timeline().Event(i)
-		if e.Type != sm.Attributed || e.Key != catalog.AttrTerm || e.Node != s.culprit() || !is(s.Machine(e.Machine), catalog.Node) {
-			continue
+// fall is an event with which the term of a running node went down.
+type fall struct {
+	node     string
+	event    int
+	from, to uint64
+}
+
+// spans reports whether the node was in a term, or beyond it, and can get there again.
+func (f fall) spans(term uint64) bool { return f.to <= term && term <= f.from }
+
+// falls returns all falls up to the violation.
+func (s *scene) falls() (all []fall) {
+	for _, life := range s.ByKind(catalog.Node) {
+		var term uint64
+		for _, i := range s.Of(life).Events() {
+			if e := s.Timeline().Event(int(i)); e.Type == sm.Attributed && e.Key == catalog.AttrTerm {
+				if uint64(e.Num) < term {
+					all = append(all, fall{life.Node(), int(i), term, uint64(e.Num)})
+				}
+				term = uint64(e.Num)
+			}
 		}
-		if e.Num <= now && now < terms[e.Machine] {
+	}
+	return all
+}
+
+// followsFrom reports whether the violation needed a vote or an answer that a node only gave because of a fall.
+func (s *scene) followsFrom(f fall) bool {
+	nodes := s.Violation.Nodes
+	switch {
+	case s.breaks(rules.OneVote):
+		return f.node == s.culprit() && f.spans(s.Node(f.node).Term)
+	case s.breaks(rules.ElectionSafety) && len(nodes) == 2:
+		term := s.Node(nodes[1]).Term
+		return f.spans(term) && s.elected(f.node, nodes[0], term) && s.elected(f.node, nodes[1], term)
+	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety) && !s.differentData():
+		return slices.ContainsFunc(s.involved(catalog.Entry), func(entry replay.MachineView) bool { return s.acceptedOld(f, entry) })
+	case s.breaks(HistoryRule) && len(s.Violation.Machines) > 0:
+		read := s.Machine(s.Violation.Machines[0])
+		if !is(read, catalog.Read) {
+			return false
+		}
+		term := s.before(read).Node(read.Node()).Term
+		return f.spans(term) && term < f.from && s.before(read).Node(f.node).Term <= term && f.event < read.BornEvent()
+	}
+	return false
+}
+
+// elected reports whether a node has voted for a leader in a term.
+func (s *scene) elected(voter, leader string, term uint64) bool {
+	return voter == leader || slices.ContainsFunc(s.votesFor(leader, term), func(vote replay.MachineView) bool { return vote.Node() == voter })
+}
+
+// acceptedOld reports whether a node has accepted an entry after its fall, in a term that it had left.
+func (s *scene) acceptedOld(f fall, entry replay.MachineView) bool {
+	term, index, _ := entry.Position()
+	for m := range newestFirst(s.View, catalog.AppendFollower, f.node) {
+		sent, carries := m.Number(catalog.AttrTerm), m.Number(catalog.AttrPrevIndex) < index && index <= lastOf(m)
+		if carries && term <= sent && sent < f.from && m.StateName() == catalog.Done && int(lastEvent(m)) > f.event {
 			return true
 		}
-		terms[e.Machine] = e.Num
 	}
 	return false
 }

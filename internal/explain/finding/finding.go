@@ -6,12 +6,12 @@ import "slices"
 type Finding struct {
 	Name  string   `json:"name"`  // also the name of its scenario
 	Title string   `json:"title"` // what goes wrong, in one line
-	Rules []string `json:"rules"` // the rules that its scenario breaks, in this order; other runs may break more
+	Rules []string `json:"rules"` // the first rules that it explains in its scenario, in this order
 	Place string   `json:"place"` // file and function in raft, like "raft.go, appendEntries"
 	Cause string   `json:"cause"` // a few sentences, in Markdown
 
-	// explains reports whether the bug's mechanism is in the events and leads to a violation. It must
-	// not ask which fault was injected: then it would hide other bugs that the same fault triggers.
+	// explains reports whether the bug's mechanism is in the events, leads to a violation, and has done the damage
+	// that Title names. It must not ask which fault was injected: then it would hide other bugs that the same fault triggers.
 	explains func(*scene) bool
 }
 
@@ -19,8 +19,8 @@ type Finding struct {
 func All() []Finding {
 	return []Finding{
 		wrongCommit, emptyCommit, staleEntries, borrowedTerm, tornVote, phantomConfiguration, failedInstall, lostRestore,
-		fallingTerm, lateSnapshot, leaderOverwrites, stuckFollower, snapshotRace, snapshotLoop, stuckInstall, trailingZero,
-		stuckReplication, stuckTransfer, hungDisk, unknownCandidate, stuckRemoval, longLease, lateAnswer, nonvoterRead,
+		fallingTerm, leftoverEntries, lateSnapshot, leaderOverwrites, stuckFollower, snapshotRace, snapshotLoop, stuckInstall,
+		trailingZero, stuckReplication, stuckTransfer, hungDisk, unknownCandidate, stuckRemoval, longLease, lateAnswer, nonvoterRead,
 	}
 }
 

@@ -1,7 +1,6 @@
 package finding_test
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -38,38 +37,7 @@ func TestEveryFindingHasAScenario(t *testing.T) {
 	}
 }
 
-var table = regexp.MustCompile("(?s)(<!-- findings: .*? -->\n).*?(<!-- end of findings -->\n)")
-
-// TestDocHasTheFindings compares the table in docs/rules.md with the code.
-func TestDocHasTheFindings(t *testing.T) {
-	var path = repo.Root + "/docs/rules.md"
-	data, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	marks := table.FindStringSubmatch(string(data))
-	if marks == nil {
-		t.Fatalf("%s has no table of findings", path)
-	}
-	var b strings.Builder
-	b.WriteString("| scenario | broken rules | cause |\n|---|---|---|\n")
-	for _, f := range finding.All() {
-		broken := "none"
-		if len(f.Rules) > 0 {
-			broken = "`" + strings.Join(f.Rules, "`, `") + "`"
-		}
-		fmt.Fprintf(&b, "| [%s](../testdata/scenarios/findings/%[1]s.txt) | %s | %s |\n", f.Name, broken, f.Cause)
-	}
-	golden.Same(t, path, table.ReplaceAllLiteralString(string(data), marks[1]+b.String()+marks[2]))
-}
-
-// alsoShown are the other scenarios that run into a finding.
-var alsoShown = map[string]string{
-	"overwritten":    "leader-overwrites",
-	"broken-at-rest": "leader-overwrites",
-}
-
-var diagnosis = regexp.MustCompile(`(?m)^= (a|no) known bug explains .*$`)
+var diagnosis = regexp.MustCompile(`(?m)^= (a|no) known bug .*$`)
 
 // TestScenariosShowTheirFinding reads the diagnoses in the transcripts. Package scenario checks that
 // these are up to date.
@@ -81,14 +49,12 @@ func TestScenariosShowTheirFinding(t *testing.T) {
 			t.Fatal(err)
 		}
 		name, got := filepath.Base(path), diagnosis.FindAllString(string(transcript), -1)
-		var want []string
-		if f, ok := finding.Named(name); ok && len(f.Rules) > 0 {
-			want = []string{"= a known bug explains " + strings.Join(f.Rules, ", ") + ": see raftscope bug " + name}
-		} else if len(got) == 1 && strings.HasSuffix(got[0], " raftscope bug "+alsoShown[name]) {
+		f, ok := finding.Named(name)
+		if !ok && len(got) == 0 {
 			continue
 		}
-		if !slices.Equal(got, want) {
-			t.Errorf("%s says %q, expected %q", path, got, want)
+		if len(got) != 1 || !strings.Contains(got[0], strings.Join(f.Rules, ", ")) || !strings.HasSuffix(got[0], ": see raftscope bug "+name) {
+			t.Errorf("%s says %q, expected %v and only its own bug", path, got, f.Rules)
 		}
 	}
 }

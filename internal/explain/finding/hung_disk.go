@@ -1,7 +1,9 @@
 package finding
 
 import (
+	"raftscope/replay"
 	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
 )
 
 var hungDisk = Finding{
@@ -14,8 +16,13 @@ var hungDisk = Finding{
 	explains: (*scene).leaderHangs,
 }
 
-// leaderHangs reports whether a leader that makes no progress is waiting for its own disk.
+// leaderHangs reports whether a leader that makes no progress is waiting for its own disk, for entries or a backup.
 func (s *scene) leaderHangs() bool {
-	return s.breaks(rules.WriteCommits) && s.Hung(s.culprit()).Known() ||
-		s.breaks(rules.FollowerCatchesUp) && s.Hung(s.leader()).Known()
+	hangs := func(leader string) bool {
+		forBackup := func(m replay.MachineView) bool {
+			return m.Known() && m.Open() && m.Text(catalog.AttrWhy) == catalog.WhyBackup
+		}
+		return s.Hung(leader).Known() || forBackup(s.Newest(catalog.Snapshot, leader)) || forBackup(s.Newest(catalog.Restore, leader))
+	}
+	return s.breaks(rules.WriteCommits) && hangs(s.culprit()) || s.breaks(rules.FollowerCatchesUp) && hangs(s.leader())
 }

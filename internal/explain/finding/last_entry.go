@@ -11,12 +11,14 @@ import (
 var leaderOverwrites = Finding{
 	Name:  "leader-overwrites",
 	Title: "A leader overwrites an entry in its own log",
-	Rules: []string{rules.CachedLastEntry, rules.LeaderAppendOnly},
+	Rules: []string{rules.LeaderAppendOnly},
 	Place: inDispatchLogs,
-	Cause: "A leader's append reports an error although it was done. The leader continues from the entry before (raft.go, " +
-		"dispatchLogs). When it is elected again, it overwrites the entry on its disk. A follower " +
-		"also loses track of such entries. If only some are replaced, old ones follow new ones, which breaks `log-matching`.",
-	explains: (*scene).hasUnknownEntry,
+	Cause: "An append reports an error although it was done. Raft continues from the entry before (raft.go, " +
+		"dispatchLogs). When the node is elected, it overwrites the entry on its disk.",
+	explains: func(s *scene) bool {
+		entries := s.involved(catalog.Entry)
+		return s.breaks(rules.LeaderAppendOnly) && len(entries) > 0 && s.storedDespiteError(entries[0])
+	},
 }
 
 var stuckFollower = Finding{
@@ -25,27 +27,59 @@ var stuckFollower = Finding{
 	Rules: []string{rules.CachedLastEntry},
 	Place: inAppendEntries,
 	Cause: "If the append after a truncation fails, raft remembers a last entry that its store does not have (raft.go, " +
-		"appendEntries, has a TODO). It then refuses all entries until a restart. Together with wrong-commit, raft " +
-		"applies entries that it lacks and panics, which breaks `durable-log`.",
-	explains: (*scene).missedTruncation,
+		"appendEntries, has a TODO). It then refuses all entries until a restart. So it does with a monotonic store, if an " +
+		"append reports an error although it was done. Together with wrong-commit, raft applies entries that it lacks and panics.",
+	explains: func(s *scene) bool {
+		if s.breaks(rules.CachedLastEntry, rules.StoredConfiguration) {
+			return s.missedTruncation() && s.refusesLater(lacksStored) || s.lastEntryUnknown() && s.refusesLater(s.storeRefuses)
+		}
+		return s.missedTruncation() ||
+			s.breaks(rules.FollowerCatchesUp) && s.lastEntryUnknown() && slices.ContainsFunc(s.refusals(), s.storeRefuses)
+	},
 }
 
-// hasUnknownEntry reports whether the violation is about an entry that raft does not know of, because
-// the store reported an error for it.
-func (s *scene) hasUnknownEntry() bool {
-	switch {
-	case s.breaks(rules.CachedLastEntry):
-		n := s.Node(s.culprit())
-		last := s.Entry(n.Name, n.LastTerm, n.Last)
-		return n.RaftLast != n.Last && last.Known() && last.Life() == n.Life && s.storedDespiteError(last)
-	case s.breaks(rules.LeaderAppendOnly):
-		entries := s.involved(catalog.Entry)
-		return len(entries) > 0 && s.storedDespiteError(entries[0])
-	case s.breaks(rules.LogMatching):
-		entries := s.involved(catalog.Entry)
-		return slices.ContainsFunc(entries, s.isLeftOver) || slices.ContainsFunc(entries, s.survivedInstall)
+// isNearMiss reports whether the violation only says that a failed write has made raft's memory differ from its log.
+// That is how leader-overwrites, stuck-follower and leftover-entries begin, but it often heals.
+func (s *scene) isNearMiss() bool {
+	return s.breaks(rules.CachedLastEntry) && s.lastEntryUnknown() ||
+		s.breaks(rules.LogMatching) && slices.ContainsFunc(s.involved(catalog.Entry), s.isLeftOver) ||
+		s.breaks(rules.CachedLastEntry, rules.StoredConfiguration) && s.missedTruncation()
+}
+
+// lastEntryUnknown reports whether a node's raft does not know of its last entry, because the store reported an error for it.
+func (s *scene) lastEntryUnknown() bool {
+	n := s.Node(s.culprit())
+	last := s.Entry(n.Name, n.LastTerm, n.Last)
+	return n.RaftLast != n.Last && last.Known() && last.Life() == n.Life && s.storedDespiteError(last)
+}
+
+// refusesLater reports whether a node refuses a request for some reason, after the violation and before it restarts.
+func (s *scene) refusesLater(because func(request replay.MachineView) bool) bool {
+	n := s.Node(s.culprit())
+	for m := range newestFirst(s.end, catalog.AppendFollower, n.Name) {
+		if m.Life() < n.Life {
+			break
+		}
+		if m.Life() == n.Life && int(lastEvent(m)) >= s.View.Events() && m.StateName() == catalog.Rejected && because(m) {
+			return true
+		}
 	}
 	return false
+}
+
+// lacksStored reports whether a request was refused because the store lacks an entry that raft remembers.
+func lacksStored(request replay.MachineView) bool {
+	return rejection(request).Cause == catalog.RejectMissing
+}
+
+// storeRefuses reports whether a request was refused because a working store did not take entries that it has already.
+func (s *scene) storeRefuses(request replay.MachineView) bool {
+	write := effectOf(s.end, request, catalog.StoresBy)
+	if !write.Known() || write.StateName() != catalog.Failed || write.Text(catalog.AttrFault) != "" {
+		return false
+	}
+	first, _, _ := write.Range()
+	return first <= s.before(request).Node(request.Node()).Last
 }
 
 // storedDespiteError reports whether an entry is on disk although its append failed.
@@ -55,26 +89,6 @@ func (s *scene) storedDespiteError(entry replay.MachineView) bool {
 		write = effectOf(s.View, request, catalog.StoresBy)
 	}
 	return write.Known() && write.StateName() == catalog.Failed && write.Number(catalog.AttrWrote) > 0
-}
-
-// isLeftOver reports whether an entry is the rest of a failed append, and raft has since stored another
-// entry before it. The log then has an old entry after a new one.
-func (s *scene) isLeftOver(entry replay.MachineView) bool {
-	_, index, _ := entry.Position()
-	before := s.LogBetween(entry.Node(), index-1, index-1)
-	return s.storedDespiteError(entry) && len(before) > 0 && before[0].BornEvent() > entry.BornEvent()
-}
-
-// survivedInstall reports whether a node has loaded an entry of a failed append below its snapshot. Raft
-// did not know of it, so it did not remove it when it installed the snapshot.
-func (s *scene) survivedInstall(entry replay.MachineView) bool {
-	_, index, _ := entry.Position()
-	for m := range newestFirst(s.View, catalog.Entry, entry.Node()) {
-		if m.Life() != entry.Life() && replay.SameEntry(m.Machine, entry.Machine) && s.storedDespiteError(m) {
-			return index <= s.Node(entry.Node()).Snapshot
-		}
-	}
-	return false
 }
 
 // missedTruncation reports whether a node's raft takes entries for stored that a truncation has

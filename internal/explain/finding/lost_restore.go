@@ -47,7 +47,7 @@ func (s *scene) votedByBackup() bool {
 		return false
 	}
 	term, _, _ := entries[0].Position()
-	return slices.ContainsFunc(s.votesFor(leaders[0]), func(vote replay.MachineView) bool {
+	return slices.ContainsFunc(s.votesFor(leaders[0].Node(), leaders[0].Number(catalog.AttrTerm)), func(vote replay.MachineView) bool {
 		v := s.before(vote)
 		n := v.Node(vote.Node())
 		return copyOn(v, n.Name, entries[0]).Known() && n.Last == n.Snapshot && n.LastTerm < term && len(backups(v, n.Name)) > 0

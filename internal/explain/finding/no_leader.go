@@ -15,7 +15,7 @@ var unknownCandidate = Finding{
 	Place: "raft.go, requestVote",
 	Cause: "A node only votes for servers that are voters in its own configuration (raft.go, requestPreVote and requestVote). " +
 		"If it was away while a server was added, it refuses that server, and cannot win itself. The check is deliberate: it " +
-		"keeps removed servers from disrupting the cluster (pull request 526). But in Ongaro's dissertation, a server also votes " +
+		"keeps removed servers from disrupting the cluster. But in Ongaro's dissertation, a server also votes " +
 		"for candidates outside its configuration, to keep the cluster available (section 4.1).",
 	explains: func(s *scene) bool { return s.anyCandidate(s.isUnknownToVoter) },
 }
@@ -27,7 +27,7 @@ var stuckRemoval = Finding{
 	Place: "raft.go, runFollower",
 	Cause: "A node stops campaigning as soon as its own removal or demotion is in its log (raft.go, runFollower). If the " +
 		"others lack that entry and need its vote, nobody can win. That takes two voters, or an even number with some " +
-		"of them down. Restarts do not help. The check is meant to keep non-voters from campaigning (pull request 483). But in " +
+		"of them down. Restarts do not help. The check is meant to keep non-voters from campaigning. But in " +
 		"Ongaro's dissertation, the node campaigns until the change is committed (section 4.2.2).",
 	explains: func(s *scene) bool { return s.anyCandidate(s.isHalfRemoved) },
 }

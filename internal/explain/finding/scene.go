@@ -16,11 +16,12 @@ import (
 type scene struct {
 	replay.View
 	rules.Violation
+	end replay.View // of the run, which shows what came of the violation
 }
 
 // sceneOf returns the scene of a violation in a run.
 func sceneOf(v replay.View, broken rules.Violation) *scene {
-	return &scene{v.Timeline().AtSeq(broken.Seq).Later(broken.At), broken}
+	return &scene{v.Timeline().AtSeq(broken.Seq).Later(broken.At), broken, v}
 }
 
 // breaks reports whether the violation is of one of these rules.

@@ -15,7 +15,7 @@ var snapshotLoop = Finding{
 	Place: inInstallSnapshot,
 	Cause: "A follower that installs a snapshot keeps its entries after it, even if they conflict with the leader's (raft.go, " +
 		"installSnapshot). It refuses the leader's next entries, and gets the same snapshot again until the leader has one " +
-		"beyond the end of the follower's log. Others reported this as issue 697.",
+		"beyond the end of the follower's log.",
 	explains: func(s *scene) bool { return s.refusesCovered() && s.installed() && s.conflicts() },
 }
 

@@ -12,7 +12,7 @@ var snapshotRace = Finding{
 	Place: "snapshot.go, takeSnapshot",
 	Cause: "A node's own snapshot can end after it has installed a newer one, or restored a backup. Raft then takes the older " +
 		"one for its newest (snapshot.go, takeSnapshot). As a leader, it cannot name the entry with which the newer one " +
-		"ends. So it sends that snapshot again and again. Others reported the race as issue 248.",
+		"ends. So it sends that snapshot again and again.",
 	explains: (*scene).leaderForgotSnapshot,
 }
 

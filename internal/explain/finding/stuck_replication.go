@@ -11,8 +11,7 @@ var stuckReplication = Finding{
 	Place: "replication.go, pipelineDecode",
 	Cause: "After a follower refuses entries once, it may never get any again from this leader. Both ends of the pipeline " +
 		"wait for each other (replication.go, pipelineDecode and pipelineSend). Heartbeats continue, so no election " +
-		"ends this. Transfer the leadership, or crash and restart the leader. `MaxRPCsInFlight=1` (`inflight=1`) avoids " +
-		"the problem.",
+		"ends this.",
 	explains: (*scene).isPipelineStuck,
 }
 

@@ -15,27 +15,29 @@ var tornVote = Finding{
 	Place: "raft.go, persistVote",
 	Cause: "A vote is two writes (raft.go, persistVote). A crash between them leaves the new term with an older term's " +
 		"candidate. Raft then takes that candidate's next request for a duplicate and grants it, whatever its log " +
-		"lacks. This only happens without pre-votes.",
+		"lacks.",
 	explains: (*scene).electedByTornVote,
 }
 
 // electedByTornVote reports whether a leader that lacks an entry got a vote that its voter had never
-// stored.
+// stored, and would have refused by its log.
 func (s *scene) electedByTornVote() bool {
 	leaders := s.involved(catalog.Node)
 	if !s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) || len(leaders) == 0 {
 		return false
 	}
-	return slices.ContainsFunc(s.votesFor(leaders[0]), func(vote replay.MachineView) bool {
-		return isTorn(s.Timeline().At(int(lastEvent(vote))), vote.Node(), leaders[0].Number(catalog.AttrTerm))
+	leader, term := leaders[0].Node(), leaders[0].Number(catalog.AttrTerm)
+	return slices.ContainsFunc(s.votesFor(leader, term), func(vote replay.MachineView) bool {
+		v := s.Timeline().At(int(lastEvent(vote)))
+		return isTorn(v, vote.Node(), term) && !v.Quorum(leader).UpToDate(vote.Node())
 	})
 }
 
-// votesFor returns the votes that a leader was granted for its term.
-func (s *scene) votesFor(leader replay.MachineView) (all []replay.MachineView) {
-	label := catalog.Label{Form: catalog.LabelTerm, Term: leader.Number(catalog.AttrTerm)}.String()
+// votesFor returns the votes that a node was granted in a term.
+func (s *scene) votesFor(leader string, term uint64) (all []replay.MachineView) {
+	label := catalog.Label{Form: catalog.LabelTerm, Term: term}.String()
 	for vote := range newestFirst(s.View, catalog.Vote, "") {
-		if from, _, _ := vote.Ends(); from == leader.Node() && vote.Label() == label && vote.StateName() == catalog.Done {
+		if from, _, _ := vote.Ends(); from == leader && vote.Label() == label && vote.StateName() == catalog.Done {
 			all = append(all, vote)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
@@ -98,7 +99,11 @@ func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
 
 // diagnose returns the violation of the class in a run, if there is one.
 func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
-	all := finding.Diagnose(v)
+	h := history.Of(v)
+	all := finding.Explain(v, h.Check())
+	if l.class.Rule == "" && slices.ContainsFunc(all, func(d finding.Diagnosis) bool { return !d.Class.NearMiss }) {
+		all = slices.DeleteFunc(all, func(d finding.Diagnosis) bool { return d.Class.NearMiss }) // keep the damage
+	}
 	i := slices.IndexFunc(all, func(d finding.Diagnosis) bool { return l.class.Rule == "" || d.Class.Equal(l.class) })
 	if i < 0 {
 		return d, false

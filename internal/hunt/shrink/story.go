@@ -24,6 +24,9 @@ const Advice = "It may be a bug in raft, or a mistake in raftscope. Please repor
 
 // explanation returns the title for a class, and paragraphs about its cause.
 func explanation(class finding.Class) (title string, why []string) {
+	if class.NearMiss {
+		return "A run that breaks " + class.Rule, []string{"A disk error explains this."}
+	}
 	if class.New() {
 		text := "No known bug explains this. " + Advice
 		if class.Place != "" {

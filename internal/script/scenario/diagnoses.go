@@ -15,6 +15,8 @@ func (t *transcript) diagnoses(all []finding.Diagnosis) {
 	for _, d := range all {
 		if d.Class.New() {
 			t.summary("no known bug explains " + d.Class.String())
+		} else if d.Class.NearMiss {
+			t.summary("a disk error explains " + d.Class.Rule)
 		}
 		for _, name := range d.Class.Findings {
 			if !slices.Contains(names, name) {

@@ -109,8 +109,11 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	h := history.Of(s.Timeline().View())
 	v.History, v.Anomaly = h.Check(), slices.Contains(r.expects, cond.Linearizability)
 	r.w.history(v.History)
-	v.Diagnoses = finding.DiagnoseChecked(s.Timeline().View(), v.History)
+	v.Diagnoses = finding.Explain(s.Timeline().View(), v.History)
 	r.w.diagnoses(v.Diagnoses)
+	if bug, happened := finding.LongLease(s.Timeline().View(), f.Cluster.LeaderLeaseTimeout); happened {
+		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + bug.Name)
+	}
 	if err != nil {
 		r.w.stopped(err)
 		return v, err
