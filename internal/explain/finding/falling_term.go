@@ -11,7 +11,7 @@ import (
 
 var fallingTerm = Finding{
 	Name:  "falling-term",
-	Title: "A node's term goes down, so it votes twice or follows a replaced leader",
+	Title: "A node's term goes down, and it acts in an old term",
 	Rules: []string{rules.OneVote},
 	Place: "raft.go, setCurrentTerm",
 	Cause: "A heartbeat is handled on the transport's goroutine, and can write the term while the main loop writes a higher one " +

@@ -10,7 +10,7 @@ import (
 
 var leftoverEntries = Finding{
 	Name:  "leftover-entries",
-	Title: "Entries of a failed append stay in a log, after newer ones",
+	Title: "Entries of a failed append stay after newer ones",
 	Rules: []string{rules.CachedLastEntry, rules.LogMatching, rules.LeaderCompleteness, rules.AcknowledgedWrite},
 	Place: inAppendEntries,
 	Cause: "An append reports an error although it has stored entries. Raft does not know of them, so it only replaces some " +
