@@ -86,32 +86,59 @@ func (w window) canWin(candidate string) bool {
 	return members != nil && w.now.Quorum(candidate).CanWin(w.has)
 }
 
-// noCommit checks rules.WriteCommits with the last write that the leader got before the window.
+// noCommit checks rules.WriteCommits.
 func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
-	write := w.now.Of(w.then.Newest(catalog.Exec, leader).Machine)
-	if !write.Known() {
+	if advanced(w.then.Node(leader), w.now.Node(leader)) {
+		return found, false
+	}
+	var why string
+	write := w.oldestWaiting(leader)
+	if write.Known() {
+		why = fmt.Sprintf("%s (%s) has had no answer since %s", write.Name(), write.Command(), human.Roughly(write.Born()))
+	} else if write = w.refused(leader); write.Known() {
+		why = fmt.Sprintf("it answered %s (%s) with %q", write.Name(), write.Command(), write.Text(catalog.AttrTold))
+	} else {
 		return found, false
 	}
 	found = rules.Violation{Rule: rules.WriteCommits, Nodes: []string{leader}, Machines: []sm.ID{write.ID()}, Events: []uint64{w.born(write)}}
-	before, why := w.then, fmt.Sprintf("%s (%s) has had no answer since %s", write.Name(), write.Command(), human.Roughly(write.Born()))
-	if !write.Open() {
-		// An error only counts if it is raft's, and if this leader had had the time to recover.
-		before = w.now.t.At(write.BornEvent())
-		recovered := write.Born()-w.calm.since >= w.length() && before.NewestLeader() == leader && before.Node(leader).Term == w.now.Node(leader).Term
-		if !recovered || !refusedByRaft(write) {
-			return found, false
-		}
-		why = fmt.Sprintf("it answered %s (%s) with %q", write.Name(), write.Command(), write.Text(catalog.AttrTold))
-	}
-	if advanced(before.Node(leader), w.now.Node(leader)) {
-		return found, false
-	}
 	if op := w.hung[leader]; op.Known() {
 		why = fmt.Sprintf("its disk has hung in %s since %s, and no other node takes over", op.Name(), human.Roughly(op.Born()))
 		found.Machines, found.Events = append(found.Machines, op.ID()), append(found.Events, w.born(op))
 	}
 	found.Sentence = fmt.Sprintf("%s leads, but has committed no write for %s: %s", leader, human.Roughly(w.length()), why)
 	return found, true
+}
+
+// oldestWaiting returns the oldest write that has waited for the leader during the whole window, or the zero view.
+func (w window) oldestWaiting(leader string) MachineView {
+	life := w.now.Newest(catalog.Node, leader)
+	for _, write := range w.now.Unfinished(catalog.Exec) {
+		if write.Node() == leader && life.Known() && write.born > life.born && w.then.Of(write.Machine).Known() {
+			return write
+		}
+	}
+	return MachineView{}
+}
+
+// refusedBack is among how many writes refused looks. Those that fail because of their value must not hide the others.
+const refusedBack = 1024
+
+// refused returns a write from before the window that raft has answered with an error, or the zero view. The leader must have
+// committed nothing since. It must also have had the time to recover, unless its disk hangs: time does not help then.
+func (w window) refused(leader string) MachineView {
+	now, hung := w.now.Node(leader), w.hung[leader]
+	for write := range w.then.Recent(catalog.Exec, leader, refusedBack) {
+		write = w.now.Of(write.Machine)
+		before := w.now.t.At(write.BornEvent())
+		if then := before.Node(leader); before.NewestLeader() != leader || then.Term != now.Term || advanced(then, now) {
+			break
+		}
+		recovered := write.Born()-w.calm.since >= w.length()
+		if (recovered || hung.Known() && hung.Born() < write.Since()) && refusedByRaft(write) {
+			return write
+		}
+	}
+	return MachineView{}
 }
 
 // refusedByRaft reports whether a write has failed because its request to raft did. A write can also fail because of its value.

@@ -152,7 +152,22 @@ func (m MachineView) continuesAt() sm.Time {
 	return 0
 }
 
-// openOf returns the open machines of a kind in order of birth.
+// Requests returns the AppendEntries and InstallSnapshot requests that a node has sent to a peer since its start, the oldest
+// first. The caller must not change the slice.
+func (v View) Requests(node, peer string) []*Machine {
+	if l := v.life(node); l.life != nil {
+		for _, to := range l.replications.all() {
+			if to.peer == peer {
+				return born(to.requests.all(), v.n)
+			}
+		}
+	}
+	return nil
+}
+
+// Unfinished returns the open machines of a kind in order of birth. Its cost does not grow with the length of the run.
+func (v View) Unfinished(kind *sm.Kind) []MachineView { return v.openOf(kind) }
+
 func (v View) openOf(kind *sm.Kind) (out []MachineView) {
 	if k := v.t.Kind(kind.Name()); k != nil {
 		for _, id := range k.openings.set(v.n) {

@@ -37,6 +37,9 @@ func TestLiveness(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"hung leader", hung, hangs},
 		{"hung leader under load", hung + "client rate=2 node=n1", hangs},
+		{"hung leader and a later write that times out", hung + "advance 10ms; write n1 set y 2 timeout=5s", hangs},
+		{"hung leader whose only write times out", three + "hold append n1; demote n3; advance 10ms; write n1 set y 2 timeout=1s", hangs},
+		{"hung leader, released after a timeout", hung + "advance 10ms; write n1 set y 2 timeout=1s; advance 5s; clear 1", ""},
 		{"hung leader, released", hung + "advance 5s; clear 1", ""},
 		{"hung leader and a follower down", hung + "crash n2", ""},
 		{"hung leader and a follower that would hang", hung + "fail snapshot n2", ""},
