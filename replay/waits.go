@@ -1,8 +1,7 @@
 package replay
 
 import (
-	"time"
-
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -56,12 +55,12 @@ func (v View) Paused(peer string) (w Wait, ok bool) {
 	return w, true
 }
 
-// Short returns how long the leader waits: "for 7.7s" or "(stuck)".
+// Short returns how long the leader waits: "for another 7.7 s" or "(stuck)".
 func (w Wait) Short(now sm.Time) string {
 	if w.Stuck {
 		return "(stuck)"
 	}
-	return "for " + time.Duration(w.Due-now).Round(100*time.Millisecond).String()
+	return "for another " + human.Roughly(w.Due-now)
 }
 
 // Restoring returns the restore of the snapshot with which a node starts, as long as it runs. Until

@@ -23,8 +23,8 @@ func TestWaits(t *testing.T) {
 	}{
 		{"pipelining", "pipelining", 0, "follower ", ""},
 		{"a short backoff", "backoff", 640 * time.Millisecond, "follower ", ""},
-		{"a long backoff", "backoff", 7700 * time.Millisecond, "follower, no entries from n1 for 7.7s ",
-			"n2 gets no entries from n1 for 7.7s, since 11 requests in a row failed (backoff)"},
+		{"a long backoff", "backoff", 7700 * time.Millisecond, "follower, no entries from n1 for another 7.7 s ",
+			"n2 gets no entries from n1 for another 7.7 s, since 11 requests in a row failed (backoff)"},
 		{"stuck", "stuck", 0, "follower, no entries from n1 (stuck) ", "n2 gets no entries from n1 (stuck)"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
