@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -72,6 +73,17 @@ func (v View) Patience() time.Duration {
 	// A leader finds the end of a conflict by going back one entry per request.
 	t := v.clusterLine().timing
 	return seconds(patience.Seconds() + float64(v.longestConflict())*(2*t.net+t.disk).Seconds())
+}
+
+// Overdue returns after how long a write or a request takes longer than the latencies of the cluster explain. It is at least a
+// second, which is raft's default election timeout.
+func (v View) Overdue() sm.Time {
+	c := v.clusterLine()
+	if c == nil || !c.timed {
+		return hungAfter
+	}
+	t := c.timing
+	return max(hungAfter, sm.Time(t.exec+2*t.commit+t.request()+2*t.apply))
 }
 
 // leastPatience is Patience without conflicting entries. It does not read the logs.

@@ -14,6 +14,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -34,6 +35,7 @@ type checkJSON struct {
 	Complete   bool              `json:"complete"`          // the recording was closed properly
 	Derived    bool              `json:"derived,omitempty"` // it comes from server logs, so all rules are undecided
 	Join       *replay.Join      `json:"join,omitempty"`    // if it comes from real servers
+	Stuck      []stuck.Item      `json:"stuck,omitempty"`   // at the end, the worst first; it breaks no rule
 
 	last sm.Time // of the last event
 }
@@ -121,7 +123,7 @@ func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, as
 	return nil
 }
 
-// check checks a run as a stream. Only the liveness rules keep a part of it in memory.
+// check checks a run as a stream. Only livenessCheck keeps a part of it in memory.
 func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
 	c := &checker{watcher: rules.NewWatcher(), liveness: newLivenessCheck(pastBytesMax)}
 	file, err := in.stream(ctx, c, warn)
@@ -202,8 +204,14 @@ func (c *checkJSON) write(w io.Writer) error {
 	for _, v := range c.Violations {
 		fmt.Fprintf(&b, "%s: %s  %s\n", name, human.Instant(v.At), human.Clean(v.String()))
 	}
+	for _, x := range c.Stuck {
+		fmt.Fprintf(&b, "%s: stuck at the end: %s\n", name, x.Line)
+	}
 	c.writeUndecided(&b, name)
 	verdict := "no rule is broken"
+	if len(c.Stuck) > 0 {
+		verdict += ", but something is stuck"
+	}
 	if c.Count > 0 {
 		verdict = human.Plural(c.Count, "violation")
 		if more := c.Count - len(c.Violations); more > 0 {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -15,7 +16,8 @@ import (
 // pastBytesMax limits the memory in which check keeps the past of a run.
 const pastBytesMax = 256 << 20
 
-// livenessCheck checks the liveness rules in a stream of events. They need the past, so it keeps the events until its memory is full.
+// livenessCheck checks the liveness rules in a stream of events, and says what is stuck at its end. Both need the past, so it
+// keeps the events until its memory is full.
 type livenessCheck struct {
 	past     *replay.Timeline // nil once the check has ended
 	room     frames.Room
@@ -23,6 +25,7 @@ type livenessCheck struct {
 
 	found     []rules.Violation
 	undecided string // why the rules were not checked in the whole run
+	full      bool   // the memory was full before the end
 }
 
 func newLivenessCheck(bytesMax int64) *livenessCheck {
@@ -43,20 +46,23 @@ func (l *livenessCheck) take(events []sm.Event) {
 		return
 	}
 	if l.room.Add(events); l.room.Used() > l.bytesMax {
-		l.end(fmt.Sprintf("only checked up to %s, because the events after that need too much memory. raftscope replay checks more",
-			human.Instant(l.past.Now())))
+		why := fmt.Sprintf("only checked up to %s, because the events after that need too much memory. raftscope replay checks more",
+			human.Instant(l.past.Now()))
+		if v := l.past.View(); !isSimulated(v) {
+			why = whyNoPatience(v)
+		}
+		l.full = true
+		l.end(why)
 		return
 	}
-	switch err := l.past.AppendPart(events); {
-	case err != nil:
+	if err := l.past.AppendPart(events); err != nil {
 		l.end(err.Error())
-	case l.past.Joined():
-		l.end("the faults of real servers are unknown, so nothing counts as too slow")
-	case l.past.WallClock():
-		l.end("on the wall clock, a busy computer can delay anything")
-	case l.past.Events() > 0 && len(l.past.View().Commands()) == 0: // a simulated run begins with the command cluster
-		l.end("")
 	}
+}
+
+// isSimulated reports whether a run has virtual time. Such a run begins with the command cluster.
+func isSimulated(v replay.View) bool {
+	return v.Events() == 0 || len(v.Commands()) > 0 && !v.Timeline().WallClock()
 }
 
 // end keeps the violations so far, and frees the past.
@@ -69,20 +75,29 @@ func (l *livenessCheck) end(undecided string) {
 func (l *livenessCheck) addTo(got *checkJSON) {
 	if l.past != nil {
 		l.past.EndInstant()
+		got.Stuck = stuck.At(stuck.End(l.past.View()))
 		l.end(whyNoPatience(l.past.View()))
 	}
 	if l.undecided != "" && !got.Derived {
 		got.Undecided = append(got.Undecided, rules.Undecided{Rule: rules.Liveness, Reason: l.undecided, Times: 1})
+	}
+	if l.full && !got.Derived {
+		got.Undecided = append(got.Undecided, rules.Undecided{Rule: rules.AnyRule, Times: 1,
+			Reason: "the run is too long to see what is stuck at its end. raftscope slow --from -5m says that"})
 	}
 	got.Count += len(l.found)
 	got.Violations = append(got.Violations, l.found...)
 	slices.SortStableFunc(got.Violations, func(a, b rules.Violation) int { return cmp.Compare(a.Seq, b.Seq) })
 }
 
-// whyNoPatience says why the liveness rules cannot be decided at the end of a simulated run. It returns "" if they can.
+// whyNoPatience says why the liveness rules cannot be decided at the end of a run. It returns "" if they can.
 func whyNoPatience(v replay.View) string {
 	switch {
-	case v.Events() == 0 || v.Patience() > 0:
+	case v.Timeline().Joined():
+		return "the faults of real servers are unknown, so nothing counts as too slow"
+	case v.Timeline().WallClock():
+		return "on the wall clock, a busy computer can delay anything"
+	case len(v.Commands()) == 0 || v.Patience() > 0:
 		return ""
 	case v.Missing() > 0:
 		return "the lost events may have had faults"

@@ -3,11 +3,13 @@ package cli
 import (
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -15,6 +17,12 @@ import (
 
 // slowestMax is the largest number of slow writes that raftscope lists.
 const slowestMax = 10_000
+
+// slowJSON is the output of `slow --json`.
+type slowJSON struct {
+	latency.JSON
+	Stuck []stuck.Item `json:"stuck,omitempty"` // the worst first
+}
 
 func newSlow(s streams) *cobra.Command {
 	var read readFlags
@@ -46,8 +54,12 @@ func newSlow(s streams) *cobra.Command {
 			}
 			summary, slowest := x.At(r.view), x.Slowest(r.view, top)
 			summary.Measure(r.view)
+			hanging := stuck.At(stuck.End(r.view))
 			if asJSON {
-				return writeJSON(s.out, latency.ToJSON(summary, slowest))
+				return writeJSON(s.out, slowJSON{latency.ToJSON(summary, slowest), hanging})
+			}
+			if err := writeStuck(s.out, hanging); err != nil {
+				return err
 			}
 			if err := latency.WriteText(s.out, summary, slowest); err != nil {
 				return err
@@ -62,14 +74,22 @@ func newSlow(s streams) *cobra.Command {
 	return c
 }
 
+// writeStuck prints what is stuck as a paragraph. It comes first, because the figures only count what has finished.
+func writeStuck(w io.Writer, all []stuck.Item) error {
+	var b strings.Builder
+	for _, x := range all {
+		b.WriteString(human.Sentence(x.Line) + "\n")
+	}
+	if len(all) > 0 {
+		b.WriteByte('\n')
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
 // unanswered counts the writes that still wait. They are in none of the numbers, although they may be the slowest.
 func unanswered(w io.Writer, v replay.View) error {
-	n := 0
-	for _, m := range v.ByKind(catalog.Exec) {
-		if v.Of(m).Open() {
-			n++
-		}
-	}
+	n := len(v.Unfinished(catalog.Exec))
 	if n == 0 {
 		return nil
 	}

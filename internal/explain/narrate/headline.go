@@ -36,7 +36,7 @@ type finding struct {
 
 func findingOf(v replay.View, m *replay.Machine) finding {
 	w := v.Of(m)
-	f := kindFinding(v, w)
+	f := withStuck(v, kindFinding(v, w), w)
 	if d, ok := detourOf(v, w); ok {
 		f = withDetour(f, d)
 	}

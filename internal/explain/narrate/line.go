@@ -82,7 +82,7 @@ func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 		}
 	case catalog.Replication:
 		if state == catalog.Stuck {
-			return stuck(m)
+			return deadlocked(m)
 		}
 	case catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
 		if state != catalog.Done && state != catalog.Failed && e.Type != sm.Born {

@@ -20,7 +20,7 @@ func (s *scene) describeReplications() {
 		switch {
 		case c.entered(catalog.Stuck):
 			s.important = true
-			s.say(rankRole, stuck(c.m))
+			s.say(rankRole, deadlocked(c.m))
 		case backs && wait.due-s.at >= backoffMin && c.m.StateName() == catalog.Backoff:
 			s.say(rankOther, leader, " waits at most ", rounded(time.Duration(wait.due-s.at).String()), " before it sends to ", peer, " again", failedBefore(c.num(catalog.AttrFailures)))
 		case backs:
@@ -81,8 +81,8 @@ func (s *scene) triesAgain(leader, peer string) string {
 	return "; it will try again"
 }
 
-// stuck says what a deadlocked replication means, and what to do about it.
-func stuck(m replay.MachineView) string {
+// deadlocked says what a deadlocked replication means, and what to do about it.
+func deadlocked(m replay.MachineView) string {
 	leader, peer := ends(m)
 	return leader + " will send " + peer + " no more entries while it leads: a deadlock in hashicorp/raft (" + m.Name() +
 		"). Heartbeats continue, so " + peer + " does not start an election. Transfer the leadership, or kill and restart " + leader

@@ -29,6 +29,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	finding := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", finding)
 	paragraph(&b, prose(h.More+" "+narrate.Explain(v, m))+answer(v, m)+alsoLost(v, m))
+	stillStuck(&b, v)
 	paragraph(&b, prose(Origin(v, src)))
 	brokenRules(&b, v)
 	fmt.Fprintf(&b, "\n![%s](%s)\n", finding, src.Picture)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -51,6 +52,9 @@ func (b *builder) findings(n *census) []finding {
 	}
 	if !b.hasCluster() {
 		return all
+	}
+	for _, x := range stuck.At(stuck.End(b.v)) {
+		all = append(all, finding{Mark: markWarning, Title: "Stuck at the end:", Texts: []string{human.Sentence(x.Line)}})
 	}
 	all = append(all, finding{Mark: markNone, Title: "At the end:", Texts: []string{b.end(n)}})
 	if len(n.broken) == 0 {

@@ -15,6 +15,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/memory"
@@ -120,6 +121,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	}
 	r.w.unused(v.Status.Rules)
 	r.clients()
+	r.stuck(v.Status.At)
 	r.w.end(v)
 	return v, r.w.err
 }
@@ -198,6 +200,13 @@ func (r *runner) clients() {
 	r.session.Timeline().View().ClientsText(&b) // a Builder never fails
 	for line := range strings.Lines(b.String()) {
 		r.w.summary(strings.TrimSuffix(line, "\n"))
+	}
+}
+
+// stuck prints what is stuck at the end.
+func (r *runner) stuck(end sm.Time) {
+	for _, x := range stuck.At(r.session.Timeline().View().Later(end)) {
+		r.w.summary("stuck: " + x.Line)
 	}
 }
 

@@ -44,6 +44,9 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	if reason := p.summary.SlowReason(s.Alias.Of); reason != "" {
 		lines = slices.Insert(lines, 0, reason)
 	}
+	for i := len(p.stuck) - 1; i > 0; i-- { // the headline has the first
+		lines = slices.Insert(lines, 0, s.Alias.In(human.Sentence(p.stuck[i].Line)))
+	}
 	lines = lines[:min(len(lines), max(0, (h-figuresMin+1)/2))]
 	for y, line := range lines {
 		c.Cut(1, y, w-2, theme.Ink, grid.Clean(line))

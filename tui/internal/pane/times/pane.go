@@ -8,8 +8,10 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -22,10 +24,12 @@ const slowestMax = 100
 // a list of the slowest ones. The cursor is in the list. The zero value is ready.
 type Pane struct {
 	index   *latency.Index
-	percent int // of the run that is read
-	moment  int // number of events that the figures are for
+	percent int     // of the run that is read
+	moment  int     // number of events that the figures are for
+	now     sm.Time // and their time: waits grow without events
 	summary latency.Summary
 	slowest []latency.Write
+	stuck   []stuck.Item
 
 	list    pane.List
 	moved   bool // the user has moved the cursor since a write was selected elsewhere
@@ -37,7 +41,7 @@ type Pane struct {
 
 // Busy implements pane.Worker.
 func (p *Pane) Busy(s *pane.Scene) bool {
-	return p.index == nil || p.index.Timeline() != s.View.Timeline() || p.percent < 100 || p.moment != s.View.Events()
+	return p.index == nil || p.index.Timeline() != s.View.Timeline() || p.percent < 100 || p.moment != s.View.Events() || p.now != s.View.Now()
 }
 
 // Work implements pane.Worker.
@@ -51,6 +55,7 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	}
 	on := p.selected()
 	p.moment, p.summary, p.slowest = s.View.Events(), p.index.At(s.View), p.index.Slowest(s.View, slowestMax)
+	p.now, p.stuck = s.View.Now(), stuck.At(s.View)
 	at := func(m *replay.Machine) int {
 		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
 	}
@@ -92,9 +97,12 @@ func (p *Pane) Headline(*pane.Scene) narrate.Headline {
 		return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", p.percent)}
 	}
 	h := narrate.Headline{Text: p.summary.Headline(), More: p.summary.SlowHeadline()}
+	if len(p.stuck) > 0 {
+		h.Text, h.More = human.Sentence(p.stuck[0].Line), h.Text
+	}
 	if n := p.summary.Finished(); n > 0 {
 		h.Side, h.Value = human.Count(n, "write"), "all ok"
-		if ok := p.summary.OK; ok < n {
+		if ok := p.summary.OK; ok < n || len(p.stuck) > 0 {
 			h.Value = human.Thousands(ok) + " ok"
 		}
 	}

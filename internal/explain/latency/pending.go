@@ -1,0 +1,63 @@
+package latency
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// lately is how far Pending looks back. On a real clock, the very last moment can be a gap between two blockers.
+const lately = sm.Time(20e6)
+
+// Pending returns what an open write is waiting for now. Unlike Path, it takes no longer for a write that has waited behind
+// thousands of operations. The times of the stretch mean nothing.
+func Pending(v replay.View, exec *replay.Machine) Stretch {
+	parts := inOrder(v, exec)
+	if len(parts) == 0 {
+		return Stretch{}
+	}
+	last := &parts[len(parts)-1]
+	for i := range parts[:len(parts)-1] {
+		parts[i].Took = 0
+	}
+	if last.Took > lately {
+		last.From, last.Took = last.end()-lately, lately
+	}
+	t := tracer{v: v, explains: true}
+	path := t.trace(exec, parts)
+	if len(path) == 0 {
+		return Stretch{}
+	}
+	s := path[len(path)-1]
+	if most := Longest(path); most.Took > s.Took && s.Unnamed() {
+		s = most
+	}
+	if s.Own && s.Stage == FollowerDisk && s.Machine != nil { // the others wait for the write, not for its request
+		for link := range v.Of(s.Machine).EffectsBack {
+			if link.Role == catalog.StoresBy {
+				s.Machine = link.Machine
+			}
+		}
+	}
+	s.Open = true
+	return s
+}
+
+// RootReason is the end of Reason, which all writes behind the same operation share: "n2's FSM.Apply of entry 4, held by rule 1".
+func (s Stretch) RootReason() string {
+	if s.Own && s.Machine != nil {
+		s.Chain = slices.Insert(slices.Clone(s.Chain), 0, Blocker(operation(s.Machine, s.Took)))
+	} else if s.Own {
+		return s.Cause.Name() + clauses(nil, s.Chain, s.Open)
+	}
+	s.Own = false
+	for i, b := range slices.Backward(s.Chain) {
+		if _, ok := b.(Operation); ok {
+			s.Chain = s.Chain[i:]
+			break
+		}
+	}
+	return s.Reason()
+}

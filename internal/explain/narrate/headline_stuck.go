@@ -1,0 +1,23 @@
+package narrate
+
+import (
+	"raftscope/internal/explain/stuck"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// withStuck puts the worst thing that is stuck first, in the finding about the cluster or about a running node.
+func withStuck(v replay.View, f finding, m replay.MachineView) finding {
+	var node string
+	if m.Known() {
+		if m.Kind().Model() != catalog.Node || !m.Open() {
+			return f
+		}
+		node = m.Node()
+	}
+	if worst, ok := stuck.On(v, node); ok {
+		f.Text, f.More = human.Sentence(worst.Line), f.Text
+	}
+	return f
+}

@@ -1,0 +1,85 @@
+package stuck
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// elections reports a cluster without a leader, in which a node has campaigned in vain again and again.
+func (m moment) elections() []Item {
+	if m.leader != "" || m.UnseenLeader() != "" {
+		return nil
+	}
+	won := m.Count(catalog.Election, catalog.Won)
+	began := m.first(0, func(v replay.View) bool {
+		return v.Count(catalog.Election, catalog.Won) == won && v.NewestLeader() == ""
+	})
+	var total, most int
+	var candidate string
+	for _, node := range m.Nodes() {
+		n := inVain(m.View, node) - inVain(began, node)
+		if total += n; n > most && m.Node(node).Up {
+			most, candidate = n, node
+		}
+	}
+	if most < again || began.Now() > m.then.Now() {
+		return nil
+	}
+	line := fmt.Sprintf("%s in %s had no winner: %s", human.Count(total, "election"), m.since(began.Now()), m.whyNoWinner(candidate))
+	return []Item{{Elections, "", total, began.Now(), line}}
+}
+
+func inVain(v replay.View, node string) int {
+	return v.CountOn(catalog.Election, node, catalog.Lost) + v.CountOn(catalog.Election, node, catalog.TimedOut)
+}
+
+// electionsBack is how many of the newest elections whyNoWinner looks at. Some of them still run.
+const electionsBack = 6
+
+// whyNoWinner says what the cluster lacks, or else what became of a candidate's last requests for votes.
+func (m moment) whyNoWinner(candidate string) string {
+	if few := m.TooFewVoters(); few != "" {
+		return few
+	}
+	reaches := func(node string) bool { q := m.Quorum(node); return q.HasVote() && q.Majority(q.Reaches) }
+	if !m.Timeline().Joined() && !slices.ContainsFunc(m.Nodes(), reaches) {
+		return "no voter can reach a majority"
+	}
+	if op := m.Newest(catalog.Meta, candidate); op.Known() && op.Failed() {
+		return candidate + " cannot store its term and vote: " + quote(op.Reason()) + byUser(op)
+	}
+	// A voter may only refuse because it campaigns too. A request that gets no answer says more.
+	for _, state := range []string{catalog.Failed, catalog.Rejected} {
+		for election := range m.Recent(catalog.Election, "", electionsBack) {
+			if why := m.missingVote(election, state); why != "" {
+				return why
+			}
+		}
+	}
+	return "the votes come too late for " + candidate + " (ElectionTimeout)"
+}
+
+// missingVote says why a request for the vote of a running node has ended in a state. It is empty if none has.
+func (m moment) missingVote(election replay.MachineView, state string) string {
+	for l := range election.EffectsBack {
+		request := m.Of(l.Machine)
+		if l.Role != catalog.Asks || request.StateName() != state {
+			continue
+		}
+		candidate, voter, _ := request.Ends()
+		switch op := m.busyDisk(voter); {
+		case !m.Node(voter).Up && !m.Unseen(voter):
+		case state == catalog.Rejected:
+			return voter + " refuses to vote for " + candidate + ": " + m.why(request)
+		case op.Known() && op.Born() <= m.then.Now():
+			return voter + " does not answer " + candidate + ": " + m.busyText(op)
+		default:
+			return voter + " does not answer " + candidate + ": " + m.why(request)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,209 @@
+package stuck
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// behind returns by how much an index is lower than a goal.
+func behind(index, goal uint64) uint64 { return goal - min(goal, index) }
+
+// grows reports whether a backlog has grown by more than the chance of a moment.
+func grows(before, now uint64) bool { return now > before+before/10+1 }
+
+// stored returns the last index that a node has on its disk.
+func stored(v replay.View, node string) uint64 {
+	span := v.LogSpan(node)
+	return max(span.Stored, span.Covered())
+}
+
+// has returns up to which index a follower has the leader's entries.
+func (m moment) has(v replay.View, follower string) uint64 {
+	n := v.Node(follower)
+	switch {
+	case n.Unseen:
+		return v.Progress(m.leader, follower).Match
+	case v.Contradicts(v.Entry(follower, n.LastTerm, n.Last).Machine, m.leader), n.Last > v.Node(m.leader).Last:
+		return max(n.Commit, n.Snapshot)
+	}
+	return stored(v, follower)
+}
+
+// follows reports whether the leader of now was already replicating to the same life of a follower in a view.
+func (m moment) follows(v replay.View, follower string) bool {
+	leader, n := v.Node(m.leader), v.Node(follower)
+	members, _ := v.Members(m.leader)
+	return leader.Role == catalog.Leader && leader.Term == m.Node(m.leader).Term && (n.Up || n.Unseen) && n.Life == m.Node(follower).Life &&
+		members != nil && members.Of(follower) != replay.Outside
+}
+
+// follower reports a member that lacks entries which its leader has had for long, and is not catching up.
+func (m moment) follower(node string) (Item, bool) {
+	if m.leader == "" || node == m.leader || !m.follows(m.View, node) || !m.follows(m.then, node) {
+		return Item{}, false
+	}
+	has := m.has(m.View, node)
+	if has >= stored(m.then, m.leader) {
+		return m.uninformed(node)
+	}
+	if m.Unseen(node) && m.failures(node).count == 0 && has == 0 { // it may have all, and the leader has not had to ask
+		return Item{}, false
+	}
+	lacks := func(v replay.View) uint64 { return behind(m.has(v, node), stored(v, m.leader)) }
+	began := m.first(0, func(v replay.View) bool { return m.follows(v, node) && stored(v, m.leader) > has })
+	count := int(lacks(m.View))
+	if m.has(m.then, node) >= has && !m.isSearching(node) {
+		began = m.first(began.Events(), func(v replay.View) bool { return m.has(v, node) >= has })
+		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whyStalled(node))
+		return Item{Follower, node, count, began.Now(), line}, true
+	}
+	if !grows(lacks(began), lacks(m.View)) || lacks(m.View) <= lacks(m.then) {
+		return Item{}, false
+	}
+	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whySlow(node))
+	return Item{Lag, node, count, began.Now(), line}, true
+}
+
+// uninformed reports a follower that has the entries, but does not learn that they are committed. The recordings of real servers
+// do not show all commit indexes.
+func (m moment) uninformed(node string) (Item, bool) {
+	knows := func(v replay.View) uint64 { n := v.Node(node); return max(n.Commit, n.Snapshot) }
+	commit := knows(m.View)
+	if m.Timeline().Joined() || commit >= m.then.Node(m.leader).Commit || commit > knows(m.then) {
+		return Item{}, false
+	}
+	began := m.first(0, func(v replay.View) bool {
+		return m.follows(v, node) && knows(v) >= commit && v.Node(m.leader).Commit > commit
+	})
+	count := int(behind(commit, m.Node(m.leader).Commit))
+	line := fmt.Sprintf("%s's commit index is %s behind, and has not moved for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whyStalled(node))
+	return Item{Follower, node, count, began.Now(), line}, true
+}
+
+// isSearching reports whether the leader is going back through a follower's log to find where the two match. That is progress.
+func (m moment) isSearching(node string) bool {
+	now, then := m.Progress(m.leader, node), m.then.Progress(m.leader, node)
+	last := m.failures(node).last
+	return now.Next < then.Next && last.Known() && last.StateName() == catalog.Rejected && last.Since() > m.then.Now()
+}
+
+// streak is the requests to a follower that have failed in a row.
+type streak struct {
+	count int
+	last  replay.MachineView // that has a cause of its own
+}
+
+// streakMax limits the cost of counting.
+const streakMax = 10_000
+
+func (m moment) failures(follower string) (s streak) {
+	for _, r := range slices.Backward(m.Requests(m.leader, follower)) {
+		request := m.Of(r)
+		if request.Open() {
+			continue
+		}
+		if !request.Failed() || s.count == streakMax {
+			break
+		}
+		if s.count++; !s.last.Known() || isEcho(s.last) {
+			s.last = request
+		}
+	}
+	return s
+}
+
+// isEcho reports whether a request has only failed because an earlier one in its pipeline did.
+func isEcho(request replay.MachineView) bool {
+	reason, _, _ := request.Failure()
+	f := catalog.ParseFailure(reason)
+	return f == catalog.FailPipelineClosed || f == catalog.FailConnectionClosed
+}
+
+// requests returns the count in words.
+func (s streak) requests() string {
+	if s.count == streakMax {
+		return "at least " + human.Count(s.count, "request")
+	}
+	return human.Count(s.count, "request")
+}
+
+// obstacle returns what keeps every request from a follower, or "".
+func (m moment) obstacle(node string) string {
+	switch detour, wrong := m.Detour(m.leader, node); {
+	case m.Node(node).Frozen:
+		return "it is frozen"
+	case m.Node(m.leader).Frozen:
+		return "its leader " + m.leader + " is frozen"
+	case m.IsCut(m.leader, node) || m.IsCut(node, m.leader):
+		return "it is cut off from " + m.leader
+	case wrong:
+		return detour.String()
+	}
+	return ""
+}
+
+// whyStalled says why a follower gets nothing from its leader.
+func (m moment) whyStalled(node string) string {
+	wait, paused := m.Paused(node)
+	if paused && wait.Stuck {
+		return m.leader + "'s replication to it is deadlocked (see raftscope bug stuck-replication)"
+	}
+	if why := m.obstacle(node); why != "" {
+		return why
+	}
+	if op := m.busyDisk(node); op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
+		return m.busyText(op)
+	}
+	failed := m.failures(node)
+	if failed.count == 0 {
+		if open := m.Progress(m.leader, node).Requests; len(open) > 0 {
+			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), byUser(m.Of(open[0])))
+		}
+		return m.leader + " sends it nothing that helps"
+	}
+	why := fmt.Sprintf("%s from %s got no answer, with %s", failed.requests(), m.leader, m.why(failed.last))
+	if failed.last.StateName() == catalog.Rejected {
+		why = fmt.Sprintf("it has rejected %s from %s, with %s", failed.requests(), m.leader, m.why(failed.last))
+	}
+	if wait, ok := m.Waits(node); ok {
+		why += ". " + m.leader + " backs off " + wait.Short(m.Now())
+	}
+	return why
+}
+
+// whySlow names the part of the last request to a follower that limits its pace.
+func (m moment) whySlow(node string) string {
+	if entry := m.applying(m.Node(node)); entry.Known() && behind(m.Node(node).Applied, m.Node(node).Commit) > applyQueue {
+		return "the queue of its state machine is full" + byUser(entry)
+	}
+	requests := m.Requests(m.leader, node)
+	for _, r := range slices.Backward(requests[max(0, len(requests)-streakMax):]) {
+		request := m.Of(r)
+		entries := int(request.Number(catalog.AttrEntries))
+		if request.StateName() != catalog.Done || entries == 0 {
+			continue
+		}
+		for write := range m.Recent(catalog.Append, node, 2) {
+			// The requests in a pipeline share the disk, so it can be the limit with less than half of their time.
+			if first, last, _ := write.Range(); !write.Open() && 3*took(write) > took(request) {
+				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), byUser(write))
+			}
+		}
+		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), byUser(request))
+	}
+	return cmp.Or(m.obstacle(node), "it gets too few entries from "+m.leader)
+}
+
+// applyQueue is how many batches raft queues for its state machine (api.go, fsmMutateCh).
+const applyQueue = 128
+
+func took(op replay.MachineView) sm.Time {
+	_, d := op.Motion()
+	return d
+}

@@ -1,0 +1,141 @@
+package stuck
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// installs reports a follower to which the leader sends snapshot after snapshot, and no entries in between.
+func (m moment) installs(node string) (Item, bool) {
+	if m.leader == "" || node == m.leader || !m.follows(m.View, node) {
+		return Item{}, false
+	}
+	term, life := m.Node(m.leader).Term, m.Newest(catalog.Node, node)
+	var first, last replay.MachineView
+	sent, ended := 0, 0
+	requests := m.Requests(m.leader, node)
+	for _, r := range slices.Backward(requests[max(0, len(requests)-streakMax):]) {
+		request := m.Of(r)
+		isInstall := r.Kind().Model() == catalog.InstallRPC
+		if !isInstall && request.StateName() == catalog.Done || request.Number(catalog.AttrTerm) != term || life.Known() && r.Born() < life.Born() {
+			break
+		}
+		if !isInstall {
+			continue
+		}
+		if sent, first = sent+1, request; request.Open() {
+			continue
+		}
+		if ended++; !last.Known() {
+			last = request
+		}
+	}
+	install := m.effect(last, catalog.ArrivesAs)
+	// A snapshot that has got through after failures has ended the trouble.
+	if ended < again || m.obstacle(node) != "" || !last.Failed() && !m.isUseless(last, node) {
+		return Item{}, false
+	}
+	times := human.Times(sent)
+	if len(requests) > streakMax && first.BornEvent() <= requests[len(requests)-streakMax+again].BornEvent() {
+		times = "at least " + times
+	}
+	var line string
+	switch {
+	case !last.Failed():
+		line = fmt.Sprintf("%s has sent %s a snapshot %s, but %[2]s rejects the entries after it with %[4]s", m.leader, node, times, m.why(m.refusal(node)))
+	case install.Known() && install.Born() <= last.Since() && (install.Open() || install.Since() > last.Since()):
+		line = fmt.Sprintf("%s, %s gives up after %s (%s) and has sent it %s", m.installTime(node), m.leader, lasting(took(last)), m.timeoutName(), times)
+	default:
+		line = fmt.Sprintf("%s has sent %s a snapshot %s, and it fails with %s", m.leader, node, times, m.why(last))
+	}
+	return Item{Install, node, sent, first.Born(), line}, true
+}
+
+// isUseless reports whether the follower had installed a snapshot before this one, and has refused what followed.
+func (m moment) isUseless(request replay.MachineView, node string) bool {
+	installed := 0
+	for install := range m.Recent(catalog.Install, node, again+1) {
+		if install.StateName() == catalog.Done && install.Number(catalog.AttrLastIndex) == request.Number(catalog.AttrLastIndex) {
+			installed++
+		}
+	}
+	return installed >= again && m.refusal(node).Known()
+}
+
+// refusal returns the last request that a follower has rejected, if it was one of the last few.
+func (m moment) refusal(node string) replay.MachineView {
+	const back = 8
+	requests := m.Requests(m.leader, node)
+	for _, r := range slices.Backward(requests[max(0, len(requests)-back):]) {
+		if request := m.Of(r); request.StateName() == catalog.Rejected {
+			return request
+		}
+	}
+	return replay.MachineView{}
+}
+
+// installTime says how long a node needs for a snapshot, without the time that it waits behind earlier ones.
+func (m moment) installTime(node string) string {
+	for install := range m.Recent(catalog.Install, node, streakMax) {
+		_, began, ok := install.Entered(catalog.InstallProcessing)
+		switch {
+		case !ok:
+		case !install.Open():
+			return fmt.Sprintf("%s needs %s to install a snapshot", node, lasting(install.Since()-began))
+		case began <= m.then.Now() && (m.CountOn(catalog.Install, node, catalog.Done) == 0 || m.isHeld(node)):
+			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), byUser(m.busyDisk(node)))
+		}
+	}
+	if op := m.busyDisk(node); op.Known() {
+		return fmt.Sprintf("%s has not installed the snapshot, because %s", node, m.busyText(op))
+	}
+	return node + " has not installed the snapshot"
+}
+
+func (m moment) isHeld(node string) bool {
+	op := m.busyDisk(node)
+	return op.Known() && op.IsHeld()
+}
+
+// timeoutName returns the setting that limits the time for a request.
+func (m moment) timeoutName() string {
+	if len(m.Commands()) == 0 {
+		return "the timeout of its transport"
+	}
+	return "rpc-timeout"
+}
+
+// isOwnSnapshot reports whether an operation is a snapshot that a node takes in the background.
+func isOwnSnapshot(op replay.MachineView) bool {
+	why := op.Text(catalog.AttrWhy)
+	return op.Kind().Model() == catalog.Snapshot && why != catalog.WhyInstall && why != catalog.WhyBackup
+}
+
+// snapshots reports a node whose own snapshots fail again and again, or hang. Its log then grows without a limit.
+func (m moment) snapshots(node string) []Item {
+	n := m.Node(node)
+	var first, last replay.MachineView
+	count := 0
+	for op := range m.Recent(catalog.Snapshot, node, streakMax) {
+		if !n.Up || n.Frozen || op.Life() != n.Life || !isOwnSnapshot(op) || op.StateName() == catalog.Done {
+			break
+		}
+		if op.IsHeld() && op.Born() <= m.then.Now() {
+			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), byUser(op))}}
+		}
+		if reason, _, failed := op.Failure(); failed && catalog.Meaning(reason) == "" { // raft's own refusals are routine
+			if count, first = count+1, op; !last.Known() {
+				last = op
+			}
+		}
+	}
+	if count < again {
+		return nil
+	}
+	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), byUser(last))
+	return []Item{{Snapshot, node, count, first.Born(), line}}
+}

@@ -1,0 +1,119 @@
+// Package stuck says what is stuck at a moment of a run: elections without a winner, writes without an answer, and nodes
+// that do not follow. Summaries begin with it, because averages only count what has finished.
+//
+// Nothing is stuck before replay.View.Overdue has passed, or before it has failed twice. A node that is down is not stuck.
+// Unlike the liveness rules, this package does not ask whether raft is to blame.
+package stuck
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"time"
+
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Kind says what is stuck. The values are the words in JSON.
+type Kind string
+
+// The kinds.
+const (
+	Elections    Kind = "elections"     // nobody wins
+	Writes       Kind = "writes"        // they wait for the same thing
+	Disk         Kind = "disk"          // of a leader, while no write waits
+	StateMachine Kind = "state-machine" // it applies nothing, or ever less of what is committed
+	Install      Kind = "install"       // a follower gets snapshot after snapshot
+	Follower     Kind = "follower"      // it stores nothing
+	Lag          Kind = "lag"           // a follower stores less than its leader
+	Snapshot     Kind = "snapshot"      // a node cannot take one
+)
+
+// worstFirst puts what stops all clients before what only weakens the cluster.
+var worstFirst = []Kind{Elections, Writes, Disk, StateMachine, Install, Follower, Lag, Snapshot}
+
+// Item is one thing that is stuck.
+type Item struct {
+	Kind  Kind    `json:"kind"`
+	Node  string  `json:"node,omitempty"` // empty for elections
+	Count int     `json:"count"`          // of the elections, writes or snapshots, or else of the entries that the node lacks
+	Since sm.Time `json:"since"`
+	Line  string  `json:"text"` // the count and the cause, without a period; safe to print to a terminal
+}
+
+// again is how often something must fail in a row to be stuck. Raft is made to get over a single failure.
+const again = 2
+
+// reasonMax is how many characters of an error a line has.
+const reasonMax = 120
+
+// At returns what is stuck, the worst first. Its cost grows with the number of nodes and of open writes, but hardly with the
+// length of the run.
+func At(v replay.View) []Item {
+	if t := v.Timeline(); t.Derived() || !t.HasRoles() {
+		return nil
+	}
+	m := moment{View: v, leader: v.NewestLeader()}
+	m.then = m.ago(v.Overdue())
+	all := append(m.elections(), m.writes()...)
+	for _, node := range v.Roster() {
+		// A node gets one line for one trouble, and the writes that wait for a leader have named it.
+		if !slices.ContainsFunc(all, func(x Item) bool { return x.Node == node }) {
+			all = append(all, m.progress(node)...)
+		}
+		all = append(all, m.snapshots(node)...)
+	}
+	for i := range all {
+		all[i].Line = human.Clean(all[i].Line)
+	}
+	slices.SortStableFunc(all, func(a, b Item) int {
+		return cmp.Or(cmp.Compare(slices.Index(worstFirst, a.Kind), slices.Index(worstFirst, b.Kind)), cmp.Compare(a.Since, b.Since))
+	})
+	return all
+}
+
+// On returns the worst thing that is stuck on a node, or in the whole cluster if node is empty.
+func On(v replay.View, node string) (worst Item, ok bool) {
+	for _, x := range At(v) {
+		if node == "" || x.Node == node {
+			return x, true
+		}
+	}
+	return Item{}, false
+}
+
+// moment is a view with what all questions about it need.
+type moment struct {
+	replay.View
+	then   replay.View // what was not done by then is overdue
+	leader string      // empty if no recorded node leads
+}
+
+// progress returns why a node does not keep up, in at most one item.
+func (m moment) progress(node string) []Item {
+	for _, ask := range []func(string) (Item, bool){m.leaderDisk, m.hungApply, m.installs, m.follower, m.slowApply} {
+		if x, ok := ask(node); ok {
+			return []Item{x}
+		}
+	}
+	return nil
+}
+
+// ago returns the view some time earlier.
+func (m moment) ago(d sm.Time) replay.View {
+	t, at := m.Timeline(), m.Now()-d
+	return t.At(min(t.AtTime(at).Events(), m.Events())).Later(at)
+}
+
+// first returns the first view after from in which something is true. It must be true now, and stay true once it is.
+func (m moment) first(from int, holds func(replay.View) bool) replay.View {
+	t := m.Timeline()
+	return t.At(from + sort.Search(m.Events()-from, func(i int) bool { return holds(t.At(from + i)) }))
+}
+
+// since returns the time from at until now, like "7.3 s".
+func (m moment) since(at sm.Time) string { return lasting(m.Now() - at) }
+
+func lasting(d sm.Time) string { return human.Lasting(time.Duration(max(d, 0))) }

@@ -1,0 +1,171 @@
+package stuck_test
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/report"
+	"raftscope/internal/explain/stuck"
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/servertest"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+const (
+	n2Leads = "cluster seed=1 start=off TrailingLogs=2\ntimeouts n2 x0.5; start all; run until leader n2; advance 500ms\n"
+	five    = "; write n2 set a 1 x5; advance 3s"
+	n1Late  = "crash n1; write n2 set a 1 x10 wait; snapshot n2 wait; "
+
+	installLoop = "crash n1; write n2 set a 1 x10 wait; snapshot n2 wait; delay restore n1 by=3s; restart n1; advance 20s"
+	hungFSM     = "hold fsm n2; client rate=100 set=1 calls=200; advance 5s; write n2 set late 1 timeout=1s; advance 20s"
+)
+
+func TestMain(m *testing.M) {
+	engine.MaybeDebuggee()
+	os.Exit(m.Run())
+}
+
+// expect compares the lines with patterns in which # is a number and … is any text.
+func expect(t *testing.T, got []stuck.Item, want string) {
+	t.Helper()
+	var lines []string
+	for _, x := range got {
+		lines = append(lines, string(x.Kind)+": "+x.Line)
+	}
+	pattern := strings.NewReplacer("#", `#?[\d,.]+`, "…", ".*").Replace(regexp.QuoteMeta(want))
+	if text := strings.Join(lines, "\n"); !regexp.MustCompile("^" + pattern + "$").MatchString(text) {
+		t.Errorf("got\n%s\nwant\n%s", text, want)
+	}
+}
+
+func end(t testing.TB, text string) replay.View {
+	t.Helper()
+	return stuck.End(scenariotest.Lines(t, text).View())
+}
+
+func TestAt(t *testing.T) {
+	const stalled = "follower: n1 is 5 entries behind, and has made no progress for 3 s: "
+	for _, c := range []struct{ name, text, want string }{
+		{"writes in flight", "write n2 set a 1 x5; advance 5ms", ""},
+		{"short hold", "hold append n2; write n2 set a 1; advance 900ms", ""},
+		{"crashed follower", "crash n1" + five, ""},
+		{"idle follower that is cut off", "cut n1 | n2 n3; advance 5s", ""},
+		{"new election", "crash n2; advance 5s", ""},
+		{"healed", "hold append n1" + five + "; clear 1; advance 2s", ""},
+		{"follower that catches up", "crash n1; write n2 set a 1 x400 wait; delay append n1 by=300ms; restart n1; advance 1500ms", ""},
+		{"snapshot that gets through", n1Late + "fail restore n1 count=3; restart n1; advance 5s", ""},
+
+		{"hung state machine of the leader", hungFSM, "writes: 200 writes have had no answer for up to 25 s, and wait for n2's FSM.Apply of entry 3, held by rule 1. " +
+			"# are behind the full FSM queue (fsmMutateCh, 128 batches)"},
+		{"hung leader", "hold append n2" + five, "writes: 5 writes have had no answer for up to 3 s, and wait for n2's write of entry 3, held by rule 1"},
+		{"hung leader without writes", "hold append n2; demote n3; advance 3s",
+			"disk: n2 leads, but can commit nothing: its disk has been busy with append# for 3 s (held by rule 1)"},
+		{"hung majority", "crash n3; hold append n1" + five,
+			"writes: 5 writes have had no answer for up to 3 s, and wait for n1's write of entry 3…\n" + stalled + "its disk …"},
+
+		{"cut", "cut n1 | n2 n3" + five, stalled + "it is cut off from n2"},
+		{"frozen", "freeze n1" + five, stalled + "it is frozen"},
+		{"hung disk", "hold append n1" + five, stalled + "its disk has been busy with append# for 3 s (held by rule 1)"},
+		{"failing disk", "fail append n1" + five, stalled + `it has rejected # requests from n2, with "store failed: input/output error" (rule 1)…`},
+		{"lost requests", "drop append-rpc n2>n1" + five, stalled + `# requests from n2 got no answer, with "rpc timeout after 500ms" (dropped by rule 1)`},
+		{"backoff", "crash n1; write n2 set a 1; advance 22s; restart n1; advance 2s", "follower: n1 is 1 entry behind, … n2 backs off for another # s"},
+		{"lost commit index", "write n2 set a 1 wait; advance 10ms; drop append-rpc n2>n1; advance 3s", "follower: n1's commit index is 1 entry behind, …"},
+		{"hung state machine", "hold fsm n1" + five, "state-machine: n1's state machine is 5 entries behind: entry 3 has been in FSM.Apply for # s (held by rule 1)"},
+		{"slow state machine", "delay fsm n1 by=100ms; client rate=30 set=1; advance 3s",
+			"state-machine: n1's state machine is # entries behind, and falls further behind: an entry takes # ms in FSM.Apply (delayed by rule 1)"},
+		{"slow disk", "delay append n1 by=700ms; client rate=150 set=1; advance 3500ms",
+			"lag: n1 is # entries and # s behind, and falls further behind: its disk takes # ms for # entries (delayed by rule 1)"},
+
+		{"install that times out", installLoop, "install: n1 needs 3 s to install a snapshot, n2 gives up after 500 ms (rpc-timeout) and has sent it # times"},
+		{"install that hangs", n1Late + "hold restore n1; restart n1; advance 3s", "install: n1 has been installing a snapshot for # s (held by rule 1), n2 gives up …"},
+		{"install that fails", n1Late + "fail restore n1; restart n1; advance 3s", `install: n2 has sent n1 a snapshot # times, and it fails with "…" (rule 1)`},
+		{"own snapshots", "write n2 set a 1 wait; fail snapshot n2; snapshot n2; advance 1s; snapshot n2; advance 1s",
+			`snapshot: n2 has failed to take a snapshot twice in a row, with "input/output error" (rule 1)`},
+
+		{"no majority", "crash n1; crash n2; advance 8s", "elections: # elections in 8 s had no winner: only 1 of 3 voters is running"},
+		{"partitions", "cut n1 | n2 n3; cut n2 | n3; advance 8s", "elections: # elections in # s had no winner: no voter can reach a majority"},
+		{"lost votes", "drop vote-rpc all>all; crash n2; advance 8s", "elections: … does not answer …(dropped by rule 1)"},
+	} {
+		t.Run(c.name, func(t *testing.T) { expect(t, stuck.At(end(t, n2Leads+c.text)), c.want) })
+	}
+}
+
+func TestSlowDisksAreNotStuck(t *testing.T) {
+	expect(t, stuck.At(end(t, "cluster nodes=1 disk=2s\nrun until leader; run until idle; write n1 set a 1; advance 1500ms")), "")
+}
+
+func TestUselessSnapshots(t *testing.T) {
+	run := scenariotest.Run(t, "findings/snapshot-loop")
+	broken := run.BrokenRules()
+	at := slices.IndexFunc(broken, func(b rules.Violation) bool { return strings.Contains(b.Sentence, "snapshots") })
+	expect(t, stuck.At(run.AtSeq(broken[at].Seq)), "install: … a snapshot # times, but … rejects the entries after it with …")
+}
+
+func TestEndStopsAtABreakpoint(t *testing.T) {
+	if v := end(t, n2Leads+"hold append n2; write n2 set a 1; break kind:append; advance 1h"); v.Now() > sm.Time(time.Minute) {
+		t.Errorf("the run ends at %d", v.Now())
+	}
+}
+
+func TestSummariesBeginWithTheWorst(t *testing.T) {
+	v := end(t, n2Leads+installLoop)
+	const want = "n1 needs 3 s to install a snapshot"
+	for _, subject := range []*replay.Machine{nil, v.Newest(catalog.Node, "n1").Machine} {
+		if h := narrate.HeadlineOf(v, subject); !strings.HasPrefix(h.Text, want) {
+			t.Errorf("headline: %q", h.Text)
+		}
+	}
+	if h := narrate.HeadlineOf(v, v.Newest(catalog.Node, "n3").Machine); !strings.HasPrefix(h.Text, "n3 follows") {
+		t.Errorf("headline of a healthy node: %q", h.Text)
+	}
+	if page := report.Page(v, v.LastExec().Machine, report.Source{}); !strings.Contains(page, "\n- "+want) {
+		t.Errorf("page:\n%s", page)
+	}
+}
+
+func TestRealServers(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		fault func(*servertest.Cluster)
+		want  string
+	}{
+		{"healthy", func(*servertest.Cluster) {}, ""},
+		{"stopped", func(c *servertest.Cluster) { c.Servers[2].Stop() }, ""},
+		{"cut", func(c *servertest.Cluster) { c.Servers[2].Cut(true) }, "follower: n3 is 5 entries behind, and has made no progress for # s: …n1 …"},
+		{"hung disk", func(c *servertest.Cluster) { c.Servers[2].SlowDisk(4 * time.Second) },
+			"follower: n3 is 5 entries behind, and has made no progress for # s: its disk has been busy with append# for # s"},
+		{"hung state machine", func(c *servertest.Cluster) { c.Servers[2].SlowApply(4 * time.Second) },
+			"state-machine: n3's state machine is 5 entries behind: entry # has been in FSM.Apply for # s"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			paths := servertest.Record(t, servertest.Options{}, func(cluster *servertest.Cluster) {
+				cluster.Write(1, 2)
+				cluster.Sleep(200 * time.Millisecond)
+				c.fault(cluster)
+				cluster.Write(1, 5)
+				cluster.Sleep(3 * time.Second)
+			})
+			v := stuck.End(servertest.Join(t, paths...).View())
+			expect(t, stuck.At(v), c.want)
+		})
+	}
+}
+
+// BenchmarkAt has a follower that is cut off, and thousands of writes behind a slow state machine.
+func BenchmarkAt(b *testing.B) {
+	v := end(b, n2Leads+"cut n1 | n2 n3; delay fsm n2 by=1ms; write n2 set a 1 x10000; advance 3s")
+	for b.Loop() {
+		if len(stuck.At(v)) < 2 {
+			b.Fatal(stuck.At(v))
+		}
+	}
+}

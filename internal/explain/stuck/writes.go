@@ -1,0 +1,104 @@
+package stuck
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// group is the open writes on a node that wait for the same thing.
+type group struct {
+	root   root
+	reason string
+	oldest replay.MachineView
+	count  int
+
+	full    latency.FullQueue
+	outside int // how many are blocked by that queue
+}
+
+// root is the end of a chain of blockers: a kind of operation on a node, or else a resource.
+type root struct {
+	kind *replay.Kind
+	latency.Cause
+}
+
+// place is a root with the full queue on the way to it, if there is one.
+type place struct {
+	root root
+	full latency.FullQueue
+}
+
+func placeOf(s latency.Stretch) place {
+	p := place{root: root{Cause: s.Cause}}
+	if op := s.Operation(); op != nil {
+		p.root = root{op.Kind(), latency.Cause{Node: op.Node()}}
+	}
+	for _, b := range s.Chain {
+		if q, ok := b.(latency.FullQueue); ok {
+			p.full = q
+		}
+	}
+	return p
+}
+
+// askedMax is for about how many of a node's open writes the cause is looked up. Writes queue in order, so in a longer
+// queue those between two with the same cause have it too.
+const askedMax = 64
+
+// writes reports the writes without an answer, by what they wait for. A young write counts if an overdue one has its cause.
+func (m moment) writes() (all []Item) {
+	open := m.Unfinished(catalog.Exec)
+	if len(open) == 0 || open[0].Born() > m.then.Now() {
+		return nil
+	}
+	for _, node := range m.Nodes() {
+		var queue []replay.MachineView
+		for _, write := range open {
+			if write.Node() == node {
+				queue = append(queue, write)
+			}
+		}
+		for _, g := range m.groups(queue) {
+			if g.oldest.Born() <= m.then.Now() {
+				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g)})
+			}
+		}
+	}
+	return all
+}
+
+func (m moment) groups(queue []replay.MachineView) (all []group) {
+	stride := 1 + len(queue)/askedMax
+	for len(queue) > 0 {
+		s, n := latency.Pending(m.View, queue[0].Machine), min(stride, len(queue))
+		for n > 1 && placeOf(latency.Pending(m.View, queue[n-1].Machine)) != placeOf(s) {
+			n /= 2
+		}
+		at := placeOf(s)
+		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
+		if i < 0 {
+			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason()})
+		}
+		g := &all[i]
+		if g.count += n; at.full != (latency.FullQueue{}) {
+			g.full, g.outside = at.full, g.outside+n
+		}
+		queue = queue[n:]
+	}
+	return all
+}
+
+func (m moment) waitText(g group) string {
+	// Earlier, they may have waited for something else.
+	text := fmt.Sprintf(human.Pick(g.count, "%s has had no answer for %s, and waits for %s", "%s have had no answer for up to %s, and wait for %s"),
+		human.Count(g.count, "write"), m.since(g.oldest.Born()), g.reason)
+	if g.outside > 0 {
+		text += fmt.Sprintf(". %s %s behind %s", human.Thousands(g.outside), human.Pick(g.outside, "is", "are"), g.full.Noun())
+	}
+	return text
+}
