@@ -19,3 +19,9 @@ func (v View) Faults() []uint32 {
 	all := v.t.faults.all()
 	return all[:before(all, v.n)]
 }
+
+// CutCommands returns the positions of the commands cut and heal. Only they change IsCut. The caller must not change the slice.
+func (v View) CutCommands() []uint32 {
+	all := v.t.cutting.all()
+	return all[:before(all, v.n)]
+}

@@ -14,23 +14,28 @@ type Resource uint8
 
 // The resources.
 const (
-	OnDisk        Resource = iota // a node's disk, for this write or for others that are ahead of it
-	OnApply                       // the call that applies this write on the leader
-	OnApplyQueue                  // the leader's state machine, while it has earlier work other than FSM.Snapshot
-	OnSnapshot                    // the leader's FSM.Snapshot, which runs on the same goroutine as FSM.Apply
-	OnRaft                        // the queue of a node's raft, while its disk is idle
-	OnHandling                    // a follower's raft, while it handles the message and its disk is idle
-	OnNetwork                     // between the leader and a follower
-	OnPeer                        // a follower that did not record the message, or the network to it
-	OnReplication                 // the leader has not sent the entry to a follower whose disk is idle
-	OnMajority                    // too few followers have answered
-	OnApplication                 // the code around raft
-	OnFullQueue                   // a state machine that is so far behind that it blocks raft's main goroutine
-	OnCompaction                  // the removal of old entries, which has the log store
-	OnRestore                     // a node installs a snapshot, or restores one
-	OnProcess                     // a node's process is paused, or has ended
-	OnKey                         // raftscope's own application lets a command that reads wait for earlier writes of its key
-	OnTurn                        // it also runs such commands one at a time
+	OnDisk          Resource = iota // a node's disk, for this write or for others that are ahead of it
+	OnApply                         // the call that applies this write on the leader
+	OnApplyQueue                    // the leader's state machine, while it has earlier work other than FSM.Snapshot
+	OnSnapshot                      // the leader's FSM.Snapshot, which runs on the same goroutine as FSM.Apply
+	OnRaft                          // the queue of a node's raft, while its disk is idle
+	OnHandling                      // a follower's raft, while it handles the message and its disk is idle
+	OnNetwork                       // between the leader and a follower
+	OnPeer                          // a follower that did not record the message, or the network to it
+	OnReplication                   // the leader has not sent the entry to a follower whose disk is idle
+	OnMajority                      // too few followers have answered
+	OnApplication                   // the code around raft
+	OnFullQueue                     // a state machine that is so far behind that it blocks raft's main goroutine
+	OnCompaction                    // the removal of old entries, which has the log store
+	OnRestore                       // a node installs a snapshot, or restores one
+	OnProcess                       // a node's process is paused, or has ended
+	OnKey                           // raftscope's own application lets a command that reads wait for earlier writes of its key
+	OnTurn                          // it also runs such commands one at a time
+	OnCommitTimeout                 // the replication to a follower has entries to send, and only this timer wakes it
+	OnBackoff                       // it pauses after a failure
+	OnRPCTimeout                    // it waits for the answer to a request that is lost
+	OnCut                           // the link to a follower is cut, or its address is wrong
+	OnDeadlock                      // the pipeline to a follower is stuck forever
 	resources
 )
 
@@ -39,23 +44,28 @@ var resourceWords = [resources]struct {
 	name, noun string
 	class      Class
 }{
-	OnDisk:        {"disk", "@'s disk", Disk},
-	OnApply:       {"FSM.Apply", "@'s FSM.Apply", Computing},
-	OnApplyQueue:  {"FSM queue", "@'s FSM queue", Waiting},
-	OnSnapshot:    {"FSM.Snapshot", "@'s FSM.Snapshot", Computing},
-	OnRaft:        {"raft's queue", "@'s raft queue", Waiting},
-	OnHandling:    {"raft", "@'s raft", Computing},
-	OnNetwork:     {"network", "the network to @", Network},
-	OnPeer:        {"follower or network", "@ or its network", Network},
-	OnReplication: {"replication", "replication to @", Waiting},
-	OnMajority:    {"majority", "waiting for a majority", Waiting},
-	OnApplication: {"application", "@'s application", Computing},
-	OnFullQueue:   {"full FSM queue", "@'s full FSM queue", Waiting},
-	OnCompaction:  {"compaction", "@'s log compaction", Disk},
-	OnRestore:     {"restore", "@'s restore of a snapshot", Disk},
-	OnProcess:     {"process", "@'s halted process", Waiting},
-	OnKey:         {"earlier writes on the key", "earlier writes on the key", Waiting},
-	OnTurn:        {"earlier writes that read", "earlier writes that read first", Waiting},
+	OnDisk:          {"disk", "@'s disk", Disk},
+	OnApply:         {"FSM.Apply", "@'s FSM.Apply", Computing},
+	OnApplyQueue:    {"FSM queue", "@'s FSM queue", Waiting},
+	OnSnapshot:      {"FSM.Snapshot", "@'s FSM.Snapshot", Computing},
+	OnRaft:          {"raft's queue", "@'s raft queue", Waiting},
+	OnHandling:      {"raft", "@'s raft", Computing},
+	OnNetwork:       {"network", "the network to @", Network},
+	OnPeer:          {"follower or network", "@ or its network", Network},
+	OnReplication:   {"replication", "replication to @", Waiting},
+	OnMajority:      {"majority", "waiting for a majority", Waiting},
+	OnApplication:   {"application", "@'s application", Computing},
+	OnFullQueue:     {"full FSM queue", "@'s full FSM queue", Waiting},
+	OnCompaction:    {"compaction", "@'s log compaction", Disk},
+	OnRestore:       {"restore", "@'s restore of a snapshot", Disk},
+	OnProcess:       {"process", "@'s halted process", Waiting},
+	OnKey:           {"earlier writes on the key", "earlier writes on the key", Waiting},
+	OnTurn:          {"earlier writes that read", "earlier writes that read first", Waiting},
+	OnCommitTimeout: {"CommitTimeout", "CommitTimeout", Waiting},
+	OnBackoff:       {"backoff", "the backoff for @", Waiting},
+	OnRPCTimeout:    {"RPC timeout", "the RPC timeout for @", Waiting},
+	OnCut:           {"cut link", "the cut link to @", Waiting},
+	OnDeadlock:      {"deadlock", "the deadlocked pipeline to @", Waiting},
 }
 
 // String returns the name of a resource in JSON.

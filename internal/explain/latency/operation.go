@@ -36,7 +36,8 @@ func (op Operation) kind() *sm.Kind { return op.Machine.Kind().Model() }
 
 func (op Operation) alike(b Blocker) bool {
 	other, ok := b.(Operation)
-	return ok && op.Machine.Kind() == other.Machine.Kind() && op.Machine.Node() == other.Machine.Node()
+	return ok && op.Machine.Kind() == other.Machine.Kind() && op.Machine.Node() == other.Machine.Node() &&
+		(op.Entries.Last == 0) == (other.Entries.Last == 0)
 }
 
 func (op Operation) merge(b Blocker) Blocker {
@@ -61,7 +62,9 @@ func (op Operation) Noun() string {
 
 func (op Operation) after(before Blocker, is string) string {
 	doing, noun := op.words()
-	switch before.(type) {
+	switch before := before.(type) {
+	case introducer:
+		return before.introduce(noun)
 	case MainGoroutine, StateMachine:
 		if doing != "" {
 			return ", which " + is + " " + doing
@@ -92,6 +95,8 @@ func (op Operation) words() (doing, noun string) {
 		return "installing a snapshot", its + "install of a snapshot"
 	case catalog.UserRestore:
 		return "restoring a backup", its + "restore of a backup"
+	case catalog.AppendRPC, catalog.InstallRPC:
+		return "", requestNoun(op)
 	case catalog.Apply:
 		return "", "its barrier"
 	case catalog.Exec:

@@ -121,6 +121,8 @@ func (s Stretch) ownWork() string {
 	switch s.Stage {
 	case LeaderDisk, FollowerDisk:
 		return "on " + s.Node + "'s disk"
+	case ToSend, Majority:
+		return "preparing the request"
 	case ToFollower:
 		return "on the way to " + s.Node
 	case Reply:

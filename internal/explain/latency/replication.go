@@ -1,33 +1,178 @@
 package latency
 
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
 // replication explains part i of a write, which is between the leader's disk and the majority: ToSend to Majority.
 func (t *tracer) replication(parts []Part, i int) {
 	p := parts[i]
 	from, to := p.From, p.end()
+	if last := parts[len(parts)-1]; last.Stage == ToFollower && t.absent(t.link(last.Node), last.From).Node != "" {
+		t.majority("", from, to) // its newest request is only a retry that cannot succeed
+		return
+	}
 	switch p.Stage {
-	case FollowerDisk:
-		t.own(Cause{OnDisk, p.Node}, nil, from, to)
-	case FollowerQueue:
-		t.main(p.Node, from, to, OnRaft)
-	case FollowerRaft:
-		t.own(Cause{OnHandling, p.Node}, nil, from, to)
-	case ToSend: // the pipeline is full until the follower has answered
-		if next := parts[min(i+1, len(parts)-1)]; next.Stage == RoundTrip {
-			t.wait(Cause{OnPeer, next.Node}, from, to)
+	case ToSend:
+		if peer := nextPeer(parts[i:]); to-from <= t.sendTime() {
+			t.add(Cause{OnReplication, peer}, true, from, to, nil)
 		} else {
-			t.main(next.Node, from, to, OnReplication)
+			t.sender(t.link(peer), true, from, to)
 		}
-	case ToFollower, Reply:
-		if i == len(parts)-1 && t.v.Unseen(p.Node) { // it may have arrived
-			t.own(Cause{OnPeer, p.Node}, p.Machine, from, to)
-		} else {
-			t.own(Cause{OnNetwork, p.Node}, p.Machine, from, to)
-		}
+	case Majority:
+		t.majority(nextPeer(parts[i:]), from, to)
 	case RoundTrip:
 		t.own(Cause{OnPeer, p.Node}, p.Machine, from, to)
-	case NoAnswer:
-		t.wait(Cause{OnPeer, p.Node}, from, to)
+	case FollowerDisk, FollowerRaft:
+		t.ownHandling(p, from, to)
 	default:
-		t.wait(Cause{Resource: OnMajority}, from, to)
+		t.ownRequest(p, from, to)
 	}
+}
+
+// nextPeer returns the follower of the first message in some parts, or "".
+func nextPeer(parts []Part) string {
+	for _, p := range parts {
+		if _, peer, ok := p.Machine.Ends(); ok {
+			return peer
+		}
+	}
+	return ""
+}
+
+// ownRequest explains a part in which the deciding request, or its answer, is between the two nodes' rafts.
+func (t *tracer) ownRequest(p Part, from, to sm.Time) {
+	rpc := p.Machine
+	switch {
+	case p.Stage == FollowerQueue && t.v.Timeline().Joined():
+		// The transport reads a request after it has answered the one before, so both queues wait for the same goroutine.
+		t.main(p.Node, from, to, OnRaft)
+		return
+	case rpc.Kind().Model() == catalog.AppendFollower:
+		causes := t.v.Of(rpc).Causes()
+		if len(causes) == 0 {
+			t.main(p.Node, from, to, OnRaft)
+			return
+		}
+		rpc = causes[0].Machine
+	}
+	r := t.request(rpc)
+	if p.Stage == ToFollower && r.arrived(to) || p.Stage == Reply && r.returned(to) || r.state == catalog.Done && t.v.Timeline().Joined() {
+		t.onNetwork(r, p.Stage == Reply, true, from, to, nil)
+		return
+	}
+	t.absences(t.link(p.Node), from, to, func(gone Absent, from, to sm.Time) {
+		if gone.Node != "" {
+			t.noMajority(p.Node, gone, from, to)
+		} else {
+			t.trip(r, true, from, to, nil)
+		}
+	})
+}
+
+// ownHandling explains a part in which the follower's main goroutine has the deciding request.
+func (t *tracer) ownHandling(p Part, from, to sm.Time) {
+	switch {
+	case p.Stage == FollowerDisk:
+		t.diskSteps(p.Machine, from, to, func(op *replay.Machine, from, to sm.Time) {
+			switch {
+			case op == nil:
+				t.own(Cause{OnDisk, p.Node}, nil, from, to)
+			case op.Kind().Model() == catalog.Append:
+				t.ownDisk(op, from, to)
+			default:
+				t.disk(op, from, to)
+			}
+		})
+	case t.virtual() && from < to || t.fsmQueueFull(p.Node, from, to):
+		t.main(p.Node, from, to, OnHandling)
+	default:
+		t.own(Cause{OnHandling, p.Node}, nil, from, to)
+	}
+}
+
+// majority explains a time in which no request that will complete the majority is on its way. peer is the follower that
+// gets one later, or "".
+func (t *tracer) majority(peer string, from, to sm.Time) {
+	entry := t.v.Outcome(t.exec).Entry
+	if entry == nil {
+		t.wait(Cause{Resource: OnMajority}, from, to, Unexplained{})
+		return
+	}
+	end := to
+	if peer == "" {
+		peer, end = t.awaited(entry, from, to)
+	}
+	if peer != "" {
+		sent := min(max(from, t.firstSent(entry, peer)), end)
+		if from < sent || from == to {
+			t.sender(t.link(peer), true, from, sent)
+		}
+		if sent < end {
+			t.sender(t.link(peer), false, sent, end)
+		}
+	}
+	if end < to || peer == "" { // only the main goroutine commits the entry, or tells the client that it cannot
+		t.main(entry.Node(), end, to, OnRaft)
+	}
+}
+
+// awaited returns the follower that a majority for an entry lacked, if the others answer first. That lasted until end: then the
+// leader had its majority, or no longer led.
+func (t *tracer) awaited(entry *replay.Machine, from, to sm.Time) (peer string, end sm.Time) {
+	leader := entry.Node()
+	_, index, _ := entry.Position()
+	lacks := func(at sm.Time) (voters []string, needed int) {
+		if then := t.at(at); then.Node(leader).Role == catalog.Leader {
+			return then.Quorum(leader).Awaited(index)
+		}
+		return nil, 0
+	}
+	end = to
+	voters, needed := lacks(max(from, to-1))
+	if needed <= 0 {
+		end = from + sm.Time(sort.Search(int(to-from), func(d int) bool { _, n := lacks(from + sm.Time(d)); return n <= 0 }))
+		voters, needed = lacks(max(from, end-1))
+	}
+	if needed <= 0 || needed > len(voters) {
+		return "", from
+	}
+	last := max(from, end-1)
+	ranks := make(map[string]int, len(voters))
+	for _, voter := range voters {
+		ranks[voter] = t.distance(t.link(voter), index, from, last)
+	}
+	slices.SortStableFunc(voters, func(a, b string) int { return cmp.Compare(ranks[a], ranks[b]) })
+	return voters[needed-1], end
+}
+
+// distance ranks a follower by how far it was from confirming an index during a time. The closest has the lowest rank.
+func (t *tracer) distance(l link, index uint64, first, last sm.Time) (rank int) {
+	if t.at(last+1).Progress(l.leader, l.peer).Match >= index {
+		return 0
+	}
+	_, backsOff := t.at(last).Paused(l.peer)
+	for _, far := range [...]bool{t.absent(l, last).Node != "", t.absent(l, first).Node != "", backsOff, true} {
+		if rank *= 2; far {
+			rank++
+		}
+	}
+	return rank
+}
+
+// firstSent returns when the first request with an entry left for a peer, or forever.
+func (t *tracer) firstSent(entry *replay.Machine, peer string) sm.Time {
+	first := forever
+	for effect := range t.v.Of(entry).EffectsBack {
+		if _, to, _ := effect.Machine.Ends(); to == peer {
+			first = effect.Machine.Born()
+		}
+	}
+	return first
 }

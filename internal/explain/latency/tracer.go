@@ -20,8 +20,9 @@ type tracer struct {
 	// explains says that stretches get chains. Without it, only their stages, causes and times count, and the work for a write
 	// must not grow with the number of operations that it waited for.
 	explains bool
-	nested   bool               // it explains another write's blocker
-	ledgers  map[string]*ledger // by node; only an Index has them
+	nested   bool                      // it explains another write's blocker
+	ledgers  map[string]*ledger        // by node; only an Index has them
+	links    map[ledgerKey]*linkLedger // see shared
 
 	cluster string // see option
 

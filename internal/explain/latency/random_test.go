@@ -1,0 +1,162 @@
+package latency_test
+
+import (
+	"context"
+	"flag"
+	"io"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/grammar"
+	"raftscope/internal/hunt/random"
+	"raftscope/internal/script/scenario"
+	"raftscope/internal/testing/race"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+var (
+	randomFor  = flag.Duration("random", 45*time.Second, "virtual time of TestRandomFaults")
+	randomSeed = flag.Uint64("seed", 1, "its first seed")
+)
+
+// TestRandomFaults: with all faults, the stretches of each write add up, and under 1 % of all waiting has no named cause.
+func TestRandomFaults(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	var all tally
+	check := func(trial random.Trial) {
+		file, err := grammar.ParseFile("trial", strings.NewReader(trial.Scenario))
+		if err != nil {
+			t.Fatal(err)
+		}
+		result, err := scenario.Run(context.Background(), file, io.Discard, scenario.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		checkPaths(t, result.Kept.View(), &all)
+	}
+	for seed, left := *randomSeed, *randomFor; left > 0; seed, left = seed+1, left-random.SeedLength {
+		if err := random.Run(context.Background(), seed, min(left, random.SeedLength), random.Options{Scenarios: true}, check); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Logf("%d writes waited %s, of which %s (%.3f %%) have no named cause",
+		all.writes, time.Duration(all.waited), time.Duration(all.unnamed), 100*float64(all.unnamed)/float64(all.waited))
+	if all.unnamed >= all.waited/100 {
+		t.Error("expected under 1 %")
+	}
+}
+
+// tally adds up the waits of writes, without their own work.
+type tally struct {
+	writes          int
+	waited, unnamed sm.Time
+}
+
+// named reports whether a wait ends at a cause. A goroutine, a queue or a majority only says where the write waits.
+func named(s latency.Stretch) bool {
+	switch s.Root().(type) {
+	case latency.MainGoroutine, latency.StateMachine, latency.FullQueue, latency.Quorum, latency.Connection, latency.Replication, latency.EmptyRequest:
+		return false
+	}
+	return !s.Unnamed()
+}
+
+// checkPaths checks the path of every write, and adds it to a tally.
+func checkPaths(t *testing.T, v replay.View, all *tally) {
+	t.Helper()
+	for _, exec := range v.ByKind(catalog.Exec) {
+		all.writes++
+		at, byCause := exec.Born(), map[latency.Cause]sm.Time{}
+		path := latency.Path(v, exec)
+		for _, s := range path {
+			if s.From != at || s.Took < 0 {
+				t.Fatalf("%s: a stretch begins at %d, expected %d: %s", exec.Name(), s.From, at, s.Sentence())
+			}
+			at += s.Took
+			byCause[s.Cause] += s.Took
+			if !s.Own {
+				all.waited += s.Took
+				if !named(s) {
+					all.unnamed += s.Took
+				}
+			}
+			if b := absentBlocker(v, s, spanOf(path, s)); b != nil {
+				t.Errorf("%s: %s is not of this time: %s", exec.Name(), b.Noun(), s.Sentence())
+			}
+		}
+		if _, took := v.Of(exec).Motion(); at != exec.Born()+took {
+			t.Errorf("%s: the stretches add up to %d, expected %d", exec.Name(), at-exec.Born(), took)
+		}
+		for _, w := range latency.Waits(v, exec) {
+			if w.Took != byCause[w.Cause] {
+				t.Errorf("%s: waits %d for %s, but its path has %d", exec.Name(), w.Took, w.Name(), byCause[w.Cause])
+			}
+		}
+	}
+}
+
+// spanOf returns the time of the part that a stretch belongs to. Stretches with the same reason become one, so only that is exact.
+func spanOf(path []latency.Stretch, s latency.Stretch) latency.Span {
+	span := latency.Span{From: s.From, To: s.From + s.Took}
+	for _, other := range path {
+		if other.Stage == s.Stage && other.Machine == s.Machine {
+			span = latency.Span{From: min(span.From, other.From), To: max(span.To, other.From+other.Took)}
+		}
+	}
+	return span
+}
+
+// absentBlocker returns a blocker of a stretch that the events do not show in that time, or nil.
+func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.Blocker {
+	_, past := s.Root().(latency.Setback)
+	for _, b := range s.Chain {
+		switch b := b.(type) {
+		case latency.Operation:
+			motion, took := v.Of(b.Machine).Motion()
+			if b.Machine.Born() > span.To || !past && motion != replay.Running && b.Machine.Born()+took < span.From {
+				return b
+			}
+		case latency.Absent:
+			if !sometime(v, span, func(then replay.View) bool { return isAbsent(then, b) }) {
+				return b
+			}
+		case latency.Backoff:
+			if !sometime(v, span, func(then replay.View) bool { return then.Count(catalog.Replication, catalog.Backoff) > 0 }) {
+				return b
+			}
+		}
+	}
+	return nil
+}
+
+func isAbsent(v replay.View, a latency.Absent) bool {
+	switch a.Why {
+	case latency.Down:
+		return !v.Node(a.Node).Up
+	case latency.Frozen:
+		return v.Node(a.Node).Frozen
+	}
+	for _, other := range v.Nodes() {
+		if _, wrong := v.Detour(other, a.Node); wrong || v.IsCut(other, a.Node) || v.IsCut(a.Node, other) {
+			return true
+		}
+	}
+	return false
+}
+
+// sometime reports whether something is true after some event of a time, or at its start.
+func sometime(v replay.View, span latency.Span, is func(replay.View) bool) bool {
+	tl := v.Timeline()
+	for n, last := tl.AtTime(span.From).Events(), tl.AtTime(span.To).Events(); n <= last; n++ {
+		if is(tl.At(n)) {
+			return true
+		}
+	}
+	return false
+}

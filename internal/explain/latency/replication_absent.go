@@ -1,0 +1,130 @@
+package latency
+
+import (
+	"slices"
+	"sort"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// absences divides a time by what keeps the two nodes of a link from talking at all. do gets the zero Absent while nothing does.
+// Retries and their timers do not matter during an absence.
+func (t *tracer) absences(l link, from, to sm.Time, do func(gone Absent, from, to sm.Time)) {
+	gone := t.absent(l, from)
+	for at := t.nextChange(l, from); at < to; at = t.nextChange(l, at) {
+		if now := t.absent(l, at); now != gone {
+			do(gone, from, at)
+			gone, from = now, at
+		}
+	}
+	do(gone, from, to)
+}
+
+// absent returns what keeps the two nodes of a link from talking at a time.
+func (t *tracer) absent(l link, at sm.Time) Absent {
+	then := t.at(at)
+	peer := then.Node(l.peer)
+	if t.v.Timeline().Joined() {
+		if !peer.Up && !then.Unseen(l.peer) {
+			return Absent{Node: l.peer, Why: Down}
+		}
+		return Absent{}
+	}
+	there, back := then.IsCut(l.leader, l.peer), then.IsCut(l.peer, l.leader)
+	detour, wrong := then.Detour(l.leader, l.peer)
+	switch {
+	case then.Node(l.leader).Frozen:
+		return Absent{Node: l.leader, Why: Frozen}
+	case wrong && detour.Reaches == "" && peer.Up:
+		return Absent{Node: l.peer, Why: Misplaced}
+	case !peer.Up && !(wrong && detour.Reaches != ""): // another node can answer in its place
+		return Absent{Node: l.peer, Why: Down}
+	case peer.Frozen:
+		return Absent{Node: l.peer, Why: Frozen}
+	case there && back:
+		return Absent{Node: l.peer, Why: CutOff}
+	case there:
+		return Absent{Node: l.peer, Why: Unreachable}
+	case back:
+		return Absent{Node: l.peer, Why: Unheard}
+	}
+	return Absent{}
+}
+
+// nextChange returns the first time after at when an absence can begin or end, or forever.
+func (t *tracer) nextChange(l link, at sm.Time) sm.Time {
+	next := t.nextEvent(t.v.CutCommands(), at)
+	for _, node := range [...]string{l.leader, l.peer} {
+		lives := t.v.ByKindOn(catalog.Node, node)
+		i := bornUntil(lives, at)
+		if i < len(lives) {
+			next = min(next, lives[i].Born())
+		}
+		if i > 0 {
+			next = min(next, t.nextEvent(t.v.Of(lives[i-1]).Events(), at))
+		}
+	}
+	return next
+}
+
+// nextEvent returns the time of the first of some events after a time, or forever.
+func (t *tracer) nextEvent(events []uint32, at sm.Time) sm.Time {
+	if i := t.eventsUntil(events, at); i < len(events) {
+		return max(t.timeOf(events[i]), at+1) // times in a damaged recording can go back
+	}
+	return forever
+}
+
+func (t *tracer) eventsUntil(events []uint32, at sm.Time) int {
+	return sort.Search(len(events), func(i int) bool { return t.timeOf(events[i]) > at })
+}
+
+func (t *tracer) timeOf(event uint32) sm.Time { return t.v.Timeline().At(int(event) + 1).Now() }
+
+// bornUntil returns how many of some machines were born at or before a time.
+func bornUntil(all []*replay.Machine, at sm.Time) int {
+	return sort.Search(len(all), func(i int) bool { return all[i].Born() > at })
+}
+
+// wasCut reports whether the link from one node to another was cut at some moment of a time.
+func (t *tracer) wasCut(sender, receiver string, from, to sm.Time) bool {
+	commands := t.v.CutCommands()
+	for i := max(0, t.eventsUntil(commands, from-1)-1); i < len(commands) && t.timeOf(commands[i]) <= to; i++ {
+		if t.v.Timeline().At(int(commands[i])+1).IsCut(sender, receiver) {
+			return true
+		}
+	}
+	return false
+}
+
+// noMajority adds a wait for a peer that is absent. It also names the other voters that are, because any of them would do.
+func (t *tracer) noMajority(peer string, gone Absent, from, to sm.Time) {
+	if !t.explains {
+		t.wait(gone.cause(), from, to)
+		return
+	}
+	leader := t.exec.Node()
+	then := t.at(from)
+	voters := then.Voters(leader)
+	all := []Absent{gone}
+	for _, voter := range voters {
+		if voter == leader || voter == peer {
+			continue
+		}
+		other := t.absent(t.link(voter), from)
+		switch i := slices.IndexFunc(all, func(a Absent) bool { return a.Why == other.Why }); {
+		case other.Node != voter:
+		case i < 0:
+			all = append(all, other)
+		default:
+			all[i].Also += " " + voter
+		}
+	}
+	chain := []Blocker{Quorum{then.Quorum(leader).Needs(), len(voters)}}
+	for _, a := range slices.Backward(all) {
+		chain = append(chain, a)
+	}
+	t.wait(gone.cause(), from, to, chain...)
+}

@@ -1,0 +1,332 @@
+package latency
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// introducer is a Blocker that has its own words before the request that follows it in a chain.
+type introducer interface{ introduce(request string) string }
+
+func (g MainGoroutine) after(before Blocker, is string) string {
+	switch before.(type) {
+	case introducer, FullQueue, EmptyRequest:
+		return ", behind " + g.Noun()
+	}
+	return ", which " + is + " waiting for " + g.Noun()
+}
+
+// requestNoun returns the noun of an Operation that stands for requests.
+func requestNoun(op Operation) string {
+	switch {
+	case op.kind() == catalog.InstallRPC:
+		return "the snapshot"
+	case op.Entries.Last == 0:
+		return "a request without entries"
+	case op.Count > 1:
+		return strconv.Itoa(op.Count) + " requests with " + op.entries()
+	}
+	return "the request with " + op.entries()
+}
+
+// Replication is the leader's goroutine for one peer, while it has one request at a time in flight.
+type Replication struct {
+	Peer string
+	Does Work
+}
+
+// Work is why a Replication sends a request.
+type Work uint8
+
+// The kinds of work.
+const (
+	Unpipelined   Work = iota // it only has earlier entries
+	CatchesUp                 // the peer lacks more entries than fit into a request
+	StepsBack                 // the peer rejects it, and the next one begins at an earlier entry
+	SendsSnapshot             // the peer needs entries that the leader has compacted
+)
+
+// Noun implements Blocker.
+func (r Replication) Noun() string {
+	switch r.Does {
+	case CatchesUp:
+		return r.Peer + " to catch up, one batch of MaxAppendEntries at a time"
+	case StepsBack:
+		return "the search for where " + r.Peer + "'s log matches, one rejection at a time"
+	case SendsSnapshot:
+		return r.Peer + " to catch up by a snapshot"
+	}
+	return r.Peer + "'s answer to an earlier request"
+}
+
+func (r Replication) introduce(request string) string { return ": " + request }
+
+// Connection is the pipeline to a peer, which keeps the order of its requests and answers.
+type Connection struct{ Peer string }
+
+// Noun implements Blocker.
+func (c Connection) Noun() string { return "earlier requests on the connection to " + c.Peer }
+
+func (c Connection) introduce(request string) string { return ": " + request }
+
+// Wire is the network, while the request before it in the chain is on its way.
+type Wire struct {
+	Peer string
+	Back bool // its answer is
+}
+
+// Noun implements Blocker.
+func (w Wire) Noun() string { return "the network to " + w.Peer }
+
+func (w Wire) after(Blocker, string) string {
+	if w.Back {
+		return ", answered and on the way back from " + w.Peer
+	}
+	return " on the way to " + w.Peer
+}
+
+// EmptyRequest is an AppendEntries without news, which has no machine unless quiet=off.
+type EmptyRequest struct{ Failed bool }
+
+// Noun implements Blocker.
+func (EmptyRequest) Noun() string { return "an empty request" }
+
+func (e EmptyRequest) after(before Blocker, _ string) string {
+	text := ", behind " + e.Noun()
+	if i, ok := before.(introducer); ok {
+		text = i.introduce(e.Noun())
+	}
+	if e.Failed {
+		text += " had failed"
+	}
+	return text
+}
+
+// Timer is a timer of the replication to a peer.
+type Timer struct {
+	Kind TimerKind
+	Peer string
+	Set  time.Duration // the value of its option; 0 if that is not recorded
+}
+
+// TimerKind says which timer it is.
+type TimerKind uint8
+
+// The timers.
+const (
+	CommitTimer TimerKind = iota // wakes a replication that no new entry wakes, after one to two times its option
+	RPCTimer                     // ends the wait for an answer
+)
+
+var timerOptions = [...]struct {
+	name  string
+	usual time.Duration
+}{CommitTimer: {"CommitTimeout", 50 * time.Millisecond}, RPCTimer: {"rpc-timeout", 500 * time.Millisecond}}
+
+// Noun implements Blocker.
+func (t Timer) Noun() string {
+	option := timerOptions[t.Kind].name
+	if t.Set > 0 {
+		option += "=" + t.Set.String()
+	}
+	if t.Kind == RPCTimer {
+		return "the timeout (" + option + ")"
+	}
+	return "the timer that wakes the replication to " + t.Peer + " (" + option + ")"
+}
+
+func (t Timer) introduce(request string) string {
+	if t.Kind == RPCTimer {
+		return " of " + request
+	}
+	return ", after " + request
+}
+
+// Batches is the limit of MaxAppendEntries: a pipeline sends one request each time that it is woken (pipelineReplicate).
+type Batches struct{ Size int }
+
+// Noun implements Blocker.
+func (b Batches) Noun() string { return "one batch of MaxAppendEntries (" + strconv.Itoa(b.Size) + ")" }
+
+func (b Batches) after(Blocker, string) string {
+	return ", because a pipeline sends only " + b.Noun() + " per wake-up"
+}
+
+// Backoff is raft's pause before it sends to a peer again. No option sets it: it doubles from 10 ms to 10.24 s.
+type Backoff struct {
+	Peer     string
+	Failures int // in a row
+}
+
+// Noun implements Blocker.
+func (b Backoff) Noun() string {
+	return "raft's backoff for " + b.Peer + " (" + human.Plural(b.Failures, "failure") + ")"
+}
+
+func (b Backoff) introduce(request string) string { return ", after " + request }
+
+func (b Backoff) alike(other Blocker) bool {
+	o, ok := other.(Backoff)
+	return ok && o.Peer == b.Peer
+}
+
+func (b Backoff) merge(other Blocker) Blocker {
+	b.Failures = max(b.Failures, other.(Backoff).Failures)
+	return b
+}
+
+// Setback is why the request before it in the chain failed. That was before the stretch.
+type Setback struct {
+	Cause  SetbackCause
+	Text   string    // the error, or the peer's reason
+	Behind Operation // that it was waiting for when it timed out, or that failed; zero if there is none
+	Root   Blocker   // a Fault, Loss, Absent or Halted; may be nil
+}
+
+// SetbackCause says how a request failed.
+type SetbackCause uint8
+
+// The causes of a Setback.
+const (
+	TimedOut   SetbackCause = iota
+	CallFailed              // the connection broke, or the peer answered with an error
+	DiskFailed              // on the peer
+	LogDiffers              // the peer lacks the previous entry
+	Refused                 // for another reason
+)
+
+// Noun implements Blocker.
+func (f Setback) Noun() string { return "a request that" + f.after(nil, "was") }
+
+func (f Setback) after(Blocker, string) string {
+	detail := human.Clip(f.Text, 2*labelMax)
+	if fault, ok := f.Root.(Fault); ok {
+		detail += ", by " + fault.Noun()
+	}
+	switch f.Cause {
+	case CallFailed:
+		return " had failed (" + detail + ")"
+	case DiskFailed:
+		return " had failed in " + f.Behind.Noun() + " (" + detail + ")"
+	case LogDiffers:
+		return " had been rejected because the logs differ"
+	case Refused:
+		return " had been rejected (" + detail + ")"
+	}
+	text, before := " had timed out", Blocker(f)
+	if f.Behind.Machine != nil {
+		text, before = text+" behind "+f.Behind.Noun(), f.Behind
+	}
+	if root, ok := f.Root.(continuer); ok {
+		text += root.after(before, "was")
+	}
+	return text
+}
+
+func (f Setback) alike(other Blocker) bool {
+	o, ok := other.(Setback)
+	return ok && o.Cause == f.Cause && o.Text == f.Text && o.Root == f.Root && (o.Behind.Machine == nil) == (f.Behind.Machine == nil)
+}
+
+func (f Setback) merge(other Blocker) Blocker { return other }
+
+// Loss is why a request, or its answer, never arrives.
+type Loss struct {
+	Answer bool
+	By     catalog.Hold // who dropped it; zero if the link was cut
+}
+
+// Noun implements Blocker.
+func (l Loss) Noun() string {
+	if l.By.Cause == 0 {
+		return "a cut link"
+	}
+	return l.By.String()
+}
+
+func (l Loss) after(before Blocker, _ string) string {
+	how := "dropped by "
+	if l.By.Cause == 0 {
+		how = "lost on "
+	}
+	if l.Answer {
+		how = "its answer " + how
+	}
+	return ", " + how + l.Noun()
+}
+
+// Deadlock is a pipeline that waits for room forever: the known bug of catalog.ReplicationStuck.
+type Deadlock struct{ Replication *replay.Machine }
+
+// Noun implements Blocker.
+func (d Deadlock) Noun() string {
+	_, peer, _ := d.Replication.Ends()
+	return "the pipeline to " + peer + ", deadlocked after a rejection (a bug of raft)"
+}
+
+// Unreadable is a leader's log with an entry that GetLog fails to read, so that it cannot build the next request.
+type Unreadable struct {
+	Node  string
+	Index uint64
+}
+
+// Noun implements Blocker.
+func (u Unreadable) Noun() string {
+	return u.Node + "'s disk, which cannot read entry " + strconv.FormatUint(u.Index, 10) + " (GetLog)"
+}
+
+// Quorum is a majority of the voters. The blockers after it are the voters that are Absent.
+type Quorum struct{ Needs, Voters int }
+
+// Noun implements Blocker.
+func (q Quorum) Noun() string {
+	return "a majority (" + strconv.Itoa(q.Needs) + " of " + strconv.Itoa(q.Voters) + " voters)"
+}
+
+// Absent is a node that cannot talk to the leader, or a leader that is frozen.
+type Absent struct {
+	Node string
+	Why  Absence
+	Also string // the other voters that are absent for this reason, separated by spaces
+}
+
+// Absence is why a node is Absent.
+type Absence uint8
+
+// The absences.
+const (
+	Down        Absence = iota
+	Frozen              // by the command freeze
+	CutOff              // in both directions
+	Unreachable         // no message of the leader reaches it
+	Unheard             // no answer of it reaches the leader
+	Misplaced           // the leader has a wrong address for it
+)
+
+// Noun implements Blocker.
+func (a Absent) Noun() string { return a.Node }
+
+func (a Absent) after(before Blocker, is string) string {
+	if a.Also != "" {
+		is = map[string]string{"is": "are", "was": "were"}[is]
+	}
+	words := human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
+		[...]string{" down", " frozen", " cut off", " unreachable", " unable to answer", " at another address"}[a.Why]
+	if _, ok := before.(Absent); ok {
+		return " and " + words
+	}
+	return " while " + words
+}
+
+func (a Absent) cause() Cause {
+	if a.Why == Down || a.Why == Frozen {
+		return Cause{OnProcess, a.Node}
+	}
+	return Cause{OnCut, a.Node}
+}

@@ -1,0 +1,356 @@
+package latency
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// request is an AppendEntries or InstallSnapshot, with the times at which it got on. They are forever if it did not.
+type request struct {
+	replay.MachineView
+	peer                       string
+	state                      string
+	delivered, answered, ended sm.Time
+	due, dueBack               sm.Time // when the network alone would deliver it, and its answer; 0 if unknown
+}
+
+func (t *tracer) request(m *replay.Machine) request {
+	r := request{MachineView: t.v.Of(m), delivered: forever, answered: forever, ended: forever}
+	_, r.peer, _ = m.Ends()
+	for mv := range r.EachMove {
+		switch r.state = m.Kind().StateName(mv.State); r.state {
+		case catalog.Sent:
+			r.due = mv.Due
+		case catalog.Delivered:
+			r.delivered = mv.At
+		case catalog.Answered:
+			r.answered, r.dueBack = mv.At, mv.Due
+		default:
+			r.ended = mv.At
+		}
+	}
+	return r
+}
+
+// arrived reports whether nothing but the network kept the request until a time, and it was not lost.
+func (r request) arrived(at sm.Time) bool { return r.delivered < forever && at <= r.due }
+
+// returned is arrived for the answer.
+func (r request) returned(at sm.Time) bool { return r.state == catalog.Done && at <= r.dueBack }
+
+// operation returns the request as a blocker.
+func (r request) operation(took sm.Time) Operation {
+	op := Operation{Machine: r.Machine, Count: 1, took: took}
+	if prev, n := r.Number(catalog.AttrPrevIndex), r.Number(catalog.AttrEntries); n > 0 {
+		op.Entries = catalog.Range{First: prev + 1, Last: prev + n}
+	}
+	return op
+}
+
+// handler returns the machine of the request on its receiver, or nil.
+func (r request) handler() (there *replay.Machine) {
+	for link := range r.EffectsBack {
+		if link.Role == catalog.ArrivesAs && link.Machine.Now().Number(catalog.AttrCopy) == 0 {
+			return link.Machine
+		}
+	}
+	return nil
+}
+
+// overlap calls do with the part of a time that is between two others. An empty time counts where it is.
+func overlap(from, to, begin, end sm.Time, do func(from, to sm.Time)) {
+	if a, b := max(from, begin), min(to, end); a < b || from == to && begin <= from && from < end {
+		do(a, b)
+	}
+}
+
+// trip adds a wait for the answer to a request. own says that it is the deciding one, so its time on the network is no wait.
+func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
+	delivered, handled := min(r.delivered, r.answered), r.answered
+	there := r.handler()
+	if there != nil && handled == forever {
+		handled = max(delivered, t.endOf(there))
+	}
+	overlap(from, to, -forever, delivered, func(from, to sm.Time) { t.leg(r, false, own, from, to, via) })
+	overlap(from, to, delivered, handled, func(from, to sm.Time) {
+		t.diskSteps(there, from, to, func(op *replay.Machine, from, to sm.Time) {
+			switch {
+			case op != nil:
+				t.disk(op, from, to, t.then(via, MainGoroutine{op.Node()})...)
+			case there != nil:
+				t.main(there.Node(), from, to, OnHandling, via...)
+			default:
+				t.main(r.peer, from, to, OnHandling, via...)
+			}
+		})
+	})
+	overlap(from, to, handled, forever, func(from, to sm.Time) { t.leg(r, true, own, from, to, via) })
+}
+
+// diskSteps divides a time by the disk operation that the handling of an AppendEntries waits for. do gets nil between them.
+func (t *tracer) diskSteps(there *replay.Machine, from, to sm.Time, do func(op *replay.Machine, from, to sm.Time)) {
+	steps := make([]*replay.Machine, 0, 4) // raft has at most three, but a recording can claim any number
+	if there != nil && there.Kind().Model() == catalog.AppendFollower {
+		for link := range t.v.Of(there).EffectsBack {
+			kind := link.Machine.Kind().Model()
+			if catalog.IsDisk(kind) && len(steps) < cap(steps) && !(kind == catalog.Truncate && t.backgroundDisk()) {
+				steps = append(steps, link.Machine)
+			}
+		}
+	}
+	for _, op := range slices.Backward(steps) {
+		done := false
+		overlap(from, to, op.Born(), t.endOf(op), func(born, end sm.Time) {
+			if from < born {
+				do(nil, from, born)
+			}
+			do(op, born, end)
+			from, done = end, end == to
+		})
+		if done {
+			return
+		}
+	}
+	do(nil, from, to)
+}
+
+// leg adds a time in which a request is between the two nodes, or its answer if back is set.
+func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker) {
+	if t.v.Timeline().Joined() {
+		t.realLeg(r, back, own, from, to, via)
+		return
+	}
+	r.Holds().Split(from, to, func(from, to sm.Time, held bool) {
+		if held {
+			t.onNetwork(r, back, own, from, to, via)
+			return
+		}
+		due := t.arrival(r, back, from)
+		if loss, lost := t.loss(r, back, from, due); lost {
+			t.wait(Cause{OnRPCTimeout, r.peer}, from, to, t.then(nil, t.timer(RPCTimer, r.peer), r.operation(to-from), loss)...)
+			return
+		}
+		if r.Number(catalog.AttrPipelined) == 0 {
+			due = forever
+		}
+		overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
+		overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
+	})
+}
+
+// realLeg is leg between real servers. They only record when the receiver reads a request, if they record at all.
+func (t *tracer) realLeg(r request, back, own bool, from, to sm.Time, via []Blocker) {
+	switch {
+	case r.delivered < forever || r.state != catalog.Failed && !t.at(from).Unseen(r.peer):
+		t.onNetwork(r, back, own, from, to, via)
+	case own && r.state != catalog.Failed:
+		t.add(Cause{OnPeer, r.peer}, true, from, to, nil)
+	default:
+		t.wait(Cause{OnPeer, r.peer}, from, to, t.then(via, r.operation(to-from), Unexplained{})...)
+	}
+}
+
+// arrival returns when the network delivers a request or its answer, as far as that is known at a time.
+func (t *tracer) arrival(r request, back bool, at sm.Time) sm.Time {
+	due, left := r.due, r.Born()
+	if back {
+		due, left = r.dueBack, r.answered
+	}
+	if a, ok := t.attrSince(r, catalog.AttrDue, left, at); ok {
+		return sm.Time(a.Num)
+	}
+	return due
+}
+
+// attrSince returns an attribute of a request at a time, unless it got that value before since.
+func (t *tracer) attrSince(r request, key string, since, at sm.Time) (a replay.Attr, ok bool) {
+	if _, ok := r.Attr(key); !ok {
+		return a, false
+	}
+	if then := t.at(at).Of(r.Machine); then.Known() {
+		for _, a := range then.Attrs() {
+			if a.Key == key {
+				return a, a.At >= since
+			}
+		}
+	}
+	return a, false
+}
+
+// faultOn returns the fault of a request, or that of its answer.
+func (t *tracer) faultOn(r request, back bool) catalog.Fault {
+	since, until := r.Born(), r.answered-1
+	if back {
+		since, until = r.answered, forever
+	}
+	a, ok := t.attrSince(r, catalog.AttrFault, since, until)
+	if !ok {
+		return catalog.Fault{}
+	}
+	f, _ := catalog.ParseFault(a.Text)
+	return f
+}
+
+// ruleOf returns who caused a fault.
+func ruleOf(f catalog.Fault) catalog.Hold {
+	if by := catalog.ParseHolds(f.By); len(by) > 0 {
+		return by[0]
+	}
+	return catalog.Hold{Cause: catalog.HoldByHand}
+}
+
+// loss returns why a request or its answer never arrives.
+func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool) {
+	sender, receiver, left := r.Node(), r.peer, r.Born()
+	if back {
+		sender, receiver, left = receiver, sender, r.answered
+	}
+	if r.state != catalog.Failed && r.ended < forever || !back && r.delivered < forever {
+		return l, false
+	}
+	l.Answer = back
+	switch f := t.faultOn(r, back); {
+	case f.Verb == catalog.FaultDropped:
+		l.By = ruleOf(f)
+		return l, true
+	case f.Verb == catalog.FaultLost:
+		return l, true
+	case len(r.Holds()) > 0: // a held message waits out a cut
+		return l, false
+	case left == forever && r.handler() != nil: // a pipeline sends no answer on a cut link
+		left = t.endOf(r.handler())
+	}
+	return l, t.wasCut(sender, receiver, min(left, at), min(max(left, due), t.v.Now()))
+}
+
+// onNetwork adds a time in which a request or its answer is on its way, with the fault that delays or holds it.
+func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Blocker) {
+	c := Cause{OnNetwork, r.peer}
+	if !t.explains {
+		t.add(c, own, from, to, nil)
+		return
+	}
+	if !own {
+		via = t.then(via, r.operation(to-from), Wire{r.peer, back})
+	}
+	t.faults(r.Machine, from, to, func(from, to sm.Time, fault []Blocker) {
+		if len(fault) == 0 || !fault[0].(Fault).Held { // each direction has its own delay
+			if fault = nil; t.faultOn(r, back).Verb == catalog.FaultDelayed {
+				fault = []Blocker{Fault{By: ruleOf(t.faultOn(r, back))}}
+			}
+		}
+		t.add(c, own, from, to, t.then(via, fault...))
+	})
+}
+
+// connection adds a time in which a pipelined request or its answer has arrived, but is not read. A connection is ordered, and
+// the peer reads a request after it has answered the one before (net_transport.go, handleConn).
+func (t *tracer) connection(r request, back, own bool, from, to sm.Time, via []Blocker) {
+	l := t.link(r.peer)
+	earlier := l.requests[:bornUntil(l.requests, r.Born()-1)]
+	via = t.then(via, Connection{r.peer})
+	explain := func(t *tracer, from, to sm.Time) {
+		for empty := from == to; from < to || empty; empty = false {
+			leaves := func(m *replay.Machine) sm.Time {
+				if back {
+					return t.endOf(m)
+				}
+				return min(t.endOf(m), t.entered(m, catalog.Answered))
+			}
+			n := newest(earlier, func(m *replay.Machine) bool { return leaves(m) > from })
+			if n == 0 {
+				t.unread(r, back, own, from, to, via)
+				return
+			}
+			head := earlier[len(earlier)-n]
+			end := min(to, leaves(head))
+			t.trip(t.request(head), false, from, end, via)
+			from = end
+		}
+	}
+	if own && !back {
+		t.shared(ledgerKey{r.peer, forConnection}, from, to, explain)
+	} else {
+		explain(t, from, to)
+	}
+}
+
+// unread is connection while no earlier request with a machine is in the way.
+func (t *tracer) unread(r request, back, own bool, from, to sm.Time, via []Blocker) {
+	reason, _, _ := r.Failure()
+	refused := !back && r.state == catalog.Failed && catalog.ParseDisconnect(reason).Cause != 0
+	l := t.link(r.peer)
+	switch u := t.roundAt(l, to); {
+	case back && u.state == catalog.Stuck:
+		t.wait(Cause{OnDeadlock, r.peer}, from, to, Deadlock{u.machine.Machine})
+	case refused || !t.virtual() || from == to: // the reset is on its way, or a real timer is late
+		t.onNetwork(r, back, own, from, to, via[:max(0, len(via)-1)])
+	default:
+		t.unrecorded(l, from, to, via)
+	}
+}
+
+// failure returns why a request failed or was rejected.
+func (t *tracer) failure(r request) (f Setback) {
+	there := r.handler()
+	if there != nil {
+		for link := range t.v.Of(there).EffectsBack {
+			if op := t.v.Of(link.Machine); catalog.IsDisk(op.Kind().Model()) && op.Failed() {
+				f = Setback{Cause: DiskFailed, Behind: operation(op.Machine, 0), Text: op.Reason()}
+				if fault := op.Fault(); fault.By != "" {
+					f.Root = Fault{By: ruleOf(fault)}
+				}
+				return f
+			}
+		}
+	}
+	reason, _, _ := r.Failure()
+	switch fault := r.Fault(); {
+	case r.state == catalog.Rejected:
+		return t.rejection(r, there)
+	case fault.Verb == catalog.FaultFails || fault.Verb == catalog.FaultFailed:
+		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: ruleOf(fault)}}
+	case !strings.Contains(reason, "timeout"):
+		return Setback{Cause: CallFailed, Text: reason}
+	}
+	f.Cause = TimedOut
+	if gone := t.absent(t.link(r.peer), r.Born()); gone.Node != "" {
+		f.Root = gone
+		return f
+	}
+	past := tracer{v: t.v, explains: true, exec: t.exec, cluster: t.cluster, part: Part{From: r.Born(), Took: 1}}
+	past.trip(r, false, r.ended-1, r.ended, nil)
+	for _, s := range past.path {
+		for _, b := range s.Chain {
+			switch b := b.(type) {
+			case Operation:
+				if b.Machine != r.Machine {
+					f.Behind = b
+				}
+			case Fault, Loss, Halted:
+				f.Root = b
+			}
+		}
+	}
+	return f
+}
+
+// rejection returns why a peer refused a request. Only the peer's own machine knows more than where its log ends.
+func (t *tracer) rejection(r request, there *replay.Machine) Setback {
+	if catalog.ParseRefusal(r.Text(catalog.AttrReason)).Cause == catalog.RefuseNewerTerm {
+		return Setback{Cause: Refused, Text: r.Text(catalog.AttrReason)}
+	}
+	if there == nil {
+		return Setback{Cause: LogDiffers}
+	}
+	switch reason := t.v.Of(there).Text(catalog.AttrReason); catalog.ParseRejection(reason).Cause {
+	case catalog.RejectLogEnds, catalog.RejectPrevDiffers:
+		return Setback{Cause: LogDiffers}
+	default:
+		return Setback{Cause: Refused, Text: reason}
+	}
+}

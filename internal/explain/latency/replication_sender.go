@@ -1,0 +1,319 @@
+package latency
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// link is the way from a write's leader to one peer.
+type link struct {
+	leader, peer string
+	requests     []*replay.Machine // all that were sent on it in this life of the leader
+}
+
+func (t *tracer) link(peer string) link {
+	v, leader := t.v, t.exec.Node()
+	lives := v.ByKindOn(catalog.Node, leader)
+	if n := bornUntil(lives, t.part.From); n > 0 && !v.Of(lives[n-1]).Open() {
+		events := v.Of(lives[n-1]).Events()
+		v = v.Timeline().At(int(events[len(events)-1]) + 1)
+	}
+	return link{leader, peer, v.Requests(leader, peer)}
+}
+
+// sendTime is how long a replication that is free needs to send an entry. Shorter waits are not worth a search.
+func (t *tracer) sendTime() sm.Time {
+	if t.virtual() {
+		return sm.Time(20 * time.Microsecond)
+	}
+	return sm.Time(100 * time.Microsecond)
+}
+
+// promptly is how soon a goroutine that is woken acts on a real clock, including its reads from the log.
+const promptly = sm.Time(2 * time.Millisecond)
+
+// inFlightMax is the largest value of MaxRPCsInFlight that makes a difference.
+const inFlightMax = 130
+
+// sender adds a wait for the goroutine that replicates to a peer (replication.go, replicate). unsent says that the write's entry
+// has not left yet. Otherwise it is in flight, or has to be sent again.
+func (t *tracer) sender(l link, unsent bool, from, to sm.Time) {
+	key := ledgerKey{l.peer, forRetry}
+	if unsent {
+		key.kind = forSending
+	}
+	t.shared(key, from, to, func(t *tracer, from, to sm.Time) {
+		t.absences(l, from, to, func(gone Absent, from, to sm.Time) {
+			if gone.Node != "" {
+				t.noMajority(l.peer, gone, from, to)
+				return
+			}
+			for empty := from == to; from < to || empty; empty = false {
+				from = t.round(t.roundAt(l, from), unsent, from, to)
+			}
+		})
+	})
+}
+
+// round is the state of a replication between two of its requests.
+type round struct {
+	link
+	machine replay.MachineView // the replication at that time; the zero view if it is not recorded
+	state   string
+	last    *replay.Machine // the newest request, or nil
+	open    int             // how many are in flight
+	oldest  *replay.Machine // of these, or nil
+	next    sm.Time         // when the next request leaves, or forever
+	until   sm.Time         // when any of this changes
+}
+
+func (t *tracer) roundAt(l link, at sm.Time) round {
+	u := round{link: l, next: forever}
+	n := bornUntil(l.requests, at)
+	if n < len(l.requests) {
+		u.next = l.requests[n].Born()
+	}
+	u.until = u.next
+	sent := l.requests[:n]
+	all := t.v.ByKindOn(catalog.Replication, l.leader)
+	for _, m := range slices.Backward(all[:bornUntil(all, at)]) {
+		if _, peer, _ := m.Ends(); peer == l.peer {
+			if u.machine = t.at(at).Of(m); u.machine.Known() {
+				u.state = u.machine.StateName()
+			}
+			u.until = min(u.until, t.nextEvent(t.v.Of(m).Events(), at))
+			sent = sent[sort.Search(n, func(i int) bool { return sent[i].BornEvent() > m.BornEvent() }):]
+			break
+		}
+	}
+	if len(sent) > 0 {
+		u.last = sent[len(sent)-1]
+	}
+	if u.open = newest(sent, func(m *replay.Machine) bool { return t.endOf(m) > at }); u.open > 0 {
+		u.oldest = sent[len(sent)-u.open]
+		u.until = min(u.until, t.endOf(u.oldest))
+	}
+	u.until = max(u.until, at+1) // times in a damaged recording can go back
+	return u
+}
+
+// newest returns of how many of the newest requests something is true. It must be true of all after the first.
+func newest(requests []*replay.Machine, is func(*replay.Machine) bool) int {
+	back := 1
+	for back <= min(len(requests), inFlightMax) && is(requests[len(requests)-back]) {
+		back *= 2
+	}
+	tail := requests[max(0, len(requests)-back+1) : len(requests)-back/2]
+	return back/2 + len(tail) - sort.Search(len(tail), func(i int) bool { return is(tail[i]) })
+}
+
+// round adds the beginning of a wait for a replication, and returns where that ends.
+func (t *tracer) round(u round, unsent bool, from, to sm.Time) sm.Time {
+	to = min(to, u.until)
+	if leaves := u.next - t.sendTime(); t.virtual() && from >= leaves {
+		t.add(Cause{OnReplication, u.peer}, true, from, to, nil)
+		return to
+	} else if t.virtual() && u.oldest == nil {
+		to = min(to, leaves)
+	}
+	switch {
+	case u.state == catalog.Stuck:
+		t.wait(Cause{OnDeadlock, u.peer}, from, to, Deadlock{u.machine.Machine})
+	case u.oldest == nil:
+		t.idle(u, from, to)
+	case t.v.Of(u.oldest).Number(catalog.AttrPipelined) != 0:
+		t.pipeline(u, unsent, from, to)
+	default:
+		t.trip(t.request(u.oldest), false, from, to, t.oneAtATime(u, unsent))
+	}
+	return to
+}
+
+// oneAtATime returns why a replication without a pipeline sends the request that it waits for (replicateTo).
+func (t *tracer) oneAtATime(u round, unsent bool) []Blocker {
+	if !t.explains {
+		return nil
+	}
+	switch m := t.v.Of(u.oldest); {
+	case m.Kind().Model() == catalog.InstallRPC:
+		return []Blocker{Replication{u.peer, SendsSnapshot}}
+	case m.StateName() == catalog.Rejected && t.failure(t.request(u.oldest)).Cause == LogDiffers:
+		return []Blocker{Replication{u.peer, StepsBack}}
+	case !unsent:
+		return nil
+	case t.leftEntries(u.oldest):
+		return []Blocker{Replication{u.peer, CatchesUp}}
+	}
+	return []Blocker{Replication{u.peer, Unpipelined}}
+}
+
+// leftEntries reports whether the leader had more entries than fitted into a request.
+func (t *tracer) leftEntries(request *replay.Machine) bool {
+	m := t.v.Of(request)
+	n := m.Number(catalog.AttrEntries)
+	return n > 0 && t.v.Timeline().At(m.BornEvent()).LogSpan(m.Node()).Stored > m.Number(catalog.AttrPrevIndex)+n
+}
+
+// pipeline adds a wait for a pipeline that has requests in flight (pipelineReplicate).
+func (t *tracer) pipeline(u round, unsent bool, from, to sm.Time) {
+	r, paced := t.request(u.oldest), t.leftEntries(u.last)
+	limit, full := t.inFlight(), false
+	switch {
+	case !paced: // it has been woken, so only the pipeline keeps it. Empty requests take room too, but have no machines.
+		full = u.next >= r.ended
+	case limit > 0:
+		full = u.open >= limit
+	default: // a real server's limit only shows in when it sends
+		full = u.open > 1 && u.next >= r.ended && (u.next == forever || u.next-r.ended < promptly)
+	}
+	switch {
+	case full && unsent:
+		queue := FullQueue{"pipeline to " + u.peer, "MaxRPCsInFlight", cmp.Or(limit, max(2, u.open)), "requests"}
+		t.trip(r, false, from, to, t.then(nil, queue))
+	case paced && (unsent || !full && r.state == catalog.Done):
+		t.paced(u, from, to)
+	case unsent:
+		t.preparing(u, from, to)
+	default:
+		t.trip(r, false, from, to, nil)
+	}
+}
+
+// inFlight returns MaxRPCsInFlight. It is 0 for real servers, which do not record it.
+func (t *tracer) inFlight() int {
+	if t.v.Timeline().Joined() {
+		return 0
+	}
+	n, _ := strconv.Atoi(t.option("inflight"))
+	return cmp.Or(n, 2)
+}
+
+// timer returns a timer with the value of its option. Real servers do not record that.
+func (t *tracer) timer(kind TimerKind, peer string) Timer {
+	timer := Timer{Kind: kind, Peer: peer}
+	if !t.v.Timeline().Joined() {
+		timer.Set, _ = time.ParseDuration(t.option(timerOptions[kind].name))
+		timer.Set = cmp.Or(timer.Set, timerOptions[kind].usual)
+	}
+	return timer
+}
+
+// paced adds a wait for the next wake-up of a pipeline, which sends one batch each time.
+func (t *tracer) paced(u round, from, to sm.Time) {
+	var chain []Blocker
+	if t.explains {
+		chain = []Blocker{t.timer(CommitTimer, u.peer), Batches{int(t.v.Of(u.last).Number(catalog.AttrEntries))}}
+	}
+	t.wait(Cause{OnCommitTimeout, u.peer}, from, to, chain...)
+}
+
+// preparing adds a time in which a replication has been woken, and nothing that is recorded keeps it from sending.
+func (t *tracer) preparing(u round, from, to sm.Time) {
+	if !t.virtual() && u.until-from <= promptly || from == to {
+		t.add(Cause{OnReplication, u.peer}, true, from, to, nil)
+	} else {
+		t.unrecorded(u.link, from, to, t.then(nil, Replication{u.peer, Unpipelined}))
+	}
+}
+
+// idle adds a wait for a replication that has no request in flight.
+func (t *tracer) idle(u round, from, to sm.Time) {
+	unreadable := t.unreadable(u.link, from)
+	switch {
+	case u.state == catalog.Backoff:
+		t.wait(Cause{OnBackoff, u.peer}, from, to, t.afterFailure(u, Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))})...)
+	case u.state == catalog.Pipelining && u.last != nil && t.leftEntries(u.last):
+		t.paced(u, from, to)
+	case unreadable > 0:
+		t.wait(Cause{OnDisk, u.leader}, from, to, Unreadable{u.leader, unreadable})
+	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):
+		t.wait(Cause{OnCommitTimeout, u.peer}, from, to, t.afterFailure(u, t.timer(CommitTimer, u.peer))...)
+	default:
+		t.preparing(u, from, to)
+	}
+}
+
+// unreadable returns an entry that the next request needs and the leader's disk cannot read, or 0. It needs the one before its own.
+func (t *tracer) unreadable(l link, at sm.Time) uint64 {
+	then := t.at(at)
+	_, indexes := then.BadDisk(l.leader)
+	for _, word := range strings.FieldsFunc(indexes, func(r rune) bool { return !unicode.IsDigit(r) }) {
+		if index, _ := strconv.ParseUint(word, 10, 64); index+1 >= then.Progress(l.leader, l.peer).Next {
+			return index
+		}
+	}
+	return 0
+}
+
+// woken reports whether the leader has stored entries since a replication last had a result. That wakes it (triggerCh).
+func (t *tracer) woken(u round, at sm.Time) bool {
+	since := u.machine.Since()
+	if u.last != nil {
+		since = max(since, t.endOf(u.last))
+	}
+	writes := t.v.ByKindOn(catalog.Append, u.leader)
+	n := bornUntil(writes, at)
+	return slices.ContainsFunc(writes[max(0, n-2):n], func(m *replay.Machine) bool {
+		stored := t.endOf(m)
+		return since < stored && stored <= at+t.sendTime()
+	})
+}
+
+// afterFailure returns the chain of a timer, with the failed request that made the replication wait for it.
+func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
+	if !t.explains {
+		return nil
+	}
+	since := u.machine.Since()
+	if u.last == nil || t.endOf(u.last)+promptly < since || !t.v.Of(u.last).Failed() {
+		if u.state == catalog.Backoff {
+			return []Blocker{timer, EmptyRequest{Failed: true}}
+		}
+		return []Blocker{timer}
+	}
+	// The first failure ends a pipeline, and the requests behind it fail with it.
+	sent := u.requests[:bornUntil(u.requests, u.last.Born())]
+	n := newest(sent, func(m *replay.Machine) bool { return t.endOf(m) > u.last.Born() && t.v.Of(m).Failed() })
+	r := t.request(sent[len(sent)-max(n, 1)])
+	return []Blocker{timer, r.operation(0), t.failure(r)}
+}
+
+// unrecorded adds a wait behind something that has no machine. In virtual time, that can only be a request without news.
+func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
+	timeout := t.timer(RPCTimer, l.peer)
+	sent := from - sm.Time(timeout.Set)
+	switch {
+	case !t.virtual():
+		t.wait(Cause{OnReplication, l.peer}, from, to, t.then(via, Unexplained{})...)
+	case t.wasCut(l.leader, l.peer, sent, from) || t.wasCut(l.peer, l.leader, sent, from):
+		t.wait(Cause{OnRPCTimeout, l.peer}, from, to, timeout, EmptyRequest{}, Loss{})
+	default:
+		via = t.then(via, EmptyRequest{})
+		t.mainWork(l.peer, from, to, t.then(via, MainGoroutine{l.peer}), func(from, to sm.Time) {
+			if to-from > t.roundTrip() {
+				t.wait(Cause{OnReplication, l.peer}, from, to, t.then(via, Unexplained{})...)
+			} else {
+				t.wait(Cause{OnNetwork, l.peer}, from, to, t.then(via, Wire{Peer: l.peer})...)
+			}
+		})
+	}
+}
+
+// roundTrip returns the longest time that the simulated network needs for a request and its answer.
+func (t *tracer) roundTrip() sm.Time {
+	net := t.option("net")
+	if _, hi, isRange := strings.Cut(net, ".."); isRange {
+		net = hi
+	}
+	longest, _ := time.ParseDuration(net)
+	return sm.Time(2 * cmp.Or(longest, 3*time.Millisecond))
+}
