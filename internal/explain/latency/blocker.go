@@ -62,10 +62,10 @@ type StateMachine struct{ Node string }
 func (g StateMachine) Noun() string { return g.Node + "'s state machine" }
 
 func (g StateMachine) after(before Blocker, is string) string {
-	if _, ok := before.(FullQueue); ok {
-		return ", behind " + g.Noun()
+	if op, ok := before.(Operation); ok && (op.kind() == catalog.Install || op.kind() == catalog.UserRestore) {
+		return " and waiting for " + g.Noun()
 	}
-	return " and waiting for " + g.Noun()
+	return ", which " + is + " waiting for " + g.Noun()
 }
 
 // FullQueue is a queue or buffer without room. The next blocker is what keeps it full.

@@ -36,12 +36,9 @@ func spreadOf(d []sm.Time) Spread {
 	return Spread{d[len(d)/2], d[len(d)*99/100], d[len(d)-1]}
 }
 
-// Measure fills in the Disks and the StateMachines of a joined run, sorted by node. It reads all entries, so do not call it for
+// Measure fills in the Disks and the StateMachines, sorted by node. It reads all entries, so do not call it for
 // every frame.
 func (s *Summary) Measure(v replay.View) {
-	if !v.Timeline().Joined() {
-		return
-	}
 	stores, applies, captures := storeTimes(v), applyTimes(v), captureTimes(v)
 	s.Disks, s.StateMachines = nil, nil
 	for _, node := range v.Nodes() {

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Resource is something that a write can wait for.
@@ -59,8 +60,8 @@ var resourceWords = [resources]struct {
 	OnCompaction:    {"compaction", "@'s log compaction", Disk},
 	OnRestore:       {"restore", "@'s restore of a snapshot", Disk},
 	OnProcess:       {"process", "@'s halted process", Waiting},
-	OnKey:           {"earlier writes on the key", "earlier writes on the key", Waiting},
-	OnTurn:          {"earlier writes that read", "earlier writes that read first", Waiting},
+	OnKey:           {"earlier writes on the key", "waiting for earlier writes on the key", Waiting},
+	OnTurn:          {"earlier writes that read", "waiting for earlier writes that read first", Waiting},
 	OnCommitTimeout: {"CommitTimeout", "CommitTimeout", Waiting},
 	OnBackoff:       {"backoff", "the backoff for @", Waiting},
 	OnRPCTimeout:    {"RPC timeout", "the RPC timeout for @", Waiting},
@@ -78,7 +79,9 @@ type Cause struct {
 }
 
 // Name returns a cause as a noun: "n1's disk", "the network to n2".
-func (c Cause) Name() string { return strings.Replace(resourceWords[c.Resource].noun, "@", c.Node, 1) }
+func (c Cause) Name() string {
+	return strings.Replace(resourceWords[c.Resource].noun, "@", cmp.Or(c.Node, "a node"), 1)
+}
 
 // Class says what is busy.
 func (c Cause) Class() Class { return resourceWords[c.Resource].class }
@@ -89,78 +92,22 @@ type Wait struct {
 	Took sm.Time
 }
 
-// Waits returns what a write of a joined run waited for, the longest first. The times add up like those of Parts. For other
-// runs, it returns nil.
-//
-// Parts says where a write was, but under load it is mostly in a queue behind other writes. Raft's main goroutine waits for
-// the disk in StoreLogs. Meanwhile it takes no writes, commits nothing and answers no request. So a wait for a node counts
-// for its disk, as long as that is busy.
+// Waits adds up the path of a write by cause, the longest first. For traces of dqlite, which show no causes, it returns nil.
 func Waits(v replay.View, exec *replay.Machine) []Wait {
-	if !v.Timeline().Joined() {
-		return nil
-	}
-	return waitsOf(v, exec, inOrder(v, exec))
+	t := tracer{v: v}
+	return waitsOf(exec, t.trace(exec, inOrder(v, exec)))
 }
 
-func waitsOf(v replay.View, exec *replay.Machine, parts []Part) []Wait {
-	var all waits
-	leader := exec.Node()
-	for i, p := range parts {
-		// behindDisk counts the part for a cause, except while the disk of its node is busy.
-		behindDisk := func(c Cause) {
-			disk := v.DiskTime(c.Node, p.From, p.From+p.Took)
-			all.add(Cause{OnDisk, c.Node}, disk)
-			all.add(c, p.Took-disk)
-		}
-		switch p.Stage {
-		case LeaderDisk, FollowerDisk:
-			all.add(Cause{OnDisk, p.Node}, p.Took)
-		case Queue, ToCommit:
-			behindDisk(Cause{OnRaft, leader})
-		case FollowerQueue:
-			behindDisk(Cause{OnRaft, p.Node})
-		case FollowerRaft:
-			behindDisk(Cause{OnHandling, p.Node})
-		case ToSend: // the pipeline is full until the follower has answered
-			if next := parts[min(i+1, len(parts)-1)]; next.Stage == RoundTrip {
-				all.add(Cause{OnPeer, next.Node}, p.Took)
-			} else {
-				behindDisk(Cause{OnReplication, next.Node})
-			}
-		case ToFollower, Reply:
-			if i == len(parts)-1 && v.Unseen(p.Node) { // it may have arrived
-				all.add(Cause{OnPeer, p.Node}, p.Took)
-			} else {
-				all.add(Cause{OnNetwork, p.Node}, p.Took)
-			}
-		case RoundTrip, NoAnswer:
-			all.add(Cause{OnPeer, p.Node}, p.Took)
-		case Majority:
-			all.add(Cause{Resource: OnMajority}, p.Took)
-		case FSMQueue:
-			all.add(Cause{OnApplyQueue, leader}, p.Took)
-		case FSMSnapshot:
-			all.add(Cause{OnSnapshot, leader}, p.Took)
-		case Applying:
-			all.add(Cause{OnApply, leader}, p.Took)
-		default:
-			all.add(Cause{OnApplication, leader}, p.Took)
-		}
+func waitsOf(exec *replay.Machine, path []Stretch) []Wait {
+	if exec.Kind().Model() != catalog.Exec {
+		return nil
+	}
+	all := make(waits, 0, len(path))
+	for i := range path {
+		all.add(path[i].Cause, path[i].Took)
 	}
 	all.sort()
 	return all
-}
-
-// major returns the waits that are at least 1% of their total. They come first. rest is the time of the others.
-func major(all []Wait) (kept []Wait, rest sm.Time) {
-	var total sm.Time
-	for _, w := range all {
-		total += w.Took
-	}
-	for kept = all; len(kept) > 0 && kept[len(kept)-1].Took < total/100; kept = kept[:len(kept)-1] {
-		rest += kept[len(kept)-1].Took
-	}
-	return kept, rest
 }
 
 // waits has each cause once.

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Failure is the writes of a joined run that got the same error.
+// Failure is the writes that got the same error.
 type Failure struct {
 	Error   string `json:"error"`   // empty for all errors beyond the first errorsMax different ones
 	Unknown bool   `json:"unknown"` // they may still be applied

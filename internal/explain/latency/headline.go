@@ -38,8 +38,8 @@ func (s *Summary) Headline() string {
 // mostOfAverage returns the one or two largest causes, and their share of an average write.
 func (s *Summary) mostOfAverage() (share, what string) {
 	causes := causes(s.Parts)
-	if len(s.Waits) > 0 {
-		causes = causesOnServers(s.Waits)
+	if len(s.Waits) > 0 && (s.joined || s.mostlyWaits()) {
+		causes = causesOf(s.Waits)
 	}
 	took, what := causes[0].took, causes[0].alone
 	if len(causes) > 1 && Share(took, s.Took) == "" {
@@ -52,7 +52,18 @@ func (s *Summary) mostOfAverage() (share, what string) {
 	return share, what
 }
 
-// SlowHeadline says what the slow writes of a joined run waited for. It returns "" if there are none.
+// mostlyWaits reports whether an average write waits for more than a third of its time. Otherwise its stages say enough.
+func (s *Summary) mostlyWaits() bool {
+	var waited sm.Time
+	for _, x := range s.Path {
+		if !x.Own {
+			waited += x.Took
+		}
+	}
+	return 3*waited > s.Took
+}
+
+// SlowHeadline says what the slow writes waited for. It returns "" if there are none.
 func (s *Summary) SlowHeadline() string {
 	if len(s.Slow) == 0 {
 		return ""
@@ -91,7 +102,7 @@ func Most(parts []Part) (what string, took sm.Time) {
 	return most.name, most.took
 }
 
-func causesOnServers(waits []Wait) (all []cause) {
+func causesOf(waits []Wait) (all []cause) {
 	for _, w := range waits {
 		all = append(all, cause{w.Took, w.Name(), w.Name()})
 	}

@@ -22,10 +22,10 @@ type Index struct {
 	sums   []sum // sums[i] is the sum of the first i*writesPerSum writes
 	total  sum   // of all writes
 
-	// Only in a joined run.
+	tracer  tracer
 	tails   []tail
 	failing []failing
-	outages outages
+	outages outages // only in a joined run
 }
 
 // finish is a write that has finished.
@@ -41,7 +41,9 @@ func (f finish) end() sm.Time { return f.exec.Born() + f.took }
 const writesPerSum = 64
 
 // NewIndex returns an index that has read nothing yet.
-func NewIndex(t *replay.Timeline) *Index { return &Index{t: t, sums: make([]sum, 1)} }
+func NewIndex(t *replay.Timeline) *Index {
+	return &Index{t: t, sums: make([]sum, 1), tracer: tracer{ledgers: map[string]*ledger{}}}
+}
 
 // Timeline returns the run that x reads.
 func (x *Index) Timeline() *replay.Timeline { return x.t }
@@ -75,13 +77,14 @@ func (x *Index) add(event uint32, exec *replay.Machine) {
 	_, took := exec.Now().Motion()
 	took = max(took, 0) // times in a damaged recording can go back
 	x.writes = append(x.writes, finish{exec, took, event})
-	if waited := x.total.add(now, exec); len(waited) > 0 {
+	x.tracer.v = now
+	if waited := waitsOf(exec, x.total.add(&x.tracer, exec)); len(waited) > 0 {
 		x.addToTail(waited)
 	}
 	x.all.add(uint32(number), took)
 	if a := answer(now, exec); a == OK {
 		x.ok.add(uint32(number), took)
-	} else if told := now.Of(exec).Text(catalog.AttrTold); told != "" && x.t.Joined() {
+	} else if told := now.Of(exec).Text(catalog.AttrTold); told != "" {
 		x.addFailure(told, a == Unknown)
 	}
 }
@@ -95,11 +98,15 @@ func (x *Index) finished(v replay.View) int {
 func (x *Index) sum(n int) sum {
 	k := min(n/writesPerSum, len(x.sums)-1)
 	s := x.sums[k].clone()
+	x.tracer.v = x.t.View()
 	for _, w := range x.writes[k*writesPerSum : n] {
-		s.add(x.t.View(), w.exec)
+		s.add(&x.tracer, w.exec)
 	}
 	return s
 }
+
+// explainedMax is how many of the slowest writes get chains. Each may have waited for all the others.
+const explainedMax = 50
 
 // Slowest returns the n slowest writes that had finished in a view, the slowest first. They include
 // writes that failed.
@@ -113,8 +120,15 @@ func (x *Index) Slowest(v replay.View, n int) []Write {
 	}
 	slices.SortStableFunc(found, func(a, b finish) int { return cmp.Compare(b.took, a.took) })
 	var slowest []Write
-	for _, f := range found[:min(n, len(found))] {
-		slowest = append(slowest, Write{f.exec, answer(x.t.View(), f.exec), f.took, Parts(x.t.View(), f.exec), Waits(x.t.View(), f.exec)})
+	now := x.t.View()
+	x.tracer.v = now
+	for i, f := range found[:min(n, len(found))] {
+		path := x.tracer.trace(f.exec, inOrder(now, f.exec))
+		waits := waitsOf(f.exec, path)
+		if i < explainedMax {
+			path = Path(now, f.exec)
+		}
+		slowest = append(slowest, Write{f.exec, answer(now, f.exec), f.took, Parts(now, f.exec), waits, slices.Clone(path)})
 	}
 	return slowest
 }

@@ -15,13 +15,13 @@ type JSON struct {
 	Histogram []BarJSON   `json:"histogram"`
 	Slowest   []WriteJSON `json:"slowest"`
 
-	// Only in a joined run.
-	Unseen   int          `json:"not_recorded,omitempty"`
-	Inferred int          `json:"inferred,omitempty"`
-	Waits    []WaitJSON   `json:"waits,omitempty"`
-	Limit    sm.Time      `json:"slow_limit,omitempty"`
-	Slow     []SlowJSON   `json:"slow,omitempty"`
-	Disks    []DiskWrites `json:"disks,omitempty"`
+	Path     []StretchJSON `json:"path,omitempty"`
+	Unseen   int           `json:"not_recorded,omitempty"`
+	Inferred int           `json:"inferred,omitempty"`
+	Waits    []WaitJSON    `json:"waits,omitempty"`
+	Limit    sm.Time       `json:"slow_limit,omitempty"`
+	Slow     []SlowJSON    `json:"slow,omitempty"`
+	Disks    []DiskWrites  `json:"disks,omitempty"`
 
 	StateMachines []Calls        `json:"state_machines,omitempty"`
 	Failures      []Failure      `json:"errors,omitempty"`
@@ -59,19 +59,30 @@ type BarJSON struct {
 
 // WriteJSON is one write.
 type WriteJSON struct {
-	Machine string     `json:"machine"`
-	Label   string     `json:"label"`
-	Answer  string     `json:"answer"`
-	Took    sm.Time    `json:"took"`
-	Parts   []PartJSON `json:"parts"`
-	Waits   []WaitJSON `json:"waits,omitempty"`
+	Machine string        `json:"machine"`
+	Label   string        `json:"label"`
+	Answer  string        `json:"answer"`
+	Took    sm.Time       `json:"took"`
+	Parts   []PartJSON    `json:"parts"`
+	Waits   []WaitJSON    `json:"waits,omitempty"`
+	Path    []StretchJSON `json:"path,omitempty"`
+}
+
+// StretchJSON is a stretch of a critical path. Averages have no reason and no machine.
+type StretchJSON struct {
+	Part string `json:"part"`
+	WaitJSON
+	Own     bool   `json:"own,omitempty"`
+	Reason  string `json:"reason,omitempty"`
+	Machine string `json:"machine,omitempty"`
+	Rule    int    `json:"rule,omitempty"`
 }
 
 // ToJSON returns a summary and the slowest writes.
 func ToJSON(s Summary, slowest []Write) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts), Median: s.Median, P99: s.P99,
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
-		Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
+		Path: pathJSON(s.Path), Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures, LeaderChanges: s.LeaderChanges, Downtimes: s.Downtimes}
 	for _, x := range s.Slow {
 		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.Bursts})
@@ -80,7 +91,7 @@ func ToJSON(s Summary, slowest []Write) JSON {
 		j.Histogram = append(j.Histogram, BarJSON(b))
 	}
 	for _, w := range slowest {
-		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, partsJSON(w.Parts), waitsJSON(w.Waits)})
+		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path)})
 	}
 	return j
 }
@@ -89,6 +100,23 @@ func partsJSON(parts []Part) []PartJSON {
 	all := []PartJSON{}
 	for _, p := range parts {
 		all = append(all, PartJSON{p.Stage.String(), p.Node, p.Took})
+	}
+	return all
+}
+
+func pathJSON(path []Stretch) (all []StretchJSON) {
+	for _, s := range path {
+		j := StretchJSON{Part: s.Stage.String(), WaitJSON: WaitJSON{s.Cause.Resource.String(), s.Cause.Node, s.Took}, Own: s.Own}
+		if len(s.Chain) > 0 {
+			j.Reason = s.Reason()
+		}
+		if op := s.Operation(); op != nil {
+			j.Machine = op.Name()
+		}
+		if f, ok := s.Root().(Fault); ok {
+			j.Rule = f.By.Rule
+		}
+		all = append(all, j)
 	}
 	return all
 }

@@ -8,6 +8,8 @@ import (
 func (t *tracer) leader(p Part) {
 	node, from, to := t.exec.Node(), p.From, p.end()
 	switch p.Stage {
+	case KeyQueue:
+		t.keyQueue(p)
 	case Queue, ToCommit:
 		t.main(node, from, to, OnRaft)
 	case LeaderDisk:

@@ -44,7 +44,7 @@ func (t *tracer) capture(c Cause, from, to sm.Time, via []Blocker) {
 func (t *tracer) entries(c Cause, from, to sm.Time, via []Blocker) {
 	for empty := from == to; from < to || empty; empty = false {
 		call, ok := t.callAt(c.Node, from)
-		if !ok {
+		if !ok || call.began >= to && from < to {
 			t.wait(c, from, to, t.then(via, Unexplained{})...)
 			return
 		}
@@ -60,9 +60,9 @@ func (t *tracer) entries(c Cause, from, to sm.Time, via []Blocker) {
 
 // fsmCall is a call of FSM.Apply or ApplyBatch.
 type fsmCall struct {
-	entry   *replay.Machine // one with a fault, or else the first
-	entries catalog.Range
-	end     sm.Time
+	entry      *replay.Machine // one with a fault, or else the first
+	entries    catalog.Range
+	began, end sm.Time
 }
 
 // batchMax is the largest value of MaxAppendEntries, which limits a batch.
@@ -72,11 +72,10 @@ const batchMax = 1024
 func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
 	then := t.at(at)
 	n := then.Node(node)
-	var began sm.Time
 	var found []*replay.Machine
 	next := n.Applied + 1
-	if span := then.LogSpan(node); n.Applied < span.Covered() && len(then.AppendLog(found, node, next, next)) == 0 {
-		next = span.Covered() + 1
+	if len(then.AppendLog(found, node, next, next)) == 0 {
+		next = max(next, n.Snapshot+1)
 	}
 	for ; next <= n.Commit && next <= max(n.Applied, n.Snapshot)+batchMax; next++ {
 		if found = then.AppendLog(found[:0], node, next, next); len(found) == 0 {
@@ -91,10 +90,10 @@ func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
 		case span.From == 0 && !ok, span.To <= at: // raft does not pass no-ops and barriers to the FSM
 			continue
 		case !ok:
-			call, began, ok = fsmCall{entry.Machine, catalog.Range{First: next}, span.To}, span.From, true
+			call, ok = fsmCall{entry.Machine, catalog.Range{First: next}, span.From, span.To}, true
 		case span.From == 0 && entry.Text(catalog.AttrType) != "command":
 			continue
-		case span.From == 0 || span.From >= call.end || span.From < began:
+		case span.From == 0 || span.From >= call.end || span.From < call.began:
 			return call, true
 		case entry.Fault().Verb != "" || len(entry.Holds()) > 0:
 			call.entry = entry.Machine

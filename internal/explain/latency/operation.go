@@ -62,9 +62,18 @@ func (op Operation) Noun() string {
 
 func (op Operation) after(before Blocker, is string) string {
 	doing, noun := op.words()
-	switch before := before.(type) {
+	switch b := before.(type) {
 	case introducer:
-		return before.introduce(noun)
+		return b.introduce(noun)
+	case Operation:
+		if b.kind() == catalog.Exec || b.kind() == catalog.Apply {
+			return ", which " + is + " waiting for " + noun
+		}
+	case EarlierWrites:
+		if b.Count == 1 {
+			return ": " + noun
+		}
+		return ", mostly for " + noun
 	case MainGoroutine, StateMachine:
 		if doing != "" {
 			return ", which " + is + " " + doing

@@ -128,11 +128,17 @@ func inOrder(v replay.View, exec *replay.Machine) []Part {
 		if phase.Name == replay.PhaseQuorum {
 			p.Stage = waitsFor(phases, i)
 		}
-		if p.Stage == Applying && v.Timeline().Joined() {
+		switch {
+		case exec.Kind().Model() != catalog.Exec: // dqlite
+		case p.Stage == Applying:
 			parts = appendFSM(parts, v, p)
-		} else {
-			parts = append(parts, p)
+			continue
+		case p.Stage == Queue && p.Machine == exec && readsFirst(v.Of(exec), p.From):
+			p.Stage = KeyQueue
+		case p.Stage == Majority && decidesAlone(v, p):
+			p.Stage = ToCommit
 		}
+		parts = append(parts, p)
 	}
 	if v.Timeline().Joined() {
 		for i := range parts {
@@ -144,7 +150,23 @@ func inOrder(v replay.View, exec *replay.Machine) []Part {
 	return parts
 }
 
-// appendFSM appends the time from the commit until a real leader has applied an entry. Only its own call counts as Applying.
+// readsFirst reports whether a write has not been executed at a time.
+func readsFirst(exec replay.MachineView, at sm.Time) bool {
+	for mv := range exec.EachMove {
+		if exec.Kind().StateName(mv.State) == catalog.Executed {
+			return mv.At > at
+		}
+	}
+	return true
+}
+
+// decidesAlone reports whether the leader is the only voter during a part.
+func decidesAlone(v replay.View, p Part) bool {
+	q := v.Timeline().AtTime(min(p.From, v.Now())).Quorum(p.Node)
+	return q.HasVote() && q.Needs() == 1
+}
+
+// appendFSM appends the time from the commit until the leader has applied an entry. Only its own call counts as Applying.
 func appendFSM(parts []Part, v replay.View, p Part) []Part {
 	end := p.From + p.Took
 	called := end

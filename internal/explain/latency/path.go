@@ -76,6 +76,12 @@ func (s Stretch) Class() Class {
 
 // Name returns a short noun: "n3's disk", "commit waits for n1's disk".
 func (s Stretch) Name() string {
+	if s.Cause.Node == "" { // an average
+		s.Cause.Node = "the leader"
+		if s.Stage.replicates() {
+			s.Cause.Node = "a follower"
+		}
+	}
 	name := s.Cause.Name()
 	switch prefix := waitingFor[s.Stage]; {
 	case s.Own:
@@ -84,8 +90,10 @@ func (s Stretch) Name() string {
 		name = prefix + name
 	case prefix != "":
 		name = Part{Stage: s.Stage, Node: s.Node}.Name()
-	case s.Cause.Resource == OnKey || s.Cause.Resource == OnTurn:
-		name = "waiting for " + name
+	case s.Stage == KeyQueue && s.Cause.Resource == OnMajority:
+		name = "barrier waits for a majority"
+	case s.Stage == KeyQueue && s.Cause.Resource != OnKey && s.Cause.Resource != OnTurn:
+		name = "barrier waits for " + name
 	}
 	if s.Held {
 		name += ", held"

@@ -193,7 +193,7 @@ write leader set x 1 wait`).View()
 func TestSpent(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	parts := map[latency.Stage]string{
-		latency.Executing: cond.Execute, latency.Queue: cond.Queue, latency.FollowerQueue: cond.Queue, latency.LeaderDisk: cond.LeaderDisk,
+		latency.Executing: cond.Execute, latency.KeyQueue: cond.Queue, latency.FSMQueue: cond.FSM, latency.Queue: cond.Queue, latency.FollowerQueue: cond.Queue, latency.LeaderDisk: cond.LeaderDisk,
 		latency.FollowerDisk: cond.FollowerDisk, latency.Applying: cond.FSM, latency.Answering: cond.FSM,
 	}
 	for _, name := range []string{"clients", "hold-quorum"} {

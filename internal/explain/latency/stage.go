@@ -13,7 +13,8 @@ type Stage uint8
 // The stages, in the order in which a write usually passes them.
 const (
 	Executing     Stage = iota // the node computes what to put into the log
-	Queue                      // the write waits for earlier ones, or for raft's main loop
+	KeyQueue                   // a command that reads first waits for earlier writes; raft has not seen it yet
+	Queue                      // the write waits for raft's main loop
 	LeaderDisk                 // the leader stores the entry
 	ToSend                     // the leader has not sent the message that completes the majority
 	ToFollower                 // this message is on its way
@@ -25,18 +26,21 @@ const (
 	NoAnswer                   // the follower has dealt with the message, but no answer is on its way
 	Majority                   // no message completes the majority, or only after another one has failed
 	ToCommit                   // a majority has the entry, and the leader has not committed it
-	FSMQueue                   // the state machine of a real leader has earlier work other than FSM.Snapshot
+	FSMQueue                   // the leader's state machine has earlier work other than FSM.Snapshot
 	FSMSnapshot                // it is in FSM.Snapshot
 	Applying                   // the leader's state machine applies the entry
 	Answering                  // the client's answer is on its way
 	stages
 )
 
-var stageNames = [stages]string{"executing", "queue", "leader's disk", "waiting to send", "to a follower", "follower's queue", "follower's raft", "follower's disk",
+var stageNames = [stages]string{"executing", "waiting for earlier writes", "queue", "leader's disk", "waiting to send", "to a follower", "follower's queue", "follower's raft", "follower's disk",
 	"reply", "to a follower and back", "waiting for an answer", "waiting for a majority", "waiting to commit", "FSM queue", "FSM.Snapshot", "applying", "answering"}
 
 // String returns the name of a stage.
 func (s Stage) String() string { return stageNames[s] }
+
+// replicates reports whether a stage is between the leader's disk and the majority.
+func (s Stage) replicates() bool { return s > LeaderDisk && s < ToCommit }
 
 // Class says what is busy during a stage or in a state: a processor, a disk, the network, or nothing. Each
 // has its own color and its own kind of bar.

@@ -1,6 +1,7 @@
 package latency
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/replay"
@@ -45,69 +46,102 @@ func answer(v replay.View, exec *replay.Machine) Answer {
 // sum is the sum over some writes.
 type sum struct {
 	counts [answers]int
-	took   [stages]sm.Time // of the writes that were answered ok
-	nodes  [stages]node    // of these parts
 
-	waits    waits // of these writes, in a joined run
+	// Of the writes that were answered ok.
+	steps    []step
 	inferred int
 }
 
-// node is the node of all parts that were added, if they have the same.
-type node struct {
-	name  string
-	mixed bool
+// step is the total of the stretches that are the same, except for their times and chains.
+type step struct {
+	stepKey
+	took sm.Time
 }
 
-// add adds a write, and returns its Waits.
-func (s *sum) add(v replay.View, exec *replay.Machine) (waited []Wait) {
-	a := answer(v, exec)
+type stepKey struct {
+	stage Stage
+	own   bool
+	cause Cause
+	node  string // of the part
+}
+
+// add adds a write, and returns its path without chains. The next call overwrites that.
+func (s *sum) add(t *tracer, exec *replay.Machine) []Stretch {
+	a, path := answer(t.v, exec), t.trace(exec, inOrder(t.v, exec))
 	s.counts[a]++
 	if a != OK {
-		return Waits(v, exec)
+		return path
 	}
-	parts := inOrder(v, exec)
-	if v.Timeline().Joined() {
-		waited = waitsOf(v, exec, parts)
-		if v.Of(exec).Inferred() {
-			s.inferred++
+	if t.v.Timeline().Joined() && t.v.Of(exec).Inferred() {
+		s.inferred++
+	}
+	for i := range path {
+		x := &path[i]
+		key := stepKey{x.Stage, x.Own, x.Cause, x.Node}
+		k := slices.IndexFunc(s.steps, func(s step) bool { return s.stage == key.stage && s.stepKey == key })
+		if k < 0 {
+			k, s.steps = len(s.steps), append(s.steps, step{stepKey: key})
 		}
+		s.steps[k].took += x.Took
 	}
-	for _, w := range waited {
-		s.waits.add(w.Cause, w.Took)
-	}
-	for _, p := range byStage(parts) {
-		n := &s.nodes[p.Stage]
-		if s.took[p.Stage] > 0 && n.name != p.Node {
-			n.mixed = true
-		}
-		n.name = p.Node
-		s.took[p.Stage] += p.Took
-	}
-	return waited
+	return path
 }
 
 func (s sum) clone() sum {
-	s.waits = slices.Clone(s.waits)
+	s.steps = slices.Clone(s.steps)
 	return s
 }
 
-// average returns the average parts. They add up exactly to the average write, to the nanosecond.
-func (s *sum) average() (parts []Part, took sm.Time) {
-	n := sm.Time(s.counts[OK])
-	if n == 0 {
-		return nil, 0
+// average returns the path of an average write, in the order of the stages. It adds up exactly to their average time, to the
+// nanosecond. same says which stretches become one. If their nodes differ, that has none.
+func (s *sum) average(same func(a, b stepKey) bool) (path []Stretch, took sm.Time) {
+	var steps []step
+	for _, x := range s.steps {
+		i := slices.IndexFunc(steps, func(y step) bool { return x.stage == y.stage && same(x.stepKey, y.stepKey) })
+		if i < 0 {
+			steps = append(steps, x)
+			continue
+		}
+		y := &steps[i]
+		y.took += x.took
+		if x.node != y.node {
+			y.node = ""
+		}
+		if x.cause.Node != y.cause.Node {
+			y.cause.Node = ""
+		}
 	}
+	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(a.stage, b.stage) })
 	total := sm.Time(0)
-	for stage, t := range s.took {
-		total += t
-		p := Part{Stage: Stage(stage), Took: total/n - took}
-		took += p.Took
-		if !s.nodes[stage].mixed {
-			p.Node = s.nodes[stage].name
-		}
-		if t > 0 {
-			parts = append(parts, p)
-		}
+	for _, x := range steps {
+		total += x.took
+		share := total/sm.Time(s.counts[OK]) - took
+		took += share
+		path = append(path, Stretch{Part: Part{Stage: x.stage, Node: x.node, Took: share}, Cause: x.cause, Own: x.own})
+	}
+	return path, took
+}
+
+// parts returns the parts of an average write.
+func (s *sum) parts() (parts []Part, took sm.Time) {
+	path, took := s.average(func(_, _ stepKey) bool { return true })
+	for _, x := range path {
+		parts = append(parts, x.Part)
 	}
 	return parts, took
+}
+
+// path returns the path of an average write.
+func (s *sum) path() []Stretch {
+	path, _ := s.average(func(a, b stepKey) bool { return a.own == b.own && a.cause.Resource == b.cause.Resource })
+	return path
+}
+
+// waits returns the waits of an average write.
+func (s *sum) waits() []Wait {
+	var all waits
+	for _, x := range s.steps {
+		all.add(x.cause, x.took)
+	}
+	return all.average(s.counts[OK])
 }

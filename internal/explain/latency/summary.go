@@ -24,15 +24,16 @@ type Summary struct {
 	P99       sm.Time
 	Histogram []Bar // nil for a few writes, which have no distribution
 
-	// Only in a joined run.
-	Waits    []Wait  // of an average write, the longest first; they add up to Took
-	Limit    sm.Time // writes that took longer are slow
-	Slow     []Slow  // also those that failed
-	Inferred int     // how many writes begin at the leader's disk, see replay.MachineView.Inferred
+	// Traces of dqlite show no causes, so they have no Waits and no Slow.
+	Path     []Stretch // of an average write, without chains; it adds up to Took
+	Waits    []Wait    // of an average write, the longest first; they add up to Took
+	Limit    sm.Time   // writes that took longer are slow
+	Slow     []Slow    // also those that failed
+	Inferred int       // how many writes begin at the leader's disk, see replay.MachineView.Inferred
 
 	Failures      []Failure
-	LeaderChanges []LeaderChange
-	Downtimes     []Downtime
+	LeaderChanges []LeaderChange // only in a joined run
+	Downtimes     []Downtime     // the same
 
 	// At leaves these empty, see Measure.
 	Disks         []DiskWrites
@@ -48,18 +49,21 @@ func (x *Index) At(v replay.View) Summary {
 	n := x.finished(v)
 	sum := x.sum(n)
 	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
+	s.Failures = x.failures(n)
 	if s.joined = x.t.Joined(); s.joined {
-		s.calendar, s.Failures = x.t.Calendar(), x.failures(n)
+		s.calendar = x.t.Calendar()
 		lastWrite := sm.Time(0)
 		if n > 0 {
 			lastWrite = x.writes[n-1].exec.Born()
 		}
 		s.LeaderChanges, s.Downtimes = x.outages.at(v, lastWrite)
 	}
-	s.Parts, s.Took = sum.average()
+	s.Parts, s.Took = sum.parts()
+	s.Path = sum.path()
 	if s.OK > 0 {
 		s.Median, s.P99 = x.nth(n, s.OK/2), x.nth(n, s.OK*99/100)
-		if s.Waits = sum.waits.average(s.OK); len(s.Waits) > 0 {
+		if len(x.tails) > 0 {
+			s.Waits = sum.waits()
 			s.Limit = human.Step(slowFactor * min(s.Median, stepMax))
 			s.Slow = x.slow(n, s.Limit)
 		}

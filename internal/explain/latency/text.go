@@ -34,7 +34,8 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 		s.slowText(&b)
 	}
 	if len(s.Parts) > 0 { // else all writes failed, or took no time
-		s.averageText(&b)
+		s.pathText(&b)
+		s.waitsText(&b)
 	}
 	s.callsText(&b)
 	if len(s.Histogram) > 0 {
@@ -42,6 +43,7 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	}
 	if len(slowest) > 0 {
 		slowestText(&b, slowest, human.UnitOf(cmp.Or(s.Took, slowest[0].Took)))
+		reasonsText(&b, slowest)
 	}
 	if limits := s.Limits(); len(limits) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(limits, "\n"))
@@ -52,24 +54,41 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 
 func fullName(node string) string { return node }
 
-// averageText prints the parts of an average write or, in a joined run, its waits.
-func (s *Summary) averageText(b *strings.Builder) {
+// pathText prints the path of an average write.
+func (s *Summary) pathText(b *strings.Builder) {
 	var bars []bar
-	if len(s.Waits) == 0 {
-		for _, p := range s.Parts {
-			bars = append(bars, bar{p.Name(), p.Stage.Class(), p.Took})
-		}
-		barsText(b, "on average", bars, human.UnitOf(s.Took))
+	for _, x := range s.Path {
+		bars = append(bars, bar{x.Name(), x.Class(), x.Took})
+	}
+	barsText(b, "on average", bars, s.Took)
+}
+
+// waitsText prints the same time by cause, unless the path of a simulated write is mostly its own work.
+func (s *Summary) waitsText(b *strings.Builder) {
+	if len(s.Waits) == 0 || !s.joined && !s.mostlyWaits() {
 		return
 	}
-	kept, rest := major(s.Waits)
-	for _, w := range kept {
+	var bars []bar
+	for _, w := range s.Waits {
 		bars = append(bars, bar{w.Name(), w.Class(), w.Took})
 	}
-	if rest > 0 {
-		bars = append(bars, bar{"all others", Waiting, rest})
+	barsText(b, "an average write waits for", bars, s.Took)
+}
+
+// major adds up the bars that are less than 1% of a total, if there are several.
+func major(bars []bar, total sm.Time) (kept []bar) {
+	rest := bar{name: "all others"}
+	for _, x := range bars {
+		if x.took >= total/100 {
+			kept = append(kept, x)
+		} else {
+			rest.took += x.took
+		}
 	}
-	barsText(b, "an average write waits for", bars, human.UnitOf(s.Took))
+	if len(kept) >= len(bars)-1 {
+		return bars
+	}
+	return append(kept, rest)
 }
 
 // bar is a row of barsText.
@@ -79,7 +98,8 @@ type bar struct {
 	took  sm.Time
 }
 
-func barsText(b *strings.Builder, title string, bars []bar, unit human.Unit) {
+func barsText(b *strings.Builder, title string, bars []bar, whole sm.Time) {
+	bars, unit := major(bars, whole), human.UnitOf(whole)
 	names, took := []string{title}, []sm.Time(nil)
 	for _, x := range bars {
 		names, took = append(names, x.name), append(took, x.took)
@@ -132,9 +152,97 @@ func slowestText(b *strings.Builder, slowest []Write, unit human.Unit) {
 	}
 }
 
+// reasonsText says why the slowest writes were slow. Of those with the same stage and cause, it only has the first.
+func reasonsText(b *strings.Builder, slowest []Write) {
+	const most = 3
+	var told []Stretch
+	for _, w := range slowest {
+		s := Longest(w.Path)
+		same := func(other Stretch) bool { return other.Stage == s.Stage && other.Cause == s.Cause }
+		if len(s.Chain) == 0 || len(told) == most || slices.ContainsFunc(told, same) {
+			continue
+		}
+		if told = append(told, s); len(told) == 1 {
+			b.WriteByte('\n')
+		}
+		fmt.Fprintf(b, "%s %s.", w.Exec.Name(), s.Sentence())
+		if op := s.Operation(); op != nil {
+			fmt.Fprintf(b, " See %s.", op.Name())
+		}
+		b.WriteByte('\n')
+	}
+}
+
 func widest(texts []string) (width int) {
 	for _, s := range texts {
 		width = max(width, utf8.RuneCountInString(s))
 	}
 	return width
+}
+
+// slowText prints the causes of the slow writes.
+func (s *Summary) slowText(b *strings.Builder) {
+	names := []string{"slower than " + Round(s.Limit)}
+	for _, x := range s.Slow {
+		names = append(names, x.Name())
+	}
+	width := widest(names)
+	fmt.Fprintf(b, "\n%-*s  %7s  %8s  when\n", width, names[0], "writes", "average")
+	for _, x := range s.Slow {
+		when := x.Worst.text()
+		if s.joined {
+			when += " (" + s.calendar.Rough(x.Worst.From) + " UTC)"
+		}
+		fmt.Fprintf(b, "%-*s  %7d  %8s  %s%s\n", width, x.Name(), x.Writes, human.Duration(x.Average()), when, x.others())
+	}
+}
+
+// Round returns a Step with its unit: 20 ms.
+func Round(step sm.Time) string { return human.UnitOf(step).Tick(step, step) }
+
+// Limits says in sentences what the figures cannot show.
+func (s *Summary) Limits() (all []string) {
+	if s.Inferred > 0 {
+		all = append(all, "A write is timed from when the leader stores it. To see the wait before that, write with Recorder.Apply.")
+	}
+	for _, w := range s.Waits {
+		if s.joined && w.Resource == OnPeer && 20*w.Took >= s.Took {
+			all = append(all, w.Node+" did not record some requests. For these, its disk and the network cannot be told apart.")
+		}
+	}
+	return all
+}
+
+// callsText prints a table for the disks and one for the state machines.
+func (s *Summary) callsText(b *strings.Builder) {
+	var disks, machines []callsRow
+	for _, d := range s.Disks {
+		disks = append(disks, callsRow{d.Node + "'s disk", d.Writes, d.Spread})
+	}
+	for _, c := range s.StateMachines {
+		machines = append(machines, callsRow{c.Node + "'s " + c.Method, c.Calls, c.Spread})
+	}
+	callsTable(b, "each disk", "batches", disks)
+	callsTable(b, "each state machine", "calls", machines)
+}
+
+type callsRow struct {
+	name  string
+	calls int
+	Spread
+}
+
+func callsTable(b *strings.Builder, title, counted string, rows []callsRow) {
+	if len(rows) == 0 {
+		return
+	}
+	names := []string{title}
+	for _, r := range rows {
+		names = append(names, r.name)
+	}
+	width := widest(names)
+	fmt.Fprintf(b, "\n%-*s  %7s  %8s  %8s  %8s\n", width, title, counted, "median", "p99", "longest")
+	for _, r := range rows {
+		fmt.Fprintf(b, "%-*s  %7d  %8s  %8s  %8s\n", width, r.name, r.calls, human.Duration(r.Median), human.Duration(r.P99), human.Duration(r.Longest))
+	}
 }

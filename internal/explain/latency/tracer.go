@@ -47,7 +47,7 @@ func (t *tracer) trace(exec *replay.Machine, parts []Part) []Stretch {
 		switch {
 		case exec.Kind().Model() != catalog.Exec:
 			t.dqlite(p)
-		case p.Stage > LeaderDisk && p.Stage < ToCommit:
+		case p.Stage.replicates():
 			t.replication(parts, i)
 		default:
 			t.leader(p)

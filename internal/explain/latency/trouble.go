@@ -15,7 +15,7 @@ const troublesMax = 3
 // errorMax is how many characters of an error a sentence has.
 const errorMax = 80
 
-// Troubles says in sentences when a joined run had no leader, why writes failed, and which servers were down. Of each sort, it
+// Troubles says in sentences why writes failed, when real servers had no leader, and which were down. Of each sort, it
 // has only the largest. short renames the nodes.
 func (s *Summary) Troubles(short func(node string) string) []string {
 	all := largest(s.LeaderChanges, "leader change", func(c LeaderChange) (int64, string) { return int64(c.gap()), c.sentence(short) })

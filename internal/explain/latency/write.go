@@ -13,29 +13,15 @@ type Write struct {
 	Exec   *replay.Machine
 	Answer Answer
 	Took   sm.Time
-	Parts  []Part // they add up to Took
-	Waits  []Wait // so do these; only in a joined run
+	Parts  []Part    // they add up to Took
+	Waits  []Wait    // so do these, except in traces of dqlite
+	Path   []Stretch // and these; without chains after the first explainedMax writes
 }
 
-// Most returns the part that took longest.
-func (w *Write) Most() (most Part) {
-	for _, p := range w.Parts {
-		if p.Took > most.Took {
-			most = p
-		}
-	}
-	return most
-}
-
-// Longest returns the name of the longest wait, or else of the longest part, and its time. short renames its node.
+// Longest returns the name of the longest stretch, and its time. short renames its nodes.
 func (w *Write) Longest(short func(node string) string) (name string, took sm.Time) {
-	if len(w.Waits) > 0 {
-		most := w.Waits[0]
-		most.Node = short(most.Node)
-		return most.Name(), most.Took
-	}
-	most := w.Most()
-	most.Node = short(most.Node)
+	most := Longest(w.Path)
+	most.Node, most.Cause.Node = short(most.Node), short(most.Cause.Node)
 	return most.Name(), most.Took
 }
 

@@ -17,10 +17,11 @@ import (
 // table has the parts of an average write and, next to them, those of one write: the selected one, or
 // else the subject. Without an average, it only has that write.
 type table struct {
-	title string // of the first column of numbers
-	more  string // of the second one; empty if there is none
-	rows  []row
-	short bool // there is no room for the total, which the headline says too
+	joined bool
+	title  string // of the first column of numbers
+	more   string // of the second one; empty if there is none
+	rows   []row
+	short  bool // there is no room for the total, which the headline says too
 }
 
 // row is a part of a write's time, in both columns.
@@ -37,7 +38,7 @@ const labelMax = 14
 
 // table reads the table. If wide is not set, there is only room for one column.
 func (p *Pane) table(s *pane.Scene, wide bool) table {
-	var t table
+	t := table{joined: s.View.Timeline().Joined()}
 	column := 0
 	if p.summary.OK > 0 {
 		t.title = "on average"
@@ -66,7 +67,7 @@ func isWrite(m replay.MachineView) bool {
 // add puts parts into a column of the table. If a part belongs to different nodes in the two
 // columns, its name has none. A joined run has waits, which replace the parts.
 func (t *table) add(parts []latency.Part, waits []latency.Wait, alias *pane.Aliases, column int) {
-	if len(waits) > 0 {
+	if len(waits) > 0 && t.joined {
 		t.addWaits(waits, alias, column)
 		return
 	}

@@ -1,0 +1,197 @@
+package latency
+
+import (
+	"slices"
+	"sort"
+	"strconv"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// EarlierWrites are the writes that a command waits for before it reads, such as incr. This queue belongs to raftscope's own
+// application, not to raft.
+type EarlierWrites struct {
+	Count   int // 0 if it is not known
+	SameKey bool
+}
+
+// Noun implements Blocker.
+func (e EarlierWrites) Noun() string {
+	noun := "earlier writes"
+	if e.Count == 1 {
+		noun = "an earlier write"
+	} else if e.Count > 1 {
+		noun = strconv.Itoa(e.Count) + " " + noun
+	}
+	if e.SameKey {
+		return noun + " on the key"
+	}
+	return noun + " (commands that read first run one at a time)"
+}
+
+// keyQueue explains the time before a command can read: first for its turn, then for other writes of its key and for barriers.
+func (t *tracer) keyQueue(p Part) {
+	from, to := p.From, p.end()
+	if from < t.entered(t.exec, catalog.AwaitFSM) {
+		c := Cause{OnTurn, p.Node}
+		if t.contendedKey() {
+			c.Resource = OnKey
+		}
+		t.earlierWrites(c, from, to, true)
+		return
+	}
+	for _, link := range t.v.Of(t.exec).Effects() {
+		if link.Role != catalog.WaitsFor {
+			continue
+		}
+		born, end := max(from, link.Machine.Born()), min(to, t.endOf(link.Machine))
+		if born > end {
+			continue
+		}
+		if from < born {
+			t.earlierWrites(Cause{OnKey, p.Node}, from, born, false)
+		}
+		t.barrier(link.Machine, born, end)
+		if from = end; from == to {
+			return
+		}
+	}
+	t.earlierWrites(Cause{OnKey, p.Node}, from, to, false)
+}
+
+// command returns the key of a write, and whether it reads that first.
+func command(exec *replay.Machine) (key string, reads bool) {
+	r := catalog.ParseRequest(exec.Label())
+	key, _, _ = strings.Cut(r.Args, " ")
+	return key, r.Verb == "incr" || r.Verb == "cas" || r.Verb == "append"
+}
+
+// contendedKey reports whether the commands that read, and began about when the write did, all have its key.
+func (t *tracer) contendedKey() bool {
+	const around = 8
+	all := t.v.ByKindOn(catalog.Exec, t.exec.Node())
+	i := sort.Search(len(all), func(i int) bool { return all[i].BornEvent() >= t.exec.BornEvent() })
+	own, _ := command(t.exec)
+	others := 0
+	for _, m := range all[max(0, i-around):min(len(all), i+around)] {
+		key, reads := command(m)
+		if m == t.exec || !reads || m.Born() > t.entered(t.exec, catalog.Queued) {
+			continue
+		}
+		if key != own {
+			return false
+		}
+		others++
+	}
+	return others > 0
+}
+
+// writesBack limits the search for the writes that one waited for.
+const writesBack = 20_000
+
+// earlierWrites adds a wait for the commands that read, or else for the other writes of the key. If one of them took most of
+// the time, the chain continues with what that one waited for.
+func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
+	if !t.explains {
+		t.wait(c, from, to)
+		return
+	}
+	all := t.v.ByKindOn(catalog.Exec, c.Node)
+	all = all[:sort.Search(len(all), func(i int) bool { return all[i].Born() > to })]
+	own, _ := command(t.exec)
+	earlier := EarlierWrites{SameKey: true}
+	var longest *replay.Machine
+	var most Span
+	left := to - from
+	for _, m := range slices.Backward(all[max(0, len(all)-writesBack):]) {
+		key, reads := command(m)
+		if m == t.exec || reads != readers || !readers && key != own {
+			continue
+		}
+		began, end := t.entered(m, catalog.AwaitFSM, catalog.Executed), t.endOf(m)
+		if began > to || end <= from || began == to && from < to {
+			continue
+		}
+		s := Span{max(from, began), min(to, end)}
+		earlier.Count, earlier.SameKey = earlier.Count+1, earlier.SameKey && key == own
+		if longest == nil || s.To-s.From > most.To-most.From {
+			longest, most = m, s
+		}
+		if left -= s.To - s.From; readers && left <= 0 || s == (Span{from, to}) {
+			break
+		}
+	}
+	if longest == nil {
+		earlier.SameKey = c.Resource == OnKey
+	}
+	chain := []Blocker{earlier}
+	if longest != nil && 2*(most.To-most.From) >= to-from && !t.nested {
+		chain = append(append(chain, operation(longest, most.To-most.From)), t.blockersOf(longest, most)...)
+	}
+	t.wait(c, from, to, chain...)
+}
+
+// blockersOf returns the chain of the longest stretch that another write had in some time.
+func (t *tracer) blockersOf(exec *replay.Machine, in Span) []Blocker {
+	other := tracer{v: t.v, explains: true, nested: true}
+	path := other.trace(exec, inOrder(t.v, exec))
+	for i := range path {
+		path[i].Took = max(0, min(path[i].end(), in.To)-max(path[i].From, in.From))
+	}
+	most := Longest(path)
+	switch {
+	case most.Unnamed():
+		return nil
+	case !most.Own:
+		return most.Chain
+	case len(most.Chain) > 0: // its own work only matters if a fault slows it down
+		return append([]Blocker{operation(most.Machine, most.Took)}, most.Chain...)
+	}
+	return nil
+}
+
+// barrier adds a wait for a call of Raft.Barrier. Its entry takes the way of a write, up to the state machine.
+func (t *tracer) barrier(apply *replay.Machine, from, to sm.Time) {
+	node, via := apply.Node(), t.then(nil, operation(apply, to-from))
+	for _, next := range [...]string{catalog.Appending, catalog.Replicating, catalog.Committed, catalog.Done} {
+		at := t.entered(apply, next)
+		if at <= from {
+			continue
+		}
+		end := min(at, to)
+		switch next {
+		case catalog.Appending:
+			t.main(node, from, end, OnRaft, via...)
+		case catalog.Replicating:
+			t.barrierDisk(apply, from, end, via)
+		case catalog.Committed:
+			t.wait(Cause{Resource: OnMajority}, from, end, t.then(via, Commit{})...)
+		default:
+			t.fsm(node, from, end, via...)
+		}
+		if from = end; from == to {
+			return
+		}
+	}
+}
+
+// Commit is the replication of a barrier to a majority.
+type Commit struct{}
+
+// Noun implements Blocker.
+func (Commit) Noun() string { return "a majority" }
+
+func (t *tracer) barrierDisk(apply *replay.Machine, from, to sm.Time, via []Blocker) {
+	for entry := range t.v.Of(apply).EffectsBack {
+		for disk := range t.v.Of(entry.Machine).EffectsBack {
+			if disk.Role == catalog.StoredBy {
+				t.disk(disk.Machine, from, to, via...)
+				return
+			}
+		}
+	}
+	t.wait(Cause{OnDisk, apply.Node()}, from, to, via...)
+}
