@@ -31,8 +31,8 @@ func newSlow(s streams) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "slow [flags] FILE...",
 		Short: "Print where the time of writes went, and the slowest ones",
-		Long: "Print where the time of writes went: how long an average write was on disks, on\n" +
-			"the network and waiting, how many writes took how long, and the slowest ones.\n\n" +
+		Long: "Print where the time of writes went: what an average write waited for, how many\n" +
+			"writes took how long, and what blocked the slowest ones.\n\n" +
 			filesHelp,
 		Example: "  raftscope slow run.rsc\n" +
 			"  raftscope slow --top 50 run.rsc\n" +

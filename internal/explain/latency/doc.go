@@ -5,7 +5,7 @@
 //
 //	s := latency.Longest(latency.Path(v, exec))
 //	s.Name()      // commit waits for n2's disk
-//	s.Sentence()  // waited 62 ms for n2's main goroutine, which was writing entry 7 to a slow disk (rule 1)
+//	s.Sentence()  // waited 62 ms for n2's main goroutine, which was writing the later entry 7 to a slow disk (rule 1)
 //	s.Operation() // append#9
 //
 // Waits adds up a path by Cause, and Parts by Stage. An Index has the figures for all finished writes of a run, at any moment:

@@ -20,32 +20,29 @@ func (t *tracer) ownDisk(op *replay.Machine, from, to sm.Time) {
 	t.diskQueue(op, from, to, nil, func(from, to sm.Time) { t.own(Cause{OnDisk, op.Node()}, op, from, to) })
 }
 
-// logKinds are the operations that share a log store. Snapshots have their own files.
-var logKinds = []*sm.Kind{catalog.Compact, catalog.Truncate, catalog.Append}
+// removals are the operations that can be ahead of another one in a log store. Compaction has its own goroutine, and with
+// disk-mode=pipelined, so has a truncation. Snapshots have their own files.
+var removals = []*sm.Kind{catalog.Compact, catalog.Truncate}
 
-// diskQueue adds the times in which an operation waits for earlier ones, and calls runs for the others. Only compaction comes from
-// another goroutine, unless the disk works in the background. A real store does not say when an operation gets its turn. But bolt
-// and raft-wal have one writer at a time.
+// diskQueue adds the times in which an operation waits for earlier ones, and calls runs for the others. A real store does not
+// say when an operation gets its turn. But bolt and raft-wal have one writer at a time.
 func (t *tracer) diskQueue(op *replay.Machine, from, to sm.Time, via []Blocker, runs func(from, to sm.Time)) {
-	began, kinds := to, logKinds[:1]
+	began := to
 	if !t.v.Timeline().Joined() {
 		began = min(to, t.entered(op, catalog.Writing, catalog.Deleting))
 	}
-	if began <= from {
+	if began <= from && (from < to || t.entered(op, catalog.Writing, catalog.Deleting) <= from) {
 		runs(from, to)
 		return
 	}
-	if t.backgroundDisk() {
-		kinds = logKinds
-	}
-	t.ahead(kinds, op, from, began, via, runs)
+	t.ahead(removals, op, from, began, via, runs)
 	if began < to {
 		runs(began, to)
 	}
 }
 
 func (t *tracer) ahead(kinds []*sm.Kind, op *replay.Machine, from, to sm.Time, via []Blocker, runs func(from, to sm.Time)) {
-	if len(kinds) == 0 || kinds[0] == catalog.Append && !t.explains { // earlier writes have the same cause
+	if len(kinds) == 0 {
 		runs(from, to)
 		return
 	}

@@ -32,7 +32,7 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 }
 
 // mainKinds are the operations that block the main goroutine. One that contains others comes before them.
-var mainKinds = []*sm.Kind{catalog.Install, catalog.UserRestore, catalog.Restore, catalog.Meta, catalog.Truncate, catalog.Append}
+var mainKinds = []*sm.Kind{catalog.Install, catalog.UserRestore, catalog.Restore, catalog.Meta, catalog.Append, catalog.Truncate}
 
 // mainWork adds the times in which the events show what blocks a main goroutine. It calls rest for the others.
 func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest func(from, to sm.Time)) {
@@ -145,7 +145,7 @@ func (t *tracer) fsmQueueFull(node string, from, to sm.Time) bool {
 	return false
 }
 
-// backgroundDisk reports whether raft continues while its log is written: disk-mode=pipelined.
+// backgroundDisk reports whether raft continues while its log is truncated: disk-mode=pipelined.
 func (t *tracer) backgroundDisk() bool { return t.option("disk-mode") == "pipelined" }
 
 // option returns the value of an option in the cluster command, or "".

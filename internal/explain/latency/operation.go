@@ -17,7 +17,8 @@ type Operation struct {
 	Count   int
 	Entries catalog.Range // that they write, remove or apply; zero if there are none
 
-	took sm.Time // of Machine
+	took  sm.Time // of Machine
+	later bool    // the entries come after that of the write
 }
 
 // operation returns the blocker for a machine that blocked for some time.
@@ -69,6 +70,9 @@ func (op Operation) after(before Blocker, is string) string {
 		if b.kind() == catalog.Exec || b.kind() == catalog.Apply {
 			return ", which " + is + " waiting for " + noun
 		}
+		if b.kind() == catalog.Install || b.kind() == catalog.UserRestore {
+			return ", in " + noun
+		}
 	case EarlierWrites:
 		if b.Count == 1 {
 			return ": " + noun
@@ -119,11 +123,14 @@ func (op Operation) words() (doing, noun string) {
 
 // entries returns "entry 7" or "entries 4 to 17".
 func (op Operation) entries() string {
-	first := strconv.FormatUint(op.Entries.First, 10)
-	if op.Entries.First == op.Entries.Last {
-		return "entry " + first
+	first, the := strconv.FormatUint(op.Entries.First, 10), ""
+	if op.later {
+		the = "the later "
 	}
-	return "entries " + first + " to " + strconv.FormatUint(op.Entries.Last, 10)
+	if op.Entries.First == op.Entries.Last {
+		return the + "entry " + first
+	}
+	return the + "entries " + first + " to " + strconv.FormatUint(op.Entries.Last, 10)
 }
 
 func (op Operation) batches() string {

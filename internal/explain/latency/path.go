@@ -84,6 +84,7 @@ func (s Stretch) Name() string {
 	}
 	name := s.Cause.Name()
 	switch prefix := waitingFor[s.Stage]; {
+	case s.Own && s.Stage == Applying: // its cause says more than the stage
 	case s.Own:
 		name = Part{Stage: s.Stage, Node: s.Node}.Name()
 	case prefix != "" && s.Cause.Resource != OnRaft && s.Cause.Resource != OnReplication:
@@ -102,7 +103,7 @@ func (s Stretch) Name() string {
 }
 
 // Sentence says what a write did, without a subject and a period: "waited 62 ms for n2's main goroutine, which was writing
-// entry 7 to a slow disk (rule 1)". If the stretch is open, it begins with "has waited" or "has spent".
+// the later entry 7 to a slow disk (rule 1)". If the stretch is open, it begins with "has waited" or "has spent".
 func (s Stretch) Sentence() string {
 	has := ""
 	if s.Open {

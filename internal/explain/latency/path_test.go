@@ -1,11 +1,16 @@
 package latency_test
 
 import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -31,8 +36,120 @@ func addsUp(t *testing.T, v replay.View) (paths [][]latency.Stretch) {
 func TestPathsAddUp(t *testing.T) {
 	for _, name := range []string{"background", "clients", "lost-write"} {
 		tl := scenariotest.Run(t, name)
-		for i := range 8 {
-			addsUp(t, tl.At(tl.Events()*(i+1)/8))
+		for i := range 4 {
+			v := tl.At(tl.Events() * (i + 1) / 4)
+			sameAsIndex(t, v, addsUp(t, v))
 		}
+	}
+}
+
+// leaderRun returns a run of testdata/leader.
+func leaderRun(t *testing.T, name string) replay.View {
+	t.Helper()
+	text, err := os.ReadFile("testdata/leader/" + name + ".txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return scenariotest.Lines(t, string(text)).View()
+}
+
+// matches reports whether a text is like a pattern, in which # is a number that depends on the order of goroutines.
+func matches(pattern, text string) bool {
+	return regexp.MustCompile("^" + strings.ReplaceAll(regexp.QuoteMeta(pattern), "#", `[\d.]+`) + "$").MatchString(text)
+}
+
+// TestLeaderWaits has each place on the leader where a write can wait.
+func TestLeaderWaits(t *testing.T) {
+	const last, main = 0, " for n2's main goroutine, which "
+	for _, test := range []struct {
+		scenario       string
+		write          int
+		name, sentence string
+		opens          *sm.Kind
+	}{
+		{"apply-ch", last, "queue for n2's disk", "waited 5# ms" + main + "was writing entry 6 to a slow disk (rule 1)", catalog.Append},
+		{"batch-apply-ch", last, "queue for n2's disk, held", "has waited # ms" + main + "is writing entry 6, held by rule 1", catalog.Append},
+		{"own-disk", last, "n2's disk", "spent 5# ms on n2's disk, delayed by rule 1", catalog.Append},
+		{"own-apply", last, "n2's FSM.Apply, held", "spent # ms in n2's FSM.Apply, held by rule 1", catalog.Entry},
+		{"later-write", 1, "commit waits for n2's disk", "waited 5# ms" + main + "was writing the later entry 4 to a slow disk (rule 1)", catalog.Append},
+		{"timeout-behind-full-queue", last, "queue for n2's full FSM queue, held",
+			"waited 1.00 s" + main + "was blocked by the full FSM queue (fsmMutateCh, 128 batches), " +
+				"behind n2's FSM.Apply of entry 4, held by rule 1", catalog.Entry},
+		{"compaction", last, "n2's log compaction", "waited 8# ms for n2's compaction of entries 1 to 4 on a slow disk (rule 1)", catalog.Compact},
+		{"queue-behind-compaction", last, "queue for n2's log compaction, held",
+			"has waited # ms" + main + "is writing entry 6, behind n2's compaction of entries 1 to 4, held by rule 1", catalog.Compact},
+		{"meta", last, "queue for n2's disk", "waited 8# ms" + main + "was writing its term or vote to a slow disk (rule 1)", catalog.Meta},
+		{"user-restore", last, "queue for n2's restore of a snapshot",
+			"waited 8# ms" + main + "was restoring a backup, in FSM.Restore on a slow disk (rule 1)", catalog.Restore},
+		{"restore-behind-apply", last, "queue for n2's restore of a snapshot, held",
+			"has waited # ms" + main + "is restoring a backup and waiting for n2's state machine, which is applying entry 6, held by rule 1", catalog.Entry},
+		{"transfer", last, "executing", "spent # µs executing", catalog.Exec},
+		{"config-change", last, "queue for n2's disk", "waited 5# ms" + main + "was writing entry 6 to a slow disk (rule 1)", catalog.Append},
+		{"barrier", last, "barrier waits for n2's FSM queue",
+			"waited 7# ms for its barrier, which was waiting for n2's state machine, which was applying entry 6, delayed by rule 1", catalog.Entry},
+		{"other-keys", last, "waiting for earlier writes that read first, held",
+			"has waited # ms for an earlier write (commands that read first run one at a time): " +
+				"incr a, which is waiting for n2's write of entry 6, held by rule 1", catalog.Append},
+		{"paused", last, "n2's halted process", "waited 10# ms for the paused process of n2", nil},
+		{"frozen", last, "queue for n2's disk, held", "has waited # ms" + main + "is writing entry 6, while n2 is frozen", catalog.Append},
+	} {
+		t.Run(test.scenario, func(t *testing.T) {
+			v := leaderRun(t, test.scenario)
+			sameAsIndex(t, v, addsUp(t, v))
+			exec := v.LastExec()
+			if test.write != last {
+				exec = v.Exec(test.write)
+			}
+			s := latency.Longest(latency.Path(v, exec.Machine))
+			var opens *sm.Kind
+			if op := s.Operation(); op != nil {
+				opens = op.Kind().Model()
+			}
+			if !matches(test.name, s.Name()) || !matches(test.sentence, s.Sentence()) || opens != test.opens {
+				t.Errorf("got %q: %q, the right kind: %v\nexpected %q: %q", s.Name(), s.Sentence(), opens == test.opens, test.name, test.sentence)
+			}
+		})
+	}
+}
+
+// sameAsIndex checks that an Index, which takes shortcuts, has the same time for each cause as the paths of finished writes.
+func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
+	t.Helper()
+	for _, w := range indexOf(v).Slowest(v, len(paths)) {
+		left := map[latency.Cause]sm.Time{}
+		for _, s := range paths[slices.Index(v.ByKind(catalog.Exec), w.Exec)] {
+			left[s.Cause] += s.Took
+		}
+		for _, wait := range w.Waits {
+			left[wait.Cause] -= wait.Took
+		}
+		for c, took := range left {
+			if took != 0 {
+				t.Fatalf("%s: its path has %v more for %s than the index", w.Exec.Name(), took, c.Name())
+			}
+		}
+	}
+}
+
+// TestSlowNamesCauses checks what slow prints for writes that wait for each other.
+func TestSlowNamesCauses(t *testing.T) {
+	for name, lines := range map[string][]string{
+		"commit-waits-for-disk": {`\AA write takes \d{3} ms\. Most of that is n1's disk\.$`, `^commit waits for n1's disk +▆+ +\d+$`, `!waiting to commit`},
+		"fsm-queue": {`^n2's FSM queue +·+ +2[78]\d$`, `^n2's FSM.Apply +▂+ +20$`,
+			`^exec#\d+ waited 5\d\d ms for n2's state machine, which was applying entries 4 to 32\. See entry#\d+\.$`},
+		"key-queue":    {`Almost all of that is waiting for earlier writes on the key\.$`, `^exec#\d+ waited \d+ ms for 99 earlier writes on the key\.$`},
+		"group-commit": {`^exec#\d+ waited \d\d\d ms for n\d's main goroutine, which was writing .*entries \d+ to \d+ in \d+ batches\.`},
+		"persist":      {`\AA write takes \d\d?\.\d+ ms\.`, `!snapshot`},
+		"single-voter": {`Almost all of that is n1's disk\.$`, `^commit waits for n1's disk`, `!majority`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := leaderRun(t, name)
+			paths := addsUp(t, v)
+			sameAsIndex(t, v, paths)
+			slowSays(t, v, lines...)
+			if longest := slices.MaxFunc(paths, func(a, b []latency.Stretch) int { return len(a) - len(b) }); len(longest) > 16 {
+				t.Errorf("a path has %d stretches", len(longest))
+			}
+		})
 	}
 }

@@ -13,11 +13,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func summaryOf(v replay.View) latency.Summary {
+func summaryOf(v replay.View) latency.Summary { return indexOf(v).At(v) }
+
+func indexOf(v replay.View) *latency.Index {
 	x := latency.NewIndex(v.Timeline())
 	for x.Read(v, time.Second) < 100 {
 	}
-	return x.At(v)
+	return x
 }
 
 // TestNamesTheCause: something is slow for a short part of a run, while 16 clients write.

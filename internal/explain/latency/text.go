@@ -63,9 +63,14 @@ func (s *Summary) pathText(b *strings.Builder) {
 	barsText(b, "on average", bars, s.Took)
 }
 
-// waitsText prints the same time by cause, unless the path of a simulated write is mostly its own work.
+// waitsText prints the same time by cause. For a simulated run, that only says more if the largest one is in several stages.
 func (s *Summary) waitsText(b *strings.Builder) {
-	if len(s.Waits) == 0 || !s.joined && !s.mostlyWaits() {
+	if len(s.Waits) == 0 {
+		return
+	}
+	most := s.Waits[0]
+	hasRow := slices.ContainsFunc(s.Path, func(x Stretch) bool { return x.Cause == most.Cause && 10*x.Took >= 9*most.Took })
+	if !s.joined && (hasRow || !s.mostlyWaits()) {
 		return
 	}
 	var bars []bar

@@ -106,7 +106,9 @@ func (t *tracer) behind(c Cause, op *replay.Machine, from, to sm.Time, via ...Bl
 		return
 	}
 	t.faults(op, from, to, func(from, to sm.Time, fault []Blocker) {
-		t.wait(c, from, to, slices.Concat(via, []Blocker{operation(op, to-from)}, fault)...)
+		blocker := operation(op, to-from)
+		blocker.later = t.part.Stage == ToCommit && blocker.kind() == catalog.Append
+		t.wait(c, from, to, slices.Concat(via, []Blocker{blocker}, fault)...)
 	})
 }
 

@@ -135,7 +135,7 @@ func (b *builder) slownessOf(n *census) *slowness {
 		return nil
 	}
 	s, w := &n.summary, n.slowest[0]
-	if len(s.Slow) > 0 && s.Slow[0].Average() >= slowFactor/2*s.Median && 4*float64(s.Slow[0].Took) >= float64(s.Took)*float64(s.OK) { // real servers always have a few
+	if b.t.Joined() && len(s.Slow) > 0 && s.Slow[0].Average() >= slowFactor/2*s.Median && 4*float64(s.Slow[0].Took) >= float64(s.Took)*float64(s.OK) { // real servers always have a few
 		most := s.Slow[0]
 		cause, took := short(most.Name()), human.Duration(most.Average())
 		when := "That was"
