@@ -25,7 +25,7 @@ func TestJSONIsDocumented(t *testing.T) {
 	}
 	for _, v := range []any{infoJSON{}, dqlite.Counts{}, damageJSON{}, replay.EventJSON{}, replay.NodeJSON{}, replay.MembersJSON{}, replay.EntryJSON{}, replay.ViewsJSON{}, replay.RaftViewJSON{},
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
-		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.LeaderChange{},
+		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.StretchJSON{}, latency.LeaderChange{},
 		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
 		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
 		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, finding.Class{},

@@ -82,7 +82,7 @@ type StretchJSON struct {
 func ToJSON(s Summary, slowest []Write) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts), Median: s.Median, P99: s.P99,
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
-		Path: pathJSON(s.Path), Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
+		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures, LeaderChanges: s.LeaderChanges, Downtimes: s.Downtimes}
 	for _, x := range s.Slow {
 		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.Bursts})
@@ -91,7 +91,7 @@ func ToJSON(s Summary, slowest []Write) JSON {
 		j.Histogram = append(j.Histogram, BarJSON(b))
 	}
 	for _, w := range slowest {
-		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path)})
+		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path, w.Waits)})
 	}
 	return j
 }
@@ -104,7 +104,11 @@ func partsJSON(parts []Part) []PartJSON {
 	return all
 }
 
-func pathJSON(path []Stretch) (all []StretchJSON) {
+// pathJSON returns nil if there are no waits: a trace of dqlite only has parts.
+func pathJSON(path []Stretch, waits []Wait) (all []StretchJSON) {
+	if len(waits) == 0 {
+		return nil
+	}
 	for _, s := range path {
 		j := StretchJSON{Part: s.Stage.String(), WaitJSON: WaitJSON{s.Cause.Resource.String(), s.Cause.Node, s.Took}, Own: s.Own}
 		if len(s.Chain) > 0 {

@@ -63,7 +63,7 @@ func TestParts(t *testing.T) {
 	flying := names(timelinetest.Of(t, c.Events), exec)
 	c.Move(rpc, "DONE") // a real network does not say when the message arrived
 	c.Wait(5_000)
-	c.Move(entry, "committed")
+	c.Move(entry, "committed", "applying")
 	c.Wait(3_000)
 	c.AttrText(exec, "told", "ok")
 	c.Move(exec, "DONE")

@@ -49,8 +49,8 @@ func (t *tracer) dqlite(p Part) {
 	switch p.Stage {
 	case LeaderDisk:
 		c.Resource = OnDisk
-	case Applying:
-		c.Resource = OnApply
+	case Queue:
+		c.Resource = OnRaft
 	case Majority:
 		c = Cause{Resource: OnMajority}
 	}

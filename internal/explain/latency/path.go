@@ -84,7 +84,7 @@ func (s Stretch) Name() string {
 	}
 	name := s.Cause.Name()
 	switch prefix := waitingFor[s.Stage]; {
-	case s.Own && s.Stage == Applying: // its cause says more than the stage
+	case s.Own && s.Cause.Resource == OnApply: // its cause says more than the stage
 	case s.Own:
 		name = Part{Stage: s.Stage, Node: s.Node}.Name()
 	case prefix != "" && s.Cause.Resource != OnRaft && s.Cause.Resource != OnReplication:
@@ -140,8 +140,9 @@ func (s Stretch) ownWork() string {
 		return "on the way to " + s.Node + " and back"
 	case FollowerRaft:
 		return "in " + s.Node + "'s raft"
-	case Applying:
-		return "in " + s.Node + "'s FSM.Apply"
+	}
+	if s.Cause.Resource == OnApply {
+		return "in " + s.Cause.Name()
 	}
 	return s.Stage.String()
 }

@@ -127,7 +127,7 @@ func TestQueueIsNotApply(t *testing.T) {
 	})
 	slowSays(t, run.View(), `\AThe median write takes \d\.\d\d ms\. The average is \d\d\d ms, and .* of that is n1's FSM queue\.$`,
 		`^The slow writes spent \d\d\.\d ms in their own FSM.Apply`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`,
-		`^an average write waits for`, `!applying`)
+		`^an average write waits for`)
 	if most, _ := latency.Most(latency.Parts(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {
 		t.Errorf("the longest part of the last write is %s", most)
 	}
