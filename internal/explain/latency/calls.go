@@ -39,6 +39,9 @@ func spreadOf(d []sm.Time) Spread {
 // Measure fills in the Disks and the StateMachines, sorted by node. It reads all entries, so do not call it for
 // every frame.
 func (s *Summary) Measure(v replay.View) {
+	if !s.joined && len(s.Waits) == 0 { // such as a trace of dqlite
+		return
+	}
 	stores, applies, captures := storeTimes(v), applyTimes(v), captureTimes(v)
 	s.Disks, s.StateMachines = nil, nil
 	for _, node := range v.Nodes() {

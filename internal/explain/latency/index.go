@@ -78,7 +78,7 @@ func (x *Index) add(event uint32, exec *replay.Machine) {
 	took = max(took, 0) // times in a damaged recording can go back
 	x.writes = append(x.writes, finish{exec, took, event})
 	x.tracer.v = now
-	if waited := waitsOf(exec, x.total.add(&x.tracer, exec)); len(waited) > 0 {
+	if waited := x.total.add(&x.tracer, exec); len(waited) > 0 {
 		x.addToTail(waited)
 	}
 	x.all.add(uint32(number), took)

@@ -1,6 +1,10 @@
 package latency
 
-import "raftscope/sm"
+import (
+	"slices"
+
+	"raftscope/sm"
+)
 
 // JSON is a summary with the slowest writes as JSON. Fields never change their meaning, but there
 // can be new ones.
@@ -80,7 +84,7 @@ type StretchJSON struct {
 
 // ToJSON returns a summary and the slowest writes.
 func ToJSON(s Summary, slowest []Write) JSON {
-	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts), Median: s.Median, P99: s.P99,
+	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: s.partsJSON(s.Parts), Median: s.Median, P99: s.P99,
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures, LeaderChanges: s.LeaderChanges, Downtimes: s.Downtimes}
@@ -91,15 +95,30 @@ func ToJSON(s Summary, slowest []Write) JSON {
 		j.Histogram = append(j.Histogram, BarJSON(b))
 	}
 	for _, w := range slowest {
-		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path, w.Waits)})
+		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, s.partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path, w.Waits)})
 	}
 	return j
 }
 
-func partsJSON(parts []Part) []PartJSON {
+// partsJSON keeps the meaning that programs rely on: queue includes the key queue and, except on real servers, applying includes
+// the FSM queue. The path tells them apart.
+func (s *Summary) partsJSON(parts []Part) []PartJSON {
 	all := []PartJSON{}
 	for _, p := range parts {
-		all = append(all, PartJSON{p.Stage.String(), p.Node, p.Took})
+		switch {
+		case p.Stage == KeyQueue:
+			p.Stage = Queue
+		case p.Stage == FSMQueue && !s.joined:
+			p.Stage = Applying
+		}
+		i := slices.IndexFunc(all, func(j PartJSON) bool { return j.Part == p.Stage.String() })
+		if i < 0 {
+			all = append(all, PartJSON{p.Stage.String(), p.Node, p.Took})
+			continue
+		}
+		if all[i].Took += p.Took; all[i].Node != p.Node {
+			all[i].Node = ""
+		}
 	}
 	return all
 }

@@ -49,6 +49,7 @@ type sum struct {
 
 	// Of the writes that were answered ok.
 	steps    []step
+	waits    waits
 	inferred int
 }
 
@@ -65,12 +66,13 @@ type stepKey struct {
 	node  string // of the part
 }
 
-// add adds a write, and returns its path without chains. The next call overwrites that.
-func (s *sum) add(t *tracer, exec *replay.Machine) []Stretch {
+// add adds a write, and returns its Waits.
+func (s *sum) add(t *tracer, exec *replay.Machine) []Wait {
 	a, path := answer(t.v, exec), t.trace(exec, inOrder(t.v, exec))
+	waited := waitsOf(exec, path)
 	s.counts[a]++
 	if a != OK {
-		return path
+		return waited
 	}
 	if t.v.Timeline().Joined() && t.v.Of(exec).Inferred() {
 		s.inferred++
@@ -84,11 +86,14 @@ func (s *sum) add(t *tracer, exec *replay.Machine) []Stretch {
 		}
 		s.steps[k].took += x.Took
 	}
-	return path
+	for _, w := range waited {
+		s.waits.add(w.Cause, w.Took)
+	}
+	return waited
 }
 
 func (s sum) clone() sum {
-	s.steps = slices.Clone(s.steps)
+	s.steps, s.waits = slices.Clone(s.steps), slices.Clone(s.waits)
 	return s
 }
 
@@ -135,13 +140,4 @@ func (s *sum) parts() (parts []Part, took sm.Time) {
 func (s *sum) path() []Stretch {
 	path, _ := s.average(func(a, b stepKey) bool { return a.own == b.own && a.cause.Resource == b.cause.Resource })
 	return path
-}
-
-// waits returns the waits of an average write.
-func (s *sum) waits() []Wait {
-	var all waits
-	for _, x := range s.steps {
-		all.add(x.cause, x.took)
-	}
-	return all.average(s.counts[OK])
 }

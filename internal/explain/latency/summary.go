@@ -62,8 +62,7 @@ func (x *Index) At(v replay.View) Summary {
 	s.Path = sum.path()
 	if s.OK > 0 {
 		s.Median, s.P99 = x.nth(n, s.OK/2), x.nth(n, s.OK*99/100)
-		if len(x.tails) > 0 {
-			s.Waits = sum.waits()
+		if s.Waits = sum.waits.average(s.OK); len(s.Waits) > 0 {
 			s.Limit = human.Step(slowFactor * min(s.Median, stepMax))
 			s.Slow = x.slow(n, s.Limit)
 		}
