@@ -27,9 +27,22 @@ var (
 // New returns an empty store.
 func New() *Store { return &Store{values: map[string]string{}} }
 
-// Apply applies a command. If the entry is not a write set, it returns an error and changes
-// nothing.
-func (s *Store) Apply(log *raft.Log) any {
+// Apply applies a command. The response to an OpAdd is the new value, as a string. After an error,
+// the contents are unchanged.
+func (s *Store) Apply(log *raft.Log) any { return s.apply(log, false) }
+
+// Corrupt is Apply with a wrong result, as in a state machine that is not deterministic. The key
+// gets a number that is 1 too high, or a text that ends in an extra "?".
+func (s *Store) Corrupt(log *raft.Log) any { return s.apply(log, true) }
+
+// Skip counts an entry as applied, and changes nothing.
+func (s *Store) Skip(log *raft.Log) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.applied = log.Index
+}
+
+func (s *Store) apply(log *raft.Log, wrong bool) any {
 	w, err := Decode(log.Data)
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -37,15 +50,35 @@ func (s *Store) Apply(log *raft.Log) any {
 	if err != nil {
 		return fmt.Errorf("apply entry %d/%d: %w", log.Term, log.Index, err)
 	}
-	if old, ok := s.values[w.Key]; ok {
+	old, existed := s.values[w.Key]
+	value := w.Value
+	if w.Op == OpAdd {
+		if value, err = Add(old, existed, w.Value); err != nil {
+			return fmt.Errorf("add %s: %w", Show(w.Key), err)
+		}
+	}
+	if wrong {
+		value = corrupt(value)
+	}
+	if existed {
 		s.hash ^= pairHash(w.Key, old)
 		delete(s.values, w.Key)
 	}
-	if w.Op == OpSet {
-		s.values[w.Key] = w.Value
-		s.hash ^= pairHash(w.Key, w.Value)
+	if w.Op != OpDel || wrong {
+		s.values[w.Key] = value
+		s.hash ^= pairHash(w.Key, value)
+	}
+	if w.Op == OpAdd {
+		return value
 	}
 	return nil
+}
+
+func corrupt(value string) string {
+	if next, err := Add(value, true, "1"); err == nil {
+		return next
+	}
+	return value + "?"
 }
 
 // StoreConfiguration records a committed configuration.

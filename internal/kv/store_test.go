@@ -227,3 +227,24 @@ func TestRestoreBadData(t *testing.T) {
 	}
 	apply(s, 1, set("x", "1"))
 }
+
+func TestAddAndCorrupt(t *testing.T) {
+	s := kv.New()
+	for i, c := range []struct {
+		apply       func(*raft.Log) any
+		write       kv.WriteSet
+		holds, told string
+	}{
+		{s.Apply, kv.WriteSet{Op: kv.OpAdd, Key: "k", Value: "5"}, "5", "5"},
+		{s.Apply, kv.WriteSet{Op: kv.OpAdd, Key: "k", Value: "-7"}, "-2", "-2"},
+		{s.Corrupt, kv.WriteSet{Op: kv.OpAdd, Key: "k", Value: "1"}, "0", "0"},
+		{s.Corrupt, kv.WriteSet{Op: kv.OpSet, Key: "k", Value: "a"}, "a?", "<nil>"},
+		{s.Apply, kv.WriteSet{Op: kv.OpAdd, Key: "k", Value: "1"}, "a?", "add k: the value is not a number: it is a?"},
+		{s.Corrupt, kv.WriteSet{Op: kv.OpDel, Key: "k", Value: ""}, "?", "<nil>"},
+	} {
+		told := fmt.Sprint(c.apply(&raft.Log{Index: uint64(i + 1), Data: c.write.Encode()}))
+		if holds, _ := s.Get("k"); holds != c.holds || told != c.told {
+			t.Errorf("%v: holds %q and tells %q, want %q and %q", c.write, holds, told, c.holds, c.told)
+		}
+	}
+}

@@ -17,17 +17,19 @@ import (
 type Op string
 
 // The operations of a write set. The leader computes the result of incr, cas and append, and the
-// log gets an OpSet. In the same way, dqlite replicates changed pages and not SQL.
+// log gets an OpSet. In the same way, dqlite replicates changed pages and not SQL. OpAdd is like a
+// statement of rqlite: each node computes the result, so it must be applied exactly once.
 const (
 	OpSet Op = "set"
 	OpDel Op = "del"
+	OpAdd Op = "add"
 )
 
 // WriteSet is the effect of a write, as it is in the log.
 type WriteSet struct {
 	Op    Op
 	Key   string
-	Value string // OpSet only
+	Value string // the new value, or the decimal number to add
 }
 
 // ErrWriteSet is wrapped by every error of Decode.
@@ -42,12 +44,15 @@ func (w WriteSet) Encode() []byte {
 	return []byte(string(w.Op) + " " + strconv.Quote(w.Key) + " " + strconv.Quote(w.Value))
 }
 
-// String shows the write set as a label: "set x=1". If a text is too long to be shown,
+// String shows the write set as a label: "set x=1", "add n 1". If a text is too long to be shown,
 // a hash follows, so that two write sets with the same label are the same.
 func (w WriteSet) String() string {
 	s := string(w.Op) + " " + Show(w.Key)
-	if w.Op != OpDel {
+	switch w.Op {
+	case OpSet:
 		s += "=" + Show(w.Value)
+	case OpAdd:
+		s += " " + Show(w.Value)
 	}
 	if Clipped(w.Key) || Clipped(w.Value) {
 		s += " #" + Sum(string(w.Encode()))
@@ -102,13 +107,13 @@ func Decode(data []byte) (WriteSet, error) {
 	}
 	w := WriteSet{Op: Op(op), Key: key}
 	switch w.Op {
-	case OpSet:
+	case OpSet, OpAdd:
 		if w.Value, rest, err = unquote(strings.TrimPrefix(rest, " ")); err != nil {
 			return WriteSet{}, fmt.Errorf("%w: value: %w", ErrWriteSet, err)
 		}
 	case OpDel:
 	default:
-		return WriteSet{}, fmt.Errorf("%w: operation %q, expected set or del", ErrWriteSet, op)
+		return WriteSet{}, fmt.Errorf("%w: operation %q, expected set, del or add", ErrWriteSet, op)
 	}
 	if rest != "" {
 		return WriteSet{}, fmt.Errorf("%w: %d bytes too many", ErrWriteSet, len(rest))
