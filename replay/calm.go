@@ -46,7 +46,7 @@ func (c *calm) command(e *sm.Event) {
 	switch verb {
 	case "run", "advance", "step", "finish", "break", "enable", "disable", "delete", "note", "write", "read", "client", "snapshot":
 		return
-	case "hold", "fail", "drop", "delay", "duplicate", "reorder", "crash":
+	case "hold", "fail", "drop", "delay", "duplicate", "reorder", "corrupt", "crash":
 		c.addRule(strings.Fields(rest))
 	case "clear":
 		c.rules = slices.DeleteFunc(c.rules, func(r faultRule) bool { return rest == "all" || r.name == "rule "+rest })

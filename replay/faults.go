@@ -5,7 +5,7 @@ import "strings"
 // isFault reports whether a command injects a fault. Commands that end one do not.
 func isFault(line string) bool {
 	switch word, _, _ := strings.Cut(line, " "); word {
-	case "cut", "hold", "fail", "drop", "delay", "duplicate", "reorder", "freeze", "stop", "crash", "timeouts":
+	case "cut", "hold", "fail", "drop", "delay", "duplicate", "reorder", "corrupt", "freeze", "stop", "crash", "timeouts":
 		return true
 	case "disk":
 		return !strings.HasSuffix(line, " heal")

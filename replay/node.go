@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -19,6 +20,8 @@ type node struct {
 	disk      list[use]
 	captures  list[use] // the calls of FSM.Snapshot
 	capturing *Machine  // the snapshot of the call that is running; only for the writer
+
+	diverged list[step[*rules.Divergence]]
 }
 
 // life is the time of a node from one start to the next stop or crash. Its values are kept with the

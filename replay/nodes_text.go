@@ -49,6 +49,9 @@ func (v View) NodesText(w io.Writer) error {
 		if d, ok := v.DetourTo(name); ok {
 			tab.AddLine(d.String())
 		}
+		if d, ok := v.Diverged(name); ok {
+			tab.AddLine(d.String())
+		}
 	}
 	return tab.Print(w)
 }

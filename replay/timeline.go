@@ -60,6 +60,7 @@ type Timeline struct {
 
 	// Only for the writer.
 	watcher  *rules.Watcher
+	diverged int // how many of the watcher's divergences are kept
 	live     liveness
 	joining  JoinReader
 	awaited  map[*Machine]bool // the calls that retrying counts
@@ -129,6 +130,7 @@ func (t *Timeline) AppendPart(events []sm.Event) error {
 			t.join.Store(t.joining.Join())
 		}
 		t.noteBroken(t.watcher.Take(&events[i]))
+		t.noteDivergences()
 	}
 	return nil
 }

@@ -50,21 +50,31 @@ func (w *Watcher) stateHash(x *entry, e *sm.Event) {
 // compareState compares the hash of a node's state machine with those of other nodes after the
 // same entry.
 func (w *Watcher) compareState(n *node, hash, term, index, seq uint64, machine sm.ID) {
-	p := w.placeOf(index)
+	p, s := w.placeOf(index), stateAt{hash, term, index, seq, machine}
 	switch {
 	case n.stateDiffers:
+	case n.diverged != nil:
+		n.uncompared = s
+		w.cannotDecide(StateMachineSafety, "a state machine has diverged, so a further difference would not show")
 	case p.hash == 0 || p.hashNode.wasEdited(index, p.hashSeq):
 		p.hash, p.hashTerm, p.hashNode, p.hashSeq = hash, term, n, seq
 	case p.hash != hash && p.hashTerm == term:
 		n.stateDiffers = true
-		if p.conflictReported { // different entries were reported already
-			return
+		if !p.conflictReported { // otherwise different entries were reported already
+			w.statesDiffer(n, p, s).report()
 		}
-		who := p.hashNode.name + " and " + n.name
-		if p.hashNode == n {
-			who = n.name + " now and in an earlier life"
-		}
-		w.found(StateMachineSafety, "the state machines of %s hold different contents after the same entry %d/%d", who, term, index).
-			event(p.hashSeq, p.hashNode).event(seq, n).machine(machine).report()
 	}
+	if len(w.divergences) > 0 {
+		w.compareDiverged(index)
+	}
+}
+
+// statesDiffer starts the violation for a node that holds s, unlike the first node after the same entry.
+func (w *Watcher) statesDiffer(n *node, p *place, s stateAt) *finding {
+	who := p.hashNode.name + " and " + n.name
+	if p.hashNode == n {
+		who = n.name + " now and in an earlier life"
+	}
+	return w.found(StateMachineSafety, "the state machines of %s hold different contents after the same entry %d/%d", who, s.term, s.index).
+		event(p.hashSeq, p.hashNode).event(s.seq, n).machine(s.machine)
 }

@@ -95,6 +95,7 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 		return
 	}
 	n.snapshotIndex = s.index
+	n.loadData(w, s.hash, s.index)
 	if s.hash != "" && s.term != 0 {
 		w.compareState(n, hashed("hash", s.hash), s.term, s.index, e.Seq, s.id)
 	}

@@ -24,6 +24,8 @@ type entry struct {
 	cut         bool // the recording has only a part of its contents
 	applying    bool
 	early       bool // it is applied again, to data that has later entries too
+
+	wrong *wrongApply // what the apply in progress does wrong
 }
 
 func (x *entry) machineKind() *sm.Kind { return catalog.Entry }
@@ -75,7 +77,11 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 		x.size = e.Num
 	case catalog.AttrAgain:
 		x.early = x.index < uint64(e.Num)
+		x.repeated()
+	case catalog.AttrFault:
+		x.faulted(e.Text)
 	case catalog.AttrHash:
+		x.followData(w, e.Text)
 		if x.added && !x.early {
 			w.stateHash(x, e)
 		}

@@ -43,6 +43,10 @@ type node struct {
 	applying     int
 	stateDiffers bool // a difference was reported in this life
 
+	diverged   *wrongApply // why its data is wrong; nil if it is right
+	uncompared stateAt     // its newest wrong data, until an intact node has applied the same entry
+	foundData  uint64      // the last entry in the data that it found on its disk
+
 	edited    userEdit // a user's changes to its log
 	allForged bool     // the whole log is forged, and the node has not started since
 
@@ -97,6 +101,7 @@ func (w *Watcher) bornNode(e *sm.Event, in state) {
 	n.alone, n.allForged, n.recovering = in == stateAlone, false, false
 	n.term, n.leads, n.gapReported, n.logOps, n.voteTerm, n.replaced = 0, nil, false, 0, 0, nil
 	n.stateKnown, n.applying, n.stateDiffers = false, 0, false
+	n.diverge(w, nil)
 	n.cachedDiffers, n.cachedReported = false, false
 	n.untracked = catalog.Range{}
 	if w.joined {
@@ -160,7 +165,9 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 	case catalog.AttrUntracked:
 		n.untracked, _ = catalog.ParseRange(e.Text)
 	case catalog.AttrData:
-		n.stateKnown = true
+		n.stateKnown, n.foundData = true, uint64(e.Num)
+	case catalog.AttrHash:
+		n.loadData(w, e.Text, n.foundData)
 	case catalog.AttrSkipped:
 		n.skips(w, e.Seq)
 	case catalog.AttrRecovery:

@@ -36,6 +36,9 @@ type Watcher struct {
 	snapshots    bool // a node may have a snapshot
 	installs     bool // the events show installed and restored snapshots
 
+	divergences []Divergence
+	wrongStates map[string]wrongState // by hash
+
 	kept      []Violation
 	count     int
 	undecided []Undecided
@@ -56,7 +59,7 @@ type subject interface {
 func NewWatcher() *Watcher {
 	return &Watcher{
 		kinds: make(map[string]*sm.Kind), states: make(map[*sm.Kind]*states), machines: make(map[sm.ID]subject), nodes: make(map[string]*node),
-		index: make(map[uint64]*place), leaders: make(map[uint64]*leadership),
+		index: make(map[uint64]*place), leaders: make(map[uint64]*leadership), wrongStates: make(map[string]wrongState),
 	}
 }
 

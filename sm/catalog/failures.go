@@ -13,8 +13,9 @@ const (
 	FailTransferring     Failure = "leadership transfer in progress"
 	FailTransferTimeout  Failure = "leadership transfer timeout"
 	FailEnqueueTimeout   Failure = "timed out enqueuing operation"
-	FailPipelineClosed   Failure = "append pipeline closed" // the pipeline broke on an earlier request
-	FailConnectionClosed Failure = "connection closed"      // the sender closed the pipeline's connection
+	FailPipelineClosed   Failure = "append pipeline closed"    // the pipeline broke on an earlier request
+	FailConnectionClosed Failure = "connection closed"         // the sender closed the pipeline's connection
+	FailNonMonotonic     Failure = "non-monotonic log entries" // raft-wal refuses a gap or an overwrite
 )
 
 const whileCommitting = " while committing log"
@@ -29,6 +30,7 @@ var failures = []struct {
 	{FailEnqueueTimeout, "raft's main loop was busy for longer than the caller waited"},
 	{FailPipelineClosed, "the sender stopped waiting for an answer"},
 	{FailConnectionClosed, "an earlier message on this connection got no answer"},
+	{FailNonMonotonic, "a monotonic store only takes the entry right after its last one"},
 	{"nothing new to snapshot", "no entry has reached its state machine since the node started. No-ops never do"},
 	{"replication failed", "sending to the other node failed or ended before it had the whole log"},
 	{"failed to make TimeoutNow RPC", "the other node did not answer when it was told to start an election"},

@@ -17,7 +17,8 @@ const (
 	FaultDelayed    = "delayed"
 	FaultDuplicated = "duplicated"
 	FaultReordered  = "reordered"
-	FaultLost       = "lost" // the link was cut while the message was in flight
+	FaultCorrupted  = "corrupted" // an apply gives a wrong result
+	FaultLost       = "lost"      // the link was cut while the message was in flight
 )
 
 // Values of Fault.How. It can also be "with N entries written" or a duration.
@@ -63,7 +64,7 @@ func ParseFault(text string) (f Fault, ok bool) {
 		f.By, f.How = "", f.By
 	}
 	switch f.Verb {
-	case FaultHeld, FaultFails, FaultFailed, FaultCrashes, FaultCrashed, FaultDropped, FaultDelayed, FaultDuplicated, FaultReordered, FaultLost:
+	case FaultHeld, FaultFails, FaultFailed, FaultCrashes, FaultCrashed, FaultDropped, FaultDelayed, FaultDuplicated, FaultReordered, FaultCorrupted, FaultLost:
 		return f, true
 	}
 	return Fault{}, false

@@ -62,6 +62,7 @@ const (
 	VerbSet    = "set"
 	VerbGet    = "get"
 	VerbDelete = "del"
+	VerbAdd    = "add"
 )
 
 // Request is the label of a client's call to the simulated cluster, and of its entry.

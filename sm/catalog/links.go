@@ -13,7 +13,7 @@ const (
 	Brings      = "brings"       // append-follower, entry
 	StoresBy    = "stores by"    // append-follower, append
 	TruncatesBy = "truncates by" // append-follower, truncate
-	CompactsBy  = "compacts by"  // snapshot or install, compact
+	CompactsBy  = "compacts by"  // snapshot, install or user-restore, compact
 	Removes     = "removes"      // truncate, entry
 	Replaces    = "replaces"     // install or restore, entry
 	Sets        = "sets"         // truncate or compact, disk-barrier

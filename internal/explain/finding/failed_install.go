@@ -14,7 +14,7 @@ var failedInstall = Finding{
 	Place: inInstallSnapshot,
 	Cause: "If FSM.Restore fails during an install, raft continues as if the data were unchanged (raft.go, installSnapshot). But " +
 		"Restore must discard the old data first. If the next leader sends entries instead of a snapshot, the follower applies " +
-		"them to the wrong data. With raftscope's entries, which only set and delete keys, the data ends up right. " +
+		"them to the wrong data. If the entries only set and delete keys, the data ends up right. " +
 		"Raft panics if the same call fails for a user's backup.",
 	explains: func(s *scene) bool { return slices.ContainsFunc(s.comparedData(), data.hasFailedInstall) },
 }

@@ -54,7 +54,7 @@ func panics(v replay.View) (all []rules.Violation) {
 
 // ofHistory returns the violation for a key that is not linearizable. The offending call comes first.
 func ofHistory(v replay.View, key history.KeyVerdict) rules.Violation {
-	out := rules.Violation{Rule: HistoryRule, Sentence: fmt.Sprintf("key %s: %s", key.Key, key.Reason), At: v.Now(), Seq: v.Seq()}
+	out := rules.Violation{Rule: HistoryRule, Sentence: fmt.Sprintf("key %s: %s", key.Key, key.Reason), At: v.Now(), Seq: v.Seq(), Overridden: key.Diverged}
 	if key.Offending == nil {
 		return out
 	}

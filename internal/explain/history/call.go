@@ -86,7 +86,8 @@ var ops = map[string]struct {
 	op          op
 	least, most int
 }{
-	"get": {opGet, 0, 0}, "set": {opSet, 1, 1}, "del": {opDel, 0, 0}, "incr": {opIncr, 0, 1}, "cas": {opCAS, 2, 2}, "append": {opAppend, 1, 1},
+	"get": {opGet, 0, 0}, "set": {opSet, 1, 1}, "del": {opDel, 0, 0}, "incr": {opIncr, 0, 1}, "add": {opIncr, 0, 1},
+	"cas": {opCAS, 2, 2}, "append": {opAppend, 1, 1},
 }
 
 // History has all calls of all clients, in the order in which they started.

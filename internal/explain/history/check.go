@@ -54,6 +54,8 @@ type KeyVerdict struct {
 	AgainstUnknown bool
 	// Concurrent are other calls that were in flight with the offending one.
 	Concurrent []*Call
+	// Diverged means that an answer came from a state machine that had diverged, see rules.Divergence.
+	Diverged bool
 }
 
 // Check checks each key. The same history always gets the same verdict.
@@ -95,6 +97,7 @@ func (c *checker) check(h *History) Verdict {
 		}
 		if k.Result == NotLinearizable {
 			k.Reason += h.lostInRecovery(byKey[key])
+			h.blameDivergence(&k, byKey[key])
 		}
 		v.Keys = append(v.Keys, k)
 		v.Result = max(v.Result, k.Result)

@@ -68,7 +68,7 @@ func forgedIn(v replay.View) (f forged) {
 	return f
 }
 
-// writes adds the key that an entry writes. Labels are "set KEY=VALUE" and "del KEY". The key
+// writes adds the key that an entry writes. Labels are "set KEY=VALUE", "add KEY N" and "del KEY". The key
 // may contain "=", too, so it adds everything before any "=".
 func (f *forged) writes(m *replay.Machine) {
 	name := fmt.Sprintf("entry %s of %s", human.Clip(m.Subject(), commandMax), m.Node())
@@ -80,6 +80,8 @@ func (f *forged) writes(m *replay.Machine) {
 	switch request := catalog.ParseRequest(label); request.Verb {
 	case catalog.VerbDelete:
 		f.keys[request.Args] = name
+	case catalog.VerbAdd:
+		f.keys[request.Args[:max(strings.LastIndexByte(request.Args, ' '), 0)]] = name
 	case catalog.VerbSet:
 		for i := range len(request.Args) {
 			if request.Args[i] == '=' {

@@ -129,3 +129,19 @@ func (h *History) lostInRecovery(calls []*Call) string {
 	}
 	return ""
 }
+
+// blameDivergence names the first diverged state machine that gave an answer up to the offending one.
+func (h *History) blameDivergence(k *KeyVerdict, calls []*Call) {
+	if k.Offending == nil || h.view.Timeline() == nil {
+		return
+	}
+	for _, c := range calls {
+		if c.Effect != Took || c.to > k.Offending.to {
+			continue
+		}
+		if d, ok := h.view.Timeline().At(c.to).Diverged(c.Node); ok {
+			k.Reason, k.Diverged = k.Reason+". "+d.String(), true
+			return
+		}
+	}
+}

@@ -54,3 +54,13 @@ func brokenText(v Verdict) string {
 		return fmt.Sprintf(", %s besides %d that were expected", strings.ToUpper(human.Plural(v.Violations, "violation")), expected)
 	}
 }
+
+// diverged names the nodes whose data is wrong at the end. After an injected fault, no rule says that.
+func (r *runner) diverged() {
+	v := r.session.Timeline().View()
+	for _, node := range v.Roster() {
+		if d, ok := v.Diverged(node); ok {
+			r.w.summary(d.String() + ". That is no bug in raft")
+		}
+	}
+}

@@ -120,6 +120,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return v, err
 	}
 	r.w.unused(v.Status.Rules)
+	r.diverged()
 	r.clients()
 	r.stuck(v.Status.At)
 	r.w.end(v)

@@ -1,0 +1,27 @@
+package replay
+
+import "raftscope/replay/rules"
+
+// noteDivergences keeps what the watcher has found out about wrong data at the newest event.
+func (t *Timeline) noteDivergences() {
+	all := t.watcher.Divergences()
+	for ; t.diverged < len(all); t.diverged++ {
+		d := &all[t.diverged]
+		if n := t.roster.Load().find(d.Node); n != nil {
+			set(&n.diverged, uint32(max(0, int(t.rows.length)-1)), d)
+		}
+	}
+}
+
+// Diverged says why a running node's data is wrong through no fault of raft. ok is false if nothing
+// like that is known.
+func (v View) Diverged(node string) (d rules.Divergence, ok bool) {
+	n := v.t.roster.Load().find(node)
+	if n == nil {
+		return d, false
+	}
+	if newest := stepAt(&n.diverged, v.n); newest != nil && newest.Entry != 0 && v.Node(node).Up {
+		return *newest, true
+	}
+	return d, false
+}

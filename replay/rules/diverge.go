@@ -1,0 +1,136 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftscope/internal/human"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Raft gives every state machine the same entries, and trusts it with the rest. So wrong data is
+// not raft's fault if an apply failed, gave a wrong result, or added to data that had the entry
+// already. Snapshots and data on disk pass such data on, until it equals that of an intact node again.
+
+// Divergence says why a node's data is not what its log leads to, although raft did nothing wrong.
+type Divergence struct {
+	Node   string
+	Entry  sm.ID  // whose apply went wrong first, perhaps on another node; 0 if the data is right again
+	Reason string // what happened to that entry
+}
+
+// String returns a sentence, without the period.
+func (d Divergence) String() string { return d.Node + "'s data has diverged, because " + d.Reason }
+
+// Divergences returns each time so far that a node's data went wrong or became right again. Do not change them.
+func (w *Watcher) Divergences() []Divergence { return w.divergences }
+
+// wrongApply is the origin of diverged data.
+type wrongApply struct {
+	entry    *entry
+	reason   string
+	injected bool // the user asked for it, so the difference breaks no rule
+	reported bool
+}
+
+// wrongState is data that a diverged node has held, from an index on.
+type wrongState struct {
+	origin *wrongApply
+	from   uint64
+}
+
+// stateAt is what a node's state machine held after an entry.
+type stateAt struct {
+	hash, term, index, seq uint64
+	machine                sm.ID
+}
+
+// contentsMax is how much of an entry a sentence shows.
+const contentsMax = 80
+
+func (x *entry) withContents() string {
+	return fmt.Sprintf("entry %d (%s)", x.index, human.Clip(x.label, contentsMax))
+}
+
+// faulted handles a fault on the entry's apply.
+func (x *entry) faulted(text string) {
+	f, _ := catalog.ParseFault(text)
+	var did string
+	switch f.Verb {
+	case catalog.FaultFails, catalog.FaultFailed:
+		did = "fail to apply " + x.withContents()
+	case catalog.FaultCorrupted:
+		did = "apply " + x.withContents() + " with a wrong result"
+	}
+	if did != "" && !x.config {
+		by := human.Clip(cmp.Or(f.By, "a command"), contentsMax)
+		x.wrong = &wrongApply{entry: x, injected: true, reason: fmt.Sprintf("an injected fault (%s) made %s %s", by, x.node.name, did)}
+	}
+}
+
+// repeated handles an entry that is applied to data that has it already. That only harms if it adds.
+func (x *entry) repeated() {
+	if catalog.ParseRequest(x.label).Verb == catalog.VerbAdd {
+		x.wrong = &wrongApply{entry: x, reason: "a restart made " + x.node.name + " apply entries twice, from " + x.withContents() + " on"}
+	}
+}
+
+// followData notes what the node holds after the entry's apply.
+func (x *entry) followData(w *Watcher, hash string) {
+	n := x.node
+	if n.diverged == nil {
+		n.diverge(w, x.wrong)
+	}
+	x.wrong = nil
+	if _, seen := w.wrongStates[hash]; n.diverged != nil && !seen {
+		w.wrongStates[hash] = wrongState{n.diverged, x.index}
+	}
+}
+
+// loadData handles data up to an index that the node gets from a snapshot, or finds on its disk.
+func (n *node) loadData(w *Watcher, hash string, index uint64) {
+	s := w.wrongStates[hash]
+	if index < s.from { // a failed apply leaves data that was right before
+		s.origin = nil
+	}
+	n.diverge(w, s.origin)
+}
+
+// diverge sets the origin of the node's wrong data. nil means that the data is right.
+func (n *node) diverge(w *Watcher, origin *wrongApply) {
+	if origin == n.diverged {
+		return
+	}
+	n.diverged, n.uncompared = origin, stateAt{}
+	d := Divergence{Node: n.name}
+	if origin != nil {
+		d.Entry, d.Reason = origin.entry.id, origin.reason
+		if origin.entry.node != n {
+			d.Reason += ", and a snapshot passed that on"
+		}
+	}
+	w.divergences = append(w.divergences, d)
+}
+
+// compareDiverged compares diverged nodes whose newest entry is at index with an intact one.
+func (w *Watcher) compareDiverged(index uint64) {
+	p := w.placeOf(index)
+	for _, n := range w.order {
+		s, origin := n.uncompared, n.diverged
+		if origin == nil || s.index != index || p.hash == 0 || p.hashTerm != s.term {
+			continue
+		}
+		n.uncompared = stateAt{}
+		switch {
+		case p.hash == s.hash:
+			n.diverge(w, nil)
+		case !origin.injected && !origin.reported:
+			origin.reported = true
+			v := w.statesDiffer(n, p, s).v
+			v.Sentence += ". Raft cannot prevent that: " + origin.reason
+			v.At, v.Seq, v.Overridden = w.at, w.seq, true
+			w.Report(v)
+		}
+	}
+}
