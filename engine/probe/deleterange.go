@@ -35,6 +35,7 @@ type deleting struct {
 	barrier    *sm.Machine // nil if the device has no barriers
 	request    *Request    // the AppendEntries that caused a truncation
 	from, to   uint64
+	covered    uint64 // if not zero, the snapshot ends here, and the later entries are lost
 	done, fail sm.State
 	gone       sm.State // the new state of the entries
 	began      func(due sm.Time)
@@ -50,6 +51,8 @@ func (p *Probe) beginDelete(from, to uint64, caller tap.Function) *deleting {
 		switch {
 		case p.handledInstall() != nil:
 			caller = tap.InstallSnapshot
+		case request == nil && p.userRestore != nil: // it empties a monotonic store (raft.go, restoreUserSnapshot)
+			return p.bornCompact(from, to, p.userRestore.machine, laneMain)
 		case request == nil || to <= p.compactable:
 			caller = tap.TakeSnapshot
 		}
@@ -82,19 +85,28 @@ func (p *Probe) bornTruncate(from, to uint64, request *Request) *deleting {
 	return d
 }
 
-// beginCompact creates the machine of a compaction after a snapshot. install means that the leader
+// beginCompact begins a compaction after a snapshot. install means that the leader
 // sent the snapshot. p.mu is held.
 func (p *Probe) beginCompact(from, to uint64, install bool) *deleting {
-	d := &deleting{
-		op: Op{Kind: catalog.Compact.Name(), Main: install}, from: from, to: to,
-		done: catalog.CompactDone, fail: catalog.CompactFailed, gone: catalog.EntryCompacted,
+	if !install {
+		return p.bornCompact(from, to, p.taking, laneSnap)
 	}
-	cause, lane := p.taking, laneSnap
-	if install {
-		cause, lane = nil, laneMain
-		if r := p.handledInstall(); r != nil {
-			cause = r.born()
-		}
+	r := p.handledInstall()
+	if r == nil {
+		return p.bornCompact(from, to, nil, laneMain)
+	}
+	d := p.bornCompact(from, to, r.born(), laneMain)
+	if r.restored != nil && to > p.covered.Index { // raft empties a monotonic store (raft.go, installSnapshot)
+		d.covered = p.covered.Index
+	}
+	return d
+}
+
+// bornCompact creates the machine of a compaction on one of raft's goroutines. p.mu is held.
+func (p *Probe) bornCompact(from, to uint64, cause *sm.Machine, lane sm.Lane) *deleting {
+	d := &deleting{
+		op: Op{Kind: catalog.Compact.Name(), Main: lane == laneMain}, from: from, to: to,
+		done: catalog.CompactDone, fail: catalog.CompactFailed, gone: catalog.EntryCompacted,
 	}
 	d.machine = p.opt.Buffer.BornOf(cause, catalog.CompactsBy, catalog.Compact, catalog.CompactStart, lane, span(from, to), entriesLabel(int(to-from+1)))
 	d.op.Passes = !d.op.Main // raft keeps trailing entries, so the log continues after the removed ones
@@ -111,12 +123,24 @@ func (p *Probe) endDelete(d *deleting, err error) {
 	d.machine.Done(err, d.done, d.fail)
 	defer p.release(d)
 	if isDone(err) {
-		p.forget(d.from, d.to, d.gone)
+		p.forgetDeleted(d)
 		if d.request != nil {
 			p.rollBack(d.from, d.machine)
 		}
 	}
 	if err != nil && d.request != nil {
 		d.request.storeErr = err
+	}
+}
+
+// forgetDeleted records that the entries of a removal are gone. p.mu is held.
+func (p *Probe) forgetDeleted(d *deleting) {
+	to := d.to
+	if d.covered > 0 {
+		to = d.covered
+		p.forget(max(d.from, to+1), d.to, catalog.EntryTruncated)
+	}
+	if d.from <= to {
+		p.forget(d.from, to, d.gone)
 	}
 }

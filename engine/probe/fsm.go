@@ -72,9 +72,7 @@ type fsmBatch struct {
 
 // ApplyBatch implements raft.BatchingFSM.
 func (b fsmBatch) ApplyBatch(logs []*raft.Log) []any {
-	for _, log := range logs {
-		b.fsm.probe.applying(log)
-	}
+	b.fsm.probe.applying(logs...)
 	resps := b.inner.ApplyBatch(logs)
 	for _, log := range logs {
 		b.fsm.applied(log)
@@ -89,25 +87,37 @@ type fsmConfig struct {
 
 // StoreConfiguration implements raft.ConfigurationStore.
 func (c fsmConfig) StoreConfiguration(index uint64, configuration raft.Configuration) {
-	log := &raft.Log{Index: index}
+	log := &raft.Log{Index: index, Type: raft.LogConfiguration}
 	c.fsm.probe.applying(log)
 	c.inner.StoreConfiguration(index, configuration)
 	c.fsm.applied(log)
 }
 
-// applying records that raft's FSM goroutine passes an entry to the state machine.
-func (p *Probe) applying(log *raft.Log) {
+// applying records that raft's FSM goroutine passes entries to the state machine in one call.
+func (p *Probe) applying(logs ...*raft.Log) {
 	if p.skipsWork() {
 		return
 	}
-	m, tracked := p.reachFSM(log.Index)
-	due := sm.Time(0)
-	if p.opt.ApplyDue != nil && tracked {
-		due = p.opt.ApplyDue(m)
+	var entries []*sm.Machine
+	due, anyTracked := sm.Time(0), false
+	for _, log := range logs {
+		m, tracked := p.reachFSM(log.Index)
+		if m != nil {
+			entries = append(entries, m)
+		}
+		if tracked && p.opt.ApplyDue != nil {
+			due = max(due, p.opt.ApplyDue(m))
+		}
+		anyTracked = anyTracked || tracked
+	}
+	if anyTracked && p.opt.BeginApply != nil {
+		due = p.opt.BeginApply(logs, entries)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	m.MoveDue(catalog.EntryApplying, due)
+	for _, m := range entries {
+		m.MoveDue(catalog.EntryApplying, due)
+	}
 }
 
 // reachFSM marks an entry that has reached the FSM goroutine as committed, and returns its machine.

@@ -21,7 +21,7 @@ func (p *Probe) unreportedDelete(d *deleting) func() {
 		defer p.mu.Unlock()
 		p.observeCommit()
 		last := p.entries[min(d.to, p.last)]
-		p.forget(d.from, d.to, d.gone)
+		p.forgetDeleted(d)
 		if last != nil {
 			p.node.After(last.machine) // the crash comes last
 		}

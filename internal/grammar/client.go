@@ -32,10 +32,10 @@ type Client struct {
 
 // Mix has a weight for each kind of call. A call with weight 30 of 100 is 30% of all calls. The
 // sum must be above 0.
-type Mix struct{ Set, Del, Incr, CAS, Append, Get int }
+type Mix struct{ Set, Del, Incr, Add, CAS, Append, Get int }
 
 // Sum returns the sum of the weights.
-func (m Mix) Sum() int { return m.Set + m.Del + m.Incr + m.CAS + m.Append + m.Get }
+func (m Mix) Sum() int { return m.Set + m.Del + m.Incr + m.Add + m.CAS + m.Append + m.Get }
 
 // defaultMix applies if no weight is given.
 var defaultMix = Mix{Set: 50, Get: 50}
@@ -64,10 +64,11 @@ func clientOptions() []clientOption {
 		clientNumber("rate", "10", RateMax, func(c *Client) *int { return &c.Rate },
 			"Average number of calls per virtual second, at random intervals."),
 		clientNumber("keys", "10", ClientKeysMax, func(c *Client) *int { return &c.Keys },
-			"Number of keys: k1, k2 and so on. Increments use i1 and so on, appends s1 and so on."),
+			"Number of keys: k1, k2 and so on. incr and add use i1 and so on, appends s1 and so on."),
 		weight("set", func(m *Mix) *int { return &m.Set }, "Weight of writes that set a key. Every value is new, such as c1-17."),
 		weight("del", func(m *Mix) *int { return &m.Del }, "Weight of writes that delete a key."),
 		weight("incr", func(m *Mix) *int { return &m.Incr }, "Weight of writes that add 1 to a key."),
+		weight("add", func(m *Mix) *int { return &m.Add }, "Like incr, but each state machine computes the sum."),
 		weight("cas", func(m *Mix) *int { return &m.CAS },
 			"Weight of writes that set a key if it still holds what the client last saw. At first, they just set it."),
 		weight("append", func(m *Mix) *int { return &m.Append }, "Weight of writes that append to a key. Every text is new."),

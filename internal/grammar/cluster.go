@@ -43,6 +43,9 @@ type Cluster struct {
 	Disk       Range
 	Pipelined  bool // disk-mode
 	DataOnDisk bool // fsm
+	Batching   bool // fsm-batch
+	Monotonic  bool // log-store
+	LogCache   int  // entries; 0: no cache
 	Exec       Range
 	Apply      Range
 	RPCTimeout time.Duration

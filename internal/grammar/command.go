@@ -87,6 +87,7 @@ const (
 	Set    Op = "set"    // VALUE
 	Del    Op = "del"    //
 	Incr   Op = "incr"   // [N]: a decimal number, perhaps negative; default 1
+	AddTo  Op = "add"    // like Incr, but each node's state machine computes the sum
 	CAS    Op = "cas"    // OLD NEW
 	Append Op = "append" // TEXT
 )

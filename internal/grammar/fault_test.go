@@ -12,7 +12,7 @@ import (
 
 // fault makes a random fault.
 func (m maker) fault() Fault {
-	verb := pick(m, Hold, Fail, Drop, Delay, Duplicate, Reorder, CrashAt)
+	verb := pick(m, Hold, Fail, Drop, Delay, Duplicate, Reorder, Corrupt, CrashAt)
 	f := Fault{Verb: verb}
 	if m.yes() {
 		f.Machine = m.ref()
@@ -23,7 +23,7 @@ func (m maker) fault() Fault {
 	switch verb {
 	case Fail:
 		f.With = pick(m, Errors()...).Name
-		if kind := f.kind(); kind != AnyMessage && !isMessageKind(kind) && m.yes() {
+		if kind := f.kind(); kind != AnyMessage && kind != FSM && !isMessageKind(kind) && m.yes() {
 			f.After = m.yes() || kind != "append"
 			if !f.After {
 				f.Wrote = m.Intn(wroteMax)
@@ -49,7 +49,9 @@ func (m maker) ops(verb FaultVerb) Ops {
 	switch verb {
 	case Duplicate, Reorder:
 		return message
-	case Hold, Delay:
+	case Corrupt:
+		return Ops{Kind: FSM, Node: m.node()}
+	case Hold, Delay, Fail:
 		kinds = append(kinds, FSM)
 	}
 	message.Answers = m.yes()
@@ -128,7 +130,8 @@ func TestBadFaults(t *testing.T) {
 		{"duplicate snapshot n1", 11, "one of message, append-rpc"},
 		{"drop append n2", 6, `unknown word "append". Did you mean "append-rpc"?`},
 		{"drop fsm n2", 6, "one of message, append-rpc, heartbeat, vote-rpc, prevote-rpc, install-rpc, timeout-now"},
-		{"fail fsm n2", 6, "one of message, append-rpc"},
+		{"corrupt append n2", 9, "a kind of operation: fsm"},
+		{"fail fsm n2 after", 13, "an option: one of with=, skip="},
 		{"duplicate append-rpc n1>n2 answers", 28, "an option"},
 		{"reorder message n1>n2 by=1s", 23, "an option: one of skip="},
 		{"delay append n2", 16, "by=DURATION or by=LO..HI"},

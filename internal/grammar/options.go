@@ -70,6 +70,12 @@ func worldOptions() []Option {
 			"With sync, raft waits for each disk operation. With pipelined, truncations run in the background."),
 		toggle("fsm", "memory", "disk", "memory", func(c *Cluster) *bool { return &c.DataOnDisk },
 			"Where a state machine keeps its data. On disk, the data survives a crash."),
+		toggle("fsm-batch", "off", "on", "off", func(c *Cluster) *bool { return &c.Batching },
+			"Make the state machine a raft.BatchingFSM. A batch takes as long as one entry."),
+		toggle("log-store", "bolt", "monotonic", "bolt", func(c *Cluster) *bool { return &c.Monotonic },
+			"A monotonic store refuses gaps and overwrites, like raft-wal."),
+		number("log-cache", "0", "entries", 0, logCacheMax, func(c *Cluster) *int { return &c.LogCache },
+			"Size of a raft.LogCache in front of the log store. 0 means none."),
 		delay("exec", "100us..300us", func(c *Cluster) *Range { return &c.Exec },
 			"How long the leader executes a command before it proposes the writes."),
 		delay("apply", "50us..200us", func(c *Cluster) *Range { return &c.Apply },
@@ -122,6 +128,9 @@ func raftOptions() []Option {
 			"Leave out raft's old-style metrics."),
 	}
 }
+
+// logCacheMax is the largest log-cache. Raft allocates the whole cache again for each DeleteRange.
+const logCacheMax = 100_000
 
 // raftTimeoutMin is the shortest timeout that raft accepts.
 const raftTimeoutMin = 5 * time.Millisecond

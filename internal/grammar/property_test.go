@@ -145,19 +145,19 @@ func (m maker) client() Command {
 		Node: pick(m, LeaderNode, m.node()), Calls: pick(m, 0, 1+m.Intn(ClientCallsMax))}
 	if m.yes() {
 		weight := func() int { return pick(m, 0, m.Intn(WeightMax+1)) }
-		c.Mix = Mix{Set: weight(), Del: weight(), Incr: weight(), CAS: weight(), Append: weight(), Get: 1 + m.Intn(WeightMax)}
+		c.Mix = Mix{Set: weight(), Del: weight(), Incr: weight(), Add: weight(), CAS: weight(), Append: weight(), Get: 1 + m.Intn(WeightMax)}
 	}
 	return c
 }
 
 func (m maker) write() Write {
-	w := Write{Node: pick(m, LeaderNode, m.node()), Op: pick(m, Set, Del, Incr, CAS, Append), Key: m.text(), Times: m.times(), Timeout: pick(m, 0, m.duration()), Retry: m.yes(), Wait: m.yes()}
+	w := Write{Node: pick(m, LeaderNode, m.node()), Op: pick(m, Set, Del, Incr, AddTo, CAS, Append), Key: m.text(), Times: m.times(), Timeout: pick(m, 0, m.duration()), Retry: m.yes(), Wait: m.yes()}
 	switch w.Op {
 	case Set, Append:
 		w.Args = []string{m.text()}
 	case CAS:
 		w.Args = []string{m.text(), m.text()}
-	case Incr:
+	case Incr, AddTo:
 		if m.yes() {
 			w.Args = []string{fmt.Sprint(m.Int63() - m.Int63())}
 		}
@@ -205,6 +205,7 @@ func (m maker) print() Print {
 func (m maker) cluster() Cluster {
 	c := DefaultCluster()
 	c.Nodes, c.Seed, c.Quiet, c.Pipelined, c.Start = 1+m.Intn(NodesMax), m.Uint64(), m.yes(), m.yes(), m.yes()
+	c.Batching, c.Monotonic, c.LogCache = m.yes(), m.yes(), m.Intn(logCacheMax)
 	if c.Nonvoters = m.Intn(c.Nodes); m.yes() {
 		c.Voters = 1 + m.Intn(c.Nodes-c.Nonvoters)
 	}

@@ -29,6 +29,7 @@ func writes() []words.Choice {
 		{Text: string(Set), Doc: "KEY VALUE: set a key"},
 		{Text: string(Del), Doc: "KEY: delete a key"},
 		{Text: string(Incr), Doc: "KEY [N]: add N, or 1, to a key"},
+		{Text: string(AddTo), Doc: "KEY [N]: like incr, but each state machine adds, so a replay counts twice"},
 		{Text: string(CAS), Doc: "KEY OLD NEW: set a key to NEW if it holds OLD"},
 		{Text: string(Append), Doc: "KEY TEXT: append text to a key"},
 	}
@@ -38,7 +39,7 @@ func writes() []words.Choice {
 func (r *Reader) write() Command {
 	w := Write{Pos: r.At, Node: r.target()}
 	if r.Err == nil && r.Peek().Is(Get) {
-		r.Fail(r.Peek(), "set, del, incr, cas or append. To read, type: read "+w.Node+" get KEY")
+		r.Fail(r.Peek(), "set, del, incr, add, cas or append. To read, type: read "+w.Node+" get KEY")
 		return w
 	}
 	w.Op = Op(r.Choose("", writes()))
@@ -51,7 +52,7 @@ func (r *Reader) write() Command {
 		w.Args = r.texts("the text to append")
 	case CAS:
 		w.Args = r.texts("the old value", "the new value")
-	case Incr:
+	case Incr, AddTo:
 		w.Args = r.increment()
 	}
 	for {
@@ -126,7 +127,7 @@ func (r *Reader) times(n *int) bool {
 	return false
 }
 
-// increment reads the optional number of incr.
+// increment reads the optional number of incr and add.
 func (r *Reader) increment() []string {
 	w := r.Peek()
 	if n, err := strconv.ParseInt(w.Text, 10, 64); err == nil && !w.Quoted && r.Err == nil {
@@ -203,7 +204,7 @@ func (r *Reader) client() Command {
 	if c.Mix.Sum() == 0 && r.Err == nil {
 		// The last weight is wrong: it made the sum 0.
 		last := slices.MaxFunc(weights, func(a, b string) int { return given[a].Column - given[b].Column })
-		r.unfinished(given[last], "a number above 0 for at least one of set, del, incr, cas, append and get")
+		r.unfinished(given[last], "a number above 0 for at least one of set, del, incr, add, cas, append and get")
 	}
 	return c
 }

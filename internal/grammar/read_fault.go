@@ -76,7 +76,11 @@ func operations(verb FaultVerb) (all []words.Choice) {
 
 // ops reads KIND FROM>TO [answers], or KIND NODE.
 func (r *Reader) ops(verb FaultVerb) Ops {
-	o := Ops{Kind: r.Choose("a machine like append#57, or a kind of operation: ", operations(verb))}
+	example := "append#57"
+	if verb == Corrupt {
+		example = "entry n2:2/5"
+	}
+	o := Ops{Kind: r.Choose("a machine like "+example+", or a kind of operation: ", operations(verb))}
 	if o.Kind != AnyMessage && !isMessageKind(o.Kind) {
 		o.Node = r.nodeOrAll()
 		return o
@@ -117,7 +121,7 @@ func (r *Reader) faultOptions(f *Fault) (all []option) {
 			option{name: afterWord, doc: "after the operation", set: after})
 	case Fail:
 		all = append(all, option{name: withPrefix, doc: "the error", set: func(v words.Word) { f.With = r.errorName(v) }})
-		if kind != AnyMessage && !isMessageKind(kind) {
+		if kind != AnyMessage && kind != FSM && !isMessageKind(kind) {
 			all = append(all, option{name: afterWord, doc: "complete the operation first", set: after})
 		}
 		if kind == "append" {

@@ -166,6 +166,8 @@ func (b *background) choose() grammar.Command {
 		return grammar.Write{Node: b.cmd.Node, Op: grammar.Del, Key: key}
 	case under(m.Incr):
 		return grammar.Write{Node: b.cmd.Node, Op: grammar.Incr, Key: fmt.Sprintf("i%d", k)}
+	case under(m.Add):
+		return grammar.Write{Node: b.cmd.Node, Op: grammar.AddTo, Key: fmt.Sprintf("i%d", k)}
 	case under(m.CAS):
 		if old := b.known[key]; old.exists {
 			return grammar.Write{Node: b.cmd.Node, Op: grammar.CAS, Key: key, Args: []string{old.value, value}}

@@ -21,8 +21,6 @@ var (
 	errNodeDown    = errors.New("node is down")
 	errConnection  = errors.New("connection lost: the node went down")
 	errCompare     = errors.New("the value differs")
-	errNotANumber  = errors.New("the value is not a number")
-	errOutOfRange  = errors.New("the number is out of range")
 	errValueTooBig = errors.New("the value would be too long")
 )
 
@@ -180,18 +178,21 @@ func (c *call) exec(cmd grammar.Write, takes time.Duration) {
 		c.fail(catalog.ExecFailed, errConnection, catalog.StoredNever)
 		return
 	}
+	var ws kv.WriteSet
 	switch cmd.Op {
-	case grammar.Set, grammar.Del:
-		l.clients.modifying.whenFree(cmd.Key, func() { l.clients.pend(cmd.Key, +1) })
-		defer l.clients.pend(cmd.Key, -1)
-		ws := kv.WriteSet{Op: kv.OpDel, Key: cmd.Key}
-		if cmd.Op == grammar.Set {
-			ws = kv.WriteSet{Op: kv.OpSet, Key: cmd.Key, Value: cmd.Args[0]}
-		}
-		c.propose(ws)
+	case grammar.Set:
+		ws = kv.WriteSet{Op: kv.OpSet, Key: cmd.Key, Value: cmd.Args[0]}
+	case grammar.Del:
+		ws = kv.WriteSet{Op: kv.OpDel, Key: cmd.Key}
+	case grammar.AddTo:
+		ws = kv.WriteSet{Op: kv.OpAdd, Key: cmd.Key, Value: addend(cmd)}
 	default:
 		c.readModifyWrite(cmd)
+		return
 	}
+	l.clients.modifying.whenFree(cmd.Key, func() { l.clients.pend(cmd.Key, +1) })
+	defer l.clients.pend(cmd.Key, -1)
+	c.propose(ws)
 }
 
 // propose passes a write set to raft and returns the response to the client.
@@ -222,11 +223,14 @@ func (c *call) propose(ws kv.WriteSet) {
 		c.fail(catalog.ExecFailed, failed, catalog.StoredYes)
 		return
 	}
-	c.value, c.exists = ws.Value, ws.Op == kv.OpSet
+	c.value, c.exists = ws.Value, ws.Op != kv.OpDel
+	if sum, ok := future.Response().(string); ok {
+		c.value = sum
+	}
 	c.done(catalog.ExecDone, func() {
 		c.machine.AttrText(catalog.AttrStored, catalog.StoredYes)
 		if c.exists {
-			c.result(ws.Value)
+			c.result(c.value)
 		}
 	})
 }

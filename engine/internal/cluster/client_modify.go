@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"fmt"
-	"strconv"
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/kv"
@@ -84,7 +83,11 @@ func (c *call) awaitFSM(key string) error {
 func modify(cmd grammar.Write, old string, exists bool) (string, error) {
 	switch cmd.Op {
 	case grammar.Incr:
-		return increment(cmd, old, exists)
+		sum, err := kv.Add(old, exists, addend(cmd))
+		if err != nil {
+			return "", fmt.Errorf("incr %s: %w", kv.Show(cmd.Key), err)
+		}
+		return sum, nil
 	case grammar.CAS:
 		if !exists || old != cmd.Args[0] {
 			return "", fmt.Errorf("cas %s: %w: it is %s", kv.Show(cmd.Key), errCompare, kv.Show(old))
@@ -98,21 +101,10 @@ func modify(cmd grammar.Write, old string, exists bool) (string, error) {
 	}
 }
 
-func increment(cmd grammar.Write, old string, exists bool) (string, error) {
-	by, value := int64(1), int64(0)
-	var err error
-	if len(cmd.Args) > 0 {
-		if by, err = strconv.ParseInt(cmd.Args[0], 10, 64); err != nil {
-			return "", fmt.Errorf("incr %s by %s: %w", kv.Show(cmd.Key), kv.Show(cmd.Args[0]), errOutOfRange)
-		}
+// addend returns the number that an incr or an add adds.
+func addend(cmd grammar.Write) string {
+	if len(cmd.Args) == 0 {
+		return "1"
 	}
-	if exists {
-		if value, err = strconv.ParseInt(old, 10, 64); err != nil {
-			return "", fmt.Errorf("incr %s: %w: it is %s", kv.Show(cmd.Key), errNotANumber, kv.Show(old))
-		}
-	}
-	if sum := value + by; (sum > value) == (by > 0) || by == 0 {
-		return strconv.FormatInt(sum, 10), nil
-	}
-	return "", fmt.Errorf("incr %s: %w: %d plus %d", kv.Show(cmd.Key), errOutOfRange, value, by)
+	return cmd.Args[0]
 }

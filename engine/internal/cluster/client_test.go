@@ -155,7 +155,7 @@ func TestIncrementRefused(t *testing.T) {
 	inWorld(t, "cluster nodes=1", func(w *testWorld) {
 		w.do("run until leader", "write leader set word abc wait", "write leader incr word wait",
 			fmt.Sprintf("write leader set big %d wait", math.MaxInt64), "write leader incr big wait", "write leader incr big -1 wait")
-		for n, says := range map[int]error{2: errNotANumber, 4: errOutOfRange} {
+		for n, says := range map[int]error{2: kv.ErrNotANumber, 4: kv.ErrOutOfRange} {
 			w.expect(fmt.Sprintf("told exec@%d error", n), fmt.Sprintf("fate exec@%d never-stored", n), fmt.Sprintf("attr exec@%d stored = never", n))
 			if told := textAttr(w.call(n), "told"); !strings.Contains(told, says.Error()) {
 				t.Errorf("call %d: the client was told %q, want %q", n, told, says)
@@ -252,14 +252,14 @@ func TestModify(t *testing.T) {
 		{grammar.Incr, []string{"0"}, "3", "3", nil},
 		{grammar.Incr, nil, "-1", "0", nil},
 		{grammar.Incr, nil, "9223372036854775806", "9223372036854775807", nil},
-		{grammar.Incr, nil, "9223372036854775807", "", errOutOfRange},
-		{grammar.Incr, []string{"-1"}, "-9223372036854775808", "", errOutOfRange},
+		{grammar.Incr, nil, "9223372036854775807", "", kv.ErrOutOfRange},
+		{grammar.Incr, []string{"-1"}, "-9223372036854775808", "", kv.ErrOutOfRange},
 		{grammar.Incr, []string{"-9223372036854775808"}, "0", "-9223372036854775808", nil},
-		{grammar.Incr, []string{"-9223372036854775808"}, "-1", "", errOutOfRange},
-		{grammar.Incr, []string{"9223372036854775808"}, "0", "", errOutOfRange},
-		{grammar.Incr, nil, "", "", errNotANumber},
-		{grammar.Incr, nil, "1.5", "", errNotANumber},
-		{grammar.Incr, nil, "9223372036854775808", "", errNotANumber},
+		{grammar.Incr, []string{"-9223372036854775808"}, "-1", "", kv.ErrOutOfRange},
+		{grammar.Incr, []string{"9223372036854775808"}, "0", "", kv.ErrOutOfRange},
+		{grammar.Incr, nil, "", "", kv.ErrNotANumber},
+		{grammar.Incr, nil, "1.5", "", kv.ErrNotANumber},
+		{grammar.Incr, nil, "9223372036854775808", "", kv.ErrNotANumber},
 		{grammar.CAS, []string{"a", "b"}, "a", "b", nil},
 		{grammar.CAS, []string{"a", "b"}, "c", "", errCompare},
 		{grammar.CAS, []string{"", "b"}, none, "", errCompare},

@@ -25,6 +25,9 @@ type config struct {
 	Timeout    time.Duration
 	Pipelined  bool // disk-mode=pipelined
 	DataOnDisk bool // fsm=disk
+	Batching   bool // fsm-batch=on
+	Monotonic  bool // log-store=monotonic
+	LogCache   int  // entries; zero means no cache
 	InFlight   int
 	ShowQuiet  bool
 	FileSize   bool
@@ -41,6 +44,7 @@ func configOf(c grammar.Cluster) config {
 		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Leader: c.Leader, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
 		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
+		Batching: c.Batching, Monotonic: c.Monotonic, LogCache: c.LogCache,
 		Raft: raft.Config{
 			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),
 			HeartbeatTimeout:         c.HeartbeatTimeout,

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"errors"
 	"runtime"
 	"time"
 
@@ -133,7 +134,8 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 	return d.real(op, call)
 }
 
-// real makes the real call. If it fails, that is an error of this computer, not an injected fault.
+// real makes the real call. If it fails, that is an error of this computer, unless the store
+// refuses the call.
 func (d *disk) real(op probe.Op, call func() error) error {
 	d.exitIfDead()
 	err := call()
@@ -141,7 +143,7 @@ func (d *disk) real(op probe.Op, call func() error) error {
 	if err == nil && d.measure != nil {
 		err = d.measure(op)
 	}
-	if err != nil && !op.Reads {
+	if err != nil && !op.Reads && !errors.As(err, new(storeRefusal)) {
 		d.host(err)
 	}
 	return err

@@ -139,7 +139,7 @@ func (w *World) newLife(n *node) *life {
 			OnReturn:   returns,
 			OnLead:     func() { w.leads(n) },
 			OnSnapshot: l.covered.Store,
-			ApplyDue:   l.beginApply,
+			BeginApply: l.beginApply,
 			WouldPanic: l.wouldPanic,
 		})
 		n.showChanges(l.probe)
@@ -222,7 +222,7 @@ func (l *life) start() error {
 	} else {
 		l.endpoint.Open() // as with raft's own transport, requests wait until raft runs
 	}
-	r, err := raft.NewRaft(&cfg, l.probe.FSM(&timedStore{l.store, l}), logs, stable, l.probe.SnapshotStore(hostSnapshots{snaps, l.hostFailed}), transport)
+	r, err := raft.NewRaft(&cfg, l.fsm(), logs, stable, l.probe.SnapshotStore(hostSnapshots{snaps, l.hostFailed}), transport)
 	if err != nil && (err.Error() == noSnapshotLoads || strings.HasPrefix(err.Error(), noLastEntry)) {
 		l.crash(catalog.Crash{Cause: catalog.CrashNoStart, Text: err.Error()}.String())
 		return nil
@@ -253,15 +253,6 @@ func (l *life) open() error {
 	}
 	l.bolt = store
 	return nil
-}
-
-// stores returns the stores for raft. Without a probe, they only take time.
-func (l *life) stores() (raft.LogStore, raft.StableStore) {
-	if l.probe != nil {
-		return l.probe.LogStore(badLog{l.bolt, l}), l.probe.StableStore(l.bolt)
-	}
-	b := bareStore{l.bolt, l.device}
-	return b, b
 }
 
 func (l *life) isDead() bool { return isClosed(l.dead) }

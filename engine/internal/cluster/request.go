@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine/internal/vtime"
 	"raftscope/internal/grammar"
+	"raftscope/internal/kv"
 	"raftscope/sm/catalog"
 )
 
@@ -63,7 +64,7 @@ func (r *request) shouldRetry(err error, stored string) bool {
 // isTemporary reports whether the same call can succeed later. A client that retries must expect
 // that the first attempt may have succeeded.
 func isTemporary(err error) bool {
-	for _, answer := range []error{errCompare, errNotANumber, errOutOfRange, errValueTooBig} {
+	for _, answer := range []error{errCompare, kv.ErrNotANumber, kv.ErrOutOfRange, errValueTooBig} {
 		if errors.Is(err, answer) {
 			return false
 		}

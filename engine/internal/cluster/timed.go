@@ -1,55 +1,91 @@
 package cluster
 
 import (
+	"fmt"
 	"runtime"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/engine/probe"
 	"raftscope/internal/kv"
 	"raftscope/sm"
 )
 
-// timedStore is the state machine. Applying an entry takes simulated time.
+// fsm returns the state machine for raft.
+func (l *life) fsm() raft.FSM {
+	s := &timedStore{l.store, l}
+	if l.world.cfg.Batching {
+		return l.probe.FSM(batchingStore{s})
+	}
+	return l.probe.FSM(s)
+}
+
+// timedStore is the state machine. Each call that applies entries takes simulated time, and faults
+// can hit it.
 type timedStore struct {
 	*kv.Store
 	life *life
 }
 
 // Apply implements raft.FSM.
-func (s *timedStore) Apply(log *raft.Log) any {
-	defer s.life.seed()
-	if !s.life.spendApply() {
-		return nil
-	}
-	s.life.reached = max(s.life.reached, log.Index)
-	return s.Store.Apply(log)
-}
+func (s *timedStore) Apply(log *raft.Log) any { return s.apply(log)[0] }
 
 // StoreConfiguration implements raft.ConfigurationStore.
 func (s *timedStore) StoreConfiguration(index uint64, c raft.Configuration) {
 	defer s.life.seed()
-	if s.life.spendApply() {
+	if outcome, _ := s.life.spendApply(); outcome != fault.Ended {
 		s.life.reached = max(s.life.reached, index)
 		s.Store.StoreConfiguration(index, c)
 	}
 }
 
-// applying is the entry that raft's FSM goroutine is applying. Only that goroutine uses it.
+// batchingStore is the state machine with fsm-batch=on. A batch is like one transaction: it takes
+// as long as one entry, and a fault hits all of it.
+type batchingStore struct{ *timedStore }
+
+// ApplyBatch implements raft.BatchingFSM.
+func (s batchingStore) ApplyBatch(logs []*raft.Log) []any { return s.apply(logs...) }
+
+// apply applies entries in one operation, and returns a response for each.
+func (s *timedStore) apply(logs ...*raft.Log) []any {
+	defer s.life.seed()
+	responses := make([]any, len(logs))
+	outcome, err := s.life.spendApply()
+	if outcome == fault.Ended {
+		return responses
+	}
+	for i, log := range logs {
+		s.life.reached = max(s.life.reached, log.Index)
+		switch {
+		case log.Type == raft.LogConfiguration:
+			s.Store.StoreConfiguration(log.Index, raft.DecodeConfiguration(log.Data))
+		case outcome == fault.Failed:
+			s.Skip(log)
+			responses[i] = fmt.Errorf("apply entry %d/%d: %w", log.Term, log.Index, err)
+		case outcome == fault.Corrupted:
+			responses[i] = s.Corrupt(log)
+		default:
+			responses[i] = s.Store.Apply(log)
+		}
+	}
+	return responses
+}
+
+// applying is the call that raft's FSM goroutine is making. Only that goroutine uses it.
 type applying struct {
 	op   *fault.Op
 	took time.Duration
 }
 
-// beginApply begins to apply an entry. It returns when that will be done, or zero if it is held.
-func (l *life) beginApply(entry *sm.Machine) (due sm.Time) {
-	op := l.world.faults.Begin(fault.What{Class: fault.FSM, Kind: "fsm", Node: l.node.name}, l.node.apply)
+// beginApply begins to apply entries. It returns when that will be done, or zero if it is held.
+func (l *life) beginApply(logs []*raft.Log, entries []*sm.Machine) (due sm.Time) {
+	commands := slices.ContainsFunc(logs, func(log *raft.Log) bool { return log.Type == raft.LogCommand })
+	op := l.world.faults.Begin(fault.What{Class: fault.FSM, Kind: "fsm", Node: l.node.name, Configuration: !commands}, l.node.apply)
 	took := l.node.apply.Draw(l.world.cfg.Apply.Plus(op.Extra()))
-	if entry != nil {
-		op.SetMachine(entry, nil)
+	if len(entries) > 0 {
+		op.SetMachine(fault.Batch(entries), nil)
 	}
 	l.applying = applying{op, took}
 	if !op.HasDue() || took == 0 {
@@ -58,52 +94,25 @@ func (l *life) beginApply(entry *sm.Machine) (due sm.Time) {
 	return l.world.clock.at(time.Now().Add(took))
 }
 
-// spendApply waits until the entry is applied. Without a probe, nobody has called beginApply. If
-// the life ends, so does the goroutine, unless raft still needs it. Then spendApply returns false.
-func (l *life) spendApply() bool {
-	if l.applying.op == nil && l.probe != nil {
-		return !l.isDead() // the entry is untracked, so no event could explain the wait
-	}
-	if l.applying.op == nil {
-		l.beginApply(nil)
+// spendApply waits until the call is over, and returns its outcome and injected error. Without a
+// probe, nobody has called beginApply. If the life ends, so does the goroutine, unless raft still
+// needs it. Then the outcome is fault.Ended.
+func (l *life) spendApply() (fault.Outcome, error) {
+	switch {
+	case l.applying.op != nil:
+	case l.probe == nil:
+		l.beginApply(nil, nil)
+	case l.isDead():
+		return fault.Ended, nil
+	default:
+		return fault.Arrived, nil // the entries are untracked, so no event could explain the wait
 	}
 	a := l.applying
 	l.applying = applying{}
 	defer a.op.End()
-	applied := a.op.Wait(a.took, l.dead) == fault.Arrived
-	if !applied && !l.probe.AwaitsRestore() {
+	outcome := a.op.Wait(a.took, l.dead)
+	if outcome == fault.Ended && !l.probe.AwaitsRestore() {
 		runtime.Goexit()
 	}
-	return applied
-}
-
-// bareStore is a store with a simulated disk but without a probe. It is for measuring what the
-// probe costs.
-type bareStore struct {
-	*raftboltdb.BoltStore
-	disk *disk
-}
-
-func (b bareStore) do(call func() error) error {
-	return b.disk.Do(probe.Op{Main: true}, func(sm.Time) {}, call)
-}
-
-// StoreLogs implements raft.LogStore.
-func (b bareStore) StoreLogs(logs []*raft.Log) error {
-	return b.do(func() error { return b.BoltStore.StoreLogs(logs) })
-}
-
-// DeleteRange implements raft.LogStore.
-func (b bareStore) DeleteRange(from, to uint64) error {
-	return b.do(func() error { return b.BoltStore.DeleteRange(from, to) })
-}
-
-// Set implements raft.StableStore.
-func (b bareStore) Set(key, val []byte) error {
-	return b.do(func() error { return b.BoltStore.Set(key, val) })
-}
-
-// SetUint64 implements raft.StableStore.
-func (b bareStore) SetUint64(key []byte, val uint64) error {
-	return b.do(func() error { return b.BoltStore.SetUint64(key, val) })
+	return outcome, a.op.Err()
 }

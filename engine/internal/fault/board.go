@@ -234,7 +234,7 @@ func (b *Board) Find(id sm.ID) *Op {
 	defer b.mu.Unlock()
 	var found *Op
 	for _, o := range b.ops {
-		if o.machine != nil && id != 0 && o.machine.ID() == id && (found == nil || found.copied && !o.copied || found.copied == o.copied && o.n > found.n) {
+		if id != 0 && o.isShownBy(id) && (found == nil || found.copied && !o.copied || found.copied == o.copied && o.n > found.n) {
 			found = o
 		}
 	}

@@ -157,10 +157,24 @@ func (o *Op) Delay(r vtime.Range) error {
 
 // Fail ends the operation with an error, now.
 func (o *Op) Fail(err error) error {
-	if o.what.Class == FSM {
-		return unfit("a state machine cannot reject a committed entry")
+	if o.what.Configuration {
+		return errNoResult
 	}
 	o.decide(Failed, err, How{}, catalog.Fault{Verb: catalog.FaultFailed, Error: err.Error()})
+	return nil
+}
+
+const errNoResult = unfit("it is a configuration, and only the apply of a command has a result")
+
+// Corrupt ends an apply with a wrong result, now.
+func (o *Op) Corrupt() error {
+	switch {
+	case o.what.Class != FSM:
+		return unfit("only applies can be corrupted")
+	case o.what.Configuration:
+		return errNoResult
+	}
+	o.decide(Corrupted, nil, How{}, catalog.Fault{Verb: catalog.FaultCorrupted})
 	return nil
 }
 

@@ -17,14 +17,43 @@ type Machine interface {
 	AttrText(key, v string)
 }
 
+// Batch shows one operation in several machines: the entries that a state machine applies together.
+type Batch []*sm.Machine
+
+// ID implements Machine.
+func (b Batch) ID() sm.ID { return b[0].ID() }
+
+// Attr implements Machine.
+func (b Batch) Attr(key string, v int64) {
+	for _, m := range b {
+		m.Attr(key, v)
+	}
+}
+
+// AttrText implements Machine.
+func (b Batch) AttrText(key, v string) {
+	for _, m := range b {
+		m.AttrText(key, v)
+	}
+}
+
+// isShownBy reports whether a machine shows the operation. b.mu is held.
+func (o *Op) isShownBy(id sm.ID) bool {
+	if batch, ok := o.machine.(Batch); ok {
+		return slices.ContainsFunc(batch, func(m *sm.Machine) bool { return m.ID() == id })
+	}
+	return o.machine != nil && o.machine.ID() == id
+}
+
 // Outcome is how a wait for an operation ended.
 type Outcome uint8
 
 const (
-	Arrived Outcome = 1 + iota // its time has passed
-	Dropped                    // it is lost
-	Failed                     // it ends with Op.Err
-	Ended                      // the node's life is over, or the board is closed
+	Arrived   Outcome = 1 + iota // its time has passed
+	Dropped                      // it is lost
+	Failed                       // it ends with Op.Err
+	Corrupted                    // an apply ends with a wrong result
+	Ended                        // the node's life is over, or the board is closed
 )
 
 func isFreeze(h catalog.Hold) bool     { return h.Cause == catalog.HoldFreeze }
@@ -60,7 +89,7 @@ type Op struct {
 	extra   time.Duration // added by rules
 	later   time.Duration // added by a user before Wait
 	copies  []time.Duration
-	outcome Outcome // Dropped or Failed if that is decided
+	outcome Outcome // Dropped, Failed or Corrupted if that is decided
 	err     error
 	how     How                       // how much of a Failed disk operation is done
 	queued  bool                      // it waits in the disk's queue

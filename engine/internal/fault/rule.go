@@ -52,6 +52,9 @@ func (r *rule) fires(w What, seed uint64) bool {
 	if r.matched++; r.matched <= r.Skip {
 		return false
 	}
+	if w.Configuration && (r.Verb == grammar.Fail || r.Verb == grammar.Corrupt) {
+		return false
+	}
 	if r.Chance < 1 && r.draw(w, seed).Float64() >= r.Chance {
 		return false
 	}

@@ -22,6 +22,8 @@ func (o *Op) Do(r Rule) error {
 		return o.Duplicate(r.By)
 	case grammar.Reorder:
 		return o.Reorder()
+	case grammar.Corrupt:
+		return o.Corrupt()
 	}
 	return nil
 }
@@ -39,6 +41,9 @@ func (o *Op) apply(r *rule) {
 	case grammar.CrashAt:
 		o.outcome, o.how = Failed, How{After: r.How.After, Crash: true}
 		o.show(o.how.fault(r.name(), nil))
+	case grammar.Corrupt:
+		o.outcome = Corrupted
+		o.show(catalog.Fault{Verb: catalog.FaultCorrupted, By: r.name()})
 	case grammar.Drop:
 		o.outcome = Dropped
 		o.show(catalog.Fault{Verb: catalog.FaultDropped, By: r.name()})

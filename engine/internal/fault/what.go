@@ -21,6 +21,9 @@ type What struct {
 
 	Entries int // how many entries the disk operation writes
 
+	// Configuration means that an apply has no command. It has no result, so it cannot go wrong.
+	Configuration bool
+
 	// Hidden means that no machine shows the message. Rules do not hold it, because nobody could
 	// see that.
 	Hidden bool

@@ -133,7 +133,7 @@ func (b *builder) command(e *sm.Event, before replay.View) {
 		}
 		m := before.Newest(catalog.Node, node)
 		b.note(&sm.Event{At: e.At, Node: node}, m.Machine, Fault, text)
-	case "hold", "release", "drop", "delay", "duplicate", "reorder", "fail", "disk":
+	case "hold", "release", "drop", "delay", "duplicate", "reorder", "corrupt", "fail", "disk":
 	default:
 		return
 	}
