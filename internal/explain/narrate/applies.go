@@ -1,6 +1,8 @@
 package narrate
 
 import (
+	"cmp"
+	"strings"
 	"time"
 
 	"raftscope/replay"
@@ -90,4 +92,60 @@ func blockingApply(v replay.View, node string) replay.MachineView {
 		}
 	}
 	return replay.MachineView{}
+}
+
+// batch describes the entries that a node's state machine begins to apply in one call. It returns ""
+// unless there are several.
+func (s *scene) batch(node string) string {
+	var all []*change
+	var indexes []uint64
+	for _, c := range s.changes {
+		if c.kind == catalog.Entry && c.node == node && c.entered(catalog.Applying) && !c.entered(catalog.Applied) {
+			_, index, _ := c.m.Position()
+			all, indexes = append(all, c), append(indexes, index)
+		}
+	}
+	if len(all) < 2 {
+		return ""
+	}
+	var faults string // all entries of a batch have the same
+	for _, c := range all {
+		c.described, faults = true, s.withFault(c, false)
+	}
+	if faults != "" {
+		s.say(rankApplied, node, "'s apply of ", entryList(indexes), ": ", strings.TrimPrefix(faults, "; "))
+	}
+	return entryList(indexes) + " as one batch"
+}
+
+// whyWrong names the injected fault that has spoiled an entry's apply, or returns "".
+func whyWrong(entry replay.MachineView) string {
+	if !entry.Known() {
+		return ""
+	}
+	switch f, _ := parseFault(entry.Text(catalog.AttrFault)); f.Verb {
+	case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCorrupted:
+		return cmp.Or(f.By, "an injected fault")
+	}
+	return ""
+}
+
+// hasApplied says how the apply of an entry has ended. what names the entry, or its batch.
+func hasApplied(entry replay.MachineView, what string) string {
+	switch {
+	case whyWrong(entry) == "":
+		return "has applied " + what
+	case entry.Fault().Verb == catalog.FaultCorrupted:
+		return "has applied " + what + " with a wrong result"
+	}
+	return "has failed to apply " + what
+}
+
+// afterWrongApply says what follows if an injected fault has spoiled an entry's apply, or returns "".
+func afterWrongApply(entry replay.MachineView) string {
+	why := whyWrong(entry)
+	if why == "" {
+		return ""
+	}
+	return "That was " + why + " on " + entry.Node() + ". Raft ignores what an apply returns, so equal logs can lead to different data."
 }

@@ -43,7 +43,7 @@ func (s *scene) describeWriteOK(c *change) {
 			ec.described = true
 		}
 		if _, index, ok := e.Position(); ok {
-			why = ": entry " + itoa(index) + " is committed, and " + c.node + "'s state machine has applied it"
+			why = ": entry " + itoa(index) + " is committed, and " + c.node + "'s state machine " + hasApplied(e, "it")
 		}
 	}
 	s.markApply(c, catalog.Proposes)

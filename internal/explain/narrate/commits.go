@@ -34,6 +34,9 @@ func (s *scene) describeCommits() {
 
 // applies says which entry the state machine begins to apply. Raft may have handed it more, which follow one by one.
 func (s *scene) applies(node string) string {
+	if batch := s.batch(node); batch != "" {
+		return " and starts applying " + batch
+	}
 	for _, c := range s.changes {
 		if c.kind != catalog.Entry || c.node != node || !c.entered(catalog.Applying) || c.entered(catalog.Applied) {
 			continue
@@ -204,6 +207,10 @@ func (s *scene) describeApplied() {
 		}
 	})
 	s.find(catalog.Entry, "", catalog.Applying, func(c *change) {
+		if batch := s.batch(c.node); batch != "" {
+			s.say(rankApplied, c.node, "'s state machine continues with ", batch)
+			return
+		}
 		c.described = true
 		_, index, _ := c.m.Position()
 		s.say(rankApplied, c.node, "'s state machine continues with entry ", itoa(index), content(c.m), s.withFault(c, false))
@@ -212,18 +219,25 @@ func (s *scene) describeApplied() {
 
 func (s *scene) describeAppliedOn(node string) {
 	var indexes []uint64
-	what := ""
+	what, last := "", replay.MachineView{}
 	s.find(catalog.Entry, node, catalog.Applied, func(c *change) {
 		c.described = true
 		if _, index, ok := c.m.Position(); ok {
 			indexes = append(indexes, index)
-			what = content(c.m)
+			what, last = content(c.m), c.m
 		}
 	})
 	if len(indexes) != 1 {
 		what = ""
 	}
-	text := node + "'s state machine has applied " + entryList(indexes) + what
+	text := node + "'s state machine " + hasApplied(last, entryList(indexes)+what)
+	if why := whyWrong(last); why != "" {
+		s.important = true
+		text += ", because of " + why + ". Raft takes no notice"
+	}
+	if batch := s.batch(node); batch != "" {
+		text += " and continues with " + batch
+	}
 	s.find(catalog.Entry, node, catalog.Applying, func(c *change) {
 		c.described = true
 		if _, index, ok := c.m.Position(); ok {

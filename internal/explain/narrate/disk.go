@@ -33,6 +33,10 @@ func (s *scene) describeDisk() {
 		what := entriesOf(c.m.Subject())
 		first, last, _ := c.m.Range()
 		why := " from the front of its log, since a snapshot covers " + pronoun(first, last)
+		if lost := s.uncovered(c); lost != "" {
+			why = ", its whole log, since its store is monotonic. The snapshot does not cover " + lost
+			s.mark(catalog.Entry, c.node, catalog.Truncated)
+		}
 		switch {
 		case c.entered(catalog.Done):
 			s.mark(catalog.Entry, c.node, catalog.Compacted)
@@ -42,7 +46,7 @@ func (s *scene) describeDisk() {
 			if c.m.DoneAnyway() {
 				s.mark(catalog.Entry, c.node, catalog.Compacted)
 			}
-			s.say(rankDiskDone, c.node, cannot(c, "drop", "dropped", what+" from the front of its log"), because(c), "; that does no harm")
+			s.say(rankDiskDone, c.node, cannot(c, "drop", "dropped", what+" from the front of its log"), because(c), s.harmOfKeeping(c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, " begins to drop ", what, why, s.heldOrQueued(c))
 		default:

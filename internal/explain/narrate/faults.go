@@ -168,6 +168,8 @@ func applyFault(f fault, by string) string {
 		return by + " holds it, so the state machine does not apply it or any later entry"
 	case catalog.FaultDelayed:
 		return by + " delays the apply by " + f.How
+	case catalog.FaultCorrupted:
+		return by + " gives the apply a wrong result"
 	}
 	return by + " makes the apply fail" + colon(f.Error)
 }
@@ -244,6 +246,8 @@ func (s *scene) describeFaults(iv intervention) {
 			s.say(rankUser, what, " is held until a later one overtakes it")
 		case catalog.FaultHeld:
 			s.say(rankUser, s.holdText(iv))
+		case catalog.FaultCorrupted:
+			s.say(rankUser, what, " gets a wrong result")
 		case catalog.FaultCrashes, catalog.FaultCrashed:
 			if !iv.c.abandoned { // otherwise the clause on the crash covers it
 				s.say(rankUser, what, ": ", diskFault(f, orUser(f.By), iv.c.node))

@@ -222,6 +222,9 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	switch o.Fate {
 	case replay.FateApplied:
 		if o.Stored == catalog.StoredYes {
+			if e := v.Of(o.Entry); whyWrong(e) != "" {
+				return found(what+" is committed, but "+node+" "+hasApplied(e, "it"), afterWrongApply(e))
+			}
 			return found(what+" was applied, and the state machine returned an error", "")
 		}
 		return found(what+" was applied"+but, whyApplied(v, o)+" A client that tries again may apply its write twice.")

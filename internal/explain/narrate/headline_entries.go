@@ -23,7 +23,7 @@ func entryFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Applying:
 		return found(node+" is applying "+entry, "")
 	case catalog.Applied:
-		return found(node+" has applied "+entry, "")
+		return found(node+" "+hasApplied(m, entry), afterWrongApply(m))
 	case catalog.Truncated:
 		event, _, _ := m.Entered(m.State())
 		return found(node+" removed its "+entry, whyRemoved(v, m.Machine, event))

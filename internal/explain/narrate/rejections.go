@@ -59,7 +59,7 @@ func whyRejected(v replay.View, m replay.MachineView) string {
 		}
 		return why
 	case catalog.RejectStoreFailed:
-		return "its disk failed" + diskError(r)
+		return "its " + storeFailure(r) + diskError(r)
 	}
 	return human.Clip(m.Text(catalog.AttrReason), reasonMax)
 }
@@ -208,7 +208,7 @@ func (s *scene) describeRejectionReceived(c *change) {
 	case refusal.Cause == catalog.RefuseLog && c.m.Number(catalog.AttrPipelined) == 0:
 		last := refusal.Last
 		if r := s.effect(c.m, catalog.ArrivesAs); r.Known() && rejectionOf(r).Cause == catalog.RejectStoreFailed {
-			s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", but not that the disk failed: raft's answer holds only ", to,
+			s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", but not that the ", storeFailure(rejectionOf(r)), ": raft's answer holds only ", to,
 				"'s last index, ", itoa(last), ", so ", from, " will try from ", nextIndex(c, last))
 			return
 		}

@@ -110,6 +110,8 @@ func (b *builder) onThis(m replay.MachineView) []dialog.Item {
 			*it = refuse(*it, op != request, "It has arrived already. Only a request in flight can be overtaken.")
 			_, waits := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldOvertaking)
 			*it = refuse(*it, waits, "It is already waiting for a later request to overtake it.")
+		case "f", "x":
+			*it = refuse(*it, op == apply && m.Text(catalog.AttrType) == catalog.TypeConfiguration, "It is a configuration, and only the apply of a command has a result.")
 		case "a", "j":
 			*it = refuse(*it, m.StateName() == catalog.Pending, "It has not begun, because the disk is still busy with an earlier operation.")
 		}
@@ -157,11 +159,15 @@ func faultsOn(kind, it, from, to string, on func(grammar.Fault) grammar.Fault) (
 	all = append(all, edit("d", "delay", on(grammar.Fault{Verb: grammar.Delay, By: slower}), it+" takes 20 ms longer."))
 	add("t", "deliver twice", grammar.Fault{Verb: grammar.Duplicate}, it+" reaches "+to+" twice.")
 	add("v", "let the next one overtake it", grammar.Fault{Verb: grammar.Reorder}, it+" waits until a later one has overtaken it.")
-	if grammar.CrashAt.Meets(kind) {
+	switch {
+	case kind == grammar.FSM:
+		add("f", "fail", grammar.Fault{Verb: grammar.Fail, With: "EIO"}, it+" returns an error and changes nothing. Raft on "+from+" continues.")
+		add("x", "give it a wrong result", grammar.Fault{Verb: grammar.Corrupt}, it+" stores a wrong value on "+from+". Raft does not notice.")
+	case grammar.CrashAt.Meets(kind):
 		add("f", "fail", grammar.Fault{Verb: grammar.Fail, With: "EIO"}, it+" is not done, and raft on "+from+" gets an I/O error.")
 		add("a", "crash after it", grammar.Fault{Verb: grammar.CrashAt, After: true}, it+" is done. Then "+from+" crashes, before it can tell anybody.")
 		add("j", "do it, but report an error", grammar.Fault{Verb: grammar.Fail, With: "EIO", After: true}, it+" is done, but raft on "+from+" gets an I/O error.")
-	} else {
+	default:
 		add("b", "break its connection", grammar.Fault{Verb: grammar.Fail, With: "ECONNRESET"}, from+` gets the error "connection reset by peer".`)
 	}
 	return all

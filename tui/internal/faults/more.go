@@ -53,9 +53,13 @@ func (b *builder) more(name string) dialog.Page {
 	moved := grammar.Address{Node: name, Address: "10.0.0.9"}
 	rule := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.FSM, Node: name}, By: slower, Chance: 1}
 	report := grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: name}, With: "EIO", After: true, Count: 1, Chance: 1}
+	failed := grammar.Fault{Verb: grammar.Fail, Ops: rule.Ops, With: "EIO", Count: 1, Chance: 1}
+	wrong := grammar.Fault{Verb: grammar.Corrupt, Ops: rule.Ops, Count: 1, Chance: 1}
 	node := []dialog.Item{
 		edit("k", "scale its timeouts", grammar.Timeouts{Node: name, Factor: 2}, n+" waits twice as long before it starts an election."),
 		edit("y", "slow state machine", rule, n+" needs 20 ms longer to apply an entry."),
+		item("e", "fail next apply", failed, "The data of "+n+" lacks the next command. Raft ignores the error, and continues."),
+		item("x", "corrupt next apply", wrong, n+" stores a wrong value for the next command. Raft does not notice."),
 		item("j", "store next entries, but report an error", report, "The next entries are on the disk of "+n+", but its raft is told that they are not."),
 		able(edit("F", "write a new log", terms, n+" gets a log with entries of terms 1, 1 and 2, instead of its own."), is, terms),
 		able(item("E", "delete its files", empty, n+" starts with an empty disk, like a new node."), is, empty),
