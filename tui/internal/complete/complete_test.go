@@ -43,7 +43,7 @@ func TestComplete(t *testing.T) {
 		{"wr|", "write .", "a command (help lists them)"},
 		{"fi|", "finish find filter .", ""},
 		{"write | set x 1", "leader n1 n2 n3 .", "leader or a node: one of n1, n2, n3"},
-		{"write leader |", "set del incr cas append .", "one of set, del, incr, cas, append"},
+		{"write leader |", "set del incr add cas append .", "one of set, del, incr, add, cas, append"},
 		{"write leader set |", "x key3 key2 key1 .", ""}, {"write leader set x wa|", "", "the new value"}, {"write leader set x 1 |", "wait retry x2 timeout= .", ""},
 		{"read n2 get x |", "wait retry stale .", ""},
 		{"step 3 ; cras|", "crash .", ""}, {"step 3;|", "run write read", "a command (help lists them)"},
@@ -154,7 +154,7 @@ func TestWithout(t *testing.T) {
 	if got := texts(r); slices.Contains(got, "write") || got[0] != "run" {
 		t.Errorf("%v", got)
 	}
-	if r := Complete("write leader ", 13, Scope{Parser: parser, Without: []string{"write"}}); r.Err != nil || len(r.Candidates) != 5 {
+	if r := Complete("write leader ", 13, Scope{Parser: parser, Without: []string{"write"}}); r.Err != nil || len(r.Candidates) != 6 {
 		t.Errorf("%v, %v", r.Err, texts(r))
 	}
 }

@@ -181,6 +181,7 @@ func (m maker) command() grammar.Command {
 		grammar.Recover{Nodes: []string{"n2", "n1"}}, grammar.Recover{Nodes: []string{m.node()}, Peers: []string{"n3", "n1"}},
 		grammar.Address{Node: m.node(), Address: pick(m, "host:8300", "10.0.0.9", m.node())},
 		grammar.Restore{From: m.node(), Wait: m.yes()},
+		grammar.Fault{Verb: grammar.Corrupt, Ops: grammar.Ops{Kind: grammar.FSM, Node: m.node()}, Count: 1, Chance: 1},
 		grammar.Start{}, grammar.Start{Nodes: []string{"n2", "n1"}}, grammar.Timeouts{Node: m.node(), Factor: 0.5},
 		grammar.Change{Verb: pick(m, grammar.AddVoter, grammar.AddNonvoter), Node: m.node(), Wait: m.yes()}, grammar.Change{Verb: grammar.Promote, Node: m.node(), Wait: m.yes()},
 		grammar.Change{Verb: grammar.Demote, Node: m.node(), Wait: m.yes()}, grammar.Change{Verb: grammar.Remove, Node: m.node(), Wait: m.yes()},
