@@ -70,6 +70,12 @@ func named(s latency.Stretch) bool {
 // checkPaths checks the path of every write, and adds it to a tally.
 func checkPaths(t *testing.T, v replay.View, all *tally) {
 	t.Helper()
+	x, summed := latency.NewIndex(v.Timeline()), map[*replay.Machine][]latency.Wait{}
+	for x.Read(v, time.Second) < 100 {
+	}
+	for _, w := range x.Slowest(v, v.Events()) {
+		summed[w.Exec] = w.Waits
+	}
 	for _, exec := range v.ByKind(catalog.Exec) {
 		all.writes++
 		at, byCause := exec.Born(), map[latency.Cause]sm.Time{}
@@ -93,7 +99,7 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 		if _, took := v.Of(exec).Motion(); at != exec.Born()+took {
 			t.Errorf("%s: the stretches add up to %d, expected %d", exec.Name(), at-exec.Born(), took)
 		}
-		for _, w := range latency.Waits(v, exec) {
+		for _, w := range append(summed[exec], latency.Waits(v, exec)...) {
 			if w.Took != byCause[w.Cause] {
 				t.Errorf("%s: waits %d for %s, but its path has %d", exec.Name(), w.Took, w.Name(), byCause[w.Cause])
 			}

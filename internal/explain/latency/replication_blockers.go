@@ -35,7 +35,7 @@ func requestNoun(op Operation) string {
 	return "the request with " + op.entries()
 }
 
-// Replication is the leader's goroutine for one peer, while it has one request at a time in flight.
+// Replication is the leader's goroutine for one peer, while it waits for the answer to a request.
 type Replication struct {
 	Peer string
 	Does Work
@@ -47,6 +47,7 @@ type Work uint8
 // The kinds of work.
 const (
 	Unpipelined   Work = iota // it only has earlier entries
+	Delivers                  // it has the write's entry
 	CatchesUp                 // the peer lacks more entries than fit into a request
 	StepsBack                 // the peer rejects it, and the next one begins at an earlier entry
 	SendsSnapshot             // the peer needs entries that the leader has compacted
@@ -55,6 +56,8 @@ const (
 // Noun implements Blocker.
 func (r Replication) Noun() string {
 	switch r.Does {
+	case Delivers:
+		return r.Peer + "'s answer"
 	case CatchesUp:
 		return r.Peer + " to catch up, one batch of MaxAppendEntries at a time"
 	case StepsBack:

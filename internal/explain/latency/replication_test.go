@@ -1,11 +1,15 @@
 package latency_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/servertest"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -93,6 +97,45 @@ func TestReplicationWaits(t *testing.T) {
 				}
 			}
 			t.Errorf("got\n%s\nexpected %s", strings.Join(got, "\n"), test.want)
+		})
+	}
+}
+
+// TestReplicationWaitsOfServers: real servers show the same causes. What only an unrecorded follower could tell is not guessed.
+func TestReplicationWaitsOfServers(t *testing.T) {
+	burst := func(c *servertest.Cluster) {
+		c.Servers[1].SlowDisk(10 * time.Millisecond)
+		c.Servers[2].SlowDisk(10 * time.Millisecond)
+		c.Write(200, 1)
+	}
+	kill := func(c *servertest.Cluster) { c.Servers[1].Kill(); c.Servers[2].Kill(); c.Write(1, 1) }
+	for _, test := range []struct {
+		name            string
+		play            func(*servertest.Cluster)
+		all, leaderOnly string // a part of a reason, with the recordings of all servers, and with the leader's
+	}{
+		{"one batch per wake-up", burst, "(CommitTimeout), because a pipeline sends only one batch of MaxAppendEntries (64)", "(CommitTimeout)"},
+		{"full pipeline", burst, "(MaxRPCsInFlight, 2 requests), behind n", "for a reason that is not recorded"},
+		{"no majority", kill, "a majority (2 of 3 voters) while n2 and n3 were down", "connection refused"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			paths := servertest.Record(t, servertest.Options{Tell: true}, func(c *servertest.Cluster) {
+				c.Write(1, 2)
+				c.Sleep(200 * time.Millisecond)
+				test.play(c)
+				c.Sleep(time.Second)
+			})
+			for files, want := range map[int]string{3: test.all, 1: test.leaderOnly} {
+				v := servertest.Join(t, paths[:files]...).View()
+				checkPaths(t, v, new(tally))
+				if !slices.ContainsFunc(v.ByKind(catalog.Exec), func(exec *replay.Machine) bool {
+					return slices.ContainsFunc(latency.Path(v, exec), func(s latency.Stretch) bool {
+						return (s.Stage == latency.ToSend || s.Stage == latency.Majority) && strings.Contains(s.Reason(), want)
+					})
+				}) {
+					t.Errorf("with %d recordings, no write waited for %q", files, want)
+				}
+			}
 		})
 	}
 }
