@@ -32,7 +32,7 @@ const (
 	OnProcess                       // a node's process is paused, or has ended
 	OnKey                           // raftscope's own application lets a command that reads wait for earlier writes of its key
 	OnTurn                          // it also runs such commands one at a time
-	OnCommitTimeout                 // the replication to a follower has entries to send, and only this timer wakes it
+	OnCommitTimeout                 // the leader has entries to send, and only this timer wakes it
 	OnBackoff                       // it pauses after a failure
 	OnRPCTimeout                    // it waits for the answer to a request that is lost
 	OnCut                           // the link to a follower is cut, or its address is wrong

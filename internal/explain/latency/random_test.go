@@ -70,6 +70,10 @@ func named(s latency.Stretch) bool {
 // checkPaths checks the path of every write, and adds it to a tally.
 func checkPaths(t *testing.T, v replay.View, all *tally) {
 	t.Helper()
+	var tolerance time.Duration
+	if v.Timeline().Joined() { // the length of a wait decides whether it is only the time that code takes
+		tolerance = 5 * time.Millisecond
+	}
 	x, summed := latency.NewIndex(v.Timeline()), map[*replay.Machine][]latency.Wait{}
 	for x.Read(v, time.Second) < 100 {
 	}
@@ -100,7 +104,7 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 			t.Errorf("%s: the stretches add up to %d, expected %d", exec.Name(), at-exec.Born(), took)
 		}
 		for _, w := range append(summed[exec], latency.Waits(v, exec)...) {
-			if w.Took != byCause[w.Cause] {
+			if time.Duration(w.Took-byCause[w.Cause]).Abs() > tolerance {
 				t.Errorf("%s: waits %d for %s, but its path has %d", exec.Name(), w.Took, w.Name(), byCause[w.Cause])
 			}
 		}

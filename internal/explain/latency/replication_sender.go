@@ -122,7 +122,7 @@ func (t *tracer) round(u round, unsent bool, from, to sm.Time) sm.Time {
 	if leaves := u.next - t.sendTime(); t.virtual() && from >= leaves {
 		t.add(Cause{OnReplication, u.peer}, true, from, to, nil)
 		return to
-	} else if t.virtual() && u.oldest == nil {
+	} else if t.virtual() {
 		to = min(to, leaves)
 	}
 	switch {
@@ -213,7 +213,7 @@ func (t *tracer) paced(u round, from, to sm.Time) {
 	if t.explains {
 		chain = []Blocker{t.timer(CommitTimer, u.peer), Batches{int(t.v.Of(u.last).Number(catalog.AttrEntries))}}
 	}
-	t.wait(Cause{OnCommitTimeout, u.peer}, from, to, chain...)
+	t.wait(Cause{OnCommitTimeout, u.leader}, from, to, chain...)
 }
 
 // preparing adds a time in which a replication has been woken, and nothing that is recorded keeps it from sending.
@@ -236,7 +236,7 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 	case unreadable > 0:
 		t.wait(Cause{OnDisk, u.leader}, from, to, Unreadable{u.leader, unreadable})
 	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):
-		t.wait(Cause{OnCommitTimeout, u.peer}, from, to, t.afterFailure(u, t.timer(CommitTimer, u.peer))...)
+		t.wait(Cause{OnCommitTimeout, u.leader}, from, to, t.afterFailure(u, t.timer(CommitTimer, u.peer))...)
 	default:
 		t.preparing(u, from, to)
 	}

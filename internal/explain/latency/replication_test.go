@@ -58,7 +58,7 @@ func TestReplicationWaits(t *testing.T) {
 		{"stepping back", "start=off", "forge n1 terms=1,2x20 term=3 ; forge n2 terms=1,3x20 term=3 ; start n1 n2 ; run until leader n2 ; " + write + answered,
 			"the search for where n1's log matches, one rejection at a time: 19 requests with entries 3 to 21, answered and on the way back from n1"},
 		{"installing a snapshot", "TrailingLogs=1", onlyN1 + "write n2 set a 1 x5 wait ; snapshot n2 wait ; delay restore n3 by=300ms ; restart n3 ; run until count install n3 >= 1 ; crash n1 ; " + write + answered,
-			"n3 to catch up by a snapshot, behind n3's main goroutine, which was installing a snapshot, behind FSM.Restore on a slow disk (rule 1)"},
+			"n3 to catch up by a snapshot, behind n3's main goroutine, which was installing a snapshot, in FSM.Restore on a slow disk (rule 1)"},
 		{"GetLog", "", onlyN1 + "disk n2 unreadable 3 ; " + write + "advance 300ms ; disk n2 heal ; " + answered,
 			"n2's disk, which cannot read entry 3 (GetLog)"},
 		{"deadlock", "", onlyN1 + "delay append n1 by=50ms count=1 ; fail append n1 count=1 ; " + write + "advance 10ms ; " + write + "advance 10ms ; " + write + "advance 1s",
