@@ -14,6 +14,7 @@ import (
 type group struct {
 	root   root
 	reason string
+	byUser bool // reason names a fault
 	oldest replay.MachineView
 	count  int
 
@@ -85,6 +86,9 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason()})
 		}
 		g := &all[i]
+		if _, byUser := s.Root().(latency.Fault); byUser && !g.byUser { // in a batch, only one entry has the fault
+			g.reason, g.byUser = s.RootReason(), true
+		}
 		if g.count += n; at.full != (latency.FullQueue{}) {
 			g.full, g.outside = at.full, g.outside+n
 		}
