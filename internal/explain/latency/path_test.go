@@ -124,7 +124,7 @@ func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 			left[wait.Cause] -= wait.Took
 		}
 		for c, took := range left {
-			if took != 0 {
+			if max(took, -took) > w.Took/1000 { // the microseconds in which replication wakes up are shared among writes
 				t.Fatalf("%s: its path has %v more for %s than the index", w.Exec.Name(), took, c.Name())
 			}
 		}
