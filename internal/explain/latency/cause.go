@@ -23,7 +23,7 @@ const (
 	OnHandling                      // a follower's raft, while it handles the message and its disk is idle
 	OnNetwork                       // between the leader and a follower
 	OnPeer                          // a follower that did not record the message, or the network to it
-	OnReplication                   // the leader has not sent the entry to a follower whose disk is idle
+	OnReplication                   // the leader builds a request for a follower
 	OnMajority                      // too few followers have answered
 	OnApplication                   // the code around raft
 	OnFullQueue                     // a state machine that is so far behind that it blocks raft's main goroutine

@@ -19,11 +19,12 @@ import (
 )
 
 var (
-	randomFor  = flag.Duration("random", 45*time.Second, "virtual time of TestRandomFaults")
+	randomFor  = flag.Duration("random", 2*time.Minute, "virtual time of TestRandomFaults")
 	randomSeed = flag.Uint64("seed", 1, "its first seed")
 )
 
 // TestRandomFaults: with all faults, the stretches of each write add up, and under 1 % of all waiting has no named cause.
+// For an hour, add -args -random 1h.
 func TestRandomFaults(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
@@ -61,7 +62,8 @@ type tally struct {
 // named reports whether a wait ends at a cause. A goroutine, a queue or a majority only says where the write waits.
 func named(s latency.Stretch) bool {
 	switch s.Root().(type) {
-	case latency.MainGoroutine, latency.StateMachine, latency.FullQueue, latency.Quorum, latency.Connection, latency.Replication, latency.EmptyRequest:
+	case latency.MainGoroutine, latency.StateMachine, latency.FullQueue, latency.Quorum, latency.Commit,
+		latency.Connection, latency.Replication, latency.EmptyRequest:
 		return false
 	}
 	return !s.Unnamed()

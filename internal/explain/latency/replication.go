@@ -126,44 +126,82 @@ func (t *tracer) majority(peer string, from, to sm.Time) {
 // awaited returns the follower that a majority for an entry lacked, if the others answer first. That lasted until end: then the
 // leader had its majority, or no longer led.
 func (t *tracer) awaited(entry *replay.Machine, from, to sm.Time) (peer string, end sm.Time) {
-	leader := entry.Node()
 	_, index, _ := entry.Position()
-	lacks := func(at sm.Time) (voters []string, needed int) {
-		if then := t.at(at); then.Node(leader).Role == catalog.Leader {
-			return then.Quorum(leader).Awaited(index)
-		}
-		return nil, 0
-	}
 	end = to
-	voters, needed := lacks(max(from, to-1))
-	if needed <= 0 {
-		end = from + sm.Time(sort.Search(int(to-from), func(d int) bool { _, n := lacks(from + sm.Time(d)); return n <= 0 }))
-		voters, needed = lacks(max(from, end-1))
+	if peer = t.standingAt(max(from, to-1)).lacks(index); peer == "" {
+		end = from + sm.Time(sort.Search(int(to-from), func(d int) bool { return t.standingAt(from+sm.Time(d)).lacks(index) == "" }))
+		peer = t.standingAt(max(from, end-1)).lacks(index)
 	}
-	if needed <= 0 || needed > len(voters) {
+	if peer == "" {
 		return "", from
 	}
-	last := max(from, end-1)
-	ranks := make(map[string]int, len(voters))
-	for _, voter := range voters {
-		ranks[voter] = t.distance(t.link(voter), index, from, last)
-	}
-	slices.SortStableFunc(voters, func(a, b string) int { return cmp.Compare(ranks[a], ranks[b]) })
-	return voters[needed-1], end
+	return peer, end
 }
 
-// distance ranks a follower by how far it was from confirming an index during a time. The closest has the lowest rank.
-func (t *tracer) distance(l link, index uint64, first, last sm.Time) (rank int) {
-	if t.at(last+1).Progress(l.leader, l.peer).Match >= index {
-		return 0
+// standing is how far the followers of a leader are at a time.
+type standing struct {
+	leader string
+	at     sm.Time
+	events int        // of the tracer's view
+	needs  int        // how many followers make a majority with the leader; 0 if it does not lead
+	voters []follower // those that are likely to answer come first
+}
+
+type follower struct {
+	name     string
+	match    uint64 // the index that it has confirmed
+	distance int    // -1 if it confirms more in the next instant, 1 in a backoff, 2 if it is absent
+}
+
+// standingAt keeps its last answer, because a leader that steps down fails all its writes at once.
+func (t *tracer) standingAt(at sm.Time) *standing {
+	s, leader := &t.standing, t.exec.Node()
+	if s.leader == leader && s.at == at && s.events == t.v.Events() {
+		return s
 	}
-	_, backsOff := t.at(last).Paused(l.peer)
-	for _, far := range [...]bool{t.absent(l, last).Node != "", t.absent(l, first).Node != "", backsOff, true} {
-		if rank *= 2; far {
-			rank++
+	*s = standing{leader: leader, at: at, events: t.v.Events(), voters: s.voters[:0]}
+	then := t.at(at)
+	if then.Node(leader).Role != catalog.Leader {
+		return s
+	}
+	s.needs = then.Quorum(leader).Needs()
+	for _, name := range then.Voters(leader) {
+		if name == leader {
+			s.needs--
+			continue
+		}
+		f := follower{name: name, match: then.Progress(leader, name).Match}
+		if t.at(at+1).Progress(leader, name).Match > f.match {
+			f.distance = -1
+		} else if t.absent(link{leader: leader, peer: name}, at).Node != "" {
+			f.distance = 2
+		} else if _, backsOff := then.Paused(name); backsOff {
+			f.distance = 1
+		}
+		s.voters = append(s.voters, f)
+	}
+	slices.SortStableFunc(s.voters, func(a, b follower) int {
+		return cmp.Or(cmp.Compare(a.distance, b.distance), cmp.Compare(b.match, a.match))
+	})
+	return s
+}
+
+// lacks returns the follower that would complete the majority for an index, or "" if there is nothing to complete.
+func (s *standing) lacks(index uint64) string {
+	needs := s.needs
+	for _, f := range s.voters {
+		if f.match >= index {
+			needs--
 		}
 	}
-	return rank
+	for _, f := range s.voters {
+		if f.match < index {
+			if needs--; needs == 0 {
+				return f.name
+			}
+		}
+	}
+	return ""
 }
 
 // firstSent returns when the first request with an entry left for a peer, or forever.

@@ -23,6 +23,7 @@ type tracer struct {
 	nested   bool                      // it explains another write's blocker
 	ledgers  map[string]*ledger        // by node; only an Index has them
 	links    map[ledgerKey]*linkLedger // see shared
+	standing standing                  // see standingAt
 
 	cluster string // see option
 
