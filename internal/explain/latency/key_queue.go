@@ -141,7 +141,7 @@ func (t *tracer) blockersOf(exec *replay.Machine, in Span) []Blocker {
 	for i := range path {
 		path[i].Took = max(0, min(path[i].end(), in.To)-max(path[i].From, in.From))
 	}
-	most := Longest(path)
+	most := Longest(slices.DeleteFunc(path, func(s Stretch) bool { return s.Took == 0 }))
 	switch {
 	case most.Unnamed():
 		return nil
@@ -168,7 +168,7 @@ func (t *tracer) barrier(apply *replay.Machine, from, to sm.Time) {
 		case catalog.Replicating:
 			t.barrierDisk(apply, from, end, via)
 		case catalog.Committed:
-			t.wait(Cause{Resource: OnMajority}, from, end, t.then(via, Commit{})...)
+			t.barrierMajority(apply, from, end, via)
 		default:
 			t.fsm(node, from, end, via...)
 		}

@@ -100,11 +100,32 @@ func (t *tracer) ownHandling(p Part, from, to sm.Time) {
 // majority explains a time in which no request that will complete the majority is on its way. peer is the follower that
 // gets one later, or "".
 func (t *tracer) majority(peer string, from, to sm.Time) {
-	entry := t.v.Outcome(t.exec).Entry
-	if entry == nil {
+	if entry := t.v.Outcome(t.exec).Entry; entry != nil {
+		t.majorityFor(entry, peer, from, to)
+	} else {
 		t.wait(Cause{Resource: OnMajority}, from, to, Unexplained{})
+	}
+}
+
+// barrierMajority adds a wait for the commit of a barrier, with the chains of that barrier's own entry.
+func (t *tracer) barrierMajority(apply *replay.Machine, from, to sm.Time, via []Blocker) {
+	c := Cause{Resource: OnMajority}
+	effects := t.v.Of(apply).Effects()
+	if !t.explains || len(effects) == 0 {
+		t.wait(c, from, to, t.then(via, Commit{})...)
 		return
 	}
+	barrier := tracer{v: t.v, explains: true, exec: t.exec, cluster: t.cluster, part: Part{From: from, Took: to - from}}
+	barrier.majorityFor(effects[0].Machine, "", from, to)
+	for _, s := range barrier.path {
+		if s.Own {
+			s.Chain = []Blocker{Commit{}}
+		}
+		t.wait(c, s.From, s.end(), t.then(via, s.Chain...)...)
+	}
+}
+
+func (t *tracer) majorityFor(entry *replay.Machine, peer string, from, to sm.Time) {
 	end := to
 	if peer == "" {
 		peer, end = t.awaited(entry, from, to)
