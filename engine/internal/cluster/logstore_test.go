@@ -2,10 +2,12 @@ package cluster
 
 import (
 	"errors"
+	"slices"
 	"testing"
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/internal/explain/finding"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 )
@@ -69,6 +71,13 @@ func TestLateWrite(t *testing.T) {
 			w.expect(commit, "commit n3 = 4")
 			if store == "monotonic" {
 				w.expect(`attr append-follower@n1 reason = "store failed: non-monotonic log entries: tried to append index 4 after 4"`)
+				w.do("advance 20s")
+				w.expect("violation follower-catches-up")
+				for _, d := range finding.Diagnose(w.Timeline().View()) {
+					if !slices.Equal(d.Class.Findings, []string{"stuck-follower"}) {
+						t.Errorf("got %v, want the bug stuck-follower", d.Class)
+					}
+				}
 			}
 			w.do("crash n1", "restart n1", "run until applied n1 = 4")
 		})

@@ -49,8 +49,8 @@ func (s *scene) isNearMiss() bool {
 // lastEntryUnknown reports whether a node's raft does not know of its last entry, because the store reported an error for it.
 func (s *scene) lastEntryUnknown() bool {
 	n := s.Node(s.culprit())
-	last := s.Entry(n.Name, n.LastTerm, n.Last)
-	return n.RaftLast != n.Last && last.Known() && last.Life() == n.Life && s.storedDespiteError(last)
+	last := s.LogBetween(n.Name, n.Last, n.Last) // not the newest machine: that can be a copy that the store has refused
+	return n.RaftLast != n.Last && len(last) > 0 && last[0].Life() == n.Life && s.storedDespiteError(s.Of(last[0]))
 }
 
 // refusesLater reports whether a node refuses a request for some reason, after the violation and before it restarts.
