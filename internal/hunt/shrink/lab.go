@@ -40,6 +40,7 @@ type lab struct {
 	class   finding.Class // zero: any, until the first run has shown one
 	death   string        // for finding.ProcessRule: how the process must die, see manner
 	failure string        // of the first command that failed in the last run
+	excused bool          // a run has broken rules, but not through raft's fault
 	runs    int
 	spent   Work
 }
@@ -61,6 +62,8 @@ func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
 		why := "breaks no rule"
 		if l.class.Rule != "" {
 			why = "does not show " + l.class.String()
+		} else if l.excused {
+			why = "shows no bug in raft. To see what breaks its rules, run it"
 		}
 		if l.failure != "" {
 			why += ". " + human.Clean(l.failure)
@@ -100,7 +103,9 @@ func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
 // diagnose returns the violation of the class in a run, if there is one.
 func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
 	h := history.Of(v)
-	all := finding.Explain(v, h.Check())
+	verdict := h.Check()
+	all := finding.Explain(v, verdict)
+	l.excused = len(all) == 0 && (v.CountBroken("") > 0 || !verdict.OK())
 	if l.class.Rule == "" && slices.ContainsFunc(all, func(d finding.Diagnosis) bool { return !d.Class.NearMiss }) {
 		all = slices.DeleteFunc(all, func(d finding.Diagnosis) bool { return d.Class.NearMiss }) // keep the damage
 	}

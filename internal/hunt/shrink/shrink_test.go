@@ -137,6 +137,8 @@ func TestNothingToShrink(t *testing.T) {
 		class finding.Class
 		want  string
 	}{
+		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", finding.Class{},
+			"nothing to shrink: scenario shows no bug in raft. To see what breaks its rules, run it"},
 		{"run until leader", finding.Class{}, "nothing to shrink: scenario breaks no rule"},
 		{"write leader set x 1", finding.Class{}, "nothing to shrink: scenario breaks no rule. Line 1 failed: " + engine.NoLeader},
 		{read(t, findings+"stuck-follower.txt"), other, "nothing to shrink: scenario does not show one-vote"},
