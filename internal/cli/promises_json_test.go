@@ -23,6 +23,9 @@ var corrections = map[string][]string{
 	firstRelease + " stuck-follower.check": {".violations[0].at is 3827499409, not 3828783490", ".violations[0].seq is 930, not 933"},
 	// The liveness rules are newer, and cannot be decided here.
 	firstRelease + " figure8-overwritten.check": {".undecided has 2 items, not 1"},
+	// Waits for a follower are followed to their roots, so two more causes have a share: n3's process and CommitTimeout.
+	secondRelease + " merged.slow":  {".waits has 17 items, not 15"},
+	secondRelease + " servers.slow": {".waits has 17 items, not 15"},
 }
 
 // prose are the fields with sentences for people. They must stay, but their words may change.
