@@ -137,11 +137,12 @@ func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 // blockersOf returns the chain of the longest stretch that another write had in some time.
 func (t *tracer) blockersOf(exec *replay.Machine, in Span) []Blocker {
 	other := tracer{v: t.v, explains: true, nested: true}
-	path := other.trace(exec, inOrder(t.v, exec))
-	for i := range path {
-		path[i].Took = max(0, min(path[i].end(), in.To)-max(path[i].From, in.From))
+	parts := inOrder(t.v, exec)
+	for i, p := range parts { // or the chain could name an operation from another time
+		from := min(max(p.From, in.From), p.end())
+		parts[i].From, parts[i].Took = from, max(0, min(p.end(), in.To)-from)
 	}
-	most := Longest(slices.DeleteFunc(path, func(s Stretch) bool { return s.Took == 0 }))
+	most := Longest(slices.DeleteFunc(other.trace(exec, parts), func(s Stretch) bool { return s.Took == 0 }))
 	switch {
 	case most.Unnamed():
 		return nil
