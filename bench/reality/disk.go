@@ -38,15 +38,14 @@ func (d *disk) add(rule grammar.Fault) {
 // operation is to fail.
 func (d *disk) spend(kind string) error {
 	took, err := d.apply(kind)
-	time.Sleep(took)
+	time.Sleep(draw(d.time) + took)
 	return err
 }
 
-// apply applies all rules to an operation.
+// apply applies all rules to an operation. It returns the time that they add.
 func (d *disk) apply(kind string) (took time.Duration, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	took = draw(d.time)
 	for i := range d.rules {
 		rule := &d.rules[i]
 		if rule.Ops.Kind != kind {

@@ -64,12 +64,11 @@ func (c *embeddedCluster) look() (outcome, error) {
 	}
 	v := c.Timeline().View()
 	for _, m := range v.ByKind(catalog.Exec) {
-		a := answer{Told: v.Outcome(m).Told}
-		if a.Told == "" {
-			a.Told = noAnswer
-		}
 		_, took := v.Of(m).Motion()
-		a.Took = time.Duration(took)
+		a := answer{Told: v.Outcome(m).Told, Took: time.Duration(took)}
+		if a.Told == "" {
+			a = answer{Told: noAnswer, Took: answerTime}
+		}
 		o.Answers = append(o.Answers, a)
 	}
 	return o, nil

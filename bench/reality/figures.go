@@ -26,6 +26,7 @@ var figures = []figure{
 	{"entries per disk write", func(o outcome) float64 { return mean(o.Appends) }, tenths, 0.05, 0.2},
 	{"most in one write", func(o outcome) float64 { return float64(slices.Max(append(o.Appends, 0))) }, whole, 0, 0},
 	{"calls ok", func(o outcome) float64 { return float64(len(o.times(ok))) }, whole, 0.05, 2},
+	{"calls without an answer", func(o outcome) float64 { return float64(len(o.times(noAnswer))) }, whole, 0.05, 2},
 	{"median answer time", func(o outcome) float64 { return at(o.times(ok), 0.5) }, seconds, 0.1, 0.005},
 	{"slowest answer", func(o outcome) float64 { return at(o.times(ok), 1) }, seconds, 0, 0},
 }

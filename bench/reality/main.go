@@ -3,7 +3,7 @@
 //
 //	go run ./reality > ../docs/reality.md
 //
-// The real cluster runs on the wall clock, so this takes about five minutes.
+// The real cluster runs on the wall clock, so this takes about six minutes.
 // README.md says how the two clusters are built.
 package main
 

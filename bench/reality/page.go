@@ -24,7 +24,7 @@ type comparison struct {
 const page = `# Real raft and the embedded cluster
 
 raftscope runs raft in virtual time, with a simulated network and simulated disks. Does raft still behave as in real time?
-**%[8]d of %[9]d workloads give the same results,** apart from tail latency, which is not compared.
+**%[7]d of %[8]d workloads give the same results, apart from tail latency, which is not compared.**
 
 Each workload ran %[1]d times in real hashicorp/raft %[2]s, on the wall clock, and %[3]d times in raftscope's embedded cluster.
 Both had the same delays. [bench/reality](../bench/reality/README.md) says how the two clusters are built and what is not compared.
@@ -35,8 +35,8 @@ Both had the same delays. [bench/reality](../bench/reality/README.md) says how t
 - "Differs" means that the values of the two clusters do not overlap and are well apart. The most entries in one write and the
   slowest answer do not count, because a single stall of the machine decides them.
 
-This page was written on %[4]s by ` + "`%[5]s`" + `, in the folder bench.
-The machine (%[6]s) stalled the real clusters for up to %[7]s.
+` + "`%[4]s`" + ` writes this page, in the folder bench.
+The machine (%[5]s) stalled the real clusters for up to %[6]s.
 
 `
 
@@ -56,7 +56,7 @@ func writePage(w io.Writer, all []comparison) error {
 	b := bufio.NewWriter(w)
 	command := strings.Join(append([]string{"go run ./reality"}, os.Args[1:]...), " ")
 	fmt.Fprintf(b, page, len(all[0].real), raftVersion(), len(all[0].embedded),
-		time.Now().UTC().Format(time.DateOnly), command, machine(), seconds(stall.Seconds()), same, len(all))
+		command, machine(), seconds(stall.Seconds()), same, len(all))
 	b.WriteString("| workload | node |")
 	for _, f := range figures {
 		b.WriteString(" " + f.name + " |")
@@ -104,7 +104,7 @@ func longestStall(runs []outcome) (longest time.Duration) {
 	return longest
 }
 
-// otherAnswers lists what clients were told besides ok: how many, the median and the
+// otherAnswers lists the errors that clients were told: how many, the median and the
 // slowest.
 func otherAnswers(runs []outcome) string {
 	texts := map[string]bool{}
@@ -114,6 +114,7 @@ func otherAnswers(runs []outcome) string {
 		}
 	}
 	delete(texts, ok)
+	delete(texts, noAnswer)
 	var all []string
 	for _, told := range slices.Sorted(maps.Keys(texts)) {
 		count := values(runs, func(o outcome) float64 { return float64(len(o.times(told))) })

@@ -43,6 +43,8 @@ type realNode struct {
 	raft   *raft.Raft // nil until its first start
 	store  *raftboltdb.BoltStore
 	booted bool
+
+	stopped chan error // the result of its last stop
 }
 
 func startReal(opt grammar.Cluster) (cluster, error) {
@@ -101,7 +103,7 @@ func (c *realCluster) start(n *realNode) (err error) {
 		n.booted = true
 	}
 	store := slowStore{n.store, n.disk}
-	n.raft, err = raft.NewRaft(config, kv.New(), store, store, slowSnapshots{snapshots, n.disk}, transport)
+	n.raft, err = raft.NewRaft(config, &slowFSM{Store: kv.New(), rules: n.disk}, store, store, slowSnapshots{snapshots, n.disk}, transport)
 	return err
 }
 
@@ -150,7 +152,7 @@ func (c *realCluster) do(command grammar.Command) error {
 		}
 	case grammar.Fault:
 		if command.Verb != grammar.Delay && command.Verb != grammar.Fail || command.Ops.Node == "" {
-			return errors.New("the real cluster only delays and fails operations of disks")
+			return errors.New("the real cluster only delays and fails operations of disks and state machines")
 		}
 		c.nodes[command.Ops.Node].disk.add(command)
 	case grammar.Snapshot:
@@ -166,9 +168,15 @@ func (c *realCluster) do(command grammar.Command) error {
 		c.net.heal()
 	case grammar.Stop:
 		n := c.nodes[command.Node]
-		return errors.Join(n.raft.Shutdown().Error(), n.store.Close())
+		n.stopped = make(chan error, 1)
+		down := n.raft.Shutdown()
+		go func() { n.stopped <- errors.Join(down.Error(), n.store.Close()) }() // the clients continue
 	case grammar.Restart:
-		return c.start(c.nodes[command.Node])
+		n := c.nodes[command.Node]
+		if err := <-n.stopped; err != nil {
+			return err
+		}
+		return c.start(n)
 	default:
 		return errors.New("the real cluster has no such command")
 	}

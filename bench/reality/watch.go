@@ -37,7 +37,7 @@ func (w *watch) run(r *raft.Raft) {
 		case <-tick.C:
 		}
 		leads, now, at := r.State() == raft.Leader, r.LastIndex(), time.Since(start)
-		if led && !leads {
+		if led && !leads && r.State() != raft.Shutdown {
 			w.found = append(w.found, change{What: stepsDown, At: at})
 		}
 		if now < last {

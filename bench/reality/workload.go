@@ -123,6 +123,15 @@ func workloads() []workload {
 				writes(2*time.Second), "stop FOLLOWER", writes(3*time.Second), "restart FOLLOWER", writes(5*time.Second)),
 		},
 		workload{
+			name: "slow-fsm", about: "the leader's state machine takes 100 ms for each entry, for 5 s of writes",
+			node: leader, lines: script("delay fsm LEADER by=100ms", writes(5*time.Second)),
+		},
+		workload{
+			name: "shutdown-under-load", about: "the leader's state machine takes 50 ms for each entry. After 2 s, the leader stops while the writes continue",
+			node: leader, lines: script(
+				"delay fsm LEADER by=50ms", writes(2*time.Second), "stop LEADER", writes(time.Second)),
+		},
+		workload{
 			name: "group-commit", about: "64 clients write at once, and again when all have their answers, 100 times",
 			node: leader, lines: repeat(100, "write LEADER set x 1 x64 wait"),
 		},
