@@ -18,6 +18,7 @@ type ClientTally struct {
 	OK      int
 	Errors  int
 	Open    int // not answered yet, or to be retried
+	Never   int // of the open ones, those that raft left without an answer when it shut down
 	Retried int // retries
 }
 
@@ -76,6 +77,9 @@ func (v View) tally(m MachineView, byClient map[int]*ClientTally) {
 	switch o := v.outcome(m); {
 	case again || !o.Answered:
 		c.Open++
+		if o.Never {
+			c.Never++
+		}
 	case o.Told == catalog.ToldOK:
 		c.OK++
 	default:
@@ -119,7 +123,11 @@ func (v View) ClientsText(w io.Writer) error {
 	var b strings.Builder
 	clients := v.Clients()
 	for _, c := range clients {
-		fmt.Fprintf(&b, "client %d: %d calls, %d ok, %d errors, %d made again, %d still open\n", c.Client, c.Calls, c.OK, c.Errors, c.Retried, c.Open)
+		fmt.Fprintf(&b, "client %d: %d calls, %d ok, %d errors, %d made again, %d still open", c.Client, c.Calls, c.OK, c.Errors, c.Retried, c.Open-c.Never)
+		if c.Never > 0 {
+			fmt.Fprintf(&b, ", %d never answered", c.Never)
+		}
+		b.WriteByte('\n')
 	}
 	if len(clients) > 0 || v.anyRetried() {
 		twice, untold := v.Doubtful()

@@ -35,6 +35,7 @@ type life struct {
 	leaders   list[step[string]]
 	freezes   list[step[freeze]]
 	pauses    list[step[bool]]
+	stops     list[step[bool]]
 	raftLasts list[step[catalog.Position]] // raft's own last entry, which can differ from the store; index 0: it is the same
 	commits   list[step[uint64]]           // highest committed index
 	applies   list[step[*Machine]]         // the last entry that the FSM applied, or the snapshot that it restored after that
@@ -202,6 +203,8 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 		t.recovered(m)
 	case catalog.AttrFrozen:
 		set(&m.life.freezes, event, freeze{e.Num != 0, e.At})
+	case catalog.AttrStopping:
+		set(&m.life.stops, event, e.Num != 0)
 	case catalog.AttrPaused:
 		set(&m.life.pauses, event, e.Num != 0)
 	default:
@@ -232,6 +235,7 @@ type NodeState struct {
 	SnapTerm uint64 // term of that entry
 	Frozen   bool   // a user holds its messages, its disk and its FSM
 	Paused   bool   // it is frozen, and raft does not react to its timers either
+	Stopping bool   // Raft.Shutdown was called, and has not finished
 	Hash     string // of the FSM's data, empty if nothing was applied
 
 	// RaftLast and RaftLastTerm are the last entry as raft has it in memory. They are 0 if it is
@@ -249,6 +253,7 @@ func (v View) Node(name string) NodeState {
 	s := NodeState{Name: name, Life: l.number, Up: l.up(), Unseen: l.unseen(), Role: l.role(), Leader: l.leader(), Term: l.term(),
 		Commit: l.commit(), Applied: l.applied(), Hash: l.hash(), Frozen: l.up() && stepAt(&l.freezes, v.n).on}
 	s.Paused = s.Frozen && stepAt(&l.pauses, v.n)
+	s.Stopping = s.Up && stepAt(&l.stops, v.n)
 	last, snapshot := l.end(), l.snapshot()
 	s.Last, s.LastTerm, s.Snapshot, s.SnapTerm = last.Index, last.Term, snapshot.Index, snapshot.Term
 	if b := stepAt(&l.raftLasts, v.n); b.Index != 0 {
@@ -299,7 +304,7 @@ func (l lifeView) role() string {
 	return m.StateName()
 }
 
-func (l lifeView) leads() bool { return l.up() && l.role() == catalog.Leader }
+func (l lifeView) leads() bool { return l.up() && l.role() == catalog.Leader && !stepAt(&l.stops, l.n) }
 
 func (l lifeView) term() uint64 { return cmp.Or(stepAt(&l.terms, l.n), l.foundTerm) }
 

@@ -20,7 +20,7 @@ func (t *Timeline) note(e *sm.Event, m *Machine, at uint32) {
 			return
 		}
 	case sm.Attributed:
-		if e.Key != catalog.AttrFault && e.Key != catalog.AttrFrozen && e.Key != catalog.AttrRollsBack && !t.followsUnrecorded(e, m) {
+		if e.Key != catalog.AttrFault && e.Key != catalog.AttrFrozen && e.Key != catalog.AttrStopping && e.Key != catalog.AttrRollsBack && !t.followsUnrecorded(e, m) {
 			return
 		}
 	case sm.Born, sm.Moved, sm.Failed:

@@ -34,6 +34,7 @@ const (
 // Outcome says what the client of a write was told, and what happened to its entry.
 type Outcome struct {
 	Answered bool     // the call has ended
+	Never    bool     // raft has shut down without answering the call, so its caller blocks forever
 	Told     string   // "ok" or raft's error, empty if the client has no answer
 	Result   string   // what the command returned
 	Stored   string   // what the answer says about the entry: never, unknown or yes
@@ -98,6 +99,7 @@ func (v View) outcome(exec MachineView) Outcome {
 	}
 	o := Outcome{Told: exec.Text(catalog.AttrTold), Result: exec.Text(catalog.AttrResult), Stored: exec.Text(catalog.AttrStored)}
 	o.Answered = o.Told != "" || exec.final(exec.State())
+	o.Never = exec.Abandoned() && exec.Life() == 0 && !v.t.Joined() // a crash answers the embedded cluster's clients
 	if kind := exec.model(); kind == catalog.Read || kind == catalog.Transfer || kind == catalog.UserRestore {
 		return o
 	}

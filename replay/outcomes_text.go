@@ -45,6 +45,8 @@ func (v View) OutcomesText(w io.Writer) error {
 			told = "ok: " + human.Clip(o.Result, aboutMax)
 		case o.Told != "":
 			told = human.Clip(o.Told, reasonMax)
+		case o.Never:
+			told = "nothing, ever: raft shut down"
 		case m.Interrupted():
 			told = "not recorded"
 		case o.Answered:

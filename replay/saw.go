@@ -74,6 +74,8 @@ func (v View) sawEventAttr(key string) string {
 func (v View) sawTold(m MachineView) string {
 	o := v.outcome(m)
 	switch {
+	case o.Never:
+		return fmt.Sprintf("the client of %s will never get an answer", m.Name())
 	case !o.Answered:
 		return fmt.Sprintf("the client of %s was told nothing yet", m.Name())
 	case o.Told == "":

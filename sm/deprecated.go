@@ -22,19 +22,6 @@ func (b *Buffer) Life() uint32 {
 	return b.life
 }
 
-// Abandon ends the machine in any state, because its owner is gone. That is no failure.
-//
-// Deprecated: Use Buffer.AbandonAll at the end of a life.
-func (m *Machine) Abandon() {
-	if m == nil {
-		return
-	}
-	m.buf.mu.Lock()
-	defer m.buf.mu.Unlock()
-	m.violation(m.afterEnd("abandoned"))
-	m.end(Abandoned)
-}
-
 // Invariant makes the machine call holds before and after each move. An error is a violation. No
 // lock is held during the call. Set it before another goroutine gets the machine. Nil removes it.
 //

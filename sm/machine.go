@@ -160,6 +160,17 @@ func (m *Machine) Close() {
 	m.end(Closed)
 }
 
+// Abandon ends the machine in any state, because its owner is gone. That is no failure.
+func (m *Machine) Abandon() {
+	if m == nil {
+		return
+	}
+	m.buf.mu.Lock()
+	defer m.buf.mu.Unlock()
+	m.violation(m.afterEnd("abandoned"))
+	m.end(Abandoned)
+}
+
 func (m *Machine) step(typ EventType, to State, due Time, code int64, reason string) {
 	if m.holds != nil {
 		m.checkInvariant("before", to)

@@ -127,7 +127,7 @@ func TestPromiseDepthInScenario(t *testing.T) {
 }
 
 func TestPromiseRecordingsOpenWhole(t *testing.T) {
-	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 11, secondRelease, "*/*.rsc")...)
+	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 12, secondRelease, "*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool
@@ -169,6 +169,14 @@ func TestPromiseHomework(t *testing.T) {
 		if out := succeeds(t, "learn", "--check", lesson, released(secondRelease, "homework/two-facts.rsc")); !strings.Contains(out, "solved with 2 actions") {
 			t.Errorf("%s: %s", lesson, out)
 		}
+	}
+}
+
+// In that release, stop did not call Raft.Shutdown. The check runs the recording again.
+func TestPromiseHomeworkWithStop(t *testing.T) {
+	needsEqualRuns(t)
+	if out := succeeds(t, "learn", "--check", released(secondRelease, "stop/lesson.txt"), released(secondRelease, "stop/homework.rsc")); !strings.Contains(out, "solved with 2 actions") {
+		t.Error(out)
 	}
 }
 

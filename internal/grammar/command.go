@@ -154,10 +154,13 @@ type Heal struct {
 	OneWay      bool // only the direction from Left to Right
 }
 
-// Stop shuts a node down cleanly.
+// Stop shuts a node down with Raft.Shutdown.
 type Stop struct {
 	Pos
 	Node string
+	// Abrupt ends the node without Raft.Shutdown, as soon as raft's main goroutine is not using the disk. That is
+	// what stop means in the runs of earlier releases.
+	Abrupt bool
 }
 
 // Crash crashes a node. It loses everything that was not on its disk.

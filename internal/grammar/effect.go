@@ -29,6 +29,15 @@ func FilesRead(all []Command) (paths []string) {
 	return paths
 }
 
+// EventText returns a command as a run records it. An abrupt stop has the text that earlier releases gave it, so that
+// their runs repeat exactly.
+func EventText(c Command) string {
+	if stop, ok := c.(Stop); ok {
+		c = Stop{Node: stop.Node}
+	}
+	return c.String()
+}
+
 // Recorded parses a command as a run has recorded it. It returns nil if this version does not know it.
 func Recorded(text string) Command {
 	all, err := ParseRecorded(text)

@@ -6,7 +6,7 @@ type Node struct {
 	Name     string
 	Up       bool // raft is running
 	Queue    bool // raft is not running, but a disk-queue is open
-	Stopping bool // it is shutting down, or its queue is closing; no event says so
+	Stopping bool // it is shutting down, or its queue is closing
 	Frozen   bool
 	Held     string // a held disk operation, unless it is held by a freeze
 	Snapshot bool   // it is taking a snapshot for a command

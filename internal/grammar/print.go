@@ -116,7 +116,12 @@ func sides(left, right []string, oneWay bool) string {
 }
 
 // String returns the command as text.
-func (c Stop) String() string { return "stop " + c.Node }
+func (c Stop) String() string {
+	if c.Abrupt {
+		return "stop " + c.Node + " abruptly"
+	}
+	return "stop " + c.Node
+}
 
 // String returns the command as text.
 func (c Crash) String() string { return "crash " + c.Node }

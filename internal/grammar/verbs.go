@@ -61,7 +61,9 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"thaw", "thaw NODE", "end a freeze", func(r *Reader) Command { return Thaw{r.At, r.Node()} }},
 		{"snapshot", "snapshot leader|NODE [wait]", "make a node take a snapshot", func(r *Reader) Command { return Snapshot{r.At, r.target(), r.wait()} }},
 		{"restore", "restore from=NODE [wait]", "ask the leader to set all data back to a node's newest snapshot", (*Reader).restore},
-		{"stop", "stop NODE", "shut a node down cleanly", func(r *Reader) Command { return Stop{r.At, r.Node()} }},
+		{"stop", "stop NODE [abruptly]", "shut a node down with Raft.Shutdown", func(r *Reader) Command {
+			return Stop{r.At, r.Node(), r.Word("abruptly", "only wait for the disk, and close the connections of all clients")}
+		}},
 		{"crash", "crash NODE or crash MACHINE | KIND NODE before|after [OPTION ...]", "crash a node, now or at a disk operation", (*Reader).crash},
 		{"disk", "disk NODE full | unreadable INDEX | heal", "fill a node's disk, make an entry unreadable, or repair the disk", (*Reader).disk},
 		{"disk-queue", "disk-queue NODE append N | truncate from=INDEX | compact to=INDEX | close", "queue disk operations of a node whose raft does not run", (*Reader).diskQueue},
@@ -95,7 +97,7 @@ func (n Node) Refuses(c Command) error {
 	outside := reason{n.Suffrage == "", "NODE is not a member. The members are " + n.Members}
 	switch c := c.(type) {
 	case Stop:
-		all = []reason{{n.Held != "", n.Held + " is held, so NODE cannot stop. Release it first, or crash the node"},
+		all = []reason{{c.Abrupt && n.Held != "", n.Held + " is held, so NODE cannot stop. Release it first, or crash the node"},
 			{n.Up && n.Stopping, "NODE is already stopping"}, {!n.Up, "NODE is not running. To start it, type: restart NODE"}}
 	case Crash:
 		all = []reason{{!n.Up && !n.Queue, "NODE is not running. To start it, type: restart NODE"}}

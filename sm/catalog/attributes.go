@@ -85,6 +85,7 @@ const (
 	AttrFault      = "fault"      // a Fault
 	AttrFrozen     = "frozen"     // flag of a node: everything on it is held
 	AttrPaused     = "paused"     // flag of a frozen node: raft does not react to its timers either
+	AttrStopping   = "stopping"   // flag of a node: Raft.Shutdown was called, and waits for raft's goroutines
 	AttrDiskFull   = "disk-full"  // flag of a node
 	AttrUnreadable = "unreadable" // indexes of entries that a node's disk cannot read
 

@@ -20,6 +20,7 @@ import (
 var (
 	errNodeDown    = errors.New("node is down")
 	errConnection  = errors.New("connection lost: the node went down")
+	errNoAnswer    = errors.New("raft has shut down without an answer") // no client is told this
 	errCompare     = errors.New("the value differs")
 	errValueTooBig = errors.New("the value would be too long")
 )
@@ -140,8 +141,10 @@ func (c *call) fail(state sm.State, err error, stored string) {
 	w := c.request.world
 	w.buffer.Hold()
 	c.showPath()
-	if errors.Is(err, errConnection) {
-		c.machine.After(c.life.probe.Machine()) // show the crash first, and then its effect
+	if err = c.life.tell(c.machine, err); errors.Is(err, errNoAnswer) {
+		w.buffer.Release()
+		c.request.finish(err)
+		return
 	}
 	c.machine.AttrText(catalog.AttrTold, err.Error())
 	c.machine.AttrText(catalog.AttrStored, stored)
@@ -210,7 +213,7 @@ func (c *call) propose(ws kv.WriteSet) {
 	future := r.ApplyLog(raft.Log{Data: data, Extensions: probe.Extension(c.n)}, c.timeout)
 	err, ok := l.await(future)
 	if !ok {
-		c.fail(catalog.ExecFailed, errConnection, catalog.StoredUnknown)
+		c.fail(catalog.ExecFailed, err, catalog.StoredUnknown)
 		return
 	}
 	a.Answered(err)
@@ -286,19 +289,19 @@ func (c *call) barrier() error {
 	c.life.clients.barriers.pass()
 	err, ok := c.life.await(future)
 	if !ok {
-		return errConnection
+		return err
 	}
 	a.Answered(err)
 	c.machine.After(a.Machine())
 	return err
 }
 
-// await waits for one of raft's futures. It returns false if the life has ended.
+// await waits for one of raft's futures. It returns false if the life has ended without an answer: see orLost.
 func (l *life) await(future raft.Future) (error, bool) {
 	endWith(future, l.dead)
 	err := future.Error()
 	l.awake() // raft's timeouts can answer during a pause
-	return err, !l.isDead()
+	return l.orLost(err)
 }
 
 // endWith ends a future when dead is closed. Raft forgets the futures in its channels when it shuts

@@ -70,11 +70,7 @@ func (c *call) confirm() (path string, err error) {
 		return catalog.PathVerify, errConnection
 	}
 	index := r.CommitIndex()
-	err, ok = l.await(r.VerifyLeader())
-	switch {
-	case !ok:
-		return catalog.PathVerify, errConnection
-	case err != nil:
+	if err, _ = l.await(r.VerifyLeader()); err != nil {
 		return catalog.PathVerify, err
 	}
 	if l.ownTerm(r, index) && l.hasApplied(index) {

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -24,7 +25,7 @@ func (w *World) Do(cmd grammar.Command) error {
 	if c, ok := cmd.(grammar.Truncate); ok {
 		return w.truncate(c) // the journal gets the commands of the plan instead
 	}
-	w.buffer.Command(cmd.String())
+	w.buffer.Command(grammar.EventText(cmd))
 	w.flush()
 	err := w.do(cmd)
 	w.settle()
@@ -213,8 +214,11 @@ func (w *World) power(cmd grammar.Command) error {
 			return err
 		}
 		return w.restart(n)
-	case grammar.Stop: // impossible while its disk is held: raft's main goroutine waits for that
-		return w.endLife(c.Node, c, (*life).stop)
+	case grammar.Stop:
+		if c.Abrupt {
+			return w.endLife(c.Node, c, (*life).stop)
+		}
+		return w.endLife(c.Node, c, (*life).shutdown)
 	case grammar.Crash:
 		return w.endLife(c.Node, c, func(l *life) { l.crash("") })
 	}
@@ -258,8 +262,11 @@ func (w *World) awaitStop(n *node, stopped func() bool) error {
 	if err == nil {
 		return nil
 	}
-	if op := w.heldOnDisk(n.name); op != nil {
+	if op := w.faults.Holding(func(what fault.What) bool { return what.Class != fault.Message && what.Node == n.name }); op != nil {
 		return fmt.Errorf("wait for %s to stop, while %s is held: %w", n.name, w.nameOf(op), err)
+	}
+	if errors.Is(err, ErrTimeout) {
+		err = fmt.Errorf("%w. To end it now, type: crash %s", err, n.name)
 	}
 	return fmt.Errorf("wait for %s to stop: %w", n.name, err)
 }

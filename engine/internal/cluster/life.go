@@ -85,6 +85,7 @@ type life struct {
 	ready    chan struct{} // closed when raft has started, or failed to
 	once     sync.Once
 	stopping atomic.Bool // the node is shutting down
+	closing  shutdown
 	device   *disk
 	probe    *probe.Probe
 	endpoint *simnet.Endpoint
@@ -294,8 +295,8 @@ func (l *life) wouldPanic(place string) {
 // crash ends the life at once. Unfinished disk operations never happen.
 func (l *life) crash(reason string) { l.end(catalog.NodeCrashed, reason) }
 
-// stop shuts the node down once raft's main goroutine is not waiting for the disk, like raft's own
-// shutdown. Raft begins its next disk operation at the instant at which the last one ended, so stop
+// stop is `stop NODE abruptly`. It ends the life once raft's main goroutine is not waiting for the
+// disk. Raft begins its next disk operation at the instant at which the last one ended, so stop
 // checks again a little later.
 func (l *life) stop() {
 	l.stopping.Store(true)
@@ -337,6 +338,7 @@ func (l *life) end(state sm.State, reason string) {
 			if l.raft != nil {
 				l.raft.Shutdown().Error()
 			}
+			l.closing.await()
 			if l.shut.Load() {
 				time.Sleep(time.Millisecond) // a second Shutdown does not wait for raft's goroutines
 			}

@@ -34,8 +34,9 @@ func (w *World) newAdminRequest(n *node, kind *sm.Kind, failed sm.State, label s
 
 // fail answers the request with err.
 func (a *adminRequest) fail(err error, stored string) {
-	if errors.Is(err, errConnection) {
-		a.machine.After(a.life.probe.Machine()) // show the crash first, and then its effect
+	if err = a.life.tell(a.machine, err); errors.Is(err, errNoAnswer) {
+		a.over.Store(true)
+		return
 	}
 	a.life.world.buffer.Hold()
 	defer a.life.world.buffer.Release()
@@ -120,7 +121,7 @@ func (a *adminRequest) change(cmd grammar.Change, address raft.ServerAddress, ta
 	err, ok := l.await(future)
 	switch {
 	case !ok:
-		a.fail(errConnection, catalog.StoredUnknown)
+		a.fail(err, catalog.StoredUnknown)
 		return
 	case err != nil:
 		call.Answered()
@@ -197,16 +198,13 @@ func (a *adminRequest) transfer(cmd grammar.Transfer, takes time.Duration) {
 	} else {
 		future = r.LeadershipTransferToServer(raft.ServerID(cmd.Node), l.world.address(cmd.Node))
 	}
-	err, ok := l.await(future)
+	err, _ := l.await(future)
 	call.Answered()
-	switch {
-	case !ok:
-		a.fail(errConnection, stored)
-	case err != nil:
+	if err != nil {
 		a.fail(withoutAddress(err), stored)
-	default:
-		a.done(catalog.TransferDone, stored)
+		return
 	}
+	a.done(catalog.TransferDone, stored)
 }
 
 // withoutAddress removes a memory address from an error, because it differs from run to run.

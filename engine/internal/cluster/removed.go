@@ -15,7 +15,7 @@ const removedReason = "it is no voter any more, so raft has shut it down (Shutdo
 // ShutdownOnRemove, a leader does that when it has removed itself (raft.go, leaderLoop).
 func (l *life) shutdownObserver() *raft.Observer {
 	return raft.NewObserver(nil, false, func(o *raft.Observation) bool {
-		if o.Data == raft.Shutdown && !l.isDead() {
+		if o.Data == raft.Shutdown && !l.isDead() && !l.closing.began() {
 			l.shut.Store(true)
 			l.stopping.Store(true)
 			go l.leave()

@@ -87,10 +87,12 @@ func (a *adminRequest) restore(b backup, takes time.Duration) {
 	select {
 	case err = <-answer:
 	case <-l.dead:
+		err = raft.ErrRaftShutdown
 	}
+	err, ok = l.orLost(err)
 	switch stored := call.Answered(); {
-	case l.isDead():
-		a.fail(errConnection, catalog.StoredUnknown)
+	case !ok:
+		a.fail(err, catalog.StoredUnknown)
 	case err != nil:
 		a.fail(err, stored)
 	default:

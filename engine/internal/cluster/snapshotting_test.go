@@ -51,7 +51,7 @@ func TestSnapshotRefused(t *testing.T) {
 		w.fails(ErrRefused, "snapshot n3", "is already taking a snapshot")
 		w.do("run until attr snapshot@n3 held = 1")
 		w.fails(ErrRefused, "snapshot n3", "is already taking a snapshot")
-		w.fails(ErrRefused, "stop n3", "is held")
+		w.fails(ErrRefused, "stop n3 abruptly", "is held")
 		w.do("release snapshot@n3", "run until snapshot@n3 DONE", "clear all", "advance 10ms", "snapshot n3 wait")
 		w.expect("count snapshot n3 DONE = 2")
 		w.do("stop n1", "run until state n1 STOPPED")

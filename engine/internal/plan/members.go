@@ -55,7 +55,7 @@ func (p *planner) majority() int { return majority.Of(len(p.voters())) }
 // runs reports whether raft runs on the node.
 func (p *planner) runs(node string) bool {
 	n := p.View.Node(node)
-	return n.Up && n.Role != catalog.Alone
+	return n.Up && !n.Stopping && n.Role != catalog.Alone
 }
 
 // others returns the other voters that are running.

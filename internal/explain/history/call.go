@@ -55,6 +55,7 @@ type Call struct {
 	Effect   Effect
 
 	op       op
+	never    bool   // no answer will come
 	text     string // argument of set, cas or append
 	leaves   value  // value after a set or cas
 	expects  value  // value that a cas needs
@@ -145,6 +146,7 @@ func (c *Call) indexOf(o replay.Outcome) uint64 {
 func callOf(m replay.MachineView, read bool) Call {
 	c := Call{Name: m.Name(), ID: m.ID(), Node: m.Node(), Command: m.Label(), Start: m.Born(), from: m.BornEvent(), to: open}
 	c.Ordinal, _ = strconv.Atoi(m.Subject())
+	c.never = m.Abandoned() && !m.Interrupted()
 	stale, hash := false, ""
 	for _, a := range m.Attrs() {
 		switch a.Key {

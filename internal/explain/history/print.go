@@ -64,6 +64,9 @@ func (h *History) rows(do func(cells []string)) {
 	for i := range h.Calls {
 		c := &h.Calls[i]
 		end, told := "", "nothing yet"
+		if c.never {
+			told = "nothing, ever"
+		}
 		if c.Answered {
 			end, told = human.Instant(c.End), c.Told
 			if c.Told == catalog.ToldOK && c.Result != "" && c.op != opSet {

@@ -38,6 +38,9 @@ func doing(v replay.View, node string) Activity {
 	disk := busyDisk(v, node)
 	_, misplaced := v.DetourTo(node)
 	switch behind := catchingUp(v, n); {
+	case n.Stopping:
+		w, _ := shutdownWaits(v, n)
+		return Activity{"shutting down", w.machine}
 	case behind != "":
 		return Activity{behind, disk.Machine}
 	case n.Frozen:

@@ -41,7 +41,7 @@ func findingOf(v replay.View, m *replay.Machine) finding {
 		f = withDetour(f, d)
 	}
 	if !w.Known() {
-		return f
+		return withShutdown(v, f)
 	}
 	f = withData(v, f, w)
 	if b, ok := brokenBy(v, w); ok {

@@ -23,6 +23,8 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 	}
 	switch {
 	case lost:
+	case o.Never:
+		f = neverAnswered(v, m, what, o)
 	case m.Kind().Model() == catalog.UserRestore:
 		f = userRestoreFinding(v, m)
 	case !o.Answered && m.Interrupted():
@@ -47,6 +49,8 @@ func told(m replay.MachineView, o replay.Outcome) string {
 	switch {
 	case !o.Answered && m.Interrupted():
 		return NotRecorded
+	case o.Never:
+		return "no answer, ever"
 	case !o.Answered:
 		return "no answer yet"
 	case o.Told != catalog.ToldOK:
@@ -61,6 +65,10 @@ func told(m replay.MachineView, o replay.Outcome) string {
 func callWaits(v replay.View, m replay.MachineView, what string) finding {
 	if node := v.Node(m.Node()); node.Frozen {
 		return found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
+	} else if node.Stopping {
+		f := found(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get an answer.")
+		f.More = shutdownFinding(v, node).Text
+		return f
 	}
 	switch m.Kind().Model() {
 	case catalog.Read:

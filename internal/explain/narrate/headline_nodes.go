@@ -27,6 +27,8 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		return found(node+" was shut down", "")
 	case state == catalog.Alone:
 		return found(node+" runs without raft", "You use its disk directly.")
+	case n.Stopping:
+		return shutdownFinding(v, n)
 	case n.Paused:
 		return found(node+" is frozen", "Not even raft's timers continue. To the others, it looks dead.")
 	case n.Frozen && n.Role == catalog.Leader && busyDisk(v, node).Known():

@@ -82,6 +82,7 @@ var passes = [...]func(*scene){
 	(*scene).describeInterventions,
 	(*scene).describeDiskFaults,
 	(*scene).describeLives,
+	(*scene).describeShutdowns,
 	(*scene).describeRoles,
 	(*scene).describeCatchUps,
 	(*scene).describeTruncations,

@@ -33,6 +33,10 @@ func Line(t *replay.Timeline, i int) string {
 			return e.Text
 		}
 		return "note: " + e.Text
+	case sm.Abandoned:
+		if isCall(m.Kind().Model()) && v.Outcome(m.Machine).Never {
+			return m.Name() + " " + m.Label() + ": will never get an answer"
+		}
 	case sm.Attributed:
 		return attributeLine(t.At(i+1), &e)
 	case sm.Born, sm.Moved, sm.Failed:
@@ -191,6 +195,8 @@ func attributeLine(v replay.View, e *sm.Event) string {
 		if _, index, _ := m.Position(); index == uint64(e.Num) {
 			return node + " applies its log a second time, up to entry " + itoa(index)
 		}
+	case catalog.AttrStopping:
+		return beginsShutdown(v, node)
 	case catalog.AttrFrozen:
 		return freezes(node, e.Num != 0)
 	case catalog.AttrDiskFull:

@@ -58,7 +58,10 @@ func (t *trial) up() []string {
 	return slices.DeleteFunc(slices.Clone(t.nodes), func(node string) bool { return !t.isUp(node) })
 }
 
-func (t *trial) isUp(node string) bool { return t.view().Node(node).Up }
+func (t *trial) isUp(node string) bool {
+	n := t.view().Node(node)
+	return n.Up && !n.Stopping
+}
 
 // leader returns the leader in the highest term, or "" if nobody leads.
 func (t *trial) leader() string { return t.view().NewestLeader() }

@@ -32,7 +32,9 @@ func (t *trial) repairs() (all []func()) {
 		add(t.isUp(node) && v.Node(node).Frozen, "thaw %s", node)
 	}
 	for _, node := range t.nodes {
-		add(!t.isUp(node), "restart %s", node)
+		if !t.isUp(node) {
+			all = append(all, func() { t.revive(node) })
+		}
 	}
 	return all
 }
@@ -54,6 +56,13 @@ func (t *trial) heal() {
 
 func (t *trial) restartAll() {
 	for _, node := range without(t.nodes, t.up()...) {
+		t.revive(node)
+	}
+}
+
+// revive restarts a node. If its shutdown hangs, it kills it first, as an operator would.
+func (t *trial) revive(node string) {
+	if !t.do("restart %s", node) && t.view().Node(node).Stopping && t.do("crash %s", node) {
 		t.do("restart %s", node)
 	}
 }

@@ -64,7 +64,7 @@ type homework struct {
 // of the run.
 func (r *homework) next(c grammar.Command) (at int, ok bool) {
 	for at = r.at; at < r.t.Events(); at++ {
-		if e := r.t.Event(at); e.Type == sm.Command && (c == nil || e.Text == c.String()) {
+		if e := r.t.Event(at); e.Type == sm.Command && (c == nil || e.Text == grammar.EventText(c)) {
 			return at, true
 		}
 	}
@@ -127,7 +127,7 @@ func (r *homework) grade(task *Task) Grade {
 	case gaveUp:
 		r.at = to + 1
 		for _, c := range task.Steps() { // the learner's copy of the lesson may lack them
-			if at, ok := r.next(nil); ok && r.t.Event(at).Text == c.String() {
+			if at, ok := r.next(nil); ok && r.t.Event(at).Text == grammar.EventText(c) {
 				r.at = at + 1
 			}
 		}

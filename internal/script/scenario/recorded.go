@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
@@ -23,7 +24,7 @@ func Recorded(v replay.View) (lines []string, err error) {
 		if k+1 < len(at) {
 			after, end = t.At(int(at[k+1])), t.Event(int(at[k+1])).At
 		}
-		cmd := grammar.Recorded(e.Text)
+		cmd := engine.CommandAt(t, int(i))
 		if cmd == nil {
 			return nil, fmt.Errorf("it has an unknown command, %q", e.Text)
 		}
@@ -50,7 +51,7 @@ func add(all []grammar.Command, cmd grammar.Command, before, after replay.View, 
 			return all
 		}
 	case grammar.Stop: // it takes effect later
-		if !before.Node(c.Node).Up {
+		if n := before.Node(c.Node); !n.Up || n.Stopping {
 			return all
 		}
 	case grammar.RunUntil:

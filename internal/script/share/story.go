@@ -63,9 +63,15 @@ func (s *Story) text() string {
 			fmt.Fprintf(&b, "@%d,%d ", c.cut.after, c.cut.events)
 		}
 		b.WriteString(c.String())
+		if stop, ok := c.Command.(grammar.Stop); ok && !stop.Abrupt {
+			b.WriteString(callsShutdown)
+		}
 	}
 	return b.String()
 }
+
+// callsShutdown follows a stop that is not abrupt. The lines of earlier releases have only abrupt ones, and do not say so.
+const callsShutdown = " # Shutdown"
 
 // writtenMax bounds what the writes of a story contain, in bytes. Each of up to nine nodes keeps several copies.
 const writtenMax = 8 << 20
@@ -136,7 +142,11 @@ func parseCommand(parser grammar.Parser, line string) (command, error) {
 	case len(grammar.FilesRead(all)) > 0:
 		return c, errors.New("a shared line may not read your files")
 	}
-	switch c.Command = all[0]; c.Command.(type) {
+	c.Command = all[0]
+	switch cmd := c.Command.(type) {
+	case grammar.Stop:
+		cmd.Abrupt = !strings.HasSuffix(line, callsShutdown)
+		c.Command = cmd
 	case grammar.Cluster, grammar.Expect, grammar.Print, grammar.Truncate:
 		return c, errors.New("raftscope never shares this command")
 	}

@@ -88,23 +88,19 @@ func TestMenusTellTheTruth(t *testing.T) {
 		}
 		s := startCluster(t, fmt.Sprintf("%s seed=%d", line, seed+1))
 		carryOut(t, s, first, "client rate=300 retry=on")
-		stopped := map[string]bool{} // by a command
 		for i := range 150 {
 			v := s.Timeline().View()
 			items := everything(v, s.Status().Rules)
 			offered := slices.DeleteFunc(slices.Clone(items), func(it dialog.Item) bool { return it.Refused != "" })
 			if i%10 == 0 {
 				checkItems(t, items)
-				checkRefused(t, s, items, stopped)
+				checkRefused(t, s, items)
 			}
 			it := slices.MinFunc(offered, func(a, b dialog.Item) int { return done[sortOf(a)] - done[sortOf(b)] })
 			done[sortOf(it)]++
 			var err error
 			for _, c := range parsed(t, it.Command) {
 				err = errors.Join(err, s.Do(c))
-				if c, ok := c.(grammar.Stop); ok {
-					stopped[c.Node] = true
-				}
 			}
 			if race.Enabled && errors.As(err, new(*engine.CommandError)) {
 				continue // the race detector makes each run different, so a request may already have arrived
@@ -143,32 +139,19 @@ func checkItems(t *testing.T, items []dialog.Item) {
 	}
 }
 
-// checkRefused checks that the cluster refuses what the menus show as impossible. Nodes that were
-// stopped may still be stopping, and no event says so.
-func checkRefused(t *testing.T, s *engine.Session, items []dialog.Item, stopped map[string]bool) {
+// checkRefused checks that the cluster refuses what the menus show as impossible.
+func checkRefused(t *testing.T, s *engine.Session, items []dialog.Item) {
 	t.Helper()
 	for _, it := range items {
 		switch c := parsed(t, it.Command)[0].(type) {
 		case grammar.Cut: // cutting a link again changes nothing
 			continue
+		case grammar.Disk: // the cluster also accepts an entry that the log does not have yet
+			if c.State != grammar.DiskFull && c.State != grammar.DiskHeal {
+				continue
+			}
 		case grammar.Transfer: // the leader takes the request, and raft refuses it
 			if s.Timeline().View().Suffrage(c.Node) == replay.Nonvoter {
-				continue
-			}
-		case grammar.Restart:
-			if stopped[c.Node] {
-				continue
-			}
-		case grammar.Address:
-			if stopped[c.Node] {
-				continue
-			}
-		case grammar.Forge:
-			if stopped[c.Nodes[0]] {
-				continue
-			}
-		case grammar.Recover:
-			if stopped[c.Nodes[0]] {
 				continue
 			}
 		}

@@ -69,7 +69,7 @@ func (b *builder) more(name string) dialog.Page {
 	if is.Queue {
 		node = append(node, item("Q", "close its disk queue", grammar.DiskQueue{Node: name, Op: grammar.QueueClose}, "What has not begun fails. Then "+n+" can start again."))
 	}
-	allUp := !slices.ContainsFunc(b.Roster(), func(o string) bool { return !b.up(o) })
+	allUp := !slices.ContainsFunc(b.Roster(), func(o string) bool { return !b.up(o) || b.Node(o).Stopping })
 	hold := grammar.Fault{Verb: grammar.Hold, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: cond.AllNodes}, Chance: 1}
 	slow := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.AnyDisk, Node: cond.AllNodes}, By: slower, Chance: 1}
 	return dialog.Page{Title: "more faults on " + n, Columns: []dialog.Column{

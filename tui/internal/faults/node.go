@@ -64,7 +64,7 @@ func (b *builder) nodeItems(name string) []dialog.Item {
 	return []dialog.Item{
 		of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down)+b.endsHolds(name)),
 		restart,
-		of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down)+b.endsHolds(name)),
+		of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down)),
 		of("z", "freeze", grammar.Freeze{Node: name}, n+" writes, sends and receives nothing. "+b.without(name, frozen)),
 		b.elect(name, is),
 		of("g", "take a snapshot", grammar.Snapshot{Node: name}, n+" writes the contents of its state machine to disk."),

@@ -27,7 +27,7 @@ func (b *builder) state(name string) grammar.Node {
 	n := grammar.Node{
 		Name: name, Up: b.up(name), Queue: b.Node(name).Up && !b.up(name), Frozen: b.Node(name).Frozen,
 		Held: b.heldOnDisk(name), Snapshot: b.isAskedForSnapshot(name),
-		Full: full, Lost: unreadable != "",
+		Stopping: b.Node(name).Stopping, Full: full, Lost: unreadable != "",
 	}
 	leader, members := b.leader()
 	if is := members.Of(name); is != replay.Outside {

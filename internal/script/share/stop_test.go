@@ -1,0 +1,37 @@
+package share
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/internal/testing/race"
+)
+
+func TestBothKindsOfStop(t *testing.T) {
+	line, err := lineOf(t, run(t, "run until leader ; stop n1 abruptly ; stop n2 ; stop n2 ; restart n1 ; advance 1s").View())
+	if err != nil {
+		t.Fatal(err)
+	}
+	story := parse(t, line)
+	if got := story.Commands(); !slices.Equal(got[1:3], []string{"stop n1 abruptly", "stop n2"}) {
+		t.Errorf("the line has %q", got)
+	}
+	if err := play(t, story); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestReleasedLineStopsAbruptly(t *testing.T) {
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
+	}
+	text, err := os.ReadFile("../../../testdata/released/b6274385/stop/share-line.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := play(t, parse(t, strings.Fields(string(text))[2])); err != nil {
+		t.Error(err)
+	}
+}
