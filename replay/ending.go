@@ -38,8 +38,24 @@ func (m MachineView) Reason() string {
 	if m.Abandoned() {
 		return m.Node() + " went down"
 	}
+	if r := m.storeFailure(); r != "" {
+		return r
+	}
 	if reason, _, ok := m.Failure(); ok && reason != "" {
 		return cmp.Or(Refusal(reason), reason)
 	}
 	return m.Text(catalog.AttrReason)
+}
+
+// storeFailure returns the reason of an AppendEntries that a follower rejected because its store failed, or else "". The
+// answer only has the follower's last index, so the leader's own reason blames the log.
+func (m MachineView) storeFailure() string {
+	if m.model() != catalog.AppendRPC || m.StateName() != catalog.Rejected {
+		return ""
+	}
+	f := m.effect(catalog.AppendFollower, "")
+	if !f.Known() || catalog.ParseRejection(f.Text(catalog.AttrReason)).Cause != catalog.RejectStoreFailed {
+		return ""
+	}
+	return f.Node() + "'s " + f.Text(catalog.AttrReason)
 }

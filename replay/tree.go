@@ -17,6 +17,16 @@ type Options struct {
 	Kinds []string // if set, only machines of these kinds and their ancestors
 	Story bool     // only the root's story, as on the screen: see TreeWalk. UpTree ignores it
 	All   bool     // every effect, even if Story is set
+
+	Waits []TreeWait // the first rows below the root. UpTree and Kinds leave them out
+}
+
+// TreeWait is time in which the root of a tree waited for something other than its own steps.
+type TreeWait struct {
+	From, Took sm.Time  // Took is the sum if it waited several times
+	Cause      string   // "n2's disk"
+	Text       string   // the whole sentence
+	On         *Machine // the operation that blocked it; nil for a timer or a node that is down
 }
 
 // Tree is a machine with its effects, their effects and so on, or with its causes. A machine that
@@ -25,6 +35,7 @@ type Tree struct {
 	root    *branch  // nil if the machine was not born yet
 	size    int      // machines
 	leftOut []string // what Options.All adds to a story
+	waits   []TreeWait
 }
 
 // branch is a machine in a tree.
@@ -44,6 +55,9 @@ func (v View) Tree(root *Machine, o Options) *Tree {
 	tr := v.tree(root, o, MachineView.Effects)
 	if o.All = true; tr.leftOut != nil && v.tree(root, o, MachineView.Effects).size <= tr.size {
 		tr.leftOut = nil // the depth or the kinds would leave it out anyway
+	}
+	if len(o.Kinds) == 0 {
+		tr.waits = o.Waits
 	}
 	return tr
 }

@@ -27,7 +27,16 @@ type jsonBranch struct {
 	Moves    []jsonMove     `json:"moves,omitempty"`
 	More     int            `json:"more,omitempty"`   // effects that were left out because of the depth
 	Others   int            `json:"others,omitempty"` // entries of other writes that were left out
+	Waits    []jsonWait     `json:"waits,omitempty"`  // only of the root
 	Children []*jsonBranch  `json:"children,omitempty"`
+}
+
+type jsonWait struct {
+	Cause   string  `json:"cause"`
+	Machine string  `json:"machine,omitempty"` // that blocked the root
+	Start   sm.Time `json:"start"`
+	Took    sm.Time `json:"took"`
+	Text    string  `json:"text"`
 }
 
 type jsonMove struct {
@@ -46,7 +55,16 @@ func (tr *Tree) JSON(w io.Writer, s Style) error {
 	if tr.root == nil {
 		return enc.Encode(nil)
 	}
-	return enc.Encode(tr.root.json(s, tr.root.m.Born()))
+	born := tr.root.m.Born()
+	root := tr.root.json(s, born)
+	for _, w := range tr.waits {
+		j := jsonWait{Cause: w.Cause, Start: w.From - born, Took: w.Took, Text: w.Text}
+		if w.On != nil {
+			j.Machine = w.On.Name()
+		}
+		root.Waits = append(root.Waits, j)
+	}
+	return enc.Encode(root)
 }
 
 func (b *branch) json(s Style, root sm.Time) *jsonBranch {

@@ -30,7 +30,7 @@ func (tr *Tree) Text(w io.Writer, s Style) error {
 	if tr.root == nil {
 		return nil
 	}
-	p := treePrinter{style: s, start: tr.root.m.Born()}
+	p := treePrinter{style: s, start: tr.root.m.Born(), waits: tr.waits}
 	p.table = human.Table{Right: []bool{4: true, 5: true, 6: true}, Sparse: true}
 	p.table.Add("machine", "about", "node", "state", "start", "took", "real", "")
 	p.branch(tr.root, "", "")
@@ -44,6 +44,7 @@ type treePrinter struct {
 	table human.Table
 	style Style
 	start sm.Time
+	waits []TreeWait // that are not printed yet
 }
 
 // branch prints b and everything below it. first is the indent of its own line, rest that of the
@@ -62,6 +63,7 @@ func (p *treePrinter) branch(b *branch, first, rest string) {
 		}
 		p.moves(m, below)
 	}
+	p.printWaits(len(b.children) > 0)
 	for i, c := range b.children {
 		if i == len(b.children)-1 {
 			p.branch(c, rest+"└─ ", rest+"   ")
@@ -69,6 +71,21 @@ func (p *treePrinter) branch(b *branch, first, rest string) {
 			p.branch(c, rest+"├─ ", rest+"│  ")
 		}
 	}
+}
+
+// printWaits prints the waits of the root. more says that other rows follow them.
+func (p *treePrinter) printWaits(more bool) {
+	for i, w := range p.waits {
+		name, about, node := "├─ wait", "", ""
+		if !more && i == len(p.waits)-1 {
+			name = "└─ wait"
+		}
+		if w.On != nil {
+			name, about, node = name+" for "+w.On.Name(), w.On.About(), w.On.Node()
+		}
+		p.table.Add(name, about, node, "", human.Plus(w.From-p.start), human.Exact(w.Took), "", human.Clean(w.Text))
+	}
+	p.waits = nil
 }
 
 // moves prints the states of m.
@@ -147,7 +164,7 @@ func (b *branch) remark() string {
 	var parts []string
 	reason, code, failed := b.m.Failure()
 	if !failed || reason == "" {
-		reason = b.m.Text(catalog.AttrReason)
+		reason = cmp.Or(b.m.storeFailure(), b.m.Text(catalog.AttrReason))
 	}
 	if why := Refusal(reason); why != "" {
 		reason = why
