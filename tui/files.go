@@ -53,7 +53,7 @@ func (m *Model) findOpening() {
 	case !d.derived():
 		t, final := m.cursor().opening()
 		if m.opening = !final; t.moves {
-			m.moment = t.to
+			m.moment, m.placed = t.to, t.to
 		}
 		if t.pick != 0 {
 			m.pick(t.pick)

@@ -45,7 +45,8 @@ type Model struct {
 	ticking  bool  // a frame tick is pending
 	failure  error // a panic that ends the cockpit
 	quits    bool
-	opening  bool // move to the first leader of a recording once it is loaded
+	opening  bool   // move to the first leader of a recording once it is loaded
+	placed   moment // the moment of a recording that the cockpit chose, and not the user
 }
 
 // New returns the cockpit for a source. When ctx ends, its background work stops.
@@ -139,6 +140,7 @@ func (m *Model) look() {
 	if s.Mode != mode || s.Mode != pane.Live && s.View.Events() == before && s.View.Now() != when { // the same events can be several moments
 		s.Touch()
 	}
+	s.Unmoved = s.Mode == pane.Replay && m.moment == m.placed
 	if s.Mode != pane.Replay {
 		now := max(m.last.At, m.controller.Now()) // the clock also advances without events
 		s.Last = s.Last.Later(now)

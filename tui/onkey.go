@@ -82,6 +82,8 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 		m.scene.Choose(a)
 	case pane.Subject:
 		m.openSubject(a.Machine)
+	case pane.Visit:
+		m.visit(a.Machine)
 	case pane.GoTo:
 		m.jump(a.Events)
 	case pane.Command:

@@ -34,6 +34,7 @@ func (u *subjects) until(run *replay.Timeline) subjects {
 type stop struct {
 	view              view
 	subject, selected sm.ID
+	from              *moment // where a visit began; nil if the clock stayed
 }
 
 // awaited is what a command will cause soon, such as an election. It becomes the subject.
@@ -172,7 +173,7 @@ func (u *subjects) leave(s *pane.Scene, v view) {
 	if len(u.trail) == trailMax {
 		u.trail = u.trail[1:]
 	}
-	u.trail = append(u.trail, stop{v, s.Subject, s.Selected})
+	u.trail = append(u.trail, stop{view: v, subject: s.Subject, selected: s.Selected})
 }
 
 // back returns the previous subject, and forgets it. ok is false if there is none.
@@ -215,6 +216,26 @@ func (m *Model) openSubject(id sm.ID) {
 	m.pick(id)
 }
 
+// visit opens a machine at the moment at which it ended. If summaries covered the whole recording, they still do.
+func (m *Model) visit(id sm.ID) {
+	from, whole := m.moment, m.scene.Unmoved || m.moment.end
+	m.subjects.leave(&m.scene, m.display.view)
+	if events, ok := m.run.RestOf(m.run.Machine(id)); ok {
+		m.subjects.trail[len(m.subjects.trail)-1].from = &from
+		m.travelFor(m.cursor().at(events), whole)
+	}
+	m.display.view = viewTree
+	m.pick(id)
+}
+
+// travelFor moves the cursor on the user's behalf. whole says that summaries keep covering the whole recording.
+func (m *Model) travelFor(to moment, whole bool) {
+	if m.moveTo(to); whole {
+		m.placed = to
+	}
+	m.look()
+}
+
 // back returns to the previous subject. From the first one, it goes to the list of all.
 func (m *Model) back() {
 	if m.display.derived() {
@@ -227,6 +248,9 @@ func (m *Model) back() {
 		m.follow()
 		m.display.enter(regionSubject)
 		return
+	}
+	if to.from != nil {
+		m.travelFor(*to.from, m.scene.Unmoved)
 	}
 	m.display.view, m.display.focus = to.view, regionSubject
 	if to.subject == 0 {

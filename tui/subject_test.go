@@ -66,3 +66,25 @@ func TestRootOfLaterMachine(t *testing.T) {
 	c.keys("home").command("root exec#999")
 	c.shows("there is no exec#999")
 }
+
+// View 4 covers a whole recording until the user moves. Opening one of its writes moves the clock, but not for the view.
+func TestSlowWriteOfRecording(t *testing.T) {
+	s := startSession(t, "cluster seed=2", "run until leader", "write leader set a 1 wait", "delay append all by=50ms count=1",
+		"write leader set b 2 wait", "clear all", "write leader set c 3 wait", "advance 1s")
+	run := s.Timeline()
+	c := newCockpit(t, Source{Timeline: run}, Options{}, 120, 36)
+	opened := c.m.scene.View.Events()
+	c.keys("4").shows("3 writes in the recording", "›set b 2")
+	c.keys("enter").shows("set b 2 took ")
+	if ended, _ := run.RestOf(run.View().Exec(2).Machine); c.m.scene.View.Events() != ended {
+		t.Errorf("the clock is after %d events, and the write ended after %d", c.m.scene.View.Events(), ended)
+	}
+	c.keys("backspace").shows("3 writes in the recording", "›set b 2")
+	if now := c.m.scene.View.Events(); now != opened {
+		t.Errorf("backspace leads to event %d, want %d", now, opened)
+	}
+	c.keys("enter", "4").shows("3 writes in the recording")
+	c.keys("[").shows("1 write ")
+	c.keys("home").shows("No write has finished yet.", "Press end to cover the whole run.")
+	c.keys("end", "enter", "backspace").shows("3 writes  all ok")
+}

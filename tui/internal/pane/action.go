@@ -21,6 +21,9 @@ type (
 	// Subject makes a machine the subject and selects it. The cockpit shows the tree, and
 	// remembers the way back.
 	Subject struct{ Machine sm.ID }
+	// Visit is Subject, and also moves to the moment at which the machine ended. The way back
+	// restores the moment.
+	Visit struct{ Machine sm.ID }
 	// GoTo moves to the moment after a number of events.
 	GoTo struct{ Events int }
 	// Command runs a line of the prompt, as if the user had typed it.
@@ -43,6 +46,7 @@ type (
 
 func (Select) action()   {}
 func (Subject) action()  {}
+func (Visit) action()    {}
 func (GoTo) action()     {}
 func (Command) action()  {}
 func (Prompt) action()   {}

@@ -40,6 +40,8 @@ type Scene struct {
 	Mode Mode
 	Fork replay.View // where this branch began; zero if it is the first one
 
+	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
+
 	Subject  sm.ID  // the root of the tree; 0: none
 	Selected sm.ID  // the machine under the cursor; 0: none
 	Node     string // the node under the cursor, if it is on a node
@@ -60,3 +62,11 @@ type Scene struct {
 
 // Machine returns the selected machine at the scene's moment.
 func (s *Scene) Machine() replay.MachineView { return s.View.Machine(s.Selected) }
+
+// Covered returns the moment up to which summaries count.
+func (s *Scene) Covered() replay.View {
+	if s.Unmoved {
+		return s.Last
+	}
+	return s.View
+}

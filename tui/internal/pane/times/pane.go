@@ -41,7 +41,8 @@ type Pane struct {
 
 // Busy implements pane.Worker.
 func (p *Pane) Busy(s *pane.Scene) bool {
-	return p.index == nil || p.index.Timeline() != s.View.Timeline() || p.percent < 100 || p.moment != s.View.Events() || p.now != s.View.Now()
+	v := s.Covered()
+	return p.index == nil || p.index.Timeline() != v.Timeline() || p.percent < 100 || p.moment != v.Events() || p.now != v.Now()
 }
 
 // Work implements pane.Worker.
@@ -50,16 +51,17 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	if t := s.View.Timeline(); p.index == nil || p.index.Timeline() != t {
 		p.index, p.slowest = latency.NewIndex(t), nil
 	}
-	if p.percent = p.index.Read(s.View, budget); p.percent < 100 {
+	v := s.Covered()
+	if p.percent = p.index.Read(v, budget); p.percent < 100 {
 		return nil
 	}
 	on := p.selected()
-	p.moment, p.summary, p.slowest = s.View.Events(), p.index.At(s.View), p.index.Slowest(s.View, slowestMax)
-	p.now, p.stuck = s.View.Now(), stuck.At(s.View)
+	p.moment, p.summary, p.slowest = v.Events(), p.index.At(v), p.index.Slowest(v, slowestMax)
+	p.now, p.stuck = v.Now(), stuck.At(v)
 	at := func(m *replay.Machine) int {
 		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
 	}
-	if i := at(s.Machine().Machine); i >= 0 {
+	if i := at(v.Machine(s.Selected).Machine); i >= 0 {
 		p.moved = p.moved && p.slowest[i].Exec == on
 		p.list.Set(i)
 	} else if i := at(on); i >= 0 {
@@ -92,7 +94,7 @@ func (p *Pane) inRow(y int) int {
 }
 
 // Headline implements pane.View.
-func (p *Pane) Headline(*pane.Scene) narrate.Headline {
+func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	if p.percent < 100 {
 		return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", p.percent)}
 	}
@@ -102,9 +104,15 @@ func (p *Pane) Headline(*pane.Scene) narrate.Headline {
 	}
 	if n := p.summary.Finished(); n > 0 {
 		h.Side, h.Value = human.Count(n, "write"), "all ok"
+		if p.moment > s.View.Events() {
+			h.Side += " in the recording"
+		}
 		if ok := p.summary.OK; ok < n || len(p.stuck) > 0 {
 			h.Value = human.Thousands(ok) + " ok"
 		}
+	}
+	if p.summary.Finished() == 0 && p.moment < s.Last.Events() && s.Last.LastExec().Known() {
+		h.More = "Press end to cover the whole run."
 	}
 	return h
 }
@@ -116,7 +124,7 @@ func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	if v == pane.Open {
 		if on := p.selected(); on != nil {
-			return pane.Subject{Machine: on.ID()}
+			return pane.Visit{Machine: on.ID()}
 		}
 		return nil
 	}

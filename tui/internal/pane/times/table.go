@@ -45,16 +45,17 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 		t.add(p.summary.Parts, p.summary.Waits, s.Alias, column)
 		column++
 	}
-	m := s.Machine()
+	v := s.Covered()
+	m := v.Machine(s.Selected)
 	if !isWrite(m) {
-		m = s.View.Machine(s.Subject)
+		m = v.Machine(s.Subject)
 	}
 	if isWrite(m) && (wide || column == 0) {
 		label := human.Clip(grid.Clean(cmp.Or(m.Command(), m.Name())), labelMax)
 		if t.more = label; column == 0 {
 			t.title, t.more = label, ""
 		}
-		t.add(latency.Parts(s.View, m.Machine), latency.Waits(s.View, m.Machine), s.Alias, column)
+		t.add(latency.Parts(v, m.Machine), latency.Waits(v, m.Machine), s.Alias, column)
 	}
 	slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.stage, b.stage) })
 	return t
