@@ -1,0 +1,88 @@
+package bars
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Wait is a row of a write's tree that is no machine: a reason for which the write waited.
+type Wait struct{ latency.Reason }
+
+// A wait gets a row if it took waitMin, and one part in waitShare of the write. One healthy disk write ahead of it is too short.
+const (
+	waitMin   = sm.Time(5e6)
+	waitShare = 10
+	waitsMax  = 4 // rows
+)
+
+// Waits returns the waits of a write's path that matter, in the order in which they began.
+func Waits(path []latency.Stretch) (all []Wait) {
+	var total, waited sm.Time
+	isWait := func(s latency.Stretch) bool { return !s.Own && len(s.Chain) > 0 }
+	for _, s := range path {
+		if total += s.Took; isWait(s) {
+			waited += s.Took
+		}
+	}
+	least := max(waitMin, total/waitShare)
+	if waited < least {
+		return nil
+	}
+	for _, r := range latency.Reasons(path, isWait) {
+		if r.Took >= least {
+			all = append(all, Wait{r})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Wait) int { return cmp.Compare(b.Took, a.Took) })
+	all = all[:min(len(all), waitsMax)]
+	slices.SortFunc(all, func(a, b Wait) int { return cmp.Compare(a.From, b.From) })
+	return all
+}
+
+// TreeWaits returns the Waits of a machine for replay.Options. Only a write has some.
+func TreeWaits(v replay.View, root *replay.Machine) (all []replay.TreeWait) {
+	for _, w := range Waits(latency.Path(v, root)) {
+		all = append(all, replay.TreeWait{From: w.From, Took: w.Took, Cause: w.Cause.Name(), Text: w.Sentence(), On: w.Operation()})
+	}
+	return all
+}
+
+// Where returns the node on which the write is blocked, or "".
+func (w *Wait) Where() string {
+	if op, ok := w.work(); ok {
+		return op.Machine.Node()
+	}
+	return w.Cause.Node
+}
+
+// Label names what blocks the write, for a row that has Where next to it: "waits for write of entry 7".
+func (w *Wait) Label() string {
+	noun := strings.TrimPrefix(w.Cause.Name(), "waiting for ")
+	if op, ok := w.work(); ok {
+		noun = strings.TrimPrefix(op.Noun(), w.Where()+"'s ")
+	}
+	return human.Clean("waits for " + noun)
+}
+
+// work returns the last operation of the chain. ok is false for a message: what became of it says more, such as a timeout.
+func (w *Wait) work() (op latency.Operation, ok bool) {
+	for _, b := range slices.Backward(w.Chain) {
+		if op, ok = b.(latency.Operation); ok {
+			return op, !catalog.IsMessage(op.Machine.Kind().Model())
+		}
+	}
+	return op, false
+}
+
+// Faulted reports whether a user's fault is at the root of the wait.
+func (w *Wait) Faulted() bool {
+	_, ok := w.Root().(latency.Fault)
+	return ok
+}
