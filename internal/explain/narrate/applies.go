@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -13,7 +14,6 @@ import (
 const (
 	applyingMax = 256                            // committed entries among which applying looks for one
 	applySlow   = sm.Time(10 * time.Millisecond) // a faster apply is over before anybody wonders about it
-	applyQueue  = 128                            // batches that raft queues for its state machine (api.go, fsmMutateCh)
 )
 
 // applying returns the entry that a node's state machine is applying, or the zero view.
@@ -71,22 +71,18 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 	return f
 }
 
-// blockingApply returns the entry that a node is applying, if its raft waits for room in the queue
-// of the state machine (raft.go, processLogs). No event says so. But apart from the disk, nothing
-// else makes a request wait for raft.
+// blockingApply returns the entry that a node is applying, if a request waits because the queue of its state machine is full.
 func blockingApply(v replay.View, node string) replay.MachineView {
-	n := v.Node(node)
-	if n.Commit <= n.Applied+applyQueue || busyDisk(v, node).Known() {
+	if n := v.Node(node); n.Commit <= n.Applied || busyDisk(v, node).Known() {
 		return replay.MachineView{}
 	}
-	arrived := v.Now()
-	if v.Timeline().Joined() { // on a real clock, every request waits a little
-		arrived -= applySlow
-	}
 	const back = 4 // the newest request may have just arrived
-	for _, kind := range []*sm.Kind{catalog.AppendFollower, catalog.Apply} {
+	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
 		for m := range v.Recent(kind, node, back) {
-			if m.Open() && m.Since() < arrived && (kind != catalog.Apply || m.StateName() == catalog.Queued) {
+			if !m.Open() || m.Since() >= v.Now() || kind == catalog.Apply && m.StateName() != catalog.Queued {
+				continue
+			}
+			if s, ok := latency.BehindMain(v, node, m.Since()); ok && s.Cause.Resource == latency.OnFullQueue {
 				return applying(v, node)
 			}
 		}

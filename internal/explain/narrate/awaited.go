@@ -15,6 +15,11 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 		return nil
 	}
 	var all []replay.MachineView
+	if s, ok := blockedNow(v, m); ok {
+		if op := v.Of(s.Operation()); op.Known() && op.Open() {
+			return append(all, op)
+		}
+	}
 	apply, entry := newest(v, m, catalog.Apply, ""), replay.MachineView{}
 	if apply.Known() {
 		entry = newest(v, apply, catalog.Entry, "")

@@ -31,7 +31,8 @@ func Explain(v replay.View, m *replay.Machine) string {
 // finding is a headline with its explanation.
 type finding struct {
 	Headline
-	why string
+	why    string
+	absent bool // it names the voters without which there is no majority
 }
 
 func findingOf(v replay.View, m *replay.Machine) finding {
@@ -108,7 +109,7 @@ func kindFinding(v replay.View, m replay.MachineView) finding {
 
 // found returns a finding of one sentence.
 func found(text, why string) finding {
-	return finding{Headline{Text: human.Sentence(text)}, why}
+	return finding{Headline: Headline{Text: human.Sentence(text)}, why: why}
 }
 
 // otherFinding describes a machine by its label and its state.

@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/internal/majority"
 	"raftscope/replay"
@@ -32,17 +31,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 			}
 		}
 	default:
-		if v.Timeline().Joined() {
-			return tookOnServers(v, m, what)
-		}
-		parts := latency.Parts(v, m.Machine)
-		if most := longest(parts, took); most != "" {
-			why := whyLong(v, parts, took)
-			if slow := notAwaited(v, m, o.Entry); slow != "" && why == "" { // the user wants to know what the fault cost
-				most, why = "it did not wait for "+slow, "The other nodes are a majority."
-			}
-			f = found(what+" took "+human.Duration(took)+"; "+most, why)
-		}
+		return tookFinding(v, m, what, o)
 	}
 	return f
 }
@@ -77,52 +66,6 @@ func readAnswered(v replay.View, m replay.MachineView, what, result string, took
 	return f
 }
 
-// longest names what took most of the time of a write: "half of it was n1's disk".
-func longest(parts []latency.Part, took sm.Time) string {
-	most, spent := latency.Most(parts)
-	if took <= 0 || most == "" {
-		return ""
-	}
-	if share := latency.Share(spent, took); share != "" {
-		return share + " of it was " + most
-	}
-	return most + " took the longest"
-}
-
-// whyLong explains the part that took at least half of the time of a write. Mostly, a user did something to it.
-func whyLong(v replay.View, parts []latency.Part, took sm.Time) string {
-	for _, p := range parts {
-		m := v.Of(p.Machine)
-		if latency.Share(p.Took, took) == "" || !m.Known() {
-			continue
-		}
-		what := "a message"
-		switch {
-		case p.Stage == latency.Applying && waitedToApply(m, p):
-			return p.Node + " had to apply earlier entries first."
-		case p.Stage == latency.Applying:
-			what = p.Node + "'s state machine"
-		case p.Stage.Class() == latency.Disk:
-			what = p.Node + "'s disk"
-		case !catalog.IsMessage(m.Kind().Model()): // a fault of the entry is about its apply
-			continue
-		}
-		if disk := newest(v, m, catalog.Append, ""); disk.Known() && p.Stage == latency.FollowerDisk {
-			m = disk
-		}
-		switch m.Fault().Verb {
-		case catalog.FaultHeld:
-			if catalog.IsMessage(m.Kind().Model()) {
-				return "A user held back a message."
-			}
-			return "A user made " + what + " hang" + othersDown(v.Timeline().At(m.BornEvent()), p) + "."
-		case catalog.FaultDelayed:
-			return "A user slowed down " + what + "."
-		}
-	}
-	return ""
-}
-
 // notAwaited names the disks that a user has slowed down, and that a write did not wait for.
 func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) string {
 	event, _, ok := call.Entered(call.State())
@@ -140,25 +83,6 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) s
 		return ""
 	}
 	return possessive(slow) + human.Pick(len(slow), " slow disk", " slow disks")
-}
-
-// waitedToApply reports whether an entry spent most of a part before its own apply began.
-func waitedToApply(entry replay.MachineView, p latency.Part) bool {
-	state, _ := entry.Kind().State(catalog.Applying)
-	_, began, ok := entry.Entered(state)
-	return ok && entry.Kind().Model() == catalog.Entry && began-p.From > p.Took/2
-}
-
-// othersDown names the voters that could not store a write in place of a follower: ", and n1 was down".
-func othersDown(v replay.View, p latency.Part) string {
-	if p.Stage != latency.FollowerDisk {
-		return ""
-	}
-	down := downOf(v, v.Voters(p.Node))
-	if len(down) == 0 {
-		return ""
-	}
-	return ", and " + list(down) + human.Pick(len(down), " was down", " were down")
 }
 
 // refused describes a request whose client got an error. What happened to its entry is another
@@ -195,8 +119,8 @@ func whyError(v replay.View, m replay.MachineView, told string) string {
 	if failure == catalog.FailTransferTimeout {
 		return m.Node() + " was still the leader after ElectionTimeout."
 	}
-	if disk := busyDisk(atEnd(v, m), m.Node()); disk.Known() && failure == catalog.FailEnqueueTimeout {
-		return m.Node() + " was still " + working(disk) + " when the timeout ended. Raft never got the write, so the client can safely try again."
+	if failure == catalog.FailEnqueueTimeout {
+		return "Its timeout ended before raft took it, so the client can safely try again."
 	}
 	why := replay.Refusal(told)
 	if rest, ok := strings.CutPrefix(why, "it "); ok {

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -30,7 +31,7 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 	case !o.Answered && m.Interrupted():
 		f = interruptedCall(m, what, o)
 	case !o.Answered && m.Abandoned():
-		f = found(what+" got no answer, because "+m.Node()+" went down", "")
+		f = withBlocker(v, m, found(what+" got no answer, because "+m.Node()+" went down", ""), o)
 	case !o.Answered && o.IsGone():
 		f = fateFinding(v, what, o)
 	case !o.Answered:
@@ -38,7 +39,7 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 	case o.Told == catalog.ToldOK:
 		f = succeeded(v, m, what, o)
 	default:
-		f = refused(v, m, what, o)
+		f = withBlocker(v, m, refused(v, m, what, o), o)
 	}
 	f.Side, f.Value = "client", told(m, o)
 	return f
@@ -78,6 +79,11 @@ func callWaits(v replay.View, m replay.MachineView, what string) finding {
 	case catalog.Transfer:
 		return transferWaits(v, m, what)
 	}
+	return withWait(v, m, writeWaits(v, m, what), what)
+}
+
+// writeWaits says how far a write has got, and what must happen next.
+func writeWaits(v replay.View, m replay.MachineView, what string) finding {
 	node := m.Node()
 	switch m.StateName() {
 	case catalog.Start:
@@ -148,7 +154,7 @@ func changeWaits(v replay.View, m replay.MachineView, what string) finding {
 	if newest != nil && committed != nil && newest.Index != committed.Index {
 		return found(what+" is waiting until the change before it is committed", "Raft changes one member at a time, so that the old and the new majority always overlap.")
 	}
-	return queueFinding(v, what+" is", m.Node())
+	return queueFinding(v, what+" is", m.Node(), m.Since())
 }
 
 // applyFinding describes a request to raft like the call that made it.
@@ -173,20 +179,7 @@ func applyWaits(v replay.View, apply replay.MachineView, what, node string) find
 	if entry := newest(v, apply, catalog.Entry, ""); entry.Known() {
 		return entryWaits(v, entry, what)
 	}
-	return queueFinding(v, what+" is", node)
-}
-
-// queueFinding describes something that a node's raft has not begun to handle, such as "set x 1 is".
-func queueFinding(v replay.View, whatIs, node string) finding {
-	if entry := blockingApply(v, node); entry.Known() {
-		return found(whatIs+" waiting for "+node+"'s state machine"+byUser(entry), node+" is still applying entry "+indexOf(entry)+
-			", and has committed up to "+itoa(v.Node(node).Commit)+". The queue of its state machine is full, so its raft waits.")
-	}
-	disk := busyDisk(v, node)
-	if !disk.Known() {
-		return found(whatIs+" waiting for "+node, "")
-	}
-	return found(whatIs+" waiting for "+node+"'s disk"+byUser(disk), node+" is still "+working(disk)+". Its raft does one thing at a time.")
+	return queueFinding(v, what+" is", node, apply.Since())
 }
 
 // entryWaits describes a request whose entry is in the leader's log, or on its way there.
@@ -211,9 +204,10 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
 	q := quorumOf(v, entry)
 	if q.known >= q.needs {
-		return commitFinding(v, q, what)
+		return commitFinding(v, q, entry, what)
 	}
 	f := found(what+" "+q.waits(), q.next())
+	f.absent = q.needs-q.known > len(q.open)
 	if q.stored < q.needs && q.unseen > 0 {
 		f.More = q.have(q.stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.needs) + " are needed."
 	} else if q.stored < q.needs {
@@ -225,16 +219,13 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 }
 
 // commitFinding describes a request that a majority has stored, as the leader knows.
-func commitFinding(v replay.View, q quorum, what string) finding {
+func commitFinding(v replay.View, q quorum, entry replay.MachineView, what string) finding {
 	majority := strconv.Itoa(q.known) + " of " + strconv.Itoa(q.voters) + q.nouns() + " have entry " + itoa(q.index)
-	if blockingApply(v, q.leader).Known() {
-		return queueFinding(v, what+" is", q.leader)
-	}
-	disk := busyDisk(v, q.leader)
-	if !disk.Known() {
+	s, ok := latency.BehindMain(v, q.leader, lastAnswer(v, entry))
+	if !ok {
 		return found(q.leader+" is about to commit "+what, majority+". That is a majority.")
 	}
-	return found(what+" is waiting for "+q.leader+"'s disk"+byUser(disk), majority+", so it can be committed. But "+q.leader+" is still "+working(disk)+", and its raft does one thing at a time.")
+	return found(what+" is waiting for "+s.Reason(), majority+", so it can be committed. But "+q.leader+"'s raft does one thing at a time.")
 }
 
 // isCall reports whether a kind stands for requests of clients or users.

@@ -178,5 +178,5 @@ func transferWaits(v replay.View, m replay.MachineView, what string) finding {
 	case catalog.Sent:
 		return found(node+" has asked "+to+" to start an election", node+" still leads, but it refuses writes. It steps down when "+to+" asks for its vote.")
 	}
-	return queueFinding(v, what+" is", node)
+	return queueFinding(v, what+" is", node, m.Since())
 }

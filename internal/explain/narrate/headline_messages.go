@@ -128,7 +128,7 @@ func appendFinding(v replay.View, m replay.MachineView) finding {
 	case m.Abandoned():
 		return found(wentDown(m)+" before it had answered "+what, "")
 	case state == catalog.Received:
-		return queueFinding(v, what+" "+is, to)
+		return queueFinding(v, what+" "+is, to, m.Since())
 	case state == catalog.Truncating, state == catalog.Appending:
 		if disk := busyDisk(v, to); disk.Known() && disk.Kind().Model() == catalog.Truncate {
 			return truncateFinding(v, disk)

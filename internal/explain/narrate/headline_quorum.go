@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -108,4 +109,15 @@ func (q *quorum) deciding() (group []missing, needed int) {
 		}
 	}
 	return group, last - first + 1
+}
+
+// lastAnswer returns when the leader last got an answer for an entry, or else when it stored it.
+func lastAnswer(v replay.View, entry replay.MachineView) sm.Time {
+	at := entry.Since()
+	for _, request := range requestsWith(v, entry) {
+		if !request.Open() {
+			at = max(at, request.Since())
+		}
+	}
+	return at
 }

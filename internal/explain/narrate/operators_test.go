@@ -79,20 +79,20 @@ elect n3 ; run until leader n3
 read n3 get x ; write n3 set y 1 ; advance 1s
 `
 	v := scenariotest.Lines(t, restarted).View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 is committed, but n3 is still applying entry 3, which you delay. It is replaying its log after a restart. A majority has entry 8, so it cannot be lost. n3 applies entries in order, and answers once it has applied this one.")
+	wantFinding(t, v, catalog.Exec, "", "set y 1 is committed, but is waiting for n3's state machine, which is applying entries 1 to 3, delayed by rule 1. It is replaying its log after a restart. A majority has entry 8, so it cannot be lost. n3 applies entries in order, and answers once it has applied this one.")
 	wantFinding(t, v, catalog.Read, "", "The barrier of get x is committed, but n3 is still applying entry 3, which you delay. It is replaying its log after a restart. Once n3 has applied the barrier, it has applied all earlier writes too. Then get x sees them.")
 	wantFinding(t, v, catalog.Node, "n3", "n3 is the leader of term 3. It is applying entry 3 of 9, which you delay.")
 	wantDoing(t, v, "n3", "applying 3 of 9")
 	v = scenariotest.Lines(t, restarted+"run until answered").View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 took 3.01 s; almost all of it was applying. n3 had to apply earlier entries first.")
+	wantFinding(t, v, catalog.Exec, "", "set y 1 took 3.01 s; it waited 2.50 s for n3's state machine, which was applying entries 1 to 6, delayed by rule 1.")
 }
 
 func TestSlowApply(t *testing.T) {
 	const start = "cluster\n" + settled + "advance 1ms\n"
 	v := scenariotest.Lines(t, start+"delay fsm n2 by=1s ; write n2 set x 1 wait").View()
-	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; almost all of it was applying. A user slowed down n2's state machine.")
+	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; it spent 1.00 s in n2's FSM.Apply, delayed by rule 1.")
 	v = scenariotest.Lines(t, start+"hold fsm n2 ; write n2 set x 1 ; advance 1s ; clear all ; run until answered").View()
-	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; almost all of it was applying. A user made n2's state machine hang.")
+	wantFinding(t, v, catalog.Exec, "", "set x 1 took 1.00 s; it spent 990 ms in n2's FSM.Apply, held by rule 1.")
 
 	v = scenariotest.Lines(t, start+"hold fsm n2 ; write n2 set x 1 x2 ; advance 1s").View()
 	wantDoing(t, v, "n2", "apply 3 held")
@@ -106,7 +106,7 @@ func TestFullApplyQueue(t *testing.T) {
 	const start = "cluster net=100us disk=100us start=off\ntimeouts n2 x0.5 ; start all\n" + settled + "advance 1ms\n"
 	const fill = "client rate=500 set=1 calls=170 ; advance 500ms ; write n2 set y 1 ; advance 100ms"
 	v := scenariotest.Lines(t, start+"hold fsm n2\n"+fill).View()
-	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for n2's state machine, which you hold. n2 is still applying entry 3, and has committed up to 132. The queue of its state machine is full, so its raft waits.")
+	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for n2's main goroutine, which is blocked by the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.Apply of entry 3, held by rule 1. n2 has committed up to entry 132. Its raft continues when the state machine takes the next batch.")
 	v = scenariotest.Lines(t, start+"crash n3 ; hold fsm n1\n"+fill).View()
 	wantFinding(t, v, catalog.Exec, "", "set y 1 is waiting for n1's state machine, which you hold. 1 node has stored it; 2 are needed. Entry 173 is on n2's disk. Once n1 stores it too, 2 of 3 nodes have it. That is a majority, so n2 commits it and tells the client ok.")
 	wantDoing(t, v, "n1", "apply 3 held")

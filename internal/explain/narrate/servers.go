@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -124,23 +123,6 @@ func unseenLeader(v replay.View) (f finding, ok bool) {
 		}
 	}
 	return found("No server is recorded at this moment", ""), len(unseen) > 0
-}
-
-// tookOnServers says what a write of a joined run waited for: "most of it was n1's disk".
-func tookOnServers(v replay.View, m replay.MachineView, what string) finding {
-	_, took := m.Motion()
-	f := found(what+" took "+human.Duration(took), "")
-	if waits := latency.Waits(v, m.Machine); len(waits) > 0 {
-		most := waits[0].Name() + " took the longest"
-		if share := latency.Share(waits[0].Took, took); share != "" {
-			most = share + " of it was " + waits[0].Name()
-		}
-		f = found(what+" took "+human.Duration(took)+"; "+most, "")
-	}
-	if m.Inferred() {
-		f.why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
-	}
-	return f
 }
 
 // interruptedCall describes a write whose answer is not in the recording.

@@ -1,0 +1,153 @@
+package narrate
+
+import (
+	"strings"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// This file puts the critical path of a write into its headline. The words for the causes are those of package latency.
+
+// A headline names a blocker if it cost blockedMin, and one part in blockedShare of the write.
+const (
+	blockedMin   = sm.Time(1e6)
+	blockedShare = 3
+)
+
+// blocker returns the longest reason of a path that is a wait or has a fault. ok is false if that does not matter.
+func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
+	var took sm.Time
+	for _, s := range path {
+		took += s.Took
+	}
+	for _, r := range latency.Reasons(path, func(s latency.Stretch) bool { return len(s.Chain) > 0 && s.Took > 0 }) {
+		if r.Took > most.Took {
+			most = r.Stretch
+		}
+	}
+	return most, most.Took >= max(blockedMin, took/blockedShare)
+}
+
+// tookFinding says how long a write took, and why.
+func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome) (f finding) {
+	_, took := m.Motion()
+	path, how := latency.Path(v, m.Machine), ""
+	if s, ok := blocker(path); ok {
+		how, f.why = "it "+s.Sentence(), othersDown(v, s)
+	} else if slow := notAwaited(v, m, o.Entry); slow != "" { // the user wants to know what the fault cost
+		how, f.why = "it did not wait for "+slow, "The other nodes are a majority."
+	} else {
+		how = mostOf(v, m, path, took)
+	}
+	if m.Inferred() {
+		f.why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
+	}
+	return found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.why)
+}
+
+// mostOf names what took most of a write that nothing blocked for long: "most of it was disk writes".
+func mostOf(v replay.View, m replay.MachineView, path []latency.Stretch, took sm.Time) string {
+	own, waited := make([]latency.Part, 0, len(path)), sm.Time(0)
+	for _, s := range path {
+		if s.Own {
+			own = append(own, s.Part)
+		} else {
+			waited += s.Took
+		}
+	}
+	if v.Timeline().Joined() || waited > took/blockedShare { // many short waits can have the same cause
+		if waits := latency.Waits(v, m.Machine); len(waits) > 0 {
+			return shareWords(waits[0].Name(), waits[0].Took, took)
+		}
+	}
+	return longest(own, took)
+}
+
+// longest names the parts that took most of the time of a write: "half of it was n1's disk".
+func longest(parts []latency.Part, took sm.Time) string {
+	most, spent := latency.Most(parts)
+	return shareWords(most, spent, took)
+}
+
+func shareWords(most string, spent, took sm.Time) string {
+	if took <= 0 || most == "" {
+		return ""
+	}
+	if share := latency.Share(spent, took); share != "" {
+		return share + " of it was " + most
+	}
+	return most + " took the longest"
+}
+
+// othersDown names the voters that could not store a write in place of a slow follower.
+func othersDown(v replay.View, s latency.Stretch) string {
+	if s.Stage != latency.FollowerDisk {
+		return ""
+	}
+	then := v.Timeline().AtTime(s.From)
+	down := downOf(then, then.Voters(s.Node))
+	if len(down) == 0 {
+		return ""
+	}
+	return list(down) + human.Pick(len(down), " was down", " were down") + ", so the majority needed " + s.Node + "."
+}
+
+// withBlocker adds to the finding of a write that did not succeed what it waited for until then. If the write was stored, its
+// fate matters more.
+func withBlocker(v replay.View, m replay.MachineView, f finding, o replay.Outcome) finding {
+	s, ok := blocker(latency.Path(v, m.Machine))
+	if !ok {
+		return f
+	}
+	switch sentence := human.Sentence("It " + s.Sentence()); {
+	case o.Entry == nil:
+		f.Text += " " + sentence
+	case f.More == "":
+		f.More = sentence
+	default:
+		f.why = strings.TrimSpace(sentence + " " + f.why)
+	}
+	return f
+}
+
+// blockedNow returns what a write is waiting for. ok is false while it does its own work, and if nothing is known to block it.
+func blockedNow(v replay.View, write replay.MachineView) (s latency.Stretch, ok bool) {
+	if write.Kind().Model() != catalog.Exec {
+		return s, false
+	}
+	path := latency.Path(v, write.Machine)
+	if len(path) == 0 {
+		return s, false
+	}
+	s = path[len(path)-1]
+	return s, !s.Own && !s.Unnamed() && (s.Took > 0 || s.Operation() != nil)
+}
+
+// withWait replaces the first sentence about a write that is blocked. The others say what must happen next.
+func withWait(v replay.View, write replay.MachineView, f finding, what string) finding {
+	switch s, ok := blockedNow(v, write); {
+	case !ok, f.absent:
+	case s.Stage > latency.ToCommit:
+		f.Text = human.Sentence(what + " is committed, but is waiting for " + s.Reason())
+	default:
+		f.Text = human.Sentence(what + " is waiting for " + s.Reason())
+	}
+	return f
+}
+
+// queueFinding describes something that a node's raft has not begun to handle since some time, such as "set x 1 is".
+func queueFinding(v replay.View, whatIs, node string, since sm.Time) finding {
+	s, ok := latency.BehindMain(v, node, since)
+	if !ok {
+		return found(whatIs+" waiting for "+node, "")
+	}
+	why := node + "'s raft does one thing at a time."
+	if s.Cause.Resource == latency.OnFullQueue {
+		why = node + " has committed up to entry " + itoa(v.Node(node).Commit) + ". Its raft continues when the state machine takes the next batch."
+	}
+	return found(whatIs+" waiting for "+s.Reason(), why)
+}
