@@ -32,6 +32,9 @@ type headlineFrom struct {
 // headlineRows is the largest number of rows of a headline.
 const headlineRows = 3
 
+// heightLongHeadline is the height of the screen from which the value of a long headline gets a row of its own.
+const heightLongHeadline = 20
+
 // headline returns the headline of the current view.
 func (d *display) headline(bug bugView) *headline {
 	h := &d.frame.headline
@@ -66,6 +69,11 @@ func (d *display) headline(bug bugView) *headline {
 	rows := headlineRows
 	if d.onFiles() { // its findings can name long paths
 		rows = max(rows, d.size.H/6)
+	}
+	if len(h.value) > 0 && d.size.H >= heightLongHeadline && len(grid.Wrap(text, room, 0)) > rows { // the root of a cause comes last
+		room = d.size.W - 2
+		h.value = grid.Wrap(shown(is.Value), room-grid.Width(h.side)-2, 1)
+		h.valueWidth, h.valueRow = min(grid.Width(h.value[0]), room-grid.Width(h.side)-2), len(grid.Wrap(text, room, rows))
 	}
 	h.lines = grid.Wrap(text, room, rows)
 	if more := shown(is.More); len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {

@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/breaks"
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
@@ -104,7 +105,7 @@ func printTree(b *bytes.Buffer, v replay.View, c grammar.Print) error {
 	if !w.Known() {
 		return fmt.Errorf("there is no %s at this moment", c.Machine)
 	}
-	tree := v.Tree(w.Machine, replay.Options{Depth: c.Options.Depth, Kinds: c.Options.Kinds, Story: !c.Options.JSON, All: c.Options.All})
+	tree := v.Tree(w.Machine, replay.Options{Depth: c.Options.Depth, Kinds: c.Options.Kinds, Story: !c.Options.JSON, All: c.Options.All, Waits: bars.TreeWaits(v, w.Machine)})
 	style := replay.Style{Moves: c.Options.Moves, Real: c.Options.Real}
 	if c.Options.JSON {
 		return tree.JSON(b, style)

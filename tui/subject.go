@@ -265,7 +265,7 @@ func (m *Model) back() {
 // showSelected makes the selected machine the subject if the tree does not contain it.
 func (m *Model) showSelected() {
 	w := m.scene.Machine()
-	if !w.Known() || w.Kind().Model() == catalog.Node || isBelow(w, m.scene.Subject) {
+	if !w.Known() || w.Kind().Model() == catalog.Node || isBelow(w, m.scene.Subject) || m.scene.WaitFor(w.Machine) != nil {
 		return
 	}
 	m.pick(w.ID())

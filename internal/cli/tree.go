@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/explain/bars"
 	"raftscope/replay"
 )
 
@@ -46,6 +47,7 @@ func newTree(s streams) *cobra.Command {
 				}
 			}
 			options.Story = !asJSON // programs rely on the rows of JSON
+			options.Waits = bars.TreeWaits(r.view, root)
 			tree := r.view.Tree(root, options)
 			if up {
 				tree = r.view.UpTree(root, options)

@@ -42,6 +42,10 @@ const (
 // bar draws the bar of a row, how it ended, and how long it took.
 func (t *treePicture) bar(i int) {
 	r := &t.rows[i]
+	if r.wait != nil {
+		t.waitBar(i)
+		return
+	}
 	b := &bar{treePicture: t, row: i, y: t.middle(i), free: max(t.x(r.Born()), t.left)}
 	t.begin(i)
 	if t.isLate(r.MachineView) {
@@ -58,14 +62,19 @@ func (t *treePicture) bar(i int) {
 	took := end - r.Born()
 	t.end(r.last(), motion, took)
 	b.finish(motion)
+	b.took(took, motion == replay.Running)
+}
+
+// took writes how long a row took, or has been running.
+func (b *bar) took(took sm.Time, running bool) {
 	if took <= 0 {
 		return
 	}
 	text := human.Duration(took)
-	if motion == replay.Running {
+	if running {
 		text += "…"
 	}
-	t.Text(t.W-margin, b.y+t.size.text*0.36, text, scene.Style{Size: t.size.text - 1, Align: scene.Right})
+	b.Text(b.W-margin, b.y+b.size.text*0.36, text, scene.Style{Size: b.size.text - 1, Align: scene.Right})
 }
 
 // late says when a machine begins, in place of a bar that is beyond the axis.

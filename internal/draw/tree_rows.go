@@ -1,6 +1,10 @@
 package draw
 
 import (
+	"cmp"
+
+	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -16,6 +20,15 @@ const (
 type row struct {
 	replay.TreeRow                      // the first one
 	more           []replay.MachineView // the others
+	wait           *bars.Wait           // if set, the row is a wait of the root, and TreeRow has the root
+}
+
+// Node returns the node that the row is about.
+func (r *row) Node() string {
+	if r.wait != nil {
+		return cmp.Or(r.wait.Where(), r.TreeRow.Node())
+	}
+	return r.TreeRow.Node()
 }
 
 // last returns the last machine in the row.
@@ -29,6 +42,7 @@ func (r *row) last() replay.MachineView {
 // steps collects the rows of a tree, and remembers what it leaves out.
 type steps struct {
 	rows []row
+	path []latency.Stretch // of the root
 	walk replay.TreeWalk
 	more map[int][]replay.MachineView // of each row, during the walk
 	v    replay.View
@@ -47,7 +61,7 @@ func stepsOf(v replay.View, root replay.MachineView, opt Options) *steps {
 		s.walk.All = func(at int) bool { return opt.Unfold && !s.walk.Rows[at].Older } // the past is before the axis
 		s.walk.Walk(root)
 		for at, r := range s.walk.Rows {
-			s.rows = append(s.rows, row{r, s.more[at]})
+			s.rows = append(s.rows, row{TreeRow: r, more: s.more[at]})
 		}
 		return s
 	}
@@ -55,6 +69,7 @@ func stepsOf(v replay.View, root replay.MachineView, opt Options) *steps {
 	if !opt.Unfold && len(s.rows) > foldFrom {
 		s = collect(true)
 	}
+	s.addWaits()
 	return s
 }
 
@@ -80,7 +95,7 @@ func (s *steps) joins(m replay.MachineView, parent int) bool {
 		return false
 	}
 	for i := len(s.walk.Rows) - 1; i > parent; i-- {
-		if r := (row{s.walk.Rows[i], s.more[i]}); r.Parent == parent && s.alike(r.last(), m) {
+		if r := (row{TreeRow: s.walk.Rows[i], more: s.more[i]}); r.Parent == parent && s.alike(r.last(), m) {
 			s.more[i] = append(r.more, m)
 			return true
 		}

@@ -5,14 +5,16 @@ import (
 	"slices"
 
 	"raftscope/internal/draw/scene"
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
+	"raftscope/replay"
 )
 
 // waits draws what the client of a write waited for, as a bar with words above it. It returns where
 // the picture continues.
 func (t *treePicture) waits(y float64) float64 {
-	parts := latency.InOrder(t.v, t.rows[0].Machine)
+	parts := t.path
 	if len(parts) == 0 {
 		return y
 	}
@@ -63,9 +65,9 @@ type partLabel struct {
 
 // partLabels finds room for the texts above the parts, the longest parts first. A text without room
 // is only in the tooltip of its part.
-func (t *treePicture) partLabels(parts []latency.Part) (placed []partLabel) {
+func (t *treePicture) partLabels(parts []latency.Stretch) (placed []partLabel) {
 	parts = slices.Clone(parts)
-	slices.SortStableFunc(parts, func(a, b latency.Part) int { return cmp.Compare(b.Took, a.Took) })
+	slices.SortStableFunc(parts, func(a, b latency.Stretch) int { return cmp.Compare(b.Took, a.Took) })
 	total := t.x(t.rows[0].Born()+t.length) - t.left
 	for _, p := range parts {
 		from, end := t.x(p.From), t.x(p.From+p.Took)
@@ -95,4 +97,34 @@ func (l partLabel) hits(other partLabel) bool {
 		return other.middle > l.x-gap/2 && other.middle < l.x+l.width+gap/2
 	}
 	return other.hits(l)
+}
+
+// addWaits gives each wait of the root that matters a row below it.
+func (s *steps) addWaits() {
+	if len(s.rows) == 0 {
+		return
+	}
+	s.path = latency.Path(s.v, s.rows[0].Machine)
+	waits := bars.Waits(s.path)
+	for i := range s.rows {
+		if s.rows[i].Parent > 0 {
+			s.rows[i].Parent += len(waits)
+		}
+	}
+	for i := range waits {
+		s.rows = slices.Insert(s.rows, 1+i, row{TreeRow: replay.TreeRow{MachineView: s.rows[0].MachineView, Depth: 1, Parent: -1}, wait: &waits[i]})
+	}
+}
+
+// waitBar draws the bar of a row that is a wait.
+func (t *treePicture) waitBar(i int) {
+	w, b := t.rows[i].wait, &bar{treePicture: t, row: i, y: t.middle(i)}
+	sentence := clean("It " + w.Sentence() + ".")
+	t.say(sentence + "\n")
+	for _, span := range w.Spans {
+		if x, end := t.x(span.From), min(t.x(span.To), t.right); end-x >= shortest {
+			b.waiting(x, end, clean(w.Name()), sentence)
+		}
+	}
+	b.took(w.Took, w.Open)
 }

@@ -17,6 +17,9 @@ import (
 // labelOf returns what a row is about.
 func (t *treePicture) labelOf(i int) narrate.Label {
 	r := &t.rows[i]
+	if r.wait != nil {
+		return narrate.Label{What: clean(r.wait.Label())}
+	}
 	l := narrate.LabelOf(t.v, r.Machine)
 	switch {
 	case len(r.more) == 0:
@@ -45,7 +48,7 @@ func (t *treePicture) removed(i int) bool {
 // reasonOf returns why the machine of a row failed, to write it after its bar.
 func (t *treePicture) reasonOf(i int) string {
 	m := t.rows[i].last()
-	if !m.Failed() {
+	if !m.Failed() || t.rows[i].wait != nil {
 		return ""
 	}
 	text := clean(m.Reason())

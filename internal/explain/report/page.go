@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
@@ -141,9 +142,10 @@ func brokenRules(b *strings.Builder, v replay.View) {
 func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 	_, total := v.Of(m).Motion()
 	var rows []string
-	for _, p := range latency.Parts(v, m) {
+	path := latency.Path(v, m)
+	for _, p := range latency.Totals(path) {
 		if p.Took >= total/100 {
-			rows = append(rows, "| "+cell(p.Name())+" | "+human.Duration(p.Took)+" |\n")
+			rows = append(rows, "| "+cell(p.Name)+" | "+human.Duration(p.Took)+" |\n")
 		}
 	}
 	sum := "total"
@@ -153,7 +155,22 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 	if len(rows) > 0 {
 		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **%s** | **%s** |\n", strings.Join(rows, ""), sum, human.Duration(total))
 	}
+	waits(b, path)
 	if len(rows) > 0 && v.Of(m).Open() { // a recording ends with its last event, not when its clock stopped
 		paragraph(b, "The write had no answer yet at "+human.Instant(v.Now())+", where this page ends. It may have waited much longer.")
+	}
+}
+
+// waits writes what blocked a write, and names each operation so that a reader can open it.
+func waits(b *strings.Builder, path []latency.Stretch) {
+	for i, w := range bars.Waits(path) {
+		if i == 0 {
+			b.WriteString("\n")
+		}
+		see := ""
+		if op := w.Operation(); op != nil {
+			see = " See " + code(op.Name()) + "."
+		}
+		fmt.Fprintf(b, "- It %s.%s\n", prose(w.Sentence()), see)
 	}
 }

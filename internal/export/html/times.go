@@ -34,7 +34,7 @@ func (b *builder) times(n *census) *times {
 	if s.OK == 0 {
 		return nil
 	}
-	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(s.Parts)}
+	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(latency.Totals(s.Path))}
 	t.Figures = []pair{{"what the clients know", s.Answers()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})
@@ -62,14 +62,14 @@ func (b *builder) typical(s *latency.Summary) string {
 }
 
 // partsOf returns the parts of a write's time. Each begins where the one before it ends. Parts below a hundredth are left out.
-func partsOf(parts []latency.Part) (all []amount) {
+func partsOf(parts []latency.Total) (all []amount) {
 	var total, from sm.Time
 	for _, p := range parts {
 		total += p.Took
 	}
 	for _, p := range parts {
 		if p.Took > 0 && p.Took >= total/100 {
-			all = append(all, amount{short(p.Name()), human.Duration(p.Took), classes[p.Class()], share(from, total), share(p.Took, total)})
+			all = append(all, amount{short(p.Name), human.Duration(p.Took), classes[p.Class], share(from, total), share(p.Took, total)})
 		}
 		from += p.Took
 	}

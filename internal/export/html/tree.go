@@ -1,6 +1,10 @@
 package html
 
 import (
+	"cmp"
+	"slices"
+
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
@@ -37,7 +41,8 @@ type tree struct {
 func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 	h := b.headlineOf(root)
 	t := &tree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, narrate.Explain(b.v, root))}
-	t.Parts = partsOf(latency.Parts(b.v, root))
+	path := latency.Path(b.v, root)
+	t.Parts = partsOf(latency.Totals(path))
 	events := storyEvents
 	if featured {
 		events, t.Picture = b.v.Events(), b.pictureOf(root)
@@ -55,6 +60,13 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 		r.Folded = r.Depth > 0 && (r.Beyond == beginsLater || len(t.rows) > rowsOpen && catalog.IsMessage(r.m.Kind().Model()))
 	}
 	t.Root.Says = "" // it is above the tree
+	for i, w := range bars.Waits(path) {
+		t.Root.Children = slices.Insert(t.Root.Children, i, b.waitRow(t, &w))
+		t.Root.Below++
+		if next := t.Root.Children[i+1:]; len(next) > 0 && t.Root.Children[i].NewNode {
+			next[0].NewNode = true
+		}
+	}
 	return t
 }
 
@@ -92,4 +104,19 @@ func (r *row) adopt(child *row) {
 	node, last := child.m.Node(), len(r.Children)-1
 	child.NewNode = node != r.m.Node() || last >= 0 && r.Children[last].leaves(node)
 	r.Children = append(r.Children, child)
+}
+
+// waitRow returns the row of a wait of the root. Its details are those of the operation that blocked it.
+func (b *builder) waitRow(t *tree, w *bars.Wait) *row {
+	r := b.row(b.v.Of(cmp.Or(w.Operation(), t.Root.m.Machine)), 1)
+	r.Node, r.What, r.Detail, r.Why = short(cmp.Or(w.Where(), r.Node)), clean(w.Label()), "", clean(w.Sentence())
+	r.NewNode, r.Took, r.Mark = r.Node != t.Root.Node, human.Duration(w.Took), markNone
+	if r.Bare = w.Operation() == nil; w.Faulted() {
+		r.Mark = markFault
+	}
+	for _, s := range w.Spans[:min(len(w.Spans), listMax)] {
+		x := t.Axis.at(s.From)
+		r.Pieces = append(r.Pieces, piece{x, max(t.Axis.at(s.To)-x, workMin), classes[latency.Waiting], short(w.Name()), human.Duration(s.To - s.From)})
+	}
+	return r
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/engine"
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
@@ -69,7 +70,7 @@ func printTree(w io.Writer, v replay.View, c grammar.Print, opt grammar.PrintOpt
 	if !root.Known() {
 		return refuse("there is no %s", c.Machine)
 	}
-	tree := v.Tree(root.Machine, replay.Options{Depth: opt.Depth, Kinds: opt.Kinds, Story: !opt.JSON, All: opt.All})
+	tree := v.Tree(root.Machine, replay.Options{Depth: opt.Depth, Kinds: opt.Kinds, Story: !opt.JSON, All: opt.All, Waits: bars.TreeWaits(v, root.Machine)})
 	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
 	if opt.JSON {
 		return tree.JSON(w, style)

@@ -58,6 +58,8 @@ type Scene struct {
 	// Version changes with every field except View and Last. So two scenes are equal
 	// if View.Events(), Last.Events() and Version are equal.
 	Version uint64
+
+	paths [2]Path // see Path
 }
 
 // Machine returns the selected machine at the scene's moment.

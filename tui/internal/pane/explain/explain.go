@@ -99,6 +99,7 @@ func (p *page) write() {
 	case m.Known():
 		p.title(label(p, m), m)
 		p.parts(m)
+		p.blockers(m)
 		p.why(m)
 	case p.s.View.Timeline().Machine(p.s.Selected) != nil:
 		m := p.s.View.Timeline().Machine(p.s.Selected)

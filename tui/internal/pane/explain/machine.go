@@ -139,11 +139,11 @@ func (p *page) links(heading string, m replay.MachineView, effects bool) {
 
 // parts shows where the time of a write went, the longest part first.
 func (p *page) parts(m replay.MachineView) {
-	parts := latency.Parts(p.v, m.Machine)
+	parts := latency.Totals(p.s.Path(m).Stretches)
 	if len(parts) == 0 {
 		return
 	}
-	slices.SortStableFunc(parts, func(a, b latency.Part) int { return cmp.Compare(b.Took, a.Took) })
+	slices.SortStableFunc(parts, func(a, b latency.Total) int { return cmp.Compare(b.Took, a.Took) })
 	took, names := make([]sm.Time, len(parts)), 0
 	for i, x := range parts {
 		took[i] = x.Took
@@ -153,12 +153,12 @@ func (p *page) parts(m replay.MachineView) {
 	texts, total := unit.Column(took)
 	for i, x := range parts {
 		if texts[i] != "" {
-			names = max(names, grid.Width(p.clean(x.Name()))+2)
+			names = max(names, grid.Width(p.clean(x.Name))+2)
 		}
 	}
 	p.gap()
 	end := min(p.w, pairWidth)
-	long := names+5 > end && p.v.Timeline().Joined() // a long name has a line of its own
+	long := names+5 > end // a long name has a line of its own
 	if long {
 		names = 0
 	}
@@ -167,12 +167,12 @@ func (p *page) parts(m replay.MachineView) {
 			continue // it would be zero
 		}
 		if long {
-			p.text(theme.Ink, x.Name())
+			p.text(theme.Ink, x.Name)
 		} else {
-			p.c.Text(0, p.y, theme.Ink, p.clean(x.Name()))
+			p.c.Text(0, p.y, theme.Ink, p.clean(x.Name))
 		}
 		if room := end - names - 7; room > 1 { // in one cell, all bars would be equal
-			pane.DrawBar(p.c, names, p.y, int(sm.Time(room)*x.Took/max(1, parts[0].Took)), x.Class())
+			pane.DrawBar(p.c, names, p.y, int(sm.Time(room)*x.Took/max(1, parts[0].Took)), x.Class)
 		}
 		p.c.Right(end, p.y, theme.Ink, texts[i])
 		p.line()
@@ -182,4 +182,17 @@ func (p *page) parts(m replay.MachineView) {
 		word = "so far"
 	}
 	p.pair(theme.Soft, word, theme.Strong, total+" "+unit.Name)
+}
+
+// blockers writes the whole chain of each wait of a write that matters. For the operation that blocks the subject, it writes
+// that wait.
+func (p *page) blockers(m replay.MachineView) {
+	if w := p.s.WaitFor(m.Machine); w != nil {
+		p.gap()
+		p.text(theme.Ink, label(p, p.v.Machine(p.s.Subject))+" "+w.Sentence()+".")
+	}
+	for _, w := range p.s.Path(m).Waits {
+		p.gap()
+		p.text(theme.Ink, "It "+w.Sentence()+".")
+	}
 }

@@ -85,7 +85,7 @@ func (p *Pane) drawFigures(c grid.Canvas, s *pane.Scene, focused bool) {
 			y += gap
 		}
 		p.top, p.height = y+1, max(0, h-y-1)
-		p.drawSlowest(c, s, min(numberEnd, w-1), focused)
+		p.drawSlowest(c, s, min(moreEnd, w-1), focused)
 	}
 }
 

@@ -131,7 +131,7 @@ func TestCursor(t *testing.T) {
 	if got := p.Enter(late); got != on {
 		t.Errorf("later, %v is selected, want %v", got, on)
 	}
-	if got := p.Do(pane.Open, late); got != (pane.Subject{Machine: on.Machine}) {
+	if got := p.Do(pane.Open, late); got != (pane.Visit{Machine: on.Machine}) {
 		t.Errorf("enter does %v, want the write %d as the subject", got, on.Machine)
 	}
 	if got := p.Copy(late); got != first {

@@ -6,9 +6,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
-	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -17,20 +15,26 @@ import (
 // table has the parts of an average write and, next to them, those of one write: the selected one, or
 // else the subject. Without an average, it only has that write.
 type table struct {
-	joined bool
-	title  string // of the first column of numbers
-	more   string // of the second one; empty if there is none
-	rows   []row
-	short  bool // there is no room for the total, which the headline says too
+	title string // of the first column of numbers
+	more  string // of the second one; empty if there is none
+	rows  []row
+	short bool // there is no room for the total, which the headline says too
 }
 
 // row is a part of a write's time, in both columns.
 type row struct {
 	name   string
-	stage  latency.Stage // not in a joined run
+	step   // not in a joined run
 	class  latency.Class
 	took   [2]sm.Time
 	folded bool // it is the sum of several parts
+}
+
+// step is what the stretches in a row have in common.
+type step struct {
+	stage    latency.Stage
+	resource latency.Resource
+	own      bool
 }
 
 // labelMax is how many characters of that write's command are above its column.
@@ -38,55 +42,59 @@ const labelMax = 14
 
 // table reads the table. If wide is not set, there is only room for one column.
 func (p *Pane) table(s *pane.Scene, wide bool) table {
-	t := table{joined: s.View.Timeline().Joined()}
+	var t table
+	joined := s.View.Timeline().Joined()
 	column := 0
 	if p.summary.OK > 0 {
 		t.title = "on average"
-		t.add(p.summary.Parts, p.summary.Waits, s.Alias, column)
+		if joined {
+			t.addWaits(p.summary.Waits, s.Alias, column)
+		} else {
+			t.add(p.summary.Path, s.Alias, column)
+		}
 		column++
 	}
 	v := s.Covered()
 	m := v.Machine(s.Selected)
-	if !isWrite(m) {
+	if !pane.IsWrite(m) {
 		m = v.Machine(s.Subject)
 	}
-	if isWrite(m) && (wide || column == 0) {
+	if pane.IsWrite(m) && (wide || column == 0) {
 		label := human.Clip(grid.Clean(cmp.Or(m.Command(), m.Name())), labelMax)
 		if t.more = label; column == 0 {
 			t.title, t.more = label, ""
 		}
-		t.add(latency.Parts(v, m.Machine), latency.Waits(v, m.Machine), s.Alias, column)
+		if joined {
+			t.addWaits(latency.Waits(v, m.Machine), s.Alias, column)
+		} else {
+			t.add(latency.Path(v, m.Machine), s.Alias, column)
+		}
 	}
 	slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.stage, b.stage) })
 	return t
 }
 
-func isWrite(m replay.MachineView) bool {
-	return m.Known() && (m.Kind().Model() == catalog.Exec || catalog.IsDqliteExec(m.Kind().Model()))
-}
-
-// add puts parts into a column of the table. If a part belongs to different nodes in the two
-// columns, its name has none. A joined run has waits, which replace the parts.
-func (t *table) add(parts []latency.Part, waits []latency.Wait, alias *pane.Aliases, column int) {
-	if len(waits) > 0 && t.joined {
-		t.addWaits(waits, alias, column)
-		return
-	}
-	for _, part := range parts {
-		part.Node = alias.Of(part.Node)
-		name := part.Name()
-		i := slices.IndexFunc(t.rows, func(r row) bool { return r.stage == part.Stage })
+// add puts a path into a column of the table. If a stretch belongs to different nodes in the two
+// columns, its name has none.
+func (t *table) add(path []latency.Stretch, alias *pane.Aliases, column int) {
+	for _, s := range path {
+		of := step{s.Stage, s.Cause.Resource, s.Own}
+		s.Node, s.Cause.Node, s.Held = alias.Of(s.Node), alias.Of(s.Cause.Node), false
+		name := s.Name()
+		i := slices.IndexFunc(t.rows, func(r row) bool { return r.step == of })
 		if i < 0 {
 			i = len(t.rows)
-			t.rows = append(t.rows, row{name: name, stage: part.Stage, class: part.Stage.Class()})
+			t.rows = append(t.rows, row{name: name, step: of, class: s.Class()})
 		}
 		if t.rows[i].name != name {
-			t.rows[i].name = part.Stage.String()
+			s.Node, s.Cause.Node = "", ""
+			t.rows[i].name = s.Name()
 		}
-		t.rows[i].took[column] = part.Took
+		t.rows[i].took[column] += s.Took
 	}
 }
 
+// addWaits is add for real servers. Their writes have many short stretches, so a row is a cause.
 func (t *table) addWaits(waits []latency.Wait, alias *pane.Aliases, column int) {
 	for _, w := range waits {
 		w.Node = alias.Of(w.Node)

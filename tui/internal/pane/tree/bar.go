@@ -21,7 +21,7 @@ type bar struct {
 	m    replay.MachineView
 	free int // the column after everything drawn so far
 
-	parts []latency.Part // of a write; nil for other machines
+	parts []latency.Stretch // of a write; nil for other machines
 }
 
 // draw draws the bar. due is when a running machine continues, 0 if that is unknown. It reports whether the
@@ -43,7 +43,7 @@ func (b *bar) draw(due sm.Time) (ended bool) {
 	}
 	if b.parts != nil {
 		for _, p := range b.parts {
-			b.piece(p.From, p.From+p.Took, p.Class(), "")
+			b.piece(p.From, p.From+p.Took, ownClass(p), "")
 		}
 	} else {
 		b.states(end)
@@ -61,7 +61,7 @@ func (b *bar) draw(due sm.Time) (ended bool) {
 		style := theme.Line
 		class := latency.StateClass(b.m.Kind().Model(), b.m.StateName())
 		if len(b.parts) > 0 {
-			class = b.parts[len(b.parts)-1].Class()
+			class = ownClass(b.parts[len(b.parts)-1])
 		}
 		if class != latency.Waiting {
 			style = pane.BarStyles[class]
@@ -69,6 +69,14 @@ func (b *bar) draw(due sm.Time) (ended bool) {
 		b.c.Fill(now, 0, max(1, b.a.column(due)-now), style, theme.NextBar)
 	}
 	return false
+}
+
+// ownClass returns how a stretch looks in the bar of a write. The work of others has its own rows.
+func ownClass(s latency.Stretch) latency.Class {
+	if !s.Own {
+		return latency.Waiting
+	}
+	return s.Class()
 }
 
 // at returns where a time is that the axis does not show: "at 510 ms".

@@ -1,6 +1,7 @@
 package tree
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -58,7 +59,7 @@ func (t *Tree) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		return
 	}
 	t.sync(s)
-	t.list.Fit(len(t.rows), t.window())
+	t.list.Fit(t.lines(), t.window())
 	t.drawRows(c, s, t.list.Top, focused)
 }
 
@@ -77,19 +78,26 @@ func (t *Tree) drawRows(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 	if y > 0 {
 		a.draw(c, cols.bar)
 		c.Right(cols.took, 0, theme.Soft, a.unit.Name)
-		if n := len(t.rows); n > h-y {
+		if n := t.lines(); n > h-y {
 			c.Text(cols.label, 0, theme.Soft, fmt.Sprintf("rows %d–%d of %d", top+1, min(n, top+h-y), n))
 		}
 	}
 	node := ""
-	for at := top; at < len(t.rows) && y < h; at++ {
-		if n := t.rows[at].Node(); n != node {
+	for line := top; line < t.lines() && y < h; line++ {
+		at := t.rowAt(line)
+		n := t.rows[at].Node()
+		if wait := t.waitAt(line); wait != nil {
+			n = cmp.Or(wait.Where(), n)
+			t.drawWait(c, s, cols, &a, y, wait)
+		} else {
+			t.drawLabel(c, s, cols, y, &t.rows[at])
+			t.drawTime(c, s, cols, &a, y, at)
+		}
+		if n != node {
 			node = n
 			c.Cut(1, y, cols.label-2, theme.Strong, grid.CleanFor(s.Alias.Of(node), cols.label))
 		}
-		t.drawLabel(c, s, cols, y, &t.rows[at])
-		t.drawTime(c, cols, &a, y, at)
-		if focused && at == t.list.At {
+		if focused && line == t.list.At {
 			c.Rune(0, y, theme.Strong, theme.Cursor)
 			c.Mark(0, y, w, grid.Selected)
 		}
@@ -98,7 +106,7 @@ func (t *Tree) drawRows(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 }
 
 // drawTime draws the bar of a row, and how long its machine took.
-func (t *Tree) drawTime(c grid.Canvas, cols columns, a *axis, y, at int) {
+func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y, at int) {
 	r := &t.rows[at]
 	marked := r.Open()
 	motion, took := t.v.Motion(r.MachineView)
@@ -112,7 +120,9 @@ func (t *Tree) drawTime(c grid.Canvas, cols columns, a *axis, y, at int) {
 			room.W = cols.took + 2 - cols.bar
 		}
 		b := bar{c: c.Sub(room), a: a, v: t.v, m: r.MachineView}
-		b.parts = latency.InOrder(t.v, r.Machine)
+		if pane.IsWrite(r.MachineView) {
+			b.parts = s.Path(r.MachineView).Stretches
+		}
 		marked = b.draw(t.next(at, b.parts)) || marked
 	}
 	if timeless {
@@ -127,7 +137,7 @@ func (t *Tree) drawTime(c grid.Canvas, cols columns, a *axis, y, at int) {
 
 // next returns when a machine continues, 0 if that is unknown. A request continues after what it waits for
 // now, in the last of its parts.
-func (t *Tree) next(at int, parts []latency.Part) (due sm.Time) {
+func (t *Tree) next(at int, parts []latency.Stretch) (due sm.Time) {
 	r := &t.rows[at]
 	if p, ok := t.v.PendingOf(r.Machine); ok {
 		return p.Due
@@ -135,7 +145,7 @@ func (t *Tree) next(at int, parts []latency.Part) (due sm.Time) {
 	if !r.Open() || len(parts) == 0 {
 		return 0
 	}
-	current := parts[len(parts)-1].Machine
+	current := cmp.Or(parts[len(parts)-1].Operation(), parts[len(parts)-1].Machine)
 	if p, ok := t.v.PendingOf(current); ok {
 		return p.Due
 	}

@@ -3,6 +3,7 @@ package tree
 import (
 	"slices"
 
+	"raftscope/internal/explain/bars"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
@@ -28,6 +29,7 @@ func hidden(r *row) int { return r.Omitted + r.Outside }
 type grower struct {
 	walk    replay.TreeWalk
 	rows    []row
+	waits   []bars.Wait // of the root
 	checked map[*replay.Machine]bool
 
 	v      replay.View
@@ -42,14 +44,17 @@ type grower struct {
 // can do that, those in flight stay open.
 func (g *grower) grow(s *pane.Scene, folds map[*replay.Machine]int, height int) {
 	g.v, g.filter, g.folds = s.View, s.Filter, folds
+	root := g.v.Machine(s.Subject)
+	if g.waits = s.Path(root).Waits; !g.filter.Empty() || g.isFolded(root.Machine) {
+		g.waits = nil
+	}
 	for _, g.brief = range [...]bool{false, true} {
 		clear(g.checked)
-		root := g.v.Machine(s.Subject)
 		if g.waited = nil; g.brief {
 			g.waited = waitedFor(g.v, root.Machine)
 		}
 		g.walk.Walk(root)
-		if g.rows = g.walk.Rows; len(g.rows) <= height {
+		if g.rows = g.walk.Rows; g.lines() <= height {
 			return
 		}
 	}
@@ -70,6 +75,12 @@ func waitedFor(v replay.View, write *replay.Machine) *replay.Machine {
 func (g *grower) asked(at int) bool {
 	_, asked := g.folds[g.walk.Rows[at].Machine]
 	return asked
+}
+
+// isFolded reports whether the user has folded a machine.
+func (g *grower) isFolded(m *replay.Machine) bool {
+	limit, asked := g.folds[m]
+	return asked && limit == 0
 }
 
 // place decides on an effect of a row. The newest ones matter most.

@@ -18,6 +18,7 @@ type Tree struct {
 	folds   map[*replay.Machine]int
 	root    *replay.Machine // that folds belong to
 	list    pane.List
+	onWait  bool      // the user has moved the cursor to a wait
 	size    grid.Rect // when last drawn
 	version uint64
 	labels  labels
@@ -51,7 +52,7 @@ func (t *Tree) window() int { return max(1, t.size.H-axisRows(t.size.H)) }
 // sync makes the rows for the scene, and moves the list's cursor to the selected machine.
 func (t *Tree) sync(s *pane.Scene) {
 	if root := s.View.Timeline().Machine(s.Subject); root != t.root {
-		t.root, t.folds, t.list.Top = root, map[*replay.Machine]int{}, 0
+		t.root, t.folds, t.list.Top, t.onWait = root, map[*replay.Machine]int{}, 0, false
 	}
 	t.grow(s, t.folds, t.window())
 	selected := s.View.Timeline().Machine(s.Selected)
@@ -59,10 +60,13 @@ func (t *Tree) sync(s *pane.Scene) {
 		t.list.At = 0
 		return
 	}
-	at := t.find(selected)
+	if t.onWait && t.waitAt(t.list.At) != nil && t.machineAt(t.list.At) == selected {
+		return // another line can stand for the same machine
+	}
+	at := t.findLine(selected)
 	if at < 0 && t.reveal(selected) {
 		t.grow(s, t.folds, t.window())
-		at = t.find(selected)
+		at = t.findLine(selected)
 	}
 	t.list.At = max(0, at)
 }
@@ -80,7 +84,8 @@ func (t *Tree) selected() pane.Action {
 	if len(t.rows) == 0 {
 		return nil
 	}
-	return pane.Select{Machine: t.rows[t.list.At].ID()}
+	t.onWait = t.waitAt(t.list.At) != nil
+	return pane.Select{Machine: t.machineAt(t.list.At).ID()}
 }
 
 // Do implements pane.Pane.
@@ -93,11 +98,14 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return nil
 	}
 	at := t.list.At
-	r := &t.rows[at]
+	r, isWait := &t.rows[t.rowAt(at)], t.waitAt(at) != nil
 	switch v {
 	case pane.Open:
-		return pane.Subject{Machine: r.ID()}
+		return pane.Subject{Machine: t.machineAt(at).ID()}
 	case pane.Unfold:
+		if isWait {
+			return nil
+		}
 		if hidden(r) > 0 {
 			t.folds[r.Machine] = r.Shown + childrenAdd
 			t.version++
@@ -108,17 +116,19 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		}
 	case pane.Fold:
 		switch {
+		case isWait:
+			t.list.Set(0)
 		case r.Shown > 0:
 			t.folds[r.Machine] = 0
 			t.version++
 			return nil
 		case r.Parent >= 0:
-			t.list.Set(r.Parent)
+			t.list.Set(t.lineOf(r.Parent))
 		default:
 			return cause(r)
 		}
 	default:
-		t.list.Do(v, len(t.rows), t.window())
+		t.list.Do(v, t.lines(), t.window())
 	}
 	return t.selected()
 }
@@ -140,7 +150,7 @@ func (t *Tree) Click(_, y int, s *pane.Scene) pane.Action {
 	}
 	t.sync(s)
 	at := t.list.Top + y - axisRows(t.size.H)
-	if at < t.list.Top || at >= len(t.rows) {
+	if at < t.list.Top || at >= t.lines() {
 		return nil
 	}
 	t.list.Set(at)
@@ -154,7 +164,7 @@ func (t *Tree) Wheel(lines int, s *pane.Scene) pane.Action {
 	}
 	t.sync(s)
 	before := t.list.At
-	t.list.Wheel(lines, len(t.rows), t.window())
+	t.list.Wheel(lines, t.lines(), t.window())
 	if t.list.At == before {
 		return nil
 	}
@@ -173,7 +183,7 @@ func (t *Tree) Copy(s *pane.Scene) string {
 		return t.roots.copy(s)
 	}
 	t.sync(s)
-	g := grid.New(copyWidth, min(len(t.rows), copyRows)+1)
+	g := grid.New(copyWidth, min(t.lines(), copyRows)+1)
 	t.drawRows(g.All(), s, 0, false)
 	return g.Plain()
 }

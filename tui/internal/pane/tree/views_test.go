@@ -1,6 +1,7 @@
 package tree_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -11,12 +12,14 @@ import (
 
 	"raftscope/engine"
 	picture "raftscope/internal/draw"
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/export/html"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/tree"
 )
 
@@ -35,18 +38,59 @@ func TestViewsAgree(t *testing.T) {
 			page := pageOf(t, v)
 			writes := v.ByKind(catalog.Exec)
 			for _, root := range slices.Concat(writes[:min(len(writes), 6)], v.ByKind(catalog.Truncate)) {
-				want := inText(t, v, root)
+				want := inText(t, v, root, bars.TreeWaits(v, root))
 				if got := onScreen(v, root); !slices.Equal(got, want) {
 					t.Errorf("the screen has\n%v, the text\n%v", got, want)
 				}
 				if got := onPage(page, root); root.Kind().Model() == catalog.Exec && !slices.Equal(got, want) {
 					t.Errorf("the page has\n%v, the text\n%v", got, want)
 				}
-				if got, want := inPicture(v, root), described(v, want); !slices.Equal(got, want) {
+				if got, want := inPicture(v, root), described(v, inText(t, v, root, nil)); !slices.Equal(got, want) {
 					t.Errorf("%s: the picture has\n%q, the text\n%q", root.Name(), got, want)
 				}
 			}
 		})
+	}
+}
+
+// TestWaitOpens: a wait has a row in every view. On the screen, it opens the operation that blocked the write.
+func TestWaitOpens(t *testing.T) {
+	v := scenariotest.Lines(t, `cluster seed=1
+run until leader n2
+run until idle
+write n2 set a 1
+run until count append n2 DONE >= 2
+delay append n2 by=60ms count=1
+write n2 set b 2
+run until answered`).View()
+	root, later := v.Exec(1).Machine, v.Newest(catalog.Append, "n2")
+	const sentence = "waited 57.8 ms for n2's main goroutine, which was writing the later entry 4 to a slow disk (rule 1)"
+
+	var text, asJSON strings.Builder
+	printed := v.Tree(root, replay.Options{Waits: bars.TreeWaits(v, root)})
+	if err := errors.Join(printed.Text(&text, replay.Style{}), printed.JSON(&asJSON, replay.Style{})); err != nil {
+		t.Fatal(err)
+	}
+	p, s := tree.New(), scene(v, root)
+	press(p, s, pane.Down)
+	for _, c := range []struct{ view, has, want string }{
+		{"text", text.String(), "wait for " + later.Name()},
+		{"text", text.String(), sentence},
+		{"JSON", asJSON.String(), `"machine": "` + later.Name()},
+		{"picture", picture.Tree(v, root, picture.Options{}).Desc, sentence},
+		{"page", pageOf(t, v), "waits for write of the later entry 4"},
+		{"screen", draw(p, s, 100, 20), "›      waits for write of the later entry 4 ◆"},
+		{"headline", p.Headline(s).Text, sentence},
+	} {
+		if !strings.Contains(c.has, c.want) {
+			t.Errorf("the %s lacks %q:\n%.2000s", c.view, c.want, c.has)
+		}
+	}
+	if press(p, s, pane.Open); s.Subject != later.ID() {
+		t.Errorf("enter opens machine %d, want %s", s.Subject, later.Name())
+	}
+	if waits := bars.TreeWaits(v, v.Exec(2).Machine); len(waits) > 0 {
+		t.Errorf("the write that has the slow disk to itself has the rows %v", waits)
 	}
 }
 
@@ -61,9 +105,9 @@ func machines(pattern, text string) (names []string) {
 // firstName matches the first name of a machine in a line.
 const firstName = `(?m)^.*?([a-z-]+#\d+)`
 
-func inText(t *testing.T, v replay.View, root *replay.Machine) []string {
+func inText(t *testing.T, v replay.View, root *replay.Machine, waits []replay.TreeWait) []string {
 	var b strings.Builder
-	if err := v.Tree(root, replay.Options{Story: true}).Text(&b, replay.Style{}); err != nil {
+	if err := v.Tree(root, replay.Options{Story: true, Waits: waits}).Text(&b, replay.Style{}); err != nil {
 		t.Fatal(err)
 	}
 	return machines(firstName, regexp.MustCompile(`.*\(above\)`).ReplaceAllString(b.String(), ""))

@@ -1,0 +1,78 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"raftscope/internal/testing/scenariotest"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// TestCauses: a page names what blocked its write, also after the write has ended.
+func TestCauses(t *testing.T) {
+	for _, c := range []struct {
+		name, scenario string
+		exec           int // 0: Pick
+		title, rest    string
+	}{
+		{"commit waits for disk", `cluster seed=1 disk=65ms..75ms net=200us..300us
+run until leader
+write leader set warm 1 wait
+client rate=50 set=1 calls=40
+advance 2s`, 0, "for n1's main goroutine, which was writing ", "| commit waits for n1's disk |"},
+
+		{"later write blocks", `cluster seed=1
+run until leader n2
+run until idle
+write n2 set a 1
+run until count append n2 DONE >= 2
+delay append n2 by=60ms count=1
+write n2 set b 2
+run until answered`, 1, "it waited 57.8 ms for n2's main goroutine, which was writing the later entry 4 to a slow disk (rule 1)", "See `append#"},
+
+		{"timeout behind a full queue", `cluster seed=1
+run until leader n2
+write n2 set warm 1 wait
+hold fsm n2
+client rate=100 set=1 calls=200
+advance 3s
+write n2 set late 1 timeout=1s
+advance 2s`, 0, "the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.Apply of entry 4, held by rule 1", "timed out enqueuing"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			v := scenariotest.Lines(t, c.scenario).View()
+			m, _ := Pick(v)
+			if c.exec > 0 {
+				m = v.Exec(c.exec).Machine
+			}
+			title, rest, _ := strings.Cut(Page(v, m, Source{}), "\n")
+			if !strings.Contains(title, c.title) || !strings.Contains(rest, c.rest) {
+				t.Errorf("want %q in the title, and %q below:\n%s\n%s", c.title, c.rest, title, rest)
+			}
+		})
+	}
+}
+
+// The answer to an AppendEntries does not say that the follower's store failed, but the tree does.
+func TestFollowersDiskError(t *testing.T) {
+	v := scenariotest.Lines(t, `cluster seed=1
+run until leader n2
+run until idle and logs equal
+fail append n1 with=ETIMEDOUT count=1
+write n2 set b 2 wait
+advance 1s`).View()
+	var b strings.Builder
+	if err := v.Tree(v.Exec(1).Machine, replay.Options{}).Text(&b, replay.Style{}); err != nil {
+		t.Fatal(err)
+	}
+	const want = "n1's store failed: connection timed out"
+	if text := b.String(); !strings.Contains(text, want) || strings.Contains(text, "differs before") {
+		t.Errorf("the tree is\n%s", text)
+	}
+	for _, m := range v.ByKind(catalog.AppendRPC) {
+		if rpc := v.Of(m); rpc.StateName() == catalog.Rejected && rpc.Reason() != want {
+			t.Errorf("the reason of %s is %q", m.Name(), rpc.Reason())
+		}
+	}
+}

@@ -1,0 +1,61 @@
+package pane
+
+import (
+	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Path is the critical path of a write. It is empty for other machines.
+type Path struct {
+	Stretches []latency.Stretch
+	Waits     []bars.Wait
+
+	of pathOf
+}
+
+// pathOf is what a path depends on. That of a write that has ended is the same at every moment.
+type pathOf struct {
+	write  *replay.Machine
+	events int
+	now    sm.Time
+}
+
+// Path returns the path of a machine. The scene remembers that of its subject and of one other machine, until the next call.
+func (s *Scene) Path(m replay.MachineView) *Path {
+	if !IsWrite(m) {
+		return &noPath
+	}
+	p, of := &s.paths[0], pathOf{write: m.Machine}
+	if m.ID() != s.Subject {
+		p = &s.paths[1]
+	}
+	if m.Open() {
+		of.events, of.now = s.View.Events(), s.View.Now()
+	}
+	if p.of != of {
+		p.of, p.Stretches = of, latency.Path(s.View, m.Machine)
+		p.Waits = bars.Waits(p.Stretches)
+	}
+	return p
+}
+
+var noPath Path
+
+// IsWrite reports whether a machine has a path.
+func IsWrite(m replay.MachineView) bool {
+	return m.Known() && (m.Kind().Model() == catalog.Exec || catalog.IsDqliteExec(m.Kind().Model()))
+}
+
+// WaitFor returns the subject's wait that a machine causes, or nil.
+func (s *Scene) WaitFor(m *replay.Machine) *bars.Wait {
+	waits := s.Path(s.View.Machine(s.Subject)).Waits
+	for i := range waits {
+		if m != nil && waits[i].Operation() == m {
+			return &waits[i]
+		}
+	}
+	return nil
+}

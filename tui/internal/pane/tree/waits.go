@@ -1,0 +1,80 @@
+package tree
+
+import (
+	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// The cursor moves over lines: the root, what it waited for, and then the other rows.
+
+func (g *grower) lines() int { return len(g.rows) + len(g.waits) }
+
+// waitAt returns the wait in a line, or nil.
+func (g *grower) waitAt(line int) *bars.Wait {
+	if line < 1 || line > len(g.waits) {
+		return nil
+	}
+	return &g.waits[line-1]
+}
+
+// rowAt returns the row in a line. For a wait, it is the root.
+func (g *grower) rowAt(line int) int { return max(0, line-len(g.waits)) }
+
+// lineOf returns the line of a row.
+func (g *grower) lineOf(row int) int {
+	if row == 0 {
+		return 0
+	}
+	return row + len(g.waits)
+}
+
+// machineAt returns what a line stands for. A wait stands for the operation that blocks the root, if there is one.
+func (g *grower) machineAt(line int) *replay.Machine {
+	if w := g.waitAt(line); w != nil && w.Operation() != nil {
+		return w.Operation()
+	}
+	return g.rows[g.rowAt(line)].Machine
+}
+
+// findLine returns the line of a machine, or -1. Its own row comes before a wait for it.
+func (g *grower) findLine(m *replay.Machine) int {
+	if at := g.find(m); at >= 0 {
+		return g.lineOf(at)
+	}
+	for i := range g.waits {
+		if g.waits[i].Operation() == m {
+			return 1 + i
+		}
+	}
+	return -1
+}
+
+// drawWait draws a wait, except for its node. Its bar has only dots, so a long label may cover it.
+func (t *Tree) drawWait(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y int, w *bars.Wait) {
+	label, name, fault := grid.Clean(s.Alias.In(w.Label())), s.Alias.In(w.Name()), " "
+	if s.Names && w.Operation() != nil {
+		label = "waits for " + grid.Clean(w.Operation().Name())
+	}
+	if w.Faulted() {
+		fault += string(theme.Fault) + " "
+	}
+	from := cols.label + cols.indent
+	if from+grid.Width(label)+grid.Width(fault) > cols.bar {
+		name = ""
+	}
+	if cols.barW > 0 {
+		if a.now >= 0 {
+			c.Rune(cols.bar+a.now, y, theme.Line, theme.Edge)
+		}
+		b := bar{c: c.Sub(grid.Rect{X: cols.bar, Y: y, W: cols.barW + 1, H: 1}), a: a}
+		for _, span := range w.Spans {
+			b.piece(span.From, span.To, latency.Waiting, name)
+		}
+	}
+	c.Text(c.Cut(from, y, cols.bar+cols.barW-grid.Width(fault)-from, theme.Ink, label), y, theme.Strong, fault)
+	c.Right(cols.took, y, theme.Ink, a.unit.Text(w.Took))
+}
