@@ -22,6 +22,14 @@ write leader set warm 1 wait
 client rate=50 set=1 calls=40
 advance 2s`, 0, "for n1's main goroutine, which was writing ", "| commit waits for n1's disk |"},
 
+		{"burst paced by CommitTimeout", `cluster seed=1
+run until leader
+write leader set warm 1 wait
+run until idle
+delay append n1 by=10ms ; delay append n3 by=10ms
+write leader set x 1 x500
+run until answered`, 0, "(CommitTimeout=50ms), because a pipeline sends only one batch of MaxAppendEntries (64) per wake-up", "| sending waits for CommitTimeout |"},
+
 		{"later write blocks", `cluster seed=1
 run until leader n2
 run until idle
