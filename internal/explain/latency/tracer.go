@@ -54,7 +54,11 @@ func (t *tracer) trace(exec *replay.Machine, parts []Part) []Stretch {
 			t.leader(p)
 		}
 		if len(t.path)-first > stretchesMax {
-			t.path = t.path[:first+len(condense(t.path[first:]))]
+			end := len(t.path)
+			if t.explains && i == len(parts)-1 && t.v.Of(exec).Open() {
+				end-- // the last stretch says what blocks the write now
+			}
+			t.path = append(t.path[:first+len(condense(t.path[first:end]))], t.path[end:]...)
 		}
 	}
 	if t.part = orphaned; orphaned.Took > 0 {
