@@ -54,12 +54,12 @@ func TreeWaits(v replay.View, root *replay.Machine) (all []replay.TreeWait) {
 	return all
 }
 
-// Where returns the node on which the write is blocked, or "".
+// Where returns the node of the work that blocks the write, or "" if there is none.
 func (w *Wait) Where() string {
 	if op, ok := w.work(); ok {
 		return op.Machine.Node()
 	}
-	return w.Cause.Node
+	return ""
 }
 
 // Label names what blocks the write, for a row that has Where next to it: "waits for write of entry 7".

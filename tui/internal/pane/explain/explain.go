@@ -98,8 +98,8 @@ func (p *page) write() {
 		p.node(p.s.Node)
 	case m.Known():
 		p.title(label(p, m), m)
-		p.parts(m)
 		p.blockers(m)
+		p.parts(m)
 		p.why(m)
 	case p.s.View.Timeline().Machine(p.s.Selected) != nil:
 		m := p.s.View.Timeline().Machine(p.s.Selected)

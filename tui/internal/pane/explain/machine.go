@@ -151,25 +151,22 @@ func (p *page) parts(m replay.MachineView) {
 	_, all := p.v.Motion(m)
 	unit := unitOf(all)
 	texts, total := unit.Column(took)
+	end := min(p.w, pairWidth)
+	fits := func(name string) bool { return grid.Width(name)+7 <= end }
 	for i, x := range parts {
-		if texts[i] != "" {
-			names = max(names, grid.Width(p.clean(x.Name))+2)
+		if name := p.clean(x.Name); texts[i] != "" && fits(name) {
+			names = max(names, grid.Width(name)+2)
 		}
 	}
 	p.gap()
-	end := min(p.w, pairWidth)
-	long := names+5 > end // a long name has a line of its own
-	if long {
-		names = 0
-	}
 	for i, x := range parts {
 		if texts[i] == "" {
 			continue // it would be zero
 		}
-		if long {
+		if name := p.clean(x.Name); fits(name) {
+			p.c.Text(0, p.y, theme.Ink, name)
+		} else { // it has a line of its own
 			p.text(theme.Ink, x.Name)
-		} else {
-			p.c.Text(0, p.y, theme.Ink, p.clean(x.Name))
 		}
 		if room := end - names - 7; room > 1 { // in one cell, all bars would be equal
 			pane.DrawBar(p.c, names, p.y, int(sm.Time(room)*x.Took/max(1, parts[0].Took)), x.Class)
