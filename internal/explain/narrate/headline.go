@@ -18,8 +18,14 @@ type Headline struct {
 // HeadlineOf says the most important thing about a machine at this moment: what it is waiting for,
 // or how it ended. If m is nil or was not born yet, it says what the cluster as a whole does.
 func HeadlineOf(v replay.View, m *replay.Machine) Headline {
-	h := findingOf(v, m).Headline
-	return Headline{human.Clean(h.Text), human.Clean(h.More), human.Clean(h.Side), human.Clean(h.Value)}
+	h, _ := Describe(v, m)
+	return h
+}
+
+// Describe returns the results of HeadlineOf and Explain, at the cost of one.
+func Describe(v replay.View, m *replay.Machine) (h Headline, why string) {
+	f := findingOf(v, m)
+	return Headline{human.Clean(f.Text), human.Clean(f.More), human.Clean(f.Side), human.Clean(f.Value)}, human.Clean(f.why)
 }
 
 // Explain says why a machine is where it is and what must happen next, in one to three short

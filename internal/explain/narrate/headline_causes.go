@@ -20,16 +20,22 @@ const (
 
 // blocker returns the longest reason of a path that is a wait or has a fault. ok is false if that does not matter.
 func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
-	var took sm.Time
+	var took, blocked sm.Time
 	for _, s := range path {
-		took += s.Took
+		if took += s.Took; len(s.Chain) > 0 {
+			blocked += s.Took
+		}
+	}
+	least := max(blockedMin, took/blockedShare)
+	if blocked < least {
+		return most, false
 	}
 	for _, r := range latency.Reasons(path, func(s latency.Stretch) bool { return len(s.Chain) > 0 && s.Took > 0 }) {
 		if r.Took > most.Took {
 			most = r.Stretch
 		}
 	}
-	return most, most.Took >= max(blockedMin, took/blockedShare)
+	return most, most.Took >= least
 }
 
 // tookFinding says how long a write took, and why.
@@ -41,7 +47,7 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 	} else if slow := notAwaited(v, m, o.Entry); slow != "" { // the user wants to know what the fault cost
 		how, f.why = "it did not wait for "+slow, "The other nodes are a majority."
 	} else {
-		how = mostOf(v, m, path, took)
+		how = mostOf(v, path, took)
 	}
 	if m.Inferred() {
 		f.why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
@@ -50,7 +56,7 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 }
 
 // mostOf names what took most of a write that nothing blocked for long: "most of it was disk writes".
-func mostOf(v replay.View, m replay.MachineView, path []latency.Stretch, took sm.Time) string {
+func mostOf(v replay.View, path []latency.Stretch, took sm.Time) string {
 	own, waited := make([]latency.Part, 0, len(path)), sm.Time(0)
 	for _, s := range path {
 		if s.Own {
@@ -60,11 +66,26 @@ func mostOf(v replay.View, m replay.MachineView, path []latency.Stretch, took sm
 		}
 	}
 	if v.Timeline().Joined() || waited > took/blockedShare { // many short waits can have the same cause
-		if waits := latency.Waits(v, m.Machine); len(waits) > 0 {
-			return shareWords(waits[0].Name(), waits[0].Took, took)
-		}
+		most := mainCause(path)
+		return shareWords(most.Name(), most.Took, took)
 	}
 	return longest(own, took)
+}
+
+// mainCause returns the cause with the most time in a path.
+func mainCause(path []latency.Stretch) (most latency.Wait) {
+	for i := range path {
+		sum := latency.Wait{Cause: path[i].Cause}
+		for k := i; k < len(path); k++ {
+			if path[k].Cause == sum.Cause {
+				sum.Took += path[k].Took
+			}
+		}
+		if sum.Took > most.Took {
+			most = sum
+		}
+	}
+	return most
 }
 
 // longest names the parts that took most of the time of a write: "half of it was n1's disk".

@@ -1,8 +1,12 @@
 package pane
 
 import (
+	"cmp"
+	"slices"
+
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -12,6 +16,7 @@ import (
 type Path struct {
 	Stretches []latency.Stretch
 	Waits     []bars.Wait
+	Totals    []latency.Total // the longest first
 
 	of pathOf
 }
@@ -37,7 +42,8 @@ func (s *Scene) Path(m replay.MachineView) *Path {
 	}
 	if p.of != of {
 		p.of, p.Stretches = of, latency.Path(s.View, m.Machine)
-		p.Waits = bars.Waits(p.Stretches)
+		p.Waits, p.Totals = bars.Waits(p.Stretches), latency.Totals(p.Stretches)
+		slices.SortStableFunc(p.Totals, func(a, b latency.Total) int { return cmp.Compare(b.Took, a.Took) })
 	}
 	return p
 }
@@ -58,4 +64,25 @@ func (s *Scene) WaitFor(m *replay.Machine) *bars.Wait {
 		}
 	}
 	return nil
+}
+
+// description is a result of narrate.Describe, and what it is about.
+type description struct {
+	of       pathOf
+	last     int // events of the run
+	headline narrate.Headline
+	why      string
+}
+
+// Describe is narrate.Describe. The headline and the explanation share the result for the subject.
+func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
+	if m == nil || m.ID() != s.Subject {
+		return narrate.Describe(s.View, m)
+	}
+	d, of := &s.described, pathOf{m, s.View.Events(), s.View.Now()}
+	if d.of != of || d.last != s.Last.Events() {
+		d.of, d.last = of, s.Last.Events()
+		d.headline, d.why = narrate.Describe(s.View, m)
+	}
+	return d.headline, d.why
 }

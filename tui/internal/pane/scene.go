@@ -59,7 +59,8 @@ type Scene struct {
 	// if View.Events(), Last.Events() and Version are equal.
 	Version uint64
 
-	paths [2]Path // see Path
+	paths     [2]Path // see Path
+	described description
 }
 
 // Machine returns the selected machine at the scene's moment.

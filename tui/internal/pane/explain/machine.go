@@ -1,11 +1,9 @@
 package explain
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -46,11 +44,11 @@ func (p *page) why(m replay.MachineView) {
 			p.text(theme.Ink, text)
 		}
 	}
+	h, why := p.s.Describe(m.Machine)
 	if m.ID() != p.s.Subject {
-		h := narrate.HeadlineOf(p.v, m.Machine)
 		add(strings.TrimSpace(h.Text + " " + h.More))
 	}
-	add(narrate.Explain(p.v, m.Machine))
+	add(why)
 }
 
 // stateDoc returns what the machine's state means.
@@ -139,11 +137,10 @@ func (p *page) links(heading string, m replay.MachineView, effects bool) {
 
 // parts shows where the time of a write went, the longest part first.
 func (p *page) parts(m replay.MachineView) {
-	parts := latency.Totals(p.s.Path(m).Stretches)
+	parts := p.s.Path(m).Totals
 	if len(parts) == 0 {
 		return
 	}
-	slices.SortStableFunc(parts, func(a, b latency.Total) int { return cmp.Compare(b.Took, a.Took) })
 	took, names := make([]sm.Time, len(parts)), 0
 	for i, x := range parts {
 		took[i] = x.Took

@@ -43,7 +43,8 @@ func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
 	if s.Subject == 0 {
 		return t.roots.headline(s)
 	}
-	return narrate.HeadlineOf(s.View, s.View.Machine(s.Subject).Machine)
+	h, _ := s.Describe(s.View.Machine(s.Subject).Machine)
+	return h
 }
 
 // window returns the number of visible rows, without the axis.
