@@ -3,6 +3,7 @@ package narrate
 import (
 	"slices"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -15,7 +16,7 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 		return nil
 	}
 	var all []replay.MachineView
-	if s, ok := blockedNow(v, m); ok {
+	if s, ok := blockedNow(latency.Path(v, call)); ok {
 		if op := v.Of(s.Operation()); op.Known() && op.Open() {
 			return append(all, op)
 		}

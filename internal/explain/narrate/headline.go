@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -18,20 +19,20 @@ type Headline struct {
 // HeadlineOf says the most important thing about a machine at this moment: what it is waiting for,
 // or how it ended. If m is nil or was not born yet, it says what the cluster as a whole does.
 func HeadlineOf(v replay.View, m *replay.Machine) Headline {
-	h, _ := Describe(v, m)
+	h, _ := Describe(v, m, nil)
 	return h
 }
 
-// Describe returns the results of HeadlineOf and Explain, at the cost of one.
-func Describe(v replay.View, m *replay.Machine) (h Headline, why string) {
-	f := findingOf(v, m)
+// Describe returns the results of HeadlineOf and Explain, at the cost of one. path is that of m, or nil if the caller has none.
+func Describe(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
+	f := findingOf(v, m, path)
 	return Headline{human.Clean(f.Text), human.Clean(f.More), human.Clean(f.Side), human.Clean(f.Value)}, human.Clean(f.why)
 }
 
 // Explain says why a machine is where it is and what must happen next, in one to three short
 // sentences. It is empty if there is nothing to add to the headline.
 func Explain(v replay.View, m *replay.Machine) string {
-	return human.Clean(findingOf(v, m).why)
+	return human.Clean(findingOf(v, m, nil).why)
 }
 
 // finding is a headline with its explanation.
@@ -41,9 +42,9 @@ type finding struct {
 	absent bool // it names the voters without which there is no majority
 }
 
-func findingOf(v replay.View, m *replay.Machine) finding {
+func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding {
 	w := v.Of(m)
-	f := withStuck(v, kindFinding(v, w), w)
+	f := withStuck(v, kindFinding(v, w, path), w)
 	if d, ok := detourOf(v, w); ok {
 		f = withDetour(f, d)
 	}
@@ -70,7 +71,7 @@ func brokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) 
 	return v.BrokenBy(v.Outcome(m.Machine).Entry)
 }
 
-func kindFinding(v replay.View, m replay.MachineView) finding {
+func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
 	if !m.Known() {
 		return clusterFinding(v)
 	}
@@ -101,6 +102,8 @@ func kindFinding(v replay.View, m replay.MachineView) finding {
 		return nodeFinding(v, m)
 	}
 	switch kind := m.Kind().Model(); {
+	case isCall(kind) && path != nil:
+		return pathFinding(v, m, path)
 	case isCall(kind):
 		return callFinding(v, m)
 	case catalog.IsMessage(kind):

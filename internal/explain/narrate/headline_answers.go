@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/internal/majority"
 	"raftscope/replay"
@@ -12,7 +13,7 @@ import (
 )
 
 // succeeded says how long a request took, and what took the longest.
-func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
+func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) finding {
 	_, took := m.Motion()
 	f := found(what+" took "+human.Duration(took), "")
 	switch m.Kind().Model() {
@@ -31,7 +32,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 			}
 		}
 	default:
-		return tookFinding(v, m, what, o)
+		return tookFinding(v, m, what, o, path)
 	}
 	return f
 }

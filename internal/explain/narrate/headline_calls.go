@@ -14,6 +14,11 @@ import (
 // callFinding describes what a client or a user asked for: a write, a read, a configuration change
 // or a transfer.
 func callFinding(v replay.View, m replay.MachineView) finding {
+	return pathFinding(v, m, latency.Path(v, m.Machine))
+}
+
+// pathFinding is callFinding with the call's critical path. Only a write has one.
+func pathFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
 	what, o := human.Clip(request(m), labelMax), v.Outcome(m.Machine)
 	if m.Kind().Model() == catalog.Transfer {
 		what = "The leadership transfer"
@@ -31,15 +36,15 @@ func callFinding(v replay.View, m replay.MachineView) finding {
 	case !o.Answered && m.Interrupted():
 		f = interruptedCall(m, what, o)
 	case !o.Answered && m.Abandoned():
-		f = withBlocker(v, m, found(what+" got no answer, because "+m.Node()+" went down", ""), o)
+		f = withBlocker(path, found(what+" got no answer, because "+m.Node()+" went down", ""), o)
 	case !o.Answered && o.IsGone():
 		f = fateFinding(v, what, o)
 	case !o.Answered:
-		f = callWaits(v, m, what)
+		f = callWaits(v, m, what, path)
 	case o.Told == catalog.ToldOK:
-		f = succeeded(v, m, what, o)
+		f = succeeded(v, m, what, o, path)
 	default:
-		f = withBlocker(v, m, refused(v, m, what, o), o)
+		f = withBlocker(path, refused(v, m, what, o), o)
 	}
 	f.Side, f.Value = "client", told(m, o)
 	return f
@@ -63,7 +68,7 @@ func told(m replay.MachineView, o replay.Outcome) string {
 }
 
 // callWaits describes a request that has not been answered.
-func callWaits(v replay.View, m replay.MachineView, what string) finding {
+func callWaits(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
 	if node := v.Node(m.Node()); node.Frozen {
 		return found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
 	} else if node.Stopping {
@@ -79,7 +84,7 @@ func callWaits(v replay.View, m replay.MachineView, what string) finding {
 	case catalog.Transfer:
 		return transferWaits(v, m, what)
 	}
-	return withWait(v, m, writeWaits(v, m, what), what)
+	return withWait(path, writeWaits(v, m, what), what)
 }
 
 // writeWaits says how far a write has got, and what must happen next.

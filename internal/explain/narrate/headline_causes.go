@@ -7,7 +7,6 @@ import (
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // This file puts the critical path of a write into its headline. The words for the causes are those of package latency.
@@ -39,9 +38,9 @@ func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
 }
 
 // tookFinding says how long a write took, and why.
-func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome) (f finding) {
+func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f finding) {
 	_, took := m.Motion()
-	path, how := latency.Path(v, m.Machine), ""
+	how := ""
 	if s, ok := blocker(path); ok {
 		how, f.why = "it "+s.Sentence(), othersDown(v, s)
 	} else if slow := notAwaited(v, m, o.Entry); slow != "" { // the user wants to know what the fault cost
@@ -119,8 +118,8 @@ func othersDown(v replay.View, s latency.Stretch) string {
 
 // withBlocker adds to the finding of a write that did not succeed what it waited for until then. If the write was stored, its
 // fate matters more.
-func withBlocker(v replay.View, m replay.MachineView, f finding, o replay.Outcome) finding {
-	s, ok := blocker(latency.Path(v, m.Machine))
+func withBlocker(path []latency.Stretch, f finding, o replay.Outcome) finding {
+	s, ok := blocker(path)
 	if !ok {
 		return f
 	}
@@ -136,11 +135,7 @@ func withBlocker(v replay.View, m replay.MachineView, f finding, o replay.Outcom
 }
 
 // blockedNow returns what a write is waiting for. ok is false while it does its own work, and if nothing is known to block it.
-func blockedNow(v replay.View, write replay.MachineView) (s latency.Stretch, ok bool) {
-	if write.Kind().Model() != catalog.Exec {
-		return s, false
-	}
-	path := latency.Path(v, write.Machine)
+func blockedNow(path []latency.Stretch) (s latency.Stretch, ok bool) {
 	if len(path) == 0 {
 		return s, false
 	}
@@ -149,8 +144,8 @@ func blockedNow(v replay.View, write replay.MachineView) (s latency.Stretch, ok 
 }
 
 // withWait replaces the first sentence about a write that is blocked. The others say what must happen next.
-func withWait(v replay.View, write replay.MachineView, f finding, what string) finding {
-	switch s, ok := blockedNow(v, write); {
+func withWait(path []latency.Stretch, f finding, what string) finding {
+	switch s, ok := blockedNow(path); {
 	case !ok, f.absent:
 	case s.Stage > latency.ToCommit:
 		f.Text = human.Sentence(what + " is committed, but is waiting for " + s.Reason())

@@ -77,12 +77,12 @@ type description struct {
 // Describe is narrate.Describe. The headline and the explanation share the result for the subject.
 func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
 	if m == nil || m.ID() != s.Subject {
-		return narrate.Describe(s.View, m)
+		return narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
 	d, of := &s.described, pathOf{m, s.View.Events(), s.View.Now()}
 	if d.of != of || d.last != s.Last.Events() {
 		d.of, d.last = of, s.Last.Events()
-		d.headline, d.why = narrate.Describe(s.View, m)
+		d.headline, d.why = narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
 	return d.headline, d.why
 }
