@@ -70,6 +70,9 @@ func Meaning(err string) string {
 // ShortError returns an error without the words that say nothing about it: "leadership lost".
 func ShortError(err string) string { return strings.TrimSuffix(err, whileCommitting) }
 
+// IsTimeout reports whether a message's error says that its sender gave up waiting, like "rpc timeout" or TCP's "i/o timeout".
+func IsTimeout(err string) bool { return strings.Contains(err, "timeout") }
+
 // DisconnectCause says why a connection failed. It is zero for all other errors.
 type DisconnectCause uint8
 

@@ -91,7 +91,7 @@ func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
 			continue
 		case !ok:
 			call, ok = fsmCall{entry.Machine, catalog.Range{First: next}, span.From, span.To}, true
-		case span.From == 0 && entry.Text(catalog.AttrType) != "command":
+		case span.From == 0 && entry.Text(catalog.AttrType) != catalog.TypeCommand:
 			continue
 		case span.From == 0 || span.From >= call.end || span.From < call.began:
 			return call, true

@@ -2,7 +2,6 @@ package latency
 
 import (
 	"slices"
-	"strings"
 
 	"raftscope/replay"
 	"raftscope/sm"
@@ -316,7 +315,7 @@ func (t *tracer) failure(r request) (f Setback) {
 		return t.rejection(r, there)
 	case fault.Verb == catalog.FaultFails || fault.Verb == catalog.FaultFailed:
 		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: ruleOf(fault)}}
-	case !strings.Contains(reason, "timeout"):
+	case !catalog.IsTimeout(reason):
 		return Setback{Cause: CallFailed, Text: reason}
 	}
 	f.Cause = TimedOut
