@@ -35,14 +35,29 @@ func Waits(path []latency.Stretch) (all []Wait) {
 	if waited < least {
 		return nil
 	}
-	for _, r := range latency.Reasons(path, isWait) {
-		if r.Took >= least {
-			all = append(all, Wait{r})
-		}
-	}
+	all = slices.DeleteFunc(distinct(latency.Reasons(path, isWait)), func(w Wait) bool { return w.Took < least })
 	slices.SortStableFunc(all, func(a, b Wait) int { return cmp.Compare(b.Took, a.Took) })
 	all = all[:min(len(all), waitsMax)]
 	slices.SortFunc(all, func(a, b Wait) int { return cmp.Compare(a.From, b.From) })
+	return all
+}
+
+// distinct adds up the reasons that read the same, such as one outage in several stages of the write.
+func distinct(reasons []latency.Reason) (all []Wait) {
+	rows := map[string]int{}
+	for _, r := range reasons {
+		past := r.Stretch
+		past.Open = false
+		words := past.Reason()
+		i, seen := rows[words]
+		if !seen {
+			rows[words], all = len(all), append(all, Wait{r})
+			continue
+		}
+		w := &all[i]
+		w.Took, w.Open, w.Spans = w.Took+r.Took, w.Open || r.Open, append(w.Spans, r.Spans...)
+		slices.SortFunc(w.Spans, func(a, b latency.Span) int { return cmp.Compare(a.From, b.From) })
+	}
 	return all
 }
 
