@@ -3,26 +3,21 @@ package raftscope_test
 import (
 	"os"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
 
-// Somebody who unpacks a release has no repository, so each link of its README must lead into the archive.
-func TestArchiveHasThePages(t *testing.T) {
-	matches := func(path, pattern string) [][]string {
-		text, err := os.ReadFile(path)
-		found := regexp.MustCompile(pattern).FindAllStringSubmatch(string(text), -1)
-		if len(found) == 0 {
-			t.Fatalf("nothing in %s matches %s: %v", path, pattern, err)
-		}
-		return found
+// Somebody who unpacks a release has no repository. The manual's links and go commands only work
+// there if the archive leaves nothing out.
+func TestArchiveHasTheSource(t *testing.T) {
+	script, err := os.ReadFile("scripts/release.sh")
+	if err != nil {
+		t.Fatal(err)
 	}
-	pages := strings.Fields(matches("scripts/release.sh", `(?m)^pages=\((.*)\)$`)[0][1])
-	for _, link := range matches("README.md", `(?:\]\(|src="|srcset=")([^)"#]+)`) {
-		packed := slices.ContainsFunc(pages, func(page string) bool { return under(link[1], page) })
-		if !packed && !strings.Contains(link[1], "://") {
-			t.Errorf("README.md links to %s, which scripts/release.sh leaves out", link[1])
-		}
+	if !regexp.MustCompile(`(?m)^\s*git .* archive (.*\\\n)*.* HEAD$`).Match(script) {
+		t.Error("scripts/release.sh does not archive all of HEAD")
+	}
+	if attributes, err := os.ReadFile(".gitattributes"); err != nil || strings.Contains(string(attributes), "export-ignore") {
+		t.Errorf(".gitattributes leaves files out of the archive, or cannot be read: %v", err)
 	}
 }

@@ -1,13 +1,12 @@
 #!/usr/bin/env bash
 # Builds the archives of a release from the last commit, into dist/. The same
 # commit gives the same bytes if Go and Git have the same versions.
+# An archive has the program and all of the source, which adds 4 MB. The manual
+# links to the source, and recording your own servers needs it for a replace line.
 # Usage: scripts/release.sh [OS/ARCH ...], for example linux/amd64. Default: all.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [ $# -gt 0 ] || set -- linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64
-
-# What an archive has besides the program. TestArchiveHasThePages checks it against the README.
-pages=(LICENSE README.md CHANGELOG.md CONTRIBUTING.md docs examples/ci examples/sql)
 
 dist=$PWD/dist
 work=$(mktemp -d)
@@ -38,7 +37,7 @@ for target; do
   build "$program"
   git -c tar.umask=0022 archive --format="$format" --output="$dist/$name.$format" \
     --prefix="$name/completions/" "${completions[@]/#/--add-file=}" \
-    --prefix="$name/" --add-file="$program" --add-file="$work/raftscope.1" HEAD "${pages[@]}"
+    --prefix="$name/" --add-file="$program" --add-file="$work/raftscope.1" HEAD
   echo "dist/$name.$format"
 done
 cd "$dist"
