@@ -22,6 +22,11 @@ type clusterFlag struct {
 	all    *clusterFlags
 }
 
+// clusterFlagError is an error about one of these flags, which --help does not list.
+type clusterFlagError struct{ error }
+
+func (e clusterFlagError) Unwrap() error { return e.error }
+
 // add adds a flag for every option.
 func (f *clusterFlags) add(c *cobra.Command) {
 	for _, o := range grammar.Options() {
@@ -65,7 +70,7 @@ func optionWords(o grammar.Option) []string {
 // value returns the cluster after all flags are parsed.
 func (f *clusterFlags) value() (grammar.Cluster, error) {
 	if err := f.cluster.Check(); err != nil {
-		return grammar.Cluster{}, fmt.Errorf("--%s: %w", f.last, err)
+		return grammar.Cluster{}, clusterFlagError{fmt.Errorf("--%s: %w", f.last, err)}
 	}
 	return f.cluster, nil
 }

@@ -74,7 +74,7 @@ func TestClusterFlags(t *testing.T) {
 	if status != 0 || errs != "" {
 		t.Errorf("status %d, errors %q", status, errs)
 	}
-	_, help, _ := command(t, "--help")
+	_, help, _ := command(t, "help", clusterTopic)
 	for _, o := range grammar.Options() {
 		if !strings.Contains(help, "--"+o.Name+" ") || !strings.Contains(strings.Join(strings.Fields(help), " "), o.Doc+" ("+o.Range) {
 			t.Errorf("the help does not say what --%s is", o.Name)

@@ -97,18 +97,23 @@ func flagError(c *cobra.Command, err error) error {
 	var value *pflag.InvalidValueError
 	var missing *pflag.ValueRequiredError
 	var unknown *pflag.NotExistError
+	var about *pflag.Flag
 	switch {
 	case errors.As(err, &value):
-		err = valueError(value)
+		about, err = value.GetFlag(), valueError(value)
 	case errors.As(err, &missing):
+		about = missing.GetFlag()
 		err = fmt.Errorf("--%s needs a value: %s", missing.GetFlag().Name, flagName(missing.GetFlag()))
 	case errors.As(err, &unknown) && unknown.GetSpecifiedShortnames() != "":
 		err = fmt.Errorf("unknown flag -%s", unknown.GetSpecifiedShortnames())
 	case errors.As(err, &unknown):
 		err = fmt.Errorf("unknown flag --%s", unknown.GetSpecifiedName())
 		if near := nearestFlag(c, unknown.GetSpecifiedName()); near != "" {
-			err = fmt.Errorf("%w. Did you mean --%s?", err, near)
+			about, err = c.Flags().Lookup(near), fmt.Errorf("%w. Did you mean --%s?", err, near)
 		}
+	}
+	if about != nil && sectionOf(about) == clusterSection {
+		err = clusterFlagError{err}
 	}
 	return &usageError{command: c.CommandPath(), err: err}
 }

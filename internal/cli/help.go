@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -9,15 +10,30 @@ import (
 	"raftscope/tui"
 )
 
-// keysTopic is the help topic about the keys of the cockpit.
-const keysTopic = "KEYS"
+// Topics of the help that are not commands.
+const (
+	keysTopic    = "KEYS"
+	clusterTopic = "cluster"
+)
+
+// clusterHelp comes before the list of the cluster flags.
+const clusterHelp = `These flags set up the cluster of raftscope and of raftscope explore. In a
+scenario, they are the options of the first command: cluster nodes=5 seed=7.
+Those with a capital letter are fields of raft.Config. LO..HI is a random delay
+in this range.
+
+Examples:
+  raftscope --nodes 5 --seed 7
+  raftscope --disk 10ms --net 1ms..3ms    slow disks, a fast network
+  raftscope --clock=wall                  real timers and disks, with fsync
+`
 
 func newHelp(s streams) *cobra.Command {
 	var man bool
 	c := &cobra.Command{
-		Use:     "help [flags] [COMMAND | " + keysTopic + "]",
-		Short:   "Explain a command, or the keys of the cockpit",
-		Example: "  raftscope help run\n  raftscope help " + keysTopic + "\n  raftscope help --man | man -l -",
+		Use:     "help [flags] [COMMAND | " + clusterTopic + " | " + keysTopic + "]",
+		Short:   "Explain a command, the cluster flags, or the keys of the cockpit",
+		Example: "  raftscope help run\n  raftscope help " + clusterTopic + "\n  raftscope help " + keysTopic + "\n  raftscope help --man | man -l -",
 		RunE: func(c *cobra.Command, args []string) error {
 			root := c.Root()
 			switch {
@@ -29,9 +45,14 @@ func newHelp(s streams) *cobra.Command {
 			case len(args) == 0:
 				return root.Help()
 			case len(args) > 1:
-				return &usageError{root.CommandPath(), fmt.Errorf("got %d arguments, expected one command, or %s", len(args), keysTopic)}
+				return &usageError{root.CommandPath(), fmt.Errorf("got %d arguments, expected one command, %s or %s", len(args), clusterTopic, keysTopic)}
 			case args[0] == keysTopic || args[0] == "keys":
 				return tui.KeysText(s.out)
+			case args[0] == clusterTopic:
+				var b strings.Builder
+				writeFlags(&b, root, clusterSection, columns(s.out))
+				_, err := fmt.Fprint(s.out, clusterHelp, b.String())
+				return err
 			}
 			for _, sub := range root.Commands() {
 				if sub.Name() == args[0] {
@@ -45,7 +66,7 @@ func newHelp(s streams) *cobra.Command {
 			if len(args) > 0 {
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
-			return append(commandNames(c.Root()), keysTopic), cobra.ShellCompDirectiveNoFileComp
+			return helpTopics(c.Root()), cobra.ShellCompDirectiveNoFileComp
 		},
 	}
 	c.Flags().BoolVar(&man, "man", false, "print the manual page, in roff")
@@ -53,7 +74,11 @@ func newHelp(s streams) *cobra.Command {
 }
 
 func unknownTopic(root *cobra.Command, word string) error {
-	return &usageError{root.CommandPath(), human.Unknown("help topic", word, append(commandNames(root), keysTopic))}
+	return &usageError{root.CommandPath(), human.Unknown("help topic", word, helpTopics(root))}
+}
+
+func helpTopics(root *cobra.Command) []string {
+	return append(commandNames(root), clusterTopic, keysTopic)
 }
 
 // shells lists the shells with a completion script.

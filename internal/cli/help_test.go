@@ -1,7 +1,10 @@
 package cli
 
 import (
+	"os"
 	"os/exec"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -37,6 +40,7 @@ func TestCompletes(t *testing.T) {
 	const recordings = "rsc\n:8\n" // files with this extension
 	for _, c := range []struct{ args, want string }{
 		{"re", "replay\t"}, {"open trunc", "truncation\tWhat happens"}, {"open raft.db ", ":0"}, {"run truncation ", ":4"}, {"run trunc", "truncation\tWhat happens"}, {"help KE", "KEYS"},
+		{"help cl", "cluster"}, {"--Trail", "--TrailingLogs"}, {"explore --nonv", "--nonvoters"},
 		{"explore ", ":4"}, {"explore --merge ", ":16"}, {"explore --out ", ":16"}, {"explore --faults ", "crash"},
 		{"completion ", "powershell"}, {"--theme ", "light"}, {"--PreVoteDisabled ", "true"},
 		{"replay ", recordings}, {"replay x.rsc ", recordings}, {"merge x.rsc ", recordings}, {"share x.rsc ", ":4"}, {"check x.rsc ", recordings}, {"info ", recordings}, {"tree ", recordings},
@@ -64,6 +68,46 @@ func TestManualPage(t *testing.T) {
 	for _, flag := range []string{`\-\-nodes N`, `\-\-record FILE`} {
 		if n := strings.Count(out, "\n.B "+flag+"\n"); n != 1 {
 			t.Errorf("%s is explained %d times", flag, n)
+		}
+	}
+}
+
+func TestHelpFitsOneScreen(t *testing.T) {
+	_, out, _ := command(t, "--help")
+	if n := strings.Count(out, "\n"); n > 40 {
+		t.Errorf("%d lines, expected at most 40:\n%s", n, out)
+	}
+	_, cluster, _ := command(t, "help", clusterTopic)
+	for line := range strings.SplitSeq(out+cluster, "\n") {
+		if len(line) > plainColumns {
+			t.Errorf("too wide: %s", line)
+		}
+	}
+	_, commands, _ := strings.Cut(out, mainGroup)
+	commands, _, _ = strings.Cut(commands, flagsSection)
+	main, more, _ := strings.Cut(commands, "More commands")
+	for _, c := range newRoot(streams{}).Commands() {
+		if !strings.Contains(main, c.Short) && !slices.Contains(strings.Fields(strings.ReplaceAll(more, ",", "")), c.Name()) {
+			t.Errorf("the help does not name %s", c.Name())
+		}
+	}
+	_, explore, _ := command(t, "explore", "--help")
+	for _, help := range []string{out, explore} {
+		if !strings.Contains(help, "raftscope help cluster") || strings.Contains(help, "--TrailingLogs") {
+			t.Errorf("expected a pointer to the cluster flags instead of their list:\n%s", help)
+		}
+	}
+}
+
+func TestHelpNamesPagesThatExist(t *testing.T) {
+	_, man, _ := command(t, "help", "--man")
+	pages := regexp.MustCompile(`docs/\w+\.md`).FindAllString(man, -1)
+	if len(pages) == 0 {
+		t.Error("the help names no page")
+	}
+	for _, page := range pages {
+		if _, err := os.Stat("../../" + page); err != nil {
+			t.Error(err)
 		}
 	}
 }

@@ -95,7 +95,10 @@ func printError(err error, w io.Writer) int {
 	}
 	fmt.Fprintln(w, "raftscope:", human.OneLine(err))
 	var usage *usageError
-	if errors.As(err, &usage) {
+	switch {
+	case errors.As(err, new(clusterFlagError)):
+		fmt.Fprintln(w, "For help, type: raftscope help", clusterTopic)
+	case errors.As(err, &usage):
 		fmt.Fprintf(w, "For help, type: %s --help\n", usage.command)
 	}
 	if errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck) {
@@ -111,29 +114,26 @@ func newRoot(s streams) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "raftscope [flags]",
 		Short: "An interactive terminal debugger for raft write paths",
-		Long: "raftscope is an interactive terminal debugger for raft write paths.\n\n" +
-			"It runs a cluster of unmodified hashicorp/raft in virtual time. You write, step\n" +
-			"and inject faults, and see every request, log entry, message and disk operation.\n\n" +
-			"Without a command, raftscope starts a cluster, waits for a leader and opens the\n" +
-			"cockpit. Press ? there for help.",
-		Example: "  raftscope                    start 3 nodes\n" +
-			"  raftscope --nodes 5          start 5 nodes\n" +
-			"  raftscope --clock=wall       run on real timers and disks, with fsync\n" +
-			"  raftscope open truncation    step through a scenario\n" +
-			"  raftscope open DIR           compare the data folders and logs of your servers\n" +
-			"  raftscope learn              take a course on raft",
+		Long: "raftscope is an interactive terminal debugger for raft write paths.\n" +
+			"Without a command, it starts a cluster of unmodified hashicorp/raft in virtual\n" +
+			"time, and opens the cockpit, its terminal UI. Press ? there for help.",
+		Example: "  raftscope --nodes 5          start 5 nodes\n" +
+			"  raftscope open truncation    step through a scenario",
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
 	root.CompletionOptions.DisableDefaultCmd = true
 	root.SetUsageFunc(func(c *cobra.Command) error { return writeUsage(c.OutOrStderr(), c, columns(s.out)) })
 	root.SetFlagErrorFunc(flagError)
-	addGroup(root, "Run a cluster", newBug(s), newExplore(s), newLearn(s), newResume(s), newRun(s), newShrink(s))
-	addGroup(root, "Open scenarios, and the files and logs of your servers", newOpen(s), newRecover(s))
-	addGroup(root, "Look into a recording", newReplay(s), newCheck(s), newDiff(s), newDraw(s), newEvents(s), newExport(s), newHistory(s), newImport(s), newInfo(s), newLogs(s), newMerge(s), newNodes(s), newReport(s), newShare(s), newSlow(s), newTree(s))
+	addGroup(root, mainGroup, newOpen(s), newReplay(s), newRun(s), newSlow(s), newLearn(s))
+	addGroup(root, "Query a recording", newCheck(s), newDiff(s), newEvents(s), newHistory(s), newInfo(s), newLogs(s), newNodes(s), newTree(s))
+	addGroup(root, "Share a run", newDraw(s), newExport(s), newReport(s), newShare(s))
+	addGroup(root, "Convert or continue", newImport(s), newMerge(s), newResume(s))
+	addGroup(root, "After a lost quorum", newRecover(s))
+	addGroup(root, "Find bugs in raft", newBug(s), newExplore(s), newShrink(s))
 	help := newHelp(s)
 	root.SetHelpCommand(help)
-	addGroup(root, "Other commands", newCompletion(s), help, newKinds(s), newVersion(s))
+	addGroup(root, "About raftscope", newCompletion(s), help, newKinds(s), newVersion(s))
 	root.Args = func(c *cobra.Command, args []string) error {
 		if len(args) > 0 {
 			return unknownCommand(c, args...)

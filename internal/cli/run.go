@@ -43,7 +43,8 @@ func newRun(s streams) *cobra.Command {
 		Short: "Run a scenario and print what happens",
 		Long: "Run a scenario and print what happens: each line with its effects.\n\n" +
 			"SCENARIO is a file, the name of a scenario that ships with raftscope, or - for\n" +
-			"standard input. docs/grammar.md describes all commands.",
+			"standard input. Press ? in the cockpit for a list of its commands. The source\n" +
+			"code and the release archive have the reference, docs/grammar.md.",
 		Example: "  raftscope run scenario.txt\n" +
 			"  raftscope run truncation\n" +
 			"  raftscope run --clock=wall scenario.txt\n" +

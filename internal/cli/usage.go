@@ -19,6 +19,9 @@ const (
 	clusterSection = "Cluster flags"
 )
 
+// mainGroup is the group of the commands that the help explains.
+const mainGroup = "Main commands"
+
 // sectionKey is the annotation with the section of a flag. The default is flagsSection.
 const sectionKey = "section"
 
@@ -52,58 +55,73 @@ func writeUsage(out io.Writer, c *cobra.Command, width int) error {
 	if c.HasExample() {
 		fmt.Fprintf(&b, "\nExamples:\n%s\n", c.Example)
 	}
-	writeCommands(&b, c)
-	writeFlags(&b, c, width)
 	if c.HasAvailableSubCommands() {
-		fmt.Fprintf(&b, "\nFor the help of a command, type %s COMMAND --help.\n", c.CommandPath())
+		writeCommands(&b, c, width)
+	}
+	writeFlags(&b, c, flagsSection, width)
+	if len(flagsIn(c, clusterSection)) > 0 {
+		fmt.Fprintf(&b, "\nFor --nodes, --seed and the other cluster flags, type %s help %s.\n", c.Root().Name(), clusterTopic)
+	}
+	if c.HasAvailableSubCommands() {
+		fmt.Fprintf(&b, "For a command, type %s help COMMAND. For the keys, %[1]s help %s.\n", c.Name(), keysTopic)
 	}
 	_, err := io.WriteString(out, b.String())
 	return err
 }
 
-func writeCommands(b *strings.Builder, c *cobra.Command) {
+// writeCommands explains the main commands. It only names the others, so that the help fits one screen.
+func writeCommands(b *strings.Builder, c *cobra.Command, width int) {
+	fmt.Fprintf(b, "\n%s:\n", mainGroup)
+	names, column := map[string][]string{}, 0
+	for _, sub := range c.Commands() {
+		if sub.GroupID == mainGroup {
+			fmt.Fprintf(b, "  %-8s%s\n", sub.Name(), sub.Short)
+			continue
+		}
+		names[sub.GroupID] = append(names[sub.GroupID], sub.Name())
+		column = max(column, len(sub.GroupID)+2)
+	}
+	b.WriteString("\nMore commands:\n")
 	for _, group := range c.Groups() {
-		fmt.Fprintf(b, "\n%s:\n", group.Title)
-		for _, sub := range c.Commands() {
-			if sub.GroupID == group.ID {
-				fmt.Fprintf(b, "  %-*s%s\n", sub.NamePadding()+2, sub.Name(), sub.Short)
-			}
+		if group.ID != mainGroup {
+			b.WriteString(human.Hang(fmt.Sprintf("  %-*s", column, group.Title), strings.Join(names[group.ID], ", "), max(width, column+helpColumnsLeft)))
 		}
 	}
 }
 
-func writeFlags(b *strings.Builder, c *cobra.Command, width int) {
-	sections := map[string][]*pflag.Flag{}
-	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if f.Hidden {
-			return
-		}
-		name := flagsSection
-		if of := f.Annotations[sectionKey]; len(of) > 0 {
-			name = of[0]
-		}
-		sections[name] = append(sections[name], f)
-	})
-	for _, name := range []string{flagsSection, clusterSection} {
-		flags := sections[name]
-		switch {
-		case len(flags) == 0:
-			continue
-		case name == clusterSection && c.HasParent():
-			fmt.Fprintf(b, "\nIt also takes the cluster flags that %s --help lists.\n", c.Root().Name())
-			continue
-		}
-		fmt.Fprintf(b, "\n%s:\n", name)
-		column := 0
-		for _, f := range flags {
-			if n := len(flagName(f)); n <= nameColumns {
-				column = max(column, n)
-			}
-		}
-		for _, f := range flags {
-			writeFlag(b, f, column+4, max(width, column+4+helpColumnsLeft))
+// writeFlags prints a section of the flags, unless it is empty.
+func writeFlags(b *strings.Builder, c *cobra.Command, section string, width int) {
+	flags := flagsIn(c, section)
+	if len(flags) == 0 {
+		return
+	}
+	fmt.Fprintf(b, "\n%s:\n", section)
+	column := 0
+	for _, f := range flags {
+		if n := len(flagName(f)); n <= nameColumns {
+			column = max(column, n)
 		}
 	}
+	for _, f := range flags {
+		writeFlag(b, f, column+4, max(width, column+4+helpColumnsLeft))
+	}
+}
+
+// flagsIn returns the visible flags of a section.
+func flagsIn(c *cobra.Command, section string) (flags []*pflag.Flag) {
+	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden && sectionOf(f) == section {
+			flags = append(flags, f)
+		}
+	})
+	return flags
+}
+
+func sectionOf(f *pflag.Flag) string {
+	if of := f.Annotations[sectionKey]; len(of) > 0 {
+		return of[0]
+	}
+	return flagsSection
 }
 
 // flagName returns a flag with its value: "--record FILE".
