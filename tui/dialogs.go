@@ -144,7 +144,8 @@ func (m *Model) help(about string) {
 		return
 	}
 	st := m.status()
-	d := dialog.NewHelp(about, m.display.keyMaps(&st))
+	maps := m.display.keyMaps(&st)
+	d := dialog.NewHelp(about, maps, firstKeys(maps), mouseActions)
 	if m.run.Joined() {
 		d.RealServers()
 	}

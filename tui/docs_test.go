@@ -38,7 +38,7 @@ func docsPart(marker string) string {
 		signs, _, _ := strings.Cut(page, "\nnumbers and colors\n")
 		return "```text\n" + signs
 	case "keys":
-		return "\n" + keyTables(KeyMaps()) + "\n"
+		return "\n" + keyTables(append(KeyMaps(), mouseActions)) + "\n"
 	}
 	var b strings.Builder
 	b.WriteString("| command | what it does |\n|---|---|\n")

@@ -49,6 +49,6 @@ func TestJoinedKeys(t *testing.T) {
 	c.keys("e").shows("the recorder was switched off", "last seen as follower")
 	c.keys("end", "{").shows("recording ended before write")
 	c.hides("✓")
-	c.keys("?", "tab", "tab", "tab").shows("one call of Raft.Apply")
+	c.keys("?", "tab", "tab", "tab", "tab").shows("one call of Raft.Apply")
 	c.hides("simulated")
 }

@@ -28,8 +28,8 @@ func KeyMaps() []keys.Map {
 // keysWidth is the width of KeysText in columns.
 const keysWidth = 100
 
-// KeysText writes all keys as plain text. It returns w's error.
+// KeysText writes all keys and the mouse as plain text. It returns w's error.
 func KeysText(w io.Writer) error {
-	_, err := io.WriteString(w, keys.Text(keysWidth, KeyMaps()...))
+	_, err := io.WriteString(w, keys.Text(keysWidth, append(KeyMaps(), mouseActions)...))
 	return err
 }

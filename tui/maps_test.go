@@ -203,7 +203,7 @@ var openings = map[string][][]string{
 		{":", "run until ", "left", "left", "left"}, {":", "run until ", "up"}, {":", "run until ", "up", "up"}, {":", "run un", "ctrl+w"},
 	},
 	"menu": {{"x", "down", "down"}, {"x", "right"}},
-	"help": {{"?", "pgdown"}},
+	"help": {{"?", "tab", "pgdown"}},
 	"quit": {{"s", "q"}},
 	"text": {{":", "print events", "enter", "pgdown", "l"}},
 	"breaks": {

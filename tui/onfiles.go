@@ -212,7 +212,11 @@ func (f *openFiles) help(about string, t *replay.Timeline) *dialog.Help {
 		look.Bindings = bindings(verbTree, verbMessages, verbTime, verbEvents)
 	}
 	look.Bindings = append(look.Bindings, bindings(filesShared...)...)
-	return dialog.NewFilesHelp(about, []keys.Map{filesKeys, move, look}, f.parser(t).Verbs())
+	mouse := keys.Map{Name: mouseActions.Name, Bindings: []keys.Binding{
+		{Keys: []string{"click"}, Help: "select a row. A double click opens it"},
+		{Keys: []string{"wheel"}, Help: "scroll"},
+	}}
+	return dialog.NewFilesHelp(about, []keys.Map{filesKeys, move, look, mouse}, f.parser(t).Verbs())
 }
 
 // likelyKeys returns the keys for the last row.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/human"
+	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -61,8 +62,12 @@ var helpKeys = keys.Map{Name: "help", Bindings: []keys.Binding{
 
 // NewHelp returns the help, open at a page: command.KeysTopic, CommandsPage or the name of
 // a command. If about is empty, it opens the first page. maps are the keys to explain.
-func NewHelp(about string, maps []keys.Map) *Help {
-	d := &Help{pages: helpPages(about, maps)}
+// If there are first maps, they get a short page before all keys.
+func NewHelp(about string, maps []keys.Map, first ...keys.Map) *Help {
+	d := &Help{pages: helpPages(about, maps, first)}
+	if about == command.KeysTopic {
+		about = keysPage
+	}
 	d.page = max(0, slices.IndexFunc(d.pages, func(p helpPage) bool { return p.name == about }))
 	return d
 }
@@ -136,6 +141,21 @@ func (d *Help) typeKey(key, text string) {
 	default:
 		edit(&d.filter, key)
 	}
+	d.seek()
+}
+
+// seek turns to the first page that matches the filter, unless this page does.
+func (d *Help) seek() {
+	words := strings.Fields(strings.ToLower(d.filter.Text()))
+	matches := func(p helpPage) bool {
+		return slices.ContainsFunc(p.blocks, func(b helpBlock) bool { return len(b.filtered(words).entries) > 0 })
+	}
+	if matches(d.pages[d.page]) {
+		return
+	}
+	if page := slices.IndexFunc(d.pages, matches); page >= 0 {
+		d.turn(page)
+	}
 }
 
 func (d *Help) turn(page int) {
@@ -151,6 +171,7 @@ func (d *Help) Paste(text string) Result {
 	if d.typing && len(text)+len(d.filter.Text()) < filterMax {
 		d.filter.Insert(text)
 		d.top = 0
+		d.seek()
 	}
 	return Result{}
 }

@@ -16,7 +16,7 @@ func NewFilesHelp(about string, maps []keys.Map, verbs []command.Verb) *Help {
 		commands.entries = append(commands.entries, helpEntry{v.Usage, theme.Strong, v.Doc})
 	}
 	d := &Help{pages: []helpPage{
-		{name: "keys", blocks: keyBlocks(maps)},
+		{name: keysPage, blocks: keyBlocks(maps)},
 		{name: "what you see", narrow: true, blocks: filesColumns},
 		{name: WordsPage, narrow: true, blocks: raftWords},
 		{name: CommandsPage, narrow: true, blocks: []helpBlock{commands}},

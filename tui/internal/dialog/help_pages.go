@@ -15,14 +15,18 @@ import (
 )
 
 // helpPages returns the pages. If about is a command, its page comes first.
-func helpPages(about string, maps []keys.Map) []helpPage {
+func helpPages(about string, maps, first []keys.Map) []helpPage {
 	pages := []helpPage{
-		{name: "keys", blocks: keyBlocks(maps)},
+		{name: keysPage, blocks: keyBlocks(maps)},
 		{name: WordsPage, narrow: true, blocks: raftWords},
 		{name: pathPage, narrow: true, blocks: stages},
 		{name: machinesPage, narrow: true, blocks: kindBlocks(catalog.Specs())},
 		{name: marksPage, blocks: signBlocks()},
 		{name: CommandsPage, narrow: true, blocks: commandBlocks()},
+	}
+	if blocks := keyBlocks(first); len(blocks) > 0 {
+		blocks[0].about = "The arrows move the cursor, backspace goes back, and q quits."
+		pages = append([]helpPage{{name: "start", narrow: true, blocks: blocks}}, pages...)
 	}
 	if p, ok := commandPage(about); ok {
 		pages = append([]helpPage{p}, pages...)
@@ -84,6 +88,7 @@ var stages = []helpBlock{
 }
 
 const (
+	keysPage     = "keys"
 	pathPage     = "path of a write"
 	machinesPage = "machines"
 )

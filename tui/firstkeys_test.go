@@ -1,0 +1,57 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+func TestFirstPageOfHelp(t *testing.T) {
+	if len(mainKeys) != 12 {
+		t.Errorf("%d main keys, expected 12", len(mainKeys))
+	}
+	c := settled(t).keys("?")
+	for _, b := range slices.Concat(mainKeys, mouseActions.Bindings) {
+		if b.Keys[0] != "L" || globalVerb("L") != "" {
+			c.shows(b.Help)
+		}
+	}
+	c.hides("suspend raftscope")
+	c.keys("tab").shows("undo the last command")
+	settled(t).keys(":", "help keys", "enter").shows("undo the last command")
+}
+
+// In each mode, the first page fits 80x24, and only has keys that work.
+func TestFirstPageOfHelpFits(t *testing.T) {
+	for _, c := range []struct {
+		maps     []keys.Map
+		has, not string
+	}{
+		{[]keys.Map{timeKeys, actKeys}, "X", "u"},
+		{[]keys.Map{bugKeys, timeKeys, actKeys}, "!", "X"},
+		{[]keys.Map{joinedKeys, timeKeys}, "c", "w"},
+		{[]keys.Map{storyKeys, timeKeys}, "tab", "x"},
+		{wallKeyMaps(), "w", "X"},
+	} {
+		maps := append(c.maps, pane.Motion, lookKeys)
+		screen := grid.New(80, 24)
+		dialog.NewHelp("", maps, firstKeys(maps), mouseActions).Draw(screen.All())
+		text := screen.Plain()
+		if strings.Contains(text, "more ─") || !strings.Contains(text, "wheel") ||
+			!strings.Contains(text, "\n   "+c.has+"  ") || strings.Contains(text, "\n   "+c.not+"  ") {
+			t.Errorf("%s: expected all on one page, with %s and without %s:\n%s", maps[0].Name, c.has, c.not, text)
+		}
+	}
+}
+
+// A search turns to a page that has a match.
+func TestHelpSearchesAllPages(t *testing.T) {
+	settled(t).keys("?", "/", "mouse").shows("double click", "4 found")
+	settled(t).keys("W", "/", "mouse").shows("double click", "4 found")
+	settled(t).keys("?", "/", "suspend").shows("ctrl+z")
+}
