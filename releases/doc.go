@@ -1,5 +1,5 @@
 // Package releases builds raftscope with other releases of hashicorp/raft.
 //
 // Each subfolder is a module that pins one release and has no code. The test runs the scenarios of
-// all findings on each of them, and writes the table in docs/releases.md.
+// all findings on each of them, and writes the table in docs/bugs.md.
 package releases

@@ -20,7 +20,7 @@ import (
 var build = flag.String("build", "", "build these releases, with commas between them, or all, and run the findings on them")
 
 const (
-	page = "../docs/releases.md"
+	page = "../docs/bugs.md"
 	// seedsMax is how many other seeds a scenario gets. A release that draws its timeouts in another
 	// order elects other leaders, and then the scenario's own seed proves nothing.
 	seedsMax = 100
@@ -86,17 +86,25 @@ func TestTable(t *testing.T) {
 			}
 		}
 	}
-	table := head + "\n" + line + "\n"
+	var rows []string              // the cells after the first
+	names := map[string][]string{} // findings with the same results share a row
 	for _, f := range bugs(t) {
-		table += fmt.Sprintf("| `%s` |", f.Name)
+		row := ""
 		for _, r := range releases {
 			result, ok := cells[cell{f.Name, r.version}]
 			if !ok {
 				t.Fatalf("%s has not been tried on %s: run go test ./releases -build all -update", f.Name, r.version)
 			}
-			table += " " + result + " |"
+			row += " " + result + " |"
 		}
-		table += "\n"
+		if names[row] == nil {
+			rows = append(rows, row)
+		}
+		names[row] = append(names[row], "`"+f.Name+"`")
+	}
+	table := head + "\n" + line + "\n"
+	for _, row := range rows {
+		table += "| " + strings.Join(names[row], ", ") + " |" + row + "\n"
 	}
 	golden.Same(t, page, strings.Replace(text, block[0], block[1]+table+block[3], 1))
 }
@@ -113,7 +121,9 @@ func parseTable(table string) map[cell]string {
 			continue
 		}
 		for i := 1; i < min(len(row), len(head)); i++ {
-			cells[cell{strings.Trim(row[0], "`"), head[i]}] = row[i]
+			for name := range strings.SplitSeq(row[0], ", ") {
+				cells[cell{strings.Trim(name, "`"), head[i]}] = row[i]
+			}
 		}
 	}
 	return cells

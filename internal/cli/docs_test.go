@@ -205,13 +205,17 @@ func TestDocsLinks(t *testing.T) {
 }
 
 // shellCommands returns the arguments of all raftscope command lines in a page's shell code.
-func shellCommands(t *testing.T, page string) (all [][]string) {
+func shellCommands(t *testing.T, page string) [][]string {
 	t.Helper()
+	return commandsIn(readDoc(t, page))
+}
+
+func commandsIn(text string) (all [][]string) {
 	block := regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
 	line := regexp.MustCompile(`(?m)^(?:go run \./cmd/)?raftscope\b(.*)$`)
 	end := regexp.MustCompile(` [#|<>&;].*`) // after the command
 	word := regexp.MustCompile(`('[^']*'|[^' ])+`)
-	for _, code := range block.FindAllStringSubmatch(readDoc(t, page), -1) {
+	for _, code := range block.FindAllStringSubmatch(text, -1) {
 		for _, m := range line.FindAllStringSubmatch(code[1], -1) {
 			args := word.FindAllString(end.ReplaceAllString(m[1], ""), -1)
 			for i := range args {
@@ -241,15 +245,16 @@ func TestDocsCommands(t *testing.T) {
 	}
 }
 
-// TestDocsPictures runs the commands in docs/pictures.md. The page must show the pictures that they
-// make.
+// TestDocsPictures runs the commands of the section Pictures in docs/recordings.md. It must show the
+// pictures that they make.
 func TestDocsPictures(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	const page = "../../docs/pictures.md"
-	shown := regexp.MustCompile(`\]\((pictures/(\S+))\)`).FindAllStringSubmatch(readDoc(t, page), -1)
-	commands := shellCommands(t, page)
+	const page = "../../docs/recordings.md"
+	_, section, _ := strings.Cut(readDoc(t, page), "\n## Pictures\n")
+	shown := regexp.MustCompile(`\]\((pictures/(\S+))\)`).FindAllStringSubmatch(section, -1)
+	commands := commandsIn(section)
 	folder, err := filepath.Abs(filepath.Dir(page))
 	if err != nil {
 		t.Fatal(err)

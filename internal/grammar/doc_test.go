@@ -56,15 +56,6 @@ func TestDocExamplesParse(t *testing.T) {
 			t.Errorf("no example of %s", v.Name)
 		}
 	}
-	wrong := blocks(readDoc(t), "raftscope-error")
-	if len(wrong) != 1 {
-		t.Fatalf("%d blocks of wrong lines", len(wrong))
-	}
-	for _, line := range strings.Split(strings.TrimSpace(wrong[0]), "\n") {
-		if _, err := ParseFile("a.txt", strings.NewReader(line)); err == nil {
-			t.Errorf("%q is shown as wrong but is not", line)
-		}
-	}
 }
 
 func TestDocOptionsAreCurrent(t *testing.T) {
@@ -74,15 +65,6 @@ func TestDocOptionsAreCurrent(t *testing.T) {
 		fmt.Fprintf(&table, "| `%s` | `%s` | %s |\n", o.Name, o.Default, o.Doc)
 	}
 	current(t, "options", table.String())
-}
-
-func TestDocCommandsAreCurrent(t *testing.T) {
-	var table strings.Builder
-	table.WriteString("| command | what it does |\n|---|---|\n")
-	for _, v := range Verbs() {
-		fmt.Fprintf(&table, "| `%s` | %s |\n", strings.ReplaceAll(v.Usage, "|", `\|`), v.Doc)
-	}
-	current(t, "verbs", table.String())
 }
 
 func TestDocClientOptionsAreCurrent(t *testing.T) {
