@@ -24,7 +24,7 @@ func newOpen(s streams) *cobra.Command {
 	var files incidentFlags
 	c := &cobra.Command{
 		Use:   "open [flags] [SCENARIO | PATH... | LINE]",
-		Short: "Open a scenario, a recording, data folders or server logs",
+		Short: "Open a scenario, a recording, data directories or server logs",
 		Long: "Open something in the cockpit. raftscope recognizes files by their contents.\n\n" +
 			"SCENARIO is the name of a scenario that ships with raftscope, or a file. Each page\n" +
 			"says what will happen, and space makes it happen. Without an argument, the command\n" +
