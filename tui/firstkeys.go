@@ -8,7 +8,7 @@ import (
 
 // mainKeys are the keys that are enough for the main job. Each explanation fits one row of 80 columns.
 var mainKeys = []keys.Binding{
-	{Keys: []string{"w"}, Help: "write a key"},
+	{Keys: []string{"w"}, Help: "send a write"},
 	{Keys: []string{"s"}, Help: "step to the next change"},
 	{Keys: []string{"f"}, Help: "run until what is selected has finished"},
 	{Keys: []string{"["}, Help: "go back one step"},
@@ -17,9 +17,9 @@ var mainKeys = []keys.Binding{
 	{Keys: []string{"L"}, Help: "start load, and watch the cluster in real time"},
 	{Keys: []string{"x"}, Help: "inject a fault: crash, partition, slow disk, lost message"},
 	{Keys: []string{"X"}, Help: "inject a truncation of the log"},
-	{Keys: []string{"enter"}, Help: "open what is selected as a tree"},
+	{Keys: []string{"enter"}, Help: "open the row that the arrows select. backspace goes back"},
 	{Keys: []string{"i"}, Help: "inspect what is selected, with all its fields"},
-	{Keys: []string{":"}, Help: "type any command, with completion"},
+	{Keys: []string{":"}, Help: "type any command, with completion. To quit, press q"},
 }
 
 // displaced has the main keys that make room for a mode's own keys, by the name of its map.

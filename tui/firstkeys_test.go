@@ -22,8 +22,8 @@ func TestFirstPageOfHelp(t *testing.T) {
 		}
 	}
 	c.hides("suspend raftscope")
-	c.keys("tab").shows("undo the last command")
-	settled(t).keys(":", "help keys", "enter").shows("undo the last command")
+	c.keys("tab").shows("run faster")
+	settled(t).keys(":", "help keys", "enter").shows("run faster")
 }
 
 // In each mode, the first page fits 80x24, and only has keys that work.

@@ -25,7 +25,6 @@ func helpPages(about string, maps, first []keys.Map) []helpPage {
 		{name: CommandsPage, narrow: true, blocks: commandBlocks()},
 	}
 	if blocks := keyBlocks(first); len(blocks) > 0 {
-		blocks[0].about = "The arrows move the cursor, backspace goes back, and q quits."
 		pages = append([]helpPage{{name: "start", narrow: true, blocks: blocks}}, pages...)
 	}
 	if p, ok := commandPage(about); ok {
