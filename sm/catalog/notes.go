@@ -42,6 +42,14 @@ func ParseClient(note string) (c Client, ok bool) {
 	return Client{n, verb == "starts"}, ok && err == nil && (verb == "starts" || verb == "stops")
 }
 
+// ClientDone is a client in the background that has made all its calls. A note records it.
+type ClientDone struct{ N, Calls int }
+
+// String returns the note: "client 1 has made its 300 calls".
+func (c ClientDone) String() string {
+	return "client " + strconv.Itoa(c.N) + " has made its " + strconv.Itoa(c.Calls) + " calls"
+}
+
 // Plan is a truncation as a list of other commands. A note records it.
 type Plan struct {
 	Lines   []string

@@ -141,7 +141,7 @@ func (b *background) next() *request {
 	r.onFinish = func(c *call, err error) { b.finished(r, c, err) }
 	if b.made == b.cmd.Calls {
 		b.ended = true
-		b.world.buffer.Note(fmt.Sprintf("client %d has made its %d calls", b.n, b.made))
+		b.world.buffer.Note(catalog.ClientDone{N: b.n, Calls: b.made}.String())
 		return r
 	}
 	b.schedule()
