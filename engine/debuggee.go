@@ -119,7 +119,8 @@ type server struct {
 	began  int64
 	seed   uint64
 
-	arrived <-chan struct{} // ready after input; nil in virtual time
+	arrived  <-chan struct{} // ready after input; nil in virtual time
+	listened int64           // the real time of the last look for an interrupt
 
 	copier   *copier
 	nodes    int
@@ -300,6 +301,10 @@ var errBusy = errors.New("another command is still running")
 // aliveEvery is how often a running debuggee reports its status, in real time.
 const aliveEvery = int64(500 * time.Millisecond)
 
+// listenEvery is how often a running command looks for an interrupt, in real time. That is a system call, and a busy
+// cluster has 30 instants in this time.
+const listenEvery = int64(time.Millisecond)
+
 // poll runs at every instant while a command runs.
 func (s *server) poll() error {
 	s.pause.maybe()
@@ -313,6 +318,11 @@ func (s *server) poll() error {
 			return err
 		}
 	}
+	now := rawio.Now()
+	if now-s.listened < listenEvery && !s.onWallClock() {
+		return nil
+	}
+	s.listened = now
 	line, ok, err := s.in.ready()
 	switch {
 	case err != nil:
