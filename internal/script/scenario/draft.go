@@ -168,18 +168,14 @@ func (d *draft) add(cmd grammar.Command) {
 		return
 	}
 	d.flush()
-	switch c := cmd.(type) {
-	case grammar.Forge:
-		if c.From != "" && !filepath.IsAbs(c.From) { // the scenario can be saved in any folder
-			c.From = filepath.Join(d.base, c.From)
-			cmd = c
-		}
-	case grammar.Step:
-		if n := len(d.commands); n > 0 && c.N > 0 {
-			if last, ok := d.commands[n-1].(grammar.Step); ok && last.N > 0 && last.N+c.N <= grammar.StepsMax {
-				d.commands[n-1] = grammar.Step{N: last.N + c.N}
-				return
-			}
+	if c, ok := cmd.(grammar.Forge); ok && c.From != "" && !filepath.IsAbs(c.From) { // the scenario can be saved in any folder
+		c.From = filepath.Join(d.base, c.From)
+		cmd = c
+	}
+	if n := len(d.commands); n > 0 {
+		if both, ok := sum(d.commands[n-1], cmd); ok {
+			d.commands[n-1] = both
+			return
 		}
 	}
 	d.commands = append(d.commands, cmd)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
@@ -18,7 +19,7 @@ func Recorded(v replay.View) (lines []string, err error) {
 	if len(at) > 0 && v.Missing() > 0 {
 		return nil, errors.New("events are missing")
 	}
-	var all []grammar.Command
+	var s script
 	for k, i := range at {
 		e, after, end := t.Event(int(i)), v, v.Now()
 		if k+1 < len(at) {
@@ -31,52 +32,74 @@ func Recorded(v replay.View) (lines []string, err error) {
 		if forge, ok := cmd.(grammar.Forge); ok && forge.From != "" {
 			return nil, fmt.Errorf("it starts from the file %s", forge.From)
 		}
-		all = add(all, cmd, t.At(int(i)+1), after, time.Duration(end-e.At))
+		s.add(cmd, t.At(int(i)+1), after.Later(end))
 	}
-	for _, cmd := range all {
+	for _, cmd := range s.commands {
 		lines = append(lines, cmd.String())
 	}
 	return lines, nil
 }
 
-// add adds a command that took a time, between two views. A scenario ends at its first error. So add leaves out
-// commands that were refused: nothing happened. If a run was interrupted, only the time that it took remains.
-// Steps are added up.
-func add(all []grammar.Command, cmd grammar.Command, before, after replay.View, took time.Duration) []grammar.Command {
-	switch c := cmd.(type) {
-	case grammar.Note: // it changes nothing
-		return all
-	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Finish, grammar.Run:
-		if before.Events() == after.Events() {
-			return all
-		}
-	case grammar.Stop: // it takes effect later
-		if n := before.Node(c.Node); !n.Up || n.Stopping {
-			return all
-		}
-	case grammar.RunUntil:
-		if !after.Holds(c.Cond) {
-			return addTime(all, took)
-		}
-	case grammar.Advance:
-		return addTime(all, took)
-	case grammar.Step:
-		if before.Events() == after.Events() {
-			return all
-		}
-		if n := len(all); n > 0 && c.N > 0 {
-			if last, ok := all[n-1].(grammar.Step); ok && last.N > 0 {
-				c.N += last.N
-				all, cmd = all[:n-1], c
-			}
-		}
-	}
-	return append(all, cmd)
+// script collects the commands of a run. It adds up steps, and advances.
+type script struct {
+	commands []grammar.Command
+	breaks   breaks.Set // all that the run has had
+	closed   int        // how many commands cannot grow, because a breakpoint would stop them
 }
 
-func addTime(all []grammar.Command, took time.Duration) []grammar.Command {
-	if took < grammar.DurationMin {
-		return all
+// add adds a command that ran between two views. A scenario ends at its first error. So add leaves out
+// commands that were refused: nothing happened. If a run was interrupted or timed out, only the time that it took remains.
+func (s *script) add(cmd grammar.Command, before, after replay.View) {
+	took, nothing := time.Duration(after.Now()-before.Now()), before.Events() == after.Events()
+	_, stopped := s.breaks.Check(after.Timeline(), before.Events(), after.Events())
+	finished := true
+	switch c := cmd.(type) {
+	case grammar.Note: // it changes nothing
+		return
+	case grammar.Break:
+		s.breaks.Add(breaks.Break{Cond: c.Cond}, after) // if it fails, so did the command
+	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Finish, grammar.Run:
+		finished = !nothing
+	case grammar.Stop: // it takes effect later
+		n := before.Node(c.Node)
+		finished = n.Up && !n.Stopping
+	case grammar.RunUntil:
+		finished = after.Holds(c.Cond)
+	case grammar.Advance:
+		finished, stopped = false, s.breaks.Active() && took < c.Duration
+	case grammar.Step:
+		n, last := steps(after.Timeline(), engine.Moment{At: before.Now(), Events: before.Events()}, engine.Moment{At: after.Now(), Events: after.Events()})
+		finished = !nothing && (took == 0 || n >= c.N && last == after.Now())
 	}
-	return append(all, grammar.Advance{Duration: took})
+	if finished {
+		s.append(cmd)
+	} else if took >= grammar.DurationMin {
+		s.append(grammar.Advance{Duration: took})
+	}
+	if stopped {
+		s.closed = len(s.commands)
+	}
+}
+
+func (s *script) append(cmd grammar.Command) {
+	if n := len(s.commands); n > s.closed {
+		if both, ok := sum(s.commands[n-1], cmd); ok {
+			s.commands[n-1] = both
+			return
+		}
+	}
+	s.commands = append(s.commands, cmd)
+}
+
+// sum returns one command for two steps or two advances in a row. ok is false if there is none.
+func sum(first, second grammar.Command) (both grammar.Command, ok bool) {
+	switch a := first.(type) {
+	case grammar.Step:
+		b, ok := second.(grammar.Step)
+		return grammar.Step{N: a.N + b.N}, ok && a.N > 0 && b.N > 0 && a.N+b.N <= grammar.StepsMax
+	case grammar.Advance:
+		b, ok := second.(grammar.Advance)
+		return grammar.Advance{Duration: a.Duration + b.Duration}, ok && a.Duration+b.Duration <= grammar.DurationMax
+	}
+	return nil, false
 }

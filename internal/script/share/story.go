@@ -154,9 +154,9 @@ func parseCommand(parser grammar.Parser, line string) (command, error) {
 }
 
 // Commands returns the commands after the cluster, for the user to read. Equal ones in a row take one
-// line. The lines have no control characters.
+// line, and so do advances. The lines have no control characters.
 func (s *Story) Commands() (lines []string) {
-	for _, c := range s.commands {
+	for _, c := range addAdvances(s.commands) {
 		if step, ok := c.Command.(grammar.Step); ok && step.N == 1 && c.cut == (cut{}) {
 			c.Command, c.times = grammar.Step{N: c.times}, 1
 		}
@@ -170,4 +170,22 @@ func (s *Story) Commands() (lines []string) {
 		lines = append(lines, line)
 	}
 	return lines
+}
+
+// addAdvances adds up the advances in a row that were not interrupted. The cockpit makes many in each second.
+func addAdvances(all []command) (fewer []command) {
+	var total time.Duration // of the last one, if it is such an advance
+	for _, c := range all {
+		a, ok := c.Command.(grammar.Advance)
+		if !ok || c.cut != (cut{}) {
+			fewer, total = append(fewer, c), 0
+			continue
+		}
+		if total > 0 {
+			fewer = fewer[:len(fewer)-1]
+		}
+		total += a.Duration * time.Duration(c.times)
+		fewer = append(fewer, command{Command: grammar.Advance{Duration: total}, times: 1})
+	}
+	return fewer
 }
