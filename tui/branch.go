@@ -32,6 +32,7 @@ type branch struct {
 	newMarks int     // how many of the last ones are in no file
 	walks    []*walk.Walk
 	local    breakpoints
+	clients  clients
 
 	writes perMoment[string] // what became of them
 	rules  perMoment[[]Rule] // in the past

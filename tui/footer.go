@@ -60,6 +60,7 @@ func (d *display) drawKeys(c grid.Canvas, st *status) {
 var (
 	bothWays = keys.Binding{Verb: verbBack, Keys: []string{"[ ]"}, Short: "back, forward"}
 	turnPage = keys.Binding{Verb: verbEarlier, Keys: []string{"{ }"}, Short: "pages"}
+	paceKeys = keys.Binding{Verb: verbFaster, Keys: []string{"+ -"}, Short: "pace"}
 )
 
 // likelyKeys returns the keys for the last row of a run.
@@ -74,9 +75,14 @@ func (st *status) likelyKeys() []keys.Binding {
 		return []keys.Binding{run, bothWays}
 	case st.pace.on:
 		run.Short = "stop"
-		all := append(st.withNextLesson(nil), run, bothWays)
-		if st.pace.live {
-			all = append(all, bindings(verbWrite, verbFaults)...)
+		all := append(st.withNextLesson(nil), run)
+		switch {
+		case !st.pace.live:
+			all = append(all, bothWays, paceKeys)
+		case st.load > 0:
+			all = append(all, binding(verbFaults), paceKeys, binding(verbLoad), bothWays)
+		default:
+			all = append(all, bothWays, binding(verbWrite), binding(verbFaults), paceKeys)
 		}
 		return append(all, bindings(verbFocus, verbPrompt)...)
 	case st.stage.Walk.IsLesson():
@@ -110,7 +116,10 @@ func (st *status) likelyKeys() []keys.Binding {
 	case !st.awaits && st.scene.View.NewestLeader() != "": // nothing to follow
 		all[0], all[2] = all[2], all[0]
 	}
-	all = append(st.withBranches(append(all, binding(verbFaults))), bothWays)
+	if all = append(all, binding(verbFaults)); st.load > 0 || st.scene.View.Calls() == 0 {
+		all = append(all, binding(verbLoad))
+	}
+	all = append(st.withBranches(all), bothWays)
 	return append(all, bindings(verbFocus, verbPrompt, verbUndo)...)
 }
 

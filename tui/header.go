@@ -58,6 +58,9 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 	if all := st.problems(); len(all) > 0 {
 		needed += 2 + grid.Width(all[0])
 	}
+	if st.load > 0 {
+		needed += 2 + len(st.loadText())
+	}
 	right := d.drawViews(c, x+2+needed)
 	for _, part := range parts {
 		room := right - x - 3
@@ -79,8 +82,13 @@ func (st *status) time() string {
 	if st.run.Derived() {
 		return st.derivedTime()
 	}
+	if st.pace.on && st.pace.speed.Factor >= 1 { // more digits would be a blur
+		return human.Rounded(max(0, st.scene.View.Now()), 2)
+	}
 	return seconds(st.scene.View.Now())
 }
+
+func (st *status) loadText() string { return "load " + human.Thousands(st.load) + "/s" }
 
 // seconds returns a virtual time as text: 3.322899 s.
 func seconds(at sm.Time) string { return human.Micros(max(0, at)) + " s" }
@@ -108,6 +116,9 @@ func (st *status) headerParts() []headerPart {
 	}
 	for _, text := range st.problems() {
 		parts = append(parts, headerPart{text, theme.Strong})
+	}
+	if st.load > 0 {
+		parts = append(parts, headerPart{st.loadText(), theme.Ink})
 	}
 	parts = append(parts, st.trustParts()...)
 	switch {

@@ -21,6 +21,7 @@ const (
 	verbHome        keys.Verb = "home"
 	verbEnd         keys.Verb = "end"
 	verbWrite       keys.Verb = "write"
+	verbLoad        keys.Verb = "load"
 	verbFaults      keys.Verb = "faults"
 	verbTruncate    keys.Verb = "truncate"
 	verbHold        keys.Verb = "hold"
@@ -63,7 +64,7 @@ var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbStepThis, Keys: []string{"S", ">"}, Help: "run until what is selected changes its state"},
 	{Verb: verbFinish, Keys: []string{"f"}, Short: "finish", Help: "run until what is selected has finished"},
 	{Verb: verbRun, Keys: []string{"space"}, Short: "run", Help: "run, or stop. In a scenario: continue to the next page"},
-	{Verb: verbFaster, Keys: []string{"+", "="}, Help: "run faster"},
+	{Verb: verbFaster, Keys: []string{"+", "="}, Help: "run faster: more steps per second, then slow motion, real time (1x), faster, max"},
 	{Verb: verbSlower, Keys: []string{"-"}, Help: "run slower"},
 	{Verb: verbBack, Keys: []string{"["}, Short: "back", Help: "go back one step"},
 	{Verb: verbForward, Keys: []string{"]"}, Short: "forward", Help: "go forward one step, up to the present"},
@@ -80,6 +81,7 @@ var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 // actKeys change the cluster. In the past, they start a branch.
 var actKeys = keys.Map{Name: "cluster", Bindings: []keys.Binding{
 	{Verb: verbWrite, Keys: []string{"w"}, Short: "write", Help: "write. Enter alone writes x = 1, then x = 2, and so on"},
+	{Verb: verbLoad, Keys: []string{"L"}, Short: "load", Help: "start, change or stop a steady load of writes, and run in real time"},
 	{Verb: verbFaults, Keys: []string{"x"}, Short: "faults", Help: "cause a fault on the selected node, message, disk write or request"},
 	{Verb: verbHold, Keys: []string{"H"}, Short: "hold", Help: "hold the selected operation, or release it"},
 	{Verb: verbTruncate, Keys: []string{"X"}, Short: "truncate", Help: "make the selected node truncate its log, step by step"},

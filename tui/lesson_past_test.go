@@ -227,7 +227,7 @@ func TestImpatientLearnerInThePast(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), lessonAt(t, "second-chance", 3)
-			c.m.pace.set(0)
+			c.m.pace.set(fullSpeed)
 			for range 100 {
 				if r.IntN(5) == 0 {
 					c.begin(c.m.line(lines[r.IntN(len(lines))]))

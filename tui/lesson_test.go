@@ -92,7 +92,7 @@ func TestEveryLesson(t *testing.T) {
 
 func playLesson(c *cockpit, right bool) {
 	l := c.m.src.Lesson
-	c.m.pace.set(0)
+	c.m.pace.set(fullSpeed)
 	for number, p := range l.Pages {
 		c.t.Logf("\n%s", c.screen())
 		c.shows(fmt.Sprintf("page %d of %d", number+1, len(l.Pages)))
@@ -305,7 +305,7 @@ func TestImpatientLearner(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), smallCockpit(t, seed*3%10)
-			c.m.pace.set(0)
+			c.m.pace.set(fullSpeed)
 			for range 150 {
 				if r.IntN(15) == 0 {
 					c.begin(c.m.line(lines[r.IntN(len(lines))]))

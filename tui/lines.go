@@ -125,7 +125,7 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 		m.display.chooseTheme(c.Name)
 		m.settings.keep(c)
 	case command.Pace:
-		m.pace.set(c.PerSecond)
+		m.pace.set(c)
 		m.message.say("pace: " + m.pace.about())
 		m.settings.keep(c)
 	case command.Labels:

@@ -72,7 +72,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)
 	}
-	m.pace.step = paceDefault
+	m.pace.set(firstSpeed)
 	m.readSettings()
 	if src.Lesson != nil {
 		m.walks = append(m.walks, walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))

@@ -110,6 +110,8 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 			return nil
 		}
 		return m.save(command.Save{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run
+	case pane.Load:
+		return m.setLoad(a.Client)
 	case pane.Truncate:
 		return m.here(func() tea.Cmd { return m.truncate(a.Node) })
 	}
@@ -198,6 +200,8 @@ func (m *Model) changeRun(v keys.Verb) (cmd tea.Cmd, ok bool) {
 		if m.display.selectCursor(); !m.message.fail(m.canAct()) {
 			m.faults()
 		}
+	case verbLoad:
+		m.chooseLoad()
 	case verbTruncate:
 		if m.agrees("X") {
 			cmd = m.act(pane.Truncate{Node: m.scene.Node})

@@ -1,32 +1,51 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
+	"math"
+	"slices"
+	"strconv"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/walk"
 )
 
-// paces are the speeds of a run in visible instants per second. 0 is full speed.
-var paces = []int{1, 2, 4, 8, 16, 32, 64, 0}
+// ladder has the speeds that + and - go through: steps per second, factors of real time, and full speed.
+var ladder = []command.Pace{
+	{PerSecond: 1}, {PerSecond: 2}, {PerSecond: 4}, {PerSecond: 8}, {PerSecond: 16}, {PerSecond: 32}, {PerSecond: 64},
+	{Factor: 0.01}, {Factor: 0.1}, {Factor: 0.5}, {Factor: 1}, {Factor: 2}, {Factor: 10}, {Factor: 100}, fullSpeed,
+}
 
-// paceDefault is the index of the first speed, which a person can follow.
-const paceDefault = 2
+var (
+	firstSpeed = command.Pace{PerSecond: 4} // a person can follow it
+	realTime   = command.Pace{Factor: 1}
+	fullSpeed  = command.Pace{}
+)
+
+// compareSpeeds orders speeds like the ladder.
+func compareSpeeds(a, b command.Pace) int {
+	return cmp.Or(
+		cmp.Compare(cmp.Or(a.PerSecond, math.MaxInt), cmp.Or(b.PerSecond, math.MaxInt)),
+		cmp.Compare(cmp.Or(a.Factor, math.Inf(1)), cmp.Or(b.Factor, math.Inf(1))),
+	)
+}
 
 // pace is the state of a run.
 type pace struct {
-	on   bool
-	live bool          // the cluster is running, else the cursor moves through the past
-	step int           // index in paces
-	gen  int           // number of the run; ticks of older runs are ignored
-	far  time.Duration // virtual time per command at full speed
-	page hurry
+	on     bool
+	live   bool // the cluster is running, else the cursor moves through the past
+	speed  command.Pace
+	gen    int        // number of the run; ticks of older runs are ignored
+	slices timeSlices // unless the speed is in steps
+	page   hurry
 
 	least int     // steps per second, until the user changes the pace
 	until sm.Time // when the run stops by itself; 0: never
@@ -43,62 +62,76 @@ type paceMsg struct{ gen int }
 
 // String returns the pace as the header shows it.
 func (p *pace) String() string {
+	factor, reached := p.speed.Factor, p.slices.reached
 	switch {
-	case paces[p.step] == 0:
+	case p.speed == fullSpeed && reached > 0:
+		return "max, " + roughFactor(reached)
+	case p.speed == fullSpeed:
 		return "max"
+	case reached > 0 && reached < keepsUp*factor:
+		return roughFactor(reached) + " instead of " + command.FormatFactor(factor)
+	case factor > 0:
+		return command.FormatFactor(factor)
 	case p.page.events > 1:
 		return "fast"
 	}
 	return fmt.Sprintf("%d/s", p.rate())
 }
 
-// rate returns the number of steps per second, or 0 at full speed.
+// keepsUp is the part of its factor that a run must reach, or the header says so.
+const keepsUp = 0.9
+
+// roughFactor formats a measured factor with two digits.
+func roughFactor(f float64) string {
+	f, _ = strconv.ParseFloat(strconv.FormatFloat(f, 'e', 1, 64), 64)
+	return command.FormatFactor(f)
+}
+
+// rate returns the number of steps per second, or 0 if the speed is not in steps.
 func (p *pace) rate() int {
-	if paces[p.step] == 0 {
+	if p.speed.PerSecond == 0 {
 		return 0
 	}
-	return max(paces[p.step], p.page.rate, p.least)
+	return max(p.speed.PerSecond, p.page.rate, p.least)
 }
 
-// set sets the nearest available pace, in visible instants per second. 0 is full speed.
-func (p *pace) set(perSecond int) {
-	best := len(paces) - 1
-	for i, n := range paces {
-		if perSecond > 0 && n > 0 && (paces[best] == 0 || abs(n-perSecond) < abs(paces[best]-perSecond)) {
-			best = i
-		}
-	}
-	p.step = best
+// set sets the speed of the current run and of later ones.
+func (p *pace) set(to command.Pace) {
+	p.speed, p.least, p.slices = command.Pace{PerSecond: to.PerSecond, Factor: to.Factor}, 0, timeSlices{}
 }
-
-func abs(n int) int { return max(n, -n) }
 
 func (p *pace) about() string {
-	switch n := paces[p.step]; n {
-	case 0:
+	switch {
+	case p.speed == fullSpeed:
 		return "full speed"
-	case 1:
-		return "1 visible instant per second"
-	default:
-		return fmt.Sprintf("%d visible instants per second", n)
+	case p.speed == realTime:
+		return "1x, real time"
+	case p.speed.Factor > 0:
+		return command.FormatFactor(p.speed.Factor) + " of real time"
 	}
+	return human.Count(p.speed.PerSecond, "visible instant") + " per second"
 }
 
 // playing reports whether the screen plays what happened on a page.
 func (p *pace) playing() bool { return p.on && p.page != (hurry{}) }
 
-// change makes the current run and later ones faster or slower, and returns the command for the new pace.
+// change goes to the next faster speed of the ladder, or with -1 to the next slower one, and returns it.
 func (p *pace) change(by int) command.Pace {
+	from := p.speed
 	if p.on && p.least > 0 {
-		p.set(p.least)
+		from.PerSecond = p.least
 	}
-	p.least, p.step = 0, max(0, min(p.step+by, len(paces)-1))
-	return command.Pace{PerSecond: paces[p.step]}
+	at, onLadder := slices.BinarySearchFunc(ladder, from, compareSpeeds)
+	if onLadder || by < 0 {
+		at += by
+	}
+	p.set(ladder[max(0, min(at, len(ladder)-1))])
+	return p.speed
 }
 
 // start starts a run, and returns its first tick.
 func (p *pace) start(live bool, page hurry) paceMsg {
-	*p = pace{on: true, live: live, step: p.step, gen: p.gen + 1, far: farMin, page: page}
+	*p = pace{on: true, live: live, speed: p.speed, gen: p.gen + 1, page: page}
 	return paceMsg{p.gen}
 }
 
@@ -111,18 +144,8 @@ const (
 
 // forTask adapts a run to a learner who waits for the result of a task.
 func (p *pace) forTask(now sm.Time, nodes int) {
-	if p.until = now + taskPatience; p.step == paceDefault {
+	if p.until = now + taskPatience; p.speed == firstSpeed {
 		p.least = taskRate * nodes * (nodes - 1) / 2
-	}
-}
-
-// took adapts the next command at full speed to the real time that the last one took.
-func (p *pace) took(d time.Duration) {
-	switch {
-	case d < farReal/2:
-		p.far = min(2*p.far, farMax)
-	case d > 2*farReal:
-		p.far = max(p.far/2, farMin)
 	}
 }
 
@@ -206,7 +229,7 @@ func (m *Model) changePace(by int) {
 	}
 }
 
-// onPace advances by one visible instant, or by a longer time at full speed.
+// onPace advances by one visible instant, or by a slice of time.
 func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	if !m.pace.on || msg.gen != m.pace.gen {
 		return nil
@@ -223,7 +246,7 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	}
 	rate := m.pace.rate()
 	if rate == 0 {
-		return m.runFast()
+		return m.runSlice(msg)
 	}
 	tick := m.after(time.Second/time.Duration(rate), msg)
 	if m.atNow() {
@@ -232,66 +255,84 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 		}
 		return tea.Batch(m.do(job{cmd: grammar.Step{N: 1}, pace: true}), tick)
 	}
-	if !m.onward(max(1, m.pace.page.events)) {
+	if !m.onward(m.cursor().afterEvents(m.pace.page.events)) {
 		return nil
 	}
 	return tick
 }
 
-// At full speed, commands advance the cluster by farMin to farMax of virtual time, so that
-// each takes about farReal of real time. This is long enough to keep the cluster busy, and
-// short enough that space stops it immediately. The recording contains these durations, so
-// the run can be repeated exactly.
-const (
-	farMin  = 10 * time.Millisecond
-	farMax  = 30 * time.Second
-	farReal = 25 * time.Millisecond
-)
-
-// fastEvents is the number of events per frame at full speed in a recording.
+// fastEvents is the least number of events per frame at full speed in the past. Server logs have hours between them.
 const fastEvents = 2000
 
-func (m *Model) runFast() tea.Cmd {
-	next := paceMsg{m.pace.gen}
-	if !m.atNow() {
-		if !m.onward(fastEvents) {
-			return nil
-		}
+// runSlice lets a slice of virtual time pass, and sends next when the following one is due. The recording has
+// the length of each slice, so the run can be repeated exactly.
+func (m *Model) runSlice(next paceMsg) tea.Cmd {
+	if m.atNow() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
 		return m.after(frameEvery, next)
 	}
-	if m.queue.busy || len(m.queue.waiting) > 0 { // let other commands run first
-		return m.after(frameEvery, next)
+	factor, began := m.pace.speed.Factor, time.Now()
+	slice := m.pace.slices.next(factor)
+	if m.atNow() {
+		return m.do(job{cmd: grammar.Advance{Duration: slice}, pace: true, after: func(Report) tea.Cmd {
+			wait := m.pace.slices.passed(slice, factor, began, time.Now())
+			if factor == 0 {
+				return m.onPace(next)
+			}
+			return m.after(wait, next)
+		}})
 	}
-	began := time.Now()
-	return m.do(job{cmd: grammar.Advance{Duration: m.pace.far}, pace: true, after: func(Report) tea.Cmd {
-		m.pace.took(time.Since(began))
-		return m.onPace(next)
-	}})
+	c := m.cursor()
+	to := c.afterTime(slice)
+	if far := c.afterEvents(fastEvents); factor == 0 && far.events > to.events {
+		to = far
+	}
+	if !m.onward(to) {
+		return nil
+	}
+	wait := m.pace.slices.passed(time.Duration(to.view(m.run).Now()-c.scene.View.Now()), factor, began, time.Now())
+	if factor == 0 {
+		wait = frameEvery
+	}
+	return m.after(wait, next)
 }
 
-// onward moves the cursor forward by a visible instant, or by several events. It returns
-// false if a breakpoint or the end has stopped it.
-func (m *Model) onward(events int) bool {
+// afterEvents returns the moment that is a number of events later. Up to 1, it is the next visible instant.
+func (c cursor) afterEvents(n int) moment {
+	t, here := c.run, c.scene.View.Events()
+	if n > 1 {
+		return moment{events: instantEnd(t, min(here+n, t.Events()))}
+	}
+	if to, ok := t.NextVisible(here, 1); ok {
+		return moment{events: to}
+	}
+	return moment{events: t.Events()}
+}
+
+// afterTime returns the moment that is some time later, or that of the last event if the run ends before.
+func (c cursor) afterTime(d time.Duration) moment {
+	if at := c.scene.View.Now() + sm.Time(d); at < c.scene.Last.Now() {
+		return moment{events: c.run.AtTime(at).Events(), later: at}
+	}
+	return moment{events: c.run.Events()}
+}
+
+// onward moves the cursor forward to a moment. It returns false if a breakpoint or the end has stopped it.
+func (m *Model) onward(to moment) bool {
 	t, here := m.run, m.scene.View.Events()
-	to, ok := t.NextVisible(here, 1)
-	if events > 1 {
-		to, ok = instantEnd(t, min(here+events, t.Events())), here < t.Events()
-	}
-	if !ok {
-		to = t.Events() // no visible events are left
-	}
 	if here >= t.Events() && !m.live() {
 		m.pace.on = false
 		m.message.say(m.cursor().edge(true))
 		return false
 	}
-	if stop, event := m.checkBreaks(here, to); stop != "" {
+	if stop, event := m.checkBreaks(here, to.events); stop != "" {
 		m.pace.on = false
 		m.goToEvent(event)
 		m.message.say(stop)
 		return false
 	}
-	m.moment = m.cursor().at(to)
+	if m.moment = to; to.later == 0 {
+		m.moment = m.cursor().at(to.events)
+	}
 	if m.moment.end && m.controller != nil {
 		m.pace.on = false
 		return false

@@ -1,10 +1,14 @@
 package tui
 
 import (
-	tea "charm.land/bubbletea/v2"
-
+	"math"
 	"testing"
 	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/sm"
+	"raftscope/tui/internal/command"
 )
 
 // A command during a run at full speed runs between two advances.
@@ -89,4 +93,96 @@ func TestIdleRunGoesOn(t *testing.T) {
 	c.press("space")
 	c.settle()
 	c.keys("s").shows("nothing happened for a while")
+}
+
+// + and - go through steps, slow motion, real time and faster, also from a speed that was typed.
+func TestStoryLadder(t *testing.T) {
+	c := seven(t, 80, 24).keys("space")
+	for _, want := range []string{"8/s", "16/s", "32/s", "64/s", "0.01x", "0.1x", "0.5x", "1x", "2x", "10x", "100x"} {
+		c.press("+")
+		c.shows("running " + want + " ")
+	}
+	c.press("space")
+	c.keys("+", "+").shows("pace: full speed")
+	c.keys("-").shows("pace: 100x of real time")
+	for line, want := range map[string][2]string{"pace 3x": {"2x", "10x"}, "pace 20": {"16/s", "32/s"}, "pace 0.001x": {"64/s", "0.01x"}, "pace 1": {"1/s", "2/s"}} {
+		for i, key := range []string{"-", "+"} {
+			c.command(line)
+			if got := c.keys(key).m.pace.String(); got != want[i] {
+				t.Errorf("%s after %s gives %s, expected %s", key, line, got, want[i])
+			}
+		}
+	}
+}
+
+// The pace only decides where the clock stops between commands.
+func TestPaceNeverChangesTheRun(t *testing.T) {
+	const span = sm.Time(60 * time.Millisecond)
+	digest := func(run func(c *cockpit, end sm.Time)) (sum sm.Digest) {
+		c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", "client rate=2000")
+		end := c.m.scene.Last.Now() + span
+		run(c, end)
+		for i := range c.m.run.AtTime(end).Events() {
+			if e := c.m.run.Event(i); e.Type != sm.Command {
+				e.Seq = 0 // commands are counted too
+				sum.Add(&e)
+			}
+		}
+		return sum
+	}
+	want := digest(func(c *cockpit, _ sm.Time) { c.command("advance 1s") })
+	for _, pace := range []string{"pace 0.01x", "pace 1x", "pace max"} {
+		got := digest(func(c *cockpit, end sm.Time) {
+			c.command(pace)
+			c.press("space")
+			c.until(func() bool { return c.m.last.At > end })
+			c.keys("space")
+		})
+		if got != want {
+			t.Errorf("%s gives the digest %s, expected %s", pace, got, want)
+		}
+	}
+}
+
+// A recording plays through its silences too, and stops at a breakpoint and at its end.
+func TestRecordingPlaysAtAFactor(t *testing.T) {
+	c := replayCockpit(t, recordedTruncation(t), Options{}, 120, 36).keys("home")
+	c.command("pace 0.1x ; break kind:truncate")
+	c.keys("space").shows("0.004000 s  playing 0.1x")
+	c.until(func() bool { return c.m.scene.View.Now() > sm.Time(4*time.Millisecond) })
+	c.shows("0.008000 s")
+	c.press("+", "+", "+", "+", "+")
+	c.until(func() bool { return !c.m.pace.on })
+	c.shows("breakpoint 1")
+	c.command("delete 1")
+	c.press("space")
+	c.until(func() bool { return !c.m.pace.on })
+	c.shows("the recording ends here")
+}
+
+// A machine that is fast enough keeps to the factor, in spite of late timers. On a slower one, the header has the true factor,
+// and slices stay short.
+func TestTrueFactor(t *testing.T) {
+	for _, c := range []struct {
+		speed         command.Pace
+		machine, want float64 // factors
+		header        string
+	}{
+		{realTime, 1.8, 1, "1x"}, {command.Pace{Factor: 0.01}, 700, 0.01, "0.01x"}, {command.Pace{Factor: 100}, 700, 100, "100x"},
+		{command.Pace{Factor: 100}, 1.9, 1.8, "1.8x instead of 100x"}, {realTime, 0.52, 0.49, "0.49x instead of 1x"}, {fullSpeed, 1.9, 1.8, "max, 1.8x"},
+	} {
+		const late, span = time.Millisecond, 20 * time.Second
+		p, virtual, start := pace{speed: c.speed}, time.Duration(0), time.Unix(0, 0)
+		for now := start; now.Sub(start) < span; {
+			slice := p.slices.next(c.speed.Factor)
+			took := time.Duration(float64(slice) / c.machine)
+			if virtual += slice; took > 2*sliceWork {
+				t.Fatalf("%s: a slice takes %v", c.speed, took)
+			}
+			now = now.Add(took + p.slices.passed(slice, c.speed.Factor, now, now.Add(took)) + late)
+		}
+		if got := float64(virtual) / float64(span); math.Abs(got/c.want-1) > 0.02 || p.String() != c.header {
+			t.Errorf("%s on a machine for %vx runs at %.3gx, and the header says %q. Expected %vx and %q", c.speed, c.machine, got, &p, c.want, c.header)
+		}
+	}
 }

@@ -14,6 +14,9 @@ import (
 // ErrPanic: the cockpit has crashed. The terminal is restored.
 var ErrPanic = errors.New("the cockpit failed")
 
+// flushesPerSecond is how often a changed frame can go to the terminal. With 60, a key could wait 16 ms for that alone.
+const flushesPerSecond = 120
+
 // Run shows the cockpit until the user quits or ctx ends, and then restores the terminal.
 // It fails with ErrPanic, or if the terminal cannot be used. It does not close anything in
 // src.
@@ -23,7 +26,7 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	m := New(ctx, src, opt)
 	opt = m.opt // with defaults
 	m.stats.on = opt.Stats != nil
-	_, err = screen.New(ctx, m, opt.Env, tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm()), tea.WithFPS(60)).Run()
+	_, err = screen.New(ctx, m, opt.Env, tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm()), tea.WithFPS(flushesPerSecond)).Run()
 	m.entered.Save() // an error is not worth a message
 	unsaved := m.settings.save()
 	if opt.Stats != nil {

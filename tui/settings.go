@@ -52,7 +52,7 @@ func (m *Model) readSettings() {
 					m.display.chooseTheme(c.Name)
 				}
 			case command.Pace:
-				m.pace.set(c.PerSecond)
+				m.pace.set(c)
 			case command.Labels:
 				m.scene.Names = c.Names
 			default:

@@ -1,12 +1,16 @@
 package tui
 
 import (
+	"bytes"
 	"fmt"
-	"io"
+	"math/rand/v2"
 	"runtime"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/tui/internal/command"
 
 	tea "charm.land/bubbletea/v2"
 )
@@ -15,46 +19,50 @@ import (
 // speed: two frames.
 const answerBudget = 2 * frameEvery
 
-// answered is a cockpit that measures the time from keys to their screens.
+// answered is a cockpit that measures the time from keys to the terminal. Its title is the number of keys so far.
 type answered struct {
 	*Model
-	key  time.Time // when the key of the next screen was sent
-	took chan time.Duration
-}
-
-// sentKey is a key with the time when it was sent.
-type sentKey struct {
-	at  time.Time
-	key string
+	keys  int
+	shown chan time.Time // when the terminal got a new title
 }
 
 // Update implements tea.Model.
 func (a *answered) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if k, ok := msg.(sentKey); ok {
-		a.key, msg = k.at, pressOf(k.key)
+	if _, ok := msg.(tea.KeyPressMsg); ok {
+		a.keys++
 	}
 	_, cmd := a.Model.Update(msg)
 	return a, cmd
 }
 
+const keysTitle = "keys so far: "
+
 // View implements tea.Model.
 func (a *answered) View() tea.View {
 	v := a.Model.View()
-	if !a.key.IsZero() {
-		a.took <- time.Since(a.key)
-		a.key = time.Time{}
+	if a.keys > 0 {
+		v.WindowTitle = keysTitle + strconv.Itoa(a.keys)
 	}
 	return v
 }
 
-// running shows a cluster with busy clients in a real program, at full speed. press sends a
-// key and returns the time until its screen. end quits.
-func running(tb testing.TB) (m *Model, press func(key string) time.Duration, end func()) {
+// Write is the terminal.
+func (a *answered) Write(b []byte) (int, error) {
+	if bytes.Contains(b, []byte(keysTitle)) {
+		a.shown <- time.Now()
+	}
+	return len(b), nil
+}
+
+// running shows a cluster with a busy client in a real program. press sends a key and returns the time until its
+// screen. end quits.
+func running(tb testing.TB, client string, speed command.Pace) (m *Model, press func(key string) time.Duration, end func()) {
 	tb.Helper()
-	src := liveSource(tb, "cluster seed=7", "run until leader", "client rate=1000 set=80 get=20 keys=50")
-	a := &answered{Model: New(tb.Context(), src, Options{Theme: "dark"}), took: make(chan time.Duration, 1)}
-	a.stats.on = true
-	p := tea.NewProgram(a, tea.WithInput(nil), tea.WithOutput(io.Discard), tea.WithWindowSize(200, 60),
+	src := liveSource(tb, "cluster seed=7", "run until leader", client)
+	a := &answered{Model: New(tb.Context(), src, Options{Theme: "dark"}), shown: make(chan time.Time, 1)}
+	_, a.stats.on = tb.(*testing.T) // they stop the program now and then
+	a.pace.set(speed)
+	p := tea.NewProgram(a, tea.WithInput(nil), tea.WithOutput(a), tea.WithWindowSize(200, 60), tea.WithFPS(flushesPerSecond),
 		tea.WithoutSignals(), tea.WithEnvironment([]string{"TERM=xterm-256color"}))
 	over := make(chan error, 1)
 	go func() {
@@ -62,17 +70,15 @@ func running(tb testing.TB) (m *Model, press func(key string) time.Duration, end
 		over <- err
 	}()
 	press = func(key string) time.Duration {
-		p.Send(sentKey{time.Now(), key})
+		sent := time.Now()
+		p.Send(pressOf(key))
 		select {
-		case took := <-a.took:
-			return took
+		case shown := <-a.shown:
+			return shown.Sub(sent)
 		case <-time.After(time.Minute):
 			tb.Fatalf("%s: no screen for a minute", key)
 			return 0
 		}
-	}
-	for range len(paces) {
-		press("+")
 	}
 	press("space")
 	return a.Model, press, func() {
@@ -84,9 +90,36 @@ func running(tb testing.TB) (m *Model, press func(key string) time.Duration, end
 	}
 }
 
+const mixedClient = "client rate=1000 set=80 get=20 keys=50"
+
+// BenchmarkRealTime presses keys while a cluster runs at 1x with the highest load of the menu. It needs an idle machine,
+// and -benchtime 30s.
+func BenchmarkRealTime(b *testing.B) {
+	const keyBudget = 16 * time.Millisecond
+	m, press, end := running(b, "client rate=2000 set=1", realTime)
+	keys := []string{"j", "j", "k", "G", "tab", "j", "shift+tab", "z", "z", "2", "3", "4", "5", "1", "x", "esc", "?", "esc"}
+	var took []time.Duration
+	cluster, rnd := m.src.Controller, rand.New(rand.NewPCG(1, 2))
+	from := cluster.Now()
+	for i := 0; b.Loop(); i++ {
+		took = append(took, press(keys[i%len(keys)]))
+		time.Sleep(time.Duration(rnd.Int64N(int64(sliceEvery)))) // so that keys are not in step with slices or frames
+	}
+	factor := float64(cluster.Now()-from) / float64(b.Elapsed())
+	end()
+	p50, p99 := quantiles(took)
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(factor, "x-real")
+	b.ReportMetric(float64(p50)/1e6, "ms/key-p50")
+	b.ReportMetric(float64(p99)/1e6, "ms/key-p99")
+	if factor < 0.98 || p99 > keyBudget {
+		b.Errorf("it runs at %.2fx, and a key takes %v to the terminal (p99). Expected 1x and %v", factor, p99, keyBudget)
+	}
+}
+
 // BenchmarkKeyAtFullSpeed presses keys while a cluster runs at full speed.
 func BenchmarkKeyAtFullSpeed(b *testing.B) {
-	m, press, end := running(b)
+	m, press, end := running(b, mixedClient, fullSpeed)
 	keys := []string{"tab", "j", "j", "k", "2", "G", "g", "5", "j", "pgup", "1", "tab", "z", "z", "shift+tab", "j", "?", "esc", "home", "end"}
 	var took []time.Duration
 	began := m.run.Events()
@@ -147,7 +180,7 @@ func allKeys() (out []string) {
 
 // The values of --stats agree with measurements from outside.
 func TestStats(t *testing.T) {
-	m, press, end := running(t)
+	m, press, end := running(t, mixedClient, fullSpeed)
 	before := runtime.NumGoroutine()
 	worst := time.Duration(0)
 	for range 50 {

@@ -20,6 +20,7 @@ type status struct {
 	doing   string // what the user waits for, or empty
 	awaits  bool   // a command will soon cause the next subject
 	pace    pace
+	load    int // calls per second of the clients in the background
 	loading Loading
 	memory  string // a warning, or empty
 
@@ -36,7 +37,7 @@ func (m *Model) status() status {
 		cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.src.Seed,
 		canAct: m.canAct() == nil, last: m.last,
 		busy: m.queue.busy, doing: m.queue.doing(m.branches.brancher), awaits: m.subjects.awaited.kind != nil,
-		pace: m.pace, loading: m.loading, memory: m.memory.warning(m.last.Full),
+		pace: m.pace, load: m.clients.rate(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last.Full),
 		branch: m.branches.name(m.branch, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
 	}
 	if st.doing == "" && m.search.on {

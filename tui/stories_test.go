@@ -76,8 +76,9 @@ func TestStoryPace(t *testing.T) {
 	c.keys("w", "x 1", "enter", "+", "+", "+", "space").shows("32/s")
 	began := c.m.run.Events()
 	c.until(func() bool { return c.m.run.Events() > began+20 })
-	c.press("+")
-	c.press("+")
+	for range ladder {
+		c.press("+")
+	}
 	c.shows("max")
 	c.until(func() bool { return c.m.scene.View.Exec(1).StateName() == catalog.Done })
 	c.press("space")
@@ -148,7 +149,7 @@ func TestStoryDeath(t *testing.T) {
 		c := newCockpit(t, src, Options{}, 120, 36)
 		c.keys("w", "x 1", "enter", "s")
 		if running {
-			c.keys("+", "+", "+", "+", "+").press("space")
+			c.keys(":", "pace max", "enter").press("space")
 			c.until(func() bool { return c.m.queue.busy })
 		}
 		src.Controller.(session).s.Kill()

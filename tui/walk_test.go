@@ -92,7 +92,7 @@ func TestPageTime(t *testing.T) {
 		h := hurryFrom(c.m.run, 0)
 		steps := 0
 		for ; !c.m.moment.end; steps++ {
-			c.m.onward(max(1, h.events))
+			c.m.onward(c.m.cursor().afterEvents(h.events))
 			c.m.look()
 		}
 		if h.rate > pageRate || steps > (pageSeconds+1)*h.rate {

@@ -100,5 +100,5 @@ func wallKeyMaps() []keys.Map {
 func likelyWallKeys() []keys.Binding {
 	back := binding(verbBack)
 	back.Short = "look back"
-	return append(append(bindings(verbWrite, verbFaults), back), bindings(verbFocus, verbPrompt, verbSearch)...)
+	return append(append(bindings(verbWrite, verbFaults, verbLoad), back), bindings(verbFocus, verbPrompt, verbSearch)...)
 }

@@ -41,7 +41,9 @@ func (m *Model) do(j job) tea.Cmd {
 		m.message.fail(errDead)
 		return nil
 	}
-	j.events = m.run.Events()
+	if j.events = m.run.Events(); !j.pace {
+		m.pace.slices = timeSlices{} // the command may make the cluster much busier
+	}
 	return tea.Batch(m.queue.start(m.ctx, j, m.controller), m.frames())
 }
 

@@ -35,6 +35,9 @@ type Limit struct {
 // spare returns how far a run may grow before it reaches the reserve.
 func (l Limit) spare() int64 { return max(l.Left-reserveMin-l.Used/4, small-l.Used) }
 
+// Room returns how many more bytes a run may take before a Guard stops it. The reserve grows with the run.
+func (l Limit) Room() int64 { return max(0, l.spare()*4/5) }
+
 // Tightest returns the limit that a run reaches first. cluster is the number of its cluster's process, or 0.
 func Tightest(cluster int) Limit { return thisComputer().tightest(cluster) }
 

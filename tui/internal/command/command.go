@@ -79,11 +79,15 @@ type Theme struct {
 	Name string // one of Themes
 }
 
-// Pace sets the speed of a run.
+// Pace sets the speed of a run. At most one field is set. With none, the run is as fast as possible.
 type Pace struct {
 	grammar.Pos
-	PerSecond int // visible instants per second of real time, up to PaceMax; 0: as fast as possible
+	PerSecond int     // visible instants per second of real time, up to PaceMax
+	Factor    float64 // of real time, from FactorMin to PaceMax
 }
+
+// FactorMin is the slowest motion. The header's microseconds still change in every frame.
+const FactorMin = 0.0001
 
 // PaceMax is the fastest pace with a number. Screens cannot show more.
 const PaceMax = 1000
@@ -196,11 +200,17 @@ func (c Theme) String() string { return "theme " + c.Name }
 
 // String returns the command as text.
 func (c Pace) String() string {
-	if c.PerSecond == 0 {
-		return "pace " + maxWord
+	switch {
+	case c.PerSecond > 0:
+		return "pace " + strconv.Itoa(c.PerSecond)
+	case c.Factor > 0:
+		return "pace " + FormatFactor(c.Factor)
 	}
-	return "pace " + strconv.Itoa(c.PerSecond)
+	return "pace " + maxWord
 }
+
+// FormatFactor returns a factor of real time as you would type it: 0.01x.
+func FormatFactor(f float64) string { return strconv.FormatFloat(f, 'f', -1, 64) + "x" }
 
 // String returns the command as text.
 func (c Labels) String() string {

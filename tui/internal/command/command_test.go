@@ -45,7 +45,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		Undo{N: 1}, Undo{N: 3}, Redo{}, Branches{}, Branch{Number: 2}, Branch{Number: 2, Drop: true}, Diff{}, Diff{Number: 3}, Share{},
 		Save{File: "all", All: true, Force: true},
 		RunBack{Cond: cond.Leader{Node: "n1"}}, Changed{Node: "n2", Field: replay.FieldTerm},
-		Theme{Name: "dark"}, Labels{}, Labels{Names: true}, Pace{}, Pace{PerSecond: 4}, Zoom{}, Help{}, Help{About: KeysTopic}, Help{About: "write"}, Help{About: "filter"},
+		Theme{Name: "dark"}, Labels{}, Labels{Names: true}, Pace{}, Pace{PerSecond: 4}, Pace{Factor: 1}, Pace{Factor: FactorMin}, Pace{Factor: 2.5}, Zoom{}, Help{}, Help{About: KeysTopic}, Help{About: "write"}, Help{About: "filter"},
 	}
 	tried := map[string]bool{}
 	for _, want := range all {
@@ -157,7 +157,9 @@ func TestErrors(t *testing.T) {
 		{"filter kind:apend", 13, `unknown word "apend". Did you mean "append"?`},
 		{"view sequence", 6, "the name or number of a view: one of tree, logs, messages, time, events"}, {"view 6", 6, "view"},
 		{"root exec", 6, `got "exec", expected a machine like exec#57, exec@last, exec@3, append@n2,`}, {"select entry n2", 14, "NODE:TERM/INDEX"}, {"root exec#1 append#2", 13, `got "append#2", expected nothing more`},
-		{"theme drak", 7, `unknown word "drak". Did you mean "dark"?`}, {"pace 0", 6, `got "0", expected max or a number of steps per second from 1 to 1000`}, {"pace", 5, "max or"},
+		{"theme drak", 7, `unknown word "drak". Did you mean "dark"?`}, {"pace 0", 6, `got "0", expected 1 to 1000 steps per second, 0.0001x to 1000x of real time, or max`}, {"pace", 5, "or max"},
+		{"pace 0x", 6, "0.0001x to"}, {"pace 1001x", 6, "to 1000x"}, {"pace -1x", 6, "real time"}, {"pace NaNx", 6, "real time"}, {"pace 1e2x", 6, "real time"},
+		{"pace 0.5", 6, "real time"}, {"pace x", 6, "real time"}, {"pace 1.2.3x", 6, "real time"},
 		{"zoom x", 6, `got "x", expected nothing more`}, {"help wrte", 6, `unknown word "wrte". Did you mean "write"?`}, {"help write now", 12, `got "now", expected nothing more`},
 		{"quit\x1b", 5, "control character"}, {`"quit"`, 1, "a command"}, {`qu"it"`, 3, "a space before the double quote"},
 	} {

@@ -1,7 +1,9 @@
 package command
 
 import (
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftscope/internal/draw"
@@ -71,10 +73,23 @@ func view(r *grammar.Reader) Command {
 }
 
 func pace(r *grammar.Reader) Command {
+	w := r.Peek()
+	r.Offer(w, words.Choice{Text: "1x", Doc: "real time"}, words.Choice{Text: "0.01x", Doc: "slow motion"}, words.Choice{Text: "10x", Doc: "fast forward"})
 	if r.Word(maxWord, "as fast as possible") {
 		return Pace{Pos: r.At}
 	}
-	return Pace{Pos: r.At, PerSecond: int(r.Uint("a number of steps per second", 1, PaceMax))}
+	r.OfferFree(w, words.Decimals)
+	if n, ok := words.ParseUint(w, 1, PaceMax); ok {
+		r.Take()
+		return Pace{Pos: r.At, PerSecond: int(n)}
+	}
+	number, isFactor := strings.CutSuffix(w.Text, "x")
+	factor, err := strconv.ParseFloat(number, 64)
+	if !isFactor || w.Quoted || err != nil || strings.Trim(number, words.Decimals) != "" || factor < FactorMin || factor > PaceMax {
+		r.Fail(w, fmt.Sprintf("1 to %d steps per second, %s to %s of real time, or %s", PaceMax, FormatFactor(FactorMin), FormatFactor(PaceMax), maxWord))
+	}
+	r.Take()
+	return Pace{Pos: r.At, Factor: factor}
 }
 
 func setTheme(r *grammar.Reader) Command {

@@ -33,7 +33,7 @@ func init() {
 		{"root", "root MACHINE", "make a machine the subject", func(r *grammar.Reader) Command { return Root{r.At, r.Machine()} }},
 		{"select", "select MACHINE", "select a machine", func(r *grammar.Reader) Command { return Select{r.At, r.Machine()} }},
 		{"zoom", "zoom", "show only the subject, or everything again", func(r *grammar.Reader) Command { return Zoom{r.At} }},
-		{"pace", "pace N | max", "set how many steps per second a run takes", pace},
+		{"pace", "pace N | FACTORx | max", "run at N steps per second, or at a factor of real time, like 1x or 0.01x", pace},
 		{"theme", "theme auto | dark | light | none", "change the colors", setTheme},
 		{"labels", "labels words | names", "how the tree names machines: in words, or like append#94", labels},
 		{"draw", "draw [FILE] [tree | messages | logs] [force]", "draw the current view, or another one, as SVG or PNG. In the views time and events, draw the tree. force replaces an existing file", drawing},

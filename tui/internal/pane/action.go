@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -40,6 +41,8 @@ type (
 		Save string
 		All  bool
 	}
+	// Load replaces the clients in the background with a new one, and runs in real time. If Client is nil, it only stops them.
+	Load struct{ Client *grammar.Client }
 	// Truncate makes a node truncate its log, step by step.
 	Truncate struct{ Node string }
 )
@@ -52,6 +55,7 @@ func (Command) action()  {}
 func (Prompt) action()   {}
 func (Search) action()   {}
 func (Copy) action()     {}
+func (Load) action()     {}
 func (Quit) action()     {}
 func (Truncate) action() {}
 

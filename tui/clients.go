@@ -1,0 +1,83 @@
+package tui
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// clients knows when each client in the background of a run was running, and at what rate. Only its command has the rate,
+// and only the notes after it say that the cluster accepted it.
+type clients struct {
+	all   []client
+	read  int             // events
+	typed grammar.Command // the newest command that starts or stops clients
+	until sm.Time         // by when its notes have come
+}
+
+type client struct {
+	grammar.Client
+	n        int
+	from, to int // positions of its notes
+}
+
+// stillRuns is the end of a client that has not ended.
+const stillRuns = math.MaxInt
+
+// notesWithin is how long after a command its notes come, on the wall clock.
+const notesWithin = sm.Time(time.Second)
+
+// rate returns the calls per second of all clients that run at a moment.
+func (cs *clients) rate(v replay.View) (perSecond int) {
+	cs.readUpTo(v)
+	for _, c := range cs.all {
+		if c.from < v.Events() && v.Events() <= c.to {
+			perSecond += c.Rate
+		}
+	}
+	return perSecond
+}
+
+// readUpTo reads the new events. While no note can come, it only reads commands.
+func (cs *clients) readUpTo(v replay.View) {
+	commands := v.Commands()
+	for ; cs.read < v.Events(); cs.read++ {
+		if cs.typed == nil && !slices.ContainsFunc(cs.all, client.endsByItself) {
+			next, _ := slices.BinarySearch(commands, uint32(cs.read))
+			if next == len(commands) {
+				cs.read = v.Events()
+				return
+			}
+			cs.read = int(commands[next])
+		}
+		switch e := v.Timeline().Event(cs.read); {
+		case e.Type == sm.Command && firstWord(e.Text) == "client":
+			cs.typed, cs.until = grammar.Recorded(e.Text), e.At+notesWithin
+		case e.Type == sm.Note:
+			cs.note(e.Text)
+		case e.Type == sm.Command, e.At > cs.until:
+			cs.typed = nil
+		}
+	}
+}
+
+func (c client) endsByItself() bool { return c.to == stillRuns && c.Calls > 0 }
+
+// note takes the note that is being read.
+func (cs *clients) note(text string) {
+	note, ok := catalog.ParseClient(text)
+	if cmd, starts := cs.typed.(grammar.Client); ok && starts && note.Starts {
+		cs.all = append(cs.all, client{cmd, note.N, cs.read, stillRuns})
+		return
+	}
+	for i, c := range cs.all {
+		if ok && note == (catalog.Client{N: c.n}) || c.endsByItself() && text == (catalog.ClientDone{N: c.n, Calls: c.Calls}).String() {
+			cs.all[i].to = cs.read
+		}
+	}
+}

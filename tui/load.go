@@ -1,0 +1,103 @@
+package tui
+
+import (
+	"fmt"
+	"strconv"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/human"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/pane"
+)
+
+// loads are the choices of the load menu. Events grow more slowly than writes, because raft batches them. Reads add few.
+var loads = []struct {
+	writes int // per second
+	events int // per second and node, as raftscope run --stats counts them
+}{{20, 900}, {200, 7_000}, {2_000, 37_000}}
+
+const (
+	// bytesPerEvent is how much a cockpit and its cluster grow with each event.
+	bytesPerEvent = 170
+	// writesPerRead is the mix of a load with reads.
+	writesPerRead = 4
+)
+
+// chooseLoad opens the menu for load.
+func (m *Model) chooseLoad() {
+	if m.message.fail(m.canAct()) {
+		return
+	}
+	m.memory.check()
+	menu := loadMenu(m.clients.rate(m.scene.View) > 0, m.display.frame.nodes, m.memory.limit.Room())
+	menu.Notice = m.branches.notice(m.branch, m.scene.View)
+	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
+	m.display.dialogs.open(menu)
+}
+
+// loadMenu returns the menu for a cluster whose run may grow by room bytes.
+func loadMenu(loaded bool, nodes int, room int64) *dialog.Menu {
+	off := dialog.Item{Key: "0", Label: "off", Command: grammar.ClientStop{}.String(), Effect: "Calls in flight still get their answers.", Action: pane.Load{}}
+	first := ""
+	if loaded {
+		first = off.Command + " ; "
+	} else {
+		off.Refused = "There is no load."
+	}
+	item := func(key int, label string, rate int, mix grammar.Mix, effect string) dialog.Item {
+		c := grammar.DefaultClient()
+		c.Rate, c.Mix = rate, mix
+		return dialog.Item{Key: strconv.Itoa(key), Label: label, Command: first + c.String(), Effect: effect, Action: pane.Load{Client: &c}}
+	}
+	only, mixed := dialog.Column{Name: "writes a second"}, dialog.Column{Name: "with reads"}
+	for i, l := range loads {
+		writes, reads := human.Thousands(l.writes), l.writes/writesPerRead
+		lasts := roughly(time.Duration(room/int64(l.events*max(1, nodes)*bytesPerEvent)) * time.Second)
+		effect := "The run keeps every event. It stops when memory is full, in about " + lasts + "."
+		only.Items = append(only.Items, item(1+i, fmt.Sprintf("%-5s  memory for %s", writes, lasts), l.writes, grammar.Mix{Set: 1}, effect))
+		mixed.Items = append(mixed.Items, item(1+len(loads)+i, fmt.Sprintf("%s and %d reads", writes, reads), l.writes+reads, grammar.Mix{Set: writesPerRead, Get: 1}, effect))
+	}
+	only.Items = append(only.Items, off)
+	return dialog.NewMenu(dialog.Page{Title: "load", About: "runs in real time", First: "2", Columns: []dialog.Column{only, mixed}})
+}
+
+// roughly formats an estimate, without digits that would only be noise.
+func roughly(d time.Duration) string {
+	switch {
+	case d >= 2*time.Hour:
+		d = d.Round(time.Hour)
+	case d >= 20*time.Minute:
+		d = d.Round(6 * time.Minute)
+	case d >= 20*time.Second:
+		d = d.Round(10 * time.Second)
+	}
+	return human.Lasting(max(d, time.Second))
+}
+
+// setLoad replaces the clients in the background with another one, and runs in real time. With nil, it only stops them.
+func (m *Model) setLoad(c *grammar.Client) tea.Cmd {
+	replace := func() tea.Cmd {
+		var all []command.Command
+		if m.clients.rate(m.run.View()) > 0 { // only known now: the cluster ran while the menu was open
+			all = append(all, grammar.ClientStop{})
+		}
+		if c == nil {
+			return m.carryOut(all, true, nil)
+		}
+		return m.carryOut(append(all, *c), true, m.runInRealTime)
+	}
+	return m.here(func() tea.Cmd { return m.do(job{idle: replace}) })
+}
+
+// runInRealTime starts the clock. The settings keep the pace that the user has chosen.
+func (m *Model) runInRealTime() tea.Cmd {
+	if m.onWallClock() || m.queue.stopped {
+		return nil
+	}
+	m.pace.set(realTime)
+	return m.onPace(m.pace.start(true, hurry{}))
+}

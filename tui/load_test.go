@@ -1,0 +1,95 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/memory"
+	"raftscope/sm"
+)
+
+// runFor lets a run continue for some virtual time.
+func (c *cockpit) runFor(d time.Duration) {
+	c.t.Helper()
+	end := c.m.last.At + sm.Time(d)
+	c.until(func() bool { return c.m.last.At >= end })
+}
+
+// wantActions checks the commands that have changed the cluster.
+func (c *cockpit) wantActions(want ...string) {
+	c.t.Helper()
+	var got []string
+	for _, a := range c.m.actionsAfter(0, len(want)+1) {
+		got = append(got, a.cmd.String())
+	}
+	if !slices.Equal(got, want) {
+		c.t.Fatalf("the commands are %q, expected %q", got, want)
+	}
+}
+
+// Start load on the first screen, change it, stop it, and undo that.
+func TestStoryLoad(t *testing.T) {
+	c := seven(t, 80, 24)
+	c.m.memory = memoryUse{limit: memory.Limit{Left: 8 << 30}, checked: time.Now().Add(time.Hour)}
+	c.shows("L load")
+	c.keys("L").shows("20     memory for 4 h", "2,000  memory for 6 min", "2,000 and 500 reads", "client rate=200 set=1")
+	c.keys("0").shows("There is no load.")
+	c.keys("2").runFor(100 * time.Millisecond)
+	c.shows("running 1x  load 200/s", "+ - pace")
+	if calls := c.m.scene.View.Calls(); calls < 10 {
+		t.Errorf("%d calls", calls)
+	}
+	c.keys("L").shows("client stop ; client rate=200 set=1")
+	c.keys("4").shows("running 1x  load 25/s")
+	c.keys("L", "0").hides("load 25/s")
+	c.keys("space").wantActions("client rate=200 set=1", "client stop", "client rate=25 set=4 get=1", "client stop")
+	c.keys("u").shows("load 25/s")
+	if len(c.m.settings.lines) > 0 {
+		t.Errorf("the settings are %q", c.m.settings.lines)
+	}
+}
+
+func TestLoadBeforeALeader(t *testing.T) {
+	c := liveCockpit(t, "cluster seed=7", 120, 36).keys("L", "1")
+	c.until(func() bool { return c.m.scene.View.Leader() != "" })
+	c.shows("running 1x  load 20/s")
+	c.keys("space")
+}
+
+// In the past, the menu is about the load of that moment, and starts a branch.
+func TestLoadInThePast(t *testing.T) {
+	c := seven(t, 120, 36)
+	c.command("advance 50ms ; client rate=7 ; client rate=30 ; advance 100ms ; client stop 1 ; advance 100ms ; client stop ; advance 100ms")
+	c.hides("load 3")
+	c.command("goto -150ms")
+	c.shows("load 30/s")
+	c.command("goto -100ms")
+	c.shows("load 37/s")
+	c.keys("L").shows("acting starts branch 2")
+	c.keys("1").shows("running 1x  branch 2 of 2  load 20/s")
+	c.keys("space").wantActions("client rate=7", "client rate=30", "client stop", "client rate=20 set=1")
+}
+
+// A client that has made all its calls is no load, and the cluster would refuse to stop it.
+func TestLoadThatEndsByItself(t *testing.T) {
+	c := seven(t, 120, 36)
+	c.command("client rate=100 calls=3")
+	c.shows("load 100/s")
+	c.command("advance 2s")
+	c.hides("load 100/s")
+	c.keys("L", "1", "space").wantActions("client rate=100 calls=3", "client rate=20 set=1")
+}
+
+func TestLoadOnTheWallClock(t *testing.T) {
+	c := &cockpit{t: t, m: New(t.Context(), liveSource(t, "cluster clock=wall"), Options{Theme: "none"}), msgs: make(chan tea.Msg, 100)}
+	c.m.after = func(time.Duration, tea.Msg) tea.Cmd { return nil } // its frames would never end
+	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
+	c.keys("L", "1", "L", "4")
+	if header := c.line(0); !strings.Contains(header, "wall clock  load 25/s") || c.m.pace.on {
+		t.Errorf("the header is %q", header)
+	}
+}
