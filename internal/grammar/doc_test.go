@@ -61,9 +61,15 @@ func TestDocExamplesParse(t *testing.T) {
 func TestDocOptionsAreCurrent(t *testing.T) {
 	var table strings.Builder
 	table.WriteString("| option | default | meaning |\n|---|---|---|\n")
+	var config []string // raft documents these
 	for _, o := range Options() {
+		if o.Name != strings.ToLower(o.Name) {
+			config = append(config, "`"+o.Name+"="+o.Default+"`")
+			continue
+		}
 		fmt.Fprintf(&table, "| `%s` | `%s` | %s |\n", o.Name, o.Default, o.Doc)
 	}
+	fmt.Fprintf(&table, "\nThese fields of `raft.Config` are options too, here with their defaults: %s.\n", strings.Join(config, ", "))
 	current(t, "options", table.String())
 }
 
