@@ -17,9 +17,7 @@ func TestFirstPageOfHelp(t *testing.T) {
 	}
 	c := settled(t).keys("?")
 	for _, b := range slices.Concat(mainKeys, mouseActions.Bindings) {
-		if b.Keys[0] != "L" || globalVerb("L") != "" {
-			c.shows(b.Help)
-		}
+		c.shows(b.Help)
 	}
 	c.hides("suspend raftscope")
 	c.keys("tab").shows("run faster")
