@@ -203,6 +203,9 @@ func (d *display) drawViews(c grid.Canvas, from int) int {
 			if d.derived() && view(v.Number) == viewTree {
 				v.Name = "story"
 			}
+			if d.scene.Traffic != nil && view(v.Number) == viewTree {
+				v.Name = "live"
+			}
 			if d.files.view != nil && view(v.Number) == viewLogs {
 				v.Name = "files"
 			}

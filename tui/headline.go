@@ -76,7 +76,11 @@ func (d *display) headline(bug bugView) *headline {
 		h.valueWidth, h.valueRow = min(grid.Width(h.value[0]), room-grid.Width(h.side)-2), len(grid.Wrap(text, room, rows))
 	}
 	h.lines = grid.Wrap(text, room, rows)
-	if more := shown(is.More); len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {
+	if more := shown(is.More); d.showsLive() { // it changes by itself, and the rows below must stay where they are
+		if len(h.lines) == 1 {
+			h.below = []string{more}
+		}
+	} else if len(h.lines) == 1 && grid.Width(h.lines[0])+2+grid.Width(more) <= room {
 		h.more = more
 	} else if more != "" && d.onFiles() { // no explanation has it
 		h.below = grid.Wrap(more, room, rows)

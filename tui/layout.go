@@ -53,6 +53,7 @@ type shape struct {
 	explain  bool // show the explanation instead of the view if there is no room next to it
 	quiet    bool // no explanation, because the text of a lesson takes its place
 	zoom     bool // show only the subject
+	live     bool // the subject is the live view, which needs the room
 	files    bool // the subject is the files of servers
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
 	derived  bool // it comes from server logs: the servers take the place of the cluster, and view 1 needs no explanation
@@ -61,6 +62,8 @@ type shape struct {
 // wordsHeight returns the usual number of rows for the words.
 func (s shape) wordsHeight() int {
 	switch {
+	case s.live:
+		return max(2, s.h/8)
 	case s.h < heightSmall:
 		return 3
 	case s.files && s.h < heightTall:
@@ -129,7 +132,7 @@ func arrange(s shape) layout {
 	l.headline = rows(y, s.headline)
 	y += s.headline + gap
 	l.subject = rows(y, end-y)
-	if !s.view.hasExplanation() || s.derived && s.view == viewTree {
+	if !s.view.hasExplanation() || s.derived && s.view == viewTree || s.live && !s.explain {
 		return l
 	}
 	const columns, between = 38, 2

@@ -33,6 +33,7 @@ type Model struct {
 	bug      bugPlace
 	queue    queue
 	pace     pace
+	watch    watch
 	search   search
 	hits     *hits
 	entered  *prompt.History // lines of the prompt

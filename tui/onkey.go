@@ -83,6 +83,7 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Subject:
 		m.openSubject(a.Machine)
 	case pane.Visit:
+		m.leaveLive(a.Machine)
 		m.visit(a.Machine)
 	case pane.GoTo:
 		m.jump(a.Events)

@@ -187,6 +187,9 @@ func (u *subjects) back() (to stop, ok bool) {
 
 // follow keeps the subject up to date.
 func (m *Model) follow() {
+	if m.watchLoad() {
+		return
+	}
 	if m.moment.end && m.subjects.await(&m.scene, m.onWallClock()) {
 		m.display.picked()
 	}
@@ -244,6 +247,7 @@ func (m *Model) back() {
 	}
 	to, ok := m.subjects.back()
 	if !ok {
+		m.watch.lists = m.display.showsLive()
 		m.display.view, m.subjects.roots = viewTree, true
 		m.follow()
 		m.display.enter(regionSubject)

@@ -141,6 +141,7 @@ func (m *Model) nextJob() (cmd tea.Cmd) {
 // finished makes the request that a command has started the subject, or what it will cause. A node
 // that could not start comes first.
 func (m *Model) finished(j job) {
+	m.watchClient(j.cmd)
 	if life := failedStart(m.run, j.events); life != 0 && m.moment.end {
 		m.pick(life)
 		return

@@ -39,6 +39,7 @@ var signs = []struct {
 		{theme.CPU, "computing: executing or applying", []rune{theme.CPUBar, theme.CPUBar}},
 		{theme.Net, "a message in flight", []rune{theme.Shaft, theme.Shaft, theme.Head}},
 		{theme.Net, "a message in flight, to the left", []rune{theme.Back, theme.Shaft, theme.Shaft}},
+		{theme.Chart, "in the live view: a figure over the last 30 s", theme.Levels[2:]},
 		{theme.Strong, "in the timeline: this branch began here", []rune{theme.Fork}},
 		{theme.Ink, "in the list of branches: it began in the branch above", []rune{theme.Child}},
 		{theme.Soft, "waiting in this state. In the timeline: nobody leads", []rune{theme.Waiting, theme.Waiting, theme.Waiting}},

@@ -2,6 +2,7 @@ package pane
 
 import (
 	"raftscope/internal/breaks"
+	"raftscope/internal/explain/traffic"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/theme"
@@ -41,6 +42,9 @@ type Scene struct {
 	Fork replay.View // where this branch began; zero if it is the first one
 
 	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
+
+	Traffic *traffic.Figures // while view 1 is the live view, else nil; they can be a little older than View
+	Hurried bool             // more happens than a person can read
 
 	Subject  sm.ID  // the root of the tree; 0: none
 	Selected sm.ID  // the machine under the cursor; 0: none

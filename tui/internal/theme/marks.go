@@ -42,11 +42,15 @@ const (
 	Crossing      = '┼'
 )
 
+// Levels are the heights of a cell in a chart, in eighths. CPUBar is not among them, because in ASCII it does not look low.
+var Levels = [...]rune{'▁', '▁', '▃', '▄', '▅', '▆', '▇', '█'}
+
 // ASCII has the signs for terminals and fonts that only know ASCII.
 var ASCII = map[rune]byte{
 	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Now: 'O', Cursor: '>',
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Child: '`',
+	'▃': '-', '▄': '=', '▅': '=', '▇': '#',
 	'…': '~', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
 }

@@ -19,6 +19,8 @@ const (
 	Net                     // messages
 	Bad                     // the signs for failures, never whole sentences
 	Good                    // the sign for success
+	Chart                   // the columns of a chart over time
+	Spike                   // those that are much higher than usual
 	Past                    // the chip that says that you are looking at the past
 	Found                   // a hit of a search
 	Term1                   // entries that are not committed, by term; see Term

@@ -53,6 +53,9 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	p.logs.Read(s)
 	at := p.at(s)
+	if underLoad(s) && (v == pane.Fold || v == pane.Unfold) {
+		return nil
+	}
 	switch v {
 	case pane.Up:
 		return p.pick(cursor{node: p.logs.Next(at.node, -1)})

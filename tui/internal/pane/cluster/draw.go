@@ -13,14 +13,6 @@ import (
 // index if that is not 0.
 func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, signs *entries.Signs) {
 	lay, l := &p.lay, &p.logs
-	name := theme.Strong
-	if !n.State.Up {
-		name = theme.Soft
-	}
-	c.Text(1, y, name, n.Short)
-	if n.State.Role == catalog.Leader {
-		c.Rune(lay.star, y, theme.Strong, theme.Leader)
-	}
 	p.drawRole(c, y, n)
 	if lay.sameW > 0 {
 		l.DrawBefore(c, lay.same, y, lay.sameW, n.Node, lay.first-1)
@@ -43,9 +35,17 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 	}
 }
 
-// drawRole draws the role and the term of a node.
+// drawRole draws the name, the role and the term of a node.
 func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
 	lay, word, term := &p.lay, "t", n.State.Term
+	name := theme.Strong
+	if !n.State.Up {
+		name = theme.Soft
+	}
+	c.Text(1, y, name, n.Short)
+	if n.State.Role == catalog.Leader {
+		c.Rune(lay.star, y, theme.Strong, theme.Leader)
+	}
 	if lay.role > 0 {
 		style := theme.Soft
 		if !n.IsUsual() || n.Name == p.logs.Leader {
@@ -61,15 +61,22 @@ func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
 	entries.Number(c, c.Text(lay.term, y, theme.Term(term), word), y, theme.Term(term), term)
 }
 
+// drawHidden says before column end how many nodes have no row. It reports whether there are any.
+func (p *Pane) drawHidden(c grid.Canvas, end int) bool {
+	more := len(p.nodes) - len(p.shown)
+	if more > 0 {
+		c.Cut(1, 0, end-2, theme.Soft, strconv.Itoa(more)+" more")
+	}
+	return more > 0
+}
+
 // caption is before the indexes. It says how to read a cell like "2 x=1".
 const caption = "term, contents of entry"
 
 // drawHeader draws the indexes, the signs that are on the screen, and how many nodes are not.
 func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
 	lay, captioned := &p.lay, false
-	if more := len(p.nodes) - len(p.shown); more > 0 {
-		c.Cut(1, 0, lay.same-2, theme.Soft, strconv.Itoa(more)+" more")
-	} else if lay.last > 0 {
+	if !p.drawHidden(c, lay.same) && lay.last > 0 {
 		if captioned = lay.same > len(caption)+1; captioned {
 			c.Right(lay.same-1, 0, theme.Soft, caption)
 		} else {

@@ -28,8 +28,8 @@ const (
 	cellsStep  = 2 // the number of cells grows in steps, so that the text after them rarely moves
 )
 
-// arrange computes the layout, and loads the entries that have a cell.
-func (p *Pane) arrange(w int, at cursor) {
+// arrangeRoles returns the layout up to the first cell.
+func (p *Pane) arrangeRoles(w int) layout {
 	l := &p.logs
 	nameW, roleW := 2, len("candidate")
 	for i := range p.nodes {
@@ -38,12 +38,20 @@ func (p *Pane) arrange(w int, at cursor) {
 	}
 	lay := layout{star: nameW + 2}
 	lay.term = lay.star + 2
-	contents := len("config")
 	lay.cells = lay.term + 1 + l.TermW + 2
 	if w >= widthRoles {
 		lay.role = lay.term
 		lay.term += roleW + 1
 		lay.cells = lay.term + len("term ") + l.TermW + 3
+	}
+	return lay
+}
+
+// arrange computes the layout, and loads the entries that have a cell.
+func (p *Pane) arrange(w int, at cursor) {
+	l, lay := &p.logs, p.arrangeRoles(w)
+	contents := len("config")
+	if w >= widthRoles {
 		contents = 7
 	}
 	if w >= widthLong {

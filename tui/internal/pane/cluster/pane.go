@@ -28,6 +28,10 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if w <= 0 || h <= 0 {
 		return
 	}
+	if underLoad(s) {
+		p.drawLoad(c, s, focused)
+		return
+	}
 	p.read(s)
 	at := p.at(s)
 	p.choose(h-1, at.node)

@@ -23,6 +23,7 @@ type shown struct {
 	refused  int // number of refused commands
 	now      sm.Time
 	w, h     int
+	hurried  bool
 }
 
 // Draw implements pane.Pane.
@@ -36,7 +37,10 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	y, cursor := -p.top, 0
 	for i := range p.lines {
 		l, style := &p.lines[i], theme.Soft
-		if i == p.now {
+		if p.shown.hurried {
+			style = theme.Ink
+			c.Right(whenEnd, y, theme.Soft, l.when)
+		} else if i == p.now {
 			style = theme.Strong
 			c.Rune(1, y, style, theme.Now)
 			c.Text(3, y, style, l.when)
@@ -63,7 +67,7 @@ func (p *Pane) unfold(focused bool) {
 	begin, end := 0, 0 // of the line under the cursor
 	for i := range p.lines {
 		l, on := &p.lines[i], focused && i == p.now+p.cursor
-		if i != p.now && l.unfolded != on {
+		if (i != p.now || p.shown.hurried) && l.unfolded != on {
 			l.unfolded, l.rows = on, []string{l.text}
 			if on {
 				l.rows = fit(l.text, p.shown.w, p.shown.h)
@@ -83,17 +87,25 @@ func (p *Pane) unfold(focused bool) {
 // present.
 func (p *Pane) update(s *pane.Scene, w, h int) {
 	v := s.View
-	from := shown{v.Timeline(), s.Alias, v.Events(), len(s.Refused), v.Now(), w, h}
+	if s.Hurried && s.Traffic != nil {
+		v = s.Traffic.View
+	}
+	from := shown{v.Timeline(), s.Alias, v.Events(), len(s.Refused), v.Now(), w, h, s.Hurried}
 	if p.shown == from {
 		return
 	}
-	if p.shown.events != from.events || p.shown.now != from.now {
+	if !s.Hurried && (p.shown.events != from.events || p.shown.now != from.now) {
 		p.cursor = 0
 	}
-	if p.shown.timeline != from.timeline || p.shown.alias != from.alias {
+	if p.shown.timeline != from.timeline || p.shown.alias != from.alias || p.shown.hurried != from.hurried {
 		p.lines = nil
 	}
 	p.shown = from
-	p.lines, p.now = story(s, w, h, p.lines)
+	if s.Hurried {
+		p.lines = p.digest.lines(s, v, h, p.lines)
+		p.now = max(0, len(p.lines)-1)
+	} else {
+		p.lines, p.now = story(s, w, h, p.lines)
+	}
 	p.cursor = max(-p.now, min(p.cursor, len(p.lines)-1-p.now))
 }

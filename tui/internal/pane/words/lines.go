@@ -114,6 +114,8 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 		present = earlier[0]
 		present.when = "now"
 		earlier = earlier[1:]
+	case v.RunningClients() > 0:
+		present.text = "Clients keep sending requests."
 	}
 	present.rows = fit(present.text, w, h)
 	room := h - len(present.rows)

@@ -13,8 +13,9 @@ import (
 // cursor is on the present until you move it. The zero value is ready.
 type Pane struct {
 	shown   shown
+	digest  digest
 	lines   []line
-	now     int // the line of the present
+	now     int // the line of the present; in a hurry, the newest one
 	cursor  int // relative to the present
 	top     int // the first visible row
 	version uint64
@@ -57,7 +58,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case pane.Open:
 		switch on := p.selected(); {
 		case on == nil:
-		case p.cursor < 0:
+		case p.cursor < 0, p.shown.hurried:
 			return pane.GoTo{Events: on.part.To}
 		case on.machine != nil:
 			return pane.Subject{Machine: on.machine.ID()}

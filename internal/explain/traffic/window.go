@@ -1,0 +1,102 @@
+// Package traffic says how a cluster under load has done lately: how many writes it answers, how long they take, who lags,
+// and what the worst trouble is.
+//
+//	var w traffic.Window
+//	if traffic.Flows(v) {
+//		fmt.Println(w.At(v).Findings[0]) // Writes stopped for 1.8 s after n2 crashed.
+//	}
+package traffic
+
+import (
+	"sort"
+
+	"raftscope/internal/explain/leaders"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+const (
+	// Span is how far a Window looks back.
+	Span = Slots * slotTime
+	// Slots is into how many parts it divides that time.
+	Slots    = 60
+	slotTime = sm.Time(500e6)
+
+	// spareSlots are older than the Span. Wide points of a Series begin there.
+	spareSlots = 3
+
+	// recentSlots is how many complete slots count for the current figures. Fewer would make them jitter.
+	recentSlots = 4
+
+	// timeMax keeps the times of a damaged recording from overflowing.
+	timeMax = sm.Time(1e18)
+)
+
+// Real servers are under load if they got flowMin writes within the Span, and not in one burst.
+const (
+	flowMin  = 10
+	burstMax = sm.Time(1e9)
+)
+
+// Flows reports whether requests keep arriving.
+func Flows(v replay.View) bool {
+	if !v.Timeline().Joined() {
+		return v.RunningClients() > 0
+	}
+	all := bornSince(v.ByKind(catalog.Exec), v.Now()-Span)
+	return len(all) >= flowMin && all[len(all)-1].Born()-all[0].Born() > burstMax
+}
+
+func bornSince(all []*replay.Machine, at sm.Time) []*replay.Machine {
+	return all[sort.Search(len(all), func(i int) bool { return all[i].Born() >= at }):]
+}
+
+// Window has the last Span of a run. While time advances, it reads each event once. After a move to another moment, it
+// reads the slots that it lacks. So its cost depends on the load, and not on the length of the run.
+//
+// The zero value is ready. It is not safe for concurrent use.
+type Window struct {
+	t     *replay.Timeline
+	ring  [spareSlots + Slots + 1]slot
+	all   []*slot // of the last view, the oldest first; only the last one is incomplete
+	slots []*slot // without the spare ones
+
+	leaders leaders.History
+	noted   int // events that leaders has seen
+
+	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
+	known, stale map[*replay.Machine]Write
+}
+
+// read moves the window to a view.
+func (w *Window) read(v replay.View) {
+	t := v.Timeline()
+	if w.t != t {
+		*w = Window{t: t, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
+	}
+	w.known, w.stale = w.stale, w.known
+	clear(w.known)
+
+	newest := int(min(max(0, v.Now()), timeMax) / slotTime)
+	oldest := max(0, newest-Slots-spareSlots)
+	eventsBefore := func(n int) int { return min(t.AtTime(sm.Time(n)*slotTime-1).Events(), v.Events()) }
+	w.all = w.all[:0]
+	for n, from := oldest, eventsBefore(oldest); n <= newest; n++ {
+		s, to := &w.ring[n%len(w.ring)], eventsBefore(n+1)
+		if start := sm.Time(n) * slotTime; s.start != start || s.next > to || s.next < from {
+			s.reset(start, from)
+		}
+		s.read(t.At(to))
+		w.all, from = append(w.all, s), to
+	}
+	w.slots = w.all[max(0, len(w.all)-Slots-1):]
+
+	for i := t.NextNotable(w.noted-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
+		w.leaders.Note(t, i)
+	}
+	w.noted = max(w.noted, v.Events())
+}
+
+// recent returns the slots that count for the current figures.
+func (w *Window) recent() []*slot { return w.slots[max(0, len(w.slots)-1-recentSlots):] }

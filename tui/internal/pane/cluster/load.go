@@ -1,0 +1,104 @@
+package cluster
+
+import (
+	"math"
+	"strconv"
+
+	"raftscope/internal/explain/traffic"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/entries"
+	"raftscope/tui/internal/theme"
+)
+
+// underLoad reports whether figures take the place of the entries, which would pass too fast to read.
+func underLoad(s *pane.Scene) bool { return s.Traffic != nil && s.Hurried }
+
+// figure is a column of the table under load.
+type figure struct {
+	title string
+	w     int
+	room  int // the width that the rest of the row must have for it
+	draw  func(c grid.Canvas, end, y int, n traffic.Node)
+}
+
+var figures = [...]figure{
+	{"last", 7, 0, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Ink, n.Last) }},
+	{"commit", 9, 80, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Soft, n.Commit) }},
+	{"applied", 9, 70, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Soft, n.Applied) }},
+	{"behind", 9, 0, func(c grid.Canvas, end, y int, n traffic.Node) { drawIndex(c, end, y, theme.Ink, n.Behind) }},
+	{"disk busy", 15, 0, drawBusy},
+	{"entries/write", 16, 64, drawBatch},
+}
+
+func drawIndex(c grid.Canvas, end, y int, style grid.Style, n uint64) {
+	if n > 0 {
+		entries.Number(c, end-entries.Digits(n), y, style, n)
+	}
+}
+
+func drawBusy(c grid.Canvas, end, y int, n traffic.Node) {
+	if !n.Up {
+		return
+	}
+	const cells = 7
+	x, busy, percent := end-len(" 100 %")-cells, int(math.Round(n.Busy*cells)), uint64(math.Round(n.Busy*100))
+	c.Fill(x, y, cells, theme.Line, theme.NextBar)
+	c.Fill(x, y, busy, theme.Disk, theme.DiskBar)
+	entries.Number(c, c.Right(end, y, theme.Soft, " %")-entries.Digits(percent), y, theme.Ink, percent)
+}
+
+func drawBatch(c grid.Canvas, end, y int, n traffic.Node) {
+	if n.Up && n.Batch > 0 {
+		c.Right(end, y, theme.Ink, strconv.FormatFloat(n.Batch, 'f', 1, 64))
+	}
+}
+
+// drawLoad draws how well each node keeps up, at the moment of the scene's figures.
+func (p *Pane) drawLoad(c grid.Canvas, s *pane.Scene, focused bool) {
+	w, h := c.Size()
+	then := *s
+	then.View = s.Traffic.View
+	p.logs.Read(&then)
+	p.nodes = p.nodes[:0]
+	for i := range p.logs.Nodes {
+		n := node{Node: &p.logs.Nodes[i]}
+		if op := then.View.Newest(catalog.Append, n.Name); n.Fault == "" && n.State.Up && op.Known() {
+			if op.IsHeld() {
+				n.Fault = "disk held"
+			} else if op.Fault().Verb == catalog.FaultDelayed {
+				n.Fault = "slow disk"
+			}
+		}
+		p.nodes = append(p.nodes, n)
+	}
+	at := p.at(s)
+	p.choose(h-1, at.node)
+	p.lay = p.arrangeRoles(w)
+
+	x := p.lay.cells - 1
+	room := w - x
+	for _, f := range figures {
+		if room < f.room {
+			continue
+		}
+		x += f.w
+		c.Right(x, 0, theme.Soft, f.title)
+		for y, i := range p.shown {
+			if n := s.Traffic.Node(p.nodes[i].Name); !n.Unseen {
+				f.draw(c, x, y+1, n)
+			}
+		}
+	}
+	p.drawHidden(c, p.lay.cells)
+	for y, i := range p.shown {
+		n := &p.nodes[i]
+		p.drawRole(c, y+1, n)
+		n.drawDoing(c, x+3, y+1, w-x-3, p.lay.role == 0)
+		if focused && n.Name == at.node {
+			c.Rune(0, y+1, theme.Strong, theme.Cursor)
+			c.Mark(0, y+1, w, grid.Selected)
+		}
+	}
+}

@@ -1,0 +1,130 @@
+package live
+
+import (
+	"math"
+	"slices"
+
+	"raftscope/internal/explain/traffic"
+	"raftscope/internal/human"
+	"raftscope/sm"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/theme"
+)
+
+// charts is how many there are: the rate, p50 and p99.
+const charts = 3
+
+// drawCharts draws the charts above each other, so that they share the axis of time.
+func (p *Pane) drawCharts(c grid.Canvas) {
+	f, l := p.figures, &p.layout
+	var end sm.Time
+	p.points, end = f.Series(p.points[:0], l.points)
+	chart := func(i int) grid.Canvas { return c.Sub(grid.Rect{Y: i * l.chartH, W: l.w, H: l.chartH}) }
+
+	p.drawFigure(chart(0), "writes/s", human.Thousands(f.Writes))
+	ok := func(x traffic.Point) float64 { return float64(x.OK) }
+	if peak := p.drawChart(chart(0), ok, 0, math.Inf(1)); peak > 0 {
+		p.drawPeak(chart(0), human.Thousands(int(peak)*l.points/int(traffic.Span/1e9)))
+	}
+	p.drawLatency(chart(1), "p50", f.P50, func(x traffic.Point) float64 { return float64(x.P50) })
+	p.drawLatency(chart(2), "p99", f.P99, func(x traffic.Point) float64 { return float64(x.P99) })
+
+	p.drawCount(chart(0), "in flight", f.InFlight)
+	p.drawCount(chart(1), "failed", f.Failed)
+	if f.Reads > 0 {
+		p.drawCount(chart(2), "reads/s", f.Reads)
+	}
+	if l.axis {
+		p.drawTimes(c.Sub(grid.Rect{X: pictureAt, Y: charts * l.chartH, W: l.points * l.pointW, H: 1}), end)
+	}
+}
+
+func (p *Pane) drawLatency(c grid.Canvas, name string, now sm.Time, value func(traffic.Point) float64) {
+	figure := "–"
+	if now > 0 {
+		figure = human.Duration(now)
+	}
+	p.drawFigure(c, name, figure)
+	slow := float64(p.figures.Slow())
+	if peak := p.drawChart(c, value, slow, slow); peak > 0 {
+		p.drawPeak(c, human.Duration(sm.Time(peak)))
+	}
+}
+
+func (p *Pane) drawFigure(c grid.Canvas, name, figure string) {
+	c.Text(labelAt, p.layout.chartH-1, theme.Soft, name)
+	c.Right(figureEnd, p.layout.chartH-1, theme.Strong, figure)
+}
+
+func (p *Pane) drawPeak(c grid.Canvas, figure string) {
+	if l := &p.layout; l.peakAt > 0 {
+		c.Text(c.Text(l.peakAt, l.chartH-1, theme.Soft, "peak "), l.chartH-1, theme.Soft, figure)
+	}
+}
+
+func (p *Pane) drawCount(c grid.Canvas, name string, n int) {
+	const width = 14
+	l, figure := &p.layout, human.Thousands(n)
+	x := c.Text(l.sideAt, l.chartH-1, theme.Soft, name)
+	c.Text(max(x+1, l.sideAt+width-len(figure)), l.chartH-1, theme.Strong, figure)
+}
+
+// drawChart draws a column for each point, and returns the highest value. The scale begins at zero and reaches at least
+// to least, so that what is normal looks low. Values from high on stand out.
+func (p *Pane) drawChart(c grid.Canvas, value func(traffic.Point) float64, least, high float64) (peak float64) {
+	l := &p.layout
+	for _, x := range p.points {
+		peak = max(peak, value(x))
+	}
+	steps := len(theme.Levels)
+	levels := float64(l.chartH*steps - l.chartH - 1) // a little room to the chart above
+	for i, x := range p.points {
+		if x.OK == 0 {
+			c.Fill(pictureAt+i*l.pointW, l.chartH-1, l.pointW, theme.Line, theme.Waiting)
+			continue
+		}
+		style := theme.Chart
+		if value(x) >= high {
+			style = theme.Spike
+		}
+		level := max(1, int(math.Round(value(x)/max(peak, least, 1)*levels)))
+		for y := l.chartH - 1; y >= 0 && level > 0; y, level = y-1, level-steps {
+			c.Fill(pictureAt+i*l.pointW, y, l.pointW, style, theme.Levels[min(level, steps)-1])
+		}
+	}
+	return peak
+}
+
+// drawTimes draws the axis below the charts, with the failures and the user's faults. The last point ends at end.
+func (p *Pane) drawTimes(c grid.Canvas, end sm.Time) {
+	w, _ := c.Size()
+	for i, x := range p.points {
+		if x.Failed > 0 {
+			c.Rune(i*p.layout.pointW, 0, theme.Bad, theme.Failed)
+		}
+	}
+	v := p.figures.View
+	for _, event := range slices.Backward(v.Faults()) {
+		since := v.Timeline().Event(int(event)).At - (end - traffic.Span)
+		if since < 0 {
+			break
+		}
+		c.Rune(min(int(since/(traffic.Span/sm.Time(w))), w-1), 0, theme.Strong, theme.Fault)
+	}
+	for i, text := range [...]string{"−30 s", "−20 s", "−10 s", "now"} {
+		x := min(i*w/3, w-grid.Width(text))
+		if isBlank(c, x-1, x+grid.Width(text)+1) && (i%3 == 0 || w >= traffic.Slots/2) {
+			c.Text(x, 0, theme.Soft, text)
+		}
+	}
+}
+
+// isBlank reports whether the columns from..to-1 of the first row are empty.
+func isBlank(c grid.Canvas, from, to int) bool {
+	for x := from; x < to; x++ {
+		if c.At(x, 0) > ' ' {
+			return false
+		}
+	}
+	return true
+}

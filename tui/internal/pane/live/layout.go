@@ -1,0 +1,77 @@
+package live
+
+import "raftscope/internal/explain/traffic"
+
+// The charts and the lists share their first columns: a label, a figure, and then a picture.
+const (
+	labelAt   = 1
+	figureEnd = 27
+	pictureAt = figureEnd + 2
+)
+
+// layout depends only on the size of the pane, so nothing moves while the figures change.
+type layout struct {
+	w int
+
+	points, pointW int // of a chart, and the columns of each
+	chartH         int
+	axis           bool // there is a row for the times below the charts
+	peakAt         int  // 0: no room
+	sideAt         int
+
+	barW, whyAt     int
+	slowest, newest int // rows of the lists
+	slowestY        int // of its header
+	newestY         int
+}
+
+// newestMax is the length of the list of the newest writes. All its rows change at once, so more would only be restless.
+const newestMax = 4
+
+func arrange(w, h int) layout {
+	l := layout{w: w, points: traffic.Slots, pointW: 1, chartH: 1, axis: h >= 9, barW: max(8, min((w-pictureAt)*2/5, 56))}
+	const side, peak = 17, 14
+	room := w - pictureAt - side
+	for ; l.points > room && l.points%2 == 0; l.points /= 2 {
+	}
+	l.pointW = max(1, min((room-peak)/l.points, 2))
+	l.sideAt = pictureAt + l.points*l.pointW + 2
+	if room-l.points*l.pointW >= peak {
+		l.peakAt, l.sideAt = l.sideAt, l.sideAt+peak
+	}
+	l.whyAt = pictureAt + l.barW + 3
+
+	gap := 0
+	if h >= 13 {
+		gap = 1
+	}
+	if h >= 16 {
+		l.chartH = max(2, min(h/7, 5))
+	}
+	l.slowestY = charts * l.chartH
+	if l.axis {
+		l.slowestY++
+	}
+	l.slowestY += gap
+	between := 0
+	if h >= 17 {
+		between = 1
+	}
+	rows := h - l.slowestY - 2 - between
+	if rows < 2 { // only the newest fit, without a header
+		l.newest, l.newestY = max(0, h-l.slowestY), l.slowestY-1
+		return l
+	}
+	l.newest = min(rows/2, newestMax)
+	l.slowest = min(rows-l.newest, traffic.SlowestMax)
+	l.newestY = l.slowestY + 1 + l.slowest + between
+	return l
+}
+
+// rowAt returns where a row of the lists is.
+func (p *Pane) rowAt(i int) int {
+	if i < p.slowest {
+		return p.layout.slowestY + 1 + i
+	}
+	return p.layout.newestY + 1 + i - p.slowest
+}

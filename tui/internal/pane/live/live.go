@@ -1,0 +1,199 @@
+// Package live shows a cluster under load: the rate and the latency of writes over time, and the slowest and the newest writes.
+package live
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/traffic"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+)
+
+// Pane draws the Traffic of a scene, which must not be nil. The lists follow the run, with the cursor on the newest write, until the
+// user moves the cursor. The zero value is ready.
+type Pane struct {
+	figures *traffic.Figures // that the rows are for
+	layout  layout           // of the last drawing
+
+	rows    []row // the slowest writes, then the newest
+	slowest int   // how many of the rows
+	cursor  int
+	pinned  bool // the lists keep their writes
+
+	points  []traffic.Point
+	version uint64
+}
+
+// row is a write in a list.
+type row struct {
+	traffic.Write
+	label, took string
+	why         string // its cause or its error; empty if there is nothing to say
+	sentence    string // a longer why
+}
+
+// Follow lets the lists follow the run again.
+func (p *Pane) Follow() {
+	p.pinned, p.figures = false, nil
+	p.version++
+}
+
+// update brings the rows up to date.
+func (p *Pane) update(s *pane.Scene) {
+	f := s.Traffic
+	if p.figures == f {
+		return
+	}
+	gone := func(r row) bool { return !f.View.Of(r.Machine).Known() }
+	if p.pinned && (f.View.Timeline() != p.figures.View.Timeline() || slices.ContainsFunc(p.rows, gone)) {
+		p.pinned = false
+	}
+	p.figures = f
+	if p.pinned {
+		for i, r := range p.rows {
+			p.rows[i] = p.rowOf(r.Machine, i < p.slowest, s)
+		}
+		return
+	}
+	slowest := f.Slowest[:min(len(f.Slowest), p.layout.slowest)]
+	all := make([]row, 0, len(slowest)+p.layout.newest)
+	for i, exec := range slices.Concat(slowest, f.Newest(max(1, p.layout.newest))) {
+		all = append(all, p.rowOf(exec, i < len(slowest), s))
+	}
+	p.rows, p.slowest, p.cursor = all, len(slowest), max(0, len(all)-1)
+}
+
+// textMax is how many characters of a command or an error a row keeps.
+const textMax = 200
+
+func (p *Pane) rowOf(exec *replay.Machine, slowest bool, s *pane.Scene) row {
+	f := p.figures
+	m := f.View.Of(exec)
+	if i := slices.IndexFunc(p.rows[:p.slowest], func(r row) bool { return r.Machine == exec }); slowest && i >= 0 && !p.rows[i].Open() && !m.Open() {
+		return p.rows[i]
+	}
+	var w traffic.Write
+	if _, took := m.Motion(); slowest || f.IsSlow(took) {
+		w = f.Write(exec)
+	} else {
+		w = f.Stages(exec)
+	}
+	shown := func(text string) string { return grid.CleanFor(s.Alias.In(text), textMax) }
+	r := row{Write: w, label: grid.CleanFor(cmp.Or(exec.Command(), exec.Name()), textMax), took: human.Duration(w.Took)}
+	switch {
+	case w.Failed(), w.Interrupted():
+		r.why = shown(w.Reason())
+	case w.Open():
+		r.why = shown("in flight: " + w.Why.Name())
+	case w.Why.Took > 0:
+		r.why, r.sentence = shown(w.Why.Name()), shown(w.Why.Sentence())
+	}
+	return r
+}
+
+// Headline implements pane.View.
+func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
+	h := narrate.Headline{Text: s.Traffic.Findings[0]}
+	if len(s.Traffic.Findings) > 1 {
+		h.More = s.Traffic.Findings[1]
+	}
+	return h
+}
+
+// Keys implements pane.Pane.
+func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
+
+// Do implements pane.Pane.
+func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	switch v {
+	case pane.Up:
+		p.move(p.cursor - 1)
+	case pane.Down:
+		p.move(p.cursor + 1)
+	case pane.Top, pane.PageUp:
+		p.move(0)
+	case pane.PageDown:
+		p.move(len(p.rows))
+	case pane.Bottom:
+		p.Follow()
+	case pane.Open:
+		if len(p.rows) > 0 {
+			return pane.Visit{Machine: p.rows[p.cursor].ID()}
+		}
+	}
+	return p.Enter(s)
+}
+
+func (p *Pane) move(to int) {
+	if len(p.rows) > 0 && p.figures != nil {
+		p.cursor, p.pinned = max(0, min(to, len(p.rows)-1)), true
+		p.version++
+	}
+}
+
+// Enter implements pane.Pane. A write that only passes under the cursor is not selected, so that keys for faults act on the leader.
+func (p *Pane) Enter(s *pane.Scene) pane.Action {
+	if p.update(s); !p.pinned {
+		return pane.Select{}
+	}
+	return pane.Select{Machine: p.rows[p.cursor].ID()}
+}
+
+// Click implements pane.Pane.
+func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {
+	for i := range p.rows {
+		if p.rowAt(i) == y {
+			p.move(i)
+		}
+	}
+	return p.Enter(s)
+}
+
+// Wheel implements pane.Pane.
+func (p *Pane) Wheel(lines int, s *pane.Scene) pane.Action {
+	p.move(p.cursor + max(-1, min(lines, 1)))
+	return p.Enter(s)
+}
+
+// Version implements pane.Pane.
+func (p *Pane) Version() uint64 { return p.version }
+
+// Copy implements pane.Pane.
+func (p *Pane) Copy(*pane.Scene) string {
+	if len(p.rows) == 0 {
+		return ""
+	}
+	r := &p.rows[p.cursor]
+	return fmt.Sprintf("%s  %s  %s  %s", r.Name(), r.label, r.took, cmp.Or(r.sentence, r.why))
+}
+
+// Draw implements pane.Pane.
+func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+	if l := arrange(c.Size()); l != p.layout {
+		if p.layout = l; !p.pinned || !p.trim() {
+			p.Follow()
+		}
+	}
+	p.update(s)
+	p.drawCharts(c)
+	p.drawLists(c, focused)
+}
+
+// trim drops the pinned rows that the layout has no room for. It reports false if the cursor was on one of them.
+func (p *Pane) trim() bool {
+	slowest, newest := min(p.slowest, p.layout.slowest), max(p.slowest, len(p.rows)-p.layout.newest)
+	if p.cursor >= slowest && p.cursor < newest {
+		return false
+	}
+	if p.cursor >= newest {
+		p.cursor -= newest - slowest
+	}
+	p.rows, p.slowest = slices.Delete(p.rows, slowest, newest), slowest
+	return true
+}

@@ -1,0 +1,93 @@
+package words
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
+)
+
+// digest has the events that a person can follow at any speed: the user's commands, and what changes the cluster. It reads a run
+// once.
+type digest struct {
+	run    *replay.Timeline
+	next   int   // the event to continue at
+	events []int // their positions
+}
+
+func (d *digest) read(v replay.View) {
+	t := v.Timeline()
+	if d.run != t {
+		*d = digest{run: t}
+	}
+	old := len(d.events)
+	for i := t.NextNotable(d.next-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
+		if e := t.Event(i); e.Type != sm.Command && (len(t.BrokenAt(i)) > 0 || !repeats(t, &e)) {
+			d.events = append(d.events, i)
+		}
+	}
+	commands := v.Commands()
+	for _, i := range commands[sort.Search(len(commands), func(k int) bool { return int(commands[k]) >= d.next }):] {
+		if command(t.Event(int(i)).Text) != "" {
+			d.events = append(d.events, int(i))
+		}
+	}
+	slices.Sort(d.events[old:])
+	d.next = max(d.next, v.Events())
+}
+
+// repeats reports whether a notable event is of a sort that can happen to every request: an error, or the hit of a fault rule.
+func repeats(t *replay.Timeline, e *sm.Event) bool {
+	m := t.Machine(e.Machine)
+	if m == nil {
+		return false
+	}
+	kind := m.Kind().Model()
+	return catalog.IsCall(kind) || e.Type == sm.Attributed && e.Key == catalog.AttrFault ||
+		kind == catalog.AppendFollower && m.Kind().StateName(e.State) == catalog.Rejected
+}
+
+// lines returns the n newest lines of a view, the oldest first. It takes their texts from the old lines if it can.
+func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
+	d.read(v)
+	t, lines := v.Timeline(), make([]line, 0, n)
+	end, _ := slices.BinarySearch(d.events, v.Events())
+	for _, i := range slices.Backward(d.events[max(0, end-instantsBack):end]) {
+		e := t.Event(i)
+		l := line{part: narrate.Part{From: i, To: t.EndOfInstant(i)}, at: e.At, machine: t.Machine(e.Machine)}
+		switch known := slices.IndexFunc(old, func(o line) bool { return o.part.From == i }); {
+		case known >= 0:
+			l.text = old[known].text
+		case e.Type != sm.Command:
+			l.text = s.Alias.In(narrate.Sentence(v, narrate.Notable(t, i)))
+		case !slices.Contains(s.Refused, i):
+			l.text = command(e.Text)
+		}
+		if l.text == "" {
+			continue
+		}
+		l.when, l.rows = ago(time.Duration(v.Now()-l.at)), []string{l.text}
+		if lines = append(lines, l); len(lines) == n {
+			break
+		}
+	}
+	slices.Reverse(lines)
+	return lines
+}
+
+// ago has few digits, so that it rarely changes.
+func ago(d time.Duration) string {
+	switch {
+	case d < time.Second:
+		return "just now"
+	case d >= time.Minute:
+		d = d.Truncate(time.Minute)
+	}
+	return "−" + human.Span(d)
+}

@@ -1,0 +1,45 @@
+//go:build unix
+
+package tui
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/testing/golden"
+	"raftscope/tui/internal/theme"
+)
+
+var livePicture = picture{
+	name: "live", title: "raftscope shows a cluster under load, whose leader has crashed and been replaced", rows: 36, part: allRows,
+	run: []string{
+		"cluster seed=1 leader=n2", "run until leader", "client rate=50 set=1", "advance 7s",
+		"delay append n2 by=60ms count=2", "advance 8s", "crash n2", "advance 4s", "restart n2", "advance 6s",
+		"delay disk n2 by=50ms", "advance 5600ms",
+	},
+}
+
+// TestLiveDocs compares the pictures of the live view, its screen in the manual and its screens at all sizes with one run.
+func TestLiveDocs(t *testing.T) {
+	src := livePicture.source(t)
+	for _, name := range []string{theme.Dark, theme.Light} {
+		golden.Same(t, filepath.Join(picturesFolder, livePicture.name+"-"+name+".svg"), livePicture.draw(t, src, name))
+	}
+	c := newCockpit(t, src, Options{}, 100, 28)
+	const page = "../docs/live.md"
+	text, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	golden.Same(t, page, golden.Parts(t, string(text), []string{"live"}, func(_, _ string) (string, error) { return "```text\n" + c.screen(), nil }))
+	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}, {200, 60}} {
+		c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
+		golden.Same(t, fmt.Sprintf("testdata/screens/live-%dx%d.txt", size[0], size[1]), c.screen())
+		wholeFrame(t, c.m)
+	}
+	golden.Same(t, "testdata/screens/live-ascii-80x24.txt", newCockpit(t, src, Options{ASCII: true}, 80, 24).screen())
+}

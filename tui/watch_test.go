@@ -1,0 +1,145 @@
+package tui
+
+import (
+	"regexp"
+	"testing"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/testing/servertest"
+	"raftscope/sm"
+)
+
+const liveTitle = "slowest of the last 30 s"
+
+// underLoad returns a cockpit that has watched n1 lead under load for two seconds.
+func underLoad(t *testing.T, w, h int) *cockpit {
+	c := seven(t, w, h)
+	c.keys("w", "enter", "f").hides(liveTitle)
+	c.command("client rate=40 set=1")
+	c.shows(liveTitle, "1 live")
+	c.command("advance 2s")
+	return c
+}
+
+// matches checks that a pattern is on the screen, and returns its first group.
+func (c *cockpit) matches(pattern string) string {
+	c.t.Helper()
+	found := regexp.MustCompile(pattern).FindStringSubmatch(c.screen())
+	if found == nil {
+		c.t.Fatalf("the screen does not match %s:\n%s", pattern, c.screen())
+	}
+	return found[min(1, len(found)-1)]
+}
+
+func TestStoryWatchLoad(t *testing.T) {
+	c := underLoad(t, 80, 24)
+	c.shows("The cluster keeps up", "disk busy", "in flight", "◆ client rate=40", "enter open")
+	c.hides("Nothing new.")
+	c.shows(c.matches(`writes/s +(\d+)`) + " writes a second take " + c.matches(`p50 +([\d.]+ ms)`) + " each.")
+
+	newest := c.matches(`› +(set k\d+ c1-\d+)`)
+	c.command("advance 200ms")
+	stopped := c.keys("k").matches(`› +(set k\d+ c1-\d+)`)
+	c.command("advance 500ms")
+	c.shows("› "+stopped, "G follows again")
+	if now := c.keys("G").matches(`› +(set k\d+ c1-\d+)`); now == stopped || now == newest {
+		t.Errorf("the cursor has stayed on %s", now)
+	}
+
+	c.keys("backspace").hides(liveTitle)
+	c.keys("backspace").shows(liveTitle)
+	c.keys("w", "enter").shows("›n1  set x", "backspace live view")
+	c.keys("backspace").shows(liveTitle)
+	c.command("client stop")
+	c.hides(liveTitle)
+}
+
+func TestStorySlowDisk(t *testing.T) {
+	c := underLoad(t, 120, 36)
+	c.command("delay disk n3 by=60ms ; advance 3s")
+	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk, but writes do not wait for it`)
+	c.matches(`n3 +follower .* (9\d|100) % .* ◆ slow disk`)
+	c.command("delay disk n1 by=30ms ; advance 3s")
+	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk`)
+}
+
+func TestStoryCrashUnderLoad(t *testing.T) {
+	c := underLoad(t, 120, 36)
+	c.keys("x", "c")
+	c.command("advance 700ms")
+	c.shows("There is no leader, because n1 crashed.", "No write has succeeded for 7")
+	c.command("advance 5s")
+	c.shows(liveTitle, "✗", "n1 crashes", "leads in term 3")
+	c.matches(`Writes stopped for \d\.\d s after n1 crashed. ` + c.matches(`failed +(\d+)`) + " writes failed")
+
+	c.command("goto -5.8s") // the past knows nothing of it
+	c.shows("The cluster keeps up")
+	c.hides("crash")
+}
+
+func TestStoryOpenSlowestWrite(t *testing.T) {
+	c := underLoad(t, 120, 36)
+	c.command("delay append n1 by=80ms count=1 ; advance 3s")
+	took := c.matches(`The slowest write took ([\d.]+ ms), mostly because of n1's disk`)
+	write := c.keys("g").matches(`› +(set k\d+ c1-\d+) +` + took + ".*n1's disk")
+	present := c.m.scene.View.Now()
+	c.keys("enter").shows("PAST", write+" took "+took, "n1's disk, delayed by rule 1", "backspace live view")
+	if w := c.m.scene.Machine(); w.Since() != c.m.scene.View.Now() {
+		t.Errorf("the write ended at %v, but the screen shows %v", w.Since(), c.m.scene.View.Now())
+	}
+	c.keys("backspace").shows(liveTitle, "› "+write)
+	if now := c.m.scene.View.Now(); now != present {
+		t.Errorf("backspace returned to %v instead of %v", now, present)
+	}
+
+	c.keys("space", "enter").shows("PAST")
+	c.keys("backspace").shows(liveTitle, "running")
+	c.keys("space")
+}
+
+// While the clock runs, the figures wait for their time. When it stops, they are those of the moment.
+func TestFiguresAreCalm(t *testing.T) {
+	c := underLoad(t, 120, 36)
+	m, end := c.m, c.m.run.Events()
+	at := func(events int, age time.Duration) int {
+		m.moment, m.watch.read = moment{events: events}, time.Now().Add(-age)
+		m.look()
+		return m.scene.Traffic.View.Events()
+	}
+	at(end-900, 0)
+	m.pace.on = true
+	if got := at(end-600, -time.Hour); got != end-900 {
+		t.Error("the figures changed too soon")
+	}
+	if got := at(end-300, figuresEvery); got != end-300 {
+		t.Error("the figures did not change in time")
+	}
+	if m.pace.on = false; at(end-100, -time.Hour) != end-100 {
+		t.Error("the figures of a paused run are old")
+	}
+}
+
+// Real servers do not record the requests that they refuse, so only the end of the leader explains the gap.
+func TestWatchRealServers(t *testing.T) {
+	paths := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
+		write := func() {
+			for range 15 {
+				c.Write(2, 1)
+				c.Sleep(100 * time.Millisecond)
+			}
+		}
+		write()
+		c.Leader().Stop()
+		c.Sleep(time.Second)
+		write()
+	})
+	c := newCockpit(t, Source{Timeline: servertest.Join(t, paths...), Follow: true}, Options{}, 120, 36)
+	last := c.m.scene.View.LastExec()
+	c.m.jump(c.m.run.AtTime(last.Born() + sm.Time(50*time.Millisecond)).Events())
+	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
+	c.shows(liveTitle, "disk busy")
+	c.matches(`Writes stopped for [\d.]+ s after \S+ shut down`)
+	c.hides("no leader")
+}
