@@ -27,7 +27,6 @@ type watch struct {
 	pane   live.Pane
 	tree   pane.View // while the live view has its place
 
-	flows   bool // requests keep arriving
 	lists   bool // the user has gone from the live view to the lists of all subjects
 	resumes bool // opening a write has stopped the clock
 }
@@ -39,11 +38,11 @@ func (d *display) showsLive() bool { return d.view == viewTree && d.scene.Traffi
 func (m *Model) watchLoad() bool {
 	w, u, s := &m.watch, &m.subjects, &m.scene
 	page := m.walk() != nil && (m.walk().IsLesson() || !m.walk().Over()) // its text is about the tree
-	w.flows = !page && traffic.Flows(s.View)
-	on := w.flows && (u.roots && !w.lists || !u.roots && !s.View.Machine(u.chosen).Known())
+	s.Loaded = !page && (m.clients.rate(s.View) > 0 || m.run.Joined() && traffic.Steady(s.View))
+	on := s.Loaded && (u.roots && !w.lists || !u.roots && !s.View.Machine(u.chosen).Known())
 	runs := m.pace.on || m.queue.busy || m.moment.end && (m.onWallClock() && m.live() || !m.loading.Done)
 	races := m.pace.on && !page && (m.pace.rate() == 0 || m.pace.rate() > readableRate)
-	if hurried := on && m.display.view == viewTree || w.flows && runs || races; hurried != s.Hurried {
+	if hurried := on && m.display.view == viewTree || s.Loaded && runs || races; hurried != s.Hurried {
 		s.Hurried = hurried
 		s.Touch()
 	}
@@ -77,7 +76,7 @@ func (m *Model) watchLoad() bool {
 
 // watchClient shows the live view after a command that has started a client.
 func (m *Model) watchClient(cmd grammar.Command) {
-	if _, ok := cmd.(grammar.Client); ok && m.watch.flows && m.moment.end {
+	if _, ok := cmd.(grammar.Client); ok && m.scene.Loaded && m.moment.end {
 		m.subjects.trail, m.watch.lists = nil, false
 		m.watch.pane.Follow()
 		m.pick(0)
@@ -121,8 +120,8 @@ func (d *display) withLiveKeys(all []keys.Binding, st *status) []keys.Binding {
 func (m *Model) leadsToLive() bool {
 	trail := m.subjects.trail
 	if len(trail) == 0 {
-		return m.watch.flows
+		return m.scene.Loaded
 	}
 	to := trail[len(trail)-1]
-	return to.view == viewTree && to.subject == 0 && !m.watch.lists && m.watch.flows
+	return to.view == viewTree && to.subject == 0 && !m.watch.lists && m.scene.Loaded
 }

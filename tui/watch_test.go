@@ -54,6 +54,10 @@ func TestStoryWatchLoad(t *testing.T) {
 	c.keys("backspace").shows(liveTitle)
 	c.command("client stop")
 	c.hides(liveTitle)
+	c.command("client rate=40 calls=5")
+	c.shows(liveTitle)
+	c.command("advance 1s")
+	c.hides(liveTitle)
 }
 
 func TestStorySlowDisk(t *testing.T) {

@@ -2,9 +2,7 @@
 // and what the worst trouble is.
 //
 //	var w traffic.Window
-//	if traffic.Flows(v) {
-//		fmt.Println(w.At(v).Findings[0]) // Writes stopped for 1.8 s after n2 crashed.
-//	}
+//	fmt.Println(w.At(v).Findings[0]) // Writes stopped for 1.8 s after n2 crashed.
 package traffic
 
 import (
@@ -33,19 +31,16 @@ const (
 	timeMax = sm.Time(1e18)
 )
 
-// Real servers are under load if they got flowMin writes within the Span, and not in one burst.
+// Load is steady if steadyMin writes came within the Span, and not in one burst.
 const (
-	flowMin  = 10
-	burstMax = sm.Time(1e9)
+	steadyMin = 10
+	burstMax  = sm.Time(1e9)
 )
 
-// Flows reports whether requests keep arriving.
-func Flows(v replay.View) bool {
-	if !v.Timeline().Joined() {
-		return v.RunningClients() > 0
-	}
+// Steady reports whether writes keep arriving. It is for real servers, whose clients are not recorded.
+func Steady(v replay.View) bool {
 	all := bornSince(v.ByKind(catalog.Exec), v.Now()-Span)
-	return len(all) >= flowMin && all[len(all)-1].Born()-all[0].Born() > burstMax
+	return len(all) >= steadyMin && all[len(all)-1].Born()-all[0].Born() > burstMax
 }
 
 func bornSince(all []*replay.Machine, at sm.Time) []*replay.Machine {

@@ -44,6 +44,7 @@ type Scene struct {
 	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
 
 	Traffic *traffic.Figures // while view 1 is the live view, else nil; they can be a little older than View
+	Loaded  bool             // requests keep arriving
 	Hurried bool             // more happens than a person can read
 
 	Subject  sm.ID  // the root of the tree; 0: none

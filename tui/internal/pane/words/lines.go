@@ -114,7 +114,7 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 		present = earlier[0]
 		present.when = "now"
 		earlier = earlier[1:]
-	case v.RunningClients() > 0:
+	case s.Loaded:
 		present.text = "Clients keep sending requests."
 	}
 	present.rows = fit(present.text, w, h)
