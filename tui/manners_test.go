@@ -10,9 +10,9 @@ import (
 // Writes of clients in the background do not replace the subject.
 func TestBackgroundWritesLeaveTheSubject(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 120, 36, "run until leader", "run until idle")
+	c.command("client rate=100 set=1")
 	c.command("write leader set mine 1")
 	mine := c.m.scene.View.LastExec().ID()
-	c.command("client rate=100 set=1")
 	c.command("advance 1s")
 	if s := &c.m.scene; s.Subject != mine || s.View.LastExec().ID() == mine {
 		t.Fatalf("the subject is %d, expected %d, the newest is %d", s.Subject, mine, s.View.LastExec().ID())
