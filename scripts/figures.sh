@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures the budgets in docs/figures.md, in one run of about thirteen minutes. Keep the machine quiet meanwhile.
+# Measures the first table of docs/figures.md, in one run of about thirteen minutes. Keep the machine quiet meanwhile.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tmp=$(mktemp -d)

@@ -1,7 +1,7 @@
 // Command reality compares raftscope's embedded cluster with real hashicorp/raft. It
-// runs the same workloads in both and prints docs/reality.md. From the folder bench:
+// runs the same workloads in both and prints results.md. From the folder bench:
 //
-//	go run ./reality > ../docs/reality.md
+//	go run ./reality > reality/results.md
 //
 // The real cluster runs on the wall clock, so this takes about six minutes.
 // README.md says how the two clusters are built.

@@ -27,7 +27,7 @@ raftscope runs raft in virtual time, with a simulated network and simulated disk
 **%[7]d of %[8]d workloads give the same results, apart from tail latency, which is not compared.**
 
 Each workload ran %[1]d times in real hashicorp/raft %[2]s, on the wall clock, and %[3]d times in raftscope's embedded cluster.
-Both had the same delays. [bench/reality](../bench/reality/README.md) says how the two clusters are built and what is not compared.
+Both had the same delays. [README.md](README.md) says how the two clusters are built and what is not compared.
 
 - A range goes from the lowest to the highest value of all runs.
 - The last index, the commit index and the disk writes are those of the node in the second column, at the end of the workload.
@@ -40,7 +40,7 @@ The machine (%[5]s) stalled the real clusters for up to %[6]s.
 
 `
 
-// writePage writes docs/reality.md.
+// writePage writes results.md.
 func writePage(w io.Writer, all []comparison) error {
 	if len(all) == 0 {
 		return errors.New("no workload has such a name")
