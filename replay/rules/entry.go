@@ -50,6 +50,9 @@ func (w *Watcher) bornEntry(e *sm.Event, at state) {
 	x := &entry{node: n, index: p.Index, term: p.Term, label: e.Text, born: e.Seq, id: e.Machine, life: e.Life, state: at}
 	_, x.cut = catalog.ParseClipped(e.Text)
 	w.machines[e.Machine] = x
+	if at == stateCreated {
+		n.writing = x
+	}
 	if at == stateStored {
 		if n.loading {
 			x.loaded = true
@@ -130,6 +133,8 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 		n.configFailed(w, x, e)
 		if was != stateCreated {
 			n.log.remove(x)
+		} else if before := n.log.find(x.index - 1); before != nil && !n.alone {
+			w.checkNext(before) // the entry that x was to replace stays
 		}
 	}
 }
@@ -194,7 +199,15 @@ func (x *entry) addToLog(w *Watcher) {
 	}
 	w.checkGap(x, last)
 	w.checkMatching(x)
-	if next := n.log.find(x.index + 1); next != nil {
+	// The entries of one disk write arrive one by one, and the later ones replace what follows x now.
+	if last := n.writing; last == nil || last.life != x.life || last.state != stateCreated || last.index <= x.index {
+		w.checkNext(x)
+	}
+}
+
+// checkNext is checkPrevious for the entry after x, if there is one.
+func (w *Watcher) checkNext(x *entry) {
+	if next := x.node.log.find(x.index + 1); next != nil {
 		w.checkPrevious(next, x)
 	}
 }

@@ -28,6 +28,7 @@ type node struct {
 	beforeKnown bool   // before matches the disk
 	maxIndex    uint64 // highest index that it ever stored
 
+	writing    *entry // the newest entry that was on its way to the disk
 	replaced   *entry // overwritten entry, until the new one is in the log
 	replacedBy uint64 // event that overwrote it
 
@@ -71,7 +72,7 @@ type node struct {
 
 // forget drops everything that may have changed in lost events.
 func (n *node) forget() {
-	n.baked = log{}
+	n.baked, n.writing = log{}, nil
 	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
 	n.term, n.leads, n.logOps, n.applying, n.stateKnown, n.voteTerm, n.replaced = 0, nil, 0, 0, false, 0, nil
 	n.cachedDiffers, n.cachedQueued, n.cachedReported, n.configQueued = false, false, false, false

@@ -158,7 +158,7 @@ var all = []Rule{
 		Name:   WriteCommits,
 		Doc:    "Once the faults are healed, a leader with a healthy majority commits a write in time. If its own disk hangs, another node takes over.",
 		Source: "raft paper, section 2 (available as long as any majority works)",
-		Needs:  "the same; the last exec machine on the leader; its commit index",
+		Needs:  "the same; the writes that wait on the leader; its commit index",
 		Beyond: onlySimulated + " A leader that nobody asks to write.",
 	},
 	{

@@ -42,7 +42,6 @@ var stuckFollower = Finding{
 // That is how leader-overwrites, stuck-follower and leftover-entries begin, but it often heals.
 func (s *scene) isNearMiss() bool {
 	return s.breaks(rules.CachedLastEntry) && s.lastEntryUnknown() ||
-		s.breaks(rules.LogMatching) && slices.ContainsFunc(s.involved(catalog.Entry), s.isLeftOver) ||
 		s.breaks(rules.CachedLastEntry, rules.StoredConfiguration) && s.missedTruncation()
 }
 

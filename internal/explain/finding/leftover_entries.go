@@ -26,7 +26,7 @@ func (s *scene) hasLeftover() bool {
 		return s.lastEntryUnknown() && s.endsWithLeftover(s.end, s.culprit())
 	case s.breaks(rules.LogMatching):
 		return slices.ContainsFunc(s.involved(catalog.Entry), func(entry replay.MachineView) bool {
-			return s.isLeftOver(entry) && s.stays(entry) || s.survivedInstall(entry)
+			return s.isLeftOver(entry) || s.survivedInstall(entry)
 		})
 	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0:
 		return slices.ContainsFunc(s.votesFor(leaders[0].Node(), leaders[0].Number(catalog.AttrTerm)), func(vote replay.MachineView) bool {
@@ -57,12 +57,6 @@ func (s *scene) isLeftOver(entry replay.MachineView) bool {
 	_, index, _ := entry.Position()
 	before := s.LogBetween(entry.Node(), index-1, index-1)
 	return s.storedDespiteError(entry) && len(before) > 0 && before[0].BornEvent() > entry.BornEvent()
-}
-
-// stays reports whether an entry outlasts the write that is ending. The rules see its entries one by one.
-func (s *scene) stays(entry replay.MachineView) bool {
-	t := s.Timeline()
-	return !t.At(t.EndOfInstant(s.View.Events() - 1)).Of(entry.Machine).Removed()
 }
 
 // survivedInstall reports whether a node has loaded an entry of a failed append below its snapshot. Raft
