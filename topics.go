@@ -118,6 +118,7 @@ var Topics = []Topic{
 		"snapshot-loop",
 		"leader-overwrites",
 		"leftover-entries",
+		"emptied-log",
 		"phantom-configuration",
 		"hung-disk",
 		"trailing-zero",

@@ -19,7 +19,7 @@ type Finding struct {
 func All() []Finding {
 	return []Finding{
 		wrongCommit, emptyCommit, staleEntries, borrowedTerm, tornVote, phantomConfiguration, failedInstall, lostRestore,
-		fallingTerm, leftoverEntries, lateSnapshot, leaderOverwrites, stuckFollower, snapshotRace, snapshotLoop, stuckInstall,
+		fallingTerm, leftoverEntries, emptiedLog, lateSnapshot, leaderOverwrites, stuckFollower, snapshotRace, snapshotLoop, stuckInstall,
 		trailingZero, stuckReplication, stuckTransfer, hungDisk, unknownCandidate, stuckRemoval, longLease, lateAnswer, nonvoterRead,
 	}
 }

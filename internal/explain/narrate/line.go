@@ -173,7 +173,8 @@ func attributeLine(v replay.View, e *sm.Event) string {
 		}
 	case catalog.AttrRaftLastIndex:
 		if e.Num != 0 {
-			return node + "'s raft thinks that its log ends with entry " + strconv.FormatInt(e.Num, 10) + ", but it ends with entry " + itoa(v.Node(node).Last)
+			after := v.Timeline().At(v.Timeline().EndOfInstant(v.Events() - 1)) // the entries may leave the log after this event
+			return node + "'s raft thinks that its log ends with entry " + strconv.FormatInt(e.Num, 10) + ", but it ends with entry " + itoa(after.Node(node).Last)
 		}
 	case catalog.AttrSnapshot:
 		if e.At == m.Born() && !m.IsRecovery() && !v.Timeline().Joined() {

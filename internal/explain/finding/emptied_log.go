@@ -1,0 +1,65 @@
+package finding
+
+import (
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+var emptiedLog = Finding{
+	Name:  "emptied-log",
+	Title: "An install deletes the entries after the snapshot from a monotonic log",
+	Rules: []string{rules.Catalogue, rules.AcknowledgedWrite, rules.CachedLastEntry, rules.LeaderCompleteness},
+	Place: inInstallSnapshot,
+	Cause: "A follower that installs a snapshot empties a MonotonicLogStore, even if the log goes beyond the snapshot (raft.go, " +
+		"installSnapshot). Raft still remembers the old last entry, so it refuses new ones. After a restart, the node votes " +
+		"for a candidate that lacks entries which it had confirmed.",
+	explains: (*scene).lacksDeleted,
+}
+
+// lacksDeleted reports whether the violation is about entries that an install has deleted, although its snapshot ends before them.
+func (s *scene) lacksDeleted() bool {
+	entries, leaders := s.involved(catalog.Entry), s.involved(catalog.Node)
+	switch {
+	case s.breaks(rules.Catalogue, rules.AcknowledgedWrite) && len(entries) > 0 && len(leaders) == 0:
+		return s.deleted(entries[0].Node(), entries[0])
+	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(entries) > 0 && len(leaders) > 0:
+		leader := leaders[0]
+		return s.deleted(leader.Node(), entries[0]) ||
+			slices.ContainsFunc(s.votesFor(leader.Node(), leader.Number(catalog.AttrTerm)), func(vote replay.MachineView) bool {
+				return s.deleted(vote.Node(), entries[0])
+			})
+	case s.breaks(rules.CachedLastEntry, rules.FollowerCatchesUp) || s.lacksEntry():
+		n := s.Node(s.culprit())
+		return slices.ContainsFunc(s.deletions(n.Name), func(d deletion) bool { return d.Life() == n.Life && d.lost.Has(n.RaftLast) })
+	}
+	return false
+}
+
+// deletion is the compaction of an install that has also removed entries after the snapshot.
+type deletion struct {
+	replay.MachineView
+	lost catalog.Range
+}
+
+func (s *scene) deletions(node string) (all []deletion) {
+	for compact := range newestFirst(s.View, catalog.Compact, node) {
+		install := causeOf(s.View, compact, catalog.CompactsBy)
+		if _, last, _ := compact.Range(); is(install, catalog.Install) && !compact.Open() && last > install.Number(catalog.AttrLastIndex) {
+			all = append(all, deletion{compact, catalog.Range{First: install.Number(catalog.AttrLastIndex) + 1, Last: last}})
+		}
+	}
+	return all
+}
+
+// deleted reports whether a node lacks an entry because an install has deleted it.
+func (s *scene) deleted(node string, entry replay.MachineView) bool {
+	_, index, _ := entry.Position()
+	t := s.Timeline()
+	after := t.At(t.EndOfInstant(s.View.Events() - 1)) // a rule can be broken by the first event of the removal
+	return !copyOn(after, node, entry).Known() && slices.ContainsFunc(s.deletions(node), func(d deletion) bool {
+		return d.lost.Has(index) && copyOn(s.before(d.MachineView), node, entry).Known()
+	})
+}
