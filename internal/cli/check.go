@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
@@ -36,8 +37,10 @@ type checkJSON struct {
 	Derived    bool              `json:"derived,omitempty"` // it comes from server logs, so all rules are undecided
 	Join       *replay.Join      `json:"join,omitempty"`    // if it comes from real servers
 	Stuck      []stuck.Item      `json:"stuck,omitempty"`   // at the end, the worst first; it breaks no rule
+	Bugs       []string          `json:"bugs,omitempty"`    // the known bugs that explain violations
 
-	last sm.Time // of the last event
+	diagnoses []finding.Diagnosis
+	last      sm.Time // of the last event
 }
 
 func newCheck(s streams) *cobra.Command {
@@ -203,6 +206,9 @@ func (c *checkJSON) write(w io.Writer) error {
 	}
 	for _, v := range c.Violations {
 		fmt.Fprintf(&b, "%s: %s  %s\n", name, human.Instant(v.At), human.Clean(v.String()))
+	}
+	for _, line := range finding.Summary(c.diagnoses) {
+		fmt.Fprintf(&b, "%s: %s\n", name, line)
 	}
 	for _, x := range c.Stuck {
 		fmt.Fprintf(&b, "%s: stuck at the end: %s\n", name, x.Line)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -16,8 +17,8 @@ import (
 // pastBytesMax limits the memory in which check keeps the past of a run.
 const pastBytesMax = 256 << 20
 
-// livenessCheck checks the liveness rules in a stream of events, and says what is stuck at its end. Both need the past, so it
-// keeps the events until its memory is full.
+// livenessCheck checks the liveness rules in a stream of events, says what is stuck at its end, and names known bugs. These need
+// the past, so it keeps the events until its memory is full.
 type livenessCheck struct {
 	past     *replay.Timeline // nil once the check has ended
 	room     frames.Room
@@ -76,6 +77,8 @@ func (l *livenessCheck) addTo(got *checkJSON) {
 	if l.past != nil {
 		l.past.EndInstant()
 		got.Stuck = stuck.At(stuck.End(l.past.View()))
+		got.diagnoses = finding.ExplainRules(l.past.View())
+		got.Bugs = finding.Names(got.diagnoses)
 		l.end(whyNoPatience(l.past.View()))
 	}
 	if l.undecided != "" && !got.Derived {

@@ -63,8 +63,14 @@ func TestCheckFindsLiveness(t *testing.T) {
 		t.Fatalf("status %d\n%s%s", status, out, errs)
 	}
 	status, out, errs := command(t, "check", path)
-	if status != statusFailed || !strings.Contains(out, "write-commits: n3 leads, but ") || !strings.Contains(out, ": 1 violation; ") {
+	if status != statusFailed || !strings.Contains(out, "write-commits: n3 leads, but ") || !strings.Contains(out, ": 1 violation; ") ||
+		!strings.Contains(out, ": a known bug explains write-commits: see raftscope bug hung-disk\n") {
 		t.Errorf("status %d\n%s%s", status, out, errs)
+	}
+	var got checkJSON
+	_, out, _ = command(t, "check", "--json", path)
+	if err := json.Unmarshal([]byte(out), &got); err != nil || !slices.Equal(got.Bugs, []string{"hung-disk"}) {
+		t.Errorf("%v\n%s", err, out)
 	}
 }
 

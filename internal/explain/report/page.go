@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
@@ -27,13 +28,13 @@ type Source struct {
 func Page(v replay.View, m *replay.Machine, src Source) string {
 	var b strings.Builder
 	h := narrate.HeadlineOf(v, m)
-	finding := prose(strings.TrimSuffix(h.Text, "."))
-	fmt.Fprintf(&b, "## %s\n", finding)
+	title := prose(strings.TrimSuffix(h.Text, "."))
+	fmt.Fprintf(&b, "## %s\n", title)
 	paragraph(&b, prose(h.More+" "+narrate.Explain(v, m))+answer(v, m)+alsoLost(v, m))
 	stillStuck(&b, v)
 	paragraph(&b, prose(Origin(v, src)))
 	brokenRules(&b, v)
-	fmt.Fprintf(&b, "\n![%s](%s)\n", finding, src.Picture)
+	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	times(&b, v, m)
 	happened(&b, v, m)
 	again(&b, m, src)
@@ -135,6 +136,9 @@ func brokenRules(b *strings.Builder, v replay.View) {
 	}
 	if n := v.CountBroken("") - brokenMax; n > 0 {
 		fmt.Fprintf(b, "- %d more\n", n)
+	}
+	for _, line := range finding.Summary(finding.ExplainRules(v)) {
+		paragraph(b, prose(human.Sentence(line)))
 	}
 }
 

@@ -111,7 +111,9 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	v.History, v.Anomaly = h.Check(), slices.Contains(r.expects, cond.Linearizability)
 	r.w.history(v.History)
 	v.Diagnoses = finding.Explain(s.Timeline().View(), v.History)
-	r.w.diagnoses(v.Diagnoses)
+	for _, line := range finding.Summary(v.Diagnoses) {
+		r.w.summary(line)
+	}
 	if bug, happened := finding.LongLease(s.Timeline().View(), f.Cluster.LeaderLeaseTimeout); happened {
 		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + bug.Name)
 	}
