@@ -71,6 +71,9 @@ func (v View) roleText(n *NodeState) string {
 	case role == "" && v.Missing() > 0:
 		role = "not known"
 	}
+	if n.Stopping { // raft has left that role, but its goroutines may still act in it
+		role = "shutting down, was " + role
+	}
 	if n.Frozen {
 		role += ", frozen"
 	}

@@ -38,8 +38,9 @@ func Explain(v replay.View, m *replay.Machine) string {
 // finding is a headline with its explanation.
 type finding struct {
 	Headline
-	why    string
-	absent bool // it names the voters without which there is no majority
+	why      string
+	shutdown bool // it begins with a shutdown that hangs
+	absent   bool // it names the voters without which there is no majority
 }
 
 func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding {

@@ -18,6 +18,9 @@ func withStuck(v replay.View, f finding, m replay.MachineView) finding {
 	}
 	if worst, ok := stuck.On(v, node); ok {
 		f.Text, f.More = human.Sentence(worst.Line), f.Text
+		if f.shutdown = worst.Kind == stuck.Shutdown; f.shutdown {
+			f.More = "" // it would repeat the line, or call the node a leader
+		}
 	}
 	return f
 }

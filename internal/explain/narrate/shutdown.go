@@ -3,9 +3,9 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -16,60 +16,26 @@ type shutdownWait struct {
 	machine *replay.Machine // nil if no event shows it
 }
 
-// shutdownWaits returns what a stopping node waits for. Of several things, the one that lasts longest comes first.
+// shutdownWaits returns what a stopping node waits for.
 func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) {
-	for m := range v.Recent(catalog.Replication, n.Name, recentMax) {
-		if m.Life() == n.Life && (m.StateName() == catalog.Stuck || m.Kind().StateName(m.StateBefore()) == catalog.Stuck) {
-			_, peer := ends(m)
-			return shutdownWait{"its deadlocked replication to " + peer, "That never ends, and its heartbeats can keep " + peer + " from voting. Crash " + n.Name + ".", m.Machine}, true
-		}
+	m := stuck.ShutdownWait(v, n)
+	if !m.Known() {
+		return w, false
 	}
-	var last replay.MachineView
-	consider := func(m replay.MachineView, what, why string) {
-		if !last.Known() || !last.IsHeld() && (m.IsHeld() || m.Due() > last.Due()) {
-			last, w = m, shutdownWait{what + byUser(m), why, m.Machine}
-		}
+	_, peer := ends(m)
+	switch kind := m.Kind().Model(); {
+	case kind == catalog.Replication:
+		return shutdownWait{"its deadlocked replication to " + peer, "That never ends, and its heartbeats can keep " + peer + " from voting. Crash " + n.Name + ".", m.Machine}, true
+	case kind == catalog.Entry:
+		w.what = "its state machine to apply entry " + indexOf(m)
+		w.why = "Raft does not interrupt an apply. It may leave the entries after it in the queue, and never answer their clients."
+	case catalog.IsDisk(kind):
+		a := actionOf(m)
+		w.what, w.why = "its disk to "+a.do+" "+strings.TrimSuffix(a.what, " to disk"), "Raft does not interrupt a disk operation."
+	default:
+		w.what, w.why = peer+" to answer a request", "Raft closes its transport last, so the request must get its answer or time out."
 	}
-	for _, kinds := range [][]*sm.Kind{mainKinds[:], installKinds[:]} {
-		for _, kind := range kinds {
-			if m, open := newestOpen(v, n, kind); open && (m.IsHeld() || m.Due() != 0 || v.Timeline().WallClock()) {
-				a := actionOf(m)
-				consider(m, "its disk to "+a.do+" "+strings.TrimSuffix(a.what, " to disk"), "Raft does not interrupt a disk operation.")
-			}
-		}
-	}
-	if m := applying(v, n.Name); m.Known() {
-		consider(m, "its state machine to apply entry "+indexOf(m), "Raft does not interrupt an apply. It may leave the entries after it in the queue, and never answer their clients.")
-	}
-	if m := awaitedRequest(v, n); m.Known() {
-		_, peer := ends(m)
-		consider(m, peer+" to answer a request", untilTimeout)
-	}
-	return w, last.Known()
-}
-
-// recentMax is how many of a node's newest replications or requests shutdownWaits looks at.
-const recentMax = 64
-
-const untilTimeout = "Raft closes its transport last, so the request must get its answer or time out."
-
-// awaitedRequest returns the oldest request for whose answer a goroutine of the node waits. On a pipeline, it only
-// waits if another request follows.
-func awaitedRequest(v replay.View, n replay.NodeState) (oldest replay.MachineView) {
-	followed := map[string]bool{}
-	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.Heartbeat, catalog.InstallRPC, catalog.VoteRPC, catalog.PreVoteRPC} {
-		for m := range v.Recent(kind, n.Name, recentMax) {
-			if m.Life() != n.Life || !m.Open() {
-				continue
-			}
-			if _, peer := ends(m); m.Number(catalog.AttrPipelined) != 0 && !followed[peer] {
-				followed[peer] = true
-			} else if !oldest.Known() || m.ID() < oldest.ID() {
-				oldest = m
-			}
-		}
-	}
-	return oldest
+	return shutdownWait{w.what + byUser(m), w.why, m.Machine}, true
 }
 
 // shutdownFinding describes a node that is stopping.
@@ -87,7 +53,7 @@ func shutdownFinding(v replay.View, n replay.NodeState) finding {
 // withShutdown adds a shutdown that takes time to the finding about the cluster.
 func withShutdown(v replay.View, f finding) finding {
 	for _, name := range v.Nodes() {
-		if n := v.Node(name); n.Stopping {
+		if n := v.Node(name); n.Stopping && !f.shutdown {
 			f.More = shutdownFinding(v, n).Text
 		}
 	}

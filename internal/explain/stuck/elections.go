@@ -16,7 +16,7 @@ func (m moment) elections() []Item {
 	}
 	won := m.Count(catalog.Election, catalog.Won)
 	began := m.first(0, func(v replay.View) bool {
-		return v.Count(catalog.Election, catalog.Won) == won && v.NewestLeader() == ""
+		return v.Count(catalog.Election, catalog.Won) == won && leaderOf(v) == ""
 	})
 	var total, most int
 	var candidate string

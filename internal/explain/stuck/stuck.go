@@ -21,6 +21,7 @@ type Kind string
 
 // The kinds.
 const (
+	Shutdown     Kind = "shutdown"      // Raft.Shutdown does not return
 	Elections    Kind = "elections"     // nobody wins
 	Writes       Kind = "writes"        // they wait for the same thing
 	Disk         Kind = "disk"          // of a leader, while no write waits
@@ -31,8 +32,8 @@ const (
 	Snapshot     Kind = "snapshot"      // a node cannot take one
 )
 
-// worstFirst puts what stops all clients before what only weakens the cluster.
-var worstFirst = []Kind{Elections, Writes, Disk, StateMachine, Install, Follower, Lag, Snapshot}
+// worstFirst puts what stops all clients before what only weakens the cluster. A shutdown can be the root of all the others.
+var worstFirst = []Kind{Shutdown, Elections, Writes, Disk, StateMachine, Install, Follower, Lag, Snapshot}
 
 // Item is one thing that is stuck.
 type Item struct {
@@ -55,9 +56,9 @@ func At(v replay.View) []Item {
 	if t := v.Timeline(); t.Derived() || !t.HasRoles() {
 		return nil
 	}
-	m := moment{View: v, leader: v.NewestLeader()}
+	m := moment{View: v, leader: leaderOf(v)}
 	m.then = m.ago(v.Overdue())
-	all := append(m.elections(), m.writes()...)
+	all := slices.Concat(m.shutdowns(), m.elections(), m.writes())
 	for _, node := range v.Roster() {
 		// A node gets one line for one trouble, and the writes that wait for a leader have named it.
 		if !slices.ContainsFunc(all, func(x Item) bool { return x.Node == node }) {
@@ -91,9 +92,17 @@ type moment struct {
 	leader string      // empty if no recorded node leads
 }
 
+// leaderOf returns the node that leads, or "". One that is shutting down only keeps the name of its role.
+func leaderOf(v replay.View) string {
+	if leader := v.NewestLeader(); !v.Node(leader).Stopping {
+		return leader
+	}
+	return ""
+}
+
 // progress returns why a node does not keep up, in at most one item.
 func (m moment) progress(node string) []Item {
-	for _, ask := range []func(string) (Item, bool){m.leaderDisk, m.hungApply, m.installs, m.follower, m.slowApply} {
+	for _, ask := range []func(string) (Item, bool){m.leaderDisk, m.hungApply, m.installs, m.outrun, m.follower, m.slowApply} {
 		if x, ok := ask(node); ok {
 			return []Item{x}
 		}

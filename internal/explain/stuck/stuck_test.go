@@ -87,6 +87,8 @@ func TestAt(t *testing.T) {
 
 		{"install that times out", installLoop, "install: n1 needs 3 s to install a snapshot, n2 gives up after 500 ms (rpc-timeout) and has sent it # times"},
 		{"install that hangs", n1Late + "hold restore n1; restart n1; advance 3s", "install: n1 has been installing a snapshot for # s (held by rule 1), n2 gives up …"},
+		{"two installs for two partitions", "cut n1 | n2 n3; write n2 set a 1 x10 wait; snapshot n2 wait; heal; run until states equal; cut n1 | n2 n3; " +
+			"write n2 set a 1 x10 wait; advance 2s; snapshot n2 wait; heal; run until count install n1 DONE = 2; advance 4ms", ""},
 		{"install that fails", n1Late + "fail restore n1; restart n1; advance 3s", `install: n2 has sent n1 a snapshot # times, and it fails with "…" (rule 1)`},
 		{"own snapshots", "write n2 set a 1 wait; fail snapshot n2; snapshot n2; advance 1s; snapshot n2; advance 1s",
 			`snapshot: n2 has failed to take a snapshot twice in a row, with "input/output error" (rule 1)`},
@@ -96,6 +98,49 @@ func TestAt(t *testing.T) {
 		{"lost votes", "drop vote-rpc all>all; crash n2; advance 8s", "elections: … does not answer …(dropped by rule 1)"},
 	} {
 		t.Run(c.name, func(t *testing.T) { expect(t, stuck.At(end(t, n2Leads+c.text)), c.want) })
+	}
+}
+
+// TestRestoreOutlastsTrailingLogs: the line is the same at every moment of an install, and between two.
+func TestRestoreOutlastsTrailingLogs(t *testing.T) {
+	const loop = "cluster seed=1 leader=n2 TrailingLogs=4 SnapshotThreshold=8 SnapshotInterval=200ms rpc-timeout=10s\n" +
+		"run until leader; crash n1; client rate=20 set=1; advance 1s; delay restore n1 by=1500ms; restart n1; advance 8s"
+	run := scenariotest.Lines(t, loop+"; client stop; advance 5s")
+	installs := run.View().ByKind(catalog.InstallRPC)
+	installs = slices.DeleteFunc(slices.Clone(installs), func(m *replay.Machine) bool { return m.Now().Failed() })
+	for n := installs[1].BornEvent() + 20; n < installs[3].BornEvent(); n = run.EndOfInstant(n) + 1 {
+		expect(t, stuck.At(run.At(run.EndOfInstant(n))), "install: n1 has installed # snapshot… in # s, and is still # entries behind: an install takes 1.5 s (delayed by rule 1). "+
+			"By then n2 is # entries ahead, and compacts its log to TrailingLogs=4")
+		if t.Failed() {
+			t.Fatalf("at event %d", n)
+		}
+	}
+	if got := stuck.At(run.At(installs[3].BornEvent() + 20)); len(got) != 1 || got[0].Count != 3 {
+		t.Errorf("during the fourth install: %v", got)
+	}
+	expect(t, stuck.At(stuck.End(run.View())), "")
+}
+
+func TestShutdown(t *testing.T) {
+	const (
+		start   = "cluster seed=1 leader=n2 rpc-timeout=60s\nrun until leader; write n2 set a 1 wait; run until idle; "
+		request = "hold append-rpc n2>n1; write n2 set a 1 wait; write n2 set a 2 x5 wait; stop n2; advance 20s"
+	)
+	for _, c := range []struct{ name, text, want string }{
+		{"request", request, "shutdown: n2 has been shutting down for 20 s: it waits for n1 to answer append-rpc# (held by rule 1), or for rpc-timeout. " +
+			"Its heartbeats continue, and keep n1 from electing another leader\nelections: # elections in 20 s had no winner: n1 refuses to vote for n3: …"},
+		{"disk", "hold append n2; write n2 set a 2; advance 10ms; stop n2; advance 5s",
+			"shutdown: n2 has been shutting down for 5 s: it waits for its disk to finish append# (held by rule 1). " +
+				"Its heartbeats continue, and keep n1 and n3 from electing another leader\nwrites: 1 write …"},
+		{"follower", "advance 200ms; hold fsm n1; write n2 set a 2 wait; advance 200ms; stop n1; advance 5s",
+			"shutdown: n1 has been shutting down for 5 s: it waits for its FSM.Apply of entry 4 (held by rule 1)"},
+		{"prompt", "stop n2; advance 5s", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) { expect(t, stuck.At(end(t, start+c.text)), c.want) })
+	}
+	var nodes strings.Builder
+	if err := end(t, start+request).NodesText(&nodes); err != nil || !strings.Contains(nodes.String(), "shutting down, was leader") {
+		t.Errorf("%v\n%s", err, &nodes)
 	}
 }
 
