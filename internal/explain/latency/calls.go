@@ -42,13 +42,13 @@ func (s *Summary) Measure(v replay.View) {
 	if !s.joined && len(s.Waits) == 0 { // such as a trace of dqlite
 		return
 	}
-	stores, applies, captures := storeTimes(v), applyTimes(v), captureTimes(v)
+	stores, captures := storeTimes(v), captureTimes(v)
 	s.Disks, s.StateMachines = nil, nil
 	for _, node := range v.Nodes() {
 		if d := stores[node]; len(d) > 0 {
 			s.Disks = append(s.Disks, DiskWrites{node, len(d), spreadOf(d)})
 		}
-		if d := applies[node]; len(d) > 0 {
+		if d := applyTimes(v, node); len(d) > 0 {
 			s.StateMachines = append(s.StateMachines, Calls{node, "FSM.Apply", len(d), spreadOf(d)})
 		}
 		if d := captures[node]; len(d) > 0 {
@@ -68,12 +68,13 @@ func storeTimes(v replay.View) map[string][]sm.Time {
 }
 
 // applyTimes only has the calls that have returned.
-func applyTimes(v replay.View) map[string][]sm.Time {
-	took, last := map[string][]sm.Time{}, map[string]Span{}
-	for _, m := range v.ByKind(catalog.Entry) {
-		call, returned := applyCall(v.Of(m))
-		if node := m.Node(); returned && call != last[node] { // the entries of a batch share a call
-			took[node], last[node] = append(took[node], max(0, call.To-call.From)), call
+func applyTimes(v replay.View, node string) []sm.Time {
+	entries := v.ByKindOn(catalog.Entry, node)
+	took := make([]sm.Time, 0, len(entries))
+	var last Span
+	for _, m := range entries {
+		if call, returned := applyCall(v.Of(m)); returned && call != last { // the entries of a batch share a call
+			took, last = append(took, max(0, call.To-call.From)), call
 		}
 	}
 	return took

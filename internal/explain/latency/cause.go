@@ -98,11 +98,14 @@ func Waits(v replay.View, exec *replay.Machine) []Wait {
 	return waitsOf(exec, t.trace(exec, inOrder(v, exec)))
 }
 
-func waitsOf(exec *replay.Machine, path []Stretch) []Wait {
+func waitsOf(exec *replay.Machine, path []Stretch) []Wait { return appendWaits(nil, exec, path) }
+
+// appendWaits puts the waits into an empty slice.
+func appendWaits(all waits, exec *replay.Machine, path []Stretch) []Wait {
 	if exec.Kind().Model() != catalog.Exec {
-		return nil
+		return all
 	}
-	all := make(waits, 0, len(path))
+	all = slices.Grow(all, len(path))
 	for i := range path {
 		all.add(path[i].Cause, path[i].Took)
 	}

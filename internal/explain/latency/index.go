@@ -25,6 +25,7 @@ type Index struct {
 	tracer  tracer
 	tails   []tail
 	failing []failing
+	never   series  // see Summary.Never
 	outages outages // only in a joined run
 }
 
@@ -78,14 +79,17 @@ func (x *Index) add(event uint32, exec *replay.Machine) {
 	took = max(took, 0) // times in a damaged recording can go back
 	x.writes = append(x.writes, finish{exec, took, event})
 	x.tracer.v = now
-	if waited := x.total.add(&x.tracer, exec); len(waited) > 0 {
-		x.addToTail(waited)
+	a := x.total.add(&x.tracer, exec)
+	if len(x.tracer.waits) > 0 {
+		x.addToTail(x.tracer.waits)
 	}
 	x.all.add(uint32(number), took)
-	if a := answer(now, exec); a == OK {
+	if a == OK {
 		x.ok.add(uint32(number), took)
 	} else if told := now.Of(exec).Text(catalog.AttrTold); told != "" {
 		x.addFailure(told, a == Unknown)
+	} else if neverAnswered(now, exec) {
+		x.extend(&x.never)
 	}
 }
 
@@ -105,8 +109,11 @@ func (x *Index) sum(n int) sum {
 	return s
 }
 
-// explainedMax is how many of the slowest writes get chains. Each may have waited for all the others.
-const explainedMax = 50
+// Limits for the chains of the slowest writes. Each may have waited for all the others.
+const (
+	explainedMax = 50   // writes
+	chainsMax    = 2000 // stretches; after these, a write only gets chains if it is the first with its longest wait
+)
 
 // Slowest returns the n slowest writes that had finished in a view, the slowest first. They include
 // writes that failed.
@@ -122,13 +129,17 @@ func (x *Index) Slowest(v replay.View, n int) []Write {
 	var slowest []Write
 	now := x.t.View()
 	x.tracer.v = now
+	explainer, explained := tracer{v: now, explains: true}, map[stepKey]bool{}
 	for i, f := range found[:min(n, len(found))] {
-		path := x.tracer.trace(f.exec, inOrder(now, f.exec))
+		path := x.tracer.sumUp(f.exec)
 		waits := waitsOf(f.exec, path)
 		if i < explainedMax {
-			path = Path(now, f.exec)
+			most := Longest(path)
+			if key := (stepKey{stage: most.Stage, cause: most.Cause}); explainer.added < chainsMax || !explained[key] {
+				path, explained[key] = explainer.sumUp(f.exec), true
+			}
 		}
-		slowest = append(slowest, Write{f.exec, answer(now, f.exec), f.took, Parts(now, f.exec), waits, slices.Clone(path)})
+		slowest = append(slowest, Write{f.exec, answer(now, f.exec), f.took, Parts(now, f.exec), waits, slices.Clone(path), neverAnswered(now, f.exec)})
 	}
 	return slowest
 }

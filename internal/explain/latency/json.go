@@ -21,6 +21,7 @@ type JSON struct {
 
 	Path     []StretchJSON `json:"path,omitempty"`
 	Unseen   int           `json:"not_recorded,omitempty"`
+	Never    int           `json:"never_answered,omitempty"` // they count as unknown too
 	Inferred int           `json:"inferred,omitempty"`
 	Waits    []WaitJSON    `json:"waits,omitempty"`
 	Limit    sm.Time       `json:"slow_limit,omitempty"`
@@ -86,7 +87,7 @@ type StretchJSON struct {
 func ToJSON(s Summary, slowest []Write) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: s.partsJSON(s.Parts), Median: s.Median, P99: s.P99,
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
-		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
+		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures, LeaderChanges: s.LeaderChanges, Downtimes: s.Downtimes}
 	for _, x := range s.Slow {
 		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.Bursts})

@@ -120,9 +120,12 @@ func holdsOf(v replay.View, p Part) replay.Holds {
 	return all
 }
 
-func inOrder(v replay.View, exec *replay.Machine) []Part {
+func inOrder(v replay.View, exec *replay.Machine) []Part { return appendInOrder(nil, v, exec) }
+
+// appendInOrder puts the parts into an empty slice.
+func appendInOrder(parts []Part, v replay.View, exec *replay.Machine) []Part {
 	phases := v.Phases(exec)
-	parts := slices.Grow([]Part(nil), len(phases))
+	parts = slices.Grow(parts, len(phases))
 	for i, phase := range phases {
 		p := partOf(v, phase)
 		if phase.Name == replay.PhaseQuorum {

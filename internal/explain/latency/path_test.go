@@ -124,7 +124,7 @@ func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 			left[wait.Cause] -= wait.Took
 		}
 		for c, took := range left {
-			if max(took, -took) > w.Took/1000 { // the microseconds in which replication wakes up are shared among writes
+			if took != 0 {
 				t.Fatalf("%s: its path has %v more for %s than the index", w.Exec.Name(), took, c.Name())
 			}
 		}
@@ -151,5 +151,24 @@ func TestSlowNamesCauses(t *testing.T) {
 				t.Errorf("a path has %d stretches", len(longest))
 			}
 		})
+	}
+}
+
+// TestSlowPrintsWhatIsNew: a table of a simulated run must add to the first one.
+func TestSlowPrintsWhatIsNew(t *testing.T) {
+	const start, load = "cluster leader=n2\nrun until leader; ", "client rate=1000 set=1 calls=100; advance 1s"
+	slowSays(t, scenariotest.Lines(t, start+load).View(), `^on average`, `!an average write waits for`, `!each disk`, `!each state machine`)
+	slowSays(t, scenariotest.Lines(t, start+"delay append n1 by=100ms; "+load).View(), `^each disk`, `!each state machine`)
+	slowSays(t, scenariotest.Lines(t, start+"delay fsm n1 by=5ms; "+load).View(), `!each disk`, `^each state machine`)
+}
+
+func TestNeverAnswered(t *testing.T) {
+	// Raft picks between its queue and the shutdown at random, so it takes few of the 50.
+	v := scenariotest.Lines(t, "cluster nodes=1\nrun until leader; write n1 set a 1 wait; hold fsm n1; client rate=100 set=1 calls=50; advance 1s\n"+
+		"stop n1; advance 1s; clear 1; advance 5s").View()
+	slowSays(t, v, `\A\d\d writes will never get an answer: raft shut down with them in its queues at \d\.\d+ s\.`,
+		`^51 writes: \d+ ok, \d\d never answered$`, `!unknown`)
+	if !slices.ContainsFunc(indexOf(v).Slowest(v, 51), func(w latency.Write) bool { return strings.HasSuffix(w.Label(), " (never answered)") }) {
+		t.Error("no label says that a write is never answered")
 	}
 }

@@ -100,11 +100,26 @@ func (t *tracer) ownHandling(p Part, from, to sm.Time) {
 // majority explains a time in which no request that will complete the majority is on its way. peer is the follower that
 // gets one later, or "".
 func (t *tracer) majority(peer string, from, to sm.Time) {
-	if entry := t.v.Outcome(t.exec).Entry; entry != nil {
+	if entry := t.entry(); entry != nil {
 		t.majorityFor(entry, peer, from, to)
 	} else {
 		t.wait(Cause{Resource: OnMajority}, from, to, Unexplained{})
 	}
+}
+
+// entry returns the write's entry on its leader, or nil. Outcome has it too, but works out its fate first.
+func (t *tracer) entry() *replay.Machine {
+	for apply := range t.v.Of(t.exec).EffectsBack {
+		if apply.Machine.Kind().Model() != catalog.Apply || apply.Role == catalog.WaitsFor {
+			continue
+		}
+		for link := range t.v.Of(apply.Machine).EffectsBack {
+			if link.Machine.Kind().Model() == catalog.Entry {
+				return link.Machine
+			}
+		}
+	}
+	return nil
 }
 
 // barrierMajority adds a wait for the commit of a barrier, with the chains of that barrier's own entry.

@@ -12,14 +12,37 @@ import (
 // absences divides a time by what keeps the two nodes of a link from talking at all. do gets the zero Absent while nothing does.
 // Retries and their timers do not matter during an absence.
 func (t *tracer) absences(l link, from, to sm.Time, do func(gone Absent, from, to sm.Time)) {
-	gone := t.absent(l, from)
-	for at := t.nextChange(l, from); at < to; at = t.nextChange(l, at) {
-		if now := t.absent(l, at); now != gone {
+	now := t.presenceAt(l, from)
+	gone := now.gone
+	for now.To < to {
+		at := now.To
+		if now = t.presenceAt(l, at); now.gone != gone {
 			do(gone, from, at)
-			gone, from = now, at
+			gone, from = now.gone, at
 		}
 	}
 	do(gone, from, to)
+}
+
+// presence is a time in which no absence of a link begins or ends.
+type presence struct {
+	leader, peer string
+	events       int // of the tracer's view
+	Span
+	gone Absent
+}
+
+// presenceAt keeps its last answer for each peer, because faults are rare and every write asks.
+func (t *tracer) presenceAt(l link, at sm.Time) presence {
+	i := slices.IndexFunc(t.presence, func(p presence) bool { return p.peer == l.peer })
+	if i < 0 {
+		i, t.presence = len(t.presence), append(t.presence, presence{})
+	}
+	p := &t.presence[i]
+	if p.leader != l.leader || p.events != t.v.Events() || at < p.From || at >= p.To {
+		*p = presence{l.leader, l.peer, t.v.Events(), Span{at, t.nextChange(l, at)}, t.absent(l, at)}
+	}
+	return *p
 }
 
 // absent returns what keeps the two nodes of a link from talking at a time.

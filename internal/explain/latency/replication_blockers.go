@@ -28,7 +28,7 @@ func requestNoun(op Operation) string {
 	case op.kind() == catalog.InstallRPC:
 		return "the snapshot"
 	case op.Entries.Last == 0:
-		return "a request without entries"
+		return "an update of the commit index"
 	case op.Count > 1:
 		return strconv.Itoa(op.Count) + " requests with " + op.entries()
 	}

@@ -52,8 +52,12 @@ func (t *tracer) shared(key ledgerKey, from, to sm.Time, explain func(t *tracer,
 	}
 	if l.To < to {
 		// Without ledgers, the stretches are in the order of time.
-		reader := tracer{v: t.v, exec: t.exec, cluster: t.cluster, part: t.part}
-		explain(&reader, l.To, to)
+		if t.reader == nil {
+			t.reader = new(tracer)
+		}
+		reader := t.reader
+		reader.v, reader.exec, reader.part, reader.path = t.v, t.exec, t.part, reader.path[:0]
+		explain(reader, l.To, to)
 		for _, s := range reader.path {
 			l.book(s)
 		}

@@ -92,16 +92,8 @@ func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 
 // diskSteps divides a time by the disk operation that the handling of an AppendEntries waits for. do gets nil between them.
 func (t *tracer) diskSteps(there *replay.Machine, from, to sm.Time, do func(op *replay.Machine, from, to sm.Time)) {
-	steps := make([]*replay.Machine, 0, 4) // raft has at most three, but a recording can claim any number
-	if there != nil && there.Kind().Model() == catalog.AppendFollower {
-		for link := range t.v.Of(there).EffectsBack {
-			kind := link.Machine.Kind().Model()
-			if catalog.IsDisk(kind) && len(steps) < cap(steps) && !(kind == catalog.Truncate && t.backgroundDisk()) {
-				steps = append(steps, link.Machine)
-			}
-		}
-	}
-	for _, op := range slices.Backward(steps) {
+	h := t.handlingOf(there)
+	for _, op := range slices.Backward(h.steps[:h.count]) {
 		done := false
 		overlap(from, to, op.Born(), t.endOf(op), func(born, end sm.Time) {
 			if from < born {
@@ -115,6 +107,34 @@ func (t *tracer) diskSteps(there *replay.Machine, from, to sm.Time, do func(op *
 		}
 	}
 	do(nil, from, to)
+}
+
+// handling has the disk operations of an AppendEntries on its receiver, the newest first.
+type handling struct {
+	there  *replay.Machine
+	events int                // of the tracer's view
+	steps  [4]*replay.Machine // raft has at most three, but a recording can claim any number
+	count  int
+}
+
+// handlingOf keeps its last answer, because all writes in a batch ask for the same request.
+func (t *tracer) handlingOf(there *replay.Machine) handling {
+	h := &t.handling
+	if there == nil || there.Kind().Model() != catalog.AppendFollower {
+		return handling{}
+	}
+	if h.there == there && h.events == t.v.Events() {
+		return *h
+	}
+	*h = handling{there: there, events: t.v.Events()}
+	for link := range t.v.Of(there).EffectsBack {
+		kind := link.Machine.Kind().Model()
+		if kind != catalog.Entry && catalog.IsDisk(kind) && h.count < len(h.steps) && !(kind == catalog.Truncate && t.backgroundDisk()) {
+			h.steps[h.count] = link.Machine
+			h.count++
+		}
+	}
+	return *h
 }
 
 // leg adds a time in which a request is between the two nodes, or its answer if back is set.

@@ -50,7 +50,7 @@ func TestReplicationWaits(t *testing.T) {
 		{"backoff after disk errors", "", onlyN1 + "fail append n1 count=9 ; " + write + answered,
 			"raft's backoff for n1 (8 failures), after 8 requests with entries 1 to 4 had failed in n1's write of entry 4 (input/output error, by rule 1)"},
 		{"backoff after a restart", "", onlyN1 + "advance 4s ; restart n3 ; advance 600ms ; crash n1 ; " + write + answered,
-			"raft's backoff for n3 (10 failures), after a request without entries had failed (connection refused: n3 is down)"},
+			"raft's backoff for n3 (10 failures), after an update of the commit index had failed (connection refused: n3 is down)"},
 		{"backoff after timeouts", "rpc-timeout=20ms", onlyN1 + "delay append n1 by=2s count=1 ; " + write + "advance 1990ms ; " + write + answered,
 			"raft's backoff for n1 (8 failures), after the request with entry 4 had timed out behind n1's write of entry 4 to a slow disk (rule 1)"},
 		{"catching up", "MaxAppendEntries=2", onlyN1 + "write n2 set a 1 x60 wait ; restart n3 ; run until last n3 > 4 ; crash n1 ; " + write + answered,

@@ -43,6 +43,11 @@ func answer(v replay.View, exec *replay.Machine) Answer {
 	return Unknown
 }
 
+// neverAnswered reports whether raft has shut down without answering a write.
+func neverAnswered(v replay.View, exec *replay.Machine) bool {
+	return v.Of(exec).Abandoned() && v.Outcome(exec).Never
+}
+
 // sum is the sum over some writes.
 type sum struct {
 	counts [answers]int
@@ -66,13 +71,13 @@ type stepKey struct {
 	node  string // of the part
 }
 
-// add adds a write, and returns its Waits.
-func (s *sum) add(t *tracer, exec *replay.Machine) []Wait {
-	a, path := answer(t.v, exec), t.trace(exec, inOrder(t.v, exec))
-	waited := waitsOf(exec, path)
+// add adds a write, and returns its answer. The tracer has its Waits until the next call.
+func (s *sum) add(t *tracer, exec *replay.Machine) Answer {
+	a, path := answer(t.v, exec), t.sumUp(exec)
+	t.waits = appendWaits(t.waits[:0], exec, path)
 	s.counts[a]++
 	if a != OK {
-		return waited
+		return a
 	}
 	if t.v.Timeline().Joined() && t.v.Of(exec).Inferred() {
 		s.inferred++
@@ -86,10 +91,10 @@ func (s *sum) add(t *tracer, exec *replay.Machine) []Wait {
 		}
 		s.steps[k].took += x.Took
 	}
-	for _, w := range waited {
+	for _, w := range t.waits {
 		s.waits.add(w.Cause, w.Took)
 	}
-	return waited
+	return a
 }
 
 func (s sum) clone() sum {

@@ -17,6 +17,7 @@ type Summary struct {
 	Failed  int // not applied
 	Unknown int // may still be applied
 	Unseen  int // the recording stops before their answers
+	Never   int // those of Unknown that raft left without an answer when it shut down
 
 	Took      sm.Time // average
 	Parts     []Part  // of an average write; they add up to Took
@@ -39,6 +40,7 @@ type Summary struct {
 	Disks         []DiskWrites
 	StateMachines []Calls
 
+	neverAt  Bursts
 	joined   bool
 	calendar replay.Calendar
 }
@@ -50,6 +52,10 @@ func (x *Index) At(v replay.View) Summary {
 	sum := x.sum(n)
 	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
 	s.Failures = x.failures(n)
+	if s.Never = x.never.count(n); s.Never > 0 {
+		s.neverAt = joinBursts(x.appendBursts(nil, &x.never, s.Never))
+		s.neverAt.Worst.From = s.neverAt.Worst.To
+	}
 	if s.joined = x.t.Joined(); s.joined {
 		s.calendar = x.t.Calendar()
 		lastWrite := sm.Time(0)
@@ -101,10 +107,13 @@ func (s *Summary) Answers() string {
 		return "all ok"
 	}
 	var parts []string
-	for a, n := range []int{s.OK, s.Failed, s.Unknown, s.Unseen} {
+	for a, n := range []int{s.OK, s.Failed, s.Unknown - s.Never, s.Unseen} {
 		if n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, Answer(a)))
 		}
+	}
+	if s.Never > 0 {
+		parts = append(parts, fmt.Sprintf("%d never answered", s.Never))
 	}
 	return strings.Join(parts, ", ")
 }

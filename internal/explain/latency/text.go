@@ -18,6 +18,9 @@ const barCells = 32
 // WriteText prints a summary and the slowest writes. It returns w's error.
 func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	var b strings.Builder
+	if s.Never > 0 {
+		fmt.Fprintf(&b, "%s\n\n", s.neverSentence())
+	}
 	fmt.Fprintln(&b, s.Headline())
 	for _, line := range []string{s.SlowHeadline(), s.SlowReason(fullName)} {
 		if line != "" {
@@ -27,7 +30,7 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	if s.Finished() > 0 {
 		fmt.Fprintf(&b, "%s: %s\n", human.Plural(s.Finished(), "write"), s.Answers())
 	}
-	if troubles := s.Troubles(fullName); len(troubles) > 0 {
+	if troubles := s.troubles(fullName); len(troubles) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(troubles, "\n"))
 	}
 	if len(s.Slow) > 0 {
@@ -63,14 +66,13 @@ func (s *Summary) pathText(b *strings.Builder) {
 	barsText(b, "on average", bars, s.Took)
 }
 
-// waitsText prints the same time by cause. For a simulated run, that only says more if the largest one is in several stages.
+// waitsText prints the same time by cause. For a simulated run, that only says more if the longest row of the path has another one.
 func (s *Summary) waitsText(b *strings.Builder) {
 	if len(s.Waits) == 0 {
 		return
 	}
-	most := s.Waits[0]
-	hasRow := slices.ContainsFunc(s.Path, func(x Stretch) bool { return x.Cause == most.Cause && 10*x.Took >= 9*most.Took })
-	if !s.joined && (hasRow || !s.mostlyWaits()) {
+	most, row := s.Waits[0], slices.MaxFunc(s.Path, func(a, b Stretch) int { return cmp.Compare(a.Took, b.Took) }).Cause
+	if !s.joined && (!s.mostlyWaits() || row.Resource == most.Resource && cmp.Or(row.Node, most.Node) == most.Node) {
 		return
 	}
 	var bars []bar
@@ -227,8 +229,25 @@ func (s *Summary) callsText(b *strings.Builder) {
 	for _, c := range s.StateMachines {
 		machines = append(machines, callsRow{c.Node + "'s " + c.Method, c.Calls, c.Spread})
 	}
-	callsTable(b, "each disk", "batches", disks)
-	callsTable(b, "each state machine", "calls", machines)
+	if s.joined || s.standsOut(disks) {
+		callsTable(b, "each disk", "batches", disks)
+	}
+	if s.joined || s.standsOut(machines) {
+		callsTable(b, "each state machine", "calls", machines)
+	}
+}
+
+// standsOut reports whether a call took far longer than is usual on some node, and long enough to matter. Otherwise the table of a
+// simulated run only repeats the options of its cluster.
+func (s *Summary) standsOut(rows []callsRow) bool {
+	const factor = 10
+	usual, longest := forever, sm.Time(0)
+	for _, r := range rows {
+		if longest = max(longest, r.Longest); r.Median > 0 {
+			usual = min(usual, r.Median)
+		}
+	}
+	return longest/factor > usual && longest > s.Took/factor
 }
 
 type callsRow struct {

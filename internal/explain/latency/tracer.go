@@ -23,13 +23,20 @@ type tracer struct {
 	nested   bool                      // it explains another write's blocker
 	ledgers  map[string]*ledger        // by node; only an Index has them
 	links    map[ledgerKey]*linkLedger // see shared
+	reader   *tracer                   // fills the links
 	standing standing                  // see standingAt
+	presence []presence                // see presenceAt
+	handling handling                  // see handlingOf
+	added    int                       // how many stretches have got a chain
 
 	cluster string // see option
 
 	exec *replay.Machine
 	part Part
 	path []Stretch
+
+	parts []Part // see sumUp
+	waits []Wait // see sum.add
 }
 
 // stretchesMax is how many stretches a part can have before those with the same reason become one.
@@ -72,6 +79,12 @@ func (t *tracer) trace(exec *replay.Machine, parts []Part) []Stretch {
 		t.path[n-1].Open = t.v.Of(exec).Open()
 	}
 	return t.path
+}
+
+// sumUp is trace for one of many writes. It reuses the memory of their parts.
+func (t *tracer) sumUp(exec *replay.Machine) []Stretch {
+	t.parts = appendInOrder(t.parts[:0], t.v, exec)
+	return t.trace(exec, t.parts)
 }
 
 // untilHalt cuts off the time after the write's node has stopped. Raft never answers some callers then.
@@ -150,6 +163,7 @@ func (t *tracer) add(c Cause, own bool, from, to sm.Time, chain []Blocker) {
 	s.From, s.Took, s.Behind = from, to-from, ""
 	if t.explains {
 		s.Chain = slices.Clone(chain)
+		t.added++
 		f, _ := s.Root().(Fault)
 		s.Held = f.Held
 	}

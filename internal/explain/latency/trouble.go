@@ -18,6 +18,18 @@ const errorMax = 80
 // Troubles says in sentences why writes failed, when real servers had no leader, and which were down. Of each sort, it
 // has only the largest. short renames the nodes.
 func (s *Summary) Troubles(short func(node string) string) []string {
+	if s.Never > 0 {
+		return append([]string{s.neverSentence()}, s.troubles(short)...)
+	}
+	return s.troubles(short)
+}
+
+func (s *Summary) neverSentence() string {
+	return fmt.Sprintf("%s will never get an answer: raft shut down with %s in its queues at %s. Such a write may still be applied.",
+		human.Plural(s.Never, "write"), human.Pick(s.Never, "it", "them"), s.neverAt.When())
+}
+
+func (s *Summary) troubles(short func(node string) string) []string {
 	all := largest(s.LeaderChanges, "leader change", func(c LeaderChange) (int64, string) { return int64(c.gap()), c.sentence(short) })
 	all = append(all, largest(s.Failures, "error", func(f Failure) (int64, string) { return int64(f.Writes), f.sentence() })...)
 	return append(all, largest(s.Downtimes, "downtime", func(d Downtime) (int64, string) { return int64(d.To - d.From), d.sentence(short) })...)

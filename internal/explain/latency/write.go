@@ -15,7 +15,8 @@ type Write struct {
 	Took   sm.Time
 	Parts  []Part    // they add up to Took
 	Waits  []Wait    // so do these, except in traces of dqlite
-	Path   []Stretch // and these; without chains after the first explainedMax writes
+	Path   []Stretch // and these; without chains beyond explainedMax and chainsMax
+	Never  bool      // see Summary.Never
 }
 
 // Longest returns the name of the longest stretch, and its time. short renames its nodes.
@@ -35,6 +36,9 @@ func (w *Write) Label() string {
 	case Failed:
 		label += " (failed)"
 	case Unknown:
+		if w.Never {
+			return label + " (never answered)"
+		}
 		label += " (outcome unknown)"
 	case Unseen:
 		label += " (end not recorded)"
