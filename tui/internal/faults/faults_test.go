@@ -146,10 +146,6 @@ func checkRefused(t *testing.T, s *engine.Session, items []dialog.Item) {
 		switch c := parsed(t, it.Command)[0].(type) {
 		case grammar.Cut: // cutting a link again changes nothing
 			continue
-		case grammar.Disk: // the cluster also accepts an entry that the log does not have yet
-			if c.State != grammar.DiskFull && c.State != grammar.DiskHeal {
-				continue
-			}
 		case grammar.Transfer: // the leader takes the request, and raft refuses it
 			if s.Timeline().View().Suffrage(c.Node) == replay.Nonvoter {
 				continue
@@ -209,6 +205,19 @@ func TestAnswerIsNoRequest(t *testing.T) {
 		if got := offered(); got != "hldb" {
 			t.Errorf("of its answer: %s", got)
 		}
+	}
+}
+
+// The copy of a lost request cannot be duplicated or reordered, whatever hits it afterwards.
+func TestCopyIsNoRequest(t *testing.T) {
+	s := startCluster(t, "cluster leader=n3")
+	carryOut(t, s, "run until leader n3 ; advance 300ms ; write n3 set x 1 ; run until append-rpc@n3 sent ; freeze n3")
+	request := s.Timeline().View().Held()[0].Machine
+	for _, line := range []string{"duplicate NAME", "drop NAME", "delay NAME by=20ms"} {
+		carryOut(t, s, strings.ReplaceAll(line, "NAME", request.Name()))
+	}
+	if v := s.Timeline().View(); operationOf(v, v.Of(request)) != requestCopy {
+		t.Errorf("%s is operation %d", request.Name(), operationOf(v, v.Of(request)))
 	}
 }
 

@@ -36,7 +36,7 @@ func operationOf(v replay.View, m replay.MachineView) operation {
 		return apply
 	case !catalog.IsMessage(kind) || m.Open() && !inFlight(v, m):
 		return noOperation
-	case state == catalog.Sent && m.Fault().Over(): // its copy is still held
+	case state == catalog.Sent && wasLost(v, m): // only its copy is left
 		return requestCopy
 	case state == catalog.Sent && hasArrived(v, m):
 		return answer
@@ -56,6 +56,18 @@ func inFlight(v replay.View, m replay.MachineView) bool {
 	}
 	_, lost := v.Lost(m.Machine)
 	return p.Due > v.Now() && !lost
+}
+
+// wasLost reports whether a fault has ended a request. It need not be the last one: later faults hit its copy.
+func wasLost(v replay.View, m replay.MachineView) bool {
+	for _, i := range m.Events() {
+		if e := v.Timeline().Event(int(i)); e.Type == sm.Attributed && e.Key == catalog.AttrFault {
+			if f, _ := catalog.ParseFault(e.Text); f.Over() {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // hasArrived reports whether a request has reached a node that is down. No event says so, and

@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -33,10 +34,31 @@ func (b *builder) state(name string) grammar.Node {
 	if is := members.Of(name); is != replay.Outside {
 		n.Suffrage = is
 	}
-	_, n.Moved = b.Detour(leader, name)
+	d, moved := b.Detour(leader, name)
+	if n.Moved = moved; !n.Up {
+		if address := b.nextAddress(name); address != "" {
+			n.Moved = address != cmp.Or(d.Address, name)
+		}
+	}
 	n.Members = members.String()
 	n.Leads, n.OnlyVoter = name == leader, n.Suffrage == replay.Voter && len(members.Voters) == 1
 	return n
+}
+
+// nextAddress returns the address that a node has got since it went down, or "". Until it starts, only the command says so.
+func (b *builder) nextAddress(name string) string {
+	life := b.Newest(catalog.Node, name)
+	for _, at := range slices.Backward(b.Commands()) {
+		if life.Known() && at < slices.Max(life.Events()) {
+			break
+		}
+		if text := b.Timeline().Event(int(at)).Text; strings.HasPrefix(text, "address ") {
+			if c, ok := grammar.Recorded(text).(grammar.Address); ok && c.Node == name {
+				return c.Address
+			}
+		}
+	}
+	return ""
 }
 
 // up reports whether raft is running on a node. If not, its disk may still be in use.
