@@ -147,7 +147,7 @@ func (w *World) nodeFor(name string) (*node, error) {
 func (w *World) leader() (name string) {
 	var term uint64
 	for _, n := range w.names {
-		if l := w.nodes[n].up(); l != nil {
+		if l := w.nodes[n].up(); l != nil && !l.closing.began() { // after Shutdown, raft leads no more
 			if t, leads := l.probe.Leads(); leads && t >= term {
 				name, term = n, t
 			}
