@@ -35,7 +35,7 @@ func Waits(path []latency.Stretch) (all []Wait) {
 	if waited < least {
 		return nil
 	}
-	all = slices.DeleteFunc(distinct(latency.Reasons(path, isWait)), func(w Wait) bool { return w.Took < least })
+	all = distinct(slices.DeleteFunc(latency.Reasons(path, isWait), func(r latency.Reason) bool { return r.Took < least }))
 	slices.SortStableFunc(all, func(a, b Wait) int { return cmp.Compare(b.Took, a.Took) })
 	all = all[:min(len(all), waitsMax)]
 	slices.SortFunc(all, func(a, b Wait) int { return cmp.Compare(a.From, b.From) })
@@ -44,14 +44,14 @@ func Waits(path []latency.Stretch) (all []Wait) {
 
 // distinct adds up the reasons that read the same, such as one outage in several stages of the write.
 func distinct(reasons []latency.Reason) (all []Wait) {
-	rows := map[string]int{}
+	words := func(s latency.Stretch) string {
+		s.Open = false
+		return s.Reason()
+	}
 	for _, r := range reasons {
-		past := r.Stretch
-		past.Open = false
-		words := past.Reason()
-		i, seen := rows[words]
-		if !seen {
-			rows[words], all = len(all), append(all, Wait{r})
+		i := slices.IndexFunc(all, func(w Wait) bool { return w.Cause == r.Cause && words(w.Stretch) == words(r.Stretch) })
+		if i < 0 {
+			all = append(all, Wait{r})
 			continue
 		}
 		w := &all[i]
