@@ -40,9 +40,12 @@ type step struct {
 // labelMax is how many characters of that write's command are above its column.
 const labelMax = 14
 
+// usualRows is room for the parts of two writes, so that a frame does not grow the table.
+const usualRows = 16
+
 // table reads the table. If wide is not set, there is only room for one column.
 func (p *Pane) table(s *pane.Scene, wide bool) table {
-	var t table
+	t := table{rows: make([]row, 0, usualRows)}
 	joined := s.View.Timeline().Joined()
 	column := 0
 	if p.summary.OK > 0 {
