@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// pipes is a raft.StreamLayer in memory. It replaces TCP in virtual time, which stands still while a socket waits.
+// pipes is a raft.StreamLayer in memory. It replaces TCP in virtual time, which cannot advance while a socket waits.
 type pipes struct {
 	network *network
 	id      raft.ServerID

@@ -46,7 +46,7 @@ func TestRandomFaults(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	t.Logf("%d writes waited %s, of which %s (%.3f %%) have no named cause",
+	t.Logf("%d writes waited %s. Of that, %s (%.3f %%) have no named cause",
 		all.writes, time.Duration(all.waited), time.Duration(all.unnamed), 100*float64(all.unnamed)/float64(all.waited))
 	if all.unnamed >= all.waited/100 {
 		t.Error("expected under 1 %")
