@@ -296,6 +296,15 @@ func (m *Model) runSlice(next paceMsg) tea.Cmd {
 	return m.after(wait, next)
 }
 
+// drawnWithSlice reports whether a message is a tick that needs no frame, because the end of the next slice brings one.
+func (m *Model) drawnWithSlice(msg tea.Msg) bool {
+	switch msg.(type) {
+	case paceMsg, frameMsg:
+		return m.pace.on && m.pace.live && m.pace.rate() == 0 && !m.queue.blocked()
+	}
+	return false
+}
+
 // afterEvents returns the moment that is a number of events later. Up to 1, it is the next visible instant.
 func (c cursor) afterEvents(n int) moment {
 	t, here := c.run, c.scene.View.Events()

@@ -186,3 +186,18 @@ func TestTrueFactor(t *testing.T) {
 		}
 	}
 }
+
+// Frames are the largest part of the cockpit's work under load.
+func TestOneFrameForEachSlice(t *testing.T) {
+	c := seven(t, 120, 36)
+	c.command("pace 0.1x")
+	c.keys("space").screen()
+	c.m.stats.on = true
+	before := len(c.m.run.View().Commands())
+	slices := func() int { return len(c.m.run.View().Commands()) - before }
+	c.until(func() bool { c.m.View(); return slices() >= 10 && !c.m.queue.busy })
+	if c.m.stats.count != slices() {
+		t.Errorf("%d frames for %d slices", c.m.stats.count, slices())
+	}
+	c.keys("space")
+}

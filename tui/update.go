@@ -87,6 +87,9 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.quits {
 		return m, tea.Quit
 	}
+	if m.drawnWithSlice(msg) {
+		m.display.frame.stale = stale
+	}
 	if m.display.busyPane() != nil {
 		cmd = tea.Batch(cmd, m.frames())
 	}
