@@ -19,6 +19,9 @@ type agreed struct {
 // this much longer or shorter, or be this many events away.
 const agreedWorth = 64
 
+// eventsPerEntry is about how many events can be checked in the time that it takes to compare one entry.
+const eventsPerEntry = 12
+
 // agreement returns a range in which the two logs are known to be equal. ok is false if there is
 // none.
 func (t *Timeline) agreement(a, b lifeView) (known agreed, ok bool) {
@@ -28,7 +31,7 @@ func (t *Timeline) agreement(a, b lifeView) (known agreed, ok bool) {
 	}
 	known = *p
 	from, to := min(known.n, a.n), max(known.n, a.n)
-	if uint64(to-from) > known.to-known.from { // comparing the logs again is faster
+	if uint64(to-from)/eventsPerEntry > known.to-known.from { // comparing the logs again is faster
 		return agreed{}, false
 	}
 	for i := from; i < to; i++ {
