@@ -146,7 +146,11 @@ func (m *Model) running() bool {
 // paneWork lets a visible pane do a slice of its background work.
 func (m *Model) paneWork() tea.Cmd {
 	if w := m.display.busyPane(); w != nil {
-		return m.act(w.Work(&m.scene, sliceTime))
+		budget := sliceTime
+		if m.pace.on { // a key may have to wait for a frame of the run too
+			budget /= 2
+		}
+		return m.act(w.Work(&m.scene, budget))
 	}
 	return nil
 }
