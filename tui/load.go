@@ -22,7 +22,7 @@ var loads = []struct {
 
 const (
 	// bytesPerEvent is how much a cockpit and its cluster grow with each event.
-	bytesPerEvent = 170
+	bytesPerEvent = 200
 	// writesPerRead is the mix of a load with reads.
 	writesPerRead = 4
 )

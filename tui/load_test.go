@@ -36,7 +36,7 @@ func TestStoryLoad(t *testing.T) {
 	c := seven(t, 80, 24)
 	c.m.memory = memoryUse{limit: memory.Limit{Left: 8 << 30}, checked: time.Now().Add(time.Hour)}
 	c.shows("L load")
-	c.keys("L").shows("20     memory for 4 h", "2,000  memory for 6 min", "2,000 and 500 reads", "client rate=200 set=1")
+	c.keys("L").shows("20     memory for 4 h", "2,000  memory for 5 min", "2,000 and 500 reads", "client rate=200 set=1")
 	c.keys("0").shows("There is no load.")
 	c.keys("2").runFor(100 * time.Millisecond)
 	c.shows("running 1x  load 200/s", "+ - pace")
