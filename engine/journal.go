@@ -11,7 +11,6 @@ import (
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // ErrReal means that a run happened on real servers.
@@ -61,23 +60,6 @@ func JournalOf(v replay.View) (*Journal, error) {
 		return nil, errors.New("the run does not begin with the command cluster")
 	}
 	return &Journal{Cluster: c, Lines: lines[1:], past: v}, nil
-}
-
-// CommandAt returns the command of an event, or nil if this version does not know it. Only the events after a stop say
-// whether it was abrupt: see grammar.EventText. One that was refused counts as abrupt, and is refused again.
-func CommandAt(t *replay.Timeline, at int) grammar.Command {
-	c := grammar.Recorded(t.Event(at).Text)
-	stop, ok := c.(grammar.Stop)
-	if !ok {
-		return c
-	}
-	for i := at + 1; i < t.Events() && t.Event(i).Type != sm.Command; i++ {
-		if e := t.Event(i); e.Type == sm.Attributed && e.Key == catalog.AttrStopping {
-			return stop
-		}
-	}
-	stop.Abrupt = true
-	return stop
 }
 
 // momentOf returns the first moment from v on at which a command can take effect: the end of the

@@ -43,17 +43,20 @@ func (m MachineView) IsHeld() bool {
 }
 
 // held reports whether a user holds the machine's operation, and since when. A hold ends when the
-// node stops or crashes.
+// node stops or crashes, unless the operation outlives it.
 func (m MachineView) held() (since sm.Time, held bool) {
 	events := m.events()
 	for i := len(events) - 1; i >= 0; i-- {
 		w := m.row(events[i])
 		if w.typ == sm.Attributed && w.machine == m.id && w.bits&rowIsText == 0 && m.t().strings.get(w.key) == catalog.AttrHeld {
-			return w.at, w.aux != 0 && !m.Abandoned() && lifeView{m.life, m.n}.up()
+			return w.at, w.aux != 0 && !m.Abandoned() && (lifeView{m.life, m.n}.up() || m.Outlives())
 		}
 	}
 	return 0, false
 }
+
+// Outlives reports whether a request stayed in the network when its sender went down, because it was held.
+func (m MachineView) Outlives() bool { return m.Number(catalog.AttrOutlives) != 0 }
 
 // Hold is a time in which a user held an operation, so it made no progress.
 type Hold struct{ From, To sm.Time }

@@ -53,6 +53,8 @@ type Buffer struct {
 	births uint64     // machines born here
 	open   []*Machine // machines that AbandonAll will abandon, in no order
 	ended  bool
+
+	outliving int // machines that still record after the end
 }
 
 // Born makes a machine of kind k in state s, owned by lane. Programs read the
@@ -174,8 +176,10 @@ func (b *Buffer) abandonAll() {
 	})
 	for _, m := range b.open {
 		m.openAt = -1
-		m.lane = laneEnd
-		m.end(Abandoned)
+		if !m.outlives {
+			m.lane = laneEnd
+			m.end(Abandoned)
+		}
 	}
 	clear(b.open)
 	b.open = b.open[:0]
@@ -203,7 +207,7 @@ func (b *Buffer) hasEnded() bool {
 // add returns a new record with time, machine and lane filled in, or nil if the
 // buffer has ended. The caller holds b.mu.
 func (b *Buffer) add(typ EventType, m *Machine) *record {
-	if b.ended {
+	if b.ended && (m == nil || !m.outlives) {
 		b.tracker.late.Add(1)
 		return nil
 	}

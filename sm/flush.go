@@ -46,7 +46,7 @@ func (t *Tracker) take() {
 		}
 	}
 	for _, b := range t.buffers {
-		if !b.ended {
+		if !b.ended || b.outliving > 0 {
 			live = append(live, b)
 		}
 		b.mu.Unlock()

@@ -24,6 +24,8 @@ type Machine struct {
 	prior  *Machine  // its first priorN records come before the next record; nil if none
 	priorN uint32
 
+	outlives bool // see Outlive
+
 	// Written by Flush alone.
 	out uint32 // records flushed so far
 	id  atomic.Uint64
@@ -171,6 +173,20 @@ func (m *Machine) Abandon() {
 	m.end(Abandoned)
 }
 
+// Outlive lets the machine continue after its buffer has ended, like a message that is still in the network. Its
+// buffer does not abandon it, so call Close or Abandon.
+func (m *Machine) Outlive() {
+	if m == nil {
+		return
+	}
+	m.buf.mu.Lock()
+	defer m.buf.mu.Unlock()
+	if !m.outlives && m.ended == 0 {
+		m.outlives = true
+		m.buf.outliving++
+	}
+}
+
 func (m *Machine) step(typ EventType, to State, due Time, code int64, reason string) {
 	if m.holds != nil {
 		m.checkInvariant("before", to)
@@ -209,6 +225,10 @@ func (m *Machine) end(typ EventType) {
 		r.state = m.state
 		m.buf.closed(m)
 		m.ended = typ
+	}
+	if m.outlives {
+		m.outlives = false
+		m.buf.outliving--
 	}
 }
 

@@ -127,7 +127,7 @@ func TestPromiseDepthInScenario(t *testing.T) {
 }
 
 func TestPromiseRecordingsOpenWhole(t *testing.T) {
-	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 12, secondRelease, "*/*.rsc")...)
+	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 13, secondRelease, "*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool
@@ -172,11 +172,13 @@ func TestPromiseHomework(t *testing.T) {
 	}
 }
 
-// In that release, stop did not call Raft.Shutdown. The check runs the recording again.
-func TestPromiseHomeworkWithStop(t *testing.T) {
+// In that release, stop did not call Raft.Shutdown, and a crash released held requests. The check runs the recording again.
+func TestPromiseHomeworkWithOldMeanings(t *testing.T) {
 	needsEqualRuns(t)
-	if out := succeeds(t, "learn", "--check", released(secondRelease, "stop/lesson.txt"), released(secondRelease, "stop/homework.rsc")); !strings.Contains(out, "solved with 2 actions") {
-		t.Error(out)
+	for _, dir := range []string{"stop", "held"} {
+		if out := succeeds(t, "learn", "--check", released(secondRelease, dir+"/lesson.txt"), released(secondRelease, dir+"/homework.rsc")); !strings.Contains(out, "solved with 2 actions") {
+			t.Error(out)
+		}
 	}
 }
 

@@ -212,7 +212,7 @@ func (b *bar) finish(motion replay.Motion) {
 	case later:
 		b.continues = true
 		b.Arrow(scene.Edge, 1, scene.Pt(b.free+2, b.y), scene.Pt(b.free+11, b.y))
-	case ending == bars.Interrupted: // nobody knows how it ended
+	case ending == bars.Interrupted, ending == bars.Stored: // neither done nor failed
 	case motion != replay.NeverMoved || ending.IsBad(): // else its state says more than a mark
 		b.mark(!ending.IsBad())
 	}

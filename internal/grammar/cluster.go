@@ -52,6 +52,7 @@ type Cluster struct {
 	Inflight   int
 	Quiet      bool
 	FileSize   bool
+	KeepHeld   bool // it is off in the runs of earlier releases: see EventText
 	Start      bool
 
 	// Fields of raft.Config.

@@ -29,11 +29,16 @@ func FilesRead(all []Command) (paths []string) {
 	return paths
 }
 
-// EventText returns a command as a run records it. An abrupt stop has the text that earlier releases gave it, so that
-// their runs repeat exactly.
+// EventText returns a command as a run records it. An abrupt stop and a cluster with keep-held=off have the text
+// that earlier releases gave them, so that their runs repeat exactly.
 func EventText(c Command) string {
-	if stop, ok := c.(Stop); ok {
-		c = Stop{Node: stop.Node}
+	switch c := c.(type) {
+	case Stop:
+		c.Abrupt = false
+		return c.String()
+	case Cluster:
+		c.KeepHeld = true
+		return c.String()
 	}
 	return c.String()
 }

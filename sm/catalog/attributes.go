@@ -86,6 +86,7 @@ const (
 	AttrFrozen     = "frozen"     // flag of a node: everything on it is held
 	AttrPaused     = "paused"     // flag of a frozen node: raft does not react to its timers either
 	AttrStopping   = "stopping"   // flag of a node: Raft.Shutdown was called, and waits for raft's goroutines
+	AttrOutlives   = "outlives"   // flag of a request: it stays in the network, although its sender is down
 	AttrDiskFull   = "disk-full"  // flag of a node
 	AttrUnreadable = "unreadable" // indexes of entries that a node's disk cannot read
 

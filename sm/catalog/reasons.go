@@ -190,6 +190,9 @@ type Hold struct {
 	Node  string
 }
 
+// Lasts reports whether the hold outlasts the sender of a request. Freezes and reordering do not.
+func (h Hold) Lasts() bool { return h.Cause == HoldByHand || h.Cause == HoldByRule }
+
 // String returns the reason, like "rule 2".
 func (h Hold) String() string {
 	v := values{n: uint64(h.Rule), text: h.Node}

@@ -325,6 +325,9 @@ func (l *life) stopWhenIdle() {
 // and the files are closed.
 func (l *life) end(state sm.State, reason string) {
 	l.once.Do(func() {
+		if l.world.cfg.KeepHeld {
+			l.world.faults.Keep(l.node.name)
+		}
 		l.probe.Stop(state, reason)
 		close(l.dead)
 		l.world.faults.Abandon(l.node.name)

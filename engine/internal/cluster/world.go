@@ -105,7 +105,7 @@ func New(c grammar.Cluster, opt Options) *World {
 		w.past.timeline.AddKinds(catalog.Specs())
 	}
 	w.buffer = w.tracker.Buffer("", 0)
-	w.buffer.Command(c.String())
+	w.buffer.Command(grammar.EventText(c))
 	if remark != "" {
 		w.buffer.Note(remark)
 	}

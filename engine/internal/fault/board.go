@@ -197,13 +197,13 @@ func (b *Board) ReleaseAll() (released int) {
 	return released
 }
 
-// Abandon releases the requests of a node whose life has ended. Nobody else could: their machines
-// ended with the node. What a freeze of another node holds stays held until the thaw.
+// Abandon releases the messages of a node whose life has ended, except for those that Keep has kept. Nobody else
+// could: their machines ended with the node. What a freeze of another node holds stays held until the thaw.
 func (b *Board) Abandon(node string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, o := range b.inOrder() {
-		if o.what.Class == Message && o.what.Node == node {
+		if o.what.Class == Message && o.what.Node == node && o.kept == nil {
 			o.machine = nil
 			o.release(func(reason catalog.Hold) bool { return !isFreeze(reason) || reason == freezeOf(node) })
 		}

@@ -94,6 +94,9 @@ type Op struct {
 	how     How                       // how much of a Failed disk operation is done
 	queued  bool                      // it waits in the disk's queue
 	resend  func(after time.Duration) // sends the request again; nil if it is not a request
+
+	connection any    // see SetConnection
+	kept       func() // ends the machine of a request that outlives its sender; nil for other operations
 }
 
 func newDraws() map[string]*rand.Rand { return map[string]*rand.Rand{} }

@@ -152,6 +152,7 @@ func isClosed(c <-chan struct{}) bool {
 
 // roundTrip carries a message to the receiver and the response back, unless one is lost.
 func (e *Endpoint) roundTrip(to route, m *message, back chan<- reply) {
+	defer m.op.EndCall()
 	there, home := direction{e.name, to.node}, direction{to.node, e.name}
 	switch e.net.carry(there, m.op, m.latency) {
 	case fault.Arrived:

@@ -81,6 +81,7 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	if err := p.from.encode(p.to, &f.message, true); err != nil {
 		return nil, err
 	}
+	f.op.SetConnection(p)
 	f.arrives = f.start.Add(f.latency)
 	p.outgoing <- f // never full: waiting below admits fewer
 	defer p.blocked.waits(&p.blocked.sender)()
@@ -89,7 +90,9 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 		return f, nil
 	case <-p.closed:
 	case <-p.from.dead:
-		f.op.End()
+		if !f.op.Kept() {
+			f.op.End()
+		}
 	}
 	f.call.Done(nil, raft.ErrPipelineShutdown)
 	return nil, raft.ErrPipelineShutdown
@@ -98,7 +101,6 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 // connection carries requests in order, one at a time through the other node, as raft's
 // transport handles a connection. A lost message breaks it: nothing that follows arrives.
 func (p *pipeline) connection() {
-	defer p.discard()
 	intact := true
 	carry := func(f *inFlight) {
 		if intact {
@@ -107,7 +109,11 @@ func (p *pipeline) connection() {
 			f.op.Lost("an earlier message on its connection was lost")
 			f.op.End()
 		}
+		if !intact {
+			f.op.EndCall()
+		}
 	}
+	defer p.discard(carry)
 	for {
 		select {
 		case f := <-p.outgoing:
@@ -123,12 +129,16 @@ func (p *pipeline) connection() {
 	}
 }
 
-// discard ends the operations of requests that never left.
-func (p *pipeline) discard() {
+// discard ends the operations of requests that never left. Those that outlive their sender are carried.
+func (p *pipeline) discard(carry func(*inFlight)) {
 	for {
 		select {
 		case f := <-p.outgoing:
-			f.op.End()
+			if f.op.Kept() {
+				carry(f)
+			} else {
+				f.op.End()
+			}
 		default:
 			return
 		}
@@ -153,6 +163,7 @@ func (p *pipeline) carry(f *inFlight) bool {
 	}
 	op, latency := p.from.answered(p.to, &f.message, r)
 	go func() {
+		defer f.op.EndCall()
 		switch p.from.net.carry(home, op, latency) {
 		case fault.Arrived:
 			f.back <- r

@@ -3,6 +3,8 @@
 package bars
 
 import (
+	"cmp"
+
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -86,6 +88,7 @@ const (
 	Lost               // a message whose sender still waits
 	Held
 	Running
+	Stored // an entry that was on the disk when its node went down
 )
 
 // IsBad reports whether the machine did not or will not get its job done.
@@ -98,12 +101,14 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 		return Lost, why
 	case m.Interrupted():
 		return Interrupted, m.Reason()
+	case m.IsHeld(): // its sender may have given up
+		return Held, m.Fault().String()
+	case m.Abandoned() && m.Kind().Model() == catalog.Entry && m.StateName() != catalog.Created:
+		return Stored, cmp.Or(m.AfterRestart(), "on "+m.Node()+"'s disk")
 	case m.Failed():
 		return Failed, m.Reason()
 	case m.Removed():
 		return Removed, ""
-	case m.IsHeld():
-		return Held, m.Fault().String()
 	case m.Open():
 		return Running, ""
 	}

@@ -39,6 +39,8 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	what, is := sentBy(m)
 	why, lost := v.Lost(m.Machine)
 	switch state := m.StateName(); {
+	case m.Outlives():
+		return outlivingFinding(v, m)
 	case m.Abandoned():
 		return found(wentDown(m)+" before "+to+" had answered", "")
 	case lost && state == catalog.Answered:
@@ -59,6 +61,22 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 		return unansweredFinding(v, m)
 	}
 	return otherFinding(m)
+}
+
+// outlivingFinding describes a request that was held when its sender went down.
+func outlivingFinding(v replay.View, m replay.MachineView) finding {
+	from, to := ends(m)
+	what, is := sentBy(m)
+	if len(m.Effects()) > 0 {
+		f := arrived(v, m, what, to)
+		f.why = strings.TrimSpace(f.why + " Nobody reads the answer, because " + from + " went down after it had sent the request.")
+		return f
+	}
+	_, late := v.Late(m.Machine)
+	if _, lost := v.Lost(m.Machine); lost || !m.Open() && !late {
+		return found(what+" did not reach "+to, "")
+	}
+	return found(what+" "+is+" still on the way to "+to+byUser(m), from+" went down meanwhile, but "+to+" will handle what arrives.")
 }
 
 // unansweredFinding describes a message whose sender has given up. The message can still arrive.

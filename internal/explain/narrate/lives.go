@@ -145,21 +145,37 @@ func (s *scene) describeEnd(c *change, how string) {
 	s.say(rankLife, text, s.holdsEnd(c.node))
 }
 
-// holdsEnd says that nobody holds the requests of a node anymore, because its life has ended.
-func (s *scene) holdsEnd(node string) string {
-	var held []replay.MachineView
+// holdsEnd says what becomes of the held messages of a life that has ended.
+func (s *scene) holdsEnd(node string) (text string) {
+	var kept, answers, released []replay.MachineView
 	for _, h := range s.before.Held() {
-		if m := s.before.Of(h.Machine); m.Node() == node && catalog.IsMessage(m.Kind().Model()) && !s.before.FreezeExplains(m) {
-			held = append(held, m)
+		switch m := s.before.Of(h.Machine); {
+		case m.Node() != node || !catalog.IsMessage(m.Kind().Model()) || m.Outlives():
+		case s.after.Of(h.Machine).Outlives():
+			kept = append(kept, m)
+		case s.before.FreezeExplains(m):
+		case isAnswerInFlight(m):
+			answers = append(answers, m)
+		default:
+			released = append(released, m)
 		}
 	}
-	switch len(held) {
-	case 0:
-		return ""
-	case 1:
-		return ". That releases " + s.operation(changeNow(held[0]), isAnswerInFlight(held[0])) + ", which may still arrive"
+	name := func(all []replay.MachineView, what string) string {
+		if len(all) == 1 {
+			return s.operation(changeNow(all[0]), isAnswerInFlight(all[0]))
+		}
+		return itoa(uint64(len(all))) + " " + what
 	}
-	return ". That releases " + itoa(uint64(len(held))) + " held messages, which may still arrive"
+	if len(kept) > 0 {
+		text += ". " + strings.TrimSuffix(s.begin(name(kept, "of its messages")), ".") + human.Pick(len(kept), " stays held until it is released", " stay held until they are released")
+	}
+	if len(answers) > 0 {
+		text += ". Nobody is left to read " + name(answers, "held answers")
+	}
+	if len(released) > 0 {
+		text += ". That releases " + name(released, "held messages") + ", which may still arrive"
+	}
+	return text
 }
 
 // loaded names the entries that a node found on its disk when it started.

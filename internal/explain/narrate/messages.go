@@ -13,11 +13,27 @@ import (
 
 // describeMessages describes AppendEntries and heartbeats as their sender sees them.
 func (s *scene) describeMessages() {
+	s.describeUnread()
 	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.Heartbeat} {
 		for _, c := range s.changes {
 			if c.kind == kind && !c.described && len(c.moves) > 0 {
 				s.describeMessage(c)
 			}
+		}
+	}
+}
+
+// describeUnread describes the end of requests that have outlived their sender.
+func (s *scene) describeUnread() {
+	for _, c := range s.changes {
+		if !c.abandoned || c.described || !c.m.Outlives() {
+			continue
+		}
+		c.described = true
+		if from, to := ends(c.m); c.m.StateName() == catalog.Answered {
+			s.say(rankArrived, "nobody reads ", to, "'s answer: ", from, " went down after it had sent the request")
+		} else {
+			s.say(rankArrived, s.operation(c, false), " is gone, and ", to, " has not answered it")
 		}
 	}
 }

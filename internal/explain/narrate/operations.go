@@ -37,22 +37,27 @@ func tally(all []intervention) string {
 // givenUp counts the messages whose senders no longer wait. A late request is still handled, but a
 // late answer has no effect.
 func (s *scene) givenUp(all []intervention) (text string) {
-	var requests, late, answers, void int
+	var requests, late, orphans, answers, void int
 	for _, iv := range all {
 		given := 0
-		if catalog.IsMessage(iv.c.kind) && !iv.c.m.Open() {
+		if catalog.IsMessage(iv.c.kind) && (!iv.c.m.Open() || iv.c.m.Outlives()) {
 			given = 1
 		}
 		switch {
 		case !catalog.IsMessage(iv.c.kind):
 		case iv.answer:
 			answers, void = answers+1, void+given
+		case iv.c.m.Outlives():
+			requests, orphans = requests+1, orphans+1
 		default:
 			requests, late = requests+1, late+given
 		}
 	}
 	if late > 0 {
 		text = "; " + share(late, requests, "its sender has given up waiting", "the sender has given up waiting", "request") + ", but what arrives is handled anyway"
+	}
+	if orphans > 0 {
+		text += "; " + share(orphans, requests, "its sender went down meanwhile", "the sender went down meanwhile", "request") + ", but what arrives is handled anyway"
 	}
 	if void > 0 {
 		text += "; " + share(void, answers, "nobody waits for it now", "nobody waits now", "answer")

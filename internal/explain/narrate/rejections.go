@@ -122,7 +122,7 @@ func endsOrDiffers(last uint64) string {
 }
 
 func isSenderWaiting(c *change, call replay.MachineView) bool {
-	return !isCopy(c.m) && (!call.Known() || call.Open() && !call.Abandoned())
+	return !isCopy(c.m) && (!call.Known() || call.Open() && !call.Abandoned() && !call.Outlives())
 }
 
 // whyNotStored adds which operation failed, and what is on the disk anyway.

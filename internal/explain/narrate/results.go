@@ -118,7 +118,9 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 		to = d.Reaches
 	}
 	receiver := c.after.Node(to)
-	if m.StateName() == catalog.Answered {
+	if m.StateName() == catalog.Answered && m.Outlives() {
+		return true
+	} else if m.StateName() == catalog.Answered {
 		from, to = to, from
 	} else if !receiver.Up && (receiver.Life > 0 || c.simulated()) || c.isOnOldPipeline(m, to) {
 		return true

@@ -93,7 +93,7 @@ func (b *builder) ending(m replay.MachineView) (mark, string) {
 		return markRemoved, strings.ToLower(short(m.StateName()))
 	case bars.Failed:
 		return markBad, short(cmp.Or(m.Text(catalog.AttrTold), why))
-	case bars.Interrupted: // nobody knows how it ended
+	case bars.Interrupted, bars.Stored: // neither done nor failed
 		return markNone, short(why)
 	case bars.Held:
 		return markFault, short(why)

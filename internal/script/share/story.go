@@ -66,12 +66,23 @@ func (s *Story) text() string {
 		if stop, ok := c.Command.(grammar.Stop); ok && !stop.Abrupt {
 			b.WriteString(callsShutdown)
 		}
+		if mayHoldRequests(c.Command) && s.Cluster.KeepHeld {
+			b.WriteString(keepsHeld)
+		}
 	}
 	return b.String()
 }
 
-// callsShutdown follows a stop that is not abrupt. The lines of earlier releases have only abrupt ones, and do not say so.
-const callsShutdown = " # Shutdown"
+// These comments follow commands that had another meaning in earlier releases, whose lines do not say so.
+const (
+	callsShutdown = " # Shutdown" // a stop that is not abrupt
+	keepsHeld     = " # kept"     // a hold in a cluster with keep-held=on
+)
+
+func mayHoldRequests(c grammar.Command) bool {
+	f, ok := c.(grammar.Fault)
+	return ok && f.Verb == grammar.Hold && (f.Machine.Form != 0 || f.Ops.From != "" && !f.Ops.Answers)
+}
 
 // writtenMax bounds what the writes of a story contain, in bytes. Each of up to nine nodes keeps several copies.
 const writtenMax = 8 << 20
@@ -105,6 +116,9 @@ func Parse(word string) (*Story, error) {
 		}
 		if all += c.times; all > grammar.CommandsMax {
 			return nil, fmt.Errorf("the shared line has more than %d commands", grammar.CommandsMax)
+		}
+		if mayHoldRequests(c.Command) && !strings.HasSuffix(line, keepsHeld) {
+			s.Cluster.KeepHeld = false
 		}
 		if w, ok := c.Command.(grammar.Write); ok {
 			written += int64(len(line)) * int64(c.times) * int64(max(1, w.Times))

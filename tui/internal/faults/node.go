@@ -62,7 +62,7 @@ func (b *builder) nodeItems(name string) []dialog.Item {
 		restart = of("r", "start", grammar.Start{Nodes: []string{name}}, n+" starts for the first time.")
 	}
 	return []dialog.Item{
-		of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down)+b.endsHolds(name)),
+		of("c", "crash", grammar.Crash{Node: name}, n+" loses what is not on its disk yet. "+b.without(name, down)),
 		restart,
 		of("s", "shut down", grammar.Stop{Node: name}, n+" stops cleanly. "+b.without(name, down)),
 		of("z", "freeze", grammar.Freeze{Node: name}, n+" writes, sends and receives nothing. "+b.without(name, frozen)),
@@ -72,16 +72,6 @@ func (b *builder) nodeItems(name string) []dialog.Item {
 		b.truncate(name, is),
 		{Key: "M", Label: "more…", Effect: "Timeouts, the state machine, the files of " + n + ", and faults on all nodes.", Menu: dialog.NewMenu(b.more(name))},
 	}
-}
-
-// endsHolds warns that a node's messages are only held as long as it runs.
-func (b *builder) endsHolds(name string) string {
-	for _, h := range b.Held() {
-		if h.Machine.Node() == name && catalog.IsMessage(h.Machine.Kind().Model()) && !frozenOnly(h.By) {
-			return " Its held messages continue: to keep them, partition it instead."
-		}
-	}
-	return ""
 }
 
 // truncate offers to make a node truncate its log.

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -20,6 +21,8 @@ type bar struct {
 	v    replay.View
 	m    replay.MachineView
 	free int // the column after everything drawn so far
+
+	named string // the state that the last piece shows in words
 
 	parts []latency.Stretch // of a write; nil for other machines
 }
@@ -38,7 +41,7 @@ func (b *bar) draw(due sm.Time) (ended bool) {
 		b.c.Text(0, 0, theme.Soft, b.at(end))
 		return false
 	case motion == replay.NeverMoved:
-		b.text(b.a.column(end), b.m.StateName())
+		b.say(b.a.column(end), b.a.column(end), b.m.StateName())
 		return true
 	}
 	if b.parts != nil {
@@ -56,8 +59,10 @@ func (b *bar) draw(due sm.Time) (ended bool) {
 	}
 	now := b.a.column(b.v.Now())
 	if why, lost := b.v.Lost(b.m.Machine); lost {
-		b.text(b.c.Rune(now, 0, theme.Bad, theme.Failed)+1, why)
-	} else if due > b.v.Now() {
+		b.say(now, b.c.Rune(now, 0, theme.Bad, theme.Failed)+1, why)
+	} else if due <= b.v.Now() {
+		b.present(max(now, b.free-1) + 2)
+	} else {
 		style := theme.Line
 		class := latency.StateClass(b.m.Kind().Model(), b.m.StateName())
 		if len(b.parts) > 0 {
@@ -102,7 +107,7 @@ func (b *bar) piece(from, to sm.Time, class latency.Class, name string) {
 	if end <= x || from >= b.a.to {
 		return
 	}
-	b.free = end
+	b.free, b.named = end, ""
 	if class != latency.Waiting {
 		pane.DrawBar(b.c, x, 0, end-x, class)
 		return
@@ -110,41 +115,86 @@ func (b *bar) piece(from, to sm.Time, class latency.Class, name string) {
 	b.c.Fill(x, 0, end-x, theme.Line, theme.Waiting) // so that work stands out
 	if name = grid.CleanFor(name, end-x); name != "" && grid.Width(name) < end-x {
 		b.c.Rune(b.c.Text(x, 0, theme.Soft, name), 0, theme.Line, ' ')
+		b.named = name
+	}
+}
+
+// present names the state of a running machine, unless its bar already shows it. x is the first free column.
+func (b *bar) present(x int) {
+	name := b.m.StateName()
+	if b.m.IsHeld() {
+		name = catalog.AttrHeld
+	} else if latency.StateClass(b.m.Kind().Model(), name) != latency.Waiting {
+		return
+	}
+	if b.parts == nil && name != b.named {
+		b.say(b.a.column(b.v.Now()), x, name)
 	}
 }
 
 // end draws how the machine ended.
 func (b *bar) end(at sm.Time) {
-	mark, style := endMark(b.v, b.m)
-	x := b.c.Rune(max(b.free, b.a.column(at)), 0, style, mark)
-	if mark == theme.Failed {
-		b.text(x+1, b.m.Reason())
-	}
+	mark, style, why := endMark(b.v, b.m)
+	x := max(b.free, b.a.column(at))
+	b.say(x, b.c.Rune(x, 0, style, mark)+1, why)
 }
 
-// endMark returns the mark for how a machine ended.
-func endMark(v replay.View, m replay.MachineView) (mark rune, style grid.Style) {
-	switch ending, _ := bars.EndingOf(v, m); ending {
+// endMark returns the mark for how a machine ended, and what there is to say about it.
+func endMark(v replay.View, m replay.MachineView) (mark rune, style grid.Style, why string) {
+	switch ending, why := bars.EndingOf(v, m); ending {
 	case bars.Interrupted:
-		return theme.Unknown, theme.Soft
+		return theme.Unknown, theme.Soft, ""
 	case bars.Failed:
-		return theme.Failed, theme.Bad
+		return theme.Failed, theme.Bad, why
 	case bars.Removed:
-		return theme.Removed, theme.Bad
+		return theme.Removed, theme.Bad, ""
+	case bars.Held:
+		return theme.Fault, theme.Strong, catalog.AttrHeld
+	case bars.Stored:
+		return theme.Edge, theme.Line, why
 	}
-	return theme.Done, theme.Good
+	return theme.Done, theme.Good, ""
 }
 
-// textMin is the smallest room for a text, in columns.
-const textMin = 8
-
-// text draws a text in the rest of the row, if there is room for enough of it.
-func (b *bar) text(x int, text string) {
+// say writes a text next to the mark in column mark: from column x on, or else before the bar, or else over the bar's end.
+// It prefers a shorter text to a cut one, because a reason often ends with what matters.
+func (b *bar) say(mark, x int, text string) {
+	if text == "" {
+		return
+	}
 	end, _ := b.c.Size()
-	if w := end - 1 - x; w >= textMin { // the last column is for a mark
-		b.c.Cut(x, 0, w, theme.Soft, wholeWords(grid.CleanFor(text, w), w))
+	text = grid.CleanFor(text, 2*end)
+	short, start := text, min(mark, b.a.column(b.m.Born()))
+	if err, _, failed := b.m.Failure(); failed && !b.m.IsHeld() && replay.Refusal(err) != "" {
+		short = grid.CleanFor(err, 2*end) // an error is shorter than its explanation
+	}
+	short = gist(short)
+	for _, text := range [...]string{text, short} {
+		if grid.Fits(text, end-1-x) { // the last column is for a mark
+			b.c.Text(x, 0, theme.Soft, text)
+			return
+		}
+	}
+	switch w := grid.Width(short); {
+	case w < start:
+		b.c.Right(start-1, 0, theme.Soft, short)
+	case w+2 <= mark:
+		b.c.Right(mark, 0, theme.Soft, " "+short+" ")
+	case end-1-x >= textMin:
+		b.c.Text(x, 0, theme.Soft, wholeWords(short, end-1-x))
 	}
 }
+
+// gist returns the part of a reason that says what happened, without the circumstances.
+func gist(reason string) string {
+	for _, rest := range [...]string{": ", ", ", " while ", " after ", " by ", " ("} {
+		reason, _, _ = strings.Cut(reason, rest)
+	}
+	return reason
+}
+
+// textMin is the smallest room for a text that is cut, in columns.
+const textMin = 8
 
 // wholeWords cuts a text that is wider than w columns after a word that says something: "lost…", not "lost on a …".
 // It returns "" if no such word fits.

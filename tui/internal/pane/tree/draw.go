@@ -130,7 +130,7 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y, 
 	}
 	c.Right(cols.took, y, theme.Ink, a.unit.Text(took))
 	if !marked {
-		mark, style := endMark(t.v, r.MachineView)
+		mark, style, _ := endMark(t.v, r.MachineView)
 		c.Rune(cols.took+1, y, style, mark)
 	}
 }
