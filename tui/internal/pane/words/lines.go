@@ -133,10 +133,11 @@ func story(s *pane.Scene, w, h int, old []line) (_ []line, now int) {
 		lines = append(lines, l)
 	}
 	lines = append(lines, present)
-	for _, n := range narrate.Coming(v, room-len(earlier), nil) {
+	after := v.Timeline().At(wholeInstant(v)).Later(v.Now()) // what the present says does not also come next
+	for _, n := range narrate.Coming(after, room-len(earlier), nil) {
 		text := s.Alias.In(n.Text)
 		l := line{text: text, rows: row(text), machine: n.Machine, at: n.At}
-		switch held := n.Machine != nil && v.Of(n.Machine).IsHeld(); {
+		switch held := n.Machine != nil && after.Of(n.Machine).IsHeld(); {
 		case n.At != 0:
 			l.when = "+" + human.Duration(max(0, n.At-v.Now()))
 		case len(lines) == len(earlier)+1 && !held:

@@ -199,3 +199,16 @@ func TestUnfold(t *testing.T) {
 		t.Error("all lines are short")
 	}
 }
+
+// In the middle of an instant, the present tells all of it. So none of it comes next.
+func TestPresentDoesNotComeNext(t *testing.T) {
+	tl := scenariotest.Run(t, "truncation")
+	for _, write := range tl.View().ByKind(catalog.Meta) {
+		moves := write.Now().Moves()
+		at := moves[len(moves)-1].Event
+		v := tl.At(at).Later(tl.Event(at).At)
+		if got := shown(scene(v)); tl.Event(at-1).At == v.Now() && strings.Contains(got, "+0 µs") {
+			t.Fatalf("before event %d:\n%s", at, got)
+		}
+	}
+}
