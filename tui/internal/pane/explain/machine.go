@@ -141,13 +141,14 @@ func (p *page) parts(m replay.MachineView) {
 	if len(parts) == 0 {
 		return
 	}
-	took, names := make([]sm.Time, len(parts)), 0
-	for i, x := range parts {
-		took[i] = x.Took
-	}
 	_, all := p.v.Motion(m)
-	unit := unitOf(all)
-	texts, total := unit.Column(took)
+	unit, names := unitOf(all), 0
+	texts, total := make([]string, len(parts)), unit.Text(all)
+	for i, x := range parts { // with the digits that the tree has, even if they then do not add up
+		if text := unit.Text(x.Took); strings.Trim(text, "0.") != "" {
+			texts[i] = text
+		}
+	}
 	end := min(p.w, pairWidth)
 	fits := func(name string) bool { return grid.Width(name)+7 <= end }
 	for i, x := range parts {
