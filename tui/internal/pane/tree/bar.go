@@ -170,7 +170,7 @@ func (b *bar) say(mark, x int, text string) {
 	}
 	short = gist(short)
 	for _, text := range [...]string{text, short} {
-		if grid.Fits(text, end-1-x) { // the last column is for a mark
+		if grid.Fits(text, end-x) {
 			b.c.Text(x, 0, theme.Soft, text)
 			return
 		}
@@ -180,8 +180,8 @@ func (b *bar) say(mark, x int, text string) {
 		b.c.Right(start-1, 0, theme.Soft, short)
 	case w+2 <= mark:
 		b.c.Right(mark, 0, theme.Soft, " "+short+" ")
-	case end-1-x >= textMin:
-		b.c.Text(x, 0, theme.Soft, wholeWords(short, end-1-x))
+	case end-x >= textMin:
+		b.c.Text(x, 0, theme.Soft, wholeWords(short, end-x))
 	}
 }
 
@@ -190,7 +190,7 @@ func gist(reason string) string {
 	for _, rest := range [...]string{": ", ", ", " while ", " after ", " by ", " ("} {
 		reason, _, _ = strings.Cut(reason, rest)
 	}
-	return reason
+	return strings.TrimPrefix(strings.TrimPrefix(reason, "lost on a "), "append ") // the mark and the label say that
 }
 
 // textMin is the smallest room for a text that is cut, in columns.

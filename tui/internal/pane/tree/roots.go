@@ -253,9 +253,9 @@ func (r *roots) drawRow(c grid.Canvas, s *pane.Scene, cols rootColumns, y int, m
 	}
 	x = cols.ended
 	text := m.StateName()
-	if mark, style := endMark(s.View, m); !m.Open() {
+	if mark, style, why := endMark(s.View, m); !m.Open() || m.IsHeld() {
 		x = c.Rune(x, y, style, mark) + 1
-		text = cmp.Or(m.Text(catalog.AttrTold), m.Reason())
+		text = cmp.Or(m.Text(catalog.AttrTold), why, m.Reason())
 		if mark != theme.Done {
 			text = cmp.Or(text, strings.ToLower(m.StateName()))
 		}

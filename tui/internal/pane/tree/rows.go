@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/bars"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 )
@@ -25,38 +26,71 @@ type row = replay.TreeRow
 // hidden returns how many effects of a row are folded away.
 func hidden(r *row) int { return r.Omitted + r.Outside }
 
+// detail says how much of a tree has rows, unless the user decides.
+type detail uint8
+
+const (
+	full    detail = iota
+	compact        // no copies of the entry on other nodes, and if necessary no rows that only pass work on
+	brief          // no copies, and only the message that completes the majority is open. While none can, those in flight are
+)
+
 // grower makes the rows of a tree.
 type grower struct {
 	walk    replay.TreeWalk
 	rows    []row
 	waits   []bars.Wait // of the root
+	moved   []int       // see leaveOut: where each row is now, or else its parent
 	checked map[*replay.Machine]bool
 
 	v      replay.View
 	filter replay.Filter
 	folds  map[*replay.Machine]int // how many effects the user wants to see
-	brief  bool                    // leave out what matters least, to save room
-	waited *replay.Machine         // the message that the subject's client waits for, or waited for
+	detail detail
+	waited *replay.Machine // the message that the subject's client waits for, or waited for
 }
 
-// grow makes the rows for the scene's subject. If they do not fit into the height, it folds copies of
-// the entry on other nodes, and all messages but the one that completes the majority. While no message
-// can do that, those in flight stay open.
+// grow makes the rows for the scene's subject, with as much detail as fits into the height.
 func (g *grower) grow(s *pane.Scene, folds map[*replay.Machine]int, height int) {
 	g.v, g.filter, g.folds = s.View, s.Filter, folds
 	root := g.v.Machine(s.Subject)
 	if g.waits = s.Path(root).Waits; !g.filter.Empty() || g.isFolded(root.Machine) {
 		g.waits = nil
 	}
-	for _, g.brief = range [...]bool{false, true} {
+	for _, g.detail = range [...]detail{full, compact, brief} {
 		clear(g.checked)
-		if g.waited = nil; g.brief {
+		if g.waited = nil; g.detail == brief {
 			g.waited = waitedFor(g.v, root.Machine)
 		}
 		g.walk.Walk(root)
-		if g.rows = g.walk.Rows; g.lines() <= height {
+		g.rows = g.walk.Rows
+		for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
+			if g.detail == compact && g.lines() > height {
+				g.leaveOut(kind, s.Selected)
+			}
+		}
+		if g.lines() <= height {
 			return
 		}
+	}
+}
+
+// leaveOut removes the rows of a kind that only pass work on. Their effects move up, and unfolding the row above
+// brings them back.
+func (g *grower) leaveOut(kind *sm.Kind, selected sm.ID) {
+	all := g.rows
+	g.rows, g.moved = all[:1], append(g.moved[:0], 0)
+	for _, r := range all[1:] {
+		r.Parent = g.moved[r.Parent]
+		parent := &g.rows[r.Parent]
+		_, asked := g.folds[parent.Machine]
+		if _, own := g.folds[r.Machine]; r.Kind().Model() == kind && r.Shown > 0 && !r.Failed() && r.ID() != selected && !asked && !own {
+			parent.Omitted++
+			g.moved = append(g.moved, r.Parent)
+			continue
+		}
+		r.Depth = parent.Depth + 1
+		g.moved, g.rows = append(g.moved, len(g.rows)), append(g.rows, r)
 	}
 }
 
@@ -95,7 +129,7 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 		return replay.PlaceOmit
 	case !g.wanted(m.Machine, r.Depth):
 		return replay.PlaceSkip
-	case !asked && g.brief && r.Entry != nil && m.Kind().Model() == catalog.Entry:
+	case !asked && g.detail != full && r.Entry != nil && m.Kind().Model() == catalog.Entry:
 		return replay.PlaceOmit
 	}
 	return replay.PlaceRow
@@ -107,7 +141,7 @@ func (g *grower) limit(at int) int {
 	switch {
 	case at == 0:
 	case at >= rowsMax,
-		g.brief && catalog.IsMessage(r.Kind().Model()) && r.Machine != g.waited && (g.waited != nil || !r.Open()):
+		g.detail == brief && catalog.IsMessage(r.Kind().Model()) && r.Machine != g.waited && (g.waited != nil || !r.Open()):
 		return 0
 	}
 	return childrenMax

@@ -178,11 +178,11 @@ func TestLongNames(t *testing.T) {
 	golden.Same(t, "testdata/long-names.txt", draw(tree.New(), scene(tl.View(), tl.Machine(message)), 80, 2))
 }
 
-// A reason that is too long ends after a word.
+// A reason that is too long keeps what matters.
 func TestCutReason(t *testing.T) {
 	tl := timelinetest.Recorded(t, "../testdata/truncation.rsc")
 	lost := tl.View().Exec(2).Machine
-	if got := draw(tree.New(), scene(tl.AtTime(lost.Born()+30e6), lost), 80, 20); !strings.Contains(got, "✗ lost…") {
-		t.Errorf("expected the first word of the reason in\n%s", got)
+	if got := draw(tree.New(), scene(tl.AtTime(lost.Born()+30e6), lost), 80, 20); !strings.Contains(got, "✗ cut link") {
+		t.Errorf("expected the gist of the reason in\n%s", got)
 	}
 }

@@ -1,0 +1,126 @@
+package tree_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftscope/internal/human"
+	"raftscope/internal/testing/timelinetest"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane/explain"
+	"raftscope/tui/internal/pane/tree"
+)
+
+// eachMoment calls do with the first writes of some runs, at every instant from their beginning to their end.
+func eachMoment(t *testing.T, do func(v replay.View, write *replay.Machine)) {
+	for _, name := range []string{"truncation", "lost-write", "hold-follower", "message-faults"} {
+		tl := timelinetest.Recorded(t, "../testdata/"+name+".rsc")
+		writes := tl.View().ByKind(catalog.Exec)
+		for _, write := range writes[:min(5, len(writes))] {
+			for at, open, n := write.BornEvent(), true, 0; open && at < tl.Events(); n++ {
+				at = tl.EndOfInstant(at)
+				v := tl.At(at)
+				if open = v.Of(write).Open(); n < 25 || !open {
+					do(v, write)
+				}
+			}
+		}
+	}
+}
+
+var headlineMs = regexp.MustCompile(`([0-9.]+) ms`)
+
+// The tree, the headline and the explanation give a duration the same digits. A disk write is a row of the tree and a part of the
+// explanation, and both must mean the same time by it.
+func TestOneThingHasOneNumber(t *testing.T) {
+	ms, disks := human.UnitOf(1e6), 0
+	eachMoment(t, func(v replay.View, write *replay.Machine) {
+		s, p, g := scene(v, write), tree.New(), grid.New(44, 80)
+		_, took := v.Motion(v.Of(write))
+		if took == 0 || took >= 1e9 {
+			return
+		}
+		rows, headline := draw(p, s, 130, 60), p.Headline(s)
+		explain.New().Draw(g.All(), s, false)
+		side := g.Plain()
+		has := func(text string, d sm.Time) bool {
+			return regexp.MustCompile(`(?m) ` + regexp.QuoteMeta(ms.Text(d)) + `( ms| [✓✗])?$`).MatchString(text)
+		}
+		if !has(strings.Split(rows, "\n")[1], took) || !strings.Contains(side, " "+ms.Text(took)+" ms") {
+			t.Fatalf("the write has taken %s:\n%s%s", human.Exact(took), rows, side)
+		}
+		for _, part := range s.Path(v.Of(write)).Totals {
+			if part.Took >= 10e3 && !has(side, part.Took) {
+				t.Fatalf("%s has taken %s:\n%s", part.Name, human.Exact(part.Took), side)
+			}
+			if node, ok := strings.CutSuffix(part.Name, "'s disk"); ok {
+				for _, disk := range v.ByKind(catalog.Append) {
+					if _, d := v.Motion(v.Of(disk)); disk.Node() == node && disk.Born() >= write.Born() && max(d-part.Took, part.Took-d) < 50e3 {
+						if disks++; ms.Text(d) != ms.Text(part.Took) {
+							t.Fatalf("%s has taken %s and %s:\n%s%s", part.Name, human.Exact(part.Took), human.Exact(d), rows, side)
+						}
+					}
+				}
+			}
+		}
+		for _, number := range headlineMs.FindAllStringSubmatch(headline.Text+" "+headline.More, -1) {
+			if !strings.Contains(rows+side, " "+number[1]) {
+				t.Fatalf("only the headline has %s: %s\n%s%s", number[0], headline.Text, rows, side)
+			}
+		}
+	})
+	if disks < 50 {
+		t.Errorf("only %d disk writes were compared", disks)
+	}
+}
+
+func TestRowsShowThePresentState(t *testing.T) {
+	seen := 0
+	eachMoment(t, func(v replay.View, write *replay.Machine) {
+		s := scene(v, write)
+		s.Names = true
+		for _, row := range strings.Split(draw(tree.New(), s, 80, 60), "\n") {
+			for _, m := range v.Unfinished(catalog.Entry) {
+				if state := m.StateName(); state != catalog.Applying && strings.Contains(row, " "+m.Name()+" ") && !strings.Contains(row, " at ") {
+					if seen++; !strings.Contains(row, state) {
+						t.Fatalf("%s is %s: %s", m.Name(), state, row)
+					}
+				}
+			}
+		}
+	})
+	if seen < 100 {
+		t.Errorf("only %d rows were checked", seen)
+	}
+}
+
+func TestReasonsAreNotCut(t *testing.T) {
+	cut, failed := regexp.MustCompile(`✗.*…`), 0
+	eachMoment(t, func(v replay.View, write *replay.Machine) {
+		for _, w := range []int{80, 137} {
+			got := draw(tree.New(), scene(v, write), w, 30)
+			if cut.MatchString(got) {
+				t.Fatalf("a reason is cut:\n%s", got)
+			}
+			if v.Of(write).Failed() && strings.Contains(strings.Split(got, "\n")[1], "leadership lost") {
+				failed++
+			}
+		}
+	})
+	if failed < 2 {
+		t.Errorf("only %d trees say that the leadership was lost", failed)
+	}
+}
+
+// A screen of 80x24 has nine rows for the tree.
+func TestSmallTreeHasAllDiskWrites(t *testing.T) {
+	v := timelinetest.Recorded(t, "../testdata/truncation.rsc").View()
+	p, s := tree.New(), scene(v, v.Exec(1).Machine)
+	if got := draw(p, s, 80, 9); strings.Count(got, "disk write") != 3 {
+		t.Errorf("expected the disks of three nodes:\n%s", got)
+	}
+}
