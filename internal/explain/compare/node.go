@@ -55,7 +55,7 @@ func (n *Node) Before(to uint64) (text, short string) {
 	case n.Differs > 0 && n.Differs <= to, n.Diverges > 0 && n.Diverges <= to:
 		return "differs", "!"
 	case last < to:
-		return "up to " + strconv.FormatUint(last, 10), "less"
+		return "up to " + strconv.FormatUint(last, 10), "to " + strconv.FormatUint(last, 10)
 	case n.Span.Covered() >= to:
 		return Snapshot, "all"
 	case n.LeftOut:

@@ -70,18 +70,11 @@ func (p *Pane) drawHidden(c grid.Canvas, end int) bool {
 	return more > 0
 }
 
-// caption is before the indexes. It says how to read a cell like "2 x=1".
-const caption = "term, contents of entry"
-
 // drawHeader draws the indexes, the signs that are on the screen, and how many nodes are not.
 func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
-	lay, captioned := &p.lay, false
+	lay := &p.lay
 	if !p.drawHidden(c, lay.same) && lay.last > 0 {
-		if captioned = lay.same > len(caption)+1; captioned {
-			c.Right(lay.same-1, 0, theme.Soft, caption)
-		} else {
-			c.Right(lay.same-1, 0, theme.Soft, "entry")
-		}
+		c.Right(lay.same-1, 0, theme.Soft, "entry")
 	}
 	if lay.sameW > 0 {
 		c.Text(lay.same+1, 0, theme.Soft, catalog.Range{First: 1, Last: lay.first - 1}.Text())
@@ -109,8 +102,8 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
 			x = c.Text(x+1, 0, theme.Soft, l.text) + 2
 		}
 	}
-	const isTerm = " = term"
-	if term := signs.Term; !captioned && term > 0 && x+entries.Digits(term)+len(isTerm) <= end {
-		c.Text(entries.Number(c, x, 0, theme.Term(term)|grid.Strong, term), 0, theme.Soft, isTerm)
+	const isTerm = "t = term"
+	if lay.role == 0 && lay.last > 0 && x+len(isTerm) <= end { // else the nodes' rows spell it out
+		c.Text(x, 0, theme.Soft, isTerm)
 	}
 }

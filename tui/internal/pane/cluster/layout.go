@@ -26,6 +26,9 @@ const (
 	widthLong  = 160 // and for long contents
 	doingWMin  = 27
 	cellsStep  = 2 // the number of cells grows in steps, so that the text after them rarely moves
+
+	contentsMax  = 12 // for entries whose contents need it, like those of a client
+	contentsFrom = 8  // how many of the newest entries decide that
 )
 
 // arrangeRoles returns the layout up to the first cell.
@@ -57,6 +60,7 @@ func (p *Pane) arrange(w int, at cursor) {
 	if w >= widthLong {
 		contents = 9
 	}
+	contents = l.ContentsW(l.Last, contentsFrom, contents, contentsMax)
 	lay.cellW = max(l.CellW(contents), entries.Digits(l.Last)+2)
 	room := w - lay.cells - min(doingWMin, w/3)
 	p.window(&lay, room, at.index)
@@ -78,10 +82,7 @@ func (p *Pane) window(lay *layout, room int, selected uint64) {
 	}
 	least := p.replaced() + 1
 	if l.Last > n || least > 1 {
-		lay.sameW = max(lay.cellW, entries.Digits(l.Last)+3, len("snapshot")+1)
-		if l.View.Timeline().Joined() { // under load, followers are often further behind than the cells reach
-			lay.sameW = max(lay.sameW, len(" up to  ")+entries.Digits(l.Last))
-		}
+		lay.sameW = max(len(" snapshot "), len(" up to  ")+entries.Digits(l.Last)) // followers are often further behind than the cells reach
 		lay.cells += lay.sameW
 		n = uint64(max(1, (room-lay.sameW)/lay.cellW))
 	}

@@ -16,6 +16,9 @@ func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *compare.Node, to uint64
 	if len(text) > w-1 {
 		text = short
 	}
+	if len(text) > w-1 && n.Last() < to { // a number that is cut would be wrong
+		text = "less"
+	}
 	style := theme.Soft
 	if n.Committed >= min(n.Last(), to) {
 		style = theme.Same

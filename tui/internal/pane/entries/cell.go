@@ -14,14 +14,30 @@ const ContentsMin = 6
 // Signs are the signs that were drawn, for a legend.
 type Signs struct {
 	Committed, Conflict, Removed, Writing bool
-	Term                                  uint64 // the highest one
 }
 
 // CellW returns the width of a cell for contents of w columns. It includes the column between two
 // cells, which can also hold theme.Committed.
-func (l *Logs) CellW(w int) int { return 1 + l.TermW + 1 + w + 1 }
+func (l *Logs) CellW(w int) int { return 2 + l.TermW + 1 + w + 1 }
 
-// Draw draws what a node has at a loaded index in w columns: "~3 x=20", with ! at the end if the
+// ContentsW returns the width for the contents of the n entries up to an index, from least to most. It grows in steps, so
+// that the cells rarely move.
+func (l *Logs) ContentsW(to, n uint64, least, most int) int {
+	const step = 2
+	w := 0
+	for i := range l.Nodes {
+		l.recent = l.View.AppendLog(l.recent[:0], l.Nodes[i].Name, to-min(to, n)+1, to)
+		for _, e := range l.recent {
+			w = max(w, min(len(compare.Contents(e)), most))
+		}
+	}
+	if w <= least {
+		return least
+	}
+	return min((w+step-1)/step*step, most)
+}
+
+// Draw draws what a node has at a loaded index in w columns: "~t3 x=20", with ! at the end if the
 // entry conflicts with the leader's. If picked is set, the entry is selected.
 func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, picked bool, signs *Signs) {
 	c = c.Sub(grid.Rect{X: x, Y: y, W: w, H: 1})
@@ -49,7 +65,6 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	if e.Known() {
 		term, _, _ = e.Position()
 	}
-	signs.Term = max(signs.Term, term)
 	style := theme.Term(term)
 	if index <= n.Committed && !picked {
 		style = theme.Box(term)
@@ -59,9 +74,9 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	if at := c.Rune(0, 0, style, sign); sign == theme.Removed {
 		c.Mark(at-1, 0, 1, look(theme.Bad, picked))
 	}
-	Number(c, 1+l.TermW-Digits(term), 0, style|grid.Strong, term)
+	Number(c, c.Rune(1+l.TermW-Digits(term), 0, style, 't'), 0, style|grid.Strong, term)
 	conflict := sign != theme.Removed && l.Conflicts(n, e, index)
-	at := 1 + l.TermW
+	at := 2 + l.TermW
 	if room := w - at - 2; room >= ContentsMin && e.Known() {
 		at = c.Cut(at+1, 0, room, style, Contents(e.Machine, room))
 	}

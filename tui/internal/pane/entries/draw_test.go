@@ -3,6 +3,7 @@ package entries_test
 import (
 	"fmt"
 	"math"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -114,8 +115,8 @@ func TestNoRoom(t *testing.T) {
 // Both views say that the number in a cell is a term.
 func TestTermIsExplained(t *testing.T) {
 	s := sceneAt(t, run(t, "truncation"), "entry n3:2/6 stored")
-	for w, legend := range map[int]string{80: "2 = term", 120: "term, contents of entry  1"} {
-		if got := drawn(s, w, 20); !strings.Contains(got, legend) || !strings.Contains(got, "begins with its own term") {
+	for w, legend := range map[int]string{80: "t = term", 120: "t2 x="} {
+		if got := drawn(s, w, 20); !strings.Contains(got, legend) || !strings.Contains(got, "in an entry means term") {
 			t.Errorf("%d columns do not explain the term:\n%s", w, got)
 		}
 	}
@@ -143,7 +144,18 @@ func TestSelectedCellIsUnderlined(t *testing.T) {
 			underlined++
 		}
 	}
-	if underlined != len(" 3 config") {
+	if underlined != len(" t3 config") {
 		t.Errorf("%d columns are underlined, expected one cell", underlined)
+	}
+}
+
+// Under load, both views have room for the contents, and say how far a lagging log reaches.
+func TestLoad(t *testing.T) {
+	s := sceneAt(t, run(t, "cluster seed=1\nrun until leader n2\nclient rate=400\nrun until last n3 >= 120\ncut n3 | n1 n2\nadvance 300ms\n"), "")
+	for _, w := range []int{80, 120} {
+		got := drawn(s, w, 20)
+		if cut := regexp.MustCompile(`k\d+=\S*…`).FindString(got); cut != "" || strings.Count(got, "to 12") < 2 {
+			t.Errorf("%d columns have %q, or not the end of n3's log:\n%s", w, cut, got)
+		}
 	}
 }

@@ -2,6 +2,7 @@ package entries
 
 import (
 	"raftscope/internal/explain/compare"
+	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )
@@ -9,7 +10,9 @@ import (
 // Logs are the logs of all nodes at the moment of a scene.
 type Logs struct {
 	compare.Logs
-	TermW int // columns that a term needs
+	TermW int // columns that the number of a term needs
+
+	recent []*replay.Machine // see ContentsW
 }
 
 // Read reads how far the logs reach. It keeps the memory of the last call.

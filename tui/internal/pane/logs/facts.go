@@ -36,7 +36,7 @@ func (p *View) readFacts(s *pane.Scene) {
 		}
 	}
 	p.addRoles(s)
-	p.addFact(fact{label: "term", text: "each entry begins with its own term",
+	p.addFact(fact{label: "term", text: "t2 in an entry means term 2",
 		number: func(n *compare.Node) uint64 { return n.State.Term }})
 	p.addFact(fact{label: "committed", zeros: true, number: func(n *compare.Node) uint64 { return n.Committed }})
 	p.addFact(fact{label: "applied", text: "to the state machine, except no-ops", zeros: true,

@@ -23,17 +23,18 @@ type layout struct {
 
 // Sizes of the columns.
 const (
-	labelW      = len(" committed ")
-	contentsMax = 9
-	contentsMid = 6 // below widthLong columns
-	widthLong   = 100
-	wordsMin    = 26 // for what clients were told
+	labelW       = len(" committed ")
+	contentsLong = 32 // if entries need it
+	contentsMax  = 9
+	contentsMid  = 6 // below widthLong columns
+	widthLong    = 100
+	wordsMin     = 24 // for what clients were told
 )
 
 // arrange computes the layout and loads the entries on the screen.
 func (p *View) arrange(w, h int, at *cursor) {
 	lay := layout{cells: max(labelW, entries.Digits(p.logs.Last)+5)}
-	p.arrangeNodes(&lay, w, at.node)
+	p.arrangeNodes(&lay, w, h, at.node)
 	p.addFaults(&lay)
 	p.arrangeRows(&lay, h, at)
 	for i := lay.first; i < lay.more && lay.from > 0; i++ {
@@ -44,7 +45,7 @@ func (p *View) arrange(w, h int, at *cursor) {
 
 // arrangeNodes makes the columns of the nodes as wide as it is useful, and leaves out nodes if there
 // is no room for all of them.
-func (p *View) arrangeNodes(lay *layout, w int, at string) {
+func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
 	nodes := p.logs.Nodes
 	if len(nodes) == 0 {
 		return
@@ -58,6 +59,11 @@ func (p *View) arrangeNodes(lay *layout, w int, at string) {
 	if w < widthLong {
 		contents = contentsMid
 	}
+	last := p.logs.Last
+	if p.top > 0 {
+		last = min(last, p.top+uint64(h))
+	}
+	contents = p.logs.ContentsW(last, uint64(h), contents, contentsLong)
 	lay.cellW = min(max(p.logs.CellW(contents), least), (room-wordsMin)/len(nodes))
 	if lay.cellW < max(p.logs.CellW(entries.ContentsMin), least) {
 		lay.cellW = max(least, min((room-toldMax)/len(nodes), len("crashed")+1)) // the contents are in the text
