@@ -130,13 +130,15 @@ type Thaw struct {
 // carries it out.
 type Truncate struct {
 	Pos
-	Node string // empty: the node with the shortest plan
-	From uint64 // first index to truncate; 0: the first possible one
-	Plan bool   // only show the plan
+	Node    string // empty: the node with the shortest plan
+	From    uint64 // first index to truncate; 0: the first possible one
+	Entries int    // the fewest entries to truncate, up to EntriesMax; 0: any number
+	Plan    bool   // only show the plan
 }
 
 // Limits of faults.
 const (
+	EntriesMax   = 100 // of Truncate.Entries. A leader that is cut off must store them before its lease ends
 	CountMax     = 1_000_000
 	faultTimeMax = time.Hour
 	wroteMax     = 10_000 // of Fault.Wrote
@@ -209,6 +211,7 @@ func (c Truncate) String() string {
 	all := []string{"truncate"}
 	all = appendIf(all, c.Node != "", c.Node)
 	all = appendIf(all, c.From != 0, fromPrefix+strconv.FormatUint(c.From, 10))
+	all = appendIf(all, c.Entries != 0, entriesPrefix+strconv.Itoa(c.Entries))
 	return strings.Join(appendIf(all, c.Plan, planWord), " ")
 }
 

@@ -12,18 +12,19 @@ import (
 
 // The words of faults.
 const (
-	arrow        = ">"
-	answersWord  = "answers"
-	byPrefix     = "by="
-	withPrefix   = "with="
-	skipPrefix   = "skip="
-	countPrefix  = "count="
-	chancePrefix = "p="
-	fromPrefix   = "from="
-	planWord     = "plan"
-	wrotePrefix  = "wrote="
-	afterWord    = "after"
-	beforeWord   = "before"
+	arrow         = ">"
+	answersWord   = "answers"
+	byPrefix      = "by="
+	withPrefix    = "with="
+	skipPrefix    = "skip="
+	countPrefix   = "count="
+	chancePrefix  = "p="
+	fromPrefix    = "from="
+	entriesPrefix = "entries="
+	planWord      = "plan"
+	wrotePrefix   = "wrote="
+	afterWord     = "after"
+	beforeWord    = "before"
 )
 
 // fault reads the operations, and then options.

@@ -76,7 +76,7 @@ func (r *Reader) prefixedIndex(prefix, what string) uint64 {
 	return r.number(v, what+",", 1, IndexMax)
 }
 
-// truncate reads [NODE] [from=INDEX] [plan].
+// truncate reads [NODE] [from=INDEX] [entries=N] [plan].
 func (r *Reader) truncate() Command {
 	c := Truncate{Pos: r.At}
 	end := func() {
@@ -87,9 +87,17 @@ func (r *Reader) truncate() Command {
 			r.Offer(r.Peek(), words.Choice{Text: fromPrefix, Doc: what})
 			r.Also(fromPrefix + "INDEX")
 		}
+		const many = "how many entries to truncate"
+		if v, ok := (option{name: entriesPrefix}).value(r.Peek()); ok {
+			r.Take()
+			c.Entries = int(r.number(v, many+",", 1, EntriesMax))
+		} else {
+			r.Offer(r.Peek(), words.Choice{Text: entriesPrefix, Doc: many})
+			r.Also(entriesPrefix + "N")
+		}
 		c.Plan = r.Word(planWord, "only show the plan")
 	}
-	if end(); c.From == 0 && !c.Plan && !r.Done() {
+	if end(); c.From == 0 && c.Entries == 0 && !c.Plan && !r.Done() {
 		r.Also(nothingMore)
 		c.Node = r.Node()
 		end()

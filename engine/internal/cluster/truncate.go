@@ -83,6 +83,6 @@ func (w *World) plan(cmd grammar.Truncate) (plan.Plan, error) {
 	p, err := plan.Truncation(plan.Cluster{
 		View: w.Timeline().View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen,
 		PreVote: !w.cfg.Raft.PreVoteDisabled, Rules: w.faults.Made(),
-	}, cmd.Node, cmd.From)
+	}, cmd)
 	return p, refused(err)
 }

@@ -49,11 +49,11 @@ type Cluster struct {
 	Rules    int // fault rules made so far: the next one gets the next number
 }
 
-// Truncation plans how to make a node truncate its log from the given index on. Zero means the
-// first index where that is possible. An empty node means the one with the shortest plan. The
-// error says why there is no plan.
-func Truncation(c Cluster, node string, from uint64) (Plan, error) {
-	p := planner{Cluster: c, config: c.View.Configuration()}
+// Truncation plans how to carry out a command. The error says why there is no plan.
+func Truncation(c Cluster, cmd grammar.Truncate) (Plan, error) {
+	node, from := cmd.Node, cmd.From
+	p := planner{Cluster: c, config: c.View.Configuration(), entries: uint64(max(1, cmd.Entries))}
+	p.busy = cmd.Entries > 0 && c.View.RunningClients() > 0 // without a number, scenarios keep their plans and digests
 	if node != "" {
 		return p.forNode(node, from)
 	}

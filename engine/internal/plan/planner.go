@@ -14,7 +14,9 @@ import (
 // planner makes one plan.
 type planner struct {
 	Cluster
-	config replay.Configuration // the one that the leader uses
+	config  replay.Configuration // the one that the leader uses
+	entries uint64               // the fewest to truncate
+	busy    bool                 // background clients keep writing, so the logs may never be equal
 }
 
 // byPreference lists the members: the leader first, nonvoters last.
@@ -45,6 +47,9 @@ func (p *planner) forNode(node string, from uint64) (Plan, error) {
 	}
 	if own := p.ownSuffix(node); own > 0 && p.isolated(node) {
 		return p.isolatedSuffix(node, from, own)
+	}
+	if p.busy && from != 0 {
+		return Plan{}, fmt.Errorf("background clients decide what is at index %d. Leave out from=, or type: client stop", from)
 	}
 	if last := p.View.Node(node).Last; from != 0 && from <= last {
 		return Plan{}, fmt.Errorf("entry %d of %s may still be committed, so it cannot be truncated", from, node)
@@ -185,7 +190,15 @@ func (p *planner) conflicting(node, leader string, from uint64, split replay.Div
 		pl.add(grammar.Heal{})
 	}
 	pl.add(p.truncated(node))
-	return pl, nil
+	return pl, p.enough(node, split.Index)
+}
+
+// enough returns an error if the entries that a node is about to lose are too few.
+func (p *planner) enough(node string, from uint64) error {
+	if last := p.View.Node(node).Last; last+1 < from+p.entries {
+		return fmt.Errorf("%s is already about to lose its %s. Use entries=%d", node, catalog.Range{First: from, Last: last}.Entries(), last+1-from)
+	}
+	return nil
 }
 
 // isolatedSuffix plans for a node that is cut off and has entries that nobody else has. The
@@ -200,7 +213,7 @@ func (p *planner) isolatedSuffix(node string, from, own uint64) (Plan, error) {
 		pl.add(grammar.Heal{}, grammar.Cut{Left: []string{node}, Right: p.rest(node)})
 	}
 	pl.add(runUntil(someLeader(others)), grammar.Heal{}, p.truncated(node))
-	return pl, nil
+	return pl, p.enough(node, own)
 }
 
 // prepare brings the cluster into the state that fresh needs: no cuts, a leader, equal logs,
@@ -212,7 +225,7 @@ func (p *planner) prepare() (pl Plan) {
 	if p.View.Leader() == "" || len(pl.Commands) > 0 {
 		pl.add(runUntil(cond.Leader{}))
 	}
-	if equal, _ := p.View.LogsEqual(); !equal || len(pl.Commands) > 0 {
+	if equal, _ := p.View.LogsEqual(); !p.busy && (!equal || len(pl.Commands) > 0) {
 		pl.add(runUntil(cond.LogsEqual{}))
 	}
 	if p.config.Pending() {

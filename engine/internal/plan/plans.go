@@ -8,9 +8,12 @@ import (
 	"raftscope/replay/cond"
 )
 
-// fresh plans for a cluster with no cuts, a leader and equal logs.
+// fresh plans for a cluster with no cuts, a leader and, unless it is busy, equal logs.
 func (p *planner) fresh(node string, from uint64) (Plan, error) {
 	leader, last := p.View.Leader(), p.View.Node(node).Last
+	if p.busy {
+		last = p.View.Node(leader).Last
+	}
 	if from == 0 {
 		from = last + 1
 	}
@@ -26,6 +29,9 @@ func (p *planner) fresh(node string, from uint64) (Plan, error) {
 		p.leaderAlone(&pl, node, from)
 	case len(others)-1 >= p.majority():
 		p.withLeader(&pl, node, leader, from)
+	case p.busy: // its log may be too short to win an election, and a transfer waits until it has caught up
+		pl.add(grammar.Transfer{Node: node}, runUntil(cond.Leader{Node: node}))
+		pl.Incomplete = true
 	default:
 		p.electedAlone(&pl, node, leader, from)
 	}
@@ -44,13 +50,18 @@ func (p *planner) fill(n uint64) grammar.Command {
 	return w
 }
 
-// lost is the write that will be truncated.
-func (p *planner) lost(node string) grammar.Write {
-	return grammar.Write{Node: node, Op: grammar.Set, Key: key, Args: []string{"2"}}
+// lost writes n entries that will be truncated.
+func lost(node string, n uint64) grammar.Write {
+	w := grammar.Write{Node: node, Op: grammar.Set, Key: key, Args: []string{"2"}}
+	if n > 1 {
+		w.Times = int(n)
+	}
+	return w
 }
 
-func lastIs(node string, index uint64) grammar.RunUntil {
-	return runUntil(cond.Index{What: cond.Last, Node: node, Op: cond.GreaterEqual, N: index})
+// stored waits until the node has all entries that it will truncate.
+func (p *planner) stored(node string, from uint64) grammar.RunUntil {
+	return runUntil(cond.Index{What: cond.Last, Node: node, Op: cond.GreaterEqual, N: from + p.entries - 1})
 }
 
 // leaderAlone plans for a node that leads. The plan cuts it off and writes to it before its
@@ -58,8 +69,8 @@ func lastIs(node string, index uint64) grammar.RunUntil {
 func (p *planner) leaderAlone(pl *Plan, node string, from uint64) {
 	pl.add(
 		grammar.Cut{Left: []string{node}, Right: p.rest(node)},
-		p.lost(node),
-		lastIs(node, from),
+		lost(node, p.entries),
+		p.stored(node, from),
 		runUntil(someLeader(p.others(node))),
 		grammar.Heal{},
 		p.truncated(node),
@@ -72,8 +83,8 @@ func (p *planner) withLeader(pl *Plan, node, leader string, from uint64) {
 	others := slices.DeleteFunc(p.others(node), func(name string) bool { return name == leader })
 	pl.add(
 		grammar.Cut{Left: []string{leader, node}, Right: p.rest(leader, node)},
-		p.lost(leader),
-		lastIs(node, from),
+		lost(leader, p.entries),
+		p.stored(node, from),
 		runUntil(someLeader(others)),
 		grammar.Heal{},
 		p.truncated(node),
@@ -82,7 +93,7 @@ func (p *planner) withLeader(pl *Plan, node, leader string, from uint64) {
 
 // electedAlone plans for a follower that must lead first. The plan cuts off the leader and
 // drops the vote requests of all others. It cuts off the node as soon as it is elected, so the
-// first entry of its term is the one that is lost.
+// first entry of its term is the first one that is lost.
 func (p *planner) electedAlone(pl *Plan, node, leader string, from uint64) {
 	pl.add(grammar.Cut{Left: []string{leader}, Right: p.rest(leader)})
 	kind, rules := "prevote-rpc", 0
@@ -99,8 +110,11 @@ func (p *planner) electedAlone(pl *Plan, node, leader string, from uint64) {
 	for i := range rules {
 		pl.add(grammar.Clear{Rule: p.Rules + i + 1})
 	}
+	if p.entries > 1 {
+		pl.add(lost(node, p.entries-1))
+	}
 	pl.add(
-		lastIs(node, from),
+		p.stored(node, from),
 		runUntil(someLeader(p.others(node))),
 		grammar.Heal{},
 		p.truncated(node),

@@ -258,3 +258,21 @@ func TestTruncateStops(t *testing.T) {
 		t.Error("the plan went on")
 	}
 }
+
+// TestTruncateEntries: each kind of plan removes as many entries as asked for. Under load, it removes at least as many.
+func TestTruncateEntries(t *testing.T) {
+	const quiet, busy = memberSettled, memberSettled + " ; client rate=1000 ; advance 30ms"
+	for _, c := range []struct{ cluster, before, node string }{
+		{"nodes=3", quiet, "n1"}, {"nodes=3", quiet, "n2"}, {"nodes=5", quiet, "n2"}, {"nodes=3", busy, "n2"},
+	} {
+		s := playOn(t, enginetest.Cluster(t, "cluster start=off HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=50ms "+c.cluster),
+			c.before+" ; truncate "+c.node+" entries=3")
+		first, last, _ := s.Timeline().View().Newest(catalog.Truncate, c.node).Range()
+		if n := last + 1 - first; n < 3 || n > 3 && c.before == quiet {
+			t.Errorf("%+v: it removed entries %d to %d", c, first, last)
+		}
+	}
+	s := playOn(t, enginetest.Cluster(t, "cluster start=off"), quiet+" ; cut n1 | n2 n3 ; write n1 set a 1 x2 ; advance 50ms")
+	mustRefuse(t, s, "truncate n1 entries=3", "n1 is already about to lose its entries 4–5. Use entries=2")
+	mustRefuse(t, playOn(t, enginetest.Cluster(t, "cluster start=off"), busy), "truncate from=500 entries=3", "background clients decide what is at index 500")
+}

@@ -67,7 +67,7 @@ func TestComplete(t *testing.T) {
 		{"theme |", "auto dark light none .", ""}, {"view |", "tree logs messages time events .", ""}, {"help KE|", "KEYS .", ""}, {"help wri|", "write .", ""},
 		{"goto |", "event home end .", ""}, {"pace |", "1x 0.01x 10x max .", "1 to 1000 steps per second, 0.0001x to 1000x of real time, or max"}, {"save |", "", "a file name, like run.rsc"}, {"save a |", "all force .", ""},
 		{"draw |", "tree logs messages force .", ""}, {"draw a.svg |", "tree logs messages force .", ""}, {"draw a.svg logs |", "force .", ""},
-		{"note wri|", "", ""}, {"step # wri|", "", "a comment"}, {`write leader set "a wri|`, "", ""}, {"truncate n1 |", "from= plan .", ""}, {"cut n1 |", "| > n2 n3 .", ""},
+		{"note wri|", "", ""}, {"step # wri|", "", "a comment"}, {`write leader set "a wri|`, "", ""}, {"truncate n1 |", "from= entries= plan .", ""}, {"cut n1 |", "| > n2 n3 .", ""},
 		{"cut n1|n|", "n2 n3 .", ""}, {"help trunc|ate now", "truncate .", ""}, {"print tree rpc@l|", "append-rpc@last .", ""}, {"QUI|", "quit .", ""},
 	} {
 		at := strings.LastIndexByte(tt.line, '|')
