@@ -48,7 +48,7 @@ func isNotable(k *Kind, e *sm.Event) bool {
 	switch k.model {
 	case catalog.Node:
 		return e.Type == sm.Born || state == catalog.Leader || k.StateName(e.From) == catalog.Leader || k.Is(e.State, sm.Final)
-	case catalog.Truncate:
+	case catalog.Truncate, catalog.Install:
 		return state == catalog.Done
 	case catalog.AppendFollower:
 		return state == catalog.Rejected
@@ -72,7 +72,8 @@ func isNotable(k *Kind, e *sm.Event) bool {
 
 // IsNotable reports whether the event at position i is one that decides how the run continues:
 //   - a node starts, stops, crashes, becomes leader or steps down
-//   - a node truncates its log or rejects entries
+//   - a node truncates its log, rejects entries or has installed a snapshot
+//   - a change of members, a transfer or a restore makes progress
 //   - a client gets an error (a client in the background: one that leaves the outcome unknown)
 //   - a rule of raft is violated, or raft panics
 //   - a leader never sends to a peer again

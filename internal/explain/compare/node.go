@@ -56,12 +56,17 @@ func (n *Node) Before(to uint64) (text, short string) {
 		return "differs", "!"
 	case last < to:
 		return "up to " + strconv.FormatUint(last, 10), "to " + strconv.FormatUint(last, 10)
-	case n.Span.Covered() >= to:
+	case n.Span.Covered() >= to && !n.keeps(to):
 		return Snapshot, "all"
 	case n.LeftOut:
 		return "own log", "own"
 	}
 	return "has all", "all"
+}
+
+// keeps reports whether the log itself has an entry. Raft keeps TrailingLogs entries although a snapshot covers them.
+func (n *Node) keeps(index uint64) bool {
+	return n.Span.Untracked.Has(index) || n.Span.First <= index && index <= n.Span.Last
 }
 
 // Last returns the last entry of the log or of the snapshot, 0 if there is none.

@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"slices"
 	"strings"
 
 	"raftscope/internal/human"
@@ -116,7 +115,7 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 	first, _, _ := m.Range()
 	switch m.StateName() {
 	case catalog.Done:
-		f.Text = strings.TrimSpace(m.Node() + " removed its " + span(m) + ". " + lostWrites(v, m))
+		f.Text = strings.TrimSpace(m.Node() + " removed its " + span(m) + ". " + lossOf(v, m))
 		for _, entry := range v.Timeline().At(m.BornEvent()).LogBetween(m.Node(), first, first) {
 			f.why = whyRemoved(v, entry, m.BornEvent())
 		}
@@ -131,29 +130,16 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 	return f
 }
 
-// lostWrites names the client writes that no log has after a truncation: "set a 1 is lost."
-func lostWrites(v replay.View, truncate replay.MachineView) string {
-	const most = 16 // each one costs a search through all copies of the entry
-	var lost []string
-	looked := 0
-	for l := range truncate.EffectsBack {
-		if looked++; looked > most {
-			break
-		}
-		if l.Machine == nil || l.Role != catalog.Removes {
-			continue
-		}
-		if w := v.Writer(l.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
-			lost = append([]string{human.Clip(request(w), labelMax)}, lost...)
-		}
+// lossOf says which writes a truncation has cost: "set a 1 is lost."
+func lossOf(v replay.View, truncate replay.MachineView) string {
+	if names, many := lostWrites(v, truncate, func(w replay.MachineView) string { return human.Clip(request(w), labelMax) }); names != "" {
+		return names + human.Pick(many, " is lost.", " are lost.")
 	}
-	if len(lost) == 0 {
-		return ""
+	first, last, _ := truncate.Range()
+	if e := newest(v, truncate, catalog.Entry, catalog.Removes); first == last && e.Known() && e.Label() == catalog.TypeNoOp {
+		return "It was a no-op, so no write is lost."
 	}
-	if len(lost) > 1 && !slices.ContainsFunc(lost, func(name string) bool { return name != lost[0] }) {
-		return "Several writes of " + lost[0] + " are lost."
-	}
-	return list(lost) + human.Pick(len(lost), " is lost.", " are lost.")
+	return ""
 }
 
 // snapshotFinding describes a snapshot that a node takes or gets.

@@ -172,13 +172,18 @@ func storedFinding(v replay.View, m replay.MachineView, to, what string) finding
 		return found(to+" stored "+what+in, "")
 	}
 	f := found(to+" removed its "+span(removal)+" and stored "+what+in, "")
-	f.More = lostWrites(v, removal)
+	f.Text = strings.TrimSpace(f.Text + " " + lossOf(v, removal))
 	return f
 }
 
 func whyRefused(v replay.View, m replay.MachineView) string {
 	why := whyRejected(v, m)
 	return moment(v).begin(inPast(why))
+}
+
+func installed(m replay.MachineView) string {
+	from, to := ends(m)
+	return to + " installed " + from + "'s snapshot" + covers(m)
 }
 
 // installFinding describes how a node installs the leader's snapshot.
@@ -190,7 +195,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 	case state == catalog.Done:
 		_, took := m.Motion()
 		event, _, _ := m.Entered(m.State())
-		return found(to+" installed "+from+"'s snapshot"+covers(m)+" in "+human.Duration(took),
+		return found(installed(m)+" in "+human.Duration(took),
 			cmp.Or(outdated(v.Timeline().At(event+1), m), "It continues with the entries after the snapshot."))
 	case state == catalog.Rejected, state == catalog.Failed:
 		return found(to+" did not install "+from+"'s snapshot", "")

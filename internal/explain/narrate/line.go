@@ -51,9 +51,12 @@ func Line(t *replay.Timeline, i int) string {
 	return ""
 }
 
-// Notable is Line with the rules that the event breaks.
+// Notable is Line with installed snapshots, and with the rules that the event breaks.
 func Notable(t *replay.Timeline, i int) string {
 	text := Line(t, i)
+	if m := t.At(i + 1).Machine(t.Event(i).Machine); text == "" && m.Known() && m.Kind().Model() == catalog.Install && t.IsNotable(i) {
+		text = installed(m) + ": " + m.Name()
+	}
 	for _, v := range t.BrokenAt(i) {
 		if text != "" {
 			text += "; "

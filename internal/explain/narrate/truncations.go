@@ -1,6 +1,8 @@
 package narrate
 
 import (
+	"strings"
+
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -21,7 +23,7 @@ func (s *scene) describeTruncations() {
 		what := entriesOf(c.m.Subject())
 		switch {
 		case c.entered(catalog.Done):
-			s.say(rankTruncation, truncated(c.m), ", to make room for ", leader, "'s", s.lostWrites(c.m), s.releasedBarrier(c.m))
+			s.say(rankTruncation, truncated(c.m), ", to make room for ", leader, "'s", s.describeLoss(c.m), s.releasedBarrier(c.m))
 			s.mark(catalog.Entry, c.node, catalog.Truncated)
 		case c.entered(catalog.Failed) && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
 		case c.entered(catalog.Failed):
@@ -83,23 +85,41 @@ func (s *scene) sentTerm(call replay.MachineView, at uint64) uint64 {
 	return 0
 }
 
-// lostWrites names the client writes that no log has after the truncation.
-func (s *scene) lostWrites(truncate replay.MachineView) string {
-	const asked = 16 // each one costs a search through all copies of the entry
-	var names []string
-	for i, l := range truncate.Effects() {
-		if l.Machine == nil || l.Role != catalog.Removes || i >= asked {
-			continue
-		}
-		exec := s.after.Writer(l.Machine)
-		if exec.Known() && s.after.Outcome(exec.Machine).Fate == replay.FateTruncated {
-			names = append(names, called(exec))
-		}
-	}
-	if len(names) == 0 {
+// describeLoss names the client writes that no log has after the truncation.
+func (s *scene) describeLoss(truncate replay.MachineView) string {
+	names, many := lostWrites(s.after, truncate, called)
+	if names == "" {
 		return ""
 	}
-	return ": " + list(names) + human.Pick(len(names), " is lost, since no log has it anymore", " are lost, since no log has them anymore")
+	return ": " + names + human.Pick(many, " is lost, since no log has it anymore", " are lost, since no log has them anymore")
+}
+
+// lostWrites lists the client writes that no log has after a truncation, and returns how many it has found. It only looks
+// at the first entries, because each one costs a search through all its copies.
+func lostWrites(v replay.View, truncate replay.MachineView, name func(replay.MachineView) string) (text string, n int) {
+	const asked, named = 16, 3
+	var names []string
+	first, last, _ := truncate.Range()
+	for _, l := range truncate.Effects() {
+		if l.Machine == nil || l.Role != catalog.Removes {
+			continue
+		}
+		if _, index, _ := l.Machine.Position(); index >= first+asked {
+			continue
+		}
+		if w := v.Writer(l.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
+			names, n = add(names, name(w)), n+1
+		}
+	}
+	switch {
+	case n > 1 && last >= first+asked:
+		return strings.Join(names[:min(len(names), named)], ", ") + " and other writes", n
+	case n > 1 && len(names) == 1:
+		return itoa(uint64(n)) + " writes of " + names[0], n
+	case n > len(names):
+		return itoa(uint64(n)) + " writes (" + list(names) + ")", n
+	}
+	return list(names), n
 }
 
 // describeBackgroundTruncation describes a truncation that raft does not wait for. Only the
