@@ -44,10 +44,10 @@ func newAxis(v replay.View, rows []row, w int) axis {
 	root := rows[0]
 	motion, took := v.Motion(root.MachineView)
 	took = min(took, axisMax)
-	a := axis{from: root.Born(), w: max(1, w-1), now: -1}
-	end, most := a.from+took, a.from+took*3/2
+	from := root.Born()
+	end, most := from+took, from+took*3/2
 	if motion == replay.Running {
-		most = a.from + max(2*took, axisMin*10)
+		most = from + max(2*took, axisMin*10)
 	}
 	for i := range rows {
 		if p, ok := v.PendingOf(rows[i].Machine); ok && p.Known() {
@@ -56,11 +56,16 @@ func newAxis(v replay.View, rows []row, w int) axis {
 			end = max(end, min(rows[i].Born()+took, most))
 		}
 	}
-	length := round(max(end-a.from, axisMin), tenths)
+	length := round(max(end-from, axisMin), tenths)
 	if motion == replay.Running { // it grows at every step, and its bars should not move each time
-		length = round(max(end-a.from, axisRunning), tenths[:3])
+		length = round(max(end-from, axisRunning), tenths[:3])
 	}
-	a.to, a.one = a.from+length, 1e6
+	return axisOf(v, from, length, w)
+}
+
+// axisOf returns an axis of w columns for a time.
+func axisOf(v replay.View, from, length sm.Time, w int) axis {
+	a := axis{from: from, to: from + length, w: max(1, w-1), now: -1, one: 1e6}
 	if length >= 10e9 {
 		a.one = 1e9
 	}

@@ -74,13 +74,20 @@ func (t *Tree) drawRows(c grid.Canvas, s *pane.Scene, top int, focused bool) {
 	}
 	cols := layOut(s, w)
 	a := newAxis(s.View, t.rows, cols.barW)
+	if t.showsNode() {
+		a = workAxis(s.View, t.rows, cols.barW)
+	}
 	y := axisRows(h)
 	if y > 0 {
 		a.draw(c, cols.bar)
 		c.Right(cols.took, 0, theme.Soft, a.unit.Name)
-		if n := t.lines(); n > h-y {
-			c.Text(cols.label, 0, theme.Soft, fmt.Sprintf("rows %d–%d of %d", top+1, min(n, top+h-y), n))
+		if n := t.lines(); n > h-t.head(h) {
+			c.Text(cols.label, 0, theme.Soft, fmt.Sprintf("rows %d–%d of %d", top+1, min(n, top+h-t.head(h)), n))
 		}
+	}
+	if y > 0 && t.showsNode() {
+		t.drawLane(c, cols, &a, y)
+		y++
 	}
 	node := ""
 	for line := top; line < t.lines() && y < h; line++ {

@@ -48,6 +48,11 @@ type grower struct {
 	folds  map[*replay.Machine]int // how many effects the user wants to see
 	detail detail
 	waited *replay.Machine // the message that the subject's client waits for, or waited for
+
+	added, removed int // if the root has truncated a log and room is short: how many of these entries get a row
+
+	lately merged            // memory for the tree of a node
+	newest []*replay.Machine // the same
 }
 
 // grow makes the rows for the scene's subject, with as much detail as fits into the height.
@@ -62,8 +67,12 @@ func (g *grower) grow(s *pane.Scene, folds map[*replay.Machine]int, height int) 
 		if g.waited = nil; g.detail == brief {
 			g.waited = waitedFor(g.v, root.Machine)
 		}
+		g.shareRows(root, height)
 		g.walk.Walk(root)
-		g.rows = g.walk.Rows
+		if g.rows = g.walk.Rows; g.showsNode() {
+			g.addWork(height)
+			return
+		}
 		for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
 			if g.detail == compact && g.lines() > height {
 				g.leaveOut(kind, s.Selected)
@@ -94,6 +103,17 @@ func (g *grower) leaveOut(kind *sm.Kind, selected sm.ID) {
 	}
 }
 
+// shareRows divides a height between the entries that a request removes and those that it adds, so that the disk
+// operations stay on the screen.
+func (g *grower) shareRows(root replay.MachineView, height int) {
+	if g.added, g.removed = 0, 0; g.detail != brief || !root.Known() || root.Kind().Model() != catalog.AppendFollower {
+		return
+	}
+	room := height - 3 // the request, the delete and the write
+	g.added = max(1, min(int(root.Number(catalog.AttrNewEntries)), room/2))
+	g.removed = max(1, room-g.added)
+}
+
 // waitedFor returns the message that completes the majority for a write, or is closest to that. It
 // returns nil if there is none.
 func waitedFor(v replay.View, write *replay.Machine) *replay.Machine {
@@ -121,7 +141,11 @@ func (g *grower) isFolded(m *replay.Machine) bool {
 func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement {
 	r := &g.walk.Rows[at]
 	limit, asked := g.folds[r.Machine]
-	if !asked {
+	switch {
+	case asked:
+	case at == 0 && r.Kind().Model() == catalog.AppendFollower && catalog.IsDisk(m.Kind().Model()):
+		limit = newer + 1 // however many entries follow it
+	default:
 		limit = g.limit(at)
 	}
 	switch {
@@ -139,6 +163,10 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 func (g *grower) limit(at int) int {
 	r := &g.walk.Rows[at]
 	switch {
+	case at == 0 && g.added > 0:
+		return g.added + 1 // the write comes after them
+	case g.removed > 0 && r.Kind().Model() == catalog.Truncate:
+		return g.removed
 	case at == 0:
 	case at >= rowsMax,
 		g.detail == brief && catalog.IsMessage(r.Kind().Model()) && r.Machine != g.waited && (g.waited != nil || !r.Open()):

@@ -47,15 +47,24 @@ func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
 	return h
 }
 
-// window returns the number of visible rows, without the axis.
-func (t *Tree) window() int { return max(1, t.size.H-axisRows(t.size.H)) }
+// head returns how many rows the axis and the lane of a disk take in a view of that height.
+func (t *Tree) head(height int) int {
+	if t.showsNode() {
+		return 2 * axisRows(height)
+	}
+	return axisRows(height)
+}
+
+// window returns the number of visible rows.
+func (t *Tree) window() int { return max(1, t.size.H-t.head(t.size.H)) }
 
 // sync makes the rows for the scene, and moves the list's cursor to the selected machine.
 func (t *Tree) sync(s *pane.Scene) {
 	if root := s.View.Timeline().Machine(s.Subject); root != t.root {
 		t.root, t.folds, t.list.Top, t.onWait = root, map[*replay.Machine]int{}, 0, false
 	}
-	t.grow(s, t.folds, t.window())
+	height := max(1, t.size.H-axisRows(t.size.H))
+	t.grow(s, t.folds, height)
 	selected := s.View.Timeline().Machine(s.Selected)
 	if selected == nil || len(t.rows) == 0 {
 		t.list.At = 0
@@ -66,7 +75,7 @@ func (t *Tree) sync(s *pane.Scene) {
 	}
 	at := t.findLine(selected)
 	if at < 0 && t.reveal(selected) {
-		t.grow(s, t.folds, t.window())
+		t.grow(s, t.folds, height)
 		at = t.findLine(selected)
 	}
 	t.list.At = max(0, at)
@@ -150,7 +159,7 @@ func (t *Tree) Click(_, y int, s *pane.Scene) pane.Action {
 		return t.roots.click(y, s)
 	}
 	t.sync(s)
-	at := t.list.Top + y - axisRows(t.size.H)
+	at := t.list.Top + y - t.head(t.size.H)
 	if at < t.list.Top || at >= t.lines() {
 		return nil
 	}
@@ -184,7 +193,7 @@ func (t *Tree) Copy(s *pane.Scene) string {
 		return t.roots.copy(s)
 	}
 	t.sync(s)
-	g := grid.New(copyWidth, min(t.lines(), copyRows)+1)
+	g := grid.New(copyWidth, min(t.lines(), copyRows)+t.head(copyRows))
 	t.drawRows(g.All(), s, 0, false)
 	return g.Plain()
 }

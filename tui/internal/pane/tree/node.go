@@ -1,0 +1,105 @@
+package tree
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+// A node causes nothing by itself. So its tree lists what it has done lately, below a lane for its disk.
+
+// work are the kinds of machines that such a tree lists.
+var work = append([]*sm.Kind{
+	catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.Election,
+	catalog.AppendRPC, catalog.InstallRPC, catalog.TimeoutNow, catalog.AppendFollower, catalog.Vote, catalog.Install,
+}, catalog.DiskKinds()...)
+
+// showsNode reports whether the root is the life of a node.
+func (g *grower) showsNode() bool {
+	return len(g.rows) > 0 && g.rows[0].Kind().Model() == catalog.Node && !g.rows[0].IsRecovery()
+}
+
+// ofLife returns the machines of some kinds in the root's life. It reuses the memory of the last call.
+func (g *grower) ofLife(kinds []*sm.Kind) merged {
+	root := g.rows[0]
+	byLife := func(m *replay.Machine, life uint32) int { return int(m.Life()) - int(life) }
+	g.lately = g.lately[:0]
+	for _, k := range kinds {
+		all := g.v.ByKindOn(k, root.Node())
+		from, _ := slices.BinarySearchFunc(all, root.Life(), byLife)
+		to, _ := slices.BinarySearchFunc(all, root.Life()+1, byLife)
+		g.lately = append(g.lately, all[from:max(from, to)])
+	}
+	return g.lately
+}
+
+// addWork adds a row for the newest work of the root, as far as it fits into a height.
+func (g *grower) addWork(height int) {
+	n, asked := g.folds[g.rows[0].Machine]
+	if !asked {
+		n = max(1, height-2) // the root and the lane take a row each
+	}
+	all := g.ofLife(work)
+	g.newest = all.slice(g.newest[:0], 0, n)
+	g.rows = g.rows[:1]
+	for _, m := range slices.Backward(g.newest) {
+		if g.wanted(m, 1) {
+			g.rows = append(g.rows, row{MachineView: g.v.Of(m), Depth: 1})
+		}
+	}
+	g.rows[0].Shown, g.rows[0].Omitted, g.rows[0].Outside = len(g.rows)-1, all.size()-len(g.newest), 0
+	g.walk.Rows = g.rows
+}
+
+// pause is the idle time that separates the newest work of a node from earlier work.
+const pause = sm.Time(50e6)
+
+// workAxis returns an axis for the work since the last pause. On a longer one, no disk write would be visible.
+func workAxis(v replay.View, rows []row, w int) axis {
+	if len(rows) == 1 {
+		return newAxis(v, rows, w)
+	}
+	from, to := rows[1].Born(), sm.Time(0)
+	for _, r := range rows[1:] {
+		if r.Born() > to+pause {
+			from = r.Born()
+		}
+		_, took := v.Motion(r.MachineView)
+		to = max(to, r.Born()+min(took, axisMax))
+		if p, ok := v.PendingOf(r.Machine); ok && p.Known() {
+			to = max(to, min(p.Due, v.Now()+pause))
+		}
+	}
+	return axisOf(v, from, round(min(max(to-from, axisMin), axisMax), tenths), w)
+}
+
+// laneMax is how many disk operations the lane shows.
+const laneMax = 200
+
+// drawLane draws when the root's disk was at work, and for how long in all.
+func (g *grower) drawLane(c grid.Canvas, cols columns, a *axis, y int) {
+	c.Cut(cols.label, y, cols.bar-1-cols.label, theme.Ink, "its disk")
+	busy, until := sm.Time(0), a.from
+	g.newest = g.ofLife(catalog.DiskKinds()).slice(g.newest[:0], 0, laneMax)
+	for _, m := range slices.Backward(g.newest) {
+		op := g.v.Of(m)
+		_, took := g.v.Motion(op)
+		bars.Spans(op, op.Born()+took, nil, func(s bars.Span) {
+			from, to := max(s.From, until), min(s.To, a.to)
+			if s.Class != latency.Disk || from >= to {
+				return
+			}
+			if busy, until = busy+to-from, to; cols.barW > 0 {
+				pane.DrawBar(c, cols.bar+a.column(from), y, a.column(to)-a.column(from), latency.Disk)
+			}
+		})
+	}
+	c.Right(cols.took, y, theme.Ink, a.unit.Text(busy))
+}
