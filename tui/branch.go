@@ -2,12 +2,14 @@ package tui
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"raftscope/internal/explain/diff"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/walk"
 )
@@ -121,25 +123,63 @@ func (b *branch) mayBeRefused(a action) bool {
 	return b.unseen.from <= at && at < b.unseen.to && (at+1 == b.run.Events() || b.run.Event(at+1).Type == sm.Command)
 }
 
-// actionsBefore returns up to n actions before a moment, the newest one first.
-func (b *branch) actionsBefore(events, n int) (all []action) {
-	for _, at := range slices.Backward(b.run.At(events).Commands()) {
-		if a, ok := b.action(at); ok {
-			if all = append(all, a); len(all) == n {
-				break
+// actions yields the actions among some commands, the oldest first. The commands of a plan are one action, unless
+// the user has done something else in between.
+func (b *branch) actions(commands []uint32) iter.Seq[action] {
+	return func(yield func(action) bool) {
+		var plan catalog.Plan // what is left of it
+		var began action      // the plan, if nothing else has happened since its note
+		counted := false      // the plan was the last action
+		for _, at := range commands {
+			e := b.run.Event(int(at))
+			if next, ok := plannedIn(e.Text); ok {
+				if !plan.Depends || len(plan.Lines) > 0 {
+					began, counted = action{grammar.Truncate{}, b.run.At(int(at)).Later(e.At)}, false
+				}
+				plan = next
+				continue
+			}
+			planned := len(plan.Lines) > 0 && plan.Lines[0] == e.Text
+			if planned {
+				plan.Lines = plan.Lines[1:]
+			} else {
+				began = action{}
+			}
+			a, ok := b.action(at)
+			if !ok || planned && counted {
+				continue
+			}
+			if counted = planned; began.cmd != nil {
+				a = began
+			}
+			if !yield(a) {
+				return
 			}
 		}
 	}
-	return all
+}
+
+// plannedIn returns the plan that a command notes.
+func plannedIn(command string) (plan catalog.Plan, ok bool) {
+	if firstWord(command) != "note" {
+		return plan, false
+	}
+	note, _ := grammar.Recorded(command).(grammar.Note)
+	return catalog.ParsePlan(note.Text)
+}
+
+// actionsBefore returns up to n actions before a moment, the newest one first.
+func (b *branch) actionsBefore(events, n int) []action {
+	all := slices.Collect(b.actions(b.run.At(events).Commands()))
+	slices.Reverse(all)
+	return all[:min(n, len(all))]
 }
 
 // actionsAfter returns the first n actions after a moment, or fewer.
 func (b *branch) actionsAfter(events, n int) (all []action) {
-	for _, at := range b.run.View().Commands()[len(b.run.At(events).Commands()):] {
-		if a, ok := b.action(at); ok {
-			if all = append(all, a); len(all) == n {
-				break
-			}
+	for a := range b.actions(b.run.View().Commands()[len(b.run.At(events).Commands()):]) {
+		if all = append(all, a); len(all) == n {
+			break
 		}
 	}
 	return all

@@ -42,7 +42,7 @@ const bothWrites = "write leader set x 1 wait ; write leader set y 2 wait ; run 
 func TestKeysActInThePast(t *testing.T) {
 	t.Parallel()
 	for keys, want := range map[string]string{
-		"w enter": "write leader set x 3", "H": "hold append#52", "x h": "hold append#52", "tab x c": "crash n1", "X": "note plan: ",
+		"w enter": "write leader set x 3", "H": "hold append#52", "x h": "hold append#52", "tab x c": "crash n1", "X 1": "note plan: ",
 		"b enter": "break kind:exec", ": heal enter": "heal",
 	} {
 		c := written(t, 120, 36)
@@ -218,7 +218,7 @@ func TestRecordingContinuesLive(t *testing.T) {
 	t.Parallel()
 	c := newCockpit(t, recordingSource(t, recordedTruncation(t)), Options{}, 120, 36)
 	c.keys("end", "u").shows("To continue live from here, press u again")
-	c.keys("u").shows("paused", "branch 2 of 2", "undid heal")
+	c.keys("u").shows("paused", "branch 2 of 2", "undid truncate")
 	c.keys("s", "|").shows("the recording ")
 	c.keys("1").shows("recording  branch 1 of 2")
 	c.keys("q").shows("Branch 2 is not saved")

@@ -26,10 +26,19 @@ var shownFields = []replay.Field{
 	replay.FieldRole, replay.FieldTerm, replay.FieldLast, replay.FieldCommit, replay.FieldApplied, replay.FieldSnapshot,
 }
 
+// fields returns the fields of a node that count.
+func (of target) fields() []replay.Field {
+	if of.field != "" {
+		return []replay.Field{of.field}
+	}
+	return shownFields
+}
+
 // lastChange is the change that the cursor last went to. The next search continues before it.
 type lastChange struct {
 	replay.Change
 	run      *replay.Timeline
+	events   int // of the moment that the cursor went to
 	of       target
 	selected target // what the cursor was on then. It has no field, and cannot be on every cell.
 }
@@ -54,11 +63,11 @@ func (d *display) target() target {
 // holds reports whether the cursor has stayed at the change.
 func (c *lastChange) holds(d *display) bool {
 	t := d.scene.View.Timeline()
-	if c.run != t || d.scene.View.Events() != c.Event+1 {
+	if c.run != t || d.scene.View.Events() != c.events {
 		return false
 	}
 	// The list of events selects the machine of the newest event by itself.
-	return d.target() == c.selected || d.view == viewEvents && d.scene.Selected == t.Event(c.Event).Machine
+	return d.target() == c.selected || d.view == viewEvents && d.scene.Selected == t.Event(c.events-1).Machine
 }
 
 // selectedChanged goes to the last change of what is selected.
@@ -95,17 +104,33 @@ func (m *Model) goToChange(of target) bool {
 		m.take(none(-1, "change of "+m.scene.Alias.In(text)))
 		return false
 	}
-	m.take(m.cursor().jumpBack(c.Event + 1))
+	events, cause := c.Event+1, replay.MachineView{}
+	if of.node != "" && of.index == 0 {
+		if cause = causeOf(m.run, c.Event, of.node, of.fields()); cause.Known() {
+			events = max(events, cause.BornEvent()+1)
+			text += because(m.run.At(m.run.EndOfInstant(c.Event)), cause)
+		}
+	}
+	m.take(m.cursor().jumpBack(events))
 	m.look()
-	if c.Of != nil {
+	switch node := pane.SelectNode(m.scene.View, of.node); {
+	case c.Of != nil:
 		m.scene.Choose(pane.Select{Machine: c.Of.ID()})
-	} else {
-		m.scene.Choose(pane.SelectNode(m.scene.View, of.node))
+	case of.field != "" && cause.Known():
+		m.pick(cause.ID())
+	case of.field != "": // what the node has done lately says more than an unrelated write
+		m.pick(node.Machine)
+		m.scene.Choose(node)
+	default:
+		if cause.Known() && m.display.focus == regionCluster { // the cursor stays on the node
+			m.subjects.pick(&m.scene, cause.ID())
+		}
+		m.scene.Choose(node)
 	}
 	if of.machine != 0 && m.display.view == viewTree && m.display.focus == regionSubject && !m.subjects.roots {
 		m.showSelected()
 	}
-	m.changed = lastChange{c, m.run, of, m.display.target()}
+	m.changed = lastChange{c, m.run, events, of, m.display.target()}
 	m.message.say(m.scene.Alias.In(text))
 	return true
 }
@@ -126,9 +151,9 @@ func (of target) lastChange(v replay.View) (c replay.Change, text string, ok boo
 		}
 		return c, narrate.CellChange(t, c, of.node, of.index), true
 	}
-	fields, name := shownFields, of.node
+	fields, name := of.fields(), of.node
 	if of.field != "" {
-		fields, name = []replay.Field{of.field}, of.node+"'s "+narrate.FieldName(of.field)
+		name += "'s " + narrate.FieldName(of.field)
 	}
 	if c, ok = v.FieldChange(of.node, fields); !ok {
 		return c, name, false

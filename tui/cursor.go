@@ -150,12 +150,12 @@ func none(dir int, what string) trip {
 func (c cursor) notable(dir int) int {
 	t, here := c.run, c.scene.View.Events()
 	if dir > 0 {
-		return t.NextNotable(here-1, 1)
+		return nextStop(t, here-1, 1)
 	}
-	i := t.NextNotable(here, -1)
-	if i >= 0 && t.EndOfInstant(i) == here && t.Event(i).Machine == c.scene.Subject {
+	i := nextStop(t, here, -1)
+	if i >= 0 && t.EndOfInstant(i) == here && subjectAt(t, i) == c.scene.Subject {
 		from, _ := narrate.Bounds(t, i)
-		return t.NextNotable(from, -1)
+		return nextStop(t, from, -1)
 	}
 	return i
 }

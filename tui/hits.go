@@ -115,7 +115,9 @@ func (m *Model) onHits(msg hitsMsg) tea.Cmd {
 			m.jump(m.run.EndOfInstant(h.at))
 			m.look()
 		}
-		m.showSelected()
+		if m.display.view == viewEvents || !m.showNewTerm(h.at) {
+			m.showSelected()
+		}
 	}
 	if !m.display.dialogs.searching() {
 		h.tell(&m.message, m.src.Files != nil)

@@ -72,13 +72,17 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		}
 		switch {
 		case now:
-			return m.do(job{cmd: c, after: func(Report) tea.Cmd {
+			after := func(Report) tea.Cmd {
 				m.look()
 				if m.queue.stopped && len(rest) > 0 {
 					return nil
 				}
 				return m.carryOut(rest, true, then)
-			}})
+			}
+			if goal, ok := c.(grammar.Truncate); ok && !goal.Plan {
+				return m.truncate(goal, after)
+			}
+			return m.do(job{cmd: c, after: after})
 		case !grammar.Waits(c) && !m.onlyLooks(c):
 			return m.here(func() tea.Cmd { return m.carryOut(all[i:], true, then) })
 		}

@@ -37,7 +37,7 @@ func TestFaultsOfAWrite(t *testing.T) {
 // The last step of a truncation stays on the screen while it is played, and space skips to its end.
 func TestLastStepOfATruncation(t *testing.T) {
 	c := liveCockpit(t, "cluster nodes=3 seed=7", 80, 24, "run until leader")
-	c.keys("X")
+	c.keys("X", "1")
 	for c.m.walk() != nil && !strings.Contains(c.screen(), "Watch how") {
 		c.page()
 	}

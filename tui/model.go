@@ -48,6 +48,8 @@ type Model struct {
 	quits    bool
 	opening  bool   // move to the first leader of a recording once it is loaded
 	placed   moment // the moment of a recording that the cockpit chose, and not the user
+
+	overshoot bool // the user has only pressed space since the last page of a plan
 }
 
 // New returns the cockpit for a source. When ctx ends, its background work stops.

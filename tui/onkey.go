@@ -22,6 +22,7 @@ import (
 // cockpit.
 func (m *Model) onKey(key, text string) tea.Cmd {
 	global := globalVerb(key)
+	m.overshoot = m.overshoot && global == verbRun
 	if global == verbSuspend { // in dialogs, too
 		return tea.Suspend
 	}
@@ -114,7 +115,7 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Load:
 		return m.setLoad(a.Client)
 	case pane.Truncate:
-		return m.here(func() tea.Cmd { return m.truncate(a.Node) })
+		return m.here(func() tea.Cmd { return m.stageTruncation(a.Goal) })
 	}
 	return nil
 }
@@ -204,9 +205,7 @@ func (m *Model) changeRun(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	case verbLoad:
 		m.chooseLoad()
 	case verbTruncate:
-		if m.agrees("X") {
-			cmd = m.act(pane.Truncate{Node: m.scene.Node})
-		}
+		m.offerTruncation()
 	case verbHold:
 		m.display.selectCursor()
 		cmd = m.hold()

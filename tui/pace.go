@@ -163,6 +163,8 @@ func (m *Model) goOn() tea.Cmd {
 	case w.IsLesson() && paused && readOn():
 	case w.IsLesson() && paused && s.Behind():
 		return m.turn(1)
+	case s.AtGoal() && !w.Over():
+		return m.play(w, walk.ToEnd{}, walk.Next{})
 	case s.Answering():
 		return m.play(w, s.HowToAnswer())
 	case s.Question() != nil:

@@ -1,13 +1,8 @@
 package tui
 
 import (
-	"fmt"
-	"strings"
-
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/grammar"
-	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/walk"
@@ -57,7 +52,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 		return m.print(a.Cmd, m.scene.Last, func(text string) tea.Cmd { w.Printed(a, text); return nil })
 	case walk.Replan:
 		m.leaveWalk(w)
-		return m.truncate(a.Node)
+		return m.stageTruncation(a.Cmd)
 	case walk.Skip:
 		return m.solve(walk.Solve)
 	case walk.Answer:
@@ -109,12 +104,9 @@ func (m *Model) showPage(a walk.Action) {
 	case walk.Open:
 		m.subjects.awaited = awaited{}
 		m.openSubject(a.Machine)
-	case walk.OpenLoss:
-		v := m.scene.Last
-		lost, t := v.Outcome(v.Machine(m.scene.Subject).Machine), v.Newest(catalog.Truncate, "")
-		if !strings.Contains(lost.Fate, replay.FateTruncated) && t.Known() {
-			m.openSubject(t.ID())
-		}
+	case walk.Truncated:
+		m.showRemoval(a.Removal)
+		m.overshoot = true
 	case walk.Await:
 		m.subjects.awaited = awaited{catalog.Election, a.Events}
 	case walk.ToEnd:
@@ -192,23 +184,4 @@ func (m *Model) leaveQuestion() bool {
 	m.walk().LookAround(true)
 	m.message.clear()
 	return true
-}
-
-// truncate makes a node truncate its log, step by step: it asks the cluster for a plan, and
-// shows a page for each step. Without a node, the cluster chooses the one with the shortest
-// plan.
-func (m *Model) truncate(node string) tea.Cmd {
-	c := grammar.Truncate{Node: node, Plan: true}
-	before := m.run.Events()
-	return m.do(job{cmd: c, after: func(Report) tea.Cmd {
-		t := m.run
-		for i := t.Events() - 1; i >= before; i-- { // older plans are for other commands
-			if plan, ok := catalog.ParsePlan(t.Event(i).Text); ok {
-				m.walks = append(m.walks, walk.OfPlan(t, node, plan))
-				return nil
-			}
-		}
-		m.message.fail(fmt.Errorf("%s: the cluster has no plan for this", c))
-		return nil
-	}})
 }

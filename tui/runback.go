@@ -34,6 +34,7 @@ func (m *Model) runBack(c command.RunBack, then func() tea.Cmd) tea.Cmd {
 	s.found = func(int) tea.Cmd {
 		m.take(m.cursor().jumpBack(since))
 		m.look()
+		m.showNewTermAt(since)
 		when := "became true here"
 		if since == 0 {
 			when = "was true from the beginning"

@@ -55,7 +55,7 @@ func TestScreens(t *testing.T) {
 		}},
 		{"plan", func(t *testing.T) *cockpit {
 			c := seven(t, w, h)
-			c.keys("w", "enter", "f", "X").page().page()
+			c.keys("w", "enter", "f", "X", "1").page().page()
 			return c
 		}},
 		{"prompt", func(t *testing.T) *cockpit {

@@ -107,6 +107,7 @@ func (m *Model) seek(c grammar.Command, want cond.Cond, then func() tea.Cmd) tea
 				m.jump(instantEnd(t, i+1))
 			}
 			m.look()
+			m.showNewTerm(i)
 			return then()
 		},
 		none: func() {

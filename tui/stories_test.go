@@ -15,7 +15,7 @@ import (
 // operations.
 func TestStoryTruncate(t *testing.T) {
 	c := seven(t, 120, 36)
-	c.keys("X").shows("truncate", "The command is")
+	c.keys("X", "1").shows("truncate", "The command is")
 	for i := 0; c.m.walk() != nil; i++ {
 		if i > 60 {
 			t.Fatalf("the plan does not end:\n%s", c.screen())

@@ -34,6 +34,9 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	case verbFinish:
 		return m.take(c.finish()), true
 	case verbRun:
+		if m.overshoots() {
+			return nil, true
+		}
 		return m.goOn(), true
 	case verbFaster:
 		m.changePace(1)
@@ -125,8 +128,8 @@ func (m *Model) jumpToNotable(dir int) {
 	m.goToEvent(i)
 	m.jump(m.run.EndOfInstant(i))
 	m.look()
-	if w := m.scene.Machine(); w.Known() {
-		m.pick(w.ID())
+	if id := subjectAt(m.run, i); id != 0 {
+		m.pick(id)
 	}
 }
 
@@ -140,10 +143,10 @@ func (m *Model) runToNotable() tea.Cmd {
 	var step func() tea.Cmd
 	step = func() tea.Cmd {
 		return m.do(job{cmd: grammar.Step{N: 1}, quiet: true, after: func(Report) tea.Cmd {
-			i := m.run.NextNotable(began-1, 1)
+			i := nextStop(m.run, began-1, 1)
 			switch quiet := m.scene.Last.Now() - since; {
 			case i >= 0:
-				m.pick(m.run.Event(i).Machine)
+				m.pick(subjectAt(m.run, i))
 			case m.queue.stopped:
 			case quiet < quietMax:
 				return step()

@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/walk"
 )
@@ -104,7 +105,7 @@ func TestPageTime(t *testing.T) {
 // A plan whose last line fails is not finished. If you drop it, the scenario continues.
 func TestPlanThatFails(t *testing.T) {
 	c, g := gatedCockpit(t, walkedStory)
-	c.m.walks = append(c.m.walks, walk.OfPlan(c.m.run, "", catalog.Plan{Lines: []string{"step 4"}}))
+	c.m.walks = append(c.m.walks, walk.OfPlan(c.m.run, grammar.Truncate{}, catalog.Plan{Lines: []string{"step 4"}}))
 	g.fail["step 4"] = errors.New("refused")
 	c.page().shows("refused", "step 4")
 	delete(g.fail, "step 4")

@@ -12,7 +12,6 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
-	"raftscope/tui/internal/pane"
 )
 
 // slower is the default of every delay. It is longer than usual disk writes and messages.
@@ -69,22 +68,9 @@ func (b *builder) nodeItems(name string) []dialog.Item {
 		b.elect(name, is),
 		of("g", "take a snapshot", grammar.Snapshot{Node: name}, n+" writes the contents of its state machine to disk."),
 		{Key: "m", Label: "membership…", Effect: "Add or remove " + n + ", change its vote, or make it the leader.", Menu: dialog.NewMenu(b.members(name))},
-		b.truncate(name, is),
+		b.truncate(name),
 		{Key: "M", Label: "more…", Effect: "Timeouts, the state machine, the files of " + n + ", and faults on all nodes.", Menu: dialog.NewMenu(b.more(name))},
 	}
-}
-
-// truncate offers to make a node truncate its log.
-func (b *builder) truncate(name string, is grammar.Node) dialog.Item {
-	c := grammar.Truncate{Node: name}
-	it := able(item("X", "truncate its log…", c, "Shows step by step how "+b.name(name)+" gets entries that are never committed, and then removes them."), is, c)
-	it.Action = pane.Truncate{Node: name}
-	if b.Timeline().WallClock() {
-		return refuse(it, true, "Its plan must stop the clock, and the wall clock cannot stop.")
-	}
-	_, members := b.leader()
-	voters := len(members.Voters) // 0: not known yet
-	return refuse(it, voters == 1 || voters == 2, "With fewer than three voters, only the node with the newest log can win an election.")
 }
 
 func (b *builder) networkItems(name string) []dialog.Item {

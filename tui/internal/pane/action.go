@@ -44,7 +44,7 @@ type (
 	// Load replaces the clients in the background with a new one, and runs in real time. If Client is nil, it only stops them.
 	Load struct{ Client *grammar.Client }
 	// Truncate makes a node truncate its log, step by step.
-	Truncate struct{ Node string }
+	Truncate struct{ Goal grammar.Truncate }
 )
 
 func (Select) action()   {}

@@ -12,8 +12,8 @@ import (
 )
 
 // OfPlan returns the walk through a plan. It ends before a line that cannot be parsed.
-func OfPlan(t *replay.Timeline, node string, plan catalog.Plan) *Walk {
-	w := &Walk{name: grammar.Truncate{Node: node}.String(), plan: true, open: 1, node: node, more: plan.Depends}
+func OfPlan(t *replay.Timeline, goal grammar.Truncate, plan catalog.Plan) *Walk {
+	w := &Walk{name: grammar.Truncate{Node: goal.Node}.String(), plan: true, open: 1, goal: goal, more: plan.Depends}
 	parser := grammar.Parser{Nodes: t.View().Roster()}
 	for _, line := range plan.Lines {
 		commands, err := parser.Line(1, line)
@@ -22,7 +22,7 @@ func OfPlan(t *replay.Timeline, node string, plan catalog.Plan) *Walk {
 		}
 		for _, c := range commands {
 			words := planWords(c)
-			if n := len(w.pages); words == "" && n > 0 { // it belongs to the step before
+			if n := len(w.pages); n > 0 && (words == "" || isTransfer(w.pages[n-1])) { // it belongs to the step before
 				last := &w.pages[n-1]
 				last.Commands = append(last.Commands, c)
 				last.Text[1] += " ; " + c.String()
@@ -33,6 +33,11 @@ func OfPlan(t *replay.Timeline, node string, plan catalog.Plan) *Walk {
 		}
 	}
 	return w
+}
+
+func isTransfer(p page) bool {
+	_, ok := p.Commands[0].(grammar.Transfer)
+	return ok
 }
 
 // planWords says what a step of a plan does and why. It is empty if the step belongs to the
@@ -47,7 +52,12 @@ func planWords(c grammar.Command) string {
 		if c.Wait {
 			return "Write entries that all nodes get, up to the index before the one to truncate."
 		}
+		if c.Times > 1 {
+			return fmt.Sprintf("Write to %s %d times. A majority never gets these entries, so they are not committed.", c.Node, c.Times)
+		}
 		return fmt.Sprintf("Write to %s. A majority never gets this entry, so it is not committed.", c.Node)
+	case grammar.Transfer:
+		return fmt.Sprintf("Make %s the leader, so that it can store entries that nobody else gets.", c.Node)
 	case grammar.Fault:
 		return fmt.Sprintf("Drop the requests for votes from %s, so that another node becomes the leader.", c.Ops.From)
 	case grammar.RunUntil:

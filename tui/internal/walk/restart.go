@@ -98,6 +98,6 @@ func (p *page) cut(events int) (done int) {
 	for done < len(p.ends) && p.ends[done] <= events {
 		done++
 	}
-	p.ends, p.end, p.printed, p.unfit = slices.Clone(p.ends[:done]), 0, nil, false
+	p.ends, p.end, p.goal, p.printed, p.unfit = slices.Clone(p.ends[:done]), 0, 0, nil, false
 	return done
 }

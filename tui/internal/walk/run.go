@@ -95,6 +95,15 @@ func (w *Walk) Continue(last replay.View, stopped bool) (all []Action) {
 			return append(all, Run{c})
 		}
 	}
+	if w.plan && !w.more && w.at == len(w.pages)-1 {
+		if w.removal.Request == 0 {
+			w.removal = RemovalOf(last, w.goal, w.pages[0].begin)
+		}
+		if c := w.removal.Rest(last); c != nil && !stopped {
+			p.Commands = append(p.Commands, c)
+			return append(all, Run{c})
+		}
+	}
 	return append(all, Finish{})
 }
 
@@ -176,13 +185,13 @@ func (w *Walk) Finish(last replay.View, subject sm.ID) (all []Action) {
 	case w.plan && !w.Over(): // its text says what comes next
 		w.turn(p.end)
 	case w.plan && w.more:
-		return append(all, Replan{w.node})
+		return append(all, Replan{w.goal})
 	case w.plan:
-		all = append(all, OpenLoss{})
+		all = append(all, Truncated{w.removal})
 	case w.print != nil:
 		all, w.print = append(all, Print{*w.print, w.at - 1}), nil
 	}
-	return append(all, Rest{})
+	return append(append(all, w.backToGoal(p)...), Rest{})
 }
 
 // Rest plays what happened on a page, unless there is an error to read, or the walk is on its way to a later page.

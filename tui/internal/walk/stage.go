@@ -44,6 +44,12 @@ func (s Stage) Task() *lesson.Task {
 // Behind reports whether the screen shows an earlier page than the newest one.
 func (s Stage) Behind() bool { return s.Walk.shown(s.View.Events()) < s.Walk.open-1 }
 
+// AtGoal reports whether the newest page shows the past moment at which its task was solved.
+func (s Stage) AtGoal() bool {
+	p := s.waiting()
+	return p != nil && p.goal > 0 && p.goal == s.View.Events()
+}
+
 // Ended reports whether the last page of a lesson has played and is on the screen.
 func (s Stage) Ended() bool { return s.waiting() != nil && s.Walk.Over() }
 
@@ -58,7 +64,7 @@ func (s Stage) Reading() bool {
 		return false
 	}
 	events := s.View.Events()
-	return w.busy || s.Playing || events == w.pages[w.shown(events)].end
+	return w.busy || s.Playing || events == w.pages[w.shown(events)].moment()
 }
 
 // Skip goes to the next page of a lesson without an answer or a solution. now means that the cluster stands at

@@ -35,8 +35,25 @@ func (w *Walk) Solved(t *replay.Timeline, met int) []Action {
 	actions := len(lesson.Actions(t, began, met))
 	w.result.Solved(p.Solves.N, actions)
 	p.verdict, p.solved = verdict{theme.Done, "Solved " + p.Solves.Score(actions)}, true
+	if t.At(met).Now() < t.View().Now() {
+		p.goal = met
+	}
 	w.done = len(p.Solves.Solution) + 1 // and the goal
 	return []Action{Say(""), ToEnd{}, Next{}}
+}
+
+// backToGoal shows the moment at which the learner solved the task of the newest page, because its explanation is about
+// that moment. A page that has run more commands, or asks something new, is about the present.
+func (w *Walk) backToGoal(p *page) []Action {
+	if p.end > w.began || p.Question != nil || p.Task != nil {
+		p.goal = 0
+	}
+	if p.goal == 0 {
+		return nil
+	}
+	w.turned = w.at - 1
+	p.verdict.text += " The screen shows that moment."
+	return []Action{Revisit{p.goal, p.subject}}
 }
 
 // Solution returns the page of the newest task up to a moment. fresh is false if that page must start again before

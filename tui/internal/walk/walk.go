@@ -5,6 +5,7 @@
 package walk
 
 import (
+	"cmp"
 	"fmt"
 	"sort"
 
@@ -42,9 +43,10 @@ type Walk struct {
 	course *Course
 	learning
 
-	plan bool   // remove the walk when it ends
-	node string // the one that the plan is for; empty: any
-	more bool   // plan again when this plan ends, because it is incomplete
+	plan    bool             // remove the walk when it ends
+	goal    grammar.Truncate // what the plan is for
+	more    bool             // plan again when this plan ends, because it is incomplete
+	removal Removal          // what has come of it
 }
 
 // learning is the part of a walk that depends on what the learner does.
@@ -79,7 +81,8 @@ type page struct {
 
 	ends    []int    // for each command that has run: the number of events from which a branch must not repeat it
 	end     int      // number of events when all of them had run
-	clock   sm.Time  // the time then
+	goal    int      // number of events when the learner solved its task, if the clock ran on after that; else 0
+	clock   sm.Time  // the time at its end
 	subject sm.ID    // what the user had chosen to see then
 	printed []string // what its commands printed, shown below the text
 	logs    bool     // it shows the view of the logs
@@ -91,6 +94,9 @@ type page struct {
 	unfit   bool          // an expectation has failed, so its explanation is about another run
 	verdict verdict
 }
+
+// moment returns the number of events at the moment that the page's text is about.
+func (p *page) moment() int { return cmp.Or(p.goal, p.end) }
 
 // ran notes that the first n commands of a page had run at a moment.
 func (p *page) ran(n, events int) {
@@ -154,7 +160,7 @@ func (w *Walk) shown(events int) int {
 	if len(w.pages) == 0 {
 		return 0
 	}
-	if w.turned < w.open && w.pages[w.turned].end == events {
+	if w.turned < w.open && w.pages[w.turned].moment() == events {
 		return w.turned
 	}
 	if w.goesBack() {
@@ -184,7 +190,7 @@ func (w *Walk) Turn(events, dir int) []Action {
 	}
 	p := &w.pages[to]
 	if w.turned = to; w.lesson {
-		return []Action{Revisit{p.end, p.subject}, Show{p.logs}}
+		return []Action{Revisit{p.moment(), p.subject}, Show{p.logs}}
 	}
-	return []Action{Revisit{p.end, p.subject}}
+	return []Action{Revisit{p.moment(), p.subject}}
 }

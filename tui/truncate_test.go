@@ -1,0 +1,142 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/sm/catalog"
+)
+
+// throughPlan runs all pages of a plan.
+func (c *cockpit) throughPlan() *cockpit {
+	c.t.Helper()
+	for pages := 0; c.m.walk() != nil; pages++ {
+		if c.page(); pages > 30 {
+			c.t.Fatalf("the plan does not end:\n%s", c.screen())
+		}
+	}
+	return c
+}
+
+func TestTruncationsEndOnOneScreen(t *testing.T) {
+	t.Parallel()
+	for _, cluster := range []string{"cluster seed=7", "cluster seed=7 disk-mode=pipelined"} {
+		begin := func() *cockpit { return liveCockpit(t, cluster, 80, 24, "run until leader").keys("w", "enter", "f") }
+		typed := begin()
+		before := typed.m.run.Events()
+		typed.keys(":", "truncate entries=3", "enter")
+		typed.shows("n1 removed its entries 4–6 and stored", "3 writes of", "removes entries 4–6", "entry 4 no-op", "disk write")
+		if write := typed.m.scene.View.Newest(catalog.Append, "n1"); write.Open() {
+			t.Errorf("%s: the new entry is not on disk:\n%s", cluster, typed.screen())
+		}
+		want := typed.screen()
+		for _, c := range []*cockpit{begin().keys("X", "3"), begin().keys("x", "X", "3")} {
+			if got := c.throughPlan().screen(); got != want {
+				t.Errorf("%s: the pages end on\n%s\nand the command on\n%s", cluster, got, want)
+			}
+			events := c.m.run.Events()
+			if c.keys("space", "space").shows("the truncation is done"); c.m.pace.on || c.m.run.Events() != events {
+				t.Errorf("%s: space has started the clock", cluster)
+			}
+			if c.keys("u").shows("undid truncate"); c.m.run.Events() != before {
+				t.Errorf("%s: u leads to event %d, want %d", cluster, c.m.run.Events(), before)
+			}
+			if c.keys("U"); c.m.run.Events() != events {
+				t.Errorf("%s: U leads to event %d, want %d", cluster, c.m.run.Events(), events)
+			}
+		}
+	}
+}
+
+// A command of the user is no part of the plan before it, even if the plan has the same one.
+func TestUndoAfterAPlan(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "truncate n2", "truncate plan", "advance 1ms", "cut n3 | n1 n2", "heal")
+	var got []string
+	for _, a := range c.m.actionsBefore(c.m.run.Events(), 9) {
+		got = append(got, a.cmd.String())
+	}
+	if want := []string{"heal", "cut n3 | n1 n2", "truncate"}; !slices.Equal(got, want) {
+		t.Errorf("the actions are %q, want %q", got, want)
+	}
+}
+
+// However many entries go and come, the disk's delete and its write stay on a small screen.
+func TestTruncationUnderLoad(t *testing.T) {
+	t.Parallel()
+	begin := func() *cockpit {
+		return liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", "client rate=200", "advance 100ms")
+	}
+	typed, paged := begin().keys(":", "truncate", "enter"), begin().keys("tab", "j", "X")
+	typed.shows("background clients kept writing")
+	paged.shows("Background clients add more.")
+	for _, c := range []*cockpit{typed, paged.keys("3").throughPlan()} {
+		c.shows("removed its entries", "other writes", "removes entries", "disk write")
+		c.hides("rows 1–")
+	}
+}
+
+func TestNotableSubjects(t *testing.T) {
+	t.Parallel()
+	for _, step := range []struct{ first, command, shows string }{
+		{"crash n2 ; write leader set x 1 x20 wait ; snapshot leader wait", "restart n2", "n2 installed n1's snapshot"},
+		{"run until idle", "transfer n2", "leadership transfer to n2"},
+		{"run until idle", "remove n3", "remove n3"},
+	} {
+		c := liveCockpit(t, "cluster seed=7 TrailingLogs=2", 120, 36, "run until leader", step.first)
+		c.command(step.command)
+		for _, keys := range [][]string{{"e"}, {"[", "[", "e"}} {
+			c.keys(keys...).shows(step.shows)
+			if w := c.m.scene.View.Machine(c.m.scene.Subject); w.StateName() != catalog.Done || w.Since() != c.m.scene.View.Now() {
+				t.Errorf("%s, %s: the subject is %s %s:\n%s", step.command, keys, w.Name(), w.StateName(), c.screen())
+			}
+		}
+	}
+}
+
+func TestOnlyEntriesThatLeftTheLogAreASnapshot(t *testing.T) {
+	t.Parallel()
+	for cluster, left := range map[string]bool{"cluster seed=7": false, "cluster seed=7 TrailingLogs=0": true} {
+		c := liveCockpit(t, cluster, 120, 36, "run until leader", "write leader set x 1 x20 wait", "snapshot leader wait", "advance 100ms")
+		if row := c.line(4); !strings.Contains(row, "leader") || strings.Contains(row, "snapshot") != left {
+			t.Errorf("%s: the row is %q", cluster, row)
+		}
+	}
+}
+
+func TestCauseOfAChange(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader", "write leader set x 1 wait", "crash n1", "run until leader n3",
+		"write n3 set y 2 wait", "advance 300ms")
+	for line, want := range map[string]string{
+		"changed n2 term": "vote-rpc on n3", "changed n2 vote": "vote-rpc on n3", "changed n3 term": "election on n3", "changed n3 role": "election on n3",
+		"changed n2 last": "append-rpc on n3", "changed n2 commit": "append-rpc on n3", "changed n3 last": "exec on n3", "changed n3 applied": "exec on n3",
+		"changed n1 role": "node on n1", "run back until term n2 = 3": "vote-rpc on n3", "goto home ; run until term n2 = 3": "vote-rpc on n3",
+		"goto home ; find node:n2 kind:node text:term=3": "vote-rpc on n3",
+	} {
+		c.keys("end").command("root exec@1")
+		c.command(line)
+		if w := c.m.scene.View.Machine(c.m.scene.Subject); !w.Known() || w.Kind().Name()+" on "+w.Node() != want {
+			t.Errorf("%s: want %s:\n%s", line, want, c.screen())
+		}
+	}
+}
+
+// The text of a solved task is about the moment of its goal, however far the clock has run on.
+func TestLessonShowsTheMomentOfTheGoal(t *testing.T) {
+	t.Parallel()
+	c := newCockpit(t, lessonSource(t, shippedLesson(t, "one-write")), Options{}, 120, 36)
+	for c.m.stage().Task() == nil {
+		c.played("}")
+	}
+	c.command("cut n1 | n2 n3 ; write n2 set x 2 ; advance 1s")
+	for _, keys := range [][]string{nil, {"{", "}"}} {
+		c.keys(keys...).shows("page 8 of 9", "Solved")
+		if v := c.m.scene.View; v.Node("n2").Commit != 4 || v.Node("n3").Commit != 3 {
+			t.Errorf("after %q, not only the leader knows of the commit:\n%s", keys, c.screen())
+		}
+	}
+	c.played("space").shows("page 9 of 9")
+	c.hides("PAST")
+}
