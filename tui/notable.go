@@ -44,5 +44,10 @@ func subjectAt(t *replay.Timeline, i int) sm.ID {
 			return m.ID()
 		}
 	}
-	return t.Event(i).Machine
+	e := t.Event(i)
+	if w, transfer := t.At(i+1).Machine(e.Machine), t.At(to).Newest(catalog.Transfer, ""); w.Known() && transfer.Known() && transfer.Open() &&
+		e.Type == sm.Moved && w.StateName() == catalog.Leader { // it can win before the old leader has answered
+		return transfer.ID()
+	}
+	return e.Machine
 }
