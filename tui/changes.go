@@ -106,9 +106,11 @@ func (m *Model) goToChange(of target) bool {
 	}
 	events, cause := c.Event+1, replay.MachineView{}
 	if of.node != "" && of.index == 0 {
-		if cause = causeOf(m.run, c.Event, of.node, of.fields()); cause.Known() {
-			events = max(events, cause.BornEvent()+1)
-			text += because(m.run.At(m.run.EndOfInstant(c.Event)), cause)
+		for events < v.Events() && !m.run.IsSettled(events) { // half an instant shows a state that never existed
+			events++
+		}
+		if cause = m.run.At(events).Of(causeOf(m.run, c.Event, of.node, of.fields()).Machine); cause.Known() {
+			text += because(m.run.At(events), cause)
 		}
 	}
 	m.take(m.cursor().jumpBack(events))
