@@ -66,7 +66,7 @@ func (n *Node) Before(to uint64) (text, short string) {
 
 // keeps reports whether the log itself has an entry. Raft keeps TrailingLogs entries although a snapshot covers them.
 func (n *Node) keeps(index uint64) bool {
-	return n.Span.Untracked.Has(index) || n.Span.First <= index && index <= n.Span.Last
+	return n.Span.Untracked.Has(index) || n.termAt(index) > 0
 }
 
 // Last returns the last entry of the log or of the snapshot, 0 if there is none.
