@@ -36,7 +36,7 @@ var rooms = []room{
 	{[]string{"replay/load", "internal/dqlite", "internal/save"}, "open and save recordings and traces", nil},
 
 	{[]string{"replay"}, "the timeline, its queries, and raft's rules", nil},
-	{[]string{"internal/human", "internal/nodename", "internal/majority"}, "plurals, durations, tables, clean text, the size of a majority", nil},
+	{[]string{"internal/human", "internal/nodename", "internal/majority", "internal/kv/pair"}, "plurals, durations, tables, clean text, the size of a majority, the state hash", nil},
 	{[]string{"recorder", "internal/wire"}, "the format of recordings", nil},
 	{[]string{"sm"}, "tracked state machines, and their kinds", nil},
 	{[]string{"internal/files", "internal/memory", "internal/rawio"}, "atomic writes, locks, memory and raw system calls", nil},

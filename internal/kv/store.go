@@ -2,10 +2,11 @@ package kv
 
 import (
 	"fmt"
-	"hash/fnv"
 	"sync"
 
 	"github.com/hashicorp/raft"
+
+	"raftscope/internal/kv/pair"
 )
 
 // Store is the replicated map. It implements raft.FSM and raft.ConfigurationStore. Without the
@@ -13,7 +14,7 @@ import (
 type Store struct {
 	mu       sync.Mutex
 	values   map[string]string
-	hash     uint64 // XOR of pairHash over all pairs, so the order does not matter
+	hash     uint64 // XOR of pair.Hash over all pairs, so the order does not matter
 	applied  uint64 // the last entry that was applied or restored
 	config   raft.Configuration
 	configAt uint64
@@ -61,12 +62,12 @@ func (s *Store) apply(log *raft.Log, wrong bool) any {
 		value = corrupt(value)
 	}
 	if existed {
-		s.hash ^= pairHash(w.Key, old)
+		s.hash ^= pair.Hash(w.Key, old)
 		delete(s.values, w.Key)
 	}
 	if w.Op != OpDel || wrong {
 		s.values[w.Key] = value
-		s.hash ^= pairHash(w.Key, value)
+		s.hash ^= pair.Hash(w.Key, value)
 	}
 	if w.Op == OpAdd {
 		return value
@@ -108,18 +109,4 @@ func (s *Store) Hash() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return fmt.Sprintf("%016x", s.hash)
-}
-
-func pairHash(key, value string) uint64 {
-	h := fnv.New64a()
-	fmt.Fprintf(h, "%d:%s%s", len(key), key, value)
-	return spread(h.Sum64())
-}
-
-// spread mixes the bits of a hash (the last step of MurmurHash3). In FNV-1a hashes of short
-// strings, some bits are nearly constant.
-func spread(x uint64) uint64 {
-	x = (x ^ x>>33) * 0xff51afd7ed558ccd
-	x = (x ^ x>>33) * 0xc4ceb9fe1a85ec53
-	return x ^ x>>33
 }
