@@ -285,6 +285,8 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 		line := fmt.Sprint("print ", p.What)
 		if p.What == grammar.PrintTree {
 			line += " node#1"
+		} else if p.What == grammar.PrintNode || p.What == grammar.PrintData {
+			line += " n1"
 		}
 		all = append(all, line)
 	}

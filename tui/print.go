@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/breaks"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -61,6 +62,12 @@ func (p printer) print(c grammar.Print) (string, error) {
 	switch c.What {
 	case grammar.PrintTree:
 		err = printTree(&b, v, c)
+	case grammar.PrintMachine:
+		err = inspect.PrintMachine(&b, v, c.Machine)
+	case grammar.PrintNode:
+		err = inspect.PrintNode(&b, v, c.Node)
+	case grammar.PrintData:
+		err = inspect.PrintData(&b, v, c.Node)
 	case grammar.PrintLogs:
 		if err = v.LogsText(&b, printWidth); err == nil && c.Options.Views {
 			err = v.ViewsText(&b)

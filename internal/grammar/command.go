@@ -197,13 +197,17 @@ const (
 	PrintHeld     What = "held"     // held operations, and what waits for them
 	PrintRules    What = "rules"    // fault rules, and how often they matched
 	PrintBreaks   What = "breaks"   // all breakpoints
+	PrintData     What = "data"     // the keys and values of a node
+	PrintNode     What = "node"     // the fields of a node; the word is optional
+	PrintMachine  What = "machine"  // the fields of a machine; it has no word
 )
 
 // Print prints something about the current moment.
 type Print struct {
 	Pos
 	What    What
-	Machine cond.Ref // PrintTree: the root
+	Machine cond.Ref // PrintTree: the root; PrintMachine
+	Node    string   // PrintNode, PrintData: a node or LeaderNode
 	Options PrintOptions
 }
 

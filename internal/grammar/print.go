@@ -135,8 +135,15 @@ func (c Expect) String() string { return "expect " + c.Cond.String() }
 // String returns the command as text.
 func (c Print) String() string {
 	all := []string{"print", string(c.What)}
-	if c.What == PrintTree {
+	switch {
+	case c.What == PrintTree:
 		all = append(all, c.Machine.String())
+	case c.What == PrintMachine:
+		all[1] = c.Machine.String()
+	case c.What == PrintNode && !isPrintWord(c.Node):
+		all[1] = c.Node
+	case c.Node != "":
+		all = append(all, c.Node)
 	}
 	o := c.Options
 	all = appendIf(appendIf(all, o.Moves, "--moves"), o.Views, "--views")

@@ -178,8 +178,13 @@ func (m maker) sides() (left, right []string) {
 func (m maker) print() Print {
 	known := pick(m, Prints()...)
 	p := Print{What: known.What}
-	if p.What == PrintTree {
+	switch p.What {
+	case PrintTree:
 		p.Machine = m.ref()
+	case PrintNode, PrintData:
+		if p.Node = pick(m, m.node(), LeaderNode); m.yes() {
+			return Print{What: PrintMachine, Machine: m.ref()}
+		}
 	}
 	for _, o := range known.Options {
 		switch yes := m.yes(); o {

@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"cmp"
+	"slices"
 
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
@@ -18,6 +19,8 @@ type PrintChoice struct {
 func Prints() []PrintChoice {
 	return []PrintChoice{
 		{PrintTree, "MACHINE: what it caused, on all nodes", []string{"--moves", "--all", "--depth", "--kind", "--json", "--real"}},
+		{PrintNode, "NODE: its vote, timers, log and followers", nil},
+		{PrintData, "NODE: its keys and values", nil},
 		{PrintLogs, "the logs of all nodes side by side", []string{"--views"}},
 		{PrintNodes, "role, term and indexes of every node", nil},
 		{PrintDigest, "the digest of all events", nil},
@@ -31,15 +34,33 @@ func Prints() []PrintChoice {
 	}
 }
 
-// print reads WHAT [MACHINE] [OPTION ...].
+func isPrintWord(word string) bool {
+	return slices.ContainsFunc(Prints(), func(p PrintChoice) bool { return string(p.What) == word })
+}
+
+// print reads NODE, MACHINE, or WHAT with its argument and options. If a node has the name of a subject, the subject
+// wins, and print node NAME prints the node.
 func (r *Reader) print() Command {
 	var known []words.Choice
 	for _, p := range Prints() {
 		known = append(known, words.Choice{Text: string(p.What), Doc: p.Doc})
 	}
-	c := Print{Pos: r.At, What: What(r.Choose("", known))}
-	if c.What == PrintTree {
+	c, w := Print{Pos: r.At}, r.Peek()
+	switch isNode := w.Is(LeaderNode) || !r.Done() && r.script.scope.HasNode(w); {
+	case w.Typed() != "" && r.atMachine(words.Machine, ""): // at first, the many machines would hide the other completions
+		c.What = PrintMachine
+	case isNode && !isPrintWord(w.Text):
+		c.What = PrintNode
+	default:
+		r.Offer(w, words.Choice{Text: LeaderNode, Doc: "the leader at that time"})
+		r.Offer(w, words.Choices(cond.NodeDoc, slices.DeleteFunc(slices.Clone(r.script.scope.Nodes), isPrintWord))...)
+		c.What = What(r.Choose("a node, a machine or ", known))
+	}
+	switch c.What {
+	case PrintTree, PrintMachine:
 		c.Machine = r.Machine()
+	case PrintNode, PrintData:
+		c.Node = r.target()
 	}
 	for _, p := range Prints() {
 		if p.What == c.What {

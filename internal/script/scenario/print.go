@@ -10,6 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -28,6 +29,12 @@ func (r *runner) print(c grammar.Print) error {
 	switch c.What {
 	case grammar.PrintTree:
 		err = printTree(&b, v, c, opt)
+	case grammar.PrintMachine:
+		err = refused(inspect.PrintMachine(&b, v, c.Machine))
+	case grammar.PrintNode:
+		err = refused(inspect.PrintNode(&b, v, c.Node))
+	case grammar.PrintData:
+		err = refused(inspect.PrintData(&b, v, c.Node))
 	case grammar.PrintLogs:
 		if err = v.LogsText(&b, printWidth); err == nil && opt.Views {
 			err = v.ViewsText(&b)
@@ -63,6 +70,14 @@ func (r *runner) print(c grammar.Print) error {
 // refuse returns the error of a command that does not make sense now.
 func refuse(format string, args ...any) error {
 	return &engine.CommandError{Class: "refused", Message: fmt.Sprintf(format, args...)}
+}
+
+// refused makes an error a refusal. It keeps nil.
+func refused(err error) error {
+	if err == nil {
+		return nil
+	}
+	return refuse("%v", err)
 }
 
 func printTree(w io.Writer, v replay.View, c grammar.Print, opt grammar.PrintOptions) error {

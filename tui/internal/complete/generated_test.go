@@ -156,6 +156,11 @@ func (m maker) write() grammar.Command {
 
 func (m maker) print() grammar.Command {
 	p := grammar.Print{What: pick(m, grammar.Prints()...).What}
+	if p.What == grammar.PrintNode || p.What == grammar.PrintData {
+		if p.Node = m.target(); m.yes() {
+			return grammar.Print{What: grammar.PrintMachine, Machine: m.ref()}
+		}
+	}
 	if p.What == grammar.PrintTree {
 		p.Machine = m.ref()
 		p.Options = grammar.PrintOptions{Moves: m.yes(), JSON: m.yes(), Real: m.yes(), Depth: m.Intn(grammar.DepthMax), Kinds: []string{m.kind().Name, m.kind().Name}}

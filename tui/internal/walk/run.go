@@ -133,7 +133,7 @@ func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
 // pointAt points at what a page prints. The action is nil if the screen shows that anyway.
 func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 	switch at := last.Find(c.Machine); {
-	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory:
+	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory || c.What == grammar.PrintMachine || c.Node != "":
 		w.print = &c
 	case c.What == grammar.PrintTree && at.Known():
 		p.logs = false

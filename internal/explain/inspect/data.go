@@ -1,0 +1,195 @@
+package inspect
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+
+	"raftscope/internal/kv/pair"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Data is the contents of a node's state machine. Those of a node that is down are from the end of its life.
+type Data struct {
+	Pairs   []Pair // sorted by key
+	Applied uint64 // the last entry that it has applied or restored
+	Hash    string // the state hash that the node has recorded, if Pairs have the same one
+	Cut     bool   // a long key or value is cut, so Pairs have no hash
+	Unknown string // why the events do not tell the contents. Then there are no Pairs
+
+	partial bool // Pairs are only those that the newest entries have set
+}
+
+// Pair is a key and its value as labels show them: quoted if necessary, and cut if long.
+type Pair struct{ Key, Value string }
+
+func (p Pair) String() string { return p.Key + " = " + p.Value }
+
+// DataOf derives a node's data from the entries that it has applied, and from those behind its snapshot.
+func DataOf(v replay.View, node string) Data { return dataOf(v, node, math.MaxInt) }
+
+// dataOf is DataOf, but looks at no more than limit machines.
+func dataOf(v replay.View, node string, limit int) Data {
+	life := v.Newest(catalog.Node, node)
+	switch {
+	case v.Timeline().Dated() || !v.Timeline().HasRoles():
+		return Data{Unknown: "not recorded: the state machine is the application's own"}
+	case !life.Known():
+		return Data{Unknown: "not known before the node starts"}
+	}
+	h := lineage{left: limit, writes: make([]write, 0, glimpseEntries)}
+	h.trace(v, life, math.MaxUint64)
+	if h.unknown != "" {
+		return Data{Unknown: h.unknown}
+	}
+	d := Data{Pairs: apply(h.writes, h.left < 0), Applied: v.Node(node).Applied, partial: h.left < 0}
+	if d.Applied == 0 {
+		d.Applied = life.Number(catalog.AttrData)
+	}
+	if !d.partial {
+		d.check(cmp.Or(h.hash, emptyHash))
+	}
+	return d
+}
+
+// emptyHash is the state hash without any key.
+const emptyHash = "0000000000000000"
+
+// check compares the pairs with a recorded state hash, and drops them if they differ.
+func (d *Data) check(recorded string) {
+	var hash uint64
+	for _, p := range d.Pairs {
+		if isCut(p.Key) || isCut(p.Value) {
+			d.Cut = true
+			return
+		}
+		hash ^= pair.Hash(unquote(p.Key), unquote(p.Value))
+	}
+	if want, err := strconv.ParseUint(recorded, 16, 64); err != nil || hash != want {
+		*d = Data{Unknown: "not known: the recorded entries do not give the node's state hash"}
+		return
+	}
+	d.Hash = recorded
+}
+
+// lineage follows data back in time, until it was empty: through the entries of a life to the snapshot that it has restored or the
+// data that it has found on disk, and then through the life that has made those.
+type lineage struct {
+	writes  []write // the newest first
+	hash    string  // the newest recorded one
+	left    int     // how many more machines it may look at; negative if it has given up
+	unknown string
+}
+
+// spend reports whether the lineage may look at one more machine.
+func (h *lineage) spend() bool {
+	h.left--
+	return h.left >= 0 && h.unknown == ""
+}
+
+// trace adds what has made the data of a life, without its entries after upTo. Each turn is at an earlier event.
+func (h *lineage) trace(v replay.View, life replay.MachineView, upTo uint64) {
+	for life.Known() && h.spend() {
+		restore := h.lastRestore(v, life)
+		h.entries(v, life, restore, upTo)
+		switch found := life.Text(catalog.AttrHash); {
+		case h.left < 0 || h.unknown != "":
+			return
+		case restore.Known():
+			h.hash = cmp.Or(h.hash, restore.Text(catalog.AttrHash))
+			v, life, upTo = h.snapshotOf(v.Timeline().At(restore.BornEvent()), restore)
+		case life.Text(catalog.AttrUntracked) != "":
+			h.unknown = "not known: the older entries of its log are not recorded"
+		case found != "" && found != emptyHash:
+			h.hash, upTo = cmp.Or(h.hash, found), math.MaxUint64
+			v, life = h.lifeThatLeft(v.Timeline(), life, found)
+		default:
+			return
+		}
+	}
+}
+
+// lastRestore returns the last restore that has replaced the data of a life, or the zero view.
+func (h *lineage) lastRestore(v replay.View, life replay.MachineView) replay.MachineView {
+	for _, m := range slices.Backward(v.ByKindOn(catalog.Restore, life.Node())) {
+		if m.BornEvent() < life.BornEvent() || !h.spend() {
+			break
+		}
+		if r := v.Of(m); r.StateName() == catalog.Done || r.DoneAnyway() {
+			return r
+		}
+	}
+	return replay.MachineView{}
+}
+
+// entries adds the entries that a life has applied since a restore, or since its start. A node applies entries in the order
+// of their births.
+func (h *lineage) entries(v replay.View, life, restore replay.MachineView, upTo uint64) {
+	since, covered := life.BornEvent(), uint64(0)
+	if restore.Known() {
+		since, covered = restore.BornEvent(), restore.Number(catalog.AttrIndex)
+	}
+	for _, m := range slices.Backward(v.ByKindOn(catalog.Entry, life.Node())) {
+		_, index, _ := m.Position()
+		if m.BornEvent() < life.BornEvent() || index <= covered || !h.spend() {
+			return
+		}
+		entry := v.Of(m)
+		event, _, applied := entry.Entered(catalog.EntryApplied)
+		if !applied || event < since || index > upTo {
+			continue
+		}
+		h.hash = cmp.Or(h.hash, entry.Text(catalog.AttrHash))
+		if entry.Text(catalog.AttrType) != catalog.TypeCommand {
+			continue
+		}
+		w, unknown := writeOf(v, entry, event)
+		h.writes, h.unknown = append(h.writes, w), unknown
+	}
+}
+
+// snapshotOf finds the life that has taken the snapshot of a restore, and the last entry in it. Copies of a snapshot have no hash.
+func (h *lineage) snapshotOf(v replay.View, restore replay.MachineView) (_ replay.View, life replay.MachineView, upTo uint64) {
+	hash := restore.Text(catalog.AttrHash)
+	if hash == emptyHash {
+		return v, life, 0
+	}
+	for _, m := range slices.Backward(v.ByKind(catalog.Snapshot)) {
+		if !h.spend() {
+			return v, life, 0
+		}
+		s := v.Of(m)
+		own, index := s.Text(catalog.AttrHash), s.Number(catalog.AttrIndex)
+		if own != "" && (own == hash || hash == "" && index == restore.Number(catalog.AttrIndex)) { // a restore that fails at its end has no hash
+			h.hash = cmp.Or(h.hash, own)
+			then := v.Timeline().At(m.BornEvent())
+			return then, then.Newest(catalog.Node, m.Node()), index
+		}
+	}
+	h.unknown = "not known: it comes from a forged or copied snapshot, whose contents are not recorded"
+	return v, life, 0
+}
+
+// lifeThatLeft finds the earlier life whose data a life has found on disk, at its end.
+func (h *lineage) lifeThatLeft(t *replay.Timeline, life replay.MachineView, hash string) (replay.View, replay.MachineView) {
+	for {
+		v := t.At(life.BornEvent())
+		if life = v.Newest(catalog.Node, life.Node()); !life.Known() {
+			h.unknown = "not known: the events do not say where the data on its disk comes from"
+		}
+		if !h.spend() {
+			return v, replay.MachineView{}
+		}
+		if v.Node(life.Node()).Hash == hash || h.crashedInRestore(v, life) {
+			return v, life
+		}
+	}
+}
+
+// crashedInRestore reports whether a life has ended with a restore that has replaced its data, but has recorded no hash.
+func (h *lineage) crashedInRestore(v replay.View, life replay.MachineView) bool {
+	r := h.lastRestore(v, life)
+	return r.Known() && r.DoneAnyway()
+}

@@ -1,0 +1,95 @@
+// Package inspect gives the fields of a machine or a node at one moment, and a node's data. The cockpit's inspector and
+// the command print both show them. Everything is derived from events, so looking never changes a run.
+package inspect
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/human"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Field is a name and its value. A flag has no value, and a remark has no name.
+type Field struct {
+	Name  string
+	Value fmt.Stringer // one of the types below, a Reason, a catalog.Position or a Pair
+}
+
+// Line is fields that belong together.
+type Line []Field
+
+// Sheet is all fields of a machine or a node, the most important ones first.
+type Sheet []Line
+
+// add adds a line, without its zero fields.
+func (s *Sheet) add(fields ...Field) {
+	if fields = slices.DeleteFunc(fields, func(f Field) bool { return f.Name == "" && f.Value == nil }); len(fields) > 0 {
+		*s = append(*s, append(make(Line, 0, len(fields)), fields...))
+	}
+}
+
+// remark adds a line that only has a text.
+func (s *Sheet) remark(text string) { s.add(textField("", text)) }
+
+// textField returns a field, or the zero Field if the text is empty.
+func textField(name, text string) Field {
+	if text == "" {
+		return Field{}
+	}
+	return Field{name, Text(text)}
+}
+
+// Number is a term, an index or a count.
+type Number uint64
+
+func (n Number) String() string { return strconv.FormatUint(uint64(n), 10) }
+
+// Text is any other value. It can come from a user or from a file, so clean it for the terminal.
+type Text string
+
+func (t Text) String() string { return string(t) }
+
+// Range is the indexes of entries.
+type Range catalog.Range
+
+// String has both ends even if they are equal, because one number would read as a count.
+func (r Range) String() string { return Number(r.First).String() + "–" + Number(r.Last).String() }
+
+// Bytes is a size.
+type Bytes int64
+
+func (b Bytes) String() string { return human.Bytes(int64(b)) }
+
+// Window is a duration that lies between two bounds. They are equal if the events have the exact one.
+type Window struct{ Lo, Hi sm.Time }
+
+// String returns "412 ms" or "1.00–3.00 s".
+func (w Window) String() string {
+	if w.Lo == w.Hi {
+		return human.Duration(w.Hi)
+	}
+	unit := human.UnitOf(w.Hi)
+	return unit.Text(w.Lo) + "–" + unit.Text(w.Hi) + " " + unit.Name
+}
+
+// Ago is a Window that has passed since something happened.
+type Ago Window
+
+func (a Ago) String() string { return Window(a).String() + " ago" }
+
+// Silence is a Window that begins when the messages stop.
+type Silence Window
+
+func (s Silence) String() string { return Window(s).String() + " of silence" }
+
+// String returns the field as print shows it.
+func (f Field) String() string {
+	if f.Value == nil {
+		return f.Name
+	}
+	return strings.TrimPrefix(f.Name+" "+f.Value.String(), " ")
+}

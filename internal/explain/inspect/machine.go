@@ -1,0 +1,192 @@
+package inspect
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Title returns what a machine does, in full.
+func Title(v replay.View, m replay.MachineView) string {
+	if isCurrentLife(v, m) {
+		return NodeTitle(v, m.Node())
+	}
+	l := narrate.LabelOf(v, m.Machine)
+	switch {
+	case strings.HasSuffix(l.What, "…"):
+		return m.Label()
+	case strings.HasSuffix(l.Detail, "…"):
+		return l.What + " " + m.Label()
+	case l.Detail == "":
+		return l.What
+	}
+	return l.What + " " + l.Detail
+}
+
+func isCurrentLife(v replay.View, m replay.MachineView) bool {
+	return m.Kind().Model() == catalog.Node && v.Newest(catalog.Node, m.Node()).Machine == m.Machine
+}
+
+// Machine returns the fields of a machine. It shows every attribute, also those of kinds that it does not know.
+func Machine(v replay.View, m replay.MachineView) Sheet {
+	if isCurrentLife(v, m) {
+		return Node(v, m.Node())
+	}
+	in := newInspector(v, m)
+	switch kind := m.Kind().Model(); {
+	case catalog.IsMessage(kind), kind == catalog.AppendFollower, kind == catalog.Vote, kind == catalog.Install:
+		in.message()
+	case kind == catalog.Entry:
+		in.entry()
+	case catalog.IsCall(kind), kind == catalog.ConfigChange:
+		in.request()
+	default:
+		in.operation()
+	}
+	in.others()
+	return in.Sheet
+}
+
+// inspector collects the fields of one machine.
+type inspector struct {
+	Sheet
+	v     replay.View
+	m     replay.MachineView
+	attrs []replay.Attr // those that no field shows yet
+}
+
+func newInspector(v replay.View, m replay.MachineView) *inspector {
+	hidden := func(a replay.Attr) bool { return sm.IsReal(a.Key) || a.Key == catalog.AttrDue }
+	return &inspector{Sheet: make(Sheet, 0, 12), v: v, m: m, attrs: slices.DeleteFunc(m.Attrs(), hidden)}
+}
+
+// take returns an attribute, and leaves it out of the others.
+func (in *inspector) take(key string) (a replay.Attr, ok bool) {
+	i := slices.IndexFunc(in.attrs, func(a replay.Attr) bool { return a.Key == key })
+	if i < 0 {
+		return a, false
+	}
+	a = in.attrs[i]
+	in.attrs = slices.Delete(in.attrs, i, i+1)
+	return a, true
+}
+
+// field takes an attribute as a field with a name. It is the zero Field if the machine lacks it.
+func (in *inspector) field(name, key string) Field {
+	if a, ok := in.take(key); ok {
+		return fieldOf(name, a)
+	}
+	return Field{}
+}
+
+// position takes two attributes as one field.
+func (in *inspector) position(name, termKey, indexKey string) Field {
+	_, hasTerm := in.m.Attr(termKey)
+	if _, hasIndex := in.m.Attr(indexKey); !hasTerm || !hasIndex {
+		return Field{}
+	}
+	in.take(termKey)
+	in.take(indexKey)
+	return Field{name, catalog.Position{Term: in.m.Number(termKey), Index: in.m.Number(indexKey)}}
+}
+
+func fieldOf(name string, a replay.Attr) Field {
+	switch {
+	case a.IsText || a.Num < 0:
+		return textField(name, a.String())
+	case catalog.IsTime(a.Key):
+		return Field{name, Window{sm.Time(a.Num), sm.Time(a.Num)}}
+	}
+	switch a.Key {
+	case catalog.AttrBytes, catalog.AttrSize, catalog.AttrFileSize:
+		return Field{name, Bytes(a.Num)}
+	case catalog.AttrPipelined, catalog.AttrFast, catalog.AttrCopy, catalog.AttrTransfer, catalog.AttrTimeoutNow, catalog.AttrLoaded, catalog.AttrHeld,
+		catalog.AttrInferred, catalog.AttrBlocks, catalog.AttrFrozen, catalog.AttrPaused, catalog.AttrStopping, catalog.AttrDiskFull, catalog.AttrResumed:
+		if a.Num == 0 {
+			return Field{}
+		}
+		return Field{Name: name}
+	}
+	return Field{name, Number(a.Num)}
+}
+
+// othersMax is the largest number of further attributes.
+const othersMax = 30
+
+// others adds the attributes that no field shows yet, by their own names.
+func (in *inspector) others() {
+	fields := make([]Field, 0, othersMax)
+	for _, a := range in.attrs[:min(len(in.attrs), othersMax)] {
+		fields = append(fields, fieldOf(a.Key, a))
+	}
+	in.add(fields...)
+}
+
+func (in *inspector) on() Field { return textField("on", in.m.Node()) }
+
+// failure adds why the machine has failed.
+func (in *inspector) failure() {
+	reason, _, _ := in.m.Failure()
+	in.add(textField("error", reason))
+}
+
+func (in *inspector) entry() {
+	if term, index, ok := in.m.Position(); ok {
+		in.add(Field{"index", Number(index)}, Field{"term", Number(term)}, in.on())
+	}
+	in.add(in.field("type", catalog.AttrType), in.field("size", catalog.AttrBytes))
+	if label := in.m.Label(); label != in.m.Text(catalog.AttrType) {
+		in.add(textField("contents", label))
+	}
+	if write := in.v.Writer(in.m.Machine); write.Known() {
+		in.take(catalog.AttrExec)
+		in.add(textField("written by", write.Name()))
+	}
+	in.add(in.field("state hash", catalog.AttrHash))
+	in.failure()
+}
+
+// effect returns the first effect of a machine with a role, or the zero view.
+func (in *inspector) effect(m replay.MachineView, role string) (first replay.MachineView) {
+	for l := range m.EffectsBack {
+		if l.Role == role {
+			first = in.v.Of(l.Machine)
+		}
+	}
+	return first
+}
+
+// request adds the fields of a client's call.
+func (in *inspector) request() {
+	var entry Field
+	proposal := in.m
+	if m := in.effect(in.m, catalog.Proposes); m.Known() {
+		proposal = m
+	}
+	if m := in.effect(proposal, catalog.Becomes); m.Known() {
+		term, index, _ := m.Position()
+		entry = Field{"entry", catalog.Position{Term: term, Index: index}}
+	}
+	in.add(in.on(), entry, in.field("told", catalog.AttrTold), in.field("result", catalog.AttrResult), in.field("stored", catalog.AttrStored))
+}
+
+// operation adds the fields of a disk operation, or of any other work of one node.
+func (in *inspector) operation() {
+	var what Field
+	switch kind := in.m.Kind().Model(); kind {
+	case catalog.Meta:
+		what = textField("key", in.m.Subject())
+	case catalog.Snapshot, catalog.Restore:
+		what = in.position("last entry", catalog.AttrTerm, catalog.AttrIndex)
+	default:
+		if first, last, ok := in.m.Range(); ok {
+			what = Field{"entries", Range{first, last}}
+		}
+	}
+	in.add(in.on(), what, in.field("size", catalog.AttrBytes))
+	in.failure()
+}

@@ -1,0 +1,104 @@
+package inspect
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Reason is why a node has rejected a request.
+type Reason struct {
+	catalog.Rejection
+	catalog.Route
+}
+
+// String names the nodes, because the recorded text says "here", which is wrong on the sender's side.
+func (r Reason) String() string {
+	switch r.Cause {
+	case catalog.RejectOlderTerm:
+		return fmt.Sprintf("term %d is older than %s's term %d", r.Asked, r.To, r.Term)
+	case catalog.RejectPrevDiffers:
+		return fmt.Sprintf("entry %d has term %d on %s, term %d on %s", r.Index, r.Term, r.To, r.Asked, r.From)
+	case 0:
+		return r.Text
+	}
+	return r.Rejection.String()
+}
+
+// message adds the fields of a request between nodes. Its sender and its receiver have the same.
+func (in *inspector) message() {
+	in.add(in.field("term", catalog.AttrTerm), in.position("prev", catalog.AttrPrevTerm, catalog.AttrPrevIndex),
+		in.position("last", catalog.AttrLastTerm, catalog.AttrLastIndex), in.field("commit", catalog.AttrCommit))
+	var entries Field
+	if _, ok := in.take(catalog.AttrEntries); ok {
+		entries = textField("entries", "none")
+		if prev, n := in.m.Number(catalog.AttrPrevIndex), in.m.Number(catalog.AttrEntries); n > 0 {
+			entries.Value = Range{prev + 1, prev + n}
+		}
+	}
+	size := in.field("size", catalog.AttrBytes)
+	if snapshot := in.field("size", catalog.AttrSize); snapshot.Value != nil {
+		size = snapshot
+	}
+	in.add(entries, size, in.field("pipelined", catalog.AttrPipelined))
+	in.answer()
+	from, to, _ := in.m.Ends()
+	in.add(textField("from", from), textField("to", to))
+}
+
+// handling returns the receiver's side of a message, which can be missing.
+func (in *inspector) handling() replay.MachineView {
+	if !catalog.IsMessage(in.m.Kind().Model()) {
+		return in.m
+	}
+	return in.effect(in.m, catalog.ArrivesAs) // later ones are duplicates
+}
+
+// answer adds what the receiver has answered, and why.
+func (in *inspector) answer() {
+	handling := in.handling()
+	switch answer := answerOf(in.m); {
+	case answer != "":
+		in.add(textField("answer", answer))
+	case handling.Known() && answerOf(handling) != "" && in.m.Open():
+		in.add(textField("answer", answerOf(handling)+", in flight"))
+	case handling.Known() && answerOf(handling) != "":
+		in.add(textField("answer", answerOf(handling)+", not received"))
+	case in.m.Open():
+		in.add(textField("answer", "not yet"))
+	default:
+		in.add(textField("answer", "none"))
+	}
+	in.failure()
+	if !handling.Known() || handling.StateName() != catalog.Rejected {
+		in.add(in.field("reason", catalog.AttrReason))
+		return
+	}
+	in.take(catalog.AttrReason) // the sender learns less than the receiver knows
+	from, to, _ := handling.Ends()
+	why := cmp.Or(handling.Text(catalog.AttrReason), "not recorded")
+	in.add(Field{"reason", Reason{catalog.ParseRejection(why), catalog.Route{From: from, To: to}}})
+	event, _, _ := handling.Entered(handling.State())
+	if n := in.v.Timeline().At(event).Node(to); n.Term > 0 {
+		last := catalog.Position{Term: n.LastTerm, Index: n.Last}
+		if n.RaftLast != 0 {
+			last = catalog.Position{Term: n.RaftLastTerm, Index: n.RaftLast}
+		}
+		in.add(Field{to + " had term", Number(n.Term)}, Field{"last", last})
+	}
+}
+
+// answerOf returns the answer with which a message or its handling has ended, or "".
+func answerOf(m replay.MachineView) string {
+	switch kind, state := m.Kind().Model(), m.StateName(); {
+	case state == catalog.Rejected:
+		return "rejected"
+	case state != catalog.Done:
+		return ""
+	case kind == catalog.Vote, kind == catalog.VoteRPC, kind == catalog.PreVoteRPC:
+		return "granted"
+	}
+	return "success"
+}

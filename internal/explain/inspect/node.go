@@ -1,0 +1,148 @@
+package inspect
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// NodeTitle returns a node with its role and term: "n2 leader in term 2".
+func NodeTitle(v replay.View, name string) string {
+	switch n := v.Node(name); {
+	case n.Unseen:
+		return name + " " + narrate.NotRecorded
+	case n.Role == "":
+		return name
+	default:
+		return name + " " + strings.ToLower(n.Role) + " in term " + Number(n.Term).String()
+	}
+}
+
+// Node returns the fields of a node. Its cost does not grow with the log.
+func Node(v replay.View, name string) (s Sheet) {
+	life, n := v.Newest(catalog.Node, name), v.Node(name)
+	if !life.Known() {
+		s.remark(absent(v, n))
+		return s
+	}
+	in := newInspector(v, life)
+	for _, shown := range []string{catalog.AttrTerm, catalog.AttrLeader, catalog.AttrCommit, catalog.AttrSnapshot, catalog.AttrUntracked, catalog.AttrHash} {
+		in.take(shown)
+	}
+	in.add(vote(v, name))
+	if n.Up {
+		in.timers(n)
+	}
+	in.log(n)
+	if n.Up && n.Role == catalog.Leader {
+		in.followers(name)
+	}
+	in.data(n)
+	if in.m.Text(catalog.AttrConfig) == in.m.Text(catalog.AttrConfigCommitted) {
+		in.take(catalog.AttrConfigCommitted)
+	}
+	in.others()
+	return in.Sheet
+}
+
+// absent says why a node has no life.
+func absent(v replay.View, n replay.NodeState) string {
+	switch narrate.Down(v, n) {
+	case narrate.NotKnown:
+		return "The start of this node is not in the recording."
+	case narrate.NotRecorded:
+		return "This server is not recorded: " + narrate.Doing(v, n.Name).Text + ". You only see its messages to and from the others."
+	}
+	return "This node has not started yet."
+}
+
+// vote returns the last vote on a node's disk.
+func vote(v replay.View, name string) Field {
+	change, voted := v.FieldChange(name, []replay.Field{replay.FieldVote})
+	for _, life := range slices.Backward(v.ByKindOn(catalog.Node, name)) {
+		if voted && life.BornEvent() < change.Event {
+			break
+		}
+		if v.Of(life).Text(catalog.AttrForged) != "" {
+			return textField("vote", "as in its forged files")
+		}
+	}
+	switch {
+	case voted:
+		return textField("voted for", v.Field(name, replay.FieldVote))
+	case v.Timeline().Joined():
+		return textField("vote", narrate.NotRecorded)
+	}
+	return textField("vote", "none")
+}
+
+func (in *inspector) log(n replay.NodeState) {
+	span := in.v.LogSpan(n.Name)
+	log, snapshot := textField("log", "empty"), Field{Name: "no snapshot"}
+	var stored, untracked Field
+	if span.Last > 0 {
+		log.Value = Range{span.First, span.Last}
+	}
+	if span.Stored < span.Last {
+		stored = Field{"on disk up to", Number(span.Stored)}
+	}
+	if span.Untracked.Last > 0 {
+		untracked = Field{"untracked", Range(span.Untracked)}
+	}
+	if span.Snapshot > 0 {
+		snapshot = Field{"snapshot", catalog.Position{Term: span.SnapTerm, Index: span.Snapshot}}
+	}
+	in.add(log, stored, untracked, Field{"commit", Number(n.Commit)}, Field{"applied", Number(n.Applied)}, snapshot)
+}
+
+// followers adds what a leader knows of each peer. Raft does not expose that, so it is derived from their messages.
+func (in *inspector) followers(leader string) {
+	for _, m := range in.v.Unfinished(catalog.Replication) {
+		from, peer, _ := m.Ends()
+		if from != leader || m.Life() != in.m.Life() || m.Born() < in.m.Since() {
+			continue
+		}
+		p, mode := in.v.Progress(leader, peer), Field{Name: m.StateName()}
+		if m.State() == catalog.ReplicationPipelining {
+			mode.Name = "pipelined"
+		}
+		var inFlight Field
+		if len(p.Requests) > 0 {
+			inFlight = Field{"in flight", Number(len(p.Requests))}
+		}
+		in.add(textField("", peer), Field{"next", Number(p.Next)}, Field{"match", Number(p.Match)}, mode, inFlight)
+	}
+}
+
+// A node's fields only have a glimpse of its data, because the cockpit asks for them in every frame.
+const (
+	glimpseEntries = 48
+	glimpsePairs   = 8
+)
+
+func (in *inspector) data(n replay.NodeState) {
+	name, label := n.Name, "data"
+	if !n.Up {
+		label = "last data"
+	}
+	d := dataOf(in.v, name, glimpseEntries)
+	if len(d.Pairs) == 0 && !d.partial {
+		in.add(textField(label, cmp.Or(d.Unknown, "none")))
+		return
+	}
+	line := append(make(Line, 0, glimpsePairs+1), Field{Name: label})
+	for _, p := range d.Pairs[:min(len(d.Pairs), glimpsePairs)] {
+		line = append(line, Field{Value: p})
+	}
+	in.add(line...)
+	if more := len(d.Pairs) - glimpsePairs; d.partial {
+		in.remark("print data " + name + " has all keys")
+	} else if more > 0 {
+		in.remark("print data " + name + " has " + human.Count(more, "more key"))
+	}
+}

@@ -1,0 +1,90 @@
+package inspect
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
+)
+
+// PrintMachine prints the fields of a machine. It fails if there is no such machine.
+func PrintMachine(w io.Writer, v replay.View, name cond.Ref) error {
+	m := v.Find(name)
+	if !m.Known() {
+		return fmt.Errorf("there is no %s at this moment", name)
+	}
+	state := m.StateName()
+	if m.Abandoned() {
+		state += ", abandoned"
+	}
+	return Machine(v, m).print(w, Title(v, m)+between+m.Name()+" "+state)
+}
+
+// PrintNode prints the fields of a node, or of "leader". It fails if nobody leads.
+func PrintNode(w io.Writer, v replay.View, node string) error {
+	node, err := resolve(v, node)
+	if err != nil {
+		return err
+	}
+	return Node(v, node).print(w, NodeTitle(v, node))
+}
+
+// PrintData is PrintNode for the node's keys and values.
+func PrintData(w io.Writer, v replay.View, node string) error {
+	node, err := resolve(v, node)
+	if err != nil {
+		return err
+	}
+	d := DataOf(v, node)
+	if d.Unknown != "" {
+		return Sheet{}.print(w, node+"'s data is "+d.Unknown)
+	}
+	title := node + " has " + human.Count(len(d.Pairs), "key")
+	if !v.Node(node).Up {
+		title = node + " is down. It had " + human.Count(len(d.Pairs), "key")
+	}
+	if d.Applied > 0 {
+		title += " after entry " + Number(d.Applied).String()
+	}
+	if d.Cut {
+		title += ". Long keys and values are cut, so they are not checked against its state hash"
+	} else if len(d.Pairs) > 0 {
+		title += ", checked against its state hash " + d.Hash
+	}
+	var s Sheet
+	for _, p := range d.Pairs {
+		s.add(Field{Value: p})
+	}
+	return s.print(w, title)
+}
+
+func resolve(v replay.View, node string) (string, error) {
+	if node == catalog.Leader {
+		if node = v.NewestLeader(); node == "" {
+			return "", errors.New("there is no leader at this moment")
+		}
+	}
+	return node, nil
+}
+
+// between separates the fields of a line.
+const between = "   "
+
+func (s Sheet) print(w io.Writer, title string) error {
+	var b strings.Builder
+	b.WriteString(human.Clean(title) + "\n")
+	for _, line := range s {
+		texts := make([]string, len(line))
+		for i, f := range line {
+			texts[i] = human.Clean(f.String())
+		}
+		b.WriteString(strings.Join(texts, between) + "\n")
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}

@@ -1,0 +1,143 @@
+package inspect
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// This file reads the labels of package kv, and repeats what its store does. The state hash shows if the two disagree.
+
+// write is what an entry has done to the data.
+type write struct {
+	Pair
+	verb  string
+	fault string // the verb of a catalog.Fault
+}
+
+// writeOf reads an entry that was applied at an event. If it cannot, it says why.
+func writeOf(v replay.View, entry replay.MachineView, applied int) (w write, unknown string) {
+	if _, clipped := catalog.ParseClipped(entry.Label()); clipped {
+		return w, "not known: the recording leaves out the payload"
+	}
+	request := catalog.ParseRequest(entry.Label())
+	args := request.Args
+	if at := len(args) - len(" #") - len(emptyHash); at > 0 && strings.HasPrefix(args[at:], " #") && !strings.HasSuffix(args, `"`) {
+		args = args[:at] // the hash after a text that is cut
+	}
+	w, ok := write{verb: request.Verb, fault: faultOf(v.Timeline(), entry, applied)}, true
+	switch at := strings.LastIndexByte(args, ' '); {
+	case w.verb == catalog.VerbDelete:
+		w.Key = args
+	case w.verb == catalog.VerbAdd && at > 0:
+		w.Pair = Pair{args[:at], args[at+1:]}
+	case w.verb == catalog.VerbSet:
+		w.Pair, ok = splitSet(v, entry, args)
+	default:
+		ok = false
+	}
+	if !ok {
+		return w, "not known: entry " + entry.Subject() + " is no write of raftscope's key-value store"
+	}
+	return w, ""
+}
+
+// splitSet splits KEY=VALUE. Both can contain "=". Then the client's request tells, because it has a space after the key.
+func splitSet(v replay.View, entry replay.MachineView, args string) (p Pair, ok bool) {
+	quoted := ""
+	if strings.HasPrefix(args, `"`) {
+		quoted, _ = strconv.QuotedPrefix(args)
+	}
+	for at := len(quoted); at < len(args); at++ {
+		if args[at] != '=' {
+			continue
+		}
+		if !ok {
+			p, ok = Pair{args[:at], args[at+1:]}, true
+			if !strings.Contains(p.Value, "=") {
+				break
+			}
+		} else if call := v.Writer(entry.Machine); call.Known() && catalog.ParseRequest(call.Label()).HasKey(args[:at]) {
+			return Pair{args[:at], args[at+1:]}, true
+		}
+	}
+	return p, ok
+}
+
+// faultOf returns the fault that has hit an entry when it was applied at an event. It can have been applied before, too.
+func faultOf(t *replay.Timeline, entry replay.MachineView, applied int) string {
+	if entry.Text(catalog.AttrFault) == "" {
+		return ""
+	}
+	then := t.At(applied).Of(entry.Machine)
+	before, _, _ := then.Entered(catalog.EntryApplied)
+	for _, a := range then.Attrs() {
+		if fault, ok := catalog.ParseFault(a.Text); ok && a.Key == catalog.AttrFault && a.Event > before {
+			return fault.Verb
+		}
+	}
+	return ""
+}
+
+// apply returns the pairs that writes leave, which are the newest first. If they are partial, the data had unknown keys before.
+func apply(writes []write, partial bool) []Pair {
+	const deleted = "" // an empty value is quoted
+	values := make(map[string]string, min(len(writes), glimpseEntries))
+	for _, w := range slices.Backward(writes) {
+		value, ok := w.Value, w.fault != catalog.FaultFails && w.fault != catalog.FaultFailed
+		if old, known := values[w.Key]; ok && w.verb == catalog.VerbAdd {
+			value, ok = add(cmp.Or(old, "0"), w.Value)
+			ok = ok && (known || !partial)
+		}
+		if ok && w.fault == catalog.FaultCorrupted {
+			value = corrupt(value)
+		}
+		if ok {
+			values[w.Key] = value
+		}
+	}
+	pairs := make([]Pair, 0, len(values))
+	for key, value := range values {
+		if value != deleted {
+			pairs = append(pairs, Pair{key, value})
+		}
+	}
+	slices.SortFunc(pairs, func(a, b Pair) int { return cmp.Compare(a.Key, b.Key) })
+	return pairs
+}
+
+// add is kv.Add. It fails if a text is no number, or if the sum is out of range.
+func add(value, number string) (sum string, ok bool) {
+	a, errA := strconv.ParseInt(value, 10, 64)
+	b, errB := strconv.ParseInt(number, 10, 64)
+	return strconv.FormatInt(a+b, 10), errA == nil && errB == nil && (a+b > a) == (b > 0)
+}
+
+// corrupt returns the wrong value of kv.Store.Corrupt.
+func corrupt(value string) string {
+	switch next, isNumber := add(value, "1"); {
+	case isNumber:
+		return next
+	case isCut(value):
+		return value
+	case value == `""`:
+		return "?"
+	case strings.HasPrefix(value, `"`):
+		return strconv.Quote(unquote(value) + "?")
+	}
+	return value + "?"
+}
+
+// isCut reports whether a label has only the beginning of a text, like abc...(70 B). Other texts with a space end in a quote.
+func isCut(shown string) bool { return strings.HasSuffix(shown, " B)") }
+
+func unquote(shown string) string {
+	if strings.HasPrefix(shown, `"`) {
+		shown, _ = strconv.Unquote(shown)
+	}
+	return shown
+}
