@@ -20,13 +20,14 @@ import (
 // display is the screen: its size, its panes and dialogs, where the cursor is, and the last frame. It draws the scene
 // and a status, and knows nothing else about the run.
 type display struct {
-	scene   *pane.Scene
-	size    grid.Rect
-	view    view
-	focus   region
-	zoom    bool
-	explain bool // on a narrow screen: show the explanation instead of the view
-	looked  looked
+	scene  *pane.Scene
+	size   grid.Rect
+	view   view
+	focus  region
+	left   region      // where the cursor returns to from the explanation
+	tabbed pane.Select // what was selected when tab left the subject
+	zoom   bool
+	looked looked
 
 	panes   panes
 	logged  derivedPanes
@@ -57,14 +58,12 @@ type panes struct {
 	timeline timeline.Timeline
 	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
 	views    [viewsEnd]pane.View
-	explain  pane.Pane
 }
 
 func newPanes() panes {
 	return panes{
-		regions: [regionsEnd]pane.Pane{regionCluster: cluster.New(), regionWords: &words.Pane{}},
+		regions: [regionsEnd]pane.Pane{regionCluster: cluster.New(), regionExplain: explain.New(), regionWords: &words.Pane{}},
 		views:   [viewsEnd]pane.View{viewTree: tree.New(), viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New()},
-		explain: explain.New(),
 	}
 }
 
@@ -124,17 +123,39 @@ func (d *display) show(v view) {
 	d.looked = looked{before, d.scene.Selection()}
 }
 
-// moveFocus moves the cursor to the visible region below, or above if by is -1.
+// moveFocus moves the cursor to the next region, or to the previous one if by is -1.
 func (d *display) moveFocus(by int, st status) {
-	l := arrange(d.shape(&st, d.sheet(&st)))
-	to := d.focus
+	s := d.shape(&st, d.sheet(&st))
+	s.explain = false
+	l, to := arrange(s), d.focus
+	if d.focus == regionSubject {
+		d.tabbed = d.scene.Selection()
+	}
 	for range regionsEnd {
 		to = (to + region(by) + regionsEnd) % regionsEnd
+		if to == regionExplain && s.explains() && !s.quiet {
+			if d.tabbed.Machine != 0 {
+				d.scene.Choose(d.tabbed) // on its way, the cursor has selected other things
+			}
+			d.left, d.focus, d.tabbed = regionSubject, to, pane.Select{}
+			return
+		}
 		if !l.region(to).Empty() && !(d.derived() && to == regionWords) { // there, the band has the keys of the subject
 			break
 		}
 	}
 	d.enter(to)
+}
+
+// inspect moves the cursor into the explanation of what it is on, or back.
+func (d *display) inspect() {
+	switch {
+	case d.focus == regionExplain:
+		d.focus = d.left
+	case !d.onFiles() && !(d.derived() && d.view == viewTree):
+		d.selectCursor()
+		d.left, d.focus = d.focus, regionExplain
+	}
 }
 
 // enter moves the cursor into a region, and selects what it is on.
@@ -153,14 +174,8 @@ func (d *display) selectCursor() {
 	}
 }
 
-// focused returns the pane that gets the keys. On a narrow screen, the explanation can be in the
-// place of the subject.
-func (d *display) focused() pane.Pane {
-	if d.focus == regionSubject && d.layout.subject.Empty() && !d.layout.explain.Empty() {
-		return d.panes.explain
-	}
-	return d.panes.of(d.focus, d.view)
-}
+// focused returns the pane that gets the keys.
+func (d *display) focused() pane.Pane { return d.panes.of(d.focus, d.view) }
 
 // pagesExplanation reports whether a verb scrolls the explanation next to the tree. The tree itself is
 // rarely longer than a page.

@@ -52,8 +52,28 @@ func (d *display) drawKeys(c grid.Canvas, st *status) {
 	}
 	help := binding(verbHelp)
 	end := w - bindingWidth(help) - 1
-	d.drawBindings(c, all, end-2)
+	d.drawBindings(c, d.withInspector(all, st, end-2), end-2)
 	d.drawBinding(c, end, help)
+}
+
+// withInspector adds the keys of the explanation if it has the cursor. If it is hidden, the key that shows it takes the last place
+// before column end.
+func (d *display) withInspector(all []keys.Binding, st *status, end int) []keys.Binding {
+	inspect := binding(verbExplain)
+	if d.focus == regionExplain {
+		inspect.Short = "back"
+		return slices.Insert(all, 0, keys.Binding{Keys: []string{"j k"}, Short: "scroll"}, inspect)
+	}
+	if !d.layout.explain.Empty() || d.scene.Selected == 0 || d.onFiles() || d.derived() || st.pace.on || st.stage.Walk.IsLesson() {
+		return all
+	}
+	at, x := 0, 1+bindingWidth(inspect)
+	for ; at < len(all); at++ {
+		if x += bindingWidth(all[at]) + 3; x > end {
+			break
+		}
+	}
+	return slices.Insert(all, at, inspect)
 }
 
 // These stand for two keys each, which go back and forward.
@@ -96,7 +116,7 @@ func (st *status) likelyKeys() []keys.Binding {
 		return append(append(all, bothWays), bindings(verbStep, verbWrite, verbFaults, verbFocus, verbPrompt)...)
 	case !st.now:
 		run.Short = "play"
-		all := []keys.Binding{bothWays, run}
+		all := append(make([]keys.Binding, 0, 16), bothWays, run)
 		if st.cluster {
 			all = append(all, binding(verbEnd))
 		}

@@ -24,7 +24,6 @@ type frame struct {
 	screen   grid.Grid
 	text     string
 	regions  [regionsEnd]drawn
-	explain  drawn
 	messages drawn // next to the tree
 	headline headline
 	keys     []keySpan     // of the last row
@@ -50,7 +49,7 @@ type drawnFrom struct {
 
 // shape returns everything that the layout depends on.
 func (d *display) shape(st *status, sheet walk.Sheet) shape {
-	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.explain, zoom: d.zoom, noRoles: !d.run().HasRoles()}
+	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().HasRoles()}
 	s.files, s.live = d.onFiles(), d.showsLive()
 	if s.derived = d.derived(); s.derived && !s.files {
 		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
@@ -58,7 +57,7 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	if !d.tooSmall() {
 		s.headline = d.headline(st.bug).height()
 		s.page, s.reading = len(sheet.Rows), st.stage.Reading()
-		s.quiet = s.reading && !d.explain && d.scene.Selected == d.scene.Subject
+		s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
 	}
 	return s
 }
@@ -82,7 +81,10 @@ func (d *display) draw(st *status) {
 		}
 	default:
 		sheet := d.sheet(st)
-		d.layout = arrange(d.shape(st, sheet))
+		if d.layout = arrange(d.shape(st, sheet)); d.focus != regionSubject && d.layout.region(d.focus).Empty() {
+			d.enter(regionSubject) // the selection follows the cursor
+			d.layout = arrange(d.shape(st, sheet))
+		}
 		d.drawAll(c, st, sheet)
 	}
 	f.text = f.screen.String(&d.scene.Theme.Palette)
@@ -90,9 +92,6 @@ func (d *display) draw(st *status) {
 
 func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 	l := &d.layout
-	if l.region(d.focus).Empty() {
-		d.focus = regionSubject
-	}
 	d.drawHeader(c.Sub(l.header), st)
 	for _, y := range l.rules {
 		c.Fill(0, y, d.size.W, theme.Line, theme.Shaft)
@@ -122,7 +121,9 @@ func (d *display) drawRun(c grid.Canvas, st *status) {
 		}
 		d.drawPane(&d.frame.regions[r], d.panes.of(r, d.view), at, r == d.focus && !st.stage.Answering())
 	}
-	d.drawPane(&d.frame.explain, d.panes.explain, l.explain, false)
+	if d.focus == regionExplain && !st.stage.Answering() {
+		c.Rune(l.explain.X-1, l.explain.Y, theme.Strong, theme.Cursor)
+	}
 	d.drawPane(&d.frame.messages, d.panes.views[viewMessages], l.messages, false)
 }
 

@@ -27,6 +27,7 @@ type region int
 const (
 	regionCluster region = iota
 	regionSubject
+	regionExplain
 	regionWords
 	regionsEnd
 )
@@ -50,7 +51,7 @@ type shape struct {
 	page     int  // rows of the text of a scenario
 	band     int  // rows that the words need, if they know it
 	reading  bool // there are no words below it
-	explain  bool // show the explanation instead of the view if there is no room next to it
+	explain  bool // the cursor is in the explanation, so it shows in every view, and instead of it if there is no room
 	quiet    bool // no explanation, because the text of a lesson takes its place
 	zoom     bool // show only the subject
 	live     bool // the subject is the live view, which needs the room
@@ -58,6 +59,9 @@ type shape struct {
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
 	derived  bool // it comes from server logs: the servers take the place of the cluster, and view 1 needs no explanation
 }
+
+// explains reports whether the view has an explanation without being asked.
+func (s shape) explains() bool { return s.view.hasExplanation() && !(s.derived && s.view == viewTree) && !s.live }
 
 // wordsHeight returns the usual number of rows for the words.
 func (s shape) wordsHeight() int {
@@ -132,7 +136,7 @@ func arrange(s shape) layout {
 	l.headline = rows(y, s.headline)
 	y += s.headline + gap
 	l.subject = rows(y, end-y)
-	if !s.view.hasExplanation() || s.derived && s.view == viewTree || s.live && !s.explain {
+	if !s.explain && !s.explains() {
 		return l
 	}
 	const columns, between = 38, 2
@@ -156,7 +160,7 @@ func arrange(s shape) layout {
 
 // region returns where a region is.
 func (l *layout) region(r region) grid.Rect {
-	return [regionsEnd]grid.Rect{l.cluster, l.subject, l.words}[r]
+	return [regionsEnd]grid.Rect{l.cluster, l.subject, l.explain, l.words}[r]
 }
 
 // at returns the region at a cell.

@@ -56,6 +56,10 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 		return nil
 	}
 	m.leaveQuestion()
+	if r == regionExplain && m.display.focus != r {
+		m.display.inspect()
+		return nil
+	}
 	m.display.focus = r
 	in := l.region(r)
 	cmd := m.act(m.display.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
@@ -110,9 +114,6 @@ func (m *Model) onWheel(at tea.Mouse) tea.Cmd {
 	}
 	if m.display.tooSmall() {
 		return nil
-	}
-	if l.explain.Contains(at.X, at.Y) {
-		return m.act(m.display.panes.explain.Wheel(lines, &m.scene))
 	}
 	if r, ok := l.at(at.X, at.Y); ok {
 		return m.act(m.display.panes.of(r, m.display.view).Wheel(lines, &m.scene))

@@ -40,7 +40,7 @@ func (m *Model) onKey(key, text string) tea.Cmd {
 	for _, keyMap := range []*keys.Map{p.Keys(), &pane.Motion} {
 		if v := keyMap.Verb(key); v != "" {
 			if m.display.pagesExplanation(v) {
-				p = m.display.panes.explain
+				p = m.display.panes.regions[regionExplain]
 			}
 			return m.act(p.Do(v, &m.scene))
 		}
@@ -264,7 +264,8 @@ func (m *Model) lookAround(v keys.Verb) bool {
 	case verbZoom:
 		m.display.zoom = !m.display.zoom
 	case verbExplain:
-		m.display.explain = !m.display.explain
+		m.leaveQuestion()
+		m.display.inspect()
 	case verbClocks:
 		m.display.showClocks()
 	case verbLabels:
@@ -293,8 +294,8 @@ func (m *Model) close() tea.Cmd {
 		m.setFilter(replay.Filter{})
 	case m.walk().IsPlan():
 		m.leaveWalk(m.walk())
-	case m.display.explain:
-		m.display.explain = false
+	case m.display.focus == regionExplain:
+		m.display.inspect()
 	case m.display.zoom:
 		m.display.zoom = false
 	case m.controller != nil && !m.moment.end:

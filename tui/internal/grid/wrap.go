@@ -3,8 +3,11 @@ package grid
 // Wrap breaks a clean text into lines of at most w columns, between words if possible. After most-1
 // lines, the last one has all the rest, even if that is too long. If most is 0, there is no limit. If
 // not even one character fits, the text stays in one line.
-func Wrap(text string, w, most int) (lines []string) {
-	for len(lines) != most-1 && !Fits(text, w) {
+func Wrap(text string, w, most int) []string { return WrapInto(nil, text, w, most) }
+
+// WrapInto is Wrap, but reuses the memory of lines.
+func WrapInto(lines []string, text string, w, most int) []string {
+	for lines = lines[:0]; len(lines) != most-1 && !Fits(text, w); {
 		end, next, used := 0, 0, 0
 		for i, r := range text {
 			if r == ' ' && i > 0 {

@@ -1,8 +1,8 @@
-// Package explain explains the selected machine or node. The most useful comes first, and then all
-// details.
+// Package explain is the inspector: the fields of the selected machine or node, then its states, then what they mean.
 package explain
 
 import (
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -11,7 +11,7 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Explain is the pane. It has no cursor and only scrolls.
+// Explain is the pane. It has no rows to select, so the cursor scrolls it.
 type Explain struct {
 	of      sm.ID // what the text is about
 	node    string
@@ -56,7 +56,7 @@ func (e *Explain) Do(v keys.Verb, s *pane.Scene) pane.Action {
 const linesMax = 2000
 
 // Draw implements pane.Pane.
-func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
+func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	if e.of != s.Selected || e.node != s.Node {
 		e.of, e.node, e.top = s.Selected, s.Node, 0
 	}
@@ -72,7 +72,15 @@ func (e *Explain) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
 	if more := p.y - e.height; more > 0 && e.height > 1 {
 		last := c.Sub(grid.Rect{Y: e.height - 1, W: p.w, H: 1})
 		last.Clear()
-		last.Text(last.Int(last.Rune(0, 0, theme.Soft, grid.Ellipsis)+1, 0, theme.Soft, int64(more+1)), 0, theme.Soft, " more lines")
+		x := last.Int(last.Rune(0, 0, theme.Soft, grid.Ellipsis)+1, 0, theme.Soft, int64(more+1))
+		key := "i"
+		if focused {
+			key = "j"
+		}
+		last.Text(last.Text(x, 0, theme.Soft, " more lines, press "), 0, theme.Strong, key)
+	}
+	if focused {
+		c.Mark(0, 0, p.w, grid.Selected)
 	}
 }
 
@@ -93,24 +101,28 @@ func (e *Explain) Copy(s *pane.Scene) string {
 // write writes everything about the selection.
 func (p *page) write() {
 	m := p.s.Machine()
-	switch {
+	switch later := p.v.Timeline().Machine(p.s.Selected); {
+	case p.s.Node != "" && !m.Known():
+		p.text(theme.Strong, p.s.Node)
+		p.gap()
+		p.fields(inspect.Node(p.v, p.s.Node))
 	case p.s.Node != "":
-		p.node(p.s.Node)
+		p.title(inspect.NodeTitle(p.v, p.s.Node), m)
+		p.fields(inspect.Node(p.v, p.s.Node))
+		p.doing(p.s.Node)
 	case m.Known():
-		p.title(label(p, m), m)
+		p.title(inspect.Title(p.v, m), m)
+		p.fields(inspect.Machine(p.v, m))
 		p.blockers(m)
 		p.parts(m)
-		p.why(m)
-	case p.s.View.Timeline().Machine(p.s.Selected) != nil:
-		m := p.s.View.Timeline().Machine(p.s.Selected)
-		p.pair(theme.Strong, "not yet", theme.Soft, m.Name())
+	case later != nil:
+		p.pair(theme.Strong, "not yet", theme.Soft, later.Name())
 		p.gap()
-		p.text(theme.Ink, "This begins at "+human.Duration(m.Born())+".")
+		p.text(theme.Ink, "This begins at "+human.Duration(later.Born())+".")
 	}
 	if m.Known() {
 		p.states(m)
-		p.fields(m)
-		p.links("caused by", m, false)
-		p.links("caused", m, true)
+		p.why(m)
+		p.links(m)
 	}
 }

@@ -81,7 +81,7 @@ func TestScroll(t *testing.T) {
 		t.Errorf("the last line is %q, expected %q", got[9], all[len(all)-1])
 	}
 	e.Do(pane.PageUp, s)
-	if got := strings.Split(draw(e, s, 78, 10), "\n"); got[8] != all[len(all)-11] || got[9] != "… 10 more lines" {
+	if got := strings.Split(draw(e, s, 78, 10), "\n"); got[8] != all[len(all)-11] || got[9] != "… 10 more lines, press i" {
 		t.Errorf("a page up, the last lines are %q, expected %q and how many follow", got[8:], all[len(all)-11])
 	}
 	s.Selected++

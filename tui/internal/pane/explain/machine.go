@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -14,7 +15,7 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// listMax is the largest number of states, fields and links in a list.
+// listMax is the largest number of states or links in a list.
 const listMax = 30
 
 // title writes what something is, and its name to type.
@@ -22,20 +23,60 @@ func (p *page) title(text string, m replay.MachineView) {
 	p.pair(theme.Strong, text, theme.Soft, m.Name())
 }
 
-// label returns what a machine does, in full.
-func label(p *page, m replay.MachineView) string {
-	l := narrate.LabelOf(p.v, m.Machine)
-	switch {
-	case strings.HasSuffix(l.What, "…"):
-		return m.Label()
-	case strings.HasSuffix(l.Detail, "…"):
-		return l.What + " " + m.Label()
+// fields writes each line of a sheet. A line that is too long continues below, between two fields if possible.
+func (p *page) fields(sheet inspect.Sheet) {
+	const between = 2
+	for _, line := range sheet {
+		x := 0
+		for _, f := range line {
+			name, value := p.clean(f.Name), ""
+			if f.Value != nil {
+				value = p.clean(f.Value.String())
+			}
+			if x > 0 && x+grid.Width(name)+1+grid.Width(value) > p.w {
+				p.line()
+				x = between
+			}
+			x = p.field(x, name, value) + between
+		}
+		p.line()
 	}
-	return strings.TrimSpace(l.What + " " + l.Detail)
 }
 
-// why writes what matters about a machine, and then why. The headline already has the former for the subject. It leaves out
-// what the meaning of the machine's state says too.
+// field writes a field at a column, and returns where it ends. A long value is wrapped next to its name.
+func (p *page) field(x int, name, value string) int {
+	if value == "" {
+		return p.c.Text(x, p.y, theme.Ink, name)
+	}
+	if name != "" {
+		x = p.c.Text(x, p.y, theme.Soft, name) + 1
+	}
+	if x+grid.Width(value) <= p.w {
+		return p.c.Text(x, p.y, theme.Ink, value)
+	}
+	if x > p.w/2 {
+		p.line()
+		x = 0
+	}
+	for i, line := range grid.Wrap(value, p.w-x, 0) {
+		if i > 0 {
+			p.line()
+		}
+		p.c.Text(x, p.y, theme.Ink, line)
+	}
+	return p.w
+}
+
+// doing writes what a node is busy with.
+func (p *page) doing(node string) {
+	if is := narrate.Doing(p.v, node).Text; is != "" && p.v.Node(node).Up {
+		p.field(0, "doing", p.clean(is))
+		p.line()
+	}
+}
+
+// why writes what matters about a machine, why, and what its state means. The headline already has the first for the subject.
+// It leaves out what the meaning says too.
 func (p *page) why(m replay.MachineView) {
 	p.gap()
 	meaning := stateDoc(m)
@@ -49,6 +90,10 @@ func (p *page) why(m replay.MachineView) {
 		add(strings.TrimSpace(h.Text + " " + h.More))
 	}
 	add(why)
+	if _, late := p.v.Late(m.Machine); !late { // it would say that the message may be lost
+		p.gap()
+		p.text(theme.Soft, meaning)
+	}
 }
 
 // stateDoc returns what the machine's state means.
@@ -67,12 +112,12 @@ func unitOf(took sm.Time) human.Unit {
 	return human.UnitOf(took)
 }
 
-// states lists when the machine entered each state, and what the last one means.
+// states lists when the machine entered each state.
 func (p *page) states(m replay.MachineView) {
 	_, took := p.v.Motion(m)
 	unit := unitOf(took)
 	p.heading("states", "from ("+unit.Name+")")
-	var moves []replay.Move
+	moves := make([]replay.Move, 0, listMax)
 	for mv := range m.EachMove {
 		if len(moves) == listMax {
 			moves = slices.Delete(moves, 1, 2) // keep the first and the last ones
@@ -91,35 +136,28 @@ func (p *page) states(m replay.MachineView) {
 		began = m.Calendar().Short(m.Born())
 	}
 	p.pair(theme.Soft, "began at", theme.Soft, began)
-	if _, late := p.v.Late(m.Machine); !late { // it would say that the message may be lost
-		p.gap()
-		p.text(theme.Soft, stateDoc(m))
-	}
 }
 
-// fields lists the machine's attributes.
-func (p *page) fields(m replay.MachineView) {
-	attrs := slices.DeleteFunc(m.Attrs(), func(a replay.Attr) bool { return sm.IsReal(a.Key) || a.Key == catalog.AttrDue })
-	if len(attrs) == 0 {
-		return
-	}
-	p.heading("fields", "")
-	for _, a := range attrs[:min(len(attrs), listMax)] {
-		value := a.String()
-		if !a.IsText && catalog.IsTime(a.Key) {
-			value = human.Duration(sm.Time(a.Num))
+// links lists what caused a machine, what has removed it from the log, and what it caused.
+func (p *page) links(m replay.MachineView) {
+	var removers []replay.Link
+	causes := slices.DeleteFunc(m.Causes(), func(l replay.Link) bool {
+		removes := l.Role == catalog.Removes || l.Role == catalog.Replaces
+		if removes {
+			removers = append(removers, l)
 		}
-		p.pair(theme.Soft, a.Key, theme.Ink, value)
+		return removes
+	})
+	p.list("caused by", causes)
+	p.list("removed by", removers)
+	if m.Kind().Model() == catalog.Truncate {
+		p.list("affects", m.Effects())
+	} else {
+		p.list("caused", m.Effects())
 	}
 }
 
-// links lists what a machine caused, or what caused it.
-func (p *page) links(heading string, m replay.MachineView, effects bool) {
-	links := m.Causes
-	if effects {
-		links = m.Effects
-	}
-	all := links()
+func (p *page) list(heading string, all []replay.Link) {
 	if len(all) == 0 {
 		return
 	}
@@ -184,7 +222,7 @@ func (p *page) parts(m replay.MachineView) {
 func (p *page) blockers(m replay.MachineView) {
 	if w := p.s.WaitFor(m.Machine); w != nil {
 		p.gap()
-		p.text(theme.Ink, label(p, p.v.Machine(p.s.Subject))+" "+w.Sentence()+".")
+		p.text(theme.Ink, inspect.Title(p.v, p.v.Machine(p.s.Subject))+" "+w.Sentence()+".")
 	}
 	for _, w := range p.s.Path(m).Waits {
 		p.gap()

@@ -69,7 +69,8 @@ func (p *page) text(style grid.Style, text string) {
 	if text == "" {
 		return
 	}
-	for _, line := range grid.Wrap(p.clean(text), p.w, 0) {
+	var lines [16]string
+	for _, line := range grid.WrapInto(lines[:], p.clean(text), p.w, 0) {
 		p.c.Text(0, p.y, style, line)
 		p.line()
 	}

@@ -1,0 +1,67 @@
+package tui
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftscope/sm/catalog"
+)
+
+// The explanation takes the cursor at every width and in every view, and gives it back.
+func TestInspectorTakesTheCursor(t *testing.T) {
+	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}} {
+		c := seven(t, size[0], size[1])
+		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(map[bool]string{true: "i inspect", false: "more lines, press i"}[size[0] < widthBeside])
+		selected := c.m.scene.Machine()
+		for _, keys := range [][]string{{"i"}, {"shift+tab"}, {"tab", "tab", "tab"}} {
+			c.keys(keys...).shows(selected.Name(), "term 2  prev 2/", "more lines, press j", "j k scroll")
+			if n := strings.Count(c.screen(), "›"); n != 1 || c.m.scene.Selected != selected.ID() {
+				t.Errorf("after %v, %d rows have the cursor:\n%s", keys, n, c.screen())
+			}
+			c.keys("G").hides("more lines", "prev 2/")
+			c.keys("g", "esc").hides("j k scroll")
+		}
+		c.keys("tab", "i").shows("voted for")
+		if c.keys("i"); c.m.display.focus != regionCluster {
+			t.Errorf("i does not return to the nodes:\n%s", c.screen())
+		}
+		c.keys("3", "i").shows("j k scroll")
+	}
+}
+
+func TestZoomSelectsWhatTheCursorIsOn(t *testing.T) {
+	c := seven(t, 120, 36)
+	c.keys("w", "x 1", "enter", "f", "tab").shows("voted for")
+	c.keys("z").hides("voted for")
+	if s := c.m.scene; s.Node != "" || s.Selected != s.Subject {
+		t.Errorf("node %q and machine %d are selected", s.Node, s.Selected)
+	}
+}
+
+func TestPrintDataInThePast(t *testing.T) {
+	c := seven(t, 120, 36)
+	c.keys("w", "x 1", "enter", "f")
+	then := c.m.run.Events()
+	c.keys("w", "x 2", "enter", "f")
+	events := c.m.run.Events()
+	c.command("print data leader")
+	c.shows("x = 2")
+	c.keys("esc")
+	c.command("goto " + strconv.Itoa(then))
+	c.command("print data leader")
+	c.shows("x = 1", "checked against")
+	if c.m.run.Events() != events {
+		t.Error("print has changed the run")
+	}
+}
+
+func TestTruncationDoesNotCauseItsEntries(t *testing.T) {
+	c := newCockpit(t, readSource(t, recordedTruncation(t)), Options{}, 120, 36)
+	c.keys("end")
+	c.m.pick(c.m.scene.View.Nth(catalog.Truncate, 1).Effects()[0].Machine.ID())
+	text := c.m.display.panes.regions[regionExplain].Copy(&c.m.scene)
+	if causes, rest, _ := strings.Cut(text, "removed by"); strings.Contains(causes, "truncate#") || !strings.Contains(rest, "truncate#") {
+		t.Errorf("the entry's explanation is\n%s", text)
+	}
+}
