@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/sm/catalog"
+	"raftscope/tui/internal/pane"
 )
 
 // The explanation takes the cursor at every width and in every view, and gives it back.
@@ -27,6 +28,22 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 			t.Errorf("i does not return to the nodes:\n%s", c.screen())
 		}
 		c.keys("3", "i").shows("j k scroll")
+	}
+}
+
+func TestFrameOfANodeAllocatesLittle(t *testing.T) {
+	c := liveCockpit(t, "cluster seed=7", 200, 60, "run until leader", "client rate=200 set=1 add=1", "advance 1s")
+	c.keys("tab").shows("has all keys")
+	for _, node := range c.m.scene.View.Nodes() {
+		c.m.scene.Choose(pane.SelectNode(c.m.scene.View, node))
+		allocs := testing.AllocsPerRun(5, func() {
+			c.m.scene.Touch()
+			c.m.display.frame.stale = true
+			c.m.View()
+		})
+		if t.Log(node, allocs); allocs > 300 {
+			t.Errorf("a frame with %s allocates %v times", node, allocs)
+		}
 	}
 }
 

@@ -55,12 +55,32 @@ func TestWrongNamesOfNodes(t *testing.T) {
 	}
 }
 
+func TestNodesCalledLikeWordsOfPrint(t *testing.T) {
+	p := Parser{Nodes: []string{"n1", "logs", "data"}, Kinds: kinds()}
+	for line, want := range map[string]Print{
+		"print n1":        {What: PrintNode, Node: "n1"},
+		"print logs":      {What: PrintLogs},
+		"print node logs": {What: PrintNode, Node: "logs"},
+		"print data data": {What: PrintData, Node: "data"},
+	} {
+		all, err := p.Line(1, line)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := all[0].(Print); got.What != want.What || got.Node != want.Node || got.String() != line {
+			t.Errorf("%s: got %#v", line, got)
+		}
+	}
+}
+
 // A word that can stand where a node can must not be the name of a node.
 func TestNoNodeIsCalledLikeAnotherChoice(t *testing.T) {
 	p, word := Parser{Nodes: []string{"n1", "n2"}, Kinds: kinds()}, regexp.MustCompile(`^[a-zA-Z-]+$`)
 	starts := []string{"forge n1 ", "forge n1 vote=", "client node=", "hold append ", "drop message n1>", "finish append@", "expect count append ", "expect commit "}
 	for _, v := range verbs() {
-		starts = append(starts, v.Name+" ", v.Name+" n1 ")
+		if v.Name != "print" { // its words win, so that stored names stay valid
+			starts = append(starts, v.Name+" ", v.Name+" n1 ")
+		}
 	}
 	for _, start := range starts {
 		offers, _ := p.Complete(start)

@@ -360,7 +360,7 @@ func TestParseLineErrors(t *testing.T) {
 		{"crash n1 n2", 10, `got "n2", expected nothing more`},
 		{"restart n0", 9, "a node"},
 		{"expect", 7, "a condition"},
-		{"print", 6, "one of tree, logs"},
+		{"print", 6, "a node, a machine or one of tree, node"},
 		{"print tre exec#1", 7, `unknown word "tre". Did you mean "tree"?`},
 		{"print tree", 11, "a machine"},
 		{"print tree exec#1 --move", 19, `unknown word "--move". Did you mean "--moves"?`},

@@ -52,6 +52,9 @@ func (r *Reader) print() Command {
 	case isNode && !isPrintWord(w.Text):
 		c.What = PrintNode
 	default:
+		if w.Typed() == "" {
+			r.OfferFree(w, words.AnyText)
+		}
 		r.Offer(w, words.Choice{Text: LeaderNode, Doc: "the leader at that time"})
 		r.Offer(w, words.Choices(cond.NodeDoc, slices.DeleteFunc(slices.Clone(r.script.scope.Nodes), isPrintWord))...)
 		c.What = What(r.Choose("a node, a machine or ", known))
