@@ -64,7 +64,8 @@ func (d *display) withInspector(all []keys.Binding, st *status, end int) []keys.
 		inspect.Short = "back"
 		return slices.Insert(all, 0, keys.Binding{Keys: []string{"j k"}, Short: "scroll"}, inspect)
 	}
-	if !d.layout.explain.Empty() || d.scene.Selected == 0 || d.onFiles() || d.derived() || st.pace.on || st.stage.Walk.IsLesson() {
+	const widthOffer = 80 // a narrower row only has room for the main keys
+	if !d.layout.explain.Empty() || d.size.W < widthOffer || d.scene.Selected == 0 || d.onFiles() || d.derived() || st.pace.on || st.stage.Walk.IsLesson() {
 		return all
 	}
 	at, x := 0, 1+bindingWidth(inspect)

@@ -11,9 +11,12 @@ import (
 
 // The explanation takes the cursor at every width and in every view, and gives it back.
 func TestInspectorTakesTheCursor(t *testing.T) {
-	for _, size := range [][2]int{{60, 16}, {80, 24}, {120, 36}} {
-		c := seven(t, size[0], size[1])
-		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(map[bool]string{true: "i inspect", false: "more lines, press i"}[size[0] < widthBeside])
+	for _, size := range []struct {
+		w, h int
+		hint string
+	}{{60, 16, "x faults"}, {80, 24, "i inspect"}, {120, 36, "more lines, press i"}} {
+		c := seven(t, size.w, size.h)
+		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(size.hint)
 		selected := c.m.scene.Machine()
 		for _, keys := range [][]string{{"i"}, {"shift+tab"}, {"tab", "tab", "tab"}} {
 			c.keys(keys...).shows(selected.Name(), "term 2  prev 2/", "more lines, press j", "j k scroll")
