@@ -27,14 +27,14 @@ func (b *Board) Keep(node string) {
 	requests := slices.DeleteFunc(b.inOrder(), func(o *Op) bool {
 		return o.what.Class != Message || o.what.Node != node || o.what.Answer || o.copied || o.kept != nil
 	})
-	connections := map[any]bool{}
+	var connections []any // making a map would draw a random number, and so change raft's next timeout
 	for _, o := range requests {
 		if o.connection != nil && slices.ContainsFunc(o.reasons, catalog.Hold.Lasts) {
-			connections[o.connection] = true
+			connections = append(connections, o.connection)
 		}
 	}
 	for _, o := range requests {
-		if call, ok := o.machine.(Call); ok && (connections[o.connection] || slices.ContainsFunc(o.reasons, catalog.Hold.Lasts)) {
+		if call, ok := o.machine.(Call); ok && (slices.Contains(connections, o.connection) || slices.ContainsFunc(o.reasons, catalog.Hold.Lasts)) {
 			o.kept = call.Outlive()
 		}
 	}
