@@ -70,6 +70,15 @@ func Meaning(err string) string {
 // ShortError returns an error without the words that say nothing about it: "leadership lost".
 func ShortError(err string) string { return strings.TrimSuffix(err, whileCommitting) }
 
+// ShortReason returns the part of an error, a reason or a fault that says what happened, without the circumstances:
+// "connection refused", "dropped", "pipeline closed".
+func ShortReason(text string) string {
+	for _, rest := range [...]string{": ", ", ", " while ", " after ", " by ", " ("} {
+		text, _, _ = strings.Cut(text, rest)
+	}
+	return strings.TrimPrefix(strings.TrimPrefix(text, "lost on a "), "append ")
+}
+
 // IsTimeout reports whether a message's error says that its sender gave up waiting, like "rpc timeout" or TCP's "i/o timeout".
 func IsTimeout(err string) bool { return strings.Contains(err, "timeout") }
 

@@ -2,6 +2,7 @@ package tree
 
 import (
 	"strings"
+	"unicode"
 
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
@@ -168,7 +169,7 @@ func (b *bar) say(mark, x int, text string) {
 	if err, _, failed := b.m.Failure(); failed && !b.m.IsHeld() && replay.Refusal(err) != "" {
 		short = grid.CleanFor(err, 2*end) // an error is shorter than its explanation
 	}
-	short = gist(short)
+	short = catalog.ShortReason(short)
 	for _, text := range [...]string{text, short} {
 		if grid.Fits(text, end-x) {
 			b.c.Text(x, 0, theme.Soft, text)
@@ -179,28 +180,32 @@ func (b *bar) say(mark, x int, text string) {
 	case w < start:
 		b.c.Right(start-1, 0, theme.Soft, short)
 	case w+2 <= mark:
-		b.c.Right(mark, 0, theme.Soft, " "+short+" ")
+		b.overwrite(mark, short)
 	case end-x >= textMin:
 		b.c.Text(x, 0, theme.Soft, wholeWords(short, end-x))
 	}
 }
 
-// gist returns the part of a reason that says what happened, without the circumstances.
-func gist(reason string) string {
-	for _, rest := range [...]string{": ", ", ", " while ", " after ", " by ", " ("} {
-		reason, _, _ = strings.Cut(reason, rest)
+// overwrite writes a text over the end of the bar, up to the mark. It leaves no stump of a state's name.
+func (b *bar) overwrite(mark int, text string) {
+	x := mark - grid.Width(text) - 2
+	for stump := x - 1; stump >= 0 && unicode.IsLetter(b.c.At(stump, 0)); stump-- {
+		b.c.Rune(stump, 0, theme.Line, theme.Waiting)
 	}
-	return strings.TrimPrefix(strings.TrimPrefix(reason, "lost on a "), "append ") // the mark and the label say that
+	b.c.Text(x, 0, theme.Soft, " "+text+" ")
 }
 
 // textMin is the smallest room for a text that is cut, in columns.
 const textMin = 8
 
 // wholeWords cuts a text that is wider than w columns after a word that says something: "lost…", not "lost on a …".
-// It returns "" if no such word fits.
+// Of two words like "connection refused", it keeps the second. It returns "" if no such word fits.
 func wholeWords(text string, w int) string {
 	if grid.Fits(text, w) {
 		return text
+	}
+	if _, verb, _ := strings.Cut(text, " "); verb != "" && !strings.Contains(verb, " ") && grid.Fits(verb, w) {
+		return verb
 	}
 	const wordMin = 4
 	for end := strings.LastIndexByte(text, ' '); end > 0; {
