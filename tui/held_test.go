@@ -7,7 +7,7 @@ import (
 
 // Hold a message, crash its sender, let a new leader win, and deliver the message.
 func TestStoryLateMessage(t *testing.T) {
-	c := liveCockpit(t, "cluster seed=1", 120, 36, "run until leader n2", "run until idle")
+	c := liveCockpit(t, "cluster seed=1", 120, 36, "run until leader n2", "advance 300ms")
 	c.keys("w", "x 1", "enter", "s", "s", "s", "s", "j", "j", "j", "j", "H")
 	request := c.m.scene.Machine().Machine
 	c.command("crash n2")
@@ -27,5 +27,5 @@ func TestStoryLateMessage(t *testing.T) {
 	}
 	c.keys("H").shows("its sender went down meanwhile")
 	c.keys("s").shows("n1 rejects", "it is of term 2, n1 is in term 3")
-	c.keys("f").shows("nobody reads n1's answer")
+	c.keys("f").shows("Nobody reads n1's answer")
 }

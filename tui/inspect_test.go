@@ -36,7 +36,7 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 
 func TestFrameOfANodeAllocatesLittle(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 200, 60, "run until leader", "client rate=200 set=1 add=1", "advance 1s")
-	c.keys("tab").shows("has all keys")
+	c.keys("enter", "tab").shows("has all keys")
 	for _, node := range c.m.scene.View.Nodes() {
 		c.m.scene.Choose(pane.SelectNode(c.m.scene.View, node))
 		allocs := testing.AllocsPerRun(5, func() {

@@ -34,8 +34,7 @@ func TestHeldMessageAndItsSender(t *testing.T) {
 		return c.keys("h", "tab")
 	}
 	c := holding().keys("x", "left")
-	c.says("Its held messages continue: to keep them, partition it instead.")
-	c.keys("c").says("That releases AppendEntries 3 from n1")
+	c.keys("c").says("stays held until it is released")
 
 	c = holding().keys("x", "p") // an empty AppendEntries is just ahead of it
 	c.command("run until attr append-rpc#48 held = 0")
