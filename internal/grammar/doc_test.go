@@ -59,18 +59,17 @@ func TestDocExamplesParse(t *testing.T) {
 }
 
 func TestDocOptionsAreCurrent(t *testing.T) {
-	var table strings.Builder
-	table.WriteString("| option | default | meaning |\n|---|---|---|\n")
-	var config []string // raft documents these
+	var own, config []string
 	for _, o := range Options() {
-		if o.Name != strings.ToLower(o.Name) {
-			config = append(config, "`"+o.Name+"="+o.Default+"`")
-			continue
+		setting := "`" + o.Name + "=" + o.Default + "`"
+		if o.Name == strings.ToLower(o.Name) {
+			own = append(own, setting)
+		} else {
+			config = append(config, setting)
 		}
-		fmt.Fprintf(&table, "| `%s` | `%s` | %s |\n", o.Name, o.Default, o.Doc)
 	}
-	fmt.Fprintf(&table, "\nThese fields of `raft.Config` are options too, here with their defaults: %s.\n", strings.Join(config, ", "))
-	current(t, "options", table.String())
+	current(t, "options", fmt.Sprintf("| options | defaults |\n|---|---|\n| of the simulation | %s |\n| of `raft.Config` | %s |\n",
+		strings.Join(own, ", "), strings.Join(config, ", ")))
 }
 
 func TestDocClientOptionsAreCurrent(t *testing.T) {
