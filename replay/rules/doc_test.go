@@ -21,13 +21,9 @@ func TestDocHasTheRules(t *testing.T) {
 		t.Fatal(err)
 	}
 	var b strings.Builder
-	b.WriteString("| rule | what must hold | source |\n|---|---|---|\n")
+	b.WriteString("| rule | what must hold |\n|---|---|\n")
 	for _, r := range rules.All() {
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", r.Name, r.Doc, r.Source)
-	}
-	b.WriteString("\n## How each rule is checked\n\n| rule | what is checked | what is not checked |\n|---|---|---|\n")
-	for _, r := range rules.All() {
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", r.Name, r.Needs, r.Beyond)
+		fmt.Fprintf(&b, "| `%s` | %s |\n", r.Name, r.Doc)
 	}
 	found := 0
 	text := ruleTable.ReplaceAllStringFunc(string(data), func(block string) string {
