@@ -15,7 +15,6 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"raftscope"
-	"raftscope/internal/hunt/random"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 )
@@ -45,10 +44,8 @@ func readDoc(t *testing.T, page string) string {
 //	<!-- screen STORY/NAME first="TEXT" lines=N --> the same of a screen in a story of the terminal
 //	<!-- commands -->                               the commands of the command line
 //	<!-- scenarios -->                              the scenarios by topic
-//	<!-- lessons -->                                the lessons of the course
-//	<!-- families -->                               the families of random faults
-//	<!-- bugs -->                                   the gallery of bugs, with what operators can do
-var generated = []string{"transcript", "screen", "commands", "scenarios", "lessons", "families", "bugs"}
+//	<!-- bugs -->                                   the known bugs by their harm
+var generated = []string{"transcript", "screen", "commands", "scenarios", "bugs"}
 
 // versioned matches code like `github.com/hashicorp/raft v1.7.3`.
 var versioned = regexp.MustCompile("`(\\S+) (v[0-9][^` ]*)`")
@@ -97,45 +94,30 @@ func generate(marker, args string) (string, error) {
 	case "commands":
 		b.WriteString("| command | what it does |\n|---|---|\n")
 		for _, c := range newRoot(streams{}).Commands() {
-			use := strings.ReplaceAll(strings.ReplaceAll(c.Use, " [flags]", ""), "|", `\|`)
-			fmt.Fprintf(&b, "| `raftscope %s` | %s |\n", use, c.Short)
+			fmt.Fprintf(&b, "| `%s` | %s |\n", c.Name(), c.Short)
 		}
 	case "scenarios":
 		for _, topic := range raftscope.Topics {
+			if slices.ContainsFunc(bugs(), func(b bug) bool { return b.Name == topic.Scenarios[0] }) {
+				continue // docs/bugs.md lists these
+			}
 			fmt.Fprintf(&b, "\n## %s\n\n| scenario | question |\n|---|---|\n", topic.Title)
 			for _, name := range topic.Scenarios {
-				file := "../testdata/scenarios/" + name + ".txt"
-				if _, err := os.Stat("../" + file); err != nil {
-					file = "../testdata/scenarios/findings/" + name + ".txt"
-				}
-				fmt.Fprintf(&b, "| [%s](%s) | %s |\n", name, file, raftscope.Question(name))
+				fmt.Fprintf(&b, "| [%s](../testdata/scenarios/%[1]s.txt) | %s |\n", name, raftscope.Question(name))
 			}
 		}
 		b.WriteByte('\n')
-	case "lessons":
-		course, err := shippedCourse()
-		if err != nil {
-			return "", err
-		}
-		b.WriteString("| | lesson | question |\n|--:|---|---|\n")
-		for i, l := range course.Lessons {
-			fmt.Fprintf(&b, "| %d | [%s](../testdata/scenarios/lessons/%[2]s.txt) | %s |\n", i+1, l.Name, l.Title)
-		}
-	case "families":
-		b.WriteString("| family | what goes wrong |\n|---|---|\n")
-		for _, f := range random.Families() {
-			fmt.Fprintf(&b, "| `%s` | %s |\n", f.Name, f.Doc)
-		}
 	case "bugs":
-		for _, bug := range bugs() {
-			fmt.Fprintf(&b, "\n## %s\n\n%s. **%s.**", bug.Name, bug.Title, bug.Harm)
+		all := bugs()
+		for i, bug := range all {
+			if i == 0 || bug.Harm != all[i-1].Harm {
+				fmt.Fprintf(&b, "\n## %s\n\n", bug.Harm)
+			}
+			fmt.Fprintf(&b, "- **[%s](../testdata/scenarios/findings/%[1]s.txt):** %s.", bug.Name, bug.Title)
 			for _, link := range bug.Links() {
 				fmt.Fprintf(&b, " [%s](%s)", link.Label, link.Text)
 			}
-			b.WriteString("\n\n")
-			for _, note := range bug.Advice() {
-				fmt.Fprintf(&b, "- **%s:** %s\n", note.Label, note.Text)
-			}
+			b.WriteByte('\n')
 		}
 		b.WriteByte('\n')
 	}

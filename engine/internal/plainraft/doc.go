@@ -1,6 +1,16 @@
 // Package plainraft has only tests. They reproduce findings with hashicorp/raft alone, without any code
 // of raftscope. Most run on the wall clock, over its TCP transport. A test passes if the bug is there.
 //
+// The tests only lose and delay messages, delay disk writes, restart nodes, and start elections.
+// Raft intends none of the results:
+//
+//   - borrowed-term, snapshot-race: their reports are labeled as bugs.
+//   - empty-commit: the paper commits up to the "last new entry".
+//   - falling-term: the test shows the term going down, but not the second vote.
+//   - late-answer: VerifyLeader is documented as a way to prevent stale reads.
+//   - nonvoter-read: the leader's lease ignores non-voters.
+//   - unknown-candidate, stuck-removal: the checks are deliberate, but the outage is a side effect.
+//
 // To run them elsewhere, copy this folder into a module that requires hashicorp/raft.
 //
 // Raft's timeouts are an hour long, so that only the test decides what happens next. The flag
