@@ -146,6 +146,14 @@ func none(dir int, what string) trip {
 	return trip{say: "there is no later " + what}
 }
 
+// noneYet is none for what may still come in the rest of a recording.
+func (c cursor) noneYet(dir int, what string) trip {
+	if dir > 0 && c.reading {
+		what += " so far"
+	}
+	return none(dir, what)
+}
+
 // notable returns the position of the next notable event, or -1. Going back, it skips the event that is already on the screen.
 func (c cursor) notable(dir int) int {
 	t, here := c.run, c.scene.View.Events()
@@ -167,7 +175,7 @@ func (c cursor) toWrite(dir int) trip {
 	}
 	w := c.run.NextWrite(c.scene.View.Events(), dir)
 	if w == nil {
-		return none(dir, "write or read")
+		return c.noneYet(dir, "write or read")
 	}
 	return trip{moves: true, to: c.at(w.BornEvent() + 1), pick: w.ID()}
 }
@@ -182,7 +190,7 @@ func (c cursor) toAnswer(dir int) trip {
 	}
 	w := t.NextWrite(from, dir)
 	if w == nil {
-		return none(dir, "write")
+		return c.noneYet(dir, "write")
 	}
 	end, ok := t.RestOf(w)
 	if !ok {

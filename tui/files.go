@@ -12,16 +12,24 @@ import (
 // loadedMsg says that reading the recording has ended.
 type loadedMsg struct{ err error }
 
+// smallRecording is the size in bytes up to which a recording is read in a moment. Keys wait for such a recording, so they do
+// the same however early they come.
+const smallRecording = 2 << 20
+
 // load starts to read the recording.
 func (m *Model) load() tea.Cmd {
 	if m.src.Load == nil {
 		return nil
 	}
+	if m.src.Loading != nil && !m.src.Follow {
+		size := m.src.Loading().Size
+		m.queue.opening = 0 < size && size <= smallRecording
+	}
 	return tea.Batch(guarded(func() tea.Msg { return loadedMsg{m.src.Load(m.ctx)} }), m.frames())
 }
 
-// onLoaded records how reading ended. The cursor stays where it is.
-func (m *Model) onLoaded(msg loadedMsg) {
+// onLoaded records how reading ended, and handles the keys that have waited.
+func (m *Model) onLoaded(msg loadedMsg) tea.Cmd {
 	if m.src.Loading != nil {
 		m.loading.Progress = m.src.Loading()
 	}
@@ -36,6 +44,12 @@ func (m *Model) onLoaded(msg loadedMsg) {
 		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}
 	m.scene.Touch()
+	if !m.queue.opening {
+		return nil
+	}
+	typed := m.queue.typed
+	m.queue.opening, m.queue.typed = false, nil
+	return m.retype(typed)
 }
 
 // damaged returns an error with the first damage and the number of others.

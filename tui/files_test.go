@@ -97,3 +97,20 @@ func TestFollowedRunIsTold(t *testing.T) {
 		t.Errorf("more has come, and the screen still says %q", m.message.text)
 	}
 }
+
+// Keys that come before a small recording is read do what they would have done after it.
+func TestKeysWaitForASmallRecording(t *testing.T) {
+	path := recordedTruncation(t)
+	typed := []string{"e", "e", "t", "esc", "e"}
+	want := replayCockpit(t, path, Options{}, 120, 36).keys(typed...).screen()
+
+	c := &cockpit{t: t, m: New(t.Context(), recordingSource(t, path), Options{Theme: "none"}), msgs: make(chan tea.Msg, 100)}
+	c.m.after = func(time.Duration, tea.Msg) tea.Cmd { return nil }
+	read := c.m.Init()
+	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
+	c.keys(typed...).shows("recording, reading")
+	c.begin(read)
+	if c.settle(); c.screen() != want {
+		t.Errorf("the screen is\n%s\nwant\n%s", c.screen(), want)
+	}
+}

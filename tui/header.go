@@ -158,6 +158,8 @@ func (st *status) state() headerPart {
 		return headerPart{"recording, following", theme.Ink}
 	case !l.Done && l.Size > 0:
 		return headerPart{fmt.Sprintf("recording, reading %d%%", min(99, 100*l.Read/l.Size)), theme.Ink}
+	case !l.Done:
+		return headerPart{"recording, reading", theme.Ink}
 	}
 	return headerPart{atRest, theme.Ink}
 }

@@ -52,8 +52,9 @@ type queue struct {
 	since   time.Time
 	waiting []job
 	seeking bool        // the jobs run until something matters
+	opening bool        // a small recording is being read
 	later   []keys.Verb // of keys that are about the request that the job starts
-	typed   []tea.Msg   // while a branch starts
+	typed   []tea.Msg   // while a branch starts, or a small recording is read
 }
 
 // doneMsg is the result of a job.
@@ -203,19 +204,20 @@ func (q *queue) postpone(v keys.Verb) bool {
 // typedMax is how many keys may wait.
 const typedMax = 1000
 
-// typeAhead keeps input for the branch that is starting. It returns false if the message must not wait.
+// typeAhead keeps input for the branch that is starting, or for the recording that is opening. It returns false if the message
+// must not wait.
 func (q *queue) typeAhead(msg tea.Msg) bool {
-	if !q.forking() {
+	if !q.forking() && !q.opening {
 		return false
 	}
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
-		if v := globalVerb(msg.String()); v == verbClose || v == verbInterrupt || v == verbSuspend {
+		if v := globalVerb(msg.String()); v == verbClose && q.forking() || v == verbInterrupt || v == verbSuspend {
 			return false
 		}
 	case tea.PasteMsg:
 	case tea.MouseMsg:
-		return true // it points at the old screen
+		return q.forking() // it points at the old screen
 	default:
 		return false
 	}

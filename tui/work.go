@@ -63,6 +63,11 @@ func (m *Model) onTask(msg taskMsg) (cmd tea.Cmd) {
 		return nil
 	}
 	cmd = tea.Batch(next(), m.nextJob())
+	return tea.Batch(cmd, m.retype(typed))
+}
+
+// retype handles input that has waited.
+func (m *Model) retype(typed []tea.Msg) (cmd tea.Cmd) {
 	for _, msg := range typed {
 		m.look()
 		_, more := m.Update(msg)
