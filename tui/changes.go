@@ -6,6 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -90,6 +91,29 @@ func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
 		return nil
 	}
 	return then()
+}
+
+// watchField runs the command watch: it goes forward until a field differs, and shows that change.
+func (m *Model) watchField(c command.Watch, then func() tea.Cmd) tea.Cmd {
+	t, was := m.run, m.scene.View.Field(c.Node, c.Field)
+	differs := func(events int) bool { return t.IsSettled(events) && t.At(events).Field(c.Node, c.Field) != was }
+	show := func() tea.Cmd {
+		m.look()
+		m.changed = lastChange{} // else it would skip this change if it has shown it before
+		return m.fieldChanged(command.Changed(c), then)
+	}
+	stays := func(when string) {
+		m.message.fail(fmt.Errorf("%s: %s's %s is still %s %s", c, c.Node, narrate.FieldName(c.Field), was, when))
+	}
+	if m.atNow() {
+		return m.stepUntil(func() bool { return differs(t.Events()) }, show, func(d sm.Time) { stays("after " + human.Duration(d)) })
+	}
+	return m.begin(search{
+		at: m.scene.View.Events(), label: c.String(),
+		meets: func(i int) bool { return differs(i + 1) },
+		found: func(i int) tea.Cmd { m.jump(i + 1); return show() },
+		none:  func() { stays("at the end") },
+	})
 }
 
 // goToChange moves the cursor after the last change of a target, and says what changed. It returns

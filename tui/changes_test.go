@@ -171,3 +171,20 @@ func BenchmarkBackMillion(b *testing.B) {
 		})
 	}
 }
+
+func TestWatchAField(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1")
+	c.command("watch n2 commit")
+	c.shows("paused", "n2's commit index went from 2 to 3, because of n1's AppendEntries")
+	changed := c.m.scene.View.Now()
+	c.command("watch n2 term")
+	c.shows("watch n2 term: n2's term is still 2 after 30")
+
+	c.command("goto 1.5s ; watch n2 commit")
+	if c.shows("PAST", "went from 2 to 3"); c.m.scene.View.Now() != changed {
+		t.Errorf("in the past, it stops at %v instead of %v", c.m.scene.View.Now(), changed)
+	}
+	c.command("watch n2 commit")
+	c.shows("is still 3 at the end")
+}

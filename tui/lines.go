@@ -176,6 +176,8 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 		return m.runBack(c, then), true
 	case command.Changed:
 		return m.fieldChanged(c, then), true
+	case command.Watch:
+		return m.watchField(c, then), true
 	case command.Find:
 		return m.find(c.What, 1, then), true
 	}

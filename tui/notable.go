@@ -21,12 +21,16 @@ func isProgress(t *replay.Timeline, i int) bool {
 	switch m := t.Machine(e.Machine); {
 	case m == nil || e.Type != sm.Born && e.Type != sm.Moved || len(t.BrokenAt(i)) > 0:
 		return false
-	case m.Kind().Model() == catalog.Node: // a leader steps down just before its transfer ends
-		transfer := t.At(i).Newest(catalog.Transfer, m.Node())
-		return m.Kind().StateName(e.State) == catalog.Follower && transfer.Known() && transfer.Open()
-	default:
-		return isAdmin(m) && !m.Kind().Is(e.State, sm.Final)
+	case isAdmin(m):
+		return !m.Kind().Is(e.State, sm.Final)
+	case m.Kind().Model() == catalog.Node && (e.Type == sm.Born || m.Kind().Is(e.State, sm.Final)):
+		return false
+	case m.Kind().Model() == catalog.Node, m.Kind().Model() == catalog.AppendFollower:
+		// Before a transfer ends, the others may reject the old leader, and the new one may even win.
+		transfer := t.At(i).Newest(catalog.Transfer, "")
+		return transfer.Known() && transfer.Open() && !transfer.Interrupted()
 	}
+	return false
 }
 
 func isAdmin(m *replay.Machine) bool {
@@ -44,10 +48,5 @@ func subjectAt(t *replay.Timeline, i int) sm.ID {
 			return m.ID()
 		}
 	}
-	e := t.Event(i)
-	if w, transfer := t.At(i+1).Machine(e.Machine), t.At(to).Newest(catalog.Transfer, ""); w.Known() && transfer.Known() && transfer.Open() &&
-		e.Type == sm.Moved && w.StateName() == catalog.Leader { // it can win before the old leader has answered
-		return transfer.ID()
-	}
-	return e.Machine
+	return t.Event(i).Machine
 }

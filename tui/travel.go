@@ -122,7 +122,7 @@ func (m *Model) turn(dir int) tea.Cmd {
 func (m *Model) jumpToNotable(dir int) {
 	i := m.cursor().notable(dir)
 	if i < 0 {
-		m.take(none(dir, "event that matters"))
+		m.take(m.cursor().noneYet(dir, "event that matters"))
 		return
 	}
 	m.goToEvent(i)
@@ -133,31 +133,41 @@ func (m *Model) jumpToNotable(dir int) {
 	}
 }
 
-// quietMax is the virtual time after which runToNotable gives up.
+// quietMax is the virtual time after which stepUntil gives up.
 const quietMax = sm.Time(30 * time.Second)
 
-// runToNotable runs the cluster until something happens that matters.
-func (m *Model) runToNotable() tea.Cmd {
-	began, since := m.run.Events(), m.scene.Last.Now()
-	m.queue.seeking = true
+// stepUntil steps the cluster until done reports true, and then calls then. If that takes too long, it calls late with the time
+// that has passed.
+func (m *Model) stepUntil(done func() bool, then func() tea.Cmd, late func(sm.Time)) tea.Cmd {
+	since := m.scene.Last.Now()
+	m.queue.seeking, m.pace.on = true, false
 	var step func() tea.Cmd
 	step = func() tea.Cmd {
 		return m.do(job{cmd: grammar.Step{N: 1}, quiet: true, after: func(Report) tea.Cmd {
-			i := nextStop(m.run, began-1, 1)
 			switch quiet := m.scene.Last.Now() - since; {
-			case i >= 0:
-				m.pick(subjectAt(m.run, i))
+			case done():
+				m.queue.seeking = false
+				return then()
 			case m.queue.stopped:
 			case quiet < quietMax:
 				return step()
 			default:
-				m.message.say(quietText(m.run.View(), quiet))
+				late(quiet)
 			}
 			m.queue.seeking = false
 			return nil
 		}})
 	}
 	return step()
+}
+
+// runToNotable runs the cluster until something happens that matters.
+func (m *Model) runToNotable() tea.Cmd {
+	began, stop := m.run.Events(), -1
+	return m.stepUntil(
+		func() bool { stop = nextStop(m.run, began-1, 1); return stop >= 0 },
+		func() tea.Cmd { m.pick(subjectAt(m.run, stop)); return nil },
+		func(quiet sm.Time) { m.message.say(quietText(m.run.View(), quiet)) })
 }
 
 // quietText says that nothing has happened for a time, and that faults may be the reason.

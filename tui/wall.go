@@ -67,6 +67,8 @@ func commandNotOnWallClock(c command.Command, now bool) error {
 		if !now {
 			return nil
 		}
+	case command.Watch:
+		return commandNotOnWallClock(grammar.Step{N: 1}, now)
 	case command.Undo, command.Redo, command.Branch, command.Branches, command.Diff:
 		return errWallUndo
 	case command.Share:

@@ -157,7 +157,7 @@ func (s *script) unknown(c *words.Cursor, first words.Word) error {
 // otherWords are what people type for our commands, because other tools call them so.
 var otherWords = map[string]string{
 	"partition": "cut", "isolate": "cut", "kill": "crash", "shutdown": "stop", "pause": "freeze", "slow": "delay", "lose": "drop",
-	"set": "write", "put": "write", "get": "read", "c": "run", "continue": "run", "q": "quit", "exit": "quit",
+	"set": "write", "put": "write", "get": "read", "next": "step", "info": "print", "c": "run", "continue": "run", "q": "quit", "exit": "quit",
 }
 
 const noteVerb = "note"

@@ -20,6 +20,12 @@ type Changed struct {
 	Field replay.Field // required
 }
 
+// Watch goes forward to the next change of a node's field.
+type Watch Changed
+
+// String returns the command as text.
+func (c Watch) String() string { return "watch " + c.Node + " " + string(c.Field) }
+
 // String returns the command as text.
 func (c RunBack) String() string { return grammar.RunBackVerb + " until " + c.Cond.String() }
 
@@ -45,3 +51,5 @@ var fields = []words.Choice{
 func changed(r *grammar.Reader) Command {
 	return Changed{Pos: r.At, Node: r.Node(), Field: replay.Field(r.Choose("", fields))}
 }
+
+func watch(r *grammar.Reader) Command { return Watch(changed(r).(Changed)) }
