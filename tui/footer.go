@@ -137,6 +137,9 @@ func (st *status) likelyKeys() []keys.Binding {
 	case !st.awaits && st.scene.View.NewestLeader() != "": // nothing to follow
 		all[0], all[2] = all[2], all[0]
 	}
+	if st.planned {
+		all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbRun })
+	}
 	if all = append(all, binding(verbFaults)); st.load > 0 || st.scene.View.Calls() == 0 {
 		all = append(all, binding(verbLoad))
 	}

@@ -20,6 +20,7 @@ type status struct {
 	doing   string // what the user waits for, or empty
 	awaits  bool   // a command will soon cause the next subject
 	toLive  bool   // backspace shows the live view
+	planned bool   // a plan has just ended, so space does nothing
 	pace    pace
 	load    int // calls per second of the clients in the background
 	loading Loading
@@ -40,7 +41,7 @@ func (m *Model) status() status {
 		busy: m.queue.busy, doing: m.queue.doing(m.branches.brancher), awaits: m.subjects.awaited.kind != nil,
 		pace: m.pace, load: m.clients.rate(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last.Full),
 		branch: m.branches.name(m.branch, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
-		toLive: m.leadsToLive(),
+		toLive: m.leadsToLive(), planned: m.overshoot,
 	}
 	if st.doing == "" && m.search.on {
 		st.doing = "searching, esc stops"

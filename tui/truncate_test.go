@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -30,11 +31,13 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 		if write := typed.m.scene.View.Newest(catalog.Append, "n1"); write.Open() {
 			t.Errorf("%s: the new entry is not on disk:\n%s", cluster, typed.screen())
 		}
-		want := typed.screen()
+		aboveKeys := func(c *cockpit) string { return strings.Replace(c.screen(), c.line(-1), "", 1) }
+		want := aboveKeys(typed)
 		for _, c := range []*cockpit{begin().keys("X", "3"), begin().keys("x", "X", "3")} {
-			if got := c.throughPlan().screen(); got != want {
+			if got := aboveKeys(c.throughPlan()); got != want {
 				t.Errorf("%s: the pages end on\n%s\nand the command on\n%s", cluster, got, want)
 			}
+			c.hides("space run")
 			events := c.m.run.Events()
 			if c.keys("space", "space").shows("the truncation is done"); c.m.pace.on || c.m.run.Events() != events {
 				t.Errorf("%s: space has started the clock", cluster)
@@ -139,4 +142,18 @@ func TestLessonShowsTheMomentOfTheGoal(t *testing.T) {
 	}
 	c.played("space").shows("page 9 of 9")
 	c.hides("PAST")
+}
+
+// The old leader can be rejected, and the new one can win, before a transfer ends.
+func TestOneKeyToTheEndOfATransfer(t *testing.T) {
+	t.Parallel()
+	for seed := range 16 {
+		cluster := fmt.Sprintf("cluster seed=%d", seed+1)
+		c := liveCockpit(t, cluster, 80, 24, "run until leader", fmt.Sprintf("advance %dms", 100+37*seed))
+		c.command("transfer")
+		c.keys("e")
+		if w := c.m.scene.View.Machine(c.m.scene.Subject); !w.Known() || w.Kind().Model() != catalog.Transfer || w.Open() {
+			t.Errorf("%s: e stops at\n%s", cluster, c.screen())
+		}
+	}
 }
