@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/pane"
@@ -83,5 +84,18 @@ func TestTruncationDoesNotCauseItsEntries(t *testing.T) {
 	text := c.m.display.panes.regions[regionExplain].Copy(&c.m.scene)
 	if causes, rest, _ := strings.Cut(text, "removed by"); strings.Contains(causes, "truncate#") || !strings.Contains(rest, "truncate#") {
 		t.Errorf("the entry's explanation is\n%s", text)
+	}
+}
+
+// Between two changes of the live view's figures, the fields of a node agree with its row.
+func TestFieldsOfANodeInTheLiveView(t *testing.T) {
+	c := underLoad(t, 120, 36).keys("tab", "i")
+	want := c.matches(`log 1–(\d+)`)
+	c.m.pace.on, c.m.watch.read = true, time.Now().Add(time.Hour)
+	c.m.moment = moment{events: c.m.run.Events() / 2}
+	c.m.look()
+	c.m.display.frame.stale = true
+	if row, field := c.matches(`n1 ★ leader +term 2 +(\d+)`), c.matches(`log 1–(\d+)`); row != want || field != want {
+		t.Errorf("the last entry is %s in the row and %s in the fields, want %s", row, field, want)
 	}
 }

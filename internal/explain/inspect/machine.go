@@ -47,6 +47,7 @@ func Machine(v replay.View, m replay.MachineView) Sheet {
 	default:
 		in.operation()
 	}
+	in.hold()
 	in.others()
 	return in.Sheet
 }
@@ -105,13 +106,27 @@ func fieldOf(name string, a replay.Attr) Field {
 	case catalog.AttrBytes, catalog.AttrSize, catalog.AttrFileSize:
 		return Field{name, Bytes(a.Num)}
 	case catalog.AttrPipelined, catalog.AttrFast, catalog.AttrCopy, catalog.AttrTransfer, catalog.AttrTimeoutNow, catalog.AttrLoaded, catalog.AttrHeld,
-		catalog.AttrInferred, catalog.AttrBlocks, catalog.AttrFrozen, catalog.AttrPaused, catalog.AttrStopping, catalog.AttrDiskFull, catalog.AttrResumed:
+		catalog.AttrInferred, catalog.AttrBlocks, catalog.AttrFrozen, catalog.AttrPaused, catalog.AttrStopping, catalog.AttrDiskFull, catalog.AttrResumed,
+		catalog.AttrOutlives:
 		if a.Num == 0 {
 			return Field{}
 		}
 		return Field{Name: name}
 	}
 	return Field{name, Number(a.Num)}
+}
+
+// hold adds what holds the machine, or has held it.
+func (in *inspector) hold() {
+	name := "was held by"
+	if in.m.IsHeld() {
+		name = "held by"
+	}
+	by := in.field(name, catalog.AttrHeldBy)
+	if by.Value != nil {
+		in.take(catalog.AttrHeld)
+	}
+	in.add(by, in.field("outlives its sender", catalog.AttrOutlives))
 }
 
 // othersMax is the largest number of further attributes.

@@ -100,7 +100,10 @@ func (e *Explain) Copy(s *pane.Scene) string {
 
 // write writes everything about the selection.
 func (p *page) write() {
-	m := p.s.Machine()
+	if p.s.Node != "" && p.s.Traffic != nil && p.s.Hurried { // the same moment as the node's row
+		p.v = p.s.Traffic.View
+	}
+	m := p.v.Machine(p.s.Selected)
 	switch later := p.v.Timeline().Machine(p.s.Selected); {
 	case p.s.Node != "" && !m.Known():
 		p.text(theme.Strong, p.s.Node)
