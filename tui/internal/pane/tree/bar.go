@@ -128,8 +128,13 @@ func (b *bar) present(x int) {
 	} else if latency.StateClass(b.m.Kind().Model(), name) != latency.Waiting {
 		return
 	}
-	if b.parts == nil && name != b.named {
-		b.say(b.a.column(b.v.Now()), x, name)
+	end, _ := b.c.Size()
+	switch now, w := b.a.column(b.v.Now()), grid.Width(name); {
+	case b.parts != nil || name == b.named:
+	case x+w > end && w+2 <= now-b.a.column(b.m.Born()): // before the bar, it would look like the first state
+		b.overwrite(now, grid.Clean(name))
+	default:
+		b.say(now, x, name)
 	}
 }
 
