@@ -5,19 +5,20 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// SlowCapture is how long FSM.Snapshot must take on a real server to be notable.
+// SlowCapture is how long FSM.Snapshot must take to be notable.
 const SlowCapture sm.Time = 100e6
 
-// noteCapture follows the calls of FSM.Snapshot on real servers. It reports whether an event ends a slow one. A snapshot that
-// begins without this call leaves its first state at once.
+// noteCapture follows the calls of FSM.Snapshot. It reports whether an event ends a slow one. On real servers, they begin
+// with the snapshot. One that begins without this call leaves its first state at once.
 func (t *Timeline) noteCapture(e *sm.Event, m *Machine, event uint32) (slow bool) {
-	if m == nil || m.model() != catalog.Snapshot || !t.Joined() {
+	if m == nil || m.model() != catalog.Snapshot {
 		return false
 	}
 	n := m.life.node
 	returned := e.Type == sm.Attributed && e.Key == catalog.AttrCaptured
+	begins := e.Type == sm.Born && t.Joined() || e.Type == sm.Attributed && e.Key == catalog.AttrCaptureDue
 	switch {
-	case n.capturing == nil && e.Type == sm.Born:
+	case n.capturing == nil && begins:
 		n.capturing = m
 		addUse(&n.captures, t.now, event, 1)
 	case n.capturing == m && (returned || e.Type == sm.Moved || e.Type == sm.Failed || e.Type == sm.Closed || e.Type == sm.Abandoned):
@@ -27,8 +28,8 @@ func (t *Timeline) noteCapture(e *sm.Event, m *Machine, event uint32) (slow bool
 	return returned && sm.Time(e.Num) >= SlowCapture
 }
 
-// Captures returns the calls of FSM.Snapshot on a real server that overlap a time. They hold up its entries, because raft
-// applies none during that call (runFSM). There are none unless the run is joined.
+// Captures returns the calls of FSM.Snapshot that overlap a time. They hold up its entries, because raft
+// applies none during that call (runFSM). A simulated run only has them with the option fsm-snapshot.
 func (v View) Captures(node string, from, to sm.Time) (calls Holds) {
 	n := v.t.roster.Load().find(node)
 	if n == nil {

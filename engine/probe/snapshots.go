@@ -97,6 +97,21 @@ func (p *Probe) takes(at string) *sm.Machine {
 	return p.taking
 }
 
+// BeginCapture records a call of FSM.Snapshot that takes time, and is expected to return at due. Call end when it returns.
+func (p *Probe) BeginCapture(due sm.Time) (end func()) {
+	if p == nil {
+		return func() {}
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.stopped.Load() {
+		return func() {}
+	}
+	m, began := p.takes(""), p.opt.Runtime.Now()
+	m.Attr(catalog.AttrCaptureDue, int64(due))
+	return func() { m.Attr(catalog.AttrCaptured, int64(p.opt.Runtime.Now().Sub(began))) }
+}
+
 // tookSnapshot records the end of a snapshot, or why raft did not take it. This is only in raft's
 // log. p.mu is held.
 func (p *Probe) tookSnapshot(err error) {

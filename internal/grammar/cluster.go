@@ -42,12 +42,14 @@ type Cluster struct {
 	Net        Range
 	Disk       Range
 	Pipelined  bool // disk-mode
+	SharedDisk bool // snapshot-disk
 	DataOnDisk bool // fsm
 	Batching   bool // fsm-batch
 	Monotonic  bool // log-store
 	LogCache   int  // entries; 0: no cache
 	Exec       Range
 	Apply      Range
+	Capture    Range // fsm-snapshot
 	RPCTimeout time.Duration
 	Inflight   int
 	Quiet      bool

@@ -79,6 +79,27 @@ func delay(name, normal string, field func(*Cluster) *Range, doc string) Option 
 	}
 }
 
+// optionalDelay is delay for something that takes no time by default.
+func optionalDelay(name string, field func(*Cluster) *Range, doc string) Option {
+	o := delay(name, noneWord, field, doc)
+	set, get := o.set, o.get
+	o.Range += ", or " + noneWord
+	o.set = func(c *Cluster, s string) bool {
+		if s == noneWord {
+			*field(c) = Range{}
+			return true
+		}
+		return set(c, s)
+	}
+	o.get = func(c *Cluster) string {
+		if *field(c) == (Range{}) {
+			return noneWord
+		}
+		return get(c)
+	}
+	return o
+}
+
 // parseRange reads LO..HI or one duration. Both ends must be from lo to hi.
 func parseRange(s string, lo, hi time.Duration) (Range, bool) {
 	low, high, isRange := strings.Cut(s, "..")

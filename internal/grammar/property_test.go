@@ -210,6 +210,9 @@ func (m maker) print() Print {
 func (m maker) cluster() Cluster {
 	c := DefaultCluster()
 	c.Nodes, c.Seed, c.Quiet, c.Pipelined, c.Start = 1+m.Intn(NodesMax), m.Uint64(), m.yes(), m.yes(), m.yes()
+	if c.SharedDisk = m.yes(); m.yes() {
+		c.Capture = Range{time.Millisecond, time.Second}
+	}
 	c.Batching, c.Monotonic, c.LogCache = m.yes(), m.yes(), m.Intn(logCacheMax)
 	if c.Nonvoters = m.Intn(c.Nodes); m.yes() {
 		c.Voters = 1 + m.Intn(c.Nodes-c.Nonvoters)

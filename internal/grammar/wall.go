@@ -9,7 +9,7 @@ import (
 const ClockOption = "clock"
 
 // simulationOptions have no meaning on the wall clock.
-var simulationOptions = []string{"schedule", "disk", "disk-mode", "fsm", "exec", "apply"}
+var simulationOptions = []string{"schedule", "disk", "disk-mode", "snapshot-disk", "fsm", "exec", "apply", "fsm-snapshot"}
 
 // wallConflict returns the first option of a cluster on the wall clock that only a simulation has.
 func (c *Cluster) wallConflict() (conflict, bool) {

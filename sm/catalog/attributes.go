@@ -24,16 +24,17 @@ const (
 	AttrLoaded = "loaded" // flag: it was on the disk when the node started
 
 	// Of operations of a disk.
-	AttrBytes     = "bytes"
-	AttrReal      = "real"       // how long the real disk took
-	AttrWrote     = "wrote"      // how many entries a failed write left on the disk
-	AttrBlocks    = "blocks"     // flag of a barrier: later writes wait for the removal
-	AttrRollsBack = "rolls-back" // configurations that a truncation rolls back
-	AttrFileSize  = "file-size"  // of raft.db after the operation; only with file-size=on
-	AttrFreePages = "free-pages" // how many pages of that file bbolt has freed and not yet reused
-	AttrBackup    = "backup"     // the last entry in the snapshot that a user restores
-	AttrCaptured  = "captured"   // of a real server's snapshot: how long FSM.Snapshot took, from the birth
-	AttrWhy       = "why"        // reason for a snapshot or a restore
+	AttrBytes      = "bytes"
+	AttrReal       = "real"        // how long the real disk took
+	AttrWrote      = "wrote"       // how many entries a failed write left on the disk
+	AttrBlocks     = "blocks"      // flag of a barrier: later writes wait for the removal
+	AttrRollsBack  = "rolls-back"  // configurations that a truncation rolls back
+	AttrFileSize   = "file-size"   // of raft.db after the operation; only with file-size=on
+	AttrFreePages  = "free-pages"  // how many pages of that file bbolt has freed and not yet reused
+	AttrBackup     = "backup"      // the last entry in the snapshot that a user restores
+	AttrCaptured   = "captured"    // of a snapshot: how long FSM.Snapshot took. On a real server, it begins at the birth
+	AttrCaptureDue = "capture-due" // of a simulated snapshot: FSM.Snapshot begins, and will return at this time
+	AttrWhy        = "why"         // reason for a snapshot or a restore
 
 	// Of messages and their handling.
 	AttrTerm           = "term"
@@ -97,7 +98,7 @@ const (
 // IsTime reports whether an attribute is a duration or a time, so that people need a unit to read it.
 func IsTime(key string) bool {
 	switch key {
-	case AttrReal, AttrCaptured, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
+	case AttrReal, AttrCaptured, AttrCaptureDue, AttrSentBefore, AttrHeartbeatEvery, AttrDue, AttrTimeout, AttrAhead, AttrMargin, AttrUntil, AttrMoment:
 		return true
 	}
 	return false

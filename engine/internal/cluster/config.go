@@ -22,8 +22,10 @@ type config struct {
 	Disk       vtime.Range
 	Exec       vtime.Range
 	Apply      vtime.Range
+	Capture    vtime.Range // of FSM.Snapshot
 	Timeout    time.Duration
 	Pipelined  bool // disk-mode=pipelined
+	SharedDisk bool // snapshot-disk=shared
 	DataOnDisk bool // fsm=disk
 	Batching   bool // fsm-batch=on
 	Monotonic  bool // log-store=monotonic
@@ -46,6 +48,7 @@ func configOf(c grammar.Cluster) config {
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
 		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
 		Batching: c.Batching, Monotonic: c.Monotonic, LogCache: c.LogCache, KeepHeld: c.KeepHeld,
+		SharedDisk: c.SharedDisk, Capture: vtime.Range(c.Capture),
 		Raft: raft.Config{
 			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),
 			HeartbeatTimeout:         c.HeartbeatTimeout,

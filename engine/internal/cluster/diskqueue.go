@@ -22,6 +22,7 @@ import (
 // must fail as well. Otherwise, the log would get a gap.
 type diskQueue struct {
 	pipelined bool
+	shared    bool // a snapshot is written alone: snapshot-disk=shared
 
 	mu       sync.Mutex
 	inFlight []*place // in order of arrival
@@ -58,8 +59,10 @@ func (q *diskQueue) enter(op probe.Op) *place {
 // waitsFor reports whether p waits for an earlier operation.
 func (p *place) waitsFor(before *place) bool {
 	switch {
-	case p.isSnapshot() || before.isSnapshot(): // each snapshot has its own file
+	case p.isRestore() || before.isRestore(): // it only reads
 		return false
+	case p.isSnapshot() || before.isSnapshot(): // each snapshot has its own file
+		return p.queue.shared
 	case !p.queue.pipelined:
 		return true
 	case p.isMeta() || before.isMeta():
@@ -72,9 +75,9 @@ func (p *place) waitsFor(before *place) bool {
 
 func (p *place) isMeta() bool { return p.kind == catalog.Meta.Name() }
 
-func (p *place) isSnapshot() bool {
-	return p.kind == catalog.Snapshot.Name() || p.kind == catalog.Restore.Name()
-}
+func (p *place) isSnapshot() bool { return p.kind == catalog.Snapshot.Name() }
+
+func (p *place) isRestore() bool { return p.kind == catalog.Restore.Name() }
 
 func (p *place) isRemoval() bool {
 	return p.kind == catalog.Truncate.Name() || p.kind == catalog.Compact.Name()
@@ -101,11 +104,13 @@ func (p *place) failDependents() {
 	}
 }
 
-// breaks reports whether p's failure also fails a later operation. Compaction depends on nothing,
-// and nothing depends on it.
+// breaks reports whether p's failure also fails a later operation. Compactions and snapshots
+// depend on nothing, and nothing depends on them.
 func (p *place) breaks(later *place) bool {
-	return p.queue.pipelined && !p.isMeta() && p.kind != catalog.Compact.Name() && later.kind != catalog.Compact.Name()
+	return p.queue.pipelined && !p.isMeta() && !p.isIndependent() && !later.isIndependent()
 }
+
+func (p *place) isIndependent() bool { return p.kind == catalog.Compact.Name() || p.isSnapshot() }
 
 // begin marks the operation as running.
 func (p *place) begin() {

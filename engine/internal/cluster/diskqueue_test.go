@@ -101,3 +101,13 @@ func TestBarrier(t *testing.T) {
 		})
 	}
 }
+
+// On a shared disk, an append waits for a snapshot, but does not fail with it.
+func TestSharedDiskSurvivesSnapshot(t *testing.T) {
+	inWorld(t, "cluster nodes=1 disk-mode=pipelined snapshot-disk=shared", func(w *testWorld) {
+		w.do("run until leader", "write n1 set x 1 wait", "hold snapshot n1", "snapshot n1", "write n1 set x 2", "advance 1s")
+		w.expect("told exec@2 nothing")
+		w.do("fail snapshot@n1", "run until answered")
+		w.expect("told exec@2 ok", "snapshot@n1 FAILED")
+	})
+}

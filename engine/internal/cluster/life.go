@@ -154,7 +154,7 @@ func (w *World) newLife(n *node) *life {
 func (l *life) disk() *disk {
 	w := l.world
 	d := &disk{clock: w.clock, faults: w.faults, node: l.node.name, stream: l.node.disk, time: w.cfg.Disk, dead: l.dead, crash: l.crash, seed: l.seed, host: l.hostFailed, wall: w.cfg.Wall}
-	d.queue.pipelined = w.cfg.Pipelined
+	d.queue.pipelined, d.queue.shared = w.cfg.Pipelined, w.cfg.SharedDisk
 	if w.cfg.FileSize {
 		d.measure = l.measureFile
 	}

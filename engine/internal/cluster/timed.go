@@ -41,6 +41,21 @@ func (s *timedStore) StoreConfiguration(index uint64, c raft.Configuration) {
 	}
 }
 
+// Snapshot implements raft.FSM. If the life ends, it returns an error: raft's snapshot goroutine waits for the result even
+// after a shutdown (snapshot.go, takeSnapshot).
+func (s *timedStore) Snapshot() (raft.FSMSnapshot, error) {
+	l := s.life
+	if takes := l.world.cfg.Capture; takes.Hi > 0 {
+		defer l.seed()
+		took := l.node.apply.Draw(takes)
+		defer l.probe.BeginCapture(l.world.clock.at(time.Now().Add(took)))()
+		if !l.sleep(took) {
+			return nil, errNodeDown
+		}
+	}
+	return s.Store.Snapshot()
+}
+
 // batchingStore is the state machine with fsm-batch=on. A batch is like one transaction: it takes
 // as long as one entry, and a fault hits all of it.
 type batchingStore struct{ *timedStore }

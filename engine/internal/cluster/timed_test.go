@@ -128,3 +128,14 @@ func TestFaultHitsWholeBatch(t *testing.T) {
 		w.diverged("fail to apply entry 3", "n1")
 	})
 }
+
+// Raft's snapshot goroutine waits for FSM.Snapshot even after a shutdown, so the call must return when the node goes down.
+func TestDownInFSMSnapshot(t *testing.T) {
+	inWorld(t, "cluster nodes=1 fsm-snapshot=1s", func(w *testWorld) {
+		w.do("run until leader", "write n1 set x 1 wait", "snapshot n1", "advance 100ms", "crash n1", "restart n1")
+		w.do("run until leader", "write n1 set x 2 wait", "snapshot n1", "stop n1", "advance 900ms")
+		w.expect("not state n1 STOPPED")
+		w.do("advance 200ms")
+		w.expect("state n1 STOPPED")
+	})
+}

@@ -68,6 +68,14 @@ func (g StateMachine) after(before Blocker, is string) string {
 	return ", which " + is + " waiting for " + g.Noun()
 }
 
+// SharedDisk is a node's disk while it writes a snapshot, if the log must wait for that.
+type SharedDisk struct{ Node string }
+
+// Noun implements Blocker.
+func (d SharedDisk) Noun() string { return d.Node + "'s disk" }
+
+func (d SharedDisk) after(Blocker, string) string { return " and waiting for " + d.Noun() }
+
 // FullQueue is a queue or buffer without room. The next blocker is what keeps it full.
 type FullQueue struct {
 	What string // "FSM queue"
@@ -104,7 +112,7 @@ func (f Fault) after(before Blocker, is string) string {
 		return ", while " + f.By.Node + " " + is + " frozen"
 	case f.Held:
 		return ", held by " + f.Noun()
-	case op.Machine == nil || !catalog.IsDisk(op.kind()):
+	case op.Machine == nil || !catalog.IsDisk(op.kind()) || op.kind() == catalog.Snapshot:
 		return ", delayed by " + f.Noun()
 	}
 	by := f.Noun()

@@ -37,6 +37,7 @@ const (
 	OnRPCTimeout                    // it waits for the answer to a request that is lost
 	OnCut                           // the link to a follower is cut, or its address is wrong
 	OnDeadlock                      // the pipeline to a follower is stuck forever
+	OnPersist                       // the write of a snapshot, which has the disk
 	resources
 )
 
@@ -67,6 +68,7 @@ var resourceWords = [resources]struct {
 	OnRPCTimeout:    {"RPC timeout", "the RPC timeout for @", Waiting},
 	OnCut:           {"cut link", "the cut link to @", Waiting},
 	OnDeadlock:      {"deadlock", "the deadlocked pipeline to @", Waiting},
+	OnPersist:       {"snapshot write", "@'s snapshot write", Disk},
 }
 
 // String returns the name of a resource in JSON.

@@ -34,10 +34,29 @@ func (t *tracer) applies(c Cause, from, to sm.Time, via []Blocker) {
 
 // capture adds a wait for a call of FSM.Snapshot.
 func (t *tracer) capture(c Cause, from, to sm.Time, via []Blocker) {
-	if m := t.at(from).Newest(catalog.Snapshot, c.Node); m.Known() && t.explains {
-		via = t.then(via, operation(m.Machine, to-from))
+	if t.explains {
+		then := t.at(from)
+		m := Capturing(then, c.Node)
+		if !m.Known() { // a real server
+			m = then.Newest(catalog.Snapshot, c.Node)
+		}
+		if m.Known() {
+			op := operation(m.Machine, to-from)
+			op.captures = true
+			via = t.then(via, op)
+		}
 	}
 	t.wait(c, from, to, via...)
+}
+
+// Capturing returns the snapshot for which a simulated node is in FSM.Snapshot, or the zero view.
+func Capturing(v replay.View, node string) replay.MachineView {
+	for m := range v.Recent(catalog.Snapshot, node, snapshotsBack) {
+		if m.Open() && m.Number(catalog.AttrCaptureDue) > 0 && m.Number(catalog.AttrCaptured) == 0 {
+			return m
+		}
+	}
+	return replay.MachineView{}
 }
 
 // entries adds a wait for calls of FSM.Apply. On a real clock, the time between two calls counts for the second.

@@ -109,7 +109,7 @@ func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker
 		step := link.Machine
 		if born, end := max(from, step.Born()), min(to, t.endOf(step)); catalog.IsDisk(step.Kind().Model()) && born < end {
 			between(born)
-			t.behind(c, step, born, end, via...)
+			t.behindSnapshots(c, step, born, end, via, func(from, to sm.Time) { t.behind(c, step, from, to, via...) })
 			from = end
 		}
 	}

@@ -17,8 +17,9 @@ type Operation struct {
 	Count   int
 	Entries catalog.Range // that they write, remove or apply; zero if there are none
 
-	took  sm.Time // of Machine
-	later bool    // the entries come after that of the write
+	took     sm.Time // of Machine
+	later    bool    // the entries come after that of the write
+	captures bool    // of a snapshot: it is in FSM.Snapshot, and not on the disk
 }
 
 // operation returns the blocker for a machine that blocked for some time.
@@ -78,6 +79,8 @@ func (op Operation) after(before Blocker, is string) string {
 			return ": " + noun
 		}
 		return ", mostly for " + noun
+	case SharedDisk:
+		return ", which " + is + " writing a snapshot up to entry " + strconv.FormatUint(op.Machine.Now().Number(catalog.AttrIndex), 10)
 	case MainGoroutine, StateMachine:
 		if doing != "" {
 			return ", which " + is + " " + doing
@@ -101,7 +104,10 @@ func (op Operation) words() (doing, noun string) {
 	case catalog.Entry:
 		return "applying " + op.entries(), its + "FSM.Apply of " + op.entries()
 	case catalog.Snapshot:
-		return "in FSM.Snapshot", "the write of the snapshot"
+		if op.captures {
+			return "in FSM.Snapshot", its + "FSM.Snapshot"
+		}
+		return "", "the write of the snapshot"
 	case catalog.Restore:
 		return "in FSM.Restore", "FSM.Restore"
 	case catalog.Install:

@@ -59,6 +59,9 @@ func applyText(entry replay.MachineView, commit uint64) string {
 // committedFinding describes a request whose entry waits for the state machine.
 func committedFinding(v replay.View, entry replay.MachineView, what string) finding {
 	node, safe := entry.Node(), "A majority has entry "+indexOf(entry)+", so it cannot be lost. "
+	if latency.Capturing(v, node).Known() {
+		return found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
+	}
 	first := applying(v, node)
 	if !first.Known() || first.Machine == entry.Machine {
 		return found(what+" is committed. "+node+" is applying it"+byUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")

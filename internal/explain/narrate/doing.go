@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -57,6 +58,9 @@ func doing(v replay.View, node string) Activity {
 	}
 	if a := awaitsOthers(v, n); a.Text != "" {
 		return a
+	}
+	if m := latency.Capturing(v, node); m.Known() {
+		return Activity{"in FSM.Snapshot", m.Machine}
 	}
 	if entry := slowApply(v, node); entry.Known() {
 		return Activity{applyText(entry, n.Commit), entry.Machine}

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -150,6 +151,9 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 			reason = why
 		}
 		return found(m.Node()+" takes no snapshot"+colon(human.Clip(reason, reasonMax)), "")
+	}
+	if latency.Capturing(v, m.Node()).Machine == m.Machine {
+		return found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
 	}
 	f := diskFinding(v, m)
 	switch why := m.Text(catalog.AttrWhy); {

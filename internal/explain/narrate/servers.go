@@ -168,11 +168,18 @@ func captured(snapshot replay.MachineView) string {
 	return snapshot.Node() + "'s FSM.Snapshot took " + human.Duration(took) + ", and no entry was applied there in that time"
 }
 
+func callsSnapshot(node string) string {
+	return node + " calls FSM.Snapshot, and applies no entries until that returns"
+}
+
 func (s *scene) describeCaptures() {
 	for _, c := range s.changes {
 		if _, ok := c.attr(catalog.AttrCaptured); ok && c.kind == catalog.Snapshot && !c.born {
 			c.described = len(c.moves) == 0
 			s.say(rankApplied, captured(c.m))
+		} else if _, ok := c.attr(catalog.AttrCaptureDue); ok {
+			c.described = true
+			s.say(rankDiskBegun, callsSnapshot(c.node))
 		}
 	}
 }

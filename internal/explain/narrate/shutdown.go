@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -29,6 +30,8 @@ func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	case kind == catalog.Entry:
 		w.what = "its state machine to apply entry " + indexOf(m)
 		w.why = "Raft does not interrupt an apply. It may leave the entries after it in the queue, and never answer their clients."
+	case latency.Capturing(v, n.Name).Machine == m.Machine:
+		w.what, w.why = "its FSM.Snapshot to return", "Raft does not interrupt the state machine."
 	case catalog.IsDisk(kind):
 		a := actionOf(m)
 		w.what, w.why = "its disk to "+a.do+" "+strings.TrimSuffix(a.what, " to disk"), "Raft does not interrupt a disk operation."

@@ -36,7 +36,7 @@ func (s *scene) describeSnapshots() {
 		case c.entered(catalog.Failed):
 			s.describeNoSnapshot(c)
 		case c.born && !s.isWritten(c) && s.t.Joined():
-			s.say(rankDiskBegun, c.node, " calls FSM.Snapshot, and applies no entries until that returns")
+			s.say(rankDiskBegun, callsSnapshot(c.node))
 		case c.born && !s.isWritten(c):
 			s.say(rankUser, "the user asks ", c.node, " for a snapshot of its state machine")
 		case c.born:

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -39,6 +40,8 @@ func (m moment) awaitedText(op replay.MachineView) string {
 	case kind == catalog.Entry:
 		_, index, _ := op.Position()
 		return fmt.Sprintf("its FSM.Apply of entry %d%s", index, byUser(op))
+	case latency.Capturing(m.View, op.Node()).Machine == op.Machine:
+		return "its FSM.Snapshot"
 	case catalog.IsDisk(kind):
 		return "its disk to finish " + op.Name() + byUser(op)
 	}
@@ -70,7 +73,7 @@ func (m moment) keptByHeartbeats(leader replay.NodeState, op replay.MachineView)
 const recentMax = 64
 
 // ShutdownWait returns what keeps a goroutine of a stopping node from ending: a deadlocked replication, a disk operation, an entry
-// in FSM.Apply or a request. Of several, it returns the one that lasts longest. It returns the zero view if no event shows one.
+// in FSM.Apply, FSM.Snapshot or a request. Of several, it returns the one that lasts longest. It returns the zero view if no event shows one.
 func ShutdownWait(v replay.View, n replay.NodeState) (last replay.MachineView) {
 	for m := range v.Recent(catalog.Replication, n.Name, recentMax) {
 		if m.Life() == n.Life && (m.StateName() == catalog.Stuck || m.Kind().StateName(m.StateBefore()) == catalog.Stuck) {
@@ -83,13 +86,17 @@ func ShutdownWait(v replay.View, n replay.NodeState) (last replay.MachineView) {
 			all = append(all, m)
 		}
 	}
-	all = append(all, moment{View: v}.applying(n), awaitedRequest(v, n))
+	all = append(all, moment{View: v}.applying(n), latency.Capturing(v, n.Name), awaitedRequest(v, n))
 	for _, m := range slices.DeleteFunc(all, func(m replay.MachineView) bool { return !m.Known() }) {
-		if !last.Known() || !last.IsHeld() && (m.IsHeld() || m.Due() > last.Due()) {
+		if !last.Known() || !last.IsHeld() && (m.IsHeld() || dueOf(m) > dueOf(last)) {
 			last = m
 		}
 	}
 	return last
+}
+
+func dueOf(m replay.MachineView) sm.Time {
+	return max(m.Due(), sm.Time(m.Number(catalog.AttrCaptureDue)))
 }
 
 // awaitedRequest returns the oldest request for whose answer a goroutine of the node waits. On a pipeline, it only
