@@ -17,7 +17,7 @@ func CommandAt(t *replay.Timeline, at int) grammar.Command {
 		c.Abrupt = isAbrupt(t, at)
 		return c
 	case grammar.Cluster:
-		c.KeepHeld = keepsHeld(t)
+		c.Compat = needsCompat(t, c)
 		return c
 	default:
 		return c
@@ -34,28 +34,53 @@ func isAbrupt(t *replay.Timeline, at int) bool {
 	return true
 }
 
-// keepsHeld reports whether held requests outlive their senders in a run. Until that happens, both meanings give the
-// same events.
-func keepsHeld(t *replay.Timeline) bool {
-	v, released := t.View(), false
+// meaning is what a part of a run says about the option compat. Most runs give the same events with and without it.
+type meaning uint8
+
+const (
+	either meaning = iota
+	earlier
+	current // it wins, because only it has events that the other lacks
+)
+
+// needsCompat reports whether a run only repeats with compat=on.
+func needsCompat(t *replay.Timeline, c grammar.Cluster) bool {
+	v, found := t.View(), either
 	for _, node := range v.ByKind(catalog.Node) {
-		life := v.Of(node)
-		if life.Open() {
-			continue
+		last := v
+		if life := v.Of(node); !life.Open() {
+			moves := life.Moves()
+			last = t.At(moves[len(moves)-1].Event)
+			found = max(found, meaningOfHolds(last, v, node.Node()))
 		}
-		moves := life.Moves()
-		before := t.At(moves[len(moves)-1].Event)
-		for _, h := range before.Held() {
-			if h.Machine.Node() != node.Node() || !slices.ContainsFunc(catalog.ParseHolds(h.By), catalog.Hold.Lasts) {
-				continue
+		if n := last.Node(node.Node()); c.ShutdownOnRemove && n.Role == catalog.Leader && removedItself(last, n.Name) {
+			found = max(found, earlier)
+			if n.Stopping {
+				found = current
 			}
-			if v.Of(h.Machine).Outlives() {
-				return true
-			}
-			released = released || isUndelivered(before.Of(h.Machine))
 		}
 	}
-	return !released
+	return found == earlier
+}
+
+// meaningOfHolds looks at the requests that were held just before their sender went down.
+func meaningOfHolds(before, end replay.View, sender string) (found meaning) {
+	for _, h := range before.Held() {
+		switch {
+		case h.Machine.Node() != sender || !slices.ContainsFunc(catalog.ParseHolds(h.By), catalog.Hold.Lasts):
+		case end.Of(h.Machine).Outlives():
+			return current
+		case isUndelivered(before.Of(h.Machine)):
+			found = earlier
+		}
+	}
+	return found
+}
+
+// removedItself reports whether a leader has committed the loss of its own vote.
+func removedItself(v replay.View, leader string) bool {
+	newest, committed := v.Members(leader)
+	return replay.Configuration{Newest: newest, Committed: committed}.IsCommitted() && newest.Of(leader) != replay.Voter
 }
 
 // isUndelivered reports whether a message has not reached raft. Its sender may have given up.

@@ -54,7 +54,7 @@ type Cluster struct {
 	Inflight   int
 	Quiet      bool
 	FileSize   bool
-	KeepHeld   bool // it is off in the runs of earlier releases: see EventText
+	Compat     bool // the run is from an earlier release: see EventText
 	Start      bool
 
 	// Fields of raft.Config.

@@ -29,7 +29,7 @@ func FilesRead(all []Command) (paths []string) {
 	return paths
 }
 
-// EventText returns a command as a run records it. An abrupt stop and a cluster with keep-held=off have the text
+// EventText returns a command as a run records it. An abrupt stop and a cluster with compat=on have the text
 // that earlier releases gave them, so that their runs repeat exactly.
 func EventText(c Command) string {
 	switch c := c.(type) {
@@ -37,7 +37,7 @@ func EventText(c Command) string {
 		c.Abrupt = false
 		return c.String()
 	case Cluster:
-		c.KeepHeld = true
+		c.Compat = false
 		return c.String()
 	}
 	return c.String()

@@ -92,8 +92,8 @@ func worldOptions() []Option {
 			"Count heartbeats and AppendEntries that bring nothing new, but do not show them."),
 		toggle("file-size", "off", "on", "off", func(c *Cluster) *bool { return &c.FileSize },
 			"Measure a node's raft.db after each append and compaction."),
-		toggle("keep-held", "on", "on", "off", func(c *Cluster) *bool { return &c.KeepHeld },
-			"Keep a request held when its sender goes down. Otherwise, that releases it."),
+		toggle("compat", "off", "on", "off", func(c *Cluster) *bool { return &c.Compat },
+			"Behave like earlier releases: a node that goes down releases its held requests, and a removed leader ends abruptly."),
 		toggle("start", "on", "on", "off", func(c *Cluster) *bool { return &c.Start },
 			"Start all nodes right away. Otherwise, use the start command."),
 	}

@@ -33,7 +33,7 @@ type config struct {
 	InFlight   int
 	ShowQuiet  bool
 	FileSize   bool
-	KeepHeld   bool
+	Compat     bool        // compat=on
 	Start      bool        // start the nodes at once
 	Raft       raft.Config // without LocalID and Logger, which differ per node
 }
@@ -47,7 +47,7 @@ func configOf(c grammar.Cluster) config {
 		Nodes: c.NodeNames(), Voters: voters, Nonvoters: nonvoters, Leader: c.Leader, Wall: c.Wall, Seed: c.Seed, Schedule: c.Schedule,
 		Net: vtime.Range(c.Net), Disk: vtime.Range(c.Disk), Exec: vtime.Range(c.Exec), Apply: vtime.Range(c.Apply),
 		Pipelined: c.Pipelined, DataOnDisk: c.DataOnDisk, Timeout: c.RPCTimeout, InFlight: c.Inflight, ShowQuiet: !c.Quiet, FileSize: c.FileSize, Start: c.Start,
-		Batching: c.Batching, Monotonic: c.Monotonic, LogCache: c.LogCache, KeepHeld: c.KeepHeld,
+		Batching: c.Batching, Monotonic: c.Monotonic, LogCache: c.LogCache, Compat: c.Compat,
 		SharedDisk: c.SharedDisk, Capture: vtime.Range(c.Capture),
 		Raft: raft.Config{
 			ProtocolVersion:          raft.ProtocolVersion(c.ProtocolVersion),

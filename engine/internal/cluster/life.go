@@ -94,7 +94,7 @@ type life struct {
 	raft     *raft.Raft
 	clients  clients
 	applying applying
-	shut     atomic.Bool // raft has shut itself down
+	shut     atomic.Bool // raft has shut itself down, and nobody waits for its goroutines: see leave
 	yields   atomic.Bool // it leaves the first election to another node, see firstleader.go
 
 	paused atomic.Pointer[chan struct{}] // closed when the pause ends; nil without a pause
@@ -325,7 +325,7 @@ func (l *life) stopWhenIdle() {
 // and the files are closed.
 func (l *life) end(state sm.State, reason string) {
 	l.once.Do(func() {
-		if l.world.cfg.KeepHeld {
+		if !l.world.cfg.Compat {
 			l.world.faults.Keep(l.node.name)
 		}
 		l.probe.Stop(state, reason)

@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"reflect"
+	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -15,13 +17,25 @@ const removedReason = "it is no voter any more, so raft has shut it down (Shutdo
 // ShutdownOnRemove, a leader does that when it has removed itself (raft.go, leaderLoop).
 func (l *life) shutdownObserver() *raft.Observer {
 	return raft.NewObserver(nil, false, func(o *raft.Observation) bool {
-		if o.Data == raft.Shutdown && !l.isDead() && !l.closing.began() {
+		switch {
+		case o.Data != raft.Shutdown || l.isDead() || l.closing.began():
+		case l.world.cfg.Compat || l.stopping.Load(): // or it is stopping abruptly
 			l.shut.Store(true)
 			l.stopping.Store(true)
 			go l.leave()
+		default:
+			l.probe.Look()
+			l.endAfter(removedReason, goroutinesOf(o.Raft).Wait)
 		}
 		return false
 	})
+}
+
+// goroutinesOf returns what the future of Raft.Shutdown waits for. Only the first call gets such a future, and raft drops it
+// when it shuts itself down.
+func goroutinesOf(r *raft.Raft) *sync.WaitGroup {
+	field := reflect.ValueOf(r).Elem().FieldByName("routinesGroup")
+	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Interface().(*sync.WaitGroup)
 }
 
 // leavePoll is how often a leaving node checks whether its state machine is done. leaveMax is how
@@ -31,7 +45,7 @@ const (
 	leaveMax  = 100 * time.Millisecond
 )
 
-// leave ends the life of a node whose raft has shut itself down. Raft's FSM goroutine can still be
+// leave abruptly ends the life of a node whose raft has shut itself down. Raft's FSM goroutine can still be
 // applying committed entries, including the one that removed the node.
 func (l *life) leave() {
 	l.probe.Look()

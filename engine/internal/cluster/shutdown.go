@@ -11,7 +11,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// shutdown is a user's call of Raft.Shutdown.
+// shutdown is a call of Raft.Shutdown, by a user or by raft itself.
 type shutdown struct {
 	returned atomic.Pointer[chan struct{}] // closed when raft's goroutines have ended; nil before the call
 	clean    atomic.Bool                   // the life ends because of that, and not by a crash
@@ -29,9 +29,22 @@ func (s *shutdown) await() {
 // stopTimeWall is stopTime on the wall clock. It lets clients take the answers that raft has given.
 const stopTimeWall = 5 * time.Millisecond
 
-// shutdown calls Raft.Shutdown, and ends the life when raft's goroutines have ended. Until then, the node's disk, state
-// machine and transport work as before. It does not block.
+// shutdown calls Raft.Shutdown. It does not block.
 func (l *life) shutdown() {
+	l.endAfter("", func() {
+		<-l.ready // there is nothing to call before NewRaft has returned
+		if l.probe.AwaitsRestore() {
+			l.crash(catalog.Crash{Cause: catalog.PanicOther, Text: "Shutdown during the restore of a user's snapshot"}.String())
+		}
+		if l.raft != nil && !l.isDead() {
+			l.raft.Shutdown().Error()
+		}
+	})
+}
+
+// endAfter ends the life when await returns, which is when raft's goroutines have ended. Until then, the node's disk, state
+// machine and transport work as before. It does not block.
+func (l *life) endAfter(reason string, await func()) {
 	l.stopping.Store(true)
 	l.probe.Machine().Attr(catalog.AttrStopping, 1)
 	l.resume()
@@ -39,21 +52,16 @@ func (l *life) shutdown() {
 	l.closing.returned.Store(&returned)
 	go func() {
 		defer close(returned)
-		<-l.ready // there is nothing to call before NewRaft has returned
-		if l.probe.AwaitsRestore() {
-			l.crash(catalog.Crash{Cause: catalog.PanicOther, Text: "Shutdown during the restore of a user's snapshot"}.String())
-		}
-		if l.raft == nil || l.isDead() {
+		if await(); l.raft == nil || l.isDead() {
 			return
 		}
-		l.raft.Shutdown().Error()
 		grace := stopTime
 		if l.world.cfg.Wall {
 			grace = stopTimeWall
 		}
 		if l.wait(grace) {
 			l.closing.clean.Store(true)
-			l.end(catalog.NodeStopped, "")
+			l.end(catalog.NodeStopped, reason)
 		}
 	}()
 }

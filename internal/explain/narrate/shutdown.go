@@ -66,6 +66,9 @@ func withShutdown(v replay.View, f finding) finding {
 // beginsShutdown describes the call of Raft.Shutdown.
 func beginsShutdown(v replay.View, node string) string {
 	text := node + " calls Shutdown, so its raft refuses new work"
+	if _, committed := v.Members(node); v.Node(node).Role == catalog.Leader && committed != nil && committed.Of(node) != replay.Voter && v.Suffrage(node) != replay.Voter {
+		text = node + " is no longer a voter, so its raft calls Shutdown and refuses new work"
+	}
 	if w, ok := shutdownWaits(v, v.Node(node)); ok {
 		text += ". It waits for " + w.what
 	}

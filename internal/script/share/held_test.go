@@ -14,7 +14,7 @@ func TestHeldRequestStaysHeld(t *testing.T) {
 		t.Fatal(err)
 	}
 	story := parse(t, line)
-	if err := play(t, story); err != nil || !story.Cluster.KeepHeld {
+	if err := play(t, story); err != nil || story.Cluster.Compat {
 		t.Errorf("%s: %v", story.Cluster, err)
 	}
 }

@@ -66,8 +66,8 @@ func (s *Story) text() string {
 		if stop, ok := c.Command.(grammar.Stop); ok && !stop.Abrupt {
 			b.WriteString(callsShutdown)
 		}
-		if mayHoldRequests(c.Command) && s.Cluster.KeepHeld {
-			b.WriteString(keepsHeld)
+		if dependsOnCompat(c.Command) && !s.Cluster.Compat {
+			b.WriteString(noCompat)
 		}
 	}
 	return b.String()
@@ -76,12 +76,18 @@ func (s *Story) text() string {
 // These comments follow commands that had another meaning in earlier releases, whose lines do not say so.
 const (
 	callsShutdown = " # Shutdown" // a stop that is not abrupt
-	keepsHeld     = " # kept"     // a hold in a cluster with keep-held=on
+	noCompat      = " # current"  // see dependsOnCompat
 )
 
-func mayHoldRequests(c grammar.Command) bool {
-	f, ok := c.(grammar.Fault)
-	return ok && f.Verb == grammar.Hold && (f.Machine.Form != 0 || f.Ops.From != "" && !f.Ops.Answers)
+// dependsOnCompat reports whether the option compat can change the effect of a command: it may hold requests, or remove the leader.
+func dependsOnCompat(c grammar.Command) bool {
+	switch c := c.(type) {
+	case grammar.Fault:
+		return c.Verb == grammar.Hold && (c.Machine.Form != 0 || c.Ops.From != "" && !c.Ops.Answers)
+	case grammar.Change:
+		return c.Verb == grammar.Remove || c.Verb == grammar.Demote
+	}
+	return false
 }
 
 // writtenMax bounds what the writes of a story contain, in bytes. Each of up to nine nodes keeps several copies.
@@ -117,8 +123,8 @@ func Parse(word string) (*Story, error) {
 		if all += c.times; all > grammar.CommandsMax {
 			return nil, fmt.Errorf("the shared line has more than %d commands", grammar.CommandsMax)
 		}
-		if mayHoldRequests(c.Command) && !strings.HasSuffix(line, keepsHeld) {
-			s.Cluster.KeepHeld = false
+		if dependsOnCompat(c.Command) && !strings.HasSuffix(line, noCompat) {
+			s.Cluster.Compat = true
 		}
 		if w, ok := c.Command.(grammar.Write); ok {
 			written += int64(len(line)) * int64(c.times) * int64(max(1, w.Times))
