@@ -113,3 +113,34 @@ func TestShutdownLeaksNothing(t *testing.T) {
 		}
 	})
 }
+
+// A leader that removes itself calls Shutdown, and its state machine may be far behind.
+func TestRemovedLeaderShutsDown(t *testing.T) {
+	inTrio(t, "cluster", func(w trio) {
+		w.do("run until idle", "delay fsm n3 by=2s")
+		for range 40 {
+			w.do("write n3 set x 1", "advance 20ms")
+		}
+		w.do("remove n3", "advance 500ms", "write n3 set late 1 wait")
+		if told := textAttr(w.Timeline().View().LastExec().Machine, catalog.AttrTold); told != raft.ErrRaftShutdown.Error() {
+			t.Errorf("a write during the shutdown is told %q", told)
+		}
+		w.expect("not state n3 STOPPED", "told exec@1 nothing")
+		w.do("run until state n3 STOPPED timeout=2m")
+		w.expect("told exec@1 ok", "told config-change@last nothing", "answered")
+		if told := w.told(); told["never"] == 0 || told["ok"]+told["never"] != 40 {
+			t.Errorf("the clients were told %v", told)
+		}
+		w.do("clear all", "restart n3", "run until leader")
+	})
+}
+
+func TestRemovedLeaderCrashesInShutdown(t *testing.T) {
+	inTrio(t, "cluster", func(w trio) {
+		w.do("run until idle", "hold fsm n3", "demote n3", "advance 5s")
+		w.expect("not state n3 STOPPED", "leader")
+		w.do("crash n3")
+		w.expect("state n3 CRASHED", "told config-change@last error")
+		w.do("clear all", "restart n3", "run until leader and states equal")
+	})
+}

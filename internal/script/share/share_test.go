@@ -27,10 +27,15 @@ func TestMain(m *testing.M) {
 // run returns the run of some commands.
 func run(t *testing.T, commands string) *replay.Timeline {
 	t.Helper()
+	return runIn(t, "cluster seed=7", commands)
+}
+
+func runIn(t *testing.T, cluster, commands string) *replay.Timeline {
+	t.Helper()
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
-	s, err := engine.Start(enginetest.Cluster(t, "cluster seed=7"), engine.SessionOptions{})
+	s, err := engine.Start(enginetest.Cluster(t, cluster), engine.SessionOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
