@@ -45,6 +45,39 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 	return s
 }
 
+// PendingRequest is Pending for an open read, change of the members or restore of a backup. Only the chain of the stretch counts.
+func PendingRequest(v replay.View, request replay.MachineView) Stretch {
+	node, to := request.Node(), v.Now()
+	from := max(request.Born(), to-lately)
+	t := tracer{v: v, explains: true, exec: request.Machine, part: Part{From: from, Took: to - from}}
+	// Without an entry, it waits for the main goroutine. If that is idle, it waits for earlier entries.
+	t.main(node, from, to, OnRaft)
+	if Longest(t.path).Unnamed() {
+		t.path = t.path[:0]
+		if entry := awaitedEntry(v, request); entry != nil {
+			t.majorityFor(entry, "", from, to)
+		} else if n := v.Node(node); n.Applied < n.Commit {
+			t.fsm(node, from, to)
+		}
+	}
+	s := Longest(t.path)
+	s.Open = true
+	return s
+}
+
+// awaitedEntry returns the first entry that a request's leader has not committed, or nil if there is none or the request does not need it.
+func awaitedEntry(v replay.View, request replay.MachineView) *replay.Machine {
+	n := v.Node(request.Node())
+	if n.Role != catalog.Leader || request.StateName() == catalog.Verifying {
+		return nil
+	}
+	next := max(n.Commit, n.Snapshot) + 1
+	if entries := v.LogBetween(n.Name, next, next); len(entries) > 0 && v.Of(entries[0]).Born() < v.Now()-v.Overdue() {
+		return entries[0]
+	}
+	return nil
+}
+
 // RootReason is the end of Reason, which all writes behind the same operation share: "n2's FSM.Apply of entry 4, held by rule 1".
 func (s Stretch) RootReason() string {
 	if s.Own && s.Machine != nil {
@@ -53,6 +86,9 @@ func (s Stretch) RootReason() string {
 		return s.Cause.Name() + clauses(nil, s.Chain, s.Open)
 	}
 	s.Own = false
+	if _, over := s.Root().(Setback); over { // that request has ended, and the timer before it is what blocks now
+		return s.Reason()
+	}
 	for i, b := range slices.Backward(s.Chain) {
 		if _, ok := b.(Operation); ok {
 			s.Chain = s.Chain[i:]

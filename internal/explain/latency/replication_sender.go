@@ -227,14 +227,14 @@ func (t *tracer) preparing(u round, from, to sm.Time) {
 
 // idle adds a wait for a replication that has no request in flight.
 func (t *tracer) idle(u round, from, to sm.Time) {
-	unreadable := t.unreadable(u.link, from)
+	unreadable, cannotRead := UnreadableFor(t.at(from), u.leader, u.peer)
 	switch {
 	case u.state == catalog.Backoff:
 		t.wait(Cause{OnBackoff, u.peer}, from, to, t.afterFailure(u, Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))})...)
 	case u.state == catalog.Pipelining && u.last != nil && t.leftEntries(u.last):
 		t.paced(u, from, to)
-	case unreadable > 0:
-		t.wait(Cause{OnDisk, u.leader}, from, to, Unreadable{u.leader, unreadable})
+	case cannotRead:
+		t.wait(Cause{OnDisk, u.leader}, from, to, unreadable)
 	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):
 		t.wait(Cause{OnCommitTimeout, u.leader}, from, to, t.afterFailure(u, t.timer(CommitTimer, u.peer))...)
 	default:
@@ -242,16 +242,15 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 	}
 }
 
-// unreadable returns an entry that the next request needs and the leader's disk cannot read, or 0. It needs the one before its own.
-func (t *tracer) unreadable(l link, at sm.Time) uint64 {
-	then := t.at(at)
-	_, indexes := then.BadDisk(l.leader)
+// UnreadableFor returns an entry that the next request to a peer needs, and the leader's disk cannot read. It needs the one before its own.
+func UnreadableFor(v replay.View, leader, peer string) (u Unreadable, ok bool) {
+	_, indexes := v.BadDisk(leader)
 	for _, word := range strings.FieldsFunc(indexes, func(r rune) bool { return !unicode.IsDigit(r) }) {
-		if index, _ := strconv.ParseUint(word, 10, 64); index+1 >= then.Progress(l.leader, l.peer).Next {
-			return index
+		if index, _ := strconv.ParseUint(word, 10, 64); index+1 >= v.Progress(leader, peer).Next {
+			return Unreadable{leader, index}, true
 		}
 	}
-	return 0
+	return u, false
 }
 
 // woken reports whether the leader has stored entries since a replication last had a result. That wakes it (triggerCh).

@@ -39,6 +39,15 @@ func (m moment) hungApply(node string) (Item, bool) {
 	return Item{StateMachine, node, lacks, entry.Since(), line}, true
 }
 
+// hungStart reports a node that a fault keeps in NewRaft, which restores its snapshot.
+func (m moment) hungStart(node string) (Item, bool) {
+	op := m.Restoring(node)
+	if !m.hangs(op) || m.Node(node).Frozen {
+		return Item{}, false
+	}
+	return Item{StateMachine, node, int(op.Number(catalog.AttrIndex)), op.Born(), node + " has not finished starting: " + m.busyText(op)}, true
+}
+
 // slowApply reports a state machine that falls ever further behind its node's commit index.
 func (m moment) slowApply(node string) (Item, bool) {
 	n := m.Node(node)

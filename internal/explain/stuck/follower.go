@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -160,9 +161,12 @@ func (m moment) whyStalled(node string) string {
 	if op := m.busyDisk(node); op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
 		return m.busyText(op)
 	}
-	failed := m.failures(node)
+	failed, open := m.failures(node), m.Progress(m.leader, node).Requests
+	if u, ok := latency.UnreadableFor(m.View, m.leader, node); ok && !paused && len(open) == 0 {
+		return "it waits for " + u.Noun()
+	}
 	if failed.count == 0 {
-		if open := m.Progress(m.leader, node).Requests; len(open) > 0 {
+		if len(open) > 0 {
 			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), byUser(m.Of(open[0])))
 		}
 		return m.leader + " sends it nothing that helps"
@@ -171,10 +175,7 @@ func (m moment) whyStalled(node string) string {
 	if failed.last.StateName() == catalog.Rejected {
 		why = fmt.Sprintf("it has rejected %s from %s, with %s", failed.requests(), m.leader, m.why(failed.last))
 	}
-	if wait, ok := m.Waits(node); ok {
-		why += ". " + m.leader + " backs off " + wait.Short(m.Now())
-	}
-	return why
+	return why + m.healed(failed.last) + m.backoff(node)
 }
 
 // whySlow names the part of the last request to a follower that limits its pace.

@@ -15,12 +15,10 @@ var diskKinds = []*sm.Kind{catalog.Append, catalog.Truncate, catalog.Meta, catal
 // busyDisk returns the disk operation that a node's raft has waited for longest, or the zero view.
 func (m moment) busyDisk(node string) (oldest replay.MachineView) {
 	for _, kind := range diskKinds {
-		op := m.Newest(kind, node)
-		if !op.Known() || !op.Open() || isOwnSnapshot(op) {
-			continue
-		}
-		if !oldest.Known() || op.Born() < oldest.Born() {
-			oldest = op
+		for _, op := range m.Unfinished(kind) { // each heartbeat of a new term adds a write of that term
+			if op.Node() == node && !isOwnSnapshot(op) && (!oldest.Known() || op.Born() < oldest.Born()) {
+				oldest = op
+			}
 		}
 	}
 	return oldest

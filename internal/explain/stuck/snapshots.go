@@ -44,13 +44,15 @@ func (m moment) installs(node string) (Item, bool) {
 		times = "at least " + times
 	}
 	var line string
-	switch {
+	switch healed := m.healed(last); {
 	case !last.Failed():
 		line = fmt.Sprintf("%s has sent %s a snapshot %s, but %[2]s rejects the entries after it with %[4]s", m.leader, node, times, m.why(m.refusal(node)))
+	case healed != "":
+		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s%s%s", m.leader, node, times, m.why(last), healed, m.backoff(node))
 	case install.Known() && install.Born() <= last.Since() && (install.Open() || install.Since() > last.Since()):
 		line = fmt.Sprintf("%s, %s gives up after %s (%s) and has sent it %s", m.installTime(node), m.leader, lasting(took(last)), m.timeoutName(), times)
 	default:
-		line = fmt.Sprintf("%s has sent %s a snapshot %s, and it fails with %s", m.leader, node, times, m.why(last))
+		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s", m.leader, node, times, m.why(last))
 	}
 	return Item{Install, node, sent, first.Born(), line}, true
 }
@@ -118,13 +120,16 @@ func isOwnSnapshot(op replay.MachineView) bool {
 // snapshots reports a node whose own snapshots fail again and again, or hang. Its log then grows without a limit.
 func (m moment) snapshots(node string) []Item {
 	n := m.Node(node)
+	if op := m.Newest(catalog.Compact, node); n.Up && !n.Frozen && m.hangs(op) {
+		return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), byUser(op))}}
+	}
 	var first, last replay.MachineView
 	count := 0
 	for op := range m.Recent(catalog.Snapshot, node, streakMax) {
 		if !n.Up || n.Frozen || op.Life() != n.Life || !isOwnSnapshot(op) || op.StateName() == catalog.Done {
 			break
 		}
-		if op.IsHeld() && op.Born() <= m.then.Now() {
+		if m.hangs(op) {
 			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), byUser(op))}}
 		}
 		if reason, _, failed := op.Failure(); failed && catalog.Meaning(reason) == "" { // raft's own refusals are routine
@@ -137,5 +142,10 @@ func (m moment) snapshots(node string) []Item {
 		return nil
 	}
 	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), byUser(last))
-	return []Item{{Snapshot, node, count, first.Born(), line}}
+	return []Item{{Snapshot, node, count, first.Born(), line + m.healed(last)}}
+}
+
+// hangs reports whether a fault keeps an operation from ending. Without a fault, work on a snapshot may take as long as it needs.
+func (m moment) hangs(op replay.MachineView) bool {
+	return op.Known() && op.Open() && op.Born() <= m.then.Now() && (op.IsHeld() || op.Fault().Verb == catalog.FaultDelayed)
 }

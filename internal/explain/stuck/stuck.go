@@ -25,6 +25,7 @@ const (
 	Elections    Kind = "elections"     // nobody wins
 	Writes       Kind = "writes"        // they wait for the same thing
 	Disk         Kind = "disk"          // of a leader, while no write waits
+	Requests     Kind = "requests"      // reads, changes of the members, or restores of a backup
 	StateMachine Kind = "state-machine" // it applies nothing, or ever less of what is committed
 	Install      Kind = "install"       // a follower gets snapshot after snapshot
 	Follower     Kind = "follower"      // it stores nothing
@@ -33,13 +34,13 @@ const (
 )
 
 // worstFirst puts what stops all clients before what only weakens the cluster. A shutdown can be the root of all the others.
-var worstFirst = []Kind{Shutdown, Elections, Writes, Disk, StateMachine, Install, Follower, Lag, Snapshot}
+var worstFirst = []Kind{Shutdown, Elections, Writes, Disk, Requests, StateMachine, Install, Follower, Lag, Snapshot}
 
 // Item is one thing that is stuck.
 type Item struct {
 	Kind  Kind    `json:"kind"`
 	Node  string  `json:"node,omitempty"` // empty for elections
-	Count int     `json:"count"`          // of the elections, writes or snapshots, or else of the entries that the node lacks
+	Count int     `json:"count"`          // of the elections, writes, requests or snapshots, or else of the entries that the node lacks
 	Since sm.Time `json:"since"`
 	Line  string  `json:"text"` // the count and the cause, without a period; safe to print to a terminal
 }
@@ -66,6 +67,7 @@ func At(v replay.View) []Item {
 		}
 		all = append(all, m.snapshots(node)...)
 	}
+	all = append(all, m.requests(all)...)
 	for i := range all {
 		all[i].Line = human.Clean(all[i].Line)
 	}
@@ -102,7 +104,7 @@ func leaderOf(v replay.View) string {
 
 // progress returns why a node does not keep up, in at most one item.
 func (m moment) progress(node string) []Item {
-	for _, ask := range []func(string) (Item, bool){m.leaderDisk, m.hungApply, m.installs, m.outrun, m.follower, m.slowApply} {
+	for _, ask := range []func(string) (Item, bool){m.leaderDisk, m.hungApply, m.installs, m.outrun, m.follower, m.slowApply, m.hungStart} {
 		if x, ok := ask(node); ok {
 			return []Item{x}
 		}

@@ -39,6 +39,9 @@ func placeOf(s latency.Stretch) place {
 	if op := s.Operation(); op != nil {
 		p.root = root{op.Kind(), latency.Cause{Node: op.Node()}}
 	}
+	if f, ok := s.Root().(latency.Setback); ok && f.Behind.Machine != nil { // other writes wait for that operation itself
+		p.root = root{f.Behind.Machine.Kind(), latency.Cause{Node: f.Behind.Machine.Node()}}
+	}
 	for _, b := range s.Chain {
 		if q, ok := b.(latency.FullQueue); ok {
 			p.full = q

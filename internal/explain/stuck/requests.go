@@ -1,0 +1,48 @@
+package stuck
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// requestKinds are the requests other than writes that can wait forever. A transfer has a timeout.
+var requestKinds = []struct {
+	kind      *sm.Kind
+	one, many string
+}{
+	{catalog.Read, "read", "reads"},
+	{catalog.ConfigChange, "change of the members", "changes of the members"},
+	{catalog.UserRestore, "restore of a backup", "restores of a backup"},
+}
+
+// requests reports the requests without an answer, with what the oldest of a kind waits for. It leaves out the nodes for which
+// known already says that no client gets an answer.
+func (m moment) requests(known []Item) (all []Item) {
+	for _, r := range requestKinds {
+		open := m.Unfinished(r.kind)
+		if len(open) == 0 || open[0].Born() > m.then.Now() {
+			continue
+		}
+		for _, node := range m.Nodes() {
+			queue := slices.DeleteFunc(slices.Clone(open), func(request replay.MachineView) bool { return request.Node() != node })
+			told := slices.ContainsFunc(known, func(x Item) bool { return x.Node == node && (x.Kind == Shutdown || x.Kind == Writes || x.Kind == Disk) })
+			if told || len(queue) == 0 || queue[0].Born() > m.then.Now() {
+				continue
+			}
+			n, oldest := len(queue), queue[0]
+			line := fmt.Sprintf(human.Pick(n, "%s %s on %s has had no answer for %s", "%s %s on %s have had no answer for up to %s"),
+				human.Thousands(n), human.Pick(n, r.one, r.many), node, m.since(oldest.Born()))
+			if s := latency.PendingRequest(m.View, oldest); len(s.Chain) > 0 && !s.Unnamed() {
+				line += human.Pick(n, ", and waits for ", ". The oldest waits for ") + s.RootReason()
+			}
+			all = append(all, Item{Requests, node, n, oldest.Born(), line})
+		}
+	}
+	return all
+}
