@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -31,6 +32,9 @@ func (tr *Tree) Text(w io.Writer, s Style) error {
 		return nil
 	}
 	p := treePrinter{style: s, start: tr.root.m.Born(), waits: tr.waits}
+	if len(tr.waits) > 0 {
+		p.blocker = slices.MaxFunc(tr.waits, func(a, b TreeWait) int { return cmp.Compare(a.Took, b.Took) }).Cause
+	}
 	p.table = human.Table{Right: []bool{4: true, 5: true, 6: true}, Sparse: true}
 	p.table.Add("machine", "about", "node", "state", "start", "took", "real", "")
 	p.branch(tr.root, "", "")
@@ -45,6 +49,8 @@ type treePrinter struct {
 	style Style
 	start sm.Time
 	waits []TreeWait // that are not printed yet
+
+	blocker string // the cause of the root's longest wait
 }
 
 // branch prints b and everything below it. first is the indent of its own line, rest that of the
@@ -55,7 +61,7 @@ func (p *treePrinter) branch(b *branch, first, rest string) {
 		p.table.Add(first+m.Name()+" (above)", "", "", "", "", "", "", "")
 		return
 	}
-	p.table.Add(first+m.Name(), cmp.Or(m.Machine.About(), m.newEntries()), m.Node(), m.StateName(), human.Plus(m.Born()-p.start), b.how(), p.real(m), b.remark())
+	p.table.Add(first+m.Name(), cmp.Or(m.Machine.About(), m.newEntries()), m.Node(), m.StateName(), human.Plus(m.Born()-p.start), b.how(), p.real(m), b.remark(p.blocker))
 	if p.style.Moves {
 		below := rest + "   "
 		if len(b.children) > 0 {
@@ -159,14 +165,16 @@ func (b *branch) how() string {
 }
 
 // remark returns why the machine failed or was rejected, what happened to its entry, and how much
-// is left out below it.
-func (b *branch) remark() string {
+// is left out below it. blocker is what a write that timed out has waited for, if that is known.
+func (b *branch) remark(blocker string) string {
 	var parts []string
 	reason, code, failed := b.m.Failure()
 	if !failed || reason == "" {
 		reason = cmp.Or(b.m.storeFailure(), b.m.Text(catalog.AttrReason))
 	}
-	if why := Refusal(reason); why != "" {
+	if blocker != "" && catalog.ParseFailure(reason) == catalog.FailEnqueueTimeout {
+		reason = "timed out waiting for " + strings.TrimPrefix(blocker, "waiting for ")
+	} else if why := Refusal(reason); why != "" {
 		reason = why
 	} else if failed && code != 0 {
 		reason = strings.TrimSpace(fmt.Sprintf("%s (code %d)", reason, code))

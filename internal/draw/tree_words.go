@@ -51,7 +51,7 @@ func (t *treePicture) reasonOf(i int) string {
 	if !m.Failed() || t.rows[i].wait != nil {
 		return ""
 	}
-	text := clean(m.Reason())
+	text := clean(bars.FailureOf(t.v, m))
 	if text == t.labelOf(i).Detail {
 		return "" // a refused vote request has its term as the reason
 	}

@@ -4,6 +4,7 @@ package bars
 
 import (
 	"cmp"
+	"strings"
 
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -106,13 +107,28 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 	case m.Abandoned() && m.Kind().Model() == catalog.Entry && m.StateName() != catalog.Created:
 		return Stored, cmp.Or(m.AfterRestart(), "on "+m.Node()+"'s disk")
 	case m.Failed():
-		return Failed, m.Reason()
+		return Failed, FailureOf(v, m)
 	case m.Removed():
 		return Removed, ""
 	case m.Open():
 		return Running, ""
 	}
 	return Done, ""
+}
+
+// FailureOf returns why a machine failed. For a write that raft did not take in time, and its call of Raft.Apply, it names what
+// kept raft busy.
+func FailureOf(v replay.View, m replay.MachineView) string {
+	if err, _, _ := m.Failure(); catalog.ParseFailure(err) == catalog.FailEnqueueTimeout {
+		write := m.Machine
+		if causes := m.Causes(); m.Kind().Model() == catalog.Apply && len(causes) > 0 {
+			write = causes[0].Machine
+		}
+		if waits := latency.Waits(v, write); len(waits) > 0 && waits[0].Resource != latency.OnApplication {
+			return "timed out waiting for " + strings.TrimPrefix(waits[0].Name(), "waiting for ")
+		}
+	}
+	return m.Reason()
 }
 
 // Unanswered reports whether a message got no answer, or will get none.
