@@ -3,6 +3,9 @@ package cli
 import (
 	"fmt"
 	"io"
+	"os"
+	"runtime/debug"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,6 +27,10 @@ type slowJSON struct {
 	Stuck []stuck.Item `json:"stuck,omitempty"` // the worst first
 }
 
+// readingGCPercent makes garbage collections rare. A timeline keeps almost all that it allocates, so they cost a tenth of the time
+// and free little. Joining the recordings of servers leaves more garbage.
+const readingGCPercent = 400
+
 func newSlow(s streams) *cobra.Command {
 	var read readFlags
 	var asJSON bool
@@ -39,6 +46,9 @@ func newSlow(s streams) *cobra.Command {
 			"  raftscope slow --from -5m n1.rsc n2.rsc n3.rsc",
 		Args: arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
+			if os.Getenv("GOGC") == "" && !slices.ContainsFunc(args, holdsServers) {
+				defer debug.SetGCPercent(debug.SetGCPercent(readingGCPercent))
+			}
 			r, err := readRecording(c.Context(), args, read, s.err)
 			if err != nil {
 				return err
