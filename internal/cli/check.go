@@ -33,11 +33,12 @@ type checkJSON struct {
 	Undecided  []rules.Undecided `json:"undecided"`  // rules that could not be checked
 	Lost       uint64            `json:"lost"`       // events known to be lost
 	Damage     []damageJSON      `json:"damage"`
-	Complete   bool              `json:"complete"`          // the recording was closed properly
-	Derived    bool              `json:"derived,omitempty"` // it comes from server logs, so all rules are undecided
-	Join       *replay.Join      `json:"join,omitempty"`    // if it comes from real servers
-	Stuck      []stuck.Item      `json:"stuck,omitempty"`   // at the end, the worst first; it breaks no rule
-	Bugs       []string          `json:"bugs,omitempty"`    // the known bugs that explain violations
+	Complete   bool              `json:"complete"`           // the recording was closed properly
+	Derived    bool              `json:"derived,omitempty"`  // it comes from server logs, so all rules are undecided
+	Join       *replay.Join      `json:"join,omitempty"`     // if it comes from real servers
+	Stuck      []stuck.Item      `json:"stuck,omitempty"`    // at the end, the worst first; it breaks no rule
+	Diverged   []string          `json:"diverged,omitempty"` // sentences about wrong data at the end, for which raft is not to blame
+	Bugs       []string          `json:"bugs,omitempty"`     // the known bugs that explain violations
 
 	diagnoses []finding.Diagnosis
 	last      sm.Time // of the last event
@@ -210,12 +211,18 @@ func (c *checkJSON) write(w io.Writer) error {
 	for _, line := range finding.Summary(c.diagnoses) {
 		fmt.Fprintf(&b, "%s: %s\n", name, line)
 	}
+	for _, line := range c.Diverged {
+		fmt.Fprintf(&b, "%s: %s\n", name, human.Clean(line))
+	}
 	for _, x := range c.Stuck {
 		fmt.Fprintf(&b, "%s: stuck at the end: %s\n", name, x.Line)
 	}
 	c.writeUndecided(&b, name)
 	verdict := "no rule is broken"
-	if len(c.Stuck) > 0 {
+	switch {
+	case len(c.Diverged) > 0:
+		verdict += ", but some data is wrong"
+	case len(c.Stuck) > 0:
 		verdict += ", but something is stuck"
 	}
 	if c.Count > 0 {

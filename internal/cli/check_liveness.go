@@ -77,6 +77,7 @@ func (l *livenessCheck) addTo(got *checkJSON) {
 	if l.past != nil {
 		l.past.EndInstant()
 		got.Stuck = stuck.At(stuck.End(l.past.View()))
+		got.Diverged = finding.Diverged(l.past.View())
 		got.diagnoses = finding.ExplainRules(l.past.View())
 		got.Bugs = finding.Names(got.diagnoses)
 		l.end(whyNoPatience(l.past.View()))

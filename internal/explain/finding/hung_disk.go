@@ -1,6 +1,8 @@
 package finding
 
 import (
+	"slices"
+
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -24,5 +26,11 @@ func (s *scene) leaderHangs() bool {
 		}
 		return s.Hung(leader).Known() || forBackup(s.Newest(catalog.Snapshot, leader)) || forBackup(s.Newest(catalog.Restore, leader))
 	}
-	return s.breaks(rules.WriteCommits) && hangs(s.culprit()) || s.breaks(rules.FollowerCatchesUp) && hangs(s.leader())
+	// Raft.Shutdown waits for the disk too, and the heartbeats continue meanwhile.
+	stopping := func(node string) bool {
+		n, write := s.Node(node), s.Newest(catalog.Append, node)
+		return n.Stopping && n.Role == catalog.Leader && write.Known() && write.Open()
+	}
+	return s.breaks(rules.LeaderExists) && slices.ContainsFunc(s.Roster(), stopping) ||
+		s.breaks(rules.WriteCommits) && hangs(s.culprit()) || s.breaks(rules.FollowerCatchesUp) && hangs(s.leader())
 }

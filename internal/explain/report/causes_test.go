@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/explain/bars"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -57,6 +58,42 @@ advance 2s`, 0, "the full FSM queue (fsmMutateCh, 128 batches), behind n2's FSM.
 			title, rest, _ := strings.Cut(Page(v, m, Source{}), "\n")
 			if !strings.Contains(title, c.title) || !strings.Contains(rest, c.rest) {
 				t.Errorf("want %q in the title, and %q below:\n%s\n%s", c.title, c.rest, title, rest)
+			}
+		})
+	}
+}
+
+func TestTimedOutRowNamesItsCause(t *testing.T) {
+	v := scenariotest.Lines(t, "cluster leader=n2\nrun until leader; run until idle; hold append n2; write n2 set a 1; advance 10ms; write n2 set b 1 timeout=1s; advance 2s").View()
+	write := v.Exec(2)
+	var b strings.Builder
+	if err := v.Tree(write.Machine, replay.Options{Waits: bars.TreeWaits(v, write.Machine)}).Text(&b, replay.Style{}); err != nil {
+		t.Fatal(err)
+	}
+	const want = "timed out waiting for n2's disk"
+	if strings.Count(b.String(), want) != 2 {
+		t.Errorf("want %q for the write and its apply:\n%s", want, b.String())
+	}
+	for _, m := range []replay.MachineView{write, v.Newest(catalog.Apply, "n2")} {
+		if _, why := bars.EndingOf(v, m); why != want {
+			t.Errorf("%s ends with %q, want %q", m.Name(), why, want)
+		}
+	}
+}
+
+// TestPageHidesNothing: a page about one write also has what is wrong with the whole run.
+func TestPageHidesNothing(t *testing.T) {
+	for _, c := range []struct{ name, commands, want string }{
+		{"hung write and refused one", "hold append n2; write n2 set a 1; write n1 set b 1; advance 3s", "## set a 1 "},
+		{"one node diverges", "corrupt fsm n1; write n2 set a 1; advance 1s", "n1's data has diverged, because an injected fault (rule 1) made n1 apply entry 3"},
+		{"all nodes fail alike", "fail fsm all; write n2 set a 1; advance 1s", "running nodes have the same wrong data"},
+		{"shutdown with a hung disk", "hold append n2; write n2 set a 1; advance 10ms; stop n2; advance 20s; expect violation leader-exists", "explains leader-exists: see raftscope bug hung-disk"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			v := scenariotest.Lines(t, "cluster leader=n2\nrun until leader; run until idle; "+c.commands).View()
+			m, _ := Pick(v)
+			if page := Page(v, m, Source{}); !strings.Contains(page, c.want) {
+				t.Errorf("want %q in\n%s", c.want, page)
 			}
 		})
 	}

@@ -32,6 +32,9 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	fmt.Fprintf(&b, "## %s\n", title)
 	paragraph(&b, prose(h.More+" "+narrate.Explain(v, m))+answer(v, m)+alsoLost(v, m))
 	stillStuck(&b, v)
+	for _, line := range finding.Diverged(v) {
+		paragraph(&b, prose(human.Sentence(line)))
+	}
 	paragraph(&b, prose(Origin(v, src)))
 	brokenRules(&b, v)
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)

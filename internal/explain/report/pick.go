@@ -1,13 +1,14 @@
 package report
 
 import (
+	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
 // Pick returns the write that a reader most likely wants to know about, and says why. It prefers writes that
-// failed although a node had stored them, then all that failed, and then the slowest one. A write does not count
+// failed although a node had stored them, then one that hangs, then all that failed, and then the slowest one. A write does not count
 // as failed if the client has tried again. If none failed, Pick prefers a removal of entries: copies of raft.db files can
 // have some that nobody wrote in this run. Without any of this, Pick returns nil.
 func Pick(v replay.View) (m *replay.Machine, why string) {
@@ -28,7 +29,11 @@ func Pick(v replay.View) (m *replay.Machine, why string) {
 			slowest, longest = w, took
 		}
 	}
-	switch {
+	// A write that timed out has waited for the same thing, and its page also says what that did to a client.
+	timedOut := refused != nil && catalog.ParseFailure(v.Outcome(refused).Told) == catalog.FailEnqueueTimeout
+	switch open := v.Unfinished(catalog.Exec); {
+	case !timedOut && len(open) > 0 && stuck.End(v).Now()-open[0].Born() >= v.Overdue():
+		return open[0].Machine, "the oldest write without an answer"
 	case refused != nil:
 		return refused, "the newest write that failed"
 	case removal(v) != nil:

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -23,7 +25,9 @@ func (r *runner) tellBroken(v replay.View) {
 
 // recordTime adds the run's ending, if it needs one. See replay.View.Ending.
 func (r *runner) recordTime() error {
-	if r.session.Timeline().View().Ending() != nil {
+	v := r.session.Timeline().View()
+	// In virtual time, stuck.End can work out when the clock stopped.
+	if v.Ending() != nil || v.Timeline().WallClock() && len(stuck.At(v.Later(r.session.Status().At))) > 0 {
 		return r.session.Do(grammar.Note{Text: replay.EndNote})
 	}
 	return nil
@@ -57,10 +61,7 @@ func brokenText(v Verdict) string {
 
 // diverged names the nodes whose data is wrong at the end. After an injected fault, no rule says that.
 func (r *runner) diverged() {
-	v := r.session.Timeline().View()
-	for _, node := range v.Roster() {
-		if d, ok := v.Diverged(node); ok {
-			r.w.summary(d.String() + ". That is no bug in raft")
-		}
+	for _, line := range finding.Diverged(r.session.Timeline().View()) {
+		r.w.summary(line)
 	}
 }
