@@ -61,7 +61,9 @@ type shape struct {
 }
 
 // explains reports whether the view has an explanation without being asked.
-func (s shape) explains() bool { return s.view.hasExplanation() && !(s.derived && s.view == viewTree) && !s.live }
+func (s shape) explains() bool {
+	return s.view.hasExplanation() && !(s.derived && s.view == viewTree) && !s.live
+}
 
 // wordsHeight returns the usual number of rows for the words.
 func (s shape) wordsHeight() int {

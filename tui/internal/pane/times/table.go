@@ -3,6 +3,7 @@ package times
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
@@ -18,6 +19,7 @@ type table struct {
 	title string // of the first column of numbers
 	more  string // of the second one; empty if there is none
 	rows  []row
+	mixed bool // the first column is the average of several writes
 	short bool // there is no room for the total, which the headline says too
 }
 
@@ -49,7 +51,7 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 	joined := s.View.Timeline().Joined()
 	column := 0
 	if p.summary.OK > 0 {
-		t.title = "on average"
+		t.title, t.mixed = "on average", p.summary.OK > 1
 		if joined {
 			t.addWaits(p.summary.Waits, s.Alias, column)
 		} else {
@@ -143,19 +145,37 @@ func (t *table) fold(height int) {
 	t.rows = append(t.rows, other)
 }
 
+// ofOneWrite is like Unit.Column, but each part has the digits that it has in the list and in the tree, even if they then do not add up.
+func ofOneWrite(unit human.Unit, parts []sm.Time) (texts []string, sum string) {
+	texts = make([]string, len(parts))
+	for i, took := range parts {
+		if took == 0 { // it is only a part of the other column
+			continue
+		}
+		if text := unit.Text(took); strings.Trim(text, "0.") != "" {
+			texts[i] = text
+		}
+	}
+	return texts, unit.Text(total(parts))
+}
+
 // draw draws the table, with numbers that end before column end, and returns its height. It leaves
 // out parts that would print as zero.
 func (t *table) draw(c grid.Canvas, end int) int {
 	if len(t.rows) == 0 {
 		return 0
 	}
-	var took [2][]sm.Time
+	took := [2][]sm.Time{make([]sm.Time, 0, len(t.rows)), make([]sm.Time, 0, len(t.rows))}
 	for _, r := range t.rows {
 		took[0], took[1] = append(took[0], r.took[0]), append(took[1], r.took[1])
 	}
 	unit := human.UnitOf(total(took[0]))
-	numbers, sum := unit.Column(took[0])
-	more, moreSum := unit.Column(took[1])
+	column := ofOneWrite
+	if t.mixed {
+		column = human.Unit.Column
+	}
+	numbers, sum := column(unit, took[0])
+	more, moreSum := ofOneWrite(unit, took[1])
 	if t.more == "" {
 		more, moreSum = make([]string, len(more)), ""
 	}
