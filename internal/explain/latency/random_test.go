@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -171,4 +172,18 @@ func sometime(v replay.View, span latency.Span, is func(replay.View) bool) bool 
 		}
 	}
 	return false
+}
+
+// TestSnapshotsUnderLoad is TestRandomFaults for the options that let snapshots block writes.
+func TestSnapshotsUnderLoad(t *testing.T) {
+	for _, mode := range []string{"sync", "pipelined"} {
+		var all tally
+		checkPaths(t, scenariotest.Lines(t, "cluster leader=n2 disk-mode="+mode+" snapshot-disk=shared fsm-snapshot=20ms..200ms "+
+			"SnapshotThreshold=10 SnapshotInterval=200ms TrailingLogs=5\n"+
+			"run until leader; delay snapshot all by=20ms..200ms; client rate=60 set=9 incr=1\n"+
+			"advance 1s; crash n1; advance 1s; restart n1; advance 1s; crash n3; advance 2s").View(), &all)
+		if all.unnamed >= all.waited/100 {
+			t.Errorf("%s: %s of %s have no named cause", mode, time.Duration(all.unnamed), time.Duration(all.waited))
+		}
+	}
 }
