@@ -78,6 +78,27 @@ func awaitedEntry(v replay.View, request replay.MachineView) *replay.Machine {
 	return nil
 }
 
+// PendingEntry is Pending for an entry in a leader's log whose request has no Path, such as a barrier or a configuration change.
+// It returns the zero Stretch unless the entry waits for a majority or for the state machine. Its own request counts as a blocker.
+func PendingEntry(v replay.View, entry replay.MachineView) Stretch {
+	from, now := max(entry.Since(), v.Now()-lately), v.Now()
+	t := tracer{v: v, explains: true, exec: entry.Machine, part: Part{Node: entry.Node(), From: from, Took: now - from}}
+	switch entry.StateName() {
+	case catalog.Stored:
+		t.part.Stage = Majority
+		t.majorityFor(entry.Machine, "", from, now)
+	case catalog.Committed:
+		t.part.Stage = FSMQueue
+		t.fsm(entry.Node(), from, now)
+	}
+	if len(t.path) == 0 {
+		return Stretch{}
+	}
+	s := t.path[len(t.path)-1]
+	s.Open = true
+	return s
+}
+
 // RootReason is the end of Reason, which all writes behind the same operation share: "n2's FSM.Apply of entry 4, held by rule 1".
 func (s Stretch) RootReason() string {
 	if s.Own && s.Machine != nil {

@@ -310,6 +310,7 @@ const (
 	Unreachable         // no message of the leader reaches it
 	Unheard             // no answer of it reaches the leader
 	Misplaced           // the leader has a wrong address for it
+	Deadlocked          // the leader sends it no more entries; a chain has a Deadlock instead
 )
 
 // Noun implements Blocker.
@@ -320,7 +321,7 @@ func (a Absent) after(before Blocker, is string) string {
 		is = map[string]string{"is": "are", "was": "were"}[is]
 	}
 	words := human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
-		[...]string{" down", " frozen", " cut off", " unreachable", " unable to answer", " at another address"}[a.Why]
+		[...]string{" down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
 	if _, ok := before.(Absent); ok {
 		return " and " + words
 	}

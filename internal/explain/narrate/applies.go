@@ -6,30 +6,18 @@ import (
 	"time"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-const (
-	applyingMax = 256                            // committed entries among which applying looks for one
-	applySlow   = sm.Time(10 * time.Millisecond) // a faster apply is over before anybody wonders about it
-)
+// applySlow is how long an apply must take before anybody wonders about it.
+const applySlow = sm.Time(10 * time.Millisecond)
 
-// applying returns the entry that a node's state machine is applying, or the zero view.
-func applying(v replay.View, node string) replay.MachineView {
-	n := v.Node(node)
-	for _, e := range v.LogBetween(node, n.Applied+1, min(n.Commit, n.Applied+1+applyingMax)) {
-		if m := v.Of(e); m.StateName() == catalog.Applying {
-			return m
-		}
-	}
-	return replay.MachineView{}
-}
-
-// slowApply is applying for entries that take long or that a user holds.
+// slowApply is stuck.Applying for entries that take long or that a user holds.
 func slowApply(v replay.View, node string) replay.MachineView {
-	m := applying(v, node)
+	m := stuck.Applying(v, node)
 	switch {
 	case !m.Known():
 	case m.IsHeld(), m.Due()-m.Since() >= applySlow:
@@ -62,7 +50,7 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 	if latency.Capturing(v, node).Known() {
 		return found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
 	}
-	first := applying(v, node)
+	first := stuck.Applying(v, node)
 	if !first.Known() || first.Machine == entry.Machine {
 		return found(what+" is committed. "+node+" is applying it"+byUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
 	}
@@ -86,7 +74,7 @@ func blockingApply(v replay.View, node string) replay.MachineView {
 				continue
 			}
 			if s, ok := latency.BehindMain(v, node, m.Since()); ok && s.Cause.Resource == latency.OnFullQueue {
-				return applying(v, node)
+				return stuck.Applying(v, node)
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -16,7 +17,7 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 		return nil
 	}
 	var all []replay.MachineView
-	if s, ok := blockedNow(latency.Path(v, call)); ok {
+	if s := lastOf(latency.Path(v, call)); isBlocked(s) {
 		if op := v.Of(s.Operation()); op.Known() && op.Open() {
 			return append(all, op)
 		}
@@ -29,7 +30,7 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 	case m.StateName() == catalog.Verifying:
 		all = slices.Collect(v.Recent(catalog.Heartbeat, node, heartbeatsBack)) // most are not recorded
 	case !apply.Known(), entry.Known() && entry.StateName() == catalog.Committed, entry.Known() && entry.StateName() == catalog.Applying:
-		all = append(all, applying(v, node))
+		all = append(all, stuck.Applying(v, node))
 	case !entry.Known():
 		all = append(all, busyDisk(v, node), blockingApply(v, node))
 	case entry.StateName() == catalog.Created:

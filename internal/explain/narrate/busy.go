@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -14,11 +13,7 @@ func (s *scene) busy(node string) string {
 	if m := installing(s.after, node); m.Known() {
 		return "installing " + senderOf(m) + covering(m)
 	}
-	for _, kind := range []*sm.Kind{catalog.Append, catalog.Truncate, catalog.Meta} {
-		m := s.after.Newest(kind, node)
-		if !m.Known() || !m.Open() {
-			continue
-		}
+	if m := busyDisk(s.after, node); m.Known() {
 		held, state := "", m.StateName()
 		if m.IsHeld() {
 			held = "held before "

@@ -223,7 +223,10 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 	if needed <= 0 {
 		return Activity{} // the leader is about to count the answers
 	}
-	absent := func(name string) bool { return whyAbsent(v, leader.Name, name, replay.MachineView{}) != present }
+	absent := func(name string) bool {
+		_, absent := whyAbsent(v, leader.Name, name, replay.MachineView{})
+		return absent
+	}
 	if able := slices.DeleteFunc(slices.Clone(missing), absent); len(able) >= needed {
 		missing = able
 	}

@@ -41,6 +41,7 @@ type finding struct {
 	why      string
 	shutdown bool // it begins with a shutdown that hangs
 	absent   bool // it names the voters without which there is no majority
+	located  bool // it names the message or the disk that a majority waits for
 }
 
 func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding {
@@ -103,10 +104,8 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 		return nodeFinding(v, m)
 	}
 	switch kind := m.Kind().Model(); {
-	case isCall(kind) && path != nil:
-		return pathFinding(v, m, path)
 	case isCall(kind):
-		return callFinding(v, m)
+		return callFinding(v, m, path)
 	case catalog.IsMessage(kind):
 		return messageFinding(v, m)
 	case dqliteLabels[kind] != "":

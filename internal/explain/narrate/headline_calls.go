@@ -12,13 +12,11 @@ import (
 )
 
 // callFinding describes what a client or a user asked for: a write, a read, a configuration change
-// or a transfer.
-func callFinding(v replay.View, m replay.MachineView) finding {
-	return pathFinding(v, m, latency.Path(v, m.Machine))
-}
-
-// pathFinding is callFinding with the call's critical path. Only a write has one.
-func pathFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
+// or a transfer. path is the critical path of a write, or nil if the caller has none.
+func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
+	if path == nil {
+		path = latency.Path(v, m.Machine)
+	}
 	what, o := human.Clip(request(m), labelMax), v.Outcome(m.Machine)
 	if m.Kind().Model() == catalog.Transfer {
 		what = "The leadership transfer"
@@ -84,7 +82,7 @@ func callWaits(v replay.View, m replay.MachineView, what string, path []latency.
 	case catalog.Transfer:
 		return transferWaits(v, m, what)
 	}
-	return withWait(path, writeWaits(v, m, what), what)
+	return withWait(writeWaits(v, m, what), what, lastOf(path))
 }
 
 // writeWaits says how far a write has got, and what must happen next.
@@ -143,7 +141,7 @@ func readWaits(v replay.View, m replay.MachineView, what string) finding {
 // an entry that is applied after all of them.
 func awaitApplied(v replay.View, m replay.MachineView, what string) finding {
 	if barrier := newest(v, m, catalog.Apply, catalog.WaitsFor); barrier.Known() && barrier.Open() {
-		f := applyWaits(v, barrier, "The barrier of "+what, m.Node())
+		f := pathlessWaits(v, barrier, "The barrier of "+what)
 		f.why = "Once " + m.Node() + " has applied the barrier, it has applied all earlier writes too. Then " + what + " sees them."
 		return f
 	}
@@ -152,14 +150,11 @@ func awaitApplied(v replay.View, m replay.MachineView, what string) finding {
 
 // changeWaits describes a configuration change that has not been answered.
 func changeWaits(v replay.View, m replay.MachineView, what string) finding {
-	if entry := newest(v, m, catalog.Entry, ""); entry.Known() {
-		return entryWaits(v, entry, what)
-	}
-	newest, committed := v.Members(m.Node())
-	if newest != nil && committed != nil && newest.Index != committed.Index {
+	latest, committed := v.Members(m.Node())
+	if latest != nil && committed != nil && latest.Index != committed.Index && !newest(v, m, catalog.Entry, "").Known() {
 		return found(what+" is waiting until the change before it is committed", "Raft changes one member at a time, so that the old and the new majority always overlap.")
 	}
-	return queueFinding(v, what+" is", m.Node(), m.Since())
+	return pathlessWaits(v, m, what)
 }
 
 // applyFinding describes a request to raft like the call that made it.
@@ -167,13 +162,22 @@ func applyFinding(v replay.View, m replay.MachineView) finding {
 	s := moment(v)
 	for _, role := range []string{catalog.Proposes, catalog.WaitsFor} {
 		if call := s.cause(m, role); call.Known() && isCall(call.Kind().Model()) {
-			return callFinding(v, call)
+			return callFinding(v, call, nil)
 		}
 	}
 	if !m.Open() {
 		return otherFinding(m)
 	}
-	return applyWaits(v, m, human.Clip(m.Label(), labelMax), m.Node())
+	return pathlessWaits(v, m, human.Clip(m.Label(), labelMax))
+}
+
+// pathlessWaits is applyWaits with the blocker, for a request that has no path: a barrier or a configuration change.
+func pathlessWaits(v replay.View, m replay.MachineView, what string) finding {
+	f := applyWaits(v, m, what, m.Node())
+	if entry := newest(v, m, catalog.Entry, ""); entry.Known() && !f.located {
+		return withWait(f, what, latency.PendingEntry(v, entry))
+	}
+	return f
 }
 
 // applyWaits describes a request to raft that has not been answered.
@@ -209,10 +213,12 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
 	q := quorumOf(v, entry)
 	if q.known >= q.needs {
-		return commitFinding(v, q, entry, what)
+		return commitFinding(v, q, what)
 	}
 	f := found(what+" "+q.waits(), q.next())
-	f.absent = q.needs-q.known > len(q.open)
+	group, _ := q.deciding()
+	f.absent = len(group) == 0
+	f.located = !f.absent && group[0].where < unsent && group[0].where != handling
 	if q.stored < q.needs && q.unseen > 0 {
 		f.More = q.have(q.stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.needs) + " are needed."
 	} else if q.stored < q.needs {
@@ -224,13 +230,13 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 }
 
 // commitFinding describes a request that a majority has stored, as the leader knows.
-func commitFinding(v replay.View, q quorum, entry replay.MachineView, what string) finding {
+func commitFinding(v replay.View, q quorum, what string) finding {
 	majority := strconv.Itoa(q.known) + " of " + strconv.Itoa(q.voters) + q.nouns() + " have entry " + itoa(q.index)
-	s, ok := latency.BehindMain(v, q.leader, lastAnswer(v, entry))
-	if !ok {
-		return found(q.leader+" is about to commit "+what, majority+". That is a majority.")
+	why := majority + ". That is a majority."
+	if busyDisk(v, q.leader).Known() || blockingApply(v, q.leader).Known() {
+		why = majority + ", so it can be committed. But " + q.leader + "'s raft does one thing at a time."
 	}
-	return found(what+" is waiting for "+s.Reason(), majority+", so it can be committed. But "+q.leader+"'s raft does one thing at a time.")
+	return found(q.leader+" is about to commit "+what, why)
 }
 
 // isCall reports whether a kind stands for requests of clients or users.

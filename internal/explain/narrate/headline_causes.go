@@ -134,19 +134,23 @@ func withBlocker(path []latency.Stretch, f finding, o replay.Outcome) finding {
 	return f
 }
 
-// blockedNow returns what a write is waiting for. ok is false while it does its own work, and if nothing is known to block it.
-func blockedNow(path []latency.Stretch) (s latency.Stretch, ok bool) {
+// lastOf returns the stretch that a write is in, or the zero Stretch.
+func lastOf(path []latency.Stretch) latency.Stretch {
 	if len(path) == 0 {
-		return s, false
+		return latency.Stretch{}
 	}
-	s = path[len(path)-1]
-	return s, !s.Own && !s.Unnamed() && (s.Took > 0 || s.Operation() != nil)
+	return path[len(path)-1]
 }
 
-// withWait replaces the first sentence about a write that is blocked. The others say what must happen next.
-func withWait(path []latency.Stretch, f finding, what string) finding {
-	switch s, ok := blockedNow(path); {
-	case !ok, f.absent:
+// isBlocked reports whether a stretch is a wait for something known.
+func isBlocked(s latency.Stretch) bool {
+	return !s.Own && !s.Unnamed() && (s.Took > 0 || s.Operation() != nil)
+}
+
+// withWait replaces the first sentence about a request that is blocked. The others say what must happen next.
+func withWait(f finding, what string, s latency.Stretch) finding {
+	switch {
+	case !isBlocked(s), f.absent:
 	case s.Stage > latency.ToCommit:
 		f.Text = human.Sentence(what + " is committed, but is waiting for " + s.Reason())
 	default:

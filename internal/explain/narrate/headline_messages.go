@@ -49,7 +49,7 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 		return found(what+" will not reach "+to, lostWords(why, from))
 	case state == catalog.Sent && v.Unseen(to):
 		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
-	case state == catalog.Sent && v.Timeline().Joined() && busyDisk(v, to).Known(): // see missing.inFlight
+	case state == catalog.Sent && v.Timeline().Joined() && busyDisk(v, to).Known(): // the transport reads a request after it has answered the one before
 		return found(to+" has not read "+what+" yet", to+" is still "+working(busyDisk(v, to))+".")
 	case state == catalog.Sent:
 		return found(what+" "+is+" on the way to "+to+byUser(m), "")

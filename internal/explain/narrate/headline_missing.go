@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -12,7 +13,7 @@ type missing struct {
 	node    string
 	where   where
 	by      string             // ", which you hold"; empty if no user interferes
-	gone    absence            // why the node cannot answer at all
+	gone    latency.Absence    // why the node cannot answer at all, if it is away
 	retry   sm.Time            // how long the leader waits before it sends anything; 0 if that is short
 	request replay.MachineView // the newest one with the entry; may be the zero view
 }
@@ -23,7 +24,6 @@ type where uint8
 const (
 	answering where = iota // the answer is on its way
 	storing                // the voter's disk is busy
-	blocked                // the voter's raft waits for its state machine
 	handling               // the request has arrived
 	sending                // the request is on its way
 	unsent                 // the leader has not sent it yet
@@ -38,45 +38,38 @@ func (x *missing) rank() int {
 	return int(failed) + 1 + int(x.where)
 }
 
-// absence is why a voter cannot answer.
-type absence uint8
-
-const (
-	present absence = iota
-	isDown
-	frozen
-	cutOff
-	unreachable // no message of the leader reaches it
-	unheard     // no answer of it reaches the leader
-	misplaced   // the leader has a wrong address for it
-	stuckPeer   // the leader sends it no more entries
-)
-
-// words says which voters are absent for this reason: "n1 and n2 are down".
-func (a absence) words(leader string, who []string) string {
+// absentWords says which voters are absent for a reason: "n1 and n2 are down".
+func absentWords(why latency.Absence, leader string, who []string) string {
 	are := human.Pick(len(who), " is ", " are ")
-	switch a {
-	case isDown:
+	switch why {
+	case latency.Down:
 		return list(who) + are + "down"
-	case frozen:
+	case latency.Frozen:
 		return list(who) + are + "frozen"
-	case cutOff:
+	case latency.CutOff:
 		return list(who) + are + "cut off"
-	case unreachable:
+	case latency.Unreachable:
 		return leader + " cannot reach " + list(who)
-	case misplaced:
+	case latency.Misplaced:
 		return leader + " has a wrong address for " + list(who)
-	case unheard:
+	case latency.Unheard:
 		return leader + " cannot hear " + list(who)
 	}
 	return leader + " no longer sends entries to " + list(who)
 }
 
-// locate finds out how close the node's answer is.
-func (x *missing) locate(v replay.View, leader string) {
-	if x.gone = whyAbsent(v, leader, x.node, x.request); x.gone != present {
-		return
+// whyAbsent returns why a voter cannot answer. It can still answer a request that has passed the link before that was cut.
+func whyAbsent(v replay.View, leader, node string, request replay.MachineView) (why latency.Absence, absent bool) {
+	arrived := request.Known() && request.Open() && request.StateName() != catalog.Sent
+	if why, absent = latency.AbsenceOf(v, leader, node); absent && (why != latency.Unreachable || !arrived) {
+		return why, true
 	}
+	wait, waits := v.Waits(node)
+	return latency.Deadlocked, waits && wait.Leader == leader && wait.Stuck
+}
+
+// locate finds out where the request to the node is. What blocks it there is for package latency to say.
+func (x *missing) locate(v replay.View, leader string) {
 	switch r := x.request; {
 	case !r.Known():
 		x.where = unsent
@@ -93,44 +86,12 @@ func (x *missing) locate(v replay.View, leader string) {
 	if disk := busyDisk(v, x.node); disk.Known() && (x.where == failed && !isLost(v, x.request) || x.where > storing && byUser(disk) != "") {
 		x.where, x.by = storing, byUser(disk)
 	}
-	if x.where == unsent && v.Timeline().Joined() && busyDisk(v, x.node).Known() { // the pipeline is full
-		x.where = storing
-	}
-	if entry := blockingApply(v, x.node); entry.Known() && x.where > blocked {
-		x.where, x.by = blocked, byUser(entry)
-	}
 }
 
 // isLost reports whether a message did not arrive.
 func isLost(v replay.View, m replay.MachineView) bool {
 	_, lost := v.Lost(m.Machine)
 	return lost || m.Fault().Over()
-}
-
-func whyAbsent(v replay.View, leader, node string, request replay.MachineView) absence {
-	arrived := request.Known() && request.Open() && request.StateName() != catalog.Sent
-	there, back := v.IsCut(leader, node), v.IsCut(node, leader)
-	wait, waits := v.Waits(node)
-	d, wrong := v.Detour(leader, node)
-	switch n := v.Node(node); {
-	case wrong && d.Reaches != "": // another node answers in its place
-	case wrong && n.Up:
-		return misplaced
-	case n.Unseen:
-	case !n.Up:
-		return isDown
-	case n.Frozen:
-		return frozen
-	case there && back:
-		return cutOff
-	case there && !arrived:
-		return unreachable
-	case back:
-		return unheard
-	case waits && wait.Leader == leader && wait.Stuck:
-		return stuckPeer
-	}
-	return present
 }
 
 // inFlight locates a request or its answer.
@@ -153,8 +114,6 @@ func (x *missing) inFlight(v replay.View) {
 		x.where = sending
 		if v.Unseen(x.node) { // it may have arrived
 			x.where = handling
-		} else if v.Timeline().Joined() && busyDisk(v, x.node).Known() { // the transport reads it after the answer to the one before
-			x.where = storing
 		}
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -51,9 +50,11 @@ func newQuorum(v replay.View, leader string, index uint64, requests map[string]r
 	q := quorum{leader: leader, index: index, voters: len(v.Voters(leader)), isVoter: all.HasVote(), needs: all.Needs(), known: all.Needs() - needed}
 	for _, name := range awaited {
 		x := missing{node: name, request: requests[name]}
-		if x.locate(v, leader); x.gone != present {
+		if why, absent := whyAbsent(v, leader, name, x.request); absent {
+			x.gone = why
 			q.away = append(q.away, x)
 		} else {
+			x.locate(v, leader)
 			q.open = append(q.open, x)
 		}
 	}
@@ -109,15 +110,4 @@ func (q *quorum) deciding() (group []missing, needed int) {
 		}
 	}
 	return group, last - first + 1
-}
-
-// lastAnswer returns when the leader last got an answer for an entry, or else when it stored it.
-func lastAnswer(v replay.View, entry replay.MachineView) sm.Time {
-	at := entry.Since()
-	for _, request := range requestsWith(v, entry) {
-		if !request.Open() {
-			at = max(at, request.Since())
-		}
-	}
-	return at
 }

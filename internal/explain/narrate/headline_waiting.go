@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 )
 
@@ -20,8 +21,6 @@ func (q *quorum) waits() string {
 		return "is waiting for " + owned(names, needed, "answer") + by
 	case storing:
 		return "is waiting for " + owned(names, needed, "disk") + by
-	case blocked:
-		return "is waiting for " + owned(names, needed, "state machine") + by
 	case handling:
 		return "is waiting for " + choice(names, needed)
 	case unsent:
@@ -65,20 +64,20 @@ func nodesOf(all []missing) []string {
 
 // absent says why too few voters can answer: "n1 and n2 are down".
 func (q *quorum) absent() string {
-	var reasons []absence
-	nodes := map[absence][]string{}
+	var reasons []latency.Absence
+	nodes := map[latency.Absence][]string{}
 	for _, x := range q.away {
 		if !slices.Contains(reasons, x.gone) {
 			reasons = append(reasons, x.gone)
 		}
 		nodes[x.gone] = append(nodes[x.gone], x.node)
 	}
-	if len(nodes[cutOff]) == q.voters-1 {
+	if len(nodes[latency.CutOff]) == q.voters-1 {
 		return q.leader + " is cut off"
 	}
 	parts := make([]string, len(reasons))
 	for i, gone := range reasons {
-		parts[i] = gone.words(q.leader, nodes[gone])
+		parts[i] = absentWords(gone, q.leader, nodes[gone])
 	}
 	return human.JoinAnd(parts)
 }

@@ -80,11 +80,19 @@ read n3 get x ; write n3 set y 1 ; advance 1s
 `
 	v := scenariotest.Lines(t, restarted).View()
 	wantFinding(t, v, catalog.Exec, "", "set y 1 is committed, but is waiting for n3's state machine, which is applying entries 1 to 3, delayed by rule 1. It is replaying its log after a restart. A majority has entry 8, so it cannot be lost. n3 applies entries in order, and answers once it has applied this one.")
-	wantFinding(t, v, catalog.Read, "", "The barrier of get x is committed, but n3 is still applying entry 3, which you delay. It is replaying its log after a restart. Once n3 has applied the barrier, it has applied all earlier writes too. Then get x sees them.")
+	wantFinding(t, v, catalog.Read, "", "The barrier of get x is committed, but is waiting for n3's state machine, which is applying entry 3, delayed by rule 1. It is replaying its log after a restart. Once n3 has applied the barrier, it has applied all earlier writes too. Then get x sees them.")
 	wantFinding(t, v, catalog.Node, "n3", "n3 is the leader of term 3. It is applying entry 3 of 9, which you delay.")
 	wantDoing(t, v, "n3", "applying 3 of 9")
 	v = scenariotest.Lines(t, restarted+"run until answered").View()
 	wantFinding(t, v, catalog.Exec, "", "set y 1 took 3.01 s; it waited 2.50 s for n3's state machine, which was applying entries 1 to 6, delayed by rule 1.")
+}
+
+// A configuration change has no path, but gets the same cause as a write.
+func TestBlockedChange(t *testing.T) {
+	const start = "cluster\n" + settled + "advance 300ms ; run until idle ; crash n3 ; drop append-rpc n2>n1 count=1\n"
+	v := scenariotest.Lines(t, start+"demote n3 ; advance 20ms").View()
+	wantFinding(t, v, catalog.ConfigChange, "", "demote n3 is waiting for the timeout (rpc-timeout=500ms) of the request with entry 3, dropped by rule 1. 1 node has stored it; 2 are needed. "+
+		"Entry 3 is on n2's disk. Once n1 stores it too, 2 of 2 nodes have it. That is a majority, so n2 commits it and tells the client ok.")
 }
 
 func TestSlowApply(t *testing.T) {

@@ -9,16 +9,17 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// applyingMax is among how many committed entries applying looks. Only entries without a command come before the one it wants.
+// applyingMax is among how many committed entries Applying looks. Only entries without a command come before the one it wants.
 const applyingMax = 256
 
-// applying returns the entry that a running node's state machine is applying, or the zero view.
-func (m moment) applying(n replay.NodeState) replay.MachineView {
+// Applying returns the entry that a running node's state machine is applying, or the zero view.
+func Applying(v replay.View, node string) replay.MachineView {
+	n := v.Node(node)
 	if !n.Up || n.Applied >= n.Commit {
 		return replay.MachineView{}
 	}
-	for _, e := range m.LogBetween(n.Name, n.Applied+1, min(n.Commit, n.Applied+applyingMax)) {
-		if entry := m.Of(e); entry.StateName() == catalog.Applying {
+	for _, e := range v.LogBetween(node, n.Applied+1, min(n.Commit, n.Applied+applyingMax)) {
+		if entry := v.Of(e); entry.StateName() == catalog.Applying {
 			return entry
 		}
 	}
@@ -28,7 +29,7 @@ func (m moment) applying(n replay.NodeState) replay.MachineView {
 // hungApply reports a call of FSM.Apply that does not return.
 func (m moment) hungApply(node string) (Item, bool) {
 	n := m.Node(node)
-	entry := m.applying(n)
+	entry := Applying(m.View, n.Name)
 	if !entry.Known() || entry.Since() > m.then.Now() || n.Frozen {
 		return Item{}, false
 	}
@@ -51,7 +52,7 @@ func (m moment) hungStart(node string) (Item, bool) {
 // slowApply reports a state machine that falls ever further behind its node's commit index.
 func (m moment) slowApply(node string) (Item, bool) {
 	n := m.Node(node)
-	entry := m.applying(n)
+	entry := Applying(m.View, n.Name)
 	if then := m.then.Node(node); !entry.Known() || then.Life != n.Life || then.Commit <= n.Applied {
 		return Item{}, false
 	}

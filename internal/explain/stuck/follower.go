@@ -180,7 +180,7 @@ func (m moment) whyStalled(node string) string {
 
 // whySlow names the part of the last request to a follower that limits its pace.
 func (m moment) whySlow(node string) string {
-	if entry := m.applying(m.Node(node)); entry.Known() && behind(m.Node(node).Applied, m.Node(node).Commit) > applyQueue {
+	if entry := Applying(m.View, node); entry.Known() && behind(m.Node(node).Applied, m.Node(node).Commit) > applyQueue {
 		return "the queue of its state machine is full" + byUser(entry)
 	}
 	requests := m.Requests(m.leader, node)

@@ -86,7 +86,7 @@ func ShutdownWait(v replay.View, n replay.NodeState) (last replay.MachineView) {
 			all = append(all, m)
 		}
 	}
-	all = append(all, moment{View: v}.applying(n), latency.Capturing(v, n.Name), awaitedRequest(v, n))
+	all = append(all, Applying(v, n.Name), latency.Capturing(v, n.Name), awaitedRequest(v, n))
 	for _, m := range slices.DeleteFunc(all, func(m replay.MachineView) bool { return !m.Known() }) {
 		if !last.Known() || !last.IsHeld() && (m.IsHeld() || dueOf(m) > dueOf(last)) {
 			last = m
