@@ -24,20 +24,20 @@ var borrowedTerm = Finding{
 // entry after it, or about a leader that was elected because of it or has borrowed its term.
 func (s *scene) hasBorrowedTerm() bool {
 	var suspects []replay.MachineView
-	switch leaders := s.involved(catalog.Node); {
+	switch leader := s.incompleteLeader(); {
 	case s.breaks(rules.ElectionSafety):
-		return slices.ContainsFunc(leaders, s.leadsBorrowed)
+		return slices.ContainsFunc(s.involved(catalog.Node), s.leadsBorrowed)
 	case s.breaks(rules.LogMatching, rules.StateMachineSafety):
 		for _, entry := range s.involved(catalog.Entry) {
 			term, index, _ := entry.Position()
 			suspects = append(suspects, entry, s.Entry(entry.Node(), term, index-1))
 		}
-	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0:
-		if s.leadsBorrowed(leaders[0]) {
+	case leader.Known():
+		if s.leadsBorrowed(leader) {
 			return true
 		}
-		n := s.Node(leaders[0].Node())
-		suspects = append(suspects, s.Entry(leaders[0].Node(), n.LastTerm, n.Last))
+		n := s.Node(leader.Node())
+		suspects = append(suspects, s.Entry(leader.Node(), n.LastTerm, n.Last))
 	}
 	return slices.ContainsFunc(suspects, s.isBorrowed)
 }

@@ -21,16 +21,12 @@ var emptiedLog = Finding{
 
 // lacksDeleted reports whether the violation is about entries that an install has deleted, although its snapshot ends before them.
 func (s *scene) lacksDeleted() bool {
-	entries, leaders := s.involved(catalog.Entry), s.involved(catalog.Node)
-	switch {
-	case s.breaks(rules.Catalogue, rules.AcknowledgedWrite) && len(entries) > 0 && len(leaders) == 0:
-		return s.deleted(entries[0].Node(), entries[0])
-	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(entries) > 0 && len(leaders) > 0:
-		leader := leaders[0]
+	switch entries, leader := s.involved(catalog.Entry), s.incompleteLeader(); {
+	case len(entries) > 0 && leader.Known():
 		return s.deleted(leader.Node(), entries[0]) ||
-			slices.ContainsFunc(s.votesFor(leader.Node(), leader.Number(catalog.AttrTerm)), func(vote replay.MachineView) bool {
-				return s.deleted(vote.Node(), entries[0])
-			})
+			s.electedBy(leader, func(vote replay.MachineView) bool { return s.deleted(vote.Node(), entries[0]) })
+	case len(entries) > 0 && s.breaks(rules.Catalogue, rules.AcknowledgedWrite):
+		return len(s.involved(catalog.Node)) == 0 && s.deleted(entries[0].Node(), entries[0])
 	case s.breaks(rules.CachedLastEntry, rules.FollowerCatchesUp) || s.lacksEntry():
 		n := s.Node(s.culprit())
 		return slices.ContainsFunc(s.deletions(n.Name), func(d deletion) bool { return d.Life() == n.Life && d.lost.Has(n.RaftLast) })
@@ -47,7 +43,8 @@ type deletion struct {
 func (s *scene) deletions(node string) (all []deletion) {
 	for compact := range newestFirst(s.View, catalog.Compact, node) {
 		install := causeOf(s.View, compact, catalog.CompactsBy)
-		if _, last, _ := compact.Range(); is(install, catalog.Install) && !compact.Open() && last > install.Number(catalog.AttrLastIndex) {
+		done := compact.StateName() == catalog.Done || compact.DoneAnyway()
+		if _, last, _ := compact.Range(); is(install, catalog.Install) && done && last > install.Number(catalog.AttrLastIndex) {
 			all = append(all, deletion{compact, catalog.Range{First: install.Number(catalog.AttrLastIndex) + 1, Last: last}})
 		}
 	}

@@ -21,17 +21,15 @@ var leftoverEntries = Finding{
 
 // hasLeftover reports whether the violation is about entries of a failed append that stay after newer ones.
 func (s *scene) hasLeftover() bool {
-	switch leaders := s.involved(catalog.Node); {
+	switch leader := s.incompleteLeader(); {
 	case s.breaks(rules.CachedLastEntry):
 		return s.lastEntryUnknown() && s.endsWithLeftover(s.end, s.culprit())
 	case s.breaks(rules.LogMatching):
 		return slices.ContainsFunc(s.involved(catalog.Entry), func(entry replay.MachineView) bool {
 			return s.isLeftOver(entry) || s.survivedInstall(entry)
 		})
-	case s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0:
-		return slices.ContainsFunc(s.votesFor(leaders[0].Node(), leaders[0].Number(catalog.AttrTerm)), func(vote replay.MachineView) bool {
-			return s.endsWithLeftover(s.before(vote), vote.Node())
-		})
+	case leader.Known():
+		return s.electedBy(leader, func(vote replay.MachineView) bool { return s.endsWithLeftover(s.before(vote), vote.Node()) })
 	}
 	return s.lacksEntry() && s.endsWithLeftover(s.View, s.culprit())
 }

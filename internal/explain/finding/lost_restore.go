@@ -42,12 +42,9 @@ func (s *scene) isStuckAtBackup() bool {
 // votedByBackup reports whether a leader that lacks an entry got the vote of a node that has it, but
 // takes a lost backup with a higher index and an older term for the end of its log.
 func (s *scene) votedByBackup() bool {
-	leaders, entries := s.involved(catalog.Node), s.involved(catalog.Entry)
-	if !s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) || len(leaders) == 0 || len(entries) == 0 {
-		return false
-	}
-	term, _, _ := entries[0].Position()
-	return slices.ContainsFunc(s.votesFor(leaders[0].Node(), leaders[0].Number(catalog.AttrTerm)), func(vote replay.MachineView) bool {
+	entries := s.involved(catalog.Entry)
+	return len(entries) > 0 && s.electedBy(s.incompleteLeader(), func(vote replay.MachineView) bool {
+		term, _, _ := entries[0].Position()
 		v := s.before(vote)
 		n := v.Node(vote.Node())
 		return copyOn(v, n.Name, entries[0]).Known() && n.Last == n.Snapshot && n.LastTerm < term && len(backups(v, n.Name)) > 0

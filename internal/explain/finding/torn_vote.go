@@ -22,15 +22,24 @@ var tornVote = Finding{
 // electedByTornVote reports whether a leader that lacks an entry got a vote that its voter had never
 // stored, and would have refused by its log.
 func (s *scene) electedByTornVote() bool {
-	leaders := s.involved(catalog.Node)
-	if !s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) || len(leaders) == 0 {
-		return false
-	}
-	leader, term := leaders[0].Node(), leaders[0].Number(catalog.AttrTerm)
-	return slices.ContainsFunc(s.votesFor(leader, term), func(vote replay.MachineView) bool {
+	leader := s.incompleteLeader()
+	return s.electedBy(leader, func(vote replay.MachineView) bool {
 		v := s.Timeline().At(int(lastEvent(vote)))
-		return isTorn(v, vote.Node(), term) && !v.Quorum(leader).UpToDate(vote.Node())
+		return isTorn(v, vote.Node(), leader.Number(catalog.AttrTerm)) && !v.Quorum(leader.Node()).UpToDate(vote.Node())
 	})
+}
+
+// incompleteLeader returns the life of a leader that lacks an entry, if the violation is that. Otherwise it returns the zero view.
+func (s *scene) incompleteLeader() replay.MachineView {
+	if leaders := s.involved(catalog.Node); s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0 {
+		return leaders[0]
+	}
+	return replay.MachineView{}
+}
+
+// electedBy reports whether a leader got a certain vote for its term. The leader may be the zero view.
+func (s *scene) electedBy(leader replay.MachineView, is func(vote replay.MachineView) bool) bool {
+	return leader.Known() && slices.ContainsFunc(s.votesFor(leader.Node(), leader.Number(catalog.AttrTerm)), is)
 }
 
 // votesFor returns the votes that a node was granted in a term.
