@@ -24,7 +24,8 @@ func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
 	case root.Born() > 0:
 		note += " Time 0 is " + seconds(root.Born(), 3) + " into the run."
 	}
-	y := head(t.Scene, opt.title(narrate.HeadlineOf(v, root)), narrate.Explain(v, root), note, opt.File)
+	h, why := narrate.Describe(v, root, t.path)
+	y := head(t.Scene, opt.title(h), why, note, opt.File)
 	t.top = t.waits(y) + 34
 	t.background()
 	t.ticks()

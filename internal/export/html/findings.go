@@ -109,8 +109,8 @@ func (b *builder) placed(noun string) func(*replay.Machine) string {
 
 // about returns what the cockpit says about a machine.
 func (b *builder) about(m *replay.Machine) string {
-	h := b.headlineOf(m)
-	return sentences(h.Text, h.More, narrate.Explain(b.v, m))
+	h, why := b.explained(m, nil)
+	return sentences(h.Text, h.More, why)
 }
 
 // inState returns the machines of a kind that are in a state at the end.

@@ -53,12 +53,12 @@ type move struct {
 }
 
 func (b *builder) row(m replay.MachineView, depth int) *row {
-	l, h := narrate.LabelOf(b.v, m.Machine), b.headlineOf(m.Machine)
+	l := narrate.LabelOf(b.v, m.Machine)
 	moves, attrs, causes := m.Moves(), m.Attrs(), m.Causes()
 	b.read += len(moves) + len(attrs) + len(causes)
 	r := &row{
 		m: m, Ref: b.ref(m.Machine), HasID: true, Depth: depth, NewNode: depth == 0, Node: short(m.Node()), What: short(l.What), Detail: short(l.Detail),
-		Began: b.moment(m.Born()), Says: sentences(h.Text, h.More, narrate.Explain(b.v, m.Machine)), Kind: term{ID: b.kindIDs[m.Kind()], Name: short(m.Kind().Name())},
+		Began: b.moment(m.Born()), Says: b.about(m.Machine), Kind: term{ID: b.kindIDs[m.Kind()], Name: short(m.Kind().Name())},
 		Moves: b.movesOf(m, moves), Attrs: attrsOf(attrs),
 	}
 	if motion, took := b.v.Motion(m); motion == replay.Running {

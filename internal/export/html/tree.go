@@ -6,7 +6,6 @@ import (
 
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -39,10 +38,9 @@ type tree struct {
 }
 
 func (b *builder) tree(root *replay.Machine, featured bool) *tree {
-	h := b.headlineOf(root)
-	t := &tree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, narrate.Explain(b.v, root))}
 	path := latency.Path(b.v, root)
-	t.Parts = partsOf(latency.Totals(path))
+	h, why := b.explained(root, path)
+	t := &tree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, why), Parts: partsOf(latency.Totals(path))}
 	events := storyEvents
 	if featured {
 		events, t.Picture = b.v.Events(), b.pictureOf(root)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -77,11 +78,16 @@ func spelledOut(text string) string {
 
 // headlineOf is narrate.HeadlineOf with violations spelled out.
 func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
-	h := narrate.HeadlineOf(b.v, m)
-	if strings.HasPrefix(h.Text, "A rule of raft is broken") {
+	h, _ := b.explained(m, nil)
+	return h
+}
+
+// explained is headlineOf with the explanation. path may be nil.
+func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrate.Headline, why string) {
+	if h, why = narrate.Describe(b.v, m, path); strings.HasPrefix(h.Text, "A rule of raft is broken") {
 		h.Text = spelledOut(h.Text)
 	}
-	return h
+	return h, why
 }
 
 // violations returns a finding for each broken rule, the worst first.
