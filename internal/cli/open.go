@@ -44,53 +44,7 @@ func newOpen(s streams) *cobra.Command {
 			if err := cmp.Or(look.check(), record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			prints := files.text || files.asJSON || files.entries != ""
-			kind := input.OfAll(c.Context(), args)
-			// A missing file may be a mistyped scenario, and the user wants to hear of the mistake in a bad one.
-			isRun := slices.Contains([]input.Kind{input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.ShareLine, input.Pipe}, kind)
-			isRecording := kind == input.Recording || kind == input.ServerRecording || kind == input.Trace
-			switch {
-			case slices.Contains(args, input.Stdin):
-				return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
-			case kind == input.NDJSON:
-				return mustImport(args[0])
-			case kind == input.ExploreFolder:
-				return notResults(args[0])
-			case len(args) == 0 && len(files.as) == 0 && !prints:
-				warnUnused(c, "without a SCENARIO", append(lookFlags, "record")...)
-				return listScenarios(s.out, columns(s.out))
-			case len(args) == 0 && len(files.as) == 0:
-				return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
-			case !isRun && c.Flags().Changed("record"):
-				return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
-			case !isRun && !isRecording || len(files.as) > 0 || prints && kind == input.Pipe:
-				return openIncident(c, s, look, files, args)
-			case isRecording && prints:
-				return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWords(args))
-			case isRecording:
-				return replayFiles(c, s, look, args, cutFlags{}, false)
-			}
-			run, err := opened(strings.Join(args, ""), record, s.err)
-			if err != nil && kind == input.Pipe {
-				return fmt.Errorf("%w. A pipe can only hold a scenario: save anything else to a file first", err)
-			} else if err != nil {
-				return err
-			}
-			if prints {
-				return errors.New("--text, --json and --entries are for the files of servers. To print a scenario's run, type: raftscope run SCENARIO")
-			}
-			run.record = record
-			term, err := s.terminal("raftscope run SCENARIO")
-			if err != nil {
-				return err
-			}
-			if run.lesson != nil { // a shared line cannot read files
-				if err := s.allow(c.Context(), term, reachOf(c.Context(), run.lesson.File)); err != nil {
-					return err
-				}
-			}
-			p := &cockpit{s: s, term: term, flags: look}
-			return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
+			return open(c, s, args, look, record, files)
 		},
 		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -104,6 +58,57 @@ func newOpen(s streams) *cobra.Command {
 	look.add(c)
 	record.add(c.Flags())
 	return c
+}
+
+// open opens the arguments as what they turn out to be.
+func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record recordFlags, files incidentFlags) error {
+	prints := files.text || files.asJSON || files.entries != ""
+	kind := input.OfAll(c.Context(), args)
+	// A missing file may be a mistyped scenario, and the user wants to hear of the mistake in a bad one.
+	isRun := slices.Contains([]input.Kind{input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.ShareLine, input.Pipe}, kind)
+	isRecording := kind == input.Recording || kind == input.ServerRecording || kind == input.Trace
+	switch {
+	case slices.Contains(args, input.Stdin):
+		return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
+	case kind == input.NDJSON:
+		return mustImport(args[0])
+	case kind == input.ExploreFolder:
+		return notResults(args[0])
+	case len(args) == 0 && len(files.as) == 0 && !prints:
+		warnUnused(c, "without a SCENARIO", append(lookFlags, "record")...)
+		return listScenarios(s.out, columns(s.out))
+	case len(args) == 0 && len(files.as) == 0:
+		return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
+	case !isRun && c.Flags().Changed("record"):
+		return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
+	case !isRun && !isRecording || len(files.as) > 0 || prints && kind == input.Pipe:
+		return openIncident(c, s, look, files, args)
+	case isRecording && prints:
+		return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWords(args))
+	case isRecording:
+		return replayFiles(c, s, look, args, cutFlags{}, false)
+	}
+	run, err := opened(strings.Join(args, ""), record, s.err)
+	if err != nil && kind == input.Pipe {
+		return fmt.Errorf("%w. A pipe can only hold a scenario: save anything else to a file first", err)
+	} else if err != nil {
+		return err
+	}
+	if prints {
+		return errors.New("--text, --json and --entries are for the files of servers. To print a scenario's run, type: raftscope run SCENARIO")
+	}
+	run.record = record
+	term, err := s.terminal("raftscope run SCENARIO")
+	if err != nil {
+		return err
+	}
+	if run.lesson != nil { // a shared line cannot read files
+		if err := s.allow(c.Context(), term, reachOf(c.Context(), run.lesson.File)); err != nil {
+			return err
+		}
+	}
+	p := &cockpit{s: s, term: term, flags: look}
+	return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
 }
 
 // opened returns the run of a scenario or of a shared line.
