@@ -75,11 +75,21 @@ func TestPipelineOutlivesSender(t *testing.T) {
 	inTrio(t, "cluster", func(w trio) {
 		w.do(settled, "hold append-rpc n3>n1 count=1", "write n3 set x 1", "advance 10ms", "write n3 set x 2", "advance 10ms", "crash n3", "advance 10ms")
 		w.expect("last n1 = 2")
+		if open := w.Timeline().View().Unfinished(catalog.AppendRPC); len(open) != 2 {
+			t.Errorf("%d requests outlive n3, want the held one and the one behind it", len(open))
+		}
 		w.do("release all", "advance 30ms")
 		w.expect("last n1 = 4", "violations 0")
 		if open := w.Timeline().View().Unfinished(catalog.AppendRPC); len(open) > 0 {
 			t.Errorf("%s is still open", open[0].Name())
 		}
+	})
+}
+
+func TestKeepHeldOff(t *testing.T) {
+	inTrio(t, "cluster keep-held=off", func(w trio) {
+		w.do(settled, "hold append-rpc n3>n1 count=1", "write n3 set x 1", "advance 10ms", "crash n3", "advance 30ms")
+		w.expect("last n1 = 3")
 	})
 }
 

@@ -58,6 +58,14 @@ func TestShutdownLeavesBuffer(t *testing.T) {
 	})
 }
 
+// Raft would refuse a call that arrives after Shutdown has returned.
+func TestShutdownBeforeCall(t *testing.T) {
+	inWorld(t, "cluster nodes=1 exec=1s", func(w *testWorld) {
+		w.do("run until leader", "write n1 set x 1", "stop n1", "run until answered")
+		w.expect("state n1 STOPPED", `attr exec@1 told = "raft is already shutdown"`)
+	})
+}
+
 func TestShutdownWaits(t *testing.T) {
 	for _, kind := range []string{"append", "fsm"} {
 		hang := func(w trio) {

@@ -118,6 +118,16 @@ func TestBatchCostsOneApply(t *testing.T) {
 	}
 }
 
+// Raft passes configurations to ApplyBatch, and not to StoreConfiguration.
+func TestBatchStoresConfiguration(t *testing.T) {
+	inWorld(t, "cluster leader=n2 fsm-batch=on", func(w *testWorld) {
+		w.do("run until leader", "demote n3 wait", "advance 1s")
+		if applied := w.nodes["n2"].life.store.Applied(); applied != 3 {
+			t.Errorf("the state machine is at entry %d, want 3", applied)
+		}
+	})
+}
+
 func TestFaultHitsWholeBatch(t *testing.T) {
 	inWorld(t, "cluster leader=n2 fsm-batch=on", func(w *testWorld) {
 		w.do("run until leader", "run until applied all = 1", "cut n1 | n2 n3", "write n2 add n x5 wait", "heal", "run until entry n1:2/7 applying")
