@@ -26,6 +26,7 @@ type frame struct {
 	regions  [regionsEnd]drawn
 	messages drawn // next to the tree
 	headline headline
+	stuck    worstStuck
 	keys     []keySpan     // of the last row
 	views    [viewsEnd]int // columns of the views in the header
 	cursor   *tea.Cursor

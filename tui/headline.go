@@ -4,6 +4,10 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -85,7 +89,37 @@ func (d *display) headline(bug bugView) *headline {
 	} else if more != "" && d.onFiles() { // no explanation has it
 		h.below = grid.Wrap(more, room, rows)
 	}
+	if line := d.stuckBehindSubject(); line != "" && d.size.H >= heightLongHeadline {
+		h.below = grid.Wrap(shown(line), room, 2)
+	}
 	return h
+}
+
+// stuckBehindSubject returns the worst thing that is stuck at the end of the run, if the tree shows a call that has ended. The
+// headline of that call would look like an all-clear.
+func (d *display) stuckBehindSubject() string {
+	v, known := d.scene.View, &d.frame.stuck
+	if d.view != viewTree || d.showsLive() || v.Events() < d.scene.Last.Events() {
+		return ""
+	}
+	if m := v.Machine(d.scene.Subject); !m.Known() || m.Open() || !catalog.IsCall(m.Kind().Model()) {
+		return ""
+	}
+	if known.timeline != v.Timeline() || known.events != v.Events() || known.now != v.Now() {
+		*known = worstStuck{timeline: v.Timeline(), events: v.Events(), now: v.Now()}
+		if worst, ok := stuck.On(v, ""); ok {
+			known.line = "Stuck: " + worst.Line + "."
+		}
+	}
+	return known.line
+}
+
+// worstStuck is the last result of stuckBehindSubject, and the moment that it is about.
+type worstStuck struct {
+	timeline *replay.Timeline
+	events   int
+	now      sm.Time
+	line     string
 }
 
 // height returns the number of rows that the headline needs.
