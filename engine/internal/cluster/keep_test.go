@@ -86,8 +86,8 @@ func TestPipelineOutlivesSender(t *testing.T) {
 	})
 }
 
-func TestKeepHeldOff(t *testing.T) {
-	inTrio(t, "cluster keep-held=off", func(w trio) {
+func TestCompatReleasesHeld(t *testing.T) {
+	inTrio(t, "cluster compat=on", func(w trio) {
 		w.do(settled, "hold append-rpc n3>n1 count=1", "write n3 set x 1", "advance 10ms", "crash n3", "advance 30ms")
 		w.expect("last n1 = 3")
 	})
