@@ -25,18 +25,18 @@ type ClientTally struct {
 // noteClient follows the notes about clients in the background.
 func (t *Timeline) noteClient(e *sm.Event, at uint32) {
 	c, ok := catalog.ParseClient(e.Text)
-	if !ok {
+	if _, done := catalog.ParseClientDone(e.Text); !ok && !done {
 		return
 	}
 	now, _ := t.running.last()
-	if c.Starts {
+	if ok && c.Starts {
 		set(&t.running, at, now.value+1)
 	} else {
 		set(&t.running, at, max(0, now.value-1))
 	}
 }
 
-// RunningClients returns how many clients in the background are running.
+// RunningClients returns how many clients in the background have neither stopped nor made all their calls.
 func (v View) RunningClients() int { return stepAt(&v.t.running, v.n) }
 
 // Clients returns the tallies of all clients in the background, by number.

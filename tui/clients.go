@@ -75,8 +75,9 @@ func (cs *clients) note(text string) {
 		cs.all = append(cs.all, client{cmd, note.N, cs.read, stillRuns})
 		return
 	}
+	done, isDone := catalog.ParseClientDone(text)
 	for i, c := range cs.all {
-		if ok && note == (catalog.Client{N: c.n}) || c.endsByItself() && text == (catalog.ClientDone{N: c.n, Calls: c.Calls}).String() {
+		if ok && note == (catalog.Client{N: c.n}) || isDone && done.N == c.n {
 			cs.all[i].to = cs.read
 		}
 	}

@@ -50,6 +50,18 @@ func (c ClientDone) String() string {
 	return "client " + strconv.Itoa(c.N) + " has made its " + strconv.Itoa(c.Calls) + " calls"
 }
 
+// ParseClientDone parses the result of String. It fails for other notes.
+func ParseClientDone(note string) (c ClientDone, ok bool) {
+	text, isClient := strings.CutPrefix(note, "client ")
+	number, calls, isDone := strings.Cut(text, " has made its ")
+	if !isClient || !isDone {
+		return c, false
+	}
+	c.N, _ = strconv.Atoi(number)
+	c.Calls, _ = strconv.Atoi(strings.TrimSuffix(calls, " calls"))
+	return c, c.String() == note
+}
+
 // Plan is a truncation as a list of other commands. A note records it.
 type Plan struct {
 	Lines   []string

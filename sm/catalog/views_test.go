@@ -60,6 +60,18 @@ func TestFaults(t *testing.T) {
 	}
 }
 
+func TestClientDone(t *testing.T) {
+	want := catalog.ClientDone{N: 2, Calls: 300}
+	if got, ok := catalog.ParseClientDone(want.String()); !ok || got != want {
+		t.Errorf("%q is %+v, %v", want, got, ok)
+	}
+	for _, note := range []string{"client 2 stops", "client two has made its 3 calls", "client 2 has made its bed"} {
+		if got, ok := catalog.ParseClientDone(note); ok {
+			t.Errorf("%q is %+v", note, got)
+		}
+	}
+}
+
 func TestPlans(t *testing.T) {
 	for _, p := range []catalog.Plan{
 		{Lines: []string{"cut n1", "write n1 set a 1"}},

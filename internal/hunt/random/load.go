@@ -35,7 +35,7 @@ func (t *trial) ask(node, format string, args ...any) bool {
 	return t.on(node, format+" wait", args...)
 }
 
-// background starts a client that runs until the round ends. It uses few keys, so that calls conflict.
+// background starts a client unless one is running. It uses few keys, so that calls conflict.
 func (t *trial) background() {
 	if t.view().RunningClients() == 0 {
 		t.do("client %s", t.one("rate=5 keys=2 calls=50", "rate=10 keys=1 set=1 cas=1 incr=1 get=2 retry=on calls=50", "rate=50 set=1 calls=100"))
