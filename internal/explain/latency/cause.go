@@ -94,6 +94,22 @@ type Wait struct {
 	Took sm.Time
 }
 
+// MainCause returns the cause with the most time in a path.
+func MainCause(path []Stretch) (most Wait) {
+	for i := range path {
+		sum := Wait{Cause: path[i].Cause}
+		for k := i; k < len(path); k++ {
+			if path[k].Cause == sum.Cause {
+				sum.Took += path[k].Took
+			}
+		}
+		if sum.Took > most.Took {
+			most = sum
+		}
+	}
+	return most
+}
+
 // Waits adds up the path of a write by cause, the longest first. For traces of dqlite, which show no causes, it returns nil.
 func Waits(v replay.View, exec *replay.Machine) []Wait {
 	t := tracer{v: v}

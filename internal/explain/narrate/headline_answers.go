@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -68,7 +69,7 @@ func readAnswered(v replay.View, m replay.MachineView, what, result string, took
 }
 
 // notAwaited names the disks that a user has slowed down, and that a write did not wait for.
-func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) string {
+func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine, path []latency.Stretch) string {
 	event, _, ok := call.Entered(call.State())
 	if !ok || entry == nil {
 		return ""
@@ -76,7 +77,8 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine) s
 	then := v.Timeline().At(event + 1)
 	var slow []string
 	for _, name := range then.Voters(call.Node()) {
-		if name != call.Node() && butUser(then.Newest(catalog.Append, name)) != "" {
+		awaited := slices.ContainsFunc(path, func(s latency.Stretch) bool { return s.Cause == latency.Cause{Resource: latency.OnDisk, Node: name} })
+		if name != call.Node() && !awaited && butUser(then.Newest(catalog.Append, name)) != "" {
 			slow = append(slow, name)
 		}
 	}

@@ -43,7 +43,7 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 	how := ""
 	if s, ok := blocker(path); ok {
 		how, f.why = "it "+s.Sentence(), othersDown(v, s)
-	} else if slow := notAwaited(v, m, o.Entry); slow != "" { // the user wants to know what the fault cost
+	} else if slow := notAwaited(v, m, o.Entry, path); slow != "" { // the user wants to know what the fault cost
 		how, f.why = "it did not wait for "+slow, "The other nodes are a majority."
 	} else {
 		how = mostOf(v, path, took)
@@ -65,26 +65,10 @@ func mostOf(v replay.View, path []latency.Stretch, took sm.Time) string {
 		}
 	}
 	if v.Timeline().Joined() || waited > took/blockedShare { // many short waits can have the same cause
-		most := mainCause(path)
+		most := latency.MainCause(path)
 		return shareWords(most.Name(), most.Took, took)
 	}
 	return longest(own, took)
-}
-
-// mainCause returns the cause with the most time in a path.
-func mainCause(path []latency.Stretch) (most latency.Wait) {
-	for i := range path {
-		sum := latency.Wait{Cause: path[i].Cause}
-		for k := i; k < len(path); k++ {
-			if path[k].Cause == sum.Cause {
-				sum.Took += path[k].Took
-			}
-		}
-		if sum.Took > most.Took {
-			most = sum
-		}
-	}
-	return most
 }
 
 // longest names the parts that took most of the time of a write: "half of it was n1's disk".
