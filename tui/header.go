@@ -82,8 +82,9 @@ func (st *status) time() string {
 	if st.run.Derived() {
 		return st.derivedTime()
 	}
-	if st.pace.on && st.pace.speed.Factor >= 1 { // more digits would be a blur
-		return human.Rounded(max(0, st.scene.View.Now()), 2)
+	fast := st.pace.on && (st.pace.speed.Factor >= 1 || st.pace.speed == fullSpeed)
+	if fast || st.scene.Traffic != nil && st.scene.Mode != pane.History && (st.wall || st.loading.Following) { // more digits would be a blur
+		return timeline.End(st.scene.View)
 	}
 	return seconds(st.scene.View.Now())
 }

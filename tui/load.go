@@ -98,6 +98,6 @@ func (m *Model) runInRealTime() tea.Cmd {
 	if m.onWallClock() || m.queue.stopped {
 		return nil
 	}
-	m.pace.set(realTime)
+	m.pace.speed = realTime
 	return m.onPace(m.pace.start(true, hurry{}))
 }

@@ -75,7 +75,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)
 	}
-	m.pace.set(firstSpeed)
+	m.pace.speed = firstSpeed
 	m.readSettings()
 	if src.Lesson != nil {
 		m.walks = append(m.walks, walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))

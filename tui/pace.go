@@ -43,6 +43,7 @@ type pace struct {
 	on     bool
 	live   bool // the cluster is running, else the cursor moves through the past
 	speed  command.Pace
+	chosen bool       // the user has set the speed
 	gen    int        // number of the run; ticks of older runs are ignored
 	slices timeSlices // unless the speed is in steps
 	page   hurry
@@ -98,6 +99,18 @@ func (p *pace) rate() int {
 // set sets the speed of the current run and of later ones.
 func (p *pace) set(to command.Pace) {
 	p.speed, p.least, p.slices = command.Pace{PerSecond: to.PerSecond, Factor: to.Factor}, 0, timeSlices{}
+	p.chosen = true
+}
+
+// suit picks the speed for a user who has not. A few steps per second would take minutes for a second of load.
+func (p *pace) suit(load bool) {
+	switch {
+	case p.chosen:
+	case load:
+		p.speed = realTime
+	default:
+		p.speed = firstSpeed
+	}
 }
 
 func (p *pace) about() string {
@@ -131,7 +144,7 @@ func (p *pace) change(by int) command.Pace {
 
 // start starts a run, and returns its first tick.
 func (p *pace) start(live bool, page hurry) paceMsg {
-	*p = pace{on: true, live: live, speed: p.speed, gen: p.gen + 1, page: page}
+	*p = pace{on: true, live: live, speed: p.speed, chosen: p.chosen, gen: p.gen + 1, page: page}
 	return paceMsg{p.gen}
 }
 
@@ -217,6 +230,7 @@ func (m *Model) runOrStop() tea.Cmd {
 		m.message.fail(m.queue.errBusy())
 		return nil
 	}
+	m.pace.suit(m.playsLoad())
 	first := m.pace.start(m.atNow(), hurry{})
 	if m.stage().Task() != nil && m.atNow() {
 		m.pace.forTask(m.scene.Last.Now(), m.display.frame.nodes)

@@ -24,6 +24,8 @@ const readableRate = 8
 type watch struct {
 	window traffic.Window
 	read   time.Time // when the figures were taken
+	due    bool      // newer ones are wanted
+	busy   bool      // a goroutine takes them
 	pane   live.Pane
 	tree   pane.View // while the live view has its place
 
@@ -61,10 +63,10 @@ func (m *Model) watchLoad() bool {
 	if s.Node != "" {
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
-	if was == nil || was.View.Timeline() != m.run || was.View != s.View && (!runs || time.Since(w.read) >= figuresEvery) {
-		s.Traffic, w.read = w.window.At(s.View), time.Now()
-		s.Touch()
+	if was == nil || was.View.Timeline() != m.run || was.View != s.View && !runs {
+		m.showFigures(w.window.At(s.View))
 	}
+	w.due = s.Traffic.View != s.View && time.Since(w.read) >= figuresEvery
 	if was == nil {
 		w.tree, views[viewTree], s.Subject = views[viewTree], &w.pane, 0
 		if m.display.showsLive() && m.display.focus == regionSubject {
@@ -72,6 +74,35 @@ func (m *Model) watchLoad() bool {
 		}
 	}
 	return true
+}
+
+func (m *Model) showFigures(f *traffic.Figures) {
+	m.scene.Traffic, m.watch.read = f, time.Now()
+	m.scene.Touch()
+}
+
+// takeFigures works out the next figures of a running clock in the background. With thousands of writes stuck, that takes
+// longer than a key may wait.
+func (m *Model) takeFigures() tea.Cmd {
+	w, v, old := &m.watch, m.scene.View, m.scene.Traffic
+	if old == nil || !w.due || w.busy {
+		return nil
+	}
+	w.busy = true
+	return guarded(func() tea.Msg {
+		f := w.window.At(v)
+		return resumeMsg(func() tea.Cmd {
+			if w.busy = false; m.scene.Traffic == old { // else the clock has stopped, or the view has gone
+				m.showFigures(f)
+			}
+			return nil
+		})
+	})
+}
+
+// playsLoad reports whether a run would show the live view, now or later in a recording.
+func (m *Model) playsLoad() bool {
+	return m.scene.Traffic != nil || m.controller == nil && m.subjects.chosen == 0 && !m.subjects.roots && traffic.Steady(m.scene.Last)
 }
 
 // watchClient shows the live view after a command that has started a client.

@@ -43,7 +43,8 @@ func TestStoryWatchLoad(t *testing.T) {
 	c.command("advance 200ms")
 	stopped := c.keys("k").matches(`› +(set k\d+ c1-\d+)`)
 	c.command("advance 500ms")
-	c.shows("› "+stopped, "G follows again")
+	c.shows("› "+stopped, "slowest (frozen)", "G follows again")
+	c.hides(liveTitle)
 	if now := c.keys("G").matches(`› +(set k\d+ c1-\d+)`); now == stopped || now == newest {
 		t.Errorf("the cursor has stayed on %s", now)
 	}
@@ -57,7 +58,10 @@ func TestStoryWatchLoad(t *testing.T) {
 	c.command("client rate=40 calls=5")
 	c.shows(liveTitle)
 	c.command("advance 1s")
-	c.hides(liveTitle)
+	c.hides(liveTitle, "sends its next request")
+	if n := c.m.scene.View.RunningClients(); n != 0 {
+		t.Errorf("%d clients are running after the last call", n)
+	}
 }
 
 func TestStorySlowDisk(t *testing.T) {
@@ -69,11 +73,32 @@ func TestStorySlowDisk(t *testing.T) {
 	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk`)
 }
 
+// The write meets the disk three times: in the pipeline, in the follower's queue, and with its own entry.
+func TestStorySlowDiskInMajority(t *testing.T) {
+	c := underLoad(t, 120, 36)
+	c.command("client rate=160 set=1 ; delay disk n3 by=20ms ; advance 2500ms")
+	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk`)
+	c.command("crash n2 ; advance 1s")
+	c.keys("g").matches(`› +set .*✓ +n3's disk, delayed by rule 1`)
+	c.keys("enter").shows("most of it was n3's disk")
+}
+
+// Until the user sets a pace, load plays in real time, and a single write in steps.
+func TestPaceSuitsLoad(t *testing.T) {
+	run := startSession(t, "cluster seed=1", "run until leader", "advance 1s", "client rate=20 set=1", "advance 2s").Timeline()
+	c := newCockpit(t, Source{Timeline: run}, Options{}, 120, 36)
+	c.keys("home", "space").shows("playing 1x")
+	c.keys("space", "end").shows(liveTitle)
+	c.keys("g", "enter", "space").shows("playing 4/s")
+	c.keys("+", "space", "home", "space").shows("playing 8/s")
+}
+
 func TestStoryCrashUnderLoad(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.keys("x", "c")
 	c.command("advance 700ms")
 	c.shows("There is no leader, because n1 crashed.", "No write has succeeded for 7")
+	c.matches(`writes/s +0 `)
 	c.command("advance 5s")
 	c.shows(liveTitle, "✗", "n1 crashes", "leads in term 3")
 	c.matches(`Writes stopped for \d\.\d s after n1 crashed. ` + c.matches(`failed +(\d+)`) + " writes failed")
@@ -93,13 +118,13 @@ func TestStoryOpenSlowestWrite(t *testing.T) {
 	if w := c.m.scene.Machine(); w.Since() != c.m.scene.View.Now() {
 		t.Errorf("the write ended at %v, but the screen shows %v", w.Since(), c.m.scene.View.Now())
 	}
-	c.keys("backspace").shows(liveTitle, "› "+write)
+	c.keys("backspace").shows("1 live", "› "+write)
 	if now := c.m.scene.View.Now(); now != present {
 		t.Errorf("backspace returned to %v instead of %v", now, present)
 	}
 
 	c.keys("space", "enter").shows("PAST")
-	c.keys("backspace").shows(liveTitle, "running")
+	c.keys("backspace").shows("1 live", "running 1x")
 	c.keys("space")
 }
 
@@ -110,6 +135,9 @@ func TestFiguresAreCalm(t *testing.T) {
 	at := func(events int, age time.Duration) int {
 		m.moment, m.watch.read = moment{events: events}, time.Now().Add(-age)
 		m.look()
+		if take := m.takeFigures(); take != nil {
+			m.Update(take())
+		}
 		return m.scene.Traffic.View.Events()
 	}
 	at(end-900, 0)
@@ -120,8 +148,14 @@ func TestFiguresAreCalm(t *testing.T) {
 	if got := at(end-300, figuresEvery); got != end-300 {
 		t.Error("the figures did not change in time")
 	}
+	m.moment, m.watch.read = moment{events: end - 200}, time.Time{}
+	m.look()
+	late := m.takeFigures()
 	if m.pace.on = false; at(end-100, -time.Hour) != end-100 {
 		t.Error("the figures of a paused run are old")
+	}
+	if late().(resumeMsg)(); m.scene.Traffic.View.Events() != end-100 {
+		t.Error("figures from the background have replaced newer ones")
 	}
 }
 

@@ -4,13 +4,13 @@ import (
 	"math"
 	"slices"
 
-	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Figures is the state of a cluster under load. The rates, P50 and P99 are those of the last two seconds.
+// Figures is the state of a cluster under load. The rates, P50 and P99 are those of the last two seconds. While writes
+// have stopped, Writes, P50 and P99 are 0. Figures never change, so any goroutine can read them.
 type Figures struct {
 	View replay.View
 
@@ -21,12 +21,20 @@ type Figures struct {
 	Failed        int     // writes, within the Span
 
 	Nodes   []Node
-	Slowest []*replay.Machine // writes within the Span, the slowest first
+	Slowest []Write // within the Span, the slowest first
+	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
 
 	// Findings are sentences that are safe to print, the worst first. There is at least one.
 	Findings []string
 
+	series []Series
+}
+
+// survey works out Figures, while it has the window to itself.
+type survey struct {
+	*Figures
 	window *Window
+	gap    gap // the newest one, or the zero value
 }
 
 // Node is how well a node keeps up.
@@ -37,19 +45,13 @@ type Node struct {
 	Batch  float64 // entries per disk write; 0 if there was none
 }
 
-// Write is a write with its critical path.
-type Write struct {
-	replay.MachineView
-	Took sm.Time           // so far, if it is open
-	Path []latency.Stretch // without causes, if it is open or comes from Stages
-	Why  latency.Stretch   // the longest stretch, or what it waits for now
-}
-
-// At returns the figures at a moment. They are valid until the next call.
+// At returns the figures at a moment.
 func (w *Window) At(v replay.View) *Figures {
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	w.read(v)
 	open, now := v.Unfinished(catalog.Exec), pointOf(w.recent())
-	f := &Figures{View: v, P50: now.P50, P99: now.P99, Usual: now.P50, InFlight: len(open), window: w}
+	f := &survey{Figures: &Figures{View: v, P50: now.P50, P99: now.P99, Usual: now.P50, InFlight: len(open)}, window: w}
 	f.Writes = f.perSecond(now.OK, v.ByKind(catalog.Exec))
 	reads := v.ByKind(catalog.Read)
 	f.Reads = f.perSecond(len(bornSince(reads, w.recent()[0].start)), reads)
@@ -66,9 +68,13 @@ func (w *Window) At(v replay.View) *Figures {
 	}
 	for i := 0; i < len(open) && slowest.add(finish{open[i].Machine, v.Now() - open[i].Born()}); i++ {
 	}
-	f.Slowest = make([]*replay.Machine, len(slowest))
+	f.Slowest = make([]Write, len(slowest))
 	for i, x := range slowest {
-		f.Slowest[i] = x.exec
+		f.Slowest[i] = w.explain(v, x.exec)
+	}
+	f.Newest = w.newest(v, open)
+	if f.gap = f.newestGap(); f.gap.open {
+		f.Writes, f.P50, f.P99 = 0, 0, 0
 	}
 
 	leader := v.Node(v.NewestLeader())
@@ -80,12 +86,30 @@ func (w *Window) At(v replay.View) *Figures {
 			n.Busy, n.Batch = w.diskOf(v, name)
 		}
 	}
+	for _, n := range [...]int{Slots, Slots / 2, Slots / 4} {
+		f.series = append(f.series, w.series(n))
+	}
 	f.Findings = f.findings()
-	return f
+	return f.Figures
+}
+
+// newest has only one open write. Under load, the newest ones have all just begun, and would show nothing.
+func (w *Window) newest(v replay.View, open []replay.MachineView) []Write {
+	all := make([]Write, 0, NewestMax)
+	if len(open) > 0 {
+		all = append(all, Explain(v, open[len(open)-1].Machine))
+	}
+	for _, s := range slices.Backward(w.slots) {
+		for i := len(s.newest) - 1; i >= 0 && len(all) < NewestMax; i-- {
+			all = append(all, w.explain(v, s.newest[i]))
+		}
+	}
+	slices.Reverse(all)
+	return all
 }
 
 // perSecond returns the rate of n recent requests. The time before the first of all requests does not count, but a second is the least.
-func (f *Figures) perSecond(n int, all []*replay.Machine) int {
+func (f *survey) perSecond(n int, all []*replay.Machine) int {
 	if n == 0 || len(all) == 0 {
 		return 0
 	}
@@ -118,63 +142,32 @@ func (f *Figures) Node(name string) Node {
 	return Node{}
 }
 
-// Series divides the Span into n points, and appends them to dst, the oldest first. n is Slots, or a half or a quarter of it.
-// The limits of points are fixed times, so a point never changes. The last one ends at end, shortly before now.
-func (f *Figures) Series(dst []Point, n int) (_ []Point, end sm.Time) {
-	slots, each := f.window.all, Slots/n
-	to := len(slots) - 1
-	end = slots[to].start
-	beyond := int(end/slotTime) % each
-	to, end = to-beyond, end-sm.Time(beyond)*slotTime
-	for from := to - n*each; from < to; from += each {
-		var p Point
-		if from >= 0 {
-			p = pointOf(slots[from : from+each])
+// Series divides the Span into points, the oldest first. Their limits are fixed times, so a point never changes.
+type Series struct {
+	Points []Point
+	End    sm.Time // of the last one, shortly before now
+}
+
+// Series returns the longest series with up to n points, or else the shortest. They have Slots, or a half or a quarter of it.
+func (f *Figures) Series(n int) (s Series) {
+	for _, s = range f.series {
+		if len(s.Points) <= n {
+			break
 		}
-		dst = append(dst, p)
 	}
-	return dst, end
+	return s
 }
 
-// Newest returns the n newest writes, the oldest first. The caller must not change the slice.
-func (f *Figures) Newest(n int) []*replay.Machine {
-	all := bornSince(f.View.ByKind(catalog.Exec), f.View.Now()-Span)
-	return all[max(0, len(all)-n):]
-}
-
-// Stages returns a write with its stages, which is cheap. Only an open write gets a Why.
-func (f *Figures) Stages(exec *replay.Machine) Write {
-	v := f.View
-	x, parts := Write{MachineView: v.Of(exec)}, latency.InOrder(v, exec)
-	_, x.Took = v.Motion(x.MachineView)
-	x.Path = make([]latency.Stretch, len(parts))
-	for i, p := range parts {
-		x.Path[i] = latency.Stretch{Part: p, Own: true}
+func (w *Window) series(n int) Series {
+	each, to := Slots/n, len(w.all)-1
+	to -= int(w.all[to].start/slotTime) % each
+	s := Series{Points: make([]Point, n), End: w.all[0].start + sm.Time(to)*slotTime}
+	for i := range s.Points {
+		if from := to - (n-i)*each; from >= 0 {
+			s.Points[i] = pointOf(w.all[from : from+each])
+		}
 	}
-	if x.Open() {
-		x.Why = latency.Pending(v, exec)
-	}
-	return x
-}
-
-// Write returns a write with its causes.
-func (f *Figures) Write(exec *replay.Machine) Write {
-	v, w := f.View, f.window
-	x := Write{MachineView: v.Of(exec)}
-	if x.Open() { // it may have waited behind thousands of others, and its path would be traced again each time
-		return f.Stages(exec)
-	}
-	_, x.Took = x.Motion()
-	old, ok := w.known[exec]
-	if !ok {
-		old, ok = w.stale[exec]
-	}
-	if x.Path, x.Why = old.Path, old.Why; !ok {
-		x.Path = latency.Path(v, exec)
-		x.Why = latency.Longest(x.Path)
-	}
-	w.known[exec] = x
-	return x
+	return s
 }
 
 // slowAt is how many times as long as usual a slow write takes.

@@ -14,7 +14,7 @@ import (
 )
 
 // findings puts what stops all clients before what has hurt some, and that before what only weakens the cluster.
-func (f *Figures) findings() (all []string) {
+func (f *survey) findings() (all []string) {
 	items := stuck.At(f.View)
 	say := func(text string) {
 		if text != "" {
@@ -45,7 +45,7 @@ func (f *Figures) findings() (all []string) {
 	return all
 }
 
-func (f *Figures) rate() string {
+func (f *survey) rate() string {
 	switch {
 	case f.Writes > 0:
 		return fmt.Sprintf(human.Pick(f.Writes, "%s a second takes %s", "%s a second take %s each"), human.Count(f.Writes, "write"), human.Duration(f.P50))
@@ -59,14 +59,14 @@ func (f *Figures) rate() string {
 
 // slowWrites names the cause if most writes are slower than before, wait for a fault, or spend nearly all their time on one thing.
 // It looks at one write of each recent slot.
-func (f *Figures) slowWrites() string {
+func (f *survey) slowWrites() string {
 	var waits []latency.Wait
 	var total, byFault sm.Time
 	for _, s := range f.window.recent() {
 		if len(s.took) == 0 {
 			continue
 		}
-		for _, x := range f.Write(s.first.exec).Path {
+		for _, x := range f.window.explain(f.View, s.first.exec).Path {
 			i := slices.IndexFunc(waits, func(w latency.Wait) bool { return w.Cause == x.Cause })
 			if i < 0 {
 				i, waits = len(waits), append(waits, latency.Wait{Cause: x.Cause})
@@ -92,11 +92,11 @@ func (f *Figures) slowWrites() string {
 	return ""
 }
 
-func (f *Figures) slowestWrite() string {
+func (f *survey) slowestWrite() string {
 	if len(f.Slowest) == 0 {
 		return ""
 	}
-	w := f.Write(f.Slowest[0])
+	w := f.Slowest[0]
 	if w.Open() || !f.IsSlow(w.Took) || w.Why.Unnamed() {
 		return ""
 	}
@@ -107,12 +107,13 @@ func (f *Figures) slowestWrite() string {
 const saturated = 0.9
 
 // lag describes the follower that is furthest behind, and whether the leader has a majority without those that lag.
-func (f *Figures) lag() string {
+func (f *survey) lag() string {
 	v, leader := f.View, f.View.NewestLeader()
 	var worst Node
 	var lagging []string
 	for _, n := range f.Nodes {
-		if n.Behind > 0 && v.Suffrage(n.Name) != replay.Outside && (!n.Up || f.lags(n.Name, leader)) {
+		slower := n.Busy >= saturated && f.Node(leader).Busy < saturated*3/4
+		if n.Behind > 0 && v.Suffrage(n.Name) != replay.Outside && (!n.Up || slower || f.lags(n.Name, leader)) {
 			if lagging = append(lagging, n.Name); n.Behind > worst.Behind {
 				worst = n
 			}
@@ -136,7 +137,7 @@ func (f *Figures) lag() string {
 
 // lags reports whether a follower lacked entries that the leader had had for longer than two writes take. It must have at the
 // start of the last two slots, so that the answer does not flicker.
-func (f *Figures) lags(node, leader string) bool {
+func (f *survey) lags(node, leader string) bool {
 	t, slots := f.View.Timeline(), f.window.slots
 	for _, s := range slots[max(0, len(slots)-2):] {
 		if t.AtTime(s.start-1).Node(node).Last >= t.AtTime(s.start-1-2*max(f.Usual, f.P50)).Node(leader).Last {

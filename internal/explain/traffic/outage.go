@@ -31,7 +31,7 @@ const (
 )
 
 // newestGap looks for a pause between two successes. A pause alone says nothing, because the clients may have been idle.
-func (f *Figures) newestGap() (g gap, ok bool) {
+func (f *survey) newestGap() gap {
 	g, failed := gap{to: f.View.Now(), open: true}, 0
 	for _, s := range slices.Backward(f.window.slots) {
 		if failed += s.failed; len(s.took) == 0 {
@@ -42,16 +42,16 @@ func (f *Figures) newestGap() (g gap, ok bool) {
 				g.waited = finish{}
 			}
 			if g.ended = f.endedBetween(g.from-answersAfter, g.to); g.ended.End != "" || g.waited.exec != nil || failed >= triesMin {
-				return g, true
+				return g
 			}
 		}
 		g, failed = gap{to: s.first.end(), waited: s.first}, s.failed
 	}
-	return gap{}, false
+	return gap{}
 }
 
 // endedBetween returns the first leadership that ended in a time, or the zero value.
-func (f *Figures) endedBetween(from, to sm.Time) leaders.Tenure {
+func (f *survey) endedBetween(from, to sm.Time) leaders.Tenure {
 	for _, x := range f.window.leaders.Tenures(f.View) {
 		if x.End != "" && x.To >= from && x.To <= to {
 			return x
@@ -61,7 +61,7 @@ func (f *Figures) endedBetween(from, to sm.Time) leaders.Tenure {
 }
 
 // ending says what became of a leader: "n2 crashed".
-func (f *Figures) ending(x leaders.Tenure) string {
+func (f *survey) ending(x leaders.Tenure) string {
 	switch {
 	case x.End == catalog.Crashed:
 		return x.Node + " crashed"
@@ -73,7 +73,7 @@ func (f *Figures) ending(x leaders.Tenure) string {
 	return x.Node + " stepped down"
 }
 
-func (f *Figures) noLeader() string {
+func (f *survey) noLeader() string {
 	v := f.View
 	presumed, _ := v.PresumedLeader()
 	if v.NewestLeader() != "" || presumed != "" || !slices.ContainsFunc(f.Nodes, func(n Node) bool { return !n.Unseen }) {
@@ -86,10 +86,10 @@ func (f *Figures) noLeader() string {
 }
 
 // outage describes the newest gap and the failures.
-func (f *Figures) outage() string {
+func (f *survey) outage() string {
 	failures := human.Count(f.Failed, "write") + " failed"
-	g, ok := f.newestGap()
-	if !ok {
+	g := f.gap
+	if g.to == 0 {
 		for _, s := range slices.Backward(f.window.slots) {
 			if s.failure != nil {
 				reason := cmp.Or(f.View.Of(s.failure).Reason(), "no answer")
@@ -107,7 +107,7 @@ func (f *Figures) outage() string {
 	case g.ended.End != "": // they may have stopped before it stepped down
 		text += " when " + f.ending(g.ended)
 	case g.waited.exec != nil:
-		text += " because of " + f.Write(g.waited.exec).Why.Cause.Name()
+		text += " because of " + f.window.explain(f.View, g.waited.exec).Why.Cause.Name()
 	}
 	if f.Failed > 0 {
 		text += ". " + failures + " in the last " + lasting(Span)

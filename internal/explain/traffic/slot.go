@@ -14,9 +14,10 @@ type slot struct {
 	start sm.Time
 	next  int // the event to continue at
 
-	took        []sm.Time // of the writes that succeeded, sorted
-	first, last finish    // of those
-	slowest     ranking   // of all writes
+	took        []sm.Time         // of the writes that succeeded, sorted
+	first, last finish            // of those
+	slowest     ranking           // of all writes
+	newest      []*replay.Machine // of all writes, in the order in which they ended
 	failed      int
 	failure     *replay.Machine // the newest
 	disks       []diskUse
@@ -39,7 +40,7 @@ type diskUse struct {
 }
 
 func (s *slot) reset(start sm.Time, event int) {
-	*s = slot{start: start, next: event, took: s.took[:0], slowest: s.slowest[:0], disks: s.disks[:0]}
+	*s = slot{start: start, next: event, took: s.took[:0], slowest: s.slowest[:0], newest: s.newest[:0], disks: s.disks[:0]}
 }
 
 // read reads up to the end of a view.
@@ -60,6 +61,9 @@ func (s *slot) read(v replay.View) {
 func (s *slot) addWrite(m replay.MachineView) {
 	_, took := m.Motion()
 	f := finish{m.Machine, min(max(0, took), timeMax)}
+	if s.newest = append(s.newest, m.Machine); len(s.newest) > NewestMax {
+		s.newest = slices.Delete(s.newest, 0, 1)
+	}
 	switch {
 	case m.Interrupted(): // nobody knows how it ended
 		return
@@ -98,8 +102,11 @@ func (s *slot) disk(node string) *diskUse {
 	return nil
 }
 
-// SlowestMax is how many of the slowest writes a Window knows.
-const SlowestMax = 10
+// How many of the slowest and of the newest writes a Window knows. The newest all change at once, so more would only be restless.
+const (
+	SlowestMax = 10
+	NewestMax  = 4
+)
 
 // ranking has the slowest writes, the slowest first.
 type ranking []finish

@@ -45,22 +45,31 @@ func TestFindings(t *testing.T) {
 }
 
 func describe(f *traffic.Figures) string {
-	points, end := f.Series(nil, traffic.Slots/2)
-	return fmt.Sprint(f.Writes, f.P50, f.P99, f.Usual, f.InFlight, f.Failed, f.Nodes, f.Slowest, f.Findings, points, end)
+	text := fmt.Sprint(f.Writes, f.P50, f.P99, f.Usual, f.InFlight, f.Failed, f.Nodes, f.Findings, f.Series(traffic.Slots/2))
+	for _, w := range slices.Concat(f.Slowest, f.Newest) {
+		text += fmt.Sprint(w.Name(), w.Took, w.Brief, w.Full)
+	}
+	return text
 }
 
 // The figures depend only on the moment, and not on where the window has been before.
 func TestAnyOrder(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster seed=1 leader=n2\nrun until leader; client rate=8 set=1; advance 5s; crash n2; advance 35s")
 	var moved traffic.Window
+	var earlier *traffic.Figures
+	var was string
 	for _, ms := range []sm.Time{4000, 4100, 4150, 4120, 9000, 42000, 41900, 6000, 36000, 36300, 0, 39000} {
 		v := run.AtTime(ms * 1e6)
 		f := moved.At(v)
 		if got, want := describe(f), describe(new(traffic.Window).At(v)); got != want {
 			t.Errorf("at %d ms:\n got %s\nwant %s", ms, got, want)
 		}
+		if earlier != nil && describe(earlier) != was {
+			t.Errorf("at %d ms, earlier figures have changed", ms)
+		}
+		earlier, was = f, describe(f)
 		recent, slowest := durations(v, v.Now()/500e6*500e6-2e9), durations(v, v.Now()/500e6*500e6-traffic.Span)
-		if n := len(recent); n > 0 && (f.P50 != recent[n/2] || f.P99 != recent[n*99/100] || f.Write(f.Slowest[0]).Took < slowest[len(slowest)-1]) {
+		if n := len(recent); n > 0 && (f.P50 != recent[n/2] || f.P99 != recent[n*99/100] || f.Slowest[0].Took < slowest[len(slowest)-1]) {
 			t.Errorf("at %d ms: p50 %v and p99 %v of %v", ms, f.P50, f.P99, recent)
 		}
 	}

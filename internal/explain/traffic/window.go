@@ -7,6 +7,7 @@ package traffic
 
 import (
 	"sort"
+	"sync"
 
 	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
@@ -50,8 +51,13 @@ func bornSince(all []*replay.Machine, at sm.Time) []*replay.Machine {
 // Window has the last Span of a run. While time advances, it reads each event once. After a move to another moment, it
 // reads the slots that it lacks. So its cost depends on the load, and not on the length of the run.
 //
-// The zero value is ready. It is not safe for concurrent use.
+// The zero value is ready. Calls from several goroutines take turns.
 type Window struct {
+	mu sync.Mutex
+	window
+}
+
+type window struct {
 	t     *replay.Timeline
 	ring  [spareSlots + Slots + 1]slot
 	all   []*slot // of the last view, the oldest first; only the last one is incomplete
@@ -68,7 +74,7 @@ type Window struct {
 func (w *Window) read(v replay.View) {
 	t := v.Timeline()
 	if w.t != t {
-		*w = Window{t: t, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
+		w.window = window{t: t, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
 	}
 	w.known, w.stale = w.stale, w.known
 	clear(w.known)

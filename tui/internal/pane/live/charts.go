@@ -17,14 +17,13 @@ const charts = 3
 // drawCharts draws the charts above each other, so that they share the axis of time.
 func (p *Pane) drawCharts(c grid.Canvas) {
 	f, l := p.figures, &p.layout
-	var end sm.Time
-	p.points, end = f.Series(p.points[:0], l.points)
+	p.series = f.Series(l.points)
 	chart := func(i int) grid.Canvas { return c.Sub(grid.Rect{Y: i * l.chartH, W: l.w, H: l.chartH}) }
 
 	p.drawFigure(chart(0), "writes/s", human.Thousands(f.Writes))
 	ok := func(x traffic.Point) float64 { return float64(x.OK) }
 	if peak := p.drawChart(chart(0), ok, 0, math.Inf(1)); peak > 0 {
-		p.drawPeak(chart(0), human.Thousands(int(peak)*l.points/int(traffic.Span/1e9)))
+		p.drawPeak(chart(0), human.Thousands(max(f.Writes, int(peak)*l.points/int(traffic.Span/1e9))))
 	}
 	p.drawLatency(chart(1), "p50", f.P50, func(x traffic.Point) float64 { return float64(x.P50) })
 	p.drawLatency(chart(2), "p99", f.P99, func(x traffic.Point) float64 { return float64(x.P99) })
@@ -35,7 +34,7 @@ func (p *Pane) drawCharts(c grid.Canvas) {
 		p.drawCount(chart(2), "reads/s", f.Reads)
 	}
 	if l.axis {
-		p.drawTimes(c.Sub(grid.Rect{X: pictureAt, Y: charts * l.chartH, W: l.points * l.pointW, H: 1}), end)
+		p.drawTimes(c.Sub(grid.Rect{X: pictureAt, Y: charts * l.chartH, W: l.points * l.pointW, H: 1}))
 	}
 }
 
@@ -47,7 +46,7 @@ func (p *Pane) drawLatency(c grid.Canvas, name string, now sm.Time, value func(t
 	p.drawFigure(c, name, figure)
 	slow := float64(p.figures.Slow())
 	if peak := p.drawChart(c, value, slow, slow); peak > 0 {
-		p.drawPeak(c, human.Duration(sm.Time(peak)))
+		p.drawPeak(c, human.Duration(max(now, sm.Time(peak)))) // the chart ends a little earlier
 	}
 }
 
@@ -63,7 +62,7 @@ func (p *Pane) drawPeak(c grid.Canvas, figure string) {
 }
 
 func (p *Pane) drawCount(c grid.Canvas, name string, n int) {
-	const width = 14
+	const width = 15
 	l, figure := &p.layout, human.Thousands(n)
 	x := c.Text(l.sideAt, l.chartH-1, theme.Soft, name)
 	c.Text(max(x+1, l.sideAt+width-len(figure)), l.chartH-1, theme.Strong, figure)
@@ -73,12 +72,12 @@ func (p *Pane) drawCount(c grid.Canvas, name string, n int) {
 // to least, so that what is normal looks low. Values from high on stand out.
 func (p *Pane) drawChart(c grid.Canvas, value func(traffic.Point) float64, least, high float64) (peak float64) {
 	l := &p.layout
-	for _, x := range p.points {
+	for _, x := range p.series.Points {
 		peak = max(peak, value(x))
 	}
 	steps := len(theme.Levels)
 	levels := float64(l.chartH*steps - l.chartH - 1) // a little room to the chart above
-	for i, x := range p.points {
+	for i, x := range p.series.Points {
 		if x.OK == 0 {
 			c.Fill(pictureAt+i*l.pointW, l.chartH-1, l.pointW, theme.Line, theme.Waiting)
 			continue
@@ -95,17 +94,17 @@ func (p *Pane) drawChart(c grid.Canvas, value func(traffic.Point) float64, least
 	return peak
 }
 
-// drawTimes draws the axis below the charts, with the failures and the user's faults. The last point ends at end.
-func (p *Pane) drawTimes(c grid.Canvas, end sm.Time) {
+// drawTimes draws the axis below the charts, with the failures and the user's faults.
+func (p *Pane) drawTimes(c grid.Canvas) {
 	w, _ := c.Size()
-	for i, x := range p.points {
+	for i, x := range p.series.Points {
 		if x.Failed > 0 {
 			c.Rune(i*p.layout.pointW, 0, theme.Bad, theme.Failed)
 		}
 	}
 	v := p.figures.View
 	for _, event := range slices.Backward(v.Faults()) {
-		since := v.Timeline().Event(int(event)).At - (end - traffic.Span)
+		since := v.Timeline().Event(int(event)).At - (p.series.End - traffic.Span)
 		if since < 0 {
 			break
 		}

@@ -25,9 +25,6 @@ type layout struct {
 	newestY         int
 }
 
-// newestMax is the length of the list of the newest writes. All its rows change at once, so more would only be restless.
-const newestMax = 4
-
 func arrange(w, h int) layout {
 	l := layout{w: w, points: traffic.Slots, pointW: 1, chartH: 1, axis: h >= 9, barW: max(8, min((w-pictureAt)*2/5, 56))}
 	const side, peak = 17, 14
@@ -37,7 +34,7 @@ func arrange(w, h int) layout {
 	l.pointW = max(1, min((room-peak)/l.points, 2))
 	l.sideAt = pictureAt + l.points*l.pointW + 2
 	if room-l.points*l.pointW >= peak {
-		l.peakAt, l.sideAt = l.sideAt, l.sideAt+peak
+		l.peakAt, l.sideAt = l.sideAt-1, l.sideAt-1+peak
 	}
 	l.whyAt = pictureAt + l.barW + 3
 
@@ -62,7 +59,7 @@ func arrange(w, h int) layout {
 		l.newest, l.newestY = max(0, h-l.slowestY), l.slowestY-1
 		return l
 	}
-	l.newest = min(rows/2, newestMax)
+	l.newest = min(rows/2, traffic.NewestMax)
 	l.slowest = min(rows-l.newest, traffic.SlowestMax)
 	l.newestY = l.slowestY + 1 + l.slowest + between
 	return l

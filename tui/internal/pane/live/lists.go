@@ -15,13 +15,13 @@ func (p *Pane) drawLists(c grid.Canvas, focused bool) {
 	slow := (longest(slowest) + step - 1) / step * step
 	usual := human.Step(max(longest(newest), p.figures.P50*3/2)) // so that the usual spread does not change it
 	if l.slowest > 0 {
-		p.drawHeader(c, l.slowestY, "slowest of the last 30 s", slow, step)
-		title := "newest"
+		first, second := "slowest of the last 30 s", "newest"
 		if p.pinned {
-			title = "newest when you stopped"
-			c.Text(c.Text(l.whyAt, l.newestY, theme.Strong, "G"), l.newestY, theme.Soft, " follows again")
+			first, second = "slowest (frozen)", "newest (frozen)"
+			c.Text(c.Text(l.whyAt, l.slowestY, theme.Strong, "G"), l.slowestY, theme.Soft, " follows again")
 		}
-		p.drawHeader(c, l.newestY, title, usual, usual)
+		p.drawHeader(c, l.slowestY, first, slow, step)
+		p.drawHeader(c, l.newestY, second, usual, usual)
 	}
 	p.drawRows(c, l.slowestY+1, slowest, slow)
 	p.drawRows(c, l.newestY+1, newest, usual)

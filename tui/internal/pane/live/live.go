@@ -9,7 +9,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/traffic"
 	"raftscope/internal/human"
-	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -26,7 +25,7 @@ type Pane struct {
 	cursor  int
 	pinned  bool // the lists keep their writes
 
-	points  []traffic.Point
+	series  traffic.Series // of the last drawing
 	version uint64
 }
 
@@ -57,42 +56,34 @@ func (p *Pane) update(s *pane.Scene) {
 	p.figures = f
 	if p.pinned {
 		for i, r := range p.rows {
-			p.rows[i] = p.rowOf(r.Machine, i < p.slowest, s)
+			if r.Open() || f.View.Of(r.Machine).Open() {
+				p.rows[i] = p.rowOf(traffic.Explain(f.View, r.Machine), i < p.slowest, s)
+			}
 		}
 		return
 	}
 	slowest := f.Slowest[:min(len(f.Slowest), p.layout.slowest)]
-	all := make([]row, 0, len(slowest)+p.layout.newest)
-	for i, exec := range slices.Concat(slowest, f.Newest(max(1, p.layout.newest))) {
-		all = append(all, p.rowOf(exec, i < len(slowest), s))
+	newest := f.Newest[max(0, len(f.Newest)-max(1, p.layout.newest)):]
+	p.rows = p.rows[:0]
+	for i, w := range slices.Concat(slowest, newest) {
+		p.rows = append(p.rows, p.rowOf(w, i < len(slowest), s))
 	}
-	p.rows, p.slowest, p.cursor = all, len(slowest), max(0, len(all)-1)
+	p.slowest, p.cursor = len(slowest), max(0, len(p.rows)-1)
 }
 
 // textMax is how many characters of a command or an error a row keeps.
 const textMax = 200
 
-func (p *Pane) rowOf(exec *replay.Machine, slowest bool, s *pane.Scene) row {
-	f := p.figures
-	m := f.View.Of(exec)
-	if i := slices.IndexFunc(p.rows[:p.slowest], func(r row) bool { return r.Machine == exec }); slowest && i >= 0 && !p.rows[i].Open() && !m.Open() {
-		return p.rows[i]
-	}
-	var w traffic.Write
-	if _, took := m.Motion(); slowest || f.IsSlow(took) {
-		w = f.Write(exec)
-	} else {
-		w = f.Stages(exec)
-	}
+func (p *Pane) rowOf(w traffic.Write, slowest bool, s *pane.Scene) row {
 	shown := func(text string) string { return grid.CleanFor(s.Alias.In(text), textMax) }
-	r := row{Write: w, label: grid.CleanFor(cmp.Or(exec.Command(), exec.Name()), textMax), took: human.Duration(w.Took)}
+	r := row{Write: w, label: grid.CleanFor(cmp.Or(w.Command(), w.Name()), textMax), took: human.Duration(w.Took)}
 	switch {
 	case w.Failed(), w.Interrupted():
 		r.why = shown(w.Reason())
 	case w.Open():
-		r.why = shown("in flight: " + w.Why.Name())
-	case w.Why.Took > 0:
-		r.why, r.sentence = shown(w.Why.Name()), shown(w.Why.Sentence())
+		r.why, r.sentence = shown(w.Brief), shown("in flight: "+w.Brief)
+	case slowest || p.figures.IsSlow(w.Took):
+		r.why, r.sentence = shown(w.Brief), shown(w.Full)
 	}
 	return r
 }
@@ -111,6 +102,7 @@ func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
 
 // Do implements pane.Pane.
 func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	p.update(s)
 	switch v {
 	case pane.Up:
 		p.move(p.cursor - 1)

@@ -1,0 +1,77 @@
+package traffic
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Write is a write with its critical path.
+type Write struct {
+	replay.MachineView
+	Took sm.Time           // so far, if it is open
+	Path []latency.Stretch // without causes, if it is open
+	Why  latency.Stretch   // the longest stretch of its main cause, or what it waits for now
+
+	// Brief names the main cause, and Full says more. Both are empty if the write took no time, and Full also if it is open.
+	Brief, Full string
+}
+
+// Explain returns a write with its causes.
+func Explain(v replay.View, exec *replay.Machine) Write {
+	m := v.Of(exec)
+	if m.Open() {
+		return openWrite(v, m)
+	}
+	return endedWrite(v, m)
+}
+
+// explain is Explain, but it traces a write that has ended only once.
+func (w *Window) explain(v replay.View, exec *replay.Machine) Write {
+	if v.Of(exec).Open() {
+		return Explain(v, exec)
+	}
+	x, ok := w.known[exec]
+	if !ok {
+		x, ok = w.stale[exec]
+	}
+	if !ok {
+		x = Explain(v, exec)
+	}
+	w.known[exec] = x
+	return x
+}
+
+// openWrite has only stages. The write may have waited behind thousands of others, and its path would be traced again each time.
+func openWrite(v replay.View, m replay.MachineView) Write {
+	parts := latency.InOrder(v, m.Machine)
+	x := Write{MachineView: m, Path: make([]latency.Stretch, len(parts)), Why: latency.Pending(v, m.Machine)}
+	for i, p := range parts {
+		x.Path[i] = latency.Stretch{Part: p, Own: true}
+	}
+	_, x.Took = v.Motion(m)
+	x.Brief = x.Why.Name()
+	return x
+}
+
+func endedWrite(v replay.View, m replay.MachineView) Write {
+	x := Write{MachineView: m, Path: latency.Path(v, m.Machine)}
+	_, x.Took = m.Motion()
+	main := latency.MainCause(x.Path)
+	if main.Took == 0 {
+		return x
+	}
+	x.Why = latency.Longest(slices.DeleteFunc(slices.Clone(x.Path), func(s latency.Stretch) bool { return s.Cause != main.Cause }))
+	if x.Why.Took >= main.Took/4*3 {
+		x.Brief, x.Full = x.Why.Name(), x.Why.Sentence()
+		return x
+	}
+	// It met the cause in several stages, so the time of one stage would mislead.
+	x.Brief, x.Full = main.Name(), main.Name()
+	if fault, ok := x.Why.Root().(latency.Fault); ok && !fault.Held {
+		x.Full += ", delayed by " + fault.Noun()
+	}
+	return x
+}
