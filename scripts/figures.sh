@@ -16,6 +16,7 @@ measure ./replay/frames '^BenchmarkFile$' -count 3 -recording-events 10000000
 measure ./replay '^Benchmark(Timeline|Cursor)$' -count 3
 measure ./internal/draw '^BenchmarkPictures$' -benchtime 10x
 measure ./tui '^BenchmarkView200x60$' -benchtime 300x
+measure ./tui '^BenchmarkLive200x60$' -benchtime 5x
 measure ./tui '^BenchmarkRealTime$' -benchtime 30s
 measure ./engine/internal/cluster '^BenchmarkWorld$' -benchtime 61x
 measure ./engine '^BenchmarkStepBack$' -benchtime 21x -events 100000

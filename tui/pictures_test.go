@@ -33,14 +33,6 @@ const pictureCols = 110
 var pictures = []picture{
 	{name: "lesson", title: "A lesson of raftscope asks what will happen to a write", rows: 33, part: allRows, lesson: "two-facts"},
 	{
-		name: "cockpit", title: "raftscope follows a write to the disks of two nodes, while a third one is cut off",
-		rows: 32, part: allRows, look: "select exec@last",
-		run: []string{
-			"cluster seed=1", "run until leader", "write leader set x 1 wait", "run until states equal", "run until idle",
-			"cut n3 | n1 n2", "write leader set x 2", "run until append@n1 writing",
-		},
-	},
-	{
 		name: "lost-write", title: "raftscope shows a write that is removed from a log after a failover",
 		rows: 30, part: nodesAndSubject, look: "select exec@last",
 		run: []string{

@@ -15,11 +15,10 @@ import (
 )
 
 var livePicture = picture{
-	name: "live", title: "raftscope shows a cluster under load, whose leader has crashed and been replaced", rows: 36, part: allRows,
+	name: "live", title: "raftscope shows a cluster under load, with a slow disk and a failover", rows: 36, part: allRows,
 	run: []string{
-		"cluster seed=1 leader=n2", "run until leader", "client rate=50 set=1", "advance 7s",
-		"delay append n2 by=60ms count=2", "advance 8s", "crash n2", "advance 4s", "restart n2", "advance 6s",
-		"delay disk n2 by=50ms", "advance 5600ms",
+		"cluster seed=1 leader=n2", "run until leader", "client rate=60 set=1", "advance 7s", "delay disk n3 by=35ms", "advance 7s",
+		"crash n2", "advance 8s", "restart n2", "advance 8600ms",
 	},
 }
 
