@@ -95,6 +95,9 @@ func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
 
 // watchField runs the command watch: it goes forward until a field differs, and shows that change.
 func (m *Model) watchField(c command.Watch, then func() tea.Cmd) tea.Cmd {
+	if m.pace.on = false; m.atNow() && m.queue.busy { // an earlier command may still change the field
+		return m.whenIdle(func() tea.Cmd { return m.watchField(c, then) })
+	}
 	t, was := m.run, m.scene.View.Field(c.Node, c.Field)
 	differs := func(events int) bool { return t.IsSettled(events) && t.At(events).Field(c.Node, c.Field) != was }
 	show := func() tea.Cmd {

@@ -55,7 +55,7 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 		return m.turn(1), true
 	case verbNotable:
 		if m.atNow() {
-			return m.runToNotable(), true
+			return m.whenIdle(m.runToNotable), true // else what an earlier command does would stop it
 		}
 		m.jumpToNotable(1)
 	case verbNotableBack:
@@ -140,7 +140,7 @@ const quietMax = sm.Time(30 * time.Second)
 // that has passed.
 func (m *Model) stepUntil(done func() bool, then func() tea.Cmd, late func(sm.Time)) tea.Cmd {
 	since := m.scene.Last.Now()
-	m.queue.seeking, m.pace.on = true, false
+	m.queue.seeking = true
 	var step func() tea.Cmd
 	step = func() tea.Cmd {
 		return m.do(job{cmd: grammar.Step{N: 1}, quiet: true, after: func(Report) tea.Cmd {
