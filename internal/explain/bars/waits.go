@@ -86,6 +86,17 @@ func (w *Wait) Label() string {
 	return human.Clean("waits for " + noun)
 }
 
+// Shorten returns the wait's Label with only the indexes of its entries: "waits for write of 7–9".
+func (w *Wait) Shorten(label string) string {
+	const of = " of "
+	if op, ok := w.work(); ok && op.Entries.First > 0 {
+		if i := strings.Index(label, of); i >= 0 {
+			return op.Entries.After(label[:i+len(of)])
+		}
+	}
+	return label
+}
+
 // work returns the last operation of the chain. ok is false for a message: what became of it says more, such as a timeout.
 func (w *Wait) work() (op latency.Operation, ok bool) {
 	for _, b := range slices.Backward(w.Chain) {

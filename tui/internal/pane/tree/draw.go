@@ -191,7 +191,14 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 	if !s.Found.Empty() && s.Found.Machine(r.MachineView) {
 		c.Mark(from, y, x-from, theme.Found|grid.Underline)
 	}
-	c.Text(c.Text(x, y, theme.Strong, fault), y, theme.Soft, folded)
+	x = c.Text(c.Text(x, y, theme.Strong, fault), y, theme.Soft, folded)
+	noun := " rows"
+	if hidden(r) == 1 {
+		noun = " row"
+	}
+	if folded != "" && x+len(noun) < cols.bar { // the label matters more
+		c.Text(x, y, theme.Soft, noun)
+	}
 }
 
 // keepReceiver shortens the label of a message to w columns, but not who gets it: "AppendE… to n2".

@@ -79,7 +79,8 @@ run until answered`).View()
 		{"JSON", asJSON.String(), `"machine": "` + later.Name()},
 		{"picture", picture.Tree(v, root, picture.Options{}).Desc, sentence},
 		{"page", pageOf(t, v), "waits for write of the later entry 4"},
-		{"screen", draw(p, s, 100, 20), "›      waits for write of the later entry 4 ◆"},
+		{"screen", draw(p, s, 130, 20), "›      waits for write of the later entry 4 ◆"},
+		{"narrow screen", draw(p, s, 80, 20), "›      waits for write of 4 ◆  "},
 		{"headline", p.Headline(s).Text, sentence},
 	} {
 		if !strings.Contains(c.has, c.want) {

@@ -53,28 +53,33 @@ func (g *grower) findLine(m *replay.Machine) int {
 	return -1
 }
 
-// drawWait draws a wait, except for its node. Its bar has only dots, so a long label may cover it.
+// drawWait draws a wait, except for its node. A long label is shortened, because the inspector has all of it.
 func (t *Tree) drawWait(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y int, w *bars.Wait) {
-	label, name, fault := grid.Clean(s.Alias.In(w.Label())), s.Alias.In(w.Name()), " "
-	if s.Names && w.Operation() != nil {
-		label = "waits for " + grid.Clean(w.Operation().Name())
-	}
+	fault, name := "", ""
 	if w.Faulted() {
-		fault += string(theme.Fault) + " "
+		fault = " " + string(theme.Fault)
 	}
 	from := cols.label + cols.indent
-	if from+grid.Width(label)+grid.Width(fault) > cols.bar {
-		name = ""
+	room := cols.bar - 1 - grid.Width(fault) - from
+	label := grid.Clean(s.Alias.In(w.Label()))
+	switch {
+	case s.Names && w.Operation() != nil:
+		label = "waits for " + grid.Clean(w.Operation().Name())
+	case !grid.Fits(label, room):
+		label = w.Shorten(label)
+	default:
+		name = s.Alias.In(w.Name())
 	}
+	c.Text(c.Cut(from, y, room, theme.Ink, keepReceiver(label, room)), y, theme.Strong, fault)
 	if cols.barW > 0 {
 		if a.now >= 0 {
 			c.Rune(cols.bar+a.now, y, theme.Line, theme.Edge)
 		}
 		b := bar{c: c.Sub(grid.Rect{X: cols.bar, Y: y, W: cols.barW + 1, H: 1}), a: a}
 		for _, span := range w.Spans {
+			b.c.Rune(a.column(span.From), 0, theme.Line, theme.Waiting) // even if it is shorter than a column
 			b.piece(span.From, span.To, latency.Waiting, name)
 		}
 	}
-	c.Text(c.Cut(from, y, cols.bar+cols.barW-grid.Width(fault)-from, theme.Ink, label), y, theme.Strong, fault)
 	c.Right(cols.took, y, theme.Ink, a.unit.Text(w.Took))
 }
