@@ -46,16 +46,19 @@ const Snapshot = "snapshot"
 const Untracked = "older"
 
 // Before says how the entries up to an index compare with the best log, in a word and in a shorter one:
-// "has all", "differs", "up to 45" if the log ends there, or Snapshot. A node that was left out has its
-// "own log". It returns "" for an empty log.
+// "has all", "differs", "up to 45" if its disk has no more, "writing" if the rest is on the way there, or Snapshot.
+// A node that was left out has its "own log". It returns "" for an empty log.
 func (n *Node) Before(to uint64) (text, short string) {
-	switch last := n.Last(); {
+	last, stored := n.Last(), n.stored()
+	switch {
 	case last == 0:
 		return "", ""
 	case n.Differs > 0 && n.Differs <= to, n.Diverges > 0 && n.Diverges <= to:
 		return "differs", "!"
+	case stored < to && (last >= to || stored == 0):
+		return "writing", "~"
 	case last < to:
-		return "up to " + strconv.FormatUint(last, 10), "to " + strconv.FormatUint(last, 10)
+		return "up to " + strconv.FormatUint(stored, 10), "to " + strconv.FormatUint(stored, 10)
 	case n.Span.Covered() >= to && !n.keeps(to):
 		return Snapshot, "all"
 	case n.LeftOut:
@@ -72,6 +75,11 @@ func (n *Node) keeps(index uint64) bool {
 // Last returns the last entry of the log or of the snapshot, 0 if there is none.
 func (n *Node) Last() uint64 {
 	return min(max(n.Span.Last, n.Span.Covered(), n.Span.Untracked.Last), indexMax)
+}
+
+// stored is Last without the entries that are being written.
+func (n *Node) stored() uint64 {
+	return min(max(n.Span.Stored, n.Span.Covered(), n.Span.Untracked.Last), n.Last())
 }
 
 // termAt returns the term of an entry, or 0 if the log does not have it.
