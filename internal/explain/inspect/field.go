@@ -16,7 +16,7 @@ import (
 // Field is a name and its value. A flag has no value, and a remark has no name.
 type Field struct {
 	Name  string
-	Value fmt.Stringer // one of the types below, a Reason, a catalog.Position or a Pair
+	Value fmt.Stringer // one of the types below, a Reason or a Pair
 }
 
 // Line is fields that belong together.
@@ -58,6 +58,25 @@ type Range catalog.Range
 
 // String has both ends even if they are equal, because one number would read as a count.
 func (r Range) String() string { return Number(r.First).String() + "–" + Number(r.Last).String() }
+
+// entriesField returns "entries 3–5", or "entry 3".
+func entriesField(first, last uint64) Field {
+	if first == last {
+		return Field{"entry", Number(first)}
+	}
+	return Field{"entries", Range{first, last}}
+}
+
+// Position is the index and the term of an entry.
+type Position catalog.Position
+
+// String returns "4 (t3)", with the term as the logs show it. Index 0 stands for no entry, which has no term.
+func (p Position) String() string {
+	if p == (Position{}) {
+		return "0"
+	}
+	return Number(p.Index).String() + " (t" + Number(p.Term).String() + ")"
+}
 
 // Bytes is a size.
 type Bytes int64

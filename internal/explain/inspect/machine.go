@@ -92,7 +92,7 @@ func (in *inspector) position(name, termKey, indexKey string) Field {
 	}
 	in.take(termKey)
 	in.take(indexKey)
-	return Field{name, catalog.Position{Term: in.m.Number(termKey), Index: in.m.Number(indexKey)}}
+	return Field{name, Position{Term: in.m.Number(termKey), Index: in.m.Number(indexKey)}}
 }
 
 func fieldOf(name string, a replay.Attr) Field {
@@ -184,7 +184,7 @@ func (in *inspector) request() {
 	}
 	if m := in.effect(proposal, catalog.Becomes); m.Known() {
 		term, index, _ := m.Position()
-		entry = Field{"entry", catalog.Position{Term: term, Index: index}}
+		entry = Field{"entry", Position{Term: term, Index: index}}
 	}
 	in.add(in.on(), entry, in.field("told", catalog.AttrTold), in.field("result", catalog.AttrResult), in.field("stored", catalog.AttrStored))
 }
@@ -199,7 +199,7 @@ func (in *inspector) operation() {
 		what = in.position("last entry", catalog.AttrTerm, catalog.AttrIndex)
 	default:
 		if first, last, ok := in.m.Range(); ok {
-			what = Field{"entries", Range{first, last}}
+			what = entriesField(first, last)
 		}
 	}
 	in.add(in.on(), what, in.field("size", catalog.AttrBytes))

@@ -35,7 +35,7 @@ func (in *inspector) message() {
 	if _, ok := in.take(catalog.AttrEntries); ok {
 		entries = textField("entries", "none")
 		if prev, n := in.m.Number(catalog.AttrPrevIndex), in.m.Number(catalog.AttrEntries); n > 0 {
-			entries.Value = Range{prev + 1, prev + n}
+			entries = entriesField(prev+1, prev+n)
 		}
 	}
 	size := in.field("size", catalog.AttrBytes)
@@ -82,9 +82,9 @@ func (in *inspector) answer() {
 	in.add(Field{"reason", Reason{catalog.ParseRejection(why), catalog.Route{From: from, To: to}}})
 	event, _, _ := handling.Entered(handling.State())
 	if n := in.v.Timeline().At(event).Node(to); n.Term > 0 {
-		last := catalog.Position{Term: n.LastTerm, Index: n.Last}
+		last := Position{Term: n.LastTerm, Index: n.Last}
 		if n.RaftLast != 0 {
-			last = catalog.Position{Term: n.RaftLastTerm, Index: n.RaftLast}
+			last = Position{Term: n.RaftLastTerm, Index: n.RaftLast}
 		}
 		in.add(Field{to + " had term", Number(n.Term)}, Field{"last", last})
 	}

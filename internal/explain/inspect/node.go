@@ -95,7 +95,7 @@ func (in *inspector) log(n replay.NodeState) {
 		untracked = Field{"untracked", Range(span.Untracked)}
 	}
 	if span.Snapshot > 0 {
-		snapshot = Field{"snapshot", catalog.Position{Term: span.SnapTerm, Index: span.Snapshot}}
+		snapshot = Field{"snapshot", Position{Term: span.SnapTerm, Index: span.Snapshot}}
 	}
 	in.add(log, stored, untracked, Field{"commit", Number(n.Commit)}, Field{"applied", Number(n.Applied)}, snapshot)
 }
