@@ -124,7 +124,7 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 			f.why += " This restored the configuration " + human.Clip(r.To.Members, labelMax) + "."
 		}
 	case catalog.Failed:
-		f.why = "So it refused " + leader + "'s entries, and " + leader + " has to send them again."
+		f.why = "So it rejected " + leader + "'s entries, and " + leader + " has to send them again."
 	default:
 		f.why = m.Node() + s.conflict(m, request, leader) + ". " + m.Node() + " stores " + leader + "'s entries once its own are gone."
 	}

@@ -133,7 +133,7 @@ func arrived(v replay.View, m replay.MachineView, what, to string) finding {
 	case newest(v, m, catalog.Election, catalog.Starts).Known():
 		return found(to+" has started an election, as "+m.Node()+" asked", "")
 	case m.StateName() == catalog.Rejected:
-		return found(to+" refused "+what, "")
+		return found(to+" rejected "+what, "")
 	}
 	return found(to+" answered "+what, "")
 }
@@ -154,7 +154,7 @@ func appendFinding(v replay.View, m replay.MachineView) finding {
 			return diskFinding(v, disk)
 		}
 	case state == catalog.Rejected:
-		return found(to+" refused "+what, whyRefused(v, m))
+		return found(to+" rejected "+what, whyRefused(v, m))
 	case state == catalog.Done && m.Number(catalog.AttrNewEntries) > 0:
 		return storedFinding(v, m, to, what)
 	case state == catalog.Done:

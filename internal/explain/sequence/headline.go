@@ -121,8 +121,8 @@ func replicates(v replay.View, leader string, among []string) string {
 		}
 	}
 	switch own := v.Newest(catalog.Append, leader); {
-	case best.answer == refused:
-		return areAll(peers) + " refusing " + best.text + " from " + leader + "."
+	case best.answer == rejected:
+		return areAll(peers) + " rejecting " + best.text + " from " + leader + "."
 	case best.answer != "":
 		return areAll(peers) + " confirming " + best.text + " to " + leader + "."
 	case best.work != "":
@@ -159,8 +159,8 @@ func trafficOf(v replay.View, w replay.MachineView) traffic {
 	if w.StateName() == catalog.Answered {
 		is.rank--
 		is.answer = answerWords(v, w)
-		if refuses(v, w) {
-			is.answer = refused
+		if rejects(v, w) {
+			is.answer = rejected
 		}
 	}
 	return is

@@ -38,7 +38,7 @@ advance 10ms`)
 		t.Errorf("it is not among what comes next: %v", coming)
 	}
 	got := text(sequence.Of(tl.View(), released, tl.Events()))
-	for _, want := range []string{"n1 ──▶ n2  entry 2, sent ", "n2  refuses entry 2\n"} {
+	for _, want := range []string{"n1 ──▶ n2  entry 2, sent ", "n2  rejects entry 2\n"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
 		}

@@ -71,7 +71,7 @@ func (b *builder) answer(m *replay.Machine, sent sm.Time) {
 	default:
 		to = d.Reaches
 	}
-	msg := Message{From: to, To: from, Text: answerWords(b.v, w), Machine: m, Answer: true, Refused: refuses(b.v, w), Sent: sent}
+	msg := Message{From: to, To: from, Text: answerWords(b.v, w), Machine: m, Answer: true, Refused: rejects(b.v, w), Sent: sent}
 	if state := w.StateName(); state == catalog.Done || state == catalog.Rejected {
 		msg.Arrives = w.Since()
 	} else {
@@ -152,7 +152,7 @@ func (b *builder) refused(e *sm.Event, handling *replay.Machine) {
 			continue
 		}
 		if r := b.v.Of(l.Machine); r.Known() && !r.Open() && enteredAt(r, catalog.Answered) == 0 {
-			b.note(e, handling, Does, "refuses "+requestWords(r))
+			b.note(e, handling, Does, "rejects "+requestWords(r))
 		}
 	}
 }
@@ -173,7 +173,7 @@ func (b *builder) copy(handling *replay.Machine) {
 		msg.Arrives, msg.Fate = handling.Born(), Arrived
 		text := "gets " + msg.Text + " again"
 		if w.StateName() == catalog.Rejected {
-			text = "refuses " + msg.Text
+			text = "rejects " + msg.Text
 		}
 		msg.Text += ", copy"
 		b.endCommits()

@@ -109,11 +109,11 @@ func requestWords(w replay.MachineView) string {
 	return human.Clip(w.Label(), labelMax)
 }
 
-// refused is the answer to entries that a node does not accept.
-const refused = "refused"
+// rejected is the answer to entries that a node does not accept.
+const rejected = "rejected"
 
-// refuses reports whether the receiver of a request refused it.
-func refuses(v replay.View, w replay.MachineView) bool {
+// rejects reports whether the receiver of a request rejected it.
+func rejects(v replay.View, w replay.MachineView) bool {
 	switch w.StateName() {
 	case catalog.Rejected:
 		return true
@@ -126,7 +126,7 @@ func refuses(v replay.View, w replay.MachineView) bool {
 
 // answerWords says what the receiver of a request answered.
 func answerWords(v replay.View, w replay.MachineView) string {
-	kind, no, brings := w.Kind().Model(), refuses(v, w), w.Number(catalog.AttrEntries) > 0
+	kind, no, brings := w.Kind().Model(), rejects(v, w), w.Number(catalog.AttrEntries) > 0
 	asks := kind == catalog.PreVoteRPC || kind == catalog.VoteRPC || kind == catalog.AppendRPC && !brings && w.Number(catalog.AttrCommit) == 0
 	switch {
 	case asks && no:
@@ -134,7 +134,7 @@ func answerWords(v replay.View, w replay.MachineView) string {
 	case asks:
 		return "yes"
 	case no:
-		return refused
+		return rejected
 	case kind == catalog.InstallRPC || brings:
 		return "stored"
 	}
