@@ -70,6 +70,9 @@ func (d *display) withInspector(all []keys.Binding, st *status, end int) []keys.
 	}
 	at, x := 0, 1+bindingWidth(inspect)
 	for ; at < len(all); at++ {
+		if all[at].Short == bothWays.Short && x+bindingWidth(all[at])+3 > end {
+			all[at].Short = bothWaysShort
+		}
 		if x += bindingWidth(all[at]) + 3; x > end {
 			break
 		}
@@ -83,6 +86,9 @@ var (
 	turnPage = keys.Binding{Verb: verbEarlier, Keys: []string{"{ }"}, Short: "pages"}
 	paceKeys = keys.Binding{Verb: verbFaster, Keys: []string{"+ -"}, Short: "pace"}
 )
+
+// bothWaysShort leaves room for the inspector's key in 80 columns.
+const bothWaysShort = "back/forward"
 
 // likelyKeys returns the keys for the last row of a run.
 func (st *status) likelyKeys() []keys.Binding {

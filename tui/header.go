@@ -61,7 +61,10 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 	if st.load > 0 {
 		needed += 2 + len(st.loadText())
 	}
-	right := d.drawViews(c, x+2+needed)
+	right, named := d.drawViews(c, x+2+needed)
+	if !named && !d.onFiles() && st.showsSeed() { // it matters less than the names of the views
+		parts = parts[:len(parts)-1]
+	}
 	for _, part := range parts {
 		room := right - x - 3
 		if strings.HasPrefix(part.text, endReturns) && !grid.Fits(part.text, room) {
@@ -128,11 +131,14 @@ func (st *status) headerParts() []headerPart {
 	case st.name != "":
 		parts = append(parts, headerPart{grid.Clean(filepath.Base(st.name)), theme.Soft})
 	}
-	if st.cluster && !st.wall {
+	if st.showsSeed() {
 		parts = append(parts, headerPart{fmt.Sprintf("seed %d", st.seed), theme.Soft})
 	}
 	return parts
 }
+
+// showsSeed reports whether the last part of the header is the seed.
+func (st *status) showsSeed() bool { return st.cluster && !st.wall }
 
 // state says what the run is doing.
 func (st *status) state() headerPart {
@@ -192,8 +198,8 @@ func (st *status) problems() (out []string) {
 }
 
 // drawViews draws the views at the right end, after column from. It returns the column where
-// they begin. Without room, it only names the current one.
-func (d *display) drawViews(c grid.Canvas, from int) int {
+// they begin, and whether all have their names. Without room, it only names the current one.
+func (d *display) drawViews(c grid.Canvas, from int) (begin int, named bool) {
 	w, _ := c.Size()
 	all := command.Views()
 	for _, try := range []struct {
@@ -217,7 +223,7 @@ func (d *display) drawViews(c grid.Canvas, from int) int {
 			}
 			width += len(texts[i]) + try.gap
 		}
-		if x := w - width; x >= from+2 || try.gap == 1 {
+		if x := w - width; x > from || try.gap == 1 {
 			for i, v := range all {
 				style := theme.Soft
 				if view(v.Number) == d.view {
@@ -228,8 +234,8 @@ func (d *display) drawViews(c grid.Canvas, from int) int {
 				d.frame.views[v.Number] = x + try.gap
 				x = c.Text(x+try.gap, 0, style, texts[i])
 			}
-			return w - width
+			return w - width, try.names
 		}
 	}
-	return w
+	return w, false
 }

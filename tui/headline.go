@@ -67,19 +67,16 @@ func (d *display) headline(bug bugView) *headline {
 		room -= h.sideWidth() + 2
 	}
 	text := shown(is.Text)
-	if all := d.size.W - 2; len(h.value) == 1 && !grid.Fits(text, room) && grid.Fits(text, all) {
-		room, h.valueRow = all, 1 // it takes two rows anyway, and a sentence should not run into the label
-	}
 	rows := headlineRows
 	if d.onFiles() { // its findings can name long paths
 		rows = max(rows, d.size.H/6)
 	}
-	if len(h.value) > 0 && d.size.H >= heightLongHeadline && len(grid.Wrap(text, room, 0)) > rows { // the root of a cause comes last
+	if len(h.value) > 0 && !grid.Fits(text, room) && h.endWithValue(text, shown(is.Value), d.size.W-2, rows, d.size.H >= heightLongHeadline) {
 		room = d.size.W - 2
-		h.value = grid.Wrap(shown(is.Value), room-grid.Width(h.side)-2, 1)
-		h.valueWidth, h.valueRow = min(grid.Width(h.value[0]), room-grid.Width(h.side)-2), len(grid.Wrap(text, room, rows))
+	} else {
+		h.lines = grid.Wrap(text, room, rows)
+		h.valueRow = max(0, len(h.lines)-len(h.value))
 	}
-	h.lines = grid.Wrap(text, room, rows)
 	if more := shown(is.More); d.showsLive() { // it changes by itself, and the rows below must stay where they are
 		if len(h.lines) == 1 {
 			h.below = []string{more}
@@ -93,6 +90,26 @@ func (d *display) headline(bug bugView) *headline {
 		h.below = grid.Wrap(shown(line), room, 2)
 	}
 	return h
+}
+
+// endWithValue lays out a text in all w columns with the value after it, so that the value never interrupts a sentence. It reports
+// false if that takes more than the rows, unless the screen is tall.
+func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool {
+	h.lines = grid.Wrap(text, w, rows)
+	last, room := len(h.lines)-1, max(1, w-grid.Width(h.side)-2)
+	switch {
+	case last >= 0 && grid.Fits(value, room-grid.Width(h.lines[last])-2):
+		h.valueRow = last
+	case tall || len(h.lines) < rows && grid.Fits(value, room):
+		h.valueRow = last + 1
+	default:
+		return false
+	}
+	h.value, h.valueWidth = append(h.value[:0], value), min(grid.Width(value), room)
+	if !grid.Fits(value, room) {
+		h.value = grid.Wrap(value, room, 2)
+	}
+	return true
 }
 
 // stuckBehindSubject returns the worst thing that is stuck at the end of the run, if the tree shows a call that has ended. The
@@ -123,7 +140,15 @@ type worstStuck struct {
 }
 
 // height returns the number of rows that the headline needs.
-func (h *headline) height() int { return max(len(h.lines)+len(h.below), h.valueRow+len(h.value)) }
+func (h *headline) height() int { return max(h.belowRow()+len(h.below), h.valueRow+len(h.value)) }
+
+// belowRow returns the first row of below. It follows a value that has rows of its own.
+func (h *headline) belowRow() int {
+	if h.valueRow >= len(h.lines) {
+		return h.valueRow + len(h.value)
+	}
+	return len(h.lines)
+}
 
 // sideWidth returns the number of columns of the value with its label.
 func (h *headline) sideWidth() int { return grid.Width(h.side) + 2 + h.valueWidth }
@@ -136,7 +161,7 @@ func (h *headline) draw(c grid.Canvas) {
 	}
 	c.Text(x+2, 0, theme.Ink, h.more)
 	for y, line := range h.below {
-		c.Cut(1, len(h.lines)+y, w-2, theme.Ink, line)
+		c.Cut(1, h.belowRow()+y, w-2, theme.Ink, line)
 	}
 	if len(h.value) == 0 {
 		return
