@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -35,7 +36,12 @@ func TestValueEndsTheHeadline(t *testing.T) {
 func TestSlowWriteIn80Columns(t *testing.T) {
 	c := seven(t, 80, 24)
 	c.command("delay disk n1 by=20ms ; client rate=200 set=1 ; advance 1s")
-	c.keys("g", "enter")
+	for range 10 {
+		if !regexp.MustCompile(`›.*commit waits`).MatchString(c.screen()) {
+			c.keys("up")
+		}
+	}
+	c.keys("enter")
 	c.matches(`waits for write of [\d–]+ ◆ +·`)
 	c.matches(`\. +client  ok|\n +client  ok`)
 }

@@ -77,20 +77,27 @@ func (w *Wait) Where() string {
 	return ""
 }
 
+// WaitsFor begins every Label.
+const WaitsFor = "waits for "
+
 // Label names what blocks the write, for a row that has Where next to it: "waits for write of entry 7".
 func (w *Wait) Label() string {
 	noun := strings.TrimPrefix(w.Cause.Name(), "waiting for ")
 	if op, ok := w.work(); ok {
 		noun = strings.TrimPrefix(op.Noun(), w.Where()+"'s ")
 	}
-	return human.Clean("waits for " + noun)
+	return human.Clean(WaitsFor + noun)
 }
 
-// Shorten returns the wait's Label with only the indexes of its entries: "waits for write of 7–9".
+// Shorten returns the wait's Label with only the indexes of its entries: "waits for write of 7–9", or "of entry 7".
 func (w *Wait) Shorten(label string) string {
 	const of = " of "
 	if op, ok := w.work(); ok && op.Entries.First > 0 {
-		if i := strings.Index(label, of); i >= 0 {
+		switch i := strings.Index(label, of); {
+		case i < 0:
+		case op.Entries.First == op.Entries.Last:
+			return op.Entries.After(label[:i] + of + "entry ")
+		default:
 			return op.Entries.After(label[:i+len(of)])
 		}
 	}

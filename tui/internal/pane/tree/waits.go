@@ -1,6 +1,8 @@
 package tree
 
 import (
+	"strings"
+
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
@@ -64,11 +66,15 @@ func (t *Tree) drawWait(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y i
 	label := grid.Clean(s.Alias.In(w.Label()))
 	switch {
 	case s.Names && w.Operation() != nil:
-		label = "waits for " + grid.Clean(w.Operation().Name())
+		label = bars.WaitsFor + grid.Clean(w.Operation().Name())
 	case !grid.Fits(label, room):
 		label = w.Shorten(label)
 	default:
 		name = s.Alias.In(w.Name())
+	}
+	if !grid.Fits(label, room) { // keep what it waits for
+		x := c.Text(from, y, theme.Ink, "wait: ")
+		label, from, room = strings.TrimPrefix(strings.TrimPrefix(label, bars.WaitsFor), "the "), x, room-(x-from)
 	}
 	c.Text(c.Cut(from, y, room, theme.Ink, keepReceiver(label, room)), y, theme.Strong, fault)
 	if cols.barW > 0 {
