@@ -58,9 +58,7 @@ func (d *display) headline(bug bugView) *headline {
 	room := d.size.W - 2
 	if value := shown(is.Value); value != "" { // an error may be long
 		most := max(1, d.size.W/2-grid.Width(h.side))
-		const space, hard = "error: ", "error:\u00a0" // "error:" is never alone on a row
-		h.value = grid.Wrap(strings.Replace(value, space, hard, 1), most, headlineRows)
-		h.value[0] = strings.Replace(h.value[0], hard, space, 1)
+		h.value = wrapValue(value, most, headlineRows)
 		for _, line := range h.value {
 			h.valueWidth = max(h.valueWidth, min(grid.Width(line), most)) // the last line can be longer
 		}
@@ -92,6 +90,14 @@ func (d *display) headline(bug bugView) *headline {
 	return h
 }
 
+// wrapValue wraps a value so that "error:" is never alone on a row.
+func wrapValue(value string, w, rows int) []string {
+	const space, hard = "error: ", "error:\u00a0"
+	lines := grid.Wrap(strings.Replace(value, space, hard, 1), w, rows)
+	lines[0] = strings.Replace(lines[0], hard, space, 1)
+	return lines
+}
+
 // endWithValue lays out a text in all w columns with the value after it, so that the value never interrupts a sentence. It reports
 // false if that takes more than the rows, unless the screen is tall.
 func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool {
@@ -107,7 +113,7 @@ func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool
 	}
 	h.value, h.valueWidth = append(h.value[:0], value), min(grid.Width(value), room)
 	if !grid.Fits(value, room) {
-		h.value = grid.Wrap(value, room, 2)
+		h.value = wrapValue(value, room, 2)
 	}
 	return true
 }
