@@ -96,13 +96,20 @@ func (m *Model) prompt(text string) { m.promptOr(text, "") }
 func (m *Model) promptOr(text, rest string) {
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user types
 	m.display.dialogs.open(dialog.NewPrompt(text, dialog.PromptOptions{
-		Parser: m.display.files.parser(m.run), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.lineNotice,
+		Parser: m.parser(), Scope: m.completion, History: m.entered, Rest: rest, Notice: m.lineNotice,
 	}))
+}
+
+// parser returns the parser for lines that the user types. Where a command needs a name, leader is the one on the screen.
+func (m *Model) parser() command.Parser {
+	p := m.display.files.parser(m.run)
+	p.Leader = func() string { return m.scene.View.Leader() }
+	return p
 }
 
 // completion returns what the prompt can complete at this moment.
 func (m *Model) completion() complete.Scope {
-	s := complete.Scope{Parser: m.display.files.parser(m.run), View: m.scene.View, Selected: m.scene.Selected}
+	s := complete.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected}
 	for _, b := range m.scene.Breaks {
 		s.Breaks = append(s.Breaks, complete.Number{N: b.N, Doc: b.Cond.String()})
 	}

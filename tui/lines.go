@@ -18,7 +18,7 @@ import (
 
 // line runs a line of the prompt. It stops at the first command that fails.
 func (m *Model) line(text string) tea.Cmd {
-	all, err := m.display.files.parser(m.run).Line(text)
+	all, err := m.parser().Line(text)
 	if m.message.fail(err) {
 		return nil
 	}

@@ -18,6 +18,10 @@ type Parser struct {
 	More  []Verb      // additional commands. They replace those of the same name.
 	Only  bool        // accept only the additional commands
 
+	// Leader returns the node that leads now, or "". If it is set, the first command of a line can say leader for that
+	// node, also where the language needs a name.
+	Leader func() string
+
 	anyNode bool // instead of Nodes
 }
 
@@ -57,7 +61,7 @@ func (p Parser) script() *script {
 	if scope.Nodes == nil && !p.anyNode {
 		scope.Nodes = Cluster{Nodes: NodesMax}.NodeNames()
 	}
-	return &script{scope: scope, more: p.More, only: p.Only}
+	return &script{scope: scope, more: p.More, only: p.Only, leader: p.Leader}
 }
 
 // script is what the parser knows from earlier commands.
@@ -66,6 +70,9 @@ type script struct {
 	more  []Verb
 	only  bool
 	begun bool // there was a command, so cluster is no longer allowed
+
+	leader func() string // see Parser.Leader
+	later  bool          // the command is not the first of its line
 }
 
 func (s *script) line(scanner *words.Scanner) ([]Command, error) {
@@ -76,6 +83,7 @@ func (s *script) line(scanner *words.Scanner) ([]Command, error) {
 		if !scanner.SkipBlanks() {
 			return all, nil
 		}
+		s.later = len(all) > 0
 		c, err := s.command(scanner)
 		if err != nil {
 			return nil, err

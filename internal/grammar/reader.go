@@ -106,9 +106,23 @@ func (r *Reader) Uint(what string, lo, hi uint64) (n uint64) {
 }
 
 // Node reads the name of a node.
-func (r *Reader) Node() (node string) {
-	if r.Err == nil {
-		node, r.Err = r.script.scope.ReadNode(r.Cursor, r.or())
+func (r *Reader) Node() string { return r.nodeOf(r.script.scope) }
+
+// nodeOf reads a node of a scope. If the parser knows the leader, it replaces that word with the name.
+func (r *Reader) nodeOf(scope cond.Scope) (node string) {
+	w := r.Peek()
+	switch {
+	case r.Err != nil:
+	case r.script.leader == nil || w.Text == "" || !r.Accept(LeaderNode, "the node that leads now"):
+		node, r.Err = scope.ReadNode(r.Cursor, r.or())
+	case r.script.later:
+		r.Fail(w, "a node's name, because the commands before may change the leader")
+	default:
+		if node = r.script.leader(); node == "" {
+			r.Fail(w, "a node's name, because there is no leader")
+		} else if !slices.Contains(scope.Nodes, node) {
+			r.Fail(w, "another node than "+node)
+		}
 	}
 	return node
 }
@@ -130,16 +144,13 @@ func (r *Reader) nodeOrAll() string {
 }
 
 // otherNode reads a node that is not in the list.
-func (r *Reader) otherNode(except ...string) (node string) {
+func (r *Reader) otherNode(except ...string) string {
 	w, others := r.Peek(), r.script.scope
 	others.Nodes = slices.DeleteFunc(slices.Clone(others.Nodes), func(n string) bool { return slices.Contains(except, n) })
 	if slices.Contains(except, w.Text) {
 		r.Fail(w, "another node: "+words.OneOf(others.Nodes))
 	}
-	if r.Err == nil {
-		node, r.Err = others.ReadNode(r.Cursor, r.or())
-	}
-	return node
+	return r.nodeOf(others)
 }
 
 // atMachine reports whether the next word names a machine. name and of select the machines that

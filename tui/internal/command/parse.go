@@ -21,6 +21,8 @@ type Parser struct {
 	// Servers are the names of the servers whose files are open. If there are any, recover is about them.
 	Servers []words.Choice
 	NoRun   bool // only accept the commands that work without a run
+
+	Leader func() string // as in grammar.Parser; may be nil
 }
 
 // ParserOf returns a parser that knows the nodes and kinds of a timeline. While the timeline is
@@ -41,7 +43,7 @@ func (p Parser) Line(text string) ([]Command, error) { return p.grammar().Line(1
 func (p Parser) Complete(text string) (words.Offers, error) { return p.grammar().Complete(text) }
 
 func (p Parser) grammar() grammar.Parser {
-	return grammar.Parser{Nodes: p.Nodes, Kinds: p.Kinds, More: extra(p.Verbs()), Only: p.NoRun}
+	return grammar.Parser{Nodes: p.Nodes, Kinds: p.Kinds, More: extra(p.Verbs()), Only: p.NoRun, Leader: p.Leader}
 }
 
 const (
