@@ -1,9 +1,11 @@
 package messages
 
 import (
+	"slices"
 	"strings"
 
 	"raftscope/internal/explain/sequence"
+	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -29,12 +31,12 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		p.version++
 		return p.Enter(s)
 	case pane.Fold:
-		return p.scroll(s, -1)
+		return p.sideways(s, -1)
 	case pane.Unfold:
-		return p.scroll(s, 1)
+		return p.sideways(s, 1)
 	case pane.Open:
-		if r := p.selected(p.layout(s)); r != nil && r.machine != nil {
-			return pane.Subject{Machine: r.id()}
+		if m := p.machine(p.layout(s)); m != nil {
+			return pane.Subject{Machine: m.ID()}
 		}
 	case verbGo:
 		if r := p.selected(p.layout(s)); r != nil {
@@ -67,15 +69,58 @@ func (p *Pane) to(s *pane.Scene, pic *picture, i int) pane.Action {
 	r := &pic.rows[i]
 	p.moved, p.cursor = i != pic.now, place{r.id(), r.first}
 	p.version++
-	return selectRow(s, r)
+	return p.choose(s, pic, i)
 }
 
-// selectRow selects what a row is about.
-func selectRow(s *pane.Scene, r *row) pane.Action {
-	if r == nil || r.machine == nil {
+// message returns the message that the cursor selects in a row, or nil if the row is about something else.
+func (p *Pane) message(pic *picture, row int) (first *line) {
+	for _, l := range pic.leaving(row) {
+		if l.Machine.ID() == p.chosen {
+			return l
+		}
+		if l.Machine == pic.rows[row].machine {
+			first = l
+		}
+	}
+	return first
+}
+
+// machine returns what the cursor is on, or nil.
+func (p *Pane) machine(pic *picture) *replay.Machine {
+	if len(pic.rows) == 0 {
 		return nil
 	}
-	return pane.SelectMachine(s.View, r.machine)
+	row := p.row(pic)
+	if l := p.message(pic, row); l != nil {
+		return l.Machine
+	}
+	return pic.rows[row].machine
+}
+
+// choose selects what a row is about. A message stays selected, whatever a fault does to it.
+func (p *Pane) choose(s *pane.Scene, pic *picture, row int) pane.Action {
+	m := pic.rows[row].machine
+	if l := p.message(pic, row); l != nil {
+		m, p.chosen = l.Machine, l.Machine.ID()
+	}
+	if m == nil {
+		return nil
+	}
+	return pane.SelectMachine(s.View, m)
+}
+
+// sideways selects the next message in the row of the cursor. After the last one, it scrolls.
+func (p *Pane) sideways(s *pane.Scene, by int) pane.Action {
+	pic := p.layout(s)
+	row := p.row(pic)
+	all := pic.leaving(row)
+	to := slices.Index(all, p.message(pic, row)) + by
+	if len(all) < 2 || to == -1 || to == len(all) {
+		return p.scroll(s, by)
+	}
+	p.chosen = all[max(0, to)].Machine.ID()
+	p.version++
+	return p.choose(s, pic, row)
 }
 
 // scroll moves sideways if there are more nodes than fit.
@@ -88,7 +133,13 @@ func (p *Pane) scroll(s *pane.Scene, by int) pane.Action {
 }
 
 // Enter implements pane.Pane.
-func (p *Pane) Enter(s *pane.Scene) pane.Action { return selectRow(s, p.selected(p.layout(s))) }
+func (p *Pane) Enter(s *pane.Scene) pane.Action {
+	pic := p.layout(s)
+	if len(pic.rows) == 0 {
+		return nil
+	}
+	return p.choose(s, pic, p.row(pic))
+}
 
 // Click implements pane.Pane.
 func (p *Pane) Click(_, y int, s *pane.Scene) pane.Action {

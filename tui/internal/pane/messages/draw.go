@@ -15,6 +15,8 @@ type drawing struct {
 	s    *pane.Scene
 	top  int
 	w, h int
+
+	marked *line // the selected one of several messages in a row, or nil
 }
 
 func (d *drawing) draw() {
@@ -190,15 +192,23 @@ func (d *drawing) drawLabel(l *line) {
 	}
 	for ; (l.track-x)*step > 0; x += step {
 		if d.c.At(x+dash, y) == theme.Shaft && d.allAre(theme.Shaft, x, y, w) {
-			d.c.Text(x, y, d.style(l.sent, theme.Ink), text)
+			d.label(l, x, text)
 			return
 		}
 	}
 	// The words of the receiver can leave the line too short. Then it begins on the other side of its sender.
 	if x = d.lanes[l.from].x + 1; !l.right() && w+2 < d.pitch() && d.allAre(' ', x, y, w+2) {
 		d.put(x, l.sent, theme.Shaft)
-		d.c.Text(x+1, y, d.style(l.sent, theme.Ink), text)
+		d.label(l, x+1, text)
 	}
+}
+
+// label writes the label of a message from a column on.
+func (d *drawing) label(l *line, x int, text string) {
+	if l == d.marked {
+		d.c.Rune(x-1, d.y(l.sent), theme.Strong, theme.Cursor)
+	}
+	d.c.Text(x, d.y(l.sent), d.style(l.sent, theme.Ink), text)
 }
 
 // allAre reports whether w cells have the same character.

@@ -21,6 +21,7 @@ import (
 type Pane struct {
 	moved    bool
 	cursor   place // if moved
+	chosen   sm.ID // the message that is selected whenever it leaves in the row of the cursor
 	scrolled int   // how many nodes were skipped with h and l, see lanes
 	version  uint64
 
@@ -84,6 +85,9 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	cursor := p.row(pic)
 	d := drawing{picture: pic, s: s, w: p.w, h: p.h - 1, top: p.top(pic, cursor),
 		c: c.Sub(grid.Rect{Y: 1, W: p.w, H: p.h - 1})}
+	if focused && len(pic.leaving(cursor)) > 1 {
+		d.marked = p.message(pic, cursor)
+	}
 	d.draw()
 	if !d.showsNow() {
 		c.Right(timeWidth-1, 0, theme.Soft, "s")

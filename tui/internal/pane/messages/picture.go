@@ -62,6 +62,9 @@ func (l *line) stops() bool {
 	return l.Fate == sequence.Lost || l.Fate == sequence.Held || l.Fate == sequence.Unseen
 }
 
+// underway reports whether faults can still hit the message.
+func (l *line) underway() bool { return l.Fate == sequence.Flying || l.Fate == sequence.Held }
+
 // rank says what a row is mostly about. It also orders what happens at the same time.
 type rank uint8
 
@@ -146,7 +149,7 @@ func (p *picture) place(m mark) {
 	r := &p.rows[n]
 	r.last = m.at
 	p.take(n, m)
-	if m.rank > r.rank || m.rank == leaves && r.rank == leaves && p.lines[m.i].Fate == sequence.Flying { // faults can still hit it
+	if m.rank > r.rank || m.rank == leaves && r.rank == leaves && p.lines[m.i].underway() {
 		r.rank, r.machine = m.rank, p.machine(m)
 	}
 }
@@ -173,6 +176,17 @@ func (p *picture) machine(m mark) *replay.Machine {
 		return p.Notes[m.i].Machine
 	}
 	return p.lines[m.i].Machine
+}
+
+// leaving returns the messages that leave in a row, by their receivers from left to right.
+func (p *picture) leaving(row int) (all []*line) {
+	for i := range p.lines {
+		if l := &p.lines[i]; l.sent == row && l.Machine != nil {
+			all = append(all, l)
+		}
+	}
+	slices.SortFunc(all, func(a, b *line) int { return a.to - b.to })
+	return all
 }
 
 // pitch returns the number of columns from one lane to the next.
