@@ -206,14 +206,22 @@ func (d *Menu) Wheel(int) Result { return Result{} }
 
 // Keys implements Dialog.
 func (d *Menu) Keys() *keys.Map {
-	if len(d.pages) == 1 {
+	switch {
+	case len(d.pages) > 1:
+		return &menuKeys
+	case slices.ContainsFunc(d.items(), func(it Item) bool { return it.Key < "0" || it.Key > "9" }):
 		return &onePageKeys
 	}
-	return &menuKeys
+	return &digitKeys
 }
 
 // onePageKeys are menuKeys without those that need several pages.
 var onePageKeys = keys.Map{Name: menuKeys.Name, Bindings: menuKeys.Bindings[:4]}
+
+// digitKeys are onePageKeys for a menu whose choices are all digits.
+var digitKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Binding{
+	{Verb: "choose", Keys: []string{"digit"}, Short: "do it", Help: "do what the digit stands for"},
+}, onePageKeys.Bindings[1:])}
 
 // menuDrawn is where a menu was last drawn.
 type menuDrawn struct {

@@ -84,7 +84,7 @@ func layMenu(p *Page, w int) menuLaid {
 // row lays out the choices of a column in a row, or in several if they need more room. It returns
 // the number of rows.
 func (l *menuLaid) row(c *Column, y, block, item int) int {
-	top, x := y, indent+grid.Width(c.Name)
+	top, x := y, indent+grid.Width(c.Name)+1 // a blank before the mark
 	l.cells = append(l.cells, menuCell{indent, y, x - indent, block, -1, c.Name})
 	left := x
 	for i := range c.Items {

@@ -45,7 +45,7 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 			}
 		}
 	}
-	released := false
+	released, marked := false, false
 	for _, h := range b.Held() {
 		if frozenOnly(h.By) {
 			continue
@@ -54,11 +54,11 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 			clear = append(clear, grammar.Release{All: true}.String())
 			released = true
 		}
-		label := h.Machine.Name() + " held on " + grid.Clean(h.Machine.Node())
-		if b.isOnCutLink(b.Of(h.Machine)) {
-			label += ": heal first"
+		m := b.Of(h.Machine)
+		add(b.releaseLabel(m), grammar.Release{Machine: m.Ref()}, b.released(m))
+		if b.outlivesSender(m) && len(all) <= activeMax && !marked {
+			p.First, marked = all[len(all)-1].Key, true // it was held to be delivered late
 		}
-		add(label, grammar.Release{Machine: h.Machine.Ref()}, b.released(b.Of(h.Machine)))
 	}
 	for _, r := range b.rules {
 		add(grid.Clean(human.Clip(r.Text, ruleMax)), grammar.Clear{Rule: r.N}, "The rule ends, and what it holds continues.")
@@ -76,19 +76,47 @@ func (b *builder) withActive(p dialog.Page) dialog.Page {
 	return p
 }
 
-// isOnCutLink reports whether a message would be lost if it were released now.
-func (b *builder) isOnCutLink(m replay.MachineView) bool {
-	from, to, ok := m.Ends()
+// way returns between which nodes a request or its answer is on its way. ok is false for other operations.
+func (b *builder) way(m replay.MachineView) (from, to string, ok bool) {
+	from, to, ok = m.Ends()
 	if operationOf(b.View, m) == answer {
 		from, to = to, from
 	}
-	return ok && catalog.IsMessage(m.Kind().Model()) && b.IsCut(from, to)
+	return from, to, ok && catalog.IsMessage(m.Kind().Model())
+}
+
+// isOnCutLink reports whether a message would be lost if it were released now.
+func (b *builder) isOnCutLink(m replay.MachineView) bool {
+	from, to, ok := b.way(m)
+	return ok && b.IsCut(from, to)
+}
+
+// outlivesSender reports whether a message could arrive now, although its sender is not running.
+func (b *builder) outlivesSender(m replay.MachineView) bool {
+	from, to, ok := b.way(m)
+	return ok && !b.state(from).Up && b.state(to).Up && !b.IsCut(from, to)
+}
+
+// releaseLabel returns the label of the choice that releases an operation.
+func (b *builder) releaseLabel(m replay.MachineView) string {
+	from, to, ok := b.way(m)
+	if !ok {
+		return "release " + m.Name() + " on " + b.name(m.Node())
+	}
+	label := "release " + m.Name() + " from " + b.name(from) + " to " + b.name(to)
+	if b.IsCut(from, to) {
+		label += ": heal first"
+	}
+	return label
 }
 
 // released says what happens to an operation when it is released.
 func (b *builder) released(m replay.MachineView) string {
 	if b.isOnCutLink(m) {
 		return "It is lost, because its link is cut. To let it arrive, heal first."
+	}
+	if _, to, ok := b.way(m); ok && b.state(to).Up {
+		return "It continues to " + b.name(to) + " when the clock runs."
 	}
 	return "It continues."
 }

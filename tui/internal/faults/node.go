@@ -28,10 +28,10 @@ func (b *builder) node(name string, entry uint64) dialog.Page {
 			{Name: "disk", Items: b.diskItems(name, entry)},
 		},
 	}
+	p = b.withActive(p)
 	if is := b.state(name); !is.Up && !is.Queue {
 		p.First = "r"
 	}
-	p = b.withActive(p)
 	if p.First == "p" && b.isolated(name) { // the next step is to heal it
 		for _, it := range p.Columns[len(p.Columns)-1].Items {
 			if it.Label == b.cutOffLabel(name) {
