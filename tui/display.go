@@ -29,6 +29,8 @@ type display struct {
 	zoom   bool
 	looked looked
 
+	tabbing bool // the last key has moved the cursor to another region
+
 	panes   panes
 	logged  derivedPanes
 	files   openFiles
@@ -123,21 +125,28 @@ func (d *display) show(v view) {
 	d.looked = looked{before, d.scene.Selection()}
 }
 
-// moveFocus moves the cursor to the next region, or to the previous one if by is -1.
+// moveFocus moves the cursor to the next region from top to bottom, or to the previous one if by is -1. From the subject, a
+// series of tabs begins at the top, because people look for the nodes first.
 func (d *display) moveFocus(by int, st status) {
 	s := d.shape(&st, d.sheet(&st))
 	s.explain = false
 	l, to := arrange(s), d.focus
 	if d.focus == regionSubject {
 		d.tabbed = d.scene.Selection()
+		if by > 0 && !d.tabbing && !l.cluster.Empty() {
+			to = regionsEnd - 1
+		}
 	}
+	d.tabbing = true
 	for range regionsEnd {
 		to = (to + region(by) + regionsEnd) % regionsEnd
-		if to == regionExplain && s.explains() && !s.quiet {
-			if d.tabbed.Machine != 0 {
-				d.scene.Choose(d.tabbed) // on its way, the cursor has selected other things
-			}
-			d.left, d.focus, d.tabbed = regionSubject, to, pane.Select{}
+		explains := to == regionExplain && s.explains() && !s.quiet
+		if (explains || to == regionSubject) && d.tabbed.Machine != 0 {
+			d.scene.Choose(d.tabbed) // on its way, the cursor has selected other things
+			d.tabbed = pane.Select{}
+		}
+		if explains {
+			d.left, d.focus = regionSubject, to
 			return
 		}
 		if !l.region(to).Empty() && !(d.derived() && to == regionWords) { // there, the band has the keys of the subject

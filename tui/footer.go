@@ -90,6 +90,9 @@ var (
 // bothWaysShort leaves room for the inspector's key in 80 columns.
 const bothWaysShort = "back/forward"
 
+// finishPlan is what the key of verbFinish does on the pages of a truncation.
+var finishPlan = keys.Binding{Verb: verbFinish, Keys: []string{"f"}, Short: "go straight to the truncation"}
+
 // likelyKeys returns the keys for the last row of a run.
 func (st *status) likelyKeys() []keys.Binding {
 	run := binding(verbRun)
@@ -97,6 +100,9 @@ func (st *status) likelyKeys() []keys.Binding {
 	switch {
 	case st.wall && st.now:
 		return likelyWallKeys()
+	case st.pace.playing() && w.IsPlan():
+		run.Short = "skip ahead"
+		return []keys.Binding{run, finishPlan, bothWays}
 	case st.pace.playing():
 		run.Short = "skip to the end"
 		return []keys.Binding{run, bothWays}
@@ -117,7 +123,9 @@ func (st *status) likelyKeys() []keys.Binding {
 	case w != nil && st.live && !(w.Over() && st.moment.end):
 		run.Short = "continue"
 		all := []keys.Binding{run}
-		if w.Progress().Ran > 0 && !w.IsPlan() {
+		if w.IsPlan() {
+			all = append(all, finishPlan)
+		} else if w.Progress().Ran > 0 {
 			all = append(all, turnPage)
 		}
 		return append(append(all, bothWays), bindings(verbStep, verbWrite, verbFaults, verbFocus, verbPrompt)...)

@@ -19,7 +19,7 @@ func TestInspectorTakesTheCursor(t *testing.T) {
 		c := seven(t, size.w, size.h)
 		c.keys("w", "x 1", "enter", "f", "j", "j", "j", "j").shows(size.hint)
 		selected := c.m.scene.Machine()
-		for _, keys := range [][]string{{"i"}, {"shift+tab"}, {"tab", "tab", "tab"}} {
+		for _, keys := range [][]string{{"i"}, {"shift+tab", "shift+tab", "shift+tab"}, {"tab", "tab", "tab"}} {
 			c.keys(keys...).shows(selected.Name(), "term 2  prev ", "more lines, press j", "j k scroll")
 			if n := strings.Count(c.screen(), "›"); n != 1 || c.m.scene.Selected != selected.ID() {
 				t.Errorf("after %v, %d rows have the cursor:\n%s", keys, n, c.screen())

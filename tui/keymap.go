@@ -62,7 +62,7 @@ const (
 var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbStep, Keys: []string{"s"}, Short: "step", Help: "step to the next change. In the past, only the view moves"},
 	{Verb: verbStepThis, Keys: []string{"S", ">"}, Help: "run until what is selected changes its state"},
-	{Verb: verbFinish, Keys: []string{"f"}, Short: "finish", Help: "run until what is selected has finished"},
+	{Verb: verbFinish, Keys: []string{"f"}, Short: "finish", Help: "run until what is selected has finished. After X: go straight to the truncation"},
 	{Verb: verbRun, Keys: []string{"space"}, Short: "run", Help: "run, or stop. In a scenario: continue to the next page"},
 	{Verb: verbFaster, Keys: []string{"+", "="}, Help: "run faster: more steps per second, then slow motion, real time (1x), faster, max"},
 	{Verb: verbSlower, Keys: []string{"-"}, Help: "run slower"},
@@ -102,7 +102,7 @@ var lookKeys = keys.Map{Name: "view", Bindings: []keys.Binding{
 	{Verb: verbMessages, Keys: []string{"3"}, Help: "show the messages"},
 	{Verb: verbTime, Keys: []string{"4"}, Help: "show where the time of the writes went"},
 	{Verb: verbEvents, Keys: []string{"5"}, Help: "show all events"},
-	{Verb: verbFocus, Keys: []string{"tab"}, Short: "next pane", Help: "move the cursor to the nodes, to the words at the bottom, to the fields, and back"},
+	{Verb: verbFocus, Keys: []string{"tab"}, Short: "next pane", Help: "move the cursor to the nodes, then down through the other panes"},
 	{Verb: verbFocusBack, Keys: []string{"shift+tab"}, Help: "the same, in the other direction"},
 	{Verb: verbLeave, Keys: []string{"backspace"}, Short: "back", Help: "go back to the previous subject. From the first one: list all requests, elections, truncations and so on"},
 	{Verb: verbExplain, Keys: []string{"i"}, Short: "inspect", Help: "move the cursor to the fields of what is selected, or back"},

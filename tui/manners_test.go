@@ -41,7 +41,7 @@ func TestLastStepOfATruncation(t *testing.T) {
 	for c.m.walk() != nil && !strings.Contains(c.screen(), "Watch how") {
 		c.page()
 	}
-	c.keys("space").shows("Watch how", "space skip to the end")
+	c.keys("space").shows("Watch how", "space skip ahead")
 	c.keys("space").hides("Watch how", "PAST")
 	c.shows("is lost")
 }

@@ -123,7 +123,7 @@ func situations(t *testing.T) []situation {
 		{"a narrow screen", func() *cockpit { return newCockpit(t, live, Options{Theme: "dark"}, 80, 24) }},
 		of("live", running),
 		of("a write", running, "w", "x 1", "enter", "s", "s", "s"),
-		of("its next operations", running, "w", "x 1", "enter", "s", "s", "s", "s", "tab", "tab"),
+		of("its next operations", running, "w", "x 1", "enter", "s", "s", "s", "s", "shift+tab", "shift+tab"),
 		of("history", running, "[", "[", "[", "["),
 		of("history, a write", running, "{", "{"),
 		of("found", running, "/", "kind:append", "enter", "n"),

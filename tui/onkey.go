@@ -23,6 +23,7 @@ import (
 func (m *Model) onKey(key, text string) tea.Cmd {
 	global := globalVerb(key)
 	m.overshoot = m.overshoot && global == verbRun
+	m.display.tabbing = m.display.tabbing && (global == verbFocus || global == verbFocusBack)
 	if global == verbSuspend { // in dialogs, too
 		return tea.Suspend
 	}
@@ -115,7 +116,7 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Load:
 		return m.setLoad(a.Client)
 	case pane.Truncate:
-		return m.here(func() tea.Cmd { return m.stageTruncation(a.Goal) })
+		return m.here(func() tea.Cmd { return m.stageTruncation(a.Goal, nothing) })
 	}
 	return nil
 }
@@ -252,9 +253,9 @@ func (m *Model) lookAround(v keys.Verb) bool {
 	case verbTree, verbLogs, verbMessages, verbTime, verbEvents:
 		m.show(view(v[len(v)-1] - '0'))
 	case verbFocus, verbFocusBack:
-		by := -1 // people look for the nodes first
+		by := 1
 		if v == verbFocusBack {
-			by = 1
+			by = -1
 		}
 		if !m.leaveQuestion() {
 			m.display.moveFocus(by, m.status())

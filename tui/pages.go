@@ -52,7 +52,10 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) tea.Cmd {
 		return m.print(a.Cmd, m.scene.Last, func(text string) tea.Cmd { w.Printed(a, text); return nil })
 	case walk.Replan:
 		m.leaveWalk(w)
-		return m.stageTruncation(a.Cmd)
+		if w.Hurrying() {
+			return m.stageTruncation(a.Cmd, m.finishPlan)
+		}
+		return m.stageTruncation(a.Cmd, nothing)
 	case walk.Skip:
 		return m.solve(walk.Solve)
 	case walk.Answer:

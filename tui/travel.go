@@ -32,6 +32,9 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	case verbStepThis:
 		return m.take(c.stepThis()), true
 	case verbFinish:
+		if m.walk().IsPlan() {
+			return m.finishPlan(), true
+		}
 		return m.take(c.finish()), true
 	case verbRun:
 		if m.overshoots() {

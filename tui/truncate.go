@@ -24,8 +24,8 @@ func (m *Model) offerTruncation() {
 	m.display.dialogs.open(menu)
 }
 
-// stageTruncation asks the cluster for a plan, and shows a page for each step.
-func (m *Model) stageTruncation(goal grammar.Truncate) tea.Cmd {
+// stageTruncation asks the cluster for a plan, and shows a page for each step. It calls then on the first one.
+func (m *Model) stageTruncation(goal grammar.Truncate, then func() tea.Cmd) tea.Cmd {
 	m.pace.on = false // the plan is for this moment
 	c, before := goal, m.run.Events()
 	c.Plan = true
@@ -34,12 +34,18 @@ func (m *Model) stageTruncation(goal grammar.Truncate) tea.Cmd {
 		for i := t.Events() - 1; i >= before; i-- { // older plans are for other commands
 			if plan, ok := catalog.ParsePlan(t.Event(i).Text); ok {
 				m.walks = append(m.walks, walk.OfPlan(t, goal, plan))
-				return nil
+				return then()
 			}
 		}
 		m.message.fail(fmt.Errorf("%s: the cluster has no plan for this", c))
 		return nil
 	}})
+}
+
+// finishPlan runs the remaining pages of a plan without playing them.
+func (m *Model) finishPlan() tea.Cmd {
+	w := m.walk()
+	return m.play(w, w.RunToEnd()...)
 }
 
 // truncate runs a whole plan, shows what it has removed, and calls then.

@@ -21,7 +21,7 @@ func OfPlan(t *replay.Timeline, goal grammar.Truncate, plan catalog.Plan) *Walk 
 			break
 		}
 		for _, c := range commands {
-			words := planWords(c)
+			words := planWords(c, max(1, goal.Entries))
 			if n := len(w.pages); n > 0 && (words == "" || isTransfer(w.pages[n-1])) { // it belongs to the step before
 				last := &w.pages[n-1]
 				last.Commands = append(last.Commands, c)
@@ -41,11 +41,11 @@ func isTransfer(p page) bool {
 }
 
 // planWords says what a step of a plan does and why. It is empty if the step belongs to the
-// one before. See package plan.
-func planWords(c grammar.Command) string {
+// one before. n is the number of entries to remove. See package plan.
+func planWords(c grammar.Command, n int) string {
 	switch c := c.(type) {
 	case grammar.Cut:
-		return fmt.Sprintf("Cut %s off, so that the other nodes do not get the next entry.", human.JoinAnd(c.Left))
+		return fmt.Sprintf("Cut %s off, so that the other nodes do not get the next %s.", human.JoinAnd(c.Left), human.Pick(n, "entry", "entries"))
 	case grammar.Heal:
 		return "Connect all nodes again."
 	case grammar.Write:
@@ -61,22 +61,25 @@ func planWords(c grammar.Command) string {
 	case grammar.Fault:
 		return fmt.Sprintf("Drop the requests for votes from %s, so that another node becomes the leader.", c.Ops.From)
 	case grammar.RunUntil:
-		return waitWords(c.Cond)
+		return waitWords(c.Cond, n)
 	}
 	return ""
 }
 
-func waitWords(c cond.Cond) string {
+func waitWords(c cond.Cond, n int) string {
 	switch c := c.(type) {
 	case cond.Leader:
-		return "Wait for a leader that does not have the entry."
+		return "Wait for a leader that does not have " + human.Pick(n, "this entry.", "these entries.")
 	case cond.Or:
-		return waitWords(c.A)
+		return waitWords(c.A, n)
 	case cond.NodeState:
 		return fmt.Sprintf("Wait until %s is the leader. It stores an entry that nobody else gets.", c.Node)
 	case cond.LogsEqual:
 		return "First, wait until all nodes have the same log."
 	case cond.Count:
+		if n > 1 {
+			return fmt.Sprintf("The leader has another entry where these entries begin. Watch how %s removes them.", c.Node)
+		}
 		return fmt.Sprintf("The leader has another entry at this index. Watch how %s removes its own.", c.Node)
 	}
 	return "" // until the entry is stored

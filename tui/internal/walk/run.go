@@ -33,6 +33,15 @@ func (w *Walk) Start() []Action {
 // Hurry makes the next page run without being played.
 func (w *Walk) Hurry(e Errand) { w.ahead, w.errand = w.at+1, e }
 
+// RunToEnd runs the remaining pages without playing them.
+func (w *Walk) RunToEnd() []Action {
+	if w.Over() {
+		return []Action{ToEnd{}}
+	}
+	w.ahead = len(w.pages)
+	return []Action{ToEnd{}, Next{}}
+}
+
 // Hurrying reports whether pages run without waiting for the user.
 func (w *Walk) Hurrying() bool { return w.ahead > 0 }
 

@@ -1,0 +1,115 @@
+package tui
+
+import (
+	"testing"
+
+	"raftscope/sm/catalog"
+)
+
+// sending returns a small cockpit in which two messages leave in the row of the cursor.
+func sending(t *testing.T) *cockpit {
+	t.Helper()
+	c := liveCockpit(t, "cluster seed=1", 80, 24, "run until leader ; advance 200ms").keys("w", "enter", "3", "s", "s", "s", "s")
+	c.shows("─entry 3─║›entry 3─")
+	return c
+}
+
+func TestSelectedMessageStaysSelected(t *testing.T) {
+	t.Parallel()
+	c := sending(t)
+	c.keys("x", "h", "x").shows("faults on n2's request to n3", "h  release")
+	if c.keys("h"); len(c.m.scene.View.Held()) > 0 {
+		t.Errorf("the second x h has not released the message:\n%s", c.screen())
+	}
+	c.keys("x", "h", "left").shows("›entry 3─║─entry 3─")
+	c.keys("x", "h", "x").shows("faults on n2's request to n1", "h  release")
+	c.keys("esc", "right", "x").shows("faults on n2's request to n3")
+}
+
+func TestMenuOffersTheLateMessage(t *testing.T) {
+	t.Parallel()
+	c := sending(t).keys("x", "h", "x", "N", "c")
+	c.command("advance 3s")
+	c.keys("x").says("› 1 release append-rpc#49 from n2 to n3")
+	c.shows("It continues to n3")
+	if c.keys("enter"); len(c.m.scene.View.Held()) > 0 {
+		t.Errorf("enter has not released the message:\n%s", c.screen())
+	}
+}
+
+func TestTabGoesFromTopToBottom(t *testing.T) {
+	t.Parallel()
+	press := func(c *cockpit, key string, want ...region) {
+		t.Helper()
+		for i, r := range want {
+			if c.keys(key); c.m.display.focus != r {
+				t.Fatalf("%s number %d leads to region %d, want %d:\n%s", key, i+1, c.m.display.focus, r, c.screen())
+			}
+		}
+	}
+	c := settled(t).keys("w", "enter", "f")
+	press(c, "tab", regionCluster, regionSubject, regionExplain, regionWords, regionCluster)
+	press(c, "shift+tab", regionWords, regionExplain, regionSubject, regionCluster)
+
+	c = underLoad(t, 120, 36)
+	press(c, "tab", regionCluster, regionSubject, regionWords, regionCluster)
+	c.keys("down", "tab", "up", "up", "up", "up", "up", "enter")
+	if w := c.m.scene.View.Machine(c.m.scene.Subject); !w.Known() || w.Kind().Model() != catalog.Exec {
+		t.Errorf("enter has not opened a write:\n%s", c.screen())
+	}
+}
+
+func TestStraightToTheTruncation(t *testing.T) {
+	t.Parallel()
+	for _, first := range []string{"advance 200ms", "write leader set x 1 ; step", "client rate=200 ; advance 100ms"} {
+		begin := func() *cockpit {
+			c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", first).keys("X", "3")
+			c.shows("f go straight to the truncation")
+			return c
+		}
+		want := begin().throughPlan()
+		for _, keys := range [][]string{{"f"}, {"space", "f"}} {
+			got := begin().keys(keys...)
+			if got.shows("removed its entries"); got.m.scene.View.Events() != want.m.scene.View.Events() || got.m.scene.Subject != want.m.scene.Subject {
+				t.Errorf("%s: %q ends on\n%s\nand the pages on\n%s", first, keys, got.screen(), want.screen())
+			}
+		}
+	}
+}
+
+func TestPagesAgreeOnTheNumberOfEntries(t *testing.T) {
+	t.Parallel()
+	for digit, what := range map[string]string{"1": "this entry", "3": "these entries"} {
+		c := settled(t).keys("X", digit)
+		c.page().says("never gets " + what)
+		c.page().says("does not have " + what)
+	}
+}
+
+func TestMenusNameTheirKeys(t *testing.T) {
+	t.Parallel()
+	c := settled(t)
+	for key, want := range map[string]string{"L": "digit do it", "X": "digit do it", "x": "letter do it"} {
+		c.keys(key).shows(want)
+		c.keys("esc")
+	}
+}
+
+func TestLeaderForAName(t *testing.T) {
+	t.Parallel()
+	c := settled(t)
+	for typed, want := range map[string]string{
+		"stop leader": "stop n1", "freeze leader": "freeze n1", "disk leader full": "disk n1 full",
+		"delay disk leader by=20ms": "delay disk n1 by=20ms", "cut leader | n2 n3": "cut n1 | n2 n3",
+	} {
+		if all, err := c.m.parser().Line(typed); err != nil || all[0].String() != want {
+			t.Errorf("%s is %v, %v, want %s", typed, all, err, want)
+		}
+	}
+	for typed, want := range map[string]string{"cut n1 | leader": "another node than n1", "advance 5s ; crash leader": "may change the leader"} {
+		c.keys(":", typed, "enter").says(want)
+		c.keys("esc")
+	}
+	c.keys(":", "crash lea", "tab", "enter").shows("n1   crashed")
+	c.keys(":", "crash leader", "enter").says("there is no leader")
+}
