@@ -78,7 +78,7 @@ func waitWords(c cond.Cond, n int) string {
 		return "First, wait until all nodes have the same log."
 	case cond.Count:
 		if n > 1 {
-			return fmt.Sprintf("The leader has another entry where these entries begin. Watch how %s removes them.", c.Node)
+			return fmt.Sprintf("The leader's log conflicts with these entries. Watch how %s removes them.", c.Node)
 		}
 		return fmt.Sprintf("The leader has another entry at this index. Watch how %s removes its own.", c.Node)
 	}
