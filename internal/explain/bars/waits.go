@@ -81,27 +81,27 @@ func (w *Wait) Where() string {
 const WaitsFor = "waits for "
 
 // Label names what blocks the write, for a row that has Where next to it: "waits for write of entry 7".
-func (w *Wait) Label() string {
-	noun := strings.TrimPrefix(w.Cause.Name(), "waiting for ")
+func (w *Wait) Label() string { return WaitsFor + w.Noun() }
+
+// Noun is the end of Label.
+func (w *Wait) Noun() string {
 	if op, ok := w.work(); ok {
-		noun = strings.TrimPrefix(op.Noun(), w.Where()+"'s ")
+		return human.Clean(strings.TrimPrefix(op.Noun(), w.Where()+"'s "))
 	}
-	return human.Clean(WaitsFor + noun)
+	return human.Clean(strings.TrimPrefix(w.Cause.Name(), "waiting for "))
 }
 
-// Shorten returns the wait's Label with only the indexes of its entries: "waits for write of 7–9", or "of entry 7".
-func (w *Wait) Shorten(label string) string {
-	const of = " of "
-	if op, ok := w.work(); ok && op.Entries.First > 0 {
-		switch i := strings.Index(label, of); {
-		case i < 0:
-		case op.Entries.First == op.Entries.Last:
-			return op.Entries.After(label[:i] + of + "entry ")
-		default:
-			return op.Entries.After(label[:i+len(of)])
-		}
+// ShortNoun is Noun with only the indexes of its entries: "write of 7–9", or "write of entry 7".
+func (w *Wait) ShortNoun() string {
+	op, ok := w.work()
+	switch what, _, hasEntries := strings.Cut(w.Noun(), " of "); {
+	case !ok || !hasEntries || op.Entries.First == 0:
+		return w.Noun()
+	case op.Entries.First == op.Entries.Last:
+		return op.Entries.After(what + " of entry ")
+	default:
+		return op.Entries.After(what + " of ")
 	}
-	return label
 }
 
 // work returns the last operation of the chain. ok is false for a message: what became of it says more, such as a timeout.

@@ -63,20 +63,21 @@ func (t *Tree) drawWait(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y i
 	}
 	from := cols.label + cols.indent
 	room := cols.bar - 1 - grid.Width(fault) - from
-	label := grid.Clean(s.Alias.In(w.Label()))
+	prefix, noun := bars.WaitsFor, grid.Clean(s.Alias.In(w.Noun()))
+	fits := func() bool { return grid.Fits(noun, room-len(prefix)) }
 	switch {
 	case s.Names && w.Operation() != nil:
-		label = bars.WaitsFor + grid.Clean(w.Operation().Name())
-	case !grid.Fits(label, room):
-		label = w.Shorten(label)
+		noun = grid.Clean(w.Operation().Name())
+	case !fits():
+		noun = grid.Clean(s.Alias.In(w.ShortNoun()))
 	default:
 		name = s.Alias.In(w.Name())
 	}
-	if !grid.Fits(label, room) { // keep what it waits for
-		x := c.Text(from, y, theme.Ink, "wait: ")
-		label, from, room = strings.TrimPrefix(strings.TrimPrefix(label, bars.WaitsFor), "the "), x, room-(x-from)
+	if !fits() {
+		prefix, noun = "wait: ", strings.TrimPrefix(noun, "the ")
 	}
-	c.Text(c.Cut(from, y, room, theme.Ink, keepReceiver(label, room)), y, theme.Strong, fault)
+	from, room = c.Text(from, y, theme.Ink, prefix), room-len(prefix)
+	c.Text(c.Cut(from, y, room, theme.Ink, keepReceiver(noun, room)), y, theme.Strong, fault)
 	if cols.barW > 0 {
 		if a.now >= 0 {
 			c.Rune(cols.bar+a.now, y, theme.Line, theme.Edge)
