@@ -29,6 +29,7 @@ type row struct {
 	Pieces       []piece
 	Beyond       string // beginsLater, endsLater or ""
 
+	Wait   bool   // it is a wait of the root, not a machine that its parent caused
 	Bare   bool   // it is a wait without an operation, so it has no details
 	Says   string // what the cockpit says about it
 	Kind   term

@@ -109,7 +109,7 @@ func (b *builder) waitRow(t *tree, w *bars.Wait) *row {
 	r := b.row(b.v.Of(cmp.Or(w.Operation(), t.Root.m.Machine)), 1)
 	r.Node, r.What, r.Detail, r.Why = short(cmp.Or(w.Where(), r.Node)), clean(w.Label()), "", clean(w.Sentence())
 	r.NewNode, r.Took, r.Mark = r.Node != t.Root.Node, human.Duration(w.Took), markNone
-	if r.Bare = w.Operation() == nil; w.Faulted() {
+	if r.Wait, r.Bare = true, w.Operation() == nil; w.Faulted() {
 		r.Mark = markFault
 	}
 	for _, s := range w.Spans[:min(len(w.Spans), listMax)] {

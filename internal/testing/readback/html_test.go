@@ -46,7 +46,7 @@ type pageRow struct {
 	End                      float64 // of the last piece of its bar, in percent
 }
 
-const readRows = `Array.from(document.querySelectorAll(".step"), (step) => {
+const readRows = `Array.from(document.querySelectorAll(".step:not([data-wait])"), (step) => {
 	const name = (step) => step?.querySelector(".ref").textContent, ticks = step.closest(".rows").querySelector(".axis div").children;
 	const last = step.querySelector("svg > rect:last-of-type"), percent = (length) => length?.baseVal.valueInSpecifiedUnits;
 	return {
@@ -78,6 +78,7 @@ func checkTrees(t *testing.T, c *chromium, v replay.View) {
 			t.Errorf("%s is below %s, which did not cause it", r.Name, r.Parent)
 		}
 	}
+	checkWaits(t, c, v, machines)
 	var about string
 	c.eval(t, `document.getElementById("about").textContent.replaceAll(",", "")`, &about)
 	if !strings.Contains(about, fmt.Sprintf("have %d steps", len(all))) {
@@ -86,6 +87,27 @@ func checkTrees(t *testing.T, c *chromium, v replay.View) {
 	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Election, catalog.Truncate} {
 		if missing := len(v.ByKind(kind)) - roots[kind.Name()]; missing != 0 && !strings.Contains(about, fmt.Sprintf("leaves out %d of", missing)) {
 			t.Errorf("%d trees of the kind %s are missing, but the page says: %s", missing, kind.Name(), about)
+		}
+	}
+}
+
+const readWaits = `Array.from(document.querySelectorAll(".step[data-wait]"), (step) => ({
+	name: step.querySelector(".ref")?.textContent ?? "", took: step.querySelector(".took").textContent,
+	parent: step.parentElement.closest(".fold").previousElementSibling.querySelector(".ref").textContent,
+}))`
+
+// checkWaits checks that each wait is a part of its write's time, and that what blocked it had begun by the write's end.
+func checkWaits(t *testing.T, c *chromium, v replay.View, machines map[string]replay.MachineView) {
+	var waits []pageRow
+	c.eval(t, readWaits, &waits)
+	for _, w := range waits {
+		write := machines[w.Parent]
+		_, took := v.Motion(write)
+		if got := shownTime(t, w.Took); got <= 0 || got > 1.01*float64(took) {
+			t.Errorf("%s waited %s of its %v", w.Parent, w.Took, time.Duration(took))
+		}
+		if blocker, ok := machines[w.Name]; w.Name != "" && (!ok || blocker.Born() > write.Born()+took) {
+			t.Errorf("%s waited for %s, which did not exist then", w.Parent, w.Name)
 		}
 	}
 }
