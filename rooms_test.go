@@ -35,6 +35,7 @@ var rooms = []room{
 	{[]string{"internal/grammar", "internal/breaks"}, "the scenario language, and breakpoints", nil},
 	{[]string{"replay/load", "internal/dqlite", "internal/save"}, "open and save recordings and traces", nil},
 
+	{[]string{"internal/source"}, "stacks, goroutines, variables, and the lines of raft's source", nil},
 	{[]string{"replay"}, "the timeline, its queries, and raft's rules", nil},
 	{[]string{"internal/human", "internal/nodename", "internal/majority", "internal/kv/pair"}, "plurals, durations, tables, clean text, the size of a majority, the state hash", nil},
 	{[]string{"recorder", "internal/wire"}, "the format of recordings", nil},
@@ -43,7 +44,7 @@ var rooms = []room{
 }
 
 // foundation is the position of the first room that needs no entry in uses.
-var foundation = roomOf("replay")
+var foundation = roomOf("internal/source")
 
 // roomOf returns the position of a path's room, or -1.
 func roomOf(path string) int {

@@ -1,0 +1,36 @@
+package source
+
+import (
+	"fmt"
+	"path"
+	"strings"
+)
+
+// RaftModule is the path of raft's module, and of its package.
+const RaftModule = "github.com/hashicorp/raft"
+
+// Stack is a call stack, the innermost call first. It leaves out the frames of raftscope and of Go's own packages.
+type Stack []Frame
+
+// Frame is a call in a stack.
+type Frame struct {
+	Function string // with its package, as in a traceback
+	File     string // as the compiler saw it, with slashes
+	Line     int
+}
+
+// InRaft reports whether the function is one of raft.
+func (f Frame) InRaft() bool { return strings.HasPrefix(f.Function, RaftModule+".") }
+
+// Name returns the function without its package, like commitment.match. Methods of raft.Raft have no receiver either.
+func (f Frame) Name() string {
+	_, name, _ := strings.Cut(path.Base(f.Function), ".")
+	name = strings.ReplaceAll(name, "(*Raft).", "")
+	return strings.ReplaceAll(strings.ReplaceAll(name, "(*", ""), ")", "")
+}
+
+// Position returns the file's name and the line, like raft.go:1525.
+func (f Frame) Position() string { return fmt.Sprintf("%s:%d", path.Base(f.File), f.Line) }
+
+// String returns the name and the position.
+func (f Frame) String() string { return f.Name() + " " + f.Position() }
