@@ -25,6 +25,8 @@ type Exhibit struct {
 
 	Source  Source
 	Reports []int // public issues of hashicorp/raft that describe the bug
+
+	site site
 }
 
 // Harm says how bad a finding is.
@@ -53,7 +55,7 @@ func (h Harm) String() string {
 type Source struct {
 	File string
 	Line int
-	Code string // a part of the line, with which a test checks the number
+	Code string // a part of the line, by which Culprit.Trace finds it in any release
 }
 
 const repository = "https://github.com/hashicorp/raft"

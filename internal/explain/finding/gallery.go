@@ -3,6 +3,7 @@ package finding
 // Exhibit returns how the gallery shows the finding. ok is false if nobody has written that yet.
 func (f Finding) Exhibit() (e Exhibit, ok bool) {
 	e, ok = exhibits[f.Name]
+	e.site = sites[f.Name]
 	return e, ok
 }
 
