@@ -200,14 +200,21 @@ const (
 	PrintData     What = "data"     // the keys and values of a node
 	PrintNode     What = "node"     // the fields of a node; the word is optional
 	PrintMachine  What = "machine"  // the fields of a machine; it has no word
+
+	PrintGoroutines What = "goroutines" // where each goroutine of a node is, and what it waits for
+	PrintStack      What = "stack"      // the stack of a machine's latest move that raft caused
+	PrintRaft       What = "raft"       // raft's own fields on a node
 )
+
+// AboutSource reports whether the subject needs raft's stacks or fields, which events do not have.
+func (w What) AboutSource() bool { return w == PrintGoroutines || w == PrintStack || w == PrintRaft }
 
 // Print prints something about the current moment.
 type Print struct {
 	Pos
 	What    What
-	Machine cond.Ref // PrintTree: the root; PrintMachine
-	Node    string   // PrintNode, PrintData: a node or LeaderNode
+	Machine cond.Ref // PrintTree: the root; PrintMachine, PrintStack
+	Node    string   // PrintNode, PrintData, PrintGoroutines, PrintRaft: a node or LeaderNode
 	Options PrintOptions
 }
 

@@ -136,7 +136,7 @@ func (c Expect) String() string { return "expect " + c.Cond.String() }
 func (c Print) String() string {
 	all := []string{"print", string(c.What)}
 	switch {
-	case c.What == PrintTree:
+	case c.What == PrintTree || c.What == PrintStack:
 		all = append(all, c.Machine.String())
 	case c.What == PrintMachine:
 		all[1] = c.Machine.String()

@@ -179,9 +179,9 @@ func (m maker) print() Print {
 	known := pick(m, Prints()...)
 	p := Print{What: known.What}
 	switch p.What {
-	case PrintTree:
+	case PrintTree, PrintStack:
 		p.Machine = m.ref()
-	case PrintNode, PrintData:
+	case PrintNode, PrintData, PrintGoroutines, PrintRaft:
 		if p.Node = pick(m, m.node(), LeaderNode); m.yes() {
 			return Print{What: PrintMachine, Machine: m.ref()}
 		}

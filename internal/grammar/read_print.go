@@ -31,6 +31,9 @@ func Prints() []PrintChoice {
 		{PrintHeld, "held operations, and what waits for them", nil},
 		{PrintRules, "the rules, and how often each matched", nil},
 		{PrintBreaks, "the breakpoints, and how often each was hit", nil},
+		{PrintGoroutines, "NODE: where each goroutine is in raft, and what it waits for", nil},
+		{PrintStack, "MACHINE: raft's stack at its latest move", nil},
+		{PrintRaft, "NODE: raft's own fields", nil},
 	}
 }
 
@@ -39,7 +42,7 @@ func isPrintWord(word string) bool {
 }
 
 // print reads NODE, MACHINE, or WHAT with its argument and options. If a node has the name of a subject, the subject
-// wins, and print node NAME prints the node.
+// wins, and print node NAME prints the node. The subjects about the source only win if their argument follows.
 func (r *Reader) print() Command {
 	var known []words.Choice
 	for _, p := range Prints() {
@@ -49,7 +52,7 @@ func (r *Reader) print() Command {
 	switch isNode := w.Is(LeaderNode) || !r.Done() && r.script.scope.HasNode(w); {
 	case w.Typed() != "" && r.atMachine(words.Machine, ""): // at first, the many machines would hide the other completions
 		c.What = PrintMachine
-	case isNode && !isPrintWord(w.Text):
+	case isNode && (!isPrintWord(w.Text) || What(w.Text).AboutSource() && r.PeekSecond().Text == ""):
 		c.What = PrintNode
 	default:
 		if w.Typed() == "" {
@@ -60,9 +63,9 @@ func (r *Reader) print() Command {
 		c.What = What(r.Choose("a node, a machine or ", known))
 	}
 	switch c.What {
-	case PrintTree, PrintMachine:
+	case PrintTree, PrintMachine, PrintStack:
 		c.Machine = r.Machine()
-	case PrintNode, PrintData:
+	case PrintNode, PrintData, PrintGoroutines, PrintRaft:
 		c.Node = r.target()
 	}
 	for _, p := range Prints() {

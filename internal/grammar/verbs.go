@@ -80,7 +80,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"transfer", "transfer [NODE] [wait]", "ask the leader to hand over its leadership", (*Reader).transfer},
 		{"elect", "elect NODE [wait]", "make a node start an election now", func(r *Reader) Command { return Elect{r.At, r.Node(), r.wait()} }},
 		{"expect", "expect CONDITION", "fail the run if the condition does not hold now", readExpect},
-		{"print", "print NODE | MACHINE | data NODE | tree MACHINE | logs | nodes | digest | events | outcomes | history | log | held | rules | breaks [OPTION ...]", "print the cluster's present state or its history", (*Reader).print},
+		{"print", "print NODE | MACHINE | data NODE | tree MACHINE | logs | nodes | digest | events | outcomes | history | log | held | rules | breaks | goroutines NODE | stack MACHINE | raft NODE [OPTION ...]", "print the cluster's present state or its history", (*Reader).print},
 		{noteVerb, "note TEXT", "add the rest of the line to the run's events", nil},
 	}...)
 })

@@ -1,7 +1,6 @@
 package inspect
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -9,7 +8,6 @@ import (
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/sm/catalog"
 )
 
 // PrintMachine prints the fields of a machine. It fails if there is no such machine.
@@ -27,7 +25,7 @@ func PrintMachine(w io.Writer, v replay.View, name cond.Ref) error {
 
 // PrintNode prints the fields of a node, or of "leader". It fails if nobody leads.
 func PrintNode(w io.Writer, v replay.View, node string) error {
-	node, err := resolve(v, node)
+	node, err := v.ResolveNode(node)
 	if err != nil {
 		return err
 	}
@@ -36,7 +34,7 @@ func PrintNode(w io.Writer, v replay.View, node string) error {
 
 // PrintData is PrintNode for the node's keys and values.
 func PrintData(w io.Writer, v replay.View, node string) error {
-	node, err := resolve(v, node)
+	node, err := v.ResolveNode(node)
 	if err != nil {
 		return err
 	}
@@ -61,15 +59,6 @@ func PrintData(w io.Writer, v replay.View, node string) error {
 		s.add(Field{Value: p})
 	}
 	return s.print(w, title)
-}
-
-func resolve(v replay.View, node string) (string, error) {
-	if node == catalog.Leader {
-		if node = v.NewestLeader(); node == "" {
-			return "", errors.New("there is no leader at this moment")
-		}
-	}
-	return node, nil
 }
 
 // between separates the fields of a line.

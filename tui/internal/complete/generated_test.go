@@ -156,10 +156,13 @@ func (m maker) write() grammar.Command {
 
 func (m maker) print() grammar.Command {
 	p := grammar.Print{What: pick(m, grammar.Prints()...).What}
-	if p.What == grammar.PrintNode || p.What == grammar.PrintData {
+	if p.What == grammar.PrintNode || p.What == grammar.PrintData || p.What == grammar.PrintGoroutines || p.What == grammar.PrintRaft {
 		if p.Node = m.target(); m.yes() {
 			return grammar.Print{What: grammar.PrintMachine, Machine: m.ref()}
 		}
+	}
+	if p.What == grammar.PrintStack {
+		p.Machine = m.ref()
 	}
 	if p.What == grammar.PrintTree {
 		p.Machine = m.ref()
