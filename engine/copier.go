@@ -108,17 +108,26 @@ func (s *server) park() error {
 		if isCopy, _, _ := s.fork(order); !isCopy { // the session notices if that failed
 			continue
 		}
-		limit, err := parseLimit(order.Note)
-		if err != nil {
+		if err := s.follow(order.Note); err != nil {
 			return err
 		}
-		s.world.MoveLimit(limit)
 		s.in.buf = nil
 		if err := s.begin(); err != nil {
 			return err
 		}
 		return s.report("running", nil)
 	}
+}
+
+// follow tells a new copy how far its command runs. The note is a course or a limit.
+func (s *server) follow(note string) error {
+	s.look = looking{} // the checkpoint may be that of a shadow
+	if ok, err := s.lookAt(note); ok {
+		return err
+	}
+	limit, err := parseLimit(note)
+	s.world.MoveLimit(limit)
+	return err
 }
 
 func (s *server) fork(order *forkproc.Order) (isCopy bool, size forkproc.Size, err error) {

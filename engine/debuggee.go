@@ -122,6 +122,7 @@ type server struct {
 	arrived  <-chan struct{} // ready after input; nil in virtual time
 	listened int64           // the real time of the last look for an interrupt
 
+	look     looking
 	copier   *copier
 	nodes    int
 	taken    int // events so far
@@ -148,7 +149,8 @@ type Status struct {
 // statusFrame is a Status as it is sent.
 type statusFrame struct {
 	Status
-	Copy *copyReport `json:"copy,omitempty"`
+	Copy  *copyReport `json:"copy,omitempty"`
+	Sight *sight      `json:"sight,omitempty"`
 }
 
 // Stats are the numbers for --stats.
@@ -182,7 +184,7 @@ func (s *server) serve() error {
 		return err
 	}
 	s.began = rawio.Now()
-	s.world = cluster.New(c, cluster.Options{Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, Alive: s.pulse(), GC: !c.Wall})
+	s.world = cluster.New(c, cluster.Options{Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, AtLimit: s.atLimit, Alive: s.pulse(), GC: !c.Wall})
 	for {
 		if err := s.report("done", nil); err != nil {
 			return err
@@ -234,6 +236,9 @@ func parseLimit(text string) (limit cluster.Moment, err error) {
 // command runs one line. Errors of the command go into the status. A returned error ends the
 // process.
 func (s *server) command(line string) (err error) {
+	if ok, err := s.lookAt(line); ok {
+		return err
+	}
 	limit := cluster.Moment{At: math.MaxInt64, Events: math.MaxInt}
 	if text, limited := strings.CutPrefix(line, limitMark); limited {
 		text, line, _ = strings.Cut(text, " ")
@@ -279,6 +284,7 @@ func (s *server) do(cmd grammar.Command, limit cluster.Moment) error {
 func (s *server) Take(events []sm.Event) error {
 	s.events = append(s.events, events...)
 	s.taken += len(events)
+	s.trace()
 	if len(s.events) < recorder.FrameEvents && rawio.Now()-s.wrote < writeEvery {
 		return nil
 	}
@@ -353,7 +359,7 @@ func (s *server) status(phase string, failed error) statusFrame {
 	if failed != nil {
 		st.Error, st.Class = failed.Error(), class(failed)
 	}
-	return statusFrame{Status: st}
+	return statusFrame{Status: st, Sight: s.look.sight()}
 }
 
 func (s *server) send(st statusFrame) error {

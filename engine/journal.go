@@ -23,6 +23,7 @@ type Journal struct {
 	Lines   []Line
 
 	past    replay.View
+	course  *course      // nil unless a shadow runs the journal
 	reached atomic.Int64 // virtual time, while the journal runs
 }
 
@@ -37,13 +38,25 @@ type Line struct {
 // JournalOf returns the journal up to a moment. A command cannot take effect in the middle of an
 // instant, so the journal may have a few more events: see Journal.Past. JournalOf fails if events are
 // missing, or if the run did not come from commands that this version knows.
-func JournalOf(v replay.View) (*Journal, error) {
+func JournalOf(v replay.View) (*Journal, error) { return journalAfter(nil, v) }
+
+// extend returns the journal up to a later moment of the same run. It only reads the new commands.
+func (j *Journal) extend(v replay.View) (*Journal, error) {
+	return journalAfter(append([]Line{{Command: j.Cluster}}, j.Lines...), v)
+}
+
+// end returns the journal's moment.
+func (j *Journal) end() cluster.Moment { return endOf(j.past) }
+
+func endOf(v replay.View) cluster.Moment { return cluster.Moment{At: v.Now(), Events: v.Events()} }
+
+// journalAfter is JournalOf for a run whose first lines are known, including that of the cluster.
+func journalAfter(lines []Line, v replay.View) (*Journal, error) {
 	v = momentOf(v)
 	if err := Resumable(v); err != nil {
 		return nil, err
 	}
-	var lines []Line
-	for _, at := range v.Commands() {
+	for _, at := range v.Commands()[len(lines):] {
 		e := v.Timeline().Event(int(at))
 		c := CommandAt(v.Timeline(), int(at))
 		if c == nil {
@@ -53,8 +66,9 @@ func JournalOf(v replay.View) (*Journal, error) {
 		if n := len(lines); n > 0 {
 			lines[n-1].End = start
 		}
-		lines = append(lines, Line{Command: c, Start: start, End: cluster.Moment{At: v.Now(), Events: v.Events()}})
+		lines = append(lines, Line{Command: c, Start: start})
 	}
+	lines[len(lines)-1].End = endOf(v)
 	c, ok := lines[0].Command.(grammar.Cluster)
 	if !ok {
 		return nil, errors.New("the run does not begin with the command cluster")

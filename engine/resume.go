@@ -161,7 +161,14 @@ func (j *Journal) try(ctx context.Context, opt SessionOptions, results []error) 
 	if err != nil {
 		return nil, err
 	}
-	return j.run(ctx, s, func() error { return runLines(s, j.Lines, results) })
+	return j.run(ctx, s, func() error {
+		if j.course != nil {
+			if err := s.doLine(j.course.String()); err != nil {
+				return err
+			}
+		}
+		return runLines(s, j.Lines, results)
+	})
 }
 
 // run calls lines, which must bring a new session to the journal's moment. It closes the session if

@@ -21,7 +21,7 @@ func (j *Journal) shortcuts(all []*checkpoint, with setup) (found []shortcut) {
 	events := 0
 	for _, c := range all {
 		line := sort.Search(len(j.Lines), func(i int) bool { return j.Lines[i].Start.Events >= c.at.Events }) - 1
-		if line < 0 || c.setup != with {
+		if line < 0 || c.setup != with || j.course != nil && c.at.Events > j.course.TraceFrom {
 			continue
 		}
 		// A command that has ended cannot run longer, as it may have done in another branch.
@@ -48,7 +48,13 @@ func (j *Journal) tryFrom(ctx context.Context, from shortcut, opt SessionOptions
 		return nil, err
 	}
 	s.digest, s.skipped, s.trail.last = from.digest, from.at.Events, from.checkpoint
-	if err := s.startCopy(ctx, from.checkpoint, formatLimit(j.Lines[from.line].End)); err != nil {
+	limit := j.Lines[from.line].End
+	note := formatLimit(limit)
+	if j.course != nil {
+		j.course.Limit = limit
+		note = j.course.String()
+	}
+	if err := s.startCopy(ctx, from.checkpoint, note); err != nil {
 		return nil, err
 	}
 	j.reached.Store(int64(from.at.At))

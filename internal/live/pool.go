@@ -37,9 +37,10 @@ type Options struct {
 // Pool has the clusters of a cockpit, one for each branch. It implements tui.Brancher.
 type Pool struct {
 	Saver
-	opt   Options
-	ahead engine.Ahead
-	first *File // the recording of the cluster from Adopt, or nil
+	opt    Options
+	ahead  engine.Ahead
+	looker *engine.Looker
+	first  *File // the recording of the cluster from Adopt, or nil
 
 	mu       sync.Mutex
 	all      []*cluster // the one that was used last is at the end
@@ -57,6 +58,7 @@ func NewPool(opt Options) *Pool {
 	p := &Pool{opt: opt}
 	p.Header, p.payload = recorder.Header{Seed: opt.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}, opt.Record.Payload
 	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints()}
+	p.looker = engine.NewLooker(p.ahead.Options)
 	return p
 }
 
@@ -204,6 +206,7 @@ func (p *Pool) Close() error {
 	p.all, p.closed = nil, true
 	p.mu.Unlock()
 	p.ahead.Close()
+	p.looker.Close()
 	p.stopping.Wait()
 	p.ahead.Options.Checkpoints.Close()
 	p.mu.Lock()

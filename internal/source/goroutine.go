@@ -38,18 +38,19 @@ const (
 	JobTransfer             // hands the leadership over
 	JobTransport            // handles a heartbeat, which bypasses the main goroutine
 	JobCaller               // the application, in a call of raft's API
+	JobMetrics              // measures the log of a leader
 	JobOther
 )
 
 func (j Job) String() string {
-	return [...]string{"main", "fsm", "snapshots", "replicate", "pipeline", "heartbeat", "vote", "transfer", "transport", "caller", "other"}[j]
+	return [...]string{"main", "fsm", "snapshots", "replicate", "pipeline", "heartbeat", "vote", "transfer", "transport", "caller", "metrics", "other"}[j]
 }
 
 // Wait is what keeps a goroutine parked.
 type Wait struct {
 	On       Resource
 	Call     string        // the method of a store, transport or FSM that raft has called, or ""
-	Channels []string      // raft's names of the channels that would wake it
+	Channels []string      // raft's names of the channels that would wake it, except shutdownCh
 	Timer    time.Duration // until its first timer fires; zero without one
 	Machine  sm.ID         // the operation that it waits for, or zero
 	Words    string        // all of this in short, like "disk: delete 4", "n1's answer" or "idle, timer in 412 ms"
@@ -63,6 +64,7 @@ const (
 	Work      Resource = iota // nothing: it is idle
 	Disk                      // a call of a store
 	Answer                    // a peer's response
+	Network                   // the microseconds until its request has left
 	FSM                       // a call of the state machine
 	Timer                     // only time, as in a backoff
 	Receiver                  // it sends on a channel that is full, or that nobody reads

@@ -17,6 +17,9 @@ type Frame struct {
 	Function string // with its package, as in a traceback
 	File     string // as the compiler saw it, with slashes
 	Line     int
+	// Nearby means that the cause is in this function, but on a line that makes no call to the outside, like the one that
+	// advances commitIndex. Line is then the nearest one on which raft emits a metric.
+	Nearby bool
 }
 
 // InRaft reports whether the function is one of raft.

@@ -268,6 +268,7 @@ func (l *life) reachesFSM(t raft.LogType) bool {
 
 // running returns the life's raft once it has started. It returns false if the life has ended.
 func (l *life) running() (*raft.Raft, bool) {
+	l.labels.Set("")
 	select {
 	case <-l.ready:
 	case <-l.dead:

@@ -3,6 +3,7 @@ package cluster
 import (
 	"time"
 
+	"raftscope/engine/internal/peek"
 	"raftscope/internal/rawio"
 	"raftscope/sm"
 )
@@ -13,6 +14,7 @@ type clock struct {
 	start     time.Time // virtual
 	wallStart int64
 	wake      chan struct{}
+	tracer    *peek.Tracer // nil in an ordinary run
 }
 
 func newClock() *clock {
@@ -26,6 +28,9 @@ func (c *clock) Now() (sm.Time, int64) {
 		case c.wake <- struct{}{}:
 		default:
 		}
+	}
+	if c.tracer != nil {
+		return c.now(), c.tracer.Record()
 	}
 	return sm.Time(time.Since(c.start)), rawio.Now() - c.wallStart
 }

@@ -52,7 +52,7 @@ func (w *World) DoUntil(cmd grammar.Command, limit Moment) error {
 	return w.Do(cmd)
 }
 
-// MoveLimit gives the running DoUntil another limit. Call it from Options.Poll. Between commands, it
+// MoveLimit gives the running DoUntil another limit. Call it from Options.Poll or AtLimit. Between commands, it
 // has no effect.
 func (w *World) MoveLimit(limit Moment) {
 	if w.limit != nil {

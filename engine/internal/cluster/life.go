@@ -16,6 +16,7 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/internal/forge"
+	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/internal/vtime"
@@ -86,6 +87,7 @@ type life struct {
 	once     sync.Once
 	stopping atomic.Bool // the node is shutting down
 	closing  shutdown
+	labels   *peek.Labels
 	device   *disk
 	probe    *probe.Probe
 	endpoint *simnet.Endpoint
@@ -114,7 +116,7 @@ func (w *World) newLife(n *node) *life {
 	l := &life{world: w, node: n, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{}), store: kv.New()}
 	l.lease = n.config(w.cfg.Raft).LeaderLeaseTimeout
 	l.yields.Store(w.reservedAgainst(n))
-	l.device = l.disk()
+	l.device, l.labels = l.disk(), peek.NewLabels(n.name, n.lives)
 	l.clients.init(w.cfg.Wall)
 	returns := l.seed
 	if w.cfg.Wall {
@@ -147,7 +149,7 @@ func (w *World) newLife(n *node) *life {
 	}
 	l.showDisk(w.faults.Full(n.name), len(w.faults.Unreadable(n.name)) > 0)
 	l.endpoint = w.net.Endpoint(n.name, l.probe, l.dead)
-	l.endpoint.Awake = l.awake
+	l.endpoint.Awake, l.endpoint.Labels = l.awake, l.labels
 	return l
 }
 
@@ -184,6 +186,7 @@ func (l *life) seed() { l.world.chance.Seed(runtimeseed.Name(l.node.name)) }
 // NewRaft writes to the disk.
 func (l *life) start() error {
 	defer close(l.ready)
+	l.labels.Set("")
 	if err := l.open(); err != nil {
 		return err
 	}

@@ -74,7 +74,10 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 		if w.limit != nil && w.past.events >= w.limit.Events { // only time is left to pass
 			left := time.Duration(w.limit.At - w.Now())
 			if left <= 0 {
-				return ErrInterrupted
+				if err := w.atLimit(*w.limit); err != nil {
+					return err
+				}
+				continue
 			}
 			to = time.Now().Add(min(left, time.Until(end)))
 		}

@@ -52,6 +52,7 @@ func (l *life) endAfter(reason string, await func()) {
 	l.closing.returned.Store(&returned)
 	go func() {
 		defer close(returned)
+		l.labels.Set("")
 		if await(); l.raft == nil || l.isDead() {
 			return
 		}

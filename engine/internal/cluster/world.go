@@ -57,14 +57,15 @@ type World struct {
 	visible  bool   // the last instant had an event other than a log line
 	err      error  // why the cluster cannot continue
 	poll     func() error
-	alive    func()       // see Options.Alive
-	limit    *Moment      // where the current command is interrupted; may be nil
-	watch    watch        // for breakpoints and `run until`
-	gc       bool         // collect garbage at fixed instants
-	work     uint64       // since the last garbage collection, in instants
-	garbage  atomic.Int64 // bytes that raft has read from copied logs since then
-	timer    *time.Timer  // for next
-	gathered atomic.Int64 // when the root last collected events on the wall clock
+	alive    func()             // see Options.Alive
+	limit    *Moment            // where the current command is interrupted; may be nil
+	atLimit  func(Moment) error // see Options.AtLimit
+	watch    watch              // for breakpoints and `run until`
+	gc       bool               // collect garbage at fixed instants
+	work     uint64             // since the last garbage collection, in instants
+	garbage  atomic.Int64       // bytes that raft has read from copied logs since then
+	timer    *time.Timer        // for next
+	gathered atomic.Int64       // when the root last collected events on the wall clock
 }
 
 // Options of a world.
@@ -75,6 +76,10 @@ type Options struct {
 	Strict bool         // panic on a violation, for tests
 	Bare   bool         // run without probes
 	Poll   func() error // called at every instant; an error stops the current command
+
+	// AtLimit is called when DoUntil reaches its limit. It returns the command's error, or nil after MoveLimit. Without
+	// it, the error is ErrInterrupted.
+	AtLimit func(Moment) error
 
 	// Alive is called often during work that can take long in real time, without an instant in between. It may be nil.
 	// Any goroutine calls it, so it must not block, yield or draw random numbers.
@@ -90,10 +95,13 @@ func New(c grammar.Cluster, opt Options) *World {
 	if opt.Alive == nil {
 		opt.Alive = func() {}
 	}
+	if opt.AtLimit == nil {
+		opt.AtLimit = func(Moment) error { return ErrInterrupted }
+	}
 	w := &World{
 		cfg: configOf(c), dir: opt.Dir, bare: opt.Bare, clock: newClock(), chance: new(runtimeseed.Source), out: opt.Out, poll: opt.Poll, alive: opt.Alive, gc: opt.GC,
-		timer: time.NewTimer(time.Hour),
-		past:  newPast(opt.Alive), nodes: map[string]*node{}, failures: make(chan error, 16), elected: make(chan struct{}),
+		timer: time.NewTimer(time.Hour), atLimit: opt.AtLimit,
+		past: newPast(opt.Alive), nodes: map[string]*node{}, failures: make(chan error, 16), elected: make(chan struct{}),
 	}
 	remark := w.seed()
 	w.names = w.cfg.Nodes
@@ -182,6 +190,9 @@ func (w *World) servers(names []string, as raft.ServerSuffrage) (all []raft.Serv
 
 // Take implements sm.Sink. It gets the events of one instant.
 func (w *World) Take(events []sm.Event) error {
+	if w.clock.tracer != nil {
+		w.clock.tracer.Flushed(events)
+	}
 	for i := range events {
 		if events[i].Type != sm.Log {
 			w.visible = true

@@ -63,7 +63,7 @@ func typesByString(s string) []unsafe.Pointer
 
 // find finds the generators once, and keeps those that obey.
 var find = sync.OnceValue(func() places {
-	p := look(runtimeType("m"), runtimeType("p"))
+	p := look(RuntimeType("m"), RuntimeType("p"))
 	if !p.obey(sampleDraws) {
 		return places{} // selects alone are of no use: any map could shift them
 	}
@@ -109,8 +109,8 @@ func field(in reflect.Type, name string) (f reflect.StructField) {
 	return f
 }
 
-// runtimeType returns a struct type of the runtime, or nil.
-func runtimeType(name string) reflect.Type {
+// RuntimeType returns a struct type of the runtime, or nil.
+func RuntimeType(name string) reflect.Type {
 	for _, t := range typesByString("*runtime." + name) {
 		// An interface begins with a pointer to its type.
 		ptr := reflect.TypeOf(*(*any)(unsafe.Pointer(&[2]unsafe.Pointer{t, nil})))

@@ -83,6 +83,7 @@ type reply struct {
 // node dies meanwhile, it ends the calling goroutine.
 func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) error {
 	defer e.seed(to.id)
+	e.Labels.Set(to.id)
 	if !e.leave(to) {
 		runtime.Goexit()
 	}
@@ -286,6 +287,7 @@ func (e *Endpoint) hand(from string, m *message, rpc raft.RPC) bool {
 	e.mu.Unlock()
 	defer e.seed(from)
 	if m.beat && heartbeat != nil {
+		e.Labels.Set(from)
 		request := e.receive(from, m, true)
 		e.seed(from)
 		request.Heartbeat(rpc, heartbeat)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/probe"
 	"raftscope/sm/catalog"
@@ -33,6 +34,8 @@ func (d Disconnect) Error() string { return catalog.Disconnect(d).String() }
 type Endpoint struct {
 	// Awake waits while the node's process is paused, and reports whether it had to. Set it before Open.
 	Awake func() (waited bool)
+	// Labels mark the goroutines that talk to a peer. They may be nil.
+	Labels *peek.Labels
 
 	net     *Network
 	name    string
@@ -136,6 +139,7 @@ func (e *Endpoint) RequestPreVote(id raft.ServerID, to raft.ServerAddress, req *
 // another goroutine of raft waits for its caller without a timeout (raft.go,
 // leaderLoop).
 func (e *Endpoint) TimeoutNow(id raft.ServerID, to raft.ServerAddress, req *raft.TimeoutNowRequest, resp *raft.TimeoutNowResponse) error {
+	e.Labels.Set(string(id))
 	ended := make(chan error, 1)
 	go func() {
 		err := raft.ErrTransportShutdown

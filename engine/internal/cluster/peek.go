@@ -1,0 +1,32 @@
+package cluster
+
+import (
+	"raftscope/engine/internal/peek"
+	"raftscope/internal/source"
+)
+
+// Trace takes the stack of each event from now on. Events then have no real time, so it is only for a throwaway process.
+// Call it in virtual time, between commands or from Options.Out.
+func (w *World) Trace() *peek.Tracer {
+	if w.clock.tracer == nil {
+		w.clock.tracer = peek.NewTracer(w.past.events, w.clock.now)
+	}
+	return w.clock.tracer
+}
+
+// Peek returns the inside of all running nodes. Call it between instants.
+func (w *World) Peek() []source.Node {
+	var lives []peek.Life
+	for _, name := range w.names {
+		l := w.nodes[name].up()
+		if l == nil {
+			continue
+		}
+		life := peek.Life{Labels: l.labels, Paused: l.paused.Load() != nil}
+		if !w.cfg.Wall {
+			life.Raft = l.raft
+		}
+		lives = append(lives, life)
+	}
+	return peek.Nodes(lives, w.clock.start)
+}

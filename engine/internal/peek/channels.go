@@ -1,0 +1,79 @@
+package peek
+
+import (
+	"reflect"
+	"sync"
+	"time"
+
+	"raftscope/engine/internal/runtimeseed"
+)
+
+// cases are the cases of the select in which a goroutine is parked, as far as they have names.
+type cases struct {
+	receives, sends []string
+	timer           time.Duration // until the first one fires; zero without one
+}
+
+// selects has the cases of goroutines, by their IDs. A traceback only says "select". But the runtime queues the goroutine
+// at each of its channels (runtime/chan.go), and these queues are at rest while all goroutines are parked.
+type selects map[uint64]cases
+
+// addChannels adds the goroutines that wait for a channel among the fields of a struct.
+func (all selects) addChannels(in reflect.Value) {
+	if in.Kind() != reflect.Struct {
+		return
+	}
+	for f, c := range in.Fields() {
+		for _, id := range queued(hchan(c), "recvq") {
+			s := all[id]
+			s.receives = append(s.receives, f.Name)
+			all[id] = s
+		}
+		for _, id := range queued(hchan(c), "sendq") {
+			s := all[id]
+			s.sends = append(s.sends, f.Name)
+			all[id] = s
+		}
+	}
+}
+
+// addTimers adds the goroutines that wait for a timer of the caller's bubble.
+func (all selects) addTimers() {
+	heap := field(hchan(reflect.ValueOf(make(chan int))), "bubble.timers.heap")
+	if heap.Kind() != reflect.Slice {
+		return
+	}
+	for _, entry := range heap.Seq2() {
+		when := field(entry, "timer.when")
+		if !when.CanInt() {
+			return
+		}
+		left := time.Until(time.Unix(0, when.Int()))
+		for _, id := range queued(hchan(field(entry, "timer.arg")), "recvq") {
+			if s := all[id]; left > 0 && (s.timer == 0 || left < s.timer) {
+				s.timer = left
+				all[id] = s
+			}
+		}
+	}
+}
+
+// hchan returns the runtime's struct behind a channel. For anything else, it returns the zero Value.
+func hchan(c reflect.Value) reflect.Value {
+	if c.Kind() != reflect.Chan || hchanType() == nil {
+		return reflect.Value{}
+	}
+	return reflect.NewAt(hchanType(), c.UnsafePointer()).Elem()
+}
+
+var hchanType = sync.OnceValue(func() reflect.Type { return runtimeseed.RuntimeType("hchan") })
+
+// queued returns the IDs of the goroutines in a queue of an hchan.
+func queued(c reflect.Value, queue string) (ids []uint64) {
+	for waiter := field(c, queue+".first"); waiter.IsValid(); waiter = field(waiter, "next") {
+		if id := field(waiter, "g.goid"); id.CanUint() {
+			ids = append(ids, id.Uint())
+		}
+	}
+	return ids
+}

@@ -1,0 +1,10 @@
+// Package peek reads the inside of unmodified raft, in the cluster's process.
+//
+//   - A [Tracer] takes the stack of each event.
+//   - [Nodes] lists goroutines and private fields, while all goroutines are parked.
+//   - [Labels] say which node a goroutine belongs to.
+//
+// Ordinary runs only set the labels. The rest runs in a throwaway process: see engine.Looker.
+//
+// Fields of raft and of Go's runtime are found by their names. What a release lacks is left out.
+package peek

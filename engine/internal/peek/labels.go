@@ -1,0 +1,48 @@
+package peek
+
+import (
+	"context"
+	"runtime/pprof"
+	"slices"
+	"strconv"
+	"sync"
+)
+
+// The keys of the labels. Delve shows them too: goroutines -l.
+const (
+	nodeKey = "node"
+	lifeKey = "life"
+	peerKey = "peer"
+)
+
+// owner says whose goroutine it is.
+type owner struct{ node, life string }
+
+// Labels are the pprof labels for one life of a node. Nil Labels do nothing.
+type Labels struct {
+	owner
+
+	mu    sync.Mutex
+	peers []string // no map, because a new one draws a random number
+	sets  []context.Context
+}
+
+// NewLabels returns the labels for a life.
+func NewLabels(node string, life uint32) *Labels {
+	return &Labels{owner: owner{node, strconv.Itoa(int(life))}}
+}
+
+// Set marks the calling goroutine, and all that it starts from now on. peer is the node that it talks to, or "".
+func (l *Labels) Set(peer string) {
+	if l == nil {
+		return
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	i := slices.Index(l.peers, peer)
+	if i < 0 {
+		i, l.peers = len(l.peers), append(l.peers, peer)
+		l.sets = append(l.sets, pprof.WithLabels(context.Background(), pprof.Labels(lifeKey, l.life, nodeKey, l.node, peerKey, peer)))
+	}
+	pprof.SetGoroutineLabels(l.sets[i])
+}

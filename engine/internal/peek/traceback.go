@@ -1,0 +1,102 @@
+package peek
+
+import (
+	"os"
+	"regexp"
+	"runtime"
+	"strconv"
+	"strings"
+	"sync"
+
+	"raftscope/internal/source"
+)
+
+// goroutine is one part of a traceback.
+type goroutine struct {
+	id, parent uint64
+	state      string // the runtime's, like "chan send"
+	owner      owner
+	peer       string
+	frames     frames
+}
+
+// showLabels makes Go 1.26 print labels in tracebacks.
+var showLabels = sync.OnceFunc(func() { os.Setenv("GODEBUG", os.Getenv("GODEBUG")+",tracebacklabels=1") })
+
+// traceback returns the stacks of all goroutines. Unlike a profile, it has their IDs and states.
+func traceback() string {
+	showLabels()
+	for size := 128 << 10; ; size *= 4 {
+		buf := make([]byte, size)
+		if n := runtime.Stack(buf, true); n < size {
+			return string(buf[:n])
+		}
+	}
+}
+
+// parseTraceback reads the output of runtime.Stack:
+//
+//	goroutine 7 [select (durable), synctest bubble 1] {life: 1, node: n1}:
+//	example.com/p.(*T).f(0x1, ...)
+//		/src/p/t.go:12 +0x1d
+//	created by example.com/p.g in goroutine 1
+//		/src/p/t.go:5 +0x2b
+func parseTraceback(text string) (all []goroutine) {
+	for part := range strings.SplitSeq(text, "\n\n") {
+		header, body, _ := strings.Cut(part, "\n")
+		g, function := parseHeader(header), ""
+		for line := range strings.SplitSeq(body, "\n") {
+			if strings.HasPrefix(line, "created by ") {
+				_, parent := cutLast(line, " ")
+				g.parent, _ = strconv.ParseUint(parent, 10, 64)
+				break
+			}
+			position, ok := strings.CutPrefix(line, "\t")
+			if !ok {
+				function, _ = cutLast(line, "(")
+				continue
+			}
+			file, rest := cutLast(position, ":")
+			number, _, _ := strings.Cut(rest, " ")
+			n, _ := strconv.Atoi(number)
+			g.frames = append(g.frames, source.Frame{Function: function, File: file, Line: n})
+		}
+		all = append(all, g)
+	}
+	return all
+}
+
+// labelPattern matches a label. Go 1.26 quotes all keys and values, and Go 1.27 only those that need it.
+var labelPattern = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(\w+)"?: ("(?:[^"\\]|\\.)*"|[\w./]*)`)
+})
+
+func parseHeader(line string) (g goroutine) {
+	line, labels, _ := strings.Cut(line, "{")
+	id, rest, _ := strings.Cut(strings.TrimPrefix(line, "goroutine "), " ")
+	g.id, _ = strconv.ParseUint(id, 10, 64)
+	_, rest, _ = strings.Cut(strings.TrimSuffix(rest, " labels:"), "[")
+	g.state = strings.TrimSpace(rest[:strings.IndexAny(rest+"]", "(,]")])
+	for _, label := range labelPattern().FindAllStringSubmatch(labels, -1) {
+		value, err := strconv.Unquote(label[2])
+		if err != nil {
+			value = label[2]
+		}
+		switch label[1] {
+		case nodeKey:
+			g.owner.node = value
+		case lifeKey:
+			g.owner.life = value
+		case peerKey:
+			g.peer = value
+		}
+	}
+	return g
+}
+
+func cutLast(s, sep string) (before, after string) {
+	if i := strings.LastIndex(s, sep); i >= 0 {
+		return s[:i], s[i+len(sep):]
+	}
+	return s, ""
+}

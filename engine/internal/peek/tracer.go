@@ -1,0 +1,134 @@
+package peek
+
+import (
+	"runtime"
+	"sync"
+
+	"raftscope/internal/source"
+	"raftscope/sm"
+)
+
+// Point is a place in the execution of a run. It is the same in each process that repeats the run.
+type Point struct {
+	Events int // how many were flushed before
+	At     sm.Time
+	Call   int // how many stacks the Tracer has taken with the same Events and At
+}
+
+// Site says where an event was recorded.
+type Site struct {
+	Event int // its position in the run
+	Stack int // a position among the Stacks of all Traces so far
+	Point Point
+}
+
+// Trace is what a Tracer has seen since the last one.
+type Trace struct {
+	Stacks []source.Stack // that no earlier Trace had; empty without a frame in raft
+	Sites  []Site
+}
+
+// depthMax is more than raft, its logger and the probe need together.
+const depthMax = 48
+
+type callers struct {
+	pcs   [depthMax]uintptr
+	depth int
+}
+
+// call is a stack that a Tracer has taken.
+type call struct {
+	callers
+	witness *witness // nil for an event
+}
+
+// Tracer takes the stack of each event. On raft's goroutines, it neither blocks nor draws a random number, so the
+// run stays the same. A process has at most one.
+type Tracer struct {
+	// Reached is called on the goroutine whose stack is taken. It may be nil.
+	Reached func(Point)
+
+	now func() sm.Time
+
+	mu     sync.Mutex
+	events int     // flushed so far
+	at     sm.Time // of the calls
+	calls  []call  // since the last flush
+	known  map[callers]symbols
+	trace  Trace
+}
+
+// symbols is what a Tracer remembers about a stack.
+type symbols struct {
+	stack int
+	needs *witness // nil if the stack itself is the cause
+}
+
+// NewTracer returns a tracer for a run that has flushed so many events.
+func NewTracer(events int, now func() sm.Time) *Tracer {
+	t := &Tracer{events: events, now: now, known: map[callers]symbols{}}
+	listenToMetrics(t)
+	return t
+}
+
+// Record takes the caller's stack. The tracker's clock calls it, and returns the result instead of the real time. That
+// brings it to Flushed as Event.Wall, which no digest includes. So package sm needs no hook.
+func (t *Tracer) Record() (ticket int64) { return -1 - int64(t.take(nil)) }
+
+func (t *Tracer) take(w *witness) int {
+	c := call{witness: w}
+	c.depth = runtime.Callers(3, c.pcs[:])
+	t.mu.Lock()
+	if now := t.now(); now != t.at { // each event is flushed before time passes, so only witnesses are left
+		t.at, t.calls = now, t.calls[:0]
+	}
+	p := Point{t.events, t.at, len(t.calls)}
+	t.calls = append(t.calls, c)
+	t.mu.Unlock()
+	if t.Reached != nil {
+		t.Reached(p)
+	}
+	return p.Call
+}
+
+// Flushed gives the events of an instant their stacks.
+func (t *Tracer) Flushed(events []sm.Event) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for i := range events {
+		nth := int(-1 - events[i].Wall)
+		events[i].Wall = 0
+		if w := t.symbols(t.calls[nth]).needs; w != nil {
+			nth = w.find(t.calls, nth)
+		}
+		t.trace.Sites = append(t.trace.Sites, Site{t.events + i, t.symbols(t.calls[nth]).stack, Point{t.events, t.at, nth}})
+	}
+	t.events += len(events)
+	t.calls = t.calls[:0]
+}
+
+func (t *Tracer) symbols(c call) symbols {
+	s, ok := t.known[c.callers]
+	if ok {
+		return s
+	}
+	all := framesOf(c.pcs[:c.depth])
+	stack := all.shown()
+	s.stack = len(t.known)
+	if c.witness != nil && len(stack) > 0 {
+		stack[0].Nearby = true
+	} else if s.needs = witnessFor(all); s.needs != nil {
+		stack = nil
+	}
+	t.known[c.callers] = s
+	t.trace.Stacks = append(t.trace.Stacks, stack)
+	return s
+}
+
+// Trace returns what is new.
+func (t *Tracer) Trace() (trace Trace) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	trace, t.trace = t.trace, Trace{}
+	return trace
+}

@@ -1,0 +1,193 @@
+package engine
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"raftscope/engine/internal/cluster"
+	"raftscope/engine/internal/peek"
+	"raftscope/internal/human"
+	"raftscope/internal/source"
+	"raftscope/replay"
+)
+
+const (
+	// shadowsMax is one for the cursor, and one for the older moves of what is selected.
+	shadowsMax = 2
+	// tracedBefore is how many events before a question get their stacks too, for steps back.
+	tracedBefore = 500
+	// A Looker forgets its answers when it has more than these.
+	sitesMax, momentsMax = 100_000, 256
+)
+
+// Looker is the source.Target for runs that can be repeated. It asks throwaway processes, and compares all of their events
+// with those of the run. So the run itself never changes, and pays nothing.
+type Looker struct {
+	opt    SessionOptions
+	closed context.Context
+	close  context.CancelFunc
+	turn   chan struct{} // a lock that a context can stop waiting for; guards what follows
+
+	run     *replay.Timeline
+	shadows []*shadow // the one that was used last is at the end
+	sites   map[int]site
+	moments map[cluster.Moment][]source.Node
+}
+
+var _ source.Target = (*Looker)(nil)
+
+// site is where an event was recorded.
+type site struct {
+	stack source.Stack
+	point peek.Point
+}
+
+// NewLooker returns a Looker, which starts its first process when it is asked. The caller must close it.
+func NewLooker(opt SessionOptions) *Looker {
+	l := &Looker{opt: opt, turn: make(chan struct{}, 1)}
+	l.closed, l.close = context.WithCancel(context.Background())
+	return l
+}
+
+// Close ends all questions and processes.
+func (l *Looker) Close() {
+	l.close()
+	l.turn <- struct{}{}
+	l.reset(nil)
+	<-l.turn
+}
+
+// Stack implements source.Target.
+func (l *Looker) Stack(ctx context.Context, in replay.View, event int) (source.Stack, error) {
+	s, err := l.site(ctx, in, event)
+	return s.stack, err
+}
+
+// site fails like Stack.
+func (l *Looker) site(ctx context.Context, in replay.View, event int) (s site, err error) {
+	if event < 0 || event >= in.Events() {
+		return s, fmt.Errorf("there is no event %d, expected 1 to %d", event+1, in.Events())
+	}
+	t := in.Timeline()
+	err = l.ask(ctx, t.At(event+1), func(ctx context.Context) (err error) {
+		if _, known := l.sites[event]; !known && t.Event(event).Node != "" {
+			_, err = l.shadowAt(ctx, momentOf(t.At(event+1)), event)
+		}
+		s = l.sites[event]
+		return err
+	})
+	if err == nil && len(s.stack) == 0 {
+		err = fmt.Errorf("%w caused event %d", source.ErrNoFrame, t.Event(event).Seq)
+	}
+	return s, err
+}
+
+// Node implements source.Target.
+func (l *Looker) Node(ctx context.Context, at replay.View, name string) (n source.Node, err error) {
+	at = momentOf(at)
+	err = l.ask(ctx, at, func(ctx context.Context) error {
+		nodes, err := l.nodes(ctx, at)
+		if err == nil {
+			n, err = nodeAmong(nodes, name)
+		}
+		return err
+	})
+	return n, err
+}
+
+func nodeAmong(running []source.Node, name string) (source.Node, error) {
+	if i := slices.IndexFunc(running, func(n source.Node) bool { return n.Name == name && len(n.Goroutines) > 0 }); i >= 0 {
+		return running[i], nil
+	}
+	return source.Node{}, fmt.Errorf("%s %w, so it has no goroutines and no variables", human.Clean(name), source.ErrDown)
+}
+
+func (l *Looker) nodes(ctx context.Context, at replay.View) ([]source.Node, error) {
+	if nodes, known := l.moments[endOf(at)]; known {
+		return nodes, nil
+	}
+	sh, err := l.shadowAt(ctx, at, at.Events())
+	if err != nil {
+		return nil, err
+	}
+	sh.peeks++
+	nodes, err := sh.session.peek()
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range nodes {
+		peek.Explain(at, n)
+	}
+	if len(l.moments) >= momentsMax {
+		clear(l.moments)
+	}
+	l.moments[endOf(at)] = nodes
+	return nodes, nil
+}
+
+// ask runs a question about a moment when its turn has come.
+func (l *Looker) ask(ctx context.Context, at replay.View, question func(context.Context) error) error {
+	if err := Resumable(at); err != nil {
+		return fmt.Errorf("cannot look into raft: %w", err)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(l.closed, cancel)()
+	select {
+	case l.turn <- struct{}{}:
+		defer func() { <-l.turn }()
+	case <-ctx.Done():
+	}
+	if err := cmp.Or(ctx.Err(), l.closed.Err()); err != nil {
+		return err
+	}
+	if l.run != at.Timeline() {
+		l.reset(at.Timeline())
+	}
+	return question(ctx)
+}
+
+func (l *Looker) reset(run *replay.Timeline) {
+	for _, sh := range l.shadows {
+		sh.session.Close() // if its folder stays, the next run removes it
+	}
+	l.run, l.shadows, l.sites, l.moments = run, nil, map[int]site{}, map[cluster.Moment][]source.Node{}
+}
+
+// shadowAt returns a shadow at a moment. The Looker then has the sites of the events from first up to there.
+func (l *Looker) shadowAt(ctx context.Context, at replay.View, first int) (sh *shadow, err error) {
+	// A short way is not canceled, because the next question is likely to need the shadow.
+	if sh = l.takeNearest(endOf(at), first); sh == nil || sh.advance(l.closed, at) != nil {
+		if len(l.shadows) == shadowsMax {
+			l.shadows[0].session.Close()
+			l.shadows = l.shadows[1:]
+		}
+		before := l.run.AtTime(l.run.At(at.Events()).Now() - 1) // the last instant
+		if sh, err = newShadow(ctx, at, before.Events()-tracedBefore, l.opt); err != nil {
+			return nil, err
+		}
+	}
+	l.shadows = append(l.shadows, sh)
+	if len(l.sites) > sitesMax {
+		clear(l.sites)
+	}
+	trace := &sh.session.seen.Trace
+	for _, s := range trace.Sites {
+		l.sites[s.Event] = site{trace.Stacks[s.Stack], s.Point}
+	}
+	trace.Sites = nil
+	return sh, nil
+}
+
+// takeNearest removes the shadow with the shortest way to a moment that passes the event first. It may return nil.
+func (l *Looker) takeNearest(to cluster.Moment, first int) (best *shadow) {
+	for _, sh := range l.shadows {
+		if at := sh.journal.end(); sh.near(to) && at.Events <= first && (best == nil || at.At > best.journal.end().At) {
+			best = sh
+		}
+	}
+	l.shadows = slices.DeleteFunc(l.shadows, func(sh *shadow) bool { return sh == best })
+	return best
+}

@@ -1,0 +1,105 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"raftscope/engine/internal/cluster"
+	"raftscope/engine/internal/peek"
+	"raftscope/internal/source"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// shadow is a throwaway session that repeats a run, so that a Looker can look into it. It only moves forward.
+type shadow struct {
+	session *Session
+	journal *Journal // up to its moment
+	peeks   int
+}
+
+const (
+	// A shadow follows a run for so many events and so much virtual time at once. A new one is faster beyond that,
+	// because it starts at a checkpoint and takes fewer stacks.
+	nearEvents = 4000
+	nearTime   = sm.Time(30 * time.Second)
+	// peeksMax bounds a shadow's memory. It only collects garbage where the run did, and each peek leaves some.
+	peeksMax = 500
+)
+
+// newShadow returns a shadow at a moment. It has the stacks from the first instant on that begins at traceFrom or later.
+func newShadow(ctx context.Context, at replay.View, traceFrom int, opt SessionOptions) (*shadow, error) {
+	j, err := JournalOf(at)
+	if err != nil {
+		return nil, err
+	}
+	j.course = &course{Goal: j.end(), TraceFrom: traceFrom}
+	s, err := j.reach(ctx, opt)
+	if err != nil {
+		return nil, err
+	}
+	return &shadow{session: s, journal: j}, nil
+}
+
+// near reports whether the shadow should advance to a moment.
+func (sh *shadow) near(to cluster.Moment) bool {
+	at := sh.journal.end()
+	events, passed := to.Events-at.Events, to.At-at.At
+	return 0 <= events && events <= nearEvents && 0 <= passed && passed <= nearTime && sh.peeks < peeksMax
+}
+
+// advance continues to a later moment of the same run. If it fails, the shadow is closed.
+func (sh *shadow) advance(ctx context.Context, to replay.View) error {
+	s, begun := sh.session, len(sh.journal.Lines)
+	j, err := sh.journal.extend(to)
+	if err != nil {
+		return errors.Join(err, s.Close())
+	}
+	c := course{Goal: j.end()}
+	if begun > 0 {
+		c.Limit = j.Lines[begun-1].End
+	}
+	rest := s.again.rest
+	sh.journal, s.again.journal, s.again.rest = j, j, nil
+	_, err = j.run(ctx, s, func() error {
+		if err := s.again.take(rest); err != nil {
+			return err
+		}
+		if err := unexpected(s.doLine(c.String())); err != nil {
+			return err
+		}
+		return runLines(s, j.Lines[begun:], nil)
+	})
+	return err
+}
+
+// add keeps what a debuggee has reported. more may be nil.
+func (s *sight) add(more *sight) {
+	if more != nil {
+		s.Trace.Stacks = append(s.Trace.Stacks, more.Trace.Stacks...)
+		s.Trace.Sites = append(s.Trace.Sites, more.Trace.Sites...)
+		s.Nodes = append(s.Nodes, more.Nodes...)
+	}
+}
+
+// peek returns the debuggee's running nodes.
+func (s *Session) peek() ([]source.Node, error) {
+	s.seen.Nodes = nil
+	err := s.doLine(peekLine)
+	return s.seen.Nodes, err
+}
+
+// Present returns the goroutines of a node on the wall clock, right now. In virtual time, ask a Looker.
+func (s *Session) Present(name string) (source.Node, error) {
+	if !s.timeline.WallClock() {
+		return source.Node{}, errors.New("looking into a cluster in virtual time could change its run")
+	}
+	nodes, err := s.peek()
+	if err != nil {
+		return source.Node{}, err
+	}
+	n, err := nodeAmong(nodes, name)
+	peek.Explain(s.timeline.View(), n)
+	return n, err
+}
