@@ -69,12 +69,12 @@ func compare(a, b source.Goroutine) int {
 // jobOf goes by the function that the goroutine was started with.
 func jobOf(g goroutine) source.Job {
 	for _, f := range slices.Backward(g.frames.shown()) {
-		switch name, _, isClosure := strings.Cut(f.Name(), ".func"); {
+		switch name, _, nested := strings.Cut(f.Name(), "."); {
 		case name == "electSelf", name == "preElectSelf":
 			return source.JobVote
 		case name == "leaderLoop", name == "leadershipTransfer":
 			return source.JobTransfer
-		case isClosure: // it only calls the next one
+		case nested: // a closure that only calls the next function, or a method of a future
 		case name == "run", name == "NewRaft":
 			return source.JobMain
 		case name == "runFSM":

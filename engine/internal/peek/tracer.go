@@ -60,8 +60,10 @@ type Tracer struct {
 
 // symbols is what a Tracer remembers about a stack.
 type symbols struct {
-	stack int
-	needs *witness // nil if the stack itself is the cause
+	stack    int
+	function string   // the innermost one of raft
+	logs     bool     // it writes a line of its log
+	needs    *witness // nil if the stack itself is the cause
 }
 
 // NewTracer returns a tracer for a run that has flushed so many events.
@@ -73,7 +75,7 @@ func NewTracer(events int, now func() sm.Time) *Tracer {
 
 // Record takes the caller's stack. The tracker's clock calls it, and returns the result instead of the real time. That
 // brings it to Flushed as Event.Wall, which no digest includes. So package sm needs no hook.
-func (t *Tracer) Record() (ticket int64) { return -1 - int64(t.take(nil)) }
+func (t *Tracer) Record() (ticket int64) { return int64(t.take(nil)) }
 
 func (t *Tracer) take(w *witness) int {
 	c := call{witness: w}
@@ -96,15 +98,28 @@ func (t *Tracer) Flushed(events []sm.Event) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for i := range events {
-		nth := int(-1 - events[i].Wall)
+		nth := t.cause(int(events[i].Wall))
 		events[i].Wall = 0
-		if w := t.symbols(t.calls[nth]).needs; w != nil {
-			nth = w.find(t.calls, nth)
-		}
 		t.trace.Sites = append(t.trace.Sites, Site{t.events + i, t.symbols(t.calls[nth]).stack, Point{t.events, t.at, nth}})
 	}
 	t.events += len(events)
 	t.calls = t.calls[:0]
+}
+
+// cause returns the call whose stack explains that of an event.
+func (t *Tracer) cause(event int) int {
+	w := t.symbols(t.calls[event]).needs
+	if w == nil {
+		return event
+	}
+	found := w.find(t.calls, event)
+	// A deferred metric only shows the end of its function. But raft logs why it rejects a request, just before it returns.
+	if found > 0 && found != event {
+		if before := t.symbols(t.calls[found-1]); before.logs && before.function == t.symbols(t.calls[found]).function {
+			return found - 1
+		}
+	}
+	return found
 }
 
 func (t *Tracer) symbols(c call) symbols {
@@ -114,7 +129,10 @@ func (t *Tracer) symbols(c call) symbols {
 	}
 	all := framesOf(c.pcs[:c.depth])
 	stack := all.shown()
-	s.stack = len(t.known)
+	s.stack, s.logs = len(t.known), all.has("sm.(*Buffer).Log")
+	if len(stack) > 0 {
+		s.function = stack[0].Function
+	}
 	if c.witness != nil && len(stack) > 0 {
 		stack[0].Nearby = true
 	} else if s.needs = witnessFor(all); s.needs != nil {
