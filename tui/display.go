@@ -6,6 +6,7 @@ import (
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/cluster"
+	"raftscope/tui/internal/pane/code"
 	"raftscope/tui/internal/pane/events"
 	"raftscope/tui/internal/pane/explain"
 	"raftscope/tui/internal/pane/logs"
@@ -65,7 +66,7 @@ type panes struct {
 func newPanes() panes {
 	return panes{
 		regions: [regionsEnd]pane.Pane{regionCluster: cluster.New(), regionExplain: explain.New(), regionWords: &words.Pane{}},
-		views:   [viewsEnd]pane.View{viewTree: tree.New(), viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New()},
+		views:   [viewsEnd]pane.View{viewTree: tree.New(), viewLogs: logs.New(), viewMessages: &messages.Pane{}, viewTime: &times.Pane{}, viewEvents: events.New(), viewSource: &code.Pane{}},
 	}
 }
 
@@ -236,6 +237,9 @@ func (d *display) keyMaps(st *status) []keys.Map {
 	}
 	if k := d.focused().Keys(); len(k.Bindings) > 0 {
 		maps = append(maps, *k)
+	}
+	if d.view == viewSource {
+		maps = append(maps, code.Keys)
 	}
 	return append(maps, pane.Motion, lookKeys)
 }

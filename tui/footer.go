@@ -48,7 +48,7 @@ func (d *display) drawKeys(c grid.Canvas, st *status) {
 	case d.derived() && !st.pace.on:
 		all = d.derivedKeys()
 	default:
-		all = d.withLiveKeys(st.bug.withKeys(st.likelyKeys()), st)
+		all = d.withSourceKeys(d.withLiveKeys(st.bug.withKeys(st.likelyKeys()), st), st)
 	}
 	help := binding(verbHelp)
 	end := w - bindingWidth(help) - 1

@@ -25,6 +25,7 @@ type frame struct {
 	text     string
 	regions  [regionsEnd]drawn
 	messages drawn // next to the tree
+	tree     drawn // next to the source
 	headline headline
 	stuck    worstStuck
 	keys     []keySpan     // of the last row
@@ -57,6 +58,9 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	}
 	if !d.tooSmall() {
 		s.headline = d.headline(st.bug).height()
+		if d.view == viewSource && s.w < widthBeside && s.h >= heightSmall { // it changes with the cursor, and the rows must stay
+			s.headline = max(2, s.headline)
+		}
 		s.page, s.reading = len(sheet.Rows), st.stage.Reading()
 		s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
 	}
@@ -126,6 +130,7 @@ func (d *display) drawRun(c grid.Canvas, st *status) {
 		c.Rune(l.explain.X-1, l.explain.Y, theme.Strong, theme.Cursor)
 	}
 	d.drawPane(&d.frame.messages, d.panes.views[viewMessages], l.messages, false)
+	d.drawPane(&d.frame.tree, d.panes.views[viewTree], l.tree, false)
 }
 
 // drawDialogs draws the dialogs over the rest of the screen.

@@ -46,6 +46,7 @@ const (
 	verbMessages    keys.Verb = "view 3"
 	verbTime        keys.Verb = "view 4"
 	verbEvents      keys.Verb = "view 5"
+	verbSource      keys.Verb = "view 6"
 	verbCopy        keys.Verb = "copy"
 	verbHelp        keys.Verb = "help"
 	verbWords       keys.Verb = "words"
@@ -102,6 +103,7 @@ var lookKeys = keys.Map{Name: "view", Bindings: []keys.Binding{
 	{Verb: verbMessages, Keys: []string{"3"}, Help: "show the messages"},
 	{Verb: verbTime, Keys: []string{"4"}, Help: "show where the time of the writes went"},
 	{Verb: verbEvents, Keys: []string{"5"}, Help: "show all events"},
+	{Verb: verbSource, Keys: []string{"6"}, Help: "show raft's source, stacks and variables for what is selected"},
 	{Verb: verbFocus, Keys: []string{"tab"}, Short: "next pane", Help: "move the cursor to the nodes, then down through the other panes"},
 	{Verb: verbFocusBack, Keys: []string{"shift+tab"}, Help: "the same, in the other direction"},
 	{Verb: verbLeave, Keys: []string{"backspace"}, Short: "back", Help: "go back to the previous subject. From the first one: list all requests, elections, truncations and so on"},

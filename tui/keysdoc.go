@@ -5,6 +5,7 @@ import (
 
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/code"
 )
 
 // KeyMaps returns all key maps of the cockpit: first the global ones, then those of each
@@ -22,7 +23,7 @@ func KeyMaps() []keys.Map {
 			maps = append(maps, *p.Keys())
 		}
 	}
-	return append(maps, filesKeys, joinedKeys, wallKeys, bugKeys)
+	return append(maps, code.Keys, filesKeys, joinedKeys, wallKeys, bugKeys)
 }
 
 // keysWidth is the width of KeysText in columns.

@@ -10,7 +10,7 @@ import (
 const (
 	widthMin    = 60
 	heightMin   = 16
-	widthCount  = 84  // the header has room for the number of branches, next to the names of all views
+	widthCount  = 94  // the header has room for the number of branches, next to the names of all views
 	widthBeside = 100 // the explanation is next to the view
 	widthHuge   = 190 // and the messages are next to both
 	heightSmall = 20
@@ -39,6 +39,7 @@ type layout struct {
 	page                    grid.Rect // the text of a scenario, above the words
 	headline, explain       grid.Rect
 	messages                grid.Rect // next to the tree
+	tree                    grid.Rect // next to the source
 	rules                   []int     // the rows of the hairlines
 }
 
@@ -65,12 +66,20 @@ func (s shape) explains() bool {
 	return s.view.hasExplanation() && !(s.derived && s.view == viewTree) && !s.live
 }
 
+// hasCluster reports whether the cluster is above the view, if a page leaves room for it.
+func (s shape) hasCluster() bool {
+	if s.view == viewSource && s.h < heightHuge { // it needs the rows, and lists the nodes itself
+		return false
+	}
+	return s.view.hasCluster() && !s.zoom && (!s.noRoles || s.derived)
+}
+
 // wordsHeight returns the usual number of rows for the words.
 func (s shape) wordsHeight() int {
 	switch {
 	case s.live:
 		return max(2, s.h/8)
-	case s.h < heightSmall:
+	case s.h < heightSmall, s.view == viewSource && s.h < heightTall:
 		return 3
 	case s.files && s.h < heightTall:
 		return 4
@@ -91,7 +100,7 @@ func arrange(s shape) layout {
 	}
 	subjectMin := 4
 	others := 3 + 1 + gap + s.headline + gap + subjectMin // header, timeline and keys; the hairline above the words
-	cluster := s.view.hasCluster() && !s.zoom && (!s.noRoles || s.derived)
+	cluster := s.hasCluster()
 	if cluster {
 		others += clusterMin + 2*gap + 1
 	}
@@ -138,11 +147,21 @@ func arrange(s shape) layout {
 	l.headline = rows(y, s.headline)
 	y += s.headline + gap
 	l.subject = rows(y, end-y)
-	if !s.explain && !s.explains() {
-		return l
-	}
+	l.divideSubject(s)
+	return l
+}
+
+// divideSubject makes room for what stands next to the view.
+func (l *layout) divideSubject(s shape) {
 	const columns, between = 38, 2
-	end = s.w
+	y, end := l.subject.Y, s.w
+	if !s.explain && !s.explains() {
+		if s.view == viewSource && s.w >= widthHuge && !s.zoom && !s.derived {
+			l.tree = grid.Rect{Y: y, W: s.w / 3, H: l.subject.H}
+			l.subject.X, l.subject.W = l.tree.W+between, s.w-l.tree.W-between
+		}
+		return
+	}
 	if s.view == viewTree && end >= widthHuge && !s.noRoles {
 		end = max(121, end*6/10+1)
 		l.messages = grid.Rect{X: end + between - 1, Y: y, W: s.w - end - between, H: l.subject.H}
@@ -157,7 +176,6 @@ func arrange(s shape) layout {
 	case s.explain:
 		l.explain, l.subject.H = grid.Rect{X: 1, Y: y, W: s.w - 1, H: l.subject.H}, 0
 	}
-	return l
 }
 
 // region returns where a region is.

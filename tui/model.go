@@ -34,6 +34,7 @@ type Model struct {
 	queue    queue
 	pace     pace
 	watch    watch
+	peeking  peeking
 	search   search
 	hits     *hits
 	entered  *prompt.History // lines of the prompt

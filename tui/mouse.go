@@ -37,6 +37,8 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 			}
 		}
 		return nil
+	case l.tree.Contains(at.X, at.Y):
+		return m.act(m.display.panes.views[viewTree].Click(at.X, at.Y-l.tree.Y, &m.scene))
 	case l.page.Contains(at.X, at.Y):
 		st := m.status()
 		if choice, ok := m.display.sheet(&st).ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {

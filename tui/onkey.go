@@ -250,7 +250,7 @@ func (m *Model) openDialog(v keys.Verb) bool {
 // lookAround carries out verbs that only change the view.
 func (m *Model) lookAround(v keys.Verb) bool {
 	switch v {
-	case verbTree, verbLogs, verbMessages, verbTime, verbEvents:
+	case verbTree, verbLogs, verbMessages, verbTime, verbEvents, verbSource:
 		m.show(view(v[len(v)-1] - '0'))
 	case verbFocus, verbFocusBack:
 		by := 1

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/dialog"
@@ -23,6 +24,7 @@ type Source struct {
 	Timeline   *replay.Timeline // required, unless there are Files
 	Controller Controller       // nil for a recording
 	Brancher   Brancher         // nil: the user cannot act in the past
+	Target     source.Target    // nil: there are no stacks, goroutines or variables
 
 	Files *Files // of the servers, or nil
 

@@ -9,7 +9,8 @@ const (
 	viewMessages view = 3
 	viewTime     view = 4
 	viewEvents   view = 5
-	viewsEnd     view = 6
+	viewSource   view = 6
+	viewsEnd     view = 7
 )
 
 // hasCluster reports whether the cluster is above the view. The others show the nodes

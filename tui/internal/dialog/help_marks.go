@@ -54,6 +54,10 @@ var signs = []struct {
 		{theme.Net, "a message turns towards its receiver", []rune{theme.DownLeft, theme.DownRight, theme.IntoLeft, theme.IntoRight}},
 		{theme.Net, "two messages cross", []rune{theme.Crossing}},
 	}},
+	{"source", []sign{
+		{theme.Strong, "the line of the chosen frame", []rune{theme.Head}},
+		{theme.Spike, "the last step changed this variable", []rune{theme.Changed}},
+	}},
 }
 
 // sign is a sign with its meaning.

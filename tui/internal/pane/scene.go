@@ -5,6 +5,7 @@ import (
 	"raftscope/internal/explain/traffic"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/tui/internal/peek"
 	"raftscope/tui/internal/theme"
 )
 
@@ -46,6 +47,8 @@ type Scene struct {
 	Traffic *traffic.Figures // while view 1 is the live view, else nil; they can be a little older than View
 	Loaded  bool             // requests keep arriving
 	Hurried bool             // more happens than a person can read
+
+	Source *peek.Answer // nil unless the user looks into raft; it stays until the next one has arrived
 
 	Subject  sm.ID  // the root of the tree; 0: none
 	Selected sm.ID  // the machine under the cursor; 0: none

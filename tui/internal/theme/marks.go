@@ -12,6 +12,7 @@ const (
 	Fault     = '◆' // the user did this: cut, held, frozen, slow
 	Now       = '●' // the moment on the screen
 	Cursor    = '›' // keys act on this
+	Changed   = 'Δ' // the last step changed this variable
 	Unknown   = '?' // server logs or recordings do not show this
 
 	// Bars of time.
@@ -47,7 +48,7 @@ var Levels = [...]rune{'▁', '▁', '▃', '▄', '▅', '▆', '▇', '█'}
 
 // ASCII has the signs for terminals and fonts that only know ASCII.
 var ASCII = map[rune]byte{
-	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Now: 'O', Cursor: '>',
+	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Now: 'O', Cursor: '>', Changed: '^',
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Child: '`',

@@ -10,20 +10,22 @@ import (
 
 // Styles, by their role. The screen keeps the terminal's own background.
 const (
-	Ink   grid.Style = iota // text
-	Soft                    // labels, units, the past, descriptions of keys
-	Line                    // hairlines and dots
-	Pale                    // the subject behind an open menu, and what is still to come
-	Disk                    // bars and arrows only: a disk at work
-	CPU                     // executing, applying
-	Net                     // messages
-	Bad                     // the signs for failures, never whole sentences
-	Good                    // the sign for success
-	Chart                   // the columns of a chart over time
-	Spike                   // those that are much higher than usual
-	Past                    // the chip that says that you are looking at the past
-	Found                   // a hit of a search
-	Term1                   // entries that are not committed, by term; see Term
+	Ink     grid.Style = iota // text
+	Soft                      // labels, units, the past, descriptions of keys
+	Line                      // hairlines and dots
+	Pale                      // the subject behind an open menu, and what is still to come
+	Disk                      // bars and arrows only: a disk at work
+	CPU                       // executing, applying
+	Net                       // messages
+	Bad                       // the signs for failures, never whole sentences
+	Good                      // the sign for success
+	Chart                     // the columns of a chart over time
+	Spike                     // those that are much higher than usual
+	Past                      // the chip that says that you are looking at the past
+	Found                     // a hit of a search
+	Keyword                   // of Go, in the source
+	Literal                   // a string or a number there
+	Term1                     // entries that are not committed, by term; see Term
 	Term2
 	Term3
 	Term4

@@ -113,9 +113,11 @@ func (p *page) write() {
 		p.title(inspect.NodeTitle(p.v, p.s.Node), m)
 		p.fields(inspect.Node(p.v, p.s.Node))
 		p.doing(p.s.Node)
+		p.source()
 	case m.Known():
 		p.title(inspect.Title(p.v, m), m)
 		p.fields(inspect.Machine(p.v, m))
+		p.source()
 		p.blockers(m)
 		p.parts(m)
 	case later != nil:

@@ -229,3 +229,19 @@ func (p *page) blockers(m replay.MachineView) {
 		p.text(theme.Ink, "It "+w.Sentence()+".")
 	}
 }
+
+// source writes the line of each goroutine of a node, or the line at which the source view opens for a machine.
+func (p *page) source() {
+	switch a := p.s.Source; {
+	case !p.s.SourceIsCurrent() || a.Err != nil:
+	case a.Parked:
+		p.heading("goroutines", "")
+		for _, g := range a.Places {
+			p.pair(theme.Ink, g.Name, theme.Soft, g.Stack[0].Position())
+		}
+	default:
+		at := a.Places[a.Start]
+		p.field(0, "source", p.clean(at.Stack[0].String()+" on "+at.Node))
+		p.line()
+	}
+}

@@ -1,0 +1,157 @@
+// Package code is the view "source": goroutines or the lines that a machine has passed, the stack of one of them,
+// the source around one of its frames, and raft's variables. It only draws the scene's peek.Answer.
+package code
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/sm"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/peek"
+)
+
+// Pane is the view. Its zero value is ready to use.
+type Pane struct {
+	answer  *peek.Answer // that the cursors are in
+	machine sm.ID        // the last one that was shown, to return to from the nodes
+
+	places, frames pane.List
+	inStack        bool // the cursor is among the frames
+	scrolled       int  // lines of the source, from the frame's
+
+	layout  layout
+	tabs    []tab
+	version uint64
+}
+
+// Keys says what the keys of pane.Motion do here.
+var Keys = keys.Map{Name: "source", Bindings: []keys.Binding{
+	{Verb: pane.Unfold, Keys: []string{"l", "right"}, Help: "show the goroutines of the next node"},
+	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "show the previous node, or the selected machine again"},
+	{Verb: pane.Open, Keys: []string{"enter"}, Help: "move the cursor into the stack, or back"},
+	{Verb: pane.PageDown, Keys: []string{"pgdown", "ctrl+d"}, Help: "scroll the source down"},
+	{Verb: pane.PageUp, Keys: []string{"pgup", "ctrl+u"}, Help: "scroll it up"},
+}}
+
+// Keys implements pane.Pane.
+func (p *Pane) Keys() *keys.Map { return &pane.NoKeys }
+
+// Version implements pane.Pane.
+func (p *Pane) Version() uint64 { return p.version }
+
+// follow moves the cursors into the scene's answer, and returns the chosen place, or nil. After a step, the cursor stays
+// on its goroutine, or goes to the latest line.
+func (p *Pane) follow(s *pane.Scene) *peek.Place {
+	a, old, was := s.Source, p.answer, p.place()
+	if p.answer = a; a == old || a == nil {
+		return p.place()
+	}
+	if a.Machine != 0 {
+		p.machine = a.Machine
+	}
+	switch {
+	case was == nil || a.Topic != old.Topic:
+		p.places, p.inStack = pane.List{At: a.Start}, false
+	case a.Parked:
+		p.places.At = max(0, slices.IndexFunc(a.Places, func(g peek.Place) bool { return g.Name == was.Name }))
+	default:
+		p.places.At = len(a.Places) - 1
+	}
+	is := p.place()
+	if is == nil || was == nil || !slices.Equal(is.Stack, was.Stack) {
+		p.frames, p.scrolled = pane.List{}, 0
+	}
+	return is
+}
+
+func (p *Pane) place() *peek.Place {
+	if p.answer == nil || len(p.answer.Places) == 0 {
+		return nil
+	}
+	return &p.answer.Places[p.places.At]
+}
+
+// Headline implements pane.View.
+func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
+	switch at := p.follow(s); {
+	case at != nil:
+		return narrate.Headline{Text: at.Sentence}
+	case s.Source != nil:
+		return narrate.Headline{Text: narrate.Sentence(s.Last, s.Source.Err.Error())}
+	}
+	return narrate.Headline{Text: "Looking into raft…"}
+}
+
+// Enter implements pane.Pane. If nothing is selected, it selects the node that the view shows instead.
+func (p *Pane) Enter(s *pane.Scene) pane.Action {
+	p.follow(s)
+	if node := s.Topic().Node; node != "" {
+		return pane.SelectNode(s.View, node)
+	}
+	return nil
+}
+
+// Do implements pane.Pane.
+func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
+	p.version++
+	switch at := p.follow(s); {
+	case v == pane.Fold:
+		return p.turn(s, -1)
+	case v == pane.Unfold:
+		return p.turn(s, 1)
+	case at == nil:
+	case v == pane.Open:
+		p.inStack = !p.inStack
+	case v == pane.PageUp:
+		p.scrolled -= max(1, p.layout.source.H-2)
+	case v == pane.PageDown:
+		p.scrolled += max(1, p.layout.source.H-2)
+	case p.inStack:
+		p.frames.Do(v, len(at.Stack), 0)
+		p.scrolled = 0
+	default:
+		p.places.Do(v, len(p.answer.Places), 0)
+		p.frames, p.scrolled = pane.List{}, 0
+	}
+	return nil
+}
+
+// Click implements pane.Pane.
+func (p *Pane) Click(x, y int, s *pane.Scene) pane.Action {
+	p.version++
+	switch at, l := p.follow(s), &p.layout; {
+	case l.tabs.Contains(x, y):
+		return p.clickTab(s, x)
+	case at == nil:
+	case l.places.Contains(x, y):
+		p.places.At = min(p.places.Top+y-l.places.Y, len(p.answer.Places)-1)
+		p.frames, p.scrolled, p.inStack = pane.List{}, 0, false
+	case l.stack.Contains(x, y) && y > l.stack.Y:
+		p.frames.At = min(p.frames.Top+y-l.stack.Y-1, len(at.Stack)-1)
+		p.scrolled, p.inStack = 0, true
+	}
+	return nil
+}
+
+// Wheel implements pane.Pane. It scrolls the source.
+func (p *Pane) Wheel(lines int, _ *pane.Scene) pane.Action {
+	p.version++
+	p.scrolled += lines
+	return nil
+}
+
+// Copy implements pane.Pane. It returns the headline and the stack.
+func (p *Pane) Copy(s *pane.Scene) string {
+	at := p.follow(s)
+	if at == nil {
+		return ""
+	}
+	lines := []string{at.Sentence}
+	for _, f := range at.Stack {
+		lines = append(lines, f.String())
+	}
+	return strings.Join(lines, "\n")
+}

@@ -1,0 +1,96 @@
+package code
+
+import (
+	"math"
+	"strings"
+
+	"raftscope/internal/source"
+	"raftscope/internal/source/listing"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/theme"
+)
+
+var syntax = [...]grid.Style{listing.Plain: theme.Ink, listing.Keyword: theme.Keyword, listing.Literal: theme.Literal, listing.Comment: theme.Soft}
+
+// drawSource draws a heading and the lines around a frame. Without the file, it says why, and where to read it.
+func (p *Pane) drawSource(c grid.Canvas, s *pane.Scene, f source.Frame) {
+	w, h := c.Size()
+	if h > 1 {
+		p.drawHeading(c, s, f)
+		h--
+		c = c.Sub(grid.Rect{Y: 1, W: w, H: h})
+	}
+	file := p.answer.Files[f.File]
+	if file.Err != nil {
+		for y, line := range append(grid.Wrap(grid.Clean(listing.Link(f)), w, 0), grid.Wrap(grid.Clean(file.Err.Error()), w, 0)...) {
+			c.Text(0, y, theme.Ink, line)
+		}
+		return
+	}
+	centered := max(0, min(f.Line-1-h/2, len(file.Lines)-h))
+	top := max(0, min(centered+p.scrolled, len(file.Lines)-h))
+	p.scrolled = top - centered
+	lines := file.Lines[top:min(len(file.Lines), top+h)]
+	margin, shared := 3+digits(len(file.Lines)), sharedIndent(lines)
+	for y, line := range lines {
+		number := top + y + 1
+		c.Int(margin-1-digits(number), y, theme.Soft, int64(number))
+		drawLine(c.Sub(grid.Rect{X: margin, Y: y, W: w - margin, H: 1}), line, shared)
+		if number == f.Line {
+			c.Rune(0, y, theme.Strong, theme.Head)
+			c.Mark(0, y, w, grid.Strong)
+		}
+	}
+}
+
+func (p *Pane) drawHeading(c grid.Canvas, s *pane.Scene, f source.Frame) {
+	end, _ := c.Size()
+	x := drawPosition(c, 0, 0, theme.Strong, f) + 1
+	switch {
+	case !s.SourceIsCurrent():
+		end = c.Right(end, 0, theme.Strong, " updating…")
+	case f.InRaft():
+		end = c.Right(c.Right(end, 0, theme.Soft, p.answer.Release), 0, theme.Soft, " hashicorp/raft ")
+	}
+	c.Fill(x, 0, end-x, theme.Line, theme.Shaft)
+}
+
+// drawLine draws a line without the indentation that all share. In a narrow column, it halves the rest.
+func drawLine(c grid.Canvas, line listing.Line, shared int) {
+	const narrow = 80
+	w, _ := c.Size()
+	own, _ := indent(line)
+	x := max(0, own-shared)
+	if w < narrow {
+		x /= 2
+	}
+	for _, span := range line {
+		skip := min(own, len(span.Text))
+		own -= skip
+		x = c.Text(x, 0, syntax[span.Class], span.Text[skip:])
+	}
+	if x > w {
+		c.Rune(w-1, 0, theme.Soft, grid.Ellipsis)
+	}
+}
+
+func sharedIndent(lines []listing.Line) int {
+	shared := math.MaxInt
+	for _, line := range lines {
+		if n, blank := indent(line); !blank {
+			shared = min(shared, n)
+		}
+	}
+	return shared
+}
+
+func indent(line listing.Line) (n int, blank bool) {
+	for _, span := range line {
+		rest := strings.TrimLeft(span.Text, " ")
+		if n += len(span.Text) - len(rest); rest != "" {
+			return n, false
+		}
+	}
+	return n, true
+}

@@ -1,0 +1,79 @@
+package code
+
+import (
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/peek"
+	"raftscope/tui/internal/theme"
+)
+
+// basics is how many of the first variables come before the changed ones, if not all fit.
+const basics = 5
+
+// drawVariables draws a node's variables like the words of a paragraph. Without room for all, it leaves out the last ones that
+// have not changed.
+func drawVariables(c grid.Canvas, s *pane.Scene, node string) {
+	w, h := c.Size()
+	vars := s.Source.Variables[node]
+	if vars.Err != nil {
+		c.Cut(0, 0, w, theme.Soft, shown(s, vars.Err.Error()))
+	}
+	if len(vars.All) == 0 {
+		return
+	}
+	const hint = "… :print raft "
+	node = shown(s, node)
+	start := flow{x: c.Text(c.Text(0, 0, theme.Strong, "raft on "), 0, theme.Strong, node) + 1, w: w, h: h}
+	first := len(vars.All)
+	for ; first > basics && !start.fits(vars.All, first); first-- {
+		start.reserved = grid.Width(hint) + grid.Width(node) + 1
+	}
+	for i, v := range vars.All {
+		if i >= first && !v.Changed {
+			continue
+		}
+		x, y := start.place(v)
+		style := theme.Ink
+		if v.Changed {
+			style = theme.Spike | grid.Strong
+			c.Rune(x, y, style, theme.Changed)
+		}
+		x = c.Text(x+1, y, theme.Soft, grid.Clean(v.Name)) + 1
+		c.Cut(x, y, w-x, style, grid.Clean(v.Value))
+	}
+	if start.reserved > 0 {
+		c.Right(c.Right(w, h-1, theme.Soft, node), h-1, theme.Soft, hint)
+	}
+}
+
+// flow is the position of the next variable in an area.
+type flow struct {
+	x, y, w, h int
+	reserved   int // columns at the end of the last row
+}
+
+// place returns where a variable begins, with the column for its mark. That is below the area if it does not fit.
+func (f *flow) place(v peek.Variable) (x, y int) {
+	width := 2 + grid.Width(v.Name) + grid.Width(v.Value)
+	if f.x > 0 && f.x+width > f.w {
+		f.x, f.y = 0, f.y+1
+	}
+	if f.y == f.h-1 && f.x+width > f.w-f.reserved {
+		f.y++
+	}
+	x = f.x
+	f.x += width + 1
+	return x, f.y
+}
+
+// fits reports whether there is room for some of the first variables, and for all that have changed.
+func (f flow) fits(all []peek.Variable, first int) bool {
+	for i, v := range all {
+		if i < first || v.Changed {
+			if _, y := f.place(v); y >= f.h {
+				return false
+			}
+		}
+	}
+	return true
+}

@@ -1,0 +1,31 @@
+package pane
+
+import (
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/peek"
+)
+
+// Topic returns what the source is shown for: the selection, or else the subject, the leader or the first node.
+func (s *Scene) Topic() peek.Topic {
+	if s.Node != "" {
+		return peek.Topic{Node: s.Node}
+	}
+	for _, id := range []sm.ID{s.Selected, s.Subject} {
+		if m := s.View.Machine(id); m.Known() && m.Kind().Model() == catalog.Node {
+			return peek.Topic{Node: m.Node()}
+		} else if m.Known() {
+			return peek.Topic{Machine: id}
+		}
+	}
+	node := s.View.NewestLeader()
+	if all := s.View.Roster(); node == "" && len(all) > 0 {
+		node = all[0]
+	}
+	return peek.Topic{Node: node}
+}
+
+// SourceIsCurrent reports whether Source is about this moment and this selection.
+func (s *Scene) SourceIsCurrent() bool {
+	return s.Source != nil && s.Source.At == s.View && s.Source.Topic == s.Topic()
+}

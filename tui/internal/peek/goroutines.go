@@ -1,0 +1,53 @@
+package peek
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/source"
+)
+
+// goroutines lists those of a node. It starts on the first one that is in the middle of some work.
+func (a *asker) goroutines(ctx context.Context) error {
+	a.lookBack(ctx, a.Node)
+	n, err := a.node(ctx, a.Node)
+	if err != nil {
+		return err
+	}
+	if len(n.Goroutines) == 0 {
+		return fmt.Errorf("%s has no goroutine in raft", a.Node)
+	}
+	for _, g := range n.Goroutines {
+		a.Places = append(a.Places, parked(a.Node, g))
+	}
+	a.Parked = true
+	a.Start = max(0, slices.IndexFunc(n.Goroutines, func(g source.Goroutine) bool { return g.Wait.On != source.Work && g.Job != source.JobCaller }))
+	return nil
+}
+
+func parked(node string, g source.Goroutine) Place {
+	p := Place{Node: node, Name: g.Name(), Note: g.Wait.Words, Stack: g.Stack}
+	if g.Count > 1 {
+		p.Name += fmt.Sprintf(" (%d)", g.Count)
+	}
+	who := fmt.Sprintf("%s's %s goroutine", node, g.Job)
+	if g.Peer != "" {
+		who += " for " + g.Peer
+	}
+	p.Sentence = fmt.Sprintf("%s is in %s, and %s.", who, g.Stack[0].Name(), waits(g.Wait))
+	return p
+}
+
+// waits says what a goroutine does, beginning with a verb.
+func waits(w source.Wait) string {
+	switch w.On {
+	case source.Work, source.Processor:
+		return "is " + w.Words
+	case source.Disk, source.FSM:
+		return "waits for its " + w.Words
+	case source.Answer:
+		return "waits for " + w.Words
+	}
+	return "waits: " + w.Words
+}

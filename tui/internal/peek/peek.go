@@ -1,0 +1,138 @@
+// Package peek asks a source.Target everything that the screen says about the source at one moment.
+//
+// [Ask] is slow, so the cockpit calls it in the background. An [Answer] never changes, and holds all of its
+// texts and files: drawing it needs no I/O. Package code draws it.
+package peek
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"raftscope/internal/source"
+	"raftscope/internal/source/listing"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Topic is a node or a machine.
+type Topic struct {
+	Node    string
+	Machine sm.ID
+}
+
+// Question is a topic at a moment. It is comparable.
+type Question struct {
+	Topic
+	At     replay.View
+	Before replay.View // one step earlier, to compare the variables with; may be zero
+}
+
+// Answer is what a Target has said. It has at least one place, or an error.
+type Answer struct {
+	Question
+	Err error // one line for the user
+
+	Places []Place
+	Parked bool // the places are goroutines. Else they are the lines that a machine has passed, the latest one last
+	Start  int  // the place to show first
+
+	Variables map[string]Variables // by node
+	Files     map[string]File      // by Frame.File
+	Release   string               // of raft
+}
+
+// Place is a stack with its meaning.
+type Place struct {
+	Node     string
+	Name     string // of the goroutine, or of the machine that moved
+	Note     string // what it waits for, or its new state
+	Sentence string
+	Stack    source.Stack // never empty
+}
+
+// Variables are those of one node, or the reason why there are none.
+type Variables struct {
+	All []Variable
+	Err error
+}
+
+// Variable is one of raft's variables.
+type Variable struct {
+	source.Variable
+	Changed bool // by the last step
+}
+
+// File is a file of the source, or the reason why it cannot be shown.
+type File struct {
+	Lines []listing.Line
+	Err   error
+}
+
+// ErrNoTarget is the answer to every question if there is no Target.
+var ErrNoTarget = errors.New("stacks and variables come from running raft again, which is not possible for this run")
+
+// Ask answers a question. The target may be nil.
+func Ask(ctx context.Context, t source.Target, q Question) *Answer {
+	a := asker{target: t, Answer: &Answer{Question: q, Variables: map[string]Variables{}, Files: map[string]File{}}}
+	switch m := q.At.Machine(q.Machine); {
+	case t == nil:
+		a.Err = ErrNoTarget
+	case q.Node != "":
+		a.Err = a.goroutines(ctx)
+	case m.Known():
+		a.Err = a.trace(ctx, m)
+	default:
+		a.Err = errors.New("no node has started yet")
+	}
+	if a.Err != nil {
+		a.Places = nil
+	}
+	a.readFiles()
+	return a.Answer
+}
+
+// asker fills in an answer. It asks in the order of time, because a Target is slow at going back.
+type asker struct {
+	*Answer
+	target  source.Target
+	earlier map[string]source.Node
+}
+
+// lookBack remembers some nodes as they were before the last step. If that fails, no variable counts as changed.
+func (a *asker) lookBack(ctx context.Context, nodes ...string) {
+	if a.Before.Events() == 0 {
+		return
+	}
+	a.earlier = map[string]source.Node{}
+	for _, name := range nodes {
+		if n, err := a.target.Node(ctx, a.Before, name); err == nil {
+			a.earlier[name] = n
+		}
+	}
+}
+
+// node returns a node, and adds its variables to the answer.
+func (a *asker) node(ctx context.Context, name string) (source.Node, error) {
+	n, err := a.target.Node(ctx, a.At, name)
+	was, compared := a.earlier[name]
+	vars := Variables{Err: err}
+	for _, v := range n.Variables {
+		vars.All = append(vars.All, Variable{v, compared && !slices.Contains(was.Variables, v)})
+	}
+	a.Variables[name] = vars
+	return n, err
+}
+
+func (a *asker) readFiles() {
+	a.Release = listing.Release()
+	for _, p := range a.Places {
+		for _, f := range p.Stack {
+			if file, err := listing.Of(f); err != nil {
+				a.Files[f.File] = File{Err: err}
+			} else {
+				a.Files[f.File] = File{Lines: file.Lines}
+			}
+		}
+	}
+}

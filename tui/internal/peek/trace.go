@@ -1,0 +1,144 @@
+package peek
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
+	"raftscope/internal/source"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Limits of a trace. Each move is a question to the Target.
+const (
+	effectsMax  = 24 // of one machine, besides a truncation
+	machinesMax = 500
+	movesMax    = 200
+)
+
+// move is a move of a machine in a tree.
+type move struct {
+	source.Move
+	of *replay.Machine
+}
+
+// trace lists the lines that a machine and its effects have passed, on all nodes.
+func (a *asker) trace(ctx context.Context, root replay.MachineView) error {
+	moves := movesBelow(root)
+	var nodes []string
+	for _, m := range moves {
+		if name := m.of.Node(); name != "" && !slices.Contains(nodes, name) {
+			nodes = append(nodes, name)
+		}
+	}
+	old, _ := slices.BinarySearchFunc(moves, a.Before.Events(), func(m move, event int) int { return cmp.Compare(m.Event, event) })
+	if err := a.stacks(ctx, moves[:old]); err != nil {
+		return err
+	}
+	a.lookBack(ctx, nodes...)
+	if err := a.stacks(ctx, moves[old:]); err != nil {
+		return err
+	}
+	if moves = calls(moves); len(moves) == 0 {
+		return fmt.Errorf("%w has moved %s so far", source.ErrNoFrame, narrate.LabelOf(a.At, root.Machine).What)
+	}
+	for _, name := range nodes {
+		_, _ = a.node(ctx, name) // a node may be down by now, and its variables say so
+	}
+	a.Start = len(moves) - 1
+	for i, m := range moves {
+		a.Places = append(a.Places, passed(a.At, m))
+		if m.of.Kind().Model() == catalog.Truncate && root.Kind().Model() == catalog.AppendFollower {
+			a.Start = i // it matters more than the write that follows it
+		}
+	}
+	return nil
+}
+
+// movesBelow returns the latest moves in a machine's tree, the oldest first.
+func movesBelow(root replay.MachineView) (moves []move) {
+	var w replay.TreeWalk
+	w.Place = func(_ int, effect replay.MachineView, newer int) replay.Placement {
+		if len(w.Rows) >= machinesMax || newer >= effectsMax && effect.Kind().Model() != catalog.Truncate {
+			return replay.PlaceOmit
+		}
+		return replay.PlaceRow
+	}
+	w.Walk(root)
+	for _, row := range w.Rows {
+		if row.Older {
+			continue
+		}
+		for m := range row.EachMove {
+			moves = append(moves, move{source.Move{Move: m}, row.Machine})
+		}
+	}
+	slices.SortFunc(moves, func(a, b move) int { return cmp.Compare(a.Event, b.Event) })
+	return moves[max(0, len(moves)-movesMax):]
+}
+
+// stacks gives each move its stack, if it has one.
+func (a *asker) stacks(ctx context.Context, moves []move) error {
+	for i, m := range moves {
+		stack, err := a.target.Stack(ctx, a.At, m.Event)
+		if err != nil && !errors.Is(err, source.ErrNoFrame) {
+			return err
+		}
+		moves[i].Stack = stack
+	}
+	return nil
+}
+
+// calls keeps one move for each call from raft. A call like StoreLogs moves several machines when it begins, and
+// again when it returns.
+func calls(moves []move) (kept []move) {
+	for _, m := range moves {
+		if len(m.Stack) == 0 {
+			continue
+		}
+		i := slices.IndexFunc(kept, func(k move) bool {
+			return k.of.Node() == m.of.Node() && slices.Equal(k.Stack, m.Stack) && (k.of == m.of || k.of.Kind() != m.of.Kind() || !isMessage(m.of))
+		})
+		if i >= 0 {
+			if rank(kept[i].of) > rank(m.of) {
+				continue
+			}
+			kept = slices.Delete(kept, i, i+1)
+		}
+		kept = append(kept, m)
+	}
+	return kept
+}
+
+func isMessage(m *replay.Machine) bool {
+	_, _, ok := m.Ends()
+	return ok
+}
+
+// rank is highest for the machine that stands for a call itself, and lowest for those that only follow from it.
+func rank(m *replay.Machine) int {
+	switch kind := m.Kind().Model(); {
+	case kind == catalog.Truncate, kind == catalog.Append:
+		return 3
+	case isMessage(m):
+		return 2
+	case kind == catalog.Entry:
+		return 1
+	}
+	return 0
+}
+
+func passed(at replay.View, m move) Place {
+	p := Place{Node: m.of.Node(), Name: narrate.LabelOf(at, m.of).What, Note: m.of.Kind().StateName(m.State), Stack: m.Stack}
+	where := fmt.Sprintf("%s is in %s.", p.Node, m.Stack[0].Name())
+	if ago := at.Now() - m.At; ago > 0 {
+		where = fmt.Sprintf("%s was in %s %s ago.", p.Node, m.Stack[0].Name(), human.Duration(ago))
+	}
+	p.Sentence = where + " " + narrate.HeadlineOf(at.Timeline().At(min(at.Events(), at.Timeline().EndOfInstant(m.Event))), m.of).Text
+	return p
+}

@@ -1,0 +1,85 @@
+package tui
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/peek"
+)
+
+// peekEvery is the shortest real time between two questions about the source while the clock runs.
+const peekEvery = 250 * time.Millisecond
+
+// peeking is the newest question about the source.
+type peeking struct {
+	asked  peek.Question
+	when   time.Time
+	cancel context.CancelFunc // nil once it is answered
+}
+
+// due reports whether a question must be asked now. A running clock would outdate each one before its answer, so it waits for that.
+func (p *peeking) due(q peek.Question, runs bool) bool {
+	if q.Topic != p.asked.Topic || q.At.Timeline() != p.asked.At.Timeline() {
+		return true
+	}
+	return q.At != p.asked.At && (!runs || p.cancel == nil && time.Since(p.when) >= peekEvery)
+}
+
+// stop cancels the question, if it is still open.
+func (p *peeking) stop() {
+	if p.cancel != nil {
+		p.cancel()
+		p.cancel = nil
+	}
+}
+
+// showsSource reports whether the user looks into raft. That costs a second cluster, so an inspector without the cursor does not count.
+func (d *display) showsSource() bool { return d.view == viewSource || d.focus == regionExplain }
+
+// askSource keeps the scene's source up to date, in the background.
+func (m *Model) askSource() tea.Cmd {
+	p, s := &m.peeking, &m.scene
+	if !m.display.showsSource() {
+		p.stop()
+		if p.asked = (peek.Question{}); s.Source != nil {
+			s.Source = nil
+			s.Touch()
+		}
+		return nil
+	}
+	q := peek.Question{Topic: s.Topic(), At: s.View}
+	runs := m.pace.on || m.moment.end && (m.onWallClock() && m.live() || !m.loading.Done)
+	if m.queue.busy && m.moment.end && !runs || !p.due(q, runs) {
+		return nil
+	}
+	if back := m.cursor().hop(-1); back.moves && !s.Hurried && !m.run.WallClock() {
+		q.Before = back.to.view(m.run)
+	}
+	p.stop()
+	ctx, cancel := context.WithCancel(m.ctx)
+	*p = peeking{q, time.Now(), cancel}
+	target := m.src.Target
+	return guarded(func() tea.Msg {
+		answer := peek.Ask(ctx, target, q)
+		return resumeMsg(func() tea.Cmd {
+			if ctx.Err() == nil {
+				p.stop()
+				s.Source = answer
+				s.Touch()
+			}
+			return nil
+		})
+	})
+}
+
+// withSourceKeys adds the keys of the source view to the last row.
+func (d *display) withSourceKeys(all []keys.Binding, st *status) []keys.Binding {
+	if d.view != viewSource || d.focus != regionSubject || st.pace.on || st.stage.Answering() {
+		return all
+	}
+	return slices.Insert(all, min(2, len(all)), keys.Binding{Keys: []string{"h l"}, Short: "nodes"}, keys.Binding{Keys: []string{"enter"}, Short: "stack"})
+}
