@@ -32,6 +32,7 @@ type bugPlace struct {
 	branch *branch // nil until the scenario has come that far
 	pages  int     // that have run by then
 	finding.Step
+	culprit *finding.Culprit // nil if the run does not reach it
 }
 
 // seekBug runs the pages of a bug's scenario until one does the damage.
@@ -45,7 +46,10 @@ func (m *Model) seekBug() tea.Cmd {
 		case m.message.fail(err):
 			return nil
 		case ok:
-			m.bug, m.savedAt = bugPlace{m.branch, ran, step}, m.run.Events()
+			m.bug, m.savedAt = bugPlace{branch: m.branch, pages: ran, Step: step}, m.run.Events()
+			if culprit, err := m.src.Bug.CulpritIn(step); !m.message.fail(err) {
+				m.bug.culprit = &culprit
+			}
 			return m.showBug()
 		}
 	}
@@ -74,10 +78,31 @@ func (m *Model) showBug() tea.Cmd {
 	})
 }
 
+// offerCulprit lets the source view show the line at fault at the two moments around the damage.
+func (m *Model) offerCulprit() {
+	var culprit *finding.Culprit
+	if b := m.bugView(); b.before || b.after {
+		culprit = m.bug.culprit
+	}
+	if s := &m.scene; s.Culprit != culprit {
+		s.Culprit = culprit
+		s.Touch()
+	}
+}
+
+// blame decides whether the source view shows the line at fault, or the selection.
+func (d *display) blame(on bool) {
+	if s := d.scene; s.Blames != on {
+		s.Blames = on
+		s.Touch()
+	}
+}
+
 // bugView is how the moment on the screen relates to the damage of a bug. It is zero if there is no bug.
 type bugView struct {
 	*finding.Exhibit
 	name          string
+	source        bool      // the source view needs the room
 	size          grid.Rect // of the screen
 	seeking       bool      // the scenario is running toward the damage. A command of the user would change its way
 	found         bool      // it has come that far, and is paused
@@ -91,7 +116,7 @@ func (m *Model) bugView() bugView {
 		return bugView{}
 	}
 	p, v := &m.bug, m.scene.View
-	b := bugView{Exhibit: m.src.Bug, name: m.src.Name, size: m.display.size, seeking: p.branch == nil && m.queue.busy, found: p.branch != nil && !m.pace.on}
+	b := bugView{Exhibit: m.src.Bug, name: m.src.Name, source: m.display.view == viewSource, size: m.display.size, seeking: p.branch == nil && m.queue.busy, found: p.branch != nil && !m.pace.on}
 	if b.found && m.branch == p.branch && len(m.walks) == 1 {
 		b.before = v.Events() == p.Before.Events() && v.Now() < p.After.Now()
 		b.after = v.Now() == p.After.Now() && (m.walk().Progress().Shown == p.pages || !m.moment.end)
@@ -107,13 +132,15 @@ func (b bugView) withKeys(others []keys.Binding) []keys.Binding {
 	}
 	run := binding(verbRun)
 	run.Short = "continue"
+	fault := binding(verbSource)
+	fault.Short = "line at fault"
 	switch {
 	case b.seeking:
 		return bindings(verbQuit)
 	case b.before:
-		return append([]keys.Binding{binding(verbStep), advice, run, bothWays}, bindings(verbFaults, verbWrite, verbQuit)...)
+		return append([]keys.Binding{binding(verbStep), advice, fault, run, bothWays}, bindings(verbFaults, verbWrite, verbQuit)...)
 	case b.after:
-		return append([]keys.Binding{advice, run, bothWays}, bindings(verbStep, verbFaults, verbWrite, verbQuit)...)
+		return append([]keys.Binding{advice, fault, run, bothWays}, bindings(verbStep, verbFaults, verbWrite, verbQuit)...)
 	case b.found:
 		return slices.Insert(others, min(2, len(others)), toBug, advice)
 	}
@@ -128,6 +155,9 @@ const (
 
 // room reports where the screen has room for the advice.
 func (b bugView) room() (wide, high bool) {
+	if b.source {
+		return false, false
+	}
 	return b.size.W >= bugWideW && b.size.H >= bugWideH, b.size.H >= heightHuge
 }
 

@@ -122,6 +122,7 @@ func (d *display) show(v view) {
 	}
 	before := d.scene.Selection()
 	d.view, d.zoom = v, false
+	d.blame(v == viewSource)
 	d.enter(regionSubject)
 	d.looked = looked{before, d.scene.Selection()}
 }
@@ -164,6 +165,7 @@ func (d *display) inspect() {
 		d.focus = d.left
 	case !d.onFiles() && !(d.derived() && d.view == viewTree):
 		d.selectCursor()
+		d.blame(false)
 		d.left, d.focus = d.focus, regionExplain
 	}
 }

@@ -132,7 +132,13 @@ func liveSource(t testing.TB, cluster string, first ...string) Source {
 		t.Fatal(err)
 	}
 	of := cmds[0].(grammar.Cluster)
-	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver, Brancher: brancher{t}}
+	return Source{Timeline: s.Timeline(), Controller: session{s}, Cluster: of, Seed: of.Seed, Save: saver, Brancher: brancher{t}, Target: looker(t)}
+}
+
+func looker(t testing.TB) *engine.Looker {
+	l := engine.NewLooker(engine.SessionOptions{})
+	t.Cleanup(l.Close)
+	return l
 }
 
 func startSession(t testing.TB, cluster string, first ...string) *engine.Session {

@@ -168,6 +168,7 @@ func (m *Model) look() {
 		m.display.followStory()
 	}
 	m.follow()
+	m.offerCulprit()
 	if m.display.view == viewMessages && m.display.focus == regionSubject && s.View.Events() != before {
 		m.display.enter(regionSubject) // its cursor stays on the moment shown
 	}

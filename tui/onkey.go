@@ -82,6 +82,9 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	switch a := a.(type) {
 	case pane.Select:
 		m.scene.Choose(a)
+		m.display.blame(false)
+	case pane.Blame:
+		m.display.blame(true)
 	case pane.Subject:
 		m.openSubject(a.Machine)
 	case pane.Visit:

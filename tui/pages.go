@@ -5,6 +5,7 @@ import (
 
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/peek"
 	"raftscope/tui/internal/walk"
 )
 
@@ -97,6 +98,10 @@ func (m *Model) showPage(a walk.Action) {
 			m.message.say(string(a))
 		}
 	case walk.Show:
+		if a.Source != (peek.Topic{}) {
+			m.showSource(a.Source)
+			return
+		}
 		v := viewTree
 		if a.Logs {
 			v = viewLogs

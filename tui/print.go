@@ -2,6 +2,7 @@ package tui
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,8 +15,10 @@ import (
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/tui/internal/peek"
 )
 
 // printWidth is the width of printed logs, printMax the largest number of printed events.
@@ -27,6 +30,7 @@ const (
 // printer holds what print commands show. Nothing in it changes, so printing can run in the
 // background.
 type printer struct {
+	target source.Target // may be nil
 	view   replay.View
 	rules  []Rule
 	counts bool // the rules say how often they have matched, which only the present of a cluster knows
@@ -37,14 +41,14 @@ type printer struct {
 
 // print runs a print command for a moment, and then calls then with its output.
 func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea.Cmd) tea.Cmd {
-	p := printer{view: v, breaks: slices.Clone(m.scene.Breaks)}
+	p := printer{target: m.src.Target, view: v, breaks: slices.Clone(m.scene.Breaks)}
 	if m.controller != nil && v.Events() == m.run.Events() {
 		p.rules, p.counts, p.dead = m.last.Rules, true, m.last.Dead
 	} else if p.later = m.live(); c.What == grammar.PrintRules {
 		p.rules = m.rulesAt(v)
 	}
 	return guarded(func() tea.Msg {
-		text, err := p.print(c)
+		text, err := p.print(m.ctx, c)
 		return resumeMsg(func() tea.Cmd {
 			if m.message.fail(err) {
 				return nil
@@ -55,7 +59,7 @@ func (m *Model) print(c grammar.Print, v replay.View, then func(text string) tea
 }
 
 // print returns the output of a print command.
-func (p printer) print(c grammar.Print) (string, error) {
+func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 	v := p.view
 	var b bytes.Buffer
 	var err error
@@ -68,6 +72,8 @@ func (p printer) print(c grammar.Print) (string, error) {
 		err = inspect.PrintNode(&b, v, c.Node)
 	case grammar.PrintData:
 		err = inspect.PrintData(&b, v, c.Node)
+	case grammar.PrintGoroutines, grammar.PrintStack, grammar.PrintRaft:
+		err = p.printSource(ctx, &b, c)
 	case grammar.PrintLogs:
 		if err = v.LogsText(&b, printWidth); err == nil && c.Options.Views {
 			err = v.ViewsText(&b)
@@ -105,6 +111,18 @@ func (p printer) print(c grammar.Print) (string, error) {
 		err = fmt.Errorf("%s: the cockpit cannot print this", c)
 	}
 	return strings.TrimRight(b.String(), "\n"), err
+}
+
+func (p printer) printSource(ctx context.Context, b *bytes.Buffer, c grammar.Print) error {
+	switch {
+	case p.target == nil:
+		return peek.ErrNoTarget
+	case c.What == grammar.PrintStack:
+		return source.PrintStack(ctx, b, p.target, p.view, c.Machine)
+	case c.What == grammar.PrintRaft:
+		return source.PrintVariables(ctx, b, p.target, p.view, c.Node)
+	}
+	return source.PrintGoroutines(ctx, b, p.target, p.view, c.Node)
 }
 
 func printTree(b *bytes.Buffer, v replay.View, c grammar.Print) error {

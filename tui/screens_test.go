@@ -177,7 +177,7 @@ func recordingSource(t testing.TB, path string) Source {
 	}
 	t.Cleanup(func() { l.Close() })
 	return Source{
-		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Brancher: brancher{t}, Save: saver,
+		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Brancher: brancher{t}, Target: looker(t), Save: saver,
 		Load: l.Run, Loading: l.Progress,
 	}
 }

@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/peek"
 )
 
@@ -76,9 +77,19 @@ func (m *Model) askSource() tea.Cmd {
 	})
 }
 
+// showSource shows the source view for a node or a machine.
+func (m *Model) showSource(t peek.Topic) {
+	if m.show(viewSource); t.Node != "" {
+		m.scene.Choose(pane.SelectNode(m.scene.View, t.Node))
+		m.display.looked.at = m.scene.Selection() // the next view is about the subject again
+	} else {
+		m.pick(t.Machine)
+	}
+}
+
 // withSourceKeys adds the keys of the source view to the last row.
 func (d *display) withSourceKeys(all []keys.Binding, st *status) []keys.Binding {
-	if d.view != viewSource || d.focus != regionSubject || st.pace.on || st.stage.Answering() {
+	if d.view != viewSource || d.focus != regionSubject || st.pace.on || st.stage.Walk.IsLesson() {
 		return all
 	}
 	return slices.Insert(all, min(2, len(all)), keys.Binding{Keys: []string{"h l"}, Short: "nodes"}, keys.Binding{Keys: []string{"enter"}, Short: "stack"})

@@ -126,7 +126,7 @@ func Views() []struct {
 		{3, "messages", "the messages between the nodes"},
 		{4, "time", "where the time of the writes went"},
 		{5, "events", "the list of all events"},
-		{6, "source", "raft's source, stacks and variables"},
+		{6, sourceView, "raft's source, stacks and variables"},
 	}
 }
 

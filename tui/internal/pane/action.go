@@ -25,6 +25,8 @@ type (
 	// Visit is Subject, and also moves to the moment at which the machine ended. The way back
 	// restores the moment.
 	Visit struct{ Machine sm.ID }
+	// Blame shows the line at fault in the source view, until the next Select.
+	Blame struct{}
 	// GoTo moves to the moment after a number of events.
 	GoTo struct{ Events int }
 	// Command runs a line of the prompt, as if the user had typed it.
@@ -50,6 +52,7 @@ type (
 func (Select) action()   {}
 func (Subject) action()  {}
 func (Visit) action()    {}
+func (Blame) action()    {}
 func (GoTo) action()     {}
 func (Command) action()  {}
 func (Prompt) action()   {}

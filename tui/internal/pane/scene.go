@@ -2,6 +2,7 @@ package pane
 
 import (
 	"raftscope/internal/breaks"
+	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/traffic"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -48,7 +49,9 @@ type Scene struct {
 	Loaded  bool             // requests keep arriving
 	Hurried bool             // more happens than a person can read
 
-	Source *peek.Answer // nil unless the user looks into raft; it stays until the next one has arrived
+	Source  *peek.Answer     // nil unless the user looks into raft; it stays until the next one has arrived
+	Culprit *finding.Culprit // around the damage of a bug, else nil
+	Blames  bool             // the source view shows the culprit, if there is one, instead of the selection
 
 	Subject  sm.ID  // the root of the tree; 0: none
 	Selected sm.ID  // the machine under the cursor; 0: none

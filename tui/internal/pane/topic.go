@@ -6,8 +6,11 @@ import (
 	"raftscope/tui/internal/peek"
 )
 
-// Topic returns what the source is shown for: the selection, or else the subject, the leader or the first node.
+// Topic returns what the source is shown for: a culprit, the selection, or else the subject, the leader or the first node.
 func (s *Scene) Topic() peek.Topic {
+	if s.Blames && s.Culprit != nil {
+		return peek.Topic{Culprit: s.Culprit}
+	}
 	if s.Node != "" {
 		return peek.Topic{Node: s.Node}
 	}

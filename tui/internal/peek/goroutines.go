@@ -11,7 +11,7 @@ import (
 // goroutines lists those of a node. It starts on the first one that is in the middle of some work.
 func (a *asker) goroutines(ctx context.Context) error {
 	a.lookBack(ctx, a.Node)
-	n, err := a.node(ctx, a.Node)
+	n, err := a.node(ctx, a.At, a.Node)
 	if err != nil {
 		return err
 	}

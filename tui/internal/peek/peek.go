@@ -9,16 +9,19 @@ import (
 	"errors"
 	"slices"
 
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/human"
 	"raftscope/internal/source"
 	"raftscope/internal/source/listing"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// Topic is a node or a machine.
+// Topic is a node, a machine or the fault of a bug.
 type Topic struct {
 	Node    string
 	Machine sm.ID
+	Culprit *finding.Culprit
 }
 
 // Question is a topic at a moment. It is comparable.
@@ -36,6 +39,7 @@ type Answer struct {
 	Places []Place
 	Parked bool // the places are goroutines. Else they are the lines that a machine has passed, the latest one last
 	Start  int  // the place to show first
+	Latest int  // the place to show after a step, unless they are goroutines
 
 	Variables map[string]Variables // by node
 	Files     map[string]File      // by Frame.File
@@ -53,8 +57,9 @@ type Place struct {
 
 // Variables are those of one node, or the reason why there are none.
 type Variables struct {
-	All []Variable
-	Err error
+	When string // their time, if it is not that of the question
+	All  []Variable
+	Err  error
 }
 
 // Variable is one of raft's variables.
@@ -78,6 +83,8 @@ func Ask(ctx context.Context, t source.Target, q Question) *Answer {
 	switch m := q.At.Machine(q.Machine); {
 	case t == nil:
 		a.Err = ErrNoTarget
+	case q.Culprit != nil:
+		a.Err = a.culprit(ctx)
 	case q.Node != "":
 		a.Err = a.goroutines(ctx)
 	case m.Known():
@@ -113,10 +120,13 @@ func (a *asker) lookBack(ctx context.Context, nodes ...string) {
 }
 
 // node returns a node, and adds its variables to the answer.
-func (a *asker) node(ctx context.Context, name string) (source.Node, error) {
-	n, err := a.target.Node(ctx, a.At, name)
+func (a *asker) node(ctx context.Context, at replay.View, name string) (source.Node, error) {
+	n, err := a.target.Node(ctx, at, name)
 	was, compared := a.earlier[name]
 	vars := Variables{Err: err}
+	if at.Now() != a.At.Now() {
+		vars.When = human.Micros(at.Now()) + " s"
+	}
 	for _, v := range n.Variables {
 		vars.All = append(vars.All, Variable{v, compared && !slices.Contains(was.Variables, v)})
 	}

@@ -44,20 +44,37 @@ func (a *asker) trace(ctx context.Context, root replay.MachineView) error {
 	if err := a.stacks(ctx, moves[old:]); err != nil {
 		return err
 	}
+	var own source.Stack
+	for _, m := range moves {
+		if m.of == root.Machine && len(m.Stack) > 0 {
+			own = m.Stack
+		}
+	}
 	if moves = calls(moves); len(moves) == 0 {
 		return fmt.Errorf("%w has moved %s so far", source.ErrNoFrame, narrate.LabelOf(a.At, root.Machine).What)
 	}
 	for _, name := range nodes {
-		_, _ = a.node(ctx, name) // a node may be down by now, and its variables say so
+		_, _ = a.node(ctx, a.At, name) // a node may be down by now, and its variables say so
 	}
-	a.Start = len(moves) - 1
-	for i, m := range moves {
+	for _, m := range moves {
 		a.Places = append(a.Places, passed(a.At, m))
-		if m.of.Kind().Model() == catalog.Truncate && root.Kind().Model() == catalog.AppendFollower {
-			a.Start = i // it matters more than the write that follows it
-		}
 	}
+	a.choose(root, own, moves)
 	return nil
+}
+
+// choose sets the places to show. A client's call is wherever its effects are, and other machines are at their own latest move.
+func (a *asker) choose(root replay.MachineView, own source.Stack, calls []move) {
+	kind := root.Kind().Model()
+	a.Latest = slices.IndexFunc(calls, func(m move) bool { return m.of.Node() == root.Node() && slices.Equal(m.Stack, own) })
+	if a.Latest < 0 || catalog.IsCall(kind) {
+		a.Latest = len(calls) - 1
+	}
+	// A follower's truncation matters more than the write that follows it.
+	a.Start = slices.IndexFunc(calls, func(m move) bool { return m.of.Kind().Model() == catalog.Truncate })
+	if a.Start < 0 || kind != catalog.AppendFollower {
+		a.Start = a.Latest
+	}
 }
 
 // movesBelow returns the latest moves in a machine's tree, the oldest first.

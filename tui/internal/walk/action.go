@@ -4,6 +4,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
 	"raftscope/sm"
+	"raftscope/tui/internal/peek"
 )
 
 // Action is something that the cockpit must do for a walk: an error to show, an Errand, or one of the types below.
@@ -31,7 +32,6 @@ type (
 type (
 	Say        string                  // replace the message
 	Remark     string                  // show it unless there is a message
-	Show       struct{ Logs bool }     // the view of the logs, or else the tree
 	Open       struct{ Machine sm.ID } // make it the subject
 	Truncated  struct{ Removal }       // show it
 	Await      struct{ Events int }    // make the first election after them the subject
@@ -43,6 +43,12 @@ type (
 		Subject sm.ID
 	}
 )
+
+// Show is the action that shows a view. The zero value shows the tree.
+type Show struct {
+	Logs   bool
+	Source peek.Topic // if it is not zero, the source view shows it
+}
 
 // Errand says why a walk runs pages without waiting for the user. It comes back as an action when they have run.
 type Errand int

@@ -10,6 +10,7 @@ import (
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/peek"
 )
 
 // ErrChanged replaces the error of a page that the learner has caused.
@@ -59,7 +60,7 @@ func (w *Walk) Begin(events int) (all []Action) {
 	w.spoiled = ""
 	switch {
 	case p.Solves == nil && w.lesson:
-		all = append(all, Show{p.logs})
+		all = append(all, p.show)
 	case p.Solves == nil || p.solved:
 	case !p.Solves.GoesBack || p.Unsolved():
 		return []Action{GiveUp{p.Solves.GiveUp()}}
@@ -142,14 +143,24 @@ func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
 // pointAt points at what a page prints. The action is nil if the screen shows that anyway.
 func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 	switch at := last.Find(c.Machine); {
+	case c.What == grammar.PrintStack && at.Known():
+		p.show = Show{Source: peek.Topic{Machine: at.ID()}}
+		return p.show
+	case c.What == grammar.PrintGoroutines || c.What == grammar.PrintRaft:
+		node, err := last.ResolveNode(c.Node)
+		if err != nil {
+			return w.Explain(err)
+		}
+		p.show = Show{Source: peek.Topic{Node: node}}
+		return p.show
 	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory || c.What == grammar.PrintMachine || c.Node != "":
 		w.print = &c
 	case c.What == grammar.PrintTree && at.Known():
-		p.logs = false
+		p.show = Show{}
 		return Open{at.ID()}
 	case c.What == grammar.PrintLogs && w.lesson:
-		p.logs = true
-		return Show{Logs: true}
+		p.show = Show{Logs: true}
+		return p.show
 	}
 	return nil
 }

@@ -85,7 +85,7 @@ type page struct {
 	clock   sm.Time  // the time at its end
 	subject sm.ID    // what the user had chosen to see then
 	printed []string // what its commands printed, shown below the text
-	logs    bool     // it shows the view of the logs
+	show    Show     // its view
 
 	elsewhere bool // it ran in another branch, before a task that goes back
 
@@ -190,7 +190,7 @@ func (w *Walk) Turn(events, dir int) []Action {
 	}
 	p := &w.pages[to]
 	if w.turned = to; w.lesson {
-		return []Action{Revisit{p.moment(), p.subject}, Show{p.logs}}
+		return []Action{Revisit{p.moment(), p.subject}, p.show}
 	}
 	return []Action{Revisit{p.moment(), p.subject}}
 }

@@ -58,7 +58,7 @@ func (p *Pane) follow(s *pane.Scene) *peek.Place {
 	case a.Parked:
 		p.places.At = max(0, slices.IndexFunc(a.Places, func(g peek.Place) bool { return g.Name == was.Name }))
 	default:
-		p.places.At = len(a.Places) - 1
+		p.places.At = a.Latest
 	}
 	is := p.place()
 	if is == nil || was == nil || !slices.Equal(is.Stack, was.Stack) {

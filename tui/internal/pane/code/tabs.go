@@ -12,7 +12,7 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// tab is a topic in the first row: a machine, and then each node.
+// tab is a topic in the first row: the fault of a bug, a machine, and then each node.
 type tab struct {
 	peek.Topic
 	text string
@@ -26,6 +26,9 @@ const tabMax = 22
 func (p *Pane) listTabs(s *pane.Scene) int {
 	now := s.Topic()
 	p.tabs = p.tabs[:0]
+	if s.Culprit != nil {
+		p.tabs = append(p.tabs, tab{Topic: peek.Topic{Culprit: s.Culprit}, text: "the bug"})
+	}
 	for _, t := range []peek.Topic{now, {Machine: p.machine}, {Machine: s.Subject}} {
 		if m := s.View.Machine(t.Machine); m.Known() && m.Kind().Model() != catalog.Node {
 			p.tabs = append(p.tabs, tab{Topic: t, text: human.Clip(shown(s, narrate.LabelOf(s.View, m.Machine).What), tabMax)})
@@ -56,7 +59,10 @@ func (p *Pane) clickTab(s *pane.Scene, x int) pane.Action {
 	return nil
 }
 
-func (t tab) selection(s *pane.Scene) pane.Select {
+func (t tab) selection(s *pane.Scene) pane.Action {
+	if t.Culprit != nil {
+		return pane.Blame{}
+	}
 	if t.Node != "" {
 		return pane.SelectNode(s.View, t.Node)
 	}

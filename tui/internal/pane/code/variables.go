@@ -24,6 +24,9 @@ func drawVariables(c grid.Canvas, s *pane.Scene, node string) {
 	const hint = "… :print raft "
 	node = shown(s, node)
 	start := flow{x: c.Text(c.Text(0, 0, theme.Strong, "raft on "), 0, theme.Strong, node) + 1, w: w, h: h}
+	if vars.When != "" {
+		start.x = c.Text(c.Text(start.x, 0, theme.Strong, "at "), 0, theme.Strong, vars.When) + 1
+	}
 	first := len(vars.All)
 	for ; first > basics && !start.fits(vars.All, first); first-- {
 		start.reserved = grid.Width(hint) + grid.Width(node) + 1
