@@ -70,6 +70,11 @@ func TestEveryBug(t *testing.T) {
 			c.command("expect " + e.Damage)
 			c.isFine()
 
+			c.shows("6 line at fault")
+			c.keys("6").says(c.m.bug.culprit.Says)
+			c.pointsAt(e.Source.Code[:min(20, len(e.Source.Code))])
+			t.Log("\n" + c.screen())
+
 			c.keys("a")
 			for _, note := range slices.Concat(e.Advice(), e.Trial(), e.Details) {
 				c.tells(note.Text)

@@ -35,19 +35,17 @@ func parked(node string, g source.Goroutine) Place {
 	if g.Peer != "" {
 		who += " for " + g.Peer
 	}
-	p.Sentence = fmt.Sprintf("%s is in %s, and %s.", who, g.Stack[0].Name(), waits(g.Wait))
+	p.Sentence = fmt.Sprintf("%s is in %s, and %s.", who, g.Stack[0].Name(), waits(g))
 	return p
 }
 
 // waits says what a goroutine does, beginning with a verb.
-func waits(w source.Wait) string {
-	switch w.On {
-	case source.Work, source.Processor:
+func waits(g source.Goroutine) string {
+	switch w := g.Wait; {
+	case w.On == source.Work && g.Job != source.JobPipeline, w.On == source.Processor:
 		return "is " + w.Words
-	case source.Disk, source.FSM:
-		return "waits for its " + w.Words
-	case source.Answer:
-		return "waits for " + w.Words
+	case w.On == source.Disk, w.On == source.FSM, w.On == source.Network:
+		return "waits for the " + w.Words
 	}
-	return "waits: " + w.Words
+	return "waits for " + g.Wait.Words
 }

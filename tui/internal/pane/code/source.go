@@ -47,6 +47,9 @@ func (p *Pane) drawSource(c grid.Canvas, s *pane.Scene, f source.Frame) {
 func (p *Pane) drawHeading(c grid.Canvas, s *pane.Scene, f source.Frame) {
 	end, _ := c.Size()
 	x := drawPosition(c, 0, 0, theme.Strong, f) + 1
+	if f.Nearby {
+		x = c.Text(x, 0, theme.Soft, "(a line nearby) ")
+	}
 	switch {
 	case !s.SourceIsCurrent():
 		end = c.Right(end, 0, theme.Strong, " updating…")

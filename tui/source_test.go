@@ -1,0 +1,172 @@
+package tui
+
+import (
+	"context"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/script/lesson"
+	"raftscope/internal/source"
+	"raftscope/replay"
+	"raftscope/tui/internal/peek"
+)
+
+// pointsAt checks that the marked line of the source has a name in it.
+func (c *cockpit) pointsAt(name string) {
+	c.t.Helper()
+	for line := range strings.Lines(c.screen()) {
+		if _, code, _ := strings.Cut(line, "▶ "); strings.Contains(code, name) {
+			return
+		}
+	}
+	c.t.Fatalf("no marked line has %s:\n%s", name, c.screen())
+}
+
+func TestSourceFollowsAWrite(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 120, 36).keys("6", "w", "enter")
+	var headlines []string
+	for c.m.scene.View.LastExec().Open() {
+		headlines = append(headlines, c.keys("s").line(3))
+	}
+	rest := strings.Join(headlines, "\n")
+	for _, want := range []string{"n1 is in dispatchLogs", "n1 is in pipelineSend", "is in appendEntries", "n1 is in runFSM"} {
+		var found bool
+		if _, rest, found = strings.Cut(rest, want); !found {
+			t.Fatalf("%q is not in its place:\n%s", want, strings.Join(headlines, "\n"))
+		}
+	}
+	for i := len(headlines) - 2; i >= 0; i-- {
+		if got := c.keys("[").line(3); got != headlines[i] {
+			t.Errorf("back at step %d: %s\nwant: %s", i, got, headlines[i])
+		}
+	}
+}
+
+func TestSourceOfATruncation(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 80, 24).keys("X", "1", "f", "6")
+	for _, size := range [][2]int{{60, 16}, {200, 60}, {80, 24}, {120, 36}} {
+		c.tell(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
+		c.pointsAt("DeleteRange")
+		if n := strings.Count(c.screen(), "›"); n != 1 {
+			t.Errorf("%d cursors:\n%s", n, c.screen())
+		}
+	}
+	c.shows(" currentTerm 3", "ΔlastLog")
+	c.keys("enter", "j").pointsAt("appendEntries")
+	c.keys("enter", "j").pointsAt("StoreLogs")
+	c.keys("1", "i").shows("source appendEntries raft.go:")
+}
+
+func TestSourceOfNodes(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 120, 36).keys("6")
+	c.shows("[n1]", "heartbeat n3")
+	c.keys("g", "j", "s").shows("n1's fsm goroutine is in runFSM, and is idle.")
+	c.keys("i").shows("goroutines")
+	c.keys("i", ":", "crash n2", "enter", "l").shows("[n2]", "n2 is down")
+	for line, want := range map[string]string{"goroutines": "n1 has", "goroutines n3": "runFollower", "print raft n3": "raft on n3", "bt append@n1": "dispatchLogs"} {
+		c.keys(":", line, "enter").shows(want)
+		c.keys("esc")
+	}
+	c.keys("1", ":", "list", "enter").shows("[n2]")
+}
+
+// elsewhere is a Target whose frames are in a file that does not exist.
+type elsewhere struct {
+	source.Target
+	asked atomic.Int32
+}
+
+func (e *elsewhere) Node(_ context.Context, _ replay.View, name string) (source.Node, error) {
+	e.asked.Add(1)
+	stack := source.Stack{{Function: source.RaftModule + ".(*Raft).run", File: "/nowhere/gone.go", Line: 7}}
+	return source.Node{Name: name, Goroutines: []source.Goroutine{{Stack: stack}}}, nil
+}
+
+func TestSourceIsOnlyAskedWhileShown(t *testing.T) {
+	t.Parallel()
+	c, target := seven(t, 120, 36), &elsewhere{}
+	c.m.src.Target = target
+	if c.keys("tab", "s", "2", "s"); target.asked.Load() > 0 {
+		t.Error("the target was asked before anybody looked")
+	}
+	c.keys("1", "tab", "6").shows("gone.go:7", "gone.go#L7")
+	asked := target.asked.Load()
+	if c.keys("j", "enter", "1", "s"); target.asked.Load() != asked {
+		t.Error("the target was asked again")
+	}
+	c.m.src.Target = nil
+	c.keys("6").says(peek.ErrNoTarget.Error()[1:])
+	c.keys("1", ":", "goroutines", "enter").says(peek.ErrNoTarget.Error())
+}
+
+func TestLateAnswerIsDropped(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 80, 24)
+	c.m.src.Target = &elsewhere{}
+	c.m.show(viewSource)
+	late := c.m.askSource()
+	c.keys("l").update(late())
+	c.shows("n2's main goroutine")
+}
+
+// sourceFrames passes a function that draws a whole frame of the source view, for a write and then for its leader.
+func sourceFrames(tb testing.TB, use func(name string, frame func())) {
+	c := liveCockpit(tb, "cluster seed=7", 200, 60, "run until leader n1", "write leader set x 1 wait").keys("6")
+	for _, name := range []string{"write", "leader"} {
+		c.shows("currentTerm")
+		use(name, func() {
+			c.m.scene.Touch()
+			c.m.Update(frameMsg{})
+			c.m.View()
+		})
+		c.keys("l")
+	}
+}
+
+func TestSourceAllocations(t *testing.T) {
+	sourceFrames(t, func(name string, frame func()) {
+		if allocs := testing.AllocsPerRun(10, frame); allocs > frameAllocs {
+			t.Errorf("%s: a frame allocates %v times, expected %d at most", name, allocs, frameAllocs)
+		}
+	})
+}
+
+func BenchmarkSource200x60(b *testing.B) {
+	sourceFrames(b, func(name string, frame func()) {
+		b.Run(name, func(b *testing.B) {
+			b.ReportAllocs()
+			for b.Loop() {
+				frame()
+			}
+		})
+	})
+}
+
+func TestPagesShowTheSource(t *testing.T) {
+	t.Parallel()
+	src := liveSource(t, "cluster seed=7")
+	src.Lesson = lesson.Of(mustParse(t, `# One.
+cluster seed=7
+run until leader n1 ; run until idle
+print goroutines leader
+
+# Two.
+write n1 set x 1 ; run until append@n2 writing
+print stack append@n2
+
+#? Three?
+run until answered
+expect told exec@last ok
+`))
+	c := newCockpit(t, src, Options{}, 80, 24)
+	c.shows("[n1]", "leaderLoop")
+	c.page().shows("n2 is in appendEntries")
+	c.pointsAt("StoreLogs")
+	c.keys("{").shows("[n1]", "leaderLoop")
+}
