@@ -92,5 +92,12 @@ func (d *display) withSourceKeys(all []keys.Binding, st *status) []keys.Binding 
 	if d.view != viewSource || d.focus != regionSubject || st.pace.on || st.stage.Walk.IsLesson() {
 		return all
 	}
+	if st.stage.Walk == nil && !(st.wall && st.now) { // here, the user steps through the code
+		both := bothWays
+		both.Short = bothWaysShort
+		all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbStep || b.Verb == verbBack })
+		all = slices.Insert(all, 0, binding(verbStep), both)
+	}
+	all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbSource })
 	return slices.Insert(all, min(2, len(all)), keys.Binding{Keys: []string{"h l"}, Short: "nodes"}, keys.Binding{Keys: []string{"enter"}, Short: "stack"})
 }

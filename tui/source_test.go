@@ -64,7 +64,7 @@ func TestSourceOfATruncation(t *testing.T) {
 
 func TestSourceOfNodes(t *testing.T) {
 	t.Parallel()
-	c := seven(t, 120, 36).keys("6")
+	c := seven(t, 120, 36).keys("6", "l")
 	c.shows("[n1]", "heartbeat n3")
 	c.keys("g", "j", "s").shows("n1's fsm goroutine is in runFSM, and is idle.")
 	c.keys("i").shows("goroutines")
@@ -109,6 +109,7 @@ func TestLateAnswerIsDropped(t *testing.T) {
 	t.Parallel()
 	c := seven(t, 80, 24)
 	c.m.src.Target = &elsewhere{}
+	c.keys("tab")
 	c.m.show(viewSource)
 	late := c.m.askSource()
 	c.keys("l").update(late())
@@ -165,8 +166,8 @@ run until answered
 expect told exec@last ok
 `))
 	c := newCockpit(t, src, Options{}, 80, 24)
-	c.shows("[n1]", "leaderLoop")
+	c.shows("[n1]", "replicate n2")
 	c.page().shows("n2 is in appendEntries")
 	c.pointsAt("StoreLogs")
-	c.keys("{").shows("[n1]", "leaderLoop")
+	c.keys("{").shows("[n1]", "replicate n2")
 }

@@ -28,7 +28,8 @@ func (s *Scene) Topic() peek.Topic {
 	return peek.Topic{Node: node}
 }
 
-// SourceIsCurrent reports whether Source is about this moment and this selection.
+// SourceIsCurrent reports whether Source is about this moment and this selection. The wall clock's present
+// always moves on, so there the newest answer counts.
 func (s *Scene) SourceIsCurrent() bool {
-	return s.Source != nil && s.Source.At == s.View && s.Source.Topic == s.Topic()
+	return s.Source != nil && s.Source.Topic == s.Topic() && (s.Source.At == s.View || s.Mode == Live && s.View.Timeline().WallClock())
 }

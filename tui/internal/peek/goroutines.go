@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftscope/internal/source"
 )
@@ -35,8 +36,14 @@ func parked(node string, g source.Goroutine) Place {
 	if g.Peer != "" {
 		who += " for " + g.Peer
 	}
-	p.Sentence = fmt.Sprintf("%s is in %s, and %s.", who, g.Stack[0].Name(), waits(g))
+	p.Sentence = fmt.Sprintf("%s is in %s, and %s.", who, function(g.Stack), waits(g))
 	return p
+}
+
+// function names the innermost function for a sentence. A closure counts as the function around it.
+func function(s source.Stack) string {
+	name, _, _ := strings.Cut(s[0].Name(), ".func")
+	return name
 }
 
 // waits says what a goroutine does, beginning with a verb.

@@ -152,9 +152,9 @@ func rank(m *replay.Machine) int {
 
 func passed(at replay.View, m move) Place {
 	p := Place{Node: m.of.Node(), Name: narrate.LabelOf(at, m.of).What, Note: m.of.Kind().StateName(m.State), Stack: m.Stack}
-	where := fmt.Sprintf("%s is in %s.", p.Node, m.Stack[0].Name())
+	where := fmt.Sprintf("%s is in %s.", p.Node, function(m.Stack))
 	if ago := at.Now() - m.At; ago > 0 {
-		where = fmt.Sprintf("%s was in %s %s ago.", p.Node, m.Stack[0].Name(), human.Duration(ago))
+		where = fmt.Sprintf("%s was in %s %s ago.", p.Node, function(m.Stack), human.Duration(ago))
 	}
 	p.Sentence = where + " " + narrate.HeadlineOf(at.Timeline().At(min(at.Events(), at.Timeline().EndOfInstant(m.Event))), m.of).Text
 	return p
