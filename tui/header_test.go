@@ -55,9 +55,9 @@ func TestMemoryWarning(t *testing.T) {
 
 // Next to the name of a branch, the views of a narrow screen stay apart.
 func TestViewsStayApart(t *testing.T) {
-	c := seven(t, 80, 24).keys("w", "enter", "f", "u")
+	c := seven(t, 90, 24).keys("w", "enter", "f", "u")
 	c.shows("branch 2   ", "1 tree  2 logs  3 messages")
-	c.tell(tea.WindowSizeMsg{Width: 66, Height: 24})
+	c.tell(tea.WindowSizeMsg{Width: 69, Height: 24})
 	c.shows("branch 2  ", "1 tree  2  3  4  5")
 }
 

@@ -52,7 +52,7 @@ func checkLayout(t *testing.T, s shape) {
 	if s.page > 0 { // the text of a page comes first
 		subjectMin, clusterMin = 1, 0
 	}
-	if l.subject.H < subjectMin || l.words.H+l.page.H < 2 && !s.zoom || s.view.hasCluster() && !s.zoom && l.cluster.H < clusterMin {
+	if l.subject.H < subjectMin || l.words.H+l.page.H < 2 && !s.zoom || s.hasCluster() && l.cluster.H < clusterMin {
 		t.Fatalf("%+v: too little room: %+v", s, l)
 	}
 	if s.page == 9 && s.h >= 20 && !s.zoom && l.page.H < s.page {

@@ -57,6 +57,15 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 			t.Errorf("%#v prints as %q, which parses to %#v, %v", want, text, got, err)
 		}
 	}
+	for short, want := range map[string]string{
+		"list": "view source", "bt": "view source", "bt exec#12": "print stack exec#12",
+		"goroutines": "print goroutines leader", "goroutines n2": "print goroutines n2",
+	} {
+		tried[short] = true
+		if got, err := parser.Line(short); err != nil || len(got) != 1 || got[0].String() != want {
+			t.Errorf("%q parses to %v, %v, want %s", short, got, err, want)
+		}
+	}
 	for _, v := range Verbs() {
 		if !tried[v.Name] || !strings.HasPrefix(v.Usage, v.Name) || v.Doc == "" {
 			t.Errorf("%+v: tried %t", v, tried[v.Name])
@@ -155,7 +164,7 @@ func TestErrors(t *testing.T) {
 		{`save "a`, 6, "closing double quote"},
 		{"find", 5, "got nothing, expected a condition like kind:append, or text to find"}, {"step ; find  node:n77", 19, "a node"}, {"find kind:append (a", 20, `got nothing, expected "and", "or" or a closing parenthesis`},
 		{"filter kind:apend", 13, `unknown word "apend". Did you mean "append"?`},
-		{"view sequence", 6, "the name or number of a view: one of tree, logs, messages, time, events"}, {"view 6", 6, "view"},
+		{"view sequence", 6, "the name or number of a view: one of tree, logs, messages, time, events"}, {"view 7", 6, "view"},
 		{"root exec", 6, `got "exec", expected a machine like exec#57, exec@last, exec@3, append@n2,`}, {"select entry n2", 14, "NODE:TERM/INDEX"}, {"root exec#1 append#2", 13, `got "append#2", expected nothing more`},
 		{"theme drak", 7, `unknown word "drak". Did you mean "dark"?`}, {"pace 0", 6, `got "0", expected 1 to 1000 steps per second, 0.0001x to 1000x of real time, or max`}, {"pace", 5, "or max"},
 		{"pace 0x", 6, "0.0001x to"}, {"pace 1001x", 6, "to 1000x"}, {"pace -1x", 6, "real time"}, {"pace NaNx", 6, "real time"}, {"pace 1e2x", 6, "real time"},

@@ -64,7 +64,7 @@ func TestComplete(t *testing.T) {
 		{"step ; cluster nod|", "", ""}, {"zoom ; cluster nod|", "nodes= .", ""},
 		{"expect attr exec@last to|", "told .", ""}, {"break attr:tol|", "told .", ""},
 		{"filter ki|", "kind: .", "a condition, or text to search for"}, {"filter lead|", "", ""}, {"filter kind:append wri|", "", ""}, {"find node:n|", "n1 n2 n3 .", ""},
-		{"theme |", "auto dark light none .", ""}, {"view |", "tree logs messages time events .", ""}, {"help KE|", "KEYS .", ""}, {"help wri|", "write .", ""},
+		{"theme |", "auto dark light none .", ""}, {"view |", "tree logs messages time events source .", ""}, {"help KE|", "KEYS .", ""}, {"help wri|", "write .", ""},
 		{"goto |", "event home end .", ""}, {"pace |", "1x 0.01x 10x max .", "1 to 1000 steps per second, 0.0001x to 1000x of real time, or max"}, {"save |", "", "a file name, like run.rsc"}, {"save a |", "all force .", ""},
 		{"draw |", "tree logs messages force .", ""}, {"draw a.svg |", "tree logs messages force .", ""}, {"draw a.svg logs |", "force .", ""},
 		{"note wri|", "", ""}, {"step # wri|", "", "a comment"}, {`write leader set "a wri|`, "", ""}, {"truncate n1 |", "from= entries= plan .", ""}, {"cut n1 |", "| > n2 n3 .", ""},
