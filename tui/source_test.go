@@ -64,8 +64,8 @@ func TestSourceOfATruncation(t *testing.T) {
 
 func TestSourceOfNodes(t *testing.T) {
 	t.Parallel()
-	c := seven(t, 120, 36).keys("6", "l")
-	c.shows("[n1]", "heartbeat n3")
+	c := seven(t, 120, 36).keys(":", "advance 30ms", "enter", "6", "l")
+	c.shows("n1's main goroutine is in leaderLoop", "heartbeat n3")
 	c.keys("g", "j", "s").shows("n1's fsm goroutine is in runFSM, and is idle.")
 	c.keys("i").shows("goroutines")
 	c.keys("i", ":", "crash n2", "enter", "l").shows("[n2]", "n2 is down")

@@ -23,7 +23,9 @@ func (a *asker) goroutines(ctx context.Context) error {
 		a.Places = append(a.Places, parked(a.Node, g))
 	}
 	a.Parked = true
-	a.Start = max(0, slices.IndexFunc(n.Goroutines, func(g source.Goroutine) bool { return g.Wait.On != source.Work && g.Job != source.JobCaller }))
+	a.Start = max(0, slices.IndexFunc(n.Goroutines, func(g source.Goroutine) bool {
+		return g.Wait.On != source.Work && g.Job != source.JobCaller && g.Job != source.JobMetrics
+	}))
 	return nil
 }
 

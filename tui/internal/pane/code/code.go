@@ -79,6 +79,8 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	switch at := p.follow(s); {
 	case at != nil:
 		return narrate.Headline{Text: at.Sentence}
+	case s.Source != nil && s.Source.Machine != 0 && s.Mode == pane.Live && s.View.Timeline().WallClock():
+		return narrate.Headline{Text: "On the wall clock, past moves have no stack. Press l for a node's goroutines."}
 	case s.Source != nil:
 		return narrate.Headline{Text: narrate.Sentence(s.Last, s.Source.Err.Error())}
 	}

@@ -11,20 +11,23 @@ type layout struct {
 // widthBeside is the width from which the source is next to the lists, instead of below them.
 const widthBeside = 110
 
+// listWidth is what the goroutines of a leader need.
+const listWidth = 55
+
 func arrange(w, h int) (l layout) {
 	rows := min(max(1, h/5), 8)
 	h -= rows
 	l.variables = grid.Rect{X: 1, Y: h, W: w - 2, H: rows}
 	if w >= widthBeside {
 		h-- // a blank row
-		left, stack := min(max(54, w*2/5), 70), min(max(2, h/3), 10)
+		left, stack := min(max(listWidth, w*2/5), 70), min(max(2, h/3), 10)
 		l.tabs = grid.Rect{W: left, H: 1}
 		l.places = grid.Rect{Y: 1, W: left, H: max(1, h-stack-1)}
 		l.stack = grid.Rect{Y: l.places.H + 1, W: left, H: h - l.places.H - 1}
 		l.source = grid.Rect{X: left + 1, W: w - left - 2, H: h}
 		return l
 	}
-	left, top := max(w*2/3, min(w, 54)), min(max(2, h/2), 11)
+	left, top := max(w*2/3, listWidth), min(max(2, h/2), 11)
 	const stackMin = 16
 	left = min(left, w-stackMin)
 	l.tabs = grid.Rect{W: left, H: 1}
