@@ -252,7 +252,7 @@ var lines = []string{
 	"goto 1ms", "goto +1ms", "goto -1ms", "goto event 10", "goto home", "goto end", "run back until leader", "changed n1 term", "watch n1 commit", "find kind:append", "filter kind:append", "filter",
 	"view logs", "view events", "view tree", "view messages", "view time", "labels names", "labels words", "root node#1", "select node#1", "zoom", "pace 4", "pace max",
 	"theme auto", "theme light", "theme dark", "theme none", "draw %/a.svg", "save %/run.rsc", "help", "help run", "help KEYS", "again", "solution", "quit",
-	"undo", "undo 2", "redo", "branches", "branch 1", "branch 1 drop", "diff", "share",
+	"undo", "undo 2", "redo", "branches", "branch 1", "branch 1 drop", "diff", "share", "list", "bt node#1", "goroutines",
 	"cluster nodes=3",
 	"run until leader timeout=5s", "break kind:append", "run", "step", "step 2", "step exec@last", "finish exec@last", "advance 1ms", "print breaks",
 	"disable 1", "enable 1", "delete 1", "delete all",
@@ -283,9 +283,10 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 	all := append([]string{"write leader set x 1", "step 2"}, lines...)
 	for _, p := range grammar.Prints() {
 		line := fmt.Sprint("print ", p.What)
-		if p.What == grammar.PrintTree {
+		switch p.What {
+		case grammar.PrintTree, grammar.PrintStack:
 			line += " node#1"
-		} else if p.What == grammar.PrintNode || p.What == grammar.PrintData {
+		case grammar.PrintNode, grammar.PrintData, grammar.PrintGoroutines, grammar.PrintRaft:
 			line += " n1"
 		}
 		all = append(all, line)

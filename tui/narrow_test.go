@@ -47,7 +47,7 @@ func TestSlowWriteIn80Columns(t *testing.T) {
 }
 
 func TestSeedGoesBeforeTheNamesOfViews(t *testing.T) {
-	c := seven(t, 90, 24)
+	c := seven(t, 91, 24)
 	c.shows("seed 7", "2 logs")
 	c.command("client rate=1 set=1")
 	for w := 60; w <= 100; w++ {
