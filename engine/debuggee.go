@@ -16,6 +16,7 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/forkproc"
+	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/breaks"
 	"raftscope/internal/files/datadir"
@@ -123,6 +124,7 @@ type server struct {
 	listened int64           // the real time of the last look for an interrupt
 
 	look     looking
+	trap     *peek.Point // see trapEnv
 	copier   *copier
 	nodes    int
 	taken    int // events so far
@@ -185,6 +187,8 @@ func (s *server) serve() error {
 	}
 	s.began = rawio.Now()
 	s.world = cluster.New(c, cluster.Options{Base: os.Getenv(baseEnv), Out: s, Poll: s.poll, AtLimit: s.atLimit, Alive: s.pulse(), GC: !c.Wall})
+	s.trap = trapPoint()
+	s.armTrap()
 	for {
 		if err := s.report("done", nil); err != nil {
 			return err
@@ -285,7 +289,7 @@ func (s *server) Take(events []sm.Event) error {
 	s.events = append(s.events, events...)
 	s.taken += len(events)
 	s.trace()
-	if len(s.events) < recorder.FrameEvents && rawio.Now()-s.wrote < writeEvery {
+	if !s.armTrap() && len(s.events) < recorder.FrameEvents && rawio.Now()-s.wrote < writeEvery {
 		return nil
 	}
 	return s.write()

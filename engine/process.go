@@ -51,6 +51,25 @@ func (opt SessionOptions) bytesRead() (size int64) {
 	return size
 }
 
+// monitorMode says what becomes of the monitor thread of a debuggee's runtime, on Linux: see stopMonitor.
+type monitorMode int
+
+const (
+	monitorRuns   monitorMode = iota
+	monitorTraced             // its tracer keeps it stopped
+	monitorParked             // it sleeps without a tracer, because Delve must be the only one
+)
+
+func (opt SessionOptions) monitorMode(wall bool) monitorMode {
+	switch {
+	case wall:
+		return monitorRuns
+	case opt.trap != "":
+		return monitorParked
+	}
+	return monitorTraced
+}
+
 // startProgram gives a new session a new process as its debuggee.
 func (s *Session) startProgram(wall bool) error {
 	if os.Getenv(debuggeeEnv) != "" { // each child would start another one, until the system has no processes left
@@ -73,7 +92,7 @@ func (s *Session) startProgram(wall bool) error {
 		}
 	}
 	cmd.Env = append(os.Environ(), debuggeeEnv+"=1", dirEnv+"="+string(dir), baseEnv+"="+s.setup.base,
-		pauseEnv+"="+s.setup.pause.String(), checkpointsEnv+"="+every.String(), "GOTRACEBACK=all")
+		pauseEnv+"="+s.setup.pause.String(), checkpointsEnv+"="+every.String(), trapEnv+"="+s.opt.trap, "GOTRACEBACK=all")
 	if wall {
 		cmd.Env = append(cmd.Env, wallEnv+"=1")
 	} else {
@@ -92,7 +111,7 @@ func (s *Session) startProgram(wall bool) error {
 		return fmt.Errorf("make a pipe from the cluster's process: %w", err)
 	}
 	ended := make(chan struct{})
-	if err := startChild(cmd, !wall, ended); err != nil {
+	if err := startChild(cmd, s.opt.monitorMode(wall), ended); err != nil {
 		return fmt.Errorf("start the cluster's process: %w", err)
 	}
 	if !wall {

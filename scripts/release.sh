@@ -15,7 +15,7 @@ git clone --quiet . "$work/source" # a clean copy, from which Go takes the versi
 cd "$work/source"
 
 export CGO_ENABLED=0 GOFLAGS=-trimpath GOWORK=off TZ=UTC
-build() { go build -ldflags='-s -w' -o "$1" ./cmd/raftscope; }
+build() { go build -o "$1" ./cmd/raftscope; } # not stripped: raftscope debug needs DWARF
 
 build "$work/raftscope"
 version=$("$work/raftscope" --version | sed -n '1s/^raftscope //p')

@@ -52,7 +52,7 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 		}
 		stay := m.staying(now, func() tea.Cmd { return m.carryOut(rest, now, then) }, len(rest))
 		switch c.(type) {
-		case command.Save, command.Draw, command.Share, command.Diff:
+		case command.Save, command.Draw, command.Share, command.Debug, command.Diff:
 			next = stay
 		}
 		if cmd, handled := m.slow(c, next); handled {
@@ -158,6 +158,8 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 		return m.save(c, then), true
 	case command.Share:
 		return m.share(c, then), true
+	case command.Debug:
+		return m.debug(c, then), true
 	case command.Undo:
 		return m.undo(c.N, then), true
 	case command.Redo:

@@ -59,6 +59,9 @@ type Source struct {
 	Story func(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error)
 	// Share returns the command line that opens a moment of a run. All three may be nil.
 	Share func(ctx context.Context, at replay.View) (string, error)
+
+	// Debug returns the debugger for an event, which is a position in the run. It may be nil.
+	Debug func(ctx context.Context, run *replay.Timeline, event int) (Debugger, error)
 }
 
 // fileName returns the name that the cockpit suggests for a recording.

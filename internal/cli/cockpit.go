@@ -180,6 +180,7 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 
 // showBranches shows a source in which the user can start branches and save them.
 func (p *cockpit) showBranches(ctx context.Context, all *live.Pool, src tui.Source) error {
+	src.Debug = all.Debug
 	src.Brancher, src.Save, src.Story, src.Share = all, all.Save, all.Story, all.Share
 	src.Target = all
 	p.pool = all

@@ -130,7 +130,7 @@ func newRoot(s streams) *cobra.Command {
 	addGroup(root, "Share a run", newDraw(s), newExport(s), newReport(s), newShare(s))
 	addGroup(root, "Convert or continue", newImport(s), newMerge(s), newResume(s))
 	addGroup(root, "After a lost quorum", newRecover(s))
-	addGroup(root, "Find bugs in raft", newBug(s), newExplore(s), newShrink(s))
+	addGroup(root, "Find bugs in raft", newBug(s), newDebug(s), newExplore(s), newShrink(s))
 	help := newHelp(s)
 	root.SetHelpCommand(help)
 	addGroup(root, "About raftscope", newCompletion(s), help, newKinds(s), newVersion(s))

@@ -9,6 +9,8 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
+
+	"raftscope/engine"
 )
 
 // signalError is returned when a signal ended a command.
@@ -53,17 +55,22 @@ func untilSignal(parent context.Context) (ctx context.Context, stop func()) {
 	came := make(chan os.Signal, 1)
 	signal.Notify(came, asked...)
 	go func() {
-		select {
-		case sig := <-came:
-			number, _ := sig.(syscall.Signal)
-			if number == syscall.SIGHUP {
-				signal.Ignore(syscall.SIGHUP)
+		for ctx.Err() == nil {
+			select {
+			case sig := <-came:
+				if sig == os.Interrupt && engine.InDelve() {
+					continue
+				}
+				number, _ := sig.(syscall.Signal)
+				if number == syscall.SIGHUP {
+					signal.Ignore(syscall.SIGHUP)
+				}
+				signal.Stop(came)
+				cancel(&signalError{number})
+			case <-ctx.Done():
 			}
-			signal.Stop(came)
-			cancel(&signalError{number})
-		case <-ctx.Done():
-			signal.Stop(came)
 		}
+		signal.Stop(came)
 	}()
 	return ctx, func() { cancel(context.Canceled) }
 }

@@ -21,6 +21,9 @@ type Again struct{ grammar.Pos }
 // Solution runs the author's solution of a lesson's task.
 type Solution struct{ grammar.Pos }
 
+// Debug opens Delve.
+type Debug struct{ grammar.Pos }
+
 // Save writes the current branch to a file.
 type Save struct {
 	grammar.Pos
@@ -237,3 +240,6 @@ func (Again) String() string { return "again" }
 
 // String returns the command as text.
 func (Solution) String() string { return "solution" }
+
+// String returns the command as text.
+func (Debug) String() string { return "debug" }

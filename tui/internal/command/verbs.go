@@ -43,6 +43,7 @@ func init() {
 		{"draw", "draw [FILE] [tree | messages | logs] [force]", "draw the current view, or another one, as SVG or PNG. In views without a picture, draw the tree. force replaces an existing file", drawing},
 		{"save", "save FILE [all] [force]", "save this branch as a recording, or as a scenario if FILE ends in .txt. all saves each branch. force replaces an existing file", save},
 		{"share", "share", "show and copy one line that opens this moment on another computer", func(r *grammar.Reader) Command { return Share{r.At} }},
+		{"debug", "debug", "open Delve at the line of raft that last moved the selected machine", func(r *grammar.Reader) Command { return Debug{r.At} }},
 		{"again", "again", "in a scenario or a lesson: start the page again", func(r *grammar.Reader) Command { return Again{r.At} }},
 		{"solution", "solution", "in a lesson: run the solution of the task, command by command", func(r *grammar.Reader) Command { return Solution{r.At} }},
 		{"help", "help [KEYS | COMMAND]", "explain the keys, or a command", help},

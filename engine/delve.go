@@ -1,0 +1,159 @@
+package engine
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"raftscope/engine/internal/dlv"
+	"raftscope/internal/grammar"
+	"raftscope/internal/human"
+	"raftscope/internal/source"
+	"raftscope/replay"
+)
+
+// Delve opens the user's debugger at an event. A new process repeats the run, and waits where the event is recorded.
+// Only then does Delve attach, so it cannot change what leads there. A checkpoint will not do: it lacks threads
+// that Go's runtime lists.
+type Delve struct {
+	program dlv.Program
+	target  dlv.Target
+	journal *Journal // continues after the event, so that the user can too
+	opt     SessionOptions
+}
+
+// Delve returns the debugger for an event, which is a position in the run. It fails like Stack, or if Delve
+// cannot be used here.
+func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*Delve, error) {
+	all := run.View()
+	if Resumable(all) != nil { // the damage may come after the event
+		all = run.At(event + 1)
+	}
+	j, err := JournalOf(all)
+	if err != nil {
+		return nil, err
+	}
+	site, err := l.site(ctx, all, event)
+	if errors.Is(err, source.ErrNoFrame) {
+		return nil, l.suggestNear(ctx, all, event, err)
+	} else if err != nil {
+		return nil, err
+	}
+	point, _ := json.Marshal(site.point) // it only has numbers
+	d := &Delve{journal: j, opt: SessionOptions{Base: l.opt.Base, Reads: j.Files(), trap: string(point)}}
+	if d.program, err = dlv.Find(); err != nil {
+		return nil, err
+	}
+	e := run.Event(event)
+	d.target.Frame = site.stack[max(0, slices.IndexFunc(site.stack, source.Frame.InRaft))]
+	d.target.Title = fmt.Sprintf("Event %d, at %s: %s", e.Seq, human.Instant(e.At), human.Clean(human.Clip(run.Describe(event, false), 200)))
+	if d.target.Frame.Nearby {
+		d.target.Title += "\nraft makes no call for this event, so this is a call near it."
+	}
+	return d, nil
+}
+
+// suggestNear adds the nearest event with a frame in raft to the error about one without.
+func (l *Looker) suggestNear(ctx context.Context, in replay.View, event int, err error) error {
+	const distanceMax = 100
+	run := in.Timeline()
+	for distance := 1; distance <= distanceMax; distance++ {
+		for _, near := range []int{event + distance, event - distance} {
+			if near < 0 || near >= in.Events() {
+				continue
+			}
+			if stack, failed := l.Stack(ctx, in, near); failed == nil {
+				return fmt.Errorf("%w. Try event %d, in %s", err, run.Event(near).Seq, stack[0])
+			} else if !errors.Is(failed, source.ErrNoFrame) {
+				return cmp.Or(ctx.Err(), err)
+			}
+		}
+	}
+	return err
+}
+
+var delves atomic.Int32 // that run
+
+// InDelve reports whether a Delve runs. Ctrl-C is then meant for it, and the program should ignore SIGINT.
+func InDelve() bool { return delves.Load() > 0 }
+
+// Run gives Delve the terminal until the user quits it, or ctx ends. It fails like Resume, with an
+// *exec.ExitError that Delve has explained, or with context.Canceled after Ctrl-C on the way to the event.
+func (d *Delve) Run(ctx context.Context, in io.Reader, out io.Writer) error {
+	untilCtrlC, stop := signal.NotifyContext(ctx, os.Interrupt)
+	defer stop()
+	delves.Add(1)
+	defer delves.Add(-1)
+	s, rest, err := d.reach(untilCtrlC)
+	for try := 1; try < TriesMax && errors.Is(err, ErrDiverged); try++ {
+		s, rest, err = d.reach(untilCtrlC)
+	}
+	if err != nil {
+		return err
+	}
+	var feeding sync.WaitGroup
+	feeding.Go(func() { s.feed(rest) })
+	target := d.target
+	target.Pid, target.Dir = s.process.Pid, s.dir
+	if err = d.program.Attach(ctx, target, in, out); err != nil {
+		err = cmp.Or(untilCtrlC.Err(), err) // Ctrl-C ends a Delve that is still starting
+	}
+	s.Kill()
+	feeding.Wait()
+	return errors.Join(err, s.Close())
+}
+
+// reach returns a session whose debuggee waits for Delve, and the lines that it has not begun.
+func (d *Delve) reach(ctx context.Context) (s *Session, rest []Line, err error) {
+	if s, err = launch(d.journal.Cluster, d.opt, &repetition{journal: d.journal}); err != nil {
+		return nil, nil, err
+	}
+	stop := context.AfterFunc(ctx, s.Kill)
+	for rest = d.journal.Lines; len(rest) > 0 && !s.trapped && err == nil; rest = rest[1:] {
+		err = runLines(s, rest[:1], nil)
+	}
+	if !stop() {
+		err = ctx.Err()
+	} else if err == nil && !s.trapped {
+		err = s.again.diverged()
+	}
+	if err != nil {
+		return nil, nil, errors.Join(err, s.Close())
+	}
+	return s, rest, nil
+}
+
+// overtime is how long a cluster runs under Delve after its journal. A step from the last event needs time to pass.
+const overtime = 10 * time.Second
+
+// feed sends the debuggee each line when it is ready for it, and returns when it has exited. Unlike Do, it has no
+// timeout and ignores the events, because the user may stop the process and set its variables.
+func (s *Session) feed(lines []Line) {
+	end, extended := s.again.journal.past.Now(), false
+	for r := range s.frames {
+		var st Status
+		if json.Unmarshal(r.status, &st) != nil || st.Phase != "done" {
+			continue
+		}
+		// If a write fails, the frames end too.
+		switch left := overtime - time.Duration(st.At-end); {
+		case len(lines) > 0:
+			s.send(limitMark + formatLimit(lines[0].End) + " " + lines[0].Command.String())
+			lines = lines[1:]
+		case left > 0 && (!extended || st.Stop != nil):
+			s.send(grammar.Advance{Duration: left}.String())
+			extended = true
+		default:
+			s.in.Close()
+		}
+	}
+}

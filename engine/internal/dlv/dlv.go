@@ -1,0 +1,118 @@
+// Package dlv runs the user's Delve on a cluster's process.
+//
+// That process calls [Await] on the goroutine that is to be debugged. Another one then calls [Program.Attach].
+package dlv
+
+import (
+	"cmp"
+	"context"
+	"debug/elf"
+	"debug/macho"
+	"debug/pe"
+	_ "embed"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"reflect"
+	"runtime"
+	"strconv"
+
+	"github.com/charmbracelet/x/term"
+
+	"raftscope/internal/source"
+	"raftscope/internal/source/listing"
+)
+
+// attached is set by Delve, in stop.star.
+var attached bool
+
+// Await calls wait until Delve has attached, and then stops at a breakpoint.
+func Await(wait func()) {
+	for !attached {
+		wait()
+	}
+	runtime.Breakpoint()
+}
+
+// Program is the path of dlv.
+type Program string
+
+// Find returns the Delve on the PATH. It also fails if Delve could not debug this executable.
+func Find() (Program, error) {
+	dlv, err := exec.LookPath("dlv")
+	if err != nil {
+		return "", errors.New("dlv is not on the PATH. To install Delve, type: go install github.com/go-delve/delve/cmd/dlv@latest")
+	}
+	if self, err := os.Executable(); err == nil && stripped(self) {
+		return "", errors.New("this raftscope has no debug information for Delve, as after go run. To build one, type: go build ./cmd/raftscope")
+	}
+	return Program(dlv), nil
+}
+
+// stripped reports whether an executable is known to lack DWARF.
+func stripped(path string) bool {
+	if f, err := elf.Open(path); err == nil {
+		defer f.Close()
+		return cmp.Or(f.Section(".debug_info"), f.Section(".zdebug_info")) == nil
+	}
+	if f, err := macho.Open(path); err == nil {
+		defer f.Close()
+		return cmp.Or(f.Section("__debug_info"), f.Section("__zdebug_info")) == nil
+	}
+	if f, err := pe.Open(path); err == nil {
+		defer f.Close()
+		return cmp.Or(f.Section(".debug_info"), f.Section(".zdebug_info")) == nil
+	}
+	return false
+}
+
+// Target is a process that has called Await.
+type Target struct {
+	Pid   int
+	Dir   string       // gets Delve's scripts; the caller removes it
+	Frame source.Frame // becomes the current frame
+	Title string       // is printed above the first prompt
+}
+
+// unanswered is Delve's exit status if its last question, whether to kill the process, gets no answer.
+const unanswered = 2
+
+// Attach runs Delve until the user quits it, or ctx ends.
+func (p Program) Attach(ctx context.Context, t Target, in io.Reader, out io.Writer) error {
+	commands, err := t.writeScripts()
+	if err != nil {
+		return fmt.Errorf("write the commands for dlv: %w", err)
+	}
+	if f, ok := in.(*os.File); ok {
+		if before, err := term.GetState(f.Fd()); err == nil {
+			defer term.Restore(f.Fd(), before) // a killed Delve leaves it raw
+		}
+	}
+	cmd := exec.CommandContext(ctx, string(p), "attach", strconv.Itoa(t.Pid), "--init", commands, "--allow-non-terminal-interactive")
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, out, out
+	if f, ok := out.(*os.File); !ok || !term.IsTerminal(f.Fd()) {
+		cmd.Env = append(cmd.Environ(), "TERM=dumb") // otherwise it writes colors into a pipe
+	}
+	if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() != unanswered {
+		return cmp.Or(ctx.Err(), fmt.Errorf("dlv failed: %w", err))
+	}
+	return nil
+}
+
+//go:embed stop.star
+var stopScript string
+
+// writeScripts returns the file for --init.
+func (t Target) writeScripts() (string, error) {
+	star, init := filepath.Join(t.Dir, "stop.star"), filepath.Join(t.Dir, "stop.dlv")
+	script := fmt.Sprintf("package, file, line, title = %q, %q, %d, %q\n%s", reflect.TypeOf(t).PkgPath(), t.Frame.File, t.Frame.Line, t.Title, stopScript)
+	commands := "source " + star + "\n"
+	if built, here := path.Dir(t.Frame.File), listing.Dir(t.Frame); here != "" && here != built { // as with -trimpath
+		commands = fmt.Sprintf("config substitute-path %q %q\n%s", built, here, commands)
+	}
+	return init, cmp.Or(os.WriteFile(star, []byte(script), 0o600), os.WriteFile(init, []byte(commands), 0o600))
+}

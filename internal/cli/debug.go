@@ -1,0 +1,107 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"raftscope/engine"
+	"raftscope/internal/human"
+	"raftscope/internal/input"
+	"raftscope/internal/live"
+	"raftscope/internal/script/scenario"
+	"raftscope/recorder"
+)
+
+func newDebug(s streams) *cobra.Command {
+	var at string
+	c := &cobra.Command{
+		Use:   "debug [flags] FILE",
+		Short: "Open Delve, stopped in raft's code at an event",
+		Long: "Open Delve, Go's debugger, stopped in raft's code at the event of --at.\n\n" +
+			"FILE is a recording or a scenario. raftscope runs it again up to the event, and\n" +
+			"selects raft's frame on the goroutine that caused it. dlv must be on the PATH.\n" +
+			"raftscope events lists the events of a recording.",
+		Example: "  raftscope debug run.rsc --at 412\n" +
+			"  echo bt | raftscope debug run.rsc --at 412",
+		Args: arguments(1, -1, "one FILE"),
+		RunE: func(c *cobra.Command, args []string) error {
+			if at == "" {
+				return &usageError{c.CommandPath(), errors.New("missing flag: expected --at EVENT, like --at 412")}
+			}
+			return cleanly(c, s, func() error { return debugAt(c.Context(), s, args, at) })
+		},
+		ValidArgsFunction: completeScenario,
+	}
+	addAt(c, &at)
+	return c
+}
+
+func debugAt(ctx context.Context, s streams, paths []string, at string) error {
+	r, base, err := debugged(ctx, s, paths)
+	if err != nil {
+		return err
+	}
+	v, err := r.viewAt("at", at)
+	if err != nil {
+		return err
+	}
+	if v.Events() == 0 {
+		return fmt.Errorf("--at: there is no event at %s or before it", at)
+	}
+	all := live.NewPool(live.Options{Base: base, Origin: live.Origin(r.header)})
+	debugger, err := all.Debug(ctx, r.timeline, v.Events()-1)
+	if err := cmp.Or(err, all.Close()); err != nil {
+		return fmt.Errorf("%s: %w", paths[0], err)
+	}
+	return debugger(ctx, s.in, s.out)
+}
+
+// debugged returns the run of a recording or a scenario, and the folder for the relative paths in its commands.
+func debugged(ctx context.Context, s streams, paths []string) (r *recording, base string, err error) {
+	if paths[0] == input.Stdin {
+		return nil, "", errors.New("debug cannot read a scenario from standard input, which is Delve's: expected a file")
+	}
+	term, _ := s.terminal("") // Delve also works without one
+	switch input.OfAll(ctx, paths) {
+	case input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.Pipe:
+		r, err = runSilently(ctx, s, term, paths[0])
+		return r, filepath.Dir(paths[0]), err
+	}
+	if err := refuseServers(ctx, paths); err != nil {
+		return nil, "", err
+	}
+	if r, err = readRecording(ctx, paths, readFlags{}, s.err); err != nil {
+		return nil, "", err
+	}
+	reach := newReach(paths[0])
+	reach.addRecorded(ctx, r.view, 0)
+	return r, "", s.allow(ctx, term, reach)
+}
+
+// runSilently returns the run of a scenario, even if that fails: the failure may be what the user is debugging.
+func runSilently(ctx context.Context, s streams, term *terminal, name string) (*recording, error) {
+	file, err := input.ReadScenario(name, nil)
+	if err != nil {
+		return nil, err
+	}
+	if file.Cluster.Wall {
+		return nil, fmt.Errorf("%s: %w", name, engine.ErrWallClock)
+	}
+	if err := s.allow(ctx, term, reachOf(ctx, file)); err != nil {
+		return nil, err
+	}
+	verdict, err := scenario.Run(ctx, file, io.Discard, scenario.Options{})
+	if verdict.Kept == nil || ctx.Err() != nil {
+		return nil, cmp.Or(ctx.Err(), err)
+	}
+	if err != nil {
+		fmt.Fprintln(s.err, "raftscope: warning: the run ends early:", human.OneLine(err))
+	}
+	return &recording{header: recorder.Header{Versions: engine.Versions()}, timeline: verdict.Kept, warn: s.err}, nil
+}
