@@ -9,34 +9,45 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/source"
 	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/pane/code"
+	"raftscope/tui/internal/peek"
 )
 
 // Debugger uses the terminal until the user quits it, or ctx ends.
 type Debugger func(ctx context.Context, in io.Reader, out io.Writer) error
 
-// debug opens the debugger at the selected machine's latest move that raft caused.
+// debug opens the debugger at the line that the source view shows, or would show.
 func (m *Model) debug(c command.Debug, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
-		at, machine := m.scene.View, m.scene.Machine()
-		switch {
-		case m.src.Debug == nil:
-			m.message.fail(errors.New("debug: there is no run here"))
-			return nil
-		case !machine.Known():
-			m.message.fail(errors.New("debug: select a machine first, like a row of the tree"))
-			return nil
+		q := peek.Question{Topic: m.scene.Topic(), At: m.scene.View}
+		var chosen *peek.Place
+		if p, ok := m.display.panes.views[m.display.view].(*code.Pane); ok && m.scene.SourceIsCurrent() {
+			chosen = p.Chosen(&m.scene)
 		}
 		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
-			var debugger Debugger
-			move, err := source.LatestMove(ctx, m.src.Target, at, machine)
-			if err == nil {
-				debugger, err = m.src.Debug(ctx, at.Timeline(), move.Event)
-			}
-			return followedBy(err, func() tea.Cmd { return m.suspendFor(debugger, then) })
+			d, err := m.src.debugger(ctx, q, chosen)
+			return followedBy(err, func() tea.Cmd { return m.suspendFor(d, then) })
 		}})
 	})
+}
+
+// debugger returns the debugger for a place. If that is nil, it takes the first one that the question would show.
+func (s *Source) debugger(ctx context.Context, q peek.Question, at *peek.Place) (Debugger, error) {
+	if s.Debug == nil {
+		return nil, peek.ErrNoTarget
+	}
+	if at == nil {
+		a := peek.Ask(ctx, s.Target, q)
+		if a.Err != nil {
+			return nil, a.Err
+		}
+		at = &a.Places[a.Start]
+	}
+	if at.Event == 0 {
+		return nil, errors.New("debug: select a machine first, like a row of the tree. Delve stops at its latest move")
+	}
+	return s.Debug(ctx, q.At.Timeline(), at.Event)
 }
 
 // suspendFor gives a debugger the terminal, and then returns to the screen.

@@ -53,6 +53,7 @@ type Place struct {
 	Note     string // what it waits for, or its new state
 	Sentence string
 	Stack    source.Stack // never empty
+	Event    int          // the position of a machine's move in the run; zero for other places
 }
 
 // Variables are those of one node, or the reason why there are none.

@@ -151,7 +151,7 @@ func rank(m *replay.Machine) int {
 }
 
 func passed(at replay.View, m move) Place {
-	p := Place{Node: m.of.Node(), Name: narrate.LabelOf(at, m.of).What, Note: m.of.Kind().StateName(m.State), Stack: m.Stack}
+	p := Place{Node: m.of.Node(), Name: narrate.LabelOf(at, m.of).What, Note: m.of.Kind().StateName(m.State), Stack: m.Stack, Event: m.Event}
 	where := fmt.Sprintf("%s is in %s.", p.Node, function(m.Stack))
 	if ago := at.Now() - m.At; ago > 0 {
 		where = fmt.Sprintf("%s was in %s %s ago.", p.Node, function(m.Stack), human.Duration(ago))

@@ -157,3 +157,6 @@ func (p *Pane) Copy(s *pane.Scene) string {
 	}
 	return strings.Join(lines, "\n")
 }
+
+// Chosen returns the place under the cursor, or nil.
+func (p *Pane) Chosen(s *pane.Scene) *peek.Place { return p.follow(s) }
