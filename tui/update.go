@@ -34,10 +34,12 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	var cmd tea.Cmd
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
-		if m.display.size != (grid.Rect{}) { // before the first frame, it would move the shell's cursor to the top
+		size := grid.Rect{W: msg.Width, H: msg.Height}
+		// Before the first frame, and after the screen was suspended, it would move the shell's cursor to the top.
+		if m.display.size != (grid.Rect{}) && m.display.size != size {
 			cmd = repaint
 		}
-		m.display.size = grid.Rect{W: msg.Width, H: msg.Height}
+		m.display.size = size
 	case tea.KeyPressMsg:
 		m.stats.key()
 		m.message.key()
