@@ -60,15 +60,19 @@ func (c Culprit) Trace(ctx context.Context, target source.Target) (t Trace, err 
 	if len(c.Jobs) == 0 {
 		t.Stack, err = target.Stack(ctx, c.At, c.Event)
 	} else if t.Parked, err = c.parked(ctx, target); err == nil {
+		i := max(0, slices.IndexFunc(t.Parked, func(g source.Goroutine) bool { return slices.ContainsFunc(g.Stack, c.inFunction) }))
+		t.Parked[0], t.Parked[i] = t.Parked[i], t.Parked[0]
 		t.Stack = t.Parked[0].Stack
 	}
 	if err != nil {
 		return Trace{}, err
 	}
-	nearest := max(0, slices.IndexFunc(t.Stack, func(f source.Frame) bool { return f.Name() == c.Function }))
+	nearest := max(0, slices.IndexFunc(t.Stack, c.inFunction))
 	t.Line, t.Exact = c.lineNear(t.Stack[nearest])
 	return t, nil
 }
+
+func (c Culprit) inFunction(f source.Frame) bool { return f.Name() == c.Function }
 
 func (c Culprit) parked(ctx context.Context, target source.Target) (found []source.Goroutine, err error) {
 	node, err := target.Node(ctx, c.At, c.Node)

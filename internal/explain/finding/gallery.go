@@ -142,7 +142,7 @@ var exhibits = map[string]Exhibit{
 		Try:     "restore from=n2 wait",
 		Avoid:   "Only restore into a fresh cluster, as raft's documentation says. Never assume that a failed restore did nothing.",
 		Details: []Note{replaceNode},
-		Source:  Source{"raft.go", 1186, "r.setLastApplied(lastIndex)"},
+		Source:  Source{"raft.go", 1161, "sink.Close()"},
 	},
 	snapshotRace.Name: {
 		Harm:    StopsFollower,
@@ -290,7 +290,7 @@ var exhibits = map[string]Exhibit{
 		Harm:    StopsWrites,
 		Damage:  "count exec FAILED >= 2",
 		Show:    "root exec@last",
-		Look:    "Three transfers timed out long ago. n1 leads again in a new term, and all nodes are healthy.",
+		Look:    "Two transfers timed out long ago. n1 leads again in a new term, and all nodes are healthy.",
 		Next:    "n1 hands the write set x 5 to raft.",
 		After:   "Raft refuses it, as it will refuse every write and every transfer. No election replaces n1.",
 		Notice:  `Every write fails with "leadership transfer in progress", long after the last transfer.`,

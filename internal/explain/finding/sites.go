@@ -46,7 +46,7 @@ var sites = map[string]site{
 		says: "installSnapshot reports the error, and raft continues as if the data were unchanged.",
 	},
 	lostRestore.Name: {
-		function: "restoreUserSnapshot", node: "n2", event: "kind:snapshot state:writing",
+		function: "restoreUserSnapshot", node: "n2", event: "kind:snapshot move:start>writing",
 		says: "restoreUserSnapshot makes the backup durable before any other node has it.",
 	},
 	snapshotRace.Name: {
