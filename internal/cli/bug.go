@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -17,7 +18,7 @@ import (
 
 func newBug(s streams) *cobra.Command {
 	var look cockpitFlags
-	var text bool
+	var text, source bool
 	c := &cobra.Command{
 		Use:   "bug [flags] [NAME | WORDS]",
 		Short: "Show a known bug of hashicorp/raft, one step before its damage",
@@ -30,13 +31,16 @@ func newBug(s streams) *cobra.Command {
 		Example: "  raftscope bug\n" +
 			"  raftscope bug torn-vote\n" +
 			"  raftscope bug \"Installed remote snapshot\"\n" +
-			"  raftscope bug --text hung-disk",
+			"  raftscope bug --text --source hung-disk",
 		Args: cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := look.check(); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			if text || len(args) == 0 {
+			if source && len(args) == 0 {
+				return &usageError{c.CommandPath(), errors.New("--source needs the NAME of a bug")}
+			}
+			if text || source || len(args) == 0 {
 				warnUnused(c, "without the cockpit", lookFlags...)
 			}
 			all := bugs()
@@ -46,12 +50,17 @@ func newBug(s streams) *cobra.Command {
 			query := strings.Join(args, " ")
 			i := slices.IndexFunc(all, func(b bug) bool { return b.Name == query })
 			if i < 0 {
+				warnUnused(c, "in a search", "source")
 				return searchBugs(s.out, columns(s.out), all, query)
 			}
 			b := all[i]
+			if source {
+				return cleanly(c, s, func() error { return b.writeSource(c.Context(), s.out, columns(s.out), text) })
+			}
 			term, err := s.terminal("")
 			if err != nil || text {
-				return b.write(s.out, columns(s.out))
+				_, err = io.WriteString(s.out, b.text(columns(s.out)))
+				return err
 			}
 			run, err := b.run()
 			if err != nil {
@@ -66,6 +75,7 @@ func newBug(s streams) *cobra.Command {
 		ValidArgsFunction: completeBug,
 	}
 	c.Flags().BoolVar(&text, "text", false, "print the text instead of opening the cockpit")
+	c.Flags().BoolVar(&source, "source", false, "run the bug, and print the line at fault with its stacks")
 	look.add(c)
 	return c
 }
@@ -152,17 +162,16 @@ func listBugs(w io.Writer, width int, all []bug) error {
 	return err
 }
 
-// write prints what the cockpit says about the bug, and its cause.
-func (b bug) write(w io.Writer, width int) error {
-	_, err := io.WriteString(w, strings.Join([]string{
+// text returns what the cockpit says about the bug, and its cause.
+func (b bug) text(width int) string {
+	return strings.Join([]string{
 		hanging(width, 0, "", b.Name+": "+b.Title),
 		notesText(width, finding.Note{Label: "Harm", Text: b.Harm.String()}, finding.Note{Label: "Cause", Text: b.Cause}),
 		notesText(width, append(b.Advice(), b.Details...)...),
 		notesText(width, finding.Note{Label: "Before", Text: b.Look}, finding.Note{Label: "Damage", Text: b.After},
 			finding.Note{Label: "See it", Text: "raftscope run " + b.Name}),
 		notesText(width, b.Links()...),
-	}, "\n"))
-	return err
+	}, "\n")
 }
 
 // notesText returns notes as plain text, with their labels in a column.

@@ -1,0 +1,102 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/human"
+	"raftscope/internal/input"
+	"raftscope/internal/script/scenario"
+	"raftscope/internal/source"
+	"raftscope/internal/source/listing"
+)
+
+// excerptLines is how many lines an excerpt has on each side of its own.
+const excerptLines = 5
+
+// writeSource runs the bug's scenario, and prints the line at fault with the stacks that lead there.
+func (b bug) writeSource(ctx context.Context, w io.Writer, width int, withText bool) error {
+	culprit, err := b.culprit(ctx)
+	if err != nil {
+		return err
+	}
+	looker := engine.NewLooker(engine.SessionOptions{})
+	defer looker.Close()
+	trace, err := culprit.Trace(ctx, looker)
+	if err != nil {
+		return err
+	}
+	heading := "The line at fault"
+	if !trace.Exact {
+		heading = "The nearest call to the fault"
+	}
+	parts := []string{
+		hanging(width, 0, "", b.Name+": "+culprit.Says),
+		fmt.Sprintf("%s is %s, in raft %s:\n%s", heading, trace.Line, listing.Release(), excerpt(trace.Line)),
+		stacksText(culprit, trace),
+	}
+	if withText {
+		parts = slices.Insert(parts, 0, b.text(width))
+	}
+	_, err = io.WriteString(w, strings.Join(parts, "\n"))
+	return err
+}
+
+func (b bug) culprit(ctx context.Context) (finding.Culprit, error) {
+	file, err := input.ShippedScenario(b.Name)
+	if err != nil {
+		return finding.Culprit{}, err
+	}
+	verdict, err := scenario.Run(ctx, file, io.Discard, scenario.Options{})
+	if ctx.Err() != nil || verdict.Kept == nil { // with another release of raft, a command after the damage may fail
+		return finding.Culprit{}, cmp.Or(ctx.Err(), err)
+	}
+	step, ok, err := b.StepIn(verdict.Kept.View())
+	if !ok {
+		return finding.Culprit{}, cmp.Or(err, fmt.Errorf("with raft %s, the scenario ends without its damage. See: raftscope run %s", listing.Release(), b.Name))
+	}
+	return b.CulpritIn(step)
+}
+
+// excerpt returns the lines around a frame. Without the source, it returns a link and what to do.
+func excerpt(f source.Frame) (text string) {
+	file, err := listing.Of(f)
+	if err != nil {
+		return "  " + strings.TrimSpace(listing.Link(f)+"\n  "+err.Error()) + "\n"
+	}
+	for n := max(1, f.Line-excerptLines); n <= min(len(file.Lines), f.Line+excerptLines); n++ {
+		mark := ""
+		if n == f.Line {
+			mark = "▶"
+		}
+		text += strings.TrimRight(fmt.Sprintf("%1s %4d  %s", mark, n, file.Lines[n-1]), " ") + "\n"
+	}
+	return text
+}
+
+func stacksText(c finding.Culprit, t finding.Trace) string {
+	var out strings.Builder
+	frames := func(indent string, stack source.Stack) {
+		for _, f := range stack {
+			fmt.Fprintf(&out, "%s%s\n", indent, f)
+		}
+	}
+	if len(t.Parked) == 0 {
+		run := c.At.Timeline()
+		fmt.Fprintf(&out, "The nearest event is %d, at %s: %s\n", run.Event(c.Event).Seq, human.Instant(c.At.Now()), run.Describe(c.Event, false))
+		frames("  ", t.Stack)
+		return out.String()
+	}
+	fmt.Fprintf(&out, "Parked on %s at %s:\n", c.Node, human.Instant(c.At.Now()))
+	for _, g := range t.Parked {
+		fmt.Fprintf(&out, "  %s  %s\n", g.Name(), g.Wait.Words)
+		frames("    ", g.Stack)
+	}
+	return out.String()
+}
