@@ -24,13 +24,17 @@ func (c *Cluster) wallConflict() (conflict, bool) {
 // NotOnWallClock says why a command does not work on the wall clock, and what to type instead. It
 // returns nil if the command works there.
 func NotOnWallClock(c Command) error {
-	switch c.(type) {
+	switch c := c.(type) {
 	case Step:
 		return errors.New("the wall clock cannot stop, so it has no steps. To wait for something, type: run until CONDITION")
 	case Run, Break, Enable, Disable, Delete:
 		return errors.New("a breakpoint cannot stop the wall clock. To wait for something, type: run until CONDITION")
 	case Truncate:
 		return errors.New("the plan of a truncation must stop the clock, and the wall clock cannot stop. Cut the leader off, write to it, and heal instead")
+	case Print:
+		if c.What == PrintStack || c.What == PrintRaft {
+			return errors.New("print " + string(c.What) + " must repeat the run, and a run on the wall clock cannot be repeated. Type: print goroutines NODE")
+		}
 	case DiskQueue:
 		return errors.New("disk-queue needs a simulated disk, and the disks on the wall clock are real")
 	}

@@ -2,6 +2,8 @@ package scenario
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -13,6 +15,7 @@ import (
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -57,14 +60,38 @@ func (r *runner) print(c grammar.Print) error {
 		err = printEvents(&b, t, opt, func(e *sm.Event) bool { return e.Type == sm.Log })
 	case grammar.PrintBreaks:
 		printBreaks(&b, r.session.Breaks())
+	case grammar.PrintGoroutines:
+		err = refused(source.PrintGoroutines(r.ctx, &b, r.target(), v, c.Node))
+	case grammar.PrintStack:
+		err = refused(source.PrintStack(r.ctx, &b, r.target(), v, c.Machine))
+	case grammar.PrintRaft:
+		err = refused(source.PrintVariables(r.ctx, &b, r.target(), v, c.Node))
 	default:
 		err = refuse("cannot print %q", c.What)
 	}
 	if err != nil {
-		return err
+		return cmp.Or(r.ctx.Err(), err)
 	}
 	r.indented(b.String())
 	return nil
+}
+
+// target returns what looks into raft.
+func (r *runner) target() source.Target {
+	if r.file.Cluster.Wall {
+		return present{r.looker, r.session}
+	}
+	return r.looker
+}
+
+// present is the target on the wall clock, where only the cluster itself knows its goroutines.
+type present struct {
+	source.Target
+	session *engine.Session
+}
+
+func (p present) Node(_ context.Context, _ replay.View, name string) (source.Node, error) {
+	return p.session.Present(name)
 }
 
 // refuse returns the error of a command that does not make sense now.

@@ -85,14 +85,17 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	if err := CheckClock(f, opt); err != nil {
 		return Verdict{}, err
 	}
-	s, err := engine.Start(f.Cluster, engine.SessionOptions{Pause: opt.Pause, Out: opt.Out, Base: filepath.Dir(f.Name), Reads: grammar.FilesRead(f.Commands())})
+	files := filesOf(f)
+	s, err := engine.Start(f.Cluster, engine.SessionOptions{Pause: opt.Pause, Out: opt.Out, Base: files.Base, Reads: files.Reads})
 	if err != nil {
 		return Verdict{}, err
 	}
 	defer s.Close()
 	stop := context.AfterFunc(ctx, s.Interrupt)
 	defer stop()
-	r := &runner{ctx: ctx, session: s, file: f, opt: opt, w: newTranscript(out)}
+	looker := engine.NewLooker(files)
+	defer looker.Close()
+	r := &runner{ctx: ctx, session: s, looker: looker, file: f, opt: opt, w: newTranscript(out)}
 	err = r.run()
 	if err == nil && opt.Files != "" {
 		err = saveFiles(s, f.Cluster.NodeNames(), opt.Files)
@@ -129,9 +132,15 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	return v, r.w.err
 }
 
+// filesOf returns the options with which a session finds the files that a scenario reads.
+func filesOf(f *grammar.File) engine.SessionOptions {
+	return engine.SessionOptions{Base: filepath.Dir(f.Name), Reads: grammar.FilesRead(f.Commands())}
+}
+
 type runner struct {
 	ctx        context.Context
 	session    *engine.Session
+	looker     *engine.Looker
 	file       *grammar.File
 	opt        Options
 	w          *transcript
