@@ -101,6 +101,9 @@ func nodeAmong(running []source.Node, name string) (source.Node, error) {
 	if i := slices.IndexFunc(running, func(n source.Node) bool { return n.Name == name && len(n.Goroutines) > 0 }); i >= 0 {
 		return running[i], nil
 	}
+	if slices.ContainsFunc(running, func(n source.Node) bool { return n.Name == name }) {
+		return source.Node{}, fmt.Errorf("raft on %s %w while its process starts or ends", human.Clean(name), source.ErrDown)
+	}
 	return source.Node{}, fmt.Errorf("%s %w, so it has no goroutines and no variables", human.Clean(name), source.ErrDown)
 }
 

@@ -34,6 +34,7 @@ type answer struct {
 	term, match uint64
 	at          sm.Time
 	event       uint32
+	matched     uint32 // the last event that confirmed entries
 }
 
 // replicationTo returns the replication that a message belongs to, nil if its receiver is unknown.
@@ -68,15 +69,15 @@ func (t *Timeline) recordAnswer(m *Machine, state string, at uint32) {
 	}
 	q := MachineView{m, at + 1}.request()
 	last, _ := p.answers.last()
-	now := answer{q.term, 0, t.rows.at(at).at, at}
+	now := answer{q.term, 0, t.rows.at(at).at, at, last.value.matched}
 	if last.value.term == q.term {
 		now.match = last.value.match
 	}
 	switch {
 	case state == catalog.Done && q.entries > 0:
-		now.match = max(now.match, q.prev+q.entries)
-	case state == catalog.Done:
-		now.match = max(now.match, q.snapshot)
+		now.match, now.matched = max(now.match, q.prev+q.entries), at
+	case state == catalog.Done && q.snapshot > 0:
+		now.match, now.matched = max(now.match, q.snapshot), at
 	}
 	set(&p.answers, at, now)
 }
@@ -131,9 +132,18 @@ func (v View) Progress(leader, peer string) (p Progress) {
 	for _, to := range l.replications.all() {
 		if to.peer == peer {
 			v.progress(&p, to, l.term(), since)
+			if l.promotedSince(peer, stepAt(&to.answers, v.n).matched) {
+				p.Match = 0 // raft starts each new voter there (commitment.go, setConfiguration)
+			}
 		}
 	}
 	return p
+}
+
+// promotedSince reports whether the node has given a peer its vote after an event.
+func (l lifeView) promotedSince(peer string, event uint32) bool {
+	then, now := stepAt(&l.members.newest, event), l.membersNow()
+	return then != nil && now != nil && slices.Contains(then.Others, peer) && slices.Contains(now.Voters, peer)
 }
 
 func (v View) progress(p *Progress, to *replication, term uint64, since uint32) {

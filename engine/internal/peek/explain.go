@@ -33,12 +33,26 @@ func awaited(v replay.View, node string, g source.Goroutine) replay.MachineView 
 	for _, kind := range kindsAwaited(g) {
 		for _, m := range v.Unfinished(kind) {
 			_, to, isMessage := m.Ends()
-			if m.Node() == node && (!isMessage || to == g.Peer) && (kind != catalog.Entry || m.State() == catalog.EntryApplying) {
+			if m.Node() == node && runsOn(v, m, g.Job) && (!isMessage || to == g.Peer) && (kind != catalog.Entry || m.State() == catalog.EntryApplying) {
 				return m
 			}
 		}
 	}
 	return replay.MachineView{}
+}
+
+// runsOn tells apart the disk operations that two goroutines of a node can have in flight at once.
+func runsOn(v replay.View, m replay.MachineView, job source.Job) bool {
+	switch m.Kind().Model() {
+	case catalog.Meta:
+		return v.BypassesMain(m.Machine) == (job == source.JobTransport)
+	case catalog.Snapshot, catalog.Compact:
+		restores := slices.ContainsFunc(m.Causes(), func(l replay.Link) bool {
+			return l.Machine != nil && (l.Machine.Kind().Model() == catalog.Install || l.Machine.Kind().Model() == catalog.UserRestore)
+		})
+		return restores == (job == source.JobMain)
+	}
+	return true
 }
 
 // kindsAwaited returns the kinds of machines that a goroutine can be waiting for, the likeliest first.

@@ -222,14 +222,14 @@ func (t *tracer) during(kind *sm.Kind, node string, from, to sm.Time, do func(m 
 		if i--; i > 0 && t.endOf(all[i-1]) > from {
 			i = sort.Search(i, func(i int) bool { return t.endOf(all[i]) > from })
 		}
-		if from == to {
+		if from == to && !t.v.BypassesMain(all[i]) {
 			do(all[i], from, to)
 			return
 		}
 	}
 	for ; i < len(all) && all[i].Born() < to; i++ {
 		born, end := max(from, all[i].Born()), min(to, t.endOf(all[i]))
-		if end <= born {
+		if end <= born || t.v.BypassesMain(all[i]) { // no request queues behind that
 			continue
 		}
 		if born > from {

@@ -67,18 +67,7 @@ func blockingApply(v replay.View, node string) replay.MachineView {
 	if n := v.Node(node); n.Commit <= n.Applied || busyDisk(v, node).Known() {
 		return replay.MachineView{}
 	}
-	const back = 4 // the newest request may have just arrived
-	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
-		for m := range v.Recent(kind, node, back) {
-			if !m.Open() || m.Since() >= v.Now() || kind == catalog.Apply && m.StateName() != catalog.Queued {
-				continue
-			}
-			if s, ok := latency.BehindMain(v, node, m.Since()); ok && s.Cause.Resource == latency.OnFullQueue {
-				return stuck.Applying(v, node)
-			}
-		}
-	}
-	return replay.MachineView{}
+	return stuck.BlockingApply(v, node)
 }
 
 // batch describes the entries that a node's state machine begins to apply in one call. It returns ""

@@ -13,7 +13,7 @@ func (s *scene) busy(node string) string {
 	if m := installing(s.after, node); m.Known() {
 		return "installing " + senderOf(m) + covering(m)
 	}
-	if m := busyDisk(s.after, node); m.Known() {
+	if m := busyDisk(s.after, node); m.Known() && !s.after.BypassesMain(m.Machine) {
 		held, state := "", m.StateName()
 		if m.IsHeld() {
 			held = "held before "

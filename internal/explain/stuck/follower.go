@@ -180,7 +180,7 @@ func (m moment) whyStalled(node string) string {
 
 // whySlow names the part of the last request to a follower that limits its pace.
 func (m moment) whySlow(node string) string {
-	if entry := Applying(m.View, node); entry.Known() && behind(m.Node(node).Applied, m.Node(node).Commit) > applyQueue {
+	if entry := BlockingApply(m.View, node); entry.Known() {
 		return "the queue of its state machine is full" + byUser(entry)
 	}
 	requests := m.Requests(m.leader, node)
@@ -201,8 +201,22 @@ func (m moment) whySlow(node string) string {
 	return cmp.Or(m.obstacle(node), "it gets too few entries from "+m.leader)
 }
 
-// applyQueue is how many batches raft queues for its state machine (api.go, fsmMutateCh).
-const applyQueue = 128
+// BlockingApply returns the entry that a node is applying, if a request waits because the queue of its state machine is full.
+// The number of waiting entries cannot show that, because the queue holds batches.
+func BlockingApply(v replay.View, node string) replay.MachineView {
+	const back = 4 // the newest request may have just arrived
+	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
+		for m := range v.Recent(kind, node, back) {
+			if !m.Open() || m.Since() >= v.Now() || kind == catalog.Apply && m.StateName() != catalog.Queued {
+				continue
+			}
+			if s, ok := latency.BehindMain(v, node, m.Since()); ok && s.Cause.Resource == latency.OnFullQueue {
+				return Applying(v, node)
+			}
+		}
+	}
+	return replay.MachineView{}
+}
 
 func took(op replay.MachineView) sm.Time {
 	_, d := op.Motion()

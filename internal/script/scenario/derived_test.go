@@ -1,0 +1,305 @@
+package scenario
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
+	"raftscope/internal/source"
+	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/race"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+var momentsMax = flag.Int("moments", 4, "how many moments of each scenario TestDerivedState compares with raft; 0 for all")
+
+// subtle are scenarios with short states that are hard to derive. All of their moments are compared.
+var subtle = []string{"truncation.txt", "leader-overwrites.txt", "falling-term.txt", "even-cluster.txt"}
+
+// eventsPerMoment ends the samples of a long run early, because to look at a moment repeats the run up to there.
+const eventsPerMoment = 400
+
+// TestDerivedState compares what raftscope derives from events with raft's own fields and stacks.
+func TestDerivedState(t *testing.T) {
+	if race.Enabled {
+		t.Skip("runs cannot be repeated with the race detector")
+	}
+	compared := map[string]int{}
+	for _, path := range golden.Scenarios(t) {
+		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			limit := *momentsMax
+			if slices.Contains(subtle, filepath.Base(path)) {
+				limit = 0
+			}
+			compareWithRaft(t, runOnce(t, path).verdict.Kept, limit, compared)
+		})
+	}
+	t.Log("comparisons: ", compared)
+}
+
+func compareWithRaft(t *testing.T, run *replay.Timeline, limit int, compared map[string]int) {
+	looker := engine.NewLooker(engine.SessionOptions{})
+	defer looker.Close()
+	c := comparison{t: t, compared: compared, reported: map[string]bool{}}
+	for _, c.v = range momentsOf(run, limit) {
+		compared["moments"]++
+		for _, name := range run.Scope().Nodes {
+			var err error
+			if c.ours = c.v.Node(name); !c.ours.Up {
+				continue
+			}
+			write := c.v.Newest(catalog.Meta, name) // NewRaft begins with one
+			starts := !write.Known() || write.Life() != c.ours.Life
+			if c.raft, err = looker.Node(t.Context(), c.v, name); errors.Is(err, source.ErrDown) && (starts || c.ours.Stopping) {
+				continue // the process runs, but before NewRaft or after Shutdown
+			} else if err != nil {
+				t.Fatalf("after event %d: %v", c.v.Seq(), err)
+			}
+			c.fields()
+			c.mainGoroutine()
+			c.fsmQueue()
+			c.replications()
+		}
+	}
+}
+
+// momentsOf returns evenly spread moments. Each is a nanosecond after an instant, so that its waits have a length.
+func momentsOf(run *replay.Timeline, limit int) (all []replay.View) {
+	for n := run.EndOfInstant(0); n < run.Events() && (limit == 0 || n < limit*eventsPerMoment); n = run.EndOfInstant(n) {
+		if v := run.At(n); run.At(n+1).Now() > v.Now()+1 {
+			all = append(all, v.Later(v.Now()+1))
+		}
+	}
+	if limit == 0 || len(all) <= limit {
+		return all
+	}
+	for i := range limit {
+		all[i] = all[(i+1)*len(all)/limit-1]
+	}
+	return all[:limit]
+}
+
+// comparison is one node at one moment, according to the events and to raft.
+type comparison struct {
+	t        *testing.T
+	compared map[string]int
+	reported map[string]bool // a difference lasts for many moments
+
+	v    replay.View
+	ours replay.NodeState
+	raft source.Node
+}
+
+func (c *comparison) same(what string, ours, rafts any) {
+	c.compared[what]++
+	if fmt.Sprint(ours) == fmt.Sprint(rafts) || c.reported[what] {
+		return
+	}
+	c.reported[what] = true
+	var waits []string
+	for _, g := range c.raft.Goroutines {
+		if g.Wait.On != source.Work && g.Job != source.JobMetrics {
+			waits = append(waits, fmt.Sprintf("%s in %s: %s", g.Name(), g.Stack[0], g.Wait.Words))
+		}
+	}
+	c.t.Errorf("%s: derived %v, raft has %v, on %s after event %d %q", what, ours, rafts, c.ours.Name, c.v.Seq(), waits)
+}
+
+func (c *comparison) field(name string, ours any) { c.same(name, ours, c.raft.Value(name)) }
+
+func (c *comparison) number(name string) (n uint64) {
+	if _, err := fmt.Sscan(c.raft.Value(name), &n); err != nil {
+		c.t.Fatalf("%s on %s after event %d: %v", name, c.ours.Name, c.v.Seq(), err)
+	}
+	return n
+}
+
+// list returns the sorted elements of a variable.
+func (c *comparison) list(name string) []string {
+	return slices.Sorted(strings.FieldsSeq(strings.Trim(c.raft.Value(name), "[]")))
+}
+
+func (c *comparison) goroutine(job source.Job, peer string) source.Goroutine {
+	for _, g := range c.raft.Goroutines {
+		if g.Job == job && (peer == "" || g.Peer == peer) {
+			return g
+		}
+	}
+	return source.Goroutine{}
+}
+
+func isIn(g source.Goroutine, function string) bool {
+	return slices.ContainsFunc(g.Stack, func(f source.Frame) bool { return f.Name() == function })
+}
+
+func (c *comparison) fields() {
+	n := c.ours
+	if isIn(c.goroutine(source.JobMain, ""), "NewRaft") {
+		return // there is no raft.Raft yet
+	}
+	if state := strings.ToLower(c.raft.Value("state")); n.Stopping {
+		c.same("state", "shutdown", state)
+	} else {
+		c.same("state", n.Role, state)
+	}
+	c.field("currentTerm", n.Term)
+	if n.Leader == n.Name && n.Role != catalog.Leader {
+		c.compared["not compared: a leader has deposed itself, and runLeader clears leaderID without an observation"]++
+	} else {
+		c.same("leaderID", n.Leader, strings.Trim(c.raft.Value("leaderID"), `"`))
+	}
+	c.field("lastSnapshotIndex", n.Snapshot)
+	commit := c.number("commitIndex")
+	if n.Commit > commit { // the manual defines ours to include a snapshot that was loaded
+		commit = max(commit, c.number("lastSnapshotIndex"))
+	}
+	if commit < n.Commit && c.v.CountBroken("") > 0 {
+		c.compared["not compared: a bug has lowered commitIndex, and ours is the highest so far"]++
+	} else if commit > n.Commit && commit == n.Snapshot && c.v.Newest(catalog.Node, n.Name).Text("skipped") != "" {
+		c.compared["not compared: no entry shows a commit inside a snapshot that was not loaded"]++
+	} else {
+		c.same("commitIndex", n.Commit, commit)
+	}
+
+	last := "lastLog" // as in getLastEntry
+	if c.number("lastSnapshotIndex") > c.number("lastLogIndex") {
+		last = "lastSnapshot"
+	}
+	term, index := c.v.RaftEnd(n.Name)
+	c.same("last entry", []uint64{term, index}, []uint64{c.number(last + "Term"), c.number(last + "Index")})
+
+	if main := c.goroutine(source.JobMain, ""); isIn(main, "installSnapshot") && main.Wait.Call == "DeleteRange" {
+		c.compared["not compared: the event with a snapshot's configuration follows the compaction"]++
+		return
+	}
+	latest, committed := c.v.Members(n.Name)
+	c.configuration("configurations.latest", latest)
+	c.configuration("configurations.committed", committed)
+}
+
+func (c *comparison) configuration(name string, m *replay.Members) {
+	if m == nil {
+		m = &replay.Members{}
+	}
+	servers := slices.Clone(m.Voters)
+	for _, other := range m.Others {
+		servers = append(servers, other+":Nonvoter")
+	}
+	slices.Sort(servers)
+	c.same(name, fmt.Sprint(m.Index, servers), fmt.Sprint(c.number(name+"Index"), c.list(name)))
+}
+
+// mainGoroutine checks what latency and narrate say that it waits for.
+func (c *comparison) mainGoroutine() {
+	main := c.goroutine(source.JobMain, "")
+	if c.ours.Paused {
+		return // the pause is the reason, wherever it has caught the goroutine
+	}
+	if w := c.goroutine(source.JobTransport, "").Wait; w.On == source.Disk && w.Machine == 0 {
+		c.compared["known difference: the events do not link a term's write to its heartbeat"]++
+		return
+	}
+	if main.Wait.Call == "GetLog" {
+		c.compared["not compared: a read of the log has no event"]++
+		return
+	}
+	s, named := latency.BehindMain(c.v, c.ours.Name, c.v.Now()-1)
+	restores := isIn(main, "installSnapshot") || isIn(main, "restoreUserSnapshot") || isIn(main, "NewRaft")
+	c.same("main is busy", named && s.Cause.Resource != latency.OnFullQueue, restores || main.Wait.On == source.Disk)
+	if named && s.Cause.Resource == latency.OnRestore {
+		c.same("main restores", true, restores)
+	}
+	if m := narrate.Doing(c.v, c.ours.Name).Machine; m != nil && catalog.IsDisk(m.Kind().Model()) {
+		awaited := slices.ContainsFunc(c.raft.Goroutines, func(g source.Goroutine) bool { return g.Wait.Machine == m.ID() })
+		c.same("waits for "+m.Kind().Name(), true, awaited)
+	}
+}
+
+// fsmQueue checks the inference that fsmMutateCh is full. It needs a request that waits.
+func (c *comparison) fsmQueue() {
+	name := c.ours.Name
+	blocked := slices.ContainsFunc(c.goroutine(source.JobMain, "").Stack, func(f source.Frame) bool { return strings.HasPrefix(f.Name(), "processLogs") })
+	for _, kind := range []*sm.Kind{catalog.AppendFollower, catalog.Apply} {
+		for m := range c.v.Recent(kind, name, 4) {
+			if m.Open() && !m.IsHeld() && !c.ours.Paused && (kind != catalog.Apply || m.StateName() == catalog.Queued) {
+				s, named := latency.BehindMain(c.v, name, m.Since())
+				c.same(fmt.Sprint("main is in processLogs=", blocked), named && s.Cause.Resource == latency.OnFullQueue, blocked)
+			}
+		}
+	}
+	if c.ours.Commit <= c.ours.Applied+1 {
+		return
+	}
+	for _, x := range stuck.At(c.v) {
+		if strings.HasPrefix(x.Line, name) && strings.Contains(x.Line, "the queue of its state machine is full") {
+			c.field("fsmMutateCh", "len 128, cap 128")
+		}
+	}
+}
+
+func (c *comparison) replications() {
+	if c.ours.Role != catalog.Leader || c.ours.Stopping {
+		return
+	}
+	for _, peer := range c.v.Timeline().Scope().Nodes {
+		state := "replState[" + peer + "]."
+		if c.raft.Value(state+"nextIndex") == "" {
+			continue
+		}
+		p, g := c.v.Progress(c.ours.Name, peer), c.goroutine(source.JobReplicate, peer)
+		// A pipeline counts in a local variable, which is ahead of the field by the entries in flight.
+		next := c.number(state + "nextIndex")
+		if !isIn(g, "pipelineReplicate") || len(p.Requests) == 0 {
+			c.same("nextIndex", fmt.Sprint(peer, ":", p.Next), fmt.Sprint(peer, ":", next))
+		} else {
+			c.same("nextIndex of a pipeline", p.Next, max(p.Next, next))
+		}
+		for _, match := range c.list("commitment.matchIndexes") { // only voters have one
+			if strings.HasPrefix(match, peer+":") {
+				c.same("matchIndexes", fmt.Sprint(peer, ":", p.Match), match)
+			}
+		}
+		c.replicationState(peer, g)
+	}
+}
+
+// replicationState checks the state of a replication's machine against its goroutine.
+func (c *comparison) replicationState(peer string, g source.Goroutine) {
+	var all []replay.MachineView
+	for _, m := range c.v.Unfinished(catalog.Replication) {
+		if from, to, _ := m.Ends(); from == c.ours.Name && to == peer {
+			all = append(all, m)
+		}
+	}
+	if len(all) != 1 || c.ours.Paused {
+		return // stacks do not say which goroutine is left from an earlier term, or what a pause has cut short
+	}
+	if g.Wait.On == source.Network {
+		c.compared["not compared: a request has no event until it is on the wire"]++
+		return
+	}
+	var fits bool
+	switch all[0].State() {
+	case catalog.ReplicationSequential:
+		fits = !isIn(g, "pipelineReplicate") && !isIn(g, "sendLatestSnapshot") && g.Wait.On != source.Timer
+	case catalog.ReplicationPipelining:
+		fits = isIn(g, "pipelineReplicate")
+	case catalog.ReplicationBackoff: // it begins with the wait for the next trigger
+		fits = c.number("replState["+peer+"].failures") > 0 && (g.Wait.On == source.Timer || g.Wait.On == source.Work)
+	case catalog.ReplicationSnapshot:
+		fits = isIn(g, "sendLatestSnapshot")
+	case catalog.ReplicationStuck:
+		fits = isIn(g, "pipelineSend") && c.goroutine(source.JobPipeline, peer).Count == 0
+	}
+	c.same("replication is "+all[0].StateName(), peer+" true", fmt.Sprint(peer, " ", fits))
+}
