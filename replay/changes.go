@@ -85,6 +85,15 @@ const (
 	FieldSnapshot Field = "snapshot"
 )
 
+// Noun returns what a field is called in a sentence: "commit index".
+func (f Field) Noun() string {
+	switch f {
+	case FieldLast, FieldCommit, FieldApplied, FieldSnapshot:
+		return string(f) + " index"
+	}
+	return string(f)
+}
+
 // Field returns a field of a node as text: "leader", "3", "n1 in term 2", "none".
 func (v View) Field(node string, f Field) string {
 	value, _ := v.field(node, f)

@@ -12,7 +12,7 @@ import (
 
 // Holds reports whether c holds. If c is about an event, it means the newest one. Breakpoints ask
 // at every event of a run, so Holds allocates nothing, unless it searches for a text in a line
-// longer than 1 KB, or asks where the time of a write went.
+// longer than 1 KB, or asks for a change or where the time of a write went.
 func (v View) Holds(c cond.Cond) bool { return v.holds(c, MachineView{}) }
 
 // holds is Holds, but if of is known, conditions about an event ask about that machine instead.
@@ -29,6 +29,8 @@ func (v View) holds(c cond.Cond, of MachineView) bool {
 			return of.fits(c)
 		}
 		return v.n > 0 && v.t.eventFits(v.n-1, c)
+	case cond.Changed:
+		return v.holdsChanged(c)
 	case cond.Leader:
 		return v.holdsLeader(c)
 	case cond.NodeState:
@@ -88,6 +90,8 @@ func (v View) Saw(c cond.Cond) string {
 		return v.sawBoth(c)
 	case cond.Or:
 		return bothSaw(v.Saw(c.A), v.Saw(c.B))
+	case cond.Changed:
+		return v.sawChanged(c)
 	case cond.Leader:
 		return v.sawLeader(c)
 	case cond.NodeState:

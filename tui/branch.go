@@ -287,11 +287,11 @@ func (b *branch) named() diff.Run {
 }
 
 // onlyLooks reports whether a command in the past only changes where the cursor stops. A new breakpoint of a live
-// cluster belongs to its moment, like a fault.
+// cluster belongs to its moment, like a fault. A watch is for looking through the past too.
 func (b *branch) onlyLooks(c grammar.Command) bool {
-	switch c.(type) {
+	switch c := c.(type) {
 	case grammar.Break:
-		return !b.live()
+		return !b.live() || c.Watches()
 	case grammar.Enable, grammar.Disable, grammar.Delete:
 		return true
 	}

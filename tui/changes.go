@@ -2,12 +2,16 @@ package tui
 
 import (
 	"fmt"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/breaks"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/command"
@@ -93,7 +97,25 @@ func (m *Model) fieldChanged(c command.Changed, then func() tea.Cmd) tea.Cmd {
 	return then()
 }
 
-// watchField runs the command watch: it goes forward until a field differs, and shows that change.
+// followWatch makes a line that ends with a plain watch continue to the next change. To see the one after that, users
+// repeat the line, which must not add a second breakpoint. The wall clock has none at all.
+func (m *Model) followWatch(line []command.Command) []command.Command {
+	if len(line) == 0 {
+		return nil
+	}
+	b, _ := line[len(line)-1].(grammar.Break)
+	c, watches := b.Cond.(cond.Changed)
+	if !watches || b.Once || b.Ignore > 0 {
+		return line
+	}
+	isSet := len(line) == 1 && slices.ContainsFunc(m.local.list(), func(k breaks.Break) bool { return k.Cond == b.Cond && !k.Disabled })
+	if isSet || m.onWallClock() {
+		line = line[:len(line)-1]
+	}
+	return append(line, command.Watch{Pos: b.Pos, Node: c.Node, Field: replay.Field(c.Field)})
+}
+
+// watchField goes forward until a field differs, and shows that change.
 func (m *Model) watchField(c command.Watch, then func() tea.Cmd) tea.Cmd {
 	if m.pace.on = false; m.atNow() && m.queue.busy { // an earlier command may still change the field
 		return m.whenIdle(func() tea.Cmd { return m.watchField(c, then) })
@@ -106,7 +128,7 @@ func (m *Model) watchField(c command.Watch, then func() tea.Cmd) tea.Cmd {
 		return m.fieldChanged(command.Changed(c), then)
 	}
 	stays := func(when string) {
-		m.message.fail(fmt.Errorf("%s: %s's %s is still %s %s", c, c.Node, narrate.FieldName(c.Field), was, when))
+		m.message.fail(fmt.Errorf("%s: %s's %s is still %s %s", c, c.Node, c.Field.Noun(), was, when))
 	}
 	if m.atNow() {
 		return m.stepUntil(func() bool { return differs(t.Events()) }, show, func(d sm.Time) { stays("after " + human.Duration(d)) })
@@ -182,7 +204,7 @@ func (of target) lastChange(v replay.View) (c replay.Change, text string, ok boo
 	}
 	fields, name := of.fields(), of.node
 	if of.field != "" {
-		name += "'s " + narrate.FieldName(of.field)
+		name += "'s " + of.field.Noun()
 	}
 	if c, ok = v.FieldChange(of.node, fields); !ok {
 		return c, name, false

@@ -187,4 +187,12 @@ func TestWatchAField(t *testing.T) {
 	}
 	c.command("watch n2 commit")
 	c.shows("is still 3 at the end")
+
+	c.command("goto end ; run back until changed n2 commitIndex")
+	c.shows("PAST", "went from 2 to 3, because of")
+	c.command("delete all ; goto 1.5s ; watch n3 commit ; run")
+	c.shows("PAST", "(changed n3 commit): n3's commit index went from 2 to 3")
+	if c.command("watch n3 commit"); len(c.m.scene.Breaks) != 1 {
+		t.Errorf("the same watch twice gives %v", c.m.scene.Breaks)
+	}
 }

@@ -22,7 +22,7 @@ func (m *Model) line(text string) tea.Cmd {
 	if m.message.fail(err) {
 		return nil
 	}
-	return m.carryOut(all, m.atNow(), nil)
+	return m.carryOut(m.followWatch(all), m.atNow(), nil)
 }
 
 // carryOut runs commands in order and, if all succeed, calls then, which may be nil. If now is set,

@@ -52,7 +52,7 @@ func (m *Model) runBack(c command.RunBack, then func() tea.Cmd) tea.Cmd {
 			m.goToEvent(i)
 			m.take(m.cursor().jumpBack(i + 1))
 			m.look()
-			m.message.say(m.scene.Alias.In(t.Describe(i, false)))
+			m.message.say(m.scene.Alias.In(t.At(i + 1).Met(c.Cond)))
 			return then()
 		}
 		s.none = func() { m.message.fail(fmt.Errorf("%s: no earlier event matches", c)) }

@@ -59,7 +59,7 @@ func (s *Set) CheckSilence(v replay.View) (first Hit, ok bool) {
 func (h *Hit) add(w *watch, v replay.View) {
 	switch {
 	case h.N == 0:
-		*h = Hit{N: w.N, Cond: w.Cond.String(), Event: v.Events() - 1, Why: w.why(v.Timeline(), v)}
+		*h = Hit{N: w.N, Cond: w.Cond.String(), Event: v.Events() - 1, Why: v.Met(w.Cond)}
 	case w.N != h.N && !slices.Contains(h.Also, w.N):
 		h.Also = append(h.Also, w.N)
 	}
@@ -101,11 +101,4 @@ func (w *watch) hit() bool {
 	}
 	w.spent = w.Once
 	return true
-}
-
-func (w *watch) why(t *replay.Timeline, v replay.View) string {
-	if w.aboutEvent {
-		return t.Describe(v.Events()-1, false)
-	}
-	return v.Saw(w.Cond)
 }

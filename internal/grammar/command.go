@@ -61,6 +61,12 @@ type Break struct {
 	Ignore int  // how many hits to ignore first
 }
 
+// Watches reports whether the breakpoint is that of the command watch.
+func (c Break) Watches() bool {
+	_, ok := c.Cond.(cond.Changed)
+	return ok
+}
+
 // Enable turns a breakpoint on again.
 type Enable struct {
 	Pos

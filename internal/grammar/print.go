@@ -39,6 +39,9 @@ func (c Break) String() string {
 		s = "(" + s + ")"
 	}
 	s = "break " + s
+	if changed, ok := c.Cond.(cond.Changed); ok {
+		s = "watch " + changed.Node + " " + changed.Field
+	}
 	if c.Once {
 		s += " " + onceWord
 	}

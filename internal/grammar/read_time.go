@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
 
@@ -47,13 +48,24 @@ func (r *Reader) step() Command {
 // breakpoint reads CONDITION [once] [ignore=N].
 func (r *Reader) breakpoint() Command {
 	b := Break{Pos: r.At}
-	b.Cond = r.conditionAndOptions([]option{
+	b.Cond = r.conditionAndOptions(r.breakOptions(&b))
+	return b
+}
+
+// watch reads NODE FIELD [once] [ignore=N].
+func (r *Reader) watch() Command {
+	b := Break{Pos: r.At, Cond: cond.Changed{Node: r.Node(), Field: r.Field()}}
+	r.options(r.breakOptions(&b))
+	return b
+}
+
+func (r *Reader) breakOptions(b *Break) []option {
+	return []option{
 		{name: onceWord, doc: "delete the breakpoint when it stops a run", set: func(words.Word) { b.Once = true }},
 		{name: ignorePrefix, doc: "how many hits to ignore first", set: func(v words.Word) {
 			b.Ignore = int(r.number(v, "how many matches to ignore,", 1, IgnoreMax))
 		}},
-	})
-	return b
+	}
 }
 
 // breakNumber reads N.

@@ -177,6 +177,14 @@ func (r *Reader) Machine() cond.Ref {
 	return r.ref()
 }
 
+// Field reads the name of a node's field.
+func (r *Reader) Field() (field string) {
+	if r.Err == nil {
+		field, r.Err = cond.ReadField(r.Cursor)
+	}
+	return field
+}
+
 // Condition reads all remaining words as a condition.
 func (r *Reader) Condition() (c cond.Cond) {
 	if r.Err == nil {

@@ -44,6 +44,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"finish", "finish MACHINE", "run until the machine finishes", func(r *Reader) Command { return Finish{r.At, r.Machine()} }},
 		{"advance", "advance DURATION", "let this much time pass", func(r *Reader) Command { return Advance{r.At, r.duration(r.Take())} }},
 		{"break", "break CONDITION [once] [ignore=N]", "set a breakpoint: time stops when the condition is met", (*Reader).breakpoint},
+		{"watch", "watch NODE role | term | vote | leader | last | commit | applied | snapshot [once] [ignore=N]", "set a breakpoint at each change of a node's field. The prompt also runs to the next one", (*Reader).watch},
 		{"enable", "enable N", "turn a breakpoint on again", func(r *Reader) Command { return Enable{r.At, r.breakNumber()} }},
 		{"disable", "disable N", "turn a breakpoint off", func(r *Reader) Command { return Disable{r.At, r.breakNumber()} }},
 		{"delete", "delete N | all", "delete a breakpoint, or all", (*Reader).delete},

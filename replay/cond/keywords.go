@@ -29,6 +29,7 @@ var keywords = sync.OnceValue(func() []keyword {
 		{"config", "NODE OP N: compares the index of a node's newest configuration", compare(Config)},
 		{"voters", "NODE OP N: compares the number of voters in that configuration", compare(Voters)},
 		{"state", "NODE ROLE: the role of a node", (*parser).nodeState},
+		{"changed", "NODE FIELD: this instant has changed a field of a node", (*parser).changed},
 		{"told", "MACHINE ok, error or nothing: what a client was told", (*parser).told},
 		{"fate", "MACHINE FATE: what happened to a write's entry", (*parser).fate},
 		{"spent", "MACHINE PART OP DURATION: compares where the time of a write went", (*parser).spent},

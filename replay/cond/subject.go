@@ -80,6 +80,8 @@ func AboutEvent(c Cond) bool {
 		return AboutEvent(c.A) || AboutEvent(c.B)
 	case Or:
 		return AboutEvent(c.A) || AboutEvent(c.B)
+	case Changed:
+		return true
 	}
 	return isAtom(c)
 }

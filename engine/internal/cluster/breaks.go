@@ -64,10 +64,7 @@ func (a *watch) checkSilence(v replay.View) {
 // reach stops at the newest event of v, where the goal holds. Breakpoints that matched later in the
 // same instant are listed, too.
 func (a *watch) reach(v replay.View) {
-	s := &breaks.Stop{Cond: a.goal.String(), Seq: v.Seq(), Why: v.Saw(a.goal)}
-	if cond.AboutEvent(a.goal) {
-		s.Why = v.Timeline().Describe(v.Events()-1, false)
-	}
+	s := &breaks.Stop{Cond: a.goal.String(), Seq: v.Seq(), Why: v.Met(a.goal)}
 	if a.stop != nil {
 		s.Also = append([]int{a.stop.Break}, a.stop.Also...)
 	}

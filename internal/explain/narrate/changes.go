@@ -65,22 +65,13 @@ func CellChange(t *replay.Timeline, c replay.Change, node string, index uint64) 
 	return MachineChange(t, c)
 }
 
-// FieldName returns what a field is called in a sentence: "commit index".
-func FieldName(f replay.Field) string {
-	switch f {
-	case replay.FieldLast, replay.FieldCommit, replay.FieldApplied, replay.FieldSnapshot:
-		return string(f) + " index"
-	}
-	return string(f)
-}
-
 // FieldChange says which of a node's fields changed: "n2's term went from 2 to 3".
 func FieldChange(t *replay.Timeline, c replay.Change, node string, fields []replay.Field) string {
 	before, after := t.At(c.From), t.At(c.Event+1)
 	var parts []string
 	for _, f := range fields {
 		if was, is := before.Field(node, f), after.Field(node, f); was != is {
-			parts = append(parts, FieldName(f)+" from "+was+" to "+is)
+			parts = append(parts, f.Noun()+" from "+was+" to "+is)
 		}
 	}
 	text := node + "'s " + strings.Replace(strings.Join(parts, ", its "), " from ", " went from ", 1)

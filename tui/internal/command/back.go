@@ -20,7 +20,7 @@ type Changed struct {
 	Field replay.Field // required
 }
 
-// Watch goes forward to the next change of a node's field.
+// Watch goes forward to the next change of a node's field. It has no verb: the prompt adds it after the grammar's watch.
 type Watch Changed
 
 // String returns the command as text.
@@ -37,19 +37,6 @@ func runBack(r *grammar.Reader) Command {
 	return RunBack{Pos: r.At, Cond: r.Condition()}
 }
 
-var fields = []words.Choice{
-	{Text: string(replay.FieldRole), Doc: "follower, candidate, leader, or down"},
-	{Text: string(replay.FieldTerm), Doc: "its current term"},
-	{Text: string(replay.FieldVote), Doc: "the last vote that it wrote to its disk"},
-	{Text: string(replay.FieldLeader), Doc: "who leads, as far as it knows"},
-	{Text: string(replay.FieldLast), Doc: "the index of its last entry"},
-	{Text: string(replay.FieldCommit), Doc: "its commit index"},
-	{Text: string(replay.FieldApplied), Doc: "the last entry that it applied"},
-	{Text: string(replay.FieldSnapshot), Doc: "the last entry in its snapshot"},
-}
-
 func changed(r *grammar.Reader) Command {
-	return Changed{Pos: r.At, Node: r.Node(), Field: replay.Field(r.Choose("", fields))}
+	return Changed{Pos: r.At, Node: r.Node(), Field: replay.Field(r.Field())}
 }
-
-func watch(r *grammar.Reader) Command { return Watch(changed(r).(Changed)) }

@@ -22,7 +22,6 @@ func init() {
 		{"find", "find CONDITION | TEXT", "go to the next machine or event that matches a condition or a text", find},
 		{grammar.RunBackVerb, "run back until CONDITION", "go back to when a condition last became true", runBack},
 		{"changed", "changed NODE role | term | vote | leader | last | commit | applied | snapshot", "go back to the last change of a node's field. The key < goes to the change before that", changed},
-		{"watch", "watch NODE FIELD", "run until a node's field changes, and show why. It takes the fields of changed", watch},
 		{"filter", "filter [CONDITION | TEXT]", "show only machines and events that match a condition or a text. Without one, show all",
 			func(r *grammar.Reader) Command { return Filter{r.At, replay.Filter{Cond: r.Filter()}} }},
 		{"undo", "undo [N]", "go back to before the last command that changed the cluster, or the last N. What followed stays as a branch", grammar.ReadUndo},

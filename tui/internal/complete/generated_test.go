@@ -176,6 +176,7 @@ func (m maker) command() grammar.Command {
 		m.cluster(), m.client(), grammar.ClientStop{N: m.Intn(20)}, m.write(), m.print(), m.fault(), m.fault(), m.fault(),
 		grammar.Read{Node: m.target(), Op: grammar.Get, Key: m.text(), Stale: m.yes(), Retry: m.yes(), Wait: m.yes()},
 		grammar.RunUntil{Cond: m.cond(2), Timeout: m.duration()}, grammar.Run{Timeout: m.duration()}, grammar.Expect{Cond: m.cond(2)},
+		grammar.Break{Cond: cond.Changed{Node: m.node(), Field: pick(m, "term", "commit")}, Once: m.yes()},
 		grammar.Break{Cond: m.cond(2), Once: m.yes(), Ignore: m.Intn(grammar.IgnoreMax)},
 		grammar.Enable{N: 1 + m.Intn(grammar.BreakMax)}, grammar.Disable{N: 1}, grammar.Delete{}, grammar.Clear{Rule: 17}, grammar.Clear{All: true},
 		grammar.Step{N: 1 + m.Intn(grammar.StepsMax)}, grammar.Step{Machine: m.ref()}, grammar.Finish{Machine: m.ref()}, grammar.Advance{Duration: m.duration()},
