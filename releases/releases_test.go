@@ -35,6 +35,11 @@ var (
 // release is a release of raft, and the module that builds raftscope with it.
 type release struct{ version, dir string }
 
+// wanted reports whether -build names the release.
+func (r release) wanted() bool {
+	return *build == "all" || slices.Contains(strings.Split(*build, ","), r.version)
+}
+
 // all returns the releases, oldest first. The last one is that of raftscope's own module.
 func all(t *testing.T) (releases []release) {
 	dirs, _ := filepath.Glob("v*")
@@ -79,7 +84,7 @@ func TestTable(t *testing.T) {
 	head, line := "| finding |", "|---|"
 	for _, r := range releases {
 		head, line = head+" "+r.version+" |", line+"---|"
-		if *build == "all" || slices.Contains(strings.Split(*build, ","), r.version) {
+		if r.wanted() {
 			program := r.build(t)
 			for _, b := range bugs(t) {
 				cells[cell{b.Name, r.version}] = try(t, program, b)
