@@ -58,6 +58,7 @@ var rightAnswers = map[string][]string{
 	"members":       {"4", "3"},
 	"torn-vote":     {"2", "4"},
 	"second-chance": {"2"},
+	"source":        {"2", "3"},
 }
 
 // wrongAnswer returns the keys of another answer.
