@@ -4,13 +4,17 @@ import (
 	"slices"
 	"sort"
 	"sync/atomic"
+	"unsafe"
 )
 
 // list is a sequence that one goroutine appends to while others read it without a lock. Elements
 // below the length never change, and the length is stored after the element. The zero list is
 // empty.
+//
+// Each package that imports this one compiles all methods again, for each T. So there are few, and back is no
+// atomic.Pointer, which would bring its own.
 type list[T any] struct {
-	back   atomic.Pointer[[]T] // as long as it has room
+	back   unsafe.Pointer // to a []T as long as it has room; only accessed atomically
 	length atomic.Uint32
 }
 
@@ -21,7 +25,7 @@ func (l *list[T]) all() []T {
 	if n == 0 {
 		return nil
 	}
-	return (*l.back.Load())[:n:n]
+	return (*(*[]T)(atomic.LoadPointer(&l.back)))[:n:n]
 }
 
 // last returns the newest element, and whether there is one.
@@ -36,7 +40,7 @@ func (l *list[T]) last() (v T, ok bool) {
 const listShort = 1024
 
 func (l *list[T]) append(v T) {
-	n, back := l.length.Load(), l.back.Load()
+	n, back := l.length.Load(), (*[]T)(atomic.LoadPointer(&l.back))
 	if back == nil || int(n) == len(*back) {
 		room := max(4, 2*int(n))
 		if n >= listShort {
@@ -47,7 +51,7 @@ func (l *list[T]) append(v T) {
 			copy(grown, *back)
 		}
 		back = &grown
-		l.back.Store(back)
+		atomic.StorePointer(&l.back, unsafe.Pointer(back))
 	}
 	(*back)[n] = v
 	l.length.Store(n + 1)
@@ -90,10 +94,12 @@ func firstOf[T any](all []T, n uint32, event func(T) uint32) []T {
 }
 
 // inserted returns a new list with l's elements and v at position at.
-func (l *list[T]) inserted(at int, v T) *list[T] {
+func inserted[T any](l *list[T], at int, v T) *list[T] {
 	all := slices.Insert(slices.Clone(l.all()), at, v)
-	more := new(list[T])
-	more.back.Store(&all)
+	more := &list[T]{back: unsafe.Pointer(&all)}
 	more.length.Store(uint32(len(all)))
 	return more
 }
+
+// backOf returns all the room of a list that is not empty, for a reader who knows that an element exists.
+func backOf[T any](l *list[T]) []T { return *(*[]T)(atomic.LoadPointer(&l.back)) }

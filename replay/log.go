@@ -157,7 +157,7 @@ func (g *log) place(m *Machine) bool {
 		return true
 	}
 	g.late++
-	g.cells.Store(old.inserted(i, cell{m.key.Index, m}))
+	g.cells.Store(inserted(old, i, cell{m.key.Index, m}))
 	return true
 }
 

@@ -56,7 +56,7 @@ type jump struct {
 	seq uint64
 }
 
-func (r *rows) at(i uint32) *row { return &(*r.chunks.back.Load())[i>>chunkBits][i&(chunkRows-1)] }
+func (r *rows) at(i uint32) *row { return &backOf(&r.chunks)[i>>chunkBits][i&(chunkRows-1)] }
 
 // add appends w, whose event has the number seq, and returns its position. follows says that seq is
 // the number after the last one.
@@ -182,7 +182,7 @@ func (s *stringTable) get(n uint32) string {
 	if n == 0 {
 		return ""
 	}
-	return (*s.list.back.Load())[n-1]
+	return backOf(&s.list)[n-1]
 }
 
 func (s *stringTable) add(v string) uint32 {

@@ -48,7 +48,7 @@ func (t *Timeline) addEvent(m *Machine, event uint32) {
 
 // slice returns the first n elements at an address.
 func (r *runs) slice(at uint64, n uint32) []uint32 {
-	return (*r.blocks.back.Load())[at>>runBlockBits][at&(1<<runBlockBits-1):][:n]
+	return backOf(&r.blocks)[at>>runBlockBits][at&(1<<runBlockBits-1):][:n]
 }
 
 // reserve returns the address of free space for n positions. A long list gets a block of its own.
