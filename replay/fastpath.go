@@ -9,9 +9,14 @@ func (v View) BypassesMain(m *Machine) bool {
 		return false
 	}
 	for _, cause := range v.Of(m).Causes() {
-		if request := v.Of(cause.Machine); request.Known() && request.Number(catalog.AttrFast) != 0 {
-			return true
+		if request := v.Of(cause.Machine); request.Known() && request.Kind().Model() == catalog.AppendFollower {
+			return request.Number(catalog.AttrFast) != 0
 		}
 	}
-	return false
+	// A candidate that gets a heartbeat of its own term writes that term again. This heartbeat has no machine, so the
+	// write may be linked to whatever the main goroutine was doing.
+	before := v.t.At(m.BornEvent())
+	earlier := before.Newest(catalog.Meta, m.Node()) // NewRaft also writes the old term, before anything else
+	return earlier.Known() && earlier.Life() == m.Life() &&
+		m.Label() == catalog.Label{Form: catalog.LabelTerm, Term: before.Node(m.Node()).Term}.String()
 }

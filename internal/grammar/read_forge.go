@@ -46,7 +46,7 @@ func (r *Reader) forgeOptions(f *Forge) []option {
 			set: func(v words.Word) { f.Snapshot = index("the last index in the snapshot,")(v) }},
 		{name: firstPrefix, doc: "the first index in the log", unless: []string{fromPrefix},
 			set: func(v words.Word) { f.FirstIndex = index("the first index in the log,")(v) }},
-		{name: serversPrefix, doc: "the names of the store's servers, in the order of our nodes", unless: []string{termsPrefix},
+		{name: serversPrefix, doc: "the names of the store's servers, in the order of our nodes", unless: []string{termsPrefix, snapshotPrefix, firstPrefix},
 			set: func(v words.Word) { f.Servers = r.servers(v) }},
 	}
 }

@@ -38,6 +38,9 @@ func PrintVariables(ctx context.Context, w io.Writer, t Target, at replay.View, 
 	if err != nil {
 		return err
 	}
+	if len(n.Variables) == 0 && !at.Timeline().WallClock() {
+		return fmt.Errorf("%s is still in NewRaft, so there is no raft.Raft yet", n.Name)
+	}
 	if len(n.Variables) == 0 {
 		return fmt.Errorf("raft's fields cannot be read on the wall clock, because it never stops. Type: print %s", n.Name)
 	}
@@ -63,7 +66,11 @@ func PrintStack(ctx context.Context, w io.Writer, t Target, at replay.View, mach
 	var table human.Table
 	table.AddLine(fmt.Sprintf("event %d at %s: %s", run.At(move.Event+1).Seq(), human.Instant(move.At), human.Clean(run.Describe(move.Event, false))))
 	for _, f := range move.Stack {
-		table.Add(f.Name(), f.Position())
+		if f.Nearby {
+			table.Add(f.Name(), "near "+f.Position())
+		} else {
+			table.Add(f.Name(), f.Position())
+		}
 	}
 	return table.Print(w)
 }

@@ -24,8 +24,17 @@ func Explain(v replay.View, n source.Node) {
 				g.Wait.On = source.Answer
 			}
 		}
+		if sendsUnread(n, *g) {
+			g.Wait = source.Wait{On: source.Receiver, Call: g.Wait.Call, Channels: []string{"respCh"}}
+		}
 		g.Wait.Words = human.Clean(words(*g, m))
 	}
+}
+
+// sendsUnread reports whether a goroutine waits for room in a pipeline whose answers nobody reads anymore.
+func sendsUnread(n source.Node, g source.Goroutine) bool {
+	return g.Wait.On == source.Answer && g.Stack[0].Name() == "pipelineSend" &&
+		!slices.ContainsFunc(n.Goroutines, func(o source.Goroutine) bool { return o.Job == source.JobPipeline && o.Peer == g.Peer })
 }
 
 // awaited returns the operation that a goroutine waits for. Heartbeats and empty requests usually have no machine.
@@ -108,6 +117,9 @@ func words(g source.Goroutine, m replay.MachineView) string {
 	case source.Receiver:
 		return "a reader of " + cmp.Or(strings.Join(w.Channels, " or "), "its channel")
 	case source.Future:
+		if g.Stack[0].Name() != "deferError.Error" {
+			return "another goroutine's result"
+		}
 		return "the result of its future"
 	case source.Exit:
 		return "the end of raft's goroutines"

@@ -121,7 +121,7 @@ func waitOf(g goroutine, c cases, paused bool) source.Wait {
 		w.On = source.Lock
 	case strings.Contains(g.state, "WaitGroup"):
 		w.On = source.Exit
-	case top == "deferError.Error":
+	case top == "deferError.Error", g.state == "chan receive" && w.Timer == 0:
 		w.On = source.Future
 	case len(c.sends) > 0, g.state == "chan send":
 		w.On, w.Channels = source.Receiver, c.sends

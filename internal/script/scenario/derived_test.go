@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/source"
+	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
@@ -70,6 +71,27 @@ func compareWithRaft(t *testing.T, run *replay.Timeline, limit int, compared map
 			c.fsmQueue()
 			c.replications()
 		}
+	}
+}
+
+// No bundled scenario fills the queue in front of a state machine.
+func TestDerivedFullQueue(t *testing.T) {
+	if race.Enabled {
+		t.Skip("runs cannot be repeated with the race detector")
+	}
+	s, err := engine.Start(enginetest.Cluster(t, "cluster nodes=1"), engine.SessionOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	for _, c := range enginetest.Commands(t, "run until leader ; advance 1s ; hold fsm n1"+strings.Repeat(" ; write n1 set x 1 ; advance 20ms", 135)) {
+		if err := s.Do(c); err != nil {
+			t.Fatal(err)
+		}
+	}
+	compared := map[string]int{}
+	if compareWithRaft(t, s.Timeline(), 0, compared); compared["main is in processLogs=true"] == 0 {
+		t.Errorf("the queue was never full: %v", compared)
 	}
 }
 
@@ -205,9 +227,8 @@ func (c *comparison) mainGoroutine() {
 	if c.ours.Paused {
 		return // the pause is the reason, wherever it has caught the goroutine
 	}
-	if w := c.goroutine(source.JobTransport, "").Wait; w.On == source.Disk && w.Machine == 0 {
-		c.compared["known difference: the events do not link a term's write to its heartbeat"]++
-		return
+	if w := c.goroutine(source.JobTransport, "").Wait; w.On == source.Disk {
+		c.same("a heartbeat writes the term", w.Machine != 0, true)
 	}
 	if main.Wait.Call == "GetLog" {
 		c.compared["not compared: a read of the log has no event"]++
@@ -299,7 +320,7 @@ func (c *comparison) replicationState(peer string, g source.Goroutine) {
 	case catalog.ReplicationSnapshot:
 		fits = isIn(g, "sendLatestSnapshot")
 	case catalog.ReplicationStuck:
-		fits = isIn(g, "pipelineSend") && c.goroutine(source.JobPipeline, peer).Count == 0
+		fits = isIn(g, "pipelineSend") && g.Wait.On == source.Receiver
 	}
 	c.same("replication is "+all[0].StateName(), peer+" true", fmt.Sprint(peer, " ", fits))
 }

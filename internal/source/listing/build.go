@@ -79,7 +79,7 @@ func (b build) find(origin string) (tree, error) {
 		case err == nil && b.matches(t, origin):
 			return t, nil
 		case err == nil && dir == b.inCache():
-			problem = "raft's source has changed in the module cache. Run go clean -modcache"
+			problem = "raft's source has changed in the module cache, which go clean -modcache empties"
 		case err == nil:
 			problem = fmt.Sprintf("%s is not an exact copy of raft %s", human.Clean(dir), b.version)
 		case dir == chosen:
