@@ -1,0 +1,127 @@
+// Package app describes a user's own state machine, reads its state, and tests its snapshots.
+//
+// An [App] is registered under a name, which the cluster line carries to the cluster's process.
+// There, a [Twin] reads each node's [State] by reflection, and tests a state machine of its own:
+//
+//	answer := fsm.Apply(app.CopyLog(log))
+//	state, err := twin.StateOf(fsm) // compare it with the other nodes'
+//	violation := twin.Apply(log)
+//
+// The package records nothing, and knows nothing about clusters.
+package app
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"math/rand/v2"
+
+	"github.com/hashicorp/raft"
+)
+
+// App is what raftscope must know about a state machine. Only New and Command are required.
+type App struct {
+	// Name identifies the app in scenarios and recordings. The default is the package of New.
+	Name string
+	// New returns a node's state machine, at each start. Files in dir survive a restart. If the
+	// result has a Close method, that is called when the node stops.
+	New func(node, dir string) (raft.FSM, error)
+	// Command returns a random command. It must draw only from r.
+	Command func(r *rand.Rand) []byte
+	// State returns what must be equal on all nodes. The default is the state machine itself.
+	State func(raft.FSM) any
+	// Describe returns a short label for a command.
+	Describe func(command []byte) string
+	// Once promises that a command changes nothing if it is applied twice in a row.
+	Once bool
+	// Store opens a node's log in dir. The default is raft-boltdb.
+	Store func(dir string) (Store, error)
+	// Config changes raft's configuration.
+	Config func(*raft.Config)
+}
+
+// Store is a log store and a stable store.
+type Store interface {
+	raft.LogStore
+	raft.StableStore
+	io.Closer
+}
+
+// Draw returns a random command. It fails if Command panics.
+func (a *App) Draw(r *rand.Rand) (command []byte, err error) {
+	err = Guard("App.Command", func() { command = bytes.Clone(a.Command(r)) }, nil)
+	return command, err
+}
+
+// Label returns what Describe says about a command, or "". Users can type commands that make it panic.
+func (a *App) Label(command []byte) (label string) {
+	if a.Describe != nil {
+		_ = Guard("App.Describe", func() { label = a.Describe(bytes.Clone(command)) }, nil)
+	}
+	return label
+}
+
+// CopyLog returns an entry that a state machine may keep or change. It lacks the probe's mark in Extensions.
+func CopyLog(log *raft.Log) *raft.Log {
+	c := *log
+	c.Data, c.Extensions = bytes.Clone(log.Data), nil
+	return &c
+}
+
+// Close closes a state machine if it has a method for that.
+func Close(fsm raft.FSM) {
+	switch c := fsm.(type) {
+	case io.Closer:
+		_ = c.Close() // the node is gone either way
+	case interface{ Close() }:
+		c.Close()
+	}
+}
+
+// Save takes a snapshot and returns its bytes. That takes no virtual time, so the snapshot may hold locks.
+func Save(fsm raft.FSM) ([]byte, error) {
+	snapshot, err := fsm.Snapshot()
+	if err != nil {
+		return nil, err
+	}
+	return persist(snapshot)
+}
+
+func persist(snapshot raft.FSMSnapshot) ([]byte, error) {
+	if snapshot == nil {
+		return nil, errors.New("the snapshot is nil")
+	}
+	var sink memorySink
+	err := snapshot.Persist(&sink)
+	snapshot.Release()
+	if err == nil && sink.canceled {
+		err = errors.New("it cancels the snapshot, but returns no error")
+	}
+	return sink.data, err
+}
+
+// memorySink is a raft.SnapshotSink. As in raft's file store, the first Close or Cancel counts.
+type memorySink struct {
+	data             []byte
+	closed, canceled bool
+}
+
+func (s *memorySink) ID() string { return "memory" }
+
+func (s *memorySink) Write(p []byte) (int, error) {
+	if s.closed {
+		return 0, errors.New("write to a closed snapshot")
+	}
+	s.data = append(s.data, p...)
+	return len(p), nil
+}
+
+func (s *memorySink) Close() error {
+	s.closed = true
+	return nil
+}
+
+func (s *memorySink) Cancel() error {
+	s.canceled = s.canceled || !s.closed
+	return s.Close()
+}

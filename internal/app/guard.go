@@ -1,0 +1,39 @@
+package app
+
+import (
+	"fmt"
+
+	"raftscope/internal/human"
+)
+
+// Panic is a panic in the user's code.
+type Panic struct {
+	Call  string // such as "Apply"
+	Value string
+	At    string // the user's line, if it is known
+}
+
+func (p *Panic) Error() string {
+	if p.At == "" {
+		return fmt.Sprintf("%s panics: %s", p.Call, p.Value)
+	}
+	return fmt.Sprintf("%s panics: %s (%s)", p.Call, p.Value, p.At)
+}
+
+// Guard runs f, which calls the user's code, and returns a *Panic if that panics. onPanic may be nil.
+// It runs while the frames of the panic are still on the stack.
+func Guard(call string, f func(), onPanic func(*Panic)) (err error) {
+	defer func() {
+		value := recover()
+		if value == nil {
+			return
+		}
+		p := &Panic{Call: call, Value: human.Clean(human.Clip(fmt.Sprint(value), 300))}
+		err = p
+		if onPanic != nil {
+			onPanic(p)
+		}
+	}()
+	f()
+	return nil
+}

@@ -1,0 +1,79 @@
+package app
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"reflect"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+
+	"raftscope/internal/human"
+)
+
+// Registered is an app that this program can run. Its Name is unique.
+type Registered struct {
+	App
+	// ChildArgs are the arguments with which this program registers the app again, as a cluster's process.
+	ChildArgs []string
+}
+
+var registry = struct {
+	sync.Mutex
+	apps        map[string]*Registered
+	defaultName string
+}{apps: map[string]*Registered{}}
+
+// Register adds an app, and returns its name. A name that is taken gets a suffix.
+func Register(a App, childArgs []string) (name string) {
+	registry.Lock()
+	defer registry.Unlock()
+	base := cmp.Or(notInNames.ReplaceAllString(cmp.Or(a.Name, packageOf(a.New)), "-"), "app")
+	a.Name = base
+	for n := 2; registry.apps[a.Name] != nil || a.Name == "none"; n++ { // app=none is the built-in store
+		a.Name = fmt.Sprintf("%s-%d", base, n)
+	}
+	registry.apps[a.Name] = &Registered{a, childArgs}
+	return a.Name
+}
+
+// notInNames matches what a cluster line cannot carry.
+var notInNames = regexp.MustCompile(`[^\w./-]+`)
+
+// packageOf returns the last element of the path of a function's package.
+func packageOf(function any) string {
+	name, _, _ := strings.Cut(path.Base(runtime.FuncForPC(reflect.ValueOf(function).Pointer()).Name()), ".")
+	return strings.TrimSuffix(name, "_test")
+}
+
+// Lookup returns the app of a name, or an error that says which program can run it.
+func Lookup(name string) (*Registered, error) {
+	registry.Lock()
+	defer registry.Unlock()
+	if r := registry.apps[name]; r != nil {
+		return r, nil
+	}
+	others := ""
+	if len(registry.apps) > 0 {
+		others = ", only " + human.JoinAnd(slices.Sorted(maps.Keys(registry.apps)))
+	}
+	return nil, fmt.Errorf("this program does not have the app %q%s. Use the program that calls sim.Use with it", name, others)
+}
+
+// SetDefault makes a registered app that of new clusters. The empty name is the built-in store.
+func SetDefault(name string) {
+	registry.Lock()
+	defer registry.Unlock()
+	registry.defaultName = name
+}
+
+// Default returns the app of new clusters, or nil for the built-in store.
+func Default() *Registered {
+	registry.Lock()
+	defer registry.Unlock()
+	return registry.apps[registry.defaultName]
+}
