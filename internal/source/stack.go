@@ -20,6 +20,9 @@ type Frame struct {
 	// Nearby means that the cause is in this function, but on a line that makes no call to the outside, like the one that
 	// advances commitIndex. Line is then the nearest one on which raft emits a metric.
 	Nearby bool
+	// Entry means that the frame was not on the stack. It is the declaration of the app's method that raft is calling, and
+	// raftscope's wrapper is before or after that call.
+	Entry bool
 }
 
 // InRaft reports whether the function is one of raft.
