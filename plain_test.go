@@ -38,7 +38,7 @@ var phrases = []struct{ wrong, better string }{
 
 // plainFolders are those whose errors and help texts are checked, with their
 // subfolders.
-var plainFolders = []string{"engine", "examples", "internal", "recorder", "replay", "tui"}
+var plainFolders = []string{"engine", "examples", "internal", "recorder", "replay", "sim", "tui"}
 
 // plainCalls are the functions that take a text for people, plainFields the
 // fields that hold one.

@@ -19,10 +19,11 @@ type room struct {
 
 // rooms are in the order in which imports go. The last ones are the foundation, which all earlier rooms may use.
 var rooms = []room{
-	{[]string{"cmd/raftscope", "internal/cli"}, "flags, help and exit statuses", []string{"tui", "engine", "replay/load", "internal"}},
+	{[]string{"cmd/raftscope", "sim/cli", "internal/cli"}, "flags, help and exit statuses", []string{"tui", "engine", "replay/load", "internal"}},
 	{[]string{"internal/input"}, "say what a path is", []string{"internal/hunt/explore", "internal/script/share", "internal/export/ndjson", "internal/incident", "internal/input/magic", "internal/grammar", "replay/load", "internal/app"}},
 	{[]string{"internal/live"}, "the cockpit's sessions, one for each branch", []string{"tui", "internal/script", "engine", "internal/grammar", "internal/save", "internal/app"}},
 	{[]string{"tui"}, "the screens", []string{"internal/hunt/search", "internal/script/lesson", "internal/draw", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/save", "replay/load"}},
+	{[]string{"sim"}, "test your own state machine", []string{"internal/hunt", "engine", "internal/explain/finding", "internal/grammar", "internal/app", "internal/save"}},
 	{[]string{"internal/hunt"}, "search for bugs, and shrink them", []string{"internal/script/scenario", "engine", "internal/incident", "internal/explain", "internal/grammar", "internal/app"}},
 	{[]string{"internal/script"}, "run scenarios, lessons and share lines", []string{"engine", "internal/incident/evidence", "internal/explain", "internal/grammar", "internal/breaks", "internal/app"}},
 	{[]string{"internal/export"}, "other formats", []string{"internal/draw", "internal/explain", "internal/save"}},
@@ -89,7 +90,7 @@ func TestRooms(t *testing.T) {
 func TestFewPackagesCanBeImported(t *testing.T) {
 	want := []string{
 		"engine", "engine/probe", "engine/record", "engine/store", "recorder", "releases", "replay", "replay/cond", "replay/cond/words",
-		"replay/evidence", "replay/frames", "replay/load", "replay/rules", "sm", "sm/catalog", "tui",
+		"replay/evidence", "replay/frames", "replay/load", "replay/rules", "sim", "sim/cli", "sm", "sm/catalog", "tui",
 	}
 	for file := range importsByFile(t) {
 		at := strings.LastIndex(file, "/")

@@ -20,6 +20,8 @@ type Registered struct {
 	App
 	// ChildArgs are the arguments with which this program registers the app again, as a cluster's process.
 	ChildArgs []string
+	// Base is Name without a suffix, as in a program that has only this app.
+	Base string
 }
 
 var registry = struct {
@@ -37,7 +39,7 @@ func Register(a App, childArgs []string) (name string) {
 	for n := 2; registry.apps[a.Name] != nil || a.Name == "none"; n++ { // app=none is the built-in store
 		a.Name = fmt.Sprintf("%s-%d", base, n)
 	}
-	registry.apps[a.Name] = &Registered{a, childArgs}
+	registry.apps[a.Name] = &Registered{a, childArgs, base}
 	return a.Name
 }
 

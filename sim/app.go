@@ -1,0 +1,81 @@
+package sim
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"os"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine"
+	"raftscope/internal/app"
+)
+
+// App describes your application. Only New and Command are required.
+type App struct {
+	// New returns the state machine of a node, at each of its starts. Files in dir survive a restart.
+	// New also makes the spare state machines on which snapshots are tested. If the result is an
+	// io.Closer, it is closed after use. Start goroutines here, not earlier.
+	New func(node, dir string) (raft.FSM, error)
+
+	// Command returns a random command for Apply, of 1 byte to 15 KiB. It must draw only from r.
+	// Use few keys, so that commands conflict and the state stays small.
+	Command func(r *rand.Rand) []byte
+
+	// State returns what must be equal on all nodes. The default is the state machine itself, read by
+	// reflection. Set it if your data is on disk, or to leave out caches and metrics.
+	State func(fsm raft.FSM) any
+
+	// Describe returns a short label for a command.
+	Describe func(command []byte) string
+
+	// Once promises that a command changes nothing if a client sends it again.
+	Once bool
+
+	// Store opens a node's log in dir, at each of its starts. The default is raft-boltdb.
+	Store func(dir string) (Store, error)
+
+	// Config changes raft's default timeouts and limits. The options of a scenario or a random cluster win.
+	Config func(config *raft.Config)
+
+	// Name identifies the app in scenarios and recordings. The default comes from the package of New.
+	Name string
+}
+
+// Store keeps a node's log, term and vote.
+type Store interface {
+	raft.LogStore
+	raft.StableStore
+	io.Closer
+}
+
+// Use makes this program's clusters run a. Call it at the start of main, before cli.Main. In a cluster's
+// process, it does not return. If a is invalid, it says why and exits with status 2.
+func Use(a App) {
+	if err := a.check(); err != nil {
+		fmt.Fprintln(os.Stderr, "raftscope:", err)
+		os.Exit(2)
+	}
+	app.SetDefault(app.Register(a.internal(), nil))
+	engine.MaybeDebuggee()
+}
+
+func (a App) check() error {
+	switch {
+	case a.New == nil:
+		return errors.New("App.New is nil, expected a function that returns your raft.FSM")
+	case a.Command == nil:
+		return errors.New("App.Command is nil, expected a function that returns a random command")
+	}
+	return nil
+}
+
+func (a App) internal() app.App {
+	inner := app.App{Name: a.Name, New: a.New, Command: a.Command, State: a.State, Describe: a.Describe, Once: a.Once, Config: a.Config}
+	if a.Store != nil {
+		inner.Store = func(dir string) (app.Store, error) { return a.Store(dir) }
+	}
+	return inner
+}
