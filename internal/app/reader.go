@@ -1,0 +1,94 @@
+package app
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/human"
+)
+
+// ErrTooLarge means that a state is beyond FieldsMax or BytesMax.
+var ErrTooLarge = fmt.Errorf("the state is too large to compare: it has more than %s fields or %d MiB. Draw commands from fewer keys, or return less from App.State",
+	human.Thousands(FieldsMax), BytesMax>>20)
+
+// reader reads the states of an app's state machines.
+type reader struct {
+	app     *App
+	garbage atomic.Int64
+
+	mu     sync.Mutex
+	walker *walker
+	recent [16]State // nodes pass through the same states, so only the first one sorts and copies
+	oldest int
+}
+
+// reading is a state, and what was left out of it.
+type reading struct {
+	State
+	aside  []Change // the fields that belong to a node
+	unseen string   // describes a handle
+}
+
+// StateOf returns what must be equal on all nodes. It fails with ErrTooLarge, or a *Panic of App.State.
+func (r *reader) StateOf(fsm raft.FSM) (State, error) {
+	got, err := r.read(fsm)
+	return got.State, err
+}
+
+// Garbage estimates the bytes that were allocated since the last call.
+func (r *reader) Garbage() int64 { return r.garbage.Swap(0) }
+
+func (r *reader) read(fsm raft.FSM) (reading, error) {
+	var value any = fsm
+	if r.app.State != nil {
+		if err := Guard("App.State", func() { value = r.app.State(fsm) }, nil); err != nil {
+			return reading{}, err
+		}
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	w := r.walker
+	if w.read(value); w.full() {
+		return reading{}, ErrTooLarge
+	}
+	r.garbage.Add(int64(len(w.text)))
+	if r.app.State != nil {
+		r.garbage.Add(int64(w.bytes + 64*len(w.fields))) // it probably copies the state
+	}
+	at := slices.IndexFunc(r.recent[:], func(s State) bool { return s.hash == w.hash })
+	if at < 0 {
+		at, r.oldest = r.oldest, (r.oldest+1)%len(r.recent)
+		r.recent[at] = w.state()
+		r.garbage.Add(int64(r.recent[at].Size()))
+	}
+	slices.SortFunc(w.aside, func(a, b Change) int { return strings.Compare(a.Path, b.Path) })
+	return reading{r.recent[at], w.aside, w.unseen}, nil
+}
+
+// learnLocal finds the fields that belong to a node, such as its name. They differ between two new state machines, or have their time of birth.
+func (r *reader) learnLocal(one, other raft.FSM) {
+	a, errA := r.read(one)
+	b, errB := r.read(other)
+	if errA != nil || errB != nil {
+		return // the next read fails too
+	}
+	local := map[string]bool{}
+	for c := range Diff(a.State, b.State) {
+		local[c.Path] = true
+	}
+	now := time.Now()
+	today, seconds := now.UTC().Format(time.DateOnly), strconv.FormatInt(now.Unix(), 10)
+	for i := range a.Len() {
+		if value := strings.TrimPrefix(a.value(i), `"`); strings.HasPrefix(value, today) || strings.HasPrefix(value, seconds) {
+			local[a.path(i)] = true
+		}
+	}
+	r.walker.local = local
+}

@@ -1,0 +1,196 @@
+package app
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"sync"
+
+	"github.com/hashicorp/raft"
+)
+
+// Rule is something that a twin tests.
+type Rule string
+
+// The rules of a twin.
+const (
+	SnapshotRestores Rule = "snapshot-restores"
+	SnapshotFrozen   Rule = "snapshot-frozen"
+	RestoreReplaces  Rule = "restore-replaces"
+	AppliedOnce      Rule = "applied-once"
+	Panics           Rule = "fsm-returns"
+	Unseen           Rule = "state-visible"
+)
+
+// Violation is a test that failed at an entry.
+type Violation struct {
+	Rule        Rule
+	Term, Index uint64
+	Text        string // begins with the field, if there is one
+}
+
+func (v *Violation) Error() string { return v.Text }
+
+func violation(rule Rule, format string, args ...any) error {
+	return &Violation{Rule: rule, Text: fmt.Sprintf(format, args...)}
+}
+
+// A test costs as much as reading the state many times. So a twin tests every command only while its budget
+// lasts, which covers a shrunk scenario. After that, tests add a constant share to the cost of comparing.
+const (
+	testsMin   = 8     // for any state
+	testBudget = 4_000 // in fields
+	testCost   = 100   // besides the fields of the state
+	testPeriod = 31    // commands. It is prime, so that it does not keep step with a workload
+)
+
+// Twin is a state machine that belongs to no node. It gets each entry once, and its snapshots are tested
+// without faults. So the tests cannot disturb a node, even if Snapshot has side effects.
+type Twin struct {
+	reader
+	dir  string
+	own  instance
+	made int // instances
+
+	commands, spent int
+	snapshots       int  // that were taken
+	refusals        int  // of Snapshot
+	changed         bool // a command has changed what raftscope sees
+
+	inbox struct {
+		sync.Mutex
+		logs []*raft.Log
+		last uint64
+		busy bool // a goroutine works through logs
+		done bool // a test has failed
+	}
+}
+
+// instance is a state machine of a twin.
+type instance struct {
+	raft.FSM
+	dir string
+}
+
+// NewTwin returns a twin that keeps its files below dir. It fails if App.New does.
+func NewTwin(a *App, dir string) (*Twin, error) {
+	t := &Twin{reader: reader{app: a, walker: newWalker()}, dir: dir}
+	var err error
+	if t.own, err = t.create(); err != nil {
+		return nil, err
+	}
+	if a.State == nil {
+		err = t.withNew(func(other raft.FSM) error {
+			t.learnLocal(t.own.FSM, other)
+			return nil
+		})
+	}
+	if err != nil {
+		t.Close()
+		return nil, err
+	}
+	return t, nil
+}
+
+// Close closes the twin's state machine, and removes its files.
+func (t *Twin) Close() { t.own.discard() }
+
+func (t *Twin) create() (in instance, err error) {
+	t.made++
+	name := "n" + strconv.Itoa(1000+t.made) // New may parse it, like the name of a node
+	in.dir = filepath.Join(t.dir, "twin-"+name)
+	if err := os.MkdirAll(in.dir, 0o700); err != nil {
+		return in, err
+	}
+	if p := Guard("App.New", func() { in.FSM, err = t.app.New(name, in.dir) }, nil); p != nil {
+		return in, p
+	}
+	if err != nil {
+		return in, fmt.Errorf("App.New fails: %w", err)
+	}
+	if in.FSM == nil {
+		return in, errors.New("App.New returns no state machine")
+	}
+	return in, nil
+}
+
+func (in instance) discard() {
+	_ = Guard("Close", func() { Close(in.FSM) }, nil) // a node reports that when it stops
+	os.RemoveAll(in.dir)
+}
+
+// withNew runs a test on a new state machine.
+func (t *Twin) withNew(test func(raft.FSM) error) error {
+	in, err := t.create()
+	if err != nil {
+		return err
+	}
+	err = test(in.FSM)
+	in.after(err)
+	in.discard()
+	return err
+}
+
+// after gives up a state machine that has panicked. It may still hold a lock that Close needs.
+func (in *instance) after(err error) {
+	if _, panicked := errors.AsType[*Panic](err); panicked {
+		in.FSM = nil
+	}
+}
+
+// Apply applies and tests a command or a configuration, unless its index is old. Only the first violation is returned.
+// If another call is still running, that one takes over the entry.
+func (t *Twin) Apply(log *raft.Log) *Violation {
+	in := &t.inbox
+	in.Lock()
+	if in.done || log.Index <= in.last {
+		in.Unlock()
+		return nil
+	}
+	in.logs, in.last = append(in.logs, log), log.Index
+	var err error
+	for !in.busy && !in.done && len(in.logs) > 0 {
+		log, in.logs, in.busy = in.logs[0], in.logs[1:], true
+		in.Unlock() // the user's code may sleep
+		err = t.take(log)
+		t.own.after(err)
+		in.Lock()
+		in.busy, in.done = false, err != nil
+	}
+	in.Unlock()
+	if err == nil {
+		return nil
+	}
+	rule := Panics
+	if v, ok := errors.AsType[*Violation](err); ok {
+		rule = v.Rule
+	} else if errors.Is(err, ErrTooLarge) {
+		rule = Unseen
+	}
+	return &Violation{rule, log.Term, log.Index, err.Error()}
+}
+
+func (t *Twin) take(log *raft.Log) error {
+	if log.Type == raft.LogCommand {
+		if t.commands++; t.commands <= testsMin || t.spent < testBudget || t.commands%testPeriod == 0 {
+			return t.test(log)
+		}
+	}
+	return apply(t.own.FSM, log)
+}
+
+// apply hands an entry to a state machine as raft does.
+func apply(fsm raft.FSM, log *raft.Log) error {
+	if batching, ok := fsm.(raft.BatchingFSM); ok {
+		return Guard("ApplyBatch", func() { batching.ApplyBatch([]*raft.Log{CopyLog(log)}) }, nil)
+	}
+	if log.Type == raft.LogCommand {
+		return Guard("Apply", func() { fsm.Apply(CopyLog(log)) }, nil)
+	}
+	if store, ok := fsm.(raft.ConfigurationStore); ok && log.Type == raft.LogConfiguration {
+		return Guard("StoreConfiguration", func() { store.StoreConfiguration(log.Index, raft.DecodeConfiguration(log.Data)) }, nil)
+	}
+	return nil
+}

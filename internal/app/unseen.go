@@ -1,0 +1,65 @@
+package app
+
+import (
+	"io/fs"
+	"os"
+
+	"github.com/hashicorp/raft"
+)
+
+// checkVisible looks for signs that a command has effects that raftscope does not compare.
+func (t *Twin) checkVisible(before, after reading) error {
+	t.changed = t.changed || !before.Equal(after.State)
+	if after.unseen != "" {
+		return violation(Unseen, "%s has data that raftscope cannot see. Return the data from App.State", after.unseen)
+	}
+	if t.app.State != nil {
+		return nil
+	}
+	for i, c := range after.aside {
+		if i >= len(before.aside) || c != before.aside[i] {
+			return violation(Unseen, "%s differs between new state machines, and commands change it. Start it equal, or leave it out with App.State", c.Path)
+		}
+	}
+	return fs.WalkDir(os.DirFS(t.own.dir), ".", func(path string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() {
+			return violation(Unseen, "the file %q has data that raftscope cannot see. Return the data from App.State", path)
+		}
+		return nil
+	})
+}
+
+// checkHidden notices data in closures, globals and goroutines: a command changes the snapshot, but none has changed a field.
+func (t *Twin) checkHidden(before, after *image) error {
+	if t.changed || t.app.State != nil || before == nil || sameBytes(before.data, after.data) {
+		return nil
+	}
+	again, err := t.save(after.state)
+	if again == nil || !sameBytes(after.data, again.data) {
+		return err // no two snapshots are alike
+	}
+	return violation(Unseen, "commands change the snapshot, but no field that raftscope can see. Return the data from App.State")
+}
+
+// mayBeShape reports whether a restored state only differs inside trees, and has the same snapshot.
+func (t *Twin) mayBeShape(restored raft.FSM, im *image, got State) bool {
+	inTrees := t.app.State == nil
+	diff(im.state, got, func(_ Change, f field) bool {
+		inTrees = inTrees && f.inTree
+		return inTrees
+	})
+	var data []byte
+	return inTrees && Guard("Snapshot", func() { data, _ = Save(restored) }, nil) == nil && len(data) > 0 && sameBytes(data, im.data)
+}
+
+// sameBytes ignores the order, since many encoders write a map in a random one.
+func sameBytes(a, b []byte) bool {
+	var counts [256]int
+	for _, c := range a {
+		counts[c]++
+	}
+	for _, c := range b {
+		counts[c]--
+	}
+	return counts == [256]int{}
+}
