@@ -46,10 +46,17 @@ func Register(a App, childArgs []string) (name string) {
 // notInNames matches what a cluster line cannot carry.
 var notInNames = regexp.MustCompile(`[^\w./-]+`)
 
-// packageOf returns the last element of the path of a function's package.
+// packageOf returns the name of the directory with a function's source. The function's own name will not do:
+// an inlined closure is named after the caller's package.
 func packageOf(function any) string {
-	name, _, _ := strings.Cut(path.Base(runtime.FuncForPC(reflect.ValueOf(function).Pointer()).Name()), ".")
-	return strings.TrimSuffix(name, "_test")
+	pc := reflect.ValueOf(function).Pointer()
+	f := runtime.FuncForPC(pc)
+	if f == nil {
+		return ""
+	}
+	file, _ := f.FileLine(pc)
+	name, _, _ := strings.Cut(path.Base(path.Dir(file)), "@") // the module cache adds the version
+	return strings.Trim(name, "./")
 }
 
 // Lookup returns the app of a name, or an error that says which program can run it.
