@@ -34,7 +34,7 @@ func TestReadersWhileItGrows(t *testing.T) {
 	var wg sync.WaitGroup
 	for i := range readers {
 		wg.Go(func() {
-			for !done.Load() {
+			for !done.Load() || len(all[i]) == 0 {
 				v := tl.View()
 				if back := v.Events() / (i + 1); i > 0 {
 					v = tl.At(back)

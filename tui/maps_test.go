@@ -252,7 +252,7 @@ var lines = []string{
 	"goto 1ms", "goto +1ms", "goto -1ms", "goto event 10", "goto home", "goto end", "run back until leader", "changed n1 term", "watch n1 commit", "find kind:append", "filter kind:append", "filter",
 	"view logs", "view events", "view tree", "view messages", "view time", "labels names", "labels words", "root node#1", "select node#1", "zoom", "pace 4", "pace max",
 	"theme auto", "theme light", "theme dark", "theme none", "draw %/a.svg", "save %/run.rsc", "help", "help run", "help KEYS", "again", "solution", "quit",
-	"undo", "undo 2", "redo", "branches", "branch 1", "branch 1 drop", "diff", "share", "list", "bt node#1", "goroutines",
+	"undo", "undo 2", "redo", "branches", "branch 1", "branch 1 drop", "diff", "share", "list", "bt node#1", "goroutines", "debug",
 	"cluster nodes=3",
 	"run until leader timeout=5s", "break kind:append", "run", "step", "step 2", "step exec@last", "finish exec@last", "advance 1ms", "print breaks",
 	"disable 1", "enable 1", "delete 1", "delete all",
