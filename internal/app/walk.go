@@ -19,6 +19,7 @@ const (
 	BytesMax  = 16 << 20 // of paths and values
 
 	stepsMax = 20 * FieldsMax // values visited, with or without fields
+	pathMax  = 16 << 10       // bytes. It bounds the depth of the recursion
 )
 
 // walker turns values into fields. It reuses its buffers, since the cluster's process rarely collects garbage.
@@ -122,6 +123,9 @@ func (w *walker) addText(text string) { w.walk(reflect.ValueOf(text)) }
 
 // walk adds the fields of v. Nil and empty values have none, so they are equal.
 func (w *walker) walk(v reflect.Value) {
+	if len(w.path) > pathMax {
+		w.steps += stepsMax
+	}
 	if w.steps++; !v.IsValid() || w.full() {
 		return
 	}
