@@ -102,6 +102,8 @@ func (f *clusterFlag) Type() string {
 		return "LEVEL"
 	case unit == "node":
 		return "NODE"
+	case unit == "name":
+		return "NAME"
 	case unit == "names":
 		return "NAME,..."
 	}

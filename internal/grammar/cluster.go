@@ -31,6 +31,7 @@ func (r Range) String() string {
 type Cluster struct {
 	Pos
 
+	App        string // the user's state machine; empty: the built-in one
 	Nodes      int
 	Names      string // of all nodes, joined by commas; empty: n1, n2 and so on. Set it with Name.
 	Voters     int    // at first; 0: all nodes except the non-voters

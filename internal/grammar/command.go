@@ -96,6 +96,9 @@ const (
 	AddTo  Op = "add"    // like Incr, but each node's state machine computes the sum
 	CAS    Op = "cas"    // OLD NEW
 	Append Op = "append" // TEXT
+
+	// ApplyOp sends the key, which can be any bytes, as a command to an app.
+	ApplyOp Op = "apply"
 )
 
 // Write sends a write from a client, or the same write from several clients at once. The clock

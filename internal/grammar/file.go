@@ -89,7 +89,7 @@ func (f *File) parse(text string) error {
 		text = text[:FileBytesMax]
 	}
 	text = strings.TrimPrefix(text, byteOrderMark)
-	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}}
+	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new("")}
 	commands := 0
 	for number := 1; text != ""; number++ {
 		if number > LinesMax {

@@ -15,6 +15,7 @@ type option struct {
 	values string                 // allowed values, for errors; may be empty
 	unless []string               // options that it excludes
 	next   bool                   // the value can also be the next word, as in --depth 2
+	hidden bool                   // completion does not offer it
 	set    func(value words.Word) // if the option takes no value, it gets the keyword
 }
 
@@ -116,13 +117,15 @@ func possible(all []option, given map[string]words.Word) []option {
 			_, there := given[other.name]
 			out = out || there && o.excludes(other)
 		}
-		return out
+		return out || o.hidden
 	})
 }
 
 func choices(all []option) (out []words.Choice) {
 	for _, o := range all {
-		out = append(out, words.Choice{Text: o.name, Doc: o.doc})
+		if !o.hidden {
+			out = append(out, words.Choice{Text: o.name, Doc: o.doc})
+		}
 	}
 	return out
 }

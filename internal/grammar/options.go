@@ -56,6 +56,7 @@ func worldOptions() []Option {
 		number("nonvoters", "0", "nodes", 0, NodesMax-1, func(c *Cluster) *int { return &c.Nonvoters },
 			"Number of non-voters at first. With voters=3, n4 is the first one."),
 		firstLeader("The voter that wins the first election. Until it has won, no other node campaigns."),
+		appOption("Run your own state machine instead of the built-in key-value store."),
 		toggle(ClockOption, "virtual", "wall", "virtual", func(c *Cluster) *bool { return &c.Wall },
 			"With wall, timers and disks are real, with fsync. You cannot step, and runs differ."),
 		integer("seed", "1", func(c *Cluster) *uint64 { return &c.Seed },

@@ -18,6 +18,9 @@ type Parser struct {
 	More  []Verb      // additional commands. They replace those of the same name.
 	Only  bool        // accept only the additional commands
 
+	// App is Cluster.App. If it is set, the parser only offers and accepts what works with that state machine.
+	App *string
+
 	// Leader returns the node that leads now, or "". If it is set, the first command of a line can say leader for that
 	// node, also where the language needs a name.
 	Leader func() string
@@ -61,7 +64,7 @@ func (p Parser) script() *script {
 	if scope.Nodes == nil && !p.anyNode {
 		scope.Nodes = Cluster{Nodes: NodesMax}.NodeNames()
 	}
-	return &script{scope: scope, more: p.More, only: p.Only, leader: p.Leader}
+	return &script{scope: scope, more: p.More, only: p.Only, leader: p.Leader, app: p.App}
 }
 
 // script is what the parser knows from earlier commands.
@@ -72,6 +75,7 @@ type script struct {
 	begun bool // there was a command, so cluster is no longer allowed
 
 	leader func() string // see Parser.Leader
+	app    *string       // see Parser.App
 	later  bool          // the command is not the first of its line
 }
 
@@ -112,7 +116,8 @@ func (s *script) command(scanner *words.Scanner) (Command, error) {
 	}
 	r := &Reader{Cursor: c, At: at, script: s}
 	command := v.Read(r)
-	if r.end(); r.Err != nil {
+	r.end()
+	if r.fits(command); r.Err != nil {
 		return nil, r.Err
 	}
 	s.begun = s.begun || ours
@@ -149,7 +154,7 @@ func (s *script) unknown(c *words.Cursor, first words.Word) error {
 			continue
 		}
 		names = append(names, v.Name)
-		if v.Name != "cluster" || !s.begun {
+		if s.offers(v) {
 			c.Offer(first, words.Choice{Text: v.Name, Doc: v.Doc})
 		}
 	}

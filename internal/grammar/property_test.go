@@ -151,7 +151,7 @@ func (m maker) client() Command {
 }
 
 func (m maker) write() Write {
-	w := Write{Node: pick(m, LeaderNode, m.node()), Op: pick(m, Set, Del, Incr, AddTo, CAS, Append), Key: m.text(), Times: m.times(), Timeout: pick(m, 0, m.duration()), Retry: m.yes(), Wait: m.yes()}
+	w := Write{Node: pick(m, LeaderNode, m.node()), Op: pick(m, Set, Del, Incr, AddTo, CAS, Append, ApplyOp), Key: m.text(), Times: m.times(), Timeout: pick(m, 0, m.duration()), Retry: m.yes(), Wait: m.yes()}
 	switch w.Op {
 	case Set, Append:
 		w.Args = []string{m.text()}

@@ -35,16 +35,30 @@ func writes() []words.Choice {
 	}
 }
 
+// writeOp reads the operation of a write. It also accepts those that it does not offer, so that fits can explain them.
+func (r *Reader) writeOp() Op {
+	w, known, example := r.Peek(), writes(), "write leader set x 1"
+	if w.Is(string(ApplyOp)) || r.script.hasApp() && !slices.ContainsFunc(words.Texts(known), w.Is) {
+		known, example = []words.Choice{{Text: string(ApplyOp), Doc: "COMMAND: pass these bytes to the app"}}, `write leader apply "a command"`
+	}
+	op := r.Choose("", known)
+	r.example(example)
+	return Op(op)
+}
+
 // write reads NODE OP KEY [ARGUMENT ...] and then xN, timeout=, retry and wait, in any order.
 func (r *Reader) write() Command {
 	w := Write{Pos: r.At, Node: r.target()}
-	if r.Err == nil && r.Peek().Is(Get) {
+	if r.Err == nil && r.Peek().Is(Get) && !r.script.hasApp() {
 		r.Fail(r.Peek(), "set, del, incr, add, cas or append. To read, type: read "+w.Node+" get KEY")
 		return w
 	}
-	w.Op = Op(r.Choose("", writes()))
-	r.example("write leader set x 1")
-	w.Key = r.key()
+	w.Op = r.writeOp()
+	if r.fits(w); w.Op == ApplyOp {
+		w.Key = r.appCommand()
+	} else {
+		w.Key = r.key()
+	}
 	switch w.Op {
 	case Set:
 		w.Args = r.texts("the new value")
@@ -71,6 +85,7 @@ func (r *Reader) write() Command {
 
 // read reads NODE get KEY and then stale, retry and wait, in any order.
 func (r *Reader) read() Command {
+	r.fits(Read{})
 	c := Read{Pos: r.At, Node: r.target()}
 	c.Op = r.Choose("", []words.Choice{{Text: Get, Doc: "KEY: read a key"}})
 	r.example("read leader get x")
@@ -192,7 +207,8 @@ func (r *Reader) client() Command {
 		if o.weight != nil {
 			weights = append(weights, name)
 		}
-		all = append(all, option{name: name, doc: o.Doc, values: o.Range, set: func(v words.Word) {
+		hidden := r.script.hasApp() && (o.weight != nil || o.Name == "keys")
+		all = append(all, option{name: name, hidden: hidden, doc: o.Doc, values: o.Range, set: func(v words.Word) {
 			if o.weight != nil && !weighted {
 				c.Mix, weighted = Mix{}, true
 			}

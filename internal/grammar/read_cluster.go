@@ -28,6 +28,9 @@ func (r *Reader) cluster() Command {
 		if o.Name == leaderOption {
 			next.set = func(v words.Word) { r.firstLeader(&c, o, v) }
 		}
+		if o.Name == AppOption {
+			next.set = func(v words.Word) { r.app(&c, o, v) }
+		}
 		all = append(all, next)
 	}
 	given := r.options(all)
@@ -40,7 +43,7 @@ func (r *Reader) cluster() Command {
 		r.unfinished(w, conflict.expected)
 	}
 	if r.Err == nil {
-		r.script.scope.Nodes = c.NodeNames()
+		r.script.scope.Nodes, r.script.app = c.NodeNames(), &c.App
 	}
 	return c
 }
@@ -101,6 +104,9 @@ func (c *Cluster) conflict() (conflict, bool) {
 		return conflict{low, high, fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}, true
 	}
 	if conflict, ok := c.leaderConflict(); ok {
+		return conflict, true
+	}
+	if conflict, ok := c.appConflict(); ok {
 		return conflict, true
 	}
 	return c.wallConflict()

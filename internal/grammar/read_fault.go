@@ -31,6 +31,7 @@ const (
 func fault(verb FaultVerb) func(*Reader) Command {
 	return func(r *Reader) Command {
 		f := Fault{Pos: r.At, Verb: verb}
+		r.fits(f)
 		if r.atMachine(words.Operation, string(verb)) {
 			f.Machine = r.ref()
 		} else {
@@ -81,7 +82,11 @@ func (r *Reader) ops(verb FaultVerb) Ops {
 	if verb == Corrupt {
 		example = "entry n2:2/5"
 	}
-	o := Ops{Kind: r.Choose("a machine like "+example+", or a kind of operation: ", operations(verb))}
+	kinds := operations(verb)
+	if verb == Fail && r.script.hasApp() && !r.Peek().Is(FSM) {
+		kinds = slices.DeleteFunc(kinds, func(c words.Choice) bool { return c.Text == FSM })
+	}
+	o := Ops{Kind: r.Choose("a machine like "+example+", or a kind of operation: ", kinds)}
 	if o.Kind != AnyMessage && !isMessageKind(o.Kind) {
 		o.Node = r.nodeOrAll()
 		return o

@@ -55,6 +55,9 @@ func (r *Reader) forgeOptions(f *Forge) []option {
 func (r *Reader) forge() Command {
 	f := Forge{Pos: r.At}
 	all := r.forgeOptions(&f)
+	for i, o := range all {
+		all[i].hidden = r.script.hasApp() && o.name != emptyWord && o.name != termPrefix && o.name != votePrefix
+	}
 	for r.Err == nil && (len(f.Nodes) == 0 || !r.Done() && !strings.Contains(r.Peek().Text, "=") && !r.Peek().Is(emptyWord) && r.Peek().Label == "") {
 		if len(f.Nodes) > 0 {
 			r.Offer(r.Peek(), choices(all)...)

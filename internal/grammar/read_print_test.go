@@ -11,7 +11,7 @@ func TestNodesWithTheNameOfASubjectAboutTheSource(t *testing.T) {
 		"print goroutines leader": {What: PrintGoroutines, Node: LeaderNode},
 		"print stack append@raft": {What: PrintStack},
 	} {
-		all, err := ParseLine(1, "cluster names=raft,stack,goroutines ; " + text)
+		all, err := ParseLine(1, "cluster names=raft,stack,goroutines ; "+text)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -125,6 +125,7 @@ const (
 	PanicAtStart                        // NewRaft got the error Text when it read the entry Index
 	PanicAtApply                        // the same when raft was to apply that entry
 	PanicOther                          // Text says where raft would panic, and why
+	CrashApp                            // Text says how the user's state machine or log store failed
 )
 
 var crashes = wordings{
@@ -133,6 +134,7 @@ var crashes = wordings{
 	PanicAtStart:  {WouldPanic + StartFrom + " entry {index}: {text}"},
 	PanicAtApply:  {WouldPanic + "apply entry {index}: {text}"},
 	PanicOther:    {WouldPanic + "{text}"},
+	CrashApp:      {"the app fails: {text}"},
 }
 
 // Crash is why a node's life ended: the reason of a node.

@@ -33,6 +33,15 @@ func reparse(like fmt.Stringer, text string) fmt.Stringer {
 		return ParseRefusal(text)
 	case Crash:
 		return ParseCrash(text)
+	case Changes:
+		c, _ := ParseChanges(text)
+		return c
+	case Difference:
+		d, _ := ParseDifference(text)
+		return d
+	case Broken:
+		b, _ := ParseBroken(text)
+		return b
 	case Holds:
 		return ParseHolds(text)
 	case Disconnect:
@@ -94,6 +103,11 @@ var written = []wordingCase{
 	{"its log ends at 7 or differs before", Refusal{Cause: RefuseLog, Last: 7}},
 	{"term 9", Refusal{Cause: RefuseVote, Term: 9}},
 
+	{"`m[\"a; b\"]` `` `5`; `s` \"`\" \"\\n\\xff\"; +3", Changes{[]Change{{`m["a; b"]`, "", "5"}, {"s", "`", "\n\xff"}}, 3}},
+	{"`n` `4` `` `n1`", Difference{"n", "4", "", "n1"}},
+	{"log-store: GetLog: EOF", Broken{RuleLogStore, "GetLog: EOF"}},
+
+	{"the app fails: New panics", Crash{Cause: CrashApp, Text: "New panics"}},
 	{"it was to crash after this append", Crash{Cause: CrashInjected, Text: "after this append"}},
 	{"raft does not start: failed to get last log", Crash{Cause: CrashNoStart, Text: "failed to get last log"}},
 	{"raft would panic here: start from entry 7: log not found", Crash{PanicAtStart, 7, "log not found"}},
@@ -201,7 +215,7 @@ func FuzzTexts(f *testing.F) {
 		f.Add(c.text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		types := []fmt.Stringer{Label{}, Request{}, Config{}, Rollback{}, Factor(1), Rejection{}, Refusal{}, Crash{}, Holds{}, Disconnect{}}
+		types := []fmt.Stringer{Label{}, Request{}, Config{}, Rollback{}, Factor(1), Rejection{}, Refusal{}, Crash{}, Holds{}, Disconnect{}, Changes{}, Difference{}, Broken{}}
 		if _, ok := ParseClipped(text); ok {
 			types = append(types, Clipped{})
 		}

@@ -1,0 +1,177 @@
+package grammar
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"reflect"
+	"regexp"
+	"strconv"
+
+	"raftscope/replay/cond/words"
+	"raftscope/sm/catalog"
+)
+
+// AppOption names the user's state machine that the nodes run.
+const AppOption = "app"
+
+// CommandBytesMax is the size of the longest command for an app. Even with each byte escaped, it fits into a line.
+const CommandBytesMax = 15 << 10
+
+var appName = regexp.MustCompile(`^[\pL\pN_./-]+$`)
+
+// ValidApp reports whether a cluster command can name an app so.
+func ValidApp(name string) bool {
+	return len(name) <= 200 && name != noneWord && appName.MatchString(name)
+}
+
+func appOption(doc string) Option {
+	return Option{
+		Name: AppOption, Default: noneWord, Unit: "name", Range: "the name of a sim.App", Doc: doc,
+		set: func(c *Cluster, s string) bool {
+			switch {
+			case s == noneWord:
+				c.App = ""
+			case ValidApp(s):
+				c.App = s
+			default:
+				return false
+			}
+			return true
+		},
+		get: func(c *Cluster) string { return cmp.Or(c.App, noneWord) },
+	}
+}
+
+// app reads the value of the option.
+func (r *Reader) app(c *Cluster, o Option, v words.Word) {
+	r.Offer(v, words.Choice{Text: o.Default, Doc: "the default"})
+	r.OfferFree(v, words.AnyText)
+	if !o.set(c, v.Text) {
+		r.Fail(v, "a value for "+o.Name+": "+o.Range)
+	}
+}
+
+// appConflict returns an option that only the built-in state machine has.
+func (c *Cluster) appConflict() (conflict, bool) {
+	switch {
+	case c.App != "" && c.DataOnDisk:
+		return conflict{"fsm", AppOption, "no fsm= with an app, which decides itself where its data is"}, true
+	case c.App != "" && c.Batching:
+		return conflict{"fsm-batch", AppOption, "no fsm-batch= with an app, which gets batches if it is a raft.BatchingFSM"}, true
+	}
+	return conflict{}, false
+}
+
+// Refuses says why a command does not work with the cluster's state machine, and what to type instead. It returns nil
+// if the command works.
+func (c Cluster) Refuses(cmd Command) error {
+	if w, ok := cmd.(Write); ok && w.Op == ApplyOp && c.App == "" {
+		return errors.New("apply needs your own state machine: cluster app=NAME. For the built-in one, type: write " + w.Node + " set KEY VALUE")
+	}
+	if c.App == "" {
+		return nil
+	}
+	if what, instead := onlyBuiltIn(cmd); what != "" {
+		return fmt.Errorf("%s needs the built-in state machine, but this cluster runs %s. %s", what, c.App, instead)
+	}
+	return nil
+}
+
+// onlyBuiltIn returns the part of a command that does not work with an app, or "".
+func onlyBuiltIn(cmd Command) (what, instead string) {
+	switch c := cmd.(type) {
+	case Write:
+		if c.Op != ApplyOp {
+			return string(c.Op), "Type: write " + c.Node + " apply COMMAND"
+		}
+	case Read:
+		return "read", "To see its state, type: print data NODE"
+	case Client:
+		if c.Mix != defaultMix || c.Keys != DefaultClient().Keys {
+			return "a client with keys or weights", "Without them, it draws from App.Command"
+		}
+	case Fault:
+		if c.Verb == Corrupt || c.Verb == Fail && (c.kind() == FSM || c.kind() == catalog.Entry.Name()) {
+			return "a failed or corrupted apply", "You can hold or delay its applies"
+		}
+	case Forge:
+		if len(c.Terms) > 0 || c.From != "" {
+			return "a forged log", "Build the log with writes and faults"
+		}
+	}
+	return "", ""
+}
+
+// hasApp reports whether the cluster is known to run an app.
+func (s *script) hasApp() bool { return s.app != nil && *s.app != "" }
+
+// offers reports whether completion offers a command.
+func (s *script) offers(v Verb) bool {
+	switch v.Name {
+	case "cluster":
+		return !s.begun
+	case "read", string(Corrupt):
+		return !s.hasApp()
+	}
+	return true
+}
+
+// fits fails if the cluster is known to refuse a command.
+func (r *Reader) fits(cmd Command) {
+	if r.Err != nil || r.script.app == nil {
+		return
+	}
+	if err := (Cluster{App: *r.script.app}).Refuses(cmd); err != nil {
+		r.Err = &Error{Line: r.At.Line, Column: r.At.Column, Problem: err.Error()}
+	}
+}
+
+// appCommand reads the bytes of a command for an app.
+func (r *Reader) appCommand() string {
+	if r.Err != nil {
+		return ""
+	}
+	w := r.Peek()
+	r.OfferFree(w, words.AnyText)
+	if len(w.Text) == 0 || len(w.Text) > CommandBytesMax {
+		r.Fail(w, "a command of 1 to "+strconv.Itoa(CommandBytesMax)+" bytes")
+	}
+	return r.Take().Text
+}
+
+// Configured returns c with what edit changes in raft's default configuration. Options of c that differ from their
+// defaults win. Config is raft.Config, which this package must not import. edit may be nil.
+func Configured[Config any](c Cluster, edit func(*Config)) (_ Cluster, err error) {
+	if edit == nil {
+		return c, nil
+	}
+	defer func() {
+		if p := recover(); p != nil {
+			err = fmt.Errorf("App.Config panics: %v", p)
+		}
+	}()
+	config, edited := new(Config), DefaultCluster()
+	copyRaftOptions(config, &edited)
+	edit(config)
+	copyRaftOptions(&edited, config)
+	for _, o := range raftOptions() {
+		if value := o.get(&edited); o.get(&c) == o.Default && !o.set(&c, value) {
+			return c, fmt.Errorf("App.Config sets %s to %q, expected %s", o.Name, value, o.Range)
+		}
+	}
+	if err := c.Check(); err != nil {
+		return c, fmt.Errorf("App.Config: %w", err)
+	}
+	return c, nil
+}
+
+// copyRaftOptions copies between a *Cluster and a *raft.Config. Older releases of raft lack some fields.
+func copyRaftOptions(to, from any) {
+	for _, o := range raftOptions() {
+		dst, src := reflect.ValueOf(to).Elem().FieldByName(o.Name), reflect.ValueOf(from).Elem().FieldByName(o.Name)
+		if dst.IsValid() && src.IsValid() {
+			dst.Set(src.Convert(dst.Type()))
+		}
+	}
+}
