@@ -1,11 +1,72 @@
 package engine
 
-import "os"
+import (
+	"log"
+	"os"
+	"os/exec"
+	"strings"
+
+	"raftscope/engine/internal/peek"
+	"raftscope/internal/app"
+	"raftscope/internal/grammar"
+	"raftscope/internal/rawio"
+	"raftscope/replay"
+)
 
 // appEnv is the name of the app that a debuggee runs, or empty.
 const appEnv = "RAFTSCOPE_APP"
 
+// startDir is where this program began. An app's debuggee runs the user's code again from there.
+var startDir, _ = os.Getwd()
+
+func init() {
+	if _, isDebuggee := DebuggeeApp(); isDebuggee {
+		rawio.HideOutput()
+	}
+}
+
 // DebuggeeApp reports whether this process was started to run a cluster, and returns the name of that cluster's app.
 func DebuggeeApp() (name string, isDebuggee bool) {
 	return os.Getenv(appEnv), os.Getenv(debuggeeEnv) != ""
+}
+
+// appOf returns the app of a cluster, or nil for the built-in store. It fails if this program cannot run it.
+func appOf(c grammar.Cluster) (*app.Registered, error) {
+	if c.App == "" {
+		return nil, nil
+	}
+	a, err := app.Lookup(c.App)
+	if err == nil {
+		_, err = grammar.Configured(c, a.Config)
+	}
+	return a, err
+}
+
+// lacksApp returns an error if this program does not have the app of a run with commands.
+func lacksApp(v replay.View) (err error) {
+	if line := v.Timeline().Event(int(v.Commands()[0])).Text; strings.Contains(line, grammar.AppOption+"=") {
+		if c, ok := grammar.Recorded(line).(grammar.Cluster); ok && c.App != "" {
+			_, err = app.Lookup(c.App)
+		}
+	}
+	return err
+}
+
+// directToApp makes a debuggee's command lead to the call that registers the session's app.
+func (s *Session) directToApp(cmd *exec.Cmd) {
+	cmd.Args, cmd.Dir = append(cmd.Args, s.app.ChildArgs...), startDir
+	cmd.WaitDelay = endAfter // a program that the app has started can keep standard output open
+	cmd.Env = append(cmd.Env, appEnv+"="+s.app.Name, "GORACE="+os.Getenv("GORACE")+" atexit_sleep_ms=0")
+	// A debuggee exits in the middle of its test, so t.TempDir never cleans up. Checkpoints would need the files for longer.
+	if len(s.app.ChildArgs) > 0 && s.trail.link == nil {
+		s.tempDir, _ = os.MkdirTemp("", "sim-") // "" means the usual place
+		cmd.Env = append(cmd.Env, "GOTMPDIR="+s.tempDir)
+	}
+}
+
+// watchApp makes a debuggee say where its app exits or hangs.
+func watchApp() {
+	log.SetFlags(log.Lshortfile) // for log.Fatal where trapExit does not work
+	trapExit()
+	app.OnOverdue(peek.CallMax, peek.DieIfHung)
 }

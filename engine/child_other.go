@@ -12,7 +12,7 @@ import (
 var cleanSignals = []os.Signal{syscall.SIGTERM, syscall.SIGHUP}
 
 // startChild starts the debuggee. It exits when its standard input ends.
-func startChild(cmd *exec.Cmd, _ monitorMode, _ <-chan struct{}) error { return cmd.Start() }
+func startChild(cmd *exec.Cmd, _ monitorMode, _ bool, _ <-chan struct{}) error { return cmd.Start() }
 
 // askForStacks kills the process: this system has no signal for stacks.
 func askForStacks(p *os.Process) { p.Kill() }

@@ -13,7 +13,7 @@ var cleanSignals = []os.Signal{syscall.SIGTERM, syscall.SIGHUP}
 
 // startChild starts the debuggee in its own process group, so that Ctrl-C in the terminal does not
 // reach it. It exits when its standard input ends.
-func startChild(cmd *exec.Cmd, _ monitorMode, _ <-chan struct{}) error {
+func startChild(cmd *exec.Cmd, _ monitorMode, _ bool, _ <-chan struct{}) error {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	return cmd.Start()
 }

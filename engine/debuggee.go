@@ -18,6 +18,7 @@ import (
 	"raftscope/engine/internal/forkproc"
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
+	"raftscope/internal/app"
 	"raftscope/internal/breaks"
 	"raftscope/internal/files/datadir"
 	"raftscope/internal/grammar"
@@ -37,10 +38,18 @@ const baseEnv = "RAFTSCOPE_BASE"
 const dirEnv = "RAFTSCOPE_FOLDER"
 
 // MaybeDebuggee must be the first call of main, and of each TestMain whose tests start sessions. In
-// a debuggee, it runs the cluster and exits. In any other process, it returns at once.
+// a debuggee, it runs the cluster and exits. In any other process, it returns at once. It also returns
+// if the cluster's app is not registered yet, because package sim calls it again.
 func MaybeDebuggee() {
-	if os.Getenv(debuggeeEnv) == "" {
+	name, isDebuggee := DebuggeeApp()
+	if !isDebuggee {
 		return
+	}
+	if name != "" {
+		if _, err := app.Lookup(name); err != nil {
+			return
+		}
+		watchApp()
 	}
 	wall := os.Getenv(wallEnv) != ""
 	runtime.MemProfileRate = 0 // profiling draws random numbers
@@ -50,7 +59,7 @@ func MaybeDebuggee() {
 	os.Exit(debuggee(wall))
 }
 
-// debuggee runs the cluster in a bubble or on the wall clock, controlled by standard input and output.
+// debuggee runs the cluster in a bubble or on the wall clock, controlled by standard input and rawio.Output.
 func debuggee(wall bool) int {
 	dir := datadir.Name(os.Getenv(dirEnv)).Of(os.Getpid())
 	datadir.ClearLeftovers(filepath.Dir(dir))
@@ -111,7 +120,7 @@ func cleanOnSignal(dir string, wall bool) {
 type server struct {
 	dir    string
 	in     *lineReader
-	out    stdout
+	out    output
 	enc    *recorder.Encoder
 	world  *cluster.World
 	events []sm.Event // not written yet
@@ -182,6 +191,9 @@ func (s *server) serve() error {
 		return fmt.Errorf("the first line is %q, expected a cluster", cmds[0])
 	}
 	s.seed, s.nodes = c.Seed, c.Nodes
+	if c.App != "" && !c.Wall {
+		runtimeseed.SeedCrypto(c.Seed)
+	}
 	if err := s.begin(); err != nil {
 		return err
 	}

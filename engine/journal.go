@@ -114,7 +114,7 @@ func Resumable(v replay.View) error {
 	case len(v.Commands()) == 0:
 		return errors.New("the run has no commands, expected one of raftscope's own cluster")
 	}
-	return nil
+	return lacksApp(v)
 }
 
 // Past returns the run that the journal gives.

@@ -79,12 +79,12 @@ func (r *lineReader) fill() error {
 	return nil
 }
 
-// stdout writes to the process's standard output, with a function that may write only a part. Its
+// output writes to the session, with a function that may write only a part. Its
 // errors wrap errOutput.
-type stdout func([]byte) (int, error)
+type output func([]byte) (int, error)
 
 // Write implements io.Writer.
-func (write stdout) Write(b []byte) (int, error) {
+func (write output) Write(b []byte) (int, error) {
 	for done := 0; done < len(b); {
 		n, err := write(b[done:])
 		if err != nil {

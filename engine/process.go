@@ -13,6 +13,7 @@ import (
 
 	"raftscope/engine/internal/forkproc"
 	"raftscope/internal/files/datadir"
+	"raftscope/internal/rawio"
 )
 
 // setup is what a debuggee learns at its start. Its copies keep it.
@@ -91,7 +92,7 @@ func (s *Session) startProgram(wall bool) error {
 			s.trail.link, cmd.ExtraFiles, every = link, []*os.File{far}, s.opt.Checkpoints.Every
 		}
 	}
-	cmd.Env = append(os.Environ(), debuggeeEnv+"=1", dirEnv+"="+string(dir), baseEnv+"="+s.setup.base,
+	cmd.Env = append(os.Environ(), debuggeeEnv+"=1", appEnv+"=", dirEnv+"="+string(dir), baseEnv+"="+s.setup.base,
 		pauseEnv+"="+s.setup.pause.String(), checkpointsEnv+"="+every.String(), trapEnv+"="+s.opt.trap, "GOTRACEBACK=all")
 	if wall {
 		cmd.Env = append(cmd.Env, wallEnv+"=1")
@@ -102,26 +103,32 @@ func (s *Session) startProgram(wall bool) error {
 		// uses the runtime's generator.
 		cmd.Env = append(cmd.Env, wallEnv+"=", "GOMAXPROCS=1", "GODEBUG=randseednop=1,asyncpreemptoff=1", "GOGC=off", "GOMEMLIMIT=off")
 	}
-	cmd.Stderr = &s.stderr
-	if s.in, err = cmd.StdinPipe(); err != nil {
-		return fmt.Errorf("make a pipe to the cluster's process: %w", err)
+	if s.app != nil {
+		s.directToApp(cmd)
 	}
-	out, err := cmd.StdoutPipe()
+	near, far, err := pipes(2)
 	if err != nil {
-		return fmt.Errorf("make a pipe from the cluster's process: %w", err)
+		return err
 	}
+	defer closeFiles(far)
+	s.in, cmd.Stdin, cmd.Stdout, cmd.Stderr = near[0], far[0], &s.stderr, &s.stderr
 	ended := make(chan struct{})
-	if err := startChild(cmd, s.opt.monitorMode(wall), ended); err != nil {
+	if err = rawio.PassOutput(cmd, far[1]); err == nil {
+		err = startChild(cmd, s.opt.monitorMode(wall), s.app != nil, ended)
+	}
+	if err != nil {
+		closeFiles(near)
 		return fmt.Errorf("start the cluster's process: %w", err)
 	}
 	if !wall {
 		ranVirtual.Store(true)
 	}
-	go receive(out, s.frames)
+	go receive(near[1], s.frames)
 	s.process, s.dir = cmd.Process, dir.Of(cmd.Process.Pid)
 	s.reap = func() *os.ProcessState {
 		cmd.Wait()
 		close(ended)
+		closeFiles(near)
 		return cmd.ProcessState
 	}
 	return nil
@@ -132,7 +139,7 @@ var errNoCheckpoint = errors.New("the checkpoint is gone")
 
 // startCopy gives a new session a copy of a checkpoint as its debuggee.
 func (s *Session) startCopy(ctx context.Context, from *checkpoint, limit string) error {
-	near, far, err := stdioPipes()
+	near, far, err := pipes(3)
 	if err != nil {
 		return err
 	}
@@ -165,9 +172,9 @@ func (s *Session) startCopy(ctx context.Context, from *checkpoint, limit string)
 	return nil
 }
 
-// stdioPipes returns both ends of the standard input, output and error of a process.
-func stdioPipes() (near, far []*os.File, err error) {
-	for i := range 3 {
+// pipes returns both ends of n pipes. The first one leads to a debuggee, and the others come from it.
+func pipes(n int) (near, far []*os.File, err error) {
+	for i := range n {
 		ours, theirs, err := os.Pipe()
 		if err != nil {
 			closeFiles(append(near, far...))

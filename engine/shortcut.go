@@ -43,7 +43,7 @@ func (j *Journal) shortcuts(all []*checkpoint, with setup) (found []shortcut) {
 
 // tryFrom is try on a copy of a checkpoint.
 func (j *Journal) tryFrom(ctx context.Context, from shortcut, opt SessionOptions) (*Session, error) {
-	s, err := newSession(opt, &repetition{journal: j, events: from.at.Events})
+	s, err := newSession(j.Cluster, opt, &repetition{journal: j, events: from.at.Events})
 	if err != nil {
 		return nil, err
 	}

@@ -2,9 +2,12 @@ package engine
 
 import (
 	"cmp"
+	"path"
+	"reflect"
 	"runtime"
 	"runtime/debug"
 
+	"raftscope/internal/app"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -18,25 +21,39 @@ var shownModules = []string{
 const BuildKey = "build"
 
 // Versions returns the versions of raftscope, Go and shownModules by name, and the program's hash.
-// A module that go.mod replaces has the version of its replacement.
+// A module that go.mod replaces has the version of its replacement. A user's program also has the
+// version of its own module, and the name of its app.
 func Versions() map[string]string {
 	v := map[string]string{"go": runtime.Version()}
 	if hash, err := Build(); err == nil {
 		v[BuildKey] = hash
 	}
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return v
+	if a := app.Default(); a != nil {
+		v["app"] = a.Name
 	}
-	v["raftscope"] = info.Main.Version
+	if info, ok := debug.ReadBuildInfo(); ok {
+		addModules(v, info)
+	}
+	return v
+}
+
+func addModules(v map[string]string, info *debug.BuildInfo) {
+	own := path.Dir(reflect.TypeFor[Session]().PkgPath())
+	if info.Main.Path == own {
+		v["raftscope"] = info.Main.Version
+	} else if info.Main.Path != "" {
+		v[info.Main.Path] = info.Main.Version
+	}
 	for _, dep := range info.Deps {
+		if dep.Path == own {
+			v["raftscope"] = cmp.Or(cmp.Or(dep.Replace, dep).Version, "(devel)")
+		}
 		for _, name := range shownModules {
 			if dep.Path == name {
 				v[name] = cmp.Or(dep.Replace, dep).Version
 			}
 		}
 	}
-	return v
 }
 
 // KindSpecs returns the kinds of all machines that the engine reports.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"os"
 	"os/signal"
 	"syscall"
 
@@ -23,7 +22,7 @@ var ErrWallClock = errors.New("it ran on the wall clock, so it cannot be repeate
 func newWallServer(dir string) *server {
 	signal.Ignore(syscall.SIGPIPE) // the server removes its folder if a write fails
 	in := rawio.QueueStdin()
-	return &server{dir: dir, in: &lineReader{in: in}, arrived: in.Arrived(), out: stdout(os.Stdout.Write), copier: new(copier)}
+	return &server{dir: dir, in: &lineReader{in: in}, arrived: in.Arrived(), out: rawio.Output().Write, copier: new(copier)}
 }
 
 // onWallClock reports whether the server's cluster also runs between commands.

@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"time"
 
 	"raftscope/internal/human"
 )
@@ -23,6 +24,9 @@ func (p *Panic) Error() string {
 // Guard runs f, which calls the user's code, and returns a *Panic if that panics. onPanic may be nil.
 // It runs while the frames of the panic are still on the stack.
 func Guard(call string, f func(), onPanic func(*Panic)) (err error) {
+	if overdue.alarm != nil {
+		defer time.AfterFunc(overdue.after, overdue.alarm).Stop()
+	}
 	defer func() {
 		value := recover()
 		if value == nil {

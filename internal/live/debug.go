@@ -3,6 +3,9 @@ package live
 import (
 	"context"
 	"io"
+	"os"
+
+	"github.com/charmbracelet/x/term"
 
 	"raftscope/replay"
 	"raftscope/tui"
@@ -18,6 +21,11 @@ func (p *Pool) Debug(ctx context.Context, run *replay.Timeline, event int) (tui.
 		return nil, p.lookError(err)
 	}
 	return func(ctx context.Context, in io.Reader, out io.Writer) error {
+		if f, ok := in.(*os.File); ok {
+			if before, err := term.GetState(f.Fd()); err == nil {
+				defer term.Restore(f.Fd(), before) // a killed Delve leaves it raw
+			}
+		}
 		return p.lookError(d.Run(ctx, in, out))
 	}, nil
 }

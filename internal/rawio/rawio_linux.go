@@ -32,16 +32,16 @@ func (*Stdin) Read(b []byte) (int, error) {
 // Readable reports whether a read would return at once.
 func (*Stdin) Readable() bool { return poll(unix.Stdin, unix.POLLIN, &unix.Timespec{}) > 0 }
 
-// Write writes to the process's standard output. It may write only a part of b.
+// Write writes to the process's Output. It may write only a part of b.
 func Write(b []byte) (int, error) {
 	for {
-		n, _, errno := unix.RawSyscall(unix.SYS_WRITE, uintptr(unix.Stdout), uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)))
+		n, _, errno := unix.RawSyscall(unix.SYS_WRITE, OutputFD, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)))
 		switch errno {
 		case 0:
 			return int(n), nil
 		case unix.EINTR:
 		case unix.EAGAIN:
-			poll(unix.Stdout, unix.POLLOUT, nil)
+			poll(OutputFD, unix.POLLOUT, nil)
 		default:
 			return 0, errno
 		}

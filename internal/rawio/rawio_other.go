@@ -2,10 +2,7 @@
 
 package rawio
 
-import (
-	"os"
-	"time"
-)
+import "time"
 
 // On these systems reads and writes go through package os. Virtual time does not advance
 // during them either: a goroutine in a system call is not durably blocked, and neither is
@@ -17,8 +14,8 @@ type Stdin = Queued
 // OpenStdin returns standard input. It must be called outside the bubble.
 func OpenStdin() *Stdin { return QueueStdin() }
 
-// Write writes to the process's standard output.
-func Write(b []byte) (int, error) { return os.Stdout.Write(b) }
+// Write writes to the process's Output.
+func Write(b []byte) (int, error) { return Output().Write(b) }
 
 // Sleep does nothing here. It is for tests that need raw system calls.
 func Sleep(time.Duration) {}

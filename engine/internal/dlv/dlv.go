@@ -21,8 +21,6 @@ import (
 	"runtime"
 	"strconv"
 
-	"github.com/charmbracelet/x/term"
-
 	"raftscope/internal/source"
 	"raftscope/internal/source/listing"
 )
@@ -87,20 +85,22 @@ func (p Program) Attach(ctx context.Context, t Target, in io.Reader, out io.Writ
 	if err != nil {
 		return fmt.Errorf("write the commands for dlv: %w", err)
 	}
-	if f, ok := in.(*os.File); ok {
-		if before, err := term.GetState(f.Fd()); err == nil {
-			defer term.Restore(f.Fd(), before) // a killed Delve leaves it raw
-		}
-	}
 	cmd := exec.CommandContext(ctx, string(p), "attach", strconv.Itoa(t.Pid), "--init", commands, "--allow-non-terminal-interactive")
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, out, out
-	if f, ok := out.(*os.File); !ok || !term.IsTerminal(f.Fd()) {
+	if !isDevice(out) {
 		cmd.Env = append(cmd.Environ(), "TERM=dumb") // otherwise it writes colors into a pipe
 	}
 	if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() != unanswered {
 		return cmp.Or(ctx.Err(), fmt.Errorf("dlv failed: %w", err))
 	}
 	return nil
+}
+
+// isDevice tells a terminal from a pipe or a file. Users' tests import this package, so it takes no library for that.
+func isDevice(w io.Writer) bool {
+	f, _ := w.(*os.File)
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
 //go:embed stop.star

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"raftscope/internal/files/datadir"
+	"raftscope/internal/rawio"
 )
 
 // Supported reports whether this program can copy processes.
@@ -81,11 +82,12 @@ func (o *Order) separate() (size Size, err error) {
 		defer unix.Close(null)
 		stdio, room = []int{null, null, null}, spareRoom
 	}
-	for fd, with := range []int{stdio[0], stdio[1], stdio[2], linkFD: o.files[0]} {
+	for fd, with := range []int{stdio[0], stdio[2], stdio[2], linkFD: o.files[0], rawio.OutputFD: stdio[1]} {
 		if err := unix.Dup3(with, fd, 0); err != nil {
 			return size, err
 		}
 	}
+	rawio.HideOutput()
 	if size.Folder, err = moveTo(o.Dir(), room); err != nil {
 		return size, err
 	}

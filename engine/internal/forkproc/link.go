@@ -28,7 +28,8 @@ func NewLink() (*Link, *os.File, error) {
 }
 
 // Order asks the process for a copy, and returns at once. The copy creates the folder dir. stdio is
-// its standard input, output and error, or nothing. The caller still has to close these files.
+// its standard input, its rawio.Output and a file for all other output, or nothing.
+// The caller still has to close these files.
 func (l *Link) Order(dir datadir.Name, note string, stdio ...*os.File) (*Copy, error) {
 	link, far, err := NewLink()
 	if err != nil {

@@ -16,7 +16,7 @@ type Order struct {
 	Note string // as given to Link.Order
 
 	dir   datadir.Name
-	files []int // the copy's link, and perhaps its standard input, output and error
+	files []int // the copy's link, and perhaps the stdio of Link.Order
 }
 
 // Dir returns the folder of the copy. Only the copy may call it.

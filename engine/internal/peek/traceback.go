@@ -15,6 +15,9 @@ import (
 type goroutine struct {
 	id, parent uint64
 	state      string // the runtime's, like "chan send"
+	bubbled    bool
+	durable    bool         // it is blocked, and lets virtual time pass
+	creator    source.Frame // its go statement
 	owner      owner
 	peer       string
 	frames     frames
@@ -45,11 +48,13 @@ func parseTraceback(text string) (all []goroutine) {
 	for part := range strings.SplitSeq(text, "\n\n") {
 		header, body, _ := strings.Cut(part, "\n")
 		g, function := parseHeader(header), ""
+		created := false
 		for line := range strings.SplitSeq(body, "\n") {
-			if strings.HasPrefix(line, "created by ") {
-				_, parent := cutLast(line, " ")
+			if creator, ok := strings.CutPrefix(line, "created by "); ok {
+				name, parent := cutLast(creator, " in goroutine ")
 				g.parent, _ = strconv.ParseUint(parent, 10, 64)
-				break
+				function, created = name, true
+				continue
 			}
 			position, ok := strings.CutPrefix(line, "\t")
 			if !ok {
@@ -59,7 +64,12 @@ func parseTraceback(text string) (all []goroutine) {
 			file, rest := cutLast(position, ":")
 			number, _, _ := strings.Cut(rest, " ")
 			n, _ := strconv.Atoi(number)
-			g.frames = append(g.frames, source.Frame{Function: function, File: file, Line: n})
+			f := source.Frame{Function: function, File: file, Line: n}
+			if created {
+				g.creator = f
+				break
+			}
+			g.frames = append(g.frames, f)
 		}
 		all = append(all, g)
 	}
@@ -77,6 +87,7 @@ func parseHeader(line string) (g goroutine) {
 	g.id, _ = strconv.ParseUint(id, 10, 64)
 	_, rest, _ = strings.Cut(strings.TrimSuffix(rest, " labels:"), "[")
 	g.state = strings.TrimSpace(rest[:strings.IndexAny(rest+"]", "(,]")])
+	g.bubbled, g.durable = strings.Contains(rest, "synctest bubble"), strings.Contains(rest, "(durable)")
 	for _, label := range labelPattern().FindAllStringSubmatch(labels, -1) {
 		value, err := strconv.Unquote(label[2])
 		if err != nil {

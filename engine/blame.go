@@ -1,0 +1,42 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"raftscope/engine/internal/peek"
+	"raftscope/internal/source"
+)
+
+// deathOfApp explains the end of a debuggee with an app. silent is zero unless it was stuck.
+func (s *Session) deathOfApp(silent time.Duration) *Death {
+	output := s.stderr.String()
+	crash := peek.ParseCrash(output, s.exit.ExitCode())
+	d := &Death{Reason: crash.Reason, Stacks: cmp.Or(crash.Report, output), Blame: crash.Blame(silent)}
+	switch {
+	case d.Blame != nil:
+	case strings.HasPrefix(crash.LastLine(), "raftscope: "):
+		d.Reason = crash.LastLine()
+	case !s.greeted:
+		d.Reason = fmt.Sprintf("it runs this program again, but did not get to sim.Use or sim.Test for the app %s (%s)%s",
+			s.app.Name, cmp.Or(crash.Reason, s.exit.String()), crash.LastWords())
+	case crash.Report == "" && s.exit.ExitCode() >= 0 && silent == 0 && !s.killed.Load():
+		d.Blame = &source.Blame{Cause: source.CauseExit, Sentence: fmt.Sprintf("the app %s exits the process that all nodes share (%s)%s", s.app.Name, s.exit, crash.LastWords())}
+	}
+	if d.Blame != nil {
+		d.Reason = d.Blame.Sentence
+	}
+	return d
+}
+
+// blamed is an ErrDied that only says what the app has done.
+type blamed struct {
+	*source.Blame
+	stuck bool
+}
+
+func (e blamed) Unwrap() error { return e.Blame }
+
+func (e blamed) Is(target error) bool { return target == ErrDied || e.stuck && target == ErrStuck }

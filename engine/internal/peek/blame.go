@@ -1,0 +1,155 @@
+package peek
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"raftscope/internal/human"
+	"raftscope/internal/source"
+)
+
+// CallMax is how long a call of an app may take on the cluster's clock.
+const CallMax = 10 * time.Second
+
+// hung is the panic of DieIfHung.
+const hung = "a call of the app is overdue"
+
+// DieIfHung ends the process after CallMax, unless the app only waits for the simulation, as for a disk that is held.
+func DieIfHung() {
+	if _, found := hungCall(parseTraceback(traceback())); found {
+		panic(hung)
+	}
+}
+
+// Crash is what a process wrote before it ended.
+type Crash struct {
+	Reason   string // the first line of Go's report; empty if there is none
+	Report   string // from that line on
+	lastLine string // before the report
+}
+
+// reportStart matches the first line of a report. It can continue a line of the app's output. Indented ones are nested panics.
+var reportStart = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?m)^(?:[^\t\n].*?)??((?:panic|fatal error|SIG[A-Z]+): .*)`)
+})
+
+// ParseCrash finds Go's report at the end of an output in which an app may have written anything.
+func ParseCrash(output string, exitStatus int) (c Crash) {
+	const crashed = 2
+	stacks := max(0, strings.LastIndex(output, "\n\ngoroutine "))
+	if all := reportStart().FindAllStringSubmatchIndex(output[:stacks], -1); len(all) > 0 && exitStatus == crashed {
+		from, to := all[len(all)-1][2], all[len(all)-1][3]
+		c.Reason, c.Report, output = output[from:to], output[from:], output[:from]
+	}
+	output = strings.TrimSpace(output)
+	c.lastLine = output[strings.LastIndexByte(output, '\n')+1:]
+	return c
+}
+
+// LastLine returns the last line before the report.
+func (c Crash) LastLine() string { return c.lastLine }
+
+// LastWords returns a sentence about that line, to be appended to another one. It is empty without any output.
+func (c Crash) LastWords() string {
+	if c.lastLine == "" {
+		return ""
+	}
+	return ". Its last output: " + human.Clean(human.Clip(c.lastLine, 200))
+}
+
+// Blame returns what the app has done to cause the crash, or nil if the stacks do not show that it is at fault. silent is how
+// long the process was silent, if it was asked for its stacks.
+func (c Crash) Blame(silent time.Duration) *source.Blame {
+	all := slices.DeleteFunc(parseTraceback(c.Report), func(g goroutine) bool { return g.id == 0 })
+	switch {
+	case len(all) == 0:
+		return nil
+	case strings.Contains(c.Reason, hung):
+		g, _ := hungCall(all)
+		return g.blame(source.CauseHang, "has not returned after %s on the cluster's clock (%s)", CallMax, g.state)
+	case silent > 0, strings.Contains(c.Reason, "all goroutines are asleep"):
+		return blameSilence(all, silent)
+	case strings.HasPrefix(c.Reason, "SIGSYS") && all[0].frames.has("syscall.Exit"):
+		return all[0].blame(source.CauseExit, "exits the process that all nodes share%s", c.LastWords())
+	case strings.Contains(c.Reason, "synctest") && strings.Contains(c.Reason, "bubble"):
+		return all[0].blame(source.CauseOutside, "crosses the border of virtual time (%s). %s", strings.TrimPrefix(c.Reason, "fatal error: "), makeInNew)
+	}
+	return all[0].blame(source.CausePanic, "ends the process with %s", human.Clip(c.Reason, 300))
+}
+
+const makeInNew = "Create goroutines, channels, contexts and WaitGroups in App.New"
+
+// blameSilence finds the goroutine that keeps virtual time from passing.
+func blameSilence(all []goroutine, silent time.Duration) *source.Blame {
+	if g, found := first(all, func(g goroutine) bool { return g.state == "running" || g.state == "syscall" && g.inApp() }); found {
+		return g.blameBusy(silent)
+	}
+	if g, found := first(all, func(g goroutine) bool { return g.bubbled && !g.durable && g.inApp() }); found {
+		switch {
+		case g.state == "runnable":
+			return g.blameBusy(silent)
+		case strings.Contains(g.state, "Mutex"):
+			return g.blame(source.CauseLock, "waits for a lock, which stops virtual time%s. Do not sleep or block while you hold a lock", sleeper(all))
+		case g.state == "IO wait":
+			return g.blame(source.CauseOutside, "waits for a real socket or pipe, which stops virtual time. Replace it in App.New")
+		}
+		return g.blame(source.CauseOutside, "waits for something outside the cluster (%s), which stops virtual time. %s", g.state, makeInNew)
+	}
+	g, _ := hungCall(all) // it may hold a lock of raftscope
+	return g.blame(source.CauseHang, "does not return (%s), and the cluster waits for it", g.state)
+}
+
+func (g goroutine) blameBusy(silent time.Duration) *source.Blame {
+	return g.blame(source.CauseHang, "is still running after %s, and virtual time cannot pass meanwhile. If it needs longer, set RAFTSCOPE_PATIENCE", silent)
+}
+
+// sleeper names a goroutine that may hold a lock. A mutex does not record its owner.
+func sleeper(all []goroutine) string {
+	if g, found := first(all, func(g goroutine) bool { return g.bubbled && g.state == "sleep" && g.inApp() }); found {
+		at, _ := g.culprit()
+		return fmt.Sprintf(", so the sleep at %s never ends", at.Position())
+	}
+	return ""
+}
+
+// hungCall returns a goroutine on which raftscope has called the app. One that sleeps is the least likely to hang.
+func hungCall(all []goroutine) (goroutine, bool) {
+	called := func(g goroutine) bool { return g.inApp() && slices.ContainsFunc(g.frames, source.Frame.InRaftscope) }
+	if g, found := first(all, func(g goroutine) bool { return called(g) && g.state != "sleep" }); found {
+		return g, true
+	}
+	return first(all, called)
+}
+
+func first(all []goroutine, is func(goroutine) bool) (goroutine, bool) {
+	if i := slices.IndexFunc(all, is); i >= 0 {
+		return all[i], true
+	}
+	return goroutine{}, false
+}
+
+// culprit returns the app's line that a goroutine is at. There is none while the app calls raftscope.
+func (g goroutine) culprit() (source.Frame, bool) {
+	if i := slices.IndexFunc(g.frames, source.Frame.InRaftscope); i >= 0 {
+		return source.Stack(g.frames[:i]).Culprit()
+	}
+	return source.Stack(append(slices.Clip(g.frames), g.creator)).Culprit()
+}
+
+func (g goroutine) inApp() bool {
+	_, found := g.culprit()
+	return found
+}
+
+// blame returns nil unless the goroutine is in the app. The sentence begins with its line.
+func (g goroutine) blame(cause source.Cause, does string, args ...any) *source.Blame {
+	at, found := g.culprit()
+	if !found {
+		return nil
+	}
+	return &source.Blame{Cause: cause, At: at, Sentence: human.Clean(at.Position() + ": " + at.Name() + " " + fmt.Sprintf(does, args...))}
+}

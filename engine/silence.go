@@ -1,0 +1,91 @@
+package engine
+
+import (
+	"fmt"
+	"os"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"time"
+)
+
+// patienceEnv replaces both limits of a patience.
+const patienceEnv = "RAFTSCOPE_PATIENCE"
+
+// lookEvery is how often a session looks at the threads of an app's debuggee that is silent.
+const lookEvery = 50 * time.Millisecond
+
+// patience is how long the debuggee of an app may be silent. Waiting for a processor or a disk counts toward neither
+// limit, so they can be short even on a loaded machine. With the zero value, only SessionOptions.stuck counts.
+type patience struct {
+	asleep time.Duration // with all threads blocked
+	busy   time.Duration // of processor time
+}
+
+func appPatience() (patience, error) {
+	if text := os.Getenv(patienceEnv); text != "" {
+		d, err := time.ParseDuration(text)
+		if err != nil || d <= 0 {
+			return patience{}, fmt.Errorf("%s is %q, expected a duration like 30s", patienceEnv, text)
+		}
+		return patience{d, d}, nil
+	}
+	if detectsRaces() {
+		return patience{2 * time.Second, stuckAfter}, nil
+	}
+	return patience{2 * time.Second, 5 * time.Second}, nil
+}
+
+var detectsRaces = sync.OnceValue(func() bool {
+	info, ok := debug.ReadBuildInfo()
+	return ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
+})
+
+// activity is what the threads of a process are doing.
+type activity struct {
+	used    time.Duration // processor time so far
+	asleep  bool          // all of them are blocked
+	running int           // the number of one that runs, or zero
+}
+
+// silence is the time since a debuggee's last frame. It counts looks, so it pauses if this process does.
+type silence struct {
+	length, asleep time.Duration
+	usedBefore     time.Duration
+}
+
+// exceeds adds a look that came d after the last one. It returns the limit that is reached, or zero.
+func (s *silence) exceeds(p patience, d time.Duration, a activity) time.Duration {
+	if s.length == 0 {
+		s.usedBefore = a.used
+	}
+	if s.length += d; a.asleep {
+		s.asleep += d
+	}
+	switch {
+	case s.asleep >= p.asleep:
+		return p.asleep
+	case a.used-s.usedBefore >= p.busy:
+		return p.busy
+	}
+	return 0
+}
+
+// watches reports whether patience applies. It does not while the user's own setup runs, before the first frame.
+func (s *Session) watches() bool { return s.patience != patience{} && s.greeted }
+
+// nextLook returns how long the session waits for a frame, before it calls stuckFor.
+func (s *Session) nextLook() time.Duration {
+	if s.watches() {
+		return lookEvery
+	}
+	return s.opt.stuck
+}
+
+// stuckFor returns the limit that a silence has reached, or zero.
+func (s *Session) stuckFor(quiet *silence) time.Duration {
+	if !s.watches() || quiet.length >= s.opt.stuck {
+		return s.opt.stuck
+	}
+	return quiet.exceeds(s.patience, lookEvery, activityOf(s.process.Pid))
+}
