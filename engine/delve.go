@@ -54,7 +54,7 @@ func (l *Looker) Delve(ctx context.Context, run *replay.Timeline, event int) (*D
 		return nil, err
 	}
 	e := run.Event(event)
-	d.target.Frame = site.stack[max(0, slices.IndexFunc(site.stack, source.Frame.InRaft))]
+	d.target.Frame = site.stack[slices.IndexFunc(site.stack, func(f source.Frame) bool { return !f.Entry })]
 	d.target.Title = fmt.Sprintf("Event %d, at %s: %s", e.Seq, human.Instant(e.At), human.Clean(human.Clip(run.Describe(event, false), 200)))
 	if d.target.Frame.Nearby {
 		d.target.Title += "\nraft makes no call for this event, so this is a call near it."

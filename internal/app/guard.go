@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/human"
+	"raftscope/internal/source"
 )
 
 // Panic is a panic in the user's code.
@@ -33,6 +34,9 @@ func Guard(call string, f func(), onPanic func(*Panic)) (err error) {
 			return
 		}
 		p := &Panic{Call: call, Value: human.Clean(human.Clip(fmt.Sprint(value), 300))}
+		if at, found := source.Here().Culprit(); found {
+			p.At = human.Clean(at.Position())
+		}
 		err = p
 		if onPanic != nil {
 			onPanic(p)

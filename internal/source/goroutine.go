@@ -6,7 +6,7 @@ import (
 	"raftscope/sm"
 )
 
-// Goroutine is a parked goroutine with a frame in raft.
+// Goroutine is a parked goroutine with a frame in raft or in the app.
 type Goroutine struct {
 	Job   Job
 	Peer  string // the node that it talks to, or ""
@@ -40,10 +40,11 @@ const (
 	JobCaller               // the application, in a call of raft's API
 	JobMetrics              // measures the log of a leader
 	JobOther
+	JobApp // the user's code, outside of any call from raft
 )
 
 func (j Job) String() string {
-	return [...]string{"main", "fsm", "snapshots", "replicate", "pipeline", "heartbeat", "vote", "transfer", "transport", "caller", "metrics", "other"}[j]
+	return [...]string{"main", "fsm", "snapshots", "replicate", "pipeline", "heartbeat", "vote", "transfer", "transport", "caller", "metrics", "other", "app"}[j]
 }
 
 // Wait is what keeps a goroutine parked.

@@ -16,18 +16,21 @@ func PrintGoroutines(ctx context.Context, w io.Writer, t Target, at replay.View,
 	if err != nil {
 		return err
 	}
-	total := 0
+	total, in := 0, " in raft"
 	for _, g := range n.Goroutines {
 		total += g.Count
+		if g.Job == JobApp {
+			in = " in raft and the app"
+		}
 	}
 	var table human.Table
-	table.AddLine(human.Clean(n.Name) + " has " + human.Count(total, "goroutine") + " in raft")
+	table.AddLine(human.Clean(n.Name) + " has " + human.Count(total, "goroutine") + in)
 	for _, g := range n.Goroutines {
 		name := g.Name()
 		if g.Count > 1 {
 			name += fmt.Sprintf(" x%d", g.Count)
 		}
-		table.Add(human.Clean(name), g.Stack[0].Name(), g.Stack[0].Position(), human.Clean(g.Wait.Words))
+		table.Add(human.Clean(name), g.Stack[0].Name(), g.Stack[0].Place(), human.Clean(g.Wait.Words))
 	}
 	return table.Print(w)
 }
@@ -66,11 +69,7 @@ func PrintStack(ctx context.Context, w io.Writer, t Target, at replay.View, mach
 	var table human.Table
 	table.AddLine(fmt.Sprintf("event %d at %s: %s", run.At(move.Event+1).Seq(), human.Instant(move.At), human.Clean(run.Describe(move.Event, false))))
 	for _, f := range move.Stack {
-		if f.Nearby {
-			table.Add(f.Name(), "near "+f.Position())
-		} else {
-			table.Add(f.Name(), f.Position())
-		}
+		table.Add(f.Name(), f.Place())
 	}
 	return table.Print(w)
 }

@@ -38,5 +38,16 @@ func (f Frame) Name() string {
 // Position returns the file's name and the line, like raft.go:1525.
 func (f Frame) Position() string { return fmt.Sprintf("%s:%d", path.Base(f.File), f.Line) }
 
+// Place is Position, and says if that is not the exact line.
+func (f Frame) Place() string {
+	switch {
+	case f.Nearby:
+		return "near " + f.Position()
+	case f.Entry:
+		return "declared at " + f.Position()
+	}
+	return f.Position()
+}
+
 // String returns the name and the position.
 func (f Frame) String() string { return f.Name() + " " + f.Position() }

@@ -9,7 +9,7 @@ import (
 // Call it in virtual time, between commands or from Options.Out.
 func (w *World) Trace() *peek.Tracer {
 	if w.clock.tracer == nil {
-		w.clock.tracer = peek.NewTracer(w.past.events, w.clock.now)
+		w.clock.tracer = peek.NewTracer(w.past.events, w.clock.now, &w.methods)
 	}
 	return w.clock.tracer
 }
@@ -22,7 +22,7 @@ func (w *World) Peek() []source.Node {
 		if l == nil {
 			continue
 		}
-		life := peek.Life{Labels: l.labels, Paused: l.paused.Load() != nil}
+		life := peek.Life{Labels: l.labels, App: &w.methods, Paused: l.paused.Load() != nil}
 		if !w.cfg.Wall {
 			life.Raft = l.raft
 		}

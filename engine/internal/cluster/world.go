@@ -13,6 +13,7 @@ import (
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/internal/forge"
+	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/internal/vtime"
@@ -32,6 +33,7 @@ type World struct {
 	forger   *forge.Builder
 	bare     bool // without probes, to measure what they cost
 	clock    *clock
+	methods  peek.App
 	tracker  *sm.Tracker
 	buffer   *sm.Buffer // for events of the cluster as a whole
 	past     *past

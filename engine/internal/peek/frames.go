@@ -26,7 +26,7 @@ var plumbing = []string{"raftState.goFunc.func1", "observe", "appendStats"}
 // shown returns the frames that users see.
 func (all frames) shown() (stack source.Stack) {
 	for _, f := range all {
-		if f.InRaft() && !slices.Contains(plumbing, f.Name()) {
+		if f.InRaft() && !slices.Contains(plumbing, f.Name()) || f.InApp() {
 			stack = append(stack, f)
 		}
 	}

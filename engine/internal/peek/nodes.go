@@ -16,6 +16,7 @@ import (
 type Life struct {
 	Labels *Labels
 	Raft   *raft.Raft // nil while NewRaft runs, and if its goroutines may not be parked
+	App    *App
 	Paused bool
 }
 
@@ -40,11 +41,15 @@ func (l Life) goroutines(all []goroutine, parked selects) (own []source.Goroutin
 		if g.owner != l.Labels.owner {
 			continue
 		}
-		next := source.Goroutine{Peer: g.peer, Count: 1, Stack: g.frames.shown()}
+		next := source.Goroutine{Peer: g.peer, Count: 1, Stack: l.App.shown(g.frames)}
 		if len(next.Stack) == 0 {
 			continue
 		}
-		next.Job, next.Wait = jobOf(g), waitOf(g, parked[g.id], l.Paused)
+		if slices.ContainsFunc(g.frames, source.Frame.InRaft) {
+			next.Job, next.Wait = jobOf(g), waitOf(g, parked[g.id], l.Paused)
+		} else {
+			next.Job, next.Wait = source.JobApp, waitOfApp(g, parked[g.id])
+		}
 		if next.Job == source.JobHeartbeat && g.peer == "" { // it has not sent one yet
 			if i := slices.IndexFunc(all, func(p goroutine) bool { return p.id == g.parent }); i >= 0 {
 				next.Peer = all[i].peer
@@ -70,6 +75,7 @@ func compare(a, b source.Goroutine) int {
 func jobOf(g goroutine) source.Job {
 	for _, f := range slices.Backward(g.frames.shown()) {
 		switch name, _, nested := strings.Cut(f.Name(), "."); {
+		case !f.InRaft():
 		case name == "electSelf", name == "preElectSelf":
 			return source.JobVote
 		case name == "leaderLoop", name == "leadershipTransfer":
@@ -134,10 +140,24 @@ func waitOf(g goroutine, c cases, paused bool) source.Wait {
 	return w
 }
 
+// waitOfApp is waitOf for a goroutine without a frame in raft.
+func waitOfApp(g goroutine, c cases) source.Wait {
+	w := source.Wait{Timer: c.timer}
+	switch {
+	case g.state == "running", g.state == "runnable", g.state == "syscall":
+		w.On = source.Processor
+	case strings.Contains(g.state, "Mutex"):
+		w.On = source.Lock
+	case g.state == "chan send":
+		w.On = source.Receiver
+	}
+	return w
+}
+
 // methodCalled returns the method of our wrappers that raft has called, or "".
 func methodCalled(callees frames) string {
 	for _, f := range slices.Backward(callees) {
-		if strings.Contains(f.Function, "/engine/") {
+		if f.InRaftscope() {
 			_, method := cutLast(f.Function, ".")
 			return method
 		}

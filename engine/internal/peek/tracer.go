@@ -28,8 +28,8 @@ type Trace struct {
 	Sites  []Site
 }
 
-// depthMax is more than raft, its logger and the probe need together.
-const depthMax = 48
+// depthMax is more than raft, its logger, the probe and most apps need together.
+const depthMax = 64
 
 type callers struct {
 	pcs   [depthMax]uintptr
@@ -49,6 +49,7 @@ type Tracer struct {
 	Reached func(Point)
 
 	now func() sm.Time
+	app *App
 
 	mu     sync.Mutex
 	events int     // flushed so far
@@ -67,8 +68,8 @@ type symbols struct {
 }
 
 // NewTracer returns a tracer for a run that has flushed so many events.
-func NewTracer(events int, now func() sm.Time) *Tracer {
-	t := &Tracer{events: events, now: now, known: map[callers]symbols{}}
+func NewTracer(events int, now func() sm.Time, app *App) *Tracer {
+	t := &Tracer{events: events, now: now, app: app, known: map[callers]symbols{}}
 	listenToMetrics(t)
 	return t
 }
@@ -128,7 +129,7 @@ func (t *Tracer) symbols(c call) symbols {
 		return s
 	}
 	all := framesOf(c.pcs[:c.depth])
-	stack := all.shown()
+	stack := t.app.shown(all)
 	s.stack, s.logs = len(t.known), all.has("sm.(*Buffer).Log")
 	if len(stack) > 0 {
 		s.function = stack[0].Function

@@ -49,6 +49,8 @@ func (p *Pane) drawHeading(c grid.Canvas, s *pane.Scene, f source.Frame) {
 	x := drawPosition(c, 0, 0, theme.Strong, f) + 1
 	if f.Nearby {
 		x = c.Text(x, 0, theme.Soft, "(a line nearby) ")
+	} else if f.Entry {
+		x = c.Text(x, 0, theme.Soft, "(the method that raft calls) ")
 	}
 	switch {
 	case !s.SourceIsCurrent():

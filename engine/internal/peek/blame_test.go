@@ -1,0 +1,28 @@
+package peek
+
+import (
+	"strings"
+	"testing"
+)
+
+const panicOfApp = "panic: boom\n\tpanic: again\n\ngoroutine 7 [running]:\nexample.com/db.Put()\n\t/mod/example.com/db@v1.0.0/db.go:3 +0x1d\n" +
+	"shop.(*cart).Apply(...)\n\t/src/shop/cart.go:12 +0x1d\n"
+
+func FuzzCrash(f *testing.F) {
+	f.Add("fatal error: from a logger\n\ngoroutine 1 [running]:\n")
+	f.Fuzz(func(t *testing.T, output string) {
+		ParseCrash(output, 2).Blame(1)
+		const want = "cart.go:12: cart.Apply ends the process with panic: boom"
+		if got := ParseCrash(output+"\n"+panicOfApp, 2).Blame(0); got == nil || got.Sentence != want {
+			t.Errorf("got %v, expected %s", got, want)
+		}
+	})
+}
+
+func TestPanicOfRaftIsNotBlamedOnTheApp(t *testing.T) {
+	_, others, _ := strings.Cut(panicOfApp, "\n\n")
+	report := "panic: log not found\n\ngoroutine 5 [running]:\ngithub.com/hashicorp/raft.(*Raft).run()\n\t/src/raft/raft.go:1\n\n" + others
+	if got := ParseCrash(report, 2).Blame(0); got != nil {
+		t.Errorf("got %v", got)
+	}
+}
