@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"log"
 	"os"
 	"os/exec"
@@ -15,6 +16,9 @@ import (
 
 // appEnv is the name of the app that a debuggee runs, or empty.
 const appEnv = "RAFTSCOPE_APP"
+
+// outputEnv names a file that gets what apps print. Otherwise, that only shows if their process dies.
+const outputEnv = "RAFTSCOPE_OUTPUT"
 
 // startDir is where this program began. An app's debuggee runs the user's code again from there.
 var startDir, _ = os.Getwd()
@@ -62,6 +66,20 @@ func (s *Session) directToApp(cmd *exec.Cmd) {
 		s.tempDir, _ = os.MkdirTemp("", "sim-") // "" means the usual place
 		cmd.Env = append(cmd.Env, "GOTMPDIR="+s.tempDir)
 	}
+}
+
+// showOutput passes what the app prints from now on to the file of outputEnv. A repetition would print it twice.
+func (s *Session) showOutput() error {
+	path := os.Getenv(outputEnv)
+	if path == "" || s.app == nil || s.again != nil {
+		return nil
+	}
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+	if err != nil {
+		return fmt.Errorf("%s: %w", outputEnv, err)
+	}
+	s.stderr.copyTo(f)
+	return nil
 }
 
 // watchApp makes a debuggee say where its app exits or hangs.

@@ -110,7 +110,7 @@ func (s *Session) adopt(t *replay.Timeline) error {
 	defer t.EndInstant()
 	rest := s.again.rest
 	s.timeline, s.again = t, nil
-	return s.keep(rest)
+	return cmp.Or(s.showOutput(), s.keep(rest))
 }
 
 // reach returns a session at the journal's moment. It has no timeline yet.
