@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftscope/sm"
@@ -40,7 +41,7 @@ func (w *Watcher) stateHash(x *entry, e *sm.Event) {
 		return
 	}
 	n.stateKnown = n.stateKnown || x.index == 1
-	if !n.stateKnown || n.applying > 1 {
+	if !n.stateKnown || n.applying > 1 && !w.app.runs { // in an app's batch, only the last entry has a hash
 		w.cannotDecide(StateMachineSafety, "what a state machine held after an entry is not known")
 		return
 	}
@@ -75,6 +76,7 @@ func (w *Watcher) statesDiffer(n *node, p *place, s stateAt) *finding {
 	if p.hashNode == n {
 		who = n.name + " now and in an earlier life"
 	}
-	return w.found(StateMachineSafety, "the state machines of %s hold different contents after the same entry %d/%d", who, s.term, s.index).
-		event(p.hashSeq, p.hashNode).event(s.seq, n).machine(s.machine)
+	f := w.found(StateMachineSafety, "the state machines of %s hold different contents after the same entry %d/%d", who, s.term, s.index)
+	f.v.Sentence, f.v.App = cmp.Or(n.fieldDiffers(s), f.v.Sentence), w.app.runs
+	return f.event(p.hashSeq, p.hashNode).event(s.seq, n).machine(s.machine)
 }

@@ -25,6 +25,10 @@ func TestDocHasTheRules(t *testing.T) {
 	for _, r := range rules.All() {
 		fmt.Fprintf(&b, "| `%s` | %s |\n", r.Name, r.Doc)
 	}
+	b.WriteString("\nWith [your own state machine](own-fsm.md), these apply too. A run reports only its first bug.\n\n| rule | what must hold |\n|---|---|\n")
+	for _, r := range rules.OfApps() {
+		fmt.Fprintf(&b, "| `%s` | %s |\n", r.Name, r.Doc)
+	}
 	found := 0
 	text := ruleTable.ReplaceAllStringFunc(string(data), func(block string) string {
 		found++

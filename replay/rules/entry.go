@@ -80,7 +80,9 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 		x.size = e.Num
 	case catalog.AttrAgain:
 		x.early = x.index < uint64(e.Num)
-		x.repeated()
+		if !w.app.runs { // an app must skip the entry by itself
+			x.repeated()
+		}
 	case catalog.AttrFault:
 		x.faulted(e.Text)
 	case catalog.AttrHash:

@@ -44,6 +44,9 @@ type node struct {
 	applying     int
 	stateDiffers bool // a difference was reported in this life
 
+	difference   catalog.Difference // the first field in which an app's state differs
+	differenceAt sm.ID              // the entry or restore after which it does
+
 	diverged   *wrongApply // why its data is wrong; nil if it is right
 	uncompared stateAt     // its newest wrong data, until an intact node has applied the same entry
 	foundData  uint64      // the last entry in the data that it found on its disk
@@ -168,6 +171,7 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 	case catalog.AttrData:
 		n.stateKnown, n.foundData = true, uint64(e.Num)
 	case catalog.AttrHash:
+		n.stateKnown = n.stateKnown || w.app.runs
 		n.loadData(w, e.Text, n.foundData)
 	case catalog.AttrSkipped:
 		n.skips(w, e.Seq)

@@ -86,7 +86,7 @@ func (f *finding) blame() bool {
 		return false
 	}
 	newest.reported = append(newest.reported, f.v.Rule)
-	f.v.Overridden = true
+	f.v.Overridden, f.v.App = true, false
 	f.v.Sentence += ". Raft cannot prevent that after " + newest.what
 	f.event(newest.seq, newest.node)
 	slices.Sort(f.v.Events)

@@ -38,7 +38,7 @@ type Rule struct {
 	Beyond string `json:"beyond"` // what it cannot decide
 }
 
-// All returns the rules in the order in which they are documented.
+// All returns the rules of every run, in the order in which they are documented.
 func All() []Rule { return append([]Rule(nil), all...) }
 
 // Names returns the names of all rules, in the same order.
@@ -172,10 +172,6 @@ var all = []Rule{
 
 // Known reports whether there is a rule with this name.
 func Known(name string) bool {
-	for i := range all {
-		if all[i].Name == name {
-			return true
-		}
-	}
-	return false
+	_, ok := Named(name)
+	return ok
 }

@@ -15,7 +15,7 @@ import (
 
 func TestRulesAreDocumented(t *testing.T) {
 	seen := map[string]bool{}
-	for _, r := range rules.All() {
+	for _, r := range append(rules.All(), rules.OfApps()...) {
 		for what, text := range map[string]string{"name": r.Name, "doc": r.Doc, "source": r.Source, "needs": r.Needs, "beyond": r.Beyond} {
 			if strings.TrimSpace(text) == "" {
 				t.Errorf("%s has no %s", r.Name, what)

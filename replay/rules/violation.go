@@ -23,6 +23,9 @@ type Violation struct {
 
 	// Overridden means that a user took away what raft relies on. The sentence says how.
 	Overridden bool `json:"-"`
+
+	// App means that your own state machine or log store shows it. A run reports only its first such bug.
+	App bool `json:"-"`
 }
 
 // String returns one line: "rule: sentence (events 12, 57; n1 n3)".
@@ -91,7 +94,7 @@ func (f *finding) machine(ids ...sm.ID) *finding {
 
 // report adds the violation at the current event.
 func (f *finding) report() {
-	if !f.blame() {
+	if !f.blame() || f.w.app.repeats(&f.v) {
 		return
 	}
 	f.v.At, f.v.Seq = f.w.at, f.w.seq

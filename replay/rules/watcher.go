@@ -36,6 +36,8 @@ type Watcher struct {
 	snapshots    bool // a node may have a snapshot
 	installs     bool // the events show installed and restored snapshots
 
+	app appRun
+
 	divergences []Divergence
 	wrongStates map[string]wrongState // by hash
 
@@ -107,6 +109,7 @@ func (w *Watcher) Take(e *sm.Event) int {
 	case sm.Linked:
 		w.linked(e)
 	case sm.Attributed:
+		w.appAttribute(e)
 		if s := w.machines[e.Machine]; s != nil {
 			s.attribute(w, e)
 		} else if e.Key == catalog.AttrReaches {
@@ -120,6 +123,7 @@ func (w *Watcher) Take(e *sm.Event) int {
 		w.found(Catalogue, "%s", e.Text).event(e.Seq, w.nodeOf(e.Node)).machine(e.Machine).report()
 	case sm.Command:
 		w.command(e.Text)
+		w.app.command(e.Text)
 	case sm.Note:
 		w.note(e.Text)
 	}

@@ -1,0 +1,157 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// The cluster's process tests an app, because only it can call the app. It records each failure as an attribute.
+
+const (
+	needsBroken = "the attribute broken, which the run itself records"
+	onlySampled = "Entries after which no snapshot was tested. Fields that App.State leaves out."
+)
+
+var ofApps = []Rule{
+	{
+		Name:   catalog.RuleSameAnswer,
+		Doc:    "Apply returns the same result for an entry on every node, and in every replay.",
+		Source: "hashicorp/raft, fsm.go: FSM.Apply",
+		Needs:  needsBroken,
+		Beyond: "Entries that a node's data on disk already has.",
+	},
+	{
+		Name:   catalog.RuleSnapshotRestores,
+		Doc:    "A new state machine that restores a snapshot has the state from which it was taken.",
+		Source: "raft paper, section 7",
+		Needs:  needsBroken,
+		Beyond: onlySampled,
+	},
+	{
+		Name:   catalog.RuleSnapshotFrozen,
+		Doc:    "An Apply between Snapshot and Persist does not change the snapshot.",
+		Source: "hashicorp/raft, fsm.go: FSM.Snapshot",
+		Needs:  needsBroken,
+		Beyond: onlySampled,
+	},
+	{
+		Name:   catalog.RuleRestoreReplaces,
+		Doc:    "Restore discards all previous state.",
+		Source: "hashicorp/raft, fsm.go: FSM.Restore",
+		Needs:  needsBroken,
+		Beyond: onlySampled,
+	},
+	{
+		Name:   catalog.RuleAppliedOnce,
+		Doc:    "If App.Once is set, a repeated command changes nothing.",
+		Source: "raft paper, section 8",
+		Needs:  needsBroken,
+		Beyond: "A retry that arrives after other commands.",
+	},
+	{
+		Name:   catalog.RuleFSMReturns,
+		Doc:    "The state machine starts, and does not panic.",
+		Source: "hashicorp/raft, fsm.go: runFSM recovers no panic",
+		Needs:  needsBroken,
+		Beyond: "A call that hangs, or a panic on another goroutine. Both end the run with an error.",
+	},
+	{
+		Name:   catalog.RuleLogStore,
+		Doc:    "App.Store returns what was stored, and nothing that was deleted.",
+		Source: "hashicorp/raft, log.go: LogStore",
+		Needs:  needsBroken,
+		Beyond: "Power failures, and the store's handling of disk errors.",
+	},
+	{
+		Name:   catalog.RuleStateVisible,
+		Doc:    "The state is visible, and small enough to compare. Otherwise the other rules prove nothing.",
+		Source: "package sim: App.State",
+		Needs:  needsBroken,
+		Beyond: "State outside the process and its directory.",
+	},
+}
+
+// OfApps returns the rules that a run with your own state machine checks, in addition to All. See package sim.
+func OfApps() []Rule { return slices.Clone(ofApps) }
+
+// Named returns the rule of All or OfApps that has this name.
+func Named(name string) (r Rule, ok bool) {
+	for _, list := range [][]Rule{all, ofApps} {
+		if i := slices.IndexFunc(list, func(r Rule) bool { return r.Name == name }); i >= 0 {
+			return list[i], true
+		}
+	}
+	return r, false
+}
+
+// Rules returns the rules that apply to the run.
+func (w *Watcher) Rules() []Rule {
+	if w.app.runs {
+		return slices.Concat(all, ofApps)
+	}
+	return All()
+}
+
+// appRun is what the rules know about the user's state machine.
+type appRun struct {
+	runs   bool // the cluster has one
+	blamed bool // one bug breaks several rules on several nodes, so only the first violation counts
+}
+
+// command handles a command that may be the cluster line.
+func (a *appRun) command(line string) {
+	a.runs = a.runs || strings.HasPrefix(line, "cluster ") && strings.Contains(line, " app=")
+}
+
+// repeats reports whether a violation comes after the app's first one.
+func (a *appRun) repeats(v *Violation) bool {
+	if !v.App || v.Rule == catalog.RuleStateVisible {
+		return false
+	}
+	was := a.blamed
+	a.blamed = true
+	return was
+}
+
+// appAttribute handles the attributes that only the machines of an app have.
+func (w *Watcher) appAttribute(e *sm.Event) {
+	switch e.Key {
+	case catalog.AttrDiffers:
+		n := w.nodeOf(e.Node)
+		n.difference, _ = catalog.ParseDifference(e.Text) // --payload may have cut it
+		n.differenceAt = e.Machine
+	case catalog.AttrBroken:
+		if b, ok := catalog.ParseBroken(e.Text); ok && Known(b.Rule) {
+			f := w.found(b.Rule, "%s%s", b.Sentence, w.entryClause(e.Machine, b))
+			f.v.App = true
+			f.event(e.Seq, w.nodeOf(e.Node)).machine(e.Machine).report()
+		}
+	}
+}
+
+// entryClause names the entry that a machine stands for, unless the sentence does.
+func (w *Watcher) entryClause(id sm.ID, b catalog.Broken) string {
+	if x, ok := w.machines[id].(*entry); ok && b.Rule != catalog.RuleStateVisible && !strings.Contains(b.Sentence, "entry "+x.String()) {
+		return fmt.Sprintf(", at entry %s", x)
+	}
+	return ""
+}
+
+// fieldDiffers says in which field the node differs from another one, or returns "" if that is not recorded.
+func (n *node) fieldDiffers(s stateAt) string {
+	d := n.difference
+	if n.differenceAt != s.machine || d.Node == "" {
+		return ""
+	}
+	there := "on " + d.Node
+	if d.Node == n.name {
+		there = "before its restart"
+	}
+	return fmt.Sprintf("%s is %s on %s, but %s %s, after entry %d/%d",
+		cmp.Or(d.Path, "the state"), cmp.Or(d.Here, "missing"), n.name, cmp.Or(d.There, "missing"), there, s.term, s.index)
+}
