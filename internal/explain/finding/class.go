@@ -24,7 +24,7 @@ const (
 type Class struct {
 	Rule     string   `json:"rule"`
 	Findings []string `json:"findings"` // names of the findings that explain it, sorted; none if it is new
-	Place    string   `json:"place"`    // file and function in raft, like "raft.go, appendEntries"; "" if unknown
+	Place    string   `json:"place"`    // file and function in raft, like "raft.go, appendEntries"; "" if unknown; see also InApp
 
 	// NearMiss says that a disk error has made raft's memory differ from its log, but no finding's damage has come of it.
 	NearMiss bool `json:"-"`

@@ -22,6 +22,10 @@ func (r *run) remember(s *scene, c cause) {
 	}
 	if c.finding == nil && !c.byUser {
 		c.echo = true
+		r.appBug = r.appBug || s.Violation.App && !s.breaks(catalog.RuleStateVisible)
+	}
+	if r.misled == nil && s.misleadsApp() {
+		r.misled = &c
 	}
 	entries := s.involved(catalog.Entry)
 	d := damage{cause: c}

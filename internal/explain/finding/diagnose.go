@@ -45,6 +45,8 @@ func repeats(c Class, before []Diagnosis) bool {
 // run has what the violations of one run share.
 type run struct {
 	damages []damage // of the violations so far
+	misled  *cause   // of the first violation after which an app may get wrong entries
+	appBug  bool     // the user's code has failed, so raft is not to blame for what follows
 }
 
 // diagnose classifies the next violation of the run. It does not matter if a user caused it, or if
@@ -71,6 +73,12 @@ type cause struct {
 
 // causeOf looks for the mechanism of each finding, and then for an earlier violation that leads to this one.
 func (r *run) causeOf(s *scene) cause {
+	if s.Violation.App {
+		return r.causeInApp(s)
+	}
+	if r.appBug {
+		return cause{echo: true}
+	}
 	if s.byUser() {
 		return cause{byUser: true}
 	}

@@ -19,6 +19,8 @@ const (
 // the same rule.
 func (s *scene) place() string {
 	switch {
+	case s.Violation.App:
+		return s.placeInApp()
 	case s.breaks(rules.FollowerCatchesUp):
 		return s.placeOfLag()
 	case s.breaks(rules.LeaderExists):

@@ -12,7 +12,9 @@ import (
 func Summary(all []Diagnosis) (lines []string) {
 	broken := map[string][]string{} // rules by finding
 	for _, d := range all {
-		if d.Class.New() {
+		if d.Class.InApp() {
+			lines = append(lines, d.Class.Rule+": "+strings.TrimSuffix(d.Class.Blame(), "."))
+		} else if d.Class.New() {
 			lines = append(lines, "no known bug explains "+d.Class.String())
 		} else if d.Class.NearMiss {
 			lines = append(lines, "a disk error explains "+d.Class.Rule)

@@ -1,0 +1,70 @@
+package finding
+
+import (
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// Places in the user's code.
+const (
+	inFSM   = "your state machine"
+	inStore = "your log store"
+)
+
+// InApp reports whether the user's code is to blame, and not raft.
+func (c Class) InApp() bool { return c.Place == inFSM || c.Place == inStore }
+
+// Blame says whose fault a class is for which InApp holds, and what usually causes it.
+func (c Class) Blame() string {
+	if c.Rule == catalog.RuleStateVisible {
+		return "The nodes' states were not compared. Set App.State to a function that returns your data, and keep that small."
+	}
+	return "The cause is in " + c.Place + ", not in raft." + map[string]string{
+		rules.StateMachineSafety: " Does Apply use the clock, random numbers, the order of a map or a global? Does it repeat entries after a restart?" +
+			" If the field may differ, leave it out with App.State.",
+		catalog.RuleSameAnswer:       " Does the result depend on the clock, random numbers or the order of a map?",
+		catalog.RuleSnapshotRestores: " Persist must write the field, and Restore must read it. If the field may differ, leave it out with App.State.",
+		catalog.RuleSnapshotFrozen:   " Snapshot must copy the data, because raft calls Persist later.",
+		catalog.RuleRestoreReplaces:  " Restore must discard the old data first.",
+		catalog.RuleAppliedOnce:      " App.Once promises that Apply recognizes a retry.",
+	}[c.Rule]
+}
+
+// DeathClass returns the class for a cluster's process that has died or is stuck. byApp says that the user's code did it.
+func DeathClass(byApp bool) Class {
+	if byApp {
+		return Class{Rule: ProcessRule, Place: inFSM}
+	}
+	return Class{Rule: ProcessRule}
+}
+
+// placeInApp returns the part of the user's code that a violation is about.
+func (s *scene) placeInApp() string {
+	if s.breaks(catalog.RuleLogStore) {
+		return inStore
+	}
+	return inFSM
+}
+
+// causeInApp is causeOf for a violation by the user's code. That code is excused if raft has given it wrong entries or data.
+// The detectors of most findings only fit raft's own rules, so they are not asked.
+func (r *run) causeInApp(s *scene) cause {
+	switch {
+	case s.breaks(catalog.RuleStateVisible, catalog.RuleLogStore):
+		return cause{}
+	case r.misled != nil:
+		return *r.misled
+	case s.Overridden, s.differentData() && s.byUser():
+		return cause{byUser: true}
+	case failedInstall.explains(s), s.breaks(catalog.RuleFSMReturns) && (data{s.View, s.culprit()}).hasFailedInstall():
+		return cause{finding: &failedInstall}
+	case s.differsByBackup():
+		return cause{finding: &lostRestore}
+	}
+	return cause{}
+}
+
+// misleadsApp reports whether state machines may get different entries after the violation.
+func (s *scene) misleadsApp() bool {
+	return s.breaks(rules.ElectionSafety, rules.LeaderAppendOnly, rules.LogMatching, rules.LeaderCompleteness, rules.StateMachineSafety, rules.OneConfiguration)
+}
