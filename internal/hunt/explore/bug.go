@@ -62,6 +62,9 @@ func namesOf(c finding.Class) []string {
 	if !c.New() {
 		return c.Findings
 	}
+	if c.InApp() {
+		return []string{newPrefix + "app-" + c.Rule}
+	}
 	text := c.String()
 	name := newPrefix + strings.Trim(notInName.ReplaceAllString(strings.Replace(text, ".go,", "", 1), "-"), "-")
 	if !plainClass.MatchString(text) {

@@ -44,7 +44,7 @@ func (w *worker) explore(ctx context.Context, run *seedRun) error {
 	for {
 		pass, stop := context.WithCancelCause(ctx)
 		err := w.tools.run(pass, run.seed, w.state.SeedLength, w.random, func(t random.Trial) {
-			died := slices.ContainsFunc(t.Found, func(d finding.Diagnosis) bool { return d.Class.Rule == finding.ProcessRule })
+			died := slices.ContainsFunc(t.Found, func(d finding.Diagnosis) bool { return d.Class.Rule == finding.ProcessRule && !d.Class.InApp() })
 			before := suspects[t.Number]
 			suspects[t.Number] = died
 			if before && !died {

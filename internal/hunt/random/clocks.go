@@ -25,7 +25,7 @@ func (t *trial) pauseOne() {
 func (t *trial) pauseLeader() {
 	old := t.leader()
 	if t.chance(2) {
-		t.on(old, t.one("read %s get x", "write %s incr y"))
+		t.call(old, t.one("read %s get x", "write %s incr y"))
 		t.do("advance %s", t.one("1ms", "3ms", "10ms"))
 	}
 	others := without(t.up(), old)
@@ -41,7 +41,7 @@ func (t *trial) pauseLeader() {
 
 // wake thaws a node, for which clients are already waiting.
 func (t *trial) wake(node string) {
-	t.do("read %s get x", node)
+	t.call(node, "read %s get x")
 	if t.chance(2) {
 		t.writeOn(node, 1, false)
 	}

@@ -43,6 +43,7 @@ func clusterOf(rnd *rand.Rand, opt *Options, actions []*action) grammar.Cluster 
 	if c.Check() != nil {
 		c = opt.plainCluster()
 	}
+	c = opt.configured(c)
 	c.Seed = 1 + rnd.Uint64N(9999)
 	if !slices.Contains(opt.Given, "schedule") {
 		c.Schedule = rnd.Uint64N(10)

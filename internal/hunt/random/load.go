@@ -1,6 +1,9 @@
 package random
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // value returns a number that no write has used, so that a read shows which write it saw.
 func (t *trial) value() int {
@@ -13,6 +16,10 @@ func (t *trial) write() { t.writeOn(t.leader(), pick(t.rnd, 1, 1, 1, 3, 10), !t.
 
 // writeOn sends a write from n clients to a node. It does nothing if the node is "".
 func (t *trial) writeOn(node string, n int, wait bool) {
+	if t.opt.app != nil {
+		t.apply(node, n, wait)
+		return
+	}
 	what := fmt.Sprintf("set x %d", t.value())
 	if t.chance(10) {
 		what = "incr y"
@@ -28,7 +35,16 @@ func (t *trial) writeOn(node string, n int, wait bool) {
 }
 
 // read reads from the leader, or from a node that may still think it leads.
-func (t *trial) read() { t.on(t.one(t.leader(), t.target), "read %s get x") }
+func (t *trial) read() { t.call(t.one(t.leader(), t.target), "read %s get x") }
+
+// call is like on, for a call of the built-in store. An app gets one of its own commands instead.
+func (t *trial) call(node, format string, args ...any) {
+	if t.opt.app != nil {
+		t.apply(node, 1, strings.HasSuffix(format, " wait"))
+	} else {
+		t.on(node, format, args...)
+	}
+}
 
 // ask is like on, and waits for the answer.
 func (t *trial) ask(node, format string, args ...any) bool {
@@ -37,7 +53,9 @@ func (t *trial) ask(node, format string, args ...any) bool {
 
 // background starts a client unless one is running. It uses few keys, so that calls conflict.
 func (t *trial) background() {
-	if t.view().RunningClients() == 0 {
+	if t.opt.app != nil {
+		t.apply(t.leader(), 10, false)
+	} else if t.view().RunningClients() == 0 {
 		t.do("client %s", t.one("rate=5 keys=2 calls=50", "rate=10 keys=1 set=1 cas=1 incr=1 get=2 retry=on calls=50", "rate=50 set=1 calls=100"))
 	}
 }

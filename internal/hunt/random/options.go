@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 )
 
@@ -16,7 +17,9 @@ type Options struct {
 	From     []string        // paths of real servers' files, which all trials then start from
 
 	Scenarios bool // every trial gets a Scenario, even if it found nothing
+	Runs      bool // every trial gets its Run
 
+	app   *app.Registered   // that Cluster names; nil for the built-in store
 	first []grammar.Command // start the nodes from these files; see withFiles
 	blind bool              // turns steering off, to measure what it gains
 }
@@ -30,6 +33,10 @@ func (o Options) Check() error {
 // prepare checks the options, and returns those that trials use.
 func (o Options) prepare(ctx context.Context) (Options, error) {
 	if err := o.check(); err != nil {
+		return o, err
+	}
+	o, err := o.withApp()
+	if err != nil {
 		return o, err
 	}
 	return o.withFiles(ctx)
@@ -49,7 +56,7 @@ func (o Options) check() error {
 		return errors.New("leader cannot be set, because some trials start from logs with which that node cannot win")
 	case c.Wall:
 		return errors.New("random runs do not work on the wall clock, because it could not repeat what they find")
-	case c.NoSnapshotRestoreOnStart:
+	case c.NoSnapshotRestoreOnStart && c.App == "":
 		return errors.New("random runs do not work with NoSnapshotRestoreOnStart, because a restarted node would lack the data of its snapshot")
 	}
 	return c.Check()

@@ -21,7 +21,9 @@ func (t *trial) play() {
 		a.start(t)
 	}
 	t.do("run until leader")
-	if t.chance(2) {
+	if t.opt.app != nil {
+		t.fill()
+	} else if t.chance(2) {
 		t.write()
 	}
 	for range pick(t.rnd, 1, 1, 1, 1, 1, 1, 2, 3) {

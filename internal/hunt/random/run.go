@@ -4,9 +4,11 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"raftscope/internal/explain/finding"
+	"raftscope/replay"
 )
 
 // SeedLength is the virtual time that one seed stands for.
@@ -14,12 +16,14 @@ const SeedLength = 30 * time.Minute
 
 // Trial is the result of one cluster.
 type Trial struct {
-	Number   int // within its seed, from 1
-	Virtual  time.Duration
+	Number   int           // within its seed, from 1
+	Virtual  time.Duration // without long outages
 	Events   int
 	Coverage Coverage
 	Found    []finding.Diagnosis // the first violation of each class
 	Scenario string              // runs on its own and gives the same violations; see Options.Scenarios
+
+	Run *replay.Timeline // only with Options.Runs
 }
 
 // Run runs the trials of a seed until they have taken length of virtual time, and calls each after
@@ -27,7 +31,7 @@ type Trial struct {
 //
 // The trials depend only on the seed and the options. A shorter length gives the first of them.
 // A violation is no error. Run fails if the options are invalid, ctx ends, or this computer cannot
-// run a cluster.
+// run a cluster. With an app, it also fails if no command changes the state that raftscope sees.
 func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, each func(Trial)) error {
 	if length <= 0 || length > SeedLength {
 		return fmt.Errorf("got %s for one seed, expected at most %s", length, SeedLength)
@@ -37,14 +41,25 @@ func Run(ctx context.Context, seed uint64, length time.Duration, opt Options, ea
 		return err
 	}
 	families, _ := chosen(opt.Families) // prepare has looked at them
+	if opt.app != nil {
+		families = forApp(families)
+	}
 	steer := newSteering(families)
-	for number := 1; length > 0; number++ {
+	unproven := opt.app != nil // no trial has shown that the app's state is visible
+	for number := 1; length > 0 || unproven; number++ {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if unproven && number > unchangedMax {
+			return errUnchanged
+		}
 		t := newTrial(ctx, &opt, steer, rand.New(rand.NewPCG(seed, uint64(number))))
 		result, err := t.run()
 		if err != nil {
 			return err
 		}
 		result.Number = number
+		unproven = unproven && !changesState(t.view()) && !slices.ContainsFunc(result.Found, func(d finding.Diagnosis) bool { return d.Class.InApp() })
 		if !opt.blind {
 			steer.learn(t.steps, t.view(), result.Coverage)
 		}

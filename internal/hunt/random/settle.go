@@ -50,7 +50,7 @@ func (t *trial) recover() bool {
 		if !t.await("leader") {
 			return false
 		}
-		t.ask(t.leader(), "write %s set x %d", t.value())
+		t.call(t.leader(), "write %s set x %d wait", t.value())
 		if !t.view().LastExec().Known() { // the cluster has refused the command
 			return false
 		}

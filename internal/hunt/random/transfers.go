@@ -72,6 +72,6 @@ func (t *trial) transferCut() {
 	}
 	if old, _ := t.strand(); old != "" && t.until(time.Second, "leader %s", next) {
 		t.writeOn(next, 1, true)
-		t.do("read %s get x", old)
+		t.call(old, "read %s get x")
 	}
 }

@@ -32,12 +32,13 @@ type trial struct {
 
 	script  []grammar.Command // repeats the trial so far
 	steps   []step
-	undo    []func() // see later
-	target  string   // the last victim
-	aimed   bool     // the next victim must be target
-	looping bool     // see loopBreak
-	writes  int      // so far, without those of background clients
-	err     error    // why the trial has ended: errDamaged, or an error of the session
+	undo    []func()      // see later
+	target  string        // the last victim
+	aimed   bool          // the next victim must be target
+	looping bool          // see loopBreak
+	writes  int           // so far, without those of background clients
+	down    time.Duration // spent in long outages
+	err     error         // why the trial has ended: errDamaged, or an error of the session
 }
 
 // errDamaged ends a trial after a violation. Whatever breaks next would only be its consequence.
@@ -77,7 +78,7 @@ func (t *trial) run() (Trial, error) {
 	switch {
 	case t.ctx.Err() != nil:
 		return Trial{}, t.ctx.Err()
-	case errors.Is(t.err, engine.ErrHost):
+	case errors.Is(t.err, engine.ErrHost), errors.Is(t.err, errCommand):
 		return Trial{}, t.err
 	}
 	return t.result(), closed
@@ -85,8 +86,12 @@ func (t *trial) run() (Trial, error) {
 
 func (t *trial) result() Trial {
 	v := t.view()
-	r := Trial{Virtual: t.now(), Events: v.Events(), Coverage: coverageOf(v), Found: finding.Diagnose(v)}
-	if t.err != nil && !errors.Is(t.err, errDamaged) {
+	r := Trial{Virtual: t.now() - t.down, Events: v.Events(), Coverage: coverageOf(v), Found: finding.Diagnose(v)}
+	if t.opt.Runs {
+		r.Run = v.Timeline()
+	}
+	follows := t.opt.app != nil && slices.ContainsFunc(r.Found, func(d finding.Diagnosis) bool { return IsDamage(d.Class.Rule) })
+	if t.err != nil && !errors.Is(t.err, errDamaged) && !follows {
 		r.Found = append(r.Found, t.death())
 	}
 	if len(r.Found) > 0 || t.opt.Scenarios {
@@ -107,10 +112,11 @@ func (t *trial) scenario() string {
 // death describes the end of the cluster's process, which leaves no trace in the events.
 func (t *trial) death() finding.Diagnosis {
 	broken := rules.Violation{Rule: finding.ProcessRule, Sentence: t.err.Error(), At: t.view().Now(), Seq: t.view().Seq()}
-	if d := t.session.Death(); d != nil {
+	d := t.session.Death()
+	if d != nil {
 		broken.Sentence = d.Reason
 	}
-	return finding.Diagnosis{Class: finding.Class{Rule: broken.Rule}, Violation: broken}
+	return finding.Diagnosis{Class: finding.DeathClass(d != nil && d.Blame != nil), Violation: broken}
 }
 
 // now returns the virtual time.

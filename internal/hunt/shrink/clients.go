@@ -11,7 +11,7 @@ import (
 // replaceClients looks for a script without background clients that is no longer than the best one. It
 // must first get longer, so this is a search of its own.
 func (s *shrinker) replaceClients() {
-	if !slices.ContainsFunc(s.best.steps, is[grammar.Client]) {
+	if s.best.cluster.App != "" || !slices.ContainsFunc(s.best.steps, is[grammar.Client]) {
 		return
 	}
 	other := &shrinker{lab: s.lab, ctx: s.ctx, best: s.best, tried: s.tried, limit: s.limit}

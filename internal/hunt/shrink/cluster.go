@@ -91,7 +91,7 @@ func (s *shrinker) resetOptions() {
 	for _, o := range grammar.Options() {
 		switch {
 		case o.Value(s.best.cluster) == o.Value(grammar.DefaultCluster()):
-		case o.Name == "nodes", o.Name == "names", o.Name == "seed":
+		case o.Name == "nodes", o.Name == "names", o.Name == "seed", o.Name == grammar.AppOption:
 		case o.Name == "HeartbeatTimeout", o.Name == "ElectionTimeout", o.Name == "LeaderLeaseTimeout":
 			timeouts = append(timeouts, o)
 		default:

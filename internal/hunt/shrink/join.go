@@ -48,7 +48,7 @@ func waitsForAnswer(cmd grammar.Command) bool {
 func joinWrites(s script, i int, w grammar.Write) []script {
 	for j, st := range slices.Backward(s.steps[:i]) {
 		earlier, ok := st.cmd.(grammar.Write)
-		if !ok || earlier.Node != w.Node {
+		if !ok || earlier.Node != w.Node || w.Op == grammar.ApplyOp && earlier.Key != w.Key {
 			continue
 		}
 		times := min(max(1, earlier.Times)+max(1, w.Times), grammar.TimesMax)

@@ -87,7 +87,7 @@ func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
 	r := newRunner(l, session, s, m)
 	o := r.run()
 	l.runs, l.failure = l.runs+1, r.failure
-	l.spent += workPerRun + Work(session.Timeline().Events()) + workPerSecond*Work(s.cluster.Nodes)*Work(r.now()/time.Second)
+	l.spent += workPerRun + Work(session.Timeline().Events()) + workPerSecond*Work(s.cluster.Nodes)*Work(r.uptime()/time.Second)
 	if errors.Is(r.err, engine.ErrStuck) {
 		l.spent += workIfStuck
 	}
@@ -117,9 +117,8 @@ func (l *lab) diagnose(v replay.View) (d finding.Diagnosis, ok bool) {
 }
 
 // diagnoseDeath is diagnose for a process that has died.
-func (l *lab) diagnoseDeath(v replay.View, reason string) (d finding.Diagnosis, ok bool) {
-	d.Class = l.class
-	d.Class.Rule = finding.ProcessRule
+func (l *lab) diagnoseDeath(v replay.View, reason string, byApp bool) (d finding.Diagnosis, ok bool) {
+	d.Class = finding.DeathClass(byApp)
 	d.Violation = rules.Violation{Rule: finding.ProcessRule, Sentence: reason, At: v.Now(), Seq: v.Seq()}
 	wanted := l.class.Rule == "" || l.class.Rule == finding.ProcessRule
 	return d, wanted && (l.death == "" || l.death == manner(reason))

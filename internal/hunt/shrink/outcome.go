@@ -36,7 +36,8 @@ func (r *runner) outcome() *outcome {
 	begun, _ := slices.BinarySearch(r.begun, events)
 	o.given = 1 + begun
 	o.cluster, o.end, o.events = r.plan.cluster, time.Duration(o.view.Now()), events
-	o.steps = slices.DeleteFunc(r.done, func(st step) bool { return st.from >= events })
+	o.uptime = r.uptime()
+	o.steps = slices.DeleteFunc(slices.Clone(r.done), func(st step) bool { return st.from >= events })
 	if v.Rule == finding.ProcessRule {
 		return o // nobody knows when the process died, so the last command stays as it is
 	}

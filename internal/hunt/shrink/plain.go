@@ -145,11 +145,11 @@ func rounded(d time.Duration) (all []time.Duration) {
 	return slices.DeleteFunc(all, func(d time.Duration) bool { return d > grammar.DurationMax })
 }
 
-// plainValues makes all writes set x, to 1, 2 and so on.
+// plainValues makes all writes of the built-in store set x, to 1, 2 and so on.
 func plainValues(s script) script {
 	n := 0
 	for i, st := range s.steps {
-		if w, ok := st.cmd.(grammar.Write); ok {
+		if w, ok := st.cmd.(grammar.Write); ok && w.Op != grammar.ApplyOp {
 			n++
 			w.Op, w.Key, w.Args = grammar.Set, "x", []string{strconv.Itoa(n)}
 			s = s.set(i, w)

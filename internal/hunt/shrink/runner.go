@@ -80,9 +80,9 @@ func (r *runner) run() *outcome {
 		r.diagnosis, r.found = r.lab.diagnose(r.view())
 	}
 	if death := r.session.Death(); !r.found && death != nil {
-		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), death.Reason)
+		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), death.Reason, death.Blame != nil)
 	} else if !r.found && r.err != nil {
-		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), r.err.Error())
+		r.diagnosis, r.found = r.lab.diagnoseDeath(r.view(), r.err.Error(), false)
 	}
 	if !r.found {
 		return nil
@@ -101,6 +101,8 @@ func (r *runner) adapt(st step) (cmd grammar.Command, ok bool) {
 	r.cast.fit(st.before, r.scene())
 	cmd, _ = renamed(st.cmd, r.cast.names(r.nodes))
 	switch c := cmd.(type) {
+	case grammar.Advance:
+		return r.adaptAdvance(c), true
 	case grammar.Clear:
 		c.Rule = r.rules[c.Rule]
 		return c, c.All || c.Rule > 0
@@ -146,6 +148,7 @@ func (r *runner) awaitViolation() {
 	if rules.IsLiveness(r.lab.class.Rule) {
 		took = max(took, min(r.view().Patience(), r.plan.end)) // some show much sooner
 	}
+	took = r.affordable(took)
 	end := r.now() + took + took/4 + settleTime(r.plan.cluster)
 	rewritten, others := r.rewritten, r.broken+othersMax
 	for !r.over() && end-r.now() >= grammar.DurationMin {
@@ -191,7 +194,7 @@ func (r *runner) send(planned step, cmd grammar.Command) error {
 	if _, advance := cmd.(grammar.Advance); advance || r.mode == strict {
 		return r.session.Do(cmd)
 	}
-	limit := r.now() + 2*planned.took + 5*r.plan.cluster.ElectionTimeout
+	limit := r.now() + 2*r.affordable(planned.took) + 5*r.plan.cluster.ElectionTimeout
 	return r.session.DoUntil(cmd, engine.Moment{At: sm.Time(limit)})
 }
 

@@ -14,6 +14,7 @@ type script struct {
 	steps   []step
 	ending  grammar.Command // waits for the violation; nil if it shows during the last step
 	end     time.Duration   // when the violation showed; 0 before the first run
+	uptime  time.Duration   // of its run, see runner.uptime
 	events  int             // up to then
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/replay"
 )
 
 // ErrNotBroken means that a scenario does not show the violation.
@@ -41,6 +42,7 @@ type Result struct {
 	// Scenario has comments and expects its violations. It has been run once more, to check it.
 	Scenario      string
 	Diagnosis     finding.Diagnosis // of that run
+	Run           *replay.Timeline  // that run
 	Before, After int               // commands, see Count
 	Runs          int
 	Work          Work
@@ -104,7 +106,7 @@ func (s *shrinker) result(ctx context.Context) (Result, error) {
 		if errors.Is(err, errUnlike) {
 			continue
 		}
-		return Result{Scenario: text, Diagnosis: o.diagnosis, After: o.size(), Runs: s.runs, Work: s.spent}, err
+		return Result{Scenario: text, Diagnosis: o.diagnosis, Run: o.view.Timeline(), After: o.size(), Runs: s.runs, Work: s.spent}, err
 	}
 	return Result{}, fmt.Errorf("%w: %s did not show again in a second run", ErrNotBroken, s.class)
 }

@@ -27,6 +27,9 @@ func explanation(class finding.Class) (title string, why []string) {
 	if class.NearMiss {
 		return "A run that breaks " + class.Rule, []string{"A disk error explains this."}
 	}
+	if class.InApp() {
+		return "A run that breaks " + class.Rule, []string{class.Blame()}
+	}
 	if class.New() {
 		text := "No known bug explains this. " + Advice
 		if class.Place != "" {

@@ -1,0 +1,110 @@
+package random
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"raftscope/internal/app"
+	"raftscope/internal/grammar"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// A trial with the user's app writes each command into its script, so the shrinker can drop them one by one.
+
+// Errors that end a search.
+var (
+	// errCommand means that the app's Command does not work.
+	errCommand = errors.New("draw a command")
+	// errUnchanged means that the rules have nothing to compare.
+	errUnchanged = errors.New("nothing was checked, because no command changed the state that raftscope sees. " +
+		"Set App.State to a function that returns your data, and check that Apply accepts what App.Command returns")
+)
+
+// unchangedMax is how many trials lead to errUnchanged. They have some hundred commands.
+const unchangedMax = 10
+
+// withApp returns options that have the app which the cluster names.
+func (o Options) withApp() (_ Options, err error) {
+	c := o.plainCluster()
+	switch {
+	case c.App == "":
+		return o, nil
+	case slices.Contains(o.Families, forgedFamily().name):
+		return o, errors.New("the faults forged do not work with an app, because forged logs have commands of the built-in store")
+	case len(o.From) > 0:
+		return o, errors.New("a cluster with an app cannot start from the files of real servers")
+	}
+	if o.app, err = app.Lookup(c.App); err == nil {
+		_, err = grammar.Configured(c, o.app.Config)
+	}
+	return o, err
+}
+
+// configured adds the app's raft.Config to a drawn cluster. If the two do not fit, the drawn options go.
+func (o *Options) configured(drawn grammar.Cluster) grammar.Cluster {
+	if o.app == nil {
+		return drawn
+	}
+	c, err := grammar.Configured(drawn, o.app.Config)
+	if err != nil {
+		c, _ = grammar.Configured(o.plainCluster(), o.app.Config) // withApp has checked it
+	}
+	return c
+}
+
+// forApp returns the families without forged logs, and with the actions that only matter to an app.
+func forApp(all []family) []family {
+	for i, f := range all {
+		if f.name == crashFamily().name {
+			all[i].actions = append(f.actions, action{name: "stay down for long", weight: 20, fault: faultCrash, do: (*trial).outage})
+		}
+	}
+	return slices.DeleteFunc(all, func(f family) bool { return f.name == forgedFamily().name })
+}
+
+// outage keeps all nodes down, so that they replay their logs much later. That shows what expires by the clock.
+func (t *trial) outage() {
+	for _, node := range t.nodes {
+		if t.view().Node(node).Up {
+			t.do("crash %s", node)
+		}
+	}
+	began := t.now()
+	t.do("advance %s", t.one("2h", "2h", "2h", "24h"))
+	t.down += t.now() - began
+	t.do("start all")
+	t.until(election, "leader")
+}
+
+// fill gives an app some state before the faults begin.
+func (t *trial) fill() {
+	for range pick(t.rnd, 3, 10, 10, 30) {
+		t.apply(t.leader(), 1, true)
+	}
+}
+
+// apply sends n of the app's commands to a node at once. With wait, it waits for the last answer.
+func (t *trial) apply(node string, n int, wait bool) {
+	for ; n > 0 && node != "" && t.err == nil; n-- {
+		// The app gets a stream of its own, so the faults do not depend on how much it draws.
+		command, err := t.opt.app.Draw(rand.New(rand.NewPCG(t.rnd.Uint64(), uint64(t.value()))))
+		if err == nil && (len(command) == 0 || len(command) > grammar.CommandBytesMax) {
+			err = fmt.Errorf("App.Command returned %d bytes, expected 1 to %d", len(command), grammar.CommandBytesMax)
+		}
+		if err != nil {
+			t.err = fmt.Errorf("%w: %w", errCommand, err)
+			return
+		}
+		t.do("%s", grammar.Write{Node: node, Op: grammar.ApplyOp, Key: string(command), Wait: wait && n == 1})
+	}
+}
+
+// changesState reports whether any command has changed an app's visible state.
+func changesState(v replay.View) bool {
+	return slices.ContainsFunc(v.ByKind(catalog.Entry), func(m *replay.Machine) bool {
+		return v.Of(m).Text(catalog.AttrChanges) != "" && v.Of(m).Text(catalog.AttrType) != catalog.TypeConfiguration
+	})
+}

@@ -1,0 +1,43 @@
+package shrink
+
+import (
+	"slices"
+	"time"
+
+	"raftscope/internal/grammar"
+)
+
+// An app's scenario may keep all nodes down for hours, which costs nothing. If an edit leaves a node running, the same
+// wait takes minutes of processor time.
+
+// isOutage reports whether no node runs.
+func (s scene) isOutage() bool {
+	return len(s.roles) > 0 && !slices.ContainsFunc(s.roles, func(r role) bool { return r.up })
+}
+
+// uptime returns the virtual time so far, without an app's outages.
+func (r *runner) uptime() time.Duration {
+	up := r.now()
+	for _, st := range r.done {
+		if r.plan.cluster.App != "" && st.waits() && st.before.isOutage() {
+			up -= st.took
+		}
+	}
+	return up
+}
+
+// affordable shortens a wait to about the uptime of the plan's own run.
+func (r *runner) affordable(d time.Duration) time.Duration {
+	if r.plan.cluster.App == "" {
+		return d
+	}
+	return min(d, r.plan.uptime+settleTime(r.plan.cluster))
+}
+
+// adaptAdvance keeps a long advance only during an outage.
+func (r *runner) adaptAdvance(c grammar.Advance) grammar.Advance {
+	if d := r.affordable(c.Duration); d < c.Duration && !r.scene().isOutage() {
+		c.Duration, r.rewritten = d, true
+	}
+	return c
+}
