@@ -1,0 +1,134 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/app"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/grammar"
+	"raftscope/internal/human"
+	"raftscope/internal/hunt/shrink"
+	"raftscope/internal/save"
+	"raftscope/recorder"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+const (
+	// shrinkBudget takes a few seconds. A test should fail soon, and the command shrink can continue.
+	shrinkBudget = shrink.DefaultBudget / 6
+
+	// A report shows at most this much of a scenario.
+	linesMax   = 40
+	columnsMax = 200
+)
+
+// failure is a run that fails a test.
+type failure struct {
+	finding.Diagnosis
+	app      *app.Registered
+	seed     uint64
+	scenario string
+	run      *replay.Timeline
+	shrunk   string // what came of shrinking, as a clause
+}
+
+// shrink replaces the run by a shorter one, if there is one that fails again.
+func (f *failure) shrink(ctx context.Context) {
+	if f.Class.Rule == catalog.RuleStateVisible {
+		return // no command is to blame
+	}
+	short, err := shrink.Shrink(ctx, f.scenario, f.Class, shrink.Options{Budget: shrinkBudget})
+	if short.Scenario != "" {
+		f.Diagnosis, f.scenario, f.run = short.Diagnosis, short.Scenario, short.Run
+		f.shrunk = fmt.Sprintf("shrunk from %d to %s", short.Before, human.Plural(short.After, "command"))
+		return
+	}
+	f.scenario = shrink.Unshrunk(f.Class, f.Violation.Sentence) + f.scenario
+	if f.shrunk = fmt.Sprintf("not shrunk (%v)", err); errors.Is(err, shrink.ErrNotBroken) {
+		f.shrunk = "not shrunk, because it does not fail in every run"
+	}
+}
+
+// report saves the run, and returns the message for the test.
+func (f *failure) report(t *testing.T) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s: %s\n", f.Class.Rule, human.Clean(f.Violation.Sentence))
+	if f.Class.Rule == catalog.RuleStateVisible {
+		return b.String() + f.Class.Blame()
+	}
+	why := "Nothing points at your code, and no known bug explains this. " + shrink.Advice
+	if f.Class.InApp() {
+		why = f.Class.Blame()
+	}
+	fmt.Fprintf(&b, "%s\nFound with %s=%d, and %s:\n\n", human.Indent("", why, 100), seedEnv, f.seed, f.shrunk)
+	for _, line := range f.commands() {
+		fmt.Fprintf(&b, "    %s\n", human.Clip(line, columnsMax))
+	}
+	if scenario, recording, err := f.save(t); err != nil {
+		fmt.Fprintf(&b, "\nThe run is not saved: %v", err)
+	} else {
+		fmt.Fprintf(&b, "\nTo look at the recording:\n    raftscope open %s\n", human.ShellWord(recording))
+		fmt.Fprintf(&b, "To run it live, with your program that calls sim.Use:\n    PROGRAM open %s", human.ShellWord(scenario))
+	}
+	return b.String()
+}
+
+// commands returns the lines of the scenario that a report shows.
+func (f *failure) commands() []string {
+	lines := slices.DeleteFunc(strings.Split(f.portable(f.scenario), "\n"), func(line string) bool { return line == "" || line[0] == '#' })
+	if more := len(lines) - linesMax; more > 1 {
+		lines = slices.Replace(lines, linesMax/2, linesMax/2+more, fmt.Sprintf("# %d more commands", more))
+	}
+	return lines
+}
+
+// portable gives the app in a cluster line the name by which sim.Use knows it.
+func (f *failure) portable(text string) string {
+	const option = " " + grammar.AppOption + "="
+	return strings.Replace(text, option+f.app.Name, option+f.app.Base, 1)
+}
+
+// save writes the scenario and the recording into a directory that outlives the test.
+func (f *failure) save(t *testing.T) (scenario, recording string, err error) {
+	parent := ""
+	if artifacts := flag.Lookup("test.artifacts"); artifacts != nil && artifacts.Value.String() == "true" {
+		parent = t.ArtifactDir()
+	}
+	dir, err := os.MkdirTemp(parent, "raftscope-failure-")
+	if err != nil {
+		return "", "", err
+	}
+	scenario, recording = filepath.Join(dir, f.Class.Rule+".txt"), filepath.Join(dir, f.Class.Rule+".rsc")
+	return scenario, recording, errors.Join(os.WriteFile(scenario, []byte(f.portable(f.scenario)), 0o666), f.record(recording))
+}
+
+// record saves the events that were seen. A new run might not fail.
+func (f *failure) record(path string) error {
+	file, err := grammar.ParseFile(path, strings.NewReader(f.scenario))
+	if err != nil {
+		return err
+	}
+	rec, err := save.Begin(path, f.run, save.Options{Header: recorder.Header{Seed: file.Cluster.Seed, Versions: engine.Versions()}})
+	if err != nil {
+		return err
+	}
+	v := f.run.View()
+	var events []sm.Event
+	for batch := range v.Batches() {
+		events = append(events, batch...)
+	}
+	cluster := &events[v.Commands()[0]]
+	cluster.Text = f.portable(cluster.Text)
+	return errors.Join(save.NewWriter(rec).Take(append(events, v.Ending()...)), rec.Close())
+}

@@ -1,0 +1,72 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/app"
+	"raftscope/internal/explain/finding"
+	"raftscope/internal/grammar"
+	"raftscope/internal/human"
+	"raftscope/internal/hunt/random"
+)
+
+// search runs random clusters with an app until one fails.
+type search struct {
+	app   *app.Registered
+	first uint64 // seed
+
+	clusters int
+	virtual  time.Duration
+	known    []finding.Diagnosis // by raft's own bugs
+	failure  *failure
+}
+
+// run searches for so much virtual time. A failure is no error.
+func (s *search) run(ctx context.Context, length time.Duration) error {
+	opt := random.Options{Cluster: grammar.DefaultCluster(), Given: []string{grammar.AppOption}, Runs: true}
+	opt.Cluster.App = s.app.Name
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	for seed := s.first; s.virtual < length; seed++ {
+		err := random.Run(ctx, seed, min(length-s.virtual, random.SeedLength), opt, func(t random.Trial) {
+			if s.take(seed, t); s.failure != nil {
+				stop()
+			}
+		})
+		if s.failure != nil {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *search) take(seed uint64, t random.Trial) {
+	s.clusters++
+	s.virtual += max(t.Virtual, time.Second)
+	damaged := false
+	for _, d := range t.Found {
+		if !d.Class.New() {
+			s.known, damaged = append(s.known, d), true
+		} else if d.Class.InApp() || !damaged {
+			s.failure = &failure{Diagnosis: d, app: s.app, seed: seed, scenario: t.Scenario, run: t.Run}
+			return
+		}
+	}
+}
+
+// String says what was searched.
+func (s *search) String() string {
+	text := fmt.Sprintf("%s and %s of virtual time, with %s=%d", human.Plural(s.clusters, "cluster"), s.virtual.Round(time.Second), seedEnv, s.first)
+	if names := finding.Names(s.known); len(names) > 0 {
+		slices.Sort(names)
+		text += " (ignoring raft's known bugs: " + strings.Join(names, ", ") + ")"
+	}
+	return text
+}
