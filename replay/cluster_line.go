@@ -15,6 +15,7 @@ type clusterLine struct {
 	reserved bool     // only one node may campaign until it has won, see the option leader
 	nodes    []string // sorted
 	first    Members  // at the start
+	app      string   // see Timeline.App
 	wall     bool     // it runs on the wall clock
 
 	timing timing
@@ -31,8 +32,12 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 	}
 	options := map[string]int{"nodes": clusterNodes, "voters": 0, "nonvoters": 0}
 	var names []string
+	app := ""
 	for _, option := range strings.Fields(e.Text)[1:] {
 		name, value, _ := strings.Cut(option, "=")
+		if name == "app" {
+			app = value
+		}
 		if name == "names" {
 			names = strings.SplitN(value, ",", NodesMax+1)
 		}
@@ -62,7 +67,7 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 	if voters < 1 || voters+others > nodes {
 		return
 	}
-	c := &clusterLine{event: at, nodes: names, wall: ChoosesWallClock(e)}
+	c := &clusterLine{event: at, nodes: names, app: app, wall: ChoosesWallClock(e)}
 	c.timing, c.timed = readTiming(strings.Fields(e.Text)[1:])
 	c.reserved = strings.Contains(e.Text, " leader=")
 	// The entry at index 1 holds the first configuration.

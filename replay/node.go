@@ -41,6 +41,7 @@ type life struct {
 	applies   list[step[*Machine]]         // the last entry that the FSM applied, or the snapshot that it restored after that
 	compacts  list[step[uint64]]           // highest compacted index
 	members   membership
+	app       appHistory
 	listens   list[step[string]] // its address, if that is not its name
 	addresses list[step[string]] // see catalog.AttrAddresses
 
@@ -161,6 +162,9 @@ func (t *Timeline) hasRoom(node string) bool {
 // attribute records an attribute that views ask for often.
 func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	t.updatePending(m, e, event)
+	if t.App() != "" {
+		t.appAttribute(m, e, event)
+	}
 	if e.Key == catalog.AttrAddress || e.Key == catalog.AttrAddresses {
 		t.addressed.Store(true)
 	}

@@ -2,6 +2,7 @@ package replay
 
 import (
 	"cmp"
+	"fmt"
 	"io"
 	"strconv"
 
@@ -48,6 +49,9 @@ func (v View) NodesText(w io.Writer) error {
 	for _, name := range v.Roster() {
 		if d, ok := v.DetourTo(name); ok {
 			tab.AddLine(d.String())
+		}
+		if since := v.DiffersSince(name); since > 0 {
+			tab.AddLine(fmt.Sprintf("%s's state differs since entry %d", name, since))
 		}
 		if d, ok := v.Diverged(name); ok {
 			tab.AddLine(d.String())

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/replay/rules"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // ErrFull means that a timeline has 2^32-1 events, which is the most it can hold.
@@ -71,6 +72,8 @@ type Timeline struct {
 	now      sm.Time
 	longest  sm.Time // how long the slowest write took
 	lastSeq  uint64
+
+	firstHashes map[catalog.Position]string // of an app's state after each entry
 }
 
 // placeKey is a node in one of its lives.

@@ -1,0 +1,150 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// App returns the name of the user's application that the cluster runs. It is empty for the built-in store and for real servers.
+func (t *Timeline) App() string {
+	if c := t.cluster.Load(); c != nil {
+		return c.app
+	}
+	return ""
+}
+
+// App is Timeline.App for the machine's run.
+func (m *Machine) App() string { return m.group.kind.t.App() }
+
+// AppViolation returns the first violation so far that the user's application has caused.
+func (v View) AppViolation() (found rules.Violation, ok bool) {
+	if v.t.App() == "" {
+		return found, false
+	}
+	for _, b := range v.broken() {
+		if b.v.App {
+			return b.v, true
+		}
+	}
+	return found, false
+}
+
+// appHistory is what an app's state machine has held in one life.
+type appHistory struct {
+	hashed  list[step[*Machine]] // entries and restores after which the state has a hash
+	differs list[step[uint64]]   // see View.DiffersSince
+	changes list[step[string]]   // see catalog.AttrChanges
+
+	// Most runs never show a state, so readers parse the changes on demand. The writer never takes this lock.
+	mu     sync.Mutex
+	parsed int
+	fields map[string][]step[string] // by path
+	gaps   []step[bool]              // changes that are not all recorded; true if --payload has cut them
+}
+
+// appAttribute follows the state of an app.
+func (t *Timeline) appAttribute(m *Machine, e *sm.Event, event uint32) {
+	h := &m.life.app
+	if e.Key == catalog.AttrChanges {
+		set(&h.changes, event, e.Text)
+	}
+	if e.Key != catalog.AttrHash || m.key == nil || m.model() != catalog.Entry && m.model() != catalog.Restore {
+		return
+	}
+	set(&h.hashed, event, m)
+	if t.firstHashes == nil {
+		t.firstHashes = map[catalog.Position]string{}
+	}
+	at := catalog.Position{Term: m.key.Term, Index: m.key.Index}
+	switch first, since := t.firstHashes[at], stepAt(&h.differs, event); {
+	case first == "" && since == 0:
+		t.firstHashes[at] = e.Text
+	case first == e.Text && since > 0:
+		set(&h.differs, event, 0)
+	case first != e.Text && since == 0:
+		set(&h.differs, event, at.Index)
+	}
+}
+
+// DiffersSince returns the entry since which the state of a running node's app is unlike that of the node that applied the
+// same entries first. It is 0 if no difference is known.
+func (v View) DiffersSince(node string) uint64 {
+	if l := v.life(node); l.life != nil && l.up() {
+		return stepAt(&l.app.differs, v.n)
+	}
+	return 0
+}
+
+// AfterApply returns the moment so far at which a node, in its newest life, had the state after an entry. ok is false if no
+// hash of its app's state is recorded for that entry.
+func (v View) AfterApply(node string, index uint64) (then View, hash string, ok bool) {
+	l := v.life(node)
+	if l.life == nil {
+		return v, "", false
+	}
+	all := stepsBefore(l.app.hashed.all(), v.n)
+	i, ok := slices.BinarySearchFunc(all, index, func(s step[*Machine], index uint64) int { return cmp.Compare(s.value.key.Index, index) })
+	if !ok {
+		return v, "", false
+	}
+	then = v.t.At(int(all[i].event) + 1)
+	return then, then.Of(all[i].value).Text(catalog.AttrHash), true
+}
+
+// AppState is the state of a node's app, as far as the recorded changes tell.
+type AppState struct {
+	Fields  map[string]string // values by path
+	Partial bool              // some changes are not recorded. Fields only has what was set after those
+	Clipped bool              // that is because the recording leaves out the payload
+}
+
+// AppState returns the state of a node's app in its newest life.
+func (v View) AppState(node string) (s AppState) {
+	l := v.life(node)
+	if l.life == nil {
+		return s
+	}
+	h, since := &l.app, uint32(0)
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.parse(v.n)
+	if gaps := stepsBefore(h.gaps, v.n); len(gaps) > 0 {
+		since, s.Partial, s.Clipped = gaps[len(gaps)-1].event, true, gaps[len(gaps)-1].value
+	}
+	s.Fields = map[string]string{}
+	for path, values := range h.fields {
+		if values = stepsBefore(values, v.n); len(values) == 0 {
+			continue
+		}
+		if last := values[len(values)-1]; last.event >= since && last.value != "" {
+			s.Fields[path] = last.value
+		}
+	}
+	return s
+}
+
+// parse adds the changes of the first n events to the fields.
+func (h *appHistory) parse(n uint32) {
+	if h.fields == nil {
+		h.fields = map[string][]step[string]{}
+	}
+	for all := stepsBefore(h.changes.all(), n); h.parsed < len(all); h.parsed++ {
+		s := all[h.parsed]
+		changes, ok := catalog.ParseChanges(s.value)
+		if _, clipped := catalog.ParseClipped(s.value); !ok || changes.More > 0 {
+			h.gaps = append(h.gaps, step[bool]{s.event, clipped})
+		}
+		for _, c := range changes.List {
+			h.fields[c.Path] = append(h.fields[c.Path], step[string]{s.event, c.New})
+		}
+	}
+}
+
+func stepsBefore[T any](all []step[T], n uint32) []step[T] {
+	return firstOf(all, n, func(s step[T]) uint32 { return s.event })
+}
