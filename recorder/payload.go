@@ -21,6 +21,7 @@ var ErrPayload = errors.New("expected whole, off or prefix=BYTES, like prefix=16
 //
 //   - labels of exec, read, apply and entry machines
 //   - the attributes result, result-hash and told
+//   - an app's changes, answers, differences, violations and panics
 //   - reasons why an exec or a read failed
 //   - the part of write and read commands after the node's name
 //
@@ -104,20 +105,51 @@ func (c *cutter) cut(e sm.Event) sm.Event {
 			e.Text = c.text(e.Text)
 		}
 	case sm.Attributed:
-		if e.IsText && (e.Key == "result" || e.Key == "result-hash" || e.Key == "told") {
-			e.Text = c.text(e.Text)
+		if e.IsText {
+			e.Text = c.attribute(e.Key, e.Text)
 		}
 	case sm.Failed:
 		if c.clients[e.Machine] {
 			e.Text = c.text(e.Text)
 			delete(c.clients, e.Machine)
 		}
+		e.Text = c.crash(e.Text)
 	case sm.Closed, sm.Abandoned:
 		delete(c.clients, e.Machine)
 	case sm.Command:
 		e.Text = c.command(e.Text)
 	}
 	return e
+}
+
+// attribute cuts the user data in an attribute.
+func (c *cutter) attribute(key, text string) string {
+	switch key {
+	case catalog.AttrResult, catalog.AttrResultHash, catalog.AttrTold, catalog.AttrAnswer, catalog.AttrChanges, catalog.AttrDiffers:
+		return c.text(text)
+	case catalog.AttrReason:
+		return c.crash(text)
+	case catalog.AttrBroken:
+		b, ok := catalog.ParseBroken(text)
+		if !ok {
+			return c.text(text)
+		}
+		if b.Rule != catalog.RuleStateVisible { // that one has advice, and no values
+			b.Sentence = c.text(b.Sentence)
+		}
+		return b.String()
+	}
+	return text
+}
+
+// crash cuts what an app has said in a panic or an error.
+func (c *cutter) crash(reason string) string {
+	crash := catalog.ParseCrash(reason)
+	if crash.Cause != catalog.CrashApp {
+		return reason
+	}
+	crash.Text = c.text(crash.Text)
+	return crash.String()
 }
 
 // command cuts the part of a client command after the node's name.
