@@ -40,6 +40,9 @@ func (l *Logs) Headline() narrate.Headline {
 // same is the headline if the logs of all members end with the same entry.
 func (l *Logs) same() narrate.Headline {
 	h, best := narrate.Headline{Text: "All logs are the same."}, l.Best()
+	if b, ok := l.View.AppViolation(); ok {
+		return narrate.Headline{Text: narrate.Violation(b)}
+	}
 	var members, unseen []string
 	outsiders := false
 	for i := range l.Nodes {

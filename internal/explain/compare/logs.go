@@ -43,7 +43,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 			n.forge(v.ForgedLog(name))
 		}
 		n.Committed = min(max(n.State.Commit, n.Span.Covered()), indexMax)
-		n.Truncated = n.truncated(v)
+		n.Truncated, n.WrongFrom = n.truncated(v), v.DiffersSince(name)
 		n.Role, n.Fault = n.role(v), n.fault(v)
 		if first := n.Span.First; first > 0 && (l.First == 0 || first < l.First) {
 			l.First = first

@@ -21,6 +21,7 @@ type Node struct {
 	Committed uint64           // the last entry that is committed as far as the node knows
 	Differs   uint64           // the first entry that the best log has in another term; 0: none
 	Diverges  uint64           // an earlier entry that differs too, unnoticed by raft; 0: none is known
+	WrongFrom uint64           // the entry since which its app's state differs; 0: it does not
 	LeftOut   bool             // a recovery has left it out, and it is no member. Its log has a history of its own.
 	Truncated catalog.Range    // what the node removed a moment ago; the zero value: nothing
 	Forged    replay.ForgedLog // what its disk has before the first start
@@ -34,6 +35,14 @@ type Node struct {
 // shows the leader.
 func (n *Node) IsUsual() bool {
 	return n.Role == catalog.Leader || n.Role == catalog.Follower || n.Role == catalog.Candidate
+}
+
+// StateDiffers returns "differs since 7" if the state of the node's app does, or "".
+func (n *Node) StateDiffers() string {
+	if n.WrongFrom == 0 {
+		return ""
+	}
+	return "differs since " + strconv.FormatUint(n.WrongFrom, 10)
 }
 
 // counts reports whether the node is a member whose log is known.
@@ -53,7 +62,7 @@ func (n *Node) Before(to uint64) (text, short string) {
 	switch {
 	case last == 0:
 		return "", ""
-	case n.Differs > 0 && n.Differs <= to, n.Diverges > 0 && n.Diverges <= to:
+	case n.Differs > 0 && n.Differs <= to, n.Diverges > 0 && n.Diverges <= to, n.WrongFrom > 0 && n.WrongFrom <= to:
 		return "differs", "!"
 	case stored < to && (last >= to || stored == 0):
 		return "writing", "~"

@@ -116,6 +116,10 @@ func Of(v replay.View) History {
 		h.problem = "real servers record neither their reads nor what their commands mean"
 		return h
 	}
+	if v.Timeline().App() != "" {
+		h.problem = "raftscope does not know what an app's commands mean"
+		return h
+	}
 	// A gap in the event numbers is a lost event. It could have explained an answer.
 	if seq, n := v.Seq(), uint64(v.Events()); seq > n {
 		h.problem = fmt.Sprintf("%d of the run's events are lost", seq-n)

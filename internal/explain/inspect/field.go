@@ -16,7 +16,7 @@ import (
 // Field is a name and its value. A flag has no value, and a remark has no name.
 type Field struct {
 	Name  string
-	Value fmt.Stringer // one of the types below, a Reason or a Pair
+	Value fmt.Stringer // one of the types below, a Reason, a Pair or a Table
 }
 
 // Line is fields that belong together.

@@ -157,6 +157,8 @@ func (in *inspector) entry() {
 	if label := in.m.Label(); label != in.m.Text(catalog.AttrType) {
 		in.add(textField("contents", label))
 	}
+	in.changes()
+	in.batch()
 	if write := in.v.Writer(in.m.Machine); write.Known() {
 		in.take(catalog.AttrExec)
 		in.add(textField("written by", write.Name()))
@@ -178,6 +180,7 @@ func (in *inspector) effect(m replay.MachineView, role string) (first replay.Mac
 // request adds the fields of a client's call.
 func (in *inspector) request() {
 	var entry Field
+	var changes Sheet
 	proposal := in.m
 	if m := in.effect(in.m, catalog.Proposes); m.Known() {
 		proposal = m
@@ -185,8 +188,16 @@ func (in *inspector) request() {
 	if m := in.effect(proposal, catalog.Becomes); m.Known() {
 		term, index, _ := m.Position()
 		entry = Field{"entry", Position{Term: term, Index: index}}
+		if m.App() != "" {
+			e := newInspector(in.v, m)
+			e.take(catalog.AttrAnswer) // it is the result
+			e.changes()
+			e.batch()
+			changes = e.Sheet
+		}
 	}
 	in.add(in.on(), entry, in.field("told", catalog.AttrTold), in.field("result", catalog.AttrResult), in.field("stored", catalog.AttrStored))
+	in.Sheet = append(in.Sheet, changes...)
 }
 
 // operation adds the fields of a disk operation, or of any other work of one node.
@@ -203,5 +214,8 @@ func (in *inspector) operation() {
 		}
 	}
 	in.add(in.on(), what, in.field("size", catalog.AttrBytes))
+	if in.m.Kind().Model() == catalog.Restore {
+		in.changes()
+	}
 	in.failure()
 }

@@ -31,8 +31,14 @@ func Node(v replay.View, name string) (s Sheet) {
 		return s
 	}
 	in := newInspector(v, life)
-	for _, shown := range []string{catalog.AttrTerm, catalog.AttrLeader, catalog.AttrCommit, catalog.AttrSnapshot, catalog.AttrUntracked, catalog.AttrHash} {
+	for _, shown := range []string{catalog.AttrTerm, catalog.AttrLeader, catalog.AttrCommit, catalog.AttrSnapshot, catalog.AttrUntracked, catalog.AttrHash, catalog.AttrChanges} {
 		in.take(shown)
+	}
+	if since := v.DiffersSince(name); since > 0 {
+		in.add(Field{"differs since", Number(since)})
+	}
+	if life.App() != "" {
+		in.states(v, name, glimpseFields)
 	}
 	in.add(vote(v, name))
 	if n.Up {
@@ -42,7 +48,9 @@ func Node(v replay.View, name string) (s Sheet) {
 	if n.Up && n.Role == catalog.Leader {
 		in.followers(name)
 	}
-	in.data(n)
+	if life.App() == "" {
+		in.data(n)
+	}
 	if in.m.Text(catalog.AttrConfig) == in.m.Text(catalog.AttrConfigCommitted) {
 		in.take(catalog.AttrConfigCommitted)
 	}

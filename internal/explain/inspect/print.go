@@ -3,6 +3,7 @@ package inspect
 import (
 	"fmt"
 	"io"
+	"math"
 	"strings"
 
 	"raftscope/internal/human"
@@ -32,11 +33,16 @@ func PrintNode(w io.Writer, v replay.View, node string) error {
 	return Node(v, node).print(w, NodeTitle(v, node))
 }
 
-// PrintData is PrintNode for the node's keys and values.
+// PrintData is PrintNode for the node's keys and values. For an app, it prints the fields of all nodes.
 func PrintData(w io.Writer, v replay.View, node string) error {
 	node, err := v.ResolveNode(node)
 	if err != nil {
 		return err
+	}
+	if app := v.Timeline().App(); app != "" {
+		var s Sheet
+		s.states(v, node, math.MaxInt)
+		return s.print(w, "the state of "+app+" on all nodes")
 	}
 	d := DataOf(v, node)
 	if d.Unknown != "" {
@@ -68,6 +74,10 @@ func (s Sheet) print(w io.Writer, title string) error {
 	var b strings.Builder
 	b.WriteString(human.Clean(title) + "\n")
 	for _, line := range s {
+		if t, ok := line[0].Value.(Table); ok {
+			b.WriteString(t.String() + "\n")
+			continue
+		}
 		texts := make([]string, len(line))
 		for i, f := range line {
 			texts[i] = human.Clean(f.String())

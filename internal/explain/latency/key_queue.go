@@ -64,6 +64,9 @@ func (t *tracer) keyQueue(p Part) {
 
 // command returns the key of a write, and whether it reads that first.
 func command(exec *replay.Machine) (key string, reads bool) {
+	if exec.App() != "" {
+		return "", false
+	}
 	r := catalog.ParseRequest(exec.Label())
 	key, _, _ = strings.Cut(r.Args, " ")
 	return key, r.Verb == "incr" || r.Verb == "cas" || r.Verb == "append"

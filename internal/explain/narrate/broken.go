@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"strconv"
+	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -18,6 +19,8 @@ func (s *scene) describeBrokenRules() {
 		for _, v := range s.t.BrokenAt(i) {
 			switch {
 			case v.Rule == rules.Catalogue:
+			case first == "" && v.App:
+				first = strings.TrimSuffix(Violation(v), ".")
 			case first == "":
 				first = "the rule " + v.Rule + " is broken: " + human.Clip(v.Sentence, reasonMax)
 			default:

@@ -41,7 +41,7 @@ func skipsEntries(life replay.MachineView) string {
 
 // appliedAgain describes an entry whose change was in the node's data already.
 func appliedAgain(entry replay.MachineView) string {
-	if catalog.ParseRequest(entry.Label()).Verb == catalog.VerbAdd {
+	if entry.App() == "" && catalog.ParseRequest(entry.Label()).Verb == catalog.VerbAdd {
 		return entry.Node() + "'s data had entry " + indexOf(entry) + " already, so it is applied twice"
 	}
 	return entry.Node() + "'s data had entry " + indexOf(entry) + " already, and gets it again"
@@ -59,6 +59,8 @@ func withData(v replay.View, f finding, m replay.MachineView) finding {
 			break // a leader's snapshot has repaired it
 		}
 		f.More, f.why = human.Sentence(skipsEntries(m)), "With NoSnapshotRestoreOnStart, raft trusts that the data on disk is as new as the snapshot."
+	case kind == catalog.Node && m.Open() && v.DiffersSince(m.Node()) > 0:
+		f.More = "Its state differs since entry " + itoa(v.DiffersSince(m.Node())) + "."
 	case kind == catalog.Node && m.Open() && f.More == "":
 		if d, ok := v.Diverged(m.Node()); ok {
 			f.More = human.Sentence(d.String())

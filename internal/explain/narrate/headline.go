@@ -1,6 +1,8 @@
 package narrate
 
 import (
+	"strings"
+
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -59,10 +61,19 @@ func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding
 			f.More = "This breaks the rule " + human.Clip(b.Rule, labelMax) + "."
 			return f
 		}
-		f.Text, f.More = "A rule of raft is broken: "+human.Sentence(human.Clip(b.Sentence, sentenceMax)), ""
+		f.Text, f.More = Violation(b), ""
 		f.why = ruleDoc(b.Rule)
 	}
 	return f
+}
+
+// Violation returns the headline of a violation. That of an app begins with its field, which a narrow screen must not cut off.
+func Violation(b rules.Violation) string {
+	text := human.Clean(human.Clip(b.Sentence, sentenceMax))
+	if b.App {
+		return strings.TrimSuffix(text, ".") + " (" + human.Clean(human.Clip(b.Rule, labelMax)) + ")."
+	}
+	return "A rule of raft is broken: " + human.Sentence(text)
 }
 
 // brokenBy returns the newest violation that involves a machine, or the entry of a request.
@@ -138,12 +149,8 @@ func stateDoc(m replay.MachineView) string {
 
 // ruleDoc is what the rule demands.
 func ruleDoc(name string) string {
-	for _, r := range rules.All() {
-		if r.Name == name {
-			return r.Doc
-		}
-	}
-	return ""
+	r, _ := rules.Named(name)
+	return r.Doc
 }
 
 const sentenceMax = 300 // characters of a text from elsewhere, within a sentence

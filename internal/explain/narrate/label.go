@@ -116,6 +116,7 @@ func entryLabel(m replay.MachineView) Label {
 func Contents(e *replay.Machine) string {
 	r := catalog.ParseRequest(e.Label())
 	switch term, index, _ := e.Position(); {
+	case e.App() != "": // its labels only look like ours
 	case r.Verb == catalog.VerbSet && r.IsForged(catalog.Position{Term: term, Index: index}):
 		return ""
 	case r.Verb == catalog.VerbSet:

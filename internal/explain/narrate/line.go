@@ -58,6 +58,9 @@ func Notable(t *replay.Timeline, i int) string {
 		text = installed(m) + ": " + m.Name()
 	}
 	for _, v := range t.BrokenAt(i) {
+		if v.App {
+			return strings.TrimSuffix(Violation(v), ".")
+		}
 		if text != "" {
 			text += "; "
 		}

@@ -87,7 +87,9 @@ func entriesOf(subject string) string {
 func formOf(m replay.MachineView) catalog.LabelForm { return catalog.ParseLabel(m.Label()).Form }
 
 // isSet reports whether a client's call only sets a key, so that its result says nothing.
-func isSet(m replay.MachineView) bool { return catalog.ParseRequest(m.Label()).Verb == catalog.VerbSet }
+func isSet(m replay.MachineView) bool {
+	return m.App() == "" && catalog.ParseRequest(m.Label()).Verb == catalog.VerbSet
+}
 
 // byTerm names an entry that differs although raft treats it as equal. Raft compares only index
 // and term.

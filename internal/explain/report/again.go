@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 
@@ -22,11 +23,15 @@ func again(b *strings.Builder, m *replay.Machine, src Source) {
 	if version := src.Versions["raftscope"]; strings.HasPrefix(version, "v") {
 		with = " with raftscope " + prose(version)
 	}
+	if app := m.App(); app != "" {
+		with += ", in a program that has the app " + code(app)
+	}
 	file := "again-" + special.ReplaceAllString(src.File, "-")
 	script := strings.Join(src.Commands, "\n")
 	fence := fenceFor(script, 3)
 	fmt.Fprintf(b, "\n<details>\n<summary>How to reproduce it</summary>\n\nThese commands always give the same run%s:\n\n", with)
 	// With --force, a second try works too. Without it, the replay would show what an earlier run has left.
-	fmt.Fprintf(b, "%ssh\nraftscope run --force --record %s - <<'END'\n%s\nEND\nraftscope replay %s\n%s\n", fence, file, script, file, fence)
+	fmt.Fprintf(b, "%ssh\n%s --force --record %s - <<'END'\n%s\nEND\n%s %s\n%s\n",
+		fence, human.Advice("raftscope run"), file, script, human.Advice("raftscope replay"), file, fence)
 	fmt.Fprintf(b, "\nThen type %s.\n\n</details>\n", root)
 }

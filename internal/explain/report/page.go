@@ -133,7 +133,11 @@ func brokenRules(b *strings.Builder, v replay.View) {
 	if len(all) == 0 {
 		return
 	}
-	b.WriteString("\n**This run breaks raft's rules:**\n\n")
+	whose := "raft's rules"
+	if all[0].App {
+		whose = "the rules for an application"
+	}
+	b.WriteString("\n**This run breaks " + whose + ":**\n\n")
 	for _, broken := range all[:min(len(all), brokenMax)] {
 		fmt.Fprintf(b, "- %s: %s\n", prose(broken.Rule), prose(broken.Sentence))
 	}

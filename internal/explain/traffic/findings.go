@@ -21,6 +21,9 @@ func (f *survey) findings() (all []string) {
 			all = append(all, human.Clean(human.Sentence(text)))
 		}
 	}
+	if b, ok := f.View.AppViolation(); ok {
+		all = append(all, narrate.Violation(b))
+	}
 	if len(items) == 0 || items[0].Kind != stuck.Elections {
 		say(f.noLeader())
 	}

@@ -17,6 +17,8 @@ func (b *builder) headline(n *census, findings []finding) string {
 	switch {
 	case b.v.Events() == 0:
 		return "This recording has no events."
+	case len(n.broken) > 0 && n.broken[0].App:
+		return spelledOut(narrate.Violation(n.broken[0].Violation))
 	case len(n.broken) > 0:
 		return narrate.Sentence(b.v, findings[0].clause) + " That breaks raft's rules."
 	case !n.history.OK():

@@ -97,6 +97,8 @@ func (b *builder) violations(n *census) (all []finding) {
 		f := finding{Mark: markBad, clause: "something went wrong", Links: b.examples(r.involved, on)}
 		if i := rankOf(r); i >= 0 {
 			f.clause = breaches[i].clause
+		} else if r.App {
+			f.clause = "the application broke the rule " + short(r.Rule)
 		}
 		text := spelledOut(r.Sentence)
 		if len(r.involved) > 0 {
@@ -114,10 +116,8 @@ func (b *builder) violations(n *census) (all []finding) {
 		if times := b.v.CountBroken(r.Rule); times > 1 {
 			f.Texts = append(f.Texts, "The rule was broken "+human.Times(times)+".")
 		}
-		for _, rule := range rules.All() {
-			if rule.Name == r.Rule {
-				f.Note = "The rule “" + rule.Name + "”: " + rule.Doc
-			}
+		if rule, ok := rules.Named(r.Rule); ok {
+			f.Note = "The rule “" + rule.Name + "”: " + rule.Doc
 		}
 		if r.Rule == rules.Catalogue {
 			f.Note = "The rule “catalogue”: raftscope knows in which order the states of each step can come. The glossary explains them."
