@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/explain/diff"
+	"raftscope/internal/human"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
@@ -31,7 +32,7 @@ func (m *Model) compare(c command.Diff, then func() tea.Cmd) tea.Cmd {
 		}
 		left, right, width := a.named(), b.named(), m.display.size.W-4
 		return m.do(job{cmd: c, task: func(context.Context) finish {
-			text := strings.TrimRight(diff.Of(left, right).Text(width, seeAll), "\n")
+			text := strings.TrimRight(diff.Of(left, right).Text(width, human.Advice(seeAll)), "\n")
 			return followedBy(nil, func() tea.Cmd {
 				m.display.dialogs.showText(fmt.Sprintf("diff of %s and %s", left.Name, right.Name), text)
 				return then()

@@ -87,6 +87,9 @@ func (d *display) headline(bug bugView) *headline {
 	if line := d.stuckBehindSubject(); line != "" && d.size.H >= heightLongHeadline {
 		h.below = grid.Wrap(shown(line), room, 2)
 	}
+	if b, ok := d.scene.View.AppViolation(); ok && d.view == viewTree && !d.showsLive() && is.Text != narrate.Violation(b) {
+		h.below = grid.Wrap(shown(narrate.Violation(b)), room, 2) // a later write would look like an all-clear
+	}
 	return h
 }
 

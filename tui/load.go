@@ -33,14 +33,14 @@ func (m *Model) chooseLoad() {
 		return
 	}
 	m.memory.check()
-	menu := loadMenu(m.clients.rate(m.scene.View) > 0, m.display.frame.nodes, m.memory.limit.Room())
+	menu := loadMenu(m.clients.rate(m.scene.View) > 0, m.display.frame.nodes, m.memory.limit.Room(), m.run.App() != "")
 	menu.Notice = m.branches.notice(m.branch, m.scene.View)
 	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
 	m.display.dialogs.open(menu)
 }
 
-// loadMenu returns the menu for a cluster whose run may grow by room bytes.
-func loadMenu(loaded bool, nodes int, room int64) *dialog.Menu {
+// loadMenu returns the menu for a cluster whose run may grow by room bytes. An app has no reads, and draws its own writes.
+func loadMenu(loaded bool, nodes int, room int64, ofApp bool) *dialog.Menu {
 	off := dialog.Item{Key: "0", Label: "off", Command: grammar.ClientStop{}.String(), Effect: "Calls in flight still get their answers.", Action: pane.Load{}}
 	first := ""
 	if loaded {
@@ -50,7 +50,9 @@ func loadMenu(loaded bool, nodes int, room int64) *dialog.Menu {
 	}
 	item := func(key int, label string, rate int, mix grammar.Mix, effect string) dialog.Item {
 		c := grammar.DefaultClient()
-		c.Rate, c.Mix = rate, mix
+		if c.Rate = rate; !ofApp {
+			c.Mix = mix
+		}
 		return dialog.Item{Key: strconv.Itoa(key), Label: label, Command: first + c.String(), Effect: effect, Action: pane.Load{Client: &c}}
 	}
 	only, mixed := dialog.Column{Name: "writes a second"}, dialog.Column{Name: "with reads"}
@@ -62,7 +64,11 @@ func loadMenu(loaded bool, nodes int, room int64) *dialog.Menu {
 		mixed.Items = append(mixed.Items, item(1+len(loads)+i, fmt.Sprintf("%s and %d reads", writes, reads), l.writes+reads, grammar.Mix{Set: writesPerRead, Get: 1}, effect))
 	}
 	only.Items = append(only.Items, off)
-	return dialog.NewMenu(dialog.Page{Title: "load", About: "runs in real time", First: "2", Columns: []dialog.Column{only, mixed}})
+	columns := []dialog.Column{only}
+	if !ofApp {
+		columns = append(columns, mixed)
+	}
+	return dialog.NewMenu(dialog.Page{Title: "load", About: "runs in real time", First: "2", Columns: columns})
 }
 
 // roughly formats an estimate, without digits that would only be noise.

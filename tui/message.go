@@ -28,7 +28,7 @@ const messageShown = time.Second
 // say shows a text, unless it is empty.
 func (g *message) say(text string) {
 	if text != "" {
-		g.text, g.bad, g.busy, g.since = oneLine(text), false, false, time.Now()
+		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text)), false, false, time.Now()
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/human"
 	"raftscope/replay"
+	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/faults"
@@ -194,13 +195,22 @@ func (m *Model) runVerb(v keys.Verb) tea.Cmd {
 	return nil
 }
 
+// offerWrite opens the prompt with a write that enter completes.
+func (m *Model) offerWrite() {
+	if m.run.App() == "" {
+		value := m.scene.View.Calls() + 1 // a new one, so that you can tell the writes apart in the logs
+		m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10))
+	} else if drawn, err := m.src.AppCommand(m.scene.View, m.src.Seed); !m.message.fail(err) {
+		m.promptOr("write leader apply ", words.Quote(string(drawn)))
+	}
+}
+
 // changeRun carries out verbs that act on the cluster, or take that back.
 func (m *Model) changeRun(v keys.Verb) (cmd tea.Cmd, ok bool) {
 	switch v {
 	case verbWrite:
-		value := m.scene.View.Calls() + 1 // a new one, so that you can tell the writes apart in the logs
 		if !m.message.fail(m.canAct()) {
-			m.promptOr("write leader set ", "x "+strconv.FormatUint(value, 10))
+			m.offerWrite()
 		}
 	case verbFaults:
 		if m.display.selectCursor(); !m.message.fail(m.canAct()) {

@@ -60,6 +60,9 @@ type Source struct {
 	// Share returns the command line that opens a moment of a run. All three may be nil.
 	Share func(ctx context.Context, at replay.View) (string, error)
 
+	// AppCommand draws a command for the key w. It is required if the user can act in a run with an app.
+	AppCommand func(at replay.View, seed uint64) ([]byte, error)
+
 	// Debug returns the debugger for an event, which is a position in the run. It may be nil.
 	Debug func(ctx context.Context, run *replay.Timeline, event int) (Debugger, error)
 }

@@ -91,5 +91,5 @@ func (o Origin) Share(ctx context.Context, at replay.View) (string, error) {
 	if why := o.Excuse(); why != "" && errors.Is(err, engine.ErrDiverged) {
 		return "", fmt.Errorf("%w here, because %s. Send the recording instead", engine.ErrDiverged, why)
 	}
-	return "raftscope open " + line, err
+	return human.Advice("raftscope open ") + line, err
 }

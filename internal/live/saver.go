@@ -33,7 +33,7 @@ func (s *Saver) Save(ctx context.Context, run replay.View, path string, force bo
 	defer s.busy.Unlock()
 	err := save.Write(ctx, path, run, save.Options{Header: s.Header, Payload: s.payload, Force: force})
 	if err == nil {
-		s.saved("Saved. To open the recording, type: raftscope replay " + human.ShellWord(path))
+		s.saved(human.Advice("Saved. To open the recording, type: raftscope replay ") + human.ShellWord(path))
 	}
 	return err
 }
@@ -56,7 +56,7 @@ func (p *Pool) Story(ctx context.Context, run replay.View, marks []tui.Mark, pat
 	if err != nil {
 		return nil, fmt.Errorf("save %s: %w", path, err)
 	}
-	p.saved("Saved. To run the scenario, type: raftscope run " + human.ShellWord(path))
+	p.saved(human.Advice("Saved. To run the scenario, type: raftscope run ") + human.ShellWord(path))
 	return left, nil
 }
 

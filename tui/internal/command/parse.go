@@ -22,6 +22,7 @@ type Parser struct {
 	Servers []words.Choice
 	NoRun   bool // only accept the commands that work without a run
 
+	App    *string       // as in grammar.Parser
 	Leader func() string // as in grammar.Parser; may be nil
 }
 
@@ -29,7 +30,7 @@ type Parser struct {
 // empty, it knows those of any cluster.
 func ParserOf(t *replay.Timeline) Parser {
 	scope := t.Scope()
-	p := Parser{Nodes: scope.Nodes, Kinds: scope.Kinds}
+	p := Parser{Nodes: scope.Nodes, Kinds: scope.Kinds, App: new(t.App())}
 	if p.Kinds == nil {
 		p.Kinds = grammar.Kinds()
 	}
@@ -43,7 +44,7 @@ func (p Parser) Line(text string) ([]Command, error) { return p.grammar().Line(1
 func (p Parser) Complete(text string) (words.Offers, error) { return p.grammar().Complete(text) }
 
 func (p Parser) grammar() grammar.Parser {
-	return grammar.Parser{Nodes: p.Nodes, Kinds: p.Kinds, More: extra(p.Verbs()), Only: p.NoRun, Leader: p.Leader}
+	return grammar.Parser{Nodes: p.Nodes, Kinds: p.Kinds, More: extra(p.Verbs()), Only: p.NoRun, Leader: p.Leader, App: p.App}
 }
 
 const (

@@ -180,7 +180,7 @@ func (m *model) drawSelected(c grid.Canvas, f search.Found, gap int) {
 
 // whatToType returns the commands that open a scenario and explain a known bug, in one row if they fit.
 func whatToType(f search.Found, w int) []string {
-	open, explain := "raftscope open "+grid.CleanFor(f.File, w), "raftscope bug "+grid.CleanFor(f.Name, w)
+	open, explain := human.Advice("raftscope open ")+grid.CleanFor(f.File, w), human.Advice("raftscope bug ")+grid.CleanFor(f.Name, w)
 	switch both := open + "   " + explain; {
 	case f.File == "":
 		return nil

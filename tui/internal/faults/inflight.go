@@ -118,7 +118,7 @@ func (b *builder) onThis(m replay.MachineView) []dialog.Item {
 			*it = refuse(*it, m.StateName() == catalog.Pending, "It has not begun, because the disk is still busy with an earlier operation.")
 		}
 	}
-	return all
+	return b.forApp(all)
 }
 
 // onFuture returns the faults of future operations: of the next one, or of all if count is 0.
@@ -138,7 +138,7 @@ func (b *builder) onFuture(ops grammar.Ops, count uint64) (all []dialog.Item) {
 			all = append(all, item)
 		}
 	}
-	return all
+	return b.forApp(all)
 }
 
 // faultsOn returns the faults that apply to a kind of operation. it is the subject of the

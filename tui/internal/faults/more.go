@@ -73,7 +73,7 @@ func (b *builder) more(name string) dialog.Page {
 	hold := grammar.Fault{Verb: grammar.Hold, Ops: grammar.Ops{Kind: catalog.Append.Name(), Node: cond.AllNodes}, Chance: 1}
 	slow := grammar.Fault{Verb: grammar.Delay, Ops: grammar.Ops{Kind: grammar.AnyDisk, Node: cond.AllNodes}, By: slower, Chance: 1}
 	return dialog.Page{Title: "more faults on " + n, Columns: []dialog.Column{
-		{Name: "node", Items: node},
+		{Name: "node", Items: b.forApp(node)},
 		{Name: "all nodes", Items: []dialog.Item{
 			refuse(item("S", "start all nodes", grammar.Start{}, "All nodes that are not running start."), allUp, "All nodes are already running."),
 			item("H", "hold every write", hold, "No node can store entries until you release them."),

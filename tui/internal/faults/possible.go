@@ -22,6 +22,14 @@ func able(it dialog.Item, n grammar.Node, c grammar.Command) dialog.Item {
 	return it
 }
 
+// forApp returns the items without those whose command a cluster with an app refuses.
+func (b *builder) forApp(all []dialog.Item) []dialog.Item {
+	cluster := grammar.Cluster{App: b.Timeline().App()}
+	return slices.DeleteFunc(all, func(it dialog.Item) bool {
+		return cluster.App != "" && cluster.Refuses(grammar.Recorded(it.Command)) != nil
+	})
+}
+
 // state returns what decides which commands about a node are possible.
 func (b *builder) state(name string) grammar.Node {
 	full, unreadable := b.BadDisk(name)

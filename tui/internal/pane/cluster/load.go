@@ -78,9 +78,14 @@ func (p *Pane) drawLoad(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.lay = p.arrangeRoles(w)
 
 	x := p.lay.cells - 1
-	room := w - x
+	room, differs := w-x, 0
+	for i := range p.nodes {
+		if text := p.nodes[i].StateDiffers(); text != "" {
+			differs = max(differs, len("   ! ")+len(text))
+		}
+	}
 	for _, f := range figures {
-		if room < f.room {
+		if room-differs < f.room && f.room > 0 {
 			continue
 		}
 		x += f.w

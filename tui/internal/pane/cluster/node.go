@@ -71,7 +71,7 @@ func (p *Pane) choose(rows int, at string) {
 			return 0
 		case n.Name == p.logs.Leader:
 			return 1
-		case n.Fault != "":
+		case n.Fault != "" || n.WrongFrom > 0:
 			return 2
 		case n.doing != "":
 			return 3
@@ -102,6 +102,7 @@ func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) {
 	if short && !n.IsUsual() {
 		draw(0, 0, n.Role, theme.Ink)
 	}
+	draw(theme.Conflict, theme.Bad, n.StateDiffers(), theme.Strong)
 	draw(theme.Fault, theme.Ink, n.Fault, theme.Strong)
 	if r := n.Truncated; r.First > 0 {
 		draw(theme.Removed, theme.Bad, "removed "+r.Text(), theme.Ink)

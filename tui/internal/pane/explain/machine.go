@@ -27,6 +27,10 @@ func (p *page) title(text string, m replay.MachineView) {
 func (p *page) fields(sheet inspect.Sheet) {
 	const between = 2
 	for _, line := range sheet {
+		if t, ok := line[0].Value.(inspect.Table); ok {
+			p.table(t)
+			continue
+		}
 		x := 0
 		for _, f := range line {
 			name, value := p.clean(f.Name), ""
@@ -39,6 +43,22 @@ func (p *page) fields(sheet inspect.Sheet) {
 			}
 			x = p.field(x, name, value) + between
 		}
+		p.line()
+	}
+}
+
+// table writes the fields of all nodes side by side.
+func (p *page) table(t inspect.Table) {
+	for line, differs := range t.Lines(p.w) {
+		style := theme.Ink
+		if differs {
+			style = theme.Strong
+		}
+		if line = grid.Clean(line); !grid.Fits(line, p.w) {
+			p.text(style, line)
+			continue
+		}
+		p.c.Text(0, p.y, style, line)
 		p.line()
 	}
 }

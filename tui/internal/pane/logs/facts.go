@@ -35,6 +35,9 @@ func (p *View) readFacts(s *pane.Scene) {
 			p.peers[n.Name] = s.View.Progress(p.logs.Leader, n.Name)
 		}
 	}
+	if slices.ContainsFunc(p.logs.Nodes, func(n compare.Node) bool { return n.WrongFrom > 0 }) {
+		p.facts = append(p.facts, fact{label: "state", word: (*compare.Node).StateDiffers})
+	}
 	p.addRoles(s)
 	p.addFact(fact{label: "term", text: "t2 in an entry means term 2",
 		number: func(n *compare.Node) uint64 { return n.State.Term }})

@@ -196,7 +196,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 	switch leader := s.View.Leader(); {
 	case r.fresh && leader != "" && s.Mode == pane.Live && !s.View.CutOff(leader):
-		drawOffers(c, head+len(r.window)+1, grid.CleanFor(s.Alias.Of(leader), nameMax))
+		drawOffers(c, head+len(r.window)+1, grid.CleanFor(s.Alias.Of(leader), nameMax), s.View.Timeline().App())
 	case r.fresh && len(r.window) == 0:
 		for y, line := range grid.Wrap(s.Alias.In(narrate.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0) {
 			c.Text(1, y, theme.Ink, line)
@@ -207,8 +207,12 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 }
 
 // drawOffers says what to do first in a new cluster.
-func drawOffers(c grid.Canvas, y int, leader string) {
-	for i, offer := range [...][2]string{{"w enter", "write x = 1 and follow it"}, {"enter", "see how " + leader + " was elected"}} {
+func drawOffers(c grid.Canvas, y int, leader, app string) {
+	write := "write x = 1"
+	if app != "" {
+		write = "send a command to " + grid.CleanFor(app, 40)
+	}
+	for i, offer := range [...][2]string{{"w enter", write + " and follow it"}, {"enter", "see how " + leader + " was elected"}} {
 		c.Text(1, y+i, theme.Strong, offer[0])
 		c.Text(10, y+i, theme.Ink, offer[1])
 	}
