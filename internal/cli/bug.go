@@ -157,7 +157,7 @@ func listBugs(w io.Writer, width int, all []bug) error {
 		}
 		out.WriteString(hanging(width, column, "  "+b.Name, b.Title))
 	}
-	fmt.Fprintf(&out, "\nThese are bugs in hashicorp/raft v1.7.3. To see one happen, type:\n  raftscope bug %s\n", all[0].Name)
+	advise(&out, "\nThese are bugs in hashicorp/raft v1.7.3. To see one happen, type:\n  raftscope bug %s\n", all[0].Name)
 	_, err := io.WriteString(w, out.String())
 	return err
 }
@@ -169,7 +169,7 @@ func (b bug) text(width int) string {
 		notesText(width, finding.Note{Label: "Harm", Text: b.Harm.String()}, finding.Note{Label: "Cause", Text: b.Cause}),
 		notesText(width, append(b.Advice(), b.Details...)...),
 		notesText(width, finding.Note{Label: "Before", Text: b.Look}, finding.Note{Label: "Damage", Text: b.After},
-			finding.Note{Label: "See it", Text: "raftscope run " + b.Name}),
+			finding.Note{Label: "See it", Text: human.Advice("raftscope run ") + b.Name}),
 		notesText(width, b.Links()...),
 	}, "\n")
 }

@@ -182,7 +182,7 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 func (p *cockpit) showBranches(ctx context.Context, all *live.Pool, src tui.Source) error {
 	src.Debug = all.Debug
 	src.Brancher, src.Save, src.Story, src.Share = all, all.Save, all.Story, all.Share
-	src.Target = all
+	src.Target, src.AppCommand = all, live.AppCommand
 	p.pool = all
 	err := p.show(ctx, src)
 	p.pool = nil

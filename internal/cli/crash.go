@@ -46,7 +46,7 @@ func (c crashFiles) report() string {
 	}
 	os.Remove(c.run() + ".new")
 	if _, err := os.Stat(c.run()); err == nil {
-		line += ". To open the run, type: raftscope replay " + human.ShellWord(c.run())
+		line += human.Advice(". To open the run, type: raftscope replay ") + human.ShellWord(c.run())
 	}
 	return line
 }

@@ -27,7 +27,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		fmt.Fprintf(&b, "NEW  %s\n", bug.Classes[0].Class)
 		writeWrapped(&b, "     ", bug.Sentence)
 		fmt.Fprintf(&b, "     in %s, first with seed %d; %s\n", human.Plural(bug.Count, "cluster"), bug.Seed, stageWords(bug.Stage, bug.Original, bug.Commands))
-		fmt.Fprintf(&b, "     raftscope open %s\n\n", human.ShellWord(bug.File))
+		advise(&b, "     raftscope open %s\n\n", human.ShellWord(bug.File))
 	}
 	if len(sum.New) > 0 {
 		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+shrink.Advice)
@@ -47,7 +47,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		}
 		b.WriteString(table.String())
 		first := sum.Known[0]
-		fmt.Fprintf(&b, "\nEach known bug has an explanation and a scenario. For example:\n  raftscope bug %s\n  raftscope open %s\n\n", first.Name, human.ShellWord(first.File))
+		advise(&b, "\nEach known bug has an explanation and a scenario. For example:\n  raftscope bug %s\n  raftscope open %s\n\n", first.Name, human.ShellWord(first.File))
 	}
 	writeExplored(&b, sum)
 	fmt.Fprintf(&b, "= %s\n", foundWords(len(sum.New), len(sum.Known)))
@@ -55,7 +55,7 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 		if sum.Covered > 0 && (sum.SeedsPlanned == 0 || len(sum.Missing) > 0) {
 			b.WriteString("Bugs and coverage also come from unfinished seeds. Those will run again.\n")
 		}
-		fmt.Fprintf(&b, "To continue, type: raftscope explore --out %s\n", human.ShellWord(sum.Dir))
+		advise(&b, "To continue, type: raftscope explore --out %s\n", human.ShellWord(sum.Dir))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

@@ -192,7 +192,7 @@ func recordedHeader(path string) (recorder.Header, error) {
 // warn says what is missing from a recording.
 func (got streamed) warn(w io.Writer, in *runFiles) {
 	if n := len(got.damage); n > 0 {
-		fmt.Fprintf(w, "raftscope: %s: the recording is damaged in %s, so events are missing. For details, type: raftscope info %s\n", in, human.Plural(n, "place"), in.words())
+		advise(w, "raftscope: %s: the recording is damaged in %s, so events are missing. For details, type: raftscope info %s\n", in, human.Plural(n, "place"), in.words())
 	} else if !got.complete {
 		warnNotClosed(w, in)
 	}

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 	"io"
 
 	"raftscope/internal/export/html"
@@ -29,7 +28,7 @@ func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 		return "", err
 	}
 	if left := page.LeftOut(); len(left) > 0 {
-		fmt.Fprintf(j.s.err, "raftscope: to stay within about %d MB, the page leaves out %s. To see everything, type: raftscope replay %s\n",
+		advise(j.s.err, "raftscope: to stay within about %d MB, the page leaves out %s. To see everything, type: raftscope replay %s\n",
 			html.Budget/1_000_000, human.JoinAnd(left), j.in.words())
 	}
 	return "Open " + human.Clean(j.output) + " in a browser, or send it to somebody.", nil

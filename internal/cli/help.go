@@ -51,7 +51,7 @@ func newHelp(s streams) *cobra.Command {
 			case args[0] == clusterTopic:
 				var b strings.Builder
 				writeFlags(&b, root, clusterSection, columns(s.out))
-				_, err := fmt.Fprint(s.out, clusterHelp, b.String())
+				_, err := fmt.Fprint(s.out, human.Advice(clusterHelp), b.String())
 				return err
 			}
 			for _, sub := range root.Commands() {

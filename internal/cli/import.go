@@ -74,7 +74,7 @@ func newImport(s streams) *cobra.Command {
 					if asJSON {
 						return writeJSON(s.out, got)
 					}
-					_, err = fmt.Fprintf(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", human.Plural(got.Events, "event"), human.ShellWord(to))
+					_, err = advise(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", human.Plural(got.Events, "event"), human.ShellWord(to))
 					return err
 				}
 				counts, err := importTraces(c.Context(), s, args[1:], to, force)
@@ -197,6 +197,6 @@ func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
 	if c.OtherThreads > 0 {
 		text += fmt.Sprintf("A recording has at most %d nodes, so %s share the node %s.\n", replay.NodesMax, human.Plural(c.OtherThreads, "thread"), dqlite.OtherThreads)
 	}
-	_, err := fmt.Fprintf(w, "%sTo look at it, type: raftscope replay %s\n", text, human.ShellWord(to))
+	_, err := advise(w, "%sTo look at it, type: raftscope replay %s\n", text, human.ShellWord(to))
 	return err
 }

@@ -168,7 +168,7 @@ func (m *merger) close() error {
 
 // write prints the result for people.
 func (got *mergeJSON) write(w io.Writer) error {
-	next := "To look at it, type: raftscope replay " + human.ShellWord(got.File)
+	next := human.Advice("To look at it, type: raftscope replay ") + human.ShellWord(got.File)
 	if !got.Fits {
 		next = "Only check and info can read that many. To look at a part, merge again with --from and --to."
 	}

@@ -142,7 +142,7 @@ func listScenarios(w io.Writer, width int) error {
 		}
 		b.WriteByte('\n')
 	}
-	fmt.Fprintf(&b, "To begin, type:  raftscope open %s\nThen press space to continue from page to page.\n", raftscope.Topics[0].Scenarios[0])
+	advise(&b, "To begin, type:  raftscope open %s\nThen press space to continue from page to page.\n", raftscope.Topics[0].Scenarios[0])
 	_, err := io.WriteString(w, b.String())
 	return err
 }

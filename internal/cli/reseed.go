@@ -79,6 +79,6 @@ func blameFirstElection(ctx context.Context, w io.Writer, file *grammar.File, v 
 	}
 	fmt.Fprintln(w, human.Clean(fmt.Sprintf("raftscope: %s won the first election, but line %d passes if %s wins it.",
 		wrong.Won, wrong.At.Line, strings.Join(wrong.Better, " or "))))
-	fmt.Fprintln(w, human.Clean(fmt.Sprintf("Add leader=%s to the cluster command, or search for a seed: raftscope run --reseed %s",
+	advise(w, "%s\n", human.Clean(fmt.Sprintf("Add leader=%s to the cluster command, or search for a seed: raftscope run --reseed %s",
 		wrong.Better[0], name)))
 }

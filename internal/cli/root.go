@@ -61,6 +61,7 @@ func execute(ctx context.Context, args []string, s streams) int {
 		s.shortfall = func() string { return "" }
 	}
 	root := newRoot(s)
+	nameProgram(root)
 	root.SetArgs(append([]string{}, args...)) // with nil, cobra would read os.Args
 	root.SetIn(s.in)
 	root.SetOut(s.out)
@@ -93,11 +94,11 @@ func printError(err error, w io.Writer) int {
 		fmt.Fprintln(w, "raftscope: interrupted")
 		return statusInterrupted
 	}
-	fmt.Fprintln(w, "raftscope:", human.OneLine(err))
+	fmt.Fprintln(w, "raftscope:", human.Advice(human.OneLine(err)))
 	var usage *usageError
 	switch {
 	case errors.As(err, new(clusterFlagError)):
-		fmt.Fprintln(w, "For help, type: raftscope help", clusterTopic)
+		advise(w, "For help, type: raftscope help %s\n", clusterTopic)
 	case errors.As(err, &usage):
 		fmt.Fprintf(w, "For help, type: %s --help\n", usage.command)
 	}
@@ -142,6 +143,9 @@ func newRoot(s streams) *cobra.Command {
 	}
 	root.RunE = func(c *cobra.Command, _ []string) error {
 		what, err := cluster.value()
+		if err == nil {
+			what, err = withOwnApp(c, what)
+		}
 		if err := cmp.Or(err, look.check(), record.check(c.Flags())); err != nil {
 			return &usageError{c.CommandPath(), err}
 		}

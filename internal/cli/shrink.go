@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -58,15 +57,11 @@ func newShrink(s streams) *cobra.Command {
 }
 
 func (f shrinkFlags) shrink(ctx context.Context, s streams, file *grammar.File) error {
-	var text strings.Builder
-	for _, line := range file.Lines {
-		text.WriteString(line.Text + "\n")
-	}
 	opt := shrink.Options{Name: file.Name, Progress: shorterVersions(s.err)}
 	var result shrink.Result
 	var stopped error
 	work := func() error {
-		if result, stopped = shrink.Shrink(ctx, text.String(), finding.Class{}, opt); result.Scenario == "" {
+		if result, stopped = shrink.Shrink(ctx, file.WithApp(), finding.Class{}, opt); result.Scenario == "" {
 			return stopped
 		}
 		return nil

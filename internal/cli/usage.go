@@ -60,10 +60,10 @@ func writeUsage(out io.Writer, c *cobra.Command, width int) error {
 	}
 	writeFlags(&b, c, flagsSection, width)
 	if len(flagsIn(c, clusterSection)) > 0 {
-		fmt.Fprintf(&b, "\nFor --nodes, --seed and the other cluster flags, type %s help %s.\n", c.Root().Name(), clusterTopic)
+		fmt.Fprintf(&b, "\nFor --nodes, --seed and the other cluster flags, type %s help %s.\n", c.Root().CommandPath(), clusterTopic)
 	}
 	if c.HasAvailableSubCommands() {
-		fmt.Fprintf(&b, "For a command, type %s help COMMAND. For the keys, %[1]s help %s.\n", c.Name(), keysTopic)
+		fmt.Fprintf(&b, "For a command, type %s help COMMAND. For the keys, %[1]s help %s.\n", c.CommandPath(), keysTopic)
 	}
 	_, err := io.WriteString(out, b.String())
 	return err

@@ -54,7 +54,10 @@ func (e *FileError) Unwrap() error { return e.Err }
 
 // ParseFile reads a scenario. Errors use the name. If the text is wrong, the error is a
 // *FileError. Otherwise, it wraps the reader's error.
-func ParseFile(name string, r io.Reader) (*File, error) {
+func ParseFile(name string, r io.Reader) (*File, error) { return ParseFileFor("", name, r) }
+
+// ParseFileFor is ParseFile in a program with an app. A scenario that sends an apply gets that app, unless it names one.
+func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 	data, err := io.ReadAll(io.LimitReader(r, FileBytesMax+1))
 	if err != nil {
 		var named *fs.PathError
@@ -64,6 +67,9 @@ func ParseFile(name string, r io.Reader) (*File, error) {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
 	f := &File{Name: name, Cluster: DefaultCluster(), text: string(data)}
+	if app != "" && sendsApply(f.text) {
+		f.Cluster.App = app
+	}
 	if err := f.parse(f.text); err != nil {
 		var at *Error
 		if errors.As(err, &at) {
@@ -72,6 +78,27 @@ func ParseFile(name string, r io.Reader) (*File, error) {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
 	return f, nil
+}
+
+// sendsApply reports whether a text has the words "write NODE apply". They also count in a line with a mistake, so that
+// the error is about that.
+func sendsApply(text string) bool {
+	for line := range strings.Lines(strings.TrimPrefix(text, byteOrderMark)) {
+		s, err := words.NewScanner(1, strings.TrimRight(line, "\r\n"))
+		for more := err == nil; more; more = s.Separator() {
+			var all []words.Word
+			for w, ok, _ := s.Next(); ok; w, ok, _ = s.Next() {
+				all = append(all, w)
+			}
+			if len(all) > 0 && all[0].Is(noteVerb) {
+				break
+			}
+			if len(all) > 2 && all[0].Is("write") && all[2].Is(string(ApplyOp)) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // Commands returns the commands of all lines, in order.
@@ -89,7 +116,7 @@ func (f *File) parse(text string) error {
 		text = text[:FileBytesMax]
 	}
 	text = strings.TrimPrefix(text, byteOrderMark)
-	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new("")}
+	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new(f.Cluster.App)}
 	commands := 0
 	for number := 1; text != ""; number++ {
 		if number > LinesMax {

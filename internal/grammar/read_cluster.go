@@ -17,6 +17,9 @@ func (r *Reader) cluster() Command {
 	}
 	c := DefaultCluster()
 	c.Pos = r.At
+	if r.script.hasApp() {
+		c.App = *r.script.app
+	}
 	var all []option
 	for _, o := range options() {
 		next := option{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {

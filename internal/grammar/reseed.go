@@ -11,14 +11,29 @@ import (
 // WithSeed returns the text that ParseFile has read, with a seed. All other bytes stay as they are. If the seed is new
 // and there is no cluster command, one is added before the first command.
 func (f *File) WithSeed(seed uint64) string {
+	if seed == f.Cluster.Seed {
+		return f.text
+	}
+	return f.withOption("seed", strconv.FormatUint(seed, 10))
+}
+
+// WithApp is like WithSeed, but names the app that ParseFileFor has implied.
+func (f *File) WithApp() string {
+	if f.Cluster.App == "" {
+		return f.text
+	}
+	return f.withOption(AppOption, f.Cluster.App)
+}
+
+func (f *File) withOption(name, value string) string {
 	at := slices.IndexFunc(f.Lines, func(l Line) bool { return len(l.Commands) > 0 })
-	if seed == f.Cluster.Seed || at < 0 {
+	if at < 0 {
 		return f.text
 	}
 	body := strings.TrimPrefix(f.text, byteOrderMark)
-	lines, option := slices.Collect(strings.Lines(body)), "seed="+strconv.FormatUint(seed, 10)
+	lines, option := slices.Collect(strings.Lines(body)), name+"="+value
 	if _, ok := f.Lines[at].Commands[0].(Cluster); ok {
-		from, to, found := seedWord(f.Lines[at].Text)
+		from, to, found := optionWord(f.Lines[at].Text, name)
 		if !found {
 			option = " " + option
 		}
@@ -32,15 +47,15 @@ func (f *File) WithSeed(seed uint64) string {
 	return strings.TrimSuffix(f.text, body) + strings.Join(lines, "")
 }
 
-// seedWord returns where the seed is in a valid line that begins with a cluster command, in runes. Without a seed, it
+// optionWord returns where an option is in a valid line that begins with a cluster command, in runes. Without the option, it
 // returns the end of that command.
-func seedWord(line string) (from, to int, found bool) {
+func optionWord(line, name string) (from, to int, found bool) {
 	s, _ := words.NewScanner(1, line)
 	for s.Separator() {
 		continue
 	}
 	for w, ok, _ := s.Next(); ok; w, ok, _ = s.Next() {
-		if to = s.Column() - 1; strings.HasPrefix(w.Text, "seed=") {
+		if to = s.Column() - 1; strings.HasPrefix(w.Text, name+"=") {
 			return w.Column - 1, to, true
 		}
 	}

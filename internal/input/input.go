@@ -104,7 +104,7 @@ func ofFile(path string) Kind {
 }
 
 func isScenario(text []byte) bool {
-	file, err := grammar.ParseFile("", bytes.NewReader(text))
+	file, err := grammar.ParseFileFor("any", "", bytes.NewReader(text))
 	return err == nil && len(file.Commands()) > 0
 }
 

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"raftscope"
+	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/input/magic"
@@ -25,7 +26,7 @@ const Stdin = "-"
 // of the user.
 func ReadScenario(name string, in io.Reader) (*grammar.File, error) {
 	if name == Stdin {
-		return grammar.ParseFile("stdin", in)
+		return parse("stdin", in)
 	}
 	if info, err := os.Stat(name); err != nil || info.IsDir() {
 		if f := shipped(name); f != nil {
@@ -57,7 +58,15 @@ func ReadScenario(name string, in io.Reader) (*grammar.File, error) {
 	case Database:
 		return nil, fmt.Errorf("%s is a database, expected a scenario. To look into it, type: raftscope open %s", name, human.ShellWord(name))
 	}
-	return grammar.ParseFile(name, text)
+	return parse(name, text)
+}
+
+// parse reads a user's scenario, which may be for this program's app.
+func parse(name string, r io.Reader) (*grammar.File, error) {
+	if own := app.Default(); own != nil {
+		return grammar.ParseFileFor(own.Name, name, r)
+	}
+	return grammar.ParseFile(name, r)
 }
 
 // shipped returns the scenario or else the lesson with this name that ships with the program, or nil.
