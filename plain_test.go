@@ -77,7 +77,7 @@ func TestPlainEnglish(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range append(docs, "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "examples/kv/README.md") {
+	for _, path := range append(docs, "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "examples/kv/README.md", "examples/locks/README.md") {
 		if text, err := os.ReadFile(path); err == nil {
 			check(path, 1, screens.ReplaceAllStringFunc(string(text), func(s string) string {
 				return strings.Repeat("\n", strings.Count(s, "\n"))

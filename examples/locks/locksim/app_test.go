@@ -1,0 +1,11 @@
+package locksim
+
+import (
+	"testing"
+	"time"
+
+	"raftscope/sim"
+)
+
+// TestLocks fails until you fix the bug.
+func TestLocks(t *testing.T) { sim.Test(t, App, 2*time.Minute) }
