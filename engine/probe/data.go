@@ -3,7 +3,7 @@ package probe
 import "raftscope/sm/catalog"
 
 // FoundData reports a state machine that has kept its data, up to the entry at index. Call it
-// before raft.NewRaft.
+// before raft.NewRaft. The hash may be empty.
 func (p *Probe) FoundData(index uint64, hash string) {
 	if p == nil {
 		return
@@ -15,7 +15,9 @@ func (p *Probe) FoundData(index uint64, hash string) {
 	}
 	p.foundData = index
 	p.node.Attr(catalog.AttrData, int64(index))
-	p.node.AttrText(catalog.AttrHash, hash)
+	if hash != "" {
+		p.node.AttrText(catalog.AttrHash, hash)
+	}
 }
 
 // Skips reports entries that such a state machine lacks, and that raft will not give it.

@@ -11,6 +11,13 @@ import (
 // entry.
 type Hasher interface{ Hash() string }
 
+// Annotator is a state machine that records its own attributes, including the hash.
+type Annotator interface {
+	// Annotate gets the machine of the entry at index after its apply, or that of a restore up to that entry. It must
+	// not block or call the probe.
+	Annotate(m *sm.Machine, index uint64)
+}
+
 // FSM wraps inner. The result implements raft.BatchingFSM and raft.ConfigurationStore only if inner
 // does. A nil probe returns inner.
 func (p *Probe) FSM(inner raft.FSM) raft.FSM {
@@ -19,6 +26,7 @@ func (p *Probe) FSM(inner raft.FSM) raft.FSM {
 	}
 	f := &fsm{inner: inner, probe: p}
 	f.hasher, _ = inner.(Hasher)
+	f.annotator, _ = inner.(Annotator)
 	batching, isBatching := inner.(raft.BatchingFSM)
 	config, isConfig := inner.(raft.ConfigurationStore)
 	b, c := fsmBatch{f, batching}, fsmConfig{f, config}
@@ -44,9 +52,10 @@ func (p *Probe) FSM(inner raft.FSM) raft.FSM {
 }
 
 type fsm struct {
-	inner  raft.FSM
-	probe  *Probe
-	hasher Hasher
+	inner     raft.FSM
+	probe     *Probe
+	hasher    Hasher
+	annotator Annotator
 }
 
 // Apply implements raft.FSM.
@@ -59,10 +68,10 @@ func (f *fsm) Apply(log *raft.Log) any {
 
 func (f *fsm) applied(log *raft.Log) {
 	hash := ""
-	if f.hasher != nil {
+	if f.hasher != nil && f.annotator == nil {
 		hash = f.hasher.Hash()
 	}
-	f.probe.applied(log, hash)
+	f.probe.applied(log, hash, f.annotator)
 }
 
 type fsmBatch struct {
@@ -137,7 +146,7 @@ func (p *Probe) reachFSM(index uint64) (m *sm.Machine, tracked bool) {
 	return e.machine, true
 }
 
-func (p *Probe) applied(log *raft.Log, hash string) {
+func (p *Probe) applied(log *raft.Log, hash string, annotator Annotator) {
 	if p.skipsWork() {
 		return
 	}
@@ -148,7 +157,9 @@ func (p *Probe) applied(log *raft.Log, hash string) {
 	if e == nil {
 		return
 	}
-	if hash != "" {
+	if annotator != nil {
+		annotator.Annotate(e.machine, log.Index)
+	} else if hash != "" {
 		e.machine.AttrText(catalog.AttrHash, hash)
 	}
 	e.machine.Move(catalog.EntryApplied)

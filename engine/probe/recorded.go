@@ -223,7 +223,7 @@ func (r *Recorded) Applies(indexes []uint64) (end func()) {
 	return func() {
 		for _, index := range indexes {
 			if e := r.entries[index]; e != nil && e.machine.State() == catalog.EntryApplying {
-				r.applied(&raft.Log{Index: index}, "")
+				r.applied(&raft.Log{Index: index}, "", nil)
 			}
 		}
 	}

@@ -62,7 +62,7 @@ type hashedSnapshot struct {
 
 // Persist implements raft.FSMSnapshot.
 func (s *hashedSnapshot) Persist(sink raft.SnapshotSink) error {
-	if w, ok := sink.(*snapshotSink); ok {
+	if w, ok := sink.(*snapshotSink); ok && s.hash != "" {
 		w.machine.AttrText(catalog.AttrHash, s.hash)
 	}
 	return s.FSMSnapshot.Persist(sink)
@@ -87,7 +87,9 @@ func (f *fsm) restore(w *restoring, r io.ReadCloser) error {
 	err := p.do(Op{Kind: catalog.Restore.Name(), Bytes: w.bytes, Reads: true, Main: true}, w.machine,
 		func(due sm.Time) { w.machine.MoveDue(catalog.RestoreWriting, due) },
 		func() error { return f.inner.Restore(r) })
-	if err == nil && f.hasher != nil {
+	if err == nil && f.annotator != nil {
+		f.annotator.Annotate(w.machine, w.at.Index)
+	} else if err == nil && f.hasher != nil {
 		w.machine.AttrText(catalog.AttrHash, f.hasher.Hash())
 	}
 	p.endRestore(w, err)

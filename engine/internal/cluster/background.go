@@ -136,8 +136,13 @@ func (b *background) next() *request {
 		return nil
 	}
 	b.made++
+	cmd, err := b.world.app.adapt(b.choose(), b.stream)
+	if err != nil {
+		b.world.fail(err)
+		return nil
+	}
 	b.open++
-	r := &request{world: b.world, client: b.n, retry: b.cmd.Retry, cmd: b.choose()}
+	r := &request{world: b.world, client: b.n, retry: b.cmd.Retry, cmd: cmd}
 	r.onFinish = func(c *call, err error) { b.finished(r, c, err) }
 	if b.made == b.cmd.Calls {
 		b.ended = true

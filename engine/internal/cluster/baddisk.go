@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/internal/grammar"
 )
@@ -69,7 +68,7 @@ func asNumber(yes bool) int64 {
 
 // badLog is a log on a disk that cannot read some entries.
 type badLog struct {
-	*raftboltdb.BoltStore
+	raft.LogStore
 	life *life
 }
 
@@ -94,11 +93,11 @@ func (s badLog) GetLog(index uint64, log *raft.Log) error {
 		s.life.world.alive()
 	}
 	defer s.life.hasRead(log)
-	return s.BoltStore.GetLog(index, log)
+	return s.LogStore.GetLog(index, log)
 }
 
 // LastIndex implements raft.LogStore. Raft calls it first when it checks whether a snapshot is due.
 func (s badLog) LastIndex() (uint64, error) {
 	s.life.awake()
-	return s.BoltStore.LastIndex()
+	return s.LogStore.LastIndex()
 }

@@ -118,7 +118,7 @@ func (w *World) newCall(n *node, r *request, kind *sm.Kind, label string, timeou
 
 // write sends a client's write to a node. It runs in the background.
 func (w *World) write(n *node, r *request, cmd grammar.Write) {
-	c := w.newCall(n, r, catalog.Exec, writeLabel(cmd), cmd.Timeout)
+	c := w.newCall(n, r, catalog.Exec, w.writeLabel(cmd), cmd.Timeout)
 	if c.life == nil {
 		c.fail(catalog.ExecFailed, errNodeDown, catalog.StoredNever)
 		return
@@ -128,7 +128,10 @@ func (w *World) write(n *node, r *request, cmd grammar.Write) {
 	go c.exec(cmd, n.exec.Draw(w.cfg.Exec))
 }
 
-func writeLabel(cmd grammar.Write) string {
+func (w *World) writeLabel(cmd grammar.Write) string {
+	if cmd.Op == grammar.ApplyOp {
+		return w.app.describe([]byte(cmd.Key))
+	}
 	s := catalog.Request{Verb: string(cmd.Op), Args: kv.Show(cmd.Key)}.String()
 	for _, a := range cmd.Args {
 		s += " " + kv.Show(a)
@@ -189,6 +192,9 @@ func (c *call) exec(cmd grammar.Write, takes time.Duration) {
 		ws = kv.WriteSet{Op: kv.OpDel, Key: cmd.Key}
 	case grammar.AddTo:
 		ws = kv.WriteSet{Op: kv.OpAdd, Key: cmd.Key, Value: addend(cmd)}
+	case grammar.ApplyOp:
+		c.apply([]byte(cmd.Key))
+		return
 	default:
 		c.readModifyWrite(cmd)
 		return
@@ -198,36 +204,58 @@ func (c *call) exec(cmd grammar.Write, takes time.Duration) {
 	c.propose(ws)
 }
 
-// propose passes a write set to raft and returns the response to the client.
-func (c *call) propose(ws kv.WriteSet) {
+// submit passes a command to raft, and returns the state machine's response. Otherwise, it fails the call.
+func (c *call) submit(data []byte, label string) (response any, ok bool) {
 	l := c.life
 	c.machine.Move(catalog.ExecExecuted)
-	data := ws.Encode()
-	a := l.probe.Apply(c.machine, c.n, data, ws.String())
+	a := l.probe.Apply(c.machine, c.n, data, label)
 	c.machine.Move(catalog.ExecProposed)
 	r, ok := l.running()
 	if !ok {
 		c.fail(catalog.ExecFailed, errConnection, catalog.StoredNever)
-		return
+		return nil, false
 	}
 	future := r.ApplyLog(raft.Log{Data: data, Extensions: probe.Extension(c.n)}, c.timeout)
 	err, ok := l.await(future)
 	if !ok {
 		c.fail(catalog.ExecFailed, err, catalog.StoredUnknown)
-		return
+		return nil, false
 	}
 	a.Answered(err)
 	c.machine.After(a.Machine())
 	if err != nil {
 		c.fail(catalog.ExecFailed, err, a.Stored(err))
+		return nil, false
+	}
+	return future.Response(), true
+}
+
+// apply passes a command for an app to raft and returns the answer to the client.
+func (c *call) apply(data []byte) {
+	response, ok := c.submit(data, c.life.world.app.describe(data))
+	if !ok {
 		return
 	}
-	if failed, isError := future.Response().(error); isError {
+	c.done(catalog.ExecDone, func() {
+		c.machine.AttrText(catalog.AttrStored, catalog.StoredYes)
+		if answer, _ := response.(string); answer != "" {
+			c.machine.AttrText(catalog.AttrResult, answer)
+		}
+	})
+}
+
+// propose passes a write set to raft and returns the response to the client.
+func (c *call) propose(ws kv.WriteSet) {
+	response, ok := c.submit(ws.Encode(), ws.String())
+	if !ok {
+		return
+	}
+	if failed, isError := response.(error); isError {
 		c.fail(catalog.ExecFailed, failed, catalog.StoredYes)
 		return
 	}
 	c.value, c.exists = ws.Value, ws.Op != kv.OpDel
-	if sum, ok := future.Response().(string); ok {
+	if sum, ok := response.(string); ok {
 		c.value = sum
 	}
 	c.done(catalog.ExecDone, func() {
@@ -252,7 +280,7 @@ func (c *call) result(value string) {
 func (l *life) hasApplied(index uint64) bool {
 	for i := index; i > max(l.store.Applied(), l.covered.Load()); i-- {
 		var log raft.Log
-		if err := l.bolt.GetLog(i, &log); err != nil || l.reachesFSM(log.Type) {
+		if err := l.log.GetLog(i, &log); err != nil || l.reachesFSM(log.Type) {
 			return false
 		}
 	}

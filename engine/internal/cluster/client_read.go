@@ -83,5 +83,5 @@ func (c *call) confirm() (path string, err error) {
 // ownTerm reports whether the entry at index has the node's current term.
 func (l *life) ownTerm(r *raft.Raft, index uint64) bool {
 	var log raft.Log
-	return index > 0 && l.bolt.GetLog(index, &log) == nil && log.Term == currentTerm(r)
+	return index > 0 && l.log.GetLog(index, &log) == nil && log.Term == currentTerm(r)
 }

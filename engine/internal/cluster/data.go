@@ -22,50 +22,50 @@ import (
 // dataFile has a line with the index that the data has reached, followed by a snapshot of package kv.
 const dataFile = "data.json"
 
-// loadData gives the state machine the data that the last life has left.
-func (l *life) loadData() error {
-	if !l.world.cfg.DataOnDisk {
+// open gives the state machine the data that the last life has left.
+func (s *kvMachine) open() error {
+	if !s.life.world.cfg.DataOnDisk {
 		return nil
 	}
-	file, err := os.Open(filepath.Join(l.node.dir, dataFile))
+	file, err := os.Open(filepath.Join(s.life.node.dir, dataFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		l.keepsData = true
+		s.keepsData = true
 		return nil
 	}
 	if err == nil {
 		defer file.Close()
 		in := json.NewDecoder(file)
-		if err = in.Decode(&l.reached); err == nil {
-			err = l.store.Restore(io.NopCloser(io.MultiReader(in.Buffered(), file)))
+		if err = in.Decode(&s.reached); err == nil {
+			err = s.Store.Restore(io.NopCloser(io.MultiReader(in.Buffered(), file)))
 		}
 	}
 	if err != nil {
-		return HostError{fmt.Errorf("read the data of %s: %w", l.node.name, err)}
+		return HostError{fmt.Errorf("read the data of %s: %w", s.life.node.name, err)}
 	}
-	l.keepsData = true
-	l.probe.FoundData(l.reached, l.store.Hash())
+	s.keepsData = true
+	s.life.probe.FoundData(s.reached, s.Store.Hash())
 	return nil
 }
 
-// saveData writes the data for the next life.
-func (l *life) saveData() {
-	if !l.keepsData || l.reached == 0 {
+// close writes the data for the next life.
+func (s *kvMachine) close() {
+	if !s.keepsData || s.reached == 0 {
 		return
 	}
-	file, err := os.Create(filepath.Join(l.node.dir, dataFile))
+	file, err := os.Create(filepath.Join(s.life.node.dir, dataFile))
 	if err == nil {
-		_, err = fmt.Fprintln(file, l.reached)
-		err = errors.Join(err, l.store.Save(file), file.Close())
+		_, err = fmt.Fprintln(file, s.reached)
+		err = errors.Join(err, s.Store.Save(file), file.Close())
 	}
 	if err != nil {
-		l.hostFailed(err)
+		s.life.hostFailed(err)
 	}
 }
 
-// checkData reports entries that are only in the snapshot that raft does not restore. Raft never
+// skipRestore reports entries that are only in the snapshot that raft does not restore. Raft never
 // passes them to the state machine (api.go, restoreSnapshot).
-func (l *life) checkData(snaps raft.SnapshotStore, newest *raft.SnapshotMeta) error {
-	if !l.keepsData || newest.Index <= l.reached {
+func (s *kvMachine) skipRestore(snaps raft.SnapshotStore, newest *raft.SnapshotMeta) error {
+	if !s.keepsData || newest.Index <= s.reached {
 		return nil
 	}
 	want := kv.New()
@@ -74,22 +74,22 @@ func (l *life) checkData(snaps raft.SnapshotStore, newest *raft.SnapshotMeta) er
 		err = want.Restore(r)
 	}
 	if err != nil {
-		return HostError{fmt.Errorf("read the snapshot of %s: %w", l.node.name, err)}
+		return HostError{fmt.Errorf("read the snapshot of %s: %w", s.life.node.name, err)}
 	}
-	if want.Hash() != l.store.Hash() { // otherwise these entries change nothing
-		l.probe.Skips(l.reached+1, newest.Index)
+	if want.Hash() != s.Store.Hash() { // otherwise these entries change nothing
+		s.life.probe.Skips(s.reached+1, newest.Index)
 	}
 	return nil
 }
 
 // Restore implements raft.FSM.
-func (s *timedStore) Restore(r io.ReadCloser) error {
+func (s *kvMachine) Restore(r io.ReadCloser) error {
 	if err := s.Store.Restore(r); err != nil {
 		return err
 	}
-	s.life.reached = s.Applied()
+	s.reached = s.Applied()
 	if meta := probe.SnapshotOf(r); meta != nil {
-		s.life.reached = meta.Index
+		s.reached = meta.Index
 	}
 	return nil
 }

@@ -20,6 +20,9 @@ func (w *World) Do(cmd grammar.Command) error {
 	if err := grammar.NotOnWallClock(cmd); err != nil && w.cfg.Wall {
 		return refused(err)
 	}
+	if err := w.app.refuses(cmd); err != nil {
+		return refused(err)
+	}
 	w.watch.begin()
 	w.past.begin()
 	if c, ok := cmd.(grammar.Truncate); ok {

@@ -19,7 +19,7 @@ func (l *life) measureFile(op probe.Op) error {
 		return err
 	}
 	// The pages that a transaction frees are pending until the next one begins.
-	stats := l.bolt.Stats()
+	stats := l.log.(boltLog).Stats()
 	op.Machine.Attr(catalog.AttrFileSize, info.Size())
 	op.Machine.Attr(catalog.AttrFreePages, int64(stats.FreePageN+stats.PendingPageN))
 	return nil

@@ -123,13 +123,13 @@ func (w *World) recordForged(n *node, f *forge.Files) error {
 		return err
 	}
 	b.NoteOf(fmt.Sprintf("%d/%d", term, index), int64(f.Term), text)
-	db, err := n.openLog()
+	db, err := w.app.openStoppedLog(n)
 	if err != nil {
 		return err
 	}
 	defer db.Close()
 	defer b.AbandonAll()
-	return n.loadEntries(db, probe.Files(b, describe, &n.untracked))
+	return n.loadEntries(db, probe.Files(b, w.app.describe, &n.untracked))
 }
 
 // start starts the named nodes, or all that are not running.

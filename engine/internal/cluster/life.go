@@ -13,7 +13,6 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/internal/forge"
 	"raftscope/engine/internal/peek"
@@ -91,8 +90,9 @@ type life struct {
 	device   *disk
 	probe    *probe.Probe
 	endpoint *simnet.Endpoint
-	bolt     *raftboltdb.BoltStore
-	store    *kv.Store
+	log      nodeLog
+	machine  stateMachine
+	store    *kv.Store // the data of the built-in application, for its clients
 	raft     *raft.Raft
 	clients  clients
 	applying applying
@@ -100,9 +100,6 @@ type life struct {
 	yields   atomic.Bool // it leaves the first election to another node, see firstleader.go
 
 	paused atomic.Pointer[chan struct{}] // closed when the pause ends; nil without a pause
-
-	keepsData bool   // the state machine has read its data from the disk, and will write it back
-	reached   uint64 // the highest entry whose change is in the data; for raft's FSM goroutine while it runs
 
 	covered      atomic.Uint64 // the last entry in raft's newest snapshot
 	snapshotting atomic.Bool   // a user's snapshot is in progress
@@ -113,7 +110,8 @@ type life struct {
 // newLife prepares a life. Nothing runs before start.
 func (w *World) newLife(n *node) *life {
 	n.lives++
-	l := &life{world: w, node: n, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{}), store: kv.New()}
+	l := &life{world: w, node: n, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{})}
+	l.machine = w.app.machine(l)
 	l.lease = n.config(w.cfg.Raft).LeaderLeaseTimeout
 	l.yields.Store(w.reservedAgainst(n))
 	l.device, l.labels = l.disk(), peek.NewLabels(n.name, n.lives)
@@ -129,7 +127,7 @@ func (w *World) newLife(n *node) *life {
 			Address:   w.net.Address(n.name),
 			Peers:     w.names,
 			Device:    l.device.mode(),
-			Describe:  describe,
+			Describe:  w.app.describe,
 			ShowQuiet: w.cfg.ShowQuiet,
 			NoPreVote: w.cfg.Raft.PreVoteDisabled,
 
@@ -201,7 +199,7 @@ func (l *life) start() error {
 		return HostError{err}
 	}
 	if !l.node.booted && !l.node.outside {
-		if err := raft.BootstrapCluster(&cfg, l.bolt, l.bolt, snaps, l.endpoint, *l.world.first); err != nil {
+		if err := raft.BootstrapCluster(&cfg, l.log, l.log, snaps, l.endpoint, *l.world.first); err != nil {
 			return fmt.Errorf("bootstrap %s: %w", l.node.name, err)
 		}
 	}
@@ -209,10 +207,10 @@ func (l *life) start() error {
 	if all, err := snaps.List(); err == nil && len(all) > 0 { // newest first
 		l.probe.LoadedSnapshot(all[0].Configuration, all[0].ConfigurationIndex)
 	}
-	if err := l.loadData(); err != nil {
+	if err := l.machine.open(); err != nil {
 		return err
 	}
-	if err := l.node.loadEntries(l.bolt, l.probe); err != nil {
+	if err := l.node.loadEntries(l.log, l.probe); err != nil {
 		return err
 	}
 	if err := l.skipRestore(snaps); err != nil {
@@ -251,12 +249,7 @@ func (l *life) open() error {
 	if err := os.MkdirAll(l.node.dir, 0o700); err != nil {
 		return fmt.Errorf("make the folder of %s: %w", l.node.name, err)
 	}
-	store, err := l.node.openLog()
-	if err != nil {
-		return HostError{err}
-	}
-	l.bolt = store
-	return nil
+	return l.world.app.openLog(l)
 }
 
 func (l *life) isDead() bool { return isClosed(l.dead) }
@@ -336,6 +329,9 @@ func (l *life) end(state sm.State, reason string) {
 		l.world.faults.Abandon(l.node.name)
 		l.world.faults.Thaw(l.node.name) // a fault may have crashed it: the next life is not frozen
 		l.endpoint.Close()
+		if state == catalog.NodeCrashed && !l.world.cfg.Wall { // on the wall clock, it may be in the middle of a write
+			l.machine.Kill()
+		}
 		go func() {
 			<-l.ready
 			if l.probe.AwaitsRestore() {
@@ -348,11 +344,24 @@ func (l *life) end(state sm.State, reason string) {
 			if l.shut.Load() {
 				time.Sleep(time.Millisecond) // a second Shutdown does not wait for raft's goroutines
 			}
-			if l.bolt != nil {
-				l.bolt.Close()
-			}
-			l.saveData()
+			l.closeFiles(state == catalog.NodeCrashed)
 			close(l.gone)
 		}()
 	})
+}
+
+// closeFiles closes the log and the state machine, once raft has shut down.
+func (l *life) closeFiles(crashed bool) {
+	if crashed {
+		l.machine.Kill()
+	}
+	if l.log != nil {
+		if crashed {
+			l.log.Kill()
+		}
+		if err := l.log.Close(); err != nil {
+			l.hostFailed(err)
+		}
+	}
+	l.machine.close()
 }

@@ -25,7 +25,7 @@ func (n *node) openLog() (db *raftboltdb.BoltStore, err error) {
 }
 
 // loadEntries reports the entries in the database from openLog to a probe.
-func (n *node) loadEntries(db *raftboltdb.BoltStore, p *probe.Probe) error {
+func (n *node) loadEntries(db raft.LogStore, p *probe.Probe) error {
 	first, err := db.FirstIndex()
 	if err != nil {
 		return fmt.Errorf("read the log of %s: %w", n.name, err)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/probe"
 	"raftscope/sm"
@@ -14,12 +13,12 @@ import (
 // stores returns the stores for raft. The cache is in front of the probe and the disk's faults, as
 // it is in front of a real disk. So a cached entry stays readable, and raft gets the cache's errors.
 func (l *life) stores() (logs raft.LogStore, stable raft.StableStore) {
-	logs, stable = badLog{l.bolt, l}, l.bolt
+	logs, stable = badLog{l.log, l}, l.log
 	if l.probe == nil {
-		b := bareStore{l.bolt, l.device}
+		b := bareStore{l.log, l.device}
 		logs, stable = b, b
 	}
-	if l.world.cfg.Monotonic {
+	if l.world.cfg.Monotonic || l.log.IsMonotonic() {
 		logs = monotonicLog{logs}
 	}
 	logs = l.probe.LogStore(logs)
@@ -78,7 +77,7 @@ func (s monotonicLog) DeleteRange(from, to uint64) error {
 // bareStore is a store with a simulated disk but without a probe. It is for measuring what the
 // probe costs.
 type bareStore struct {
-	*raftboltdb.BoltStore
+	nodeLog
 	disk *disk
 }
 
@@ -88,20 +87,20 @@ func (b bareStore) do(call func() error) error {
 
 // StoreLogs implements raft.LogStore.
 func (b bareStore) StoreLogs(logs []*raft.Log) error {
-	return b.do(func() error { return b.BoltStore.StoreLogs(logs) })
+	return b.do(func() error { return b.nodeLog.StoreLogs(logs) })
 }
 
 // DeleteRange implements raft.LogStore.
 func (b bareStore) DeleteRange(from, to uint64) error {
-	return b.do(func() error { return b.BoltStore.DeleteRange(from, to) })
+	return b.do(func() error { return b.nodeLog.DeleteRange(from, to) })
 }
 
 // Set implements raft.StableStore.
 func (b bareStore) Set(key, val []byte) error {
-	return b.do(func() error { return b.BoltStore.Set(key, val) })
+	return b.do(func() error { return b.nodeLog.Set(key, val) })
 }
 
 // SetUint64 implements raft.StableStore.
 func (b bareStore) SetUint64(key []byte, val uint64) error {
-	return b.do(func() error { return b.BoltStore.SetUint64(key, val) })
+	return b.do(func() error { return b.nodeLog.SetUint64(key, val) })
 }

@@ -8,12 +8,10 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"raftscope/engine/probe"
 	"raftscope/internal/files/nodedir"
 	"raftscope/internal/grammar"
-	"raftscope/internal/kv"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -51,7 +49,7 @@ type recovery struct {
 	world   *World
 	node    *node
 	members raft.Configuration
-	bolt    *raftboltdb.BoltStore
+	log     nodeLog
 	snaps   raft.SnapshotStore
 }
 
@@ -64,10 +62,10 @@ func (w *World) withFiles(n *node, members raft.Configuration, step func(*recove
 	if r.snaps, err = nodedir.Snapshots(n.dir, hclog.NewNullLogger()); err != nil {
 		return HostError{err}
 	}
-	if r.bolt, err = n.openLog(); err != nil {
-		return HostError{err}
+	if r.log, err = w.app.openStoppedLog(n); err != nil {
+		return err
 	}
-	defer r.bolt.Close()
+	defer r.log.Close()
 	if n.copied {
 		defer w.collectFreely()() // raft reads the whole log
 	}
@@ -79,7 +77,12 @@ func (r *recovery) call(p *probe.Probe, snaps raft.SnapshotStore) error {
 	cfg := r.node.config(r.world.cfg.Raft)
 	cfg.LocalID = raft.ServerID(r.node.name)
 	cfg.Logger = p.Logger(hclog.LevelFromString(cfg.LogLevel))
-	return raft.RecoverCluster(&cfg, p.FSM(kv.New()), p.LogStore(recoveryLog{r.bolt, r}), r.bolt, p.SnapshotStore(snaps), nodedir.PeerEncoder{}, r.members)
+	fsm, discard, err := r.world.app.scratch(r.node)
+	if err != nil {
+		return HostError{err}
+	}
+	defer discard()
+	return raft.RecoverCluster(&cfg, p.FSM(fsm), p.LogStore(recoveryLog{r.log, r}), r.log, p.SnapshotStore(snaps), nodedir.PeerEncoder{}, r.members)
 }
 
 // rehearse returns raft's refusal, if there is one. It changes nothing: raft has checked and read
@@ -90,7 +93,7 @@ func (r *recovery) rehearse() error {
 	if snaps.reached {
 		return nil
 	}
-	if has, _ := raft.HasExistingState(r.bolt, r.bolt, r.snaps); !has {
+	if has, failed := raft.HasExistingState(r.log, r.log, r.snaps); !has && failed == nil {
 		return refuse("%[1]s is empty, so raft answers: %[2]q. Recover the others, and name %[1]s in peers= or add it later", r.node.name, err)
 	}
 	return refuse("raft cannot recover %s: %w", r.node.name, err)
@@ -105,16 +108,16 @@ func (r *recovery) run() error {
 	if !w.bare {
 		p = probe.New(probe.Options{
 			Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Address: w.net.Address(n.name), Peers: w.names,
-			Device: instantDisk{w}, Describe: describe, Alone: true, ReplacedTo: replacedTo, Untracked: &n.untracked,
+			Device: instantDisk{w}, Describe: w.app.describe, Alone: true, ReplacedTo: replacedTo, Untracked: &n.untracked,
 		})
 	}
-	term, err := nodedir.Term(r.bolt, nodedir.KeyTerm)
+	term, err := nodedir.Term(r.log, nodedir.KeyTerm)
 	if err != nil {
 		return err
 	}
 	p.Recovers(r.members, term)
 	n.showChanges(p)
-	if err := n.loadEntries(r.bolt, p); err != nil {
+	if err := n.loadEntries(r.log, p); err != nil {
 		return err
 	}
 	w.flush()
@@ -142,7 +145,7 @@ func (s *rehearsal) Create(raft.SnapshotVersion, uint64, uint64, raft.Configurat
 
 // recoveryLog is the log of a node that is being recovered. Unlike badLog, it never takes time.
 type recoveryLog struct {
-	*raftboltdb.BoltStore
+	raft.LogStore
 	of *recovery
 }
 
@@ -152,7 +155,7 @@ func (s recoveryLog) GetLog(index uint64, log *raft.Log) error {
 	if s.of.world.faults.IsUnreadable(s.of.node.name, index) {
 		return errorNamed("EIO")
 	}
-	return s.BoltStore.GetLog(index, log)
+	return s.LogStore.GetLog(index, log)
 }
 
 // instantDisk is a disk that takes no time. The events of an instant are sorted by goroutine, so it

@@ -59,5 +59,5 @@ func (l *life) skipRestore(snaps raft.SnapshotStore) error {
 		return nil
 	}
 	l.probe.Covers(all[0].Index, all[0].Term)
-	return l.checkData(snaps, all[0])
+	return l.machine.skipRestore(snaps, all[0])
 }

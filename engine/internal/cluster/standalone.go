@@ -129,7 +129,7 @@ func (b *standalone) begin() error {
 	n.lives++
 	b.disk = backgroundDisk{&disk{clock: w.clock, faults: w.faults, node: n.name, stream: n.disk, time: w.cfg.Disk, dead: b.dead, crash: b.crash, seed: func() {}, host: w.fail}}
 	b.disk.queue.pipelined = true
-	b.probe = probe.New(probe.Options{Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Peers: w.names, Device: b.disk, Describe: describe, Alone: true, Untracked: &n.untracked})
+	b.probe = probe.New(probe.Options{Buffer: w.tracker.Buffer(n.name, n.lives), Node: n.name, Peers: w.names, Device: b.disk, Describe: w.app.describe, Alone: true, Untracked: &n.untracked})
 	b.queue = b.probe.Queue(b.bolt)
 	n.standalone, n.gone = b, b.gone
 	if held, err := nodedir.Term(b.bolt, nodedir.KeyTerm); err == nil {
@@ -197,18 +197,29 @@ func (b *standalone) append(n int) error {
 	if err != nil {
 		return err
 	}
+	logs, random := make([]*raft.Log, n), b.world.stream(fmt.Sprint("disk-queue ", next))
+	for i := range logs {
+		write, err := b.world.app.adapt(grammar.Write{Op: grammar.Set, Key: "disk-queue", Args: []string{strconv.Itoa(b.written + i + 1)}}, random)
+		if err != nil {
+			return refused(err)
+		}
+		logs[i] = &raft.Log{Index: next + uint64(i), Term: b.term, Type: raft.LogCommand, Data: entryData(write.(grammar.Write))}
+	}
 	ended, err := b.enter(next + uint64(n))
 	if err != nil {
 		return err
 	}
-	logs := make([]*raft.Log, n)
-	for i := range logs {
-		b.written++
-		set := kv.WriteSet{Op: kv.OpSet, Key: "disk-queue", Value: strconv.Itoa(b.written)}
-		logs[i] = &raft.Log{Index: next + uint64(i), Term: b.term, Type: raft.LogCommand, Data: set.Encode()}
-	}
+	b.written += n
 	b.queue.Append(logs, ended)
 	return nil
+}
+
+// entryData returns the data of the entry for a set or an apply.
+func entryData(w grammar.Write) []byte {
+	if w.Op == grammar.ApplyOp {
+		return []byte(w.Key)
+	}
+	return kv.WriteSet{Op: kv.OpSet, Key: w.Key, Value: w.Args[0]}.Encode()
 }
 
 func (b *standalone) truncate(from uint64) error {

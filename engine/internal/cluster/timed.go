@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"fmt"
+	"io"
 	"runtime"
 	"slices"
 	"time"
@@ -9,41 +9,62 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/fault"
-	"raftscope/internal/kv"
+	"raftscope/engine/probe"
 	"raftscope/sm"
 )
 
-// fsm returns the state machine for raft.
+// fsm returns the state machine for raft, with exactly the optional interfaces that the application has.
 func (l *life) fsm() raft.FSM {
-	s := &timedStore{l.store, l}
-	if l.world.cfg.Batching {
-		return l.probe.FSM(batchingStore{s})
+	s := &timedFSM{l.machine, l.machine, l}
+	switch batches, configurations := l.machine.Offers(); {
+	case batches && configurations:
+		return l.probe.FSM(struct {
+			*timedFSM
+			timedBatches
+			timedConfigurations
+		}{s, timedBatches{s}, timedConfigurations{s}})
+	case batches:
+		return l.probe.FSM(struct {
+			*timedFSM
+			timedBatches
+		}{s, timedBatches{s}})
+	case configurations:
+		return l.probe.FSM(struct {
+			*timedFSM
+			timedConfigurations
+		}{s, timedConfigurations{s}})
 	}
 	return l.probe.FSM(s)
 }
 
-// timedStore is the state machine. Each call that applies entries takes simulated time, and faults
+// timedFSM is the state machine. Each call that applies entries takes simulated time, and faults
 // can hit it.
-type timedStore struct {
-	*kv.Store
+type timedFSM struct {
+	probe.Hasher
+	probe.Annotator
 	life *life
 }
 
 // Apply implements raft.FSM.
-func (s *timedStore) Apply(log *raft.Log) any { return s.apply(log)[0] }
+func (s *timedFSM) Apply(log *raft.Log) any { return s.apply(log)[0] }
+
+// Restore implements raft.FSM. It takes its time on the disk.
+func (s *timedFSM) Restore(r io.ReadCloser) error { return s.life.machine.Restore(r) }
+
+type timedConfigurations struct{ fsm *timedFSM }
 
 // StoreConfiguration implements raft.ConfigurationStore.
-func (s *timedStore) StoreConfiguration(index uint64, c raft.Configuration) {
-	defer s.life.seed()
-	if outcome, _ := s.life.spendApply(); outcome != fault.Ended {
-		s.life.reached = max(s.life.reached, index)
-		s.Store.StoreConfiguration(index, c)
+func (s timedConfigurations) StoreConfiguration(index uint64, c raft.Configuration) {
+	l := s.fsm.life
+	defer l.seed()
+	if outcome, _ := l.spendApply(); outcome != fault.Ended {
+		l.machine.StoreConfiguration(index, c)
 	}
 }
 
 // Snapshot implements raft.FSM. If the life ends, it returns an error: raft's snapshot goroutine waits for the result even
 // after a shutdown (snapshot.go, takeSnapshot).
-func (s *timedStore) Snapshot() (raft.FSMSnapshot, error) {
+func (s *timedFSM) Snapshot() (raft.FSMSnapshot, error) {
 	l := s.life
 	if takes := l.world.cfg.Capture; takes.Hi > 0 {
 		defer l.seed()
@@ -53,39 +74,23 @@ func (s *timedStore) Snapshot() (raft.FSMSnapshot, error) {
 			return nil, errNodeDown
 		}
 	}
-	return s.Store.Snapshot()
+	return l.machine.Snapshot()
 }
 
-// batchingStore is the state machine with fsm-batch=on. A batch is like one transaction: it takes
-// as long as one entry, and a fault hits all of it.
-type batchingStore struct{ *timedStore }
+type timedBatches struct{ fsm *timedFSM }
 
-// ApplyBatch implements raft.BatchingFSM.
-func (s batchingStore) ApplyBatch(logs []*raft.Log) []any { return s.apply(logs...) }
+// ApplyBatch implements raft.BatchingFSM. A batch is like one transaction: it takes as long as one entry, and a
+// fault hits all of it.
+func (s timedBatches) ApplyBatch(logs []*raft.Log) []any { return s.fsm.apply(logs...) }
 
 // apply applies entries in one operation, and returns a response for each.
-func (s *timedStore) apply(logs ...*raft.Log) []any {
+func (s *timedFSM) apply(logs ...*raft.Log) []any {
 	defer s.life.seed()
-	responses := make([]any, len(logs))
 	outcome, err := s.life.spendApply()
 	if outcome == fault.Ended {
-		return responses
+		return make([]any, len(logs))
 	}
-	for i, log := range logs {
-		s.life.reached = max(s.life.reached, log.Index)
-		switch {
-		case log.Type == raft.LogConfiguration:
-			s.Store.StoreConfiguration(log.Index, raft.DecodeConfiguration(log.Data))
-		case outcome == fault.Failed:
-			s.Skip(log)
-			responses[i] = fmt.Errorf("apply entry %d/%d: %w", log.Term, log.Index, err)
-		case outcome == fault.Corrupted:
-			responses[i] = s.Corrupt(log)
-		default:
-			responses[i] = s.Store.Apply(log)
-		}
-	}
-	return responses
+	return s.life.machine.apply(logs, outcome, err)
 }
 
 // applying is the call that raft's FSM goroutine is making. Only that goroutine uses it.

@@ -29,6 +29,7 @@ import (
 // can block. With clock=wall, there is no bubble, and the root is the goroutine that called New.
 type World struct {
 	cfg      config
+	app      application
 	dir      string
 	forger   *forge.Builder
 	bare     bool // without probes, to measure what they cost
@@ -65,7 +66,7 @@ type World struct {
 	watch    watch              // for breakpoints and `run until`
 	gc       bool               // collect garbage at fixed instants
 	work     uint64             // since the last garbage collection, in instants
-	garbage  atomic.Int64       // bytes that raft has read from copied logs since then
+	garbage  atomic.Int64       // bytes that raft has read from copied logs since then, or that comparing states took
 	timer    *time.Timer        // for next
 	gathered atomic.Int64       // when the root last collected events on the wall clock
 }
@@ -101,10 +102,12 @@ func New(c grammar.Cluster, opt Options) *World {
 		opt.AtLimit = func(Moment) error { return ErrInterrupted }
 	}
 	w := &World{
-		cfg: configOf(c), dir: opt.Dir, bare: opt.Bare, clock: newClock(), chance: new(runtimeseed.Source), out: opt.Out, poll: opt.Poll, alive: opt.Alive, gc: opt.GC,
+		dir: opt.Dir, bare: opt.Bare, clock: newClock(), chance: new(runtimeseed.Source), out: opt.Out, poll: opt.Poll, alive: opt.Alive, gc: opt.GC,
 		timer: time.NewTimer(time.Hour), atLimit: opt.AtLimit,
 		past: newPast(opt.Alive), nodes: map[string]*node{}, failures: make(chan error, 16), elected: make(chan struct{}),
 	}
+	w.app, c, w.err = applicationOf(c, w)
+	w.cfg = configOf(c)
 	remark := w.seed()
 	w.names = w.cfg.Nodes
 	w.faults = fault.NewBoard(fault.Options{Seed: w.cfg.Seed, Clock: w.clock.at, Patience: 2 * w.cfg.Timeout, Full: errorNamed("ENOSPC")})
@@ -323,6 +326,7 @@ func (w *World) Close() {
 			<-gone
 		}
 	}
+	w.app.close()
 	w.faults.Close()
 	if !w.cfg.Wall {
 		time.Sleep(20 * w.cfg.Timeout) // a snapshot has ten times the timeout of other calls

@@ -93,7 +93,7 @@ var (
 )
 
 // Term returns the number that is stored under KeyTerm or KeyVoteTerm, or zero.
-func Term(db *raftboltdb.BoltStore, key []byte) (uint64, error) {
+func Term(db raft.StableStore, key []byte) (uint64, error) {
 	n, err := db.GetUint64(key)
 	if err != nil && !errors.Is(err, raftboltdb.ErrKeyNotFound) {
 		return 0, fmt.Errorf("read %s: %w", key, err)

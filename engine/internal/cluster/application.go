@@ -1,0 +1,81 @@
+package cluster
+
+import (
+	"fmt"
+	"io"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/replica"
+	"raftscope/engine/internal/vtime"
+	"raftscope/engine/probe"
+	"raftscope/internal/app"
+	"raftscope/internal/grammar"
+)
+
+// application is what the nodes run on top of raft: builtIn, or a userApp.
+type application interface {
+	// machine returns the state machine of a new life.
+	machine(l *life) stateMachine
+	// scratch returns an empty state machine, which discard throws away.
+	scratch(n *node) (fsm raft.FSM, discard func(), err error)
+	// openLog sets the log of a starting life.
+	openLog(l *life) error
+	// openStoppedLog opens the log of a node that is not running.
+	openStoppedLog(n *node) (nodeLog, error)
+	// describe returns the label of a command entry.
+	describe(data []byte) string
+	// adapt returns what to send instead of a call that the cluster has made up for the built-in store.
+	adapt(call grammar.Command, random *vtime.Stream) (grammar.Command, error)
+	// refuses says why a command does not work, or returns nil.
+	refuses(grammar.Command) error
+	close()
+}
+
+// stateMachine is an application's state in one life. It takes no simulated time: timedFSM adds that.
+type stateMachine interface {
+	// open loads the data that the last life has left. It may crash the node and end the goroutine.
+	open() error
+	// skipRestore reports entries that are only in the snapshot that raft does not restore.
+	skipRestore(snaps raft.SnapshotStore, newest *raft.SnapshotMeta) error
+	// Offers reports whether it is a raft.BatchingFSM, and a raft.ConfigurationStore.
+	Offers() (batches, configurations bool)
+	// apply returns a response for each entry. err is that of fault.Failed.
+	apply(logs []*raft.Log, outcome fault.Outcome, err error) []any
+	StoreConfiguration(index uint64, c raft.Configuration)
+	Snapshot() (raft.FSMSnapshot, error)
+	Restore(io.ReadCloser) error
+	probe.Hasher
+	probe.Annotator
+	// Kill precedes close after a crash. What is not on the disk at the first call is lost.
+	Kill()
+	close()
+}
+
+// nodeLog is a node's open log and stable store.
+type nodeLog interface {
+	app.Store
+	raft.MonotonicLogStore
+	// Kill is like that of a stateMachine.
+	Kill()
+}
+
+// applicationOf returns the application that a cluster names, and the cluster with the application's raft.Config.
+func applicationOf(c grammar.Cluster, w *World) (application, grammar.Cluster, error) {
+	if c.App == "" {
+		return builtIn{}, c, nil
+	}
+	a, err := app.Lookup(c.App)
+	if err == nil {
+		c, err = grammar.Configured(c, a.Config)
+	}
+	if err == nil && c.FileSize && a.Store != nil {
+		err = fmt.Errorf("file-size=on measures raft.db, but %s has its own log store", c.App)
+	}
+	if err != nil {
+		c.Start = false
+		return builtIn{}, c, err
+	}
+	return &userApp{app: &a.App, world: w, group: replica.NewGroup(&a.App, w.dir)}, c, nil
+}

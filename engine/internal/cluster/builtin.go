@@ -1,0 +1,94 @@
+package cluster
+
+import (
+	"fmt"
+
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/vtime"
+	"raftscope/internal/grammar"
+	"raftscope/internal/kv"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// builtIn is the application of package kv, on raft-boltdb.
+type builtIn struct{}
+
+func (builtIn) machine(l *life) stateMachine {
+	l.store = kv.New()
+	return &kvMachine{Store: l.store, life: l}
+}
+
+func (builtIn) scratch(*node) (raft.FSM, func(), error) { return kv.New(), func() {}, nil }
+
+func (b builtIn) openLog(l *life) (err error) {
+	l.log, err = b.openStoppedLog(l.node)
+	return err
+}
+
+func (builtIn) openStoppedLog(n *node) (nodeLog, error) {
+	db, err := n.openLog()
+	if err != nil {
+		return nil, HostError{err}
+	}
+	return boltLog{db}, nil
+}
+
+func (builtIn) describe(data []byte) string { return describe(data) }
+
+func (builtIn) adapt(call grammar.Command, _ *vtime.Stream) (grammar.Command, error) {
+	return call, nil
+}
+
+func (builtIn) refuses(cmd grammar.Command) error { return grammar.Cluster{}.Refuses(cmd) }
+
+func (builtIn) close() {}
+
+// boltLog is raft-boltdb as a nodeLog. Closing it writes nothing.
+type boltLog struct{ *raftboltdb.BoltStore }
+
+func (boltLog) IsMonotonic() bool { return false }
+func (boltLog) Kill()             {}
+
+// kvMachine is the stateMachine of builtIn. Its data on disk is in data.go.
+type kvMachine struct {
+	*kv.Store
+	life *life
+
+	keepsData bool   // it has read its data from the disk, and will write it back
+	reached   uint64 // the highest entry whose change is in the data
+}
+
+func (s *kvMachine) Offers() (batches, configurations bool) { return s.life.world.cfg.Batching, true }
+
+func (s *kvMachine) apply(logs []*raft.Log, outcome fault.Outcome, err error) []any {
+	responses := make([]any, len(logs))
+	for i, log := range logs {
+		s.reached = max(s.reached, log.Index)
+		switch {
+		case log.Type == raft.LogConfiguration:
+			s.Store.StoreConfiguration(log.Index, raft.DecodeConfiguration(log.Data))
+		case outcome == fault.Failed:
+			s.Skip(log)
+			responses[i] = fmt.Errorf("apply entry %d/%d: %w", log.Term, log.Index, err)
+		case outcome == fault.Corrupted:
+			responses[i] = s.Corrupt(log)
+		default:
+			responses[i] = s.Apply(log)
+		}
+	}
+	return responses
+}
+
+func (s *kvMachine) StoreConfiguration(index uint64, c raft.Configuration) {
+	s.reached = max(s.reached, index)
+	s.Store.StoreConfiguration(index, c)
+}
+
+func (s *kvMachine) Annotate(m *sm.Machine, _ uint64) { m.AttrText(catalog.AttrHash, s.Hash()) }
+
+// Kill loses nothing, because an entry is durable as soon as it is applied.
+func (s *kvMachine) Kill() {}

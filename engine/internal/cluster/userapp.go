@@ -1,0 +1,229 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"math/rand/v2"
+	"runtime"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/internal/fault"
+	"raftscope/engine/internal/replica"
+	"raftscope/engine/internal/runtimeseed"
+	"raftscope/engine/internal/vtime"
+	"raftscope/internal/app"
+	"raftscope/internal/grammar"
+	"raftscope/internal/human"
+	"raftscope/internal/kv"
+	"raftscope/sm/catalog"
+)
+
+// userApp is the application of `cluster app=NAME`.
+type userApp struct {
+	app   *app.App
+	world *World
+	group *replica.Group
+}
+
+// host returns a node for package replica.
+func (u *userApp) host(n *node, crash func(catalog.Broken)) replica.Node {
+	return replica.Node{Name: n.name, Dir: n.dir, Crash: crash, Garbage: func(bytes int64) {
+		u.world.garbage.Add(bytes)
+		u.world.alive()
+	}}
+}
+
+// stoppedHost is host for a node that cannot crash. The caller gets errors instead.
+func (u *userApp) stoppedHost(n *node) replica.Node {
+	u.world.seedApp(n)
+	return u.host(n, func(catalog.Broken) {})
+}
+
+// seedApp makes the next random choices of the user's code depend only on the run's seed, the node and the time.
+func (w *World) seedApp(n *node) { w.chance.Seed(runtimeseed.Name(n.name, "app")) }
+
+// blameApp crashes the node because the user's code has broken a rule.
+func (l *life) blameApp(b catalog.Broken) {
+	const sentenceMax = 600
+	if !l.isDead() {
+		b.Sentence = human.Clean(human.Clip(b.Sentence, sentenceMax))
+		l.probe.Machine().AttrText(catalog.AttrBroken, b.String())
+		l.crash(catalog.Crash{Cause: catalog.CrashApp, Text: b.Sentence}.String())
+	}
+}
+
+func (u *userApp) machine(l *life) stateMachine {
+	return userMachine{u.group.FSM(u.host(l.node, l.blameApp)), l}
+}
+
+func (u *userApp) scratch(n *node) (raft.FSM, func(), error) {
+	fsm := u.group.Scratch(u.stoppedHost(n))
+	return fsm, func() { fsm.Close() }, fsm.Open()
+}
+
+func (u *userApp) openLog(l *life) (err error) {
+	if u.app.Store == nil {
+		return builtIn{}.openLog(l)
+	}
+	store := u.group.Store(u.host(l.node, func(b catalog.Broken) {
+		l.blameApp(b)
+		runtime.Goexit()
+	}))
+	l.log = store
+	u.world.seedApp(l.node)
+	if l.node.gaps, err = store.Open(); err != nil {
+		return HostError{err}
+	}
+	return nil
+}
+
+func (u *userApp) openStoppedLog(n *node) (_ nodeLog, err error) {
+	if u.app.Store == nil {
+		return builtIn{}.openStoppedLog(n)
+	}
+	store := u.group.Store(u.stoppedHost(n))
+	if n.gaps, err = store.Open(); err != nil {
+		store.Close()
+		return nil, refuse("open the log store of %s: %w", n.name, err)
+	}
+	return store, nil
+}
+
+// describe returns the app's label, or else the command itself. If that is clipped, a hash tells it from others.
+func (u *userApp) describe(data []byte) string {
+	const labelMax = 120
+	label := u.app.Label(data)
+	if label == "" {
+		label = string(data)
+	}
+	label = human.Clean(label)
+	if short := human.Clip(label, labelMax); short != label {
+		return short + " #" + kv.Sum(string(data))[:8]
+	}
+	return label
+}
+
+func (u *userApp) adapt(call grammar.Command, random *vtime.Stream) (grammar.Command, error) {
+	data, err := u.app.Draw(rand.New(rand.NewPCG(uint64(random.IntN(math.MaxInt32)), uint64(random.IntN(math.MaxInt32)))))
+	if err != nil {
+		return nil, err
+	}
+	if len(data) == 0 || len(data) > grammar.CommandBytesMax {
+		return nil, fmt.Errorf("App.Command returns %d bytes, expected 1 to %d", len(data), grammar.CommandBytesMax)
+	}
+	write, _ := call.(grammar.Write)
+	if read, ok := call.(grammar.Read); ok {
+		write.Node = read.Node
+	}
+	write.Op, write.Key, write.Args = grammar.ApplyOp, string(data), nil
+	return write, nil
+}
+
+func (u *userApp) refuses(cmd grammar.Command) error {
+	if err := (grammar.Cluster{App: u.app.Name}).Refuses(cmd); err != nil || u.app.Store == nil {
+		return err
+	}
+	forge, forges := cmd.(grammar.Forge)
+	if _, queues := cmd.(grammar.DiskQueue); queues || forges && !forge.Empty {
+		return fmt.Errorf("this command edits raft.db, but %s has its own log store. Leave out App.Store to use it", u.app.Name)
+	}
+	return nil
+}
+
+func (u *userApp) close() { u.group.Close() }
+
+// userMachine is the stateMachine of a userApp. The life can end in any call of it.
+type userMachine struct {
+	*replica.FSM
+	life *life
+}
+
+// enter precedes the user's code.
+func (s userMachine) enter() { s.life.world.seedApp(s.life.node) }
+
+// leave follows the user's code. If the life has ended, so does the goroutine, unless raft still needs it.
+func (s userMachine) leave() {
+	if s.life.isDead() && !s.life.probe.AwaitsRestore() {
+		runtime.Goexit()
+	}
+	s.life.seed()
+}
+
+func (s userMachine) open() error {
+	s.enter()
+	if err := s.Open(); err != nil {
+		return HostError{fmt.Errorf("open the data of %s: %w", s.life.node.name, err)}
+	}
+	s.leave()
+	if s.Found() > 0 {
+		s.life.probe.FoundData(s.Found(), "")
+	}
+	s.Annotate(s.life.probe.Machine(), 0)
+	return nil
+}
+
+func (s userMachine) skipRestore(snaps raft.SnapshotStore, newest *raft.SnapshotMeta) error {
+	if newest.Index <= s.Given() { // then it is the app that has lost entries, if any
+		return nil
+	}
+	var lacks bool
+	_, r, err := snaps.Open(newest.ID)
+	if err == nil {
+		defer r.Close()
+		s.enter()
+		lacks, err = s.Lacks(r)
+		s.leave()
+	}
+	if err != nil {
+		return HostError{fmt.Errorf("read the snapshot of %s: %w", s.life.node.name, err)}
+	}
+	if lacks {
+		s.life.probe.Skips(s.Given()+1, newest.Index)
+	}
+	return nil
+}
+
+// apply ignores the outcome, because failed and corrupted applies are refused.
+func (s userMachine) apply(logs []*raft.Log, _ fault.Outcome, _ error) (responses []any) {
+	s.enter()
+	if batches, _ := s.Offers(); batches {
+		responses = s.ApplyBatch(logs)
+	} else {
+		responses = []any{s.Apply(logs[0])}
+	}
+	s.leave()
+	return responses
+}
+
+func (s userMachine) StoreConfiguration(index uint64, c raft.Configuration) {
+	s.enter()
+	s.FSM.StoreConfiguration(index, c)
+	s.leave()
+}
+
+// Snapshot returns even if the life ends: see timedFSM.Snapshot.
+func (s userMachine) Snapshot() (raft.FSMSnapshot, error) {
+	s.enter()
+	defer s.life.seed()
+	return s.FSM.Snapshot()
+}
+
+func (s userMachine) Restore(r io.ReadCloser) error {
+	s.enter()
+	err := s.FSM.Restore(r)
+	s.leave()
+	return err
+}
+
+func (s userMachine) close() {
+	s.enter()
+	err := s.Close()
+	if _, panicked := errors.AsType[*app.Panic](err); panicked { // the life has ended, so it has no events anymore
+		s.life.world.buffer.Note(s.life.node.name + ": " + err.Error())
+	} else if err != nil {
+		s.life.hostFailed(err)
+	}
+}

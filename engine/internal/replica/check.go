@@ -1,0 +1,178 @@
+package replica
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/app"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// How many changed fields are recorded.
+const (
+	appliedChangesMax = 100
+	loadedChangesMax  = 1000 // at a start or a restore
+)
+
+// observation is what is known about a state machine after its last call.
+type observation struct {
+	state   app.State
+	visible bool        // state is current
+	tooBig  bool        // so reading it again would only cost time
+	differs bool        // from another node, when they were last compared
+	pending []attribute // until Annotate
+}
+
+// attribute belongs to the machine of an entry, or of a restore up to that entry. Index 0 is the node's.
+type attribute struct {
+	index     uint64
+	key, text string
+}
+
+// Hash implements probe.Hasher. It is empty if the state is unknown, or ahead of the entries that raft replays.
+func (f *FSM) Hash() string {
+	if !f.visible || f.applied > 0 && f.applied < f.found {
+		return ""
+	}
+	return f.state.Hash()
+}
+
+// Annotate implements probe.Annotator. After Open, call it with the node's machine and index 0.
+func (f *FSM) Annotate(m *sm.Machine, index uint64) {
+	f.pending = slices.DeleteFunc(f.pending, func(a attribute) bool {
+		if a.index == index {
+			m.AttrText(a.key, a.text)
+		}
+		return a.index <= index
+	})
+	if hash := f.Hash(); hash != "" && index == f.applied {
+		m.AttrText(catalog.AttrHash, hash)
+	}
+}
+
+func (f *FSM) note(index uint64, key, text string) {
+	if text != "" {
+		f.pending = append(f.pending, attribute{index, key, text})
+	}
+}
+
+func (f *FSM) report(index uint64, rule, sentence string) {
+	if !f.scratch && f.group.isNews(rule) {
+		f.note(index, catalog.AttrBroken, catalog.Broken{Rule: rule, Sentence: sentence}.String())
+	}
+}
+
+// read reads the state, and notes up to limit changes.
+func (f *FSM) read(limit int) {
+	if f.tooBig {
+		return
+	}
+	state, err := f.group.twin.StateOf(f.inner)
+	f.node.Garbage(f.group.twin.Garbage())
+	f.visible, f.tooBig = err == nil, errors.Is(err, app.ErrTooLarge)
+	if _, panicked := errors.AsType[*app.Panic](err); panicked {
+		f.fail(err.Error())
+		return
+	}
+	if err != nil {
+		f.report(f.applied, catalog.RuleStateVisible, err.Error())
+		return
+	}
+	var changes catalog.Changes
+	for c := range app.Diff(f.state, state) {
+		if len(changes.List) < limit {
+			changes.List = append(changes.List, catalog.Change(c))
+		} else {
+			changes.More++
+		}
+	}
+	f.state = state
+	f.note(f.applied, catalog.AttrChanges, changes.String())
+}
+
+// check compares the outcome of entries with the other nodes, and passes them to the twin. It returns the answers as text.
+func (f *FSM) check(logs []*raft.Log, answers []any) []any {
+	f.read(appliedChangesMax)
+	differed, last := f.differs, logs[len(logs)-1]
+	f.compareState(positionOf(last))
+	texts := make([]any, len(logs))
+	for i, log := range logs {
+		o := outcome{node: f.node.Name, answer: app.Flatten(answers[i])}
+		if log == last && f.visible {
+			o.state, o.hasState = f.state, true
+		}
+		text := o.answer.String()
+		texts[i] = text
+		f.note(log.Index, catalog.AttrAnswer, text)
+		// Data on disk may skip an entry that it has. And different answers of different states are no second bug.
+		if log.Index > f.found {
+			if !differed && !f.differs {
+				f.compareAnswer(positionOf(log), o.answer)
+			}
+			o.suspect = differed || f.differs
+			f.group.history.add(positionOf(log), o)
+		}
+		if v := f.group.twin.Apply(log); v != nil {
+			f.report(log.Index, string(v.Rule), v.Text)
+		}
+	}
+	return texts
+}
+
+// checkRestored compares a restored state with the other nodes. starts means that it is the first call of the life.
+func (f *FSM) checkRestored(at catalog.Position, starts bool) {
+	before := f.state
+	f.read(loadedChangesMax)
+	if !starts || !f.state.Equal(before) { // otherwise, newer data on disk may have ignored the snapshot
+		f.found = 0
+	}
+	f.found = max(f.found, f.group.snapshotReach(at.Index, 0))
+	f.group.reach(f.node.Name, f.found)
+	f.compareState(at)
+}
+
+// compareState notes the field in which the life begins to differ.
+func (f *FSM) compareState(at catalog.Position) {
+	r, ok := f.group.history.find(at)
+	if !ok || r.detail == nil || !r.detail.hasState || !f.visible || at.Index < f.found {
+		return
+	}
+	differed := f.differs
+	if f.differs = !f.state.Equal(r.detail.state); differed {
+		return
+	}
+	for c := range app.Diff(r.detail.state, f.state) {
+		f.note(at.Index, catalog.AttrDiffers, catalog.Difference{Path: c.Path, Here: c.New, There: c.Old, Node: r.detail.node}.String())
+		break
+	}
+}
+
+func (f *FSM) compareAnswer(at catalog.Position, answer app.State) {
+	r, ok := f.group.history.find(at)
+	if !ok || r.answer == digest(answer) || r.detail != nil && r.detail.suspect {
+		return
+	}
+	here := "on " + f.node.Name
+	sentence := "Apply returns " + shown(answer) + " " + here + ", but something else the first time"
+	if first := r.detail; first != nil {
+		there := "on " + first.node
+		if first.node == f.node.Name {
+			there = "the first time"
+		}
+		sentence = "Apply returns " + shown(answer) + " " + here + ", but " + shown(first.answer) + " " + there
+		if answer.Len() > 1 || first.answer.Len() > 1 {
+			sentence = app.Contrast(answer, here, first.answer, there) + ", in what Apply returns"
+		}
+	}
+	f.report(at.Index, catalog.RuleSameAnswer, sentence)
+}
+
+func shown(answer app.State) string {
+	if answer.Len() == 0 {
+		return "nothing"
+	}
+	return answer.String()
+}

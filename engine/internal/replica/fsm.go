@@ -1,0 +1,236 @@
+package replica
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/engine/probe"
+	"raftscope/internal/app"
+	"raftscope/sm/catalog"
+)
+
+// FSM is the user's state machine in one life. Except for Kill, its methods must not run concurrently.
+type FSM struct {
+	group   *Group
+	node    Node
+	dir     directory
+	opened  atomic.Bool
+	inner   raft.FSM
+	scratch bool  // it is thrown away, so it is not compared
+	err     error // why it has crashed the node; the user's code is not called again
+
+	applied uint64 // the last entry that it has applied or restored
+	found   uint64 // the last entry that may have been in its data before raft passed it
+	observation
+}
+
+// FSM returns the state machine of a life. The user's code does not run before Open.
+func (g *Group) FSM(n Node) *FSM {
+	return &FSM{group: g, node: n, dir: directory{path: filepath.Join(n.Dir, "fsm")}}
+}
+
+// Scratch returns an empty state machine that leaves the node's data alone.
+func (g *Group) Scratch(n Node) *FSM {
+	return &FSM{group: g, node: n, dir: directory{path: filepath.Join(n.Dir, "scratch")}, scratch: true}
+}
+
+// Open calls App.New. If that fails, the node crashes. Only errors of this computer's disk are returned.
+func (f *FSM) Open() error {
+	if !f.scratch && !f.dir.exists() {
+		f.group.forget(f.node.Name)
+	}
+	used, err := f.dir.open()
+	if err != nil {
+		return err
+	}
+	f.opened.Store(true)
+	switch {
+	case !f.call("App.New", nil, func() { f.inner, err = f.group.app.New(f.node.Name, f.dir.path) }):
+	case err != nil:
+		f.fail("App.New fails: " + err.Error())
+	case f.inner == nil:
+		f.fail("App.New returns no state machine")
+	default:
+		f.begin(used)
+	}
+	return nil
+}
+
+// begin reads the first state of a life.
+func (f *FSM) begin(hasFiles bool) {
+	if err := f.group.needTwin(); err != nil {
+		f.fail(err.Error())
+		return
+	}
+	if f.scratch {
+		return
+	}
+	if hasFiles {
+		f.found = f.Given()
+	}
+	f.read(loadedChangesMax)
+}
+
+// Found returns the last entry that may be in the data that Open has found, or zero.
+func (f *FSM) Found() uint64 { return f.found }
+
+// Given returns the last entry that raft has passed to the node's state machine in any life, perhaps in a snapshot.
+func (f *FSM) Given() uint64 { return f.group.reach(f.node.Name, 0) }
+
+// Offers reports whether the user's state machine is a raft.BatchingFSM, and a raft.ConfigurationStore.
+func (f *FSM) Offers() (batches, configurations bool) {
+	_, batches = f.inner.(raft.BatchingFSM)
+	_, configurations = f.inner.(raft.ConfigurationStore)
+	return batches, configurations
+}
+
+// call runs the user's code, perhaps for some entries. It reports whether that has returned.
+func (f *FSM) call(name string, logs []*raft.Log, code func()) bool {
+	return f.err == nil && app.Guard(name, code, func(p *app.Panic) {
+		p.Call += ofEntries(logs)
+		f.fail(p.Error())
+	}) == nil
+}
+
+func ofEntries(logs []*raft.Log) string {
+	switch {
+	case len(logs) == 0:
+		return ""
+	case len(logs) > 1:
+		return fmt.Sprintf(" of entries %s to %s", positionOf(logs[0]), positionOf(logs[len(logs)-1]))
+	case logs[0].Term == 0:
+		return fmt.Sprintf(" of entry %d", logs[0].Index)
+	}
+	return " of entry " + positionOf(logs[0]).String()
+}
+
+func positionOf(log *raft.Log) catalog.Position {
+	return catalog.Position{Term: log.Term, Index: log.Index}
+}
+
+func (f *FSM) fail(sentence string) {
+	f.err = errors.New(sentence)
+	f.node.Crash(catalog.Broken{Rule: catalog.RuleFSMReturns, Sentence: sentence})
+}
+
+// Apply implements raft.FSM. It returns the answer as a string: even an error means that the entry is applied.
+func (f *FSM) Apply(log *raft.Log) any {
+	return f.apply("Apply", []*raft.Log{log}, func() []any { return []any{f.inner.Apply(app.CopyLog(log))} })[0]
+}
+
+// ApplyBatch implements raft.BatchingFSM, if Offers says so.
+func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
+	copies := make([]*raft.Log, len(logs))
+	for i, log := range logs {
+		copies[i] = app.CopyLog(log)
+	}
+	return f.apply("ApplyBatch", logs, func() []any { return f.inner.(raft.BatchingFSM).ApplyBatch(copies) })
+}
+
+// StoreConfiguration implements raft.ConfigurationStore, if Offers says so.
+func (f *FSM) StoreConfiguration(index uint64, c raft.Configuration) {
+	log := &raft.Log{Index: index, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(c)}
+	f.apply("StoreConfiguration", []*raft.Log{log}, func() []any {
+		f.inner.(raft.ConfigurationStore).StoreConfiguration(index, c)
+		return []any{nil}
+	})
+}
+
+// apply makes one call for some entries, and checks its outcome.
+func (f *FSM) apply(name string, logs []*raft.Log, code func() []any) []any {
+	f.advance(logs[len(logs)-1].Index)
+	var answers []any
+	switch {
+	case !f.call(name, logs, func() { answers = code() }), f.scratch:
+	case len(answers) != len(logs):
+		f.fail(fmt.Sprintf("%s%s returns %d responses instead of %d, so raft panics", name, ofEntries(logs), len(answers), len(logs)))
+	default:
+		return f.check(logs, answers)
+	}
+	return make([]any, len(logs))
+}
+
+// advance precedes a call that brings the data to an index, since the node can crash in the middle of it.
+func (f *FSM) advance(index uint64) {
+	if f.applied = index; !f.scratch {
+		f.group.reach(f.node.Name, index)
+	}
+}
+
+// Snapshot implements raft.FSM. It persists the user's snapshot at once, into memory. Otherwise, that could hold a lock
+// while the simulated disk works, and stop virtual time. The twin tests a late Persist.
+func (f *FSM) Snapshot() (_ raft.FSMSnapshot, err error) {
+	var data []byte
+	f.call(fmt.Sprintf("Snapshot after entry %d", f.applied), nil, func() { data, err = app.Save(f.inner) })
+	f.group.snapshotReach(f.applied, f.found)
+	return saved(data), cmp.Or(f.err, err)
+}
+
+// saved is a snapshot in memory.
+type saved []byte
+
+// Persist implements raft.FSMSnapshot. Raft closes or cancels the sink.
+func (s saved) Persist(sink raft.SnapshotSink) error {
+	_, err := sink.Write(s)
+	return err
+}
+
+// Release implements raft.FSMSnapshot.
+func (saved) Release() {}
+
+// Restore implements raft.FSM. Faults never reach the user's code, so its error is a bug, and crashes the node.
+func (f *FSM) Restore(r io.ReadCloser) (err error) {
+	name, at, starts := "Restore", catalog.Position{}, f.applied == 0
+	if meta := probe.SnapshotOf(r); meta != nil {
+		at = catalog.Position{Term: meta.Term, Index: meta.Index}
+		name += " of snapshot " + at.String()
+	}
+	f.advance(at.Index)
+	switch {
+	case !f.call(name, nil, func() { err = f.inner.Restore(r) }), f.scratch:
+	case err != nil:
+		f.node.Crash(catalog.Broken{Rule: catalog.RuleSnapshotRestores, Sentence: name + " fails: " + err.Error()})
+	default:
+		f.checkRestored(at, starts)
+	}
+	return cmp.Or(f.err, err)
+}
+
+// Lacks reports whether the data that Open has found differs from a snapshot.
+func (f *FSM) Lacks(snapshot io.ReadCloser) (bool, error) {
+	other := f.group.Scratch(f.node)
+	if err := other.Open(); err != nil {
+		return false, err
+	}
+	if other.Restore(snapshot) == nil {
+		other.read(0)
+	}
+	return f.visible && other.visible && !f.state.Equal(other.state), other.Close()
+}
+
+// Kill keeps the files as they are now, whatever the state machine still writes.
+func (f *FSM) Kill() {
+	if f.opened.Load() {
+		f.dir.freeze()
+	}
+}
+
+// Close closes the user's state machine, unless it has panicked and may hold a lock. The error is an *app.Panic, or
+// comes from this computer's disk.
+func (f *FSM) Close() (err error) {
+	if f.inner != nil && f.err == nil {
+		err = app.Guard("Close", func() { app.Close(f.inner) }, nil)
+	}
+	if f.scratch {
+		return os.RemoveAll(f.dir.path)
+	}
+	f.Kill() // the process exits, which releases what is still open
+	return cmp.Or(f.dir.rollBack(), err)
+}

@@ -1,0 +1,104 @@
+// Package replica runs a user's state machine and log store on the nodes of a cluster, and checks them.
+//
+// A [Group] has what all nodes share. Each life of a node gets an [FSM] from it, and perhaps a [Store]. They turn
+// panics into a crash of that node, and their observations into attributes. Package cluster adds time and faults.
+package replica
+
+import (
+	"sync"
+
+	"raftscope/internal/app"
+	"raftscope/sm/catalog"
+)
+
+// Node is one life of a node. All fields are required.
+type Node struct {
+	Name, Dir string
+	// Crash ends the life because of the user's code. After a panic, its frames are still on the stack.
+	Crash func(catalog.Broken)
+	// Garbage counts bytes that the comparisons have allocated.
+	Garbage func(bytes int64)
+}
+
+// Group is the replicas of an app in one cluster. Any goroutine may use it.
+type Group struct {
+	app     *app.App
+	dir     string
+	history history
+
+	making turn // guards the creation of twin
+	twin   *app.Twin
+
+	mu       sync.Mutex
+	reported map[string]bool    // by rule
+	reached  map[string]uint64  // by node: the highest entry that may be in its files
+	ahead    map[uint64]uint64  // by the index of a snapshot that was taken during a replay: what its data had reached
+	ledgers  map[string]*ledger // by node
+}
+
+// NewGroup returns a group that keeps files of its own below dir.
+func NewGroup(a *app.App, dir string) *Group {
+	return &Group{
+		app: a, dir: dir, making: make(turn, 1),
+		reported: map[string]bool{}, reached: map[string]uint64{}, ahead: map[uint64]uint64{}, ledgers: map[string]*ledger{},
+	}
+}
+
+// Close closes the twin.
+func (g *Group) Close() {
+	g.making.take()
+	defer g.making.pass()
+	if g.twin != nil {
+		g.twin.Close()
+	}
+}
+
+// needTwin creates the twin when the first node starts, so that a failure has a node to crash.
+func (g *Group) needTwin() (err error) {
+	g.making.take()
+	defer g.making.pass()
+	if g.twin == nil {
+		g.twin, err = app.NewTwin(g.app, g.dir)
+	}
+	return err
+}
+
+// isNews reports whether a rule is broken for the first time.
+func (g *Group) isNews(rule string) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	known := g.reported[rule]
+	g.reported[rule] = true
+	return !known
+}
+
+// reach notes that a node's files may have the entries up to index, and returns the highest such index.
+func (g *Group) reach(node string, index uint64) uint64 {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.reached[node] = max(g.reached[node], index)
+	return g.reached[node]
+}
+
+// forget notes that a node has no data.
+func (g *Group) forget(node string) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	delete(g.reached, node)
+}
+
+// snapshotReach is reach for the snapshots at an index. It returns zero unless one has later entries too.
+func (g *Group) snapshotReach(index, reached uint64) uint64 {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if reached > index {
+		g.ahead[index] = max(g.ahead[index], reached)
+	}
+	return g.ahead[index]
+}
+
+// turn is a lock for calls of the user's code, which may sleep. Waiting for a mutex would stop virtual time.
+type turn chan struct{}
+
+func (t turn) take() { t <- struct{}{} }
+func (t turn) pass() { <-t }

@@ -1,0 +1,85 @@
+package replica
+
+import (
+	"cmp"
+	"hash/crc32"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// ledger is what a node's store must hold, across restarts.
+type ledger struct {
+	entries []summary // by index; a snapshot can leave a gap
+	values  map[string]string
+	numbers map[string]uint64
+}
+
+// summary stands for an entry.
+type summary struct {
+	index, term      uint64
+	kind             raft.LogType
+	data, extensions uint32 // checksums
+	appendedAt       time.Time
+}
+
+func summarize(log *raft.Log) summary {
+	return summary{log.Index, log.Term, log.Type, crc32.ChecksumIEEE(log.Data), crc32.ChecksumIEEE(log.Extensions), log.AppendedAt}
+}
+
+// wrongField returns the first field of raft.Log that got has wrong, or "". A store may round times to seconds.
+func (s summary) wrongField(got summary) string {
+	switch {
+	case got.index != s.index:
+		return "Index"
+	case got.term != s.term:
+		return "Term"
+	case got.kind != s.kind:
+		return "Type"
+	case got.data != s.data:
+		return "Data"
+	case got.extensions != s.extensions:
+		return "Extensions"
+	case !s.appendedAt.IsZero() && got.appendedAt.Sub(s.appendedAt).Abs() >= time.Second:
+		return "AppendedAt"
+	}
+	return ""
+}
+
+func (l *ledger) search(index uint64) (at int, found bool) {
+	return slices.BinarySearchFunc(l.entries, index, func(s summary, index uint64) int { return cmp.Compare(s.index, index) })
+}
+
+func (l *ledger) put(log *raft.Log) {
+	if at, found := l.search(log.Index); found {
+		l.entries[at] = summarize(log)
+	} else {
+		l.entries = slices.Insert(l.entries, at, summarize(log))
+	}
+}
+
+// remove deletes a range, including both ends.
+func (l *ledger) remove(from, to uint64) {
+	l.entries = slices.DeleteFunc(l.entries, func(s summary) bool { return from <= s.index && s.index <= to })
+}
+
+// bounds returns the first and the last index, or zeros.
+func (l *ledger) bounds() (first, last uint64) {
+	if len(l.entries) == 0 {
+		return 0, 0
+	}
+	return l.entries[0].index, l.entries[len(l.entries)-1].index
+}
+
+// gaps returns the last index of each gap, by its first one.
+func (l *ledger) gaps() map[uint64]uint64 {
+	gaps, next := map[uint64]uint64{}, uint64(1)
+	for _, s := range l.entries {
+		if s.index > next {
+			gaps[next] = s.index - 1
+		}
+		next = s.index + 1
+	}
+	return gaps
+}

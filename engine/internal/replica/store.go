@@ -1,0 +1,276 @@
+package replica
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/hashicorp/raft"
+
+	"raftscope/internal/app"
+	"raftscope/sm/catalog"
+)
+
+// Store is the user's log store in one life. It compares each result with what raft has stored. A wrong one crashes
+// the node before raft sees it, so that raft is not blamed for the consequences. Node.Crash may end the goroutine.
+type Store struct {
+	group *Group
+	node  Node
+	dir   directory
+
+	turn      turn // guards the rest
+	inner     app.Store
+	want      *ledger
+	monotonic bool
+	err       error // why it has crashed the node
+}
+
+// Store returns the store of a life. The user's code does not run before Open.
+func (g *Group) Store(n Node) *Store {
+	return &Store{group: g, node: n, dir: directory{path: filepath.Join(n.Dir, "log")}, turn: make(turn, 1)}
+}
+
+// ledgerOf returns the ledger of a node. If its files are gone, it gets a new one.
+func (g *Group) ledgerOf(node string, hasFiles bool) *ledger {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if !hasFiles || g.ledgers[node] == nil {
+		g.ledgers[node] = &ledger{values: map[string]string{}, numbers: map[string]uint64{}}
+	}
+	return g.ledgers[node]
+}
+
+// Open calls App.Store, and returns the last index of each gap in the log by its first one. Call Close even if it fails.
+func (s *Store) Open() (gaps map[uint64]uint64, err error) {
+	s.want = s.group.ledgerOf(s.node.Name, s.dir.exists())
+	if _, err := s.dir.open(); err != nil {
+		return nil, err
+	}
+	return s.want.gaps(), s.call("App.Store", func() error {
+		inner, err := s.group.app.Store(s.dir.path)
+		if err != nil || inner == nil {
+			return fails("App.Store", cmp.Or(err, errors.New("it returns no store")))
+		}
+		s.inner = inner
+		m, ok := inner.(raft.MonotonicLogStore)
+		s.monotonic = ok && m.IsMonotonic()
+		return after(s.checkBounds(), "the start of %s", s.node.Name)
+	})
+}
+
+// call runs code that calls the user's store. Its error or panic crashes the node.
+func (s *Store) call(name string, code func() error) error {
+	s.turn.take()
+	defer s.turn.pass()
+	if s.err == nil {
+		_ = app.Guard(name, func() { s.err = code() }, func(p *app.Panic) {
+			s.err, s.inner = p, nil // it may hold a lock that Close needs
+			s.crash()
+		})
+	}
+	if s.err != nil {
+		s.crash()
+	}
+	return s.err
+}
+
+func (s *Store) crash() {
+	s.node.Crash(catalog.Broken{Rule: catalog.RuleLogStore, Sentence: s.err.Error()})
+}
+
+// fails names the call that has returned an error, if there is one.
+func fails(call string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s fails: %w", call, err)
+}
+
+// after names what preceded an error, if there is one.
+func after(err error, format string, args ...any) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%w, after %s", err, fmt.Sprintf(format, args...))
+}
+
+// checkBounds checks both ends of the log. FirstIndex may be too low: raft only begins its compactions there.
+func (s *Store) checkBounds() error {
+	wantFirst, wantLast := s.want.bounds()
+	first, firstErr := s.inner.FirstIndex()
+	last, lastErr := s.inner.LastIndex()
+	switch {
+	case firstErr != nil || lastErr != nil:
+		return cmp.Or(fails("FirstIndex", firstErr), fails("LastIndex", lastErr))
+	case last != wantLast:
+		return fmt.Errorf("LastIndex returns %d instead of %d", last, wantLast)
+	case last > 0 && first > wantFirst:
+		return fmt.Errorf("FirstIndex returns %d instead of %d", first, wantFirst)
+	}
+	return nil
+}
+
+// get reads an entry and checks it.
+func (s *Store) get(index uint64, log *raft.Log) (found bool, err error) {
+	at, found := s.want.search(index)
+	switch err := s.inner.GetLog(index, log); {
+	case found && err != nil:
+		return false, fmt.Errorf("GetLog(%d) returns %q for a stored entry", index, err)
+	case found:
+		if field := s.want.entries[at].wrongField(summarize(log)); field != "" {
+			return false, fmt.Errorf("%s from GetLog(%d) is not what StoreLogs got", field, index)
+		}
+	case err == nil:
+		return false, fmt.Errorf("GetLog(%d) returns an entry instead of raft.ErrLogNotFound", index)
+	case err != raft.ErrLogNotFound: // raft does not unwrap it (replication.go, replicateTo)
+		return false, fmt.Errorf("GetLog(%d) returns %q instead of raft.ErrLogNotFound itself", index, err)
+	}
+	return found, nil
+}
+
+// IsMonotonic implements raft.MonotonicLogStore. To raft, false is the same as lacking the method.
+func (s *Store) IsMonotonic() bool { return s.monotonic }
+
+// bounds returns the checked ends of the log.
+func (s *Store) bounds(call string) (first, last uint64, err error) {
+	err = s.call(call, func() error {
+		first, last = s.want.bounds()
+		return s.checkBounds()
+	})
+	return first, last, err
+}
+
+// FirstIndex implements raft.LogStore.
+func (s *Store) FirstIndex() (uint64, error) {
+	first, _, err := s.bounds("FirstIndex")
+	return first, err
+}
+
+// LastIndex implements raft.LogStore.
+func (s *Store) LastIndex() (uint64, error) {
+	_, last, err := s.bounds("LastIndex")
+	return last, err
+}
+
+// GetLog implements raft.LogStore.
+func (s *Store) GetLog(index uint64, log *raft.Log) error {
+	var found bool
+	err := s.call("GetLog", func() (err error) {
+		found, err = s.get(index, log)
+		return err
+	})
+	if err == nil && !found {
+		return raft.ErrLogNotFound
+	}
+	return err
+}
+
+// StoreLog implements raft.LogStore.
+func (s *Store) StoreLog(log *raft.Log) error {
+	return s.store("StoreLog", []*raft.Log{log}, func() error { return s.inner.StoreLog(log) })
+}
+
+// StoreLogs implements raft.LogStore.
+func (s *Store) StoreLogs(logs []*raft.Log) error {
+	return s.store("StoreLogs", logs, func() error { return s.inner.StoreLogs(logs) })
+}
+
+func (s *Store) store(call string, logs []*raft.Log, code func() error) error {
+	call += ofEntries(logs)
+	return s.call(call, func() error {
+		if err := code(); err != nil {
+			return fails(call, err)
+		}
+		for _, log := range logs {
+			s.want.put(log)
+		}
+		return after(s.checkBounds(), "%s", call)
+	})
+}
+
+// DeleteRange implements raft.LogStore. It reads the entries on both sides of each end.
+func (s *Store) DeleteRange(from, to uint64) error {
+	call := fmt.Sprintf("DeleteRange(%d, %d)", from, to)
+	return s.call(call, func() error {
+		if err := s.inner.DeleteRange(from, to); err != nil {
+			return fails(call, err)
+		}
+		s.want.remove(from, to)
+		for _, index := range []uint64{max(from, 1) - 1, from, to, to + 1} {
+			if _, err := s.get(max(index, 1), new(raft.Log)); err != nil {
+				return after(err, "%s", call)
+			}
+		}
+		return after(s.checkBounds(), "%s", call)
+	})
+}
+
+// Set implements raft.StableStore.
+func (s *Store) Set(key, value []byte) error {
+	return s.call("Set", func() error {
+		s.want.values[string(key)] = string(value)
+		return fails("Set", s.inner.Set(key, value))
+	})
+}
+
+// SetUint64 implements raft.StableStore.
+func (s *Store) SetUint64(key []byte, value uint64) error {
+	return s.call("SetUint64", func() error {
+		s.want.numbers[string(key)] = value
+		return fails("SetUint64", s.inner.SetUint64(key, value))
+	})
+}
+
+// Get implements raft.StableStore.
+func (s *Store) Get(key []byte) (value []byte, err error) {
+	err = s.call("Get", func() (err error) {
+		value, err = s.inner.Get(key)
+		return checkValue("Get", key, string(value), s.want.values[string(key)], err)
+	})
+	if len(value) == 0 {
+		return nil, err
+	}
+	return value, err
+}
+
+// GetUint64 implements raft.StableStore.
+func (s *Store) GetUint64(key []byte) (value uint64, err error) {
+	err = s.call("GetUint64", func() (err error) {
+		value, err = s.inner.GetUint64(key)
+		return checkValue("GetUint64", key, value, s.want.numbers[string(key)], err)
+	})
+	return value, err
+}
+
+// keyNotFound is the only error that raft accepts for a missing key (api.go, NewRaft).
+const keyNotFound = "not found"
+
+func checkValue[T comparable](call string, key []byte, got, want T, err error) error {
+	switch {
+	case err != nil && err.Error() != keyNotFound:
+		return fmt.Errorf("%s(%q) fails with %q, but raft only accepts %q", call, key, err, keyNotFound)
+	case got != want:
+		return fmt.Errorf("%s(%q) returns %q instead of %q", call, key, fmt.Sprint(got), fmt.Sprint(want))
+	}
+	return nil
+}
+
+// Kill keeps the files as they are now. A call that has begun still completes.
+func (s *Store) Kill() {
+	s.turn.take()
+	defer s.turn.pass()
+	s.dir.freeze()
+}
+
+// Close closes the user's store. If that fails, the next start shows what is lost. The error comes from this computer's disk.
+func (s *Store) Close() error {
+	s.turn.take()
+	defer s.turn.pass()
+	if s.inner == nil || app.Guard("Close", func() { s.inner.Close() }, nil) != nil {
+		s.dir.freeze() // to release its locks
+	}
+	s.err = cmp.Or(s.err, os.ErrClosed)
+	return s.dir.rollBack()
+}
