@@ -37,7 +37,7 @@ var verbs = sync.OnceValue(func() []Verb {
 	all := []Verb{
 		{"cluster", "cluster [NAME=VALUE ...]", "set the cluster's options, as the first command", (*Reader).cluster},
 		{"run", "run [until CONDITION] [timeout=DURATION]", "run until the condition holds or a breakpoint is met", (*Reader).run},
-		{"write", "write leader|NODE set KEY VALUE | del KEY | incr KEY [N] | add KEY [N] | cas KEY OLD NEW | append KEY TEXT [xN] [timeout=DURATION] [retry] [wait]", "send a write, or the same write from N clients at once", (*Reader).write},
+		{"write", "write leader|NODE set KEY VALUE | del KEY | incr KEY [N] | add KEY [N] | cas KEY OLD NEW | append KEY TEXT | apply COMMAND [xN] [timeout=DURATION] [retry] [wait]", "send a write, or the same write from N clients at once", (*Reader).write},
 		{"read", "read leader|NODE get KEY [stale] [retry] [wait]", "read a key", (*Reader).read},
 		{"client", "client [NAME=VALUE ...] or client stop [N]", "start a background client, or stop one or all", (*Reader).client},
 		{"step", "step [N | MACHINE]", "run to the next visible instant, or until the machine moves", (*Reader).step},

@@ -93,7 +93,11 @@ func (s badLog) GetLog(index uint64, log *raft.Log) error {
 		s.life.world.alive()
 	}
 	defer s.life.hasRead(log)
-	return s.LogStore.GetLog(index, log)
+	err := s.LogStore.GetLog(index, log)
+	if err != nil && err != raft.ErrLogNotFound {
+		time.Sleep(readErrorTime)
+	}
+	return err
 }
 
 // LastIndex implements raft.LogStore. Raft calls it first when it checks whether a snapshot is due.

@@ -55,7 +55,7 @@ func compare(b *testing.B, load func(w *World, leader *node)) {
 	for i := 0; b.Loop(); i++ {
 		speeds := map[bool]float64{}
 		for _, isBare := range []bool{i%2 == 0, i%2 != 0} {
-			speeds[isBare] = speed(b, isBare, load)
+			speeds[isBare] = speed(b, grammar.DefaultCluster(), isBare, load)
 		}
 		probed, bare, ratios = append(probed, speeds[false]), append(bare, speeds[true]), append(ratios, speeds[false]/speeds[true])
 	}
@@ -68,7 +68,7 @@ func compare(b *testing.B, load func(w *World, leader *node)) {
 
 // speed returns how much faster than real time a cluster with a leader runs a load. The settings are
 // those of a debuggee.
-func speed(b *testing.B, bare bool, load func(w *World, leader *node)) (factor float64) {
+func speed(b *testing.B, c grammar.Cluster, bare bool, load func(w *World, leader *node)) (factor float64) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 	runtime.GC() // the garbage of the last cluster
@@ -78,7 +78,7 @@ func speed(b *testing.B, bare bool, load func(w *World, leader *node)) (factor f
 	}
 	defer datadir.Remove(dir)
 	Bubble(func() {
-		w := New(grammar.DefaultCluster(), Options{Dir: dir, Bare: bare, GC: true})
+		w := New(c, Options{Dir: dir, Bare: bare, GC: true})
 		defer w.Close()
 		w.advance(3 * time.Second)
 		leader := leading(w)

@@ -211,6 +211,9 @@ func (l *life) start() error {
 		return err
 	}
 	if err := l.node.loadEntries(l.log, l.probe); err != nil {
+		if l.isDead() { // its store has crashed it
+			return nil
+		}
 		return err
 	}
 	if err := l.skipRestore(snaps); err != nil {

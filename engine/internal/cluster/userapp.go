@@ -68,15 +68,13 @@ func (u *userApp) openLog(l *life) (err error) {
 	if u.app.Store == nil {
 		return builtIn{}.openLog(l)
 	}
-	store := u.group.Store(u.host(l.node, func(b catalog.Broken) {
-		l.blameApp(b)
-		runtime.Goexit()
-	}))
+	store := u.group.Store(u.host(l.node, l.blameApp), runtime.Goexit)
 	l.log = store
 	u.world.seedApp(l.node)
 	if l.node.gaps, err = store.Open(); err != nil {
 		return HostError{err}
 	}
+	u.world.methods.SetStore(store.Unwrap())
 	return nil
 }
 
@@ -84,7 +82,7 @@ func (u *userApp) openStoppedLog(n *node) (_ nodeLog, err error) {
 	if u.app.Store == nil {
 		return builtIn{}.openStoppedLog(n)
 	}
-	store := u.group.Store(u.stoppedHost(n))
+	store := u.group.Store(u.stoppedHost(n), func() {})
 	if n.gaps, err = store.Open(); err != nil {
 		store.Close()
 		return nil, refuse("open the log store of %s: %w", n.name, err)
@@ -158,6 +156,7 @@ func (s userMachine) open() error {
 		return HostError{fmt.Errorf("open the data of %s: %w", s.life.node.name, err)}
 	}
 	s.leave()
+	s.life.world.methods.SetFSM(s.Unwrap())
 	if s.Found() > 0 {
 		s.life.probe.FoundData(s.Found(), "")
 	}

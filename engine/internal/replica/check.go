@@ -3,6 +3,7 @@ package replica
 import (
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -21,7 +22,6 @@ const (
 type observation struct {
 	state   app.State
 	visible bool        // state is current
-	tooBig  bool        // so reading it again would only cost time
 	differs bool        // from another node, when they were last compared
 	pending []attribute // until Annotate
 }
@@ -67,18 +67,17 @@ func (f *FSM) report(index uint64, rule, sentence string) {
 
 // read reads the state, and notes up to limit changes.
 func (f *FSM) read(limit int) {
-	if f.tooBig {
+	if f.visible = false; f.group.blind.Load() {
 		return
 	}
 	state, err := f.group.twin.StateOf(f.inner)
 	f.node.Garbage(f.group.twin.Garbage())
-	f.visible, f.tooBig = err == nil, errors.Is(err, app.ErrTooLarge)
 	if _, panicked := errors.AsType[*app.Panic](err); panicked {
 		f.fail(err.Error())
 		return
 	}
 	if err != nil {
-		f.report(f.applied, catalog.RuleStateVisible, err.Error())
+		f.giveUp(err.Error())
 		return
 	}
 	var changes catalog.Changes
@@ -89,13 +88,37 @@ func (f *FSM) read(limit int) {
 			changes.More++
 		}
 	}
-	f.state = state
+	f.state, f.visible = state, true
 	f.note(f.applied, catalog.AttrChanges, changes.String())
+}
+
+// giveUp says why states cannot be compared. Further tries would only cost time, or raise false alarms.
+func (f *FSM) giveUp(why string) {
+	if f.visible = false; !f.scratch {
+		f.group.blind.Store(true)
+		f.report(f.applied, catalog.RuleStateVisible, why)
+	}
+}
+
+// steadyCalls is how many calls of a run have checkSteady before and after them. That triples their cost.
+const steadyCalls = 24
+
+// checkSteady waits, and checks that the state has not changed since it was read.
+func (f *FSM) checkSteady(wait time.Duration) {
+	if !f.visible || f.group.calls.Load() > steadyCalls {
+		return
+	}
+	time.Sleep(wait)
+	if now, err := f.group.twin.StateOf(f.inner); err == nil && !now.Equal(f.state) {
+		f.giveUp(app.Contrast(f.state, "on "+f.node.Name, now, "later") +
+			", without an entry in between. If Apply finishes in the background, wait for it in App.State. If the field is not replicated, leave it out there")
+	}
 }
 
 // check compares the outcome of entries with the other nodes, and passes them to the twin. It returns the answers as text.
 func (f *FSM) check(logs []*raft.Log, answers []any) []any {
 	f.read(appliedChangesMax)
+	f.checkSteady(time.Nanosecond) // in virtual time, the app's goroutines run until they block
 	differed, last := f.differs, logs[len(logs)-1]
 	f.compareState(positionOf(last))
 	texts := make([]any, len(logs))
@@ -114,6 +137,9 @@ func (f *FSM) check(logs []*raft.Log, answers []any) []any {
 			}
 			o.suspect = differed || f.differs
 			f.group.history.add(positionOf(log), o)
+		}
+		if !f.visible {
+			continue
 		}
 		if v := f.group.twin.Apply(log); v != nil {
 			f.report(log.Index, string(v.Rule), v.Text)

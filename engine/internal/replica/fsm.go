@@ -78,6 +78,9 @@ func (f *FSM) begin(hasFiles bool) {
 	f.read(loadedChangesMax)
 }
 
+// Unwrap returns what App.New has returned.
+func (f *FSM) Unwrap() raft.FSM { return f.inner }
+
 // Found returns the last entry that may be in the data that Open has found, or zero.
 func (f *FSM) Found() uint64 { return f.found }
 
@@ -146,6 +149,8 @@ func (f *FSM) StoreConfiguration(index uint64, c raft.Configuration) {
 // apply makes one call for some entries, and checks its outcome.
 func (f *FSM) apply(name string, logs []*raft.Log, code func() []any) []any {
 	f.advance(logs[len(logs)-1].Index)
+	f.group.calls.Add(1)
+	f.checkSteady(0)
 	var answers []any
 	switch {
 	case !f.call(name, logs, func() { answers = code() }), f.scratch:

@@ -6,6 +6,7 @@ package replica
 
 import (
 	"sync"
+	"sync/atomic"
 
 	"raftscope/internal/app"
 	"raftscope/sm/catalog"
@@ -25,6 +26,9 @@ type Group struct {
 	app     *app.App
 	dir     string
 	history history
+
+	calls atomic.Int64 // that have applied entries, on all nodes
+	blind atomic.Bool  // the states cannot be compared, and that was reported
 
 	making turn // guards the creation of twin
 	twin   *app.Twin

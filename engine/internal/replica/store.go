@@ -14,11 +14,12 @@ import (
 )
 
 // Store is the user's log store in one life. It compares each result with what raft has stored. A wrong one crashes
-// the node before raft sees it, so that raft is not blamed for the consequences. Node.Crash may end the goroutine.
+// the node before raft sees it, so that raft is not blamed for the consequences.
 type Store struct {
 	group *Group
 	node  Node
 	dir   directory
+	exit  func()
 
 	turn      turn // guards the rest
 	inner     app.Store
@@ -27,9 +28,10 @@ type Store struct {
 	err       error // why it has crashed the node
 }
 
-// Store returns the store of a life. The user's code does not run before Open.
-func (g *Group) Store(n Node) *Store {
-	return &Store{group: g, node: n, dir: directory{path: filepath.Join(n.Dir, "log")}, turn: make(turn, 1)}
+// Store returns the store of a life. The user's code does not run before Open. After the crash, all methods except
+// GetLog and Close call exit, which may end the goroutine.
+func (g *Group) Store(n Node, exit func()) *Store {
+	return &Store{group: g, node: n, exit: exit, dir: directory{path: filepath.Join(n.Dir, "log")}, turn: make(turn, 1)}
 }
 
 // ledgerOf returns the ledger of a node. If its files are gone, it gets a new one.
@@ -60,8 +62,20 @@ func (s *Store) Open() (gaps map[uint64]uint64, err error) {
 	})
 }
 
-// call runs code that calls the user's store. Its error or panic crashes the node.
+// Unwrap returns what App.Store has returned. Call it right after Open.
+func (s *Store) Unwrap() app.Store { return s.inner }
+
+// call is try, followed by exit if that fails.
 func (s *Store) call(name string, code func() error) error {
+	err := s.try(name, code)
+	if err != nil {
+		s.exit()
+	}
+	return err
+}
+
+// try runs code that calls the user's store. Its error or panic crashes the node.
+func (s *Store) try(name string, code func() error) error {
 	s.turn.take()
 	defer s.turn.pass()
 	if s.err == nil {
@@ -154,10 +168,11 @@ func (s *Store) LastIndex() (uint64, error) {
 	return last, err
 }
 
-// GetLog implements raft.LogStore.
+// GetLog implements raft.LogStore. It always returns: raft could not shut down without the goroutine of a pipeline
+// (replication.go, pipelineReplicate).
 func (s *Store) GetLog(index uint64, log *raft.Log) error {
 	var found bool
-	err := s.call("GetLog", func() (err error) {
+	err := s.try("GetLog", func() (err error) {
 		found, err = s.get(index, log)
 		return err
 	})
