@@ -11,18 +11,20 @@ import (
 
 // activityOf reads the states of a process's threads.
 func activityOf(pid int) (a activity) {
-	const state, userTime, systemTime = 0, 11, 12 // the fields after the name, see proc_pid_stat(5)
+	const state, userTime, systemTime, pages = 0, 11, 12, 21 // the fields after the name, see proc_pid_stat(5)
 	const tick = 10 * time.Millisecond
 	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid))
 	a.asleep = len(threads) > 0
 	for _, t := range threads {
 		stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%s/stat", pid, t.Name()))
 		fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
-		if len(fields) <= systemTime {
+		if len(fields) <= pages {
 			continue
 		}
 		user, _ := strconv.Atoi(fields[userTime])
 		system, _ := strconv.Atoi(fields[systemTime])
+		resident, _ := strconv.ParseInt(fields[pages], 10, 64)
+		a.memory = resident * int64(os.Getpagesize())
 		a.used += time.Duration(user+system) * tick
 		a.asleep = a.asleep && (fields[state] == "S" || fields[state] == "t") // the monitor thread is traced
 		if fields[state] == "R" {

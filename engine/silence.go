@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"math"
 	"os"
 	"runtime/debug"
 	"slices"
@@ -9,17 +10,18 @@ import (
 	"time"
 )
 
-// patienceEnv replaces both limits of a patience.
+// patienceEnv replaces the limits of a patience.
 const patienceEnv = "RAFTSCOPE_PATIENCE"
 
 // lookEvery is how often a session looks at the threads of an app's debuggee that is silent.
 const lookEvery = 50 * time.Millisecond
 
-// patience is how long the debuggee of an app may be silent. Waiting for a processor or a disk counts toward neither
+// patience is how long the debuggee of an app may be silent. Waiting for a processor or a disk counts toward no
 // limit, so they can be short even on a loaded machine. With the zero value, only SessionOptions.stuck counts.
 type patience struct {
 	asleep time.Duration // with all threads blocked
 	busy   time.Duration // of processor time
+	growth int64         // in bytes. Garbage is only collected between instants, so an endless loop can fill the memory.
 }
 
 func appPatience() (patience, error) {
@@ -28,12 +30,12 @@ func appPatience() (patience, error) {
 		if err != nil || d <= 0 {
 			return patience{}, fmt.Errorf("%s is %q, expected a duration like 30s", patienceEnv, text)
 		}
-		return patience{d, d}, nil
+		return patience{d, d, math.MaxInt64}, nil
 	}
 	if detectsRaces() {
-		return patience{2 * time.Second, stuckAfter}, nil
+		return patience{2 * time.Second, stuckAfter, 4 << 30}, nil
 	}
-	return patience{2 * time.Second, 5 * time.Second}, nil
+	return patience{2 * time.Second, 5 * time.Second, 1 << 30}, nil
 }
 
 var detectsRaces = sync.OnceValue(func() bool {
@@ -44,6 +46,7 @@ var detectsRaces = sync.OnceValue(func() bool {
 // activity is what the threads of a process are doing.
 type activity struct {
 	used    time.Duration // processor time so far
+	memory  int64         // resident bytes
 	asleep  bool          // all of them are blocked
 	running int           // the number of one that runs, or zero
 }
@@ -51,13 +54,13 @@ type activity struct {
 // silence is the time since a debuggee's last frame. It counts looks, so it pauses if this process does.
 type silence struct {
 	length, asleep time.Duration
-	usedBefore     time.Duration
+	first          activity
 }
 
-// exceeds adds a look that came d after the last one. It returns the limit that is reached, or zero.
+// exceeds adds a look that came d after the last one. If a limit is reached, it returns the time that took, and otherwise zero.
 func (s *silence) exceeds(p patience, d time.Duration, a activity) time.Duration {
 	if s.length == 0 {
-		s.usedBefore = a.used
+		s.first = a
 	}
 	if s.length += d; a.asleep {
 		s.asleep += d
@@ -65,8 +68,10 @@ func (s *silence) exceeds(p patience, d time.Duration, a activity) time.Duration
 	switch {
 	case s.asleep >= p.asleep:
 		return p.asleep
-	case a.used-s.usedBefore >= p.busy:
+	case a.used-s.first.used >= p.busy:
 		return p.busy
+	case a.memory-s.first.memory >= p.growth:
+		return s.length
 	}
 	return 0
 }

@@ -104,7 +104,7 @@ func (t *Twin) create() (in instance, err error) {
 	if err := os.MkdirAll(in.dir, 0o700); err != nil {
 		return in, err
 	}
-	if p := Guard("App.New", func() { in.FSM, err = t.app.New(name, in.dir) }, nil); p != nil {
+	if p := Guard("App.New", func() { unlabeled(func() { in.FSM, err = t.app.New(name, in.dir) }) }, nil); p != nil {
 		return in, p
 	}
 	if err != nil {

@@ -3,6 +3,7 @@ package peek
 import (
 	"fmt"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -20,6 +21,10 @@ const hung = "a call of the app is overdue"
 
 // DieIfHung ends the process after CallMax, unless the app only waits for the simulation, as for a disk that is held.
 func DieIfHung() {
+	// Virtual time does not wait for goroutines outside the bubble. If the call needs one, Go itself says so once that runs.
+	for range 4 {
+		runtime.Gosched()
+	}
 	if _, found := hungCall(parseTraceback(traceback())); found {
 		panic(hung)
 	}
@@ -93,7 +98,7 @@ func blameSilence(all []goroutine, silent time.Duration) *source.Blame {
 		case g.state == "runnable":
 			return g.blameBusy(silent)
 		case strings.Contains(g.state, "Mutex"):
-			return g.blame(source.CauseLock, "waits for a lock, which stops virtual time%s. Do not sleep or block while you hold a lock", sleeper(all))
+			return g.blame(source.CauseLock, "waits for a lock, which stops virtual time%s. Its holder must unlock it before it sleeps, blocks or returns", sleeper(all))
 		case g.state == "IO wait":
 			return g.blame(source.CauseOutside, "waits for a real socket or pipe, which stops virtual time. Replace it in App.New")
 		}

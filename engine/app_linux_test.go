@@ -1,0 +1,35 @@
+package engine
+
+import (
+	"os"
+	"os/exec"
+	"testing"
+
+	"golang.org/x/sys/unix"
+)
+
+// The test runs itself again, in a process that has given up ptrace.
+func TestAppWithoutPtrace(t *testing.T) {
+	const inner = "RAFTSCOPE_TEST_NO_PTRACE"
+	if os.Getenv(inner) == "" {
+		cmd := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
+		cmd.Env = append(os.Environ(), inner+"=1")
+		if out, err := cmd.CombinedOutput(); err != nil {
+			t.Errorf("%v: %s", err, out)
+		}
+		return
+	}
+	line := withApp(t)
+	if !addFilter([]unix.SockFilter{
+		{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS},
+		{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: unix.SYS_PTRACE, Jf: 1},
+		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ERRNO | uint32(unix.EPERM)},
+		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ALLOW},
+	}) {
+		t.Skip("this kernel has no seccomp")
+	}
+	do(t, start(t, line, SessionOptions{}), "run until leader", `write n1 apply "random" wait`)
+	if support, _ := KnownSupport(); support.Shortfall() == "" {
+		t.Error("nothing says that runs can differ")
+	}
+}
