@@ -20,8 +20,9 @@ var ErrTooLarge = fmt.Errorf("the state is too large to compare: it has more tha
 
 // reader reads the states of an app's state machines.
 type reader struct {
-	app     *App
-	garbage atomic.Int64
+	app      *App
+	garbage  atomic.Int64
+	localKey string // a path with a key that only one new state machine has. Those of other nodes are unknown
 
 	mu     sync.Mutex
 	walker *walker
@@ -81,7 +82,9 @@ func (r *reader) learnLocal(one, other raft.FSM) {
 	}
 	local := map[string]bool{}
 	for c := range Diff(a.State, b.State) {
-		local[c.Path] = true
+		if local[c.Path] = true; c.Old == "" && strings.Contains(c.Path, `["`) {
+			r.localKey = c.Path
+		}
 	}
 	now := time.Now()
 	today, seconds := now.UTC().Format(time.DateOnly), strconv.FormatInt(now.Unix(), 10)

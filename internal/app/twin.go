@@ -75,21 +75,15 @@ type instance struct {
 }
 
 // NewTwin returns a twin that keeps its files below dir. It fails if App.New does.
-func NewTwin(a *App, dir string) (*Twin, error) {
+// first is the new state machine of the first node. It shows which fields belong to a node.
+func NewTwin(a *App, dir string, first raft.FSM) (*Twin, error) {
 	t := &Twin{reader: reader{app: a, walker: newWalker()}, dir: dir}
 	var err error
 	if t.own, err = t.create(); err != nil {
 		return nil, err
 	}
 	if a.State == nil {
-		err = t.withNew(func(other raft.FSM) error {
-			t.learnLocal(t.own.FSM, other)
-			return nil
-		})
-	}
-	if err != nil {
-		t.Close()
-		return nil, err
+		t.learnLocal(t.own.FSM, first)
 	}
 	return t, nil
 }

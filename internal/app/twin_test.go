@@ -26,7 +26,12 @@ import (
 func feed(t *testing.T, a app.App, n uint64) (report string) {
 	t.Helper()
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // as in the cluster's process
-	twin, err := app.NewTwin(&a, t.TempDir())
+	first, err := a.New("n1", t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer app.Close(first)
+	twin, err := app.NewTwin(&a, t.TempDir(), first)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -121,6 +126,7 @@ func TestTwinOfHabits(t *testing.T) {
 		change func(c *custom, node, dir string)
 	}{
 		"name and birth": {"", func(c *custom, node, dir string) { c.extra = []any{node, dir, time.Now()} }},
+		"name as a key":  {`state-visible: extra["n1"] exists`, func(c *custom, node, _ string) { c.extra = map[string]int{node: 1} }},
 		"lock until Release": {"", func(c *custom, _, _ string) {
 			var mu sync.Mutex
 			c.onSnapshot, c.onRelease = func() error { mu.Lock(); return nil }, mu.Unlock
@@ -185,11 +191,11 @@ func BenchmarkCommand(b *testing.B) {
 		})
 		for _, tested := range []bool{false, true} {
 			b.Run(fmt.Sprintf("fields=%d/twin=%t", fields, tested), func(b *testing.B) {
-				twin, err := app.NewTwin(&a, b.TempDir())
+				fsm, _ := a.New("n1", "")
+				twin, err := app.NewTwin(&a, b.TempDir(), fsm)
 				if err != nil {
 					b.Fatal(err)
 				}
-				fsm, _ := a.New("n1", "")
 				for i := uint64(1); b.Loop(); i++ {
 					log := &raft.Log{Index: i}
 					fsm.Apply(log)
@@ -202,5 +208,17 @@ func BenchmarkCommand(b *testing.B) {
 				}
 			})
 		}
+	}
+}
+
+func TestFieldsOfANodeAreLeftOut(t *testing.T) {
+	a := customApp(func(c *custom, node, _ string) { c.extra = []any{node, node == "n1", time.Now(), "shared"} })
+	first, _ := a.New("n1", "")
+	twin, err := app.NewTwin(&a, t.TempDir(), first)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := twin.StateOf(first); got.String() != `extra[3]: "shared"` {
+		t.Errorf("got %s, %v", got, err)
 	}
 }

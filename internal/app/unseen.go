@@ -16,6 +16,9 @@ func (t *Twin) checkVisible(before, after reading) error {
 	if t.app.State != nil {
 		return nil
 	}
+	if t.localKey != "" {
+		return violation(Unseen, "%s exists in one new state machine, but not in another. Leave it out with App.State", t.localKey)
+	}
 	for i, c := range after.aside {
 		if i >= len(before.aside) || c != before.aside[i] {
 			return violation(Unseen, "%s differs between new state machines, and commands change it. Start it equal, or leave it out with App.State", c.Path)

@@ -65,7 +65,7 @@ func (f *FSM) Open() error {
 
 // begin reads the first state of a life.
 func (f *FSM) begin(hasFiles bool) {
-	if err := f.group.needTwin(); err != nil {
+	if err := f.group.needTwin(f.inner); err != nil {
 		f.fail(err.Error())
 		return
 	}

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/hashicorp/raft"
+
 	"raftscope/internal/app"
 	"raftscope/sm/catalog"
 )
@@ -58,11 +60,11 @@ func (g *Group) Close() {
 }
 
 // needTwin creates the twin when the first node starts, so that a failure has a node to crash.
-func (g *Group) needTwin() (err error) {
+func (g *Group) needTwin(first raft.FSM) (err error) {
 	g.making.take()
 	defer g.making.pass()
 	if g.twin == nil {
-		g.twin, err = app.NewTwin(g.app, g.dir)
+		g.twin, err = app.NewTwin(g.app, g.dir, first)
 	}
 	return err
 }
