@@ -179,6 +179,9 @@ func TestAppIsBlamed(t *testing.T) {
 			dead(t, s, err, want.says)
 			if command != "exit0" {
 				expectLine(t, blame.At, "at fault: "+command)
+				if first := strings.Split(s.Death().Stacks, "\n\n")[1]; !strings.Contains(first, blame.At.Position()) {
+					t.Errorf("the stacks begin with %s", first)
+				}
 			}
 		})
 	}

@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -26,9 +27,18 @@ func (s *Session) deathOfApp(silent time.Duration) *Death {
 		d.Blame = &source.Blame{Cause: source.CauseExit, Sentence: fmt.Sprintf("the app %s exits the process that all nodes share (%s)%s", s.app.Name, s.exit, crash.LastWords())}
 	}
 	if d.Blame != nil {
-		d.Reason = d.Blame.Sentence
+		d.Reason, d.Stacks = d.Blame.Sentence, stackFirst(d.Stacks, d.Blame.At)
 	}
 	return d
+}
+
+// stackFirst moves the stack that has a frame to the top of a crash report, below its first lines.
+func stackFirst(report string, f source.Frame) string {
+	parts, line := strings.Split(report, "\n\n"), fmt.Sprintf("\t%s:%d", f.File, f.Line)
+	if i := slices.IndexFunc(parts, func(p string) bool { return strings.Contains(p, line+" ") || strings.Contains(p, line+"\n") }); i > 1 {
+		parts[1], parts[i] = parts[i], parts[1]
+	}
+	return strings.Join(parts, "\n\n")
 }
 
 // blamed is an ErrDied that only says what the app has done.
