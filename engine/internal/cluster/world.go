@@ -257,11 +257,18 @@ func (w *World) next(end time.Time) {
 			}
 		})
 	}
-	w.work += 1 + uint64(time.Since(from)/quietWork)
+	w.work++
+	if quiet := time.Since(from) / quietWork; quiet > 0 && w.anyUp() {
+		w.work += uint64(quiet)
+	}
 	w.settle()
 	if w.work >= workMin+uint64(w.past.events/eventsKept) || w.garbage.Load() >= garbageMax {
 		w.collect()
 	}
+}
+
+func (w *World) anyUp() bool {
+	return slices.ContainsFunc(w.names, func(name string) bool { return w.nodes[name].up() != nil })
 }
 
 // Garbage is collected after about 7 MB (an instant leaves 7 KB), plus an eighth of what is in use.
