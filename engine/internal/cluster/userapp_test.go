@@ -304,7 +304,7 @@ func TestASnapshotDuringAReplayOnDisk(t *testing.T) {
 	withApp(t, planted.Named("bbolt"), "MaxAppendEntries=1", func(w *testWorld) {
 		w.do(someCommands, "crash n2 ; delay fsm n2 by=10ms ; restart n2 ; advance 1ms ; run until kind:entry node:n2 state:APPLIED ; snapshot n2 wait")
 		w.expect("attr snapshot@n2 index < 12")
-		w.do("crash n2 ; restart n2 ; advance 2s")
+		w.do(someCommands, "crash n2 ; restart n2 ; advance 2s")
 		w.raisesNoAlarm()
 	})
 }
