@@ -48,10 +48,14 @@ func (f *failure) shrink(ctx context.Context) {
 	if f.Class.Rule == catalog.RuleStateVisible {
 		return // no command is to blame
 	}
+	if f.Class.Rule == finding.ProcessRule {
+		f.shrunk = "not shrunk, because a run that hangs takes seconds"
+		return
+	}
 	short, err := shrink.Shrink(ctx, f.scenario, f.Class, shrink.Options{Budget: shrinkBudget})
 	if short.Scenario != "" {
 		f.Diagnosis, f.scenario, f.run = short.Diagnosis, short.Scenario, short.Run
-		f.shrunk = fmt.Sprintf("shrunk from %d to %s", short.Before, human.Plural(short.After, "command"))
+		f.shrunk = "shrunk to " + human.Plural(short.After, "command")
 		return
 	}
 	f.scenario = shrink.Unshrunk(f.Class, f.Violation.Sentence) + f.scenario
@@ -65,7 +69,7 @@ func (f *failure) report(t *testing.T) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n", f.Class.Rule, human.Clean(f.Violation.Sentence))
 	if f.Class.Rule == catalog.RuleStateVisible {
-		return b.String() + f.Class.Blame()
+		return strings.TrimSpace(b.String()) // the sentence says what to do
 	}
 	why := "Nothing points at your code, and no known bug explains this. " + shrink.Advice
 	if f.Class.InApp() {

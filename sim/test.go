@@ -15,7 +15,6 @@ import (
 const seedEnv = "RAFTSCOPE_SEED"
 
 // Test runs a in many short-lived clusters with random commands and faults, for length of virtual time.
-// Ten minutes usually take some seconds.
 //
 // At the first bug, it calls t.Fatal with the rule, the entry, the field and a shrunk scenario. It saves
 // the scenario and a recording in a new temporary directory, or in t.ArtifactDir with go test -artifacts.

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/app"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
@@ -41,6 +42,7 @@ type checkJSON struct {
 	Bugs       []string          `json:"bugs,omitempty"`     // the known bugs that explain violations
 
 	diagnoses []finding.Diagnosis
+	rules     int     // how many apply to the run
 	last      sm.Time // of the last event
 }
 
@@ -67,7 +69,7 @@ func newCheck(s streams) *cobra.Command {
 			case list && len(args) > 0:
 				return &usageError{c.CommandPath(), errors.New("--rules takes no FILE: type only raftscope check --rules")}
 			case list && asJSON:
-				return writeJSON(s.out, rules.All())
+				return writeJSON(s.out, listedRules())
 			case list:
 				return writeRules(s.out)
 			case len(args) == 0:
@@ -140,6 +142,7 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 	w, got := c.watcher, &c.got
 	w.EndInstant()
 	got.File, got.Count, got.Join = in.String(), w.Count(), c.facts.Join()
+	got.rules = len(w.Rules())
 	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
 	got.Violations = append([]rules.Violation{}, w.Violations()...)
 	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
@@ -231,7 +234,7 @@ func (c *checkJSON) write(w io.Writer) error {
 			verdict += fmt.Sprintf(", %d of them not shown", more)
 		}
 	}
-	fmt.Fprintf(&b, "%s: %s; %s, %d rules%s\n", name, verdict, human.Plural(c.Events, "event"), len(rules.All()), c.limits())
+	fmt.Fprintf(&b, "%s: %s; %s, %d rules%s\n", name, verdict, human.Plural(c.Events, "event"), c.rules, c.limits())
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -272,9 +275,17 @@ func (c *checkJSON) limits() (text string) {
 	return text
 }
 
+// listedRules returns the rules that this program's clusters check.
+func listedRules() []rules.Rule {
+	if app.Default() != nil {
+		return append(rules.All(), rules.OfApps()...)
+	}
+	return rules.All()
+}
+
 func writeRules(w io.Writer) error {
 	var b strings.Builder
-	for i, r := range rules.All() {
+	for i, r := range listedRules() {
 		if i > 0 {
 			b.WriteByte('\n')
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftscope/internal/app"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
@@ -178,6 +179,9 @@ func (f *exploreFlags) options(flags *pflag.FlagSet, args []string) (opt explore
 			opt.Spec.Cluster[o.Name] = o.Value(cluster)
 		}
 	}
+	if own := app.Default(); own != nil && !flags.Changed(grammar.AppOption) {
+		opt.Spec.Cluster[grammar.AppOption] = own.Name
+	}
 	folder := exploreFolder
 	if flags.Changed("seed") {
 		opt.Spec.Seed = cluster.Seed
@@ -207,7 +211,7 @@ func (f *exploreFlags) complete(opt *explore.Options, flags *pflag.FlagSet) erro
 	switch {
 	case err != nil:
 		return err
-	case ok && flags.Changed("out") && len(opt.Spec.Cluster) == 0 && !slices.ContainsFunc([]string{"seed", "faults", "from", "shard"}, flags.Changed):
+	case ok && flags.Changed("out") && f.cluster.last == "" && !slices.ContainsFunc([]string{"seed", "faults", "from", "shard"}, flags.Changed):
 		opt.Spec, opt.Shard, opt.Length = saved.Spec, saved.Shard, cmp.Or(opt.Length, saved.Length)
 	case flags.Changed("seed"):
 	case ok:

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -26,10 +27,13 @@ func (f *exploreFlags) print(w io.Writer, sum explore.Summary, unfinished bool) 
 	for _, bug := range sum.New {
 		fmt.Fprintf(&b, "NEW  %s\n", bug.Classes[0].Class)
 		writeWrapped(&b, "     ", bug.Sentence)
+		if class := bug.Classes[0]; class.InApp() {
+			writeWrapped(&b, "     ", class.Blame())
+		}
 		fmt.Fprintf(&b, "     in %s, first with seed %d; %s\n", human.Plural(bug.Count, "cluster"), bug.Seed, stageWords(bug.Stage, bug.Original, bug.Commands))
 		advise(&b, "     raftscope open %s\n\n", human.ShellWord(bug.File))
 	}
-	if len(sum.New) > 0 {
+	if slices.ContainsFunc(sum.New, func(bug explore.Bug) bool { return !bug.Classes[0].InApp() }) {
 		writeWrapped(&b, "", "No known bug explains what is NEW. Open it, and check that the rule is really broken. "+shrink.Advice)
 		b.WriteByte('\n')
 	}

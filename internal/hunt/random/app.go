@@ -73,7 +73,7 @@ func (t *trial) outage() {
 		}
 	}
 	began := t.now()
-	t.do("advance %s", t.one("2h", "2h", "2h", "24h"))
+	t.do("advance %s", t.one("10m", "2h", "2h", "2h"))
 	t.down += t.now() - began
 	t.do("start all")
 	t.until(election, "leader")

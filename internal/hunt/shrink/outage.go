@@ -7,7 +7,7 @@ import (
 	"raftscope/internal/grammar"
 )
 
-// An app's scenario may keep all nodes down for hours, which costs nothing. If an edit leaves a node running, the same
+// An app's scenario may keep all nodes down for hours, which costs little. If an edit leaves a node running, the same
 // wait takes minutes of processor time.
 
 // isOutage reports whether no node runs.
@@ -40,4 +40,10 @@ func (r *runner) adaptAdvance(c grammar.Advance) grammar.Advance {
 		c.Duration, r.rewritten = d, true
 	}
 	return c
+}
+
+// shorterOutages returns round durations below d, the shortest first. The one that works hints at what expires.
+func shorterOutages(d time.Duration) []time.Duration {
+	all := []time.Duration{time.Second, 10 * time.Second, time.Minute, 10 * time.Minute, time.Hour, 2 * time.Hour}
+	return slices.DeleteFunc(all, func(other time.Duration) bool { return other >= d })
 }

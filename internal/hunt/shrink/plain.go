@@ -114,7 +114,11 @@ func conditionsForWait(o *outcome, i int) (all []script) {
 func roundNumbers(o *outcome, i int) (all []script) {
 	switch c := o.steps[i].cmd.(type) {
 	case grammar.Advance:
-		for _, d := range rounded(c.Duration) {
+		others := rounded(c.Duration)
+		if o.cluster.App != "" && c.Duration >= time.Minute {
+			others = shorterOutages(c.Duration)
+		}
+		for _, d := range others {
 			all = append(all, o.replace(i, i+1, o.steps[i].advance(d)))
 		}
 	case grammar.Fault:

@@ -30,7 +30,11 @@ func (s *shrinker) search(budget Work) {
 	s.limit = budget * 3 / 4
 	s.shorten()
 	s.replaceClients()
-	for failed := 0; failed < roundsMax && !s.stopped(); failed++ {
+	rounds := roundsMax
+	if s.class.InApp() { // its bugs hardly depend on who wins an election
+		rounds = 1
+	}
+	for failed := 0; failed < rounds && !s.stopped(); failed++ {
 		size := s.best.size()
 		s.simplify()
 		s.dice++
