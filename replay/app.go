@@ -100,7 +100,8 @@ func (v View) AfterApply(node string, index uint64) (then View, hash string, ok 
 type AppState struct {
 	Fields  map[string]string // values by path
 	Partial bool              // some changes are not recorded. Fields only has what was set after those
-	Clipped bool              // that is because the recording leaves out the payload
+	Changed bool              // an entry or a restore has changed a field
+	Clipped bool              // it is partial because the recording leaves out the payload
 }
 
 // AppState returns the state of a node's app in its newest life.
@@ -115,6 +116,9 @@ func (v View) AppState(node string) (s AppState) {
 	h.parse(v.n)
 	if gaps := stepsBefore(h.gaps, v.n); len(gaps) > 0 {
 		since, s.Partial, s.Clipped = gaps[len(gaps)-1].event, true, gaps[len(gaps)-1].value
+	}
+	if all := stepsBefore(h.changes.all(), v.n); len(all) > 0 {
+		s.Changed = v.t.machine(v.t.Event(int(all[len(all)-1].event)).Machine).model() != catalog.Node
 	}
 	s.Fields = map[string]string{}
 	for path, values := range h.fields {

@@ -66,6 +66,9 @@ func (r *Reader) print() Command {
 	case PrintTree, PrintMachine, PrintStack:
 		c.Machine = r.Machine()
 	case PrintNode, PrintData, PrintGoroutines, PrintRaft:
+		if c.What == PrintData && r.script.hasApp() && r.Done() { // that prints all nodes
+			return c
+		}
 		c.Node = r.target()
 	}
 	for _, p := range Prints() {

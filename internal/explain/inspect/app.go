@@ -59,14 +59,14 @@ func (in *inspector) batch() {
 	}
 	for _, m := range in.v.AppendLog(nil, in.m.Node(), index-1, index+1) {
 		if _, at, ok := in.v.Of(m).Entered(catalog.EntryApplying); ok && m != in.m.Machine && at == began {
-			in.add(textField("batch", "its last entry has all changes"))
+			in.add(textField("", "in a batch, whose last entry has all changes"))
 			return
 		}
 	}
 }
 
 // states adds the fields of an app on all nodes, with at most limit rows.
-func (s *Sheet) states(v replay.View, node string, limit int) {
+func (s *Sheet) states(v replay.View, limit int) {
 	for _, b := range v.BrokenRules() {
 		if b.Rule == catalog.RuleStateVisible {
 			s.remark(narrate.Violation(b)) // the fields that it sees, or saw last, would mislead
@@ -81,7 +81,7 @@ func (s *Sheet) states(v replay.View, node string, limit int) {
 		s.add(Field{Value: c.table(v, paths[:min(len(paths), limit)])})
 	}
 	if more := len(paths) - limit; more > 0 {
-		s.remark("print data " + node + " has " + human.Count(more, "more field"))
+		s.remark("print data has " + human.Count(more, "more field"))
 	}
 	if len(differing) > 0 {
 		s.remark(differsMark + " differs after the same entry")
@@ -93,8 +93,10 @@ func (s *Sheet) states(v replay.View, node string, limit int) {
 		s.remark("Fields are not known: the recording leaves out the payload.")
 	case slices.ContainsFunc(c.states, func(s replay.AppState) bool { return s.Partial }):
 		s.remark(notKnown + " is not known, and fields may be missing: too many changed at once to record them.")
+	case v.Calls() > 0 && !slices.ContainsFunc(c.states, func(s replay.AppState) bool { return s.Changed }):
+		s.remark("No field has changed since the nodes started. If the data is elsewhere, set App.State.")
 	case len(paths) == 0:
-		s.remark("No field has a value so far. If the data is on disk, set App.State.")
+		s.remark("The state is empty.")
 	}
 }
 

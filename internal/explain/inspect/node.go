@@ -38,7 +38,7 @@ func Node(v replay.View, name string) (s Sheet) {
 		in.add(Field{"differs since", Number(since)})
 	}
 	if life.App() != "" {
-		in.states(v, name, glimpseFields)
+		in.states(v, glimpseFields)
 	}
 	in.add(vote(v, name))
 	if n.Up {

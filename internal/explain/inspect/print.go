@@ -35,14 +35,14 @@ func PrintNode(w io.Writer, v replay.View, node string) error {
 
 // PrintData is PrintNode for the node's keys and values. For an app, it prints the fields of all nodes.
 func PrintData(w io.Writer, v replay.View, node string) error {
+	if app := v.Timeline().App(); app != "" {
+		var s Sheet
+		s.states(v, math.MaxInt)
+		return s.print(w, "the state of "+app+" on all nodes")
+	}
 	node, err := v.ResolveNode(node)
 	if err != nil {
 		return err
-	}
-	if app := v.Timeline().App(); app != "" {
-		var s Sheet
-		s.states(v, node, math.MaxInt)
-		return s.print(w, "the state of "+app+" on all nodes")
 	}
 	d := DataOf(v, node)
 	if d.Unknown != "" {
