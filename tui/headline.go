@@ -88,6 +88,9 @@ func (d *display) headline(bug bugView) *headline {
 		h.below = grid.Wrap(shown(line), room, 2)
 	}
 	if b, ok := d.scene.View.AppViolation(); ok && d.view == viewTree && !d.showsLive() && is.Text != narrate.Violation(b) {
+		if h.valueRow+len(h.value) <= h.belowRow() {
+			room = d.size.W - 2
+		}
 		h.below = grid.Wrap(shown(narrate.Violation(b)), room, 2) // a later write would look like an all-clear
 	}
 	return h

@@ -53,5 +53,5 @@ var ASCII = map[rune]byte{
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Child: '`',
 	'▃': '-', '▄': '=', '▅': '=', '▇': '#',
-	'…': '~', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
+	'…': '~', '→': '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
 }
