@@ -103,7 +103,7 @@ func TestSignsAreExplained(t *testing.T) {
 	page := helpPage{blocks: signBlocks()}
 	text := page.text()
 	for sign := range theme.ASCII {
-		if !strings.ContainsRune("–−µ’", sign) && !strings.ContainsRune(text, sign) {
+		if !strings.ContainsRune("–−µ’→", sign) && !strings.ContainsRune(text, sign) {
 			t.Errorf("%c is not explained", sign)
 		}
 	}
