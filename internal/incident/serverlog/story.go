@@ -84,6 +84,8 @@ type File struct {
 	Path      string `json:"path"`
 	Lines     int    `json:"lines"`
 	RaftLines int    `json:"raft_lines"`
+
+	Unread []Unread `json:"unread,omitempty"` // one for each cause
 }
 
 // Finding is something that the lines show.

@@ -1,0 +1,89 @@
+package serverlog
+
+import (
+	"fmt"
+	"slices"
+
+	"raftscope/internal/human"
+)
+
+// Unread stands for the lines of a file that look like raft's, but were not read.
+type Unread struct {
+	Why     UnreadCause `json:"why"`
+	Lines   int         `json:"lines"`   // 0 if their number is unknown
+	Example Line        `json:"example"` // the first one
+}
+
+// UnreadCause says why lines were not read.
+type UnreadCause string
+
+// The causes of unread lines.
+const (
+	UnreadForm   UnreadCause = "form"   // they have raft's words in an unknown form
+	UnreadWriter UnreadCause = "writer" // nothing tells which server wrote them
+	UnreadLimit  UnreadCause = "limit"  // there are too many servers, or too many different lines
+	UnreadDamage UnreadCause = "damage" // the rest of the file is unreadable. The example has the last line's number, and the error.
+)
+
+// maxExample is how many characters of an unread line are kept.
+const maxExample = 300
+
+// skip counts lines as unread.
+func (f *File) skip(why UnreadCause, lines int, example Line) {
+	if i := slices.IndexFunc(f.Unread, func(u Unread) bool { return u.Why == why }); i >= 0 {
+		f.Unread[i].Lines += lines
+		return
+	}
+	example.File, example.Text = f.Path, human.Clip(human.Clean(example.Text), maxExample)
+	f.Unread = append(f.Unread, Unread{why, lines, example})
+}
+
+// String describes the lines, as the end of "PATH has ...".
+func (u Unread) String() string {
+	what := "in an unknown form"
+	switch u.Why {
+	case UnreadDamage:
+		return fmt.Sprintf("damage after line %d (%s)", u.Example.Number, u.Example.Text)
+	case UnreadWriter:
+		what = "that any of several servers may have written"
+	case UnreadLimit:
+		what = "beyond the limits on servers and memory"
+	}
+	return fmt.Sprintf("%s of raft %s, like line %d: “%s”", human.Count(u.Lines, "line"), what, u.Example.Number, u.Example.Text)
+}
+
+// UnreadText says what was not read, as the end of "PATH is ...". It is empty if everything was.
+func (f *File) UnreadText() string {
+	if f.Unread == nil {
+		return ""
+	}
+	return "a file with " + f.Unread[0].String()
+}
+
+// UnreadError is the ErrNoLines of inputs that have unread lines.
+type UnreadError struct {
+	Files []File // all inputs
+}
+
+func (e *UnreadError) Error() string {
+	u := unreadIn(e.Files)[0]
+	return fmt.Sprintf("%s has %s", u.Example.File, u)
+}
+
+// Unwrap returns ErrNoLines.
+func (e *UnreadError) Unwrap() error { return ErrNoLines }
+
+// nothingRead returns the error for files that gave no event.
+func nothingRead(files []File) error {
+	if unreadIn(files) == nil {
+		return ErrNoLines
+	}
+	return &UnreadError{files}
+}
+
+func unreadIn(files []File) (all []Unread) {
+	for _, f := range files {
+		all = append(all, f.Unread...)
+	}
+	return all
+}
