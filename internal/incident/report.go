@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/human"
+	"raftscope/internal/incident/serverlog"
 )
 
 // unusedMax is how many unused files a report lists.
@@ -17,6 +18,9 @@ func (in *Incident) WriteText(ctx context.Context, w io.Writer, width int) error
 	var b strings.Builder
 	both := in.Cluster != nil && in.Story != nil
 	if both {
+		if f := in.Story.Findings[0]; f.Topic == serverlog.TopicUnread { // the logs come far below
+			b.WriteString(human.Hang("! ", f.Headline+" "+f.Detail, width) + "\n")
+		}
 		b.WriteString("FROM THE FILES\n\n")
 	}
 	if in.Cluster != nil {

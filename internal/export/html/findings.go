@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // finding is something that the reader should know about a run.
@@ -74,9 +75,12 @@ func (b *builder) findings(n *census) []finding {
 func (b *builder) logged() (all []finding) {
 	found := b.v.Findings()
 	for _, m := range found[:min(len(found), 2*examplesMax)] {
-		h := narrate.HeadlineOf(b.v, m)
+		h, mark := narrate.HeadlineOf(b.v, m), markNone
+		if m.Now().State() == catalog.FindingProblem {
+			mark = markBad
+		}
 		all = append(all, finding{
-			Mark: markNone, Title: clean(h.Text), Texts: []string{clean(h.More)}, Links: []link{{b.ref(m), "its log lines"}},
+			Mark: mark, Title: clean(h.Text), Texts: []string{clean(h.More)}, Links: []link{{b.ref(m), "its log lines"}},
 			pick: m, pickWhy: "the most important finding",
 		})
 	}

@@ -68,6 +68,16 @@ func (d *directory) byName(v *server, name string) ref {
 	return d.only(v, func(p ref) bool { return p.id == name || shortHost(p.address) == name })
 }
 
+// byLabel finds the ID that is a part of a server's own address. NATS Streaming has CLUSTER.ID.CLUSTER.
+func (d *directory) byLabel(v *server, _ string) ref {
+	return d.only(v, func(p ref) bool {
+		return slices.ContainsFunc(v.addresses, func(address string) bool {
+			before, after, _ := strings.Cut(address, "."+p.id+".")
+			return before == after
+		})
+	})
+}
+
 // byLeadership uses that a leader that refuses a vote names itself as the leader.
 func (d *directory) byLeadership(v *server, _ string) ref {
 	leads := false

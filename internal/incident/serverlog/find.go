@@ -13,9 +13,11 @@ type Topic string
 
 // The topics.
 const (
+	TopicUnread        Topic = "unread-lines"
 	TopicClusters      Topic = "several-clusters"
 	TopicSameTerm      Topic = "two-leaders-in-a-term"
 	TopicLoopback      Topic = "loopback-address"
+	TopicSameAddress   Topic = "same-address"
 	TopicPanic         Topic = "panic"
 	TopicDisk          Topic = "disk-error"
 	TopicTwoLeaders    Topic = "two-leaders"
@@ -29,6 +31,10 @@ const (
 	TopicLostData      Topic = "lost-data"
 	TopicPartition     Topic = "partition"
 	TopicUnreachable   Topic = "unreachable"
+	TopicRequests      Topic = "failed-requests"
+	TopicRefusals      Topic = "refused-votes"
+	TopicMismatch      Topic = "rejected-entries"
+	TopicErrors        Topic = "other-errors"
 	TopicSilentLeader  Topic = "silent-leader"
 	TopicHealthy       Topic = "nothing-wrong"
 	TopicRecovery      Topic = "recovery"
@@ -41,9 +47,11 @@ const (
 
 // importance orders the findings of one severity: causes come before what they lead to.
 var importance = []Topic{
-	TopicClusters, TopicSameTerm, TopicLoopback, TopicPanic, TopicDisk, TopicLostData, TopicTwoLeaders, TopicFlapping, TopicNotMember,
-	TopicLostLeader, TopicPartition, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicUnreachable, TopicSilentLeader,
-	TopicRestart, TopicRecovery, TopicHealthy, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders,
+	TopicUnread, TopicClusters, TopicSameTerm, TopicLoopback, TopicSameAddress,
+	TopicPanic, TopicDisk, TopicLostData, TopicTwoLeaders, TopicFlapping, TopicNotMember,
+	TopicLostLeader, TopicPartition, TopicNoLeader, TopicCampaigns, TopicSnapshotLoop, TopicSnapshotError, TopicUnreachable,
+	TopicRequests, TopicSilentLeader, TopicRefusals, TopicMismatch, TopicRestart, TopicErrors,
+	TopicRecovery, TopicHealthy, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders,
 }
 
 // maxCited is how many lines a finding shows.
@@ -74,7 +82,7 @@ func find(s *Story) (all []Finding) {
 			c.where = fmt.Sprintf("in the lines of cluster %d", i+1)
 		}
 		c.reigns = c.findReigns()
-		for _, rule := range []func(){c.loopback, c.sameTerm, c.lostLeaders, c.elections, c.partitions, c.membership} {
+		for _, rule := range []func(){c.loopback, c.sameAddress, c.sameTerm, c.lostLeaders, c.elections, c.scatteredElections, c.partitions, c.membership} {
 			rule()
 		}
 		for _, v := range c.servers {
@@ -83,11 +91,16 @@ func find(s *Story) (all []Finding) {
 			}
 		}
 		c.recoveries()
+		c.rest()
+		c.openElection()
 		c.summary()
 		all = append(all, c.findings...)
 	}
 	if len(scenes) > 1 {
 		all = append(slices.DeleteFunc(all, func(f Finding) bool { return f.Topic == TopicHealthy }), mixed(scenes))
+	}
+	if unread := unreadIn(s.Files); unread != nil {
+		all = append(all, s.unreadFinding(unread))
 	}
 	rank := func(f Finding) int {
 		if f.Severity == Notice && f.Topic != TopicRecovery && f.Topic != TopicHealthy {
@@ -136,6 +149,9 @@ func newFinding(severity Severity, topic Topic, headline, detail string, lines e
 	if cited != nil {
 		f.At = cited[0].At
 	}
+	if severity == Problem || topic == TopicRequests || topic == TopicErrors {
+		f.Detail = sentences(detail, fullErrors(cited, headline+detail))
+	}
 	slices.SortFunc(cited, inOrder)
 	for _, e := range cited {
 		f.Events = append(f.Events, *e)
@@ -164,7 +180,7 @@ func mixed(scenes []*scene) Finding {
 		sentences(append(groups, "If they should be one cluster, they may have been bootstrapped separately. Otherwise, open them one by one.")...), lines)
 }
 
-// summary lists the leaders, and says so if no rule has found a problem.
+// summary lists the leaders, and says so if nothing is wrong.
 func (c *scene) summary() {
 	var absent []string
 	for _, v := range c.servers {
@@ -177,7 +193,7 @@ func (c *scene) summary() {
 		unseen = fmt.Sprintf("There is no log of %s, so raftscope cannot know what %s did.", list(absent), human.Pick(len(absent), "it", "they"))
 	}
 	c.leaders(unseen)
-	if slices.ContainsFunc(c.findings, func(f Finding) bool { return f.Severity == Problem }) {
+	if !c.allClear() {
 		return
 	}
 	gaps := ""
@@ -186,15 +202,20 @@ func (c *scene) summary() {
 	}) {
 		gaps = "The logs have gaps, which may hide a problem."
 	}
-	errors := c.events.where(func(e *Event) bool { return e.Line.Level == "ERROR" })
-	if errors == nil {
-		c.report(Notice, TopicHealthy, "These lines show nothing wrong.",
-			sentences("Raft does not log slow writes, and a server that is killed logs nothing.", gaps))
-		return
+	c.report(Notice, TopicHealthy, "These lines show nothing wrong.",
+		sentences("Raft does not log slow writes, and a server that is killed logs nothing.", gaps))
+}
+
+func (c *scene) hasProblem() bool {
+	return slices.ContainsFunc(c.findings, func(f Finding) bool { return f.Severity == Problem })
+}
+
+// allClear reports whether every line was read, none is an error, and no warning is left open.
+func (c *scene) allClear() bool {
+	open := func(f Finding) bool {
+		return slices.Contains([]Topic{TopicUnreachable, TopicRequests, TopicMismatch, TopicErrors}, f.Topic)
 	}
-	slices.SortStableFunc(errors, func(a, b *Event) int { return cmp.Compare(b.Count, a.Count) })
-	c.report(Notice, TopicHealthy, "These lines show no problem that raftscope knows.",
-		sentences(fmt.Sprintf("They have %s, which may be harmless.", human.Count(errors.lines(), "error")), gaps), errors[:min(len(errors), 3)]...)
+	return unreadIn(c.Files) == nil && !c.hasProblem() && !slices.ContainsFunc(c.events, isError) && !slices.ContainsFunc(c.findings, open)
 }
 
 // sameClock reports whether the times of two servers can be compared to within a second or two.

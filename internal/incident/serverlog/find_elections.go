@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"raftscope/internal/human"
@@ -63,7 +62,7 @@ func (c *scene) elections() {
 		if rounds.lines() < minRounds {
 			continue
 		}
-		for _, e := range c.by[v.Name].of(HeartbeatTimeout).during(rounds[0].At.Add(-time.Second), rounds.end()) {
+		for _, e := range c.by[v.Name].of(HeartbeatTimeout, BecameCandidate).during(rounds[0].At.Add(-time.Second), rounds.end()) {
 			c.explained[e] = true
 		}
 		// During the first campaign, the others can still believe in a leader that is gone.
@@ -109,9 +108,7 @@ func (c *scene) campaignsAlone(name string, rounds, signs events) {
 	if refusers := refusals.names(writerOf); refusers != nil {
 		detail = append(detail, fmt.Sprintf("%s got requests from it, and refused them because there is a leader.", list(refusers)))
 	}
-	if err := failed.commonError(); err != nil {
-		detail = append(detail, fmt.Sprintf("%s to %s failed: %s.", human.Count(failed.lines(), "request"), list(failed.names(peerOf)), gist(err.Err)))
-	}
+	detail = append(detail, failedVotes(failed))
 	switch err := unanswered.commonError(); {
 	case err != nil:
 		detail = append(detail, fmt.Sprintf("The leader's requests to it failed: %s.", gist(err.Err)))
@@ -134,7 +131,7 @@ func (c *scene) campaignsAlone(name string, rounds, signs events) {
 func (c *scene) noLeader(rounds events) {
 	candidates := rounds.names(writerOf)
 	from, to := rounds[0].At, rounds.end()
-	lines := c.events.during(from, to.Add(time.Second))
+	lines := c.events.during(from.Add(-time.Second), to.Add(time.Second))
 	if lines.of(RefusedVote).because(NotMember).where(func(e *Event) bool { return len(candidates) == 1 && e.Peer == candidates[0] }) != nil {
 		return // that is the finding
 	}
@@ -142,20 +139,39 @@ func (c *scene) noLeader(rounds events) {
 	behind := lines.of(RefusedVote).where(func(e *Event) bool { return e.Reason == OlderTerm || e.Reason == ShorterLog })
 	after := c.events.after(rounds.last()).where(showsLeader).first()
 
-	headline := fmt.Sprintf("%s campaigned %s in %s, and no line shows a leader in that time.", list(candidates), human.Times(rounds.lines()), human.Lasting(to.Sub(from)))
+	headline := fmt.Sprintf("%s campaigned %s, and no line shows a leader in that time.", list(candidates), howOften(rounds.lines(), to.Sub(from)))
+	if rounds.lines() < minRounds {
+		headline = fmt.Sprintf("%s campaigned %s, and no line shows a winner.", list(candidates), human.Times(rounds.lines()))
+	}
 	var detail []string
-	if err := failed.commonError(); err != nil {
-		detail = append(detail, fmt.Sprintf("There may be no quorum. Requests for votes to %s failed: %s.", list(failed.names(peerOf)), gist(err.Err)))
+	if slices.ContainsFunc(rounds, wrapped) {
+		detail = append(detail, "A campaign for term 0 means that the 64-bit term has wrapped around. Servers in any other term refuse it.")
+	}
+	if failed != nil {
+		detail = append(detail, "There may be no quorum.", failedVotes(failed))
 	}
 	if behind != nil {
-		detail = append(detail, fmt.Sprintf("Votes for %s were refused because the voter's log is newer.", list(behind.names(peerOf))))
+		detail = append(detail, fmt.Sprintf("Votes for %s were refused because the voter's log is newer.", peersIn(behind)))
 	}
-	if after == nil {
-		detail = append(detail, "No later line shows a leader either.")
-	} else {
+	switch {
+	case after != nil:
 		detail = append(detail, fmt.Sprintf("By %[2]s, %[1]s leads.", cmp.Or(after.Leader, after.Server), c.timeText(after.At)))
+	case rounds.lines() < minRounds:
+		detail = append(detail, "Later lines, or those of another server, may show one.")
+	default:
+		detail = append(detail, "No later line shows a leader either.")
 	}
-	c.report(Problem, TopicNoLeader, headline, strings.Join(detail, " "), rounds[0], rounds.last(), failed.commonError(), behind.first(), after)
+	c.report(Problem, TopicNoLeader, headline, sentences(detail...),
+		append(events{rounds[0], rounds.last(), failed.commonError(), behind.first(), after}, failed.firstOfEach(peerOf)...)...)
+}
+
+// failedVotes says toward whom requests for votes failed, with each error.
+func failedVotes(failed events) string {
+	var all []string
+	for _, same := range failed.commonest(gistOf) {
+		all = append(all, fmt.Sprintf("Vote requests to %s failed %s%s", peersIn(same), human.Times(same.lines()), withError(same[0])), diagnosis(same))
+	}
+	return sentences(all...)
 }
 
 // silentLeader reports heartbeat timeouts that no other finding explains.

@@ -205,7 +205,7 @@ func (c *scene) steppedDown(r *reign) {
 
 // transferred reports whether the next leader went from follower to candidate without a timeout (raft.go, timeoutNow).
 func (c *scene) transferred(r *reign) bool {
-	if r.how != endSilently || r.next == nil || r.next.leader == r.leader {
+	if r.how != endSilently || r.next == nil || r.next.leader == r.leader || unreadIn(c.Files) != nil { // the timeout may be unread
 		return false
 	}
 	won := r.next.start()
@@ -298,7 +298,10 @@ func (c *scene) leaders(unseen string) {
 	var names []string
 	var lines events
 	for _, r := range c.reigns {
-		names, lines = addNew(names, r.String()), append(lines, r.start())
+		if r.term > 0 || r.next == nil || r.next.leader != r.leader {
+			names = addNew(names, r.String())
+		}
+		lines = append(lines, r.start())
 	}
 	if names == nil {
 		if named := c.events.names(leaderOf); named != nil {

@@ -61,6 +61,35 @@ func (c *scene) loopback() {
 	}
 }
 
+// isWildcard reports whether an address is one to listen on, like [::]:8201. Any number of servers can have it.
+func isWildcard(address string) bool { return net.ParseIP(hostOf(address)).IsUnspecified() }
+
+// sameAddress finds servers that give the same address as their own.
+func (c *scene) sameAddress() {
+	for _, v := range c.servers {
+		wildcard := isWildcard(v.Address)
+		// A server that calls itself does not find its own log older.
+		refusal := c.by[v.Name].of(RefusedVote).where(func(e *Event) bool {
+			return e.Address != "" && e.Address == v.Address && (wildcard || e.Reason == ShorterLog || e.Reason == OlderTerm)
+		}).first()
+		if refusal == nil && !wildcard {
+			continue
+		}
+		own := c.events.of(BecameFollower, BecameCandidate, BecameLeader).where(func(e *Event) bool { return c.Server(e.Server).Address == v.Address }).firstOfEach(writerOf)
+		who, detail := list(own.names(writerOf)), ""
+		if len(own) < 2 {
+			if refusal == nil {
+				continue
+			}
+			who, detail = "Two servers", fmt.Sprintf("%s does, and so does a candidate that asks for its vote.", v.Name)
+		}
+		c.report(Problem, TopicSameAddress, fmt.Sprintf("%s call themselves %s.", who, v.Address),
+			sentences(detail, "Raft remembers its vote and its leader by that address, so it cannot tell them apart. Each server must advertise its own."),
+			append(events{refusal}, own...)...)
+		return
+	}
+}
+
 // addressIn returns the address that a line gives a server.
 func addressIn(e *Event, name string) string {
 	if i := slices.IndexFunc(e.Members, func(m Member) bool { return m.Name == name }); i >= 0 {
@@ -170,10 +199,10 @@ func (c *scene) unreachable(v *Server) {
 	}
 	from, to, callers := spell[0].At, spell.end(), spell.names(writerOf)
 	headline := fmt.Sprintf("%s got no answer from %s for %s.", list(callers), v.Name, human.Lasting(longestSilence(spell)))
-	err := spell.commonError()
+	err, tried := spell.commonError(), ""
 	if err != nil {
-		headline = fmt.Sprintf("Requests from %s to %s failed %s in %s: %s.",
-			list(callers), v.Name, human.Times(spell.of(RequestFailed).lines()), human.Lasting(to.Sub(from)), gist(err.Err))
+		headline = fmt.Sprintf("Requests from %s to %s failed %s%s", list(callers), v.Name, howOften(spell.of(RequestFailed).lines(), to.Sub(from)), withError(err))
+		tried = fmt.Sprintf("They were %s.", requestsIn(spell))
 	}
 	back := c.contactAfter(v.Name, spell)
 	severity, outcome := Problem, c.outcome(back)
@@ -195,7 +224,7 @@ func (c *scene) unreachable(v *Server) {
 	if len(spells) > 1 {
 		outcome += fmt.Sprintf(" This is the worst of %d such times.", len(spells))
 	}
-	c.report(severity, TopicUnreachable, headline, sentences(why, outcome), spell[0], err, spell.last(), restart, back)
+	c.report(severity, TopicUnreachable, headline, sentences(tried, why, outcome), spell[0], err, spell.last(), restart, back)
 }
 
 func longestSilence(lines events) (d time.Duration) {
@@ -215,15 +244,11 @@ func (c *scene) whyUnreachable(v *Server, spell events, running bool) string {
 	trouble := c.by[callers[0]].of(RequestFailed, NoContact)
 	before := append(trouble.during(from.Add(-repeatWindow), from.Add(-time.Second)).names(peerOf), v.Name)
 	alsoFailing := trouble.during(from, from.Add(time.Second)).where(func(e *Event) bool { return !slices.Contains(before, e.Peer) }).names(peerOf)
-	switch {
-	case strings.Contains(err, "tls: ") || strings.Contains(err, "x509: "):
-		return "The certificates or the TLS settings may be wrong."
-	case strings.Contains(err, "no such host"):
-		return "Its name does not resolve."
+	switch known := diagnosis(spell); {
 	case strings.Contains(err, "connection refused") && running:
 		return fmt.Sprintf("%s runs during that time, so the address may be wrong, or a firewall may be in the way.", v.Name)
-	case strings.Contains(err, "connection refused"):
-		return "Its process may be down."
+	case known != "":
+		return known
 	case len(callers) == 1 && alsoFailing != nil:
 		return fmt.Sprintf("%s loses contact with %s at the same time, so the cause may be on its own side.", callers[0], list(alsoFailing))
 	case running:

@@ -3,6 +3,7 @@ package serverlog
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"raftscope/internal/human"
@@ -15,21 +16,26 @@ func (c *scene) failures(v *Server) {
 		c.report(Problem, TopicPanic, fmt.Sprintf("%s panicked %s: %s.", v.Name, human.Times(panics.lines()), gist(panics[0].Line.Text)),
 			"A panic has no time of its own, so it has that of raft's line before it.", panics[0], panics.last())
 	}
-	for _, what := range []struct {
-		kind  Kind
-		topic Topic
-		words string
-	}{{DiskFailed, TopicDisk, "The storage of %s failed %s"}, {SnapshotFailed, TopicSnapshotError, "%s failed %s to take, receive or restore a snapshot"}} {
-		failed := lines.of(what.kind)
-		if failed == nil {
-			continue
-		}
-		headline, err := fmt.Sprintf(what.words, v.Name, human.Times(failed.lines())), failed.commonError()
-		if err != nil {
-			headline += ": " + gist(err.Err)
-		}
-		c.report(Problem, what.topic, headline+".", "", failed[0], err, failed.last())
+	if failed := lines.of(DiskFailed); failed != nil {
+		err := cmp.Or(failed.commonError(), failed[0])
+		c.report(Problem, TopicDisk, fmt.Sprintf("The storage of %s failed %s%s", v.Name, human.Times(failed.lines()), withError(err)),
+			"Raft says “"+attemptOf(err)+"”.", failed[0], err, failed.last())
 	}
+	for _, failed := range lines.of(SnapshotFailed).groups(snapshotVerb) {
+		err := failed.commonError()
+		c.report(Problem, TopicSnapshotError, fmt.Sprintf("%s failed %s to %s a snapshot%s", v.Name, human.Times(failed.lines()), snapshotVerb(failed[0]), withError(err)),
+			"", failed[0], err, failed.last())
+	}
+}
+
+// snapshotVerb says what a server failed to do with a snapshot.
+func snapshotVerb(e *Event) string {
+	for _, verb := range []string{"take", "restore"} {
+		if strings.HasPrefix(attemptOf(e), "failed to "+verb) {
+			return verb
+		}
+	}
+	return "receive"
 }
 
 // snapshots reports a follower that is sent snapshots.

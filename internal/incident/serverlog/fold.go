@@ -142,12 +142,14 @@ func (r *reader) sweep(remove func(*record) bool) {
 // drop is the last resort if too many lines are all different. It removes the unknown lines, and
 // if that is not enough, the middle of each stream.
 func (r *reader) drop() {
-	r.sweep(func(rec *record) bool {
-		if rec.Kind == Other {
-			r.dropped += rec.Count
+	for _, s := range r.streams {
+		for _, rec := range s.records {
+			if rec.Kind == Other {
+				r.discard(s, rec)
+			}
 		}
-		return rec.Kind == Other
-	})
+	}
+	r.sweep(func(rec *record) bool { return rec.Count == 0 })
 	if r.weight <= r.budget*3/4 {
 		return
 	}
@@ -155,13 +157,19 @@ func (r *reader) drop() {
 		if n := len(s.records); n > 2 {
 			from, to := max(n/4, 1), n-max(n/4, 1)
 			for _, rec := range s.records[from:to] {
-				r.dropped += rec.Count
-				rec.Count = 0
+				r.discard(s, rec)
 			}
 			s.records[to].afterDrop = true
 		}
 	}
 	r.sweep(func(rec *record) bool { return rec.Count == 0 })
+}
+
+// discard counts a record as unread, and marks it for the next sweep.
+func (r *reader) discard(s *stream, rec *record) {
+	s.file.skip(UnreadLimit, rec.Count, rec.Line)
+	r.dropped += rec.Count
+	rec.Count = 0
 }
 
 func (r *reader) noteThinning() {

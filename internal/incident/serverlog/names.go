@@ -6,12 +6,13 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"raftscope/internal/nodename"
 )
 
 // vague matches the names of files and folders that say nothing about which server they belong to.
-var vague = regexp.MustCompile(`(?i)^(\d*|\.+|[/\\]|logs?|var|tmp|data|server|agent|raft|consul|nomad|vault|rqlited?|std(out|err)|out(put)?|syslog|messages|journal|current)$`)
+var vague = regexp.MustCompile(`(?i)^(\d*|\.+|[/\\]|logs?|var|tmp|data|server|agent|raft|consul|nomad|vault|rqlited?|-|standard input|std(in|out|err)|out(put)?|syslog|messages|journal|current)$`)
 
 // wishedNames returns for each log the name that the user, its host, its file or its folder gives it.
 // That is empty if none of them tells it from the other logs.
@@ -72,6 +73,10 @@ func folderName(v *server) string {
 
 // giveNames names all servers. The first ones have logs, and wishes.
 func giveNames(all []*server, wishes []string, known []Known) {
+	// A single file is often named after the problem. Next to s2 and s3, s1 is the better name.
+	if len(wishes) == 1 && known == nil && hostName(all[0]) == "" && namedLikePeer(all[0], all) {
+		wishes = nil
+	}
 	var taken []string
 	for _, nameOf := range []func(i int, v *server) string{
 		func(_ int, v *server) string { return v.given },
@@ -100,6 +105,13 @@ func giveNames(all []*server, wishes []string, known []Known) {
 	}
 }
 
+// namedLikePeer reports whether the own name of a server is a word, and that of another server except for its number.
+func namedLikePeer(v *server, all []*server) bool {
+	stem := withoutDigits(ownName(v, all))
+	return strings.ContainsFunc(stem, unicode.IsLetter) && cmp.Or(v.ID, v.Address) != "" &&
+		slices.ContainsFunc(all, func(other *server) bool { return other != v && withoutDigits(ownName(other, all)) == stem })
+}
+
 func knownName(known []Known, taken []string, is func(Known) bool) string {
 	for _, k := range known {
 		if k.Name != "" && is(k) && !slices.Contains(taken, k.Name) {
@@ -119,7 +131,7 @@ func ownName(v *server, all []*server) string {
 	switch {
 	case v.ID != "" && hostOf(v.ID) == v.ID && !uuid.MatchString(v.ID):
 		return v.ID
-	case v.Address != "" && shortHost(address) != "" && !shared:
+	case (v.Address != "" || hostOf(v.ID) != v.ID) && shortHost(address) != "" && !shared:
 		return shortHost(address)
 	case uuid.MatchString(v.ID):
 		short, _, _ := strings.Cut(v.ID, "-")

@@ -45,7 +45,7 @@ func roleRule(r *record) (needs, leaves Role) {
 func likelyRole(r *record) Role {
 	switch {
 	case r.Reason == HasLeader && r.Leader == r.Server,
-		r.Kind == Pipelining, r.Kind == AppendRejected, r.Kind == SendingSnapshot, r.Kind == RequestFailed && r.Reason != Vote:
+		r.Kind == Pipelining, r.Kind == AppendRejected, r.Kind == SendingSnapshot, r.Kind == PeerNewerTerm, r.Kind == RequestFailed && r.Reason != Vote:
 		return Leader
 	case r.Reason == HasLeader, r.Kind == LogMismatch, r.Kind == Truncated, r.Kind == InstalledSnapshot:
 		return Follower

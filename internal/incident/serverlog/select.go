@@ -99,6 +99,36 @@ func (all events) commonError() (common *Event) {
 	return common
 }
 
+// groups sorts events by the value of a field. The groups are in the order of their first events.
+func (all events) groups(field func(*Event) string) (groups []events) {
+	index := map[string]int{}
+	for _, e := range all {
+		value := field(e)
+		if _, ok := index[value]; !ok {
+			index[value], groups = len(groups), append(groups, nil)
+		}
+		groups[index[value]] = append(groups[index[value]], e)
+	}
+	return groups
+}
+
+// maxGroups is how many different errors of one kind are told.
+const maxGroups = 3
+
+// commonest returns the groups with the most lines.
+func (all events) commonest(field func(*Event) string) []events {
+	groups := all.groups(field)
+	slices.SortStableFunc(groups, func(a, b events) int { return cmp.Compare(b.lines(), a.lines()) })
+	return groups[:min(len(groups), maxGroups)]
+}
+
+func (all events) firstOfEach(field func(*Event) string) (firsts events) {
+	for _, group := range all.groups(field) {
+		firsts = append(firsts, group[0])
+	}
+	return firsts
+}
+
 // spells cuts events into stretches. One ends after a pause, or at an event that ends it and belongs to none.
 func (all events) spells(pause time.Duration, ends func(*Event) bool) (spells []events) {
 	var spell events

@@ -87,3 +87,25 @@ func unreadIn(files []File) (all []Unread) {
 	}
 	return all
 }
+
+// unreadFinding says what was not read. The examples are part of its detail, because they have no server and no time.
+func (s *Story) unreadFinding(all []Unread) Finding {
+	var detail []string
+	lines, advice := 0, ""
+	for i, u := range all {
+		if lines += u.Lines; i < maxGroups {
+			detail = append(detail, fmt.Sprintf("%s has %s.", s.shortPath(u.Example.File), u))
+		}
+		if u.Why == UnreadWriter {
+			advice = "Give each server a file of its own, or put its name before each line."
+		}
+	}
+	if len(all) > maxGroups {
+		detail = append(detail, "--json lists the rest.")
+	}
+	what := "A part of the logs was"
+	if lines > 0 {
+		what = human.Count(lines, "line") + human.Pick(lines, " that looks like raft's was", " that look like raft's were")
+	}
+	return newFinding(Problem, TopicUnread, what+" not read, so the findings may be incomplete or wrong.", sentences(append(detail, advice)...), nil)
+}

@@ -1,6 +1,7 @@
 package serverlog
 
 import (
+	"cmp"
 	"net"
 	"path/filepath"
 	"slices"
@@ -45,7 +46,7 @@ func (r *reader) identify(logs []*server, known []Known) []*server {
 	}
 	// Each clue is tried for all servers before a weaker one is. Each elimination can make another one possible.
 	for _, clue := range []func(*server, string) ref{
-		d.byAddress, d.byName, d.byLeadership, d.byAddress, d.byConnection, d.byMismatch, d.byElimination, d.byElimination, d.byElimination,
+		d.byAddress, d.byName, d.byLabel, d.byLeadership, d.byAddress, d.byConnection, d.byMismatch, d.byElimination, d.byElimination, d.byElimination,
 	} {
 		for i, v := range logs {
 			if v.ids == nil {
@@ -109,6 +110,9 @@ func (d *directory) lookup(to ref, from *server, at time.Time) *server {
 			}
 		}
 	}
+	if i := slices.IndexFunc(d.pairs, func(p pair) bool { return p.id == to.address }); to.id == "" && i >= 0 {
+		to = ref{to.address, cmp.Or(d.pairs[i].address, to.address)} // some programs give their ID as their address
+	}
 	var best *server
 	bestScore := 0
 	for _, v := range d.servers {
@@ -164,7 +168,8 @@ func (d *directory) resolve(logs []*server, wishes []string, known []Known) (ano
 				if to.id != "" && to.address != "" {
 					cache[ref{address: to.address}] = of // the address may have changed hands
 				}
-				if of != nil {
+				// Another server can have the same wildcard address as this one.
+				if of != nil && (to.id != "" || !isWildcard(to.address) || !slices.Contains(v.addresses, to.address)) {
 					mentions = append(mentions, mention{name, of})
 				}
 			}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"raftscope/internal/human"
 )
@@ -29,10 +30,15 @@ func sentences(all ...string) string {
 	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
 }
 
-// gist returns the end of an error, where Go puts the cause: "connection refused".
-func gist(err string) string {
-	if at := strings.LastIndex(err, ": "); at >= 0 && at+2 < len(err) {
-		err = err[at+2:]
+// withoutDigits returns what texts have in common if they only differ in numbers.
+func withoutDigits(text string) string {
+	return strings.Join(strings.FieldsFunc(text, unicode.IsDigit), "")
+}
+
+// howOften returns "3 times in 2 s". Lines that all have the same time get no duration.
+func howOften(n int, d time.Duration) string {
+	if d < time.Millisecond {
+		return human.Times(n)
 	}
-	return human.Clip(err, 100)
+	return human.Times(n) + " in " + human.Lasting(d)
 }

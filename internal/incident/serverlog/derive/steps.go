@@ -40,13 +40,18 @@ func stepsOf(story *serverlog.Story) []step {
 // linesOf returns the lines of a story. It adds those of its findings that were thinned out.
 func linesOf(story *serverlog.Story) []step {
 	type place struct {
-		file   string
-		number int
+		file         string
+		number       int
+		server, text string // one line of JSON can have many records
+		at           int64
+	}
+	placeOf := func(e *serverlog.Event) place {
+		return place{e.Line.File, e.Line.Number, e.Server, e.Line.Text, e.At.UnixNano()}
 	}
 	shows := map[place][]int{}
 	for i, f := range story.Findings {
 		for _, e := range f.Events {
-			if at := (place{e.Line.File, e.Line.Number}); !slices.Contains(shows[at], i) {
+			if at := placeOf(&e); !slices.Contains(shows[at], i) {
 				shows[at] = append(shows[at], i)
 			}
 		}
@@ -54,7 +59,7 @@ func linesOf(story *serverlog.Story) []step {
 	steps := make([]step, 0, len(story.Events)+len(shows))
 	add := func(events []serverlog.Event, all bool) {
 		for i := range events {
-			if at := (place{events[i].Line.File, events[i].Line.Number}); all || shows[at] != nil {
+			if at := placeOf(&events[i]); all || shows[at] != nil {
 				steps = append(steps, step{Event: &events[i], findings: shows[at]})
 				delete(shows, at)
 			}

@@ -1,0 +1,106 @@
+package serverlog
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"raftscope/internal/human"
+)
+
+// maxGist is how many characters of an error a headline has.
+const maxGist = 160
+
+// gist returns an error without the operations that wrap it: "connection refused", "remote error: tls: internal error".
+func gist(err string) string {
+	cause := err
+	for part, rest, ok := strings.Cut(err, ": "); ok; part, rest, ok = strings.Cut(rest, ": ") {
+		if isOperation(part) && strings.ContainsFunc(rest, unicode.IsLetter) {
+			cause = rest
+		}
+	}
+	if strings.Count(cause, `"`)%2 == 1 { // gRPC quotes the error that it wraps
+		cause = strings.TrimSuffix(cause, `"`)
+	}
+	return human.Clip(strings.TrimSuffix(cause, "."), maxGist)
+}
+
+// isOperation reports whether a part of an error only says what failed, as those of the packages net and os do.
+func isOperation(part string) bool {
+	switch verb, _, _ := strings.Cut(part, " "); verb {
+	case "dial", "connect", "connectex", "getsockopt", "lookup", "read", "write", "open", "sync", "mkdir", "rename", "panic":
+		return true
+	}
+	return strings.HasPrefix(part, "failed to ")
+}
+
+func gistOf(e *Event) string { return gist(e.Err) }
+
+// withError returns the end of a sentence about a failure.
+func withError(e *Event) string {
+	if e == nil || e.Err == "" {
+		return "."
+	}
+	return ": " + gist(e.Err) + "."
+}
+
+// fullErrors quotes the errors of some lines, unless a text has them in full. A screen cuts the lines themselves.
+func fullErrors(lines events, text string) string {
+	var quotes []string
+	for _, same := range lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch }).commonest(gistOf) {
+		if !strings.Contains(text, same[0].Err) {
+			quotes = append(quotes, "“"+same[0].Err+"”")
+		}
+	}
+	if quotes == nil {
+		return ""
+	}
+	return human.Pick(len(quotes), "The full error is ", "The full errors are ") + list(quotes) + "."
+}
+
+// requestsIn names the requests that failed: "AppendEntries and heartbeats".
+func requestsIn(failed events) string {
+	return list(failed.of(RequestFailed).names(func(e *Event) string { return requestNames[e.Reason] }))
+}
+
+var requestNames = map[Reason]string{Heartbeat: "heartbeats", Append: "AppendEntries", Vote: "vote requests", Snapshot: "snapshots"}
+
+// peersIn lists the peers of some lines. A line that is cut off can lack its peer.
+func peersIn(lines events) string { return cmp.Or(list(lines.names(peerOf)), "another server") }
+
+// diagnosis says what the most frequent error of some requests means. It is empty if the error has many possible causes.
+func diagnosis(failed events) string {
+	common := failed.commonError()
+	if common == nil {
+		return ""
+	}
+	cause := gistOf(common)
+	failed = failed.where(func(e *Event) bool { return gistOf(e) == cause })
+	callers, peers, n := list(failed.names(writerOf)), peersIn(failed), max(1, len(failed.names(peerOf)))
+	has := func(words ...string) bool {
+		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(common.Err, w) })
+	}
+	switch {
+	case has("remote error") && has("certificate"): // an alert from the other side
+		return fmt.Sprintf("%s %s the certificate of %s.", peers, human.Pick(n, "refuses", "refuse"), callers)
+	case has("x509: "):
+		return fmt.Sprintf("%s cannot verify the certificate of %s.", callers, peers)
+	case has("tls: "):
+		return "The certificates or the TLS settings may be wrong."
+	case has("no such host"):
+		return fmt.Sprintf(human.Pick(n, "The name of %s does not resolve.", "The names of %s do not resolve."), peers)
+	case has("connection refused", "actively refused"):
+		return fmt.Sprintf("%s may be down, or listen on another address.", peers)
+	case has("no route to host", "network is unreachable"):
+		return fmt.Sprintf("%s may be down, be cut off, or have a new address.", peers)
+	}
+	return ""
+}
+
+// attemptOf returns a message without its values: "failed to append to logs".
+func attemptOf(e *Event) string {
+	message, _, _ := strings.Cut(e.Line.Text, ": ")
+	return strings.TrimSpace(strings.Replace(message, "Failed", "failed", 1))
+}

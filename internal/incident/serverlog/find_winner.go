@@ -1,0 +1,88 @@
+package serverlog
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+// endsElections reports whether a line shows that the elections before it had a winner.
+func endsElections(e *Event) bool {
+	switch e.Kind {
+	case LogMismatch, Truncated, InstalledSnapshot:
+		return true
+	case Won:
+		return !e.PreVote
+	}
+	return showsLeader(e) || e.Leader != ""
+}
+
+// wrapped reports whether a candidate asks for term 0. It asks for its term plus one (raft.go, runCandidate).
+func wrapped(e *Event) bool {
+	return e.Kind == BecameCandidate && e.Term == 0 && (strings.Contains(e.Line.Text+" ", " term=0 ") || strings.HasSuffix(e.Line.Text, " in term 0"))
+}
+
+// roundsIn returns a line for each campaign. A log without INFO has only the timeouts, and a paste can begin in the middle of one.
+func roundsIn(lines events) (rounds events) {
+	for _, own := range lines.groups(writerOf) {
+		starts := own.of(HeartbeatTimeout, ElectionTimeout, BecameCandidate)
+		for i, e := range starts {
+			if e.Kind == BecameCandidate || i+1 == len(starts) || starts[i+1].Kind != BecameCandidate {
+				rounds = append(rounds, e)
+			}
+		}
+		if middle := own.where(func(e *Event) bool { return e.Role == Candidate || e.Kind == SawNewerTerm }); starts == nil && middle != nil {
+			rounds = append(rounds, middle[0])
+		}
+	}
+	slices.SortFunc(rounds, inOrder)
+	return rounds
+}
+
+// openRounds returns the campaigns after the last sign of a leader. Clocks can differ, so it leaves out those for a term that was won.
+func (c *scene) openRounds() events {
+	lines := c.events
+	if sign := lines.where(endsElections).last(); sign != nil {
+		lines = lines.after(sign)
+	}
+	won := map[uint64]bool{}
+	for _, r := range c.reigns {
+		won[r.term] = r.term > 0
+	}
+	return roundsIn(lines).where(func(e *Event) bool { return !won[e.Term] })
+}
+
+// scatteredElections reports campaigns without a winner that are no series of one server.
+func (c *scene) scatteredElections() {
+	fresh := func(rounds events) bool {
+		return (rounds.lines() >= minRounds || slices.ContainsFunc(rounds, wrapped)) && !slices.ContainsFunc(rounds, func(e *Event) bool { return c.explained[e] })
+	}
+	if open := c.openRounds(); fresh(open) {
+		c.noLeader(open)
+		return
+	}
+	var long []events
+	for _, spell := range c.events.spells(flapPause, endsElections) {
+		if rounds := roundsIn(spell); fresh(rounds) && rounds.duration() > maxSplitVote {
+			long = append(long, rounds)
+		}
+	}
+	if long != nil {
+		c.noLeader(largest(long))
+	}
+}
+
+// maxSplitVote is how long a split vote can delay an election. Consul's election timeout is up to 10 s.
+const maxSplitVote = 20 * time.Second
+
+// openElection reports even one election without a winner, if no other finding says that something is wrong.
+func (c *scene) openElection() {
+	if c.hasProblem() {
+		return
+	}
+	if open := c.openRounds(); open != nil {
+		c.noLeader(open)
+	} else if asked := c.events.of(DuplicateVote, AskedInNewerTerm).last(); asked != nil && c.reigns == nil && c.events.after(asked).where(endsElections) == nil {
+		c.report(Problem, TopicNoLeader, asked.Server+" was asked for its vote, and no later line shows a leader.", "The candidate's log may say who won.", asked)
+	}
+}
