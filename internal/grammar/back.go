@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"raftscope/replay/cond/words"
 )
 
 // backMark begins a line whose commands belong to a task in which the learner goes back in time. Only the cockpit can
@@ -41,12 +39,8 @@ func (s script) back(l Line) ([]Command, error) {
 	if !strings.HasPrefix(strings.TrimSpace(l.Text), backMark) {
 		return nil, nil
 	}
-	scanner, err := words.NewScanner(l.Number, strings.Replace(l.Text, backMark, "  ", 1)) // the columns stay
-	if err != nil {
-		return nil, err
-	}
 	s.begun, s.more = true, []Verb{{Name: "undo", Read: ReadUndo}}
-	all, err := s.line(scanner)
+	all, _, err := s.parse(l.Number, strings.Replace(l.Saved, backMark, "  ", 1)) // the columns stay
 	if err == nil && len(all) == 0 {
 		return nil, &Error{Line: l.Number, Column: 1, Problem: "this #< has no command after it"}
 	}

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"strings"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -19,23 +20,21 @@ const (
 	CommandsMax  = 100_000
 )
 
-// byteOrderMark begins the files of some editors.
-const byteOrderMark = "\ufeff"
-
 // File is a scenario.
 type File struct {
 	Name    string
 	Cluster Cluster // the default, without a position, if there is no cluster command
 	Lines   []Line
 
-	text string // as it was read
+	text string // as it was read if it is UTF-8 and its lines end with LF, or else decoded
 }
 
 // Line is one line of a file. Blank lines and comments are included, because transcripts repeat
 // them.
 type Line struct {
 	Number   int    // from 1
-	Text     string // without its line break
+	Text     string // without its line break, and tidied outside of quotes
+	Saved    string // Text before it was tidied
 	Commands []Command
 	Back     []Command // those after the mark #<, which only the cockpit runs
 }
@@ -66,11 +65,15 @@ func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 		}
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
+	text := string(plaintext.Decode(data[:min(len(data), FileBytesMax)]))
 	f := &File{Name: name, Cluster: DefaultCluster(), text: string(data)}
-	if app != "" && sendsApply(f.text) {
+	if plaintext.EncodingOf(data) > plaintext.UTF8WithBOM || strings.Count(text, "\n") != strings.Count(f.text, "\n") {
+		f.text = text
+	}
+	if app != "" && sendsApply(text) {
 		f.Cluster.App = app
 	}
-	if err := f.parse(f.text); err != nil {
+	if err := f.parse(text, len(data) > FileBytesMax); err != nil {
 		var at *Error
 		if errors.As(err, &at) {
 			return nil, &FileError{File: name, Err: at}
@@ -83,8 +86,8 @@ func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 // sendsApply reports whether a text has the words "write NODE apply". They also count in a line with a mistake, so that
 // the error is about that.
 func sendsApply(text string) bool {
-	for line := range strings.Lines(strings.TrimPrefix(text, byteOrderMark)) {
-		s, err := words.NewScanner(1, strings.TrimRight(line, "\r\n"))
+	for line := range strings.Lines(text) {
+		s, err := words.NewScanner(1, plaintext.TidyString(line))
 		for more := err == nil; more; more = s.Separator() {
 			var all []words.Word
 			for w, ok, _ := s.Next(); ok; w, ok, _ = s.Next() {
@@ -110,13 +113,12 @@ func (f *File) Commands() []Command {
 	return all
 }
 
-func (f *File) parse(text string) error {
-	tooLarge := len(text) > FileBytesMax
-	if tooLarge {
-		text = text[:FileBytesMax]
+func (f *File) parse(text string, tooLarge bool) (err error) {
+	if e := plaintext.Legacy(text); e != nil && !tooLarge {
+		return &Error{Line: e.Line, Column: e.Column, Problem: e.Error()}
 	}
-	text = strings.TrimPrefix(text, byteOrderMark)
 	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new(f.Cluster.App)}
+	s.decomposed = decomposedInQuotes(text)
 	commands := 0
 	for number := 1; text != ""; number++ {
 		if number > LinesMax {
@@ -127,12 +129,8 @@ func (f *File) parse(text string) error {
 		if tooLarge && !ended && len(line) <= words.LineBytesMax { // the limit has cut this line, perhaps inside a rune
 			return fileTooLarge(number)
 		}
-		l := Line{Number: number, Text: strings.TrimSuffix(line, "\r")}
-		scanner, err := words.NewScanner(number, l.Text)
-		if err != nil {
-			return err
-		}
-		if l.Commands, err = s.line(scanner); err != nil {
+		l := Line{Number: number, Saved: line}
+		if l.Commands, l.Text, err = s.parse(number, line); err != nil {
 			return err
 		}
 		if l.Back, err = s.back(l); err != nil {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"raftscope/internal/files/plaintext"
 )
 
 // Mark says what a comment on a line of its own is when a scenario is read as a lesson. When it runs, all of them are
@@ -20,7 +22,7 @@ const (
 
 // Comment returns the text of a line without commands. It is empty for a blank line.
 func (l Line) Comment() (mark Mark, text string) {
-	text = strings.TrimSpace(l.Text)
+	text = strings.TrimSpace(plaintext.TidyString(l.Text))
 	switch {
 	case strings.HasPrefix(text, "#?"):
 		return Question, strings.TrimSpace(text[2:])

@@ -25,7 +25,8 @@ func (o Option) Set(c *Cluster, value string) error {
 	if o.set(c, value) {
 		return nil
 	}
-	return errors.New((&Error{Word: value, Expected: o.Range}).Message())
+	slip := findSlip(value, func(corrected string) bool { return o.set(new(*c), corrected) })
+	return errors.New((&Error{Word: value, Expected: o.Range, Problem: slip}).Message())
 }
 
 // Value returns the value of c's option as text.

@@ -1,8 +1,10 @@
 package grammar
 
 import (
+	"cmp"
 	"slices"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )
@@ -25,6 +27,9 @@ type Parser struct {
 	// node, also where the language needs a name.
 	Leader func() string
 
+	// Recorded is for text from Command.String. It is taken literally: see Typed.
+	Recorded bool
+
 	anyNode bool // instead of Nodes
 }
 
@@ -35,24 +40,21 @@ func ParseLine(line int, text string) ([]Command, error) {
 
 // ParseRecorded parses a line that a parser has accepted before, so it accepts any node.
 func ParseRecorded(text string) ([]Command, error) {
-	return Parser{Kinds: kinds(), anyNode: true}.Line(1, text)
+	return Parser{Kinds: kinds(), Recorded: true, anyNode: true}.Line(1, text)
 }
 
 // Line parses the commands of one line. line is its number, for positions. Blank lines and
 // comments have no commands. The error is an *Error.
 func (p Parser) Line(line int, text string) ([]Command, error) {
-	scanner, err := words.NewScanner(line, text)
-	if err != nil {
-		return nil, err
-	}
-	return p.script().line(scanner)
+	all, _, err := p.script().parse(line, text)
+	return all, err
 }
 
 // Complete returns the possible completions of the last word in an unfinished line. The error is
 // an *Error. It says what is expected there, or what is wrong before that word.
 func (p Parser) Complete(text string) (words.Offers, error) {
 	var offers words.Offers
-	scanner, err := words.Completing(1, text, &offers)
+	scanner, err := words.Completing(1, plainSpaces(text), &offers)
 	if err == nil {
 		_, err = p.script().line(scanner)
 	}
@@ -64,7 +66,7 @@ func (p Parser) script() *script {
 	if scope.Nodes == nil && !p.anyNode {
 		scope.Nodes = Cluster{Nodes: NodesMax}.NodeNames()
 	}
-	return &script{scope: scope, more: p.More, only: p.Only, leader: p.Leader, app: p.App}
+	return &script{scope: scope, more: p.More, only: p.Only, leader: p.Leader, app: p.App, recorded: p.Recorded}
 }
 
 // script is what the parser knows from earlier commands.
@@ -77,6 +79,9 @@ type script struct {
 	leader func() string // see Parser.Leader
 	app    *string       // see Parser.App
 	later  bool          // the command is not the first of its line
+
+	recorded   bool            // see Parser.Recorded
+	decomposed map[string]bool // see decomposedInQuotes
 }
 
 func (s *script) line(scanner *words.Scanner) ([]Command, error) {
@@ -104,7 +109,7 @@ func (s *script) command(scanner *words.Scanner) (Command, error) {
 	}
 	at := Pos{Line: scanner.Line(), Column: first.Column}
 	if first.Is(noteVerb) && !s.only {
-		return note(scanner, at)
+		return s.note(scanner, at)
 	}
 	v, ours, known := s.verb(first)
 	c, err := words.ReadCommand(scanner.TakeLabel(v.label()))
@@ -114,11 +119,18 @@ func (s *script) command(scanner *words.Scanner) (Command, error) {
 	if !known {
 		return nil, s.unknown(c, first)
 	}
+	var args []words.Word // only if they were typed
+	if !s.recorded {
+		args = wordsOf(*c)
+	}
 	r := &Reader{Cursor: c, At: at, script: s}
 	command := v.Read(r)
 	r.end()
-	if r.fits(command); r.Err != nil {
-		return nil, r.Err
+	if r.fits(command); r.Err == nil && !s.recorded {
+		r.Err = checkOperands(command, args)
+	}
+	if err := cmp.Or(checkQuotes(at.Line, args), r.Err); err != nil {
+		return nil, err
 	}
 	s.begun = s.begun || ours
 	return command, nil
@@ -176,8 +188,11 @@ var otherWords = map[string]string{
 const noteVerb = "note"
 
 // note reads the rest of the line. Semicolons, number signs and quotes have no meaning in it.
-func note(scanner *words.Scanner, at Pos) (Command, error) {
+func (s *script) note(scanner *words.Scanner, at Pos) (Command, error) {
 	text, column := scanner.Rest()
+	if !s.recorded {
+		text = plaintext.TidyString(text)
+	}
 	if text == "" {
 		return nil, &Error{Line: at.Line, Column: column, Expected: "the text of the note"}
 	}

@@ -264,7 +264,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 	seen := map[string]int{}
 	for range 20_000 {
 		want := m.command()
-		text := want.String()
+		text := Typed(want)
 		if rest, ok := strings.CutPrefix(text, "note "); ok && words.CheckLine(1, rest) != nil {
 			continue // notes cannot contain control characters
 		}
@@ -297,7 +297,7 @@ func FuzzParse(f *testing.F) {
 			return
 		}
 		for _, c := range all {
-			printed := c.String()
+			printed := Typed(c)
 			if err := words.CheckLine(1, printed); err != nil {
 				if len(printed) > words.LineBytesMax {
 					continue // escapes made the line too long

@@ -5,10 +5,11 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/replay/cond/words"
 )
 
-// WithSeed returns the text that ParseFile has read, with a seed. All other bytes stay as they are. If the seed is new
+// WithSeed returns the text that ParseFile has read, with a seed. All other lines stay as they are. If the seed is new
 // and there is no cluster command, one is added before the first command.
 func (f *File) WithSeed(seed uint64) string {
 	if seed == f.Cluster.Seed {
@@ -30,14 +31,14 @@ func (f *File) withOption(name, value string) string {
 	if at < 0 {
 		return f.text
 	}
-	body := strings.TrimPrefix(f.text, byteOrderMark)
+	body := strings.TrimPrefix(f.text, plaintext.BOM)
 	lines, option := slices.Collect(strings.Lines(body)), name+"="+value
 	if _, ok := f.Lines[at].Commands[0].(Cluster); ok {
 		from, to, found := optionWord(f.Lines[at].Text, name)
 		if !found {
 			option = " " + option
 		}
-		line := []rune(lines[at])
+		line := []rune(f.Lines[at].Text + lines[at][len(strings.TrimRight(lines[at], "\r\n")):])
 		lines[at] = string(line[:from]) + option + string(line[to:])
 	} else if strings.HasSuffix(lines[0], "\r\n") {
 		lines[at] = "cluster " + option + "\r\n" + lines[at]

@@ -104,7 +104,7 @@ func (t *trial) result() Trial {
 func (t *trial) scenario() string {
 	var b strings.Builder
 	for _, cmd := range slices.Concat(t.script, scenario.Expectations(t.view())) {
-		b.WriteString(cmd.String() + "\n")
+		b.WriteString(grammar.Typed(cmd) + "\n")
 	}
 	return b.String()
 }

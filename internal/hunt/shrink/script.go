@@ -63,7 +63,7 @@ func (s script) file() *grammar.File {
 func (s script) String() string {
 	var b strings.Builder
 	for _, cmd := range s.commands() {
-		b.WriteString(cmd.String() + "\n")
+		b.WriteString(grammar.Typed(cmd) + "\n")
 	}
 	return b.String()
 }

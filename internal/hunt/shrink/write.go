@@ -65,7 +65,7 @@ func typed(cmd grammar.Command) string {
 			return short
 		}
 	}
-	return cmd.String()
+	return grammar.Typed(cmd)
 }
 
 func comment(b *strings.Builder, text string) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -60,11 +61,17 @@ type homework struct {
 	extra []string        // the learner's actions between the lesson's commands, since the last task
 }
 
+// records reports whether an event is a command of the lesson. Earlier releases did not tidy a lesson's notes and accents.
+func records(e sm.Event, c grammar.Command) bool {
+	text := grammar.EventText(c)
+	return e.Text == text || plaintext.TidyString(e.Text) == plaintext.TidyString(text)
+}
+
 // next returns the position of the next command c, or of any command if c is nil. If there is none, it returns the end
 // of the run.
 func (r *homework) next(c grammar.Command) (at int, ok bool) {
 	for at = r.at; at < r.t.Events(); at++ {
-		if e := r.t.Event(at); e.Type == sm.Command && (c == nil || e.Text == grammar.EventText(c)) {
+		if e := r.t.Event(at); e.Type == sm.Command && (c == nil || records(e, c)) {
 			return at, true
 		}
 	}
@@ -127,7 +134,7 @@ func (r *homework) grade(task *Task) Grade {
 	case gaveUp:
 		r.at = to + 1
 		for _, c := range task.Steps() { // the learner's copy of the lesson may lack them
-			if at, ok := r.next(nil); ok && r.t.Event(at).Text == grammar.EventText(c) {
+			if at, ok := r.next(nil); ok && records(r.t.Event(at), c) {
 				r.at = at + 1
 			}
 		}

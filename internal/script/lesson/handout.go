@@ -72,7 +72,7 @@ func (h *Handout) page(p Page) (blocks []string, err error) {
 			if remark := task.Remarks[c.Position()]; remark != "" {
 				fmt.Fprintln(&lines, "#", remark)
 			}
-			fmt.Fprintln(&lines, c)
+			fmt.Fprintln(&lines, grammar.Typed(c))
 		}
 		blocks = append(blocks, fmt.Sprintf("**Task %d.** One solution:", task.N), "```text\n"+lines.String()+"```")
 	}

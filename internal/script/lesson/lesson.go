@@ -50,7 +50,7 @@ func (l *Lesson) Asks() bool { return len(l.Questions)+len(l.Tasks) > 0 }
 func (l *Lesson) edition() string {
 	h := fnv.New32a()
 	for _, line := range l.File.Lines {
-		fmt.Fprintln(h, line.Text)
+		fmt.Fprintln(h, line.Saved)
 	}
 	return fmt.Sprintf("%08x", h.Sum32())
 }

@@ -52,7 +52,7 @@ func (d *draft) write(lines []ended, marks []placed) string {
 	fmt.Fprintf(&b, "# A session of raftscope. It takes %s of virtual time.\n%s\n",
 		grammar.FormatDuration(time.Duration(d.journal.Past().Now()).Round(time.Millisecond)), d.journal.Cluster)
 	for _, cmd := range d.commands {
-		b.WriteString(cmd.String() + "\n")
+		b.WriteString(grammar.Typed(cmd) + "\n")
 	}
 	return b.String()
 }

@@ -27,7 +27,7 @@ type placed struct {
 // journal, or that do not hold.
 func place(j *engine.Journal, marks []Mark) (all []placed) {
 	past, t := j.Past(), j.Past().Timeline()
-	parser := grammar.Parser{Nodes: j.Cluster.NodeNames(), Kinds: grammar.Kinds()}
+	parser := grammar.Parser{Nodes: j.Cluster.NodeNames(), Kinds: grammar.Kinds(), Recorded: true}
 	for i, m := range marks {
 		if m.Cond == nil || m.Events < 0 || m.Events > past.Events() || m.At > past.Now() {
 			continue

@@ -35,7 +35,7 @@ func Recorded(v replay.View) (lines []string, err error) {
 		s.add(cmd, t.At(int(i)+1), after.Later(end))
 	}
 	for _, cmd := range s.commands {
-		lines = append(lines, cmd.String())
+		lines = append(lines, grammar.Typed(cmd))
 	}
 	return lines, nil
 }

@@ -112,7 +112,7 @@ func Parse(word string) (*Story, error) {
 		return nil, fmt.Errorf("the shared line begins with the command %q, expected a cluster that this version knows", human.Clip(first, 60))
 	}
 	s := &Story{Cluster: cluster, events: int(p.events), digest: p.digest}
-	parser := grammar.Parser{Nodes: cluster.NodeNames(), Kinds: grammar.Kinds()}
+	parser := grammar.Parser{Nodes: cluster.NodeNames(), Kinds: grammar.Kinds(), Recorded: true}
 	all, written := 0, int64(0)
 	for line := range strings.Lines(rest) {
 		line = strings.TrimSuffix(line, "\n")

@@ -3,6 +3,7 @@ package command
 import (
 	"strings"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/replay/cond/words"
 )
 
@@ -10,7 +11,7 @@ import (
 // can follow a note or an open quote, because they take the rest of the line. If something does,
 // the error is a *words.Error with the line in the pasted text.
 func Join(text string) (string, error) {
-	lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
+	lines := strings.Split(string(plaintext.Decode([]byte(text))), "\n")
 	var all []string
 	var ends *words.Error // the error if anything follows
 	for i, line := range lines {
@@ -20,7 +21,7 @@ func Join(text string) (string, error) {
 		if last.Comment >= 0 {
 			r = r[:last.Comment]
 		}
-		line = strings.Trim(string(r), " \t;")
+		line = strings.TrimFunc(string(r), func(r rune) bool { return isBlank(r) || r == ';' })
 		if line == "" {
 			continue
 		}

@@ -1,5 +1,7 @@
 package command
 
+import "raftscope/internal/files/plaintext"
+
 // Word is a word of a line, with its quotes. Positions are in runes, from 0.
 type Word struct {
 	From, To int
@@ -66,7 +68,7 @@ func (s *splitter) blanks() bool {
 	return s.at > from
 }
 
-func isBlank(r rune) bool { return r == ' ' || r == '\t' }
+func isBlank(r rune) bool { return plaintext.Plain(r) == ' ' || r == '\t' }
 
 func (s *splitter) word() Word {
 	w := Word{From: s.at}

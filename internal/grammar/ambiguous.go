@@ -1,0 +1,109 @@
+package grammar
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"raftscope/internal/files/plaintext"
+	"raftscope/internal/human"
+	"raftscope/replay/cond/words"
+)
+
+// wordsOf returns the remaining words of a cursor.
+func wordsOf(c words.Cursor) (all []words.Word) {
+	for !c.Done() {
+		all = append(all, c.Take())
+	}
+	return all
+}
+
+func isOtherQuote(r rune) bool { return r == '\'' || plaintext.IsSmartQuote(r) }
+
+func opensQuote(text string) bool {
+	first, _ := utf8.DecodeRuneInString(text)
+	return isOtherQuote(first)
+}
+
+// checkQuotes refuses text in smart or single quotes, which may or may not be part of it. A lone apostrophe is text.
+func checkQuotes(line int, args []words.Word) error {
+	var open words.Word
+	for _, w := range args {
+		if w.Quoted {
+			continue
+		}
+		_, text, _ := splitWord(w.Text)
+		if open.Text == "" && opensQuote(text) {
+			_, size := utf8.DecodeRuneInString(text)
+			open, text = words.Word{Text: text[:size], Column: w.Column}, text[size:]
+		}
+		if last, _ := utf8.DecodeLastRuneInString(text); open.Text != "" && isOtherQuote(last) {
+			kind := "smart"
+			if open.Text == "'" {
+				kind = "single"
+			}
+			return &Error{Line: line, Column: open.Column, Problem: fmt.Sprintf(
+				`got the %s quotes %s...%c: write "..." instead, or around them to keep them`, kind, open.Text, last)}
+		}
+	}
+	return nil
+}
+
+// operandsFrom is the position of the key among the arguments of a write or a read.
+const operandsFrom = 2
+
+// operands returns the key and the values of a write or a read.
+func operands(c Command) []string {
+	switch c := c.(type) {
+	case Write:
+		return append([]string{c.Key}, c.Args...)
+	case Read:
+		return []string{c.Key}
+	}
+	return nil
+}
+
+func isWriteOption(text string) bool {
+	timeout, ok := strings.CutPrefix(text, timeoutPrefix)
+	if ok {
+		_, ok = parseDuration(timeout, DurationMin, DurationMax)
+	}
+	return ok || text == waitWord || text == retryWord
+}
+
+var timesOption = regexp.MustCompile(`^` + timesMark + `\d+$`)
+
+// endsWithOption reports whether the last operand is more likely an option. Keys like retry and values like x2 are too common for that.
+func endsWithOption(operands []string) bool {
+	last := operands[len(operands)-1]
+	if len(operands) == 1 {
+		return last == waitWord
+	}
+	return isWriteOption(last) || strings.Contains(operands[0], "=") && timesOption.MatchString(last)
+}
+
+// checkOperands refuses a command in which an option has taken the place of a missing key or value.
+func checkOperands(c Command, args []words.Word) error {
+	texts := operands(c)
+	if len(texts) == 0 || !endsWithOption(texts) {
+		return nil
+	}
+	last, options := args[operandsFrom+len(texts)-1], args[operandsFrom+len(texts):]
+	if last.Quoted || slices.ContainsFunc(options, func(w words.Word) bool { return w.Is(last.Text) }) { // no option occurs twice
+		return nil
+	}
+	what := "value"
+	if args[operandsFrom-1].Is(string(ApplyOp)) {
+		what = "command"
+	} else if len(texts) == 1 {
+		what = "key"
+	}
+	option, advice := human.Clip(last.Text, shownMax), ""
+	if key, value, _ := strings.Cut(texts[0], "="); key != "" && value != "" {
+		advice = ": write " + human.Clip(words.Quote(key)+" "+words.Quote(value), shownMax) + ", without ="
+	}
+	return &Error{Line: c.Position().Line, Column: last.Column, Unfinished: true,
+		Problem: fmt.Sprintf("the %s is missing%s. If %s is the %[1]s, write %[3]q", what, advice, option)}
+}
