@@ -46,7 +46,7 @@ type parser struct {
 
 // parse parses a line without its end.
 func (p *parser) parse(text []byte) line {
-	rest, ok := bytes.CutPrefix(text, []byte(tracer))
+	_, rest, ok := bytes.Cut(text, []byte(tracer)) // a paste can be indented, and a journal adds a prefix
 	if !ok {
 		return line{}
 	}

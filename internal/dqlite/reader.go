@@ -6,6 +6,7 @@ import (
 	"io"
 	"time"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/sm"
 )
 
@@ -72,7 +73,7 @@ func NewReader(traces ...io.Reader) *Reader {
 	r := &Reader{memory: newMemory()}
 	r.writer = writer{counts: &r.counts, kinds: kinds{byName: make(map[string]*kind)}, names: make(map[string]int)}
 	for _, in := range traces {
-		r.traces = append(r.traces, &trace{in: bufio.NewReaderSize(in, lineMax)})
+		r.traces = append(r.traces, &trace{in: bufio.NewReaderSize(plaintext.NewReader(in), lineMax)})
 	}
 	return r
 }

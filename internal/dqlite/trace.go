@@ -4,6 +4,8 @@ import (
 	"bufio"
 	"bytes"
 	"io"
+
+	"raftscope/internal/files/plaintext"
 )
 
 // lineMax is the largest length of a line in bytes. dqlite's have up to 1200.
@@ -30,8 +32,7 @@ func (t *trace) advance(c *Counts) error {
 			t.line = line{form: tooLong(text)}
 			err = t.skip()
 		default:
-			text = bytes.TrimSuffix(bytes.TrimSuffix(text, []byte("\n")), []byte("\r"))
-			t.line = t.parser.parse(text)
+			t.line = t.parser.parse(plaintext.Tidy(text))
 		}
 		if err != nil && err != io.EOF {
 			return err

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"raftscope/internal/export"
+	"raftscope/internal/files/plaintext"
 	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/sm"
@@ -88,7 +89,7 @@ func NewReader(in io.Reader) (*Reader, error) {
 }
 
 func newReader(in io.Reader) *Reader {
-	r := &Reader{in: bufio.NewScanner(in)}
+	r := &Reader{in: bufio.NewScanner(plaintext.NewReader(in))}
 	r.in.Buffer(make([]byte, 256<<10), LineMax)
 	return r
 }
@@ -134,11 +135,8 @@ func (r *Reader) failed(err error) error {
 // scan returns the next line that is not blank, or nil if there is none.
 func (r *Reader) scan() []byte {
 	for r.in.Scan() {
-		text := r.in.Bytes()
-		if r.number++; r.number == 1 {
-			text = bytes.TrimPrefix(text, []byte("\ufeff"))
-		}
-		if text = bytes.TrimSpace(text); len(text) > 0 {
+		r.number++
+		if text := bytes.TrimSpace(r.in.Bytes()); len(text) > 0 {
 			return text
 		}
 	}

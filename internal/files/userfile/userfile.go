@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"raftscope/internal/files/atomicwrite"
+	"raftscope/internal/files/plaintext"
 )
 
 // State returns the path of a file for state, such as a history. It is raftscope/NAME in
@@ -81,7 +82,7 @@ func Tail(path string, bytesMax int64) ([]string, error) {
 		_, data, _ = bytes.Cut(data, []byte("\n"))
 	}
 	var lines []string
-	for line := range strings.Lines(string(data)) {
+	for line := range strings.Lines(string(plaintext.Decode(data))) {
 		lines = append(lines, strings.Trim(line, " \t\r\n"))
 	}
 	return lines, nil
