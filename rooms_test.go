@@ -42,7 +42,7 @@ var rooms = []room{
 	{[]string{"internal/human", "internal/nodename", "internal/majority", "internal/kv/pair"}, "plurals, durations, tables, clean text, the size of a majority, the state hash", nil},
 	{[]string{"recorder", "internal/wire"}, "the format of recordings", nil},
 	{[]string{"sm"}, "tracked state machines, and their kinds", nil},
-	{[]string{"internal/files", "internal/memory", "internal/rawio"}, "atomic writes, locks, memory and raw system calls", nil},
+	{[]string{"internal/files", "internal/memory", "internal/rawio"}, "text encodings, archives, atomic writes, locks, memory and raw system calls", nil},
 }
 
 // foundation is the position of the first room that needs no entry in uses.

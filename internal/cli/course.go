@@ -10,7 +10,7 @@ import (
 	"strconv"
 
 	"raftscope"
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/files/plaintext"
 	"raftscope/internal/files/userfile"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
@@ -39,8 +39,8 @@ func readCourse(args []string, allow func(*reach) error) (all *lesson.Course, at
 			}
 		}
 	} else if info.Mode().IsRegular() && info.Size() <= grammar.FileBytesMax {
-		if text, err := os.ReadFile(name); err == nil && lesson.IsCourse(string(text)) {
-			all, err = parseCourse(name, string(text), allow)
+		if text, err := input.ReadText(name); err == nil && lesson.IsCourse(text) {
+			all, err = parseCourse(name, text, allow)
 			return all, noLesson, err
 		}
 	}
@@ -103,7 +103,7 @@ func readLesson(folder, name string) (*grammar.File, error) {
 			return nil, errNoPages(f)
 		}
 		if wrong, ok := errors.AsType[*grammar.Error](err); ok {
-			if text, _ := safefile.Read(path, grammar.FileBytesMax); !lesson.IsLesson(string(text)) { // so its words may be secret
+			if text, _ := input.ReadText(path); !lesson.IsLesson(text) && plaintext.Legacy(text) == nil { // so its words may be secret
 				return nil, fmt.Errorf("%s is no lesson: line %d is no command. For details, type: raftscope run %s", path, wrong.Line, human.ShellWord(path))
 			}
 		}

@@ -9,9 +9,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/files/archive"
 	"raftscope/internal/human"
 	"raftscope/internal/incident"
 	"raftscope/internal/incident/evidence"
@@ -27,6 +29,8 @@ type incidentFlags struct {
 	as           []string
 	text, asJSON bool
 	entries      string // only of open
+
+	copies *archive.Copies // set by withCopies
 }
 
 func (f *incidentFlags) add(c *cobra.Command) {
@@ -46,14 +50,14 @@ func (f *incidentFlags) open(c *cobra.Command, s streams, paths []string) (*inci
 		return nil, &usageError{c.CommandPath(), errors.New("got --text and --json, expected one of them")}
 	}
 	for _, name := range names {
-		if _, err := os.Stat(name.Path); err != nil {
+		if _, err := os.Stat(f.copies.Real(name.Path)); err != nil && !errors.Is(err, syscall.ENOTDIR) { // that may be in an archive
 			return nil, fmt.Errorf("--as: %w", err)
 		}
 	}
 	if _, err := s.terminal(""); err == nil {
 		defer sayIfSlow(s.err, "reading the files")()
 	}
-	return incident.Open(c.Context(), paths, names)
+	return incident.OpenPacked(c.Context(), f.copies, paths, names)
 }
 
 // cockpit returns the cockpit for the result, or nil if it is printed.

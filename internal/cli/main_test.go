@@ -59,7 +59,7 @@ func TestWrongUsageAndInput(t *testing.T) {
 		{name: "force without a recording", args: []string{"--force"}, want: "raftscope: --force needs --record FILE", hint: "For help, type: raftscope --help"},
 		{name: "run an unknown scenario", args: []string{"run", "truncatoin"}, want: `raftscope: there is no scenario or file "truncatoin". Did you mean "truncation"?`},
 		{name: "unknown scenario", args: []string{"open", "truncatoin"}, want: `raftscope: there is no scenario or file "truncatoin". Did you mean "truncation"?`},
-		{name: "scenario of standard input", args: []string{"open", "-"}, want: "raftscope: open cannot read a scenario from standard input, which is the keyboard: expected a file"},
+		{name: "empty standard input", args: []string{"open", "-"}, want: "raftscope: stdin is empty: expected a raft.db, a data folder, a server's log, a recording or a scenario"},
 		{name: "scenario that does not parse", args: []string{"open", wrong}, want: "raftscope: " + wrong + `:2:1: unknown word "wirte". Did you mean "write"?`},
 		{name: "scenario in no folder", args: []string{"open", filepath.Join(dir, "none.txt")}, want: "raftscope: open " + filepath.Join(dir, "none.txt") + ": "},
 		{name: "unknown shell", args: []string{"completion", "fsh"}, want: `raftscope: unknown shell "fsh". Did you mean "zsh"?`, hint: "For help, type: raftscope completion --help"},

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope"
+	"raftscope/internal/files/archive"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/input"
@@ -32,6 +34,7 @@ func newOpen(s streams) *cobra.Command {
 			"PATH is a file or a folder from your servers: a raft.db, a raft-wal folder, a data\n" +
 			"folder, a peers.json or a log. raftscope compares the servers, and tells what their\n" +
 			"logs show. It writes nothing there. Without a terminal, it prints the result.\n" +
+			"It reads .tar, .tar.gz and .zip, up to 8 GiB unpacked. - is standard input.\n" +
 			"A recording, the recordings of your servers or a trace of dqlite open as with\n" +
 			"raftscope replay.\n\n" +
 			"LINE begins with " + share.Prefix + " and comes from raftscope share. It opens the sender's\n" +
@@ -44,7 +47,7 @@ func newOpen(s streams) *cobra.Command {
 			if err := cmp.Or(look.check(), record.check(c.Flags())); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
-			return open(c, s, args, look, record, files)
+			return files.withCopies(c, s, args, func(s streams, args []string) error { return open(c, s, args, look, record, files) })
 		},
 		ValidArgsFunction: func(c *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -63,13 +66,13 @@ func newOpen(s streams) *cobra.Command {
 // open opens the arguments as what they turn out to be.
 func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record recordFlags, files incidentFlags) error {
 	prints := files.text || files.asJSON || files.entries != ""
-	kind := input.OfAll(c.Context(), args)
+	kind, piped := kindToOpen(c.Context(), files.copies, args, prints)
 	// A missing file may be a mistyped scenario, and the user wants to hear of the mistake in a bad one.
-	isRun := slices.Contains([]input.Kind{input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.ShareLine, input.Pipe}, kind)
+	isRun := slices.Contains([]input.Kind{input.Scenario, input.BadScenario, input.Shipped, input.Missing, input.ShareLine}, kind)
 	isRecording := kind == input.Recording || kind == input.ServerRecording || kind == input.Trace
 	switch {
-	case slices.Contains(args, input.Stdin):
-		return errors.New("open cannot read a scenario from standard input, which is the keyboard: expected a file")
+	case piped && (isRecording || kind == input.NDJSON):
+		return fmt.Errorf("%s has a recording, an export or a trace. Save it to a file first", args[0])
 	case kind == input.NDJSON:
 		return mustImport(args[0])
 	case kind == input.ExploreFolder:
@@ -81,17 +84,15 @@ func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record 
 		return &usageError{c.CommandPath(), errors.New("missing argument: expected at least one PATH")}
 	case !isRun && c.Flags().Changed("record"):
 		return &usageError{c.CommandPath(), errors.New("--record needs a scenario or a shared line")}
-	case !isRun && !isRecording || len(files.as) > 0 || prints && kind == input.Pipe:
+	case !isRun && !isRecording || len(files.as) > 0:
 		return openIncident(c, s, look, files, args)
 	case isRecording && prints:
 		return fmt.Errorf("%s is a recording or a trace. To print it, type: raftscope events %s", args[0], shellWords(args))
 	case isRecording:
 		return replayFiles(c, s, look, args, cutFlags{}, false)
 	}
-	run, err := opened(strings.Join(args, ""), record, s.err)
-	if err != nil && kind == input.Pipe {
-		return fmt.Errorf("%w. A pipe can only hold a scenario: save anything else to a file first", err)
-	} else if err != nil {
+	run, err := opened(strings.Join(args, ""), files.copies, record, s.err)
+	if err != nil {
 		return err
 	}
 	if prints {
@@ -111,15 +112,35 @@ func open(c *cobra.Command, s streams, args []string, look cockpitFlags, record 
 	return cleanly(c, s, func() error { return p.showLive(c.Context(), run) })
 }
 
+// kindToOpen returns what the arguments are, and whether they are one pipe. Text that is no valid scenario only counts as a bad one
+// if it resembles one. It may be an operator's notes, or a log in which raft is silent for long.
+func kindToOpen(ctx context.Context, copies *archive.Copies, args []string, prints bool) (kind input.Kind, piped bool) {
+	if len(args) != 1 {
+		return input.OfAll(ctx, args), false
+	}
+	path := copies.Real(args[0])
+	kind, piped = input.OfAll(ctx, []string{path}), path != args[0]
+	if piped && kind == input.Other {
+		if text, _ := input.ReadText(path); text != "" && !strings.ContainsRune(text, 0) {
+			kind = input.BadScenario
+		}
+	}
+	if kind == input.BadScenario && (prints || !input.ResemblesScenario(path)) {
+		return input.Other, piped
+	}
+	return kind, piped
+}
+
 // opened returns the run of a scenario or of a shared line.
-func opened(what string, record recordFlags, w io.Writer) (liveRun, error) {
+func opened(what string, copies *archive.Copies, record recordFlags, w io.Writer) (liveRun, error) {
 	if share.IsLine(what) {
 		return shared(what, w)
 	}
-	file, err := input.ReadScenario(what, nil)
+	file, err := input.ReadScenario(copies.Real(what), nil)
 	if err != nil {
-		return liveRun{}, err
+		return liveRun{}, errors.New(copies.Shown(err.Error()))
 	}
+	file.Name = copies.Shown(file.Name)
 	if file.Cluster.Wall {
 		return liveRun{}, errNoPages(file)
 	}

@@ -4,24 +4,49 @@ package cli
 
 import (
 	"fmt"
+	"io"
 	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 )
 
-// People try open <(journalctl -u consul), but logs are read more than once.
-func TestOpenLogInAPipe(t *testing.T) {
-	for _, flags := range [][]string{nil, {"--text"}} {
+// People type open <(journalctl -u consul).
+func TestOpenAPipe(t *testing.T) {
+	for text, want := range map[string]string{quorumLog: lostQuorum, "step\n": "the cockpit needs a terminal", "step\nstpe\n": `:2:1: unknown word "stpe"`} {
 		r, w, err := os.Pipe()
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer r.Close()
-		fmt.Fprintln(w, "2026-03-01T16:00:00.000Z [INFO]  raft: entering leader state")
+		io.WriteString(w, text)
 		w.Close()
-		status, _, errs := call(t.Context(), "", append([]string{"open", fmt.Sprint("/dev/fd/", r.Fd())}, flags...)...)
-		if status != statusInput || !strings.Contains(errs, "to a file first") {
-			t.Errorf("%q: got status %d and %s, expected advice", flags, status, errs)
+		if _, out, errs := call(t.Context(), "", "open", fmt.Sprint("/dev/fd/", r.Fd())); !strings.Contains(out+errs, want) {
+			t.Errorf("got %s, expected %s", out+errs, want)
 		}
 	}
+}
+
+func TestCockpitAfterAPipe(t *testing.T) {
+	p := startCommand(t, scriptedCockpit, exec.Command("sh", "-c", `echo "$1" | "$0" open -`, os.Args[0], quorumLog))
+	go io.Copy(&p.out, p.tty)
+	p.await("ready")
+	p.typed("quit")
+	p.ended(statusOK)
+	noCopiesIn(t, p.data)
+}
+
+func TestInterruptedPipeLeavesNothing(t *testing.T) {
+	silent := filepath.Join(t.TempDir(), "pipe")
+	if err := syscall.Mkfifo(silent, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	p := startCommand(t, scriptedCockpit, exec.Command(os.Args[0], "open", silent))
+	go io.Copy(&p.out, p.tty)
+	until(t, "the copy begins", func() bool { all, _ := os.ReadDir(p.data); return len(all) > 0 })
+	p.typed("\x03")
+	p.ended(statusInterrupted)
+	noCopiesIn(t, p.data)
 }

@@ -41,8 +41,8 @@ func showProgress(w io.Writer, doing string, to load.Sink) (shown load.Sink, era
 	}
 }
 
-func isTerminal(w io.Writer) bool {
-	file, ok := w.(*os.File)
+func isTerminal(stream any) bool {
+	file, ok := stream.(*os.File)
 	return ok && term.IsTerminal(file.Fd())
 }
 

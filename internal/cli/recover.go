@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
+	"raftscope/internal/input"
 )
 
 func newRecover(s streams) *cobra.Command {
@@ -28,7 +29,8 @@ func newRecover(s streams) *cobra.Command {
 			"DIR is the data folder of a server, or a folder with several. Add those of lost\n" +
 			"servers if you have them: they show what you would lose. Without --keep, the\n" +
 			"command keeps the servers of a peers.json in DIR, or else all. It refuses a wrong\n" +
-			"peers.json, and first names each file that it cannot use.\n\n" +
+			"peers.json, and first names each file that it cannot use. Archives and - work as\n" +
+			"with raftscope open.\n\n" +
 			"In a terminal, press space to try the recovery on copies, in virtual time.",
 		Example: "  raftscope recover incident --keep consul-1 consul-3\n" +
 			"  raftscope recover incident --keep consul-3 --peers > peers.json",
@@ -42,27 +44,8 @@ func newRecover(s streams) *cobra.Command {
 			case peers && (files.text || files.asJSON):
 				return &usageError{c.CommandPath(), errors.New("got --peers with --text or --json, expected one of them")}
 			}
-			return cleanly(c, s, func() error {
-				in, err := files.open(c, s, paths)
-				if err != nil {
-					return err
-				}
-				if in.Cluster == nil {
-					return fmt.Errorf("there are only server logs in %s, expected data folders", human.JoinAnd(paths))
-				}
-				r, err := in.Cluster.Recover(servers)
-				switch p := files.cockpit(s, look); {
-				case err != nil:
-					return err
-				case peers:
-					return writePeers(s, r)
-				case p != nil:
-					return p.showIncident(c.Context(), in, titleOf(paths), r.Names())
-				case files.asJSON:
-					return writeJSON(s.out, r)
-				}
-				_, err = io.WriteString(s.out, r.Report(columns(s.out)))
-				return err
+			return files.withCopies(c, s, paths, func(s streams, paths []string) error {
+				return predictRecovery(c, s, look, files, paths, servers, peers)
 			})
 		},
 	}
@@ -72,6 +55,32 @@ func newRecover(s streams) *cobra.Command {
 	files.add(c)
 	look.add(c)
 	return c
+}
+
+// predictRecovery shows or prints the recovery that keeps some servers, or only its peers.json.
+func predictRecovery(c *cobra.Command, s streams, look cockpitFlags, files incidentFlags, paths, servers []string, peers bool) error {
+	return cleanly(c, s, func() error {
+		in, err := files.open(c, s, paths)
+		if err != nil {
+			return err
+		}
+		if in.Cluster == nil {
+			return fmt.Errorf("there are only server logs in %s, expected data folders", human.JoinAnd(paths))
+		}
+		r, err := in.Cluster.Recover(servers)
+		switch p := files.cockpit(s, look); {
+		case err != nil:
+			return err
+		case peers:
+			return writePeers(s, r)
+		case p != nil:
+			return p.showIncident(c.Context(), in, titleOf(paths), r.Names())
+		case files.asJSON:
+			return writeJSON(s.out, r)
+		}
+		_, err = io.WriteString(s.out, r.Report(columns(s.out)))
+		return err
+	})
 }
 
 // writePeers prints a peers.json for a script, and its warnings to standard error.
@@ -114,7 +123,7 @@ func (k *keepFlag) split(args []string) (paths, servers []string) {
 	}
 	at := len(args)
 	for ; at > 0; at-- {
-		if _, err := os.Stat(args[at-1]); err != nil {
+		if _, err := os.Stat(args[at-1]); err != nil && args[at-1] != input.Stdin {
 			break
 		}
 	}

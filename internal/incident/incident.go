@@ -5,6 +5,7 @@
 package incident
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/files/archive"
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
@@ -32,17 +34,22 @@ var ErrNothing = errors.New("expected a raft.db, a data folder, a server's log, 
 // Open reads files and folders, and those that are named. A file that cannot be used does not
 // stop it if there are others.
 func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
+	return OpenPacked(ctx, nil, paths, names)
+}
+
+// OpenPacked is Open, but also unpacks archives into copies, and reads the pipes that are there. Close them after the last use of the result.
+func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, names Names) (*Incident, error) {
 	paths = slices.Concat(paths, names.outside(paths))
-	found, err := store.Find(ctx, paths...)
-	if err != nil {
+	found, err := find(ctx, copies, paths, 0)
+	if err := cmp.Or(err, checkNames(copies, names)); err != nil {
 		return nil, err
 	}
 	files := evidence.Files{Names: map[string]string{}}
-	readPeers(&files, takePeers(&found))
+	readPeers(&files, copies, takePeers(&found))
 	addOthers(&files, found)
 	var failed error
 	for _, path := range found.Stores {
-		s, err := store.Read(ctx, path)
+		s, err := readStore(ctx, copies, path)
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
@@ -54,13 +61,17 @@ func Open(ctx context.Context, paths []string, names Names) (*Incident, error) {
 		if s.Format == "" && hasUnusableLog(path, found) { // its snapshots alone would look like a short log
 			continue
 		}
+		if same := unpackedByUser(s, files.Stores); same != nil {
+			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "the same as " + same.Path})
+			continue
+		}
 		files.Stores, files.Names[s.Path] = append(files.Stores, s), names.of(path)
 	}
 	in := &Incident{}
 	if len(files.Stores) > 0 {
 		in.Cluster = evidence.New(files)
 	}
-	if in.Story, err = readLogs(ctx, &files, logsAmong(&files, found.Texts, paths, names), in.Cluster); err != nil {
+	if in.Story, err = readLogs(ctx, &files, logsAmong(&files, copies, found.Texts, paths, names), in.Cluster); err != nil {
 		return nil, err
 	}
 	unused := slices.Concat(files.Unreadable, files.BadPeers, files.Unused, lonePeers(files.Peers))
@@ -131,9 +142,9 @@ func reason(path string, err error) string {
 // peersMax is the largest peers.json, in bytes.
 const peersMax = 1 << 20
 
-func readPeers(files *evidence.Files, paths []string) {
+func readPeers(files *evidence.Files, copies *archive.Copies, paths []string) {
 	for _, path := range paths {
-		data, err := safefile.Read(path, peersMax)
+		data, err := safefile.Read(copies.Real(path), peersMax)
 		var peers evidence.Peers
 		if err == nil {
 			peers, err = evidence.ParsePeers(path, data)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/files/archive"
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog"
@@ -21,13 +22,13 @@ func IsLog(path string) bool {
 
 // logsAmong returns the texts that may be server logs. A healthy raft is silent for days, so a
 // file is also read to its end if the user has asked for it, or if it is called a log.
-func logsAmong(files *evidence.Files, texts, asked []string, names Names) (logs []serverlog.Input) {
+func logsAmong(files *evidence.Files, copies *archive.Copies, texts, asked []string, names Names) (logs []serverlog.Input) {
 	for _, path := range texts {
-		switch {
-		case load.IsTrace(path):
+		switch from := copies.Real(path); {
+		case load.IsTrace(from):
 			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: "a trace of dqlite, which only opens on its own"})
-		case slices.Contains(asked, path) || strings.Contains(filepath.Base(path), "log") || IsLog(path):
-			logs = append(logs, serverlog.Input{Path: path, Name: names.of(path)})
+		case slices.Contains(asked, path) || strings.Contains(filepath.Base(path), "log") || IsLog(from):
+			logs = append(logs, serverlog.Input{Path: path, From: from, Name: names.of(path)})
 		case !inDataFolder(path, files.Stores): // nobody wonders about the other files of a program
 			files.Unused = append(files.Unused, evidence.Unused{Path: path, What: plainText})
 		}

@@ -35,6 +35,7 @@ const (
 	Recording                   // of a whole run, even a damaged one
 	ServerRecording             // of one real server
 	Database                    // of bbolt
+	Archive                     // tar or zip. With gzip, it is a Log or Other.
 	NDJSON                      // an export
 	Trace                       // of dqlite
 	Scenario                    // with at least one command
@@ -77,7 +78,7 @@ func Of(path string) Kind {
 // ofBytes returns the kind that the first bytes prove, or Other.
 func ofBytes(begin []byte) Kind {
 	format, _ := magic.Of(begin)
-	return map[magic.Format]Kind{magic.Recording: Recording, magic.ServerRecording: ServerRecording, magic.Bolt: Database}[format]
+	return map[magic.Format]Kind{magic.Recording: Recording, magic.ServerRecording: ServerRecording, magic.Bolt: Database, magic.Tar: Archive, magic.Zip: Archive}[format]
 }
 
 // ofFile tries the cheap and certain signs first. If the file cannot be read, only its name counts.
@@ -95,7 +96,7 @@ func ofFile(path string) Kind {
 		return Scenario
 	case incident.IsLog(path):
 		return Log
-	case strings.HasSuffix(path, ScenarioEnd):
+	case strings.HasSuffix(strings.ToLower(path), ScenarioEnd):
 		return BadScenario
 	case strings.HasSuffix(path, RecordingEnd) && isErrorText(text):
 		return FailedDownload

@@ -52,7 +52,8 @@ func TestKinds(t *testing.T) {
 	inSamples(t)
 	line := share.Prefix + "abc"
 	for want, paths := range map[Kind][]string{
-		Other:           {"typo", "empty.rsc", "long.rsc", "a.zip", os.DevNull},
+		Other:           {"typo", "empty.rsc", "long.rsc", os.DevNull},
+		Archive:         {"a.zip"},
 		Missing:         {"none", "none.txt", "runs/election", Stdin, ""},
 		Shipped:         {"election", "election.txt", "lessons/election"},
 		ShareLine:       {line},

@@ -12,6 +12,8 @@ import (
 
 	"raftscope"
 	"raftscope/internal/app"
+	"raftscope/internal/files/plaintext"
+	"raftscope/internal/files/safefile"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/input/magic"
@@ -20,6 +22,12 @@ import (
 
 // Stdin means standard input on the command line.
 const Stdin = "-"
+
+// IsStream reports whether a path is Stdin or a Pipe.
+func IsStream(path string) bool {
+	info, err := os.Stat(path)
+	return path == Stdin || err == nil && info.Mode()&os.ModeNamedPipe != 0
+}
 
 // ReadScenario reads the file with the given name. If there is none, it reads the scenario
 // or else the lesson with this name that ships with the program. So these never hide a file
@@ -67,6 +75,18 @@ func parse(name string, r io.Reader) (*grammar.File, error) {
 		return grammar.ParseFileFor(own.Name, name, r)
 	}
 	return grammar.ParseFile(name, r)
+}
+
+// ReadText returns a regular file that has at most the size of a scenario, decoded.
+func ReadText(path string) (string, error) {
+	data, err := safefile.Read(path, grammar.FileBytesMax)
+	return string(plaintext.Decode(data)), err
+}
+
+// ResemblesScenario tells a scenario with mistakes from other text, like an operator's notes.
+func ResemblesScenario(path string) bool {
+	begin, _ := safefile.Head(path, 64<<10)
+	return grammar.Resembles(string(plaintext.Decode(begin)))
 }
 
 // shipped returns the scenario or else the lesson with this name that ships with the program, or nil.

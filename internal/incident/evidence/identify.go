@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/files/archive"
 	"raftscope/internal/human"
 	"raftscope/internal/nodename"
 )
@@ -189,6 +190,7 @@ func labelsOf(servers []*Server) map[*Server]string {
 func partsOf(path string) (parts []string) {
 	abs, _ := filepath.Abs(path) // it only fails without a working directory
 	for part := range strings.SplitSeq(filepath.ToSlash(cmp.Or(abs, path)), "/") {
+		part = archive.Stem(part)
 		for _, end := range []string{".db", ".raft", "-raft", "_raft"} {
 			part = strings.TrimSuffix(part, end)
 		}

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"raftscope/internal/files/plaintext"
 )
 
 // Peers is a peers.json: the members that a server gets when it recovers (peersjson.go in raft).
@@ -23,7 +25,7 @@ type Peers struct {
 	hasRest       bool // there is more after the list
 }
 
-// ParsePeers parses a peers.json in either format. It accepts what raft's decoder accepts.
+// ParsePeers parses a peers.json in either format. It accepts what raft's decoder accepts, so it must not decode or tidy.
 func ParsePeers(path string, data []byte) (Peers, error) {
 	var list json.RawMessage
 	decoder := json.NewDecoder(bytes.NewReader(data))
@@ -47,11 +49,11 @@ func ParsePeers(path string, data []byte) (Peers, error) {
 
 // syntaxError says why data is not JSON, and where.
 func syntaxError(data []byte, err error) error {
-	switch {
-	case bytes.HasPrefix(data, []byte("\xef\xbb\xbf")):
+	switch encoding := plaintext.EncodingOf(data); {
+	case encoding == plaintext.UTF8WithBOM:
 		return errors.New("it begins with a byte order mark (BOM). Raft refuses that, so save it as UTF-8 without one")
-	case bytes.HasPrefix(data, []byte("\xff\xfe")), bytes.IndexByte(data[:min(len(data), 4)], 0) >= 0:
-		return errors.New("it looks like UTF-16. Raft refuses that, so save it as UTF-8 without a BOM")
+	case encoding != plaintext.UTF8:
+		return fmt.Errorf("it looks like %s. Raft refuses that, so save it as UTF-8 without a BOM", encoding)
 	case err == io.EOF:
 		return errors.New("it is empty")
 	case err == io.ErrUnexpectedEOF:
@@ -66,11 +68,29 @@ func syntaxError(data []byte, err error) error {
 	for at > 0 && !utf8.RuneStart(data[at]) {
 		at--
 	}
-	line := func(before []byte) int { return bytes.Count(before, []byte("\n")) + 1 }
+	line := func(before []byte) int { return bytes.Count(plaintext.Decode(before), []byte("\n")) + 1 }
 	if before := bytes.TrimRight(data[:at], " \t\r\n"); bytes.HasSuffix(before, []byte(",")) && (data[at] == ']' || data[at] == '}') {
 		return fmt.Errorf("line %d has a comma before the closing %c. Raft refuses that", line(before), data[at])
 	}
-	return fmt.Errorf("line %d is not JSON at %+q. Raft refuses that", line(data[:at]), bytes.Runes(data[at:min(at+4, len(data))])[0])
+	r, _ := utf8.DecodeRune(data[at:])
+	return fmt.Errorf("line %d is not JSON at %+q%s. Raft refuses that", line(data[:at]), r, aboutRune(r))
+}
+
+// aboutRune names a character that editors and people put into JSON, after a comma. It returns "" for others.
+func aboutRune(r rune) string {
+	switch {
+	case plaintext.IsSmartQuote(r):
+		return ", a smart quote"
+	case r == '\'':
+		return ", a single quote"
+	case plaintext.Plain(r) != r:
+		return ", an unusual space or an invisible character"
+	case r == '/', r == '#':
+		return ", a comment"
+	case r == utf8.RuneError:
+		return ", a byte that is not UTF-8"
+	}
+	return ""
 }
 
 // peersProblem is something that is wrong with a peers.json.
@@ -123,6 +143,10 @@ func (c *Cluster) checkPeers(p Peers) (problems []peersProblem) {
 			add(fatal, "server number %d lacks its id or its address. Raft refuses that.", i+1)
 		case slices.ContainsFunc(p.Members[:i], func(other Member) bool { return other.ID == m.ID }):
 			add(fatal, "the ID %s occurs twice. Raft refuses that.", show(m.ID))
+		case strings.ContainsRune(m.ID+m.Address, utf8.RuneError):
+			add(fatal, "server number %d has bytes that are not UTF-8, and raft replaces them. Save the file as UTF-8.", i+1)
+		case s == nil && c.byID(strings.TrimSpace(plaintext.TidyString(m.ID))) != nil:
+			add(fatal, "the ID %s has a space, an invisible character or a separate accent. Raft takes it for another server.", show(strconv.QuoteToASCII(m.ID)))
 		case s == nil:
 			add(fatal, "the ID %s is not that of any server in these files. Raft accepts it, and counts a member that may not exist.", show(m.ID))
 		case s.Address != m.Address && strings.ContainsFunc(m.Address, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }):

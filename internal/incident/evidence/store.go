@@ -10,6 +10,8 @@ type Store struct {
 	Format Format // of the log
 	ID     string // the server's own ID if its folder has it, like Consul's node-id; or empty
 
+	Unpacked string // the temporary copy of Path, if that is in an archive; or empty
+
 	Size int64 // bytes of the files of the log, the term and the vote
 	Free int64 // bytes of Size that are unused, like bbolt's free pages
 

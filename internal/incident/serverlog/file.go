@@ -3,6 +3,7 @@ package serverlog
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"fmt"
@@ -37,14 +38,14 @@ type file struct {
 }
 
 func (r *reader) readFile(ctx context.Context, in Input) error {
-	path := human.Clean(in.Path)
-	info, err := os.Stat(in.Path)
+	path, from := human.Clean(in.Path), cmp.Or(in.From, in.Path)
+	info, err := os.Stat(from)
 	if err == nil && !info.Mode().IsRegular() { // opening a pipe can block forever
 		return fmt.Errorf("%s is not a regular file, expected a log", path)
 	}
 	var src *os.File
 	if err == nil {
-		src, err = os.Open(in.Path)
+		src, err = os.Open(from)
 	}
 	if pathErr, ok := err.(*os.PathError); ok {
 		pathErr.Path = path

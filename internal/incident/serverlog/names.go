@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"raftscope/internal/files/archive"
 	"raftscope/internal/nodename"
 )
 
@@ -63,7 +64,7 @@ func fileName(v *server) string {
 func folderName(v *server) string {
 	dir := filepath.Dir(v.Files[len(v.Files)-1])
 	for range 3 {
-		if name := filepath.Base(dir); !vague.MatchString(name) {
+		if name := archive.Stem(filepath.Base(dir)); !vague.MatchString(name) {
 			return name
 		}
 		dir = filepath.Dir(dir)

@@ -14,6 +14,7 @@ import (
 // Input is a log file: text or JSON lines, also compressed with gzip.
 type Input struct {
 	Path string
+	From string // the file to read, if it is a copy of Path
 	Name string // of the server that wrote it; if empty, Read finds one
 }
 

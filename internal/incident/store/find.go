@@ -19,6 +19,7 @@ type Found struct {
 	Recordings []string // raftscope's own
 	Texts      []string // text, which may be compressed with gzip
 	Others     []Other  // everything else, except for the parts of stores
+	Archives   []string // those of Others that are tar or zip files
 }
 
 // Other is a file or a folder that raftscope does not open by itself.
@@ -211,6 +212,8 @@ func (f *finder) list(file file) {
 		f.Texts = append(f.Texts, file.path)
 	case file.kind == kindPeers:
 		f.Peers = append(f.Peers, file.path)
+	case file.kind == kindArchive:
+		f.Archives, f.Others = append(f.Archives, file.path), append(f.Others, Other{file.path, file.what, MayBeData})
 	case file.kind == kindRecording:
 		f.Recordings = append(f.Recordings, file.path)
 	case file.kind == kindUnrelated, file.kind == kindDatabase && f.isWithLog(file.path):

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/incident/evidence"
 )
@@ -47,7 +48,7 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 	}
 	if l.nodeID != "" {
 		if id, err := safefile.Read(l.nodeID, nameMax); err == nil {
-			c.ID = strings.TrimSpace(string(id))
+			c.ID = strings.TrimSpace(string(plaintext.Decode(id)))
 		}
 	}
 	if err := ctx.Err(); err != nil {

@@ -12,9 +12,11 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/internal/files/safefile"
 	"raftscope/internal/incident/boltfile"
 	"raftscope/internal/incident/walfile"
@@ -28,6 +30,7 @@ const (
 	kindOther     kind = iota // it may have a server's data
 	kindUnrelated             // it cannot
 	kindDatabase              // of a program, without a raft log
+	kindArchive               // tar, tar with gzip, or zip
 	kindText
 	kindPeers
 	kindRecording
@@ -86,7 +89,12 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 		return kindUnrelated, what
 	case magic.Segment:
 		return kindOther, what
-	case magic.Tar, magic.Packed:
+	case magic.Tar, magic.Zip:
+		if slices.Contains([]string{".xlsx", ".ods", ".docx", ".odt"}, strings.ToLower(filepath.Ext(path))) {
+			return kindUnrelated, "an office document (save it as text or CSV first)"
+		}
+		return kindArchive, what + unpack
+	case magic.Packed:
 		return kindOther, what + unpack
 	case magic.Gzip:
 		return sniffGzip(path)
@@ -129,7 +137,7 @@ func sniffGzip(path string) (kind, string) {
 	case format == magic.Tar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
 		return kindOther, "a backup made by snapshot save, which has no log"
 	case format == magic.Tar:
-		return kindOther, "a compressed tar archive" + unpack
+		return kindArchive, "a compressed tar archive" + unpack
 	case isText(begin):
 		return kindText, "compressed text"
 	}
@@ -183,13 +191,14 @@ func sniffBolt(ctx context.Context, db *boltfile.File, path string) (kind, strin
 
 // isPeers recognizes both formats of peers.json (raft's peersjson.go): addresses, or objects with ID and address.
 func isPeers(path string, begin []byte) bool {
-	if !bytes.HasPrefix(bytes.TrimSpace(begin), []byte("[")) {
+	if !bytes.HasPrefix(bytes.TrimSpace(plaintext.Decode(begin)), []byte("[")) {
 		return false
 	}
 	b, err := safefile.Read(path, peersSizeMax)
 	if err != nil {
 		return false
 	}
+	b = plaintext.Tidy(plaintext.Decode(b)) // raft does not do that, and evidence.ParsePeers says so
 	var addresses []string
 	if json.Unmarshal(b, &addresses) == nil {
 		return len(addresses) > 0 && bytes.Contains([]byte(addresses[0]), []byte(":")) || filepath.Base(path) == "peers.json"
@@ -200,7 +209,7 @@ func isPeers(path string, begin []byte) bool {
 
 // isText allows a few odd bytes, since logs can quote anything.
 func isText(begin []byte) bool {
-	odd := 0
+	begin, odd := plaintext.Decode(begin), 0
 	for _, r := range string(begin) {
 		if r == utf8.RuneError || r < ' ' && !bytes.ContainsRune([]byte("\t\n\r\x1b"), r) {
 			odd++

@@ -22,6 +22,7 @@ const (
 	Segment // of raft-wal
 	Gzip
 	Tar
+	Zip
 	Packed    // other archives and compressions
 	Unrelated // it cannot have a server's data
 )
@@ -43,7 +44,7 @@ func Of(begin []byte) (format Format, what string) {
 		{0, "\x37\x7f\x06\x83", "the write-ahead log of an SQLite database", SQLite},
 		{0, walfile.Magic, "a segment of raft-wal without its wal-meta.db", Segment},
 		{0, "\x1f\x8b", "a gzip file", Gzip},
-		{0, "PK\x03\x04", "a zip archive", Packed},
+		{0, "PK\x03\x04", "a zip archive", Zip},
 		{0, "\x28\xb5\x2f\xfd", "a zstd file", Packed},
 		{0, "\xfd7zXZ\x00", "an xz file", Packed},
 		{4, "1AY&SY", "a bzip2 file", Packed},

@@ -2,11 +2,14 @@ package lesson
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/internal/grammar"
 )
 
@@ -20,16 +23,16 @@ type Course struct {
 }
 
 // ofScenario matches lines that only a scenario has. Parsing cannot tell, because "transfer" is a command and a name.
-var ofScenario = regexp.MustCompile(`(?m)^[ \t\x{feff}]*(#[?!]|cluster|expect|run|write)(\s|$)`)
+var ofScenario = regexp.MustCompile(`(?m)^[ \t]*(#[?!]|cluster|expect|run|write)(\s|$)`)
 
-// IsCourse reports whether a file looks like a course, and not like a scenario or a binary file.
+// IsCourse reports whether a decoded file looks like a course, and not like a scenario or a binary file.
 func IsCourse(text string) bool {
-	return utf8.ValidString(text) && !strings.ContainsRune(text, 0) && !ofScenario.MatchString(text)
+	return utf8.ValidString(text) && !strings.ContainsRune(text, 0) && !ofScenario.MatchString(plaintext.TidyString(text))
 }
 
 // IsLesson reports whether a file is surely meant as a lesson, even if it has mistakes: it has a question, or begins with a command.
 func IsLesson(text string) bool {
-	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+	for line := range strings.Lines(plaintext.TidyString(text)) {
 		if line = strings.TrimSpace(line); strings.HasPrefix(line, "#? ") {
 			return true
 		} else if line != "" && line[0] != '#' {
@@ -40,27 +43,48 @@ func IsLesson(text string) bool {
 	return false
 }
 
-// CourseEntries returns the names that ParseCourse would open.
+// CourseEntries returns the names that ParseCourse may open.
 func CourseEntries(text string) (names []string) {
-	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
-		if found := courseLine.FindStringSubmatch(strings.TrimSpace(line)); found != nil && found[0][0] != '#' && len(names) < lessonsMax {
-			names = append(names, found[1]+found[2])
+	for line := range strings.Lines(text) {
+		for _, e := range readings(line) {
+			if len(names) < 2*lessonsMax {
+				names = append(names, e.name)
+			}
 		}
 	}
 	return names
 }
 
 // courseLine matches a name, which may be in quotes, and the rest of the line.
-var courseLine = regexp.MustCompile(`^(?:"([^"]+)"|(\S+))\s*(.*)$`)
+var courseLine = regexp.MustCompile(`^(?:"([^"]+)"|[“„]([^“”]+)[“”]|(\S+))\s*(.*)$`)
 
-// ParseCourse reads the text of a file. Each line names a lesson, which open reads. The rest of the line replaces the
+// entry is a line of a course that names a lesson.
+type entry struct{ name, title string }
+
+// readings returns a line as it was saved, because a file's name can have any characters, and then tidied if that differs.
+// A comment has none.
+func readings(line string) (all []entry) {
+	tidy := strings.TrimSpace(plaintext.TidyString(line))
+	if tidy == "" || tidy[0] == '#' {
+		return nil
+	}
+	for _, text := range []string{strings.TrimSpace(line), tidy} {
+		found := courseLine.FindStringSubmatch(text)
+		title, _, _ := strings.Cut(" "+plaintext.TidyString(found[4]), " #")
+		all = append(all, entry{found[1] + found[2] + found[3], strings.TrimSpace(title)})
+	}
+	return slices.Compact(all)
+}
+
+// ParseCourse reads the decoded text of a file. Each line names a lesson, which open reads. The rest of the line replaces the
 // lesson's title. A comment in the first line is the title of the course. Errors name the file and the line.
 func ParseCourse(file, text string, open func(name string) (*grammar.File, error)) (*Course, error) {
 	c, lines := &Course{Title: file}, 0
-	for i, line := range strings.Split(strings.TrimPrefix(text, "\ufeff"), "\n") {
-		line = strings.TrimSpace(line)
-		if comment, ok := strings.CutPrefix(line, "#"); ok || line == "" {
+	for i, line := range strings.Split(text, "\n") {
+		entries := readings(line)
+		if len(entries) == 0 {
 			if i == 0 {
+				_, comment, _ := strings.Cut(plaintext.TidyString(line), "#")
 				c.Title = cmp.Or(strings.TrimSpace(comment), file)
 			}
 			continue
@@ -68,8 +92,11 @@ func ParseCourse(file, text string, open func(name string) (*grammar.File, error
 		if len(c.Lessons) == lessonsMax {
 			return nil, fmt.Errorf("%s:%d: a course has at most %d lessons", file, i+1, lessonsMax)
 		}
-		found := courseLine.FindStringSubmatch(line)
-		f, err := open(found[1] + found[2])
+		f, err := open(entries[0].name)
+		if err != nil && len(entries) > 1 && !errors.As(err, new(*grammar.Error)) {
+			entries = entries[1:]
+			f, err = open(entries[0].name)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("%s:%d: %w", file, i+1, err)
 		}
@@ -80,8 +107,7 @@ func ParseCourse(file, text string, open func(name string) (*grammar.File, error
 		if len(l.Pages) == 0 {
 			return nil, fmt.Errorf("%s:%d: %s is empty, expected a lesson", file, i+1, f.Name)
 		}
-		title, _, _ := strings.Cut(" "+found[3], " #")
-		l.Title = cmp.Or(strings.TrimSpace(title), l.Title)
+		l.Title = cmp.Or(entries[0].title, l.Title)
 		c.Lessons = append(c.Lessons, l)
 	}
 	if len(c.Lessons) == 0 {

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -104,7 +105,7 @@ func forgeFrom(s *evidence.Server, ids []string) (grammar.Forge, error) {
 	if err := engine.CheckForge(s); err != nil {
 		return empty, err
 	}
-	path, err := filepath.Abs(s.Store.Path)
+	path, err := filepath.Abs(cmp.Or(s.Store.Unpacked, s.Store.Path))
 	if err != nil {
 		return empty, err
 	}
