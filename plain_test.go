@@ -73,16 +73,8 @@ func TestPlainEnglish(t *testing.T) {
 			}
 		}
 	}
-	docs, err := filepath.Glob("docs/*.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, path := range append(docs, "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "examples/kv/README.md", "examples/locks/README.md") {
-		if text, err := os.ReadFile(path); err == nil {
-			check(path, 1, screens.ReplaceAllStringFunc(string(text), func(s string) string {
-				return strings.Repeat("\n", strings.Count(s, "\n"))
-			}))
-		}
+	for _, path := range manual(t) {
+		check(path, 1, readWithout(t, path, screens))
 	}
 	each(t, "testdata/scenarios", ".txt", func(path string) {
 		text, err := os.ReadFile(path)
@@ -98,6 +90,44 @@ func TestPlainEnglish(t *testing.T) {
 			}
 		})
 	}
+}
+
+// history matches what belongs in the commit log: dates, the first person, budgets and numbers of issues.
+var history = regexp.MustCompile(`(?i)\b(20\d\d-\d\d-\d\d|we|ours?|budgets?|(issues?|pull\s+requests?)\s+#?\d+)\b`)
+
+// notProse matches code and the targets of links.
+var notProse = regexp.MustCompile("(?s)```.*?```|`[^`]*`|\\]\\([^)]*\\)")
+
+// TestNoHistory keeps the manual about the present product.
+func TestNoHistory(t *testing.T) {
+	for _, path := range manual(t) {
+		prose := readWithout(t, path, notProse)
+		for _, at := range history.FindAllStringIndex(prose, -1) {
+			t.Errorf("%s:%d: %q: state only what holds now", path, 1+strings.Count(prose[:at[0]], "\n"), prose[at[0]:at[1]])
+		}
+	}
+}
+
+// manual returns the paths of the pages for users and contributors.
+func manual(t *testing.T) []string {
+	t.Helper()
+	docs, err := filepath.Glob("docs/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return append(docs, "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "examples/kv/README.md", "examples/locks/README.md")
+}
+
+// readWithout reads a file, and blanks the matches of skip. The lines keep their numbers.
+func readWithout(t *testing.T, path string, skip *regexp.Regexp) string {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return skip.ReplaceAllStringFunc(string(text), func(s string) string {
+		return " " + strings.Repeat("\n", strings.Count(s, "\n"))
+	})
 }
 
 // screens are the program's own in documents.
