@@ -25,7 +25,7 @@ var kept = []struct {
 	first   string
 	summary wire.Summary
 }{
-	// testdata/scenarios/truncation.txt as it was on 2026-11-22.
+	// A fixture of format 1: a run with a truncation.
 	{"v1.rsc", 1, time.Date(2026, 11, 22, 12, 0, 0, 0, time.UTC), "v1.7.3", 16, 24, "cluster seed=7",
 		wire.Summary{Index: 18968, Frames: 25, Events: 984, Machines: 112, Links: 104, Attributes: 384, Seed: 7,
 			Digest: 0x712b98ccb87b0a21, Last: 3828772206}},

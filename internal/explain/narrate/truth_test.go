@@ -44,7 +44,7 @@ func (s *script) transferTimeout(states ...string) {
 
 const differ = " by index and term (but entry 7 is set x=n2 on n2 and set x=n1 on n1)"
 
-// truths are regression tests for sentences that were wrong.
+// truths are instants that are easy to describe wrongly.
 var truths = []instant{
 	{"another entry of the same term", "n2 has entries 6–7 already" + differ + ", and says so to n1", func(s *script) {
 		both(s)

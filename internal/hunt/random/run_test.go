@@ -182,7 +182,7 @@ func TestLeavesLoopEarly(t *testing.T) {
 	}
 }
 
-// Trials have blamed raft for these runs, although raftscope was wrong.
+// These runs resemble bugs of raft, but a trial must not blame raft for them.
 func TestNoFalseAlarms(t *testing.T) {
 	for name, text := range map[string]string{
 		"a request before a node has read its log": "run until leader ; crash n2 ; start all ; snapshot n2 ; advance 100ms",

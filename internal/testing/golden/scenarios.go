@@ -13,7 +13,7 @@ import (
 var root = repo.Root
 
 // Scenarios returns the paths of all scenarios. Those in findings show how raft breaks a
-// rule, those in truth what raftscope once got wrong.
+// rule, and those in truth are runs that are easy to describe wrongly.
 func Scenarios(t testing.TB) (paths []string) {
 	t.Helper()
 	for _, folder := range []string{"", "findings", "lessons", "truth"} {
