@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"cmp"
 	"slices"
 
 	"raftscope/internal/incident/evidence"
@@ -43,7 +44,7 @@ func markIgnored(files *evidence.Files, arguments, used []string, story *serverl
 	if story != nil {
 		for _, f := range story.Files {
 			if isIgnored(f.Path) {
-				files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: plainText, Matters: true})
+				files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: cmp.Or(f.UnreadText(), plainText), Matters: true})
 			}
 		}
 	}

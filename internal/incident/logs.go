@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"path/filepath"
@@ -62,11 +63,20 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 		}
 	}
 	story, err := serverlog.Read(ctx, logs, opt)
+	if unread, ok := errors.AsType[*serverlog.UnreadError](err); ok {
+		for _, f := range unread.Files {
+			files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: cmp.Or(f.UnreadText(), plainText)})
+		}
+		return nil, nil
+	}
 	if errors.Is(err, serverlog.ErrNoLines) {
 		for _, log := range logs {
 			files.Unused = append(files.Unused, evidence.Unused{Path: log.Path, What: plainText})
 		}
 		return nil, nil
+	}
+	if i := slices.IndexFunc(files.Unused, func(u evidence.Unused) bool { return u.Matters }); i >= 0 && err == nil {
+		story.Lacks(files.Unused[i].Path, files.Unused[i].What)
 	}
 	return story, err
 }

@@ -65,7 +65,7 @@ func (c *scene) reportContact(failures events, headline, detail string) {
 func (c *scene) failedRequests(v *Server) {
 	for _, failed := range c.untold(v, RequestFailed).commonest(gistOf) {
 		effect := ""
-		if last := failed.because(Vote).last(); last != nil && cmp.Or(last.Role, Candidate) == Candidate && c.events.after(last).where(endsElections) == nil {
+		if last := failed.because(Vote).last(); last != nil && last.Role == Candidate && c.events.after(last).where(endsElections) == nil {
 			effect = fmt.Sprintf("So %s cannot be elected, unless it has a quorum without %s.", v.Name, human.Pick(len(failed.names(peerOf)), "that vote", "those votes"))
 		}
 		c.reportContact(failed, fmt.Sprintf("%s failed %s to send %s to %s%s",

@@ -117,3 +117,12 @@ func TestUnreadComesFirst(t *testing.T) {
 		}
 	}
 }
+
+func TestUnopenedFile(t *testing.T) {
+	s, err := readFiles(t, Options{}, "a.log", follows)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Lacks("b.log.xz", "compressed with xz")
+	checkFirst(t, s, "b.log.xz was not read, so the findings may be incomplete.", "It is compressed with xz.")
+}
