@@ -4,7 +4,8 @@ import "sync"
 
 // Hold begins an instant on a clock that runs by itself (Options.Running). Everything that is recorded
 // until Release happens at that instant, and no flush splits it. Readers rely on that: they judge a
-// birth together with its attributes.
+// birth together with its attributes. Other goroutines wait: if they shared the instant, one preempted
+// holder could make a whole fsync take no time.
 //
 // A tracker has one hold at a time, so a hold must be short and must not block or nest. On other
 // clocks, Hold and Release do nothing.

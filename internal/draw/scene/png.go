@@ -20,6 +20,8 @@ const pixelsMax = 100_000_000
 
 // PNG writes the scene as PNG. At scale 2, it has twice as many pixels in each direction. It fails
 // if the picture would be empty or too large, or as w does.
+//
+// It uses the shapes of the SVG and an embedded font, so it needs no browser and looks the same everywhere.
 func (s *Scene) PNG(w io.Writer, theme Theme, scale float64) error {
 	width, height := math.Ceil(s.W*scale), math.Ceil(s.H*scale)
 	if !(width >= 1 && height >= 1 && width*height <= pixelsMax) { // also if the scale is not a number

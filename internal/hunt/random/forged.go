@@ -51,7 +51,7 @@ func (t *trial) firstMembers() (members []string, voters int) {
 }
 
 // startFrom forges the files of all members, and starts the nodes. Often one member stays down, so that the best log may be missing
-// from the election.
+// from the election. Trials forge only here: later, a forged node would forget what it has acknowledged.
 func (t *trial) startFrom(p *past, snapshots bool) {
 	for i := range p.nodes {
 		t.do("%s", p.nodes[i].forge(t.rnd, snapshots))
