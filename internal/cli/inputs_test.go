@@ -152,6 +152,9 @@ func TestArchivesAndStandardInput(t *testing.T) {
 	const peers = `[{"id": "alpha", "address": "alpha", "non_voter": false}]`
 	saveAs(t, "bom/peers.json", "\ufeff"+peers)
 	packFolder(t, "bom.zip", "bom")
+	for _, pair := range [][2]string{{"4/d.zip", "b"}, {"3/c.zip", "4"}, {"2/b.zip", "3"}, {"a.zip", "2"}} {
+		packFolder(t, pair[0], pair[1])
+	}
 
 	const loses = "If you keep alpha, you lose 8 commands"
 	for _, c := range []struct{ in, line, want string }{
@@ -167,6 +170,8 @@ func TestArchivesAndStandardInput(t *testing.T) {
 		{"", "open packed --json --as second=packed/beta.tgz/beta", `"name": "second"`},
 		{"", "open packed --as b=packed/beta.tgz/none", "raftscope: packed/beta.tgz/none: no such file"},
 		{"", "open both", "both/x.zip/raft.db: the same as both/x/raft.db"},
+		{"", "open a.zip", "raftscope: a.zip/b.zip/c.zip/d.zip is a zip archive (unpack it first)"},
+		{"", "run all.tar", "raftscope: all.tar is an archive, expected a scenario"},
 		{whole, "recover --keep alpha -", loses},
 		{peers, "recover incident -", loses},
 		{inUTF16(peers), "recover incident -", "raftscope: stdin is unreadable: it looks like UTF-16. Raft refuses that"},

@@ -54,7 +54,6 @@ func TestParseLine(t *testing.T) {
 				B: cond.Or{A: cond.Idle{}, B: cond.Leader{Node: "n1"}}}, Timeout: 90 * time.Second},
 			print: "run until commit n2 >= 5 and (idle or leader n1) timeout=1m30s"},
 		{text: "write leader set x 1", want: Write{Node: "leader", Op: Set, Key: "x", Args: []string{"1"}}},
-		{text: "write leader set x wait", want: Write{Node: "leader", Op: Set, Key: "x", Args: []string{"wait"}}},
 		{text: "write leader set x wait wait", want: Write{Node: "leader", Op: Set, Key: "x", Args: []string{"wait"}, Wait: true}},
 		{text: `write n1 set "a key" "" wait`, want: Write{Node: "n1", Op: Set, Key: "a key", Args: []string{""}, Wait: true}},
 		{text: `write n1 set k "a\tb\x1b\u00e9;#"`, want: Write{Node: "n1", Op: Set, Key: "k", Args: []string{"a\tb\x1bé;#"}}, print: `write n1 set k "a\tb\x1bé;#"`},

@@ -63,6 +63,8 @@ func ReadScenario(name string, in io.Reader) (*grammar.File, error) {
 	switch ofBytes(begin) {
 	case Recording, ServerRecording:
 		return nil, fmt.Errorf("%s is a recording, expected a scenario. To open it, type: raftscope open %s", name, human.ShellWord(name))
+	case Archive:
+		return nil, fmt.Errorf("%s is an archive, expected a scenario. To look into it, type: raftscope open %s", name, human.ShellWord(name))
 	case Database:
 		return nil, fmt.Errorf("%s is a database, expected a scenario. To look into it, type: raftscope open %s", name, human.ShellWord(name))
 	}

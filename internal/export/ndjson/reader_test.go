@@ -74,7 +74,10 @@ func TestMistakes(t *testing.T) {
 
 type endless struct{}
 
-func (endless) Read(b []byte) (int, error) { return len(b), nil }
+func (endless) Read(b []byte) (int, error) {
+	clear(b)
+	return len(b), nil
+}
 
 func TestReadFails(t *testing.T) {
 	if _, _, err := readAll(io.MultiReader(strings.NewReader(begun), endless{})); err == nil || !strings.HasPrefix(err.Error(), "line 4: the line is too long") {

@@ -91,7 +91,7 @@ func sniffKind(ctx context.Context, path string) (kind, string) {
 		return kindOther, what
 	case magic.Tar, magic.Zip:
 		if slices.Contains([]string{".xlsx", ".ods", ".docx", ".odt"}, strings.ToLower(filepath.Ext(path))) {
-			return kindUnrelated, "an office document (save it as text or CSV first)"
+			return kindOther, "an office document (save it as text or CSV first)"
 		}
 		return kindArchive, what + unpack
 	case magic.Packed:

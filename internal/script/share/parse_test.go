@@ -152,3 +152,12 @@ func FuzzText(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) { checkLine(t, withText(text)) })
 }
+
+// A scenario needs quotes for these values, but a line has its commands as they were recorded.
+func TestCommandsAreLiteral(t *testing.T) {
+	const commands = "write n1 set x wait\nwrite n1 set e\u0301 “a”"
+	s, err := Parse(withText("cluster\n" + commands))
+	if err != nil || strings.Join(s.Commands(), "\n") != commands {
+		t.Errorf("got %v, %v", s, err)
+	}
+}
