@@ -25,7 +25,7 @@ func readFiles(t *testing.T, opts Options, files ...string) (*Story, error) {
 	for i := 0; i < len(files); i += 2 {
 		in := Input{Path: files[i]}
 		if name, path, ok := strings.Cut(in.Path, "="); ok {
-			in = Input{path, name}
+			in = Input{Path: path, Name: name}
 		}
 		if err := errors.Join(os.MkdirAll(filepath.Dir(in.Path), 0o777), os.WriteFile(in.Path, []byte(files[i+1]), 0o666)); err != nil {
 			t.Fatal(err)
