@@ -213,7 +213,7 @@ func (c *scene) hasProblem() bool {
 // allClear reports whether every line was read, none is an error, and no warning is left open.
 func (c *scene) allClear() bool {
 	open := func(f Finding) bool {
-		return slices.Contains([]Topic{TopicUnreachable, TopicRequests, TopicMismatch, TopicErrors}, f.Topic)
+		return slices.Contains([]Topic{TopicNoLeader, TopicUnreachable, TopicRequests, TopicMismatch, TopicErrors}, f.Topic)
 	}
 	return unreadIn(c.Files) == nil && !c.hasProblem() && !slices.ContainsFunc(c.events, isError) && !slices.ContainsFunc(c.findings, open)
 }

@@ -155,7 +155,7 @@ func (c *scene) noLeader(rounds events) {
 	}
 	switch {
 	case after != nil:
-		detail = append(detail, fmt.Sprintf("By %[2]s, %[1]s leads.", cmp.Or(after.Leader, after.Server), c.timeText(after.At)))
+		detail = append(detail, c.leadsBy(after))
 	case rounds.lines() < minRounds:
 		detail = append(detail, "Later lines, or those of another server, may show one.")
 	default:

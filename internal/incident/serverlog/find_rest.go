@@ -176,10 +176,10 @@ func meaningOf(e *Event) (meaning string, routine bool) {
 	case isPostponed(e.Err):
 		return "It was too early for a snapshot. Raft tries again later.", true
 	case strings.HasPrefix(message, "failed to get log") && strings.Contains(e.Line.Text, "log not found"):
-		return "A leader logs that if a follower needs an entry that is compacted, and then sends a snapshot.", e.Role == Leader
+		return "If a follower needs that entry, a leader sends a snapshot instead. If the server needs it itself, raft panics.", e.Role == Leader
 	case message == "failed to decode incoming command":
 		return "A connection to its raft port broke, or the caller does not speak raft's protocol.", false
-	case strings.HasPrefix(message, "unable to get address for server"):
+	case strings.HasPrefix(message, "unable to get address for"):
 		return "The application does not know that server, so raft calls the address in its configuration.", false
 	case strings.HasPrefix(message, "installsnapshot"):
 		return "The follower did not install the snapshot. Its log may say why.", false

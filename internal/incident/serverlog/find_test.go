@@ -68,6 +68,7 @@ func TestPastes(t *testing.T) {
 		{paste(timeout), "a campaigned once, and no line shows a winner.", ""},
 		{paste(timeout, timeout, timeout, "ERROR Failed to make RequestVote RPC to h2:1: x509: unknown authority"),
 			"a campaigned 3 times in 2 s, and no line shows a leader in that time.", "a cannot verify the certificate of h2."},
+		{paste(timeout, "INFO entering follower state: leader=h2:1"), "a got no quorum in 1 election, and campaigned again.", "h2 leads"},
 		{paste("INFO duplicate requestVote for same term: term=4"), "a was asked for its vote, and no later line shows a leader.", ""},
 		{paste("WARN failed to contact: server-id=b time=2.5s"), "a led, and got no answer from b for 2.5 s.", ""},
 		{paste("ERROR peer {Voter b h2:1} has newer term, stopping replication"), "a had been the leader, but b answered with a newer term.", ""},

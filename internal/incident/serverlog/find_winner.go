@@ -1,9 +1,13 @@
 package serverlog
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
+
+	"raftscope/internal/human"
 )
 
 // endsElections reports whether a line shows that the elections before it had a winner.
@@ -84,5 +88,22 @@ func (c *scene) openElection() {
 		c.noLeader(open)
 	} else if asked := c.events.of(DuplicateVote, AskedInNewerTerm).last(); asked != nil && c.reigns == nil && c.events.after(asked).where(endsElections) == nil {
 		c.report(Problem, TopicNoLeader, asked.Server+" was asked for its vote, and no later line shows a leader.", "The candidate's log may say who won.", asked)
+	} else if timeouts := c.events.of(ElectionTimeout); timeouts != nil {
+		c.retriedElections(timeouts)
 	}
+}
+
+// retriedElections reports elections that timed out before one had a winner.
+func (c *scene) retriedElections(timeouts events) {
+	after, outcome := c.events.after(timeouts.last()).where(showsLeader).first(), ""
+	if after != nil {
+		outcome = c.leadsBy(after)
+	}
+	c.report(Notice, TopicNoLeader, fmt.Sprintf("%s got no quorum in %s, and campaigned again.", list(timeouts.names(writerOf)), human.Count(timeouts.lines(), "election")),
+		sentences("The vote may have been split, or the voters slow.", outcome), timeouts[0], timeouts.last(), after)
+}
+
+// leadsBy says who leads according to a line that shows a leader.
+func (c *scene) leadsBy(e *Event) string {
+	return fmt.Sprintf("By %s, %s leads.", c.timeText(e.At), cmp.Or(e.Leader, e.Server))
 }
