@@ -4,7 +4,7 @@
 //
 //  1. It finds raft's lines, whatever wraps them (package envelope), and gives each a Kind (wording.go).
 //  2. It folds repeats, and thins out the most frequent lines if there are too many (fold.go).
-//  3. It decides which server wrote a line, and which server a line mentions (group.go, who.go).
+//  3. It decides which server wrote a line, and which server a line mentions (hosts.go, group.go, who.go).
 //  4. It follows each server's role, and marks the gaps (roles.go).
 //  5. It aligns the clocks where the lines allow it (clock.go).
 //  6. It looks for findings (find.go).

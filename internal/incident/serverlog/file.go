@@ -2,23 +2,24 @@ package serverlog
 
 import (
 	"bufio"
-	"bytes"
 	"cmp"
 	"compress/gzip"
 	"context"
 	"fmt"
 	"io"
+	"math"
 	"os"
+	"slices"
 
+	"raftscope/internal/files/plaintext"
 	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog/envelope"
 )
 
 // Limits for what comes from outside.
 const (
-	maxLine    = 64 << 10 // bytes of a line that are looked at
-	maxMessage = 4 << 10  // bytes of a message that are kept: a configuration of 40 servers
-	maxName    = 253      // bytes of the name of a host or a logger
+	maxMessage = 4 << 10 // bytes of a message that are kept: a configuration of 40 servers
+	maxName    = 253     // bytes of the name of a host or a logger
 	maxStreams = 1024
 )
 
@@ -31,10 +32,14 @@ type file struct {
 	loggers map[string]bool    // those with unusual names that have proven to be raft's
 	key     []byte             // a buffer
 
-	others   int // of RaftLines, those of kind Other
-	cut      int // of RaftLines, those longer than maxMessage
-	binary   int // lines with a zero byte
-	homeless int // lines of streams beyond maxStreams
+	sample  []*sampled // its first lines, until they have decided the places
+	decided bool
+	places  hostPlaces
+	path    string // the last one that grep has put before a line
+	stem    []byte // of path
+
+	cut     int  // of RaftLines, those longer than maxMessage
+	guessed bool // a date does not tell the month from the day
 }
 
 func (r *reader) readFile(ctx context.Context, in Input) error {
@@ -67,17 +72,22 @@ func (r *reader) readFile(ctx context.Context, in Input) error {
 
 func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
 	r.files = append(r.files, f)
-	err := eachLine(contextReader{ctx, src}, func(line []byte) error {
-		r.readLine(f, line)
-		return nil
+	counts, err := scan(contextReader{ctx, src}, math.MaxInt64, &envelope.Scanner{
+		Vocabulary: r.vocabulary,
+		Found:      func(l envelope.Line) { r.readLine(f, &l) },
+		Missed: func(number int, text []byte) {
+			f.skip(UnreadForm, 1, Line{File: f.Path, Number: number, Text: clipped(text)})
+		},
 	})
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
+	r.decide(f)
+	f.Lines = max(counts.Lines, f.RaftLines) // one line of JSON can have them all
 	if err != nil {
-		r.note("%s cannot be read after line %d: %s.", f.Path, f.Lines, human.Clean(err.Error()))
+		f.skip(UnreadDamage, 0, Line{File: f.Path, Number: counts.Lines, Text: err.Error()})
 	}
-	r.finish(f)
+	r.finish(f, counts)
 	return nil
 }
 
@@ -94,66 +104,82 @@ func (c contextReader) Read(p []byte) (int, error) {
 	return c.Reader.Read(p)
 }
 
-// eachLine calls do with the first maxLine bytes of each line, without its end.
-func eachLine(src io.Reader, do func(line []byte) error) error {
-	in := bufio.NewReaderSize(src, maxLine)
+// scan unzips and decodes a file, and gives at most limit bytes of its text to a scanner.
+func scan(src io.Reader, limit int64, s *envelope.Scanner) (envelope.Counts, error) {
+	in := bufio.NewReaderSize(src, 16<<10)
+	src = in
 	if magic, _ := in.Peek(2); string(magic) == "\x1f\x8b" {
 		unzipped, err := gzip.NewReader(in)
 		if err != nil {
-			return err
+			return envelope.Counts{}, err
 		}
-		in = bufio.NewReaderSize(unzipped, maxLine)
+		src = unzipped
 	}
-	for inLine := false; ; {
-		line, err := in.ReadSlice('\n')
-		if len(line) > 0 && !inLine {
-			if err := do(bytes.TrimSuffix(line, []byte("\n"))); err != nil {
-				return err
-			}
+	return s.Scan(io.LimitReader(plaintext.NewReader(src), limit))
+}
+
+func clipped(text []byte) string { return human.Clean(string(text[:min(len(text), maxMessage)])) }
+
+// readLine parses a message. One that is damaged counts as unread, and is only used if it still says who did what.
+func (r *reader) readLine(f *file, l *envelope.Line) {
+	event := Event{Count: 1, Line: Line{File: f.Path, Number: l.Number, Level: l.Level, Text: clipped(l.Message)}}
+	rec := record{Event: event}
+	if r.words.parse(event.Line.Text, &rec); rec.torn {
+		event.Line.Text = plainQuotes.Replace(event.Line.Text)
+		rec = record{Event: event}
+		r.words.parse(event.Line.Text, &rec)
+	}
+	rafts := f.isRafts(l, &rec)
+	switch {
+	case rec.Kind == Other && (r.vocabulary.Resembles(l.Message) || rafts && r.words.isCutOff(event.Line.Text)):
+		f.skip(UnreadForm, 1, rec.Line)
+		return
+	case rafts && len(l.Message) > maxMessage:
+		f.cut++
+	case rafts && (rec.torn || l.Torn):
+		f.skip(UnreadForm, 1, rec.Line)
+		if _, leaves := roleRule(&rec); rec.Kind == Started || leaves == "" && rec.peer == (ref{}) {
+			return
 		}
-		if inLine = err == bufio.ErrBufferFull; err == io.EOF {
-			return nil
-		} else if err != nil && !inLine {
-			return err
+	}
+	if !f.decided {
+		if f.sample = append(f.sample, newSampled(l, &rec)); len(f.sample) == sampleSize {
+			r.decide(f)
 		}
+	} else if rafts {
+		r.keep(f, l, &rec)
 	}
 }
 
-func (r *reader) readLine(f *file, raw []byte) {
-	f.Lines++
-	if zero := bytes.IndexByte(raw, 0); zero >= 0 {
-		f.binary++
-		raw = raw[bytes.LastIndexByte(raw, 0)+1:] // after a crash, a file can have zeros before its next line
-	}
-	l, ok := r.opener.Open(raw)
-	if !ok {
+// decide finds where the lines of a file name their server, and keeps those that have waited for that.
+func (r *reader) decide(f *file) {
+	sample := slices.DeleteFunc(f.sample, func(s *sampled) bool { return !f.isRafts(&s.line, &s.rec) })
+	if f.sample = nil; len(sample) == 0 {
 		return
 	}
-	text := human.Clean(string(l.Message[:min(len(l.Message), maxMessage)]))
-	rec := record{Event: Event{Count: 1, Line: Line{File: f.Path, Number: f.Lines, Level: l.Level, Text: text}}}
-	if r.words.parse(text, &rec); !f.isRafts(l, rec.Kind) {
-		return
+	f.places, f.decided = rankPlaces(sample), true
+	for _, s := range sample {
+		r.keep(f, &s.line, &s.rec)
 	}
-	s := r.streamOf(f, l, rec.Kind)
+}
+
+// keep adds a line of raft's to its stream.
+func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
+	s := r.streamOf(f, l, rec)
 	if s == nil {
 		return
 	}
 	f.RaftLines++
-	if rec.Kind == Other {
-		f.others++
-	}
-	if len(l.Message) > maxMessage {
-		f.cut++
-	}
+	f.guessed = f.guessed || l.Time.Guessed
 	rec.At = s.timeOf(l.Time)
 	rec.Until = rec.At
-	r.add(s, &rec)
+	r.add(s, rec)
 }
 
 // isRafts reports whether raft wrote a line. An application can give raft's logger any name.
-func (f *file) isRafts(l envelope.Line, k Kind) bool {
-	switch {
-	case envelope.IsRafts(l.Logger), k == Recovered, k == Panicked:
+func (f *file) isRafts(l *envelope.Line, rec *record) bool {
+	switch k := rec.Kind; {
+	case envelope.IsRafts(l.Logger), k == Recovered, k == Panicked, k == NoContact && rec.Silence > 0, k == Won && rec.Tally > 0:
 		return true
 	case !onlyRaftSays(k):
 		return f.loggers[string(l.Logger)]
@@ -167,18 +193,18 @@ func (f *file) isRafts(l envelope.Line, k Kind) bool {
 }
 
 // finish puts the streams of a file in order, and notes what was odd about it.
-func (r *reader) finish(f *file) {
-	if f.RaftLines == 0 {
+func (r *reader) finish(f *file, counts envelope.Counts) {
+	if f.RaftLines == 0 && len(f.Unread) == 0 {
 		r.note("%s has no line of raft's.", f.Path)
 	}
-	if f.binary > 0 {
-		r.note("%s has binary data in %s. It is skipped.", f.Path, human.Count(f.binary, "line"))
+	if counts.Binary > 0 {
+		r.note("%s has binary data in %s. It is skipped.", f.Path, human.Count(counts.Binary, "line"))
 	}
 	if f.cut > 0 {
 		r.note("%s has %s of more than 4 KiB. Only the beginning counts.", f.Path, human.Count(f.cut, "message"))
 	}
-	if f.homeless > 0 {
-		r.note("%s names too many hosts, so raftscope skips %s.", f.Path, human.Count(f.homeless, "line"))
+	if f.guessed {
+		r.note("%s has dates like 3/1/2026. The first number is taken as the month, unless it is above 12.", f.Path)
 	}
 	r.order(f)
 	f.streams, f.loggers = nil, nil

@@ -2,8 +2,11 @@ package serverlog
 
 import (
 	"bytes"
+	"flag"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -112,18 +115,28 @@ func TestAllLinesDiffer(t *testing.T) {
 	}
 }
 
+var (
+	logMiB = flag.Int("log-mib", 64, "the size of each log in BenchmarkRead")
+	logDir = flag.String("log-dir", "", "a directory in which BenchmarkRead saves its logs, to time other builds on them")
+)
+
 func BenchmarkRead(b *testing.B) {
 	for name, line := range map[string]func(int) string{
-		"only raft": endlessElections,
-		"mostly others": func(i int) string {
-			if i%1000 == 0 {
-				return endlessElections(i / 1000)
+		"only-raft": endlessElections,
+		"one-percent": func(i int) string {
+			if i%100 == 0 {
+				return endlessElections(i / 100)
 			}
 			return "[DEBUG] agent.http: Request finished: method=GET url=/v1/kv/app/config from=10.1.0.9:39940 latency=654.32µs"
 		},
 	} {
 		b.Run(name, func(b *testing.B) {
-			log := logOf(500_000, line)
+			log := logOf(*logMiB<<20/(len(logOf(300, line))/300), line)
+			if *logDir != "" {
+				if err := os.WriteFile(filepath.Join(*logDir, name+".log"), log, 0o666); err != nil {
+					b.Fatal(err)
+				}
+			}
 			b.SetBytes(int64(len(log)))
 			for b.Loop() {
 				readWithin(b, newReader().budget, bytes.NewReader(log))

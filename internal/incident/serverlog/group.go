@@ -26,33 +26,60 @@ type server struct {
 
 // untangle returns the streams, with those split that have the lines of several servers but no hosts.
 func (r *reader) untangle() (all []*stream) {
+	hosts := hostsOf(r.streams)
 	for _, s := range r.streams {
 		ids, addresses := selves(s.records)
+		if named := hosts[s.file]; s.host == "" && ids == nil && addresses == nil && len(named) > 0 {
+			if len(named) > 1 {
+				s.skip(UnreadWriter, s.records)
+				continue
+			}
+			s.host = named[0]
+		}
 		if len(ids) <= 1 && len(addresses) <= 1 {
 			all = append(all, s)
 			continue
 		}
 		var parts [][]*record
-		skipped := 0
 		for _, run := range runs(s.records) {
 			if !interleaved(run) {
 				parts = append(parts, run)
 				continue
 			}
 			own, rest := bySelf(run)
-			parts, skipped = append(parts, own...), skipped+rest
+			parts = append(parts, own...)
+			s.skip(UnreadWriter, rest)
 		}
-		if skipped > 0 {
-			r.note("%s mixes the lines of several servers, and most do not say who wrote them. So raftscope skips %s. "+
-				"Give each server a file of its own, or put its name before each line.", s.file.Path, human.Count(skipped, "line"))
-		}
-		for _, records := range parts[:min(len(parts), maxLogs)] {
+		for i, records := range parts {
+			if i >= maxLogs {
+				s.skip(UnreadLimit, records)
+				continue
+			}
 			part := *s
 			part.records, part.part = records, len(parts) > 1
 			all = append(all, &part)
 		}
 	}
 	return all
+}
+
+// skip counts records as unread.
+func (s *stream) skip(why UnreadCause, records []*record) {
+	for _, rec := range records {
+		s.file.skip(why, rec.Count, rec.Line)
+		s.file.RaftLines -= rec.Count
+	}
+}
+
+// hostsOf returns the hosts that each file names.
+func hostsOf(streams []*stream) map[*file][]string {
+	hosts := map[*file][]string{}
+	for _, s := range streams {
+		if s.host != "" {
+			hosts[s.file] = addNew(hosts[s.file], s.host)
+		}
+	}
+	return hosts
 }
 
 // selves returns the IDs and the addresses that lines give as their server's own, the newest last.
@@ -100,15 +127,15 @@ func interleaved(records []*record) bool {
 	return false
 }
 
-// bySelf sorts the lines that have their server's address by it, and counts the others.
-func bySelf(records []*record) (own [][]*record, rest int) {
+// bySelf sorts the lines that have their server's address by it, and returns the others too.
+func bySelf(records []*record) (own [][]*record, rest []*record) {
 	_, addresses := selves(records)
 	own = make([][]*record, len(addresses))
 	for _, rec := range records {
 		if i := slices.Index(addresses, rec.self.address); i >= 0 {
 			own[i] = append(own[i], rec)
 		} else {
-			rest += rec.Count
+			rest = append(rest, rec)
 		}
 	}
 	return own, rest
@@ -126,7 +153,6 @@ type source struct {
 // group puts the streams of each server together.
 func (r *reader) group(streams []*stream) (all []*server) {
 	var groups [][]source
-	skipped := 0
 	for _, s := range r.sources(streams) {
 		i := slices.IndexFunc(groups, func(g []source) bool {
 			return slices.ContainsFunc(g, s.sameServer) && !slices.ContainsFunc(g, s.otherServer)
@@ -137,11 +163,8 @@ func (r *reader) group(streams []*stream) (all []*server) {
 		case len(groups) < maxLogs:
 			groups = append(groups, []source{s})
 		default:
-			skipped++
+			s.skip(UnreadLimit, s.records)
 		}
-	}
-	if skipped > 0 {
-		r.note("There are logs of more than %d servers, so raftscope skips %s.", maxLogs, human.Count(skipped, "log"))
 	}
 	for _, g := range groups {
 		all = append(all, r.merge(g))
@@ -151,12 +174,7 @@ func (r *reader) group(streams []*stream) (all []*server) {
 
 // sources describes the streams, and sorts them by time.
 func (r *reader) sources(streams []*stream) (all []source) {
-	hosts := map[*file][]string{}
-	for _, s := range streams {
-		if s.host != "" {
-			hosts[s.file] = addNew(hosts[s.file], s.host)
-		}
-	}
+	hosts := hostsOf(streams)
 	for _, f := range r.files {
 		if f.name != "" && len(hosts[f]) > 1 {
 			r.note("%s has the lines of %s, so the name that you gave it is not used.", f.Path, human.Count(len(hosts[f]), "host"))
@@ -180,7 +198,7 @@ func (r *reader) sources(streams []*stream) (all []source) {
 }
 
 // rotation matches what follows the name of a log: .log.2.gz, .log-20240131, -1706659200000000000.log.
-var rotation = regexp.MustCompile(`(?i)([-_.](\d{8,}|\d{4}-\d\d-\d\d[-T_.\d]*))?(\.(log|txt|jsonl?|out|err)([-_.][-_\d]+)?|\.\d{1,2})?(\.gz)?$`)
+var rotation = regexp.MustCompile(`(?i)([-_.](\d{8,}|\d{4}-\d\d-\d\d[-T_.\d]*))?(\.(log|txt|jsonl?|ndjson|[ct]sv|out|err)([-_.][-_\d]+)?|\.\d{1,2})?(\.gz)?$`)
 
 func stemOf(path string) string {
 	dir, name := filepath.Split(path)
@@ -194,7 +212,7 @@ func (a source) sameServer(b source) bool {
 		return true
 	case a.host != "" && b.host != "" && !a.part && !b.part:
 		return a.host == b.host
-	case shareAny(a.addresses, b.addresses):
+	case shareAny(slices.DeleteFunc(slices.Clone(a.addresses), isWildcard), b.addresses):
 		return true
 	case a.part || b.part:
 		return false

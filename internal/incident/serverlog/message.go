@@ -1,11 +1,14 @@
 package serverlog
 
 import (
+	"bytes"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"raftscope/internal/human"
+	"raftscope/internal/incident/serverlog/envelope"
 )
 
 // record is an Event whose servers have no names yet.
@@ -14,6 +17,7 @@ type record struct {
 	self, peer, leader ref
 	thinned            bool // it stands for lines that were far apart
 	afterDrop          bool // lines before it were dropped
+	torn               bool // a value is cut off or garbled
 }
 
 // ref is how a line refers to a server. Either part can be empty.
@@ -28,6 +32,7 @@ const keyLength = len("votes")
 type phrase struct {
 	*wording
 	parts []string
+	clue  []byte // its longest constant text
 }
 
 func newDictionary() dictionary {
@@ -35,11 +40,53 @@ func newDictionary() dictionary {
 	for i := range wordings {
 		for _, text := range wordings[i].texts {
 			key := [keyLength]byte([]byte(text))
-			d[key] = append(d[key], phrase{&wordings[i], strings.Split(strings.ReplaceAll(text, "}", "{"), "{")})
+			d[key] = append(d[key], newPhrase(&wordings[i], text))
 		}
 	}
 	return d
 }
+
+func newPhrase(w *wording, text string) phrase {
+	p := phrase{wording: w, parts: strings.Split(strings.ReplaceAll(text, "}", "{"), "{")}
+	for i := 0; i < len(p.parts); i += 2 {
+		for part := range strings.SplitSeq(p.parts[i], `"`) {
+			if len(part) > len(p.clue) {
+				p.clue = []byte(part)
+			}
+		}
+	}
+	if text == "votes" {
+		p.clue = []byte("votes: needed")
+	}
+	return p
+}
+
+// clues returns the texts by which the messages are found.
+func (d dictionary) clues() (all []envelope.Clue) {
+	for _, phrases := range d {
+		for _, p := range phrases {
+			c := envelope.Clue{Text: string(p.clue)}
+			c.Bare = slices.ContainsFunc(bare, func(begin string) bool { return strings.HasPrefix(c.Text, begin) })
+			c.Sure = onlyRaftSays(p.kind) && p.kind != Started && !c.Bare // many programs load an "initial configuration"
+			all = append(all, c)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b envelope.Clue) int { return strings.Compare(a.Text, b.Text) })
+	return all
+}
+
+// isCutOff reports whether a text is only the beginning of a message, as in a line that was wrapped.
+func (d dictionary) isCutOff(text string) bool {
+	var key [keyLength]byte
+	copy(key[:], text)
+	text = strings.TrimRight(text, ">.…$\\ ") // pagers mark the cut
+	return slices.ContainsFunc(d[key], func(p phrase) bool {
+		return strings.HasPrefix(p.parts[0], text) || len(p.parts) > 1 && p.parts[1] == "self" && strings.HasPrefix(text, p.parts[0])
+	})
+}
+
+// plainQuotes undoes what word processors, web pages and exports do to quotes.
+var plainQuotes = strings.NewReplacer(`“`, `"`, `”`, `"`, `„`, `"`, "&quot;", `"`, "&#34;", `"`, `\"`, `"`, `""`, `"`)
 
 // begins reports whether text begins like a message in the dictionary.
 func (d dictionary) begins(text []byte) bool {
@@ -47,7 +94,8 @@ func (d dictionary) begins(text []byte) bool {
 		return false
 	}
 	for _, p := range d[[keyLength]byte(text)] {
-		if first := p.parts[0]; len(text) >= len(first) && string(text[:len(first)]) == first {
+		if first := p.parts[0]; len(text) >= len(first) && string(text[:len(first)]) == first &&
+			(len(first) >= envelope.MinClue || bytes.Contains(text, p.clue)) {
 			return true
 		}
 	}
@@ -64,6 +112,7 @@ func (d dictionary) parse(text string, r *record) {
 		}
 		r.Kind, r.Reason, r.PreVote = p.kind, p.reason, p.preVote
 		p.match(text, r)
+		r.torn = r.torn || r.Kind == Started && r.Index > 0 && r.Members == nil && !strings.Contains(text, "[]")
 		if r.Kind == SnapshotFailed && isPostponed(r.Err) {
 			r.Kind = Other
 		}
@@ -95,7 +144,7 @@ func (p phrase) match(text string, r *record) bool {
 	for i := 1; i < len(p.parts); i += 2 {
 		value := rest
 		if next := p.parts[i+1]; next == "" {
-			rest = ""
+			value, rest = lastValue(p.parts[i], rest), ""
 		} else if value, rest, ok = strings.Cut(rest, next); !ok {
 			return false
 		}
@@ -103,16 +152,58 @@ func (p phrase) match(text string, r *record) bool {
 			r.set(p.parts[i], value)
 		}
 	}
-	if rest != "" && rest[0] != ':' {
-		return false
+	if r == nil {
+		return p.canPrecede(rest)
 	}
-	for rest = strings.TrimPrefix(rest, ":"); r != nil && rest != ""; {
-		var key, value string
-		key, rest, _ = strings.Cut(rest, "=")
-		value, rest = cutValue(rest)
-		r.set(strings.TrimSpace(key), value)
+	r.torn = rest == ":"
+	for rest = strings.TrimPrefix(rest, ":"); rest != ""; {
+		key, raw, _ := strings.Cut(rest, "=")
+		var value string
+		value, rest = cutValue(raw)
+		if key = strings.TrimSpace(key); isTorn(key, raw[:len(raw)-len(rest)], value) {
+			if r.torn = true; key != "error" {
+				continue
+			}
+		}
+		r.set(key, value)
 	}
 	return true
+}
+
+// canPrecede reports whether what follows the phrase is values or a remark, and not the rest of another sentence.
+func (p phrase) canPrecede(rest string) bool {
+	if rest == "" || rest[0] == ':' {
+		return true
+	}
+	word, _, _ := strings.Cut(rest[1:], " ")
+	const unmistakable = 32 // bytes
+	return rest[0] == ' ' && (word == "" || strings.Contains(word, "=") || strings.IndexByte("(<-!?^*]", word[0]) >= 0 || word[0] >= 0x80) ||
+		len(p.clue) >= unmistakable && bytes.Contains(p.clue, []byte(", "))
+}
+
+// lastValue returns the value that ends a sentence, without a remark after it.
+func lastValue(key, text string) string {
+	switch end := strings.LastIndexAny(text, "}]"); {
+	case key == "error":
+		return text
+	case end > 0 && (text[0] == '{' || key == "servers"):
+		return text[:end+1]
+	}
+	value, _, _ := strings.Cut(text, " ")
+	return value
+}
+
+// isTorn reports whether a value, which cutValue has made of raw, is not as raft has logged it.
+func isTorn(key, raw, value string) bool {
+	switch {
+	case value == "":
+		return false
+	case key == "term" || key == "tally":
+		return value != "0" && number(value) == 0
+	case raw[0] == '"':
+		return raw[len(raw)-1] != '"' || raw[1] == '"'
+	}
+	return (raw[0] == '\\' || raw[0] == '&' || raw[0] >= 0x80) && plainQuotes.Replace(raw)[0] == '"' || value == "Node" || value == "{Voter"
 }
 
 // cutValue cuts the first value from text. Older versions of hclog do not escape quotes within quotes,
@@ -254,7 +345,7 @@ func changeOf(command string) Reason {
 
 // parseMembers reads [{Suffrage:Voter ID:a Address:b} ...]. It returns nil if the list is cut off.
 func parseMembers(list string) (members []Member) {
-	if !strings.HasSuffix(list, "}]") {
+	if !strings.HasSuffix(list, "}]") && !strings.HasSuffix(list, "}]]") {
 		return nil
 	}
 	for _, server := range strings.Split(list, "{Suffrage:")[1:] {

@@ -5,13 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"time"
 
 	"raftscope/internal/incident/serverlog/envelope"
 )
 
-// Input is a log file: text or JSON lines, also compressed with gzip.
+// Input is a log file: text, JSON, logfmt or CSV, also compressed with gzip.
 type Input struct {
 	Path string
 	From string // the file to read, if it is a copy of Path
@@ -48,28 +49,38 @@ func Read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 // apart than this. So if a user names a text file, give it to Read anyway, and look at File.RaftLines.
 const RecognizeSize = 4 << 20
 
-// Recognize reports whether the beginning of a file has a line of raft's.
+// Recognize reports whether the beginning of a file has a line of raft's, even in a form that cannot be read.
 func Recognize(begin []byte) bool {
-	r := newReader()
-	f := &file{}
-	errEnough, unzipped := errors.New("enough"), 0
-	err := eachLine(bytes.NewReader(begin), func(line []byte) error {
-		r.readLine(f, line)
-		if unzipped += len(line) + 1; f.RaftLines > f.others || unzipped > 16*RecognizeSize {
-			return errEnough
-		}
-		return nil
+	r, f := newReader(), &file{}
+	ctx, found := context.WithCancel(context.Background())
+	defer found()
+	// The beginning of a compressed file ends in an error.
+	_, _ = scan(contextReader{ctx, bytes.NewReader(begin)}, 16*RecognizeSize, &envelope.Scanner{
+		Vocabulary: r.vocabulary,
+		Found: func(l envelope.Line) {
+			var rec record
+			if r.words.parse(clipped(l.Message), &rec); rec.Kind != Other && f.isRafts(&l, &rec) {
+				found()
+			}
+		},
+		Missed: func(_ int, text []byte) {
+			if timeOfDay.Match(text) { // a scenario or a note can quote raft too
+				found()
+			}
+		},
 	})
-	return err == errEnough && f.RaftLines > f.others
+	return ctx.Err() != nil
 }
+
+var timeOfDay = regexp.MustCompile(`\d:\d\d:\d\d`)
 
 // reader collects the records of all files.
 type reader struct {
-	words   dictionary
-	opener  envelope.Opener
-	files   []*file
-	streams []*stream
-	notes   []string
+	words      dictionary
+	vocabulary *envelope.Vocabulary
+	files      []*file
+	streams    []*stream
+	notes      []string
 
 	budget  int // bytes that the records may take
 	weight  int // bytes that they take
@@ -79,7 +90,7 @@ type reader struct {
 
 func newReader() *reader {
 	r := &reader{words: newDictionary(), budget: 20 << 20}
-	r.opener = envelope.Opener{Wanted: r.words.begins, Bare: bare}
+	r.vocabulary = envelope.NewVocabulary(r.words.clues(), r.words.begins)
 	return r
 }
 
@@ -89,19 +100,16 @@ func (r *reader) note(format string, args ...any) {
 
 // story takes the steps that follow reading.
 func (r *reader) story(opts Options) (*Story, error) {
-	if len(r.streams) == 0 {
-		return nil, ErrNoLines
-	}
 	s := &Story{}
-	for _, f := range r.files {
-		s.Files = append(s.Files, f.File)
-	}
 	r.noteThinning()
 	s.NoYear = r.completeTimes()
 	s.Zone = r.zone()
 	logs := r.group(r.untangle())
+	for _, f := range r.files {
+		s.Files = append(s.Files, f.File)
+	}
 	if logs == nil {
-		return nil, errors.New(r.notes[len(r.notes)-1])
+		return nil, nothingRead(s.Files)
 	}
 	all := r.identify(logs, opts.Known)
 	for _, v := range all {

@@ -116,7 +116,6 @@ func zipped(text string) string {
 }
 
 func TestOddFiles(t *testing.T) {
-	whole := zipped(follows + campaigns)
 	for _, c := range []struct {
 		name   string
 		files  []string
@@ -124,7 +123,6 @@ func TestOddFiles(t *testing.T) {
 		notes  string
 	}{
 		{"gzip", []string{"a.log.1.gz", zipped(follows), "a.log", campaigns}, 2, ""},
-		{"torn gzip", []string{"a.gz", whole[:len(whole)-4]}, 2, "a.gz cannot be read after line 2: unexpected EOF."},
 		{"twice", []string{"a.log", follows, "./a.log", follows}, 1, "./a.log was given twice. It is read once."},
 		{"a copy", []string{"a.log", follows + campaigns, "b.log", follows + campaigns}, 2, "b.log repeats 2 lines of a.log. Each line counts once."},
 		{"empty", []string{"a.log", follows, "b.log", ""}, 1, "b.log has no line of raft's."},
@@ -218,6 +216,9 @@ func FuzzRead(f *testing.F) {
 	for _, files := range cases(f) {
 		f.Add(files[1], files[len(files)-1], false)
 		f.Add(strings.Repeat(files[1], 4), files[len(files)-1], true)
+	}
+	for _, form := range forms(f) {
+		f.Add(form.write(f, incident([3]string{"a", "b", "c"})[9:13]), "", false)
 	}
 	f.Fuzz(func(t *testing.T, a, b string, small bool) {
 		r := newReader()

@@ -2,7 +2,9 @@ package serverlog
 
 import (
 	"bytes"
+	"net"
 	"slices"
+	"strings"
 	"time"
 
 	"raftscope/internal/human"
@@ -26,8 +28,8 @@ type stream struct {
 }
 
 // streamOf returns the stream that a line belongs to, or nil if there is none.
-func (r *reader) streamOf(f *file, l envelope.Line, k Kind) *stream {
-	host, app := l.Host, appOf(l)
+func (r *reader) streamOf(f *file, l *envelope.Line, rec *record) *stream {
+	host, app, k := f.hostOf(l), appOf(l), rec.Kind
 	if len(host) == 0 && k != Recovered {
 		host = hostOfLogger(l.Logger)
 	}
@@ -45,7 +47,7 @@ func (r *reader) streamOf(f *file, l envelope.Line, k Kind) *stream {
 		return s
 	}
 	if len(r.streams) >= maxStreams {
-		f.homeless++
+		f.skip(UnreadLimit, 1, rec.Line)
 		return nil
 	}
 	if f.streams == nil {
@@ -57,8 +59,23 @@ func (r *reader) streamOf(f *file, l envelope.Line, k Kind) *stream {
 	return s
 }
 
+// hostOf returns the name that a line gives its server, if any. Rotated files have the same name.
+func (f *file) hostOf(l *envelope.Line) []byte {
+	name := f.places.host(l.Names)
+	if name.Place.Source != envelope.Path && name.Place.Source != envelope.Heading {
+		return name.Text
+	}
+	if f.path != string(name.Text) {
+		f.path = string(name.Text)
+		if f.stem = []byte(f.path); net.ParseIP(f.path) == nil {
+			f.stem = []byte(stemOf(strings.ReplaceAll(f.path, `\`, "/")))
+		}
+	}
+	return f.stem
+}
+
 // appOf tells applications apart that often share a host, and with it a syslog.
-func appOf(l envelope.Line) string {
+func appOf(l *envelope.Line) string {
 	first, _, _ := bytes.Cut(l.Logger, []byte("."))
 	for _, word := range [][]byte{l.Program, first} {
 		switch string(word) {

@@ -1,182 +1,125 @@
-// Package envelope takes a message out of what loggers, syslog, journald, Docker and Kubernetes wrap around it.
+// Package envelope takes raft's messages out of what loggers, collectors and people wrap around them.
+//
+// It first finds a record: a line (text.go), a JSON value (json.go), a row (table.go), or pairs of keys and
+// values (pairs.go). A field of a record can hold another record (record.go). The innermost has the message:
 //
 //	May 24 14:01:43 host-1 nomad[813]: 2018-05-24T14:01:43.021Z [WARN]  raft/raft.go:880: nomad.raft: failed to contact: ...
-//	                Host   Program     Time                     Level                     Logger      Message
+//	                Name   Program     Time                     Level                     Logger      Message
 //
-// It is fast for lines that are of no interest: it looks at what comes before the level only after the
-// message has passed a test.
+// It does not decide which of a line's names is the server, because one line cannot tell.
 package envelope
 
-import "bytes"
+import (
+	"bufio"
+	"bytes"
+	"io"
+)
 
-// Line is an unwrapped line. Its slices are only valid until the next call of Open. They are not cleaned.
+// Limits for what comes from outside.
+const (
+	maxLine    = 64 << 10 // bytes of a line of text, or of a row
+	maxPrefix  = 2 << 10  // bytes before a message
+	maxRecord  = 1 << 20  // bytes in the fields of a record
+	maxFields  = 512
+	maxNames   = 16
+	maxNesting = 4  // records within records
+	maxDepth   = 64 // of JSON
+)
+
+// Line is an unwrapped message. Its slices are only valid during the call of Found. They are not cleaned.
 type Line struct {
+	Number  int // of the line in the file, from 1
 	Time    Stamp
-	Host    []byte // or the container, or the pod
+	Names   []Name // one of them can be the server's
 	Program []byte // syslog's tag
 	Level   string // TRACE, DEBUG, INFO, WARN or ERROR; or empty
 	Logger  []byte
-	Message []byte // with its values. Those of a JSON line are written as hclog writes them in text.
+	Message []byte // with its values. Those in fields are written as hclog writes them in text.
+	Torn    bool   // a part of its record is missing
+
+	nesting int
+	values  []byte // from the fields around it, for a message that has none
 }
 
-// Opener opens the lines of raft's loggers, and other lines whose message is Wanted.
-type Opener struct {
-	// Wanted reports whether a text begins with a message of interest.
-	Wanted func(text []byte) bool
-	// Bare are the beginnings of messages that are wanted although their line has no level and no logger.
-	Bare []string
+// Scanner reads one file, in constant memory.
+type Scanner struct {
+	Vocabulary *Vocabulary // required
+	// Found gets the lines of raft's loggers, and other lines with a message from the vocabulary.
+	Found func(Line)
+	// Missed gets text that looks like raft's, but has no message that can be read.
+	Missed func(number int, text []byte)
 
-	plain, text []byte // buffers
+	in       input
+	table    *table // since its header
+	heading  []byte // the name above these lines
+	reported int    // calls of Found and Missed
+	names    [maxNames]Name
 }
 
-// maxPrefix is how many bytes may come before the level.
-const maxPrefix = 512
-
-// Open unwraps a line. It returns false if the line is of no interest.
-func (o *Opener) Open(raw []byte) (Line, bool) {
-	if isCarrier(raw) {
-		return o.openCarrier(raw)
-	}
-	return o.open(raw)
+// Counts says how much a Scanner has read.
+type Counts struct {
+	Lines  int
+	Binary int // lines with a zero byte
 }
 
-func (o *Opener) open(raw []byte) (Line, bool) {
-	if bytes.IndexByte(raw, escape) >= 0 {
-		o.plain = appendUncolored(o.plain[:0], raw)
-		raw = o.plain
-	}
-	if at := bytes.IndexByte(raw[:min(len(raw), maxPrefix)], '{'); at >= 0 && bytes.HasPrefix(raw[at:], []byte(`{"@`)) {
-		return o.openJSON(raw[:at], raw[at:])
-	}
-	level, start, end := findLevel(raw)
-	if level == "" {
-		if start = o.findBare(raw); start < 0 {
-			return Line{}, false
+// Scan reads src up to its end or its first error.
+func (s *Scanner) Scan(src io.Reader) (Counts, error) {
+	s.in = input{src: bufio.NewReaderSize(src, maxLine)}
+	for s.in.fill() {
+		text := trimLeft(s.in.rest())
+		switch {
+		case s.table == nil && startsJSON(text):
+			s.in.at = len(s.in.piece) - len(text) // the decoder would not get past a control character
+			s.readDocument()
+		case !s.in.atStart():
+			s.skipToObject()
+		case startsEntry(text):
+			s.readEntry()
+		case s.table != nil:
+			s.readRow()
+		case s.reported == 0 && s.in.Lines <= maxTitle && s.readHeader(text):
+			s.in.take()
+		default:
+			s.readLine(s.in.take())
 		}
-		end = start
 	}
-	var logger []byte
-	if bytes.Contains(raw[:start], []byte("[raft] ")) { // rqlite
-		logger = []byte("raft")
+	if s.in.err == io.EOF {
+		return s.in.Counts, nil
 	}
-	logger, message, ok := o.findMessage(logger, raw[end:])
-	if !ok {
-		return Line{}, false
-	}
-	l := Line{Level: level, Logger: logger}
-	l.readPrefix(raw[:start])
-	if level == "" && len(l.Program) == 0 && l.Time.Form == NoTime && len(l.Host) > 0 {
-		return Line{}, false // prose that mentions raft
-	}
-	l.readSuffix(message)
-	return l, true
+	return s.in.Counts, s.in.err
 }
 
-// findLevel returns the first level, like [WARN], and where it starts and ends.
-func findLevel(raw []byte) (level string, start, end int) {
-	head := raw[:min(len(raw), maxPrefix)]
-	for {
-		i := bytes.IndexByte(head[start:], '[')
-		if i < 0 {
-			return "", 0, 0
-		}
-		start += i
-		if n := bytes.IndexByte(raw[start:min(len(raw), start+len("[DEBUG]"))], ']'); n > 0 {
-			if level = levelOf(raw[start+1 : start+n]); level != "" {
-				return level, start, start + n + 1
-			}
-		}
-		start++
+func (s *Scanner) readLine(text []byte) {
+	if name := headingOf(text); name != nil {
+		s.heading = bytes.Clone(name)
+	} else if s.Vocabulary.mentions(text) && !s.openText(s.newLine(), text) {
+		s.miss(s.in.Lines, text)
 	}
 }
 
-func levelOf(word []byte) string {
-	switch string(word) {
-	case "TRACE", "trace":
-		return "TRACE"
-	case "DEBUG", "debug":
-		return "DEBUG"
-	case "INFO", "INFO ", "info":
-		return "INFO"
-	case "WARN", "WARN ", "warn":
-		return "WARN"
-	case "ERROR", "ERR", "error":
-		return "ERROR"
-	}
-	return ""
+func (s *Scanner) newLine() Line {
+	l := Line{Number: s.in.Lines, Names: s.names[:0]}
+	l.addName(Heading, "", s.heading)
+	return l
 }
 
-// findBare returns where the logger or the message starts in a line without a level, or -1.
-// Syslog keeps the level in a field that its files do not show.
-func (o *Opener) findBare(raw []byte) int {
-	head := raw[:min(len(raw), maxPrefix)]
-	for _, logger := range []string{"raft: ", "raft-net: "} {
-		if at := bytes.Index(head, []byte(logger)); at >= 0 {
-			return bytes.LastIndexByte(head[:at], ' ') + 1
-		}
-	}
-	for _, begin := range o.Bare {
-		if at := bytes.Index(head, []byte(begin)); at >= 0 {
-			return at
-		}
-	}
-	return -1
-}
-
-// findMessage skips the words that end in a colon: the place in the source, and the names of loggers.
-func (o *Opener) findMessage(logger, text []byte) (_, message []byte, ok bool) {
-	for range 4 {
-		for len(text) > 0 && text[0] == ' ' {
-			text = text[1:]
-		}
-		if IsRafts(logger) || o.Wanted(text) {
-			return logger, text, len(text) > 0
-		}
-		n := bytes.IndexByte(text, ' ')
-		if n < 2 || text[n-1] != ':' {
-			break
-		}
-		if word := text[:n-1]; !bytes.Contains(word, []byte(".go:")) {
-			logger = word
-		}
-		text = text[n:]
-	}
-	return nil, nil, false
-}
-
-// IsRafts reports whether a logger's name is one that raft, its transport or its snapshot store usually have.
-func IsRafts(logger []byte) bool {
-	logger = bytes.TrimSuffix(logger, []byte(".snapshot"))
-	last := logger[bytes.LastIndexByte(logger, '.')+1:]
-	return string(last) == "raft" || string(last) == "raft-net"
-}
-
-// readSuffix takes the message, and the host if a tab separates one from its end.
-func (l *Line) readSuffix(message []byte) {
-	message = bytes.TrimRight(message, " \t\r")
-	if tab := bytes.LastIndexByte(message, '\t'); tab > 0 && len(l.Host) == 0 && isHost(message[tab+1:]) {
-		message, l.Host = message[:tab], message[tab+1:]
-	}
-	if bytes.HasSuffix(message, []byte(`",`)) { // an element of a list of lines
-		message = message[:len(message)-1]
-	}
-	l.Message = message
-}
-
-const escape = 0x1b
-
-// appendUncolored appends raw without its control sequences (ECMA-48, 5.4).
-func appendUncolored(to, raw []byte) []byte {
-	for {
-		before, after, found := bytes.Cut(raw, []byte{escape, '['})
-		to = append(to, before...)
-		if !found {
-			return to
-		}
-		n := 0
-		for n < len(after) && after[n] >= 0x20 && after[n] < 0x40 {
-			n++
-		}
-		raw = after[min(n+1, len(after)):]
+// miss reports a text that is not read, if it looks like raft's.
+func (s *Scanner) miss(number int, text []byte) {
+	if s.Vocabulary.Resembles(text) {
+		s.reported++
+		s.Missed(number, bytes.TrimSpace(text))
 	}
 }
+
+func trimLeft(text []byte) []byte {
+	for len(text) > 0 && text[0] <= ' ' && text[0] != escape {
+		text = text[1:]
+	}
+	return text
+}
+
+func hasPrefix(text []byte, prefix string) bool {
+	return len(text) >= len(prefix) && string(text[:len(prefix)]) == prefix
+}
+
+func contains(text []byte, part string) bool { return bytes.Contains(text, []byte(part)) }

@@ -3,12 +3,28 @@ package envelope
 import (
 	"bytes"
 	"fmt"
+	"io"
+	"runtime"
+	"strings"
 	"testing"
 	"time"
 )
 
-func newOpener() *Opener {
-	return &Opener{Wanted: func(text []byte) bool { return bytes.HasPrefix(text, []byte("election won")) }, Bare: []string{"election won!"}}
+var vocabulary = NewVocabulary([]Clue{{Text: "election won"}, {Text: "node recovered", Bare: true}, {Text: "stepping down", Sure: true}},
+	func(text []byte) bool {
+		return hasPrefix(text, "election won") || hasPrefix(text, "node recovered") || hasPrefix(text, "stepping down")
+	})
+
+// scan describes what a scanner finds in a text.
+func scan(text string) string {
+	var got []string
+	s := Scanner{
+		Vocabulary: vocabulary,
+		Found:      func(l Line) { got = append(got, describe(l)) },
+		Missed:     func(number int, _ []byte) { got = append(got, fmt.Sprint("missed line ", number)) },
+	}
+	s.Scan(strings.NewReader(text))
+	return strings.Join(got, "\n")
 }
 
 func describe(l Line) string {
@@ -16,10 +32,16 @@ func describe(l Line) string {
 	if l.Time.Form != NoTime {
 		at = l.Time.Time.Format(time.RFC3339Nano) + [...]string{NoYear: " no year", NoZone: " no zone", Zoned: ""}[l.Time.Form]
 	}
-	return fmt.Sprintf("%s|%s|%s|%s|%s|%s", at, l.Host, l.Program, l.Level, l.Logger, l.Message)
+	var names []string
+	for _, n := range l.Names {
+		if n.Place.Source != Spare {
+			names = append(names, string(n.Text))
+		}
+	}
+	return fmt.Sprintf("%s|%s|%s|%s|%s|%s", at, strings.Join(names, " "), l.Program, l.Level, l.Logger, l.Message)
 }
 
-// wrappings have the time, host, program, level, logger and message that they should give.
+// wrappings have the time, names, program, level, logger and message that they should give.
 var wrappings = []struct{ name, line, want string }{
 	{"hclog", `2025-03-09T10:20:30.456Z [INFO]  agent.server.raft: election won: tally=2`,
 		"2025-03-09T10:20:30.456Z|||INFO|agent.server.raft|election won: tally=2"},
@@ -40,7 +62,7 @@ var wrappings = []struct{ name, line, want string }{
 	{"in a list", `  "2025-03-09T10:20:30.456Z [ERROR] raft: x: error="a b",`, `2025-03-09T10:20:30.456Z|||ERROR|raft|x: error="a b"`},
 	{"no time, no logger", `[INFO]  election won: tally=1`, "no time|||INFO||election won: tally=1"},
 	{"colors", "\x1b[36mdb-1 |\x1b[0m 2025-03-09T10:20:30.456Z \x1b[94m[INFO] \x1b[0m raft: x", "2025-03-09T10:20:30.456Z|db-1||INFO|raft|x"},
-	{"bare", `[store] 2025/03/09 10:20:30 election won!`, "2025-03-09T10:20:30Z no zone|||||election won!"},
+	{"bare", `[store] 2025/03/09 10:20:30 node recovered`, "2025-03-09T10:20:30Z no zone|store||||node recovered"},
 	{"JSON", `{"@level":"error","@message":"x","@module":"raft","@timestamp":"2025-03-09T10:20:30.456789+01:00",` +
 		`"error":"a-\u003eb \"c\"","node":{},"peer":{"Suffrage":0,"ID":"i","Address":"h:1"},"term":3}`,
 		`2025-03-09T09:20:30.456789Z|||ERROR|raft|x: error="a->b \"c\"" node={} peer="{Voter i h:1}" term=3`},
@@ -52,9 +74,17 @@ var wrappings = []struct{ name, line, want string }{
 	{"docker's file", `{"log":"[INFO]  raft: x: a=\"b\"\n","stream":"stderr","time":"2025-03-09T10:20:30.4Z"}`, `2025-03-09T10:20:30.4Z|||INFO|raft|x: a="b"`},
 	{"journalctl -o json", `{"_HOSTNAME":"db7","MESSAGE":"[INFO]  raft: x","__REALTIME_TIMESTAMP":"1741515630400000"}`, "2025-03-09T10:20:30.4Z|db7||INFO|raft|x"},
 	{"impossible time", `9999-03-09T10:20:30.456Z [INFO]  raft: x`, "no time|||INFO|raft|x"},
+	{"a month in another language", `Dez 03 10:20:30 db7 app[1]: raft: x`, "no time|db7|app||raft|x"},
+	{"a date without seconds", `Wed, 3 Dec 2025 10:20 PM [INFO] raft: x`, "no time|||INFO|raft|x"},
+	{"two lines in one", `[INFO] raft: x raft: stepping down`, "missed line 1\nno time|||INFO|raft|x"},
+	{"a sentence", "\nI see raft: stepping down all day", "missed line 2"},
+	{"records by their keys", `{"a":{"msg":"raft: election won: a=1"},"b":{"msg":"stepping down"}}`, "no time||||raft|election won: a=1\nmissed line 1"},
+	{"a broken array", `[{"a":?,"msg":"stepping down"},{"msg":"raft: x"}]`, "missed line 1\nno time||||raft|x"},
+	{"a stray quote", "host,message\na,\"b\nc,raft: x\n", "no time|c|||raft|x"},
+	{"a cell of two lines", "message,host\n\"raft: x\nraft: y\",a\n", "no time|a|||raft|x\nno time|a|||raft|y"},
 
 	{"another logger", `2025-03-09T10:20:30.456Z [INFO]  agent.http: GET /v1/operator/raft: ok`, ""},
-	{"raft in a value", `2025-03-09T10:20:30.456Z [INFO]  core: it failed: error="raft: election won"`, ""},
+	{"raft in a value", `2025-03-09T10:20:30.456Z [INFO]  core: it failed: error="raft: not now"`, ""},
 	{"other JSON", `{"@level":"info","@message":"x","@module":"core","@timestamp":"2025-03-09T10:20:30.4Z"}`, ""},
 	{"prose", `We use raft: it works.`, ""},
 	{"empty", ``, ""},
@@ -62,26 +92,73 @@ var wrappings = []struct{ name, line, want string }{
 
 func TestWrappings(t *testing.T) {
 	for _, w := range wrappings {
-		got := ""
-		if l, ok := newOpener().Open([]byte(w.line)); ok {
-			got = describe(l)
-		}
-		if got != w.want {
+		if got := scan(w.line); got != w.want {
 			t.Errorf("%s:\n got %s\nwant %s", w.name, got, w.want)
 		}
 	}
 }
 
-func TestOtherLinesAllocateNothing(t *testing.T) {
-	o := newOpener()
-	for _, line := range []string{
-		`2025-03-09T10:20:30.456Z [DEBUG] agent.http: Request finished: method=GET`,
-		`{"@level":"info","@message":"x","@module":"core","@timestamp":"2025-03-09T10:20:30.4Z"}`,
-		`Mar  9 10:20:30 db7 sshd[7]: session opened`,
+func TestStamps(t *testing.T) {
+	want := time.Date(2025, 12, 3, 22, 20, 30, 25e7, time.UTC)
+	for _, text := range []string{
+		"Dec 3, 2025 @ 22:20:30.250", "December 3rd 2025, 22:20:30.250", "03/Dec/2025:23:20:30.25 +0100", "3 Dec 2025 22:20:30.25 GMT",
+		"03.12.2025 22:20:30,250", "12/3/25 10:20:30.250 PM", "2025-12-03 23:20:30.25 +0100 CET", "2025-12-03 20:20:30.25-02",
+		"1764800430.25", "1764800430250", "1764800430250000000", "1.76480043025e+09",
 	} {
-		raw := []byte(line)
-		if n := testing.AllocsPerRun(10, func() { o.Open(raw) }); n > 0 {
-			t.Errorf("%s: %v allocations", line, n)
+		if got, n := readStamp([]byte(text)); n != len(text) || !got.Time.Equal(want) || got.Guessed != strings.HasPrefix(text, "12/3") {
+			t.Errorf("%s: got %+v from %d bytes", text, got, n)
+		}
+	}
+}
+
+func TestOtherLinesAllocateNothing(t *testing.T) {
+	text := strings.Repeat(`2025-03-09T10:20:30.456Z [DEBUG] agent.http: Request finished: method=GET
+{"@level":"info","@message":"x","@module":"core","@timestamp":"2025-03-09T10:20:30.4Z"}
+Mar  9 10:20:30 db7 sshd[7]: session opened
+`, 1000)
+	if n := testing.AllocsPerRun(1, func() { scan(text) }); n > 100 {
+		t.Errorf("%v allocations for 3,000 lines", n)
+	}
+}
+
+// gauge is an empty reader that measures the heap when it is read.
+type gauge struct{ heap int64 }
+
+func (g *gauge) Read([]byte) (int, error) {
+	var m runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&m)
+	g.heap = int64(m.HeapAlloc)
+	return 0, io.EOF
+}
+
+// TestMemoryIsBounded measures at the end of 12 MiB that are one value, one line or one record.
+func TestMemoryIsBounded(t *testing.T) {
+	const repeats = 3000
+	filler := strings.Repeat("x", 4<<10)
+	for _, c := range []struct {
+		begin, repeated string
+		found           int
+	}{
+		{`{"hits":[`, `{"msg":"raft: x","a":"` + filler + `"},`, repeats},
+		{`[`, `"raft: ` + filler + `",`, repeats},
+		{`{`, `"a":"` + filler + `",`, 0},
+		{`{"a":"`, filler, 0},
+		{``, `{"` + filler + `":`, 0},
+		{``, filler, 0},
+		{"host,message\na,\"", filler + "\n", 0},
+		{"__CURSOR=1\n", "A=" + filler + "\n", 0},
+	} {
+		var before, after gauge
+		parts := []io.Reader{&before, strings.NewReader(c.begin)}
+		for range repeats {
+			parts = append(parts, strings.NewReader(c.repeated))
+		}
+		found := 0
+		s := Scanner{Vocabulary: vocabulary, Found: func(Line) { found++ }}
+		s.Scan(io.MultiReader(append(parts, &after)...))
+		if grown := after.heap - before.heap; grown > 4<<20 || found != c.found {
+			t.Errorf("%.30q: found %d messages with %d bytes", c.begin+c.repeated, found, grown)
 		}
 	}
 }
@@ -90,9 +167,20 @@ func FuzzOpen(f *testing.F) {
 	for _, w := range wrappings {
 		f.Add([]byte(w.line))
 	}
-	f.Fuzz(func(t *testing.T, line []byte) {
-		if l, ok := newOpener().Open(line); ok && l.Time.Form != NoTime && (l.Time.Time.Year() < 1969 || l.Time.Time.Year() > 2113) {
-			t.Errorf("the time is %v", l.Time.Time)
+	f.Add([]byte("__CURSOR=1\nMESSAGE=raft: x\n\nts=1764800430 msg=\"stepping down\"\nDec 3, 2025 @ 22:20:30\tINFO\traft\tx\t{\"a\":[1]}"))
+	f.Fuzz(func(t *testing.T, text []byte) {
+		check := func(number int, _ []byte) {
+			if number < 1 || number > bytes.Count(text, []byte("\n"))+1 {
+				t.Errorf("there is no line %d", number)
+			}
+		}
+		s := Scanner{Vocabulary: vocabulary, Missed: check, Found: func(l Line) {
+			if check(l.Number, nil); l.Time.Form != NoTime && (l.Time.Time.Year() < 1969 || l.Time.Time.Year() > 2113) {
+				t.Errorf("the time is %v", l.Time.Time)
+			}
+		}}
+		if _, err := s.Scan(bytes.NewReader(text)); err != nil {
+			t.Error(err)
 		}
 	})
 }

@@ -3,161 +3,233 @@ package envelope
 import (
 	"bytes"
 	"encoding/json"
-	"iter"
+	"fmt"
+	"io"
+	"slices"
 	"strconv"
-	"time"
+	"strings"
 )
 
-// openJSON opens a line in hclog's JSON format. Log shippers can change the order of its keys.
-func (o *Opener) openJSON(prefix, object []byte) (Line, bool) {
-	var l Line
-	for key, value := range members(object) {
-		switch string(key) {
-		case "@module":
-			l.Logger = unquote(value)
-		case "@message":
-			l.Message = unquote(value)
-		}
-		if l.Logger != nil && l.Message != nil {
-			break
-		}
+// startsJSON reports whether text begins with an object, or with an array of more than numbers.
+func startsJSON(text []byte) bool {
+	if len(text) == 0 || text[0] != '{' && text[0] != '[' {
+		return false
 	}
-	if len(l.Message) == 0 || !IsRafts(l.Logger) && !o.Wanted(l.Message) {
-		return Line{}, false
-	}
-	l.readPrefix(prefix)
-	o.text = append(o.text[:0], l.Message...)
-	separator := ": "
-	for key, value := range members(object) {
-		switch {
-		case string(key) == "@level":
-			l.Level = levelOf(unquote(value))
-		case string(key) == "@timestamp":
-			stamp, _ := readStamp(unquote(value))
-			l.Time = better(l.Time, stamp)
-		case !bytes.HasPrefix(key, []byte("@")):
-			o.text = append(append(append(o.text, separator...), key...), '=')
-			o.text, separator = appendValue(o.text, value), " "
-		}
-	}
-	l.Message = o.text
-	return l, true
+	rest := bytes.TrimLeft(text[1:min(len(text), maxDepth)], " \t\r\n[{")
+	return len(rest) == 0 || rest[0] == '"'
 }
 
-// appendValue appends a JSON value as hclog's text format has it. The only objects in raft's lines are
-// servers, and raft itself, which has no exported fields.
-func appendValue(to, value []byte) []byte {
-	switch value[0] {
-	case '"':
-		if !bytes.ContainsAny(value, ` \=`) {
-			return append(to, unquote(value)...)
-		}
-		return strconv.AppendQuote(to, string(unquote(value)))
-	case '{':
-		var suffrage, id, address []byte
-		for key, v := range members(value) {
-			switch string(key) {
-			case "Suffrage":
-				suffrage = v
-			case "ID":
-				id = unquote(v)
-			case "Address":
-				address = unquote(v)
-			}
-		}
-		if id != nil {
-			word := "Nonvoter"
-			if string(suffrage) == "0" {
-				word = "Voter"
-			}
-			return strconv.AppendQuote(to, "{"+word+" "+string(id)+" "+string(address)+"}")
-		}
+// readDocument reads a JSON value of any size from the input, up to its end or its first error.
+func (s *Scanner) readDocument() {
+	line := bytes.TrimSpace(s.in.rest())
+	if s.in.atStart() && !s.in.partial && line[0] == '{' && line[len(line)-1] == '}' && !s.Vocabulary.mentions(line) && !hasByteArray(line) {
+		s.in.take()
+		return
 	}
-	return append(to, value...)
+	d := s.newDocument(s.newLine(), &s.in)
+	d.read()
+	ahead, _ := io.ReadAll(d.decoder.Buffered()) // it reads from memory
+	s.miss(s.in.Lines, s.in.unread(ahead))
 }
 
-// isCarrier reports whether a line is a JSON object that may carry another line.
-func isCarrier(raw []byte) bool {
-	return bytes.HasPrefix(raw, []byte(`{"`)) && !bytes.HasPrefix(raw, []byte(`{"@`))
+// hasByteArray reports whether journalctl has written a message as numbers, which it does if there are colors.
+func hasByteArray(line []byte) bool {
+	_, value, _ := bytes.Cut(line, []byte(`MESSAGE"`))
+	return hasPrefix(bytes.TrimLeft(value, " :"), "[")
 }
 
-// openCarrier opens a line of Docker's json-file driver, or of journalctl -o json.
-func (o *Opener) openCarrier(object []byte) (Line, bool) {
-	var inner, host []byte
-	var outer Stamp
-	for key, value := range members(object) {
-		switch string(key) {
-		case "log", "MESSAGE":
-			inner = value
-		case "@message":
-			return o.openJSON(nil, object)
-		case "_HOSTNAME":
-			host = value
-		case "time":
-			outer, _ = readStamp(unquote(value))
-		case "__REALTIME_TIMESTAMP":
-			if micros, err := strconv.ParseUint(string(unquote(value)), 10, 52); err == nil {
-				outer = Stamp{Time: time.UnixMicro(int64(micros)).UTC(), Form: Zoned}
-			}
-		}
+// skipToObject skips text in the middle of a line, after JSON or after maxLine bytes.
+func (s *Scanner) skipToObject() {
+	rest, n := s.in.rest(), 1
+	for n < len(rest) && (rest[n] != '{' || !startsJSON(rest[n:])) {
+		n++
 	}
-	l, ok := o.open(bytes.TrimSuffix(unquote(inner), []byte("\n")))
-	l.Time = better(outer, l.Time)
-	if len(l.Host) == 0 {
-		l.Host = unquote(host)
-	}
-	return l, ok
+	s.miss(s.in.Lines, rest[:n])
+	s.in.at += n
 }
 
-// members yields the keys and the raw values of a JSON object, up to the first that is malformed or cut off.
-// No value is empty. It is several times faster than encoding/json, and its caller can stop early.
-func members(object []byte) iter.Seq2[[]byte, []byte] {
-	return func(yield func(key, value []byte) bool) {
-		for rest := object; len(rest) > 0 && rest[0] != '}'; {
-			var key, value []byte
-			if key, rest = cutValue(rest[1:]); len(key) == 0 || rest[0] != ':' {
-				return
-			}
-			if value, rest = cutValue(rest[1:]); len(value) == 0 || !yield(unquote(key), value) {
-				return
-			}
-		}
+// openJSON opens an object within a line. It reports whether it has called Found or Missed.
+func (s *Scanner) openJSON(l Line, text []byte) bool {
+	before := s.reported
+	d := s.newDocument(l, bytes.NewReader(text))
+	if d.read(); s.reported > before {
+		s.miss(l.Number, text[d.decoder.InputOffset():])
 	}
+	return s.reported > before
 }
 
-// cutValue cuts text at the colon, comma or brace that ends its first value. Without one, there is no value.
-func cutValue(text []byte) (value, rest []byte) {
-	depth := 0
-	for i := 0; i < len(text); i++ {
-		switch c := text[i]; {
-		case c == '"':
-			for i++; i < len(text) && text[i] != '"'; i++ {
-				if text[i] == '\\' {
-					i++
-				}
-			}
-		case depth == 0 && (c == ':' || c == ',' || c == '}'):
-			return bytes.TrimSpace(text[:i]), text[i:]
-		case c == '{' || c == '[':
-			depth++
-		case c == '}' || c == ']':
-			depth--
-		}
-	}
-	return nil, nil
-}
-
-// unquote returns the contents of a JSON string, or nil if value is not one.
-func unquote(value []byte) []byte {
-	if len(value) < 2 || value[0] != '"' {
+// valuesOfJSON returns the values in an object that follows a message.
+func (s *Scanner) valuesOfJSON(l *Line, text []byte) (values []byte) {
+	if l.nesting >= maxNesting {
 		return nil
 	}
-	if bytes.IndexByte(value, '\\') < 0 {
-		return value[1 : len(value)-1]
+	d := s.newDocument(*l, bytes.NewReader(text))
+	d.value(d.token(), field{}, 0)
+	for _, f := range d.fields {
+		l.describe(f, true)
+		values = appendValue(values, f, true)
 	}
-	var s string
-	if json.Unmarshal(value, &s) != nil {
+	l.Torn = d.outer.Torn
+	return values
+}
+
+// document streams the records in a JSON value. These are the value itself and the elements of its arrays.
+// An element inherits the fields before its array, like the labels of a stream in Loki.
+type document struct {
+	*Scanner
+	outer   Line
+	limit   io.LimitedReader // for one token
+	decoder *json.Decoder
+	broken  bool
+	fields  []field  // of the records that are open
+	members []string // of the configuration that is open
+}
+
+func (s *Scanner) newDocument(outer Line, src io.Reader) *document {
+	d := &document{Scanner: s, outer: outer, limit: io.LimitedReader{R: src}, fields: make([]field, 0, 8)}
+	d.decoder = json.NewDecoder(&d.limit)
+	d.decoder.UseNumber()
+	return d
+}
+
+func (d *document) read() {
+	d.value(d.token(), field{}, 0)
+	d.closeRecord(0)
+}
+
+func (d *document) token() json.Token {
+	if d.broken {
 		return nil
 	}
-	return []byte(s)
+	d.limit.N = maxRecord
+	token, err := d.decoder.Token()
+	if err != nil {
+		d.broken, d.outer.Torn = true, true
+	}
+	return token
+}
+
+func (d *document) add(f field, value string) {
+	if f.value = []byte(value); d.limit.R == &d.in {
+		f.line = d.in.Lines
+	}
+	d.fields = d.appendField(d.fields, f)
+}
+
+// closeRecord opens the record whose fields begin at start, and forgets them.
+func (d *document) closeRecord(start int) {
+	d.openRecord(d.outer, d.fields, start)
+	d.drop(start)
+}
+
+func (d *document) drop(start int) { d.fields = slices.Delete(d.fields, start, len(d.fields)) }
+
+// value reads the value that begins with a token. f has its key.
+func (d *document) value(token json.Token, f field, depth int) {
+	switch token := token.(type) {
+	case json.Delim:
+		if depth > maxDepth {
+			d.broken = true
+		} else if token == '{' {
+			d.object(f, depth+1)
+		} else {
+			d.array(f, depth+1)
+		}
+	case string:
+		d.add(f, token)
+	case json.Number:
+		d.add(f, string(token))
+	case bool:
+		d.add(f, strconv.FormatBool(token))
+	case nil:
+		if !d.broken {
+			d.add(f, "null")
+		}
+	}
+}
+
+// object flattens an object. The only ones in raft's values are servers, and raft itself, which has no exported fields.
+func (d *document) object(f field, depth int) {
+	start := len(d.fields)
+	for key, ok := d.token().(string); ok; key, ok = d.token().(string) {
+		if len(key) > maxName {
+			key = ""
+		}
+		d.value(d.token(), newField(f.key, key, nil), depth)
+	}
+	own := d.fields[start:]
+	if len(own) == 0 {
+		d.add(f, "{}")
+	}
+	if len(own) != 3 || lookup(own, "Suffrage") == "" {
+		return
+	}
+	suffrage, id, address := "Nonvoter", lookup(own, "ID"), lookup(own, "Address")
+	if s := lookup(own, "Suffrage"); s == "0" || s == "Voter" {
+		suffrage = "Voter"
+	}
+	if d.drop(start); f.key != "servers" {
+		d.add(f, fmt.Sprintf("{%s %s %s}", suffrage, id, address))
+	} else if len(d.members) < maxFields {
+		d.members = append(d.members, fmt.Sprintf("{Suffrage:%s ID:%.253s Address:%.253s}", suffrage, id, address))
+	}
+}
+
+func lookup(fields []field, key string) string {
+	if i := slices.IndexFunc(fields, func(f field) bool { return f.key == key }); i >= 0 {
+		return string(fields[i].value)
+	}
+	return ""
+}
+
+// array reads a list of records, a list of lines, the cells of a row, or the bytes of a message.
+func (d *document) array(f field, depth int) {
+	start, lines := len(d.fields), 0
+	var message []byte
+	for token := d.token(); !d.broken && token != json.Delim(']'); token = d.token() {
+		text, _ := token.(string)
+		number, _ := token.(json.Number)
+		_, nested := token.(json.Delim)
+		switch element := len(d.fields); {
+		case nested:
+			if d.value(token, f, depth); !d.joinPair(element) {
+				d.closeRecord(element)
+			}
+		case number != "" && f.key == "MESSAGE":
+			if b, err := number.Int64(); err == nil && len(message) < maxLine {
+				message = append(message, byte(b))
+			}
+		case d.isLine([]byte(text)):
+			if lines++; lines > 1 {
+				d.closeRecord(start)
+			}
+			d.add(f, text)
+		case element-start < maxNames:
+			d.value(token, f, depth)
+		}
+	}
+	switch {
+	case lines > 1:
+		d.closeRecord(start)
+	case message != nil:
+		d.add(f, string(message))
+	case d.members != nil:
+		d.drop(start)
+		d.add(f, "["+strings.Join(d.members, " ")+"]")
+		d.members = nil
+	}
+}
+
+// joinPair makes one field of {"key": K, "value": V}, as in OpenTelemetry and CloudWatch Logs Insights.
+func (d *document) joinPair(start int) bool {
+	own := d.fields[start:]
+	name := slices.IndexFunc(own, func(f field) bool { return f.key == "key" || f.key == "field" })
+	if len(own) != 2 || name < 0 || own[1-name].key != "value" && own[1-name].parent != "value" {
+		return false
+	}
+	f := newField("attributes", string(own[name].value), own[1-name].value)
+	f.line = own[1-name].line
+	d.drop(start)
+	d.fields = d.appendField(d.fields, f)
+	return true
 }

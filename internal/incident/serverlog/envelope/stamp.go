@@ -2,15 +2,17 @@ package envelope
 
 import (
 	"bytes"
+	"strconv"
 	"time"
 )
 
 // Stamp is the time of a line.
 type Stamp struct {
-	Time  time.Time // in UTC. A time without a zone is taken as UTC, one without a year as in AnyYear.
-	Form  Form
-	East  time.Duration // how far the zone in which it was written is ahead of UTC
-	Whole bool          // it has no fraction of a second
+	Time    time.Time // in UTC. A time without a zone is taken as UTC, one without a year as in AnyYear.
+	Form    Form
+	East    time.Duration // how far the zone in which it was written is ahead of UTC
+	Whole   bool          // it has no fraction of a second
+	Guessed bool          // its date is like 3/1/2026, and the month is taken to come first
 }
 
 // Form says how complete a time is. A greater one is more complete.
@@ -30,6 +32,7 @@ const AnyYear = 2000
 // better combines the time that a collector added with the one that the program wrote, which is closer to the event.
 func better(outer, inner Stamp) Stamp {
 	switch {
+	case outer.Form == Zoned && inner.Form == NoZone && inner.Time.Sub(outer.Time).Abs() > 24*time.Hour: // it was collected later
 	case outer.Form == Zoned && inner.Form == NoZone && (outer.Whole || !inner.Whole):
 		inner.East = inner.Time.Sub(outer.Time).Round(15 * time.Minute)
 		inner.Time, inner.Form = inner.Time.Add(-inner.East), Zoned
@@ -41,52 +44,67 @@ func better(outer, inner Stamp) Stamp {
 
 // readStamp reads the time at the start of text, and returns its length. That is 0 if there is none.
 func readStamp(text []byte) (Stamp, int) {
-	if len(text) < len("Jan 2 15:04:05") {
+	if len(text) < len("1700000000") || text[0] > 'Z' {
 		return Stamp{}, 0
 	}
-	c := cursor{text: text}
-	s := Stamp{Form: NoZone}
-	var year, month, day int
-	if isDigit(text[0]) {
-		year = c.number(4)
-		c.expect("-/")
-		month = c.number(2)
-		c.expect("-/")
-		day = c.number(2)
-		c.expect("T ")
-	} else {
-		at := bytes.Index([]byte("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec "), text[:4])
-		if at%4 != 0 {
-			return Stamp{}, 0
-		}
-		s.Form, year, month, c.at = NoYear, AnyYear, at/4+1, 4
-		c.accept(" ")
-		if day = c.number(1); !c.accept(" ") {
-			day = day*10 + c.number(1)
-			c.expect(" ")
-		}
+	if n := digits(text); n >= 10 || n == 1 && text[1] == '.' && digits(text[2:]) > 2 {
+		return readEpoch(text)
 	}
-	hour := c.number(2)
+	c := cursor{text: text}
+	d := c.date()
+	if c.bad {
+		return Stamp{}, 0
+	}
+	s := Stamp{Form: NoZone, Guessed: d.guessed}
+	if d.year == 0 {
+		s.Form, d.year = NoYear, AnyYear
+	}
+	c.skip("T ,@:_-")
+	hour := c.short()
 	c.expect(":")
 	minute := c.number(2)
 	c.expect(":")
 	second := c.number(2)
-	nanos := 0
-	if s.Whole = !c.accept(".,"); !s.Whole {
-		for unit := int(1e8); c.at < len(text) && isDigit(text[c.at]); unit /= 10 {
-			nanos += unit * c.number(1)
-		}
+	nanos, ok := c.fraction()
+	s.Whole = !ok
+	if c.word(" PM") {
+		hour = hour%12 + 12
+	} else if c.word(" AM") {
+		hour %= 12
 	}
 	east, zoned := c.zone()
 	if zoned && s.Form == NoZone {
 		s.Form, s.East = Zoned, east
 	}
 	// The years are limited, so that the time between any two lines fits into a time.Duration.
-	if c.bad || year < 1970 || year > 2100 || month < 1 || month > 12 || day < 1 || day > 31 || hour > 23 || minute > 59 || second > 60 {
+	if c.bad || d.year < 1970 || d.year > 2100 || d.month < 1 || d.month > 12 || d.day < 1 || d.day > 31 || hour > 23 || minute > 59 || second > 60 {
 		return Stamp{}, 0
 	}
-	s.Time = time.Date(year, time.Month(month), day, hour, minute, second, nanos, time.UTC).Add(-east)
+	s.Time = time.Date(d.year, time.Month(d.month), d.day, hour, minute, second, nanos, time.UTC).Add(-east)
 	return s, c.at
+}
+
+// readEpoch reads the seconds, milliseconds, microseconds or nanoseconds since 1970, for the years 2014 to 2065.
+func readEpoch(text []byte) (Stamp, int) {
+	c := cursor{text: text}
+	var t time.Time
+	switch n := digits(text); n {
+	case 1: // 1.7e+09
+		c.skip("0123456789.eE+")
+		if seconds, err := strconv.ParseFloat(string(text[:c.at]), 64); err == nil && seconds < 1e10 {
+			t = time.UnixMicro(int64(seconds*1e6 + 0.5))
+		}
+	case 10, 13, 16, 19:
+		seconds := int64(c.number(5))*1e5 + int64(c.number(5))
+		t = time.Unix(seconds, int64(c.nanos()))
+		if nanos, ok := c.fraction(); ok && n == 10 {
+			t = t.Add(time.Duration(nanos)).Round(time.Microsecond) // it was a float
+		}
+	}
+	if t.Unix() < 14e8 || t.Unix() > 3e9 || wordLen(text[c.at:]) > 0 {
+		return Stamp{}, 0
+	}
+	return Stamp{Time: t.UTC(), Form: Zoned, Whole: c.at == 10}, c.at
 }
 
 // cursor reads a text from left to right. It remembers if anything was not as expected.
@@ -120,20 +138,74 @@ func (c *cursor) number(digits int) (n int) {
 	return n
 }
 
-// zone reads Z, +0800 or -07:00, and returns how far that is ahead of UTC.
-func (c *cursor) zone() (east time.Duration, ok bool) {
-	sign := time.Minute
-	switch {
-	case c.accept("Z"):
-		return 0, true
-	case c.accept("-"):
-		sign = -sign
-	case !c.accept("+"):
-		return 0, false
+// skip reads one or more of some characters.
+func (c *cursor) skip(anyOf string) {
+	for c.expect(anyOf); c.accept(anyOf); {
 	}
-	hours := c.number(2)
-	c.accept(":")
-	return sign * time.Duration(hours*60+c.number(2)), true
 }
 
-func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+// word reads a word if it comes next.
+func (c *cursor) word(word string) bool {
+	rest := c.text[c.at:]
+	if !hasPrefix(rest, word) || wordLen(rest[len(word):]) > 0 {
+		return false
+	}
+	c.at += len(word)
+	return true
+}
+
+// short reads a number of one or two digits.
+func (c *cursor) short() int { return c.number(min(max(digits(c.text[c.at:]), 1), 2)) }
+
+func (c *cursor) fraction() (nanos int, ok bool) {
+	if c.at+1 >= len(c.text) || !isDigit(c.text[c.at+1]) || !c.accept(".,") {
+		return 0, false
+	}
+	return c.nanos(), true
+}
+
+// nanos reads the digits of a fraction of a second.
+func (c *cursor) nanos() (n int) {
+	for unit := int(1e8); c.at < len(c.text) && isDigit(c.text[c.at]); unit /= 10 {
+		n += unit * int(c.text[c.at]-'0')
+		c.at++
+	}
+	return n
+}
+
+// zone reads Z, UTC, +0800 or -07:00, and returns how far that is ahead of UTC. It skips names like CST, which are ambiguous.
+func (c *cursor) zone() (east time.Duration, ok bool) {
+	if c.accept("Z") {
+		return 0, true
+	}
+	offset, sign := *c, time.Minute
+	if offset.accept(" "); offset.accept("-") {
+		sign = -sign
+	} else {
+		offset.expect("+")
+	}
+	minutes := 60 * offset.number(2)
+	if offset.accept(":") || digits(c.text[offset.at:]) > 0 {
+		minutes += offset.number(2)
+	}
+	if !offset.bad && wordLen(c.text[offset.at:]) == 0 {
+		*c, east, ok = offset, sign*time.Duration(minutes), true
+	}
+	if c.word(" UTC") || c.word(" GMT") {
+		return east, true
+	}
+	if rest, spaced := bytes.CutPrefix(c.text[c.at:], []byte(" ")); spaced && len(rest) > 0 && rest[0] >= 'A' && rest[0] <= 'Z' {
+		if n := wordLen(rest); (n == 3 || n == 4) && rest[n-1] == 'T' {
+			c.at += 1 + n
+		}
+	}
+	return east, ok
+}
+
+// digits counts the digits at the start of text.
+func digits(text []byte) (n int) {
+	for n < len(text) && isDigit(text[n]) {
+		n++
+	}
+	return n
+}

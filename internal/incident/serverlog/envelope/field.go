@@ -1,0 +1,124 @@
+package envelope
+
+import (
+	"bytes"
+	"strings"
+
+	"raftscope/internal/files/plaintext"
+)
+
+// field is a value in a record. Of a path like kubernetes.pod.name, it has the last two parts.
+type field struct {
+	parent, key string
+	value       []byte
+	line        int // 0 if it is that of its record
+	total       int // bytes of the record up to here
+}
+
+func newField(parent, key string, value []byte) field {
+	if dot := strings.LastIndexByte(key, '.'); dot >= 0 {
+		parent, key = key[:dot], key[dot+1:]
+	}
+	return field{parent: parent[strings.LastIndexByte(parent, '.')+1:], key: key, value: value}
+}
+
+// role is what a field means.
+type role uint8
+
+const (
+	valueRole role = iota // of the message, or unknown
+	messageRole
+	timeRole
+	levelRole
+	loggerRole
+	programRole
+	podRole
+	hostRole
+	containerRole
+	pathRole
+	ignoredRole
+)
+
+// roles has the usual keys, in lower case and with only their letters.
+var roles = func() map[string]role {
+	all := map[string]role{}
+	for r, keys := range map[role]string{
+		messageRole:   "message msg log line raw content text textpayload body bodystringvalue shortmessage logmessage logentry logline event",
+		timeRole:      "time timestamp ts t date datetime realtimetimestamp timeunixnano timegenerated eventtime timeutc timestamputc",
+		levelRole:     "level lvl severity severitytext loglevel status",
+		loggerRole:    "module logger loggername component subsystem action",
+		programRole:   "syslogidentifier program programname ident app appname service",
+		podRole:       "pod podname",
+		hostRole:      "host hostname node nodename nodeid server servername instance instanceid computer machine",
+		containerRole: "container containername logstream logstreamname",
+		pathRole:      "filename filepath",
+		ignoredRole:   "caller stream stacktrace pid",
+	} {
+		for key := range strings.FieldsSeq(keys) {
+			all[key] = r
+		}
+	}
+	return all
+}()
+
+func (f field) role() role {
+	if f.key == "node" && (hasPrefix(f.value, "Node at ") || hasPrefix(f.value, "{")) { // raft's own
+		return valueRole
+	}
+	path := appendLetters(make([]byte, 0, 64), f.parent)
+	keyAt := len(path)
+	path = appendLetters(path, f.key)
+	if r, ok := roles[string(path)]; ok {
+		return r
+	}
+	return roles[string(path[keyAt:])]
+}
+
+func appendLetters(to []byte, key string) []byte {
+	for i := range len(key) {
+		if isLetter(key[i]) {
+			to = append(to, key[i]|0x20)
+		}
+	}
+	return to
+}
+
+// describe takes what a field says about a line, other than its time. A field is near if the program wrote it, not a collector.
+func (l *Line) describe(f field, near bool) {
+	value, source := plaintext.Tidy(bytes.TrimSpace(f.value)), Spare
+	switch f.role() {
+	case messageRole, timeRole, ignoredRole:
+		return
+	case levelRole:
+		if level := levelOf(value); level != "" && (l.Level == "" || near && !strings.EqualFold(f.key, "status")) {
+			l.Level = level
+		}
+		return
+	case loggerRole:
+		if near && !IsRafts(l.Logger) {
+			l.Logger = value
+		}
+	case programRole:
+		l.Program = value
+	case podRole:
+		source = Pod
+	case hostRole:
+		source = Host
+	case containerRole:
+		source = Container
+	case pathRole:
+		source = Path
+	}
+	if source != Spare && !isBlank(value) || wordLen(value) == len(value) && isName(value) {
+		l.addName(source, f.key, value)
+	}
+}
+
+// isBlank reports whether a value is how exports write that there is none.
+func isBlank(value []byte) bool {
+	switch string(value) {
+	case "", "-", "{}", "null", "NULL", "N/A", "n/a", "NA", "#N/A", "(empty)":
+		return true
+	}
+	return false
+}

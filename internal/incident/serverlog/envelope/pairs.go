@@ -1,0 +1,47 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/go-logfmt/logfmt"
+)
+
+// openLogfmt opens the rest of a line as logfmt. It reports whether it has called Found or Missed.
+func (s *Scanner) openLogfmt(l Line, text []byte) bool {
+	text = withoutRemark(text)
+	d := logfmt.NewDecoderSize(bytes.NewReader(text), len(text)+1)
+	var fields []field
+	hasMessage := false
+	for d.ScanRecord(); d.ScanKeyval(); {
+		f := newField("", string(d.Key()), d.Value())
+		hasMessage = hasMessage || f.role() == messageRole
+		fields = s.appendField(fields, f)
+	}
+	l.Torn = l.Torn || d.Err() != nil
+	return hasMessage && s.openRecord(l, fields, 0)
+}
+
+// startsEntry reports whether a line has the cursor that begins an entry of journalctl -o export or -o verbose.
+func startsEntry(line []byte) bool {
+	return hasPrefix(line, "__CURSOR=") || len(line) > 8 && line[3] == ' ' && line[8] == '-' && contains(line, " [s=")
+}
+
+// readEntry reads an entry of the journal, which has a field on each line.
+func (s *Scanner) readEntry() {
+	l := s.newLine()
+	l.Time, _ = readStamp(trimLeft(s.in.take())[len("Mon "):])
+	var fields []field
+	for s.in.fill() {
+		line := bytes.TrimSpace(s.in.rest())
+		if len(line) == 0 || startsEntry(line) {
+			break
+		}
+		key, value, _ := bytes.Cut(line, []byte("="))
+		if wordLen(key) < len(key) { // a value with control characters has a line of its own
+			key, value = nil, line
+		}
+		fields = s.appendField(fields, field{key: string(key), value: bytes.Clone(value), line: s.in.Lines})
+		s.in.take()
+	}
+	s.openRecord(l, fields, 0)
+}
