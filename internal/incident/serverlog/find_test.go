@@ -23,6 +23,8 @@ func checkFirst(t *testing.T, s *Story, headline, detail string) {
 // TestReports reads invented logs in the forms that bug reports have.
 func TestReports(t *testing.T) {
 	for _, c := range []struct{ path, servers, headline, detail string }{
+		{"logrus-json/s1.log", "s1 s2 s3", "s1 lost its quorum and stepped down: s2 and s3 had not answered for 500 ms.", ""},
+		{"short-levels/s1.log", "s1", "s1 campaigned 3 times in 6 s, and no line shows a leader in that time.", ""},
 		{"term-zero.log", "s1 s2 s3", "s1, s2 and s3 campaigned 6 times in 3 min, and no line shows a leader in that time.", "term has wrapped"},
 		{"bad-certificate.log", "192.0.2.2 192.0.2.3 s1", "s1 failed 4 times to send vote requests to 192.0.2.2 and 192.0.2.3: remote error: bad certificate.",
 			"192.0.2.2 and 192.0.2.3 refuse the certificate of s1. So s1 cannot be elected"},
