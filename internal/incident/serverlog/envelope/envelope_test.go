@@ -80,6 +80,8 @@ var wrappings = []struct{ name, line, want string }{
 	{"a sentence", "\nI see raft: stepping down all day", "missed line 2"},
 	{"records by their keys", `{"a":{"msg":"raft: election won: a=1"},"b":{"msg":"stepping down"}}`, "no time||||raft|election won: a=1\nmissed line 1"},
 	{"a broken array", `[{"a":?,"msg":"stepping down"},{"msg":"raft: x"}]`, "missed line 1\nno time||||raft|x"},
+	{"zeros", "raft: x\x00\x00raft: y\x00\n", "no time||||raft|x\nno time||||raft|y"},
+	{"a control character before JSON", "\x1e" + `{"msg":"raft: x"}`, "no time||||raft|x"},
 	{"a stray quote", "host,message\na,\"b\nc,raft: x\n", "no time|c|||raft|x"},
 	{"a cell of two lines", "message,host\n\"raft: x\nraft: y\",a\n", "no time|a|||raft|x\nno time|a|||raft|y"},
 

@@ -5,20 +5,27 @@ import (
 	"bytes"
 )
 
-// input hands out a file in pieces. A piece is a line, or maxLine bytes of a longer one.
+// input hands out a file in pieces. A piece is a line, or maxLine bytes of a longer one. Zeros also end a piece:
+// exports pad lines with them, and after a crash, a file can have them before its next line.
 type input struct {
 	Counts
 	src       *bufio.Reader
 	err       error
 	piece     []byte
-	at        int  // how much of the piece is taken
-	continued bool // the piece is not the first of its line
-	partial   bool // it is not the last
+	queued    []byte // the rest of a line with zeros
+	at        int    // how much of the piece is taken
+	continued bool   // the piece is not the first of its line
+	partial   bool   // it is not the last
 }
 
 // fill reads the next piece if this one is used up. It returns false at the end.
 func (in *input) fill() bool {
 	for in.at == len(in.piece) {
+		if len(in.queued) > 0 {
+			in.piece, in.queued, _ = bytes.Cut(bytes.TrimLeft(in.queued, "\x00"), []byte{0})
+			in.at, in.continued = 0, false
+			continue
+		}
 		if in.err != nil {
 			return false
 		}
@@ -30,11 +37,11 @@ func (in *input) fill() bool {
 		if len(in.piece) > 0 && !in.continued {
 			in.Lines++
 		}
-		if bytes.IndexByte(in.piece, 0) >= 0 { // after a crash, a file can have zeros before its next line
+		if zero := bytes.IndexByte(in.piece, 0); zero >= 0 {
 			if !in.continued {
 				in.Binary++
 			}
-			in.piece, in.continued = in.piece[bytes.LastIndexByte(in.piece, 0)+1:], false
+			in.piece, in.queued = in.piece[:zero], in.piece[zero:]
 		}
 	}
 	return true
