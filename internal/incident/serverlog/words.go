@@ -37,7 +37,7 @@ func withoutDigits(text string) string {
 
 // howOften returns "3 times in 2 s". Lines that all have the same time get no duration.
 func howOften(n int, d time.Duration) string {
-	if d < time.Millisecond {
+	if n == 1 || d < time.Millisecond {
 		return human.Times(n)
 	}
 	return human.Times(n) + " in " + human.Lasting(d)
