@@ -9,11 +9,13 @@ import (
 type form uint8
 
 const (
-	other  form = iota // not about a state machine
+	other  form = iota // about something else
 	bad                // from dqlite's tracer, but cut off or damaged
 	state              // a machine is in a new state
 	relate             // a machine caused another one
 	attr               // a machine has an attribute
+	raft               // a step of raft
+	echo               // in a crash trace, of a time that the file has already covered
 )
 
 // tracer is how every line of dqlite's tracer begins.
@@ -23,17 +25,23 @@ const tracer = "LIBDQLITE["
 // machines there.
 const nameMax = 49
 
-// line is a line about one state machine, or about the link from one to another. The slices are parts of the parsed text.
+// line is a line about a state machine, a link between two, or a step of raft. The slices are parts of the parsed text.
 type line struct {
 	form
 	at     int64  // nanoseconds since 1970
 	thread uint64 // that printed the line
-	key           // the machine; of a link, the effect
+	key           // the machine; of a link, the effect. A step only has the process, which may be its parent, or 0
 	cause  key    // only of a link
 	name   []byte // of the machine
 	word   []byte // the new state, or the name of the attribute
 	value  []byte // of the attribute
+	step   step
+
+	afterGap bool // lines of its file are lost right before it
+	dumped   bool // it is from a crash trace
 }
+
+func (l *line) usable() bool { return l.form != other && l.form != bad && l.form != echo }
 
 // key identifies a machine in a trace.
 type key struct{ process, number uint64 }
@@ -42,37 +50,50 @@ type key struct{ process, number uint64 }
 type parser struct {
 	date [len("2006-01-02")]byte
 	day  int64 // its start, in nanoseconds since 1970
+
+	dumps   dumps
+	message scanner // a local one would be allocated for each step
 }
 
-// parse parses a line without its end.
-func (p *parser) parse(text []byte) line {
+func newParser() parser {
+	return parser{dumps: dumps{threads: newRecent[uint64, *coverage](threadsMax)}}
+}
+
+// parse parses a line without its end into l.
+func (p *parser) parse(text []byte, l *line) {
+	*l = line{form: bad}
 	_, rest, ok := bytes.Cut(text, []byte(tracer)) // a paste can be indented, and a journal adds a prefix
 	if !ok {
-		return line{}
+		l.form = p.crashLine(text, l)
+	} else if function, message, ok := p.prefix(rest, l); ok && !bytes.Contains(rest, []byte(tracer)) {
+		p.dumps.printed(l)
+		l.form = p.content(function, message, l)
 	}
-	var l line
-	function, message, ok := p.prefix(rest, &l)
-	if !ok {
-		return line{form: bad}
-	}
+}
+
+// content parses the message that a function of dqlite has printed.
+func (p *parser) content(function, message []byte, l *line) (f form) {
+	var ok bool
 	switch string(function) {
 	case "sm_obs":
-		l.form, ok = state, l.state(message)
+		f, ok = state, l.state(message)
 	case "sm_relate":
-		l.form, ok = relate, l.relate(message)
+		f, ok = relate, l.relate(message)
 	case "sm_attr":
-		l.form, ok = attr, l.attr(message)
+		f, ok = attr, l.attr(message)
+	default:
+		return p.step(function, message, &l.step)
 	}
 	if !ok || len(l.name) > nameMax || len(l.word) > nameMax {
-		return line{form: bad}
+		return bad
 	}
-	return l
+	return f
 }
 
 // prefix parses "PID] TIME TID LEVEL FUNCTION FILE:LINE MESSAGE". dqlite aligns these columns, but longer texts shift them.
 func (p *parser) prefix(s []byte, l *line) (function, message []byte, ok bool) {
 	scan := scanner{rest: s}
-	scan.number() // not always the process that the message is about
+	l.process = scan.number() // not always the process that the message is about
 	scan.text("] ")
 	l.at = p.time(&scan)
 	scan.text(" ")
@@ -86,15 +107,9 @@ func (p *parser) prefix(s []byte, l *line) (function, message []byte, ok bool) {
 	scan.spaces()
 	function = scan.word()
 	scan.spaces()
-	file := scan.word()
+	scan.place()
 	scan.spaces()
-	colon := bytes.LastIndexByte(file, ':')
-	if colon <= 0 {
-		return nil, nil, false
-	}
-	at := scanner{rest: bytes.TrimPrefix(file[colon+1:], []byte("-"))}
-	at.number()
-	return function, scan.rest, !scan.bad && !at.bad && len(at.rest) == 0
+	return function, scan.rest, !scan.bad
 }
 
 // time parses a time like 2026-11-22T11:04:27.362997056. It is in UTC.

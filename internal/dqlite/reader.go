@@ -1,12 +1,10 @@
 package dqlite
 
 import (
-	"bufio"
 	"errors"
 	"io"
 	"time"
 
-	"raftscope/internal/files/plaintext"
 	"raftscope/sm"
 )
 
@@ -21,6 +19,10 @@ type Counts struct {
 	AttrLines   int `json:"attr_lines"`   // a machine has an attribute
 	OtherLines  int `json:"other_lines"`  // not about machines
 	BadLines    int `json:"bad_lines"`    // from dqlite's tracer, but cut off or damaged
+
+	RaftLines     int `json:"raft_lines"`     // other lines that tell roles, logs and messages
+	RepeatedLines int `json:"repeated_lines"` // other lines, in which a crash trace goes back over what its file has already covered
+	CrashLines    int `json:"crash_lines"`    // the remaining lines of crash traces
 
 	// SkippedLines are about machines whose first line is missing. If a trace has too many kinds, the lines about the last ones
 	// count too.
@@ -39,8 +41,17 @@ type Counts struct {
 	OtherThreads int `json:"other_threads"`
 }
 
-func (c *Counts) add(f form) {
-	switch f {
+func (c *Counts) add(l *line) {
+	if l.dumped {
+		c.CrashLines++
+	}
+	switch l.form {
+	case raft:
+		c.RaftLines++
+		c.OtherLines++
+	case echo:
+		c.RepeatedLines++
+		c.OtherLines++
 	case state:
 		c.StateLines++
 	case relate:
@@ -73,7 +84,7 @@ func NewReader(traces ...io.Reader) *Reader {
 	r := &Reader{memory: newMemory()}
 	r.writer = writer{counts: &r.counts, kinds: kinds{byName: make(map[string]*kind)}, names: make(map[string]int)}
 	for _, in := range traces {
-		r.traces = append(r.traces, &trace{in: bufio.NewReaderSize(plaintext.NewReader(in), lineMax)})
+		r.traces = append(r.traces, newTrace(in))
 	}
 	return r
 }
@@ -128,12 +139,16 @@ func (r *Reader) read() (more bool, err error) {
 		return false, nil
 	}
 	t := r.traces[first]
+	if t.line.form == raft {
+		t.line.form = other
+		return true, nil
+	}
 	if rec := r.memory.record(first, &t.line); rec != nil {
 		r.window.add(rec)
 	} else {
 		r.counts.SkippedLines++
 	}
-	t.line, t.used = line{}, true
+	t.line.form = other
 	return true, nil
 }
 

@@ -2,6 +2,7 @@ package dqlite
 
 import (
 	"bytes"
+	"strconv"
 )
 
 // scanner takes a text apart from its beginning. After something unexpected, bad is true and the results mean nothing.
@@ -50,15 +51,62 @@ func (s *scanner) spaces() {
 
 // number takes a number of up to 18 digits.
 func (s *scanner) number() uint64 {
-	n := 0
-	for n < len(s.rest) && s.rest[n] >= '0' && s.rest[n] <= '9' {
-		n++
-	}
+	n := s.countDigits()
 	if n == 0 || n > len("999999999999999999") {
 		s.bad = true
 		return 0
 	}
 	return uint64(s.digits(n))
+}
+
+func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+
+func (s *scanner) countDigits() (n int) {
+	for n < len(s.rest) && isDigit(s.rest[n]) {
+		n++
+	}
+	return n
+}
+
+// signed takes a number that may be negative.
+func (s *scanner) signed() int64 {
+	var negative bool
+	if s.rest, negative = bytes.CutPrefix(s.rest, []byte("-")); negative {
+		return -int64(s.number())
+	}
+	return int64(s.number())
+}
+
+// serverID takes the ID of a server, which can use all 64 bits.
+func (s *scanner) serverID() uint64 {
+	id, err := strconv.ParseUint(string(s.take(s.countDigits())), 10, 64)
+	s.bad = s.bad || err != nil
+	return id
+}
+
+// role takes the number or the name of a role.
+func (s *scanner) role() role {
+	switch string(s.word()) {
+	case "0", "UNAVAILABLE":
+	case "1", "FOLLOWER":
+		return follower
+	case "2", "CANDIDATE":
+		return candidate
+	case "3", "LEADER":
+		return leader
+	default:
+		s.bad = true
+	}
+	return unavailable
+}
+
+// place takes "FILE:LINE".
+func (s *scanner) place() {
+	word := s.word()
+	colon := bytes.LastIndexByte(word, ':')
+	at := scanner{rest: word[colon+1:]}
+	at.signed()
+	s.bad = s.bad || colon <= 0 || at.bad || len(at.rest) > 0
 }
 
 // digits takes a number of n digits, at most 18.

@@ -6,11 +6,13 @@ import (
 	"raftscope/internal/files/plaintext"
 )
 
-// IsTrace reports whether a file that begins with start has a line from dqlite's tracer there. Other programs may have printed
-// lines before it.
+// IsTrace reports whether a file that begins with start has a line from dqlite's tracer or its crash trace there. Other programs may
+// have printed lines before it.
 func IsTrace(start []byte) bool {
-	for line := range bytes.Lines(plaintext.Decode(start)) {
-		if bytes.HasPrefix(bytes.TrimSpace(line), []byte(tracer)) {
+	p, l := newParser(), new(line)
+	for text := range bytes.Lines(plaintext.Decode(start)) {
+		text = bytes.TrimSpace(plaintext.Tidy(text))
+		if p.parse(text, l); l.usable() || bytes.HasPrefix(text, []byte(tracer)) {
 			return true
 		}
 	}

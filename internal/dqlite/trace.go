@@ -15,34 +15,62 @@ const lineMax = 64 << 10
 type trace struct {
 	in     *bufio.Reader
 	parser parser
-	line   line // the next one about a machine, or of form other
+	line   line // the next usable one, or of form other
 	ended  bool
 	used   bool // it had a line about a machine
+
+	lines    int
+	damaged  int
+	firstBad int  // number of the first damaged line
+	partial  bool // it has a crash trace without the lines before it
 }
 
-// advance reads up to the next line about a machine, unless there is one already.
+func newTrace(in io.Reader) *trace {
+	return &trace{in: bufio.NewReaderSize(plaintext.NewReader(in), lineMax), parser: newParser()}
+}
+
+// advance reads up to the next usable line, unless there is one already.
 func (t *trace) advance(c *Counts) error {
-	for t.line.form == other && !t.ended {
-		text, err := t.in.ReadSlice('\n')
-		switch {
-		case err == io.EOF && len(text) == 0:
-			t.ended = true
-			return nil
-		case err == bufio.ErrBufferFull:
-			t.line = line{form: tooLong(text)}
-			err = t.skip()
-		default:
-			t.line = t.parser.parse(plaintext.Tidy(text))
-		}
-		if err != nil && err != io.EOF {
+	l := &t.line
+	for gap := false; !l.usable() && !t.ended; {
+		if err := t.readLine(); err != nil || t.ended {
+			*l = line{}
 			return err
 		}
-		c.add(t.line.form)
-		if t.line.form == bad {
-			t.line.form = other
+		c.add(l)
+		t.lines++
+		if l.form == bad {
+			if t.damaged++; t.damaged == 1 {
+				t.firstBad = t.lines
+			}
 		}
+		t.partial = t.partial || l.afterGap
+		t.used = t.used || l.usable() && l.form != raft
+		gap = gap || l.afterGap || l.form == bad
+		l.afterGap = gap
 	}
 	return nil
+}
+
+// readLine reads one line of any form.
+func (t *trace) readLine() error {
+	text, err := t.in.ReadSlice('\n')
+	switch {
+	case len(text) == 0:
+		t.ended = true
+	case err == bufio.ErrBufferFull:
+		t.line = line{form: tooLong(text)}
+		err = t.skip()
+	default:
+		t.parser.parse(plaintext.Tidy(text), &t.line)
+		if t.line.form == raft && isDigit(text[len(text)-1]) {
+			t.line.form = bad // the file may end in the middle of this number
+		}
+	}
+	if err == io.EOF {
+		return nil
+	}
+	return err
 }
 
 // tooLong returns the form of a line that is longer than lineMax, from its beginning.

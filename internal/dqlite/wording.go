@@ -1,0 +1,141 @@
+package dqlite
+
+import (
+	"bytes"
+	"strings"
+)
+
+// wordings are the messages of dqlite's raft, by the function that prints them. They cover the releases 1.16.7 to 1.18.6.
+// Since 1.18.4, most colons are followed by a space, and roles are words instead of numbers. The fields accept both.
+var wordings = map[string][]wording{
+	"raft_start": {
+		says(starts, "current_term:{term} voted_for:{peer} start_index:{index} n_entries:{count}"),
+		says(loadsSnapshot, "restore snapshot with last index {index} and last term {logTerm}"),
+	},
+	"convertSetState":    {says(changesRole, "old_state:{from} new_state:{to}")},
+	"convertToCandidate": {says(electsItself, "self elect and convert to leader")},
+	"convertToLeader": {
+		says(leads, "become leader for term {term}"),
+		says(commitsAlone, "apply log entries after self election {last} {commit}"),
+	},
+	"electionStart":       {says(campaigns, "beginning of term {term}")},
+	"recvBumpCurrentTerm": {says(bumpsTerm, "remote term {term} is higher than {rest}")},
+	"state_cb":            {says(losesLeadership, "node {self}@{word} leadership lost")},
+
+	"raft_apply":        {says(proposes, "{count} commands starting at {index}")},
+	"raft_barrier":      {says(proposesBarrier, "barrier starting at {index}")},
+	"raft_add":          {says(addsServer, "add server: id {peer},{rest}")},
+	"raft_assign":       {says(assignsRole, "raft_assign to id:{peer} the role:{standing}")},
+	"raft_remove":       {says(removesServer, "remove server: id {peer}")},
+	"appendLeaderCb":    {says(leaderWrote, "leader: written {count} entries starting at {index}: status {status}")},
+	"replicationQuorum": {says(commits, "new commit index {commit}")},
+
+	// Despite these words, the entries start after the index.
+	"sendAppendEntries": {says(sendsAppend, "send {count} entries starting at {index} to server {peer} (last index {last})")},
+	"recvAppendEntries": {
+		says(getsAppend, received+"leader_commit:{commit} n_entries:{count} prev_log_index:{index} prev_log_term:{logTerm}, term:{term}"),
+		says(rejectsTerm, "local term is higher -> reject"),
+		says(ignoresAppend, "ignoring AppendEntries RPC during snapshot install"),
+	},
+	"checkLogMatchingProperty": {
+		says(rejectsMissing, "no entry at index {index} -> reject"),
+		says(rejectsMismatch, "previous term mismatch -> reject"),
+	},
+	"deleteConflictingEntries": {says(truncates, "log mismatch -> truncate ({index})")},
+	"appendFollowerCb": {
+		says(followerWrote, "I/O completed on follower: status {status}"),
+		says(staysSilent, "new role or term since receiving entries{rest}"),
+	},
+	"uvClientSend":            {says(transmits, "connection available{rest}"), says(transmits, "no connection available{rest}")},
+	"recvAppendEntriesResult": {says(getsResult, received+"last_log_index:{last} rejected:{rejected} term:{term}")},
+
+	"recvRequestVote": {says(getsVoteRequest, received+
+		"candidate_id:{word} disrupt_leader:{word} last_log_index:{index} last_log_term:{logTerm} pre_vote:{preVote} term:{term}")},
+	"recvRequestVoteResult": {says(getsVote, received+"term:{term} vote_granted:{granted} pre_vote:{preVote} version:{word}")},
+	"recvTimeoutNow":        {says(getsTimeoutNow, received+"last_log_index:{index} last_log_term:{logTerm} term:{term}")},
+
+	"recvInstallSnapshot": {says(getsSnapshot, received+"conf_index:{word} last_index:{index} last_term:{logTerm} term:{term}")},
+	"installSnapshotCb":   {says(installsSnapshot, "restored snapshot with last index {index}")},
+
+	"configurationTrace": {
+		says(configBegins, "=== CONFIG START ==="),
+		says(configMember, "id:{peer} address:{word} role:{standing}"),
+		says(configEnds, "=== CONFIG END ==="),
+		says(configChanges, "uncommitted config change at index:{index}"),
+	},
+	"applyChange":        {says(configCommits, "configuration at index:{index} is committed.")},
+	"membershipRollback": {says(configRollsBack, "roll back membership")},
+}
+
+// received begins each line about a received message. The word is the sender's address.
+const received = "self:{self} from:{peer}@{word} "
+
+// fields read what is in braces in a wording.
+var fields = map[string]func(*scanner, *step){
+	"self":     func(s *scanner, to *step) { to.self = s.serverID() },
+	"peer":     func(s *scanner, to *step) { to.peer = s.serverID() },
+	"term":     func(s *scanner, to *step) { to.term = s.number() },
+	"index":    func(s *scanner, to *step) { to.index = s.number() },
+	"logTerm":  func(s *scanner, to *step) { to.logTerm = s.number() },
+	"count":    func(s *scanner, to *step) { to.count = s.number() },
+	"commit":   func(s *scanner, to *step) { to.commit = s.number() },
+	"last":     func(s *scanner, to *step) { to.last = s.number() },
+	"rejected": func(s *scanner, to *step) { to.rejected = s.number() },
+	"standing": func(s *scanner, to *step) { to.standing = s.number() },
+	"status":   func(s *scanner, to *step) { to.status = s.signed() },
+	"from":     func(s *scanner, to *step) { to.from = s.role() },
+	"to":       func(s *scanner, to *step) { to.to = s.role() },
+	"preVote":  func(s *scanner, to *step) { to.preVote = s.number() == 1 },
+	"granted":  func(s *scanner, to *step) { to.granted = s.number() == 1 },
+	"word":     func(s *scanner, _ *step) { s.word() },
+	"rest":     func(s *scanner, _ *step) { s.rest = nil },
+}
+
+// wording is one message: texts with a field between each two.
+type wording struct {
+	verb   verb
+	texts  []string
+	fields []func(*scanner, *step)
+}
+
+func says(v verb, pattern string) wording {
+	w := wording{verb: v, texts: strings.Split(pattern, "{")}
+	for i, part := range w.texts[1:] {
+		name, text, _ := strings.Cut(part, "}")
+		w.fields, w.texts[i+1] = append(w.fields, fields[name]), text
+	}
+	return w
+}
+
+// begins reports whether a message begins like w, even if it is cut off before the first field.
+func (w *wording) begins(message []byte) bool {
+	first := w.texts[0]
+	if first == "" {
+		return len(message) > 0 && isDigit(message[0])
+	}
+	n := min(len(first), len(message))
+	return string(message[:n]) == first[:n]
+}
+
+// step parses a message that is not about a machine. It is bad if it only begins like one of the wordings.
+func (p *parser) step(function, message []byte, to *step) form {
+	for _, w := range wordings[string(function)] {
+		if !w.begins(message) {
+			continue
+		}
+		s := &p.message
+		*s = scanner{rest: message}
+		s.text(w.texts[0])
+		for i, read := range w.fields {
+			s.rest = bytes.TrimPrefix(s.rest, []byte(" "))
+			read(s, to)
+			s.text(w.texts[i+1])
+		}
+		if s.bad || len(s.rest) > 0 {
+			return bad
+		}
+		to.verb = w.verb
+		return raft
+	}
+	return other
+}
