@@ -97,7 +97,7 @@ var DqliteApply = sm.MustBuild(sm.KindSpec{
 var DqliteEntry = sm.MustBuild(sm.KindSpec{
 	Name: "entry",
 	Doc: "One log entry in the memory of one dqlite node. Each node has its own machine for it, and gets a new one when it restarts. " +
-		"The trace does not contain its index and term.",
+		"Its index and term follow from other lines of the trace, and may be unknown.",
 	States: []sm.StateSpec{
 		{
 			Name: "CREATED", Flags: sm.Initial | sm.Final, Next: []string{"TRUNCATED", "COMMITTED", "REPLACED", "SNAPSHOTTED"},
