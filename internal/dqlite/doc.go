@@ -22,11 +22,20 @@
 // Only the whole trace shows which states the unknown machines have. To get the kinds before the events, read the trace twice.
 // Both times, the events are the same. [Save] writes a recording.
 //
-// The trace does not say everything, so the events have this from its context:
+// # Nodes and messages
 //
-//   - Machines keep their numbers: sm_id 2 is exec#2. If there are several processes, the numbers of the others continue, and
-//     attributes have the original ones.
-//   - The node of a machine is the thread that created it. Each dqlite node runs in one thread, and gets a new one when it
-//     restarts. But in the tests of dqlite's raft, all nodes share one: the main thread of the test's process.
-//   - An apply-request is caused by the exec that was running on its thread.
+// The lines about machines name no node, index or term. The other lines of dqlite's raft do, and become ordinary events: machines of
+// the kinds node and append-rpc, subjects, and links whose roles say that they are inferred. A line passes three stages:
+//
+//   - The memory finds its machine, and a loop or a fixture finds its node. A dqlite node has its own thread. In the tests of
+//     dqlite's raft, all share the main thread. If a node's ID is unknown, it has the name of its thread.
+//   - The window sorts it by time. Meanwhile, later lines can say the ID of its node, or show that lines are missing.
+//   - The writer follows each node's role and log, and matches messages. It holds its events back, until later lines have said the
+//     terms of entries. A term that stays unknown is 0.
+//
+// Messages have no IDs. An arrival is linked to a send only if no other one in flight has the same nodes, term, previous index and
+// count, and no line between them is known to be missing. One mistake remains possible: the network loses a request, and the trace
+// loses the send of an equal one without any sign.
+//
+// Derived machines need numbers too. If a machine has another number than in the trace, the attribute sm_id has the original.
 package dqlite

@@ -28,10 +28,13 @@ type kinds struct {
 }
 
 // find returns the kind of a name and the number of its state. If they are unknown, it infers them. It returns false if
-// there are too many.
+// there are too many, or if a derived kind has the name.
 func (ks *kinds) find(name, state string) (*kind, sm.State, bool) {
 	k := ks.byName[name]
 	if k == nil {
+		if name == catalog.Node.Name() || name == catalog.AppendRPC.Name() {
+			return nil, 0, false
+		}
 		k = &kind{spec: sm.KindSpec{Name: name, Doc: "Inferred from a trace of dqlite: raftscope does not know this machine."}}
 	}
 	if k.index(state) < 0 {
@@ -99,14 +102,21 @@ func modelOf(name, state string) (model *sm.Kind) {
 	return model
 }
 
-// isFirst reports whether a machine that package catalog knows only is in this state when it is born.
-func isFirst(name, state string) bool {
-	k := modelOf(name, state)
-	if k == nil {
-		return false
+// initial says for each kind and state in package catalog whether machines are born in it.
+var initial = func() map[[2]string]bool {
+	all := make(map[[2]string]bool)
+	for _, k := range catalog.Dqlite() {
+		for _, s := range k.States() {
+			all[[2]string{k.Name(), s.Name}] = s.Flags&sm.Initial != 0
+		}
 	}
-	s, ok := k.State(state)
-	return ok && k.Is(s, sm.Initial)
+	return all
+}()
+
+// stageOf reports whether a machine is only in a state when it is born, or only later. For an unknown state, both are false.
+func stageOf(name, state string) (first, later bool) {
+	first, known := initial[[2]string{name, state}]
+	return first, known && !first
 }
 
 // birth notes a birth and returns which rule it breaks, or "".
@@ -118,13 +128,25 @@ func (k *kind) birth(s sm.State) string {
 	return ""
 }
 
-// move notes a move and returns which rule it breaks, or "".
-func (k *kind) move(from, to sm.State) string {
+// move notes a move and returns which rule it breaks, or "". It breaks none if it only skips states, because lines get lost.
+func (k *kind) move(from, to sm.State) (broken string, skips bool) {
 	k.seen[from] |= 1 << to
-	if k.known && k.allowed[from]&(1<<to) == 0 {
-		return "moved " + k.spec.States[from].Name + " > " + k.spec.States[to].Name + ", which is not allowed"
+	reached := k.allowed[from]
+	if !k.known || reached&(1<<to) != 0 {
+		return "", false
 	}
-	return ""
+	for before := uint64(0); before != reached; {
+		before = reached
+		for s := range k.spec.States {
+			if reached&(1<<s) != 0 {
+				reached |= k.allowed[s]
+			}
+		}
+	}
+	if reached&(1<<to) != 0 {
+		return "", true
+	}
+	return "moved " + k.spec.States[from].Name + " > " + k.spec.States[to].Name + ", which is not allowed", false
 }
 
 // fails reports whether a state means that the operation has failed. In traces, only its name says so.
@@ -161,4 +183,18 @@ func (k *kind) describe() sm.KindSpec {
 		}
 	}
 	return spec
+}
+
+// specs describes all kinds. Nodes come with messages and entries, even if the trace has none.
+func (ks *kinds) specs(hasNodes bool) (specs []sm.KindSpec) {
+	for _, k := range ks.all {
+		specs = append(specs, k.describe())
+	}
+	if !hasNodes {
+		return specs
+	}
+	if ks.byName[catalog.DqliteEntry.Name()] == nil {
+		specs = append(specs, catalog.DqliteEntry.Spec())
+	}
+	return append(specs, catalog.DqliteDerived()...)
 }

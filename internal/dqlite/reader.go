@@ -32,13 +32,20 @@ type Counts struct {
 
 	Machines      int `json:"machines"`
 	Links         int `json:"links"`          // without the inferred ones
-	InferredLinks int `json:"inferred_links"` // from an exec to its apply-request
-	Violations    int `json:"violations"`     // states and moves that dqlite does not allow
+	InferredLinks int `json:"inferred_links"` // from an exec to its apply-request, and to and from messages
+	Violations    int `json:"violations"`     // states and moves that dqlite does not allow, and no lost line explains
 	Processes     int `json:"processes"`
 	Nodes         int `json:"nodes"`
 
 	// OtherThreads share a node, because a recording cannot have a node for each.
 	OtherThreads int `json:"other_threads"`
+
+	DerivedMachines int `json:"derived_machines"` // lives of nodes, and messages; they are not in Machines
+	Received        int `json:"received"`         // AppendEntries requests
+	Linked          int `json:"linked"`           // those of them whose send is known
+	Ambiguous       int `json:"ambiguous"`        // those that several sends fit, or that are next to a gap
+	Gaps            int `json:"gaps"`             // places where lines are missing
+	Clusters        int `json:"clusters"`
 }
 
 func (c *Counts) add(l *line) {
@@ -68,6 +75,9 @@ func (c *Counts) add(l *line) {
 // eventsMax is the largest number of events that Next returns. It is that of a frame in a recording.
 const eventsMax = 4096
 
+// outlivedMin is how much earlier than the others a trace must end, so that its nodes no longer count as running.
+const outlivedMin = int64(100 * time.Millisecond)
+
 // Reader reads traces. Its memory does not grow with their length.
 type Reader struct {
 	traces []*trace
@@ -95,7 +105,7 @@ func (r *Reader) Next() ([]sm.Event, error) {
 	w := &r.writer
 	w.events = w.events[:copy(w.events, w.events[r.taken:])]
 	r.taken = 0
-	for len(w.events) < eventsMax {
+	for len(w.events) < eventsMax+heldMax {
 		more, err := r.read()
 		if err != nil {
 			r.err = err
@@ -109,14 +119,18 @@ func (r *Reader) Next() ([]sm.Event, error) {
 			break
 		}
 		w.add(next)
+		if i := next.loop.trace; r.memory.lasts[i] == next && r.traces[i].ended && r.window.newest-next.at > outlivedMin {
+			w.endTrace(i)
+		}
 	}
 	r.taken = min(len(w.events), eventsMax)
+	w.settle(r.taken)
 	switch {
-	case r.taken > 0:
-		return w.events[:r.taken], nil
-	case w.seq == 0:
+	case w.last == 0 && len(r.window.records) == 0:
 		r.err = ErrNoMachines
 		return nil, r.err
+	case r.taken > 0:
+		return w.events[:r.taken], nil
 	}
 	return nil, io.EOF
 }
@@ -139,10 +153,6 @@ func (r *Reader) read() (more bool, err error) {
 		return false, nil
 	}
 	t := r.traces[first]
-	if t.line.form == raft {
-		t.line.form = other
-		return true, nil
-	}
 	if rec := r.memory.record(first, &t.line); rec != nil {
 		r.window.add(rec)
 	} else {
@@ -168,11 +178,7 @@ func (r *Reader) Start() time.Time { return time.Unix(0, r.writer.start).UTC() }
 // Kinds returns the kinds of the machines. They are complete when Next has returned io.EOF, because the traces show step by step
 // which states an unknown machine has.
 func (r *Reader) Kinds() []sm.KindSpec {
-	var specs []sm.KindSpec
-	for _, k := range r.writer.kinds.all {
-		specs = append(specs, k.describe())
-	}
-	return specs
+	return r.writer.kinds.specs(r.writer.lives > 0)
 }
 
 // Counts returns what was read so far.

@@ -113,7 +113,7 @@ func TestLongLine(t *testing.T) {
 		line := io.LimitReader(zeros{}, 100<<20)
 		r := dqlite.NewReader(io.MultiReader(strings.NewReader(begin), line, strings.NewReader("\n"+long("7 0 entry pid: 7 sm_id: 1 CREATED |\n"))))
 		events, err := r.Next()
-		if c := r.Counts(); err != nil || len(events) != 1 || c.OtherLines+c.BadLines != 1 || (c.BadLines == 1) != (begin != "") {
+		if c := r.Counts(); err != nil || len(events) != 1+c.BadLines || c.OtherLines+c.BadLines != 1 || (c.BadLines == 1) != (begin != "") {
 			t.Errorf("%q: %d events, %v, %+v", begin, len(events), err, c)
 		}
 	}

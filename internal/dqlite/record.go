@@ -2,6 +2,7 @@ package dqlite
 
 import (
 	"cmp"
+	"strconv"
 
 	"raftscope/internal/human"
 	"raftscope/sm"
@@ -10,48 +11,85 @@ import (
 
 // process is one process of a trace. Each numbers its machines from 1.
 type process struct {
+	pace
 	id     uint64
 	number int       // among all processes, from 1
-	newest int64     // time of its latest line
-	shift  int64     // added to its times, see window.add
 	top    uint64    // highest number of a machine
+	latest *machine  // that has it
 	births []*record // the first lines of its machines that are still in the window, by the number of the machine
 
 	// Only for the writer.
-	base     int64 // added to the numbers of its machines
-	numbered bool  // base is set
+	base     int64  // added to the numbers of its machines
+	numbered bool   // base is set
+	reached  uint64 // highest number of a machine that is born
+	torn     bool   // the machine after that one is missing, and so may be any line until the next birth
+	cluster  *cluster
 }
 
 // thread is a thread of a process.
 type thread struct {
 	id      uint64
 	process *process
-	exec    *machine // the newest exec that is running on it and may ask raft for something
+	exec    *machine // that is about to ask raft for something
+	apply   *record  // the birth of an apply-request that has no exec yet
 	node    string   // empty until it creates a machine
 }
 
 // machine is a machine of a trace.
 type machine struct {
-	process *process
-	thread  *thread // that created it
-	number  uint64  // in its process
-	name    string
+	process  *process
+	thread   *thread // that created it
+	number   uint64  // in its process
+	name     string
+	life     *life    // nil if unknown
+	first    string   // the state in which it was born, if it never returns there
+	late     bool     // the line of its birth is missing
+	followed bool     // the trace has the birth of the next number
+	exec     *machine // of an apply-request
 
 	// Only for the writer.
-	id    sm.ID // zero until it is born
-	kind  *kind
-	state sm.State
+	tracked
+	kind    *kind
+	node    *node    // nil if unknown
+	epoch   epoch    // of its last move
+	entry   *entry   // of an entry whose index is known
+	request *request // of an append-follower and of its disk write, until they end
 }
 
-// record is a line with what the lines before it say about its machine.
+func (m *machine) is(k *sm.Kind) bool { return m.name == k.Name() }
+
+func (m *machine) writes() bool {
+	return m.is(catalog.DqliteAppend) || m.is(catalog.DqliteFixtureAppend)
+}
+
+// record is a line with what the lines around it say about its machine and its node.
 type record struct {
 	form
-	at    int64 // nanoseconds since 1970
+	born     bool // it is the machine's first line
+	afterGap bool
+	at       int64 // nanoseconds since 1970
+	loop     *loop
+	life     *life // nil if unknown
+
+	// Of a line about a machine.
 	m     *machine
-	cause *machine // of a link, or the exec that probably caused a new apply-request
-	born  bool     // it is the machine's first line
+	cause *machine // of a link, or the exec that caused a new apply-request
 	word  string
 	value string
+
+	// Of a line of raft.
+	step  *step
+	twins *twins  // if it sends a request
+	send  *record // if it gets a request: the only send in flight that looks like it
+}
+
+// newEntries returns how many new entries an append-follower has, if the record says so.
+func (r *record) newEntries() (n uint64, ok bool) {
+	if r.form != attr || r.word != catalog.AttrDqliteNewEntries {
+		return 0, false
+	}
+	n, err := strconv.ParseUint(r.value, 10, 64)
+	return n, err == nil
 }
 
 // Limits on what is remembered. In real traces, nothing that happened so long ago is mentioned again.
@@ -59,6 +97,7 @@ const (
 	machinesMax  = 1 << 18
 	processesMax = 1 << 14
 	threadsMax   = 1 << 14
+	twinsMax     = 1 << 12
 	textsMax     = 1 << 12
 )
 
@@ -66,6 +105,10 @@ type (
 	processKey struct {
 		trace int // traces can come from different containers, whose process IDs are the same
 		id    uint64
+	}
+	loopKey struct {
+		trace  int
+		thread uint64
 	}
 	threadKey struct {
 		process int
@@ -83,8 +126,12 @@ type memory struct {
 	processes recent[processKey, *process]
 	threads   recent[threadKey, *thread]
 	machines  recent[machineKey, *machine]
+	loops     recent[loopKey, *loop]
+	twins     recent[twinsKey, *twins]
 	texts     map[string]string // names, so that each is in memory only once
 	started   int               // number of processes
+	lasts     map[int]*record   // the newest one of each trace
+	afterGap  bool              // lines are missing before the next record
 }
 
 func newMemory() memory {
@@ -92,15 +139,35 @@ func newMemory() memory {
 		processes: newRecent[processKey, *process](processesMax),
 		threads:   newRecent[threadKey, *thread](threadsMax),
 		machines:  newRecent[machineKey, *machine](machinesMax),
+		lasts:     make(map[int]*record),
+		loops:     newRecent[loopKey, *loop](threadsMax),
+		twins:     newRecent[twinsKey, *twins](twinsMax),
 		texts:     make(map[string]string),
 	}
 }
 
 // record returns the record of a line from a trace, or nil if it is about a machine that the trace does not have.
-func (y *memory) record(trace int, l *line) *record {
-	if l.form == state {
-		return y.state(trace, l)
+func (y *memory) record(trace int, l *line) (r *record) {
+	o := y.loop(trace, l.thread)
+	switch l.form {
+	case raft:
+		r = &record{form: raft, at: l.at, step: new(l.step)}
+		y.countTwins(r)
+	case state:
+		r = y.state(o, l)
+	default:
+		r = y.detail(trace, l)
 	}
+	if y.afterGap = y.afterGap || l.afterGap; r != nil {
+		r.afterGap, y.afterGap = y.afterGap, false
+		y.lasts[trace] = r
+		o.take(r)
+	}
+	return r
+}
+
+// detail returns the record of a link or an attribute.
+func (y *memory) detail(trace int, l *line) *record {
 	r := &record{form: l.form, at: l.at, m: y.machine(trace, l.key)}
 	if l.form == relate {
 		r.cause = y.machine(trace, l.cause)
@@ -113,33 +180,71 @@ func (y *memory) record(trace int, l *line) *record {
 	return r
 }
 
-func (y *memory) state(trace int, l *line) *record {
+func (y *memory) state(o *loop, l *line) *record {
 	r := &record{form: state, at: l.at, word: y.text(l.word)}
 	name := y.text(l.name)
-	r.m = y.machine(trace, l.key)
-	if r.m == nil || r.m.isReplaced(name, r.word) {
+	r.m = y.machine(o.trace, l.key)
+	if r.m == nil || r.m.name != name || r.m.isBornAgain(r.word, o) {
 		r.born = true
-		r.m = y.newMachine(trace, l, name, r.m != nil)
+		r.m = y.newMachine(o.trace, l, name, r.m != nil)
+		r.m.thread = y.thread(r.m.process, l.thread)
+		y.order(r.m, r.word)
 	}
-	t := y.thread(r.m.process, l.thread)
-	if r.born {
-		r.m.thread = t
-	}
-	switch {
-	case name == catalog.DqliteExec.Name() && (r.word == catalog.DqlitePolled || r.word == catalog.DqliteRunning):
-		t.exec = r.m
-	case t.exec == r.m:
-		t.exec = nil
-	case r.born && name == catalog.DqliteApply.Name():
-		r.cause = t.exec
-	}
+	r.m.thread.findExec(r)
 	return r
 }
 
-// isReplaced reports whether a line that seems to be about m is about a machine of a new process with the same ID. After a
+// findExec finds the exec that causes an apply-request. In 2024, it is polled right before, and may make another request when
+// that one is complete. In 2026, several run at a time, and the right one begins to wait right after.
+func (t *thread) findExec(r *record) {
+	switch m := r.m; {
+	case m.is(catalog.DqliteExec):
+		if r.word == catalog.DqliteWaitingApply && t.apply != nil {
+			t.apply.cause = m
+		}
+		if t.exec, t.apply = nil, nil; r.word == catalog.DqlitePolled {
+			t.exec = m
+		}
+	case !m.is(catalog.DqliteApply) || m.late:
+		if r.word == catalog.Applied {
+			t.exec = nil
+		}
+	case r.born:
+		r.cause, m.exec = t.exec, t.exec
+		t.exec, t.apply = nil, r
+	default:
+		t.exec = m.exec
+	}
+}
+
+// isBornAgain reports whether a line that seems to be about m is about a machine of a new process with the same ID. After a
 // restart, a container has the same process IDs again.
-func (m *machine) isReplaced(name, state string) bool {
-	return m.name != name || m.number == 1 && m.process.top > 1 && isFirst(name, state)
+func (m *machine) isBornAgain(state string, o *loop) bool {
+	first := state == m.first
+	if m.late {
+		first, _ = stageOf(m.name, state)
+	}
+	return first && (m.number < m.process.top || o.isStarting())
+}
+
+// order notes whether a new machine begins with its birth, and whether its neighbors do.
+func (y *memory) order(m *machine, state string) {
+	p := m.process
+	first, later := stageOf(m.name, state)
+	if m.late = later; first {
+		m.first = state
+	}
+	before := p.latest
+	if m.number > p.top {
+		p.top, p.latest = m.number, m
+	} else {
+		before = y.machines.get(machineKey{p.number, m.number - 1})
+		next := y.machines.get(machineKey{p.number, m.number + 1})
+		m.followed = next != nil && !next.late
+	}
+	if before != nil && before.number+1 == m.number {
+		before.followed = !m.late
+	}
 }
 
 func (y *memory) newMachine(trace int, l *line, name string, restarted bool) *machine {
@@ -150,7 +255,6 @@ func (y *memory) newMachine(trace int, l *line, name string, restarted bool) *ma
 		p = &process{id: l.process, number: y.started}
 		y.processes.set(k, p)
 	}
-	p.top = max(p.top, l.number)
 	m := &machine{process: p, number: l.number, name: name}
 	y.machines.set(machineKey{p.number, l.number}, m)
 	return m
@@ -172,6 +276,16 @@ func (y *memory) thread(p *process, id uint64) *thread {
 		y.threads.set(k, t)
 	}
 	return t
+}
+
+func (y *memory) loop(trace int, thread uint64) *loop {
+	k := loopKey{trace, thread}
+	o := y.loops.get(k)
+	if o == nil {
+		o = &loop{trace: trace, thread: thread}
+		y.loops.set(k, o)
+	}
+	return o
 }
 
 // text returns a name as a string that is safe to show.

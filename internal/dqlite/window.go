@@ -6,12 +6,18 @@ import (
 )
 
 const (
-	// windowMax is how many lines about machines wait until they are in order.
+	// windowMax is how many lines wait until they are in order, and until later ones say which node they are about.
 	windowMax = 1 << 14
 	// backMax is how much earlier than the lines before it a line can be. dqlite takes the time before it prints, so lines of
 	// several threads are up to 4 ms out of order.
 	backMax = int64(100 * time.Millisecond)
 )
+
+// pace is the time of a process.
+type pace struct {
+	newest int64 // time of its latest line
+	shift  int64 // added to its times, see window.add
+}
 
 // window puts records in order of their times. Those of the same time stay in the order in which they came.
 type window struct {
@@ -25,7 +31,10 @@ type window struct {
 // earlier than what has left the window, it keeps its pace: it then begins now. This happens if traces were joined in the
 // wrong order.
 func (w *window) add(r *record) {
-	p := r.m.process
+	p := &r.loop.pace
+	if r.loop.process != nil {
+		p = &r.loop.process.pace
+	}
 	if p.newest == 0 && r.at < w.passed {
 		p.shift = w.newest - r.at
 	}
@@ -33,13 +42,17 @@ func (w *window) add(r *record) {
 	if at < p.newest-backMax || at < w.passed {
 		at = max(p.newest, w.passed)
 	}
+	if r.life != nil && r.life.runs {
+		at = max(at, r.loop.at) // the order of a node's lines has a meaning
+	}
 	if at != r.at {
 		w.late++
 	}
-	r.at = at
+	r.at, r.loop.at = at, at
 	p.newest, w.newest = max(p.newest, at), max(w.newest, at)
 	w.records = insert(w.records, r, func(x *record) bool { return x.at <= at })
-	if r.born {
+	if r.born && !r.m.late {
+		p := r.m.process
 		p.births = insert(p.births, r, func(x *record) bool { return x.m.number <= r.m.number })
 	}
 }

@@ -1,8 +1,8 @@
 package dqlite
 
 import (
-	"fmt"
 	"math"
+	"slices"
 	"strconv"
 
 	"raftscope/replay"
@@ -19,25 +19,51 @@ type writer struct {
 	counts *Counts
 	events []sm.Event // not yet taken by the reader
 	seq    uint64
-	start  int64 // time of the first record, in nanoseconds since 1970
+	start  int64 // time of the first event, in nanoseconds since 1970
+	now    int64 // time of the current record
 	last   sm.ID
 	names  map[string]int // of nodes, and how many would have the same
+
+	epoch     epoch
+	lives     int
+	cluster   *cluster // the newest one that is not a fixture's
+	unsettled []*entry // whose births are in events
 }
 
 func (w *writer) add(r *record) {
-	if w.seq == 0 {
-		w.start = r.at
+	w.now = r.at
+	if p := r.loop.process; p != nil && p.torn {
+		w.epoch++
 	}
-	w.bear(r.m, r.at)
-	if r.cause != nil {
-		w.bear(r.cause, r.at)
+	if r.afterGap {
+		w.gap(gapLine)
 	}
 	switch {
+	case r.step != nil:
+		w.step(r)
+	case r.born && r.m.late:
+		w.birth(r)
 	case r.born:
+		w.bear(r.m)
+	default:
+		w.change(r)
+	}
+	if r.life != nil && r.life.newest == r {
+		r.life.newest = nil
+	}
+}
+
+// change writes a record about a machine that is not its first one.
+func (w *writer) change(r *record) {
+	w.bear(r.m)
+	if r.cause != nil {
+		w.bear(r.cause)
+	}
+	switch {
 	case r.m.id == 0 || r.cause != nil && r.cause.id == 0:
 		w.counts.SkippedLines++
 	case r.form == attr:
-		w.attribute(r.m, r.at, r.word, r.value)
+		w.attribute(r)
 	case r.form == relate:
 		w.link(r)
 	default:
@@ -45,45 +71,89 @@ func (w *writer) add(r *record) {
 	}
 }
 
-// bear writes the birth of m, unless it was written before. The machines of a process must be born in the order of their
-// numbers. If m has a higher number than others, these were created before it, and only printed later.
-func (w *writer) bear(m *machine, at int64) {
+// bear writes the birth of m, unless it was written before. To keep their numbers, the machines of a process must be born in that
+// order. If m has a higher number than others, these were created before it, and only printed later.
+func (w *writer) bear(m *machine) {
 	p := m.process
-	for len(p.births) > 0 && p.births[0].m.number <= m.number && m.id == 0 {
-		r := p.births[0]
-		p.births[0] = nil
-		p.births = p.births[1:]
-		w.birth(r, at)
+	for i := 0; m.id == 0 && i < len(p.births) && p.births[i].m.number <= m.number; {
+		r := p.births[i]
+		switch {
+		case r.m != m && w.lives > 0: // derived machines have taken the numbers anyway
+			i++
+			continue
+		case i == 0:
+			p.births[0], p.births = nil, p.births[1:]
+		default:
+			p.births = slices.Delete(p.births, i, i+1)
+		}
+		w.birth(r)
 	}
 }
 
-func (w *writer) birth(r *record, at int64) {
-	m := r.m
+func (w *writer) birth(r *record) {
+	m, p := r.m, r.m.process
 	k, s, ok := w.kinds.find(m.name, r.word)
 	if !ok {
 		w.counts.SkippedLines++
 		return
 	}
+	if p.reached == 0 && (m.late || m.number > 1 && (len(p.births) == 0 || p.births[0].m.number > 1)) {
+		w.gap(gapStart)
+	}
+	if m.node = w.nodeOf(m.life); m.node != nil {
+		m.place = m.node.place
+	} else {
+		w.name(m.thread)
+		m.place = place{m.thread.node, 1}
+	}
 	w.counts.Machines++
-	m.id, m.kind, m.state = w.id(m), k, s
-	w.last = m.id
-	w.name(m.thread)
-	w.event(m, at, sm.Event{Type: sm.Born, State: s, Kind: m.name})
-	if m.process.number > 1 || uint64(m.id) != m.number {
-		w.event(m, at, sm.Event{Type: sm.Attributed, Key: catalog.AttrProcess, Num: int64(m.process.id)})
-		w.event(m, at, sm.Event{Type: sm.Attributed, Key: catalog.AttrNumber, Num: int64(m.number)})
+	m.id, m.kind, m.state, m.epoch = w.id(m), k, s, w.epoch
+	w.event(&m.tracked, sm.Event{Type: sm.Born, State: s, Kind: m.name})
+	if p.number > 1 {
+		w.number(&m.tracked, catalog.AttrProcess, p.id)
 	}
-	if m.thread.node == OtherThreads {
-		w.event(m, at, sm.Event{Type: sm.Attributed, Key: catalog.AttrThread, Num: int64(m.thread.id)})
+	if p.number > 1 || uint64(m.id) != m.number {
+		w.number(&m.tracked, catalog.AttrNumber, m.number)
 	}
-	w.violation(m, at, k.birth(s))
-	if r.cause != nil && r.cause.id != 0 {
-		w.counts.InferredLinks++
-		w.event(m, at, sm.Event{Type: sm.Linked, Other: r.cause.id, Key: catalog.InferProposes})
+	if m.place.node == OtherThreads {
+		w.number(&m.tracked, catalog.AttrThread, m.thread.id)
+	}
+	if !m.late {
+		w.violation(m, k.birth(s))
+		w.explain(m, r.cause)
+	}
+	w.findGap(m)
+}
+
+// explain writes what the lines before its birth say about a machine.
+func (w *writer) explain(m, exec *machine) {
+	if exec != nil && exec.id != 0 && exec.epoch == w.epoch {
+		w.infer(&exec.tracked, &m.tracked, catalog.InferProposes)
+	}
+	switch n := m.node; {
+	case n == nil:
+		if w.lives > 0 && (m.writes() || m.is(catalog.DqliteAppendFollower)) { // some node's log may have changed
+			w.epoch++
+		}
+	case m.is(catalog.DqliteEntry):
+		w.createEntry(n, m)
+	case m.is(catalog.DqliteAppendFollower):
+		w.beginRequest(n, m)
+	case m.is(catalog.DqliteApply) && n.batch.left == 0 && n.tenure != nil && n.hasLast:
+		n.batch = batch{next: n.last + 1, left: 1, term: n.tenure}
 	}
 }
 
-// id returns the ID of a new machine. IDs go up, so only the machines of the first process keep their numbers.
+// owner returns the node of a machine, or nil if it is unknown or the node now has another name.
+func (w *writer) owner(m *machine) *node {
+	if m.node == nil || w.nodeOf(m.life) != m.node {
+		return nil
+	}
+	return m.node
+}
+
+// id returns the ID of a new machine. IDs go up, so only the machines of the first process keep their numbers, and only
+// until a machine is derived.
 func (w *writer) id(m *machine) sm.ID {
 	p := m.process
 	if p.number > 1 && !p.numbered {
@@ -95,7 +165,7 @@ func (w *writer) id(m *machine) sm.ID {
 	return w.last + 1
 }
 
-// name gives a thread the name of a node, because a trace does not name the nodes: "t7530" for thread 7530. Each test of dqlite's
+// name gives a thread the name of a node, for machines whose node is unknown: "t7530" for thread 7530. Each test of dqlite's
 // raft runs in the main thread of its own process, so it is "p5990". The cockpit would shorten names of more than 8 characters.
 func (w *writer) name(t *thread) {
 	switch {
@@ -111,56 +181,68 @@ func (w *writer) name(t *thread) {
 	if t.id == t.process.id {
 		name = "p" + strconv.FormatUint(t.id, 10)
 	}
-	w.names[name]++
-	t.node = name
-	if n := w.names[name]; n > 1 {
-		t.node += fmt.Sprintf(".%d", n)
-	}
+	t.node = w.unique(name)
 }
 
 func (w *writer) link(r *record) {
 	w.counts.Links++
 	// A follower is linked to the entries that it is about to truncate. But one that was truncated before comes back.
 	removed := r.m.id < r.cause.id && r.m.kind.spec.States[r.m.state].Name != catalog.Truncated
-	w.event(r.m, r.at, sm.Event{Type: sm.Linked, Other: r.cause.id, Key: catalog.DqliteRole(r.cause.name, r.m.name, removed)})
+	w.event(&r.m.tracked, sm.Event{Type: sm.Linked, Other: r.cause.id, Key: catalog.DqliteRole(r.cause.name, r.m.name, removed)})
+	if e := r.cause.entry; e != nil && r.m.writes() {
+		w.cover(r.m, catalog.Range{First: e.index, Last: e.index})
+	}
+	if n := w.owner(r.cause); n != nil && r.cause.request != nil {
+		w.relateRequest(n, r.cause.request, r.m)
+	}
 }
 
 func (w *writer) move(r *record) {
-	k, to, ok := w.kinds.find(r.m.name, r.word)
+	m := r.m
+	k, to, ok := w.kinds.find(m.name, r.word)
 	if !ok {
 		w.counts.SkippedLines++
 		return
 	}
-	from := r.m.state
-	r.m.state = to
-	w.violation(r.m, r.at, k.move(from, to))
-	e := sm.Event{Type: sm.Moved, From: from, State: to}
+	broken, skips := k.move(m.state, to)
+	if skips {
+		w.gap(gapStates)
+	}
+	w.violation(m, broken)
+	e := sm.Event{Type: sm.Moved, From: m.state, State: to}
 	if k.fails(to) {
 		e.Type = sm.Failed
 	}
-	w.event(r.m, r.at, e)
+	m.state, m.epoch = to, w.epoch
+	w.event(&m.tracked, e)
+	switch n, q := w.owner(m), m.request; {
+	case n == nil:
+	case m.is(catalog.DqliteEntry):
+		w.moveEntry(n, m.entry, r.word)
+	case q == nil, k.spec.States[to].Flags&sm.Final == 0:
+	case m.writes():
+		m.request = nil
+		w.stored(n, q, e.Type == sm.Failed)
+	default:
+		m.request = nil
+		w.endRequest(n, q)
+	}
 }
 
-func (w *writer) attribute(m *machine, at int64, key, value string) {
-	e := sm.Event{Type: sm.Attributed, Key: key, Text: value, IsText: true}
-	if n, err := strconv.ParseInt(value, 10, 64); err == nil {
+func (w *writer) attribute(r *record) {
+	e := sm.Event{Type: sm.Attributed, Key: r.word, Text: r.value, IsText: true}
+	if n, err := strconv.ParseInt(r.value, 10, 64); err == nil {
 		e.Num, e.Text, e.IsText = n, "", false
 	}
-	w.event(m, at, e)
-}
-
-func (w *writer) violation(m *machine, at int64, why string) {
-	if why != "" {
-		w.counts.Violations++
-		w.event(m, at, sm.Event{Type: sm.Violation, Text: why})
+	w.event(&r.m.tracked, e)
+	if fresh, ok := r.newEntries(); ok && r.m.request != nil && w.owner(r.m) != nil {
+		w.accept(r.m.node, r.m.request, fresh)
 	}
 }
 
-// event completes an event of m and writes it.
-func (w *writer) event(m *machine, at int64, e sm.Event) {
-	w.seq++
-	e.Seq, e.At = w.seq, sm.Time(at-w.start)
-	e.Wall = int64(e.At)
-	e.Machine, e.Node, e.Life = m.id, m.thread.node, 1
-	w.events = append(w.events, e)
+func (w *writer) violation(m *machine, why string) {
+	if why != "" {
+		w.counts.Violations++
+		w.event(&m.tracked, sm.Event{Type: sm.Violation, Text: why})
+	}
 }

@@ -1,0 +1,128 @@
+package dqlite
+
+import "slices"
+
+// life is the time of a node from one start to the next stop. Few lines say which node prints them, so a life often gets its ID
+// while its first records are waiting in the window.
+type life struct {
+	id      uint64 // zero if no line has said it
+	runs    bool   // a line shows that this is a node, and not just any thread
+	start   *step  // nil if the trace lacks it
+	role    role
+	ready   bool // its start is over
+	trace   int
+	thread  uint64
+	process *process // nil until it has a machine
+	fixture *fixture // nil if it has its own thread
+	newest  *record  // nil once the writer has had it
+
+	node *node // only for the writer
+}
+
+// loop is the event loop of a thread. It finds out which node each line of the thread is about.
+type loop struct {
+	pace // until its process is known
+
+	trace   int
+	thread  uint64
+	process *process
+	at      int64     // time of its latest record
+	life    *life     // unless it is a fixture
+	fixture *fixture  // if several nodes share the thread
+	steps   []*record // since the last line about a machine
+	voters  []uint64  // the first two of the newest configuration that it has printed
+}
+
+// stepsMax limits loop.steps.
+const stepsMax = 64
+
+func (o *loop) newLife() *life { return &life{trace: o.trace, thread: o.thread, fixture: o.fixture} }
+
+// isStarting reports whether a node has begun to start since the last line about a machine.
+func (o *loop) isStarting() bool { return slices.ContainsFunc(o.steps, isStart) }
+
+func isStart(r *record) bool { return r.step.verb == starts }
+
+// take sets the life of a record.
+func (o *loop) take(r *record) {
+	r.loop = o
+	if r.m != nil {
+		if r.m.process != o.process {
+			o.enter(r.m)
+		}
+		clear(o.steps)
+		o.steps = o.steps[:0]
+	} else if len(o.steps) < stepsMax {
+		o.steps = append(o.steps, r)
+	}
+	if o.fixture != nil {
+		o.fixture.take(r)
+	} else {
+		o.own(r)
+	}
+	if r.step != nil && r.life != nil {
+		o.identify(r.life, r.step)
+	}
+}
+
+// enter handles the first machine of a process. Only such a line has the true process ID. dqlite never runs a node in the main
+// thread, so that is the fixture of its tests.
+func (o *loop) enter(m *machine) {
+	if o.process != nil { // the thread's ID is used again
+		for len(o.steps) > 0 && !isStart(o.steps[0]) {
+			o.steps = o.steps[1:]
+		}
+		if len(o.steps) == 0 {
+			o.life = nil
+		}
+	}
+	o.process, o.fixture = m.process, nil
+	if o.thread == m.process.id {
+		o.fixture = &fixture{loop: o, counted: true}
+		for _, r := range o.steps {
+			o.fixture.take(r)
+		}
+	}
+}
+
+// own takes a record of a thread that has at most one node at a time.
+func (o *loop) own(r *record) {
+	if o.life == nil || r.step != nil && o.life.isOver(r.step) {
+		o.life = o.newLife()
+	}
+	l := o.life
+	r.life, l.newest = l, r
+	if r.step == nil {
+		l.process = o.process
+		if r.born {
+			r.m.life = l
+		}
+		return
+	}
+	switch r.step.verb {
+	case starts:
+		l.runs, l.start = true, r.step
+	case changesRole, leads, proposes, proposesBarrier, sendsAppend:
+		l.runs, l.ready = true, true
+	}
+	if r.step.self != 0 {
+		l.runs, l.ready, l.id = true, true, r.step.self
+	}
+}
+
+// isOver reports whether a step must be of another life.
+func (l *life) isOver(s *step) bool {
+	return s.verb == starts || l.ready && s.verb == changesRole && s.from == unavailable || l.id != 0 && s.self != 0 && s.self != l.id
+}
+
+// identify finds the ID of a node that elects itself: it is the only voter.
+func (o *loop) identify(l *life, s *step) {
+	switch {
+	case s.verb == starts, s.verb == configBegins:
+		o.voters = o.voters[:0]
+	case s.verb == configMember && s.standing == voterStanding && len(o.voters) < 2:
+		o.voters = append(o.voters, s.peer)
+	case s.verb == electsItself && l.id == 0 && len(o.voters) == 1:
+		l.id = o.voters[0]
+	}
+}
