@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -100,7 +101,7 @@ func writeJSON(w io.Writer, v any) error {
 // checkFiles checks runs one after the other. It stops at one that cannot be read.
 func checkFiles(ctx context.Context, s streams, paths []string, cut cutFlags, asJSON bool) error {
 	perRun := 1
-	if slices.ContainsFunc(paths, holdsServers) {
+	if slices.ContainsFunc(paths, holdsServers) || input.OfAll(ctx, paths) == input.Trace {
 		perRun = len(paths)
 	}
 	broken := false

@@ -152,9 +152,13 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	switch path := j.in.paths[0]; {
 	case j.in.servers != nil:
 		got, err = j.in.stream(ctx, shown, nil)
-	case input.Of(path) == input.Trace:
-		if sink.run.Header, err = load.Trace(path).Header(); err == nil {
-			got.complete, err = true, load.Trace(path).Read(ctx, shown)
+	case j.in.traces != nil:
+		traces := load.Traces{Paths: j.in.traces, Warn: func(text string) {
+			erase()
+			warnOfTrace(j.s.err, text)
+		}}
+		if sink.run.Header, err = traces.Header(ctx); err == nil {
+			got.complete, err = true, traces.Read(ctx, shown)
 		}
 	default:
 		if sink.run.Header, err = recordedHeader(path); err == nil {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -36,9 +37,9 @@ func newImport(s streams) *cobra.Command {
 			"It prints a trace to standard error if LIBDQLITE_TRACE=1 is set. For dqlite's own\n" +
 			"tests, add --show-stderr. You can also look at a trace without importing it:\n" +
 			"raftscope replay TRACE\n\n" +
-			"TRACE is a file, or - for standard input. Several traces are merged by time.\n" +
-			"A trace does not name the nodes, so they are called by their thread, like t7530. Each\n" +
-			"test of dqlite's raft is a process of its own, like p5990.\n\n" +
+			"TRACE is a file, or - for standard input. It can also be dqlite's crash trace. Several\n" +
+			"traces, one for each process, join into one run. Their messages correct the clocks of\n" +
+			"files, but not of pipes. A node whose ID is unknown is named after its thread, like t7530.\n\n" +
 			"If the trace has problems, the command counts them:\n" +
 			"  damaged line   cut off, for example because dqlite was killed\n" +
 			"  unusable line  about a machine whose first line is missing\n" +
@@ -77,14 +78,14 @@ func newImport(s streams) *cobra.Command {
 					_, err = advise(s.out, "Imported %s. To look at it, type: raftscope replay %s\n", human.Plural(got.Events, "event"), human.ShellWord(to))
 					return err
 				}
-				counts, err := importTraces(c.Context(), s, args[1:], to, force)
+				got, err := importTraces(c.Context(), s, args[1:], to, force)
 				if err != nil {
 					return err
 				}
 				if asJSON {
-					return writeJSON(s.out, counts)
+					return writeJSON(s.out, got)
 				}
-				return writeCounts(s.out, counts, to)
+				return writeCounts(s.out, got.Counts, to)
 			})
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
@@ -102,39 +103,61 @@ func newImport(s streams) *cobra.Command {
 	return c
 }
 
+// tracesJSON is the result of import dqlite.
+type tracesJSON struct {
+	dqlite.Counts
+	Warnings []string `json:"warnings"`
+}
+
 // importTraces writes a recording with the contents of dqlite's traces. If it fails, it leaves no file.
-func importTraces(ctx context.Context, s streams, paths []string, to string, force bool) (dqlite.Counts, error) {
-	var traces []io.Reader
+func importTraces(ctx context.Context, s streams, paths []string, to string, force bool) (tracesJSON, error) {
+	var traces, previews []io.Reader
 	var names []string
-	for _, path := range paths {
+	for _, path := range distinctFiles(paths) {
 		trace, name := s.in, "stdin"
 		if path != input.Stdin {
 			name = path
 			file, err := openImported(path, "trace", to)
 			if err != nil {
-				return dqlite.Counts{}, err
+				return tracesJSON{}, err
 			}
 			defer file.Close()
 			trace = file
 		}
+		previews = append(previews, canceledReader{ctx, previewOf(trace)})
 		traces, names = append(traces, canceledReader{ctx, trace}), append(names, name)
 	}
-	r := dqlite.NewReader(traces...)
-	err := atomicwrite.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
+	clocks, err := dqlite.CompareClocks(previews...)
+	if err != nil {
+		return tracesJSON{}, err
+	}
+	r := clocks.NewReader(traces...)
+	err = atomicwrite.File(to, force, func(name string) error { return dqlite.Save(ctx, name, r) })
 	switch unread := r.Err(); {
 	case errors.Is(unread, dqlite.ErrNoMachines):
-		return r.Counts(), fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)
+		return tracesJSON{}, fmt.Errorf("%s: %w", strings.Join(names, ", "), unread)
 	case unread != nil:
-		return r.Counts(), unread // it already names the file
+		return tracesJSON{}, unread // it already names the file
 	case errors.Is(err, fs.ErrExist):
-		return r.Counts(), atomicwrite.ExistsError("output", to)
+		return tracesJSON{}, atomicwrite.ExistsError("output", to)
 	case err != nil:
-		return r.Counts(), fmt.Errorf("write %s: %w", to, err)
+		return tracesJSON{}, fmt.Errorf("write %s: %w", to, err)
 	}
-	for _, i := range r.Unused() {
-		fmt.Fprintf(s.err, "raftscope: warning: %s has no lines about state machines\n", human.ShellWord(names[i]))
+	got := tracesJSON{r.Counts(), r.Warnings(names)}
+	for _, text := range got.Warnings {
+		warnOfTrace(s.err, text)
 	}
-	return r.Counts(), nil
+	return got, nil
+}
+
+// previewOf returns a second reader of a regular file. A pipe can only be read once, so its preview is empty.
+func previewOf(r io.Reader) io.Reader {
+	if file, ok := r.(*os.File); ok {
+		if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
+			return io.NewSectionReader(file, 0, math.MaxInt64)
+		}
+	}
+	return strings.NewReader("")
 }
 
 // openImported opens a file to import. It refuses the file that the recording would overwrite, and calls it what.

@@ -27,7 +27,7 @@ func TestImport(t *testing.T) {
 	want := `Imported 3 machines on 1 node, with 1 link and 1 inferred, from 7 of 9 lines.
 It has 1 damaged line and 1 violation. To see what that means, type: raftscope help import
 To look at it, type: raftscope replay ` + path + "\n"
-	if status != 0 || out != want || errs != "" {
+	if status != 0 || out != want || errs != "raftscope: warning: stdin has 1 damaged line, at line 9\n" {
 		t.Errorf("status %d, errors %q, output\n%s", status, errs, out)
 	}
 	want = `machine             node   state      start     took

@@ -50,18 +50,23 @@ func splitRoot(args []string) (paths []string, root string) {
 	return paths, last
 }
 
-// runFiles is what a command reads as one run: a recording, a trace, or the recordings of real servers.
+// runFiles is what a command reads as one run: a recording, traces of dqlite, or the recordings of real servers.
 type runFiles struct {
 	paths   []string // as the user typed them
 	servers []string // the files with recordings of servers; nil if the only path is something else
+	traces  []string // nil unless all paths are traces
 	ignored []string // files in its folders that end in .rsc, but are no recordings
 	cut     cutFlags
 }
 
 // findInput finds out what some paths are. If there is only one, and it is a file, it may still turn out to be unusable.
 func findInput(ctx context.Context, paths []string, cut cutFlags) (*runFiles, error) {
-	in := &runFiles{paths: paths, cut: cut}
-	if len(paths) == 1 && !holdsServers(paths[0]) {
+	traces, err := findTraces(paths, cut)
+	if err != nil {
+		return nil, err
+	}
+	in := &runFiles{paths: paths, traces: traces, cut: cut}
+	if traces != nil || len(paths) == 1 && !holdsServers(paths[0]) {
 		if cut.given() {
 			return nil, cannotCut(paths[0])
 		}
@@ -97,7 +102,7 @@ func findInput(ctx context.Context, paths []string, cut cutFlags) (*runFiles, er
 
 // cannotCut says why --from and --to do not work on a file.
 func cannotCut(path string) error {
-	if err := checkRun(path); err != nil && input.Of(path) != input.Trace {
+	if err := checkRun(path); err != nil {
 		return notRecording(path, err)
 	}
 	return fmt.Errorf("%s is a whole run, like a merged file, and cannot be cut. Use --from and --to with the servers' own files, or their folder", path)
@@ -198,6 +203,9 @@ func (in *runFiles) source(follow bool) load.Source {
 func (in *runFiles) loader(follow bool, terminal io.Writer) (*load.Loader, error) {
 	if in.servers != nil {
 		return withinMemory(load.From(withProgress(in.source(follow), terminal))), nil
+	}
+	if in.traces != nil && !follow { // else Open refuses them
+		return withinMemory(load.From(in.traceSource(terminal))), nil
 	}
 	l, err := load.Open(in.paths[0], load.Options{Follow: follow, Kinds: engine.KindSpecs()})
 	if err != nil {

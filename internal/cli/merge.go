@@ -83,6 +83,9 @@ func newMerge(s streams) *cobra.Command {
 
 // checkMerge fails if there is nothing to merge, or if the result would replace what only a server can write.
 func checkMerge(in *runFiles, to string) error {
+	if in.traces != nil {
+		return fmt.Errorf("merge is for the recordings of servers. For traces, type: raftscope import dqlite %s -o %s", in.words(), human.ShellWord(to))
+	}
 	if in.servers == nil {
 		return cmp.Or(checkRun(in.paths[0]), fmt.Errorf("%s is already the recording of a whole run, expected recordings of servers", in))
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"raftscope/recorder"
 	"raftscope/replay/frames"
@@ -26,14 +27,22 @@ type streamed struct {
 
 // stream gives a run to a sink, and keeps none of it. It shows the progress of a long join on a terminal.
 func (in *runFiles) stream(ctx context.Context, to load.Sink, terminal io.Writer) (streamed, error) {
-	if in.servers == nil {
+	if in.servers == nil && in.traces == nil {
 		return streamRecording(ctx, in.paths[0], to)
 	}
 	got := streamed{header: recorder.Header{Versions: map[string]string{}}, complete: true, damage: []damageJSON{}}
-	for _, path := range in.servers {
+	for _, path := range slices.Concat(in.servers, in.traces) {
 		if info, err := os.Stat(path); err == nil {
 			got.size += info.Size()
 		}
+	}
+	if in.traces != nil {
+		var err error
+		traces := in.traceSource(terminal)
+		if got.header, err = traces.Header(ctx); err != nil {
+			return got, err
+		}
+		return got, traces.Read(ctx, to)
 	}
 	return got, withProgress(in.source(false), terminal).Read(ctx, to)
 }

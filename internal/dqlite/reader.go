@@ -162,16 +162,6 @@ func (r *Reader) read() (more bool, err error) {
 	return true, nil
 }
 
-// Unused returns the positions of the traces that had no line about a machine so far.
-func (r *Reader) Unused() (traces []int) {
-	for i, t := range r.traces {
-		if !t.used {
-			traces = append(traces, i)
-		}
-	}
-	return traces
-}
-
 // Start returns the time of the first event. It is valid after the first call of Next.
 func (r *Reader) Start() time.Time { return time.Unix(0, r.writer.start).UTC() }
 

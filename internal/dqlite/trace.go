@@ -15,9 +15,11 @@ const lineMax = 64 << 10
 type trace struct {
 	in     *bufio.Reader
 	parser parser
+	clock  clock
 	line   line // the next usable one, or of form other
 	ended  bool
 	used   bool // it had a line about a machine
+	talks  bool // it had an AppendEntries
 
 	lines    int
 	damaged  int
@@ -47,7 +49,10 @@ func (t *trace) advance(c *Counts) error {
 		t.partial = t.partial || l.afterGap
 		t.used = t.used || l.usable() && l.form != raft
 		gap = gap || l.afterGap || l.form == bad
-		l.afterGap = gap
+		if l.usable() {
+			l.afterGap, l.at = gap, t.clock.correct(l.at)
+			t.talks = t.talks || l.step.verb == sendsAppend || l.step.verb == getsAppend
+		}
 	}
 	return nil
 }

@@ -133,6 +133,8 @@ func OfAll(ctx context.Context, paths []string) Kind {
 		return ServerRecording
 	case len(paths) == 1 && Of(paths[0]) != Folder:
 		return Of(paths[0])
+	case len(paths) > 1 && !slices.ContainsFunc(paths, func(path string) bool { return Of(path) != Trace }):
+		return Trace
 	case len(paths) == 0 || slices.ContainsFunc(paths, func(path string) bool { return !Of(path).IsFolder() }):
 		return Other
 	}

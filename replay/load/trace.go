@@ -1,10 +1,12 @@
 package load
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"raftscope/internal/dqlite"
 	"raftscope/internal/files/safefile"
@@ -26,62 +28,118 @@ func IsTrace(path string) bool {
 
 // Header returns the header that the trace gets when it is imported.
 func (t Trace) Header() (recorder.Header, error) {
-	file, err := os.Open(string(t))
-	if err != nil {
-		return recorder.Header{}, err // it already names the file
-	}
-	defer file.Close()
-	r := dqlite.NewReader(file)
-	if _, err := r.Next(); err != nil {
-		return recorder.Header{}, fmt.Errorf("read %s: %w", t, err)
-	}
-	return r.Header(), nil
+	return Traces{Paths: []string{string(t)}}.Header(context.Background())
 }
 
 // Read implements Source.
 func (t Trace) Read(ctx context.Context, to Sink) error {
-	file, err := os.Open(string(t))
-	if err != nil {
-		return err // it already names the file
+	return Traces{Paths: []string{string(t)}}.Read(ctx, to)
+}
+
+// Traces are the traces of several processes of dqlite. As a Source, they are one run on the clock of the first.
+type Traces struct {
+	Paths []string     // required
+	Warn  func(string) // at the end of Read, gets each sentence about what is missing or was corrected
+}
+
+// Header returns the header that the traces get when they are imported.
+func (t Traces) Header(ctx context.Context) (h recorder.Header, err error) {
+	err = t.with(ctx, func(files *traceFiles) error {
+		r := files.clocks.NewReader(files.rewind(ctx)...)
+		_, err := r.Next()
+		h = r.Header()
+		return err
+	})
+	return h, err
+}
+
+// Read implements Source. It derives the events twice, because only all of them show the kinds.
+func (t Traces) Read(ctx context.Context, to Sink) error {
+	return t.with(ctx, func(files *traceFiles) error {
+		r, err := files.pass(ctx, to, func([]sm.Event) error { return nil })
+		if err == nil {
+			err = to.AddKinds(r.Kinds())
+		}
+		if err == nil {
+			r, err = files.pass(ctx, to, to.Take)
+		}
+		if err == nil && t.Warn != nil {
+			for _, text := range r.Warnings(t.Paths) {
+				t.Warn(text)
+			}
+		}
+		return err
+	})
+}
+
+// with opens the traces for use, and compares their clocks.
+func (t Traces) with(ctx context.Context, use func(*traceFiles) error) (err error) {
+	var files traceFiles
+	for _, path := range t.Paths {
+		file, err := os.Open(path)
+		if err != nil {
+			return err // it already names the file
+		}
+		defer file.Close()
+		info, err := file.Stat()
+		if err != nil {
+			return err
+		}
+		files.all, files.size = append(files.all, io.NewSectionReader(file, 0, info.Size())), files.size+info.Size()
 	}
-	defer file.Close()
-	if err := readTrace(ctx, file, to); err != nil {
-		return fmt.Errorf("read %s: %w", t, err)
+	if files.clocks, err = dqlite.CompareClocks(files.rewind(ctx)...); err == nil {
+		files.read = 0
+		err = use(&files)
+	}
+	if err != nil {
+		return fmt.Errorf("read %s: %w", strings.Join(t.Paths, ", "), err)
 	}
 	return nil
 }
 
-// readTrace reads a trace twice, because only all of it shows the kinds.
-func readTrace(ctx context.Context, file *os.File, to Sink) error {
-	info, err := file.Stat()
-	if err != nil {
-		return err
+// traceFiles are open traces. Each pass reads the same bytes, even if the files grow.
+type traceFiles struct {
+	all    []*io.SectionReader
+	clocks dqlite.Clocks
+	size   int64
+	read   int64 // bytes, in both passes
+}
+
+func (f *traceFiles) rewind(ctx context.Context) (traces []io.Reader) {
+	for _, file := range f.all {
+		traces = append(traces, countedReader{ctx, io.NewSectionReader(file.Outer()), &f.read})
 	}
-	size := info.Size()
-	pass := func(before int64, take func([]sm.Event) error) (*dqlite.Reader, error) {
-		in := io.NewSectionReader(file, 0, size)
-		for r := dqlite.NewReader(in); ctx.Err() == nil; {
-			events, err := r.Next()
-			if err == io.EOF {
-				return r, nil
-			}
-			if err == nil {
-				err = take(events)
-			}
-			if err != nil {
-				return nil, err
-			}
-			read, _ := in.Seek(0, io.SeekCurrent) // this cannot fail
-			to.Reached((before+read)/2, size)
+	return traces
+}
+
+// pass gives all events to take, and tells the sink how far it is.
+func (f *traceFiles) pass(ctx context.Context, to Sink, take func([]sm.Event) error) (*dqlite.Reader, error) {
+	for r := f.clocks.NewReader(f.rewind(ctx)...); ctx.Err() == nil; {
+		events, err := r.Next()
+		if err == io.EOF {
+			return r, nil
 		}
-		return nil, ctx.Err()
+		if err == nil {
+			err = take(events)
+		}
+		if err != nil {
+			return nil, err
+		}
+		to.Reached(f.read/2, f.size)
 	}
-	r, err := pass(0, func([]sm.Event) error { return nil })
-	if err == nil {
-		err = to.AddKinds(r.Kinds())
-	}
-	if err == nil {
-		_, err = pass(size, to.Take)
-	}
-	return err
+	return nil, ctx.Err()
+}
+
+// countedReader adds up the bytes that it reads, and fails when its context ends.
+type countedReader struct {
+	ctx context.Context
+	in  io.Reader
+	sum *int64
+}
+
+// Read implements io.Reader.
+func (r countedReader) Read(b []byte) (int, error) {
+	n, err := r.in.Read(b)
+	*r.sum += int64(n)
+	return n, cmp.Or(r.ctx.Err(), err)
 }

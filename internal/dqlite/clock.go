@@ -1,0 +1,155 @@
+package dqlite
+
+import (
+	"cmp"
+	"io"
+	"slices"
+	"sort"
+)
+
+// driftEvery is the time in which two clocks drift apart by at most one unit. NTP slews a clock by up to 500 ppm.
+const driftEvery = 2000
+
+// Clocks say how the clocks of several traces differ.
+type Clocks []clock
+
+// clock says how far the clock of a trace is ahead of that of its base.
+type clock struct {
+	bounds      []bound // by time; nil if no message shows a difference
+	tied        bool    // messages tie it to the base
+	base        int     // position of a trace
+	contradicts []int   // positions of earlier traces: no clock explains the messages between them and this one
+}
+
+// bound says that a clock was between lo and hi ahead when it showed at. All are in nanoseconds.
+type bound struct{ at, lo, hi int64 }
+
+func (b bound) middle() int64 { return b.lo + (b.hi-b.lo)/2 }
+
+// correct returns the time of the base for a time of the clock. It keeps their order.
+func (c *clock) correct(at int64) int64 {
+	if c.bounds == nil {
+		return at
+	}
+	i := sort.Search(len(c.bounds), func(i int) bool { return c.bounds[i].at > at })
+	a, b := c.bounds[max(i-1, 0)], c.bounds[min(i, len(c.bounds)-1)]
+	ahead := a.middle()
+	if a.at < b.at {
+		ahead += int64(float64(b.middle()-ahead) * float64(at-a.at) / float64(b.at-a.at))
+	}
+	return at - ahead
+}
+
+// CompareClocks reads traces to their ends, in bounded memory. A request arrives after it is sent, and so does its answer.
+// So each round trip bounds the difference between two clocks. A single trace is not read.
+func CompareClocks(traces ...io.Reader) (Clocks, error) {
+	if len(traces) < 2 {
+		return nil, nil
+	}
+	s := survey{exchanges: make(map[exchangeKey]*exchange)}
+	for i, in := range traces {
+		if err := s.read(i, in); err != nil {
+			return nil, err
+		}
+	}
+	f := fit{clocks: make(Clocks, len(traces)), placed: make([]bool, len(traces)), shared: make(map[[2]int][]*exchange)}
+	for _, e := range s.exchanges {
+		if pair := pairOf(e.sent.trace, e.received.trace); e.certain() {
+			f.shared[pair] = append(f.shared[pair], e)
+		}
+	}
+	f.dropContradictions()
+	for base := range traces {
+		if !f.placed[base] {
+			f.placeAround(base)
+		}
+	}
+	return f.clocks, nil
+}
+
+// NewReader returns a reader of the traces that were compared, in the same order. It corrects their times.
+func (c Clocks) NewReader(traces ...io.Reader) *Reader {
+	r := NewReader(traces...)
+	for i := range c {
+		r.traces[i].clock = c[i]
+	}
+	return r
+}
+
+// fit works out clocks from exchanges.
+type fit struct {
+	clocks Clocks
+	placed []bool
+	shared map[[2]int][]*exchange // by pairOf
+}
+
+func pairOf(a, b int) [2]int { return [2]int{min(a, b), max(a, b)} }
+
+// dropContradictions forgets the exchanges between two traces if they are of different runs, or if a clock was set.
+func (f *fit) dropContradictions() {
+	for b := range f.clocks {
+		for a := range b {
+			if slices.ContainsFunc(f.bounds(b, a), func(x bound) bool { return x.lo > x.hi }) {
+				f.clocks[b].contradicts = append(f.clocks[b].contradicts, a)
+				delete(f.shared, pairOf(a, b))
+			}
+		}
+	}
+}
+
+// placeAround sets the clocks that messages tie to a base, directly or through others.
+func (f *fit) placeAround(base int) {
+	group := []int{base}
+	f.placed[base] = true
+	for i := 0; i < len(group); i++ {
+		for t := range f.clocks {
+			if !f.placed[t] && f.shared[pairOf(t, group[i])] != nil {
+				f.place(t, group)
+				group = append(group, t)
+			}
+		}
+	}
+	// Under a later leader, a clock is only tied to one that was placed after it. Each round halves the error.
+	const rounds = 12
+	for range rounds {
+		for _, t := range group[1:] {
+			f.place(t, group)
+		}
+	}
+}
+
+func (f *fit) place(t int, group []int) {
+	c := &f.clocks[t]
+	f.placed[t], c.tied, c.base, c.bounds = true, true, group[0], f.bounds(t, group...)
+	if !slices.ContainsFunc(c.bounds, func(b bound) bool { return b.lo > 0 || b.hi < 0 }) {
+		c.bounds = nil
+	}
+}
+
+// bounds returns what the exchanges with other traces say about the clock of t. Clocks drift slowly, so each also holds nearby.
+func (f *fit) bounds(t int, others ...int) (all []bound) {
+	for _, o := range others {
+		theirs := f.clocks[o].correct
+		for _, e := range f.shared[pairOf(t, o)] {
+			sent, received, answered := e.sent.at, e.received.at, e.answered.at
+			if e.received.trace == t {
+				all = append(all, bound{received, e.ready - theirs(answered) - (e.ready-received)/driftEvery, received - theirs(sent)})
+			} else {
+				all = append(all, bound{sent, sent - theirs(received), answered - theirs(e.ready) + (answered-sent)/driftEvery})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b bound) int { return cmp.Compare(a.at, b.at) })
+	for i := 1; i < len(all); i++ {
+		all[i].narrow(all[i-1])
+	}
+	for i := len(all) - 2; i >= 0; i-- {
+		all[i].narrow(all[i+1])
+	}
+	return all
+}
+
+func (b *bound) narrow(near bound) {
+	drift := max(b.at-near.at, near.at-b.at) / driftEvery
+	b.lo, b.hi = max(b.lo, near.lo-drift), min(b.hi, near.hi+drift)
+}
