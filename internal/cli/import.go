@@ -44,8 +44,8 @@ func newImport(s streams) *cobra.Command {
 			"  damaged line   cut off, for example because dqlite was killed\n" +
 			"  unusable line  about a machine whose first line is missing\n" +
 			"  late line      older than the lines before it, so its time was changed\n" +
-			"  violation      a machine did something that dqlite does not allow, or lines are\n" +
-			"                 missing. To list them, type:\n" +
+			"  gap            a place where lines are missing\n" +
+			"  violation      a machine did something that dqlite does not allow. To list them, type:\n" +
 			"                 raftscope events --filter type:violation FILE",
 		Example: "  LIBDQLITE_TRACE=1 ./integration-test --show-stderr cluster/restart 2> restart.trace\n" +
 			"  raftscope import dqlite restart.trace -o restart.rsc\n" +
@@ -197,18 +197,19 @@ func (r canceledReader) Read(b []byte) (int, error) {
 func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
 	about := c.StateLines + c.RelateLines + c.AttrLines
 	where := "on " + human.Plural(c.Nodes, "node")
-	if c.Processes > 1 {
+	if c.Processes > 1 && c.Clusters == 0 {
 		where = fmt.Sprintf("of %d separate processes", c.Processes)
 	}
 	text := fmt.Sprintf("Imported %s %s, with %s and %d inferred, from %d of %s.\n",
 		human.Plural(c.Machines, "machine"), where, human.Plural(c.Links, "link"), c.InferredLinks,
-		about, human.Plural(about+c.OtherLines+c.BadLines, "line"))
+		about+c.RaftLines, human.Plural(about+c.OtherLines+c.BadLines, "line"))
+	text += messageCounts(c)
 	var problems []string
 	for _, p := range []struct {
 		n    int
 		name string
 	}{
-		{c.BadLines, "damaged line"}, {c.SkippedLines, "unusable line"}, {c.LateLines, "late line"}, {c.Violations, "violation"},
+		{c.BadLines, "damaged line"}, {c.SkippedLines, "unusable line"}, {c.Gaps, "gap"}, {c.LateLines, "late line"}, {c.Violations, "violation"},
 	} {
 		if p.n > 0 {
 			problems = append(problems, human.Plural(p.n, p.name))
@@ -217,9 +218,30 @@ func writeCounts(w io.Writer, c dqlite.Counts, to string) error {
 	if len(problems) > 0 {
 		text += "It has " + human.JoinAnd(problems) + ". To see what that means, type: raftscope help import\n"
 	}
+	if c.RepeatedLines > 0 {
+		text += fmt.Sprintf("Left out %s of a crash trace, because the file is already past that time.\n", human.Plural(c.RepeatedLines, "line"))
+	}
+	if c.Clusters > 1 {
+		text += fmt.Sprintf("The nodes are of %d separate clusters.\n", c.Clusters)
+	}
 	if c.OtherThreads > 0 {
 		text += fmt.Sprintf("A recording has at most %d nodes, so %s share the node %s.\n", replay.NodesMax, human.Plural(c.OtherThreads, "thread"), dqlite.OtherThreads)
 	}
 	_, err := advise(w, "%sTo look at it, type: raftscope replay %s\n", text, human.ShellWord(to))
 	return err
+}
+
+// messageCounts says how many messages are linked, and why the others are not.
+func messageCounts(c dqlite.Counts) string {
+	if c.Received == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("Linked %d of %d received AppendEntries to their send.", c.Linked, c.Received)
+	if n := c.Ambiguous; n > 0 {
+		text += fmt.Sprintf(" %d %s ambiguous.", n, human.Pick(n, "is", "are"))
+	}
+	if n := c.Received - c.Linked - c.Ambiguous; n > 0 {
+		text += fmt.Sprintf(" %d %s no send in the traces.", n, human.Pick(n, "has", "have"))
+	}
+	return text + "\n"
 }

@@ -28,8 +28,11 @@ func TestTracesJoin(t *testing.T) {
 		}
 	}
 	const warning = "behind that of a. Its times were corrected"
-	if _, out, errs := command(t, "import", "--json", "dqlite", "a", "b", "./a", "-o", "x.rsc"); !strings.Contains(out, warning) {
+	if _, out, errs := command(t, "import", "--json", "dqlite", "a", "b", "./a", "-o", "x.rsc"); !strings.Contains(out, warning) || !strings.Contains(out, `"linked": 1,`) {
 		t.Fatalf("output %q, errors %q", out, errs)
+	}
+	if _, out, _ := command(t, "import", "dqlite", "b", "-o", "b.rsc"); !strings.Contains(out, "Linked 0 of 1 received AppendEntries to their send. 1 has no send") {
+		t.Errorf("without the leader: %q", out)
 	}
 	_, want, _ := command(t, "events", "x.rsc")
 	if _, got, _ := command(t, "events", "a", "b"); got != want || !strings.Contains(got, "0.002000s") || !strings.Contains(got, "append-follower#") {
