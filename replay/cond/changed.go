@@ -45,7 +45,7 @@ func ReadField(c *words.Cursor) (string, error) {
 	if !slices.ContainsFunc(ours, func(f words.Choice) bool { return strings.HasPrefix(f.Text, w.Typed()) }) {
 		c.Offer(w, rafts...) // otherwise each field would be listed twice
 	}
-	return c.Choose("", ours)
+	return c.Choose("a field (raft's names, like commitIndex, work too): ", ours)
 }
 
 func (p *parser) changed() (Cond, error) {

@@ -53,7 +53,11 @@ func (p *parser) offerAtoms(w words.Word) {
 		return
 	}
 	for _, a := range atoms() {
-		p.Offer(w, words.Choice{Text: a.text, Doc: a.doc})
+		if key := (words.Choice{Text: a.text, Doc: a.doc}); a.text == "kind:" && len(p.atoms) > 0 {
+			p.OfferClashing(w, key) // perhaps no kind has all the states so far
+		} else {
+			p.Offer(w, key)
+		}
 	}
 	p.Offer(w, words.Choice{Text: slowWord + ">", Doc: "the event is a move, and the old state took longer"})
 }

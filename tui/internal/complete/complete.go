@@ -197,7 +197,7 @@ func (p *place) candidates(offers []words.Offer) (out []match) {
 		for _, o := range all {
 			start := o.Column - 1
 			whole := string(p.line[p.at:start]) + o.Text
-			if seen[whole] || rankOf(o.Text, string(p.line[start:])) != rank || o.Clash && p.wrong(string(p.line[:start])+o.Text) != nil {
+			if seen[whole] || rankOf(o.Text, string(p.line[start:])) != rank || o.Clash && p.clashes(string(p.line[:start])+o.Text) {
 				continue
 			}
 			seen[whole] = true
@@ -205,6 +205,15 @@ func (p *place) candidates(offers []words.Offer) (out []match) {
 		}
 	}
 	return out
+}
+
+// clashes reports whether a line is wrong, or ends in a key for which every value is.
+func (p *place) clashes(line string) bool {
+	if !strings.HasSuffix(line, ":") {
+		return p.wrong(line) != nil
+	}
+	values, _ := p.s.Parser.Complete(line)
+	return !values.Free && !slices.ContainsFunc(values.All, func(o words.Offer) bool { return p.wrong(line+o.Text) == nil })
 }
 
 // Ranks of words, best first.

@@ -45,6 +45,7 @@ func TestComplete(t *testing.T) {
 		{"write | set x 1", "leader n1 n2 n3 .", "leader or a node: one of n1, n2, n3"},
 		{"write leader |", "set del incr add cas append .", "one of set, del, incr, add, cas, append"},
 		{"write leader set |", "x key3 key2 key1 .", ""}, {"write leader set x wa|", "", "the new value"}, {"write leader set x 1 |", "wait retry x2 timeout= .", ""},
+		{"watch n2 |", "role term vote leader last commit applied snapshot .", "a field (raft's names, like commitIndex, work too)"},
 		{"read n2 get x |", "wait retry stale .", ""},
 		{"step 3 ; cras|", "crash .", ""}, {"step 3;|", "run write read", "a command (help lists them)"},
 		{"run until le|", "leader .", ""}, {"run until (lea|)", "leader .", ""}, {"run until leader|", "", ""}, {"run until commit n|", "n1 n2 n3 .", ""},
@@ -237,4 +238,17 @@ func wrongAt(p command.Parser, line string) error {
 		return nil
 	}
 	return err
+}
+
+func TestKindIsOnlyOfferedIfOneFits(t *testing.T) {
+	for line, want := range map[string]bool{
+		"break move:RELEASED>leader ":       false,
+		"break state:leader move:>writing ": false,
+		"break move:RELEASED>leader or ":    true,
+		"break move:candidate>leader ":      true,
+	} {
+		if got := texts(Complete(line, len(line), Scope{Parser: parser})); slices.Contains(got, "kind:") != want {
+			t.Errorf("%q offers %v", line, got)
+		}
+	}
 }
