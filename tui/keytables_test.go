@@ -18,7 +18,11 @@ func keyTables(maps []keys.Map) string {
 		if out.Len() > 0 {
 			out.WriteByte('\n')
 		}
-		out.WriteString("**" + strings.ToUpper(m.Name[:1]) + m.Name[1:] + "**\n\n| key | does |\n|---|---|\n")
+		heading := strings.ToUpper(m.Name[:1]) + m.Name[1:]
+		if strings.HasPrefix(m.Name, "raftscope ") {
+			heading = "In `" + m.Name + "`"
+		}
+		out.WriteString("**" + heading + "**\n\n| key | does |\n|---|---|\n")
 		for _, b := range m.Bindings {
 			var shown []string
 			for _, k := range b.Keys {
