@@ -20,7 +20,7 @@ type Debugger func(ctx context.Context, in io.Reader, out io.Writer) error
 // debug opens the debugger at the line that the source view shows, or would show.
 func (m *Model) debug(c command.Debug, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
-		q := peek.Question{Topic: m.scene.Topic(), At: m.scene.View}
+		q := m.sourceQuestion()
 		var chosen *peek.Place
 		if p, ok := m.display.panes.views[m.display.view].(*code.Pane); ok && m.scene.SourceIsCurrent() {
 			chosen = p.Chosen(&m.scene)

@@ -24,7 +24,7 @@ type peeking struct {
 
 // due reports whether a question must be asked now. A running clock would outdate each one before its answer, so it waits for that.
 func (p *peeking) due(q peek.Question, runs bool) bool {
-	if q.Topic != p.asked.Topic || q.At.Timeline() != p.asked.At.Timeline() {
+	if q.Topic != p.asked.Topic || q.Change != p.asked.Change || q.At.Timeline() != p.asked.At.Timeline() {
 		return true
 	}
 	return q.At != p.asked.At && (!runs || p.cancel == nil && time.Since(p.when) >= peekEvery)
@@ -41,6 +41,15 @@ func (p *peeking) stop() {
 // showsSource reports whether the user looks into raft. That costs a second cluster, so an inspector without the cursor does not count.
 func (d *display) showsSource() bool { return d.view == viewSource || d.focus == regionExplain }
 
+// sourceQuestion returns what the source view is about.
+func (m *Model) sourceQuestion() peek.Question {
+	q := peek.Question{Topic: m.scene.Topic(), At: m.scene.View}
+	if c := &m.changed; c.of.field != "" && c.holds(&m.display) {
+		q.Change = peek.Change{Node: c.of.node, Field: c.of.field, Event: c.Event}
+	}
+	return q
+}
+
 // askSource keeps the scene's source up to date, in the background.
 func (m *Model) askSource() tea.Cmd {
 	p, s := &m.peeking, &m.scene
@@ -52,7 +61,7 @@ func (m *Model) askSource() tea.Cmd {
 		}
 		return nil
 	}
-	q := peek.Question{Topic: s.Topic(), At: s.View}
+	q := m.sourceQuestion()
 	runs := m.pace.on || m.moment.end && (m.onWallClock() && m.live() || !m.loading.Done)
 	if m.queue.busy && m.moment.end && !runs || !p.due(q, runs) {
 		return nil

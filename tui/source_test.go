@@ -56,10 +56,19 @@ func TestSourceOfATruncation(t *testing.T) {
 			t.Errorf("%d cursors:\n%s", n, c.screen())
 		}
 	}
-	c.shows(" currentTerm 3", "ΔlastLog")
+	c.shows(" currentTerm 3", "ΔlastLog", "raft on n1 now")
 	c.keys("enter", "j").pointsAt("appendEntries")
 	c.keys("enter", "j").pointsAt("StoreLogs")
 	c.keys("1", "i").shows("source appendEntries raft.go:")
+}
+
+func TestSourceOfAWatchedField(t *testing.T) {
+	t.Parallel()
+	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1").keys("6")
+	for _, line := range []string{"watch n2 commitIndex", "goto 1.5s ; watch n2 commitIndex"} {
+		c.command(line)
+		c.shows("n2 is in appendEntries. Its commit index is now 3.", "raft on n2  state", "ΔcommitIndex 3")
+	}
 }
 
 func TestSourceOfNodes(t *testing.T) {

@@ -29,6 +29,14 @@ type Question struct {
 	Topic
 	At     replay.View
 	Before replay.View // one step earlier, to compare the variables with; may be zero
+	Change Change      // that the user has gone to; may be zero
+}
+
+// Change is the change of a node's field, which the topic's machine has caused.
+type Change struct {
+	Node  string
+	Field replay.Field
+	Event int
 }
 
 // Answer is what a Target has said. It has at least one place, or an error.
@@ -54,6 +62,7 @@ type Place struct {
 	Sentence string
 	Stack    source.Stack // never empty
 	Event    int          // the position of a machine's move in the run; zero for other places
+	Older    bool         // the move is before the time of the variables
 }
 
 // Variables are those of one node, or the reason why there are none.
@@ -88,6 +97,8 @@ func Ask(ctx context.Context, t source.Target, q Question) *Answer {
 		a.Err = a.culprit(ctx)
 	case q.Node != "":
 		a.Err = a.goroutines(ctx)
+	case m.Known() && q.Change.Node != "":
+		a.Err = a.change(ctx, m)
 	case m.Known():
 		a.Err = a.trace(ctx, m)
 	default:

@@ -154,6 +154,7 @@ func passed(at replay.View, m move) Place {
 	p := Place{Node: m.of.Node(), Name: narrate.LabelOf(at, m.of).What, Note: m.of.Kind().StateName(m.State), Stack: m.Stack, Event: m.Event}
 	where := fmt.Sprintf("%s is in %s.", p.Node, function(m.Stack))
 	if ago := at.Now() - m.At; ago > 0 {
+		p.Older = true
 		where = fmt.Sprintf("%s was in %s %s ago.", p.Node, function(m.Stack), human.Duration(ago))
 	}
 	p.Sentence = where + " " + narrate.HeadlineOf(at.Timeline().At(min(at.Events(), at.Timeline().EndOfInstant(m.Event))), m.of).Text

@@ -23,7 +23,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.drawPlaces(c.Sub(l.places), s, focused && !p.inStack)
 	p.drawStack(c.Sub(l.stack), at.Stack, focused && p.inStack)
 	p.drawSource(c.Sub(l.source), s, at.Stack[p.frames.At])
-	drawVariables(c.Sub(l.variables), s, at.Node)
+	drawVariables(c.Sub(l.variables), s, at)
 }
 
 func shown(s *pane.Scene, text string) string { return grid.Clean(s.Alias.In(text)) }

@@ -12,9 +12,9 @@ const basics = 5
 
 // drawVariables draws a node's variables like the words of a paragraph. Without room for all, it leaves out the last ones that
 // have not changed.
-func drawVariables(c grid.Canvas, s *pane.Scene, node string) {
+func drawVariables(c grid.Canvas, s *pane.Scene, at *peek.Place) {
 	w, h := c.Size()
-	vars := s.Source.Variables[node]
+	vars := s.Source.Variables[at.Node]
 	if vars.Err != nil {
 		c.Cut(0, 0, w, theme.Soft, shown(s, vars.Err.Error()))
 	}
@@ -22,10 +22,12 @@ func drawVariables(c grid.Canvas, s *pane.Scene, node string) {
 		return
 	}
 	const hint = "… :print raft "
-	node = shown(s, node)
+	node := shown(s, at.Node)
 	start := flow{x: c.Text(c.Text(0, 0, theme.Strong, "raft on "), 0, theme.Strong, node) + 1, w: w, h: h}
 	if vars.When != "" {
 		start.x = c.Text(c.Text(start.x, 0, theme.Strong, "at "), 0, theme.Strong, vars.When) + 1
+	} else if at.Older {
+		start.x = c.Text(start.x, 0, theme.Strong, "now") + 1
 	}
 	first := len(vars.All)
 	for ; first > basics && !start.fits(vars.All, first); first-- {
