@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -34,6 +35,14 @@ func (s *scene) describeBrokenRules() {
 	if first != "" {
 		s.say(rankViolation, first)
 	}
+}
+
+// blamesApp reports whether a clause begins with the Violation of an app, which may still be ahead of v.
+func blamesApp(v replay.View, clause string) bool {
+	t := v.Timeline()
+	return t != nil && t.App() != "" && slices.ContainsFunc(t.View().BrokenRules(), func(b rules.Violation) bool {
+		return b.App && strings.HasPrefix(clause, strings.TrimSuffix(Violation(b), "."))
+	})
 }
 
 // describeRunEvents describes violations of the catalog, panics of raft, and notes.

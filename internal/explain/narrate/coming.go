@@ -122,12 +122,12 @@ func changeNow(m replay.MachineView) *change {
 }
 
 // Sentence turns a clause into a sentence: with a capital letter, unless it begins with the name of
-// a node or a machine, and with a period. The result is safe to print to a terminal.
+// a node, a machine or an app's field, and with a period. The result is safe to print to a terminal.
 func Sentence(v replay.View, clause string) string {
 	clause = human.Clean(clause)
 	first, _, _ := strings.Cut(clause, " ")
 	name, _, _ := strings.Cut(first, "'")
-	if strings.Contains(first, "#") || slices.Contains(v.Roster(), strings.TrimRight(name, ",;:")) {
+	if strings.Contains(first, "#") || slices.Contains(v.Roster(), strings.TrimRight(name, ",;:")) || blamesApp(v, clause) {
 		return human.Sentence(clause)
 	}
 	return human.Sentence(human.Capital(clause))
