@@ -230,3 +230,20 @@ func TestPayload(t *testing.T) {
 		}
 	}
 }
+
+func TestPayloadOfAPlan(t *testing.T) {
+	for note, want := range map[string]string{
+		`plan: write n1 apply "a\" ; b" ; heal; and then it depends`: "plan: write n1 [15 bytes] ; heal; and then it depends",
+		"plan stopped by a breakpoint, left of it: write n1 apply a": "plan stopped by a breakpoint, left of it: write n1 [7 bytes]",
+		"plan: eat;sleep": "plan: eat;sleep",
+	} {
+		f, path := create(t, recorder.FileOptions{Payload: recorder.PayloadPrefix(0)})
+		events := []sm.Event{{Seq: 1, Type: sm.Command, Text: "note " + note}, {Seq: 2, Type: sm.Note, Text: note}}
+		if err := errors.Join(f.Take(events), f.Close()); err != nil {
+			t.Fatal(err)
+		}
+		if _, got := readAll(t, path); got[0].Text != "note "+want || got[1].Text != want {
+			t.Errorf("got %q and %q, want %q", got[0].Text, got[1].Text, want)
+		}
+	}
+}

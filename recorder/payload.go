@@ -23,12 +23,12 @@ var ErrPayload = errors.New("expected whole, off or prefix=BYTES, like prefix=16
 //   - the attributes result, result-hash and told
 //   - an app's changes, answers, differences, violations and panics
 //   - reasons why an exec or a read failed
-//   - the part of write and read commands after the node's name
+//   - the part of write and read commands after the node's name, also in the plan of a truncation
 //
 // Each is cut to a prefix, followed by its full size: "set p...[16 bytes]", or
 // "[16 bytes]" if nothing is kept. Fixed texts of raft and raftscope ("ok",
 // "no-op", "leadership lost ...") stay. So do sizes, hashes of the state machine,
-// notes and raft's log lines.
+// other notes and raft's log lines.
 type Payload struct {
 	limited bool
 	bytes   int
@@ -118,6 +118,11 @@ func (c *cutter) cut(e sm.Event) sm.Event {
 		delete(c.clients, e.Machine)
 	case sm.Command:
 		e.Text = c.command(e.Text)
+		if note, ok := strings.CutPrefix(e.Text, "note "); ok {
+			e.Text = "note " + c.note(note)
+		}
+	case sm.Note:
+		e.Text = c.note(e.Text)
 	}
 	return e
 }
@@ -160,6 +165,20 @@ func (c *cutter) command(line string) string {
 		return line
 	}
 	return verb + " " + node + " " + c.text(what)
+}
+
+// note cuts the client commands in a plan.
+func (c *cutter) note(text string) string {
+	plan, _ := catalog.ParsePlan(text)
+	cut := false
+	for i, line := range plan.Lines {
+		plan.Lines[i] = c.command(line)
+		cut = cut || plan.Lines[i] != line
+	}
+	if !cut {
+		return text
+	}
+	return plan.String()
 }
 
 func (c *cutter) text(s string) string {

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -81,6 +82,9 @@ func (p Plan) String() string {
 	return planned + text
 }
 
+// planLine matches up to a semicolon outside of quotes. An app's command can contain one.
+var planLine = regexp.MustCompile(`(?:"(?:\\.|[^"\\])*"?|[^;"])+`)
+
 // ParsePlan parses the result of String. It fails for other notes.
 func ParsePlan(note string) (p Plan, ok bool) {
 	text, ok := strings.CutPrefix(note, planned)
@@ -90,7 +94,7 @@ func ParsePlan(note string) (p Plan, ok bool) {
 		}
 		p.Stopped = true
 	}
-	for line := range strings.SplitSeq(text, ";") {
+	for _, line := range planLine.FindAllString(text, -1) {
 		switch line = strings.TrimSpace(line); line {
 		case "":
 		case planDepends:
