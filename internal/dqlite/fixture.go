@@ -22,6 +22,7 @@ type fixture struct {
 	arrived bool   // the current node has got an AppendEntries, and is about to handle it
 
 	term, led uint64     // the highest term, and the highest one whose leader is known
+	since     *record    // the first one of the highest term, or after a gap
 	candidacy *record    // the record before, if some node became a candidate in it
 	campaigns []campaign // in the highest term
 	stops     []*record
@@ -34,7 +35,7 @@ type campaign struct{ role, term *record }
 
 func (f *fixture) take(r *record) {
 	if r.afterGap || r.born && (r.m.late || r.m.number != f.number+1) {
-		f.counted, f.current, f.led = false, nil, 0
+		f.counted, f.current, f.led, f.since = false, nil, 0, r
 	}
 	if r.step == nil {
 		r.life, f.verb, f.arrived = f.ofMachine(r), 0, false
@@ -145,7 +146,7 @@ func (f *fixture) follow(r *record) {
 		f.entries = 0
 	}
 	if s.term > f.term && !s.preVote {
-		f.term, f.campaigns = s.term, nil
+		f.term, f.campaigns, f.since = s.term, nil, r
 	}
 	switch s.verb {
 	case starts, proposes:
@@ -174,7 +175,7 @@ func (f *fixture) follow(r *record) {
 		if s.term == f.term && r.life != nil {
 			r.life.role = follower
 		}
-		if r.send != nil && r.send.life == nil {
+		if r.send != nil && r.send.life == nil && f.since != nil && r.send.at > f.since.at {
 			r.send.life = f.named(s.peer)
 		}
 	}

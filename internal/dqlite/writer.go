@@ -121,6 +121,8 @@ func (w *writer) birth(r *record) {
 	if !m.late {
 		w.violation(m, k.birth(s))
 		w.explain(m, r.cause)
+	} else if !m.is(catalog.DqliteEntry) {
+		w.epoch++
 	}
 	w.findGap(m)
 }
@@ -219,7 +221,11 @@ func (w *writer) move(r *record) {
 	case n == nil:
 	case m.is(catalog.DqliteEntry):
 		w.moveEntry(n, m.entry, r.word)
-	case q == nil, k.spec.States[to].Flags&sm.Final == 0:
+	case k.spec.States[to].Flags&sm.Final == 0:
+	case q == nil:
+		if m.is(catalog.DqliteAppendFollower) || m.writes() && n.tenure == nil { // the node answers an unknown request
+			w.epoch++
+		}
 	case m.writes():
 		m.request = nil
 		w.stored(n, q, e.Type == sm.Failed)
