@@ -34,8 +34,8 @@
 //     terms of entries. A term that stays unknown is 0.
 //
 // Messages have no IDs. An arrival is linked to a send only if no other one in flight has the same nodes, term, previous index and
-// count, and no line between them is known to be missing. One mistake remains possible: the network loses a request, and the trace
-// loses the send of an equal one without any sign.
+// count, and no line between them is known to be missing. One mistake remains possible: of two equal requests, the trace lacks
+// the send of one and the arrival of the other.
 //
 // Derived machines need numbers too. If a machine has another number than in the trace, the attribute sm_id has the original.
 package dqlite

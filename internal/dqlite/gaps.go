@@ -1,6 +1,7 @@
 package dqlite
 
 import (
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -44,6 +45,19 @@ type twins struct {
 	flying  int
 	only    *record // the send, if no other one is in flight
 	lacking bool
+	hole    *machine // if the machine after this one is missing, so may be an arrival
+}
+
+func (t *twins) complete() bool { return !t.lacking && (t.hole == nil || t.hole.followed) }
+
+// doubtBeats notes that the line of an arrival is missing, or may be if no machine follows hole. That would hide a missing send of
+// the heartbeat before it.
+func (y *memory) doubtBeats(hole *machine) {
+	for _, t := range y.beats {
+		if t.complete() {
+			t.lacking, t.hole = hole == nil, hole
+		}
+	}
 }
 
 type twinsKey struct{ receiver, prev, count uint64 }
@@ -54,7 +68,7 @@ func (y *memory) countTwins(r *record) {
 	case sendsAppend:
 		k := twinsKey{s.peer, s.index, s.count}
 		t := y.twins.get(k)
-		if t == nil || t.lacking && t.flying == 0 {
+		if t == nil || !t.complete() && t.flying == 0 {
 			t = new(twins)
 			y.twins.set(k, t)
 		}
@@ -63,10 +77,14 @@ func (y *memory) countTwins(r *record) {
 		}
 		t.flying++
 	case getsAppend:
+		delete(y.beats, s.self)
 		if t := y.twins.get(twinsKey{s.self, s.index, s.count}); t != nil {
 			r.send, t.only = t.only, nil
 			t.lacking = t.lacking || t.flying == 0
 			t.flying = max(t.flying-1, 0)
+			if s.count == 0 && len(y.beats) < replay.NodesMax {
+				y.beats[s.self] = t
+			}
 		}
 	}
 }

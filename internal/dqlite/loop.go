@@ -27,6 +27,7 @@ type loop struct {
 	thread  uint64
 	process *process
 	at      int64     // time of its latest record
+	number  uint64    // of the newest machine that it has created
 	life    *life     // unless it is a fixture
 	fixture *fixture  // if several nodes share the thread
 	steps   []*record // since the last line about a machine
@@ -38,8 +39,23 @@ const stepsMax = 64
 
 func (o *loop) newLife() *life { return &life{trace: o.trace, thread: o.thread, fixture: o.fixture} }
 
-// isStarting reports whether a node has begun to start since the last line about a machine.
-func (o *loop) isStarting() bool { return slices.ContainsFunc(o.steps, isStart) }
+// hasSeen reports whether there was a step with a verb since the last line about a machine.
+func (o *loop) hasSeen(v verb) bool {
+	return slices.ContainsFunc(o.steps, func(r *record) bool { return r.step.verb == v })
+}
+
+// hasRestarted reports whether a line is from a new process with the ID of an earlier one, as after the restart of a container.
+// m is the machine with the same key, or nil.
+func (o *loop) hasRestarted(m *machine, k key, name, state string) bool {
+	if m != nil && (m.name != name || o.fixture == nil && m.life != nil && m.life.thread == o.thread && m.life != o.life && o.life != nil && o.life.start != nil) {
+		return true
+	}
+	if m == nil && (o.process == nil || o.process.id != k.process || k.number > o.number) {
+		return false
+	}
+	first, _ := stageOf(name, state)
+	return first && (m == nil || m.number < m.process.top || o.life != nil && o.life.runs)
+}
 
 func isStart(r *record) bool { return r.step.verb == starts }
 
@@ -49,6 +65,9 @@ func (o *loop) take(r *record) {
 	if r.m != nil {
 		if r.m.process != o.process {
 			o.enter(r.m)
+		}
+		if r.born && !r.m.late {
+			o.number = r.m.number
 		}
 		clear(o.steps)
 		o.steps = o.steps[:0]
@@ -76,7 +95,7 @@ func (o *loop) enter(m *machine) {
 			o.life = nil
 		}
 	}
-	o.process, o.fixture = m.process, nil
+	o.process, o.fixture, o.number = m.process, nil, 0
 	if o.thread == m.process.id {
 		o.fixture = &fixture{loop: o, counted: true}
 		for _, r := range o.steps {

@@ -178,7 +178,7 @@ func (w *writer) deliver(c *channel, s *step) *message {
 	m, found := w.pick(&c.sent, func(m *message) bool {
 		return m.prev == s.index && m.count == s.count && m.commit <= s.commit && (*m.term == 0 || *m.term == s.term)
 	})
-	if m != nil && m.twins.lacking {
+	if m != nil && !m.twins.complete() {
 		w.abandon(m)
 		m = nil
 	}

@@ -42,7 +42,6 @@ type machine struct {
 	number   uint64  // in its process
 	name     string
 	life     *life    // nil if unknown
-	first    string   // the state in which it was born, if it never returns there
 	late     bool     // the line of its birth is missing
 	followed bool     // the trace has the birth of the next number
 	exec     *machine // of an apply-request
@@ -128,6 +127,7 @@ type memory struct {
 	machines  recent[machineKey, *machine]
 	loops     recent[loopKey, *loop]
 	twins     recent[twinsKey, *twins]
+	beats     map[uint64]*twins // by receiver: its newest request, if that is a heartbeat
 	texts     map[string]string // names, so that each is in memory only once
 	started   int               // number of processes
 	lasts     map[int]*record   // the newest one of each trace
@@ -142,6 +142,7 @@ func newMemory() memory {
 		lasts:     make(map[int]*record),
 		loops:     newRecent[loopKey, *loop](threadsMax),
 		twins:     newRecent[twinsKey, *twins](twinsMax),
+		beats:     make(map[uint64]*twins),
 		texts:     make(map[string]string),
 	}
 }
@@ -154,7 +155,9 @@ func (y *memory) record(trace int, l *line) (r *record) {
 		r = &record{form: raft, at: l.at, step: new(l.step)}
 		y.countTwins(r)
 	case state:
-		r = y.state(o, l)
+		if r = y.state(o, l); r.born && r.m.is(catalog.DqliteAppendFollower) && !o.hasSeen(getsAppend) {
+			y.doubtBeats(nil)
+		}
 	default:
 		r = y.detail(trace, l)
 	}
@@ -184,9 +187,9 @@ func (y *memory) state(o *loop, l *line) *record {
 	r := &record{form: state, at: l.at, word: y.text(l.word)}
 	name := y.text(l.name)
 	r.m = y.machine(o.trace, l.key)
-	if r.m == nil || r.m.name != name || r.m.isBornAgain(r.word, o) {
+	if restarted := o.hasRestarted(r.m, l.key, name, r.word); r.m == nil || restarted {
 		r.born = true
-		r.m = y.newMachine(o.trace, l, name, r.m != nil)
+		r.m = y.newMachine(o.trace, l, name, restarted)
 		r.m.thread = y.thread(r.m.process, l.thread)
 		y.order(r.m, r.word)
 	}
@@ -217,25 +220,15 @@ func (t *thread) findExec(r *record) {
 	}
 }
 
-// isBornAgain reports whether a line that seems to be about m is about a machine of a new process with the same ID. After a
-// restart, a container has the same process IDs again.
-func (m *machine) isBornAgain(state string, o *loop) bool {
-	first := state == m.first
-	if m.late {
-		first, _ = stageOf(m.name, state)
-	}
-	return first && (m.number < m.process.top || o.isStarting())
-}
-
 // order notes whether a new machine begins with its birth, and whether its neighbors do.
 func (y *memory) order(m *machine, state string) {
 	p := m.process
-	first, later := stageOf(m.name, state)
-	if m.late = later; first {
-		m.first = state
-	}
+	_, m.late = stageOf(m.name, state)
 	before := p.latest
 	if m.number > p.top {
+		if before != nil && (m.late || m.number > p.top+1) {
+			y.doubtBeats(before)
+		}
 		p.top, p.latest = m.number, m
 	} else {
 		before = y.machines.get(machineKey{p.number, m.number - 1})

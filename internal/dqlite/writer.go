@@ -34,6 +34,9 @@ func (w *writer) add(r *record) {
 	w.now = r.at
 	if p := r.loop.process; p != nil && p.torn {
 		w.epoch++
+		if r.step != nil && r.step.self == 0 && r.life != nil && r.life.fixture != nil {
+			r.life = nil // the fixture has relied on the lines before it
+		}
 	}
 	if r.afterGap {
 		w.gap(gapLine)
@@ -207,6 +210,9 @@ func (w *writer) move(r *record) {
 		return
 	}
 	broken, skips := k.move(m.state, to)
+	if broken != "" && w.lives > 0 && w.counts.Gaps > 0 { // the restart of its process may be missing
+		broken, skips = "", true
+	}
 	if skips {
 		w.gap(gapStates)
 	}
