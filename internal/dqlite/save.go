@@ -9,6 +9,7 @@ import (
 
 	"raftscope/recorder"
 	"raftscope/replay/frames"
+	"raftscope/sm"
 )
 
 // Header returns the header of the recording. It is valid after the first call of Next.
@@ -52,10 +53,13 @@ func saveEvents(path string, r *Reader) error {
 	if failed != nil {
 		return failed
 	}
-	for err == nil && rec.Err() == nil {
-		if err = rec.Take(events); err == nil {
-			events, err = r.Next()
-		}
+	var frame []sm.Event
+	taken := make(chan error)
+	for err == nil && rec.Err() == nil { // encode one frame while the next is derived
+		frame = append(frame[:0], events...)
+		go func() { taken <- rec.Take(frame) }()
+		events, err = r.Next()
+		err = cmp.Or(<-taken, err)
 	}
 	if err == io.EOF {
 		err = nil

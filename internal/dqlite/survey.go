@@ -1,6 +1,7 @@
 package dqlite
 
 import (
+	"bytes"
 	"io"
 	"maps"
 )
@@ -69,7 +70,9 @@ func (s *survey) exchange(follower, last uint64) *exchange {
 func (s *survey) read(position int, in io.Reader) error {
 	var counts Counts
 	var newest, writing *exchange // received last, and waiting for the disk
-	for t := newTrace(in); ; t.line.form = other {
+	t := newTrace(in)
+	t.skips = isUnrelated
+	for ; ; t.line.form = other {
 		if err := t.advance(&counts); err != nil || t.ended {
 			return err
 		}
@@ -91,4 +94,10 @@ func (s *survey) read(position int, in io.Reader) error {
 			writing.ready, writing = l.at, nil // this is its own write, or an earlier one
 		}
 	}
+}
+
+// isUnrelated quickly recognizes most lines that a survey does not need. Each search begins with a rare letter.
+func isUnrelated(text []byte) bool {
+	return bytes.HasPrefix(text, []byte(tracer)) && !bytes.Contains(text, []byte("AppendEntries")) &&
+		!bytes.Contains(text, []byte("FollowerCb")) && !bytes.Contains(text, []byte("w_entries_nr"))
 }

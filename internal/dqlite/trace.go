@@ -21,6 +21,8 @@ type trace struct {
 	used   bool // it had a line about a machine
 	talks  bool // it had an AppendEntries
 
+	skips func(text []byte) bool // tells lines that are not worth parsing; may be nil
+
 	lines    int
 	damaged  int
 	firstBad int  // number of the first damaged line
@@ -66,6 +68,8 @@ func (t *trace) readLine() error {
 	case err == bufio.ErrBufferFull:
 		t.line = line{form: tooLong(text)}
 		err = t.skip()
+	case t.skips != nil && t.skips(text):
+		t.line.form, t.line.afterGap = other, false
 	default:
 		t.parser.parse(plaintext.Tidy(text), &t.line)
 		if t.line.form == raft && isDigit(text[len(text)-1]) {
