@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// dqliteTrace has a write, a line that was cut off, and a move that dqlite does not allow.
+// dqliteTrace has a write, a line that was cut off, and states whose lines are lost.
 const dqliteTrace = `LIBDQLITE[007529] 2026-11-22T11:04:27.362994000 007530 DEBUG   leader__exec         src/leader.c:477 leader exec id:1
 LIBDQLITE[007529] 2026-11-22T11:04:27.362997000 007530 DEBUG   sm_obs               src/lib/sm.c:25  exec pid: 7529 sm_id: 2 START |
 LIBDQLITE[007529] 2026-11-22T11:04:27.363172000 007530 DEBUG   sm_obs               src/lib/sm.c:25  exec pid: 7529 sm_id: 2 POLLED |
@@ -25,7 +25,7 @@ func TestImport(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "x.rsc")
 	status, out, errs := call(context.Background(), dqliteTrace, "import", "dqlite", "-", "-o", path)
 	want := `Imported 3 machines on 1 node, with 1 link and 1 inferred, from 7 of 9 lines.
-It has 1 damaged line and 1 violation. To see what that means, type: raftscope help import
+It has 1 damaged line and 2 gaps. To see what that means, type: raftscope help import
 To look at it, type: raftscope replay ` + path + "\n"
 	if status != 0 || out != want || errs != "raftscope: warning: stdin has 1 damaged line, at line 9\n" {
 		t.Errorf("status %d, errors %q, output\n%s", status, errs, out)
@@ -39,7 +39,7 @@ exec#2              t7530  DONE          +0  1.428ms
 	if _, out, errs = command(t, "tree", path, "exec@1", "--moves", "--depth", "1"); out != want || errs != "" {
 		t.Errorf("errors %q, output\n%s", errs, out)
 	}
-	if _, out, errs = command(t, "events", path, "--filter", "type:violation"); !strings.Contains(out, "moved START > POLLED, which is not allowed") || errs != "" {
+	if _, out, errs = command(t, "events", path, "--filter", "type:violation"); out != "" || errs != "" {
 		t.Errorf("errors %q, output\n%s", errs, out)
 	}
 }

@@ -102,7 +102,7 @@ func TestSave(t *testing.T) {
 	if err := l.Run(t.Context()); err != nil {
 		t.Error(err)
 	}
-	if got := len(l.Timeline().View().Machines()); got != r.Counts().Machines || l.Progress().Damage.String() != "" {
+	if got := len(l.Timeline().View().Machines()); got != r.Counts().Machines+r.Counts().DerivedMachines || l.Progress().Damage.String() != "" {
 		t.Errorf("%d of %d machines, damage %q", got, r.Counts().Machines, l.Progress().Damage)
 	}
 }
