@@ -84,13 +84,19 @@ func long(trace string) string {
 // read reads traces into a timeline, which must accept every event.
 func read(t testing.TB, traces ...string) (*replay.Timeline, *dqlite.Reader) {
 	t.Helper()
-	reader := func() *dqlite.Reader {
-		var all []io.Reader
-		for _, trace := range traces {
-			all = append(all, strings.NewReader(trace))
-		}
-		return dqlite.NewReader(all...)
+	return readWith(t, dqlite.NewReader, traces)
+}
+
+func readers(traces []string) (all []io.Reader) {
+	for _, trace := range traces {
+		all = append(all, strings.NewReader(trace))
 	}
+	return all
+}
+
+func readWith(t testing.TB, newReader func(...io.Reader) *dqlite.Reader, traces []string) (*replay.Timeline, *dqlite.Reader) {
+	t.Helper()
+	reader := func() *dqlite.Reader { return newReader(readers(traces)...) }
 	first := reader()
 	each(t, first, func([]sm.Event) {})
 	timeline := replay.NewTimeline()

@@ -162,6 +162,9 @@ func (y *memory) record(trace int, l *line) (r *record) {
 		r = y.detail(trace, l)
 	}
 	if y.afterGap = y.afterGap || l.afterGap; r != nil {
+		if y.afterGap {
+			y.doubtBeats(nil)
+		}
 		r.afterGap, y.afterGap = y.afterGap, false
 		y.lasts[trace] = r
 		o.take(r)
