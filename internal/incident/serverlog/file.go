@@ -179,7 +179,7 @@ func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
 // isRafts reports whether raft wrote a line. An application can give raft's logger any name.
 func (f *file) isRafts(l *envelope.Line, rec *record) bool {
 	switch k := rec.Kind; {
-	case envelope.IsRafts(l.Logger), k == Recovered, k == Panicked, k == NoContact && rec.Silence > 0, k == Won && rec.Tally > 0:
+	case l.FromRaft(), k == Recovered, k == Panicked, k == NoContact && rec.Silence > 0, k == Won && rec.Tally > 0:
 		return true
 	case !onlyRaftSays(k):
 		return f.loggers[string(l.Logger)]

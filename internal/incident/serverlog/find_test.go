@@ -129,3 +129,12 @@ func TestUnopenedFile(t *testing.T) {
 	s.Lacks("b.log.xz", "compressed with xz")
 	checkFirst(t, s, "b.log.xz was not read, so the findings may be incomplete.", "It is compressed with xz.")
 }
+
+// Raft's snapshot store has a logger of its own.
+func TestErrorOfTheSnapshotStore(t *testing.T) {
+	log := "2026-03-01T10:00:00.000Z [INFO]  raft: entering leader state: leader=\"Node at s1:8300 [Leader]\"\n" +
+		"2026-03-01T10:00:01.000Z [ERROR] snapshot: failed to reap snapshot: path=/data error=\"permission denied\"\n"
+	if s := readWithin(t, 1<<20, strings.NewReader(log)); !strings.Contains(s.Findings[0].Headline+s.Findings[0].Detail, "permission denied") {
+		t.Errorf("got\n%s", textOf(t, s))
+	}
+}

@@ -18,6 +18,13 @@ type sameness struct {
 }
 
 func (r *record) sameness() sameness {
+	if r.words == 0 {
+		r.words = r.hashWords()
+	}
+	return sameness{r.Kind, r.Reason, r.PreVote, r.self, r.peer, r.leader, r.words}
+}
+
+func (r *record) hashWords() uint64 {
 	text := r.Err
 	if r.Kind == Other {
 		text = r.Line.Text
@@ -28,7 +35,7 @@ func (r *record) sameness() sameness {
 			words = (words ^ uint64(c)) * 1099511628211
 		}
 	}
-	return sameness{r.Kind, r.Reason, r.PreVote, r.self, r.peer, r.leader, words}
+	return words
 }
 
 // weight is about the bytes that a record takes.

@@ -15,9 +15,10 @@ import (
 type record struct {
 	Event
 	self, peer, leader ref
-	thinned            bool // it stands for lines that were far apart
-	afterDrop          bool // lines before it were dropped
-	torn               bool // a value is cut off or garbled
+	words              uint64 // see sameness; zero until it is needed
+	thinned            bool   // it stands for lines that were far apart
+	afterDrop          bool   // lines before it were dropped
+	torn               bool   // a value is cut off or garbled
 }
 
 // ref is how a line refers to a server. Either part can be empty.

@@ -47,7 +47,7 @@ func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
 	for text := range bytes.Lines(message.value) {
 		switch {
 		case s.openText(l, text):
-		case IsRafts(l.Logger) && s.reported == before:
+		case l.FromRaft() && s.reported == before:
 			s.finish(&prefix{Line: l, text: text})
 		default:
 			s.miss(l.Number, text)

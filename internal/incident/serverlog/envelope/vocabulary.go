@@ -68,7 +68,9 @@ func (v *Vocabulary) find(text []byte) (found *Clue) {
 }
 
 // mentions reports whether a text is worth parsing.
-func (v *Vocabulary) mentions(text []byte) bool { return contains(text, "raft") || v.find(text) != nil }
+func (v *Vocabulary) mentions(text []byte) bool {
+	return contains(text, "raft") || contains(text, snapshotLogger) || v.find(text) != nil
+}
 
 // Resembles reports whether a text has words that only raft logs, or one of its messages and its logger.
 func (v *Vocabulary) Resembles(text []byte) bool {
@@ -79,6 +81,16 @@ func (v *Vocabulary) Resembles(text []byte) bool {
 func (v *Vocabulary) beginsBare(text []byte) bool {
 	c := v.find(text)
 	return c != nil && c.Bare && hasPrefix(text, c.Text)
+}
+
+// snapshotLogger is the default logger of raft's snapshot store. Other programs use that name too, so only its errors count.
+const snapshotLogger = "snapshot"
+
+// FromRaft reports whether the line's logger is one of raft.
+func (l *Line) FromRaft() bool { return IsRafts(l.Logger) || l.isSnapshotError(l.Logger) }
+
+func (l *Line) isSnapshotError(logger []byte) bool {
+	return string(logger) == snapshotLogger && l.Level == "ERROR"
 }
 
 // IsRafts reports whether a logger's name is one that raft, its transport or its snapshot store usually have.
