@@ -57,7 +57,7 @@ func (t *Timeline) touches(event uint32, a, b *life) (index uint64, ok bool) {
 		return 0, false
 	}
 	m := t.machine(sm.ID(r.machine))
-	if m == nil || m.key == nil || m.model() != catalog.Entry || m.life != a && m.life != b {
+	if m == nil || m.key == nil || m.ordinary() != catalog.Entry || m.life != a && m.life != b {
 		return 0, false
 	}
 	return m.key.Index, r.typ == sm.Born || m.key.gone.Load() == event

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Value is the value of an attribute: a number or a text.
@@ -87,6 +88,8 @@ type Link struct {
 	Role    string
 	At      sm.Time
 	Event   int // position in the timeline
+
+	Inferred bool // it is worked out from the lines of a trace, and none of them states it
 }
 
 // Causes returns the links to what caused this machine, oldest first.
@@ -120,19 +123,34 @@ func (m MachineView) linksBack(effects bool, yield func(Link) bool) {
 		if effects {
 			other = sm.ID(w.machine)
 		}
-		if !yield(Link{Machine: m.t().machine(other), Role: m.t().strings.get(w.key), At: w.at, Event: int(events[i])}) {
+		role, inferred := catalog.PlainRole(m.t().strings.get(w.key))
+		if inferred && role == catalog.Proposes {
+			role = catalog.InferProposes // programs compare with this released name
+		}
+		if !yield(Link{Machine: m.t().machine(other), Role: role, Inferred: inferred, At: w.at, Event: int(events[i])}) {
 			return
 		}
 	}
 }
 
-// effect returns the newest effect of a kind, or the zero view if there is none. It ignores links
+// effect returns the newest effect of an ordinary kind, or the zero view if there is none. It ignores links
 // of the role except, unless that is empty.
 func (m MachineView) effect(kind *sm.Kind, except string) MachineView {
 	for l := range m.EffectsBack {
-		if l.Machine.model() == kind && (except == "" || l.Role != except) {
+		if l.Machine.ordinary() == kind && (except == "" || l.Role != except) {
 			return MachineView{l.Machine, m.n}
 		}
 	}
 	return MachineView{}
+}
+
+// cause returns the newest cause in a role, or the zero view.
+func (m MachineView) cause(role string) (found MachineView) {
+	m.linksBack(false, func(l Link) bool {
+		if l.Role == role {
+			found = MachineView{l.Machine, m.n}
+		}
+		return !found.Known()
+	})
+	return found
 }

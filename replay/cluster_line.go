@@ -105,6 +105,9 @@ func (t *Timeline) isNode(name string) bool {
 // Roster returns the names of all nodes, sorted: those of Nodes, and those that have not started
 // yet or are not recorded. The caller must not change the slice.
 func (v View) Roster() []string {
+	if v.t.Traced() && v.t.HasRoles() {
+		return stepAt(&v.t.enrolled, v.n)
+	}
 	started, c := v.Nodes(), v.clusterLine()
 	if j := v.t.Join(); j != nil {
 		return j.withServers(started)

@@ -1,10 +1,14 @@
 package replay
 
 import (
+	"cmp"
+
 	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
+
+// This file works out what the machines of dqlite have no state or attribute for.
 
 // dqliteFates are the fates of entries in traces of dqlite, by their states. Those in a snapshot were applied before.
 var dqliteFates = map[string]string{
@@ -15,14 +19,14 @@ var dqliteFates = map[string]string{
 // dqliteOutcome is the outcome of an SQL statement of dqlite. A trace does not contain the answer. But a statement that writes only
 // succeeds if its request to raft does.
 func dqliteOutcome(exec MachineView) Outcome {
-	o := Outcome{Answered: !exec.Open()}
-	isFailure := func(m MachineView) bool { return m.group.kind.Is(m.State(), sm.Failure) }
-	failed, apply := isFailure(exec), exec.effect(catalog.DqliteApply, "")
+	o := Outcome{Answered: exec.final(exec.State())}
+	failed := exec.Failed()
+	apply, entry := exec.entryOf()
+	if o.Entry = entry; entry != nil {
+		o.Fate = MachineView{entry, exec.n}.dqliteFate()
+	}
 	if apply.Known() {
-		failed = failed || apply.Open() || isFailure(apply)
-		if entry := apply.effect(catalog.DqliteEntry, ""); entry.Known() {
-			o.Entry, o.Fate = entry.Machine, dqliteFates[entry.StateName()]
-		}
+		failed = failed || apply.OrdinaryState() != catalog.Done
 	} else if failed {
 		o.Fate = FateNeverStored
 	}
@@ -32,11 +36,77 @@ func dqliteOutcome(exec MachineView) Outcome {
 		o.Told = catalog.ToldOK
 	default:
 		o.Told = catalog.ToldError
-		if o.Fate == FateUndecided {
+		if entry != nil && !o.IsGone() {
 			o.Stored = catalog.StoredUnknown
 		}
 	}
 	return o
+}
+
+// dqliteFate returns the fate of an entry. Another node may have applied it after its own has stopped.
+func (m MachineView) dqliteFate() string {
+	for c := range m.certainCopies {
+		if c.history().applied {
+			return FateApplied
+		}
+	}
+	return dqliteFates[m.StateName()]
+}
+
+// dqliteWriter returns the statement that created an entry, or the zero view.
+func (m MachineView) dqliteWriter() MachineView {
+	for c := range m.certainCopies {
+		if apply := c.cause(catalog.Becomes); apply.Known() {
+			return cmp.Or(apply.cause(catalog.Proposes), apply.cause(catalog.InferProposes))
+		}
+	}
+	return MachineView{}
+}
+
+// certainCopies yields an entry as each node has it. Without a term, only the entry itself is certain.
+func (m MachineView) certainCopies(yield func(MachineView) bool) {
+	if m.key == nil || m.key.Term == 0 {
+		yield(m)
+		return
+	}
+	for c := m.t().entries.find(m.key.Position); c != nil; c = c.key.older {
+		if c.born < m.n && c.same(m.Machine) && !yield(MachineView{c, m.n}) {
+			return
+		}
+	}
+}
+
+// createdRole returns the role of an entry that is CREATED. It stays there until its node applies it.
+func (m MachineView) createdRole() role {
+	if m.key != nil && m.key.Index <= (lifeView{m.life, m.n}).commit() {
+		return roleCommitted
+	}
+	if _, stored := m.storedAt(); stored || m.Number(catalog.AttrLoaded) != 0 {
+		return roleStored
+	}
+	return roleCreated
+}
+
+// storedAt returns when an entry reached its node's disk. For dqlite, that can be after the commit.
+func (m MachineView) storedAt() (at sm.Time, ok bool) {
+	if m.model() != catalog.DqliteEntry {
+		_, at, ok = m.reached(roleStored)
+		return at, ok
+	}
+	if request := m.cause(catalog.Brings); request.Known() {
+		m = request
+	}
+	if disk := m.effect(catalog.Append, ""); disk.Known() && disk.OrdinaryState() == catalog.Done {
+		return disk.Since(), true
+	}
+	return 0, false
+}
+
+// refuses reports whether a node has rejected an AppendEntries request. It only counts the new entries of one that it accepts.
+// That line may be lost, so a trace that names the sender must give a reason too.
+func (m MachineView) refuses() bool {
+	_, counted := m.Attr(catalog.AttrDqliteNewEntries)
+	return !counted && (m.subject == "" || m.Text(catalog.AttrReason) != "")
 }
 
 // newEntries says how many entries an AppendEntries request brought to a node of dqlite, or "".
@@ -55,42 +125,4 @@ func (m MachineView) DiskBegan() sm.Time {
 		}
 	}
 	return -1
-}
-
-// dqlite adds the phases of an SQL statement of dqlite. A trace does not say which messages carry its entry. So everything
-// between the leader's disk write and the commit counts as waiting for the quorum.
-func (p *phaseBuilder) dqlite(exec MachineView) {
-	for mv := range exec.EachMove {
-		switch {
-		case exec.final(mv.State) || len(p.list) >= phasesMax:
-		case catalog.DqliteComputes(exec.model(), exec.group.kind.StateName(mv.State)):
-			p.enter(PhaseExecute, mv.At, exec)
-		default:
-			p.enter(PhaseQueue, mv.At, exec)
-		}
-	}
-	apply := exec.effect(catalog.DqliteApply, "")
-	if !apply.Known() {
-		return
-	}
-	entry := apply.effect(catalog.DqliteEntry, "")
-	if !entry.Known() {
-		return
-	}
-	disk := entry.effect(catalog.DqliteAppend, "")
-	if !disk.Known() {
-		return
-	}
-	p.enter(PhaseLeaderDisk, entry.Born(), disk)
-	if disk.Open() {
-		return
-	}
-	_, took := disk.Motion()
-	p.enter(PhaseQuorum, disk.Born()+took, apply)
-	for mv := range entry.EachMove {
-		if catalog.DqliteComputes(entry.model(), entry.group.kind.StateName(mv.State)) {
-			p.enter(PhaseFSM, mv.At, entry)
-			return
-		}
-	}
 }

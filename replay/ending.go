@@ -32,6 +32,9 @@ func (m MachineView) Removed() bool {
 // Reason returns why a machine failed, in plain words if there are any. It is empty if the events do
 // not say.
 func (m MachineView) Reason() string {
+	if m.Abandoned() && m.t().Traced() {
+		return "its end is not in the trace"
+	}
 	if m.Interrupted() {
 		return m.Node() + "'s recording ended"
 	}

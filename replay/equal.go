@@ -35,7 +35,7 @@ type Divergence struct {
 // a node is unknown.
 func (v View) Divergence(a, b string) (d Divergence, differ bool) {
 	x, y := v.life(a), v.life(b)
-	if x.life == nil || y.life == nil {
+	if x.life == nil || y.life == nil || !x.node.sameCluster(y.node) {
 		return Divergence{}, false
 	}
 	first, same := v.t.firstDifference(x, y, true)

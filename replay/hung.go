@@ -40,6 +40,9 @@ func (v View) HungLeader(m *Machine) string {
 // Hung returns a write that keeps a leader's disk busy for hungAfter or longer. It returns the
 // zero view if there is none.
 func (v View) Hung(node string) MachineView {
+	if v.t.Traced() { // the line of its end may be lost
+		return MachineView{}
+	}
 	if l := v.life(node); l.life == nil || !l.leads() {
 		return MachineView{}
 	}

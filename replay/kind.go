@@ -27,6 +27,7 @@ type Kind struct {
 	groups   list[*group]       // by node, in order of their first machine
 	openings openings
 	model    *sm.Kind // the kind in package catalog, or nil
+	ordinary *sm.Kind // see Ordinary
 
 	byNode map[string]*group // the groups; for the writer
 	hint   uint32            // how many events a machine probably has; for the writer
@@ -113,9 +114,13 @@ func (t *Timeline) addKind(kinds map[string]*Kind, spec sm.KindSpec) error {
 		return fmt.Errorf("add kind %s: %w: there are %d already", spec.Name, ErrKind, KindsMax)
 	}
 	k := &Kind{t: t, spec: spec, byNode: make(map[string]*group), hint: 4, model: catalog.Of(spec)}
-	if k.model == catalog.Entry {
-		for i, s := range spec.States {
-			k.roles[i] = roleNames[s.Name]
+	k.ordinary = catalog.Ordinary(k.model)
+	if catalog.IsDqlite(k.model) {
+		t.traced.Store(true)
+	}
+	if k.ordinary == catalog.Entry {
+		for i := range spec.States {
+			k.roles[i] = roleNames[k.OrdinaryState(sm.State(i))]
 		}
 	}
 	kinds[spec.Name] = k
@@ -123,8 +128,8 @@ func (t *Timeline) addKind(kinds map[string]*Kind, spec sm.KindSpec) error {
 	return nil
 }
 
-// HasRoles reports whether the run says which role, which term and which log each node has. Traces of dqlite do not, and neither
-// do server logs.
+// HasRoles reports whether the run says which role, which term and which log each node has. Server logs do not, and neither
+// does a trace of dqlite without the lines of its raft.
 func (t *Timeline) HasRoles() bool {
 	return len(t.kindList.all()) == 0 || t.Kind(catalog.Node.Name()) != nil
 }

@@ -25,14 +25,18 @@ func (m *Machine) in(n uint32) bool { return m.born < n && m.key.gone.Load() >= 
 
 // same reports whether two entries at the same index have the same term and contents. If one of
 // them is nil, it reports false. In a joined run, labels only describe the contents, so the term decides.
+// In a trace, it decides if both are known.
 func (m *Machine) same(as *Machine) bool {
+	if m != nil && as != nil && m.model() == catalog.DqliteEntry {
+		return m.life.node.sameCluster(as.life.node) && (m.key.Term == as.key.Term || min(m.key.Term, as.key.Term) == 0)
+	}
 	return m != nil && as != nil && m.key.Term == as.key.Term && (rules.SameContents(m.label, as.label) || MachineView{Machine: m}.t().Joined())
 }
 
 // SameEntry reports whether two machines are copies of the same log entry: equal index, term and
 // contents. They may be on different nodes.
 func SameEntry(a, b *Machine) bool {
-	return a != nil && b != nil && a.key != nil && b.key != nil && a.key.Position == b.key.Position && a.same(b)
+	return a != nil && b != nil && a.key != nil && b.key != nil && a.key.Index == b.key.Index && a.same(b)
 }
 
 // AfterRestart says what happened to a log entry after its node restarted and found it on the

@@ -19,7 +19,7 @@ import (
 func (v View) LogsText(w io.Writer, width int) error {
 	logs := logView{View: v, names: v.Roster(), leader: v.newestLeader()}
 	for l := range v.eachLife {
-		if l.number > 0 { // otherwise it never started, and only clients have called it
+		if l.number > 0 && slices.Contains(logs.names, l.node.name) { // otherwise it never started, and only clients have called it
 			logs.lives = append(logs.lives, l)
 		}
 	}
@@ -134,7 +134,7 @@ func (v *logView) print() string {
 		fmt.Fprintf(&b, "(%d earlier indexes not shown)\n", v.hidden)
 	}
 	b.WriteString("[1] committed  1 stored  ~1 being written  1! conflicts with the leader  -- compacted")
-	if v.t.Joined() {
+	if v.t.Partial() {
 		b.WriteString("  ? not recorded")
 	}
 	b.WriteByte('\n')
@@ -144,7 +144,7 @@ func (v *logView) print() string {
 // cells prints the entries of a node.
 func (v *logView) cells(l lifeView) string {
 	if last := l.last(); last != nil && last.key.Index < v.indexes[0] {
-		return fmt.Sprintf("%*s ends with %s", v.cell, "", last.key.Position)
+		return fmt.Sprintf("%*s ends with %s", v.cell, "", entryOrDash(last.key.Position))
 	}
 	conflict := uint64(math.MaxUint64)
 	if split, differ := v.Divergence(l.node.name, v.NewestLeader()); differ && split.Terms[0] != 0 && split.Terms[1] != 0 {
@@ -178,5 +178,13 @@ func mark(m MachineView, conflict bool) string {
 	if conflict {
 		after = "!"
 	}
-	return before + strconv.FormatUint(m.key.Term, 10) + after
+	return before + TermText(m.key.Term) + after
+}
+
+// TermText returns the term of an entry, or "?" if a trace does not show it.
+func TermText(term uint64) string {
+	if term == 0 {
+		return "?"
+	}
+	return strconv.FormatUint(term, 10)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // MachineView is a machine as it was after some event. The zero value stands for a machine that did
@@ -76,7 +77,13 @@ func (m MachineView) Abandoned() bool { return m.packed()&machineAbandoned != 0 
 func (m MachineView) Open() bool { return m.group.kind.openIn(m.packed()) }
 
 // role returns the role of an entry's state.
-func (m MachineView) role() role { return m.group.kind.roles[m.State()] }
+func (m MachineView) role() role {
+	r := m.group.kind.roles[m.State()]
+	if r == roleCreated && m.model() == catalog.DqliteEntry {
+		return m.createdRole()
+	}
+	return r
+}
 
 // Move is a change of state. The first move of a machine is its birth.
 type Move struct {

@@ -10,7 +10,7 @@ import (
 
 // Members is one configuration of the cluster.
 type Members struct {
-	Index  uint64   // of the configuration's entry, 0 if the node has no configuration
+	Index  uint64   // of the configuration's entry, 0 if the node has no configuration or a trace does not say
 	Voters []string // in the configuration's order
 	Others []string // nonvoters: they receive the log but do not vote
 }
@@ -42,7 +42,7 @@ func (m *Members) Of(node string) string {
 // String returns the configuration as package probe writes it into events: "3: n1 n2 n3, n4
 // nonvoter".
 func (m *Members) String() string {
-	if m.Index == 0 {
+	if m.Index == 0 && len(m.Voters) == 0 {
 		return catalog.Config{}.String()
 	}
 	s := strings.Join(m.Voters, " ")
@@ -55,7 +55,7 @@ func (m *Members) String() string {
 // parseMembers parses the result of String. It returns nil if the text is invalid.
 func parseMembers(text string) *Members {
 	c, ok := catalog.ParseConfig(text)
-	if !ok || c.Index == 0 && c.Members != "" {
+	if !ok {
 		return nil
 	}
 	m, rest := &Members{Index: c.Index}, c.Members
@@ -164,7 +164,7 @@ func (v View) Voters(node string) []string {
 	if m := l.membersNow(); m != nil {
 		return m.Voters
 	}
-	if v.t.Joined() || l.life == nil {
+	if v.t.Partial() || l.life == nil {
 		return v.Roster()
 	}
 	return v.Nodes()

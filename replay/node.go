@@ -16,6 +16,8 @@ type node struct {
 	born  uint32            // position of the first birth
 	lives list[step[*life]] // the newest life after each event
 
+	cluster atomic.Int64 // only in a trace, see View.SameCluster
+
 	// Only in a joined run.
 	disk      list[use]
 	captures  list[use] // the calls of FSM.Snapshot
@@ -181,6 +183,8 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	switch e.Key {
 	case catalog.AttrTerm:
 		set(&m.life.terms, event, uint64(max(e.Num, 0)))
+	case catalog.AttrCluster:
+		m.life.node.cluster.Store(e.Num)
 	case catalog.AttrLeader:
 		set(&m.life.leaders, event, e.Text)
 	case catalog.AttrSnapshot:
@@ -252,9 +256,9 @@ type NodeState struct {
 func (v View) Node(name string) NodeState {
 	l := v.life(name)
 	if l.life == nil {
-		return NodeState{Name: name, Unseen: v.t.Joined()}
+		return NodeState{Name: name, Unseen: v.t.Partial()}
 	}
-	s := NodeState{Name: name, Life: l.number, Up: l.up(), Unseen: l.unseen(), Role: l.role(), Leader: l.leader(), Term: l.term(),
+	s := NodeState{Name: name, Life: l.number, Up: l.up(), Unseen: l.unseen() || v.t.Traced() && l.role() == "", Role: l.role(), Leader: l.leader(), Term: l.term(),
 		Commit: l.commit(), Applied: l.applied(), Hash: l.hash(), Frozen: l.up() && stepAt(&l.freezes, v.n).on}
 	s.Paused = s.Frozen && stepAt(&l.pauses, v.n)
 	s.Stopping = s.Up && stepAt(&l.stops, v.n)

@@ -15,7 +15,7 @@ func (v View) NodesText(w io.Writer) error {
 	var tab human.Table
 	tab.Right = []bool{1: true, 4: true, 5: true, 6: true, 7: true}
 	head := []string{"node", "life", "role", "leader", "term", "last", "commit", "applied"}
-	hashes := !v.t.Joined()
+	hashes := !v.t.Partial()
 	if hashes {
 		head = append(head, "state hash")
 	}
@@ -128,5 +128,5 @@ func entryOrDash(p catalog.Position) string {
 	if p == (catalog.Position{}) {
 		return "-"
 	}
-	return p.String()
+	return TermText(p.Term) + "/" + strconv.FormatUint(p.Index, 10)
 }

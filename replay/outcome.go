@@ -66,6 +66,9 @@ func (v View) Writer(entry *Machine) MachineView {
 	if !m.Known() || m.key == nil {
 		return MachineView{}
 	}
+	if m.model() == catalog.DqliteEntry {
+		return m.dqliteWriter()
+	}
 	n, ok := m.Attr(catalog.AttrExec)
 	if !ok || n.IsText || n.Num <= 0 || n.Num > math.MaxInt32 {
 		return MachineView{}

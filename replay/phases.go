@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"math"
 	"slices"
 
 	"raftscope/sm"
@@ -55,6 +56,8 @@ type Phase struct {
 // closest to that. One that gets no answer only counts if there is nothing else to wait for. Messages
 // that were refused or did not arrive never decide. Their time counts as waiting for the quorum. A write
 // that fails ends in the phase in which it failed.
+//
+// A leader may send an entry while it stores it. Then only one of the two has phases: the one that the commit waits for.
 func (v View) Phases(exec *Machine) []Phase {
 	m := v.Of(exec)
 	if !m.isWrite() {
@@ -72,10 +75,6 @@ func (v View) Phases(exec *Machine) []Phase {
 		}
 	}
 	p.list = append(make([]Phase, 0, 12), Phase{PhaseExecute, m.Born(), m.Born(), exec})
-	if m.model() != catalog.Exec {
-		p.dqlite(m)
-		return p.finish()
-	}
 	p.executing(m)
 	if apply := m.effect(catalog.Apply, catalog.WaitsFor); apply.Known() {
 		p.enter(PhaseQueue, apply.Born(), apply)
@@ -87,7 +86,7 @@ func (v View) Phases(exec *Machine) []Phase {
 }
 
 func (m MachineView) isWrite() bool {
-	return m.Known() && (m.model() == catalog.Exec || catalog.IsDqliteExec(m.model()))
+	return m.Known() && m.ordinary() == catalog.Exec
 }
 
 // phasesMax limits the phases from a write's own moves. A real write has a few, a hostile recording
@@ -122,14 +121,17 @@ func (p *phaseBuilder) executing(m MachineView) {
 		if len(p.list) >= phasesMax {
 			return
 		}
-		switch m.group.kind.StateName(mv.State) {
-		case catalog.Queued, catalog.AwaitFSM, catalog.Proposed:
-			p.enter(PhaseQueue, mv.At, m)
-		case catalog.Executed:
+		switch state := m.group.kind.StateName(mv.State); {
+		case state == catalog.Executed, catalog.DqliteComputes(m.model(), state):
 			p.enter(PhaseExecute, mv.At, m)
+		case state != catalog.Start && !m.final(mv.State):
+			p.enter(PhaseQueue, mv.At, m)
 		}
 	}
 }
+
+// notYet is the time of something that has not happened.
+const notYet sm.Time = math.MaxInt64
 
 // replicating adds the phases from the entry on the leader to the answer.
 func (p *phaseBuilder) replicating(v View, exec, apply, entry MachineView) {
@@ -137,17 +139,30 @@ func (p *phaseBuilder) replicating(v View, exec, apply, entry MachineView) {
 	if !disk.Known() {
 		disk = entry
 	}
-	p.enter(PhaseLeaderDisk, entry.Born(), disk)
-	_, stored, ok := entry.reached(roleStored)
-	if !ok {
-		return
+	stored, isStored := entry.storedAt()
+	if !isStored {
+		stored = notYet
 	}
-	p.enter(PhaseQuorum, stored, apply)
-	if path, ok := v.deciding(entry); ok {
+	_, committed, isCommitted := entry.reached(roleCommitted)
+	path, decides := v.deciding(entry)
+	overtaken := isCommitted && committed < stored // the followers alone were a majority
+	parallel := decides && path.rpc.Born() < stored
+	switch {
+	case parallel && !overtaken && path.stage == stageDone && path.at[stageDone] < stored: // the answer came first
+		p.enter(PhaseLeaderDisk, entry.Born(), disk)
+		decides = false
+	case parallel, overtaken:
+		p.enter(PhaseQuorum, entry.Born(), apply)
+	default:
+		p.enter(PhaseLeaderDisk, entry.Born(), disk)
+		if isStored {
+			p.enter(PhaseQuorum, stored, apply)
+		}
+	}
+	if decides {
 		p.messages(v, entry, apply, path)
 	}
-	_, committed, ok := entry.reached(roleCommitted)
-	if !ok {
+	if !isCommitted {
 		return
 	}
 	p.enter(PhaseFSM, committed, entry)

@@ -69,7 +69,10 @@ func (p *phaseBuilder) follower(v View, r route) sm.Time {
 	_, took := there.Motion()
 	end := there.Born() + took
 	for mv := range there.EachMove {
-		if mv.Event != there.BornEvent() {
+		if there.group.kind.StateName(mv.State) != catalog.Received {
+			if mv.Event == there.BornEvent() { // it had no queue
+				mv.At = arrived
+			}
 			p.enter(PhaseFollowerRaft, mv.At, there)
 			p.followerDisk(v, there, end)
 			break
@@ -82,7 +85,7 @@ func (p *phaseBuilder) follower(v View, r route) sm.Time {
 func (p *phaseBuilder) followerDisk(v View, there MachineView, end sm.Time) {
 	disks := make([]MachineView, 0, 4) // raft has at most three, but a recording can claim any number
 	for link := range there.EffectsBack {
-		if catalog.IsDisk(link.Machine.model()) && len(disks) < cap(disks) {
+		if catalog.IsDisk(link.Machine.ordinary()) && len(disks) < cap(disks) {
 			disks = append(disks, v.Of(link.Machine))
 		}
 	}
@@ -182,6 +185,9 @@ func (v View) deciding(entry MachineView) (route, bool) {
 		}
 	}
 	best = slices.DeleteFunc(best, func(r route) bool { return r.stage == stageFailed })
+	if isCommitted && v.t.Traced() { // a trace may not show the voters, but dqlite commits as soon as it has the deciding answer
+		needed = max(1, len(best))
+	}
 	if len(best) < needed {
 		return route{}, false
 	}

@@ -52,7 +52,7 @@ func (v View) follow(m *Machine) (r route) {
 	}
 	_, lost := v.Lost(m)
 	switch {
-	case lost && r.stage == stageSent:
+	case lost && r.stage == stageSent, v.t.Traced() && rpc.Abandoned():
 		r.stage = stageFailed
 	case lost:
 		r.silent = true
@@ -69,7 +69,7 @@ func (v View) follow(m *Machine) (r route) {
 // handler returns how the follower deals with the message, or the zero view.
 func (r route) handler() MachineView {
 	for link := range r.rpc.EffectsBack {
-		if there := (MachineView{link.Machine, r.rpc.n}); there.model() == catalog.AppendFollower && there.Number(catalog.AttrCopy) == 0 {
+		if there := (MachineView{link.Machine, r.rpc.n}); there.ordinary() == catalog.AppendFollower && there.Number(catalog.AttrCopy) == 0 {
 			return there
 		}
 	}

@@ -137,6 +137,9 @@ func (v View) Progress(leader, peer string) (p Progress) {
 			}
 		}
 	}
+	if v.t.Traced() { // dqlite has other rules for it
+		p.Next = 0
+	}
 	return p
 }
 

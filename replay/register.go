@@ -30,6 +30,9 @@ func (t *Timeline) newKey(p catalog.Position) *key {
 
 // register adds a new machine to the indexes that questions use.
 func (t *Timeline) register(m *Machine, event uint32) {
+	if t.Traced() {
+		t.enroll(m, event)
+	}
 	switch m.model() {
 	case catalog.Exec:
 		t.registerClient(m, event, &t.lastExecs)
@@ -45,9 +48,12 @@ func (t *Timeline) register(m *Machine, event uint32) {
 		if p, ok := catalog.ParsePosition(m.subject); ok {
 			m.key = t.newKey(p)
 		}
-	case catalog.Entry:
+	case catalog.Entry, catalog.DqliteEntry:
 		if p, ok := catalog.ParsePosition(m.subject); ok {
 			m.key = t.newKey(p)
+			if t.Traced() && len(m.life.log.now) == 0 {
+				m.life.beginsAt(p.Index, event)
+			}
 			m.life.entryBorn(m, event)
 			t.entries.add(m)
 			t.noteTwin(m)

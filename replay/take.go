@@ -190,7 +190,7 @@ func (t *Timeline) move(m *Machine, to sm.State, at uint32) {
 		t.noteDisk(m, at, -1)
 	}
 	switch {
-	case k.model == catalog.Entry && m.key != nil:
+	case k.ordinary == catalog.Entry && m.key != nil:
 		m.life.entryMoved(m, k.roles[to], at)
 	case k.model == catalog.Compact, k.model == catalog.Truncate:
 		t.removeReplaced(MachineView{m, at + 1}, at)
@@ -218,7 +218,7 @@ func (t *Timeline) end(m *Machine, typ sm.EventType, at uint32) {
 	}
 	// An entry that was not stored is gone from the log. If it did reach the disk, the next life
 	// has it as a new machine.
-	if typ == sm.Abandoned && k.model == catalog.Entry && m.key != nil && k.roles[unpackState(now)] == roleCreated {
+	if typ == sm.Abandoned && k.ordinary == catalog.Entry && m.key != nil && k.roles[unpackState(now)] == roleCreated {
 		m.life.log.remove(m, at)
 	}
 }

@@ -56,6 +56,8 @@ type Timeline struct {
 	twins      list[uint64]                // indexes where entries of the same term have different contents
 	addressed  atomic.Bool                 // some address is not the name of its node
 	join       atomic.Pointer[Join]        // nil unless the run is joined
+	traced     atomic.Bool                 // see Traced
+	enrolled   list[step[[]string]]        // the Roster of a trace
 	damaged    atomic.Int64
 	reasons    list[string]
 

@@ -129,6 +129,9 @@ func (v View) branches(rows []TreeRow, o Options) *Tree {
 			continue
 		}
 		b.m, b.role, b.above, b.more, b.others = r.MachineView, r.role, r.above, r.Omitted, r.Outside
+		if r.InferredLink && b.role != catalog.InferProposes {
+			b.role += catalog.InferredSuffix
+		}
 		if o.Story && r.Older {
 			b.more, b.others = r.Omitted+r.Outside, 0
 		}

@@ -128,6 +128,10 @@ func appendAbout(b []byte, m *Machine) []byte {
 	switch m.model() {
 	case catalog.Exec, catalog.Read:
 		sign = "@"
+	case catalog.DqliteEntry:
+		if m.key != nil && m.key.Term == 0 {
+			subject = entryOrDash(m.key.Position)
+		}
 	case catalog.Node:
 		subject = "" // there is a column for the node
 	case catalog.LoggedSilence, catalog.LoggedFinding:
@@ -172,6 +176,9 @@ func (b *branch) remark(blocker string) string {
 	if !failed || reason == "" {
 		reason = cmp.Or(b.m.storeFailure(), b.m.Text(catalog.AttrReason))
 	}
+	if b.m.Abandoned() && b.m.t().Traced() {
+		reason = b.m.Reason()
+	}
 	if blocker != "" && catalog.ParseFailure(reason) == catalog.FailEnqueueTimeout {
 		reason = "timed out waiting for " + strings.TrimPrefix(blocker, "waiting for ")
 	} else if why := Refusal(reason); why != "" {
@@ -185,6 +192,9 @@ func (b *branch) remark(blocker string) string {
 	if fate := cmp.Or(b.m.AfterRestart(), b.m.fateRemark()); fate != "" {
 		parts = append(parts, fate)
 	}
+	if _, inferred := catalog.PlainRole(b.role); inferred {
+		parts = append(parts, "(inferred link)")
+	}
 	if b.others > 0 {
 		parts = append(parts, fmt.Sprintf("(+%d of other writes)", b.others))
 	}
@@ -196,7 +206,7 @@ func (b *branch) remark(blocker string) string {
 
 // fateRemark returns what happened to the entry of a write whose client got an error.
 func (m MachineView) fateRemark() string {
-	if m.model() != catalog.Exec {
+	if m.ordinary() != catalog.Exec {
 		return ""
 	}
 	switch o := (View{t: m.t(), n: m.n}).outcome(m); {

@@ -38,6 +38,8 @@ type TreeRow struct {
 	Entry  *Machine // the nearest entry from here up to the root, or nil
 	Older  bool     // it was born before the root
 
+	InferredLink bool // see Link.Inferred; about its link to the parent
+
 	// Its effects:
 	Shown   int // have a row
 	Omitted int // have no room
@@ -73,7 +75,7 @@ func (w *TreeWalk) Walk(root MachineView) {
 // add adds a row with everything below it. It marks the machine as seen first, so a circle of links ends.
 func (w *TreeWalk) add(r TreeRow) {
 	at, from := len(w.Rows), len(w.effects)
-	if r.model() == catalog.Entry {
+	if r.ordinary() == catalog.Entry {
 		r.Entry = r.Machine
 	}
 	r.Older = at > 0 && r.born < w.Rows[0].born
@@ -91,7 +93,7 @@ func (w *TreeWalk) add(r TreeRow) {
 		switch w.Place(at, m, len(effects)-1-i) {
 		case PlaceRow:
 			w.Rows[at].Shown++
-			w.add(TreeRow{MachineView: m, Depth: r.Depth + 1, Parent: at, Entry: r.Entry, role: l.Role, above: w.seen[m.Machine]})
+			w.add(TreeRow{MachineView: m, Depth: r.Depth + 1, Parent: at, Entry: r.Entry, role: l.Role, InferredLink: l.Inferred, above: w.seen[m.Machine]})
 		case PlaceOmit:
 			w.Rows[at].Omitted++
 		case PlaceSkip:
@@ -133,7 +135,7 @@ func (w *TreeWalk) collect(at int) {
 
 // outsideStory reports whether an effect of a row is not part of the root's story.
 func outsideStory(r *TreeRow, effect *Machine) bool {
-	return r.Older || r.Entry != nil && effect.model() == catalog.Entry && !SameEntry(r.Entry, effect)
+	return r.Older || r.Entry != nil && effect.ordinary() == catalog.Entry && !SameEntry(r.Entry, effect)
 }
 
 // LeftOut says in words what is outside the story, with a phrase for each rule that applied.

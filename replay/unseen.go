@@ -30,7 +30,7 @@ func (l lifeView) unseen() bool {
 
 // Unseen reports whether a node is a real server that is not recorded at this moment.
 func (v View) Unseen(node string) bool {
-	if !v.t.Joined() {
+	if !v.t.Partial() {
 		return false
 	}
 	l := v.life(node)
@@ -82,7 +82,7 @@ func (j *Join) withServers(nodes []string) []string {
 
 // Interrupted reports whether the recording of the machine's node ended before the machine had finished. The operation
 // may have continued. That is also true if the server was killed, because its last moments are not recorded.
-func (m MachineView) Interrupted() bool { return m.Abandoned() && m.t().Joined() }
+func (m MachineView) Interrupted() bool { return m.Abandoned() && m.t().Partial() }
 
 // Resumed reports whether a node's machine begins while the real server is already running.
 func (m MachineView) Resumed() bool { return m.Number(catalog.AttrResumed) != 0 }

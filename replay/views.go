@@ -122,6 +122,9 @@ func (v View) stored(node string) catalog.Position {
 // compare finds the contradictions between the views of a log, and between its FSM and those of
 // earlier nodes.
 func (v View) compare(l *LogViews, before []LogViews) {
+	if v.t.Traced() { // a difference would only show that a line is missing
+		return
+	}
 	n := &l.Node
 	differ := func(which WhichView, format string, args ...any) {
 		l.Differences = append(l.Differences, Difference{which, fmt.Sprintf(format, args...)})

@@ -319,7 +319,7 @@ func (c cursor) opening() (_ trip, final bool) {
 		const text = "this is the slowest write. Press 4 to see where the time of all writes went"
 		return trip{moves: true, to: c.at(t.EndOfInstant(answered)), pick: w.ID(), say: text}, true
 	}
-	for i, n := t.NextNotable(-1, 1), 0; i >= 0 && n < openingEvents; i, n = t.NextNotable(i, 1), n+1 {
+	for i, n := t.NextNotable(-1, 1), 0; i >= 0 && n < openingEvents && !t.Traced(); i, n = t.NextNotable(i, 1), n+1 {
 		// The node's own state counts. The others may learn of the leader much later.
 		v := t.At(t.EndOfInstant(i))
 		if w := v.Machine(t.Event(i).Machine); w.Known() && w.Kind().Model() == catalog.Node && w.StateName() == catalog.Leader {
@@ -329,7 +329,7 @@ func (c cursor) opening() (_ trip, final bool) {
 	if c.reading {
 		return trip{}, false
 	}
-	if !t.HasRoles() {
+	if t.Traced() || !t.HasRoles() {
 		return c.jump(t.Events()), true
 	}
 	to, ok := t.NextVisible(0, 1)

@@ -41,6 +41,7 @@ type checkJSON struct {
 	Stuck      []stuck.Item      `json:"stuck,omitempty"`    // at the end, the worst first; it breaks no rule
 	Diverged   []string          `json:"diverged,omitempty"` // sentences about wrong data at the end, for which raft is not to blame
 	Bugs       []string          `json:"bugs,omitempty"`     // the known bugs that explain violations
+	Checked    []string          `json:"checked,omitempty"`  // of a trace: the rules that it can decide
 
 	diagnoses []finding.Diagnosis
 	rules     int     // how many apply to the run
@@ -144,6 +145,11 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 	w.EndInstant()
 	got.File, got.Count, got.Join = in.String(), w.Count(), c.facts.Join()
 	got.rules = len(w.Rules())
+	if w.Traced() {
+		for _, r := range w.Rules() {
+			got.Checked = append(got.Checked, r.Name)
+		}
+	}
 	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
 	got.Violations = append([]rules.Violation{}, w.Violations()...)
 	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
@@ -177,6 +183,8 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 		kinds = engine.KindSpecs()
 	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDerived(catalog.Of(k)) }):
 		c.got.Derived = true
+	case slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return catalog.IsDqlite(catalog.Of(k)) }):
+		c.liveness.past = nil // no rule for traces needs it
 	case !slices.ContainsFunc(kinds, func(k sm.KindSpec) bool { return k.Name == catalog.Node.Name() }):
 		return errNoRoles
 	}
@@ -224,6 +232,8 @@ func (c *checkJSON) write(w io.Writer) error {
 	c.writeUndecided(&b, name)
 	verdict := "no rule is broken"
 	switch {
+	case c.Checked != nil:
+		verdict = "no checked rule is broken"
 	case len(c.Diverged) > 0:
 		verdict += ", but some data is wrong"
 	case len(c.Stuck) > 0:
@@ -235,13 +245,17 @@ func (c *checkJSON) write(w io.Writer) error {
 			verdict += fmt.Sprintf(", %d of them not shown", more)
 		}
 	}
-	fmt.Fprintf(&b, "%s: %s; %s, %d rules%s\n", name, verdict, human.Plural(c.Events, "event"), c.rules, c.limits())
+	fmt.Fprintf(&b, "%s: %s; %s, %s%s\n", name, verdict, human.Plural(c.Events, "event"), human.Plural(c.rules, "rule"), c.limits())
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
 // writeUndecided says what could not be checked. Real servers never record everything, so counts would only look like problems.
 func (c *checkJSON) writeUndecided(b *strings.Builder, name string) {
+	if c.Checked != nil {
+		c.writeChecked(b)
+		return
+	}
 	if c.Join == nil {
 		for _, u := range c.Undecided {
 			fmt.Fprintf(b, "%s: not decided, %s: %s: %s\n", name, u.Rule, human.Plural(u.Times, "time"), human.Clean(u.Reason))
@@ -258,6 +272,25 @@ func (c *checkJSON) writeUndecided(b *strings.Builder, name string) {
 			rule = " (" + u.Rule + ")"
 		}
 		fmt.Fprintf(b, "- %s%s\n", human.Clean(u.Reason), rule)
+	}
+	b.WriteByte('\n')
+}
+
+// writeChecked says which rules a trace can decide, within what limits, and why it cannot decide the others.
+func (c *checkJSON) writeChecked(b *strings.Builder) {
+	fmt.Fprintf(b, "Checked: %s\n", strings.Join(c.Checked, ", "))
+	var reasons []string
+	skipped := map[string][]string{}
+	for _, u := range c.Undecided {
+		if u.Rule == rules.AnyRule || slices.Contains(c.Checked, u.Rule) {
+			fmt.Fprintf(b, "- %s: %s\n", u.Rule, human.Clean(u.Reason))
+		} else if skipped[u.Reason] = append(skipped[u.Reason], u.Rule); len(skipped[u.Reason]) == 1 {
+			reasons = append(reasons, u.Reason)
+		}
+	}
+	b.WriteString("Not checked:\n")
+	for _, reason := range reasons {
+		fmt.Fprintf(b, "- %s: %s\n", strings.Join(skipped[reason], ", "), reason)
 	}
 	b.WriteByte('\n')
 }

@@ -227,13 +227,18 @@ func TestDocsCommands(t *testing.T) {
 	}
 }
 
-// TestDocsPictures runs the commands of the section Pictures in docs/recordings.md. It must show the
+// TestDocsPictures runs the commands of the section Pictures of a page. It must show the
 // pictures that they make.
 func TestDocsPictures(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	const page = "../../docs/recordings.md"
+	for _, name := range []string{"recordings", "dqlite"} {
+		t.Run(name, func(t *testing.T) { checkPictures(t, "../../docs/"+name+".md") })
+	}
+}
+
+func checkPictures(t *testing.T, page string) {
 	_, section, _ := strings.Cut(readDoc(t, page), "\n## Pictures\n")
 	shown := regexp.MustCompile(`\]\((pictures/(\S+))\)`).FindAllStringSubmatch(section, -1)
 	commands := commandsIn(section)
@@ -242,6 +247,9 @@ func TestDocsPictures(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Chdir(t.TempDir())
+	if err := os.CopyFS(".", os.DirFS(filepath.Join(folder, "../testdata/traces"))); err != nil {
+		t.Fatal(err)
+	}
 	for _, args := range commands {
 		if status, _, errs := command(t, args...); status != statusOK || errs != "" {
 			t.Fatalf("raftscope %s: status %d, %s", strings.Join(args, " "), status, errs)

@@ -20,6 +20,9 @@ func newLogs(s streams) *cobra.Command {
 	var read readFlags
 	c := newState(s, &read, "logs", "Print the raft logs of all nodes side by side", true,
 		func(v replay.View, w io.Writer) error {
+			if views && v.Timeline().Traced() {
+				return fmt.Errorf("--views: %w", errTraced)
+			}
 			if err := v.LogsText(w, logsWidth); err != nil || !views {
 				return err
 			}
@@ -73,7 +76,7 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 		Example: "  raftscope " + name + " run.rsc --at 1.5s",
 		Args:    arguments(1, -1, "at least one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := readCluster(c.Context(), args, *read, s.err)
+			r, err := readNodes(c.Context(), args, *read, s.err)
 			if err != nil {
 				return err
 			}

@@ -88,11 +88,23 @@ func warnNotClosed(w io.Writer, in *runFiles) {
 // errNoRoles: an imported trace cannot answer a question.
 var errNoRoles = errors.New("this recording does not contain roles, terms, logs and answers to clients. To see what it contains, use events or tree")
 
-// readCluster is readRecording for questions about the cluster. It fails with errNoRoles.
-func readCluster(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
+// errTraced: a trace has nodes, but a question needs more.
+var errTraced = errors.New("a trace of dqlite does not have the commands, answers and internals that this needs. To see what it has, use tree, logs or events")
+
+// readNodes is readRecording for questions about roles and logs. It fails with errNoRoles.
+func readNodes(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
 	r, err := readRecording(ctx, paths, f, warn)
 	if err == nil && !r.timeline.HasRoles() {
 		return nil, r.noRoles()
+	}
+	return r, err
+}
+
+// readCluster is readNodes for questions about a cluster of hashicorp/raft. It also fails with errTraced.
+func readCluster(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
+	r, err := readNodes(ctx, paths, f, warn)
+	if err == nil && r.timeline.Traced() {
+		return nil, fmt.Errorf("%s: %w", r.in, errTraced)
 	}
 	return r, err
 }

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/golden"
 )
 
 // slowTrace leaves out the statement that failed before it wrote anything.
@@ -43,7 +45,7 @@ func TestTraceCommands(t *testing.T) {
 	for _, c := range []struct{ command, path, want string }{
 		{"nodes", trace, "does not contain roles"}, {"logs", trace, "does not contain roles"}, {"history", trace, "does not contain roles"},
 		{"draw --view logs", trace, "does not contain roles"}, {"draw --view messages", trace, "does not contain roles"},
-		{"share", imported, "does not contain roles"}, {"check", imported, "does not contain roles"}, {"check", trace, "type: raftscope import dqlite"}, {"info", trace, "type: raftscope import dqlite"},
+		{"share", imported, "does not contain roles"},
 	} {
 		if status, out, errs := command(t, append(strings.Fields(c.command), c.path)...); status != 2 || out != "" || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, c.want) {
 			t.Errorf("%s %s: status %d, output %q, errors %q", c.command, c.path, status, out, errs)
@@ -69,4 +71,17 @@ func TestTraceRoot(t *testing.T) {
 	if _, out, _ := command(t, "events", "--notable", path); out != want {
 		t.Errorf("got %q, want %q", out, want)
 	}
+}
+
+// TestTraceViews prints the views of a trace with two nodes.
+func TestTraceViews(t *testing.T) {
+	var b strings.Builder
+	for _, line := range []string{
+		"tree FILE exec@3", "tree FILE exec@1", "nodes FILE", "logs FILE --at 20.8ms", "logs FILE --at 24.5ms", "events --notable FILE", "slow FILE",
+		"check FILE", "history FILE", "logs --views FILE",
+	} {
+		status, out, errs := command(t, strings.Fields(strings.Replace(line, "FILE", "../../testdata/traces/dqlite-cluster.trace", 1))...)
+		fmt.Fprintf(&b, "$ %s\n%s%sstatus %d\n\n", line, out, errs, status)
+	}
+	golden.Same(t, "testdata/trace-views.txt", b.String())
 }

@@ -18,6 +18,9 @@ type cell struct {
 	text               string // what the entry does, or a word about several
 }
 
+// isEntry reports whether a cell stands for one entry. In a trace, its term can be unknown.
+func (c *cell) isEntry() bool { return c.term > 0 || c.Known() }
+
 // cells returns the boxes of a node: one for what is before the window, one for each entry, one for all
 // entries in a row that only a snapshot has, and one for what is after the window.
 func (p *logsPicture) cells(l *logsPanel, n *compare.Node) (all []cell) {
@@ -37,7 +40,7 @@ func (p *logsPicture) cells(l *logsPanel, n *compare.Node) (all []cell) {
 		if c.Range = (catalog.Range{First: first, Last: index}); c.snapshot {
 			c.text = c.Range.Text() + " " + compare.Snapshot
 		}
-		if c.term > 0 || c.snapshot {
+		if c.isEntry() || c.snapshot {
 			all = append(all, c)
 		}
 		first = index + 1
@@ -68,7 +71,7 @@ func cellOf(e replay.MachineView) cell {
 
 // tip says which entry a cell stands for, and what it does.
 func (c *cell) tip() string {
-	tip := fmt.Sprintf("entry %d of term %d", c.Last, c.term)
+	tip := fmt.Sprintf("entry %d of term %s", c.Last, replay.TermText(c.term))
 	if c.text != "" {
 		tip += ": " + c.text
 	}

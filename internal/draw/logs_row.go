@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/compare"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -81,13 +82,13 @@ func (p *logsPicture) box(b scene.Box, n *compare.Node, c *cell) {
 	committed := n.Committed >= min(n.Last(), c.Last)
 	tip := c.tip()
 	switch {
-	case c.term == 0 && committed:
+	case !c.isEntry() && committed:
 		p.Fill(b, 2, scene.Rule, c.text)
-	case c.term == 0:
+	case !c.isEntry():
 		p.Outline(b, 2, scene.Band, scene.Edge, c.text)
 	case committed:
 		p.Fill(b, 2, scene.Tint(c.term), tip)
-	case c.Known() && c.StateName() == catalog.Created:
+	case c.Known() && c.OrdinaryState() == catalog.Created:
 		p.marks.writing = true
 		p.Fill(b, 2, scene.Pale(c.term), tip)
 		p.dashes(b, scene.Strong(c.term))
@@ -101,9 +102,9 @@ func (p *logsPicture) box(b scene.Box, n *compare.Node, c *cell) {
 // words writes the term of an entry and what it does, or a word about several.
 func (p *logsPicture) words(b scene.Box, c *cell) {
 	x, middle := b.X+b.W/2, b.Y+b.H/2
-	text, term := doesStyle.Cut(c.text, b.W-4), strconv.FormatUint(c.term, 10)
+	text, term := doesStyle.Cut(c.text, b.W-4), replay.TermText(c.term)
 	switch {
-	case c.term == 0:
+	case !c.isEntry():
 		p.Text(x, middle+4, text, doesStyle)
 	case p.texts:
 		p.Text(x, b.Y+17, term, termStyle)
@@ -137,7 +138,7 @@ func (p *logsPicture) gone(panel int, n *compare.Node, y float64) (height float6
 			earlier := &p.panels[panel-1].Logs
 			was = cellAt(earlier, earlier.Find(n.Name), index)
 		}
-		if was.term == 0 {
+		if !was.isEntry() {
 			continue
 		}
 		b := scene.Box{X: l.x + p.left(index) + 1, Y: y, W: p.boxW - 2, H: 16}
@@ -145,7 +146,7 @@ func (p *logsPicture) gone(panel int, n *compare.Node, y float64) (height float6
 		p.Fill(b, 2, scene.Gone, "removed "+was.tip())
 		text := was.text
 		if !p.texts || text == "" || doesStyle.Width(text) > b.W-4 {
-			text = strconv.FormatUint(was.term, 10)
+			text = replay.TermText(was.term)
 		}
 		p.Text(b.X+b.W/2, y+12, text, goneStyle)
 		p.marks.gone, height = true, b.H+3

@@ -117,6 +117,7 @@ func (p *logsPicture) has(l *logsPanel, n *compare.Node) string {
 		switch {
 		case c.term > 0:
 			text += " of " + termText(c.term)
+		case c.isEntry():
 		case c.snapshot:
 			text += " in a snapshot"
 		case c.Last < n.Last():

@@ -66,7 +66,7 @@ func (p *messagesPicture) explainLanes(l *legend) {
 			p.Fill(scene.Box{X: x, Y: y - 11, W: 22, H: 14}, 0, scene.Tint(term), "")
 		})
 	}
-	removes := func(w sequence.Work) bool { return w.Machine.Kind().Model() == catalog.Truncate }
+	removes := func(w sequence.Work) bool { return w.Machine.Kind().Ordinary() == catalog.Truncate }
 	bar := func(x, y float64) scene.Box { return scene.Box{X: x, Y: y - 11, W: workWidth, H: 14} }
 	l.add(slices.ContainsFunc(p.Work, func(w sequence.Work) bool { return !removes(w) }), workWidth, "disk at work", func(x, y float64) {
 		p.Fill(bar(x, y), 1, scene.Disk, "")

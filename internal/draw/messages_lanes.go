@@ -100,7 +100,7 @@ func (p *messagesPicture) drawWork() {
 			tip += ", " + human.Duration(w.To-w.From)
 		}
 		b := scene.Box{X: p.left(p.lane(w.Node)) + 6, Y: from, W: workWidth, H: max(to-from-1.5, 2)}
-		switch w.Machine.Kind().Model() {
+		switch w.Machine.Kind().Ordinary() {
 		case catalog.Truncate:
 			p.Outline(b, 1, scene.Gone, scene.Bad, tip)
 			continue

@@ -30,7 +30,7 @@ type faultLine struct {
 // layNotes collects the words in the lanes, and the faults.
 func (p *messagesPicture) layNotes() {
 	for _, n := range p.Notes {
-		isNode := n.Machine != nil && n.Machine.Kind().Model() == catalog.Node
+		isNode := n.Machine != nil && n.Machine.Kind().Ordinary() == catalog.Node
 		if n.Sign == sequence.Fault && isNode || isNewTerm(&n) {
 			continue // a line across all lanes shows it, or where the term begins
 		}
@@ -111,7 +111,7 @@ func (p *messagesPicture) foldNotes() {
 
 // isNewTerm reports whether a node begins to store a term.
 func isNewTerm(n *sequence.Note) bool {
-	return n.Machine != nil && n.Machine.Kind().Model() == catalog.Meta && n.Text == "stores "+n.Machine.Label()
+	return n.Machine != nil && n.Machine.Kind().Ordinary() == catalog.Meta && n.Text == "stores "+n.Machine.Label()
 }
 
 // drawNotes writes the words in the lanes.
@@ -142,7 +142,7 @@ func (p *messagesPicture) drawSign(n *laneNote, at scene.Point) bool {
 		p.Polygon(role, scene.Pt(right.X, up.Y), left, scene.Pt(right.X, down.Y))
 	case n.Sign == sequence.Fault:
 		p.Polygon(scene.Bad, up, right, down, left)
-	case n.Machine != nil && n.Machine.Kind().Model() == catalog.Entry:
+	case n.Machine != nil && n.Machine.Kind().Ordinary() == catalog.Entry:
 		p.Check(scene.Good, at, r*1.1)
 	default:
 		return false

@@ -20,7 +20,7 @@ const (
 
 // messagesPart returns the times at which a picture begins and ends.
 func messagesPart(v replay.View, from, to sm.Time) (sm.Time, sm.Time) {
-	if from == 0 && to == 0 {
+	if from == 0 && to == 0 && !v.Timeline().Traced() { // a trace shows no faults
 		from, to = troubles(v)
 	}
 	if to == 0 || to > v.Now() {

@@ -76,7 +76,7 @@ func (p *messagesPicture) removesOlder(truncate *replay.Machine) bool {
 // rank says how important an event is for the title. 0 means not at all, such as the end of a write that began before
 // the picture.
 func (p *messagesPicture) rank(e *sm.Event, m *replay.Machine) int {
-	kind, state := m.Kind().Model(), m.Kind().StateName(e.State)
+	kind, state := m.Kind().Ordinary(), m.Kind().OrdinaryState(e.State)
 	switch {
 	case e.Type == sm.Violation:
 		return rankViolation

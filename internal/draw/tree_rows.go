@@ -109,7 +109,7 @@ func (s *steps) alike(a, b replay.MachineView) bool {
 	if a.Kind() != b.Kind() || a.State() != b.State() || causes(a) {
 		return false
 	}
-	switch kind := a.Kind().Model(); {
+	switch kind := a.Kind().Ordinary(); {
 	case kind == catalog.Meta:
 		return true
 	case kind == catalog.Entry:

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -21,9 +22,12 @@ func (t *treePicture) labelOf(i int) narrate.Label {
 		return narrate.Label{What: clean(r.wait.Label())}
 	}
 	l := narrate.LabelOf(t.v, r.Machine)
+	if r.InferredLink {
+		l.What += narrate.InferredMark
+	}
 	switch {
 	case len(r.more) == 0:
-	case r.Kind().Model() == catalog.Entry:
+	case r.Kind().Ordinary() == catalog.Entry:
 		_, first, _ := r.Position()
 		_, last, _ := r.last().Position()
 		return narrate.Label{What: catalog.Range{First: first, Last: last}.Entries()}
@@ -140,6 +144,10 @@ func (t *treePicture) legend(y float64) float64 {
 	l.add(t.used[latency.Waiting], 26, waiting, func(x, y float64) {
 		t.Outline(box(x, y), 2, scene.Paper, scene.Edge, "")
 	})
+	if slices.ContainsFunc(t.rows, func(r row) bool { return r.InferredLink }) {
+		l.y += 22
+		t.Text(margin, l.y, narrate.InferredNote, softStyle)
+	}
 	if text := t.leftOut(); text != "" {
 		l.y += 22
 		t.Text(margin, l.y, text, softStyle)

@@ -94,7 +94,7 @@ func (w *Watcher) Rules() []Rule {
 	if w.app.runs {
 		return slices.Concat(all, ofApps)
 	}
-	return All()
+	return slices.DeleteFunc(All(), w.skips)
 }
 
 // appRun is what the rules know about the user's state machine.

@@ -52,10 +52,13 @@ func (w *Watcher) AddKinds(specs []sm.KindSpec) {
 		all := new(states)
 		for i, s := range spec.States {
 			if i < sm.StatesMax {
-				all[i] = stateNames[s.Name]
+				all[i] = stateNames[catalog.OrdinaryState(kind, s.Name)]
 			}
 		}
 		w.kinds[spec.Name], w.states[kind] = kind, all
+		if catalog.IsDqlite(kind) && w.trace == nil {
+			w.trace = newTrace()
+		}
 		w.installs = w.installs || kind == catalog.Install
 	}
 }

@@ -36,7 +36,8 @@ type Watcher struct {
 	snapshots    bool // a node may have a snapshot
 	installs     bool // the events show installed and restored snapshots
 
-	app appRun
+	app   appRun
+	trace *trace // nil unless the events come from a trace
 
 	divergences []Divergence
 	wrongStates map[string]wrongState // by hash
@@ -73,7 +74,7 @@ func (w *Watcher) Count() int { return w.count }
 
 // Undecided returns what the rules could not decide so far, in the order in which it first came
 // up.
-func (w *Watcher) Undecided() []Undecided { return slices.Clone(w.undecided) }
+func (w *Watcher) Undecided() []Undecided { return w.withSkipped(w.undecided) }
 
 // cannotDecide counts a case that a rule cannot decide.
 func (w *Watcher) cannotDecide(rule, reason string) {
@@ -96,6 +97,10 @@ func (w *Watcher) Take(e *sm.Event) int {
 		w.eventsLost(e.Seq)
 	}
 	w.seq, w.at = e.Seq, e.At
+	if w.trace != nil && e.Type != sm.Violation {
+		w.trace.take(w, e)
+		return w.count - before
+	}
 	if len(w.newEntries) > 0 || w.loading > 0 {
 		w.catchUp(e)
 	}
@@ -171,6 +176,9 @@ func (w *Watcher) catchUp(e *sm.Event) {
 func (w *Watcher) eventsLost(next uint64) {
 	if next <= w.seq {
 		return // the numbers are damaged
+	}
+	if w.trace != nil {
+		w.trace.forgetTerms()
 	}
 	clear(w.machines)
 	w.newEntries, w.cachedToCheck, w.configsToCheck, w.loading = nil, nil, nil, 0

@@ -134,5 +134,5 @@ func FailureOf(v replay.View, m replay.MachineView) string {
 // Unanswered reports whether a message got no answer, or will get none.
 func Unanswered(v replay.View, m replay.MachineView) bool {
 	_, lost := v.Lost(m.Machine)
-	return lost || m.StateName() == catalog.Failed || m.Abandoned()
+	return lost || m.StateName() == catalog.Failed || m.Abandoned() && !v.Timeline().Traced()
 }

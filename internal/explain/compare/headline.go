@@ -13,6 +13,9 @@ import (
 
 // Headline says how the logs differ.
 func (l *Logs) Headline() narrate.Headline {
+	if l.View.Timeline().Traced() {
+		return narrate.Headline{Text: l.traced()}
+	}
 	if !slices.ContainsFunc(l.Nodes, func(n Node) bool { return !n.State.Unseen }) && len(l.Nodes) > 0 {
 		return narrate.Headline{Text: "No server is recorded at this moment.", More: "You see the logs as they were last recorded."}
 	}

@@ -58,7 +58,9 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	l.First = min(l.First, l.Last)
 	for i := range l.Nodes {
 		n := &l.Nodes[i]
-		n.Differs = firstDifference(n, l.Best())
+		if n.apart = l.isApart(n); !n.apart {
+			n.Differs = firstDifference(n, l.Best())
+		}
 		if at := v.Mismatch(n.Name, l.Best().Name); n.Differs == 0 || at < n.Differs {
 			n.Diverges = at
 		}

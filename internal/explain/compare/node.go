@@ -26,6 +26,7 @@ type Node struct {
 	Truncated catalog.Range    // what the node removed a moment ago; the zero value: nothing
 	Forged    replay.ForgedLog // what its disk has before the first start
 
+	apart   bool // see Logs.isApart
 	view    replay.View
 	here    []*replay.Machine // loaded entries, by index
 	removed []*replay.Machine // loaded entries that are in Truncated
@@ -46,7 +47,7 @@ func (n *Node) StateDiffers() string {
 }
 
 // counts reports whether the node is a member whose log is known.
-func (n *Node) counts() bool { return n.Member != replay.Outside && !n.State.Unseen }
+func (n *Node) counts() bool { return n.Member != replay.Outside && !n.State.Unseen && !n.apart }
 
 // Snapshot stands for entries that only a snapshot has.
 const Snapshot = "snapshot"
@@ -70,7 +71,7 @@ func (n *Node) Before(to uint64) (text, short string) {
 		return "up to " + strconv.FormatUint(stored, 10), "to " + strconv.FormatUint(stored, 10)
 	case n.Span.Covered() >= to && !n.keeps(to):
 		return Snapshot, "all"
-	case n.LeftOut:
+	case n.LeftOut, n.apart:
 		return "own log", "own"
 	}
 	return "has all", "all"

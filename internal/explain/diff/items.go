@@ -50,7 +50,7 @@ func itemsOf(v replay.View) items {
 	seen := map[identity]bool{}
 	for _, m := range v.Machines() {
 		switch model := m.Kind().Model(); {
-		case catalog.IsCall(model) || catalog.IsDqliteExec(model):
+		case catalog.IsCall(catalog.Ordinary(model)):
 			all.calls = append(all.calls, callOf(v, m))
 		case model == catalog.Entry:
 			term, index, ok := m.Position()

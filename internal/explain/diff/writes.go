@@ -21,7 +21,7 @@ func Writes(v replay.View) string {
 	}
 	counts := map[string]int{}
 	for _, kind := range v.Timeline().Kinds() {
-		if model := kind.Model(); model != catalog.Exec && !catalog.IsDqliteExec(model) {
+		if kind.Ordinary() != catalog.Exec {
 			continue
 		}
 		for _, m := range v.ByKind(kind) {

@@ -24,6 +24,9 @@ func Diagnose(v replay.View) (all []Diagnosis) {
 // Explain returns the first violation of each class in a run, in the order in which they happened.
 // Violations that a user caused are left out, like those after a forced recovery.
 func Explain(v replay.View, verdict history.Verdict) (all []Diagnosis) {
+	if v.Timeline().Traced() { // all findings are about hashicorp/raft
+		return nil
+	}
 	r := &run{}
 	for _, broken := range violations(v, verdict) {
 		d, matters := r.diagnose(sceneOf(v, broken))

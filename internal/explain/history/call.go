@@ -112,7 +112,7 @@ func Of(v replay.View) History {
 		}
 	}
 	slices.SortFunc(h.Calls, func(a, b Call) int { return cmp.Compare(a.from, b.from) })
-	if v.Timeline().Joined() {
+	if v.Timeline().Partial() {
 		h.problem = "real servers record neither their reads nor what their commands mean"
 		return h
 	}

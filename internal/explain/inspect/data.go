@@ -34,7 +34,7 @@ func DataOf(v replay.View, node string) Data { return dataOf(v, node, math.MaxIn
 func dataOf(v replay.View, node string, limit int) Data {
 	life := v.Newest(catalog.Node, node)
 	switch {
-	case v.Timeline().Dated() || !v.Timeline().HasRoles():
+	case v.Timeline().Dated() || v.Timeline().Traced() || !v.Timeline().HasRoles():
 		return Data{Unknown: "not recorded: the state machine is the application's own"}
 	case !life.Known():
 		return Data{Unknown: "not known before the node starts"}

@@ -62,6 +62,8 @@ func (in *inspector) answer() {
 	switch answer := answerOf(in.m); {
 	case answer != "":
 		in.add(textField("answer", answer))
+	case in.m.Abandoned() && in.v.Timeline().Traced():
+		in.add(textField("answer", "not recorded"))
 	case handling.Known() && answerOf(handling) != "" && in.m.Open():
 		in.add(textField("answer", answerOf(handling)+", in flight"))
 	case handling.Known() && answerOf(handling) != "":
@@ -92,7 +94,7 @@ func (in *inspector) answer() {
 
 // answerOf returns the answer with which a message or its handling has ended, or "".
 func answerOf(m replay.MachineView) string {
-	switch kind, state := m.Kind().Model(), m.StateName(); {
+	switch kind, state := m.Kind().Model(), m.OrdinaryState(); {
 	case state == catalog.Rejected:
 		return "rejected"
 	case state != catalog.Done:

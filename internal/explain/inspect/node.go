@@ -83,7 +83,7 @@ func vote(v replay.View, name string) Field {
 	switch {
 	case voted:
 		return textField("voted for", v.Field(name, replay.FieldVote))
-	case v.Timeline().Joined():
+	case v.Timeline().Partial():
 		return textField("vote", narrate.NotRecorded)
 	}
 	return textField("vote", "none")

@@ -39,7 +39,7 @@ func spreadOf(d []sm.Time) Spread {
 // Measure fills in the Disks and the StateMachines, sorted by node. It reads all entries, so do not call it for
 // every frame.
 func (s *Summary) Measure(v replay.View) {
-	if !s.joined && len(s.Waits) == 0 { // such as a trace of dqlite
+	if !s.joined && !s.traced && len(s.Waits) == 0 {
 		return
 	}
 	stores, captures := storeTimes(v), captureTimes(v)
@@ -61,7 +61,10 @@ func (s *Summary) Measure(v replay.View) {
 func storeTimes(v replay.View) map[string][]sm.Time {
 	took := map[string][]sm.Time{}
 	for _, m := range v.ByKind(catalog.Append) {
-		_, d := v.Of(m).Motion()
+		motion, d := v.Of(m).Motion()
+		if motion != replay.Finished && v.Timeline().Traced() { // the line of its end may be lost
+			continue
+		}
 		took[m.Node()] = append(took[m.Node()], max(0, d))
 	}
 	return took

@@ -42,6 +42,9 @@ func (s *Summary) mostOfAverage() (share, what string) {
 		causes = causesOf(s.Waits)
 	}
 	took, what := causes[0].took, causes[0].alone
+	if s.traced { // its disks work at the same time
+		what = causes[0].name
+	}
 	if len(causes) > 1 && Share(took, s.Took) == "" {
 		took, what = took+causes[1].took, causes[0].name+" and "+causes[1].name
 	}

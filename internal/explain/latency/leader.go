@@ -47,11 +47,13 @@ func (t *tracer) applying(p Part) {
 func (t *tracer) dqlite(p Part) {
 	c := Cause{OnApplication, p.Node}
 	switch p.Stage {
-	case LeaderDisk:
+	case LeaderDisk, FollowerDisk:
 		c.Resource = OnDisk
-	case Queue:
+	case ToFollower, Reply, RoundTrip:
+		c.Resource = OnNetwork
+	case Queue, ToSend, FollowerQueue, FollowerRaft, ToCommit:
 		c.Resource = OnRaft
-	case Majority:
+	case Majority, NoAnswer:
 		c = Cause{Resource: OnMajority}
 	}
 	t.add(c, p.Stage.Class() != Waiting, p.From, p.end(), nil)

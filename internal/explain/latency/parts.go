@@ -132,14 +132,14 @@ func appendInOrder(parts []Part, v replay.View, exec *replay.Machine) []Part {
 			p.Stage = waitsFor(phases, i)
 		}
 		switch {
-		case exec.Kind().Model() != catalog.Exec: // dqlite
+		case p.Stage == Majority && decidesAlone(v, p):
+			p.Stage = ToCommit
+		case v.Timeline().Traced(): // it has neither of the next two queues
 		case p.Stage == Applying:
 			parts = appendFSM(parts, v, p)
 			continue
 		case p.Stage == Queue && p.Machine == exec && readsFirst(v.Of(exec), p.From):
 			p.Stage = KeyQueue
-		case p.Stage == Majority && decidesAlone(v, p):
-			p.Stage = ToCommit
 		}
 		parts = append(parts, p)
 	}
@@ -165,7 +165,11 @@ func readsFirst(exec replay.MachineView, at sm.Time) bool {
 
 // decidesAlone reports whether the leader is the only voter during a part.
 func decidesAlone(v replay.View, p Part) bool {
-	q := v.Timeline().AtTime(min(p.From, v.Now())).Quorum(p.Node)
+	then := v.Timeline().AtTime(min(p.From, v.Now()))
+	if members, _ := then.Members(p.Node); members == nil && v.Timeline().Traced() {
+		return false
+	}
+	q := then.Quorum(p.Node)
 	return q.HasVote() && q.Needs() == 1
 }
 

@@ -41,6 +41,7 @@ type Summary struct {
 	StateMachines []Calls
 
 	neverAt  Bursts
+	traced   bool // the run is a trace with nodes
 	joined   bool
 	calendar replay.Calendar
 }
@@ -51,6 +52,7 @@ func (x *Index) At(v replay.View) Summary {
 	n := x.finished(v)
 	sum := x.sum(n)
 	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
+	s.traced = x.t.Traced() && x.t.HasRoles()
 	s.Failures = x.failures(n)
 	if s.Never = x.never.count(n); s.Never > 0 {
 		s.neverAt = joinBursts(x.appendBursts(nil, &x.never, s.Never))

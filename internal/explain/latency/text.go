@@ -209,6 +209,9 @@ func Round(step sm.Time) string { return human.UnitOf(step).Tick(step, step) }
 
 // Limits says in sentences what the figures cannot show.
 func (s *Summary) Limits() (all []string) {
+	if s.traced && slices.ContainsFunc(s.Parts, func(p Part) bool { return p.Class() == Network }) {
+		all = append(all, "The links between nodes are inferred. The way to a node includes the wait until it reads the message.")
+	}
 	if s.Inferred > 0 {
 		all = append(all, "A write is timed from when the leader stores it. To see the wait before that, write with Recorder.Apply.")
 	}
@@ -229,7 +232,7 @@ func (s *Summary) callsText(b *strings.Builder) {
 	for _, c := range s.StateMachines {
 		machines = append(machines, callsRow{c.Node + "'s " + c.Method, c.Calls, c.Spread})
 	}
-	if s.joined || s.standsOut(disks) {
+	if s.joined || s.traced || s.standsOut(disks) {
 		callsTable(b, "each disk", "batches", disks)
 	}
 	if s.joined || s.standsOut(machines) {

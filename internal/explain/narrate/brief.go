@@ -33,6 +33,8 @@ func Brief(v replay.View, i int) string {
 	}
 	_, index, _ := m.Position()
 	switch {
+	case v.Timeline().Traced():
+		return tracedMove(v.Timeline().At(v.Timeline().EndOfInstant(i)).Of(m.Machine))
 	case kind == catalog.Node:
 		return briefNode(m, &e, state)
 	case catalog.IsCall(kind):

@@ -35,9 +35,11 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	}
 	text := name + " began"
 	term, index, _ := m.Position()
-	entry := "entry " + itoa(index) + " of term " + itoa(term)
+	entry := "entry " + itoa(index) + " of term " + replay.TermText(term)
 	switch move, isEntry := entryMoves[m.StateName()], m.Kind().Model() == catalog.Entry; {
-	case e.Machine != m.ID() && t.Joined():
+	case e.Type == sm.Abandoned && t.Traced():
+		text = tracedMove(m)
+	case e.Machine != m.ID() && t.Partial():
 		text = m.Node() + "'s recording begins again, and does not show " + entry
 	case e.Machine != m.ID(): // a new life began
 		text = m.Node() + " no longer has " + entry + " on its disk"

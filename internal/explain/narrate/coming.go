@@ -24,7 +24,7 @@ func Coming(v replay.View, n int, dst []Next) []Next {
 	if n <= 0 {
 		return dst
 	}
-	if v.Timeline().Joined() {
+	if v.Timeline().Partial() {
 		return recordedNext(v, n, dst)
 	}
 	c := coming{scene: moment(v), out: dst, most: len(dst) + n}

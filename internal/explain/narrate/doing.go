@@ -36,6 +36,9 @@ func doing(v replay.View, node string) Activity {
 	default:
 		return Activity{down, nil}
 	}
+	if v.Timeline().Traced() {
+		return tracedActivity(v, n)
+	}
 	disk := busyDisk(v, node)
 	_, misplaced := v.DetourTo(node)
 	switch behind := catchingUp(v, n); {
@@ -192,7 +195,7 @@ func diskText(m replay.MachineView) string {
 		object = r.Text()
 	}
 	verb, where := "writing ", " to disk"
-	switch m.Kind().Model() {
+	switch m.Kind().Ordinary() {
 	case catalog.Truncate, catalog.Compact:
 		verb, where = "removing ", " from disk"
 	case catalog.Restore:

@@ -11,32 +11,22 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// dqliteLabels say what machines from a trace of dqlite do. The trace does not say which statement or which entries they are about,
-// so entries have the numbers of their machines.
-var dqliteLabels = map[*sm.Kind]string{
-	catalog.DqliteExec:           "SQL statement",
-	catalog.DqliteNewExec:        "SQL statement",
-	catalog.DqliteApply:          "proposal",
-	catalog.DqliteEntry:          "entry",
-	catalog.DqliteAppendFollower: "gets AppendEntries",
-	catalog.DqliteAppend:         "disk write",
-	catalog.DqliteFixtureAppend:  "disk write",
-	catalog.DqliteTrunc:          "removes entries",
-	catalog.DqliteFixtureTrunc:   "removes entries",
-}
-
-// dqliteLabel is the label of a machine from a trace of dqlite.
-func dqliteLabel(m replay.MachineView) Label {
-	l := Label{What: dqliteLabels[m.Kind().Model()]}
-	switch m.Kind().Model() {
-	case catalog.DqliteEntry:
-		l.What += " #" + strconv.Itoa(int(m.ID()))
-		if m.StateName() == catalog.Truncated {
+// dqliteLabel is the label of a machine from a trace of dqlite. It is empty if the trace says enough for the ordinary one.
+func dqliteLabel(m replay.MachineView) (l Label) {
+	switch kind := m.Kind().Ordinary(); {
+	case kind == m.Kind().Model():
+	case kind == catalog.Exec:
+		l.What = "SQL statement"
+	case kind == catalog.AppendFollower:
+		l.What = dqliteStores(m)
+	case m.Subject() != "":
+	case kind == catalog.Entry:
+		l.What = "entry #" + strconv.Itoa(int(m.ID()))
+		if m.Removed() {
 			l.Detail = "removed"
 		}
-	case catalog.DqliteAppendFollower:
-		l.What = dqliteStores(m)
-	case catalog.DqliteAppend, catalog.DqliteFixtureAppend:
+	case kind == catalog.Append:
+		l.What = "disk write"
 		if n := written(m); n > 0 {
 			l.Detail = human.Plural(n, "entry")
 		}
@@ -44,8 +34,7 @@ func dqliteLabel(m replay.MachineView) Label {
 	return l
 }
 
-// dqliteStores says what a node of dqlite does with an AppendEntries request. The attribute is missing if the node has rejected the
-// request.
+// dqliteStores says what a node of dqlite does with an AppendEntries request.
 func dqliteStores(m replay.MachineView) string {
 	n, known := m.Attr(catalog.AttrDqliteNewEntries)
 	switch {
@@ -53,10 +42,10 @@ func dqliteStores(m replay.MachineView) string {
 		return "stores " + human.Plural(uint64(n.Num), "entry")
 	case known:
 		return "stores no new entries"
-	case m.StateName() == catalog.Done:
+	case m.OrdinaryState() == catalog.Rejected:
 		return "rejects AppendEntries"
 	}
-	return dqliteLabels[m.Kind().Model()]
+	return "gets AppendEntries"
 }
 
 // written returns how many entries a disk write of dqlite stores, or 0 if the trace does not say.
@@ -79,6 +68,8 @@ func dqliteFinding(v replay.View, m replay.MachineView) finding {
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.DqliteAppend && m.Open() && removalBefore(v, m).Known():
 		return found("The disk write is waiting until other entries are removed", "")
+	case catalog.IsDqliteExec(kind) && !m.Failed() && v.Outcome(m.Machine).Told == catalog.ToldError:
+		return found("The SQL statement ended after "+human.Duration(took)+", and the trace does not show that raft completed it", "")
 	case m.Open(), m.Kind().Is(m.State(), sm.Failure):
 	case catalog.IsDqliteExec(kind):
 		text := "The SQL statement took " + human.Duration(took)
@@ -117,12 +108,14 @@ func dqliteLine(v replay.View, m replay.MachineView) string {
 	return text + colon(m.Name())
 }
 
-// requestOfDqlite describes an AppendEntries request that a node has handled. See dqliteStores for what the attribute means.
+// requestOfDqlite describes an AppendEntries request that a node has handled.
 func requestOfDqlite(m replay.MachineView, took sm.Time) finding {
 	n, known := m.Attr(catalog.AttrDqliteNewEntries)
 	switch {
-	case !known:
+	case m.OrdinaryState() == catalog.Rejected:
 		return found(m.Node()+" rejected AppendEntries, because its log does not match the leader's", "")
+	case !known:
+		return found(m.Node()+" has handled AppendEntries", "")
 	case n.Num > 0:
 		did := " stored "
 		if removed := removedBy(m); removed > 0 {

@@ -88,6 +88,9 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 	if !m.Known() {
 		return clusterFinding(v)
 	}
+	if v.Timeline().Traced() && m.Abandoned() {
+		return found(human.Capital(tracedMove(m)), "")
+	}
 	switch m.Kind().Model() {
 	case catalog.Apply:
 		return applyFinding(v, m)
@@ -119,7 +122,7 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 		return callFinding(v, m, path)
 	case catalog.IsMessage(kind):
 		return messageFinding(v, m)
-	case dqliteLabels[kind] != "":
+	case catalog.IsDqlite(kind):
 		return dqliteFinding(v, m)
 	case catalog.IsDerived(kind):
 		return derivedFinding(m)

@@ -16,6 +16,9 @@ func clusterFinding(v replay.View) finding {
 	if !v.Timeline().HasRoles() {
 		return found("This recording does not say which node leads", "")
 	}
+	if v.Timeline().Traced() {
+		return tracedCluster(v)
+	}
 	leader, election := v.NewestLeader(), v.Newest(catalog.Election, "")
 	switch {
 	case leader == "":

@@ -11,6 +11,8 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	node, n := m.Node(), v.Node(m.Node())
 	term := " of term " + itoa(m.Number(catalog.AttrTerm))
 	switch state := m.StateName(); {
+	case v.Timeline().Traced() && m.Open():
+		return found(node+" is "+roleWords(state)+termOf(m), "")
 	case m.IsRecovery():
 		return recoveryFinding(v, m)
 	case state == catalog.Unseen:

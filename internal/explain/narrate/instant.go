@@ -68,7 +68,11 @@ func Instant(t *replay.Timeline, from, to int) string {
 		return human.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
 	}
 	s := newScene(t, from, min(to, from+eventsMax))
-	for _, describe := range passes {
+	all := passes[:]
+	if t.Traced() {
+		all = tracedPasses
+	}
+	for _, describe := range all {
 		describe(s)
 	}
 	return human.Clean(s.sentence())

@@ -14,6 +14,12 @@ type Label struct {
 	Detail string // what it is about, less important: "x=10"; may be empty
 }
 
+// In a tree, InferredMark follows the label of a machine whose link is inferred. InferredNote explains it.
+const (
+	InferredMark = "*"
+	InferredNote = InferredMark + " The link to this step is inferred."
+)
+
 // wordsMax is the largest number of characters in a part of a label. A screen shortens it to the
 // room that it has.
 const wordsMax = 200
@@ -30,7 +36,10 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 }
 
 func labelOf(m replay.MachineView) Label {
-	switch m.Kind().Model() {
+	if l := dqliteLabel(m); l.What != "" {
+		return l
+	}
+	switch m.Kind().Ordinary() {
 	case catalog.Exec, catalog.Read, catalog.ConfigChange:
 		return Label{request(m), attempt(m)}
 	case catalog.Transfer, catalog.UserRestore:
@@ -69,9 +78,6 @@ func labelOf(m replay.MachineView) Label {
 	}
 	if catalog.IsDerived(m.Kind().Model()) {
 		return derivedLabel(m)
-	}
-	if l := dqliteLabel(m); l.What != "" {
-		return l
 	}
 	if about := m.About(); about != "" { // a kind of a later version
 		return Label{m.Kind().Name(), about}
@@ -127,7 +133,7 @@ func Contents(e *replay.Machine) string {
 
 func diskLabel(m replay.MachineView) Label {
 	about := span(m)
-	switch m.Kind().Model() {
+	switch m.Kind().Ordinary() {
 	case catalog.Append:
 		return Label{"disk write", about}
 	case catalog.Truncate:
@@ -173,6 +179,9 @@ func messageLabel(m replay.MachineView) Label {
 	case catalog.AppendRPC:
 		if _, _, ok := carried(m); ok {
 			return Label{"AppendEntries to " + to, span(m)}
+		}
+		if _, known := m.Attr(catalog.AttrCommit); !known {
+			return Label{"AppendEntries to " + to, "no entries"}
 		}
 		return Label{"AppendEntries to " + to, "committed up to " + itoa(m.Number(catalog.AttrCommit))}
 	case catalog.VoteRPC:

@@ -43,8 +43,8 @@ func Line(t *replay.Timeline, i int) string {
 		if catalog.IsDerived(m.Kind().Model()) {
 			return derivedLine(m, &e)
 		}
-		if dqliteLabels[m.Kind().Model()] != "" && t.IsNotable(i) {
-			return dqliteLine(v, m)
+		if t.Traced() {
+			return tracedLine(t, i, e.Machine)
 		}
 		return moveLine(t.At(i), v, m, &e)
 	}
@@ -183,7 +183,7 @@ func attributeLine(v replay.View, e *sm.Event) string {
 			return node + "'s raft thinks that its log ends with entry " + strconv.FormatInt(e.Num, 10) + ", but it ends with entry " + itoa(after.Node(node).Last)
 		}
 	case catalog.AttrSnapshot:
-		if e.At == m.Born() && !m.IsRecovery() && !v.Timeline().Joined() {
+		if e.At == m.Born() && !m.IsRecovery() && !v.Timeline().Partial() {
 			return node + " does not restore its snapshot " + value + " (NoSnapshotRestoreOnStart)"
 		}
 	case catalog.AttrLeader:

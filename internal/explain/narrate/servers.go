@@ -101,7 +101,9 @@ func roleWords(role string) string {
 // whyUnseen says in a few words why a server is not recorded.
 func whyUnseen(v replay.View, n replay.NodeState) string {
 	switch {
-	case !v.Timeline().Join().Server(n.Name).Recorded:
+	case v.Timeline().Traced() && n.Role == "":
+		return "no lines so far"
+	case v.Timeline().Joined() && !v.Timeline().Join().Server(n.Name).Recorded:
 		return "it has no file"
 	case n.Life == 0:
 		return "its recording begins later"

@@ -121,12 +121,12 @@ func markOf(t *replay.Timeline, i int) Mark {
 	if m == nil || e.Type == sm.Attributed {
 		return 0
 	}
-	switch m.Kind().Model() {
-	case catalog.Truncate, catalog.DqliteTrunc, catalog.DqliteFixtureTrunc:
+	switch kind := m.Kind(); {
+	case kind.Ordinary() == catalog.Truncate:
 		if !m.Kind().Is(e.State, sm.Failure) {
 			return MarkTruncation
 		}
-	case catalog.AppendFollower:
+	case kind.Model() == catalog.AppendFollower:
 		return 0 // rejections are part of how raft works
 	}
 	if m.Kind().Is(e.State, sm.Failure) {

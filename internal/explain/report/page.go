@@ -35,7 +35,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	for _, line := range finding.Diverged(v) {
 		paragraph(&b, prose(human.Sentence(line)))
 	}
-	paragraph(&b, prose(Origin(v, src)))
+	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
 	brokenRules(&b, v)
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	times(&b, v, m)
@@ -105,10 +105,10 @@ func Origin(v replay.View, src Source) string {
 	switch {
 	case t.Derived():
 		return "This is derived from the logs of servers by raftscope, a debugger for raft."
-	case !t.HasRoles() && t.Kind(catalog.DqliteExec.Name()) == nil && t.Kind(catalog.DqliteNewExec.Name()) == nil:
-		return "This is a trace, in raftscope, a debugger for raft."
-	case !t.HasRoles():
+	case t.Traced():
 		return "This is a trace of dqlite, in raftscope, a debugger for raft."
+	case !t.HasRoles():
+		return "This is a trace, in raftscope, a debugger for raft."
 	case t.Joined():
 		return "This is joined from the recordings of real servers by raftscope, a debugger for raft."
 	case v.Events() == 0 || t.Event(0).Type != sm.Command:
@@ -122,6 +122,14 @@ func Origin(v replay.View, src Source) string {
 		text += " The nodes started with copies of raft.db files: " + strings.Join(src.Copies, ", ") + "."
 	}
 	return text
+}
+
+// inferredLinks says how a page knows which message carried what, unless that is recorded.
+func inferredLinks(v replay.View) string {
+	if v.Timeline().Traced() && v.Count(catalog.AppendRPC, "") > 0 {
+		return " The links between nodes are inferred."
+	}
+	return ""
 }
 
 // brokenMax is how many broken rules a page has.

@@ -69,7 +69,7 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 	for i := first; i < last; i++ {
 		e := t.Event(i)
 		other := v.Machine(e.Machine)
-		if e.Type != sm.Command && !concerns(other, m, entry) {
+		if e.Type != sm.Command && (!concerns(other, m, entry) || !v.SameCluster(e.Node, m.Node())) {
 			continue
 		}
 		text := narrate.Brief(v, i)
@@ -139,7 +139,7 @@ func concerns(other replay.MachineView, m, entry *replay.Machine) bool {
 	if !other.Known() {
 		return false
 	}
-	switch kind := other.Kind().Model(); {
+	switch kind := other.Kind().Ordinary(); {
 	case other.Machine == m, kind == catalog.Node, kind == catalog.Truncate:
 		return true
 	case entry == nil || catalog.IsCall(kind):

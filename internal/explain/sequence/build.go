@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -33,7 +34,7 @@ func (b *builder) inFlight(p replay.Pending) {
 
 // event adds what an event says.
 func (b *builder) event(e *sm.Event, m *replay.Machine) {
-	kind := m.Kind().Model()
+	kind := m.Kind().Ordinary()
 	switch e.Type {
 	case sm.Born:
 		b.born(e, m, kind)
@@ -70,11 +71,13 @@ func (b *builder) born(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 		}
 		b.role(e, m.Kind().StateName(e.State), b.roleOf(e.Node).Term)
 		b.note(e, m, Does, text)
+	case kind != m.Kind().Model() && atWork(m.Kind(), e.State): // the disk of a test fixture has no queue
+		b.moved(e, m, kind)
 	}
 }
 
 func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
-	state := m.Kind().StateName(e.State)
+	state := m.Kind().OrdinaryState(e.State)
 	switch {
 	case catalog.IsMessage(kind):
 		if state == catalog.Answered {
@@ -84,10 +87,12 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 			b.note(e, m, Does, to+" answers: "+answerWords(b.v, w))
 		}
 	case catalog.IsCall(kind):
-		switch state {
-		case catalog.Done:
+		switch {
+		case state == catalog.Done && m.Kind().Model() == catalog.DqliteNewExec: // also if it has failed
+			b.call(e, m, Answers, " ends")
+		case state == catalog.Done:
 			b.call(e, m, Answers, " ok")
-		case catalog.Failed:
+		case state == catalog.Failed:
 			b.call(e, m, Answers, " error")
 		}
 	case kind == catalog.Node:
@@ -112,7 +117,7 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 
 // held adds an operation of a disk that the user holds. Held messages show it themselves.
 func (b *builder) held(e *sm.Event, m *replay.Machine) {
-	if w, ok := catalog.DiskWorkOf(m.Kind().Model()); ok {
+	if w, ok := catalog.DiskWorkOf(m.Kind().Ordinary()); ok {
 		b.note(e, m, Fault, about(w.Noun+" ", m)+" held")
 	}
 }
@@ -165,8 +170,11 @@ func (b *builder) note(e *sm.Event, m *replay.Machine, sign Sign, text string) {
 // call adds what a client asks for, or is told. Real servers handle writes in batches, so those in a row share a note.
 func (b *builder) call(e *sm.Event, m *replay.Machine, sign Sign, answer string) {
 	n := Note{At: e.At, Node: e.Node, Sign: sign, Text: human.Clip(m.Command(), labelMax) + answer, Machine: m}
+	if m.Label() == "" {
+		n.Text = narrate.LabelOf(b.v, m).What + answer
+	}
 	b.endCommits()
-	if b.v.Timeline().Joined() && m.Kind().Model() == catalog.Exec {
+	if b.v.Timeline().Joined() && m.Kind().Ordinary() == catalog.Exec {
 		n.writes = 1
 		for i := len(b.Notes) - 1; i >= max(0, len(b.Notes)-2) && b.Notes[i].writes > 0; i-- { // questions and answers alternate
 			if o := b.Notes[i]; o.Node == n.Node && o.Sign == sign && strings.HasSuffix(o.Text, answer) && n.At-o.At < batchGap {
@@ -199,7 +207,10 @@ func (b *builder) roleOf(node string) Role {
 
 // commit adds a committed entry. Those that a node commits together share a note.
 func (b *builder) commit(e *sm.Event, m *replay.Machine) {
-	_, index, _ := m.Position()
+	_, index, ok := m.Position()
+	if !ok {
+		return
+	}
 	if c := &b.commits; c.Last > 0 && c.Last+1 == index {
 		if n := &b.Notes[len(b.Notes)-1]; n.Node == e.Node && n.At == e.At {
 			c.Last = index
@@ -254,9 +265,9 @@ func (b *builder) future() {
 
 // atWork reports whether the disk works while a machine is in a state.
 func atWork(k *replay.Kind, s sm.State) bool {
-	return isWork(k, k.StateName(s))
+	return isWork(k, k.OrdinaryState(s))
 }
 
 func isWork(k *replay.Kind, state string) bool {
-	return catalog.IsDisk(k.Model()) && (state == catalog.Writing || state == catalog.Deleting)
+	return catalog.IsDisk(k.Ordinary()) && (state == catalog.Writing || state == catalog.Deleting)
 }

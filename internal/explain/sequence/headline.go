@@ -17,7 +17,7 @@ func Headline(v replay.View) narrate.Headline {
 			continue
 		}
 		switch {
-		case node == leader || leader == "":
+		case node == leader || leader == "" || !v.SameCluster(node, leader):
 		case !v.Node(node).Up && !v.Unseen(node):
 			down = append(down, node)
 		case isSilent(v, leader, node):
@@ -32,7 +32,7 @@ func Headline(v replay.View) narrate.Headline {
 	switch text := replicates(v, leader, answering); {
 	case len(asking) > 0:
 		h.Text = areAll(asking) + " asking the others for their votes."
-	case leader == "" && v.Timeline().Joined():
+	case leader == "" && v.Timeline().Partial(), text == "" && v.Timeline().Traced():
 		h.Text = narrate.HeadlineOf(v, nil).Text
 	case leader == "":
 		h.Text = "There is no leader."
@@ -129,7 +129,7 @@ func replicates(v replay.View, leader string, among []string) string {
 		return areAll(peers) + " " + best.work + " " + best.text + " from " + leader + "."
 	case best.rank > 0:
 		return leader + " is sending " + best.text + " to " + human.JoinAnd(peers) + "."
-	case own.Known() && own.Open():
+	case own.Known() && own.Open() && own.Subject() != "":
 		r, _ := catalog.ParseRange(own.Subject())
 		return leader + " is storing " + r.Entries() + "."
 	}

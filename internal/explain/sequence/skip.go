@@ -46,7 +46,7 @@ func matters(t *replay.Timeline, i int) bool {
 	if m == nil {
 		return false
 	}
-	switch kind := m.Kind().Model(); kind {
+	switch kind := m.Kind().Ordinary(); kind {
 	case catalog.Node:
 		return true
 	case catalog.Exec, catalog.Read:

@@ -1,6 +1,7 @@
 package sequence
 
 import (
+	"cmp"
 	"strconv"
 
 	"raftscope/internal/human"
@@ -35,7 +36,7 @@ func roleWords(was, is string) string {
 // diskWords says what a disk does, or has done.
 func diskWords(m *replay.Machine, done bool) string {
 	doing, did := "stores ", "stored "
-	switch m.Kind().Model() {
+	switch m.Kind().Ordinary() {
 	case catalog.Meta:
 		return metaWords(m, done)
 	case catalog.Truncate:
@@ -73,19 +74,19 @@ func tense(done bool, present, past string) string {
 
 // about returns a text that ends in what a disk operation is about: "stores 4–6", "stores snapshot 14".
 func about(before string, m *replay.Machine) string {
-	if k := m.Kind().Model(); k == catalog.Snapshot || k == catalog.Restore {
+	if k := m.Kind().Ordinary(); k == catalog.Snapshot || k == catalog.Restore {
 		_, index, _ := m.Position()
 		return before + "snapshot " + strconv.FormatUint(index, 10)
 	}
 	if r, ok := catalog.ParseRange(m.Subject()); ok {
 		return r.After(before)
 	}
-	return before + human.Clip(m.Label(), labelMax)
+	return before + cmp.Or(human.Clip(m.Label(), labelMax), "entries")
 }
 
 // requestWords says what a request is about.
 func requestWords(w replay.MachineView) string {
-	switch w.Kind().Model() {
+	switch w.Kind().Ordinary() {
 	case catalog.PreVoteRPC:
 		return "would you vote?"
 	case catalog.VoteRPC:
@@ -121,12 +122,12 @@ func rejects(v replay.View, w replay.MachineView) bool {
 		return false
 	}
 	h := handling(v, w) // the sender does not know it, or not yet
-	return h.Known() && h.StateName() == catalog.Rejected
+	return h.Known() && h.OrdinaryState() == catalog.Rejected
 }
 
 // answerWords says what the receiver of a request answered.
 func answerWords(v replay.View, w replay.MachineView) string {
-	kind, no, brings := w.Kind().Model(), rejects(v, w), w.Number(catalog.AttrEntries) > 0
+	kind, no, brings := w.Kind().Ordinary(), rejects(v, w), w.Number(catalog.AttrEntries) > 0
 	asks := kind == catalog.PreVoteRPC || kind == catalog.VoteRPC || kind == catalog.AppendRPC && !brings && w.Number(catalog.AttrCommit) == 0
 	switch {
 	case asks && no:

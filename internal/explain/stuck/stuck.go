@@ -54,7 +54,7 @@ const reasonMax = 120
 // At returns what is stuck, the worst first. Its cost grows with the number of nodes and of open writes, but hardly with the
 // length of the run.
 func At(v replay.View) []Item {
-	if t := v.Timeline(); t.Derived() || !t.HasRoles() {
+	if t := v.Timeline(); t.Derived() || t.Traced() || !t.HasRoles() {
 		return nil
 	}
 	m := moment{View: v, leader: leaderOf(v)}

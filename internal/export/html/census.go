@@ -134,5 +134,5 @@ func (n *census) addTenures(all []leaders.Tenure) {
 func isMove(e sm.Event) bool { return e.Type == sm.Born || e.Type == sm.Moved || e.Type == sm.Failed }
 
 func isTruncation(k *sm.Kind) bool {
-	return k == catalog.Truncate || k == catalog.DqliteTrunc || k == catalog.DqliteFixtureTrunc
+	return catalog.Ordinary(k) == catalog.Truncate
 }

@@ -66,6 +66,9 @@ func (b *builder) findings(n *census) []finding {
 		if b.v.Missing() > 0 || b.t.Joined() {
 			safe.Texts = []string{"It can only check what is recorded."}
 		}
+		if b.t.Traced() {
+			safe.Mark, safe.Texts = markNone, []string{"A trace can decide only a few of them. raftscope check says which."}
+		}
 		all = append(all, safe)
 	}
 	return all

@@ -91,7 +91,7 @@ func (b *builder) leaders(n *census) finding {
 
 func (b *builder) twoLeaders(n *census) finding {
 	took := n.overlap.To - n.overlap.From
-	if took < gapMin {
+	if took < gapMin || b.t.Traced() { // they may belong to two tests, or a line is lost
 		return finding{}
 	}
 	return finding{
@@ -200,7 +200,7 @@ const lagMin sm.Time = 1e9
 
 // lag is about the running member that lacked a committed entry for the longest time. It looks at the moments of the overview.
 func (b *builder) lag() (f finding) {
-	if !b.hasCluster() {
+	if !b.hasCluster() || b.t.Traced() { // a trace may not show the index of an entry
 		return f
 	}
 	scale, longest := overview.Scale{Run: b.v, Width: columns}, lagMin-1

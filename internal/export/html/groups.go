@@ -70,7 +70,7 @@ func (b *builder) groups(n *census) (all []*group) {
 	add("Reads that returned old data", "stale read", false, n.staleReads)
 	add("Reads", "read", true, b.ofKinds(catalog.Read))
 	add("Elections", "election", false, b.ofKinds(catalog.Election, catalog.LoggedElection))
-	add("Removals of entries", "removal", false, b.ofKinds(catalog.Truncate, catalog.DqliteTrunc, catalog.DqliteFixtureTrunc))
+	add("Removals of entries", "removal", false, b.ofKinds(catalog.WithAliases(catalog.Truncate)...))
 	add("Requests of administrators", "request", false, b.ofKinds(catalog.ConfigChange, catalog.Transfer, catalog.UserRestore))
 	add("Installs of snapshots", "install", false, n.installs)
 	add("Snapshots", "snapshot operation", false, b.ofKinds(catalog.Snapshot, catalog.Restore, catalog.InstallRPC))

@@ -52,7 +52,7 @@ var noPath Path
 
 // IsWrite reports whether a machine has a path.
 func IsWrite(m replay.MachineView) bool {
-	return m.Known() && (m.Kind().Model() == catalog.Exec || catalog.IsDqliteExec(m.Kind().Model()))
+	return m.Known() && m.Kind().Ordinary() == catalog.Exec
 }
 
 // WaitFor returns the subject's wait that a machine causes, or nil.

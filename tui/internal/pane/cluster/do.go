@@ -21,7 +21,7 @@ func (p *Pane) at(s *pane.Scene) cursor {
 	if s.Node != "" && p.logs.Find(s.Node) != nil {
 		return cursor{node: s.Node}
 	}
-	if m := s.Machine(); m.Known() && m.Kind().Model() == catalog.Entry && p.logs.Find(m.Node()) != nil {
+	if m := s.Machine(); m.Known() && m.Kind().Ordinary() == catalog.Entry && p.logs.Find(m.Node()) != nil {
 		_, index, _ := m.Position()
 		return cursor{m.Node(), index}
 	}

@@ -45,7 +45,7 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	sign, end, term := ' ', w-1, n.Forged.At(index)
 	switch {
 	case term > 0:
-	case e.Known() && e.StateName() == catalog.Created:
+	case e.Known() && e.OrdinaryState() == catalog.Created:
 		sign, signs.Writing = theme.Writing, true
 	case e.Known():
 	case removed.Known():
@@ -74,7 +74,11 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	if at := c.Rune(0, 0, style, sign); sign == theme.Removed {
 		c.Mark(at-1, 0, 1, look(theme.Bad, picked))
 	}
-	Number(c, c.Rune(1+l.TermW-Digits(term), 0, style, 't'), 0, style|grid.Strong, term)
+	if at := c.Rune(1+l.TermW-Digits(term), 0, style, 't'); term > 0 {
+		Number(c, at, 0, style|grid.Strong, term)
+	} else {
+		c.Text(at, 0, style, replay.TermText(term))
+	}
 	conflict := sign != theme.Removed && l.Conflicts(n, e, index)
 	at := 2 + l.TermW
 	if room := w - at - 2; room >= ContentsMin && e.Known() {

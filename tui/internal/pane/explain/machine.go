@@ -189,6 +189,9 @@ func (p *page) list(heading string, all []replay.Link) {
 	for _, l := range all {
 		if w := p.v.Of(l.Machine); w.Known() {
 			p.pair(theme.Ink, narrate.LabelOf(p.v, l.Machine).What, theme.Soft, w.Name())
+			if l.Inferred {
+				p.text(theme.Soft, narrate.InferredNote)
+			}
 		}
 	}
 }

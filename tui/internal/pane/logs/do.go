@@ -16,10 +16,10 @@ type cursor struct {
 // chosen returns the place of what is selected. It reports false if that has none here.
 func (p *View) chosen(s *pane.Scene) (at cursor, ok bool) {
 	m := s.Machine()
-	if m.Known() && m.Kind().Model() == catalog.Exec {
+	if m.Known() && m.Kind().Ordinary() == catalog.Exec {
 		m = s.View.Of(s.View.Outcome(m.Machine).Entry)
 	}
-	if !m.Known() || m.Kind().Model() != catalog.Entry || p.logs.Find(m.Node()) == nil {
+	if !m.Known() || m.Kind().Ordinary() != catalog.Entry || p.logs.Find(m.Node()) == nil {
 		return cursor{}, false
 	}
 	_, index, _ := m.Position()

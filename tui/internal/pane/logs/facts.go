@@ -42,7 +42,11 @@ func (p *View) readFacts(s *pane.Scene) {
 	p.addFact(fact{label: "term", text: "t2 in an entry means term 2",
 		number: func(n *compare.Node) uint64 { return n.State.Term }})
 	p.addFact(fact{label: "committed", zeros: true, number: func(n *compare.Node) uint64 { return n.Committed }})
-	p.addFact(fact{label: "applied", text: "to the state machine, except no-ops", zeros: true,
+	applied := "to the state machine, except no-ops"
+	if s.View.Timeline().Traced() {
+		applied = "as far as the trace shows"
+	}
+	p.addFact(fact{label: "applied", text: applied, zeros: true,
 		number: func(n *compare.Node) uint64 { return n.State.Applied }})
 	p.addFact(fact{label: "next", text: "the next entry " + leader + " will send",
 		number: func(n *compare.Node) uint64 { return p.peers[n.Name].Next }})

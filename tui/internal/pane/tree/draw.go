@@ -175,8 +175,11 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 	if r.Fault().Verb != "" || r.IsHeld() {
 		fault = " " + string(theme.Fault)
 	}
+	if r.InferredLink {
+		folded = narrate.InferredMark
+	}
 	if hidden(r) > 0 {
-		folded = " +" + strconv.Itoa(hidden(r))
+		folded += " +" + strconv.Itoa(hidden(r))
 	}
 	l := t.labels.of(s, r.MachineView)
 	if r.Parent >= 0 && r.Kind().Model() != catalog.Meta && strings.HasSuffix(t.labels.of(s, t.rows[r.Parent].MachineView).What, l.Detail) {
@@ -196,7 +199,7 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 	if hidden(r) == 1 {
 		noun = " row"
 	}
-	if folded != "" && x+len(noun) < cols.bar { // the label matters more
+	if hidden(r) > 0 && x+len(noun) < cols.bar { // the label matters more
 		c.Text(x, y, theme.Soft, noun)
 	}
 }

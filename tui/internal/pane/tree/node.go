@@ -19,7 +19,9 @@ import (
 var work = append([]*sm.Kind{
 	catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.Election,
 	catalog.AppendRPC, catalog.InstallRPC, catalog.TimeoutNow, catalog.AppendFollower, catalog.Vote, catalog.Install,
-}, catalog.DiskKinds()...)
+}, disks...)
+
+var disks = catalog.WithAliases(catalog.DiskKinds()...)
 
 // showsNode reports whether the root is the life of a node.
 func (g *grower) showsNode() bool {
@@ -87,7 +89,7 @@ const laneMax = 200
 func (g *grower) drawLane(c grid.Canvas, cols columns, a *axis, y int) {
 	c.Cut(cols.label, y, cols.bar-1-cols.label, theme.Ink, "its disk")
 	busy, until := sm.Time(0), a.from
-	g.newest = g.ofLife(catalog.DiskKinds()).slice(g.newest[:0], 0, laneMax)
+	g.newest = g.ofLife(disks).slice(g.newest[:0], 0, laneMax)
 	for _, m := range slices.Backward(g.newest) {
 		op := g.v.Of(m)
 		_, took := g.v.Motion(op)

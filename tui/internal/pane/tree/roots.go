@@ -26,21 +26,21 @@ type group struct {
 
 // groups are the choices. The first one has what people ask about.
 var groups = [...]group{
-	{"main", "", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.Election, catalog.Truncate,
-		catalog.Snapshot, catalog.Restore, catalog.InstallRPC, catalog.DqliteTrunc, catalog.DqliteFixtureTrunc}},
+	{"main", "", catalog.WithAliases(catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.Election, catalog.Truncate,
+		catalog.Snapshot, catalog.Restore, catalog.InstallRPC)},
 	{"requests", "All requests", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore}},
 	{"entries", "All entries on all nodes", []*sm.Kind{catalog.Entry}},
-	{"disk", "All disk operations", append(catalog.DiskKinds(), catalog.DqliteTrunc, catalog.DqliteFixtureAppend, catalog.DqliteFixtureTrunc)},
+	{"disk", "All disk operations", disks},
 	{"messages", "All messages", []*sm.Kind{catalog.AppendRPC, catalog.VoteRPC, catalog.PreVoteRPC, catalog.InstallRPC, catalog.TimeoutNow, catalog.Heartbeat,
 		catalog.DqliteAppendFollower}},
 	{"elections", "All elections", []*sm.Kind{catalog.Election}},
-	{"truncations", "All truncations", []*sm.Kind{catalog.Truncate, catalog.DqliteTrunc, catalog.DqliteFixtureTrunc}},
+	{"truncations", "All truncations", catalog.WithAliases(catalog.Truncate)},
 	{"nodes", "All nodes since each start", []*sm.Kind{catalog.Node}},
 	{"all", "All state machines", nil},
 }
 
 // raftOfDqlite are what people ask about in a trace of dqlite without any statement: it is from a test of its raft.
-var raftOfDqlite = []*sm.Kind{catalog.DqliteAppendFollower, catalog.DqliteAppend, catalog.DqliteTrunc, catalog.DqliteFixtureAppend, catalog.DqliteFixtureTrunc}
+var raftOfDqlite = catalog.WithAliases(catalog.AppendFollower, catalog.Append, catalog.Truncate)
 
 // roots is the list of everything that can be the subject.
 type roots struct {
@@ -61,7 +61,7 @@ const filteredMax = 1000
 
 // sync makes the list for the scene, and moves the cursor to the selected machine.
 func (r *roots) sync(s *pane.Scene) {
-	written, isTrace := s.View.LastExec().Known(), !s.View.Timeline().HasRoles()
+	written, isTrace := s.View.LastExec().Known(), s.View.Timeline().Traced() || !s.View.Timeline().HasRoles()
 	r.fresh = r.group == 0 && s.Filter.Empty() && !written && !isTrace
 	r.all = r.all[:0]
 	kinds := groups[r.group].kinds

@@ -93,7 +93,7 @@ func (g *grower) leaveOut(kind *sm.Kind, selected sm.ID) {
 		r.Parent = g.moved[r.Parent]
 		parent := &g.rows[r.Parent]
 		_, asked := g.folds[parent.Machine]
-		if _, own := g.folds[r.Machine]; r.Kind().Model() == kind && r.Shown > 0 && !r.Failed() && r.ID() != selected && !asked && !own {
+		if _, own := g.folds[r.Machine]; r.Kind().Ordinary() == kind && r.Shown > 0 && !r.InferredLink && !r.Failed() && r.ID() != selected && !asked && !own {
 			parent.Omitted++
 			g.moved = append(g.moved, r.Parent)
 			continue
@@ -118,7 +118,7 @@ func (g *grower) shareRows(root replay.MachineView, height int) {
 // returns nil if there is none.
 func waitedFor(v replay.View, write *replay.Machine) *replay.Machine {
 	for _, p := range v.Phases(write) {
-		if catalog.IsMessage(p.Machine.Kind().Model()) {
+		if catalog.IsMessage(p.Machine.Kind().Ordinary()) {
 			return p.Machine
 		}
 	}
@@ -143,7 +143,7 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 	limit, asked := g.folds[r.Machine]
 	switch {
 	case asked:
-	case at == 0 && r.Kind().Model() == catalog.AppendFollower && catalog.IsDisk(m.Kind().Model()):
+	case at == 0 && r.Kind().Ordinary() == catalog.AppendFollower && catalog.IsDisk(m.Kind().Ordinary()):
 		limit = newer + 1 // however many entries follow it
 	default:
 		limit = g.limit(at)
@@ -153,7 +153,7 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 		return replay.PlaceOmit
 	case !g.wanted(m.Machine, r.Depth):
 		return replay.PlaceSkip
-	case !asked && g.detail != full && r.Entry != nil && m.Kind().Model() == catalog.Entry:
+	case !asked && g.detail != full && r.Entry != nil && m.Kind().Ordinary() == catalog.Entry:
 		return replay.PlaceOmit
 	}
 	return replay.PlaceRow
@@ -165,11 +165,11 @@ func (g *grower) limit(at int) int {
 	switch {
 	case at == 0 && g.added > 0:
 		return g.added + 1 // the write comes after them
-	case g.removed > 0 && r.Kind().Model() == catalog.Truncate:
+	case g.removed > 0 && r.Kind().Ordinary() == catalog.Truncate:
 		return g.removed
 	case at == 0:
 	case at >= rowsMax,
-		g.detail == brief && catalog.IsMessage(r.Kind().Model()) && r.Machine != g.waited && (g.waited != nil || !r.Open()):
+		g.detail == brief && catalog.IsMessage(r.Kind().Ordinary()) && r.Machine != g.waited && (g.waited != nil || !r.Open()):
 		return 0
 	}
 	return childrenMax

@@ -1,0 +1,135 @@
+package narrate
+
+import (
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// This file has the words for the nodes and messages in a trace. The usual ones give reasons from the code of hashicorp/raft.
+// These only say what happened.
+
+// tracedPasses replace the passes.
+var tracedPasses = []func(*scene){(*scene).describeBrokenRules, (*scene).describeRunEvents, (*scene).describeTraced, (*scene).describeRest}
+
+func (s *scene) describeTraced() {
+	for _, c := range s.changes {
+		text := ""
+		if len(c.moves) > 0 || c.abandoned {
+			text = tracedMove(c.m)
+		} else if _, ok := c.attr(catalog.AttrTerm); ok && c.kind == catalog.Node && termOf(c.m) != "" {
+			text = c.node + " is" + termOf(c.m)
+		}
+		if c.described = text != ""; c.described {
+			s.say(rankOther, text)
+		}
+	}
+}
+
+// tracedMove describes the last move of a machine. It returns "" if the doc of its state says all that is known.
+func tracedMove(m replay.MachineView) string {
+	switch kind, state := m.Kind().Ordinary(), m.OrdinaryState(); {
+	case m.Abandoned():
+		return "the trace does not show how " + m.Name() + " ends"
+	case kind == catalog.Node:
+		return tracedRole(m)
+	case m.Subject() == "":
+	case catalog.IsMessage(kind):
+		return tracedMessage(m)
+	case kind == catalog.Entry && state == catalog.Committed:
+		return m.Node() + " begins to apply the committed entry " + indexOf(m)
+	case kind == catalog.Entry && state == catalog.Applied:
+		return m.Node() + " has applied entry " + indexOf(m)
+	case kind == catalog.Append && state == catalog.Done:
+		return m.Node() + " has " + span(m) + " on disk"
+	case kind == catalog.AppendFollower && state == catalog.Rejected:
+		what, _ := sentBy(m)
+		return m.Node() + " rejects " + what + colon(human.Clip(m.Reason(), reasonMax))
+	}
+	return ""
+}
+
+func tracedMessage(m replay.MachineView) string {
+	from, to := ends(m)
+	what, is := sentBy(m)
+	switch m.StateName() {
+	case catalog.Sent:
+		return what + " " + is + " on the way to " + to
+	case catalog.Delivered:
+		return to + " gets " + what
+	case catalog.Answered:
+		return to + " answers " + what
+	case catalog.Done:
+		return from + " learns that " + to + " has accepted " + what
+	case catalog.Rejected:
+		return from + " learns that " + to + " has rejected " + what
+	}
+	return ""
+}
+
+// tracedRole describes the last move of a node.
+func tracedRole(m replay.MachineView) string {
+	event, _, _ := m.Entered(m.State())
+	switch node, state, born := m.Node(), m.StateName(), event == m.BornEvent(); {
+	case born && m.Now().Resumed():
+		return node + " is already running when its trace begins"
+	case born && m.Life() > 1:
+		return startsAgain(m)
+	case born:
+		return node + " starts"
+	case state == catalog.Unseen:
+		return unseenWords(m)
+	case endOf(state) != "":
+		return node + " " + endOf(state)
+	case state == catalog.Leader:
+		return node + " leads" + termOf(m)
+	case m.StateBefore() == catalog.NodeLeader:
+		return node + " steps down"
+	default:
+		return node + " becomes " + roleWords(state)
+	}
+}
+
+// termOf is " in term 3" for a node, or "" if no line has said it.
+func termOf(node replay.MachineView) string {
+	if term := node.Number(catalog.AttrTerm); term > 0 {
+		return " in term " + itoa(term)
+	}
+	return ""
+}
+
+// tracedLine is Line for a birth or a move.
+func tracedLine(t *replay.Timeline, i int, id sm.ID) string {
+	switch v := t.At(i + 1); {
+	case v.Machine(id).Kind().Model() == catalog.Node:
+		return tracedRole(v.Machine(id))
+	case t.IsNotable(i):
+		v = t.At(t.EndOfInstant(i))
+		return dqliteLine(v, v.Machine(id))
+	}
+	return ""
+}
+
+// tracedCluster says who leads.
+func tracedCluster(v replay.View) finding {
+	if leader := v.NewestLeader(); leader != "" {
+		return found(leader+" is the leader", "")
+	}
+	if leader := v.UnseenLeader(); leader != "" {
+		return found(leader+" is the leader, but the trace does not have its lines", "")
+	}
+	return found("The trace shows no leader at this moment", "")
+}
+
+var tracedDisks = catalog.WithAliases(catalog.Append, catalog.Truncate)
+
+// tracedActivity says what a node's disk is doing. Of a write and a removal, the older one comes first.
+func tracedActivity(v replay.View, n replay.NodeState) (a Activity) {
+	for _, kind := range tracedDisks {
+		if m, ok := newestOpen(v, n, kind); ok && (a.Machine == nil || m.ID() < a.Machine.ID()) {
+			a = Activity{diskText(m), m.Machine}
+		}
+	}
+	return a
+}
