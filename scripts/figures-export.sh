@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures each export format with one million events and with five, for docs/figures.md. It needs GNU time.
+# Measures each export format with one million events, for docs/figures.md. It needs GNU time.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tmp=$(mktemp -d)
@@ -7,7 +7,7 @@ trap 'rm -rf "$tmp"' EXIT
 go build -o "$tmp/raftscope" ./cmd/raftscope
 cd "$tmp"
 
-for length in 30s 160s; do
+for length in "${@:-30s}"; do # 160s gives five million
   ./raftscope run --force --record run.rsc - <<END | tail -n 1
 cluster nodes=3 SnapshotInterval=10s
 run until leader
