@@ -25,11 +25,30 @@ func clusterTrace(t *testing.T, without string) *replay.Timeline {
 		t.Fatal(err)
 	}
 	lines := slices.DeleteFunc(strings.SplitAfter(string(text), "\n"), regexp.MustCompile(without).MatchString)
+	if without == followerThread {
+		renumber(lines)
+	}
 	path := filepath.Join(t.TempDir(), "x.trace")
 	if err := os.WriteFile(path, []byte(strings.Join(lines, "")), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return timelinetest.Recorded(t, path)
+}
+
+const followerThread = " 007102 "
+
+// renumber numbers the machines without holes, as a process of its own does. A hole would mean lost lines.
+func renumber(lines []string) {
+	id, numbers := regexp.MustCompile(`(sm_| )id: \d+`), map[string]int{}
+	for i := range lines {
+		lines[i] = id.ReplaceAllStringFunc(lines[i], func(text string) string {
+			key, old, _ := strings.Cut(text, ": ")
+			if numbers[old] == 0 {
+				numbers[old] = len(numbers) + 1
+			}
+			return fmt.Sprint(key, ": ", numbers[old])
+		})
+	}
 }
 
 // The path of a write has the leader's disk or the follower, whichever the commit waited for.
@@ -44,7 +63,7 @@ func TestTracedPaths(t *testing.T) {
 		{"the follower is last", "^$", 3, viaFollower},
 		{"the leader is last", "^$", 4, "n1's disk 2000"},
 		{"the leader never stores it", `27\.02070`, 3, viaFollower},
-		{"the follower has no trace", " 007102 ", 3, "waiting to send 50, to n2 and back 840"},
+		{"the follower has no trace", followerThread, 3, "waiting to send 50, to n2 and back 840"},
 	} {
 		v := clusterTrace(t, c.without).View()
 		var parts []string
