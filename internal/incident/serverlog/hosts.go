@@ -23,7 +23,7 @@ type sampled struct {
 
 func newSampled(l *envelope.Line, rec *record) *sampled {
 	clip := func(name []byte) []byte { return bytes.Clone(name[:min(len(name), maxName)]) }
-	s := &sampled{envelope.Line{Time: l.Time, Program: clip(l.Program), Logger: clip(l.Logger)}, *rec}
+	s := &sampled{envelope.Line{Level: l.Level, Time: l.Time, Program: clip(l.Program), Logger: clip(l.Logger)}, *rec}
 	s.rec.At = l.Time.Time
 	for _, n := range l.Names {
 		n.Place.Key = strings.Clone(n.Place.Key[:min(len(n.Place.Key), maxName)])
