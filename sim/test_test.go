@@ -193,7 +193,7 @@ func TestNoTerminalOrExportLibrary(t *testing.T) {
 	if err != nil || !strings.Contains(string(out), "hashicorp/raft") {
 		t.Fatalf("go list: %v\n%s", err, out)
 	}
-	heavy := regexp.MustCompile(`.*(charm|spf13|parquet|protobuf|opentelemetry|/x/(image|term)|/tui|/internal/(cli|draw|export)).*`)
+	heavy := regexp.MustCompile(`.*(charm\.land|charmbracelet|spf13|parquet|protobuf|opentelemetry|/x/(image|term)|/tui|/internal/(cli|draw|export)).*`)
 	if found := heavy.FindAllString(string(out), -1); found != nil {
 		t.Errorf("sim imports %s", found)
 	}

@@ -141,6 +141,9 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	}
 	j.events = sink.events
 	warnOfJoin(j.s.err, sink.facts.Join())
+	for _, text := range sink.warnings {
+		warnOfTrace(j.s.err, text)
+	}
 	got.warn(j.s.err, j.in)
 	return nil
 }
@@ -153,10 +156,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	case j.in.servers != nil:
 		got, err = j.in.stream(ctx, shown, nil)
 	case j.in.traces != nil:
-		traces := load.Traces{Paths: j.in.traces, Warn: func(text string) {
-			erase()
-			warnOfTrace(j.s.err, text)
-		}}
+		traces := load.Traces{Paths: j.in.traces, Warn: func(text string) { sink.warnings = append(sink.warnings, text) }}
 		if sink.run.Header, err = traces.Header(ctx); err == nil {
 			got.complete, err = true, traces.Read(ctx, shown)
 		}
@@ -204,6 +204,8 @@ func (got streamed) warn(w io.Writer, in *runFiles) {
 
 // exportSink is the load.Sink that feeds an exporter.
 type exportSink struct {
+	warnings []string // about traces
+
 	unwatched
 	run      export.Run
 	to       export.Writer

@@ -30,7 +30,7 @@ func newExportInputs(t *testing.T) exportInputs {
 	err := errors.Join(enc.WriteHeader(recorder.Header{}), enc.WriteKinds(kinds), enc.WriteEvents(birth(1)), enc.WriteEvents(birth(2)))
 	for name, data := range map[string]string{
 		"unclosed.rsc": run.String(), "damaged.rsc": strings.Replace(run.String(), "a label", "b label", 1),
-		"nothing.rsc": "", "trace": dqliteTrace,
+		"nothing.rsc": "", "trace": dqliteTrace[:strings.LastIndex(dqliteTrace, "\n")+1], "cut.trace": dqliteTrace,
 	} {
 		err = errors.Join(err, os.WriteFile(dir.path(name), []byte(data), 0o600))
 	}
@@ -66,10 +66,11 @@ func TestExportOddInput(t *testing.T) {
 		for _, c := range []struct{ file, says, warns string }{
 			{"unclosed.rsc", "2 events", "was not closed"},
 			{"damaged.rsc", "1 event", "damaged"},
+			{"cut.trace", " events", "1 damaged line"},
 			{"trace", " events", ""},
 		} {
 			status, says, warns := command(t, "export", in.path(c.file), "--to", f.name, "-o", out, "--force")
-			if status != statusOK || !strings.Contains(says, c.says) || !strings.Contains(warns, c.warns) || c.warns == "" && warns != "" {
+			if status != statusOK || !strings.Contains(says, c.says) || !strings.Contains(warns, c.warns) || c.warns == "" && warns != "" || strings.Count(warns, "damaged line") > 1 {
 				t.Errorf("%s to %s: status %d, output %q, errors %q", c.file, f.name, status, says, warns)
 			}
 		}

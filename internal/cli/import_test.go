@@ -33,7 +33,7 @@ To look at it, type: raftscope replay ` + path + "\n"
 	want = `machine             node   state      start     took
 exec#2              t7530  DONE          +0  1.428ms
 │  START +0  POLLED +175µs  DONE +1.428ms
-└─ apply-request#3  t7530  COMPLETE  +204µs  1.206ms  (1 below)
+└─ apply-request#3  t7530  COMPLETE  +204µs  1.206ms  (inferred link) (1 below)
       START +0  COMPLETE +1.206ms
 `
 	if _, out, errs = command(t, "tree", path, "exec@1", "--moves", "--depth", "1"); out != want || errs != "" {
