@@ -20,8 +20,10 @@ var parser = command.Parser{Nodes: grammar.Cluster{Nodes: grammar.NodesMax}.Node
 // the grammar too.
 func corpus(t testing.TB) (lines []string) {
 	t.Helper()
+	builtIn := parser
+	builtIn.App = new("") // the commands of an app are only offered with one
 	for _, line := range golden.Lines(t) {
-		if _, err := parser.Line(line); err == nil {
+		if _, err := builtIn.Line(line); err == nil {
 			lines = append(lines, line)
 		}
 	}
