@@ -78,7 +78,7 @@ func (v View) CommittedInstead(entry *Machine) *Machine {
 		for _, life := range n.lives.all() {
 			l := lifeView{life.value, v.n}
 			// Of the committed entries up to this one, the last has the highest term.
-			last := min(entry.key.Index, max(l.commit(), stepAt(&l.compacts, v.n)))
+			last := min(entry.key.Index, max(l.highestCommit(), stepAt(&l.compacts, v.n)))
 			for other := range l.everAt(last) {
 				if other.excludes(entry) && (MachineView{other, v.n}).history().committed && v.staysCommitted(other) {
 					return other

@@ -2,9 +2,11 @@ package replay
 
 import (
 	"strconv"
+	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/internal/majority"
+	"raftscope/sm"
 )
 
 // Leader returns the name of the leader, or "" if the cluster does not agree on one. There must be
@@ -79,4 +81,15 @@ func (v View) newestLeader() (leader lifeView) {
 		}
 	}
 	return leader
+}
+
+// noteFollowing ends the claim of a leader that its own AppendEntries has deposed, over a loopback address. Raft clears leaderID
+// without telling its observers (raft.go, runLeader), so only its next log line shows it.
+func (t *Timeline) noteFollowing(line *sm.Event, event uint32) {
+	if !strings.HasPrefix(line.Text, "entering follower state") || !strings.HasSuffix(line.Text, "leader-id=") {
+		return
+	}
+	if l := (View{t: t, n: event}).life(line.Node); l.life != nil && l.leader() == line.Node && !l.leads() {
+		set(&l.leaders, event, "")
+	}
 }

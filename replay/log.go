@@ -119,8 +119,6 @@ func (t *Timeline) removeReplaced(removal MachineView, event uint32) {
 	}
 }
 
-func (l *life) commit(event uint32, index uint64) { raise(&l.commits, event, index) }
-
 func (l *life) compact(event uint32, index uint64) { raise(&l.compacts, event, index) }
 
 // raise sets a value that only grows.

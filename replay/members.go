@@ -126,6 +126,26 @@ func (l *life) configChanged(key, text string, event uint32) {
 	}
 }
 
+// installMembers adopts the configuration of a leader's snapshot as soon as it is restored (raft.go, installSnapshot). The event
+// with it only follows the compaction. A restore names the members, and the sender's history has their index.
+func (l *life) installMembers(restore MachineView, event uint32) {
+	for _, cause := range restore.Causes() {
+		from, _, _ := cause.Machine.Ends()
+		sender := View{t: restore.t(), n: cause.Machine.born}.life(from)
+		if cause.Machine.model() != catalog.Install || sender.life == nil {
+			continue
+		}
+		for _, s := range slices.Backward(sender.members.newest.all()) {
+			installed := catalog.Config{Index: s.value.Index, Members: restore.Text(catalog.AttrConfiguration)}
+			if installed.Index <= restore.key.Index && installed.String() == s.value.String() {
+				set(&l.members.newest, event, s.value)
+				set(&l.members.committed, event, s.value)
+				return
+			}
+		}
+	}
+}
+
 // membersNow returns the newest configuration in the node's log, nil if the events do not say.
 func (l lifeView) membersNow() *Members {
 	if l.life == nil {

@@ -38,14 +38,17 @@ type life struct {
 	freezes   list[step[freeze]]
 	pauses    list[step[bool]]
 	stops     list[step[bool]]
-	raftLasts list[step[catalog.Position]] // raft's own last entry, which can differ from the store; index 0: it is the same
-	commits   list[step[uint64]]           // highest committed index
-	applies   list[step[*Machine]]         // the last entry that the FSM applied, or the snapshot that it restored after that
-	compacts  list[step[uint64]]           // highest compacted index
+	applies   list[step[*Machine]] // the last entry that the FSM applied, or the snapshot that it restored after that
+	compacts  list[step[uint64]]   // highest compacted index
 	members   membership
 	app       appHistory
 	listens   list[step[string]] // its address, if that is not its name
 	addresses list[step[string]] // see catalog.AttrAddresses
+
+	raftLasts      list[step[catalog.Position]] // raft's own last entry, which can differ from the store; index 0: it is the same
+	belowLeftovers list[step[catalog.Position]] // see noteStored
+	commits        list[step[uint64]]
+	commitPeaks    list[step[uint64]] // from where the commit index has fallen
 
 	foundHash    list[step[string]] // of the data that its FSM had on disk
 	foundApplied list[step[uint64]] // the last entry that a real server had applied when its recording began
@@ -237,7 +240,7 @@ type NodeState struct {
 	Term     uint64
 	Last     uint64 // index of the last entry in its log, or in its snapshot if that ends later
 	LastTerm uint64 // term of that entry
-	Commit   uint64 // highest index committed in this life
+	Commit   uint64 // raft's commit index; it includes a snapshot that raft has started from or installed
 	Applied  uint64 // highest index that its FSM applied in this life
 	Snapshot uint64 // index of the last entry in its snapshot, 0 if it has none
 	SnapTerm uint64 // term of that entry
@@ -264,7 +267,7 @@ func (v View) Node(name string) NodeState {
 	s.Stopping = s.Up && stepAt(&l.stops, v.n)
 	last, snapshot := l.end(), l.snapshot()
 	s.Last, s.LastTerm, s.Snapshot, s.SnapTerm = last.Index, last.Term, snapshot.Index, snapshot.Term
-	if b := stepAt(&l.raftLasts, v.n); b.Index != 0 {
+	if b := l.raftLast(); b.Index != 0 {
 		s.RaftLast, s.RaftLastTerm = b.Index, b.Term
 	}
 	return s
@@ -326,8 +329,6 @@ func (v View) HasStarted(node string) bool {
 }
 
 func (l lifeView) leader() string { return stepAt(&l.leaders, l.n) }
-
-func (l lifeView) commit() uint64 { return stepAt(&l.commits, l.n) }
 
 // lastApply returns the last entry that the FSM applied, or the snapshot that it restored after
 // that.

@@ -13,7 +13,7 @@ type NodeJSON struct {
 	LastTerm  uint64       `json:"last_term"`
 	Snapshot  uint64       `json:"snapshot"`
 	SnapTerm  uint64       `json:"snapshot_term"`
-	Commit    uint64       `json:"commit"`  // highest index committed in this life
+	Commit    uint64       `json:"commit"`  // see NodeState.Commit
 	Applied   uint64       `json:"applied"` // highest index that its FSM applied in this life
 	Hash      string       `json:"hash,omitempty"`
 	Member    string       `json:"member,omitempty"` // its role in the cluster, if the events say

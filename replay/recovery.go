@@ -69,7 +69,7 @@ func (v View) highestCommit() (index uint64) {
 	for _, n := range v.t.roster.Load().nodes {
 		for _, s := range n.lives.all() {
 			if l := (lifeView{s.value, v.n}); s.event < v.n && s.event >= since && l.recovery.Load() == nil {
-				index = max(index, l.commit())
+				index = max(index, l.highestCommit())
 			}
 		}
 	}

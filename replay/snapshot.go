@@ -9,6 +9,7 @@ import (
 func (l *life) snapshotChanged(value string, event uint32) {
 	if p, ok := catalog.ParsePosition(value); ok {
 		set(&l.snapshots, event, p)
+		l.commit(event, p.Index) // also if raft does not restore it: NoSnapshotRestoreOnStart
 	}
 }
 
@@ -42,6 +43,7 @@ func (l *life) restoreMoved(m *Machine, to sm.State, event uint32) {
 	set(&l.applies, event, m)
 	l.commit(event, m.key.Index)
 	l.compact(event, m.key.Index)
+	l.installMembers(MachineView{m, event + 1}, event)
 }
 
 // snapshot returns the last entry in the snapshot that the node's raft uses, zero if there is none. While

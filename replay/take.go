@@ -49,6 +49,8 @@ func (t *Timeline) take(e *sm.Event) (refused string) {
 		t.addEvent(m, at)
 		t.end(m, e.Type, at)
 		t.updatePending(m, e, at)
+	case sm.Log:
+		t.noteFollowing(e, at)
 	case sm.Command:
 		t.commands.append(at)
 		t.noteCommand(e, at)
@@ -192,10 +194,15 @@ func (t *Timeline) move(m *Machine, to sm.State, at uint32) {
 	switch {
 	case k.ordinary == catalog.Entry && m.key != nil:
 		m.life.entryMoved(m, k.roles[to], at)
+		if k.model == catalog.Entry && k.roles[to] == roleStored {
+			m.life.noteStored(m, at)
+		}
 	case k.model == catalog.Compact, k.model == catalog.Truncate:
 		t.removeReplaced(MachineView{m, at + 1}, at)
 	case k.model == catalog.Restore:
 		m.life.restoreMoved(m, to, at)
+	case k.model == catalog.AppendFollower && k.StateName(to) == catalog.Done:
+		t.followCommit(MachineView{m, at + 1}, at)
 	case k.model == catalog.Snapshot:
 		m.life.snapshotMoved(MachineView{m, at + 1})
 	case k.model == catalog.Node && !k.openIn(next):

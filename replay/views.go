@@ -71,54 +71,6 @@ func (v View) LogViews() []LogViews {
 	return all
 }
 
-// RaftEnd returns the last entry as raft has it in memory. It is zero if the node is down or has no
-// entries.
-//
-// Raft counts an entry once it is written: it calls setLastLog after StoreLogs (raft.go). For the
-// same reason, raft still counts truncated entries until the next write.
-func (v View) RaftEnd(node string) (term, index uint64) {
-	l := v.life(node)
-	if l.life == nil || !l.up() {
-		return 0, 0
-	}
-	if life, ok := l.machine(); ok && l.leads() { // its own write counts, whatever else its store holds
-		for write := range v.Recent(catalog.Append, node, 2) {
-			if _, last, _ := write.Range(); write.StateName() == catalog.Done && write.Born() >= life.Since() && last >= l.snapshot().Index {
-				return l.term(), last
-			}
-		}
-	}
-	end := stepAt(&l.raftLasts, v.n)
-	if end.Index == 0 {
-		end = v.beforeReplacing(node).stored(node)
-	}
-	return end.Term, end.Index
-}
-
-// beforeReplacing returns the moment before a truncation, while the new entries are not yet written. Otherwise it returns v.
-func (v View) beforeReplacing(node string) View {
-	cut, write := v.Newest(catalog.Truncate, node), v.Newest(catalog.Append, node)
-	if !cut.Known() || write.Known() && write.BornEvent() > cut.BornEvent() && !write.Open() {
-		return v
-	}
-	for _, cause := range cut.Causes() {
-		if request := v.Of(cause.Machine); cause.Role == catalog.TruncatesBy && request.Known() && request.Open() {
-			return v.t.At(cut.BornEvent())
-		}
-	}
-	return v
-}
-
-// stored returns the last entry in a node's store, or in its snapshot if that ends later.
-func (v View) stored(node string) catalog.Position {
-	l := v.life(node)
-	end := l.snapshot()
-	if e := l.slot(v.LogSpan(node).Stored); e != nil && e.key.Index >= end.Index {
-		end = e.key.Position
-	}
-	return end
-}
-
 // compare finds the contradictions between the views of a log, and between its FSM and those of
 // earlier nodes.
 func (v View) compare(l *LogViews, before []LogViews) {

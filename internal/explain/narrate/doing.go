@@ -145,6 +145,13 @@ func busyDisk(v replay.View, node string) (found replay.MachineView) {
 			found = m
 		}
 	}
+	if found.Known() && found.Kind().Model() == catalog.Meta { // each heartbeat of a new term queues a write, and the oldest has the disk
+		for _, m := range v.Unfinished(catalog.Meta) {
+			if m.Node() == node && m.ID() < found.ID() {
+				found = m
+			}
+		}
+	}
 	return inInstall(v, n, found)
 }
 

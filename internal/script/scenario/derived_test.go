@@ -25,7 +25,8 @@ import (
 var momentsMax = flag.Int("moments", 4, "how many moments of each scenario TestDerivedState compares with raft; 0 for all")
 
 // subtle are scenarios with short states that are hard to derive. All of their moments are compared.
-var subtle = []string{"truncation.txt", "leader-overwrites.txt", "falling-term.txt", "even-cluster.txt"}
+var subtle = []string{"truncation.txt", "leader-overwrites.txt", "falling-term.txt", "even-cluster.txt",
+	"data-on-disk.txt", "loopback-address.txt", "paused-leader.txt", "leftover-entries.txt", "wrong-commit.txt"}
 
 // eventsPerMoment ends the samples of a long run early, because to look at a moment repeats the run up to there.
 const eventsPerMoment = 400
@@ -74,24 +75,36 @@ func compareWithRaft(t *testing.T, run *replay.Timeline, limit int, compared map
 	}
 }
 
-// No bundled scenario fills the queue in front of a state machine.
-func TestDerivedFullQueue(t *testing.T) {
+// No bundled scenario reaches these states.
+func TestDerivedRareStates(t *testing.T) {
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}
-	s, err := engine.Start(enginetest.Cluster(t, "cluster nodes=1"), engine.SessionOptions{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer s.Close()
-	for _, c := range enginetest.Commands(t, "run until leader ; advance 1s ; hold fsm n1"+strings.Repeat(" ; write n1 set x 1 ; advance 20ms", 135)) {
-		if err := s.Do(c); err != nil {
-			t.Fatal(err)
-		}
-	}
-	compared := map[string]int{}
-	if compareWithRaft(t, s.Timeline(), 0, compared); compared["main is in processLogs=true"] == 0 {
-		t.Errorf("the queue was never full: %v", compared)
+	for _, c := range []struct{ name, cluster, commands, reaches string }{
+		{"full queue", "cluster nodes=1",
+			"run until leader ; advance 1s ; hold fsm n1" + strings.Repeat(" ; write n1 set x 1 ; advance 20ms", 135),
+			"main is in processLogs=true"},
+		{"snapshot with new members", "cluster nodes=3 leader=n1 TrailingLogs=1",
+			"run until leader ; advance 200ms ; crash n3 ; demote n3 ; advance 200ms ; write n1 set x 1 x3 ; advance 200ms ; snapshot n1 ; " +
+				"advance 200ms ; start n3 ; run until states equal ; advance 200ms",
+			"waits for compact"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s, err := engine.Start(enginetest.Cluster(t, c.cluster), engine.SessionOptions{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer s.Close()
+			for _, command := range enginetest.Commands(t, c.commands) {
+				if err := s.Do(command); err != nil {
+					t.Fatal(err)
+				}
+			}
+			compared := map[string]int{}
+			if compareWithRaft(t, s.Timeline(), 0, compared); compared[c.reaches] == 0 {
+				t.Errorf("%q was never compared: %v", c.reaches, compared)
+			}
+		})
 	}
 }
 
@@ -175,23 +188,13 @@ func (c *comparison) fields() {
 		c.same("state", n.Role, state)
 	}
 	c.field("currentTerm", n.Term)
-	if n.Leader == n.Name && n.Role != catalog.Leader {
-		c.compared["not compared: a leader has deposed itself, and runLeader clears leaderID without an observation"]++
-	} else {
-		c.same("leaderID", n.Leader, strings.Trim(c.raft.Value("leaderID"), `"`))
-	}
+	c.same("leaderID", n.Leader, strings.Trim(c.raft.Value("leaderID"), `"`))
 	c.field("lastSnapshotIndex", n.Snapshot)
 	commit := c.number("commitIndex")
-	if n.Commit > commit { // the manual defines ours to include a snapshot that was loaded
+	if n.Commit > commit { // the manual defines ours to include the snapshot
 		commit = max(commit, c.number("lastSnapshotIndex"))
 	}
-	if commit < n.Commit && c.v.CountBroken("") > 0 {
-		c.compared["not compared: a bug has lowered commitIndex, and ours is the highest so far"]++
-	} else if commit > n.Commit && commit == n.Snapshot && c.v.Newest(catalog.Node, n.Name).Text("skipped") != "" {
-		c.compared["not compared: no entry shows a commit inside a snapshot that was not loaded"]++
-	} else {
-		c.same("commitIndex", n.Commit, commit)
-	}
+	c.same("commitIndex", n.Commit, commit)
 
 	last := "lastLog" // as in getLastEntry
 	if c.number("lastSnapshotIndex") > c.number("lastLogIndex") {
@@ -200,10 +203,6 @@ func (c *comparison) fields() {
 	term, index := c.v.RaftEnd(n.Name)
 	c.same("last entry", []uint64{term, index}, []uint64{c.number(last + "Term"), c.number(last + "Index")})
 
-	if main := c.goroutine(source.JobMain, ""); isIn(main, "installSnapshot") && main.Wait.Call == "DeleteRange" {
-		c.compared["not compared: the event with a snapshot's configuration follows the compaction"]++
-		return
-	}
 	latest, committed := c.v.Members(n.Name)
 	c.configuration("configurations.latest", latest)
 	c.configuration("configurations.committed", committed)

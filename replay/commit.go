@@ -1,0 +1,31 @@
+package replay
+
+import "raftscope/sm/catalog"
+
+// commit records that the node knows an index to be committed.
+func (l *life) commit(event uint32, index uint64) {
+	if peak, _ := l.commitPeaks.last(); index > peak.value { // the FSM may still apply entries from before a fall
+		raise(&l.commits, event, index)
+	}
+}
+
+// followCommit applies a follower's rule to an accepted AppendEntries: its commit index becomes the lower of the leader's and its
+// own last index (raft.go, appendEntries). If a bug has cost the follower committed entries, the index falls. No entry moves then,
+// nor while the index climbs back.
+func (t *Timeline) followCommit(request MachineView, event uint32) {
+	l := lifeView{request.life, request.n}
+	if l.end().Index >= l.commit() && l.commit() == l.highestCommit() || t.Joined() || t.Traced() { // those may lack entries
+		return
+	}
+	if leaders := request.Number(catalog.AttrCommit); leaders > l.commit() {
+		_, last := View{t: t, n: l.n}.RaftEnd(l.node.name)
+		raise(&l.commitPeaks, event, l.commit())
+		set(&l.commits, event, min(leaders, last))
+	}
+}
+
+// commit returns raft's commit index, or the end of its snapshot until raft has learned that much.
+func (l lifeView) commit() uint64 { return stepAt(&l.commits, l.n) }
+
+// highestCommit returns the highest commit index of this life so far.
+func (l lifeView) highestCommit() uint64 { return max(l.commit(), stepAt(&l.commitPeaks, l.n)) }
