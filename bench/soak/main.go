@@ -4,7 +4,6 @@
 //	go run ./soak -dir /mnt/scratch -break 'fsfreeze -f /mnt/scratch' -fix 'fsfreeze -u /mnt/scratch'
 //
 // The disk is broken during the second third of the run. Freeze only a file system that nothing else needs.
-// docs/figures.md has the result.
 package main
 
 import (
