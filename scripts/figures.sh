@@ -1,38 +1,37 @@
 #!/usr/bin/env bash
 # Measures docs/figures.md and bench/reality/results.md in one run. Keep the machine quiet meanwhile.
-# It needs GNU time, and 3 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
+# It needs the git history, GNU time, and 3 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 raftscope=$tmp/raftscope
-baseline=${BASELINE:-$tmp/baseline} # a binary of b6274385
+release=b6274385 # the baseline
 
 # measure PACKAGE BENCHMARKS [FLAG...]
-measure() { go test -vet=off "$1" -run '^$' -bench "$2" -benchmem "${@:3}" | grep '^Benchmark'; }
+measure() { go test -vet=off "$1" -run '^$' -bench "$2" -benchmem "${@:3}" | grep -E '^(Benchmark|--- FAIL|    )'; }
+baseline() { (cd "$tmp/released" && measure "$@") | sed "s/^/$release /"; }
+both() { baseline "$@"; measure "$@"; }
 
-# compare ARG... times a command of the baseline, and of this build.
+# compare ARG... times a command of the baseline and of this build, three times in turns.
 compare() {
-  if [ ! -x "$baseline" ]; then
-    git archive --prefix=released/ b6274385 | tar -x -C "$tmp"
-    go -C "$tmp/released" build -o "$baseline" ./cmd/raftscope
-  fi
-  for program in "$baseline" "$raftscope"; do
-    env time -o "$tmp/took" -f '%e s, %U s of CPU, %M KiB' "$program" "$@" &> /dev/null
-    echo "${program##*/} ${*##*/}: $(cat "$tmp/took")"
+  for program in {,,}{"$release",raftscope}; do
+    rm -rf "$tmp"/out*
+    env time -o "$tmp/took" -f '%e s, %U s of CPU, %M KiB' "$tmp/$program" "$@" &> /dev/null
+    echo "$program ${*##*/}: $(cat "$tmp/took")"
   done
 }
 
 events() {
-  measure ./sm '^BenchmarkMove(On|Off)$'
-  measure ./replay '^BenchmarkTimeline$'
+  measure ./sm '^BenchmarkMove(On|Off)$' -count 3
+  both ./replay '^BenchmarkTimeline$' -count 3
   printf 'run until leader\nclient rate=100\nadvance 25s\n' | "$raftscope" run --record "$tmp/long.rsc" - | tail -n 1
-  (cd bench && measure . '^Benchmark(Move|OTelSpan)$' && measure . 'Write|Read' -benchtime 1000000x -cpu 1 -recording "$tmp/long.rsc")
+  (cd bench && measure . '^Benchmark(Move|OTelSpan)$' -count 3 && measure . 'Write|Read' -benchtime 1000000x -cpu 1 -count 3 -recording "$tmp/long.rsc")
 }
 
 screens() {
-  measure ./tui '^Benchmark(View|Source)200x60$' -benchtime 100x
-  measure ./tui '^BenchmarkRealTime$' -benchtime 10s
+  both ./tui '^Benchmark(View|Source)200x60$' -benchtime 100x
+  measure ./tui '^BenchmarkRealTime$' -benchtime 20s
 }
 
 cluster() {
@@ -48,21 +47,36 @@ travel() {
 }
 
 files() {
+  baseline ./engine/store '^BenchmarkRead$' -benchtime 3x -entries 200000
   measure ./internal/incident/store '^BenchmarkRead$' -benchtime 3x -entries 200000
-  measure ./internal/incident/serverlog '^BenchmarkRead$' -benchtime 1x -log-mib "${LOG_MIB:-256}" -log-dir "$tmp" > /dev/null
+  measure ./internal/incident/serverlog '^BenchmarkRead$' -benchtime 1x -log-mib 256 -log-dir "$tmp" > /dev/null
   compare open --text "$tmp/one-percent.log"
   compare open --text "$tmp/only-raft.log"
-  measure ./internal/dqlite '^BenchmarkImport$' -benchtime 1x -mb "${TRACE_MB:-200}" -traces "$tmp" > /dev/null
-  compare import dqlite "$tmp"/*.trace --force -o "$tmp/imported.rsc"
+  measure ./internal/dqlite '^BenchmarkImport$' -benchtime 1x -mb 200 -traces "$tmp" > /dev/null
+  compare import dqlite "$tmp"/*.trace -o "$tmp/out.rsc"
 }
 
 search() {
-  go test -vet=off ./internal/hunt/random -run Yield -v -first 401 -seeds 1
-  go test -vet=off ./internal/hunt/random -run Yield -v -first 401 -seeds 1 -blind
+  go test -vet=off ./internal/hunt/random -run Yield -v -first 401 -seeds 2
+  go test -vet=off ./internal/hunt/random -run Yield -v -first 401 -seeds 2 -blind
 }
 
-exports() { scripts/figures-export.sh; }
-recording() { go run -C bench ./cost -run bolt -time 1m; }
+exports() {
+  "$tmp/$release" run --record "$tmp/million.rsc" - <<END | tail -n 1
+cluster nodes=3 SnapshotInterval=10s
+run until leader
+client rate=300 ; client rate=300
+advance 2s ; crash n2 ; advance 3s ; start n2 ; advance 30s
+END
+  wc -c < "$tmp/million.rsc"
+  compare slow "$tmp/million.rsc"
+  for format in perfetto otlp parquet csv ndjson html; do
+    compare export "$tmp/million.rsc" --to "$format" -o "$tmp/out"
+    du -cb "$tmp"/out* | tail -n 1
+  done
+}
+
+recording() { go run -C bench ./cost -run bolt -time 3m; }
 
 reality() {
   go run -C bench ./reality -runs 4 > "$tmp/results.md"
@@ -72,6 +86,8 @@ reality() {
 
 go version
 go build -o "$raftscope" ./cmd/raftscope
+git archive --prefix=released/ "$release" | tar -x -C "$tmp"
+GOGC=400 go -C "$tmp/released" build -o "$tmp/$release" ./cmd/raftscope
 [ $# -gt 0 ] || set -- events screens cluster travel files search exports recording reality
 for section; do
   printf '\n== %s (%d s so far)\n' "$section" "$SECONDS"
