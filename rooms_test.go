@@ -113,7 +113,7 @@ func TestDocsRooms(t *testing.T) {
 		for _, folder := range r.folders {
 			links = append(links, fmt.Sprintf("[%s](../%[1]s)", folder))
 		}
-		uses := strings.ReplaceAll(strings.Join(r.uses, ", "), "internal/", "")
+		uses := strings.Join(r.uses, ", ")
 		if i == 0 {
 			uses = "everything"
 		} else if i >= foundation {
