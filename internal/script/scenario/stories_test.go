@@ -16,7 +16,7 @@ import (
 	"raftscope/internal/testing/race"
 )
 
-// The tests only run a few random stories of each kind. .ci/run runs more of them.
+// The tests only run a few random stories of each kind. .ci/long runs more of them.
 var (
 	stories    = flag.Int("stories", 2, "how many random stories of each kind to run")
 	firstStory = flag.Int("first-story", 0, "seed of the first random story")
