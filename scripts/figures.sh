@@ -31,7 +31,7 @@ events() {
 
 screens() {
   both ./tui '^Benchmark(View|Source)200x60$' -benchtime 100x
-  measure ./tui '^BenchmarkRealTime$' -benchtime 20s
+  measure ./tui '^BenchmarkRealTime$' -benchtime 20s || true # if it misses its goal, it fails with the figures
 }
 
 cluster() {

@@ -93,8 +93,9 @@ func running(tb testing.TB, client string, speed command.Pace) (m *Model, press 
 const mixedClient = "client rate=1000 set=80 get=20 keys=50"
 
 // BenchmarkRealTime presses keys while a cluster runs at 1x with the highest load of the menu. It needs an idle machine,
-// and -benchtime 20s. The goal is 1x, and 16 ms for a key (p99).
+// and -benchtime 30s.
 func BenchmarkRealTime(b *testing.B) {
+	const keyBudget = 16 * time.Millisecond
 	m, press, end := running(b, "client rate=2000 set=1", realTime)
 	keys := []string{"j", "j", "k", "G", "tab", "j", "shift+tab", "z", "z", "2", "3", "4", "5", "1", "x", "esc", "?", "esc"}
 	var took []time.Duration
@@ -111,6 +112,9 @@ func BenchmarkRealTime(b *testing.B) {
 	b.ReportMetric(factor, "x-real")
 	b.ReportMetric(float64(p50)/1e6, "ms/key-p50")
 	b.ReportMetric(float64(p99)/1e6, "ms/key-p99")
+	if factor < 0.98 || p99 > keyBudget {
+		b.Errorf("it runs at %.2fx, and a key takes %v to the terminal (p99). Expected 1x and %v", factor, p99, keyBudget)
+	}
 }
 
 // BenchmarkKeyAtFullSpeed presses keys while a cluster runs at full speed.
