@@ -130,9 +130,12 @@ func (l *life) configChanged(key, text string, event uint32) {
 // with it only follows the compaction. A restore names the members, and the sender's history has their index.
 func (l *life) installMembers(restore MachineView, event uint32) {
 	for _, cause := range restore.Causes() {
+		if cause.Machine == nil || cause.Machine.model() != catalog.Install {
+			continue
+		}
 		from, _, _ := cause.Machine.Ends()
 		sender := View{t: restore.t(), n: cause.Machine.born}.life(from)
-		if cause.Machine.model() != catalog.Install || sender.life == nil {
+		if sender.life == nil {
 			continue
 		}
 		for _, s := range slices.Backward(sender.members.newest.all()) {
