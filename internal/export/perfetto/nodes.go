@@ -24,7 +24,8 @@ func hasRoles(k *sm.Kind) bool {
 	return k.Name() == catalog.Node.Name() || k.Name() == catalog.LoggedServer.Name()
 }
 
-// watchNode updates the role, the term and the commit index of a node, by the rules of replay.NodeState.
+// watchNode updates the role, the term and the commit index of a node, by the rules of replay.NodeState. But the commit index only
+// falls at a restart, because a stream does not have the node's log.
 func (w *Writer) watchNode(e export.Event) {
 	if e.Of.Node == "" {
 		return
@@ -52,6 +53,10 @@ func (w *Writer) watchNode(e export.Event) {
 		w.out.count(w.counter(g, stepNode+"term"), e.Num)
 	case e.Type == sm.Attributed && !e.IsText && e.Key == catalog.AttrCommit:
 		w.commit(g, e.Num)
+	case e.Type == sm.Attributed && e.Key == catalog.AttrSnapshot:
+		if last, ok := catalog.ParsePosition(e.Text); ok {
+			w.commit(g, int64(min(last.Index, math.MaxInt64)))
+		}
 	}
 }
 

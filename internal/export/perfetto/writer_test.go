@@ -177,6 +177,20 @@ func TestTranscripts(t *testing.T) {
 2 append-rpc/5 ]
 2 append-rpc/5 ]
 `},
+		{"a snapshot is committed, also without a restore", []sm.Event{
+			born(0, 1, catalog.Node, ""), {Type: sm.Attributed, Machine: 1, Key: catalog.AttrSnapshot, Text: "2/7", IsText: true},
+		}, `
+0 node/3 [node 2>
+0 role/4 [follower
+0 role of n1/5 [follower
+0 node/3 ^snapshot
+0 commit index/6 =7
+0 node/3 [follower
+0 node/3 ]
+0 node/3 ]
+0 role/4 ]
+0 role of n1/5 ]
+`},
 		{"a node is down between its lives, and time never goes back", []sm.Event{
 			born(-5, 1, catalog.Node, ""), moved(2, 1, catalog.NodeStopped), born(1, 2, catalog.Node, ""),
 		}, `
