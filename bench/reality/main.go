@@ -70,7 +70,11 @@ func compare(w, progress io.Writer, opt options) error {
 			continue
 		}
 		fmt.Fprintln(progress, "real:", c.name)
-		if c.real, err = runAll(c.workload, opt.runs, opt.runs, startReal); err != nil {
+		atOnce := opt.runs
+		if c.heavy {
+			atOnce = 1
+		}
+		if c.real, err = runAll(c.workload, opt.runs, atOnce, startReal); err != nil {
 			return fmt.Errorf("%s in the real cluster: %w", c.name, err)
 		}
 		before[c.name] = c.real

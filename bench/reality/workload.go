@@ -17,6 +17,7 @@ type workload struct {
 	options string   // of the cluster, in addition to common
 	node    string   // whose log and disk the table describes: LEADER or FOLLOWER
 	lines   []string // the commands
+	heavy   bool     // its real clusters run one after the other, because they would wait for each other's processors
 }
 
 // common are the options of every cluster. Executing a command and applying an
@@ -133,7 +134,7 @@ func workloads() []workload {
 		},
 		workload{
 			name: "group-commit", about: "64 clients write at once, and again when all have their answers, 100 times",
-			node: leader, lines: repeat(100, "write LEADER set x 1 x64 wait"),
+			node: leader, heavy: true, lines: repeat(100, "write LEADER set x 1 x64 wait"),
 		},
 	)
 }
