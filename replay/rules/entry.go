@@ -52,6 +52,7 @@ func (w *Watcher) bornEntry(e *sm.Event, at state) {
 	w.machines[e.Machine] = x
 	if at == stateCreated {
 		n.writing = x
+		n.adoptForged()
 	}
 	if at == stateStored {
 		if n.loading {

@@ -72,6 +72,7 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	if f.empty {
 		n.known, n.complete = true, true // the log is empty
 	} else {
+		n.untried = true
 		w.cannotDecide(DurableLog, "the files of a node were written by hand")
 	}
 	w.snapshots = w.snapshots || f.snapshot
@@ -84,6 +85,22 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	clear(w.index)
 	clear(w.leaders)
 	w.committed, w.acked, w.mismatches, w.overrides = nil, nil, nil, [causes]override{}
+}
+
+// adoptForged is called when raft leads or appends. It has reported its snapshot by then, so forged files are as well known as any.
+// The exception is a log with a hole, for which raft is not to blame.
+func (n *node) adoptForged() {
+	if !n.untried || !n.known || n.alone {
+		return
+	}
+	n.untried = false
+	last := n.log.last()
+	for index := max(n.snapshotIndex, n.untracked.Last) + 1; last != nil && index < last.index; index++ {
+		if n.log.find(index) == nil {
+			return
+		}
+	}
+	n.complete = true
 }
 
 // editFrom records that a user removed entries, starting at an index.

@@ -21,7 +21,7 @@ type node struct {
 
 	log      log
 	known    bool // log matches the disk
-	complete bool // no event since the first start is missing
+	complete bool // no event is missing since the first start, or since raft took over forged files
 
 	loading     bool   // the node starts and reads its log
 	before      log    // log at the end of the last life, while loading
@@ -53,6 +53,7 @@ type node struct {
 
 	edited    userEdit // a user's changes to its log
 	allForged bool     // the whole log is forged, and the node has not started since
+	untried   bool     // the log is forged, and raft has not used it yet
 
 	recovering bool // RecoverCluster runs in this life
 	baked      log  // the entries that recoveries have moved into its snapshot
@@ -75,7 +76,7 @@ type node struct {
 
 // forget drops everything that may have changed in lost events.
 func (n *node) forget() {
-	n.baked, n.writing = log{}, nil
+	n.baked, n.writing, n.untried = log{}, nil, false
 	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
 	n.term, n.leads, n.logOps, n.applying, n.stateKnown, n.voteTerm, n.replaced = 0, nil, 0, 0, false, 0, nil
 	n.cachedDiffers, n.cachedQueued, n.cachedReported, n.configQueued = false, false, false, false
@@ -131,6 +132,7 @@ func (l *nodeLife) entered(w *Watcher, e *sm.Event, to state) {
 	n.leads, n.bornLeader = nil, false
 	switch to {
 	case stateLeader:
+		n.adoptForged()
 		w.elected(n, e.Machine, e.Seq)
 	case stateStopped, stateCrashed, stateUnseen:
 		if n.server {

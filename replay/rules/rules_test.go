@@ -171,6 +171,22 @@ func TestOtherViolations(t *testing.T) {
 			}
 			s.leads("n2", 3)
 		}},
+		{"a hole after a forged log", rules.DurableLog, func(s *story) {
+			s.crashes("n1")
+			s.forges("forge n1 terms=1", "n1")
+			s.start("n1")
+			s.load("n1", "1/1 configuration")
+			s.works("n1", 2)
+			s.stores("2/4 set a=1", "n1")
+		}},
+		{"copied files with a hole stay undecided", "", func(s *story) {
+			s.crashes("n1")
+			s.forges("forge n1 from=raft.db", "n1")
+			s.start("n1")
+			s.load("n1", "1/1 configuration", "2/4 set a=1")
+			s.works("n1", 2)
+			s.stores("2/7 set a=2", "n1")
+		}},
 		{"a forged vote is that node's affair", rules.ElectionSafety, func(s *story) {
 			s.votes("n1", "n3", 2, "")
 			s.leads("n3", 2)
