@@ -113,7 +113,7 @@ func BenchmarkRealTime(b *testing.B) {
 	b.ReportMetric(float64(p50)/1e6, "ms/key-p50")
 	b.ReportMetric(float64(p99)/1e6, "ms/key-p99")
 	if factor < 0.98 || p99 > keyBudget {
-		b.Errorf("it runs at %.2fx, and a key takes %v to the terminal (p99). Expected 1x and %v", factor, p99, keyBudget)
+		b.Errorf("it runs at %.2fx, and a key takes %v to the terminal (p99: %v). Expected 1x and a p99 of %v", factor, p50, p99, keyBudget)
 	}
 }
 
