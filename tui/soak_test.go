@@ -47,12 +47,18 @@ func TestSoakLive(t *testing.T) {
 		if n%3 == 0 {
 			src = scenarioSource(t, "truncation")
 		}
-		into, save := t.TempDir(), src.Save
-		src.Save = func(ctx context.Context, run replay.View, path string, force bool) error {
-			return save(ctx, run, filepath.Join(into, filepath.Base(path)), force)
-		}
 		return src
 	})
+}
+
+// savingIn keeps the files that random keys save in one directory.
+func savingIn(dir string, src Source) Source {
+	if save := src.Save; save != nil {
+		src.Save = func(ctx context.Context, run replay.View, path string, force bool) error {
+			return save(ctx, run, filepath.Join(dir, filepath.Base(path)), force)
+		}
+	}
+	return src
 }
 
 // TestSoakRecording presses random keys on a recording.
@@ -165,7 +171,7 @@ func soak(t *testing.T, inputs int, seed uint64, next func(t testing.TB) Source)
 			if s.cockpit != nil {
 				s.sane(t)
 			}
-			s.cockpit, s.said = newCockpit(t, next(t), Options{Theme: "dark", ASCII: s.chance.IntN(4) == 0}, 120, 36), nil
+			s.cockpit, s.said = newCockpit(t, savingIn(t.TempDir(), next(t)), Options{Theme: "dark", ASCII: s.chance.IntN(4) == 0}, 120, 36), nil
 		}
 		took := s.input()
 		if took > slowest {
