@@ -13,6 +13,7 @@ import (
 	"testing/iotest"
 
 	"raftscope/internal/dqlite"
+	"raftscope/internal/files/plaintext"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -174,6 +175,7 @@ func FuzzReader(f *testing.F) {
 	f.Add(writes(2))
 	f.Add("50 0 ps pid: 50 sm_id: 1 nothing |\n50 1 a-to-b opid: 50 dpid: 50 id: 1 id: 2 |\n51 0 x-attr pid: 50 sm_id: 1 k v |\n")
 	f.Add("1 5 exec pid: 1 sm_id: 2 INITED |\n2 4 exec pid: 1 sm_id: 1 START |\n1 6 exec pid: 1 sm_id: 1 \x1b |\r\nLIBDQLITE[")
+	f.Add("a lone CR\rends a line")
 	f.Fuzz(fuzzOne)
 }
 
@@ -181,7 +183,7 @@ func fuzzOne(t *testing.T, trace string) {
 	trace = long(trace)
 	timeline, r := read(t, trace)
 	lines := 0
-	for s := bufio.NewScanner(strings.NewReader(trace)); s.Scan(); {
+	for s := bufio.NewScanner(plaintext.NewReader(strings.NewReader(trace))); s.Scan(); {
 		lines++
 	}
 	c := r.Counts()
