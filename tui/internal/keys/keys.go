@@ -39,16 +39,17 @@ func (m *Map) Has(v Verb) bool {
 	return slices.ContainsFunc(m.Bindings, func(b Binding) bool { return b.Verb == v })
 }
 
-// names replaces names of keys with symbols.
-var names = strings.NewReplacer("up", "↑", "down", "↓", "left", "←", "right", "→", "pgup", "PgUp", "pgdn", "PgDn", "pgdown", "PgDn")
+// symbols has the keys that are not shown by their names.
+var symbols = map[string]string{"up": "↑", "down": "↓", "left": "←", "right": "→", "pgup": "PgUp", "pgdn": "PgDn", "pgdown": "PgDn"}
 
 // Shown returns the keys of a binding for people: "j ↓".
 func (b Binding) Shown() string {
 	out := make([]string, len(b.Keys))
 	for i, k := range b.Keys {
 		out[i] = k
-		if len(k) > 1 {
-			out[i] = names.Replace(k)
+		afterModifiers := strings.LastIndex(k, "+") + 1
+		if symbol, ok := symbols[k[afterModifiers:]]; ok {
+			out[i] = k[:afterModifiers] + symbol
 		}
 	}
 	return strings.Join(out, " ")
