@@ -173,7 +173,7 @@ func (m *merger) close() error {
 func (got *mergeJSON) write(w io.Writer) error {
 	next := human.Advice("To look at it, type: raftscope replay ") + human.ShellWord(got.File)
 	if !got.Fits {
-		next = "Only check and info can read that many. To look at a part, merge again with --from and --to."
+		next = "Only check, info and export can read that many. To look at a part, merge again with --from and --to."
 	}
 	_, err := fmt.Fprintf(w, "%s\nMerged %s. %s\n", narrate.JoinSummary(got.Join, got.Last), human.Plural(got.Events, "event"), next)
 	return err
