@@ -76,10 +76,10 @@ END
   done
 }
 
-recording() { go run -C bench ./cost -run bolt -time 3m; }
+recording() { go run -C bench ./cost -run bolt -time 6m; }
 
 reality() {
-  go run -C bench ./reality -runs 4 > "$tmp/results.md"
+  go run -C bench ./reality > "$tmp/results.md"
   cp "$tmp/results.md" bench/reality/results.md
   grep 'workloads give' bench/reality/results.md
 }
