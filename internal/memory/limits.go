@@ -14,17 +14,19 @@ import (
 func (c computer) tightest(cluster int) Limit {
 	process := strconv.Itoa(cluster)
 	resident, _ := c.kib("proc/"+process+"/status", "VmRSS:")
-	used := c.heap.used + resident
+	used := c.heap.used + max(resident, c.clusters)
 	// The kernel counts checkpoints and /dev/shm too, both here and for a cgroup.
 	all := []Limit{{"the default limit of " + Size(assumed), used, assumed - used}}
 	if left, ok := c.kib("proc/meminfo", "MemAvailable:"); ok {
 		all[0] = Limit{"this computer", used, left}
+	} else if c.available != none {
+		all[0] = Limit{"this computer", used, c.available}
 	}
 	if left := c.cgroupLeft(); left != none {
 		all = append(all, Limit{"its container (cgroup)", used, left})
 	}
 	if c.goLimit != none {
-		used := c.heap.used + c.children("self")
+		used := c.heap.used + cmp.Or(c.children("self"), c.clusters)
 		all = append(all, Limit{"GOMEMLIMIT", used, c.goLimit - used})
 	}
 	all = append(all, c.rlimits("self", c.heap)...)
@@ -50,11 +52,15 @@ func (c computer) rlimits(process string, h heap) (all []Limit) {
 }
 
 // cgroupFiles are the names in a version of cgroups.
-type cgroupFiles struct{ mount, limit, used, cachePrefix string }
+type cgroupFiles struct {
+	mount, used, cachePrefix string
+	limits                   []string
+}
 
 var (
-	cgroup1 = cgroupFiles{"sys/fs/cgroup/memory", "memory.limit_in_bytes", "memory.usage_in_bytes", "total_"}
-	cgroup2 = cgroupFiles{"sys/fs/cgroup", "memory.max", "memory.current", ""}
+	cgroup1 = cgroupFiles{"sys/fs/cgroup/memory", "memory.usage_in_bytes", "total_", []string{"memory.limit_in_bytes"}}
+	// Above memory.high, the kernel kills nothing, but it throttles the group until the screen freezes.
+	cgroup2 = cgroupFiles{"sys/fs/cgroup", "memory.current", "", []string{"memory.max", "memory.high"}}
 )
 
 // cgroupLeft returns how much more the cgroup of this process and those above it allow, or none.
@@ -80,8 +86,13 @@ func (c computer) cgroupLeft() int64 {
 }
 
 func (c computer) leftIn(group string, files cgroupFiles) int64 {
-	limit, ok := c.number(path.Join(group, files.limit), "")
-	if !ok || limit >= none/2 { // version 1 has a huge number for no limit
+	limit := int64(none)
+	for _, name := range files.limits {
+		if bytes, ok := c.number(path.Join(group, name), ""); ok {
+			limit = min(limit, bytes)
+		}
+	}
+	if limit >= none/2 { // version 1 has a huge number for no limit
 		return none
 	}
 	used, _ := c.number(path.Join(group, files.used), "")

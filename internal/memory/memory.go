@@ -9,6 +9,7 @@ import (
 	"os"
 	"runtime/debug"
 	"runtime/metrics"
+	"sync/atomic"
 	"time"
 )
 
@@ -47,8 +48,25 @@ func Resident() int64 { return thisComputer().resident("self") }
 
 // Guard watches a run that grows. The zero value is ready.
 type Guard struct {
-	next time.Time // of the next measurement
-	err  error     // of the last one
+	next    time.Time // of the next measurement
+	err     error     // of the last one
+	counted int64     // its part of reported
+}
+
+// Own returns the bytes that Go's runtime has taken from the system for this process.
+func Own() int64 {
+	s := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(s)
+	return int64(s[0].Value.Uint64() - s[1].Value.Uint64())
+}
+
+// reported is the memory of all clusters' processes, by their own account. Only Linux has files that tell it.
+var reported atomic.Int64
+
+// Count sets what Own returns in the process of the run's cluster. Call it with 0 when that process has ended.
+func (g *Guard) Count(bytes int64) {
+	reported.Add(bytes - g.counted)
+	g.counted = bytes
 }
 
 // Check fails with ErrFull if the run must stop. cluster is as for Tightest. You can call it often, because it
@@ -101,9 +119,13 @@ func readHeap() heap {
 
 // computer is what the limits are read from.
 type computer struct {
-	root    fs.FS
-	heap    heap
-	goLimit int64
+	root      fs.FS
+	heap      heap
+	goLimit   int64
+	clusters  int64 // see reported
+	available int64 // bytes, or none unless a system call tells it
 }
 
-func thisComputer() computer { return computer{os.DirFS("/"), readHeap(), goLimit} }
+func thisComputer() computer {
+	return computer{os.DirFS("/"), readHeap(), goLimit, reported.Load(), available()}
+}

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"runtime"
 	"runtime/debug"
+	"slices"
+	"strings"
 	"testing"
 	"testing/fstest"
 )
@@ -19,7 +21,7 @@ func TestTightest(t *testing.T) {
 		goLimit int64
 		want    Limit
 	}{
-		{"not Linux", nil, none, Limit{"the default limit of 8.0 GiB", 100 * mib, 8092 * mib}},
+		{"an unknown system", nil, none, Limit{"the default limit of 8.0 GiB", 100 * mib, 8092 * mib}},
 		{"no limits", map[string]string{
 			"proc/meminfo": meminfo, "proc/self/limits": unlimited, "proc/7/status": "VmRSS:\t 51200 kB\n",
 			"proc/self/cgroup": "4:memory:/\n0::/\n", "sys/fs/cgroup/memory.max": "max\n",
@@ -30,6 +32,10 @@ func TestTightest(t *testing.T) {
 			"sys/fs/cgroup/a/memory.max": "524288000\n", "sys/fs/cgroup/a/memory.current": "419430400\n",
 			"sys/fs/cgroup/a/memory.stat": "shmem 52428800\ninactive_file 20971520\nactive_file 10485760\n",
 		}, none, Limit{"its container (cgroup)", 100 * mib, 130 * mib}},
+		{"cgroup 2, which throttles", map[string]string{
+			"proc/meminfo": meminfo, "proc/self/cgroup": "0::/\n", "sys/fs/cgroup/memory.max": "max\n",
+			"sys/fs/cgroup/memory.high": "524288000\n", "sys/fs/cgroup/memory.current": "419430400\n",
+		}, none, Limit{"its container (cgroup)", 100 * mib, 100 * mib}},
 		{"cgroup 1, mounted at its own group", map[string]string{
 			"proc/meminfo": meminfo, "proc/self/cgroup": "5:cpu:/other\n4:memory:/docker/1f\n",
 			"sys/fs/cgroup/memory/memory.limit_in_bytes": "524288000\n", "sys/fs/cgroup/memory/memory.usage_in_bytes": "419430400\n",
@@ -50,7 +56,7 @@ func TestTightest(t *testing.T) {
 		for name, text := range c.files {
 			root[name] = &fstest.MapFile{Data: []byte(text)}
 		}
-		if got := (computer{root, heap{used: 100 * mib, idle: 10 * mib}, c.goLimit}).tightest(7); got != c.want {
+		if got := (computer{root, heap{used: 100 * mib, idle: 10 * mib}, c.goLimit, 0, none}).tightest(7); got != c.want {
 			t.Errorf("%s: got %+v, want %+v", c.name, got, c.want)
 		}
 	}
@@ -72,5 +78,32 @@ func TestGarbageDoesNotCount(t *testing.T) {
 	runtime.KeepAlive(run)
 	if err := new(Guard).Check(0); err != nil {
 		t.Errorf("after they were dropped: %v", err)
+	}
+}
+
+func TestClustersCountWithoutProc(t *testing.T) {
+	var first, second, ended Guard
+	defer first.Count(0)
+	defer second.Count(0)
+	first.Count(10 * mib)
+	first.Count(40 * mib)
+	second.Count(20 * mib)
+	ended.Count(500 * mib)
+	ended.Count(0)
+	for goLimit, want := range map[int64]Limit{none: {"this computer", 160 * mib, 900 * mib}, 200 * mib: {"GOMEMLIMIT", 160 * mib, 40 * mib}} {
+		c := thisComputer()
+		c.root, c.heap, c.goLimit, c.available = fstest.MapFS{}, heap{used: 100 * mib}, goLimit, 900*mib
+		if got := c.tightest(7); got != want {
+			t.Errorf("got %+v, want %+v", got, want)
+		}
+	}
+}
+
+func TestThisSystemTellsItsMemory(t *testing.T) {
+	if !slices.Contains([]string{"linux", "darwin", "windows"}, runtime.GOOS) {
+		t.Skip("this system has the default limit")
+	}
+	if l := Tightest(0); strings.Contains(l.Name, "default") || l.Left <= 0 || l.Left > 1<<46 {
+		t.Errorf("got %+v", l)
 	}
 }

@@ -14,7 +14,7 @@ import (
 const jobBytes = 250 << 20
 
 // DefaultJobs returns one job per processor, or as many as fit into memory. It respects the limits
-// of a container. Only Linux says how much memory there is.
+// of a container.
 func DefaultJobs() int {
 	return min(runtime.GOMAXPROCS(0), JobsMax, int(max(memory.Tightest(0).Left/jobBytes, 1)))
 }

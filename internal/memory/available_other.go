@@ -1,0 +1,6 @@
+//go:build !darwin && !windows
+
+package memory
+
+// available returns none. Linux has the figure in a file.
+func available() int64 { return none }
