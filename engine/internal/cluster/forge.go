@@ -79,7 +79,7 @@ func isClosed(c <-chan struct{}) bool {
 
 // install moves forged files into place.
 func (n *node) install(f *forge.Files) error {
-	if err := os.RemoveAll(n.dir); err != nil {
+	if err := nodedir.Remove(n.dir); err != nil {
 		return fmt.Errorf("remove the files of %s: %w", n.name, err)
 	}
 	if err := os.Rename(f.Dir, n.dir); err != nil {

@@ -47,10 +47,16 @@ func open(dir string, sync bool) (*raftboltdb.BoltStore, error) {
 }
 
 // Snapshots opens or creates the snapshots in a folder.
-func Snapshots(dir string, log hclog.Logger) (*raft.FileSnapshotStore, error) {
+func Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error) {
+	if onWindows {
+		log = unixLogger{log}
+	}
 	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir, snapshotsKept, log)
 	if err != nil {
 		return nil, fmt.Errorf("open the snapshots in %s: %w", dir, err)
+	}
+	if onWindows {
+		return unixStore{snaps, dir}, nil
 	}
 	return snaps, nil
 }
