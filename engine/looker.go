@@ -18,6 +18,8 @@ const (
 	shadowsMax = 2
 	// tracedBefore is how many events before a question get their stacks too, for steps back.
 	tracedBefore = 500
+	// peekedBefore is how many steps back one repetition of the whole run serves.
+	peekedBefore = 50
 	// A Looker forgets its answers when it has more than these.
 	sitesMax, momentsMax = 100_000, 256
 )
@@ -111,23 +113,68 @@ func (l *Looker) nodes(ctx context.Context, at replay.View) ([]source.Node, erro
 	if nodes, known := l.moments[endOf(at)]; known {
 		return nodes, nil
 	}
-	sh, err := l.shadowAt(ctx, at, at.Events())
-	if err != nil {
-		return nil, err
+	if len(l.moments) >= momentsMax {
+		clear(l.moments)
+	}
+	way := []replay.View{at}
+	if !l.opt.Checkpoints.wanted() && l.goesBack(endOf(at)) {
+		way = stepsUpTo(at)
+	}
+	// A user who holds the key cancels each question. The next one needs the same way, so that is finished anyway.
+	if len(way) > 1 && ctx.Err() == nil {
+		ctx = l.closed
+	}
+	sh, err := l.shadowAt(ctx, way[0], way[0].Events())
+	for i := 0; i < len(way) && err == nil; i++ {
+		err = l.peekAt(sh, way[i])
+	}
+	return l.moments[endOf(at)], err
+}
+
+// goesBack reports whether a moment is shortly before one that the user has seen, and no shadow can advance to it.
+func (l *Looker) goesBack(to cluster.Moment) bool {
+	if slices.ContainsFunc(l.shadows, func(sh *shadow) bool { return sh.near(to) }) {
+		return false
+	}
+	for seen := range l.moments {
+		if to.At <= seen.At && seen.Events-to.Events <= nearEvents {
+			return true
+		}
+	}
+	return false
+}
+
+// stepsUpTo returns a moment, after those to which the next steps back from it lead.
+func stepsUpTo(at replay.View) []replay.View {
+	t, way := at.Timeline(), []replay.View{at}
+	for events, ok := at.Events(), true; ok && len(way) <= peekedBefore; events, ok = t.NextVisible(events, -1) {
+		if step := momentOf(t.At(events)); step.Now() < way[len(way)-1].Now() {
+			way = append(way, step)
+		}
+	}
+	slices.Reverse(way)
+	return way
+}
+
+// peekAt advances the shadow that was used last to a moment, and remembers its nodes there.
+func (l *Looker) peekAt(sh *shadow, at replay.View) error {
+	if sh.journal.end() != endOf(momentOf(at)) {
+		if err := sh.advance(l.closed, at); err != nil {
+			l.shadows = l.shadows[:len(l.shadows)-1]
+			return err
+		}
+		l.takeSites(sh)
 	}
 	sh.peeks++
 	nodes, err := sh.session.peek()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for _, n := range nodes {
 		peek.Explain(at, n)
 	}
-	if len(l.moments) >= momentsMax {
-		clear(l.moments)
-	}
 	l.moments[endOf(at)] = nodes
-	return nodes, nil
+	return nil
 }
 
 // ask runs a question about a moment when its turn has come.
@@ -173,6 +220,12 @@ func (l *Looker) shadowAt(ctx context.Context, at replay.View, first int) (sh *s
 		}
 	}
 	l.shadows = append(l.shadows, sh)
+	l.takeSites(sh)
+	return sh, nil
+}
+
+// takeSites keeps the sites that a shadow has passed since the last call.
+func (l *Looker) takeSites(sh *shadow) {
 	if len(l.sites) > sitesMax {
 		clear(l.sites)
 	}
@@ -181,7 +234,6 @@ func (l *Looker) shadowAt(ctx context.Context, at replay.View, first int) (sh *s
 		l.sites[s.Event] = site{trace.Stacks[s.Stack], s.Point}
 	}
 	trace.Sites = nil
-	return sh, nil
 }
 
 // takeNearest removes the shadow with the shortest way to a moment that passes the event first. It may return nil.

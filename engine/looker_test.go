@@ -152,6 +152,32 @@ func TestLookingForwardAndBack(t *testing.T) {
 	}
 }
 
+func TestSteppingBackWithoutCheckpoints(t *testing.T) {
+	s, direct := lookedAt(t, "client rate=100 ; advance 200ms ; write n1 set x 1 wait ; advance 100ms")
+	l := NewLooker(SessionOptions{})
+	defer l.Close()
+	run, events, repetitions := s.Timeline(), s.Timeline().Events(), map[*shadow]bool{}
+	for step := range 2 * peekedBefore {
+		events, _ = run.NextVisible(events, -1)
+		if _, err := l.Stack(t.Context(), run.View(), events-1); err != nil && !errors.Is(err, source.ErrNoFrame) {
+			t.Fatal(err)
+		}
+		got := nodeAt(t, l, run.At(events), "n1")
+		for _, sh := range l.shadows {
+			repetitions[sh] = true
+		}
+		if step%25 == 24 {
+			direct.reset(nil)
+			if want := nodeAt(t, direct, run.At(events), "n1"); !reflect.DeepEqual(got, want) {
+				t.Fatalf("step %d: got\n%v, want\n%v", step, got, want)
+			}
+		}
+	}
+	if len(repetitions) > 3 {
+		t.Errorf("%d steps repeated the run %d times, want 3", 2*peekedBefore, len(repetitions))
+	}
+}
+
 func TestLookerRefuses(t *testing.T) {
 	s, l := lookedAt(t, "crash n2")
 	if _, err := l.Node(t.Context(), presentOf(s), "n2"); !errors.Is(err, source.ErrDown) {
@@ -176,6 +202,20 @@ func TestGoroutinesOnTheWallClock(t *testing.T) {
 	if _, err := l.Stack(t.Context(), presentOf(s), 1); !errors.Is(err, ErrWallClock) {
 		t.Errorf("the past: got %v", err)
 	}
+}
+
+// BenchmarkLookBack measures a step back in the source view, without checkpoints.
+func BenchmarkLookBack(b *testing.B) {
+	eachRun(b, func(b *testing.B, play func(*testing.B, SessionOptions) *Session) {
+		s, l := play(b, SessionOptions{}), NewLooker(SessionOptions{})
+		defer s.Close()
+		defer l.Close()
+		events := s.Timeline().Events()
+		for b.Loop() {
+			events, _ = s.Timeline().NextVisible(events, -1)
+			nodeAt(b, l, s.Timeline().At(events), "n1")
+		}
+	})
 }
 
 // BenchmarkLook measures the real time until a stack and a node are there: at a random event, and then one instant later.
