@@ -26,7 +26,7 @@ func activityOf(pid int) (a activity) {
 		resident, _ := strconv.ParseInt(fields[pages], 10, 64)
 		a.memory = resident * int64(os.Getpagesize())
 		a.used += time.Duration(user+system) * tick
-		a.asleep = a.asleep && (fields[state] == "S" || fields[state] == "t") // the monitor thread is traced
+		a.asleep = a.asleep && (fields[state] == "S" || fields[state] == "t") // t: stopped by a debugger
 		if fields[state] == "R" {
 			a.running, _ = strconv.Atoi(t.Name())
 		}

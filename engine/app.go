@@ -10,7 +10,6 @@ import (
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
-	"raftscope/internal/rawio"
 	"raftscope/replay"
 )
 
@@ -22,12 +21,6 @@ const outputEnv = "RAFTSCOPE_OUTPUT"
 
 // startDir is where this program began. An app's debuggee runs the user's code again from there.
 var startDir, _ = os.Getwd()
-
-func init() {
-	if _, isDebuggee := DebuggeeApp(); isDebuggee {
-		rawio.HideOutput()
-	}
-}
 
 // DebuggeeApp reports whether this process was started to run a cluster, and returns the name of that cluster's app.
 func DebuggeeApp() (name string, isDebuggee bool) {

@@ -3,6 +3,7 @@ package engine
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 
 	"golang.org/x/sys/unix"
@@ -28,8 +29,12 @@ func TestAppWithoutPtrace(t *testing.T) {
 	}) {
 		t.Skip("this kernel has no seccomp")
 	}
-	do(t, start(t, line, SessionOptions{}), "run until leader", `write n1 apply "random" wait`)
-	if support, _ := KnownSupport(); support.Shortfall() == "" {
-		t.Error("nothing says that runs can differ")
+	do(t, start(t, "cluster", SessionOptions{}), "run until leader")
+	if support, _ := KnownSupport(); support.Shortfall() != "" {
+		t.Errorf("without an app, got %q", support.Shortfall())
+	}
+	expectMapsAreBlamed(t, line)
+	if support, _ := KnownSupport(); !strings.Contains(support.Shortfall(), "allow ptrace") {
+		t.Errorf("with an app, got %q", support.Shortfall())
 	}
 }

@@ -73,6 +73,7 @@ func (u *unruly) Apply(l *raft.Log) any {
 		}()
 		time.Sleep(time.Millisecond)
 	case "loop":
+		fmt.Printf("looping in %d.\n", os.Getpid())
 		for i := uint(0); i%2 == 0; i += 2 { // at fault: loop
 		}
 	case "receive":
@@ -144,9 +145,6 @@ func expectLine(t *testing.T, f source.Frame, end string) {
 }
 
 func TestAppIsBlamed(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("other systems need 20 s to notice a hang, and show no stack of an exit")
-	}
 	for command, want := range map[string]struct {
 		cause source.Cause
 		stuck bool
@@ -165,11 +163,17 @@ func TestAppIsBlamed(t *testing.T) {
 		"goroutine": {source.CausePanic, false, "with panic: boom"},
 	} {
 		t.Run(command, func(t *testing.T) {
+			if runtime.GOOS != "linux" && (command == "exit" || command == "fatal") {
+				t.Skip("only Linux shows the stack of an exit")
+			}
 			t.Parallel()
 			s := start(t, withApp(t), SessionOptions{})
 			do(t, s, "run until leader", `write n1 apply "print" wait`, fmt.Sprintf("write n1 apply %q", command))
 			if want.stuck {
 				s.patience = patience{4 * lookEvery, 4 * lookEvery, 1 << 30}
+				if runtime.GOOS != "linux" {
+					s.opt.stuck = 3 * time.Second // only real time counts there
+				}
 			}
 			err := fails(t, s, "advance 11s")
 			blame, ok := errors.AsType[*source.Blame](err)
@@ -217,16 +221,17 @@ func TestLoopThatAllocatesIsStuckSooner(t *testing.T) {
 }
 
 func TestAppRepeats(t *testing.T) {
-	if race.Enabled || runtime.GOOS != "linux" {
-		t.Skip("large maps only repeat on Linux, without the race detector")
+	if race.Enabled {
+		t.Skip("under the race detector Go's scheduler picks at random")
 	}
 	line, opt := withApp(t), SessionOptions{Checkpoints: NewCheckpoints()}
 	opt.Checkpoints.Every, opt.Checkpoints.Patience = time.Millisecond, time.Minute
 	t.Cleanup(opt.Checkpoints.Close)
-	s := start(t, line, opt)
-	if err := monitorErr.Load(); err != nil {
-		t.Skip(*err)
+	if hashKeyErr() != nil {
+		expectMapsAreBlamed(t, line)
+		return
 	}
+	s := start(t, line, opt)
 	do(t, s, "run until leader", "advance 20s", `write n1 apply "random" wait`)
 	j, err := JournalOf(presentOf(s))
 	if err != nil {
@@ -244,6 +249,16 @@ func TestAppRepeats(t *testing.T) {
 		if copied := again.Skipped() > 0; again.Digest() != s.Digest() || copied != (CanCheckpoint && opt.Checkpoints != nil) {
 			t.Errorf("got %v after skipping %d events, expected %v", again.Digest(), again.Skipped(), s.Digest())
 		}
+	}
+}
+
+// expectMapsAreBlamed needs a system on which each process has its own hash key.
+func expectMapsAreBlamed(t *testing.T, cluster string) {
+	s := start(t, cluster, SessionOptions{})
+	do(t, s, "run until leader", `write n1 apply "random" wait`)
+	s.Close()
+	if _, err := s.Reopen(t.Context()); !errors.Is(err, ErrDiverged) || !strings.Contains(err.Error(), "Maps above 8 keys do not repeat") {
+		t.Errorf("got %v, expected an error that names maps", err)
 	}
 }
 

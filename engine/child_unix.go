@@ -5,17 +5,49 @@ package engine
 import (
 	"os"
 	"os/exec"
+	"os/signal"
+	"runtime"
 	"syscall"
+
+	"raftscope/engine/internal/runtimeseed"
 )
 
-// cleanSignals are the signals that a debuggee handles.
-var cleanSignals = []os.Signal{syscall.SIGTERM, syscall.SIGHUP}
-
-// startChild starts the debuggee in its own process group, so that Ctrl-C in the terminal does not
-// reach it. It exits when its standard input ends.
-func startChild(cmd *exec.Cmd, _ monitorMode, _ bool, _ <-chan struct{}) error {
+// startChild starts a debuggee that ends with this process. It has its own process group, so that Ctrl-C in the terminal
+// does not reach it. Call untie after it has exited.
+func startChild(cmd *exec.Cmd, hasApp, _ bool) (untie func(), err error) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	return cmd.Start()
+	if err := cmd.Start(); err != nil || !hasApp {
+		return func() {}, err
+	}
+	// An app that hangs keeps its debuggee from noticing the end of its input. So a watchdog joins its group, and kills
+	// the group when our end of a pipe closes. The next debuggee removes the folder.
+	dog := exec.Command("/bin/sh", "-c", "read line; kill -s KILL 0")
+	dog.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: cmd.Process.Pid}
+	pipe, err := dog.StdinPipe()
+	if err != nil || dog.Start() != nil {
+		return func() {}, nil // most likely the debuggee has died, which its session reports
+	}
+	return func() {
+		pipe.Close()
+		dog.Wait()
+	}, nil
+}
+
+// init starts the two goroutines of os/signal, which each keep a thread forever. During initialization, neither can get
+// the main thread, which prepareSignals needs. It could if the user's setup started them.
+func init() {
+	if app, _ := DebuggeeApp(); app != "" {
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGWINCH)
+		runtime.Gosched()
+	}
+}
+
+// prepareSignals moves a cluster to the main thread. That one gets the SIGQUIT of askForStacks, and Go cannot print the
+// stack of a goroutine that runs on another.
+func prepareSignals(_ string, wall bool) {
+	if !wall {
+		runtimeseed.MoveToMainThread()
+	}
 }
 
 // askForStacks makes a Go program print its stacks and exit. SIGCONT is for a program that was
@@ -27,6 +59,3 @@ func askForStacks(p *os.Process) {
 
 // continueStopped undoes SIGSTOP. It has no effect on a running program.
 func continueStopped(p *os.Process) { p.Signal(syscall.SIGCONT) }
-
-// allowAttach does nothing: on this system, a process cannot name its debugger.
-func allowAttach() {}

@@ -108,6 +108,9 @@ func (s *server) park() error {
 		if isCopy, _, _ := s.fork(order); !isCopy { // the session notices if that failed
 			continue
 		}
+		if name, _ := DebuggeeApp(); name != "" {
+			forkproc.DieWithParent()
+		}
 		if err := s.follow(order.Note); err != nil {
 			return err
 		}

@@ -6,12 +6,10 @@ import (
 	"fmt"
 	"math"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"runtime"
 	"runtime/metrics"
 	"strings"
-	"syscall"
 	"time"
 
 	"raftscope/engine/internal/cluster"
@@ -22,6 +20,7 @@ import (
 	"raftscope/internal/breaks"
 	"raftscope/internal/files/datadir"
 	"raftscope/internal/grammar"
+	"raftscope/internal/memory"
 	"raftscope/internal/rawio"
 	"raftscope/recorder"
 	"raftscope/sm"
@@ -36,6 +35,18 @@ const baseEnv = "RAFTSCOPE_BASE"
 
 // dirEnv is the name of the data folder, which the process must create.
 const dirEnv = "RAFTSCOPE_FOLDER"
+
+// init prepares a debuggee before the user's own setup runs. If that were preempted, it could continue on a thread whose
+// generators are not seeded.
+func init() {
+	if _, isDebuggee := DebuggeeApp(); !isDebuggee {
+		return
+	}
+	rawio.HideOutput()
+	if os.Getenv(wallEnv) == "" {
+		runtimeseed.HoldMonitor()
+	}
+}
 
 // MaybeDebuggee must be the first call of main, and of each TestMain whose tests start sessions. In
 // a debuggee, it runs the cluster and exits. In any other process, it returns at once. It also returns
@@ -67,7 +78,7 @@ func debuggee(wall bool) int {
 		fmt.Fprintln(os.Stderr, "raftscope:", err)
 		return 2
 	}
-	cleanOnSignal(dir, wall)
+	prepareSignals(dir, wall)
 	// Raft logs file names. They must be the same in every run, so they are relative.
 	if err := os.Chdir(dir); err != nil {
 		fmt.Fprintln(os.Stderr, "raftscope: enter the folder for the nodes' files:", err)
@@ -77,9 +88,8 @@ func debuggee(wall bool) int {
 	if wall {
 		return newWallServer(dir).run()
 	}
-	in := rawio.OpenStdin()
 	cluster.Bubble(func() {
-		d := &server{dir: dir, in: &lineReader{in: in}, out: rawio.Write, pause: newPauses(), copier: newCopier()}
+		d := &server{dir: dir, in: &lineReader{in: rawio.Stdin{}}, out: rawio.Write, pause: newPauses(), copier: newCopier()}
 		os.Exit(d.run())
 	})
 	return 0
@@ -96,27 +106,8 @@ func (s *server) run() int {
 	return 0
 }
 
-// cleanOnSignal removes the data folder when the process gets one of cleanSignals. Its goroutine is
-// outside the bubble and sleeps until then.
-func cleanOnSignal(dir string, wall bool) {
-	c := make(chan os.Signal, 1)
-	signal.Notify(c, cleanSignals...)
-	// Go moves the running goroutines to a new thread when it first waits for signals. The random
-	// generators of that thread are not seeded, so this must happen before raft starts.
-	if !wall {
-		runtime.Gosched()
-		runtimeseed.Quiet()
-	}
-	go func() {
-		<-c
-		datadir.Remove(dir)
-		os.Exit(128 + int(syscall.SIGTERM))
-	}()
-}
-
 // server runs commands and writes events. In virtual time, it runs on the bubble's root goroutine and
-// only makes raw system calls. Go's scheduler does not notice them, so the whole process stops while
-// the server waits for a command.
+// keeps the only processor during its system calls. So the whole process stops while it waits for a command.
 type server struct {
 	dir    string
 	in     *lineReader
@@ -125,6 +116,7 @@ type server struct {
 	world  *cluster.World
 	events []sm.Event // not written yet
 	wrote  int64      // the real time of the last write
+	told   int64      // the real time of the last status
 	pause  pauses
 	began  int64
 	seed   uint64
@@ -160,8 +152,9 @@ type Status struct {
 // statusFrame is a Status as it is sent.
 type statusFrame struct {
 	Status
-	Copy  *copyReport `json:"copy,omitempty"`
-	Sight *sight      `json:"sight,omitempty"`
+	Copy   *copyReport `json:"copy,omitempty"`
+	Sight  *sight      `json:"sight,omitempty"`
+	Memory int64       `json:"memory"` // bytes, see memory.Own
 }
 
 // Stats are the numbers for --stats.
@@ -335,12 +328,13 @@ func (s *server) poll() error {
 			return err
 		}
 	}
-	if silent := rawio.Now() - s.wrote; silent > aliveEvery || s.onWallClock() && silent > writeEvery {
+	now := rawio.Now()
+	eventsAreLate := s.onWallClock() && now-s.wrote > writeEvery
+	if eventsAreLate || now-s.told > aliveEvery {
 		if err := s.report("running", nil); err != nil {
 			return err
 		}
 	}
-	now := rawio.Now()
 	if now-s.listened < listenEvery && !s.onWallClock() {
 		return nil
 	}
@@ -375,7 +369,7 @@ func (s *server) status(phase string, failed error) statusFrame {
 	if failed != nil {
 		st.Error, st.Class = failed.Error(), class(failed)
 	}
-	return statusFrame{Status: st, Sight: s.look.sight()}
+	return statusFrame{Status: st, Sight: s.look.sight(), Memory: memory.Own()}
 }
 
 func (s *server) send(st statusFrame) error {
@@ -387,6 +381,7 @@ func (s *server) send(st statusFrame) error {
 		return fmt.Errorf("encode status: %w", err)
 	}
 	s.wrote = rawio.Now()
+	s.told = s.wrote
 	return s.enc.WriteStatus(payload)
 }
 

@@ -1,9 +1,14 @@
 package engine
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
+	"runtime"
+	"sync"
+	"syscall"
 	"unsafe"
 
 	"golang.org/x/sys/unix"
@@ -11,24 +16,53 @@ import (
 
 // startWithHashKey starts a Go program whose large maps have the same order each time. The runtime derives its hash key
 // from 16 bytes that the kernel puts on the stack (rand.go, randinit), so they are replaced before its first instruction.
-// Where ptrace is forbidden, the program starts as usual, and stopMonitor reports that. The thread must be locked.
+// Where ptrace is forbidden, the program starts as usual, and hashKeyErr reports that. The thread must be locked.
 func startWithHashKey(cmd *exec.Cmd) error {
-	unstarted := *cmd
-	cmd.SysProcAttr.Ptrace = true
-	if cmd.Start() != nil {
-		*cmd = unstarted
-		cmd.SysProcAttr.Ptrace = false
+	if hashKeyErr() != nil {
 		return cmd.Start()
 	}
-	pid := cmd.Process.Pid
-	for unix.Waitid(unix.P_PID, pid, new(unix.Siginfo), unix.WSTOPPED|unix.WEXITED|unix.WNOWAIT, nil) == unix.EINTR {
+	if err := startTraced(cmd); err != nil {
+		return err
+	}
+	setHashKey(cmd.Process.Pid) // a process that has died is reported elsewhere
+	unix.PtraceDetach(cmd.Process.Pid)
+	return nil
+}
+
+// hashKeyErr says why the order of large maps differs between processes, or returns nil. It tries to set the key of a
+// process that never runs.
+var hashKeyErr = sync.OnceValue(func() error {
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	cmd := exec.Command("/proc/self/exe")
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	err := startTraced(cmd)
+	if err == nil {
+		err = setHashKey(cmd.Process.Pid)
+		cmd.Process.Kill()
+		cmd.Wait()
+	}
+	if err != nil {
+		return fmt.Errorf("%w (%w)", errNoPtrace, cmp.Or(errors.Unwrap(err), err))
+	}
+	return nil
+})
+
+// startTraced starts a program, and stops it before its first instruction.
+func startTraced(cmd *exec.Cmd) error {
+	cmd.SysProcAttr.Ptrace = true
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	for unix.Waitid(unix.P_PID, cmd.Process.Pid, new(unix.Siginfo), unix.WSTOPPED|unix.WEXITED|unix.WNOWAIT, nil) == unix.EINTR {
 		continue
 	}
-	if at := randomBytesOf(pid); at != 0 {
-		unix.PtracePokeData(pid, at, []byte("any sixteen byte"))
-	}
-	unix.PtraceDetach(pid) // a process that has died is reported elsewhere
 	return nil
+}
+
+func setHashKey(pid int) error {
+	_, err := unix.PtracePokeData(pid, randomBytesOf(pid), []byte("any sixteen byte"))
+	return err
 }
 
 // randomBytesOf returns the address that a process has as AT_RANDOM, or zero.

@@ -52,25 +52,6 @@ func (opt SessionOptions) bytesRead() (size int64) {
 	return size
 }
 
-// monitorMode says what becomes of the monitor thread of a debuggee's runtime, on Linux: see stopMonitor.
-type monitorMode int
-
-const (
-	monitorRuns   monitorMode = iota
-	monitorTraced             // its tracer keeps it stopped
-	monitorParked             // it sleeps without a tracer, because Delve must be the only one
-)
-
-func (opt SessionOptions) monitorMode(wall bool) monitorMode {
-	switch {
-	case wall:
-		return monitorRuns
-	case opt.trap != "":
-		return monitorParked
-	}
-	return monitorTraced
-}
-
 // startProgram gives a new session a new process as its debuggee.
 func (s *Session) startProgram(wall bool) error {
 	if os.Getenv(debuggeeEnv) != "" { // each child would start another one, until the system has no processes left
@@ -112,9 +93,9 @@ func (s *Session) startProgram(wall bool) error {
 	}
 	defer closeFiles(far)
 	s.in, cmd.Stdin, cmd.Stdout, cmd.Stderr = near[0], far[0], &s.stderr, &s.stderr
-	ended := make(chan struct{})
+	var untie func()
 	if err = rawio.PassOutput(cmd, far[1]); err == nil {
-		err = startChild(cmd, s.opt.monitorMode(wall), s.app != nil, ended)
+		untie, err = startChild(cmd, s.app != nil, wall)
 	}
 	if err != nil {
 		closeFiles(near)
@@ -122,12 +103,13 @@ func (s *Session) startProgram(wall bool) error {
 	}
 	if !wall {
 		ranVirtual.Store(true)
+		ranApp.CompareAndSwap(false, s.app != nil)
 	}
 	go receive(near[1], s.frames)
 	s.process, s.dir = cmd.Process, dir.Of(cmd.Process.Pid)
 	s.reap = func() *os.ProcessState {
 		cmd.Wait()
-		close(ended)
+		untie()
 		closeFiles(near)
 		return cmd.ProcessState
 	}

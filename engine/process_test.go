@@ -9,27 +9,12 @@ import (
 	"os/exec"
 	"syscall"
 	"testing"
-	"time"
 
 	"raftscope/internal/files/datadir"
 	"raftscope/internal/grammar"
 )
 
 func ownGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
-
-// goneAfter is how long a debuggee may outlive its parent on a busy machine.
-const goneAfter = 30 * time.Second
-
-// eventually polls, because nothing reports the end of a process that is not a child.
-func eventually(t *testing.T, what string, is func() bool) {
-	t.Helper()
-	for end := time.Now().Add(goneAfter); !is(); time.Sleep(5 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Errorf("not within %v: %s", goneAfter, what)
-			return
-		}
-	}
-}
 
 // alive reports whether a process runs. A zombie does not.
 func alive(pid int) bool {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"raftscope/internal/human"
 	"raftscope/internal/memory"
@@ -15,8 +16,8 @@ import (
 // ErrDiverged: the commands of a run gave other events than before.
 var ErrDiverged = errors.New("the commands give another run")
 
-// TriesMax is how often a journal runs before it counts as diverged. On a busy machine, the system
-// can change the order of raft's goroutines.
+// TriesMax is how often a journal runs before it counts as diverged. With a Go release that is not
+// tested, a busy machine can change the order of raft's goroutines.
 const TriesMax = 3
 
 // Resume returns a new session at a journal's moment, with a timeline of its own. It fails with
@@ -223,7 +224,7 @@ func (r *repetition) take(events []sm.Event) error {
 		switch {
 		case r.events == past.Events() && e.At <= past.Now():
 			r.rest = append(r.rest, e)
-		case r.events == past.Events() || !sm.SameEvent(e, past.Timeline().Event(r.events)):
+		case r.events == past.Events() || !repeats(e, past.Timeline().Event(r.events)):
 			return r.diverged()
 		default:
 			r.events++
@@ -233,14 +234,22 @@ func (r *repetition) take(events []sm.Event) error {
 	return nil
 }
 
+// repeats reports whether an event equals a recorded one. Earlier releases for Windows logged paths with backslashes.
+func repeats(e, recorded sm.Event) bool {
+	if e.Type == sm.Log && e.Text != recorded.Text {
+		recorded.Text = strings.ReplaceAll(recorded.Text, `\`, "/")
+	}
+	return sm.SameEvent(e, recorded)
+}
+
 // diverged returns the error about the next event.
 func (r *repetition) diverged() error {
-	t := r.journal.past.Timeline()
+	t, why := r.journal.past.Timeline(), WhyRunsDiffer(r.journal.Cluster)
 	if r.events == r.journal.past.Events() {
-		return fmt.Errorf("%w: it has more than %s", ErrDiverged, human.Plural(r.events, "event"))
+		return fmt.Errorf("%w: it has more than %s%s", ErrDiverged, human.Plural(r.events, "event"), why)
 	}
 	e := t.Event(r.events)
-	err := fmt.Errorf("%w from event %d on, at %s", ErrDiverged, e.Seq, human.Instant(e.At))
+	err := fmt.Errorf("%w from event %d on, at %s%s", ErrDiverged, e.Seq, human.Instant(e.At), why)
 	if files := r.journal.Files(); len(files) > 0 {
 		return fmt.Errorf("%w. They read %s, which may have changed or moved since then", err, human.Clip(files[0], 200))
 	}

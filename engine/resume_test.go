@@ -95,3 +95,10 @@ func TestAhead(t *testing.T) {
 		t.Errorf("after Close: %v", err)
 	}
 }
+
+func TestOldRecordingsOfWindowsRepeat(t *testing.T) {
+	line := func(path string) sm.Event { return sm.Event{Type: sm.Log, Text: "reaping snapshot: path=" + path} }
+	if !repeats(line("n1/snapshots"), line(`n1\snapshots`)) || repeats(line("n1/snapshots"), line(`n2\snapshots`)) {
+		t.Error("expected only the separator to be ignored")
+	}
+}

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"errors"
 	"fmt"
 	"go/version"
 	"runtime"
@@ -15,32 +16,34 @@ import (
 // toolchain is the newest Go release with which everything works.
 const toolchain = "go1.27.3"
 
-// What this process has learned from the clusters that it has started in virtual time.
-var (
-	ranVirtual atomic.Bool
-	monitorErr atomic.Pointer[error] // why the monitor thread of one kept running
-)
+// Whether this process has started a cluster in virtual time, and one with an app.
+var ranVirtual, ranApp atomic.Bool
+
+// errNoPtrace is the only reason for a random hash key that the user can remove.
+var errNoPtrace = errors.New("needs ptrace")
 
 // Support is what this program can promise on this system. Determinism depends on Go's runtime and on
 // the kernel, so it can be partial.
 type Support struct {
-	goRelease, system string // like go1.27.3 and linux
-	newerGo           bool   // than toolchain
-	seeded            runtimeseed.Reach
-	monitor           error // why Go's monitor thread cannot be stopped on Linux
-	checkpoints       bool
-	couldFork         bool // checkpoints only depend on the Go release
+	goRelease, arch string // like go1.27.3 and amd64
+	newerGo         bool   // than toolchain
+	seeded          runtimeseed.Reach
+	holdsMonitor    bool
+	hashKey         error // why an app's large maps have another order in each process
+	checkpoints     bool
+	couldFork       bool // checkpoints only depend on the Go release
 }
 
-// KnownSupport returns what is known without starting a cluster. ran is false as long as none has run
-// in virtual time. Until then, the system may still refuse ptrace.
+// KnownSupport returns what holds for the clusters that this process has started. ran is false as long as none has run
+// in virtual time.
 func KnownSupport() (s Support, ran bool) {
 	s = Support{
-		goRelease: runtime.Version(), system: runtime.GOOS, newerGo: isNewer(runtime.Version()), seeded: runtimeseed.Seeded(),
+		goRelease: runtime.Version(), arch: runtime.GOARCH, newerGo: isNewer(runtime.Version()),
+		seeded: runtimeseed.Seeded(), holdsMonitor: runtimeseed.CanHoldMonitor(),
 		checkpoints: forkproc.Supported, couldFork: runtime.GOOS == "linux" && runtime.GOARCH == "amd64",
 	}
-	if err := monitorErr.Load(); err != nil {
-		s.monitor = *err
+	if ranApp.Load() {
+		s.hashKey = hashKeyErr()
 	}
 	return s, ranVirtual.Load()
 }
@@ -61,6 +64,7 @@ func ProbeSupport() (Support, error) {
 	}
 	err = session.Close()
 	s, _ := KnownSupport()
+	s.hashKey = hashKeyErr()
 	return s, err
 }
 
@@ -81,10 +85,12 @@ func (s Support) Guarantees() []Guarantee {
 	case s.seeded != runtimeseed.Everything:
 		selects.Missing = "raftscope cannot seed the selects of " + s.goRelease
 		busy.Missing = "needs deterministic runs"
-	case s.system != "linux":
-		busy.Missing = "needs Linux"
-	case s.monitor != nil:
-		busy.Missing = s.monitor.Error()
+	case !s.holdsMonitor:
+		busy.Missing = fmt.Sprintf("not tested with %s on %s", s.goRelease, s.arch)
+	}
+	maps := Guarantee{Name: "order of your FSM's large maps"}
+	if s.hashKey != nil {
+		maps.Missing = s.hashKey.Error()
 	}
 	switch {
 	case s.checkpoints:
@@ -93,7 +99,7 @@ func (s Support) Guarantees() []Guarantee {
 	default:
 		fast.Missing = "needs linux/amd64, without the race detector"
 	}
-	return []Guarantee{timeouts, selects, busy, fast}
+	return []Guarantee{timeouts, selects, busy, fast, maps}
 }
 
 // Shortfall returns one line that says what is lost here, and how to restore it. It is empty if the
@@ -107,13 +113,27 @@ func (s Support) Shortfall() string {
 	case s.seeded == runtimeseed.Timeouts:
 		lost = "equal seeds can give different runs, and undo can fail"
 	case s.newerGo && s.couldFork:
-		lost = "checkpoints are off, so time travel is slower"
+		lost = "runs can differ on a busy machine, and time travel is slower"
+	case !s.holdsMonitor && (s.arch == "amd64" || s.arch == "arm64"):
+		lost = "runs can differ on a busy machine"
 	}
 	if lost != "" {
 		parts = append(parts, fmt.Sprintf("with %s, %s. To fix that, build with GOTOOLCHAIN=%s", s.goRelease, lost, toolchain))
 	}
-	if s.monitor != nil {
-		parts = append(parts, fmt.Sprintf("runs can differ on a busy machine (%v). To fix that, allow ptrace", s.monitor))
+	if errors.Is(s.hashKey, errNoPtrace) {
+		parts = append(parts, "runs differ if the app depends on the order of a map above 8 keys. To fix that, allow ptrace")
 	}
 	return strings.Join(parts, ". Also, ")
+}
+
+// WhyRunsDiffer returns a sentence about what can change a run of a cluster on this system. It begins with a period, so
+// that it can follow another one. It is empty if this system is not to blame.
+func WhyRunsDiffer(c grammar.Cluster) string {
+	switch {
+	case c.App != "" && hashKeyErr() != nil:
+		return fmt.Sprintf(". Maps above 8 keys do not repeat on this system, because that %v. Check if the app depends on their order", hashKeyErr())
+	case !runtimeseed.CanHoldMonitor():
+		return fmt.Sprintf(". With %s on %s, runs can differ on a busy machine", runtime.Version(), runtime.GOARCH)
+	}
+	return ""
 }

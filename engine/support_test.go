@@ -1,8 +1,7 @@
 package engine
 
 import (
-	"fmt"
-	"os"
+	"errors"
 	"slices"
 	"testing"
 
@@ -10,26 +9,29 @@ import (
 )
 
 func TestSupport(t *testing.T) {
-	denied := fmt.Errorf("ptrace: %w", os.ErrPermission)
+	const rebuild = ". To fix that, build with GOTOOLCHAIN=" + toolchain
+	const maps = "runs differ if the app depends on the order of a map above 8 keys. To fix that, allow ptrace"
+	newer := func(s *Support) { s.newerGo, s.holdsMonitor, s.checkpoints = true, false, false }
+	macOS := func(s *Support) { s.checkpoints, s.couldFork, s.hashKey = false, false, errors.New("needs Linux") }
 	for _, c := range []struct {
 		name      string
 		change    func(*Support)
-		holds     []bool // timeouts, runs, on a busy machine, checkpoints
+		holds     []bool // timeouts, runs, on a busy machine, checkpoints, maps
 		shortfall string
 	}{
-		{"everything", func(*Support) {}, []bool{true, true, true, true}, ""},
-		{"macOS", func(s *Support) { s.system, s.checkpoints, s.couldFork = "darwin", false, false }, []bool{true, true, false, false}, ""},
-		{"no ptrace", func(s *Support) { s.monitor = denied }, []bool{true, true, false, true},
-			"runs can differ on a busy machine (ptrace: permission denied). To fix that, allow ptrace"},
-		{"a newer Go that obeys", func(s *Support) { s.newerGo, s.checkpoints = true, false }, []bool{true, true, true, false},
-			"with go1.99, checkpoints are off, so time travel is slower. To fix that, build with GOTOOLCHAIN=" + toolchain},
-		{"a newer Go with other selects", func(s *Support) { s.newerGo, s.checkpoints, s.seeded = true, false, runtimeseed.Timeouts }, []bool{true, false, false, false},
-			"with go1.99, equal seeds can give different runs, and undo can fail. To fix that, build with GOTOOLCHAIN=" + toolchain},
-		{"nothing", func(s *Support) { s.checkpoints, s.seeded, s.monitor = false, runtimeseed.OwnTimeouts, denied }, []bool{false, false, false, false},
-			"with go1.99, seeds give other elections, and undo can fail. To fix that, build with GOTOOLCHAIN=" + toolchain +
-				". Also, runs can differ on a busy machine (ptrace: permission denied). To fix that, allow ptrace"},
+		{"everything", func(*Support) {}, []bool{true, true, true, true, true}, ""},
+		{"macOS", macOS, []bool{true, true, true, false, false}, ""},
+		{"an app without ptrace", func(s *Support) { s.hashKey = errNoPtrace }, []bool{true, true, true, true, false}, maps},
+		{"a newer Go that obeys", newer, []bool{true, true, false, false, true},
+			"with go1.99, runs can differ on a busy machine, and time travel is slower" + rebuild},
+		{"a newer Go on macOS", func(s *Support) { newer(s); macOS(s) }, []bool{true, true, false, false, false},
+			"with go1.99, runs can differ on a busy machine" + rebuild},
+		{"a newer Go with other selects", func(s *Support) { newer(s); s.seeded = runtimeseed.Timeouts }, []bool{true, false, false, false, true},
+			"with go1.99, equal seeds can give different runs, and undo can fail" + rebuild},
+		{"nothing", func(s *Support) { newer(s); s.seeded, s.hashKey = runtimeseed.OwnTimeouts, errNoPtrace }, []bool{false, false, false, false, false},
+			"with go1.99, seeds give other elections, and undo can fail" + rebuild + ". Also, " + maps},
 	} {
-		s := Support{goRelease: "go1.99", system: "linux", seeded: runtimeseed.Everything, checkpoints: true, couldFork: true}
+		s := Support{goRelease: "go1.99", arch: "amd64", seeded: runtimeseed.Everything, holdsMonitor: true, checkpoints: true, couldFork: true}
 		c.change(&s)
 		var holds []bool
 		for _, g := range s.Guarantees() {

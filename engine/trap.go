@@ -29,7 +29,7 @@ func trapPoint() (p *peek.Point) {
 
 // armTrap sets the trap if it comes before the next flush, and reports that. All events so far must then be written,
 // so that the session compares them. The trap springs on one of raft's goroutines, and must not change the run. So its
-// frame is encoded in advance, and it only makes raw system calls.
+// frame is encoded in advance, and it only uses package rawio.
 func (s *server) armTrap() bool {
 	if s.trap == nil || s.taken != s.trap.Events {
 		return false

@@ -20,11 +20,14 @@ var shownModules = []string{
 // BuildKey is the name of the program's hash in Versions.
 const BuildKey = "build"
 
-// Versions returns the versions of raftscope, Go and shownModules by name, and the program's hash.
+// SystemKey is the name of the system in Versions. Its value is like linux/amd64.
+const SystemKey = "system"
+
+// Versions returns the versions of raftscope, Go and shownModules by name, the system, and the program's hash.
 // A module that go.mod replaces has the version of its replacement. A user's program also has the
 // version of its own module, and the name of its app.
 func Versions() map[string]string {
-	v := map[string]string{"go": runtime.Version()}
+	v := map[string]string{"go": runtime.Version(), SystemKey: runtime.GOOS + "/" + runtime.GOARCH}
 	if hash, err := Build(); err == nil {
 		v[BuildKey] = hash
 	}

@@ -60,6 +60,9 @@ func otherBuild(theirs, ours map[string]string) string {
 	case hash != "" && hash == ours[engine.BuildKey]:
 		return ""
 	}
+	if was, is := theirs[engine.SystemKey], ours[engine.SystemKey]; was != is && was != "" {
+		text += fmt.Sprintf(" (on %s then, and on %s now)", human.Clip(was, 30), is)
+	}
 	// With another Go release, select picks differently.
 	if was, is := goRelease(theirs["go"]), goRelease(ours["go"]); was != is && was != "" && is != "" {
 		text += fmt.Sprintf(" (built with %s then, and with %s now)", was, is)

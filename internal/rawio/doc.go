@@ -1,8 +1,8 @@
 // Package rawio reads, writes and sleeps without letting other goroutines run.
 //
-// The goroutine that controls the cluster uses it. On Linux, it makes raw system calls. Package
-// os would tell Go's scheduler that a system call begins. Then other goroutines would run until
-// it ends, and their order would depend on how long it takes.
+// The goroutine that controls the cluster uses it. It makes plain blocking system calls, and never waits in Go's poller.
+// While Go's monitor thread is held, such a call keeps the processor. So the order of goroutines does not depend on how
+// long it takes.
 package rawio
 
 import _ "unsafe" // for go:linkname
@@ -12,3 +12,6 @@ import _ "unsafe" // for go:linkname
 //
 //go:linkname Now runtime.nanotime
 func Now() int64
+
+// Stdin is the process's standard input.
+type Stdin struct{}

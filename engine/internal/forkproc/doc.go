@@ -12,8 +12,8 @@
 //   - The monitor thread takes the processor from a system call. But a copy has no monitor.
 //   - A goroutine locks its thread, or waits for signals. But none does once the cluster runs.
 //
-// So a copy cannot use os/signal, and gets no signal when its parent dies. It must exit when its
-// input or its link ends.
+// So a copy cannot use os/signal. It must exit when its input or its link ends. If it runs code that
+// may hang, it needs [DieWithParent].
 //
 // All of this depends on the runtime's scheduler. So the package only works where it was tested: see
 // [Supported]. To allow another Go release, change the build tags and run TestJumpsBack in package

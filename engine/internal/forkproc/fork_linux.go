@@ -130,3 +130,6 @@ func DieAfter(d time.Duration) {
 	unix.RawSyscall6(unix.SYS_RT_SIGACTION, uintptr(unix.SIGVTALRM), uintptr(unsafe.Pointer(&defaultAction)), 0, 8, 0, 0)
 	unix.Setitimer(unix.ItimerVirtual, unix.MakeItimerval(0, d))
 }
+
+// DieWithParent makes the kernel kill this process when its parent dies. Its folder then stays until the next run.
+func DieWithParent() { unix.Prctl(unix.PR_SET_PDEATHSIG, uintptr(unix.SIGKILL), 0, 0, 0) }

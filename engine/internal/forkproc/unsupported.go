@@ -23,3 +23,6 @@ func (*Order) Fork() (isCopy bool, size Size, err error) { return false, Size{},
 
 // DieAfter does nothing on this system.
 func DieAfter(time.Duration) {}
+
+// DieWithParent does nothing.
+func DieWithParent() {}

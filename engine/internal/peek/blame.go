@@ -39,7 +39,7 @@ type Crash struct {
 
 // reportStart matches the first line of a report. It can continue a line of the app's output. Indented ones are nested panics.
 var reportStart = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?m)^(?:[^\t\n].*?)??((?:panic|fatal error|SIG[A-Z]+): .*)`)
+	return regexp.MustCompile(`(?m)^(?:[^\t\n].*?)??((?:panic|fatal error|SIG[A-Z]+): .*|Exception 0x.*)`)
 })
 
 // ParseCrash finds Go's report at the end of an output in which an app may have written anything.
@@ -69,7 +69,11 @@ func (c Crash) LastWords() string {
 // Blame returns what the app has done to cause the crash, or nil if the stacks do not show that it is at fault. silent is how
 // long the process was silent, if it was asked for its stacks.
 func (c Crash) Blame(silent time.Duration) *source.Blame {
-	all := slices.DeleteFunc(parseTraceback(c.Report), func(g goroutine) bool { return g.id == 0 })
+	report := c.Report
+	if strings.HasPrefix(report, "Exception ") { // on Windows, the goroutine that has raised it has no header
+		report = strings.Replace(report, "\n\n", "\n\ngoroutine 1 [running]:\n", 1)
+	}
+	all := slices.DeleteFunc(parseTraceback(report), func(g goroutine) bool { return g.id == 0 })
 	switch {
 	case len(all) == 0:
 		return nil

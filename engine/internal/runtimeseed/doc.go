@@ -12,7 +12,7 @@
 // how much of that worked.
 //
 // A Source controls the thread that calls it. It makes a whole program repeatable
-// only if that program runs one goroutine at a time: GOMAXPROCS=1, no asynchronous
-// preemption, no garbage collection at moments of its own, and no heap profile,
+// only if that program runs one goroutine at a time: GOMAXPROCS=1, no preemption
+// ([HoldMonitor]), no garbage collection at moments of its own, and no heap profile,
 // whose samples draw random numbers too.
 package runtimeseed

@@ -83,7 +83,7 @@ func look(m, p reflect.Type) places {
 		return f.Offset
 	}
 	at := places{chacha8: place(m, "chacha8", unsafe.Sizeof(chacha8{}))}
-	if !found {
+	if !found || !sameLayout(field(m, "chacha8").Type, reflect.TypeFor[chacha8]()) {
 		return places{}
 	}
 	state := field(m, "cheaprand")
@@ -99,6 +99,19 @@ func look(m, p reflect.Type) places {
 		return places{chacha8: at.chacha8}
 	}
 	return at
+}
+
+// sameLayout reports whether a type is a struct whose fields have the same types as ours, in the same order.
+func sameLayout(theirs, ours reflect.Type) bool {
+	if theirs.Kind() != reflect.Struct || theirs.NumField() != ours.NumField() {
+		return false
+	}
+	for i := range ours.NumField() {
+		if theirs.Field(i).Type != ours.Field(i).Type {
+			return false
+		}
+	}
+	return true
 }
 
 // field returns a field of a struct. Its Type is nil if there is none.

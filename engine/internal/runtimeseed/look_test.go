@@ -27,6 +27,7 @@ func TestLookAtOtherRuntimes(t *testing.T) {
 		{"another generator for selects", thread[chacha8, [2]uint32]{}, processor, Timeouts},
 		{"another scheduler", thread[chacha8, uint32]{}, nil, Timeouts},
 		{"another generator for math/rand", thread[[4]uint64, uint32]{}, processor, OwnTimeouts},
+		{"another generator of the same size", thread[[38]uint64, uint32]{}, processor, OwnTimeouts},
 		{"no type information", nil, nil, OwnTimeouts},
 	} {
 		p, _ := c.p.(reflect.Type)

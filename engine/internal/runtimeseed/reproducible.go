@@ -21,7 +21,7 @@ const (
 )
 
 // unseededEnv lets tests act as on a runtime that does not obey. With the value "select", the reach
-// is Timeouts. With any other, it is OwnTimeouts.
+// is Timeouts. With "monitor", it is Everything. With any other, it is OwnTimeouts. The monitor is never held.
 const unseededEnv = "RAFTSCOPE_UNSEEDED"
 
 // Seeded returns the reach of a [Source] in this program.
@@ -36,9 +36,22 @@ func Reproducible() error {
 	return fmt.Errorf("runs are not reproducible here: raftscope cannot seed the selects of %s on %s/%s", runtime.Version(), runtime.GOOS, runtime.GOARCH)
 }
 
+// CanHoldMonitor reports whether [HoldMonitor] works in this program.
+func CanHoldMonitor() bool { return os.Getenv(unseededEnv) == "" && knowsScheduler() }
+
+// HoldMonitor blocks Go's monitor thread for the rest of the process, if it can. That thread takes the processor from a
+// goroutine that has run for 10 ms, or that is in a system call. On a busy machine, this changes the order of goroutines.
+//
+// Afterward, a system call that blocks stops all goroutines of its processor, and runtime/trace hangs. Call it only once.
+func HoldMonitor() {
+	if CanHoldMonitor() {
+		lockMonitor()
+	}
+}
+
 func usable() places {
 	switch os.Getenv(unseededEnv) {
-	case "":
+	case "", "monitor":
 		return find()
 	case "select":
 		return places{chacha8: find().chacha8}

@@ -91,6 +91,7 @@ func Remove(dir string) error {
 	if dir == "" || !strings.HasPrefix(filepath.Base(dir), prefix) {
 		return nil
 	}
+	unlock(dir)
 	if err := os.RemoveAll(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("remove the folder for the nodes' files: %w", err)
 	}

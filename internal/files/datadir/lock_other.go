@@ -2,12 +2,45 @@
 
 package datadir
 
-import "time"
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+)
 
-// lock does nothing. On this system, the open database already cannot be removed.
-func lock(string) error { return nil }
+// locks has the open *os.File of each folder of this process.
+var locks sync.Map
 
-// abandonedAge is the age at which a folder is removed. There are no locks to check.
-const abandonedAge = 7 * 24 * time.Hour
+// lock keeps a file in the folder open. Windows lets nobody remove it meanwhile.
+func lock(dir string) error {
+	f, err := os.Create(filepath.Join(dir, LockName))
+	if err == nil {
+		locks.Store(dir, f)
+	}
+	return err
+}
 
-func isAbandoned(_ string, age time.Duration) bool { return age > abandonedAge }
+// unlock lets this process remove its own folder, unless it works in it. Windows cannot remove that one, and the lock's
+// file must stay, so that the next process can tell that the folder is abandoned.
+func unlock(dir string) {
+	if here, _ := os.Getwd(); filepath.Base(here) == filepath.Base(dir) {
+		return
+	}
+	if f, ok := locks.LoadAndDelete(dir); ok {
+		f.(*os.File).Close()
+	}
+}
+
+func isAbandoned(dir string, age time.Duration) bool {
+	err := os.Remove(filepath.Join(dir, LockName))
+	if errors.Is(err, fs.ErrNotExist) {
+		return age > unlockedAge
+	}
+	return err == nil
+}
+
+// unlockedAge is the age at which a folder without a lock is removed. An earlier release may still be using it.
+const unlockedAge = 7 * 24 * time.Hour

@@ -41,3 +41,6 @@ func isAbandoned(dir string, age time.Duration) bool {
 	}
 	return filelock.Lock(uintptr(fd)) == nil
 }
+
+// unlock does nothing: Unix can remove a locked file.
+func unlock(string) {}

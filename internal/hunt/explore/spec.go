@@ -92,7 +92,9 @@ func identify(s Spec) (id identity, err error) {
 	if id.Files, err = digest(s.From...); err != nil {
 		return id, fmt.Errorf("--from: %w", err)
 	}
-	delete(id.Versions, engine.BuildKey)                                                             // the shards of a release may run on different systems
+	// The shards of a release may run on different systems.
+	delete(id.Versions, engine.BuildKey)
+	delete(id.Versions, engine.SystemKey)
 	if v := id.Versions["raftscope"]; !strings.HasPrefix(v, "v") || strings.HasSuffix(v, "+dirty") { // many builds share such a version
 		program, err := engine.Build()
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/replay"
@@ -36,7 +37,7 @@ func Verify(ctx context.Context, f *grammar.File, n int, first, out io.Writer, o
 			v.Equal++
 			continue
 		}
-		fmt.Fprintf(out, "run %d differs from the first at %s\n", v.Runs, difference(verdict.Kept, again.Kept))
+		fmt.Fprintf(out, "run %d differs from the first at %s%s\n", v.Runs, difference(verdict.Kept, again.Kept), engine.WhyRunsDiffer(f.Cluster))
 	}
 	return verdict, v, nil
 }
