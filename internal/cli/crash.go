@@ -44,7 +44,7 @@ func (c crashFiles) report() string {
 	} else {
 		os.Remove(c.details())
 	}
-	os.Remove(c.run() + ".new")
+	live.RestoreBackup(c.run())
 	if _, err := os.Stat(c.run()); err == nil {
 		line += human.Advice(". To open the run, type: raftscope replay ") + human.ShellWord(c.run())
 	}

@@ -42,9 +42,7 @@ func (p *Pool) Backup(path string) (stop func(complete bool)) {
 		if working.Wait(); complete {
 			b.update(context.Background())
 		}
-		if b.file != nil {
-			b.file.Close()
-		}
+		b.close()
 	}
 }
 
@@ -55,23 +53,36 @@ func (b *backup) update(ctx context.Context) {
 	case b.run:
 		b.catchUp(ctx)
 	default:
-		// The copy of the old branch stays until that of the new one is complete.
-		next := b.path + ".new"
-		defer os.Remove(next)
-		file, err := save.Begin(next, run, b.opt)
-		if err != nil {
-			return
-		}
-		if b.file != nil {
-			b.file.Close()
-		}
+		b.replace(ctx, run)
+	}
+}
+
+// previous ends the name that the copy of the old branch has until that of the new one is complete.
+const previous = ".old"
+
+// replace copies another branch. The old copy moves aside and the new one never moves, because Windows cannot rename an open file.
+func (b *backup) replace(ctx context.Context, run *replay.Timeline) {
+	b.close()
+	os.Rename(b.path, b.path+previous) // if the old copy stays, Begin fails
+	if file, err := save.Begin(b.path, run, b.opt); err == nil {
 		b.run, b.events, b.file, b.to = run, 0, file, save.NewWriter(file)
 		if b.catchUp(ctx) {
-			os.Rename(next, b.path)
-		} else {
-			b.run = nil
+			os.Remove(b.path + previous)
+			return
 		}
 	}
+	b.close()
+	RestoreBackup(b.path)
+}
+
+// RestoreBackup puts the last complete copy back at path, if Backup was interrupted while it copied another branch.
+func RestoreBackup(path string) { os.Rename(path+previous, path) }
+
+func (b *backup) close() {
+	if b.file != nil {
+		b.file.Close()
+	}
+	b.run, b.file = nil, nil
 }
 
 func (b *backup) catchUp(ctx context.Context) (done bool) {

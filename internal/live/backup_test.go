@@ -1,6 +1,8 @@
 package live
 
 import (
+	"context"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -50,5 +52,48 @@ func TestBackupFollowsTheBranch(t *testing.T) {
 	}
 	if b.file.Close(); hasNote(t, b.path, "first") {
 		t.Error("the copy mixes both branches")
+	}
+}
+
+// interruption is a context that calls a function while the backup copies a branch.
+type interruption struct {
+	context.Context
+	err func() error
+}
+
+func (i interruption) Err() error { return i.err() }
+
+func TestBackupWhileTheBranchChanges(t *testing.T) {
+	dir, crashed := t.TempDir(), t.TempDir()
+	b := &backup{path: filepath.Join(dir, "run.rsc")}
+	change := func(note string, meanwhile func() error) {
+		s, err := engine.Start(grammar.Recorded("cluster nodes=1").(grammar.Cluster), engine.SessionOptions{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+		if err := s.Do(grammar.Note{Text: note}); err != nil {
+			t.Fatal(err)
+		}
+		b.newest = s.Timeline
+		b.update(interruption{t.Context(), meanwhile})
+	}
+	change("first", func() error {
+		if _, err := os.Stat(b.path); err != nil {
+			t.Errorf("the open copy lacks its final name, and Windows cannot rename it: %v", err)
+		}
+		return nil
+	})
+	change("second", func() error {
+		if err := os.CopyFS(crashed, os.DirFS(dir)); err != nil {
+			t.Error(err)
+		}
+		return context.Canceled
+	})
+	RestoreBackup(filepath.Join(crashed, "run.rsc"))
+	for after, dir := range map[string]string{"canceling": dir, "a crash": crashed} {
+		if files, _ := os.ReadDir(dir); len(files) != 1 || !hasNote(t, filepath.Join(dir, "run.rsc"), "first") {
+			t.Errorf("after %s: got %v, want only the first branch", after, files)
+		}
 	}
 }
