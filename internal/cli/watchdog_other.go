@@ -2,8 +2,15 @@
 
 package cli
 
-import "os"
+import (
+	"os"
+	"runtime/debug"
+)
 
 func maybeWatchdog() {}
 
-func startWatchdog(*terminal, crashFiles, *os.File) (dismiss func()) { return func() {} }
+// startWatchdog only keeps Go's crash report in details. No second process restores the terminal on this system.
+func startWatchdog(_ *terminal, _ crashFiles, details *os.File) (dismiss func()) {
+	debug.SetCrashOutput(details, debug.CrashOptions{})
+	return func() { debug.SetCrashOutput(nil, debug.CrashOptions{}) }
+}
