@@ -17,7 +17,8 @@ import (
 
 const (
 	sourceVariable = "RAFTSCOPE_SOURCE"
-	devel          = "(devel)" // Go's word for a module without a version
+	shipped        = "third_party" // see scripts/release.sh
+	devel          = "(devel)"     // Go's word for a module without a version
 )
 
 var (
@@ -70,10 +71,7 @@ func (b build) link(f source.Frame) string {
 func (b build) find(origin string) (tree, error) {
 	problem := "raft's source is not on this machine"
 	chosen := os.Getenv(sourceVariable)
-	for _, dir := range []string{origin, b.inCache(), chosen} {
-		if dir == "" || dir != chosen && !filepath.IsAbs(dir) {
-			continue
-		}
+	for _, dir := range b.places(origin) {
 		t, err := readTree(dir)
 		switch {
 		case err == nil && b.matches(t, origin):
@@ -89,7 +87,36 @@ func (b build) find(origin string) (tree, error) {
 	if b.version == devel {
 		return nil, fmt.Errorf("%s. Build again, or set %s to the source of this build", problem, sourceVariable)
 	}
-	return nil, fmt.Errorf("%s. Run go mod download %s@%s, or set %s to a clean checkout of it", problem, b.module, b.version, sourceVariable)
+	advice := fmt.Sprintf("Run go mod download %s@%s, or set %s to a clean checkout of it", b.module, b.version, sourceVariable)
+	if !filepath.IsAbs(origin) { // as in a release, whose user may not have Go
+		advice += ". A release archive has it in " + shipped + ", which must be next to the program"
+	}
+	return nil, fmt.Errorf("%s. %s", problem, advice)
+}
+
+// places returns the directories that may have the source.
+func (b build) places(origin string) (dirs []string) {
+	for _, dir := range []string{origin, b.inArchive(), b.inCache()} {
+		if filepath.IsAbs(dir) {
+			dirs = append(dirs, dir)
+		}
+	}
+	if chosen := os.Getenv(sourceVariable); chosen != "" {
+		dirs = append(dirs, chosen)
+	}
+	return dirs
+}
+
+var executable = os.Executable // tests replace it
+
+// inArchive returns the directory where an unpacked release has the module, or "".
+func (b build) inArchive() string {
+	program, err := executable()
+	if err != nil {
+		return ""
+	}
+	target, _ := filepath.EvalSymlinks(program) // only Linux has done that already
+	return filepath.Join(filepath.Dir(cmp.Or(target, program)), shipped, b.module)
 }
 
 func (b build) matches(t tree, origin string) bool {

@@ -1,7 +1,6 @@
 package listing
 
 import (
-	"os"
 	"path"
 
 	"raftscope/internal/source"
@@ -10,7 +9,7 @@ import (
 // Dir returns the directory in which another program can read the source of a frame in raft, or "".
 func Dir(f source.Frame) string {
 	b, origin := thisBuild(), path.Dir(f.File)
-	for _, dir := range []string{origin, b.inCache(), os.Getenv(sourceVariable)} {
+	for _, dir := range b.places(origin) {
 		if t, err := readTree(dir); err == nil && b.matches(t, origin) {
 			return dir
 		}

@@ -119,6 +119,27 @@ func TestFindInTheCacheOfGoEnv(t *testing.T) {
 	}
 }
 
+func TestFindNextToTheProgram(t *testing.T) {
+	files, b := trimmed(t)
+	unpacked, link := tree{"raftscope": nil}.write(t, t.TempDir()), filepath.Join(t.TempDir(), "link")
+	programs := []string{filepath.Join(unpacked, "raftscope")}
+	if os.Symlink(programs[0], link) == nil { // Windows needs a privilege
+		programs = append(programs, link)
+	}
+	dir := files.write(t, filepath.Join(unpacked, "third_party", source.RaftModule))
+	defer func() { executable = os.Executable }()
+	for _, program := range programs {
+		executable = func() (string, error) { return program, nil }
+		if _, err := b.find(trimmedDir); err != nil {
+			t.Errorf("%s: %v", program, err)
+		}
+	}
+	tree{"raft.go": append(files["raft.go"], '\n')}.write(t, dir)
+	if _, err := b.find(trimmedDir); err == nil || !strings.Contains(err.Error(), "is not an exact copy") {
+		t.Errorf("with another version: got %v", err)
+	}
+}
+
 func TestWithoutASumAllFilesMustFit(t *testing.T) {
 	files, _ := trimmed(t)
 	vendored := build{}
