@@ -2,7 +2,9 @@ package raftscope_test
 
 import (
 	"os"
+	"os/exec"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -19,5 +21,25 @@ func TestArchiveHasTheSource(t *testing.T) {
 	}
 	if attributes, err := os.ReadFile(".gitattributes"); err != nil || strings.Contains(string(attributes), "export-ignore") {
 		t.Errorf(".gitattributes leaves files out of the archive, or cannot be read: %v", err)
+	}
+}
+
+func TestArchiveHasRaftAndTheLicenses(t *testing.T) {
+	if _, err := exec.LookPath("bash"); err != nil || runtime.GOOS == "windows" {
+		t.Skip("a release is built with bash, on Unix")
+	}
+	out, err := exec.CommandContext(t.Context(), "bash", "scripts/third-party.sh").CombinedOutput()
+	if strings.Contains(string(out), "found no license of go in") {
+		t.Skip("some package managers move Go's license")
+	} else if err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	for _, want := range []string{
+		"go .*/LICENSE", "go.etcd.io/bbolt .*/LICENSE", "codeberg.org/go-fonts/liberation .*/LICENSE-SIL",
+		"github.com/klauspost/compress/s2 .*/s2/LICENSE", "github.com/hashicorp/raft .*/raft.go", "github.com/hashicorp/raft .*/.gitignore",
+	} {
+		if !regexp.MustCompile("(?m)^" + want + "$").Match(out) {
+			t.Errorf("no line matches %q", want)
+		}
 	}
 }

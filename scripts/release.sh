@@ -3,6 +3,7 @@
 # commit gives the same bytes if Go and Git have the same versions.
 # An archive has the program and all of the source, which adds 4 MB. The manual
 # links to the source, and recording your own servers needs it for a replace line.
+# Its directory third_party has raft's source, and the licenses of what is linked.
 # Usage: scripts/release.sh [OS/ARCH ...], for example linux/amd64. Default: all.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -35,7 +36,14 @@ for target; do
   program=$work/raftscope format=tar.gz
   [ "$GOOS" != windows ] || program=$work/raftscope.exe format=zip
   build "$program"
+  scripts/third-party.sh > "$work/files"
+  others=()
+  while read -r folder file; do
+    others+=(--prefix="$name/third_party/$folder/" --add-file="$file")
+  done < "$work/files"
+  go version -m "$program" | awk 'NR == 1 { print "go", $NF } $1 == "dep" { print $2, $3 }' > "$work/versions.txt"
   git -c tar.umask=0022 archive --format="$format" --output="$dist/$name.$format" \
+    "${others[@]}" --prefix="$name/third_party/" --add-file="$work/versions.txt" \
     --prefix="$name/completions/" "${completions[@]/#/--add-file=}" \
     --prefix="$name/" --add-file="$program" --add-file="$work/raftscope.1" HEAD
   echo "dist/$name.$format"
