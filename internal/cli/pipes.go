@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/files/archive"
 	"raftscope/internal/files/safefile"
+	"raftscope/internal/human"
 	"raftscope/internal/input"
 )
 
@@ -61,7 +62,7 @@ func (f *incidentFlags) spool(c *cobra.Command, s streams, path string) (name st
 	case f.copies.Real(name) != name: // it is named twice
 		return name, nil
 	case isTerminal(from):
-		fmt.Fprintln(s.err, "raftscope: paste the lines, then press Ctrl-D")
+		fmt.Fprintln(s.err, "raftscope: paste the lines, then press", human.EndOfInput(runtime.GOOS))
 	case isTerminal(s.err):
 		defer sayIfSlow(s.err, "reading "+name+" to its end")()
 	}

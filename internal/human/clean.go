@@ -87,16 +87,6 @@ func CleanJSON(valid []byte) []byte {
 	return out
 }
 
-// ShellWord quotes a text for a shell if necessary.
-func ShellWord(text string) string {
-	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,:@%/"
-	text = Clean(text)
-	if text != "" && text[0] != '-' && strings.Trim(text, plain) == "" {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
-}
-
 // OneLine returns the clean text of an error on one line.
 func OneLine(err error) string {
 	return Clean(strings.Join(strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' }), "; "))
