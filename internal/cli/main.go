@@ -5,6 +5,7 @@ package cli
 import (
 	"context"
 	"os"
+	"runtime"
 
 	"raftscope/engine"
 )
@@ -14,6 +15,6 @@ import (
 func Main() (status int) {
 	engine.MaybeDebuggee()
 	maybeWatchdog()
-	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, shortfall: shortfall, watched: true}
+	s := streams{in: os.Stdin, out: os.Stdout, err: os.Stderr, signals: untilSignal, shortfall: shortfall, watched: true, system: runtime.GOOS}
 	return execute(context.Background(), os.Args[1:], s)
 }

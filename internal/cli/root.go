@@ -47,6 +47,7 @@ type streams struct {
 
 	shortfall func() string // nil: nothing is said about this system
 	watched   bool          // the process is raftscope itself, so screens get a watchdog
+	system    string        // a GOOS; empty counts as Unix
 }
 
 // execute runs a command line and returns the exit status.
@@ -62,12 +63,16 @@ func execute(ctx context.Context, args []string, s streams) int {
 	}
 	root := newRoot(s)
 	nameProgram(root)
+	args, err := expandWildcards(s.system, root, args)
+	if err != nil {
+		return printError(err, s.err)
+	}
 	root.SetArgs(append([]string{}, args...)) // with nil, cobra would read os.Args
 	root.SetIn(s.in)
 	root.SetOut(s.out)
 	root.SetErr(s.err)
 	warnRepeated(root, args)
-	err := root.ExecuteContext(ctx)
+	err = root.ExecuteContext(ctx)
 	if line := s.shortfall(); line != "" {
 		fmt.Fprintln(s.err, "raftscope:", line)
 	}
