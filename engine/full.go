@@ -3,6 +3,7 @@ package engine
 import (
 	"errors"
 	"regexp"
+	"runtime"
 	"strings"
 	"syscall"
 
@@ -29,9 +30,17 @@ func (s *Session) checkMemory() error {
 	return err
 }
 
-// noSpace finds the system's error for a full disk, which raft and bbolt often pass on as text. Unlike an injected
-// fault, it names a path.
-var noSpace = regexp.MustCompile(`(/|mkdir )\S+: ` + syscall.ENOSPC.Error())
+// noSpace finds the system's error for a full disk, which raft and bbolt often pass on as text.
+var noSpace = noSpaceOn(runtime.GOOS, syscall.Errno.Error)
+
+// noSpaceOn returns a pattern that no injected fault matches. Those have the words of Unix, but name no path.
+func noSpaceOn(system string, words func(syscall.Errno) string) *regexp.Regexp {
+	if system == "windows" {
+		const handleDiskFull, diskFull = 39, 112 // winerror.h
+		return regexp.MustCompile(regexp.QuoteMeta(words(handleDiskFull)) + "|" + regexp.QuoteMeta(words(diskFull)))
+	}
+	return regexp.MustCompile(`(/|mkdir )\S+: ` + words(syscall.ENOSPC))
+}
 
 // located adds to an error of this computer's disk where the nodes' files are.
 func located(st Status) Status {

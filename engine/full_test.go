@@ -2,11 +2,15 @@ package engine
 
 import (
 	"errors"
+	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 )
 
 func TestFullDiskIsLocated(t *testing.T) {
+	defer func(own *regexp.Regexp) { noSpace = own }(noSpace)
+	noSpace = noSpaceOn("linux", syscall.Errno.Error)
 	const advice = " (the nodes' files are in /dev/shm; set RAFTSCOPE_DATA to use another folder)"
 	for _, c := range []struct {
 		class, text   string
@@ -22,6 +26,20 @@ func TestFullDiskIsLocated(t *testing.T) {
 		err := commandError(Status{Class: c.class, Error: c.text, Dir: "/dev/shm/raftscope-1-2"})
 		if strings.HasSuffix(err.Error(), c.text+advice) != c.advised || errors.Is(err, ErrHost) != c.host {
 			t.Errorf("got %q, want advice: %t, ErrHost: %t", err, c.advised, c.host)
+		}
+	}
+}
+
+func TestFullDiskOnWindows(t *testing.T) {
+	words := map[syscall.Errno]string{39: "The disk is full.", 112: "There is not enough space on the disk."}
+	pattern := noSpaceOn("windows", func(e syscall.Errno) string { return words[e] })
+	for text, want := range map[string]bool{
+		`write n1\raft.db: There is not enough space on the disk.`: true,
+		`truncate C:\My Data\n1\raft.db: The disk is full.`:        true,
+		`failed to save current term: no space left on device`:     false, // injected
+	} {
+		if pattern.MatchString(text) != want {
+			t.Errorf("%s: want %v", text, want)
 		}
 	}
 }
