@@ -9,11 +9,14 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"raftscope/internal/files/datadir"
+	"raftscope/internal/input/magic"
 )
 
 // tarOf returns an archive in which each plain member contains its name.
@@ -104,6 +107,8 @@ func TestUnpack(t *testing.T) {
 		"symbolic link": {data: tarOf(h{Name: "a", Typeflag: tar.TypeSymlink, Linkname: ".."}, h{Name: "a/b"}),
 			want: "x/a/b=a/b; x/a is a symbolic link, which is not followed in an archive"},
 		"twice":        {data: tarOf(h{Name: "a"}, h{Name: "./a"}), want: "x/a=a; x/a is a second file of that name in its archive"},
+		"incremental":  {data: tarOf(h{Name: "a", Typeflag: 'V'}, h{Name: "a/", Typeflag: 'D', Size: 2}, h{Name: "a/b"}), want: "x/a/b=a/b"},
+		"later volume": {data: tarOf(h{Name: "a", Typeflag: 'M', Size: 1}), want: "it continues another volume. Unpack them with tar -M"},
 		"cut":          {data: plain[:1026], want: "it is cut off or damaged"},
 		"checksum":     {data: flipped, want: "gzip: invalid checksum"},
 		"concatenated": {data: bytes.Repeat(gzipped(plain), 2), want: "it has more data after its end"},
@@ -118,6 +123,25 @@ func TestUnpack(t *testing.T) {
 	}
 	if got := filepath.ToSlash(inside("/var/lib/raft.db")); got != "var/lib/raft.db" {
 		t.Errorf("an absolute name becomes %s", got)
+	}
+}
+
+func TestFormatsOfGNUTar(t *testing.T) {
+	if version, _ := exec.Command("tar", "--version").Output(); !bytes.Contains(version, []byte("GNU tar")) {
+		t.Skip("needs GNU tar")
+	}
+	t.Chdir(t.TempDir())
+	if err := os.CopyFS(".", fstest.MapFS{"a/b/c": {Data: []byte("text")}}); err != nil {
+		t.Fatal(err)
+	}
+	for _, flags := range []string{"-Hv7", "-Hustar", "-Holdgnu -G", "-Hgnu -g list", "-Hgnu -V a", "-Hgnu -G -V label -b1", "-Hpax -G -V a"} {
+		data, err := exec.Command("tar", strings.Fields(flags+" -cf - a")...).Output()
+		if format, _ := magic.Of(data); err != nil || format != magic.Tar {
+			t.Errorf("tar %s is not recognized: %v", flags, err)
+		}
+		if got := unpacked(t, new(Copies), data); got != "x/a/b/c=text" {
+			t.Errorf("tar %s: got %s", flags, got)
+		}
 	}
 }
 

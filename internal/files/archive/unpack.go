@@ -89,6 +89,13 @@ func (u *unpacker) read(file *os.File, size int64) error {
 	return u.readTar(unzipped)
 }
 
+// The types of GNU tar that package tar takes for regular files.
+const (
+	gnuFolder    = 'D' // tar -g
+	gnuLabel     = 'V' // tar -V
+	gnuContinued = 'M' // tar -M
+)
+
 func (u *unpacker) readTar(in io.Reader) error {
 	for r := tar.NewReader(in); ; {
 		h, err := r.Next()
@@ -104,8 +111,10 @@ func (u *unpacker) readTar(in io.Reader) error {
 		switch h.Typeflag {
 		case tar.TypeLink:
 			m.sameAs = h.Linkname
-		case tar.TypeXGlobalHeader: // like a folder, it has nothing to unpack
+		case tar.TypeXGlobalHeader, gnuFolder, gnuLabel: // like a folder, they have nothing to unpack
 			m.mode = fs.ModeDir
+		case gnuContinued:
+			return errors.New("it continues another volume. Unpack them with tar -M")
 		}
 		if err := u.take(m); err != nil {
 			return err

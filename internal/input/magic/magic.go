@@ -2,6 +2,7 @@
 package magic
 
 import (
+	"archive/tar"
 	"bytes"
 
 	"raftscope/internal/incident/boltfile"
@@ -59,6 +60,10 @@ func Of(begin []byte) (format Format, what string) {
 	}
 	if boltfile.IsDatabase(begin) {
 		return Bolt, "a bbolt database"
+	}
+	// The format v7 and the label of tar -V lack the word "ustar", but each header has a checksum.
+	if header, _ := tar.NewReader(bytes.NewReader(begin)).Next(); header != nil {
+		return Tar, "a tar archive"
 	}
 	return Unknown, ""
 }
