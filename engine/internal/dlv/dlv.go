@@ -4,6 +4,7 @@
 package dlv
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"debug/elf"
@@ -18,6 +19,7 @@ import (
 	"path"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"runtime"
 	"strconv"
 
@@ -79,6 +81,9 @@ type Target struct {
 // unanswered is Delve's exit status if its last question, whether to kill the process, gets no answer.
 const unanswered = 2
 
+// crashReport matches what Go prints when a program crashes, which also gives status 2.
+var crashReport = regexp.MustCompile(`(?m)^(panic: |fatal error: |goroutine \d+ .*\]:$)`)
+
 // Attach runs Delve until the user quits it, or ctx ends.
 func (p Program) Attach(ctx context.Context, t Target, in io.Reader, out io.Writer) error {
 	commands, err := t.writeScripts()
@@ -86,11 +91,18 @@ func (p Program) Attach(ctx context.Context, t Target, in io.Reader, out io.Writ
 		return fmt.Errorf("write the commands for dlv: %w", err)
 	}
 	cmd := exec.CommandContext(ctx, string(p), "attach", strconv.Itoa(t.Pid), "--init", commands, "--allow-non-terminal-interactive")
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, out, out
-	if !isDevice(out) {
+	var printed bytes.Buffer
+	if isDevice(out) {
+		// Through a pipe, Delve's errors would appear after its next prompt. So a crash must end it with a signal.
+		cmd.Env = append(cmd.Environ(), "GOTRACEBACK=crash")
+	} else {
 		cmd.Env = append(cmd.Environ(), "TERM=dumb") // otherwise it writes colors into a pipe
+		out = io.MultiWriter(out, &printed)
 	}
-	if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() != unanswered {
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, out, out
+	err = cmd.Run()
+	quit := cmd.ProcessState.ExitCode() == unanswered && !crashReport.Match(printed.Bytes())
+	if err != nil && !quit {
 		return cmp.Or(ctx.Err(), fmt.Errorf("dlv failed: %w", err))
 	}
 	return nil
