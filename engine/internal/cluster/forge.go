@@ -42,7 +42,7 @@ func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, 
 	ctx, before := newPolling(w.check), *w.forger
 	for _, n := range nodes {
 		var f *forge.Files
-		if f, err = w.forger.Build(ctx, forge.Node{Name: n.name, Dir: n.dir, Started: n.booted}, c); err != nil {
+		if f, err = w.forger.Build(ctx, forge.Node{Name: n.name, Dir: n.dir, Started: n.booted, Syncs: n.syncs}, c); err != nil {
 			break
 		}
 		all = append(all, f)

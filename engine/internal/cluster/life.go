@@ -29,14 +29,14 @@ import (
 
 // node is what stays when a node restarts: its files and its random streams.
 type node struct {
-	name   string
-	dir    string
-	synced bool   // its database calls fsync
-	alive  func() // see Options.Alive
-	disk   *vtime.Stream
-	exec   *vtime.Stream
-	apply  *vtime.Stream
-	wake   *vtime.Stream
+	name  string
+	dir   string
+	syncs nodedir.Mode
+	alive func() // see Options.Alive
+	disk  *vtime.Stream
+	exec  *vtime.Stream
+	apply *vtime.Stream
+	wake  *vtime.Stream
 
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
@@ -194,7 +194,7 @@ func (l *life) start() error {
 	}
 	cfg.LocalID = raft.ServerID(l.node.name)
 	cfg.Logger = l.probe.Logger(hclog.LevelFromString(cfg.LogLevel))
-	snaps, err := nodedir.Snapshots(l.node.dir, cfg.Logger)
+	snaps, err := l.node.syncs.Snapshots(l.node.dir, cfg.Logger)
 	if err != nil {
 		return HostError{err}
 	}

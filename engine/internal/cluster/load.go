@@ -18,10 +18,17 @@ func (n *node) openLog() (db *raftboltdb.BoltStore, err error) {
 	if n.gaps, err = nodedir.Gaps(n.dir, n.untracked.Last+1); err != nil {
 		return nil, err
 	}
-	if n.synced {
-		return nodedir.OpenSynced(n.dir)
+	return n.syncs.Open(n.dir)
+}
+
+func (w *World) syncMode() nodedir.Mode {
+	switch {
+	case w.cfg.Wall:
+		return nodedir.Synced
+	case w.cfg.FileSize:
+		return nodedir.RealSize
 	}
-	return nodedir.Open(n.dir)
+	return nodedir.Unsynced
 }
 
 // loadEntries reports the entries in the database from openLog to a probe.

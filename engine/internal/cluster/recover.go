@@ -59,7 +59,7 @@ func (w *World) withFiles(n *node, members raft.Configuration, step func(*recove
 		return HostError{fmt.Errorf("make the folder of %s: %w", n.name, err)}
 	}
 	r := &recovery{world: w, node: n, members: members}
-	if r.snaps, err = nodedir.Snapshots(n.dir, hclog.NewNullLogger()); err != nil {
+	if r.snaps, err = n.syncs.Snapshots(n.dir, hclog.NewNullLogger()); err != nil {
 		return HostError{err}
 	}
 	if r.log, err = w.app.openStoppedLog(n); err != nil {

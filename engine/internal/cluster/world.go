@@ -125,7 +125,7 @@ func New(c grammar.Cluster, opt Options) *World {
 	w.starts = w.stream("start")
 	for _, name := range w.names {
 		n := &node{
-			name: name, dir: filepath.Join(w.dir, name), synced: w.cfg.Wall, alive: w.alive,
+			name: name, dir: filepath.Join(w.dir, name), syncs: w.syncMode(), alive: w.alive,
 			outside: !slices.Contains(w.cfg.Voters, name) && !slices.Contains(w.cfg.Nonvoters, name),
 			disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name), wake: w.stream("wake " + name),
 		}

@@ -111,7 +111,7 @@ func (c *copying) configurations() []evidence.Configuration {
 // copyTerm copies the term and the vote, and then changes them as the command says. If the files
 // have no term, the node gets that of its last entry.
 func (c *copying) copyTerm(cmd grammar.Forge) error {
-	db, err := nodedir.Open(c.files.Dir)
+	db, err := c.files.syncs.Open(c.files.Dir)
 	if err != nil {
 		return err
 	}

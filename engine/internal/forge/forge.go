@@ -56,7 +56,8 @@ type Files struct {
 	Copied    bool            // the log is a real one
 	Untracked probe.Untracked // its old entries, if it is long
 
-	node string
+	node  string
+	syncs nodedir.Mode
 }
 
 // Node is the node that gets new files.
@@ -64,12 +65,13 @@ type Node struct {
 	Name    string
 	Dir     string // its folder
 	Started bool   // it has files already
+	Syncs   nodedir.Mode
 }
 
 // Build makes the files that cmd asks for, in a folder next to the node's. The caller moves them
 // into place. Copying a server's files stops when ctx ends.
 func (b *Builder) Build(ctx context.Context, n Node, cmd grammar.Forge) (*Files, error) {
-	f := &Files{node: n.Name, Dir: n.Dir + ".forged"}
+	f := &Files{node: n.Name, syncs: n.Syncs, Dir: n.Dir + ".forged"}
 	os.RemoveAll(f.Dir) // an interrupted build may have left files
 	if err := os.MkdirAll(f.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make a folder for the forged files of %s: %w", n.Name, err)
@@ -99,7 +101,7 @@ func (b *Builder) invent(f *Files, cmd grammar.Forge) error {
 	for i, term := range cmd.Terms {
 		logs[i] = b.entry(uint64(i+1), term)
 	}
-	db, err := nodedir.Open(f.Dir)
+	db, err := f.syncs.Open(f.Dir)
 	if err != nil {
 		return err
 	}
@@ -154,7 +156,7 @@ func keepLog(f *Files, n Node, cmd grammar.Forge) error {
 	if err := os.CopyFS(f.Dir, os.DirFS(n.Dir)); err != nil {
 		return fmt.Errorf("copy the files of %s: %w", f.node, err)
 	}
-	db, err := nodedir.Open(f.Dir)
+	db, err := f.syncs.Open(f.Dir)
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ func (c *copying) copyLog(ctx context.Context) error {
 	if old := len(all) - TrackedMax; old > 0 {
 		untracked.Range = catalog.Range{First: all[0].Index, Last: all[old-1].Index}
 	}
-	w, err := newLogWriter(c.files.Dir)
+	w, err := newLogWriter(c.files.Dir, c.files.syncs)
 	if err != nil {
 		return err
 	}
@@ -99,8 +99,8 @@ type batched struct {
 	size  int
 }
 
-func newLogWriter(dir string) (*logWriter, error) {
-	made, err := nodedir.Open(dir) // makes the buckets
+func newLogWriter(dir string, syncs nodedir.Mode) (*logWriter, error) {
+	made, err := syncs.Open(dir) // makes the buckets
 	if err == nil {
 		err = made.Close()
 	}

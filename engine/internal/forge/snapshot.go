@@ -69,7 +69,7 @@ func ourState(path string) *kv.Store {
 
 // writeSnapshot writes a snapshot of our state machine.
 func writeSnapshot(dir string, state *kv.Store, index, term uint64, c raft.Configuration, configIndex uint64) error {
-	snaps, err := nodedir.Snapshots(dir, hclog.NewNullLogger())
+	snaps, err := nodedir.Unsynced.Snapshots(dir, hclog.NewNullLogger())
 	if err != nil {
 		return err
 	}

@@ -31,15 +31,16 @@ const pageSize = 4096
 //
 // The database never syncs. An fsync takes real time, and the simulated disk decides what is
 // stored.
-func Open(dir string) (*raftboltdb.BoltStore, error) { return open(dir, false) }
+func Open(dir string) (*raftboltdb.BoltStore, error) { return Unsynced.Open(dir) }
 
-// OpenSynced is Open for a database that syncs each transaction, as in production.
-func OpenSynced(dir string) (*raftboltdb.BoltStore, error) { return open(dir, true) }
-
-func open(dir string, sync bool) (*raftboltdb.BoltStore, error) {
+// Open is like the function Open, but syncs as the mode says.
+func (m Mode) Open(dir string) (*raftboltdb.BoltStore, error) {
 	path := filepath.Join(dir, Database)
-	options := &bbolt.Options{Timeout: time.Millisecond, NoSync: !sync, PageSize: pageSize}
-	db, err := raftboltdb.New(raftboltdb.Options{Path: path, NoSync: !sync, BoltOptions: options})
+	if err := createDatabase(path); err != nil {
+		return nil, err
+	}
+	options := &bbolt.Options{Timeout: time.Millisecond, NoSync: m != Synced, NoGrowSync: m == Unsynced, PageSize: pageSize}
+	db, err := raftboltdb.New(raftboltdb.Options{Path: path, NoSync: options.NoSync, BoltOptions: options})
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}

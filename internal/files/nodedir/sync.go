@@ -1,0 +1,63 @@
+package nodedir
+
+import (
+	"encoding/binary"
+	"hash/fnv"
+	"os"
+	"reflect"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+)
+
+// Mode says when a node's files are synced. On macOS, each sync flushes the cache of the whole drive.
+type Mode int
+
+// The modes.
+const (
+	Unsynced Mode = iota
+	RealSize      // when the database grows: only then does bbolt give it the size that it has in production
+	Synced        // as in production
+)
+
+// Snapshots is like the function Snapshots, but only syncs new snapshots if the mode is Synced.
+func (m Mode) Snapshots(dir string, log hclog.Logger) (*raft.FileSnapshotStore, error) {
+	snaps, err := Snapshots(dir, log)
+	if err != nil {
+		return nil, err
+	}
+	// Raft has this private switch for its own tests. A release without it only takes longer.
+	if noSync := reflect.ValueOf(snaps).Elem().FieldByName("noSync"); noSync.Kind() == reflect.Bool {
+		*(*bool)(noSync.Addr().UnsafePointer()) = m != Synced
+	}
+	return snaps, nil
+}
+
+// createDatabase writes an empty database, unless the file exists. bbolt would sync it despite all options (db.go, init).
+func createDatabase(path string) error {
+	if _, err := os.Lstat(path); err == nil {
+		return nil
+	}
+	const (
+		magic, version           = 0xED0CDAED, 2
+		leaf, meta, freelist     = 0x02, 0x04, 0x10 // types of pages
+		freelistAt, rootAt, size = 2, 3, 4          // in pages
+		headerSize               = 16
+	)
+	file, order := make([]byte, size*pageSize), binary.NativeEndian
+	for id, flags := range []uint16{meta, meta, freelistAt: freelist, rootAt: leaf} {
+		page := file[id*pageSize:]
+		order.PutUint64(page, uint64(id))
+		order.PutUint16(page[8:], flags)
+		if flags == meta {
+			fields, _ := binary.Append(nil, order, struct {
+				Magic, Version, PageSize, Flags              uint32
+				Root, Sequence, Freelist, Pages, Transaction uint64
+			}{magic, version, pageSize, 0, rootAt, 0, freelistAt, size, uint64(id)})
+			sum := fnv.New64a()
+			sum.Write(fields)
+			copy(page[headerSize:], order.AppendUint64(fields, sum.Sum64()))
+		}
+	}
+	return os.WriteFile(path, file, 0o600)
+}
