@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/vtime"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -42,9 +43,24 @@ func (l *life) yield() {
 	case <-l.world.elected:
 	}
 	timeout := l.node.config(l.world.cfg.Raft).HeartbeatTimeout
-	if l.sleep(l.world.stream("yield " + l.node.name).Draw(vtime.Range{Lo: timeout, Hi: 2 * timeout})) {
+	left := l.world.stream("yield " + l.node.name).Draw(vtime.Range{Lo: timeout, Hi: 2 * timeout})
+	l.yieldEnds.Store(new(time.Now().Add(left)))
+	if l.sleep(left) {
 		l.seed()
 		l.stopYielding()
+	}
+}
+
+// showYield replaces raft's timer that never expires with the one that stands in for it, or with none.
+func (l *life) showYield(n source.Node) {
+	var left time.Duration
+	if end := l.yieldEnds.Load(); end != nil {
+		left = max(0, time.Until(*end))
+	}
+	for i, g := range n.Goroutines {
+		if g.Job == source.JobMain && g.Wait.Timer > never/2 {
+			n.Goroutines[i].Wait.Timer = left
+		}
 	}
 }
 

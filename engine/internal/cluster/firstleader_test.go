@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"raftscope/sm/catalog"
 )
@@ -69,5 +70,25 @@ func TestChosenLeaderCannotWin(t *testing.T) {
 	inWorld(t, "cluster leader=n2 start=off", func(w *testWorld) {
 		w.do("forge n1 terms=1,2", "start all", "run until leader")
 		w.expect("leader n2")
+	})
+}
+
+func TestYieldingNodeShowsItsRealTimer(t *testing.T) {
+	inWorld(t, "cluster leader=n2", func(w *testWorld) {
+		timer := func() time.Duration { return w.Peek()[0].Goroutines[0].Wait.Timer }
+		if w.do("advance 10ms"); timer() != 0 {
+			w.t.Errorf("before the election, n1 has a timer in %s", timer())
+		}
+		w.do("run until leader", "advance 100ms")
+		left, n1 := timer(), w.nodes["n1"].life
+		if left <= 0 || left > 2*w.cfg.Raft.HeartbeatTimeout {
+			w.t.Fatalf("after the election, n1 has a timer in %s", left)
+		}
+		if w.do(fmt.Sprint("advance ", left-time.Microsecond)); !n1.yields.Load() {
+			w.t.Error("n1 stops yielding before its timer")
+		}
+		if w.do("advance 2us"); n1.yields.Load() {
+			w.t.Error("n1 still yields after its timer")
+		}
 	})
 }

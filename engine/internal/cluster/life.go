@@ -99,6 +99,8 @@ type life struct {
 	shut     atomic.Bool // raft has shut itself down, and nobody waits for its goroutines: see leave
 	yields   atomic.Bool // it leaves the first election to another node, see firstleader.go
 
+	yieldEnds atomic.Pointer[time.Time] // nil until that election is won
+
 	paused atomic.Pointer[chan struct{}] // closed when the pause ends; nil without a pause
 
 	covered      atomic.Uint64 // the last entry in raft's newest snapshot

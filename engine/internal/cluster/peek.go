@@ -28,5 +28,9 @@ func (w *World) Peek() []source.Node {
 		}
 		lives = append(lives, life)
 	}
-	return peek.Nodes(lives, w.clock.start)
+	nodes := peek.Nodes(lives, w.clock.start)
+	for _, n := range nodes {
+		w.nodes[n.Name].life.showYield(n)
+	}
+	return nodes
 }
