@@ -18,7 +18,7 @@ func goWith(t *testing.T, name, source string, args ...string) string {
 		t.Fatal(err)
 	}
 	// go test caches a result until a file changes that the test has seen. It does not know what the go command reads.
-	for _, folder := range []string{"engine", "recorder", "replay", "sm"} {
+	for _, folder := range []string{"engine", "recorder", "replay", "sim", "sm"} {
 		filepath.WalkDir(filepath.Join(root, folder), func(string, fs.DirEntry, error) error { return nil })
 	}
 	dir := t.TempDir()

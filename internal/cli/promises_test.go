@@ -19,9 +19,10 @@ import (
 const (
 	firstRelease  = "b9ca0549"
 	secondRelease = "b6274385"
+	thirdRelease  = "4fd448ac"
 )
 
-var allReleases = []string{firstRelease, secondRelease}
+var allReleases = []string{firstRelease, secondRelease, thirdRelease}
 
 // released returns the path of a file that a release made.
 func released(release, name string) string {
@@ -70,7 +71,7 @@ func TestPromiseCommandsAndFlags(t *testing.T) {
 	flagLine := regexp.MustCompile(`(?m)^ {2,6}(?:-(\w), )?--([\w-]+)`)
 	root := newRoot(streams{})
 	root.InitDefaultHelpCmd()
-	for _, release := range allReleases {
+	for _, release := range []string{firstRelease, secondRelease} { // the others have left no help
 		help, err := io.ReadAll(gunzipped(t, released(release, "help.txt.gz")))
 		if err != nil {
 			t.Fatal(err)
@@ -128,6 +129,7 @@ func TestPromiseDepthInScenario(t *testing.T) {
 
 func TestPromiseRecordingsOpenWhole(t *testing.T) {
 	paths := append(releasedFiles(t, 17, firstRelease, "recordings/*.rsc"), releasedFiles(t, 13, secondRelease, "*/*.rsc")...)
+	paths = append(paths, releasedFiles(t, 6, thirdRelease, "*/*.rsc")...)
 	for _, path := range paths {
 		var info struct {
 			Complete     bool

@@ -1,0 +1,72 @@
+package cli
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftscope/engine"
+	"raftscope/internal/script/share"
+	"raftscope/internal/testing/golden"
+)
+
+func needsReleasedRuns(t *testing.T) {
+	needsEqualRuns(t)
+	if !golden.Reference() {
+		t.Skip("the releases were built with a Go whose select picks differently")
+	}
+}
+
+// TestScenarios compares each run with its transcript, so no scenario has to run here.
+func TestPromiseDigests(t *testing.T) {
+	for line := range strings.Lines(releasedText(t, thirdRelease, "digests.txt")) {
+		name, digest, _ := strings.Cut(line, ".txt ")
+		transcript, err := os.ReadFile("../../testdata/scenarios/" + name + ".golden")
+		if err != nil || !strings.Contains(string(transcript), " events, digest "+strings.TrimSpace(digest)) {
+			t.Errorf("%s has lost its released digest: %v", name, err)
+		}
+	}
+}
+
+func TestPromiseRunsRepeat(t *testing.T) {
+	needsReleasedRuns(t)
+	for _, name := range []string{"emptied-log", "options", "remove-leader"} {
+		succeeds(t, "share", released(thirdRelease, "recordings/"+name+".rsc")) // it runs the commands, and compares the events
+	}
+	for _, lesson := range []string{"majority", released(thirdRelease, "homework/majority.txt")} {
+		if out := succeeds(t, "learn", "--check", lesson, released(thirdRelease, "homework/majority.rsc")); !strings.Contains(out, "solved with 3 actions") {
+			t.Errorf("%s: %s", lesson, out)
+		}
+	}
+	succeeds(t, "run", released(thirdRelease, "options.txt"))
+}
+
+func TestPromiseShareLine(t *testing.T) {
+	needsReleasedRuns(t)
+	story, err := share.Parse(strings.Fields(releasedText(t, thirdRelease, "share-line.txt"))[2])
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := story.Play(t.Context(), engine.SessionOptions{})
+	if s != nil {
+		defer s.Close()
+	}
+	if err != nil {
+		t.Error(err)
+	}
+}
+
+func TestPromiseRunsOfAnApp(t *testing.T) {
+	needsReleasedRuns(t)
+	t.Parallel()
+	for verb, name := range map[string]string{"run": "locks/snapshot-restores.txt", "share": "locks/snapshot-restores.rsc"} {
+		path, _ := filepath.Abs(released(thirdRelease, name))
+		// Unlike go build, go run keeps the linked program in its cache.
+		cmd := exec.CommandContext(t.Context(), "go", "run", "-C", "../../examples/locks", "./cmd/debug", verb, path)
+		if out, err := cmd.CombinedOutput(); err != nil {
+			t.Errorf("%s %s: %v\n%s", verb, name, err, out)
+		}
+	}
+}
