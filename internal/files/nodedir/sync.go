@@ -3,11 +3,14 @@ package nodedir
 import (
 	"encoding/binary"
 	"hash/fnv"
+	"math/bits"
 	"os"
+	"path/filepath"
 	"reflect"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+	"go.etcd.io/bbolt"
 )
 
 // Mode says when a node's files are synced. On macOS, each sync flushes the cache of the whole drive.
@@ -31,6 +34,23 @@ func (m Mode) Snapshots(dir string, log hclog.Logger) (*raft.FileSnapshotStore, 
 		*(*bool)(noSync.Addr().UnsafePointer()) = m != Synced
 	}
 	return snaps, nil
+}
+
+// Pad gives the copy of an Unsynced database the room to grow that it has in production (db.go, grow).
+// The folder of an app with its own store has no database, and stays as it is.
+func Pad(dir string) error {
+	path := filepath.Join(dir, Database)
+	db, err := bbolt.Open(path, 0, &bbolt.Options{ReadOnly: true})
+	if err != nil {
+		return nil
+	}
+	var used int64
+	db.View(func(tx *bbolt.Tx) error { used = tx.Size(); return nil })
+	db.Close()
+	if info, err := os.Stat(path); err != nil || info.Size() != used { // it has room already
+		return err
+	}
+	return os.Truncate(path, min(1<<bits.Len64(uint64(used)), used+int64(db.AllocSize)))
 }
 
 // createDatabase writes an empty database, unless the file exists. bbolt would sync it despite all options (db.go, init).

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"io/fs"
 	"os"
@@ -8,6 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/files/atomicwrite"
+	"raftscope/internal/files/nodedir"
 	"raftscope/internal/script/logfile"
 )
 
@@ -25,7 +27,8 @@ func copyFiles(s *engine.Session, nodes []string, work string) error {
 		if _, err := fs.Stat(s.Files(node), "."); err != nil {
 			continue
 		}
-		if err := os.CopyFS(filepath.Join(work, node), s.Files(node)); err != nil {
+		dir := filepath.Join(work, node)
+		if err := cmp.Or(os.CopyFS(dir, s.Files(node)), nodedir.Pad(dir)); err != nil {
 			return fmt.Errorf("copy the files of %s: %w", node, err)
 		}
 	}
