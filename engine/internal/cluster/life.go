@@ -29,14 +29,14 @@ import (
 
 // node is what stays when a node restarts: its files and its random streams.
 type node struct {
-	name   string
-	dir    string
-	synced bool   // its database calls fsync
-	alive  func() // see Options.Alive
-	disk   *vtime.Stream
-	exec   *vtime.Stream
-	apply  *vtime.Stream
-	wake   *vtime.Stream
+	name  string
+	dir   string
+	syncs nodedir.Mode
+	alive func() // see Options.Alive
+	disk  *vtime.Stream
+	exec  *vtime.Stream
+	apply *vtime.Stream
+	wake  *vtime.Stream
 
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
@@ -98,6 +98,8 @@ type life struct {
 	applying applying
 	shut     atomic.Bool // raft has shut itself down, and nobody waits for its goroutines: see leave
 	yields   atomic.Bool // it leaves the first election to another node, see firstleader.go
+
+	yieldEnds atomic.Pointer[time.Time] // nil until that election is won
 
 	paused atomic.Pointer[chan struct{}] // closed when the pause ends; nil without a pause
 
@@ -194,7 +196,7 @@ func (l *life) start() error {
 	}
 	cfg.LocalID = raft.ServerID(l.node.name)
 	cfg.Logger = l.probe.Logger(hclog.LevelFromString(cfg.LogLevel))
-	snaps, err := nodedir.Snapshots(l.node.dir, cfg.Logger)
+	snaps, err := l.node.syncs.Snapshots(l.node.dir, cfg.Logger)
 	if err != nil {
 		return HostError{err}
 	}
