@@ -35,7 +35,7 @@ var (
 )
 
 // askForStacks makes a busy Go program print its stacks and exit. Windows has no signal for that. But the thread that runs
-// can be made to raise an exception, which Go reports like a crash. Session.Close kills a program that is not busy.
+// can be made to call runtime.abort, in the way that Go itself preempts it. Session.Close kills a program that is not busy.
 func askForStacks(p *os.Process) {
 	all, err := windows.CreateToolhelp32Snapshot(windows.TH32CS_SNAPTHREAD, 0)
 	if err != nil {
@@ -45,23 +45,26 @@ func askForStacks(p *os.Process) {
 	thread := windows.ThreadEntry32{Size: uint32(unsafe.Sizeof(windows.ThreadEntry32{}))}
 	for err = windows.Thread32First(all, &thread); err == nil; err = windows.Thread32Next(all, &thread) {
 		if int(thread.OwnerProcessID) == p.Pid && runtime.GOARCH == "amd64" {
-			singleStep(thread.ThreadID)
+			abortThread(p, thread.ThreadID)
 		}
 	}
 }
 
 // threadContext is the CONTEXT of amd64 (winnt.h). It must be aligned to 16 bytes, as Go's heap aligns objects of its size.
 type threadContext struct {
-	_      [48]byte
-	parts  uint32
-	_      [16]byte
-	eflags uint32
-	_      [1160]byte
+	_     [48]byte
+	parts uint32
+	_     [100]byte
+	sp    uintptr
+	_     [88]byte
+	pc    uintptr
+	_     [976]byte
 }
 
-// singleStep makes a thread raise an exception after its next instruction.
-func singleStep(id uint32) {
-	const contextControl, trapFlag = 0x100001, 0x100
+// abortThread makes a thread call runtime.abort if it runs Go code. Its process has the same addresses as ours, because
+// Windows maps a program only once.
+func abortThread(p *os.Process, id uint32) {
+	const contextControl = 0x100001
 	thread, err := windows.OpenThread(windows.THREAD_SUSPEND_RESUME|windows.THREAD_GET_CONTEXT|windows.THREAD_SET_CONTEXT, false, id)
 	if err != nil {
 		return
@@ -70,10 +73,18 @@ func singleStep(id uint32) {
 	suspendThread.Call(uintptr(thread))
 	defer windows.ResumeThread(thread)
 	c := &threadContext{parts: contextControl}
-	if ok, _, _ := getThreadContext.Call(uintptr(thread), uintptr(unsafe.Pointer(c))); ok != 0 {
-		c.eflags |= trapFlag
-		setThreadContext.Call(uintptr(thread), uintptr(unsafe.Pointer(c)))
+	getThreadContext.Call(uintptr(thread), uintptr(unsafe.Pointer(c)))
+	abort, _ := codeOf("runtime.abort")
+	if abort == 0 || runtime.FuncForPC(c.pc) == nil {
+		return
 	}
+	caller := c.pc + 1 // a traceback shows the line before a return address
+	c.sp, c.pc = c.sp-unsafe.Sizeof(caller), abort
+	p.WithHandle(func(process uintptr) {
+		if windows.WriteProcessMemory(windows.Handle(process), c.sp, (*byte)(unsafe.Pointer(&caller)), unsafe.Sizeof(caller), nil) == nil {
+			setThreadContext.Call(uintptr(thread), uintptr(unsafe.Pointer(c)))
+		}
+	})
 }
 
 // continueStopped does nothing: this system has no signal that stops a process.

@@ -1,9 +1,7 @@
 package engine
 
 import (
-	"reflect"
 	"runtime"
-	"syscall"
 	"unsafe"
 
 	"golang.org/x/sys/unix"
@@ -13,7 +11,7 @@ import (
 // It spares the statuses 0 and 2, which the debuggee and the runtime need. It also spares calls from other addresses,
 // because the programs that an app starts inherit it. If the kernel refuses it, an exit leaves no stacks.
 func trapExit() {
-	from, to := codeOfExit()
+	from, to := codeOf("runtime.exit")
 	// These are offsets in seccomp_data. On a big-endian system, the filter never matches.
 	const call, address, status = 0, 8, 16
 	const load, jump = unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, unix.BPF_JMP | unix.BPF_K
@@ -40,19 +38,4 @@ func addFilter(filter []unix.SockFilter) (ok bool) {
 	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
 	_, _, errno := unix.RawSyscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program)))
 	return errno == 0
-}
-
-// codeOfExit returns the addresses of runtime.exit, or an empty range. The runtime also defines syscall.Exit, and its
-// assembly follows its Go code.
-func codeOfExit() (from, to uintptr) {
-	const step, distanceMax = 16, 1 << 20
-	start := reflect.ValueOf(syscall.Exit).Pointer()
-	for to = start; to < start+distanceMax; to += step {
-		if f := runtime.FuncForPC(to); f.Name() == "runtime.exit" {
-			from = f.Entry()
-		} else if from != 0 {
-			return from, to
-		}
-	}
-	return 0, 0
 }

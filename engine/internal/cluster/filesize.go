@@ -1,9 +1,6 @@
 package cluster
 
 import (
-	"os"
-	"path/filepath"
-
 	"raftscope/engine/probe"
 	"raftscope/internal/files/nodedir"
 	"raftscope/sm/catalog"
@@ -14,13 +11,14 @@ func (l *life) measureFile(op probe.Op) error {
 	if op.Kind != catalog.Append.Name() && op.Kind != catalog.Compact.Name() {
 		return nil
 	}
-	info, err := os.Stat(filepath.Join(l.node.dir, nodedir.Database))
+	size, err := nodedir.DatabaseSize(l.node.dir, l.node.fileSize.Load())
 	if err != nil {
 		return err
 	}
+	l.node.fileSize.Store(size)
 	// The pages that a transaction frees are pending until the next one begins.
 	stats := l.log.(boltLog).Stats()
-	op.Machine.Attr(catalog.AttrFileSize, info.Size())
+	op.Machine.Attr(catalog.AttrFileSize, size)
 	op.Machine.Attr(catalog.AttrFreePages, int64(stats.FreePageN+stats.PendingPageN))
 	return nil
 }

@@ -38,6 +38,8 @@ type node struct {
 	apply *vtime.Stream
 	wake  *vtime.Stream
 
+	fileSize atomic.Int64 // as last measured, with file-size=on
+
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
 	life   *life         // the newest; nil before the first start

@@ -28,7 +28,7 @@ func TestPanicOfRaftIsNotBlamedOnTheApp(t *testing.T) {
 }
 
 func TestLoopOnWindowsIsBlamed(t *testing.T) {
-	const report = "Exception 0x80000004 0x0 0x0 0x1400\nPC=0x1400\n\nshop.(*cart).Apply(...)\n\tC:/shop/cart.go:12 +0x1d\n\n" +
+	const report = "Exception 0x80000003 0x0 0x0 0x1400\nPC=0x1400\n\nshop.(*cart).Apply(...)\n\tC:/shop/cart.go:12 +0x1d\n\n" +
 		"goroutine 2 [sleep]:\nshop.tick()\n\tC:/shop/tick.go:3 +0x1d\n"
 	if got := ParseCrash(report, 2).Blame(1); got == nil || !strings.HasPrefix(got.Sentence, "cart.go:12: cart.Apply is still running") {
 		t.Errorf("got %v", got)

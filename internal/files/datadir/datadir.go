@@ -33,7 +33,7 @@ func Base() string {
 	if dir := os.Getenv(Env); dir != "" {
 		return dir
 	}
-	if shm := "/dev/shm"; isWritable(shm) {
+	if shm := "/dev/shm"; filepath.IsAbs(shm) && isWritable(shm) {
 		return shm
 	}
 	return os.TempDir()
@@ -91,8 +91,7 @@ func Remove(dir string) error {
 	if dir == "" || !strings.HasPrefix(filepath.Base(dir), prefix) {
 		return nil
 	}
-	unlock(dir)
-	if err := os.RemoveAll(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := remove(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("remove the folder for the nodes' files: %w", err)
 	}
 	return nil

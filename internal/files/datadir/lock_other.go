@@ -23,15 +23,21 @@ func lock(dir string) error {
 	return err
 }
 
-// unlock lets this process remove its own folder, unless it works in it. Windows cannot remove that one, and the lock's
-// file must stay, so that the next process can tell that the folder is abandoned.
-func unlock(dir string) {
+// remove leaves the working directory to the parent or to the next process, because Windows cannot remove it.
+func remove(dir string) error {
 	if here, _ := os.Getwd(); filepath.Base(here) == filepath.Base(dir) {
-		return
+		return nil
 	}
 	if f, ok := locks.LoadAndDelete(dir); ok {
 		f.(*os.File).Close()
 	}
+	// The files of a process can stay open for a moment after its end, for example in a virus scanner.
+	err := os.RemoveAll(dir)
+	for pause := time.Millisecond; err != nil && pause < 2*time.Second; pause *= 2 {
+		time.Sleep(pause)
+		err = os.RemoveAll(dir)
+	}
+	return err
 }
 
 func isAbandoned(dir string, age time.Duration) bool {

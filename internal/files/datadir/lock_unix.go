@@ -42,5 +42,4 @@ func isAbandoned(dir string, age time.Duration) bool {
 	return filelock.Lock(uintptr(fd)) == nil
 }
 
-// unlock does nothing: Unix can remove a locked file.
-func unlock(string) {}
+func remove(dir string) error { return os.RemoveAll(dir) }

@@ -49,6 +49,11 @@ func (m Mode) Open(dir string) (*raftboltdb.BoltStore, error) {
 
 // Snapshots opens or creates the snapshots in a folder.
 func Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error) {
+	return Unsynced.Snapshots(dir, log)
+}
+
+// Snapshots is like the function Snapshots, but syncs as the mode says.
+func (m Mode) Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error) {
 	if onWindows {
 		log = unixLogger{log}
 	}
@@ -56,6 +61,7 @@ func Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the snapshots in %s: %w", dir, err)
 	}
+	m.applyTo(snaps)
 	if onWindows {
 		return unixStore{snaps, dir}, nil
 	}

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"reflect"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
 )
@@ -23,17 +22,12 @@ const (
 	Synced        // as in production
 )
 
-// Snapshots is like the function Snapshots, but only syncs new snapshots if the mode is Synced.
-func (m Mode) Snapshots(dir string, log hclog.Logger) (*raft.FileSnapshotStore, error) {
-	snaps, err := Snapshots(dir, log)
-	if err != nil {
-		return nil, err
-	}
+// applyTo makes a store sync new snapshots only if the mode is Synced.
+func (m Mode) applyTo(snaps *raft.FileSnapshotStore) {
 	// Raft has this private switch for its own tests. A release without it only takes longer.
 	if noSync := reflect.ValueOf(snaps).Elem().FieldByName("noSync"); noSync.Kind() == reflect.Bool {
 		*(*bool)(noSync.Addr().UnsafePointer()) = m != Synced
 	}
-	return snaps, nil
 }
 
 // Pad gives the copy of an Unsynced database the room to grow that it has in production (db.go, grow).

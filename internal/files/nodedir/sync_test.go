@@ -41,6 +41,9 @@ func TestModes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if wrapped, ok := snaps.(unixStore); ok {
+			snaps = wrapped.SnapshotStore
+		}
 		bolt, store := reflect.ValueOf(db).Elem().FieldByName("conn").Elem(), reflect.ValueOf(snaps).Elem()
 		got := syncs{!bolt.FieldByName("NoSync").Bool(), !bolt.FieldByName("NoGrowSync").Bool(), !store.FieldByName("noSync").Bool()}
 		if got != want {

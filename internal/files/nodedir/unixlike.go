@@ -2,9 +2,11 @@ package nodedir
 
 import (
 	"bytes"
+	"encoding/binary"
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -127,4 +129,31 @@ func Remove(dir string) error {
 		}
 	}
 	return os.RemoveAll(dir)
+}
+
+// DatabaseSize returns the size that a folder's database has on Unix. before is the result after the previous transaction,
+// or 0. On Windows, bbolt always doubles the file. Elsewhere, it adds a fixed step to a large one (db.go, growSize).
+func DatabaseSize(dir string, before int64) (int64, error) {
+	const step = 16 << 20
+	path := filepath.Join(dir, Database)
+	info, err := os.Stat(path)
+	if err != nil {
+		return 0, err
+	}
+	if !onWindows || info.Size() <= step {
+		return info.Size(), nil
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return 0, err
+	}
+	defer file.Close()
+	const pagesAt = 56 // in each of the two meta pages
+	metas := make([]byte, 2*pageSize)
+	_, err = io.ReadFull(file, metas)
+	pages := max(binary.NativeEndian.Uint64(metas[pagesAt:]), binary.NativeEndian.Uint64(metas[pageSize+pagesAt:]))
+	if needed := int64(pages+1) * pageSize; needed > before {
+		return needed + step, err
+	}
+	return before, err
 }
