@@ -1,0 +1,81 @@
+// Package tier selects how much the tests try. By default, long sweeps run a fixed quarter of their cases. With
+// RAFTSCOPE_TESTS=full, everything runs. See docs/testing.md.
+package tier
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"runtime/debug"
+	"strings"
+	"testing"
+)
+
+const variable = "RAFTSCOPE_TESTS"
+
+// stride is how many cases of a sweep there are for each one that runs by default.
+const stride = 4
+
+// Full reports whether everything runs. Any flag that the tests declare themselves implies it: -update must write all
+// files, and -runs 100 must make 100 runs. It panics on an unknown value, so that a typo cannot turn checks off.
+//
+// Call it inside a test. The cache of go test only notices the variables that are read there.
+func Full() bool {
+	switch value := os.Getenv(variable); value {
+	case "full":
+		return true
+	case "":
+		return hasOwnFlag()
+	default:
+		panic(fmt.Sprintf("%s: got %q, expected full or nothing", variable, value))
+	}
+}
+
+func hasOwnFlag() (found bool) {
+	flag.Visit(func(f *flag.Flag) { found = found || !strings.HasPrefix(f.Name, "test.") })
+	return found
+}
+
+// Size returns how many of a loop's n rounds run. It rounds up.
+func Size(n int) int {
+	if Full() {
+		return n
+	}
+	return (n + stride - 1) / stride
+}
+
+// Has reports whether case i of a sweep runs. Case 0 always does. In a subtest, use Sample.
+func Has(i int) bool { return Full() || i%stride == 0 }
+
+// Sample skips the subtest for case i of a sweep, unless the tier has it or -run selects it.
+func Sample(t testing.TB, i int) {
+	t.Helper()
+	if !Has(i) {
+		FullOnly(t)
+	}
+}
+
+// FullOnly skips a test or subtest, unless everything runs or -run selects it.
+func FullOnly(t testing.TB) {
+	t.Helper()
+	if !Full() && !isSelected(t.Name()) {
+		t.Skipf("it runs with %s=full, or if -run names it", variable)
+	}
+}
+
+// isSelected reports whether -run has a pattern for the level of a running test. Package testing has already matched it.
+func isSelected(name string) bool {
+	pattern := flag.Lookup("test.run").Value.String()
+	if isSubtest := strings.Contains(name, "/"); isSubtest {
+		return strings.Contains(pattern, "/")
+	}
+	return pattern != ""
+}
+
+// RelaxGC makes garbage collections rare, unless GOGC is set. Tests that build many short-lived timelines spend much of
+// their time in them. Call it in TestMain, after engine.MaybeDebuggee.
+func RelaxGC() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(400)
+	}
+}

@@ -1,0 +1,74 @@
+package tier
+
+import (
+	"flag"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// invoke pretends that the tests were started with a value of the variable and with arguments.
+func invoke(t *testing.T, value, args string) {
+	t.Setenv(variable, value)
+	actual := flag.CommandLine
+	t.Cleanup(func() { flag.CommandLine = actual })
+	flag.CommandLine = flag.NewFlagSet("", flag.ContinueOnError)
+	flag.String("test.run", "", "")
+	flag.Bool("update", false, "")
+	if err := flag.CommandLine.Parse(strings.Fields(args)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// spy is a test that only notes that it was skipped.
+type spy struct {
+	testing.TB
+	name    string
+	skipped bool
+}
+
+func (s *spy) Name() string         { return s.name }
+func (s *spy) Skipf(string, ...any) { s.skipped = true }
+
+func TestWhatRuns(t *testing.T) {
+	for _, c := range []struct {
+		name, value, args string
+		cases             string
+		rounds            int
+		skipsSlow         bool
+	}{
+		{"default", "", "", "04", 2, true},
+		{"variable", "full", "", "012345", 6, false},
+		{"own flag", "", "-update", "012345", 6, false},
+		{"named test", "", "-test.run=TestA", "04", 2, false},
+		{"named subtests", "", "-test.run=TestA/case", "012345", 2, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			invoke(t, c.value, c.args)
+			cases := ""
+			for i := range 6 {
+				sub := &spy{TB: t, name: "TestA/case"}
+				if Sample(sub, i); !sub.skipped {
+					cases += strconv.Itoa(i)
+				}
+			}
+			if cases != c.cases || Size(6) != c.rounds {
+				t.Errorf("cases %s and %d rounds run, expected %s and %d", cases, Size(6), c.cases, c.rounds)
+			}
+			slow := &spy{TB: t, name: "TestA"}
+			if FullOnly(slow); slow.skipped != c.skipsSlow {
+				t.Errorf("a slow test is skipped: %v", slow.skipped)
+			}
+		})
+	}
+}
+
+func TestTypoIsRefused(t *testing.T) {
+	invoke(t, "ful", "")
+	defer func() {
+		if got := recover(); got != `RAFTSCOPE_TESTS: got "ful", expected full or nothing` {
+			t.Errorf("got %v", got)
+		}
+	}()
+	Full()
+}
