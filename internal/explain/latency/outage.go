@@ -144,8 +144,11 @@ func isBehind(v replay.View, d Downtime) bool {
 		return !c.Done() && c.Start != nil
 	}
 	back, last := v.Timeline().AtTime(d.To), v.Node(d.Node).Last
-	if request := v.Newest(catalog.AppendFollower, d.Node); request.Known() && request.Open() { // its entries count once it is answered
-		last = v.Timeline().At(request.BornEvent()).Node(d.Node).Last
+	// Entries count once their request is answered. That need not be the newest one, because heartbeats overtake it.
+	for _, request := range v.Unfinished(catalog.AppendFollower) {
+		if request.Node() == d.Node && request.Born() >= d.To {
+			last = min(last, v.Timeline().At(request.BornEvent()).Node(d.Node).Last)
+		}
 	}
 	return slices.ContainsFunc(back.Nodes(), func(other string) bool { return back.Node(other).Commit > last })
 }

@@ -55,6 +55,32 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 	slowSays(t, run.AtTime(s.Downtimes[0].CaughtUp-1), `and has not caught up\.$`)
 }
 
+// A server that gets all missing entries in one request has no CatchUp until it answers. If its disk is slow, a
+// heartbeat overtakes that request.
+func TestBehindUntilItsOnlyRequestIsAnswered(t *testing.T) {
+	for _, disk := range []time.Duration{time.Millisecond, 150 * time.Millisecond} {
+		run := record(t, func(c *servertest.Cluster) {
+			c.Sleep(time.Second)
+			c.Servers[0].Kill()
+			c.Write(4, 5)
+			c.Sleep(10 * time.Millisecond) // the leader's next retry has all entries, and comes before its first heartbeat
+			c.Servers[0].Start()
+			c.Servers[0].SlowDisk(disk)
+			c.Sleep(2 * time.Second)
+		})
+		down := summaryOf(run.View()).Downtimes
+		if len(down) != 1 || down[0].CaughtUp <= down[0].To {
+			t.Fatalf("disk %s: got %+v", disk, down)
+		}
+		for v := run.AtTime(down[0].To); v.Now() < down[0].CaughtUp; v = run.At(run.EndOfInstant(v.Events())) {
+			if d := summaryOf(v).Downtimes[0]; !d.Behind {
+				t.Errorf("disk %s: n1 is not behind at %d, but only catches up at %d", disk, v.Now(), down[0].CaughtUp)
+				break
+			}
+		}
+	}
+}
+
 func TestOtherEndsOfALeader(t *testing.T) {
 	for want, end := range map[string]func(*servertest.Server){
 		"stepped down": func(s *servertest.Server) { s.Cut(true) },
