@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -91,7 +92,7 @@ func TestAgreed(t *testing.T) {
 	}
 	nodes := []string{"n1", "n2", "n3"}
 	known, equal := 0, 0
-	for seed := range uint64(30) {
+	for seed := range uint64(tier.Size(30)) {
 		tl := grown(t, seed, 600)
 		rnd := rand.New(rand.NewPCG(seed, 2))
 		at := 0
@@ -122,7 +123,7 @@ func TestAgreed(t *testing.T) {
 		}
 		tl.forget()
 	}
-	if t.Logf("%d with what was known, %d equal", known, equal); known < 5000 || equal < 500 {
+	if t.Logf("%d with what was known, %d equal", known, equal); tier.Full() && (known < 5000 || equal < 500) {
 		t.Errorf("%d comparisons with what was known, %d of equal logs: too few", known, equal)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -121,7 +122,7 @@ func orNone(next int, ok bool) int {
 }
 
 func TestNextVisible(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range uint64(tier.Size(3)) {
 		tl := restless(t, seed)
 		s, rnd := newSlow(tl), rand.New(rand.NewPCG(seed, 6))
 		for range 1500 {
@@ -163,7 +164,7 @@ func TestNextMove(t *testing.T) {
 	tl := restless(t, 1)
 	s, rnd := newSlow(tl), rand.New(rand.NewPCG(2, 6))
 	all := tl.View().ByKind(catalog.Append)
-	for range 300 {
+	for range tier.Size(300) {
 		m := all[rnd.IntN(len(all))]
 		moves := m.Now().Moves()
 		for range 4 {

@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/human"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -84,7 +85,7 @@ func TestNonsenseIsCounted(t *testing.T) {
 func TestAnythingIsSurvived(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 6))
 	whole := append(truncated(t, false).Events, recordertest.Workload(300)...)
-	for range 300 {
+	for range tier.Size(300) {
 		var events []sm.Event
 		for i, e := range whole {
 			if r.IntN(12) == 0 {

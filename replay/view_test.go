@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -183,7 +184,7 @@ func restarted(t *testing.T) *history {
 func TestMomentsOfALongRun(t *testing.T) {
 	tl := build(t, [][]sm.Event{recordertest.Workload(6000)})
 	r := rand.New(rand.NewPCG(1, 1))
-	for range 25 {
+	for range tier.Size(25) {
 		sameAt(t, tl, r.IntN(tl.Events()+1))
 	}
 }
@@ -192,7 +193,7 @@ func TestMomentsOfALongRun(t *testing.T) {
 func TestMomentsOfNonsense(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 8))
 	whole := append(restarted(t).Events, recordertest.Workload(300)...)
-	for range 40 {
+	for range tier.Size(40) {
 		tl := build(t, [][]sm.Event{mutilated(r, whole)})
 		for range 3 {
 			sameAt(t, tl, r.IntN(tl.Events()+1))

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/planted"
+	"raftscope/internal/testing/tier"
 )
 
 var length = flag.Duration("length", 20*time.Second, "virtual time that each correct state machine must pass, like 1h")
@@ -64,8 +65,9 @@ func run(t *testing.T, text string) scenario.Verdict {
 
 func TestPlantedBugsAreFound(t *testing.T) {
 	entry := regexp.MustCompile(`entry \d+/\d+|GetLog\(\d+\)`)
-	for _, bug := range planted.Bugs() {
+	for i, bug := range planted.Bugs() {
 		t.Run(bug.App.Name, func(t *testing.T) {
+			tier.Sample(t, i)
 			t.Parallel()
 			f := find(t, public(bug.App))
 			if !slices.Contains(bug.Rules, f.Class.Rule) || !strings.Contains(f.Violation.Sentence, bug.Field) || !entry.MatchString(f.Violation.Sentence) {
@@ -79,8 +81,9 @@ func TestPlantedBugsAreFound(t *testing.T) {
 }
 
 func TestCorrectAppsPass(t *testing.T) {
-	for _, a := range planted.Correct() {
+	for i, a := range planted.Correct() {
 		t.Run(a.Name, func(t *testing.T) {
+			tier.Sample(t, i)
 			t.Parallel()
 			Test(t, public(a), *length)
 		})

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -53,8 +54,9 @@ func healthy(v replay.View) string {
 
 // Every bug opens one step before its damage, and the repair that it suggests works. With -v, the test prints the screens.
 func TestEveryBug(t *testing.T) {
-	for _, f := range finding.All() {
+	for i, f := range finding.All() {
 		t.Run(f.Name, func(t *testing.T) {
+			tier.Sample(t, i)
 			t.Parallel()
 			c := bugCockpit(t, f.Name, 80, 24)
 			e := c.m.src.Bug

@@ -14,6 +14,7 @@ import (
 	"raftscope"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 func lessonSource(t *testing.T, l *lesson.Lesson) Source {
@@ -78,11 +79,12 @@ func wrongAnswer(q *lesson.Question, right string) string {
 // it prints all pages.
 func TestEveryLesson(t *testing.T) {
 	files, _ := fs.Glob(raftscope.Lessons, "*.txt")
-	for _, file := range files {
+	for i, file := range files {
 		name := strings.TrimSuffix(file, ".txt")
-		for _, size := range [][2]int{{80, 24}, {120, 36}} {
-			for _, right := range []bool{true, false} {
+		for j, size := range [][2]int{{80, 24}, {120, 36}} {
+			for k, right := range []bool{true, false} {
 				t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
+					tier.Sample(t, i+2*j+k) // each lesson in one of its four variants
 					t.Parallel()
 					playLesson(newCockpit(t, lessonSource(t, shippedLesson(t, name)), Options{}, size[0], size[1]), right)
 				})

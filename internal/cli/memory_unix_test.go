@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/sm"
 )
@@ -47,6 +48,7 @@ func TestRunStopsBeforeMemoryIsFull(t *testing.T) {
 }
 
 func TestReadingStopsBeforeMemoryIsFull(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "run.rsc")
 	rec, err := recorder.Create(file, recorder.FileOptions{Plain: true})

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftscope/internal/testing/tier"
 )
 
 // goWith runs the go command on a package of this module that has only one file. Nothing is written into the module.
@@ -55,6 +57,7 @@ func TestPromiseGoNames(t *testing.T) {
 }
 
 func TestPromiseGoExample(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	example := strings.Replace(releasedText(t, firstRelease, "probe_example_test.go.txt"), `"x=1": durable`, `"x=1": stored`, 1)
 	program := filepath.Join(t.TempDir(), "example.exe")

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 	"raftscope/sm"
 )
@@ -77,8 +78,9 @@ func TestStories(t *testing.T) {
 	}
 	hostile := filepath.Join(t.TempDir(), "hostile.rsc")
 	writeHistory(t, hostile, hostileEvents())
-	for _, file := range files {
+	for i, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txtar"), func(t *testing.T) {
+			tier.Sample(t, i)
 			t.Parallel()
 			o := stories(t)
 			o.Env = append(o.Env, "HOSTILE="+hostile)

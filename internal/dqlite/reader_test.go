@@ -14,6 +14,7 @@ import (
 
 	"raftscope/internal/dqlite"
 	"raftscope/internal/files/plaintext"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -62,6 +63,7 @@ func (r *repeated) Read(b []byte) (int, error) {
 
 // The memory does not grow with the trace, even if every line is about a new machine.
 func TestMemory(t *testing.T) {
+	tier.FullOnly(t)
 	var b strings.Builder
 	for i := range 10_000 {
 		fmt.Fprintf(&b, "7 %d entry pid: 7 sm_id: %d CREATED |\n", i, i+1)

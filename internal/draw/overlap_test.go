@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,13 +21,16 @@ import (
 
 // TestTextsStayApart draws everything that is worth a picture, in all scenarios.
 func TestTextsStayApart(t *testing.T) {
+	var names []string
 	for _, topic := range raftscope.Topics {
-		for _, name := range topic.Scenarios {
-			t.Run(name, func(t *testing.T) {
-				t.Parallel()
-				checkPictures(t, scenariotest.Run(t, name))
-			})
-		}
+		names = append(names, topic.Scenarios...)
+	}
+	for i, name := range names {
+		t.Run(name, func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
+			checkPictures(t, scenariotest.Run(t, name))
+		})
 	}
 }
 

@@ -8,12 +8,14 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/export"
 	"raftscope/internal/testing/exporttest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
 // Each of these runs would take more than 300 MB if the Exporter kept what it gets.
 func TestHostileRunsNeedLittleMemory(t *testing.T) {
+	tier.FullOnly(t)
 	long := strings.Repeat("x", 1<<20)
 	var keys []string
 	for i := range export.ListMax {

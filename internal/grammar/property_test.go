@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/rules"
@@ -262,7 +263,7 @@ func (m maker) command() Command {
 func TestEveryCommandPrintsItself(t *testing.T) {
 	m := newMaker(1)
 	seen := map[string]int{}
-	for range 20_000 {
+	for range tier.Size(20_000) {
 		want := m.command()
 		text := Typed(want)
 		if rest, ok := strings.CutPrefix(text, "note "); ok && words.CheckLine(1, rest) != nil {
@@ -275,7 +276,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		seen[strings.Fields(text)[0]]++
 	}
 	for _, v := range Verbs() {
-		if seen[v.Name] == 0 {
+		if seen[v.Name] == 0 && tier.Full() {
 			t.Errorf("no %s was tried", v.Name)
 		}
 	}

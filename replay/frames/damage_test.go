@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -88,6 +89,9 @@ func TestFileOneBitFlipped(t *testing.T) {
 		whole := recording(t, closed, split(events, 20)...)
 		parts := spans(t, whole)
 		for bit := range len(whole) * 8 {
+			if !tier.Has(bit + bit/8) { // other bits in each byte
+				continue
+			}
 			b := bytes.Clone(whole)
 			b[bit/8] ^= 1 << (bit % 8)
 			f, err := frames.Open(bytes.NewReader(b))

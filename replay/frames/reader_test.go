@@ -10,6 +10,7 @@ import (
 	"testing/iotest"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
@@ -108,6 +109,9 @@ func TestCutAtEveryByte(t *testing.T) {
 func TestOneBitFlipped(t *testing.T) {
 	whole, parts := stream(t)
 	for bit := parts[0].end * 8; bit < len(whole)*8; bit++ {
+		if !tier.Has(bit + bit/8) { // other bits in each byte
+			continue
+		}
 		b := bytes.Clone(whole)
 		b[bit/8] ^= 1 << (bit % 8)
 		events, damages, end := drain(frames.NewReader(bytes.NewReader(b)))

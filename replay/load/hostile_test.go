@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/load"
 )
 
@@ -16,7 +17,7 @@ func TestAnythingIsSurvived(t *testing.T) {
 	events := recordertest.Workload(600)
 	whole, starts := recording(t, events, 50)
 	count := 0
-	for seed := range uint64(150) {
+	for seed := range uint64(tier.Size(150)) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		b := append([]byte(nil), whole...)
 		for range 1 + r.IntN(6) {
@@ -60,7 +61,7 @@ func TestAnythingIsSurvived(t *testing.T) {
 			t.Fatalf("seed %d: %d events", seed, n)
 		}
 	}
-	if count < 100 {
+	if count < 100 && tier.Full() {
 		t.Errorf("only %d of 150 were damaged", count)
 	}
 }

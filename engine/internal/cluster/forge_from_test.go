@@ -18,6 +18,7 @@ import (
 
 	"raftscope/internal/files/nodedir"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -310,7 +311,7 @@ func TestForgeFromDamagedFiles(t *testing.T) {
 	}
 	rnd := rand.New(rand.NewPCG(1, 2))
 	refused := 0
-	const tries = 150
+	tries := tier.Size(150)
 	for i := range tries {
 		bad := append([]byte{}, whole...)
 		for range 1 + rnd.IntN(4) {

@@ -14,6 +14,7 @@ import (
 	"raftscope/engine/internal/forge"
 	"raftscope/internal/files/nodedir"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm/catalog"
 )
 
@@ -67,6 +68,7 @@ func TestForgeFromALongHistory(t *testing.T) {
 // Only the newest entries of a long log have machines. Raft sends, truncates, applies and compacts
 // the others all the same.
 func TestForgeFromALongLog(t *testing.T) {
+	tier.FullOnly(t)
 	const first, common, long = 1_000_000_001, 200, forge.TrackedMax + 100
 	dir := t.TempDir()
 	write := func(name string, term uint64, more int) string {

@@ -5,6 +5,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -30,8 +31,10 @@ func TestManyWrites(t *testing.T) {
 		if got := w.finalValue("c"); got != "200" {
 			t.Errorf("200 increments gave %s", got)
 		}
-		w.do("write leader set k v x10000 wait")
-		w.expect("count exec DONE = 10200")
+		if tier.Full() {
+			w.do("write leader set k v x10000 wait")
+			w.expect("count exec DONE = 10200")
+		}
 	})
 }
 

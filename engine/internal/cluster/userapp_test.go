@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/app"
 	"raftscope/internal/testing/planted"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -66,10 +67,11 @@ func (w *testWorld) raisesNoAlarm() {
 const someCommands = "client rate=500 calls=12 ; advance 500ms"
 
 func TestCorrectAppsSurviveAllCommands(t *testing.T) {
-	for _, c := range []struct{ app, options string }{
+	for i, c := range []struct{ app, options string }{
 		{"memory", ""}, {"batching", ""}, {"store", ""}, {"bbolt", ""}, {"bbolt", "NoSnapshotRestoreOnStart=true"},
 	} {
 		t.Run(c.app+c.options, func(t *testing.T) {
+			tier.Sample(t, i)
 			withApp(t, planted.Named(c.app), "TrailingLogs=2 "+c.options, func(w *testWorld) {
 				const settles = "run until leader ; " + someCommands + " ; run until logs equal ; advance 1s"
 				w.do(someCommands, "crash n2 ; restart n2", settles,

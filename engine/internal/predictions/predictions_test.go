@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/files/datadir"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/store"
+	"raftscope/internal/testing/tier"
 )
 
 var incidents = flag.Int("incidents", 50, "how many random incidents to try")
@@ -53,8 +54,9 @@ func TestRaftDoesWhatIsPredicted(t *testing.T) {
 		seeds = append(seeds, seed)
 	}
 	slices.Sort(seeds)
-	for _, seed := range slices.Compact(seeds) {
+	for i, seed := range slices.Compact(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, i)
 			defer runtime.GC()
 			dir, err := os.MkdirTemp(datadir.Base(), "predictions") // snapshots are slow on a disk
 			must(t, err)
@@ -75,6 +77,9 @@ func TestRaftDoesWhatIsPredicted(t *testing.T) {
 		})
 	}
 	t.Log(seen)
+	if !tier.Full() {
+		return
+	}
 	for _, what := range []string{"wins", "does not win", "told ok and lost", "dropped", "promoted", "several outcomes", "return to its old data"} {
 		if seen[what] < 3 && seen["recoveries"] >= 100 {
 			t.Errorf("only %d cases of: %s", seen[what], what)

@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/source"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // returned has the findings whose faulty function leaves no stack, and the function that their stack has instead.
@@ -27,8 +28,9 @@ func TestCulprits(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	for _, f := range finding.All() {
+	for i, f := range finding.All() {
 		t.Run(f.Name, func(t *testing.T) {
+			tier.Sample(t, i)
 			t.Parallel()
 			e, _ := f.Exhibit()
 			c, err := e.CulpritIn(damageOf(t, f.Name, e))

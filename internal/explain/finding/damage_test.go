@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 var (
@@ -32,7 +33,7 @@ func TestDamage(t *testing.T) {
 		t.Fatal(err)
 	}
 	var missed, named []string
-	for _, c := range cases.Files {
+	for i, c := range cases.Files {
 		bug, _, _ := strings.Cut(c.Name, ":")
 		want := strings.Join(explanation.FindAllString(string(c.Data), -1), "")
 		if strings.Contains(want, "raftscope bug "+bug+"\n") {
@@ -41,6 +42,7 @@ func TestDamage(t *testing.T) {
 			missed = append(missed, bug)
 		}
 		t.Run(c.Name, func(t *testing.T) {
+			tier.Sample(t, i)
 			file, err := grammar.ParseFile(bug, strings.NewReader(expand(t, explanation.ReplaceAllString(string(c.Data), ""))))
 			if err != nil {
 				t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestMain(m *testing.M) {
@@ -18,8 +19,8 @@ func TestMain(m *testing.M) {
 
 // If a detector also claims another finding's violation, it would claim those of new bugs too.
 func TestNoDetectorClaimsAnotherFinding(t *testing.T) {
-	for _, f := range finding.All() {
-		if len(f.Rules) == 0 {
+	for i, f := range finding.All() {
+		if len(f.Rules) == 0 || !tier.Has(i) {
 			continue
 		}
 		if got := finding.Claims(scenariotest.Run(t, f.Name).View()); !slices.Equal(got, []string{f.Name}) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -15,7 +16,7 @@ func TestHostile(t *testing.T) {
 	if *long {
 		bounds = checker{left: budget}
 	}
-	for _, c := range []struct {
+	for i, c := range []struct {
 		name    string
 		want    Result
 		against int // how many calls; -1: they are not searched for to the end
@@ -153,6 +154,9 @@ func TestHostile(t *testing.T) {
 			s.do("get x", "z")
 		}},
 	} {
+		if !tier.Has(i) {
+			continue
+		}
 		s := newScript()
 		c.play(s)
 		h := Of(s.view(t))

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 )
 
@@ -222,7 +223,7 @@ func mutate(rnd *rand.Rand, all []*simulated) bool {
 // TestAgainstTryingAllOrders compares the check with one that tries all orders, on small
 // histories. About a fifth of them are not linearizable.
 func TestAgainstTryingAllOrders(t *testing.T) {
-	histories := 1000
+	histories := tier.Size(1000)
 	if *long {
 		histories = 20_000
 	}
@@ -318,7 +319,7 @@ func TestLargeHistories(t *testing.T) {
 
 // TestCrowds: 200 clients write one key at once. It would take too long to try all orders.
 func TestCrowds(t *testing.T) {
-	for _, c := range []struct {
+	for i, c := range []struct {
 		name  string
 		write func(n int) (command, result string)
 		then  func(s *script)
@@ -338,6 +339,9 @@ func TestCrowds(t *testing.T) {
 			return "set x v" + itoa(n), "v" + itoa(n)
 		}, func(s *script) { s.do("get x", "(none)"); s.do("append x a", "a") }, Linearizable},
 	} {
+		if !tier.Has(i) {
+			continue
+		}
 		for _, order := range []string{"first in first out", "last in first out"} {
 			s := newScript()
 			var ids []sm.ID

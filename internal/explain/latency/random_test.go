@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,6 +28,7 @@ var (
 // TestRandomFaults: with all faults, the stretches of each write add up, and under 1 % of all waiting has no named cause.
 // For an hour, add -args -random 1h.
 func TestRandomFaults(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

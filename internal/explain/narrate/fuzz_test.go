@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -46,7 +47,7 @@ func FuzzInstant(f *testing.F) {
 // TestNonsense runs FuzzInstant's check on many random histories.
 func TestNonsense(t *testing.T) {
 	state := uint64(1)
-	for range 300 {
+	for range tier.Size(300) {
 		b := make([]byte, 2000)
 		for i := range b {
 			state = state*6364136223846793005 + 1442695040888963407

@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -76,6 +77,9 @@ func TestNothingUntrueAboutServers(t *testing.T) {
 		var logs compare.Logs
 		for from, to := 0, 0; from < run.Events(); from = to {
 			to = run.EndOfInstant(from)
+			if !tier.Has(from) {
+				continue
+			}
 			v := run.At(to)
 			logs.Read(v, func(name string) string { return name })
 			m := run.Machine(run.Event(to - 1).Machine)

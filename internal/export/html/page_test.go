@@ -21,6 +21,7 @@ import (
 	"raftscope/internal/servers/retrace"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -105,7 +106,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		}
 	}
 	const safe = "no violation of raft's safety rules"
-	for _, c := range []struct {
+	for i, c := range []struct {
 		run      func(testing.TB) *replay.Timeline
 		headline string
 		has      []string
@@ -161,6 +162,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		{func(testing.TB) *replay.Timeline { return replay.NewTimeline() }, "This recording has no events.", nil, safe},
 	} {
 		t.Run(c.headline, func(t *testing.T) {
+			tier.Sample(t, i)
 			run := c.run(t)
 			p, page := written(t, run, Budget)
 			if p.content.Headline != c.headline {
@@ -279,7 +281,7 @@ func TestServerLogs(t *testing.T) {
 }
 
 func TestHostileRuns(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range uint64(tier.Size(3)) {
 		written(t, timelinetest.Hostile(t, rand.New(rand.NewPCG(seed, 0)), 1+10*int(seed)), Budget/4)
 	}
 }
@@ -310,6 +312,7 @@ func TestLongExplanationsLeaveRoom(t *testing.T) {
 
 // One machine with many moves is the effect of all others.
 func TestTreesShareALongMachine(t *testing.T) {
+	tier.FullOnly(t)
 	const roots, moves = 500, 40_000
 	run := jobs(t, "A job.", "job")
 	var events []sm.Event

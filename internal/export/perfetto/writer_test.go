@@ -12,6 +12,7 @@ import (
 
 	"raftscope/internal/export"
 	"raftscope/internal/testing/exporttest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -223,6 +224,7 @@ func TestTranscripts(t *testing.T) {
 }
 
 func TestMemoryIsBounded(t *testing.T) {
+	tier.FullOnly(t)
 	var events []sm.Event
 	long := strings.Repeat("x", heldBytesMax/50)
 	for id := range sm.ID(lanesMax + 10) {
@@ -246,6 +248,7 @@ func TestMemoryIsBounded(t *testing.T) {
 
 // After an event with a wrong time, the rest of a run can be one instant.
 func TestMemoryIsBoundedWithinAnInstant(t *testing.T) {
+	tier.FullOnly(t)
 	w := New(io.Discard)
 	x := export.New(export.Run{}, w)
 	err := x.AddKinds(catalog.Specs())

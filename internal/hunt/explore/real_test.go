@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func TestMain(m *testing.M) {
@@ -20,6 +21,7 @@ func TestMain(m *testing.M) {
 
 // With real clusters and short seeds, two shards give what one job gives.
 func TestRealClusters(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -102,7 +103,7 @@ var yieldSeeds = flag.Int("seeds", 0, "measure what this many seeds find, and re
 // A script replaces commands that were refused or timed out, and must still give the same run.
 func TestScriptRepeatsTrial(t *testing.T) {
 	needsSameSchedule(t)
-	for seed := range max(6, uint64(*yieldSeeds)) {
+	for seed := range uint64(max(tier.Size(6), *yieldSeeds)) {
 		tr := trialWith(t, seed, "")
 		r, err := tr.run()
 		if err != nil {

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/script/scenario"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/rules"
 )
 
@@ -52,6 +53,7 @@ func runsAlone(t *testing.T, name string, r Result) {
 }
 
 func TestShrink(t *testing.T) {
+	tier.FullOnly(t)
 	var sizes []int
 	r, err := Shrink(t.Context(), read(t, "testdata/noisy.txt"), finding.Class{}, Options{
 		Budget:   DefaultBudget / 12,

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/incident/evidence"
+	"raftscope/internal/testing/tier"
 )
 
 var tornCopies = flag.Int("copies", 400, "how many torn copies TestTornCopies reads of each kind of file")
@@ -89,7 +90,7 @@ func TestTornCopies(t *testing.T) {
 		f := newBusyFile(t, random, noFreeList)
 		path := filepath.Join(t.TempDir(), "raft.db")
 		outcomes := map[string]int{}
-		for i := range *tornCopies {
+		for i := range tier.Size(*tornCopies) {
 			torn, began := f.tear(random)
 			must(t, os.WriteFile(path, torn, 0o600))
 			s, err := Read(t.Context(), path)

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -159,6 +160,7 @@ func TestRandomCommands(t *testing.T) {
 		c, cluster := newCommander(seed)
 		text := c.story(commandsPerStory)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, n)
 			defer func() {
 				if t.Failed() {
 					t.Logf("the story:\n%s\n%s", cluster, strings.Join(text, "\n"))

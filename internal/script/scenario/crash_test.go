@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/files/nodedir"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -47,14 +48,16 @@ func TestCrashAtDiskOperation(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	for _, op := range diskOperations {
+	for i, op := range diskOperations {
 		begun := op.trigger + "\nrun until count " + op.kind + " " + op.node + " " + op.state + " >= 1\n"
-		for _, when := range []string{"before", "after"} {
+		for j, when := range []string{"before", "after"} {
 			for by, crash := range map[string]string{
 				"rule":    "crash " + op.kind + " " + op.node + " " + when + " count=1\n" + op.trigger,
 				"command": begun + "crash " + op.kind + "@" + op.node + " " + when,
 			} {
 				t.Run(op.name+"/"+when+"/"+by, func(t *testing.T) {
+					tier.Sample(t, i+2*j)
+					t.Parallel()
 					s := play(t, parseText(t, "cluster seed=2 "+op.options+"\n"+op.story+crash+"\nrun until state "+op.node+" CRASHED\nadvance 10ms"))
 					if op.kind != "restore" { // a leader's snapshot is only shown once it is restored
 						sameFiles(t, s, op.node)

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -80,7 +81,7 @@ func TestDerivedRareStates(t *testing.T) {
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}
-	for _, c := range []struct{ name, cluster, commands, reaches string }{
+	for i, c := range []struct{ name, cluster, commands, reaches string }{
 		{"full queue", "cluster nodes=1",
 			"run until leader ; advance 1s ; hold fsm n1" + strings.Repeat(" ; write n1 set x 1 ; advance 20ms", 135),
 			"main is in processLogs=true"},
@@ -90,6 +91,8 @@ func TestDerivedRareStates(t *testing.T) {
 			"waits for compact"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
 			s, err := engine.Start(enginetest.Cluster(t, c.cluster), engine.SessionOptions{})
 			if err != nil {
 				t.Fatal(err)

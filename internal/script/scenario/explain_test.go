@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -37,9 +38,11 @@ func TestExplained(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	for _, path := range golden.Scenarios(t) {
+	for i, path := range golden.Scenarios(t) {
 		name := strings.TrimSuffix(filepath.Base(path), ".txt")
 		t.Run(name, func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
 			r := runOnce(t, path)
 			if r.err != nil {
 				t.Fatal(r.err)

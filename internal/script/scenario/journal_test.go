@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -37,8 +38,10 @@ func TestJournalsRunAgain(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
-	for _, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
+	for i, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
 			first := runOnce(t, path).verdict
 			s := again(t, first.Kept)
 			if s.Digest().String() != first.Digest {

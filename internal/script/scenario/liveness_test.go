@@ -10,6 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -34,7 +35,7 @@ func TestLiveness(t *testing.T) {
 		hangs   = "write-commits: n1 leads, but has committed no write for 17.2 s: its disk has hung in append#"
 		refuses = "follower-catches-up: n3 has been stuck at commit index 4 for 17.2 s, while its leader n1 is at 9: it refuses all entries"
 	)
-	for _, c := range []struct{ name, text, want string }{
+	for i, c := range []struct{ name, text, want string }{
 		{"hung leader", hung, hangs},
 		{"hung leader under load", hung + "client rate=2 node=n1", hangs},
 		{"hung leader and a later write that times out", hung + "advance 10ms; write n1 set y 2 timeout=5s", hangs},
@@ -85,6 +86,8 @@ func TestLiveness(t *testing.T) {
 		{"disks slower than elections", "cluster seed=7 disk=3s", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
 			_, v, err := runText(t, c.text+"\nadvance 50s", Options{})
 			if err != nil {
 				t.Fatal(err)

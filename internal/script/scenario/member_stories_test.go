@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // memberOptions are clusters for membership changes.
@@ -85,7 +86,7 @@ func TestMemberStories(t *testing.T) {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
 	done, refused := 0, 0
-	for n := range *stories {
+	for n := range tier.Size(*stories) {
 		seed := uint64(*firstStory + n)
 		cluster, lines, err := newMemberStory(seed)
 		if err != nil {

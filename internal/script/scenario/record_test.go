@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"
@@ -89,8 +90,10 @@ func forest(v replay.View) string {
 // TestRecordingsAreTheRun: a recording shows the same as the live run, now and at any earlier
 // event.
 func TestRecordingsAreTheRun(t *testing.T) {
-	for _, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework record those
+	for i, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework record those
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
 			if race.Enabled {
 				t.Skip("a scenario's expectations hold only without the race detector")
 			}

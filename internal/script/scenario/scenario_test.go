@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"raftscope/engine"
@@ -45,19 +46,18 @@ type ran struct {
 	err        error
 }
 
-// ranOnce has the runs by path. The tests of this package do not run in parallel.
-var ranOnce = map[string]ran{}
+// ranOnce has a func() ran for each path.
+var ranOnce sync.Map
 
 func runOnce(t *testing.T, path string) ran {
 	t.Helper()
-	r, ok := ranOnce[path]
-	if !ok {
+	file := parse(t, path)
+	once, _ := ranOnce.LoadOrStore(path, sync.OnceValue(func() ran {
 		var out bytes.Buffer
-		r.verdict, r.err = Run(context.Background(), parse(t, path), &out, Options{})
-		r.transcript = out.String()
-		ranOnce[path] = r
-	}
-	return r
+		verdict, err := Run(context.Background(), file, &out, Options{})
+		return ran{verdict, out.String(), err}
+	}))
+	return once.(func() ran)()
 }
 
 func isLesson(path string) bool { return filepath.Base(filepath.Dir(path)) == "lessons" }
@@ -81,6 +81,7 @@ func TestScenarios(t *testing.T) {
 			if race.Enabled && isLesson(path) {
 				t.Skip("lessons need their seed, and use nothing that the scenarios do not")
 			}
+			t.Parallel()
 			r := runOnce(t, path)
 			v, err := r.verdict, r.err
 			if race.Enabled {

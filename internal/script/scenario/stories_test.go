@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 // The tests only run a few random stories of each kind. .ci/long runs more of them.
@@ -167,7 +168,7 @@ func testStories(t *testing.T, stories int, clusters []string) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
-	for n := range stories {
+	for n := range tier.Size(stories) {
 		seed := uint64(*firstStory + n)
 		text := newStory(seed, clusters)
 		f, err := grammar.ParseFile(fmt.Sprintf("story-%d", seed), strings.NewReader(text))

@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -190,7 +191,7 @@ func TestStoryWithFile(t *testing.T) {
 // TestSavedAndSharedStories saves and shares random sessions, in which some commands are interrupted. Every
 // second one ends at a random event.
 func TestSavedAndSharedStories(t *testing.T) {
-	for n := range *stories {
+	for n := range tier.Size(*stories) {
 		seed := uint64(*firstStory + 300_000 + n)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			c, first := newCommander(seed)

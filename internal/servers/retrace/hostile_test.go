@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/retrace"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -75,7 +76,7 @@ const ratioMax = 64
 func TestSmallFilesNeedLittleMemory(t *testing.T) {
 	two := []calls.Member{{ID: "a"}, {ID: "b"}}
 	crowd := slices.Repeat([]calls.Member{{ID: calls.ServerID(strings.Repeat("x\xff", calls.TextMax/2))}}, 25_000)
-	for _, test := range []struct {
+	for i, test := range []struct {
 		name    string
 		ratio   int
 		members []calls.Member
@@ -121,6 +122,7 @@ func TestSmallFilesNeedLittleMemory(t *testing.T) {
 		}, "far more often"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
+			tier.Sample(t, i)
 			path := forge(t, test.ratio, test.members, test.script)
 			if info, err := os.Stat(path); err != nil || info.Size() > 4<<10 {
 				t.Fatal(info, err)

@@ -16,6 +16,7 @@ import (
 
 	"raftscope/engine/record"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -31,6 +32,7 @@ var (
 func TestRandomRuns(t *testing.T) {
 	for seed := range *runs {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, int(seed))
 			m := &mischief{rand: rand.New(rand.NewPCG(seed, 0)), tell: seed%2 == 0, gaps: seed%3 == 0, told: map[string]string{}}
 			options := servertest.Options{TrailingLogs: *trailing, Record: record.Options{Logger: hclog.NewNullLogger(), Describe: func(b []byte) string { return string(b) }}}
 			paths := servertest.Record(t, options, m.run)

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 // The demo delays each append of the leader, for some writes.
@@ -17,6 +19,7 @@ const (
 )
 
 func TestDemo(t *testing.T) {
+	tier.FullOnly(t)
 	p := build(t)
 	for name, flags := range map[string][]string{
 		"four lines, killed follower": nil,

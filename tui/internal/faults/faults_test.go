@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/human"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
@@ -82,6 +83,9 @@ func everything(v replay.View, rules []grammar.RuleState) (all []dialog.Item) {
 func TestMenusTellTheTruth(t *testing.T) {
 	done := map[string]int{}
 	for seed := range 8 {
+		if !tier.Has(seed + 1) { // one cluster of each kind
+			continue
+		}
 		line, first := "cluster nodes=3", "run until leader"
 		if seed >= 6 { // with nodes that have not started, a non-voter, and nodes that are not members
 			line, first = "cluster nodes=6 voters=3 nonvoters=1 start=off", "start n1 n2 n3 n5 ; run until leader"
@@ -118,7 +122,7 @@ func TestMenusTellTheTruth(t *testing.T) {
 		}
 	}
 	for _, want := range strings.Fields("c r s z e g p o i d l h f a w n u A O P D R L k y j F E S H W 0 1 # d# h# l# t# v# b# f# a# j#") {
-		if want != "#" && done[want] == 0 {
+		if want != "#" && done[want] == 0 && tier.Full() {
 			t.Errorf("%s was never offered", want)
 		}
 	}

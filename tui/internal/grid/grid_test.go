@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"raftscope/internal/testing/tier"
 )
 
 // A screen always has the right number of lines, each as wide as the grid, and nothing in
@@ -21,6 +23,10 @@ func TestScreenKeepsItsShape(t *testing.T) {
 		c := g.All()
 		for i, text := range hostile {
 			for x := -3; x < size[0]+2; x++ {
+				isHuge, atEdge := len(text) > 1000, x == -1 || x == 0 || x == size[0]-1
+				if isHuge && !atEdge && !tier.Full() {
+					continue
+				}
 				c.Text(x, i%max(1, size[1]), Style(i%2), Clean(text))
 				c.Cut(x, 1, size[0]-x, 1, Clean(text))
 				c.Right(x, 2, 1, Clean(text))

@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/incident/serverlog/derive"
 	"raftscope/internal/script/logfile"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -199,7 +200,7 @@ func TestLogsTellTheTruth(t *testing.T) {
 	roles, clocks := make([]roleTally, len(forms)), map[string]*clockTally{"INFO": {}, "DEBUG": {}}
 	missing := []serverlog.Kind{serverlog.SteppedDown, serverlog.Transferring, serverlog.Reconfigured, serverlog.RefusedVote,
 		serverlog.ElectionTimeout, serverlog.SnapshotTaken, serverlog.InstalledSnapshot}
-	for seed := range uint64(*runs) {
+	for seed := range uint64(tier.Size(*runs)) {
 		run, ahead := randomRun(t, seed+1), map[string]time.Duration{}
 		rnd := rand.New(rand.NewPCG(seed, 2))
 		for _, node := range run.Roster() { // up to a minute, or up to a second
@@ -216,7 +217,7 @@ func TestLogsTellTheTruth(t *testing.T) {
 			}
 		}
 	}
-	if len(missing) > 0 {
+	if len(missing) > 0 && tier.Full() {
 		t.Errorf("the runs are too tame: no log has %v", missing)
 	}
 	for i, form := range forms {

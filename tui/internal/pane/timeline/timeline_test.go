@@ -2,11 +2,13 @@ package timeline_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
@@ -87,7 +89,11 @@ func TestHostile(t *testing.T) {
 		s.Move(node, "leader")
 	}
 	tl := timelinetest.Of(t, s.Events)
+	someWidths := []int{0, 1, 3, 11, 41, 80, 81, 129}
 	for w := range 130 {
+		if !slices.Contains(someWidths, w) && !tier.Full() {
+			continue
+		}
 		g := grid.New(w, 3)
 		for n := range tl.Events() + 1 {
 			p := &timeline.Timeline{}
