@@ -15,12 +15,14 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

@@ -18,6 +18,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 	"raftscope/tui"
 )
 
@@ -45,6 +46,7 @@ func TestMain(m *testing.M) {
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
 	// The parallel tests mostly wait for a screen to settle. With one for each core, two cores would be idle for half of the time.
 	flag.Set("test.parallel", strconv.Itoa(max(5, runtime.GOMAXPROCS(0))))
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

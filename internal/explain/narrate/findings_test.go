@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,6 +21,7 @@ import (
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -18,6 +19,7 @@ import (
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -31,6 +32,7 @@ const (
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

@@ -16,6 +16,7 @@ import (
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
 	os.Setenv("TMPDIR", datadir.Base()) // in memory, the tests do not wait for thousands of fsyncs
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

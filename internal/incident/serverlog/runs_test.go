@@ -12,11 +12,13 @@ import (
 	"raftscope/internal/script/logfile"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

@@ -30,6 +30,7 @@ var runs = flag.Int("runs", 50, "number of random runs whose logs are compared w
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

@@ -10,6 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -22,6 +23,7 @@ import (
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/export/html"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -26,6 +27,7 @@ import (
 // TestMain makes the test binary a cluster if a session started it as one.
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 
