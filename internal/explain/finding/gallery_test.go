@@ -24,7 +24,7 @@ func TestSourceLines(t *testing.T) {
 			continue
 		}
 		if !strings.Contains(e.Source.URL(), "/"+version+"/") {
-			t.Skipf("the links are not about raft %s", version)
+			t.Fatalf("%s: the link %s is not about raft %s", f.Name, e.Source.URL(), version)
 		}
 		text, err := os.ReadFile(filepath.Join(dir, e.Source.File))
 		if err != nil {

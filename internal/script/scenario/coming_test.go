@@ -17,11 +17,11 @@ import (
 // comingTold are the scenarios with a golden file of what comes next.
 var comingTold = []string{"truncation", "freeze", "backoff", "restoring"}
 
-// surprising are the scenarios in which an answer does not come when it should.
+// surprising has the one answer of a scenario that does not come when it should. Raft is in a deadlock, and nobody
+// reads it.
 var surprising = map[string]string{
-	"borrowed-term":     "the deadlock of stuck-replication, in the old leader",
-	"restart-replay":    "a node restarts, and refuses what arrives on an older connection",
-	"stuck-replication": "a deadlock in raft: nobody reads the answer",
+	"borrowed-term":     "n3 learns that n1 rejected entry 4.",
+	"stuck-replication": "n1 learns that n3 rejected entry 29.",
 }
 
 // sendTime is the longest time between the end of a timer and the message that it sends.
@@ -36,14 +36,12 @@ func TestComing(t *testing.T) {
 	for _, path := range golden.Scenarios(t) {
 		name := strings.TrimSuffix(filepath.Base(path), ".txt")
 		t.Run(name, func(t *testing.T) {
-			if why := surprising[name]; why != "" {
-				t.Skip(why)
-			}
+			t.Parallel()
 			r := runOnce(t, path)
 			if r.err != nil {
 				t.Fatal(r.err)
 			}
-			story := comingStory(t, r.verdict.Kept)
+			story := comingStory(t, r.verdict.Kept, surprising[name])
 			if slices.Contains(comingTold, name) {
 				golden.Same(t, strings.TrimSuffix(path, ".txt")+".coming", story)
 			}
@@ -52,8 +50,8 @@ func TestComing(t *testing.T) {
 }
 
 // comingStory lists what comes next at each visible instant. It leaves out the times, and lines
-// that were there before.
-func comingStory(t *testing.T, tl *replay.Timeline) string {
+// that were there before. The line surprise may come late once.
+func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 	var b strings.Builder
 	var next, before []narrate.Next
 	for at, ok := tl.NextVisible(0, 1); ok; {
@@ -74,8 +72,15 @@ func comingStory(t *testing.T, tl *replay.Timeline) string {
 			continue
 		}
 		if late := tl.At(at).Now() - next[0].At; late > sendTime {
+			if next[0].Text == surprise {
+				surprise = ""
+				continue
+			}
 			t.Errorf("%s: %q comes %s late", human.Seconds(v.Now()), next[0].Text, human.Exact(late))
 		}
+	}
+	if surprise != "" && golden.Reference() {
+		t.Errorf("%q is not late, so it needs no excuse", surprise)
 	}
 	return b.String()
 }

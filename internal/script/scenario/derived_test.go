@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"raftscope/engine"
@@ -32,22 +33,53 @@ var subtle = []string{"truncation.txt", "leader-overwrites.txt", "falling-term.t
 // eventsPerMoment ends the samples of a long run early, because to look at a moment repeats the run up to there.
 const eventsPerMoment = 400
 
+// comparedMin is about half of what all scenarios together compare. Most comparisons have a precondition, so a change
+// could turn them off unnoticed.
+var comparedMin = map[string]int{
+	"moments": 1000, "state": 3000, "main is busy": 3000, "main restores": 15, "a heartbeat writes the term": 15,
+	"matchIndexes": 1500, "nextIndex": 1000, "nextIndex of a pipeline": 500,
+	"replication is backoff": 50, "replication is pipelining": 800, "replication is sequential": 400, "replication is snapshot": 20,
+	"waits for append": 300, "waits for meta": 200, "waits for restore": 10, "waits for snapshot": 3, "waits for truncate": 4,
+}
+
 // TestDerivedState compares what raftscope derives from events with raft's own fields and stacks.
 func TestDerivedState(t *testing.T) {
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}
-	compared := map[string]int{}
-	for _, path := range golden.Scenarios(t) {
+	var mu sync.Mutex
+	paths, total := golden.Scenarios(t), map[string]int{}
+	t.Cleanup(func() { // after the parallel subtests
+		t.Log("comparisons: ", total)
+		if total["scenarios"] < len(paths) {
+			return
+		}
+		for what, least := range comparedMin {
+			if total[what] < least {
+				t.Errorf("%q was compared %d times, expected at least %d", what, total[what], least)
+			}
+		}
+	})
+	for i, path := range paths {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
+			compared := map[string]int{"scenarios": 1}
 			limit := *momentsMax
 			if slices.Contains(subtle, filepath.Base(path)) {
 				limit = 0
 			}
 			compareWithRaft(t, runOnce(t, path).verdict.Kept, limit, compared)
+			if compared["moments"] == 0 {
+				t.Error("no moment was compared")
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			for what, n := range compared {
+				total[what] += n
+			}
 		})
 	}
-	t.Log("comparisons: ", compared)
 }
 
 func compareWithRaft(t *testing.T, run *replay.Timeline, limit int, compared map[string]int) {
