@@ -14,7 +14,8 @@ import (
 // Settings last until the next start. Lines that are not settings stay, and are named.
 func TestSettings(t *testing.T) {
 	src := sevenSource(t)
-	file := filepath.Join(t.TempDir(), "settings")
+	t.Chdir(t.TempDir()) // a long path would wrap or cut the messages
+	file := "settings"
 	open := func(opt Options) *cockpit {
 		opt.Settings = file
 		return newCockpit(t, src, opt, 120, 36)

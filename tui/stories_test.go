@@ -2,7 +2,6 @@ package tui
 
 import (
 	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -175,7 +174,8 @@ func TestStoryDeath(t *testing.T) {
 		}
 		c.keys("[", "[").shows("PAST")
 		c.keys("s", "{", "home", "e", "end")
-		path := filepath.Join(t.TempDir(), "dead.rsc")
+		t.Chdir(t.TempDir()) // a long path would wrap or cut the messages
+		path := "dead.rsc"
 		c.command("save " + path)
 		c.shows("saved")
 		c.keys("q")
@@ -189,7 +189,8 @@ func TestStoryDeath(t *testing.T) {
 func TestStorySaveAndOpen(t *testing.T) {
 	c := seven(t, 120, 36)
 	c.keys("w", "x 1", "enter", "f")
-	path := filepath.Join(t.TempDir(), "run.rsc")
+	t.Chdir(t.TempDir()) // a long path would wrap or cut the messages
+	path := "run.rsc"
 	c.command("save " + path)
 	c.shows("To open it, type: raftscope replay")
 	c.command("save " + path)

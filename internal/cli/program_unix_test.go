@@ -69,7 +69,7 @@ func startCommand(t *testing.T, cockpit string, cmd *exec.Cmd) *program {
 	t.Helper()
 	p := &program{t: t, cmd: cmd, data: t.TempDir(), state: t.TempDir()}
 	p.wait = sync.OnceFunc(func() { p.cmd.Wait() })
-	p.cmd.Env = append(cmd.Environ(), cockpitEnv+"="+cockpit, "RAFTSCOPE_DATA="+p.data, "TERM=xterm-256color", "XDG_STATE_HOME="+p.state, "XDG_CONFIG_HOME="+t.TempDir())
+	p.cmd.Env = append(cmd.Environ(), cockpitEnv+"="+cockpit, "RAFTSCOPE_DATA="+p.data, "TERM=xterm-256color", "XDG_STATE_HOME="+p.state, "XDG_CONFIG_HOME=", "HOME="+t.TempDir())
 	tty, err := pty.StartWithSize(p.cmd, &pty.Winsize{Rows: 36, Cols: 120})
 	if err != nil {
 		t.Fatal(err)

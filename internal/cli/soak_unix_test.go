@@ -46,7 +46,7 @@ func TestSoakOfProgram(t *testing.T) {
 				Start: func(cols, rows int) (tuitest.Terminal, error) {
 					return tuitest.StartPty(tuitest.Command{
 						Path: played.Path, Args: args, Dir: work, Cols: cols, Rows: rows,
-						Env:      append(append(os.Environ(), "TERM=xterm-256color", "RAFTSCOPE_DATA="+data, "XDG_STATE_HOME="+state, "XDG_CONFIG_HOME="+state), played.Env...),
+						Env:      append(append(os.Environ(), "TERM=xterm-256color", "RAFTSCOPE_DATA="+data, "XDG_STATE_HOME="+state, "XDG_CONFIG_HOME=", "HOME="+state), played.Env...),
 						Features: tuitest.Features{Kitty: true, Sync: true},
 					})
 				},

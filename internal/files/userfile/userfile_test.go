@@ -8,16 +8,18 @@ import (
 )
 
 func TestState(t *testing.T) {
-	t.Setenv("HOME", "/home/someone")
-	for state, want := range map[string]string{
-		"/var/state": "/var/state/raftscope/history", "": "/home/someone/.local/state/raftscope/history", "relative": "/home/someone/.local/state/raftscope/history",
-	} {
+	home, other := t.TempDir(), t.TempDir()
+	t.Setenv("HOME", home)
+	t.Setenv("USERPROFILE", home) // for Windows
+	usual := filepath.Join(home, ".local", "state")
+	for state, want := range map[string]string{other: other, "": usual, "relative": usual} {
 		t.Setenv("XDG_STATE_HOME", state)
-		if got := State("history"); got != filepath.FromSlash(want) {
+		if got := State("history"); got != filepath.Join(want, "raftscope", "history") {
 			t.Errorf("%q: %s", state, got)
 		}
 	}
 	t.Setenv("HOME", "")
+	t.Setenv("USERPROFILE", "")
 	t.Setenv("XDG_STATE_HOME", "")
 	if got := State("history"); got != "" {
 		t.Error(got)
