@@ -61,7 +61,7 @@ func (p *program) isSane(before term.State) {
 func (p *program) quits() {
 	io.WriteString(p.tty, "q")
 	go func() {
-		for range 100 { // before the question, the key has no effect
+		for { // before the question, the key has no effect
 			time.Sleep(50 * time.Millisecond)
 			if _, err := io.WriteString(p.tty, "d"); err != nil {
 				return

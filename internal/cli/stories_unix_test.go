@@ -22,7 +22,7 @@ import (
 var (
 	inTmux = flag.Bool("tmux", false, "play stories in tmux instead of the emulator")
 	played = flag.String("program", "", "play stories with this `FILE` instead of the test's own program")
-	limit  = flag.Duration("limit", 30*time.Second, "largest time for a step of a story; other tests run at the same time")
+	limit  = flag.Duration("limit", 2*time.Minute, "largest time for a step of a story; other tests run at the same time")
 )
 
 // stories returns the options for stories, with the test binary as raftscope.

@@ -248,11 +248,12 @@ func (p *player) exit(_ bool, args []word) error {
 	if len(args) > 1 {
 		want += " " + args[1].text
 	}
-	deadline := time.Now().Add(p.limit)
+	limit := max(p.limit, hangLimit) // a shorter one is only for what the program leaves
+	deadline := time.Now().Add(limit)
 	end, ended := p.term.Ended()
 	for ; !ended; end, ended = p.term.Ended() {
 		if time.Now().After(deadline) {
-			return fmt.Errorf("the program still runs after %s", p.limit)
+			return fmt.Errorf("the program still runs after %s", limit)
 		}
 		time.Sleep(pollEvery)
 	}
@@ -262,7 +263,7 @@ func (p *player) exit(_ bool, args []word) error {
 	}
 	if end.Signal != syscall.SIGKILL { // who could have tidied up?
 		left := p.term.Left()
-		for deadline := time.Now().Add(lastLimit); len(left) > 0 && time.Now().Before(deadline); left = p.term.Left() {
+		for deadline := time.Now().Add(p.limit); len(left) > 0 && time.Now().Before(deadline); left = p.term.Left() {
 			time.Sleep(pollEvery)
 		}
 		if len(left) > 0 {
@@ -275,17 +276,14 @@ func (p *player) exit(_ bool, args []word) error {
 	return p.nothingLeft()
 }
 
-// lastLimit is how long what a program wrote last may take to be read: tmux hands
-// it on through another process.
-const lastLimit = time.Second
-
-// tidyLimit is how long what a program started may take to end behind it.
-const tidyLimit = 5 * time.Second
+// hangLimit is how long to wait for something that must happen. Only a failing test waits that long, so it can
+// allow for a very busy machine.
+const hangLimit = 2 * time.Minute
 
 // nothingLeft looks for processes and folders of a program that has ended.
 func (p *player) nothingLeft() error {
 	var left []string
-	for deadline := time.Now().Add(min(tidyLimit, p.limit)); time.Now().Before(deadline); time.Sleep(pollEvery) {
+	for deadline := time.Now().Add(p.limit); left == nil || time.Now().Before(deadline); time.Sleep(pollEvery) {
 		left = left[:0]
 		for _, process := range processes(p.term.Pid()) {
 			left = append(left, "process "+process.String())

@@ -17,7 +17,7 @@ import (
 )
 
 // inputLimit is how long a program may take to read what was typed.
-const inputLimit = 30 * time.Second
+const inputLimit = hangLimit
 
 // Pty is an emulator behind a pty.
 type Pty struct {

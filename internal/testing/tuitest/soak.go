@@ -29,7 +29,7 @@ type Soak struct {
 	// Restart says that the program may end with status 0, as some key may
 	// have it do; it is then started again.
 	Restart bool
-	Limit   time.Duration // for each heartbeat; 0 means 20 s
+	Limit   time.Duration // for each heartbeat; 0 means 2 minutes
 }
 
 // Soaked tells what was done.
@@ -41,7 +41,7 @@ type Soaked struct{ Inputs, Heartbeats, Restarts int }
 // script.
 func (s Soak) Run() (done Soaked, err error) {
 	if s.Limit == 0 {
-		s.Limit = 20 * time.Second
+		s.Limit = hangLimit
 	}
 	if s.Check == nil {
 		s.Check = notEmpty
@@ -226,7 +226,7 @@ func tidy(term Terminal, end End) error {
 		return fmt.Errorf("the program ended with %s and left in the terminal: %s", end, strings.Join(left, "; "))
 	}
 	var left []process
-	for deadline := time.Now().Add(tidyLimit); time.Now().Before(deadline); time.Sleep(pollEvery) {
+	for deadline := time.Now().Add(hangLimit); time.Now().Before(deadline); time.Sleep(pollEvery) {
 		if left = processes(term.Pid()); len(left) == 0 {
 			return nil
 		}

@@ -65,7 +65,7 @@ func TestSoak(t *testing.T) {
 func TestSoakOfRestless(t *testing.T) {
 	t.Parallel()
 	s := soak(t, "restless")
-	s.Inputs, s.Limit = 2*heartbeat, 5*time.Second
+	s.Inputs = 2 * heartbeat
 	if done, err := s.Run(); err != nil || done.Heartbeats != 2 {
 		t.Errorf("%+v, %v", done, err)
 	}
@@ -80,10 +80,9 @@ func TestSoakFails(t *testing.T) {
 	}{
 		{"panics", "the program ended with 2\nthe last inputs:\n", func(s *Soak) { s.Keys = map[Key]int{"!": 1, "x": 20} }, nil},
 		{"quits", "the program ended with 0\nthe last inputs:\n", func(s *Soak) { s.Keys, s.Restart = map[Key]int{"q": 1}, false }, nil},
-		{"hangs", "the program does not answer the size |the last row is not that of this size, for 4s", func(s *Soak) { s.Keys, s.Limit = map[Key]int{"x": 20, "h": 1}, 4*time.Second }, nil},
+		{"hangs", "the program does not answer the size |the last row is not that of this size, for ", func(s *Soak) { s.Keys = map[Key]int{"x": 20, "h": 1} }, nil},
 		{"leaves the mouse on", "the program ended with 0 and left in the terminal: the mouse (1002) on\n", func(s *Soak) { s.Keys = map[Key]int{"q": 1, "x": 20} }, []string{"mouse"}},
 		{"wrong screen", "row 1 is no size", func(s *Soak) {
-			s.Limit = 4 * time.Second
 			s.Check = func(s Screen) error {
 				if s.Rows == 16 {
 					return errRow
@@ -95,13 +94,21 @@ func TestSoakFails(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
-			s := soak(t, tt.args...)
-			tt.change(&s)
-			_, err := s.Run()
+			var err error
 			says := func(want string) bool { return err != nil && strings.Contains(err.Error(), want) }
-			if !slices.ContainsFunc(strings.Split(tt.want, "|"), says) || !says("seed 1, input ") {
-				t.Errorf("got error\n%v\nexpected in it\n%s", err, tt.want)
+			// Some failures only show when the limit is over. On a busy machine, a short one can end an earlier step.
+			for _, limit := range []time.Duration{2 * time.Second, 10 * time.Second, time.Minute} {
+				s := soak(t, tt.args...)
+				s.Limit = limit
+				tt.change(&s)
+				if _, err = s.Run(); err == nil {
+					break
+				}
+				if slices.ContainsFunc(strings.Split(tt.want, "|"), says) && says("seed 1, input ") {
+					return
+				}
 			}
+			t.Errorf("got error\n%v\nexpected in it\n%s", err, tt.want)
 		})
 	}
 }

@@ -27,7 +27,7 @@ type Options struct {
 	Programs map[string]Program
 	Update   bool          // write the screens anew instead of comparing them
 	Tmux     bool          // in tmux instead of the emulator
-	Limit    time.Duration // for each thing that is awaited; 0 means 20 s
+	Limit    time.Duration // for each thing that is awaited; 0 means 2 minutes
 	Env      []string      // for all programs
 }
 
@@ -123,7 +123,7 @@ func Play(file string, o Options) error {
 
 func (p *player) play(file string, script []line) (err error) {
 	if p.limit == 0 {
-		p.limit = 20 * time.Second
+		p.limit = hangLimit
 	}
 	if err := p.makeFolders(); err != nil {
 		return err
