@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"raftscope/internal/testing/recordertest"
@@ -91,23 +92,42 @@ func TestReadOnlyFolder(t *testing.T) {
 // TestQuietRunIsOnDisk checks that events reach the file soon, even if no more
 // follow and nobody calls Close. A full frame is written immediately.
 func TestQuietRunIsOnDisk(t *testing.T) {
-	f, path := create(t, recorder.FileOptions{})
-	events := recordertest.Workload(2 * recorder.FrameEvents)
-	if err := f.Take(events[:recorder.FrameEvents+3]); err != nil {
-		t.Fatal(err)
-	}
-	if _, got := readAll(t, path); len(got) != recorder.FrameEvents {
-		t.Errorf("%d events at once, expected a full frame", len(got))
-	}
-	for deadline := time.Now().Add(10 * time.Second); ; {
-		if _, got := readAll(t, path); len(got) == recorder.FrameEvents+3 {
-			break
+	synctest.Test(t, func(t *testing.T) {
+		f, path := create(t, recorder.FileOptions{})
+		events := recordertest.Workload(2 * recorder.FrameEvents)
+		if err := f.Take(events[:recorder.FrameEvents+3]); err != nil {
+			t.Fatal(err)
 		}
-		if time.Now().After(deadline) {
-			t.Fatal("the rest was never written")
+		if _, got := readAll(t, path); len(got) != recorder.FrameEvents {
+			t.Errorf("%d events at once, expected a full frame", len(got))
 		}
-		time.Sleep(10 * time.Millisecond)
-	}
+		time.Sleep(lostMax)
+		if _, got := readAll(t, path); len(got) != recorder.FrameEvents+3 {
+			t.Errorf("%d events after %s, expected all", len(got), lostMax)
+		}
+	})
+}
+
+// lostMax is the largest part of the run, before a kill, that may be missing.
+const lostMax = 250 * time.Millisecond
+
+// TestTrickleIsOnDisk checks that new events do not postpone the writing of older ones.
+func TestTrickleIsOnDisk(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const pendingMax = 10
+		f, path := create(t, recorder.FileOptions{})
+		events := recordertest.Workload(50)[:50]
+		for i := range events {
+			if err := f.Take(events[i : i+1]); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(lostMax / pendingMax)
+			synctest.Wait()
+			if _, got := readAll(t, path); i+1-len(got) >= pendingMax {
+				t.Fatalf("%d of %d events are in the file, so one has waited for %s", len(got), i+1, lostMax)
+			}
+		}
+	})
 }
 
 func TestManyGoroutines(t *testing.T) {

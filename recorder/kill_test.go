@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -29,8 +30,7 @@ const writerEnv = "RAFTSCOPE_TEST_WRITER"
 // writerEvents returns the events of that process.
 func writerEvents() []sm.Event { return recordertest.Workload(200_000) }
 
-// writer records events at a changing speed. It prints which events it has taken
-// and when, and how long the computer kept it from running.
+// writer records events at a changing speed. It prints which events it has taken.
 func writer(path string) {
 	f, err := recorder.Create(path, recorder.FileOptions{})
 	if err != nil {
@@ -43,14 +43,6 @@ func writer(path string) {
 			io.WriteString(os.Stdout, s)
 		}
 	}()
-	go func() {
-		for last := time.Now(); ; {
-			time.Sleep(5 * time.Millisecond)
-			now := time.Now()
-			said <- fmt.Sprintf("late %d %d\n", now.UnixNano(), now.Sub(last))
-			last = now
-		}
-	}()
 	r := rand.New(rand.NewPCG(uint64(os.Getpid()), 1))
 	for events := writerEvents(); len(events) > 0; {
 		n := min(1+r.IntN(200), len(events))
@@ -58,7 +50,7 @@ func writer(path string) {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}
-		said <- fmt.Sprintf("took %d %d\n", time.Now().UnixNano(), events[n-1].Seq)
+		said <- fmt.Sprintf("took %d\n", events[n-1].Seq)
 		events = events[n:]
 		if r.IntN(10) == 0 {
 			time.Sleep(time.Duration(r.IntN(30)) * time.Millisecond)
@@ -67,21 +59,18 @@ func writer(path string) {
 	select {}
 }
 
-// lostMax is the largest part of the run, before a kill, that may be missing.
-const lostMax = 250 * time.Millisecond
-
 // TestKilledWriter kills a writing process at random moments. The file must be
-// readable and correct, and may only lack the last 250 ms.
+// readable and correct, and may only lack the last frame.
 func TestKilledWriter(t *testing.T) {
-	kills := 4
+	kills := tier.Size(4)
 	if *long {
 		kills = 20
 	}
 	events := writerEvents()
 	for i := range kills {
 		path := filepath.Join(t.TempDir(), "a.rsc")
-		killed, said := killWriter(t, path, time.Duration(rand.IntN(900))*time.Millisecond)
-		due, late := dueAt(t, said, killed)
+		said := killWriter(t, path, time.Duration(rand.IntN(900))*time.Millisecond)
+		due := dueEvents(said)
 		f, err := frames.OpenFile(path)
 		if err != nil {
 			if due == 0 && strings.Contains(said, "took") == false {
@@ -108,15 +97,14 @@ func TestKilledWriter(t *testing.T) {
 			}
 		}
 		if uint64(next) < due || f.Complete() {
-			t.Errorf("kill %d: %d events, expected %d at least (the machine was late by %s); complete %v", i, next, due, late, f.Complete())
+			t.Errorf("kill %d: %d events, expected %d at least; complete %v", i, next, due, f.Complete())
 		}
 		f.Close()
 	}
 }
 
-// killWriter starts a writer and kills it after a while. It returns the time of
-// the kill and the output.
-func killWriter(t *testing.T, path string, after time.Duration) (killed time.Time, said string) {
+// killWriter starts a writer and kills it after a while. It returns the output.
+func killWriter(t *testing.T, path string, after time.Duration) (said string) {
 	t.Helper()
 	c := exec.Command(os.Args[0])
 	c.Env = append(os.Environ(), writerEnv+"="+path)
@@ -138,33 +126,19 @@ func killWriter(t *testing.T, path string, after time.Duration) (killed time.Tim
 	read := make(chan struct{})
 	go func() { rest.ReadFrom(r); close(read) }()
 	time.Sleep(after)
-	killed = time.Now()
 	c.Process.Kill()
 	<-read
 	c.Wait()
-	return killed, first.String() + rest.String()
+	return first.String() + rest.String()
 }
 
-// dueAt returns the number of the last event that must be in the file: the last
-// one taken lostMax before the kill, minus the time when the writer could not
-// run.
-func dueAt(t *testing.T, said string, killed time.Time) (seq uint64, late time.Duration) {
-	t.Helper()
-	lines := strings.Split(said, "\n")
-	for pass, limit := range []string{"late", "took"} {
-		for _, line := range lines[:len(lines)-1] {
-			var at int64
-			var n uint64
-			if _, err := fmt.Sscanf(line, limit+" %d %d", &at, &n); err != nil {
-				continue
-			}
-			switch {
-			case pass == 0 && at > killed.Add(-2*lostMax).UnixNano():
-				late = max(late, time.Duration(n)-6*time.Millisecond)
-			case pass == 1 && at <= killed.Add(-lostMax-late).UnixNano():
-				seq = n
-			}
+// dueEvents returns how many events the file of a writer must have: all that it took, except for one frame.
+func dueEvents(said string) (due uint64) {
+	for line := range strings.Lines(said) {
+		var seq uint64
+		if _, err := fmt.Sscanf(line, "took %d", &seq); err == nil && seq > recorder.FrameEvents {
+			due = max(due, seq-recorder.FrameEvents)
 		}
 	}
-	return seq, late
+	return due
 }

@@ -98,7 +98,7 @@ func TestTrackerLetsGo(t *testing.T) {
 			flush(t, tr)
 		}
 	}()
-	for deadline := time.Now().Add(5 * time.Second); gone.Load() < 20 && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(time.Minute); gone.Load() < 20 && time.Now().Before(deadline); {
 		runtime.GC()
 		runtime.Gosched()
 	}

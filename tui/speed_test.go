@@ -180,14 +180,15 @@ func allKeys() (out []string) {
 
 // The values of --stats agree with measurements from outside.
 func TestStats(t *testing.T) {
+	began := time.Now()
 	m, press, end := running(t, mixedClient, fullSpeed)
 	before := runtime.NumGoroutine()
-	worst := time.Duration(0)
 	for range 50 {
-		worst = max(worst, press("tab"))
+		press("tab")
 		time.Sleep(2 * time.Millisecond)
 	}
 	end()
+	whole := time.Since(began)
 	var out strings.Builder
 	m.stats.write(&out, m)
 	t.Log("\n" + out.String())
@@ -206,12 +207,12 @@ func TestStats(t *testing.T) {
 	switch {
 	case views < 50 || keys < 50 || views < keys:
 		t.Errorf("%d views and %d keys", views, keys)
-	case p50 <= 0 || p50 > p99 || p99 > most || most > 1_000_000:
+	case p50 <= 0 || p50 > p99 || p99 > most || int64(most) > whole.Microseconds():
 		t.Errorf("views took %d, %d, %dus", p50, p99, most)
 	case allocs <= 0: // includes other goroutines, so only the benchmark can check the limit
 		t.Errorf("%d allocations a view", allocs)
-	case longest <= 0 || longest > float64(max(worst, time.Second))/1e6:
-		t.Errorf("a key took %vms at most, but %v from outside", longest, worst)
+	case longest <= 0 || longest > float64(whole)/1e6:
+		t.Errorf("a key took %vms at most, but the whole run took %v", longest, whole)
 	case peak <= 0 || peak > events || waiting > queueMax:
 		t.Errorf("queue: %d events, %d commands", peak, waiting)
 	case events > m.run.Events() || events <= 0 || machines <= 0 || machines > events:

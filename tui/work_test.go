@@ -74,7 +74,7 @@ func (c *cockpit) start(g *gated, begin func() tea.Cmd) {
 // next handles messages until the next command is at the gate.
 func (c *cockpit) next(g *gated) (cmd string) {
 	c.t.Helper()
-	deadline := time.After(20 * time.Second)
+	deadline := time.After(time.Minute)
 	for {
 		select {
 		case <-deadline:

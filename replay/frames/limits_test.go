@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/klauspost/compress/zstd"
 
@@ -24,15 +24,13 @@ var errEOF = io.EOF
 // memoryMax is how many bytes of memory it may take to read a hostile file.
 const memoryMax = 64 << 20
 
-// allocated returns how many bytes do allocated, and how long it took.
-func allocated(do func()) (uint64, time.Duration) {
+// allocated returns how many bytes do allocated.
+func allocated(do func()) uint64 {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	began := time.Now()
 	do()
-	took := time.Since(began)
 	runtime.ReadMemStats(&after)
-	return after.TotalAlloc - before.TotalAlloc, took
+	return after.TotalAlloc - before.TotalAlloc
 }
 
 // TestTerabyteOfZeros: a sparse file may have a header or frames before the zeros, and the end of a closed
@@ -60,7 +58,7 @@ func TestTerabyteOfZeros(t *testing.T) {
 		}
 		sparse(t, path, 1<<40, test.back)
 		var got int
-		bytes, took := allocated(func() {
+		bytes := allocated(func() {
 			f, err := frames.OpenFile(path)
 			if (test.damage == 0) != (err != nil) {
 				t.Fatalf("%s: %v", test.name, err)
@@ -73,11 +71,43 @@ func TestTerabyteOfZeros(t *testing.T) {
 				f.Close()
 			}
 		})
-		if got != test.events || bytes > 4<<20 || took > 5*time.Second {
-			t.Errorf("%s: %d events, expected %d; %d bytes in %s", test.name, got, test.events, bytes, took)
+		if got != test.events || bytes > 4<<20 {
+			t.Errorf("%s: %d events, expected %d; %d bytes", test.name, got, test.events, bytes)
 		}
-		t.Logf("%s: %s, %d KiB", test.name, took, bytes>>10)
+		if n := bytesRead(t, path); n > 1<<30 {
+			t.Errorf("%s: %d MiB were read", test.name, n>>20)
+		}
 	}
+}
+
+// countingReader counts the bytes that are read from a file.
+type countingReader struct {
+	*os.File
+	bytes atomic.Int64
+}
+
+func (r *countingReader) ReadAt(p []byte, at int64) (int, error) {
+	r.bytes.Add(int64(len(p)))
+	return r.File.ReadAt(p, at)
+}
+
+// bytesRead returns how much of a file it takes to read all its events, or to refuse it.
+func bytesRead(t *testing.T, path string) int64 {
+	t.Helper()
+	file, err := os.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	info, err := file.Stat()
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &countingReader{File: file}
+	if f, err := frames.Open(io.NewSectionReader(r, 0, info.Size())); err == nil {
+		all(t, f)
+	}
+	return r.bytes.Load()
 }
 
 func sparse(t *testing.T, path string, size int64, back []byte) {
@@ -125,7 +155,7 @@ func TestCompressionBomb(t *testing.T) {
 	}
 	for _, test := range tests {
 		bad := append(bytes.Clone(head), test.frame...)
-		n, _ := allocated(func() {
+		n := allocated(func() {
 			f := open(t, bad)
 			if got := all(t, f); len(got) != 0 {
 				t.Errorf("%s: %d events", test.name, len(got))
@@ -154,7 +184,7 @@ func TestStringsThatGrow(t *testing.T) {
 	wire.Seal(b, wire.FrameHeader{Kind: wire.FrameEvents, Count: 1, Strings: 1, First: 1, Unpacked: uint32(len(payload))})
 	file := append(recording(t, false), b...)
 	var longest int
-	used, _ := allocated(func() {
+	used := allocated(func() {
 		for _, e := range all(t, open(t, file)) {
 			longest = max(longest, len(e.Text))
 		}
@@ -185,7 +215,7 @@ func TestIndexBomb(t *testing.T) {
 		b = append(b, frame...)
 	}
 	b = wire.AppendEnd(b, wire.Summary{Index: at, Frames: wire.FramesMax, Events: 20})
-	n, _ := allocated(func() {
+	n := allocated(func() {
 		if f := open(t, b); len(all(t, f)) != 20 || !f.Complete() {
 			t.Errorf("complete %v, damage %v", f.Complete(), f.Damage())
 		}

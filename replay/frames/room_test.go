@@ -27,7 +27,7 @@ func TestManyKinds(t *testing.T) {
 	for range 100 {
 		b = append(b, frame...)
 	}
-	n, _ := allocated(func() {
+	n := allocated(func() {
 		if kinds, err := open(t, b).Kinds(); !errors.Is(err, frames.ErrTooLarge) {
 			t.Errorf("%d kinds, %v", len(kinds), err)
 		}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"raftscope/internal/testing/recordertest"
@@ -25,7 +26,7 @@ func TestFollowOddChunks(t *testing.T) {
 	for seed := range uint64(4) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		path := write(t, whole[:starts[0]])
-		l, end, _ := following(t, path, options{})
+		l, end, _ := following(t, path, options{staleAfter: time.Hour})
 		for rest := whole[starts[0]:]; len(rest) > 0; {
 			n := min(1+r.IntN(1+2000*int(seed%2)+30), len(rest))
 			add(t, path, rest[:n])
@@ -53,7 +54,7 @@ func TestFollowRecorder(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, end, _ := following(t, path, options{})
+	l, end, _ := following(t, path, options{staleAfter: time.Hour})
 	until(t, l, "the end so far", func(p load.Progress) bool { return p.Following && l.Timeline().Events() == 0 && !p.Complete })
 	if err := w.WriteKinds(recordertest.Kinds()); err != nil {
 		t.Fatal(err)
@@ -66,7 +67,7 @@ func TestFollowRecorder(t *testing.T) {
 	}
 	// The recorder writes all events soon, even before it is closed.
 	p := until(t, l, "all events", func(p load.Progress) bool { return l.Timeline().Events() == len(events) && p.Following })
-	if p.Complete || p.Stale > 10*time.Second {
+	if p.Complete || p.Stale > 0 {
 		t.Errorf("%+v", p)
 	}
 	if err := w.Close(); err != nil {
@@ -83,6 +84,10 @@ func TestFollowRecorder(t *testing.T) {
 // complete it.
 func TestTornTail(t *testing.T) {
 	t.Parallel()
+	synctest.Test(t, testTornTail)
+}
+
+func testTornTail(t *testing.T) {
 	events := recordertest.Workload(300)[:300]
 	whole, starts := recording(t, events, 100)
 	path := write(t, whole[:starts[2]+100])
@@ -119,7 +124,7 @@ func TestOldFileIsStale(t *testing.T) {
 	}
 	l, end, stop := following(t, path, options{})
 	p := until(t, l, "staleness", func(p load.Progress) bool { return p.Stale > 0 })
-	if p.Stale < time.Hour || p.Stale > time.Hour+time.Minute || damaged(p) || l.Timeline().Events() != 100 {
+	if p.Stale < time.Hour || p.Stale > time.Since(old)+time.Minute || damaged(p) || l.Timeline().Events() != 100 {
 		t.Errorf("%+v", p)
 	}
 	stop()
@@ -234,6 +239,10 @@ func TestReadToTheEndBeforeReplaced(t *testing.T) {
 // TestFollowYoungFile: Open waits for a header that is not written yet.
 func TestFollowYoungFile(t *testing.T) {
 	t.Parallel()
+	synctest.Test(t, testFollowYoungFile)
+}
+
+func testFollowYoungFile(t *testing.T) {
 	events := recordertest.Workload(100)[:100]
 	whole, starts := recording(t, events, 100)
 	for _, have := range []int{0, 5, 30} {

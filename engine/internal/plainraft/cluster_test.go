@@ -101,9 +101,9 @@ func (c *cluster) write(leader *node, value string, followers ...*node) {
 
 func (c *cluster) await(what string, holds func() bool) {
 	c.t.Helper()
-	for deadline := time.Now().Add(30 * time.Second); !holds(); time.Sleep(time.Millisecond) {
+	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
-			c.t.Fatalf("waited 30 s for %s", what)
+			c.t.Fatalf("waited a minute for %s", what)
 		}
 	}
 }

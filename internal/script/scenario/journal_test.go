@@ -65,7 +65,10 @@ func TestInterruptedJournalsRunAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	interrupted := 0
-	for round := range 6 {
+	// How many commands end before their interruption depends on the machine, so more rounds may be needed.
+	const roundsMax = 100
+	enough := tier.Size(40)
+	for round := 0; round < tier.Size(6) || interrupted < enough && round < roundsMax; round++ {
 		s, err := engine.Start(clusterOf(uint64(round)), engine.SessionOptions{})
 		if err != nil {
 			t.Fatal(err)
@@ -90,7 +93,7 @@ func TestInterruptedJournalsRunAgain(t *testing.T) {
 			t.Errorf("round %d: the journal's run parts at %s", round, difference(s.Timeline(), other.Timeline()))
 		}
 	}
-	if interrupted < 40 {
+	if interrupted < enough {
 		t.Errorf("only %d commands were interrupted", interrupted)
 	}
 }

@@ -161,10 +161,10 @@ func TestRunsThatDoNotFit(t *testing.T) {
 func TestPlayIsCanceled(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
-	began := time.Now()
+	// The story would take hours, so Play only returns if it stops the cluster.
 	s, err := parse(t, packed{text: "cluster\n1000*advance 24h"}.word()).Play(ctx, engine.SessionOptions{})
-	if s != nil || !errors.Is(err, context.DeadlineExceeded) || time.Since(began) > 4*time.Second {
-		t.Errorf("got %v after %s", err, time.Since(began))
+	if s != nil || !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("got %v", err)
 	}
 }
 

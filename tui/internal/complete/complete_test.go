@@ -190,11 +190,10 @@ func TestManyNames(t *testing.T) {
 		_ = tl.AddKinds([]sm.KindSpec{k}) // some fail
 	}
 	s := Scope{Parser: command.ParserOf(tl), View: tl.View()}
+	const allocationsMax = 20_000 // a few for each kind, but far fewer than there are states
 	for _, line := range []string{"expect ", "break state:q", "break kind:kind", "hold ", "expect count "} {
-		begun := time.Now()
-		Complete(line, len(line), s)
-		if d := time.Since(begun); d > 3*time.Second {
-			t.Errorf("%q took %v", line, d)
+		if n := testing.AllocsPerRun(1, func() { Complete(line, len(line), s) }); n > allocationsMax {
+			t.Errorf("%q made %.0f allocations, expected at most %d", line, n, allocationsMax)
 		}
 	}
 }

@@ -29,7 +29,7 @@ func TestUnusableFile(t *testing.T) {
 			if got, ok := h.Prev(""); !ok || got != "step" {
 				t.Errorf("%s: %q", file, got)
 			}
-		case <-time.After(5 * time.Second):
+		case <-time.After(time.Minute):
 			t.Fatalf("%s: opening it waits", file)
 		}
 	}

@@ -188,11 +188,11 @@ func TestLong(t *testing.T) {
 	s.Filter = filter(t, tl, "set key1 1")
 	p := events.New()
 	for _, v := range []keys.Verb{"", pane.Top, pane.Down, pane.Up, pane.PageUp, pane.Bottom} {
-		start := time.Now()
+		before := p.Checked()
 		p.Do(v, s)
 		drawn(p, s, 80, 10)
-		if took := time.Since(start); took > 200*time.Millisecond { // many slices, but less than all events take
-			t.Errorf("%q took %v", v, took)
+		if n := p.Checked() - before; n > tl.Events()/2 { // a busy machine only checks fewer
+			t.Errorf("%q checked %d of %d events", v, n, tl.Events())
 		}
 	}
 	if text := p.Headline(s).Text; !strings.HasSuffix(text, " so far.") {
