@@ -72,6 +72,9 @@ func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 			continue
 		}
 		if late := tl.At(at).Now() - next[0].At; late > sendTime {
+			if surprise != "" && !golden.Reference() {
+				continue // with other selects, the deadlock begins at another entry
+			}
 			if next[0].Text == surprise {
 				surprise = ""
 				continue
