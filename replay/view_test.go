@@ -159,7 +159,9 @@ func TestEveryMomentOfSmallRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tl := h.timeline()
 			for n := range tl.Events() + 1 {
-				sameAt(t, tl, n)
+				if tier.Has(n) {
+					sameAt(t, tl, n)
+				}
 			}
 		})
 	}

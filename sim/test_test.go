@@ -18,6 +18,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/testing/planted"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )
@@ -157,6 +158,9 @@ func TestNoAllClear(t *testing.T) {
 		"bad Config":     {func(a *App) { a.Config = func(c *raft.Config) { c.ElectionTimeout = 1 } }, `ElectionTimeout`},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name == "constant" { // it takes far longer than the others
+				tier.FullOnly(t)
+			}
 			a := correct()
 			c.change(&a)
 			err := test(t, a, time.Second)

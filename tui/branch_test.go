@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -284,6 +285,7 @@ func TestImpatientTraveler(t *testing.T) {
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, seed)
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), written(t, 100, 30)
 			for range 300 {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/script/lesson"
+	"raftscope/internal/testing/tier"
 )
 
 // graded checks how the current branch does as homework. There is one text for the beginning of each grade.
@@ -225,6 +226,7 @@ func TestImpatientLearnerInThePast(t *testing.T) {
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, seed)
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), lessonAt(t, "second-chance", 3)
 			c.m.pace.set(fullSpeed)

@@ -306,6 +306,7 @@ func TestImpatientLearner(t *testing.T) {
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, seed)
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), smallCockpit(t, seed*3%10)
 			c.m.pace.set(fullSpeed)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
@@ -292,7 +293,7 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 		all = append(all, line)
 	}
 	running, recording := sevenSource(t), readSource(t, recordedTruncation(t))
-	for _, mode := range []struct {
+	for m, mode := range []struct {
 		name string
 		make func() *cockpit
 	}{
@@ -301,7 +302,10 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 		{"recording", func() *cockpit { return newCockpit(t, recording, Options{}, 120, 36).keys("end", "E", "E") }},
 	} {
 		t.Run(mode.name, func(t *testing.T) {
-			for _, line := range all {
+			for i, line := range all {
+				if !tier.Has(i + m) {
+					continue
+				}
 				c := mode.make()
 				c.shows(mode.name)
 				c.command(strings.ReplaceAll(line, "%", t.TempDir()))

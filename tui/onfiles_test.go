@@ -14,6 +14,7 @@ import (
 
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
 )
@@ -79,7 +80,7 @@ func TestFilesRandomKeys(t *testing.T) {
 	for i, files := range []evidence.Files{incidentFiles(), hostileFiles(), manyFiles(10), empty, gaps} {
 		random := rand.New(rand.NewPCG(uint64(i), 1))
 		c := newCockpit(t, filesSource(files), Options{Theme: "dark"}, 80, 24)
-		for range 400 {
+		for range tier.Size(400) {
 			at := tea.Mouse{X: random.IntN(c.m.display.size.W), Y: random.IntN(c.m.display.size.H - 1), Button: tea.MouseLeft}
 			switch n := random.IntN(20); {
 			case n == 0:

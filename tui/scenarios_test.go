@@ -7,6 +7,7 @@ import (
 
 	"raftscope"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
@@ -36,6 +37,7 @@ func TestWalkEveryScenario(t *testing.T) {
 	for i, file := range files {
 		name := strings.TrimSuffix(file, ".txt")
 		t.Run(name, func(t *testing.T) {
+			tier.Sample(t, i)
 			t.Parallel()
 			c := newCockpit(t, scenarioSource(t, name), Options{}, 80+20*(i%4), 24+6*(i%4))
 			for pages := 0; !c.m.walk().Over(); pages++ {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -65,6 +66,9 @@ func TestHealthyServersBreakNoRule(t *testing.T) {
 		"five":           {IDs: []string{"a", "b", "c", "d", "e"}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "old cluster" {
+				tier.FullOnly(t)
+			}
 			paths := servertest.Record(t, o, troubles)
 			for _, some := range [][]string{paths, paths[:1], paths[1:]} {
 				run := servertest.Join(t, some...)

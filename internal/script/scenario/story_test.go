@@ -259,6 +259,7 @@ func shared(t *testing.T, j *engine.Journal) string {
 // SnapshotInterval equals HeartbeatTimeout here. If both timers of the restarted node fire at the same time, their order
 // depends on how the interrupted command ended.
 func TestStoryWithSnapshotTimer(t *testing.T) {
+	tier.FullOnly(t)
 	j := byHand(t, "cluster seed=7 SnapshotThreshold=100 SnapshotInterval=1s TrailingLogs=10", []string{
 		"run until leader ; client rate=100 ; crash n3 ; advance 10s ; restart n3",
 		"12.693483s! advance 15s",

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 )
 
 // wantClock checks what a run says about the clock of p, compared with that of ref at the start of the world.
@@ -42,7 +43,7 @@ func wantWarnings(t *testing.T, r *Run, want ...string) {
 }
 
 func TestSkewAndDrift(t *testing.T) {
-	for _, c := range []struct {
+	for i, c := range []struct {
 		name         string
 		ahead        time.Duration
 		length, pace time.Duration
@@ -53,6 +54,7 @@ func TestSkewAndDrift(t *testing.T) {
 		{"idle for long", 3 * time.Hour, 10 * time.Minute, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.Sample(t, i)
 			w, n1, n2, n3 := three(t, c.length+sec)
 			n2.ahead = c.ahead
 			w.lead(n1, 2, 20*ms, c.length, c.pace, n2, n3)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 	promises "raftscope/replay/rules"
@@ -208,14 +209,14 @@ func TestGeneratedLines(t *testing.T) {
 	for range 4000 {
 		line := m.command().String()
 		verb := strings.Fields(line)[0]
-		if _, err := parser.Line(line); err != nil || seen[verb] == 4 {
+		if _, err := parser.Line(line); err != nil || seen[verb] == tier.Size(4) {
 			continue // some are invalid
 		}
 		seen[verb]++
 		walk(t, line, tried)
 	}
 	for _, v := range grammar.Verbs() {
-		if seen[v.Name] < 3 {
+		if seen[v.Name] < tier.Size(3) {
 			t.Errorf("%s was tried %d times", v.Name, seen[v.Name])
 		}
 	}

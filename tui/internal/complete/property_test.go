@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/command"
 )
 
@@ -50,7 +51,10 @@ func TestNoPrefixIsWrongAndEveryWordIsFound(t *testing.T) {
 		lines = sample(lines)
 	}
 	tried := map[string]bool{}
-	for _, line := range lines {
+	for i, line := range lines {
+		if !tier.Has(i) {
+			continue
+		}
 		walk(t, line, tried)
 	}
 }

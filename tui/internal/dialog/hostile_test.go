@@ -7,6 +7,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftscope/internal/breaks"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
@@ -41,7 +42,10 @@ func hostileDialogs(text string) []Dialog {
 func TestHostile(t *testing.T) {
 	colors := &theme.New(theme.Dark).Palette
 	for _, text := range hostile {
-		for _, d := range hostileDialogs(text) {
+		for n, d := range hostileDialogs(text) {
+			if len(text) > 1000 && !tier.Has(n) {
+				continue
+			}
 			all := [][2]int{{80, 24}, {60, 16}, {200, 60}, {7, 5}, {3, 3}, {1, 1}, {200, 1}, {1, 60}, {0, 0}}
 			if len(text) > 1000 { // to save time
 				all = all[:2]

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/tui/internal/find"
@@ -71,6 +72,9 @@ func TestNext(t *testing.T) {
 		all := wanted(tl, f)
 		x := find.NewIndex(tl, f)
 		for from := -2; from < tl.Events()+2; from += 37 {
+			if !tier.Has(from + 2) {
+				continue
+			}
 			for _, dir := range []int{1, -1} {
 				want := nearest(all, from, dir)
 				got, slices := from, 0

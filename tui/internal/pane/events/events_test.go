@@ -10,6 +10,7 @@ import (
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -216,7 +217,10 @@ func TestHostile(t *testing.T) {
 		}
 	}
 	tl := timelinetest.Of(t, script.Events)
-	for _, size := range [][2]int{{200, 60}, {80, 20}, {33, 5}, {7, 9}, {2, 2}, {1, 1}, {0, 0}, {300, 1}} {
+	for i, size := range [][2]int{{200, 60}, {80, 20}, {33, 5}, {7, 9}, {2, 2}, {1, 1}, {0, 0}, {300, 1}} {
+		if !tier.Has(i) {
+			continue
+		}
 		for n := 0; n <= tl.Events(); n += 3 {
 			s, p := scene(tl.At(n)), events.New()
 			text := drawn(p, s, size[0], size[1])
@@ -277,6 +281,7 @@ func TestHeadlineFollowsList(t *testing.T) {
 
 // The selected machine is the one at the cursor, even if it takes long to find an event that matches.
 func TestSelectLate(t *testing.T) {
+	tier.FullOnly(t)
 	tl := timelinetest.Large(t, 1<<15)
 	s, p := scene(tl.View()), events.New()
 	s.Filter = filter(t, tl, "set key1 1")
@@ -294,7 +299,8 @@ func TestSelectLate(t *testing.T) {
 // That depends on the slice in which the last events are checked, so the runs have many lengths.
 func TestNothingLeftForDrawing(t *testing.T) {
 	all := recordertest.Workload(6000)
-	for n := 4000; n < 6000; n += 50 {
+	for i := range tier.Size(40) {
+		n := 4000 + 50*i
 		tl := replay.NewTimeline()
 		if err := errors.Join(tl.AddKinds(recordertest.Kinds()), tl.Append(all[:n])); err != nil {
 			t.Fatal(err)

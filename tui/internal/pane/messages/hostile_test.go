@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -14,7 +15,7 @@ import (
 // TestHostile draws runs that make no sense in all sizes, while keys are pressed. Exactly one row is marked.
 func TestHostile(t *testing.T) {
 	verbs := slices.Concat(paneKeys.Bindings, pane.Motion.Bindings)
-	for seed := range uint64(10) {
+	for seed := range uint64(tier.Size(10)) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		tl := timelinetest.Hostile(t, r, 1+r.IntN(40))
 		p := &Pane{}
