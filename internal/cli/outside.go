@@ -112,12 +112,16 @@ func absolute(path string) string {
 	return path
 }
 
-// withoutLinks returns where a path leads, or the path itself if it leads nowhere.
+// withoutLinks returns where a path leads. If its end does not exist, that part stays as it is.
 func withoutLinks(path string) string {
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		return real
 	}
-	return path
+	folder, name := filepath.Split(path) // Dir would remove a ".." after a link
+	if folder = strings.TrimSuffix(folder, string(filepath.Separator)); !filepath.IsAbs(folder) || folder == path {
+		return path
+	}
+	return filepath.Join(withoutLinks(folder), name)
 }
 
 // name prints the files that are outside, one per line.

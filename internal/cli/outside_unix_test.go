@@ -61,6 +61,21 @@ func TestReach(t *testing.T) {
 	}
 }
 
+// On macOS, /tmp and /var are links.
+func TestReachOfMissingFilesBelowALink(t *testing.T) {
+	root := strangersFolder(t)
+	if err := os.Symlink("theirs", "shortcut"); err != nil {
+		t.Fatal(err)
+	}
+	for from, want := range map[string]string{"missing": "", "missing/raft.db": "", "../missing": "/missing", "down/missing": "/mine/deep/missing"} {
+		r := newReach("shortcut/s.txt")
+		r.addStore(t.Context(), "shortcut", from)
+		if got := strings.TrimPrefix(strings.Join(r.outside, " "), root); got != want {
+			t.Errorf("from=%s reads %q outside, want %q", from, got, want)
+		}
+	}
+}
+
 func TestHeadlessNamesOutsideFiles(t *testing.T) {
 	root := strangersFolder(t)
 	for _, args := range []string{"run theirs/s.txt", "shrink theirs/s.txt", "kinds --coverage theirs/s.txt", "learn --handout theirs/s.txt",
