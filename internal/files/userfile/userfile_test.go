@@ -53,7 +53,10 @@ func TestReadWrite(t *testing.T) {
 }
 
 func TestErrorNamesTheFile(t *testing.T) {
-	folder := t.TempDir() // a file cannot replace it
+	folder, err := filepath.EvalSymlinks(t.TempDir()) // a file cannot replace it
+	if err != nil {
+		t.Fatal(err)
+	}
 	if err := os.WriteFile(filepath.Join(folder, "x"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
