@@ -104,8 +104,9 @@ func (c *classroom) edit(from, to, version string, texts ...string) {
 
 // TestHomework checks two recordings for each lesson: a solution that is not the author's, and a near miss.
 func TestHomework(t *testing.T) {
+	tier.FullOnly(t)
 	c := newClassroom(t, "homework")
-	for i, h := range []struct{ lesson, right, nearly string }{
+	for _, h := range []struct{ lesson, right, nearly string }{
 		{"one-write", "crash n3; write n2 set y 1 wait", "write n2 set y 1 wait; crash n3"},
 		{"election", "drop vote-rpc n1>n2 count=1; elect n1; run until leader", "elect n1; advance 9s"},
 		{"majority", "delay disk n2 by=20ms; delay disk n3 by=20ms; write n1 set x 5 wait", "delay disk n2 by=20ms; write n1 set x 5 wait"},
@@ -119,9 +120,6 @@ func TestHomework(t *testing.T) {
 		{"members", "remove n3; advance 9s", "remove n1; advance 9s"},
 		{"torn-vote", "restart n3; elect n3; advance 1s; restart n2; advance 5s", "restart n2; advance 5s; restart n3; advance 9s"},
 	} {
-		if !tier.Has(i) {
-			continue
-		}
 		c.solve(h.lesson+"-right.rsc", h.lesson, "#!", h.right)
 		c.solve(h.lesson+"-nearly.rsc", h.lesson, "#!", h.nearly)
 		c.learn(statusOK, fmt.Sprintf("--check %s %[1]s-right.rsc", h.lesson))
