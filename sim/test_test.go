@@ -103,6 +103,7 @@ func TestFailureThatDoesNotRepeat(t *testing.T) {
 }
 
 func TestShrinkingShortensAnOutage(t *testing.T) {
+	tier.FullOnly(t)
 	needRepeatableRuns(t)
 	t.Parallel()
 	f := &failure{app: register(t, public(planted.Named("lease-1s")))}

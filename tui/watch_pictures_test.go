@@ -11,6 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 	"raftscope/tui/internal/theme"
 )
 
@@ -24,6 +25,7 @@ var livePicture = picture{
 
 // TestLiveDocs compares the pictures of the live view, its screen in the manual and its screens at all sizes with one run.
 func TestLiveDocs(t *testing.T) {
+	tier.FullOnly(t)
 	src := livePicture.source(t)
 	for _, name := range []string{theme.Dark, theme.Light} {
 		golden.Same(t, filepath.Join(picturesFolder, livePicture.name+"-"+name+".svg"), livePicture.draw(t, src, name))

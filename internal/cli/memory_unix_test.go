@@ -39,6 +39,7 @@ func endsFull(t *testing.T, cmd *exec.Cmd) {
 }
 
 func TestRunStopsBeforeMemoryIsFull(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "run.rsc")
 	cmd := crowded("run", "--record", file, "-")

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 )
 
@@ -34,6 +35,9 @@ func TestSoakOfProgram(t *testing.T) {
 		"live": nil, "scenario": {"open", "hold-quorum"}, "recording": {"replay", recording},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "live" {
+				tier.FullOnly(t)
+			}
 			t.Parallel()
 			played := stories(t).Programs["raftscope"]
 			data, work, state := t.TempDir(), t.TempDir(), t.TempDir()

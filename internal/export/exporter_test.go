@@ -9,6 +9,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/export"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -121,6 +122,7 @@ func heap() uint64 {
 
 // A finished machine is forgotten, but a later link still finds its kind and its root.
 func TestLongRun(t *testing.T) {
+	tier.FullOnly(t)
 	const machines = 300_000
 	var last export.Machine
 	written := 0

@@ -14,6 +14,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
@@ -140,6 +141,7 @@ func bomb(t *testing.T, c byte, size int, h wire.FrameHeader) []byte {
 }
 
 func TestCompressionBomb(t *testing.T) {
+	tier.FullOnly(t)
 	head := recording(t, false)
 	tests := []struct {
 		name  string

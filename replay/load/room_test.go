@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"
@@ -42,6 +43,7 @@ func TestRoomForCalls(t *testing.T) {
 
 // TestRoom: a file that needs much more memory than a real run is refused early. Many short notes are fine.
 func TestRoom(t *testing.T) {
+	tier.FullOnly(t)
 	long := strings.Repeat("long ", 8<<10)
 	for _, test := range []struct {
 		name    string

@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -87,7 +88,7 @@ func names(tl *replay.Timeline, exec sm.ID) string {
 // centuries.
 func TestDamaged(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
-	for range 30 {
+	for range tier.Size(30) {
 		var events []sm.Event
 		for _, e := range recordertest.Workload(3000) {
 			if e.Type == sm.Moved && r.IntN(10) == 0 {

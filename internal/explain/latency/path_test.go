@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -61,7 +62,7 @@ func matches(pattern, text string) bool {
 // TestLeaderWaits has each place on the leader where a write can wait.
 func TestLeaderWaits(t *testing.T) {
 	const last, main = 0, " for n2's main goroutine, which "
-	for _, test := range []struct {
+	for i, test := range []struct {
 		scenario       string
 		write          int
 		name, sentence string
@@ -104,6 +105,7 @@ func TestLeaderWaits(t *testing.T) {
 		{"frozen", last, "queue for n2's disk, held", "has waited # ms" + main + "is writing entry 6, while n2 is frozen", catalog.Append},
 	} {
 		t.Run(test.scenario, func(t *testing.T) {
+			tier.Sample(t, i)
 			v := leaderRun(t, test.scenario)
 			sameAsIndex(t, v, addsUp(t, v))
 			exec := v.LastExec()

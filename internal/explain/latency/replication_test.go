@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/servertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -20,7 +21,7 @@ const onlyN1 = "run until leader n2 ; write n2 set warm 1 wait ; advance 200ms ;
 // The path of the newest write must have a stretch with that reason, which takes at least a fifth of its time.
 func TestReplicationWaits(t *testing.T) {
 	const write, answered = "write n2 set x 1 ; ", "run until answered"
-	for _, test := range []struct{ name, options, lines, want string }{
+	for i, test := range []struct{ name, options, lines, want string }{
 		{"one batch per wake-up", "", "run until leader n2 ; write n2 set warm 1 wait ; run until idle ; delay append n1 by=10ms ; delay append n3 by=10ms ; write n2 set x 1 x400 ; " + answered,
 			"the timer that wakes the replication to n3 (CommitTimeout=50ms), because a pipeline sends only one batch of MaxAppendEntries (64) per wake-up"},
 		{"no pipeline", "inflight=1", onlyN1 + "delay append n1 by=80ms count=1 ; " + write + "advance 10ms ; " + write + answered,
@@ -83,6 +84,7 @@ func TestReplicationWaits(t *testing.T) {
 			"a majority (2 of 3 voters) while n3 was down and n1 was cut off"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
+			tier.Sample(t, i)
 			v := scenariotest.Lines(t, "cluster seed=1 "+test.options+"\n"+test.lines).View()
 			checkPaths(t, v, new(tally))
 			exec := v.Newest(catalog.Exec, "")

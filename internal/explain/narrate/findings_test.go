@@ -28,6 +28,7 @@ func TestMain(m *testing.M) {
 // TestFindings compares what a screen says in whole runs with a golden file. After a change, read the
 // new lines aloud: each must be true at its moment, and clear at the first reading.
 func TestFindings(t *testing.T) {
+	tier.FullOnly(t)
 	s := storyteller{said: map[string]bool{}}
 	for _, name := range []string{"election", "truncation", "lost-write", "told-error-applied", "hold-quorum", "freeze", "disk-errors", "transfer",
 		"config-rollback", "snapshot-install", "follower-batch", "split-vote", "clients", "remove-leader", "message-faults", "torn-vote"} {

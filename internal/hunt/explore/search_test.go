@@ -19,6 +19,7 @@ import (
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/hunt/shrink"
 	"raftscope/internal/testing/golden"
+	"raftscope/internal/testing/tier"
 )
 
 func TestJobsMakeNoDifference(t *testing.T) {
@@ -103,6 +104,7 @@ func TestLongerSearchExtends(t *testing.T) {
 
 // The state and the folder must not grow with the number of seeds.
 func TestEndlessSearchIsBounded(t *testing.T) {
+	tier.FullOnly(t)
 	synctest.Test(t, func(t *testing.T) {
 		opt := seeds(t, 0, 100)
 		sum, err := try(t, opt, model(), 100*time.Second)

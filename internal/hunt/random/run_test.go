@@ -37,6 +37,7 @@ func trialsOf(t *testing.T, seed uint64, length time.Duration) (all []Trial) {
 }
 
 func TestSameSeedSameTrials(t *testing.T) {
+	tier.FullOnly(t)
 	needsSameSchedule(t)
 	long, short := trialsOf(t, 1, 90*time.Second), trialsOf(t, 1, 45*time.Second)
 	if len(short) < 2 || len(long) <= len(short) || !reflect.DeepEqual(short, long[:len(short)]) {

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"raftscope/internal/incident/serverlog/envelope"
+	"raftscope/internal/testing/tier"
 )
 
 // logged is a call of raft's logger. The templates in testdata/forms.txtar use its fields and methods.
@@ -141,6 +142,7 @@ func TestFormsAgree(t *testing.T) {
 	all := forms(t)
 	for i, f := range all {
 		t.Run(f.Name(), func(t *testing.T) {
+			tier.Sample(t, i)
 			for seed := range uint64(4) {
 				random := rand.New(rand.NewPCG(seed, uint64(i)))
 				names := []string{"alpha", "beta", "east", "s1", "db-0", "node_3", "mar-2", "ip-10-0-0-7", "A", "3f2a9c1be0d4"}

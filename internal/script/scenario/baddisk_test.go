@@ -11,6 +11,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -73,6 +74,7 @@ func TestBrokenDisks(t *testing.T) {
 			text = append(text, c.one(c.command(), c.command(), c.brokenDisk(), c.badDisk(), "write leader set a 1 x3"))
 		}
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, n)
 			first, digest := playBroken(t, cluster, text, 0)
 			checkSentences(t, first)
 			end := first.View()

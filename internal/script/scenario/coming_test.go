@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -33,9 +34,10 @@ func TestComing(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	for _, path := range golden.Scenarios(t) {
+	for i, path := range golden.Scenarios(t) {
 		name := strings.TrimSuffix(filepath.Base(path), ".txt")
 		t.Run(name, func(t *testing.T) {
+			tier.Sample(t, i)
 			t.Parallel()
 			r := runOnce(t, path)
 			if r.err != nil {

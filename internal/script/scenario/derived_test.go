@@ -123,7 +123,7 @@ func TestDerivedRareStates(t *testing.T) {
 			"waits for compact"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			tier.Sample(t, i)
+			tier.Sample(t, i-1) // the second case is much shorter
 			t.Parallel()
 			s, err := engine.Start(enginetest.Cluster(t, c.cluster), engine.SessionOptions{})
 			if err != nil {

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -31,6 +32,7 @@ func TestJumpsBack(t *testing.T) {
 	for n := range *stories {
 		seed := uint64(*firstStory + 200_000 + n)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.Sample(t, n)
 			c, cluster := newCommander(seed)
 			opt := engine.SessionOptions{Checkpoints: engine.NewCheckpoints()}
 			defer opt.Checkpoints.Close()

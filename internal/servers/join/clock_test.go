@@ -228,7 +228,7 @@ func TestSlowRequestDoesNotSpoilClocks(t *testing.T) {
 
 // TestRandomHistories has five servers with random clocks. Between terms, some restart, and some are cut off.
 func TestRandomHistories(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range uint64(tier.Size(6)) {
 		const terms, length = 6, 6 * sec
 		w := newWorld(t, seed, "n1", "n2", "n3", "n4", "n5")
 		w.jitter = 20 * us << (seed % 6)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/testing/tier"
 )
 
 // retried is a request that the leader sends more than once.
@@ -77,7 +78,7 @@ func TestTwins(t *testing.T) {
 
 // TestLossyNetworks loses requests, responses and batches at random. No link may be wrong, and few may be missing.
 func TestLossyNetworks(t *testing.T) {
-	for seed := range uint64(18) {
+	for seed := range uint64(tier.Size(18)) {
 		w := newWorld(t, seed, "n1", "n2")
 		n1, n2 := w.start(0, 0, 20*sec), w.start(1, 0, 20*sec)
 		n2.ahead, n2.drift, w.jitter = time.Duration(w.rand.Int64N(int64(time.Hour))), 400*w.rand.Float64()-200, w.between(20*us<<(seed%6))

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 var long = flag.Bool("long", false, "soak with 1,000 inputs, not 200")
@@ -63,6 +65,7 @@ func TestSoak(t *testing.T) {
 
 // TestSoakOfRestless: a program that draws all the time is no failure.
 func TestSoakOfRestless(t *testing.T) {
+	tier.FullOnly(t)
 	t.Parallel()
 	s := soak(t, "restless")
 	s.Inputs = 2 * heartbeat

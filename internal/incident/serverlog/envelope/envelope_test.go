@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftscope/internal/testing/tier"
 )
 
 var vocabulary = NewVocabulary([]Clue{{Text: "election won"}, {Text: "node recovered", Bare: true}, {Text: "stepping down", Sure: true}},
@@ -136,6 +138,7 @@ func (g *gauge) Read([]byte) (int, error) {
 
 // TestMemoryIsBounded measures at the end of 12 MiB that are one value, one line or one record.
 func TestMemoryIsBounded(t *testing.T) {
+	tier.FullOnly(t)
 	const repeats = 3000
 	filler := strings.Repeat("x", 4<<10)
 	for _, c := range []struct {
