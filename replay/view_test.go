@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -158,7 +159,9 @@ func TestEveryMomentOfSmallRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tl := h.timeline()
 			for n := range tl.Events() + 1 {
-				sameAt(t, tl, n)
+				if tier.Has(n) {
+					sameAt(t, tl, n)
+				}
 			}
 		})
 	}
@@ -183,7 +186,7 @@ func restarted(t *testing.T) *history {
 func TestMomentsOfALongRun(t *testing.T) {
 	tl := build(t, [][]sm.Event{recordertest.Workload(6000)})
 	r := rand.New(rand.NewPCG(1, 1))
-	for range 25 {
+	for range tier.Size(25) {
 		sameAt(t, tl, r.IntN(tl.Events()+1))
 	}
 }
@@ -192,7 +195,7 @@ func TestMomentsOfALongRun(t *testing.T) {
 func TestMomentsOfNonsense(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 8))
 	whole := append(restarted(t).Events, recordertest.Workload(300)...)
-	for range 40 {
+	for range tier.Size(40) {
 		tl := build(t, [][]sm.Event{mutilated(r, whole)})
 		for range 3 {
 			sameAt(t, tl, r.IntN(tl.Events()+1))

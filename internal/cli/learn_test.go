@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/sm"
 )
@@ -103,6 +104,7 @@ func (c *classroom) edit(from, to, version string, texts ...string) {
 
 // TestHomework checks two recordings for each lesson: a solution that is not the author's, and a near miss.
 func TestHomework(t *testing.T) {
+	tier.FullOnly(t)
 	c := newClassroom(t, "homework")
 	for _, h := range []struct{ lesson, right, nearly string }{
 		{"one-write", "crash n3; write n2 set y 1 wait", "write n2 set y 1 wait; crash n3"},

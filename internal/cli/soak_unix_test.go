@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"testing"
 
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 )
 
@@ -34,6 +35,9 @@ func TestSoakOfProgram(t *testing.T) {
 		"live": nil, "scenario": {"open", "hold-quorum"}, "recording": {"replay", recording},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "live" {
+				tier.FullOnly(t)
+			}
 			t.Parallel()
 			played := stories(t).Programs["raftscope"]
 			data, work, state := t.TempDir(), t.TempDir(), t.TempDir()
@@ -46,7 +50,7 @@ func TestSoakOfProgram(t *testing.T) {
 				Start: func(cols, rows int) (tuitest.Terminal, error) {
 					return tuitest.StartPty(tuitest.Command{
 						Path: played.Path, Args: args, Dir: work, Cols: cols, Rows: rows,
-						Env:      append(append(os.Environ(), "TERM=xterm-256color", "RAFTSCOPE_DATA="+data, "XDG_STATE_HOME="+state, "XDG_CONFIG_HOME="+state), played.Env...),
+						Env:      append(append(os.Environ(), "TERM=xterm-256color", "RAFTSCOPE_DATA="+data, "XDG_STATE_HOME="+state, "XDG_CONFIG_HOME=", "HOME="+state), played.Env...),
 						Features: tuitest.Features{Kitty: true, Sync: true},
 					})
 				},

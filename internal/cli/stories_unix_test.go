@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/recordertest"
+	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
 	"raftscope/sm"
 )
@@ -21,7 +22,7 @@ import (
 var (
 	inTmux = flag.Bool("tmux", false, "play stories in tmux instead of the emulator")
 	played = flag.String("program", "", "play stories with this `FILE` instead of the test's own program")
-	limit  = flag.Duration("limit", 30*time.Second, "largest time for a step of a story; other tests run at the same time")
+	limit  = flag.Duration("limit", 2*time.Minute, "largest time for a step of a story; other tests run at the same time")
 )
 
 // stories returns the options for stories, with the test binary as raftscope.
@@ -77,8 +78,9 @@ func TestStories(t *testing.T) {
 	}
 	hostile := filepath.Join(t.TempDir(), "hostile.rsc")
 	writeHistory(t, hostile, hostileEvents())
-	for _, file := range files {
+	for i, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txtar"), func(t *testing.T) {
+			tier.Sample(t, i)
 			t.Parallel()
 			o := stories(t)
 			o.Env = append(o.Env, "HOSTILE="+hostile)

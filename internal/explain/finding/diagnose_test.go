@@ -9,17 +9,19 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 )
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 
 // If a detector also claims another finding's violation, it would claim those of new bugs too.
 func TestNoDetectorClaimsAnotherFinding(t *testing.T) {
-	for _, f := range finding.All() {
-		if len(f.Rules) == 0 {
+	for i, f := range finding.All() {
+		if len(f.Rules) == 0 || !tier.Has(i) {
 			continue
 		}
 		if got := finding.Claims(scenariotest.Run(t, f.Name).View()); !slices.Equal(got, []string{f.Name}) {

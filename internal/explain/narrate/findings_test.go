@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,12 +21,14 @@ import (
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 
 // TestFindings compares what a screen says in whole runs with a golden file. After a change, read the
 // new lines aloud: each must be true at its moment, and clear at the first reading.
 func TestFindings(t *testing.T) {
+	tier.FullOnly(t)
 	s := storyteller{said: map[string]bool{}}
 	for _, name := range []string{"election", "truncation", "lost-write", "told-error-applied", "hold-quorum", "freeze", "disk-errors", "transfer",
 		"config-rollback", "snapshot-install", "follower-batch", "split-vote", "clients", "remove-leader", "message-faults", "torn-vote"} {

@@ -10,16 +10,19 @@ import (
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
 	os.Setenv("TMPDIR", datadir.Base()) // in memory, the tests do not wait for thousands of fsyncs
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 
 // With real clusters and short seeds, two shards give what one job gives.
 func TestRealClusters(t *testing.T) {
+	tier.FullOnly(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}

@@ -13,6 +13,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -37,8 +38,10 @@ func TestJournalsRunAgain(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
-	for _, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
+	for i, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			tier.Sample(t, i)
+			t.Parallel()
 			first := runOnce(t, path).verdict
 			s := again(t, first.Kept)
 			if s.Digest().String() != first.Digest {
@@ -62,7 +65,10 @@ func TestInterruptedJournalsRunAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	interrupted := 0
-	for round := range 6 {
+	// How many commands end before their interruption depends on the machine, so more rounds may be needed.
+	const roundsMax = 100
+	enough := tier.Size(40)
+	for round := 0; round < tier.Size(6) || interrupted < enough && round < roundsMax; round++ {
 		s, err := engine.Start(clusterOf(uint64(round)), engine.SessionOptions{})
 		if err != nil {
 			t.Fatal(err)
@@ -87,7 +93,7 @@ func TestInterruptedJournalsRunAgain(t *testing.T) {
 			t.Errorf("round %d: the journal's run parts at %s", round, difference(s.Timeline(), other.Timeline()))
 		}
 	}
-	if interrupted < 40 {
+	if interrupted < enough {
 		t.Errorf("only %d commands were interrupted", interrupted)
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -190,7 +191,7 @@ func TestStoryWithFile(t *testing.T) {
 // TestSavedAndSharedStories saves and shares random sessions, in which some commands are interrupted. Every
 // second one ends at a random event.
 func TestSavedAndSharedStories(t *testing.T) {
-	for n := range *stories {
+	for n := range tier.Size(*stories) {
 		seed := uint64(*firstStory + 300_000 + n)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			c, first := newCommander(seed)
@@ -258,6 +259,7 @@ func shared(t *testing.T, j *engine.Journal) string {
 // SnapshotInterval equals HeartbeatTimeout here. If both timers of the restarted node fire at the same time, their order
 // depends on how the interrupted command ended.
 func TestStoryWithSnapshotTimer(t *testing.T) {
+	tier.FullOnly(t)
 	j := byHand(t, "cluster seed=7 SnapshotThreshold=100 SnapshotInterval=1s TrailingLogs=10", []string{
 		"run until leader ; client rate=100 ; crash n3 ; advance 10s ; restart n3",
 		"12.693483s! advance 15s",

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/export/html"
 	"raftscope/internal/testing/scenariotest"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -26,14 +27,16 @@ import (
 // TestMain makes the test binary a cluster if a session started it as one.
 func TestMain(m *testing.M) {
 	engine.MaybeDebuggee()
+	tier.RelaxGC()
 	os.Exit(m.Run())
 }
 
 // TestViewsAgree: the text, the screen, the page and the picture of a tree have the same machines. The runs have
 // batches, removed entries, and messages that begin long after the client's answer.
 func TestViewsAgree(t *testing.T) {
-	for _, name := range []string{"batching", "truncation", "follower-batch", "told-error-applied"} {
+	for i, name := range []string{"batching", "truncation", "follower-batch", "told-error-applied"} {
 		t.Run(name, func(t *testing.T) {
+			tier.Sample(t, i)
 			v := scenariotest.Run(t, name).View()
 			page := pageOf(t, v)
 			writes := v.ByKind(catalog.Exec)
