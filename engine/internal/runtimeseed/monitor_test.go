@@ -18,12 +18,13 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"raftscope/internal/rawio"
+	"raftscope/internal/testing/tier"
 )
 
 // TestRuntimeLayout compares our offsets with those that the compiler gives this release's runtime on each system.
 func TestRuntimeLayout(t *testing.T) {
 	systems := []string{runtime.GOOS + "/" + runtime.GOARCH}
-	if os.Getenv("RAFTSCOPE_TESTS") == "full" {
+	if tier.Full() {
 		systems = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64", "windows/amd64", "windows/arm64"}
 	}
 	for _, system := range systems {
