@@ -7,6 +7,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/windows"
+
+	"raftscope/engine/internal/peek"
 )
 
 // startChild starts a debuggee that ends with this process. It has its own process group, so that Ctrl-C in the console
@@ -74,7 +76,7 @@ func abortThread(p *os.Process, id uint32) {
 	defer windows.ResumeThread(thread)
 	c := &threadContext{parts: contextControl}
 	getThreadContext.Call(uintptr(thread), uintptr(unsafe.Pointer(c)))
-	abort, _ := codeOf("runtime.abort")
+	abort, _ := peek.CodeOf("runtime.abort")
 	if abort == 0 || runtime.FuncForPC(c.pc) == nil {
 		return
 	}

@@ -5,13 +5,15 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"raftscope/engine/internal/peek"
 )
 
 // trapExit makes os.Exit print the stacks, for which Go has no hook. A seccomp filter turns the system call into SIGSYS.
 // It spares the statuses 0 and 2, which the debuggee and the runtime need. It also spares calls from other addresses,
 // because the programs that an app starts inherit it. If the kernel refuses it, an exit leaves no stacks.
 func trapExit() {
-	from, to := codeOf("runtime.exit")
+	from, to := peek.CodeOf("runtime.exit")
 	// These are offsets in seccomp_data. On a big-endian system, the filter never matches.
 	const call, address, status = 0, 8, 16
 	const load, jump = unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, unix.BPF_JMP | unix.BPF_K

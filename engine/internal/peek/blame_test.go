@@ -1,6 +1,9 @@
 package peek
 
 import (
+	"fmt"
+	"reflect"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -33,4 +36,26 @@ func TestLoopOnWindowsIsBlamed(t *testing.T) {
 	if got := ParseCrash(report, 2).Blame(1); got == nil || !strings.HasPrefix(got.Sentence, "cart.go:12: cart.Apply is still running") {
 		t.Errorf("got %v", got)
 	}
+}
+
+func spin() {
+	//lint:ignore SA5002 it is never called
+	for {
+	}
+}
+
+func TestEmptyLoopHasItsLine(t *testing.T) {
+	f := runtime.FuncForPC(reflect.ValueOf(spin).Pointer())
+	from, to := CodeOf(f.Name())
+	for pc := from; pc < to; pc++ {
+		if _, line := f.FileLine(pc); line == bogusLine {
+			_, want := f.FileLine(pc - 1)
+			all := parseTraceback(fmt.Sprintf("goroutine 1 [running]:\n%s()\n\t/src/spin.go:1 +%#x fp=0x1", f.Name(), pc-from))
+			if got := all[0].frames[0].Line; got != want {
+				t.Errorf("got line %d, want %d", got, want)
+			}
+			return
+		}
+	}
+	t.Error("no instruction of the loop has the bogus line")
 }

@@ -62,9 +62,12 @@ func parseTraceback(text string) (all []goroutine) {
 				continue
 			}
 			file, rest := cutLast(position, ":")
-			number, _, _ := strings.Cut(rest, " ")
+			number, rest, _ := strings.Cut(rest, " ")
 			n, _ := strconv.Atoi(number)
 			f := source.Frame{Function: function, File: file, Line: n}
+			if n == bogusLine && g.state == "running" && len(g.frames) == 0 {
+				f.Line = realLine(f, rest)
+			}
 			if created {
 				g.creator = f
 				break
