@@ -18,6 +18,7 @@ import (
 	"raftscope/internal/files/datadir"
 	"raftscope/internal/files/nodedir"
 	"raftscope/internal/grammar"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 )
 
@@ -294,6 +295,7 @@ func TestFolderCannotBeCopied(t *testing.T) {
 }
 
 func TestKilledAtRandom(t *testing.T) {
+	tier.FullOnly(t)
 	pause := func() { time.Sleep(rand.N(150 * time.Millisecond)) }
 	t.Run("the parent", func(t *testing.T) {
 		dir := privateData(t)

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -274,6 +275,7 @@ func TestFatalFault(t *testing.T) {
 
 // A debuggee that does not respond is asked for its stacks. This one pauses for hours.
 func TestStuck(t *testing.T) {
+	tier.FullOnly(t)
 	s := start(t, "cluster nodes=1", SessionOptions{Pause: 100000 * time.Hour, stuck: 2 * time.Second})
 	var err error
 	for err == nil { // a pause comes at one instant in a hundred

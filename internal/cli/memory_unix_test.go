@@ -68,6 +68,7 @@ func TestReadingStopsBeforeMemoryIsFull(t *testing.T) {
 }
 
 func TestCockpitStopsBeforeMemoryIsFull(t *testing.T) {
+	tier.FullOnly(t)
 	for _, clock := range []string{"virtual", "wall"} {
 		t.Run(clock, func(t *testing.T) {
 			t.Parallel()

@@ -17,6 +17,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
+
 	"github.com/creack/pty"
 	"golang.org/x/sys/unix"
 )
@@ -182,6 +184,7 @@ func (p *program) recorded(path string) {
 // However the program ends, it leaves no process and no folder, and the recording is
 // complete.
 func TestProgramEnds(t *testing.T) {
+	tier.FullOnly(t)
 	const idle, running = "", "advance 24h"
 	for _, c := range []struct {
 		name   string

@@ -11,10 +11,12 @@ import (
 
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/hunt/random"
+	"raftscope/internal/testing/tier"
 )
 
 // TestRunRandom: a run without violations prints the same with any number of jobs, and only leaves its recordings.
 func TestRunRandom(t *testing.T) {
+	tier.FullOnly(t)
 	t.Chdir(t.TempDir())
 	args := []string{"run", "--random", "61", "--epoch", "1m", "--seed", "7", "--faults", "net", "--nodes", "3"}
 	status, first, errs := command(t, append(args, "--jobs", "1", "--stats", "--record", "run.rsc")...)

@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/testing/tier"
+
 	"github.com/charmbracelet/x/term"
 	"github.com/creack/pty"
 )
@@ -134,6 +136,7 @@ func TestTerminalIsSane(t *testing.T) {
 // The cockpit ends when its terminal is closed, even without a signal, or when the terminal
 // accepts no more output. The recording is complete.
 func TestTerminalIsGone(t *testing.T) {
+	tier.FullOnly(t)
 	for _, c := range []struct {
 		name   string
 		before string // shell commands before the program starts

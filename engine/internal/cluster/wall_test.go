@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/explain/history"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/tier"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -46,6 +47,7 @@ func (w *testWorld) isTrue() {
 }
 
 func TestWallClockWithFaults(t *testing.T) {
+	tier.FullOnly(t)
 	w := onWallClock(t, "")
 	w.do("run until leader timeout=2m", "client rate=100 keys=2 set=3 del=1 incr=1 cas=2 append=1 get=2")
 	for _, fault := range [][2]string{

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/race"
+	"raftscope/internal/testing/tier"
 )
 
 func matchAll(t *testing.T, text string, patterns ...string) {
@@ -34,6 +35,7 @@ func TestPrintSource(t *testing.T) {
 }
 
 func TestPrintSourceOnTheWallClock(t *testing.T) {
+	tier.FullOnly(t)
 	const start = "cluster nodes=1 clock=wall leader=n1\nrun until leader\n"
 	text, _, _ := runText(t, start+"print goroutines n1", Options{})
 	matchAll(t, text, `n1 has \d+ goroutines`, `main .*\.go:\d+`)
