@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
@@ -83,7 +84,17 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 	for x.Read(v, time.Second) < 100 {
 	}
 	for _, w := range x.Slowest(v, v.Events()) {
-		summed[w.Exec] = w.Waits
+		if len(w.Call.Attempts) == 1 {
+			summed[w.Exec] = w.Waits
+			continue
+		}
+		left := w.Took
+		for _, wait := range w.Waits {
+			left -= wait.Took
+		}
+		if left != 0 {
+			t.Errorf("%s: the waits of all its attempts leave %d", w.Exec.Name(), left)
+		}
 	}
 	for _, exec := range v.ByKind(catalog.Exec) {
 		all.writes++
@@ -105,7 +116,7 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 				t.Errorf("%s: %s is not of this time: %s", exec.Name(), b.Noun(), s.Sentence())
 			}
 		}
-		if _, took := v.Of(exec).Motion(); at != exec.Born()+took {
+		if _, took := v.Motion(v.Of(exec)); at != exec.Born()+took {
 			t.Errorf("%s: the stretches add up to %d, expected %d", exec.Name(), at-exec.Born(), took)
 		}
 		for _, w := range append(summed[exec], latency.Waits(v, exec)...) {
@@ -133,7 +144,7 @@ func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.
 	for _, b := range s.Chain {
 		switch b := b.(type) {
 		case latency.Operation:
-			motion, took := v.Of(b.Machine).Motion()
+			motion, took := v.Motion(v.Of(b.Machine))
 			if b.Machine.Born() > span.To || !past && motion != replay.Running && b.Machine.Born()+took < span.From {
 				return b
 			}
@@ -152,9 +163,9 @@ func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.
 
 func isAbsent(v replay.View, a latency.Absent) bool {
 	switch a.Why {
-	case latency.Down:
+	case facts.Down:
 		return !v.Node(a.Node).Up
-	case latency.Frozen:
+	case facts.Frozen:
 		return v.Node(a.Node).Frozen
 	}
 	for _, other := range v.Nodes() {

@@ -6,7 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -127,14 +128,11 @@ const (
 	RPCTimer                     // ends the wait for an answer
 )
 
-var timerOptions = [...]struct {
-	name  string
-	usual time.Duration
-}{CommitTimer: {"CommitTimeout", 50 * time.Millisecond}, RPCTimer: {"rpc-timeout", 500 * time.Millisecond}}
+var timerOptions = [...]string{CommitTimer: "CommitTimeout", RPCTimer: "rpc-timeout"}
 
 // Noun implements Blocker.
 func (t Timer) Noun() string {
-	option := timerOptions[t.Kind].name
+	option := timerOptions[t.Kind]
 	if t.Set > 0 {
 		option += "=" + t.Set.String()
 	}
@@ -159,6 +157,17 @@ func (b Batches) Noun() string { return "one batch of MaxAppendEntries (" + strc
 
 func (b Batches) after(Blocker, string) string {
 	return ", because a pipeline sends only " + b.Noun() + " per wake-up"
+}
+
+// FullBatches is the earlier requests to a peer, while each carries as many entries as it may.
+type FullBatches struct {
+	Peer           string
+	Size, InFlight int
+}
+
+// Noun implements Blocker.
+func (b FullBatches) Noun() string {
+	return "full batches to " + b.Peer + " (MaxAppendEntries=" + strconv.Itoa(b.Size) + ", MaxRPCsInFlight=" + strconv.Itoa(b.InFlight) + ")"
 }
 
 // Backoff is raft's pause before it sends to a peer again. No option sets it: it doubles from 10 ms to 10.24 s.
@@ -295,41 +304,31 @@ func (q Quorum) Noun() string {
 // Absent is a node that cannot talk to the leader, or a leader that is frozen.
 type Absent struct {
 	Node string
-	Why  Absence
+	Why  facts.Absence
 	Also string // the other voters that are absent for this reason, separated by spaces
 }
-
-// Absence is why a node is Absent.
-type Absence uint8
-
-// The absences.
-const (
-	Down        Absence = iota
-	Frozen              // by the command freeze
-	CutOff              // in both directions
-	Unreachable         // no message of the leader reaches it
-	Unheard             // no answer of it reaches the leader
-	Misplaced           // the leader has a wrong address for it
-	Deadlocked          // the leader sends it no more entries; a chain has a Deadlock instead
-)
 
 // Noun implements Blocker.
 func (a Absent) Noun() string { return a.Node }
 
-func (a Absent) after(before Blocker, is string) string {
+// Clause returns "n2 was cut off". is is "is" or "was".
+func (a Absent) Clause(is string) string {
 	if a.Also != "" {
 		is = map[string]string{"is": "are", "was": "were"}[is]
 	}
-	words := human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
-		[...]string{" down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
+	return human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
+		[...]string{facts.Down: " down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
+}
+
+func (a Absent) after(before Blocker, is string) string {
 	if _, ok := before.(Absent); ok {
-		return " and " + words
+		return " and " + a.Clause(is)
 	}
-	return " while " + words
+	return " while " + a.Clause(is)
 }
 
 func (a Absent) cause() Cause {
-	if a.Why == Down || a.Why == Frozen {
+	if a.Why == facts.Down || a.Why == facts.Frozen {
 		return Cause{OnProcess, a.Node}
 	}
 	return Cause{OnCut, a.Node}

@@ -3,7 +3,8 @@ package narrate
 import (
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -26,7 +27,7 @@ func clusterFinding(v replay.View) finding {
 			return f
 		}
 		return leaderless(v)
-	case v.CutOff(leader) && busyDisk(v, leader).Known():
+	case v.CutOff(leader) && facts.BlockerOf(v, leader).Disk.Known():
 		return found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
 	case v.CutOff(leader):
 		return found(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")
@@ -78,7 +79,7 @@ func unelectable(v replay.View) string {
 
 // unelectableSince is unelectable, if that was already so when a machine ended. Nodes that went down later explain nothing.
 func unelectableSince(v replay.View, m replay.MachineView) string {
-	if !m.Open() && unelectable(atEnd(v, m)) == "" {
+	if !m.Open() && unelectable(facts.AtEnd(v, m)) == "" {
 		return ""
 	}
 	return unelectable(v)

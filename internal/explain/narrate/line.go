@@ -4,7 +4,10 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -25,7 +28,7 @@ func Line(t *replay.Timeline, i int) string {
 			return death(&e)
 		}
 	case sm.Command:
-		if strings.HasPrefix(e.Text, "heal") {
+		if _, heals := recorded.At(t, i).Done().(grammar.Heal); heals {
 			return stillWaiting(v)
 		}
 	case sm.Note:
@@ -131,8 +134,8 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 	case state == catalog.Candidate:
 		return becomesCandidate(v, node)
 	}
-	if before.Node(node).Role == catalog.Leader {
-		return stepsDown(before, node) + ownRequest(v, node)
+	if down, _ := facts.StepDownAfter(v, node, before.Events()); down.Cause == facts.OwnRequest {
+		return stepsDown(before, node) + colon(whyStepsDown(down))
 	}
 	return stepsDown(before, node)
 }

@@ -4,7 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -182,15 +183,6 @@ func (s *scene) cause(m replay.MachineView, role string) replay.MachineView {
 	return replay.MachineView{}
 }
 
-func (s *scene) effect(m replay.MachineView, role string) (out replay.MachineView) {
-	for _, l := range m.Effects() {
-		if l.Role == role && l.Machine != nil {
-			out = s.after.Of(l.Machine)
-		}
-	}
-	return out
-}
-
 // changeOf returns the change of a machine, or nil.
 func (s *scene) changeOf(m replay.MachineView) *change {
 	if !m.Known() {
@@ -234,11 +226,8 @@ func (s *scene) in(word string, due sm.Time) string {
 // simulated reports whether the network was simulated. Every message that will arrive then has an
 // arrival time.
 func (s *scene) simulated() bool {
-	if s.t.Events() == 0 {
-		return false
-	}
-	e := s.t.Event(0)
-	return e.Type == sm.Command && strings.HasPrefix(e.Text, "cluster")
+	_, ok := recorded.Cluster(s.t)
+	return ok
 }
 
 // simulatedDisks reports whether a crash leaves nothing of an unfinished disk operation.
