@@ -7,9 +7,8 @@ import (
 	"sync/atomic"
 
 	"raftscope/engine/internal/cluster"
-	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -90,7 +89,7 @@ func momentOf(v replay.View) replay.View {
 	}
 	now := max(v.Now(), t.At(n).Now())
 	// An instant ends with the command that leaves it. That one belongs to the old future.
-	if recorded.At(t, n-1).Class == grammar.WaitClass && t.Event(n-1).At == now && t.At(n+1).Now() > now {
+	if e := t.Event(n - 1); e.Type == sm.Command && e.At == now && t.At(n+1).Now() > now && grammar.Waits(grammar.Recorded(e.Text)) {
 		n--
 	}
 	return t.At(n).Later(now)

@@ -8,8 +8,8 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/human"
+	"raftscope/internal/source"
 	"raftscope/replay"
 )
 

@@ -5,7 +5,7 @@ import (
 	"os"
 	"time"
 
-	"raftscope/internal/base/rawio"
+	"raftscope/internal/rawio"
 )
 
 // pauseEnv makes a debuggee pause at random moments, for up to the given duration. With it, `run

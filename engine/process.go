@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/base/files/datadir"
-	"raftscope/internal/base/rawio"
+	"raftscope/internal/files/datadir"
+	"raftscope/internal/rawio"
 )
 
 // setup is what a debuggee learns at its start. Its copies keep it.

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/memory"
+	"raftscope/internal/human"
+	"raftscope/internal/memory"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/files/datadir"
 	"raftscope/sm/catalog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"time"
 
-	"raftscope/internal/base/files/atomicwrite"
-	"raftscope/internal/base/wire"
+	"raftscope/internal/files/atomicwrite"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 
@@ -52,7 +52,6 @@ type FileOptions struct {
 // sm.Sink that never disturbs the run: after the first error, Take still accepts
 // events but drops them. The part written before stays readable.
 type File struct {
-	runEnd
 	opt FileOptions
 
 	mu      sync.Mutex
@@ -68,9 +67,6 @@ type File struct {
 	err     error
 	closed  bool
 }
-
-// runEnd lets a File embed the end of its run without an exported field.
-type runEnd = wire.RunEnd
 
 // output is the part of os.File that File uses.
 type output interface {
@@ -331,7 +327,7 @@ func (f *File) finish() error {
 	if err := f.enc.Flush(); err != nil {
 		return err
 	}
-	f.sum.Index, f.sum.Frames, f.sum.End = f.size, uint64(len(f.index)), wire.EndOf(f)
+	f.sum.Index, f.sum.Frames = f.size, uint64(len(f.index))
 	tail, err := f.footer()
 	if err != nil {
 		return err

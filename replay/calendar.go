@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

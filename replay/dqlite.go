@@ -3,7 +3,7 @@ package replay
 import (
 	"cmp"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

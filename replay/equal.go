@@ -3,7 +3,7 @@ package replay
 import (
 	"fmt"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // difference is where two nodes differ. The zero value means that no node is up.

@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/majority"
 	"raftscope/sm/catalog"
 )
 

@@ -1,28 +1,20 @@
 package replay
 
-import (
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
-	"raftscope/sm"
-)
+import "strings"
 
-// noteCommand remembers a command that was not refused, for later questions.
-func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
-	c := recorded.Parse(t, e.Text)
-	switch c.Typed.(type) {
-	case grammar.Cut, grammar.Heal:
-		t.cutting.append(at)
-	case grammar.Cluster:
-		t.readClusterLine(e, at)
+// isFault reports whether a command injects a fault. Commands that end one do not.
+func isFault(line string) bool {
+	switch word, _, _ := strings.Cut(line, " "); word {
+	case "cut", "hold", "fail", "drop", "delay", "duplicate", "reorder", "corrupt", "freeze", "stop", "crash", "timeouts":
+		return true
+	case "disk":
+		return !strings.HasSuffix(line, " heal")
 	}
-	if c.Class == grammar.FaultClass {
-		t.faults.append(at)
-	}
-	t.live.calm.command(e, c)
+	return false
 }
 
-// Faults returns the positions of the commands that inject a fault, such as cut and freeze, without refused ones.
-// The caller must not change the slice.
+// Faults returns the positions of the commands that inject a fault, such as cut and freeze. The
+// caller must not change the slice.
 func (v View) Faults() []uint32 {
 	all := v.t.faults.all()
 	return all[:before(all, v.n)]

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
+	"raftscope/internal/human"
+	"raftscope/internal/majority"
 	"raftscope/sm"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

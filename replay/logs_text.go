@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

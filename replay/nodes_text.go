@@ -6,7 +6,7 @@ import (
 	"io"
 	"strconv"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

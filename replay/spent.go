@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -1,7 +1,7 @@
 package replay
 
 import (
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

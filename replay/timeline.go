@@ -8,7 +8,6 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -22,8 +21,6 @@ var ErrFull = errors.New("timeline is full")
 // One goroutine can append (Append, AddKinds) while others read. Nothing that a View uses ever
 // changes, so there are no locks.
 type Timeline struct {
-	commandStore
-
 	length atomic.Uint32 // how many events are visible, which is always a whole number of instants
 
 	rows     rows
@@ -69,7 +66,6 @@ type Timeline struct {
 	diverged int // how many of the watcher's divergences are kept
 	live     liveness
 	joining  JoinReader
-	unproven *wholeEvent       // the newest event, if it is a command that seems to be refused
 	awaited  map[*Machine]bool // the calls that retrying counts
 	slab     []Machine         // free space for new machines
 	keys     []key             // free space for new keys
@@ -81,9 +77,6 @@ type Timeline struct {
 
 	firstHashes map[catalog.Position]string // of an app's state after each entry
 }
-
-// commandStore lets a Timeline embed the store without an exported field.
-type commandStore = recorded.Store
 
 // placeKey is a node in one of its lives.
 type placeKey struct {
@@ -175,7 +168,7 @@ func (t *Timeline) Events() int { return int(t.length.Load()) }
 // events are missing.
 func (t *Timeline) LastSeq() uint64 { return t.View().Seq() }
 
-// Now returns the time of View: that of the latest event, or the end of the run.
+// Now returns the time of the latest event.
 func (t *Timeline) Now() sm.Time { return t.View().Now() }
 
 // timeAt returns the latest time of the first n events, or 0.

@@ -13,10 +13,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/app"
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/internal/hunt/shrink"
 	"raftscope/internal/save"
 	"raftscope/recorder"
@@ -135,6 +134,5 @@ func (f *failure) record(path string) error {
 	}
 	cluster := &events[v.Commands()[0]]
 	cluster.Text = f.portable(cluster.Text)
-	wire.SetEnd(rec, v.Now())
 	return errors.Join(save.NewWriter(rec).Take(append(events, v.Ending()...)), rec.Close())
 }

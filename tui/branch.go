@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/explain/diff"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -110,7 +109,11 @@ type action struct {
 
 // action returns the command whose event is at a position. ok is false if it did not change the cluster.
 func (b *branch) action(at uint32) (a action, ok bool) {
-	a = action{recorded.At(b.run, int(at)).Done(), b.run.At(int(at)).Later(b.run.Event(int(at)).At)}
+	e := b.run.Event(int(at))
+	if word := firstWord(e.Text); word == "step" || word == "advance" { // a run has thousands of them
+		return action{}, false
+	}
+	a = action{grammar.Recorded(e.Text), b.run.At(int(at)).Later(e.At)}
 	return a, a.cmd != nil && grammar.Acts(a.cmd) && !slices.Contains(b.refusals, int(at))
 }
 
@@ -129,7 +132,7 @@ func (b *branch) actions(commands []uint32) iter.Seq[action] {
 		counted := false      // the plan was the last action
 		for _, at := range commands {
 			e := b.run.Event(int(at))
-			if next, ok := recorded.At(b.run, int(at)).Plan(); ok {
+			if next, ok := plannedIn(e.Text); ok {
 				if !plan.Depends || len(plan.Lines) > 0 {
 					began, counted = action{grammar.Truncate{}, b.run.At(int(at)).Later(e.At)}, false
 				}
@@ -154,6 +157,15 @@ func (b *branch) actions(commands []uint32) iter.Seq[action] {
 			}
 		}
 	}
+}
+
+// plannedIn returns the plan that a command notes.
+func plannedIn(command string) (plan catalog.Plan, ok bool) {
+	if firstWord(command) != "note" {
+		return plan, false
+	}
+	note, _ := grammar.Recorded(command).(grammar.Note)
+	return catalog.ParsePlan(note.Text)
 }
 
 // actionsBefore returns up to n actions before a moment, the newest one first.
@@ -221,7 +233,7 @@ func (b *branch) leaveWalk(w *walk.Walk) {
 }
 
 // refused remembers that the cluster refused the newest command, which began after some events.
-// The events do not always tell: a command is recorded before it runs. If something happened after it, it was not refused, but failed later.
+// The events do not tell: a command is recorded before it runs. If something happened after it, it was not refused, but failed later.
 func (b *branch) refused(since int) {
 	t := b.run
 	if last := t.Events() - 1; last >= since && t.Event(last).Type == sm.Command {

@@ -6,10 +6,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/breaks"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

@@ -10,6 +10,7 @@ import (
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/complete"
 	"raftscope/tui/internal/dialog"
+	"raftscope/tui/internal/faults"
 )
 
 // dialogs are the open dialogs, the uppermost one last.
@@ -134,9 +135,35 @@ func (m *Model) completion() complete.Scope {
 // clusterVerbs returns the commands that need a live cluster.
 func clusterVerbs() (out []string) {
 	for _, v := range grammar.Verbs() {
-		if class := grammar.ClassOf(v.Name); !class.Passive() || class == grammar.NoteClass { // a note is an event
+		switch v.Name {
+		case "run", "step", "finish", "advance", "break", "enable", "disable", "delete", "print", "expect":
+		default:
 			out = append(out, v.Name)
 		}
 	}
 	return out
+}
+
+// help opens the help, at a topic or a command.
+func (m *Model) help(about string) {
+	if m.display.onFiles() {
+		m.display.dialogs.open(m.display.files.help(about, m.run))
+		return
+	}
+	st := m.status()
+	maps := m.display.keyMaps(&st)
+	d := dialog.NewHelp(about, maps, firstKeys(maps), mouseActions)
+	if m.run.Joined() {
+		d.RealServers()
+	}
+	d.Nodes(m.scene.Alias.Legend())
+	m.display.dialogs.open(d)
+}
+
+// faults opens the menu of faults for what the cursor is on.
+func (m *Model) faults() {
+	menu := faults.Menu(&m.scene, m.activeRules(m.scene.View))
+	menu.Notice = m.branches.notice(m.branch, m.scene.View)
+	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
+	m.display.dialogs.open(menu)
 }

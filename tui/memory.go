@@ -3,7 +3,7 @@ package tui
 import (
 	"time"
 
-	"raftscope/internal/base/memory"
+	"raftscope/internal/memory"
 )
 
 // memoryUse watches how much memory the cockpit takes.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )

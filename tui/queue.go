@@ -8,9 +8,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/human"
 	"raftscope/tui/internal/keys"
 )
 

@@ -70,8 +70,7 @@ func TestStorySlowDisk(t *testing.T) {
 	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk, but writes do not wait for it`)
 	c.matches(`n3 +follower .* (9\d|100) % .* ◆ slow disk`)
 	c.command("delay disk n1 by=30ms ; advance 3s")
-	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk\.`)
-	c.matches(`─ .*rule 2: delay disk n1 by=30ms ─`)
+	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk`)
 }
 
 // The write meets the disk three times: in the pipeline, in the follower's queue, and with its own entry.
@@ -81,7 +80,7 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk`)
 	c.command("crash n2 ; advance 1s")
 	c.keys("g").matches(`› +set .*✓ +n3's disk, delayed by rule 1`)
-	c.keys("enter").shows("mostly because of n2's halted process and n3's disk")
+	c.keys("enter").shows("most of it was n3's disk")
 }
 
 // Until the user sets a pace, load plays in real time, and a single write in steps.
@@ -98,7 +97,7 @@ func TestStoryCrashUnderLoad(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.keys("x", "c")
 	c.command("advance 700ms")
-	c.shows("There is no leader, because n1 crashed at ", "No write has succeeded for 6")
+	c.shows("There is no leader, because n1 crashed.", "No write has succeeded for 7")
 	c.matches(`writes/s +0 `)
 	c.command("advance 5s")
 	c.shows(liveTitle, "✗", "n1 crashes", "leads in term 3")
@@ -179,6 +178,6 @@ func TestWatchRealServers(t *testing.T) {
 	c.m.jump(c.m.run.AtTime(last.Born() + sm.Time(50*time.Millisecond)).Events())
 	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	c.shows(liveTitle, "disk busy")
-	c.matches(`There was no leader for [\d.]+ s, because \S+ shut down`)
-	c.hides("is no leader")
+	c.matches(`Writes stopped for [\d.]+ s after \S+ shut down`)
+	c.hides("no leader")
 }

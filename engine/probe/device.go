@@ -1,7 +1,7 @@
 package probe
 
 import (
-	"raftscope/internal/base/rawio"
+	"raftscope/internal/rawio"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // Registered is an app that this program can run. Its Name is unique.

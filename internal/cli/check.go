@@ -14,11 +14,11 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/app"
-	"raftscope/internal/base/human"
-	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/human"
+	"raftscope/internal/input"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -153,7 +153,7 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
 	got.Violations = append([]rules.Violation{}, w.Violations()...)
 	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
-	c.liveness.addTo(got, file.end)
+	c.liveness.addTo(got)
 	if got.Derived {
 		for _, r := range rules.All() {
 			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})

@@ -5,10 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/grammar/runend"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/rules"
@@ -73,13 +72,10 @@ func (l *livenessCheck) end(undecided string) {
 	l.past, l.undecided = nil, undecided
 }
 
-// addTo adds the result to that of the other rules, after the last event. end is the one that the recording states, or 0.
-func (l *livenessCheck) addTo(got *checkJSON, end sm.Time) {
+// addTo adds the result to that of the other rules, after the last event.
+func (l *livenessCheck) addTo(got *checkJSON) {
 	if l.past != nil {
 		l.past.EndInstant()
-		if got.Complete && got.Lost == 0 {
-			runend.Set(l.past, end)
-		}
 		got.Stuck = stuck.At(stuck.End(l.past.View()))
 		got.Diverged = finding.Diverged(l.past.View())
 		got.diagnoses = finding.ExplainRules(l.past.View())

@@ -10,7 +10,7 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // crashFiles returns the files that the program keeps for a crash.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/cli/live"
+	"raftscope/internal/live"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"

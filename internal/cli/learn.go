@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/tui"

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/cli/input"
+	"raftscope/internal/input"
 )
 
 // The releases, by commit hash.

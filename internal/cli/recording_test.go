@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 )
 
 const keptRecording = "../../testdata/recordings/v1.rsc"

@@ -11,15 +11,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 func newReport(s streams) *cobra.Command {
@@ -32,9 +32,9 @@ func newReport(s streams) *cobra.Command {
 			"happened, and how to reproduce it. The page is Markdown. Its picture is a file in the\n" +
 			"current folder.\n\n" +
 			"ROOT is the write, or anything else. \"raftscope help tree\" explains it.\n" +
-			"Without ROOT, the page is about the newest write that was applied twice, failed\n" +
-			"or got lost. If there is none, it is about the newest entries that a node removed,\n" +
-			"or else about the slowest write.",
+			"Without ROOT, the page is about the newest write that failed or got lost. If there\n" +
+			"is none, it is about the newest entries that a node removed, or else about the\n" +
+			"slowest write.",
 		Example: "  raftscope report run.rsc\n" +
 			"  raftscope report run.rsc exec#12 > page.md",
 		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),
@@ -118,8 +118,12 @@ func commandsOf(r *recording, warn io.Writer) []string {
 
 // copiedFiles returns the raft.db files that the nodes started with: "n1 with alpha.db".
 func copiedFiles(t *replay.Timeline) (all []string) {
-	for _, at := range t.View().Commands() {
-		if forge, ok := recorded.At(t, int(at)).Done().(grammar.Forge); ok && forge.From != "" {
+	for i := range t.Events() {
+		e := t.Event(i)
+		if e.Type != sm.Command || !strings.HasPrefix(e.Text, "forge ") {
+			continue
+		}
+		if forge, ok := grammar.Recorded(e.Text).(grammar.Forge); ok && forge.From != "" {
 			all = append(all, strings.Join(forge.Nodes, " and ")+" with "+filepath.Base(forge.From))
 		}
 	}

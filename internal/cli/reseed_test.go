@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/cli/input"
+	"raftscope/internal/input"
 )
 
 // loserOfSeed1 returns a node that does not win the first election of the default cluster.

@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/human"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
 )
 
 // slowestMax is the largest number of slow writes that raftscope lists.
@@ -25,10 +25,6 @@ const slowestMax = 10_000
 type slowJSON struct {
 	latency.JSON
 	Stuck []stuck.Item `json:"stuck,omitempty"` // the worst first
-
-	Incidents     []summary.JSON           `json:"incidents,omitempty"`
-	LeaderChanges []incidents.LeaderChange `json:"leader_changes,omitempty"`
-	Downtimes     []incidents.Downtime     `json:"downtimes,omitempty"`
 }
 
 // readingGCPercent makes garbage collections rare. A timeline keeps almost all that it allocates, so they cost a tenth of the time
@@ -66,31 +62,19 @@ func newSlow(s streams) *cobra.Command {
 					return err
 				}
 			}
-			figures, slowest := x.At(r.view), x.Slowest(r.view, top)
-			figures.Measure(r.view)
+			summary, slowest := x.At(r.view), x.Slowest(r.view, top)
+			summary.Measure(r.view)
 			hanging := stuck.At(stuck.End(r.view))
-			var tracker incidents.Tracker
-			all := tracker.At(r.view)
 			if asJSON {
-				all = append(all, incidents.FullBatches(figures.Phases)...)
-				j := slowJSON{JSON: latency.ToJSON(figures, slowest), Stuck: hanging, Incidents: summary.ToJSON(r.view, summary.Besides(r.view, all, nil))}
-				if !r.timeline.Traced() {
-					j.LeaderChanges, j.Downtimes = tracker.LeaderChanges(r.view), tracker.Downtimes(r.view)
-				}
-				return writeJSON(s.out, j)
+				return writeJSON(s.out, slowJSON{latency.ToJSON(summary, slowest), hanging})
 			}
-			var b strings.Builder
-			writeStuck(&b, hanging)
-			happened := summary.WithLatency(r.view, summary.Besides(r.view, all, hanging), &figures)
-			latency.WriteText(&b, figures, slowest, happened...) // a Builder never fails
-			if rules := latency.Legend(r.view, b.String()); len(rules) > 0 {
-				fmt.Fprintf(&b, "\n%s\n", strings.Join(rules, "\n"))
+			if err := writeStuck(s.out, hanging); err != nil {
+				return err
 			}
-			if figures.Pending > 0 { // they may be the slowest
-				fmt.Fprintf(&b, "\nNot counted: %s without an answer yet.\n", human.Plural(figures.Pending, "write"))
+			if err := latency.WriteText(s.out, summary, slowest); err != nil {
+				return err
 			}
-			_, err = io.WriteString(s.out, b.String())
-			return err
+			return unanswered(s.out, r.view)
 		},
 		ValidArgsFunction: completeRecordings,
 	}
@@ -101,11 +85,24 @@ func newSlow(s streams) *cobra.Command {
 }
 
 // writeStuck prints what is stuck as a paragraph. It comes first, because the figures only count what has finished.
-func writeStuck(b *strings.Builder, all []stuck.Item) {
+func writeStuck(w io.Writer, all []stuck.Item) error {
+	var b strings.Builder
 	for _, x := range all {
 		b.WriteString(human.Sentence(x.Line) + "\n")
 	}
 	if len(all) > 0 {
 		b.WriteByte('\n')
 	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// unanswered counts the writes that still wait. They are in none of the numbers, although they may be the slowest.
+func unanswered(w io.Writer, v replay.View) error {
+	n := len(v.Unfinished(catalog.Exec))
+	if n == 0 {
+		return nil
+	}
+	_, err := fmt.Fprintf(w, "\nNot counted: %s without an answer yet.\n", human.Plural(n, "write"))
+	return err
 }

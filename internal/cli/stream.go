@@ -8,7 +8,6 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/base/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
@@ -22,7 +21,6 @@ type streamed struct {
 	frames   int
 	digest   sm.Digest // zero unless the recording has its own
 	complete bool
-	end      sm.Time // of the run; zero unless the recording states it
 	damage   []damageJSON
 	lost     uint64 // events
 }
@@ -58,7 +56,7 @@ func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, 
 	if err := streamFrames(ctx, file, to); err != nil {
 		return streamed{}, fmt.Errorf("read %s: %w", path, err)
 	}
-	got := streamed{header: file.Header(), size: file.Size(), frames: file.Frames(), complete: file.Complete(), end: wire.EndOf(file), lost: file.Lost(), damage: []damageJSON{}}
+	got := streamed{header: file.Header(), size: file.Size(), frames: file.Frames(), complete: file.Complete(), lost: file.Lost(), damage: []damageJSON{}}
 	if digest, ok := file.Digest(); ok {
 		got.digest = digest
 	}

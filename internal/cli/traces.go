@@ -6,7 +6,7 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/cli/input"
+	"raftscope/internal/input"
 	"raftscope/replay/load"
 )
 

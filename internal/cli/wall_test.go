@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/files/datadir"
 )
 
 func TestRunOnWallClock(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

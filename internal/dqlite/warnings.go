@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

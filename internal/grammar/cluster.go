@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/nodename"
 )
 
 // NodesMax is the largest cluster.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/nodename"
 	"raftscope/internal/testing/golden"
 )
 

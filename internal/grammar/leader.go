@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/nodename"
 	"raftscope/replay/cond/words"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/nodename"
 )
 
 func TestNamesOfNodes(t *testing.T) {

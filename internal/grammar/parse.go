@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/files/plaintext"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog"
 )
 

@@ -6,8 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"raftscope/internal/base/files/atomicwrite"
-	"raftscope/internal/base/wire"
+	"raftscope/internal/files/atomicwrite"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -59,7 +58,6 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View) error {
 		}
 	}
 	w.Take(v.Ending()) // the file keeps its error
-	wire.SetEnd(rec, v.Now())
 	return nil
 }
 

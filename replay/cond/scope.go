@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/nodename"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
 )

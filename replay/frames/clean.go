@@ -1,8 +1,8 @@
 package frames
 
 import (
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
+	"raftscope/internal/human"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -4,15 +4,13 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 
 // File reads a recording, even while another process writes it. It keeps a list of all frames in
 // memory, but the content of only one. It is not safe for concurrent use.
 type File struct {
-	runEnd
-
 	src       source
 	size      int64 // of src, when it was last checked
 	header    wire.Header
@@ -93,9 +91,6 @@ func (f *File) Complete() bool { return f.complete }
 // Digest returns the digest of the run from the end frame, and whether there is one. It covers the
 // events before the recorder removed any payload.
 func (f *File) Digest() (sm.Digest, bool) { return f.summary.Digest, f.complete }
-
-// runEnd lets a File embed the end of its run without an exported field. Read it with wire.EndOf.
-type runEnd = wire.RunEnd
 
 // Size returns the size of the file in bytes, when it was opened or last followed.
 func (f *File) Size() int64 { return f.size }

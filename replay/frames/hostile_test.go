@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -3,7 +3,7 @@ package frames
 import (
 	"slices"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 )
 
 // openIndex lists the frames, from the index if possible, or else from the frames themselves. A
@@ -14,7 +14,6 @@ func (f *File) openIndex() error {
 	if ended {
 		if found, ok := f.readIndex(s, at); ok {
 			f.contents = contents{complete: true, summary: s, end: f.size}
-			wire.SetEnd(f, s.End)
 			if f.arrange(found); f.Damaged() == 0 {
 				return nil
 			}

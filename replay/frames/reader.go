@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

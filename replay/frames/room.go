@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

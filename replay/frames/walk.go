@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 )
 
 const (
@@ -107,7 +107,6 @@ func (f *File) finish(at int64, h wire.FrameHeader) error {
 			return damage(err, at+wire.FrameHeaderLen)
 		}
 		f.complete, f.summary = true, s
-		wire.SetEnd(f, s.End)
 	}
 	return nil
 }

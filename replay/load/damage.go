@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // reasonsMax is how many damaged places of a file Reasons describes.

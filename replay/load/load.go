@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"

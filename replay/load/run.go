@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/internal/base/wire"
-	"raftscope/internal/grammar/runend"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )
@@ -83,9 +81,6 @@ func (l *Loader) readNew(ctx context.Context) error {
 	}
 	if err != nil {
 		return err
-	}
-	if l.file.Complete() && l.file.Lost() == 0 {
-		runend.Set(l.timeline, wire.EndOf(l.file))
 	}
 	l.next = max(l.next, l.file.Last()+1) // skips damaged frames at the end
 	l.progress.Read = l.file.Size()

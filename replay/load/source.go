@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/majority"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/base/rawio"
+	"raftscope/internal/rawio"
 	"raftscope/sm"
 )
 

@@ -23,8 +23,8 @@ import (
 	"runtime"
 	"strconv"
 
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/source"
+	"raftscope/internal/source/listing"
 )
 
 // attached is set by Delve, in stop.star.

@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"raftscope/internal/base/files/datadir"
-	"raftscope/internal/base/rawio"
+	"raftscope/internal/files/datadir"
+	"raftscope/internal/rawio"
 )
 
 // Supported reports whether this program can copy processes.

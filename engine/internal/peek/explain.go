@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/source"
+	"raftscope/internal/human"
+	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/base/source"
+	"raftscope/internal/source"
 )
 
 // goroutine is one part of a traceback.

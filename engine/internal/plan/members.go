@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -1,7 +1,7 @@
 package compare
 
 import (
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

@@ -1,7 +1,7 @@
 package diff
 
 import (
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 

@@ -3,7 +3,6 @@ package diff
 import (
 	"strings"
 
-	"raftscope/internal/grammar"
 	"raftscope/sm"
 )
 
@@ -80,7 +79,14 @@ func sameCommand(a, b string) bool {
 
 // isPassive reports whether an event is a note, or a command that does nothing to the cluster.
 func isPassive(e *sm.Event) bool {
-	return e.Type == sm.Note || e.Type == sm.Command && grammar.ClassOf(e.Text).Passive()
+	if e.Type != sm.Command {
+		return e.Type == sm.Note
+	}
+	switch word, _, _ := strings.Cut(e.Text, " "); word {
+	case "step", "advance", "run", "finish", "note", "break", "enable", "disable", "delete":
+		return true
+	}
+	return false
 }
 
 // isRemark reports whether an event is a note or a command, and not something that the cluster did.

@@ -3,7 +3,7 @@ package diff
 import (
 	"fmt"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

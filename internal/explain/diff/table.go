@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 const (

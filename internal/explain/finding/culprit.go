@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/source"
-	"raftscope/internal/base/source/listing"
+	"raftscope/internal/source"
+	"raftscope/internal/source/listing"
 	"raftscope/replay"
 )
 

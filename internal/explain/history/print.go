@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // namedMax is how many calls a sentence names.

@@ -6,7 +6,7 @@ import (
 	"math"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )

@@ -2,9 +2,9 @@ package inspect
 
 import (
 	"slices"
+	"strings"
+	"time"
 
-	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -14,22 +14,52 @@ import (
 
 // timeouts are the options of a simulated cluster that its timers depend on.
 type timeouts struct {
-	facts.Timeouts
-	net         sm.Time // the longest latency
-	quiet       bool    // heartbeats have no events
-	firstLeader string  // only this node campaigns, until it has won
+	heartbeat, election, lease sm.Time
+	net                        sm.Time // the longest latency
+	quiet                      bool    // heartbeats have no events
+	firstLeader                string  // only this node campaigns, until it has won
 }
 
-// timeoutsOf returns the timeouts of a node. ok is false if the run does not record them.
-func timeoutsOf(v replay.View, node string) (t timeouts, ok bool) {
-	c, ok := recorded.Cluster(v.Timeline())
-	return timeouts{
-		Timeouts: facts.TimeoutsOf(v, node), net: sm.Time(c.Net.Hi), quiet: c.Quiet, firstLeader: c.Leader,
-	}, ok && !v.Timeline().Dated()
+// timeoutsOf reads the command that has started the cluster. It leaves out the defaults.
+func timeoutsOf(v replay.View) (t timeouts, ok bool) {
+	commands := v.Commands()
+	if len(commands) == 0 || v.Timeline().Dated() {
+		return t, false
+	}
+	options, ok := strings.CutPrefix(v.Timeline().Event(int(commands[0])).Text, "cluster")
+	t = timeouts{heartbeat: 1e9, election: 1e9, lease: 500e6, net: 3e6, quiet: true}
+	for option := range strings.FieldsSeq(options) {
+		name, value, _ := strings.Cut(option, "=")
+		duration := func() sm.Time {
+			d, err := time.ParseDuration(value[strings.LastIndex(".."+value, ".."):]) // the upper end of a range
+			ok = ok && err == nil
+			return sm.Time(d)
+		}
+		switch name {
+		case "HeartbeatTimeout":
+			t.heartbeat = duration()
+		case "ElectionTimeout":
+			t.election = duration()
+		case "LeaderLeaseTimeout":
+			t.lease = duration()
+		case "net":
+			t.net = duration()
+		case "quiet":
+			t.quiet = value == "on"
+		case "leader":
+			t.firstLeader = value
+		}
+	}
+	return t, ok
+}
+
+// scaled returns a timeout of a node after the command timeouts. Raft requires at least 5 ms.
+func scaled(timeout sm.Time, life replay.MachineView) sm.Time {
+	return max(sm.Time(float64(timeout)*float64(catalog.ParseFactor(life.Text(catalog.AttrTimeouts)))), 5e6)
 }
 
 func (in *inspector) timers(n replay.NodeState) {
-	t, ok := timeoutsOf(in.v, n.Name)
+	t, ok := timeoutsOf(in.v)
 	switch {
 	case n.Role == catalog.Alone, n.Stopping:
 	case !ok:
@@ -42,7 +72,7 @@ func (in *inspector) timers(n replay.NodeState) {
 		in.heartbeatTimer(n, t)
 	case n.Role == catalog.Candidate:
 		if e := in.v.Newest(catalog.Election, n.Name); e.Known() && e.Open() {
-			timeout := t.Election
+			timeout := scaled(t.election, in.m)
 			in.deadline("campaigns again", e.Since()+timeout, max(e.Since(), in.diskDone())+2*timeout)
 		}
 	}
@@ -71,6 +101,7 @@ func (in *inspector) diskDone() sm.Time {
 
 // lease adds when a leader has not heard from a majority for LeaderLeaseTimeout (raft.go, checkLeaderLease).
 func (in *inspector) lease(n replay.NodeState, t timeouts) {
+	lease := min(t.lease, scaled(t.heartbeat, in.m.AtBirth()))
 	q, voters := in.v.Quorum(n.Name), in.v.Voters(n.Name)
 	needs := q.Needs()
 	if q.HasVote() {
@@ -94,7 +125,7 @@ func (in *inspector) lease(n replay.NodeState, t timeouts) {
 	slices.Sort(earliest)
 	slices.Sort(latest)
 	from, to := earliest[len(earliest)-needs], latest[len(latest)-needs]
-	in.deadline("lease ends", from+t.Lease, to+t.Lease)
+	in.deadline("lease ends", from+lease, to+lease)
 	if from < to {
 		in.remark(noHeartbeats)
 	}
@@ -118,7 +149,7 @@ func (in *inspector) lastChance(peer string, t timeouts) sm.Time {
 // heartbeatTimer adds when a follower has last heard from a leader, and when it would campaign. Raft looks every one to two
 // HeartbeatTimeouts whether the last contact is older than one (raft.go, runFollower).
 func (in *inspector) heartbeatTimer(n replay.NodeState, t timeouts) {
-	now, timeout := in.v.Now(), t.Heartbeat
+	now, timeout := in.v.Now(), scaled(t.heartbeat, in.m)
 	from := max(in.m.Since(), in.lastAccepted(catalog.AppendFollower), in.lastAccepted(catalog.Install))
 	to := from
 	if t.quiet && n.Leader != "" {

@@ -3,7 +3,7 @@ package latency
 import (
 	"strconv"
 
-	"raftscope/internal/explain/facts"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -84,7 +84,8 @@ type FullQueue struct {
 	Unit string // plural
 }
 
-var fsmQueue = FullQueue{"FSM queue", "fsmMutateCh", facts.FSMQueueSize, "batches"}
+// fsmQueue is made in NewRaft. No option sets its size.
+var fsmQueue = FullQueue{"FSM queue", "fsmMutateCh", 128, "batches"}
 
 // Noun implements Blocker.
 func (q FullQueue) Noun() string {
@@ -122,6 +123,19 @@ func (f Fault) after(before Blocker, is string) string {
 		return " to a slow disk (" + by + ")"
 	}
 	return " on a slow disk (" + by + ")"
+}
+
+// delayOf returns the fault that delayed an operation.
+func delayOf(m replay.MachineView) (f Fault, ok bool) {
+	fault := m.Fault()
+	if fault.Verb != catalog.FaultDelayed {
+		return Fault{}, false
+	}
+	f.By.Cause = catalog.HoldByHand
+	if by := catalog.ParseHolds(fault.By); len(by) > 0 {
+		f.By = by[0]
+	}
+	return f, true
 }
 
 // Halted is a node whose process does not run.

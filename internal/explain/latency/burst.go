@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

@@ -6,7 +6,6 @@ import (
 	"sort"
 	"time"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -26,17 +25,15 @@ type Index struct {
 	tracer  tracer
 	tails   []tail
 	failing []failing
-	retried series
-	never   series // see Summary.Never
+	never   series  // see Summary.Never
+	outages outages // only in a joined run
 }
 
-// finish is a write that has finished, from its first attempt to its last.
+// finish is a write that has finished.
 type finish struct {
 	exec  *replay.Machine
 	took  sm.Time
 	event uint32
-
-	retried bool // it is only one attempt, and nothing but its error counts
 }
 
 func (f finish) end() sm.Time { return f.exec.Born() + f.took }
@@ -62,6 +59,9 @@ func (x *Index) Read(v replay.View, budget time.Duration) (percent int) {
 			return int(100 * int64(x.next) / int64(v.Events()))
 		}
 	}
+	if x.t.Joined() {
+		x.outages.read(v)
+	}
 	x.next = max(x.next, v.Events())
 	return 100
 }
@@ -75,24 +75,18 @@ func (x *Index) add(event uint32, exec *replay.Machine) {
 	if number > 0 && number%writesPerSum == 0 {
 		x.sums = append(x.sums, x.total.clone())
 	}
-	m := now.Of(exec)
-	if facts.IsRetried(m) {
-		x.writes = append(x.writes, finish{exec, max(0, m.Since()-m.Born()), event, true})
-		x.extend(&x.retried)
-		x.addFailure(m.Text(catalog.AttrTold), answer(now, exec) == Unknown)
-		return
-	}
-	first, took := facts.Elapsed(now, m)
-	x.writes = append(x.writes, finish{first, took, event, false})
+	_, took := exec.Now().Motion()
+	took = max(took, 0) // times in a damaged recording can go back
+	x.writes = append(x.writes, finish{exec, took, event})
 	x.tracer.v = now
-	a := x.total.add(&x.tracer, first)
+	a := x.total.add(&x.tracer, exec)
 	if len(x.tracer.waits) > 0 {
 		x.addToTail(x.tracer.waits)
 	}
 	x.all.add(uint32(number), took)
 	if a == OK {
 		x.ok.add(uint32(number), took)
-	} else if told := m.Text(catalog.AttrTold); told != "" {
+	} else if told := now.Of(exec).Text(catalog.AttrTold); told != "" {
 		x.addFailure(told, a == Unknown)
 	} else if neverAnswered(now, exec) {
 		x.extend(&x.never)
@@ -110,9 +104,7 @@ func (x *Index) sum(n int) sum {
 	s := x.sums[k].clone()
 	x.tracer.v = x.t.View()
 	for _, w := range x.writes[k*writesPerSum : n] {
-		if !w.retried {
-			s.add(&x.tracer, w.exec)
-		}
+		s.add(&x.tracer, w.exec)
 	}
 	return s
 }
@@ -139,16 +131,15 @@ func (x *Index) Slowest(v replay.View, n int) []Write {
 	x.tracer.v = now
 	explainer, explained := tracer{v: now, explains: true}, map[stepKey]bool{}
 	for i, f := range found[:min(n, len(found))] {
-		path, last := x.tracer.call(f.exec)
+		path := x.tracer.sumUp(f.exec)
 		waits := waitsOf(f.exec, path)
 		if i < explainedMax {
 			most := Longest(path)
 			if key := (stepKey{stage: most.Stage, cause: most.Cause}); explainer.added < chainsMax || !explained[key] {
-				path, _ = explainer.call(f.exec)
-				explained[key] = true
+				path, explained[key] = explainer.sumUp(f.exec), true
 			}
 		}
-		slowest = append(slowest, Write{f.exec, callAnswer(now, last), f.took, callParts(now, f.exec), waits, slices.Clone(path), neverAnswered(now, last), facts.CallOf(now, f.exec)})
+		slowest = append(slowest, Write{f.exec, answer(now, f.exec), f.took, Parts(now, f.exec), waits, slices.Clone(path), neverAnswered(now, f.exec)})
 	}
 	return slowest
 }

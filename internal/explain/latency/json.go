@@ -28,18 +28,10 @@ type JSON struct {
 	Slow     []SlowJSON    `json:"slow,omitempty"`
 	Disks    []DiskWrites  `json:"disks,omitempty"`
 
-	StateMachines []Calls   `json:"state_machines,omitempty"`
-	Failures      []Failure `json:"errors,omitempty"`
-
-	Pending int         `json:"pending,omitempty"`
-	Phases  []PhaseJSON `json:"phases,omitempty"`
-}
-
-// PhaseJSON is a Phase. Only a slow one has a text.
-type PhaseJSON struct {
-	Span
-	Median sm.Time `json:"median"`
-	Text   string  `json:"text,omitempty"`
+	StateMachines []Calls        `json:"state_machines,omitempty"`
+	Failures      []Failure      `json:"errors,omitempty"`
+	LeaderChanges []LeaderChange `json:"leader_changes,omitempty"`
+	Downtimes     []Downtime     `json:"downtimes,omitempty"`
 }
 
 // WaitJSON is how long a write waited for a cause.
@@ -79,7 +71,6 @@ type WriteJSON struct {
 	Parts   []PartJSON    `json:"parts"`
 	Waits   []WaitJSON    `json:"waits,omitempty"`
 	Path    []StretchJSON `json:"path,omitempty"`
-	Retries int           `json:"retries,omitempty"`
 }
 
 // StretchJSON is a stretch of a critical path. Averages have no reason and no machine.
@@ -97,13 +88,7 @@ func ToJSON(s Summary, slowest []Write) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: s.partsJSON(s.Parts), Median: s.Median, P99: s.P99,
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
-		StateMachines: s.StateMachines, Failures: s.Failures}
-	j.Pending = s.Pending
-	for i, p := range s.Phases {
-		if j.Phases = append(j.Phases, PhaseJSON{Span: p.Span, Median: p.Median}); p.Blame.Known() {
-			j.Phases[i].Text = s.Phases.sentence(i)
-		}
-	}
+		StateMachines: s.StateMachines, Failures: s.Failures, LeaderChanges: s.LeaderChanges, Downtimes: s.Downtimes}
 	for _, x := range s.Slow {
 		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.Bursts})
 	}
@@ -111,7 +96,7 @@ func ToJSON(s Summary, slowest []Write) JSON {
 		j.Histogram = append(j.Histogram, BarJSON(b))
 	}
 	for _, w := range slowest {
-		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, s.partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path, w.Waits), max(0, len(w.Call.Attempts)-1)})
+		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, s.partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path, w.Waits)})
 	}
 	return j
 }

@@ -3,7 +3,7 @@ package latency
 import (
 	"slices"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -26,7 +26,7 @@ func addsUp(t *testing.T, v replay.View) (paths [][]latency.Stretch) {
 			}
 			at += s.Took
 		}
-		if _, took := v.Motion(v.Of(exec)); at-exec.Born() != took {
+		if _, took := v.Of(exec).Motion(); at-exec.Born() != took {
 			t.Fatalf("%s took %v, its path %v", exec.Name(), took, at-exec.Born())
 		}
 		paths = append(paths, path)
@@ -129,11 +129,7 @@ func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 	t.Helper()
 	for _, w := range indexOf(v).Slowest(v, len(paths)) {
 		left := map[latency.Cause]sm.Time{}
-		path := paths[slices.Index(v.ByKind(catalog.Exec), w.Exec)]
-		if len(w.Call.Attempts) > 1 {
-			path = latency.CallPath(v, w.Exec)
-		}
-		for _, s := range path {
+		for _, s := range paths[slices.Index(v.ByKind(catalog.Exec), w.Exec)] {
 			left[s.Cause] += s.Took
 		}
 		for _, wait := range w.Waits {
@@ -163,7 +159,7 @@ func TestSlowNamesCauses(t *testing.T) {
 			paths := addsUp(t, v)
 			sameAsIndex(t, v, paths)
 			slowSays(t, v, lines...)
-			if longest := slices.MaxFunc(paths, func(a, b []latency.Stretch) int { return len(a) - len(b) }); len(longest) > 18 {
+			if longest := slices.MaxFunc(paths, func(a, b []latency.Stretch) int { return len(a) - len(b) }); len(longest) > 16 {
 				t.Errorf("a path has %d stretches", len(longest))
 			}
 		})

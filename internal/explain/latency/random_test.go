@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
@@ -84,17 +83,7 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 	for x.Read(v, time.Second) < 100 {
 	}
 	for _, w := range x.Slowest(v, v.Events()) {
-		if len(w.Call.Attempts) == 1 {
-			summed[w.Exec] = w.Waits
-			continue
-		}
-		left := w.Took
-		for _, wait := range w.Waits {
-			left -= wait.Took
-		}
-		if left != 0 {
-			t.Errorf("%s: the waits of all its attempts leave %d", w.Exec.Name(), left)
-		}
+		summed[w.Exec] = w.Waits
 	}
 	for _, exec := range v.ByKind(catalog.Exec) {
 		all.writes++
@@ -116,7 +105,7 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 				t.Errorf("%s: %s is not of this time: %s", exec.Name(), b.Noun(), s.Sentence())
 			}
 		}
-		if _, took := v.Motion(v.Of(exec)); at != exec.Born()+took {
+		if _, took := v.Of(exec).Motion(); at != exec.Born()+took {
 			t.Errorf("%s: the stretches add up to %d, expected %d", exec.Name(), at-exec.Born(), took)
 		}
 		for _, w := range append(summed[exec], latency.Waits(v, exec)...) {
@@ -144,7 +133,7 @@ func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.
 	for _, b := range s.Chain {
 		switch b := b.(type) {
 		case latency.Operation:
-			motion, took := v.Motion(v.Of(b.Machine))
+			motion, took := v.Of(b.Machine).Motion()
 			if b.Machine.Born() > span.To || !past && motion != replay.Running && b.Machine.Born()+took < span.From {
 				return b
 			}
@@ -163,9 +152,9 @@ func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.
 
 func isAbsent(v replay.View, a latency.Absent) bool {
 	switch a.Why {
-	case facts.Down:
+	case latency.Down:
 		return !v.Node(a.Node).Up
-	case facts.Frozen:
+	case latency.Frozen:
 		return v.Node(a.Node).Frozen
 	}
 	for _, other := range v.Nodes() {

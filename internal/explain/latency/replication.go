@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -51,7 +50,7 @@ func nextPeer(parts []Part) string {
 func (t *tracer) ownRequest(p Part, from, to sm.Time) {
 	rpc := p.Machine
 	switch {
-	case p.Stage == FollowerQueue && !facts.RecordsOf(t.v.Timeline()).Arrivals:
+	case p.Stage == FollowerQueue && t.v.Timeline().Joined():
 		// The transport reads a request after it has answered the one before, so both queues wait for the same goroutine.
 		t.main(p.Node, from, to, OnRaft)
 		return
@@ -64,7 +63,7 @@ func (t *tracer) ownRequest(p Part, from, to sm.Time) {
 		rpc = causes[0].Machine
 	}
 	r := t.request(rpc)
-	if p.Stage == ToFollower && r.arrived(to) || p.Stage == Reply && r.returned(to) || r.state == catalog.Done && !facts.RecordsOf(t.v.Timeline()).Arrivals {
+	if p.Stage == ToFollower && r.arrived(to) || p.Stage == Reply && r.returned(to) || r.state == catalog.Done && t.v.Timeline().Joined() {
 		t.onNetwork(r, p.Stage == Reply, true, from, to, nil)
 		return
 	}
@@ -91,7 +90,7 @@ func (t *tracer) ownHandling(p Part, from, to sm.Time) {
 				t.disk(op, from, to)
 			}
 		})
-	case t.virtual() && from < to || facts.FSMQueueFull(t.v, p.Node, from, to):
+	case t.virtual() && from < to || t.fsmQueueFull(p.Node, from, to):
 		t.main(p.Node, from, to, OnHandling)
 	default:
 		t.own(Cause{OnHandling, p.Node}, nil, from, to)
@@ -131,7 +130,7 @@ func (t *tracer) barrierMajority(apply *replay.Machine, from, to sm.Time, via []
 		t.wait(c, from, to, t.then(via, Commit{})...)
 		return
 	}
-	barrier := tracer{v: t.v, explains: true, exec: t.exec, part: Part{From: from, Took: to - from}}
+	barrier := tracer{v: t.v, explains: true, exec: t.exec, cluster: t.cluster, part: Part{From: from, Took: to - from}}
 	barrier.majorityFor(effects[0].Machine, "", from, to)
 	for _, s := range barrier.path {
 		if s.Own {
@@ -179,9 +178,15 @@ func (t *tracer) awaited(entry *replay.Machine, from, to sm.Time) (peer string, 
 type standing struct {
 	leader string
 	at     sm.Time
-	events int           // of the tracer's view
-	needs  int           // how many followers make a majority with the leader; 0 if it does not lead
-	voters []facts.Voter // those that are likely to answer come first
+	events int        // of the tracer's view
+	needs  int        // how many followers make a majority with the leader; 0 if it does not lead
+	voters []follower // those that are likely to answer come first
+}
+
+type follower struct {
+	name     string
+	match    uint64 // the index that it has confirmed
+	distance int    // -1 if it confirms more in the next instant, 1 in a backoff, 2 if it is absent
 }
 
 // standingAt keeps its last answer, because a leader that steps down fails all its writes at once.
@@ -190,18 +195,29 @@ func (t *tracer) standingAt(at sm.Time) *standing {
 	if s.leader == leader && s.at == at && s.events == t.v.Events() {
 		return s
 	}
-	*s = standing{leader: leader, at: at, events: t.v.Events()}
+	*s = standing{leader: leader, at: at, events: t.v.Events(), voters: s.voters[:0]}
 	then := t.at(at)
 	if then.Node(leader).Role != catalog.Leader {
 		return s
 	}
-	s.voters, s.needs = facts.VotersOf(then, leader)
-	next := t.at(at + 1)
-	answers := func(x facts.Voter) uint64 { // 1 if it confirms more in the next instant, however unlikely that looks
-		return min(1, max(x.Match, next.Progress(leader, x.Node).Match)-x.Match)
+	s.needs = then.Quorum(leader).Needs()
+	for _, name := range then.Voters(leader) {
+		if name == leader {
+			s.needs--
+			continue
+		}
+		f := follower{name: name, match: then.Progress(leader, name).Match}
+		if t.at(at+1).Progress(leader, name).Match > f.match {
+			f.distance = -1
+		} else if t.absent(link{leader: leader, peer: name}, at).Node != "" {
+			f.distance = 2
+		} else if _, backsOff := then.Paused(name); backsOff {
+			f.distance = 1
+		}
+		s.voters = append(s.voters, f)
 	}
-	slices.SortStableFunc(s.voters, func(a, b facts.Voter) int {
-		return cmp.Or(cmp.Compare(answers(b), answers(a)), a.Compare(b), cmp.Compare(b.Match, a.Match))
+	slices.SortStableFunc(s.voters, func(a, b follower) int {
+		return cmp.Or(cmp.Compare(a.distance, b.distance), cmp.Compare(b.match, a.match))
 	})
 	return s
 }
@@ -210,14 +226,14 @@ func (t *tracer) standingAt(at sm.Time) *standing {
 func (s *standing) lacks(index uint64) string {
 	needs := s.needs
 	for _, f := range s.voters {
-		if f.Match >= index {
+		if f.match >= index {
 			needs--
 		}
 	}
 	for _, f := range s.voters {
-		if f.Match < index {
+		if f.match < index {
 			if needs--; needs == 0 {
-				return f.Node
+				return f.name
 			}
 		}
 	}

@@ -6,8 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -128,11 +127,14 @@ const (
 	RPCTimer                     // ends the wait for an answer
 )
 
-var timerOptions = [...]string{CommitTimer: "CommitTimeout", RPCTimer: "rpc-timeout"}
+var timerOptions = [...]struct {
+	name  string
+	usual time.Duration
+}{CommitTimer: {"CommitTimeout", 50 * time.Millisecond}, RPCTimer: {"rpc-timeout", 500 * time.Millisecond}}
 
 // Noun implements Blocker.
 func (t Timer) Noun() string {
-	option := timerOptions[t.Kind]
+	option := timerOptions[t.Kind].name
 	if t.Set > 0 {
 		option += "=" + t.Set.String()
 	}
@@ -157,17 +159,6 @@ func (b Batches) Noun() string { return "one batch of MaxAppendEntries (" + strc
 
 func (b Batches) after(Blocker, string) string {
 	return ", because a pipeline sends only " + b.Noun() + " per wake-up"
-}
-
-// FullBatches is the earlier requests to a peer, while each carries as many entries as it may.
-type FullBatches struct {
-	Peer           string
-	Size, InFlight int
-}
-
-// Noun implements Blocker.
-func (b FullBatches) Noun() string {
-	return "full batches to " + b.Peer + " (MaxAppendEntries=" + strconv.Itoa(b.Size) + ", MaxRPCsInFlight=" + strconv.Itoa(b.InFlight) + ")"
 }
 
 // Backoff is raft's pause before it sends to a peer again. No option sets it: it doubles from 10 ms to 10.24 s.
@@ -304,31 +295,41 @@ func (q Quorum) Noun() string {
 // Absent is a node that cannot talk to the leader, or a leader that is frozen.
 type Absent struct {
 	Node string
-	Why  facts.Absence
+	Why  Absence
 	Also string // the other voters that are absent for this reason, separated by spaces
 }
+
+// Absence is why a node is Absent.
+type Absence uint8
+
+// The absences.
+const (
+	Down        Absence = iota
+	Frozen              // by the command freeze
+	CutOff              // in both directions
+	Unreachable         // no message of the leader reaches it
+	Unheard             // no answer of it reaches the leader
+	Misplaced           // the leader has a wrong address for it
+	Deadlocked          // the leader sends it no more entries; a chain has a Deadlock instead
+)
 
 // Noun implements Blocker.
 func (a Absent) Noun() string { return a.Node }
 
-// Clause returns "n2 was cut off". is is "is" or "was".
-func (a Absent) Clause(is string) string {
+func (a Absent) after(before Blocker, is string) string {
 	if a.Also != "" {
 		is = map[string]string{"is": "are", "was": "were"}[is]
 	}
-	return human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
-		[...]string{facts.Down: " down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
-}
-
-func (a Absent) after(before Blocker, is string) string {
+	words := human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
+		[...]string{" down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
 	if _, ok := before.(Absent); ok {
-		return " and " + a.Clause(is)
+		return " and " + words
 	}
-	return " while " + a.Clause(is)
+	return " while " + words
 }
 
 func (a Absent) cause() Cause {
-	if a.Why == facts.Down || a.Why == facts.Frozen {
+	if a.Why == Down || a.Why == Frozen {
 		return Cause{OnProcess, a.Node}
 	}
 	return Cause{OnCut, a.Node}

@@ -3,7 +3,6 @@ package latency
 import (
 	"slices"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -61,6 +60,13 @@ func (r request) handler() (there *replay.Machine) {
 	return nil
 }
 
+// overlap calls do with the part of a time that is between two others. An empty time counts where it is.
+func overlap(from, to, begin, end sm.Time, do func(from, to sm.Time)) {
+	if a, b := max(from, begin), min(to, end); a < b || from == to && begin <= from && from < end {
+		do(a, b)
+	}
+}
+
 // trip adds a wait for the answer to a request. own says that it is the deciding one, so its time on the network is no wait.
 func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 	delivered, handled := min(r.delivered, r.answered), r.answered
@@ -68,8 +74,8 @@ func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 	if there != nil && handled == forever {
 		handled = max(delivered, t.endOf(there))
 	}
-	facts.Overlap(from, to, -forever, delivered, func(from, to sm.Time) { t.leg(r, false, own, from, to, via) })
-	facts.Overlap(from, to, delivered, handled, func(from, to sm.Time) {
+	overlap(from, to, -forever, delivered, func(from, to sm.Time) { t.leg(r, false, own, from, to, via) })
+	overlap(from, to, delivered, handled, func(from, to sm.Time) {
 		t.diskSteps(there, from, to, func(op *replay.Machine, from, to sm.Time) {
 			switch {
 			case op != nil:
@@ -81,7 +87,7 @@ func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 			}
 		})
 	})
-	facts.Overlap(from, to, handled, forever, func(from, to sm.Time) { t.leg(r, true, own, from, to, via) })
+	overlap(from, to, handled, forever, func(from, to sm.Time) { t.leg(r, true, own, from, to, via) })
 }
 
 // diskSteps divides a time by the disk operation that the handling of an AppendEntries waits for. do gets nil between them.
@@ -89,7 +95,7 @@ func (t *tracer) diskSteps(there *replay.Machine, from, to sm.Time, do func(op *
 	h := t.handlingOf(there)
 	for _, op := range slices.Backward(h.steps[:h.count]) {
 		done := false
-		facts.Overlap(from, to, op.Born(), t.endOf(op), func(born, end sm.Time) {
+		overlap(from, to, op.Born(), t.endOf(op), func(born, end sm.Time) {
 			if from < born {
 				do(nil, from, born)
 			}
@@ -123,7 +129,7 @@ func (t *tracer) handlingOf(there *replay.Machine) handling {
 	*h = handling{there: there, events: t.v.Events()}
 	for link := range t.v.Of(there).EffectsBack {
 		kind := link.Machine.Kind().Model()
-		if kind != catalog.Entry && catalog.IsDisk(kind) && h.count < len(h.steps) && !facts.InBackground(t.v, link.Machine) {
+		if kind != catalog.Entry && catalog.IsDisk(kind) && h.count < len(h.steps) && !(kind == catalog.Truncate && t.backgroundDisk()) {
 			h.steps[h.count] = link.Machine
 			h.count++
 		}
@@ -133,7 +139,7 @@ func (t *tracer) handlingOf(there *replay.Machine) handling {
 
 // leg adds a time in which a request is between the two nodes, or its answer if back is set.
 func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker) {
-	if !facts.RecordsOf(t.v.Timeline()).Arrivals {
+	if t.v.Timeline().Joined() {
 		t.realLeg(r, back, own, from, to, via)
 		return
 	}
@@ -150,8 +156,8 @@ func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker)
 		if r.Number(catalog.AttrPipelined) == 0 {
 			due = forever
 		}
-		facts.Overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
-		facts.Overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
+		overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
+		overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
 	})
 }
 
@@ -210,6 +216,14 @@ func (t *tracer) faultOn(r request, back bool) catalog.Fault {
 	return f
 }
 
+// ruleOf returns who caused a fault.
+func ruleOf(f catalog.Fault) catalog.Hold {
+	if by := catalog.ParseHolds(f.By); len(by) > 0 {
+		return by[0]
+	}
+	return catalog.Hold{Cause: catalog.HoldByHand}
+}
+
 // loss returns why a request or its answer never arrives.
 func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool) {
 	sender, receiver, left := r.Node(), r.peer, r.Born()
@@ -222,7 +236,7 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 	l.Answer = back
 	switch f := t.faultOn(r, back); {
 	case f.Verb == catalog.FaultDropped:
-		l.By = facts.FaultOf(f).By
+		l.By = ruleOf(f)
 		return l, true
 	case f.Verb == catalog.FaultLost:
 		return l, true
@@ -236,9 +250,6 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 
 // onNetwork adds a time in which a request or its answer is on its way, with the fault that delays or holds it.
 func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Blocker) {
-	if t.blamesBatches(r.Machine, from, to) {
-		return
-	}
 	c := Cause{OnNetwork, r.peer}
 	if !t.explains {
 		t.add(c, own, from, to, nil)
@@ -250,7 +261,7 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 	t.faults(r.Machine, from, to, func(from, to sm.Time, fault []Blocker) {
 		if len(fault) == 0 || !fault[0].(Fault).Held { // each direction has its own delay
 			if fault = nil; t.faultOn(r, back).Verb == catalog.FaultDelayed {
-				fault = []Blocker{Fault{By: facts.FaultOf(t.faultOn(r, back)).By}}
+				fault = []Blocker{Fault{By: ruleOf(t.faultOn(r, back))}}
 			}
 		}
 		t.add(c, own, from, to, t.then(via, fault...))
@@ -269,7 +280,7 @@ func (t *tracer) connection(r request, back, own bool, from, to sm.Time, via []B
 				if back {
 					return t.endOf(m)
 				}
-				return min(t.endOf(m), facts.Entered(t.v, m, catalog.Answered))
+				return min(t.endOf(m), t.entered(m, catalog.Answered))
 			}
 			n := newest(earlier, func(m *replay.Machine) bool { return leaves(m) > from })
 			if n == 0 {
@@ -307,19 +318,23 @@ func (t *tracer) unread(r request, back, own bool, from, to sm.Time, via []Block
 // failure returns why a request failed or was rejected.
 func (t *tracer) failure(r request) (f Setback) {
 	there := r.handler()
-	if op := facts.FailedDisk(t.v, t.v.Of(there)); op.Known() {
-		f = Setback{Cause: DiskFailed, Behind: operation(op.Machine, 0), Text: op.Reason()}
-		if by := facts.FaultOn(op).By; by.Cause == catalog.HoldByRule {
-			f.Root = Fault{By: by}
+	if there != nil {
+		for link := range t.v.Of(there).EffectsBack {
+			if op := t.v.Of(link.Machine); catalog.IsDisk(op.Kind().Model()) && op.Failed() {
+				f = Setback{Cause: DiskFailed, Behind: operation(op.Machine, 0), Text: op.Reason()}
+				if fault := op.Fault(); fault.By != "" {
+					f.Root = Fault{By: ruleOf(fault)}
+				}
+				return f
+			}
 		}
-		return f
 	}
 	reason, _, _ := r.Failure()
 	switch fault := r.Fault(); {
 	case r.state == catalog.Rejected:
 		return t.rejection(r, there)
 	case fault.Verb == catalog.FaultFails || fault.Verb == catalog.FaultFailed:
-		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: facts.FaultOf(fault).By}}
+		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: ruleOf(fault)}}
 	case !catalog.IsTimeout(reason):
 		return Setback{Cause: CallFailed, Text: reason}
 	}
@@ -328,7 +343,7 @@ func (t *tracer) failure(r request) (f Setback) {
 		f.Root = gone
 		return f
 	}
-	past := tracer{v: t.v, explains: true, exec: t.exec, part: Part{From: r.Born(), Took: 1}}
+	past := tracer{v: t.v, explains: true, exec: t.exec, cluster: t.cluster, part: Part{From: r.Born(), Took: 1}}
 	past.trip(r, false, r.ended-1, r.ended, nil)
 	for _, s := range past.path {
 		for _, b := range s.Chain {

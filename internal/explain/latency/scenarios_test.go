@@ -11,9 +11,8 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
@@ -63,11 +62,10 @@ func sameFigures(t *testing.T, x *latency.Index, v replay.View) {
 	total := sm.Time(0)
 	for _, exec := range v.ByKind(catalog.Exec) {
 		m := v.Of(exec)
-		if m.Open() || facts.IsRetried(m) {
+		if m.Open() {
 			continue
 		}
-		attempts := facts.CallOf(v, exec).Attempts
-		phases := exec.Born() - attempts[0].Born()
+		phases := sm.Time(0)
 		for _, p := range v.Phases(exec) {
 			phases += p.To - p.From
 		}
@@ -76,13 +74,8 @@ func sameFigures(t *testing.T, x *latency.Index, v replay.View) {
 			continue
 		}
 		ok, total = append(ok, phases), total+phases
-		for i, attempt := range attempts {
-			for _, p := range latency.Parts(v, attempt.Machine) {
-				stages[p.Stage] += p.Took
-			}
-			if i > 0 {
-				stages[latency.Retrying] += attempt.Born() - attempts[i-1].Since()
-			}
+		for _, p := range latency.Parts(v, exec) {
+			stages[p.Stage] += p.Took
 		}
 	}
 	slices.Sort(ok)
@@ -121,9 +114,6 @@ func sameFigures(t *testing.T, x *latency.Index, v replay.View) {
 		}
 		if in != b.Writes {
 			t.Errorf("after %d events: %d writes took %d to %d, expected %d", v.Events(), b.Writes, b.From, b.To, in)
-		}
-		if b.To == 0 && b.From <= s.P99 {
-			t.Errorf("after %d events: the bars end at %d, before the p99 of %d", v.Events(), b.From, s.P99)
 		}
 		writes += b.Writes
 	}

@@ -5,10 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 )
 
 // Summary has the figures for the writes that had finished at a moment. The times are those of the
@@ -19,10 +18,6 @@ type Summary struct {
 	Unknown int // may still be applied
 	Unseen  int // the recording stops before their answers
 	Never   int // those of Unknown that raft left without an answer when it shut down
-	Pending int // they have no answer yet, so no figure counts them
-
-	Covers Span   // from the start of the first write to the end of the last one
-	Phases Phases // if there are several, the figures below mix them
 
 	Took      sm.Time // average
 	Parts     []Part  // of an average write; they add up to Took
@@ -37,7 +32,9 @@ type Summary struct {
 	Slow     []Slow    // also those that failed
 	Inferred int       // how many writes begin at the leader's disk, see replay.MachineView.Inferred
 
-	Failures []Failure
+	Failures      []Failure
+	LeaderChanges []LeaderChange // only in a joined run
+	Downtimes     []Downtime     // the same
 
 	// At leaves these empty, see Measure.
 	Disks         []DiskWrites
@@ -49,17 +46,13 @@ type Summary struct {
 	calendar replay.Calendar
 }
 
-// At returns the figures for a view that x has read. It takes about a millisecond, so do not
+// At returns the figures for a view that x has read. It takes less than a millisecond, so do not
 // ask again in every frame.
 func (x *Index) At(v replay.View) Summary {
 	n := x.finished(v)
 	sum := x.sum(n)
 	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
 	s.traced = x.t.Traced() && x.t.HasRoles()
-	s.Pending, s.Phases = len(v.Unfinished(catalog.Exec))+x.pausing(v, n), PhasesOf(v)
-	if n > 0 {
-		s.Covers = Span{x.writes[0].exec.Born(), x.writes[n-1].end()}
-	}
 	s.Failures = x.failures(n)
 	if s.Never = x.never.count(n); s.Never > 0 {
 		s.neverAt = joinBursts(x.appendBursts(nil, &x.never, s.Never))
@@ -67,6 +60,11 @@ func (x *Index) At(v replay.View) Summary {
 	}
 	if s.joined = x.t.Joined(); s.joined {
 		s.calendar = x.t.Calendar()
+		lastWrite := sm.Time(0)
+		if n > 0 {
+			lastWrite = x.writes[n-1].exec.Born()
+		}
+		s.LeaderChanges, s.Downtimes = x.outages.at(v, lastWrite)
 	}
 	s.Parts, s.Took = sum.parts()
 	s.Path = sum.path()
@@ -77,7 +75,7 @@ func (x *Index) At(v replay.View) Summary {
 			s.Slow = x.slow(n, s.Limit)
 		}
 		if s.OK >= histogramMin {
-			s.Histogram = x.histogram(n, s.Median, s.P99)
+			s.Histogram = x.histogram(n, s.Median)
 		}
 	}
 	return s
@@ -105,9 +103,9 @@ func (x *Index) nth(n, k int) sm.Time {
 // Finished returns how many writes have finished.
 func (s *Summary) Finished() int { return s.OK + s.Failed + s.Unknown + s.Unseen }
 
-// Answers says what the clients were told: "all ok", or "9 ok, 7 failed, 2 pending".
+// Answers says what the clients were told: "all ok", or "9 ok, 7 failed, 2 unknown".
 func (s *Summary) Answers() string {
-	if s.OK == s.Finished()+s.Pending {
+	if s.OK == s.Finished() {
 		return "all ok"
 	}
 	var parts []string
@@ -118,9 +116,6 @@ func (s *Summary) Answers() string {
 	}
 	if s.Never > 0 {
 		parts = append(parts, fmt.Sprintf("%d never answered", s.Never))
-	}
-	if s.Pending > 0 {
-		parts = append(parts, fmt.Sprintf("%d pending", s.Pending))
 	}
 	return strings.Join(parts, ", ")
 }

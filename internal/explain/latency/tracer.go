@@ -1,10 +1,10 @@
 package latency
 
 import (
-	"cmp"
+	"math"
 	"slices"
+	"sort"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,16 +27,16 @@ type tracer struct {
 	standing standing                  // see standingAt
 	presence []presence                // see presenceAt
 	handling handling                  // see handlingOf
-	full     FullBatches               // see behindFull
 	added    int                       // how many stretches have got a chain
+
+	cluster string // see option
 
 	exec *replay.Machine
 	part Part
 	path []Stretch
 
-	parts    []Part    // see sumUp
-	attempts []Stretch // see call
-	waits    []Wait    // see sum.add
+	parts []Part // see sumUp
+	waits []Wait // see sum.add
 }
 
 // stretchesMax is how many stretches a part can have before those with the same reason become one.
@@ -119,9 +119,6 @@ func (t *tracer) own(c Cause, op *replay.Machine, from, to sm.Time) {
 
 // behind adds a wait for an operation, with the faults that delay or hold it.
 func (t *tracer) behind(c Cause, op *replay.Machine, from, to sm.Time, via ...Blocker) {
-	if c.Resource == OnDisk && t.virtual() && t.blamesBatches(op, from, to) { // a real disk can be slow without a fault
-		return
-	}
 	if !t.explains {
 		t.wait(c, from, to)
 		return
@@ -143,9 +140,15 @@ func (t *tracer) faults(op *replay.Machine, from, to sm.Time, do func(from, to s
 	m.Holds().Split(from, to, func(from, to sm.Time, held bool) {
 		var fault []Blocker
 		if held {
-			fault = []Blocker{Fault{Held: true, By: cmp.Or(facts.FaultOn(t.at(from).Of(op)).By, catalog.Hold{Cause: catalog.HoldByHand})}}
-		} else if f := facts.FaultOf(m.Fault()); f.Slows() {
-			fault = []Blocker{Fault{By: f.By}}
+			f := Fault{Held: true, By: catalog.Hold{Cause: catalog.HoldByHand}}
+			if then := t.at(from).Of(op); then.Known() {
+				if by := catalog.ParseHolds(then.Text(catalog.AttrHeldBy)); len(by) > 0 {
+					f.By = by[0]
+				}
+			}
+			fault = []Blocker{f}
+		} else if f, ok := delayOf(m); ok {
+			fault = []Blocker{f}
 		}
 		do(from, to, fault)
 	})
@@ -177,11 +180,65 @@ func (t *tracer) then(via []Blocker, more ...Blocker) []Blocker {
 	return slices.Concat(via, more)
 }
 
-func (t *tracer) at(at sm.Time) replay.View { return facts.At(t.v, at) }
+// at returns the view at a time, but none after the tracer's own.
+func (t *tracer) at(at sm.Time) replay.View {
+	if then := t.v.Timeline().AtTime(at); then.Events() < t.v.Events() {
+		return then
+	}
+	return t.v
+}
 
 // virtual reports whether the clock is simulated. Then code takes no time.
-func (t *tracer) virtual() bool { return facts.RecordsOf(t.v.Timeline()).Repeatable }
+func (t *tracer) virtual() bool { return !t.v.Timeline().Joined() && !t.v.Timeline().WallClock() }
 
-const forever = facts.Forever
+// forever is the end of an operation that has not ended.
+const forever sm.Time = math.MaxInt64
 
-func (t *tracer) endOf(m *replay.Machine) sm.Time { return facts.EndOf(t.v, m) }
+// endOf returns when a machine finished.
+func (t *tracer) endOf(m *replay.Machine) sm.Time {
+	motion, took := t.v.Of(m).Motion()
+	if motion == replay.Running {
+		return forever
+	}
+	return m.Born() + took
+}
+
+// entered returns when a machine first entered one of some states, or forever.
+func (t *tracer) entered(m *replay.Machine, states ...string) sm.Time {
+	for mv := range t.v.Of(m).EachMove {
+		if slices.Contains(states, m.Kind().StateName(mv.State)) {
+			return mv.At
+		}
+	}
+	return forever
+}
+
+// during divides a time by the machine of a kind that is open on a node. do gets nil for the times without one. The machines
+// must end in the order of their births, and the oldest one counts.
+func (t *tracer) during(kind *sm.Kind, node string, from, to sm.Time, do func(m *replay.Machine, from, to sm.Time)) {
+	all := t.v.ByKindOn(kind, node)
+	i := sort.Search(len(all), func(i int) bool { return all[i].Born() > from })
+	if i > 0 && t.endOf(all[i-1]) > from {
+		if i--; i > 0 && t.endOf(all[i-1]) > from {
+			i = sort.Search(i, func(i int) bool { return t.endOf(all[i]) > from })
+		}
+		if from == to && !t.v.BypassesMain(all[i]) {
+			do(all[i], from, to)
+			return
+		}
+	}
+	for ; i < len(all) && all[i].Born() < to; i++ {
+		born, end := max(from, all[i].Born()), min(to, t.endOf(all[i]))
+		if end <= born || t.v.BypassesMain(all[i]) { // no request queues behind that
+			continue
+		}
+		if born > from {
+			do(nil, from, born)
+		}
+		do(all[i], born, end)
+		if from = end; from == to {
+			return
+		}
+	}
+	do(nil, from, to)
+}

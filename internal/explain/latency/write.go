@@ -3,13 +3,12 @@ package latency
 import (
 	"cmp"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// Write is a finished write. Exec is its first attempt, and the times include all retries.
+// Write is a finished write.
 type Write struct {
 	Exec   *replay.Machine
 	Answer Answer
@@ -18,7 +17,6 @@ type Write struct {
 	Waits  []Wait    // so do these, except in traces of dqlite
 	Path   []Stretch // and these; without chains beyond explainedMax and chainsMax
 	Never  bool      // see Summary.Never
-	Call   facts.Call
 }
 
 // Longest returns the name of the longest stretch, and its time. short renames its nodes.
@@ -34,12 +32,6 @@ const labelMax = 40
 // Label returns the command of a write, and its answer if that is not ok.
 func (w *Write) Label() string {
 	label := human.Clip(cmp.Or(w.Exec.Command(), "write"), labelMax)
-	if n := len(w.Call.Attempts); n > 1 {
-		label += ", " + human.Plural(n, "attempt")
-	}
-	if n := len(w.Call.Applied); n > 1 {
-		label += ", applied " + human.Times(n)
-	}
 	switch w.Answer {
 	case Failed:
 		label += " (failed)"

@@ -1,8 +1,7 @@
 package narrate
 
 import (
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -45,7 +44,7 @@ func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return f
 	case catalog.Start:
-		if disk := facts.BlockerOf(v, node).Root; disk.Known() {
+		if disk := busyDisk(v, node); disk.Known() {
 			return found("Restoring the backup is waiting for "+node+"'s disk"+byUser(disk), node+" is "+working(disk)+". Meanwhile, it takes no writes.")
 		}
 		return found(node+" is about to restore the backup", "It aborts all writes in flight. Then it stores the backup as a snapshot, and loads it.")

@@ -3,9 +3,8 @@ package narrate
 import (
 	"strconv"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -176,7 +175,7 @@ func (s *scene) meaningOfSilence(c *change) string {
 }
 
 func (s *scene) whyDenied(c *change) string {
-	vote := facts.EffectAs(s.after, c.m, catalog.ArrivesAs)
+	vote := s.effect(c.m, catalog.ArrivesAs)
 	if !vote.Known() {
 		return ""
 	}

@@ -3,10 +3,7 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -17,7 +14,7 @@ import (
 func Brief(v replay.View, i int) string {
 	e := v.Timeline().Event(i)
 	if e.Type == sm.Command {
-		return briefNetwork(recorded.At(v.Timeline(), i).Done())
+		return briefNetwork(e.Text)
 	}
 	m, then := v.Machine(e.Machine), v.Timeline().At(i+1)
 	if !m.Known() {
@@ -38,9 +35,6 @@ func Brief(v replay.View, i int) string {
 	switch {
 	case v.Timeline().Traced():
 		return tracedMove(v.Timeline().At(v.Timeline().EndOfInstant(i)).Of(m.Machine))
-	case kind == catalog.Node && state == catalog.Follower && e.Type == sm.Moved && e.From == catalog.NodeLeader:
-		down, _ := facts.StepDownAfter(v, m.Node(), i)
-		return briefNode(m, &e, state) + colon(whyStepsDown(down))
 	case kind == catalog.Node:
 		return briefNode(m, &e, state)
 	case catalog.IsCall(kind):
@@ -74,8 +68,6 @@ func briefNode(m replay.MachineView, e *sm.Event, state string) string {
 
 func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 	switch {
-	case e.Type == sm.Born && m.Number(catalog.AttrAttempt) > 1:
-		return "the client retries on " + m.Node() + ", in attempt " + itoa(m.Number(catalog.AttrAttempt))
 	case e.Type == sm.Born:
 		if m.OnlySize() {
 			return m.Node() + " gets " + called(m)
@@ -90,18 +82,24 @@ func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 }
 
 // briefNetwork says what a command did to the links between the nodes.
-func briefNetwork(command grammar.Command) string {
-	switch c := command.(type) {
-	case grammar.Heal:
-		if len(c.Left) == 0 {
-			return "the network works again"
-		}
-		return list(c.Left) + " can reach " + list(c.Right) + " again"
-	case grammar.Cut:
-		if c.OneWay {
-			return "messages from " + list(c.Left) + " no longer reach " + list(c.Right)
-		}
-		return list(c.Left) + human.Pick(len(c.Left), " is", " are") + " cut off from " + list(c.Right)
+func briefNetwork(command string) string {
+	word, rest, _ := strings.Cut(command, " ")
+	left, right, both := strings.Cut(rest, "|")
+	if !both {
+		left, right, _ = strings.Cut(rest, ">")
+	}
+	from, to := strings.Fields(left), strings.Fields(right)
+	switch {
+	case word == "heal" && rest == "":
+		return "the network works again"
+	case len(from) == 0 || len(to) == 0:
+		return ""
+	case word == "heal":
+		return list(from) + " can reach " + list(to) + " again"
+	case word == "cut" && both:
+		return list(from) + human.Pick(len(from), " is", " are") + " cut off from " + list(to)
+	case word == "cut":
+		return "messages from " + list(from) + " no longer reach " + list(to)
 	}
 	return ""
 }
@@ -145,22 +143,27 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 
 // Absent says which nodes a node cannot reach: "n3 is cut off from n1. n2 is down".
 func Absent(v replay.View, node string) string {
-	nodes := map[facts.Absence][]string{}
+	var cut, down, frozen []string
 	for _, name := range v.Nodes() {
-		if why := facts.AbsenceOf(v, node, name); why.IsCut() {
-			nodes[facts.CutOff] = append(nodes[facts.CutOff], name)
-		} else if name != node {
-			nodes[why] = append(nodes[why], name)
+		switch other := v.Node(name); {
+		case name == node, other.Unseen:
+		case !other.Up:
+			down = append(down, name)
+		case other.Frozen:
+			frozen = append(frozen, name)
+		case v.IsCut(node, name), v.IsCut(name, node):
+			cut = append(cut, name)
 		}
 	}
 	var parts []string
-	if cut := nodes[facts.CutOff]; len(cut) > 0 {
+	if len(cut) > 0 {
 		parts = append(parts, node+" is cut off from "+list(cut))
 	}
-	for _, why := range []facts.Absence{facts.Down, facts.Frozen, facts.Misplaced} {
-		if len(nodes[why]) > 0 {
-			parts = append(parts, absentWords(why, node, nodes[why]))
-		}
+	if len(down) > 0 {
+		parts = append(parts, list(down)+human.Pick(len(down), " is down", " are down"))
+	}
+	if len(frozen) > 0 {
+		parts = append(parts, list(frozen)+human.Pick(len(frozen), " is frozen", " are frozen"))
 	}
 	return strings.Join(parts, ". ")
 }

@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"raftscope/internal/explain/facts"
 	"raftscope/sm/catalog"
 )
 
@@ -11,11 +10,10 @@ func (s *scene) busy(node string) string {
 	if m := s.after.Restoring(node); m.Known() {
 		return "starting, and restoring its " + covering(m)
 	}
-	b := facts.BlockerOf(s.after, node)
-	if m := b.Main; m.Known() && m.Kind().Model() == catalog.Install {
+	if m := installing(s.after, node); m.Known() {
 		return "installing " + senderOf(m) + covering(m)
 	}
-	if m := b.Disk; b.Main.Known() && m.Known() {
+	if m := busyDisk(s.after, node); m.Known() && !s.after.BypassesMain(m.Machine) {
 		held, state := "", m.StateName()
 		if m.IsHeld() {
 			held = "held before "
@@ -25,7 +23,7 @@ func (s *scene) busy(node string) string {
 		}
 		return held + s.diskDoing(m)
 	}
-	if entry := facts.BlockingApply(s.after, node); entry.Known() {
+	if entry := blockingApply(s.after, node); entry.Known() {
 		return "waiting for its state machine to apply entry " + indexOf(entry)
 	}
 	return ""

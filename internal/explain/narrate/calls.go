@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
+	"raftscope/internal/human"
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -1,7 +1,7 @@
 package narrate
 
 import (
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -21,6 +21,14 @@ func (s *scene) describeData() {
 			s.say(rankApplied, appliedAgain(c.m))
 		}
 	}
+}
+
+// keptData returns the last entry in the data that a node has found on its disk at its start, or 0.
+func keptData(v replay.View, node string) uint64 {
+	if life := v.Newest(catalog.Node, node); life.Known() {
+		return life.Number(catalog.AttrData)
+	}
+	return 0
 }
 
 func foundData(life replay.MachineView) string {

@@ -4,9 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
-	"raftscope/replay"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -151,7 +149,7 @@ func (s *scene) faultWords(c *change, f fault) string {
 func (s *scene) whoWaits(c *change) string {
 	cause := s.cause(c.m, catalog.Persists)
 	switch {
-	case s.isStandalone(c.node), facts.EffectAs(s.after, c.m, catalog.Sets).Known():
+	case s.isStandalone(c.node), s.effect(c.m, catalog.Sets).Known():
 		return "what follows it"
 	case s.isPartOfInstall(c.m):
 	case c.kind == catalog.Compact, c.kind == catalog.Snapshot:
@@ -258,26 +256,4 @@ func (s *scene) describeFaults(iv intervention) {
 			s.say(rankUser, what, colon(f.text))
 		}
 	}
-}
-
-// What a user does to an operation, as the end of a sentence.
-const (
-	youHold  = ", which you hold"
-	youDelay = ", which you delay"
-)
-
-// byUser words the fault that slows an open operation down.
-func byUser(m replay.MachineView) string { return faultWords(facts.Slowing(m)) }
-
-// faultWords returns one of these phrases, ", but n1 is frozen", or "" if no user interferes.
-func faultWords(f facts.Fault) string {
-	switch {
-	case f.By.Cause == catalog.HoldFreeze:
-		return ", but " + human.Clip(f.By.Node, labelMax) + " is frozen"
-	case f.Held():
-		return youHold
-	case f.Slows():
-		return youDelay
-	}
-	return ""
 }

@@ -1,8 +1,7 @@
 package narrate
 
 import (
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 
@@ -61,7 +60,7 @@ func stopped(all []intervention) string {
 // also waits for the disk.
 func (s *scene) ifItLasts(node string) string {
 	const goesOn = ", but its timers continue"
-	role, waits := s.after.Node(node).Role, facts.BlockerOf(s.after, node).Disk.Known()
+	role, waits := s.after.Node(node).Role, busyDisk(s.after, node).Known()
 	switch {
 	case s.after.Node(node).Paused && role == catalog.Leader:
 		return "; its timers stop too, so it still believes that it leads when you thaw it"

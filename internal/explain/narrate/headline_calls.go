@@ -2,10 +2,10 @@ package narrate
 
 import (
 	"strconv"
+	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -14,19 +14,13 @@ import (
 // callFinding describes what a client or a user asked for: a write, a read, a configuration change
 // or a transfer. path is the critical path of a write, or nil if the caller has none.
 func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
-	what := human.Clip(request(m), labelMax)
-	if m.Kind().Model() == catalog.Transfer {
-		what = "The leadership transfer"
-	}
-	return withRetries(v, attemptOutcome(v, m, what, path), m, what)
-}
-
-// attemptOutcome describes one attempt of a call.
-func attemptOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
 	if path == nil {
 		path = latency.Path(v, m.Machine)
 	}
-	o := v.Outcome(m.Machine)
+	what, o := human.Clip(request(m), labelMax), v.Outcome(m.Machine)
+	if m.Kind().Model() == catalog.Transfer {
+		what = "The leadership transfer"
+	}
 	f, lost := lostInRecovery(v, what, o)
 	if !lost {
 		f, lost = undoneByBackup(v, what, o)
@@ -50,7 +44,6 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	default:
 		f = withBlocker(path, refused(v, m, what, o), o)
 	}
-	f.why = joinSentences(f.why, timeoutWords(v, m))
 	f.Side, f.Value = "client", told(m, o)
 	return f
 }
@@ -107,7 +100,21 @@ func writeWaits(v replay.View, m replay.MachineView, what string) finding {
 		return awaitApplied(v, m, what)
 	}
 	apply := newest(v, m, catalog.Apply, catalog.Proposes)
-	return applyWaits(v, apply, what, node)
+	f := applyWaits(v, apply, what, node)
+	f.why = strings.TrimSpace(f.why + " " + timeoutWords(m, apply))
+	return f
+}
+
+// timeoutWords says what the timeout of a write means for it now. It is "" if there is none.
+func timeoutWords(write, apply replay.MachineView) string {
+	timeout := sm.Time(write.Number(catalog.AttrTimeout))
+	switch {
+	case timeout == 0 || !apply.Known():
+		return ""
+	case apply.StateName() == catalog.Queued:
+		return "The write fails if it cannot enter raft's queue within " + human.Duration(timeout) + "."
+	}
+	return "Its timeout no longer applies, because raft has taken it."
 }
 
 // readWaits describes a read that has not been answered.
@@ -119,13 +126,13 @@ func readWaits(v replay.View, m replay.MachineView, what string) finding {
 	case catalog.AwaitFSM:
 		return awaitApplied(v, m, what)
 	}
-	q := quorum{facts.Confirmations(v, node)}
+	q := confirmations(v, node)
 	f := found(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
-	switch needed := q.Needs - q.Known; {
-	case needed > len(q.Open):
+	switch needed := q.needs - q.known; {
+	case needed > len(q.open):
 		f.Text = human.Sentence(what + " is waiting for a majority, but " + q.absent())
 	case needed > 0:
-		f.Text = human.Sentence(what + " is waiting for " + choice(nodesOf(q.Open), needed) + " to confirm that " + node + " is still the leader")
+		f.Text = human.Sentence(what + " is waiting for " + choice(nodesOf(q.open), needed) + " to confirm that " + node + " is still the leader")
 	}
 	return f
 }
@@ -204,32 +211,32 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 
 // quorumFinding describes a request that waits for a majority.
 func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
-	q := quorum{facts.MajorityOf(v, entry)}
-	if q.Known >= q.Needs {
+	q := quorumOf(v, entry)
+	if q.known >= q.needs {
 		return commitFinding(v, q, what)
 	}
-	f := found(what+" "+q.waits(), q.next(v))
-	group, _ := q.Deciding()
+	f := found(what+" "+q.waits(), q.next())
+	group, _ := q.deciding()
 	f.absent = len(group) == 0
-	f.located = !f.absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling
-	if q.Stored < q.Needs && q.Unseen > 0 {
-		f.More = q.have(q.Stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.Needs) + " are needed."
-	} else if q.Stored < q.Needs {
-		f.More = q.have(q.Stored) + " stored it; " + strconv.Itoa(q.Needs) + human.Pick(q.Needs, " is", " are") + " needed."
+	f.located = !f.absent && group[0].where < unsent && group[0].where != handling
+	if q.stored < q.needs && q.unseen > 0 {
+		f.More = q.have(q.stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.needs) + " are needed."
+	} else if q.stored < q.needs {
+		f.More = q.have(q.stored) + " stored it; " + strconv.Itoa(q.needs) + human.Pick(q.needs, " is", " are") + " needed."
 	} else {
-		f.More = q.have(q.Stored) + " stored it, but " + q.Leader + " does not know that yet."
+		f.More = q.have(q.stored) + " stored it, but " + q.leader + " does not know that yet."
 	}
 	return f
 }
 
 // commitFinding describes a request that a majority has stored, as the leader knows.
 func commitFinding(v replay.View, q quorum, what string) finding {
-	majority := strconv.Itoa(q.Known) + " of " + strconv.Itoa(q.Voters) + q.nouns() + " have entry " + itoa(q.Index)
+	majority := strconv.Itoa(q.known) + " of " + strconv.Itoa(q.voters) + q.nouns() + " have entry " + itoa(q.index)
 	why := majority + ". That is a majority."
-	if facts.BlockerOf(v, q.Leader).Disk.Known() || facts.BlockingApply(v, q.Leader).Known() {
-		why = majority + ", so it can be committed. But " + q.Leader + "'s raft does one thing at a time."
+	if busyDisk(v, q.leader).Known() || blockingApply(v, q.leader).Known() {
+		why = majority + ", so it can be committed. But " + q.leader + "'s raft does one thing at a time."
 	}
-	return found(q.Leader+" is about to commit "+what, why)
+	return found(q.leader+" is about to commit "+what, why)
 }
 
 // isCall reports whether a kind stands for requests of clients or users.

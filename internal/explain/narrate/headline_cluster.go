@@ -3,8 +3,7 @@ package narrate
 import (
 	"slices"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -27,7 +26,7 @@ func clusterFinding(v replay.View) finding {
 			return f
 		}
 		return leaderless(v)
-	case v.CutOff(leader) && facts.BlockerOf(v, leader).Disk.Known():
+	case v.CutOff(leader) && busyDisk(v, leader).Known():
 		return found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
 	case v.CutOff(leader):
 		return found(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")
@@ -79,7 +78,7 @@ func unelectable(v replay.View) string {
 
 // unelectableSince is unelectable, if that was already so when a machine ended. Nodes that went down later explain nothing.
 func unelectableSince(v replay.View, m replay.MachineView) string {
-	if !m.Open() && unelectable(facts.AtEnd(v, m)) == "" {
+	if !m.Open() && unelectable(atEnd(v, m)) == "" {
 		return ""
 	}
 	return unelectable(v)

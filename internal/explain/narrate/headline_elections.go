@@ -3,8 +3,7 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -63,7 +62,7 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 		return f
 	}
 	f := campaign(s, m, kind, b)
-	if q := (quorum{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
+	if q := confirmations(v, node); q.needs-q.known > len(q.open) {
 		f.Text = node + " wants to become leader, but " + strings.Replace(q.absent(), node+" ", "it ", 1) + "."
 	}
 	return f
@@ -82,7 +81,7 @@ func campaign(s *scene, m replay.MachineView, kind *sm.Kind, b ballot) finding {
 		}
 		return f
 	case len(b.granted)+len(b.open)+len(b.denied)+len(b.silent) == 0:
-		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(s.after, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
+		return found(node+" is voting for itself in "+term+butUser(busyDisk(s.after, node)), "It writes the term and its vote to disk. Then it asks the others for their votes.")
 	case b.isLost():
 		f.Text = node + " cannot win " + term + " anymore."
 	default:
@@ -102,7 +101,7 @@ func (s *scene) firstDenial(m replay.MachineView, kind *sm.Kind) string {
 			continue
 		}
 		rpc := s.after.Of(l.Machine)
-		if vote := facts.EffectAs(s.after, rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
+		if vote := s.effect(rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
 			return inPast(vote.Node()+" "+voteWords(vote)) + ". " + s.whyNoVote(vote)
 		}
 	}
@@ -129,8 +128,9 @@ func (s *scene) whyNoVote(vote replay.MachineView) string {
 
 // whyGivenUp says what a candidate learned when it gave up.
 func whyGivenUp(s *scene, m replay.MachineView) string {
-	down, _ := facts.StepDownAfter(s.after, m.Node(), s.t.EndOfInstant(m.BornEvent()))
-	return s.begin(WhySteppedDown(down))
+	from, to := Bounds(s.t, s.after.Events()-1)
+	then := newScene(s.t, from, min(to, from+eventsMax))
+	return s.begin(inPast(then.newerTerm(m.Node(), then.before.Node(m.Node()))))
 }
 
 // rivalsBack limits the search for other candidates.

@@ -1,7 +1,7 @@
 package narrate
 
 import (
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

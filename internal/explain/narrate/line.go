@@ -4,10 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -28,7 +25,7 @@ func Line(t *replay.Timeline, i int) string {
 			return death(&e)
 		}
 	case sm.Command:
-		if _, heals := recorded.At(t, i).Done().(grammar.Heal); heals {
+		if strings.HasPrefix(e.Text, "heal") {
 			return stillWaiting(v)
 		}
 	case sm.Note:
@@ -134,8 +131,8 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 	case state == catalog.Candidate:
 		return becomesCandidate(v, node)
 	}
-	if down, _ := facts.StepDownAfter(v, node, before.Events()); down.Cause == facts.OwnRequest {
-		return stepsDown(before, node) + colon(whyStepsDown(down))
+	if before.Node(node).Role == catalog.Leader {
+		return stepsDown(before, node) + ownRequest(v, node)
 	}
 	return stepsDown(before, node)
 }

@@ -4,9 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
+	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -155,7 +154,7 @@ func (s *scene) unanswered(c *change, what string) string {
 			return text + ": " + s.whyMissing(c, "the message", false)
 		}
 	case "delivered":
-		switch r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); {
+		switch r := s.effect(c.m, catalog.ArrivesAs); {
 		case r.Known() && r.Abandoned():
 			return text + ": " + wentDown(r) + " before it answered"
 		case r.Known() && !r.Open():

@@ -3,7 +3,7 @@ package narrate
 import (
 	"fmt"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

@@ -3,7 +3,6 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -22,14 +21,24 @@ var past = strings.NewReplacer(
 	" is empty", " was empty", " is missing", " was missing", " comes before", " came before", " has entry ", " had entry ", " looks for ", " looked for ",
 	" already has ", " already had ", " does not know ", " did not know ", " has already voted ", " had already voted ",
 	" answers a ", " answered a ", " learns the ", " learned the ", " asks for ", " asked for ", " leads ", " was leading ",
-	" answer shows ", " answer showed ", " disk reports ", " disk reported ", " cannot store ", " could not store ", " has expired", " expired", " has committed ", " had committed ",
 	" is down and refuses ", " was down and refused ", " needs entry ", " needed entry ", " begins at entry ", " began at entry ")
 
 // newest returns the newest effect of a kind, or the zero view. An empty role matches all.
 func newest(v replay.View, m replay.MachineView, kind *sm.Kind, role string) replay.MachineView {
-	return facts.Effect(v, m, func(e replay.MachineView, is string) bool {
-		return e.Kind().Model() == kind && (role == "" || is == role)
-	})
+	for l := range m.EffectsBack {
+		if l.Machine != nil && l.Machine.Kind().Model() == kind && (role == "" || l.Role == role) {
+			return v.Of(l.Machine)
+		}
+	}
+	return replay.MachineView{}
+}
+
+// atEnd returns the view right after a machine entered its present state.
+func atEnd(v replay.View, m replay.MachineView) replay.View {
+	if event, _, ok := m.Entered(m.State()); ok {
+		return v.Timeline().At(event + 1)
+	}
+	return v
 }
 
 // moment returns the scene of one moment, in which nothing happens.

@@ -3,7 +3,7 @@ package narrate
 import (
 	"slices"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -4,8 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -183,6 +182,15 @@ func (s *scene) cause(m replay.MachineView, role string) replay.MachineView {
 	return replay.MachineView{}
 }
 
+func (s *scene) effect(m replay.MachineView, role string) (out replay.MachineView) {
+	for _, l := range m.Effects() {
+		if l.Role == role && l.Machine != nil {
+			out = s.after.Of(l.Machine)
+		}
+	}
+	return out
+}
+
 // changeOf returns the change of a machine, or nil.
 func (s *scene) changeOf(m replay.MachineView) *change {
 	if !m.Known() {
@@ -226,8 +234,11 @@ func (s *scene) in(word string, due sm.Time) string {
 // simulated reports whether the network was simulated. Every message that will arrive then has an
 // arrival time.
 func (s *scene) simulated() bool {
-	_, ok := recorded.Cluster(s.t)
-	return ok
+	if s.t.Events() == 0 {
+		return false
+	}
+	e := s.t.Event(0)
+	return e.Type == sm.Command && strings.HasPrefix(e.Text, "cluster")
 }
 
 // simulatedDisks reports whether a crash leaves nothing of an unfinished disk operation.

@@ -3,8 +3,9 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -18,7 +19,7 @@ type shutdownWait struct {
 
 // shutdownWaits returns what a stopping node waits for.
 func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) {
-	m := facts.ShutdownWait(v, n)
+	m := stuck.ShutdownWait(v, n)
 	if !m.Known() {
 		return w, false
 	}
@@ -29,7 +30,7 @@ func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	case kind == catalog.Entry:
 		w.what = "its state machine to apply entry " + indexOf(m)
 		w.why = "Raft does not interrupt an apply. It may leave the entries after it in the queue, and never answer their clients."
-	case facts.Capturing(v, n.Name).Machine == m.Machine:
+	case latency.Capturing(v, n.Name).Machine == m.Machine:
 		w.what, w.why = "its FSM.Snapshot to return", "Raft does not interrupt the state machine."
 	case catalog.IsDisk(kind):
 		a := actionOf(m)

@@ -1,7 +1,6 @@
 package narrate
 
 import (
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -221,22 +220,24 @@ func (s *scene) describeInstallRPCs() {
 	})
 }
 
-// lacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
+// lacksFor says why a leader cannot send the entries from next on, or returns "" if it can. It also
+// needs the term of the entry before them, from its log or its snapshot (replication.go,
+// setPreviousLog).
 func lacksFor(v replay.View, leader string, next uint64) string {
-	gap, ok := facts.GapBefore(v, leader, next)
-	setting := ""
-	if gap.Compacted {
-		setting = " (" + facts.TrailingLogs(v) + ")"
+	log := v.LogSpan(leader)
+	if v.Timeline().Joined() && log.Untracked.First > 0 {
+		log.First = log.Untracked.First
 	}
 	switch {
-	case !ok:
-		return ""
-	case gap.First == 0:
-		return leader + "'s log is empty" + setting
-	case next < gap.First:
-		return leader + "'s log begins at entry " + itoa(gap.First) + setting
+	case next == 0 || log.Snapshot < next:
+	case log.First == 0:
+		return leader + "'s log is empty"
+	case next < log.First:
+		return leader + "'s log begins at entry " + itoa(log.First)
+	case next == log.First && next > 1:
+		return leader + " no longer has entry " + itoa(next-1) + ", and AppendEntries needs its term"
 	}
-	return leader + " no longer has entry " + itoa(next-1) + setting + ", and AppendEntries needs its term"
+	return ""
 }
 
 // whySnapshotSent says why a leader sends a snapshot and not entries.
@@ -266,7 +267,7 @@ func (s *scene) sentInVain(c *change) string {
 
 func (s *scene) describeNotInstalled(c *change) {
 	from, to := ends(c.m)
-	if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && r.StateName() == catalog.Failed && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
+	if r := s.effect(c.m, catalog.ArrivesAs); r.Known() && r.StateName() == catalog.Failed && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
 		s.say(rankRejection, from, " hears that ", to, " could not install its ", covering(c.m), because(c), "; it will send it again")
 		return
 	}

@@ -1,12 +1,10 @@
 package narrate
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -22,8 +20,8 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 	c.news(pending)
 	if !held { // else they may wait for that
 		c.unknownDisks()
+		c.leases()
 	}
-	c.leases()
 	c.retries(pending)
 	c.elections()
 	if n := c.after.RunningClients(); n > 0 {
@@ -67,7 +65,7 @@ func (c *coming) news(pending []replay.Pending) {
 	for _, peer := range c.after.Nodes() {
 		p := c.after.Progress(name, peer)
 		switch n := c.after.Node(peer); {
-		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.after, name, peer), waits[peer], c.after.Suffrage(peer) == replay.Outside:
+		case peer == name, !n.Up, n.Frozen, p.Next == 0, !c.reaches(name, peer), waits[peer], c.after.Suffrage(peer) == replay.Outside:
 		case p.Next <= last:
 			behind, next = append(behind, peer), min(next, p.Next)
 		case n.Commit < leader.Commit:
@@ -145,7 +143,7 @@ func (c *coming) elections() {
 		case n.Role == catalog.Candidate:
 			campaigns = true
 			c.say(c.after.Newest(catalog.Election, name).Machine, name, " starts another election if it gets no majority")
-		case n.Role == catalog.Follower && !facts.HearsLeader(c.after, n.Leader, name) && !facts.HearsLeader(c.after, c.after.NewestLeader(), name):
+		case n.Role == catalog.Follower && !c.reaches(n.Leader, name) && !c.reaches(c.after.NewestLeader(), name):
 			silent = append(silent, name)
 		}
 	}
@@ -158,14 +156,16 @@ func (c *coming) elections() {
 	}
 }
 
+// reaches reports whether the leader's heartbeats reach a node.
+func (s *scene) reaches(leader, node string) bool {
+	n := s.after.Node(leader)
+	return n.Up && !n.Frozen && n.Role == catalog.Leader && !s.after.IsCut(leader, node)
+}
+
 // leases names the leaders that cannot reach a majority.
 func (c *coming) leases() {
 	for _, name := range c.after.Nodes() {
-		if n, q := c.after.Node(name), c.after.Quorum(name); !n.Up || n.Frozen || n.Stopping || n.Role != catalog.Leader || q.Majority(q.Reaches) {
-			continue
-		}
-		// Only the main goroutine checks the lease.
-		if op := cmp.Or(facts.BlockerOf(c.after, name).Root, facts.BlockingApply(c.after, name)); !facts.FaultOn(op).Held() {
+		if n, q := c.after.Node(name), c.after.Quorum(name); n.Up && !n.Frozen && n.Role == catalog.Leader && !q.Majority(q.Reaches) {
 			c.say(nil, name, " steps down, because it reaches no majority")
 		}
 	}

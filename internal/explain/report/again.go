@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 

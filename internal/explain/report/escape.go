@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // textMax is the largest number of characters of a text from the run. The sentences of package narrate are

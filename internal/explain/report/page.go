@@ -2,15 +2,13 @@ package report
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/bars"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -33,10 +31,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
 	paragraph(&b, prose(h.More+" "+narrate.Explain(v, m))+answer(v, m)+alsoLost(v, m))
-	for _, text := range latency.PhasesOf(v).Sentences() {
-		paragraph(&b, prose(text))
-	}
-	summarize(&b, v)
+	stillStuck(&b, v)
 	for _, line := range finding.Diverged(v) {
 		paragraph(&b, prose(human.Sentence(line)))
 	}
@@ -45,9 +40,6 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	times(&b, v, m)
 	happened(&b, v, m)
-	for _, rule := range latency.Legend(v, b.String()) {
-		paragraph(&b, prose(human.Capital(rule)))
-	}
 	again(&b, m, src)
 	return b.String()
 }
@@ -60,9 +52,6 @@ func paragraph(b *strings.Builder, text string) {
 
 // answer says what the client was told. It has the whole error, so that people find it.
 func answer(v replay.View, m *replay.Machine) string {
-	if c := facts.CallOf(v, m); len(c.Attempts) > 1 {
-		return answers(c)
-	}
 	o := v.Outcome(m)
 	switch {
 	case !o.Answered || o.Told == "":
@@ -78,30 +67,19 @@ func answer(v replay.View, m *replay.Machine) string {
 	return " The client got the error " + code(o.Told) + " after " + human.Duration(took) + "."
 }
 
-// answers lists what the attempts of a call were told.
-func answers(c facts.Call) string {
-	var all []string
-	for _, m := range c.Attempts {
-		if told := m.Text(catalog.AttrTold); told != "" {
-			all = append(all, code(told))
-		}
-	}
-	return " The client was told " + strings.Join(slices.Compact(all), ", then ") + "."
-}
-
 // alsoLostMax is how many other lost writes a page names.
 const alsoLostMax = 8
 
 // alsoLost names the other writes that got lost, if the page is about a lost one.
 func alsoLost(v replay.View, m *replay.Machine) string {
-	if !facts.IsLost(v, m, v.Outcome(m)) {
+	if !v.Outcome(m).IsGone() {
 		return ""
 	}
 	var names []string
 	more := 0
 	for _, w := range v.ByKind(catalog.Exec) {
 		switch {
-		case w == m || !facts.IsLost(v, w, v.Outcome(w)):
+		case w == m || !v.Outcome(w).IsGone():
 		case len(names) == alsoLostMax:
 			more++
 		default:
@@ -181,24 +159,23 @@ func brokenRules(b *strings.Builder, v replay.View) {
 
 // times writes where the time of a write went. It leaves out parts below a hundredth.
 func times(b *strings.Builder, v replay.View, m *replay.Machine) {
-	call := facts.CallOf(v, m)
-	total := call.Took
+	_, total := v.Of(m).Motion()
 	var rows []string
-	path := latency.CallPath(v, m)
+	path := latency.Path(v, m)
 	for _, p := range latency.Totals(path) {
 		if p.Took >= total/100 {
 			rows = append(rows, "| "+cell(p.Name)+" | "+human.Duration(p.Took)+" |\n")
 		}
 	}
 	sum := "total"
-	if call.Pending {
+	if v.Of(m).Open() {
 		sum = "so far"
 	}
 	if len(rows) > 0 {
 		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **%s** | **%s** |\n", strings.Join(rows, ""), sum, human.Duration(total))
 	}
 	waits(b, path)
-	if len(rows) > 0 && v.Of(m).Open() {
+	if len(rows) > 0 && v.Of(m).Open() { // a recording ends with its last event, not when its clock stopped
 		paragraph(b, "The write had no answer yet at "+human.Instant(v.Now())+", where this page ends. It may have waited much longer.")
 	}
 }

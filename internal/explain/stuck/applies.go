@@ -3,25 +3,41 @@ package stuck
 import (
 	"fmt"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
+// applyingMax is among how many committed entries Applying looks. Only entries without a command come before the one it wants.
+const applyingMax = 256
+
+// Applying returns the entry that a running node's state machine is applying, or the zero view.
+func Applying(v replay.View, node string) replay.MachineView {
+	n := v.Node(node)
+	if !n.Up || n.Applied >= n.Commit {
+		return replay.MachineView{}
+	}
+	for _, e := range v.LogBetween(node, n.Applied+1, min(n.Commit, n.Applied+applyingMax)) {
+		if entry := v.Of(e); entry.StateName() == catalog.Applying {
+			return entry
+		}
+	}
+	return replay.MachineView{}
+}
+
 // hungApply reports a call of FSM.Apply that does not return.
 func (m moment) hungApply(node string) (Item, bool) {
 	n := m.Node(node)
-	entry := facts.Applying(m.View, n.Name)
+	entry := Applying(m.View, n.Name)
 	if !entry.Known() || entry.Since() > m.then.Now() || n.Frozen {
 		return Item{}, false
 	}
 	_, index, _ := entry.Position()
 	lacks := int(max(n.Commit, m.Node(m.leader).Commit) - index + 1)
 	line := fmt.Sprintf("%s's state machine is %s behind: entry %d has been in FSM.Apply for %s%s",
-		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), ByUser(entry))
-	return Item{StateMachine, node, lacks, entry.Since(), line, m.causedBy(entry)}, true
+		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), byUser(entry))
+	return Item{StateMachine, node, lacks, entry.Since(), line}, true
 }
 
 // hungStart reports a node that a fault keeps in NewRaft, which restores its snapshot.
@@ -30,17 +46,17 @@ func (m moment) hungStart(node string) (Item, bool) {
 	if !m.hangs(op) || m.Node(node).Frozen {
 		return Item{}, false
 	}
-	return Item{StateMachine, node, int(op.Number(catalog.AttrIndex)), op.Born(), node + " has not finished starting: " + m.busyText(op), m.causedBy(op)}, true
+	return Item{StateMachine, node, int(op.Number(catalog.AttrIndex)), op.Born(), node + " has not finished starting: " + m.busyText(op)}, true
 }
 
 // slowApply reports a state machine that falls ever further behind its node's commit index.
 func (m moment) slowApply(node string) (Item, bool) {
 	n := m.Node(node)
-	entry := facts.Applying(m.View, n.Name)
+	entry := Applying(m.View, n.Name)
 	if then := m.then.Node(node); !entry.Known() || then.Life != n.Life || then.Commit <= n.Applied {
 		return Item{}, false
 	}
-	began := facts.First(m.View, entry.BornEvent(), func(v replay.View) bool { return v.Node(node).Commit > n.Applied })
+	began := m.first(entry.BornEvent(), func(v replay.View) bool { return v.Node(node).Commit > n.Applied })
 	// A full queue stops the node's commit index too, so the leader's is the measure.
 	lacks := func(v replay.View) uint64 {
 		return behind(v.Node(node).Applied, max(v.Node(node).Commit, v.Node(m.leader).Commit))
@@ -50,6 +66,6 @@ func (m moment) slowApply(node string) (Item, bool) {
 		return Item{}, false
 	}
 	line := fmt.Sprintf("%s's state machine is %s behind, and falls further behind: an entry takes %s in FSM.Apply%s",
-		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), ByUser(entry))
-	return Item{StateMachine, node, int(lacks(m.View)), began.Now(), line, m.causedBy(entry)}, true
+		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), byUser(entry))
+	return Item{StateMachine, node, int(lacks(m.View)), began.Now(), line}, true
 }

@@ -4,8 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -16,7 +15,7 @@ func (m moment) elections() []Item {
 		return nil
 	}
 	won := m.Count(catalog.Election, catalog.Won)
-	began := facts.First(m.View, 0, func(v replay.View) bool {
+	began := m.first(0, func(v replay.View) bool {
 		return v.Count(catalog.Election, catalog.Won) == won && leaderOf(v) == ""
 	})
 	var total, most int
@@ -30,9 +29,8 @@ func (m moment) elections() []Item {
 	if most < again || began.Now() > m.then.Now() {
 		return nil
 	}
-	why, op := m.whyNoWinner(candidate)
-	line := fmt.Sprintf("%s in %s had no winner: %s", human.Count(total, "election"), m.since(began.Now()), why)
-	return []Item{{Elections, "", total, began.Now(), line, m.causedBy(op)}}
+	line := fmt.Sprintf("%s in %s had no winner: %s", human.Count(total, "election"), m.since(began.Now()), m.whyNoWinner(candidate))
+	return []Item{{Elections, "", total, began.Now(), line}}
 }
 
 func inVain(v replay.View, node string) int {
@@ -43,45 +41,45 @@ func inVain(v replay.View, node string) int {
 const electionsBack = 6
 
 // whyNoWinner says what the cluster lacks, or else what became of a candidate's last requests for votes.
-func (m moment) whyNoWinner(candidate string) (string, replay.MachineView) {
+func (m moment) whyNoWinner(candidate string) string {
 	if few := m.TooFewVoters(); few != "" {
-		return few, replay.MachineView{}
+		return few
 	}
 	reaches := func(node string) bool { q := m.Quorum(node); return q.HasVote() && q.Majority(q.Reaches) }
-	if m.records.Faults && !slices.ContainsFunc(m.Nodes(), reaches) {
-		return "no voter can reach a majority", replay.MachineView{}
+	if !m.Timeline().Joined() && !slices.ContainsFunc(m.Nodes(), reaches) {
+		return "no voter can reach a majority"
 	}
 	if op := m.Newest(catalog.Meta, candidate); op.Known() && op.Failed() {
-		return candidate + " cannot store its term and vote: " + quote(op.Reason()) + ByUser(op), op
+		return candidate + " cannot store its term and vote: " + quote(op.Reason()) + byUser(op)
 	}
 	// A voter may only refuse because it campaigns too. A request that gets no answer says more.
 	for _, state := range []string{catalog.Failed, catalog.Rejected} {
 		for election := range m.Recent(catalog.Election, "", electionsBack) {
-			if why, op := m.missingVote(election, state); why != "" {
-				return why, op
+			if why := m.missingVote(election, state); why != "" {
+				return why
 			}
 		}
 	}
-	return "the votes come too late for " + candidate + " (ElectionTimeout)", replay.MachineView{}
+	return "the votes come too late for " + candidate + " (ElectionTimeout)"
 }
 
 // missingVote says why a request for the vote of a running node has ended in a state. It is empty if none has.
-func (m moment) missingVote(election replay.MachineView, state string) (string, replay.MachineView) {
+func (m moment) missingVote(election replay.MachineView, state string) string {
 	for l := range election.EffectsBack {
 		request := m.Of(l.Machine)
 		if l.Role != catalog.Asks || request.StateName() != state {
 			continue
 		}
 		candidate, voter, _ := request.Ends()
-		switch op := facts.BlockerOf(m.View, voter).Root; {
+		switch op := m.busyDisk(voter); {
 		case !m.Node(voter).Up && !m.Unseen(voter):
 		case state == catalog.Rejected:
-			return voter + " refuses to vote for " + candidate + ": " + m.why(request), request
+			return voter + " refuses to vote for " + candidate + ": " + m.why(request)
 		case op.Known() && op.Born() <= m.then.Now():
-			return voter + " does not answer " + candidate + ": " + m.busyText(op), op
+			return voter + " does not answer " + candidate + ": " + m.busyText(op)
 		default:
-			return voter + " does not answer " + candidate + ": " + m.why(request), request
+			return voter + " does not answer " + candidate + ": " + m.why(request)
 		}
 	}
-	return "", replay.MachineView{}
+	return ""
 }

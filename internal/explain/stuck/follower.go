@@ -5,9 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -19,54 +18,73 @@ func behind(index, goal uint64) uint64 { return goal - min(goal, index) }
 // grows reports whether a backlog has grown by more than the chance of a moment.
 func grows(before, now uint64) bool { return now > before+before/10+1 }
 
-func (m moment) lag(v replay.View, node string) facts.Lag { return facts.LagOf(v, m.leader, node) }
+// stored returns the last index that a node has on its disk.
+func stored(v replay.View, node string) uint64 {
+	span := v.LogSpan(node)
+	return max(span.Stored, span.Covered())
+}
 
-func (m moment) follows(v replay.View, node string) bool {
-	return facts.Follows(v, m.View, m.leader, node)
+// has returns up to which index a follower has the leader's entries.
+func (m moment) has(v replay.View, follower string) uint64 {
+	n := v.Node(follower)
+	switch {
+	case n.Unseen:
+		return v.Progress(m.leader, follower).Match
+	case v.Contradicts(v.Entry(follower, n.LastTerm, n.Last).Machine, m.leader), n.Last > v.Node(m.leader).Last:
+		return max(n.Commit, n.Snapshot)
+	}
+	return stored(v, follower)
+}
+
+// follows reports whether the leader of now was already replicating to the same life of a follower in a view.
+func (m moment) follows(v replay.View, follower string) bool {
+	leader, n := v.Node(m.leader), v.Node(follower)
+	members, _ := v.Members(m.leader)
+	return leader.Role == catalog.Leader && leader.Term == m.Node(m.leader).Term && (n.Up || n.Unseen) && n.Life == m.Node(follower).Life &&
+		members != nil && members.Of(follower) != replay.Outside
 }
 
 // follower reports a member that lacks entries which its leader has had for long, and is not catching up.
 func (m moment) follower(node string) (Item, bool) {
-	if !m.follows(m.View, node) || !m.follows(m.then, node) {
+	if m.leader == "" || node == m.leader || !m.follows(m.View, node) || !m.follows(m.then, node) {
 		return Item{}, false
 	}
-	has := m.lag(m.View, node).Has
-	if has >= facts.Stored(m.then, m.leader) {
+	has := m.has(m.View, node)
+	if has >= stored(m.then, m.leader) {
 		return m.uninformed(node)
 	}
 	if m.Unseen(node) && m.failures(node).count == 0 && has == 0 { // it may have all, and the leader has not had to ask
 		return Item{}, false
 	}
-	began := facts.BehindSince(m.View, m.leader, node)
-	count := int(m.lag(m.View, node).Entries())
-	if m.lag(m.then, node).Has >= has && !m.isSearching(node) {
-		began = facts.First(m.View, began.Events(), func(v replay.View) bool { return m.lag(v, node).Has >= has })
-		why, cause := m.whyStalled(node)
-		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-		return Item{Follower, node, count, began.Now(), line, cause}, true
+	lacks := func(v replay.View) uint64 { return behind(m.has(v, node), stored(v, m.leader)) }
+	began := m.first(0, func(v replay.View) bool { return m.follows(v, node) && stored(v, m.leader) > has })
+	count := int(lacks(m.View))
+	if m.has(m.then, node) >= has && !m.isSearching(node) {
+		began = m.first(began.Events(), func(v replay.View) bool { return m.has(v, node) >= has })
+		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whyStalled(node))
+		return Item{Follower, node, count, began.Now(), line}, true
 	}
-	if !grows(m.lag(began, node).Entries(), m.lag(m.View, node).Entries()) || m.lag(m.View, node).Entries() <= m.lag(m.then, node).Entries() {
+	if !grows(lacks(began), lacks(m.View)) || lacks(m.View) <= lacks(m.then) {
 		return Item{}, false
 	}
-	why, op := m.whySlow(node)
-	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-	return Item{Lag, node, count, began.Now(), line, m.causedBy(op)}, true
+	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whySlow(node))
+	return Item{Lag, node, count, began.Now(), line}, true
 }
 
-// uninformed reports a follower that has the entries, but does not learn that they are committed.
+// uninformed reports a follower that has the entries, but does not learn that they are committed. The recordings of real servers
+// do not show all commit indexes.
 func (m moment) uninformed(node string) (Item, bool) {
 	knows := func(v replay.View) uint64 { n := v.Node(node); return max(n.Commit, n.Snapshot) }
 	commit := knows(m.View)
-	if !m.records.CommitIndexes || commit >= m.then.Node(m.leader).Commit || commit > knows(m.then) {
+	if m.Timeline().Joined() || commit >= m.then.Node(m.leader).Commit || commit > knows(m.then) {
 		return Item{}, false
 	}
-	began := facts.First(m.View, 0, func(v replay.View) bool {
+	began := m.first(0, func(v replay.View) bool {
 		return m.follows(v, node) && knows(v) >= commit && v.Node(m.leader).Commit > commit
 	})
 	count := int(behind(commit, m.Node(m.leader).Commit))
-	why, cause := m.whyStalled(node)
-	line := fmt.Sprintf("%s's commit index is %s behind, and has not moved for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
-	return Item{Follower, node, count, began.Now(), line, cause}, true
+	line := fmt.Sprintf("%s's commit index is %s behind, and has not moved for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whyStalled(node))
+	return Item{Follower, node, count, began.Now(), line}, true
 }
 
 // isSearching reports whether the leader is going back through a follower's log to find where the two match. That is progress.
@@ -117,59 +135,53 @@ func (s streak) requests() string {
 }
 
 // obstacle returns what keeps every request from a follower, or "".
-func (m moment) obstacle(node string) (string, facts.Absence) {
-	why := facts.AbsenceOf(m.View, m.leader, node)
+func (m moment) obstacle(node string) string {
 	switch detour, wrong := m.Detour(m.leader, node); {
-	case why == facts.Frozen:
-		return "it is frozen", why
+	case m.Node(node).Frozen:
+		return "it is frozen"
 	case m.Node(m.leader).Frozen:
-		return "its leader " + m.leader + " is frozen", facts.Frozen
-	case why.IsCut():
-		return "it is cut off from " + m.leader, why
-	case wrong: // even if another node answers in its place
-		return detour.String(), facts.Misplaced
+		return "its leader " + m.leader + " is frozen"
+	case m.IsCut(m.leader, node) || m.IsCut(node, m.leader):
+		return "it is cut off from " + m.leader
+	case wrong:
+		return detour.String()
 	}
-	return "", facts.Present
-}
-
-func (m moment) hasObstacle(node string) bool {
-	_, absence := m.obstacle(node)
-	return absence != facts.Present
+	return ""
 }
 
 // whyStalled says why a follower gets nothing from its leader.
-func (m moment) whyStalled(node string) (string, Cause) {
+func (m moment) whyStalled(node string) string {
 	wait, paused := m.Paused(node)
 	if paused && wait.Stuck {
-		return m.leader + "'s replication to it is deadlocked (see raftscope bug stuck-replication)", Cause{Absence: facts.Deadlocked, Operation: wait.Replication}
+		return m.leader + "'s replication to it is deadlocked (see raftscope bug stuck-replication)"
 	}
-	if why, absence := m.obstacle(node); why != "" {
-		return why, Cause{Absence: absence}
+	if why := m.obstacle(node); why != "" {
+		return why
 	}
-	if op := facts.BlockerOf(m.View, node).Root; op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
-		return m.busyText(op), m.causedBy(op)
+	if op := m.busyDisk(node); op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
+		return m.busyText(op)
 	}
 	failed, open := m.failures(node), m.Progress(m.leader, node).Requests
 	if u, ok := latency.UnreadableFor(m.View, m.leader, node); ok && !paused && len(open) == 0 {
-		return "it waits for " + u.Noun(), Cause{}
+		return "it waits for " + u.Noun()
 	}
 	if failed.count == 0 {
 		if len(open) > 0 {
-			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), ByUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
+			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), byUser(m.Of(open[0])))
 		}
-		return m.leader + " sends it nothing that helps", Cause{}
+		return m.leader + " sends it nothing that helps"
 	}
 	why := fmt.Sprintf("%s from %s got no answer, with %s", failed.requests(), m.leader, m.why(failed.last))
 	if failed.last.StateName() == catalog.Rejected {
 		why = fmt.Sprintf("it has rejected %s from %s, with %s", failed.requests(), m.leader, m.why(failed.last))
 	}
-	return why + m.healed(failed.last) + m.backoff(node), m.causedBy(failed.last)
+	return why + m.healed(failed.last) + m.backoff(node)
 }
 
 // whySlow names the part of the last request to a follower that limits its pace.
-func (m moment) whySlow(node string) (string, replay.MachineView) {
-	if entry := facts.BlockingApply(m.View, node); entry.Known() {
-		return "the queue of its state machine is full" + ByUser(entry), entry
+func (m moment) whySlow(node string) string {
+	if entry := BlockingApply(m.View, node); entry.Known() {
+		return "the queue of its state machine is full" + byUser(entry)
 	}
 	requests := m.Requests(m.leader, node)
 	for _, r := range slices.Backward(requests[max(0, len(requests)-streakMax):]) {
@@ -178,20 +190,32 @@ func (m moment) whySlow(node string) (string, replay.MachineView) {
 		if request.StateName() != catalog.Done || entries == 0 {
 			continue
 		}
-		full := ""
-		if facts.LeftEntries(m.View, r) {
-			full = fmt.Sprintf(", and MaxAppendEntries=%d allows no more", entries)
-		}
 		for write := range m.Recent(catalog.Append, node, 2) {
 			// The requests in a pipeline share the disk, so it can be the limit with less than half of their time.
 			if first, last, _ := write.Range(); !write.Open() && 3*took(write) > took(request) {
-				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), ByUser(write)) + full, write
+				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), byUser(write))
 			}
 		}
-		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), ByUser(request)) + full, request
+		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), byUser(request))
 	}
-	why, _ := m.obstacle(node)
-	return cmp.Or(why, "it gets too few entries from "+m.leader), replay.MachineView{}
+	return cmp.Or(m.obstacle(node), "it gets too few entries from "+m.leader)
+}
+
+// BlockingApply returns the entry that a node is applying, if a request waits because the queue of its state machine is full.
+// The number of waiting entries cannot show that, because the queue holds batches.
+func BlockingApply(v replay.View, node string) replay.MachineView {
+	const back = 4 // the newest request may have just arrived
+	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
+		for m := range v.Recent(kind, node, back) {
+			if !m.Open() || m.Since() >= v.Now() || kind == catalog.Apply && m.StateName() != catalog.Queued {
+				continue
+			}
+			if s, ok := latency.BehindMain(v, node, m.Since()); ok && s.Cause.Resource == latency.OnFullQueue {
+				return Applying(v, node)
+			}
+		}
+	}
+	return replay.MachineView{}
 }
 
 func took(op replay.MachineView) sm.Time {

@@ -2,11 +2,9 @@ package stuck
 
 import (
 	"slices"
+	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -20,9 +18,9 @@ func (m moment) healed(op replay.MachineView) string {
 	then, node := m.Timeline().At(op.BornEvent()), op.Node()
 	if _, peer, ok := op.Ends(); ok {
 		switch {
-		case !then.Node(peer).Up && m.Node(peer).Up && m.records.Faults:
+		case !then.Node(peer).Up && m.Node(peer).Up && !m.Timeline().Joined():
 			return ". " + peer + " has started again since"
-		case facts.AbsenceOf(then, node, peer).IsCut() && facts.AbsenceOf(m.View, node, peer) == facts.Present:
+		case (then.IsCut(node, peer) || then.IsCut(peer, node)) && !m.IsCut(node, peer) && !m.IsCut(peer, node):
 			return ". The link was cut, and has been healed since"
 		}
 		node = peer
@@ -31,19 +29,40 @@ func (m moment) healed(op replay.MachineView) string {
 	if full, _ := m.BadDisk(node); wasFull && !full {
 		return ". Its disk has been repaired since"
 	}
-	if by := facts.FaultBehind(m.View, op).By; by.Cause == catalog.HoldByRule && m.isCleared(by.Rule, op) {
-		return ". " + human.Capital(by.String()) + " has been cleared since"
+	if rule := m.ruleOf(op); rule != "" && m.isCleared(rule, op) {
+		return ". " + human.Capital(rule) + " has been cleared since"
+	}
+	return ""
+}
+
+// ruleOf returns the fault rule that has hit an operation, or the work that it caused on its receiver: "rule 1". It may be "".
+func (m moment) ruleOf(op replay.MachineView) string {
+	hit := []replay.MachineView{op}
+	if arrived := m.effect(op, catalog.ArrivesAs); arrived.Known() {
+		for l := range arrived.EffectsBack {
+			if catalog.IsDisk(l.Machine.Kind().Model()) {
+				hit = append(hit, m.Of(l.Machine))
+			}
+		}
+	}
+	if _, peer, ok := op.Ends(); ok { // it may have timed out behind earlier work
+		hit = append(hit, moment{View: m.after(op)}.busyDisk(peer))
+	}
+	for _, op := range hit {
+		if op.Known() && strings.HasPrefix(op.Fault().By, "rule ") {
+			return op.Fault().By
+		}
 	}
 	return ""
 }
 
 // isCleared reports whether a command has deleted a rule since an operation began.
-func (m moment) isCleared(rule int, op replay.MachineView) bool {
+func (m moment) isCleared(rule string, op replay.MachineView) bool {
 	for _, at := range slices.Backward(m.Commands()) {
 		if int(at) < op.BornEvent() {
 			break
 		}
-		if c, ok := recorded.At(m.Timeline(), int(at)).Typed.(grammar.Clear); ok && (c.All || c.Rule == rule) {
+		if text := m.Timeline().Event(int(at)).Text; text == "clear all" || text == "clear "+strings.TrimPrefix(rule, "rule ") {
 			return true
 		}
 	}

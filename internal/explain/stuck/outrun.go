@@ -2,40 +2,41 @@ package stuck
 
 import (
 	"fmt"
+	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
 // outrun reports a follower whose installs succeed, but whose leader compacts the next entries before it gets them.
 func (m moment) outrun(node string) (Item, bool) {
-	if m.CountOn(catalog.InstallRPC, m.leader, catalog.Done) == 0 || !m.follows(m.View, node) {
+	if m.leader == "" || node == m.leader || m.CountOn(catalog.InstallRPC, m.leader, catalog.Done) == 0 || !m.follows(m.View, node) {
 		return Item{}, false
 	}
 	sent := m.snapshotsInARow(node)
-	if len(sent) < again || sent[len(sent)-1].Born() > m.then.Now() || m.hasObstacle(node) || m.isHeld(node) {
+	if len(sent) < again || sent[len(sent)-1].Born() > m.then.Now() || m.obstacle(node) != "" || m.isHeld(node) {
 		return Item{}, false
 	}
+	lacks := func(v replay.View) uint64 { return behind(m.has(v, node), stored(v, m.leader)) }
 	installed := sent
 	if sent[0].Open() {
 		installed = sent[1:]
-	} else if m.LogSpan(m.leader).First <= m.lag(m.View, node).Has+1 && m.lag(m.View, node).Entries() <= m.lag(m.after(sent[0]), node).Entries() {
+	} else if m.LogSpan(m.leader).First <= m.has(m.View, node)+1 && lacks(m.View) <= lacks(m.after(sent[0])) {
 		return Item{}, false // it gets entries now, and is catching up
 	}
 	// The newest install may be the first that is quick enough. The one before the newest request was not.
 	slow := sent[1]
-	written := behind(slow.Number(catalog.AttrLastIndex), facts.Stored(m.after(slow), m.leader))
-	restore := facts.EffectAs(m.View, facts.EffectAs(m.View, slow, catalog.ArrivesAs), catalog.RestoresBy)
-	culprit := slow
-	if facts.FaultOn(slow).Verb == "" && facts.FaultOn(restore).Verb != "" {
-		culprit = restore
+	written := behind(slow.Number(catalog.AttrLastIndex), stored(m.after(slow), m.leader))
+	restore := m.effect(m.effect(slow, catalog.ArrivesAs), catalog.RestoresBy)
+	fault := byUser(slow)
+	if fault == "" {
+		fault = byUser(restore)
 	}
 	line := fmt.Sprintf("%s has installed %s in %s, and is still %s behind: an install takes %s%s. By then %s is %s ahead, and compacts its log to %s",
-		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(m.lag(m.View, node).Entries()), "entry"),
-		lasting(took(slow)), ByUser(culprit), m.leader, human.Count(int(written), "entry"), facts.TrailingLogs(m.View))
-	return Item{Install, node, len(installed), sent[len(sent)-1].Born(), line, m.causedBy(culprit)}, true
+		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(lacks(m.View)), "entry"),
+		lasting(took(slow)), fault, m.leader, human.Count(int(written), "entry"), m.trailingLogs())
+	return Item{Install, node, len(installed), sent[len(sent)-1].Born(), line}, true
 }
 
 // snapshotsInARow returns the snapshots that the leader has sent to a follower since that last caught up, the newest first. Each is
@@ -49,7 +50,7 @@ func (m moment) snapshotsInARow(node string) (sent []replay.MachineView) {
 		switch {
 		case !m.follows(m.Timeline().At(request.BornEvent()), node),
 			len(sent) > 0 && (request.Open() || request.Number(catalog.AttrLastIndex) >= sent[len(sent)-1].Number(catalog.AttrLastIndex)),
-			!request.Open() && m.lag(then, node).Has >= facts.Stored(m.after(request), m.leader):
+			!request.Open() && m.has(then, node) >= stored(m.after(request), m.leader):
 			return sent
 		}
 		sent, then = append(sent, request), m.Timeline().At(request.BornEvent())
@@ -61,4 +62,17 @@ func (m moment) snapshotsInARow(node string) (sent []replay.MachineView) {
 func (m moment) after(op replay.MachineView) replay.View {
 	events := op.Events()
 	return m.Timeline().At(int(events[len(events)-1]) + 1)
+}
+
+// trailingLogs returns the option, with its value if the cluster command sets it. Real servers do not record it.
+func (m moment) trailingLogs() string {
+	const name = "TrailingLogs"
+	if commands := m.Commands(); len(commands) > 0 {
+		for option := range strings.FieldsSeq(m.Timeline().Event(int(commands[0])).Text) {
+			if strings.HasPrefix(option, name+"=") {
+				return human.Clip(option, reasonMax)
+			}
+		}
+	}
+	return name
 }

@@ -4,15 +4,14 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
 // installs reports a follower to which the leader sends snapshot after snapshot, and no entries in between.
 func (m moment) installs(node string) (Item, bool) {
-	if !m.follows(m.View, node) {
+	if m.leader == "" || node == m.leader || !m.follows(m.View, node) {
 		return Item{}, false
 	}
 	term, life := m.Node(m.leader).Term, m.Newest(catalog.Node, node)
@@ -35,9 +34,9 @@ func (m moment) installs(node string) (Item, bool) {
 			last = request
 		}
 	}
-	install := facts.EffectAs(m.View, last, catalog.ArrivesAs)
+	install := m.effect(last, catalog.ArrivesAs)
 	// A snapshot that has got through after failures has ended the trouble.
-	if ended < again || m.hasObstacle(node) || !last.Failed() && !m.isUseless(last, node) {
+	if ended < again || m.obstacle(node) != "" || !last.Failed() && !m.isUseless(last, node) {
 		return Item{}, false
 	}
 	times := human.Times(sent)
@@ -55,7 +54,7 @@ func (m moment) installs(node string) (Item, bool) {
 	default:
 		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s", m.leader, node, times, m.why(last))
 	}
-	return Item{Install, node, sent, first.Born(), line, m.causedBy(last)}, true
+	return Item{Install, node, sent, first.Born(), line}, true
 }
 
 // isUseless reports whether the follower had installed a snapshot before this one, and has refused what followed.
@@ -90,17 +89,17 @@ func (m moment) installTime(node string) string {
 		case !install.Open():
 			return fmt.Sprintf("%s needs %s to install a snapshot", node, lasting(install.Since()-began))
 		case began <= m.then.Now() && (m.CountOn(catalog.Install, node, catalog.Done) == 0 || m.isHeld(node)):
-			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), ByUser(facts.BlockerOf(m.View, node).Root))
+			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), byUser(m.busyDisk(node)))
 		}
 	}
-	if op := facts.BlockerOf(m.View, node).Root; op.Known() {
+	if op := m.busyDisk(node); op.Known() {
 		return fmt.Sprintf("%s has not installed the snapshot, because %s", node, m.busyText(op))
 	}
 	return node + " has not installed the snapshot"
 }
 
 func (m moment) isHeld(node string) bool {
-	op := facts.BlockerOf(m.View, node).Root
+	op := m.busyDisk(node)
 	return op.Known() && op.IsHeld()
 }
 
@@ -122,7 +121,7 @@ func isOwnSnapshot(op replay.MachineView) bool {
 func (m moment) snapshots(node string) []Item {
 	n := m.Node(node)
 	if op := m.Newest(catalog.Compact, node); n.Up && !n.Frozen && m.hangs(op) {
-		return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), ByUser(op)), m.causedBy(op)}}
+		return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), byUser(op))}}
 	}
 	var first, last replay.MachineView
 	count := 0
@@ -131,7 +130,7 @@ func (m moment) snapshots(node string) []Item {
 			break
 		}
 		if m.hangs(op) {
-			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), ByUser(op)), m.causedBy(op)}}
+			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), byUser(op))}}
 		}
 		if reason, _, failed := op.Failure(); failed && catalog.Meaning(reason) == "" { // raft's own refusals are routine
 			if count, first = count+1, op; !last.Known() {
@@ -142,11 +141,11 @@ func (m moment) snapshots(node string) []Item {
 	if count < again {
 		return nil
 	}
-	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), ByUser(last))
-	return []Item{{Snapshot, node, count, first.Born(), line + m.healed(last), m.causedBy(last)}}
+	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), byUser(last))
+	return []Item{{Snapshot, node, count, first.Born(), line + m.healed(last)}}
 }
 
 // hangs reports whether a fault keeps an operation from ending. Without a fault, work on a snapshot may take as long as it needs.
 func (m moment) hangs(op replay.MachineView) bool {
-	return op.Known() && op.Open() && op.Born() <= m.then.Now() && facts.FaultOn(op).Slows()
+	return op.Known() && op.Open() && op.Born() <= m.then.Now() && (op.IsHeld() || op.Fault().Verb == catalog.FaultDelayed)
 }

@@ -8,10 +8,10 @@ package stuck
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/facts"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -43,22 +43,6 @@ type Item struct {
 	Count int     `json:"count"`          // of the elections, writes, requests or snapshots, or else of the entries that the node lacks
 	Since sm.Time `json:"since"`
 	Line  string  `json:"text"` // the count and the cause, without a period; safe to print to a terminal
-	Cause Cause   `json:"-"`
-}
-
-// Cause is why something is stuck, for callers that would otherwise search its Line. What the events do not show is zero.
-type Cause struct {
-	Absence   facts.Absence   // why no messages pass between a follower and its leader
-	Operation *replay.Machine // that hangs, is slow, or was the last to fail
-	Fault     facts.Fault     // behind Operation
-}
-
-// causedBy returns the Cause for an operation, which may be the zero view.
-func (m moment) causedBy(op replay.MachineView) Cause {
-	if op.Known() && op.Failed() {
-		return Cause{Operation: op.Machine, Fault: facts.FaultBehind(m.View, op)}
-	}
-	return Cause{Operation: op.Machine, Fault: facts.FaultOn(op)}
 }
 
 // again is how often something must fail in a row to be stuck. Raft is made to get over a single failure.
@@ -70,11 +54,10 @@ const reasonMax = 120
 // At returns what is stuck, the worst first. Its cost grows with the number of nodes and of open writes, but hardly with the
 // length of the run.
 func At(v replay.View) []Item {
-	records := facts.RecordsOf(v.Timeline())
-	if !records.Raft {
+	if t := v.Timeline(); t.Derived() || t.Traced() || !t.HasRoles() {
 		return nil
 	}
-	m := moment{View: v, records: records, leader: leaderOf(v)}
+	m := moment{View: v, leader: leaderOf(v)}
 	m.then = m.ago(v.Overdue())
 	all := slices.Concat(m.shutdowns(), m.elections(), m.writes())
 	for _, node := range v.Roster() {
@@ -107,9 +90,8 @@ func On(v replay.View, node string) (worst Item, ok bool) {
 // moment is a view with what all questions about it need.
 type moment struct {
 	replay.View
-	records facts.Records
-	then    replay.View // what was not done by then is overdue
-	leader  string      // empty if no recorded node leads
+	then   replay.View // what was not done by then is overdue
+	leader string      // empty if no recorded node leads
 }
 
 // leaderOf returns the node that leads, or "". One that is shutting down only keeps the name of its role.
@@ -134,6 +116,12 @@ func (m moment) progress(node string) []Item {
 func (m moment) ago(d sm.Time) replay.View {
 	t, at := m.Timeline(), m.Now()-d
 	return t.At(min(t.AtTime(at).Events(), m.Events())).Later(at)
+}
+
+// first returns the first view after from in which something is true. It must be true now, and stay true once it is.
+func (m moment) first(from int, holds func(replay.View) bool) replay.View {
+	t := m.Timeline()
+	return t.At(from + sort.Search(m.Events()-from, func(i int) bool { return holds(t.At(from + i)) }))
 }
 
 // since returns the time from at until now, like "7.3 s".

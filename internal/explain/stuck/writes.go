@@ -4,20 +4,19 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
 // group is the open writes on a node that wait for the same thing.
 type group struct {
-	root      root
-	reason    string
-	operation *replay.Machine // that reason names; may be nil
-	ByUser    bool            // reason names a fault
-	oldest    replay.MachineView
-	count     int
+	root   root
+	reason string
+	byUser bool // reason names a fault
+	oldest replay.MachineView
+	count  int
 
 	full    latency.FullQueue
 	outside int // how many are blocked by that queue
@@ -68,9 +67,9 @@ func (m moment) writes() (all []Item) {
 				queue = append(queue, write)
 			}
 		}
-		for _, g := range withoutPassing(m.groups(queue)) {
+		for _, g := range m.groups(queue) {
 			if g.oldest.Born() <= m.then.Now() {
-				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g), m.causedBy(m.Of(g.operation))})
+				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g)})
 			}
 		}
 	}
@@ -87,11 +86,11 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		at := placeOf(s)
 		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
 		if i < 0 {
-			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason(), operation: s.Operation()})
+			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason()})
 		}
 		g := &all[i]
-		if _, ByUser := s.Root().(latency.Fault); ByUser && !g.ByUser { // in a batch, only one entry has the fault
-			g.reason, g.operation, g.ByUser = s.RootReason(), s.Operation(), true
+		if _, byUser := s.Root().(latency.Fault); byUser && !g.byUser { // in a batch, only one entry has the fault
+			g.reason, g.byUser = s.RootReason(), true
 		}
 		if g.count += n; at.full != (latency.FullQueue{}) {
 			g.full, g.outside = at.full, g.outside+n
@@ -99,17 +98,6 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		queue = queue[n:]
 	}
 	return all
-}
-
-// withoutPassing drops the few writes that have just left a backlog behind full batches. They are old because of that backlog, and
-// what they wait for now takes its usual time.
-func withoutPassing(all []group) []group {
-	i := slices.IndexFunc(all, func(g group) bool { return g.root.Resource == latency.OnBatches })
-	if i < 0 {
-		return all
-	}
-	few := all[i].count / 4
-	return slices.DeleteFunc(all, func(g group) bool { return g.count < few && !g.ByUser })
 }
 
 func (m moment) waitText(g group) string {

@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/human"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -26,34 +24,17 @@ func (f *survey) findings() (all []string) {
 	if b, ok := f.View.AppViolation(); ok {
 		all = append(all, narrate.Violation(b))
 	}
-	flapping := f.incidents.Last(incidents.Flapping)
-	if flapping.Open {
-		say(f.word(flapping))
-	} else if len(items) == 0 || items[0].Kind != stuck.Elections {
+	if len(items) == 0 || items[0].Kind != stuck.Elections {
 		say(f.noLeader())
-	}
-	// While writes still finish, what is stuck is their backlog or does not hold them up. A small screen has room for one finding.
-	slow := f.slowWrites()
-	slowFirst := len(items) > 0 && f.Failed == 0
-	if slowFirst {
-		say(slow)
 	}
 	if len(items) > 0 {
 		say(items[0].Line)
 	}
 	say(f.outage())
-	if !flapping.Open {
-		say(f.word(flapping))
-	}
-	say(f.word(f.incidents.Last(incidents.Retries)))
-	if !slowFirst {
-		say(slow)
-	}
+	slow := f.slowWrites()
+	say(slow)
 	if len(items) == 0 {
 		say(f.lag())
-	}
-	if x := f.incidents.Last(incidents.Failover); !x.Open && len(f.incidents.Of(incidents.Stall)) > 0 { // otherwise, outage has it
-		say(f.word(x))
 	}
 	if slow == "" {
 		say(f.slowestWrite())
@@ -79,20 +60,37 @@ func (f *survey) rate() string {
 	return "Waiting for the next write"
 }
 
-// slowWrites names the cause if most writes are slower than before, or if it is evident. It looks at one write of each recent slot.
+// slowWrites names the cause if most writes are slower than before, wait for a fault, or spend nearly all their time on one thing.
+// It looks at one write of each recent slot.
 func (f *survey) slowWrites() string {
-	var writes []latency.Traced
-	for _, s := range slices.Backward(f.window.recent()) {
-		if len(s.took) > 0 {
-			writes = append(writes, latency.Traced{Exec: s.first.exec, Path: f.window.explain(f.View, s.first.exec).Path})
+	var waits []latency.Wait
+	var total, byFault sm.Time
+	for _, s := range f.window.recent() {
+		if len(s.took) == 0 {
+			continue
+		}
+		for _, x := range f.window.explain(f.View, s.first.exec).Path {
+			i := slices.IndexFunc(waits, func(w latency.Wait) bool { return w.Cause == x.Cause })
+			if i < 0 {
+				i, waits = len(waits), append(waits, latency.Wait{Cause: x.Cause})
+			}
+			waits[i].Took += x.Took
+			if _, ok := x.Root().(latency.Fault); ok {
+				byFault += x.Took
+			}
+			total += x.Took
 		}
 	}
-	switch blame := f.window.blame(f.View, writes); {
-	case !blame.Known() || f.P50 == 0:
+	if len(waits) == 0 {
+		return ""
+	}
+	most := slices.MaxFunc(waits, func(a, b latency.Wait) int { return cmp.Compare(a.Took, b.Took) })
+	switch {
 	case f.P50/2 >= f.Usual:
-		return fmt.Sprintf("Writes have slowed from %s to %s, %s", human.Duration(f.Usual), human.Duration(f.P50), blame.Because())
-	case blame.Evident && f.P99/slowAt < f.P50: // else these may be exceptions
-		return fmt.Sprintf("Writes take %s, %s", human.Duration(f.P50), blame.Because())
+		return fmt.Sprintf("Writes have slowed from %s to %s, mostly because of %s", human.Duration(f.Usual), human.Duration(f.P50), most.Name())
+	case f.P99/slowAt >= f.P50: // these may be exceptions
+	case byFault > total/2, most.Took > total/10*9:
+		return fmt.Sprintf("Writes take %s, mostly because of %s", human.Duration(f.P50), most.Name())
 	}
 	return ""
 }
@@ -105,58 +103,49 @@ func (f *survey) slowestWrite() string {
 	if w.Open() || !f.IsSlow(w.Took) || w.Why.Unnamed() {
 		return ""
 	}
-	return fmt.Sprintf("The slowest write took %s, mostly because of %s", human.Duration(w.Took), latency.CausesOf(f.View, latency.Traced{Exec: w.Machine, Path: w.Path}).Name())
+	return fmt.Sprintf("The slowest write took %s, mostly because of %s", human.Duration(w.Took), w.Why.Cause.Name())
 }
 
-// word returns the sentences about an incident, or "" for the zero value. The charts show when it was.
-func (f *survey) word(x incidents.Incident) string {
-	t := summary.Of(f.View, x)
-	t.When = ""
-	return narrate.Sentence(f.View, t.String())
-}
+// saturated is the share of the time from which a disk counts as the reason for a lag.
+const saturated = 0.9
 
-func (f *survey) noLeader() string {
-	presumed, _ := f.View.PresumedLeader()
-	if f.View.NewestLeader() != "" || presumed != "" || !slices.ContainsFunc(f.Nodes, func(n Node) bool { return !n.Unseen }) {
+// lag describes the follower that is furthest behind, and whether the leader has a majority without those that lag.
+func (f *survey) lag() string {
+	v, leader := f.View, f.View.NewestLeader()
+	var worst Node
+	var lagging []string
+	for _, n := range f.Nodes {
+		slower := n.Busy >= saturated && f.Node(leader).Busy < saturated*3/4
+		if n.Behind > 0 && v.Suffrage(n.Name) != replay.Outside && (!n.Up || slower || f.lags(n.Name, leader)) {
+			if lagging = append(lagging, n.Name); n.Behind > worst.Behind {
+				worst = n
+			}
+		}
+	}
+	if len(lagging) == 0 {
 		return ""
 	}
-	if x := f.incidents.Last(incidents.Failover); x.Open {
-		return f.word(x)
+	text := human.Count(int(worst.Behind), "entry") + " behind"
+	switch state := cmp.Or(narrate.Down(v, worst.NodeState), narrate.FaultOn(v, worst.NodeState)); {
+	case state != "":
+		text += " (" + state + ")"
+	case worst.Busy >= saturated:
+		text += " because of its disk"
 	}
-	return "There is no leader"
+	if v.Quorum(leader).Majority(func(node string) bool { return !slices.Contains(lagging, node) }) {
+		return worst.Name + " is " + text + ", but writes do not wait for it"
+	}
+	return worst.Name + " is " + text + ", and writes wait for the followers"
 }
 
-// errorMax is how many characters of an error a finding has.
-const errorMax = 80
-
-// outage describes the newest stall, or else the newest change of the leader, and counts the failures.
-func (f *survey) outage() string {
-	text := f.word(f.incidents.Last(incidents.Stall))
-	if x := f.incidents.Last(incidents.Failover); text == "" && !x.Open {
-		text = f.word(x)
-	}
-	failures := human.Count(f.Failed, "write") + " failed in the last " + lasting(Span)
-	for _, s := range slices.Backward(f.window.slots) {
-		switch {
-		case s.failure == nil:
-		case text == "":
-			return failures + ". The last error: " + human.Clip(cmp.Or(f.View.Of(s.failure).Reason(), "no answer"), errorMax)
-		default:
-			return text + " " + failures
+// lags reports whether a follower lacked entries that the leader had had for longer than two writes take. It must have at the
+// start of the last two slots, so that the answer does not flicker.
+func (f *survey) lags(node, leader string) bool {
+	t, slots := f.View.Timeline(), f.window.slots
+	for _, s := range slots[max(0, len(slots)-2):] {
+		if t.AtTime(s.start-1).Node(node).Last >= t.AtTime(s.start-1-2*max(f.Usual, f.P50)).Node(leader).Last {
+			return false
 		}
 	}
-	return text
+	return true
 }
-
-// lag describes the follower that is furthest behind.
-func (f *survey) lag() string {
-	var worst incidents.Incident
-	for _, x := range f.incidents.Of(incidents.Lag) {
-		if x.Open && x.Count > worst.Count {
-			worst = x
-		}
-	}
-	return f.word(worst)
-}
-
-func lasting(d sm.Time) string { return human.Lasting(time.Duration(d)) }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -15,13 +14,13 @@ type slot struct {
 	start sm.Time
 	next  int // the event to continue at
 
-	took    []sm.Time         // of the writes that succeeded, sorted
-	first   finish            // of those
-	slowest ranking           // of all writes
-	newest  []*replay.Machine // of all writes, in the order in which they ended
-	failed  int
-	failure *replay.Machine // the newest
-	disks   []diskUse
+	took        []sm.Time         // of the writes that succeeded, sorted
+	first, last finish            // of those
+	slowest     ranking           // of all writes
+	newest      []*replay.Machine // of all writes, in the order in which they ended
+	failed      int
+	failure     *replay.Machine // the newest
+	disks       []diskUse
 }
 
 // finish is a write with its duration.
@@ -29,6 +28,8 @@ type finish struct {
 	exec *replay.Machine
 	took sm.Time
 }
+
+func (f finish) end() sm.Time { return f.exec.Born() + f.took }
 
 // diskUse is the writes of entries to one disk.
 type diskUse struct {
@@ -48,7 +49,7 @@ func (s *slot) read(v replay.View) {
 		return
 	}
 	for _, exec := range v.Finished(catalog.Exec, s.next) {
-		s.addWrite(v, v.Of(exec))
+		s.addWrite(v.Of(exec))
 	}
 	for _, op := range v.Finished(catalog.Append, s.next) {
 		s.addDiskWrite(v.Of(op))
@@ -57,12 +58,9 @@ func (s *slot) read(v replay.View) {
 	s.next = v.Events()
 }
 
-func (s *slot) addWrite(v replay.View, m replay.MachineView) {
-	if facts.IsRetried(m) { // its last attempt stands for the call
-		return
-	}
-	_, took := facts.Elapsed(v, m)
-	f := finish{m.Machine, min(took, timeMax)}
+func (s *slot) addWrite(m replay.MachineView) {
+	_, took := m.Motion()
+	f := finish{m.Machine, min(max(0, took), timeMax)}
 	if s.newest = append(s.newest, m.Machine); len(s.newest) > NewestMax {
 		s.newest = slices.Delete(s.newest, 0, 1)
 	}
@@ -75,7 +73,7 @@ func (s *slot) addWrite(v replay.View, m replay.MachineView) {
 		if len(s.took) == 0 {
 			s.first = f
 		}
-		s.took = append(s.took, f.took)
+		s.took, s.last = append(s.took, f.took), f
 	}
 	s.slowest.add(f)
 }

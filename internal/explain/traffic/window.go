@@ -9,8 +9,7 @@ import (
 	"sort"
 	"sync"
 
-	"raftscope/internal/explain/incidents"
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -64,13 +63,11 @@ type window struct {
 	all   []*slot // of the last view, the oldest first; only the last one is incomplete
 	slots []*slot // without the spare ones
 
-	tracker incidents.Tracker
+	leaders leaders.History
+	noted   int // events that leaders has seen
 
 	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
 	known, stale map[*replay.Machine]Write
-
-	blamed    []latency.Traced // see blame
-	lastBlame latency.Blame
 }
 
 // read moves the window to a view.
@@ -95,6 +92,11 @@ func (w *Window) read(v replay.View) {
 		w.all, from = append(w.all, s), to
 	}
 	w.slots = w.all[max(0, len(w.all)-Slots-1):]
+
+	for i := t.NextNotable(w.noted-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
+		w.leaders.Note(t, i)
+	}
+	w.noted = max(w.noted, v.Events())
 }
 
 // recent returns the slots that count for the current figures.

@@ -5,8 +5,7 @@ import (
 	"html/template"
 	"io"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/incidents"
+	"raftscope/internal/human"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -75,7 +74,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 		return nil, err
 	}
 	b := &builder{v: v, t: v.Timeline(), refs: make(map[*replay.Machine]*ref)}
-	n, err := b.readRun(ctx)
+	n, err := b.census(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +82,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	b.describe(c, n, src)
 	c.Findings = b.findings(n)
 	c.Headline, c.First, c.Story = b.headline(n, c.Findings), b.first(n), b.story(n)
-	c.Overview = b.overview(c.Story.Lines, n.Of(incidents.SlowWrites))
+	c.Overview = b.overview(c.Story.Lines, n.slow)
 	c.Messages, c.Logs, c.Times, c.Kinds = b.messages(), b.logs(), b.times(n), b.glossary()
 
 	rest, err := p.measure("page.html", c)

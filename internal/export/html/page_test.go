@@ -15,7 +15,7 @@ import (
 	"unicode"
 
 	"raftscope/engine"
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/serverlog/derive"
 	"raftscope/internal/servers/retrace"
@@ -118,8 +118,8 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"3 writes were stored, and then lost. No client was told ok", "1 fault was injected.", "n3 removed its entries 4–6.", "length 3.829 s", safe}, "leaves out",
 		},
 		{
-			scenario("told-error-applied"), "n1 crashed and came back, 1 write was applied more than once, and 1 of 2 writes got an error.",
-			[]string{"This is a simulation", "1 write was applied despite the error."}, "and then lost",
+			scenario("told-error-applied"), "n1 crashed and came back, 1 write was applied more than once, and 6 of 7 writes got an error.",
+			[]string{"This is a simulation", "2 writes were applied despite the error."}, "and then lost",
 		},
 		{recorded("testdata/violations/election-safety.rsc"), "Two nodes were elected leader of the same term. That breaks raft's rules.", []string{"The rule “election-safety”"}, safe},
 		{
@@ -132,7 +132,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		},
 		{
 			servers("1"), "consul-server-1's disk slowed down 16 writes, and 268 of 269 recorded writes succeeded.",
-			[]string{"The recording has no answer to 1 write.", "At the end: consul-server-1 stopped recording", "slowed down 16 writes (", "slow writes"}, "No server is recorded",
+			[]string{"The recording has no answer to 1 write.", "At the end: consul-server-1 stopped recording", "Writes are slow until", "slow writes"}, "No server is recorded",
 		},
 		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
 		{
@@ -153,8 +153,8 @@ func TestSaysWhatMatters(t *testing.T) {
 		},
 		{scenario("restart-replay"), "n1 crashed 3 times, but all 7 writes succeeded.", nil, "1 snapshot failed"},
 		{
-			scenario("hold-quorum"), "Writes stopped for 2 s, and n1 was behind for 1 s. Still, all 3 writes succeeded.",
-			[]string{"The median write takes", "The average is 777 ms"}, "777 ms.",
+			scenario("hold-quorum"), "The slowest write took 2.01 s, and n1 was behind for at least 1.03 s. Still, all 3 writes succeeded.",
+			[]string{"A write takes 777 ms on average."}, "777 ms.",
 		},
 		{
 			lines("cluster nodes=3 seed=2\nrun until leader\nwrite n3 set a 1 wait\nadvance 200ms\nstop n1\nstop n2\nstop n3\nadvance 1s\n"), "The only write succeeded, despite 3 injected faults.",

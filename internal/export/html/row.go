@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -131,10 +131,4 @@ func attrsOf(attrs []replay.Attr) (all []pair) {
 		all = append(all, pair{short(a.Key), clean(value)})
 	}
 	return all
-}
-
-// about returns what the cockpit says about a machine.
-func (b *builder) about(m *replay.Machine) string {
-	h, why := b.explained(m, nil)
-	return sentences(h.Text, h.More, why)
 }

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -18,13 +18,6 @@ const (
 
 // clean returns a text from a recording as it can be on a page.
 func clean(text string) string { return human.Clean(human.Clip(text, textMax)) }
-
-func cleanAll(texts []string) (all []string) {
-	for _, text := range texts {
-		all = append(all, clean(text))
-	}
-	return all
-}
 
 // short is clean for names and labels.
 func short(text string) string { return human.Clean(human.Clip(text, nameMax)) }

@@ -1,12 +1,10 @@
 package html
 
 import (
-	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/human"
 	"raftscope/sm"
 )
 
@@ -31,17 +29,19 @@ type amount struct {
 var classes = [...]string{latency.Waiting: "wait", latency.Computing: "compute", latency.Disk: "disk", latency.Network: "network"}
 
 // times returns nil if no write has succeeded.
-func (b *builder) times(n *run) *times {
+func (b *builder) times(n *census) *times {
 	s := &n.summary
 	if s.OK == 0 {
 		return nil
 	}
-	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(), summary.WhyNeeded(b.v, n.List, s)), Parts: partsOf(latency.Totals(s.Path))}
-	t.Figures = []pair{{"what the clients know", s.Answers()}, {"these figures cover", s.Period()}, {"median", human.Duration(s.Median)}}
+	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(latency.Totals(s.Path))}
+	t.Figures = []pair{{"what the clients know", s.Answers()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})
 	}
-	t.Notes = cleanAll(slices.Concat(s.OtherPhases(), s.Troubles(), s.Limits()))
+	for _, text := range append(s.Troubles(short), s.Limits()...) {
+		t.Notes = append(t.Notes, clean(text))
+	}
 	unit, most := human.UnitOf(s.Median), 0
 	for _, bar := range s.Histogram {
 		most = max(most, bar.Writes)
@@ -55,7 +55,7 @@ func (b *builder) times(n *run) *times {
 
 // typical says how long a write takes, and that this is an average. The sentence about real servers already does.
 func (b *builder) typical(s *latency.Summary) string {
-	if took := "takes " + human.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
+	if took := human.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
 		return strings.Replace(s.Headline(), took, took+" on average", 1)
 	}
 	return s.Headline()

@@ -6,12 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -93,7 +91,7 @@ func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrat
 }
 
 // violations returns a finding for each broken rule, the worst first.
-func (b *builder) violations(n *run) (all []finding) {
+func (b *builder) violations(n *census) (all []finding) {
 	on := func(m *replay.Machine) string { return b.label(m) + " on " + short(m.Node()) }
 	for _, r := range slices.SortedStableFunc(slices.Values(n.broken), func(x, y brokenRule) int { return cmp.Compare(rankOf(x), rankOf(y)) }) {
 		f := finding{Mark: markBad, clause: "something went wrong", Links: b.examples(r.involved, on)}
@@ -106,10 +104,9 @@ func (b *builder) violations(n *run) (all []finding) {
 		if len(r.involved) > 0 {
 			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the rule "+short(r.Rule)
 		}
-		switch lost := n.Last(incidents.LostWrites); {
-		case r.Rule == rules.AcknowledgedWrite && len(lost.Worst) > 0:
-			f.clause = summary.Of(b.v, lost).Clause
-			f.pick, f.pickWhy = b.pick(lost, "")
+		switch {
+		case r.Rule == rules.AcknowledgedWrite && len(n.lostButOK) > 0:
+			f.clause, f.pick, f.pickWhy = n.lostButOKClause(), n.lostButOK[0], lostButOKWhy
 		case r.Rule == rules.Catalogue && f.pick != nil && badMove.MatchString(r.Sentence):
 			if text = strings.Replace(text, "it went", on(f.pick)+" went", 1); strings.Contains(r.Sentence, catalog.Applied+" > "+catalog.Truncated) {
 				f.clause = "a node removed an entry that it had already applied"
@@ -131,7 +128,7 @@ func (b *builder) violations(n *run) (all []finding) {
 }
 
 // anomalies returns a finding for each of the first keys whose answers are not linearizable.
-func (b *builder) anomalies(n *run) (all []finding) {
+func (b *builder) anomalies(n *census) (all []finding) {
 	for _, k := range n.history.Keys {
 		if k.Result == history.NotLinearizable && len(all) < examplesMax {
 			all = append(all, finding{Mark: markBad, Title: "The answers for the key " + short(k.Key) + " are not linearizable.", Texts: []string{clean(k.Reason) + "."}})

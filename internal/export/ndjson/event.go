@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
+	"raftscope/internal/human"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 

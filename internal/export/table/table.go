@@ -6,7 +6,7 @@ package table
 import (
 	"math"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // Table describes a table.

@@ -1,7 +1,8 @@
 package random
 
 import (
-	"raftscope/internal/grammar"
+	"strings"
+
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -42,40 +43,45 @@ func (f fault) String() string {
 	}[f]
 }
 
+func verbOf(command string) string {
+	verb, _, _ := strings.Cut(command, " ")
+	return verb
+}
+
 // faultOfCommand returns the fault that a command injects at once. A rule only counts when it hits an
 // operation: see faultOfOperation.
-func faultOfCommand(command grammar.Command) (f fault, ok bool) {
-	switch c := command.(type) {
-	case grammar.Cut:
+func faultOfCommand(command string) (f fault, ok bool) {
+	switch verbOf(command) {
+	case "cut":
 		return faultCut, true
-	case grammar.Crash:
-		return faultCrash, true
-	case grammar.Stop:
+	case "crash":
+		return faultCrash, strings.Count(command, " ") == 1
+	case "stop":
 		return faultStop, true
-	case grammar.Freeze:
-		if c.Fully {
+	case "freeze":
+		if strings.HasSuffix(command, " fully") {
 			return faultClock, true
 		}
 		return faultFreeze, true
-	case grammar.Change:
+	case "add", "promote", "demote", "remove":
 		return faultMembers, true
-	case grammar.Snapshot:
+	case "snapshot":
 		return faultSnapshot, true
-	case grammar.Restore:
+	case "restore":
 		return faultRestore, true
-	case grammar.Transfer:
+	case "transfer":
 		return faultTransfer, true
-	case grammar.Elect:
+	case "elect":
 		return faultElect, true
-	case grammar.Timeouts:
+	case "timeouts":
 		return faultClock, true
-	case grammar.Forge:
+	case "forge":
 		return faultForge, true
-	case grammar.Disk:
-		if c.State == grammar.DiskFull {
+	case "disk":
+		if strings.HasSuffix(command, " full") {
 			return faultFull, true
 		}
-		return faultUnreadable, c.State == grammar.DiskUnreadable
+		return faultUnreadable, !strings.HasSuffix(command, " heal")
 	}
 	return 0, false
 }

@@ -3,7 +3,7 @@ package evidence
 import (
 	"slices"
 
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/nodename"
 	"raftscope/sm/catalog"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
+	"raftscope/internal/human"
+	"raftscope/internal/majority"
 )
 
 // Election says how a server would do in the next election, if all servers started as they are.

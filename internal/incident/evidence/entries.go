@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // Finding is something that an operator should know about the files.

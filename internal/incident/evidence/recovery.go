@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/majority"
+	"raftscope/internal/human"
+	"raftscope/internal/majority"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/majority"
+	"raftscope/internal/majority"
 	"raftscope/sm/catalog"
 )
 

@@ -3,7 +3,7 @@ package evidence
 import (
 	"slices"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/human"
+	"raftscope/internal/nodename"
 )
 
 // page is plain text with sections. Sentences are wrapped, tables are not.

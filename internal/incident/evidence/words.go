@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // Clocks are aligned by causes and effects. If a line of a causes a line of b, then b's clock is

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // maxGist is how many characters of an error a headline has.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // Topic is the kind of a finding, for scripts.

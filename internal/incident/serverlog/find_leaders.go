@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 const (

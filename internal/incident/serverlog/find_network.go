@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // isLoopback reports whether an address leads every caller to its own host.

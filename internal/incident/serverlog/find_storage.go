@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // failures reports a server's panics, and the errors of its disk and its snapshots.

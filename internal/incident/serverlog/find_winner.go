@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // endsElections reports whether a line shows that the elections before it had a winner.

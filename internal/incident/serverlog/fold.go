@@ -5,7 +5,7 @@ import (
 	"time"
 	"unsafe"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // sameness is what lines have in common if one repeats the other.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/serverlog/envelope"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // maxServers is how many servers a story can have. Further ones have no name.

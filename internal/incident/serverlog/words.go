@@ -6,7 +6,7 @@ import (
 	"time"
 	"unicode"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // list returns "a, b and c". It names at most six.

@@ -9,7 +9,7 @@ import (
 	"io"
 	"math"
 
-	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/files/safefile"
 )
 
 const (

@@ -5,9 +5,9 @@ import (
 	"io"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/human"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )

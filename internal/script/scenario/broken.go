@@ -5,9 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
 	"raftscope/replay"
 )
 
@@ -24,7 +25,9 @@ func (r *runner) tellBroken(v replay.View) {
 
 // recordTime adds the run's ending, if it needs one. See replay.View.Ending.
 func (r *runner) recordTime() error {
-	if r.session.Timeline().View().Ending() != nil {
+	v := r.session.Timeline().View()
+	// In virtual time, stuck.End can work out when the clock stopped.
+	if v.Ending() != nil || v.Timeline().WallClock() && len(stuck.At(v.Later(r.session.Status().At))) > 0 {
 		return r.session.Do(grammar.Note{Text: replay.EndNote})
 	}
 	return nil

@@ -12,12 +12,13 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/memory"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar"
+	"raftscope/internal/human"
+	"raftscope/internal/memory"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -126,7 +127,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	r.w.unused(v.Status.Rules)
 	r.diverged()
 	r.clients()
-	r.summarize(v.Status.At)
+	r.stuck(v.Status.At)
 	r.w.end(v)
 	return v, r.w.err
 }
@@ -144,7 +145,6 @@ type runner struct {
 	opt        Options
 	w          *transcript
 	verdict    Verdict
-	repeats    repeats
 	told       int      // events printed so far
 	toldBroken int      // violations printed so far
 	expects    []string // rules that the scenario expects to be broken; "" means any
@@ -215,6 +215,13 @@ func (r *runner) clients() {
 	}
 }
 
+// stuck prints what is stuck at the end.
+func (r *runner) stuck(end sm.Time) {
+	for _, x := range stuck.At(r.session.Timeline().View().Later(end)) {
+		r.w.summary("stuck: " + x.Line)
+	}
+}
+
 // expect checks a condition.
 func (r *runner) expect(c grammar.Expect) error {
 	r.verdict.Expectations++
@@ -237,7 +244,7 @@ func (r *runner) expect(c grammar.Expect) error {
 	return nil
 }
 
-// narrate prints the notable events since the last call, and counts those that repeat.
+// narrate prints the notable events since the last call.
 func (r *runner) narrate() {
 	t := r.session.Timeline()
 	defer r.tellBroken(t.View())
@@ -247,17 +254,12 @@ func (r *runner) narrate() {
 	}
 	for ; r.told < t.Events(); r.told++ {
 		e := t.Event(r.told)
-		l := eventLine{r.told, e.At, narrate.Line(t, r.told)}
-		if e.Type == sm.Command && r.planned && grammar.ClassOf(e.Text) != grammar.NoteClass {
-			l.text = "> " + e.Text
+		r.tellBroken(t.At(r.told).Later(e.At))
+		if e.Type == sm.Command && r.planned && !strings.HasPrefix(e.Text, "note ") {
+			r.w.event(e.At, "> "+e.Text)
+		} else if text := narrate.Line(t, r.told); text != "" {
+			r.w.event(e.At, text)
 		}
-		if l.text != "" {
-			r.repeats.add(sortOf(t, l), l)
-		}
-	}
-	for _, l := range r.repeats.flush() {
-		r.tellBroken(t.At(l.event).Later(l.at))
-		r.w.event(l.at, l.text)
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // Prefix begins each line of this version.

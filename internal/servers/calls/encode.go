@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/wire"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/base/wire"
+	"raftscope/internal/human"
 	"raftscope/internal/servers/calls"
+	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

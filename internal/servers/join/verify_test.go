@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/nodename"
 	"raftscope/internal/servers/calls"
 	"raftscope/sm"
 )

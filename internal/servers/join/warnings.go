@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 const (

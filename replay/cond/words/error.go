@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // emptyWord is an empty quoted word in an error.

@@ -1,7 +1,7 @@
 package dialog
 
 import (
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )

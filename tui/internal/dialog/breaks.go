@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"

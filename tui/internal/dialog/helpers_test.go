@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/breaks"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/load"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/complete"

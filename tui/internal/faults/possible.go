@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
@@ -61,8 +60,10 @@ func (b *builder) nextAddress(name string) string {
 		if life.Known() && at < slices.Max(life.Events()) {
 			break
 		}
-		if c, ok := recorded.At(b.Timeline(), int(at)).Done().(grammar.Address); ok && c.Node == name {
-			return c.Address
+		if text := b.Timeline().Event(int(at)).Text; strings.HasPrefix(text, "address ") {
+			if c, ok := grammar.Recorded(text).(grammar.Address); ok && c.Node == name {
+				return c.Address
+			}
 		}
 	}
 	return ""

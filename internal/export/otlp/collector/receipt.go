@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // Receipt says what the collector has confirmed.

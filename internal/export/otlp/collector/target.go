@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 )
 
 // usualPath is where OTLP/HTTP takes spans.

@@ -1,7 +1,7 @@
 package entries
 
 import (
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"

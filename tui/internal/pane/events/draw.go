@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"time"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sort"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"

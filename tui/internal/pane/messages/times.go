@@ -3,7 +3,7 @@ package messages
 import (
 	"strings"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/theme"
 )

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -37,34 +37,17 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 // figuresMin is how many rows the sentences about troubles leave for the figures.
 const figuresMin = 12
 
-// drawTroubles draws what else happened, as far as there is room, and returns its height.
+// drawTroubles draws what else happened to real servers, as far as there is room, and returns its height.
 func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	w, h := c.Size()
-	var lines []string
-	for _, text := range p.troubles {
-		if text != "" {
-			lines = append(lines, s.Alias.In(text))
-		}
-	}
-	if reason := p.summary.SlowReason(); reason != "" {
+	lines := p.summary.Troubles(s.Alias.Of)
+	if reason := p.summary.SlowReason(s.Alias.Of); reason != "" {
 		lines = slices.Insert(lines, 0, reason)
 	}
-	for i, text := range p.phases {
-		lines = slices.Insert(lines, i, s.Alias.In(text))
+	for i := len(p.stuck) - 1; i > 0; i-- { // the headline has the first
+		lines = slices.Insert(lines, 0, s.Alias.In(human.Sentence(p.stuck[i].Line)))
 	}
-	for i, x := range slices.Backward(p.stuck) {
-		if i > 0 || !p.leadsWithStuck() {
-			lines = slices.Insert(lines, 0, s.Alias.In(human.Sentence(x.Line)))
-		}
-	}
-	room := max(0, (h-figuresMin+1)/2)
-	for i := 0; i < min(len(lines), room); i++ { // a sentence that cannot be shown in full is cut instead
-		if rows := human.Wrap(lines[i], w-2); len(rows) > 1 && i+len(rows) <= room {
-			lines = slices.Replace(lines, i, i+1, rows...)
-			i += len(rows) - 1
-		}
-	}
-	lines = lines[:min(len(lines), room)]
+	lines = lines[:min(len(lines), max(0, (h-figuresMin+1)/2))]
 	for y, line := range lines {
 		c.Cut(1, y, w-2, theme.Ink, grid.Clean(line))
 	}
@@ -142,21 +125,13 @@ func (p *Pane) histogram(c grid.Canvas) {
 // drawSlow draws what the slow writes of real servers waited for, and returns its height. The numbers end before column end.
 func (p *Pane) drawSlow(c grid.Canvas, s *pane.Scene, slow []latency.Slow, end int) int {
 	c.Text(1, 0, theme.Soft, "slower than "+latency.Round(p.summary.Limit))
-	at := barAt
-	for _, x := range slow {
-		x.Node = s.Alias.Of(x.Node)
-		at = max(at, grid.Width(x.Name())+3)
-	}
-	w, _ := c.Size()
-	wider := max(0, min(at-barAt, w-1-end))
-	at, end = barAt+wider, end+wider
-	c.Text(at, 0, theme.Soft, "when")
+	c.Text(barAt, 0, theme.Soft, "when")
 	c.Right(end-9, 0, theme.Soft, "writes")
 	c.Right(end, 0, theme.Soft, "average")
 	for i, x := range slow {
 		x.Node = s.Alias.Of(x.Node)
-		c.Cut(1, i+1, at-2, theme.Ink, x.Name())
-		c.Cut(at, i+1, end-at-16, theme.Ink, when(x.Bursts))
+		c.Cut(1, i+1, barAt-2, theme.Ink, x.Name())
+		c.Cut(barAt, i+1, end-barAt-16, theme.Ink, when(x.Bursts))
 		c.Right(end-9, i+1, theme.Ink, human.Thousands(x.Writes))
 		c.Right(end, i+1, theme.Ink, human.Duration(x.Average()))
 	}

@@ -6,12 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/explain/summary"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -30,13 +28,8 @@ type Pane struct {
 	moment  int     // number of events that the figures are for
 	now     sm.Time // and their time: waits grow without events
 	summary latency.Summary
-	period  string   // that the summary covers, after a comma
-	phases  []string // see latency.Summary.OtherPhases
 	slowest []latency.Write
 	stuck   []stuck.Item
-
-	tracker  incidents.Tracker
-	troubles []string
 
 	list    pane.List
 	moved   bool // the user has moved the cursor since a write was selected elsewhere
@@ -64,14 +57,7 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	}
 	on := p.selected()
 	p.moment, p.summary, p.slowest = v.Events(), p.index.At(v), p.index.Slowest(v, slowestMax)
-	p.period, p.phases = ", "+p.summary.Period(), p.summary.OtherPhases()
 	p.now, p.stuck = v.Now(), stuck.At(v)
-	all := summary.Besides(v, p.tracker.At(v), p.stuck)
-	ofNodes := func(x incidents.Incident) bool { return x.Kind == incidents.Down || x.Kind == incidents.Lag }
-	p.troubles = slices.Concat( // a small screen only has room for the first ones
-		[]string{summary.WhyNeeded(v, all, &p.summary)},
-		summary.Sentences(v, slices.DeleteFunc(slices.Clone(all), ofNodes)), p.summary.Troubles(), summary.Sentences(v, all.Where(ofNodes)),
-	)
 	at := func(m *replay.Machine) int {
 		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
 	}
@@ -113,10 +99,10 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 		return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", p.percent)}
 	}
 	h := narrate.Headline{Text: p.summary.Headline(), More: p.summary.SlowHeadline()}
-	if p.leadsWithStuck() {
+	if len(p.stuck) > 0 {
 		h.Text, h.More = human.Sentence(p.stuck[0].Line), h.Text
 	}
-	if n := p.summary.Finished() + p.summary.Pending; p.summary.Finished() > 0 {
+	if n := p.summary.Finished(); n > 0 {
 		h.Side, h.Value = human.Count(n, "write"), "all ok"
 		if p.moment > s.View.Events() {
 			h.Side += " in the recording"
@@ -124,21 +110,11 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 		if ok := p.summary.OK; ok < n || len(p.stuck) > 0 {
 			h.Value = human.Thousands(ok) + " ok"
 		}
-		if p.summary.Pending > 0 {
-			h.Value += ", " + human.Thousands(p.summary.Pending) + " pending"
-		}
 	}
 	if p.summary.Finished() == 0 && p.moment < s.Last.Events() && s.Last.LastExec().Known() {
 		h.More = "Press end to cover the whole run."
 	}
 	return h
-}
-
-// leadsWithStuck reports whether the headline is about what is stuck. The cause of slow writes comes first while writes still finish.
-func (p *Pane) leadsWithStuck() bool {
-	const lately = 1e9
-	slow := slices.ContainsFunc(p.summary.Phases, func(x latency.Phase) bool { return x.Blame.Known() })
-	return len(p.stuck) > 0 && !(slow && p.now-p.summary.Covers.To < lately)
 }
 
 // Keys implements pane.Pane.

@@ -3,7 +3,7 @@ package tree
 import (
 	"strconv"
 
-	"raftscope/internal/base/human"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"

@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/grammar"
-	"raftscope/internal/grammar/recorded"
+	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -50,7 +49,7 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 			case known >= 0:
 				l.text, l.machine = old[known].text, old[known].machine
 			case part.Command:
-				l.text = command(t, part.From)
+				l.text = command(t.Event(part.From).Text)
 			default:
 				l.machine = subject(t, part)
 				l.text = s.Alias.In(narrate.Sentence(v, narrate.Instant(t, part.From, part.To)))
@@ -88,17 +87,17 @@ func subject(t *replay.Timeline, part narrate.Part) *replay.Machine {
 }
 
 // command returns the line for a command whose effects have none. It is empty for commands that
-// only let time pass, for plans, which the cockpit shows by itself, and for refused commands.
-func command(t *replay.Timeline, event int) string {
-	c := recorded.At(t, event)
-	if _, isPlan := c.Plan(); isPlan || c.Refused || c.Class == grammar.WaitClass {
+// only let time pass, for plans, which the cockpit shows by itself, and for refused commands, which
+// would have effects at once otherwise.
+func command(text string) string {
+	if _, plan := catalog.ParsePlan(strings.TrimPrefix(text, "note ")); plan {
 		return ""
 	}
-	switch c.Typed.(type) {
-	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Stop: // their effects always have a line
+	switch word, _, _ := strings.Cut(text, " "); word {
+	case "step", "finish", "advance", "run", "write", "read", "crash", "restart", "stop":
 		return ""
 	}
-	return string(theme.Fault) + " " + grid.Clean(human.Clip(t.Event(event).Text, commandMax))
+	return string(theme.Fault) + " " + grid.Clean(human.Clip(text, commandMax))
 }
 
 // story returns the lines for a number of rows, and which one is the present. The present may take

@@ -1,0 +1,141 @@
+package tui
+
+import (
+	"errors"
+	"strings"
+
+	"raftscope/internal/grammar"
+	"raftscope/tui/internal/command"
+	"raftscope/tui/internal/grid"
+	"raftscope/tui/internal/keys"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/story"
+	"raftscope/tui/internal/theme"
+)
+
+// This file has what is different if the run is derived from server logs.
+
+// derivedPanes are the panes for such a run. Both are nil for other runs.
+type derivedPanes struct {
+	story   *story.Story
+	servers *story.Servers
+}
+
+var errDerived = errors.New("this run is derived from server logs. It has no cluster, so you can only look at it")
+
+// derived reports whether the run is derived from server logs.
+func (d *display) derived() bool { return d.logged.story != nil }
+
+// showDerived replaces the panes that need all events of a run.
+func (d *display) showDerived() {
+	d.logged = derivedPanes{&story.Story{}, &story.Servers{}}
+	p := &d.panes
+	p.regions[regionCluster], p.regions[regionWords], p.views[viewTree] = d.logged.servers, story.Band{Story: d.logged.story}, d.logged.story
+	p.views[viewMessages] = pane.Missing("Server logs do not show the messages, only some that failed. Press 1 to see those lines.")
+	p.views[viewTime] = pane.Missing("Server logs do not show writes, or how long they took. Press 1 to see what they show.")
+	p.views[viewSource] = pane.Missing("Server logs do not show raft's stacks or variables. Press 1 to see what they show.")
+	if d.files.view == nil {
+		p.views[viewLogs] = pane.Missing("Server logs do not name the entries. To see them, open the servers' data folders together with their logs.")
+	}
+	d.scene.Touch()
+}
+
+// showFindings shows the list of the findings, and goes to the moment of the selected one.
+func (m *Model) showFindings() {
+	m.scene.Last = m.run.View()
+	m.display.view, m.display.focus = viewTree, regionSubject
+	m.scene.Choose(pane.Select{})
+	m.jump(m.display.logged.story.ShowFindings(&m.scene))
+}
+
+// followStory keeps the story up to date. Only view 1 has the findings.
+func (d *display) followStory() {
+	if d.view != viewTree && !d.onFiles() && d.logged.story.Listing() {
+		d.logged.story.ShowLines()
+	}
+	d.logged.story.Follow(d.scene)
+}
+
+// derivedVerb refuses the verbs that need more than logs show. It reports whether it has.
+func (m *Model) derivedVerb(v keys.Verb) bool {
+	switch {
+	case actKeys.Has(v) && v != verbPrompt:
+		m.message.fail(errDerived)
+	case v == verbEarlier, v == verbLater:
+		m.message.say("server logs do not show writes and reads. Press e for the next line that matters")
+	default:
+		return false
+	}
+	return true
+}
+
+// worksOnLogs reports whether a command that does not only change the view needs no more than logs show. Conditions like "leader"
+// are about the whole cluster, so they would never hold.
+func worksOnLogs(c command.Command) bool {
+	switch c := c.(type) {
+	case command.Quit, command.Draw, command.Find, grammar.Step, grammar.Advance:
+		return true
+	case command.Save:
+		return !strings.HasSuffix(c.File, storyEnd)
+	}
+	return false
+}
+
+// storyKeys explains the keys that mean something else in a derived run. In the help, they take the place of those for the cluster.
+var storyKeys = keys.Map{Name: "server logs", Bindings: []keys.Binding{
+	{Verb: verbLeave, Keys: []string{"backspace"}, Help: "show the findings"},
+	{Verb: pane.Open, Keys: []string{"enter"}, Help: "show the lines around a finding, or only those of a server"},
+	{Verb: verbFocus, Keys: []string{"tab"}, Help: "select a server, to see its clock and its files"},
+	{Verb: verbPrompt, Keys: []string{":"}, Help: "type a command. :save FILE writes a recording, with the findings"},
+}}
+
+// derivedKeys returns the keys for the last row.
+func (d *display) derivedKeys() []keys.Binding {
+	key := func(v keys.Verb, name, does string) keys.Binding {
+		return keys.Binding{Verb: v, Keys: []string{name}, Short: does}
+	}
+	findings, servers := key(verbLeave, "backspace", "findings"), key(verbFocus, "tab", "servers")
+	files := keys.Binding{} // without words, it is not drawn
+	if d.files.view != nil {
+		files = key(verbLogs, "2", "files")
+	}
+	switch {
+	case d.focus == regionCluster:
+		return []keys.Binding{key("", "j k", "servers"), key("", "enter", "only its lines"), findings, files, binding(verbQuit)}
+	case d.logged.story.Listing():
+		return []keys.Binding{key("", "j k", "findings"), key("", "enter", "lines around it"), files, binding(verbQuit), servers, binding(verbSearch), binding(verbCopy)}
+	}
+	return []keys.Binding{bothWays, key(verbNotable, "e", "next change"), findings, files, binding(verbQuit), key(verbGoTo, "t", "go to"), binding(verbSearch), servers}
+}
+
+// derivedTime returns the time for the header.
+func (st *status) derivedTime() string {
+	c := st.run.Calendar()
+	switch now := st.scene.View.Now(); {
+	case st.width < widthBeside:
+		return c.Short(now)
+	case c.Zone() != "":
+		return c.Full(now) + " " + c.Zone()
+	default:
+		return c.Full(now)
+	}
+}
+
+// derivedParts returns the first parts of the header, given the state of the run.
+func (st *status) derivedParts(state headerPart) []headerPart {
+	parts := []headerPart{{" DERIVED FROM LOGS ", theme.Past}}
+	if state.text != atRest {
+		parts = append(parts, state)
+	}
+	return parts
+}
+
+// drawTimeline draws the second row. In a derived run, it has the same columns as the roles below it.
+func (d *display) drawTimeline(c grid.Canvas) {
+	if !d.derived() {
+		d.panes.timeline.Draw(c, d.scene)
+		return
+	}
+	x, w := d.logged.servers.Span(d.scene, d.size.W)
+	d.panes.timeline.DrawDated(c, d.scene, x, w)
+}

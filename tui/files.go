@@ -1,0 +1,84 @@
+package tui
+
+import (
+	"errors"
+	"fmt"
+
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/human"
+)
+
+// loadedMsg says that reading the recording has ended.
+type loadedMsg struct{ err error }
+
+// smallRecording is the size in bytes up to which a recording is read in a moment. Keys wait for such a recording, so they do
+// the same however early they come.
+const smallRecording = 2 << 20
+
+// load starts to read the recording.
+func (m *Model) load() tea.Cmd {
+	if m.src.Load == nil {
+		return nil
+	}
+	if m.src.Loading != nil && !m.src.Follow {
+		size := m.src.Loading().Size
+		m.queue.opening = 0 < size && size <= smallRecording
+	}
+	return tea.Batch(guarded(func() tea.Msg { return loadedMsg{m.src.Load(m.ctx)} }), m.frames())
+}
+
+// onLoaded records how reading ended, and handles the keys that have waited.
+func (m *Model) onLoaded(msg loadedMsg) tea.Cmd {
+	if m.src.Loading != nil {
+		m.loading.Progress = m.src.Loading()
+	}
+	m.loading.Done = true
+	switch {
+	case msg.err != nil && m.ctx.Err() == nil && m.run.Events() == 0 && m.src.QuitIfEmpty:
+		m.quits = true
+	case msg.err != nil && m.ctx.Err() == nil:
+		m.loading.Err = msg.err
+		m.message.fail(fmt.Errorf("cannot read the rest of the recording: %w", msg.err))
+	case len(m.loading.Damage.Reasons()) > 0:
+		m.message.fail(damaged(m.loading.Damage.Reasons()))
+	}
+	m.scene.Touch()
+	if !m.queue.opening {
+		return nil
+	}
+	typed := m.queue.typed
+	m.queue.opening, m.queue.typed = false, nil
+	return m.retype(typed)
+}
+
+// damaged returns an error with the first damage and the number of others.
+func damaged(reasons []string) error {
+	if len(reasons) == 1 {
+		return errors.New(reasons[0])
+	}
+	return fmt.Errorf("%s, and %s. To list them, type: raftscope info", reasons[0], human.Count(len(reasons)-1, "more problem"))
+}
+
+// findOpening moves a new recording to where it opens, unless the user has already moved. Server logs open at their findings.
+func (m *Model) findOpening() {
+	switch d := &m.display; {
+	case !m.opening || m.run.Events() == 0:
+	case !d.derived():
+		t, final := m.cursor().opening()
+		if m.opening = !final; t.moves {
+			m.moment, m.placed = t.to, t.to
+		}
+		if t.pick != 0 {
+			m.pick(t.pick)
+		}
+		if !m.message.bad {
+			m.message.say(t.say)
+		}
+	case m.loading.Done: // the most important finding can be the last one
+		files := d.onFiles()
+		if m.showFindings(); files { // they stay on the screen
+			d.view = viewLogs
+		}
+	}
+}
