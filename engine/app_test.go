@@ -20,9 +20,9 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/app"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/grammar"
-	"raftscope/internal/source"
-	"raftscope/internal/source/listing"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"

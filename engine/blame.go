@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 )
 
 // deathOfApp explains the end of a debuggee with an app. silent is zero unless it was stuck.

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/files/datadir"
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"

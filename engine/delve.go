@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"raftscope/engine/internal/dlv"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
-	"raftscope/internal/source"
 	"raftscope/replay"
 )
 

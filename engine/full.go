@@ -7,7 +7,7 @@ import (
 	"strings"
 	"syscall"
 
-	"raftscope/internal/files/datadir"
+	"raftscope/internal/base/files/datadir"
 )
 
 // memoryError is a memory.ErrFull. It is also an ErrHost, because it says nothing about the cluster.

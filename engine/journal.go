@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 
 	"raftscope/engine/internal/cluster"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

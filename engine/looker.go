@@ -8,8 +8,8 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/human"
-	"raftscope/internal/source"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/replay"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"

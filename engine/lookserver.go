@@ -8,7 +8,7 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
 	"raftscope/engine/internal/runtimeseed"
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 )
 
 // Lines that a debuggee gets from a Looker, besides commands.

@@ -5,7 +5,7 @@ import (
 	"os"
 	"time"
 
-	"raftscope/internal/rawio"
+	"raftscope/internal/base/rawio"
 )
 
 // pauseEnv makes a debuggee pause at random moments, for up to the given duration. With it, `run

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/files/datadir"
-	"raftscope/internal/rawio"
+	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/rawio"
 )
 
 // setup is what a debuggee learns at its start. Its copies keep it.

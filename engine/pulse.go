@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/rawio"
+	"raftscope/internal/base/rawio"
 	"raftscope/recorder"
 )
 

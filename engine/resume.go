@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/human"
-	"raftscope/internal/memory"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/memory"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"raftscope/engine/internal/cluster"
-	"raftscope/internal/breaks"
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"

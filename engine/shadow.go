@@ -7,7 +7,7 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -5,7 +5,7 @@ import (
 
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/forkproc"
-	"raftscope/internal/files/datadir"
+	"raftscope/internal/base/files/datadir"
 )
 
 // trail is a session's part in leaving checkpoints. The debuggee decides when one is due, but it

@@ -8,7 +8,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"raftscope/internal/rawio"
+	"raftscope/internal/base/rawio"
 )
 
 // wallEnv is set for a debuggee whose cluster runs on the wall clock. It is an ordinary Go program: no

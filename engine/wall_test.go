@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/files/datadir"
+	"raftscope/internal/base/files/datadir"
 	"raftscope/sm/catalog"
 )
 

@@ -3,7 +3,7 @@
 // write it writes nothing more, because nothing after a torn frame could be read.
 // It does not know what events mean.
 //
-// Package internal/wire defines the layout, and package replay/frames reads it.
+// Package internal/base/wire defines the layout, and package replay/frames reads it.
 //
 //	enc := recorder.NewEncoder(w)
 //	err := enc.WriteHeader(recorder.Header{Seed: 7, Start: start})

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 	"raftscope/sm"
 )
 

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
-	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"

@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"time"
 
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/wire"
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/wire"
 	"raftscope/sm"
 )
 

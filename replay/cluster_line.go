@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/nodename"
 	"raftscope/sm"
 )
 

@@ -3,7 +3,7 @@ package replay
 import (
 	"strconv"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -3,7 +3,7 @@ package replay
 import (
 	"fmt"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // difference is where two nodes differ. The zero value means that no node is up.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

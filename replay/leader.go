@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/human"
-	"raftscope/internal/majority"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 	"raftscope/sm"
 )
 

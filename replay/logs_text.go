@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strconv"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 

@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"raftscope/internal/majority"
+	"raftscope/internal/base/majority"
 	"raftscope/sm/catalog"
 )
 

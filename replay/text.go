@@ -1,7 +1,7 @@
 package replay
 
 import (
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 

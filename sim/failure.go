@@ -13,9 +13,9 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/app"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/shrink"
 	"raftscope/internal/save"
 	"raftscope/recorder"

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"raftscope/internal/app"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/random"
 )
 

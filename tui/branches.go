@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/diff"
-	"raftscope/internal/human"
 	"raftscope/internal/save"
 	"raftscope/replay"
 	"raftscope/tui/internal/command"

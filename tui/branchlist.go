@@ -8,8 +8,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/diff"
-	"raftscope/internal/human"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )

@@ -3,8 +3,8 @@ package tui
 import (
 	"fmt"
 
-	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/dialog"

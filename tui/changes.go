@@ -6,10 +6,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/breaks"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

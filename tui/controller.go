@@ -3,8 +3,8 @@ package tui
 import (
 	"context"
 
-	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/sm"

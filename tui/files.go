@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // loadedMsg says that reading the recording has ended.

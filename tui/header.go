@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"

@@ -10,9 +10,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/base/memory"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/grammar"
-	"raftscope/internal/memory"
-	"raftscope/internal/wire"
 )
 
 // TestHeaderLeavesRoom checks that the header always shows the moment and the state, even with

@@ -8,7 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/memory"
+	"raftscope/internal/base/memory"
 	"raftscope/sm"
 )
 

@@ -3,7 +3,7 @@ package tui
 import (
 	"time"
 
-	"raftscope/internal/memory"
+	"raftscope/internal/base/memory"
 )
 
 // memoryUse watches how much memory the cockpit takes.

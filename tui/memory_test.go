@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"testing"
 
+	"raftscope/internal/base/memory"
 	"raftscope/internal/grammar"
-	"raftscope/internal/memory"
 )
 
 // crowded is a cluster that fills the memory with its first command.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 )

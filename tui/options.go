@@ -7,10 +7,10 @@ import (
 	"io"
 	"os"
 
+	"raftscope/internal/base/source"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/lesson"
-	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/dialog"

@@ -9,13 +9,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/breaks"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
-	"raftscope/internal/source"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/peek"

@@ -8,9 +8,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/breaks"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/tui/internal/keys"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/save"
 	"raftscope/replay"
 	"raftscope/tui/internal/command"

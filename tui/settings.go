@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"raftscope/internal/files/userfile"
+	"raftscope/internal/base/files/userfile"
 	"raftscope/replay/cond/words"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/theme"

@@ -8,8 +8,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/base/source"
 	"raftscope/internal/script/lesson"
-	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/tui/internal/peek"
 )

@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/internal/breaks"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"
 )

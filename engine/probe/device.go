@@ -1,7 +1,7 @@
 package probe
 
 import (
-	"raftscope/internal/rawio"
+	"raftscope/internal/base/rawio"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

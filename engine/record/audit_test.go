@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/retrace"
-	"raftscope/internal/wire"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

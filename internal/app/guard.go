@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/internal/human"
-	"raftscope/internal/source"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 )
 
 // Panic is a panic in the user's code.

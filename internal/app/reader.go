@@ -11,7 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // ErrTooLarge means that a state is beyond FieldsMax or BytesMax.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Registered is an app that this program can run. Its Name is unique.

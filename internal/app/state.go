@@ -6,7 +6,7 @@ import (
 	"iter"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // State is a value as a list of fields, each with a path and a text. It is immutable. The zero State is empty.

@@ -13,10 +13,10 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/files/datadir"
+	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
-	"raftscope/internal/live"
 	"raftscope/internal/save"
 	"raftscope/internal/testing/golden"
 	"raftscope/recorder"

@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
 )
 

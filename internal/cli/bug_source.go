@@ -9,12 +9,12 @@ import (
 	"strings"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/internal/script/scenario"
-	"raftscope/internal/source"
-	"raftscope/internal/source/listing"
 )
 
 // excerptLines is how many lines an excerpt has on each side of its own.

@@ -14,11 +14,11 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/app"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm"

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/rules"

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/wire"
+	"raftscope/internal/cli/input"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/grammar"
-	"raftscope/internal/input"
-	"raftscope/internal/live"
 	"raftscope/internal/testing/race"
-	"raftscope/internal/wire"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )

@@ -14,8 +14,8 @@ import (
 	"github.com/creack/pty"
 
 	"raftscope"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/input"
 	"raftscope/sm"
 	"raftscope/tui"
 )

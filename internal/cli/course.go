@@ -10,11 +10,11 @@ import (
 	"strconv"
 
 	"raftscope"
-	"raftscope/internal/files/plaintext"
-	"raftscope/internal/files/userfile"
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
 )
 

@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/files/userfile"
-	"raftscope/internal/human"
-	"raftscope/internal/live"
+	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/live"
 	"raftscope/tui"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // crashFiles returns the files that the program keeps for a crash.

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
-	"raftscope/internal/live"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/script/scenario"
 	"raftscope/recorder"
 )

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/live"
+	"raftscope/internal/cli/live"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"

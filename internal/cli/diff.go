@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/diff"
-	"raftscope/internal/input"
 )
 
 // errRealDiff: two runs of real servers have no common beginning, and no command that makes them part.

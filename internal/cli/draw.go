@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -18,11 +18,11 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftscope/internal/app"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
-	"raftscope/internal/input"
 )
 
 // exploreFolder begins the name of the default folder for results.

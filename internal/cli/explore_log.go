@@ -5,8 +5,8 @@ import (
 	"io"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/search"
 )

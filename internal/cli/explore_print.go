@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/explore"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"

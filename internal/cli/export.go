@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/export"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"

@@ -11,10 +11,10 @@ import (
 	"os"
 	"slices"
 
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/export"
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 )
 
 // writeError is an error of the output, not of the recording.

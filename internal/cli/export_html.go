@@ -4,8 +4,8 @@ import (
 	"context"
 	"io"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/export/html"
-	"raftscope/internal/human"
 )
 
 // exportHTML writes a page for a browser. Unlike the other formats, it needs the whole run in memory.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"io"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/export"
 	"raftscope/internal/export/ndjson"
-	"raftscope/internal/human"
 )
 
 // ndjsonFormat is its name for both export and import.

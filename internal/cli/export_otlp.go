@@ -12,11 +12,11 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/export"
 	"raftscope/internal/export/otlp"
 	"raftscope/internal/export/otlp/collector"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/sm"
 )
 

@@ -12,12 +12,12 @@ import (
 	"path/filepath"
 	"slices"
 
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/export/csv"
 	"raftscope/internal/export/parquet"
 	"raftscope/internal/export/table"
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 )
 
 func exportParquet(ctx context.Context, j *exportJob) (next string, err error) {

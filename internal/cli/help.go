@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/tui"
 )
 

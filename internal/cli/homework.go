@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
-	"raftscope/internal/live"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 )

@@ -13,10 +13,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/dqlite"
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/replay"
 )
 

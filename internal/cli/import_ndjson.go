@@ -10,10 +10,10 @@ import (
 	"path/filepath"
 	"strings"
 
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/export/ndjson"
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 )
 
 // importNDJSON writes a recording with the lines of a file, and warns of what is odd about them. If it fails, it leaves no file.

@@ -13,12 +13,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/files/archive"
-	"raftscope/internal/human"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/incident"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog/derive"
-	"raftscope/internal/input"
 	"raftscope/internal/script/scenario"
 	"raftscope/sm/catalog"
 	"raftscope/tui"

@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -14,8 +14,8 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
-	"raftscope/internal/files/archive"
-	"raftscope/internal/files/datadir"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/files/datadir"
 	"raftscope/internal/grammar"
 	"raftscope/internal/incident"
 	"raftscope/internal/script/scenario"

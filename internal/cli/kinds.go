@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/human"
-	"raftscope/internal/input"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/script/scenario"
 	"raftscope/sm/catalog"
 )

@@ -12,7 +12,7 @@ import (
 
 	"raftscope"
 	"raftscope/engine"
-	"raftscope/internal/input"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/input"
 	"raftscope/internal/testing/race"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

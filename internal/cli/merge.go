@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"

@@ -12,10 +12,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope"
-	"raftscope/internal/files/archive"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/script/share"
 )

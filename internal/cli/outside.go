@@ -11,8 +11,8 @@ import (
 	"strings"
 	"sync"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/incident/store"
 	"raftscope/replay"
 )

@@ -11,9 +11,9 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/spf13/pflag"
 
+	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/files/atomicwrite"
 )
 
 // checkNames refuses files that are no pictures, and --scale without a PNG.

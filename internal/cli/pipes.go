@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/files/archive"
-	"raftscope/internal/files/safefile"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 )
 
 // withCopies runs a command that may copy pipes and archives, and then removes the copies. It reads all pipes first.

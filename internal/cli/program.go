@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/app"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 )
 
 // This file has what differs in a user's own program, which has called sim.Use.

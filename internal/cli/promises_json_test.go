@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/input"
+	"raftscope/internal/cli/input"
 )
 
 // corrections are the only differences from the JSON that a release printed, by release and file.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/input"
+	"raftscope/internal/cli/input"
 )
 
 // The releases, by commit hash.

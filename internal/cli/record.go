@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"raftscope/internal/cli/input"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/grammar"
-	"raftscope/internal/input"
-	"raftscope/internal/live"
 	"raftscope/recorder"
 )
 

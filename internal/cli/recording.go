@@ -14,8 +14,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"

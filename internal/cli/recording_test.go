@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 )
 
 const keptRecording = "../../testdata/recordings/v1.rsc"

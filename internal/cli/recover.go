@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/incident/evidence"
-	"raftscope/internal/input"
 )
 
 func newRecover(s streams) *cobra.Command {

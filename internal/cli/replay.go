@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/live"
+	"raftscope/internal/cli/live"
 	"raftscope/tui"
 )
 

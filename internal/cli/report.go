@@ -11,12 +11,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
 	"raftscope/sm"

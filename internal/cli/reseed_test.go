@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/input"
+	"raftscope/internal/cli/input"
 )
 
 // loserOfSeed1 returns a node that does not win the first election of the default cluster.

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/internal/human"
-	"raftscope/internal/live"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/live"
 )
 
 func newResume(s streams) *cobra.Command {

@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/tui"
 )
 

@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
-	"raftscope/internal/input"
 	"raftscope/internal/script/scenario"
 )
 

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/internal/human"
-	"raftscope/internal/live"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/script/share"
 )
 

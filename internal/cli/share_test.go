@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
-	"raftscope/internal/live"
+	"raftscope/internal/cli/live"
 	"raftscope/internal/script/share"
 	"raftscope/internal/testing/race"
 )

@@ -11,12 +11,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/files/atomicwrite"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/shrink"
-	"raftscope/internal/input"
 )
 
 // shrinkFlags are the flags of shrink.

@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -6,7 +6,7 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/input"
+	"raftscope/internal/cli/input"
 	"raftscope/replay/load"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Sections of flags in the help.

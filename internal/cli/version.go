@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/engine"
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 func newVersion(s streams) *cobra.Command {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/files/datadir"
+	"raftscope/internal/base/files/datadir"
 )
 
 func TestRunOnWallClock(t *testing.T) {

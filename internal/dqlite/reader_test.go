@@ -12,8 +12,8 @@ import (
 	"testing"
 	"testing/iotest"
 
+	"raftscope/internal/base/files/plaintext"
 	"raftscope/internal/dqlite"
-	"raftscope/internal/files/plaintext"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/load"

@@ -5,7 +5,7 @@ import (
 	"bytes"
 	"io"
 
-	"raftscope/internal/files/plaintext"
+	"raftscope/internal/base/files/plaintext"
 )
 
 // lineMax is the largest length of a line in bytes. dqlite's have up to 1200.

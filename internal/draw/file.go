@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/human"
 	"raftscope/replay"
 )
 

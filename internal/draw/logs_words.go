@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/compare"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

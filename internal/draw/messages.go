@@ -3,9 +3,9 @@ package draw
 import (
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

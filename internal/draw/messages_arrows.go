@@ -3,9 +3,9 @@ package draw
 import (
 	"math"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/human"
 )
 
 // laneArrow is a message in the picture.

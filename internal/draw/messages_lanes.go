@@ -3,11 +3,11 @@ package draw
 import (
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/compare"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
 	"raftscope/replay"
 )
 

@@ -3,8 +3,8 @@ package draw
 import (
 	"strconv"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/compare"
-	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

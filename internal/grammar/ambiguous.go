@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/files/plaintext"
-	"raftscope/internal/human"
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/human"
 	"raftscope/replay/cond/words"
 )
 

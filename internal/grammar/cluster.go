@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/nodename"
 )
 
 // NodesMax is the largest cluster.

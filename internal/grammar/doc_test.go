@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/nodename"
 	"raftscope/internal/testing/golden"
 )
 

@@ -8,7 +8,7 @@ import (
 	"io/fs"
 	"strings"
 
-	"raftscope/internal/files/plaintext"
+	"raftscope/internal/base/files/plaintext"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/nodename"
 	"raftscope/replay/cond/words"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftscope/internal/files/plaintext"
+	"raftscope/internal/base/files/plaintext"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
 )

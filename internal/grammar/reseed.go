@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/files/plaintext"
+	"raftscope/internal/base/files/plaintext"
 	"raftscope/replay/cond/words"
 )
 

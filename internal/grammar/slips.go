@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/text/width"
 
-	"raftscope/internal/files/plaintext"
-	"raftscope/internal/human"
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/human"
 )
 
 // slip is a common way to write something that the language writes differently. It is never accepted. It only explains an error,

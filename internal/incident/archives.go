@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/files/archive"
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/store"
 )

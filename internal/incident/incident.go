@@ -13,9 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/files/archive"
-	"raftscope/internal/files/safefile"
-	"raftscope/internal/human"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/store"

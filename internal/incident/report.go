@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/serverlog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"raftscope/internal/files/atomicwrite"
+	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/nodename"
 	"raftscope/replay/cond/words"
 	"raftscope/sm/catalog"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 )
 
 // arrange takes all frames in the order of the file, and reports missing and repeated events.

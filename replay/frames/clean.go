@@ -1,8 +1,8 @@
 package frames
 
 import (
-	"raftscope/internal/human"
-	"raftscope/internal/wire"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 	"raftscope/sm"
 )
 

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
-	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"

@@ -7,8 +7,8 @@ import (
 	"reflect"
 	"testing"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
-	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -3,7 +3,7 @@ package frames
 import (
 	"slices"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 )
 
 // openIndex lists the frames, from the index if possible, or else from the frames themselves. A

@@ -13,9 +13,9 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"sort"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 	"raftscope/sm"
 )
 

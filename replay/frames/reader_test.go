@@ -9,9 +9,9 @@ import (
 	"testing"
 	"testing/iotest"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
-	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/sm"

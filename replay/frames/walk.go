@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 )
 
 const (

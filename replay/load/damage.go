@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // reasonsMax is how many damaged places of a file Reasons describes.

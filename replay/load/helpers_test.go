@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
-	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/testing/recordertest"
-	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/frames"

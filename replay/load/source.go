@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/sm"

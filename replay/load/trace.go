@@ -8,8 +8,8 @@ import (
 	"os"
 	"strings"
 
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/dqlite"
-	"raftscope/internal/files/safefile"
 	"raftscope/recorder"
 	"raftscope/sm"
 )

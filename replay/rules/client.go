@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/majority"
+	"raftscope/internal/base/majority"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

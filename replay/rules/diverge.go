@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -12,9 +12,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/files/datadir"
+	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/rawio"
 	"raftscope/internal/grammar"
-	"raftscope/internal/rawio"
 )
 
 var span = flag.Duration("span", time.Minute, "how long each cluster of a benchmark runs, in virtual time")

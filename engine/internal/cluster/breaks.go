@@ -3,8 +3,8 @@ package cluster
 import (
 	"errors"
 
-	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"raftscope/engine/internal/peek"
-	"raftscope/internal/rawio"
+	"raftscope/internal/base/rawio"
 	"raftscope/sm"
 )
 

@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"raftscope/engine/probe"
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/sm/catalog"
 )
 

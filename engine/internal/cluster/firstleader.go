@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/engine/internal/vtime"
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

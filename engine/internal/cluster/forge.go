@@ -7,7 +7,7 @@ import (
 
 	"raftscope/engine/internal/forge"
 	"raftscope/engine/probe"
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )

@@ -13,7 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/replay"
 	"raftscope/sm"

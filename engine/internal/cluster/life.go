@@ -20,7 +20,7 @@ import (
 	"raftscope/engine/internal/simnet"
 	"raftscope/engine/internal/vtime"
 	"raftscope/engine/probe"
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
 	"raftscope/sm"

@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/grammar"
 	"raftscope/sm/catalog"
 )

@@ -15,8 +15,8 @@ import (
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/engine/internal/vtime"
 	"raftscope/internal/app"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/kv"
 	"raftscope/sm/catalog"
 )

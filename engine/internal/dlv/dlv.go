@@ -23,8 +23,8 @@ import (
 	"runtime"
 	"strconv"
 
-	"raftscope/internal/source"
-	"raftscope/internal/source/listing"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 )
 
 // attached is set by Delve, in stop.star.

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/incident/store"
 	"raftscope/sm/catalog"

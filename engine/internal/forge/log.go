@@ -15,8 +15,8 @@ import (
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
 
-	"raftscope/internal/files/nodedir"
-	"raftscope/internal/human"
+	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/sm/catalog"
 )

@@ -9,9 +9,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"raftscope/internal/base/nodename"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/kv"
-	"raftscope/internal/nodename"
 )
 
 // servers gives the servers in copied files our names. A name is both the ID and the address. All

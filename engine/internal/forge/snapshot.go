@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/files/nodedir"
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/nodedir"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/kv"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"raftscope/internal/files/datadir"
-	"raftscope/internal/rawio"
+	"raftscope/internal/base/files/datadir"
+	"raftscope/internal/base/rawio"
 )
 
 // Supported reports whether this program can copy processes.

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"sync"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 )
 
 // App knows where the methods of a user's state machine and store are declared. The probe records its events before and

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"raftscope/internal/human"
-	"raftscope/internal/source"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 )
 
 // CallMax is how long a call of an app may take on the cluster's clock.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 )
 
 // CodeOf returns the addresses of a function of this program, or an empty range. It searches from the runtime's Go code on,

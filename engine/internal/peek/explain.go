@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/human"
-	"raftscope/internal/source"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 )
 
 // frames is a complete stack, the innermost call first.

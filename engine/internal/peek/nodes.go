@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 )
 
 // Life is a running node.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 )
 
 // goroutine is one part of a traceback.

@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 )
 
 // Each release of Go has its own way to print labels.

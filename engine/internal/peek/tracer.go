@@ -4,7 +4,7 @@ import (
 	"runtime"
 	"sync"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 	"raftscope/sm"
 )
 

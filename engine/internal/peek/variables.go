@@ -12,8 +12,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/human"
-	"raftscope/internal/source"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/sm"
 )
 

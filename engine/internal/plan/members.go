@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/majority"
+	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

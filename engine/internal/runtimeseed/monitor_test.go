@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
-	"raftscope/internal/rawio"
+	"raftscope/internal/base/rawio"
 	"raftscope/internal/testing/tier"
 )
 

@@ -1,7 +1,7 @@
 package diff
 
 import (
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 )
 

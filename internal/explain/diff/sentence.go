@@ -3,7 +3,7 @@ package diff
 import (
 	"fmt"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strconv"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

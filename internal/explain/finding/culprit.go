@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/source"
-	"raftscope/internal/source/listing"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/replay"
 )
 

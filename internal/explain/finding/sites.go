@@ -1,6 +1,6 @@
 package finding
 
-import "raftscope/internal/source"
+import "raftscope/internal/base/source"
 
 // site says how to find a Culprit in a finding's scenario.
 type site struct {

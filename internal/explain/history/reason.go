@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // namedMax is how many calls a sentence names.

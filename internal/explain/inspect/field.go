@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

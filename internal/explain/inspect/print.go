@@ -6,7 +6,7 @@ import (
 	"math"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Table has a column for each node. Its first row names them.

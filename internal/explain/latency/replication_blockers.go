@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 )
 

@@ -3,7 +3,7 @@ package latency
 import (
 	"cmp"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

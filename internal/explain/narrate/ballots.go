@@ -3,8 +3,8 @@ package narrate
 import (
 	"strconv"
 
-	"raftscope/internal/human"
-	"raftscope/internal/majority"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -1,7 +1,7 @@
 package narrate
 
 import (
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

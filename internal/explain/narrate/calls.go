@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 

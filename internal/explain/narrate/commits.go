@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/human"
-	"raftscope/internal/majority"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

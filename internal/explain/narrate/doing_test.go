@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/sm"

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"

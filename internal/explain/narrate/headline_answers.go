@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
-	"raftscope/internal/majority"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -3,8 +3,8 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

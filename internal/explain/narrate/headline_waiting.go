@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
 )
 
 // waits says what a request is waiting for: "is waiting for n2's disk".

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -3,7 +3,7 @@ package narrate
 import (
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/human"
-	"raftscope/internal/majority"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

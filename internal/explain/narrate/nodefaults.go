@@ -3,7 +3,7 @@ package narrate
 import (
 	"fmt"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 

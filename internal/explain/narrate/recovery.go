@@ -3,7 +3,7 @@ package narrate
 import (
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 )
 

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // textMax is the largest number of characters of a text from the run. The sentences of package narrate are

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/stuck"
-	"raftscope/internal/human"
 	"raftscope/replay"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/sequence"
-	"raftscope/internal/human"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/replay"

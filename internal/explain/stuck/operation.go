@@ -3,7 +3,7 @@ package stuck
 import (
 	"cmp"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -11,7 +11,7 @@ import (
 	"sort"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

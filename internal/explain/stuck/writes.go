@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

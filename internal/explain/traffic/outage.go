@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/leaders"
-	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

@@ -8,8 +8,8 @@ import (
 	"html/template"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/human"
 )
 
 var (

@@ -1,9 +1,9 @@
 package html
 
 import (
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

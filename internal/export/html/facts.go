@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
-	"raftscope/internal/human"
 	"raftscope/sm/catalog"
 )
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

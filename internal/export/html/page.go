@@ -5,7 +5,7 @@ import (
 	"html/template"
 	"io"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/recorder"
 	"raftscope/replay"
 )

@@ -15,7 +15,7 @@ import (
 	"unicode"
 
 	"raftscope/engine"
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/internal/incident/serverlog/derive"
 	"raftscope/internal/servers/retrace"

@@ -3,8 +3,8 @@ package html
 import (
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

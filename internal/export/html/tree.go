@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/report"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

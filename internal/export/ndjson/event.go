@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/human"
-	"raftscope/internal/wire"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/sm"
 )
 

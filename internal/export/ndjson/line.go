@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 const (

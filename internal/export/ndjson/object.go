@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"strconv"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/export"
-	"raftscope/internal/human"
 )
 
 // object is a JSON object without its last brace. The names of its fields need no escapes.

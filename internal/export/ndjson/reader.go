@@ -13,9 +13,9 @@ import (
 	"strconv"
 	"time"
 
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/export"
-	"raftscope/internal/files/plaintext"
-	"raftscope/internal/wire"
 	"raftscope/recorder"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

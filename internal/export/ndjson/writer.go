@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/export"
-	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

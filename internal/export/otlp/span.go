@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"google.golang.org/protobuf/encoding/protowire"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Field is the number of a field.

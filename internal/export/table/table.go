@@ -6,7 +6,7 @@ package table
 import (
 	"math"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Table describes a table.

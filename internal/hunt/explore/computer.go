@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/memory"
+	"raftscope/internal/base/memory"
 )
 
 // jobBytes is the memory to set aside for a worker and its cluster.

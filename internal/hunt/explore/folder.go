@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/files/filelock"
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/files/filelock"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/hunt/search"
 )
 

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/files/safefile"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/files/safefile"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/files/datadir"
+	"raftscope/internal/base/files/datadir"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"

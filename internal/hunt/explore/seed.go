@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/random"
 	"raftscope/internal/hunt/search"
 )

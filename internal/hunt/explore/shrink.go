@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"raftscope"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/hunt/shrink"
 )

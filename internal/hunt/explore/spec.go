@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"raftscope/engine"
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
 )

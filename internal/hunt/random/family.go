@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 )
 
 // family is a group of actions that users choose by name.

@@ -4,8 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"raftscope/internal/base/majority"
 	"raftscope/internal/grammar"
-	"raftscope/internal/majority"
 )
 
 // past invents what a cluster did before a trial. It only takes the steps of figure 2 in the raft paper, so every state that it

@@ -12,10 +12,10 @@ import (
 	"unicode"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
 	"raftscope/replay/rules"

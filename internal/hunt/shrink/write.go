@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/script/scenario"
 )
 

@@ -10,8 +10,8 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/files/filelock"
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/filelock"
+	"raftscope/internal/base/files/safefile"
 )
 
 // Errors that say what is wrong with a file. None names its path.

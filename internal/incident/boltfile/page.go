@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/safefile"
 )
 
 // The layout of branches and leaves (bbolt's internal/common: page.go, inode.go, bucket.go).

@@ -3,7 +3,7 @@ package evidence
 import (
 	"slices"
 
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/nodename"
 	"raftscope/sm/catalog"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/human"
-	"raftscope/internal/majority"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 )
 
 // Election says how a server would do in the next election, if all servers started as they are.

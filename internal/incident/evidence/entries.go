@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 

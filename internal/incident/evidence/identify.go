@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/files/archive"
-	"raftscope/internal/human"
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/nodename"
 )
 
 // membersMax limits the members that get a name. A real cluster has far fewer.

@@ -1,6 +1,6 @@
 package evidence
 
-import "raftscope/internal/human"
+import "raftscope/internal/base/human"
 
 // Outlook says in sentences whether a server can win the next election, and what is lost if it does.
 func (c *Cluster) Outlook(s *Server) string {

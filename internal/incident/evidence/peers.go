@@ -13,7 +13,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"raftscope/internal/files/plaintext"
+	"raftscope/internal/base/files/plaintext"
 )
 
 // Peers is a peers.json: the members that a server gets when it recovers (peersjson.go in raft).

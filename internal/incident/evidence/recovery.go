@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/human"
-	"raftscope/internal/majority"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 	"raftscope/sm/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Line is a sentence about a recovery, with a label for the margin.

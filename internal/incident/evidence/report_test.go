@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/internal/testing/golden"
 	"raftscope/sm/catalog"

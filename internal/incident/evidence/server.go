@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/majority"
+	"raftscope/internal/base/majority"
 	"raftscope/sm/catalog"
 )
 

@@ -3,7 +3,7 @@ package evidence
 import (
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm/catalog"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"raftscope/internal/human"
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/nodename"
 )
 
 // page is plain text with sections. Sentences are wrapped, tables are not.

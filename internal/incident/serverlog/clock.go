@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Clocks are aligned by causes and effects. If a line of a causes a line of b, then b's clock is

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // maxGist is how many characters of an error a headline has.

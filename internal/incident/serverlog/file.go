@@ -11,8 +11,8 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/files/plaintext"
-	"raftscope/internal/human"
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/serverlog/envelope"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Topic is the kind of a finding, for scripts.

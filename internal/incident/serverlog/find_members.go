@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // outsider reports a server that is not a voter, for the others or in its own configuration.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // maxPaste is how many events a paste has at most. Somebody chose its lines, so each warning in it matters.

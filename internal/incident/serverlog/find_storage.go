@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // failures reports a server's panics, and the errors of its disk and its snapshots.

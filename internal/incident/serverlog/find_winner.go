@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // endsElections reports whether a line shows that the elections before it had a winner.

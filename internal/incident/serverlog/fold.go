@@ -5,7 +5,7 @@ import (
 	"time"
 	"unsafe"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // sameness is what lines have in common if one repeats the other.

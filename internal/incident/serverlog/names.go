@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode"
 
-	"raftscope/internal/files/archive"
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/files/archive"
+	"raftscope/internal/base/nodename"
 )
 
 // vague matches the names of files and folders that say nothing about which server they belong to.

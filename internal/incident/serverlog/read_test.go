@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/human"
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/nodename"
 	"raftscope/internal/testing/golden"
 )
 

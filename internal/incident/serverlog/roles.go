@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // roleRule returns the role that a server must have to write a line, and the role that it has after it.

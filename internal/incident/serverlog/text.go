@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // WriteText writes the findings with their lines, the servers and the notes. It wraps sentences at width

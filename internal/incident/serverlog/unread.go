@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Unread stands for the lines of a file that look like raft's, but were not read.

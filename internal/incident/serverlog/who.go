@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // maxServers is how many servers a story can have. Further ones have no name.

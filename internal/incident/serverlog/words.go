@@ -6,7 +6,7 @@ import (
 	"time"
 	"unicode"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // list returns "a, b and c". It names at most six.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/safefile"
 )
 
 // namesMax limits the files and folders that one call of Find or Read looks at.

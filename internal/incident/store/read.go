@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftscope/internal/files/plaintext"
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/incident/evidence"
 )
 

@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/incident/evidence"
 )
 

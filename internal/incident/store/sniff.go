@@ -16,11 +16,11 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/files/plaintext"
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/incident/boltfile"
+	"raftscope/internal/incident/magic"
 	"raftscope/internal/incident/walfile"
-	"raftscope/internal/input/magic"
 )
 
 // kind is what a file is, judging by its contents.

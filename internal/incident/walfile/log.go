@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"sort"
 
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/safefile"
 	"raftscope/internal/incident/boltfile"
 )
 

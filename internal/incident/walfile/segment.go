@@ -9,7 +9,7 @@ import (
 	"io"
 	"math"
 
-	"raftscope/internal/files/safefile"
+	"raftscope/internal/base/files/safefile"
 )
 
 const (

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"raftscope/internal/files/plaintext"
+	"raftscope/internal/base/files/plaintext"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftscope/internal/files/plaintext"
+	"raftscope/internal/base/files/plaintext"
 	"raftscope/internal/grammar"
 )
 

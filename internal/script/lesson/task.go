@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"

@@ -5,9 +5,9 @@ import (
 	"io"
 	"strings"
 
-	"raftscope/internal/breaks"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 )

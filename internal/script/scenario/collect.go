@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 
 	"raftscope/engine"
-	"raftscope/internal/files/atomicwrite"
-	"raftscope/internal/files/nodedir"
+	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/script/logfile"
 )
 

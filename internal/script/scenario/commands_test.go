@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"

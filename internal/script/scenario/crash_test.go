@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/base/files/nodedir"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/files/nodedir"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"

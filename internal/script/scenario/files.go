@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/incident/evidence"
 )
 

@@ -10,12 +10,12 @@ import (
 	"strings"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
-	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm"
 )

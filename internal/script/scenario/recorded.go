@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"raftscope/engine"
-	"raftscope/internal/breaks"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 )
 

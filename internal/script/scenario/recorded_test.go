@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"

@@ -7,8 +7,8 @@ import (
 	"io"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 )
 
 // check is an expectation, or a command that stopped a run. A run that stopped earlier is in

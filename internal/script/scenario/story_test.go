@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/script/share"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"

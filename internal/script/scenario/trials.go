@@ -10,8 +10,8 @@ import (
 	"sync/atomic"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 )
 
 // trial is the result of a scenario with another cluster.

@@ -6,8 +6,8 @@ import (
 	"io"
 
 	"raftscope/engine"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 )

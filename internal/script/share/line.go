@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"raftscope/engine"
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Line returns the line for a journal. It runs the journal, because a run does not say which commands

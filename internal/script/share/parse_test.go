@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 )
 
 // kept are lines that people may have in their chats. They must always mean the same. Never update them.

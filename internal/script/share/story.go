@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/sm"
 )
 

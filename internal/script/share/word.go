@@ -12,7 +12,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // Prefix begins each line of this version.

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/wire"
 	. "raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 )
 
 // everything has each type of call, and no field that is zero in all of them.

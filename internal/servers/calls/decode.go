@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 )
 
 // Decode returns the batch in a frame of the kind wire.FrameCalls. payload is not compressed. The batch shares no memory with it.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/wire"
+	"raftscope/internal/base/wire"
 	"raftscope/sm"
 )
 

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 )
 

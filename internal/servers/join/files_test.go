@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/human"
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/nodename"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 )

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 	"raftscope/sm"
 )
 

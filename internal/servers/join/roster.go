@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"raftscope/internal/human"
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/nodename"
 	"raftscope/internal/servers/calls"
 	"raftscope/replay"
 	"raftscope/replay/frames"

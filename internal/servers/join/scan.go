@@ -7,9 +7,9 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 )
 

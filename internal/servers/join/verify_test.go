@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/internal/nodename"
+	"raftscope/internal/base/nodename"
 	"raftscope/internal/servers/calls"
 	"raftscope/sm"
 )

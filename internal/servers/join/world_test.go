@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 )
 
 const (

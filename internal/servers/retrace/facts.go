@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/servers/join"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

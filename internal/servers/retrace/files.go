@@ -3,8 +3,8 @@ package retrace
 import (
 	"context"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/join"
-	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
 	"raftscope/sm"

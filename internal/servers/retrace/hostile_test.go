@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/retrace"
 	"raftscope/internal/testing/tier"
-	"raftscope/internal/wire"
 	"raftscope/replay/frames"
 	"raftscope/sm"
 )

@@ -9,13 +9,13 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
 	"raftscope/internal/servers/join"
 	"raftscope/internal/servers/retrace"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/servertest"
-	"raftscope/internal/wire"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

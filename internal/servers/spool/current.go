@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 )
 
 // current is the file that batches are appended to.

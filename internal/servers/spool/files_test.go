@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 )
 
 func TestRestartAppends(t *testing.T) {

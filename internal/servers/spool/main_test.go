@@ -12,8 +12,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 )
 
 // frame returns batch number n with about size bytes that cannot be compressed.

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/servers/calls"
-	"raftscope/internal/wire"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"os"
 	"syscall"
 
-	"raftscope/internal/files/filelock"
+	"raftscope/internal/base/files/filelock"
 )
 
 // carefully are the flags for a path that may have become a link or a pipe since it was checked.

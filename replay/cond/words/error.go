@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // emptyWord is an empty quoted word in an error.

@@ -7,7 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // LineBytesMax is the largest length of a line, in bytes.

@@ -3,7 +3,7 @@ package command
 import (
 	"strings"
 
-	"raftscope/internal/files/plaintext"
+	"raftscope/internal/base/files/plaintext"
 	"raftscope/replay/cond/words"
 )
 

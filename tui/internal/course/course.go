@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/script/lesson"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"

@@ -1,7 +1,7 @@
 package dialog
 
 import (
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )

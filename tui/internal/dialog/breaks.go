@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"raftscope/internal/breaks"
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftscope/internal/breaks"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/golden"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"

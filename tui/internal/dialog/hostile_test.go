@@ -6,7 +6,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"raftscope/internal/breaks"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond"
 	"raftscope/tui/internal/command"

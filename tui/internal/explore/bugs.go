@@ -3,8 +3,8 @@ package explore
 import (
 	"fmt"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/human"
 	"raftscope/internal/hunt/search"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"

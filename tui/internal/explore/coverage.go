@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/hunt/search"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/hunt/search"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"

@@ -3,8 +3,8 @@ package faults
 import (
 	"slices"
 
-	"raftscope/internal/human"
-	"raftscope/internal/majority"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
 )
 
 // without says whether a majority is left once a node no longer takes part. If not, it says

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strconv"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )

@@ -1,9 +1,9 @@
 package pane
 
 import (
-	"raftscope/internal/breaks"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/traffic"
+	"raftscope/internal/grammar/breaks"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/peek"

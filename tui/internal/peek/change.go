@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftscope/internal/source"
+	"raftscope/internal/base/source"
 	"raftscope/replay"
 )
 

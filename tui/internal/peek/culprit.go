@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"raftscope/internal/human"
-	"raftscope/internal/source"
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 )
 
 // culprit lists the line at fault, and then who is parked where, or the stack of the event that comes closest to it.

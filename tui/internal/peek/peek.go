@@ -9,10 +9,10 @@ import (
 	"errors"
 	"slices"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/human"
-	"raftscope/internal/source"
-	"raftscope/internal/source/listing"
 	"raftscope/replay"
 	"raftscope/sm"
 )

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"slices"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/source"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
-	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"raftscope/internal/files/userfile"
+	"raftscope/internal/base/files/userfile"
 )
 
 // fileBytesMax is how much of the history file is read, from its end.

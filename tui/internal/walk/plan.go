@@ -3,8 +3,8 @@ package walk
 import (
 	"fmt"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
-	"raftscope/internal/human"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/cond"

@@ -14,8 +14,8 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/export/otlp"
-	"raftscope/internal/human"
 )
 
 const (

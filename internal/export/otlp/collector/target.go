@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 )
 
 // usualPath is where OTLP/HTTP takes spans.

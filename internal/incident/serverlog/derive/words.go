@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/serverlog"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

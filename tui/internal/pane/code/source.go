@@ -4,8 +4,8 @@ import (
 	"math"
 	"strings"
 
-	"raftscope/internal/source"
-	"raftscope/internal/source/listing"
+	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"

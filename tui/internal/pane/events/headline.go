@@ -3,8 +3,8 @@ package events
 import (
 	"fmt"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"

@@ -2,8 +2,8 @@
 package explain
 
 import (
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/inspect"
-	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"

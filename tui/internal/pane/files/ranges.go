@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/internal/incident/evidence"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"

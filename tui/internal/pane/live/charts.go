@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/traffic"
-	"raftscope/internal/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"

@@ -1,7 +1,7 @@
 package live
 
 import (
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"

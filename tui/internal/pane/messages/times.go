@@ -3,7 +3,7 @@ package messages
 import (
 	"strings"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/sm"
 	"raftscope/tui/internal/theme"
 )

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/overview"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

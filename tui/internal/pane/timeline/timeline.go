@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"time"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/overview"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"

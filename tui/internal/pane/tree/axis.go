@@ -3,7 +3,7 @@ package tree
 import (
 	"strconv"
 
-	"raftscope/internal/human"
+	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"

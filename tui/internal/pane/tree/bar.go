@@ -4,9 +4,9 @@ import (
 	"strings"
 	"unicode"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

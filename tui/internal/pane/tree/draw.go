@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/human"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -1,0 +1,18 @@
+package listing
+
+import (
+	"path"
+
+	"raftscope/internal/base/source"
+)
+
+// Dir returns the directory in which another program can read the source of a frame in raft, or "".
+func Dir(f source.Frame) string {
+	b, origin := thisBuild(), path.Dir(f.File)
+	for _, dir := range b.places(origin) {
+		if t, err := readTree(dir); err == nil && b.matches(t, origin) {
+			return dir
+		}
+	}
+	return ""
+}

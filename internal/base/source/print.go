@@ -1,0 +1,83 @@
+package source
+
+import (
+	"context"
+	"fmt"
+	"io"
+
+	"raftscope/internal/base/human"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+)
+
+// PrintGoroutines prints the job, function, line and wait of each goroutine of a node, or of "leader".
+func PrintGoroutines(ctx context.Context, w io.Writer, t Target, at replay.View, node string) error {
+	n, err := lookAt(ctx, t, at, node)
+	if err != nil {
+		return err
+	}
+	total, in := 0, " in raft"
+	for _, g := range n.Goroutines {
+		total += g.Count
+		if g.Job == JobApp {
+			in = " in raft and the app"
+		}
+	}
+	var table human.Table
+	table.AddLine(human.Clean(n.Name) + " has " + human.Count(total, "goroutine") + in)
+	for _, g := range n.Goroutines {
+		name := g.Name()
+		if g.Count > 1 {
+			name += fmt.Sprintf(" x%d", g.Count)
+		}
+		table.Add(human.Clean(name), g.Stack[0].Name(), g.Stack[0].Place(), human.Clean(g.Wait.Words))
+	}
+	return table.Print(w)
+}
+
+// PrintVariables prints raft's own fields on a node, or on "leader".
+func PrintVariables(ctx context.Context, w io.Writer, t Target, at replay.View, node string) error {
+	n, err := lookAt(ctx, t, at, node)
+	if err != nil {
+		return err
+	}
+	if len(n.Variables) == 0 && !at.Timeline().WallClock() {
+		return fmt.Errorf("%s is still in NewRaft, so there is no raft.Raft yet", n.Name)
+	}
+	if len(n.Variables) == 0 {
+		return fmt.Errorf("raft's fields cannot be read on the wall clock, because it never stops. Type: print %s", n.Name)
+	}
+	var table human.Table
+	table.AddLine("raft on " + human.Clean(n.Name))
+	for _, v := range n.Variables {
+		table.Add(human.Clean(v.Name), v.Value)
+	}
+	return table.Print(w)
+}
+
+// PrintStack prints the stack of a machine's latest move that raft caused.
+func PrintStack(ctx context.Context, w io.Writer, t Target, at replay.View, machine cond.Ref) error {
+	m := at.Find(machine)
+	if !m.Known() {
+		return fmt.Errorf("there is no %s at this moment", machine)
+	}
+	move, err := LatestMove(ctx, t, at, m)
+	if err != nil {
+		return err
+	}
+	run := at.Timeline()
+	var table human.Table
+	table.AddLine(fmt.Sprintf("event %d at %s: %s", run.At(move.Event+1).Seq(), human.Instant(move.At), human.Clean(run.Describe(move.Event, false))))
+	for _, f := range move.Stack {
+		table.Add(f.Name(), f.Place())
+	}
+	return table.Print(w)
+}
+
+func lookAt(ctx context.Context, t Target, at replay.View, node string) (Node, error) {
+	name, err := at.ResolveNode(node)
+	if err != nil {
+		return Node{}, err
+	}
+	return t.Node(ctx, at, name)
+}

@@ -1,0 +1,104 @@
+package input
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/base/wire"
+	"raftscope/internal/hunt/explore"
+	"raftscope/internal/hunt/random"
+	"raftscope/internal/script/share"
+)
+
+// inSamples changes to a folder that has a path of each kind.
+func inSamples(t *testing.T) {
+	t.Helper()
+	sample := func(path string) string {
+		data, err := os.ReadFile("../../../testdata/" + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(data)
+	}
+	const log = "2024-05-01T10:00:00.000Z [INFO]  raft: entering follower state: follower=\"Node at n1 [Follower]\" leader-address= leader-id=\n"
+	server, db := sample("released/b6274385/servers/n1.rsc"), sample("stores/alpha.db")
+	files := map[string]string{
+		"run": sample("recordings/v1.rsc"), "cut.rsc": wire.Magic, "db.txt": db,
+		"export.txt": sample("released/b6274385/cockpit.ndjson"), "trace.txt": sample("traces/dqlite.trace"),
+		"story": "run until leader\n", "story.rsc": "step\n", "typo.txt": "run untl leader\n", "typo": "run untl leader\n",
+		"empty.txt": "", "empty.rsc": "", "log.txt": log, "freeze": log, "404.rsc": "404 page not found\n",
+		"long.rsc": strings.Repeat("x", ErrorTextMax+1), "a.zip": "PK\x03\x04",
+		"recorded/n1": server, "recorded/n1.log": log, "both/n1": server, "both/raft.db": db, "runs/run.rsc": wire.Magic,
+	}
+	t.Chdir(t.TempDir())
+	for path, text := range files {
+		os.MkdirAll(filepath.Dir(path), 0o700)
+		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	faults, _ := random.ParseFamilies(random.AllFamilies)
+	search, err := explore.Open(explore.Options{Dir: "found", Length: time.Hour, Spec: explore.Spec{Faults: faults}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	search.Close()
+}
+
+func TestKinds(t *testing.T) {
+	inSamples(t)
+	line := share.Prefix + "abc"
+	for want, paths := range map[Kind][]string{
+		Other:           {"typo", "empty.rsc", "long.rsc", os.DevNull},
+		Archive:         {"a.zip"},
+		Missing:         {"none", "none.txt", "runs/election", Stdin, ""},
+		Shipped:         {"election", "election.txt", "lessons/election"},
+		ShareLine:       {line},
+		Folder:          {"recorded", "both", "runs"},
+		ExploreFolder:   {"found"},
+		Recording:       {"run", "cut.rsc"},
+		ServerRecording: {"recorded/n1"},
+		Database:        {"both/raft.db", "db.txt"},
+		NDJSON:          {"export.txt"},
+		Trace:           {"trace.txt"},
+		Scenario:        {"story", "story.rsc"},
+		Log:             {"log.txt", "freeze"}, // which hides the shipped scenario
+		BadScenario:     {"typo.txt", "empty.txt"},
+		FailedDownload:  {"404.rsc"},
+	} {
+		for _, path := range paths {
+			if got := Of(path); got != want || IsServer(path) != (want == ServerRecording) {
+				t.Errorf("%q is of kind %d, want %d", path, got, want)
+			}
+		}
+	}
+	for paths, want := range map[string]Kind{
+		"":                    Other,
+		"story":               Scenario,
+		"found":               ExploreFolder,
+		"story log.txt":       Other,
+		line + " def":         ShareLine,
+		"log.txt recorded/n1": ServerRecording,
+		"recorded":            ServerRecording,
+		"recorded runs":       ServerRecording,
+		"recorded log.txt":    Other,
+		"recorded both":       Folder,
+		"runs":                Folder,
+	} {
+		if got := OfAll(t.Context(), strings.Fields(paths)); got != want {
+			t.Errorf("%q are together of kind %d, want %d", paths, got, want)
+		}
+	}
+}
+
+func TestOverwrites(t *testing.T) {
+	inSamples(t)
+	for output, want := range map[string]bool{"runs/../story": true, "run": false, "none": false, "runs": false} {
+		if got := Overwrites(output, "none", "runs", "story"); got != want {
+			t.Errorf("%s: got %t", output, got)
+		}
+	}
+}

@@ -1,0 +1,84 @@
+package lint
+
+import (
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// rule says which folders may import what, beyond the order of the rooms.
+type rule struct {
+	imports string   // a path, or the beginning of one that ends at a slash
+	allowed []string // folders whose files may import it; their subfolders too
+	why     string
+}
+
+var rules = []rule{
+	{"github.com/hashicorp/", []string{"engine", "sim", "internal/kv", "internal/app", "internal/base/files/nodedir", "internal/servers/retrace", "internal/script/logfile", "internal/testing"}, "screens and readers of recordings work from events alone"},
+	{"go.etcd.io/bbolt", []string{"engine", "internal/base/files/nodedir", "internal/testing"}, "screens and readers of recordings do not open raft's files"},
+	{"charm.land/", []string{"tui", "internal/testing/tuitest"}, "the screen belongs to tui and to the terminal that tests it"},
+	{"github.com/spf13/cobra", []string{"internal/cli"}, "the command line belongs to cli"},
+	{"github.com/anishathalye/porcupine", []string{"internal/explain/history"}, "one package checks linearizability"},
+	{"testing/synctest", []string{"engine", "internal/testing"}, "virtual time belongs to engine"},
+	{"github.com/parquet-go/", []string{"internal/export/parquet"}, "programs that import our packages must not get the Parquet library"},
+	{"raftscope/internal/export/parquet", []string{"internal/cli", "internal/export/parquet"}, "programs that import our packages must not get the Parquet library"},
+	{"golang.org/x/image", []string{"internal/draw"}, "pictures belong to draw"},
+	{"raftscope/internal/base/memory", []string{"internal/cli", "internal/hunt", "internal/script", "engine", "tui"}, "a reader of recordings must not change the garbage collection of its program"},
+}
+
+func under(path, prefix string) bool {
+	return path == strings.TrimSuffix(prefix, "/") || strings.HasPrefix(path, strings.TrimSuffix(prefix, "/")+"/")
+}
+
+func TestImports(t *testing.T) {
+	for file, imports := range importsByFile(t) {
+		for _, imported := range imports {
+			for _, r := range rules {
+				allowed := slices.ContainsFunc(r.allowed, func(folder string) bool { return under(file, folder) })
+				if under(imported, r.imports) && !allowed && !strings.HasSuffix(file, "_test.go") {
+					t.Errorf("%s imports %s: %s", file, imported, r.why)
+				}
+			}
+		}
+	}
+}
+
+// importsByFile returns the imports of each Go file in this module.
+func importsByFile(t *testing.T) map[string][]string {
+	t.Helper()
+	all := map[string][]string{}
+	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
+		if err != nil || path == "." {
+			return err
+		}
+		if d.IsDir() {
+			if _, err := os.Stat(filepath.Join(path, "go.mod")); err == nil || strings.HasPrefix(d.Name(), ".") || d.Name() == "testdata" {
+				return fs.SkipDir
+			}
+		}
+		if !strings.HasSuffix(path, ".go") {
+			return nil
+		}
+		f, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ImportsOnly)
+		if err != nil {
+			return err
+		}
+		imports := []string{}
+		for _, spec := range f.Imports {
+			imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+			imports = append(imports, imported)
+		}
+		all[filepath.ToSlash(path)] = imports
+		return nil
+	})
+	if err != nil || len(all) < 50 {
+		t.Fatalf("read %d files: %v", len(all), err)
+	}
+	return all
+}
