@@ -82,3 +82,18 @@ func importsByFile(t *testing.T) map[string][]string {
 	}
 	return all
 }
+
+// A fact that exists only as a sentence cannot be reused, so the next view would derive it again.
+func TestFactsHaveNoSentences(t *testing.T) {
+	for file, imports := range importsByFile(t) {
+		if !under(file, "internal/explain/facts") || strings.HasSuffix(file, "_test.go") {
+			continue
+		}
+		for _, imported := range imports {
+			isAbove := under(imported, "raftscope/internal/explain") && imported != "raftscope/internal/explain/leaders"
+			if isAbove || imported == "raftscope/internal/base/human" {
+				t.Errorf("%s imports %s. Return a value, and word it in the package that shows it", file, imported)
+			}
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -56,7 +57,7 @@ func (m moment) slowApply(node string) (Item, bool) {
 	if then := m.then.Node(node); !entry.Known() || then.Life != n.Life || then.Commit <= n.Applied {
 		return Item{}, false
 	}
-	began := m.first(entry.BornEvent(), func(v replay.View) bool { return v.Node(node).Commit > n.Applied })
+	began := facts.First(m.View, entry.BornEvent(), func(v replay.View) bool { return v.Node(node).Commit > n.Applied })
 	// A full queue stops the node's commit index too, so the leader's is the measure.
 	lacks := func(v replay.View) uint64 {
 		return behind(v.Node(node).Applied, max(v.Node(node).Commit, v.Node(m.leader).Commit))

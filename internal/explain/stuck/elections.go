@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -15,7 +16,7 @@ func (m moment) elections() []Item {
 		return nil
 	}
 	won := m.Count(catalog.Election, catalog.Won)
-	began := m.first(0, func(v replay.View) bool {
+	began := facts.First(m.View, 0, func(v replay.View) bool {
 		return v.Count(catalog.Election, catalog.Won) == won && leaderOf(v) == ""
 	})
 	var total, most int
@@ -46,7 +47,7 @@ func (m moment) whyNoWinner(candidate string) string {
 		return few
 	}
 	reaches := func(node string) bool { q := m.Quorum(node); return q.HasVote() && q.Majority(q.Reaches) }
-	if !m.Timeline().Joined() && !slices.ContainsFunc(m.Nodes(), reaches) {
+	if m.records.Faults && !slices.ContainsFunc(m.Nodes(), reaches) {
 		return "no voter can reach a majority"
 	}
 	if op := m.Newest(catalog.Meta, candidate); op.Known() && op.Failed() {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -18,68 +19,46 @@ func behind(index, goal uint64) uint64 { return goal - min(goal, index) }
 // grows reports whether a backlog has grown by more than the chance of a moment.
 func grows(before, now uint64) bool { return now > before+before/10+1 }
 
-// stored returns the last index that a node has on its disk.
-func stored(v replay.View, node string) uint64 {
-	span := v.LogSpan(node)
-	return max(span.Stored, span.Covered())
-}
+func (m moment) lag(v replay.View, node string) facts.Lag { return facts.LagOf(v, m.leader, node) }
 
-// has returns up to which index a follower has the leader's entries.
-func (m moment) has(v replay.View, follower string) uint64 {
-	n := v.Node(follower)
-	switch {
-	case n.Unseen:
-		return v.Progress(m.leader, follower).Match
-	case v.Contradicts(v.Entry(follower, n.LastTerm, n.Last).Machine, m.leader), n.Last > v.Node(m.leader).Last:
-		return max(n.Commit, n.Snapshot)
-	}
-	return stored(v, follower)
-}
-
-// follows reports whether the leader of now was already replicating to the same life of a follower in a view.
-func (m moment) follows(v replay.View, follower string) bool {
-	leader, n := v.Node(m.leader), v.Node(follower)
-	members, _ := v.Members(m.leader)
-	return leader.Role == catalog.Leader && leader.Term == m.Node(m.leader).Term && (n.Up || n.Unseen) && n.Life == m.Node(follower).Life &&
-		members != nil && members.Of(follower) != replay.Outside
+func (m moment) follows(v replay.View, node string) bool {
+	return facts.Follows(v, m.View, m.leader, node)
 }
 
 // follower reports a member that lacks entries which its leader has had for long, and is not catching up.
 func (m moment) follower(node string) (Item, bool) {
-	if m.leader == "" || node == m.leader || !m.follows(m.View, node) || !m.follows(m.then, node) {
+	if !m.follows(m.View, node) || !m.follows(m.then, node) {
 		return Item{}, false
 	}
-	has := m.has(m.View, node)
-	if has >= stored(m.then, m.leader) {
+	has := m.lag(m.View, node).Has
+	if has >= facts.Stored(m.then, m.leader) {
 		return m.uninformed(node)
 	}
 	if m.Unseen(node) && m.failures(node).count == 0 && has == 0 { // it may have all, and the leader has not had to ask
 		return Item{}, false
 	}
-	lacks := func(v replay.View) uint64 { return behind(m.has(v, node), stored(v, m.leader)) }
-	began := m.first(0, func(v replay.View) bool { return m.follows(v, node) && stored(v, m.leader) > has })
-	count := int(lacks(m.View))
-	if m.has(m.then, node) >= has && !m.isSearching(node) {
-		began = m.first(began.Events(), func(v replay.View) bool { return m.has(v, node) >= has })
+	began := facts.BehindSince(m.View, m.leader, node)
+	count := int(m.lag(m.View, node).Entries())
+	if m.lag(m.then, node).Has >= has && !m.isSearching(node) {
+		began = facts.First(m.View, began.Events(), func(v replay.View) bool { return m.lag(v, node).Has >= has })
 		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whyStalled(node))
 		return Item{Follower, node, count, began.Now(), line}, true
 	}
-	if !grows(lacks(began), lacks(m.View)) || lacks(m.View) <= lacks(m.then) {
+	if !grows(m.lag(began, node).Entries(), m.lag(m.View, node).Entries()) || m.lag(m.View, node).Entries() <= m.lag(m.then, node).Entries() {
 		return Item{}, false
 	}
 	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whySlow(node))
 	return Item{Lag, node, count, began.Now(), line}, true
 }
 
-// uninformed reports a follower that has the entries, but does not learn that they are committed. The recordings of real servers
-// do not show all commit indexes.
+// uninformed reports a follower that has the entries, but does not learn that they are committed.
 func (m moment) uninformed(node string) (Item, bool) {
 	knows := func(v replay.View) uint64 { n := v.Node(node); return max(n.Commit, n.Snapshot) }
 	commit := knows(m.View)
-	if m.Timeline().Joined() || commit >= m.then.Node(m.leader).Commit || commit > knows(m.then) {
+	if !m.records.CommitIndexes || commit >= m.then.Node(m.leader).Commit || commit > knows(m.then) {
 		return Item{}, false
 	}
-	began := m.first(0, func(v replay.View) bool {
+	began := facts.First(m.View, 0, func(v replay.View) bool {
 		return m.follows(v, node) && knows(v) >= commit && v.Node(m.leader).Commit > commit
 	})
 	count := int(behind(commit, m.Node(m.leader).Commit))

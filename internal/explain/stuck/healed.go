@@ -18,7 +18,7 @@ func (m moment) healed(op replay.MachineView) string {
 	then, node := m.Timeline().At(op.BornEvent()), op.Node()
 	if _, peer, ok := op.Ends(); ok {
 		switch {
-		case !then.Node(peer).Up && m.Node(peer).Up && !m.Timeline().Joined():
+		case !then.Node(peer).Up && m.Node(peer).Up && m.records.Faults:
 			return ". " + peer + " has started again since"
 		case (then.IsCut(node, peer) || then.IsCut(peer, node)) && !m.IsCut(node, peer) && !m.IsCut(peer, node):
 			return ". The link was cut, and has been healed since"

@@ -5,36 +5,36 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
 // outrun reports a follower whose installs succeed, but whose leader compacts the next entries before it gets them.
 func (m moment) outrun(node string) (Item, bool) {
-	if m.leader == "" || node == m.leader || m.CountOn(catalog.InstallRPC, m.leader, catalog.Done) == 0 || !m.follows(m.View, node) {
+	if m.CountOn(catalog.InstallRPC, m.leader, catalog.Done) == 0 || !m.follows(m.View, node) {
 		return Item{}, false
 	}
 	sent := m.snapshotsInARow(node)
 	if len(sent) < again || sent[len(sent)-1].Born() > m.then.Now() || m.obstacle(node) != "" || m.isHeld(node) {
 		return Item{}, false
 	}
-	lacks := func(v replay.View) uint64 { return behind(m.has(v, node), stored(v, m.leader)) }
 	installed := sent
 	if sent[0].Open() {
 		installed = sent[1:]
-	} else if m.LogSpan(m.leader).First <= m.has(m.View, node)+1 && lacks(m.View) <= lacks(m.after(sent[0])) {
+	} else if m.LogSpan(m.leader).First <= m.lag(m.View, node).Has+1 && m.lag(m.View, node).Entries() <= m.lag(m.after(sent[0]), node).Entries() {
 		return Item{}, false // it gets entries now, and is catching up
 	}
 	// The newest install may be the first that is quick enough. The one before the newest request was not.
 	slow := sent[1]
-	written := behind(slow.Number(catalog.AttrLastIndex), stored(m.after(slow), m.leader))
+	written := behind(slow.Number(catalog.AttrLastIndex), facts.Stored(m.after(slow), m.leader))
 	restore := m.effect(m.effect(slow, catalog.ArrivesAs), catalog.RestoresBy)
 	fault := byUser(slow)
 	if fault == "" {
 		fault = byUser(restore)
 	}
 	line := fmt.Sprintf("%s has installed %s in %s, and is still %s behind: an install takes %s%s. By then %s is %s ahead, and compacts its log to %s",
-		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(lacks(m.View)), "entry"),
+		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(m.lag(m.View, node).Entries()), "entry"),
 		lasting(took(slow)), fault, m.leader, human.Count(int(written), "entry"), m.trailingLogs())
 	return Item{Install, node, len(installed), sent[len(sent)-1].Born(), line}, true
 }
@@ -50,7 +50,7 @@ func (m moment) snapshotsInARow(node string) (sent []replay.MachineView) {
 		switch {
 		case !m.follows(m.Timeline().At(request.BornEvent()), node),
 			len(sent) > 0 && (request.Open() || request.Number(catalog.AttrLastIndex) >= sent[len(sent)-1].Number(catalog.AttrLastIndex)),
-			!request.Open() && m.has(then, node) >= stored(m.after(request), m.leader):
+			!request.Open() && m.lag(then, node).Has >= facts.Stored(m.after(request), m.leader):
 			return sent
 		}
 		sent, then = append(sent, request), m.Timeline().At(request.BornEvent())

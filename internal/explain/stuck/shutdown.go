@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -18,7 +19,7 @@ func (m moment) shutdowns() (all []Item) {
 		if then := m.then.Node(node); !n.Stopping || !then.Stopping || then.Life != n.Life {
 			continue
 		}
-		called := m.first(0, func(v replay.View) bool { return v.Node(node).Life == n.Life && v.Node(node).Stopping }).Now()
+		called := facts.First(m.View, 0, func(v replay.View) bool { return v.Node(node).Life == n.Life && v.Node(node).Stopping }).Now()
 		op := ShutdownWait(m.View, n)
 		line := fmt.Sprintf("%s has been shutting down for %s: it waits for %s", node, m.since(called), m.awaitedText(op))
 		if kept := m.keptByHeartbeats(n, op); len(kept) > 0 {

@@ -11,7 +11,7 @@ import (
 
 // installs reports a follower to which the leader sends snapshot after snapshot, and no entries in between.
 func (m moment) installs(node string) (Item, bool) {
-	if m.leader == "" || node == m.leader || !m.follows(m.View, node) {
+	if !m.follows(m.View, node) {
 		return Item{}, false
 	}
 	term, life := m.Node(m.leader).Term, m.Newest(catalog.Node, node)

@@ -8,10 +8,10 @@ package stuck
 import (
 	"cmp"
 	"slices"
-	"sort"
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -54,10 +54,11 @@ const reasonMax = 120
 // At returns what is stuck, the worst first. Its cost grows with the number of nodes and of open writes, but hardly with the
 // length of the run.
 func At(v replay.View) []Item {
-	if t := v.Timeline(); t.Derived() || t.Traced() || !t.HasRoles() {
+	records := facts.RecordsOf(v.Timeline())
+	if !records.Raft {
 		return nil
 	}
-	m := moment{View: v, leader: leaderOf(v)}
+	m := moment{View: v, records: records, leader: leaderOf(v)}
 	m.then = m.ago(v.Overdue())
 	all := slices.Concat(m.shutdowns(), m.elections(), m.writes())
 	for _, node := range v.Roster() {
@@ -90,8 +91,9 @@ func On(v replay.View, node string) (worst Item, ok bool) {
 // moment is a view with what all questions about it need.
 type moment struct {
 	replay.View
-	then   replay.View // what was not done by then is overdue
-	leader string      // empty if no recorded node leads
+	records facts.Records
+	then    replay.View // what was not done by then is overdue
+	leader  string      // empty if no recorded node leads
 }
 
 // leaderOf returns the node that leads, or "". One that is shutting down only keeps the name of its role.
@@ -116,12 +118,6 @@ func (m moment) progress(node string) []Item {
 func (m moment) ago(d sm.Time) replay.View {
 	t, at := m.Timeline(), m.Now()-d
 	return t.At(min(t.AtTime(at).Events(), m.Events())).Later(at)
-}
-
-// first returns the first view after from in which something is true. It must be true now, and stay true once it is.
-func (m moment) first(from int, holds func(replay.View) bool) replay.View {
-	t := m.Timeline()
-	return t.At(from + sort.Search(m.Events()-from, func(i int) bool { return holds(t.At(from + i)) }))
 }
 
 // since returns the time from at until now, like "7.3 s".

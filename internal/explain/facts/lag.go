@@ -1,0 +1,64 @@
+package facts
+
+import (
+	"sort"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Lag compares a follower's log with its leader's.
+type Lag struct {
+	Has  uint64 // the follower has stored the leader's entries up to this index
+	Goal uint64 // the last index that the leader has stored
+}
+
+// Entries returns how many entries the follower lacks.
+func (l Lag) Entries() uint64 { return l.Goal - min(l.Goal, l.Has) }
+
+// LagOf measures how far a follower is behind. Entries that conflict with the leader's do not count. For a server that is not
+// recorded, it goes by the answers that the leader has got. The cost hardly grows with the run.
+func LagOf(v replay.View, leader, follower string) Lag {
+	n, goal := v.Node(follower), Stored(v, leader)
+	switch {
+	case n.Unseen:
+		return Lag{v.Progress(leader, follower).Match, goal}
+	case v.Contradicts(v.Entry(follower, n.LastTerm, n.Last).Machine, leader), n.Last > v.Node(leader).Last:
+		return Lag{max(n.Commit, n.Snapshot), goal}
+	}
+	return Lag{Stored(v, follower), goal}
+}
+
+// Stored returns the last index that a node has on its disk, in its log or in a snapshot.
+func Stored(v replay.View, node string) uint64 {
+	span := v.LogSpan(node)
+	return max(span.Stored, span.Covered())
+}
+
+// Follows reports whether a leader was replicating to a running member then, in the term and to the life that they have now.
+// Pass the same view twice to ask about one moment.
+func Follows(then, now replay.View, leader, follower string) bool {
+	l, n := then.Node(leader), then.Node(follower)
+	members, _ := then.Members(leader)
+	sameTenure := l.Role == catalog.Leader && l.Term == now.Node(leader).Term
+	sameLife := (n.Up || n.Unseen) && n.Life == now.Node(follower).Life
+	return leader != follower && sameTenure && sameLife && members != nil && members.Of(follower) != replay.Outside
+}
+
+// BehindSince returns the first view in which the leader could have sent the oldest entry that a follower lacks. It returns v if
+// the follower lacks none, or does not follow.
+func BehindSince(v replay.View, leader, follower string) replay.View {
+	lag := LagOf(v, leader, follower)
+	if lag.Entries() == 0 || !Follows(v, v, leader, follower) {
+		return v
+	}
+	return First(v, 0, func(then replay.View) bool {
+		return Follows(then, v, leader, follower) && Stored(then, leader) > lag.Has
+	})
+}
+
+// First returns the first view with at least from events in which something is true. It must be true in v, and stay true once it is.
+func First(v replay.View, from int, holds func(replay.View) bool) replay.View {
+	t := v.Timeline()
+	return t.At(from + sort.Search(v.Events()-from, func(i int) bool { return holds(t.At(from + i)) }))
+}
