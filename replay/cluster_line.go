@@ -2,10 +2,9 @@ package replay
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
-	"raftscope/internal/base/nodename"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 )
 
@@ -22,58 +21,22 @@ type clusterLine struct {
 	timed  bool // timing is known
 }
 
-// clusterNodes is how many nodes the cluster command creates by default.
-const clusterNodes = 3
-
 // readClusterLine keeps what the first cluster command says. It ignores an impossible one.
 func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 	if t.cluster.Load() != nil {
 		return
 	}
-	options := map[string]int{"nodes": clusterNodes, "voters": 0, "nonvoters": 0}
-	var names []string
-	app := ""
-	for _, option := range strings.Fields(e.Text)[1:] {
-		name, value, _ := strings.Cut(option, "=")
-		if name == "app" {
-			app = value
-		}
-		if name == "names" {
-			names = strings.SplitN(value, ",", NodesMax+1)
-		}
-		if _, ok := options[name]; !ok {
-			continue
-		}
-		n, err := strconv.Atoi(value)
-		if err != nil || n < 0 || n > NodesMax {
-			return
-		}
-		options[name] = n
-	}
-	for i, name := range names {
-		if i == NodesMax || !nodename.Valid(name) || nodename.Taken(name, names[:i]) {
-			return
-		}
-	}
-	if names == nil {
-		for i := range options["nodes"] {
-			names = append(names, "n"+strconv.Itoa(i+1))
-		}
-	}
-	nodes, voters, others := len(names), options["voters"], options["nonvoters"]
-	if voters == 0 {
-		voters = nodes - others
-	}
-	if voters < 1 || voters+others > nodes {
+	options, exact := grammar.LenientCluster(e.Text)
+	if options == nil {
 		return
 	}
-	c := &clusterLine{event: at, nodes: names, app: app, wall: ChoosesWallClock(e)}
-	c.timing, c.timed = readTiming(strings.Fields(e.Text)[1:])
-	c.reserved = strings.Contains(e.Text, " leader=")
-	// The entry at index 1 holds the first configuration.
-	c.first = Members{Index: 1, Voters: slices.Clone(c.nodes[:voters]), Others: slices.Clone(c.nodes[voters : voters+others])}
-	slices.Sort(c.nodes)
-	t.cluster.Store(c)
+	voters, others := options.Members()
+	recorded.SetCluster(t, options)
+	t.cluster.Store(&clusterLine{
+		event: at, nodes: slices.Sorted(slices.Values(options.NodeNames())),
+		first:    Members{Index: 1, Voters: slices.Clip(voters), Others: slices.Clip(others)}, // entry 1 holds the first configuration
+		reserved: options.Leader != "", app: options.App, wall: options.Wall, timing: timingOf(options), timed: exact,
+	})
 }
 
 // clusterLine returns what the cluster command said, or nil if there was none.
@@ -93,7 +56,11 @@ func (t *Timeline) WallClock() bool {
 
 // ChoosesWallClock reports whether an event is the command that starts a cluster on the wall clock.
 func ChoosesWallClock(e *sm.Event) bool {
-	return e.Type == sm.Command && strings.HasPrefix(e.Text, "cluster ") && slices.Contains(strings.Fields(e.Text), "clock=wall")
+	if e.Type != sm.Command || grammar.ClassOf(e.Text) != grammar.SetupClass {
+		return false
+	}
+	options, _ := grammar.LenientCluster(e.Text)
+	return options != nil && options.Wall
 }
 
 // isNode reports whether there is a node of that name, started or not.

@@ -2,10 +2,9 @@ package replay
 
 import (
 	"math"
-	"strconv"
-	"strings"
 	"time"
 
+	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -28,34 +27,11 @@ const (
 	durationMax = 24 * time.Hour
 )
 
-// readTiming reads the options of a cluster command, which leaves out the defaults. ok is false if one makes no sense.
-func readTiming(options []string) (t timing, ok bool) {
-	t = timing{
-		heartbeat: time.Second, election: time.Second, commit: 50 * time.Millisecond, rpc: 500 * time.Millisecond,
-		net: 3 * time.Millisecond, disk: 4 * time.Millisecond, exec: 300 * time.Microsecond, apply: 200 * time.Microsecond, batch: 64,
+func timingOf(c *grammar.Cluster) timing {
+	return timing{
+		heartbeat: c.HeartbeatTimeout, election: c.ElectionTimeout, commit: c.CommitTimeout, rpc: c.RPCTimeout,
+		net: c.Net.Hi, disk: c.Disk.Hi, exec: c.Exec.Hi, apply: c.Apply.Hi, batch: uint64(c.MaxAppendEntries),
 	}
-	durations := map[string]*time.Duration{
-		"HeartbeatTimeout": &t.heartbeat, "ElectionTimeout": &t.election, "CommitTimeout": &t.commit, "rpc-timeout": &t.rpc,
-		"net": &t.net, "disk": &t.disk, "exec": &t.exec, "apply": &t.apply,
-	}
-	for _, option := range options {
-		name, value, _ := strings.Cut(option, "=")
-		if _, hi, isRange := strings.Cut(value, ".."); isRange {
-			value = hi
-		}
-		var err error
-		if d := durations[name]; d != nil {
-			if *d, err = time.ParseDuration(value); *d < 0 || *d > durationMax {
-				return t, false
-			}
-		} else if name == "MaxAppendEntries" {
-			t.batch, err = strconv.ParseUint(value, 10, 12)
-		}
-		if err != nil {
-			return t, false
-		}
-	}
-	return t, true
 }
 
 // request returns the time for the slowest request. It travels both ways, and takes up to six disk operations: a new term, a

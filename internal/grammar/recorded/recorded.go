@@ -1,0 +1,102 @@
+// Package recorded gives the readers of a run its commands as types, and the options of its cluster.
+//
+//	if options, ok := recorded.Cluster(timeline); ok {
+//		fmt.Println(options.MaxAppendEntries)
+//	}
+//	cut, ok := recorded.At(timeline, event).Done().(grammar.Cut)
+//
+// These are no methods of replay.Timeline, because its names are promised to other programs and the types of
+// package grammar are not. Any goroutine may call the functions.
+package recorded
+
+import (
+	"sync"
+	"sync/atomic"
+
+	"raftscope/internal/grammar"
+	"raftscope/sm"
+)
+
+// Timeline is a *replay.Timeline.
+type Timeline interface {
+	Event(i int) sm.Event
+	store() *Store
+}
+
+// Store is what a timeline embeds for this package. It has no exported methods, so the timeline gains none.
+type Store struct {
+	options atomic.Pointer[grammar.Cluster]
+	parsed  sync.Map     // Command by text
+	bytes   atomic.Int64 // of the texts in parsed
+	refused sync.Map     // the keys are positions of events
+}
+
+func (s *Store) store() *Store { return s }
+
+// cachedBytesMax limits the texts whose commands are kept. A command takes many times the memory of its text.
+const cachedBytesMax = 1 << 20
+
+// Command is a recorded command.
+type Command struct {
+	Typed   grammar.Command // see grammar.Lenient; may be nil. Do not change its slices.
+	Class   grammar.Class
+	Refused bool // the events show that the cluster did not run it
+}
+
+// Done returns the typed command, or nil if it was refused.
+func (c Command) Done() grammar.Command {
+	if c.Refused {
+		return nil
+	}
+	return c.Typed
+}
+
+// At returns the command of an event. It is the zero Command for other events.
+func At(t Timeline, event int) Command {
+	e := t.Event(event)
+	if e.Type != sm.Command {
+		return Command{}
+	}
+	c := Parse(t, e.Text)
+	_, c.Refused = t.store().refused.Load(event)
+	return c
+}
+
+// Parse is At for the text of a command, which does not tell whether it was refused. Each text is parsed once.
+func Parse(t Timeline, text string) Command {
+	s := t.store()
+	if c, ok := s.parsed.Load(text); ok {
+		return c.(Command)
+	}
+	c := Command{Typed: grammar.Lenient(text), Class: grammar.ClassOf(text)}
+	if disk, ok := c.Typed.(grammar.Disk); ok && disk.State == grammar.DiskHeal {
+		c.Class = grammar.RepairClass
+	}
+	if s.bytes.Add(int64(len(text))) <= cachedBytesMax {
+		s.parsed.Store(text, c)
+	}
+	return c
+}
+
+var defaults = sync.OnceValue(func() *grammar.Cluster { return new(grammar.DefaultCluster()) })
+
+// Cluster returns the options of a run's cluster. Do not change them. Real servers and traces record none: then ok is
+// false, and the options are the defaults.
+func Cluster(t Timeline) (options *grammar.Cluster, ok bool) {
+	if c := t.store().options.Load(); c != nil {
+		return c, true
+	}
+	return defaults(), false
+}
+
+// SetCluster sets what Cluster returns. Only package replay calls it.
+func SetCluster(t Timeline, options *grammar.Cluster) { t.store().options.Store(options) }
+
+// SetRefused sets Command.Refused for an event. Only package replay calls it.
+func SetRefused(t Timeline, event int, refused bool) {
+	if refused {
+		t.store().refused.Store(event, nil)
+	} else {
+		t.store().refused.Delete(event)
+	}
+}
