@@ -1,0 +1,50 @@
+package facts
+
+import (
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Call is a request as its client sees it: the first attempt and all retries.
+type Call struct {
+	Attempts []replay.MachineView // oldest first
+	Applied  []replay.MachineView // the attempts whose entries were applied
+	Pending  bool                 // the client waits for an answer, or is about to retry
+	Told     string               // the final answer, empty without one
+	Took     sm.Time              // from the first request to the final answer, or to now
+}
+
+// CallOf returns the call that an attempt belongs to. The attempt must exist in the view.
+func CallOf(v replay.View, attempt *replay.Machine) (c Call) {
+	for m := v.Of(FirstAttempt(v, attempt)); m.Known(); m = v.RetriedAs(m.Machine) {
+		o := v.Outcome(m.Machine)
+		if c.Attempts, c.Told = append(c.Attempts, m), o.Told; o.Fate == replay.FateApplied {
+			c.Applied = append(c.Applied, m)
+		}
+	}
+	last := c.Last()
+	_, took := last.Motion()
+	end := last.Born() + took
+	if c.Pending = last.Open() || IsRetried(last); c.Pending {
+		c.Told, end = "", v.Now()
+	}
+	c.Took = end - c.Attempts[0].Born()
+	return c
+}
+
+// Last returns the newest attempt.
+func (c Call) Last() replay.MachineView { return c.Attempts[len(c.Attempts)-1] }
+
+// FirstAttempt returns the attempt with which a call began.
+func FirstAttempt(v replay.View, attempt *replay.Machine) *replay.Machine {
+	for before := v.RetryOf(attempt); before.Known(); before = v.RetryOf(attempt) {
+		attempt = before.Machine
+	}
+	return attempt
+}
+
+// IsRetried reports whether an attempt has failed without ending its call. The retry may still be to come.
+func IsRetried(attempt replay.MachineView) bool {
+	return attempt.StateName() == catalog.Failed && attempt.Number(catalog.AttrRetry) > 0
+}
