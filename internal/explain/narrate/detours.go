@@ -26,17 +26,6 @@ func (s *scene) describeDetours() {
 	}
 }
 
-// ownRequest says that a leader is handling its own AppendEntries, or returns "".
-func ownRequest(v replay.View, leader string) string {
-	const back = 4
-	for m := range v.Recent(catalog.AppendFollower, leader, back) {
-		if d, ok := moment(v).cause(m, catalog.ArrivesAs).Detour(); ok && m.Open() && d.From == leader {
-			return ": its request for " + d.To + " went to " + human.Clip(d.Address, labelMax) + ", so it got it itself"
-		}
-	}
-	return ""
-}
-
 // withDetour adds to a finding that a node's address is wrong, and what repairs that.
 func withDetour(f finding, d replay.Detour) finding {
 	f.More = human.Sentence(d.String())

@@ -12,58 +12,6 @@ import (
 // refusalIn returns what the answer to a message showed its sender.
 func refusalIn(c *change) catalog.Refusal { return catalog.ParseRefusal(c.text(catalog.AttrReason)) }
 
-// contact parses raft's log line on a peer that the leader has not heard from.
-func contact(line string) (peer, after string, ok bool) {
-	rest, ok := strings.CutPrefix(line, "failed to contact: server-id=")
-	if !ok {
-		return "", "", false
-	}
-	peer, after, ok = strings.Cut(rest, " time=")
-	return human.Clip(peer, labelMax), human.Clip(after, labelMax), ok
-}
-
-// newerTerm says why a node became follower: it saw a newer term or the leader of its own.
-func (s *scene) newerTerm(node string, old replay.NodeState) string {
-	for _, c := range s.changes {
-		if c.node != node {
-			continue
-		}
-		from, to := ends(c.m)
-		switch c.kind {
-		case catalog.AppendRPC:
-			if r := refusalIn(c); r.Cause == catalog.RefuseNewerTerm && c.entered(catalog.Rejected) {
-				c.described = true
-				return ": " + to + "'s answer shows term " + itoa(r.Term) + ", newer than its " + itoa(old.Term)
-			}
-		case catalog.VoteRPC, catalog.PreVoteRPC:
-			asked := old.Term
-			if c.kind == catalog.PreVoteRPC { // raft asks for, and compares with, the next term
-				asked++
-			}
-			if r := refusalIn(c); r.Cause == catalog.RefuseVote && c.entered(catalog.Rejected) && r.Term > asked {
-				c.described = true
-				return ": " + to + "'s answer shows term " + itoa(r.Term) + ", newer than its " + itoa(old.Term)
-			}
-		case catalog.Vote:
-			if c.entered(catalog.Processing) && c.num(catalog.AttrTerm) > old.Term && !isPreVote(c.m) {
-				return ": " + from + " asks for its vote in term " + itoa(c.num(catalog.AttrTerm)) + ", newer than its " + itoa(old.Term)
-			}
-		case catalog.AppendFollower:
-			if !c.entered(catalog.Processing) || c.num(catalog.AttrTerm) < old.Term {
-				continue
-			}
-			if term := c.num(catalog.AttrTerm); term > old.Term {
-				return ": " + from + " leads in term " + itoa(term) + ", newer than its " + itoa(old.Term)
-			}
-			if old.Role != catalog.Leader {
-				return ": " + from + " leads term " + itoa(old.Term)
-			}
-			return ": " + from + " leads in the same term"
-		}
-	}
-	return ""
-}
-
 func leads(v replay.View, node string) string {
 	return node + " leads in term " + itoa(v.Node(node).Term)
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -128,9 +129,8 @@ func (s *scene) whyNoVote(vote replay.MachineView) string {
 
 // whyGivenUp says what a candidate learned when it gave up.
 func whyGivenUp(s *scene, m replay.MachineView) string {
-	from, to := Bounds(s.t, s.after.Events()-1)
-	then := newScene(s.t, from, min(to, from+eventsMax))
-	return s.begin(inPast(then.newerTerm(m.Node(), then.before.Node(m.Node()))))
+	down, _ := facts.StepDownAfter(s.after, m.Node(), s.t.EndOfInstant(m.BornEvent()))
+	return s.begin(WhySteppedDown(down))
 }
 
 // rivalsBack limits the search for other candidates.

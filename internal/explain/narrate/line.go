@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -131,8 +132,8 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 	case state == catalog.Candidate:
 		return becomesCandidate(v, node)
 	}
-	if before.Node(node).Role == catalog.Leader {
-		return stepsDown(before, node) + ownRequest(v, node)
+	if down, _ := facts.StepDownAfter(v, node, before.Events()); down.Cause == facts.OwnRequest {
+		return stepsDown(before, node) + colon(whyStepsDown(down))
 	}
 	return stepsDown(before, node)
 }

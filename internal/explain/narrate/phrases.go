@@ -21,6 +21,7 @@ var past = strings.NewReplacer(
 	" is empty", " was empty", " is missing", " was missing", " comes before", " came before", " has entry ", " had entry ", " looks for ", " looked for ",
 	" already has ", " already had ", " does not know ", " did not know ", " has already voted ", " had already voted ",
 	" answers a ", " answered a ", " learns the ", " learned the ", " asks for ", " asked for ", " leads ", " was leading ",
+	" answer shows ", " answer showed ", " disk reports ", " disk reported ", " cannot store ", " could not store ", " has expired", " expired", " has committed ", " had committed ",
 	" is down and refuses ", " was down and refused ", " needs entry ", " needed entry ", " begins at entry ", " began at entry ")
 
 // newest returns the newest effect of a kind, or the zero view. An empty role matches all.

@@ -22,7 +22,7 @@ func (s *scene) describeReplications() {
 			s.important = true
 			s.say(rankRole, deadlocked(c.m))
 		case backs && wait.due-s.at >= backoffMin && c.m.StateName() == catalog.Backoff:
-			s.say(rankOther, leader, " waits at most ", rounded(time.Duration(wait.due-s.at).String()), " before it sends to ", peer, " again", failedBefore(c.num(catalog.AttrFailures)))
+			s.say(rankOther, leader, " waits at most ", time.Duration(wait.due-s.at).Round(time.Millisecond).String(), " before it sends to ", peer, " again", failedBefore(c.num(catalog.AttrFailures)))
 		case backs:
 			s.say(rankDetail, leader, " will soon send to ", peer, " again")
 		case c.entered(catalog.Stopped):

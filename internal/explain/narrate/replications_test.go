@@ -45,14 +45,14 @@ var replications = []instant{
 		s.wait()
 		s.move(id, "stuck")
 	}},
-	{"a lease that is too short", "n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout) has expired; n1 has heard nothing from n2 for 1.002s. " +
+	{"a lease that is too short", "n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout=500ms) has expired; n1 has heard nothing from n2 for 1.002s. " +
 		"But no heartbeat was due: it sends one every 3s to 6s (a tenth to a fifth of HeartbeatTimeout), and its lease is shorter than that", func(s *script) {
 		steps(s, 3*time.Second)
 	}},
-	{"a lease that is long enough", "n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout) has expired; n1 has heard nothing from n2 for 1.002s", func(s *script) {
+	{"a lease that is long enough", "n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout=500ms) has expired; n1 has heard nothing from n2 for 1.002s", func(s *script) {
 		steps(s, 100*time.Millisecond)
 	}},
-	{"a client before the reasons", `n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout) has expired; the client of set x 1 is told "leadership lost": ` +
+	{"a client before the reasons", `n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout=500ms) has expired; the client of set x 1 is told "leadership lost": ` +
 		"nothing was stored, but the client cannot know that; n1 has heard nothing from n2 for 1.002s", func(s *script) {
 		id := s.born("n1", "exec", "start", "1", "set x 1")
 		steps(s, 100*time.Millisecond)

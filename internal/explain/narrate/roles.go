@@ -4,8 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -22,10 +23,10 @@ func (s *scene) describeRoles() {
 			s.describeCandidate(c, old)
 		case c.entered(catalog.Follower) && old.Role == catalog.Leader:
 			c.described = true
-			s.say(rankRole, stepsDown(s.before, c.node), s.whySteppedDown(c.node, old))
+			s.say(rankRole, stepsDown(s.before, c.node), s.whyFollows(c.node))
 		case c.entered(catalog.Follower):
 			c.described = true
-			s.describeLostElection(c, old)
+			s.describeLostElection(c)
 		}
 	})
 }
@@ -44,62 +45,45 @@ func stepsDown(before replay.View, node string) string {
 }
 
 // describeLostElection describes a candidate that becomes follower.
-func (s *scene) describeLostElection(c *change, old replay.NodeState) {
+func (s *scene) describeLostElection(c *change) {
 	lost := ""
 	s.find(catalog.Election, c.node, catalog.Lost, func(e *change) {
 		e.described = true
 		lost = s.whyLost(e)
 	})
-	why := s.newerTerm(c.node, old)
-	if why != "" {
-		s.stepped = append(s.stepped, c.node)
-	}
-	s.say(rankRole, stepsDown(s.before, c.node), why, lost)
+	s.say(rankRole, stepsDown(s.before, c.node), s.whyFollows(c.node), lost)
 }
 
-// whySteppedDown says why a leader stepped down, or "" if the events do not say.
-func (s *scene) whySteppedDown(node string, old replay.NodeState) string {
-	if why := s.newerTerm(node, old); why != "" {
+// whyFollows says why a leader or a candidate becomes follower, or "" if the events do not say.
+func (s *scene) whyFollows(node string) string {
+	down, _ := facts.StepDownAfter(s.after, node, s.from)
+	if down.PeerTerm > 0 {
 		s.stepped = append(s.stepped, node)
-		return why
 	}
-	if a := s.first(catalog.Append, node, catalog.Failed); a != nil {
-		if a.m.DoneAnyway() {
-			return ": its own disk reports an error"
+	if c := s.changeOf(down.By); c != nil && down.Cause == facts.NewerAnswer {
+		c.described = true
+	}
+	if down.Cause == facts.LeaseExpired && len(down.Silent) > 0 {
+		s.describeSilence(node, down.Silent)
+	}
+	return colon(whyStepsDown(down))
+}
+
+// describeSilence names the voters that let a lease expire.
+func (s *scene) describeSilence(leader string, all []facts.Silence) {
+	var silent []string
+	var longest time.Duration
+	failed := ""
+	for _, x := range all {
+		least := ""
+		if s.isFailedContact(leader, x.Peer, x.For) {
+			least, failed = "at least ", ". The real silence is longer, because raft mistook a failed request for an answer"
 		}
-		return ": it cannot store entries on its own disk"
+		silent = append(silent, "from "+human.Clip(x.Peer, labelMax)+" for "+least+x.For.Round(time.Millisecond).String())
+		longest = max(longest, x.For)
 	}
-	if s.logged(node, "failed to contact quorum of nodes") {
-		var silent []string
-		var longest time.Duration
-		failed := ""
-		for i := range s.events {
-			if e := &s.events[i]; e.Node == node {
-				if peer, t, ok := contact(e.Text); ok {
-					d, _ := time.ParseDuration(t)
-					least := ""
-					if s.isFailedContact(node, peer, d) {
-						least, failed = "at least ", ". The real silence is longer, because raft mistook a failed request for an answer"
-					}
-					silent = append(silent, "from "+peer+" for "+least+rounded(t))
-					longest = max(longest, d)
-				}
-			}
-		}
-		if len(silent) > 0 {
-			s.important = true
-			s.say(rankSilence, node, " has heard nothing ", list(silent), failed, s.notDue(node, longest))
-		}
-		return ": its lease (LeaderLeaseTimeout) has expired"
-	}
-	if s.logged(node, "new leader elected, stepping down") {
-		return ": while it made sure that it leads, a node of a newer term refused its heartbeat"
-	}
-	if m := s.lateRejection(node); m.Known() {
-		_, peer := ends(m)
-		return ": " + peer + "'s answer showed it a term newer than its " + itoa(old.Term)
-	}
-	return ownRequest(s.after, node)
+	s.important = true
+	s.say(rankSilence, leader, " has heard nothing ", list(silent), failed, s.notDue(leader, longest))
 }
 
 // isFailedContact reports whether raft's last contact with the peer was a failed request on a
@@ -130,32 +114,6 @@ func (s *scene) notDue(leader string, silence time.Duration) string {
 	}
 	return ". But no heartbeat was due: it sends one every " + every.String() + " to " + (2 * every).String() +
 		" (a tenth to a fifth of HeartbeatTimeout), and its lease is shorter than that"
-}
-
-// rounded rounds a duration from raft's log to milliseconds.
-func rounded(t string) string {
-	d, err := time.ParseDuration(t)
-	if err != nil {
-		return t
-	}
-	return d.Round(time.Millisecond).String()
-}
-
-// lateRejection finds a recent answer that showed the leader a newer term. The leader may step down
-// later, if its main goroutine was busy.
-func (s *scene) lateRejection(node string) replay.MachineView {
-	const back = 256
-	for i := s.from - 1; i >= max(0, s.from-back); i-- {
-		e := s.t.Event(i)
-		if e.Type != sm.Attributed || e.Node != node || e.Key != catalog.AttrReason {
-			continue
-		}
-		m := s.after.Machine(e.Machine)
-		if catalog.ParseRefusal(e.Text).Cause == catalog.RefuseNewerTerm && m.Known() && m.Kind().Model() == catalog.AppendRPC {
-			return m
-		}
-	}
-	return replay.MachineView{}
 }
 
 // awaitsLeader says how long a node that has just started waits for a leader.

@@ -174,7 +174,7 @@ var truths = []instant{
 		s.wait()
 		s.fail(rpc, "FAILED", "connection reset: n2 has restarted")
 	}},
-	{"a failed request that raft takes for contact", "n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout) has expired; n1 has heard nothing from n2 for at least 1ms and from n3 for 5ms. " +
+	{"a failed request that raft takes for contact", "n1 steps down as leader of term 2: its lease (LeaderLeaseTimeout=500ms) has expired; n1 has heard nothing from n2 for at least 1ms and from n3 for 5ms. " +
 		"The real silence is longer, because raft mistook a failed request for an answer", func(s *script) {
 		rpc, _ := call(s, "entries 7..7", 6, 2, 1)
 		s.num(rpc, "pipelined", 1)
@@ -185,7 +185,7 @@ var truths = []instant{
 		}
 		s.move(1, "follower")
 	}},
-	{"a read that finds a newer term", "n1 steps down as leader of term 2: while it made sure that it leads, a node of a newer term refused its heartbeat", func(s *script) {
+	{"a read that finds a newer term", "n1 steps down as leader of term 2: a node of a newer term refused the heartbeat of VerifyLeader", func(s *script) {
 		s.add(sm.Event{Type: sm.Log, Node: "n1", Key: "WARN", Text: "new leader elected, stepping down"})
 		s.move(1, "follower")
 	}},

@@ -1,0 +1,54 @@
+package narrate
+
+import (
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/sm"
+)
+
+// WhySteppedDown returns the words after "n1 stepped down because". They are empty if the cause is not known, or the node went down.
+func WhySteppedDown(s facts.StepDown) string { return inPast(whyStepsDown(s)) }
+
+func whyStepsDown(s facts.StepDown) string {
+	newer := "term " + itoa(s.PeerTerm) + ", newer than its " + itoa(s.Term)
+	switch s.Cause {
+	case facts.NewerAnswer:
+		return s.Peer + "'s answer shows " + newer
+	case facts.NewerCandidate:
+		return s.Peer + " asks for its vote in " + newer
+	case facts.HandedOver:
+		return s.Peer + " asks for its vote in term " + itoa(s.PeerTerm) + ", after a leadership transfer"
+	case facts.OtherLeader:
+		if s.PeerTerm == s.Term && s.Led {
+			return s.Peer + " leads in the same term"
+		} else if s.PeerTerm == s.Term {
+			return s.Peer + " leads term " + itoa(s.Term)
+		}
+		return s.Peer + " leads in " + newer
+	case facts.OwnRequest:
+		d, _ := s.By.Detour()
+		return "its request for " + d.To + " went to " + human.Clip(d.Address, labelMax) + ", so it got it itself"
+	case facts.StoreError:
+		if s.By.DoneAnyway() {
+			return "its own disk reports an error"
+		}
+		return "it cannot store entries on its own disk"
+	case facts.LeaseExpired:
+		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + ") has expired"
+	case facts.VerifyRefused:
+		return "a node of a newer term refused the heartbeat of VerifyLeader"
+	case facts.RemovedItself:
+		return "it has committed a configuration in which it has no vote"
+	}
+	return ""
+}
+
+// timeoutSetting returns "ElectionTimeout=1s", or only the name if the value is not recorded.
+func timeoutSetting(name string, value sm.Time) string {
+	if value == 0 {
+		return name
+	}
+	return name + "=" + time.Duration(value).String()
+}
