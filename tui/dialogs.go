@@ -10,7 +10,6 @@ import (
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/complete"
 	"raftscope/tui/internal/dialog"
-	"raftscope/tui/internal/faults"
 )
 
 // dialogs are the open dialogs, the uppermost one last.
@@ -142,28 +141,4 @@ func clusterVerbs() (out []string) {
 		}
 	}
 	return out
-}
-
-// help opens the help, at a topic or a command.
-func (m *Model) help(about string) {
-	if m.display.onFiles() {
-		m.display.dialogs.open(m.display.files.help(about, m.run))
-		return
-	}
-	st := m.status()
-	maps := m.display.keyMaps(&st)
-	d := dialog.NewHelp(about, maps, firstKeys(maps), mouseActions)
-	if m.run.Joined() {
-		d.RealServers()
-	}
-	d.Nodes(m.scene.Alias.Legend())
-	m.display.dialogs.open(d)
-}
-
-// faults opens the menu of faults for what the cursor is on.
-func (m *Model) faults() {
-	menu := faults.Menu(&m.scene, m.activeRules(m.scene.View))
-	menu.Notice = m.branches.notice(m.branch, m.scene.View)
-	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
-	m.display.dialogs.open(menu)
 }

@@ -41,15 +41,7 @@ func (d *display) drawKeys(c grid.Canvas, st *status) {
 		d.drawBindings(c, top.Keys().Bindings, w)
 		return
 	}
-	var all []keys.Binding
-	switch {
-	case d.onFiles():
-		all = d.files.likelyKeys()
-	case d.derived() && !st.pace.on:
-		all = d.derivedKeys()
-	default:
-		all = d.withSourceKeys(d.withLiveKeys(st.bug.withKeys(st.likelyKeys()), st), st)
-	}
+	all := st.screen.likelyKeys(st)
 	help := binding(verbHelp)
 	end := w - bindingWidth(help) - 1
 	d.drawBindings(c, d.withInspector(all, st, end-2), end-2)

@@ -101,12 +101,7 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 	for _, y := range l.rules {
 		c.Fill(0, y, d.size.W, theme.Line, theme.Shaft)
 	}
-	if d.onFiles() {
-		d.drawFiles(c, st)
-	} else {
-		d.drawRun(c, st)
-		sheet.Draw(c, l.page)
-	}
+	st.screen.draw(c, st, sheet)
 	d.drawMessage(c, st)
 	if len(d.dialogs) > 0 {
 		d.drawDialogs(c, st, sheet)
@@ -114,10 +109,9 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 	d.drawKeys(c.Sub(l.keys), st) // those of a dialog depend on what fits into it
 }
 
-// drawRun draws everything between the header and the page or the keys.
+// drawRun draws everything between the timeline and the page or the keys.
 func (d *display) drawRun(c grid.Canvas, st *status) {
 	l := &d.layout
-	d.drawTimeline(c.Sub(l.timeline))
 	d.frame.headline.draw(c.Sub(l.headline))
 	for r := range regionsEnd {
 		at := l.region(r)

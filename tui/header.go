@@ -40,10 +40,7 @@ const commandMax = 24
 
 // drawHeader draws the first row: the time, what the run is doing, and the views.
 func (d *display) drawHeader(c grid.Canvas, st *status) {
-	first, parts := st.time(), st.headerParts()
-	if d.onFiles() {
-		first, parts = d.files.header(st.name)
-	}
+	first, parts := st.screen.header(st)
 	x := c.Text(1, 0, theme.Strong, first)
 	needed := grid.Width(parts[0].text)
 	trust := st.trustParts()
@@ -82,9 +79,6 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 
 // time returns the time of the moment on the screen.
 func (st *status) time() string {
-	if st.run.Derived() {
-		return st.derivedTime()
-	}
 	fast := st.pace.on && (st.pace.speed.Factor >= 1 || st.pace.speed == fullSpeed)
 	if fast || st.scene.Traffic != nil && st.scene.Mode != pane.History && (st.wall || st.loading.Following) { // more digits would be a blur
 		return timeline.End(st.scene.View)

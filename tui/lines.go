@@ -142,7 +142,7 @@ func (m *Model) lookCommand(c command.Command) (handled, ok bool) {
 	case command.Zoom:
 		m.display.zoom = !m.display.zoom
 	case command.Help:
-		m.help(cmp.Or(c.About, dialog.CommandsPage))
+		m.display.dialogs.open(m.screen().help(cmp.Or(c.About, dialog.CommandsPage)))
 	default:
 		return false, false
 	}

@@ -28,15 +28,15 @@ const (
 )
 
 // chooseLoad opens the menu for load.
-func (m *Model) chooseLoad() {
-	if m.message.fail(m.canAct()) {
+func (s runScreen) chooseLoad() {
+	if s.message.fail(s.canAct()) {
 		return
 	}
-	m.memory.check()
-	menu := loadMenu(m.clients.rate(m.scene.View) > 0, m.display.frame.nodes, m.memory.limit.Room(), m.run.App() != "")
-	menu.Notice = m.branches.notice(m.branch, m.scene.View)
-	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
-	m.display.dialogs.open(menu)
+	s.memory.check()
+	menu := loadMenu(s.clients.rate(s.scene.View) > 0, s.display.frame.nodes, s.memory.limit.Room(), s.run.App() != "")
+	menu.Notice = s.branches.notice(s.branch, s.scene.View)
+	s.pace.on = s.pace.on && s.pace.live // the moment stays while the user chooses
+	s.display.dialogs.open(menu)
 }
 
 // loadMenu returns the menu for a cluster whose run may grow by room bytes. An app has no reads, and draws its own writes.

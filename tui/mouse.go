@@ -48,7 +48,7 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	case l.keys.Contains(at.X, at.Y):
 		for _, k := range m.display.frame.keys {
 			if at.X >= k.from && at.X < k.to {
-				return m.verb(k.verb)
+				return m.screen().do(k.verb)
 			}
 		}
 		return nil
@@ -67,7 +67,7 @@ func (m *Model) onClick(at tea.Mouse) tea.Cmd {
 	cmd := m.act(m.display.focused().Click(at.X-in.X, at.Y-in.Y, &m.scene))
 	switch {
 	case at.Button == tea.MouseRight && !m.display.onFiles():
-		return tea.Batch(cmd, m.verb(verbFaults))
+		return tea.Batch(cmd, m.screen().do(verbFaults))
 	case again:
 		return tea.Batch(cmd, m.act(m.display.focused().Do(pane.Open, &m.scene)))
 	}
@@ -110,9 +110,9 @@ func (m *Model) onWheel(at tea.Mouse) tea.Cmd {
 	l := &m.display.layout
 	if l.timeline.Contains(at.X, at.Y) {
 		if lines < 0 {
-			return m.verb(verbBack)
+			return m.screen().do(verbBack)
 		}
-		return m.verb(verbForward)
+		return m.screen().do(verbForward)
 	}
 	if m.display.tooSmall() {
 		return nil

@@ -10,9 +10,10 @@ import (
 // are worked out.
 type status struct {
 	cursor
-	width int // of the screen
-	name  string
-	seed  uint64
+	screen mainScreen
+	width  int // of the screen
+	name   string
+	seed   uint64
 
 	canAct  bool // at the moment on the screen
 	last    Report
@@ -36,7 +37,7 @@ type status struct {
 // status takes the copy.
 func (m *Model) status() status {
 	st := status{
-		cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.src.Seed,
+		screen: m.screen(), cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: m.src.Seed,
 		canAct: m.canAct() == nil, last: m.last,
 		busy: m.queue.busy, doing: m.queue.doing(m.branches.brancher), awaits: m.subjects.awaited.kind != nil,
 		pace: m.pace, load: m.clients.rate(m.scene.View), loading: m.loading, memory: m.memory.warning(m.last.Full),

@@ -241,8 +241,8 @@ func (m *Model) travelFor(to moment, whole bool) {
 
 // back returns to the previous subject. From the first one, it goes to the list of all.
 func (m *Model) back() {
-	if m.display.derived() {
-		m.showFindings()
+	if logs, ok := m.screen().(logsScreen); ok {
+		logs.showFindings()
 		return
 	}
 	to, ok := m.subjects.back()

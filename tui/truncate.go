@@ -14,14 +14,14 @@ import (
 // A truncation runs page by page after X, and at once from the prompt. Both end on the same screen.
 
 // offerTruncation asks how many entries the selected node is to lose.
-func (m *Model) offerTruncation() {
-	if m.message.fail(m.canAct()) {
+func (s runScreen) offerTruncation() {
+	if s.message.fail(s.canAct()) {
 		return
 	}
-	menu := faults.Truncation(&m.scene)
-	menu.Notice = m.branches.notice(m.branch, m.scene.View)
-	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
-	m.display.dialogs.open(menu)
+	menu := faults.Truncation(&s.scene)
+	menu.Notice = s.branches.notice(s.branch, s.scene.View)
+	s.pace.on = s.pace.on && s.pace.live // the moment stays while the user chooses
+	s.display.dialogs.open(menu)
 }
 
 // stageTruncation asks the cluster for a plan, and shows a page for each step. It calls then on the first one.

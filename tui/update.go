@@ -84,7 +84,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if !m.queue.busy { // a plan may have hidden the task until now
 		cmd = tea.Batch(cmd, m.checkGoal())
 	}
-	cmd = tea.Batch(cmd, m.readFiles(), m.resumeLive(), m.takeFigures(), m.askSource())
+	cmd = tea.Batch(cmd, filesScreen{m}.read(), m.resumeLive(), m.takeFigures(), m.askSource())
 	m.prepare()
 	if m.quits {
 		return m, tea.Quit

@@ -111,7 +111,7 @@ func (m *Model) onDone(r Report) (cmd tea.Cmd) {
 	m.queue.stopped, m.branches.forked = false, nil
 	cmd = tea.Batch(cmd, m.checkGoal())
 	for _, v := range m.queue.settle() {
-		cmd = tea.Batch(cmd, m.verb(v))
+		cmd = tea.Batch(cmd, m.screen().do(v))
 	}
 	return tea.Batch(cmd, m.nextJob())
 }

@@ -186,7 +186,7 @@ func (s stateOnly) State() Report                              { return s.report
 // What an earlier line does is no reason to stop, however early e or watch comes.
 func TestSeekingWaitsForEarlierCommands(t *testing.T) {
 	for want, seek := range map[string]func(*Model) tea.Cmd{
-		"leads in term 3":  func(m *Model) tea.Cmd { return m.verb(verbNotable) },
+		"leads in term 3":  func(m *Model) tea.Cmd { return m.screen().do(verbNotable) },
 		"went from 3 to 4": func(m *Model) tea.Cmd { return m.line("watch n3 last") },
 	} {
 		c, g := gatedCockpit(t, "")

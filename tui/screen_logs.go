@@ -4,6 +4,8 @@ import (
 	"errors"
 	"strings"
 
+	tea "charm.land/bubbletea/v2"
+
 	"raftscope/internal/grammar"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/grid"
@@ -11,9 +13,11 @@ import (
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/story"
 	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/walk"
 )
 
-// This file has what is different if the run is derived from server logs.
+// logsScreen is the mainScreen for a run that is derived from server logs.
+type logsScreen struct{ runScreen }
 
 // derivedPanes are the panes for such a run. Both are nil for other runs.
 type derivedPanes struct {
@@ -40,14 +44,6 @@ func (d *display) showDerived() {
 	d.scene.Touch()
 }
 
-// showFindings shows the list of the findings, and goes to the moment of the selected one.
-func (m *Model) showFindings() {
-	m.scene.Last = m.run.View()
-	m.display.view, m.display.focus = viewTree, regionSubject
-	m.scene.Choose(pane.Select{})
-	m.jump(m.display.logged.story.ShowFindings(&m.scene))
-}
-
 // followStory keeps the story up to date. Only view 1 has the findings.
 func (d *display) followStory() {
 	if d.view != viewTree && !d.onFiles() && d.logged.story.Listing() {
@@ -56,17 +52,17 @@ func (d *display) followStory() {
 	d.logged.story.Follow(d.scene)
 }
 
-// derivedVerb refuses the verbs that need more than logs show. It reports whether it has.
-func (m *Model) derivedVerb(v keys.Verb) bool {
+// do refuses the verbs that need more than logs show.
+func (s logsScreen) do(v keys.Verb) tea.Cmd {
 	switch {
 	case actKeys.Has(v) && v != verbPrompt:
-		m.message.fail(errDerived)
+		s.message.fail(errDerived)
 	case v == verbEarlier, v == verbLater:
-		m.message.say("server logs do not show writes and reads. Press e for the next line that matters")
+		s.message.say("server logs do not show writes and reads. Press e for the next line that matters")
 	default:
-		return false
+		return s.runScreen.do(v)
 	}
-	return true
+	return nil
 }
 
 // worksOnLogs reports whether a command that does not only change the view needs no more than logs show. Conditions like "leader"
@@ -89,8 +85,11 @@ var storyKeys = keys.Map{Name: "server logs", Bindings: []keys.Binding{
 	{Verb: verbPrompt, Keys: []string{":"}, Help: "type a command. :save FILE writes a recording, with the findings"},
 }}
 
-// derivedKeys returns the keys for the last row.
-func (d *display) derivedKeys() []keys.Binding {
+func (s logsScreen) likelyKeys(st *status) []keys.Binding {
+	if st.pace.on {
+		return s.runScreen.likelyKeys(st)
+	}
+	d := &s.display
 	key := func(v keys.Verb, name, does string) keys.Binding {
 		return keys.Binding{Verb: v, Keys: []string{name}, Short: does}
 	}
@@ -106,6 +105,10 @@ func (d *display) derivedKeys() []keys.Binding {
 		return []keys.Binding{key("", "j k", "findings"), key("", "enter", "lines around it"), files, binding(verbQuit), servers, binding(verbSearch), binding(verbCopy)}
 	}
 	return []keys.Binding{bothWays, key(verbNotable, "e", "next change"), findings, files, binding(verbQuit), key(verbGoTo, "t", "go to"), binding(verbSearch), servers}
+}
+
+func (logsScreen) header(st *status) (string, []headerPart) {
+	return st.derivedTime(), st.headerParts()
 }
 
 // derivedTime returns the time for the header.
@@ -130,12 +133,18 @@ func (st *status) derivedParts(state headerPart) []headerPart {
 	return parts
 }
 
-// drawTimeline draws the second row. In a derived run, it has the same columns as the roles below it.
-func (d *display) drawTimeline(c grid.Canvas) {
-	if !d.derived() {
-		d.panes.timeline.Draw(c, d.scene)
-		return
-	}
+// showFindings shows the list of the findings, and goes to the moment of the selected one.
+func (s logsScreen) showFindings() {
+	s.scene.Last = s.run.View()
+	s.display.view, s.display.focus = viewTree, regionSubject
+	s.scene.Choose(pane.Select{})
+	s.jump(s.display.logged.story.ShowFindings(&s.scene))
+}
+
+// draw gives the timeline the same columns as the roles below it.
+func (s logsScreen) draw(c grid.Canvas, st *status, _ walk.Sheet) {
+	d := &s.display
 	x, w := d.logged.servers.Span(d.scene, d.size.W)
-	d.panes.timeline.DrawDated(c, d.scene, x, w)
+	d.panes.timeline.DrawDated(c.Sub(d.layout.timeline), d.scene, x, w)
+	d.drawRun(c, st)
 }

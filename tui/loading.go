@@ -77,7 +77,8 @@ func (m *Model) findOpening() {
 		}
 	case m.loading.Done: // the most important finding can be the last one
 		files := d.onFiles()
-		if m.showFindings(); files { // they stay on the screen
+		logsScreen{runScreen{m}}.showFindings()
+		if files { // they stay on the screen
 			d.view = viewLogs
 		}
 	}

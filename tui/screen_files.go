@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"errors"
 	"path/filepath"
 	"slices"
@@ -18,6 +19,7 @@ import (
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/files"
 	"raftscope/tui/internal/theme"
+	"raftscope/tui/internal/walk"
 )
 
 // Files are the files of a cluster's servers. They take the place of the logs in view 2.
@@ -70,60 +72,56 @@ var filesKeys = keys.Map{Name: "files", Bindings: []keys.Binding{
 // filesShared are the verbs that mean the same with files as everywhere else.
 var filesShared = []keys.Verb{verbNext, verbPrevious, verbHelp, verbWords, verbQuit, verbInterrupt, verbSuspend}
 
-// filesKey handles a key while the files are on the screen.
-func (m *Model) filesKey(key string) tea.Cmd {
-	for _, v := range []keys.Verb{filesKeys.Verb(key), pane.Motion.Verb(key), globalVerb(key)} {
-		if v != "" {
-			return m.filesVerb(v)
-		}
-	}
-	return nil
+// filesScreen is the mainScreen for the data directories of servers.
+type filesScreen struct{ *Model }
+
+func (filesScreen) verbOf(key string) (keys.Verb, tea.Cmd) {
+	return cmp.Or(filesKeys.Verb(key), pane.Motion.Verb(key), globalVerb(key)), nil
 }
 
-// filesVerb carries out any verb while the files are on the screen.
-func (m *Model) filesVerb(v keys.Verb) tea.Cmd {
-	view := m.display.files.view
-	if m.display.files.starting && v != verbInterrupt { // the cockpit is about to end
+func (s filesScreen) do(v keys.Verb) tea.Cmd {
+	view := s.display.files.view
+	if s.display.files.starting && v != verbInterrupt { // the cockpit is about to end
 		return nil
 	}
-	m.message.clear()
+	s.message.clear()
 	switch v {
 	case verbRun:
-		return m.startFiles()
+		return s.startServers()
 	case verbRecover:
 		view.Recover(nil)
 	case verbLeave:
 		view.Back()
 	case verbClose:
 		if !view.Close() {
-			m.display.zoom = false
+			s.display.zoom = false
 		}
 	case verbInterrupt:
-		m.quits = !view.Stop()
+		s.quits = !view.Stop()
 	case verbFocus:
 		view.Jump(1)
 	case verbFocusBack:
 		view.Jump(-1)
 	case verbHome:
-		view.Do(pane.Top, &m.scene)
+		view.Do(pane.Top, &s.scene)
 	case verbEnd:
-		view.Do(pane.Bottom, &m.scene)
+		view.Do(pane.Bottom, &s.scene)
 	case verbSearch:
 		view.BeginSearch()
-		m.display.dialogs.open(dialog.NewSearch("a text in the contents of entries", view.Hits))
+		s.display.dialogs.open(dialog.NewSearch("a text in the contents of entries", view.Hits))
 	case verbNext:
 		view.Next(1)
 	case verbPrevious:
 		view.Next(-1)
 	case verbTree, verbLogs, verbMessages, verbTime, verbEvents, verbZoom:
-		m.lookAround(v)
+		s.lookAround(v)
 	case verbPrompt, verbCopy, verbHelp, verbWords, verbQuit, verbSuspend:
-		return m.runVerb(v)
+		return runScreen(s).do(v)
 	default:
 		if pane.Motion.Has(v) {
-			return m.act(view.Do(v, &m.scene))
+			return s.act(view.Do(v, &s.scene))
 		}
-		m.message.say(m.display.files.noRun())
+		s.message.say(s.display.files.noRun())
 	}
 	return nil
 }
@@ -139,43 +137,43 @@ func (f *openFiles) noRun() string {
 	return "that needs a run, and these are only files. Press space to start the servers from them"
 }
 
-// readFiles starts what the files view wants to read, and shows what it has to say.
-func (m *Model) readFiles() tea.Cmd {
-	if m.display.files.view == nil {
+// read starts what the files view wants to read, and shows what it has to say.
+func (s filesScreen) read() tea.Cmd {
+	if s.display.files.view == nil {
 		return nil
 	}
 	var all []tea.Cmd
-	for _, job := range m.display.files.view.Jobs(m.ctx) {
+	for _, job := range s.display.files.view.Jobs(s.ctx) {
 		all = append(all, guarded(func() tea.Msg {
 			done := job()
 			return resumeMsg(func() tea.Cmd { done(); return nil })
 		}))
 	}
-	if !m.display.dialogs.searching() && m.display.onFiles() {
-		if text, err := m.display.files.view.News(); !m.message.fail(err) {
-			m.message.say(text)
+	if !s.display.dialogs.searching() && s.display.onFiles() {
+		if text, err := s.display.files.view.News(); !s.message.fail(err) {
+			s.message.say(text)
 		}
 	}
 	return tea.Batch(all...)
 }
 
-// startFiles ends the cockpit for a cluster that runs from the files.
-func (m *Model) startFiles() tea.Cmd {
-	start := m.src.Files.Start
-	keep, recovers := m.display.files.view.Kept()
+// startServers ends the cockpit for a cluster that runs from the files.
+func (s filesScreen) startServers() tea.Cmd {
+	start := s.src.Files.Start
+	keep, recovers := s.display.files.view.Kept()
 	switch {
 	case start == nil:
-		m.message.fail(errors.New("these servers cannot be started here"))
+		s.message.fail(errors.New("these servers cannot be started here"))
 		return nil
 	case recovers && len(keep) == 0:
-		m.message.fail(errors.New("no server is kept. Select one, and press enter"))
+		s.message.fail(errors.New("no server is kept. Select one, and press enter"))
 		return nil
 	}
-	m.display.files.starting = true
+	s.display.files.starting = true
 	return guarded(func() tea.Msg {
 		err := start(keep)
 		return resumeMsg(func() tea.Cmd {
-			m.display.files.starting, m.quits = false, !m.message.fail(err)
+			s.display.files.starting, s.quits = false, !s.message.fail(err)
 			return nil
 		})
 	})
@@ -193,8 +191,8 @@ func (f *openFiles) parser(t *replay.Timeline) command.Parser {
 	return p
 }
 
-// help returns the help for the files.
-func (f *openFiles) help(about string, t *replay.Timeline) *dialog.Help {
+func (s filesScreen) help(about string) *dialog.Help {
+	f := &s.display.files
 	move := keys.Map{Name: pane.Motion.Name}
 	for _, b := range pane.Motion.Bindings {
 		switch b.Verb {
@@ -216,11 +214,11 @@ func (f *openFiles) help(about string, t *replay.Timeline) *dialog.Help {
 		{Keys: []string{"click"}, Help: "select a row. A double click opens it"},
 		{Keys: []string{"wheel"}, Help: "scroll"},
 	}}
-	return dialog.NewFilesHelp(about, []keys.Map{filesKeys, move, look, mouse}, f.parser(t).Verbs())
+	return dialog.NewFilesHelp(about, []keys.Map{filesKeys, move, look, mouse}, f.parser(s.run).Verbs())
 }
 
-// likelyKeys returns the keys for the last row.
-func (f *openFiles) likelyKeys() (all []keys.Binding) {
+func (s filesScreen) likelyKeys(*status) (all []keys.Binding) {
+	f := &s.display.files
 	add := func(v keys.Verb, does string) {
 		b := filesKeys.Bindings[slices.IndexFunc(filesKeys.Bindings, func(b keys.Binding) bool { return b.Verb == v })]
 		if does != "" {
@@ -260,8 +258,8 @@ func (f *openFiles) likelyKeys() (all []keys.Binding) {
 	return append(all, binding(verbQuit))
 }
 
-// header returns the first word of the header, and its other parts.
-func (f *openFiles) header(name string) (string, []headerPart) {
+func (s filesScreen) header(st *status) (string, []headerPart) {
+	f, name := &s.display.files, st.name
 	parts := []headerPart{{"offline, nothing is written", theme.Ink}}
 	switch {
 	case f.starting:
@@ -275,9 +273,8 @@ func (f *openFiles) header(name string) (string, []headerPart) {
 	return "files", parts
 }
 
-// drawFiles draws everything between the header and the keys.
-func (d *display) drawFiles(c grid.Canvas, st *status) {
-	l := &d.layout
+func (s filesScreen) draw(c grid.Canvas, st *status, _ walk.Sheet) {
+	d, l := &s.display, &s.display.layout
 	d.focus = regionSubject
 	d.drawFilesNote(c.Sub(l.timeline))
 	d.frame.headline.draw(c.Sub(l.headline))
