@@ -38,6 +38,7 @@ const (
 	OnCut                           // the link to a follower is cut, or its address is wrong
 	OnDeadlock                      // the pipeline to a follower is stuck forever
 	OnPersist                       // the write of a snapshot, which has the disk
+	OnBatches                       // earlier requests to a follower are full, and no fault slows them down
 	resources
 )
 
@@ -69,6 +70,7 @@ var resourceWords = [resources]struct {
 	OnCut:           {"cut link", "the cut link to @", Waiting},
 	OnDeadlock:      {"deadlock", "the deadlocked pipeline to @", Waiting},
 	OnPersist:       {"snapshot write", "@'s snapshot write", Disk},
+	OnBatches:       {"MaxAppendEntries", "full batches to @", Waiting},
 }
 
 // String returns the name of a resource in JSON.
@@ -144,6 +146,23 @@ func (w *waits) add(c Cause, took sm.Time) {
 
 func (w waits) sort() {
 	slices.SortStableFunc(w, func(a, b Wait) int { return cmp.Compare(b.Took, a.Took) })
+}
+
+// longest returns the zero Wait if there is none.
+func (w waits) longest() (most Wait) {
+	for _, x := range w {
+		if x.Took > most.Took {
+			most = x
+		}
+	}
+	return most
+}
+
+func (w waits) total() (sum sm.Time) {
+	for _, x := range w {
+		sum += x.Took
+	}
+	return sum
 }
 
 // average divides sums by n. The results add up exactly to the average of the total.

@@ -19,6 +19,9 @@
 //
 // A Summary also has the leader changes, the downtimes and the errors.
 //
+// PhasesOf splits a run where the latency changes, and BlameOf says why the writes of a time were slow. blame_text.go has the
+// one wording of that.
+//
 // A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
 // wait for a node's main goroutine, disk or state machine to its root.
 package latency

@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/sm"
 )
 
-// Headline says in one or two sentences how long a write takes, and what takes most of that.
+// Headline says how long a write takes, and what takes most of that. If the run has slow phases, it is about the worst.
 func (s *Summary) Headline() string {
 	switch {
 	case s.Finished() == 0 && s.joined:
@@ -19,11 +20,16 @@ func (s *Summary) Headline() string {
 	case s.OK == 0:
 		return "No write has succeeded yet."
 	}
+	if slow := s.Phases.Sentences(); len(slow) > 0 {
+		return slow[0]
+	}
 	write := "write"
 	if 2*s.OK < s.Finished() {
 		write = "successful write"
 	}
-	if s.joined && s.OK > 1 && s.Took > 0 { // a few slow writes can make the average a time that no write took
+	// A few slow writes can make the average a time that no write took.
+	skewed := s.Median > 0 && (s.Took > s.Median/2*3 || s.Median > s.Took/2*3)
+	if (s.joined || skewed) && s.OK > 1 && s.Took > 0 {
 		share, what := s.mostOfAverage()
 		return fmt.Sprintf("The median %s takes %s. The average is %s, and %s of that is %s.", write, human.Duration(s.Median), human.Duration(s.Took), share, what)
 	}
@@ -71,8 +77,43 @@ func (s *Summary) SlowHeadline() string {
 	if len(s.Slow) == 0 {
 		return ""
 	}
+	blame, writes := s.slowBlame()
+	return fmt.Sprintf("%s took more than %s because of %s.", human.Plural(writes, "write"), Round(s.Limit), blame.Name())
+}
+
+// slowBlame returns the cause of Slow[0]. If that is one of several slow followers, it has them all, and counts their writes.
+func (s *Summary) slowBlame() (b Blame, writes int) {
 	most := s.Slow[0]
-	return fmt.Sprintf("%s took more than %s because of %s.", human.Plural(most.Writes, "write"), Round(s.Limit), most.Name())
+	b.Causes = []Cause{most.Cause}
+	for _, p := range s.Phases {
+		if p.From <= most.Worst.To && most.Worst.From <= p.To && slices.Contains(p.Blame.Causes, most.Cause) {
+			b = p.Blame
+		}
+	}
+	for _, x := range s.Slow {
+		if slices.Contains(b.Causes, x.Cause) {
+			writes += x.Writes
+		}
+	}
+	return b, writes
+}
+
+// OtherPhases returns the sentences about slow phases that Headline leaves out.
+func (s *Summary) OtherPhases() []string {
+	all := s.Phases.Sentences()
+	return all[min(1, len(all)):]
+}
+
+// Period says which time the figures cover: "1.0–25.0 s", with ", all phases" if the latency changed in it.
+func (s *Summary) Period() string {
+	from, to := s.Covers.ends()
+	if from != to {
+		to = strings.TrimSuffix(from, " s") + "–" + to
+	}
+	if len(s.Phases) > 1 {
+		to += ", all phases"
+	}
+	return to
 }
 
 // Share says which part of a time is spent: "almost all", "most" or "half". It returns "" for less.

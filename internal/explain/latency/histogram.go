@@ -1,6 +1,9 @@
 package latency
 
-import "raftscope/sm"
+import (
+	"raftscope/internal/base/human"
+	"raftscope/sm"
+)
 
 // Bar says how many writes took at least From and less than To. If To is 0, there is no limit.
 type Bar struct {
@@ -11,47 +14,64 @@ type Bar struct {
 const (
 	histogramMin = 10 // writes
 	barsMax      = 8
-	// Writes that take longer than this many medians share the last bar. Otherwise a single slow
-	// write would leave one bar for all others.
+	// The bars reach the p99, and at least this many medians. Slower writes share the last bar.
 	outliersAt = 3
 )
 
 // histogram groups those of the first n writes that were answered ok.
-func (x *Index) histogram(n int, median sm.Time) []Bar {
+func (x *Index) histogram(n int, median, p99 sm.Time) []Bar {
 	least, most := -1, 0
 	for g := range x.ok {
-		if shortest(g)/outliersAt <= median && len(x.ok.first(uint32(n), g)) > 0 {
+		if (shortest(g)/outliersAt <= median || shortest(g) <= p99) && len(x.ok.first(uint32(n), g)) > 0 {
 			if least < 0 {
 				least = g
 			}
 			most = g
 		}
 	}
-	from, step := limits(least, most)
-	bars := []Bar{{From: from, To: from + step}}
+	bars := evenBars(least, most)
+	if bars[0].To/outliersAt > median { // the first one would have all but the tail
+		bars = growingBars(shortest(least), min(shortest(most), stepMax))
+	}
+	at := 0
 	for g := least; g < len(x.ok); g++ {
 		writes := len(x.ok.first(uint32(n), g))
-		for last := bars[len(bars)-1]; writes > 0 && last.To > 0 && shortest(g) >= last.To; last = bars[len(bars)-1] {
-			next := Bar{From: last.To, To: last.To + step}
-			if g > most {
-				next.To = 0
+		for writes > 0 && bars[at].To > 0 && shortest(g) >= bars[at].To {
+			if at++; at == len(bars) {
+				bars = append(bars, Bar{From: bars[at-1].To})
 			}
-			bars = append(bars, next)
 		}
-		bars[len(bars)-1].Writes += writes
+		bars[at].Writes += writes
 	}
 	return bars
 }
 
-// limits returns the first limit and the distance of the limits, for durations from group least to
-// group most. They are round numbers, and there is room for a last bar without limit.
-func limits(least, most int) (from, step sm.Time) {
+// evenBars returns bars of one width for the durations from group least to group most. Their limits are round numbers, and
+// there is room for a last bar without limit.
+func evenBars(least, most int) (bars []Bar) {
 	for unit := precision(most); ; unit *= 10 {
 		for _, round := range []sm.Time{1, 2, 4, 5} {
-			step = round * unit
-			if from = shortest(least) / step * step; (shortest(most)-from)/step < barsMax-1 {
-				return from, step
+			step := round * unit
+			if first, last := shortest(least)/step, shortest(most)/step; last-first < barsMax-1 {
+				for i := first; i <= last; i++ {
+					bars = append(bars, Bar{From: i * step, To: (i + 1) * step})
+				}
+				return bars
 			}
 		}
 	}
+}
+
+// growingBars is evenBars on a logarithmic scale.
+func growingBars(least, most sm.Time) []Bar {
+	limits := []sm.Time{human.Step(min(least, most) + 1)}
+	for limits[len(limits)-1] <= most {
+		limits = append(limits, human.Step(limits[len(limits)-1]+1))
+	}
+	bars, last := []Bar{{To: limits[0]}}, len(limits)-1
+	stride := 1 + (last-1)/(barsMax-2)
+	for i := 0; i < last; i += stride {
+		bars = append(bars, Bar{From: limits[i], To: limits[min(i+stride, last)]})
+	}
+	return bars
 }

@@ -32,6 +32,16 @@ type JSON struct {
 	Failures      []Failure      `json:"errors,omitempty"`
 	LeaderChanges []LeaderChange `json:"leader_changes,omitempty"`
 	Downtimes     []Downtime     `json:"downtimes,omitempty"`
+
+	Pending int         `json:"pending,omitempty"`
+	Phases  []PhaseJSON `json:"phases,omitempty"`
+}
+
+// PhaseJSON is a Phase. Only a slow one has a text.
+type PhaseJSON struct {
+	Span
+	Median sm.Time `json:"median"`
+	Text   string  `json:"text,omitempty"`
 }
 
 // WaitJSON is how long a write waited for a cause.
@@ -89,6 +99,12 @@ func ToJSON(s Summary, slowest []Write) JSON {
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures, LeaderChanges: s.LeaderChanges, Downtimes: s.Downtimes}
+	j.Pending = s.Pending
+	for i, p := range s.Phases {
+		if j.Phases = append(j.Phases, PhaseJSON{Span: p.Span, Median: p.Median}); p.Blame.Known() {
+			j.Phases[i].Text = s.Phases.sentence(i)
+		}
+	}
 	for _, x := range s.Slow {
 		j.Slow = append(j.Slow, SlowJSON{WaitJSON{x.Resource.String(), x.Node, x.Average()}, x.Writes, x.Bursts})
 	}

@@ -161,6 +161,17 @@ func (b Batches) after(Blocker, string) string {
 	return ", because a pipeline sends only " + b.Noun() + " per wake-up"
 }
 
+// FullBatches is the earlier requests to a peer, while each carries as many entries as it may.
+type FullBatches struct {
+	Peer           string
+	Size, InFlight int
+}
+
+// Noun implements Blocker.
+func (b FullBatches) Noun() string {
+	return "full batches to " + b.Peer + " (MaxAppendEntries=" + strconv.Itoa(b.Size) + ", MaxRPCsInFlight=" + strconv.Itoa(b.InFlight) + ")"
+}
+
 // Backoff is raft's pause before it sends to a peer again. No option sets it: it doubles from 10 ms to 10.24 s.
 type Backoff struct {
 	Peer     string

@@ -250,6 +250,9 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 
 // onNetwork adds a time in which a request or its answer is on its way, with the fault that delays or holds it.
 func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Blocker) {
+	if t.blamesBatches(r.Machine, from, to) {
+		return
+	}
 	c := Cause{OnNetwork, r.peer}
 	if !t.explains {
 		t.add(c, own, from, to, nil)

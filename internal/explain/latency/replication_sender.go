@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -40,9 +41,6 @@ func (t *tracer) sendTime() sm.Time {
 
 // promptly is how soon a goroutine that is woken acts on a real clock, including its reads from the log.
 const promptly = sm.Time(2 * time.Millisecond)
-
-// inFlightMax is the largest value of MaxRPCsInFlight that makes a difference.
-const inFlightMax = 130
 
 // sender adds a wait for the goroutine that replicates to a peer (replication.go, replicate). unsent says that the write's entry
 // has not left yet. Otherwise it is in flight, or has to be sent again.
@@ -109,7 +107,7 @@ func (t *tracer) roundAt(l link, at sm.Time) round {
 // newest returns of how many of the newest requests something is true. It must be true of all after the first.
 func newest(requests []*replay.Machine, is func(*replay.Machine) bool) int {
 	back := 1
-	for back <= min(len(requests), inFlightMax) && is(requests[len(requests)-back]) {
+	for back <= min(len(requests), facts.InFlightMax) && is(requests[len(requests)-back]) {
 		back *= 2
 	}
 	tail := requests[max(0, len(requests)-back+1) : len(requests)-back/2]
@@ -132,6 +130,8 @@ func (t *tracer) round(u round, unsent bool, from, to sm.Time) sm.Time {
 		t.idle(u, from, to)
 	case t.v.Of(u.oldest).Number(catalog.AttrPipelined) != 0:
 		t.pipeline(u, unsent, from, to)
+	case unsent && t.inFlight() == 1 && !t.v.Of(u.last).Failed() && facts.LeftEntries(t.v, u.last):
+		t.behindFull(u, 1, from, to, t.oneAtATime(u, unsent))
 	default:
 		t.trip(t.request(u.oldest), false, from, to, t.oneAtATime(u, unsent))
 	}
@@ -150,22 +150,36 @@ func (t *tracer) oneAtATime(u round, unsent bool) []Blocker {
 		return []Blocker{Replication{u.peer, StepsBack}}
 	case !unsent:
 		return nil
-	case t.leftEntries(u.oldest):
+	case facts.LeftEntries(t.v, u.oldest):
 		return []Blocker{Replication{u.peer, CatchesUp}}
 	}
 	return []Blocker{Replication{u.peer, Unpipelined}}
 }
 
-// leftEntries reports whether the leader had more entries than fitted into a request.
-func (t *tracer) leftEntries(request *replay.Machine) bool {
-	m := t.v.Of(request)
-	n := m.Number(catalog.AttrEntries)
-	return n > 0 && t.v.Timeline().At(m.BornEvent()).LogSpan(m.Node()).Stored > m.Number(catalog.AttrPrevIndex)+n
+// behindFull is trip for a write that did not fit into the requests so far. It waits for many ordinary round trips, so the size
+// of a request is the cause, and not the network.
+func (t *tracer) behindFull(u round, depth int, from, to sm.Time, via []Blocker) {
+	t.full = FullBatches{u.peer, int(t.v.Of(u.last).Number(catalog.AttrEntries)), depth}
+	t.trip(t.request(u.oldest), false, from, to, via)
+	t.full = FullBatches{}
+}
+
+// blamesBatches adds a wait for an operation within behindFull. It reports false elsewhere, and if a fault slows the operation down.
+func (t *tracer) blamesBatches(op *replay.Machine, from, to sm.Time) bool {
+	if t.full.Size == 0 || t.v.Of(op).Text(catalog.AttrFault) != "" || len(t.v.Of(op).Holds()) > 0 {
+		return false
+	}
+	var chain []Blocker
+	if t.explains {
+		chain = []Blocker{t.full}
+	}
+	t.wait(Cause{OnBatches, t.full.Peer}, from, to, chain...)
+	return true
 }
 
 // pipeline adds a wait for a pipeline that has requests in flight (pipelineReplicate).
 func (t *tracer) pipeline(u round, unsent bool, from, to sm.Time) {
-	r, paced := t.request(u.oldest), t.leftEntries(u.last)
+	r, paced := t.request(u.oldest), facts.LeftEntries(t.v, u.last)
 	limit, full := t.inFlight(), false
 	switch {
 	case !paced: // it has been woken, so only the pipeline keeps it. Empty requests take room too, but have no machines.
@@ -178,7 +192,11 @@ func (t *tracer) pipeline(u round, unsent bool, from, to sm.Time) {
 	switch {
 	case full && unsent:
 		queue := FullQueue{"pipeline to " + u.peer, "MaxRPCsInFlight", cmp.Or(limit, max(2, u.open)), "requests"}
-		t.trip(r, false, from, to, t.then(nil, queue))
+		if paced {
+			t.behindFull(u, queue.Size, from, to, t.then(nil, queue))
+		} else {
+			t.trip(r, false, from, to, t.then(nil, queue))
+		}
 	case paced && (unsent || !full && r.state == catalog.Done):
 		t.paced(u, from, to)
 	case unsent:
@@ -231,7 +249,7 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 	switch {
 	case u.state == catalog.Backoff:
 		t.wait(Cause{OnBackoff, u.peer}, from, to, t.afterFailure(u, Backoff{u.peer, int(u.machine.Number(catalog.AttrFailures))})...)
-	case u.state == catalog.Pipelining && u.last != nil && t.leftEntries(u.last):
+	case u.state == catalog.Pipelining && u.last != nil && facts.LeftEntries(t.v, u.last):
 		t.paced(u, from, to)
 	case cannotRead:
 		t.wait(Cause{OnDisk, u.leader}, from, to, unreadable)

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Summary has the figures for the writes that had finished at a moment. The times are those of the
@@ -18,6 +19,10 @@ type Summary struct {
 	Unknown int // may still be applied
 	Unseen  int // the recording stops before their answers
 	Never   int // those of Unknown that raft left without an answer when it shut down
+	Pending int // they have no answer yet, so no figure counts them
+
+	Covers Span   // from the start of the first write to the end of the last one
+	Phases Phases // if there are several, the figures below mix them
 
 	Took      sm.Time // average
 	Parts     []Part  // of an average write; they add up to Took
@@ -46,13 +51,17 @@ type Summary struct {
 	calendar replay.Calendar
 }
 
-// At returns the figures for a view that x has read. It takes less than a millisecond, so do not
+// At returns the figures for a view that x has read. It takes about a millisecond, so do not
 // ask again in every frame.
 func (x *Index) At(v replay.View) Summary {
 	n := x.finished(v)
 	sum := x.sum(n)
 	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
 	s.traced = x.t.Traced() && x.t.HasRoles()
+	s.Pending, s.Phases = len(v.Unfinished(catalog.Exec)), PhasesOf(v)
+	if n > 0 {
+		s.Covers = Span{x.writes[0].exec.Born(), x.writes[n-1].end()}
+	}
 	s.Failures = x.failures(n)
 	if s.Never = x.never.count(n); s.Never > 0 {
 		s.neverAt = joinBursts(x.appendBursts(nil, &x.never, s.Never))
@@ -75,7 +84,7 @@ func (x *Index) At(v replay.View) Summary {
 			s.Slow = x.slow(n, s.Limit)
 		}
 		if s.OK >= histogramMin {
-			s.Histogram = x.histogram(n, s.Median)
+			s.Histogram = x.histogram(n, s.Median, s.P99)
 		}
 	}
 	return s
@@ -103,9 +112,9 @@ func (x *Index) nth(n, k int) sm.Time {
 // Finished returns how many writes have finished.
 func (s *Summary) Finished() int { return s.OK + s.Failed + s.Unknown + s.Unseen }
 
-// Answers says what the clients were told: "all ok", or "9 ok, 7 failed, 2 unknown".
+// Answers says what the clients were told: "all ok", or "9 ok, 7 failed, 2 pending".
 func (s *Summary) Answers() string {
-	if s.OK == s.Finished() {
+	if s.OK == s.Finished()+s.Pending {
 		return "all ok"
 	}
 	var parts []string
@@ -116,6 +125,9 @@ func (s *Summary) Answers() string {
 	}
 	if s.Never > 0 {
 		parts = append(parts, fmt.Sprintf("%d never answered", s.Never))
+	}
+	if s.Pending > 0 {
+		parts = append(parts, fmt.Sprintf("%d pending", s.Pending))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -22,13 +22,13 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 		fmt.Fprintf(&b, "%s\n\n", s.neverSentence())
 	}
 	fmt.Fprintln(&b, s.Headline())
-	for _, line := range []string{s.SlowHeadline(), s.SlowReason(fullName)} {
+	for _, line := range append(s.OtherPhases(), s.SlowHeadline(), s.SlowReason(fullName)) {
 		if line != "" {
 			fmt.Fprintln(&b, line)
 		}
 	}
-	if s.Finished() > 0 {
-		fmt.Fprintf(&b, "%s: %s\n", human.Plural(s.Finished(), "write"), s.Answers())
+	if n := s.Finished() + s.Pending; n > 0 {
+		fmt.Fprintf(&b, "%s: %s\n", human.Plural(n, "write"), s.Answers())
 	}
 	if troubles := s.troubles(fullName); len(troubles) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(troubles, "\n"))
@@ -63,7 +63,7 @@ func (s *Summary) pathText(b *strings.Builder) {
 	for _, x := range s.Path {
 		bars = append(bars, bar{x.Name(), x.Class(), x.Took})
 	}
-	barsText(b, "on average", bars, s.Took)
+	barsText(b, "on average, "+s.Period(), bars, s.Took)
 }
 
 // waitsText prints the same time by cause. For a simulated run, that only says more if the longest row of the path has another one.
@@ -139,7 +139,7 @@ func (s *Summary) histogramText(b *strings.Builder) {
 		cells := (barCells*x.Writes + most - 1) / most
 		fmt.Fprintf(b, "%-*s  %s\n", width, limits[i+1], strings.TrimLeft(fmt.Sprintf("%s %d", strings.Repeat("█", cells), x.Writes), " "))
 	}
-	fmt.Fprintf(b, "median %s, p99 %s\n", human.Duration(s.Median), human.Duration(s.P99))
+	fmt.Fprintf(b, "median %s, p99 %s (%s)\n", human.Duration(s.Median), human.Duration(s.P99), s.Period())
 }
 
 func slowestText(b *strings.Builder, slowest []Write, unit human.Unit) {

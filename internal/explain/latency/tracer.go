@@ -27,6 +27,7 @@ type tracer struct {
 	standing standing                  // see standingAt
 	presence []presence                // see presenceAt
 	handling handling                  // see handlingOf
+	full     FullBatches               // see behindFull
 	added    int                       // how many stretches have got a chain
 
 	cluster string // see option
@@ -119,6 +120,9 @@ func (t *tracer) own(c Cause, op *replay.Machine, from, to sm.Time) {
 
 // behind adds a wait for an operation, with the faults that delay or hold it.
 func (t *tracer) behind(c Cause, op *replay.Machine, from, to sm.Time, via ...Blocker) {
+	if c.Resource == OnDisk && t.virtual() && t.blamesBatches(op, from, to) { // a real disk can be slow without a fault
+		return
+	}
 	if !t.explains {
 		t.wait(c, from, to)
 		return

@@ -151,7 +151,7 @@ func TestQueueIsNotApply(t *testing.T) {
 		c.Leader().SlowApply(40 * time.Millisecond)
 		c.Write(16, 2)
 	})
-	slowSays(t, run.View(), `\AThe median write takes \d\.\d\d ms\. The average is \d\d\d ms, and .* of that is n1's FSM queue\.$`,
+	slowSays(t, run.View(), `\AWrites took \d\.\d ms until .*, mostly because of n1's FSM\.Apply\.$`, `because of n1's FSM queue\.$`,
 		`^The slow writes spent \d\d\.\d ms in their own FSM.Apply`, `^n1's FSM.Apply +112 +[\d.]+ µs +\d\d\.\d ms +\d\d\.\d ms$`,
 		`^an average write waits for`)
 	if most, _ := latency.Most(latency.Parts(run.View(), run.View().LastExec().Machine)); most != "n1's FSM queue" {

@@ -10,7 +10,6 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
-	"raftscope/sm"
 )
 
 // findings puts what stops all clients before what has hurt some, and that before what only weakens the cluster.
@@ -60,37 +59,20 @@ func (f *survey) rate() string {
 	return "Waiting for the next write"
 }
 
-// slowWrites names the cause if most writes are slower than before, wait for a fault, or spend nearly all their time on one thing.
-// It looks at one write of each recent slot.
+// slowWrites names the cause if most writes are slower than before, or if it is evident. It looks at one write of each recent slot.
 func (f *survey) slowWrites() string {
-	var waits []latency.Wait
-	var total, byFault sm.Time
-	for _, s := range f.window.recent() {
-		if len(s.took) == 0 {
-			continue
-		}
-		for _, x := range f.window.explain(f.View, s.first.exec).Path {
-			i := slices.IndexFunc(waits, func(w latency.Wait) bool { return w.Cause == x.Cause })
-			if i < 0 {
-				i, waits = len(waits), append(waits, latency.Wait{Cause: x.Cause})
-			}
-			waits[i].Took += x.Took
-			if _, ok := x.Root().(latency.Fault); ok {
-				byFault += x.Took
-			}
-			total += x.Took
+	var writes []latency.Traced
+	for _, s := range slices.Backward(f.window.recent()) {
+		if len(s.took) > 0 {
+			writes = append(writes, latency.Traced{Exec: s.first.exec, Path: f.window.explain(f.View, s.first.exec).Path})
 		}
 	}
-	if len(waits) == 0 {
-		return ""
-	}
-	most := slices.MaxFunc(waits, func(a, b latency.Wait) int { return cmp.Compare(a.Took, b.Took) })
-	switch {
+	switch blame := f.window.blame(f.View, writes); {
+	case !blame.Known() || f.P50 == 0:
 	case f.P50/2 >= f.Usual:
-		return fmt.Sprintf("Writes have slowed from %s to %s, mostly because of %s", human.Duration(f.Usual), human.Duration(f.P50), most.Name())
-	case f.P99/slowAt >= f.P50: // these may be exceptions
-	case byFault > total/2, most.Took > total/10*9:
-		return fmt.Sprintf("Writes take %s, mostly because of %s", human.Duration(f.P50), most.Name())
+		return fmt.Sprintf("Writes have slowed from %s to %s, %s", human.Duration(f.Usual), human.Duration(f.P50), blame.Because())
+	case blame.Evident && f.P99/slowAt < f.P50: // else these may be exceptions
+		return fmt.Sprintf("Writes take %s, %s", human.Duration(f.P50), blame.Because())
 	}
 	return ""
 }
@@ -103,7 +85,7 @@ func (f *survey) slowestWrite() string {
 	if w.Open() || !f.IsSlow(w.Took) || w.Why.Unnamed() {
 		return ""
 	}
-	return fmt.Sprintf("The slowest write took %s, mostly because of %s", human.Duration(w.Took), w.Why.Cause.Name())
+	return fmt.Sprintf("The slowest write took %s, mostly because of %s", human.Duration(w.Took), latency.CausesOf(f.View, latency.Traced{Exec: w.Machine, Path: w.Path}).Name())
 }
 
 // saturated is the share of the time from which a disk counts as the reason for a lag.

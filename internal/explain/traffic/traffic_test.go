@@ -31,7 +31,7 @@ func TestFindings(t *testing.T) {
 		{"leader cut off", "cut n2 | n1 n3; advance 4s", "…Writes stopped for # s when n2 was cut off. # writes failed in the last 30 s."},
 		{"disk pauses", "delay append n2 by=800ms count=1; advance 2s", "Writes stopped for # ms because of n2's disk."},
 		{"disk hangs", "hold append n2; advance 2s", "# writes have had no answer for up to # s, and wait for …"},
-		{"slow followers", "delay disk n1 by=40ms; delay disk n3 by=90ms; advance 3s", "Writes have slowed from # ms to # ms, mostly because of n1's disk."},
+		{"slow followers", "delay disk n1 by=40ms; delay disk n3 by=90ms; advance 3s", "Writes have slowed from # ms to # ms, mostly because of n1's disk and n3's disk. A commit needs one of these followers."},
 		{"wrong node", "client rate=10 set=1 node=n1 calls=3; advance 2s", "3 writes failed in the last 30 s. The last error: …leader…"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"sort"
 	"sync"
 
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -68,6 +69,9 @@ type window struct {
 
 	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
 	known, stale map[*replay.Machine]Write
+
+	blamed    []latency.Traced // see blame
+	lastBlame latency.Blame
 }
 
 // read moves the window to a view.

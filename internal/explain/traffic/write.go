@@ -44,6 +44,20 @@ func (w *Window) explain(v replay.View, exec *replay.Machine) Write {
 	return x
 }
 
+// blame keeps its last answer, because the writes only change with a new slot. It ignores what happened after the newest of them,
+// which comes first, so the answer does not depend on when it was worked out.
+func (w *Window) blame(v replay.View, writes []latency.Traced) latency.Blame {
+	if len(writes) == 0 {
+		return latency.Blame{}
+	}
+	if !slices.EqualFunc(writes, w.blamed, func(a, b latency.Traced) bool { return a.Exec == b.Exec }) {
+		newest := v.Of(writes[0].Exec)
+		ended, _, _ := newest.Entered(newest.State())
+		w.blamed, w.lastBlame = writes, latency.BlameOf(w.t.At(ended+1), writes)
+	}
+	return w.lastBlame
+}
+
 // openWrite has only stages. The write may have waited behind thousands of others, and its path would be traced again each time.
 func openWrite(v replay.View, m replay.MachineView) Write {
 	parts := latency.InOrder(v, m.Machine)

@@ -44,8 +44,13 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	if reason := p.summary.SlowReason(s.Alias.Of); reason != "" {
 		lines = slices.Insert(lines, 0, reason)
 	}
-	for i := len(p.stuck) - 1; i > 0; i-- { // the headline has the first
-		lines = slices.Insert(lines, 0, s.Alias.In(human.Sentence(p.stuck[i].Line)))
+	for i, text := range p.summary.OtherPhases() {
+		lines = slices.Insert(lines, i, s.Alias.In(text))
+	}
+	for i, x := range slices.Backward(p.stuck) {
+		if i > 0 || !p.leadsWithStuck() {
+			lines = slices.Insert(lines, 0, s.Alias.In(human.Sentence(x.Line)))
+		}
 	}
 	lines = lines[:min(len(lines), max(0, (h-figuresMin+1)/2))]
 	for y, line := range lines {
@@ -125,13 +130,21 @@ func (p *Pane) histogram(c grid.Canvas) {
 // drawSlow draws what the slow writes of real servers waited for, and returns its height. The numbers end before column end.
 func (p *Pane) drawSlow(c grid.Canvas, s *pane.Scene, slow []latency.Slow, end int) int {
 	c.Text(1, 0, theme.Soft, "slower than "+latency.Round(p.summary.Limit))
-	c.Text(barAt, 0, theme.Soft, "when")
+	at := barAt
+	for _, x := range slow {
+		x.Node = s.Alias.Of(x.Node)
+		at = max(at, grid.Width(x.Name())+3)
+	}
+	w, _ := c.Size()
+	wider := max(0, min(at-barAt, w-1-end))
+	at, end = barAt+wider, end+wider
+	c.Text(at, 0, theme.Soft, "when")
 	c.Right(end-9, 0, theme.Soft, "writes")
 	c.Right(end, 0, theme.Soft, "average")
 	for i, x := range slow {
 		x.Node = s.Alias.Of(x.Node)
-		c.Cut(1, i+1, barAt-2, theme.Ink, x.Name())
-		c.Cut(barAt, i+1, end-barAt-16, theme.Ink, when(x.Bursts))
+		c.Cut(1, i+1, at-2, theme.Ink, x.Name())
+		c.Cut(at, i+1, end-at-16, theme.Ink, when(x.Bursts))
 		c.Right(end-9, i+1, theme.Ink, human.Thousands(x.Writes))
 		c.Right(end, i+1, theme.Ink, human.Duration(x.Average()))
 	}

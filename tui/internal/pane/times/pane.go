@@ -99,10 +99,10 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 		return narrate.Headline{Text: fmt.Sprintf("Adding up the writes: %d%%.", p.percent)}
 	}
 	h := narrate.Headline{Text: p.summary.Headline(), More: p.summary.SlowHeadline()}
-	if len(p.stuck) > 0 {
+	if p.leadsWithStuck() {
 		h.Text, h.More = human.Sentence(p.stuck[0].Line), h.Text
 	}
-	if n := p.summary.Finished(); n > 0 {
+	if n := p.summary.Finished() + p.summary.Pending; p.summary.Finished() > 0 {
 		h.Side, h.Value = human.Count(n, "write"), "all ok"
 		if p.moment > s.View.Events() {
 			h.Side += " in the recording"
@@ -110,11 +110,21 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 		if ok := p.summary.OK; ok < n || len(p.stuck) > 0 {
 			h.Value = human.Thousands(ok) + " ok"
 		}
+		if p.summary.Pending > 0 {
+			h.Value += ", " + human.Thousands(p.summary.Pending) + " pending"
+		}
 	}
 	if p.summary.Finished() == 0 && p.moment < s.Last.Events() && s.Last.LastExec().Known() {
 		h.More = "Press end to cover the whole run."
 	}
 	return h
+}
+
+// leadsWithStuck reports whether the headline is about what is stuck. The cause of slow writes comes first while writes still finish.
+func (p *Pane) leadsWithStuck() bool {
+	const lately = 1e9
+	slow := slices.ContainsFunc(p.summary.Phases, func(x latency.Phase) bool { return x.Blame.Known() })
+	return len(p.stuck) > 0 && !(slow && p.now-p.summary.Covers.To < lately)
 }
 
 // Keys implements pane.Pane.

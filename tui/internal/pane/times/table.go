@@ -16,11 +16,12 @@ import (
 // table has the parts of an average write and, next to them, those of one write: the selected one, or
 // else the subject. Without an average, it only has that write.
 type table struct {
-	title string // of the first column of numbers
-	more  string // of the second one; empty if there is none
-	rows  []row
-	mixed bool // the first column is the average of several writes
-	short bool // there is no room for the total, which the headline says too
+	title  string // of the first column of numbers
+	more   string // of the second one; empty if there is none
+	period string // of the average
+	rows   []row
+	mixed  bool // the first column is the average of several writes
+	short  bool // there is no room for the total, which the headline says too
 }
 
 // row is a part of a write's time, in both columns.
@@ -42,6 +43,9 @@ type step struct {
 // labelMax is how many characters of that write's command are above its column.
 const labelMax = 14
 
+// barCellsMin is what long names leave for the longest bar.
+const barCellsMin = 3
+
 // usualRows is room for the parts of two writes, so that a frame does not grow the table.
 const usualRows = 16
 
@@ -52,6 +56,7 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 	column := 0
 	if p.summary.OK > 0 {
 		t.title, t.mixed = "on average", p.summary.OK > 1
+		t.period = ", " + p.summary.Period()
 		if joined {
 			t.addWaits(p.summary.Waits, s.Alias, column)
 		} else {
@@ -184,11 +189,11 @@ func (t *table) draw(c grid.Canvas, end int) int {
 		title, number = "time in "+unit.Name, t.title
 		c.Right(moreEnd, 0, theme.Soft, t.more)
 	}
-	c.Text(1, 0, theme.Soft, title)
+	c.Text(c.Text(1, 0, theme.Soft, title), 0, theme.Soft, t.period)
 	c.Right(end, 0, theme.Soft, number)
 	at := barAt
 	for _, r := range t.rows {
-		at = max(at, min(grid.Width(r.name)+2, barAt+barCells/2))
+		at = max(at, min(grid.Width(r.name)+2, end-9-barCellsMin))
 	}
 	longest, y := max(1, slices.Max(took[0])), 1
 	for i, r := range t.rows {

@@ -1,0 +1,201 @@
+package latency
+
+import (
+	"math"
+	"slices"
+	"sort"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Phase is a part of a run in which successful writes took about the same time, or ever more or less.
+type Phase struct {
+	Span            // in which they began; the last phase ends with its last answer
+	Median  sm.Time // of a sample
+	Longest sm.Time // of that sample
+	Drifts  bool    // the latency keeps rising or falling, so the median is not typical
+	Blame   Blame   // zero unless the writes were slow
+
+	sample []finish
+}
+
+// Phases divides a run where the latency of its writes changes. They are in the order of time.
+type Phases []Phase
+
+const (
+	sampleMax   = 256            // writes, taken once by number and once by time
+	phaseMin    = 8              // writes of the sample
+	phaseBrief  = sm.Time(200e6) // writes that all begin within this time are one burst
+	splitsDepth = 4
+	blamedMax   = 3 // phases
+)
+
+// PhasesOf returns the phases of a run, and why the slow ones were slow. It returns nil for a few writes, for a single burst, and
+// for traces of dqlite. It reads a sample, so its cost does not grow with the run.
+func PhasesOf(v replay.View) Phases {
+	sample := sampleWrites(v)
+	if len(sample) < phaseMin || sample[len(sample)-1].exec.Born()-sample[0].exec.Born() < phaseBrief {
+		return nil
+	}
+	all := split(sample, splitsDepth).merged()
+	all[len(all)-1].To = sample[len(sample)-1].end()
+	usual := all[0].Median
+	for i := 1; i < len(all); i++ {
+		all[i].From = change(v, all[i-1], all[i])
+		all[i-1].To, usual = all[i].From, min(usual, all[i].Median)
+	}
+	for _, i := range all.worstFirst()[:min(len(all), blamedMax)] {
+		if b := BlameOf(v, all[i].traced(v)); b.Evident || all[i].Median/slowFactor >= usual {
+			all[i].Blame = b
+		}
+	}
+	return all
+}
+
+// sampleWrites returns successful writes in the order of their births. Clients that wait for each answer send few writes while
+// those are slow, so half of the sample is spread over the time.
+func sampleWrites(v replay.View) (sample []finish) {
+	all := v.ByKind(catalog.Exec)
+	if len(all) == 0 || all[0].Kind().Model() != catalog.Exec {
+		return nil
+	}
+	from, to := all[0].Born(), all[len(all)-1].Born()
+	picks := append(make([]int, 0, 2*sampleMax+1), len(all)-1)
+	for i := range sampleMax {
+		picks = append(picks, i*len(all)/sampleMax, min(len(all)-1, bornUntil(all, from+(to-from)/sampleMax*sm.Time(i))))
+	}
+	slices.Sort(picks)
+	for _, i := range slices.Compact(picks) {
+		if motion, took := v.Of(all[i]).Motion(); motion == replay.Finished && took > 0 && answer(v, all[i]) == OK {
+			sample = append(sample, finish{exec: all[i], took: took})
+		}
+	}
+	return sample
+}
+
+// split cuts a sample where the mean logarithms of the latencies differ most (binary segmentation). It cuts too often on purpose:
+// a slow phase in the middle only stands out after two cuts.
+func split(sample []finish, depth int) Phases {
+	n := len(sample)
+	if depth == 0 || n < 2*phaseMin {
+		return Phases{phaseOf(sample)}
+	}
+	sums := make([]float64, n+1)
+	for i, w := range sample {
+		sums[i+1] = sums[i] + math.Log(float64(w.took))
+	}
+	cut, best := phaseMin, 0.0
+	for i := phaseMin; i <= n-phaseMin; i++ {
+		difference := sums[i]/float64(i) - (sums[n]-sums[i])/float64(n-i)
+		if gain := difference * difference * float64(i*(n-i)); gain > best {
+			cut, best = i, gain
+		}
+	}
+	return append(split(sample[:cut], depth-1), split(sample[cut:], depth-1)...)
+}
+
+func phaseOf(sample []finish) Phase {
+	n := len(sample)
+	early, middle, late := percentile(sample[:n/3], 50), percentile(sample[n/3:n-n/3], 50), percentile(sample[n-n/3:], 50)
+	low, high := min(early, late), max(early, late)
+	return Phase{
+		Span:   Span{sample[0].exec.Born(), sample[n-1].exec.Born()},
+		Median: percentile(sample, 50), Longest: percentile(sample, 100),
+		Drifts: high/slowFactor >= low && middle > low+low/4 && high > middle+middle/4,
+		sample: sample,
+	}
+}
+
+func percentile(sample []finish, percent int) sm.Time {
+	took := make([]sm.Time, len(sample))
+	for i, w := range sample {
+		took[i] = w.took
+	}
+	slices.Sort(took)
+	return took[min(len(took)*percent/100, len(took)-1)]
+}
+
+// merged joins the neighbors that are not distinct, the most similar ones first.
+func (all Phases) merged() Phases {
+	for {
+		at, least := 0, math.Inf(1)
+		for i := 1; i < len(all); i++ {
+			fast, slow := all[i-1], all[i]
+			if fast.Median > slow.Median {
+				fast, slow = slow, fast
+			}
+			if ratio := float64(slow.Median) / float64(fast.Median); ratio < least && !distinct(fast, slow) {
+				at, least = i, ratio
+			}
+		}
+		if at == 0 {
+			return all
+		}
+		all = slices.Replace(all, at-1, at+1, phaseOf(slices.Concat(all[at-1].sample, all[at].sample)))
+	}
+}
+
+// distinct reports whether two neighbors are different phases.
+func distinct(fast, slow Phase) bool {
+	if slow.Median/slowFactor < fast.Median {
+		return false
+	}
+	// With a mix of fast and slow commands, medians differ by chance.
+	overlap := percentile(slow.sample, 25) <= percentile(fast.sample, 75)
+	// A backlog that grows or drains passes through all latencies, and has no step.
+	oneSlope := percentile(fast.sample, 90) > percentile(slow.sample, 0)/3*2 && fast.slopes()
+	blip := slow.To-slow.From+slow.Median < phaseBrief
+	return !overlap && !oneSlope && !blip
+}
+
+// slopes reports whether the latency rises or falls through all of a phase, however little.
+func (p Phase) slopes() bool {
+	const parts = 4
+	var medians [parts]sm.Time
+	for i := range medians {
+		medians[i] = percentile(p.sample[i*len(p.sample)/parts:(i+1)*len(p.sample)/parts], 50)
+	}
+	if medians[0] > medians[parts-1] {
+		slices.Reverse(medians[:])
+	}
+	return p.Drifts || slices.IsSorted(medians[:]) && medians[parts-1] > medians[0]/3*4
+}
+
+// change returns when a phase began. In a long run, many writes lie between two of the sample.
+func change(v replay.View, before, after Phase) sm.Time {
+	all := v.ByKind(catalog.Exec)
+	all = all[bornUntil(all, before.To):]
+	all = all[:bornUntil(all, after.From)]
+	middle := sm.Time(math.Sqrt(float64(before.Median) * float64(after.Median)))
+	i := sort.Search(len(all), func(i int) bool {
+		_, took := v.Of(all[i]).Motion()
+		return took > middle == (after.Median > middle)
+	})
+	if i == len(all) {
+		return after.From
+	}
+	return all[i].Born()
+}
+
+// traced returns some writes from all over a phase. It stops early if each has waited behind many others.
+func (p Phase) traced(v replay.View) (all []Traced) {
+	t := tracer{v: v, explains: true}
+	for _, eighth := range [...]int{4, 6, 2, 5, 3, 1, 7} {
+		if exec := p.sample[eighth*len(p.sample)/8].exec; t.added < chainsMax {
+			all = append(all, Traced{exec, slices.Clone(t.sumUp(exec))})
+		}
+	}
+	return all
+}
+
+// worstFirst returns the positions of the phases, the one with the highest latency first.
+func (all Phases) worstFirst() []int {
+	order := make([]int, len(all))
+	for i := range order {
+		order[i] = i
+	}
+	sort.SliceStable(order, func(a, b int) bool { return all[order[a]].Median > all[order[b]].Median })
+	return order
+}
