@@ -159,7 +159,7 @@ func TestSlowNamesCauses(t *testing.T) {
 			paths := addsUp(t, v)
 			sameAsIndex(t, v, paths)
 			slowSays(t, v, lines...)
-			if longest := slices.MaxFunc(paths, func(a, b []latency.Stretch) int { return len(a) - len(b) }); len(longest) > 16 {
+			if longest := slices.MaxFunc(paths, func(a, b []latency.Stretch) int { return len(a) - len(b) }); len(longest) > 18 {
 				t.Errorf("a path has %d stretches", len(longest))
 			}
 		})

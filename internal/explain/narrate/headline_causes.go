@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -40,9 +41,17 @@ func blocker(path []latency.Stretch) (most latency.Stretch, ok bool) {
 // tookFinding says how long a write took, and why.
 func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f finding) {
 	_, took := m.Motion()
-	how := ""
+	how, late := "", latency.Blame{}
+	if slices.ContainsFunc(path, slowedByUser) {
+		late = latency.CausesOf(v, latency.Traced{Exec: m.Machine, Path: path})
+	}
 	if s, ok := blocker(path); ok {
 		how, f.why = "it "+s.Sentence(), othersDown(v, s)
+		if f.why == "" && len(late.Causes) > 1 {
+			f.why = "It was slow " + late.Because() + "."
+		}
+	} else if late.Needs > 0 {
+		how = "that was " + late.Because()
 	} else if slow := notAwaited(v, m, o.Entry, path); slow != "" { // the user wants to know what the fault cost
 		how, f.why = "it did not wait for "+slow, "The other nodes are a majority."
 	} else {
@@ -52,6 +61,11 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 		f.why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its answer is derived."
 	}
 	return found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.why)
+}
+
+func slowedByUser(s latency.Stretch) bool {
+	_, ok := s.Root().(latency.Fault)
+	return ok
 }
 
 // mostOf names what took most of a write that nothing blocked for long: "most of it was disk writes".

@@ -31,6 +31,9 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
 	paragraph(&b, prose(h.More+" "+narrate.Explain(v, m))+answer(v, m)+alsoLost(v, m))
+	for _, text := range latency.PhasesOf(v).Sentences() {
+		paragraph(&b, prose(text))
+	}
 	stillStuck(&b, v)
 	for _, line := range finding.Diverged(v) {
 		paragraph(&b, prose(human.Sentence(line)))

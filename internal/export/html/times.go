@@ -1,6 +1,7 @@
 package html
 
 import (
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
@@ -35,11 +36,11 @@ func (b *builder) times(n *census) *times {
 		return nil
 	}
 	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(latency.Totals(s.Path))}
-	t.Figures = []pair{{"what the clients know", s.Answers()}, {"median", human.Duration(s.Median)}}
+	t.Figures = []pair{{"what the clients know", s.Answers()}, {"these figures cover", s.Period()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})
 	}
-	for _, text := range append(s.Troubles(short), s.Limits()...) {
+	for _, text := range slices.Concat(s.OtherPhases(), s.Troubles(short), s.Limits()) {
 		t.Notes = append(t.Notes, clean(text))
 	}
 	unit, most := human.UnitOf(s.Median), 0
@@ -55,7 +56,7 @@ func (b *builder) times(n *census) *times {
 
 // typical says how long a write takes, and that this is an average. The sentence about real servers already does.
 func (b *builder) typical(s *latency.Summary) string {
-	if took := human.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
+	if took := "takes " + human.Duration(s.Took); s.OK > 1 && !b.t.Joined() {
 		return strings.Replace(s.Headline(), took, took+" on average", 1)
 	}
 	return s.Headline()

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/base/memory"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar"
@@ -215,8 +216,11 @@ func (r *runner) clients() {
 	}
 }
 
-// stuck prints what is stuck at the end.
+// stuck prints why writes were slow, and what is stuck at the end.
 func (r *runner) stuck(end sm.Time) {
+	for _, text := range latency.PhasesOf(r.session.Timeline().View()).Sentences() {
+		r.w.summary("slow: " + text)
+	}
 	for _, x := range stuck.At(r.session.Timeline().View().Later(end)) {
 		r.w.summary("stuck: " + x.Line)
 	}
