@@ -44,7 +44,7 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	if reason := p.summary.SlowReason(s.Alias.Of); reason != "" {
 		lines = slices.Insert(lines, 0, reason)
 	}
-	for i, text := range p.summary.OtherPhases() {
+	for i, text := range p.phases {
 		lines = slices.Insert(lines, i, s.Alias.In(text))
 	}
 	for i, x := range slices.Backward(p.stuck) {

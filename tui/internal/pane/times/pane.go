@@ -28,6 +28,8 @@ type Pane struct {
 	moment  int     // number of events that the figures are for
 	now     sm.Time // and their time: waits grow without events
 	summary latency.Summary
+	period  string   // that the summary covers, after a comma
+	phases  []string // see latency.Summary.OtherPhases
 	slowest []latency.Write
 	stuck   []stuck.Item
 
@@ -57,6 +59,7 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	}
 	on := p.selected()
 	p.moment, p.summary, p.slowest = v.Events(), p.index.At(v), p.index.Slowest(v, slowestMax)
+	p.period, p.phases = ", "+p.summary.Period(), p.summary.OtherPhases()
 	p.now, p.stuck = v.Now(), stuck.At(v)
 	at := func(m *replay.Machine) int {
 		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })

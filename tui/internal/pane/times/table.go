@@ -56,7 +56,7 @@ func (p *Pane) table(s *pane.Scene, wide bool) table {
 	column := 0
 	if p.summary.OK > 0 {
 		t.title, t.mixed = "on average", p.summary.OK > 1
-		t.period = ", " + p.summary.Period()
+		t.period = p.period
 		if joined {
 			t.addWaits(p.summary.Waits, s.Alias, column)
 		} else {
