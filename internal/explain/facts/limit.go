@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -13,9 +14,10 @@ import (
 // Limit has the settings that a leader's replication runs into. The values are measured, because real servers do not record
 // their settings. The zero value means that no setting is the limit.
 type Limit struct {
-	MaxAppendEntries int // 0 unless the requests are full, and leave entries behind
-	MaxRPCsInFlight  int // 0 unless each request waits for the answer to an earlier one; that alone is normal under load
-	Rate             int // entries a second that full requests deliver
+	MaxAppendEntries int  // 0 unless the requests are full, and leave entries behind
+	MaxRPCsInFlight  int  // 0 unless each request waits for the answer to an earlier one; that alone is normal under load
+	Rate             int  // entries a second that full requests deliver
+	OnLeader         bool // the full batches are the writes to the leader's disk, and not its requests
 }
 
 // A setting is the limit if limitPercent of a sample of the requests run into it.
@@ -83,6 +85,27 @@ func LimitTo(v replay.View, leader, peer string, since sm.Time) (l Limit) {
 		l.MaxAppendEntries, l.Rate = size, int(max(0, sent)*1e9/float64(last.Born()-first.Born()))
 	}
 	return l
+}
+
+// DiskLimitOf returns the Limit of the writes to a leader's disk between two times. It takes one waiting write and up to
+// MaxAppendEntries more (raft.go, leaderLoop). Only the setting shows that a batch is full, so real servers have no such Limit.
+func DiskLimitOf(v replay.View, leader string, from, to sm.Time) Limit {
+	options, known := recorded.Cluster(v.Timeline())
+	all := v.ByKindOn(catalog.Append, leader)
+	all = all[:sort.Search(len(all), func(i int) bool { return all[i].Born() > to })]
+	all = all[sort.Search(len(all), func(i int) bool { return all[i].Born() >= from }):]
+	sampled, full := 0, 0
+	for i := 0; i < len(all); i += 1 + len(all)/limitSampleMax {
+		sampled++
+		if first, last, _ := all[i].Range(); last >= first+uint64(options.MaxAppendEntries) {
+			full++
+		}
+	}
+	if !known || sampled < limitSampleMin || 100*full < limitPercent*sampled {
+		return Limit{}
+	}
+	stored, took := (len(all)-1)*(options.MaxAppendEntries+1), max(1, all[len(all)-1].Born()-all[0].Born())
+	return Limit{MaxAppendEntries: options.MaxAppendEntries, Rate: int(float64(stored) * 1e9 / float64(took)), OnLeader: true}
 }
 
 // LeftEntries reports whether the leader had more entries than fitted into a request.

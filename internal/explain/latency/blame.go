@@ -39,18 +39,22 @@ func BlameOf(v replay.View, writes []Traced) (b Blame) {
 	b.Evident = byFault || max(onLeader.Took, onFollowers.Took) > s.total/10*9
 	leader := writes[0].Exec.Node()
 	if onLeader.Took >= s.followers.total() {
-		b.Causes = []Cause{onLeader.Cause}
+		if b.Causes = []Cause{onLeader.Cause}; onLeader.Resource == OnDisk {
+			b.Limit = facts.DiskLimitOf(v, leader, s.From, s.To)
+			b.Evident = b.Evident || b.Limit.OnLeader
+		}
 		return b
 	}
-	b.Limit = facts.LimitOf(v, leader, s.From, s.To)
-	if b.Limit.MaxAppendEntries > 0 && s.unsent > s.total/3 {
-		b.Evident = true
+	switch limit := facts.LimitOf(v, leader, s.From, s.To); {
+	case limit.MaxAppendEntries > 0 && s.unsent > s.total/3:
 		// A real server has no injected faults. Its disk is to blame as well if it takes most of each round trip.
-		if !byFault && onFollowers.Resource != OnDisk {
+		if b.Limit, b.Evident = limit, true; !byFault && onFollowers.Resource != OnDisk {
 			return b
 		}
-	} else if b.Limit = (facts.Limit{MaxRPCsInFlight: b.Limit.MaxRPCsInFlight}); onFollowers.Resource != OnNetwork || s.unsent < s.total/10 {
-		b.Limit = facts.Limit{} // a deeper pipeline only hides the network: a follower handles one request at a time
+	case onFollowers.Resource == OnNetwork && s.unsent > s.total/10:
+		// A deeper pipeline would only hide the network, because a follower handles one request at a time.
+		b.Limit.MaxRPCsInFlight = limit.MaxRPCsInFlight
+		b.Evident = b.Evident || limit.MaxRPCsInFlight > 0 && onFollowers.Took > s.total/3*2
 	}
 	b.Causes, b.Needs = slowFollowers(v, writes)
 	return b

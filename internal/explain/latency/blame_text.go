@@ -49,7 +49,11 @@ func (b Blame) limit() string {
 	case depth != "":
 		depth = " with " + depth
 	}
-	return fmt.Sprintf("every AppendEntries is full (MaxAppendEntries=%d), which allows about %s a second%s", l.MaxAppendEntries, human.Count(twoDigits(l.Rate), "write"), depth)
+	batch := "AppendEntries"
+	if l.OnLeader {
+		batch = "batch that it stores"
+	}
+	return fmt.Sprintf("every %s is full (MaxAppendEntries=%d), which allows about %s a second%s", batch, l.MaxAppendEntries, human.Count(twoDigits(l.Rate), "write"), depth)
 }
 
 // Sentences says for each slow phase how long writes took, when and why, the worst first.

@@ -115,6 +115,9 @@ func sameFigures(t *testing.T, x *latency.Index, v replay.View) {
 		if in != b.Writes {
 			t.Errorf("after %d events: %d writes took %d to %d, expected %d", v.Events(), b.Writes, b.From, b.To, in)
 		}
+		if b.To == 0 && b.From <= s.P99 {
+			t.Errorf("after %d events: the bars end at %d, before the p99 of %d", v.Events(), b.From, s.P99)
+		}
 		writes += b.Writes
 	}
 	if len(ok) >= 10 && writes != len(ok) || len(s.Histogram) > 8 {
