@@ -28,6 +28,8 @@ func operation(m *replay.Machine, took sm.Time) Operation {
 	if op.kind() == catalog.Entry {
 		_, index, _ := m.Position()
 		op.Entries = catalog.Range{First: index, Last: index}
+	} else if op.kind() == catalog.AppendRPC {
+		return request{MachineView: m.Now()}.operation(took)
 	} else if first, last, ok := m.Range(); ok {
 		op.Entries = catalog.Range{First: first, Last: last}
 	}
