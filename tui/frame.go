@@ -102,6 +102,7 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 		c.Fill(0, y, d.size.W, theme.Line, theme.Shaft)
 	}
 	st.screen.draw(c, st, sheet)
+	d.drawLegend(c)
 	d.drawMessage(c, st)
 	if len(d.dialogs) > 0 {
 		d.drawDialogs(c, st, sheet)
