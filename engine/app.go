@@ -5,11 +5,11 @@ import (
 	"log"
 	"os"
 	"os/exec"
-	"strings"
 
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/app"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
@@ -41,10 +41,8 @@ func appOf(c grammar.Cluster) (*app.Registered, error) {
 
 // lacksApp returns an error if this program does not have the app of a run with commands.
 func lacksApp(v replay.View) (err error) {
-	if line := v.Timeline().Event(int(v.Commands()[0])).Text; strings.Contains(line, grammar.AppOption+"=") {
-		if c, ok := grammar.Recorded(line).(grammar.Cluster); ok && c.App != "" {
-			_, err = app.Lookup(c.App)
-		}
+	if options, _ := recorded.Cluster(v.Timeline()); options.App != "" {
+		_, err = app.Lookup(options.App)
 	}
 	return err
 }

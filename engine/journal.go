@@ -9,6 +9,7 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -89,7 +90,7 @@ func momentOf(v replay.View) replay.View {
 	}
 	now := max(v.Now(), t.At(n).Now())
 	// An instant ends with the command that leaves it. That one belongs to the old future.
-	if e := t.Event(n - 1); e.Type == sm.Command && e.At == now && t.At(n+1).Now() > now && grammar.Waits(grammar.Recorded(e.Text)) {
+	if recorded.At(t, n-1).Class == grammar.WaitClass && t.Event(n-1).At == now && t.At(n+1).Now() > now {
 		n--
 	}
 	return t.At(n).Later(now)

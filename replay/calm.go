@@ -3,9 +3,11 @@ package replay
 import (
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -16,21 +18,26 @@ type calm struct {
 	seq   uint64  // the event that began it
 	rules []faultRule
 	made  int  // fault rules so far, including cleared ones
-	lost  bool // there were too many rules to follow
+	lost  bool // a fault could not be read, so it may still be at work
 	forge bool // a user has written the files of a node
 
 	stopping []string // nodes that were told to stop since their last start. Raft's shutdown can hang.
 }
 
-// faultRule is a fault rule that can still match.
+// faultRule is a fault rule that is not cleared.
 type faultRule struct {
-	name string // "rule 2"
-	node string // whose disk or state machine it hits; empty for messages, and for all nodes
-	left uint64 // how many more times it matches; 0 means no limit
-	last sm.ID  // the operation that it has matched last
+	name  string // "rule 2"
+	node  string // whose disk or state machine it hits; empty for messages, and for all nodes
+	left  uint64 // how many more times it matches; 0 means no limit
+	last  sm.ID  // the operation that it has matched last
+	spent bool   // it has reached its limit
 }
 
-// faultRulesMax is how many rules a cluster accepts at once. A refused rule gets no number, so after one we cannot match rules to numbers.
+func ruleName(n int) string { return "rule " + strconv.Itoa(n) }
+
+func (r faultRule) clearedBy(c grammar.Clear) bool { return c.All || r.name == ruleName(c.Rule) }
+
+// faultRulesMax is how many rules a cluster accepts at once. A refused rule gets no number.
 const faultRulesMax = 100
 
 // disturb restarts the wait at the end of a disturbance that begins with e.
@@ -41,22 +48,22 @@ func (c *calm) disturb(e *sm.Event, lasts time.Duration) {
 }
 
 // command handles a command. Clients, snapshots and the passing of time are a cluster's normal work. Other commands disturb it.
-func (c *calm) command(e *sm.Event) {
-	verb, rest, _ := strings.Cut(e.Text, " ")
-	switch verb {
-	case "run", "advance", "step", "finish", "break", "enable", "disable", "delete", "note", "write", "read", "client", "snapshot":
+func (c *calm) command(e *sm.Event, cmd recorded.Command) {
+	if cmd.Class.Passive() || cmd.Class == grammar.WorkClass {
 		return
-	case "hold", "fail", "drop", "delay", "duplicate", "reorder", "corrupt", "crash":
-		c.addRule(strings.Fields(rest))
-	case "clear":
-		c.rules = slices.DeleteFunc(c.rules, func(r faultRule) bool { return rest == "all" || r.name == "rule "+rest })
-	case "stop":
-		if len(c.stopping) < NodesMax && !slices.Contains(c.stopping, rest) {
-			c.stopping = append(c.stopping, rest)
-		}
-	case "forge", "recover", "disk-queue":
-		c.forge = true
 	}
+	switch cmd := cmd.Typed.(type) {
+	case grammar.Fault:
+		c.addRule(cmd)
+	case grammar.Clear:
+		c.rules = slices.DeleteFunc(c.rules, func(r faultRule) bool { return r.clearedBy(cmd) })
+	case grammar.Stop:
+		if len(c.stopping) < NodesMax && !slices.Contains(c.stopping, cmd.Node) {
+			c.stopping = append(c.stopping, cmd.Node)
+		}
+	}
+	c.lost = c.lost || cmd.Class == grammar.FaultClass && cmd.Typed == nil
+	c.forge = c.forge || cmd.Class == grammar.EditClass
 	c.disturb(e, 0)
 }
 
@@ -66,25 +73,22 @@ func (c *calm) started(e *sm.Event) {
 	c.disturb(e, 0)
 }
 
-// addRule handles the words after the verb of a fault. It ignores faults of one operation or of one node.
-func (c *calm) addRule(words []string) {
-	if len(words) < 2 || words[0] == catalog.Entry.Name() || strings.ContainsAny(words[0], "#@") {
+// addRule handles a fault. It ignores that of a single operation.
+func (c *calm) addRule(f grammar.Fault) {
+	if f.Machine.Form != 0 || len(c.rules) == faultRulesMax {
 		return
 	}
 	c.made++
-	if c.lost = c.lost || len(c.rules) == faultRulesMax; c.lost {
-		return
-	}
-	r := faultRule{name: "rule " + strconv.Itoa(c.made)}
-	if words[1] != "all" && !strings.Contains(words[1], ">") {
-		r.node = words[1]
-	}
-	for _, word := range words[2:] {
-		if count, ok := strings.CutPrefix(word, "count="); ok {
-			r.left, _ = strconv.ParseUint(count, 10, 64)
-		}
+	r := faultRule{name: ruleName(c.made), left: f.Count}
+	if f.Ops.Node != cond.AllNodes {
+		r.node = f.Ops.Node
 	}
 	c.rules = append(c.rules, r)
+}
+
+// hasRule reports whether a rule can still hit a node. See faultRule.node.
+func (c *calm) hasRule(node string) bool {
+	return slices.ContainsFunc(c.rules, func(r faultRule) bool { return !r.spent && r.node == node })
 }
 
 // attribute handles the attributes that show a fault at work.
@@ -100,16 +104,15 @@ func (c *calm) attribute(e *sm.Event) {
 	}
 }
 
-// matched counts a match of a rule, and forgets the rule if that was its last.
+// matched counts a match of a rule.
 func (c *calm) matched(rule string, op sm.ID) {
 	i := slices.IndexFunc(c.rules, func(r faultRule) bool { return r.name == rule })
 	if i < 0 || c.rules[i].left == 0 || c.rules[i].last == op {
 		return
 	}
 	c.rules[i].last = op
-	if c.rules[i].left--; c.rules[i].left == 0 {
-		c.rules = slices.Delete(c.rules, i, i+1)
-	}
+	c.rules[i].left--
+	c.rules[i].spent = c.rules[i].left == 0
 }
 
 // health is what is left of a cluster whose faults are healed. Nodes may still be down, or have a disk that hangs.
@@ -122,7 +125,7 @@ func (h health) has(node string) bool { return slices.Contains(h.healthy, node) 
 
 // health returns the state of the nodes. healed is false if there is a fault that raft does not have to overcome.
 func (c *calm) health(v View) (h health, healed bool) {
-	if c.lost || len(v.cuts().links) > 0 || slices.ContainsFunc(c.rules, func(r faultRule) bool { return r.node == "" }) {
+	if c.lost || len(v.cuts().links) > 0 || c.hasRule("") {
 		return h, false
 	}
 	h.hung = map[string]MachineView{}
@@ -148,7 +151,7 @@ func (c *calm) health(v View) (h health, healed bool) {
 		if full, unreadable := v.BadDisk(name); full || unreadable != "" || n.Frozen || v.hasDetour(name) {
 			return h, false
 		}
-		if !h.hung[name].Known() && !slices.ContainsFunc(c.rules, func(r faultRule) bool { return r.node == name }) {
+		if !h.hung[name].Known() && !c.hasRule(name) {
 			h.healthy = append(h.healthy, name)
 		}
 	}

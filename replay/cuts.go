@@ -2,9 +2,9 @@ package replay
 
 import (
 	"slices"
-	"strings"
 
-	"raftscope/sm"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 )
 
 // cutSet holds the links that were cut after some number of cut and heal commands. It never
@@ -23,19 +23,6 @@ const (
 	// cutLinksMax limits how many links a cutSet holds.
 	cutLinksMax = 1 << 16
 )
-
-// noteCommand remembers the commands that later questions need.
-func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
-	switch word, _, _ := strings.Cut(e.Text, " "); word {
-	case "cut", "heal":
-		t.cutting.append(at)
-	case "cluster":
-		t.readClusterLine(e, at)
-	}
-	if isFault(e.Text) {
-		t.faults.append(at)
-	}
-}
 
 // IsCut reports whether the link from one node to another was cut, in this direction. The cut and
 // heal commands tell: no machine knows about a cut link until a message is lost on it.
@@ -66,8 +53,13 @@ func (v View) cuts() *cutSet {
 		return kept
 	}
 	s := &cutSet{lines: len(all), links: map[link]struct{}{}}
-	for _, line := range v.linesSinceHeal(all) {
-		s.apply(line, v.t.isNode)
+	for _, at := range v.sinceHeal(all) {
+		switch c := recorded.At(v.t, int(at)).Typed.(type) {
+		case grammar.Cut:
+			s.set(v.t.linksOf(c), true)
+		case grammar.Heal:
+			s.set(v.t.linksOf(grammar.Cut(c)), false)
+		}
 	}
 	v.t.cuts.Store(s)
 	return s
@@ -75,44 +67,38 @@ func (v View) cuts() *cutSet {
 
 var noCuts cutSet
 
-// linesSinceHeal returns the cut and heal commands since the last one that healed everything.
-func (v View) linesSinceHeal(all []uint32) (lines []string) {
-	for i := len(all) - 1; i >= 0 && len(lines) < cutLinesMax; i-- {
-		line := v.t.strings.get(v.t.rows.at(all[i]).text)
-		if strings.TrimSpace(line) == "heal" {
-			break
+// sinceHeal returns the cut and heal commands since the last one that healed everything.
+func (v View) sinceHeal(all []uint32) []uint32 {
+	all = all[max(0, len(all)-cutLinesMax):]
+	for i, at := range slices.Backward(all) {
+		if heal, ok := recorded.At(v.t, int(at)).Typed.(grammar.Heal); ok && len(heal.Left) == 0 {
+			return all[i+1:]
 		}
-		lines = append(lines, line)
 	}
-	slices.Reverse(lines)
-	return lines
+	return all
 }
 
-// apply follows a command like "cut A B | C" or "heal A > C". It ignores unknown nodes and
-// commands of another form.
-func (s *cutSet) apply(line string, isNode func(string) bool) {
-	word, rest, _ := strings.Cut(line, " ")
-	left, right, both := strings.Cut(rest, "|")
-	if !both {
-		left, right, _ = strings.Cut(rest, ">")
-	}
-	for _, a := range strings.Fields(left) {
-		for _, b := range strings.Fields(right) {
-			if a == b || !isNode(a) || !isNode(b) {
+// linksOf returns the links that a command names. It ignores unknown nodes.
+func (t *Timeline) linksOf(c grammar.Cut) (links []link) {
+	for _, a := range c.Left {
+		for _, b := range c.Right {
+			if !t.isNode(a) || !t.isNode(b) {
 				continue
 			}
-			s.set(link{a, b}, word == "cut")
-			if both {
-				s.set(link{b, a}, word == "cut")
+			if links = append(links, link{a, b}); !c.OneWay {
+				links = append(links, link{b, a})
 			}
 		}
 	}
+	return links
 }
 
-func (s *cutSet) set(l link, cut bool) {
-	if !cut {
-		delete(s.links, l)
-	} else if len(s.links) < cutLinksMax {
-		s.links[l] = struct{}{}
+func (s *cutSet) set(links []link, cut bool) {
+	for _, l := range links {
+		if !cut {
+			delete(s.links, l)
+		} else if len(s.links) < cutLinksMax {
+			s.links[l] = struct{}{}
+		}
 	}
 }

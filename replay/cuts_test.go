@@ -90,9 +90,9 @@ func TestCutsWithoutEnd(t *testing.T) {
 		names = append(names, name)
 		s.Born("node", name, 1, "", name, "")
 	}
-	all := strings.Join(names, " ")
+	left, right := "n0 "+strings.Join(names[200:], " "), strings.Join(names[1:200], " ")
 	for range 3 {
-		s.Add(sm.Event{Type: sm.Command, Text: "cut " + all + " | " + all})
+		s.Add(sm.Event{Type: sm.Command, Text: "cut " + left + " | " + right})
 	}
 	for range 10_000 {
 		s.Add(sm.Event{Type: sm.Command, Text: "cut n1 > n2"})

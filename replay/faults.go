@@ -1,16 +1,24 @@
 package replay
 
-import "strings"
+import (
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/sm"
+)
 
-// isFault reports whether a command injects a fault. Commands that end one do not.
-func isFault(line string) bool {
-	switch word, _, _ := strings.Cut(line, " "); word {
-	case "cut", "hold", "fail", "drop", "delay", "duplicate", "reorder", "corrupt", "freeze", "stop", "crash", "timeouts":
-		return true
-	case "disk":
-		return !strings.HasSuffix(line, " heal")
+// noteCommand remembers a command for later questions.
+func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
+	c := recorded.Parse(t, e.Text)
+	switch c.Typed.(type) {
+	case grammar.Cut, grammar.Heal:
+		t.cutting.append(at)
+	case grammar.Cluster:
+		t.readClusterLine(e, at)
 	}
-	return false
+	if c.Class == grammar.FaultClass {
+		t.faults.append(at)
+	}
+	t.live.calm.command(e, c)
 }
 
 // Faults returns the positions of the commands that inject a fault, such as cut and freeze. The

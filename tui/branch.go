@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/diff"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -109,11 +110,7 @@ type action struct {
 
 // action returns the command whose event is at a position. ok is false if it did not change the cluster.
 func (b *branch) action(at uint32) (a action, ok bool) {
-	e := b.run.Event(int(at))
-	if word := firstWord(e.Text); word == "step" || word == "advance" { // a run has thousands of them
-		return action{}, false
-	}
-	a = action{grammar.Recorded(e.Text), b.run.At(int(at)).Later(e.At)}
+	a = action{recorded.At(b.run, int(at)).Done(), b.run.At(int(at)).Later(b.run.Event(int(at)).At)}
 	return a, a.cmd != nil && grammar.Acts(a.cmd) && !slices.Contains(b.refusals, int(at))
 }
 
@@ -132,7 +129,7 @@ func (b *branch) actions(commands []uint32) iter.Seq[action] {
 		counted := false      // the plan was the last action
 		for _, at := range commands {
 			e := b.run.Event(int(at))
-			if next, ok := plannedIn(e.Text); ok {
+			if next, ok := recorded.At(b.run, int(at)).Plan(); ok {
 				if !plan.Depends || len(plan.Lines) > 0 {
 					began, counted = action{grammar.Truncate{}, b.run.At(int(at)).Later(e.At)}, false
 				}
@@ -157,15 +154,6 @@ func (b *branch) actions(commands []uint32) iter.Seq[action] {
 			}
 		}
 	}
-}
-
-// plannedIn returns the plan that a command notes.
-func plannedIn(command string) (plan catalog.Plan, ok bool) {
-	if firstWord(command) != "note" {
-		return plan, false
-	}
-	note, _ := grammar.Recorded(command).(grammar.Note)
-	return catalog.ParsePlan(note.Text)
 }
 
 // actionsBefore returns up to n actions before a moment, the newest one first.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -56,11 +57,15 @@ func (cs *clients) readUpTo(v replay.View) {
 			cs.read = int(commands[next])
 		}
 		switch e := v.Timeline().Event(cs.read); {
-		case e.Type == sm.Command && firstWord(e.Text) == "client":
-			cs.typed, cs.until = grammar.Recorded(e.Text), e.At+notesWithin
+		case e.Type == sm.Command:
+			cs.typed = nil
+			switch c := recorded.At(v.Timeline(), cs.read).Typed; c.(type) {
+			case grammar.Client, grammar.ClientStop:
+				cs.typed, cs.until = c, e.At+notesWithin
+			}
 		case e.Type == sm.Note:
 			cs.note(e.Text)
-		case e.Type == sm.Command, e.At > cs.until:
+		case e.At > cs.until:
 			cs.typed = nil
 		}
 	}

@@ -134,9 +134,7 @@ func (m *Model) completion() complete.Scope {
 // clusterVerbs returns the commands that need a live cluster.
 func clusterVerbs() (out []string) {
 	for _, v := range grammar.Verbs() {
-		switch v.Name {
-		case "run", "step", "finish", "advance", "break", "enable", "disable", "delete", "print", "expect":
-		default:
+		if class := grammar.ClassOf(v.Name); !class.Passive() || class == grammar.NoteClass { // a note is an event
 			out = append(out, v.Name)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/incident/store"
 	"raftscope/replay"
 )
@@ -47,7 +48,7 @@ func reachOf(ctx context.Context, f *grammar.File) *reach {
 // addRecorded adds what some commands of a recording read. Their paths begin in the current folder.
 func (r *reach) addRecorded(ctx context.Context, run replay.View, first int) {
 	for _, at := range run.Commands()[first:] {
-		if forge, ok := grammar.Recorded(run.Timeline().Event(int(at)).Text).(grammar.Forge); ok && forge.From != "" {
+		if forge, ok := recorded.At(run.Timeline(), int(at)).Typed.(grammar.Forge); ok && forge.From != "" {
 			r.addStore(ctx, ".", forge.From)
 		}
 	}

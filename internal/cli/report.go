@@ -17,9 +17,9 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
-	"raftscope/sm"
 )
 
 func newReport(s streams) *cobra.Command {
@@ -118,12 +118,8 @@ func commandsOf(r *recording, warn io.Writer) []string {
 
 // copiedFiles returns the raft.db files that the nodes started with: "n1 with alpha.db".
 func copiedFiles(t *replay.Timeline) (all []string) {
-	for i := range t.Events() {
-		e := t.Event(i)
-		if e.Type != sm.Command || !strings.HasPrefix(e.Text, "forge ") {
-			continue
-		}
-		if forge, ok := grammar.Recorded(e.Text).(grammar.Forge); ok && forge.From != "" {
+	for _, at := range t.View().Commands() {
+		if forge, ok := recorded.At(t, int(at)).Done().(grammar.Forge); ok && forge.From != "" {
 			all = append(all, strings.Join(forge.Nodes, " and ")+" with "+filepath.Base(forge.From))
 		}
 	}

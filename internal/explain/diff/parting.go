@@ -3,6 +3,7 @@ package diff
 import (
 	"strings"
 
+	"raftscope/internal/grammar"
 	"raftscope/sm"
 )
 
@@ -79,14 +80,7 @@ func sameCommand(a, b string) bool {
 
 // isPassive reports whether an event is a note, or a command that does nothing to the cluster.
 func isPassive(e *sm.Event) bool {
-	if e.Type != sm.Command {
-		return e.Type == sm.Note
-	}
-	switch word, _, _ := strings.Cut(e.Text, " "); word {
-	case "step", "advance", "run", "finish", "note", "break", "enable", "disable", "delete":
-		return true
-	}
-	return false
+	return e.Type == sm.Note || e.Type == sm.Command && grammar.ClassOf(e.Text).Passive()
 }
 
 // isRemark reports whether an event is a note or a command, and not something that the cluster did.

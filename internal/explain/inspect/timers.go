@@ -2,9 +2,8 @@ package inspect
 
 import (
 	"slices"
-	"strings"
-	"time"
 
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,37 +19,13 @@ type timeouts struct {
 	firstLeader                string  // only this node campaigns, until it has won
 }
 
-// timeoutsOf reads the command that has started the cluster. It leaves out the defaults.
+// timeoutsOf returns the timeouts of a run. ok is false if it does not record them.
 func timeoutsOf(v replay.View) (t timeouts, ok bool) {
-	commands := v.Commands()
-	if len(commands) == 0 || v.Timeline().Dated() {
-		return t, false
-	}
-	options, ok := strings.CutPrefix(v.Timeline().Event(int(commands[0])).Text, "cluster")
-	t = timeouts{heartbeat: 1e9, election: 1e9, lease: 500e6, net: 3e6, quiet: true}
-	for option := range strings.FieldsSeq(options) {
-		name, value, _ := strings.Cut(option, "=")
-		duration := func() sm.Time {
-			d, err := time.ParseDuration(value[strings.LastIndex(".."+value, ".."):]) // the upper end of a range
-			ok = ok && err == nil
-			return sm.Time(d)
-		}
-		switch name {
-		case "HeartbeatTimeout":
-			t.heartbeat = duration()
-		case "ElectionTimeout":
-			t.election = duration()
-		case "LeaderLeaseTimeout":
-			t.lease = duration()
-		case "net":
-			t.net = duration()
-		case "quiet":
-			t.quiet = value == "on"
-		case "leader":
-			t.firstLeader = value
-		}
-	}
-	return t, ok
+	c, ok := recorded.Cluster(v.Timeline())
+	return timeouts{
+		heartbeat: sm.Time(c.HeartbeatTimeout), election: sm.Time(c.ElectionTimeout), lease: sm.Time(c.LeaderLeaseTimeout),
+		net: sm.Time(c.Net.Hi), quiet: c.Quiet, firstLeader: c.Leader,
+	}, ok && !v.Timeline().Dated()
 }
 
 // scaled returns a timeout of a node after the command timeouts. Raft requires at least 5 ms.

@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -14,7 +16,7 @@ import (
 func Brief(v replay.View, i int) string {
 	e := v.Timeline().Event(i)
 	if e.Type == sm.Command {
-		return briefNetwork(e.Text)
+		return briefNetwork(recorded.At(v.Timeline(), i).Done())
 	}
 	m, then := v.Machine(e.Machine), v.Timeline().At(i+1)
 	if !m.Known() {
@@ -82,24 +84,18 @@ func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 }
 
 // briefNetwork says what a command did to the links between the nodes.
-func briefNetwork(command string) string {
-	word, rest, _ := strings.Cut(command, " ")
-	left, right, both := strings.Cut(rest, "|")
-	if !both {
-		left, right, _ = strings.Cut(rest, ">")
-	}
-	from, to := strings.Fields(left), strings.Fields(right)
-	switch {
-	case word == "heal" && rest == "":
-		return "the network works again"
-	case len(from) == 0 || len(to) == 0:
-		return ""
-	case word == "heal":
-		return list(from) + " can reach " + list(to) + " again"
-	case word == "cut" && both:
-		return list(from) + human.Pick(len(from), " is", " are") + " cut off from " + list(to)
-	case word == "cut":
-		return "messages from " + list(from) + " no longer reach " + list(to)
+func briefNetwork(command grammar.Command) string {
+	switch c := command.(type) {
+	case grammar.Heal:
+		if len(c.Left) == 0 {
+			return "the network works again"
+		}
+		return list(c.Left) + " can reach " + list(c.Right) + " again"
+	case grammar.Cut:
+		if c.OneWay {
+			return "messages from " + list(c.Left) + " no longer reach " + list(c.Right)
+		}
+		return list(c.Left) + human.Pick(len(c.Left), " is", " are") + " cut off from " + list(c.Right)
 	}
 	return ""
 }

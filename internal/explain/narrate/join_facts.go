@@ -15,14 +15,14 @@ import (
 
 // This file says how far you can trust a run that is joined from the recordings of real servers.
 
-// recorded returns the servers that have a recording.
-func recorded(j *replay.Join) []replay.JoinedServer {
+// withRecording returns the servers that have a recording.
+func withRecording(j *replay.Join) []replay.JoinedServer {
 	return slices.DeleteFunc(slices.Clone(j.Servers), func(s replay.JoinedServer) bool { return !s.Recorded })
 }
 
 // ClockError says how far the times of a server may be off: "clocks ±40.0 µs". It is empty if only one server is recorded.
 func ClockError(j *replay.Join) string {
-	all := recorded(j)
+	all := withRecording(j)
 	if len(all) < 2 {
 		return ""
 	}
@@ -69,7 +69,7 @@ func JoinWarnings(j *replay.Join) []string {
 	for _, warning := range j.Warnings {
 		lines = append(lines, strings.TrimSuffix(warning, "."))
 	}
-	several := len(recorded(j)) > 1
+	several := len(withRecording(j)) > 1
 	for _, s := range j.Servers {
 		switch {
 		case !s.Recorded:
@@ -89,7 +89,7 @@ func JoinSummary(j *replay.Join, end sm.Time) string {
 	var b strings.Builder
 	c := j.Calendar(end)
 	fmt.Fprintf(&b, "%s, %s to %s %s (%s)\n\n",
-		human.Plural(len(recorded(j)), "server"), c.Full(0), c.Short(end), c.Zone(), human.Duration(end))
+		human.Plural(len(withRecording(j)), "server"), c.Full(0), c.Short(end), c.Zone(), human.Duration(end))
 	b.WriteString(human.Columns("", serverRows(j)))
 	b.WriteByte('\n')
 	b.WriteString(human.Columns("", clockRows(j, end)))
@@ -133,7 +133,7 @@ func serverRows(j *replay.Join) [][]string {
 // clockRows says how exact and how complete the recording of each server is.
 func clockRows(j *replay.Join, end sm.Time) [][]string {
 	rows := [][]string{{"SERVER", "CLOCK", "DRIFT", "ERROR", "RECEIVED", "UNLINKED", "LOST"}}
-	for _, s := range recorded(j) {
+	for _, s := range withRecording(j) {
 		clock, drift, margin := "its own", "-", "-"
 		if s.ClockOf == s.Node {
 			clock = "reference"

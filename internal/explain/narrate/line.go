@@ -6,6 +6,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -26,7 +28,7 @@ func Line(t *replay.Timeline, i int) string {
 			return death(&e)
 		}
 	case sm.Command:
-		if strings.HasPrefix(e.Text, "heal") {
+		if _, heals := recorded.At(t, i).Done().(grammar.Heal); heals {
 			return stillWaiting(v)
 		}
 	case sm.Note:

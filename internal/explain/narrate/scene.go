@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -234,11 +235,8 @@ func (s *scene) in(word string, due sm.Time) string {
 // simulated reports whether the network was simulated. Every message that will arrive then has an
 // arrival time.
 func (s *scene) simulated() bool {
-	if s.t.Events() == 0 {
-		return false
-	}
-	e := s.t.Event(0)
-	return e.Type == sm.Command && strings.HasPrefix(e.Text, "cluster")
+	_, ok := recorded.Cluster(s.t)
+	return ok
 }
 
 // simulatedDisks reports whether a crash leaves nothing of an unfinished disk operation.

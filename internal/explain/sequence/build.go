@@ -8,6 +8,8 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -125,25 +127,31 @@ func (b *builder) held(e *sm.Event, m *replay.Machine) {
 // command adds a command about faults. Those that cut links or freeze nodes also get a note. What the others do shows
 // in what happens next.
 func (b *builder) command(e *sm.Event, before replay.View) {
-	word, rest, _ := strings.Cut(e.Text, " ")
-	node, _, _ := strings.Cut(rest, " ")
-	if frozen := before.Node(node).Frozen; word == "freeze" && frozen || word == "thaw" && !frozen {
-		return // the cluster refused it
+	c, text := recorded.At(before.Timeline(), before.Events()), human.Clip(e.Text, labelMax)
+	noteOn := func(node string) {
+		b.note(&sm.Event{At: e.At, Node: node}, before.Newest(catalog.Node, node).Machine, Fault, text)
 	}
-	text := human.Clip(e.Text, labelMax)
-	switch word {
-	case "cut", "heal", "freeze", "thaw":
-		if node == "" { // heal
-			node = anyCut(before)
+	switch done := c.Done().(type) {
+	case grammar.Cut:
+		noteOn(done.Left[0])
+	case grammar.Heal:
+		if len(done.Left) == 0 {
+			done.Left = []string{anyCut(before)}
 		}
-		m := before.Newest(catalog.Node, node)
-		b.note(&sm.Event{At: e.At, Node: node}, m.Machine, Fault, text)
-	case "hold", "release", "drop", "delay", "duplicate", "reorder", "corrupt", "fail", "disk":
+		noteOn(done.Left[0])
+	case grammar.Freeze:
+		noteOn(done.Node)
+	case grammar.Thaw:
+		noteOn(done.Node)
+	case grammar.Fault:
+		if done.Verb == grammar.CrashAt { // the node's lane shows the crash
+			return
+		}
+	case grammar.Release, grammar.Disk:
 	default:
 		return
 	}
-	ends := word == "heal" || word == "thaw" || word == "release" || strings.HasSuffix(rest, " heal")
-	b.Commands = append(b.Commands, Command{e.At, text, ends})
+	b.Commands = append(b.Commands, Command{e.At, text, c.Class == grammar.RepairClass})
 }
 
 // anyCut returns a node with links that are cut, or "". A node that is cut off from the majority comes first.

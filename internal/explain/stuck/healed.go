@@ -2,9 +2,12 @@ package stuck
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -62,7 +65,7 @@ func (m moment) isCleared(rule string, op replay.MachineView) bool {
 		if int(at) < op.BornEvent() {
 			break
 		}
-		if text := m.Timeline().Event(int(at)).Text; text == "clear all" || text == "clear "+strings.TrimPrefix(rule, "rule ") {
+		if c, ok := recorded.At(m.Timeline(), int(at)).Typed.(grammar.Clear); ok && (c.All || rule == "rule "+strconv.Itoa(c.Rule)) {
 			return true
 		}
 	}

@@ -2,10 +2,10 @@ package stuck
 
 import (
 	"fmt"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -64,15 +64,10 @@ func (m moment) after(op replay.MachineView) replay.View {
 	return m.Timeline().At(int(events[len(events)-1]) + 1)
 }
 
-// trailingLogs returns the option, with its value if the cluster command sets it. Real servers do not record it.
+// trailingLogs returns the option with its value. Real servers do not record that.
 func (m moment) trailingLogs() string {
-	const name = "TrailingLogs"
-	if commands := m.Commands(); len(commands) > 0 {
-		for option := range strings.FieldsSeq(m.Timeline().Event(int(commands[0])).Text) {
-			if strings.HasPrefix(option, name+"=") {
-				return human.Clip(option, reasonMax)
-			}
-		}
+	if options, ok := recorded.Cluster(m.Timeline()); ok {
+		return fmt.Sprintf("TrailingLogs=%d", options.TrailingLogs)
 	}
-	return name
+	return "TrailingLogs"
 }

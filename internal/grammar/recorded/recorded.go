@@ -15,6 +15,7 @@ import (
 
 	"raftscope/internal/grammar"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Timeline is a *replay.Timeline.
@@ -49,6 +50,12 @@ func (c Command) Done() grammar.Command {
 		return nil
 	}
 	return c.Typed
+}
+
+// Plan returns the plan that a command notes. ok is false for all other commands.
+func (c Command) Plan() (plan catalog.Plan, ok bool) {
+	note, _ := c.Typed.(grammar.Note)
+	return catalog.ParsePlan(note.Text)
 }
 
 // At returns the command of an event. It is the zero Command for other events.

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/hunt/search"
 	"raftscope/internal/script/scenario"
 	"raftscope/replay"
@@ -153,7 +154,7 @@ func coverageOf(v replay.View) Coverage {
 func faultOfEvent(t *replay.Timeline, e sm.Event) (f fault, ok bool) {
 	switch {
 	case e.Type == sm.Command:
-		return faultOfCommand(e.Text)
+		return faultOfCommand(recorded.Parse(t, e.Text).Typed)
 	case e.Type == sm.Attributed && e.Key == catalog.AttrFault:
 		return faultOfOperation(catalog.ByName(t.Machine(e.Machine).Kind().Name()), e.Text)
 	}

@@ -1,8 +1,7 @@
 package random
 
 import (
-	"strings"
-
+	"raftscope/internal/grammar"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -43,45 +42,40 @@ func (f fault) String() string {
 	}[f]
 }
 
-func verbOf(command string) string {
-	verb, _, _ := strings.Cut(command, " ")
-	return verb
-}
-
 // faultOfCommand returns the fault that a command injects at once. A rule only counts when it hits an
 // operation: see faultOfOperation.
-func faultOfCommand(command string) (f fault, ok bool) {
-	switch verbOf(command) {
-	case "cut":
+func faultOfCommand(command grammar.Command) (f fault, ok bool) {
+	switch c := command.(type) {
+	case grammar.Cut:
 		return faultCut, true
-	case "crash":
-		return faultCrash, strings.Count(command, " ") == 1
-	case "stop":
+	case grammar.Crash:
+		return faultCrash, true
+	case grammar.Stop:
 		return faultStop, true
-	case "freeze":
-		if strings.HasSuffix(command, " fully") {
+	case grammar.Freeze:
+		if c.Fully {
 			return faultClock, true
 		}
 		return faultFreeze, true
-	case "add", "promote", "demote", "remove":
+	case grammar.Change:
 		return faultMembers, true
-	case "snapshot":
+	case grammar.Snapshot:
 		return faultSnapshot, true
-	case "restore":
+	case grammar.Restore:
 		return faultRestore, true
-	case "transfer":
+	case grammar.Transfer:
 		return faultTransfer, true
-	case "elect":
+	case grammar.Elect:
 		return faultElect, true
-	case "timeouts":
+	case grammar.Timeouts:
 		return faultClock, true
-	case "forge":
+	case grammar.Forge:
 		return faultForge, true
-	case "disk":
-		if strings.HasSuffix(command, " full") {
+	case grammar.Disk:
+		if c.State == grammar.DiskFull {
 			return faultFull, true
 		}
-		return faultUnreadable, !strings.HasSuffix(command, " heal")
+		return faultUnreadable, c.State == grammar.DiskUnreadable
 	}
 	return 0, false
 }

@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -106,15 +107,17 @@ func outlineClause(v replay.View, i int) string {
 // faultClause says which fault hits what at event i, or what an operator does. It is empty for other events.
 func faultClause(v replay.View, i int) string {
 	e := v.Timeline().Event(i)
-	switch {
-	case e.Type == sm.Command && strings.HasPrefix(e.Text, "cut "):
+	switch c := recorded.At(v.Timeline(), i).Done().(type) {
+	case grammar.Cut:
 		return narrate.Brief(v, i)
-	case e.Type == sm.Command && strings.HasPrefix(e.Text, "hold "):
-		return nextHold(v, i)
-	case e.Type == sm.Command:
-		if f, ok := grammar.Recorded(e.Text).(grammar.Forge); ok {
-			return "the files of " + strings.Join(f.Nodes, " and ") + " are forged"
+	case grammar.Fault:
+		if c.Verb == grammar.Hold {
+			return nextHold(v, i)
 		}
+	case grammar.Forge:
+		return "the files of " + strings.Join(c.Nodes, " and ") + " are forged"
+	}
+	switch {
 	case e.Type == sm.Born:
 		switch m := v.Machine(e.Machine); m.Kind().Model() {
 		case catalog.ConfigChange:

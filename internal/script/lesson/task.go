@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -146,7 +147,7 @@ func Actions(t *replay.Timeline, from, to int) (all []string) {
 func commands(t *replay.Timeline, from, to int) iter.Seq2[int, grammar.Command] {
 	return func(yield func(int, grammar.Command) bool) {
 		for _, at := range t.At(to).Commands()[len(t.At(min(from, to)).Commands()):] {
-			if c := grammar.Recorded(t.Event(int(at)).Text); c != nil && !yield(int(at), c) {
+			if c := recorded.At(t, int(at)).Typed; c != nil && !yield(int(at), c) {
 				return
 			}
 		}

@@ -259,7 +259,7 @@ func (r *runner) narrate() {
 	for ; r.told < t.Events(); r.told++ {
 		e := t.Event(r.told)
 		r.tellBroken(t.At(r.told).Later(e.At))
-		if e.Type == sm.Command && r.planned && !strings.HasPrefix(e.Text, "note ") {
+		if e.Type == sm.Command && r.planned && grammar.ClassOf(e.Text) != grammar.NoteClass {
 			r.w.event(e.At, "> "+e.Text)
 		} else if text := narrate.Line(t, r.told); text != "" {
 			r.w.event(e.At, text)

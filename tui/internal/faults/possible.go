@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/dialog"
@@ -60,10 +61,8 @@ func (b *builder) nextAddress(name string) string {
 		if life.Known() && at < slices.Max(life.Events()) {
 			break
 		}
-		if text := b.Timeline().Event(int(at)).Text; strings.HasPrefix(text, "address ") {
-			if c, ok := grammar.Recorded(text).(grammar.Address); ok && c.Node == name {
-				return c.Address
-			}
+		if c, ok := recorded.At(b.Timeline(), int(at)).Done().(grammar.Address); ok && c.Node == name {
+			return c.Address
 		}
 	}
 	return ""

@@ -8,6 +8,8 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -72,8 +74,9 @@ func isDescribed(t *replay.Timeline, i int, says cond.Says) bool {
 		return false
 	}
 	e, line := t.Event(i), t.Describe(i, false)
+	_, awaits := recorded.At(t, i).Typed.(grammar.RunUntil)
 	switch {
-	case e.Type == sm.Command && strings.HasPrefix(e.Text, "run ") && hasWords(e.Text, says.Text):
+	case awaits && hasWords(e.Text, says.Text):
 		return strings.HasPrefix(plain(e.Text), plain(says.Text))
 	case e.Type == sm.Log && !strings.Contains(says.Text, "="):
 		line = emptyFields.ReplaceAllString(line, "")

@@ -4,8 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/tui/internal/find"
 )
 
@@ -72,8 +73,11 @@ func (l *list) next(i, dir int, until time.Time) (int, find.State) {
 // repeats reports whether an event is the same step as the one before. While the clock runs, the cockpit sends several
 // each second, and in an idle cluster they would fill the list.
 func (l *list) repeats(i int) bool {
-	isStep := func(e sm.Event) bool { return e.Type == sm.Command && e.Text == "step 1" }
-	return i > 0 && isStep(l.t.Event(i)) && isStep(l.t.Event(i-1))
+	isStep := func(i int) bool {
+		step, _ := recorded.At(l.t, i).Typed.(grammar.Step)
+		return step.N == 1
+	}
+	return i > 0 && isStep(i) && isStep(i-1)
 }
 
 // settle moves the cursor to an event that matches: the one that it is on, the nearest one before

@@ -34,7 +34,7 @@ func (d *digest) read(v replay.View) {
 	}
 	commands := v.Commands()
 	for _, i := range commands[sort.Search(len(commands), func(k int) bool { return int(commands[k]) >= d.next }):] {
-		if command(t.Event(int(i)).Text) != "" {
+		if command(t, int(i)) != "" {
 			d.events = append(d.events, int(i))
 		}
 	}
@@ -67,7 +67,7 @@ func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
 		case e.Type != sm.Command:
 			l.text = s.Alias.In(narrate.Sentence(v, narrate.Notable(t, i)))
 		case !slices.Contains(s.Refused, i):
-			l.text = command(e.Text)
+			l.text = command(t, i)
 		}
 		if l.text == "" {
 			continue

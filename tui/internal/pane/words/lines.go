@@ -6,9 +6,10 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
-	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"
@@ -49,7 +50,7 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 			case known >= 0:
 				l.text, l.machine = old[known].text, old[known].machine
 			case part.Command:
-				l.text = command(t.Event(part.From).Text)
+				l.text = command(t, part.From)
 			default:
 				l.machine = subject(t, part)
 				l.text = s.Alias.In(narrate.Sentence(v, narrate.Instant(t, part.From, part.To)))
@@ -87,17 +88,17 @@ func subject(t *replay.Timeline, part narrate.Part) *replay.Machine {
 }
 
 // command returns the line for a command whose effects have none. It is empty for commands that
-// only let time pass, for plans, which the cockpit shows by itself, and for refused commands, which
-// would have effects at once otherwise.
-func command(text string) string {
-	if _, plan := catalog.ParsePlan(strings.TrimPrefix(text, "note ")); plan {
+// only let time pass, for plans, which the cockpit shows by itself, and for refused commands.
+func command(t *replay.Timeline, event int) string {
+	c := recorded.At(t, event)
+	if _, isPlan := c.Plan(); isPlan || c.Refused || c.Class == grammar.WaitClass {
 		return ""
 	}
-	switch word, _, _ := strings.Cut(text, " "); word {
-	case "step", "finish", "advance", "run", "write", "read", "crash", "restart", "stop":
+	switch c.Typed.(type) {
+	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Stop: // their effects always have a line
 		return ""
 	}
-	return string(theme.Fault) + " " + grid.Clean(human.Clip(text, commandMax))
+	return string(theme.Fault) + " " + grid.Clean(human.Clip(t.Event(event).Text, commandMax))
 }
 
 // story returns the lines for a number of rows, and which one is the present. The present may take
