@@ -21,8 +21,11 @@ type calm struct {
 	lost  bool // a fault could not be read, so it may still be at work
 	forge bool // a user has written the files of a node
 
-	stopping []string // nodes that were told to stop since their last start. Raft's shutdown can hang.
+	stopping []string              // nodes that were told to stop since their last start. Raft's shutdown can hang.
+	disks    map[string]diskFaults // by node. No event shows those of a node that is down.
 }
+
+type diskFaults struct{ full, unreadable bool }
 
 // faultRule is a fault rule that is not cleared.
 type faultRule struct {
@@ -57,6 +60,8 @@ func (c *calm) command(e *sm.Event, cmd recorded.Command) {
 		c.addRule(cmd)
 	case grammar.Clear:
 		c.rules = slices.DeleteFunc(c.rules, func(r faultRule) bool { return r.clearedBy(cmd) })
+	case grammar.Disk:
+		c.setDisk(cmd)
 	case grammar.Stop:
 		if len(c.stopping) < NodesMax && !slices.Contains(c.stopping, cmd.Node) {
 			c.stopping = append(c.stopping, cmd.Node)
@@ -65,6 +70,17 @@ func (c *calm) command(e *sm.Event, cmd recorded.Command) {
 	c.lost = c.lost || cmd.Class == grammar.FaultClass && cmd.Typed == nil
 	c.forge = c.forge || cmd.Class == grammar.EditClass
 	c.disturb(e, 0)
+}
+
+func (c *calm) setDisk(cmd grammar.Disk) {
+	if c.disks == nil {
+		c.disks = map[string]diskFaults{}
+	}
+	if d := c.disks[cmd.Node]; cmd.State == grammar.DiskHeal {
+		delete(c.disks, cmd.Node)
+	} else if len(c.disks) < NodesMax {
+		c.disks[cmd.Node] = diskFaults{d.full || cmd.State == grammar.DiskFull, d.unreadable || cmd.State == grammar.DiskUnreadable}
+	}
 }
 
 // started handles the start of a node.

@@ -6,7 +6,7 @@ import (
 	"raftscope/sm"
 )
 
-// noteCommand remembers a command for later questions.
+// noteCommand remembers a command that was not refused, for later questions.
 func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	c := recorded.Parse(t, e.Text)
 	switch c.Typed.(type) {
@@ -21,8 +21,8 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	t.live.calm.command(e, c)
 }
 
-// Faults returns the positions of the commands that inject a fault, such as cut and freeze. The
-// caller must not change the slice.
+// Faults returns the positions of the commands that inject a fault, such as cut and freeze, without refused ones.
+// The caller must not change the slice.
 func (v View) Faults() []uint32 {
 	all := v.t.faults.all()
 	return all[:before(all, v.n)]

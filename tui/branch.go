@@ -221,7 +221,7 @@ func (b *branch) leaveWalk(w *walk.Walk) {
 }
 
 // refused remembers that the cluster refused the newest command, which began after some events.
-// The events do not tell: a command is recorded before it runs. If something happened after it, it was not refused, but failed later.
+// The events do not always tell: a command is recorded before it runs. If something happened after it, it was not refused, but failed later.
 func (b *branch) refused(since int) {
 	t := b.run
 	if last := t.Events() - 1; last >= since && t.Event(last).Type == sm.Command {

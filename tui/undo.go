@@ -39,7 +39,7 @@ func (m *Model) undo(n int, then func() tea.Cmd) tea.Cmd {
 	})
 }
 
-// findRefusals learns which commands up to the moment on the screen were refused. The events do not tell.
+// findRefusals learns which commands up to the moment on the screen were refused. The events do not always tell.
 func (m *Model) findRefusals(then func() tea.Cmd) tea.Cmd {
 	b, at, brancher := m.branch, m.scene.View, m.branches.brancher
 	return m.do(job{cmd: grammar.Undo{N: 1}, forks: true, task: func(ctx context.Context) finish {

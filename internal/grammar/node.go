@@ -23,3 +23,28 @@ type Node struct {
 
 // VoterWord is the Suffrage of a voter.
 const VoterWord = "voter"
+
+// NodeOf returns the one node whose own state decides whether a command is possible, or "". See Node.Refuses.
+func NodeOf(c Command) string {
+	switch c := c.(type) {
+	case Stop:
+		return c.Node
+	case Crash:
+		return c.Node
+	case Restart:
+		return c.Node
+	case Freeze:
+		return c.Node
+	case Thaw:
+		return c.Node
+	case Disk:
+		return c.Node
+	case Address:
+		return c.Node
+	case Snapshot:
+		return c.Node
+	case Elect:
+		return c.Node
+	}
+	return ""
+}

@@ -8,6 +8,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 )
 
@@ -31,6 +32,9 @@ func Recorded(v replay.View) (lines []string, err error) {
 		}
 		if forge, ok := cmd.(grammar.Forge); ok && forge.From != "" {
 			return nil, fmt.Errorf("it starts from the file %s", forge.From)
+		}
+		if recorded.At(t, int(i)).Refused && end == e.At {
+			continue
 		}
 		s.add(cmd, t.At(int(i)+1), after.Later(end))
 	}

@@ -1,0 +1,91 @@
+package replay
+
+import (
+	"slices"
+
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// A command is recorded before it runs, and no event says that the cluster refused it. This file derives that. A refused
+// command has no events, and no virtual time passes until the next command. So any event before that one proves that it ran.
+
+// takeCommand handles the command at a position.
+func (t *Timeline) takeCommand(e *sm.Event, at uint32) {
+	t.commands.append(at)
+	t.unproven = nil
+	before, c := View{t: t, n: at}, recorded.Parse(t, e.Text)
+	switch line := before.clusterLine(); {
+	case line == nil || e.Seq != uint64(at)+1 || c.Class.Passive(): // without all events, the state is not known
+	case before.refuses(c.Typed), !line.wall && before.showsAtOnce(c.Typed):
+		recorded.SetRefused(t, int(at), true)
+		if !line.wall { // the wall clock brings events anyway
+			t.unproven = &wholeEvent{at, *e}
+		}
+		return
+	}
+	t.noteCommand(e, at)
+}
+
+// proveCommand withdraws the refusal of the newest command, if the event after it shows that it ran or may have run.
+func (t *Timeline) proveCommand(next *sm.Event) {
+	if c := t.unproven; next.Type != sm.Command || next.Seq != c.event.Seq+1 {
+		t.unproven = nil
+		recorded.SetRefused(t, int(c.row), false)
+		t.noteCommand(&c.event, c.row)
+	}
+}
+
+// showsAtOnce reports whether a command always has an event before the next command, unless it is refused.
+func (v View) showsAtOnce(c grammar.Command) bool {
+	switch c := c.(type) {
+	case grammar.Write, grammar.Read, grammar.Start, grammar.Restart, grammar.Forge, grammar.Recover, grammar.Change, grammar.Transfer, grammar.Restore:
+		return true
+	case grammar.Fault:
+		return c.Machine.Form != 0
+	case grammar.Timeouts:
+		return v.runsRaft(c.Node)
+	case grammar.Disk:
+		return v.runsRaft(c.Node)
+	}
+	return false
+}
+
+func (v View) runsRaft(node string) bool {
+	n := v.Node(node)
+	return n.Up && n.Role != catalog.Alone
+}
+
+// refuses reports whether the state of the cluster rules a command out. Only the writer may call it, for the newest event.
+func (v View) refuses(c grammar.Command) bool {
+	rules := v.t.live.calm.rules
+	switch c := c.(type) {
+	case grammar.Fault:
+		return c.Machine.Form == 0 && len(rules) == faultRulesMax || c.Machine.Form != 0 && !v.Find(c.Machine).Known()
+	case grammar.Clear:
+		return !slices.ContainsFunc(rules, func(r faultRule) bool { return r.clearedBy(c) })
+	case grammar.Release:
+		if c.All {
+			return len(v.t.held.set(v.n)) == 0
+		}
+		m := v.Find(c.Machine)
+		return !m.Known() || !m.IsHeld()
+	case grammar.Heal:
+		return len(c.Left) > 0 && !slices.ContainsFunc(v.t.linksOf(grammar.Cut(c)), func(l link) bool { return v.IsCut(l.from, l.to) })
+	}
+	name := grammar.NodeOf(c)
+	if name == "" || name == grammar.LeaderNode {
+		return false
+	}
+	is, disk := v.Node(name), v.t.live.calm.disks[name]
+	alone := is.Up && is.Role == catalog.Alone
+	n := grammar.Node{Up: is.Up && !alone, Queue: alone, Stopping: is.Up && is.Stopping, Frozen: is.Up && is.Frozen, Full: disk.full, Lost: disk.unreadable}
+	if n.Refuses(c) == nil {
+		return false
+	}
+	// No event says that an abrupt stop has begun, or that a queue is closing.
+	n.Stopping = n.Stopping || alone || n.Up && slices.Contains(v.t.live.calm.stopping, name)
+	return n.Refuses(c) != nil
+}
