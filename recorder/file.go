@@ -52,6 +52,7 @@ type FileOptions struct {
 // sm.Sink that never disturbs the run: after the first error, Take still accepts
 // events but drops them. The part written before stays readable.
 type File struct {
+	runEnd
 	opt FileOptions
 
 	mu      sync.Mutex
@@ -67,6 +68,9 @@ type File struct {
 	err     error
 	closed  bool
 }
+
+// runEnd lets a File embed the end of its run without an exported field.
+type runEnd = wire.RunEnd
 
 // output is the part of os.File that File uses.
 type output interface {
@@ -327,7 +331,7 @@ func (f *File) finish() error {
 	if err := f.enc.Flush(); err != nil {
 		return err
 	}
-	f.sum.Index, f.sum.Frames = f.size, uint64(len(f.index))
+	f.sum.Index, f.sum.Frames, f.sum.End = f.size, uint64(len(f.index)), wire.EndOf(f)
 	tail, err := f.footer()
 	if err != nil {
 		return err

@@ -62,7 +62,7 @@ func (v View) broken() []brokenAt {
 // EndNote is the text of the note in View.Ending.
 const EndNote = "the run ends here"
 
-// Ending returns the events that a recording needs after those of v, or nil. A recording ends with its last event, so it would
+// Ending returns the events that a recording needs after those of v, or nil. Earlier releases stop at the last event, so they would
 // lose a violation in the silence after that. The events are those of the command note, so the run can still be repeated.
 func (v View) Ending() []sm.Event {
 	if len(v.broken()) == len(v.t.brokenBefore(v.n)) {

@@ -14,6 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/app"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/shrink"
@@ -134,5 +135,6 @@ func (f *failure) record(path string) error {
 	}
 	cluster := &events[v.Commands()[0]]
 	cluster.Text = f.portable(cluster.Text)
+	wire.SetEnd(rec, v.Now())
 	return errors.Join(save.NewWriter(rec).Take(append(events, v.Ending()...)), rec.Close())
 }

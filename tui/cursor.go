@@ -101,8 +101,8 @@ func (c cursor) toDayTime(d replay.DayTime) trip {
 func (c cursor) hop(dir int) trip {
 	t, here := c.run, c.scene.View.Events()
 	to, ok := t.NextVisible(here, dir)
-	isPast := func(events int) bool { return c.live && t.At(events).Now() < c.scene.Last.Now() }
-	if dir < 0 && (c.now || c.moment.later > 0) {
+	isPast := func(events int) bool { return (c.live || !c.cluster) && t.At(events).Now() < c.scene.Last.Now() }
+	if dir < 0 && (c.now || c.moment.later > 0 || c.moment.end && isPast(here)) {
 		if last, found := t.NextVisible(to, 1); found && t.At(last).Now() < c.scene.View.Now() {
 			to, ok = last, true
 		}
@@ -112,7 +112,7 @@ func (c cursor) hop(dir int) trip {
 		return trip{moves: true, to: moment{events: to}}
 	case ok:
 		return c.jump(to)
-	case dir > 0 && (here < t.Events() || c.live && !c.moment.end):
+	case dir > 0 && (here < t.Events() || (c.live || isPast(here)) && !c.moment.end):
 		return c.jump(t.Events())
 	default:
 		return trip{say: c.edge(dir > 0)}

@@ -153,7 +153,7 @@ func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error
 	got.Damage, got.Lost, got.Complete = file.damage, file.lost, file.complete
 	got.Violations = append([]rules.Violation{}, w.Violations()...)
 	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
-	c.liveness.addTo(got)
+	c.liveness.addTo(got, file.end)
 	if got.Derived {
 		for _, r := range rules.All() {
 			got.Undecided = append(got.Undecided, rules.Undecided{Rule: r.Name, Reason: "server logs do not show all events", Times: 1})

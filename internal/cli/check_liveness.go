@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/grammar/runend"
 	"raftscope/replay"
 	"raftscope/replay/frames"
 	"raftscope/replay/rules"
@@ -72,10 +73,13 @@ func (l *livenessCheck) end(undecided string) {
 	l.past, l.undecided = nil, undecided
 }
 
-// addTo adds the result to that of the other rules, after the last event.
-func (l *livenessCheck) addTo(got *checkJSON) {
+// addTo adds the result to that of the other rules, after the last event. end is the one that the recording states, or 0.
+func (l *livenessCheck) addTo(got *checkJSON, end sm.Time) {
 	if l.past != nil {
 		l.past.EndInstant()
+		if got.Complete && got.Lost == 0 {
+			runend.Set(l.past, end)
+		}
 		got.Stuck = stuck.At(stuck.End(l.past.View()))
 		got.Diverged = finding.Diverged(l.past.View())
 		got.diagnoses = finding.ExplainRules(l.past.View())

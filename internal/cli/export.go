@@ -171,7 +171,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	if sink.exporter == nil {
 		return got, j.noEvents(len(got.damage) > 0)
 	}
-	if err := sink.exporter.End(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost}); err != nil {
+	if err := sink.exporter.End(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost, At: got.end}); err != nil {
 		return got, writing(err)
 	}
 	return got, ctx.Err() // an interrupt during the end must not leave a file either

@@ -33,6 +33,7 @@ type infoJSON struct {
 	Attributes uint64            `json:"attributes"`
 	Violations uint64            `json:"violations"`
 	Last       sm.Time           `json:"last"` // virtual time of the last event, ns
+	Ended      sm.Time           `json:"ended,omitempty"`
 	Nodes      []string          `json:"nodes"`
 	Digest     string            `json:"digest"` // of the whole run if the recording is complete, else of the intact events
 	Damage     []damageJSON      `json:"damage"`
@@ -93,7 +94,7 @@ func readInfo(ctx context.Context, in *runFiles, warn io.Writer) (*infoJSON, err
 	info, h := &c.info, file.header
 	info.Format, info.Start, info.Seed, info.Payload, info.Versions = h.Format, h.Start, h.Seed, cmp.Or(h.Payload, "whole"), h.Versions
 	info.Size, info.Frames, info.Complete, info.Damage, info.Lost = file.size, file.frames, file.complete, file.damage, file.lost
-	info.Digest = cmp.Or(file.digest, c.digest).String()
+	info.Digest, info.Ended = cmp.Or(file.digest, c.digest).String(), file.end
 	info.Nodes = slices.AppendSeq([]string{}, maps.Keys(c.nodes))
 	slices.Sort(info.Nodes)
 	if info.Join = c.facts.Join(); info.Join != nil {
@@ -174,6 +175,9 @@ func (info *infoJSON) write(w io.Writer) error {
 		row("complete", "%s", complete)
 	}
 	row("events", "%d, until %s", info.Events, human.Instant(info.Last))
+	if info.Ended > info.Last {
+		row("ended", "at %s", human.Instant(info.Ended))
+	}
 	row("machines", "%d", info.Machines)
 	row("links", "%d", info.Links)
 	row("attributes", "%d", info.Attributes)

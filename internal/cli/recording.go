@@ -165,7 +165,7 @@ func (r *recording) viewAt(flag, at string) (replay.View, error) {
 	if d, err := time.ParseDuration(at); err == nil && d >= 0 {
 		asked := sm.Time(d)
 		if last := t.View().Now(); asked > last {
-			fmt.Fprintf(r.warn, "raftscope: --%s: %s is after the end, so the last event counts, at %s\n", flag, at, human.Instant(last))
+			fmt.Fprintf(r.warn, "raftscope: --%s: %s is after the end, so the end counts, at %s\n", flag, at, human.Instant(last))
 			return t.View(), nil
 		}
 		if d%time.Microsecond == 0 {

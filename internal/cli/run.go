@@ -14,6 +14,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
 	"raftscope/internal/script/scenario"
@@ -190,6 +191,7 @@ func runOnce(ctx context.Context, file *grammar.File, s streams, f recordFlags, 
 	}
 	opt.Out = rec
 	verdict, err := scenario.Run(ctx, file, s.out, opt)
+	wire.SetEnd(rec, verdict.Status.At)
 	broken := rec.Err()
 	if closed := rec.Close(); err == nil {
 		err = closed

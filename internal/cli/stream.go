@@ -21,6 +21,7 @@ type streamed struct {
 	frames   int
 	digest   sm.Digest // zero unless the recording has its own
 	complete bool
+	end      sm.Time // of the run; zero unless the recording states it
 	damage   []damageJSON
 	lost     uint64 // events
 }
@@ -56,7 +57,7 @@ func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, 
 	if err := streamFrames(ctx, file, to); err != nil {
 		return streamed{}, fmt.Errorf("read %s: %w", path, err)
 	}
-	got := streamed{header: file.Header(), size: file.Size(), frames: file.Frames(), complete: file.Complete(), lost: file.Lost(), damage: []damageJSON{}}
+	got := streamed{header: file.Header(), size: file.Size(), frames: file.Frames(), complete: file.Complete(), end: file.RunEnd(), lost: file.Lost(), damage: []damageJSON{}}
 	if digest, ok := file.Digest(); ok {
 		got.digest = digest
 	}

@@ -73,6 +73,7 @@ func (x *Exporter) Take(events []sm.Event) error {
 
 // End writes the remaining machines, and ends the Writer. It fails with the error of the Writer.
 func (x *Exporter) End(e Ending) error {
+	x.now = max(x.now, e.At)
 	if err := x.begin(); err != nil {
 		return err
 	}

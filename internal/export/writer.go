@@ -30,6 +30,7 @@ type Ending struct {
 	Complete bool      // its writer closed it
 	Digest   sm.Digest // the one that it states, or zero
 	Lost     uint64    // how many events are known to be lost, because it is damaged
+	At       sm.Time   // when the run ended, or zero if the recording does not state it
 }
 
 // Event is an event, with the machines that it names. Their Root can still change, unless it is Late.

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"raftscope/internal/base/files/atomicwrite"
+	"raftscope/internal/base/wire"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -58,6 +59,7 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View) error {
 		}
 	}
 	w.Take(v.Ending()) // the file keeps its error
+	wire.SetEnd(rec, v.Now())
 	return nil
 }
 

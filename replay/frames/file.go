@@ -92,6 +92,9 @@ func (f *File) Complete() bool { return f.complete }
 // events before the recorder removed any payload.
 func (f *File) Digest() (sm.Digest, bool) { return f.summary.Digest, f.complete }
 
+// RunEnd returns when the run ended, or 0 if the recording does not state it.
+func (f *File) RunEnd() sm.Time { return f.summary.End }
+
 // Size returns the size of the file in bytes, when it was opened or last followed.
 func (f *File) Size() int64 { return f.size }
 

@@ -110,6 +110,7 @@ type Summary struct {
 	Seed       uint64
 	Digest     sm.Digest // of all events, before payload is removed
 	Last       sm.Time   // of the newest event
+	End        sm.Time   // when the run ended; 0: not stored
 }
 
 const (
@@ -132,6 +133,9 @@ func AppendEnd(b []byte, s Summary) []byte {
 		s.Violations, s.Seed, uint64(s.Digest), uint64(s.Last)} {
 		b = binary.LittleEndian.AppendUint64(b, x)
 	}
+	if s.End > 0 {
+		b = binary.LittleEndian.AppendUint64(b, uint64(s.End))
+	}
 	b = binary.LittleEndian.AppendUint32(b, uint32(len(b)-start+TrailerLen))
 	b = append(b, endMagic...)
 	Seal(b[start:], FrameHeader{Kind: FrameEnd, Unpacked: uint32(len(b) - start - FrameHeaderLen)})
@@ -149,6 +153,9 @@ func ParseEnd(payload []byte) (Summary, error) {
 	c := cursor{b: payload}
 	s := Summary{Index: int64(c.uint64()), Frames: c.uint64(), Events: c.uint64(), Machines: c.uint64(), Links: c.uint64(),
 		Attributes: c.uint64(), Violations: c.uint64(), Seed: c.uint64(), Digest: sm.Digest(c.uint64()), Last: sm.Time(c.uint64())}
+	if len(payload) >= endFieldsLen+8+TrailerLen {
+		s.End = max(0, sm.Time(c.uint64()))
+	}
 	if s.Index < 0 || s.Events > SeqMax {
 		return Summary{}, &Bad{Offset: 0, What: "end frame with numbers out of range", Want: "below 2^63"}
 	}

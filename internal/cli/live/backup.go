@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -80,6 +81,9 @@ func RestoreBackup(path string) { os.Rename(path+previous, path) }
 
 func (b *backup) close() {
 	if b.file != nil {
+		if v := b.run.View(); v.Events() == b.events {
+			wire.SetEnd(b.file, v.Now())
+		}
 		b.file.Close()
 	}
 	b.run, b.file = nil, nil

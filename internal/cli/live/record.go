@@ -12,6 +12,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -160,6 +161,7 @@ func (r *recording) close(run replay.View) (err error) {
 	}
 	if r.file != nil {
 		r.file.Take(run.Ending()) // the file keeps its error
+		wire.SetEnd(r.file, run.Now())
 		err = r.file.Close()
 	}
 	r.mu.Lock()

@@ -162,7 +162,10 @@ func brokenRules(b *strings.Builder, v replay.View) {
 
 // times writes where the time of a write went. It leaves out parts below a hundredth.
 func times(b *strings.Builder, v replay.View, m *replay.Machine) {
-	_, total := v.Of(m).Motion()
+	motion, total := v.Of(m).Motion()
+	if motion == replay.Running { // Motion stops at the last event
+		total = v.Now() - m.Born()
+	}
 	var rows []string
 	path := latency.Path(v, m)
 	for _, p := range latency.Totals(path) {
@@ -178,7 +181,7 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 		fmt.Fprintf(b, "\n| where the time went | |\n|---|--:|\n%s| **%s** | **%s** |\n", strings.Join(rows, ""), sum, human.Duration(total))
 	}
 	waits(b, path)
-	if len(rows) > 0 && v.Of(m).Open() { // a recording ends with its last event, not when its clock stopped
+	if len(rows) > 0 && v.Of(m).Open() {
 		paragraph(b, "The write had no answer yet at "+human.Instant(v.Now())+", where this page ends. It may have waited much longer.")
 	}
 }

@@ -75,6 +75,7 @@ type Reader struct {
 	digest   sm.Digest
 	summary  Summary
 	ending   recorder.Ending
+	end      sm.Time // of the run, or 0
 }
 
 // NewReader reads the header and the kinds. If there are no kinds, it uses those of the catalog.
@@ -251,6 +252,7 @@ func (r *Reader) readKinds() error {
 func (r *Reader) readEnd() error {
 	l := &r.line
 	r.ending = recorder.Ending{Complete: l.bool("complete", true), Digest: r.digest, Lost: l.uint("lost_at_end", wire.SeqMax-r.last)}
+	r.end = sm.Time(l.int("ended"))
 	stated, has := l.digest("digest")
 	ofLines, differs := l.digest("digest_of_lines")
 	if !differs {

@@ -143,6 +143,7 @@ func (w *Writer) End(e export.Ending) error {
 	if digest != w.digest {
 		o.text("digest_of_lines", w.digest.String())
 	}
+	o.someInt("ended", int64(e.At))
 	// The numbers of the events show all other losses.
 	if gaps := w.last - w.events; e.Complete && e.Lost > gaps {
 		o.someInt("lost_at_end", int64(min(e.Lost-gaps, wire.SeqMax-max(w.last, 1))))

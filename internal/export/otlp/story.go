@@ -43,7 +43,7 @@ func (w *Writer) tell(e export.Event) error {
 
 // endStory writes the root, which says if something is missing from the recording.
 func (w *Writer) endStory(e export.Ending) error {
-	s := w.newSpan("run", w.story.first, w.story.last)
+	s := w.newSpan("run", w.story.first, max(w.story.last, e.At))
 	s.trace, s.id = w.story.ids.traceID(0), w.story.ids.spanID(0)
 	if !e.Complete {
 		s.addText("raftscope.outcome", export.Interrupted.String())

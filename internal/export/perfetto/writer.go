@@ -79,8 +79,9 @@ func (w *Writer) Event(e export.Event) error {
 func (w *Writer) Machine(*export.Machine) error { return nil }
 
 // End implements export.Writer. It ends all slices, because an end has the attributes of its machine.
-func (w *Writer) End(export.Ending) error {
+func (w *Writer) End(e export.Ending) error {
 	w.endInstant()
+	w.out.now = max(w.out.now, e.At)
 	for _, id := range slices.Sorted(maps.Keys(w.open)) {
 		w.end(w.open[id])
 	}

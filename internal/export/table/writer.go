@@ -78,7 +78,7 @@ func (w *Writer) Machine(m *export.Machine) error {
 
 // End implements export.Writer.
 func (w *Writer) End(e export.Ending) error {
-	w.facts.Ending = e
+	w.facts.Ending, w.facts.now = e, max(w.facts.now, e.At)
 	if err := w.runs.add(&w.facts); err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-// Package recorded gives the readers of a run its commands as types, and the options of its cluster.
+// Package recorded gives the readers of a run its commands as types, the options of its cluster, and its end.
 //
 //	if options, ok := recorded.Cluster(timeline); ok {
 //		fmt.Println(options.MaxAppendEntries)
@@ -30,6 +30,7 @@ type Store struct {
 	parsed  sync.Map     // Command by text
 	bytes   atomic.Int64 // of the texts in parsed
 	refused sync.Map     // the keys are positions of events
+	end     atomic.Int64
 }
 
 func (s *Store) store() *Store { return s }
@@ -107,3 +108,9 @@ func SetRefused(t Timeline, event int, refused bool) {
 		t.store().refused.Delete(event)
 	}
 }
+
+// End returns when a run ended. It is 0 while the run continues, and if that is not known. The timeline's newest view has this time.
+func End(t Timeline) sm.Time { return sm.Time(t.store().end.Load()) }
+
+// SetEnd sets what End returns. The timeline must have all events up to that time.
+func SetEnd(t Timeline, at sm.Time) { t.store().end.Store(int64(at)) }

@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/finding"
-	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 )
@@ -25,9 +24,7 @@ func (r *runner) tellBroken(v replay.View) {
 
 // recordTime adds the run's ending, if it needs one. See replay.View.Ending.
 func (r *runner) recordTime() error {
-	v := r.session.Timeline().View()
-	// In virtual time, stuck.End can work out when the clock stopped.
-	if v.Ending() != nil || v.Timeline().WallClock() && len(stuck.At(v.Later(r.session.Status().At))) > 0 {
+	if r.session.Timeline().View().Ending() != nil {
 		return r.session.Do(grammar.Note{Text: replay.EndNote})
 	}
 	return nil
