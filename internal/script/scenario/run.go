@@ -146,6 +146,7 @@ type runner struct {
 	opt        Options
 	w          *transcript
 	verdict    Verdict
+	repeats    repeats
 	told       int      // events printed so far
 	toldBroken int      // violations printed so far
 	expects    []string // rules that the scenario expects to be broken; "" means any
@@ -248,7 +249,7 @@ func (r *runner) expect(c grammar.Expect) error {
 	return nil
 }
 
-// narrate prints the notable events since the last call.
+// narrate prints the notable events since the last call, and counts those that repeat.
 func (r *runner) narrate() {
 	t := r.session.Timeline()
 	defer r.tellBroken(t.View())
@@ -258,12 +259,17 @@ func (r *runner) narrate() {
 	}
 	for ; r.told < t.Events(); r.told++ {
 		e := t.Event(r.told)
-		r.tellBroken(t.At(r.told).Later(e.At))
+		l := eventLine{r.told, e.At, narrate.Line(t, r.told)}
 		if e.Type == sm.Command && r.planned && grammar.ClassOf(e.Text) != grammar.NoteClass {
-			r.w.event(e.At, "> "+e.Text)
-		} else if text := narrate.Line(t, r.told); text != "" {
-			r.w.event(e.At, text)
+			l.text = "> " + e.Text
 		}
+		if l.text != "" {
+			r.repeats.add(sortOf(t, l), l)
+		}
+	}
+	for _, l := range r.repeats.flush() {
+		r.tellBroken(t.At(l.event).Later(l.at))
+		r.w.event(l.at, l.text)
 	}
 }
 

@@ -1,0 +1,105 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// If there are more than repeatsMax lines of one sort, a transcript shows repeatsShown of them and counts the others.
+const (
+	repeatsMax   = 10
+	repeatsShown = 3
+)
+
+// eventLine is the line of a transcript for an event.
+type eventLine struct {
+	event int
+	at    sm.Time
+	text  string
+}
+
+// lineSort is what lines that repeat each other have in common. Lines of the zero sort are never left out.
+type lineSort struct {
+	rule        string // the fault rule that has matched, like "rule 2"
+	node, shape string
+}
+
+// number matches a number with the character before it, unless it is part of a name like n1.
+var number = regexp.MustCompile(`[^\w.-]\d[\d.]*`)
+
+func sortOf(t *replay.Timeline, l eventLine) lineSort {
+	e, v := t.Event(l.event), t.At(l.event+1)
+	m := v.Machine(e.Machine)
+	if !m.Known() || e.Type == sm.Violation {
+		return lineSort{}
+	}
+	if e.Key == catalog.AttrFault && strings.HasPrefix(m.Fault().By, "rule ") && v.HungLeader(m.Machine) == "" {
+		return lineSort{rule: m.Fault().By}
+	}
+	shape := l.text
+	if kind := m.Kind().Model(); catalog.IsCall(kind) || kind == catalog.Entry { // their keys and values vary
+		shape = strings.Replace(shape, " "+m.Label(), "", 1)
+	}
+	return lineSort{node: e.Node, shape: number.ReplaceAllString(shape, "")}
+}
+
+// series is the lines of one sort during one command.
+type series struct {
+	first []eventLine
+	last  eventLine
+	count int
+}
+
+// repeats collects the lines of one command at a time. Only the matches of a rule also count across commands.
+type repeats struct {
+	series  map[lineSort]*series
+	matches map[string]int // by rule, during earlier commands
+}
+
+func (r *repeats) add(sort lineSort, l eventLine) {
+	if r.series == nil {
+		r.series, r.matches = map[lineSort]*series{}, map[string]int{}
+	}
+	s := r.series[sort]
+	if s == nil {
+		s = new(series)
+		r.series[sort] = s
+	}
+	if s.count < repeatsMax || sort == (lineSort{}) {
+		s.first = append(s.first, l)
+	}
+	s.last = l
+	s.count++
+}
+
+// flush returns the lines to print, in order. A count stands in the place of the last line that it includes.
+func (r *repeats) flush() (lines []eventLine) {
+	for sort, s := range r.series {
+		earlier := r.matches[sort.rule]
+		if sort.rule != "" {
+			r.matches[sort.rule] += s.count
+		}
+		if sort == (lineSort{}) || earlier+s.count <= repeatsMax {
+			lines = append(lines, s.first...)
+			continue
+		}
+		shown := max(0, repeatsShown-earlier)
+		if more := s.count - shown; sort.rule != "" {
+			s.last.text = fmt.Sprintf("%s matched %s", sort.rule, human.Plural(more, "more time"))
+		} else {
+			s.last.text += fmt.Sprintf(" (after %d more like it)", more-1)
+		}
+		lines = append(append(lines, s.first[:shown]...), s.last)
+	}
+	clear(r.series)
+	slices.SortFunc(lines, func(a, b eventLine) int { return cmp.Compare(a.event, b.event) })
+	return lines
+}

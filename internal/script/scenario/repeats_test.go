@@ -1,0 +1,42 @@
+package scenario
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftscope/internal/grammar"
+)
+
+func TestTranscriptCountsRepeats(t *testing.T) {
+	file, err := grammar.ParseFile("test", strings.NewReader(`cluster nodes=5 leader=n1
+run until leader
+delay message n1>all by=1ms..9ms
+advance 3s ; advance 1s
+write n1 set x 1 x30 wait
+write n2 set y 1 x10 wait`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out strings.Builder
+	v, err := Run(t.Context(), file, &out, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for text, want := range map[string]int{
+		": delayed by rule 1": 3, "set x 1: told ok": 4, "told ok (after 26 more like it)": 1, `set y 1: told "node is not the leader"`: 10,
+	} {
+		if got := strings.Count(out.String(), text); got != want {
+			t.Errorf("%d lines with %q, want %d:\n%s", got, text, want, &out)
+		}
+	}
+	matches := repeatsShown
+	for _, found := range regexp.MustCompile(`rule 1 matched (\d+) more`).FindAllStringSubmatch(out.String(), -1) {
+		n, _ := strconv.Atoi(found[1])
+		matches += n
+	}
+	if fired := int(v.Status.Rules[0].Fired); matches != fired {
+		t.Errorf("the transcript counts %d matches, and the cluster %d", matches, fired)
+	}
+}
