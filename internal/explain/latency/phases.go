@@ -51,6 +51,25 @@ func PhasesOf(v replay.View) Phases {
 			all[i].Blame = b
 		}
 	}
+	return all.joinSlopes()
+}
+
+// joinSlopes joins slow neighbors that have the same causes, and no step between them.
+func (all Phases) joinSlopes() Phases {
+	const near = 3 // writes
+	for i := len(all) - 1; i > 0; i-- {
+		a, b := all[i-1], all[i]
+		before, after := percentile(a.sample[len(a.sample)-near:], 50), percentile(b.sample[:near], 50)
+		sameCauses := a.Blame.Known() && b.Blame.Known() && slices.Equal(a.Blame.Causes, b.Blame.Causes)
+		if !sameCauses || max(before, after)/slowFactor >= min(before, after) {
+			continue
+		}
+		both := phaseOf(slices.Concat(a.sample, b.sample))
+		if both.Span, both.Drifts, both.Blame = (Span{a.From, b.To}), true, b.Blame; a.Median > b.Median {
+			both.Blame = a.Blame
+		}
+		all = slices.Replace(all, i-1, i+1, both)
+	}
 	return all
 }
 
@@ -103,7 +122,7 @@ func phaseOf(sample []finish) Phase {
 	return Phase{
 		Span:   Span{sample[0].exec.Born(), sample[n-1].exec.Born()},
 		Median: percentile(sample, 50), Longest: percentile(sample, 100),
-		Drifts: high/slowFactor >= low && middle > low+low/4 && high > middle+middle/4,
+		Drifts: middle > low+low/4 && high > middle+middle/4,
 		sample: sample,
 	}
 }

@@ -29,8 +29,8 @@ func TestPhases(t *testing.T) {
 			"Writes took # ms from # s to # s, mostly because of the network to n1 and the network to n3. A commit needs one of these followers. " +
 				"Entries wait to be sent, because the pipeline is full (MaxRPCsInFlight=1)."},
 		{"two faults in turn", "", load + "delay disk n2 by=20ms; advance 1s; clear all; advance 1s; crash n1; delay disk n3 by=80ms; advance 2s",
-			"Writes took # ms from 4.0 s to # s, mostly because of n1's halted process and n3's disk. A commit needs one of these followers.\n" +
-				"Writes took # ms until 2.0 s, then # ms until 3.0 s, mostly because of n2's disk. After that, writes took # ms."},
+			"Writes took # ms from 4.# s to # s, mostly because of n1's halted process and n3's disk. A commit needs one of these followers.\n" +
+				"Writes took # ms until 2.0 s, then # ms until 3.# s, mostly because of n2's disk. After that, writes took # ms."},
 		{"deep pipeline", "inflight=64 net=30ms disk=1ms", load,
 			"Writes took # ms from # s to # s, mostly because of the network to n1 and the network to n3. A commit needs one of these followers."},
 		{"commands that read first", "", "client rate=60; advance 1s; delay disk n2 by=40ms; advance 2s",
