@@ -10,7 +10,9 @@ import (
 	"raftscope/internal/explain/diff"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/summary"
 	"raftscope/internal/export/ndjson"
 	"raftscope/internal/hunt/explore"
 	"raftscope/replay"
@@ -25,7 +27,8 @@ func TestJSONIsDocumented(t *testing.T) {
 	}
 	for _, v := range []any{infoJSON{}, dqlite.Counts{}, damageJSON{}, replay.EventJSON{}, replay.NodeJSON{}, replay.MembersJSON{}, replay.EntryJSON{}, replay.ViewsJSON{}, replay.RaftViewJSON{},
 		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
-		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.StretchJSON{}, latency.LeaderChange{},
+		latency.JSON{}, latency.PartJSON{}, latency.BarJSON{}, latency.WriteJSON{}, latency.StretchJSON{}, incidents.LeaderChange{},
+		slowJSON{}, incidents.Incident{}, summary.JSON{},
 		diff.JSON{}, diff.RunJSON{}, diff.ListJSON{}, diff.PairJSON{}, diff.Item{},
 		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
 		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, finding.Class{},

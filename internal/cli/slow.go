@@ -12,8 +12,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/summary"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -25,6 +27,10 @@ const slowestMax = 10_000
 type slowJSON struct {
 	latency.JSON
 	Stuck []stuck.Item `json:"stuck,omitempty"` // the worst first
+
+	Incidents     []summary.JSON           `json:"incidents,omitempty"`
+	LeaderChanges []incidents.LeaderChange `json:"leader_changes,omitempty"`
+	Downtimes     []incidents.Downtime     `json:"downtimes,omitempty"`
 }
 
 // readingGCPercent makes garbage collections rare. A timeline keeps almost all that it allocates, so they cost a tenth of the time
@@ -62,16 +68,23 @@ func newSlow(s streams) *cobra.Command {
 					return err
 				}
 			}
-			summary, slowest := x.At(r.view), x.Slowest(r.view, top)
-			summary.Measure(r.view)
+			figures, slowest := x.At(r.view), x.Slowest(r.view, top)
+			figures.Measure(r.view)
 			hanging := stuck.At(stuck.End(r.view))
+			var tracker incidents.Tracker
+			all := tracker.At(r.view)
 			if asJSON {
-				return writeJSON(s.out, slowJSON{latency.ToJSON(summary, slowest), hanging})
+				j := slowJSON{JSON: latency.ToJSON(figures, slowest), Stuck: hanging, Incidents: summary.ToJSON(r.view, summary.Besides(r.view, all, nil))}
+				if !r.timeline.Traced() {
+					j.LeaderChanges, j.Downtimes = tracker.LeaderChanges(r.view), tracker.Downtimes(r.view)
+				}
+				return writeJSON(s.out, j)
 			}
 			if err := writeStuck(s.out, hanging); err != nil {
 				return err
 			}
-			if err := latency.WriteText(s.out, summary, slowest); err != nil {
+			happened := summary.WithLatency(r.view, summary.Besides(r.view, all, hanging), &figures)
+			if err := latency.WriteText(s.out, figures, slowest, happened...); err != nil {
 				return err
 			}
 			return unanswered(s.out, r.view)

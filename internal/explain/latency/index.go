@@ -25,8 +25,7 @@ type Index struct {
 	tracer  tracer
 	tails   []tail
 	failing []failing
-	never   series  // see Summary.Never
-	outages outages // only in a joined run
+	never   series // see Summary.Never
 }
 
 // finish is a write that has finished.
@@ -58,9 +57,6 @@ func (x *Index) Read(v replay.View, budget time.Duration) (percent int) {
 		if x.next = event + 1; time.Since(began) > budget && x.next < v.Events() {
 			return int(100 * int64(x.next) / int64(v.Events()))
 		}
-	}
-	if x.t.Joined() {
-		x.outages.read(v)
 	}
 	x.next = max(x.next, v.Events())
 	return 100

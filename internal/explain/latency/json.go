@@ -28,10 +28,8 @@ type JSON struct {
 	Slow     []SlowJSON    `json:"slow,omitempty"`
 	Disks    []DiskWrites  `json:"disks,omitempty"`
 
-	StateMachines []Calls        `json:"state_machines,omitempty"`
-	Failures      []Failure      `json:"errors,omitempty"`
-	LeaderChanges []LeaderChange `json:"leader_changes,omitempty"`
-	Downtimes     []Downtime     `json:"downtimes,omitempty"`
+	StateMachines []Calls   `json:"state_machines,omitempty"`
+	Failures      []Failure `json:"errors,omitempty"`
 
 	Pending int         `json:"pending,omitempty"`
 	Phases  []PhaseJSON `json:"phases,omitempty"`
@@ -98,7 +96,7 @@ func ToJSON(s Summary, slowest []Write) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: s.partsJSON(s.Parts), Median: s.Median, P99: s.P99,
 		Histogram: []BarJSON{}, Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: waitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
-		StateMachines: s.StateMachines, Failures: s.Failures, LeaderChanges: s.LeaderChanges, Downtimes: s.Downtimes}
+		StateMachines: s.StateMachines, Failures: s.Failures}
 	j.Pending = s.Pending
 	for i, p := range s.Phases {
 		if j.Phases = append(j.Phases, PhaseJSON{Span: p.Span, Median: p.Median}); p.Blame.Known() {

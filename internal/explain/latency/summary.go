@@ -37,9 +37,7 @@ type Summary struct {
 	Slow     []Slow    // also those that failed
 	Inferred int       // how many writes begin at the leader's disk, see replay.MachineView.Inferred
 
-	Failures      []Failure
-	LeaderChanges []LeaderChange // only in a joined run
-	Downtimes     []Downtime     // the same
+	Failures []Failure
 
 	// At leaves these empty, see Measure.
 	Disks         []DiskWrites
@@ -69,11 +67,6 @@ func (x *Index) At(v replay.View) Summary {
 	}
 	if s.joined = x.t.Joined(); s.joined {
 		s.calendar = x.t.Calendar()
-		lastWrite := sm.Time(0)
-		if n > 0 {
-			lastWrite = x.writes[n-1].exec.Born()
-		}
-		s.LeaderChanges, s.Downtimes = x.outages.at(v, lastWrite)
 	}
 	s.Parts, s.Took = sum.parts()
 	s.Path = sum.path()

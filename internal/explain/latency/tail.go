@@ -26,6 +26,9 @@ type Slow struct {
 // Average returns how long one of the writes took.
 func (s Slow) Average() sm.Time { return s.Took / sm.Time(s.Writes) }
 
+// OnFollower reports whether most of the writes waited for another node than their leader.
+func (s Slow) OnFollower() bool { return 2*s.onFollower > s.Writes }
+
 // tail has the writes with the same longest wait whose durations have the same Step.
 type tail struct {
 	tailKey

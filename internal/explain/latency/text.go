@@ -15,14 +15,14 @@ import (
 // barCells is the length of the longest bar.
 const barCells = 32
 
-// WriteText prints a summary and the slowest writes. It returns w's error.
-func WriteText(w io.Writer, s Summary, slowest []Write) error {
+// WriteText prints a summary, the sentences about the incidents of its run, and the slowest writes. It returns w's error.
+func WriteText(w io.Writer, s Summary, slowest []Write, incidents ...string) error {
 	var b strings.Builder
 	if s.Never > 0 {
 		fmt.Fprintf(&b, "%s\n\n", s.neverSentence())
 	}
 	fmt.Fprintln(&b, s.Headline())
-	for _, line := range append(s.OtherPhases(), s.SlowHeadline(), s.SlowReason(fullName)) {
+	for _, line := range append(s.OtherPhases(), s.SlowHeadline(), s.SlowReason()) {
 		if line != "" {
 			fmt.Fprintln(&b, line)
 		}
@@ -30,7 +30,7 @@ func WriteText(w io.Writer, s Summary, slowest []Write) error {
 	if n := s.Finished() + s.Pending; n > 0 {
 		fmt.Fprintf(&b, "%s: %s\n", human.Plural(n, "write"), s.Answers())
 	}
-	if troubles := s.troubles(fullName); len(troubles) > 0 {
+	if troubles := slices.Concat(incidents, s.errorSentences()); len(troubles) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(troubles, "\n"))
 	}
 	if len(s.Slow) > 0 {

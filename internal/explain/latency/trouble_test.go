@@ -6,8 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/summary"
 	"raftscope/internal/testing/servertest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -17,13 +19,19 @@ func record(t *testing.T, script func(*servertest.Cluster)) *replay.Timeline {
 	return servertest.Join(t, servertest.Record(t, servertest.Options{Tell: true}, script)...)
 }
 
+func changesOf(v replay.View) []incidents.LeaderChange {
+	return new(incidents.Tracker).LeaderChanges(v)
+}
+
+func downtimesOf(v replay.View) []incidents.Downtime { return new(incidents.Tracker).Downtimes(v) }
+
 // slowSays checks that the text of `slow` matches each pattern, or does not match it if it begins with "!".
 func slowSays(t *testing.T, v replay.View, patterns ...string) {
 	t.Helper()
 	s := summaryOf(v)
 	s.Measure(v)
 	var b strings.Builder
-	if err := latency.WriteText(&b, s, indexOf(v).Slowest(v, 3)); err != nil {
+	if err := latency.WriteText(&b, s, indexOf(v).Slowest(v, 3), summary.WithLatency(v, summary.Besides(v, incidents.Of(v), nil), &s)...); err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range patterns {
@@ -46,13 +54,13 @@ func TestSaysWhyThereWasNoLeader(t *testing.T) {
 	const crash = `n1 crashed at [\d.]+ s`
 	slowSays(t, run.View(), `^There was no leader for [\d.]+ m?s, because `+crash+`\. Then n[23] won the election\.$`,
 		`^3 writes got "node is not the leader" at [\d.–]+ s\.$`, `^`+crash+`, was back at [\d.]+ s, and had caught up at [\d.]+ s\.$`)
-	s := summaryOf(run.View())
-	if len(s.LeaderChanges) != 1 || len(s.Downtimes) != 1 {
-		t.Fatalf("got %+v and %+v", s.LeaderChanges, s.Downtimes)
+	changes, downtimes := changesOf(run.View()), downtimesOf(run.View())
+	if len(changes) != 1 || len(downtimes) != 1 {
+		t.Fatalf("got %+v and %+v", changes, downtimes)
 	}
-	slowSays(t, run.AtTime(s.LeaderChanges[0].From-1), `!crashed|leader`)
-	slowSays(t, run.AtTime(s.LeaderChanges[0].To-1), `^The leader `+crash+`\. No recorded server has led since then\.$`, `!was back`)
-	slowSays(t, run.AtTime(s.Downtimes[0].CaughtUp-1), `and has not caught up\.$`)
+	slowSays(t, run.AtTime(changes[0].From-1), `!crashed|leader`)
+	slowSays(t, run.AtTime(changes[0].To-1), `^There is no leader, because `+crash+`\.$`, `!was back`)
+	slowSays(t, run.AtTime(downtimes[0].CaughtUp-1), `and has not caught up\.$`)
 }
 
 // A server that gets all missing entries in one request has no CatchUp until it answers. If its disk is slow, a
@@ -68,12 +76,12 @@ func TestBehindUntilItsOnlyRequestIsAnswered(t *testing.T) {
 			c.Servers[0].SlowDisk(disk)
 			c.Sleep(2 * time.Second)
 		})
-		down := summaryOf(run.View()).Downtimes
+		down := downtimesOf(run.View())
 		if len(down) != 1 || down[0].CaughtUp <= down[0].To {
 			t.Fatalf("disk %s: got %+v", disk, down)
 		}
 		for v := run.AtTime(down[0].To); v.Now() < down[0].CaughtUp; v = run.At(run.EndOfInstant(v.Events())) {
-			if d := summaryOf(v).Downtimes[0]; !d.Behind {
+			if d := downtimesOf(v)[0]; !d.Behind {
 				t.Errorf("disk %s: n1 is not behind at %d, but only catches up at %d", disk, v.Now(), down[0].CaughtUp)
 				break
 			}
@@ -96,7 +104,7 @@ func TestOtherEndsOfALeader(t *testing.T) {
 				c.Write(1, 2)
 			})
 			// The others can elect a leader before one that is cut off steps down.
-			if s := summaryOf(run.View()); want == "stepped down" && len(s.LeaderChanges) > 0 && s.LeaderChanges[0].Ending == "" {
+			if changes := changesOf(run.View()); want == "stepped down" && len(changes) > 0 && changes[0].Ending == "" {
 				slowSays(t, run.View(), `won an election at [\d.]+ s\. Before that, n1 led\.`)
 			} else {
 				slowSays(t, run.View(), `There was no leader for .* because n1 `+want)

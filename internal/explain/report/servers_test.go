@@ -11,10 +11,12 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/compare"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/explain/summary"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/repo"
 	"raftscope/internal/testing/servertest"
@@ -55,7 +57,7 @@ func TestServers(t *testing.T) {
 		}
 		s := x.At(v)
 		s.Measure(v)
-		part("slow", latency.WriteText(&b, s, x.Slowest(v, 3)))
+		part("slow", latency.WriteText(&b, s, x.Slowest(v, 3), summary.WithLatency(v, summary.Besides(v, incidents.Of(v), nil), &s)...))
 		h := history.Of(v)
 		part("history", h.Check().WriteLines(&b))
 		if w := v.SlowestWrite(); w.Known() {

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"raftscope/internal/explain/incidents"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -33,8 +34,8 @@ type Figures struct {
 // survey works out Figures, while it has the window to itself.
 type survey struct {
 	*Figures
-	window *Window
-	gap    gap // the newest one, or the zero value
+	window    *Window
+	incidents incidents.List // within the Span
 }
 
 // Node is how well a node keeps up.
@@ -73,7 +74,8 @@ func (w *Window) At(v replay.View) *Figures {
 		f.Slowest[i] = w.explain(v, x.exec)
 	}
 	f.Newest = w.newest(v, open)
-	if f.gap = f.newestGap(); f.gap.open {
+	f.incidents = w.tracker.Since(v, w.slots[0].start, 2*max(f.Usual, f.P50))
+	if f.incidents.Last(incidents.Stall).Open {
 		f.Writes, f.P50, f.P99 = 0, 0, 0
 	}
 

@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
-	"raftscope/replay"
+	"raftscope/internal/explain/summary"
+	"raftscope/sm"
 )
 
 // findings puts what stops all clients before what has hurt some, and that before what only weakens the cluster.
@@ -23,17 +26,28 @@ func (f *survey) findings() (all []string) {
 	if b, ok := f.View.AppViolation(); ok {
 		all = append(all, narrate.Violation(b))
 	}
-	if len(items) == 0 || items[0].Kind != stuck.Elections {
+	flapping := f.incidents.Last(incidents.Flapping)
+	if flapping.Open {
+		say(f.word(flapping))
+	} else if len(items) == 0 || items[0].Kind != stuck.Elections {
 		say(f.noLeader())
 	}
 	if len(items) > 0 {
 		say(items[0].Line)
 	}
 	say(f.outage())
+	if !flapping.Open {
+		say(f.word(flapping))
+	}
+	say(f.word(f.incidents.Last(incidents.FullBatch)))
+	say(f.word(f.incidents.Last(incidents.Retries)))
 	slow := f.slowWrites()
 	say(slow)
 	if len(items) == 0 {
 		say(f.lag())
+	}
+	if x := f.incidents.Last(incidents.Failover); !x.Open && len(f.incidents.Of(incidents.Stall)) > 0 { // otherwise, outage has it
+		say(f.word(x))
 	}
 	if slow == "" {
 		say(f.slowestWrite())
@@ -88,46 +102,55 @@ func (f *survey) slowestWrite() string {
 	return fmt.Sprintf("The slowest write took %s, mostly because of %s", human.Duration(w.Took), latency.CausesOf(f.View, latency.Traced{Exec: w.Machine, Path: w.Path}).Name())
 }
 
-// saturated is the share of the time from which a disk counts as the reason for a lag.
-const saturated = 0.9
+// word returns the sentences about an incident, or "" for the zero value. The charts show when it was.
+func (f *survey) word(x incidents.Incident) string {
+	t := summary.Of(f.View, x)
+	t.When = ""
+	return narrate.Sentence(f.View, t.String())
+}
 
-// lag describes the follower that is furthest behind, and whether the leader has a majority without those that lag.
-func (f *survey) lag() string {
-	v, leader := f.View, f.View.NewestLeader()
-	var worst Node
-	var lagging []string
-	for _, n := range f.Nodes {
-		slower := n.Busy >= saturated && f.Node(leader).Busy < saturated*3/4
-		if n.Behind > 0 && v.Suffrage(n.Name) != replay.Outside && (!n.Up || slower || f.lags(n.Name, leader)) {
-			if lagging = append(lagging, n.Name); n.Behind > worst.Behind {
-				worst = n
-			}
-		}
-	}
-	if len(lagging) == 0 {
+func (f *survey) noLeader() string {
+	presumed, _ := f.View.PresumedLeader()
+	if f.View.NewestLeader() != "" || presumed != "" || !slices.ContainsFunc(f.Nodes, func(n Node) bool { return !n.Unseen }) {
 		return ""
 	}
-	text := human.Count(int(worst.Behind), "entry") + " behind"
-	switch state := cmp.Or(narrate.Down(v, worst.NodeState), narrate.FaultOn(v, worst.NodeState)); {
-	case state != "":
-		text += " (" + state + ")"
-	case worst.Busy >= saturated:
-		text += " because of its disk"
+	if x := f.incidents.Last(incidents.Failover); x.Open {
+		return f.word(x)
 	}
-	if v.Quorum(leader).Majority(func(node string) bool { return !slices.Contains(lagging, node) }) {
-		return worst.Name + " is " + text + ", but writes do not wait for it"
-	}
-	return worst.Name + " is " + text + ", and writes wait for the followers"
+	return "There is no leader"
 }
 
-// lags reports whether a follower lacked entries that the leader had had for longer than two writes take. It must have at the
-// start of the last two slots, so that the answer does not flicker.
-func (f *survey) lags(node, leader string) bool {
-	t, slots := f.View.Timeline(), f.window.slots
-	for _, s := range slots[max(0, len(slots)-2):] {
-		if t.AtTime(s.start-1).Node(node).Last >= t.AtTime(s.start-1-2*max(f.Usual, f.P50)).Node(leader).Last {
-			return false
+// errorMax is how many characters of an error a finding has.
+const errorMax = 80
+
+// outage describes the newest stall, or else the newest change of the leader, and counts the failures.
+func (f *survey) outage() string {
+	text := f.word(f.incidents.Last(incidents.Stall))
+	if x := f.incidents.Last(incidents.Failover); text == "" && !x.Open {
+		text = f.word(x)
+	}
+	failures := human.Count(f.Failed, "write") + " failed in the last " + lasting(Span)
+	for _, s := range slices.Backward(f.window.slots) {
+		switch {
+		case s.failure == nil:
+		case text == "":
+			return failures + ". The last error: " + human.Clip(cmp.Or(f.View.Of(s.failure).Reason(), "no answer"), errorMax)
+		default:
+			return text + " " + failures
 		}
 	}
-	return true
+	return text
 }
+
+// lag describes the follower that is furthest behind.
+func (f *survey) lag() string {
+	var worst incidents.Incident
+	for _, x := range f.incidents.Of(incidents.Lag) {
+		if x.Open && x.Count > worst.Count {
+			worst = x
+		}
+	}
+	return f.word(worst)
+}
+
+func lasting(d sm.Time) string { return human.Lasting(time.Duration(d)) }

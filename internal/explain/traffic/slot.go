@@ -14,13 +14,13 @@ type slot struct {
 	start sm.Time
 	next  int // the event to continue at
 
-	took        []sm.Time         // of the writes that succeeded, sorted
-	first, last finish            // of those
-	slowest     ranking           // of all writes
-	newest      []*replay.Machine // of all writes, in the order in which they ended
-	failed      int
-	failure     *replay.Machine // the newest
-	disks       []diskUse
+	took    []sm.Time         // of the writes that succeeded, sorted
+	first   finish            // of those
+	slowest ranking           // of all writes
+	newest  []*replay.Machine // of all writes, in the order in which they ended
+	failed  int
+	failure *replay.Machine // the newest
+	disks   []diskUse
 }
 
 // finish is a write with its duration.
@@ -28,8 +28,6 @@ type finish struct {
 	exec *replay.Machine
 	took sm.Time
 }
-
-func (f finish) end() sm.Time { return f.exec.Born() + f.took }
 
 // diskUse is the writes of entries to one disk.
 type diskUse struct {
@@ -73,7 +71,7 @@ func (s *slot) addWrite(m replay.MachineView) {
 		if len(s.took) == 0 {
 			s.first = f
 		}
-		s.took, s.last = append(s.took, f.took), f
+		s.took = append(s.took, f.took)
 	}
 	s.slowest.add(f)
 }

@@ -9,8 +9,8 @@ import (
 	"sort"
 	"sync"
 
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/leaders"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -64,8 +64,7 @@ type window struct {
 	all   []*slot // of the last view, the oldest first; only the last one is incomplete
 	slots []*slot // without the spare ones
 
-	leaders leaders.History
-	noted   int // events that leaders has seen
+	tracker incidents.Tracker
 
 	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
 	known, stale map[*replay.Machine]Write
@@ -96,11 +95,6 @@ func (w *Window) read(v replay.View) {
 		w.all, from = append(w.all, s), to
 	}
 	w.slots = w.all[max(0, len(w.all)-Slots-1):]
-
-	for i := t.NextNotable(w.noted-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
-		w.leaders.Note(t, i)
-	}
-	w.noted = max(w.noted, v.Events())
 }
 
 // recent returns the slots that count for the current figures.

@@ -22,7 +22,7 @@ const (
 const namesMax = 28
 
 // describe says what run this is.
-func (b *builder) describe(c *content, n *census, src Source) {
+func (b *builder) describe(c *content, n *run, src Source) {
 	c.Name, c.Files = short(src.Name), clean(src.Files)
 	c.Origin = "This file is from raftscope, a debugger for raft."
 	if b.v.Events() > 0 {
@@ -46,7 +46,7 @@ func (b *builder) describe(c *content, n *census, src Source) {
 	c.LongNames = slices.ContainsFunc(b.v.Roster(), func(node string) bool { return len(node) > 4 })
 }
 
-func (b *builder) facts(n *census, src Source) []pair {
+func (b *builder) facts(n *run, src Source) []pair {
 	nodes := strings.Join(b.v.Roster(), ", ")
 	if len(nodes) > namesMax {
 		nodes = human.Thousands(len(b.v.Roster()))
@@ -56,8 +56,8 @@ func (b *builder) facts(n *census, src Source) []pair {
 		length = b.moment(b.v.Now()) // as at the end of the overview
 	}
 	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", human.Thousands(b.v.Events())}}
-	if n.writes > 0 {
-		all = append(all, pair{"writes", human.Thousands(n.writes)})
+	if n.Writes > 0 {
+		all = append(all, pair{"writes", human.Thousands(n.Writes)})
 	}
 	if reads := len(b.v.ByKind(catalog.Read)); reads > 0 {
 		all = append(all, pair{"reads", human.Thousands(reads)})

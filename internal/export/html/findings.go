@@ -5,10 +5,11 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/summary"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -30,18 +31,9 @@ type finding struct {
 const examplesMax = 4
 
 // findings lists what matters, the worst first. It also lets the worst one choose what the reader should look at first.
-func (b *builder) findings(n *census) []finding {
-	costly, harmless := b.leaders(n), finding{} // a change of the leader matters less if no client got an error
-	if len(n.lost)+len(n.failed) == 0 {
-		costly, harmless = harmless, costly
-	}
-	refused, granted := b.requests()
-	all := slices.Concat(
-		b.violations(n), b.anomalies(n), b.logged(),
-		[]finding{b.unrecorded(n), b.appliedTwice(), b.staleReads(n), b.stuck(n), b.installs(n, true), b.lost(n), b.failed(n), b.unanswered(n)},
-		[]finding{b.crashes(n), b.twoLeaders(n)}, refused, []finding{costly, b.slow(n), b.lag(), b.failedSnapshots(), harmless},
-		granted, []finding{b.installs(n, false), b.removals(n), b.faults(), b.speed(n)},
-	)
+func (b *builder) findings(n *run) []finding {
+	unrecorded := b.worded(markOpen, summary.Unrecorded(b.v, n.summary.OK))
+	all := slices.Concat(b.violations(n), b.anomalies(n), b.logged(), []finding{unrecorded}, b.incidents(n), []finding{b.faults(), b.speed(n)})
 	all = slices.DeleteFunc(all, func(f finding) bool { return f.Title == "" && f.clause == "" })
 	for i, f := range slices.Backward(all) {
 		if f.Title == "" {
@@ -57,7 +49,7 @@ func (b *builder) findings(n *census) []finding {
 	for _, x := range stuck.At(stuck.End(b.v)) {
 		all = append(all, finding{Mark: markWarning, Title: "Stuck at the end:", Texts: []string{human.Sentence(x.Line)}})
 	}
-	all = append(all, finding{Mark: markNone, Title: "At the end:", Texts: []string{b.end(n)}})
+	all = append(all, finding{Mark: markNone, Title: "At the end:", Texts: []string{clean(spelledOut(summary.End(b.v)))}})
 	if len(n.broken) == 0 {
 		safe := finding{Mark: markGood, Title: "raftscope found no violation of raft's safety rules."}
 		if slices.ContainsFunc(all, func(f finding) bool { return f.Mark == markBad || f.Mark == markWarning }) {
@@ -72,6 +64,37 @@ func (b *builder) findings(n *census) []finding {
 		all = append(all, safe)
 	}
 	return all
+}
+
+// headline says what is most important about a run. It uses the clauses of the worst findings.
+func (b *builder) headline(n *run, findings []finding) string {
+	switch unrecorded := summary.Unrecorded(b.v, n.summary.OK).Clause; {
+	case b.v.Events() == 0:
+		return "This recording has no events."
+	case len(n.broken) > 0 && n.broken[0].App:
+		return spelledOut(narrate.Violation(n.broken[0].Violation))
+	case len(n.broken) > 0:
+		return narrate.Sentence(b.v, findings[0].clause) + " That breaks raft's rules."
+	case !n.history.OK():
+		return "The answers that the clients got are not linearizable."
+	case b.t.Derived():
+		return clean(narrate.HeadlineOf(b.v, n.pick).Text)
+	case unrecorded != "": // all figures about writes would mislead
+		return clean(narrate.Sentence(b.v, unrecorded))
+	}
+	var causes, effects []string
+	trouble := false
+	for _, f := range findings {
+		if f.clause == "" || len(causes)+len(effects) == summary.ClausesMax {
+			continue
+		}
+		if trouble = trouble || f.Mark == markBad || f.Mark == markWarning; f.isCause {
+			causes = append(causes, f.clause)
+		} else {
+			effects = append(effects, f.clause)
+		}
+	}
+	return clean(summary.Headline(b.v, &n.Census, n.summary.OK, slices.Concat(causes, effects), trouble))
 }
 
 // logged returns the findings of a run that is derived from server logs.
@@ -98,7 +121,21 @@ func (b *builder) faults() finding {
 	text := some(faults, ", ", func(i uint32) string {
 		return "“" + short(b.t.Event(int(i)).Text) + "” at " + b.moment(b.t.Event(int(i)).At)
 	})
-	return finding{Mark: markFault, Title: were(len(faults), "fault") + " injected.", Texts: []string{text + "."}}
+	return finding{Mark: markFault, Title: count(len(faults), "fault") + human.Pick(len(faults), " was", " were") + " injected.", Texts: []string{text + "."}}
+}
+
+func (b *builder) speed(n *run) finding {
+	if len(n.slowest) == 0 {
+		return finding{}
+	}
+	f := finding{Mark: markNone, Title: clean(b.typical(&n.summary))}
+	if slow := sentences(n.summary.SlowHeadline(), n.summary.SlowReason()); slow != "" && len(n.Of(incidents.SlowWrites)) == 0 {
+		f.Texts = []string{slow}
+	}
+	if w := n.slowest[0]; n.summary.OK > 1 {
+		f.Links = []link{{b.ref(w.Exec), "the slowest: " + b.label(w.Exec) + ", " + human.Duration(w.Took)}}
+	}
+	return f
 }
 
 // examples links to the first machines of a list.
@@ -112,22 +149,6 @@ func (b *builder) examples(machines []*replay.Machine, text func(*replay.Machine
 // placed returns a function that names a machine by a noun, its node and its start: "removal on n1 at 5.301 s".
 func (b *builder) placed(noun string) func(*replay.Machine) string {
 	return func(m *replay.Machine) string { return noun + " " + short(m.Node()) + " at " + b.moment(m.Born()) }
-}
-
-// about returns what the cockpit says about a machine.
-func (b *builder) about(m *replay.Machine) string {
-	h, why := b.explained(m, nil)
-	return sentences(h.Text, h.More, why)
-}
-
-// inState returns the machines of a kind that are in a state at the end.
-func (b *builder) inState(kind *sm.Kind, state string) (all []*replay.Machine) {
-	for _, m := range b.v.ByKind(kind) {
-		if b.v.Of(m).StateName() == state {
-			all = append(all, m)
-		}
-	}
-	return all
 }
 
 // some names the first things of a list, and counts the others.

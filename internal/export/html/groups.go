@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"raftscope/internal/explain/incidents"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -33,7 +34,7 @@ func (g *group) Missing() int { return len(g.roots) - len(g.Trees) }
 func (g *group) Open() bool { return len(g.Trees) <= groupOpen }
 
 // groups sorts what people ask about into groups, the worst first. A machine is only in one of them.
-func (b *builder) groups(n *census) (all []*group) {
+func (b *builder) groups(n *run) (all []*group) {
 	taken := make(map[*replay.Machine]bool)
 	add := func(title, noun string, routine bool, machines []*replay.Machine) {
 		g := &group{Title: title, noun: noun, routine: routine}
@@ -52,9 +53,9 @@ func (b *builder) groups(n *census) (all []*group) {
 	}
 	add("Involved in a violation", "involved step", false, involved)
 	add("Findings", "finding", false, b.v.Findings())
-	add("Writes that were lost", "lost write", false, n.lost)
-	add("Writes that got an error", "write that got an error", false, n.failed)
-	add("Writes without an answer", "unanswered write", false, n.open)
+	add("Writes that were lost", "lost write", false, n.Last(incidents.LostWrites).Machines)
+	add("Writes that got an error", "write that got an error", false, n.Last(incidents.FailedWrites).Machines)
+	add("Writes without an answer", "unanswered write", false, n.Last(incidents.Unanswered).Machines)
 	if n.summary.OK > groupOpen {
 		var slowest []*replay.Machine
 		for _, w := range n.slowest {
@@ -67,12 +68,12 @@ func (b *builder) groups(n *census) (all []*group) {
 	} else {
 		add("Writes", "write", true, writes)
 	}
-	add("Reads that returned old data", "stale read", false, n.staleReads)
+	add("Reads that returned old data", "stale read", false, n.Last(incidents.StaleReads).Machines)
 	add("Reads", "read", true, b.ofKinds(catalog.Read))
 	add("Elections", "election", false, b.ofKinds(catalog.Election, catalog.LoggedElection))
 	add("Removals of entries", "removal", false, b.ofKinds(catalog.WithAliases(catalog.Truncate)...))
 	add("Requests of administrators", "request", false, b.ofKinds(catalog.ConfigChange, catalog.Transfer, catalog.UserRestore))
-	add("Installs of snapshots", "install", false, n.installs)
+	add("Installs of snapshots", "install", false, n.Installs)
 	add("Snapshots", "snapshot operation", false, b.ofKinds(catalog.Snapshot, catalog.Restore, catalog.InstallRPC))
 	if !b.t.HasRoles() || len(all) == 0 {
 		add("Other operations", "other operation", true, slices.DeleteFunc(slices.Clone(b.v.Machines()), func(m *replay.Machine) bool { return len(b.v.Of(m).Causes()) > 0 }))

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/overview"
 	"raftscope/replay"
@@ -65,7 +66,7 @@ type tick struct {
 func atColumn(c int) percent { return percent(100 * float64(c) / columns) }
 
 // overview returns nil if the run has no time or no roles.
-func (b *builder) overview(story []line, slow *slowness) *lanes {
+func (b *builder) overview(story []line, slowWrites incidents.List) *lanes {
 	if b.v.Now() <= 0 || !b.t.HasRoles() && !b.t.Derived() {
 		return nil
 	}
@@ -97,9 +98,13 @@ func (b *builder) overview(story []line, slow *slowness) *lanes {
 	if len(o.Lanes[len(nodes)].Marks) == 0 {
 		o.Lanes = o.Lanes[:len(nodes)]
 	}
-	if slow != nil {
+	for _, slow := range slowWrites {
+		caption := b.label(slow.Machines[0]) + ", " + human.Duration(slow.Took())
+		if slow.Slow.Writes > 0 {
+			caption = short(slow.Slow.Name())
+		}
 		from, to := b.column(scale, slow.From), b.column(scale, slow.To)
-		bar := span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: slow.caption}}
+		bar := span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: caption}}
 		o.Lanes = append(o.Lanes, lane{Spans: []span{bar}})
 	}
 	return o

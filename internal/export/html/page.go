@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/incidents"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -74,7 +75,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 		return nil, err
 	}
 	b := &builder{v: v, t: v.Timeline(), refs: make(map[*replay.Machine]*ref)}
-	n, err := b.census(ctx)
+	n, err := b.readRun(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +83,7 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	b.describe(c, n, src)
 	c.Findings = b.findings(n)
 	c.Headline, c.First, c.Story = b.headline(n, c.Findings), b.first(n), b.story(n)
-	c.Overview = b.overview(c.Story.Lines, n.slow)
+	c.Overview = b.overview(c.Story.Lines, n.Of(incidents.SlowWrites))
 	c.Messages, c.Logs, c.Times, c.Kinds = b.messages(), b.logs(), b.times(n), b.glossary()
 
 	rest, err := p.measure("page.html", c)

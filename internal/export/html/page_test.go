@@ -132,7 +132,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		},
 		{
 			servers("1"), "consul-server-1's disk slowed down 16 writes, and 268 of 269 recorded writes succeeded.",
-			[]string{"The recording has no answer to 1 write.", "At the end: consul-server-1 stopped recording", "Writes are slow until", "slow writes"}, "No server is recorded",
+			[]string{"The recording has no answer to 1 write.", "At the end: consul-server-1 stopped recording", "slowed down 16 writes (", "slow writes"}, "No server is recorded",
 		},
 		{servers("3"), "consul-server-3 applied the log up to entry 700000269, but the leader's writes are not recorded.", nil, "no writes"},
 		{
@@ -153,7 +153,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		},
 		{scenario("restart-replay"), "n1 crashed 3 times, but all 7 writes succeeded.", nil, "1 snapshot failed"},
 		{
-			scenario("hold-quorum"), "The slowest write took 2.01 s, and n1 was behind for at least 1.03 s. Still, all 3 writes succeeded.",
+			scenario("hold-quorum"), "Writes stopped for 2 s, and n1 was behind for 1 s. Still, all 3 writes succeeded.",
 			[]string{"A write takes 777 ms on average."}, "777 ms.",
 		},
 		{

@@ -32,7 +32,7 @@ type first struct {
 	Picture picture
 }
 
-func (b *builder) first(n *census) *first {
+func (b *builder) first(n *run) *first {
 	if n.pick == nil {
 		return nil
 	}

@@ -132,3 +132,9 @@ func attrsOf(attrs []replay.Attr) (all []pair) {
 	}
 	return all
 }
+
+// about returns what the cockpit says about a machine.
+func (b *builder) about(m *replay.Machine) string {
+	h, why := b.explained(m, nil)
+	return sentences(h.Text, h.More, why)
+}

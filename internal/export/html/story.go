@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/summary"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -67,7 +69,7 @@ type weighed struct {
 	mark   mark
 }
 
-func (b *builder) story(n *census) (s story) {
+func (b *builder) story(n *run) (s story) {
 	events, repeats := b.withoutRepeats(b.storyEvents(n))
 	slices.SortStableFunc(events, func(x, y weighed) int { return cmp.Compare(y.weight, x.weight) })
 	s.Missing = max(len(events)-storyMax, 0)
@@ -86,13 +88,13 @@ func (b *builder) story(n *census) (s story) {
 		}
 	}
 	slices.SortFunc(s.Lines, func(x, y line) int { return cmp.Compare(x.Event, y.Event) })
-	if n.slow != nil {
-		w := n.slow.write
-		event := b.t.AtTime(n.slow.From).Events() - 1
+	for _, slow := range n.Of(incidents.SlowWrites) {
+		w := slow.Machines[0]
+		event := b.t.AtTime(slow.From).Events() - 1
 		if !b.t.Joined() { // it is a single write, whose start may have a line already
 			event, _, _ = b.v.Of(w).Entered(b.v.Of(w).State())
 		}
-		s.add(line{Event: event, At: b.moment(b.t.Event(event).At), Mark: markWarning, Text: n.slow.story, Ref: b.ref(w)})
+		s.add(line{Event: event, At: b.moment(b.t.Event(event).At), Mark: markWarning, Text: b.worded(markWarning, summary.Of(b.v, slow)).Title, Ref: b.ref(w)})
 	}
 	return s
 }
@@ -108,8 +110,8 @@ func (s *story) add(l line) {
 }
 
 // storyEvents returns the notable events, the faults and their ends, installs, stale reads, and the calls of a short run. They are in order.
-func (b *builder) storyEvents(n *census) (all []weighed) {
-	for _, m := range slices.Concat(n.staleReads, n.installs) {
+func (b *builder) storyEvents(n *run) (all []weighed) {
+	for _, m := range slices.Concat(n.Last(incidents.StaleReads).Machines, n.Installs) {
 		i, _, _ := b.v.Of(m).Entered(b.v.Of(m).State())
 		all = append(all, weighed{i, weightTruncation, markWarning})
 	}
@@ -208,4 +210,16 @@ func (b *builder) subject(w weighed) *ref {
 		return nil
 	}
 	return b.ref(m.Machine)
+}
+
+// notable yields the positions of the events that decide how the run continues.
+func (b *builder) notable(yield func(int) bool) {
+	for i := b.t.NextNotable(-1, 1); i >= 0 && i < b.v.Events() && yield(i); i = b.t.NextNotable(i, 1) {
+	}
+}
+
+func isMove(e sm.Event) bool { return e.Type == sm.Born || e.Type == sm.Moved || e.Type == sm.Failed }
+
+func isTruncation(k *sm.Kind) bool {
+	return catalog.Ordinary(k) == catalog.Truncate
 }

@@ -19,6 +19,13 @@ const (
 // clean returns a text from a recording as it can be on a page.
 func clean(text string) string { return human.Clean(human.Clip(text, textMax)) }
 
+func cleanAll(texts []string) (all []string) {
+	for _, text := range texts {
+		all = append(all, clean(text))
+	}
+	return all
+}
+
 // short is clean for names and labels.
 func short(text string) string { return human.Clean(human.Clip(text, nameMax)) }
 

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/summary"
 	"raftscope/sm"
 )
 
@@ -30,19 +31,17 @@ type amount struct {
 var classes = [...]string{latency.Waiting: "wait", latency.Computing: "compute", latency.Disk: "disk", latency.Network: "network"}
 
 // times returns nil if no write has succeeded.
-func (b *builder) times(n *census) *times {
+func (b *builder) times(n *run) *times {
 	s := &n.summary
 	if s.OK == 0 {
 		return nil
 	}
-	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(short)), Parts: partsOf(latency.Totals(s.Path))}
+	t := &times{Headline: sentences(b.typical(s), s.SlowHeadline(), s.SlowReason(), summary.WhyNeeded(b.v, n.List, s)), Parts: partsOf(latency.Totals(s.Path))}
 	t.Figures = []pair{{"what the clients know", s.Answers()}, {"these figures cover", s.Period()}, {"median", human.Duration(s.Median)}}
 	if s.OK >= 100 {
 		t.Figures = append(t.Figures, pair{"99th percentile", human.Duration(s.P99)})
 	}
-	for _, text := range slices.Concat(s.OtherPhases(), s.Troubles(short), s.Limits()) {
-		t.Notes = append(t.Notes, clean(text))
-	}
+	t.Notes = cleanAll(slices.Concat(s.OtherPhases(), s.Troubles(), s.Limits()))
 	unit, most := human.UnitOf(s.Median), 0
 	for _, bar := range s.Histogram {
 		most = max(most, bar.Writes)

@@ -8,8 +8,10 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/summary"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
@@ -91,7 +93,7 @@ func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrat
 }
 
 // violations returns a finding for each broken rule, the worst first.
-func (b *builder) violations(n *census) (all []finding) {
+func (b *builder) violations(n *run) (all []finding) {
 	on := func(m *replay.Machine) string { return b.label(m) + " on " + short(m.Node()) }
 	for _, r := range slices.SortedStableFunc(slices.Values(n.broken), func(x, y brokenRule) int { return cmp.Compare(rankOf(x), rankOf(y)) }) {
 		f := finding{Mark: markBad, clause: "something went wrong", Links: b.examples(r.involved, on)}
@@ -104,9 +106,10 @@ func (b *builder) violations(n *census) (all []finding) {
 		if len(r.involved) > 0 {
 			f.pick, f.pickWhy = r.involved[len(r.involved)-1], "a step that broke the rule "+short(r.Rule)
 		}
-		switch {
-		case r.Rule == rules.AcknowledgedWrite && len(n.lostButOK) > 0:
-			f.clause, f.pick, f.pickWhy = n.lostButOKClause(), n.lostButOK[0], lostButOKWhy
+		switch lost := n.Last(incidents.LostWrites); {
+		case r.Rule == rules.AcknowledgedWrite && len(lost.Worst) > 0:
+			f.clause = summary.Of(b.v, lost).Clause
+			f.pick, f.pickWhy = b.pick(lost, "")
 		case r.Rule == rules.Catalogue && f.pick != nil && badMove.MatchString(r.Sentence):
 			if text = strings.Replace(text, "it went", on(f.pick)+" went", 1); strings.Contains(r.Sentence, catalog.Applied+" > "+catalog.Truncated) {
 				f.clause = "a node removed an entry that it had already applied"
@@ -128,7 +131,7 @@ func (b *builder) violations(n *census) (all []finding) {
 }
 
 // anomalies returns a finding for each of the first keys whose answers are not linearizable.
-func (b *builder) anomalies(n *census) (all []finding) {
+func (b *builder) anomalies(n *run) (all []finding) {
 	for _, k := range n.history.Keys {
 		if k.Result == history.NotLinearizable && len(all) < examplesMax {
 			all = append(all, finding{Mark: markBad, Title: "The answers for the key " + short(k.Key) + " are not linearizable.", Texts: []string{clean(k.Reason) + "."}})

@@ -37,11 +37,15 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 // figuresMin is how many rows the sentences about troubles leave for the figures.
 const figuresMin = 12
 
-// drawTroubles draws what else happened to real servers, as far as there is room, and returns its height.
+// drawTroubles draws what else happened, as far as there is room, and returns its height.
 func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	w, h := c.Size()
-	lines := p.summary.Troubles(s.Alias.Of)
-	if reason := p.summary.SlowReason(s.Alias.Of); reason != "" {
+	var lines []string
+	for _, text := range p.incidents {
+		lines = append(lines, human.Wrap(s.Alias.In(text), w-2)...)
+	}
+	lines = append(lines, p.summary.Troubles()...)
+	if reason := p.summary.SlowReason(); reason != "" {
 		lines = slices.Insert(lines, 0, reason)
 	}
 	for i, text := range p.phases {

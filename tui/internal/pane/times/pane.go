@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/summary"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -32,6 +34,9 @@ type Pane struct {
 	phases  []string // see latency.Summary.OtherPhases
 	slowest []latency.Write
 	stuck   []stuck.Item
+
+	tracker   incidents.Tracker
+	incidents []string
 
 	list    pane.List
 	moved   bool // the user has moved the cursor since a write was selected elsewhere
@@ -61,6 +66,7 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	p.moment, p.summary, p.slowest = v.Events(), p.index.At(v), p.index.Slowest(v, slowestMax)
 	p.period, p.phases = ", "+p.summary.Period(), p.summary.OtherPhases()
 	p.now, p.stuck = v.Now(), stuck.At(v)
+	p.incidents = summary.WithLatency(v, summary.Besides(v, p.tracker.At(v), p.stuck), &p.summary)
 	at := func(m *replay.Machine) int {
 		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
 	}

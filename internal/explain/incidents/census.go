@@ -1,0 +1,144 @@
+package incidents
+
+import (
+	"math"
+	"slices"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Census has the incidents that depend on how a run ends, such as lost writes. It looks at every call, so it is not for live views.
+type Census struct {
+	List
+	Writes   int
+	Installs []*replay.Machine // of snapshots, that succeeded
+
+	v replay.View
+}
+
+// TakeCensus needs the figures of the same view, and the reads that returned old data.
+func TakeCensus(v replay.View, figures *latency.Summary, staleReads []*replay.Machine) Census {
+	c := Census{v: v, Installs: InState(v, catalog.Install, catalog.Done)}
+	c.addWrites(figures)
+	c.addInstalls()
+	c.addNotable()
+	c.add(StaleReads, Details{Machines: staleReads})
+	c.add(FailedSnapshots, Details{Machines: slices.DeleteFunc(InState(v, catalog.Snapshot, catalog.Failed), func(m *replay.Machine) bool {
+		return v.Of(m).Number(catalog.AttrIndex) == 0 // raft did not even try, mostly because there is nothing new
+	})})
+	for _, kind := range [...]*sm.Kind{catalog.UserRestore, catalog.ConfigChange, catalog.Transfer} {
+		failed := InState(v, kind, catalog.Failed)
+		c.add(FailedRequests, Details{Machines: failed, Total: len(v.ByKind(kind))})
+		if len(failed) == 0 || kind == catalog.UserRestore { // a change can take effect despite its error, so the count would mislead
+			c.add(Requests, Details{Machines: InState(v, kind, catalog.Done)})
+		}
+	}
+	return c
+}
+
+// add adds an incident that spans some machines. Without machines, it adds none and returns nil.
+func (c *Census) add(kind Kind, d Details) *Incident {
+	if len(d.Machines) == 0 {
+		return nil
+	}
+	first, last := d.Machines[0], c.v.Of(d.Machines[len(d.Machines)-1])
+	c.List = append(c.List, Incident{Kind: kind, Span: latency.Span{From: first.Born(), To: last.Since()}, Node: first.Node(), Count: len(d.Machines), Details: d})
+	return &c.List[len(c.List)-1]
+}
+
+func (d *Details) add(m *replay.Machine, worst bool) {
+	if d.Machines = append(d.Machines, m); worst {
+		d.Worst = append(d.Worst, m)
+	}
+}
+
+func (c *Census) addWrites(figures *latency.Summary) {
+	var lost, failed, open, slowest Details
+	shortest, longest := sm.Time(math.MaxInt64), sm.Time(0)
+	for _, exec := range c.v.ByKind(catalog.Exec) {
+		switch m, o := c.v.Of(exec), c.v.Outcome(exec); {
+		case catalog.IsDqliteExec(m.Kind().Model()) && o.Entry == nil && !m.Failed():
+			continue // it only read something
+		case o.IsGone():
+			lost.add(exec, o.Told == catalog.ToldOK)
+		case m.Failed():
+			failed.add(exec, o.Fate == replay.FateApplied)
+		case m.Open() || m.Interrupted():
+			open.add(exec, false)
+		default:
+			_, took := m.Motion()
+			if shortest = min(shortest, took); took > longest {
+				slowest.Machines, longest = []*replay.Machine{exec}, took
+			}
+		}
+		c.Writes++
+	}
+	failed.Total = c.Writes
+	c.add(LostWrites, lost)
+	c.add(FailedWrites, failed)
+	c.add(Unanswered, open)
+	if twice, _ := c.v.Doubtful(); len(twice) > 0 {
+		c.add(AppliedTwice, Details{Machines: twice[0]}).Count = len(twice)
+	}
+	switch joined := c.v.Timeline().Joined(); {
+	case joined && longest > 0 && hasSlowPhase(figures):
+		slowest.Slow = figures.Slow[0]
+		c.add(SlowWrites, slowest).Span = slowest.Slow.Worst
+	case !joined && (longest >= stallMin || longest >= slowMin && longest/slowFactor >= shortest):
+		c.add(SlowWrites, slowest)
+	}
+}
+
+// A simulated write is slow if it takes as long as a stall, or slowMin and slowFactor times as long as the fastest one.
+const (
+	slowMin    = 50e6
+	slowFactor = 8
+)
+
+// hasSlowPhase reports whether very slow writes took a quarter of all time. Real servers always have a few.
+func hasSlowPhase(s *latency.Summary) bool {
+	return len(s.Slow) > 0 && s.Slow[0].Average() >= slowFactor/2*s.Median && 4*float64(s.Slow[0].Took) >= float64(s.Took)*float64(s.OK)
+}
+
+func (c *Census) addInstalls() {
+	most := largestGroup(c.Installs, (*replay.Machine).Node)
+	same := largestGroup(most, func(m *replay.Machine) uint64 { return c.v.Of(m).Number(catalog.AttrLastIndex) })
+	c.add(Installs, Details{Machines: most, Worst: same, Total: len(c.Installs)})
+}
+
+func largestGroup[K comparable](all []*replay.Machine, key func(*replay.Machine) K) (most []*replay.Machine) {
+	groups := map[K][]*replay.Machine{}
+	for _, m := range all {
+		k := key(m)
+		if groups[k] = append(groups[k], m); len(groups[k]) > len(most) {
+			most = groups[k]
+		}
+	}
+	return most
+}
+
+// addNotable adds deadlocks and removals. Only those that had an effect are notable events.
+func (c *Census) addNotable() {
+	var deadlocks, removals Details
+	t := c.v.Timeline()
+	for i := t.NextNotable(-1, 1); i >= 0 && i < c.v.Events(); i = t.NextNotable(i, 1) {
+		e := t.Event(i)
+		switch m := t.Machine(e.Machine); {
+		case m == nil || e.Type != sm.Moved && e.Type != sm.Failed:
+		case m.Kind().Model() == catalog.Replication:
+			deadlocks.add(m, false)
+		case m.Kind().Ordinary() == catalog.Truncate && !m.Kind().Is(e.State, sm.Failure):
+			removals.add(m, false)
+		}
+	}
+	c.add(Deadlock, deadlocks)
+	c.add(Removals, removals)
+}
+
+// InState returns the machines of a kind that are in a state.
+func InState(v replay.View, kind *sm.Kind, state string) []*replay.Machine {
+	return slices.DeleteFunc(slices.Clone(v.ByKind(kind)), func(m *replay.Machine) bool { return v.Of(m).StateName() != state })
+}

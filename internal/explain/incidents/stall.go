@@ -1,0 +1,127 @@
+package incidents
+
+import (
+	"slices"
+	"sort"
+
+	"raftscope/internal/explain/latency"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+const (
+	// stallMin is the shortest stall.
+	stallMin sm.Time = 500e6
+	// triesMin is how many failures show that clients kept trying.
+	triesMin = 3
+	// answersAfter is for how long answers can still arrive from a leader that has gone.
+	answersAfter sm.Time = 100e6
+)
+
+// gap is a time in which clients tried to write, and no write succeeded.
+type gap struct {
+	latency.Span
+	open, resumed bool // neither, if the clients gave up
+	failed        int
+	exec          *replay.Machine // the write that waited longest in it; nil if there is no gap
+	waited        sm.Time
+}
+
+// isIdle reports whether the clients had given up by some time, because they paused for much longer than before.
+func (g *gap) isIdle(at sm.Time) bool {
+	const pauseMin, factor = 1e9, 8
+	if g.failed < triesMin {
+		return at-g.To > pauseMin
+	}
+	return at-g.To > max(pauseMin, factor*(g.To-g.From-g.waited)/sm.Time(g.failed))
+}
+
+// noteGap adds a write that waited until end.
+func (w *writes) noteGap(exec *replay.Machine, end sm.Time, ok bool) {
+	g := &w.gap
+	if g.exec != nil && g.isIdle(exec.Born()) {
+		w.closeGap()
+	}
+	start := max(exec.Born(), w.settled)
+	if g.exec == nil || start < g.From {
+		g.From = start
+	}
+	if g.To = end; g.exec == nil || end-start > g.waited {
+		g.exec, g.waited = exec, end-start
+	}
+	if g.resumed = ok; ok {
+		w.closeGap()
+	} else {
+		g.failed++
+	}
+}
+
+func (w *writes) closeGap() {
+	if w.gap.To-w.gap.From >= stallMin {
+		w.gaps = append(w.gaps, w.gap)
+	}
+	w.gap, w.settled = gap{}, w.gap.To
+}
+
+// gapsSince returns the gaps that ended after a time, and the current one. It works on a copy of w.
+func (w writes) gapsSince(v replay.View, from sm.Time) []gap {
+	w.gaps = slices.Clone(w.gaps[sort.Search(len(w.gaps), func(i int) bool { return w.gaps[i].To >= from }):])
+	if v.Now()-w.settled < stallMin {
+		return w.gaps
+	}
+	// A write that began before the last success may be the only one that hangs.
+	for _, m := range v.Unfinished(catalog.Exec) {
+		if m.Born() >= w.settled || m.Node() == v.NewestLeader() {
+			w.noteGap(m.Machine, v.Now(), false)
+			break
+		}
+	}
+	if g := &w.gap; g.exec != nil && !g.isIdle(v.Now()) {
+		g.open, g.To = true, v.Now()
+	}
+	w.closeGap()
+	return w.gaps
+}
+
+// stalls returns the gaps that the cluster is to blame for. Writes that only went to the wrong node are no stall.
+func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List) {
+	writes := v.ByKind(catalog.Exec)
+	bornBefore := func(at sm.Time) int {
+		return sort.Search(len(writes), func(i int) bool { return writes[i].Born() >= at })
+	}
+	for _, g := range k.writes.gapsSince(v, from) {
+		for len(leadership) > 0 && leadership[0].To < g.From-answersAfter {
+			leadership = leadership[1:]
+		}
+		x := Incident{Kind: Stall, Span: g.Span, Open: g.open, Count: bornBefore(g.To) - bornBefore(min(g.From, g.exec.Born()))}
+		x.Machines, x.GaveUp = []*replay.Machine{g.exec}, !g.open && !g.resumed
+		changed := len(leadership) > 0 && leadership[0].From <= g.To
+		// On a slow cluster, a long wait is normal.
+		blocked := g.waited >= x.Took()/2 && g.waited >= v.Overdue()-stallMin
+		switch {
+		case blocked && !(changed && leadership[0].Change.CutOff):
+			x.Wait = k.waitOf(v, g)
+		case changed && (blocked || g.failed >= triesMin):
+			x.Change, x.Repeated = leadership[0].Change, leadership[0].Kind == Flapping
+		default:
+			continue
+		}
+		all = append(all, x)
+	}
+	return all
+}
+
+// waitOf returns what the longest wait in a gap was for.
+func (k *Tracker) waitOf(v replay.View, g gap) latency.Wait {
+	if v.Of(g.exec).Open() {
+		s := latency.Pending(v, g.exec)
+		return latency.Wait{Cause: s.Cause, Took: s.Took}
+	}
+	wait, known := k.waits[g.exec]
+	if !known {
+		wait = latency.MainCause(slices.DeleteFunc(latency.Path(v, g.exec), func(s latency.Stretch) bool { return s.From+s.Took < g.From }))
+		k.waits[g.exec] = wait
+	}
+	return wait
+}

@@ -1,0 +1,99 @@
+package summary
+
+import (
+	"fmt"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/incidents"
+	"raftscope/replay"
+)
+
+func stall(v replay.View, x incidents.Incident) Text {
+	t := Text{Clause: tense(x, "writes stopped for ", "no write has succeeded for ") + lasting(x.Took()), When: when(v, x)}
+	if x.GaveUp {
+		t.Clause = "writes stopped for at least " + lasting(x.Took())
+	}
+	switch c := x.Change; {
+	case x.Wait.Took > 0:
+		t.Line = t.Clause + " because of " + x.Wait.Name()
+	case x.Repeated:
+		t.Line = t.Clause + " because " + tense(x, "leaders kept", "leaders keep") + " stepping down"
+	case c.Old == "", x.Open: // the change of the leader is the news
+	case c.Ending == incidents.Crashed, c.Ending == incidents.ShutDown:
+		t.Line = t.Clause + " after " + c.Old + " " + string(c.Ending)
+	case c.CutOff: // they may have stopped before it stepped down
+		t.Line = t.Clause + " when " + c.Old + " was cut off"
+	default:
+		t.Line = t.Clause + " when " + c.Old + " stepped down"
+	}
+	return t
+}
+
+func fullBatch(v replay.View, x incidents.Incident) Text {
+	setting := fmt.Sprint("MaxAppendEntries=", x.Limit.MaxAppendEntries)
+	return Text{
+		Clause: setting + " limited the writes", When: when(v, x),
+		Line: fmt.Sprintf("every AppendEntries %s full (%s), which %s about %s a second",
+			tense(x, "was", "is"), setting, tense(x, "allowed", "allows"), human.Count(x.Limit.Rate, "write")),
+	}
+}
+
+func retries(v replay.View, x incidents.Incident) Text {
+	t, c := Text{Clause: were(x.Count, "write") + " retried", When: when(v, x)}, x.Calls
+	var results []string
+	add := func(n int, result string) {
+		if n == x.Count && n == 1 {
+			results = append(results, "it "+result)
+		} else if n > 0 {
+			results = append(results, human.Thousands(n)+" "+result)
+		}
+	}
+	add(c.OK, "succeeded")
+	add(c.Failed, "failed")
+	add(c.Pending, human.Pick(c.Pending, "is", "are")+" pending")
+	add(c.Twice, human.Pick(c.Twice, "was", "were")+" applied more than once")
+	t.Line = t.Clause + ": " + human.JoinAnd(results)
+	if c.Pending == 0 {
+		t.More = human.Pick(x.Count, "Its client waited ", "Their clients waited up to ") + lasting(c.Longest) + "."
+	}
+	return t
+}
+
+func appliedTwice(_ replay.View, x incidents.Incident) Text {
+	return Text{Clause: were(x.Count, "write") + " applied more than once", More: "The client tried again, but an earlier attempt was applied too."}
+}
+
+func lostWrites(_ replay.View, x incidents.Incident) Text {
+	line := were(x.Count, "write") + " stored, and then lost"
+	if n := len(x.Worst); n > 0 {
+		return Text{Clause: were(n, "acknowledged write") + " lost", Line: line, More: "The client was told ok for " + human.Count(n, "lost write") + "."}
+	}
+	// "Lost" alone would suggest that raft broke a promise.
+	return Text{Clause: were(x.Count, "unacknowledged write") + " lost", Line: line, More: "No client was told ok for a lost write."}
+}
+
+func failedWrites(v replay.View, x incidents.Incident) Text {
+	t := Text{Clause: human.Thousands(x.Count) + " of " + human.Count(x.Total, writeNoun(v)) + " got an error"}
+	if len(x.Worst) > 0 {
+		t.More = were(len(x.Worst), "write") + " applied despite the error."
+	}
+	return t
+}
+
+func unanswered(_ replay.View, x incidents.Incident) Text {
+	return Text{Line: "the recording has no answer to " + human.Count(x.Count, "write")}
+}
+
+func staleReads(v replay.View, x incidents.Incident) Text {
+	return Text{
+		Clause: human.Count(x.Count, "stale read") + " returned old data",
+		More:   join(about(v, x.Machines[0]), "Raft allows that, because the client asked for a stale read."),
+	}
+}
+
+func slowWrites(v replay.View, x incidents.Incident) Text {
+	if s := x.Slow; s.Writes > 0 {
+		return Text{Clause: s.Name() + " slowed down " + human.Count(s.Writes, "write"), When: s.When(), More: "They took " + human.Duration(s.Average()) + " on average."}
+	}
+	return Text{Clause: "the slowest write took " + human.Duration(x.Took()), More: about(v, x.Machines[0])}
+}

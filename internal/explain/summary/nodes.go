@@ -1,0 +1,79 @@
+package summary
+
+import (
+	"cmp"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// reasonMax is how many characters of an error a sentence has.
+const reasonMax = 200
+
+func down(v replay.View, x incidents.Incident) Text {
+	d := x.Downtime
+	t, back := Text{Clause: d.Node + " " + string(d.Ending)}, "was back at "+moment(v, d.To)
+	switch t.Line = t.Clause + " at " + moment(v, d.From); {
+	case d.Behind:
+		t.Line += ", " + back + ", and has not caught up"
+	case d.Back && d.CaughtUp > 0:
+		t.Line += ", " + back + ", and had caught up at " + moment(v, d.CaughtUp)
+	case d.Back:
+		t.Line += ", and " + back
+	}
+	if d.Back {
+		t.Clause += " and came back"
+	}
+	if why := v.Of(d.Life).Text(catalog.AttrReason); catalog.ParseCrash(why).IsPanic() {
+		t.More = "The reason: “" + human.Clip(why, reasonMax) + "”."
+	}
+	return t
+}
+
+func lag(v replay.View, x incidents.Incident) Text {
+	t := Text{Clause: x.Node + " was behind for " + lasting(x.Took()), When: when(v, x)}
+	t.Line = x.Node + tense(x, human.Pick(x.Count, " was ", " was up to "), " is ") + human.Count(x.Count, "entry") + " behind"
+	then := v.Timeline().AtTime(x.Follower.At)
+	if state := cmp.Or(narrate.Down(then, then.Node(x.Node)), narrate.FaultOn(then, then.Node(x.Node))); state != "" {
+		t.Line += " (" + state + ")"
+	} else if x.Follower.Disk {
+		t.Line += " because of its disk"
+	}
+	if x.Follower.Needed {
+		t.Line += tense(x, ", and the leader had too few other followers to commit", ", and writes wait for the followers")
+	} else {
+		t.Line += ", but writes " + tense(x, "did", "do") + " not wait for it"
+	}
+	return t
+}
+
+// WithLatency is Sentences for a view that shows the slow writes. It begins with the downtime that made them wait, if any.
+func WithLatency(v replay.View, all incidents.List, s *latency.Summary) []string {
+	if why := WhyNeeded(v, all, s); why != "" {
+		return append([]string{why}, Sentences(v, all)...)
+	}
+	return Sentences(v, all)
+}
+
+// WhyNeeded says why the slow writes of real servers waited for a follower, or returns "".
+func WhyNeeded(v replay.View, all incidents.List, s *latency.Summary) string {
+	if len(s.Slow) == 0 || !v.Timeline().Joined() {
+		return ""
+	}
+	most, state := s.Slow[0], " was down"
+	node, behind := all.AbsentDuring(most)
+	if behind {
+		state += " or behind"
+	}
+	switch {
+	case node == "":
+		return ""
+	case most.Node == "":
+		return human.Clean(node + state + " during the slow writes.")
+	}
+	return human.Clean("Commits had to wait for " + most.Node + ", because " + node + state + ".")
+}

@@ -1,0 +1,197 @@
+// Package summary words the incidents of a run. Every view takes its sentences about them from here. They are safe to print.
+package summary
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/incidents"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+// Text is an incident in words.
+type Text struct {
+	Clause string // a few words for a headline
+	Line   string // what happened and why, without a capital or a period; Of defaults it to Clause
+	When   string // empty if Line or More says that
+	More   string // further sentences
+}
+
+// Of words an incident.
+func Of(v replay.View, x incidents.Incident) Text {
+	i := slices.IndexFunc(wordings, func(w wording) bool { return w.kind == x.Kind })
+	if i < 0 {
+		return Text{}
+	}
+	t := wordings[i].text(v, x)
+	return Text{human.Clean(t.Clause), human.Clean(cmp.Or(t.Line, t.Clause)), t.When, human.Clean(t.More)}
+}
+
+// String returns all of a text, without a capital or a final period.
+func (t Text) String() string {
+	if t.When != "" {
+		t.Line += " (" + t.When + ")"
+	}
+	return strings.TrimSuffix(join(human.Sentence(t.Line), t.More), ".")
+}
+
+type wording struct {
+	kind incidents.Kind
+	noun string // to count those that are not listed; empty if there are never many
+	text func(replay.View, incidents.Incident) Text
+}
+
+// wordings has what stops all clients before what hurts some, and that before what only weakens the cluster.
+var wordings = []wording{
+	{incidents.Flapping, "time with changing leaders", flapping},
+	{incidents.Stall, "stall", stall},
+	{incidents.Failover, "leader change", failover},
+	{incidents.FullBatch, "time with full requests", fullBatch},
+	{incidents.Retries, "time with retries", retries},
+	{incidents.TwoLeaders, "", twoLeaders},
+	{incidents.Down, "downtime", down},
+	{incidents.Lag, "lag", lag},
+
+	{incidents.AppliedTwice, "", appliedTwice},
+	{incidents.LostWrites, "", lostWrites},
+	{incidents.FailedWrites, "", failedWrites},
+	{incidents.Unanswered, "", unanswered},
+	{incidents.StaleReads, "", staleReads},
+	{incidents.SlowWrites, "", slowWrites},
+	{incidents.Deadlock, "", deadlock},
+	{incidents.Installs, "", installs},
+	{incidents.FailedSnapshots, "", failedSnapshots},
+	{incidents.FailedRequests, "", failedRequests},
+	{incidents.Requests, "", requests},
+	{incidents.Removals, "", removals},
+}
+
+// listedMax is how many incidents of one kind a summary has.
+const listedMax = 3
+
+// Lines words the longest incidents of each kind, and counts the others. The lines have no capital and no final period.
+func Lines(v replay.View, all incidents.List) (lines []string) {
+	for _, w := range wordings {
+		same := all.Of(w.kind)
+		slices.SortStableFunc(same, func(a, b incidents.Incident) int { return byLength(b, a) })
+		listed := same[:min(len(same), listedMax)]
+		slices.SortStableFunc(listed, func(a, b incidents.Incident) int { return cmp.Compare(a.From, b.From) })
+		for _, x := range listed {
+			lines = append(lines, Of(v, x).String())
+		}
+		if more := len(same) - len(listed); more > 0 {
+			noun, _, _ := strings.Cut(w.noun, " with ")
+			lines = append(lines, "not listed: "+human.Count(more, "more "+noun)+w.noun[len(noun):]+". slow --json has them all")
+		}
+	}
+	return lines
+}
+
+// Sentences is Lines with capitals and periods.
+func Sentences(v replay.View, all incidents.List) []string {
+	lines := Lines(v, all)
+	for i, line := range lines {
+		lines[i] = narrate.Sentence(v, line)
+	}
+	return lines
+}
+
+// Clause sums up one or more incidents of the same kind for a headline.
+func Clause(v replay.View, same incidents.List) string {
+	x := Longest(same)
+	switch times := human.Times(len(same)); {
+	case len(same) == 1:
+	case x.Kind == incidents.Failover:
+		return "the leader changed " + times
+	case x.Kind == incidents.Stall:
+		return "writes stopped " + times + " for up to " + lasting(x.Took())
+	case x.Kind == incidents.Down:
+		if slices.ContainsFunc(same, func(other incidents.Incident) bool { return other.Node != x.Node }) {
+			x.Node = "nodes"
+		}
+		return human.Clean(x.Node) + " " + string(x.Downtime.Ending) + " " + times
+	case x.Kind == incidents.Retries, x.Kind == incidents.Flapping:
+		x.Count = 0
+		for _, other := range same {
+			x.Count += other.Count
+		}
+	}
+	return Of(v, x).Clause
+}
+
+// Longest returns the longest of one or more incidents.
+func Longest(all incidents.List) incidents.Incident { return slices.MaxFunc(all, byLength) }
+
+func byLength(a, b incidents.Incident) int { return cmp.Compare(a.Took(), b.Took()) }
+
+// Besides selects the incidents for a summary that also says what is stuck, so that it says nothing twice.
+func Besides(v replay.View, all incidents.List, hanging []stuck.Item) incidents.List {
+	if !facts.RecordsOf(v.Timeline()).Raft { // a trace can mix several clusters, and server logs have their own findings
+		return nil
+	}
+	return all.Where(func(x incidents.Incident) bool {
+		return !x.Follower.Down && !slices.ContainsFunc(hanging, func(item stuck.Item) bool {
+			return x.Open && (x.Kind == incidents.Lag && item.Node == x.Node || x.Wait.Took > 0 && item.Kind == stuck.Writes)
+		})
+	})
+}
+
+// JSON is an incident with its words.
+type JSON struct {
+	incidents.Incident
+	Text string `json:"text"`
+}
+
+// ToJSON words every incident.
+func ToJSON(v replay.View, all incidents.List) (list []JSON) {
+	for _, x := range all {
+		list = append(list, JSON{x, Of(v, x).String()})
+	}
+	return list
+}
+
+// moment returns a time in the run: "3.330 s", or a time of day if the run comes from server logs.
+func moment(v replay.View, at sm.Time) string {
+	if t := v.Timeline(); t.Derived() {
+		return t.Calendar().Short(at)
+	}
+	return human.Rounded(at, 3)
+}
+
+func when(v replay.View, x incidents.Incident) string {
+	if x.Open {
+		return "since " + moment(v, x.From)
+	}
+	return strings.TrimSuffix(moment(v, x.From), " s") + "–" + moment(v, x.To)
+}
+
+// tense picks the words for an incident that is over, or for one that is not.
+func tense(x incidents.Incident, past, present string) string {
+	if x.Open {
+		return present
+	}
+	return past
+}
+
+func lasting(d sm.Time) string { return human.Lasting(time.Duration(d)) }
+
+// were returns "1 write was" or "2 writes were".
+func were(n int, noun string) string { return human.Count(n, noun) + human.Pick(n, " was", " were") }
+
+// about returns what the cockpit says about a machine.
+func about(v replay.View, m *replay.Machine) string {
+	h, why := narrate.Describe(v, m, nil)
+	return join(h.Text, h.More, why)
+}
+
+// join joins the sentences that are not empty.
+func join(sentences ...string) string {
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
