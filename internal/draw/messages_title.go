@@ -3,8 +3,10 @@ package draw
 import (
 	"strings"
 
+	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/sequence"
+	"raftscope/internal/explain/summary"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -51,7 +53,9 @@ func (p *messagesPicture) finding() narrate.Headline {
 		return sequence.Headline(p.v)
 	}
 	h := narrate.HeadlineOf(p.v, best)
-	switch {
+	switch flapping := new(incidents.Tracker).Leadership(p.v, 0).Last(incidents.Flapping); {
+	case rank < rankViolation && flapping.Count > 0 && flapping.To >= p.From: // the single event would hide that it repeats
+		h.More = narrate.Sentence(p.v, summary.Of(p.v, flapping).Line)
 	case rank == rankCrash && elected != nil:
 		h.More = narrate.HeadlineOf(p.v, elected).Text
 	case rank == rankTruncation && p.removesOlder(best):

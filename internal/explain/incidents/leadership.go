@@ -80,8 +80,8 @@ func (k *Tracker) LeaderChanges(v replay.View) (all []LeaderChange) {
 	return all
 }
 
-// leadership returns the changes of the leader since a time. Those in quick succession become one incident.
-func (k *Tracker) leadership(v replay.View, from sm.Time) (all List) {
+// Leadership returns the changes of the leader since a time. Those in quick succession become one incident.
+func (k *Tracker) Leadership(v replay.View, from sm.Time) (all List) {
 	changes := slices.DeleteFunc(k.LeaderChanges(v), func(c LeaderChange) bool { return c.To < from })
 	for i := range changes {
 		k.explain(v, &changes[i])

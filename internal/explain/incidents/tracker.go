@@ -43,7 +43,7 @@ func (k *Tracker) At(v replay.View) List {
 // Since is At for a live view. It leaves out what was over before a time, and TwoLeaders.
 // A follower lags if it still lacks a committed entry lagMin after the leader stored it.
 func (k *Tracker) Since(v replay.View, from, lagMin sm.Time) List {
-	all := k.leadership(v, from)
+	all := k.Leadership(v, from)
 	if facts.RecordsOf(k.t).Raft {
 		k.readWrites(v)
 		samples := k.sampled(v, from)

@@ -34,7 +34,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	for _, text := range latency.PhasesOf(v).Sentences() {
 		paragraph(&b, prose(text))
 	}
-	stillStuck(&b, v)
+	summarize(&b, v)
 	for _, line := range finding.Diverged(v) {
 		paragraph(&b, prose(human.Sentence(line)))
 	}

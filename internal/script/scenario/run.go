@@ -16,9 +16,7 @@ import (
 	"raftscope/internal/base/memory"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
-	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/stuck"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -128,7 +126,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	r.w.unused(v.Status.Rules)
 	r.diverged()
 	r.clients()
-	r.stuck(v.Status.At)
+	r.summarize(v.Status.At)
 	r.w.end(v)
 	return v, r.w.err
 }
@@ -214,16 +212,6 @@ func (r *runner) clients() {
 	r.session.Timeline().View().ClientsText(&b) // a Builder never fails
 	for line := range strings.Lines(b.String()) {
 		r.w.summary(strings.TrimSuffix(line, "\n"))
-	}
-}
-
-// stuck prints why writes were slow, and what is stuck at the end.
-func (r *runner) stuck(end sm.Time) {
-	for _, text := range latency.PhasesOf(r.session.Timeline().View()).Sentences() {
-		r.w.summary("slow: " + text)
-	}
-	for _, x := range stuck.At(r.session.Timeline().View().Later(end)) {
-		r.w.summary("stuck: " + x.Line)
 	}
 }
 
