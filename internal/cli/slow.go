@@ -74,6 +74,7 @@ func newSlow(s streams) *cobra.Command {
 			var tracker incidents.Tracker
 			all := tracker.At(r.view)
 			if asJSON {
+				all = append(all, incidents.FullBatches(figures.Phases)...)
 				j := slowJSON{JSON: latency.ToJSON(figures, slowest), Stuck: hanging, Incidents: summary.ToJSON(r.view, summary.Besides(r.view, all, nil))}
 				if !r.timeline.Traced() {
 					j.LeaderChanges, j.Downtimes = tracker.LeaderChanges(r.view), tracker.Downtimes(r.view)

@@ -21,7 +21,7 @@ type Census struct {
 
 // TakeCensus needs the figures of the same view, and the reads that returned old data.
 func TakeCensus(v replay.View, figures *latency.Summary, staleReads []*replay.Machine) Census {
-	c := Census{v: v, Installs: InState(v, catalog.Install, catalog.Done)}
+	c := Census{List: FullBatches(figures.Phases), v: v, Installs: InState(v, catalog.Install, catalog.Done)}
 	c.addWrites(figures)
 	c.addInstalls()
 	c.addNotable()

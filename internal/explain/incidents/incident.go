@@ -5,7 +5,6 @@ package incidents
 import (
 	"slices"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -20,7 +19,6 @@ const (
 	Failover   Kind = "leader-change" // one leadership ended; the span is the time without a leader
 	TwoLeaders Kind = "two-leaders"   // the longest time in which several nodes acted as leader
 	Stall      Kind = "stall"         // writes that clients began while none succeeded
-	FullBatch  Kind = "full-batch"    // the most entries that waited for a commit, while MaxAppendEntries was the limit
 	Retries    Kind = "retries"       // writes that were sent again
 	Lag        Kind = "lag"           // the most entries that a follower lacked, or those that it still lacks
 	Down       Kind = "down"          // a node crashed or shut down
@@ -34,6 +32,7 @@ const (
 	Unanswered      Kind = "unanswered"
 	StaleReads      Kind = "stale-reads" // they returned old data
 	SlowWrites      Kind = "slow-writes" // Machines has the slowest write
+	FullBatch       Kind = "full-batch"  // see FullBatches
 	Deadlock        Kind = "deadlock"    // of the replication to a follower
 	Installs        Kind = "installs"    // of Total, on the node with the most; Worst installed the same snapshot
 	FailedSnapshots Kind = "failed-snapshots"
@@ -59,16 +58,15 @@ type Details struct {
 	Worst    []*replay.Machine // some of them
 	Total    int
 
-	Change   LeaderChange // of a Failover, a typical one of Flapping, or the one that caused a Stall
-	Alike    int          // Flapping: how many leaders stepped down for the same reason as in Change
-	GaveUp   bool         // Stall: it ends because the clients stopped trying
-	Repeated bool         // Stall: Change is a part of Flapping
-	Wait     latency.Wait // Stall: what the writes waited for, unless Change is the cause
-	Limit    facts.Limit  // FullBatch
-	Calls    Calls        // Retries
-	Follower Follower     // Lag
-	Downtime Downtime     // Down
-	Slow     latency.Slow // SlowWrites of real servers
+	Change   LeaderChange  // of a Failover, a typical one of Flapping, or the one that caused a Stall
+	Alike    int           // Flapping: how many leaders stepped down for the same reason as in Change
+	GaveUp   bool          // Stall: it ends because the clients stopped trying
+	Repeated bool          // Stall: Change is a part of Flapping
+	Blame    latency.Blame // FullBatch, and Stall unless Change is the cause
+	Calls    Calls         // Retries
+	Follower Follower      // Lag
+	Downtime Downtime      // Down
+	Slow     latency.Slow  // SlowWrites of real servers
 }
 
 // Took returns how long an incident has lasted.

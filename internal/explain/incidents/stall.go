@@ -101,7 +101,7 @@ func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List
 		blocked := g.waited >= x.Took()/2 && g.waited >= v.Overdue()-stallMin
 		switch {
 		case blocked && !(changed && leadership[0].Change.CutOff):
-			x.Wait = k.waitOf(v, g)
+			x.Blame = k.waitOf(v, g)
 		case changed && (blocked || g.failed >= triesMin):
 			x.Change, x.Repeated = leadership[0].Change, leadership[0].Kind == Flapping
 		default:
@@ -113,15 +113,19 @@ func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List
 }
 
 // waitOf returns what the longest wait in a gap was for.
-func (k *Tracker) waitOf(v replay.View, g gap) latency.Wait {
+func (k *Tracker) waitOf(v replay.View, g gap) latency.Blame {
+	blame, known := k.waits[g.exec]
 	if v.Of(g.exec).Open() {
-		s := latency.Pending(v, g.exec)
-		return latency.Wait{Cause: s.Cause, Took: s.Took}
+		if s := latency.Pending(v, g.exec); s.Took > 0 {
+			return latency.Blame{Causes: []latency.Cause{s.Cause}}
+		}
+		return latency.Blame{}
 	}
-	wait, known := k.waits[g.exec]
 	if !known {
-		wait = latency.MainCause(slices.DeleteFunc(latency.Path(v, g.exec), func(s latency.Stretch) bool { return s.From+s.Took < g.From }))
-		k.waits[g.exec] = wait
+		if path := slices.DeleteFunc(latency.Path(v, g.exec), func(s latency.Stretch) bool { return s.From+s.Took < g.From }); len(path) > 0 {
+			blame = latency.CausesOf(v, latency.Traced{Exec: g.exec, Path: path})
+		}
+		k.waits[g.exec] = blame
 	}
-	return wait
+	return blame
 }

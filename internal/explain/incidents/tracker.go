@@ -25,7 +25,7 @@ type Tracker struct {
 	// These are derived when a question first needs them.
 	samples   map[sm.Time]sample
 	stepDowns map[sm.Time]facts.StepDown
-	waits     map[*replay.Machine]latency.Wait
+	waits     map[*replay.Machine]latency.Blame
 }
 
 // Of returns the incidents up to a view.
@@ -46,8 +46,7 @@ func (k *Tracker) Since(v replay.View, from, lagMin sm.Time) List {
 	all := k.Leadership(v, from)
 	if facts.RecordsOf(k.t).Raft {
 		k.readWrites(v)
-		samples := k.sampled(v, from)
-		all = slices.Concat(all, k.stalls(v, from, all), fullBatches(v, samples), k.writes.retries(v), lags(v, samples, lagMin))
+		all = slices.Concat(all, k.stalls(v, from, all), k.writes.retries(v), lags(v, k.sampled(v, from), lagMin))
 	}
 	for _, d := range k.Downtimes(v) {
 		all = append(all, Incident{Kind: Down, Span: d.Span, Open: !d.Back, Node: d.Node, Details: Details{Downtime: d}})
@@ -60,7 +59,7 @@ func (k *Tracker) read(v replay.View) {
 	t := v.Timeline()
 	if k.t != t {
 		*k = Tracker{t: t, checkpoints: make([]writes, 1),
-			samples: map[sm.Time]sample{}, stepDowns: map[sm.Time]facts.StepDown{}, waits: map[*replay.Machine]latency.Wait{}}
+			samples: map[sm.Time]sample{}, stepDowns: map[sm.Time]facts.StepDown{}, waits: map[*replay.Machine]latency.Blame{}}
 	}
 	for i := t.NextNotable(k.noted-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
 		k.leaders.Note(t, i)

@@ -14,8 +14,8 @@ func stall(v replay.View, x incidents.Incident) Text {
 		t.Clause = "writes stopped for at least " + lasting(x.Took())
 	}
 	switch c := x.Change; {
-	case x.Wait.Took > 0:
-		t.Line = t.Clause + " because of " + x.Wait.Name()
+	case x.Blame.Known():
+		t.Line = t.Clause + " because of " + x.Blame.Name()
 	case x.Repeated:
 		t.Line = t.Clause + " because " + tense(x, "leaders kept", "leaders keep") + " stepping down"
 	case c.Old == "", x.Open: // the change of the leader is the news
@@ -30,11 +30,9 @@ func stall(v replay.View, x incidents.Incident) Text {
 }
 
 func fullBatch(v replay.View, x incidents.Incident) Text {
-	setting := fmt.Sprint("MaxAppendEntries=", x.Limit.MaxAppendEntries)
 	return Text{
-		Clause: setting + " limited the writes", When: when(v, x),
-		Line: fmt.Sprintf("every AppendEntries %s full (%s), which %s about %s a second",
-			tense(x, "was", "is"), setting, tense(x, "allowed", "allows"), human.Count(x.Limit.Rate, "write")),
+		Clause: fmt.Sprintf("MaxAppendEntries=%d limited the writes", x.Blame.Limit.MaxAppendEntries),
+		Line:   "writes were slow, " + x.Blame.Because(), When: when(v, x),
 	}
 }
 

@@ -138,7 +138,7 @@ func Besides(v replay.View, all incidents.List, hanging []stuck.Item) incidents.
 	}
 	return all.Where(func(x incidents.Incident) bool {
 		return !x.Follower.Down && !slices.ContainsFunc(hanging, func(item stuck.Item) bool {
-			return x.Open && (x.Kind == incidents.Lag && item.Node == x.Node || x.Wait.Took > 0 && item.Kind == stuck.Writes)
+			return x.Open && (x.Kind == incidents.Lag && item.Node == x.Node || x.Blame.Known() && item.Kind == stuck.Writes)
 		})
 	})
 }

@@ -39,7 +39,6 @@ func (f *survey) findings() (all []string) {
 	if !flapping.Open {
 		say(f.word(flapping))
 	}
-	say(f.word(f.incidents.Last(incidents.FullBatch)))
 	say(f.word(f.incidents.Last(incidents.Retries)))
 	slow := f.slowWrites()
 	say(slow)

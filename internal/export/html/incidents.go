@@ -57,7 +57,7 @@ var impliedBy = map[incidents.Kind][]incidents.Kind{
 	incidents.Removals:     {incidents.LostWrites},
 	incidents.Failover:     {incidents.TwoLeaders, incidents.Flapping},
 	incidents.Stall:        {incidents.LostWrites, incidents.FailedWrites},
-	incidents.SlowWrites:   {incidents.Stall},
+	incidents.SlowWrites:   {incidents.Stall, incidents.FullBatch},
 }
 
 func (b *builder) incidents(n *run) (all []finding) {

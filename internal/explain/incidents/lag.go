@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -20,10 +19,9 @@ const (
 
 // sample is the state of the replication at one time.
 type sample struct {
-	at      sm.Time
-	leader  string
-	behind  []Follower // those that lack a committed entry
-	backlog int        // uncommitted entries, if they did not fit into the request that the next commit waits for
+	at     sm.Time
+	leader string
+	behind []Follower // those that lack a committed entry
 }
 
 // Follower is a member that lacks a committed entry.
@@ -71,35 +69,9 @@ func sampleOf(v replay.View) sample {
 		lag := facts.LagOf(v, s.leader, node)
 		if lag.Has < commit {
 			s.behind = append(s.behind, Follower{Lag: lag, At: s.at, Down: !n.Up, leader: s.leader, node: node, since: facts.BehindSince(v, s.leader, node).Now()})
-		} else if sent := v.Requests(s.leader, node); lag.Goal > commit && len(sent) > 0 && facts.LeftEntries(v, sent[len(sent)-1]) {
-			s.backlog = int(lag.Goal - commit)
 		}
 	}
 	return s
-}
-
-// fullBatches returns the times in which MaxAppendEntries limited the commits.
-func fullBatches(v replay.View, samples []sample) (all List) {
-	for i := 0; i < len(samples); i++ {
-		first := samples[i]
-		if first.backlog == 0 {
-			continue
-		}
-		x := Incident{Kind: FullBatch, Node: first.leader, Count: first.backlog}
-		for ; i+1 < len(samples) && samples[i+1].backlog > 0 && samples[i+1].leader == x.Node; i++ {
-			x.Count = max(x.Count, samples[i+1].backlog)
-		}
-		if x.Span = (latency.Span{From: first.at, To: samples[i].at}); x.Took() == 0 { // a single burst of writes
-			continue
-		}
-		if x.Open = i == len(samples)-1 && v.NewestLeader() == x.Node; x.Open {
-			x.To = v.Now()
-		}
-		if x.Limit = facts.LimitOf(v, x.Node, x.From, x.To); x.Limit.MaxAppendEntries > 0 {
-			all = append(all, x)
-		}
-	}
-	return all
 }
 
 // lagging returns a follower that is down, or has lacked an entry for lagMin.
