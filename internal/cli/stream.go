@@ -8,6 +8,7 @@ import (
 	"os"
 	"slices"
 
+	"raftscope/internal/base/wire"
 	"raftscope/recorder"
 	"raftscope/replay/frames"
 	"raftscope/replay/load"
@@ -57,7 +58,7 @@ func streamRecording(ctx context.Context, path string, to load.Sink) (streamed, 
 	if err := streamFrames(ctx, file, to); err != nil {
 		return streamed{}, fmt.Errorf("read %s: %w", path, err)
 	}
-	got := streamed{header: file.Header(), size: file.Size(), frames: file.Frames(), complete: file.Complete(), end: file.RunEnd(), lost: file.Lost(), damage: []damageJSON{}}
+	got := streamed{header: file.Header(), size: file.Size(), frames: file.Frames(), complete: file.Complete(), end: wire.EndOf(file), lost: file.Lost(), damage: []damageJSON{}}
 	if digest, ok := file.Digest(); ok {
 		got.digest = digest
 	}

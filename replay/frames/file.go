@@ -11,6 +11,8 @@ import (
 // File reads a recording, even while another process writes it. It keeps a list of all frames in
 // memory, but the content of only one. It is not safe for concurrent use.
 type File struct {
+	runEnd
+
 	src       source
 	size      int64 // of src, when it was last checked
 	header    wire.Header
@@ -92,8 +94,8 @@ func (f *File) Complete() bool { return f.complete }
 // events before the recorder removed any payload.
 func (f *File) Digest() (sm.Digest, bool) { return f.summary.Digest, f.complete }
 
-// RunEnd returns when the run ended, or 0 if the recording does not state it.
-func (f *File) RunEnd() sm.Time { return f.summary.End }
+// runEnd lets a File embed the end of its run without an exported field. Read it with wire.EndOf.
+type runEnd = wire.RunEnd
 
 // Size returns the size of the file in bytes, when it was opened or last followed.
 func (f *File) Size() int64 { return f.size }

@@ -14,6 +14,7 @@ func (f *File) openIndex() error {
 	if ended {
 		if found, ok := f.readIndex(s, at); ok {
 			f.contents = contents{complete: true, summary: s, end: f.size}
+			wire.SetEnd(f, s.End)
 			if f.arrange(found); f.Damaged() == 0 {
 				return nil
 			}

@@ -107,6 +107,7 @@ func (f *File) finish(at int64, h wire.FrameHeader) error {
 			return damage(err, at+wire.FrameHeaderLen)
 		}
 		f.complete, f.summary = true, s
+		wire.SetEnd(f, s.End)
 	}
 	return nil
 }

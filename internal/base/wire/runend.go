@@ -6,11 +6,11 @@ import (
 	"raftscope/sm"
 )
 
-// RunEnd holds Summary.End until a recording is closed. recorder.File embeds it. It has no exported methods, because the
-// names of that package are promised to other programs.
+// RunEnd holds Summary.End for recorder.File and frames.File, which embed it. It has no exported methods, because the
+// names of those packages are promised to other programs.
 type RunEnd struct{ at atomic.Int64 }
 
-// Recording is a *recorder.File.
+// Recording is a *recorder.File or a *frames.File.
 type Recording interface{ end() *RunEnd }
 
 func (r *RunEnd) end() *RunEnd { return r }
