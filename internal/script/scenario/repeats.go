@@ -44,11 +44,20 @@ func sortOf(t *replay.Timeline, l eventLine) lineSort {
 	if e.Key == catalog.AttrFault && strings.HasPrefix(m.Fault().By, "rule ") && v.HungLeader(m.Machine) == "" {
 		return lineSort{rule: m.Fault().By}
 	}
-	shape := l.text
-	if kind := m.Kind().Model(); catalog.IsCall(kind) || kind == catalog.Entry { // their keys and values vary
-		shape = strings.Replace(shape, " "+m.Label(), "", 1)
+	s := lineSort{node: e.Node}
+	switch kind := m.Kind().Model(); {
+	case e.Type == sm.Abandoned:
+		s.shape = e.Type.String()
+	case catalog.IsCall(kind) && e.Type == sm.Born: // keys and values make no difference
+		s.shape = kind.Name()
+	case catalog.IsCall(kind):
+		s.shape = kind.Name() + " told " + m.Now().Text(catalog.AttrTold)
+	case e.Key == catalog.AttrHeld:
+		s.shape = m.Kind().Name() + " continues"
+	default:
+		s.shape = number.ReplaceAllString(l.text, "")
 	}
-	return lineSort{node: e.Node, shape: number.ReplaceAllString(shape, "")}
+	return s
 }
 
 // series is the lines of one sort during one command.
