@@ -9,7 +9,9 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/base/wire"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/grammar/runend"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
@@ -37,6 +39,7 @@ func record(t *testing.T, path string) (live, read *replay.Timeline) {
 			t.Fatal(err)
 		}
 	}
+	wire.SetEnd(rec, v.Status.At)
 	if err := rec.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +51,9 @@ func record(t *testing.T, path string) (live, read *replay.Timeline) {
 	if d, ok := file.Digest(); !ok || d.String() != v.Digest || !file.Complete() {
 		t.Errorf("digest %s (%v), the run's is %s", d, ok, v.Digest)
 	}
-	return v.Kept, readBack(t, file)
+	read = readBack(t, file)
+	runend.Set(read, wire.EndOf(file))
+	return v.Kept, read
 }
 
 func readBack(t *testing.T, file *frames.File) *replay.Timeline {

@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/internal/testing/enginetest"
+	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 )
 
@@ -78,4 +79,27 @@ func TestDerivedRefusals(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Without trailing logs, n3 never catches up. Refused commands must not put that violation off.
+func TestRefusalsDisturbNothing(t *testing.T) {
+	if race.Enabled {
+		t.Skip("the race detector makes runs differ")
+	}
+	s, err := engine.Start(enginetest.Cluster(t, "cluster seed=7 start=off TrailingLogs=0"), engine.SessionOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	story := "forge n1 n2 terms=1x4,3x4 ; forge n3 terms=1x4,2x3 snapshot=4 from-index=5 ; timeouts n3 x3 ; start all"
+	refusals := 0
+	for _, cmd := range enginetest.Commands(t, story+strings.Repeat(" ; advance 5s ; restart n1 ; thaw n2 ; clear all", 12)) {
+		if s.Do(cmd) != nil {
+			refusals++
+		}
+	}
+	if refusals != 3*12 {
+		t.Errorf("%d commands were refused", refusals)
+	}
+	enginetest.Expect(t, s.Timeline(), "violation follower-catches-up")
 }
