@@ -35,10 +35,14 @@ func (q Quorum) Majority(counts func(voter string) bool) bool {
 	return n >= q.Needs()
 }
 
-// Reaches reports whether the node can ask a voter and get its answer: both run, neither is frozen, and no link is cut.
+// Reaches reports whether the node can ask a voter and get an answer: both run, neither is frozen, no link is cut, and somebody
+// listens at the voter's address. If that is another node, raft counts its answer for the voter.
 func (q Quorum) Reaches(voter string) bool {
+	if d, wrong := q.v.Detour(q.node, voter); wrong {
+		voter = d.Reaches
+	}
 	works := func(n NodeState) bool { return n.Up && !n.Frozen && n.Role != catalog.Alone }
-	return q.linked(voter) && works(q.v.Node(q.node)) && works(q.v.Node(voter))
+	return voter != "" && q.linked(voter) && works(q.v.Node(q.node)) && works(q.v.Node(voter))
 }
 
 func (q Quorum) linked(voter string) bool {

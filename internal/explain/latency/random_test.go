@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/grammar"
 	"raftscope/internal/hunt/random"
@@ -152,9 +153,9 @@ func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.
 
 func isAbsent(v replay.View, a latency.Absent) bool {
 	switch a.Why {
-	case latency.Down:
+	case facts.Down:
 		return !v.Node(a.Node).Up
-	case latency.Frozen:
+	case facts.Frozen:
 		return v.Node(a.Node).Frozen
 	}
 	for _, other := range v.Nodes() {

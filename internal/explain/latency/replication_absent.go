@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -48,36 +49,13 @@ func (t *tracer) presenceAt(l link, at sm.Time) presence {
 // absent returns what keeps the two nodes of a link from talking at a time.
 func (t *tracer) absent(l link, at sm.Time) Absent {
 	then := t.at(at)
-	if !t.v.Timeline().Joined() && then.Node(l.leader).Frozen {
-		return Absent{Node: l.leader, Why: Frozen}
+	if then.Node(l.leader).Frozen {
+		return Absent{Node: l.leader, Why: facts.Frozen}
 	}
-	if why, ok := AbsenceOf(then, l.leader, l.peer); ok {
+	if why := facts.AbsenceOf(then, l.leader, l.peer); why != facts.Present {
 		return Absent{Node: l.peer, Why: why}
 	}
 	return Absent{}
-}
-
-// AbsenceOf returns what keeps a peer from answering a leader or a candidate. ok is false if nothing does.
-func AbsenceOf(v replay.View, leader, peer string) (why Absence, ok bool) {
-	n := v.Node(peer)
-	if v.Timeline().Joined() {
-		return Down, !n.Up && !v.Unseen(peer)
-	}
-	there, back := v.IsCut(leader, peer), v.IsCut(peer, leader)
-	detour, wrong := v.Detour(leader, peer)
-	switch {
-	case wrong && detour.Reaches == "" && n.Up:
-		return Misplaced, true
-	case !n.Up && !(wrong && detour.Reaches != ""): // another node can answer in its place
-		return Down, true
-	case n.Frozen:
-		return Frozen, true
-	case there && back:
-		return CutOff, true
-	case there:
-		return Unreachable, true
-	}
-	return Unheard, back
 }
 
 // nextChange returns the first time after at when an absence can begin or end, or forever.

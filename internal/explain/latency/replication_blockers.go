@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -306,23 +307,9 @@ func (q Quorum) Noun() string {
 // Absent is a node that cannot talk to the leader, or a leader that is frozen.
 type Absent struct {
 	Node string
-	Why  Absence
+	Why  facts.Absence
 	Also string // the other voters that are absent for this reason, separated by spaces
 }
-
-// Absence is why a node is Absent.
-type Absence uint8
-
-// The absences.
-const (
-	Down        Absence = iota
-	Frozen              // by the command freeze
-	CutOff              // in both directions
-	Unreachable         // no message of the leader reaches it
-	Unheard             // no answer of it reaches the leader
-	Misplaced           // the leader has a wrong address for it
-	Deadlocked          // the leader sends it no more entries; a chain has a Deadlock instead
-)
 
 // Noun implements Blocker.
 func (a Absent) Noun() string { return a.Node }
@@ -332,7 +319,7 @@ func (a Absent) after(before Blocker, is string) string {
 		is = map[string]string{"is": "are", "was": "were"}[is]
 	}
 	words := human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
-		[...]string{" down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
+		[...]string{facts.Down: " down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
 	if _, ok := before.(Absent); ok {
 		return " and " + words
 	}
@@ -340,7 +327,7 @@ func (a Absent) after(before Blocker, is string) string {
 }
 
 func (a Absent) cause() Cause {
-	if a.Why == Down || a.Why == Frozen {
+	if a.Why == facts.Down || a.Why == facts.Frozen {
 		return Cause{OnProcess, a.Node}
 	}
 	return Cause{OnCut, a.Node}

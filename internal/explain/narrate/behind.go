@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -74,7 +75,7 @@ func whyUntold(v replay.View, node string) string {
 	switch {
 	case node == v.NewestLeader():
 		return "A new leader learns the commit index by committing an entry of its own term."
-	case !waits && !n.Frozen && n.Leader != node && moment(v).reaches(n.Leader, node):
+	case !waits && !n.Frozen && n.Leader != node && facts.HearsLeader(v, n.Leader, node):
 		return "The commit index comes with the next entries, or after one to two CommitTimeouts. Heartbeats do not carry it."
 	case n.Life > 1 && n.Commit <= n.Snapshot:
 		return "A node forgets the commit index when it restarts, and needs a leader to learn it again."

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -139,27 +140,22 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 
 // Absent says which nodes a node cannot reach: "n3 is cut off from n1. n2 is down".
 func Absent(v replay.View, node string) string {
-	var cut, down, frozen []string
+	nodes := map[facts.Absence][]string{}
 	for _, name := range v.Nodes() {
-		switch other := v.Node(name); {
-		case name == node, other.Unseen:
-		case !other.Up:
-			down = append(down, name)
-		case other.Frozen:
-			frozen = append(frozen, name)
-		case v.IsCut(node, name), v.IsCut(name, node):
-			cut = append(cut, name)
+		if why := facts.AbsenceOf(v, node, name); why.IsCut() {
+			nodes[facts.CutOff] = append(nodes[facts.CutOff], name)
+		} else if name != node {
+			nodes[why] = append(nodes[why], name)
 		}
 	}
 	var parts []string
-	if len(cut) > 0 {
+	if cut := nodes[facts.CutOff]; len(cut) > 0 {
 		parts = append(parts, node+" is cut off from "+list(cut))
 	}
-	if len(down) > 0 {
-		parts = append(parts, list(down)+human.Pick(len(down), " is down", " are down"))
-	}
-	if len(frozen) > 0 {
-		parts = append(parts, list(frozen)+human.Pick(len(frozen), " is frozen", " are frozen"))
+	for _, why := range []facts.Absence{facts.Down, facts.Frozen, facts.Misplaced} {
+		if len(nodes[why]) > 0 {
+			parts = append(parts, absentWords(why, node, nodes[why]))
+		}
 	}
 	return strings.Join(parts, ". ")
 }

@@ -2,7 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -13,7 +13,7 @@ type missing struct {
 	node    string
 	where   where
 	by      string             // ", which you hold"; empty if no user interferes
-	gone    latency.Absence    // why the node cannot answer at all, if it is away
+	gone    facts.Absence      // why the node cannot answer at all, if it is away
 	retry   sm.Time            // how long the leader waits before it sends anything; 0 if that is short
 	request replay.MachineView // the newest one with the entry; may be the zero view
 }
@@ -39,33 +39,33 @@ func (x *missing) rank() int {
 }
 
 // absentWords says which voters are absent for a reason: "n1 and n2 are down".
-func absentWords(why latency.Absence, leader string, who []string) string {
+func absentWords(why facts.Absence, leader string, who []string) string {
 	are := human.Pick(len(who), " is ", " are ")
 	switch why {
-	case latency.Down:
+	case facts.Down:
 		return list(who) + are + "down"
-	case latency.Frozen:
+	case facts.Frozen:
 		return list(who) + are + "frozen"
-	case latency.CutOff:
+	case facts.CutOff:
 		return list(who) + are + "cut off"
-	case latency.Unreachable:
+	case facts.Unreachable:
 		return leader + " cannot reach " + list(who)
-	case latency.Misplaced:
+	case facts.Misplaced:
 		return leader + " has a wrong address for " + list(who)
-	case latency.Unheard:
+	case facts.Unheard:
 		return leader + " cannot hear " + list(who)
 	}
 	return leader + " no longer sends entries to " + list(who)
 }
 
 // whyAbsent returns why a voter cannot answer. It can still answer a request that has passed the link before that was cut.
-func whyAbsent(v replay.View, leader, node string, request replay.MachineView) (why latency.Absence, absent bool) {
+func whyAbsent(v replay.View, leader, node string, request replay.MachineView) (why facts.Absence, absent bool) {
 	arrived := request.Known() && request.Open() && request.StateName() != catalog.Sent
-	if why, absent = latency.AbsenceOf(v, leader, node); absent && (why != latency.Unreachable || !arrived) {
+	if why = facts.AbsenceOf(v, leader, node); why != facts.Present && (why != facts.Unreachable || !arrived) {
 		return why, true
 	}
 	wait, waits := v.Waits(node)
-	return latency.Deadlocked, waits && wait.Leader == leader && wait.Stuck
+	return facts.Deadlocked, waits && wait.Leader == leader && wait.Stuck
 }
 
 // locate finds out where the request to the node is. What blocks it there is for package latency to say.

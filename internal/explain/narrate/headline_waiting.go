@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/facts"
 )
 
 // waits says what a request is waiting for: "is waiting for n2's disk".
@@ -64,15 +64,15 @@ func nodesOf(all []missing) []string {
 
 // absent says why too few voters can answer: "n1 and n2 are down".
 func (q *quorum) absent() string {
-	var reasons []latency.Absence
-	nodes := map[latency.Absence][]string{}
+	var reasons []facts.Absence
+	nodes := map[facts.Absence][]string{}
 	for _, x := range q.away {
 		if !slices.Contains(reasons, x.gone) {
 			reasons = append(reasons, x.gone)
 		}
 		nodes[x.gone] = append(nodes[x.gone], x.node)
 	}
-	if len(nodes[latency.CutOff]) == q.voters-1 {
+	if len(nodes[facts.CutOff]) == q.voters-1 {
 		return q.leader + " is cut off"
 	}
 	parts := make([]string, len(reasons))

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -65,7 +66,7 @@ func (c *coming) news(pending []replay.Pending) {
 	for _, peer := range c.after.Nodes() {
 		p := c.after.Progress(name, peer)
 		switch n := c.after.Node(peer); {
-		case peer == name, !n.Up, n.Frozen, p.Next == 0, !c.reaches(name, peer), waits[peer], c.after.Suffrage(peer) == replay.Outside:
+		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.after, name, peer), waits[peer], c.after.Suffrage(peer) == replay.Outside:
 		case p.Next <= last:
 			behind, next = append(behind, peer), min(next, p.Next)
 		case n.Commit < leader.Commit:
@@ -143,7 +144,7 @@ func (c *coming) elections() {
 		case n.Role == catalog.Candidate:
 			campaigns = true
 			c.say(c.after.Newest(catalog.Election, name).Machine, name, " starts another election if it gets no majority")
-		case n.Role == catalog.Follower && !c.reaches(n.Leader, name) && !c.reaches(c.after.NewestLeader(), name):
+		case n.Role == catalog.Follower && !facts.HearsLeader(c.after, n.Leader, name) && !facts.HearsLeader(c.after, c.after.NewestLeader(), name):
 			silent = append(silent, name)
 		}
 	}
@@ -154,12 +155,6 @@ func (c *coming) elections() {
 		}
 		c.say(nil, strings.Replace(list(silent), " and ", " or ", 1), " starts an election, because it hears from no leader", scaled)
 	}
-}
-
-// reaches reports whether the leader's heartbeats reach a node.
-func (s *scene) reaches(leader, node string) bool {
-	n := s.after.Node(leader)
-	return n.Up && !n.Frozen && n.Role == catalog.Leader && !s.after.IsCut(leader, node)
 }
 
 // leases names the leaders that cannot reach a majority.

@@ -2,6 +2,7 @@ package sequence
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -80,9 +81,9 @@ func areAll(names []string) string {
 	return human.JoinAnd(names) + " are"
 }
 
-// isSilent reports whether a peer does not answer its leader: their link is cut, or a request was lost.
+// isSilent reports whether a peer does not answer its leader: their link is cut, its address is wrong, or a request was lost.
 func isSilent(v replay.View, leader, peer string) bool {
-	if v.IsCut(leader, peer) || v.IsCut(peer, leader) {
+	if why := facts.AbsenceOf(v, leader, peer); why.IsCut() || why == facts.Misplaced {
 		return true
 	}
 	for _, m := range v.Progress(leader, peer).Requests {

@@ -115,14 +115,15 @@ func (s streak) requests() string {
 
 // obstacle returns what keeps every request from a follower, or "".
 func (m moment) obstacle(node string) string {
+	why := facts.AbsenceOf(m.View, m.leader, node)
 	switch detour, wrong := m.Detour(m.leader, node); {
-	case m.Node(node).Frozen:
+	case why == facts.Frozen:
 		return "it is frozen"
 	case m.Node(m.leader).Frozen:
 		return "its leader " + m.leader + " is frozen"
-	case m.IsCut(m.leader, node) || m.IsCut(node, m.leader):
+	case why.IsCut():
 		return "it is cut off from " + m.leader
-	case wrong:
+	case wrong: // even if another node answers in its place
 		return detour.String()
 	}
 	return ""

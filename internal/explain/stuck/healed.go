@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -23,7 +24,7 @@ func (m moment) healed(op replay.MachineView) string {
 		switch {
 		case !then.Node(peer).Up && m.Node(peer).Up && m.records.Faults:
 			return ". " + peer + " has started again since"
-		case (then.IsCut(node, peer) || then.IsCut(peer, node)) && !m.IsCut(node, peer) && !m.IsCut(peer, node):
+		case facts.AbsenceOf(then, node, peer).IsCut() && facts.AbsenceOf(m.View, node, peer) == facts.Present:
 			return ". The link was cut, and has been healed since"
 		}
 		node = peer

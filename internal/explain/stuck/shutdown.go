@@ -59,7 +59,7 @@ func (m moment) keptByHeartbeats(leader replay.NodeState, op replay.MachineView)
 	mainBusy := disk.Known() && disk.Kind().Model() != catalog.Compact
 	for _, node := range m.Nodes() {
 		n := m.Node(node)
-		if node == leader.Name || !n.Up || n.Leader != leader.Name || m.IsCut(leader.Name, node) {
+		if node == leader.Name || !n.Up || n.Leader != leader.Name || !facts.HearsLeader(m.View, leader.Name, node) {
 			continue
 		}
 		// A follower that gets no heartbeats gives up within seconds. Until then, only the awaited one is certain.
