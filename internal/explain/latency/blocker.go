@@ -3,7 +3,6 @@ package latency
 import (
 	"strconv"
 
-	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -123,19 +122,6 @@ func (f Fault) after(before Blocker, is string) string {
 		return " to a slow disk (" + by + ")"
 	}
 	return " on a slow disk (" + by + ")"
-}
-
-// delayOf returns the fault that delayed an operation.
-func delayOf(m replay.MachineView) (f Fault, ok bool) {
-	fault := m.Fault()
-	if fault.Verb != catalog.FaultDelayed {
-		return Fault{}, false
-	}
-	f.By.Cause = catalog.HoldByHand
-	if by := catalog.ParseHolds(fault.By); len(by) > 0 {
-		f.By = by[0]
-	}
-	return f, true
 }
 
 // Halted is a node whose process does not run.

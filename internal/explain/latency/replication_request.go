@@ -3,6 +3,7 @@ package latency
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -216,14 +217,6 @@ func (t *tracer) faultOn(r request, back bool) catalog.Fault {
 	return f
 }
 
-// ruleOf returns who caused a fault.
-func ruleOf(f catalog.Fault) catalog.Hold {
-	if by := catalog.ParseHolds(f.By); len(by) > 0 {
-		return by[0]
-	}
-	return catalog.Hold{Cause: catalog.HoldByHand}
-}
-
 // loss returns why a request or its answer never arrives.
 func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool) {
 	sender, receiver, left := r.Node(), r.peer, r.Born()
@@ -236,7 +229,7 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 	l.Answer = back
 	switch f := t.faultOn(r, back); {
 	case f.Verb == catalog.FaultDropped:
-		l.By = ruleOf(f)
+		l.By = facts.FaultOf(f).By
 		return l, true
 	case f.Verb == catalog.FaultLost:
 		return l, true
@@ -264,7 +257,7 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 	t.faults(r.Machine, from, to, func(from, to sm.Time, fault []Blocker) {
 		if len(fault) == 0 || !fault[0].(Fault).Held { // each direction has its own delay
 			if fault = nil; t.faultOn(r, back).Verb == catalog.FaultDelayed {
-				fault = []Blocker{Fault{By: ruleOf(t.faultOn(r, back))}}
+				fault = []Blocker{Fault{By: facts.FaultOf(t.faultOn(r, back)).By}}
 			}
 		}
 		t.add(c, own, from, to, t.then(via, fault...))
@@ -321,23 +314,19 @@ func (t *tracer) unread(r request, back, own bool, from, to sm.Time, via []Block
 // failure returns why a request failed or was rejected.
 func (t *tracer) failure(r request) (f Setback) {
 	there := r.handler()
-	if there != nil {
-		for link := range t.v.Of(there).EffectsBack {
-			if op := t.v.Of(link.Machine); catalog.IsDisk(op.Kind().Model()) && op.Failed() {
-				f = Setback{Cause: DiskFailed, Behind: operation(op.Machine, 0), Text: op.Reason()}
-				if fault := op.Fault(); fault.By != "" {
-					f.Root = Fault{By: ruleOf(fault)}
-				}
-				return f
-			}
+	if op := facts.FailedDisk(t.v, t.v.Of(there)); op.Known() {
+		f = Setback{Cause: DiskFailed, Behind: operation(op.Machine, 0), Text: op.Reason()}
+		if by := facts.FaultOn(op).By; by.Cause == catalog.HoldByRule {
+			f.Root = Fault{By: by}
 		}
+		return f
 	}
 	reason, _, _ := r.Failure()
 	switch fault := r.Fault(); {
 	case r.state == catalog.Rejected:
 		return t.rejection(r, there)
 	case fault.Verb == catalog.FaultFails || fault.Verb == catalog.FaultFailed:
-		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: ruleOf(fault)}}
+		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: facts.FaultOf(fault).By}}
 	case !catalog.IsTimeout(reason):
 		return Setback{Cause: CallFailed, Text: reason}
 	}

@@ -1,10 +1,12 @@
 package latency
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -144,15 +146,9 @@ func (t *tracer) faults(op *replay.Machine, from, to sm.Time, do func(from, to s
 	m.Holds().Split(from, to, func(from, to sm.Time, held bool) {
 		var fault []Blocker
 		if held {
-			f := Fault{Held: true, By: catalog.Hold{Cause: catalog.HoldByHand}}
-			if then := t.at(from).Of(op); then.Known() {
-				if by := catalog.ParseHolds(then.Text(catalog.AttrHeldBy)); len(by) > 0 {
-					f.By = by[0]
-				}
-			}
-			fault = []Blocker{f}
-		} else if f, ok := delayOf(m); ok {
-			fault = []Blocker{f}
+			fault = []Blocker{Fault{Held: true, By: cmp.Or(facts.FaultOn(t.at(from).Of(op)).By, catalog.Hold{Cause: catalog.HoldByHand})}}
+		} else if f := facts.FaultOf(m.Fault()); f.Slows() {
+			fault = []Blocker{Fault{By: f.By}}
 		}
 		do(from, to, fault)
 	})

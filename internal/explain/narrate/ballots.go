@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -175,7 +176,7 @@ func (s *scene) meaningOfSilence(c *change) string {
 }
 
 func (s *scene) whyDenied(c *change) string {
-	vote := s.effect(c.m, catalog.ArrivesAs)
+	vote := facts.EffectAs(s.after, c.m, catalog.ArrivesAs)
 	if !vote.Known() {
 		return ""
 	}

@@ -1,13 +1,14 @@
 package narrate
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
 // barrier returns the change of the barrier that a truncation or compaction set, or nil.
 func (s *scene) barrier(removal replay.MachineView) *change {
-	return s.changeOf(s.effect(removal, catalog.Sets))
+	return s.changeOf(facts.EffectAs(s.after, removal, catalog.Sets))
 }
 
 // releasedBarrier says what continues when the removal's barrier is released.

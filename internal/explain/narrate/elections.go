@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -173,7 +174,7 @@ func (s *scene) whyLost(c *change) string {
 			continue
 		}
 		rpc := s.after.Of(l.Machine)
-		if vote := s.effect(rpc, catalog.ArrivesAs); rpc.StateName() == catalog.Rejected && vote.Known() {
+		if vote := facts.EffectAs(s.after, rpc, catalog.ArrivesAs); rpc.StateName() == catalog.Rejected && vote.Known() {
 			why = " (" + s.denial(vote) + ")"
 			break
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -149,7 +150,7 @@ func (s *scene) faultWords(c *change, f fault) string {
 func (s *scene) whoWaits(c *change) string {
 	cause := s.cause(c.m, catalog.Persists)
 	switch {
-	case s.isStandalone(c.node), s.effect(c.m, catalog.Sets).Known():
+	case s.isStandalone(c.node), facts.EffectAs(s.after, c.m, catalog.Sets).Known():
 		return "what follows it"
 	case s.isPartOfInstall(c.m):
 	case c.kind == catalog.Compact, c.kind == catalog.Snapshot:

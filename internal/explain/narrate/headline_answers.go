@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -78,7 +79,7 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine, p
 	var slow []string
 	for _, name := range then.Voters(call.Node()) {
 		awaited := slices.ContainsFunc(path, func(s latency.Stretch) bool { return s.Cause == latency.Cause{Resource: latency.OnDisk, Node: name} })
-		if name != call.Node() && !awaited && butUser(then.Newest(catalog.Append, name)) != "" {
+		if name != call.Node() && !awaited && facts.Slowing(then.Newest(catalog.Append, name)).Slows() {
 			slow = append(slow, name)
 		}
 	}

@@ -102,7 +102,7 @@ func (s *scene) firstDenial(m replay.MachineView, kind *sm.Kind) string {
 			continue
 		}
 		rpc := s.after.Of(l.Machine)
-		if vote := s.effect(rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
+		if vote := facts.EffectAs(s.after, rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
 			return inPast(vote.Node()+" "+voteWords(vote)) + ". " + s.whyNoVote(vote)
 		}
 	}

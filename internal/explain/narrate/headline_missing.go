@@ -124,18 +124,17 @@ const (
 	youDelay = ", which you delay"
 )
 
-// byUser returns one of these phrases, ", but n1 is frozen", or "" if no user interferes.
-func byUser(m replay.MachineView) string {
-	if !m.Known() || !m.Open() && !m.IsHeld() {
-		return ""
-	}
-	freeze, isFrozen := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldFreeze)
+// byUser words the fault that slows an open operation down.
+func byUser(m replay.MachineView) string { return faultWords(facts.Slowing(m)) }
+
+// faultWords returns one of these phrases, ", but n1 is frozen", or "" if no user interferes.
+func faultWords(f facts.Fault) string {
 	switch {
-	case m.IsHeld() && isFrozen:
-		return ", but " + human.Clip(freeze.Node, labelMax) + " is frozen"
-	case m.IsHeld():
+	case f.By.Cause == catalog.HoldFreeze:
+		return ", but " + human.Clip(f.By.Node, labelMax) + " is frozen"
+	case f.Held():
 		return youHold
-	case m.Fault().Verb == catalog.FaultDelayed:
+	case f.Slows():
 		return youDelay
 	}
 	return ""

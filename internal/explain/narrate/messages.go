@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -154,7 +155,7 @@ func (s *scene) unanswered(c *change, what string) string {
 			return text + ": " + s.whyMissing(c, "the message", false)
 		}
 	case "delivered":
-		switch r := s.effect(c.m, catalog.ArrivesAs); {
+		switch r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); {
 		case r.Known() && r.Abandoned():
 			return text + ": " + wentDown(r) + " before it answered"
 		case r.Known() && !r.Open():

@@ -3,6 +3,7 @@ package narrate
 import (
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -26,12 +27,9 @@ var past = strings.NewReplacer(
 
 // newest returns the newest effect of a kind, or the zero view. An empty role matches all.
 func newest(v replay.View, m replay.MachineView, kind *sm.Kind, role string) replay.MachineView {
-	for l := range m.EffectsBack {
-		if l.Machine != nil && l.Machine.Kind().Model() == kind && (role == "" || l.Role == role) {
-			return v.Of(l.Machine)
-		}
-	}
-	return replay.MachineView{}
+	return facts.Effect(v, m, func(e replay.MachineView, is string) bool {
+		return e.Kind().Model() == kind && (role == "" || is == role)
+	})
 }
 
 // atEnd returns the view right after a machine entered its present state.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -207,7 +208,7 @@ func (s *scene) describeRejectionReceived(c *change) {
 			", but it no longer leads, so it ignores that")
 	case refusal.Cause == catalog.RefuseLog && c.m.Number(catalog.AttrPipelined) == 0:
 		last := refusal.Last
-		if r := s.effect(c.m, catalog.ArrivesAs); r.Known() && rejectionOf(r).Cause == catalog.RejectStoreFailed {
+		if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && rejectionOf(r).Cause == catalog.RejectStoreFailed {
 			s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", but not that the ", storeFailure(rejectionOf(r)), ": raft's answer holds only ", to,
 				"'s last index, ", itoa(last), ", so ", from, " will try from ", nextIndex(c, last))
 			return

@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -140,7 +141,7 @@ func (c *coming) isBehind(m replay.MachineView) bool {
 func (c *coming) answer(m replay.MachineView) result {
 	from, to := ends(m)
 	state := ""
-	if handled := c.effect(m, catalog.ArrivesAs); handled.Known() {
+	if handled := facts.EffectAs(c.after, m, catalog.ArrivesAs); handled.Known() {
 		state = handled.StateName()
 	}
 	first, last, ok := carried(m)

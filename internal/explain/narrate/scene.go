@@ -183,15 +183,6 @@ func (s *scene) cause(m replay.MachineView, role string) replay.MachineView {
 	return replay.MachineView{}
 }
 
-func (s *scene) effect(m replay.MachineView, role string) (out replay.MachineView) {
-	for _, l := range m.Effects() {
-		if l.Role == role && l.Machine != nil {
-			out = s.after.Of(l.Machine)
-		}
-	}
-	return out
-}
-
 // changeOf returns the change of a machine, or nil.
 func (s *scene) changeOf(m replay.MachineView) *change {
 	if !m.Known() {

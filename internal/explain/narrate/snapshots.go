@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -267,7 +268,7 @@ func (s *scene) sentInVain(c *change) string {
 
 func (s *scene) describeNotInstalled(c *change) {
 	from, to := ends(c.m)
-	if r := s.effect(c.m, catalog.ArrivesAs); r.Known() && r.StateName() == catalog.Failed && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
+	if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && r.StateName() == catalog.Failed && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
 		s.say(rankRejection, from, " hears that ", to, " could not install its ", covering(c.m), because(c), "; it will send it again")
 		return
 	}

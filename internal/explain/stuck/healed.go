@@ -42,7 +42,7 @@ func (m moment) healed(op replay.MachineView) string {
 // ruleOf returns the fault rule that has hit an operation, or the work that it caused on its receiver: "rule 1". It may be "".
 func (m moment) ruleOf(op replay.MachineView) string {
 	hit := []replay.MachineView{op}
-	if arrived := m.effect(op, catalog.ArrivesAs); arrived.Known() {
+	if arrived := facts.EffectAs(m.View, op, catalog.ArrivesAs); arrived.Known() {
 		for l := range arrived.EffectsBack {
 			if catalog.IsDisk(l.Machine.Kind().Model()) {
 				hit = append(hit, m.Of(l.Machine))

@@ -1,9 +1,8 @@
 package stuck
 
 import (
-	"cmp"
-
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -43,52 +42,24 @@ func (m moment) leaderDisk(node string) (Item, bool) {
 	return Item{Disk, node, int(last - first + 1), op.Born(), node + " leads, but can commit nothing: " + m.busyText(op)}, true
 }
 
-// byUser names the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none.
+// byUser words the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none.
 func byUser(op replay.MachineView) string {
-	if !op.Known() {
-		return ""
+	switch f := facts.FaultOn(op); {
+	case f.Slows(), f.Verb == catalog.FaultDropped:
+		return " (" + f.Verb + " by " + human.Clip(f.By.String(), reasonMax) + ")"
+	case f.By.Cause == catalog.HoldByRule:
+		return " (" + f.By.String() + ")"
 	}
-	f, holds := op.Fault(), catalog.ParseHolds(op.Text(catalog.AttrHeldBy))
-	if op.IsHeld() && len(holds) > 0 {
-		return " (held by " + human.Clip(holds.String(), reasonMax) + ")"
-	}
-	switch f.Verb {
-	case "", catalog.FaultHeld, catalog.FaultLost:
-		return ""
-	case catalog.FaultDelayed, catalog.FaultDropped:
-		return " (" + f.Verb + " by " + human.Clip(cmp.Or(f.By, "hand"), reasonMax) + ")"
-	}
-	if f.By == "" {
-		return ""
-	}
-	return " (" + human.Clip(f.By, reasonMax) + ")"
-}
-
-// effect returns the newest machine that op has caused in a role, or the zero view.
-func (m moment) effect(op replay.MachineView, role string) replay.MachineView {
-	if op.Known() {
-		for l := range op.EffectsBack {
-			if l.Role == role {
-				return m.Of(l.Machine)
-			}
-		}
-	}
-	return replay.MachineView{}
+	return ""
 }
 
 // why returns why a request has failed, with the fault behind it. The receiver knows more than the sender.
 func (m moment) why(request replay.MachineView) string {
-	arrived := m.effect(request, catalog.ArrivesAs)
+	arrived := facts.EffectAs(m.View, request, catalog.ArrivesAs)
 	if !arrived.Known() || !arrived.Failed() || arrived.Reason() == "" {
 		return quote(request.Reason()) + byUser(request)
 	}
-	var fault string
-	for l := range arrived.EffectsBack {
-		if op := m.Of(l.Machine); op.Known() && op.Failed() {
-			fault = cmp.Or(fault, byUser(op))
-		}
-	}
-	return quote(arrived.Reason()) + fault
+	return quote(arrived.Reason()) + byUser(facts.FailedDisk(m.View, arrived))
 }
 
 // quote sets off an error or a reason, which has its own punctuation.

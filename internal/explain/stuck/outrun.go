@@ -28,7 +28,7 @@ func (m moment) outrun(node string) (Item, bool) {
 	// The newest install may be the first that is quick enough. The one before the newest request was not.
 	slow := sent[1]
 	written := behind(slow.Number(catalog.AttrLastIndex), facts.Stored(m.after(slow), m.leader))
-	restore := m.effect(m.effect(slow, catalog.ArrivesAs), catalog.RestoresBy)
+	restore := facts.EffectAs(m.View, facts.EffectAs(m.View, slow, catalog.ArrivesAs), catalog.RestoresBy)
 	fault := byUser(slow)
 	if fault == "" {
 		fault = byUser(restore)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -34,7 +35,7 @@ func (m moment) installs(node string) (Item, bool) {
 			last = request
 		}
 	}
-	install := m.effect(last, catalog.ArrivesAs)
+	install := facts.EffectAs(m.View, last, catalog.ArrivesAs)
 	// A snapshot that has got through after failures has ended the trouble.
 	if ended < again || m.obstacle(node) != "" || !last.Failed() && !m.isUseless(last, node) {
 		return Item{}, false
@@ -147,5 +148,5 @@ func (m moment) snapshots(node string) []Item {
 
 // hangs reports whether a fault keeps an operation from ending. Without a fault, work on a snapshot may take as long as it needs.
 func (m moment) hangs(op replay.MachineView) bool {
-	return op.Known() && op.Open() && op.Born() <= m.then.Now() && (op.IsHeld() || op.Fault().Verb == catalog.FaultDelayed)
+	return op.Known() && op.Open() && op.Born() <= m.then.Now() && facts.FaultOn(op).Slows()
 }
