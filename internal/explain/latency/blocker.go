@@ -3,6 +3,7 @@ package latency
 import (
 	"strconv"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/sm/catalog"
 )
 
@@ -83,8 +84,7 @@ type FullQueue struct {
 	Unit string // plural
 }
 
-// fsmQueue is made in NewRaft. No option sets its size.
-var fsmQueue = FullQueue{"FSM queue", "fsmMutateCh", 128, "batches"}
+var fsmQueue = FullQueue{"FSM queue", "fsmMutateCh", facts.FSMQueueSize, "batches"}
 
 // Noun implements Blocker.
 func (q FullQueue) Noun() string {

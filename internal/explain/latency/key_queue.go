@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -35,7 +36,7 @@ func (e EarlierWrites) Noun() string {
 // keyQueue explains the time before a command can read: first for its turn, then for other writes of its key and for barriers.
 func (t *tracer) keyQueue(p Part) {
 	from, to := p.From, p.end()
-	if from < t.entered(t.exec, catalog.AwaitFSM) {
+	if from < facts.Entered(t.v, t.exec, catalog.AwaitFSM) {
 		c := Cause{OnTurn, p.Node}
 		if t.contendedKey() {
 			c.Resource = OnKey
@@ -81,7 +82,7 @@ func (t *tracer) contendedKey() bool {
 	others := 0
 	for _, m := range all[max(0, i-around):min(len(all), i+around)] {
 		key, reads := command(m)
-		if m == t.exec || !reads || m.Born() > t.entered(t.exec, catalog.Queued) {
+		if m == t.exec || !reads || m.Born() > facts.Entered(t.v, t.exec, catalog.Queued) {
 			continue
 		}
 		if key != own {
@@ -114,7 +115,7 @@ func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 		if m == t.exec || reads != readers || !readers && key != own {
 			continue
 		}
-		began, end := t.entered(m, catalog.AwaitFSM, catalog.Executed), t.endOf(m)
+		began, end := facts.Entered(t.v, m, catalog.AwaitFSM, catalog.Executed), t.endOf(m)
 		if began > to || end <= from || began == to && from < to {
 			continue
 		}
@@ -161,7 +162,7 @@ func (t *tracer) blockersOf(exec *replay.Machine, in Span) []Blocker {
 func (t *tracer) barrier(apply *replay.Machine, from, to sm.Time) {
 	node, via := apply.Node(), t.then(nil, operation(apply, to-from))
 	for _, next := range [...]string{catalog.Appending, catalog.Replicating, catalog.Committed, catalog.Done} {
-		at := t.entered(apply, next)
+		at := facts.Entered(t.v, apply, next)
 		if at <= from {
 			continue
 		}

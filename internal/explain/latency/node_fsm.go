@@ -1,6 +1,7 @@
 package latency
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -17,7 +18,7 @@ func (t *tracer) applies(c Cause, from, to sm.Time, via []Blocker) {
 		t.wait(c, from, to)
 		return
 	}
-	t.during(catalog.Restore, c.Node, from, to, func(restore *replay.Machine, from, to sm.Time) {
+	facts.During(t.v, catalog.Restore, c.Node, from, to, func(restore *replay.Machine, from, to sm.Time) {
 		if restore != nil {
 			t.behind(c, restore, from, to, via...)
 			return
@@ -36,7 +37,7 @@ func (t *tracer) applies(c Cause, from, to sm.Time, via []Blocker) {
 func (t *tracer) capture(c Cause, from, to sm.Time, via []Blocker) {
 	if t.explains {
 		then := t.at(from)
-		m := Capturing(then, c.Node)
+		m := facts.Capturing(then, c.Node)
 		if !m.Known() { // a real server
 			m = then.Newest(catalog.Snapshot, c.Node)
 		}
@@ -47,16 +48,6 @@ func (t *tracer) capture(c Cause, from, to sm.Time, via []Blocker) {
 		}
 	}
 	t.wait(c, from, to, via...)
-}
-
-// Capturing returns the snapshot for which a simulated node is in FSM.Snapshot, or the zero view.
-func Capturing(v replay.View, node string) replay.MachineView {
-	for m := range v.Recent(catalog.Snapshot, node, snapshotsBack) {
-		if m.Open() && m.Number(catalog.AttrCaptureDue) > 0 && m.Number(catalog.AttrCaptured) == 0 {
-			return m
-		}
-	}
-	return replay.MachineView{}
 }
 
 // entries adds a wait for calls of FSM.Apply. On a real clock, the time between two calls counts for the second.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -50,7 +51,7 @@ func nextPeer(parts []Part) string {
 func (t *tracer) ownRequest(p Part, from, to sm.Time) {
 	rpc := p.Machine
 	switch {
-	case p.Stage == FollowerQueue && t.v.Timeline().Joined():
+	case p.Stage == FollowerQueue && !facts.RecordsOf(t.v.Timeline()).Arrivals:
 		// The transport reads a request after it has answered the one before, so both queues wait for the same goroutine.
 		t.main(p.Node, from, to, OnRaft)
 		return
@@ -63,7 +64,7 @@ func (t *tracer) ownRequest(p Part, from, to sm.Time) {
 		rpc = causes[0].Machine
 	}
 	r := t.request(rpc)
-	if p.Stage == ToFollower && r.arrived(to) || p.Stage == Reply && r.returned(to) || r.state == catalog.Done && t.v.Timeline().Joined() {
+	if p.Stage == ToFollower && r.arrived(to) || p.Stage == Reply && r.returned(to) || r.state == catalog.Done && !facts.RecordsOf(t.v.Timeline()).Arrivals {
 		t.onNetwork(r, p.Stage == Reply, true, from, to, nil)
 		return
 	}
@@ -90,7 +91,7 @@ func (t *tracer) ownHandling(p Part, from, to sm.Time) {
 				t.disk(op, from, to)
 			}
 		})
-	case t.virtual() && from < to || t.fsmQueueFull(p.Node, from, to):
+	case t.virtual() && from < to || facts.FSMQueueFull(t.v, p.Node, from, to):
 		t.main(p.Node, from, to, OnHandling)
 	default:
 		t.own(Cause{OnHandling, p.Node}, nil, from, to)

@@ -61,13 +61,6 @@ func (r request) handler() (there *replay.Machine) {
 	return nil
 }
 
-// overlap calls do with the part of a time that is between two others. An empty time counts where it is.
-func overlap(from, to, begin, end sm.Time, do func(from, to sm.Time)) {
-	if a, b := max(from, begin), min(to, end); a < b || from == to && begin <= from && from < end {
-		do(a, b)
-	}
-}
-
 // trip adds a wait for the answer to a request. own says that it is the deciding one, so its time on the network is no wait.
 func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 	delivered, handled := min(r.delivered, r.answered), r.answered
@@ -75,8 +68,8 @@ func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 	if there != nil && handled == forever {
 		handled = max(delivered, t.endOf(there))
 	}
-	overlap(from, to, -forever, delivered, func(from, to sm.Time) { t.leg(r, false, own, from, to, via) })
-	overlap(from, to, delivered, handled, func(from, to sm.Time) {
+	facts.Overlap(from, to, -forever, delivered, func(from, to sm.Time) { t.leg(r, false, own, from, to, via) })
+	facts.Overlap(from, to, delivered, handled, func(from, to sm.Time) {
 		t.diskSteps(there, from, to, func(op *replay.Machine, from, to sm.Time) {
 			switch {
 			case op != nil:
@@ -88,7 +81,7 @@ func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 			}
 		})
 	})
-	overlap(from, to, handled, forever, func(from, to sm.Time) { t.leg(r, true, own, from, to, via) })
+	facts.Overlap(from, to, handled, forever, func(from, to sm.Time) { t.leg(r, true, own, from, to, via) })
 }
 
 // diskSteps divides a time by the disk operation that the handling of an AppendEntries waits for. do gets nil between them.
@@ -96,7 +89,7 @@ func (t *tracer) diskSteps(there *replay.Machine, from, to sm.Time, do func(op *
 	h := t.handlingOf(there)
 	for _, op := range slices.Backward(h.steps[:h.count]) {
 		done := false
-		overlap(from, to, op.Born(), t.endOf(op), func(born, end sm.Time) {
+		facts.Overlap(from, to, op.Born(), t.endOf(op), func(born, end sm.Time) {
 			if from < born {
 				do(nil, from, born)
 			}
@@ -130,7 +123,7 @@ func (t *tracer) handlingOf(there *replay.Machine) handling {
 	*h = handling{there: there, events: t.v.Events()}
 	for link := range t.v.Of(there).EffectsBack {
 		kind := link.Machine.Kind().Model()
-		if kind != catalog.Entry && catalog.IsDisk(kind) && h.count < len(h.steps) && !(kind == catalog.Truncate && t.backgroundDisk()) {
+		if kind != catalog.Entry && catalog.IsDisk(kind) && h.count < len(h.steps) && !facts.InBackground(t.v, link.Machine) {
 			h.steps[h.count] = link.Machine
 			h.count++
 		}
@@ -140,7 +133,7 @@ func (t *tracer) handlingOf(there *replay.Machine) handling {
 
 // leg adds a time in which a request is between the two nodes, or its answer if back is set.
 func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker) {
-	if t.v.Timeline().Joined() {
+	if !facts.RecordsOf(t.v.Timeline()).Arrivals {
 		t.realLeg(r, back, own, from, to, via)
 		return
 	}
@@ -157,8 +150,8 @@ func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker)
 		if r.Number(catalog.AttrPipelined) == 0 {
 			due = forever
 		}
-		overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
-		overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
+		facts.Overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
+		facts.Overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
 	})
 }
 
@@ -276,7 +269,7 @@ func (t *tracer) connection(r request, back, own bool, from, to sm.Time, via []B
 				if back {
 					return t.endOf(m)
 				}
-				return min(t.endOf(m), t.entered(m, catalog.Answered))
+				return min(t.endOf(m), facts.Entered(t.v, m, catalog.Answered))
 			}
 			n := newest(earlier, func(m *replay.Machine) bool { return leaves(m) > from })
 			if n == 0 {

@@ -2,9 +2,7 @@ package latency
 
 import (
 	"cmp"
-	"math"
 	"slices"
-	"sort"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -180,65 +178,11 @@ func (t *tracer) then(via []Blocker, more ...Blocker) []Blocker {
 	return slices.Concat(via, more)
 }
 
-// at returns the view at a time, but none after the tracer's own.
-func (t *tracer) at(at sm.Time) replay.View {
-	if then := t.v.Timeline().AtTime(at); then.Events() < t.v.Events() {
-		return then
-	}
-	return t.v
-}
+func (t *tracer) at(at sm.Time) replay.View { return facts.At(t.v, at) }
 
 // virtual reports whether the clock is simulated. Then code takes no time.
-func (t *tracer) virtual() bool { return !t.v.Timeline().Joined() && !t.v.Timeline().WallClock() }
+func (t *tracer) virtual() bool { return facts.RecordsOf(t.v.Timeline()).Repeatable }
 
-// forever is the end of an operation that has not ended.
-const forever sm.Time = math.MaxInt64
+const forever = facts.Forever
 
-// endOf returns when a machine finished.
-func (t *tracer) endOf(m *replay.Machine) sm.Time {
-	motion, took := t.v.Of(m).Motion()
-	if motion == replay.Running {
-		return forever
-	}
-	return m.Born() + took
-}
-
-// entered returns when a machine first entered one of some states, or forever.
-func (t *tracer) entered(m *replay.Machine, states ...string) sm.Time {
-	for mv := range t.v.Of(m).EachMove {
-		if slices.Contains(states, m.Kind().StateName(mv.State)) {
-			return mv.At
-		}
-	}
-	return forever
-}
-
-// during divides a time by the machine of a kind that is open on a node. do gets nil for the times without one. The machines
-// must end in the order of their births, and the oldest one counts.
-func (t *tracer) during(kind *sm.Kind, node string, from, to sm.Time, do func(m *replay.Machine, from, to sm.Time)) {
-	all := t.v.ByKindOn(kind, node)
-	i := sort.Search(len(all), func(i int) bool { return all[i].Born() > from })
-	if i > 0 && t.endOf(all[i-1]) > from {
-		if i--; i > 0 && t.endOf(all[i-1]) > from {
-			i = sort.Search(i, func(i int) bool { return t.endOf(all[i]) > from })
-		}
-		if from == to && !t.v.BypassesMain(all[i]) {
-			do(all[i], from, to)
-			return
-		}
-	}
-	for ; i < len(all) && all[i].Born() < to; i++ {
-		born, end := max(from, all[i].Born()), min(to, t.endOf(all[i]))
-		if end <= born || t.v.BypassesMain(all[i]) { // no request queues behind that
-			continue
-		}
-		if born > from {
-			do(nil, from, born)
-		}
-		do(all[i], born, end)
-		if from = end; from == to {
-			return
-		}
-	}
-	do(nil, from, to)
-}
+func (t *tracer) endOf(m *replay.Machine) sm.Time { return facts.EndOf(t.v, m) }

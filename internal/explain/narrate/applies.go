@@ -5,8 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -15,9 +14,9 @@ import (
 // applySlow is how long an apply must take before anybody wonders about it.
 const applySlow = sm.Time(10 * time.Millisecond)
 
-// slowApply is stuck.Applying for entries that take long or that a user holds.
+// slowApply is facts.Applying for entries that take long or that a user holds.
 func slowApply(v replay.View, node string) replay.MachineView {
-	m := stuck.Applying(v, node)
+	m := facts.Applying(v, node)
 	switch {
 	case !m.Known():
 	case m.IsHeld(), m.Due()-m.Since() >= applySlow:
@@ -47,10 +46,10 @@ func applyText(entry replay.MachineView, commit uint64) string {
 // committedFinding describes a request whose entry waits for the state machine.
 func committedFinding(v replay.View, entry replay.MachineView, what string) finding {
 	node, safe := entry.Node(), "A majority has entry "+indexOf(entry)+", so it cannot be lost. "
-	if latency.Capturing(v, node).Known() {
+	if facts.Capturing(v, node).Known() {
 		return found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
 	}
-	first := stuck.Applying(v, node)
+	first := facts.Applying(v, node)
 	if !first.Known() || first.Machine == entry.Machine {
 		return found(what+" is committed. "+node+" is applying it"+byUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
 	}
@@ -60,14 +59,6 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 		f.More = "It is replaying its log after a restart."
 	}
 	return f
-}
-
-// blockingApply returns the entry that a node is applying, if a request waits because the queue of its state machine is full.
-func blockingApply(v replay.View, node string) replay.MachineView {
-	if n := v.Node(node); n.Commit <= n.Applied || busyDisk(v, node).Known() {
-		return replay.MachineView{}
-	}
-	return stuck.BlockingApply(v, node)
 }
 
 // batch describes the entries that a node's state machine begins to apply in one call. It returns ""

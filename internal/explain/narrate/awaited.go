@@ -3,8 +3,8 @@ package narrate
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -30,9 +30,9 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 	case m.StateName() == catalog.Verifying:
 		all = slices.Collect(v.Recent(catalog.Heartbeat, node, heartbeatsBack)) // most are not recorded
 	case !apply.Known(), entry.Known() && entry.StateName() == catalog.Committed, entry.Known() && entry.StateName() == catalog.Applying:
-		all = append(all, stuck.Applying(v, node))
+		all = append(all, facts.Applying(v, node))
 	case !entry.Known():
-		all = append(all, busyDisk(v, node), blockingApply(v, node))
+		all = append(all, facts.BlockerOf(v, node).Root, facts.BlockingApply(v, node))
 	case entry.StateName() == catalog.Created:
 		all = append(all, newest(v, entry, catalog.Append, ""))
 	case entry.StateName() == catalog.Stored:
@@ -46,13 +46,13 @@ const heartbeatsBack = 64 // heartbeats among which Awaited looks for open ones
 // operations returns what a majority is waiting for.
 func (q quorum) operations(v replay.View) (all []replay.MachineView) {
 	if q.known >= q.needs {
-		return []replay.MachineView{busyDisk(v, q.leader), blockingApply(v, q.leader)}
+		return []replay.MachineView{facts.BlockerOf(v, q.leader).Root, facts.BlockingApply(v, q.leader)}
 	}
 	for _, x := range slices.Concat(q.open, q.away) {
 		if x.where == storing {
-			all = append(all, busyDisk(v, x.node))
+			all = append(all, facts.BlockerOf(v, x.node).Root)
 		} else {
-			all = append(all, blockingApply(v, x.node), x.request)
+			all = append(all, facts.BlockingApply(v, x.node), x.request)
 		}
 	}
 	return all

@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -44,7 +45,7 @@ func userRestoreFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return f
 	case catalog.Start:
-		if disk := busyDisk(v, node); disk.Known() {
+		if disk := facts.BlockerOf(v, node).Root; disk.Known() {
 			return found("Restoring the backup is waiting for "+node+"'s disk"+byUser(disk), node+" is "+working(disk)+". Meanwhile, it takes no writes.")
 		}
 		return found(node+" is about to restore the backup", "It aborts all writes in flight. Then it stores the backup as a snapshot, and loads it.")

@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/sm/catalog"
 )
 
@@ -10,10 +11,11 @@ func (s *scene) busy(node string) string {
 	if m := s.after.Restoring(node); m.Known() {
 		return "starting, and restoring its " + covering(m)
 	}
-	if m := installing(s.after, node); m.Known() {
+	b := facts.BlockerOf(s.after, node)
+	if m := b.Main; m.Known() && m.Kind().Model() == catalog.Install {
 		return "installing " + senderOf(m) + covering(m)
 	}
-	if m := busyDisk(s.after, node); m.Known() && !s.after.BypassesMain(m.Machine) {
+	if m := b.Disk; b.Main.Known() && m.Known() {
 		held, state := "", m.StateName()
 		if m.IsHeld() {
 			held = "held before "
@@ -23,7 +25,7 @@ func (s *scene) busy(node string) string {
 		}
 		return held + s.diskDoing(m)
 	}
-	if entry := blockingApply(s.after, node); entry.Known() {
+	if entry := facts.BlockingApply(s.after, node); entry.Known() {
 		return "waiting for its state machine to apply entry " + indexOf(entry)
 	}
 	return ""

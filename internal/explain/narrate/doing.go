@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -39,7 +39,7 @@ func doing(v replay.View, node string) Activity {
 	if v.Timeline().Traced() {
 		return tracedActivity(v, n)
 	}
-	disk := busyDisk(v, node)
+	disk := facts.BlockerOf(v, node).Root
 	_, misplaced := v.DetourTo(node)
 	switch behind := catchingUp(v, n); {
 	case n.Stopping:
@@ -62,7 +62,7 @@ func doing(v replay.View, node string) Activity {
 	if a := awaitsOthers(v, n); a.Text != "" {
 		return a
 	}
-	if m := latency.Capturing(v, node); m.Known() {
+	if m := facts.Capturing(v, node); m.Known() {
 		return Activity{"in FSM.Snapshot", m.Machine}
 	}
 	if entry := slowApply(v, node); entry.Known() {
@@ -74,7 +74,7 @@ func doing(v replay.View, node string) Activity {
 // awaitsOthers says which other nodes a node is waiting for.
 func awaitsOthers(v replay.View, n replay.NodeState) Activity {
 	switch {
-	case blockingApply(v, n.Name).Known(): // it would not notice their messages
+	case facts.BlockingApply(v, n.Name).Known(): // it would not notice their messages
 		return Activity{}
 	case n.Role == catalog.Leader:
 		return awaitsFollowers(v, n)
@@ -131,62 +131,6 @@ func FaultOn(v replay.View, n replay.NodeState) string {
 		return "nobody hears it"
 	}
 	return "cut off"
-}
-
-// mainKinds are the disk operations that block raft's main goroutine. It runs one at a time, so
-// only the newest of each kind can be open.
-var mainKinds = [...]*sm.Kind{catalog.Append, catalog.Truncate, catalog.Meta}
-
-// busyDisk returns the disk operation that a node's raft is waiting for, or the zero view.
-func busyDisk(v replay.View, node string) (found replay.MachineView) {
-	n := v.Node(node)
-	for _, kind := range mainKinds {
-		if m, ok := newestOpen(v, n, kind); ok && (!found.Known() || m.ID() > found.ID()) {
-			found = m
-		}
-	}
-	if found.Known() && found.Kind().Model() == catalog.Meta { // each heartbeat of a new term queues a write, and the oldest has the disk
-		for _, m := range v.Unfinished(catalog.Meta) {
-			if m.Node() == node && m.ID() < found.ID() {
-				found = m
-			}
-		}
-	}
-	return inInstall(v, n, found)
-}
-
-// installKinds are the disk operations that install a snapshot. Restore also runs at a start.
-var installKinds = [...]*sm.Kind{catalog.Snapshot, catalog.Restore, catalog.Compact}
-
-// inInstall returns the disk operation that blocks the main loop while it installs a snapshot or
-// starts from one. Otherwise it returns found.
-func inInstall(v replay.View, n replay.NodeState, found replay.MachineView) replay.MachineView {
-	m := installing(v, n.Name)
-	installs := m.Known()
-	for _, kind := range installKinds {
-		disk, ok := newestOpen(v, n, kind)
-		switch {
-		case !ok, !installs && kind != catalog.Restore:
-		case installs && disk.BornEvent() < m.BornEvent(): // the node's own snapshot, on another goroutine
-		default:
-			return disk
-		}
-	}
-	return found
-}
-
-// installsBack limits the search for the snapshot that a node is installing.
-const installsBack = 16
-
-// installing returns the snapshot that a node is installing, or the zero view. It need not be the
-// newest one: a leader that gets no answer in time sends it again.
-func installing(v replay.View, node string) replay.MachineView {
-	for m := range v.Recent(catalog.Install, node, installsBack) {
-		if m.Open() && m.StateName() == catalog.Processing {
-			return m
-		}
-	}
-	return replay.MachineView{}
 }
 
 // newestOpen returns the newest machine of a kind in the node's present life, if it is open.

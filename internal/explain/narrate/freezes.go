@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/sm/catalog"
 )
 
@@ -60,7 +61,7 @@ func stopped(all []intervention) string {
 // also waits for the disk.
 func (s *scene) ifItLasts(node string) string {
 	const goesOn = ", but its timers continue"
-	role, waits := s.after.Node(node).Role, busyDisk(s.after, node).Known()
+	role, waits := s.after.Node(node).Role, facts.BlockerOf(s.after, node).Disk.Known()
 	switch {
 	case s.after.Node(node).Paused && role == catalog.Leader:
 		return "; its timers stop too, so it still believes that it leads when you thaw it"

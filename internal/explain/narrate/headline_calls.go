@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -233,7 +234,7 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 func commitFinding(v replay.View, q quorum, what string) finding {
 	majority := strconv.Itoa(q.known) + " of " + strconv.Itoa(q.voters) + q.nouns() + " have entry " + itoa(q.index)
 	why := majority + ". That is a majority."
-	if busyDisk(v, q.leader).Known() || blockingApply(v, q.leader).Known() {
+	if facts.BlockerOf(v, q.leader).Disk.Known() || facts.BlockingApply(v, q.leader).Known() {
 		why = majority + ", so it can be committed. But " + q.leader + "'s raft does one thing at a time."
 	}
 	return found(q.leader+" is about to commit "+what, why)

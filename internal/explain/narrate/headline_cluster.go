@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -26,7 +27,7 @@ func clusterFinding(v replay.View) finding {
 			return f
 		}
 		return leaderless(v)
-	case v.CutOff(leader) && busyDisk(v, leader).Known():
+	case v.CutOff(leader) && facts.BlockerOf(v, leader).Disk.Known():
 		return found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
 	case v.CutOff(leader):
 		return found(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -70,7 +70,7 @@ func diskFinding(v replay.View, m replay.MachineView) finding {
 		return found(node+" is "+a.doing+" "+a.what+butUser(m), "")
 	}
 	f := found(node+" is about to "+a.do+" "+a.what+butUser(m), "")
-	if other := busyDisk(v, node); other.Known() && other.Machine != m.Machine {
+	if other := facts.BlockerOf(v, node).Root; other.Known() && other.Machine != m.Machine {
 		f.why = "Its disk is still busy " + working(other) + "."
 	}
 	return f
@@ -152,7 +152,7 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return found(m.Node()+" takes no snapshot"+colon(human.Clip(reason, reasonMax)), "")
 	}
-	if latency.Capturing(v, m.Node()).Machine == m.Machine {
+	if facts.Capturing(v, m.Node()).Machine == m.Machine {
 		return found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
 	}
 	f := diskFinding(v, m)

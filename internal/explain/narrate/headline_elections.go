@@ -82,7 +82,7 @@ func campaign(s *scene, m replay.MachineView, kind *sm.Kind, b ballot) finding {
 		}
 		return f
 	case len(b.granted)+len(b.open)+len(b.denied)+len(b.silent) == 0:
-		return found(node+" is voting for itself in "+term+butUser(busyDisk(s.after, node)), "It writes the term and its vote to disk. Then it asks the others for their votes.")
+		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(s.after, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
 	case b.isLost():
 		f.Text = node + " cannot win " + term + " anymore."
 	default:

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -49,8 +50,8 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 		return found(what+" will not reach "+to, lostWords(why, from))
 	case state == catalog.Sent && v.Unseen(to):
 		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
-	case state == catalog.Sent && v.Timeline().Joined() && busyDisk(v, to).Known(): // the transport reads a request after it has answered the one before
-		return found(to+" has not read "+what+" yet", to+" is still "+working(busyDisk(v, to))+".")
+	case state == catalog.Sent && !facts.RecordsOf(v.Timeline()).Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
+		return found(to+" has not read "+what+" yet", to+" is still "+working(facts.BlockerOf(v, to).Disk)+".")
 	case state == catalog.Sent:
 		return found(what+" "+is+" on the way to "+to+byUser(m), "")
 	case state == catalog.Delivered, state == catalog.Done, state == catalog.Rejected:
@@ -148,7 +149,7 @@ func appendFinding(v replay.View, m replay.MachineView) finding {
 	case state == catalog.Received:
 		return queueFinding(v, what+" "+is, to, m.Since())
 	case state == catalog.Truncating, state == catalog.Appending:
-		if disk := busyDisk(v, to); disk.Known() && disk.Kind().Model() == catalog.Truncate {
+		if disk := facts.BlockerOf(v, to).Root; disk.Known() && disk.Kind().Model() == catalog.Truncate {
 			return truncateFinding(v, disk)
 		} else if disk.Known() {
 			return diskFinding(v, disk)
@@ -204,7 +205,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 	if request := moment(v).cause(m, catalog.ArrivesAs); f.why == "" && request.Known() {
 		f.why = human.Sentence(inPast(whySnapshotSent(v.Timeline().At(request.BornEvent()), from, to)))
 	}
-	switch disk := busyDisk(v, to); {
+	switch disk := facts.BlockerOf(v, to).Disk; {
 	case !disk.Known():
 	case disk.Kind().Model() == catalog.Snapshot:
 		f.More = "It is saving the snapshot to disk" + butUser(disk) + "."

@@ -83,7 +83,7 @@ func (x *missing) locate(v replay.View, leader string) {
 	}
 	// If a disk is busy for long, requests time out. The entry really waits for the disk, unless the
 	// request never arrived.
-	if disk := busyDisk(v, x.node); disk.Known() && (x.where == failed && !isLost(v, x.request) || x.where > storing && byUser(disk) != "") {
+	if disk := facts.BlockerOf(v, x.node).Root; disk.Known() && (x.where == failed && !isLost(v, x.request) || x.where > storing && byUser(disk) != "") {
 		x.where, x.by = storing, byUser(disk)
 	}
 }
@@ -107,7 +107,7 @@ func (x *missing) inFlight(v replay.View) {
 		x.where = answering
 	case catalog.Delivered:
 		x.where = handling
-		if disk := busyDisk(v, x.node); disk.Known() {
+		if disk := facts.BlockerOf(v, x.node).Root; disk.Known() {
 			x.where, x.by = storing, byUser(disk)
 		}
 	default:

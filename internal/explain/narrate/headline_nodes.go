@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -33,7 +34,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 		return shutdownFinding(v, n)
 	case n.Paused:
 		return found(node+" is frozen", "Not even raft's timers continue. To the others, it looks dead.")
-	case n.Frozen && n.Role == catalog.Leader && busyDisk(v, node).Known():
+	case n.Frozen && n.Role == catalog.Leader && facts.BlockerOf(v, node).Root.Known():
 		return found(node+" is frozen", "Raft is waiting for its disk, so it cannot even step down. To the others, it looks dead.")
 	case n.Frozen:
 		return found(node+" is frozen", "Only raft's timers continue. To the others, it looks dead.")
@@ -59,7 +60,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	}
 	full, _ := v.BadDisk(node)
 	lacks, wait := leftBehind(v, n)
-	switch disk, entry := busyDisk(v, node), slowApply(v, node); {
+	switch disk, entry := facts.BlockerOf(v, node).Root, slowApply(v, node); {
 	case lacks > 0:
 		f.More = "It is " + itoa(lacks) + " behind, and " + wait.Leader + " waits before it retries."
 		f.why = wait.Leader + " backs off after " + human.Plural(wait.Failures, "failed request") + ". The wait doubles with each failure, up to 10 s. A restart of " + node + " does not shorten it."

@@ -4,8 +4,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -19,7 +18,7 @@ type shutdownWait struct {
 
 // shutdownWaits returns what a stopping node waits for.
 func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) {
-	m := stuck.ShutdownWait(v, n)
+	m := facts.ShutdownWait(v, n)
 	if !m.Known() {
 		return w, false
 	}
@@ -30,7 +29,7 @@ func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	case kind == catalog.Entry:
 		w.what = "its state machine to apply entry " + indexOf(m)
 		w.why = "Raft does not interrupt an apply. It may leave the entries after it in the queue, and never answer their clients."
-	case latency.Capturing(v, n.Name).Machine == m.Machine:
+	case facts.Capturing(v, n.Name).Machine == m.Machine:
 		w.what, w.why = "its FSM.Snapshot to return", "Raft does not interrupt the state machine."
 	case catalog.IsDisk(kind):
 		a := actionOf(m)

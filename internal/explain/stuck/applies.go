@@ -10,27 +10,10 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// applyingMax is among how many committed entries Applying looks. Only entries without a command come before the one it wants.
-const applyingMax = 256
-
-// Applying returns the entry that a running node's state machine is applying, or the zero view.
-func Applying(v replay.View, node string) replay.MachineView {
-	n := v.Node(node)
-	if !n.Up || n.Applied >= n.Commit {
-		return replay.MachineView{}
-	}
-	for _, e := range v.LogBetween(node, n.Applied+1, min(n.Commit, n.Applied+applyingMax)) {
-		if entry := v.Of(e); entry.StateName() == catalog.Applying {
-			return entry
-		}
-	}
-	return replay.MachineView{}
-}
-
 // hungApply reports a call of FSM.Apply that does not return.
 func (m moment) hungApply(node string) (Item, bool) {
 	n := m.Node(node)
-	entry := Applying(m.View, n.Name)
+	entry := facts.Applying(m.View, n.Name)
 	if !entry.Known() || entry.Since() > m.then.Now() || n.Frozen {
 		return Item{}, false
 	}
@@ -53,7 +36,7 @@ func (m moment) hungStart(node string) (Item, bool) {
 // slowApply reports a state machine that falls ever further behind its node's commit index.
 func (m moment) slowApply(node string) (Item, bool) {
 	n := m.Node(node)
-	entry := Applying(m.View, n.Name)
+	entry := facts.Applying(m.View, n.Name)
 	if then := m.then.Node(node); !entry.Known() || then.Life != n.Life || then.Commit <= n.Applied {
 		return Item{}, false
 	}

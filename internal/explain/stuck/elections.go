@@ -72,7 +72,7 @@ func (m moment) missingVote(election replay.MachineView, state string) string {
 			continue
 		}
 		candidate, voter, _ := request.Ends()
-		switch op := m.busyDisk(voter); {
+		switch op := facts.BlockerOf(m.View, voter).Root; {
 		case !m.Node(voter).Up && !m.Unseen(voter):
 		case state == catalog.Rejected:
 			return voter + " refuses to vote for " + candidate + ": " + m.why(request)

@@ -138,7 +138,7 @@ func (m moment) whyStalled(node string) string {
 	if why := m.obstacle(node); why != "" {
 		return why
 	}
-	if op := m.busyDisk(node); op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
+	if op := facts.BlockerOf(m.View, node).Root; op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
 		return m.busyText(op)
 	}
 	failed, open := m.failures(node), m.Progress(m.leader, node).Requests
@@ -160,7 +160,7 @@ func (m moment) whyStalled(node string) string {
 
 // whySlow names the part of the last request to a follower that limits its pace.
 func (m moment) whySlow(node string) string {
-	if entry := BlockingApply(m.View, node); entry.Known() {
+	if entry := facts.BlockingApply(m.View, node); entry.Known() {
 		return "the queue of its state machine is full" + byUser(entry)
 	}
 	requests := m.Requests(m.leader, node)
@@ -179,23 +179,6 @@ func (m moment) whySlow(node string) string {
 		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), byUser(request))
 	}
 	return cmp.Or(m.obstacle(node), "it gets too few entries from "+m.leader)
-}
-
-// BlockingApply returns the entry that a node is applying, if a request waits because the queue of its state machine is full.
-// The number of waiting entries cannot show that, because the queue holds batches.
-func BlockingApply(v replay.View, node string) replay.MachineView {
-	const back = 4 // the newest request may have just arrived
-	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
-		for m := range v.Recent(kind, node, back) {
-			if !m.Open() || m.Since() >= v.Now() || kind == catalog.Apply && m.StateName() != catalog.Queued {
-				continue
-			}
-			if s, ok := latency.BehindMain(v, node, m.Since()); ok && s.Cause.Resource == latency.OnFullQueue {
-				return Applying(v, node)
-			}
-		}
-	}
-	return replay.MachineView{}
 }
 
 func took(op replay.MachineView) sm.Time {

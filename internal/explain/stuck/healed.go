@@ -50,7 +50,7 @@ func (m moment) ruleOf(op replay.MachineView) string {
 		}
 	}
 	if _, peer, ok := op.Ends(); ok { // it may have timed out behind earlier work
-		hit = append(hit, moment{View: m.after(op)}.busyDisk(peer))
+		hit = append(hit, facts.BlockerOf(m.after(op), peer).Root)
 	}
 	for _, op := range hit {
 		if op.Known() && strings.HasPrefix(op.Fault().By, "rule ") {

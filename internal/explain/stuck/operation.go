@@ -1,27 +1,13 @@
 package stuck
 
 import (
+	"cmp"
+
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
-
-// diskKinds are the operations that use a node's disk.
-var diskKinds = []*sm.Kind{catalog.Append, catalog.Truncate, catalog.Meta, catalog.Compact, catalog.Snapshot, catalog.Restore}
-
-// busyDisk returns the disk operation that a node's raft has waited for longest, or the zero view.
-func (m moment) busyDisk(node string) (oldest replay.MachineView) {
-	for _, kind := range diskKinds {
-		for _, op := range m.Unfinished(kind) { // each heartbeat of a new term adds a write of that term
-			if op.Node() == node && !isOwnSnapshot(op) && (!oldest.Known() || op.Born() < oldest.Born()) {
-				oldest = op
-			}
-		}
-	}
-	return oldest
-}
 
 // busyText says for how long an operation has kept its node busy.
 func (m moment) busyText(op replay.MachineView) string {
@@ -39,7 +25,7 @@ func (m moment) leaderDisk(node string) (Item, bool) {
 		return Item{}, false
 	}
 	first, last, _ := op.Range()
-	return Item{Disk, node, int(last - first + 1), op.Born(), node + " leads, but can commit nothing: " + m.busyText(op)}, true
+	return Item{Disk, node, int(last - first + 1), op.Born(), node + " leads, but can commit nothing: " + m.busyText(cmp.Or(facts.BlockerOf(m.View, node).Root, op))}, true
 }
 
 // byUser words the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none.

@@ -90,17 +90,17 @@ func (m moment) installTime(node string) string {
 		case !install.Open():
 			return fmt.Sprintf("%s needs %s to install a snapshot", node, lasting(install.Since()-began))
 		case began <= m.then.Now() && (m.CountOn(catalog.Install, node, catalog.Done) == 0 || m.isHeld(node)):
-			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), byUser(m.busyDisk(node)))
+			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), byUser(facts.BlockerOf(m.View, node).Root))
 		}
 	}
-	if op := m.busyDisk(node); op.Known() {
+	if op := facts.BlockerOf(m.View, node).Root; op.Known() {
 		return fmt.Sprintf("%s has not installed the snapshot, because %s", node, m.busyText(op))
 	}
 	return node + " has not installed the snapshot"
 }
 
 func (m moment) isHeld(node string) bool {
-	op := m.busyDisk(node)
+	op := facts.BlockerOf(m.View, node).Root
 	return op.Known() && op.IsHeld()
 }
 

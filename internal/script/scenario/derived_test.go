@@ -12,8 +12,8 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/source"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/testing/enginetest"
 	"raftscope/internal/testing/golden"
@@ -37,6 +37,7 @@ const eventsPerMoment = 400
 // could turn them off unnoticed.
 var comparedMin = map[string]int{
 	"moments": 1000, "state": 3000, "main is busy": 3000, "main restores": 15, "a heartbeat writes the term": 15,
+	"main has a blocker": 3000, "main waits for its blocker": 400,
 	"matchIndexes": 1500, "nextIndex": 1000, "nextIndex of a pipeline": 500,
 	"replication is backoff": 50, "replication is pipelining": 800, "replication is sequential": 400, "replication is snapshot": 20,
 	"waits for append": 300, "waits for meta": 200, "waits for restore": 10, "waits for snapshot": 3, "waits for truncate": 4,
@@ -113,6 +114,8 @@ func TestDerivedRareStates(t *testing.T) {
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}
+	const heldCompaction = "run until leader ; write n1 set x 1 x3 ; advance 200ms ; hold compact n1 ; snapshot n1 ; advance 200ms ; " +
+		"write n1 set x 2 ; advance 200ms ; clear 1 ; advance 200ms"
 	for i, c := range []struct{ name, cluster, commands, reaches string }{
 		{"full queue", "cluster nodes=1",
 			"run until leader ; advance 1s ; hold fsm n1" + strings.Repeat(" ; write n1 set x 1 ; advance 20ms", 135),
@@ -121,6 +124,8 @@ func TestDerivedRareStates(t *testing.T) {
 			"run until leader ; advance 200ms ; crash n3 ; demote n3 ; advance 200ms ; write n1 set x 1 x3 ; advance 200ms ; snapshot n1 ; " +
 				"advance 200ms ; start n3 ; run until states equal ; advance 200ms",
 			"waits for compact"},
+		{"compaction in the background", "cluster nodes=1 TrailingLogs=1 disk-mode=pipelined", heldCompaction, "main waits for its blocker"},
+		{"write behind a compaction", "cluster nodes=1 TrailingLogs=1", heldCompaction, "main waits for its blocker"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tier.Sample(t, i-1) // the second case is much shorter
@@ -255,7 +260,7 @@ func (c *comparison) configuration(name string, m *replay.Members) {
 	c.same(name, fmt.Sprint(m.Index, servers), fmt.Sprint(c.number(name+"Index"), c.list(name)))
 }
 
-// mainGoroutine checks what latency and narrate say that it waits for.
+// mainGoroutine checks the blocker that all views share.
 func (c *comparison) mainGoroutine() {
 	main := c.goroutine(source.JobMain, "")
 	if c.ours.Paused {
@@ -274,7 +279,12 @@ func (c *comparison) mainGoroutine() {
 	if named && s.Cause.Resource == latency.OnRestore {
 		c.same("main restores", true, restores)
 	}
-	if m := narrate.Doing(c.v, c.ours.Name).Machine; m != nil && catalog.IsDisk(m.Kind().Model()) {
+	b := facts.BlockerOf(c.v, c.ours.Name)
+	c.same("main has a blocker", b.Main.Known(), restores || main.Wait.On == source.Disk)
+	if main.Wait.On == source.Disk && main.Wait.Machine != 0 {
+		c.same("main waits for its blocker", b.Disk.Known() && b.Disk.ID() == main.Wait.Machine, true)
+	}
+	if m := b.Disk; m.Known() {
 		awaited := slices.ContainsFunc(c.raft.Goroutines, func(g source.Goroutine) bool { return g.Wait.Machine == m.ID() })
 		c.same("waits for "+m.Kind().Name(), true, awaited)
 	}
@@ -288,6 +298,7 @@ func (c *comparison) fsmQueue() {
 		for m := range c.v.Recent(kind, name, 4) {
 			if m.Open() && !m.IsHeld() && !c.ours.Paused && (kind != catalog.Apply || m.StateName() == catalog.Queued) {
 				s, named := latency.BehindMain(c.v, name, m.Since())
+				c.same("an apply blocks main", facts.BlockingApply(c.v, name).Known(), blocked)
 				c.same(fmt.Sprint("main is in processLogs=", blocked), named && s.Cause.Resource == latency.OnFullQueue, blocked)
 			}
 		}

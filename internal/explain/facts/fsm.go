@@ -1,0 +1,87 @@
+package facts
+
+import (
+	"sort"
+
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// applyingMax is among how many committed entries Applying looks. Only entries without a command come before the one it wants.
+const applyingMax = 256
+
+// Applying returns the entry that a running node's state machine is applying, or the zero view.
+func Applying(v replay.View, node string) replay.MachineView {
+	n := v.Node(node)
+	if !n.Up || n.Applied >= n.Commit {
+		return replay.MachineView{}
+	}
+	for _, e := range v.LogBetween(node, n.Applied+1, min(n.Commit, n.Applied+applyingMax)) {
+		if entry := v.Of(e); entry.StateName() == catalog.Applying {
+			return entry
+		}
+	}
+	return replay.MachineView{}
+}
+
+// Capturing returns the snapshot for which a simulated node is in FSM.Snapshot, or the zero view.
+func Capturing(v replay.View, node string) replay.MachineView {
+	for m := range v.Recent(catalog.Snapshot, node, snapshotsBack) {
+		if m.Open() && m.Number(catalog.AttrCaptureDue) > 0 && m.Number(catalog.AttrCaptured) == 0 {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}
+
+// BlockingApply returns the entry that a node is applying, if a request waits because the queue of its state machine is full.
+// The number of waiting entries cannot show that, because the queue holds batches.
+func BlockingApply(v replay.View, node string) replay.MachineView {
+	if n := v.Node(node); n.Commit <= n.Applied || n.Paused || BlockerOf(v, node).Main.Known() {
+		return replay.MachineView{}
+	}
+	const back = 4 // the newest request may have just arrived
+	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Apply} {
+		for m := range v.Recent(kind, node, back) {
+			waits := m.Open() && m.Since() < v.Now() && (kind != catalog.Apply || m.StateName() == catalog.Queued)
+			if waits && FSMQueueFull(v, node, m.Since(), v.Now()) {
+				return Applying(v, node)
+			}
+		}
+	}
+	return replay.MachineView{}
+}
+
+// FSMQueueSize is how many batches fit into fsmMutateCh (api.go, NewRaft). No option sets it.
+const FSMQueueSize = 128
+
+// FSMQueueFull reports whether a main goroutine that had nothing else to do in some time was blocked in processLogs. No event
+// says so. In virtual time, nothing else can keep it while the state machine has work. On a real clock, the state machine must
+// be behind by enough disk writes, because each makes at most two batches.
+func FSMQueueFull(v replay.View, node string, from, to sm.Time) bool {
+	const noticeable = 1e6 // on a real clock, every request waits a little
+	virtual := RecordsOf(v.Timeline()).Repeatable
+	if !virtual && to-from < noticeable {
+		return false
+	}
+	for _, at := range [...]sm.Time{from, from + (to-from)/2, max(from, to-1)} {
+		then := At(v, at)
+		n := then.Node(node)
+		if n.Commit <= n.Applied+FSMQueueSize {
+			continue
+		}
+		if virtual {
+			return true
+		}
+		writes := then.ByKindOn(catalog.Append, node)
+		applied := sort.Search(len(writes), func(i int) bool {
+			_, last, _ := writes[i].Range()
+			return last > n.Applied
+		})
+		if 2*(len(writes)-applied) > FSMQueueSize {
+			return true
+		}
+	}
+	return false
+}
