@@ -179,15 +179,9 @@ func (t *tracer) awaited(entry *replay.Machine, from, to sm.Time) (peer string, 
 type standing struct {
 	leader string
 	at     sm.Time
-	events int        // of the tracer's view
-	needs  int        // how many followers make a majority with the leader; 0 if it does not lead
-	voters []follower // those that are likely to answer come first
-}
-
-type follower struct {
-	name     string
-	match    uint64 // the index that it has confirmed
-	distance int    // -1 if it confirms more in the next instant, 1 in a backoff, 2 if it is absent
+	events int           // of the tracer's view
+	needs  int           // how many followers make a majority with the leader; 0 if it does not lead
+	voters []facts.Voter // those that are likely to answer come first
 }
 
 // standingAt keeps its last answer, because a leader that steps down fails all its writes at once.
@@ -196,29 +190,18 @@ func (t *tracer) standingAt(at sm.Time) *standing {
 	if s.leader == leader && s.at == at && s.events == t.v.Events() {
 		return s
 	}
-	*s = standing{leader: leader, at: at, events: t.v.Events(), voters: s.voters[:0]}
+	*s = standing{leader: leader, at: at, events: t.v.Events()}
 	then := t.at(at)
 	if then.Node(leader).Role != catalog.Leader {
 		return s
 	}
-	s.needs = then.Quorum(leader).Needs()
-	for _, name := range then.Voters(leader) {
-		if name == leader {
-			s.needs--
-			continue
-		}
-		f := follower{name: name, match: then.Progress(leader, name).Match}
-		if t.at(at+1).Progress(leader, name).Match > f.match {
-			f.distance = -1
-		} else if t.absent(link{leader: leader, peer: name}, at).Node != "" {
-			f.distance = 2
-		} else if _, backsOff := then.Paused(name); backsOff {
-			f.distance = 1
-		}
-		s.voters = append(s.voters, f)
+	s.voters, s.needs = facts.VotersOf(then, leader)
+	next := t.at(at + 1)
+	answers := func(x facts.Voter) uint64 { // 1 if it confirms more in the next instant, however unlikely that looks
+		return min(1, max(x.Match, next.Progress(leader, x.Node).Match)-x.Match)
 	}
-	slices.SortStableFunc(s.voters, func(a, b follower) int {
-		return cmp.Or(cmp.Compare(a.distance, b.distance), cmp.Compare(b.match, a.match))
+	slices.SortStableFunc(s.voters, func(a, b facts.Voter) int {
+		return cmp.Or(cmp.Compare(answers(b), answers(a)), a.Compare(b), cmp.Compare(b.Match, a.Match))
 	})
 	return s
 }
@@ -227,14 +210,14 @@ func (t *tracer) standingAt(at sm.Time) *standing {
 func (s *standing) lacks(index uint64) string {
 	needs := s.needs
 	for _, f := range s.voters {
-		if f.match >= index {
+		if f.Match >= index {
 			needs--
 		}
 	}
 	for _, f := range s.voters {
-		if f.match < index {
+		if f.Match < index {
 			if needs--; needs == 0 {
-				return f.name
+				return f.Node
 			}
 		}
 	}

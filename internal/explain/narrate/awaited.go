@@ -36,7 +36,7 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 	case entry.StateName() == catalog.Created:
 		all = append(all, newest(v, entry, catalog.Append, ""))
 	case entry.StateName() == catalog.Stored:
-		all = quorumOf(v, entry).operations(v)
+		all = quorum{facts.MajorityOf(v, entry)}.operations(v)
 	}
 	return slices.DeleteFunc(all, func(m replay.MachineView) bool { return !m.Known() || !m.Open() })
 }
@@ -45,14 +45,14 @@ const heartbeatsBack = 64 // heartbeats among which Awaited looks for open ones
 
 // operations returns what a majority is waiting for.
 func (q quorum) operations(v replay.View) (all []replay.MachineView) {
-	if q.known >= q.needs {
-		return []replay.MachineView{facts.BlockerOf(v, q.leader).Root, facts.BlockingApply(v, q.leader)}
+	if q.Known >= q.Needs {
+		return []replay.MachineView{facts.BlockerOf(v, q.Leader).Root, facts.BlockingApply(v, q.Leader)}
 	}
-	for _, x := range slices.Concat(q.open, q.away) {
-		if x.where == storing {
-			all = append(all, facts.BlockerOf(v, x.node).Root)
+	for _, x := range slices.Concat(q.Open, q.Away) {
+		if x.Stage == facts.Storing {
+			all = append(all, facts.BlockerOf(v, x.Node).Root)
 		} else {
-			all = append(all, facts.BlockingApply(v, x.node), x.request)
+			all = append(all, facts.BlockingApply(v, x.Node), x.Request)
 		}
 	}
 	return all

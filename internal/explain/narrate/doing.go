@@ -173,16 +173,14 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 	if index == 0 {
 		return Activity{}
 	}
-	missing, needed := v.Quorum(leader.Name).Awaited(index)
+	q := facts.MajorityAt(v, leader.Name, index)
+	missing, needed := nodesOf(q.Open), q.Needs-q.Known
 	if needed <= 0 {
 		return Activity{} // the leader is about to count the answers
 	}
-	absent := func(name string) bool {
-		_, absent := whyAbsent(v, leader.Name, name, replay.MachineView{})
-		return absent
-	}
-	if able := slices.DeleteFunc(slices.Clone(missing), absent); len(able) >= needed {
-		missing = able
+	if len(missing) < needed {
+		missing = append(missing, nodesOf(q.Away)...)
+		slices.Sort(missing)
 	}
 	for i, name := range missing {
 		missing[i] = human.Clip(name, labelMax)

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -257,4 +258,26 @@ func (s *scene) describeFaults(iv intervention) {
 			s.say(rankUser, what, colon(f.text))
 		}
 	}
+}
+
+// What a user does to an operation, as the end of a sentence.
+const (
+	youHold  = ", which you hold"
+	youDelay = ", which you delay"
+)
+
+// byUser words the fault that slows an open operation down.
+func byUser(m replay.MachineView) string { return faultWords(facts.Slowing(m)) }
+
+// faultWords returns one of these phrases, ", but n1 is frozen", or "" if no user interferes.
+func faultWords(f facts.Fault) string {
+	switch {
+	case f.By.Cause == catalog.HoldFreeze:
+		return ", but " + human.Clip(f.By.Node, labelMax) + " is frozen"
+	case f.Held():
+		return youHold
+	case f.Slows():
+		return youDelay
+	}
+	return ""
 }

@@ -127,13 +127,13 @@ func readWaits(v replay.View, m replay.MachineView, what string) finding {
 	case catalog.AwaitFSM:
 		return awaitApplied(v, m, what)
 	}
-	q := confirmations(v, node)
+	q := quorum{facts.Confirmations(v, node)}
 	f := found(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
-	switch needed := q.needs - q.known; {
-	case needed > len(q.open):
+	switch needed := q.Needs - q.Known; {
+	case needed > len(q.Open):
 		f.Text = human.Sentence(what + " is waiting for a majority, but " + q.absent())
 	case needed > 0:
-		f.Text = human.Sentence(what + " is waiting for " + choice(nodesOf(q.open), needed) + " to confirm that " + node + " is still the leader")
+		f.Text = human.Sentence(what + " is waiting for " + choice(nodesOf(q.Open), needed) + " to confirm that " + node + " is still the leader")
 	}
 	return f
 }
@@ -212,32 +212,32 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 
 // quorumFinding describes a request that waits for a majority.
 func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
-	q := quorumOf(v, entry)
-	if q.known >= q.needs {
+	q := quorum{facts.MajorityOf(v, entry)}
+	if q.Known >= q.Needs {
 		return commitFinding(v, q, what)
 	}
-	f := found(what+" "+q.waits(), q.next())
-	group, _ := q.deciding()
+	f := found(what+" "+q.waits(), q.next(v))
+	group, _ := q.Deciding()
 	f.absent = len(group) == 0
-	f.located = !f.absent && group[0].where < unsent && group[0].where != handling
-	if q.stored < q.needs && q.unseen > 0 {
-		f.More = q.have(q.stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.needs) + " are needed."
-	} else if q.stored < q.needs {
-		f.More = q.have(q.stored) + " stored it; " + strconv.Itoa(q.needs) + human.Pick(q.needs, " is", " are") + " needed."
+	f.located = !f.absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling
+	if q.Stored < q.Needs && q.Unseen > 0 {
+		f.More = q.have(q.Stored) + " stored it, as far as is recorded; " + strconv.Itoa(q.Needs) + " are needed."
+	} else if q.Stored < q.Needs {
+		f.More = q.have(q.Stored) + " stored it; " + strconv.Itoa(q.Needs) + human.Pick(q.Needs, " is", " are") + " needed."
 	} else {
-		f.More = q.have(q.stored) + " stored it, but " + q.leader + " does not know that yet."
+		f.More = q.have(q.Stored) + " stored it, but " + q.Leader + " does not know that yet."
 	}
 	return f
 }
 
 // commitFinding describes a request that a majority has stored, as the leader knows.
 func commitFinding(v replay.View, q quorum, what string) finding {
-	majority := strconv.Itoa(q.known) + " of " + strconv.Itoa(q.voters) + q.nouns() + " have entry " + itoa(q.index)
+	majority := strconv.Itoa(q.Known) + " of " + strconv.Itoa(q.Voters) + q.nouns() + " have entry " + itoa(q.Index)
 	why := majority + ". That is a majority."
-	if facts.BlockerOf(v, q.leader).Disk.Known() || facts.BlockingApply(v, q.leader).Known() {
-		why = majority + ", so it can be committed. But " + q.leader + "'s raft does one thing at a time."
+	if facts.BlockerOf(v, q.Leader).Disk.Known() || facts.BlockingApply(v, q.Leader).Known() {
+		why = majority + ", so it can be committed. But " + q.Leader + "'s raft does one thing at a time."
 	}
-	return found(q.leader+" is about to commit "+what, why)
+	return found(q.Leader+" is about to commit "+what, why)
 }
 
 // isCall reports whether a kind stands for requests of clients or users.

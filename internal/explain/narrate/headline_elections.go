@@ -63,7 +63,7 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 		return f
 	}
 	f := campaign(s, m, kind, b)
-	if q := confirmations(v, node); q.needs-q.known > len(q.open) {
+	if q := (quorum{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
 		f.Text = node + " wants to become leader, but " + strings.Replace(q.absent(), node+" ", "it ", 1) + "."
 	}
 	return f

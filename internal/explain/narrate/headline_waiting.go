@@ -7,26 +7,30 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/replay"
 )
+
+// quorum words how far an entry has got on the way to a majority.
+type quorum struct{ facts.Majority }
 
 // waits says what a request is waiting for: "is waiting for n2's disk".
 func (q *quorum) waits() string {
-	group, needed := q.deciding()
+	group, needed := q.Deciding()
 	if len(group) == 0 {
 		return "is waiting for a majority, but " + q.absent()
 	}
-	names, by := nodesOf(group), group[0].by
-	switch group[0].where {
-	case answering:
+	names, by := nodesOf(group), faultWords(group[0].Fault)
+	switch group[0].Stage {
+	case facts.Answering:
 		return "is waiting for " + owned(names, needed, "answer") + by
-	case storing:
+	case facts.Storing:
 		return "is waiting for " + owned(names, needed, "disk") + by
-	case handling:
+	case facts.Handling:
 		return "is waiting for " + choice(names, needed)
-	case unsent:
-		return "is waiting for " + q.leader + " to send it to " + choice(names, needed)
-	case failed:
-		return "is waiting for " + q.leader + " to send it to " + choice(names, needed) + " again"
+	case facts.Unsent:
+		return "is waiting for " + q.Leader + " to send it to " + choice(names, needed)
+	case facts.Resending:
+		return "is waiting for " + q.Leader + " to send it to " + choice(names, needed) + " again"
 	}
 	if by != "" {
 		return "is waiting for the message to " + choice(names, needed) + by
@@ -48,16 +52,16 @@ func (q *quorum) have(nodes int) string {
 
 // nouns is " nodes", or " voters" if the leader has the entry but no vote.
 func (q *quorum) nouns() string {
-	if q.isVoter {
+	if q.IsVoter {
 		return " nodes"
 	}
 	return " voters"
 }
 
-func nodesOf(all []missing) []string {
+func nodesOf(all []facts.Voter) []string {
 	names := make([]string, len(all))
 	for i := range all {
-		names[i] = all[i].node
+		names[i] = all[i].Node
 	}
 	return names
 }
@@ -66,41 +70,42 @@ func nodesOf(all []missing) []string {
 func (q *quorum) absent() string {
 	var reasons []facts.Absence
 	nodes := map[facts.Absence][]string{}
-	for _, x := range q.away {
-		if !slices.Contains(reasons, x.gone) {
-			reasons = append(reasons, x.gone)
+	for _, x := range q.Away {
+		if !slices.Contains(reasons, x.Absence) {
+			reasons = append(reasons, x.Absence)
 		}
-		nodes[x.gone] = append(nodes[x.gone], x.node)
+		nodes[x.Absence] = append(nodes[x.Absence], x.Node)
 	}
-	if len(nodes[facts.CutOff]) == q.voters-1 {
-		return q.leader + " is cut off"
+	if len(nodes[facts.CutOff]) == q.Voters-1 {
+		return q.Leader + " is cut off"
 	}
 	parts := make([]string, len(reasons))
 	for i, gone := range reasons {
-		parts[i] = absentWords(gone, q.leader, nodes[gone])
+		parts[i] = absentWords(gone, q.Leader, nodes[gone])
 	}
 	return human.JoinAnd(parts)
 }
 
 // next says what happens once enough voters have answered.
-func (q *quorum) next() string {
-	group, needed := q.deciding()
-	index, majority := itoa(q.index), strconv.Itoa(q.needs)+" of "+strconv.Itoa(q.voters)+q.nouns()
+func (q *quorum) next(v replay.View) string {
+	group, needed := q.Deciding()
+	index, majority := itoa(q.Index), strconv.Itoa(q.Needs)+" of "+strconv.Itoa(q.Voters)+q.nouns()
 	switch {
 	case len(group) == 0:
-		return "Entry " + index + " is on " + q.leader + "'s disk. It is committed once " + majority + " have it."
-	case q.stored >= q.needs:
-		return "When " + q.leader + " hears that " + majority + " have stored entry " + index + ", it commits it and tells the client ok."
+		return "Entry " + index + " is on " + q.Leader + "'s disk. It is committed once " + majority + " have it."
+	case q.Stored >= q.Needs:
+		return "When " + q.Leader + " hears that " + majority + " have stored entry " + index + ", it commits it and tells the client ok."
 	}
-	if x := group[0]; x.retry > 0 {
-		return q.leader + " tries " + x.node + " again in " + human.Duration(x.retry) + ". The wait doubles with each failure, and a healed network does not shorten it."
+	x := group[0]
+	if wait, ok := v.Waits(x.Node); ok && x.BacksOff && x.Stage >= facts.Unsent {
+		return q.Leader + " tries " + x.Node + " again in " + human.Duration(wait.Due-v.Now()) + ". The wait doubles with each failure, and a healed network does not shorten it."
 	}
 	who := choice(nodesOf(group), needed)
-	if more := q.needs - q.stored; more != needed { // others must store it as well, and are closer to that
+	if more := q.Needs - q.Stored; more != needed { // others must store it as well, and are closer to that
 		who, needed = strconv.Itoa(more)+" more"+q.nouns(), more
 	}
-	return "Entry " + index + " is on " + q.leader + "'s disk. Once " + who + human.Pick(needed, " stores", " store") + " it too, " + majority +
-		" have it. That is a majority, so " + q.leader + " commits it and tells the client ok."
+	return "Entry " + index + " is on " + q.Leader + "'s disk. Once " + who + human.Pick(needed, " stores", " store") + " it too, " + majority +
+		" have it. That is a majority, so " + q.Leader + " commits it and tells the client ok."
 }
 
 // choice says which nodes are needed: "n2", "n2 or n3", "n2 and n3", "2 of n2, n3 and n4".
@@ -126,4 +131,24 @@ func owned(names []string, needed int, thing string) string {
 		all[i] = names[i] + "'s"
 	}
 	return choice(all, needed) + " " + human.Pick(needed, thing, thing+"s")
+}
+
+// absentWords says which voters are absent for a reason: "n1 and n2 are down".
+func absentWords(why facts.Absence, leader string, who []string) string {
+	are := human.Pick(len(who), " is ", " are ")
+	switch why {
+	case facts.Down:
+		return list(who) + are + "down"
+	case facts.Frozen:
+		return list(who) + are + "frozen"
+	case facts.CutOff:
+		return list(who) + are + "cut off"
+	case facts.Unreachable:
+		return leader + " cannot reach " + list(who)
+	case facts.Misplaced:
+		return leader + " has a wrong address for " + list(who)
+	case facts.Unheard:
+		return leader + " cannot hear " + list(who)
+	}
+	return leader + " no longer sends entries to " + list(who)
 }

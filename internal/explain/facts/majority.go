@@ -1,0 +1,121 @@
+package facts
+
+import (
+	"math"
+	"slices"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Majority says how far an entry has got on the way to its commit.
+type Majority struct {
+	Leader  string
+	Index   uint64
+	Voters  int
+	IsVoter bool    // the leader is one of them
+	Needs   int     // voters that must have the entry
+	Known   int     // voters that the leader knows to have it
+	Stored  int     // voters that have it on disk
+	Unseen  int     // voters that may have it, because they are not recorded
+	Open    []Voter // the other voters, the closest to an answer first
+	Away    []Voter // those that cannot answer now
+}
+
+// MajorityOf counts the voters that have an entry of a leader, and locates the requests to the others.
+func MajorityOf(v replay.View, entry replay.MachineView) Majority {
+	term, index, _ := entry.Position()
+	q := newMajority(v, entry.Node(), index, requestsWith(v, entry))
+	for i := range q.Open {
+		q.Open[i].locate(v)
+	}
+	slices.SortStableFunc(q.Open, Voter.Compare)
+	for _, name := range v.Voters(q.Leader) {
+		switch unseen := v.Unseen(name); {
+		case stores(v, name, term, index), unseen && v.Progress(q.Leader, name).Match >= index:
+			q.Stored++
+		case unseen:
+			q.Unseen++
+		}
+	}
+	return q
+}
+
+// MajorityAt is a cheaper MajorityOf. It only says who has confirmed an index, and who can.
+func MajorityAt(v replay.View, leader string, index uint64) Majority {
+	return newMajority(v, leader, index, nil)
+}
+
+// Confirmations is MajorityAt for a vote or for a check of the leadership, for which no earlier answer counts.
+func Confirmations(v replay.View, node string) Majority { return MajorityAt(v, node, math.MaxUint64) }
+
+func newMajority(v replay.View, leader string, index uint64, requests map[string]replay.MachineView) Majority {
+	all := v.Quorum(leader)
+	others, needed := VotersOf(v, leader)
+	q := Majority{Leader: leader, Index: index, Voters: len(v.Voters(leader)), IsVoter: all.HasVote(), Needs: all.Needs(), Known: all.Needs() - needed}
+	for _, x := range others {
+		x.Request = requests[x.Node]
+		if r := x.Request; x.Absence == Unreachable && r.Known() && r.Open() && r.StateName() != catalog.Sent {
+			x.Absence = Present // the request passed the link before that was cut
+		}
+		switch {
+		case x.Match >= index:
+			q.Known++
+		case x.Absence == Present:
+			q.Open = append(q.Open, x)
+		default:
+			q.Away = append(q.Away, x)
+		}
+	}
+	return q
+}
+
+// Deciding returns the voters whose answers decide when there is a majority, and how many of these answers are needed.
+// It returns none if too few voters can answer.
+func (q Majority) Deciding() (group []Voter, needed int) {
+	last := q.Needs - q.Known - 1
+	if last < 0 || last >= len(q.Open) {
+		return nil, 0
+	}
+	for i, x := range q.Open {
+		if x.Stage == q.Open[last].Stage && x.Fault.Verb == q.Open[last].Fault.Verb {
+			if group = append(group, x); i <= last {
+				needed++
+			}
+		}
+	}
+	return group, needed
+}
+
+// stores reports whether a node has an entry on its disk.
+func stores(v replay.View, node string, term, index uint64) bool {
+	if v.LogSpan(node).Stored < index {
+		return false
+	}
+	log := v.LogBetween(node, index, index)
+	if len(log) == 0 {
+		return false
+	}
+	t, _, _ := log[0].Position()
+	return t == term
+}
+
+// requestsBack limits the search for requests with an entry.
+const requestsBack = 512
+
+// requestsWith returns the newest request with an entry to each node.
+func requestsWith(v replay.View, entry replay.MachineView) map[string]replay.MachineView {
+	found, looked := map[string]replay.MachineView{}, 0
+	for l := range entry.EffectsBack {
+		if looked++; looked > requestsBack {
+			break
+		}
+		if l.Machine == nil || l.Machine.Kind().Model() != catalog.AppendRPC {
+			continue
+		}
+		if _, to, _ := l.Machine.Ends(); !found[to].Known() {
+			found[to] = v.Of(l.Machine)
+		}
+	}
+	return found
+}

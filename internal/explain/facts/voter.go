@@ -1,0 +1,98 @@
+package facts
+
+import (
+	"cmp"
+
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Voter is another voter, as a leader or candidate that needs its answer sees it.
+type Voter struct {
+	Node     string
+	Match    uint64 // the index that it has confirmed
+	Absence  Absence
+	BacksOff bool // the leader waits before it sends anything
+
+	// The other fields are about one entry, so only a Majority has them.
+	Request replay.MachineView // the newest one with the entry; may be the zero view
+	Stage   AnswerStage
+	Fault   Fault // that slows this stage down
+}
+
+// AnswerStage says how close a voter's answer is.
+type AnswerStage uint8
+
+// The stages, the closest first.
+const (
+	Answering AnswerStage = iota // the answer is on its way
+	Storing                      // the voter's disk is busy
+	Handling                     // the request has arrived
+	Sending                      // the request is on its way
+	Unsent                       // the leader has not sent it yet
+	Resending                    // the leader will send it again
+)
+
+// VotersOf returns the other voters of a node, and how many of them it needs for a majority.
+func VotersOf(v replay.View, leader string) (all []Voter, needed int) {
+	needed = v.Quorum(leader).Needs()
+	for _, name := range v.Voters(leader) {
+		if name == leader {
+			needed--
+			continue
+		}
+		x := Voter{Node: name, Match: v.Progress(leader, name).Match, Absence: AbsenceOf(v, leader, name)}
+		if wait, ok := v.Paused(name); ok && wait.Leader == leader {
+			if x.BacksOff = true; wait.Stuck {
+				x.Absence = cmp.Or(x.Absence, Deadlocked)
+			}
+		}
+		all = append(all, x)
+	}
+	return all, needed
+}
+
+// Compare puts the voter first that is likely to answer first.
+func (x Voter) Compare(other Voter) int {
+	return cmp.Or(
+		trueLast(x.isGone(), other.isGone()),
+		trueLast(x.Fault.Held(), other.Fault.Held()),
+		cmp.Compare(x.Stage, other.Stage),
+		trueLast(x.BacksOff, other.BacksOff))
+}
+
+func (x Voter) isGone() bool { return x.Absence != Present && x.Absence != Deadlocked }
+
+func trueLast(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return 1
+	}
+	return -1
+}
+
+// locate finds out where the request is.
+func (x *Voter) locate(v replay.View) {
+	r := x.Request
+	_, lost := v.Lost(r.Machine)
+	switch {
+	case !r.Known():
+		x.Stage = Unsent
+	case !r.Open(), lost:
+		x.Stage, lost = Resending, lost || r.Fault().Over()
+	case r.StateName() == catalog.Answered:
+		x.Stage, x.Fault = Answering, Slowing(r)
+		return
+	case r.StateName() == catalog.Delivered, v.Unseen(x.Node): // it may have arrived
+		x.Stage, x.Fault = Handling, Slowing(r)
+	default:
+		x.Stage, x.Fault = Sending, Slowing(r)
+	}
+	// If a disk is busy for long, requests time out. The entry really waits for the disk, unless the request never arrived.
+	arrived := x.Stage == Handling || x.Stage == Resending && !lost
+	if disk := BlockerOf(v, x.Node).Root; disk.Known() && (arrived || Slowing(disk).Slows()) {
+		x.Stage, x.Fault = Storing, Slowing(disk)
+	}
+}
