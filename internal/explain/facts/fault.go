@@ -1,6 +1,8 @@
 package facts
 
 import (
+	"cmp"
+
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -59,4 +61,22 @@ func origin(by string) catalog.Hold {
 // FailedDisk returns the disk operation that failed while the receiver handled a request, or the zero view.
 func FailedDisk(v replay.View, handler replay.MachineView) replay.MachineView {
 	return Effect(v, handler, func(op replay.MachineView, _ string) bool { return catalog.IsDisk(op.Kind().Model()) && op.Failed() })
+}
+
+// FaultBehind returns the fault that made an operation fail. For a request, that can be a fault of the receiver's disk, also of
+// earlier work behind which the request timed out.
+func FaultBehind(v replay.View, op replay.MachineView) Fault {
+	if !op.Known() {
+		return Fault{}
+	}
+	_, peer, isRequest := op.Ends()
+	if !isRequest {
+		return FaultOn(op)
+	}
+	then := At(v, op.Since())
+	failed := FailedDisk(v, EffectAs(v, op, catalog.ArrivesAs))
+	if f := cmp.Or(FaultOn(op), FaultOn(failed)); f.Verb != "" {
+		return f
+	}
+	return cmp.Or(FaultOn(At(v, op.Since()-1).Of(op.Machine)), FaultOn(BlockerOf(then, peer).Root)) // a hold ends with its request
 }

@@ -21,7 +21,7 @@ func (m moment) hungApply(node string) (Item, bool) {
 	lacks := int(max(n.Commit, m.Node(m.leader).Commit) - index + 1)
 	line := fmt.Sprintf("%s's state machine is %s behind: entry %d has been in FSM.Apply for %s%s",
 		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), byUser(entry))
-	return Item{StateMachine, node, lacks, entry.Since(), line}, true
+	return Item{StateMachine, node, lacks, entry.Since(), line, m.causedBy(entry)}, true
 }
 
 // hungStart reports a node that a fault keeps in NewRaft, which restores its snapshot.
@@ -30,7 +30,7 @@ func (m moment) hungStart(node string) (Item, bool) {
 	if !m.hangs(op) || m.Node(node).Frozen {
 		return Item{}, false
 	}
-	return Item{StateMachine, node, int(op.Number(catalog.AttrIndex)), op.Born(), node + " has not finished starting: " + m.busyText(op)}, true
+	return Item{StateMachine, node, int(op.Number(catalog.AttrIndex)), op.Born(), node + " has not finished starting: " + m.busyText(op), m.causedBy(op)}, true
 }
 
 // slowApply reports a state machine that falls ever further behind its node's commit index.
@@ -51,5 +51,5 @@ func (m moment) slowApply(node string) (Item, bool) {
 	}
 	line := fmt.Sprintf("%s's state machine is %s behind, and falls further behind: an entry takes %s in FSM.Apply%s",
 		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), byUser(entry))
-	return Item{StateMachine, node, int(lacks(m.View)), began.Now(), line}, true
+	return Item{StateMachine, node, int(lacks(m.View)), began.Now(), line, m.causedBy(entry)}, true
 }

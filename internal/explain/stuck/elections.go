@@ -30,8 +30,9 @@ func (m moment) elections() []Item {
 	if most < again || began.Now() > m.then.Now() {
 		return nil
 	}
-	line := fmt.Sprintf("%s in %s had no winner: %s", human.Count(total, "election"), m.since(began.Now()), m.whyNoWinner(candidate))
-	return []Item{{Elections, "", total, began.Now(), line}}
+	why, op := m.whyNoWinner(candidate)
+	line := fmt.Sprintf("%s in %s had no winner: %s", human.Count(total, "election"), m.since(began.Now()), why)
+	return []Item{{Elections, "", total, began.Now(), line, m.causedBy(op)}}
 }
 
 func inVain(v replay.View, node string) int {
@@ -42,30 +43,30 @@ func inVain(v replay.View, node string) int {
 const electionsBack = 6
 
 // whyNoWinner says what the cluster lacks, or else what became of a candidate's last requests for votes.
-func (m moment) whyNoWinner(candidate string) string {
+func (m moment) whyNoWinner(candidate string) (string, replay.MachineView) {
 	if few := m.TooFewVoters(); few != "" {
-		return few
+		return few, replay.MachineView{}
 	}
 	reaches := func(node string) bool { q := m.Quorum(node); return q.HasVote() && q.Majority(q.Reaches) }
 	if m.records.Faults && !slices.ContainsFunc(m.Nodes(), reaches) {
-		return "no voter can reach a majority"
+		return "no voter can reach a majority", replay.MachineView{}
 	}
 	if op := m.Newest(catalog.Meta, candidate); op.Known() && op.Failed() {
-		return candidate + " cannot store its term and vote: " + quote(op.Reason()) + byUser(op)
+		return candidate + " cannot store its term and vote: " + quote(op.Reason()) + byUser(op), op
 	}
 	// A voter may only refuse because it campaigns too. A request that gets no answer says more.
 	for _, state := range []string{catalog.Failed, catalog.Rejected} {
 		for election := range m.Recent(catalog.Election, "", electionsBack) {
-			if why := m.missingVote(election, state); why != "" {
-				return why
+			if why, op := m.missingVote(election, state); why != "" {
+				return why, op
 			}
 		}
 	}
-	return "the votes come too late for " + candidate + " (ElectionTimeout)"
+	return "the votes come too late for " + candidate + " (ElectionTimeout)", replay.MachineView{}
 }
 
 // missingVote says why a request for the vote of a running node has ended in a state. It is empty if none has.
-func (m moment) missingVote(election replay.MachineView, state string) string {
+func (m moment) missingVote(election replay.MachineView, state string) (string, replay.MachineView) {
 	for l := range election.EffectsBack {
 		request := m.Of(l.Machine)
 		if l.Role != catalog.Asks || request.StateName() != state {
@@ -75,12 +76,12 @@ func (m moment) missingVote(election replay.MachineView, state string) string {
 		switch op := facts.BlockerOf(m.View, voter).Root; {
 		case !m.Node(voter).Up && !m.Unseen(voter):
 		case state == catalog.Rejected:
-			return voter + " refuses to vote for " + candidate + ": " + m.why(request)
+			return voter + " refuses to vote for " + candidate + ": " + m.why(request), request
 		case op.Known() && op.Born() <= m.then.Now():
-			return voter + " does not answer " + candidate + ": " + m.busyText(op)
+			return voter + " does not answer " + candidate + ": " + m.busyText(op), op
 		default:
-			return voter + " does not answer " + candidate + ": " + m.why(request)
+			return voter + " does not answer " + candidate + ": " + m.why(request), request
 		}
 	}
-	return ""
+	return "", replay.MachineView{}
 }

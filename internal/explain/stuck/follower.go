@@ -41,14 +41,16 @@ func (m moment) follower(node string) (Item, bool) {
 	count := int(m.lag(m.View, node).Entries())
 	if m.lag(m.then, node).Has >= has && !m.isSearching(node) {
 		began = facts.First(m.View, began.Events(), func(v replay.View) bool { return m.lag(v, node).Has >= has })
-		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whyStalled(node))
-		return Item{Follower, node, count, began.Now(), line}, true
+		why, cause := m.whyStalled(node)
+		line := fmt.Sprintf("%s is %s behind, and has made no progress for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
+		return Item{Follower, node, count, began.Now(), line, cause}, true
 	}
 	if !grows(m.lag(began, node).Entries(), m.lag(m.View, node).Entries()) || m.lag(m.View, node).Entries() <= m.lag(m.then, node).Entries() {
 		return Item{}, false
 	}
-	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whySlow(node))
-	return Item{Lag, node, count, began.Now(), line}, true
+	why, op := m.whySlow(node)
+	line := fmt.Sprintf("%s is %s and %s behind, and falls further behind: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
+	return Item{Lag, node, count, began.Now(), line, m.causedBy(op)}, true
 }
 
 // uninformed reports a follower that has the entries, but does not learn that they are committed.
@@ -62,8 +64,9 @@ func (m moment) uninformed(node string) (Item, bool) {
 		return m.follows(v, node) && knows(v) >= commit && v.Node(m.leader).Commit > commit
 	})
 	count := int(behind(commit, m.Node(m.leader).Commit))
-	line := fmt.Sprintf("%s's commit index is %s behind, and has not moved for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), m.whyStalled(node))
-	return Item{Follower, node, count, began.Now(), line}, true
+	why, cause := m.whyStalled(node)
+	line := fmt.Sprintf("%s's commit index is %s behind, and has not moved for %s: %s", node, human.Count(count, "entry"), m.since(began.Now()), why)
+	return Item{Follower, node, count, began.Now(), line, cause}, true
 }
 
 // isSearching reports whether the leader is going back through a follower's log to find where the two match. That is progress.
@@ -114,54 +117,59 @@ func (s streak) requests() string {
 }
 
 // obstacle returns what keeps every request from a follower, or "".
-func (m moment) obstacle(node string) string {
+func (m moment) obstacle(node string) (string, facts.Absence) {
 	why := facts.AbsenceOf(m.View, m.leader, node)
 	switch detour, wrong := m.Detour(m.leader, node); {
 	case why == facts.Frozen:
-		return "it is frozen"
+		return "it is frozen", why
 	case m.Node(m.leader).Frozen:
-		return "its leader " + m.leader + " is frozen"
+		return "its leader " + m.leader + " is frozen", facts.Frozen
 	case why.IsCut():
-		return "it is cut off from " + m.leader
+		return "it is cut off from " + m.leader, why
 	case wrong: // even if another node answers in its place
-		return detour.String()
+		return detour.String(), facts.Misplaced
 	}
-	return ""
+	return "", facts.Present
+}
+
+func (m moment) hasObstacle(node string) bool {
+	_, absence := m.obstacle(node)
+	return absence != facts.Present
 }
 
 // whyStalled says why a follower gets nothing from its leader.
-func (m moment) whyStalled(node string) string {
+func (m moment) whyStalled(node string) (string, Cause) {
 	wait, paused := m.Paused(node)
 	if paused && wait.Stuck {
-		return m.leader + "'s replication to it is deadlocked (see raftscope bug stuck-replication)"
+		return m.leader + "'s replication to it is deadlocked (see raftscope bug stuck-replication)", Cause{Absence: facts.Deadlocked, Operation: wait.Replication}
 	}
-	if why := m.obstacle(node); why != "" {
-		return why
+	if why, absence := m.obstacle(node); why != "" {
+		return why, Cause{Absence: absence}
 	}
 	if op := facts.BlockerOf(m.View, node).Root; op.Known() && (op.IsHeld() || m.Now()-op.Born() >= m.Overdue()/2) {
-		return m.busyText(op)
+		return m.busyText(op), m.causedBy(op)
 	}
 	failed, open := m.failures(node), m.Progress(m.leader, node).Requests
 	if u, ok := latency.UnreadableFor(m.View, m.leader, node); ok && !paused && len(open) == 0 {
-		return "it waits for " + u.Noun()
+		return "it waits for " + u.Noun(), Cause{}
 	}
 	if failed.count == 0 {
 		if len(open) > 0 {
-			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), byUser(m.Of(open[0])))
+			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), byUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
 		}
-		return m.leader + " sends it nothing that helps"
+		return m.leader + " sends it nothing that helps", Cause{}
 	}
 	why := fmt.Sprintf("%s from %s got no answer, with %s", failed.requests(), m.leader, m.why(failed.last))
 	if failed.last.StateName() == catalog.Rejected {
 		why = fmt.Sprintf("it has rejected %s from %s, with %s", failed.requests(), m.leader, m.why(failed.last))
 	}
-	return why + m.healed(failed.last) + m.backoff(node)
+	return why + m.healed(failed.last) + m.backoff(node), m.causedBy(failed.last)
 }
 
 // whySlow names the part of the last request to a follower that limits its pace.
-func (m moment) whySlow(node string) string {
+func (m moment) whySlow(node string) (string, replay.MachineView) {
 	if entry := facts.BlockingApply(m.View, node); entry.Known() {
-		return "the queue of its state machine is full" + byUser(entry)
+		return "the queue of its state machine is full" + byUser(entry), entry
 	}
 	requests := m.Requests(m.leader, node)
 	for _, r := range slices.Backward(requests[max(0, len(requests)-streakMax):]) {
@@ -173,12 +181,13 @@ func (m moment) whySlow(node string) string {
 		for write := range m.Recent(catalog.Append, node, 2) {
 			// The requests in a pipeline share the disk, so it can be the limit with less than half of their time.
 			if first, last, _ := write.Range(); !write.Open() && 3*took(write) > took(request) {
-				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), byUser(write))
+				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), byUser(write)), write
 			}
 		}
-		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), byUser(request))
+		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), byUser(request)), request
 	}
-	return cmp.Or(m.obstacle(node), "it gets too few entries from "+m.leader)
+	why, _ := m.obstacle(node)
+	return cmp.Or(why, "it gets too few entries from "+m.leader), replay.MachineView{}
 }
 
 func took(op replay.MachineView) sm.Time {

@@ -2,8 +2,6 @@ package stuck
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -33,40 +31,19 @@ func (m moment) healed(op replay.MachineView) string {
 	if full, _ := m.BadDisk(node); wasFull && !full {
 		return ". Its disk has been repaired since"
 	}
-	if rule := m.ruleOf(op); rule != "" && m.isCleared(rule, op) {
-		return ". " + human.Capital(rule) + " has been cleared since"
-	}
-	return ""
-}
-
-// ruleOf returns the fault rule that has hit an operation, or the work that it caused on its receiver: "rule 1". It may be "".
-func (m moment) ruleOf(op replay.MachineView) string {
-	hit := []replay.MachineView{op}
-	if arrived := facts.EffectAs(m.View, op, catalog.ArrivesAs); arrived.Known() {
-		for l := range arrived.EffectsBack {
-			if catalog.IsDisk(l.Machine.Kind().Model()) {
-				hit = append(hit, m.Of(l.Machine))
-			}
-		}
-	}
-	if _, peer, ok := op.Ends(); ok { // it may have timed out behind earlier work
-		hit = append(hit, facts.BlockerOf(m.after(op), peer).Root)
-	}
-	for _, op := range hit {
-		if op.Known() && strings.HasPrefix(op.Fault().By, "rule ") {
-			return op.Fault().By
-		}
+	if by := facts.FaultBehind(m.View, op).By; by.Cause == catalog.HoldByRule && m.isCleared(by.Rule, op) {
+		return ". " + human.Capital(by.String()) + " has been cleared since"
 	}
 	return ""
 }
 
 // isCleared reports whether a command has deleted a rule since an operation began.
-func (m moment) isCleared(rule string, op replay.MachineView) bool {
+func (m moment) isCleared(rule int, op replay.MachineView) bool {
 	for _, at := range slices.Backward(m.Commands()) {
 		if int(at) < op.BornEvent() {
 			break
 		}
-		if c, ok := recorded.At(m.Timeline(), int(at)).Typed.(grammar.Clear); ok && (c.All || rule == "rule "+strconv.Itoa(c.Rule)) {
+		if c, ok := recorded.At(m.Timeline(), int(at)).Typed.(grammar.Clear); ok && (c.All || c.Rule == rule) {
 			return true
 		}
 	}

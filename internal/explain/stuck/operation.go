@@ -24,8 +24,9 @@ func (m moment) leaderDisk(node string) (Item, bool) {
 	if !op.Known() || op.Born() > m.then.Now() {
 		return Item{}, false
 	}
+	root := cmp.Or(facts.BlockerOf(m.View, node).Root, op)
 	first, last, _ := op.Range()
-	return Item{Disk, node, int(last - first + 1), op.Born(), node + " leads, but can commit nothing: " + m.busyText(cmp.Or(facts.BlockerOf(m.View, node).Root, op))}, true
+	return Item{Disk, node, int(last - first + 1), op.Born(), node + " leads, but can commit nothing: " + m.busyText(root), m.causedBy(root)}, true
 }
 
 // byUser words the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none.

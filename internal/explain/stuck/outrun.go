@@ -16,7 +16,7 @@ func (m moment) outrun(node string) (Item, bool) {
 		return Item{}, false
 	}
 	sent := m.snapshotsInARow(node)
-	if len(sent) < again || sent[len(sent)-1].Born() > m.then.Now() || m.obstacle(node) != "" || m.isHeld(node) {
+	if len(sent) < again || sent[len(sent)-1].Born() > m.then.Now() || m.hasObstacle(node) || m.isHeld(node) {
 		return Item{}, false
 	}
 	installed := sent
@@ -29,14 +29,14 @@ func (m moment) outrun(node string) (Item, bool) {
 	slow := sent[1]
 	written := behind(slow.Number(catalog.AttrLastIndex), facts.Stored(m.after(slow), m.leader))
 	restore := facts.EffectAs(m.View, facts.EffectAs(m.View, slow, catalog.ArrivesAs), catalog.RestoresBy)
-	fault := byUser(slow)
-	if fault == "" {
-		fault = byUser(restore)
+	culprit := slow
+	if facts.FaultOn(slow).Verb == "" && facts.FaultOn(restore).Verb != "" {
+		culprit = restore
 	}
 	line := fmt.Sprintf("%s has installed %s in %s, and is still %s behind: an install takes %s%s. By then %s is %s ahead, and compacts its log to %s",
 		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(m.lag(m.View, node).Entries()), "entry"),
-		lasting(took(slow)), fault, m.leader, human.Count(int(written), "entry"), m.trailingLogs())
-	return Item{Install, node, len(installed), sent[len(sent)-1].Born(), line}, true
+		lasting(took(slow)), byUser(culprit), m.leader, human.Count(int(written), "entry"), m.trailingLogs())
+	return Item{Install, node, len(installed), sent[len(sent)-1].Born(), line, m.causedBy(culprit)}, true
 }
 
 // snapshotsInARow returns the snapshots that the leader has sent to a follower since that last caught up, the newest first. Each is

@@ -38,10 +38,11 @@ func (m moment) requests(known []Item) (all []Item) {
 			n, oldest := len(queue), queue[0]
 			line := fmt.Sprintf(human.Pick(n, "%s %s on %s has had no answer for %s", "%s %s on %s have had no answer for up to %s"),
 				human.Thousands(n), human.Pick(n, r.one, r.many), node, m.since(oldest.Born()))
-			if s := latency.PendingRequest(m.View, oldest); len(s.Chain) > 0 && !s.Unnamed() {
+			s := latency.PendingRequest(m.View, oldest)
+			if len(s.Chain) > 0 && !s.Unnamed() {
 				line += human.Pick(n, ", and waits for ", ". The oldest waits for ") + s.RootReason()
 			}
-			all = append(all, Item{Requests, node, n, oldest.Born(), line})
+			all = append(all, Item{Requests, node, n, oldest.Born(), line, m.causedBy(m.Of(s.Operation()))})
 		}
 	}
 	return all

@@ -37,7 +37,7 @@ func (m moment) installs(node string) (Item, bool) {
 	}
 	install := facts.EffectAs(m.View, last, catalog.ArrivesAs)
 	// A snapshot that has got through after failures has ended the trouble.
-	if ended < again || m.obstacle(node) != "" || !last.Failed() && !m.isUseless(last, node) {
+	if ended < again || m.hasObstacle(node) || !last.Failed() && !m.isUseless(last, node) {
 		return Item{}, false
 	}
 	times := human.Times(sent)
@@ -55,7 +55,7 @@ func (m moment) installs(node string) (Item, bool) {
 	default:
 		line = fmt.Sprintf("%s has sent %s a snapshot %s, and the last one failed with %s", m.leader, node, times, m.why(last))
 	}
-	return Item{Install, node, sent, first.Born(), line}, true
+	return Item{Install, node, sent, first.Born(), line, m.causedBy(last)}, true
 }
 
 // isUseless reports whether the follower had installed a snapshot before this one, and has refused what followed.
@@ -122,7 +122,7 @@ func isOwnSnapshot(op replay.MachineView) bool {
 func (m moment) snapshots(node string) []Item {
 	n := m.Node(node)
 	if op := m.Newest(catalog.Compact, node); n.Up && !n.Frozen && m.hangs(op) {
-		return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), byUser(op))}}
+		return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), byUser(op)), m.causedBy(op)}}
 	}
 	var first, last replay.MachineView
 	count := 0
@@ -131,7 +131,7 @@ func (m moment) snapshots(node string) []Item {
 			break
 		}
 		if m.hangs(op) {
-			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), byUser(op))}}
+			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), byUser(op)), m.causedBy(op)}}
 		}
 		if reason, _, failed := op.Failure(); failed && catalog.Meaning(reason) == "" { // raft's own refusals are routine
 			if count, first = count+1, op; !last.Known() {
@@ -143,7 +143,7 @@ func (m moment) snapshots(node string) []Item {
 		return nil
 	}
 	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), byUser(last))
-	return []Item{{Snapshot, node, count, first.Born(), line + m.healed(last)}}
+	return []Item{{Snapshot, node, count, first.Born(), line + m.healed(last), m.causedBy(last)}}
 }
 
 // hangs reports whether a fault keeps an operation from ending. Without a fault, work on a snapshot may take as long as it needs.

@@ -43,6 +43,22 @@ type Item struct {
 	Count int     `json:"count"`          // of the elections, writes, requests or snapshots, or else of the entries that the node lacks
 	Since sm.Time `json:"since"`
 	Line  string  `json:"text"` // the count and the cause, without a period; safe to print to a terminal
+	Cause Cause   `json:"-"`
+}
+
+// Cause is why something is stuck, for callers that would otherwise search its Line. What the events do not show is zero.
+type Cause struct {
+	Absence   facts.Absence   // why no messages pass between a follower and its leader
+	Operation *replay.Machine // that hangs, is slow, or was the last to fail
+	Fault     facts.Fault     // behind Operation
+}
+
+// causedBy returns the Cause for an operation, which may be the zero view.
+func (m moment) causedBy(op replay.MachineView) Cause {
+	if op.Known() && op.Failed() {
+		return Cause{Operation: op.Machine, Fault: facts.FaultBehind(m.View, op)}
+	}
+	return Cause{Operation: op.Machine, Fault: facts.FaultOn(op)}
 }
 
 // again is how often something must fail in a row to be stuck. Raft is made to get over a single failure.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/explain/stuck"
@@ -236,5 +237,51 @@ func BenchmarkAt(b *testing.B) {
 		if len(stuck.At(v)) < 2 {
 			b.Fatal(stuck.At(v))
 		}
+	}
+}
+
+func TestCause(t *testing.T) {
+	for _, c := range []struct {
+		commands string
+		absence  facts.Absence
+		kind     *sm.Kind
+		verb     string
+	}{
+		{"cut n2 > n1" + five, facts.Unreachable, nil, ""},
+		{"stop n1; address n1 10.0.0.7; restart n1" + five, facts.Misplaced, nil, ""},
+		{"hold append n1" + five, facts.Present, catalog.Append, catalog.FaultHeld},
+		{"hold append n2" + five, facts.Present, catalog.Append, catalog.FaultHeld},
+		{"hold fsm n1" + five, facts.Present, catalog.Entry, catalog.FaultHeld},
+		{"drop append-rpc n2>n1" + five, facts.Present, catalog.AppendRPC, catalog.FaultDropped},
+		{"drop vote-rpc all>all; crash n2; advance 8s", facts.Present, catalog.VoteRPC, catalog.FaultDropped},
+		{installLoop, facts.Present, catalog.InstallRPC, catalog.FaultDelayed},
+	} {
+		got, _ := stuck.On(end(t, n2Leads+c.commands), "")
+		var kind *sm.Kind
+		if op := got.Cause.Operation; op != nil {
+			kind = op.Kind().Model()
+		}
+		if got.Cause.Absence != c.absence || kind != c.kind || got.Cause.Fault.Verb != c.verb {
+			t.Errorf("%s: %+v", c.commands, got)
+		}
+	}
+}
+
+// Work in the background is only to blame if the follower's write is queued behind it.
+func TestBackgroundWork(t *testing.T) {
+	const dropped = "# requests from n2 got no answer, … (dropped by rule 2)"
+	for _, c := range []struct{ option, held, fault, want string }{
+		{"disk-mode=pipelined", "compact", "drop append-rpc n2>n1", dropped},
+		{"disk-mode=sync", "compact", "drop append-rpc n2>n1", dropped},
+		{"disk-mode=pipelined", "compact", "hold append n1", "its disk has been busy with append# for # s (held by rule 2)"},
+		{"disk-mode=sync", "compact", "advance 1ms", "its disk has been busy with compact# for # s (held by rule 1)"},
+		{"nodes=5", "snapshot", "drop append-rpc n2>n1", dropped},
+		{"snapshot-disk=shared", "snapshot", "advance 1ms", "its disk has been busy with snapshot# for # s (held by rule 1)"},
+	} {
+		t.Run(c.option+" "+c.fault, func(t *testing.T) {
+			v := end(t, "cluster seed=4 leader=n2 TrailingLogs=2 "+c.option+"\nrun until leader; write n2 set a 1 x6 wait; advance 300ms; "+
+				"hold "+c.held+" n1; snapshot n1; advance 200ms; "+c.fault+five)
+			expect(t, stuck.At(v), "follower: n1 is 5 entries behind, …: "+c.want+"\nsnapshot: n1 has been …")
+		})
 	}
 }

@@ -12,11 +12,12 @@ import (
 
 // group is the open writes on a node that wait for the same thing.
 type group struct {
-	root   root
-	reason string
-	byUser bool // reason names a fault
-	oldest replay.MachineView
-	count  int
+	root      root
+	reason    string
+	operation *replay.Machine // that reason names; may be nil
+	byUser    bool            // reason names a fault
+	oldest    replay.MachineView
+	count     int
 
 	full    latency.FullQueue
 	outside int // how many are blocked by that queue
@@ -69,7 +70,7 @@ func (m moment) writes() (all []Item) {
 		}
 		for _, g := range m.groups(queue) {
 			if g.oldest.Born() <= m.then.Now() {
-				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g)})
+				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g), m.causedBy(m.Of(g.operation))})
 			}
 		}
 	}
@@ -86,11 +87,11 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		at := placeOf(s)
 		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
 		if i < 0 {
-			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason()})
+			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason(), operation: s.Operation()})
 		}
 		g := &all[i]
 		if _, byUser := s.Root().(latency.Fault); byUser && !g.byUser { // in a batch, only one entry has the fault
-			g.reason, g.byUser = s.RootReason(), true
+			g.reason, g.operation, g.byUser = s.RootReason(), s.Operation(), true
 		}
 		if g.count += n; at.full != (latency.FullQueue{}) {
 			g.full, g.outside = at.full, g.outside+n
