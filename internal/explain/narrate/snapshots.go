@@ -221,24 +221,22 @@ func (s *scene) describeInstallRPCs() {
 	})
 }
 
-// lacksFor says why a leader cannot send the entries from next on, or returns "" if it can. It also
-// needs the term of the entry before them, from its log or its snapshot (replication.go,
-// setPreviousLog).
+// lacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
 func lacksFor(v replay.View, leader string, next uint64) string {
-	log := v.LogSpan(leader)
-	if v.Timeline().Joined() && log.Untracked.First > 0 {
-		log.First = log.Untracked.First
+	gap, ok := facts.GapBefore(v, leader, next)
+	setting := ""
+	if gap.Compacted {
+		setting = " (" + facts.TrailingLogs(v) + ")"
 	}
 	switch {
-	case next == 0 || log.Snapshot < next:
-	case log.First == 0:
-		return leader + "'s log is empty"
-	case next < log.First:
-		return leader + "'s log begins at entry " + itoa(log.First)
-	case next == log.First && next > 1:
-		return leader + " no longer has entry " + itoa(next-1) + ", and AppendEntries needs its term"
+	case !ok:
+		return ""
+	case gap.First == 0:
+		return leader + "'s log is empty" + setting
+	case next < gap.First:
+		return leader + "'s log begins at entry " + itoa(gap.First) + setting
 	}
-	return ""
+	return leader + " no longer has entry " + itoa(next-1) + setting + ", and AppendEntries needs its term"
 }
 
 // whySnapshotSent says why a leader sends a snapshot and not entries.

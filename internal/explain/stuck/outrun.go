@@ -5,7 +5,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -35,7 +34,7 @@ func (m moment) outrun(node string) (Item, bool) {
 	}
 	line := fmt.Sprintf("%s has installed %s in %s, and is still %s behind: an install takes %s%s. By then %s is %s ahead, and compacts its log to %s",
 		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(m.lag(m.View, node).Entries()), "entry"),
-		lasting(took(slow)), byUser(culprit), m.leader, human.Count(int(written), "entry"), m.trailingLogs())
+		lasting(took(slow)), byUser(culprit), m.leader, human.Count(int(written), "entry"), facts.TrailingLogs(m.View))
 	return Item{Install, node, len(installed), sent[len(sent)-1].Born(), line, m.causedBy(culprit)}, true
 }
 
@@ -62,12 +61,4 @@ func (m moment) snapshotsInARow(node string) (sent []replay.MachineView) {
 func (m moment) after(op replay.MachineView) replay.View {
 	events := op.Events()
 	return m.Timeline().At(int(events[len(events)-1]) + 1)
-}
-
-// trailingLogs returns the option with its value. Real servers do not record that.
-func (m moment) trailingLogs() string {
-	if options, ok := recorded.Cluster(m.Timeline()); ok {
-		return fmt.Sprintf("TrailingLogs=%d", options.TrailingLogs)
-	}
-	return "TrailingLogs"
 }

@@ -1,0 +1,44 @@
+package facts
+
+import (
+	"cmp"
+	"strconv"
+
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// Gap says that a leader's log does not reach back to the entries that a follower needs, so it must send a snapshot.
+type Gap struct {
+	First     uint64 // the first entry in the log; 0 if that is empty
+	Compacted bool   // TrailingLogs has decided that, and not an installed snapshot or a backup
+}
+
+// GapBefore returns why a leader cannot send the entries from next on. ok is false if it can. It also needs the term of the entry
+// before them, from its log or its snapshot (replication.go, setPreviousLog).
+func GapBefore(v replay.View, leader string, next uint64) (g Gap, ok bool) {
+	log := v.LogSpan(leader)
+	g.First = cmp.Or(log.Untracked.First, log.First)
+	inLog := g.First > 0 && g.First <= max(1, next-1)
+	if next == 0 || log.Snapshot < next || inLog {
+		return Gap{}, false
+	}
+	for op := range v.Recent(catalog.Compact, leader, snapshotsBack) {
+		if op.StateName() == catalog.Done {
+			_, last, _ := op.Range()
+			afterOwnSnapshot := BlockerOf(At(v, op.Born()), leader).Disk.Machine != op.Machine
+			g.Compacted = afterOwnSnapshot && last+1 >= max(next, g.First)
+			break
+		}
+	}
+	return g, true
+}
+
+// TrailingLogs returns the option as the cluster command spells it. Real servers do not record the value, so they get only the name.
+func TrailingLogs(v replay.View) string {
+	if options, ok := recorded.Cluster(v.Timeline()); ok {
+		return "TrailingLogs=" + strconv.FormatUint(options.TrailingLogs, 10)
+	}
+	return "TrailingLogs"
+}
