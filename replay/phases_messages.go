@@ -180,7 +180,7 @@ func (v View) deciding(entry MachineView) (route, bool) {
 		}
 		_, peer, _ := link.Machine.Ends()
 		i := slices.Index(voters, peer)
-		if i >= 0 && r.stage != stageFailed && (best[i].stage == stageFailed || r.ahead(best[i]) < 0) {
+		if i >= 0 && r.stage != stageFailed && (best[i].stage == stageFailed || r.overtakes(best[i])) {
 			best[i] = r
 		}
 	}

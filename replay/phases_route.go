@@ -3,6 +3,7 @@ package replay
 import (
 	"cmp"
 
+	"raftscope/internal/base/majority"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -76,17 +77,32 @@ func (r route) handler() MachineView {
 	return MachineView{}
 }
 
-// ahead orders routes: those without an answer come last. Of the others, the one that got further comes
-// first, then the one that was faster.
+// ahead orders routes by how close their answers are. Of equal ones, the faster comes first.
 func (r route) ahead(other route) int {
-	if r.silent != other.silent {
-		if r.silent {
-			return 1
-		}
-		return -1
+	return cmp.Or(r.answer().Compare(other.answer()), r.sooner(other))
+}
+
+// overtakes is ahead for two messages to the same follower. A retry does not get past the fault that holds the first one.
+func (r route) overtakes(other route) bool {
+	return cmp.Or(r.progress().Compare(other.progress()), r.sooner(other)) < 0
+}
+
+func (r route) sooner(other route) int {
+	return cmp.Or(cmp.Compare(r.at[r.stage], other.at[other.stage]), cmp.Compare(r.rpc.id, other.rpc.id))
+}
+
+func (r route) progress() majority.Answer {
+	return majority.Answer{Lost: r.silent, Steps: int(stageDone - r.stage)}
+}
+
+// answer is progress with the faults.
+func (r route) answer() majority.Answer {
+	a, op := r.progress(), r.rpc
+	if r.stage == stageDelivered && r.handler().Known() {
+		op = r.handler().effect(catalog.Append, "")
 	}
-	return cmp.Or(
-		cmp.Compare(other.stage, r.stage),
-		cmp.Compare(r.at[r.stage], other.at[r.stage]),
-		cmp.Compare(r.rpc.id, other.rpc.id))
+	if r.stage != stageDone && op.Known() && op.Open() {
+		a.Held, a.Delayed = op.IsHeld(), op.Fault().Verb == catalog.FaultDelayed
+	}
+	return a
 }

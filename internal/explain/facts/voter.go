@@ -3,6 +3,7 @@ package facts
 import (
 	"cmp"
 
+	"raftscope/internal/base/majority"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -53,24 +54,11 @@ func VotersOf(v replay.View, leader string) (all []Voter, needed int) {
 }
 
 // Compare puts the voter first that is likely to answer first.
-func (x Voter) Compare(other Voter) int {
-	return cmp.Or(
-		trueLast(x.isGone(), other.isGone()),
-		trueLast(x.Fault.Held(), other.Fault.Held()),
-		cmp.Compare(x.Stage, other.Stage),
-		trueLast(x.BacksOff, other.BacksOff))
-}
+func (x Voter) Compare(other Voter) int { return x.answer().Compare(other.answer()) }
 
-func (x Voter) isGone() bool { return x.Absence != Present && x.Absence != Deadlocked }
-
-func trueLast(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return 1
-	}
-	return -1
+func (x Voter) answer() majority.Answer {
+	gone := x.Absence != Present && x.Absence != Deadlocked // a deadlock counts as a backoff, so that it gets the blame
+	return majority.Answer{Lost: gone, Held: x.Fault.Held(), Steps: int(x.Stage), Delayed: x.Fault.Slows() || x.BacksOff}
 }
 
 // locate finds out where the request is.
