@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -21,8 +22,8 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 	c.news(pending)
 	if !held { // else they may wait for that
 		c.unknownDisks()
-		c.leases()
 	}
+	c.leases()
 	c.retries(pending)
 	c.elections()
 	if n := c.after.RunningClients(); n > 0 {
@@ -160,7 +161,11 @@ func (c *coming) elections() {
 // leases names the leaders that cannot reach a majority.
 func (c *coming) leases() {
 	for _, name := range c.after.Nodes() {
-		if n, q := c.after.Node(name), c.after.Quorum(name); n.Up && !n.Frozen && n.Role == catalog.Leader && !q.Majority(q.Reaches) {
+		if n, q := c.after.Node(name), c.after.Quorum(name); !n.Up || n.Frozen || n.Stopping || n.Role != catalog.Leader || q.Majority(q.Reaches) {
+			continue
+		}
+		// Only the main goroutine checks the lease.
+		if op := cmp.Or(facts.BlockerOf(c.after, name).Root, facts.BlockingApply(c.after, name)); !facts.FaultOn(op).Held() {
 			c.say(nil, name, " steps down, because it reaches no majority")
 		}
 	}
