@@ -179,7 +179,7 @@ func TestLivenessCheckStaysInItsMemory(t *testing.T) {
 		t.Errorf("it keeps %d events", l.past.Events())
 	}
 	var got checkJSON
-	if l.addTo(&got); len(got.Undecided) != 2 || !strings.HasPrefix(got.Undecided[0].Reason, "only checked up to ") {
+	if l.addTo(&got, 0); len(got.Undecided) != 2 || !strings.HasPrefix(got.Undecided[0].Reason, "only checked up to ") {
 		t.Errorf("not decided: %+v", got.Undecided)
 	}
 }
