@@ -43,7 +43,7 @@ func (t *tracer) fromLedger(node string, from, to sm.Time) sm.Time {
 }
 
 func (l *ledger) extend(t *tracer, node string, to sm.Time) {
-	reader := tracer{v: t.v.Timeline().View(), cluster: t.cluster}
+	reader := tracer{v: t.v.Timeline().View()}
 	book := func() {
 		for _, s := range reader.path {
 			account := &l.accounts[s.Cause.Resource]

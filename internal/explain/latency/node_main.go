@@ -2,7 +2,6 @@ package latency
 
 import (
 	"cmp"
-	"strings"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -83,19 +82,4 @@ func (t *tracer) restoreSteps(m *replay.Machine, from, to sm.Time, via []Blocker
 		}
 	}
 	between(to)
-}
-
-// option returns the value of an option in the cluster command, or "".
-func (t *tracer) option(name string) string {
-	if commands := t.v.Commands(); t.cluster == "" && len(commands) > 0 {
-		t.cluster = t.v.Timeline().Event(int(commands[0])).Text
-	}
-	for rest := t.cluster; rest != ""; {
-		var word string
-		word, rest, _ = strings.Cut(rest, " ")
-		if key, value, _ := strings.Cut(word, "="); key == name {
-			return value
-		}
-	}
-	return ""
 }

@@ -131,7 +131,7 @@ func (t *tracer) barrierMajority(apply *replay.Machine, from, to sm.Time, via []
 		t.wait(c, from, to, t.then(via, Commit{})...)
 		return
 	}
-	barrier := tracer{v: t.v, explains: true, exec: t.exec, cluster: t.cluster, part: Part{From: from, Took: to - from}}
+	barrier := tracer{v: t.v, explains: true, exec: t.exec, part: Part{From: from, Took: to - from}}
 	barrier.majorityFor(effects[0].Machine, "", from, to)
 	for _, s := range barrier.path {
 		if s.Own {

@@ -128,14 +128,11 @@ const (
 	RPCTimer                     // ends the wait for an answer
 )
 
-var timerOptions = [...]struct {
-	name  string
-	usual time.Duration
-}{CommitTimer: {"CommitTimeout", 50 * time.Millisecond}, RPCTimer: {"rpc-timeout", 500 * time.Millisecond}}
+var timerOptions = [...]string{CommitTimer: "CommitTimeout", RPCTimer: "rpc-timeout"}
 
 // Noun implements Blocker.
 func (t Timer) Noun() string {
-	option := timerOptions[t.Kind].name
+	option := timerOptions[t.Kind]
 	if t.Set > 0 {
 		option += "=" + t.Set.String()
 	}

@@ -328,7 +328,7 @@ func (t *tracer) failure(r request) (f Setback) {
 		f.Root = gone
 		return f
 	}
-	past := tracer{v: t.v, explains: true, exec: t.exec, cluster: t.cluster, part: Part{From: r.Born(), Took: 1}}
+	past := tracer{v: t.v, explains: true, exec: t.exec, part: Part{From: r.Born(), Took: 1}}
 	past.trip(r, false, r.ended-1, r.ended, nil)
 	for _, s := range past.path {
 		for _, b := range s.Chain {

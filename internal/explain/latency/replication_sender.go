@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -211,16 +212,16 @@ func (t *tracer) inFlight() int {
 	if t.v.Timeline().Joined() {
 		return 0
 	}
-	n, _ := strconv.Atoi(t.option("inflight"))
-	return cmp.Or(n, 2)
+	options, _ := recorded.Cluster(t.v.Timeline())
+	return options.Inflight
 }
 
 // timer returns a timer with the value of its option. Real servers do not record that.
 func (t *tracer) timer(kind TimerKind, peer string) Timer {
 	timer := Timer{Kind: kind, Peer: peer}
 	if !t.v.Timeline().Joined() {
-		timer.Set, _ = time.ParseDuration(t.option(timerOptions[kind].name))
-		timer.Set = cmp.Or(timer.Set, timerOptions[kind].usual)
+		options, _ := recorded.Cluster(t.v.Timeline())
+		timer.Set = [...]time.Duration{CommitTimer: options.CommitTimeout, RPCTimer: options.RPCTimeout}[kind]
 	}
 	return timer
 }
@@ -327,10 +328,6 @@ func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
 
 // roundTrip returns the longest time that the simulated network needs for a request and its answer.
 func (t *tracer) roundTrip() sm.Time {
-	net := t.option("net")
-	if _, hi, isRange := strings.Cut(net, ".."); isRange {
-		net = hi
-	}
-	longest, _ := time.ParseDuration(net)
-	return sm.Time(2 * cmp.Or(longest, 3*time.Millisecond))
+	options, _ := recorded.Cluster(t.v.Timeline())
+	return sm.Time(2 * options.Net.Hi)
 }

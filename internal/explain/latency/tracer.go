@@ -30,8 +30,6 @@ type tracer struct {
 	full     FullBatches               // see behindFull
 	added    int                       // how many stretches have got a chain
 
-	cluster string // see option
-
 	exec *replay.Machine
 	part Part
 	path []Stretch
