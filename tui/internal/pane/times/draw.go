@@ -41,10 +41,11 @@ const figuresMin = 12
 func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	w, h := c.Size()
 	var lines []string
-	for _, text := range p.incidents {
-		lines = append(lines, human.Wrap(s.Alias.In(text), w-2)...)
+	for _, text := range p.troubles {
+		if text != "" {
+			lines = append(lines, human.Wrap(s.Alias.In(text), w-2)...)
+		}
 	}
-	lines = append(lines, p.summary.Troubles()...)
 	if reason := p.summary.SlowReason(); reason != "" {
 		lines = slices.Insert(lines, 0, reason)
 	}

@@ -35,8 +35,8 @@ type Pane struct {
 	slowest []latency.Write
 	stuck   []stuck.Item
 
-	tracker   incidents.Tracker
-	incidents []string
+	tracker  incidents.Tracker
+	troubles []string
 
 	list    pane.List
 	moved   bool // the user has moved the cursor since a write was selected elsewhere
@@ -66,7 +66,12 @@ func (p *Pane) Work(s *pane.Scene, budget time.Duration) pane.Action {
 	p.moment, p.summary, p.slowest = v.Events(), p.index.At(v), p.index.Slowest(v, slowestMax)
 	p.period, p.phases = ", "+p.summary.Period(), p.summary.OtherPhases()
 	p.now, p.stuck = v.Now(), stuck.At(v)
-	p.incidents = summary.WithLatency(v, summary.Besides(v, p.tracker.At(v), p.stuck), &p.summary)
+	all := summary.Besides(v, p.tracker.At(v), p.stuck)
+	ofNodes := func(x incidents.Incident) bool { return x.Kind == incidents.Down || x.Kind == incidents.Lag }
+	p.troubles = slices.Concat( // a small screen only has room for the first ones
+		[]string{summary.WhyNeeded(v, all, &p.summary)},
+		summary.Sentences(v, slices.DeleteFunc(slices.Clone(all), ofNodes)), p.summary.Troubles(), summary.Sentences(v, all.Where(ofNodes)),
+	)
 	at := func(m *replay.Machine) int {
 		return slices.IndexFunc(p.slowest, func(w latency.Write) bool { return w.Exec == m })
 	}
