@@ -97,7 +97,7 @@ func TestStoryCrashUnderLoad(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.keys("x", "c")
 	c.command("advance 700ms")
-	c.shows("There is no leader, because n1 crashed.", "No write has succeeded for 7")
+	c.shows("There is no leader, because n1 crashed at ", "No write has succeeded for 7")
 	c.matches(`writes/s +0 `)
 	c.command("advance 5s")
 	c.shows(liveTitle, "✗", "n1 crashes", "leads in term 3")
@@ -178,6 +178,6 @@ func TestWatchRealServers(t *testing.T) {
 	c.m.jump(c.m.run.AtTime(last.Born() + sm.Time(50*time.Millisecond)).Events())
 	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	c.shows(liveTitle, "disk busy")
-	c.matches(`Writes stopped for [\d.]+ s after \S+ shut down`)
-	c.hides("no leader")
+	c.matches(`There was no leader for [\d.]+ s, because \S+ shut down`)
+	c.hides("is no leader")
 }

@@ -100,6 +100,8 @@ func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List
 		// On a slow cluster, a long wait is normal.
 		blocked := g.waited >= x.Took()/2 && g.waited >= v.Overdue()-stallMin
 		switch {
+		case x.Count < triesMin && !g.resumed && !v.Of(g.exec).Open(): // a write or two failed, and their errors say that
+			continue
 		case blocked && !(changed && leadership[0].Change.CutOff):
 			x.Blame = k.waitOf(v, g)
 		case changed && (blocked || g.failed >= triesMin):

@@ -45,8 +45,8 @@ func lag(v replay.View, x incidents.Incident) Text {
 	}
 	if x.Follower.Needed {
 		t.Line += tense(x, ", and the leader had too few other followers to commit", ", and writes wait for the followers")
-	} else {
-		t.Line += ", but writes " + tense(x, "did", "do") + " not wait for it"
+	} else if x.Open { // samples cannot show that no write ever waited
+		t.Line += ", but writes do not wait for it"
 	}
 	return t
 }
