@@ -43,7 +43,7 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 	var lines []string
 	for _, text := range p.troubles {
 		if text != "" {
-			lines = append(lines, human.Wrap(s.Alias.In(text), w-2)...)
+			lines = append(lines, s.Alias.In(text))
 		}
 	}
 	if reason := p.summary.SlowReason(); reason != "" {
@@ -57,7 +57,14 @@ func (p *Pane) drawTroubles(c grid.Canvas, s *pane.Scene) int {
 			lines = slices.Insert(lines, 0, s.Alias.In(human.Sentence(x.Line)))
 		}
 	}
-	lines = lines[:min(len(lines), max(0, (h-figuresMin+1)/2))]
+	room := max(0, (h-figuresMin+1)/2)
+	for i := 0; i < min(len(lines), room); i++ { // a sentence that cannot be shown in full is cut instead
+		if rows := human.Wrap(lines[i], w-2); len(rows) > 1 && i+len(rows) <= room {
+			lines = slices.Replace(lines, i, i+1, rows...)
+			i += len(rows) - 1
+		}
+	}
+	lines = lines[:min(len(lines), room)]
 	for y, line := range lines {
 		c.Cut(1, y, w-2, theme.Ink, grid.Clean(line))
 	}
