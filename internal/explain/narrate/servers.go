@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -206,7 +207,7 @@ func leftBehind(v replay.View, n replay.NodeState) (lacks uint64, w replay.Wait)
 		return 0, w
 	}
 	commit := v.Node(w.Leader).Commit
-	return commit - min(commit, max(n.Last, n.Snapshot)), w
+	return commit - min(commit, facts.LagOf(v, w.Leader, n.Name).Has), w
 }
 
 // instantsAhead limits the search for instants with a sentence.
