@@ -35,6 +35,14 @@ func GapBefore(v replay.View, leader string, next uint64) (g Gap, ok bool) {
 	return g, true
 }
 
+// GapOf returns who sent the snapshot of an install, and why. The Gap is zero if the events do not show one.
+func GapOf(v replay.View, install *replay.Machine) (leader string, g Gap) {
+	then := v.Timeline().At(install.BornEvent())
+	leader, peer, _ := install.Ends()
+	g, _ = GapBefore(then, leader, then.Progress(leader, peer).Next)
+	return leader, g
+}
+
 // TrailingLogs returns the option as the cluster command spells it. Real servers do not record the value, so they get only the name.
 func TrailingLogs(v replay.View) string {
 	if options, ok := recorded.Cluster(v.Timeline()); ok {
