@@ -23,7 +23,7 @@ type Blocker struct {
 func BlockerOf(v replay.View, node string) (b Blocker) {
 	now, life := v.Now(), v.Node(node).Life
 	MainWork(v, node, now, now+1, func(m *replay.Machine, _, _ sm.Time) {
-		if m != nil && m.Life() == life { // a damaged recording can lack the end of an earlier life
+		if m != nil && (m.Life() == life || m.Kind().Model() == catalog.UserRestore) { // a damaged recording can lack the end of a life; a request belongs to none
 			b.Main = v.Of(m)
 		}
 	})
