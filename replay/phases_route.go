@@ -98,6 +98,11 @@ func (r route) progress() majority.Answer {
 // answer is progress with the faults.
 func (r route) answer() majority.Answer {
 	a, op := r.progress(), r.rpc
+	if r.stage == stageSent && op.Open() {
+		v := op.t().At(int(op.n))
+		leader, peer, _ := op.Ends()
+		a.Lost = !v.Quorum(leader).Reaches(peer) && !v.Unseen(peer)
+	}
 	if r.stage == stageDelivered && r.handler().Known() {
 		op = r.handler().effect(catalog.Append, "")
 	}
