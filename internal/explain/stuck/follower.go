@@ -178,13 +178,17 @@ func (m moment) whySlow(node string) (string, replay.MachineView) {
 		if request.StateName() != catalog.Done || entries == 0 {
 			continue
 		}
+		full := ""
+		if facts.LeftEntries(m.View, r) {
+			full = fmt.Sprintf(", and MaxAppendEntries=%d allows no more", entries)
+		}
 		for write := range m.Recent(catalog.Append, node, 2) {
 			// The requests in a pipeline share the disk, so it can be the limit with less than half of their time.
 			if first, last, _ := write.Range(); !write.Open() && 3*took(write) > took(request) {
-				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), byUser(write)), write
+				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), byUser(write)) + full, write
 			}
 		}
-		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), byUser(request)), request
+		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), byUser(request)) + full, request
 	}
 	why, _ := m.obstacle(node)
 	return cmp.Or(why, "it gets too few entries from "+m.leader), replay.MachineView{}

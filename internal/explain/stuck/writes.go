@@ -68,7 +68,7 @@ func (m moment) writes() (all []Item) {
 				queue = append(queue, write)
 			}
 		}
-		for _, g := range m.groups(queue) {
+		for _, g := range withoutPassing(m.groups(queue)) {
 			if g.oldest.Born() <= m.then.Now() {
 				all = append(all, Item{Writes, node, g.count, g.oldest.Born(), m.waitText(g), m.causedBy(m.Of(g.operation))})
 			}
@@ -99,6 +99,17 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		queue = queue[n:]
 	}
 	return all
+}
+
+// withoutPassing drops the few writes that have just left a backlog behind full batches. They are old because of that backlog, and
+// what they wait for now takes its usual time.
+func withoutPassing(all []group) []group {
+	i := slices.IndexFunc(all, func(g group) bool { return g.root.Resource == latency.OnBatches })
+	if i < 0 {
+		return all
+	}
+	few := all[i].count / 4
+	return slices.DeleteFunc(all, func(g group) bool { return g.count < few && !g.byUser })
 }
 
 func (m moment) waitText(g group) string {
