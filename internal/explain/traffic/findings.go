@@ -32,6 +32,12 @@ func (f *survey) findings() (all []string) {
 	} else if len(items) == 0 || items[0].Kind != stuck.Elections {
 		say(f.noLeader())
 	}
+	// While writes still finish, what is stuck is their backlog or does not hold them up. A small screen has room for one finding.
+	slow := f.slowWrites()
+	slowFirst := len(items) > 0 && f.Failed == 0
+	if slowFirst {
+		say(slow)
+	}
 	if len(items) > 0 {
 		say(items[0].Line)
 	}
@@ -40,8 +46,9 @@ func (f *survey) findings() (all []string) {
 		say(f.word(flapping))
 	}
 	say(f.word(f.incidents.Last(incidents.Retries)))
-	slow := f.slowWrites()
-	say(slow)
+	if !slowFirst {
+		say(slow)
+	}
 	if len(items) == 0 {
 		say(f.lag())
 	}
