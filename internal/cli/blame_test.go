@@ -171,3 +171,25 @@ func TestBlame(t *testing.T) {
 	}
 	t.Logf("%+v", scores)
 }
+
+func TestViewsNameTheLimitFirst(t *testing.T) {
+	needsEqualRuns(t)
+	views := viewsOf(t, "cluster MaxAppendEntries=1 net=20ms\nrun until leader; advance 1s; client rate=120 set=1; advance 3s\n")
+	for _, view := range []string{"cockpit", "slow", "report", "run"} {
+		causes := causesIn(views[view])
+		if first, _, _ := strings.Cut(causes, "\n"); !strings.Contains(first, "MaxAppendEntries=1") || strings.Contains(causes, "network") {
+			t.Errorf("%s:\n%s", view, causes)
+		}
+	}
+}
+
+// A crash gets no number, and a cleared rule keeps its own.
+func TestViewsSayWhichRule(t *testing.T) {
+	needsEqualRuns(t)
+	views := viewsOf(t, "cluster leader=n2\nrun until leader; crash n1; hold fsm n3; clear 1; delay disk n2 by=90ms; write n2 set a 1 wait\n")
+	for _, view := range []string{"slow", "report", "html"} {
+		if !regexp.MustCompile(`(?i)rule 2: delay disk n2 by=90ms|by=90ms” at [^,]* \(rule 2\)`).MatchString(views[view]) {
+			t.Errorf("%s:\n%s", view, views[view])
+		}
+	}
+}

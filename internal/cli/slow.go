@@ -16,8 +16,6 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/summary"
-	"raftscope/replay"
-	"raftscope/sm/catalog"
 )
 
 // slowestMax is the largest number of slow writes that raftscope lists.
@@ -81,14 +79,18 @@ func newSlow(s streams) *cobra.Command {
 				}
 				return writeJSON(s.out, j)
 			}
-			if err := writeStuck(s.out, hanging); err != nil {
-				return err
-			}
+			var b strings.Builder
+			writeStuck(&b, hanging)
 			happened := summary.WithLatency(r.view, summary.Besides(r.view, all, hanging), &figures)
-			if err := latency.WriteText(s.out, figures, slowest, happened...); err != nil {
-				return err
+			latency.WriteText(&b, figures, slowest, happened...) // a Builder never fails
+			if rules := latency.Legend(r.view, b.String()); len(rules) > 0 {
+				fmt.Fprintf(&b, "\n%s\n", strings.Join(rules, "\n"))
 			}
-			return unanswered(s.out, r.view)
+			if figures.Pending > 0 { // they may be the slowest
+				fmt.Fprintf(&b, "\nNot counted: %s without an answer yet.\n", human.Plural(figures.Pending, "write"))
+			}
+			_, err = io.WriteString(s.out, b.String())
+			return err
 		},
 		ValidArgsFunction: completeRecordings,
 	}
@@ -99,24 +101,11 @@ func newSlow(s streams) *cobra.Command {
 }
 
 // writeStuck prints what is stuck as a paragraph. It comes first, because the figures only count what has finished.
-func writeStuck(w io.Writer, all []stuck.Item) error {
-	var b strings.Builder
+func writeStuck(b *strings.Builder, all []stuck.Item) {
 	for _, x := range all {
 		b.WriteString(human.Sentence(x.Line) + "\n")
 	}
 	if len(all) > 0 {
 		b.WriteByte('\n')
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
-}
-
-// unanswered counts the writes that still wait. They are in none of the numbers, although they may be the slowest.
-func unanswered(w io.Writer, v replay.View) error {
-	n := len(v.Unfinished(catalog.Exec))
-	if n == 0 {
-		return nil
-	}
-	_, err := fmt.Fprintf(w, "\nNot counted: %s without an answer yet.\n", human.Plural(n, "write"))
-	return err
 }

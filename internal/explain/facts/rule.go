@@ -6,15 +6,13 @@ import (
 	"raftscope/replay"
 )
 
-// Rule returns the command that made the fault rule with a number, even if that has been cleared.
-func Rule(v replay.View, number int) (grammar.Fault, bool) {
+// Rules returns the positions of the commands that made fault rules, also of cleared ones. The first is rule 1.
+func Rules(v replay.View) (events []uint32) {
 	for _, event := range v.Faults() {
 		// A fault of a single operation makes no rule.
 		if f, ok := recorded.At(v.Timeline(), int(event)).Done().(grammar.Fault); ok && f.Machine.Form == 0 {
-			if number--; number == 0 {
-				return f, true
-			}
+			events = append(events, event)
 		}
 	}
-	return grammar.Fault{}, false
+	return events
 }

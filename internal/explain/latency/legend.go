@@ -20,10 +20,14 @@ func Legend(v replay.View, text string) (lines []string) {
 			numbers = append(numbers, n)
 		}
 	}
+	if len(numbers) == 0 {
+		return nil
+	}
 	slices.Sort(numbers)
+	rules := facts.Rules(v)
 	for _, n := range slices.Compact(numbers) {
-		if f, ok := facts.Rule(v, n); ok {
-			lines = append(lines, "rule "+strconv.Itoa(n)+": "+human.Clean(f.String()))
+		if n >= 1 && n <= len(rules) {
+			lines = append(lines, "rule "+strconv.Itoa(n)+": "+human.Clean(human.Clip(v.Timeline().Event(int(rules[n-1])).Text, 3*labelMax)))
 		}
 	}
 	return lines

@@ -43,6 +43,9 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
 	times(&b, v, m)
 	happened(&b, v, m)
+	for _, rule := range latency.Legend(v, b.String()) {
+		paragraph(&b, prose(human.Capital(rule)))
+	}
 	again(&b, m, src)
 	return b.String()
 }

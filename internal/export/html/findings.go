@@ -2,9 +2,11 @@ package html
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/stuck"
@@ -118,8 +120,13 @@ func (b *builder) faults() finding {
 	if len(faults) == 0 {
 		return finding{}
 	}
+	rules := facts.Rules(b.v)
 	text := some(faults, ", ", func(i uint32) string {
-		return "“" + short(b.t.Event(int(i)).Text) + "” at " + b.moment(b.t.Event(int(i)).At)
+		text := "“" + short(b.t.Event(int(i)).Text) + "” at " + b.moment(b.t.Event(int(i)).At)
+		if n := slices.Index(rules, i); n >= 0 {
+			text += " (rule " + strconv.Itoa(n+1) + ")"
+		}
+		return text
 	})
 	return finding{Mark: markFault, Title: count(len(faults), "fault") + human.Pick(len(faults), " was", " were") + " injected.", Texts: []string{text + "."}}
 }
