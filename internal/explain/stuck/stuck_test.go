@@ -86,7 +86,7 @@ func TestAt(t *testing.T) {
 		{"slow state machine", "delay fsm n1 by=100ms; client rate=30 set=1; advance 3s",
 			"state-machine: n1's state machine is # entries behind, and falls further behind: an entry takes # ms in FSM.Apply (delayed by rule 1)"},
 		{"slow disk", "delay append n1 by=700ms; client rate=150 set=1; advance 3500ms",
-			"lag: n1 is # entries and # s behind, and falls further behind: its disk takes # ms for # entries (delayed by rule 1)"},
+			"lag: n1 is # entries and # s behind, and falls further behind: its disk takes # ms for # entries (delayed by rule 1), and MaxAppendEntries=64 allows no more"},
 
 		{"install that times out", installLoop, "install: n1 needs 3 s to install a snapshot, n2 gives up after 500 ms (rpc-timeout) and has sent it # times"},
 		{"install that hangs", n1Late + "hold restore n1; restart n1; advance 3s", "install: n1 has been installing a snapshot for # s (held by rule 1), n2 gives up …"},
