@@ -70,7 +70,8 @@ func TestStorySlowDisk(t *testing.T) {
 	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk, but writes do not wait for it`)
 	c.matches(`n3 +follower .* (9\d|100) % .* ◆ slow disk`)
 	c.command("delay disk n1 by=30ms ; advance 3s")
-	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk`)
+	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk and n3's disk`)
+	c.matches(`─ .*rule 2: delay disk n1 by=30ms ─`)
 }
 
 // The write meets the disk three times: in the pipeline, in the follower's queue, and with its own entry.

@@ -85,7 +85,7 @@ func (c *Census) addWrites(figures *latency.Summary) {
 	}
 	switch joined := c.v.Timeline().Joined(); {
 	case joined && longest > 0 && hasSlowPhase(figures):
-		slowest.Slow = figures.Slow[0]
+		slowest.Slow, slowest.Blame = figures.MostSlow()
 		c.add(SlowWrites, slowest).Span = slowest.Slow.Worst
 	case !joined && (longest >= stallMin || longest >= slowMin && longest/slowFactor >= shortest):
 		c.add(SlowWrites, slowest)

@@ -62,7 +62,7 @@ type Details struct {
 	Alike    int           // Flapping: how many leaders stepped down for the same reason as in Change
 	GaveUp   bool          // Stall: it ends because the clients stopped trying
 	Repeated bool          // Stall: Change is a part of Flapping
-	Blame    latency.Blame // FullBatch, and Stall unless Change is the cause
+	Blame    latency.Blame // FullBatch, Slow, and Stall unless Change is the cause
 	Calls    Calls         // Retries
 	Follower Follower      // Lag
 	Downtime Downtime      // Down

@@ -77,25 +77,25 @@ func (s *Summary) SlowHeadline() string {
 	if len(s.Slow) == 0 {
 		return ""
 	}
-	blame, writes := s.slowBlame()
-	return fmt.Sprintf("%s took more than %s because of %s.", human.Plural(writes, "write"), Round(s.Limit), blame.Name())
+	most, blame := s.MostSlow()
+	return fmt.Sprintf("%s took more than %s because of %s.", human.Plural(most.Writes, "write"), Round(s.Limit), blame.Name())
 }
 
-// slowBlame returns the cause of Slow[0]. If that is one of several slow followers, it has them all, and counts their writes.
-func (s *Summary) slowBlame() (b Blame, writes int) {
-	most := s.Slow[0]
+// MostSlow returns Slow[0] and its cause. If that is one of several slow followers, it has them all, with all their writes.
+func (s *Summary) MostSlow() (most Slow, b Blame) {
+	most = s.Slow[0]
 	b.Causes = []Cause{most.Cause}
 	for _, p := range s.Phases {
 		if p.From <= most.Worst.To && most.Worst.From <= p.To && slices.Contains(p.Blame.Causes, most.Cause) {
 			b = p.Blame
 		}
 	}
-	for _, x := range s.Slow {
+	for _, x := range s.Slow[1:] {
 		if slices.Contains(b.Causes, x.Cause) {
-			writes += x.Writes
+			most.Writes, most.Took = most.Writes+x.Writes, most.Took+x.Took
 		}
 	}
-	return b, writes
+	return most, b
 }
 
 // OtherPhases returns the sentences about slow phases that Headline leaves out.

@@ -91,7 +91,7 @@ func staleReads(v replay.View, x incidents.Incident) Text {
 
 func slowWrites(v replay.View, x incidents.Incident) Text {
 	if s := x.Slow; s.Writes > 0 {
-		return Text{Clause: s.Name() + " slowed down " + human.Count(s.Writes, "write"), When: s.When(), More: "They took " + human.Duration(s.Average()) + " on average."}
+		return Text{Clause: x.Blame.Name() + " slowed down " + human.Count(s.Writes, "write"), When: s.When(), More: "They took " + human.Duration(s.Average()) + " on average."}
 	}
 	return Text{Clause: "the slowest write took " + human.Duration(x.Took()), More: about(v, x.Machines[0])}
 }

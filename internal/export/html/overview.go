@@ -101,7 +101,7 @@ func (b *builder) overview(story []line, slowWrites incidents.List) *lanes {
 	for _, slow := range slowWrites {
 		caption := b.label(slow.Machines[0]) + ", " + human.Duration(slow.Took())
 		if slow.Slow.Writes > 0 {
-			caption = short(slow.Slow.Name())
+			caption = short(slow.Blame.Name())
 		}
 		from, to := b.column(scale, slow.From), b.column(scale, slow.To)
 		bar := span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: caption}}

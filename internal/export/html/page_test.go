@@ -154,7 +154,7 @@ func TestSaysWhatMatters(t *testing.T) {
 		{scenario("restart-replay"), "n1 crashed 3 times, but all 7 writes succeeded.", nil, "1 snapshot failed"},
 		{
 			scenario("hold-quorum"), "Writes stopped for 2 s, and n1 was behind for 1 s. Still, all 3 writes succeeded.",
-			[]string{"A write takes 777 ms on average."}, "777 ms.",
+			[]string{"The median write takes", "The average is 777 ms"}, "777 ms.",
 		},
 		{
 			lines("cluster nodes=3 seed=2\nrun until leader\nwrite n3 set a 1 wait\nadvance 200ms\nstop n1\nstop n2\nstop n3\nadvance 1s\n"), "The only write succeeded, despite 3 injected faults.",
