@@ -21,6 +21,8 @@ var corrections = map[string][]string{
 	firstRelease + " snapshot-install.logs": {"[0].log has 4 items, not 1", "[0].views.store.first is 2, not 15"},
 	// A violation has the time of the instant that shows it, not that of the next one.
 	firstRelease + " stuck-follower.check": {".violations[0].at is 3827499409, not 3828783490", ".violations[0].seq is 930, not 933"},
+	// A recording ends with its last advance, not at its last event, so an open machine has run for longer.
+	secondRelease + " cockpit.tree": {".children[0].children[0].children[1].children[0].children[0].took is 2003656853, not 1998272411"},
 	// The liveness rules are newer, and cannot be decided here.
 	firstRelease + " figure8-overwritten.check": {".undecided has 2 items, not 1"},
 	// Waits for a follower are followed to their roots, so two more causes have a share: n3's process and CommitTimeout.
