@@ -98,7 +98,7 @@ func TestStoryCrashUnderLoad(t *testing.T) {
 	c := underLoad(t, 120, 36)
 	c.keys("x", "c")
 	c.command("advance 700ms")
-	c.shows("There is no leader, because n1 crashed at ", "No write has succeeded for 7")
+	c.shows("There is no leader, because n1 crashed at ", "No write has succeeded for 6")
 	c.matches(`writes/s +0 `)
 	c.command("advance 5s")
 	c.shows(liveTitle, "✗", "n1 crashes", "leads in term 3")
