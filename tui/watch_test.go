@@ -70,7 +70,7 @@ func TestStorySlowDisk(t *testing.T) {
 	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk, but writes do not wait for it`)
 	c.matches(`n3 +follower .* (9\d|100) % .* ◆ slow disk`)
 	c.command("delay disk n1 by=30ms ; advance 3s")
-	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk and n3's disk`)
+	c.matches(`Writes have slowed from [\d.]+ ms to [\d.]+ ms, mostly because of n1's disk\.`)
 	c.matches(`─ .*rule 2: delay disk n1 by=30ms ─`)
 }
 
@@ -81,7 +81,7 @@ func TestStorySlowDiskInMajority(t *testing.T) {
 	c.matches(`n3 is \d+ entr(y|ies) behind because of its disk`)
 	c.command("crash n2 ; advance 1s")
 	c.keys("g").matches(`› +set .*✓ +n3's disk, delayed by rule 1`)
-	c.keys("enter").shows("most of it was n3's disk")
+	c.keys("enter").shows("mostly because of n2's halted process and n3's disk")
 }
 
 // Until the user sets a pace, load plays in real time, and a single write in steps.
