@@ -196,8 +196,25 @@ func (in *inspector) request() {
 			changes = e.Sheet
 		}
 	}
-	in.add(in.on(), entry, in.field("told", catalog.AttrTold), in.field("result", catalog.AttrResult), in.field("stored", catalog.AttrStored))
+	in.add(in.on(), entry, in.field("told", catalog.AttrTold), in.field("result", catalog.AttrResult), in.fate(), in.stored())
 	in.Sheet = append(in.Sheet, changes...)
+}
+
+// stored returns what the answer told the client about its entry.
+func (in *inspector) stored() Field {
+	f := in.field("stored", catalog.AttrStored)
+	if in.m.Text(catalog.AttrStored) == catalog.StoredUnknown {
+		return Field{Name: "the client could not know"}
+	}
+	return f
+}
+
+// fate returns what became of the entry, if the answer does not tell.
+func (in *inspector) fate() Field {
+	if o := in.v.Outcome(in.m.Machine); o.Stored == catalog.StoredUnknown || o.IsGone() {
+		return textField("fate", o.Fate)
+	}
+	return Field{}
 }
 
 // operation adds the fields of a disk operation, or of any other work of one node.

@@ -3,6 +3,7 @@ package inspect
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -13,28 +14,22 @@ import (
 
 // timeouts are the options of a simulated cluster that its timers depend on.
 type timeouts struct {
-	heartbeat, election, lease sm.Time
-	net                        sm.Time // the longest latency
-	quiet                      bool    // heartbeats have no events
-	firstLeader                string  // only this node campaigns, until it has won
+	facts.Timeouts
+	net         sm.Time // the longest latency
+	quiet       bool    // heartbeats have no events
+	firstLeader string  // only this node campaigns, until it has won
 }
 
-// timeoutsOf returns the timeouts of a run. ok is false if it does not record them.
-func timeoutsOf(v replay.View) (t timeouts, ok bool) {
+// timeoutsOf returns the timeouts of a node. ok is false if the run does not record them.
+func timeoutsOf(v replay.View, node string) (t timeouts, ok bool) {
 	c, ok := recorded.Cluster(v.Timeline())
 	return timeouts{
-		heartbeat: sm.Time(c.HeartbeatTimeout), election: sm.Time(c.ElectionTimeout), lease: sm.Time(c.LeaderLeaseTimeout),
-		net: sm.Time(c.Net.Hi), quiet: c.Quiet, firstLeader: c.Leader,
+		Timeouts: facts.TimeoutsOf(v, node), net: sm.Time(c.Net.Hi), quiet: c.Quiet, firstLeader: c.Leader,
 	}, ok && !v.Timeline().Dated()
 }
 
-// scaled returns a timeout of a node after the command timeouts. Raft requires at least 5 ms.
-func scaled(timeout sm.Time, life replay.MachineView) sm.Time {
-	return max(sm.Time(float64(timeout)*float64(catalog.ParseFactor(life.Text(catalog.AttrTimeouts)))), 5e6)
-}
-
 func (in *inspector) timers(n replay.NodeState) {
-	t, ok := timeoutsOf(in.v)
+	t, ok := timeoutsOf(in.v, n.Name)
 	switch {
 	case n.Role == catalog.Alone, n.Stopping:
 	case !ok:
@@ -47,7 +42,7 @@ func (in *inspector) timers(n replay.NodeState) {
 		in.heartbeatTimer(n, t)
 	case n.Role == catalog.Candidate:
 		if e := in.v.Newest(catalog.Election, n.Name); e.Known() && e.Open() {
-			timeout := scaled(t.election, in.m)
+			timeout := t.Election
 			in.deadline("campaigns again", e.Since()+timeout, max(e.Since(), in.diskDone())+2*timeout)
 		}
 	}
@@ -76,7 +71,6 @@ func (in *inspector) diskDone() sm.Time {
 
 // lease adds when a leader has not heard from a majority for LeaderLeaseTimeout (raft.go, checkLeaderLease).
 func (in *inspector) lease(n replay.NodeState, t timeouts) {
-	lease := min(t.lease, scaled(t.heartbeat, in.m.AtBirth()))
 	q, voters := in.v.Quorum(n.Name), in.v.Voters(n.Name)
 	needs := q.Needs()
 	if q.HasVote() {
@@ -100,7 +94,7 @@ func (in *inspector) lease(n replay.NodeState, t timeouts) {
 	slices.Sort(earliest)
 	slices.Sort(latest)
 	from, to := earliest[len(earliest)-needs], latest[len(latest)-needs]
-	in.deadline("lease ends", from+lease, to+lease)
+	in.deadline("lease ends", from+t.Lease, to+t.Lease)
 	if from < to {
 		in.remark(noHeartbeats)
 	}
@@ -124,7 +118,7 @@ func (in *inspector) lastChance(peer string, t timeouts) sm.Time {
 // heartbeatTimer adds when a follower has last heard from a leader, and when it would campaign. Raft looks every one to two
 // HeartbeatTimeouts whether the last contact is older than one (raft.go, runFollower).
 func (in *inspector) heartbeatTimer(n replay.NodeState, t timeouts) {
-	now, timeout := in.v.Now(), scaled(t.heartbeat, in.m)
+	now, timeout := in.v.Now(), t.Heartbeat
 	from := max(in.m.Since(), in.lastAccepted(catalog.AppendFollower), in.lastAccepted(catalog.Install))
 	to := from
 	if t.quiet && n.Leader != "" {
