@@ -38,13 +38,33 @@ func (c Call) Last() replay.MachineView { return c.Attempts[len(c.Attempts)-1] }
 
 // FirstAttempt returns the attempt with which a call began.
 func FirstAttempt(v replay.View, attempt *replay.Machine) *replay.Machine {
-	for before := v.RetryOf(attempt); before.Known(); before = v.RetryOf(attempt) {
+	for before := v.RetryOf(attempt); before.Known() && IsRetried(before); before = v.RetryOf(attempt) {
 		attempt = before.Machine
 	}
 	return attempt
 }
 
+// Elapsed returns the first attempt of a call, and the time from its start to the end of a finished attempt.
+func Elapsed(v replay.View, attempt replay.MachineView) (first *replay.Machine, took sm.Time) {
+	first = FirstAttempt(v, attempt.Machine)
+	_, took = v.Motion(attempt)
+	return first, max(0, attempt.Born()-first.Born()+took) // times in a damaged recording can go back
+}
+
+// IsLost reports whether the entry of a write with this outcome is gone, and no other attempt has made up for it.
+func IsLost(v replay.View, write *replay.Machine, o replay.Outcome) bool {
+	return o.IsGone() && (o.Told == catalog.ToldOK || len(CallOf(v, write).Applied) == 0)
+}
+
 // IsRetried reports whether an attempt has failed without ending its call. The retry may still be to come.
 func IsRetried(attempt replay.MachineView) bool {
 	return attempt.StateName() == catalog.Failed && attempt.Number(catalog.AttrRetry) > 0
+}
+
+// AtEnd returns the view right after a machine entered its newest state.
+func AtEnd(v replay.View, m replay.MachineView) replay.View {
+	if event, _, ok := m.Entered(m.State()); ok {
+		return v.Timeline().At(event + 1)
+	}
+	return v
 }

@@ -1,0 +1,103 @@
+package facts
+
+import (
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// ErrorCause says why a call failed. It is zero if only the text of the error tells.
+type ErrorCause uint8
+
+// The causes of a CallError.
+const (
+	NotLeader      ErrorCause = 1 + iota // with a StepDown, if the node was the last leader that it knew
+	LostLeadership                       // by the StepDown, during the call
+	NodeDown                             // By is the node's life, if it had one
+	Transferring                         // By is the transfer
+	TransferFailed                       // see TransferOf
+	QueueTimeout                         // raft did not take the write in time
+	Rejected                             // the application did not pass the write to raft
+)
+
+// CallError is why one attempt of a write, a read, a transfer or a membership change failed.
+type CallError struct {
+	Cause    ErrorCause
+	StepDown StepDown
+	By       replay.MachineView
+}
+
+// ErrorOf returns the cause of a failed attempt. Stores and applications have errors of their own, so it mostly goes by what happened.
+func ErrorOf(v replay.View, m replay.MachineView) CallError {
+	failed, _, _ := m.Entered(m.State())
+	_, end := around(v, failed)
+	node, then := m.Node(), v.Timeline().At(end)
+	life := then.Of(v.Timeline().At(m.BornEvent()).Newest(catalog.Node, node).Machine)
+	_, hasOptions := recorded.Cluster(v.Timeline())
+	down, _ := LastStepDown(then, node)
+	failure, kind := catalog.ParseFailure(m.Text(catalog.AttrTold)), m.Kind().Model()
+	switch {
+	case failure == catalog.FailEnqueueTimeout:
+		return CallError{Cause: QueueTimeout}
+	case failure == catalog.FailTransferring:
+		return CallError{Cause: Transferring, By: TransferDuring(v, m)}
+	case failure == catalog.FailNotLeader && down.Event < m.BornEvent():
+		if then.Node(node).Term > down.Term+1 { // that is old news
+			down = StepDown{}
+		}
+		return CallError{Cause: NotLeader, StepDown: down}
+	case !RecordsOf(v.Timeline()).Raft, then.Unseen(node), !life.Known() && !hasOptions: // the node may run unrecorded
+	case !life.Known() || !life.Open() || then.Node(node).Stopping:
+		return CallError{Cause: NodeDown, By: life}
+	case down.Event > m.BornEvent():
+		return CallError{Cause: LostLeadership, StepDown: down}
+	case kind == catalog.Transfer && len(then.Voters(node)) > 1:
+		return CallError{Cause: TransferFailed}
+	case kind == catalog.Exec && failure == "" && Entered(v, m.Machine, catalog.Executed, catalog.Proposed) == Forever:
+		return CallError{Cause: Rejected}
+	}
+	return CallError{}
+}
+
+// TimeoutStage says why the timeout of Raft.Apply has not ended a write. It is zero without a timeout, or if the write has ended in time.
+type TimeoutStage uint8
+
+// The stages.
+const (
+	TimeoutRuns TimeoutStage = 1 + iota
+	InBuffer                 // it waited for longer, but in the buffer of BatchApplyCh
+	TakenInTime              // raft took it before the timeout
+)
+
+// TimeoutStageOf returns the TimeoutStage of a write.
+func TimeoutStageOf(v replay.View, write replay.MachineView) TimeoutStage {
+	timeout := sm.Time(write.Number(catalog.AttrTimeout))
+	_, took := write.Motion()
+	if timeout == 0 || !write.Open() && took <= timeout || catalog.ParseFailure(write.Text(catalog.AttrTold)) == catalog.FailEnqueueTimeout {
+		return 0
+	}
+	apply := EffectAs(v, write, catalog.Proposes)
+	if !apply.Known() {
+		return 0
+	}
+	taken := Entered(v, apply.Machine, catalog.Appending)
+	_, hasOptions := recorded.Cluster(v.Timeline())
+	switch queued := min(taken, EndOf(v, apply.Machine), v.Now()) - apply.Born(); {
+	case queued > timeout && ApplyBuffer(v) > 0, queued > 2*timeout && !hasOptions: // a real server's timer can be late
+		return InBuffer
+	case taken < Forever:
+		return TakenInTime
+	case write.Open():
+		return TimeoutRuns
+	}
+	return 0
+}
+
+// ApplyBuffer returns how many writes fit into the buffer of BatchApplyCh, or 0 if the run does not show one.
+func ApplyBuffer(v replay.View) int {
+	if c, _ := recorded.Cluster(v.Timeline()); c.BatchApplyCh {
+		return c.MaxAppendEntries
+	}
+	return 0
+}
