@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -62,14 +63,18 @@ func (c *Census) addWrites(figures *latency.Summary) {
 		switch m, o := c.v.Of(exec), c.v.Outcome(exec); {
 		case catalog.IsDqliteExec(m.Kind().Model()) && o.Entry == nil && !m.Failed():
 			continue // it only read something
-		case o.IsGone():
+		case facts.IsRetried(m) && c.v.RetriedAs(exec).Known():
+			continue // its last attempt stands for the call
+		case facts.IsRetried(m):
+			open.add(exec, false)
+		case facts.IsLost(c.v, exec, o):
 			lost.add(exec, o.Told == catalog.ToldOK)
 		case m.Failed():
-			failed.add(exec, o.Fate == replay.FateApplied)
+			failed.add(exec, len(facts.CallOf(c.v, exec).Applied) > 0)
 		case m.Open() || m.Interrupted():
 			open.add(exec, false)
 		default:
-			_, took := m.Motion()
+			_, took := facts.Elapsed(c.v, m)
 			if shortest = min(shortest, took); took > longest {
 				slowest.Machines, longest = []*replay.Machine{exec}, took
 			}
@@ -88,7 +93,7 @@ func (c *Census) addWrites(figures *latency.Summary) {
 		slowest.Slow, slowest.Blame = figures.MostSlow()
 		c.add(SlowWrites, slowest).Span = slowest.Slow.Worst
 	case !joined && (longest >= stallMin || longest >= slowMin && longest/slowFactor >= shortest):
-		c.add(SlowWrites, slowest)
+		c.add(SlowWrites, slowest).From = facts.FirstAttempt(c.v, slowest.Machines[0]).Born()
 	}
 }
 

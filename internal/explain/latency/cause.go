@@ -39,6 +39,8 @@ const (
 	OnDeadlock                      // the pipeline to a follower is stuck forever
 	OnPersist                       // the write of a snapshot, which has the disk
 	OnBatches                       // earlier requests to a follower are full, and no fault slows them down
+	OnElection                      // a client waits to retry while no node leads
+	OnRetry                         // it waits although one does
 	resources
 )
 
@@ -71,6 +73,8 @@ var resourceWords = [resources]struct {
 	OnDeadlock:      {"deadlock", "the deadlocked pipeline to @", Waiting},
 	OnPersist:       {"snapshot write", "@'s snapshot write", Disk},
 	OnBatches:       {"MaxAppendEntries", "full batches to @", Waiting},
+	OnElection:      {"election", "waiting for a leader", Waiting},
+	OnRetry:         {"client's backoff", "the client's backoff", Waiting},
 }
 
 // String returns the name of a resource in JSON.

@@ -7,8 +7,9 @@ import (
 
 // Failure is the writes that got the same error.
 type Failure struct {
-	Error   string `json:"error"`   // empty for all errors beyond the first errorsMax different ones
-	Unknown bool   `json:"unknown"` // they may still be applied
+	Error   string `json:"error"`             // empty for all errors beyond the first errorsMax different ones
+	Unknown bool   `json:"unknown"`           // they may still be applied
+	Retried bool   `json:"retried,omitempty"` // they are attempts after which the client tried again
 	Writes  int    `json:"writes"`
 	Bursts
 }
@@ -20,18 +21,20 @@ const errorsMax = 32
 type failing struct {
 	err     string
 	unknown bool
+	retried bool
 	series
 }
 
 // addFailure adds the newest write, which got an error.
 func (x *Index) addFailure(err string, unknown bool) {
-	same := func(f failing) bool { return f.err == err && f.unknown == unknown }
+	retried := x.writes[len(x.writes)-1].retried
+	same := func(f failing) bool { return f.err == err && f.unknown == unknown && f.retried == retried }
 	if len(x.failing) >= errorsMax && !slices.ContainsFunc(x.failing, same) {
 		err = ""
 	}
 	i := slices.IndexFunc(x.failing, same)
 	if i < 0 {
-		i, x.failing = len(x.failing), append(x.failing, failing{err: err, unknown: unknown})
+		i, x.failing = len(x.failing), append(x.failing, failing{err: err, unknown: unknown, retried: retried})
 	}
 	x.extend(&x.failing[i].series)
 }
@@ -40,7 +43,7 @@ func (x *Index) addFailure(err string, unknown bool) {
 func (x *Index) failures(n int) (all []Failure) {
 	for _, f := range x.failing {
 		if k := f.count(n); k > 0 {
-			all = append(all, Failure{f.err, f.unknown, k, joinBursts(x.appendBursts(nil, &f.series, k))})
+			all = append(all, Failure{f.err, f.unknown, f.retried, k, joinBursts(x.appendBursts(nil, &f.series, k))})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Failure) int { return cmp.Compare(b.Writes, a.Writes) })

@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -25,14 +26,17 @@ type Index struct {
 	tracer  tracer
 	tails   []tail
 	failing []failing
+	retried series
 	never   series // see Summary.Never
 }
 
-// finish is a write that has finished.
+// finish is a write that has finished, from its first attempt to its last.
 type finish struct {
 	exec  *replay.Machine
 	took  sm.Time
 	event uint32
+
+	retried bool // it is only one attempt, and nothing but its error counts
 }
 
 func (f finish) end() sm.Time { return f.exec.Born() + f.took }
@@ -71,18 +75,24 @@ func (x *Index) add(event uint32, exec *replay.Machine) {
 	if number > 0 && number%writesPerSum == 0 {
 		x.sums = append(x.sums, x.total.clone())
 	}
-	_, took := exec.Now().Motion()
-	took = max(took, 0) // times in a damaged recording can go back
-	x.writes = append(x.writes, finish{exec, took, event})
+	m := now.Of(exec)
+	if facts.IsRetried(m) {
+		x.writes = append(x.writes, finish{exec, max(0, m.Since()-m.Born()), event, true})
+		x.extend(&x.retried)
+		x.addFailure(m.Text(catalog.AttrTold), answer(now, exec) == Unknown)
+		return
+	}
+	first, took := facts.Elapsed(now, m)
+	x.writes = append(x.writes, finish{first, took, event, false})
 	x.tracer.v = now
-	a := x.total.add(&x.tracer, exec)
+	a := x.total.add(&x.tracer, first)
 	if len(x.tracer.waits) > 0 {
 		x.addToTail(x.tracer.waits)
 	}
 	x.all.add(uint32(number), took)
 	if a == OK {
 		x.ok.add(uint32(number), took)
-	} else if told := now.Of(exec).Text(catalog.AttrTold); told != "" {
+	} else if told := m.Text(catalog.AttrTold); told != "" {
 		x.addFailure(told, a == Unknown)
 	} else if neverAnswered(now, exec) {
 		x.extend(&x.never)
@@ -100,7 +110,9 @@ func (x *Index) sum(n int) sum {
 	s := x.sums[k].clone()
 	x.tracer.v = x.t.View()
 	for _, w := range x.writes[k*writesPerSum : n] {
-		s.add(&x.tracer, w.exec)
+		if !w.retried {
+			s.add(&x.tracer, w.exec)
+		}
 	}
 	return s
 }
@@ -127,15 +139,16 @@ func (x *Index) Slowest(v replay.View, n int) []Write {
 	x.tracer.v = now
 	explainer, explained := tracer{v: now, explains: true}, map[stepKey]bool{}
 	for i, f := range found[:min(n, len(found))] {
-		path := x.tracer.sumUp(f.exec)
+		path, last := x.tracer.call(f.exec)
 		waits := waitsOf(f.exec, path)
 		if i < explainedMax {
 			most := Longest(path)
 			if key := (stepKey{stage: most.Stage, cause: most.Cause}); explainer.added < chainsMax || !explained[key] {
-				path, explained[key] = explainer.sumUp(f.exec), true
+				path, _ = explainer.call(f.exec)
+				explained[key] = true
 			}
 		}
-		slowest = append(slowest, Write{f.exec, answer(now, f.exec), f.took, Parts(now, f.exec), waits, slices.Clone(path), neverAnswered(now, f.exec)})
+		slowest = append(slowest, Write{f.exec, callAnswer(now, last), f.took, callParts(now, f.exec), waits, slices.Clone(path), neverAnswered(now, last), facts.CallOf(now, f.exec)})
 	}
 	return slowest
 }

@@ -79,6 +79,7 @@ type WriteJSON struct {
 	Parts   []PartJSON    `json:"parts"`
 	Waits   []WaitJSON    `json:"waits,omitempty"`
 	Path    []StretchJSON `json:"path,omitempty"`
+	Retries int           `json:"retries,omitempty"`
 }
 
 // StretchJSON is a stretch of a critical path. Averages have no reason and no machine.
@@ -110,7 +111,7 @@ func ToJSON(s Summary, slowest []Write) JSON {
 		j.Histogram = append(j.Histogram, BarJSON(b))
 	}
 	for _, w := range slowest {
-		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, s.partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path, w.Waits)})
+		j.Slowest = append(j.Slowest, WriteJSON{w.Exec.Name(), w.Exec.Label(), w.Answer.String(), w.Took, s.partsJSON(w.Parts), waitsJSON(w.Waits), pathJSON(w.Path, w.Waits), max(0, len(w.Call.Attempts)-1)})
 	}
 	return j
 }

@@ -129,7 +129,11 @@ func sameAsIndex(t *testing.T, v replay.View, paths [][]latency.Stretch) {
 	t.Helper()
 	for _, w := range indexOf(v).Slowest(v, len(paths)) {
 		left := map[latency.Cause]sm.Time{}
-		for _, s := range paths[slices.Index(v.ByKind(catalog.Exec), w.Exec)] {
+		path := paths[slices.Index(v.ByKind(catalog.Exec), w.Exec)]
+		if len(w.Call.Attempts) > 1 {
+			path = latency.CallPath(v, w.Exec)
+		}
+		for _, s := range path {
 			left[s.Cause] += s.Took
 		}
 		for _, wait := range w.Waits {

@@ -118,3 +118,14 @@ func (s Stretch) RootReason() string {
 	}
 	return s.Reason()
 }
+
+// PendingPeer returns what a leader's replication to a peer has just waited for. Only the chain of the stretch counts.
+func PendingPeer(v replay.View, leader, peer string) Stretch {
+	life, now := v.Newest(catalog.Node, leader), v.Now()
+	from := max(life.Since(), now-lately)
+	t := tracer{v: v, explains: true, exec: life.Machine, part: Part{Stage: Majority, From: from, Took: now - from}}
+	if t.sender(t.link(peer), false, from, now); len(t.path) == 0 {
+		return Stretch{}
+	}
+	return t.path[len(t.path)-1]
+}

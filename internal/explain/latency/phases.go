@@ -87,6 +87,9 @@ func sampleWrites(v replay.View) (sample []finish) {
 	}
 	slices.Sort(picks)
 	for _, i := range slices.Compact(picks) {
+		if v.RetryOf(all[i]).Known() { // its time is only a part of what the client waited
+			continue
+		}
 		if motion, took := v.Of(all[i]).Motion(); motion == replay.Finished && took > 0 && answer(v, all[i]) == OK {
 			sample = append(sample, finish{exec: all[i], took: took})
 		}

@@ -311,16 +311,20 @@ type Absent struct {
 // Noun implements Blocker.
 func (a Absent) Noun() string { return a.Node }
 
-func (a Absent) after(before Blocker, is string) string {
+// Clause returns "n2 was cut off". is is "is" or "was".
+func (a Absent) Clause(is string) string {
 	if a.Also != "" {
 		is = map[string]string{"is": "are", "was": "were"}[is]
 	}
-	words := human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
+	return human.JoinAnd(slices.Sorted(strings.FieldsSeq(a.Node+" "+a.Also))) + " " + is +
 		[...]string{facts.Down: " down", " frozen", " cut off", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
+}
+
+func (a Absent) after(before Blocker, is string) string {
 	if _, ok := before.(Absent); ok {
-		return " and " + words
+		return " and " + a.Clause(is)
 	}
-	return " while " + words
+	return " while " + a.Clause(is)
 }
 
 func (a Absent) cause() Cause {

@@ -12,6 +12,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/testing/golden"
 	"raftscope/internal/testing/scenariotest"
@@ -62,10 +63,11 @@ func sameFigures(t *testing.T, x *latency.Index, v replay.View) {
 	total := sm.Time(0)
 	for _, exec := range v.ByKind(catalog.Exec) {
 		m := v.Of(exec)
-		if m.Open() {
+		if m.Open() || facts.IsRetried(m) {
 			continue
 		}
-		phases := sm.Time(0)
+		attempts := facts.CallOf(v, exec).Attempts
+		phases := exec.Born() - attempts[0].Born()
 		for _, p := range v.Phases(exec) {
 			phases += p.To - p.From
 		}
@@ -74,8 +76,13 @@ func sameFigures(t *testing.T, x *latency.Index, v replay.View) {
 			continue
 		}
 		ok, total = append(ok, phases), total+phases
-		for _, p := range latency.Parts(v, exec) {
-			stages[p.Stage] += p.Took
+		for i, attempt := range attempts {
+			for _, p := range latency.Parts(v, attempt.Machine) {
+				stages[p.Stage] += p.Took
+			}
+			if i > 0 {
+				stages[latency.Retrying] += attempt.Born() - attempts[i-1].Since()
+			}
 		}
 	}
 	slices.Sort(ok)

@@ -30,11 +30,12 @@ const (
 	FSMSnapshot                // it is in FSM.Snapshot
 	Applying                   // the leader's state machine applies the entry
 	Answering                  // the client's answer is on its way
+	Retrying                   // the client waits before its next attempt
 	stages
 )
 
 var stageNames = [stages]string{"executing", "waiting for earlier writes", "queue", "leader's disk", "waiting to send", "to a follower", "follower's queue", "follower's raft", "follower's disk",
-	"reply", "to a follower and back", "waiting for an answer", "waiting for a majority", "waiting to commit", "FSM queue", "FSM.Snapshot", "applying", "answering"}
+	"reply", "to a follower and back", "waiting for an answer", "waiting for a majority", "waiting to commit", "FSM queue", "FSM.Snapshot", "applying", "answering", "waiting to retry"}
 
 // String returns the name of a stage.
 func (s Stage) String() string { return stageNames[s] }

@@ -71,9 +71,10 @@ type stepKey struct {
 	node  string // of the part
 }
 
-// add adds a write, and returns its answer. The tracer has its Waits until the next call.
+// add adds a write with its retries, and returns its answer. The tracer has its Waits until the next call.
 func (s *sum) add(t *tracer, exec *replay.Machine) Answer {
-	a, path := answer(t.v, exec), t.sumUp(exec)
+	path, last := t.call(exec)
+	a := callAnswer(t.v, last)
 	t.waits = appendWaits(t.waits[:0], exec, path)
 	s.counts[a]++
 	if a != OK {

@@ -56,7 +56,7 @@ func (x *Index) At(v replay.View) Summary {
 	sum := x.sum(n)
 	s := Summary{OK: sum.counts[OK], Failed: sum.counts[Failed], Unknown: sum.counts[Unknown], Unseen: sum.counts[Unseen], Inferred: sum.inferred}
 	s.traced = x.t.Traced() && x.t.HasRoles()
-	s.Pending, s.Phases = len(v.Unfinished(catalog.Exec)), PhasesOf(v)
+	s.Pending, s.Phases = len(v.Unfinished(catalog.Exec))+x.pausing(v, n), PhasesOf(v)
 	if n > 0 {
 		s.Covers = Span{x.writes[0].exec.Born(), x.writes[n-1].end()}
 	}

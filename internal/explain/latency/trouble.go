@@ -41,6 +41,9 @@ func (f Failure) sentence() string {
 	if f.Error != "" {
 		err = fmt.Sprintf("%q", human.Clip(f.Error, errorMax))
 	}
+	if f.Retried {
+		return fmt.Sprintf("Clients retried after %s got %s at %s.", human.Plural(f.Writes, "attempt"), err, f.When())
+	}
 	if f.Unknown {
 		outcome = " Such a write may still be applied."
 	}

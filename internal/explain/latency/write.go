@@ -4,11 +4,12 @@ import (
 	"cmp"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 )
 
-// Write is a finished write.
+// Write is a finished write. Exec is its first attempt, and the times include all retries.
 type Write struct {
 	Exec   *replay.Machine
 	Answer Answer
@@ -17,6 +18,7 @@ type Write struct {
 	Waits  []Wait    // so do these, except in traces of dqlite
 	Path   []Stretch // and these; without chains beyond explainedMax and chainsMax
 	Never  bool      // see Summary.Never
+	Call   facts.Call
 }
 
 // Longest returns the name of the longest stretch, and its time. short renames its nodes.
@@ -32,6 +34,12 @@ const labelMax = 40
 // Label returns the command of a write, and its answer if that is not ok.
 func (w *Write) Label() string {
 	label := human.Clip(cmp.Or(w.Exec.Command(), "write"), labelMax)
+	if n := len(w.Call.Attempts); n > 1 {
+		label += ", " + human.Plural(n, "attempt")
+	}
+	if n := len(w.Call.Applied); n > 1 {
+		label += ", applied " + human.Times(n)
+	}
 	switch w.Answer {
 	case Failed:
 		label += " (failed)"

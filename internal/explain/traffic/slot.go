@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -47,7 +48,7 @@ func (s *slot) read(v replay.View) {
 		return
 	}
 	for _, exec := range v.Finished(catalog.Exec, s.next) {
-		s.addWrite(v.Of(exec))
+		s.addWrite(v, v.Of(exec))
 	}
 	for _, op := range v.Finished(catalog.Append, s.next) {
 		s.addDiskWrite(v.Of(op))
@@ -56,9 +57,12 @@ func (s *slot) read(v replay.View) {
 	s.next = v.Events()
 }
 
-func (s *slot) addWrite(m replay.MachineView) {
-	_, took := m.Motion()
-	f := finish{m.Machine, min(max(0, took), timeMax)}
+func (s *slot) addWrite(v replay.View, m replay.MachineView) {
+	if facts.IsRetried(m) { // its last attempt stands for the call
+		return
+	}
+	_, took := facts.Elapsed(v, m)
+	f := finish{m.Machine, min(took, timeMax)}
 	if s.newest = append(s.newest, m.Machine); len(s.newest) > NewestMax {
 		s.newest = slices.Delete(s.newest, 0, 1)
 	}

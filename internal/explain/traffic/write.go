@@ -3,6 +3,7 @@ package traffic
 import (
 	"slices"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -71,8 +72,7 @@ func openWrite(v replay.View, m replay.MachineView) Write {
 }
 
 func endedWrite(v replay.View, m replay.MachineView) Write {
-	x := Write{MachineView: m, Path: latency.Path(v, m.Machine)}
-	_, x.Took = m.Motion()
+	x := Write{MachineView: m, Path: latency.CallPath(v, m.Machine), Took: facts.CallOf(v, m.Machine).Took}
 	main := latency.MainCause(x.Path)
 	if main.Took == 0 {
 		return x

@@ -1,0 +1,101 @@
+package latency
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Pause is the time between two attempts of a call.
+type Pause struct {
+	NoLeader bool // an earlier retry would have failed too
+}
+
+// Noun implements Blocker.
+func (p Pause) Noun() string {
+	if p.NoLeader {
+		return "the election of a leader"
+	}
+	return "the client's backoff before a retry"
+}
+
+// CallPath is Path for all attempts of a write, with the pauses between them.
+func CallPath(v replay.View, attempt *replay.Machine) []Stretch {
+	t := tracer{v: v, explains: true}
+	path, _ := t.call(facts.FirstAttempt(v, attempt))
+	return path
+}
+
+// call is sumUp for a write and its retries. It also returns the last attempt.
+func (t *tracer) call(first *replay.Machine) (path []Stretch, last *replay.Machine) {
+	for m := t.v.Of(first); ; {
+		own := t.sumUp(m.Machine)
+		if !isWrite(m) || !facts.IsRetried(m) {
+			if path == nil {
+				return own, m.Machine
+			}
+			return append(path, own...), m.Machine
+		}
+		next := t.v.RetriedAs(m.Machine)
+		if path = append(path, own...); !next.Known() {
+			return t.pause(path, m, t.v), m.Machine
+		}
+		path, m = t.pause(path, m, t.v.Timeline().At(next.BornEvent()+1)), next
+	}
+}
+
+func isWrite(m replay.MachineView) bool { return m.Known() && m.Kind().Model() == catalog.Exec }
+
+// pause appends the time from a failed attempt to a view.
+func (t *tracer) pause(path []Stretch, failed replay.MachineView, until replay.View) []Stretch {
+	add := func(r Resource, from, to sm.Time) {
+		if from < to {
+			part := Part{Stage: Retrying, From: from, Took: to - from, Machine: failed.Machine}
+			path = append(path, Stretch{Part: part, Cause: Cause{Resource: r}, Chain: []Blocker{Pause{r == OnElection}}})
+		}
+	}
+	led := func(v replay.View) bool { return v.NewestLeader() != "" }
+	elected := until.Now()
+	if led(until) {
+		elected = facts.First(until, facts.AtEnd(t.v, failed).Events(), led).Now()
+	}
+	add(OnElection, failed.Since(), elected)
+	add(OnRetry, elected, until.Now())
+	return path
+}
+
+// callAnswer returns what a client knows after its last attempt. An error does not undo an earlier attempt.
+func callAnswer(v replay.View, last *replay.Machine) Answer {
+	a := answer(v, last)
+	for m := v.Of(last); a == Failed && m.Known(); m = v.RetryOf(m.Machine) {
+		a = answer(v, m.Machine)
+	}
+	return a
+}
+
+// callParts is Parts for a write and its retries.
+func callParts(v replay.View, first *replay.Machine) []Part {
+	parts := inOrder(v, first)
+	for m, next := v.Of(first), v.RetriedAs(first); next.Known(); m, next = next, v.RetriedAs(next.Machine) {
+		pause := Part{Stage: Retrying, From: m.Since(), Took: next.Born() - m.Since(), Machine: m.Machine}
+		parts = slices.Concat(parts, []Part{pause}, inOrder(v, next.Machine))
+	}
+	return byStage(parts)
+}
+
+// pausing returns how many clients are between two attempts, after the first n have finished.
+func (x *Index) pausing(v replay.View, n int) (calls int) {
+	const backoffMax = sm.Time(2e9)
+	for _, w := range slices.Backward(x.retried.writes[:x.retried.count(n)]) {
+		if x.writes[w].end() < v.Now()-backoffMax {
+			break
+		}
+		if !v.RetriedAs(x.writes[w].exec).Known() {
+			calls++
+		}
+	}
+	return calls
+}
