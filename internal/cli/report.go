@@ -32,9 +32,9 @@ func newReport(s streams) *cobra.Command {
 			"happened, and how to reproduce it. The page is Markdown. Its picture is a file in the\n" +
 			"current folder.\n\n" +
 			"ROOT is the write, or anything else. \"raftscope help tree\" explains it.\n" +
-			"Without ROOT, the page is about the newest write that failed or got lost. If there\n" +
-			"is none, it is about the newest entries that a node removed, or else about the\n" +
-			"slowest write.",
+			"Without ROOT, the page is about the newest write that was applied twice, failed\n" +
+			"or got lost. If there is none, it is about the newest entries that a node removed,\n" +
+			"or else about the slowest write.",
 		Example: "  raftscope report run.rsc\n" +
 			"  raftscope report run.rsc exec#12 > page.md",
 		Args: arguments(1, -1, "at least one FILE, and a ROOT if you like"),

@@ -3,10 +3,13 @@ package cli
 import (
 	"fmt"
 	"math"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 )
 
@@ -55,7 +58,13 @@ func newTree(s streams) *cobra.Command {
 			if asJSON {
 				return tree.JSON(s.out, style)
 			}
-			return tree.Text(s.out, style)
+			if err := tree.Text(s.out, style); err != nil || facts.MissedBy(r.view, r.view.Of(root)).Writes == 0 {
+				return err
+			}
+			// A read causes nothing, so its rows cannot show what it has missed.
+			h, why := narrate.Describe(r.view, root, nil)
+			_, err = fmt.Fprintf(s.out, "\n%s\n%s\n", strings.TrimSpace(h.Text+" "+h.More), why)
+			return err
 		},
 		ValidArgsFunction: completeRecordings,
 	}

@@ -3,54 +3,71 @@ package narrate
 import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
-// writesBack limits the search for the write that a read missed.
-const writesBack = 64
-
-// MissedWrite names the acknowledged write that a stale read did not see: "set x 1". It is empty for all other machines.
-func MissedWrite(v replay.View, read *replay.Machine) string {
-	m := v.Of(read)
-	if !m.Known() || m.Text(catalog.AttrPath) != catalog.PathStale || m.StateName() != catalog.Done {
-		return ""
+// missedWords names the write that a read missed, or counts several: "20 writes, in entries 3–22".
+func missedWords(m facts.Missed) string {
+	if m.Writes == 1 && !m.More {
+		return called(m.Newest)
 	}
-	name, _ := missedWrite(atEnd(v, m), m)
-	return human.Clean(name)
+	_, first, _ := m.First.Position()
+	_, last, _ := m.Last.Position()
+	count := human.Count(m.Writes, "write")
+	if m.More {
+		count = "at least " + count
+	}
+	return count + ", in " + entries(first, last)
 }
 
-// missedWrite names the newest confirmed write to the key of a read, if the read's node has not
-// applied it. Otherwise it returns "".
-func missedWrite(v replay.View, read replay.MachineView) (name string, entry *replay.Machine) {
-	get := catalog.ParseRequest(read.Label())
-	if get.Verb != catalog.VerbGet {
-		return "", nil
+// missedValue says what a consistent read would have returned, unless the missed write says that itself.
+func missedValue(read replay.MachineView, m facts.Missed) string {
+	key := human.Clip(catalog.ParseRequest(read.Label()).Args, labelMax)
+	switch value := m.Newest.Text(catalog.AttrResult); {
+	case m.Writes == 1 && (isSet(m.Newest) || value == ""):
+		return ""
+	case value != "":
+		return "By then, " + key + " was " + human.Clip(value, labelMax) + "."
 	}
-	for w := range v.Recent(catalog.Exec, "", writesBack) {
-		if w.StateName() != catalog.Done || !catalog.ParseRequest(w.Label()).HasKey(get.Args) {
-			continue
-		}
-		if entry = v.Outcome(w.Machine).Entry; entry == nil {
-			continue
-		}
-		if _, index, _ := entry.Position(); index > v.Node(read.Node()).Applied && index > keptData(v, read.Node()) {
-			return human.Clip(request(w), labelMax), entry
-		}
-		break
-	}
-	return "", nil
+	return "The last one was " + called(m.Newest) + "."
 }
 
-// missedEarlier is like missedWrite, but only names a write that was confirmed before the read began.
-// A consistent read must not miss that one.
-func missedEarlier(v replay.View, read replay.MachineView) string {
-	_, entry := missedWrite(v, read)
-	if entry == nil {
-		return ""
+// appliedLater says when the node of a read applied an entry that the read missed.
+func appliedLater(v replay.View, read replay.MachineView, entry *replay.Machine) string {
+	if at, ok := facts.AppliedAfter(v, read.Node(), entry, read.BornEvent()); ok {
+		return read.Node() + " caught up " + human.Duration(at-read.Since()) + " later."
+	} else if v.Now() > read.Since() {
+		return read.Node() + " has not caught up since."
 	}
-	if name, earlier := missedWrite(v.Timeline().At(read.BornEvent()), read); earlier == entry {
-		return name
+	return ""
+}
+
+// whyAbsent says why a leader got no answers from a node, or returns "".
+func whyAbsent(v replay.View, leader, node string) string {
+	if why := facts.AbsenceOf(v, leader, node); why != facts.Present {
+		return latency.Absent{Node: node, Why: why}.Clause("was") + "."
+	}
+	return ""
+}
+
+// whyBehind says what kept the leader's entries from a node, or returns "".
+func whyBehind(v replay.View, node string) string {
+	leader := v.NewestLeader()
+	switch {
+	case leader == "":
+		return "There was no leader."
+	case leader == node:
+		return ""
+	case v.Suffrage(node) == replay.Outside:
+		return node + " was not a member."
+	case whyAbsent(v, leader, node) != "":
+		return whyAbsent(v, leader, node)
+	}
+	if s := latency.PendingPeer(v, leader, node); len(s.Chain) > 0 && !s.Unnamed() {
+		return leader + " was waiting for " + s.Reason() + "."
 	}
 	return ""
 }
@@ -61,11 +78,21 @@ func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 	index := "entry " + itoa(at)
 	switch own := v.Entry(node, term, at); {
 	case v.Node(node).Commit >= at:
-		return node + " knew that " + index + " was committed, but had not applied it."
+		text := node + " knew that " + index + " was committed, but had not applied it."
+		if busy := facts.Applying(v, node); busy.Known() {
+			text += " Its state machine was applying entry " + indexOf(busy) + stuck.ByUser(busy) + "."
+		} else if busy := facts.Capturing(v, node); busy.Known() {
+			text += " Its state machine was in FSM.Snapshot" + stuck.ByUser(busy) + "."
+		}
+		return text
 	case own.Known() && own.StateName() == catalog.Stored:
-		return node + " had " + index + " on its disk, but did not know that it was committed. " + whyUntold(v, node)
+		text := node + " had " + index + " on its disk, but did not know that it was committed. " + whyUntold(v, node)
+		if _, backsOff := v.Paused(node); backsOff || v.CutOff(node) {
+			return joinSentences(text, whyBehind(v, node))
+		}
+		return text
 	}
-	return node + " had not stored " + index + " yet."
+	return joinSentences(node+" had not stored "+index+" yet.", whyBehind(v, node))
 }
 
 // whyUntold says how a node whose commit index is behind learns the right one.

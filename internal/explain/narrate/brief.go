@@ -38,6 +38,9 @@ func Brief(v replay.View, i int) string {
 	switch {
 	case v.Timeline().Traced():
 		return tracedMove(v.Timeline().At(v.Timeline().EndOfInstant(i)).Of(m.Machine))
+	case kind == catalog.Node && state == catalog.Follower && e.Type == sm.Moved && e.From == catalog.NodeLeader:
+		down, _ := facts.StepDownAfter(v, m.Node(), i)
+		return briefNode(m, &e, state) + colon(whyStepsDown(down))
 	case kind == catalog.Node:
 		return briefNode(m, &e, state)
 	case catalog.IsCall(kind):
@@ -71,6 +74,8 @@ func briefNode(m replay.MachineView, e *sm.Event, state string) string {
 
 func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 	switch {
+	case e.Type == sm.Born && m.Number(catalog.AttrAttempt) > 1:
+		return "the client retries on " + m.Node() + ", in attempt " + itoa(m.Number(catalog.AttrAttempt))
 	case e.Type == sm.Born:
 		if m.OnlySize() {
 			return m.Node() + " gets " + called(m)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -62,16 +63,16 @@ func (s *scene) readAnswer(c *change) string {
 		if s.isOnlyNode(c.node) {
 			return text + ": " + c.node + " is the only node, so it leads"
 		}
-		if write := missedEarlier(s.after, c.m); write != "" {
-			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + write
+		if write := facts.MissedBy(s.after, c.m).Earlier; write.Known() {
+			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + called(write)
 		}
 		return text + ": VerifyLeader has succeeded, and " + c.node + " has applied all that it knew to be committed when the read began"
 	case catalog.PathBarrier:
 		s.markApply(c, catalog.WaitsFor)
 		return text + ": " + c.node + " led when the read came, and now that its barrier is committed, it has applied every earlier entry"
 	case catalog.PathStale:
-		if write, _ := missedWrite(s.after, c.m); write != "" {
-			return text + " from " + c.node + "'s own data, which lacks " + write + ": the client asked for a stale read"
+		if missed := facts.MissedBy(s.after, c.m); missed.Writes > 0 {
+			return text + " from " + c.node + "'s own data, which lacks " + missedWords(missed) + ": the client asked for a stale read"
 		}
 		return text + " from " + c.node + "'s own data, which may be old: the client asked for a stale read"
 	}

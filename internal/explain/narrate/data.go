@@ -23,14 +23,6 @@ func (s *scene) describeData() {
 	}
 }
 
-// keptData returns the last entry in the data that a node has found on its disk at its start, or 0.
-func keptData(v replay.View, node string) uint64 {
-	if life := v.Newest(catalog.Node, node); life.Known() {
-		return life.Number(catalog.AttrData)
-	}
-	return 0
-}
-
 func foundData(life replay.MachineView) string {
 	return life.Node() + "'s state machine still has its data up to entry " + itoa(life.Number(catalog.AttrData))
 }

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/majority"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -22,10 +23,7 @@ func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcom
 	case catalog.Read:
 		return readAnswered(v, m, what, o.Result, took)
 	case catalog.Transfer:
-		f = found(m.Node()+" handed over its leadership in "+human.Duration(took), "")
-		if leader := v.NewestLeader(); leader != "" && leader != m.Node() {
-			f.More = leader + " is the leader now."
-		}
+		return transferSucceeded(v, m)
 	case catalog.ConfigChange:
 		if now := v.Cluster(); now != nil {
 			f.More = list(now.Voters) + human.Pick(len(now.Voters), " is the only voter now.", " are the voters now.")
@@ -47,24 +45,26 @@ func quoted(result string) string {
 	return `"` + result + `"`
 }
 
+// returned says what a read got.
+func returned(result string) string {
+	if result == catalog.ResultNone {
+		return "found no value"
+	}
+	return "returned " + human.Clip(quoted(result), labelMax)
+}
+
 func readAnswered(v replay.View, m replay.MachineView, what, result string, took sm.Time) finding {
-	result = quoted(result)
-	text := what + " returned " + human.Clip(result, labelMax) + " after " + human.Duration(took)
-	if result == strconv.Quote(catalog.ResultNone) {
-		text = what + " found no value after " + human.Duration(took)
-	}
-	f := found(text, "")
-	then := atEnd(v, m)
-	if m.Text(catalog.AttrPath) != catalog.PathStale {
-		if write := missedEarlier(then, m); write != "" {
-			f.Text = "A stale read: " + text + ", although " + write + " was confirmed before."
-			f.why = m.Node() + " answered as the leader, but had not applied that write."
-		}
-		return f
-	}
-	f.why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
-	if write, entry := missedWrite(then, m); write != "" {
-		f.More, f.why = "This stale read missed "+write+".", whyMissed(then, m.Node(), entry)
+	text := what + " " + returned(result) + " after " + human.Duration(took)
+	f, missed := found(text, ""), facts.MissedBy(v, m)
+	switch stale := m.Text(catalog.AttrPath) == catalog.PathStale; {
+	case stale && missed.Writes > 0:
+		f.More = "This stale read missed " + missedWords(missed) + "."
+		f.why = joinSentences(missedValue(m, missed), whyMissed(facts.AtEnd(v, m), m.Node(), missed.First), appliedLater(v, m, missed.Last))
+	case stale:
+		f.why = "The client asked for a stale read. " + m.Node() + "'s data may be old."
+	case missed.Earlier.Known():
+		f.Text = "A stale read: " + text + ", although " + called(missed.Earlier) + " was confirmed before."
+		f.why = m.Node() + " answered as the leader, but had not applied that write."
 	}
 	return f
 }
@@ -92,45 +92,26 @@ func notAwaited(v replay.View, call replay.MachineView, entry *replay.Machine, p
 // refused describes a request whose client got an error. What happened to its entry is another
 // matter.
 func refused(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
+	switch {
+	case o.Fate == "" && facts.ErrorOf(v, m).Cause == facts.TransferFailed:
+		return transferFailed(v, m, what, o.Told)
+	case o.Fate == "":
+		return found(what+" failed", whyError(v, m, o.Told))
+	case o.Fate == replay.FateNeverStored:
+		return found(what+" failed. Nothing was stored", whyError(v, m, o.Told))
+	}
 	f := fateFinding(v, what, o)
-	if o.Fate == "" || o.Fate == replay.FateNeverStored {
-		f = found(what+" failed", whyError(v, m, o.Told))
-		if o.Fate != "" {
-			f.Text += " Nothing was stored."
-		}
+	if o.Stored == catalog.StoredYes { // the error is the state machine's
+		return f
 	}
-	if entry := v.Of(o.Entry); f.why == "" && entry.Known() && entry.StateName() == catalog.Failed {
-		f.why = m.Node() + " could not write entry " + indexOf(entry) + " to its own disk, so it stepped down. Nothing keeps it from running for leader again."
+	// Usually, what kept the leader from committing the entry also explains the error.
+	if explained := o.Entry != nil && whyUncommitted(v, o.Entry) != "" && replay.Refusal(o.Told) == ""; !explained {
+		f.why = joinSentences(f.why, whyError(v, m, o.Told))
 	}
-	if next := v.RetriedAs(m.Machine); next.Known() {
-		f.More = "The client has tried again."
+	if o.Fate == replay.FateApplied && m.Kind().Model() == catalog.Exec && !facts.IsRetried(m) {
+		f.why += " A client that tries again may apply its write twice."
 	}
 	return f
-}
-
-// whyError explains an error of raft.
-func whyError(v replay.View, m replay.MachineView, told string) string {
-	failure := catalog.ParseFailure(told)
-	if failure == catalog.FailNotLeader {
-		if leader := v.Leader(); leader != "" && leader != m.Node() {
-			if atEnd(v, m).Node(m.Node()).Leader == "" {
-				return m.Node() + " was not the leader, and knew of none. " + leader + " is the leader now."
-			}
-			return m.Node() + " was not the leader. " + leader + " is the leader now."
-		}
-		return strings.TrimSpace(m.Node() + " was not the leader, and only the leader accepts requests. " + unelectableSince(v, m))
-	}
-	if failure == catalog.FailTransferTimeout {
-		return m.Node() + " was still the leader after ElectionTimeout."
-	}
-	if failure == catalog.FailEnqueueTimeout {
-		return "Its timeout ended before raft took it, so the client can safely try again."
-	}
-	why := replay.Refusal(told)
-	if rest, ok := strings.CutPrefix(why, "it "); ok {
-		return human.Sentence(m.Node() + " " + rest)
-	}
-	return human.Sentence(human.Capital(why))
 }
 
 // fateFinding says what happened to the entry of a write that was not answered with ok.
@@ -147,34 +128,34 @@ func fateFinding(v replay.View, what string, o replay.Outcome) finding {
 	if e := v.Entry(node, term, at); e.Known() { // a restart makes a new machine for the entry
 		state = e.StateName()
 	}
+	cause := whyUncommitted(v, o.Entry)
 	switch o.Fate {
 	case replay.FateApplied:
 		if o.Stored == catalog.StoredYes {
 			if e := v.Of(o.Entry); whyWrong(e) != "" {
 				return found(what+" is committed, but "+node+" "+hasApplied(e, "it"), afterWrongApply(e))
 			}
-			return found(what+" was applied, and the state machine returned an error", "")
+			return found(what+" was applied, and the state machine returned an error"+stuck.ByUser(v.Of(o.Entry)), "")
 		}
-		return found(what+" was applied"+but, whyApplied(v, o)+" A client that tries again may apply its write twice.")
+		return found(what+" was applied"+but, joinSentences(cause, whyApplied(v, o)))
 	case replay.FateCommitted:
-		return found(what+" is committed"+but, "A majority has "+index+", so it cannot be lost.")
+		return found(what+" is committed"+but, joinSentences(cause, "A majority has "+index+", so it cannot be lost."))
 	case replay.FateTruncated:
 		if event, ok := v.Decided(o); ok && state == catalog.Truncated {
 			return found(what+" is lost. "+node+" removed its "+index, whyRemoved(v, o.Entry, event))
 		}
-		return found(what+" is lost. No log has its "+index+" anymore", "")
 	case replay.FateUnknown:
-		return found(what+" may have taken effect"+but, "The recordings do not show what became of "+index+" of term "+itoa(term)+".")
+		return found(what+" may have taken effect"+but, joinSentences(cause, "The recordings do not show what became of "+index+" of term "+itoa(term)+"."))
 	case replay.FateLost:
 		return lostFinding(v, what, o.Entry)
 	case replay.FateUndecided:
-		f := found(what+" may still take effect"+but, "It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.")
+		f := found(what+" may still take effect"+but, joinSentences("It takes effect if a later leader commits "+index+" of term "+itoa(term)+". If not, it is lost.", cause))
 		if state == catalog.Stored {
 			f.More = human.Capital(index) + " is on " + node + "'s disk."
 		}
 		return f
 	}
-	return found(what+" is lost. No log has its "+index+" anymore", whyUncommitted(v, o.Entry))
+	return found(what+" is lost. No log has its "+index+" anymore", cause)
 }
 
 // lostFinding says which committed entry conflicts with the one of a write, and which nodes still have the write's.

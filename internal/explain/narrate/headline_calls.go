@@ -2,7 +2,6 @@ package narrate
 
 import (
 	"strconv"
-	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -15,13 +14,19 @@ import (
 // callFinding describes what a client or a user asked for: a write, a read, a configuration change
 // or a transfer. path is the critical path of a write, or nil if the caller has none.
 func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
-	if path == nil {
-		path = latency.Path(v, m.Machine)
-	}
-	what, o := human.Clip(request(m), labelMax), v.Outcome(m.Machine)
+	what := human.Clip(request(m), labelMax)
 	if m.Kind().Model() == catalog.Transfer {
 		what = "The leadership transfer"
 	}
+	return withRetries(v, attemptOutcome(v, m, what, path), m, what)
+}
+
+// attemptOutcome describes one attempt of a call.
+func attemptOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+	if path == nil {
+		path = latency.Path(v, m.Machine)
+	}
+	o := v.Outcome(m.Machine)
 	f, lost := lostInRecovery(v, what, o)
 	if !lost {
 		f, lost = undoneByBackup(v, what, o)
@@ -45,6 +50,7 @@ func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 	default:
 		f = withBlocker(path, refused(v, m, what, o), o)
 	}
+	f.why = joinSentences(f.why, timeoutWords(v, m))
 	f.Side, f.Value = "client", told(m, o)
 	return f
 }
@@ -101,21 +107,7 @@ func writeWaits(v replay.View, m replay.MachineView, what string) finding {
 		return awaitApplied(v, m, what)
 	}
 	apply := newest(v, m, catalog.Apply, catalog.Proposes)
-	f := applyWaits(v, apply, what, node)
-	f.why = strings.TrimSpace(f.why + " " + timeoutWords(m, apply))
-	return f
-}
-
-// timeoutWords says what the timeout of a write means for it now. It is "" if there is none.
-func timeoutWords(write, apply replay.MachineView) string {
-	timeout := sm.Time(write.Number(catalog.AttrTimeout))
-	switch {
-	case timeout == 0 || !apply.Known():
-		return ""
-	case apply.StateName() == catalog.Queued:
-		return "The write fails if it cannot enter raft's queue within " + human.Duration(timeout) + "."
-	}
-	return "Its timeout no longer applies, because raft has taken it."
+	return applyWaits(v, apply, what, node)
 }
 
 // readWaits describes a read that has not been answered.

@@ -79,7 +79,7 @@ func unelectable(v replay.View) string {
 
 // unelectableSince is unelectable, if that was already so when a machine ended. Nodes that went down later explain nothing.
 func unelectableSince(v replay.View, m replay.MachineView) string {
-	if !m.Open() && unelectable(atEnd(v, m)) == "" {
+	if !m.Open() && unelectable(facts.AtEnd(v, m)) == "" {
 		return ""
 	}
 	return unelectable(v)

@@ -1,9 +1,11 @@
 package narrate
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -14,7 +16,7 @@ func whyRemoved(v replay.View, entry *replay.Machine, event int) string {
 	node, index, then := entry.Node(), "entry "+itoa(at), v.Timeline().At(event)
 	leader := then.Node(node).Leader
 	if leader == "" || leader == node {
-		return "It conflicted with the log of a newer leader."
+		return joinSentences("It conflicted with the log of a newer leader.", whyUncommitted(v, entry))
 	}
 	has := " and had another "
 	if then.LogSpan(leader).Last < at {
@@ -59,22 +61,10 @@ func whyUncommitted(v replay.View, entry *replay.Machine) string {
 		return ""
 	}
 	last, how := v, ""
-	for move := range v.Of(node.Machine).EachMove {
-		if move.Event < born.Events() {
-			continue
-		}
-		last = t.At(move.Event)
-		switch node.Kind().StateName(move.State) {
-		case catalog.Unseen:
-			return ""
-		case catalog.Crashed:
-			how = "crashed"
-		case catalog.Stopped:
-			how = "was shut down"
-		default:
-			how = "stepped down"
-		}
-		break
+	down, ended := facts.StepDownAfter(v, name, born.Events())
+	if ended {
+		last = t.At(down.Event)
+		how = cmp.Or(map[facts.StepDownCause]string{facts.NodeCrashed: "crashed", facts.NodeStopped: "was shut down"}[down.Cause], "stepped down")
 	}
 	switch cut := last.CutOff(name); {
 	case cut && (how == "" || how == "stepped down"):
@@ -88,7 +78,11 @@ func whyUncommitted(v replay.View, entry *replay.Machine) string {
 	if how == "" || at <= last.Node(name).Commit {
 		return ""
 	}
-	return name + " " + how + " before it could commit entry " + itoa(at) + "."
+	why := becauseOf(down)
+	if why != "" && how != "stepped down" {
+		why = ", and " + WhySteppedDown(down)
+	}
+	return name + " " + how + " before it could commit entry " + itoa(at) + why + "."
 }
 
 // whyApplied says who committed the entry of a write whose client got an error.
@@ -104,7 +98,7 @@ func whyApplied(v replay.View, o replay.Outcome) string {
 		case by == node:
 			return node + " committed " + index + "."
 		default:
-			return strings.TrimSpace(whyUncommitted(v, o.Entry) + " " + by + " had " + index + " too, became leader and committed it.")
+			return by + " had " + index + " too, became leader and committed it."
 		}
 	}
 	return "The error only meant that " + node + " did not know the outcome."

@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -37,7 +38,7 @@ const restoresBack = 4
 
 // failedRestore returns the newest snapshot that a node could not load in one of its lives, or the zero view.
 func failedRestore(v replay.View, life replay.MachineView) replay.MachineView {
-	for m := range atEnd(v, life).Recent(catalog.Restore, life.Node(), restoresBack) {
+	for m := range facts.AtEnd(v, life).Recent(catalog.Restore, life.Node(), restoresBack) {
 		if m = v.Of(m.Machine); m.Life() == life.Life() && m.StateName() == catalog.Failed {
 			return m
 		}

@@ -32,14 +32,6 @@ func newest(v replay.View, m replay.MachineView, kind *sm.Kind, role string) rep
 	})
 }
 
-// atEnd returns the view right after a machine entered its present state.
-func atEnd(v replay.View, m replay.MachineView) replay.View {
-	if event, _, ok := m.Entered(m.State()); ok {
-		return v.Timeline().At(event + 1)
-	}
-	return v
-}
-
 // moment returns the scene of one moment, in which nothing happens.
 func moment(v replay.View) *scene {
 	return &scene{t: v.Timeline(), at: v.Now(), before: v, after: v}

@@ -2,10 +2,12 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/bars"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -58,6 +60,9 @@ func paragraph(b *strings.Builder, text string) {
 
 // answer says what the client was told. It has the whole error, so that people find it.
 func answer(v replay.View, m *replay.Machine) string {
+	if c := facts.CallOf(v, m); len(c.Attempts) > 1 {
+		return answers(c)
+	}
 	o := v.Outcome(m)
 	switch {
 	case !o.Answered || o.Told == "":
@@ -73,19 +78,30 @@ func answer(v replay.View, m *replay.Machine) string {
 	return " The client got the error " + code(o.Told) + " after " + human.Duration(took) + "."
 }
 
+// answers lists what the attempts of a call were told.
+func answers(c facts.Call) string {
+	var all []string
+	for _, m := range c.Attempts {
+		if told := m.Text(catalog.AttrTold); told != "" {
+			all = append(all, code(told))
+		}
+	}
+	return " The client was told " + strings.Join(slices.Compact(all), ", then ") + "."
+}
+
 // alsoLostMax is how many other lost writes a page names.
 const alsoLostMax = 8
 
 // alsoLost names the other writes that got lost, if the page is about a lost one.
 func alsoLost(v replay.View, m *replay.Machine) string {
-	if !v.Outcome(m).IsGone() {
+	if !facts.IsLost(v, m, v.Outcome(m)) {
 		return ""
 	}
 	var names []string
 	more := 0
 	for _, w := range v.ByKind(catalog.Exec) {
 		switch {
-		case w == m || !v.Outcome(w).IsGone():
+		case w == m || !facts.IsLost(v, w, v.Outcome(w)):
 		case len(names) == alsoLostMax:
 			more++
 		default:
@@ -165,19 +181,17 @@ func brokenRules(b *strings.Builder, v replay.View) {
 
 // times writes where the time of a write went. It leaves out parts below a hundredth.
 func times(b *strings.Builder, v replay.View, m *replay.Machine) {
-	motion, total := v.Of(m).Motion()
-	if motion == replay.Running { // Motion stops at the last event
-		total = v.Now() - m.Born()
-	}
+	call := facts.CallOf(v, m)
+	total := call.Took
 	var rows []string
-	path := latency.Path(v, m)
+	path := latency.CallPath(v, m)
 	for _, p := range latency.Totals(path) {
 		if p.Took >= total/100 {
 			rows = append(rows, "| "+cell(p.Name)+" | "+human.Duration(p.Took)+" |\n")
 		}
 	}
 	sum := "total"
-	if v.Of(m).Open() {
+	if call.Pending {
 		sum = "so far"
 	}
 	if len(rows) > 0 {

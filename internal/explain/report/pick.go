@@ -1,23 +1,27 @@
 package report
 
 import (
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// Pick returns the write that a reader most likely wants to know about, and says why. It prefers writes that
-// failed although a node had stored them, then one that hangs, then all that failed, and then the slowest one. A write does not count
+// Pick returns the write that a reader most likely wants to know about, and says why. It prefers writes that were applied twice,
+// then those that failed although a node had stored them, then one that hangs, then all that failed, and then the slowest one. A write does not count
 // as failed if the client has tried again. If none failed, Pick prefers a removal of entries: copies of raft.db files can
 // have some that nobody wrote in this run. Without any of this, Pick returns nil.
 func Pick(v replay.View) (m *replay.Machine, why string) {
+	if twice, _ := v.Doubtful(); len(twice) > 0 && len(v.BrokenRules()) == 0 {
+		return twice[len(twice)-1][0], "the newest write that was applied more than once"
+	}
 	var refused, slowest *replay.Machine
 	longest := sm.Time(-1)
 	writes := v.ByKind(catalog.Exec)
 	for i := len(writes) - 1; i >= 0; i-- {
 		w := writes[i]
-		if o := v.Outcome(w); o.IsGone() || hasFailed(v, w, o) {
+		if o := v.Outcome(w); facts.IsLost(v, w, o) || hasFailed(v, w, o) {
 			if o.Fate != replay.FateNeverStored {
 				return w, "the newest write that failed or got lost after a node had stored it"
 			}
@@ -25,8 +29,8 @@ func Pick(v replay.View) (m *replay.Machine, why string) {
 				refused = w
 			}
 		}
-		if _, took := v.Motion(v.Of(w)); took > longest {
-			slowest, longest = w, took
+		if first, took := facts.Elapsed(v, v.Of(w)); took > longest {
+			slowest, longest = first, took
 		}
 	}
 	// A write that timed out has waited for the same thing, and its page also says what that did to a client.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -61,15 +62,16 @@ func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
 // StoryOf returns what happened until it was decided what became of a machine. The story is empty if it would have to read more than
 // eventsMax events.
 func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
-	t, clock, last := v.Timeline(), clockOf(v, m), end(v, m)
-	entry, first := beginning(v, m)
+	t, clock := v.Timeline(), clockOf(v, m)
+	about, first, last := subjects(v, m)
 	if last-first > eventsMax {
 		return s
 	}
 	for i := first; i < last; i++ {
 		e := t.Event(i)
 		other := v.Machine(e.Machine)
-		if e.Type != sm.Command && (!concerns(other, m, entry) || !v.SameCluster(e.Node, m.Node())) {
+		needed := slices.ContainsFunc(about, func(s subject) bool { return concerns(other, s.machine, s.entry) })
+		if e.Type != sm.Command && (!needed || !v.SameCluster(e.Node, m.Node())) {
 			continue
 		}
 		text := narrate.Brief(v, i)
@@ -86,6 +88,21 @@ func StoryOf(v replay.View, m *replay.Machine, eventsMax int) (s Story) {
 		}
 	}
 	return s
+}
+
+// subject is a machine that a story is about, with its entry if it has one.
+type subject struct{ machine, entry *replay.Machine }
+
+// subjects returns a machine and its retries, and the range of their events. It leaves out the retries that only failed.
+func subjects(v replay.View, m *replay.Machine) (all []subject, first, last int) {
+	entry, first := beginning(v, m)
+	all, last = []subject{{m, entry}}, end(v, m)
+	for retry := v.RetriedAs(m); retry.Known(); retry = v.RetriedAs(retry.Machine) {
+		if entry := v.Outcome(retry.Machine).Entry; entry != nil || !facts.IsRetried(retry) {
+			all, last = append(all, subject{retry.Machine, entry}), max(last, end(v, retry.Machine))
+		}
+	}
+	return all, first, last
 }
 
 // beginning returns the entry that a page is about, nil if there is none, and the event with which its story begins.

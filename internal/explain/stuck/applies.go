@@ -20,7 +20,7 @@ func (m moment) hungApply(node string) (Item, bool) {
 	_, index, _ := entry.Position()
 	lacks := int(max(n.Commit, m.Node(m.leader).Commit) - index + 1)
 	line := fmt.Sprintf("%s's state machine is %s behind: entry %d has been in FSM.Apply for %s%s",
-		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), byUser(entry))
+		node, human.Count(lacks, "entry"), index, m.since(entry.Since()), ByUser(entry))
 	return Item{StateMachine, node, lacks, entry.Since(), line, m.causedBy(entry)}, true
 }
 
@@ -50,6 +50,6 @@ func (m moment) slowApply(node string) (Item, bool) {
 		return Item{}, false
 	}
 	line := fmt.Sprintf("%s's state machine is %s behind, and falls further behind: an entry takes %s in FSM.Apply%s",
-		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), byUser(entry))
+		node, human.Count(int(lacks(m.View)), "entry"), lasting((m.Now()-began.Now())/sm.Time(applied)), ByUser(entry))
 	return Item{StateMachine, node, int(lacks(m.View)), began.Now(), line, m.causedBy(entry)}, true
 }

@@ -155,7 +155,7 @@ func (m moment) whyStalled(node string) (string, Cause) {
 	}
 	if failed.count == 0 {
 		if len(open) > 0 {
-			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), byUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
+			return fmt.Sprintf("%s has had no answer to %s for %s%s", m.leader, open[0].Name(), m.since(open[0].Born()), ByUser(m.Of(open[0]))), m.causedBy(m.Of(open[0]))
 		}
 		return m.leader + " sends it nothing that helps", Cause{}
 	}
@@ -169,7 +169,7 @@ func (m moment) whyStalled(node string) (string, Cause) {
 // whySlow names the part of the last request to a follower that limits its pace.
 func (m moment) whySlow(node string) (string, replay.MachineView) {
 	if entry := facts.BlockingApply(m.View, node); entry.Known() {
-		return "the queue of its state machine is full" + byUser(entry), entry
+		return "the queue of its state machine is full" + ByUser(entry), entry
 	}
 	requests := m.Requests(m.leader, node)
 	for _, r := range slices.Backward(requests[max(0, len(requests)-streakMax):]) {
@@ -185,10 +185,10 @@ func (m moment) whySlow(node string) (string, replay.MachineView) {
 		for write := range m.Recent(catalog.Append, node, 2) {
 			// The requests in a pipeline share the disk, so it can be the limit with less than half of their time.
 			if first, last, _ := write.Range(); !write.Open() && 3*took(write) > took(request) {
-				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), byUser(write)) + full, write
+				return fmt.Sprintf("its disk takes %s for %s%s", lasting(took(write)), human.Count(int(last-first+1), "entry"), ByUser(write)) + full, write
 			}
 		}
-		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), byUser(request)) + full, request
+		return fmt.Sprintf("a request with %s takes %s%s", human.Count(entries, "entry"), lasting(took(request)), ByUser(request)) + full, request
 	}
 	why, _ := m.obstacle(node)
 	return cmp.Or(why, "it gets too few entries from "+m.leader), replay.MachineView{}

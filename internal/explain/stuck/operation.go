@@ -15,7 +15,7 @@ func (m moment) busyText(op replay.MachineView) string {
 	if op.Kind().Model() == catalog.Restore {
 		what = "it has been restoring a snapshot"
 	}
-	return what + " for " + m.since(op.Born()) + byUser(op)
+	return what + " for " + m.since(op.Born()) + ByUser(op)
 }
 
 // leaderDisk reports a leader whose disk hangs.
@@ -29,8 +29,8 @@ func (m moment) leaderDisk(node string) (Item, bool) {
 	return Item{Disk, node, int(last - first + 1), op.Born(), node + " leads, but can commit nothing: " + m.busyText(root), m.causedBy(root)}, true
 }
 
-// byUser words the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none.
-func byUser(op replay.MachineView) string {
+// ByUser words the fault that has hit an operation, like " (held by rule 1)". It is empty if there is none.
+func ByUser(op replay.MachineView) string {
 	switch f := facts.FaultOn(op); {
 	case f.Slows(), f.Verb == catalog.FaultDropped:
 		return " (" + f.Verb + " by " + human.Clip(f.By.String(), reasonMax) + ")"
@@ -44,9 +44,9 @@ func byUser(op replay.MachineView) string {
 func (m moment) why(request replay.MachineView) string {
 	arrived := facts.EffectAs(m.View, request, catalog.ArrivesAs)
 	if !arrived.Known() || !arrived.Failed() || arrived.Reason() == "" {
-		return quote(request.Reason()) + byUser(request)
+		return quote(request.Reason()) + ByUser(request)
 	}
-	return quote(arrived.Reason()) + byUser(facts.FailedDisk(m.View, arrived))
+	return quote(arrived.Reason()) + ByUser(facts.FailedDisk(m.View, arrived))
 }
 
 // quote sets off an error or a reason, which has its own punctuation.

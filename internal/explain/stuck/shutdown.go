@@ -37,13 +37,13 @@ func (m moment) awaitedText(op replay.MachineView) string {
 		return "its deadlocked replication to " + peer + " (see raftscope bug stuck-replication)"
 	case kind == catalog.Entry:
 		_, index, _ := op.Position()
-		return fmt.Sprintf("its FSM.Apply of entry %d%s", index, byUser(op))
+		return fmt.Sprintf("its FSM.Apply of entry %d%s", index, ByUser(op))
 	case facts.Capturing(m.View, op.Node()).Machine == op.Machine:
 		return "its FSM.Snapshot"
 	case catalog.IsDisk(kind):
-		return "its disk to finish " + op.Name() + byUser(op)
+		return "its disk to finish " + op.Name() + ByUser(op)
 	}
-	return peer + " to answer " + op.Name() + byUser(op) + ", or for rpc-timeout"
+	return peer + " to answer " + op.Name() + ByUser(op) + ", or for rpc-timeout"
 }
 
 // keptByHeartbeats returns the nodes that still follow a stopping leader because of its heartbeats. Those to a peer only end with

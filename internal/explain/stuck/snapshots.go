@@ -90,7 +90,7 @@ func (m moment) installTime(node string) string {
 		case !install.Open():
 			return fmt.Sprintf("%s needs %s to install a snapshot", node, lasting(install.Since()-began))
 		case began <= m.then.Now() && (m.CountOn(catalog.Install, node, catalog.Done) == 0 || m.isHeld(node)):
-			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), byUser(facts.BlockerOf(m.View, node).Root))
+			return fmt.Sprintf("%s has been installing a snapshot for %s%s", node, m.since(began), ByUser(facts.BlockerOf(m.View, node).Root))
 		}
 	}
 	if op := facts.BlockerOf(m.View, node).Root; op.Known() {
@@ -122,7 +122,7 @@ func isOwnSnapshot(op replay.MachineView) bool {
 func (m moment) snapshots(node string) []Item {
 	n := m.Node(node)
 	if op := m.Newest(catalog.Compact, node); n.Up && !n.Frozen && m.hangs(op) {
-		return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), byUser(op)), m.causedBy(op)}}
+		return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), ByUser(op)), m.causedBy(op)}}
 	}
 	var first, last replay.MachineView
 	count := 0
@@ -131,7 +131,7 @@ func (m moment) snapshots(node string) []Item {
 			break
 		}
 		if m.hangs(op) {
-			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), byUser(op)), m.causedBy(op)}}
+			return []Item{{Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), ByUser(op)), m.causedBy(op)}}
 		}
 		if reason, _, failed := op.Failure(); failed && catalog.Meaning(reason) == "" { // raft's own refusals are routine
 			if count, first = count+1, op; !last.Known() {
@@ -142,7 +142,7 @@ func (m moment) snapshots(node string) []Item {
 	if count < again {
 		return nil
 	}
-	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), byUser(last))
+	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, with %s%s", node, human.Times(count), quote(last.Reason()), ByUser(last))
 	return []Item{{Snapshot, node, count, first.Born(), line + m.healed(last), m.causedBy(last)}}
 }
 

@@ -15,7 +15,7 @@ type group struct {
 	root      root
 	reason    string
 	operation *replay.Machine // that reason names; may be nil
-	byUser    bool            // reason names a fault
+	ByUser    bool            // reason names a fault
 	oldest    replay.MachineView
 	count     int
 
@@ -90,8 +90,8 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 			i, all = len(all), append(all, group{root: at.root, oldest: queue[0], reason: s.RootReason(), operation: s.Operation()})
 		}
 		g := &all[i]
-		if _, byUser := s.Root().(latency.Fault); byUser && !g.byUser { // in a batch, only one entry has the fault
-			g.reason, g.operation, g.byUser = s.RootReason(), s.Operation(), true
+		if _, ByUser := s.Root().(latency.Fault); ByUser && !g.ByUser { // in a batch, only one entry has the fault
+			g.reason, g.operation, g.ByUser = s.RootReason(), s.Operation(), true
 		}
 		if g.count += n; at.full != (latency.FullQueue{}) {
 			g.full, g.outside = at.full, g.outside+n
@@ -109,7 +109,7 @@ func withoutPassing(all []group) []group {
 		return all
 	}
 	few := all[i].count / 4
-	return slices.DeleteFunc(all, func(g group) bool { return g.count < few && !g.byUser })
+	return slices.DeleteFunc(all, func(g group) bool { return g.count < few && !g.ByUser })
 }
 
 func (m moment) waitText(g group) string {

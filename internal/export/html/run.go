@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -44,7 +44,7 @@ func (b *builder) readRun(ctx context.Context) (*run, error) {
 			n.slowest = append(n.slowest, w)
 		}
 	}
-	stale := slices.DeleteFunc(slices.Clone(b.v.ByKind(catalog.Read)), func(m *replay.Machine) bool { return narrate.MissedWrite(b.v, m) == "" })
+	stale := slices.DeleteFunc(slices.Clone(b.v.ByKind(catalog.Read)), func(m *replay.Machine) bool { return !facts.IsStale(b.v, b.v.Of(m)) })
 	n.Census = incidents.TakeCensus(b.v, &n.summary, stale)
 	n.List = append(n.List, incidents.Of(b.v)...)
 	n.pick, n.pickWhy = report.Pick(b.v)

@@ -1,0 +1,48 @@
+package report
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/testing/scenariotest"
+)
+
+// TestRetries: the page and the figures treat a write and its retries as one.
+func TestRetries(t *testing.T) {
+	run := scenariotest.Lines(t, `cluster nodes=5 leader=n4 seed=3
+run until leader; advance 200ms
+cut n1 n2 n3 n5 > n4
+write n4 add twice retry; advance 20ms
+cut n4 | n1 n2 n3 n5
+write n4 add once retry; advance 9s`)
+	v := run.View()
+	twice, once := facts.CallOf(v, v.Exec(1).Machine), facts.CallOf(v, v.Exec(2).Machine)
+	m, _ := Pick(v)
+	page := Page(v, m, Source{})
+	for _, want := range []string{"## add twice was applied twice", "| waiting for a leader |", "The client retries on " + twice.Last().Node(), ", then `ok`."} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the page lacks %q:\n%s", want, page)
+		}
+	}
+
+	x := latency.NewIndex(run)
+	x.Read(v, time.Hour)
+	if s, want := x.At(v), (twice.Took+once.Took)/2; s.OK != 2 || s.Answers() != "all ok" || s.Took != want {
+		t.Errorf("%d writes, %s, average %d; want 2 ok and %d", s.Finished(), s.Answers(), s.Took, want)
+	}
+	if s := x.At(run.AtTime(twice.Attempts[0].Since())); s.Finished() != 0 || s.Pending != 2 {
+		t.Errorf("between two attempts: %s", s.Answers())
+	}
+	for _, w := range x.Slowest(v, 9) {
+		left := w.Took
+		for _, p := range w.Parts {
+			left -= p.Took
+		}
+		if w.Took != w.Call.Took || left != 0 {
+			t.Errorf("%s took %d of %d, and its parts leave %d", w.Label(), w.Took, w.Call.Took, left)
+		}
+	}
+}
