@@ -26,8 +26,9 @@ var corrections = map[string][]string{
 	// The liveness rules are newer, and cannot be decided here.
 	firstRelease + " figure8-overwritten.check": {".undecided has 2 items, not 1"},
 	// Waits for a follower are followed to their roots, so two more causes have a share: n3's process and CommitTimeout.
-	secondRelease + " merged.slow":  {".waits has 17 items, not 15"},
-	secondRelease + " servers.slow": {".waits has 17 items, not 15"},
+	// The bars of a histogram reach the p99.
+	secondRelease + " merged.slow":  {".histogram has 7 items, not 6", ".waits has 17 items, not 15"},
+	secondRelease + " servers.slow": {".histogram has 7 items, not 6", ".waits has 17 items, not 15"},
 }
 
 // prose are the fields with sentences for people. They must stay, but their words may change.
