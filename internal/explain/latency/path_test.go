@@ -26,7 +26,7 @@ func addsUp(t *testing.T, v replay.View) (paths [][]latency.Stretch) {
 			}
 			at += s.Took
 		}
-		if _, took := v.Of(exec).Motion(); at-exec.Born() != took {
+		if _, took := v.Motion(v.Of(exec)); at-exec.Born() != took {
 			t.Fatalf("%s took %v, its path %v", exec.Name(), took, at-exec.Born())
 		}
 		paths = append(paths, path)

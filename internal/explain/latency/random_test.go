@@ -106,7 +106,7 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 				t.Errorf("%s: %s is not of this time: %s", exec.Name(), b.Noun(), s.Sentence())
 			}
 		}
-		if _, took := v.Of(exec).Motion(); at != exec.Born()+took {
+		if _, took := v.Motion(v.Of(exec)); at != exec.Born()+took {
 			t.Errorf("%s: the stretches add up to %d, expected %d", exec.Name(), at-exec.Born(), took)
 		}
 		for _, w := range append(summed[exec], latency.Waits(v, exec)...) {
@@ -134,7 +134,7 @@ func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.
 	for _, b := range s.Chain {
 		switch b := b.(type) {
 		case latency.Operation:
-			motion, took := v.Of(b.Machine).Motion()
+			motion, took := v.Motion(v.Of(b.Machine))
 			if b.Machine.Born() > span.To || !past && motion != replay.Running && b.Machine.Born()+took < span.From {
 				return b
 			}
