@@ -84,7 +84,17 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 	for x.Read(v, time.Second) < 100 {
 	}
 	for _, w := range x.Slowest(v, v.Events()) {
-		summed[w.Exec] = w.Waits
+		if len(w.Call.Attempts) == 1 {
+			summed[w.Exec] = w.Waits
+			continue
+		}
+		left := w.Took
+		for _, wait := range w.Waits {
+			left -= wait.Took
+		}
+		if left != 0 {
+			t.Errorf("%s: the waits of all its attempts leave %d", w.Exec.Name(), left)
+		}
 	}
 	for _, exec := range v.ByKind(catalog.Exec) {
 		all.writes++
