@@ -1,10 +1,12 @@
 package latency
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -86,15 +88,29 @@ func sampleWrites(v replay.View) (sample []finish) {
 		picks = append(picks, i*len(all)/sampleMax, min(len(all)-1, bornUntil(all, from+(to-from)/sampleMax*sm.Time(i))))
 	}
 	slices.Sort(picks)
+	var previous *replay.Machine
 	for _, i := range slices.Compact(picks) {
-		if v.RetryOf(all[i]).Known() { // its time is only a part of what the client waited
+		first := nextCall(v, all[i:])
+		if first == nil || first == previous {
 			continue
 		}
-		if motion, took := v.Of(all[i]).Motion(); motion == replay.Finished && took > 0 && answer(v, all[i]) == OK {
-			sample = append(sample, finish{exec: all[i], took: took})
+		previous = first
+		if c := facts.CallOf(v, first); c.Told == catalog.ToldOK && c.Took > 0 {
+			sample = append(sample, finish{exec: first, took: c.Took})
 		}
 	}
 	return sample
+}
+
+// nextCall returns the first of some attempts that is no retry, or nil if none is near.
+func nextCall(v replay.View, attempts []*replay.Machine) *replay.Machine {
+	const near = 32
+	for _, m := range attempts[:min(len(attempts), near)] {
+		if !v.RetryOf(m).Known() {
+			return m
+		}
+	}
+	return nil
 }
 
 // split cuts a sample where the mean logarithms of the latencies differ most (binary segmentation). It cuts too often on purpose:
@@ -192,7 +208,7 @@ func change(v replay.View, before, after Phase) sm.Time {
 	all = all[:bornUntil(all, after.From)]
 	middle := sm.Time(math.Sqrt(float64(before.Median) * float64(after.Median)))
 	i := sort.Search(len(all), func(i int) bool {
-		_, took := v.Of(all[i]).Motion()
+		took := facts.CallOf(v, cmp.Or(nextCall(v, all[i:]), all[i])).Took
 		return took > middle == (after.Median > middle)
 	})
 	if i == len(all) {
@@ -206,7 +222,8 @@ func (p Phase) traced(v replay.View) (all []Traced) {
 	t := tracer{v: v, explains: true}
 	for _, eighth := range [...]int{4, 6, 2, 5, 3, 1, 7} {
 		if exec := p.sample[eighth*len(p.sample)/8].exec; t.added < chainsMax {
-			all = append(all, Traced{exec, slices.Clone(t.sumUp(exec))})
+			path, last := t.call(exec)
+			all = append(all, Traced{last, slices.Clone(path)})
 		}
 	}
 	return all

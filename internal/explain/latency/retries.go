@@ -31,13 +31,15 @@ func CallPath(v replay.View, attempt *replay.Machine) []Stretch {
 
 // call is sumUp for a write and its retries. It also returns the last attempt.
 func (t *tracer) call(first *replay.Machine) (path []Stretch, last *replay.Machine) {
+	path = t.attempts[:0]
 	for m := t.v.Of(first); ; {
 		own := t.sumUp(m.Machine)
 		if !isWrite(m) || !facts.IsRetried(m) {
-			if path == nil {
-				return own, m.Machine
+			if m.Machine == first || !m.Known() {
+				return own, first
 			}
-			return append(path, own...), m.Machine
+			t.attempts = append(path, own...)
+			return t.attempts, m.Machine
 		}
 		next := t.v.RetriedAs(m.Machine)
 		if path = append(path, own...); !next.Known() {
@@ -59,8 +61,10 @@ func (t *tracer) pause(path []Stretch, failed replay.MachineView, until replay.V
 	}
 	led := func(v replay.View) bool { return v.NewestLeader() != "" }
 	elected := until.Now()
-	if led(until) {
-		elected = facts.First(until, facts.AtEnd(t.v, failed).Events(), led).Now()
+	if then := facts.AtEnd(t.v, failed); led(until) && led(then) {
+		elected = then.Now()
+	} else if led(until) {
+		elected = facts.First(until, then.Events(), led).Now()
 	}
 	add(OnElection, failed.Since(), elected)
 	add(OnRetry, elected, until.Now())

@@ -34,8 +34,9 @@ type tracer struct {
 	part Part
 	path []Stretch
 
-	parts []Part // see sumUp
-	waits []Wait // see sum.add
+	parts    []Part    // see sumUp
+	attempts []Stretch // see call
+	waits    []Wait    // see sum.add
 }
 
 // stretchesMax is how many stretches a part can have before those with the same reason become one.

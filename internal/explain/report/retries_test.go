@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -45,4 +46,16 @@ write n4 add once retry; advance 9s`)
 			t.Errorf("%s took %d of %d, and its parts leave %d", w.Label(), w.Took, w.Call.Took, left)
 		}
 	}
+}
+
+func TestPhaseOfRetries(t *testing.T) {
+	v := scenariotest.Lines(t, `cluster leader=n2
+run until leader; client rate=50 set=1 retry=on
+advance 2s; crash n2; advance 6s`).View()
+	for _, p := range latency.PhasesOf(v) {
+		if p.Median > 500e6 && slices.Equal(p.Blame.Causes, []latency.Cause{{Resource: latency.OnElection}}) {
+			return
+		}
+	}
+	t.Error("no phase has the writes that waited for the election")
 }
