@@ -17,8 +17,8 @@ type ballot struct {
 	voters                        int
 }
 
-// ballot counts the answers to an election's requests of a kind: pre-votes or votes.
-func (s *scene) ballot(election replay.MachineView, kind *sm.Kind) (b ballot) {
+// ballotOf counts the answers to an election's requests of a kind: pre-votes or votes.
+func ballotOf(v replay.View, election replay.MachineView, kind *sm.Kind) (b ballot) {
 	if !election.Known() {
 		return b
 	}
@@ -26,7 +26,7 @@ func (s *scene) ballot(election replay.MachineView, kind *sm.Kind) (b ballot) {
 		if l.Machine == nil || l.Machine.Kind().Model() != kind {
 			continue
 		}
-		m := s.after.Of(l.Machine)
+		m := v.Of(l.Machine)
 		_, to := ends(m)
 		switch m.StateName() {
 		case catalog.Done:
@@ -40,7 +40,7 @@ func (s *scene) ballot(election replay.MachineView, kind *sm.Kind) (b ballot) {
 		}
 	}
 	asked := len(b.granted) + len(b.denied) + len(b.silent) + len(b.open)
-	b.voters = max(asked+1, s.voters(election.Node())) // it may still have to ask some
+	b.voters = max(asked+1, voterCount(v, election.Node())) // it may still have to ask some
 	return b
 }
 
@@ -83,11 +83,11 @@ func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
 		from, to := ends(c.m)
 		switch {
 		case c.entered(catalog.Done):
-			s.say(rankVote, to, "'s ", vote, " reaches ", from, s.progress(c, kind))
+			s.say(rankVote, to, "'s ", vote, " reaches ", from, ballotProgress(s.after, c, kind))
 		case c.entered(catalog.Rejected):
-			s.say(rankVote, from, " learns that ", to, " denies it the ", vote, s.whyDenied(c), s.progress(c, kind))
+			s.say(rankVote, from, " learns that ", to, " denies it the ", vote, whyDenied(s.after, c), ballotProgress(s.after, c, kind))
 		case c.entered(catalog.Failed):
-			s.say(rankVote, s.unanswered(c, "its "+vote+" request"), s.meaningOfSilence(c))
+			s.say(rankVote, s.unanswered(c, "its "+vote+" request"), meaningOfSilence(s.after, c))
 		case c.born:
 			sent = append(sent, c)
 		case c.entered(catalog.Delivered):
@@ -113,7 +113,7 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 		_, to := ends(c.m)
 		term = c.num(catalog.AttrTerm)
 		peers = add(peers, to)
-		if s.willBeLost(c) {
+		if willBeLost(s.after, c) {
 			lost = add(lost, to)
 		}
 	}
@@ -124,25 +124,25 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 	if index, of := requests[0].num(catalog.AttrLastIndex), requests[0].num(catalog.AttrLastTerm); index > 0 && vote == "vote" {
 		text += " (its log ends with entry " + itoa(index) + " of term " + itoa(of) + ")"
 	}
-	s.say(rankSent, text, s.cutOff(from, lost), s.withFault(requests[0], false))
+	s.say(rankSent, text, cutOffWords(from, lost), s.withFault(requests[0], false))
 }
 
 // willBeLost reports whether a new message meets a cut link. The simulated network gives such a
 // message no arrival time. A held or faulty message has none either, but is not lost yet.
-func (s *scene) willBeLost(c *change) bool {
-	return c.moves[0].due == 0 && s.simulated() && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
+func willBeLost(v replay.View, c *change) bool {
+	return c.moves[0].due == 0 && simulated(v) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
 }
 
-func (s *scene) cutOff(from string, lost []string) string {
+func cutOffWords(from string, lost []string) string {
 	if len(lost) == 0 {
 		return ""
 	}
 	return ", which will be lost: the link from " + from + " to " + list(lost) + " is cut"
 }
 
-// progress says how many votes the candidate has after this answer.
-func (s *scene) progress(c *change, kind *sm.Kind) string {
-	e := s.cause(c.m, catalog.Asks)
+// ballotProgress says how many votes the candidate has after this answer.
+func ballotProgress(v replay.View, c *change, kind *sm.Kind) string {
+	e := causeIn(v, c.m, catalog.Asks)
 	if !e.Known() {
 		return ""
 	}
@@ -155,7 +155,7 @@ func (s *scene) progress(c *change, kind *sm.Kind) string {
 	case !voting && state == catalog.Voting:
 		return "; it has a majority of pre-votes already"
 	}
-	b := s.ballot(e, kind)
+	b := ballotOf(v, e, kind)
 	if b.isLost() {
 		return "; it can no longer get " + b.needs() + " of " + strconv.Itoa(b.voters) + " votes"
 	}
@@ -163,8 +163,8 @@ func (s *scene) progress(c *change, kind *sm.Kind) string {
 }
 
 // meaningOfSilence says what a missing answer means for the election.
-func (s *scene) meaningOfSilence(c *change) string {
-	switch e := s.cause(c.m, catalog.Asks); {
+func meaningOfSilence(v replay.View, c *change) string {
+	switch e := causeIn(v, c.m, catalog.Asks); {
 	case !e.Known():
 		return ""
 	case !e.Open():
@@ -175,10 +175,10 @@ func (s *scene) meaningOfSilence(c *change) string {
 	return "; that counts as a no"
 }
 
-func (s *scene) whyDenied(c *change) string {
-	vote := facts.EffectAs(s.after, c.m, catalog.ArrivesAs)
+func whyDenied(v replay.View, c *change) string {
+	vote := facts.EffectAs(v, c.m, catalog.ArrivesAs)
 	if !vote.Known() {
 		return ""
 	}
-	return " (" + s.denial(vote) + ")"
+	return " (" + denialOf(v, vote) + ")"
 }

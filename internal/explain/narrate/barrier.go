@@ -30,7 +30,7 @@ func (s *scene) releasedBarrier(removal replay.MachineView) string {
 func (s *scene) describeBarriers() {
 	s.find(catalog.DiskBarrier, "", "", func(c *change) {
 		c.described = true
-		removal := s.cause(c.m, catalog.Sets)
+		removal := causeIn(s.after, c.m, catalog.Sets)
 		what := "the removal of " + entriesOf(c.m.Subject())
 		passes := c.m.Number(catalog.AttrBlocks) == 0
 		switch {

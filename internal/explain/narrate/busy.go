@@ -2,16 +2,17 @@ package narrate
 
 import (
 	"raftscope/internal/explain/facts"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
-// busy is the operation that blocks raft's main goroutine: "writing entry 4" or "held before
+// busyWith is the operation that blocks raft's main goroutine: "writing entry 4" or "held before
 // writing entry 4". It is empty if there is none.
-func (s *scene) busy(node string) string {
-	if m := s.after.Restoring(node); m.Known() {
+func busyWith(v replay.View, node string) string {
+	if m := v.Restoring(node); m.Known() {
 		return "starting, and restoring its " + covering(m)
 	}
-	b := facts.BlockerOf(s.after, node)
+	b := facts.BlockerOf(v, node)
 	if m := b.Main; m.Known() && m.Kind().Model() == catalog.Install {
 		return "installing " + senderOf(m) + covering(m)
 	}
@@ -23,17 +24,17 @@ func (s *scene) busy(node string) string {
 				held = "held in "
 			}
 		}
-		return held + s.diskDoing(m)
+		return held + diskDoing(v, m)
 	}
-	if entry := facts.BlockingApply(s.after, node); entry.Known() {
+	if entry := facts.BlockingApply(v, node); entry.Known() {
 		return "waiting for its state machine to apply entry " + indexOf(entry)
 	}
 	return ""
 }
 
 // whyWaiting says why a request that has arrived must wait.
-func (s *scene) whyWaiting(node string) string {
-	if busy := s.busy(node); busy != "" {
+func whyWaiting(v replay.View, node string) string {
+	if busy := busyWith(v, node); busy != "" {
 		return ", and waits: " + node + " is still " + busy
 	}
 	return ""

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -31,7 +32,7 @@ func (s *scene) describeNewCalls() {
 				calls = append(calls, o)
 			}
 		}
-		s.say(rankClient, s.callers(calls), c.node, " to ", callNames(calls))
+		s.say(rankClient, callerWords(s.after, calls), c.node, " to ", callNames(calls))
 	}
 }
 
@@ -40,11 +41,11 @@ func (c *change) isNewCall() bool {
 	return !c.described && (c.kind == catalog.Exec || c.kind == catalog.Read) && c.born && len(c.moves) == 1
 }
 
-// callers begins a clause: "client 2 asks ". Only background clients have a number.
-func (s *scene) callers(calls []*change) string {
+// callerWords begins a clause: "client 2 asks ". Only background clients have a number.
+func callerWords(v replay.View, calls []*change) string {
 	var numbers []int
 	for _, c := range calls {
-		if n := s.after.Client(c.m.Machine); !slices.Contains(numbers, n) {
+		if n := v.Client(c.m.Machine); !slices.Contains(numbers, n) {
 			numbers = append(numbers, n)
 		}
 	}

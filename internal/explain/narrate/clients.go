@@ -60,7 +60,7 @@ func (s *scene) readAnswer(c *change) string {
 	}
 	switch c.text(catalog.AttrPath) {
 	case catalog.PathVerify:
-		if s.isOnlyNode(c.node) {
+		if isOnlyNode(s.after, c.node) {
 			return text + ": " + c.node + " is the only node, so it leads"
 		}
 		if write := facts.MissedBy(s.after, c.m).Earlier; write.Known() {
@@ -175,7 +175,7 @@ func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64,
 		}
 		return ": " + list(facts)
 	}
-	if never && (s.simulatedDisks() || s.failed(catalog.Append, c.node) != nil) { // after a crash, a real disk may still have it
+	if never && (simulatedDisks(s.after) || s.failed(catalog.Append, c.node) != nil) { // after a crash, a real disk may still have it
 		return ": nothing was stored, but the client cannot know that"
 	}
 	return ": nobody can say yet whether anything was stored"
@@ -190,7 +190,7 @@ func (s *scene) describeClients() {
 	s.find(catalog.Exec, "", catalog.Proposed, func(c *change) {
 		c.described = true
 		waits := ""
-		if busy := s.busy(c.node); s.markApply(c, catalog.Proposes) && busy != "" {
+		if busy := busyWith(s.after, c.node); s.markApply(c, catalog.Proposes) && busy != "" {
 			waits = ". It has to wait, because raft is still " + busy
 		}
 		rank := rankClient
@@ -221,7 +221,7 @@ func (s *scene) describeClients() {
 			s.say(rankClient, c.node, " still leads, but may not have applied all that was committed: ", called(c.m), " waits for a barrier, an entry of its own")
 		case c.entered(catalog.Verifying):
 			text := c.node + " asks the others whether it still leads, before it answers " + called(c.m)
-			if s.isOnlyNode(c.node) {
+			if isOnlyNode(s.after, c.node) {
 				text = c.node + " makes sure that it still leads, before it answers " + called(c.m)
 			}
 			s.say(rankClient, text)
@@ -235,7 +235,7 @@ func (s *scene) describeClients() {
 // its barrier (catalog.WaitsFor).
 func (s *scene) markApply(c *change, role string) (found bool) {
 	s.find(catalog.Apply, c.node, "", func(a *change) {
-		if m := s.cause(a.m, role); m.Known() && m.Machine == c.m.Machine {
+		if m := causeIn(s.after, a.m, role); m.Known() && m.Machine == c.m.Machine {
 			a.described, found = true, true
 		}
 	})
@@ -254,11 +254,11 @@ func (s *scene) describeRest() {
 		if c.kind != nil { // known kinds have clauses for everything important
 			r = rankDetail
 		}
-		s.say(r, s.generic(c))
+		s.say(r, genericMove(c))
 	}
 }
 
-func (s *scene) generic(c *change) string {
+func genericMove(c *change) string {
 	name := named(c.m)
 	if c.node != "" {
 		name += " on " + c.node

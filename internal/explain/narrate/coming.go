@@ -27,7 +27,7 @@ func Coming(v replay.View, n int, dst []Next) []Next {
 	if v.Timeline().Partial() {
 		return recordedNext(v, n, dst)
 	}
-	c := coming{scene: moment(v), out: dst, most: len(dst) + n}
+	c := coming{v: v, out: dst, most: len(dst) + n}
 	pending := v.Pending()
 	for _, p := range pending {
 		if len(c.out) == c.most && p.Due != c.out[c.most-1].At {
@@ -49,7 +49,7 @@ func Coming(v replay.View, n int, dst []Next) []Next {
 
 // coming collects what comes next.
 type coming struct {
-	*scene
+	v    replay.View
 	out  []Next
 	most int
 	last result // the newest of out
@@ -88,7 +88,7 @@ func (c *coming) add(at sm.Time, m *replay.Machine, r result) {
 		c.out = append(c.out, Next{At: at, Machine: m})
 		newest++
 	}
-	c.out[newest].Text = Sentence(c.after, c.last.text())
+	c.out[newest].Text = Sentence(c.v, c.last.text())
 }
 
 // say adds a line without a known time.
@@ -98,27 +98,22 @@ func (c *coming) say(m *replay.Machine, text ...string) {
 
 // held says what a user, a rule or a freeze holds.
 func (c *coming) held(all []replay.Held) {
-	for _, name := range c.after.Nodes() {
-		if c.after.Node(name).Frozen {
+	for _, name := range c.v.Nodes() {
+		if c.v.Node(name).Frozen {
 			c.say(nil, name, " is frozen until you thaw it")
 		}
 	}
 	for _, h := range all {
-		m := c.after.Of(h.Machine)
-		if c.after.FreezeExplains(m) {
+		m := c.v.Of(h.Machine)
+		if c.v.FreezeExplains(m) {
 			continue
 		}
 		who := "you are"
 		if h.By != "" && h.By != "hand" {
 			who = injected(h.By) + " is"
 		}
-		c.say(h.Machine, who, " holding ", c.operation(changeNow(m), m.StateName() == catalog.Answered))
+		c.say(h.Machine, who, " holding ", operationWords(c.v, m, m.StateName() == catalog.Answered))
 	}
-}
-
-// changeNow is a machine as it is, for the words that describe its operation.
-func changeNow(m replay.MachineView) *change {
-	return &change{m: m, kind: m.Kind().Model(), node: m.Node()}
 }
 
 // Sentence turns a clause into a sentence: with a capital letter, unless it begins with the name of

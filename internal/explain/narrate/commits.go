@@ -58,7 +58,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 	}
 	f.described = true
 	from, _ := ends(f.m)
-	call := s.cause(f.m, catalog.ArrivesAs)
+	call := causeIn(s.after, f.m, catalog.ArrivesAs)
 	s.markChange(call)
 	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
 		a.described = true
@@ -72,22 +72,22 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 
 // describeLeaderCommits says whose answers gave the leader a majority.
 func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies string) {
-	last, what, n := slices.Max(indexes), entryList(indexes), s.voters(node)
+	last, what, n := slices.Max(indexes), entryList(indexes), voterCount(s.after, node)
 	it, older := pronoun(slices.Min(indexes), slices.Max(indexes)), s.olderEntries(node, indexes)
 	acks := s.acks(node, last)
 	earlier := confirmed(s.before, node, last)
-	byTerm := s.byTerm(node, slices.Min(indexes), last, confirmed(s.after, node, last)...)
+	byTerm := byTerm(s.after, node, slices.Min(indexes), last, confirmed(s.after, node, last)...)
 	own := s.first(catalog.Append, node, catalog.Done)
 	switch {
-	case len(earlier) > 0 && len(s.counted(node, earlier)) >= majority.Of(n): // the majority was there before
+	case len(earlier) > 0 && len(countedVoters(s.after, node, earlier)) >= majority.Of(n): // the majority was there before
 		also := ""
 		if len(acks) > 0 {
 			also = ", and now " + list(acks) + human.Pick(len(acks), " has ", " have ") + it + " too"
 		}
-		s.say(rankCommit, node, " has committed ", what, applies, ": a majority", s.share(node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
+		s.say(rankCommit, node, " has committed ", what, applies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
 	case len(acks) > 0:
 		s.say(rankCommit, node, " commits ", what, ": ", possessive(acks), human.Pick(len(acks), " answer completes", " answers complete"), " a majority",
-			s.share(node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
+			quorumShare(s.after, node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
 	case own != nil && n == 1:
 		own.described = true
 		s.mark(catalog.Entry, node, catalog.Stored)
@@ -109,9 +109,9 @@ func (s *scene) acks(leader string, index uint64) (peers []string) {
 	return peers
 }
 
-// share names a majority: " (n1 and n2, 2 of 3)". It is empty if there is none.
-func (s *scene) share(leader string, peers []string) string {
-	n, who := s.voters(leader), s.counted(leader, peers)
+// quorumShare names a majority: " (n1 and n2, 2 of 3)". It is empty if there is none.
+func quorumShare(v replay.View, leader string, peers []string) string {
+	n, who := voterCount(v, leader), countedVoters(v, leader, peers)
 	if len(who) < majority.Of(n) {
 		return ""
 	}
@@ -137,7 +137,7 @@ func (s *scene) whyLate(node string) string {
 // message tells them.
 func (s *scene) afterCommit(node, applies string) string {
 	applies = strings.TrimPrefix(applies, " and")
-	switch told := s.isOnlyNode(node) || s.first(catalog.AppendRPC, node, catalog.Sent) != nil; {
+	switch told := isOnlyNode(s.after, node) || s.first(catalog.AppendRPC, node, catalog.Sent) != nil; {
 	case told && applies == "":
 		return ""
 	case told:
@@ -172,11 +172,11 @@ func (s *scene) wasCommitted(entry *change) bool {
 }
 
 // isOnlyNode reports whether the leader has no peers.
-func (s *scene) isOnlyNode(leader string) bool {
-	if m, _ := s.after.Members(leader); m != nil {
+func isOnlyNode(v replay.View, leader string) bool {
+	if m, _ := v.Members(leader); m != nil {
 		return len(m.Voters)+len(m.Others) == 1
 	}
-	return len(s.after.Nodes()) == 1
+	return len(v.Nodes()) == 1
 }
 
 // match returns the last entry that both logs share once a request is accepted.

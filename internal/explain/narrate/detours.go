@@ -15,7 +15,7 @@ func (s *scene) describeDetours() {
 	for _, c := range s.changes {
 		m := c.m
 		if c.kind == catalog.AppendFollower || c.kind == catalog.Vote || c.kind == catalog.Install {
-			m = s.cause(m, catalog.ArrivesAs)
+			m = causeIn(s.after, m, catalog.ArrivesAs)
 		}
 		d, ok := m.Detour()
 		if !ok || len(c.moves) == 0 || slices.Contains(said, d) || d.Reaches == "" && c.entered(catalog.Failed) { // its failure says it

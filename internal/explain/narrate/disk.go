@@ -33,7 +33,7 @@ func (s *scene) describeDisk() {
 		what := entriesOf(c.m.Subject())
 		first, last, _ := c.m.Range()
 		why := " from the front of its log, since a snapshot covers " + pronoun(first, last)
-		if lost := s.uncovered(c); lost != "" {
+		if lost := uncovered(s.after, c); lost != "" {
 			why = ", its whole log, since its store is monotonic. The snapshot does not cover " + lost
 			s.mark(catalog.Entry, c.node, catalog.Truncated)
 		}
@@ -72,18 +72,18 @@ func cannot(c *change, do, done, what string) string {
 }
 
 // diskDoing is what a disk does: "writing entries 4–6".
-func (s *scene) diskDoing(m replay.MachineView) string {
+func diskDoing(v replay.View, m replay.MachineView) string {
 	work, _ := catalog.DiskWorkOf(m.Kind().Model())
-	return work.Doing + " " + s.diskObject(m)
+	return work.Doing + " " + diskObject(v, m)
 }
 
 // diskObject is what a disk writes, reads or removes.
-func (s *scene) diskObject(m replay.MachineView) string {
+func diskObject(v replay.View, m replay.MachineView) string {
 	if _, ok := catalog.ParseRange(m.Subject()); ok {
 		return entriesOf(m.Subject())
 	}
 	if m.Kind().Model() == catalog.Meta {
-		return s.metaWords(m)
+		return metaWords(v, m)
 	}
 	return "its " + covering(m)
 }
@@ -94,10 +94,10 @@ func (s *scene) describeStored(c *change) {
 	s.mark(catalog.Apply, c.node, catalog.Replicating)
 	first, last, _ := c.m.Range()
 	counts := ""
-	if n := s.voters(c.node); s.after.Node(c.node).Role == catalog.Leader {
+	if n := voterCount(s.after, c.node); s.after.Node(c.node).Role == catalog.Leader {
 		switch own := s.after.Quorum(c.node).HasVote(); {
 		case own && n > 1:
-			counts = " (1 of " + strconv.Itoa(n) + s.nodesOrVoters(c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
+			counts = " (1 of " + strconv.Itoa(n) + nodesOrVoters(s.after, c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
 		case !own:
 			counts = ", which does not count: " + c.node + " is no longer a voter (" + strconv.Itoa(majority.Of(n)) + " of " + strconv.Itoa(n) + " others are needed to commit)"
 		}
@@ -112,8 +112,8 @@ func onDisk(append replay.MachineView) string {
 }
 
 // nodesOrVoters is " nodes" if every node votes, else " voters".
-func (s *scene) nodesOrVoters(leader string) string {
-	if s.voters(leader) == len(s.after.Nodes()) {
+func nodesOrVoters(v replay.View, leader string) string {
+	if voterCount(v, leader) == len(v.Nodes()) {
 		return " nodes"
 	}
 	return " voters"
@@ -201,8 +201,8 @@ func kept(append replay.MachineView) string {
 	return "; but " + entries(first, min(last, first+n-1)) + human.Pick(int(n), " is", " are") + " on the disk, which raft does not know"
 }
 
-// queued says that a disk operation waits for earlier ones.
-func (s *scene) queued(c *change) string {
+// queuedWords says that a disk operation waits for earlier ones.
+func queuedWords(c *change) string {
 	if len(c.moves) == 0 || c.entered(catalog.Deleting) || c.entered(catalog.Writing) {
 		return ""
 	}
@@ -214,11 +214,11 @@ func (s *scene) heldOrQueued(c *change) string {
 	if text := s.withFault(c, false); text != "" {
 		return text
 	}
-	return s.queued(c)
+	return queuedWords(c)
 }
 
-// writes is the verb for a new write, which may have to wait.
-func (s *scene) writes(c *change) string {
+// writesWords is the verb for a new write, which may have to wait.
+func writesWords(c *change) string {
 	if !c.entered(catalog.Writing) {
 		return " will write "
 	}

@@ -26,7 +26,7 @@ func (s *scene) describeLeader(c *change) {
 	e.described = true
 	s.mark(catalog.VoteRPC, c.node, catalog.Done)
 	s.mark(catalog.Meta, c.node, catalog.Done)
-	b := s.ballot(e.m, catalog.VoteRPC)
+	b := ballotOf(s.after, e.m, catalog.VoteRPC)
 	why := b.share() + " votes, " + b.by()
 	if b.voters == 1 {
 		why = "its own vote, which alone is a majority"
@@ -54,7 +54,7 @@ func (s *scene) describeCandidate(c *change, old replay.NodeState) {
 	if e.entered(catalog.Voting) {
 		fault = s.markTermWrite(c.node)
 	}
-	s.say(rankRole, becomesCandidate(s.after, c.node), why, s.asked(c.node), ". ", s.firstStep(e, old.Term), fault)
+	s.say(rankRole, becomesCandidate(s.after, c.node), why, s.asked(c.node), ". ", firstStep(e, old.Term), fault)
 }
 
 // becomesCandidate includes the term that the node campaigns for.
@@ -78,7 +78,7 @@ func (s *scene) asked(node string) (because string) {
 }
 
 // firstStep says what the candidate does first.
-func (s *scene) firstStep(e *change, term uint64) string {
+func firstStep(e *change, term uint64) string {
 	switch {
 	case e.entered(catalog.PreVoting) && e.entered(catalog.Voting):
 		return "Its own vote is a majority, so it writes that term to its disk immediately"
@@ -103,7 +103,7 @@ func (s *scene) markTermWrite(node string) (fault string) {
 func (s *scene) describeElections() {
 	s.find(catalog.Election, "", catalog.TimedOut, func(c *change) {
 		c.described = true
-		text := c.node + "'s election for " + c.m.Subject() + " has found no majority in time" + s.why(c)
+		text := c.node + "'s election for " + c.m.Subject() + " has found no majority in time" + whyElection(s.after, c)
 		s.find(catalog.Election, c.node, "", func(next *change) {
 			if next.born {
 				next.described = true
@@ -120,7 +120,7 @@ func (s *scene) describeElections() {
 	s.find(catalog.Election, "", catalog.Voting, func(c *change) {
 		c.described = true
 		s.mark(catalog.PreVoteRPC, c.node, catalog.Done)
-		b := s.ballot(c.m, catalog.PreVoteRPC)
+		b := ballotOf(s.after, c.m, catalog.PreVoteRPC)
 		s.say(rankRole, c.node, " would get ", b.share(), " votes, ", b.by(), ", so it raises its term to ",
 			itoa(catalog.ParseLabel(c.m.Subject()).Term), ". It writes that to its disk before it asks for real votes", s.markTermWrite(c.node))
 	})
@@ -133,9 +133,9 @@ func (s *scene) describeElections() {
 	s.describeNewLeaders()
 }
 
-// why lists how the peers answered in an election that timed out.
-func (s *scene) why(c *change) string {
-	b := s.ballot(c.m, requestKind(c.m))
+// whyElection lists how the peers answered in an election that timed out.
+func whyElection(v replay.View, c *change) string {
+	b := ballotOf(v, c.m, requestKind(c.m))
 	var parts []string
 	for _, p := range []struct {
 		names []string
@@ -162,9 +162,9 @@ func requestKind(election replay.MachineView) *sm.Kind {
 }
 
 // whyLost names the peers that denied their vote, and the first one's reason.
-func (s *scene) whyLost(c *change) string {
+func whyLost(v replay.View, c *change) string {
 	kind := requestKind(c.m)
-	b := s.ballot(c.m, kind)
+	b := ballotOf(v, c.m, kind)
 	if len(b.denied) == 0 {
 		return ""
 	}
@@ -173,9 +173,9 @@ func (s *scene) whyLost(c *change) string {
 		if l.Machine == nil || l.Machine.Kind().Model() != kind {
 			continue
 		}
-		rpc := s.after.Of(l.Machine)
-		if vote := facts.EffectAs(s.after, rpc, catalog.ArrivesAs); rpc.StateName() == catalog.Rejected && vote.Known() {
-			why = " (" + s.denial(vote) + ")"
+		rpc := v.Of(l.Machine)
+		if vote := facts.EffectAs(v, rpc, catalog.ArrivesAs); rpc.StateName() == catalog.Rejected && vote.Known() {
+			why = " (" + denialOf(v, vote) + ")"
 			break
 		}
 	}

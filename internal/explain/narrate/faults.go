@@ -116,7 +116,7 @@ func (s *scene) faultText(c *change, answer bool) string {
 		}
 	}
 	if held {
-		if freeze := s.frozen(c, answer); freeze != "" {
+		if freeze := frozenWords(s.after, c, answer); freeze != "" {
 			parts = append(parts, freeze)
 		} else if !why {
 			parts = append(parts, "it is held") // the events do not say why
@@ -133,7 +133,7 @@ func (s *scene) faultWords(c *change, f fault) string {
 	by := orUser(f.By)
 	switch {
 	case catalog.IsMessage(c.kind):
-		return s.messageFault(c, f, by)
+		return messageFault(c, f, by)
 	case c.kind == catalog.Entry:
 		return applyFault(f, by)
 	}
@@ -149,11 +149,11 @@ func (s *scene) faultWords(c *change, f fault) string {
 
 // whoWaits is what a disk operation blocks.
 func (s *scene) whoWaits(c *change) string {
-	cause := s.cause(c.m, catalog.Persists)
+	cause := causeIn(s.after, c.m, catalog.Persists)
 	switch {
 	case s.isStandalone(c.node), facts.EffectAs(s.after, c.m, catalog.Sets).Known():
 		return "what follows it"
-	case s.isPartOfInstall(c.m):
+	case isPartOfInstall(s.after, c.m):
 	case c.kind == catalog.Compact, c.kind == catalog.Snapshot:
 		return "the taking of the snapshot"
 	case c.kind == catalog.Restore:
@@ -176,7 +176,7 @@ func applyFault(f fault, by string) string {
 	return by + " makes the apply fail" + colon(f.Error)
 }
 
-func (s *scene) messageFault(c *change, f fault, by string) string {
+func messageFault(c *change, f fault, by string) string {
 	from, _ := ends(c.m)
 	it, piped := "it", c.m.Number(catalog.AttrPipelined) != 0 && !f.answer
 	if f.answer {
@@ -224,7 +224,7 @@ func diskFault(f fault, by string, node string) string {
 }
 
 func (s *scene) describeFaults(iv intervention) {
-	what := s.operation(iv.c, iv.answer)
+	what := operationWords(s.after, iv.c.m, iv.answer)
 	from, _ := ends(iv.c.m)
 	for _, f := range iv.faults {
 		switch f.Verb {
@@ -241,7 +241,7 @@ func (s *scene) describeFaults(iv intervention) {
 		case catalog.FaultDropped:
 			s.say(rankUser, what, " is lost: ", from, " will notice only after its RPC timeout")
 		case catalog.FaultDelayed:
-			s.say(rankUser, what, " takes ", f.How, " longer", s.dueIn(iv))
+			s.say(rankUser, what, " takes ", f.How, " longer", dueIn(s.after, iv))
 		case catalog.FaultDuplicated:
 			s.say(rankUser, what, " will arrive a second time, on a separate connection")
 		case catalog.FaultReordered:

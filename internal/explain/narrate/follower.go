@@ -3,6 +3,7 @@ package narrate
 import (
 	"slices"
 
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -12,7 +13,7 @@ func (s *scene) describeAppendEntries() {
 	s.find(catalog.AppendFollower, "", "", func(c *change) {
 		c.described = true
 		from, to := ends(c.m)
-		call := s.cause(c.m, catalog.ArrivesAs)
+		call := causeIn(s.after, c.m, catalog.ArrivesAs)
 		s.markChange(call)
 		switch {
 		case c.entered(catalog.Done):
@@ -24,9 +25,9 @@ func (s *scene) describeAppendEntries() {
 		case c.entered(catalog.Processing):
 			s.describeNewTerm(c)
 		case c.entered(catalog.Received) && isCopy(c.m):
-			s.say(rankArrived, "a second copy of ", message(c.m), " arrives at ", to, s.whyWaiting(to))
+			s.say(rankArrived, "a second copy of ", message(c.m), " arrives at ", to, whyWaiting(s.after, to))
 		case c.entered(catalog.Received):
-			s.say(rankArrived, withoutArticle(message(c.m), from), " arrives at ", to, s.whyWaiting(to))
+			s.say(rankArrived, withoutArticle(message(c.m), from), " arrives at ", to, whyWaiting(s.after, to))
 		}
 	})
 }
@@ -38,11 +39,11 @@ func (s *scene) describeAccepted(c *change, back string) {
 	case s.first(catalog.Append, to, catalog.Done) != nil:
 		a := s.first(catalog.Append, to, catalog.Done)
 		a.described = true
-		s.say(rankDiskDone, onDisk(a.m), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), s.byTerm(from, 1, last, to), back)
+		s.say(rankDiskDone, onDisk(a.m), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
 	case ok && isCopy(c.m):
-		s.say(rankArrived, to, " has ", entries(first, last), " already", s.byTerm(from, first, last, to), " and says yes again", back)
+		s.say(rankArrived, to, " has ", entries(first, last), " already", byTerm(s.after, from, first, last, to), " and says yes again", back)
 	case ok:
-		s.say(rankArrived, to, " has ", entries(first, last), " already", s.byTerm(from, first, last, to), ", and says so to ", from, back)
+		s.say(rankArrived, to, " has ", entries(first, last), " already", byTerm(s.after, from, first, last, to), ", and says so to ", from, back)
 	case c.m.Label() == catalog.LabelHeartbeat && isCopy(c.m):
 		s.say(rankArrived, to, " answers a second copy of ", message(c.m), back)
 	case c.m.Label() == catalog.LabelHeartbeat:
@@ -50,7 +51,7 @@ func (s *scene) describeAccepted(c *change, back string) {
 		s.say(rankArrived, to, " answers ", from, "'s heartbeat: ", from, " is its leader", follows, back)
 	default:
 		s.mark(catalog.Meta, to, catalog.Done)
-		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), s.byTerm(from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
+		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
 	}
 }
 
@@ -85,27 +86,27 @@ func (s *scene) describeStores(c *change) {
 	}
 	follows := s.follows(to, from)
 	if c.entered(catalog.Processing) {
-		s.say(rankDiskBegun, to, s.matches(c, from), s.partly(c, what, begins), follows, s.withFault(a, false))
+		s.say(rankDiskBegun, to, matchWords(s.after, c, from), partlyWords(s.after, c, what, begins), follows, s.withFault(a, false))
 		return
 	}
 	s.say(rankDiskBegun, to, begins, what, " from ", from, " to disk", follows, s.withFault(a, false))
 }
 
-// matches says that the logs are equal up to the new entries.
-func (s *scene) matches(c *change, from string) string {
+// matchWords says that the logs are equal up to the new entries.
+func matchWords(v replay.View, c *change, from string) string {
 	prev := c.num(catalog.AttrPrevIndex)
 	if prev == 0 {
 		return " takes " + message(c.m) + ", which begins with the first entry"
 	}
-	return "'s log matches " + from + "'s up to entry " + itoa(prev) + s.byTerm(from, 1, prev, c.node)
+	return "'s log matches " + from + "'s up to entry " + itoa(prev) + byTerm(v, from, 1, prev, c.node)
 }
 
-// partly says which entries of a request the follower lacks, and so writes.
-func (s *scene) partly(c *change, what, begins string) string {
+// partlyWords says which entries of a request the follower lacks, and so writes.
+func partlyWords(v replay.View, c *change, what, begins string) string {
 	if fresh, all := c.num(catalog.AttrNewEntries), c.num(catalog.AttrEntries); fresh > 0 && fresh < all {
 		first, _, _ := carried(c.m)
 		from, to := ends(c.m)
-		return " and has " + entries(first, first+all-fresh-1) + " too" + s.byTerm(from, first, first+all-fresh-1, to) + ", so it writes only " + what + " to disk"
+		return " and has " + entries(first, first+all-fresh-1) + " too" + byTerm(v, from, first, first+all-fresh-1, to) + ", so it writes only " + what + " to disk"
 	}
 	return ", so " + c.node + begins + what + " to disk"
 }
@@ -121,11 +122,11 @@ func (s *scene) describeNewTerm(c *change) {
 	meta.described = true
 	s.markNoLeader(to)
 	if slices.Contains(s.stepped, to) {
-		s.say(rankArrived, to, s.writes(meta), "that term to its disk before it answers", s.withFault(meta, false))
+		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
 		return
 	}
 	s.say(rankArrived, to, " hears from ", from, " as leader of term ", itoa(c.num(catalog.AttrTerm)), ", newer than its ", itoa(s.before.Node(to).Term),
-		": it", s.writes(meta), "that term to its disk before it answers", s.withFault(meta, false))
+		": it", writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
 }
 
 // markNoLeader marks that a node has no leader for a moment, because it has just moved to a newer term.

@@ -3,6 +3,7 @@ package narrate
 import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
 
@@ -20,11 +21,11 @@ func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
 		switch {
 		case c.ends() != "":
 		case e.Num != 0:
-			s.say(rankUser, freezes(c.node, true), ": its disk, its state machine and its messages in both directions stop", stopped(own), s.ifItLasts(c.node))
+			s.say(rankUser, freezes(c.node, true), ": its disk, its state machine and its messages in both directions stop", stopped(own), ifItLasts(s.after, c.node))
 		case len(own) == 0:
 			s.say(rankUser, freezes(c.node, false))
 		default:
-			s.say(rankUser, freezes(c.node, false), ": ", tally(own), human.Pick(len(own), " continues", " continue"), s.givenUp(own))
+			s.say(rankUser, freezes(c.node, false), ": ", tally(own), human.Pick(len(own), " continues", " continue"), givenUp(own))
 		}
 	}
 	return rest
@@ -59,19 +60,19 @@ func stopped(all []intervention) string {
 
 // ifItLasts says what happens if the node stays frozen. The goroutine that reacts to raft's timers
 // also waits for the disk.
-func (s *scene) ifItLasts(node string) string {
+func ifItLasts(v replay.View, node string) string {
 	const goesOn = ", but its timers continue"
-	role, waits := s.after.Node(node).Role, facts.BlockerOf(s.after, node).Disk.Known()
+	role, waits := v.Node(node).Role, facts.BlockerOf(v, node).Disk.Known()
 	switch {
-	case s.after.Node(node).Paused && role == catalog.Leader:
+	case v.Node(node).Paused && role == catalog.Leader:
 		return "; its timers stop too, so it still believes that it leads when you thaw it"
-	case s.after.Node(node).Paused:
+	case v.Node(node).Paused:
 		return "; its timers stop too"
 	case waits && role == catalog.Leader:
 		return "; raft's main goroutine is waiting for the disk, so it cannot even step down"
 	case waits:
 		return "; raft's main goroutine is waiting for the disk, so it does not react to its timers"
-	case s.isOnlyNode(node):
+	case isOnlyNode(v, node):
 	case role == catalog.Leader:
 		return goesOn + "; if this lasts, it steps down when its lease expires, unless it begins a disk write first"
 	case role == catalog.Follower:
@@ -82,11 +83,11 @@ func (s *scene) ifItLasts(node string) string {
 	return goesOn
 }
 
-// frozen names the frozen node that holds the operation.
-func (s *scene) frozen(c *change, answer bool) string {
+// frozenWords names the frozen node that holds the operation.
+func frozenWords(v replay.View, c *change, answer bool) string {
 	switch {
 	case catalog.IsMessage(c.kind):
-	case !s.isFrozen(c.node):
+	case !isFrozen(v, c.node):
 		return ""
 	case c.kind == catalog.Entry:
 		return c.node + " is frozen, so its state machine does not apply it"
@@ -97,7 +98,7 @@ func (s *scene) frozen(c *change, answer bool) string {
 	if answer {
 		it = "the answer"
 	}
-	switch node, leaves := s.frozenEnd(c, answer); {
+	switch node, leaves := frozenEnd(v, c, answer); {
 	case node != "" && leaves:
 		return node + " is frozen, so " + it + " does not leave"
 	case node != "":
@@ -108,18 +109,18 @@ func (s *scene) frozen(c *change, answer bool) string {
 
 // frozenEnd returns the frozen node that holds a message or its answer, if any. leaves is true if
 // that node is the sender.
-func (s *scene) frozenEnd(c *change, answer bool) (node string, leaves bool) {
+func frozenEnd(v replay.View, c *change, answer bool) (node string, leaves bool) {
 	from, to := ends(c.m)
 	if answer {
 		from, to = to, from
 	}
 	switch {
-	case s.isFrozen(from):
+	case isFrozen(v, from):
 		return from, true
-	case s.isFrozen(to):
+	case isFrozen(v, to):
 		return to, false
 	}
 	return "", false
 }
 
-func (s *scene) isFrozen(node string) bool { return node != "" && s.after.Node(node).Frozen }
+func isFrozen(v replay.View, node string) bool { return node != "" && v.Node(node).Frozen }

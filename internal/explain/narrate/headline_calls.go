@@ -152,9 +152,8 @@ func changeWaits(v replay.View, m replay.MachineView, what string) finding {
 
 // applyFinding describes a request to raft like the call that made it.
 func applyFinding(v replay.View, m replay.MachineView) finding {
-	s := moment(v)
 	for _, role := range []string{catalog.Proposes, catalog.WaitsFor} {
-		if call := s.cause(m, role); call.Known() && isCall(call.Kind().Model()) {
+		if call := causeIn(v, m, role); call.Known() && isCall(call.Kind().Model()) {
 			return callFinding(v, call, nil)
 		}
 	}

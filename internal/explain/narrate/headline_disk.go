@@ -107,8 +107,7 @@ func butUser(m replay.MachineView) string {
 // truncateFinding describes a removal of entries that conflict with the leader's.
 func truncateFinding(v replay.View, m replay.MachineView) finding {
 	f := diskFinding(v, m)
-	s := moment(v)
-	request := s.cause(m, catalog.TruncatesBy)
+	request := causeIn(v, m, catalog.TruncatesBy)
 	if !request.Known() || m.Abandoned() {
 		return f
 	}
@@ -126,7 +125,7 @@ func truncateFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.Failed:
 		f.why = "So it rejected " + leader + "'s entries, and " + leader + " has to send them again."
 	default:
-		f.why = m.Node() + s.conflict(m, request, leader) + ". " + m.Node() + " stores " + leader + "'s entries once its own are gone."
+		f.why = m.Node() + conflict(v, v, m, request, leader) + ". " + m.Node() + " stores " + leader + "'s entries once its own are gone."
 	}
 	return f
 }

@@ -37,9 +37,8 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 		v = v.Timeline().At(min(v.Timeline().EndOfInstant(event), v.Events()))
 		m = v.Of(m.Machine)
 	}
-	s := moment(v)
 	kind := requestKind(m)
-	b := s.ballot(m, kind)
+	b := ballotOf(v, m, kind)
 	switch {
 	case m.StateName() == catalog.Won:
 		_, took := m.Motion()
@@ -50,19 +49,19 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 		}
 		return f
 	case m.StateName() == catalog.Lost && kind == catalog.PreVoteRPC:
-		return found(node+" gave up during its pre-vote", whyGivenUp(s, m))
+		return found(node+" gave up during its pre-vote", whyGivenUp(v, m))
 	case m.StateName() == catalog.Lost:
-		return found(node+" gave up its election of "+term, whyGivenUp(s, m))
+		return found(node+" gave up its election of "+term, whyGivenUp(v, m))
 	case !m.Open() && kind == catalog.PreVoteRPC:
-		f := found(node+" found no majority that would vote for it", s.firstDenial(m, kind))
+		f := found(node+" found no majority that would vote for it", firstDenial(v, m, kind))
 		f.More = b.share() + " said yes, and " + b.needs() + " are needed."
 		return f
 	case !m.Open():
 		f := found(node+" did not win "+term+": it got "+b.share()+" votes and needed "+b.needs(), "It tries again in a new term. Election timeouts are random, so two candidates rarely collide twice.")
-		f.More = s.rival(m)
+		f.More = rivalOf(v, m)
 		return f
 	}
-	f := campaign(s, m, kind, b)
+	f := campaign(v, m, kind, b)
 	if q := (quorum{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
 		f.Text = node + " wants to become leader, but " + strings.Replace(q.absent(), node+" ", "it ", 1) + "."
 	}
@@ -70,9 +69,9 @@ func attemptFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // campaign describes an election that has not ended.
-func campaign(s *scene, m replay.MachineView, kind *sm.Kind, b ballot) finding {
+func campaign(v replay.View, m replay.MachineView, kind *sm.Kind, b ballot) finding {
 	node, term := m.Node(), m.Subject()
-	f := finding{why: s.firstDenial(m, kind)}
+	f := finding{why: firstDenial(v, m, kind)}
 	switch {
 	case kind == catalog.PreVoteRPC:
 		f.Text = node + " is asking whether the others would vote for it."
@@ -82,7 +81,7 @@ func campaign(s *scene, m replay.MachineView, kind *sm.Kind, b ballot) finding {
 		}
 		return f
 	case len(b.granted)+len(b.open)+len(b.denied)+len(b.silent) == 0:
-		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(s.after, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
+		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
 	case b.isLost():
 		f.Text = node + " cannot win " + term + " anymore."
 	default:
@@ -96,23 +95,23 @@ func campaign(s *scene, m replay.MachineView, kind *sm.Kind, b ballot) finding {
 }
 
 // firstDenial says why the first node refused to vote for a candidate, or "".
-func (s *scene) firstDenial(m replay.MachineView, kind *sm.Kind) string {
+func firstDenial(v replay.View, m replay.MachineView, kind *sm.Kind) string {
 	for _, l := range m.Effects() {
 		if l.Machine == nil || l.Machine.Kind().Model() != kind {
 			continue
 		}
-		rpc := s.after.Of(l.Machine)
-		if vote := facts.EffectAs(s.after, rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
-			return inPast(vote.Node()+" "+voteWords(vote)) + ". " + s.whyNoVote(vote)
+		rpc := v.Of(l.Machine)
+		if vote := facts.EffectAs(v, rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
+			return inPast(vote.Node()+" "+voteWords(vote)) + ". " + whyNoVote(v, vote)
 		}
 	}
 	return ""
 }
 
 // whyNoVote says why a node refused to vote: "It still follows n3."
-func (s *scene) whyNoVote(vote replay.MachineView) string {
+func whyNoVote(v replay.View, vote replay.MachineView) string {
 	from, to := ends(vote)
-	why := s.denial(vote)
+	why := denialOf(v, vote)
 	if who, ok := diskVote(vote); ok {
 		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
 	}
@@ -124,23 +123,23 @@ func (s *scene) whyNoVote(vote replay.MachineView) string {
 	} else if rest, ok := strings.CutPrefix(why, to+"'s "); ok {
 		why = "Its " + rest
 	}
-	return s.begin(inPast(why))
+	return asSentence(v, inPast(why))
 }
 
 // whyGivenUp says what a candidate learned when it gave up.
-func whyGivenUp(s *scene, m replay.MachineView) string {
-	down, _ := facts.StepDownAfter(s.after, m.Node(), s.t.EndOfInstant(m.BornEvent()))
-	return s.begin(WhySteppedDown(down))
+func whyGivenUp(v replay.View, m replay.MachineView) string {
+	down, _ := facts.StepDownAfter(v, m.Node(), v.Timeline().EndOfInstant(m.BornEvent()))
+	return asSentence(v, WhySteppedDown(down))
 }
 
 // rivalsBack limits the search for other candidates.
 const rivalsBack = 16
 
-// rival names another candidate of the same term with its votes.
-func (s *scene) rival(m replay.MachineView) string {
-	for other := range s.after.Recent(catalog.Election, "", rivalsBack) {
+// rivalOf names another candidate of the same term with its votes.
+func rivalOf(v replay.View, m replay.MachineView) string {
+	for other := range v.Recent(catalog.Election, "", rivalsBack) {
 		if other.Node() != m.Node() && other.Subject() == m.Subject() && requestKind(other) == catalog.VoteRPC {
-			return other.Node() + " got " + s.ballot(other, catalog.VoteRPC).share() + "."
+			return other.Node() + " got " + ballotOf(v, other, catalog.VoteRPC).share() + "."
 		}
 	}
 	return ""
@@ -160,7 +159,7 @@ func voteFinding(v replay.View, m replay.MachineView) finding {
 	}
 	f := found(inPast(to+" "+voteWords(m))+term, "")
 	if m.StateName() == catalog.Rejected {
-		f.why = moment(v).whyNoVote(m)
+		f.why = whyNoVote(v, m)
 		f.More = f.why // a narrow screen has no other room for it
 	}
 	return f

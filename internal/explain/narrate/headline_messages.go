@@ -94,7 +94,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	f := found(from+" got no answer from "+to, "The message or its answer was lost, or "+to+" is down or slow. "+from+" cannot tell which.")
 	reason, _, _ := m.Failure()
 	if why := brokenConnection(from, to, reason); why != "" {
-		f.why = moment(v).begin(inPast(why))
+		f.why = asSentence(v, inPast(why))
 	} else if reason != "" && v.Timeline().Joined() {
 		f.why = "Its transport says: " + human.Sentence(human.Clip(reason, reasonMax))
 	}
@@ -179,7 +179,7 @@ func storedFinding(v replay.View, m replay.MachineView, to, what string) finding
 
 func whyRefused(v replay.View, m replay.MachineView) string {
 	why := whyRejected(v, m)
-	return moment(v).begin(inPast(why))
+	return asSentence(v, inPast(why))
 }
 
 func installed(m replay.MachineView) string {
@@ -202,7 +202,7 @@ func installFinding(v replay.View, m replay.MachineView) finding {
 		return found(to+" did not install "+from+"'s snapshot", "")
 	}
 	f := found(to+" is installing "+from+"'s snapshot"+covers(m), outdated(v, m))
-	if request := moment(v).cause(m, catalog.ArrivesAs); f.why == "" && request.Known() {
+	if request := causeIn(v, m, catalog.ArrivesAs); f.why == "" && request.Known() {
 		f.why = human.Sentence(inPast(whySnapshotSent(v.Timeline().At(request.BornEvent()), from, to)))
 	}
 	switch disk := facts.BlockerOf(v, to).Disk; {

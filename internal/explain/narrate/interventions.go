@@ -38,7 +38,7 @@ func (s *scene) describeInterventions() {
 	case len(released) == 1:
 		s.describeRelease(released[0])
 	case len(released) > 1:
-		s.say(rankUser, tally(released), " that were held continue", s.givenUp(released))
+		s.say(rankUser, tally(released), " that were held continue", givenUp(released))
 	}
 }
 
@@ -90,7 +90,7 @@ func (c *change) began(answer bool) bool {
 
 // holdText says that an operation is held, and what waits for it.
 func (s *scene) holdText(iv intervention) string {
-	text := s.operation(iv.c, iv.answer)
+	text := operationWords(s.after, iv.c.m, iv.answer)
 	switch {
 	case catalog.IsMessage(iv.c.kind):
 		text += " is held until it is released"
@@ -110,7 +110,7 @@ func (s *scene) describeRelease(iv intervention) {
 	if iv.c.entered(catalog.Writing) || iv.c.entered(catalog.Deleting) {
 		return // describeDisk covers it
 	}
-	text := s.operation(iv.c, iv.answer)
+	text := operationWords(s.after, iv.c.m, iv.answer)
 	if last, _ := catalog.ParseFault(iv.c.m.Text(catalog.AttrFault)); last.Verb == catalog.FaultReordered && !iv.answer {
 		text = s.overtaken(iv, text)
 	} else {
@@ -124,14 +124,14 @@ func (s *scene) describeRelease(iv intervention) {
 		s.say(rankUser, text, ", but the link is cut")
 		return
 	}
-	s.say(rankUser, text, s.dueIn(iv), s.givenUp([]intervention{iv}))
+	s.say(rankUser, text, dueIn(s.after, iv), givenUp([]intervention{iv}))
 }
 
-func (s *scene) dueIn(iv intervention) string {
+func dueIn(v replay.View, iv intervention) string {
 	if catalog.IsMessage(iv.c.kind) {
-		return s.in("arrives", iv.due)
+		return timeUntil(v, "arrives", iv.due)
 	}
-	return s.in("done", iv.due)
+	return timeUntil(v, "done", iv.due)
 }
 
 // overtaken says why a reordered message continues.
@@ -152,7 +152,7 @@ func (s *scene) describeOtherFaults() {
 				continue
 			}
 			if text := s.withFault(c, answer); text != "" {
-				s.say(rankFault, s.operation(c, answer), ": ", strings.TrimPrefix(text, "; "))
+				s.say(rankFault, operationWords(s.after, c.m, answer), ": ", strings.TrimPrefix(text, "; "))
 			}
 		}
 	}

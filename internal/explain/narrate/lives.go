@@ -109,7 +109,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	text := c.node + ", " + was + ", " + how
 	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == catalog.KeyCurrentTerm && how == "crashes" {
 		m.described = true
-		text += ": it" + cannot(m, "write", "written", s.metaWords(m.m)+" to its disk") + inBrackets(because(m)) +
+		text += ": it" + cannot(m, "write", "written", metaWords(s.after, m.m)+" to its disk") + inBrackets(because(m)) +
 			", so raft panics: a node that forgets its term could vote twice in it"
 	} else if at := s.crashAt(c); at != "" {
 		text += at
@@ -124,7 +124,7 @@ func (s *scene) describeEnd(c *change, how string) {
 		o.described = true
 		switch {
 		case o.kind == catalog.Append, o.kind == catalog.Truncate:
-			writing = append(writing, s.diskDoing(o.m))
+			writing = append(writing, diskDoing(s.after, o.m))
 		case o.kind == catalog.Election:
 			lost = append(lost, "its election")
 		}
@@ -134,7 +134,7 @@ func (s *scene) describeEnd(c *change, how string) {
 	}
 	if len(writing) > 0 {
 		text += " while " + list(writing)
-		if s.simulatedDisks() { // a simulated disk does the whole operation at its end
+		if simulatedDisks(s.after) { // a simulated disk does the whole operation at its end
 			text += ": nothing of that reached its disk"
 		} else {
 			text += ": its next start will show whether that reached the disk"
@@ -162,12 +162,12 @@ func (s *scene) holdsEnd(node string) (text string) {
 	}
 	name := func(all []replay.MachineView, what string) string {
 		if len(all) == 1 {
-			return s.operation(changeNow(all[0]), isAnswerInFlight(all[0]))
+			return operationWords(s.after, all[0], isAnswerInFlight(all[0]))
 		}
 		return itoa(uint64(len(all))) + " " + what
 	}
 	if len(kept) > 0 {
-		text += ". " + strings.TrimSuffix(s.begin(name(kept, "of its messages")), ".") + human.Pick(len(kept), " stays held until it is released", " stay held until they are released")
+		text += ". " + strings.TrimSuffix(asSentence(s.after, name(kept, "of its messages")), ".") + human.Pick(len(kept), " stays held until it is released", " stay held until they are released")
 	}
 	if len(answers) > 0 {
 		text += ". Nobody is left to read " + name(answers, "held answers")
@@ -243,7 +243,7 @@ func (s *scene) describeLoaded() {
 // firstTerm describes the write of the term that raft does at every start.
 func (s *scene) firstTerm(node string) (and string) {
 	s.find(catalog.Meta, node, "", func(c *change) {
-		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !s.cause(c.m, catalog.Persists).Known() {
+		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !causeIn(s.after, c.m, catalog.Persists).Known() {
 			c.described = true
 			and = ". It writes its " + c.m.Label() + " there again, as raft does at every start"
 		}
@@ -261,12 +261,12 @@ func (s *scene) crashAt(c *change) string {
 			continue
 		}
 		if !o.m.DoneAnyway() {
-			return " right before its disk is done with " + s.diskDoing(o.m) + afterRestart(o, false)
+			return " right before its disk is done with " + diskDoing(s.after, o.m) + afterRestart(o, false)
 		}
 		for _, state := range []string{catalog.Truncated, catalog.Compacted, catalog.Overwritten} {
 			s.mark(catalog.Entry, c.node, state)
 		}
-		return " right after its disk is done with " + s.diskDoing(o.m) + afterRestart(o, true)
+		return " right after its disk is done with " + diskDoing(s.after, o.m) + afterRestart(o, true)
 	}
 	return ""
 }

@@ -51,7 +51,7 @@ func (s *scene) describeConfigChange(c *change) {
 	case c.entered(catalog.Done):
 		s.say(rankAnswer, c.node, " answers the request to ", what, ": ok")
 	case c.entered(catalog.Failed):
-		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", human.Clip(c.text(catalog.AttrTold), reasonMax), "\"", meaning(c.text(catalog.AttrTold)), s.storedWords(c))
+		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", human.Clip(c.text(catalog.AttrTold), reasonMax), "\"", meaning(c.text(catalog.AttrTold)), storedWords(s.after, c))
 	case c.entered(catalog.Committed):
 		s.say(rankCommit, "the change to ", what, " is committed: it cannot be rolled back now")
 	case c.born: // other clauses cover the steps in between
@@ -60,11 +60,11 @@ func (s *scene) describeConfigChange(c *change) {
 }
 
 // storedWords says what became of a change that failed.
-func (s *scene) storedWords(c *change) string {
+func storedWords(v replay.View, c *change) string {
 	if c.text(catalog.AttrStored) == catalog.StoredNever {
 		return ": nothing was stored"
 	}
-	switch s.after.Outcome(c.m.Machine).Fate {
+	switch v.Outcome(c.m.Machine).Fate {
 	case replay.FateUndecided:
 		return ": it may still take effect"
 	case replay.FateCommitted, replay.FateApplied:

@@ -34,7 +34,7 @@ func (s *scene) describeUnread() {
 		if from, to := ends(c.m); c.m.StateName() == catalog.Answered {
 			s.say(rankArrived, "nobody reads ", to, "'s answer: ", from, " went down after it had sent the request")
 		} else {
-			s.say(rankArrived, s.operation(c, false), " is gone, and ", to, " has not answered it")
+			s.say(rankArrived, operationWords(s.after, c.m, false), " is gone, and ", to, " has not answered it")
 		}
 	}
 }
@@ -71,23 +71,23 @@ func (s *scene) describeConfirmed(c *change) {
 	}
 	first, last, ok := carried(c.m)
 	if !ok {
-		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), s.byTerm(from, 1, c.num(catalog.AttrPrevIndex), to))
+		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
 		return
 	}
-	text := to + " confirms to " + from + " that it has " + entries(first, last) + s.byTerm(from, first, last, to) + " on its disk"
-	n, peers := s.voters(from), confirmed(s.after, from, last)
+	text := to + " confirms to " + from + " that it has " + entries(first, last) + byTerm(s.after, from, first, last, to) + " on its disk"
+	n, peers := voterCount(s.after, from), confirmed(s.after, from, last)
 	switch commit := s.after.Node(from).Commit; {
 	case commit >= last:
 		text += " too; " + from + " has committed " + pronoun(first, last) + " already"
 	case s.after.Node(from).Role == catalog.Leader && !slices.Contains(s.after.Voters(from), to):
 		text += ", which does not count: it has no vote"
 	case s.after.Node(from).Role == catalog.Leader:
-		have := len(s.counted(from, peers))
+		have := len(countedVoters(s.after, from, peers))
 		if have < majority.Of(n) {
 			text += ": " + strconv.Itoa(have) + " of " + strconv.Itoa(n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
 		} else {
 			text += ", which makes a majority, " + strconv.Itoa(have) + " of " + strconv.Itoa(n)
-			if busy := s.busy(from); busy != "" {
+			if busy := busyWith(s.after, from); busy != "" {
 				text += "; " + from + " will commit when its main goroutine is no longer " + busy
 			}
 		}
@@ -129,7 +129,7 @@ func (s *scene) describeFailed(c *change) {
 	}
 	if s.after.Node(from).Role == catalog.Leader {
 		_, to := ends(c.m)
-		text += s.triesAgain(from, to)
+		text += triesAgain(s.after, from, to)
 	}
 	s.say(rankArrived, text)
 }
@@ -151,7 +151,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	}
 	switch was {
 	case "sent":
-		if s.simulated() {
+		if simulated(s.after) {
 			return text + ": " + s.whyMissing(c, "the message", false)
 		}
 	case "delivered":
@@ -162,7 +162,7 @@ func (s *scene) unanswered(c *change, what string) string {
 			return text + ": " + to + " did answer, but the answer did not arrive"
 		}
 		text += ": " + to + " has the message, but has not answered it"
-		if busy := s.busy(to); busy != "" {
+		if busy := busyWith(s.after, to); busy != "" {
 			text += " and is " + busy
 		}
 	case "answered":
@@ -183,17 +183,17 @@ func (s *scene) describeSent(c *change) {
 		o.described = true
 		_, to := ends(o.m)
 		peers = add(peers, to)
-		if s.willBeLost(o) {
+		if willBeLost(s.after, o) {
 			lost = add(lost, to)
 		}
-		again = again || s.failedBefore(o)
+		again = again || earlierFailures(s.after, o)
 	})
 	c.described = true
 	if len(peers) == 0 {
 		return
 	}
 	blocked := s.blockedOnPipeline(c)
-	cut := s.cutOff(from, lost) + blocked + s.withFault(c, false)
+	cut := cutOffWords(from, lost) + blocked + s.withFault(c, false)
 	first, last, ok := carried(c.m)
 	switch {
 	case c.kind == catalog.Heartbeat:
@@ -205,7 +205,7 @@ func (s *scene) describeSent(c *change) {
 		switch {
 		case again:
 			how = " again"
-		case blocked == "" && s.hasUnanswered(c):
+		case blocked == "" && hasUnanswered(s.after, c):
 			how = " before the last answer is back"
 		}
 		prev := ""
@@ -222,7 +222,7 @@ func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
 	for _, p := range peers {
 		news = news || s.before.Node(p).Commit < commit
 	}
-	before := s.previous(c)
+	before := previousRequest(s.after, c.m)
 	switch {
 	case commit == 0 || !before.Known() || before.Number(catalog.AttrTerm) != c.num(catalog.AttrTerm):
 		s.say(rankSent, c.node, ", as leader of term ", itoa(c.num(catalog.AttrTerm)), ", asks ", list(peers), " without sending entries whether ",
@@ -236,7 +236,7 @@ func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
 
 // blockedOnPipeline says that a message cannot arrive, because an earlier one on its pipeline does not.
 func (s *scene) blockedOnPipeline(c *change) string {
-	before := s.previous(c)
+	before := previousRequest(s.after, c.m)
 	if c.num(catalog.AttrPipelined) == 0 || !before.Known() || !before.Open() || before.StateName() != catalog.Sent || before.Number(catalog.AttrPipelined) == 0 {
 		return ""
 	}
@@ -262,7 +262,7 @@ func (s *scene) whyMissing(c *change, what string, answer bool) string {
 	by := d.By
 	switch {
 	case before.IsHeld():
-		switch node, leaves := s.frozenEnd(c, answer); {
+		switch node, leaves := frozenEnd(s.after, c, answer); {
 		case node != "" && leaves:
 			return node + " is frozen, so " + what + " has not left it"
 		case node != "":
@@ -277,8 +277,8 @@ func (s *scene) whyMissing(c *change, what string, answer bool) string {
 		return orUser(by) + " broke the connection that carries " + what
 	case before.Due() > s.at:
 		return what + " is still in flight"
-	case answer && before.Due() > 0 && s.busy(c.node) != "":
-		return c.node + " has not taken the answer: its main goroutine is " + s.busy(c.node)
+	case answer && before.Due() > 0 && busyWith(s.after, c.node) != "":
+		return c.node + " has not taken the answer: its main goroutine is " + busyWith(s.after, c.node)
 	case d.Verb == catalog.FaultDelayed:
 		return what + " is still in flight"
 	case answer:
@@ -305,22 +305,22 @@ func answerOf(m replay.MachineView, event int) bool {
 	return false
 }
 
-// previous returns the request before this one to the same peer.
-func (s *scene) previous(c *change) replay.MachineView {
+// previousRequest returns the request before this one to the same peer.
+func previousRequest(v replay.View, m replay.MachineView) replay.MachineView {
 	const back = 32
 	seen := false
-	for m := range s.after.Recent(c.kind, c.node, back) {
-		if seen && m.Subject() == c.m.Subject() && m.Life() == c.m.Life() {
-			return m
+	for other := range v.Recent(m.Kind().Model(), m.Node(), back) {
+		if seen && other.Subject() == m.Subject() && other.Life() == m.Life() {
+			return other
 		}
-		seen = seen || m.Machine == c.m.Machine
+		seen = seen || other.Machine == m.Machine
 	}
 	return replay.MachineView{}
 }
 
-// failedBefore reports whether the previous request had some of the same entries and failed.
-func (s *scene) failedBefore(c *change) bool {
-	m := s.previous(c)
+// earlierFailures reports whether the previous request had some of the same entries and failed.
+func earlierFailures(v replay.View, c *change) bool {
+	m := previousRequest(v, c.m)
 	if !m.Known() || m.StateName() != catalog.Failed {
 		return false
 	}
@@ -330,8 +330,8 @@ func (s *scene) failedBefore(c *change) bool {
 }
 
 // hasUnanswered reports whether the previous request on the pipeline is still in flight.
-func (s *scene) hasUnanswered(c *change) bool {
-	m := s.previous(c)
+func hasUnanswered(v replay.View, c *change) bool {
+	m := previousRequest(v, c.m)
 	return m.Known() && m.Open() && c.num(catalog.AttrPipelined) != 0
 }
 

@@ -12,16 +12,16 @@ func (s *scene) describeMeta(c *change) {
 	if !c.entered(catalog.Done) {
 		switch {
 		case c.entered(catalog.Failed):
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", s.metaWords(c.m)+" to its disk"), because(c), s.withoutVote(c))
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", metaWords(s.after, c.m)+" to its disk"), because(c), withoutVote(s.after, c))
 		case c.born:
-			s.say(rankDiskBegun, c.node, s.writes(c), s.metaWords(c.m), " to its disk", s.withFault(c, false))
+			s.say(rankDiskBegun, c.node, writesWords(c), metaWords(s.after, c.m), " to its disk", s.withFault(c, false))
 		default:
-			s.say(rankDiskBegun, s.diskBegins(c), "write ", s.metaWords(c.m))
+			s.say(rankDiskBegun, s.diskBegins(c), "write ", metaWords(s.after, c.m))
 		}
 		return
 	}
-	text := c.node + " has " + s.metaWords(c.m) + " on its disk"
-	cause := s.cause(c.m, catalog.Persists)
+	text := c.node + " has " + metaWords(s.after, c.m) + " on its disk"
+	cause := causeIn(s.after, c.m, catalog.Persists)
 	if next := s.first(catalog.Meta, c.node, ""); next != nil && next.born {
 		next.described = true
 		why := ""
@@ -29,7 +29,7 @@ func (s *scene) describeMeta(c *change) {
 			from, _ := ends(cause)
 			why = ". Its answer to " + from + " must wait"
 		}
-		s.say(rankDiskDone, text, " and", s.writes(next), s.metaWords(next.m), s.withFault(next, false), why)
+		s.say(rankDiskDone, text, " and", writesWords(next), metaWords(s.after, next.m), s.withFault(next, false), why)
 		return
 	}
 	switch {
@@ -37,11 +37,11 @@ func (s *scene) describeMeta(c *change) {
 		if !s.after.Node(c.node).Up {
 			return // the start failed: it cannot read its disk
 		}
-		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", s.awaitsLeader(c.node))
+		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", awaitsLeader(s.after, c.node))
 	case cause.Known() && cause.Kind().Model() == catalog.Election && formOf(c.m) == catalog.LabelVoteFor && !cause.Open():
 		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
 	case cause.Known() && cause.Kind().Model() == catalog.Election && formOf(c.m) == catalog.LabelVoteFor:
-		b := s.ballot(cause, catalog.VoteRPC)
+		b := ballotOf(s.after, cause, catalog.VoteRPC)
 		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", b.share(), " votes and needs ", b.needs())
 	default:
 		s.say(rankDiskDone, text)
@@ -49,7 +49,7 @@ func (s *scene) describeMeta(c *change) {
 }
 
 // metaWords names what a write of the term or the vote contains.
-func (s *scene) metaWords(m replay.MachineView) string {
+func metaWords(v replay.View, m replay.MachineView) string {
 	switch label := catalog.ParseLabel(m.Label()); label.Form {
 	case catalog.LabelVoteFor:
 		if label.Text == m.Node() {
@@ -59,7 +59,7 @@ func (s *scene) metaWords(m replay.MachineView) string {
 	case catalog.LabelVoteTerm:
 		return "the term of its vote (" + itoa(label.Term) + ")"
 	case catalog.LabelTerm:
-		was := s.t.At(m.BornEvent()).Node(m.Node()).Term
+		was := v.Timeline().At(m.BornEvent()).Node(m.Node()).Term
 		if was == 0 || was == label.Term { // raft writes an unchanged term at a start and after a pre-vote
 			return "its term " + itoa(label.Term)
 		}
@@ -69,8 +69,8 @@ func (s *scene) metaWords(m replay.MachineView) string {
 }
 
 // withoutVote says what a candidate does if it cannot write its own vote.
-func (s *scene) withoutVote(c *change) string {
-	if cause := s.cause(c.m, catalog.Persists); !cause.Known() || cause.Kind().Model() != catalog.Election || c.m.Subject() == catalog.KeyCurrentTerm {
+func withoutVote(v replay.View, c *change) string {
+	if cause := causeIn(v, c.m, catalog.Persists); !cause.Known() || cause.Kind().Model() != catalog.Election || c.m.Subject() == catalog.KeyCurrentTerm {
 		return ""
 	}
 	if c.m.DoneAnyway() {

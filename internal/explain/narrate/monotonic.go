@@ -1,14 +1,17 @@
 package narrate
 
-import "raftscope/sm/catalog"
+import (
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
 
 // After it has restored a snapshot, raft empties a monotonic store instead of compacting it (snapshot.go, removeOldLogs).
 
 // uncovered names the entries that a compaction drops although they are after the snapshot, or returns "".
-func (s *scene) uncovered(compact *change) string {
+func uncovered(v replay.View, compact *change) string {
 	first, last, _ := compact.m.Range()
-	covered := s.after.Node(compact.node).Snapshot
-	if covered == 0 || last <= covered || !s.isPartOfInstall(compact.m) {
+	covered := v.Node(compact.node).Snapshot
+	if covered == 0 || last <= covered || !isPartOfInstall(v, compact.m) {
 		return ""
 	}
 	return entriesOf(catalog.Range{First: max(first, covered+1), Last: last}.String())

@@ -36,7 +36,7 @@ func tally(all []intervention) string {
 
 // givenUp counts the messages whose senders no longer wait. A late request is still handled, but a
 // late answer has no effect.
-func (s *scene) givenUp(all []intervention) (text string) {
+func givenUp(all []intervention) (text string) {
 	var requests, late, orphans, answers, void int
 	for _, iv := range all {
 		given := 0
@@ -75,32 +75,32 @@ func share(n, all int, one, many, what string) string {
 	return "for " + strconv.Itoa(n) + " of the " + what + "s " + many
 }
 
-// operation names an operation, or the answer to a message.
-func (s *scene) operation(c *change, answer bool) string {
-	from, to := ends(c.m)
+// operationWords names an operation, or the answer to a message.
+func operationWords(v replay.View, m replay.MachineView, answer bool) string {
+	from, to := ends(m)
 	what := ""
-	switch c.kind {
+	switch m.Kind().Model() {
 	case catalog.AppendRPC, catalog.Heartbeat:
-		what = message(c.m)
+		what = message(m)
 	case catalog.VoteRPC:
 		what = from + "'s vote request"
 	case catalog.PreVoteRPC:
 		what = from + "'s pre-vote request"
 	case catalog.InstallRPC:
-		what = from + "'s " + covering(c.m)
+		what = from + "'s " + covering(m)
 	case catalog.TimeoutNow:
 		what = from + "'s TimeoutNow"
 	case catalog.Entry:
-		_, index, _ := c.m.Position()
-		return c.node + "'s apply of entry " + itoa(index)
+		_, index, _ := m.Position()
+		return m.Node() + "'s apply of entry " + itoa(index)
 	default:
-		if work, ok := catalog.DiskWorkOf(c.kind); ok {
-			return c.node + "'s " + work.Noun + " " + s.diskObject(c.m)
+		if work, ok := catalog.DiskWorkOf(m.Kind().Model()); ok {
+			return m.Node() + "'s " + work.Noun + " " + diskObject(v, m)
 		}
 		if from == "" || to == "" {
-			return c.m.Name()
+			return m.Name()
 		}
-		what = c.m.Name() + " from " + from
+		what = m.Name() + " from " + from
 	}
 	if answer {
 		return to + "'s answer to " + what

@@ -8,8 +8,10 @@ import (
 	"raftscope/sm"
 )
 
-// begin makes a text that continues a sentence into a sentence of its own.
-func (s *scene) begin(text string) string { return Sentence(s.after, strings.TrimPrefix(text, ": ")) }
+// asSentence makes a text that continues a sentence into a sentence of its own.
+func asSentence(v replay.View, text string) string {
+	return Sentence(v, strings.TrimPrefix(text, ": "))
+}
 
 // inPast turns what a node does into what it did, for the phrases of this package.
 func inPast(text string) string { return past.Replace(text) }
@@ -30,9 +32,4 @@ func newest(v replay.View, m replay.MachineView, kind *sm.Kind, role string) rep
 	return facts.Effect(v, m, func(e replay.MachineView, is string) bool {
 		return e.Kind().Model() == kind && (role == "" || is == role)
 	})
-}
-
-// moment returns the scene of one moment, in which nothing happens.
-func moment(v replay.View) *scene {
-	return &scene{t: v.Timeline(), at: v.Now(), before: v, after: v}
 }

@@ -14,7 +14,7 @@ import (
 func (s *scene) describeRejections() {
 	s.find(catalog.AppendFollower, "", catalog.Rejected, func(c *change) {
 		c.described = true
-		call := s.cause(c.m, catalog.ArrivesAs)
+		call := causeIn(s.after, c.m, catalog.ArrivesAs)
 		s.markChange(call)
 		s.mark(catalog.Append, c.node, catalog.Failed)
 		_, to := ends(c.m)
@@ -70,20 +70,20 @@ func (s *scene) refusal(c *change, call replay.MachineView) string {
 	from, to := ends(c.m)
 	switch why, r := whyRejected(s.after, c.m), rejectionOf(c.m); r.Cause {
 	case catalog.RejectOlderTerm:
-		return why + s.steppingDown(c, call)
+		return why + steppingDown(s.after, c, call)
 	case catalog.RejectCompacted: // the leader has no older entry to try
 		return why + ". This ends when " + from + "'s own log lacks that entry too, since it sends a snapshot then"
 	case catalog.RejectPrevCompacted, catalog.RejectPrevDiffers, catalog.RejectLogEnds, catalog.RejectLogBegins:
 		compacted := r.Cause == catalog.RejectPrevCompacted
 		if !compacted && !isReplaced(s.after, to, r) {
-			return why + s.retriesFrom(c, call)
+			return why + retriesFrom(s.after, c, call)
 		}
 		if log := s.after.LogSpan(from); compacted && cmp.Or(log.Untracked.First, log.First) > c.m.Number(catalog.AttrPrevIndex) {
 			return why + "; " + from + "'s log lacks it too, so " + from + " will send its snapshot"
 		}
-		return why + s.retriesFrom(c, call) + ". A snapshot up to entry " + itoa(s.after.Node(to).Last) + " or later ends this"
+		return why + retriesFrom(s.after, c, call) + ". A snapshot up to entry " + itoa(s.after.Node(to).Last) + " or later ends this"
 	case catalog.RejectStoreFailed:
-		return s.whyNotStored(c, why) + s.willRetry(c, call)
+		return s.whyNotStored(c, why) + willRetry(c, call)
 	default:
 		if why == "" {
 			return "the events do not say why"
@@ -93,9 +93,9 @@ func (s *scene) refusal(c *change, call replay.MachineView) string {
 }
 
 // steppingDown says what a leader of an older term does after the rejection.
-func (s *scene) steppingDown(c *change, call replay.MachineView) string {
+func steppingDown(v replay.View, c *change, call replay.MachineView) string {
 	from, _ := ends(c.m)
-	leader := s.after.Node(from)
+	leader := v.Node(from)
 	switch {
 	case !isSenderWaiting(c, call):
 		return ""
@@ -152,7 +152,7 @@ func (s *scene) failed(kind *sm.Kind, node string) *change {
 	return nil
 }
 
-func (s *scene) willRetry(c *change, call replay.MachineView) string {
+func willRetry(c *change, call replay.MachineView) string {
 	from, _ := ends(c.m)
 	switch {
 	case !call.Known() || !isSenderWaiting(c, call):
@@ -165,7 +165,7 @@ func (s *scene) willRetry(c *change, call replay.MachineView) string {
 
 // retriesFrom says from which entry the leader retries. A rejection on a pipeline ends the
 // pipeline instead.
-func (s *scene) retriesFrom(c *change, call replay.MachineView) string {
+func retriesFrom(v replay.View, c *change, call replay.MachineView) string {
 	from, to := ends(c.m)
 	if !call.Known() || !isSenderWaiting(c, call) {
 		return ""
@@ -173,7 +173,7 @@ func (s *scene) retriesFrom(c *change, call replay.MachineView) string {
 	if call.Number(catalog.AttrPipelined) != 0 {
 		return "; " + from + "'s pipeline to it will end"
 	}
-	last := s.after.Node(to).Last
+	last := v.Node(to).Last
 	return "; " + from + " will try from " + nextIndex(c, last)
 }
 
@@ -185,8 +185,8 @@ func nextIndex(c *change, last uint64) string {
 
 // leadsIn reports whether a node leads in a term. If the events do not say, it returns true.
 // Raft ignores answers to requests of a leadership that is over.
-func (s *scene) leadsIn(node string, term uint64) bool {
-	n := s.after.Node(node)
+func leadsIn(v replay.View, node string, term uint64) bool {
+	n := v.Node(node)
 	return n.Role == "" || n.Role == catalog.Leader && (n.Term == 0 || n.Term == term)
 }
 
@@ -203,7 +203,7 @@ func (s *scene) describeRejectionReceived(c *change) {
 		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than the ", itoa(c.num(catalog.AttrTerm)), " it led")
 	case isNewer:
 		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than its ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
-	case !s.leadsIn(from, c.num(catalog.AttrTerm)):
+	case !leadsIn(s.after, from, c.num(catalog.AttrTerm)):
 		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m),
 			", but it no longer leads, so it ignores that")
 	case refusal.Cause == catalog.RefuseLog && c.m.Number(catalog.AttrPipelined) == 0:

@@ -62,16 +62,16 @@ func nextTry(v replay.View, m replay.MachineView) sm.Time {
 const replicationsBack = 32
 
 // triesAgain says what a leader does after a request to a peer has failed.
-func (s *scene) triesAgain(leader, peer string) string {
-	for m := range s.after.Recent(catalog.Replication, leader, replicationsBack) {
+func triesAgain(v replay.View, leader, peer string) string {
+	for m := range v.Recent(catalog.Replication, leader, replicationsBack) {
 		if _, to := ends(m); to != peer {
 			continue
 		}
 		switch {
-		case !isRemoved(s.after, m):
+		case !isRemoved(v, m):
 		case !m.Open():
 			return "; it gives up, since " + peer + " was removed"
-		case m.StateName() == catalog.Ending && nextTry(s.after, m) == 0:
+		case m.StateName() == catalog.Ending && nextTry(v, m) == 0:
 			return "; it may try once more, although " + peer + " was removed"
 		case m.StateName() == catalog.Ending:
 			return "; it will try again, although " + peer + " was removed"

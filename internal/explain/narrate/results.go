@@ -10,15 +10,15 @@ import (
 // result returns the direct result of a pending operation. It is empty for what is not worth a
 // line: heartbeats, timers, and messages that will not arrive.
 func (c *coming) result(p replay.Pending) result {
-	m := c.after.Of(p.Machine)
+	m := c.v.Of(p.Machine)
 	kind := m.Kind().Model()
 	switch fault := m.Fault(); {
-	case p.Held, p.Known() && p.Due < c.at, kind == catalog.Heartbeat, kind == catalog.Replication:
+	case p.Held, p.Known() && p.Due < c.v.Now(), kind == catalog.Heartbeat, kind == catalog.Replication:
 		return result{}
 	case catalog.IsMessage(kind):
 		return c.arrival(m, p.Known())
 	case fault.Verb == catalog.FaultFails:
-		return result{what: c.operation(changeNow(m), false) + " fails"}
+		return result{what: operationWords(c.v, m, false) + " fails"}
 	case fault.Verb == catalog.FaultCrashes:
 		return result{what: m.Node() + " crashes"}
 	}
@@ -64,7 +64,7 @@ func (c *coming) stored(m replay.MachineView) result {
 // known. In a simulated network, others do not arrive.
 func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	from, to := ends(m)
-	if m.StateName() == catalog.Delivered || !isDue && c.simulated() || c.getsNoAnswer(m) || c.isBehind(m) {
+	if m.StateName() == catalog.Delivered || !isDue && simulated(c.v) || c.getsNoAnswer(m) || c.isBehind(m) {
 		return result{}
 	}
 	if m.StateName() == catalog.Answered {
@@ -80,7 +80,7 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 		if ok {
 			return result{entriesAre(first, last, "reaches", "reach"), []string{to}, false}
 		}
-		if commit := m.Number(catalog.AttrCommit); commit > c.after.Node(to).Commit {
+		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
 			return result{what: to + " hears that entries up to " + itoa(commit) + " are committed"}
 		}
 		what = from + "'s AppendEntries"
@@ -98,11 +98,11 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 
 // isOnOldPipeline reports whether a request is on a connection to an earlier life of its receiver.
 func (c *coming) isOnOldPipeline(m replay.MachineView, to string) bool {
-	life := c.after.Newest(catalog.Node, to)
+	life := c.v.Newest(catalog.Node, to)
 	if m.Number(catalog.AttrPipelined) == 0 || !life.Known() {
 		return false
 	}
-	for r := range c.after.Recent(catalog.Replication, m.Node(), replay.NodesMax) {
+	for r := range c.v.Recent(catalog.Replication, m.Node(), replay.NodesMax) {
 		if r.Subject() == m.Subject() {
 			return r.StateName() == catalog.Pipelining && r.Since() < life.Born()
 		}
@@ -118,22 +118,22 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 	} else if astray {
 		to = d.Reaches
 	}
-	receiver := c.after.Node(to)
+	receiver := c.v.Node(to)
 	if m.StateName() == catalog.Answered && m.Outlives() {
 		return true
 	} else if m.StateName() == catalog.Answered {
 		from, to = to, from
-	} else if !receiver.Up && (receiver.Life > 0 || c.simulated()) || c.isOnOldPipeline(m, to) {
+	} else if !receiver.Up && (receiver.Life > 0 || simulated(c.v)) || c.isOnOldPipeline(m, to) {
 		return true
 	}
-	_, lost := c.after.Lost(m.Machine)
-	return lost || c.after.IsCut(from, to)
+	_, lost := c.v.Lost(m.Machine)
+	return lost || c.v.IsCut(from, to)
 }
 
 // isBehind reports whether an earlier request on the pipeline has no answer yet. Requests arrive one
 // by one, and so do their answers.
 func (c *coming) isBehind(m replay.MachineView) bool {
-	before := c.previous(changeNow(m))
+	before := previousRequest(c.v, m)
 	return m.Number(catalog.AttrPipelined) != 0 && before.Known() && before.Open()
 }
 
@@ -141,7 +141,7 @@ func (c *coming) isBehind(m replay.MachineView) bool {
 func (c *coming) answer(m replay.MachineView) result {
 	from, to := ends(m)
 	state := ""
-	if handled := facts.EffectAs(c.after, m, catalog.ArrivesAs); handled.Known() {
+	if handled := facts.EffectAs(c.v, m, catalog.ArrivesAs); handled.Known() {
 		state = handled.StateName()
 	}
 	first, last, ok := carried(m)

@@ -49,7 +49,7 @@ func (s *scene) describeLostElection(c *change) {
 	lost := ""
 	s.find(catalog.Election, c.node, catalog.Lost, func(e *change) {
 		e.described = true
-		lost = s.whyLost(e)
+		lost = whyLost(s.after, e)
 	})
 	s.say(rankRole, stepsDown(s.before, c.node), s.whyFollows(c.node), lost)
 }
@@ -76,7 +76,7 @@ func (s *scene) describeSilence(leader string, all []facts.Silence) {
 	failed := ""
 	for _, x := range all {
 		least := ""
-		if s.isFailedContact(leader, x.Peer, x.For) {
+		if isFailedContact(s.after, leader, x.Peer, x.For) {
 			least, failed = "at least ", ". The real silence is longer, because raft mistook a failed request for an answer"
 		}
 		silent = append(silent, "from "+human.Clip(x.Peer, labelMax)+" for "+least+x.For.Round(time.Millisecond).String())
@@ -88,13 +88,13 @@ func (s *scene) describeSilence(leader string, all []facts.Silence) {
 
 // isFailedContact reports whether raft's last contact with the peer was a failed request on a
 // pipeline. Raft counts it as contact, because pipelineDecode does not look at the error.
-func (s *scene) isFailedContact(leader, peer string, silence time.Duration) bool {
+func isFailedContact(v replay.View, leader, peer string, silence time.Duration) bool {
 	const back, near = 256, time.Millisecond
-	for m := range s.after.Recent(catalog.AppendRPC, leader, back) {
+	for m := range v.Recent(catalog.AppendRPC, leader, back) {
 		if _, to := ends(m); to != peer || m.StateName() != catalog.Failed || m.Number(catalog.AttrPipelined) == 0 {
 			continue
 		}
-		if ago := time.Duration(s.at - m.Since()); (ago - silence).Abs() < near {
+		if ago := time.Duration(v.Now() - m.Since()); (ago - silence).Abs() < near {
 			return true
 		}
 	}
@@ -117,8 +117,8 @@ func (s *scene) notDue(leader string, silence time.Duration) string {
 }
 
 // awaitsLeader says how long a node that has just started waits for a leader.
-func (s *scene) awaitsLeader(node string) string {
-	if !s.after.Quorum(node).HasVote() {
+func awaitsLeader(v replay.View, node string) string {
+	if !v.Quorum(node).HasVote() {
 		return "waits for a leader: it is not a voter, so it starts no election"
 	}
 	return "waits for a leader until its HeartbeatTimeout expires"

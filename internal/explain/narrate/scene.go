@@ -173,11 +173,11 @@ func (s *scene) markEntries(node, state string) (indexes []uint64) {
 	return indexes
 }
 
-// cause returns the first machine that caused m in a role.
-func (s *scene) cause(m replay.MachineView, role string) replay.MachineView {
+// causeIn returns the first machine that caused m in a role.
+func causeIn(v replay.View, m replay.MachineView, role string) replay.MachineView {
 	for _, l := range m.Causes() {
 		if l.Role == role && l.Machine != nil {
-			return s.after.Of(l.Machine)
+			return v.Of(l.Machine)
 		}
 	}
 	return replay.MachineView{}
@@ -201,12 +201,12 @@ func (s *scene) logged(node, begins string) bool {
 	return slices.ContainsFunc(s.events, func(e sm.Event) bool { return e.Type == sm.Log && e.Node == node && strings.HasPrefix(e.Text, begins) })
 }
 
-// voters returns how many voters the node's configuration has.
-func (s *scene) voters(node string) int { return len(s.after.Voters(node)) }
+// voterCount returns how many voters the node's configuration has.
+func voterCount(v replay.View, node string) int { return len(v.Voters(node)) }
 
-// counted returns those of the leader and its peers that have a vote.
-func (s *scene) counted(leader string, peers []string) (who []string) {
-	voters := s.after.Voters(leader)
+// countedVoters returns those of the leader and its peers that have a vote.
+func countedVoters(v replay.View, leader string, peers []string) (who []string) {
+	voters := v.Voters(leader)
 	for _, name := range append([]string{leader}, peers...) {
 		if slices.Contains(voters, name) {
 			who = append(who, name)
@@ -215,23 +215,23 @@ func (s *scene) counted(leader string, peers []string) (who []string) {
 	return who
 }
 
-// in is " (done in 3.141ms)", or "" if the time is not known.
-func (s *scene) in(word string, due sm.Time) string {
-	if due <= s.at {
+// timeUntil is " (done in 3.141ms)", or "" if the time is not known.
+func timeUntil(v replay.View, word string, due sm.Time) string {
+	if due <= v.Now() {
 		return ""
 	}
-	return " (" + word + " in " + human.Exact(due-s.at) + ")"
+	return " (" + word + " in " + human.Exact(due-v.Now()) + ")"
 }
 
 // simulated reports whether the network was simulated. Every message that will arrive then has an
 // arrival time.
-func (s *scene) simulated() bool {
-	_, ok := recorded.Cluster(s.t)
+func simulated(v replay.View) bool {
+	_, ok := recorded.Cluster(v.Timeline())
 	return ok
 }
 
 // simulatedDisks reports whether a crash leaves nothing of an unfinished disk operation.
-func (s *scene) simulatedDisks() bool { return s.simulated() && !s.t.WallClock() }
+func simulatedDisks(v replay.View) bool { return simulated(v) && !v.Timeline().WallClock() }
 
 // markChange marks the change of a machine, unless it is done or failed.
 func (s *scene) markChange(m replay.MachineView) {

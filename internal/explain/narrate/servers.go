@@ -237,7 +237,7 @@ func (s *scene) describeProposals() {
 	s.find(catalog.Exec, "", catalog.Proposed, func(c *change) {
 		c.described = true
 		waits := ""
-		if busy := s.busy(c.node); s.markApply(c, catalog.Proposes) && busy != "" {
+		if busy := busyWith(s.after, c.node); s.markApply(c, catalog.Proposes) && busy != "" {
 			waits = ". It has to wait, because raft is still " + busy
 		}
 		if !c.m.Inferred() {

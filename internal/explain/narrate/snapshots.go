@@ -20,9 +20,9 @@ func covering(m replay.MachineView) string {
 
 // isPartOfInstall reports whether m is a step of installing a leader's snapshot. Raft's main
 // goroutine waits for these.
-func (s *scene) isPartOfInstall(m replay.MachineView) bool {
-	return m.Text(catalog.AttrWhy) == catalog.WhyInstall || m.Kind().Model() == catalog.Compact && s.cause(m, catalog.CompactsBy).Known() &&
-		s.cause(m, catalog.CompactsBy).Kind().Model() == catalog.Install
+func isPartOfInstall(v replay.View, m replay.MachineView) bool {
+	return m.Text(catalog.AttrWhy) == catalog.WhyInstall || m.Kind().Model() == catalog.Compact && causeIn(v, m, catalog.CompactsBy).Known() &&
+		causeIn(v, m, catalog.CompactsBy).Kind().Model() == catalog.Install
 }
 
 // describeSnapshots describes snapshots that are written, installed or restored.
@@ -36,12 +36,12 @@ func (s *scene) describeSnapshots() {
 			s.say(rankDiskDone, c.node, " has its ", covering(c.m), " on its disk")
 		case c.entered(catalog.Failed):
 			s.describeNoSnapshot(c)
-		case c.born && !s.isWritten(c) && s.t.Joined():
+		case c.born && !isWritten(c) && s.t.Joined():
 			s.say(rankDiskBegun, callsSnapshot(c.node))
-		case c.born && !s.isWritten(c):
+		case c.born && !isWritten(c):
 			s.say(rankUser, "the user asks ", c.node, " for a snapshot of its state machine")
 		case c.born:
-			s.say(rankDiskBegun, s.whySnapshot(c), s.heldOrQueued(c))
+			s.say(rankDiskBegun, whySnapshot(s.after, c), s.heldOrQueued(c))
 		case c.began(false):
 			s.say(rankDiskBegun, c.node, " writes its ", covering(c.m), " to its disk", s.heldOrQueued(c))
 		default:
@@ -52,7 +52,7 @@ func (s *scene) describeSnapshots() {
 		c.described = true
 		switch {
 		case c.entered(catalog.Done):
-			s.say(rankApplied, c.node, " has restored its ", covering(c.m), s.replacedEntries(c), s.waitsForLeader(c))
+			s.say(rankApplied, c.node, " has restored its ", covering(c.m), s.replacedEntries(c), waitsForLeader(s.after, c))
 		case c.entered(catalog.Failed):
 			s.say(rankDiskDone, c.node, cannot(c, "restore", "restored", "its "+covering(c.m)), because(c))
 		case c.born:
@@ -64,19 +64,19 @@ func (s *scene) describeSnapshots() {
 }
 
 // waitsForLeader says what a node does after it has restored its own snapshot.
-func (s *scene) waitsForLeader(c *change) string {
-	if s.isPartOfInstall(c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup || !s.after.Node(c.node).Up {
+func waitsForLeader(v replay.View, c *change) string {
+	if isPartOfInstall(v, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup || !v.Node(c.node).Up {
 		return ""
 	}
-	return "; it " + s.awaitsLeader(c.node)
+	return "; it " + awaitsLeader(v, c.node)
 }
 
-func (s *scene) whySnapshot(c *change) string {
+func whySnapshot(v replay.View, c *change) string {
 	switch c.text(catalog.AttrWhy) {
 	case catalog.WhyBackup:
 		return c.node + " writes the backup to its disk, as its " + covering(c.m)
 	case catalog.WhyInstall:
-		return c.node + " writes " + senderOf(s.cause(c.m, catalog.Writes)) + covering(c.m) + " to its own disk"
+		return c.node + " writes " + senderOf(causeIn(v, c.m, catalog.Writes)) + covering(c.m) + " to its own disk"
 	}
 	if c.text(catalog.AttrWhy) == catalog.WhyAsked {
 		return c.node + " takes the snapshot that it was asked for: it writes its " + covering(c.m) + " to its disk"
@@ -93,7 +93,7 @@ func senderOf(m replay.MachineView) string {
 }
 
 func (s *scene) describeNoSnapshot(c *change) {
-	if !s.isWritten(c) {
+	if !isWritten(c) {
 		m, _ := c.moveTo(catalog.Failed)
 		why, next := because(c), ""
 		if means := replay.Refusal(m.reason); means != "" {
@@ -106,14 +106,14 @@ func (s *scene) describeNoSnapshot(c *change) {
 		return
 	}
 	what := "; its log is not compacted"
-	if s.isPartOfInstall(c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup {
+	if isPartOfInstall(s.after, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup {
 		what = ""
 	}
 	s.say(rankDiskDone, c.node, cannot(c, "write", "written", "its "+covering(c.m)+" to its disk"), because(c), what)
 }
 
 // isWritten reports whether raft began to write the snapshot.
-func (s *scene) isWritten(c *change) bool { return c.num(catalog.AttrIndex) > 0 }
+func isWritten(c *change) bool { return c.num(catalog.AttrIndex) > 0 }
 
 // replacedEntries names the log entries that an installed snapshot replaces.
 func (s *scene) replacedEntries(c *change) string {
@@ -128,7 +128,7 @@ func (s *scene) replacedEntries(c *change) string {
 func (s *scene) describeInstall(c *change) {
 	c.described = true
 	from, to := ends(c.m)
-	call := s.cause(c.m, catalog.ArrivesAs)
+	call := causeIn(s.after, c.m, catalog.ArrivesAs)
 	s.markChange(call)
 	what := from + "'s " + covering(c.m)
 	if isCopy(c.m) {
@@ -137,7 +137,7 @@ func (s *scene) describeInstall(c *change) {
 	switch {
 	case c.entered(catalog.Done):
 		s.mark(catalog.Compact, to, catalog.Done)
-		s.say(rankCommit, to, " has installed ", what, ": its log continues after that", s.keptEntries(c), s.answerLost(c, call))
+		s.say(rankCommit, to, " has installed ", what, ": its log continues after that", keptEntries(c), s.answerLost(c, call))
 	case c.entered(catalog.Rejected):
 		s.say(rankRejection, to, " refuses ", what, ": ", s.refusal(c, call), s.answerLost(c, call))
 	case c.entered(catalog.Failed):
@@ -147,12 +147,12 @@ func (s *scene) describeInstall(c *change) {
 	case c.entered(catalog.Processing):
 		s.describeInstallBegins(c, what)
 	default:
-		s.say(rankArrived, what, " arrives at ", to, s.whyWaiting(to))
+		s.say(rankArrived, what, " arrives at ", to, whyWaiting(s.after, to))
 	}
 }
 
 // keptEntries names the entries that stay on disk after a snapshot is installed.
-func (s *scene) keptEntries(c *change) string {
+func keptEntries(c *change) string {
 	kept := c.text(catalog.AttrKept)
 	r, ok := catalog.ParseRange(kept)
 	if !ok {
@@ -168,7 +168,7 @@ func (s *scene) keptEntries(c *change) string {
 func (s *scene) describeInstallBegins(c *change, what string) {
 	_, to := ends(c.m)
 	f := s.first(catalog.Snapshot, to, "")
-	if f == nil || !f.born || !s.isPartOfInstall(f.m) {
+	if f == nil || !f.born || !isPartOfInstall(s.after, f.m) {
 		s.describeNewTerm(c)
 		return
 	}
@@ -194,7 +194,7 @@ func (s *scene) describeInstallRPCs() {
 		case c.entered(catalog.Failed):
 			s.describeNotInstalled(c)
 		case c.born:
-			s.say(rankSent, from, " sends its ", covering(c.m), " to ", to, ": ", whySnapshotSent(s.after, from, to), s.sentInVain(c), s.withFault(c, false))
+			s.say(rankSent, from, " sends its ", covering(c.m), " to ", to, ": ", whySnapshotSent(s.after, from, to), sentInVain(s.after, c), s.withFault(c, false))
 		case c.entered(catalog.Delivered):
 			s.say(rankArrived, from, "'s ", covering(c.m), " has reached ", to)
 		default:
@@ -214,7 +214,7 @@ func (s *scene) describeInstallRPCs() {
 		case c.entered(catalog.Failed):
 			s.say(rankArrived, s.unanswered(c, "its request to begin an election"))
 		case c.born:
-			s.say(rankSent, from, " asks ", to, " to begin an election immediately (TimeoutNow)", s.sentInVain(c), s.withFault(c, false))
+			s.say(rankSent, from, " asks ", to, " to begin an election immediately (TimeoutNow)", sentInVain(s.after, c), s.withFault(c, false))
 		default:
 			s.say(rankArrived, from, "'s TimeoutNow is at ", to, s.withFault(c, true))
 		}
@@ -256,12 +256,12 @@ func whySnapshotSent(v replay.View, leader, peer string) string {
 	return leader + "'s log lacks an entry that it needs to bring " + peer + " up to date"
 }
 
-func (s *scene) sentInVain(c *change) string {
-	if !s.willBeLost(c) {
+func sentInVain(v replay.View, c *change) string {
+	if !willBeLost(v, c) {
 		return ""
 	}
 	_, to := ends(c.m)
-	return s.cutOff(c.node, []string{to})
+	return cutOffWords(c.node, []string{to})
 }
 
 func (s *scene) describeNotInstalled(c *change) {

@@ -14,7 +14,7 @@ import (
 
 // waits says what raft is waiting for while no operation is pending that would be worth a line.
 func (c *coming) waits(pending []replay.Pending, held bool) {
-	if !c.after.Timeline().HasRoles() {
+	if !c.v.Timeline().HasRoles() {
 		return
 	}
 	before := len(c.out)
@@ -26,7 +26,7 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 	c.leases()
 	c.retries(pending)
 	c.elections()
-	if n := c.after.RunningClients(); n > 0 {
+	if n := c.v.RunningClients(); n > 0 {
 		c.say(nil, human.Pick(n, "the client", "one of the clients"), " in the background sends its next request")
 	}
 	if len(c.out) == before && !held {
@@ -37,12 +37,12 @@ func (c *coming) waits(pending []replay.Pending, held bool) {
 // executing names the newest writes that a node executes. How long that takes is not known.
 func (c *coming) executing() {
 	const back = 8
-	for _, m := range slices.Backward(slices.Collect(c.after.Recent(catalog.Exec, "", back))) {
+	for _, m := range slices.Backward(slices.Collect(c.v.Recent(catalog.Exec, "", back))) {
 		if m.Open() && m.StateName() == catalog.Start {
 			c.say(m.Machine, m.Node(), " has executed ", human.Clip(m.Label(), labelMax))
 		}
 	}
-	if m := c.after.Newest(catalog.Read, ""); m.Known() && m.Open() && m.StateName() == catalog.Verifying {
+	if m := c.v.Newest(catalog.Read, ""); m.Known() && m.Open() && m.StateName() == catalog.Verifying {
 		c.say(m.Machine, "a majority confirms that ", m.Node(), " leads")
 	}
 }
@@ -50,8 +50,8 @@ func (c *coming) executing() {
 // news says what a leader will tell its followers: its newest entries, or what is committed. For the
 // latter, it waits one to two CommitTimeouts.
 func (c *coming) news(pending []replay.Pending) {
-	name := c.after.Leader()
-	leader := c.after.Node(name)
+	name := c.v.Leader()
+	leader := c.v.Node(name)
 	waits := map[string]bool{} // for an answer of the peer, or for the next try
 	for _, p := range pending {
 		if _, peer, ok := p.Machine.Ends(); ok && p.Node == name {
@@ -59,15 +59,15 @@ func (c *coming) news(pending []replay.Pending) {
 		}
 	}
 	last := leader.Last
-	if log := c.after.LogSpan(name); log.Stored < log.Last { // a leader only sends what is on its disk
+	if log := c.v.LogSpan(name); log.Stored < log.Last { // a leader only sends what is on its disk
 		last = log.Stored
 	}
 	var behind, untold []string
 	next := last + 1
-	for _, peer := range c.after.Nodes() {
-		p := c.after.Progress(name, peer)
-		switch n := c.after.Node(peer); {
-		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.after, name, peer), waits[peer], c.after.Suffrage(peer) == replay.Outside:
+	for _, peer := range c.v.Nodes() {
+		p := c.v.Progress(name, peer)
+		switch n := c.v.Node(peer); {
+		case peer == name, !n.Up, n.Frozen, p.Next == 0, !facts.HearsLeader(c.v, name, peer), waits[peer], c.v.Suffrage(peer) == replay.Outside:
 		case p.Next <= last:
 			behind, next = append(behind, peer), min(next, p.Next)
 		case n.Commit < leader.Commit:
@@ -84,9 +84,9 @@ func (c *coming) news(pending []replay.Pending) {
 
 // unknownDisks names disk operations that take an unknown time, as in recordings of real nodes.
 func (c *coming) unknownDisks() {
-	for _, node := range c.after.Nodes() {
+	for _, node := range c.v.Nodes() {
 		for _, kind := range catalog.DiskKinds() {
-			if m := c.after.Newest(kind, node); m.Known() && m.Open() && m.Due() == 0 {
+			if m := c.v.Newest(kind, node); m.Known() && m.Open() && m.Due() == 0 {
 				c.add(0, m.Machine, c.done(m))
 			}
 		}
@@ -97,12 +97,12 @@ func (c *coming) unknownDisks() {
 // shortens this wait, which is up to 10.24 s (replication.go, failureWait and maxFailureScale).
 func (c *coming) retries(pending []replay.Pending) {
 	for _, p := range pending {
-		m := c.after.Of(p.Machine)
+		m := c.v.Of(p.Machine)
 		leader, peer := ends(m)
-		if m.Kind().Model() != catalog.Replication || p.Due < c.at {
+		if m.Kind().Model() != catalog.Replication || p.Due < c.v.Now() {
 			continue
 		}
-		if m.StateName() == catalog.Ending && isRemoved(c.after, m) {
+		if m.StateName() == catalog.Ending && isRemoved(c.v, m) {
 			c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " at the latest, to tell it that it was removed"})
 		}
 		if m.StateName() != catalog.Backoff {
@@ -115,14 +115,14 @@ func (c *coming) retries(pending []replay.Pending) {
 		c.add(p.Due, p.Machine, result{what: leader + " retries " + peer + " at the latest" + grows})
 	}
 	for _, p := range pending {
-		m := c.after.Of(p.Machine)
+		m := c.v.Of(p.Machine)
 		if kind := m.Kind().Model(); (kind == catalog.AppendRPC || kind == catalog.InstallRPC) && c.getsNoAnswer(m) {
 			leader, peer := ends(m)
 			c.add(0, p.Machine, result{leader + " gets no answer from", []string{peer}, false})
 		}
 	}
-	for _, peer := range c.after.Nodes() {
-		if w, ok := c.after.Waits(peer); ok && w.Stuck {
+	for _, peer := range c.v.Nodes() {
+		if w, ok := c.v.Waits(peer); ok && w.Stuck {
 			c.say(w.Replication, w.Leader, " sends ", peer, " no more entries until it loses the leadership (a deadlock in hashicorp/raft)")
 		}
 	}
@@ -138,20 +138,20 @@ const (
 func (c *coming) elections() {
 	var silent []string
 	campaigns := false
-	for _, name := range c.after.Nodes() {
-		n := c.after.Node(name)
+	for _, name := range c.v.Nodes() {
+		n := c.v.Node(name)
 		switch {
-		case !n.Up, n.Frozen, !c.after.Quorum(name).HasVote(), c.after.Restoring(name).Known():
+		case !n.Up, n.Frozen, !c.v.Quorum(name).HasVote(), c.v.Restoring(name).Known():
 		case n.Role == catalog.Candidate:
 			campaigns = true
-			c.say(c.after.Newest(catalog.Election, name).Machine, name, " starts another election if it gets no majority")
-		case n.Role == catalog.Follower && !facts.HearsLeader(c.after, n.Leader, name) && !facts.HearsLeader(c.after, c.after.NewestLeader(), name):
+			c.say(c.v.Newest(catalog.Election, name).Machine, name, " starts another election if it gets no majority")
+		case n.Role == catalog.Follower && !facts.HearsLeader(c.v, n.Leader, name) && !facts.HearsLeader(c.v, c.v.NewestLeader(), name):
 			silent = append(silent, name)
 		}
 	}
 	if len(silent) > 0 && !campaigns {
 		scaled := ""
-		if factor := c.after.Newest(catalog.Node, silent[0]).Text(catalog.AttrTimeouts); factor != "" && len(silent) == 1 {
+		if factor := c.v.Newest(catalog.Node, silent[0]).Text(catalog.AttrTimeouts); factor != "" && len(silent) == 1 {
 			scaled = ". Its timeouts are " + human.Clip(factor, labelMax)
 		}
 		c.say(nil, strings.Replace(list(silent), " and ", " or ", 1), " starts an election, because it hears from no leader", scaled)
@@ -160,12 +160,12 @@ func (c *coming) elections() {
 
 // leases names the leaders that cannot reach a majority.
 func (c *coming) leases() {
-	for _, name := range c.after.Nodes() {
-		if n, q := c.after.Node(name), c.after.Quorum(name); !n.Up || n.Frozen || n.Stopping || n.Role != catalog.Leader || q.Majority(q.Reaches) {
+	for _, name := range c.v.Nodes() {
+		if n, q := c.v.Node(name), c.v.Quorum(name); !n.Up || n.Frozen || n.Stopping || n.Role != catalog.Leader || q.Majority(q.Reaches) {
 			continue
 		}
 		// Only the main goroutine checks the lease.
-		if op := cmp.Or(facts.BlockerOf(c.after, name).Root, facts.BlockingApply(c.after, name)); !facts.FaultOn(op).Held() {
+		if op := cmp.Or(facts.BlockerOf(c.v, name).Root, facts.BlockingApply(c.v, name)); !facts.FaultOn(op).Held() {
 			c.say(nil, name, " steps down, because it reaches no majority")
 		}
 	}
@@ -173,14 +173,14 @@ func (c *coming) leases() {
 
 // heartbeats is the last resort: nothing but heartbeats will happen.
 func (c *coming) heartbeats() {
-	leader := c.after.Leader()
-	r := c.after.Newest(catalog.Replication, leader)
+	leader := c.v.Leader()
+	r := c.v.Newest(catalog.Replication, leader)
 	switch {
-	case len(c.after.Nodes()) == 0:
+	case len(c.v.Nodes()) == 0:
 		c.say(nil, "nothing: no node has started")
-	case !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up }):
+	case !slices.ContainsFunc(c.v.Nodes(), func(name string) bool { return c.v.Node(name).Up }):
 		c.say(nil, "nothing: all nodes are down")
-	case c.after.NewestLeader() == "" && !slices.ContainsFunc(c.after.Nodes(), func(name string) bool { return c.after.Node(name).Up && c.after.Quorum(name).HasVote() }):
+	case c.v.NewestLeader() == "" && !slices.ContainsFunc(c.v.Nodes(), func(name string) bool { return c.v.Node(name).Up && c.v.Quorum(name).HasVote() }):
 		c.say(nil, "no election: no running node has a vote")
 	case leader == "" || !r.Known() || r.Number(catalog.AttrHeartbeatEvery) == 0:
 		c.say(nil, "only heartbeats and timers")

@@ -15,7 +15,7 @@ func (s *scene) describeTruncations() {
 			s.describeStandaloneTruncation(c)
 			return
 		}
-		request := s.cause(c.m, catalog.TruncatesBy)
+		request := causeIn(s.after, c.m, catalog.TruncatesBy)
 		leader := "its leader"
 		if request.Known() {
 			leader, _ = ends(request)
@@ -23,7 +23,7 @@ func (s *scene) describeTruncations() {
 		what := entriesOf(c.m.Subject())
 		switch {
 		case c.entered(catalog.Done):
-			s.say(rankTruncation, truncated(c.m), ", to make room for ", leader, "'s", s.describeLoss(c.m), s.releasedBarrier(c.m))
+			s.say(rankTruncation, truncated(c.m), ", to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
 			s.mark(catalog.Entry, c.node, catalog.Truncated)
 		case c.entered(catalog.Failed) && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
 		case c.entered(catalog.Failed):
@@ -31,17 +31,17 @@ func (s *scene) describeTruncations() {
 		case c.born:
 			s.find(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
 				f.described = true
-				s.markChange(s.cause(f.m, catalog.ArrivesAs))
+				s.markChange(causeIn(s.after, f.m, catalog.ArrivesAs))
 			})
 			if b := s.barrier(c.m); b != nil {
-				s.describeBackgroundTruncation(c, b, s.conflict(c.m, request, leader), leader)
+				s.describeBackgroundTruncation(c, b, conflict(s.before, s.after, c.m, request, leader), leader)
 				return
 			}
 			begins, then := ": it begins to truncate its ", ", and only then stores "
 			if !c.entered(catalog.Deleting) {
 				begins, then = ": it will truncate its ", ", and only then store "
 			}
-			s.say(rankTruncation, c.node, s.conflict(c.m, request, leader), begins, what, then, leader, "'s", s.heldOrQueued(c))
+			s.say(rankTruncation, c.node, conflict(s.before, s.after, c.m, request, leader), begins, what, then, leader, "'s", s.heldOrQueued(c))
 		case c.entered(catalog.Deleting):
 			s.say(rankTruncation, s.diskBegins(c), "truncate ", what)
 		}
@@ -53,18 +53,18 @@ func truncated(m replay.MachineView) string {
 }
 
 // conflict says why a follower truncates its log.
-func (s *scene) conflict(truncate, request replay.MachineView, leader string) string {
+func conflict(before, after replay.View, truncate, request replay.MachineView, leader string) string {
 	at, _, ok := truncate.Range()
 	if !ok || !request.Known() {
 		return "'s log conflicts with that of " + leader
 	}
 	own := uint64(0)
-	for _, m := range s.before.LogBetween(truncate.Node(), at, at) {
+	for _, m := range before.LogBetween(truncate.Node(), at, at) {
 		own, _, _ = m.Position()
 	}
 	theirs := uint64(0)
-	if call := s.cause(request, catalog.ArrivesAs); call.Known() {
-		theirs = s.sentTerm(call, at)
+	if call := causeIn(after, request, catalog.ArrivesAs); call.Known() {
+		theirs = sentTerm(call, at)
 	}
 	if own == 0 || theirs == 0 {
 		return "'s entry " + itoa(at) + " is of another term than " + leader + "'s"
@@ -73,7 +73,7 @@ func (s *scene) conflict(truncate, request replay.MachineView, leader string) st
 }
 
 // sentTerm returns the term of an entry in a request, or 0 if the events do not say.
-func (s *scene) sentTerm(call replay.MachineView, at uint64) uint64 {
+func sentTerm(call replay.MachineView, at uint64) uint64 {
 	for _, l := range call.Causes() {
 		if l.Machine == nil {
 			continue
@@ -86,8 +86,8 @@ func (s *scene) sentTerm(call replay.MachineView, at uint64) uint64 {
 }
 
 // describeLoss names the client writes that no log has after the truncation.
-func (s *scene) describeLoss(truncate replay.MachineView) string {
-	names, many := lostWrites(s.after, truncate, called)
+func describeLoss(v replay.View, truncate replay.MachineView) string {
+	names, many := lostWrites(v, truncate, called)
 	if names == "" {
 		return ""
 	}

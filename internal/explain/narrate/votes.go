@@ -13,7 +13,7 @@ func (s *scene) describeVotes() {
 	s.find(catalog.Vote, "", "", func(c *change) {
 		c.described = true
 		from, to := ends(c.m)
-		call := s.cause(c.m, catalog.ArrivesAs)
+		call := causeIn(s.after, c.m, catalog.ArrivesAs)
 		s.markChange(call)
 		vote := "vote"
 		if isPreVote(c.m) {
@@ -25,13 +25,13 @@ func (s *scene) describeVotes() {
 			s.say(rankVote, s.whyGranted(c, vote), s.answerLost(c, call))
 		case c.entered(catalog.Rejected):
 			s.mark(catalog.Meta, to, catalog.Done)
-			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", itoa(c.num(catalog.AttrTerm)), ": ", s.denial(c.m), s.answerLost(c, call))
+			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", itoa(c.num(catalog.AttrTerm)), ": ", denialOf(s.after, c.m), s.answerLost(c, call))
 		case c.entered(catalog.Failed):
 			s.say(rankVote, to, " does not answer ", from, "'s ", vote, " request", because(c))
 		case c.entered(catalog.Processing):
 			s.describeVoteWrite(c, vote)
 		default:
-			s.say(rankArrived, from, "'s ", vote, " request for term ", itoa(c.num(catalog.AttrTerm)), " arrives at ", to, s.whyWaiting(to))
+			s.say(rankArrived, from, "'s ", vote, " request for term ", itoa(c.num(catalog.AttrTerm)), " arrives at ", to, whyWaiting(s.after, to))
 		}
 	})
 }
@@ -59,7 +59,7 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 	if text := s.withFault(c, true); text != "" {
 		return text
 	}
-	if m.due == 0 && s.simulated() && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
+	if m.due == 0 && simulated(s.after) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
 		_, to := ends(call)
 		return " (the link back from " + to + " is cut: the answer will not arrive)"
 	}
@@ -102,7 +102,7 @@ func (s *scene) whyGranted(c *change, vote string) string {
 	if vote == "pre-vote" {
 		return to + " would vote for " + from + " in term " + term + ": it knows no other leader" + logs
 	}
-	return to + " votes for " + from + " in term " + term + ", now that its vote is on disk. " + noLeader(c, s.otherVote(to, from, c.num(catalog.AttrTerm))) + logs
+	return to + " votes for " + from + " in term " + term + ", now that its vote is on disk. " + noLeader(c, otherVote(s.after, to, from, c.num(catalog.AttrTerm))) + logs
 }
 
 // noLeader says why the voter may vote although it may know a leader, and continues with otherVote.
@@ -116,10 +116,10 @@ func noLeader(c *change, otherVote string) string {
 
 // otherVote says that the node gave no other vote in the term. It also detects one that was lost
 // from the disk, which is all that raft looks at.
-func (s *scene) otherVote(node, candidate string, term uint64) string {
+func otherVote(v replay.View, node, candidate string, term uint64) string {
 	const back = 16
 	who := ""
-	for m := range s.after.Recent(catalog.Meta, node, back) {
+	for m := range v.Recent(catalog.Meta, node, back) {
 		label := catalog.ParseLabel(m.Label())
 		if label.Form == catalog.LabelVoteFor && m.StateName() == catalog.Done {
 			who = label.Text
@@ -139,10 +139,10 @@ func remembered(n replay.NodeState) (index, term uint64) {
 	return n.Last, n.LastTerm
 }
 
-func (s *scene) denial(vote replay.MachineView) string {
+func denialOf(v replay.View, vote replay.MachineView) string {
 	from, to := ends(vote)
 	reason := vote.Text(catalog.AttrReason)
-	then := s.t.AtTime(vote.Since()) // the sender learns of it later
+	then := v.Timeline().AtTime(vote.Since()) // the sender learns of it later
 	last, lastTerm := remembered(then.Node(to))
 	if who, ok := diskVote(vote); ok {
 		return to + "'s disk says that it voted for " + who + " in that term"
@@ -155,7 +155,7 @@ func (s *scene) denial(vote replay.MachineView) string {
 		case to:
 			return to + " is leader itself"
 		}
-		return to + " still follows " + human.Clip(nameOfID(s.t, r.Text), labelMax)
+		return to + " still follows " + human.Clip(nameOfID(v.Timeline(), r.Text), labelMax)
 	case r.Cause == catalog.RejectLastTerm && lastTerm > vote.Number(catalog.AttrLastTerm):
 		return to + "'s log ends with an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
 	case r.Cause == catalog.RejectLastIndex && last > vote.Number(catalog.AttrLastIndex):
@@ -164,7 +164,7 @@ func (s *scene) denial(vote replay.MachineView) string {
 		return to + " is in term " + itoa(r.Term) + " already"
 	case r.Cause == catalog.RejectStoreFailed:
 		why := diskError(r)
-		if write := newest(s.after, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
+		if write := newest(v, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
 			return to + " has written " + savedWords(write) + " to its disk" + butError + why
 		}
 		return to + " must not vote, because it cannot write its vote to its disk" + why
@@ -189,13 +189,13 @@ func (s *scene) describeVoteWrite(c *change, vote string) {
 	s.markNoLeader(to)
 	was, term := s.before.Node(to).Term, c.num(catalog.AttrTerm)
 	if meta.m.Subject() == catalog.KeyCurrentTerm && slices.Contains(s.stepped, to) {
-		s.say(rankArrived, to, s.writes(meta), "that term to its disk before it answers", s.withFault(meta, false))
+		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
 		return
 	}
 	if meta.m.Subject() == catalog.KeyCurrentTerm && term > was {
 		s.say(rankArrived, to, " handles ", from, "'s ", vote, " request: term ", itoa(term), " is new to ", to,
-			", so it", s.writes(meta), "that term to its disk first", s.withFault(meta, false))
+			", so it", writesWords(meta), "that term to its disk first", s.withFault(meta, false))
 		return
 	}
-	s.say(rankArrived, to, " will grant ", from, "'s ", vote, " request once it has written ", s.metaWords(meta.m), " to its disk", s.withFault(meta, false))
+	s.say(rankArrived, to, " will grant ", from, "'s ", vote, " request once it has written ", metaWords(s.after, meta.m), " to its disk", s.withFault(meta, false))
 }

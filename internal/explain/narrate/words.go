@@ -93,9 +93,9 @@ func isSet(m replay.MachineView) bool {
 
 // byTerm names an entry that differs although raft treats it as equal. Raft compares only index
 // and term.
-func (s *scene) byTerm(leader string, first, last uint64, peers ...string) string {
+func byTerm(v replay.View, leader string, first, last uint64, peers ...string) string {
 	for _, peer := range peers {
-		if theirs, own := s.after.SameTermDifference(leader, peer, first, last); own != nil {
+		if theirs, own := v.SameTermDifference(leader, peer, first, last); own != nil {
 			_, index, _ := own.Position()
 			return " by index and term (but entry " + itoa(index) + " is " + human.Clip(own.Label(), labelMax) + " on " + peer +
 				" and " + human.Clip(theirs.Label(), labelMax) + " on " + leader + ")"
