@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -78,11 +79,11 @@ func writeExplained(w io.Writer, v replay.View) error {
 	for i := 0; i < v.Events(); {
 		_, to := narrate.Bounds(t, i)
 		to = max(i+1, min(to, v.Events()))
-		for part := range narrate.Parts(t, i, to) {
+		for part := range instants.Parts(t, i, to) {
 			at := t.Stamp(t.Event(part.From).At)
 			if part.Command {
 				fmt.Fprintf(out, "%s  > %s\n", at, t.Event(part.From).Text)
-			} else if text := narrate.Instant(t, part.From, part.To); text != "" {
+			} else if text := instants.Tell(t, part.From, part.To); text != "" {
 				fmt.Fprintf(out, "%s  %s\n", at, text)
 			}
 		}

@@ -14,7 +14,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/draw"
 	"raftscope/internal/draw/scene"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
@@ -83,7 +83,7 @@ func savePicture(v replay.View, root *replay.Machine, in *runFiles, force bool) 
 	options := draw.Options{File: in.String()}
 	picture := draw.Tree(v, root, options)
 	if moments := report.Moments(v, root); moments != nil {
-		options.Title = narrate.HeadlineOf(v, root).Text
+		options.Title = headlines.Of(v, root).Text
 		picture = draw.Logs(moments, options)
 	}
 	_, err = draw.Save(name, picture, draw.Look{Theme: scene.Light}, force)

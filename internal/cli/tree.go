@@ -9,7 +9,7 @@ import (
 
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 )
 
@@ -62,7 +62,7 @@ func newTree(s streams) *cobra.Command {
 				return err
 			}
 			// A read causes nothing, so its rows cannot show what it has missed.
-			h, why := narrate.Describe(r.view, root, nil)
+			h, why := headlines.Describe(r.view, root, nil)
 			_, err = fmt.Fprintf(s.out, "\n%s\n%s\n", strings.TrimSpace(h.Text+" "+h.More), why)
 			return err
 		},

@@ -7,7 +7,7 @@ import (
 	"raftscope/internal/draw/scene"
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -24,7 +24,7 @@ func Tree(v replay.View, root *replay.Machine, opt Options) *scene.Scene {
 	case root.Born() > 0:
 		note += " Time 0 is " + seconds(root.Born(), 3) + " into the run."
 	}
-	h, why := narrate.Describe(v, root, t.path)
+	h, why := headlines.Describe(v, root, t.path)
 	y := head(t.Scene, opt.title(h), why, note, opt.File)
 	t.top = t.waits(y) + 34
 	t.background()

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/sm"
 )
 
@@ -93,7 +93,7 @@ func (d *Diff) firstSentence(s int) string {
 	for end < v.Events() && t.Event(end).At == t.Event(i).At && t.Event(end).Type != sm.Command {
 		end++
 	}
-	return human.Clip(narrate.Instant(t, i, end), 2*textMax)
+	return human.Clip(instants.Tell(t, i, end), 2*textMax)
 }
 
 func (d *Diff) countEntries(s int) string {

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/explain/summary"
 	"raftscope/internal/testing/servertest"
 	"raftscope/replay"
@@ -194,7 +195,7 @@ func TestSlowSnapshot(t *testing.T) {
 	for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
 		if line := narrate.Notable(run, i); strings.Contains(line, "FSM.Snapshot") {
 			born := run.Machine(run.Event(i).Machine).BornEvent()
-			said = append(said, line, narrate.Instant(run, i, run.EndOfInstant(i)), narrate.Instant(run, born, run.EndOfInstant(born)))
+			said = append(said, line, instants.Tell(run, i, run.EndOfInstant(i)), instants.Tell(run, born, run.EndOfInstant(born)))
 		}
 	}
 	const want = "n1's FSM.Snapshot took 1.50 s"

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -106,7 +107,7 @@ func TestAwaited(t *testing.T) {
 		test.do(p)
 		v := timeline(t, p.Events).View()
 		var got []string
-		for _, m := range narrate.Awaited(v, v.Exec(1).Machine) {
+		for _, m := range headlines.Awaited(v, v.Exec(1).Machine) {
 			got = append(got, m.Name())
 		}
 		if got := strings.Join(got, " "); got != test.want {
@@ -154,8 +155,8 @@ func TestFrugal(t *testing.T) {
 		most float64
 		f    func()
 	}{
-		{"Awaited", 40, func() { narrate.Awaited(v, v.Exec(5000).Machine) }},
-		{"Awaited by a read", 40, func() { narrate.Awaited(v, v.Exec(5001).Machine) }},
+		{"Awaited", 40, func() { headlines.Awaited(v, v.Exec(5000).Machine) }},
+		{"Awaited by a read", 40, func() { headlines.Awaited(v, v.Exec(5001).Machine) }},
 		{"Doing", 2, func() { narrate.Doing(v, "n1") }},
 	} {
 		if got := testing.AllocsPerRun(20, test.f); got > test.most {

@@ -37,16 +37,16 @@ func Brief(v replay.View, i int) string {
 	_, index, _ := m.Position()
 	switch {
 	case v.Timeline().Traced():
-		return tracedMove(v.Timeline().At(v.Timeline().EndOfInstant(i)).Of(m.Machine))
+		return TracedMove(v.Timeline().At(v.Timeline().EndOfInstant(i)).Of(m.Machine))
 	case kind == catalog.Node && state == catalog.Follower && e.Type == sm.Moved && e.From == catalog.NodeLeader:
 		down, _ := facts.StepDownAfter(v, m.Node(), i)
-		return briefNode(m, &e, state) + colon(whyStepsDown(down))
+		return briefNode(m, &e, state) + Colon(WhyStepsDown(down))
 	case kind == catalog.Node:
 		return briefNode(m, &e, state)
 	case catalog.IsCall(kind):
 		return briefCall(m, &e, state)
 	case kind == catalog.Truncate && state == catalog.Done:
-		return m.Node() + " removes its " + span(m)
+		return m.Node() + " removes its " + SpanWords(m)
 	case kind != catalog.Entry || then.Node(m.Node()).Role != catalog.Leader: // what a follower does decides nothing
 	case state == catalog.Stored:
 		return "entry " + itoa(index) + " is on " + m.Node() + "'s disk"
@@ -59,13 +59,13 @@ func Brief(v replay.View, i int) string {
 func briefNode(m replay.MachineView, e *sm.Event, state string) string {
 	switch {
 	case e.Type == sm.Born && m.Life() > 1:
-		return startsAgain(m)
+		return StartsAgain(m)
 	case e.Type == sm.Born:
 		return ""
 	case state == catalog.Leader:
 		return m.Node() + " becomes leader"
-	case endOf(state) != "":
-		return m.Node() + " " + endOf(state)
+	case EndOf(state) != "":
+		return m.Node() + " " + EndOf(state)
 	case m.Kind().StateName(e.From) == catalog.Leader:
 		return m.Node() + " steps down"
 	}
@@ -78,9 +78,9 @@ func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 		return "the client retries on " + m.Node() + ", in attempt " + itoa(m.Number(catalog.AttrAttempt))
 	case e.Type == sm.Born:
 		if m.OnlySize() {
-			return m.Node() + " gets " + called(m)
+			return m.Node() + " gets " + Called(m)
 		}
-		return "a client asks " + m.Node() + " to " + called(m)
+		return "a client asks " + m.Node() + " to " + Called(m)
 	case state == catalog.Done:
 		return "the client is told ok"
 	case state == catalog.Failed:
@@ -96,20 +96,20 @@ func briefNetwork(command grammar.Command) string {
 		if len(c.Left) == 0 {
 			return "the network works again"
 		}
-		return list(c.Left) + " can reach " + list(c.Right) + " again"
+		return List(c.Left) + " can reach " + List(c.Right) + " again"
 	case grammar.Cut:
 		if c.OneWay {
-			return "messages from " + list(c.Left) + " no longer reach " + list(c.Right)
+			return "messages from " + List(c.Left) + " no longer reach " + List(c.Right)
 		}
-		return list(c.Left) + human.Pick(len(c.Left), " is", " are") + " cut off from " + list(c.Right)
+		return List(c.Left) + human.Pick(len(c.Left), " is", " are") + " cut off from " + List(c.Right)
 	}
 	return ""
 }
 
 // briefFault says what a user did to an operation of a disk, a message or a state machine.
 func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
-	from, to := ends(m)
-	if isAnswerInFlight(m) {
+	from, to := Ends(m)
+	if IsAnswerInFlight(m) {
 		from, to = to, from
 	}
 	what, again := m.Node()+"'s disk", " works again"
@@ -129,7 +129,7 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 	case e.Key != catalog.AttrFault:
 		return ""
 	}
-	f, _ := parseFault(e.Text)
+	f, _ := ParseFault(e.Text)
 	switch f.Verb {
 	case catalog.FaultDropped:
 		return what + " is lost"
@@ -138,7 +138,7 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 	case catalog.FaultDuplicated:
 		return what + " arrives twice"
 	case catalog.FaultFails, catalog.FaultFailed:
-		return what + " fails" + colon(f.Error)
+		return what + " fails" + Colon(f.Error)
 	}
 	return ""
 }
@@ -155,11 +155,11 @@ func Absent(v replay.View, node string) string {
 	}
 	var parts []string
 	if cut := nodes[facts.CutOff]; len(cut) > 0 {
-		parts = append(parts, node+" is cut off from "+list(cut))
+		parts = append(parts, node+" is cut off from "+List(cut))
 	}
 	for _, why := range []facts.Absence{facts.Down, facts.Frozen, facts.Misplaced} {
 		if len(nodes[why]) > 0 {
-			parts = append(parts, absentWords(why, node, nodes[why]))
+			parts = append(parts, AbsentWords(why, node, nodes[why]))
 		}
 	}
 	return strings.Join(parts, ". ")

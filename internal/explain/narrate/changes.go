@@ -38,7 +38,7 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	entry := "entry " + itoa(index) + " of term " + replay.TermText(term)
 	switch move, isEntry := entryMoves[m.StateName()], m.Kind().Model() == catalog.Entry; {
 	case e.Type == sm.Abandoned && t.Traced():
-		text = tracedMove(m)
+		text = TracedMove(m)
 	case e.Machine != m.ID() && t.Partial():
 		text = m.Node() + "'s recording begins again, and does not show " + entry
 	case e.Machine != m.ID(): // a new life began

@@ -9,31 +9,14 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// This file has the words for a run that is derived from server logs. Its lines and findings bring their own sentences, as labels.
-
-// derivedInstant returns the notes, and the sentences of the lines with their sources.
-func derivedInstant(t *replay.Timeline, from, to int) string {
-	var all []string
-	for i := from; i < to; i++ {
-		e := t.Event(i)
-		switch m := t.View().Machine(e.Machine); {
-		case e.Type == sm.Note:
-			all = append(all, strings.TrimSuffix(e.Text, "."))
-		case e.Type == sm.Born && m.Known() && m.Kind().Model() == catalog.LoggedLine:
-			all = append(all, derivedLine(m, &e))
-		}
-	}
-	return strings.Join(all, "; ")
-}
-
-// derivedLine describes the birth of a line, or a change of role.
-func derivedLine(m replay.MachineView, e *sm.Event) string {
+// DerivedLine describes the birth of a line, or a change of role.
+func DerivedLine(m replay.MachineView, e *sm.Event) string {
 	switch m.Kind().Model() {
 	case catalog.LoggedLine:
-		return human.Clip(m.Label(), clauseMax) + after(", ", Repeats(m)) + " (" + Source(m) + ")"
+		return human.Clip(m.Label(), ClauseMax) + after(", ", Repeats(m)) + " (" + Source(m) + ")"
 	case catalog.LoggedServer:
 		if e.Type != sm.Born {
-			return serverWords(m)
+			return ServerWords(m)
 		}
 	}
 	return ""
@@ -77,34 +60,8 @@ func derivedLabel(m replay.MachineView) Label {
 	return Label{What: m.Label()}
 }
 
-func derivedFinding(m replay.MachineView) finding {
-	label := human.Clip(m.Label(), clauseMax)
-	switch m.Kind().Model() {
-	case catalog.LoggedServer:
-		return found(serverWords(m), Clock(m.Machine))
-	case catalog.LoggedLine:
-		level, text := m.Logged()
-		return found(label, strings.TrimSpace(Source(m)+" "+level+" "+human.Clip(text, clauseMax)))
-	case catalog.LoggedFinding:
-		return found(label, m.Now().Text(catalog.AttrDetail))
-	case catalog.LoggedElection:
-		return found("The "+label+" "+electionEnds[min(int(m.State()), len(electionEnds)-1)], "")
-	case catalog.LoggedSilence:
-		if !m.Open() {
-			return found(m.Node()+" logs no more failures to reach "+m.Subject(), "")
-		}
-		return found(label, "")
-	}
-	return found(stateDoc(m), "")
-}
-
-var electionEnds = [...]string{
-	catalog.CampaignRunning: "is running", catalog.CampaignWon: "was won", catalog.CampaignLost: "was lost",
-	catalog.CampaignTimeout: "timed out", catalog.CampaignUnknown: "has no end in the log",
-}
-
-// serverWords says which role a server has.
-func serverWords(m replay.MachineView) string {
+// ServerWords says which role a server has.
+func ServerWords(m replay.MachineView) string {
 	term := ""
 	if n := m.Number(catalog.AttrTerm); n > 0 {
 		term = "term " + itoa(n)
@@ -120,29 +77,6 @@ func serverWords(m replay.MachineView) string {
 		return m.Node() + " has stopped"
 	}
 	return "No line shows the role of " + m.Node()
-}
-
-// loggedLeaders says who leads, as far as the logs show.
-func loggedLeaders(v replay.View) finding {
-	leaders := v.LoggedLeaders()
-	var names []string
-	aligned := true
-	for _, m := range leaders {
-		names = append(names, m.Node())
-		of := m.AtBirth().Text(catalog.AttrClockOf)
-		aligned = aligned && of != "" && of == leaders[0].AtBirth().Text(catalog.AttrClockOf)
-	}
-	switch {
-	case len(leaders) == 1:
-		return found(serverWords(leaders[0]), "")
-	case len(leaders) > 1 && aligned:
-		return found(human.JoinAnd(names)+" each take themselves for the leader", "")
-	case len(leaders) > 1:
-		return found(human.JoinAnd(names)+" may lead at the same time, or their clocks differ", "")
-	case v.Events() > 0 && v.Count(catalog.LoggedServer, catalog.LoggedServer.StateName(catalog.ServerUnknown)) == 0:
-		return found("No server leads", "")
-	}
-	return found("No log shows a leader at this moment", "")
 }
 
 // Clock says what is known about the clock of a server in a derived run. It is empty if the server has no log.

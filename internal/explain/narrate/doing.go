@@ -41,9 +41,9 @@ func doing(v replay.View, node string) Activity {
 	}
 	disk := facts.BlockerOf(v, node).Root
 	_, misplaced := v.DetourTo(node)
-	switch behind := catchingUp(v, n); {
+	switch behind := CatchingUp(v, n); {
 	case n.Stopping:
-		w, _ := shutdownWaits(v, n)
+		w, _ := ShutdownWaits(v, n)
 		return Activity{"shutting down", w.machine}
 	case behind != "":
 		return Activity{behind, disk.Machine}
@@ -59,27 +59,27 @@ func doing(v replay.View, node string) Activity {
 	case v.CutOff(node):
 		return Activity{FaultOn(v, n), nil}
 	}
-	if a := awaitsOthers(v, n); a.Text != "" {
+	if a := AwaitsOthers(v, n); a.Text != "" {
 		return a
 	}
 	if m := facts.Capturing(v, node); m.Known() {
 		return Activity{"in FSM.Snapshot", m.Machine}
 	}
-	if entry := slowApply(v, node); entry.Known() {
+	if entry := SlowApply(v, node); entry.Known() {
 		return Activity{applyText(entry, n.Commit), entry.Machine}
 	}
 	return Activity{}
 }
 
-// awaitsOthers says which other nodes a node is waiting for.
-func awaitsOthers(v replay.View, n replay.NodeState) Activity {
+// AwaitsOthers says which other nodes a node is waiting for.
+func AwaitsOthers(v replay.View, n replay.NodeState) Activity {
 	switch {
 	case facts.BlockingApply(v, n.Name).Known(): // it would not notice their messages
 		return Activity{}
 	case n.Role == catalog.Leader:
 		return awaitsFollowers(v, n)
 	}
-	if lacks, w := leftBehind(v, n); lacks > 0 {
+	if lacks, w := LeftBehind(v, n); lacks > 0 {
 		return Activity{itoa(lacks) + " behind, leader in backoff", w.Replication}
 	}
 	if w, ok := v.Waits(n.Name); ok && w.Stuck {
@@ -155,8 +155,8 @@ func diskText(m replay.MachineView) string {
 		object = "a snapshot"
 	case catalog.Meta:
 		object = "its vote"
-		if formOf(m) == catalog.LabelTerm {
-			object = human.Clip(m.Label(), labelMax)
+		if FormOf(m) == catalog.LabelTerm {
+			object = human.Clip(m.Label(), LabelMax)
 		}
 	}
 	if m.IsHeld() {
@@ -174,16 +174,16 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 		return Activity{}
 	}
 	q := facts.MajorityAt(v, leader.Name, index)
-	missing, needed := nodesOf(q.Open), q.Needs-q.Known
+	missing, needed := NodesOf(q.Open), q.Needs-q.Known
 	if needed <= 0 {
 		return Activity{} // the leader is about to count the answers
 	}
 	if len(missing) < needed {
-		missing = append(missing, nodesOf(q.Away)...)
+		missing = append(missing, NodesOf(q.Away)...)
 		slices.Sort(missing)
 	}
 	for i, name := range missing {
-		missing[i] = human.Clip(name, labelMax)
+		missing[i] = human.Clip(name, LabelMax)
 	}
 	var entry *replay.Machine
 	if at := v.LogBetween(leader.Name, index, index); len(at) > 0 {
@@ -192,7 +192,7 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 	if len(missing) > 3 || 1 < needed && needed < len(missing) {
 		return Activity{"waiting for " + strconv.Itoa(needed) + " of " + human.Plural(len(missing), "follower"), entry}
 	}
-	return Activity{"waiting for " + choice(missing, needed), entry}
+	return Activity{"waiting for " + AnyOf(missing, needed), entry}
 }
 
 // nextCommit returns the index of the entry that the leader commits next, or 0 if it has committed
@@ -204,7 +204,7 @@ func nextCommit(v replay.View, leader replay.NodeState) uint64 {
 	}
 	next := leader.Commit + 1
 	if election := v.Newest(catalog.Election, leader.Name); election.Known() {
-		if noop := newest(v, election, catalog.Entry, catalog.Asserts); noop.Known() {
+		if noop := NewestEffect(v, election, catalog.Entry, catalog.Asserts); noop.Known() {
 			_, first, _ := noop.Position()
 			next = max(next, first)
 		}

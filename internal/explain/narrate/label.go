@@ -31,19 +31,19 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 	if !w.Known() {
 		return Label{}
 	}
-	l := labelOf(w)
+	l := PlainLabel(w)
 	return Label{human.Clean(human.Clip(l.What, wordsMax)), human.Clean(human.Clip(l.Detail, wordsMax))}
 }
 
-func labelOf(m replay.MachineView) Label {
+func PlainLabel(m replay.MachineView) Label {
 	if l := dqliteLabel(m); l.What != "" {
 		return l
 	}
 	switch m.Kind().Ordinary() {
 	case catalog.Exec, catalog.Read, catalog.ConfigChange:
-		return Label{request(m), attempt(m)}
+		return Label{RequestWords(m), attempt(m)}
 	case catalog.Transfer, catalog.UserRestore:
-		return Label{What: request(m)}
+		return Label{What: RequestWords(m)}
 	case catalog.Apply:
 		if m.Label() == catalog.TypeBarrier {
 			return Label{What: "barrier"}
@@ -54,15 +54,15 @@ func labelOf(m replay.MachineView) Label {
 	case catalog.Append, catalog.Truncate, catalog.Compact, catalog.DiskBarrier, catalog.Meta, catalog.Snapshot, catalog.Restore:
 		return diskLabel(m)
 	case catalog.AppendFollower:
-		return Label{What: appendWords(m)}
+		return Label{What: AppendWords(m)}
 	case catalog.Vote:
-		return Label{voteWords(m), "term " + itoa(m.Number(catalog.AttrTerm))}
+		return Label{VoteWords(m), "term " + itoa(m.Number(catalog.AttrTerm))}
 	case catalog.Install:
 		return Label{installWords(m), upTo(m)}
 	case catalog.Election:
 		return Label{What: "election of " + m.Subject()}
 	case catalog.Replication:
-		_, to := ends(m)
+		_, to := Ends(m)
 		return Label{"replication to " + to, sendingWords(m)}
 	case catalog.Node:
 		if m.IsRecovery() {
@@ -85,8 +85,8 @@ func labelOf(m replay.MachineView) Label {
 	return Label{What: m.Kind().Name()}
 }
 
-// request is what a client or a user asked for.
-func request(m replay.MachineView) string {
+// RequestWords is what a client or a user asked for.
+func RequestWords(m replay.MachineView) string {
 	switch label := m.Command(); {
 	case m.Kind().Model() == catalog.Transfer && (label == "" || label == catalog.LabelAnyPeer):
 		return "leadership transfer"
@@ -132,7 +132,7 @@ func Contents(e *replay.Machine) string {
 }
 
 func diskLabel(m replay.MachineView) Label {
-	about := span(m)
+	about := SpanWords(m)
 	switch m.Kind().Ordinary() {
 	case catalog.Append:
 		return Label{"disk write", about}
@@ -153,13 +153,13 @@ func diskLabel(m replay.MachineView) Label {
 	return Label{"loads a snapshot", upTo(m)}
 }
 
-// span is "entry 4" or "entries 4–6" for what a disk operation or a message is about.
-func span(m replay.MachineView) string {
+// SpanWords is "entry 4" or "entries 4–6" for what a disk operation or a message is about.
+func SpanWords(m replay.MachineView) string {
 	if first, last, ok := m.Range(); ok {
-		return entries(first, last)
+		return Entries(first, last)
 	}
-	if first, last, ok := carried(m); ok {
-		return entries(first, last)
+	if first, last, ok := Carried(m); ok {
+		return Entries(first, last)
 	}
 	return "entries"
 }
@@ -173,12 +173,12 @@ func upTo(m replay.MachineView) string {
 }
 
 func messageLabel(m replay.MachineView) Label {
-	_, to := ends(m)
+	_, to := Ends(m)
 	term := "term " + itoa(m.Number(catalog.AttrTerm))
 	switch m.Kind().Model() {
 	case catalog.AppendRPC:
-		if _, _, ok := carried(m); ok {
-			return Label{"AppendEntries to " + to, span(m)}
+		if _, _, ok := Carried(m); ok {
+			return Label{"AppendEntries to " + to, SpanWords(m)}
 		}
 		if _, known := m.Attr(catalog.AttrCommit); !known {
 			return Label{"AppendEntries to " + to, "no entries"}
@@ -196,13 +196,13 @@ func messageLabel(m replay.MachineView) Label {
 	return Label{What: "heartbeat to " + to}
 }
 
-// appendWords is what a node does with an AppendEntries request.
-func appendWords(m replay.MachineView) string {
-	_, _, brings := carried(m)
+// AppendWords is what a node does with an AppendEntries request.
+func AppendWords(m replay.MachineView) string {
+	_, _, brings := Carried(m)
 	state := m.StateName()
 	switch {
 	case state == catalog.Rejected && brings:
-		return "rejects " + span(m)
+		return "rejects " + SpanWords(m)
 	case state == catalog.Rejected:
 		return "rejects the message"
 	case !brings && m.Label() == catalog.LabelHeartbeat:
@@ -210,17 +210,17 @@ func appendWords(m replay.MachineView) string {
 	case !brings:
 		return "learns the commit index"
 	case state == catalog.Done && m.Number(catalog.AttrNewEntries) == 0:
-		return "already has " + span(m)
+		return "already has " + SpanWords(m)
 	case state == catalog.Received, state == catalog.Processing:
-		return "receives " + span(m)
+		return "receives " + SpanWords(m)
 	}
-	return "stores " + span(m)
+	return "stores " + SpanWords(m)
 }
 
-// voteWords is what a node does with a request for its vote.
-func voteWords(m replay.MachineView) string {
-	from, _ := ends(m)
-	pre := isPreVote(m)
+// VoteWords is what a node does with a request for its vote.
+func VoteWords(m replay.MachineView) string {
+	from, _ := Ends(m)
+	pre := IsPreVote(m)
 	switch state := m.StateName(); {
 	case state == catalog.Done && pre:
 		return "would vote for " + from
@@ -236,7 +236,7 @@ func voteWords(m replay.MachineView) string {
 	return "considers " + from + "'s vote request"
 }
 
-func isPreVote(m replay.MachineView) bool { return formOf(m) == catalog.LabelPreVote }
+func IsPreVote(m replay.MachineView) bool { return FormOf(m) == catalog.LabelPreVote }
 
 func installWords(m replay.MachineView) string {
 	if m.StateName() == catalog.Rejected {

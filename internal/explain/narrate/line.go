@@ -22,14 +22,14 @@ func Line(t *replay.Timeline, i int) string {
 	m := v.Machine(e.Machine)
 	switch e.Type {
 	case sm.Violation:
-		return violation(m, &e)
+		return ViolationOf(m, &e)
 	case sm.Log:
 		if e.Key == replay.LevelPanic {
-			return death(&e)
+			return DeathWords(&e)
 		}
 	case sm.Command:
 		if _, heals := recorded.At(t, i).Done().(grammar.Heal); heals {
-			return stillWaiting(v)
+			return StillWaiting(v)
 		}
 	case sm.Note:
 		if _, isPlan := catalog.ParsePlan(e.Text); isPlan {
@@ -37,14 +37,14 @@ func Line(t *replay.Timeline, i int) string {
 		}
 		return "note: " + e.Text
 	case sm.Abandoned:
-		if isCall(m.Kind().Model()) && v.Outcome(m.Machine).Never {
+		if IsCall(m.Kind().Model()) && v.Outcome(m.Machine).Never {
 			return m.Name() + " " + m.Label() + ": will never get an answer"
 		}
 	case sm.Attributed:
 		return attributeLine(t.At(i+1), &e)
 	case sm.Born, sm.Moved, sm.Failed:
 		if catalog.IsDerived(m.Kind().Model()) {
-			return derivedLine(m, &e)
+			return DerivedLine(m, &e)
 		}
 		if t.Traced() {
 			return tracedLine(t, i, e.Machine)
@@ -58,7 +58,7 @@ func Line(t *replay.Timeline, i int) string {
 func Notable(t *replay.Timeline, i int) string {
 	text := Line(t, i)
 	if m := t.At(i + 1).Machine(t.Event(i).Machine); text == "" && m.Known() && m.Kind().Model() == catalog.Install && t.IsNotable(i) {
-		text = installed(m) + ": " + m.Name()
+		text = Installed(m) + ": " + m.Name()
 	}
 	for _, v := range t.BrokenAt(i) {
 		if v.App {
@@ -74,7 +74,7 @@ func Notable(t *replay.Timeline, i int) string {
 
 func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 	state := m.Kind().StateName(e.State)
-	if text := caughtUp(v, m); text != "" && state == catalog.Done {
+	if text := CaughtUp(v, m); text != "" && state == catalog.Done {
 		return text
 	}
 	switch m.Kind().Model() {
@@ -82,12 +82,12 @@ func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 		return nodeLine(before, v, m, e, state)
 	case catalog.Truncate:
 		if state == catalog.Done {
-			return truncated(m) + ": " + m.Name()
+			return Truncated(m) + ": " + m.Name()
 		}
 	case catalog.AppendFollower:
 		if state == catalog.Rejected {
-			why := whyRejected(v, m)
-			return m.Node() + " rejects " + m.Name() + colon(why)
+			why := WhyRejected(v, m)
+			return m.Node() + " rejects " + m.Name() + Colon(why)
 		}
 	case catalog.Snapshot:
 		if e.Type == sm.Failed {
@@ -95,7 +95,7 @@ func moveLine(before, v replay.View, m replay.MachineView, e *sm.Event) string {
 		}
 	case catalog.Replication:
 		if state == catalog.Stuck {
-			return deadlocked(m)
+			return Deadlocked(m)
 		}
 	case catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
 		if state != catalog.Done && state != catalog.Failed && e.Type != sm.Born {
@@ -114,30 +114,30 @@ func nodeLine(before, v replay.View, m replay.MachineView, e *sm.Event, state st
 	node := m.Node()
 	switch {
 	case m.IsRecovery() && e.Type == sm.Born:
-		return recoveryLine(v.Timeline(), m)
+		return RecoveryLine(v.Timeline(), m)
 	case m.IsRecovery():
 		return ""
 	case e.Type == sm.Born && state == catalog.Alone:
-		return usedAlone(node)
+		return UsedAlone(node)
 	case e.Type == sm.Born && v.Timeline().At(v.Timeline().EndOfInstant(m.BornEvent())).Of(m.Machine).Resumed():
-		return resumes(v, m)
+		return Resumes(v, m)
 	case state == catalog.Unseen:
-		return unseenWords(m)
+		return UnseenWords(m)
 	case e.Type == sm.Born && m.Life() == 1:
 		return node + " starts" + atAddress(m)
 	case e.Type == sm.Born:
-		return startsAgain(m)
+		return StartsAgain(m)
 	case state == catalog.Stopped, state == catalog.Crashed:
-		return node + " " + endOf(state) + colon(human.Clip(m.Text(catalog.AttrReason), reasonMax))
+		return node + " " + EndOf(state) + Colon(human.Clip(m.Text(catalog.AttrReason), ReasonMax))
 	case state == catalog.Leader:
-		return leads(v, node)
+		return Leads(v, node)
 	case state == catalog.Candidate:
-		return becomesCandidate(v, node)
+		return BecomesCandidate(v, node)
 	}
 	if down, _ := facts.StepDownAfter(v, node, before.Events()); down.Cause == facts.OwnRequest {
-		return stepsDown(before, node) + colon(whyStepsDown(down))
+		return StepsDown(before, node) + Colon(WhyStepsDown(down))
 	}
-	return stepsDown(before, node)
+	return StepsDown(before, node)
 }
 
 // callLine describes a request of a client or an administrator, or its answer.
@@ -170,7 +170,7 @@ func callLine(v replay.View, m replay.MachineView, e *sm.Event, state string) st
 // v is the view right after the event.
 func attributeLine(v replay.View, e *sm.Event) string {
 	m, node := v.Machine(e.Machine), e.Node
-	value := human.Clip(e.Text, reasonMax)
+	value := human.Clip(e.Text, ReasonMax)
 	switch e.Key {
 	case catalog.AttrRollsBack:
 		return node + " goes back from configuration " + value
@@ -195,24 +195,24 @@ func attributeLine(v replay.View, e *sm.Event) string {
 		}
 	case catalog.AttrCaptured:
 		if sm.Time(e.Num) >= replay.SlowCapture {
-			return captured(m)
+			return Captured(m)
 		}
 	case catalog.AttrData:
-		return foundData(m)
+		return FoundData(m)
 	case catalog.AttrSkipped:
-		return skipsEntries(m)
+		return SkipsEntries(m)
 	case catalog.AttrAgain:
 		if _, index, _ := m.Position(); index == uint64(e.Num) {
 			return node + " applies its log a second time, up to entry " + itoa(index)
 		}
 	case catalog.AttrStopping:
-		return beginsShutdown(v, node)
+		return BeginsShutdown(v, node)
 	case catalog.AttrFrozen:
-		return freezes(node, e.Num != 0)
+		return Freezes(node, e.Num != 0)
 	case catalog.AttrDiskFull:
-		return diskFull(node, e.Num != 0)
+		return DiskFull(node, e.Num != 0)
 	case catalog.AttrUnreadable:
-		return unreadable(node, value)
+		return Unreadable(node, value)
 	}
 	return ""
 }
@@ -232,8 +232,8 @@ func noSnapshotLine(before replay.View, m replay.MachineView, reason string) str
 	return "" // the disk failed, and the fault has a line of its own
 }
 
-// stillWaiting names the nodes that get no entries yet, although the network is healed.
-func stillWaiting(v replay.View) string {
+// StillWaiting names the nodes that get no entries yet, although the network is healed.
+func StillWaiting(v replay.View) string {
 	var waiting []string
 	for _, name := range v.Roster() {
 		w, ok := v.Waits(name)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -26,7 +27,7 @@ func call(s *script, label string, prev, prevTerm, entries int64) (rpc, follower
 }
 
 // instants are played in a cluster in which n1 leads term 2.
-var instants = []instant{
+var instantCases = []instant{
 	{"a log line alone", "", func(s *script) { s.add(sm.Event{Type: sm.Log, Node: "n1", Key: "INFO", Text: "hello"}) }},
 	{"a note", "note: look here", func(s *script) { s.add(sm.Event{Type: sm.Note, Text: "look here"}) }},
 	{"raft dies", "raft dies on n1: index out of range", func(s *script) {
@@ -142,7 +143,7 @@ var instants = []instant{
 	}},
 }
 
-func TestInstant(t *testing.T) { checkInstants(t, instants) }
+func TestInstant(t *testing.T) { checkInstants(t, instantCases) }
 
 // instant is the last instant of a run, and its sentence.
 type instant struct {
@@ -195,17 +196,17 @@ func TestBounds(t *testing.T) {
 			t.Errorf("Bounds(%d) = %d, %d, want %v", i, from, to, want)
 		}
 	}
-	var parts []narrate.Part
-	for p := range narrate.Parts(tl, 3, 6) {
+	var parts []instants.Part
+	for p := range instants.Parts(tl, 3, 6) {
 		parts = append(parts, p)
 	}
-	if len(parts) != 3 || parts[0] != (narrate.Part{From: 3, To: 4}) || parts[1] != (narrate.Part{From: 4, To: 5, Command: true}) || parts[2] != (narrate.Part{From: 5, To: 6}) {
+	if len(parts) != 3 || parts[0] != (instants.Part{From: 3, To: 4}) || parts[1] != (instants.Part{From: 4, To: 5, Command: true}) || parts[2] != (instants.Part{From: 5, To: 6}) {
 		t.Errorf("the parts are %v", parts)
 	}
-	if got := narrate.Instant(tl, -5, 99); got == "" {
+	if got := instants.Tell(tl, -5, 99); got == "" {
 		t.Error("bounds outside of the timeline say nothing")
 	}
-	if got := narrate.Instant(replay.NewTimeline(), 0, 1); got != "" {
+	if got := instants.Tell(replay.NewTimeline(), 0, 1); got != "" {
 		t.Errorf("an empty timeline says %q", got)
 	}
 }

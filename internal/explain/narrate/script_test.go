@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -149,5 +150,5 @@ func (s *script) timeline() *replay.Timeline {
 // lastSentence returns the sentence of the newest instant.
 func lastSentence(t *replay.Timeline) string {
 	from, to := narrate.Bounds(t, t.Events()-1)
-	return narrate.Instant(t, from, to)
+	return instants.Tell(t, from, to)
 }

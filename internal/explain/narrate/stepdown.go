@@ -5,13 +5,28 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
-// WhySteppedDown returns the words after "n1 stepped down because". They are empty if the cause is not known, or the node went down.
-func WhySteppedDown(s facts.StepDown) string { return inPast(whyStepsDown(s)) }
+// StepsDown says what a new follower was. before is the view before the change.
+func StepsDown(before replay.View, node string) string {
+	switch n := before.Node(node); {
+	case n.Role == catalog.Leader:
+		return node + " steps down as leader of term " + itoa(n.Term)
+	case n.Role == catalog.Candidate:
+		if e := before.Newest(catalog.Election, node); e.Known() && e.Life() == n.Life {
+			return node + " gives up its election for " + e.Subject()
+		}
+	}
+	return node + " follows again"
+}
 
-func whyStepsDown(s facts.StepDown) string {
+// WhySteppedDown returns the words after "n1 stepped down because". They are empty if the cause is not known, or the node went down.
+func WhySteppedDown(s facts.StepDown) string { return InPast(WhyStepsDown(s)) }
+
+func WhyStepsDown(s facts.StepDown) string {
 	newer := "term " + itoa(s.PeerTerm) + ", newer than its " + itoa(s.Term)
 	switch s.Cause {
 	case facts.NewerAnswer:
@@ -29,14 +44,14 @@ func whyStepsDown(s facts.StepDown) string {
 		return s.Peer + " leads in " + newer
 	case facts.OwnRequest:
 		d, _ := s.By.Detour()
-		return "its request for " + d.To + " went to " + human.Clip(d.Address, labelMax) + ", so it got it itself"
+		return "its request for " + d.To + " went to " + human.Clip(d.Address, LabelMax) + ", so it got it itself"
 	case facts.StoreError:
 		if s.By.DoneAnyway() {
 			return "its own disk reports an error"
 		}
 		return "it cannot store entries on its own disk"
 	case facts.LeaseExpired:
-		return "its lease (" + timeoutSetting("LeaderLeaseTimeout", s.Lease) + ") has expired"
+		return "its lease (" + TimeoutSetting("LeaderLeaseTimeout", s.Lease) + ") has expired"
 	case facts.VerifyRefused:
 		return "a node of a newer term refused the heartbeat of VerifyLeader"
 	case facts.RemovedItself:
@@ -45,8 +60,8 @@ func whyStepsDown(s facts.StepDown) string {
 	return ""
 }
 
-// timeoutSetting returns "ElectionTimeout=1s", or only the name if the value is not recorded.
-func timeoutSetting(name string, value sm.Time) string {
+// TimeoutSetting returns "ElectionTimeout=1s", or only the name if the value is not recorded.
+func TimeoutSetting(name string, value sm.Time) string {
 	if value == 0 {
 		return name
 	}

@@ -7,28 +7,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// This file has the words for the nodes and messages in a trace. The usual ones give reasons from the code of hashicorp/raft.
-// These only say what happened.
-
-// tracedPasses replace the passes.
-var tracedPasses = []func(*scene){(*scene).describeBrokenRules, (*scene).describeRunEvents, (*scene).describeTraced, (*scene).describeRest}
-
-func (s *scene) describeTraced() {
-	for _, c := range s.changes {
-		text := ""
-		if len(c.moves) > 0 || c.abandoned {
-			text = tracedMove(c.m)
-		} else if _, ok := c.attr(catalog.AttrTerm); ok && c.kind == catalog.Node && termOf(c.m) != "" {
-			text = c.node + " is" + termOf(c.m)
-		}
-		if c.described = text != ""; c.described {
-			s.say(rankOther, text)
-		}
-	}
-}
-
-// tracedMove describes the last move of a machine. It returns "" if the doc of its state says all that is known.
-func tracedMove(m replay.MachineView) string {
+// TracedMove describes the last move of a machine. It returns "" if the doc of its state says all that is known.
+func TracedMove(m replay.MachineView) string {
 	switch kind, state := m.Kind().Ordinary(), m.OrdinaryState(); {
 	case m.Abandoned():
 		return "the trace does not show how " + m.Name() + " ends"
@@ -38,21 +18,21 @@ func tracedMove(m replay.MachineView) string {
 	case catalog.IsMessage(kind):
 		return tracedMessage(m)
 	case kind == catalog.Entry && state == catalog.Committed:
-		return m.Node() + " begins to apply the committed entry " + indexOf(m)
+		return m.Node() + " begins to apply the committed entry " + IndexOf(m)
 	case kind == catalog.Entry && state == catalog.Applied:
-		return m.Node() + " has applied entry " + indexOf(m)
+		return m.Node() + " has applied entry " + IndexOf(m)
 	case kind == catalog.Append && state == catalog.Done:
-		return m.Node() + " has " + span(m) + " on disk"
+		return m.Node() + " has " + SpanWords(m) + " on disk"
 	case kind == catalog.AppendFollower && state == catalog.Rejected:
-		what, _ := sentBy(m)
-		return m.Node() + " rejects " + what + colon(human.Clip(m.Reason(), reasonMax))
+		what, _ := SentBy(m)
+		return m.Node() + " rejects " + what + Colon(human.Clip(m.Reason(), ReasonMax))
 	}
 	return ""
 }
 
 func tracedMessage(m replay.MachineView) string {
-	from, to := ends(m)
-	what, is := sentBy(m)
+	from, to := Ends(m)
+	what, is := SentBy(m)
 	switch m.StateName() {
 	case catalog.Sent:
 		return what + " " + is + " on the way to " + to
@@ -75,24 +55,24 @@ func tracedRole(m replay.MachineView) string {
 	case born && m.Now().Resumed():
 		return node + " is already running when its trace begins"
 	case born && m.Life() > 1:
-		return startsAgain(m)
+		return StartsAgain(m)
 	case born:
 		return node + " starts"
 	case state == catalog.Unseen:
-		return unseenWords(m)
-	case endOf(state) != "":
-		return node + " " + endOf(state)
+		return UnseenWords(m)
+	case EndOf(state) != "":
+		return node + " " + EndOf(state)
 	case state == catalog.Leader:
-		return node + " leads" + termOf(m)
+		return node + " leads" + TermOf(m)
 	case m.StateBefore() == catalog.NodeLeader:
 		return node + " steps down"
 	default:
-		return node + " becomes " + roleWords(state)
+		return node + " becomes " + RoleWords(state)
 	}
 }
 
-// termOf is " in term 3" for a node, or "" if no line has said it.
-func termOf(node replay.MachineView) string {
+// TermOf is " in term 3" for a node, or "" if no line has said it.
+func TermOf(node replay.MachineView) string {
 	if term := node.Number(catalog.AttrTerm); term > 0 {
 		return " in term " + itoa(term)
 	}
@@ -109,17 +89,6 @@ func tracedLine(t *replay.Timeline, i int, id sm.ID) string {
 		return dqliteLine(v, v.Machine(id))
 	}
 	return ""
-}
-
-// tracedCluster says who leads.
-func tracedCluster(v replay.View) finding {
-	if leader := v.NewestLeader(); leader != "" {
-		return found(leader+" is the leader", "")
-	}
-	if leader := v.UnseenLeader(); leader != "" {
-		return found(leader+" is the leader, but the trace does not have its lines", "")
-	}
-	return found("The trace shows no leader at this moment", "")
 }
 
 var tracedDisks = catalog.WithAliases(catalog.Append, catalog.Truncate)

@@ -6,128 +6,125 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
+// Sentence turns a clause into a sentence: with a capital letter, unless it begins with the name of
+// a node, a machine or an app's field, and with a period. The result is safe to print to a terminal.
+func Sentence(v replay.View, clause string) string {
+	clause = human.Clean(clause)
+	first, _, _ := strings.Cut(clause, " ")
+	name, _, _ := strings.Cut(first, "'")
+	if strings.Contains(first, "#") || slices.Contains(v.Roster(), strings.TrimRight(name, ",;:")) || blamesApp(v, clause) {
+		return human.Sentence(clause)
+	}
+	return human.Sentence(human.Capital(clause))
+}
+
+// AsSentence makes a text that continues a sentence into a sentence of its own.
+func AsSentence(v replay.View, text string) string {
+	return Sentence(v, strings.TrimPrefix(text, ": "))
+}
+
+// InPast turns what a node does into what it did, for the phrases of this package.
+func InPast(text string) string { return past.Replace(text) }
+
+var past = strings.NewReplacer(
+	" does not vote ", " did not vote ", " votes for ", " voted for ", " still follows ", " still followed ", " still knows ", " still knew ",
+	" is leader itself", " was the leader itself", " must not vote, because it cannot write ", " could not write ",
+	" has written ", " wrote ", ButError, ", but got an error",
+	" reaches entry ", " reached entry ", " ends with ", " ended with ", " is in term ", " was in term ", " is of term ", " was of term ",
+	" is empty", " was empty", " is missing", " was missing", " comes before", " came before", " has entry ", " had entry ", " looks for ", " looked for ",
+	" already has ", " already had ", " does not know ", " did not know ", " has already voted ", " had already voted ",
+	" answers a ", " answered a ", " learns the ", " learned the ", " asks for ", " asked for ", " leads ", " was leading ",
+	" answer shows ", " answer showed ", " disk reports ", " disk reported ", " cannot store ", " could not store ", " has expired", " expired", " has committed ", " had committed ",
+	" is down and refuses ", " was down and refused ", " needs entry ", " needed entry ", " begins at entry ", " began at entry ")
+
+// NewestEffect returns the newest effect of a kind, or the zero view. An empty role matches all.
+func NewestEffect(v replay.View, m replay.MachineView, kind *sm.Kind, role string) replay.MachineView {
+	return facts.Effect(v, m, func(e replay.MachineView, is string) bool {
+		return e.Kind().Model() == kind && (role == "" || is == role)
+	})
+}
+
 const (
-	labelMax  = 48 // bytes of a label, which holds a user's keys and values
-	reasonMax = 160
+	LabelMax  = 48 // bytes of a label, which holds a user's keys and values
+	ReasonMax = 160
 	namesMax  = 5 // names in a list
 )
 
 func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
 
-// list joins names: "n1, n2 and n3". It names only the first few of many.
-func list(names []string) string {
+// List joins names: "n1, n2 and n3". It names only the first few of many.
+func List(names []string) string {
 	if len(names) > namesMax {
 		return strings.Join(names[:namesMax-1], ", ") + " and " + strconv.Itoa(len(names)-namesMax+1) + " more"
 	}
 	return human.JoinAnd(names)
 }
 
-// add appends a name unless the list has it.
-func add(names []string, name string) []string {
+// AddName appends a name unless the list has it.
+func AddName(names []string, name string) []string {
 	if slices.Contains(names, name) {
 		return names
 	}
 	return append(names, name)
 }
 
-// entries is "entry 4" or "entries 4–6".
-func entries(first, last uint64) string { return catalog.Range{First: first, Last: last}.Entries() }
+// Entries is "entry 4" or "entries 4–6".
+func Entries(first, last uint64) string { return catalog.Range{First: first, Last: last}.Entries() }
 
-// pronoun stands for the entries of a range.
-func pronoun(first, last uint64) string {
+// EntriesAre is entries with a verb: "entry 4 is", "entries 4–6 are".
+func EntriesAre(first, last uint64, is, are string) string {
 	if first == last {
-		return "it"
+		return Entries(first, last) + " " + is
 	}
-	return "them"
+	return Entries(first, last) + " " + are
 }
 
-// entriesAre is entries with a verb: "entry 4 is", "entries 4–6 are".
-func entriesAre(first, last uint64, is, are string) string {
-	if first == last {
-		return entries(first, last) + " " + is
-	}
-	return entries(first, last) + " " + are
-}
-
-// entryList is "entry 4" or "entries 4–6 and 9".
-func entryList(indexes []uint64) string {
-	slices.Sort(indexes)
-	indexes = slices.Compact(indexes)
-	if len(indexes) == 0 {
-		return "no entry"
-	}
-	var runs []string
-	for i := 0; i < len(indexes); {
-		k := i
-		for k+1 < len(indexes) && indexes[k+1] == indexes[k]+1 {
-			k++
-		}
-		runs = append(runs, catalog.Range{First: indexes[i], Last: indexes[k]}.Text())
-		i = k + 1
-	}
-	if len(indexes) == 1 {
-		return "entry " + runs[0]
-	}
-	return "entries " + list(runs)
-}
-
-// entriesOf names the entries in a machine's subject, such as "4..6".
-func entriesOf(subject string) string {
+// EntriesOf names the entries in a machine's subject, such as "4..6".
+func EntriesOf(subject string) string {
 	if r, ok := catalog.ParseRange(subject); ok {
-		return entries(r.First, r.Last)
+		return Entries(r.First, r.Last)
 	}
 	return "entries"
 }
 
-// formOf returns what a machine's label is.
-func formOf(m replay.MachineView) catalog.LabelForm { return catalog.ParseLabel(m.Label()).Form }
+// FormOf returns what a machine's label is.
+func FormOf(m replay.MachineView) catalog.LabelForm { return catalog.ParseLabel(m.Label()).Form }
 
-// isSet reports whether a client's call only sets a key, so that its result says nothing.
-func isSet(m replay.MachineView) bool {
+// IsSet reports whether a client's call only sets a key, so that its result says nothing.
+func IsSet(m replay.MachineView) bool {
 	return m.App() == "" && catalog.ParseRequest(m.Label()).Verb == catalog.VerbSet
 }
 
-// byTerm names an entry that differs although raft treats it as equal. Raft compares only index
-// and term.
-func byTerm(v replay.View, leader string, first, last uint64, peers ...string) string {
-	for _, peer := range peers {
-		if theirs, own := v.SameTermDifference(leader, peer, first, last); own != nil {
-			_, index, _ := own.Position()
-			return " by index and term (but entry " + itoa(index) + " is " + human.Clip(own.Label(), labelMax) + " on " + peer +
-				" and " + human.Clip(theirs.Label(), labelMax) + " on " + leader + ")"
-		}
-	}
-	return ""
-}
-
-// named is "exec#30 (set x 1)".
-func named(m replay.MachineView) string {
+// Named is "exec#30 (set x 1)".
+func Named(m replay.MachineView) string {
 	if m.Label() == "" {
 		return m.Name()
 	}
-	return m.Name() + " (" + human.Clip(m.Label(), labelMax) + ")"
+	return m.Name() + " (" + human.Clip(m.Label(), LabelMax) + ")"
 }
 
-// called names a client's request by its command: "set x 1".
-func called(m replay.MachineView) string { return human.Clip(request(m), labelMax) }
+// Called names a client's request by its command: "set x 1".
+func Called(m replay.MachineView) string { return human.Clip(RequestWords(m), LabelMax) }
 
-// firstClause returns the beginning of a doc up to its first punctuation mark.
-func firstClause(doc string) string {
+// FirstClause returns the beginning of a doc up to its first punctuation mark.
+func FirstClause(doc string) string {
 	end := len(doc)
 	for _, stop := range []string{". ", ": ", "; ", " ("} {
 		if i := strings.Index(doc, stop); i > 0 {
 			end = min(end, i)
 		}
 	}
-	return human.Clip(strings.TrimSuffix(doc[:end], "."), reasonMax)
+	return human.Clip(strings.TrimSuffix(doc[:end], "."), ReasonMax)
 }
 
-// lower makes the first letter lower case, unless the first word is an acronym or a name in code.
-func lower(s string) string {
+// Lower makes the first letter lower case, unless the first word is an acronym or a name in code.
+func Lower(s string) string {
 	if len(s) < 2 || s[0] < 'A' || s[0] > 'Z' {
 		return s
 	}
@@ -138,45 +135,9 @@ func lower(s string) string {
 	return string(s[0]+'a'-'A') + s[1:]
 }
 
-// content is what an entry holds, in parentheses.
-func content(m replay.MachineView) string {
-	switch label := m.Label(); {
-	case label == "":
-		return ""
-	case isConfiguration(m):
-		return " (" + human.Clip(configuration(label), labelMax) + ")"
-	}
-	return " (" + human.Clip(m.Label(), labelMax) + ")"
-}
-
-func isConfiguration(m replay.MachineView) bool {
-	return m.Text(catalog.AttrType) == catalog.TypeConfiguration
-}
-
-// configuration names the content of a configuration entry.
-func configuration(label string) string {
-	if l := catalog.ParseLabel(label); l.Form == catalog.LabelConfiguration {
-		return "the configuration " + l.Text
-	}
-	return "the cluster's configuration"
-}
-
-func colon(text string) string {
+func Colon(text string) string {
 	if text == "" {
 		return ""
 	}
 	return ": " + text
-}
-
-// because is the recorded reason of a failure.
-func because(c *change) string {
-	return colon(human.Clip(c.failure(), reasonMax))
-}
-
-// inBrackets turns ": why" into " (why)".
-func inBrackets(why string) string {
-	if why = strings.TrimPrefix(why, ": "); why == "" {
-		return ""
-	}
-	return " (" + why + ")"
 }

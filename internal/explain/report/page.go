@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -29,10 +30,10 @@ type Source struct {
 // what happened, and how to get the same run.
 func Page(v replay.View, m *replay.Machine, src Source) string {
 	var b strings.Builder
-	h := narrate.HeadlineOf(v, m)
+	h := headlines.Of(v, m)
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
-	paragraph(&b, prose(h.More+" "+narrate.Explain(v, m))+answer(v, m)+alsoLost(v, m))
+	paragraph(&b, prose(h.More+" "+headlines.Explain(v, m))+answer(v, m)+alsoLost(v, m))
 	for _, text := range latency.PhasesOf(v).Sentences() {
 		paragraph(&b, prose(text))
 	}

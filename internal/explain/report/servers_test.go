@@ -14,6 +14,8 @@ import (
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/explain/sequence"
 	"raftscope/internal/explain/summary"
@@ -85,8 +87,8 @@ func TestNothingUntrueAboutServers(t *testing.T) {
 			v := run.At(to)
 			logs.Read(v, func(name string) string { return name })
 			m := run.Machine(run.Event(to - 1).Machine)
-			said := fmt.Sprintln(narrate.Instant(run, from, to), narrate.HeadlineOf(v, nil), narrate.HeadlineOf(v, m), narrate.Explain(v, m),
-				narrate.HeadlineOf(v, v.LastExec().Machine), sequence.Headline(v), logs.Headline())
+			said := fmt.Sprintln(instants.Tell(run, from, to), headlines.Of(v, nil), headlines.Of(v, m), headlines.Explain(v, m),
+				headlines.Of(v, v.LastExec().Machine), sequence.Headline(v), logs.Headline())
 			if untrue.MatchString(said) {
 				t.Fatalf("files %s, event %d: %s", numbers, to, said)
 			}

@@ -4,6 +4,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -34,7 +35,7 @@ func Headline(v replay.View) narrate.Headline {
 	case len(asking) > 0:
 		h.Text = areAll(asking) + " asking the others for their votes."
 	case leader == "" && v.Timeline().Partial(), text == "" && v.Timeline().Traced():
-		h.Text = narrate.HeadlineOf(v, nil).Text
+		h.Text = headlines.Of(v, nil).Text
 	case leader == "":
 		h.Text = "There is no leader."
 	case text != "":

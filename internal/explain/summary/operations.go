@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -66,7 +67,7 @@ func requests(_ replay.View, x incidents.Incident) Text {
 func removals(v replay.View, x incidents.Incident) Text {
 	t := Text{Clause: "entries were removed from a log " + human.Times(x.Count)}
 	if x.Count == 1 {
-		t.Line = strings.TrimSuffix(narrate.HeadlineOf(v, x.Machines[0]).Text, ".")
+		t.Line = strings.TrimSuffix(headlines.Of(v, x.Machines[0]).Text, ".")
 	}
 	return t
 }

@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -187,7 +188,7 @@ func were(n int, noun string) string { return human.Count(n, noun) + human.Pick(
 
 // about returns what the cockpit says about a machine.
 func about(v replay.View, m *replay.Machine) string {
-	h, why := narrate.Describe(v, m, nil)
+	h, why := headlines.Describe(v, m, nil)
 	return join(h.Text, h.More, why)
 }
 

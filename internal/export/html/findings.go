@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/summary"
 	"raftscope/replay"
@@ -80,7 +81,7 @@ func (b *builder) headline(n *run, findings []finding) string {
 	case !n.history.OK():
 		return "The answers that the clients got are not linearizable."
 	case b.t.Derived():
-		return clean(narrate.HeadlineOf(b.v, n.pick).Text)
+		return clean(headlines.Of(b.v, n.pick).Text)
 	case unrecorded != "": // all figures about writes would mislead
 		return clean(narrate.Sentence(b.v, unrecorded))
 	}
@@ -103,7 +104,7 @@ func (b *builder) headline(n *run, findings []finding) string {
 func (b *builder) logged() (all []finding) {
 	found := b.v.Findings()
 	for _, m := range found[:min(len(found), 2*examplesMax)] {
-		h, mark := narrate.HeadlineOf(b.v, m), markNone
+		h, mark := headlines.Of(b.v, m), markNone
 		if m.Now().State() == catalog.FindingProblem {
 			mark = markBad
 		}

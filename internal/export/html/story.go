@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/explain/summary"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -73,7 +74,7 @@ func (b *builder) story(n *run) (s story) {
 	events, repeats := b.withoutRepeats(b.storyEvents(n))
 	slices.SortStableFunc(events, func(x, y weighed) int { return cmp.Compare(y.weight, x.weight) })
 	s.Missing = max(len(events)-storyMax, 0)
-	told := make(map[narrate.Part]int) // the place of its line
+	told := make(map[instants.Part]int) // the place of its line
 	for _, w := range events[:len(events)-s.Missing] {
 		part := b.partOf(w.event)
 		if i, ok := told[part]; ok { // the sentence of a heavier event has it
@@ -168,24 +169,24 @@ func (b *builder) weigh(i int) weighed {
 }
 
 // partOf returns the events that share a sentence with one.
-func (b *builder) partOf(i int) narrate.Part {
+func (b *builder) partOf(i int) instants.Part {
 	from, to := narrate.Bounds(b.t, i)
-	for p := range narrate.Parts(b.t, from, to) {
+	for p := range instants.Parts(b.t, from, to) {
 		if p.From <= i && i < p.To {
 			return p
 		}
 	}
-	return narrate.Part{From: i, To: i + 1} // time goes back in this recording
+	return instants.Part{From: i, To: i + 1} // time goes back in this recording
 }
 
-func (b *builder) line(w weighed, part narrate.Part) line {
+func (b *builder) line(w weighed, part instants.Part) line {
 	e := b.t.Event(w.event)
 	l := line{Event: w.event, At: b.moment(e.At), Mark: w.mark, Ref: b.subject(w), node: e.Node, weight: w.weight}
 	var text string
 	if e.Type == sm.Command {
 		l.Command, text = short(e.Text), narrate.Brief(b.v, w.event)
 	} else {
-		text = cmp.Or(narrate.Instant(b.t, part.From, part.To), narrate.Notable(b.t, w.event))
+		text = cmp.Or(instants.Tell(b.t, part.From, part.To), narrate.Notable(b.t, w.event))
 	}
 	if l.Ref != nil {
 		text = strings.Replace(text, " ("+l.Ref.Name+")", "", 1) // the link says it

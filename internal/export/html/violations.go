@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/incidents"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/internal/explain/summary"
 	"raftscope/replay"
 	"raftscope/replay/rules"
@@ -78,7 +79,7 @@ func spelledOut(text string) string {
 	return badMove.ReplaceAllString(text, "it went from $1 to $2")
 }
 
-// headlineOf is narrate.HeadlineOf with violations spelled out.
+// headlineOf is headlines.Of with violations spelled out.
 func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
 	h, _ := b.explained(m, nil)
 	return h
@@ -86,7 +87,7 @@ func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
 
 // explained is headlineOf with the explanation. path may be nil.
 func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrate.Headline, why string) {
-	if h, why = narrate.Describe(b.v, m, path); strings.HasPrefix(h.Text, "A rule of raft is broken") {
+	if h, why = headlines.Describe(b.v, m, path); strings.HasPrefix(h.Text, "A rule of raft is broken") {
 		h.Text = spelledOut(h.Text)
 	}
 	return h, why

@@ -17,6 +17,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -265,7 +266,7 @@ func (r *runner) narrate() {
 func (r *runner) explain(t *replay.Timeline) {
 	for from := r.told; from < t.Events(); from = r.told {
 		_, r.told = narrate.Bounds(t, from)
-		for part := range narrate.Parts(t, from, r.told) {
+		for part := range instants.Parts(t, from, r.told) {
 			e := t.Event(part.From)
 			r.tellBroken(t.At(part.From).Later(e.At))
 			if !part.Command {
@@ -294,7 +295,7 @@ func (r *runner) explainPart(t *replay.Timeline, from, to int) {
 		}
 		from = i + 1
 	}
-	if text := narrate.Instant(t, from, to); text != "" {
+	if text := instants.Tell(t, from, to); text != "" {
 		r.w.event(t.Event(from).At, text)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/instants"
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
@@ -41,7 +42,7 @@ func sentence(t *replay.Timeline, f replay.Filter, i int) string {
 		return ""
 	}
 	from, to := narrate.Bounds(t, i)
-	text := narrate.Instant(t, from, to)
+	text := instants.Tell(t, from, to)
 	if !hasWords(text, says.Text) {
 		return ""
 	}

@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/bars"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -66,7 +67,7 @@ func (s *Scene) WaitFor(m *replay.Machine) *bars.Wait {
 	return nil
 }
 
-// description is a result of narrate.Describe, and what it is about.
+// description is a result of headlines.Describe, and what it is about.
 type description struct {
 	of       pathOf
 	last     int // events of the run
@@ -74,15 +75,15 @@ type description struct {
 	why      string
 }
 
-// Describe is narrate.Describe. The headline and the explanation share the result for the subject.
+// Describe is headlines.Describe. The headline and the explanation share the result for the subject.
 func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
 	if m == nil || m.ID() != s.Subject {
-		return narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
+		return headlines.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
 	d, of := &s.described, pathOf{m, s.View.Events(), s.View.Now()}
 	if d.of != of || d.last != s.Last.Events() {
 		d.of, d.last = of, s.Last.Events()
-		d.headline, d.why = narrate.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
+		d.headline, d.why = headlines.Describe(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
 	return d.headline, d.why
 }

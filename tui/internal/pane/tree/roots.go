@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -100,7 +101,7 @@ func (r *roots) rows() int { return max(1, r.height-r.head()) }
 func (r *roots) headline(s *pane.Scene) narrate.Headline {
 	r.sync(s)
 	if r.group == 0 && s.Filter.Empty() {
-		return narrate.HeadlineOf(s.View, nil)
+		return headlines.Of(s.View, nil)
 	}
 	h := narrate.Headline{Text: cmp.Or(groups[r.group].what, "What happened") + ", newest first.", Side: "listed", Value: human.Thousands(r.all.size())}
 	if !s.Filter.Empty() {
@@ -198,7 +199,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	case r.fresh && leader != "" && s.Mode == pane.Live && !s.View.CutOff(leader):
 		drawOffers(c, head+len(r.window)+1, grid.CleanFor(s.Alias.Of(leader), nameMax), s.View.Timeline().App())
 	case r.fresh && len(r.window) == 0:
-		for y, line := range grid.Wrap(s.Alias.In(narrate.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0) {
+		for y, line := range grid.Wrap(s.Alias.In(headlines.Explain(s.View, nil)), min(w-2, pane.ProseWidth), 0) {
 			c.Text(1, y, theme.Ink, line)
 		}
 	case len(r.window) == 0:

@@ -1,4 +1,0 @@
-package narrate
-
-// ByUser is byUser.
-var ByUser = byUser

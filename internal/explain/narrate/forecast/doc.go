@@ -1,0 +1,2 @@
+// Package forecast says what will happen next if nobody does anything.
+package forecast

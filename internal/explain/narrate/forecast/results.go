@@ -1,0 +1,163 @@
+package forecast
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// result returns the direct result of a pending operation. It is empty for what is not worth a
+// line: heartbeats, timers, and messages that will not arrive.
+func (c *coming) result(p replay.Pending) result {
+	m := c.v.Of(p.Machine)
+	kind := m.Kind().Model()
+	switch fault := m.Fault(); {
+	case p.Held, p.Known() && p.Due < c.v.Now(), kind == catalog.Heartbeat, kind == catalog.Replication:
+		return result{}
+	case catalog.IsMessage(kind):
+		return c.arrival(m, p.Known())
+	case fault.Verb == catalog.FaultFails:
+		return result{what: narrate.OperationWords(c.v, m, false) + " fails"}
+	case fault.Verb == catalog.FaultCrashes:
+		return result{what: m.Node() + " crashes"}
+	}
+	return c.done(m)
+}
+
+// done returns the result of an operation of a disk or a state machine.
+func (c *coming) done(m replay.MachineView) result {
+	node := []string{m.Node()}
+	first, last, _ := m.Range()
+	switch kind := m.Kind().Model(); kind {
+	case catalog.Append:
+		return result{narrate.EntriesAre(first, last, "is", "are") + " on", node, true}
+	case catalog.Truncate, catalog.Compact:
+		return result{narrate.EntriesAre(first, last, "is", "are") + " removed from", node, true}
+	case catalog.Meta:
+		return c.stored(m)
+	case catalog.Snapshot:
+		return result{what: m.Node() + "'s " + narrate.Covering(m) + " is on its disk"}
+	case catalog.Restore:
+		return result{what: m.Node() + " has restored its " + narrate.Covering(m)}
+	case catalog.Entry:
+		_, index, _ := m.Position()
+		return result{"entry " + itoa(index) + " is applied on", node, false}
+	}
+	return result{what: narrate.Named(m) + " continues"}
+}
+
+// stored returns the result of a write of the term or the vote.
+func (c *coming) stored(m replay.MachineView) result {
+	switch label := catalog.ParseLabel(m.Label()); {
+	case label.Form == catalog.LabelVoteFor && label.Text == m.Node():
+		return result{what: m.Node() + "'s vote for itself is on its disk"}
+	case label.Form == catalog.LabelVoteFor:
+		return result{what: m.Node() + "'s vote for " + human.Clip(label.Text, narrate.LabelMax) + " is on its disk"}
+	case label.Form == catalog.LabelVoteTerm:
+		return result{what: "the term of " + m.Node() + "'s vote is on its disk"}
+	}
+	return result{human.Clip(m.Label(), narrate.LabelMax) + " is on", []string{m.Node()}, true}
+}
+
+// arrival returns the result of a message or its answer. isDue means that its time of arrival is
+// known. In a simulated network, others do not arrive.
+func (c *coming) arrival(m replay.MachineView, isDue bool) result {
+	from, to := narrate.Ends(m)
+	if m.StateName() == catalog.Delivered || !isDue && narrate.Simulated(c.v) || c.getsNoAnswer(m) || c.isBehind(m) {
+		return result{}
+	}
+	if m.StateName() == catalog.Answered {
+		return c.answer(m)
+	}
+	if d, astray := m.Detour(); astray {
+		to = d.Reaches
+	}
+	what := narrate.Named(m)
+	switch m.Kind().Model() {
+	case catalog.AppendRPC:
+		first, last, ok := narrate.Carried(m)
+		if ok {
+			return result{narrate.EntriesAre(first, last, "reaches", "reach"), []string{to}, false}
+		}
+		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
+			return result{what: to + " hears that entries up to " + itoa(commit) + " are committed"}
+		}
+		what = from + "'s AppendEntries"
+	case catalog.VoteRPC:
+		what = from + "'s vote request"
+	case catalog.PreVoteRPC:
+		what = from + "'s pre-vote request"
+	case catalog.InstallRPC:
+		what = from + "'s " + narrate.Covering(m)
+	case catalog.TimeoutNow:
+		what = from + "'s request to start an election"
+	}
+	return result{what + " reaches", []string{to}, false}
+}
+
+// isOnOldPipeline reports whether a request is on a connection to an earlier life of its receiver.
+func (c *coming) isOnOldPipeline(m replay.MachineView, to string) bool {
+	life := c.v.Newest(catalog.Node, to)
+	if m.Number(catalog.AttrPipelined) == 0 || !life.Known() {
+		return false
+	}
+	for r := range c.v.Recent(catalog.Replication, m.Node(), replay.NodesMax) {
+		if r.Subject() == m.Subject() {
+			return r.StateName() == catalog.Pipelining && r.Since() < life.Born()
+		}
+	}
+	return false
+}
+
+// getsNoAnswer reports whether a message or its answer is lost, or the receiver is down.
+func (c *coming) getsNoAnswer(m replay.MachineView) bool {
+	from, to := narrate.Ends(m)
+	if d, astray := m.Detour(); astray && d.Reaches == "" {
+		return true
+	} else if astray {
+		to = d.Reaches
+	}
+	receiver := c.v.Node(to)
+	if m.StateName() == catalog.Answered && m.Outlives() {
+		return true
+	} else if m.StateName() == catalog.Answered {
+		from, to = to, from
+	} else if !receiver.Up && (receiver.Life > 0 || narrate.Simulated(c.v)) || c.isOnOldPipeline(m, to) {
+		return true
+	}
+	_, lost := c.v.Lost(m.Machine)
+	return lost || c.v.IsCut(from, to)
+}
+
+// isBehind reports whether an earlier request on the pipeline has no answer yet. Requests arrive one
+// by one, and so do their answers.
+func (c *coming) isBehind(m replay.MachineView) bool {
+	before := narrate.PreviousRequest(c.v, m)
+	return m.Number(catalog.AttrPipelined) != 0 && before.Known() && before.Open()
+}
+
+// answer returns the result of an answer that arrives.
+func (c *coming) answer(m replay.MachineView) result {
+	from, to := narrate.Ends(m)
+	state := ""
+	if handled := facts.EffectAs(c.v, m, catalog.ArrivesAs); handled.Known() {
+		state = handled.StateName()
+	}
+	first, last, ok := narrate.Carried(m)
+	learns := from + " learns that " + to
+	switch kind := m.Kind().Model(); {
+	case kind == catalog.AppendRPC && ok && state == catalog.Done:
+		return result{what: learns + " has " + narrate.Entries(first, last)}
+	case kind == catalog.AppendRPC && ok && state == catalog.Rejected:
+		return result{what: learns + " rejected " + narrate.Entries(first, last)}
+	case kind == catalog.InstallRPC && state == catalog.Done:
+		return result{what: learns + " has installed its snapshot"}
+	case kind == catalog.VoteRPC && state == catalog.Done:
+		return result{to + "'s vote reaches", []string{from}, false}
+	case kind == catalog.VoteRPC && state == catalog.Rejected:
+		return result{what: learns + " does not vote for it"}
+	}
+	return result{to + "'s answer reaches", []string{from}, false}
+}

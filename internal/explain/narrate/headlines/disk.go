@@ -1,0 +1,147 @@
+package headlines
+
+import (
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// diskFinding describes one operation of a disk.
+func diskFinding(v replay.View, m replay.MachineView) narrate.Finding {
+	a, node := narrate.ActionOf(m), m.Node()
+	switch state := m.StateName(); {
+	case m.Abandoned() && m.DoneAnyway():
+		return narrate.Found(node+" "+a.Did+" "+a.What+", and went down right after that", "")
+	case m.DoneAnyway():
+		reason, _, _ := m.Failure()
+		return narrate.Found(node+" "+a.Did+" "+a.What+", but got an error"+narrate.Colon(human.Clip(reason, narrate.ReasonMax)), "")
+	case m.Abandoned():
+		return narrate.Found(narrate.WentDown(m)+" before it had "+a.Done+" "+a.What, "")
+	case state == catalog.Done:
+		_, took := m.Motion()
+		return narrate.Found(node+" "+a.Did+" "+a.What+" in "+human.Duration(took)+fileAfter(m), "")
+	case state == catalog.Failed:
+		reason, _, _ := m.Failure()
+		return narrate.Found(node+" could not "+a.Do+" "+a.What+narrate.Colon(human.Clip(reason, narrate.ReasonMax)), "")
+	case state == catalog.Writing, state == catalog.Deleting:
+		return narrate.Found(node+" is "+a.Doing+" "+a.What+butUser(m), "")
+	}
+	f := narrate.Found(node+" is about to "+a.Do+" "+a.What+butUser(m), "")
+	if other := facts.BlockerOf(v, node).Root; other.Known() && other.Machine != m.Machine {
+		f.Why = "Its disk is still busy " + working(other) + "."
+	}
+	return f
+}
+
+// fileAfter is a second sentence about the database after a disk operation, or "" if the run did not
+// measure it.
+func fileAfter(m replay.MachineView) string {
+	size, free := m.Number(catalog.AttrFileSize), m.Number(catalog.AttrFreePages)
+	if size == 0 {
+		return ""
+	}
+	return ". Its raft.db is " + itoa(size>>10) + " KiB, with " + itoa(free) + human.Pick(int(free), " free page", " free pages")
+}
+
+// working is what a disk does: "writing entries 4–6 to disk".
+func working(m replay.MachineView) string {
+	a := narrate.ActionOf(m)
+	return a.Doing + " " + a.What
+}
+
+// butUser says what a user does to a disk operation, as the end of a sentence.
+func butUser(m replay.MachineView) string {
+	switch by := narrate.ByUser(m); by {
+	case narrate.YouHold:
+		return ", but you hold its disk"
+	case narrate.YouDelay:
+		return ", but you slow down its disk"
+	default:
+		return by
+	}
+}
+
+// truncateFinding describes a removal of entries that conflict with the leader's.
+func truncateFinding(v replay.View, m replay.MachineView) narrate.Finding {
+	f := diskFinding(v, m)
+	request := narrate.CauseIn(v, m, catalog.TruncatesBy)
+	if !request.Known() || m.Abandoned() {
+		return f
+	}
+	leader, _ := narrate.Ends(request)
+	first, _, _ := m.Range()
+	switch m.StateName() {
+	case catalog.Done:
+		f.Text = strings.TrimSpace(m.Node() + " removed its " + narrate.SpanWords(m) + ". " + lossOf(v, m))
+		for _, entry := range v.Timeline().At(m.BornEvent()).LogBetween(m.Node(), first, first) {
+			f.Why = whyRemoved(v, entry, m.BornEvent())
+		}
+		if r, ok := catalog.ParseRollback(m.Text(catalog.AttrRollsBack)); ok {
+			f.Why += " This restored the configuration " + human.Clip(r.To.Members, narrate.LabelMax) + "."
+		}
+	case catalog.Failed:
+		f.Why = "So it rejected " + leader + "'s entries, and " + leader + " has to send them again."
+	default:
+		f.Why = m.Node() + narrate.Conflict(v, v, m, request, leader) + ". " + m.Node() + " stores " + leader + "'s entries once its own are gone."
+	}
+	return f
+}
+
+// lossOf says which writes a truncation has cost: "set a 1 is lost."
+func lossOf(v replay.View, truncate replay.MachineView) string {
+	if names, many := narrate.LostWrites(v, truncate, func(w replay.MachineView) string { return human.Clip(narrate.RequestWords(w), narrate.LabelMax) }); names != "" {
+		return names + human.Pick(many, " is lost.", " are lost.")
+	}
+	first, last, _ := truncate.Range()
+	if e := narrate.NewestEffect(v, truncate, catalog.Entry, catalog.Removes); first == last && e.Known() && e.Label() == catalog.TypeNoOp {
+		return "It was a no-op, so no write is lost."
+	}
+	return ""
+}
+
+// snapshotFinding describes a snapshot that a node takes or gets.
+func snapshotFinding(v replay.View, m replay.MachineView) narrate.Finding {
+	reason, _, failed := m.Failure()
+	if failed && m.Number(catalog.AttrIndex) == 0 {
+		if why := replay.Refusal(reason); why != "" {
+			reason = why
+		}
+		return narrate.Found(m.Node()+" takes no snapshot"+narrate.Colon(human.Clip(reason, narrate.ReasonMax)), "")
+	}
+	if facts.Capturing(v, m.Node()).Machine == m.Machine {
+		return narrate.Found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
+	}
+	f := diskFinding(v, m)
+	switch why := m.Text(catalog.AttrWhy); {
+	case failed || m.Abandoned():
+	case why == catalog.WhyBackup:
+		f.Why = "It holds a user's backup, under an index that no entry has."
+	case why == catalog.WhyRecovery:
+		f.Why = "RecoverCluster wrote it. It holds the whole log, and the new configuration."
+	case why == catalog.WhyInstall && m.Open():
+		f.Why = "It got the snapshot from the leader. Next, it loads it into its state machine."
+	case why == catalog.WhyInstall:
+		f.Why = "It got the snapshot from the leader."
+	case m.StateName() == catalog.Done:
+		f.Why = "Entries that the snapshot covers can be removed from the log. The newest stay for followers that are behind. TrailingLogs says how many."
+	case why == catalog.WhyThreshold:
+		f.Why = "Its log has grown by SnapshotThreshold entries since the last snapshot."
+	}
+	return f
+}
+
+// barrierFinding describes a barrier in the queue of a disk.
+func barrierFinding(m replay.MachineView) narrate.Finding {
+	node, what := m.Node(), narrate.SpanWords(m)
+	switch {
+	case !m.Open():
+		return narrate.Found(node+" no longer holds back disk writes", "")
+	case m.StateName() == catalog.Draining || m.Number(catalog.AttrBlocks) == 0:
+		return narrate.Found(node+" finishes earlier disk writes before it removes its "+what, "")
+	}
+	return narrate.Found("New disk writes wait until "+node+" has removed its "+what, "They use the indexes that the removal frees.")
+}

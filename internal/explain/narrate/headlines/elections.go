@@ -1,0 +1,182 @@
+package headlines
+
+import (
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// electionFinding describes an attempt to become leader. If no election can succeed now, that matters
+// more than the details of this one.
+func electionFinding(v replay.View, m replay.MachineView) narrate.Finding {
+	f := attemptFinding(v, m)
+	text := unelectable(v)
+	if v.Timeline().Joined() { // many recordings end with the shutdown of all servers
+		text = unelectableSince(v, m)
+	}
+	if text != "" && v.Newest(catalog.Election, m.Node()).Machine == m.Machine {
+		f.Why = whoCounts(v)
+		if !m.Open() {
+			f.More = text
+		}
+	}
+	return f
+}
+
+func attemptFinding(v replay.View, m replay.MachineView) narrate.Finding {
+	node, term := m.Node(), m.Subject()
+	if m.Abandoned() {
+		return narrate.Found(narrate.WentDown(m)+" during its election of "+term, "")
+	}
+	n := v.Node(node)
+	if event, _, ok := m.Entered(m.State()); ok && !m.Open() { // votes and voters that came later do not count
+		v = v.Timeline().At(min(v.Timeline().EndOfInstant(event), v.Events()))
+		m = v.Of(m.Machine)
+	}
+	kind := narrate.RequestKind(m)
+	b := narrate.BallotOf(v, m, kind)
+	switch {
+	case m.StateName() == catalog.Won:
+		_, took := m.Motion()
+		f := narrate.Found(node+" won the election of "+term+" in "+human.Duration(took)+", with "+b.Share()+" votes",
+			"A leader first adds a no-op entry to its log. It can commit older entries only together with one of its own term.")
+		if n.Role != catalog.Leader {
+			f.More = "It no longer leads."
+		}
+		return f
+	case m.StateName() == catalog.Lost && kind == catalog.PreVoteRPC:
+		return narrate.Found(node+" gave up during its pre-vote", whyGivenUp(v, m))
+	case m.StateName() == catalog.Lost:
+		return narrate.Found(node+" gave up its election of "+term, whyGivenUp(v, m))
+	case !m.Open() && kind == catalog.PreVoteRPC:
+		f := narrate.Found(node+" found no majority that would vote for it", firstDenial(v, m, kind))
+		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
+		return f
+	case !m.Open():
+		f := narrate.Found(node+" did not win "+term+": it got "+b.Share()+" votes and needed "+b.Needs(), "It tries again in a new term. Election timeouts are random, so two candidates rarely collide twice.")
+		f.More = rivalOf(v, m)
+		return f
+	}
+	f := campaign(v, m, kind, b)
+	if q := (quorum{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
+		f.Text = node + " wants to become leader, but " + strings.Replace(q.absent(), node+" ", "it ", 1) + "."
+	}
+	return f
+}
+
+// campaign describes an election that has not ended.
+func campaign(v replay.View, m replay.MachineView, kind *sm.Kind, b narrate.Ballot) narrate.Finding {
+	node, term := m.Node(), m.Subject()
+	f := narrate.Finding{Why: firstDenial(v, m, kind)}
+	switch {
+	case kind == catalog.PreVoteRPC:
+		f.Text = node + " is asking whether the others would vote for it."
+		f.More = b.Share() + " said yes, and " + b.Needs() + " are needed."
+		if f.Why == "" {
+			f.Why = "It has heard from no leader for its HeartbeatTimeout. If a majority would vote for it, it starts a real election, of " + term + "."
+		}
+		return f
+	case len(b.Granted)+len(b.Open)+len(b.Denied)+len(b.Silent) == 0:
+		return narrate.Found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote to disk. Then it asks the others for their votes.")
+	case b.IsLost():
+		f.Text = node + " cannot win " + term + " anymore."
+	default:
+		f.Text = node + " is asking for votes in " + term + "."
+	}
+	f.More = "It has " + human.Plural(len(b.Granted)+1, "vote") + " and needs " + b.Needs() + "."
+	if f.Why == "" {
+		f.Why = "Each node has one vote per term. It votes for the first candidate whose log is at least as up to date as its own."
+	}
+	return f
+}
+
+// firstDenial says why the first node refused to vote for a candidate, or "".
+func firstDenial(v replay.View, m replay.MachineView, kind *sm.Kind) string {
+	for _, l := range m.Effects() {
+		if l.Machine == nil || l.Machine.Kind().Model() != kind {
+			continue
+		}
+		rpc := v.Of(l.Machine)
+		if vote := facts.EffectAs(v, rpc, catalog.ArrivesAs); rpc.Known() && rpc.StateName() == catalog.Rejected && vote.Known() {
+			return narrate.InPast(vote.Node()+" "+narrate.VoteWords(vote)) + ". " + whyNoVote(v, vote)
+		}
+	}
+	return ""
+}
+
+// whyNoVote says why a node refused to vote: "It still follows n3."
+func whyNoVote(v replay.View, vote replay.MachineView) string {
+	from, to := narrate.Ends(vote)
+	why := narrate.DenialOf(v, vote)
+	if who, ok := narrate.DiskVote(vote); ok {
+		return "Its disk had a vote for " + who + "." // after a crash, it may never have cast that vote
+	}
+	if narrate.RejectionOf(vote).Cause == catalog.RejectNotMember {
+		why = to + " does not know " + from + " as a member"
+	}
+	if rest, ok := strings.CutPrefix(why, to+" "); ok {
+		why = "It " + rest
+	} else if rest, ok := strings.CutPrefix(why, to+"'s "); ok {
+		why = "Its " + rest
+	}
+	return narrate.AsSentence(v, narrate.InPast(why))
+}
+
+// whyGivenUp says what a candidate learned when it gave up.
+func whyGivenUp(v replay.View, m replay.MachineView) string {
+	down, _ := facts.StepDownAfter(v, m.Node(), v.Timeline().EndOfInstant(m.BornEvent()))
+	return narrate.AsSentence(v, narrate.WhySteppedDown(down))
+}
+
+// rivalsBack limits the search for other candidates.
+const rivalsBack = 16
+
+// rivalOf names another candidate of the same term with its votes.
+func rivalOf(v replay.View, m replay.MachineView) string {
+	for other := range v.Recent(catalog.Election, "", rivalsBack) {
+		if other.Node() != m.Node() && other.Subject() == m.Subject() && narrate.RequestKind(other) == catalog.VoteRPC {
+			return other.Node() + " got " + narrate.BallotOf(v, other, catalog.VoteRPC).Share() + "."
+		}
+	}
+	return ""
+}
+
+// voteFinding describes how a node handles a request for its vote.
+func voteFinding(v replay.View, m replay.MachineView) narrate.Finding {
+	from, to := narrate.Ends(m)
+	term := " in term " + itoa(m.Number(catalog.AttrTerm))
+	switch {
+	case m.Abandoned():
+		return narrate.Found(narrate.WentDown(m)+" before it had answered "+from, "")
+	case m.Open() && narrate.IsPreVote(m):
+		return narrate.Found(to+" is deciding whether it would vote for "+from+term, "")
+	case m.Open():
+		return narrate.Found(to+" is deciding whether to vote for "+from+term, "It writes its vote to disk before it answers, so that it cannot vote twice in a term.")
+	}
+	f := narrate.Found(narrate.InPast(to+" "+narrate.VoteWords(m))+term, "")
+	if m.StateName() == catalog.Rejected {
+		f.Why = whyNoVote(v, m)
+		f.More = f.Why // a narrow screen has no other room for it
+	}
+	return f
+}
+
+// transferWaits describes a leadership transfer that is still running.
+func transferWaits(v replay.View, m replay.MachineView, what string) narrate.Finding {
+	node, to := m.Node(), "another node"
+	if call := narrate.NewestEffect(v, m, catalog.TimeoutNow, catalog.Sends); call.Known() {
+		_, to = narrate.Ends(call)
+	}
+	switch m.StateName() {
+	case catalog.CatchingUp:
+		return narrate.Found(node+" is sending the next leader the entries that it lacks", "Meanwhile, "+node+" refuses writes. They are not stored, so clients can safely try again.")
+	case catalog.Sent:
+		return narrate.Found(node+" has asked "+to+" to start an election", node+" still leads, but it refuses writes. It steps down when "+to+" asks for its vote.")
+	}
+	return queueFinding(v, what+" is", node, m.Since())
+}

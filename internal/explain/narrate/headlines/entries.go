@@ -1,0 +1,83 @@
+package headlines
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// committedFinding describes a request whose entry waits for the state machine.
+func committedFinding(v replay.View, entry replay.MachineView, what string) narrate.Finding {
+	node, safe := entry.Node(), "A majority has entry "+narrate.IndexOf(entry)+", so it cannot be lost. "
+	if facts.Capturing(v, node).Known() {
+		return narrate.Found(what+" is committed, but "+node+" is in FSM.Snapshot", safe+node+" applies it when that call returns.")
+	}
+	first := facts.Applying(v, node)
+	if !first.Known() || first.Machine == entry.Machine {
+		return narrate.Found(what+" is committed. "+node+" is applying it"+narrate.ByUser(entry), safe+"Once "+node+" has applied it, the client is told ok.")
+	}
+	f := narrate.Found(what+" is committed, but "+node+" is still applying entry "+narrate.IndexOf(first)+narrate.ByUser(first),
+		safe+node+" applies entries in order, and answers once it has applied this one.")
+	if first.Life() > 1 && first.Number(catalog.AttrLoaded) != 0 {
+		f.More = "It is replaying its log after a restart."
+	}
+	return f
+}
+
+// afterWrongApply says what follows if an injected fault has spoiled an entry's apply, or returns "".
+func afterWrongApply(entry replay.MachineView) string {
+	why := narrate.WhyWrong(entry)
+	if why == "" {
+		return ""
+	}
+	return "That was " + why + " on " + entry.Node() + ". Raft ignores what an apply returns, so equal logs can lead to different data."
+}
+
+// entryFinding describes a log entry on one node.
+func entryFinding(v replay.View, m replay.MachineView) narrate.Finding {
+	_, index, _ := m.Position()
+	node, entry := m.Node(), "entry "+itoa(index)
+	switch m.StateName() {
+	case catalog.Created:
+		if m.Abandoned() {
+			return narrate.Found(narrate.WentDown(m)+" before it had stored "+entry, "")
+		}
+		return narrate.Found(node+" is writing "+entry+" to disk"+butUser(narrate.NewestEffect(v, m, catalog.Append, "")), "")
+	case catalog.Stored:
+		return uncommittedFinding(v, m, entry)
+	case catalog.Committed:
+		return narrate.Found(human.Capital(entry)+" is committed", "It can no longer be lost.")
+	case catalog.Applying:
+		return narrate.Found(node+" is applying "+entry, "")
+	case catalog.Applied:
+		return narrate.Found(node+" "+narrate.HasApplied(m, entry), afterWrongApply(m))
+	case catalog.Truncated:
+		event, _, _ := m.Entered(m.State())
+		return narrate.Found(node+" removed its "+entry, whyRemoved(v, m.Machine, event))
+	case catalog.Compacted:
+		return narrate.Found(node+" removed "+entry+" from its log", "Its snapshot has it.")
+	case catalog.Replaced:
+		return narrate.Found("A snapshot replaced "+node+"'s "+entry, "")
+	case catalog.Overwritten:
+		return narrate.Found("Another entry replaced "+node+"'s "+entry, "")
+	}
+	return narrate.Found(node+" could not store "+entry, "")
+}
+
+// uncommittedFinding describes an entry that a node has stored and not committed. Other nodes may have decided its fate.
+func uncommittedFinding(v replay.View, m replay.MachineView, entry string) narrate.Finding {
+	node := m.Node()
+	switch fate := v.Fate(m.Machine); {
+	case (fate == replay.FateCommitted || fate == replay.FateApplied) && m.Open():
+		return narrate.Found(human.Capital(entry)+" is committed, but "+node+" does not know that yet", whyUntold(v, node))
+	case fate == replay.FateCommitted || fate == replay.FateApplied:
+		return narrate.Found(human.Capital(entry)+" is committed, but "+narrate.WentDown(m)+" before it heard that", "")
+	case fate == replay.FateUnknown:
+		return narrate.Found(human.Capital(entry)+" was on "+node+"'s disk", "The recordings do not show whether it was committed.")
+	case fate == replay.FateLost:
+		return narrate.Found(human.Capital(entry)+" is on "+node+"'s disk, but it is lost", "An entry that conflicts with it is committed.")
+	}
+	return narrate.Found(human.Capital(entry)+" is on "+node+"'s disk, but it is not committed yet", "A newer leader can still replace it.")
+}

@@ -1,0 +1,115 @@
+package headlines
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm/catalog"
+)
+
+// Of says the most important thing about a machine at this moment: what it is waiting for,
+// or how it ended. If m is nil or was not born yet, it says what the cluster as a whole does.
+func Of(v replay.View, m *replay.Machine) narrate.Headline {
+	h, _ := Describe(v, m, nil)
+	return h
+}
+
+// Describe returns the results of HeadlineOf and Explain, at the cost of one. path is that of m, or nil if the caller has none.
+func Describe(v replay.View, m *replay.Machine, path []latency.Stretch) (h narrate.Headline, why string) {
+	f := findingOf(v, m, path)
+	return narrate.Headline{human.Clean(f.Text), human.Clean(f.More), human.Clean(f.Side), human.Clean(f.Value)}, human.Clean(f.Why)
+}
+
+// Explain says why a machine is where it is and what must happen next, in one to three short
+// sentences. It is empty if there is nothing to add to the headline.
+func Explain(v replay.View, m *replay.Machine) string {
+	return human.Clean(findingOf(v, m, nil).Why)
+}
+
+func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) narrate.Finding {
+	w := v.Of(m)
+	f := withStuck(v, kindFinding(v, w, path), w)
+	if d, ok := detourOf(v, w); ok {
+		f = withDetour(f, d)
+	}
+	if !w.Known() {
+		return withShutdown(v, f)
+	}
+	f = withData(v, f, w)
+	if b, ok := brokenBy(v, w); ok {
+		if cause, _ := narrate.WhyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
+			f.More = "This breaks the rule " + human.Clip(b.Rule, narrate.LabelMax) + "."
+			return f
+		}
+		f.Text, f.More = narrate.Violation(b), ""
+		f.Why = ruleDoc(b.Rule)
+	}
+	return f
+}
+
+// brokenBy returns the newest violation that involves a machine, or the entry of a request.
+func brokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) {
+	if b, ok = v.BrokenBy(m.Machine); ok || !narrate.IsCall(m.Kind().Model()) {
+		return b, ok
+	}
+	return v.BrokenBy(v.Outcome(m.Machine).Entry)
+}
+
+func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) narrate.Finding {
+	if !m.Known() {
+		return clusterFinding(v)
+	}
+	if v.Timeline().Traced() && m.Abandoned() {
+		return narrate.Found(human.Capital(narrate.TracedMove(m)), "")
+	}
+	switch m.Kind().Model() {
+	case catalog.Apply:
+		return applyFinding(v, m)
+	case catalog.Entry:
+		return entryFinding(v, m)
+	case catalog.Append, catalog.Compact, catalog.Meta, catalog.Restore:
+		return diskFinding(v, m)
+	case catalog.Truncate:
+		return truncateFinding(v, m)
+	case catalog.Snapshot:
+		return snapshotFinding(v, m)
+	case catalog.DiskBarrier:
+		return barrierFinding(m)
+	case catalog.AppendFollower:
+		return appendFinding(v, m)
+	case catalog.Vote:
+		return voteFinding(v, m)
+	case catalog.Install:
+		return installFinding(v, m)
+	case catalog.Replication:
+		return replicationFinding(v, m)
+	case catalog.Election:
+		return electionFinding(v, m)
+	case catalog.Node:
+		return nodeFinding(v, m)
+	}
+	switch kind := m.Kind().Model(); {
+	case narrate.IsCall(kind):
+		return callFinding(v, m, path)
+	case catalog.IsMessage(kind):
+		return messageFinding(v, m)
+	case catalog.IsDqlite(kind):
+		return narrate.DqliteFinding(v, m)
+	case catalog.IsDerived(kind):
+		return derivedFinding(m)
+	}
+	return otherFinding(m)
+}
+
+// otherFinding describes a machine by its label and its state.
+func otherFinding(m replay.MachineView) narrate.Finding {
+	return narrate.Found(narrate.PlainLabel(m).What+": "+m.StateName(), narrate.StateDoc(m))
+}
+
+// ruleDoc is what the rule demands.
+func ruleDoc(name string) string {
+	r, _ := rules.Named(name)
+	return r.Doc
+}

@@ -1,0 +1,98 @@
+package headlines
+
+import (
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+func derivedFinding(m replay.MachineView) narrate.Finding {
+	label := human.Clip(m.Label(), narrate.ClauseMax)
+	switch m.Kind().Model() {
+	case catalog.LoggedServer:
+		return narrate.Found(narrate.ServerWords(m), narrate.Clock(m.Machine))
+	case catalog.LoggedLine:
+		level, text := m.Logged()
+		return narrate.Found(label, strings.TrimSpace(narrate.Source(m)+" "+level+" "+human.Clip(text, narrate.ClauseMax)))
+	case catalog.LoggedFinding:
+		return narrate.Found(label, m.Now().Text(catalog.AttrDetail))
+	case catalog.LoggedElection:
+		return narrate.Found("The "+label+" "+electionEnds[min(int(m.State()), len(electionEnds)-1)], "")
+	case catalog.LoggedSilence:
+		if !m.Open() {
+			return narrate.Found(m.Node()+" logs no more failures to reach "+m.Subject(), "")
+		}
+		return narrate.Found(label, "")
+	}
+	return narrate.Found(narrate.StateDoc(m), "")
+}
+
+var electionEnds = [...]string{
+	catalog.CampaignRunning: "is running", catalog.CampaignWon: "was won", catalog.CampaignLost: "was lost",
+	catalog.CampaignTimeout: "timed out", catalog.CampaignUnknown: "has no end in the log",
+}
+
+// loggedLeaders says who leads, as far as the logs show.
+func loggedLeaders(v replay.View) narrate.Finding {
+	leaders := v.LoggedLeaders()
+	var names []string
+	aligned := true
+	for _, m := range leaders {
+		names = append(names, m.Node())
+		of := m.AtBirth().Text(catalog.AttrClockOf)
+		aligned = aligned && of != "" && of == leaders[0].AtBirth().Text(catalog.AttrClockOf)
+	}
+	switch {
+	case len(leaders) == 1:
+		return narrate.Found(narrate.ServerWords(leaders[0]), "")
+	case len(leaders) > 1 && aligned:
+		return narrate.Found(human.JoinAnd(names)+" each take themselves for the leader", "")
+	case len(leaders) > 1:
+		return narrate.Found(human.JoinAnd(names)+" may lead at the same time, or their clocks differ", "")
+	case v.Events() > 0 && v.Count(catalog.LoggedServer, catalog.LoggedServer.StateName(catalog.ServerUnknown)) == 0:
+		return narrate.Found("No server leads", "")
+	}
+	return narrate.Found("No log shows a leader at this moment", "")
+}
+
+// unseenLeader says who leads if no recorded node does, and some node is not recorded.
+func unseenLeader(v replay.View) (f narrate.Finding, ok bool) {
+	if leader := v.UnseenLeader(); leader != "" {
+		return narrate.Found(leader+" is the leader, but it is not recorded now", "Writes only show in the recording of the leader."), true
+	}
+	var unseen []string
+	for _, name := range v.Roster() {
+		if n := v.Node(name); n.Up {
+			return f, false // it knows no leader
+		} else if n.Unseen {
+			unseen = append(unseen, name)
+		}
+	}
+	return narrate.Found("No server is recorded at this moment", ""), len(unseen) > 0
+}
+
+// interruptedCall describes a write whose answer is not in the recording.
+func interruptedCall(m replay.MachineView, what string, o replay.Outcome) narrate.Finding {
+	f := narrate.Found(narrate.WentDown(m)+" before "+what+" was answered", "")
+	switch {
+	case o.Fate == replay.FateApplied, o.Fate == replay.FateCommitted:
+		f.More = "Its entry is " + o.Fate + "."
+	case o.IsGone():
+		f.More = "Its entry is lost."
+	}
+	return f
+}
+
+// tracedCluster says who leads.
+func tracedCluster(v replay.View) narrate.Finding {
+	if leader := v.NewestLeader(); leader != "" {
+		return narrate.Found(leader+" is the leader", "")
+	}
+	if leader := v.UnseenLeader(); leader != "" {
+		return narrate.Found(leader+" is the leader, but the trace does not have its lines", "")
+	}
+	return narrate.Found("The trace shows no leader at this moment", "")
+}

@@ -1,0 +1,97 @@
+package headlines
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/stuck"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// transferSucceeded describes a transfer whose client was told ok. Raft says that whenever the node stops leading.
+func transferSucceeded(v replay.View, m replay.MachineView) narrate.Finding {
+	_, took := m.Motion()
+	f := narrate.Found(m.Node()+" handed over its leadership in "+human.Duration(took), "")
+	if down, _ := facts.StepDownAfter(v, m.Node(), m.BornEvent()); down.Cause != 0 && down.PeerTerm == 0 {
+		f = narrate.Found(m.Node()+" lost its leadership during the transfer"+becauseOf(down), "Raft reports that as a success.")
+	}
+	if leader := v.NewestLeader(); leader != "" && leader != m.Node() {
+		f.More = leader + " is the leader now."
+	}
+	return f
+}
+
+// transferFailed describes a transfer that raft began, and gave up.
+func transferFailed(v replay.View, m replay.MachineView, what, told string) narrate.Finding {
+	x := facts.TransferOf(v, m)
+	f, limit := narrate.Found(what+" failed", ""), ""
+	if hasWon(x) {
+		f = narrate.Found(what+" took effect, although the client got an error", "")
+	}
+	if catalog.ParseFailure(told) == catalog.FailTransferTimeout {
+		limit = m.Node() + " was still the leader after " + narrate.TimeoutSetting("ElectionTimeout", facts.TimeoutsOf(facts.AtEnd(v, m), m.Node()).Election) + "."
+	}
+	f.More, f.Why = transferDelay(v, m, x), joinSentences(limit, transferResult(v, m, m))
+	return f
+}
+
+func hasWon(x facts.Transfer) bool {
+	return x.Election.Known() && x.Election.StateName() == catalog.Won
+}
+
+// transferDelay names the step at which a transfer got stuck.
+func transferDelay(v replay.View, m replay.MachineView, x facts.Transfer) string {
+	then, step := facts.AtEnd(v, m), x.Slowest
+	switch {
+	case x.Target == "":
+		return "The next leader did not get all entries in time."
+	case !step.Known():
+		return joinSentences(x.Target+" did not get all entries in time.", whyBehind(v.Timeline().AtTime(m.Since()-1).Later(m.Since()-1), x.Target))
+	}
+	if absent := whyAbsent(then, m.Node(), x.Target); absent != "" {
+		return absent
+	}
+	what := x.Target + "'s request for " + m.Node() + "'s vote"
+	switch step.Kind().Model() {
+	case catalog.TimeoutNow:
+		what = m.Node() + "'s TimeoutNow to " + x.Target
+	case catalog.Meta:
+		what = x.Target + "'s disk write of its vote"
+		if form := narrate.FormOf(step); form != catalog.LabelVoteFor && form != catalog.LabelVoteTerm {
+			what = x.Target + "'s disk write of its term"
+		}
+	}
+	_, took := v.Motion(step)
+	how := " took " + human.Duration(took)
+	if step.Open() {
+		how = " has taken " + human.Duration(took) + " so far"
+	} else if step.Failed() {
+		how = " failed with " + narrate.Quoted(human.Clip(step.Reason(), narrate.ReasonMax))
+	}
+	busy := ""
+	if _, to, ok := step.Ends(); ok && stuck.ByUser(step) == "" {
+		if s, ok := latency.BehindMain(then, to, step.Born()); ok {
+			s.Open = false
+			busy = "It waited for " + s.Reason() + "."
+		}
+	}
+	return joinSentences(what+how+stuck.ByUser(step)+".", busy)
+}
+
+// transferResult says what became of a transfer after a call had failed. The transfer may be the zero view.
+func transferResult(v replay.View, transfer, call replay.MachineView) string {
+	if !transfer.Known() {
+		return ""
+	}
+	switch x := facts.TransferOf(v, transfer); {
+	case hasWon(x) && x.Election.Since() > call.Since():
+		return x.Target + " won the election " + human.Duration(x.Election.Since()-call.Since()) + " after the error."
+	case x.Election.Known() && x.Election.Open():
+		return x.Target + " is still campaigning, so the transfer may still take effect."
+	case transfer.Open():
+		return ""
+	}
+	return leaderNow(v, call)
+}

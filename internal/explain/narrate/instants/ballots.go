@@ -1,0 +1,124 @@
+package instants
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// describeVoteRequests describes requests for votes as the candidate sees them. describeVotes
+// has covered those that the receiver handled.
+func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
+	var sent []*change
+	for _, c := range s.changes {
+		if c.kind != kind || c.described || len(c.moves) == 0 {
+			continue
+		}
+		c.described = true
+		from, to := narrate.Ends(c.m)
+		switch {
+		case c.entered(catalog.Done):
+			s.say(rankVote, to, "'s ", vote, " reaches ", from, ballotProgress(s.after, c, kind))
+		case c.entered(catalog.Rejected):
+			s.say(rankVote, from, " learns that ", to, " denies it the ", vote, whyDenied(s.after, c), ballotProgress(s.after, c, kind))
+		case c.entered(catalog.Failed):
+			s.say(rankVote, s.unanswered(c, "its "+vote+" request"), meaningOfSilence(s.after, c))
+		case c.born:
+			sent = append(sent, c)
+		case c.entered(catalog.Delivered):
+			s.say(rankArrived, from, "'s ", vote, " request has reached ", to)
+		default:
+			s.say(rankArrived, to, "'s answer to ", from, "'s ", vote, " request is in flight", s.withFault(c, true))
+		}
+	}
+	for len(sent) > 0 {
+		node, others := sent[0].node, 1
+		for !s.hasFault(sent[0]) && others < len(sent) && sent[others].node == node && !s.hasFault(sent[others]) {
+			others++
+		}
+		s.describeVoteRequest(node, vote, sent[:others])
+		sent = sent[others:]
+	}
+}
+
+func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
+	var peers, lost []string
+	term := uint64(0)
+	for _, c := range requests {
+		_, to := narrate.Ends(c.m)
+		term = c.num(catalog.AttrTerm)
+		peers = narrate.AddName(peers, to)
+		if willBeLost(s.after, c) {
+			lost = narrate.AddName(lost, to)
+		}
+	}
+	text := from + " asks " + narrate.List(peers) + " for a " + vote + " in term " + itoa(term)
+	if vote == "pre-vote" {
+		text = from + " asks " + narrate.List(peers) + " whether " + human.Pick(len(peers), "it", "they") + " would vote for " + from + " in term " + itoa(term) + " (pre-vote)"
+	}
+	if index, of := requests[0].num(catalog.AttrLastIndex), requests[0].num(catalog.AttrLastTerm); index > 0 && vote == "vote" {
+		text += " (its log ends with entry " + itoa(index) + " of term " + itoa(of) + ")"
+	}
+	s.say(rankSent, text, cutOffWords(from, lost), s.withFault(requests[0], false))
+}
+
+// willBeLost reports whether a new message meets a cut link. The simulated network gives such a
+// message no arrival time. A held or faulty message has none either, but is not lost yet.
+func willBeLost(v replay.View, c *change) bool {
+	return c.moves[0].due == 0 && narrate.Simulated(v) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
+}
+
+func cutOffWords(from string, lost []string) string {
+	if len(lost) == 0 {
+		return ""
+	}
+	return ", which will be lost: the link from " + from + " to " + narrate.List(lost) + " is cut"
+}
+
+// ballotProgress says how many votes the candidate has after this answer.
+func ballotProgress(v replay.View, c *change, kind *sm.Kind) string {
+	e := narrate.CauseIn(v, c.m, catalog.Asks)
+	if !e.Known() {
+		return ""
+	}
+	voting := kind == catalog.VoteRPC
+	switch state := e.StateName(); {
+	case state == catalog.Won:
+		return "; it is already leader"
+	case !e.Open():
+		return "; too late, that election is over"
+	case !voting && state == catalog.Voting:
+		return "; it has a majority of pre-votes already"
+	}
+	b := narrate.BallotOf(v, e, kind)
+	if b.IsLost() {
+		return "; it can no longer get " + b.Needs() + " of " + strconv.Itoa(b.Voters) + " votes"
+	}
+	return "; it has " + b.Share() + " now and needs " + b.Needs()
+}
+
+// meaningOfSilence says what a missing answer means for the election.
+func meaningOfSilence(v replay.View, c *change) string {
+	switch e := narrate.CauseIn(v, c.m, catalog.Asks); {
+	case !e.Known():
+		return ""
+	case !e.Open():
+		return "; it no longer matters: that election is over"
+	case c.kind == catalog.PreVoteRPC && e.StateName() == catalog.Voting:
+		return "; it has a majority of pre-votes already"
+	}
+	return "; that counts as a no"
+}
+
+func whyDenied(v replay.View, c *change) string {
+	vote := facts.EffectAs(v, c.m, catalog.ArrivesAs)
+	if !vote.Known() {
+		return ""
+	}
+	return " (" + narrate.DenialOf(v, vote) + ")"
+}

@@ -1,0 +1,42 @@
+package instants
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// busyWith is the operation that blocks raft's main goroutine: "writing entry 4" or "held before
+// writing entry 4". It is empty if there is none.
+func busyWith(v replay.View, node string) string {
+	if m := v.Restoring(node); m.Known() {
+		return "starting, and restoring its " + narrate.Covering(m)
+	}
+	b := facts.BlockerOf(v, node)
+	if m := b.Main; m.Known() && m.Kind().Model() == catalog.Install {
+		return "installing " + senderOf(m) + narrate.Covering(m)
+	}
+	if m := b.Disk; b.Main.Known() && m.Known() {
+		held, state := "", m.StateName()
+		if m.IsHeld() {
+			held = "held before "
+			if state == catalog.Writing || state == catalog.Deleting {
+				held = "held in "
+			}
+		}
+		return held + diskDoing(v, m)
+	}
+	if entry := facts.BlockingApply(v, node); entry.Known() {
+		return "waiting for its state machine to apply entry " + narrate.IndexOf(entry)
+	}
+	return ""
+}
+
+// whyWaiting says why a request that has arrived must wait.
+func whyWaiting(v replay.View, node string) string {
+	if busy := busyWith(v, node); busy != "" {
+		return ", and waits: " + node + " is still " + busy
+	}
+	return ""
+}

@@ -1,0 +1,81 @@
+package instants
+
+import (
+	"slices"
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeNewCalls describes new requests of clients. Those to the same node share a clause,
+// but each retry gets its own.
+func (s *scene) describeNewCalls() {
+	for _, c := range s.changes {
+		if !c.isNewCall() {
+			continue
+		}
+		if before := s.after.RetryOf(c.m.Machine); before.Known() {
+			c.described = true
+			attempt := ""
+			if n := c.num(catalog.AttrAttempt); n > 0 {
+				attempt = ", attempt " + itoa(n)
+			}
+			s.say(rankClient, "the client of ", before.Name(), " retries on ", c.node, ": ", human.Clip(c.m.Label(), narrate.LabelMax), " (", c.m.Name(), attempt, ")")
+			continue
+		}
+		var calls []*change
+		for _, o := range s.changes {
+			if o.isNewCall() && o.node == c.node && !s.after.RetryOf(o.m.Machine).Known() {
+				o.described = true
+				calls = append(calls, o)
+			}
+		}
+		s.say(rankClient, callerWords(s.after, calls), c.node, " to ", callNames(calls))
+	}
+}
+
+// isNewCall reports whether a client just made the call and it has not moved on yet.
+func (c *change) isNewCall() bool {
+	return !c.described && (c.kind == catalog.Exec || c.kind == catalog.Read) && c.born && len(c.moves) == 1
+}
+
+// callerWords begins a clause: "client 2 asks ". Only background clients have a number.
+func callerWords(v replay.View, calls []*change) string {
+	var numbers []int
+	for _, c := range calls {
+		if n := v.Client(c.m.Machine); !slices.Contains(numbers, n) {
+			numbers = append(numbers, n)
+		}
+	}
+	switch {
+	case len(numbers) == 1 && numbers[0] > 0:
+		return "client " + strconv.Itoa(numbers[0]) + " asks "
+	case len(calls) == 1:
+		return "a client asks "
+	}
+	return strconv.Itoa(len(calls)) + " clients ask "
+}
+
+// callNames lists a few calls and counts many.
+func callNames(calls []*change) string {
+	const listed = 3
+	same := true
+	for _, c := range calls {
+		same = same && c.m.Label() == calls[0].m.Label()
+	}
+	first, last := calls[0].m, calls[len(calls)-1].m
+	switch {
+	case len(calls) > 1 && same:
+		return human.Clip(first.Label(), narrate.LabelMax) + " (" + first.Name() + " to " + last.Name() + ")"
+	case len(calls) > listed:
+		return "do " + strconv.Itoa(len(calls)) + " different things (" + first.Name() + " to " + last.Name() + ")"
+	}
+	var names []string
+	for _, c := range calls {
+		names = append(names, human.Clip(c.m.Label(), narrate.LabelMax)+" ("+c.m.Name()+")")
+	}
+	return narrate.List(names)
+}

@@ -1,0 +1,280 @@
+package instants
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// describeAnswers describes what clients are told.
+func (s *scene) describeAnswers() {
+	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Read} {
+		s.find(kind, "", catalog.Done, func(c *change) {
+			c.described = true
+			if kind == catalog.Read {
+				s.say(rankAnswer, s.readAnswer(c))
+				return
+			}
+			s.describeWriteOK(c)
+		})
+	}
+	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Read} {
+		for _, c := range s.changes {
+			if c.kind == kind && !c.described && c.entered(catalog.Failed) {
+				s.describeErrors(c)
+			}
+		}
+	}
+}
+
+func (s *scene) describeWriteOK(c *change) {
+	o := s.after.Outcome(c.m.Machine)
+	result := ""
+	if r := c.text(catalog.AttrResult); r != "" && !narrate.IsSet(c.m) {
+		result = ", result " + human.Clip(r, narrate.LabelMax)
+	}
+	why := ""
+	if o.Entry != nil {
+		e := s.after.Of(o.Entry)
+		if ec := s.changeOf(e); ec != nil {
+			ec.described = true
+		}
+		if _, index, ok := e.Position(); ok {
+			why = ": entry " + itoa(index) + " is committed, and " + c.node + "'s state machine " + narrate.HasApplied(e, "it")
+		}
+	}
+	s.markApply(c, catalog.Proposes)
+	s.say(rankAnswer, "the client of ", narrate.Called(c.m), " is told ok", result, why)
+}
+
+// readAnswer gives the result of a read, and what the node checked before it answered.
+func (s *scene) readAnswer(c *change) string {
+	value := human.Clip(c.text(catalog.AttrResult), narrate.LabelMax)
+	text := narrate.Called(c.m) + " returns " + narrate.Quoted(value)
+	if value == catalog.ResultNone {
+		text = narrate.Called(c.m) + " finds no value"
+	}
+	switch c.text(catalog.AttrPath) {
+	case catalog.PathVerify:
+		if isOnlyNode(s.after, c.node) {
+			return text + ": " + c.node + " is the only node, so it leads"
+		}
+		if write := facts.MissedBy(s.after, c.m).Earlier; write.Known() {
+			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the confirmed write " + narrate.Called(write)
+		}
+		return text + ": VerifyLeader has succeeded, and " + c.node + " has applied all that it knew to be committed when the read began"
+	case catalog.PathBarrier:
+		s.markApply(c, catalog.WaitsFor)
+		return text + ": " + c.node + " led when the read came, and now that its barrier is committed, it has applied every earlier entry"
+	case catalog.PathStale:
+		if missed := facts.MissedBy(s.after, c.m); missed.Writes > 0 {
+			return text + " from " + c.node + "'s own data, which lacks " + narrate.MissedWords(missed) + ": the client asked for a stale read"
+		}
+		return text + " from " + c.node + "'s own data, which may be old: the client asked for a stale read"
+	}
+	return text
+}
+
+// describeErrors describes all clients of c's node that get the same error as c.
+func (s *scene) describeErrors(c *change) {
+	told, stored := c.toldError(), c.text(catalog.AttrStored)
+	var names []string
+	var open, safe, lost []uint64
+	again, never := 0, 0
+	for _, o := range s.changes {
+		if o.described || o.kind != catalog.Exec && o.kind != catalog.Read || o.node != c.node || !o.entered(catalog.Failed) || o.toldError() != told || o.text(catalog.AttrStored) != stored && o.kind == c.kind {
+			continue
+		}
+		if (o.kind == catalog.Read) != (c.kind == catalog.Read) && stored != catalog.StoredNever {
+			continue
+		}
+		o.described = true
+		names = append(names, narrate.Called(o.m))
+		if o.num(catalog.AttrRetry) > 0 {
+			again++
+		}
+		fate := s.after.Outcome(o.m.Machine)
+		if fate.Fate == replay.FateNeverStored {
+			never++
+		}
+		if fate.Entry == nil {
+			continue
+		}
+		switch _, index, ok := fate.Entry.Position(); {
+		case !ok:
+		case fate.Fate == replay.FateApplied || fate.Fate == replay.FateCommitted:
+			safe = append(safe, index)
+		case fate.Fate == replay.FateUndecided:
+			open = append(open, index)
+		case fate.Fate == replay.FateLost:
+			lost = append(lost, index)
+		}
+	}
+	s.mark(catalog.Apply, c.node, catalog.Failed)
+	s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), narrate.List(names), human.Pick(len(names), " is", " are"), " told ", strconv.Quote(told), s.consequence(c, stored, open, safe, lost, never == len(names)),
+		retrying(again, len(names)))
+}
+
+// retrying says how many of the clients will retry.
+func retrying(again, clients int) string {
+	switch {
+	case again == 0:
+		return ""
+	case clients == 1:
+		return "; it will retry"
+	case again == clients:
+		return "; they will retry"
+	}
+	return "; " + strconv.Itoa(again) + " of them will retry"
+}
+
+// toldError is the error that the client gets.
+func (c *change) toldError() string {
+	if told := c.text(catalog.AttrTold); told != "" {
+		return human.Clip(told, narrate.ReasonMax)
+	}
+	m, _ := c.moveTo(catalog.Failed)
+	return human.Clip(m.reason, narrate.ReasonMax)
+}
+
+// meaning explains a raft error in parentheses. It is empty if the error is clear by itself.
+func meaning(err string) string {
+	if means := replay.Refusal(err); means != "" {
+		return " (" + means + ")"
+	}
+	return ""
+}
+
+// consequence says what the error means for the write: whether it is stored, lost or open.
+func (s *scene) consequence(c *change, stored string, open, safe, lost []uint64, never bool) string {
+	refused := meaning(c.toldError())
+	if n := s.after.Node(c.node); n.Role != catalog.Leader && n.Leader != "" && catalog.ParseFailure(c.toldError()) == catalog.FailNotLeader {
+		refused = " (" + human.Clip(n.Leader, narrate.LabelMax) + " is, as far as " + c.node + " knows)"
+	}
+	switch {
+	case c.kind == catalog.Read:
+		return refused
+	case stored == catalog.StoredNever:
+		return refused + ": nothing was stored"
+	case stored == catalog.StoredYes:
+		return ": the entry is in the log, but the command failed"
+	case len(open)+len(safe)+len(lost) > 0:
+		var facts []string
+		if len(safe) > 0 {
+			facts = append(facts, entryList(safe)+human.Pick(len(safe), " is", " are")+" committed anyway")
+		}
+		if len(open) > 0 {
+			facts = append(facts, entryList(open)+human.Pick(len(open), " was", " were")+" not committed yet, and may still be lost")
+		}
+		if len(lost) > 0 {
+			facts = append(facts, entryList(lost)+human.Pick(len(lost), " is", " are")+" lost, because a conflicting entry is committed")
+		}
+		return ": " + narrate.List(facts)
+	}
+	if never && (simulatedDisks(s.after) || s.failed(catalog.Append, c.node) != nil) { // after a crash, a real disk may still have it
+		return ": nothing was stored, but the client cannot know that"
+	}
+	return ": nobody can say yet whether anything was stored"
+}
+
+// describeClients describes new requests of clients and their progress.
+func (s *scene) describeClients() {
+	s.describeNewCalls()
+	if s.t.Joined() {
+		s.describeProposals()
+	}
+	s.find(catalog.Exec, "", catalog.Proposed, func(c *change) {
+		c.described = true
+		waits := ""
+		if busy := busyWith(s.after, c.node); s.markApply(c, catalog.Proposes) && busy != "" {
+			waits = ". It has to wait, because raft is still " + busy
+		}
+		rank := rankClient
+		if a := s.after.Newest(catalog.Append, c.node); a.Known() && a.Born() == s.at && waits == "" {
+			rank = rankDetail // its effect is the news
+		}
+		s.say(rank, c.node, " has executed ", narrate.Called(c.m), " and proposes its write to raft", waits)
+	})
+	s.find(catalog.Exec, "", "", func(c *change) {
+		c.described = true
+		switch {
+		case c.entered(catalog.AwaitFSM):
+			s.markApply(c, catalog.WaitsFor)
+			s.say(rankClient, "the client's ", narrate.Called(c.m), " reads before it writes, so it waits until ", c.node, "'s state machine has applied all of the log and no other write of its key is in flight")
+		case c.entered(catalog.Queued):
+			s.say(rankClient, "the client's ", narrate.Called(c.m), " waits for the one before it: it must see what that writes")
+		case c.entered(catalog.Executed):
+			s.say(rankClient, c.node, " has executed ", narrate.Called(c.m))
+		case len(c.moves) == 0:
+			c.described = false
+		}
+	})
+	s.find(catalog.Read, "", "", func(c *change) {
+		c.described = true
+		switch {
+		case c.entered(catalog.AwaitFSM):
+			s.markApply(c, catalog.WaitsFor)
+			s.say(rankClient, c.node, " still leads, but may not have applied all that was committed: ", narrate.Called(c.m), " waits for a barrier, an entry of its own")
+		case c.entered(catalog.Verifying):
+			text := c.node + " asks the others whether it still leads, before it answers " + narrate.Called(c.m)
+			if isOnlyNode(s.after, c.node) {
+				text = c.node + " makes sure that it still leads, before it answers " + narrate.Called(c.m)
+			}
+			s.say(rankClient, text)
+		case len(c.moves) == 0:
+			c.described = false
+		}
+	})
+}
+
+// markApply marks the apply that belongs to a client's request: its write (catalog.Proposes) or
+// its barrier (catalog.WaitsFor).
+func (s *scene) markApply(c *change, role string) (found bool) {
+	s.find(catalog.Apply, c.node, "", func(a *change) {
+		if m := narrate.CauseIn(s.after, a.m, role); m.Known() && m.Machine == c.m.Machine {
+			a.described, found = true, true
+		}
+	})
+	return found
+}
+
+// describeRest describes what no other clause covers. Known kinds are mentioned only if the
+// sentence would be empty otherwise. For unknown kinds, it quotes the doc of the new state.
+func (s *scene) describeRest() {
+	for _, c := range s.changes {
+		if c.described || len(c.moves) == 0 && !c.abandoned {
+			continue
+		}
+		c.described = true
+		r := rankOther
+		if c.kind != nil { // known kinds have clauses for everything important
+			r = rankDetail
+		}
+		s.say(r, genericMove(c))
+	}
+}
+
+func genericMove(c *change) string {
+	name := narrate.Named(c.m)
+	if c.node != "" {
+		name += " on " + c.node
+	}
+	if len(c.moves) == 0 {
+		return name + " ends with its node"
+	}
+	last := c.moves[len(c.moves)-1]
+	if last.reason != "" {
+		return name + " fails: " + human.Clip(last.reason, narrate.ReasonMax)
+	}
+	for _, state := range c.m.Kind().States() {
+		if state.Name == last.state && state.Doc != "" {
+			return name + ": " + narrate.Lower(narrate.FirstClause(state.Doc))
+		}
+	}
+	return name + " is in the state " + strconv.Quote(human.Clip(last.state, narrate.LabelMax))
+}

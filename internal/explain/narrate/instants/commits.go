@@ -1,0 +1,250 @@
+package instants
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeCommits describes new commits: why a leader commits, or how a follower learns of it.
+func (s *scene) describeCommits() {
+	for _, c := range s.changes {
+		if c.kind != catalog.Entry || c.described || !c.entered(catalog.Committed) {
+			continue
+		}
+		node := c.node
+		indexes := s.markEntries(node, catalog.Committed)
+		s.find(catalog.Apply, node, catalog.Committed, func(a *change) { a.described = !a.entered(catalog.Done) })
+		if len(indexes) == 0 {
+			continue
+		}
+		applies := s.applies(node)
+		if s.after.Node(node).Role == catalog.Leader {
+			s.describeLeaderCommits(node, indexes, applies)
+		} else {
+			s.describeFollowerCommits(node, indexes, applies)
+		}
+	}
+}
+
+// applies says which entry the state machine begins to apply. Raft may have handed it more, which follow one by one.
+func (s *scene) applies(node string) string {
+	if batch := s.batch(node); batch != "" {
+		return " and starts applying " + batch
+	}
+	for _, c := range s.changes {
+		if c.kind != catalog.Entry || c.node != node || !c.entered(catalog.Applying) || c.entered(catalog.Applied) {
+			continue
+		}
+		c.described = true
+		if _, index, ok := c.m.Position(); ok {
+			return " and starts applying entry " + itoa(index)
+		}
+	}
+	return ""
+}
+
+func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies string) {
+	what := entryList(indexes)
+	f := s.first(catalog.AppendFollower, node, catalog.Done)
+	if f == nil {
+		s.say(rankCommit, node, " knows that ", what, human.Pick(len(indexes), " is", " are"), " committed", applies)
+		return
+	}
+	f.described = true
+	from, _ := narrate.Ends(f.m)
+	call := narrate.CauseIn(s.after, f.m, catalog.ArrivesAs)
+	s.markChange(call)
+	if a := s.first(catalog.Append, node, catalog.Done); a != nil {
+		a.described = true
+		s.mark(catalog.Entry, node, catalog.Stored)
+		s.say(rankCommit, node, " has ", narrate.EntriesOf(a.m.Subject()), " on its disk and answers ", from, "; the same message told it that ", what,
+			human.Pick(len(indexes), " is", " are"), " committed, so it commits ", pronoun(slices.Min(indexes), slices.Max(indexes)), " too", applies, s.answerLost(f, call))
+		return
+	}
+	s.say(rankCommit, node, " learns from ", from, " that ", what, human.Pick(len(indexes), " is", " are"), " committed", s.follows(node, from), applies, s.answerLost(f, call))
+}
+
+// describeLeaderCommits says whose answers gave the leader a majority.
+func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies string) {
+	last, what, n := slices.Max(indexes), entryList(indexes), narrate.VoterCount(s.after, node)
+	it, older := pronoun(slices.Min(indexes), slices.Max(indexes)), s.olderEntries(node, indexes)
+	acks := s.acks(node, last)
+	earlier := confirmed(s.before, node, last)
+	byTerm := byTerm(s.after, node, slices.Min(indexes), last, confirmed(s.after, node, last)...)
+	own := s.first(catalog.Append, node, catalog.Done)
+	switch {
+	case len(earlier) > 0 && len(countedVoters(s.after, node, earlier)) >= majority.Of(n): // the majority was there before
+		also := ""
+		if len(acks) > 0 {
+			also = ", and now " + narrate.List(acks) + human.Pick(len(acks), " has ", " have ") + it + " too"
+		}
+		s.say(rankCommit, node, " has committed ", what, applies, ": a majority", quorumShare(s.after, node, earlier), " had ", it, byTerm, " on disk before", also, s.whyLate(node), older)
+	case len(acks) > 0:
+		s.say(rankCommit, node, " commits ", what, ": ", narrate.Possessive(acks), human.Pick(len(acks), " answer completes", " answers complete"), " a majority",
+			quorumShare(s.after, node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
+	case own != nil && n == 1:
+		own.described = true
+		s.mark(catalog.Entry, node, catalog.Stored)
+		s.say(rankCommit, node, " has ", what, " on its disk, and is a majority by itself: it commits ", it, applies, older)
+	default:
+		s.say(rankCommit, "a majority has ", what, " on disk: ", node, " commits ", it, applies, older)
+	}
+}
+
+// acks returns the peers whose answers have just confirmed the entry.
+func (s *scene) acks(leader string, index uint64) (peers []string) {
+	s.find(catalog.AppendRPC, leader, catalog.Done, func(c *change) {
+		if match(c.m) >= index {
+			c.described = true
+			_, to := narrate.Ends(c.m)
+			peers = narrate.AddName(peers, to)
+		}
+	})
+	return peers
+}
+
+// quorumShare names a majority: " (n1 and n2, 2 of 3)". It is empty if there is none.
+func quorumShare(v replay.View, leader string, peers []string) string {
+	n, who := narrate.VoterCount(v, leader), countedVoters(v, leader, peers)
+	if len(who) < majority.Of(n) {
+		return ""
+	}
+	return " (" + narrate.List(who) + ", " + strconv.Itoa(len(who)) + " of " + strconv.Itoa(n) + ")"
+}
+
+// whyLate says that the leader commits late because its main goroutine was busy writing.
+func (s *scene) whyLate(node string) string {
+	const recent = 10_000 // ns. Events in a node are a microsecond apart.
+	for m := range s.after.Recent(catalog.Append, node, 2) {
+		if c := s.changeOf(m); c != nil && c.born {
+			continue
+		}
+		if m.Open() || m.Since() < s.at-recent {
+			break
+		}
+		return ", but " + node + "'s main goroutine was busy writing " + narrate.EntriesOf(m.Subject())
+	}
+	return ""
+}
+
+// afterCommit is a sentence on what the leader applies, and on whether the followers know of the commit. Only the next
+// message tells them.
+func (s *scene) afterCommit(node, applies string) string {
+	applies = strings.TrimPrefix(applies, " and")
+	switch told := isOnlyNode(s.after, node) || s.first(catalog.AppendRPC, node, catalog.Sent) != nil; {
+	case told && applies == "":
+		return ""
+	case told:
+		return ". " + node + applies
+	case applies != "":
+		applies += ", but"
+	}
+	return ". " + node + applies + " has not told the others yet"
+}
+
+// olderEntries names the entries of older terms. Raft commits them only together with one of the
+// leader's own term (Raft paper, section 5.4.2).
+func (s *scene) olderEntries(node string, indexes []uint64) string {
+	term := s.after.Node(node).Term
+	var old []uint64
+	for _, c := range s.changes {
+		if t, index, ok := c.m.Position(); c.kind == catalog.Entry && c.node == node && ok && t < term && slices.Contains(indexes, index) && !s.wasCommitted(c) {
+			old = append(old, index)
+		}
+	}
+	if len(old) == 0 || len(old) == len(indexes) {
+		return ""
+	}
+	return ". " + human.Capital(entryList(old)) + human.Pick(len(old), " is", " are") + " of an older term, and had to wait for an entry of term " + itoa(term)
+}
+
+// wasCommitted reports whether any node had committed an entry before this instant. Then the entry has not waited:
+// only the new leader did not know.
+func (s *scene) wasCommitted(entry *change) bool {
+	fate := s.before.Fate(entry.m.Machine)
+	return fate == replay.FateCommitted || fate == replay.FateApplied
+}
+
+// isOnlyNode reports whether the leader has no peers.
+func isOnlyNode(v replay.View, leader string) bool {
+	if m, _ := v.Members(leader); m != nil {
+		return len(m.Voters)+len(m.Others) == 1
+	}
+	return len(v.Nodes()) == 1
+}
+
+// match returns the last entry that both logs share once a request is accepted.
+func match(m replay.MachineView) uint64 {
+	return m.Number(catalog.AttrPrevIndex) + m.Number(catalog.AttrEntries)
+}
+
+// confirmed returns the peers that have confirmed the entry to the leader in its current term.
+func confirmed(v replay.View, leader string, index uint64) (peers []string) {
+	const back = 64
+	node := v.Node(leader)
+	for m := range v.Recent(catalog.AppendRPC, leader, back) {
+		if m.Life() != node.Life {
+			break
+		}
+		if _, to := narrate.Ends(m); m.StateName() == catalog.Done && match(m) >= index && m.Number(catalog.AttrTerm) == node.Term {
+			peers = narrate.AddName(peers, to)
+		}
+	}
+	slices.Sort(peers)
+	return peers
+}
+
+func (s *scene) describeApplied() {
+	s.find(catalog.Entry, "", catalog.Applied, func(c *change) {
+		if !c.described {
+			s.describeAppliedOn(c.node)
+		}
+	})
+	s.find(catalog.Entry, "", catalog.Applying, func(c *change) {
+		if batch := s.batch(c.node); batch != "" {
+			s.say(rankApplied, c.node, "'s state machine continues with ", batch)
+			return
+		}
+		c.described = true
+		_, index, _ := c.m.Position()
+		s.say(rankApplied, c.node, "'s state machine continues with entry ", itoa(index), content(c.m), s.withFault(c, false))
+	})
+}
+
+func (s *scene) describeAppliedOn(node string) {
+	var indexes []uint64
+	what, last := "", replay.MachineView{}
+	s.find(catalog.Entry, node, catalog.Applied, func(c *change) {
+		c.described = true
+		if _, index, ok := c.m.Position(); ok {
+			indexes = append(indexes, index)
+			what, last = content(c.m), c.m
+		}
+	})
+	if len(indexes) != 1 {
+		what = ""
+	}
+	text := node + "'s state machine " + narrate.HasApplied(last, entryList(indexes)+what)
+	if why := narrate.WhyWrong(last); why != "" {
+		s.important = true
+		text += ", because of " + why + ". Raft takes no notice"
+	}
+	if batch := s.batch(node); batch != "" {
+		text += " and continues with " + batch
+	}
+	s.find(catalog.Entry, node, catalog.Applying, func(c *change) {
+		c.described = true
+		if _, index, ok := c.m.Position(); ok {
+			text += " and continues with entry " + itoa(index) + content(c.m) + s.withFault(c, false)
+		}
+	})
+	s.mark(catalog.Apply, node, catalog.Done)
+	s.say(rankApplied, text)
+}

@@ -1,0 +1,223 @@
+package instants
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeDisk describes the disk operations that no earlier clause covers, such as a leader's own.
+func (s *scene) describeDisk() {
+	s.find(catalog.Append, "", "", func(c *change) {
+		c.described = true
+		switch {
+		case c.entered(catalog.Done):
+			s.describeStored(c)
+		case c.entered(catalog.Failed):
+			s.mark(catalog.Entry, c.node, catalog.Failed)
+			if c.m.DoneAnyway() {
+				s.mark(catalog.Entry, c.node, catalog.Stored)
+			}
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", narrate.EntriesOf(c.m.Subject())+" to its disk"), because(c), kept(c.m))
+		case c.born:
+			s.describeDispatch(c)
+		case c.entered(catalog.Writing):
+			s.say(rankDiskBegun, s.diskBegins(c), "write ", narrate.EntriesOf(c.m.Subject()))
+		}
+	})
+	s.find(catalog.Compact, "", "", func(c *change) {
+		c.described = true
+		what := narrate.EntriesOf(c.m.Subject())
+		first, last, _ := c.m.Range()
+		why := " from the front of its log, since a snapshot covers " + pronoun(first, last)
+		if lost := uncovered(s.after, c); lost != "" {
+			why = ", its whole log, since its store is monotonic. The snapshot does not cover " + lost
+			s.mark(catalog.Entry, c.node, catalog.Truncated)
+		}
+		switch {
+		case c.entered(catalog.Done):
+			s.mark(catalog.Entry, c.node, catalog.Compacted)
+			s.mark(catalog.Entry, c.node, catalog.Replaced)
+			s.say(rankDiskDone, c.node, " has dropped ", what, why)
+		case c.entered(catalog.Failed):
+			if c.m.DoneAnyway() {
+				s.mark(catalog.Entry, c.node, catalog.Compacted)
+			}
+			s.say(rankDiskDone, c.node, cannot(c, "drop", "dropped", what+" from the front of its log"), because(c), s.harmOfKeeping(c))
+		case c.born:
+			s.say(rankDiskBegun, c.node, " begins to drop ", what, why, s.heldOrQueued(c))
+		default:
+			s.say(rankDiskBegun, s.diskBegins(c), "drop ", what, " from the front of the log")
+		}
+	})
+	s.find(catalog.Meta, "", "", func(c *change) {
+		if !c.described {
+			s.describeMeta(c)
+		}
+	})
+}
+
+// cannot says that a disk operation failed: " cannot write entry 4", or " has written entry 4, but gets an error".
+func cannot(c *change, do, done, what string) string {
+	if c.m.DoneAnyway() {
+		return " has " + done + " " + what + narrate.ButError
+	}
+	return " cannot " + do + " " + what
+}
+
+// diskDoing is what a disk does: "writing entries 4–6".
+func diskDoing(v replay.View, m replay.MachineView) string {
+	work, _ := catalog.DiskWorkOf(m.Kind().Model())
+	return work.Doing + " " + narrate.DiskObject(v, m)
+}
+
+// describeStored describes a leader whose own disk has the entries.
+func (s *scene) describeStored(c *change) {
+	s.mark(catalog.Entry, c.node, catalog.Stored)
+	s.mark(catalog.Apply, c.node, catalog.Replicating)
+	first, last, _ := c.m.Range()
+	counts := ""
+	if n := narrate.VoterCount(s.after, c.node); s.after.Node(c.node).Role == catalog.Leader {
+		switch own := s.after.Quorum(c.node).HasVote(); {
+		case own && n > 1:
+			counts = " (1 of " + strconv.Itoa(n) + nodesOrVoters(s.after, c.node) + " has " + pronoun(first, last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed)"
+		case !own:
+			counts = ", which does not count: " + c.node + " is no longer a voter (" + strconv.Itoa(majority.Of(n)) + " of " + strconv.Itoa(n) + " others are needed to commit)"
+		}
+	}
+	s.say(rankDiskDone, onDisk(c.m), counts, s.sends(c))
+}
+
+// onDisk says that a write of entries is done: "entries 4–6 are on n1's disk".
+func onDisk(append replay.MachineView) string {
+	first, last, _ := append.Range()
+	return narrate.EntriesAre(first, last, "is", "are") + " on " + append.Node() + "'s disk"
+}
+
+// nodesOrVoters is " nodes" if every node votes, else " voters".
+func nodesOrVoters(v replay.View, leader string) string {
+	if narrate.VoterCount(v, leader) == len(v.Nodes()) {
+		return " nodes"
+	}
+	return " voters"
+}
+
+// sends names the peers that get the stored entries in the same instant.
+func (s *scene) sends(c *change) string {
+	var peers []string
+	first, last, ok := c.m.Range()
+	s.find(catalog.AppendRPC, c.node, catalog.Sent, func(r *change) {
+		if a, b, carries := narrate.Carried(r.m); ok && carries && a <= first && b >= last && !s.hasFault(r) {
+			r.described = true
+			_, to := narrate.Ends(r.m)
+			peers = narrate.AddName(peers, to)
+		}
+	})
+	if len(peers) == 0 {
+		return ""
+	}
+	return ", and " + c.node + " sends " + pronoun(first, last) + " to " + narrate.List(peers)
+}
+
+// describeDispatch describes a leader that appends requests to its log.
+func (s *scene) describeDispatch(c *change) {
+	what := narrate.EntriesOf(c.m.Subject())
+	due, begins := s.heldOrQueued(c), "will write "
+	if c.entered(catalog.Writing) {
+		begins = "starts writing "
+	}
+	var labels []string
+	term := uint64(0)
+	s.find(catalog.Entry, c.node, catalog.Created, func(e *change) {
+		e.described = true
+		if t, _, ok := e.m.Position(); ok {
+			term = t
+		}
+		label := e.m.Label()
+		if write := s.after.Writer(e.m.Machine); write.Known() && s.t.Joined() {
+			label = write.Command()
+		}
+		if label = human.Clip(label, narrate.LabelMax); label != "" {
+			labels = append(labels, label)
+		}
+	})
+	s.find(catalog.Apply, c.node, catalog.Appending, func(a *change) { a.described = !a.entered(catalog.Replicating) })
+	switch leads := s.after.Node(c.node).Role == catalog.Leader; {
+	case !leads || len(labels) == 0:
+		s.say(rankDiskBegun, c.node, " ", begins, what, " to disk", due)
+	case len(labels) == 1:
+		s.say(rankDiskBegun, c.node, " appends ", article(labels[0]), " to its log as ", what, " of term ", itoa(term), " and ", begins, "it to disk", due)
+	default:
+		const listed = 3
+		which := ""
+		if len(labels) <= listed {
+			which = " (" + narrate.List(labels) + ")"
+		}
+		s.say(rankDiskBegun, c.node, " appends ", strconv.Itoa(len(labels)), " requests", which, " to its log together as ", what, " of term ", itoa(term),
+			" and ", begins, "them to disk", due)
+	}
+}
+
+// article turns the label of an entry into a noun phrase.
+func article(label string) string {
+	switch label {
+	case catalog.TypeNoOp:
+		return "its no-op"
+	case catalog.TypeBarrier:
+		return "the barrier"
+	case catalog.TypeConfiguration:
+		return "the new configuration"
+	}
+	return label
+}
+
+// kept names the entries of a failed write that are on the disk anyway.
+func kept(append replay.MachineView) string {
+	n := append.Number(catalog.AttrWrote)
+	first, last, ok := append.Range()
+	if n == 0 || !ok {
+		return ""
+	}
+	if append.DoneAnyway() {
+		return "; raft does not know that " + narrate.EntriesAre(first, last, "is", "are") + " on the disk"
+	}
+	return "; but " + narrate.Entries(first, min(last, first+n-1)) + human.Pick(int(n), " is", " are") + " on the disk, which raft does not know"
+}
+
+// queuedWords says that a disk operation waits for earlier ones.
+func queuedWords(c *change) string {
+	if len(c.moves) == 0 || c.entered(catalog.Deleting) || c.entered(catalog.Writing) {
+		return ""
+	}
+	return "; this waits for earlier disk operations"
+}
+
+// heldOrQueued says why a new disk operation does not begin: a fault, or earlier operations.
+func (s *scene) heldOrQueued(c *change) string {
+	if text := s.withFault(c, false); text != "" {
+		return text
+	}
+	return queuedWords(c)
+}
+
+// writesWords is the verb for a new write, which may have to wait.
+func writesWords(c *change) string {
+	if !c.entered(catalog.Writing) {
+		return " will write "
+	}
+	return " writes "
+}
+
+// diskBegins says why a disk operation begins only now.
+func (s *scene) diskBegins(c *change) string {
+	for _, f := range s.faultsOn(c, false) {
+		if f.released {
+			return c.node + "'s disk is released and begins to "
+		}
+	}
+	return c.node + "'s disk has finished its earlier work and begins to "
+}

@@ -1,0 +1,140 @@
+package instants
+
+import (
+	"slices"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeAppendEntries describes requests that followers receive, handle or accept.
+// describeCommits has covered those that brought a commit.
+func (s *scene) describeAppendEntries() {
+	s.find(catalog.AppendFollower, "", "", func(c *change) {
+		c.described = true
+		from, to := narrate.Ends(c.m)
+		call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
+		s.markChange(call)
+		switch {
+		case c.entered(catalog.Done):
+			s.describeAccepted(c, s.answerLost(c, call))
+		case c.entered(catalog.Failed):
+			s.say(rankArrived, to, " does not answer ", narrate.MessageWords(c.m), because(c))
+		case c.entered(catalog.Appending):
+			s.describeStores(c)
+		case c.entered(catalog.Processing):
+			s.describeNewTerm(c)
+		case c.entered(catalog.Received) && isCopy(c.m):
+			s.say(rankArrived, "a second copy of ", narrate.MessageWords(c.m), " arrives at ", to, whyWaiting(s.after, to))
+		case c.entered(catalog.Received):
+			s.say(rankArrived, withoutArticle(narrate.MessageWords(c.m), from), " arrives at ", to, whyWaiting(s.after, to))
+		}
+	})
+}
+
+func (s *scene) describeAccepted(c *change, back string) {
+	from, to := narrate.Ends(c.m)
+	follows := s.follows(to, from)
+	switch first, last, ok := narrate.Carried(c.m); {
+	case s.first(catalog.Append, to, catalog.Done) != nil:
+		a := s.first(catalog.Append, to, catalog.Done)
+		a.described = true
+		s.say(rankDiskDone, onDisk(a.m), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
+	case ok && isCopy(c.m):
+		s.say(rankArrived, to, " has ", narrate.Entries(first, last), " already", byTerm(s.after, from, first, last, to), " and says yes again", back)
+	case ok:
+		s.say(rankArrived, to, " has ", narrate.Entries(first, last), " already", byTerm(s.after, from, first, last, to), ", and says so to ", from, back)
+	case c.m.Label() == catalog.LabelHeartbeat && isCopy(c.m):
+		s.say(rankArrived, to, " answers a second copy of ", narrate.MessageWords(c.m), back)
+	case c.m.Label() == catalog.LabelHeartbeat:
+		s.mark(catalog.Meta, to, catalog.Done)
+		s.say(rankArrived, to, " answers ", from, "'s heartbeat: ", from, " is its leader", follows, back)
+	default:
+		s.mark(catalog.Meta, to, catalog.Done)
+		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
+	}
+}
+
+// follows says that the node has a new leader.
+func (s *scene) follows(node, leader string) string {
+	c := s.first(catalog.Node, node, "")
+	if c == nil {
+		return ""
+	}
+	e, ok := c.attr(catalog.AttrLeader)
+	if !ok || e.Text != leader || e.Text == s.before.Node(node).Leader {
+		return ""
+	}
+	c.described = true
+	return ", and follows " + leader + " from now on"
+}
+
+// describeStores describes a follower that writes the entries of a request.
+func (s *scene) describeStores(c *change) {
+	from, to := narrate.Ends(c.m)
+	a := s.first(catalog.Append, to, "")
+	if a == nil {
+		s.say(rankDiskBegun, to, " begins to store ", narrate.MessageWords(c.m))
+		return
+	}
+	a.described = true
+	s.mark(catalog.Entry, to, catalog.Created)
+	what := narrate.EntriesOf(a.m.Subject())
+	begins := " will write "
+	if a.entered(catalog.Writing) {
+		begins = " starts writing "
+	}
+	follows := s.follows(to, from)
+	if c.entered(catalog.Processing) {
+		s.say(rankDiskBegun, to, matchWords(s.after, c, from), partlyWords(s.after, c, what, begins), follows, s.withFault(a, false))
+		return
+	}
+	s.say(rankDiskBegun, to, begins, what, " from ", from, " to disk", follows, s.withFault(a, false))
+}
+
+// matchWords says that the logs are equal up to the new entries.
+func matchWords(v replay.View, c *change, from string) string {
+	prev := c.num(catalog.AttrPrevIndex)
+	if prev == 0 {
+		return " takes " + narrate.MessageWords(c.m) + ", which begins with the first entry"
+	}
+	return "'s log matches " + from + "'s up to entry " + itoa(prev) + byTerm(v, from, 1, prev, c.node)
+}
+
+// partlyWords says which entries of a request the follower lacks, and so writes.
+func partlyWords(v replay.View, c *change, what, begins string) string {
+	if fresh, all := c.num(catalog.AttrNewEntries), c.num(catalog.AttrEntries); fresh > 0 && fresh < all {
+		first, _, _ := narrate.Carried(c.m)
+		from, to := narrate.Ends(c.m)
+		return " and has " + narrate.Entries(first, first+all-fresh-1) + " too" + byTerm(v, from, first, first+all-fresh-1, to) + ", so it writes only " + what + " to disk"
+	}
+	return ", so " + c.node + begins + what + " to disk"
+}
+
+// describeNewTerm describes a request with a newer term. The follower writes the term first.
+func (s *scene) describeNewTerm(c *change) {
+	from, to := narrate.Ends(c.m)
+	meta := s.first(catalog.Meta, to, "")
+	if meta == nil || !meta.born {
+		s.say(rankArrived, to, " handles ", narrate.MessageWords(c.m))
+		return
+	}
+	meta.described = true
+	s.markNoLeader(to)
+	if slices.Contains(s.stepped, to) {
+		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
+		return
+	}
+	s.say(rankArrived, to, " hears from ", from, " as leader of term ", itoa(c.num(catalog.AttrTerm)), ", newer than its ", itoa(s.before.Node(to).Term),
+		": it", writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
+}
+
+// markNoLeader marks that a node has no leader for a moment, because it has just moved to a newer term.
+func (s *scene) markNoLeader(node string) {
+	if c := s.first(catalog.Node, node, ""); c != nil && len(c.moves) == 0 {
+		if e, ok := c.attr(catalog.AttrLeader); ok && e.Text == "" {
+			c.described = true
+		}
+	}
+}

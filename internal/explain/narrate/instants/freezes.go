@@ -1,0 +1,120 @@
+package instants
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeFreezes describes nodes that are frozen or thawed. It returns the interventions that
+// have another cause.
+func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
+	rest = all
+	for _, c := range s.changes {
+		e, ok := c.attr(catalog.AttrFrozen)
+		if c.kind != catalog.Node || !ok || e.IsText {
+			continue
+		}
+		var own []intervention
+		own, rest = splitByFreeze(rest, c.node, e.Num != 0)
+		switch {
+		case c.ends() != "":
+		case e.Num != 0:
+			s.say(rankUser, narrate.Freezes(c.node, true), ": its disk, its state machine and its messages in both directions stop", stopped(own), ifItLasts(s.after, c.node))
+		case len(own) == 0:
+			s.say(rankUser, narrate.Freezes(c.node, false))
+		default:
+			s.say(rankUser, narrate.Freezes(c.node, false), ": ", tally(own), human.Pick(len(own), " continues", " continue"), givenUp(own))
+		}
+	}
+	return rest
+}
+
+// splitByFreeze separates the interventions that follow from freezing or thawing the node.
+func splitByFreeze(all []intervention, node string, held bool) (own, rest []intervention) {
+	for _, iv := range all {
+		from, to := narrate.Ends(iv.c.m)
+		if len(iv.faults) == 0 && (iv.held && held || iv.released && !held) && (iv.c.node == node || catalog.IsMessage(iv.c.kind) && (from == node || to == node)) {
+			own = append(own, iv)
+		} else {
+			rest = append(rest, iv)
+		}
+	}
+	return own, rest
+}
+
+func stopped(all []intervention) string {
+	if len(all) == 0 {
+		return ""
+	}
+	return " (" + tally(all) + human.Pick(len(all), " is", " are") + " stopped)"
+}
+
+// ifItLasts says what happens if the node stays frozen. The goroutine that reacts to raft's timers
+// also waits for the disk.
+func ifItLasts(v replay.View, node string) string {
+	const goesOn = ", but its timers continue"
+	role, waits := v.Node(node).Role, facts.BlockerOf(v, node).Disk.Known()
+	switch {
+	case v.Node(node).Paused && role == catalog.Leader:
+		return "; its timers stop too, so it still believes that it leads when you thaw it"
+	case v.Node(node).Paused:
+		return "; its timers stop too"
+	case waits && role == catalog.Leader:
+		return "; raft's main goroutine is waiting for the disk, so it cannot even step down"
+	case waits:
+		return "; raft's main goroutine is waiting for the disk, so it does not react to its timers"
+	case isOnlyNode(v, node):
+	case role == catalog.Leader:
+		return goesOn + "; if this lasts, it steps down when its lease expires, unless it begins a disk write first"
+	case role == catalog.Follower:
+		return goesOn + "; if this lasts, it becomes candidate when its HeartbeatTimeout expires, but nobody hears it"
+	case role == catalog.Candidate:
+		return goesOn + "; nobody hears it, so it cannot win its election"
+	}
+	return goesOn
+}
+
+// frozenWords names the frozen node that holds the operation.
+func frozenWords(v replay.View, c *change, answer bool) string {
+	switch {
+	case catalog.IsMessage(c.kind):
+	case !isFrozen(v, c.node):
+		return ""
+	case c.kind == catalog.Entry:
+		return c.node + " is frozen, so its state machine does not apply it"
+	default:
+		return c.node + " is frozen, so its disk does not begin"
+	}
+	it := "it"
+	if answer {
+		it = "the answer"
+	}
+	switch node, leaves := frozenEnd(v, c, answer); {
+	case node != "" && leaves:
+		return node + " is frozen, so " + it + " does not leave"
+	case node != "":
+		return node + " is frozen, so " + it + " does not arrive"
+	}
+	return ""
+}
+
+// frozenEnd returns the frozen node that holds a message or its answer, if any. leaves is true if
+// that node is the sender.
+func frozenEnd(v replay.View, c *change, answer bool) (node string, leaves bool) {
+	from, to := narrate.Ends(c.m)
+	if answer {
+		from, to = to, from
+	}
+	switch {
+	case isFrozen(v, from):
+		return from, true
+	case isFrozen(v, to):
+		return to, false
+	}
+	return "", false
+}
+
+func isFrozen(v replay.View, node string) bool { return node != "" && v.Node(node).Frozen }

@@ -1,0 +1,160 @@
+package instants
+
+import (
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// intervention is what a user did to an operation that had already begun.
+type intervention struct {
+	c        *change
+	answer   bool
+	held     bool
+	released bool
+	due      sm.Time // when it will end now, if that has changed
+	faults   []fault
+}
+
+// describeInterventions describes what a user did to operations that had already begun. Faults on
+// new operations are part of the clause that describes the operation.
+func (s *scene) describeInterventions() {
+	all := s.interventions()
+	all = s.describeFreezes(all)
+	var released []intervention
+	for _, iv := range all {
+		switch {
+		case len(iv.faults) > 0:
+			s.describeFaults(iv)
+		case iv.released:
+			released = append(released, iv)
+		case iv.held:
+			s.say(rankUser, s.holdText(iv))
+		}
+	}
+	switch {
+	case len(released) == 1:
+		s.describeRelease(released[0])
+	case len(released) > 1:
+		s.say(rankUser, tally(released), " that were held continue", givenUp(released))
+	}
+}
+
+func (s *scene) interventions() (found []intervention) {
+	for _, c := range s.changes {
+		if len(c.attrs) == 0 || c.kind == catalog.Node {
+			continue
+		}
+		for _, answer := range []bool{false, true} {
+			if c.began(answer) {
+				continue
+			}
+			iv := intervention{c: c, answer: answer}
+			all := s.faultsOn(c, answer)
+			for _, f := range all {
+				switch {
+				case f.held, f.released:
+					iv.held, iv.released = f.held, f.released
+				case f.due != 0:
+					iv.due = f.due
+				case f.Verb != "" || f.text != "":
+					iv.faults = append(iv.faults, f)
+				}
+			}
+			if len(all) > 0 {
+				c.faultsDescribed = append(c.faultsDescribed, answer)
+			}
+			if iv.held || iv.released || len(iv.faults) > 0 {
+				found = append(found, iv)
+			}
+		}
+	}
+	return found
+}
+
+// began reports whether the operation, or the message's answer, began in this instant.
+func (c *change) began(answer bool) bool {
+	switch {
+	case answer:
+		return c.entered(catalog.Answered)
+	case c.kind == catalog.Entry:
+		return c.entered(catalog.Applying)
+	case c.kind == catalog.Snapshot: // a requested snapshot begins when raft takes it
+		_, began := c.attr(catalog.AttrIndex)
+		return c.born || began
+	}
+	return c.born
+}
+
+// holdText says that an operation is held, and what waits for it.
+func (s *scene) holdText(iv intervention) string {
+	text := narrate.OperationWords(s.after, iv.c.m, iv.answer)
+	switch {
+	case catalog.IsMessage(iv.c.kind):
+		text += " is held until it is released"
+		if iv.c.m.Number(catalog.AttrPipelined) != 0 && !iv.answer {
+			text += ", and later requests on the pipeline wait too"
+		}
+		return text
+	case iv.c.kind == catalog.Entry:
+		return text + " is held until it is released, and so are all entries after it"
+	case catalog.IsDisk(iv.c.kind):
+		return text + " is held until it is released: nothing of it reaches the disk until it is done, and " + s.whoWaits(iv.c) + " waits for it"
+	}
+	return text + " is held until it is released"
+}
+
+func (s *scene) describeRelease(iv intervention) {
+	if iv.c.entered(catalog.Writing) || iv.c.entered(catalog.Deleting) {
+		return // describeDisk covers it
+	}
+	text := narrate.OperationWords(s.after, iv.c.m, iv.answer)
+	if last, _ := catalog.ParseFault(iv.c.m.Text(catalog.AttrFault)); last.Verb == catalog.FaultReordered && !iv.answer {
+		text = s.overtaken(iv, text)
+	} else {
+		text += " continues"
+	}
+	from, to := narrate.Ends(iv.c.m)
+	if iv.answer {
+		from, to = to, from
+	}
+	if catalog.IsMessage(iv.c.kind) && s.after.IsCut(from, to) {
+		s.say(rankUser, text, ", but the link is cut")
+		return
+	}
+	s.say(rankUser, text, dueIn(s.after, iv), givenUp([]intervention{iv}))
+}
+
+func dueIn(v replay.View, iv intervention) string {
+	if catalog.IsMessage(iv.c.kind) {
+		return timeUntil(v, "arrives", iv.due)
+	}
+	return timeUntil(v, "done", iv.due)
+}
+
+// overtaken says why a reordered message continues.
+func (s *scene) overtaken(iv intervention, text string) string {
+	for _, c := range s.changes {
+		if c != iv.c && catalog.IsMessage(c.kind) && c.m.Subject() == iv.c.m.Subject() && c.entered(catalog.Delivered) {
+			return text + " has been overtaken by a later one and continues"
+		}
+	}
+	return text + ", which was to be overtaken, continues"
+}
+
+// describeOtherFaults describes faults on new operations that no other clause mentions.
+func (s *scene) describeOtherFaults() {
+	for _, c := range s.changes {
+		for _, answer := range []bool{false, true} {
+			if c.isFaultDescribed(answer) {
+				continue
+			}
+			if text := s.withFault(c, answer); text != "" {
+				s.say(rankFault, narrate.OperationWords(s.after, c.m, answer), ": ", strings.TrimPrefix(text, "; "))
+			}
+		}
+	}
+}

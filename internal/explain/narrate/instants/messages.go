@@ -1,0 +1,324 @@
+package instants
+
+import (
+	"slices"
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// describeMessages describes AppendEntries and heartbeats as their sender sees them.
+func (s *scene) describeMessages() {
+	s.describeUnread()
+	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.Heartbeat} {
+		for _, c := range s.changes {
+			if c.kind == kind && !c.described && len(c.moves) > 0 {
+				s.describeMessage(c)
+			}
+		}
+	}
+}
+
+// describeUnread describes the end of requests that have outlived their sender.
+func (s *scene) describeUnread() {
+	for _, c := range s.changes {
+		if !c.abandoned || c.described || !c.m.Outlives() {
+			continue
+		}
+		c.described = true
+		if from, to := narrate.Ends(c.m); c.m.StateName() == catalog.Answered {
+			s.say(rankArrived, "nobody reads ", to, "'s answer: ", from, " went down after it had sent the request")
+		} else {
+			s.say(rankArrived, narrate.OperationWords(s.after, c.m, false), " is gone, and ", to, " has not answered it")
+		}
+	}
+}
+
+func (s *scene) describeMessage(c *change) {
+	from, to := narrate.Ends(c.m)
+	what := ownMessage(c.m)
+	switch {
+	case c.entered(catalog.Done):
+		c.described = true
+		s.describeConfirmed(c)
+	case c.entered(catalog.Failed):
+		s.describeFailed(c)
+	case c.born && c.entered(catalog.Answered): // quiet messages are recorded only once they matter
+		c.described = true
+		s.say(rankArrived, to, " answers ", narrate.MessageWords(c.m), s.withFault(c, true))
+	case c.born:
+		s.describeSent(c)
+	case c.entered(catalog.Delivered):
+		c.described = true
+		s.say(rankArrived, withoutArticle(narrate.MessageWords(c.m), from), " has reached ", to)
+	default:
+		c.described = true
+		s.say(rankArrived, to, "'s answer to ", what, " of ", from, " is in flight", s.withFault(c, true))
+	}
+}
+
+// describeConfirmed describes an accepted request that does not lead to a commit.
+func (s *scene) describeConfirmed(c *change) {
+	from, to := narrate.Ends(c.m)
+	if c.kind == catalog.Heartbeat {
+		s.say(rankArrived, from, " gets ", to, "'s answer to its heartbeat: ", to, " still follows it")
+		return
+	}
+	first, last, ok := narrate.Carried(c.m)
+	if !ok {
+		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to entry ", itoa(c.num(catalog.AttrPrevIndex)), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
+		return
+	}
+	text := to + " confirms to " + from + " that it has " + narrate.Entries(first, last) + byTerm(s.after, from, first, last, to) + " on its disk"
+	n, peers := narrate.VoterCount(s.after, from), confirmed(s.after, from, last)
+	switch commit := s.after.Node(from).Commit; {
+	case commit >= last:
+		text += " too; " + from + " has committed " + pronoun(first, last) + " already"
+	case s.after.Node(from).Role == catalog.Leader && !slices.Contains(s.after.Voters(from), to):
+		text += ", which does not count: it has no vote"
+	case s.after.Node(from).Role == catalog.Leader:
+		have := len(countedVoters(s.after, from, peers))
+		if have < majority.Of(n) {
+			text += ": " + strconv.Itoa(have) + " of " + strconv.Itoa(n) + " have entry " + itoa(last) + ", " + strconv.Itoa(majority.Of(n)) + " are needed"
+		} else {
+			text += ", which makes a majority, " + strconv.Itoa(have) + " of " + strconv.Itoa(n)
+			if busy := busyWith(s.after, from); busy != "" {
+				text += "; " + from + " will commit when its main goroutine is no longer " + busy
+			}
+		}
+	}
+	s.say(rankArrived, text)
+}
+
+func (c *change) failure() string { return c.moves[len(c.moves)-1].reason }
+
+// describeFailed describes messages without an answer. All requests on a pipeline fail together,
+// because of the first.
+func (s *scene) describeFailed(c *change) {
+	from, _ := narrate.Ends(c.m)
+	if c.kind == catalog.Heartbeat {
+		c.described = true
+		s.say(rankArrived, s.unanswered(c, "a heartbeat"))
+		return
+	}
+	all := []*change{}
+	s.find(c.kind, c.node, catalog.Failed, func(o *change) {
+		if o.m.Subject() != c.m.Subject() {
+			return
+		}
+		o.described = true
+		if catalog.ParseFailure(o.failure()) != catalog.FailPipelineClosed && catalog.ParseFailure(c.failure()) == catalog.FailPipelineClosed {
+			c = o
+		}
+		all = append(all, o)
+	})
+	var with []string
+	for _, o := range all {
+		if o != c {
+			with = narrate.AddName(with, payload(o.m))
+		}
+	}
+	text := s.unanswered(c, payload(c.m))
+	if len(with) > 0 {
+		text += "; this ends the pipeline, which also carried " + narrate.List(with)
+	}
+	if s.after.Node(from).Role == catalog.Leader {
+		_, to := narrate.Ends(c.m)
+		text += triesAgain(s.after, from, to)
+	}
+	s.say(rankArrived, text)
+}
+
+// unanswered says how far a message got before its sender gave up.
+func (s *scene) unanswered(c *change, what string) string {
+	from, to := narrate.Ends(c.m)
+	reason := human.Clip(c.failure(), narrate.ReasonMax)
+	text := from + " gets no answer from " + to + " to " + what
+	was := ""
+	if m := s.before.Of(c.m.Machine); m.Known() {
+		was = m.StateName()
+	}
+	if why := narrate.BrokenConnection(from, to, reason); why != "" {
+		return text + ": " + why
+	}
+	if reason != "" {
+		text += " (" + reason + ")"
+	}
+	switch was {
+	case "sent":
+		if narrate.Simulated(s.after) {
+			return text + ": " + s.whyMissing(c, "the message", false)
+		}
+	case "delivered":
+		switch r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); {
+		case r.Known() && r.Abandoned():
+			return text + ": " + narrate.WentDown(r) + " before it answered"
+		case r.Known() && !r.Open():
+			return text + ": " + to + " did answer, but the answer did not arrive"
+		}
+		text += ": " + to + " has the message, but has not answered it"
+		if busy := busyWith(s.after, to); busy != "" {
+			text += " and is " + busy
+		}
+	case "answered":
+		return text + ": " + to + " did answer, but " + s.whyMissing(c, "the answer", true)
+	}
+	return text
+}
+
+// describeSent describes new messages. Those with the same content share a clause.
+func (s *scene) describeSent(c *change) {
+	from := c.node
+	var peers, lost []string
+	again, alone := false, s.hasFault(c)
+	s.find(c.kind, from, catalog.Sent, func(o *change) {
+		if !o.born || o.m.Label() != c.m.Label() || len(o.moves) > 1 || o != c && (alone || s.hasFault(o)) {
+			return
+		}
+		o.described = true
+		_, to := narrate.Ends(o.m)
+		peers = narrate.AddName(peers, to)
+		if willBeLost(s.after, o) {
+			lost = narrate.AddName(lost, to)
+		}
+		again = again || earlierFailures(s.after, o)
+	})
+	c.described = true
+	if len(peers) == 0 {
+		return
+	}
+	blocked := s.blockedOnPipeline(c)
+	cut := cutOffWords(from, lost) + blocked + s.withFault(c, false)
+	first, last, ok := narrate.Carried(c.m)
+	switch {
+	case c.kind == catalog.Heartbeat:
+		s.say(rankSent, from, ", leader of term ", itoa(c.num(catalog.AttrTerm)), ", sends ", narrate.List(peers), " a heartbeat", cut)
+	case !ok:
+		s.describeEmptyAppend(c, peers, cut)
+	default:
+		how := ""
+		switch {
+		case again:
+			how = " again"
+		case blocked == "" && hasUnanswered(s.after, c):
+			how = " before the last answer is back"
+		}
+		prev := ""
+		if p := c.num(catalog.AttrPrevIndex); p > 0 {
+			prev = " (after entry " + itoa(p) + " of term " + itoa(c.num(catalog.AttrPrevTerm)) + ")"
+		}
+		s.say(rankSent, from, " sends ", narrate.Entries(first, last), prev, " to ", narrate.List(peers), how, cut)
+	}
+}
+
+func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
+	commit := c.num(catalog.AttrCommit)
+	news := false
+	for _, p := range peers {
+		news = news || s.before.Node(p).Commit < commit
+	}
+	before := narrate.PreviousRequest(s.after, c.m)
+	switch {
+	case commit == 0 || !before.Known() || before.Number(catalog.AttrTerm) != c.num(catalog.AttrTerm):
+		s.say(rankSent, c.node, ", as leader of term ", itoa(c.num(catalog.AttrTerm)), ", asks ", narrate.List(peers), " without sending entries whether ",
+			human.Pick(len(peers), "it has", "they have"), " entry ", itoa(c.num(catalog.AttrPrevIndex)), " of term ", itoa(c.num(catalog.AttrPrevTerm)), " too", cut)
+	case news:
+		s.say(rankSent, c.node, " tells ", narrate.List(peers), " that it has committed up to entry ", itoa(commit), cut)
+	default:
+		s.say(rankSent, c.node, " tells ", narrate.List(peers), " again, without entries, that it has committed up to entry ", itoa(commit), cut)
+	}
+}
+
+// blockedOnPipeline says that a message cannot arrive, because an earlier one on its pipeline does not.
+func (s *scene) blockedOnPipeline(c *change) string {
+	before := narrate.PreviousRequest(s.after, c.m)
+	if c.num(catalog.AttrPipelined) == 0 || !before.Known() || !before.Open() || before.StateName() != catalog.Sent || before.Number(catalog.AttrPipelined) == 0 {
+		return ""
+	}
+	d, _ := narrate.ParseFault(before.Text(catalog.AttrFault))
+	switch {
+	case d.Verb == catalog.FaultDropped || d.Verb == catalog.FaultFailed || d.Verb == catalog.FaultFails:
+		return ", on a pipeline that has lost the message before it: it will not arrive"
+	case before.IsHeld() && !s.hasFault(c):
+		return ", on a pipeline where the message before it is held: it waits too"
+	}
+	return ""
+}
+
+// whyMissing says why a message or its answer did not arrive.
+func (s *scene) whyMissing(c *change, what string, answer bool) string {
+	before := s.before.Of(c.m.Machine)
+	var d catalog.Fault
+	for _, a := range before.Attrs() {
+		if a.Key == catalog.AttrFault && a.IsText && answerOf(before, a.Event) == answer {
+			d, _ = narrate.ParseFault(a.Text)
+		}
+	}
+	by := d.By
+	switch {
+	case before.IsHeld():
+		switch node, leaves := frozenEnd(s.after, c, answer); {
+		case node != "" && leaves:
+			return node + " is frozen, so " + what + " has not left it"
+		case node != "":
+			return node + " is frozen, so " + what + " has not reached it"
+		case by == "":
+			return what + " is held"
+		}
+		return by + " still holds " + what
+	case d.Verb == catalog.FaultDropped:
+		return orUser(by) + " dropped " + what
+	case d.Verb == catalog.FaultFailed || d.Verb == catalog.FaultFails:
+		return orUser(by) + " broke the connection that carries " + what
+	case before.Due() > s.at:
+		return what + " is still in flight"
+	case answer && before.Due() > 0 && busyWith(s.after, c.node) != "":
+		return c.node + " has not taken the answer: its main goroutine is " + busyWith(s.after, c.node)
+	case d.Verb == catalog.FaultDelayed:
+		return what + " is still in flight"
+	case answer:
+		return what + " did not arrive"
+	}
+	return what + " never arrived"
+}
+
+// orUser is the rule that did something, or "the user".
+func orUser(by string) string {
+	if by == "" {
+		return "the user"
+	}
+	return by
+}
+
+// answerOf reports whether the message was answered before the event.
+func answerOf(m replay.MachineView, event int) bool {
+	for move := range m.EachMove {
+		if move.Event < event && m.Kind().StateName(move.State) == catalog.Answered {
+			return true
+		}
+	}
+	return false
+}
+
+// earlierFailures reports whether the previous request had some of the same entries and failed.
+func earlierFailures(v replay.View, c *change) bool {
+	m := narrate.PreviousRequest(v, c.m)
+	if !m.Known() || m.StateName() != catalog.Failed {
+		return false
+	}
+	first, last, ok := narrate.Carried(c.m)
+	a, b, before := narrate.Carried(m)
+	return ok && before && a <= last && first <= b
+}
+
+// hasUnanswered reports whether the previous request on the pipeline is still in flight.
+func hasUnanswered(v replay.View, c *change) bool {
+	m := narrate.PreviousRequest(v, c.m)
+	return m.Known() && m.Open() && c.num(catalog.AttrPipelined) != 0
+}

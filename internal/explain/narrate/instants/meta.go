@@ -1,0 +1,60 @@
+package instants
+
+import (
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeMeta describes writes of the term and the vote.
+func (s *scene) describeMeta(c *change) {
+	c.described = true
+	if !c.entered(catalog.Done) {
+		switch {
+		case c.entered(catalog.Failed):
+			s.say(rankDiskDone, c.node, cannot(c, "write", "written", narrate.MetaWords(s.after, c.m)+" to its disk"), because(c), withoutVote(s.after, c))
+		case c.born:
+			s.say(rankDiskBegun, c.node, writesWords(c), narrate.MetaWords(s.after, c.m), " to its disk", s.withFault(c, false))
+		default:
+			s.say(rankDiskBegun, s.diskBegins(c), "write ", narrate.MetaWords(s.after, c.m))
+		}
+		return
+	}
+	text := c.node + " has " + narrate.MetaWords(s.after, c.m) + " on its disk"
+	cause := narrate.CauseIn(s.after, c.m, catalog.Persists)
+	if next := s.first(catalog.Meta, c.node, ""); next != nil && next.born {
+		next.described = true
+		why := ""
+		if cause.Known() && cause.Kind().Model() == catalog.Vote {
+			from, _ := narrate.Ends(cause)
+			why = ". Its answer to " + from + " must wait"
+		}
+		s.say(rankDiskDone, text, " and", writesWords(next), narrate.MetaWords(s.after, next.m), s.withFault(next, false), why)
+		return
+	}
+	switch {
+	case !cause.Known() && narrate.FormOf(c.m) == catalog.LabelTerm && !s.before.HasStarted(c.node) && s.changeOf(s.after.Newest(catalog.Restore, c.node)) == nil:
+		if !s.after.Node(c.node).Up {
+			return // the start failed: it cannot read its disk
+		}
+		s.say(rankLife, c.node, " is ready, in ", c.m.Label(), ", and ", awaitsLeader(s.after, c.node))
+	case cause.Known() && cause.Kind().Model() == catalog.Election && narrate.FormOf(c.m) == catalog.LabelVoteFor && !cause.Open():
+		s.say(rankVote, c.node, " has its vote for itself on its disk, but too late: that election is over")
+	case cause.Known() && cause.Kind().Model() == catalog.Election && narrate.FormOf(c.m) == catalog.LabelVoteFor:
+		b := narrate.BallotOf(s.after, cause, catalog.VoteRPC)
+		s.say(rankVote, c.node, " has its vote for itself on its disk: it has ", b.Share(), " votes and needs ", b.Needs())
+	default:
+		s.say(rankDiskDone, text)
+	}
+}
+
+// withoutVote says what a candidate does if it cannot write its own vote.
+func withoutVote(v replay.View, c *change) string {
+	if cause := narrate.CauseIn(v, c.m, catalog.Persists); !cause.Known() || cause.Kind().Model() != catalog.Election || c.m.Subject() == catalog.KeyCurrentTerm {
+		return ""
+	}
+	if c.m.DoneAnyway() {
+		return "; so raft gives up this election: " + c.node + " tries again after its election timeout"
+	}
+	return "; raft ignores all answers until its own vote is on disk: " + c.node + " tries again after its election timeout"
+}

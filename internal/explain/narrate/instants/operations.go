@@ -1,0 +1,112 @@
+package instants
+
+import (
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// tally counts operations: "14 messages and 1 disk operation".
+func tally(all []intervention) string {
+	var messages, disks, applies int
+	for _, iv := range all {
+		switch {
+		case catalog.IsMessage(iv.c.kind):
+			messages++
+		case iv.c.kind == catalog.Entry:
+			applies++
+		default:
+			disks++
+		}
+	}
+	var parts []string
+	for _, p := range []struct {
+		n         int
+		one, many string
+	}{{messages, " message", " messages"}, {disks, " disk operation", " disk operations"}, {applies, " apply", " applies"}} {
+		if p.n > 0 {
+			parts = append(parts, strconv.Itoa(p.n)+human.Pick(p.n, p.one, p.many))
+		}
+	}
+	return narrate.List(parts)
+}
+
+// givenUp counts the messages whose senders no longer wait. A late request is still handled, but a
+// late answer has no effect.
+func givenUp(all []intervention) (text string) {
+	var requests, late, orphans, answers, void int
+	for _, iv := range all {
+		given := 0
+		if catalog.IsMessage(iv.c.kind) && (!iv.c.m.Open() || iv.c.m.Outlives()) {
+			given = 1
+		}
+		switch {
+		case !catalog.IsMessage(iv.c.kind):
+		case iv.answer:
+			answers, void = answers+1, void+given
+		case iv.c.m.Outlives():
+			requests, orphans = requests+1, orphans+1
+		default:
+			requests, late = requests+1, late+given
+		}
+	}
+	if late > 0 {
+		text = "; " + share(late, requests, "its sender has given up waiting", "the sender has given up waiting", "request") + ", but what arrives is handled anyway"
+	}
+	if orphans > 0 {
+		text += "; " + share(orphans, requests, "its sender went down meanwhile", "the sender went down meanwhile", "request") + ", but what arrives is handled anyway"
+	}
+	if void > 0 {
+		text += "; " + share(void, answers, "nobody waits for it now", "nobody waits now", "answer")
+	}
+	return text
+}
+
+func share(n, all int, one, many, what string) string {
+	switch {
+	case all == 1:
+		return one
+	case n == all:
+		return "for each " + what + " " + many
+	}
+	return "for " + strconv.Itoa(n) + " of the " + what + "s " + many
+}
+
+// ownMessage is message without the sender.
+func ownMessage(m replay.MachineView) string {
+	from, _ := narrate.Ends(m)
+	return strings.TrimSuffix(narrate.MessageWords(m), " from "+from)
+}
+
+// isCopy reports whether the request is a duplicate.
+func isCopy(m replay.MachineView) bool { return m.Number(catalog.AttrCopy) != 0 }
+
+func messageOrCopy(m replay.MachineView) string {
+	if isCopy(m) {
+		return "the second copy of " + narrate.MessageWords(m)
+	}
+	return narrate.MessageWords(m)
+}
+
+// withoutArticle rewrites a message's name for the beginning of a clause.
+func withoutArticle(message, from string) string {
+	switch rest, _ := strings.CutPrefix(message, "the "); {
+	case strings.HasPrefix(rest, "heartbeat"):
+		return from + "'s heartbeat"
+	case strings.HasPrefix(rest, "AppendEntries without"):
+		return from + "'s AppendEntries without entries"
+	}
+	return message
+}
+
+// payload names the entries of an AppendEntries.
+func payload(m replay.MachineView) string {
+	if first, last, ok := narrate.Carried(m); ok {
+		return narrate.Entries(first, last)
+	}
+	return "a message without entries"
+}

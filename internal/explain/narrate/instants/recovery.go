@@ -1,0 +1,52 @@
+package instants
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/sm/catalog"
+)
+
+// describeUserRestore describes a call of Raft.Restore. Other clauses cover its work on the disk.
+func (s *scene) describeUserRestore(c *change) {
+	told := c.text(catalog.AttrTold)
+	switch {
+	case c.entered(catalog.Done):
+		s.say(rankAnswer, c.node, " answers the request to restore the backup: ok, a majority has it")
+	case c.entered(catalog.Failed):
+		s.say(rankAnswer, c.node, " answers the request to restore the backup: \"", human.Clip(told, narrate.ReasonMax), "\"", meaning(told))
+	case c.born:
+		s.say(rankClient, c.node, " is asked to ", human.Clip(c.m.Label(), narrate.ReasonMax))
+	default:
+		s.say(rankLife, narrate.SetBack(s.after, c.m))
+	}
+}
+
+// describeData describes state machines that keep their data on disk.
+func (s *scene) describeData() {
+	for _, c := range s.changes {
+		if _, found := c.attr(catalog.AttrData); found && c.kind == catalog.Node {
+			s.important = true
+			s.say(rankRole, narrate.FoundData(c.m))
+		}
+		if _, skips := c.attr(catalog.AttrSkipped); skips && c.kind == catalog.Node {
+			s.say(rankLife, narrate.SkipsEntries(c.m))
+		}
+		if c.kind == catalog.Entry && c.entered(catalog.Applied) && c.num(catalog.AttrAgain) > 0 {
+			s.important = true
+			s.say(rankApplied, narrate.AppliedAgain(c.m))
+		}
+	}
+}
+
+// describeRecoveries describes calls of RecoverCluster. One clause covers all that they do.
+func (s *scene) describeRecoveries() {
+	s.find(catalog.Node, "", "", func(c *change) {
+		if !c.m.IsRecovery() {
+			return
+		}
+		for _, o := range s.changes {
+			o.described = o.described || o.node == c.node && o.m.Life() == c.m.Life()
+		}
+		s.say(rankLife, narrate.RecoveryLine(s.t, c.m))
+	})
+}

@@ -1,0 +1,197 @@
+package instants
+
+import (
+	"cmp"
+
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// After it has restored a snapshot, raft empties a monotonic store instead of compacting it (snapshot.go, removeOldLogs).
+
+// uncovered names the entries that a compaction drops although they are after the snapshot, or returns "".
+func uncovered(v replay.View, compact *change) string {
+	first, last, _ := compact.m.Range()
+	covered := v.Node(compact.node).Snapshot
+	if covered == 0 || last <= covered || !isPartOfInstall(v, compact.m) {
+		return ""
+	}
+	return narrate.EntriesOf(catalog.Range{First: max(first, covered+1), Last: last}.String())
+}
+
+// harmOfKeeping says what follows from a failed compaction.
+func (s *scene) harmOfKeeping(compact *change) string {
+	if !compact.m.DoneAnyway() && (s.logged(compact.node, "failed to reset logs") || s.logged(compact.node, "failed to remove old logs")) {
+		return "; its monotonic store will refuse entries that do not follow them directly"
+	}
+	return "; that does no harm"
+}
+
+// describeRejections describes rejected AppendEntries, and what their sender does next.
+func (s *scene) describeRejections() {
+	s.find(catalog.AppendFollower, "", catalog.Rejected, func(c *change) {
+		c.described = true
+		call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
+		s.markChange(call)
+		s.mark(catalog.Append, c.node, catalog.Failed)
+		_, to := narrate.Ends(c.m)
+		s.say(rankRejection, to, " rejects ", messageOrCopy(c.m), ": ", s.refusal(c, call), s.answerLost(c, call))
+	})
+	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.Heartbeat} {
+		s.find(kind, "", catalog.Rejected, func(c *change) {
+			c.described = true
+			s.describeRejectionReceived(c)
+		})
+	}
+}
+
+// refusal explains a rejection and says what the sender will do.
+func (s *scene) refusal(c *change, call replay.MachineView) string {
+	from, to := narrate.Ends(c.m)
+	switch why, r := narrate.WhyRejected(s.after, c.m), narrate.RejectionOf(c.m); r.Cause {
+	case catalog.RejectOlderTerm:
+		return why + steppingDown(s.after, c, call)
+	case catalog.RejectCompacted: // the leader has no older entry to try
+		return why + ". This ends when " + from + "'s own log lacks that entry too, since it sends a snapshot then"
+	case catalog.RejectPrevCompacted, catalog.RejectPrevDiffers, catalog.RejectLogEnds, catalog.RejectLogBegins:
+		compacted := r.Cause == catalog.RejectPrevCompacted
+		if !compacted && !narrate.IsReplaced(s.after, to, r) {
+			return why + retriesFrom(s.after, c, call)
+		}
+		if log := s.after.LogSpan(from); compacted && cmp.Or(log.Untracked.First, log.First) > c.m.Number(catalog.AttrPrevIndex) {
+			return why + "; " + from + "'s log lacks it too, so " + from + " will send its snapshot"
+		}
+		return why + retriesFrom(s.after, c, call) + ". A snapshot up to entry " + itoa(s.after.Node(to).Last) + " or later ends this"
+	case catalog.RejectStoreFailed:
+		return s.whyNotStored(c, why) + willRetry(c, call)
+	default:
+		if why == "" {
+			return "the events do not say why"
+		}
+		return why
+	}
+}
+
+// steppingDown says what a leader of an older term does after the rejection.
+func steppingDown(v replay.View, c *change, call replay.MachineView) string {
+	from, _ := narrate.Ends(c.m)
+	leader := v.Node(from)
+	switch {
+	case !isSenderWaiting(c, call):
+		return ""
+	case leader.Role != catalog.Leader || leader.Term != c.num(catalog.AttrTerm):
+		return "; " + from + " no longer leads that term"
+	case c.m.Label() == catalog.LabelHeartbeat:
+		return "; raft does not look at the term in a heartbeat's answer, so " + from + " keeps leading"
+	}
+	return "; when " + from + " hears that, it will step down"
+}
+
+// endsOrDiffers says what the leader learns from a rejection. It only gets the follower's last index.
+func endsOrDiffers(last uint64) string {
+	if last == 0 {
+		return "is empty"
+	}
+	return narrate.EndsWith(last) + " or differs before"
+}
+
+func isSenderWaiting(c *change, call replay.MachineView) bool {
+	return !isCopy(c.m) && (!call.Known() || call.Open() && !call.Abandoned() && !call.Outlives())
+}
+
+// whyNotStored adds which operation failed, and what is on the disk anyway.
+func (s *scene) whyNotStored(c *change, why string) string {
+	if t := s.failed(catalog.Truncate, c.node); t != nil {
+		if t.m.DoneAnyway() {
+			s.mark(catalog.Entry, c.node, catalog.Truncated)
+			return "it has truncated its " + narrate.EntriesOf(t.m.Subject()) + narrate.ButError + inBrackets(because(t))
+		}
+		from, _ := narrate.Ends(c.m)
+		return "its disk failed to truncate its " + narrate.EntriesOf(t.m.Subject()) + inBrackets(narrate.DiskError(narrate.RejectionOf(c.m))) + ", which must go before it can store " + from + "'s"
+	}
+	if a := s.failed(catalog.Append, c.node); a != nil {
+		why += kept(a.m)
+	}
+	return why
+}
+
+// failed returns the first operation of a kind that failed on the node, or nil.
+func (s *scene) failed(kind *sm.Kind, node string) *change {
+	for _, c := range s.changes {
+		if c.kind == kind && c.node == node && c.entered(catalog.Failed) {
+			return c
+		}
+	}
+	return nil
+}
+
+func willRetry(c *change, call replay.MachineView) string {
+	from, _ := narrate.Ends(c.m)
+	switch {
+	case !call.Known() || !isSenderWaiting(c, call):
+		return ""
+	case call.Number(catalog.AttrPipelined) != 0:
+		return "; " + from + "'s pipeline to it will end, and " + from + " will send that again"
+	}
+	return "; " + from + " will try again"
+}
+
+// retriesFrom says from which entry the leader retries. A rejection on a pipeline ends the
+// pipeline instead.
+func retriesFrom(v replay.View, c *change, call replay.MachineView) string {
+	from, to := narrate.Ends(c.m)
+	if !call.Known() || !isSenderWaiting(c, call) {
+		return ""
+	}
+	if call.Number(catalog.AttrPipelined) != 0 {
+		return "; " + from + "'s pipeline to it will end"
+	}
+	last := v.Node(to).Last
+	return "; " + from + " will try from " + nextIndex(c, last)
+}
+
+// nextIndex is the entry from which the leader retries: the previous entry, or the one after the
+// follower's last (replicateTo in hashicorp/raft).
+func nextIndex(c *change, last uint64) string {
+	return itoa(max(min(c.num(catalog.AttrPrevIndex), last+1), 1))
+}
+
+// leadsIn reports whether a node leads in a term. If the events do not say, it returns true.
+// Raft ignores answers to requests of a leadership that is over.
+func leadsIn(v replay.View, node string, term uint64) bool {
+	n := v.Node(node)
+	return n.Role == "" || n.Role == catalog.Leader && (n.Term == 0 || n.Term == term)
+}
+
+// describeRejectionReceived describes what the sender does when it learns of a rejection.
+func (s *scene) describeRejectionReceived(c *change) {
+	from, to := narrate.Ends(c.m)
+	refusal := refusalIn(c)
+	term, isNewer := itoa(refusal.Term), refusal.Cause == catalog.RefuseNewerTerm
+	switch {
+	case isNewer && c.kind == catalog.Heartbeat:
+		s.say(rankRejection, from, " learns that ", to, " rejected its heartbeat, but raft does not look at the newer term ", term,
+			" in such an answer (only a read that verifies the leader would fail over it)")
+	case isNewer && s.after.Node(from).Role != catalog.Leader:
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than the ", itoa(c.num(catalog.AttrTerm)), " it led")
+	case isNewer:
+		s.say(rankRejection, to, "'s refusal shows ", from, " that there is term ", term, ", newer than its ", itoa(c.num(catalog.AttrTerm)), ": it will step down")
+	case !leadsIn(s.after, from, c.num(catalog.AttrTerm)):
+		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m),
+			", but it no longer leads, so it ignores that")
+	case refusal.Cause == catalog.RefuseLog && c.m.Number(catalog.AttrPipelined) == 0:
+		last := refusal.Last
+		if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && narrate.RejectionOf(r).Cause == catalog.RejectStoreFailed {
+			s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", but not that the ", narrate.StoreFailure(narrate.RejectionOf(r)), ": raft's answer holds only ", to,
+				"'s last index, ", itoa(last), ", so ", from, " will try from ", nextIndex(c, last))
+			return
+		}
+		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ", as ", to,
+			"'s log ", endsOrDiffers(last), ": it will try from ", nextIndex(c, last))
+	default:
+		s.say(rankRejection, from, " learns that ", to, " rejected ", ownMessage(c.m), ": its pipeline ends, and it continues with one request at a time")
+	}
+}

@@ -1,0 +1,129 @@
+package instants
+
+import (
+	"strings"
+
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// This file has the words for a run that is derived from server logs. Its lines and findings bring their own sentences, as labels.
+
+// derivedInstant returns the notes, and the sentences of the lines with their sources.
+func derivedInstant(t *replay.Timeline, from, to int) string {
+	var all []string
+	for i := from; i < to; i++ {
+		e := t.Event(i)
+		switch m := t.View().Machine(e.Machine); {
+		case e.Type == sm.Note:
+			all = append(all, strings.TrimSuffix(e.Text, "."))
+		case e.Type == sm.Born && m.Known() && m.Kind().Model() == catalog.LoggedLine:
+			all = append(all, narrate.DerivedLine(m, &e))
+		}
+	}
+	return strings.Join(all, "; ")
+}
+
+// describeResume describes what a running server knows when its recording begins.
+func (s *scene) describeResume(c *change) {
+	for _, o := range s.changes {
+		o.described = o.described || o.node == c.node && o.born && o.num(catalog.AttrLoaded) > 0
+	}
+	n := s.after.Node(c.node)
+	text := narrate.Resumes(s.after, c.m) + ": it is " + narrate.RoleWords(n.Role) + " in term " + itoa(n.Term)
+	if n.Last > 0 {
+		text += ", and its log ends with entry " + itoa(n.Last)
+	}
+	s.say(rankLife, text)
+}
+
+// describeServerStart describes a real server that starts. Most of its log has no machines.
+func (s *scene) describeServerStart(c *change) {
+	s.loaded(c.node, c.m.Life())
+	text := c.node + " starts"
+	if c.m.Life() > 1 {
+		text = narrate.StartsAgain(c.m)
+	}
+	if last := s.after.Node(c.node).Last; last > 0 {
+		text += ", and its log ends with entry " + itoa(last)
+	}
+	s.say(rankLife, text)
+}
+
+// describeUnseen describes the end of a server's recording, or the beginning of a gap.
+func (s *scene) describeUnseen(c *change) {
+	s.markAbandoned(c.node)
+	s.say(rankLife, narrate.UnseenWords(c.m))
+}
+
+// describeDeath describes a real server that was killed, or has crashed. was is its role.
+func (s *scene) describeDeath(c *change, was string) {
+	s.markAbandoned(c.node)
+	s.say(rankLife, c.node, ", ", was, ", ends without a shutdown. Its last moments are not recorded")
+}
+
+func (s *scene) markAbandoned(node string) {
+	for _, o := range s.changes {
+		o.described = o.described || o.node == node && o.abandoned
+	}
+}
+
+func (s *scene) describeCatchUps() {
+	s.find(catalog.AppendFollower, "", catalog.Done, func(c *change) {
+		if text := narrate.CaughtUp(s.after, c.m); text != "" {
+			s.say(rankRole, text)
+		}
+	})
+}
+
+func callsSnapshot(node string) string {
+	return node + " calls FSM.Snapshot, and applies no entries until that returns"
+}
+
+func (s *scene) describeCaptures() {
+	for _, c := range s.changes {
+		if _, ok := c.attr(catalog.AttrCaptured); ok && c.kind == catalog.Snapshot && !c.born {
+			c.described = len(c.moves) == 0
+			s.say(rankApplied, narrate.Captured(c.m))
+		} else if _, ok := c.attr(catalog.AttrCaptureDue); ok {
+			c.described = true
+			s.say(rankDiskBegun, callsSnapshot(c.node))
+		}
+	}
+}
+
+// describeProposals describes the writes that reach a real server's raft. An inferred one only shows as its entry.
+func (s *scene) describeProposals() {
+	s.find(catalog.Exec, "", catalog.Proposed, func(c *change) {
+		c.described = true
+		waits := ""
+		if busy := busyWith(s.after, c.node); s.markApply(c, catalog.Proposes) && busy != "" {
+			waits = ". It has to wait, because raft is still " + busy
+		}
+		if !c.m.Inferred() {
+			s.say(rankClient, c.node, "'s application passes ", narrate.Called(c.m), " to raft", waits)
+		}
+	})
+}
+
+// This file has the words for the nodes and messages in a trace. The usual ones give reasons from the code of hashicorp/raft.
+// These only say what happened.
+
+// tracedPasses replace the passes.
+var tracedPasses = []func(*scene){(*scene).describeBrokenRules, (*scene).describeRunEvents, (*scene).describeTraced, (*scene).describeRest}
+
+func (s *scene) describeTraced() {
+	for _, c := range s.changes {
+		text := ""
+		if len(c.moves) > 0 || c.abandoned {
+			text = narrate.TracedMove(c.m)
+		} else if _, ok := c.attr(catalog.AttrTerm); ok && c.kind == catalog.Node && narrate.TermOf(c.m) != "" {
+			text = c.node + " is" + narrate.TermOf(c.m)
+		}
+		if c.described = text != ""; c.described {
+			s.say(rankOther, text)
+		}
+	}
+}

@@ -1,0 +1,228 @@
+package instants
+
+import (
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// isPartOfInstall reports whether m is a step of installing a leader's snapshot. Raft's main
+// goroutine waits for these.
+func isPartOfInstall(v replay.View, m replay.MachineView) bool {
+	return m.Text(catalog.AttrWhy) == catalog.WhyInstall || m.Kind().Model() == catalog.Compact && narrate.CauseIn(v, m, catalog.CompactsBy).Known() &&
+		narrate.CauseIn(v, m, catalog.CompactsBy).Kind().Model() == catalog.Install
+}
+
+// describeSnapshots describes snapshots that are written, installed or restored.
+func (s *scene) describeSnapshots() {
+	s.describeCaptures()
+	s.find(catalog.Install, "", "", s.describeInstall)
+	s.find(catalog.Snapshot, "", "", func(c *change) {
+		c.described = true
+		switch {
+		case c.entered(catalog.Done):
+			s.say(rankDiskDone, c.node, " has its ", narrate.Covering(c.m), " on its disk")
+		case c.entered(catalog.Failed):
+			s.describeNoSnapshot(c)
+		case c.born && !isWritten(c) && s.t.Joined():
+			s.say(rankDiskBegun, callsSnapshot(c.node))
+		case c.born && !isWritten(c):
+			s.say(rankUser, "the user asks ", c.node, " for a snapshot of its state machine")
+		case c.born:
+			s.say(rankDiskBegun, whySnapshot(s.after, c), s.heldOrQueued(c))
+		case c.began(false):
+			s.say(rankDiskBegun, c.node, " writes its ", narrate.Covering(c.m), " to its disk", s.heldOrQueued(c))
+		default:
+			s.say(rankDiskBegun, s.diskBegins(c), "write its ", narrate.Covering(c.m))
+		}
+	})
+	s.find(catalog.Restore, "", "", func(c *change) {
+		c.described = true
+		switch {
+		case c.entered(catalog.Done):
+			s.say(rankApplied, c.node, " has restored its ", narrate.Covering(c.m), s.replacedEntries(c), waitsForLeader(s.after, c))
+		case c.entered(catalog.Failed):
+			s.say(rankDiskDone, c.node, cannot(c, "restore", "restored", "its "+narrate.Covering(c.m)), because(c))
+		case c.born:
+			s.say(rankDiskBegun, c.node, " begins to restore its ", narrate.Covering(c.m), s.heldOrQueued(c))
+		default:
+			s.say(rankDiskBegun, s.diskBegins(c), "restore its ", narrate.Covering(c.m))
+		}
+	})
+}
+
+// waitsForLeader says what a node does after it has restored its own snapshot.
+func waitsForLeader(v replay.View, c *change) string {
+	if isPartOfInstall(v, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup || !v.Node(c.node).Up {
+		return ""
+	}
+	return "; it " + awaitsLeader(v, c.node)
+}
+
+func whySnapshot(v replay.View, c *change) string {
+	switch c.text(catalog.AttrWhy) {
+	case catalog.WhyBackup:
+		return c.node + " writes the backup to its disk, as its " + narrate.Covering(c.m)
+	case catalog.WhyInstall:
+		return c.node + " writes " + senderOf(narrate.CauseIn(v, c.m, catalog.Writes)) + narrate.Covering(c.m) + " to its own disk"
+	}
+	if c.text(catalog.AttrWhy) == catalog.WhyAsked {
+		return c.node + " takes the snapshot that it was asked for: it writes its " + narrate.Covering(c.m) + " to its disk"
+	}
+	return c.node + " has reached SnapshotThreshold, so it writes its " + narrate.Covering(c.m) + " to its disk"
+}
+
+// senderOf is "n1's ", or "the " if the sender is not known.
+func senderOf(m replay.MachineView) string {
+	if from, _ := narrate.Ends(m); m.Known() && from != "" {
+		return from + "'s "
+	}
+	return "the "
+}
+
+func (s *scene) describeNoSnapshot(c *change) {
+	if !isWritten(c) {
+		m, _ := c.moveTo(catalog.Failed)
+		why, next := because(c), ""
+		if means := replay.Refusal(m.reason); means != "" {
+			why = ": " + means
+		}
+		if c.text(catalog.AttrWhy) == catalog.WhyThreshold {
+			next = ". Raft tries again after SnapshotInterval"
+		}
+		s.say(rankDiskDone, c.node, " takes no snapshot", why, next)
+		return
+	}
+	what := "; its log is not compacted"
+	if isPartOfInstall(s.after, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup {
+		what = ""
+	}
+	s.say(rankDiskDone, c.node, cannot(c, "write", "written", "its "+narrate.Covering(c.m)+" to its disk"), because(c), what)
+}
+
+// isWritten reports whether raft began to write the snapshot.
+func isWritten(c *change) bool { return c.num(catalog.AttrIndex) > 0 }
+
+// replacedEntries names the log entries that an installed snapshot replaces.
+func (s *scene) replacedEntries(c *change) string {
+	indexes := s.markEntries(c.node, catalog.Replaced)
+	if len(indexes) == 0 {
+		return ""
+	}
+	return ", which replaces " + entryList(indexes) + " of its log"
+}
+
+// describeInstall describes a leader's snapshot on its receiver.
+func (s *scene) describeInstall(c *change) {
+	c.described = true
+	from, to := narrate.Ends(c.m)
+	call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
+	s.markChange(call)
+	what := from + "'s " + narrate.Covering(c.m)
+	if isCopy(c.m) {
+		what = "a second copy of " + what
+	}
+	switch {
+	case c.entered(catalog.Done):
+		s.mark(catalog.Compact, to, catalog.Done)
+		s.say(rankCommit, to, " has installed ", what, ": its log continues after that", keptEntries(c), s.answerLost(c, call))
+	case c.entered(catalog.Rejected):
+		s.say(rankRejection, to, " refuses ", what, ": ", s.refusal(c, call), s.answerLost(c, call))
+	case c.entered(catalog.Failed):
+		s.mark(catalog.Snapshot, to, catalog.Failed)
+		s.mark(catalog.Restore, to, catalog.Failed)
+		s.say(rankRejection, to, " answers ", from, " that it could not install ", what, because(c), s.answerLost(c, call))
+	case c.entered(catalog.Processing):
+		s.describeInstallBegins(c, what)
+	default:
+		s.say(rankArrived, what, " arrives at ", to, whyWaiting(s.after, to))
+	}
+}
+
+// keptEntries names the entries that stay on disk after a snapshot is installed.
+func keptEntries(c *change) string {
+	kept := c.text(catalog.AttrKept)
+	r, ok := catalog.ParseRange(kept)
+	if !ok {
+		return ""
+	}
+	stay := " stay"
+	if r.First == r.Last {
+		stay = " stays"
+	}
+	return " (" + narrate.EntriesOf(kept) + stay + " on its disk because of TrailingLogs, and it may still send " + pronoun(r.First, r.Last) + " if it becomes leader)"
+}
+
+func (s *scene) describeInstallBegins(c *change, what string) {
+	_, to := narrate.Ends(c.m)
+	f := s.first(catalog.Snapshot, to, "")
+	if f == nil || !f.born || !isPartOfInstall(s.after, f.m) {
+		s.describeNewTerm(c)
+		return
+	}
+	f.described = true
+	s.say(rankArrived, to, " handles ", what, ", and writes it to its own disk before anything else", s.follows(to, f.m.Node()), s.heldOrQueued(f))
+}
+
+// describeInstallRPCs describes snapshots and TimeoutNow requests as their sender sees them.
+func (s *scene) describeInstallRPCs() {
+	s.find(catalog.InstallRPC, "", "", func(c *change) {
+		c.described = true
+		from, to := narrate.Ends(c.m)
+		switch {
+		case c.entered(catalog.Done):
+			next := c.num(catalog.AttrLastIndex) + 1
+			then := ": it continues with entry " + itoa(next)
+			if lacks := narrate.LacksFor(s.after, from, next); lacks != "" {
+				then = ", but that is not enough anymore: " + to + " needs entry " + itoa(next) + " next, and " + lacks
+			}
+			s.say(rankArrived, from, " hears that ", to, " has installed its ", narrate.Covering(c.m), then)
+		case c.entered(catalog.Rejected):
+			s.describeRejectionReceived(c)
+		case c.entered(catalog.Failed):
+			s.describeNotInstalled(c)
+		case c.born:
+			s.say(rankSent, from, " sends its ", narrate.Covering(c.m), " to ", to, ": ", narrate.WhySnapshotSent(s.after, from, to), sentInVain(s.after, c), s.withFault(c, false))
+		case c.entered(catalog.Delivered):
+			s.say(rankArrived, from, "'s ", narrate.Covering(c.m), " has reached ", to)
+		default:
+			s.say(rankArrived, to, "'s answer to ", from, "'s ", narrate.Covering(c.m), " is in flight", s.withFault(c, true))
+		}
+	})
+	s.find(catalog.TimeoutNow, "", "", func(c *change) {
+		c.described = true
+		from, to := narrate.Ends(c.m)
+		switch {
+		case c.entered(catalog.Done):
+			place := ""
+			if s.before.Node(from).Role == catalog.Leader { // the elect command lets any node send it
+				place = " in its place"
+			}
+			s.say(rankArrived, from, " hears that ", to, " begins an election", place)
+		case c.entered(catalog.Failed):
+			s.say(rankArrived, s.unanswered(c, "its request to begin an election"))
+		case c.born:
+			s.say(rankSent, from, " asks ", to, " to begin an election immediately (TimeoutNow)", sentInVain(s.after, c), s.withFault(c, false))
+		default:
+			s.say(rankArrived, from, "'s TimeoutNow is at ", to, s.withFault(c, true))
+		}
+	})
+}
+
+func sentInVain(v replay.View, c *change) string {
+	if !willBeLost(v, c) {
+		return ""
+	}
+	_, to := narrate.Ends(c.m)
+	return cutOffWords(c.node, []string{to})
+}
+
+func (s *scene) describeNotInstalled(c *change) {
+	from, to := narrate.Ends(c.m)
+	if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); r.Known() && r.StateName() == catalog.Failed && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
+		s.say(rankRejection, from, " hears that ", to, " could not install its ", narrate.Covering(c.m), because(c), "; it will send it again")
+		return
+	}
+	s.say(rankArrived, s.unanswered(c, "its "+narrate.Covering(c.m)))
+}

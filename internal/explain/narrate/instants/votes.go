@@ -1,0 +1,144 @@
+package instants
+
+import (
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// describeVotes describes how nodes handle requests for their vote.
+func (s *scene) describeVotes() {
+	s.find(catalog.Vote, "", "", func(c *change) {
+		c.described = true
+		from, to := narrate.Ends(c.m)
+		call := narrate.CauseIn(s.after, c.m, catalog.ArrivesAs)
+		s.markChange(call)
+		vote := "vote"
+		if narrate.IsPreVote(c.m) {
+			vote = "pre-vote"
+		}
+		switch {
+		case c.entered(catalog.Done):
+			s.mark(catalog.Meta, to, catalog.Done)
+			s.say(rankVote, s.whyGranted(c, vote), s.answerLost(c, call))
+		case c.entered(catalog.Rejected):
+			s.mark(catalog.Meta, to, catalog.Done)
+			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", itoa(c.num(catalog.AttrTerm)), ": ", narrate.DenialOf(s.after, c.m), s.answerLost(c, call))
+		case c.entered(catalog.Failed):
+			s.say(rankVote, to, " does not answer ", from, "'s ", vote, " request", because(c))
+		case c.entered(catalog.Processing):
+			s.describeVoteWrite(c, vote)
+		default:
+			s.say(rankArrived, from, "'s ", vote, " request for term ", itoa(c.num(catalog.AttrTerm)), " arrives at ", to, whyWaiting(s.after, to))
+		}
+	})
+}
+
+// answerLost says why the answer does not reach its sender, or that the sender no longer waits.
+func (s *scene) answerLost(request *change, call replay.MachineView) string {
+	c := s.changeOf(call)
+	switch {
+	case isCopy(request.m):
+		return "; nobody waits for the answer to a second copy"
+	case call.Known() && call.Interrupted():
+		return ""
+	case call.Known() && call.Abandoned():
+		return "; " + call.Node() + " has gone down since it sent this, so nobody waits for the answer"
+	case call.Known() && !call.Open() && (c == nil || len(c.moves) == 0):
+		from, _ := narrate.Ends(call)
+		return "; " + from + " has given up waiting for this answer"
+	case c == nil:
+		return ""
+	}
+	m, ok := c.moveTo(catalog.Answered)
+	if !ok {
+		return ""
+	}
+	if text := s.withFault(c, true); text != "" {
+		return text
+	}
+	if m.due == 0 && narrate.Simulated(s.after) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == "" {
+		_, to := narrate.Ends(call)
+		return " (the link back from " + to + " is cut: the answer will not arrive)"
+	}
+	return ""
+}
+
+// whyGranted lists raft's conditions for a vote: no other leader (or a leadership transfer), no
+// other vote in the term, and a candidate's log that is at least as up to date.
+func (s *scene) whyGranted(c *change, vote string) string {
+	from, to := narrate.Ends(c.m)
+	term := itoa(c.num(catalog.AttrTerm))
+	_, twice := narrate.DiskVote(c.m)
+	if twice || s.logged(to, "duplicate requestVote from") {
+		return to + "'s disk says that it voted for " + from + " in term " + term + ", so it says yes without comparing logs"
+	}
+	logs := ", and " + from + "'s log is at least as up to date as its own"
+	n := s.before.Node(to)
+	if index, of := narrate.Remembered(n); index > 0 {
+		theirs := "entry " + itoa(c.num(catalog.AttrLastIndex)) + " of term " + itoa(c.num(catalog.AttrLastTerm))
+		if index == c.num(catalog.AttrLastIndex) && of == c.num(catalog.AttrLastTerm) {
+			logs = ", and both logs end with " + theirs
+		} else {
+			logs = ", and " + from + "'s log ends with " + theirs + ", later than its own (entry " + itoa(index) + " of term " + itoa(of) + ")"
+		}
+		if n.RaftLast != 0 {
+			logs += ". It uses what its raft remembers: its disk " + storeEnd(n)
+		}
+	}
+	if vote == "pre-vote" {
+		return to + " would vote for " + from + " in term " + term + ": it knows no other leader" + logs
+	}
+	return to + " votes for " + from + " in term " + term + ", now that its vote is on disk. " + noLeader(c, otherVote(s.after, to, from, c.num(catalog.AttrTerm))) + logs
+}
+
+// noLeader says why the voter may vote although it may know a leader, and continues with otherVote.
+// Raft marks the request as a transfer after any TimeoutNow, also after one that the command elect sent.
+func noLeader(c *change, otherVote string) string {
+	if from, to := narrate.Ends(c.m); c.num(catalog.AttrTransfer) != 0 {
+		return from + " was told to campaign (TimeoutNow), so " + to + " may vote even if it knows a leader. " + human.Capital(otherVote)
+	}
+	return "It knows no other leader, " + otherVote
+}
+
+// otherVote says that the node gave no other vote in the term. It also detects one that was lost
+// from the disk, which is all that raft looks at.
+func otherVote(v replay.View, node, candidate string, term uint64) string {
+	const back = 16
+	who := ""
+	for m := range v.Recent(catalog.Meta, node, back) {
+		label := catalog.ParseLabel(m.Label())
+		if label.Form == catalog.LabelVoteFor && m.StateName() == catalog.Done {
+			who = label.Text
+		}
+		if label.Form == catalog.LabelVoteTerm && label.Term == term && who != "" && who != candidate {
+			return "its disk no longer says that it voted for " + human.Clip(who, narrate.LabelMax) + " in that term"
+		}
+	}
+	return "it has given no other vote in that term"
+}
+
+func (s *scene) describeVoteWrite(c *change, vote string) {
+	from, to := narrate.Ends(c.m)
+	meta := s.first(catalog.Meta, to, "")
+	if meta == nil || !meta.born {
+		s.say(rankArrived, to, " considers ", from, "'s ", vote, " request")
+		return
+	}
+	meta.described = true
+	s.markNoLeader(to)
+	was, term := s.before.Node(to).Term, c.num(catalog.AttrTerm)
+	if meta.m.Subject() == catalog.KeyCurrentTerm && slices.Contains(s.stepped, to) {
+		s.say(rankArrived, to, writesWords(meta), "that term to its disk before it answers", s.withFault(meta, false))
+		return
+	}
+	if meta.m.Subject() == catalog.KeyCurrentTerm && term > was {
+		s.say(rankArrived, to, " handles ", from, "'s ", vote, " request: term ", itoa(term), " is new to ", to,
+			", so it", writesWords(meta), "that term to its disk first", s.withFault(meta, false))
+		return
+	}
+	s.say(rankArrived, to, " will grant ", from, "'s ", vote, " request once it has written ", narrate.MetaWords(s.after, meta.m), " to its disk", s.withFault(meta, false))
+}

@@ -1,0 +1,93 @@
+package instants
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// pronoun stands for the entries of a range.
+func pronoun(first, last uint64) string {
+	if first == last {
+		return "it"
+	}
+	return "them"
+}
+
+// entryList is "entry 4" or "entries 4–6 and 9".
+func entryList(indexes []uint64) string {
+	slices.Sort(indexes)
+	indexes = slices.Compact(indexes)
+	if len(indexes) == 0 {
+		return "no entry"
+	}
+	var runs []string
+	for i := 0; i < len(indexes); {
+		k := i
+		for k+1 < len(indexes) && indexes[k+1] == indexes[k]+1 {
+			k++
+		}
+		runs = append(runs, catalog.Range{First: indexes[i], Last: indexes[k]}.Text())
+		i = k + 1
+	}
+	if len(indexes) == 1 {
+		return "entry " + runs[0]
+	}
+	return "entries " + narrate.List(runs)
+}
+
+// byTerm names an entry that differs although raft treats it as equal. Raft compares only index
+// and term.
+func byTerm(v replay.View, leader string, first, last uint64, peers ...string) string {
+	for _, peer := range peers {
+		if theirs, own := v.SameTermDifference(leader, peer, first, last); own != nil {
+			_, index, _ := own.Position()
+			return " by index and term (but entry " + itoa(index) + " is " + human.Clip(own.Label(), narrate.LabelMax) + " on " + peer +
+				" and " + human.Clip(theirs.Label(), narrate.LabelMax) + " on " + leader + ")"
+		}
+	}
+	return ""
+}
+
+// content is what an entry holds, in parentheses.
+func content(m replay.MachineView) string {
+	switch label := m.Label(); {
+	case label == "":
+		return ""
+	case isConfiguration(m):
+		return " (" + human.Clip(configuration(label), narrate.LabelMax) + ")"
+	}
+	return " (" + human.Clip(m.Label(), narrate.LabelMax) + ")"
+}
+
+func isConfiguration(m replay.MachineView) bool {
+	return m.Text(catalog.AttrType) == catalog.TypeConfiguration
+}
+
+// configuration names the content of a configuration entry.
+func configuration(label string) string {
+	if l := catalog.ParseLabel(label); l.Form == catalog.LabelConfiguration {
+		return "the configuration " + l.Text
+	}
+	return "the cluster's configuration"
+}
+
+// because is the recorded reason of a failure.
+func because(c *change) string {
+	return narrate.Colon(human.Clip(c.failure(), narrate.ReasonMax))
+}
+
+// inBrackets turns ": why" into " (why)".
+func inBrackets(why string) string {
+	if why = strings.TrimPrefix(why, ": "); why == "" {
+		return ""
+	}
+	return " (" + why + ")"
+}
+
+func itoa(n uint64) string { return strconv.FormatUint(n, 10) }

@@ -1,0 +1,109 @@
+package narrate
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+// ButError ends the clause on a disk operation that was done, but failed.
+const ButError = ", but gets an error"
+
+// DiskObject is what a disk writes, reads or removes.
+func DiskObject(v replay.View, m replay.MachineView) string {
+	if _, ok := catalog.ParseRange(m.Subject()); ok {
+		return EntriesOf(m.Subject())
+	}
+	if m.Kind().Model() == catalog.Meta {
+		return MetaWords(v, m)
+	}
+	return "its " + Covering(m)
+}
+
+// action is what a disk operation does, in the forms that sentences need.
+type action struct {
+	Do, Doing, Did, Done string // "write", "writing", "wrote", "written"
+	What                 string // "entries 4–6 to disk"
+}
+
+func ActionOf(m replay.MachineView) action {
+	switch m.Kind().Model() {
+	case catalog.Append:
+		return action{"write", "writing", "wrote", "written", SpanWords(m) + " to disk"}
+	case catalog.Truncate, catalog.Compact:
+		return action{"remove", "removing", "removed", "removed", "its " + SpanWords(m)}
+	case catalog.Meta:
+		return action{"write", "writing", "wrote", "written", savedWords(m) + " to disk"}
+	case catalog.Restore:
+		return action{"load", "loading", "loaded", "loaded", "the snapshot" + Covers(m)}
+	}
+	return action{"save", "saving", "saved", "saved", "a snapshot" + Covers(m)}
+}
+
+// savedWords is what a write of the term or the vote contains: "term 3", "its vote for n1".
+func savedWords(m replay.MachineView) string {
+	label := human.Clip(m.Label(), LabelMax)
+	switch l := catalog.ParseLabel(m.Label()); {
+	case l.Form == catalog.LabelVoteFor && l.Text == m.Node():
+		return "its vote for itself"
+	case l.Form == catalog.LabelVoteFor, l.Form == catalog.LabelVoteTerm:
+		return "its " + label
+	}
+	return label
+}
+
+// Covers is " of entries 1–14" for a snapshot.
+func Covers(m replay.MachineView) string {
+	if last := max(m.Number(catalog.AttrIndex), m.Number(catalog.AttrLastIndex)); last > 0 {
+		return " of " + Entries(1, last)
+	}
+	return ""
+}
+
+// Covering names a snapshot by its last entry.
+func Covering(m replay.MachineView) string {
+	index := m.Number(catalog.AttrIndex)
+	if index == 0 {
+		index = m.Number(catalog.AttrLastIndex)
+	}
+	if index == 0 {
+		return "snapshot"
+	}
+	return "snapshot up to entry " + itoa(index)
+}
+
+// LacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
+func LacksFor(v replay.View, leader string, next uint64) string {
+	gap, ok := facts.GapBefore(v, leader, next)
+	setting := ""
+	if gap.Compacted {
+		setting = " (" + facts.TrailingLogs(v) + ")"
+	}
+	switch {
+	case !ok:
+		return ""
+	case gap.First == 0:
+		return leader + "'s log is empty" + setting
+	case next < gap.First:
+		return leader + "'s log begins at entry " + itoa(gap.First) + setting
+	}
+	return leader + " no longer has entry " + itoa(next-1) + setting + ", and AppendEntries needs its term"
+}
+
+// WhySnapshotSent says why a leader sends a snapshot and not entries.
+func WhySnapshotSent(v replay.View, leader, peer string) string {
+	next := v.Progress(leader, peer).Next
+	switch lacks := LacksFor(v, leader, next); {
+	case lacks != "" && v.Node(peer).Commit >= next:
+		return leader + " does not know that " + peer + " already has entry " + itoa(next) + ", and " + lacks
+	case lacks != "":
+		return peer + " needs entry " + itoa(next) + " next, but " + lacks
+	}
+	if r := v.Newest(catalog.UserRestore, leader); r.Known() {
+		if hole := NewestEffect(v, r, catalog.Snapshot, ""); hole.Known() && next <= hole.Number(catalog.AttrIndex)+1 {
+			return leader + " has restored a backup, and left a hole in its log"
+		}
+	}
+	return leader + "'s log lacks an entry that it needs to bring " + peer + " up to date"
+}

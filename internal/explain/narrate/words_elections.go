@@ -1,0 +1,172 @@
+package narrate
+
+import (
+	"strconv"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/base/majority"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// Ballot is the count of an election so far.
+type Ballot struct {
+	Granted, Denied, Silent, Open []string // peers
+	Voters                        int
+}
+
+// BallotOf counts the answers to an election's requests of a kind: pre-votes or votes.
+func BallotOf(v replay.View, election replay.MachineView, kind *sm.Kind) (b Ballot) {
+	if !election.Known() {
+		return b
+	}
+	for _, l := range election.Effects() {
+		if l.Machine == nil || l.Machine.Kind().Model() != kind {
+			continue
+		}
+		m := v.Of(l.Machine)
+		_, to := Ends(m)
+		switch m.StateName() {
+		case catalog.Done:
+			b.Granted = append(b.Granted, to)
+		case catalog.Rejected:
+			b.Denied = append(b.Denied, to)
+		case catalog.Failed:
+			b.Silent = append(b.Silent, to)
+		default:
+			b.Open = append(b.Open, to)
+		}
+	}
+	asked := len(b.Granted) + len(b.Denied) + len(b.Silent) + len(b.Open)
+	b.Voters = max(asked+1, VoterCount(v, election.Node())) // it may still have to ask some
+	return b
+}
+
+// Needs is the size of a majority.
+func (b Ballot) Needs() string { return strconv.Itoa(majority.Of(b.Voters)) }
+
+// IsLost reports whether too few voters are left for a majority.
+func (b Ballot) IsLost() bool { return b.Voters-len(b.Denied)-len(b.Silent) < majority.Of(b.Voters) }
+
+// Share is "2 of 3".
+func (b Ballot) Share() string {
+	return strconv.Itoa(len(b.Granted)+1) + " of " + strconv.Itoa(b.Voters)
+}
+
+// By names the nodes that voted for the candidate.
+func (b Ballot) By() string {
+	if len(b.Granted) == 0 {
+		return "its own"
+	}
+	return "its own and " + Possessive(b.Granted)
+}
+
+func Possessive(names []string) string {
+	var out []string
+	for _, n := range names {
+		out = append(out, n+"'s")
+	}
+	return List(out)
+}
+
+func Leads(v replay.View, node string) string {
+	return node + " leads in term " + itoa(v.Node(node).Term)
+}
+
+// BecomesCandidate includes the term that the node campaigns for.
+func BecomesCandidate(v replay.View, node string) string {
+	text := node + " becomes candidate"
+	if e := v.Newest(catalog.Election, node); e.Known() && e.Open() {
+		text += " for " + e.Subject()
+	}
+	return text
+}
+
+// RequestKind returns VoteRPC if the election got past its pre-votes, else PreVoteRPC.
+func RequestKind(election replay.MachineView) *sm.Kind {
+	for m := range election.EachMove {
+		if election.Kind().StateName(m.State) == catalog.Voting {
+			return catalog.VoteRPC
+		}
+	}
+	return catalog.PreVoteRPC
+}
+
+// MetaWords names what a write of the term or the vote contains.
+func MetaWords(v replay.View, m replay.MachineView) string {
+	switch label := catalog.ParseLabel(m.Label()); label.Form {
+	case catalog.LabelVoteFor:
+		if label.Text == m.Node() {
+			label.Text = "itself"
+		}
+		return "the candidate it votes for (" + human.Clip(label.Text, LabelMax) + ")"
+	case catalog.LabelVoteTerm:
+		return "the term of its vote (" + itoa(label.Term) + ")"
+	case catalog.LabelTerm:
+		was := v.Timeline().At(m.BornEvent()).Node(m.Node()).Term
+		if was == 0 || was == label.Term { // raft writes an unchanged term at a start and after a pre-vote
+			return "its term " + itoa(label.Term)
+		}
+		return "its new term " + itoa(label.Term)
+	}
+	return human.Clip(m.Label(), LabelMax)
+}
+
+// DiskVote returns the candidate that the voter's disk names. If the disk names one, raft decides
+// without comparing logs.
+func DiskVote(vote replay.MachineView) (who string, ok bool) {
+	r := RejectionOf(vote)
+	who, ok = r.Text, r.Cause == catalog.RejectVoted && r.Text != "" // old recordings do not name it
+	if _, to := Ends(vote); who == to {
+		who = "itself"
+	}
+	return human.Clip(who, LabelMax), ok
+}
+
+// Remembered returns the last entry in raft's cache. Raft votes by that, not by what is on disk.
+func Remembered(n replay.NodeState) (index, term uint64) {
+	if n.RaftLast != 0 {
+		return n.RaftLast, n.RaftLastTerm
+	}
+	return n.Last, n.LastTerm
+}
+
+func DenialOf(v replay.View, vote replay.MachineView) string {
+	from, to := Ends(vote)
+	reason := vote.Text(catalog.AttrReason)
+	then := v.Timeline().AtTime(vote.Since()) // the sender learns of it later
+	last, lastTerm := Remembered(then.Node(to))
+	if who, ok := DiskVote(vote); ok {
+		return to + "'s disk says that it voted for " + who + " in that term"
+	}
+	switch r := catalog.ParseRejection(reason); {
+	case r.Cause == catalog.RejectHasLeader:
+		switch r.Text {
+		case "":
+			return to + " still knows a leader"
+		case to:
+			return to + " is leader itself"
+		}
+		return to + " still follows " + human.Clip(nameOfID(v.Timeline(), r.Text), LabelMax)
+	case r.Cause == catalog.RejectLastTerm && lastTerm > vote.Number(catalog.AttrLastTerm):
+		return to + "'s log ends with an entry of term " + itoa(lastTerm) + ", " + from + "'s with one of the older term " + itoa(vote.Number(catalog.AttrLastTerm))
+	case r.Cause == catalog.RejectLastIndex && last > vote.Number(catalog.AttrLastIndex):
+		return to + "'s log reaches entry " + itoa(last) + ", " + from + "'s ends with entry " + itoa(vote.Number(catalog.AttrLastIndex))
+	case r.Cause == catalog.RejectOlderTerm:
+		return to + " is in term " + itoa(r.Term) + " already"
+	case r.Cause == catalog.RejectStoreFailed:
+		why := DiskError(r)
+		if write := NewestEffect(v, vote, catalog.Meta, catalog.Persists); write.Known() && write.DoneAnyway() {
+			return to + " has written " + savedWords(write) + " to its disk" + ButError + why
+		}
+		return to + " must not vote, because it cannot write its vote to its disk" + why
+	case r.Cause == catalog.RejectNotMember:
+		return from + " is not in configuration"
+	case r.Cause == catalog.RejectNotVoter:
+		return from + " is not a voter"
+	case reason == "":
+		return "the events do not say why"
+	}
+	return human.Clip(reason, ReasonMax)
+}

@@ -1,0 +1,205 @@
+package narrate
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// applySlow is how long an apply must take before anybody wonders about it.
+const applySlow = sm.Time(10 * time.Millisecond)
+
+// SlowApply is facts.Applying for entries that take long or that a user holds.
+func SlowApply(v replay.View, node string) replay.MachineView {
+	m := facts.Applying(v, node)
+	switch {
+	case !m.Known():
+	case m.IsHeld(), m.Due()-m.Since() >= applySlow:
+		return m
+	case v.Timeline().Joined():
+		if _, took := m.Now().Motion(); m.Born()+took-m.Since() >= applySlow {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}
+
+// IndexOf returns the index of an entry as text.
+func IndexOf(entry replay.MachineView) string {
+	_, index, _ := entry.Position()
+	return itoa(index)
+}
+
+// applyText says how far a slow state machine is: "applying 3 of 11".
+func applyText(entry replay.MachineView, commit uint64) string {
+	if entry.IsHeld() {
+		return "apply " + IndexOf(entry) + " held"
+	}
+	return "applying " + IndexOf(entry) + " of " + itoa(commit)
+}
+
+// WhyWrong names the injected fault that has spoiled an entry's apply, or returns "".
+func WhyWrong(entry replay.MachineView) string {
+	if !entry.Known() {
+		return ""
+	}
+	switch f, _ := ParseFault(entry.Text(catalog.AttrFault)); f.Verb {
+	case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCorrupted:
+		return cmp.Or(f.By, "an injected fault")
+	}
+	return ""
+}
+
+// HasApplied says how the apply of an entry has ended. what names the entry, or its batch.
+func HasApplied(entry replay.MachineView, what string) string {
+	switch {
+	case WhyWrong(entry) == "":
+		return "has applied " + what
+	case entry.Fault().Verb == catalog.FaultCorrupted:
+		return "has applied " + what + " with a wrong result"
+	}
+	return "has failed to apply " + what
+}
+
+// MissedWords names the write that a read missed, or counts several: "20 writes, in entries 3–22".
+func MissedWords(m facts.Missed) string {
+	if m.Writes == 1 && !m.More {
+		return Called(m.Newest)
+	}
+	_, first, _ := m.First.Position()
+	_, last, _ := m.Last.Position()
+	count := human.Count(m.Writes, "write")
+	if m.More {
+		count = "at least " + count
+	}
+	return count + ", in " + Entries(first, last)
+}
+
+func FoundData(life replay.MachineView) string {
+	return life.Node() + "'s state machine still has its data up to entry " + itoa(life.Number(catalog.AttrData))
+}
+
+func SkipsEntries(life replay.MachineView) string {
+	return life.Node() + "'s data lacks " + EntriesOf(life.Text(catalog.AttrSkipped)) + ", but raft takes everything in its snapshot for applied"
+}
+
+// AppliedAgain describes an entry whose change was in the node's data already.
+func AppliedAgain(entry replay.MachineView) string {
+	if entry.App() == "" && catalog.ParseRequest(entry.Label()).Verb == catalog.VerbAdd {
+		return entry.Node() + "'s data had entry " + IndexOf(entry) + " already, so it is applied twice"
+	}
+	return entry.Node() + "'s data had entry " + IndexOf(entry) + " already, and gets it again"
+}
+
+func NodesOf(all []facts.Voter) []string {
+	names := make([]string, len(all))
+	for i := range all {
+		names[i] = all[i].Node
+	}
+	return names
+}
+
+// AnyOf says which nodes are needed: "n2", "n2 or n3", "n2 and n3", "2 of n2, n3 and n4".
+func AnyOf(names []string, needed int) string {
+	switch last := len(names) - 1; {
+	case needed > last:
+		return List(names)
+	case last >= namesMax:
+		return strconv.Itoa(needed) + " of " + strconv.Itoa(len(names)) + " nodes"
+	case needed == 1:
+		return strings.Join(names[:last], ", ") + " or " + names[last]
+	}
+	return strconv.Itoa(needed) + " of " + List(names)
+}
+
+// AbsentWords says which voters are absent for a reason: "n1 and n2 are down".
+func AbsentWords(why facts.Absence, leader string, who []string) string {
+	are := human.Pick(len(who), " is ", " are ")
+	switch why {
+	case facts.Down:
+		return List(who) + are + "down"
+	case facts.Frozen:
+		return List(who) + are + "frozen"
+	case facts.CutOff:
+		return List(who) + are + "cut off"
+	case facts.Unreachable:
+		return leader + " cannot reach " + List(who)
+	case facts.Misplaced:
+		return leader + " has a wrong address for " + List(who)
+	case facts.Unheard:
+		return leader + " cannot hear " + List(who)
+	}
+	return leader + " no longer sends entries to " + List(who)
+}
+
+func Truncated(m replay.MachineView) string {
+	return m.Node() + " has truncated " + EntriesOf(m.Subject()) + " from its log"
+}
+
+// Conflict says why a follower truncates its log.
+func Conflict(before, after replay.View, truncate, request replay.MachineView, leader string) string {
+	at, _, ok := truncate.Range()
+	if !ok || !request.Known() {
+		return "'s log conflicts with that of " + leader
+	}
+	own := uint64(0)
+	for _, m := range before.LogBetween(truncate.Node(), at, at) {
+		own, _, _ = m.Position()
+	}
+	theirs := uint64(0)
+	if call := CauseIn(after, request, catalog.ArrivesAs); call.Known() {
+		theirs = sentTerm(call, at)
+	}
+	if own == 0 || theirs == 0 {
+		return "'s entry " + itoa(at) + " is of another term than " + leader + "'s"
+	}
+	return "'s entry " + itoa(at) + " is of term " + itoa(own) + ", " + leader + "'s of term " + itoa(theirs)
+}
+
+// sentTerm returns the term of an entry in a request, or 0 if the events do not say.
+func sentTerm(call replay.MachineView, at uint64) uint64 {
+	for _, l := range call.Causes() {
+		if l.Machine == nil {
+			continue
+		}
+		if term, index, ok := l.Machine.Position(); ok && index == at && l.Role == catalog.SentBy {
+			return term
+		}
+	}
+	return 0
+}
+
+// LostWrites lists the client writes that no log has after a truncation, and returns how many it has found. It only looks
+// at the first entries, because each one costs a search through all its copies.
+func LostWrites(v replay.View, truncate replay.MachineView, name func(replay.MachineView) string) (text string, n int) {
+	const asked, named = 16, 3
+	var names []string
+	first, last, _ := truncate.Range()
+	for _, l := range truncate.Effects() {
+		if l.Machine == nil || l.Role != catalog.Removes {
+			continue
+		}
+		if _, index, _ := l.Machine.Position(); index >= first+asked {
+			continue
+		}
+		if w := v.Writer(l.Machine); w.Known() && v.Outcome(w.Machine).Fate == replay.FateTruncated {
+			names, n = AddName(names, name(w)), n+1
+		}
+	}
+	switch {
+	case n > 1 && last >= first+asked:
+		return strings.Join(names[:min(len(names), named)], ", ") + " and other writes", n
+	case n > 1 && len(names) == 1:
+		return itoa(uint64(n)) + " writes of " + names[0], n
+	case n > len(names):
+		return itoa(uint64(n)) + " writes (" + List(names) + ")", n
+	}
+	return List(names), n
+}

@@ -1,0 +1,116 @@
+package narrate
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/replay/rules"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// blamesApp reports whether a clause begins with the Violation of an app, which may still be ahead of v.
+func blamesApp(v replay.View, clause string) bool {
+	t := v.Timeline()
+	return t != nil && t.App() != "" && slices.ContainsFunc(t.View().BrokenRules(), func(b rules.Violation) bool {
+		return b.App && strings.HasPrefix(clause, strings.TrimSuffix(Violation(b), "."))
+	})
+}
+
+// ViolationOf describes a state change that package catalog does not allow.
+func ViolationOf(m replay.MachineView, e *sm.Event) string {
+	name := "the run"
+	if m.Known() {
+		name = m.Name()
+	}
+	return "a rule is broken by " + name + ": " + human.Clip(e.Text, ReasonMax)
+}
+
+// DeathWords describes a panic of raft. It ends the whole process of the cluster.
+func DeathWords(e *sm.Event) string {
+	what := "raft dies on " + e.Node
+	if e.Node == "" { // killed from outside, or not the fault of one node
+		what = "the cluster's process dies"
+	}
+	return what + ": " + human.Clip(e.Text, ReasonMax)
+}
+
+// ParseFault parses the fault attribute of an operation. It returns false for lost messages too:
+// their text is a sentence already.
+func ParseFault(text string) (f catalog.Fault, ok bool) {
+	f, ok = catalog.ParseFault(text)
+	f.By, f.How, f.Error = Injected(f.By), human.Clip(f.How, ReasonMax), human.Clip(f.Error, ReasonMax)
+	return f, ok && f.Verb != catalog.FaultLost
+}
+
+// Injected says what a rule is, because the faults menu does not show its number.
+func Injected(by string) string {
+	by = human.Clip(by, LabelMax)
+	if _, isRule := catalog.ParseHolds(by).Find(catalog.HoldByRule); isRule {
+		return "an injected fault (" + by + ")"
+	}
+	return by
+}
+
+// What a user does to an operation, as the end of a sentence.
+const (
+	YouHold  = ", which you hold"
+	YouDelay = ", which you delay"
+)
+
+// ByUser words the fault that slows an open operation down.
+func ByUser(m replay.MachineView) string { return FaultWords(facts.Slowing(m)) }
+
+// FaultWords returns one of these phrases, ", but n1 is frozen", or "" if no user interferes.
+func FaultWords(f facts.Fault) string {
+	switch {
+	case f.By.Cause == catalog.HoldFreeze:
+		return ", but " + human.Clip(f.By.Node, LabelMax) + " is frozen"
+	case f.Held():
+		return YouHold
+	case f.Slows():
+		return YouDelay
+	}
+	return ""
+}
+
+func Freezes(node string, on bool) string {
+	if on {
+		return node + " is frozen"
+	}
+	return node + " is thawed"
+}
+
+// IsAnswerInFlight reports whether the answer is in flight, or was when the sender gave up.
+func IsAnswerInFlight(m replay.MachineView) bool {
+	if m.StateName() == catalog.Answered {
+		return true
+	}
+	if m.Open() {
+		return false
+	}
+	for move := range m.EachMove {
+		if m.Kind().StateName(move.State) == catalog.Answered {
+			return true
+		}
+	}
+	return false
+}
+
+func DiskFull(node string, full bool) string {
+	if full {
+		return node + "'s disk is full"
+	}
+	return node + "'s disk has room again"
+}
+
+// Unreadable names the entries that the disk cannot read. "" means that it has recovered.
+func Unreadable(node, indexes string) string {
+	if indexes == "" {
+		return node + "'s disk can read everything again"
+	}
+	return node + "'s disk cannot read entry " + indexes
+}

@@ -1,0 +1,152 @@
+package narrate
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+)
+
+func UsedAlone(node string) string { return node + "'s disk is in use without raft" }
+
+func StartsAgain(m replay.MachineView) string { return m.Node() + " starts again" + atAddress(m) }
+
+// EndOf is the verb for a state in which a node's life has ended, or "".
+func EndOf(state string) string {
+	switch state {
+	case catalog.Crashed:
+		return "crashes"
+	case catalog.Stopped:
+		return "shuts down"
+	}
+	return ""
+}
+
+// WhyNoStart says why raft did not start in a node's life, and which rule of raft is behind it
+// (api.go, NewRaft). Both are empty if the life ended in another way.
+func WhyNoStart(v replay.View, life replay.MachineView) (cause, rule string) {
+	crash := catalog.ParseCrash(life.Text(catalog.AttrReason))
+	if crash.Cause == catalog.CrashNoStart {
+		rule = "NewRaft returns \"" + human.Clip(crash.Text, sentenceMax) + "\"."
+		if failed := failedRestore(v, life); failed.Known() {
+			why, _, _ := failed.Failure()
+			return "it cannot load any of its snapshots (" + human.Clip(why, ReasonMax) + ")", rule
+		}
+		return "it cannot read its last entry", rule
+	}
+	if crash.Cause != catalog.PanicAtStart {
+		return "", ""
+	}
+	entry := "entry " + itoa(crash.Index)
+	rule = "At a start, raft reads every entry after the snapshot that it has loaded, and panics if it cannot."
+	switch {
+	case !crash.LacksEntry():
+		return "it cannot read " + entry, rule
+	case failedRestore(v, life).Known():
+		return "it cannot load its newest snapshot, and its log no longer has " + entry, "Raft falls back to an older snapshot. It then needs every entry after that one, and panics with \"log not found\"."
+	}
+	return "its log does not have " + entry, rule
+}
+
+// restoresBack is more than the snapshots that a node keeps.
+const restoresBack = 4
+
+// failedRestore returns the newest snapshot that a node could not load in one of its lives, or the zero view.
+func failedRestore(v replay.View, life replay.MachineView) replay.MachineView {
+	for m := range facts.AtEnd(v, life).Recent(catalog.Restore, life.Node(), restoresBack) {
+		if m = v.Of(m.Machine); m.Life() == life.Life() && m.StateName() == catalog.Failed {
+			return m
+		}
+	}
+	return replay.MachineView{}
+}
+
+// RecoveryLine says what RecoverCluster did in a life of a node.
+func RecoveryLine(t *replay.Timeline, life replay.MachineView) string {
+	r, ok := t.RecoveryOf(life.Machine)
+	if !ok {
+		return life.Node() + " is recovered"
+	}
+	text := life.Node() + " is recovered with " + RecoveredVoters(r) + ": " + RecoveredLog(r)
+	if cost := RecoveryCost(life.Node(), r); cost != "" {
+		text += ". " + cost
+	}
+	return text
+}
+
+func RecoveredVoters(r replay.Recovery) string {
+	return List(r.Members.Voters) + human.Pick(len(r.Members.Voters), " as the only voter", " as voters")
+}
+
+func RecoveredLog(r replay.Recovery) string {
+	if r.Last.Index == 0 {
+		return "it has no entries, so its new snapshot only names the voters"
+	}
+	return "a snapshot up to entry " + itoa(r.Last.Index) + " replaces its whole log"
+}
+
+// RecoveryCost says what a recovery commits and what it lacks, without the last period. It is "" if that is nothing.
+func RecoveryCost(node string, r replay.Recovery) (text string) {
+	then := func(sentence string) {
+		if text != "" {
+			text += ". "
+		}
+		text += sentence
+	}
+	if c := r.Commits; c.First > 0 {
+		then("That commits " + c.Entries() + ", which raft was not known to have committed")
+	}
+	if c := r.Lacks; c.First > 0 {
+		then(node + " lacks the committed " + c.Entries())
+	}
+	if !slices.Contains(r.Members.Voters, node) {
+		then(node + " itself is not a voter, so it starts no election")
+	}
+	return text
+}
+
+// shutdownWait is what keeps one of raft's goroutines from ending, so that Raft.Shutdown has not finished.
+type shutdownWait struct {
+	What    string // "its state machine to apply entry 3, which you hold"
+	Why     string
+	machine *replay.Machine // nil if no event shows it
+}
+
+// ShutdownWaits returns what a stopping node waits for.
+func ShutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) {
+	m := facts.ShutdownWait(v, n)
+	if !m.Known() {
+		return w, false
+	}
+	_, peer := Ends(m)
+	switch kind := m.Kind().Model(); {
+	case kind == catalog.Replication:
+		return shutdownWait{"its deadlocked replication to " + peer, "That never ends, and its heartbeats can keep " + peer + " from voting. Crash " + n.Name + ".", m.Machine}, true
+	case kind == catalog.Entry:
+		w.What = "its state machine to apply entry " + IndexOf(m)
+		w.Why = "Raft does not interrupt an apply. It may leave the entries after it in the queue, and never answer their clients."
+	case facts.Capturing(v, n.Name).Machine == m.Machine:
+		w.What, w.Why = "its FSM.Snapshot to return", "Raft does not interrupt the state machine."
+	case catalog.IsDisk(kind):
+		a := ActionOf(m)
+		w.What, w.Why = "its disk to "+a.Do+" "+strings.TrimSuffix(a.What, " to disk"), "Raft does not interrupt a disk operation."
+	default:
+		w.What, w.Why = peer+" to answer a request", "Raft closes its transport last, so the request must get its answer or time out."
+	}
+	return shutdownWait{w.What + ByUser(m), w.Why, m.Machine}, true
+}
+
+// BeginsShutdown describes the call of Raft.Shutdown.
+func BeginsShutdown(v replay.View, node string) string {
+	text := node + " calls Shutdown, so its raft refuses new work"
+	if _, committed := v.Members(node); v.Node(node).Role == catalog.Leader && committed != nil && committed.Of(node) != replay.Voter && v.Suffrage(node) != replay.Voter {
+		text = node + " is no longer a voter, so its raft calls Shutdown and refuses new work"
+	}
+	if w, ok := ShutdownWaits(v, v.Node(node)); ok {
+		text += ". It waits for " + w.What
+	}
+	return text
+}

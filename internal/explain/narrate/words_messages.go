@@ -1,0 +1,210 @@
+package narrate
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/replay"
+	"raftscope/sm"
+	"raftscope/sm/catalog"
+)
+
+// atAddress is " at the address 10.0.0.9" for a life in which a node's address is not its name.
+func atAddress(life replay.MachineView) string {
+	if address := life.Text(catalog.AttrAddress); address != "" {
+		return " at the address " + human.Clip(address, LabelMax)
+	}
+	return ""
+}
+
+// SentBy names what a message brings, with its verb: "n1's entries 4–6", "are".
+func SentBy(m replay.MachineView) (what, is string) {
+	from, _ := Ends(m)
+	kind := m.Kind().Model()
+	first, last, ok := Carried(m)
+	switch what, is = from+"'s AppendEntries", "is"; {
+	case kind == catalog.VoteRPC:
+		what = from + "'s vote request"
+	case kind == catalog.PreVoteRPC:
+		what = from + "'s pre-vote request"
+	case kind == catalog.InstallRPC:
+		what = from + "'s snapshot"
+	case kind == catalog.TimeoutNow:
+		what = from + "'s request to start an election"
+	case kind == catalog.Heartbeat || m.Label() == catalog.LabelHeartbeat:
+		what = from + "'s heartbeat"
+	case ok && first == last:
+		what = from + "'s " + Entries(first, last)
+	case ok:
+		what, is = from+"'s "+Entries(first, last), "are"
+	}
+	return what, is
+}
+
+func Installed(m replay.MachineView) string {
+	from, to := Ends(m)
+	return to + " installed " + from + "'s snapshot" + Covers(m)
+}
+
+// PreviousRequest returns the request before this one to the same peer.
+func PreviousRequest(v replay.View, m replay.MachineView) replay.MachineView {
+	const back = 32
+	seen := false
+	for other := range v.Recent(m.Kind().Model(), m.Node(), back) {
+		if seen && other.Subject() == m.Subject() && other.Life() == m.Life() {
+			return other
+		}
+		seen = seen || other.Machine == m.Machine
+	}
+	return replay.MachineView{}
+}
+
+// BrokenConnection explains why a request failed, or returns "" if it merely timed out.
+func BrokenConnection(from, to, reason string) string {
+	switch d := catalog.ParseDisconnect(reason); d.Cause {
+	case catalog.PeerUnknown:
+		return replay.Detour{From: from, To: to, Address: d.Peer}.String()
+	case catalog.PeerDown:
+		return to + " is down and refuses the connection"
+	case catalog.PeerRestarted:
+		return to + " has restarted, which ended the connection"
+	case catalog.PeerReset:
+		return "the connection broke"
+	case catalog.PeerWentDown:
+		return to + " went down before it answered"
+	}
+	switch catalog.ParseFailure(reason) {
+	case catalog.FailPipelineClosed:
+		return "the pipeline it was sent on has ended"
+	case catalog.FailConnectionClosed:
+		return from + " closed the connection, because an earlier request on it got no answer"
+	}
+	return ""
+}
+
+// StoreFailure says why a store has not taken a request's entries.
+func StoreFailure(r catalog.Rejection) string {
+	if catalog.ParseFailure(r.Text) == catalog.FailNonMonotonic {
+		return "store refused"
+	}
+	return "disk failed"
+}
+
+// OperationWords names an operation, or the answer to a message.
+func OperationWords(v replay.View, m replay.MachineView, answer bool) string {
+	from, to := Ends(m)
+	what := ""
+	switch m.Kind().Model() {
+	case catalog.AppendRPC, catalog.Heartbeat:
+		what = MessageWords(m)
+	case catalog.VoteRPC:
+		what = from + "'s vote request"
+	case catalog.PreVoteRPC:
+		what = from + "'s pre-vote request"
+	case catalog.InstallRPC:
+		what = from + "'s " + Covering(m)
+	case catalog.TimeoutNow:
+		what = from + "'s TimeoutNow"
+	case catalog.Entry:
+		_, index, _ := m.Position()
+		return m.Node() + "'s apply of entry " + itoa(index)
+	default:
+		if work, ok := catalog.DiskWorkOf(m.Kind().Model()); ok {
+			return m.Node() + "'s " + work.Noun + " " + DiskObject(v, m)
+		}
+		if from == "" || to == "" {
+			return m.Name()
+		}
+		what = m.Name() + " from " + from
+	}
+	if answer {
+		return to + "'s answer to " + what
+	}
+	return what + " to " + to
+}
+
+// MessageWords names an AppendEntries request: "AppendEntries 7–9 from n1".
+func MessageWords(m replay.MachineView) string {
+	from, _ := Ends(m)
+	if first, last, ok := Carried(m); ok {
+		return "AppendEntries " + catalog.Range{First: first, Last: last}.Text() + " from " + from
+	}
+	if m.Label() == catalog.LabelHeartbeat {
+		return "the heartbeat from " + from
+	}
+	return "the AppendEntries without entries from " + from
+}
+
+// Carried returns the range of entries in a request.
+func Carried(m replay.MachineView) (first, last uint64, ok bool) {
+	if l := catalog.ParseLabel(m.Label()); l.Form == catalog.LabelEntries && l.Entries.First <= l.Entries.Last {
+		return l.Entries.First, l.Entries.Last, true
+	}
+	if n := m.Number(catalog.AttrEntries); n > 0 {
+		first = m.Number(catalog.AttrPrevIndex) + 1
+		return first, first + n - 1, true
+	}
+	return 0, 0, false
+}
+
+// RejectionOf returns why a node rejected the request that m handles.
+func RejectionOf(m replay.MachineView) catalog.Rejection {
+	return catalog.ParseRejection(m.Text(catalog.AttrReason))
+}
+
+// DiskError returns ": " and the error of a store that failed.
+func DiskError(r catalog.Rejection) string { return Colon(human.Clip(r.Text, ReasonMax)) }
+
+// IsReplaced reports whether the previous entry has another term, although a snapshot covers it.
+func IsReplaced(v replay.View, node string, r catalog.Rejection) bool {
+	return r.Cause == catalog.RejectPrevDiffers && r.Index <= v.Node(node).Snapshot
+}
+
+// WhyRejected explains a rejection.
+func WhyRejected(v replay.View, m replay.MachineView) string {
+	from, to := Ends(m)
+	switch r := RejectionOf(m); r.Cause {
+	case catalog.RejectOlderTerm:
+		return "it is of term " + itoa(r.Asked) + ", " + to + " is in term " + itoa(r.Term)
+	case catalog.RejectPrevCompacted, catalog.RejectCompacted:
+		return to + " has entry " + itoa(r.Index) + " in its snapshot only, and raft looks for it in the log"
+	case catalog.RejectLogEnds:
+		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log " + EndsWith(r.Last)
+	case catalog.RejectLogBegins:
+		return "entry " + itoa(r.Index) + ", which comes before, is missing: " + to + "'s log begins with entry " + itoa(r.First)
+	case catalog.RejectPrevDiffers:
+		why := "its entry " + itoa(r.Index) + " is of term " + itoa(r.Term) + ", " + from + "'s of term " + itoa(r.Asked)
+		if IsReplaced(v, to, r) {
+			return why + " like the snapshot that " + to + " has. Raft compares with the old entry, which is still in the log"
+		}
+		return why
+	case catalog.RejectStoreFailed:
+		return "its " + StoreFailure(r) + DiskError(r)
+	}
+	return human.Clip(m.Text(catalog.AttrReason), ReasonMax)
+}
+
+func EndsWith(last uint64) string {
+	if last == 0 {
+		return "is empty"
+	}
+	return "ends with entry " + itoa(last)
+}
+
+// IsRemoved reports whether the node of a replication still leads, and has removed the peer.
+func IsRemoved(v replay.View, m replay.MachineView) bool {
+	leader, peer := Ends(m)
+	members, _ := v.Members(leader)
+	return v.Node(leader).Role == catalog.Leader && members != nil && members.Of(peer) == replay.Outside
+}
+
+// NextTry returns how long a replication still waits before its next request, or 0 if none is due.
+func NextTry(v replay.View, m replay.MachineView) sm.Time {
+	p, _ := v.PendingOf(m.Machine)
+	return max(p.Due-v.Now(), 0)
+}
+
+// Deadlocked says what a deadlocked replication means, and what to do about it.
+func Deadlocked(m replay.MachineView) string {
+	leader, peer := Ends(m)
+	return leader + " will send " + peer + " no more entries while it leads: a deadlock in hashicorp/raft (" + m.Name() +
+		"). Heartbeats continue, so " + peer + " does not start an election. Transfer the leadership, or kill and restart " + leader
+}
