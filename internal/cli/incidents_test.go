@@ -45,6 +45,10 @@ func TestViewsAgreeOnIncidents(t *testing.T) {
 			[]string{"its lease (LeaderLeaseTimeout=500ms)"},
 		},
 		{
+			"timeout in the buffer", "cluster BatchApplyCh=true" + leads + "delay append n1 by=3s count=1; write n1 set a 1; advance 9ms; write n1 set b 2 x4 timeout=1s; advance 4s",
+			[]string{"outlasted their timeout, which no longer counts in the buffer of BatchApplyCh=true"},
+		},
+		{
 			"full batch", "cluster MaxAppendEntries=2 net=10ms" + leads + "client rate=300 set=1; advance 2s",
 			[]string{"very AppendEntries is full (MaxAppendEntries=2), which allows about # writes a second"},
 		},
@@ -61,6 +65,17 @@ func TestViewsAgreeOnIncidents(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// The live view only tells of a lag that lasts.
+func TestViewsAgreeOnPastLag(t *testing.T) {
+	views := summariesOf(t, "cluster leader=n1\nrun until leader; advance 200ms; crash n3; write n1 set a 1 x30 wait; advance 24s; restart n3; advance 12s")
+	delete(views, "live view")
+	for name, text := range views {
+		if want := "n3 was up to 30 entries behind because of the leader's backoff"; !strings.Contains(text, want) {
+			t.Errorf("%s lacks %q:\n%s", name, want, text)
+		}
 	}
 }
 

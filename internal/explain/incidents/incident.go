@@ -62,6 +62,7 @@ type Details struct {
 	Alike    int           // Flapping: how many leaders stepped down for the same reason as in Change
 	GaveUp   bool          // Stall: it ends because the clients stopped trying
 	Repeated bool          // Stall: Change is a part of Flapping
+	Buffered bool          // Stall: writes outlasted their timeout in the buffer of BatchApplyCh
 	Blame    latency.Blame // FullBatch, Slow, and Stall unless Change is the cause
 	Calls    Calls         // Retries
 	Follower Follower      // Lag

@@ -27,10 +27,11 @@ type sample struct {
 // Follower is a member that lacks a committed entry.
 type Follower struct {
 	facts.Lag
-	At     sm.Time // when that was measured
-	Down   bool
-	Disk   bool // its disk was busy nearly all the time
-	Needed bool // at some time, the leader had no majority without the followers that lagged
+	At      sm.Time // when that was measured
+	Down    bool
+	Disk    bool // its disk was busy nearly all the time
+	Backoff bool // its leader paused after failed requests
+	Needed  bool // at some time, the leader had no majority without the followers that lagged
 
 	leader, node string
 	since        sm.Time // when the leader could have sent the oldest entry that it lacks
@@ -139,6 +140,10 @@ func lagOf(v replay.View, streak []Follower, newest bool) (x Incident, ok bool) 
 		x.Follower.Needed = slices.ContainsFunc(streak, func(f Follower) bool { return f.Needed })
 	}
 	x.From, x.Count, x.Follower.Disk = first.since, int(x.Follower.Entries()), isSaturated(viewAt(v, x.Follower.At), x.Node)
+	// Pauses between requests that keep failing are a result of the trouble. Only one pause that spans the lag is its cause.
+	pause, paused := viewAt(v, first.At).Paused(x.Node)
+	later, _ := viewAt(v, last.At).Paused(x.Node)
+	x.Follower.Backoff = paused && len(streak) > 1 && pause == later
 	return x, true
 }
 

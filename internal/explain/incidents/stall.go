@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -94,7 +95,8 @@ func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List
 		for len(leadership) > 0 && leadership[0].To < g.From-answersAfter {
 			leadership = leadership[1:]
 		}
-		x := Incident{Kind: Stall, Span: g.Span, Open: g.open, Count: bornBefore(g.To) - bornBefore(min(g.From, g.exec.Born()))}
+		first, end := bornBefore(min(g.From, g.exec.Born())), bornBefore(g.To)
+		x := Incident{Kind: Stall, Span: g.Span, Open: g.open, Count: end - first}
 		x.Machines, x.GaveUp = []*replay.Machine{g.exec}, !g.open && !g.resumed
 		changed := len(leadership) > 0 && leadership[0].From <= g.To
 		// On a slow cluster, a long wait is normal.
@@ -109,9 +111,18 @@ func (k *Tracker) stalls(v replay.View, from sm.Time, leadership List) (all List
 		default:
 			continue
 		}
+		x.Buffered = outlastedTimeout(v, writes[first:max(first, end)])
 		all = append(all, x)
 	}
 	return all
+}
+
+// outlastedTimeout reports whether one of a stall's writes sat in the buffer of BatchApplyCh beyond its timeout. Only the first ones can:
+// the main goroutine has one batch, and the buffer holds another.
+func outlastedTimeout(v replay.View, writes []*replay.Machine) bool {
+	return slices.ContainsFunc(writes[:min(len(writes), 3*facts.ApplyBuffer(v))], func(m *replay.Machine) bool {
+		return facts.TimeoutStageOf(v, v.Of(m)) == facts.InBuffer
+	})
 }
 
 // waitOf returns what the longest wait in a gap was for.

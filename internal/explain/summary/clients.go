@@ -13,6 +13,9 @@ func stall(v replay.View, x incidents.Incident) Text {
 	if x.GaveUp {
 		t.Clause = "writes stopped for at least " + lasting(x.Took())
 	}
+	if x.Buffered {
+		t.More = "Some outlasted their timeout, which no longer counts in the buffer of BatchApplyCh=true."
+	}
 	switch c := x.Change; {
 	case x.Blame.Known():
 		t.Line = t.Clause + " because of " + x.Blame.Name()

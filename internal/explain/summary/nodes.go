@@ -42,6 +42,8 @@ func lag(v replay.View, x incidents.Incident) Text {
 		t.Line += " (" + state + ")"
 	} else if x.Follower.Disk {
 		t.Line += " because of its disk"
+	} else if x.Follower.Backoff {
+		t.Line += " because of the leader's backoff after failed requests"
 	}
 	if x.Follower.Needed {
 		t.Line += tense(x, ", and the leader had too few other followers to commit", ", and writes wait for the followers")
