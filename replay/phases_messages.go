@@ -114,7 +114,7 @@ func (v View) arrived(rpc MachineView) sm.Time {
 	if at == 0 || !rpc.request().pipelined {
 		return at
 	}
-	for _, before := range v.t.At(rpc.BornEvent()).openOf(catalog.AppendRPC) {
+	for _, before := range v.t.openBefore(rpc.Machine) {
 		if before.life != rpc.life || before.subject != rpc.subject {
 			continue
 		}
@@ -214,4 +214,20 @@ func (v View) earlier(entry, rpc MachineView) (arrived route, first MachineView)
 		}
 	}
 	return arrived, first
+}
+
+// openRequests is the AppendEntries that were open when another one began.
+type openRequests struct {
+	next *Machine
+	open []MachineView
+}
+
+// openBefore keeps its last answer, because all writes of a batch ask about the same request.
+func (t *Timeline) openBefore(rpc *Machine) []MachineView {
+	last := t.lastOpenRequests.Load()
+	if last == nil || last.next != rpc {
+		last = &openRequests{rpc, t.At(rpc.BornEvent()).openOf(catalog.AppendRPC)}
+		t.lastOpenRequests.Store(last)
+	}
+	return last.open
 }
