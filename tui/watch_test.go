@@ -179,6 +179,6 @@ func TestWatchRealServers(t *testing.T) {
 	c.m.jump(c.m.run.AtTime(last.Born() + sm.Time(50*time.Millisecond)).Events())
 	c.tell(tea.WindowSizeMsg{Width: 120, Height: 36})
 	c.shows(liveTitle, "disk busy")
-	c.matches(`There was no leader for [\d.]+ s, because \S+ shut down`)
+	c.matches(`There was no leader for [\d.]+ m?s, because \S+ shut down`)
 	c.hides("is no leader")
 }

@@ -78,7 +78,7 @@ func TestSlowReplay(t *testing.T) {
 write n2 set x 1 x4 wait
 crash n1 ; crash n2 ; crash n3 ; delay fsm all by=500ms ; start all
 elect n3 ; run until leader n3
-read n3 get x ; write n3 set y 1 ; advance 1s
+read n3 get x ; write n3 set y 1 ; advance 900ms
 `
 	v := scenariotest.Lines(t, restarted).View()
 	wantFinding(t, v, catalog.Exec, "", "set y 1 is committed, but is waiting for n3's state machine, which is applying entries 1 to 3, delayed by rule 1. It is replaying its log after a restart. A majority has entry 8, so it cannot be lost. n3 applies entries in order, and answers once it has applied this one.")
