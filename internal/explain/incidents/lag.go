@@ -140,10 +140,10 @@ func lagOf(v replay.View, streak []Follower, newest bool) (x Incident, ok bool) 
 		x.Follower.Needed = slices.ContainsFunc(streak, func(f Follower) bool { return f.Needed })
 	}
 	x.From, x.Count, x.Follower.Disk = first.since, int(x.Follower.Entries()), isSaturated(viewAt(v, x.Follower.At), x.Node)
-	// Pauses between requests that keep failing are a result of the trouble. Only one pause that spans the lag is its cause.
-	pause, paused := viewAt(v, first.At).Paused(x.Node)
-	later, _ := viewAt(v, last.At).Paused(x.Node)
-	x.Follower.Backoff = paused && len(streak) > 1 && pause == later
+	// Pauses between requests that keep failing are a result of the trouble. Only one pause that spans most of the lag is its cause.
+	pause, paused := viewAt(v, x.From+x.Took()/8).Paused(x.Node)
+	later, _ := viewAt(v, x.To-x.Took()/4).Paused(x.Node)
+	x.Follower.Backoff = paused && pause == later
 	return x, true
 }
 
