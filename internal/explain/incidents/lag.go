@@ -27,11 +27,11 @@ type sample struct {
 // Follower is a member that lacks a committed entry.
 type Follower struct {
 	facts.Lag
-	At      sm.Time // when that was measured
-	Down    bool
-	Disk    bool // its disk was busy nearly all the time
-	Backoff bool // its leader paused after failed requests
-	Needed  bool // at some time, the leader had no majority without the followers that lagged
+	At     sm.Time // when that was measured
+	Down   bool
+	Disk   bool        // its disk was busy nearly all the time
+	Pause  replay.Wait // of its leader: a backoff or a deadlock; zero unless it is the cause
+	Needed bool        // at some time, the leader had no majority without the followers that lagged
 
 	leader, node string
 	since        sm.Time // when the leader could have sent the oldest entry that it lacks
@@ -143,7 +143,9 @@ func lagOf(v replay.View, streak []Follower, newest bool) (x Incident, ok bool) 
 	// Pauses between requests that keep failing are a result of the trouble. Only one pause that spans most of the lag is its cause.
 	pause, paused := viewAt(v, x.From+x.Took()/8).Paused(x.Node)
 	later, _ := viewAt(v, x.To-x.Took()/4).Paused(x.Node)
-	x.Follower.Backoff = paused && pause == later
+	if paused && pause == later {
+		x.Follower.Pause = pause
+	}
 	return x, true
 }
 

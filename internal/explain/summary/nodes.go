@@ -42,7 +42,9 @@ func lag(v replay.View, x incidents.Incident) Text {
 		t.Line += " (" + state + ")"
 	} else if x.Follower.Disk {
 		t.Line += " because of its disk"
-	} else if x.Follower.Backoff {
+	} else if x.Follower.Pause.Stuck {
+		t.Line += " because the replication to it deadlocked"
+	} else if x.Follower.Pause.Replication != nil {
 		t.Line += " because of the leader's backoff after failed requests"
 	}
 	if x.Follower.Needed {
