@@ -52,6 +52,7 @@ type FileOptions struct {
 // sm.Sink that never disturbs the run: after the first error, Take still accepts
 // events but drops them. The part written before stays readable.
 type File struct {
+	//lint:ignore U1000 package wire calls its method
 	runEnd
 	opt FileOptions
 

@@ -11,6 +11,7 @@ import (
 // File reads a recording, even while another process writes it. It keeps a list of all frames in
 // memory, but the content of only one. It is not safe for concurrent use.
 type File struct {
+	//lint:ignore U1000 package wire calls its method
 	runEnd
 
 	src       source

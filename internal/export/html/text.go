@@ -34,8 +34,6 @@ func sentences(texts ...string) string {
 	return clean(strings.Join(strings.Fields(strings.Join(texts, " ")), " "))
 }
 
-func itoa(n uint64) string { return strconv.FormatUint(n, 10) }
-
 // count returns a number of things: "1 write", "12,345 writes". In "write that failed", the noun is the word before "that".
 func count(n int, thing string) string {
 	noun, _, _ := strings.Cut(thing, " that ")

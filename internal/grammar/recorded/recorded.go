@@ -21,8 +21,10 @@ import (
 // Timeline is a *replay.Timeline.
 type Timeline interface {
 	Event(i int) sm.Event
-	store() *Store
+	storeHolder
 }
+
+type storeHolder interface{ store() *Store }
 
 // Store is what a timeline embeds for this package. It has no exported methods, so the timeline gains none.
 type Store struct {
