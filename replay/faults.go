@@ -3,17 +3,22 @@ package replay
 import (
 	"raftscope/internal/grammar"
 	"raftscope/internal/grammar/recorded"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 )
 
 // noteCommand remembers a command that was not refused, for later questions.
 func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	c := recorded.Parse(t, e.Text)
-	switch c.Typed.(type) {
+	switch typed := c.Typed.(type) {
 	case grammar.Cut, grammar.Heal:
 		t.cutting.append(at)
 	case grammar.Cluster:
 		t.readClusterLine(e, at)
+	case grammar.Reload:
+		if typed.Node == cond.AllNodes || t.isNode(typed.Node) {
+			recorded.AddReload(t, int(at), typed)
+		}
 	}
 	if c.Class == grammar.FaultClass {
 		t.faults.append(at)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -69,14 +70,14 @@ func (v View) leastPatience() time.Duration {
 		return 0
 	}
 	t := c.timing
-	fast, slow := v.timeoutFactors()
+	heartbeat, fast, slow := v.timeouts(t)
 	// A vote splits if another node campaigns before the first one has stored its term and vote, and its request has arrived.
-	tie := float64(max(1, len(c.nodes)-1)) * (2*t.net + 3*t.disk).Seconds() / (fast * t.election.Seconds())
+	tie := float64(max(1, len(v.Roster())-1)) * (2*t.net + 3*t.disk).Seconds() / fast
 	if !(tie <= tieMax) {
 		return 0
 	}
 	rounds := max(2, math.Ceil(math.Log(badLuck)/math.Log(tie)))
-	elect := seconds(slow * (3*t.heartbeat.Seconds() + rounds*2*t.election.Seconds()))
+	elect := seconds(3*heartbeat + rounds*2*slow)
 	retry := t.rpc + backoffMax
 	work := t.exec + 2*t.commit + 2*t.request() + time.Duration(t.batch)*t.apply
 	return min(max(elect, retry)+work, durationMax)
@@ -86,8 +87,8 @@ func seconds(s float64) time.Duration {
 	return time.Duration(math.Round(min(s, durationMax.Seconds()) * float64(time.Second)))
 }
 
-// timeoutFactors returns the lowest and the highest factor that the timeouts command has given to a running node.
-func (v View) timeoutFactors() (fast, slow float64) {
+// timeouts returns the longest HeartbeatTimeout of the running nodes, and their shortest and longest ElectionTimeout, in seconds.
+func (v View) timeouts(first timing) (heartbeat, fast, slow float64) {
 	fast = math.Inf(1)
 	for l := range v.eachLife {
 		m, ok := l.machine()
@@ -95,12 +96,19 @@ func (v View) timeoutFactors() (fast, slow float64) {
 			continue
 		}
 		factor := float64(catalog.ParseFactor(m.Text(catalog.AttrTimeouts)))
-		fast, slow = min(fast, factor), max(slow, factor)
+		now, _ := recorded.Settings(v.t, v.Events(), m.Node())
+		armed := now
+		if e := v.Newest(catalog.Election, m.Node()); e.Known() && e.Open() { // a reload may leave its timer running
+			armed, _ = recorded.Settings(v.t, e.BornEvent(), m.Node())
+		}
+		heartbeat = max(heartbeat, factor*now.HeartbeatTimeout.Seconds())
+		fast = min(fast, factor*now.ElectionTimeout.Seconds())
+		slow = max(slow, factor*max(now.ElectionTimeout, armed.ElectionTimeout).Seconds())
 	}
 	if slow == 0 {
-		return 1, 1
+		return first.heartbeat.Seconds(), first.election.Seconds(), first.election.Seconds()
 	}
-	return fast, slow
+	return heartbeat, fast, slow
 }
 
 // longestConflict returns the most entries that two logs have from the index at which they diverge.

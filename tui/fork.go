@@ -9,6 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/grammar"
 	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/pane"
@@ -60,6 +61,16 @@ func (m *Model) here(act func() tea.Cmd) tea.Cmd {
 			return act()
 		})
 	})
+}
+
+// fitToMoment adapts commands to a moment before a node was added. The prompt knows the nodes of the whole run.
+func fitToMoment(all []command.Command, v replay.View) (err error) {
+	nodes, later := v.Roster(), v.Timeline().View().Roster()
+	for i := 0; i < len(all) && err == nil && len(v.Roster()) < len(later); i++ {
+		all[i], err = grammar.ForNodes(all[i], nodes)
+		nodes = grammar.NodesAfter(all[i], nodes)
+	}
+	return err
 }
 
 // fork starts a branch at a moment of another one, and shows it. Then it calls then.

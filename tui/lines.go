@@ -84,6 +84,9 @@ func (m *Model) carryOut(all []command.Command, now bool, then func() tea.Cmd) t
 			}
 			return m.do(job{cmd: c, after: after})
 		case !grammar.Waits(c) && !m.onlyLooks(c):
+			if m.message.fail(fitToMoment(all[i:], m.scene.View)) {
+				return nil
+			}
 			return m.here(func() tea.Cmd { return m.carryOut(all[i:], true, then) })
 		}
 		return m.past(c, next)
@@ -224,7 +227,7 @@ func (m *Model) momentFor(now bool) replay.View {
 func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 	switch c := c.(type) {
 	case grammar.Cluster:
-		m.message.fail(errors.New("cluster: this cluster is already running. To start another one, type for example: raftscope --nodes 5"))
+		m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead()))
 		return true, false
 	case grammar.Expect:
 		holds, saw := history.Expect(v, c.Cond)

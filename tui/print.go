@@ -78,6 +78,8 @@ func (p printer) print(ctx context.Context, c grammar.Print) (string, error) {
 		if err = v.LogsText(&b, printWidth); err == nil && c.Options.Views {
 			err = v.ViewsText(&b)
 		}
+	case grammar.PrintSettings:
+		err = inspect.PrintSettings(&b, v)
 	case grammar.PrintNodes:
 		err = v.NodesText(&b)
 	case grammar.PrintOutcomes:

@@ -1,15 +1,49 @@
 package grammar
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
 
-func TestAddNamesSpareNodes(t *testing.T) {
+var runningCluster = map[string]string{
+	"add voter n4":                      "[add voter n4 new]",
+	"add nonvoter spare wait":           "[add nonvoter spare new wait]",
+	"add voter n4 new; crash n4":        "[add voter n4 new crash n4]",
+	"add voter n4; add voter n4":        "[add voter n4 new add voter n4]",
+	"add voter n3":                      "[add voter n3]",
+	"add voter N3":                      "expected",
+	"add voter ../n4":                   "expected",
+	"remove n4":                         "expected",
+	"reload TrailingLogs=5":             "[reload all TrailingLogs=5]",
+	"reload n2 SnapshotInterval=2000ms": "[reload n2 SnapshotInterval=2s]",
+	"reload n2":                         "expected an option: one of HeartbeatTimeout=",
+	"reload TrailingLogs=-1":            "a value for TrailingLogs",
+	"reload MaxAppendEntries=4":         "raftscope --MaxAppendEntries=4",
+}
+
+func TestChangesOfARunningCluster(t *testing.T) {
 	p := Parser{Nodes: []string{"n1", "n2", "n3"}}
-	for line, hint := range map[string]bool{"add voter n4": true, "add nonvoter n7 wait": true, "add voter": false, "add n4": false, "remove n4": false} {
-		if _, err := p.Line(1, line); err == nil || strings.Contains(err.Error(), "--nodes 4 --voters 3") != hint {
-			t.Errorf("%s: %v", line, err)
+	for line, want := range runningCluster {
+		if got := fmt.Sprint(p.Line(1, line)); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", line, got, want)
 		}
 	}
+	if c := Recorded("add voter n4").(Change); c.New {
+		t.Error("a command of an earlier release creates a node")
+	}
+}
+
+func FuzzChangesOfARunningCluster(f *testing.F) {
+	for line := range runningCluster {
+		f.Add(line)
+	}
+	f.Fuzz(func(t *testing.T, line string) {
+		all, _ := Parser{Nodes: []string{"n1", "n2", "n3"}}.Line(1, line)
+		for _, c := range all {
+			if again := fmt.Sprint(Recorded(c.String())); (is[Reload](c) || is[Change](c)) && again != c.String() {
+				t.Errorf("%s reads back as %s", c, again)
+			}
+		}
+	})
 }

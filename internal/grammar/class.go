@@ -19,7 +19,7 @@ const (
 	WorkClass                    // asks for what a healthy cluster does all day
 	FaultClass                   // injects a fault
 	RepairClass                  // ends a fault
-	AdminClass                   // changes the members, the leader or the data through raft
+	AdminClass                   // changes the members, the leader, the options or the data through raft
 	EditClass                    // writes a node's files while its raft is down
 )
 
@@ -32,7 +32,7 @@ var verbsByClass = [...][]string{
 	WorkClass:       {"write", "read", "client", "snapshot"},
 	FaultClass:      {"cut", "hold", "fail", "drop", "delay", "duplicate", "reorder", "corrupt", "truncate", "freeze", "stop", "crash", "disk", "timeouts"},
 	RepairClass:     {"heal", "release", "clear", "thaw", "restart", "start"},
-	AdminClass:      {"restore", "address", "add", "promote", "demote", "remove", "transfer", "elect"},
+	AdminClass:      {"restore", "address", "add", "promote", "demote", "remove", "transfer", "elect", "reload"},
 	EditClass:       {"forge", "recover", "disk-queue"},
 }
 

@@ -198,6 +198,7 @@ const (
 	PrintTree     What = "tree"     // a machine and everything that it caused
 	PrintLogs     What = "logs"     // the logs of all nodes
 	PrintNodes    What = "nodes"    // role, term and indexes of all nodes
+	PrintSettings What = "settings" // the options of all nodes
 	PrintDigest   What = "digest"   // the digest of the events so far
 	PrintEvents   What = "events"   // all events
 	PrintOutcomes What = "outcomes" // what happened to every write, and what its client was told
@@ -229,13 +230,14 @@ type Print struct {
 
 // PrintOptions are the options of Print.
 type PrintOptions struct {
-	Moves bool     // all moves of all machines
-	All   bool     // PrintTree: also what is outside the root's story
-	Views bool     // PrintLogs: the four views of each log
-	Depth int      // levels below the root; 0 for all
-	Kinds []string // only these kinds, and the machines above them in the tree; empty for all
-	JSON  bool
-	Real  bool // include real durations, which differ between runs
+	Moves  bool     // all moves of all machines
+	All    bool     // PrintTree: also what is outside the root's story
+	Views  bool     // PrintLogs: the four views of each log
+	Failed bool     // PrintOutcomes: only failed writes, by fate
+	Depth  int      // levels below the root; 0 for all
+	Kinds  []string // only these kinds, and the machines above them in the tree; empty for all
+	JSON   bool
+	Real   bool // include real durations, which differ between runs
 }
 
 // WithDefaults returns o, with the values of d for options that are not set.

@@ -19,6 +19,7 @@ type Change struct {
 	Pos
 	Verb ChangeVerb
 	Node string // the member
+	New  bool   // AddVoter, AddNonvoter: first start an empty node with that name
 	Wait bool   // run until the leader has answered
 }
 
@@ -38,7 +39,9 @@ type Elect struct {
 }
 
 // String returns the command as text.
-func (c Change) String() string { return waiting(string(c.Verb)+" "+c.Node, c.Wait) }
+func (c Change) String() string {
+	return waiting(strings.Join(appendIf([]string{string(c.Verb), c.Node}, c.New, newWord), " "), c.Wait)
+}
 
 // String returns the command as text.
 func (c Transfer) String() string {

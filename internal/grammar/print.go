@@ -150,7 +150,7 @@ func (c Print) String() string {
 	}
 	o := c.Options
 	all = appendIf(appendIf(all, o.Moves, "--moves"), o.Views, "--views")
-	all = appendIf(all, o.All, "--all")
+	all = appendIf(appendIf(all, o.All, "--all"), o.Failed, "failed")
 	if o.Depth != 0 {
 		all = append(all, "--depth", strconv.Itoa(o.Depth))
 	}

@@ -251,6 +251,8 @@ func (m maker) command() Command {
 		Stop{Node: m.node()}, Crash{Node: m.node()}, Restart{Node: m.node()},
 		m.forge(), m.forge(), Address{Node: m.node(), Address: pick(m, "10.0.0.9:8300", "[::1]:80", m.node())}, Restore{From: m.node(), Wait: m.yes()}, Recover{Nodes: left}, Recover{Nodes: left, Peers: right}, Start{}, Start{Nodes: left}, Timeouts{Node: m.node(), Factor: float64(1+m.Intn(9999)) / 100},
 		Change{Verb: pick(m, AddVoter, AddNonvoter, Promote, Demote, Remove), Node: m.node(), Wait: m.yes()},
+		Change{Verb: AddVoter, Node: m.node(), New: true, Wait: m.yes()},
+		Reload{Node: pick(m, cond.AllNodes, m.node()), Values: map[string]string{"TrailingLogs": fmt.Sprint(m.Uint64()), "ElectionTimeout": "2s"}},
 		Transfer{Node: pick(m, "", m.node()), Wait: m.yes()}, Elect{Node: m.node(), Wait: m.yes()},
 		Break{Cond: cond.Changed{Node: m.node(), Field: pick(m, "leader", "last")}, Once: m.yes(), Ignore: m.Intn(3)},
 		Break{Cond: m.cond(3), Once: m.yes(), Ignore: pick(m, 0, 1+m.Intn(IgnoreMax))},

@@ -23,9 +23,10 @@ func Prints() []PrintChoice {
 		{PrintData, "NODE: its keys and values", nil},
 		{PrintLogs, "the logs of all nodes side by side", []string{"--views"}},
 		{PrintNodes, "role, term and indexes of every node", nil},
+		{PrintSettings, "the options of raft and of the simulation", nil},
 		{PrintDigest, "the digest of all events", nil},
 		{PrintEvents, "every event so far", []string{"--json", "--real"}},
-		{PrintOutcomes, "what happened to every write, and what its client was told", nil},
+		{PrintOutcomes, "what happened to every write, and what its client was told", []string{"failed"}},
 		{PrintHistory, "what every client was told, and whether it is linearizable", []string{"--json"}},
 		{PrintLog, "the lines of raft's own log", []string{"--json", "--real"}},
 		{PrintHeld, "held operations, and what waits for them", nil},
@@ -53,6 +54,8 @@ func (r *Reader) print() Command {
 	case w.Typed() != "" && r.atMachine(words.Machine, ""): // at first, the many machines would hide the other completions
 		c.What = PrintMachine
 	case isNode && (!isPrintWord(w.Text) || What(w.Text).AboutSource() && r.PeekSecond().Text == ""):
+		c.What = PrintNode
+	case w.Is(string(PrintSettings)) && slices.Contains(r.script.scope.Nodes, w.Text): // as in earlier releases
 		c.What = PrintNode
 	default:
 		if w.Typed() == "" {
@@ -86,6 +89,7 @@ func (r *Reader) printOptions(o *PrintOptions, names []string) {
 		"--moves": {doc: "all moves of all machines", set: flag(&o.Moves)},
 		"--all":   {doc: "also other writes' entries, and the past of older ones", set: flag(&o.All)},
 		"--views": {doc: "the log according to raft, the store, the state machine and the leader", set: flag(&o.Views)},
+		"failed":  {doc: "only the writes that failed, by fate", set: flag(&o.Failed)},
 		"--json":  {doc: "print JSON", set: flag(&o.JSON)},
 		"--real":  {doc: "include real durations", set: flag(&o.Real)},
 		"--depth": {doc: "N: how many levels below the root, 0 for all", next: true, set: func(v words.Word) {

@@ -1,7 +1,6 @@
 package grammar
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -172,18 +171,6 @@ func (r *Reader) timeouts() Command {
 // change reads NODE [wait].
 func change(verb ChangeVerb) func(*Reader) Command {
 	return func(r *Reader) Command { return Change{Pos: r.At, Verb: verb, Node: r.Node(), Wait: r.wait()} }
-}
-
-// add reads voter|nonvoter NODE [wait].
-func (r *Reader) add() Command {
-	as := r.Choose("", []words.Choice{{Text: "voter", Doc: "a member with a vote"}, {Text: "nonvoter", Doc: "a member without a vote, which only gets the log"}})
-	read := r.Err == nil
-	c := change(ChangeVerb("add " + as))(r)
-	var wrong *Error
-	if n := len(r.script.scope.Nodes); read && c.(Change).Node == "" && errors.As(r.Err, &wrong) && wrong.Word != "" && n > 0 && n < NodesMax {
-		wrong.Expected += fmt.Sprintf(". For a spare node, start with --nodes %d --voters %d", n+1, n)
-	}
-	return c
 }
 
 // transfer reads [NODE] [wait].

@@ -74,14 +74,15 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"address", "address NODE ADDRESS", "give a node that is down another address", (*Reader).address},
 		{"start", "start NODE ... | all", "start nodes that are down", (*Reader).start},
 		{"timeouts", "timeouts NODE xFACTOR", "scale a node's heartbeat and election timeouts", (*Reader).timeouts},
-		{"add", "add voter|nonvoter NODE [wait]", "ask the leader to add a node to the cluster", (*Reader).add},
+		{"reload", "reload [NODE|all] NAME=VALUE ...", "change options of a running cluster, with Raft.ReloadConfig", (*Reader).reload},
+		{"add", "add voter|nonvoter NODE [new] [wait]", "ask the leader to add a node to the cluster", (*Reader).add},
 		{"promote", "promote NODE [wait]", "ask the leader to give a non-voter a vote", change(Promote)},
 		{"demote", "demote NODE [wait]", "ask the leader to take a voter's vote away", change(Demote)},
 		{"remove", "remove NODE [wait]", "ask the leader to remove a node, or itself, from the cluster", change(Remove)},
 		{"transfer", "transfer [NODE] [wait]", "ask the leader to hand over its leadership", (*Reader).transfer},
 		{"elect", "elect NODE [wait]", "make a node start an election now", func(r *Reader) Command { return Elect{r.At, r.Node(), r.wait()} }},
 		{"expect", "expect CONDITION", "fail the run if the condition does not hold now", readExpect},
-		{"print", "print NODE | MACHINE | data NODE | tree MACHINE | logs | nodes | digest | events | outcomes | history | log | held | rules | breaks | goroutines NODE | stack MACHINE | raft NODE [OPTION ...]", "print the cluster's present state or its history", (*Reader).print},
+		{"print", "print NODE | MACHINE | data NODE | tree MACHINE | logs | nodes | settings | digest | events | outcomes [failed] | history | log | held | rules | breaks | goroutines NODE | stack MACHINE | raft NODE [OPTION ...]", "print the cluster's present state or its history", (*Reader).print},
 		{noteVerb, "note TEXT", "add the rest of the line to the run's events", nil},
 	}...)
 })

@@ -42,7 +42,7 @@ func (l *life) yield() {
 		return
 	case <-l.world.elected:
 	}
-	timeout := l.node.config(l.world.cfg.Raft).HeartbeatTimeout
+	timeout := l.world.raftConfig(l.node).HeartbeatTimeout
 	left := l.world.stream("yield " + l.node.name).Draw(vtime.Range{Lo: timeout, Hi: 2 * timeout})
 	l.yieldEnds.Store(new(time.Now().Add(left)))
 	if l.sleep(left) {
@@ -76,7 +76,7 @@ func (l *life) candidateObserver() *raft.Observer {
 
 func (l *life) stopYielding() {
 	if l.yields.Swap(false) {
-		l.reloadTimeouts(l.node.config(l.world.cfg.Raft))
+		l.reload(l.node.factor())
 	}
 }
 

@@ -116,7 +116,7 @@ func (w *World) newLife(n *node) *life {
 	n.lives++
 	l := &life{world: w, node: n, dead: make(chan struct{}), gone: n.gone, ready: make(chan struct{})}
 	l.machine = w.app.machine(l)
-	l.lease = n.config(w.cfg.Raft).LeaderLeaseTimeout
+	l.lease = w.raftConfig(n).LeaderLeaseTimeout
 	l.yields.Store(w.reservedAgainst(n))
 	l.device, l.labels = l.disk(), peek.NewLabels(n.name, n.lives)
 	l.clients.init(w.cfg.Wall)
@@ -192,7 +192,7 @@ func (l *life) start() error {
 	if err := l.open(); err != nil {
 		return err
 	}
-	cfg := l.node.config(l.world.cfg.Raft)
+	cfg := l.world.raftConfig(l.node)
 	if l.yields.Load() {
 		cfg.HeartbeatTimeout, cfg.ElectionTimeout = never, never
 	}

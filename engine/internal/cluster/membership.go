@@ -65,6 +65,11 @@ func (w *World) change(cmd grammar.Change) error {
 	if err := w.refusesMember(n, cmd.Node, cmd); err != nil {
 		return err
 	}
+	if cmd.New {
+		if err := w.startNew(cmd.Node); err != nil {
+			return err
+		}
+	}
 	a := w.newAdminRequest(n, catalog.ConfigChange, catalog.ConfigChangeFailed, string(cmd.Verb)+" "+cmd.Node)
 	go a.change(cmd, w.address(cmd.Node), n.exec.Draw(w.cfg.Exec))
 	return w.awaitAdmin(cmd.Wait, a.over.Load)

@@ -74,7 +74,7 @@ func (w *World) withFiles(n *node, members raft.Configuration, step func(*recove
 
 // call calls raft. As raft's documentation demands, the state machine is thrown away afterward.
 func (r *recovery) call(p *probe.Probe, snaps raft.SnapshotStore) error {
-	cfg := r.node.config(r.world.cfg.Raft)
+	cfg := r.world.raftConfig(r.node)
 	cfg.LocalID = raft.ServerID(r.node.name)
 	cfg.Logger = p.Logger(hclog.LevelFromString(cfg.LogLevel))
 	fsm, discard, err := r.world.app.scratch(r.node)

@@ -103,6 +103,8 @@ func (rs *retries) add(r *request) {
 // clientNode returns the node for a client's call. It may be called from any goroutine. If there is
 // no leader, it returns the last one, like a client that does not know better, or the first node.
 func (w *World) clientNode(name string) *node {
+	w.roster.RLock()
+	defer w.roster.RUnlock()
 	if name != grammar.LeaderNode {
 		return w.nodes[name]
 	}

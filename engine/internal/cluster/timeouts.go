@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -12,16 +11,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// config returns the cluster's configuration with the node's scaled timeouts. Raft requires that
-// the leader's lease is not longer than the heartbeat timeout, so the lease can get shorter as
-// well.
-func (n *node) config(c raft.Config) raft.Config {
-	scale := n.factor()
-	if scale == 0 {
-		return c
+// raftConfig returns the configuration that a node has now. It may be called from any goroutine.
+func (w *World) raftConfig(n *node) raft.Config { return n.config(w.settings.Load(), n.factor()) }
+
+// config returns the node's configuration with scaled timeouts. Raft requires that the leader's lease
+// is not longer than the heartbeat timeout, so the lease can get shorter as well.
+func (n *node) config(s *grammar.Settings, scale float64) raft.Config {
+	c := configOf(*s.Of(n.name)).Raft
+	if scale != 0 {
+		c.HeartbeatTimeout, c.ElectionTimeout = scaled(c.HeartbeatTimeout, scale), scaled(c.ElectionTimeout, scale)
 	}
-	c.HeartbeatTimeout = scaled(c.HeartbeatTimeout, scale)
-	c.ElectionTimeout = scaled(c.ElectionTimeout, scale)
 	c.LeaderLeaseTimeout = min(c.LeaderLeaseTimeout, c.HeartbeatTimeout)
 	return c
 }
@@ -63,11 +62,13 @@ func (n *node) showChanges(p *probe.Probe) {
 }
 
 // scaleTimeouts scales the heartbeat and election timeouts of a node. A running node gets them at
-// once (raft.ReloadConfig). But raft cannot change the leader's lease while it runs, so a heartbeat
-// timeout below that is refused.
+// once (raft.ReloadConfig).
 func (w *World) scaleTimeouts(c grammar.Timeouts) error {
 	n, err := w.nodeFor(c.Node)
 	if err != nil {
+		return err
+	}
+	if err := n.checkLease(n.config(w.settings.Load(), c.Factor)); err != nil {
 		return err
 	}
 	before := n.factor()
@@ -75,12 +76,6 @@ func (w *World) scaleTimeouts(c grammar.Timeouts) error {
 	l := n.up()
 	if l == nil {
 		return nil
-	}
-	cfg := n.config(w.cfg.Raft)
-	if lease := l.lease; cfg.HeartbeatTimeout < lease {
-		n.setFactor(before)
-		return refuse("the heartbeat timeout of %s would be %s, which is below its LeaderLeaseTimeout of %s. Raft cannot change that one while it runs: stop %s first",
-			n.name, cfg.HeartbeatTimeout, lease, n.name)
 	}
 	l.probe.Machine().AttrText(catalog.AttrTimeouts, catalog.Factor(c.Factor).String())
 	// A node that yields gets the timeouts later. Raft too only restarts its timer for a shorter one.
@@ -90,17 +85,8 @@ func (w *World) scaleTimeouts(c grammar.Timeouts) error {
 	l.yields.Store(false)
 	go func() {
 		if _, ok := l.running(); ok {
-			l.reloadTimeouts(cfg)
+			l.reload(c.Factor)
 		}
 	}()
 	return nil
-}
-
-// reloadTimeouts gives the running raft the heartbeat and election timeouts of cfg.
-func (l *life) reloadTimeouts(cfg raft.Config) {
-	rc := l.raft.ReloadableConfig()
-	rc.HeartbeatTimeout, rc.ElectionTimeout = cfg.HeartbeatTimeout, cfg.ElectionTimeout
-	if err := l.raft.ReloadConfig(rc); err != nil {
-		l.world.fail(fmt.Errorf("reload the timeouts of %s: %w", l.node.name, err))
-	}
 }

@@ -13,6 +13,7 @@ import (
 type Gap struct {
 	First     uint64 // the first entry in the log; 0 if that is empty
 	Compacted bool   // TrailingLogs has decided that, and not an installed snapshot or a backup
+	Setting   string // if Compacted: TrailingLogs at that time
 }
 
 // GapBefore returns why a leader cannot send the entries from next on. ok is false if it can. It also needs the term of the entry
@@ -29,6 +30,7 @@ func GapBefore(v replay.View, leader string, next uint64) (g Gap, ok bool) {
 			_, last, _ := op.Range()
 			afterOwnSnapshot := BlockerOf(At(v, op.Born()), leader).Disk.Machine != op.Machine
 			g.Compacted = afterOwnSnapshot && last+1 >= max(next, g.First)
+			g.Setting = TrailingLogs(v.Timeline().At(op.BornEvent()), leader)
 			break
 		}
 	}
@@ -43,9 +45,10 @@ func GapOf(v replay.View, install *replay.Machine) (leader string, g Gap) {
 	return leader, g
 }
 
-// TrailingLogs returns the option as the cluster command spells it. Real servers do not record the value, so they get only the name.
-func TrailingLogs(v replay.View) string {
-	if options, ok := recorded.Cluster(v.Timeline()); ok {
+// TrailingLogs returns the option of a node at a moment, as commands spell it. Real servers do not record the value, so they get
+// only the name.
+func TrailingLogs(v replay.View, node string) string {
+	if options, ok := recorded.Settings(v.Timeline(), v.Events(), node); ok {
 		return "TrailingLogs=" + strconv.FormatUint(options.TrailingLogs, 10)
 	}
 	return "TrailingLogs"

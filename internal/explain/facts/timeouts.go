@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"time"
 
 	"raftscope/internal/grammar/recorded"
@@ -12,19 +13,29 @@ import (
 // Timeouts are a node's HeartbeatTimeout, ElectionTimeout and LeaderLeaseTimeout.
 type Timeouts struct{ Heartbeat, Election, Lease sm.Time }
 
-// TimeoutsOf returns the timeouts of a node, as the command timeouts has scaled them. They are zero if the run does not record them.
+// TimeoutsOf returns the timeouts of a node, after the commands reload and timeouts. They are zero if the run does not record them.
 func TimeoutsOf(v replay.View, node string) Timeouts {
-	c, ok := recorded.Cluster(v.Timeline())
+	c, ok := recorded.Settings(v.Timeline(), v.Events(), node)
 	life := v.Newest(catalog.Node, node)
 	if !ok || !life.Known() {
 		return Timeouts{}
 	}
 	// Raft only reads the lease when it starts, and it must not exceed the HeartbeatTimeout.
-	lease := min(sm.Time(c.LeaderLeaseTimeout), scaled(c.HeartbeatTimeout, life.AtBirth()))
+	first, _ := recorded.Settings(v.Timeline(), life.BornEvent(), node)
+	lease := min(sm.Time(c.LeaderLeaseTimeout), scaled(first.HeartbeatTimeout, life.AtBirth()))
 	return Timeouts{scaled(c.HeartbeatTimeout, life), scaled(c.ElectionTimeout, life), lease}
 }
 
 func scaled(timeout time.Duration, life replay.MachineView) sm.Time {
 	const least = 5e6 // that raft accepts
 	return max(sm.Time(float64(timeout)*float64(catalog.ParseFactor(life.Text(catalog.AttrTimeouts)))), least)
+}
+
+// HeartbeatInterval returns the shortest time between two heartbeats of a leader, or 0 if that is not known.
+func HeartbeatInterval(v replay.View, leader string) sm.Time {
+	r := v.Newest(catalog.Replication, leader)
+	if leader == "" || !r.Known() {
+		return 0
+	}
+	return cmp.Or(TimeoutsOf(v, leader).Heartbeat/10, sm.Time(r.Number(catalog.AttrHeartbeatEvery))) // the attribute misses a reload
 }

@@ -78,7 +78,7 @@ func LacksFor(v replay.View, leader string, next uint64) string {
 	gap, ok := facts.GapBefore(v, leader, next)
 	setting := ""
 	if gap.Compacted {
-		setting = " (" + facts.TrailingLogs(v) + ")"
+		setting = " (" + gap.Setting + ")"
 	}
 	switch {
 	case !ok:

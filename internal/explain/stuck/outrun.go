@@ -34,7 +34,7 @@ func (m moment) outrun(node string) (Item, bool) {
 	}
 	line := fmt.Sprintf("%s has installed %s in %s, and is still %s behind: an install takes %s%s. By then %s is %s ahead, and compacts its log to %s",
 		node, human.Count(len(installed), "snapshot"), m.since(sent[len(sent)-1].Born()), human.Count(int(m.lag(m.View, node).Entries()), "entry"),
-		lasting(took(slow)), ByUser(culprit), m.leader, human.Count(int(written), "entry"), facts.TrailingLogs(m.View))
+		lasting(took(slow)), ByUser(culprit), m.leader, human.Count(int(written), "entry"), facts.TrailingLogs(m.View, m.leader))
 	return Item{Install, node, len(installed), sent[len(sent)-1].Born(), line, m.causedBy(culprit)}, true
 }
 

@@ -26,7 +26,7 @@ func installs(v replay.View, x incidents.Incident) Text {
 	all := x.Node + " installed " + human.Count(x.Count, "snapshot")
 	t := Text{Clause: all + " from the leader", More: "A leader sends a snapshot if its log no longer has the entries that a follower asks for."}
 	if leader, gap := facts.GapOf(v, x.Worst[0]); gap.Compacted {
-		t.More = leader + " had compacted its log to " + facts.TrailingLogs(v) + ", and " + x.Node + " was further behind."
+		t.More = leader + " had compacted its log to " + gap.Setting + ", and " + x.Node + " was further behind."
 	}
 	if again, index := len(x.Worst), v.Of(x.Worst[0]).Number(catalog.AttrLastIndex); again > 1 && index > 0 {
 		t.Clause = x.Node + " installed the same snapshot " + human.Times(again)

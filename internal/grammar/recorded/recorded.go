@@ -29,6 +29,7 @@ type storeHolder interface{ store() *Store }
 // Store is what a timeline embeds for this package. It has no exported methods, so the timeline gains none.
 type Store struct {
 	options atomic.Pointer[grammar.Cluster]
+	reloads atomic.Pointer[[]reloaded]
 	parsed  sync.Map     // Command by text
 	bytes   atomic.Int64 // of the texts in parsed
 	refused sync.Map     // the keys are positions of events
@@ -90,7 +91,7 @@ func Parse(t Timeline, text string) Command {
 
 var defaults = sync.OnceValue(func() *grammar.Cluster { return new(grammar.DefaultCluster()) })
 
-// Cluster returns the options of a run's cluster. Do not change them. Real servers and traces record none: then ok is
+// Cluster returns the options that a run began with. Do not change them. Real servers and traces record none: then ok is
 // false, and the options are the defaults.
 func Cluster(t Timeline) (options *grammar.Cluster, ok bool) {
 	if c := t.store().options.Load(); c != nil {

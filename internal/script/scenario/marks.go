@@ -27,7 +27,6 @@ type placed struct {
 // journal, or that do not hold.
 func place(j *engine.Journal, marks []Mark) (all []placed) {
 	past, t := j.Past(), j.Past().Timeline()
-	parser := grammar.Parser{Nodes: j.Cluster.NodeNames(), Kinds: grammar.Kinds(), Recorded: true}
 	for i, m := range marks {
 		if m.Cond == nil || m.Events < 0 || m.Events > past.Events() || m.At > past.Now() {
 			continue
@@ -40,6 +39,7 @@ func place(j *engine.Journal, marks []Mark) (all []placed) {
 		if n < past.Events() {
 			at = min(at, t.Event(n).At)
 		}
+		parser := grammar.Parser{Nodes: t.At(n).Roster(), Kinds: grammar.Kinds(), Recorded: true}
 		if _, err := parser.Line(1, grammar.Expect{Cond: m.Cond}.String()); err != nil || !t.At(n).Later(at).Holds(m.Cond) {
 			continue
 		}

@@ -42,6 +42,8 @@ func (r *runner) print(c grammar.Print) error {
 		if err = v.LogsText(&b, printWidth); err == nil && opt.Views {
 			err = v.ViewsText(&b)
 		}
+	case grammar.PrintSettings:
+		err = refused(inspect.PrintSettings(&b, v))
 	case grammar.PrintNodes:
 		err = v.NodesText(&b)
 	case grammar.PrintDigest:

@@ -98,7 +98,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	r := &runner{ctx: ctx, session: s, looker: looker, file: f, opt: opt, w: newTranscript(out)}
 	err = r.run()
 	if err == nil && opt.Files != "" {
-		err = saveFiles(s, f.Cluster.NodeNames(), opt.Files)
+		err = saveFiles(s, s.Timeline().View().Roster(), opt.Files)
 	}
 	if e := s.Close(); err == nil {
 		err = e

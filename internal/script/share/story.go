@@ -132,7 +132,7 @@ func Parse(word string) (*Story, error) {
 		if written > writtenMax {
 			return nil, fmt.Errorf("the shared line writes more than %d MiB", writtenMax>>20)
 		}
-		s.commands = append(s.commands, c)
+		s.commands, parser.Nodes = append(s.commands, c), grammar.NodesAfter(c.Command, parser.Nodes)
 	}
 	return s, nil
 }

@@ -190,6 +190,7 @@ func (m maker) command() grammar.Command {
 		grammar.Forge{Nodes: []string{m.node()}, From: "a/raft.db", Servers: []string{"b", "c"}},
 		grammar.Recover{Nodes: []string{"n2", "n1"}}, grammar.Recover{Nodes: []string{m.node()}, Peers: []string{"n3", "n1"}},
 		grammar.Address{Node: m.node(), Address: pick(m, "host:8300", "10.0.0.9", m.node())},
+		grammar.Reload{Node: pick(m, cond.AllNodes, m.node()), Values: map[string]string{"TrailingLogs": "5", "SnapshotInterval": "2s"}},
 		grammar.Restore{From: m.node(), Wait: m.yes()},
 		grammar.Fault{Verb: grammar.Corrupt, Ops: grammar.Ops{Kind: grammar.FSM, Node: m.node()}, Count: 1, Chance: 1},
 		grammar.Start{}, grammar.Start{Nodes: []string{"n2", "n1"}}, grammar.Timeouts{Node: m.node(), Factor: 0.5},

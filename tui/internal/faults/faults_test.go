@@ -75,7 +75,9 @@ func everything(v replay.View, rules []grammar.RuleState) (all []dialog.Item) {
 		}
 		add(b.node(n, entry), b.members(n), b.more(n))
 	}
-	return slices.DeleteFunc(all, func(it dialog.Item) bool { return it.Menu != nil || strings.HasPrefix(it.Command, "truncate") })
+	return slices.DeleteFunc(all, func(it dialog.Item) bool {
+		return it.Menu != nil || strings.HasPrefix(it.Command, "truncate") || it.Key == needSnapshotKey // other faults can stop a plan
+	})
 }
 
 // TestMenusTellTheTruth runs clusters and injects faults from the menus. The cluster must accept

@@ -12,6 +12,8 @@ import (
 	"raftscope/tui/internal/dialog"
 )
 
+const noLeaderForMembers = "Nobody leads, and only a leader can change the members."
+
 // members returns the membership changes for a node.
 func (b *builder) members(name string) dialog.Page {
 	is, n := b.state(name), b.name(name)
@@ -19,7 +21,7 @@ func (b *builder) members(name string) dialog.Page {
 	of := func(key, label string, c grammar.Command, effect string) dialog.Item {
 		it := able(item(key, label, c, effect), is, c)
 		if leader == "" {
-			it.Refused = "Nobody leads, and only a leader can change the members."
+			it.Refused = noLeaderForMembers
 		}
 		return it
 	}

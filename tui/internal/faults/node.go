@@ -24,8 +24,8 @@ func (b *builder) node(name string, entry uint64) dialog.Page {
 		Title: "faults on " + b.name(name), About: b.about(name), First: "p",
 		Columns: []dialog.Column{
 			{Name: "node", Items: b.nodeItems(name)},
-			{Name: "network", Items: b.networkItems(name)},
-			{Name: "disk", Items: b.diskItems(name, entry)},
+			{Name: "network", Items: append(b.networkItems(name), b.addNode()...)},
+			{Name: "disk", Items: append(b.diskItems(name, entry), b.needSnapshot(name))},
 		},
 	}
 	p = b.withActive(p)

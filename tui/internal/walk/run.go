@@ -153,7 +153,7 @@ func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 		}
 		p.show = Show{Source: peek.Topic{Node: node}}
 		return p.show
-	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory || c.What == grammar.PrintMachine || c.Node != "":
+	case c.What == grammar.PrintOutcomes || c.What == grammar.PrintHistory || c.What == grammar.PrintSettings || c.What == grammar.PrintMachine || c.Node != "":
 		w.print = &c
 	case c.What == grammar.PrintTree && at.Known():
 		p.show = Show{}

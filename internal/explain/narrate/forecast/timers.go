@@ -9,7 +9,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -175,7 +174,7 @@ func (c *coming) leases() {
 // heartbeats is the last resort: nothing but heartbeats will happen.
 func (c *coming) heartbeats() {
 	leader := c.v.Leader()
-	r := c.v.Newest(catalog.Replication, leader)
+	every := facts.HeartbeatInterval(c.v, leader)
 	switch {
 	case len(c.v.Nodes()) == 0:
 		c.say(nil, "nothing: no node has started")
@@ -183,10 +182,9 @@ func (c *coming) heartbeats() {
 		c.say(nil, "nothing: all nodes are down")
 	case c.v.NewestLeader() == "" && !slices.ContainsFunc(c.v.Nodes(), func(name string) bool { return c.v.Node(name).Up && c.v.Quorum(name).HasVote() }):
 		c.say(nil, "no election: no running node has a vote")
-	case leader == "" || !r.Known() || r.Number(catalog.AttrHeartbeatEvery) == 0:
+	case every == 0:
 		c.say(nil, "only heartbeats and timers")
 	default: // each wait is random, up to twice the interval
-		within := 2 * sm.Time(r.Number(catalog.AttrHeartbeatEvery))
-		c.say(nil, "only heartbeats: ", leader, " sends the next one within ", human.Duration(within))
+		c.say(nil, "only heartbeats: ", leader, " sends the next one within ", human.Duration(2*every))
 	}
 }

@@ -127,7 +127,7 @@ func snapshotFinding(v replay.View, m replay.MachineView) narrate.Finding {
 	case why == catalog.WhyInstall:
 		f.Why = "It got the snapshot from the leader."
 	case m.StateName() == catalog.Done:
-		f.Why = "Entries that the snapshot covers can be removed from the log. The newest stay for followers that are behind. TrailingLogs says how many."
+		f.Why = facts.TrailingLogs(facts.AtEnd(v, m), m.Node()) + " says how many entries stay in the log. Only a follower that is further behind needs the snapshot."
 	case why == catalog.WhyThreshold:
 		f.Why = "Its log has grown by SnapshotThreshold entries since the last snapshot."
 	}

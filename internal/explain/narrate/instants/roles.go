@@ -92,11 +92,7 @@ func isFailedContact(v replay.View, leader, peer string, silence time.Duration) 
 // notDue says that the leader had no heartbeat to send while its lease ran. Its lease is then too
 // short for its HeartbeatTimeout.
 func (s *scene) notDue(leader string, silence time.Duration) string {
-	r := s.before.Newest(catalog.Replication, leader)
-	if !r.Known() {
-		return ""
-	}
-	every := time.Duration(r.Number(catalog.AttrHeartbeatEvery))
+	every := time.Duration(facts.HeartbeatInterval(s.before, leader))
 	if every <= silence {
 		return ""
 	}

@@ -1,0 +1,37 @@
+package cluster
+
+import (
+	"path/filepath"
+	"slices"
+
+	"raftscope/internal/grammar"
+)
+
+// addNode creates a node that has not started yet.
+func (w *World) addNode(name string) *node {
+	n := &node{
+		name: name, dir: filepath.Join(w.dir, name), syncs: w.syncMode(), alive: w.alive,
+		outside: !slices.Contains(w.cfg.Voters, name) && !slices.Contains(w.cfg.Nonvoters, name),
+		disk:    w.stream("disk " + name), exec: w.stream("exec " + name), apply: w.stream("apply " + name), wake: w.stream("wake " + name),
+	}
+	w.roster.Lock()
+	defer w.roster.Unlock()
+	if w.nodes[name] = n; !slices.Contains(w.names, name) {
+		w.names = append(slices.Clip(w.names), name)
+	}
+	return n
+}
+
+// startNew starts an empty node in a running cluster.
+func (w *World) startNew(name string) error {
+	if err := grammar.CheckNewNode(name, w.names); err != nil {
+		return refused(err)
+	}
+	for _, other := range w.names {
+		if w.address(other) == w.address(name) {
+			return refuse("%s has the address %s. Choose another name", other, name)
+		}
+	}
+	w.launch(w.addNode(name), 0)
+	return nil
+}

@@ -1,0 +1,67 @@
+package inspect
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
+	"raftscope/replay"
+)
+
+// PrintSettings prints the options that the nodes have at a moment. It fails if the run does not record them.
+func PrintSettings(w io.Writer, v replay.View) error {
+	if _, ok := recorded.Cluster(v.Timeline()); !ok {
+		return errors.New("only runs of the embedded cluster record their settings")
+	}
+	var tab human.Table
+	section := func(title string, reloadable bool) {
+		tab.AddLine(title)
+		for _, o := range grammar.Options() {
+			if o.Reloadable() != reloadable {
+				continue
+			}
+			value := settingText(v, o)
+			if value != o.Default {
+				value += " (default " + o.Default + ")"
+			}
+			tab.Add("  "+o.Name, value)
+		}
+	}
+	section("to change these, type: reload [NODE] NAME=VALUE", true)
+	section("set at the start:", false)
+	return tab.Print(w)
+}
+
+// settingText returns the value of an option, or each value with its nodes if they differ.
+func settingText(v replay.View, o grammar.Option) string {
+	var values []string
+	nodes := map[string][]string{}
+	for _, node := range v.Roster() {
+		value := o.Value(settingsOf(v, node))
+		if nodes[value] = append(nodes[value], node); !slices.Contains(values, value) {
+			values = append(values, value)
+		}
+	}
+	if len(values) > 1 {
+		for i, value := range values {
+			values[i] += " on " + human.JoinAnd(nodes[value])
+		}
+	}
+	return human.Clean(strings.Join(values, "; "))
+}
+
+// settingsOf returns the options of a node, with its timeouts as raft has them.
+func settingsOf(v replay.View, node string) grammar.Cluster {
+	options, _ := recorded.Settings(v.Timeline(), v.Events(), node)
+	c := *options
+	if t := facts.TimeoutsOf(v, node); t != (facts.Timeouts{}) {
+		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = time.Duration(t.Heartbeat), time.Duration(t.Election), time.Duration(t.Lease)
+	}
+	return c
+}

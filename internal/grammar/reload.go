@@ -1,0 +1,121 @@
+package grammar
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"raftscope/replay/cond"
+	"raftscope/replay/cond/words"
+)
+
+// reloadable has the fields of raft.ReloadableConfig.
+var reloadable = []string{"HeartbeatTimeout", "ElectionTimeout", "TrailingLogs", "SnapshotInterval", "SnapshotThreshold"}
+
+// Reloadable reports whether the option can change while raft runs.
+func (o Option) Reloadable() bool { return slices.Contains(reloadable, o.Name) }
+
+// Reload changes options with Raft.ReloadConfig. A node keeps them when it restarts.
+type Reload struct {
+	Pos
+	Node   string            // or cond.AllNodes, which includes nodes that are added later
+	Values map[string]string // by Option.Name, as Option.Value writes them
+}
+
+// String returns the command as text.
+func (c Reload) String() string {
+	text := "reload " + c.Node
+	for _, name := range reloadable {
+		if value, ok := c.Values[name]; ok {
+			text += " " + name + "=" + value
+		}
+	}
+	return text
+}
+
+// Covers reports whether the command changes the options of a node.
+func (c Reload) Covers(node string) bool { return c.Node == node || c.Node == cond.AllNodes }
+
+func (c Reload) appliedTo(old Cluster) *Cluster {
+	for _, o := range options() {
+		if value, ok := c.Values[o.Name]; ok {
+			o.set(&old, value)
+		}
+	}
+	return &old
+}
+
+// reload reads [NODE|all] NAME=VALUE ...
+func (r *Reader) reload() Command {
+	c := Reload{Pos: r.At, Node: cond.AllNodes, Values: map[string]string{}}
+	var all []option
+	for _, o := range options() {
+		all = append(all, option{name: o.Name + "=", doc: o.Doc, values: o.Range, hidden: !o.Reloadable(), set: func(v words.Word) {
+			if !o.Reloadable() {
+				r.Err = &Error{Line: r.At.Line, Column: v.Column - len(o.Name+"="),
+					Problem: o.Name + " cannot change while raft runs. To start another cluster, type: raftscope --" + o.Name + "=" + words.Quote(v.Text)}
+				return
+			}
+			var parsed Cluster
+			r.setting(v, o.Name, o.Default, o.Range, func(text string) bool { return o.set(&parsed, text) })
+			c.Values[o.Name] = o.get(&parsed)
+		}})
+	}
+	if w := r.Peek(); !strings.Contains(w.Text, "=") && !slices.Contains(reloadable, w.Text) {
+		r.Offer(w, choices(all)...)
+		r.Also("an option like TrailingLogs=100")
+		c.Node = r.nodeOrAll()
+	}
+	if r.options(all); len(c.Values) == 0 {
+		r.Fail(r.Peek(), "an option: "+words.OneOf(words.Texts(choices(all))))
+	}
+	return c
+}
+
+// Instead says what to type in place of a cluster command once a cluster is running.
+func (c Cluster) Instead() string {
+	reload, flags := Reload{Node: cond.AllNodes, Values: map[string]string{}}, strings.Fields(c.String())[1:]
+	for _, flag := range flags {
+		name, value, _ := strings.Cut(flag, "=")
+		if !slices.Contains(reloadable, name) {
+			return "To start another one, type: raftscope --" + strings.Join(flags, " --")
+		}
+		reload.Values[name] = value
+	}
+	if len(flags) == 0 {
+		return "To see its options, type: print settings"
+	}
+	return "To change it, type: " + reload.String()
+}
+
+// Settings are the options of each node of a running cluster. They never change, so goroutines can share them.
+type Settings struct {
+	common *Cluster
+	own    map[string]*Cluster // of the nodes that a Reload has named
+}
+
+// Settings returns the settings with which the cluster starts.
+func (c Cluster) Settings() *Settings { return &Settings{common: &c} }
+
+// Of returns the options of a node. Do not change them.
+func (s *Settings) Of(node string) *Cluster {
+	if c := s.own[node]; c != nil {
+		return c
+	}
+	return s.common
+}
+
+// After returns the settings that a command leaves.
+func (s *Settings) After(c Reload) *Settings {
+	next := &Settings{s.common, map[string]*Cluster{}}
+	if c.Node != cond.AllNodes {
+		maps.Copy(next.own, s.own)
+		next.own[c.Node] = c.appliedTo(*s.Of(c.Node))
+		return next
+	}
+	next.common = c.appliedTo(*s.common)
+	for node, old := range s.own {
+		next.own[node] = c.appliedTo(*old)
+	}
+	return next
+}
