@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"raftscope/internal/base/source"
+	"raftscope/sm"
 )
 
 // Life is a running node.
@@ -31,7 +32,11 @@ func Nodes(lives []Life, start time.Time) (nodes []source.Node) {
 		for _, f := range followers(r) {
 			parked.addChannels(f.value)
 		}
-		nodes = append(nodes, source.Node{Name: l.Labels.node, Goroutines: l.goroutines(all, parked), Variables: variables(r, start)})
+		n := source.Node{Name: l.Labels.node, Goroutines: l.goroutines(all, parked), Variables: variables(r, start)}
+		if l.Raft != nil {
+			n.LastContact = sm.Time(max(0, l.Raft.LastContact().Sub(start)))
+		}
+		nodes = append(nodes, n)
 	}
 	return nodes
 }

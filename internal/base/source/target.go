@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // Errors of a Target wrap these, unless the run cannot be repeated. All of them are one line for the user.
@@ -29,6 +30,8 @@ type Node struct {
 	Name       string
 	Goroutines []Goroutine // in the order of their jobs, then of their peers
 	Variables  []Variable  // the most useful first; none on the wall clock, where raft never stops
+
+	LastContact sm.Time // the exact value of that variable; zero is never
 }
 
 // Variable is a field of raft.Raft, or of something that it points to.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/compare"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -106,6 +107,13 @@ func (in *inspector) log(n replay.NodeState) {
 		snapshot = Field{"snapshot", Position{Term: span.SnapTerm, Index: span.Snapshot}}
 	}
 	in.add(log, stored, untracked, Field{"commit", Number(n.Commit)}, Field{"applied", Number(n.Applied)}, snapshot)
+	if n.Up && n.Applied < n.Commit {
+		for _, e := range in.v.LogBetween(n.Name, n.Commit, n.Commit) {
+			if what := compare.Contents(e); what == "no-op" || what == "barrier" {
+				in.remark("(" + what + "s are never applied)")
+			}
+		}
+	}
 }
 
 // followers adds what a leader knows of each peer. Raft does not expose that, so it is derived from their messages.
