@@ -102,11 +102,13 @@ func (d *display) withSourceKeys(all []keys.Binding, st *status) []keys.Binding 
 		return all
 	}
 	if st.stage.Walk == nil && !(st.wall && st.now) { // here, the user steps through the code
-		both := bothWays
-		both.Short = bothWaysShort
 		all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbStep || b.Verb == verbBack })
-		all = slices.Insert(all, 0, binding(verbStep), both)
+		all = slices.Insert(all, 0, binding(verbStep), binding(verbBack))
 	}
 	all = slices.DeleteFunc(all, func(b keys.Binding) bool { return b.Verb == verbSource })
-	return slices.Insert(all, min(2, len(all)), keys.Binding{Keys: []string{"h l"}, Short: "nodes"}, keys.Binding{Keys: []string{"enter"}, Short: "stack"})
+	own := []keys.Binding{{Keys: []string{"h l"}, Short: "nodes"}, {Keys: []string{"pgup"}, Short: "scroll"}, {Keys: []string{"enter"}, Short: "stack"}}
+	if d.scene.Topic().Machine != 0 && !st.run.Dated() { // Delve repeats the run up to a move
+		own = slices.Insert(own, 2, keys.Binding{Keys: []string{":debug"}, Short: "locals"})
+	}
+	return slices.Insert(all, min(2, len(all)), own...)
 }

@@ -67,7 +67,18 @@ func TestSourceOfAWatchedField(t *testing.T) {
 	c := liveCockpit(t, "cluster seed=7", 120, 36, "run until leader n1", "advance 300ms", "write n1 set x 1").keys("6")
 	for _, line := range []string{"watch n2 commitIndex", "goto 1.5s ; watch n2 commitIndex"} {
 		c.command(line)
-		c.shows("n2 is in appendEntries. Its commit index is now 3.", "raft on n2  state", "ΔcommitIndex 3")
+		c.shows("n2 is in appendEntries. Its commit index is now 3.", "raft on n2 after this step", "ΔcommitIndex 3")
+	}
+}
+
+func TestSourceOpensOnTheCommit(t *testing.T) {
+	t.Parallel()
+	c := seven(t, 80, 24).keys("w", "enter")
+	for _, node := range []string{"n1", "n2"} {
+		c.command("run until commit " + node + " >= 3")
+		c.keys("6").pointsAt("setCommitIndex")
+		c.shows("raft on "+node+" after this step", ":debug", "pgup")
+		c.keys("1")
 	}
 }
 

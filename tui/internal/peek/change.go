@@ -32,6 +32,9 @@ func (a *asker) change(ctx context.Context, cause replay.MachineView) error {
 	if err != nil {
 		return err
 	}
+	if c.Field == replay.FieldCommit {
+		stack = atCommit(stack)
+	}
 	value := a.At.Field(c.Node, c.Field)
 	a.Start, _ = slices.BinarySearchFunc(a.Places, c.Event, func(p Place, event int) int { return p.Event - event })
 	a.Latest = a.Start

@@ -6,9 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/source"
+	"raftscope/internal/base/source/listing"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
 	"raftscope/replay"
@@ -27,6 +29,8 @@ type move struct {
 	source.Move
 	of *replay.Machine
 }
+
+func (m move) commits() bool { return m.of.Kind().StateName(m.State) == catalog.Committed }
 
 // trace lists the lines that a machine and its effects have passed, on all nodes.
 func (a *asker) trace(ctx context.Context, root replay.MachineView) error {
@@ -70,6 +74,10 @@ func (a *asker) choose(root replay.MachineView, own source.Stack, calls []move) 
 	a.Latest = slices.IndexFunc(calls, func(m move) bool { return m.of.Node() == root.Node() && slices.Equal(m.Stack, own) })
 	if a.Latest < 0 || catalog.IsCall(kind) {
 		a.Latest = len(calls) - 1
+		// A commit is the news of its instant, although other moves follow it.
+		if i := slices.IndexFunc(calls, func(m move) bool { return m.commits() && m.At == calls[a.Latest].At }); i >= 0 {
+			a.Latest = i
+		}
 	}
 	// A follower's truncation matters more than the write that follows it.
 	a.Start = slices.IndexFunc(calls, func(m move) bool { return m.of.Kind().Model() == catalog.Truncate })
@@ -153,6 +161,9 @@ func rank(m *replay.Machine) int {
 
 func passed(at replay.View, m move) Place {
 	p := Place{Node: m.of.Node(), Name: narrate.LabelOf(at, m.of).What, Note: m.of.Kind().StateName(m.State), Stack: m.Stack, Event: m.Event}
+	if m.commits() {
+		p.Stack = atCommit(m.Stack)
+	}
 	where := fmt.Sprintf("%s is in %s.", p.Node, function(m.Stack))
 	if ago := at.Now() - m.At; ago > 0 {
 		p.Older = true
@@ -160,4 +171,24 @@ func passed(at replay.View, m move) Place {
 	}
 	p.Sentence = where + " " + headlines.Of(at.Timeline().At(min(at.Events(), at.Timeline().EndOfInstant(m.Event))), m.of).Text
 	return p
+}
+
+// atCommit moves the stack of a commit from the metric that witnesses it up to the line that sets the commit index. It
+// searches the source, because the distance differs between releases of raft.
+func atCommit(stack source.Stack) source.Stack {
+	file, err := listing.Of(stack[0])
+	if err != nil || !stack[0].Nearby {
+		return stack
+	}
+	for i, line := range slices.Backward(file.Lines[:min(stack[0].Line, len(file.Lines))]) {
+		switch text := line.String(); {
+		case strings.HasPrefix(text, "func "):
+			return stack
+		case strings.Contains(text, ".setCommitIndex("):
+			stack = slices.Clone(stack)
+			stack[0].Line, stack[0].Nearby = i+1, false
+			return stack
+		}
+	}
+	return stack
 }

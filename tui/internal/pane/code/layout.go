@@ -11,11 +11,17 @@ type layout struct {
 // widthBeside is the width from which the source is next to the lists, instead of below them.
 const widthBeside = 110
 
+// heightRoomy is the height below which the source needs rows of the variables, unless it is next to the lists.
+const heightRoomy = 20
+
 // listWidth is what the goroutines of a leader need.
 const listWidth = 55
 
 func arrange(w, h int) (l layout) {
 	rows := min(max(1, h/5), 8)
+	if w < widthBeside && h < heightRoomy {
+		rows = min(rows, 2)
+	}
 	h -= rows
 	l.variables = grid.Rect{X: 1, Y: h, W: w - 2, H: rows}
 	if w >= widthBeside {
@@ -27,7 +33,7 @@ func arrange(w, h int) (l layout) {
 		l.source = grid.Rect{X: left + 1, W: w - left - 2, H: h}
 		return l
 	}
-	left, top := max(w*2/3, listWidth), min(max(2, h/2), 11)
+	left, top := max(w*2/3, listWidth), min(max(2, h*2/5), 11)
 	const stackMin = 16
 	left = min(left, w-stackMin)
 	l.tabs = grid.Rect{W: left, H: 1}

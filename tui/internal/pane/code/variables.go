@@ -8,9 +8,12 @@ import (
 )
 
 // basics is how many of the first variables come before the changed ones, if not all fit.
-const basics = 5
+const basics = 2
 
-// drawVariables draws a node's variables like the words of a paragraph. Without room for all, it leaves out the last ones that
+// columnMin is the width of a column. A longer variable takes several.
+const columnMin = 19
+
+// drawVariables draws a node's variables in columns. Without room for all, it leaves out the last ones that
 // have not changed.
 func drawVariables(c grid.Canvas, s *pane.Scene, at *peek.Place) {
 	w, h := c.Size()
@@ -28,6 +31,8 @@ func drawVariables(c grid.Canvas, s *pane.Scene, at *peek.Place) {
 		start.x = c.Text(c.Text(start.x, 0, theme.Strong, "at "), 0, theme.Strong, vars.When) + 1
 	} else if at.Older {
 		start.x = c.Text(start.x, 0, theme.Strong, "now") + 1
+	} else if !s.Source.Parked { // they are not those at the line
+		start.x = c.Text(start.x, 0, theme.Strong, "after this step") + 1
 	}
 	first := len(vars.All)
 	for ; first > basics && !start.fits(vars.All, first); first-- {
@@ -60,6 +65,8 @@ type flow struct {
 // place returns where a variable begins, with the column for its mark. That is below the area if it does not fit.
 func (f *flow) place(v peek.Variable) (x, y int) {
 	width := 2 + grid.Width(v.Name) + grid.Width(v.Value)
+	column := f.w / max(1, f.w/columnMin)
+	f.x = (f.x + column - 1) / column * column
 	if f.x > 0 && f.x+width > f.w {
 		f.x, f.y = 0, f.y+1
 	}
