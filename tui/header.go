@@ -58,7 +58,13 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 	if st.load > 0 {
 		needed += 2 + len(st.loadText())
 	}
-	right, named := d.drawViews(c, x+2+needed)
+	wanted := x + 1
+	for i, part := range parts {
+		if i < len(parts)-1 || !st.showsSeed() {
+			wanted += 2 + grid.Width(part.text)
+		}
+	}
+	right, named := d.drawViews(c, x+2+needed, wanted)
 	if !named && !d.onFiles() && st.showsSeed() { // it matters less than the names of the views
 		parts = parts[:len(parts)-1]
 	}
@@ -192,8 +198,9 @@ func (st *status) problems() (out []string) {
 }
 
 // drawViews draws the views at the right end, after column from. It returns the column where
-// they begin, and whether all have their names. Without room, it only names the current one.
-func (d *display) drawViews(c grid.Canvas, from int) (begin int, named bool) {
+// they begin, and whether all have their names. Without room, it names the current one, and
+// as many of the first ones as fit after column spare.
+func (d *display) drawViews(c grid.Canvas, from, spare int) (begin int, named bool) {
 	w, _ := c.Size()
 	all := command.Views()
 	for _, try := range []struct {
@@ -215,7 +222,18 @@ func (d *display) drawViews(c grid.Canvas, from int) (begin int, named bool) {
 			if both := d.derived() && d.files.view != nil; try.names || view(v.Number) == d.view || both && view(v.Number) <= viewLogs {
 				texts[i] += " " + v.Name
 			}
+			all[i].Name = v.Name
 			width += len(texts[i]) + try.gap
+		}
+		for i, v := range all {
+			if len(texts[i]) > 1 {
+				continue
+			}
+			if try.gap == 1 || w-width-1-len(v.Name) <= max(from, spare) {
+				break
+			}
+			texts[i] += " " + v.Name
+			width += 1 + len(v.Name)
 		}
 		if x := w - width; x > from || try.gap == 1 {
 			for i, v := range all {
