@@ -23,8 +23,12 @@ func (runScreen) header(st *status) (string, []headerPart) { return st.time(), s
 
 func (s runScreen) draw(c grid.Canvas, st *status, sheet walk.Sheet) {
 	d := &s.display
-	d.panes.timeline.Draw(c.Sub(d.layout.timeline), d.scene)
-	d.drawRun(c, st)
+	if untouched := d.view == viewTree && d.focus == regionSubject && d.scene.Selected == d.scene.Subject; untouched && st.stage.OnlyNodes() && !d.layout.cluster.Empty() {
+		d.drawPane(&d.frame.regions[regionCluster], d.panes.regions[regionCluster], d.layout.cluster, false)
+	} else {
+		d.panes.timeline.Draw(c.Sub(d.layout.timeline), d.scene)
+		d.drawRun(c, st)
+	}
 	sheet.Draw(c, d.layout.page)
 }
 

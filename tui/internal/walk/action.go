@@ -47,6 +47,7 @@ type (
 // Show is the action that shows a view. The zero value shows the tree.
 type Show struct {
 	Logs   bool
+	Nodes  bool       // and nothing else
 	Source peek.Topic // if it is not zero, the source view shows it
 }
 

@@ -158,8 +158,8 @@ func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 	case c.What == grammar.PrintTree && at.Known():
 		p.show = Show{}
 		return Open{at.ID()}
-	case c.What == grammar.PrintLogs && w.lesson:
-		p.show = Show{Logs: true}
+	case (c.What == grammar.PrintLogs || c.What == grammar.PrintNodes) && w.lesson:
+		p.show = Show{Logs: c.What == grammar.PrintLogs, Nodes: c.What == grammar.PrintNodes}
 		return p.show
 	}
 	return nil

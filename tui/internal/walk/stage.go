@@ -67,6 +67,11 @@ func (s Stage) Reading() bool {
 	return w.busy || s.Playing || events == w.pages[w.shown(events)].moment()
 }
 
+// OnlyNodes reports whether the page that the learner reads is about nothing but the nodes.
+func (s Stage) OnlyNodes() bool {
+	return s.Reading() && s.Walk.pages[s.Walk.shown(s.View.Events())].show.Nodes
+}
+
 // Skip goes to the next page of a lesson without an answer or a solution. now means that the cluster stands at
 // the moment on the screen. It returns nil in the past, and on the last page.
 func (s Stage) Skip(now bool) Action {
