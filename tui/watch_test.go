@@ -35,7 +35,7 @@ func (c *cockpit) matches(pattern string) string {
 
 func TestStoryWatchLoad(t *testing.T) {
 	c := underLoad(t, 80, 24)
-	c.shows("The cluster keeps up", "disk busy", "in flight", "◆ client rate=40", "enter open")
+	c.shows("The cluster keeps up", "disk busy", "in flight", "◆ load of 40 writes a second", "enter open")
 	c.hides("Nothing new.")
 	c.shows(c.matches(`writes/s +(\d+)`) + " writes a second take " + c.matches(`p50 +([\d.]+ ms)`) + " each.")
 

@@ -56,7 +56,7 @@ const Snapshot = "snapshot"
 const Untracked = "older"
 
 // Before says how the entries up to an index compare with the best log, in a word and in a shorter one:
-// "has all", "differs", "up to 45" if its disk has no more, "writing" if the rest is on the way there, or Snapshot.
+// "1–45" if it has them all, "differs", "up to 45" if its disk has no more, "writing" if the rest is on the way there, or Snapshot.
 // A node that was left out has its "own log". It returns "" for an empty log.
 func (n *Node) Before(to uint64) (text, short string) {
 	last, stored := n.Last(), n.stored()
@@ -74,7 +74,7 @@ func (n *Node) Before(to uint64) (text, short string) {
 	case n.LeftOut, n.apart:
 		return "own log", "own"
 	}
-	return "has all", "all"
+	return catalog.Range{First: 1, Last: to}.Text(), "same"
 }
 
 // keeps reports whether the log itself has an entry. Raft keeps TrailingLogs entries although a snapshot covers them.

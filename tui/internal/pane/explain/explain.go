@@ -126,8 +126,8 @@ func (p *page) write() {
 		p.text(theme.Ink, "This begins at "+human.Duration(later.Born())+".")
 	}
 	if m.Known() {
-		p.states(m)
 		p.why(m)
+		p.states(m)
 		p.links(m)
 	}
 }

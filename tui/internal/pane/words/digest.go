@@ -8,6 +8,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/instants"
+	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -29,18 +31,24 @@ func (d *digest) read(v replay.View) {
 	}
 	old := len(d.events)
 	for i := t.NextNotable(d.next-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
-		if e := t.Event(i); e.Type != sm.Command && (len(t.BrokenAt(i)) > 0 || !repeats(t, &e)) {
+		if e := t.Event(i); e.Type != sm.Command && (len(t.BrokenAt(i)) > 0 || !repeats(t, &e) && !startsCluster(t, &e)) {
 			d.events = append(d.events, i)
 		}
 	}
 	commands := v.Commands()
 	for _, i := range commands[sort.Search(len(commands), func(k int) bool { return int(commands[k]) >= d.next }):] {
-		if command(t, int(i)) != "" {
+		if _, starts := recorded.At(t, int(i)).Typed.(grammar.Cluster); !starts && command(t, int(i)) != "" {
 			d.events = append(d.events, int(i))
 		}
 	}
 	slices.Sort(d.events[old:])
 	d.next = max(d.next, v.Events())
+}
+
+// startsCluster reports whether an event is the first start of a node, before any election. The rows of the nodes say as much.
+func startsCluster(t *replay.Timeline, e *sm.Event) bool {
+	m := t.Machine(e.Machine)
+	return e.Type == sm.Born && m != nil && m.Kind().Model() == catalog.Node && e.Life == 1 && !t.At(m.BornEvent()).Newest(catalog.Election, "").Known()
 }
 
 // repeats reports whether a notable event is of a sort that can happen to every request: an error, or the hit of a fault rule.

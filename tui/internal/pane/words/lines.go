@@ -96,11 +96,35 @@ func command(t *replay.Timeline, event int) string {
 	if _, isPlan := c.Plan(); isPlan || c.Refused || c.Class == grammar.WaitClass {
 		return ""
 	}
-	switch c.Typed.(type) {
+	switch typed := c.Typed.(type) {
 	case grammar.Write, grammar.Read, grammar.Crash, grammar.Restart, grammar.Stop: // their effects always have a line
 		return ""
+	case grammar.Client:
+		return string(theme.Fault) + " " + grid.Clean(load(typed))
 	}
 	return string(theme.Fault) + " " + grid.Clean(human.Clip(t.Event(event).Text, commandMax))
+}
+
+// load describes a client in the background.
+func load(c grammar.Client) string {
+	call := "request"
+	switch c.Mix.Get {
+	case 0:
+		call = "write"
+	case c.Mix.Sum():
+		call = "read"
+	}
+	text := "load of " + human.Count(c.Rate, call) + " a second"
+	if c.Node != grammar.LeaderNode {
+		text += " on " + c.Node
+	}
+	if c.Calls > 0 {
+		text += ", " + human.Thousands(c.Calls) + " in all"
+	}
+	if c.Retry {
+		text += ", with retries"
+	}
+	return text
 }
 
 // story returns the lines for a number of rows, and which one is the present. The present may take
