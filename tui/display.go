@@ -30,7 +30,8 @@ type display struct {
 	zoom   bool
 	looked looked
 
-	tabbing bool // the last key has moved the cursor to another region
+	presents bool // heartbeats take the place of most words
+	tabbing  bool // the last key has moved the cursor to another region
 
 	panes   panes
 	logged  derivedPanes
@@ -104,6 +105,9 @@ func (d *display) run() *replay.Timeline { return d.scene.Last.Timeline() }
 
 // tooSmall reports whether the screen is too small to show anything useful.
 func (d *display) tooSmall() bool { return d.size.W < widthMin || d.size.H < heightMin }
+
+// showsTimers reports whether the view has the rows of the nodes, and leaves the source.Target to them.
+func (d *display) showsTimers() bool { return d.view.hasCluster() && d.view != viewSource && !d.zoom }
 
 // picked moves the cursor to a new subject, because it shows what is selected.
 func (d *display) picked() { d.focus, d.looked = regionSubject, looked{} }

@@ -110,6 +110,6 @@ func TestLeaderForAName(t *testing.T) {
 		c.keys(":", typed, "enter").says(want)
 		c.keys("esc")
 	}
-	c.keys(":", "crash lea", "tab", "enter").shows("n1   crashed")
+	c.keys(":", "crash lea", "tab", "enter").shows("n1 ✗ crashed")
 	c.keys(":", "crash leader", "enter").says("there is no leader")
 }

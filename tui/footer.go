@@ -106,6 +106,8 @@ func (st *status) likelyKeys() []keys.Binding {
 			all = append(all, bothWays, paceKeys)
 		case st.load > 0:
 			all = append(all, binding(verbFaults), paceKeys, binding(verbLoad), bothWays)
+		case st.scene.View.NewestLeader() == "":
+			all = append(all, bothWays, binding(verbPresent), binding(verbFaults), paceKeys)
 		default:
 			all = append(all, bothWays, binding(verbWrite), binding(verbFaults), paceKeys)
 		}

@@ -52,7 +52,7 @@ type drawnFrom struct {
 // shape returns everything that the layout depends on.
 func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().HasRoles()}
-	s.files, s.live = d.onFiles(), d.showsLive()
+	s.files, s.live, s.presents = d.onFiles(), d.showsLive(), d.presents && !d.onFiles() && !d.derived()
 	if s.derived = d.derived(); s.derived && !s.files {
 		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
 	}

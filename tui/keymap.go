@@ -39,6 +39,7 @@ const (
 	verbFocus       keys.Verb = "focus"
 	verbFocusBack   keys.Verb = "focus back"
 	verbZoom        keys.Verb = "zoom"
+	verbPresent     keys.Verb = "present"
 	verbExplain     keys.Verb = "explain"
 	verbLabels      keys.Verb = "labels"
 	verbTree        keys.Verb = "view 1"
@@ -110,6 +111,7 @@ var lookKeys = keys.Map{Name: "view", Bindings: []keys.Binding{
 	{Verb: verbExplain, Keys: []string{"i"}, Short: "inspect", Help: "move the cursor to the fields of what is selected, or back"},
 	{Verb: verbLabels, Keys: []string{"K"}, Help: "show the names to type, like append#94, or words again"},
 	{Verb: verbZoom, Keys: []string{"z"}, Help: "show only the subject, or everything again"},
+	{Verb: verbPresent, Keys: []string{"P"}, Short: "heartbeats", Help: "present to a class: show every timer and its heartbeats, and fewer words. Or stop that"},
 	{Verb: verbSearch, Keys: []string{"/"}, Short: "search", Help: "search for words, or for a condition like node:n2"},
 	{Verb: verbNext, Keys: []string{"n"}, Help: "go to the next hit"},
 	{Verb: verbPrevious, Keys: []string{"N"}, Help: "go to the previous hit"},

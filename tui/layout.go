@@ -55,6 +55,7 @@ type shape struct {
 	explain  bool // the cursor is in the explanation, so it shows in every view, and instead of it if there is no room
 	quiet    bool // no explanation, because the text of a lesson takes its place
 	zoom     bool // show only the subject
+	presents bool // the words only have the present
 	live     bool // the subject is the live view, which needs the room
 	files    bool // the subject is the files of servers
 	noRoles  bool // the recording says nothing about the cluster, and has no messages
@@ -79,7 +80,9 @@ func (s shape) wordsHeight() int {
 	switch {
 	case s.live:
 		return max(2, s.h/8)
-	case s.h < heightSmall, s.view == viewSource && s.h < heightTall:
+	case s.presents && s.h < heightTall:
+		return 2
+	case s.presents, s.h < heightSmall, s.h < heightTall && (s.view == viewSource || s.view == viewMessages && s.nodes > 3):
 		return 3
 	case s.files && s.h < heightTall:
 		return 4

@@ -35,6 +35,7 @@ type Model struct {
 	pace     pace
 	watch    watch
 	peeking  peeking
+	timers   timerReader
 	search   search
 	hits     *hits
 	entered  *prompt.History // lines of the prompt
@@ -169,6 +170,7 @@ func (m *Model) look() {
 	}
 	m.follow()
 	m.offerCulprit()
+	m.timers.follow(s, m.display.presents, m.pace.slowMotion())
 	if m.display.view == viewMessages && m.display.focus == regionSubject && s.View.Events() != before {
 		m.display.enter(regionSubject) // its cursor stays on the moment shown
 	}

@@ -61,8 +61,10 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 	case pane.Blame:
 		m.display.blame(true)
 	case pane.Subject:
+		m.message.clear()
 		m.openSubject(a.Machine)
 	case pane.Visit:
+		m.message.clear()
 		m.leaveLive(a.Machine)
 		m.visit(a.Machine)
 	case pane.GoTo:
@@ -113,9 +115,12 @@ func (m *Model) lookAround(v keys.Verb) bool {
 			m.display.moveFocus(by, m.status())
 		}
 	case verbLeave:
+		m.message.clear() // it was about the subject
 		m.back()
 	case verbZoom:
 		m.display.zoom = !m.display.zoom
+	case verbPresent:
+		m.display.presents = !m.display.presents
 	case verbExplain:
 		m.leaveQuestion()
 		m.display.inspect()

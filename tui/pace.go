@@ -40,13 +40,14 @@ func compareSpeeds(a, b command.Pace) int {
 
 // pace is the state of a run.
 type pace struct {
-	on     bool
-	live   bool // the cluster is running, else the cursor moves through the past
-	speed  command.Pace
-	chosen bool       // the user has set the speed
-	gen    int        // number of the run; ticks of older runs are ignored
-	slices timeSlices // unless the speed is in steps
-	page   hurry
+	on        bool
+	live      bool // the cluster is running, else the cursor moves through the past
+	speed     command.Pace
+	chosen    bool       // the user has set the speed
+	gen       int        // number of the run; ticks of older runs are ignored
+	slices    timeSlices // unless the speed is in steps
+	page      hurry
+	countdown countdown
 
 	least int     // steps per second, until the user changes the pace
 	until sm.Time // when the run stops by itself; 0: never
@@ -124,6 +125,9 @@ func (p *pace) about() string {
 	}
 	return human.Count(p.speed.PerSecond, "visible instant") + " per second"
 }
+
+// slowMotion reports whether the speed is below real time, so that a person can follow heartbeats.
+func (p *pace) slowMotion() bool { return p.speed.Factor > 0 && p.speed.Factor < 1 }
 
 // playing reports whether the screen plays what happened on a page.
 func (p *pace) playing() bool { return p.on && p.page != (hurry{}) }
@@ -204,7 +208,9 @@ func (m *Model) playFrom(events int) tea.Cmd {
 	}
 	m.moment = moment{events: events}
 	m.look()
-	return m.onPace(m.pace.start(false, hurryFrom(m.run, events)))
+	first := m.pace.start(false, hurryFrom(m.run, events))
+	m.pace.countdown.least = (m.scene.Last.Now() - m.scene.View.Now()) / sm.Time(pageSeconds*time.Second/sliceEvery)
+	return m.onPace(first)
 }
 
 // hurryFrom returns how fast to play from a moment to the end.
@@ -264,17 +270,25 @@ func (m *Model) onPace(msg paceMsg) tea.Cmd {
 	if rate == 0 {
 		return m.runSlice(msg)
 	}
-	tick := m.after(time.Second/time.Duration(rate), msg)
+	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.pace.page.events <= 1 && m.pace.until == 0
 	if m.atNow() {
-		if m.queue.busy {
-			return tick
+		if m.queue.busy || m.timers.busy { // the reading decides what comes next
+			return m.after(min(wait, sliceEvery), msg)
 		}
-		return tea.Batch(m.do(job{cmd: grammar.Step{N: 1}, pace: true}), tick)
+		var cmd grammar.Command = grammar.Step{N: 1}
+		if slice := m.pace.countdown.atPresent(&m.scene, rate); watches && slice > 0 {
+			cmd, wait = grammar.Advance{Duration: slice}, sliceEvery
+		}
+		return tea.Batch(m.do(job{cmd: cmd, pace: true}), m.after(wait, msg))
 	}
-	if !m.onward(m.cursor().afterEvents(m.pace.page.events)) {
+	to := m.cursor().afterEvents(m.pace.page.events)
+	if slice := m.pace.countdown.inPast(&m.scene, rate); watches && slice > 0 {
+		to, wait = m.cursor().afterTime(slice), sliceEvery
+	}
+	if !m.onward(to) {
 		return nil
 	}
-	return tick
+	return m.after(wait, msg)
 }
 
 // fastEvents is the least number of events per frame at full speed in the past. Server logs have hours between them.

@@ -190,6 +190,7 @@ func TestTrueFactor(t *testing.T) {
 // Frames are the largest part of the cockpit's work under load.
 func TestOneFrameForEachSlice(t *testing.T) {
 	c := seven(t, 120, 36)
+	c.m.src.Target = nil // each reading of the timers is a frame too, but there are none under load
 	c.command("pace 0.1x")
 	c.keys("space").screen()
 	c.m.stats.on = true

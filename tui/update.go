@@ -85,6 +85,9 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		cmd = tea.Batch(cmd, m.checkGoal())
 	}
 	cmd = tea.Batch(cmd, filesScreen{m}.read(), m.resumeLive(), m.takeFigures(), m.askSource())
+	if midCommand := m.queue.busy && m.moment.end; !midCommand && m.display.showsTimers() {
+		cmd = tea.Batch(cmd, m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
+	}
 	m.prepare()
 	if m.quits {
 		return m, tea.Quit

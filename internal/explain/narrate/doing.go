@@ -17,6 +17,9 @@ type Activity struct {
 	Machine *replay.Machine // the operation or entry that Text is about; may be nil
 }
 
+// Campaigning is the Text of a candidate that does nothing else.
+const Campaigning = "campaigning"
+
 // Doing returns what a node's raft is doing. The text is safe to print to a terminal.
 func Doing(v replay.View, node string) Activity {
 	a := doing(v, node)
@@ -53,7 +56,7 @@ func doing(v replay.View, node string) Activity {
 		return Activity{"others have a wrong address", nil}
 	case n.Role == catalog.Candidate && (!disk.Known() || disk.Kind().Model() == catalog.Meta):
 		election, _ := newestOpen(v, n, catalog.Election)
-		return Activity{"campaigning", election.Machine}
+		return Activity{Campaigning, election.Machine}
 	case disk.Known():
 		return Activity{diskText(disk), disk.Machine}
 	case v.CutOff(node):

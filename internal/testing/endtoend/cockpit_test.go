@@ -41,7 +41,7 @@ func (d *demo) testCockpit(t *testing.T, r run) {
 	catchUp := d.restart(t, r)
 	missed := only(catchUp.effects, catalog.Entry)
 	c.do("root " + catchUp.name)
-	c.await(fmt.Sprintf(`%s +stores entr\w+ \d*–?%d`, d.killed, missed[len(missed)-1].index()), d.killed+` +shut down .* has all`)
+	c.await(fmt.Sprintf(`%s +stores entr\w+ \d*–?%d`, d.killed, missed[len(missed)-1].index()), d.killed+` ✗ shut down .* 1–\d+`)
 	c.do(fmt.Sprint("goto ", catchUp.born))
 	c.await(d.killed + ` +(follower|candidate) .* (up to \d+|differs)`) // a killed leader can have entries that nobody else got
 

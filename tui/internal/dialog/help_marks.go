@@ -20,7 +20,7 @@ var signs = []struct {
 		{theme.Ink, "the selected row. Keys act on it", []rune{theme.Cursor}},
 		{theme.Strong, "the moment on the screen", []rune{theme.Now}},
 		{theme.Good, "done", []rune{theme.Done}},
-		{theme.Bad, "failed, or lost on the way", []rune{theme.Failed}},
+		{theme.Bad, "failed, down, or lost on the way", []rune{theme.Failed}},
 		{theme.Strong, "you did this: cut, held, frozen, slow", []rune{theme.Fault}},
 		{theme.Soft, "text is cut here. The explanation has all of it", []rune{grid.Ellipsis}},
 	}},
@@ -32,6 +32,13 @@ var signs = []struct {
 		{theme.Bad, "removed from a log", []rune{theme.Removed}},
 		{theme.Soft, "in server logs: no line shows the server's role", []rune{theme.Unknown}},
 		{theme.Term2, "who was the leader. In the logs: all entries above are committed", []rune{theme.Led}},
+	}},
+	{"elections", []sign{
+		{theme.Chart, "a node's timer. When it fires, the node checks its last contact", []rune{theme.TimerBar, theme.TimerBar, theme.TimerBar}},
+		{theme.Chart, "the end of that bar", theme.TimerEnds[:6]},
+		{theme.Good, "the age of that contact. From one timeout on, the check starts an election", []rune{theme.Contact}},
+		{theme.Spike, "it campaigns in this range, unless it hears from a leader", []rune{theme.Perhaps, theme.Perhaps, theme.Perhaps}},
+		{theme.Ink, "each voter's answer: yes, no or failed, none yet", []rune{theme.Done, theme.Failed, theme.Waiting}},
 	}},
 	{"time", []sign{
 		{theme.Disk, "a disk at work", []rune{theme.DiskBar, theme.DiskBar, theme.DiskBar}},
@@ -76,8 +83,8 @@ func signBlocks() (all []helpBlock) {
 		all = append(all, b)
 	}
 	return append(all, helpBlock{head: "numbers and colors", entries: []helpEntry{
-		{"2 x=0", theme.Term2, "an entry: its term, and what it changes. Each term has a color"},
-		{"2 x=0", theme.Box(2), "a committed entry"},
+		{"t2 x=0", theme.Term2, "an entry: its term, and what it changes. Each term has a color"},
+		{"t2 x=0", theme.Box(2), "a committed entry"},
 		{"+6", theme.Soft, "in the tree: six more rows are folded below this one. Press right to see them"},
 		{"n3:2/5", theme.Ink, "the name of an entry: on n3, of term 2, at index 5"},
 		{"PAST", theme.Past, "you are looking at the past. Press end to return to the present. In virtual time, acting here starts a branch"},

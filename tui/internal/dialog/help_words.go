@@ -29,7 +29,7 @@ var raftWords = []helpBlock{
 			{"older log", theme.Strong, "Its last entry has a lower term, or the same term and a lower index."},
 			{"pre-vote", theme.Strong, "A candidate first asks whether it would win. Only then does it start a new term."},
 			{"step down", theme.Strong, "A leader becomes a follower. It has seen a higher term, or its lease has ended."},
-			{"heartbeat", theme.Strong, "An empty message that tells a follower that the leader is alive. The screen hides those without an effect."},
+			{"heartbeat", theme.Strong, "An empty message that tells a follower that the leader is alive. Press P to see when each follower last got one."},
 			{"configuration", theme.Strong, "The list of the cluster's nodes, and which of them are voters. It is an entry, and counts as soon as it is in a node's log."},
 			{"partition", theme.Strong, "A network fault: some nodes cannot reach the others."},
 		},

@@ -53,7 +53,7 @@ func TestContrast(t *testing.T) {
 			switch s {
 			case Line, Pale, Found: // hairlines, what steps back, and a style without a color
 				continue
-			case Disk, CPU, Net, Bad, Good, Chart, Spike: // bars and signs
+			case Disk, CPU, Net, Bad, Good, Chart, Spike, Down: // bars, signs, and what should look dim
 				least = 3
 			}
 			fg, own := hex(theme.looks[s].GetForeground()), hex(theme.looks[s].GetBackground())

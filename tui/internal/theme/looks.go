@@ -3,7 +3,7 @@ package theme
 import "charm.land/lipgloss/v2"
 
 // The colors are readable on common dark and light backgrounds: text has a contrast of at least
-// 4.5:1, bars and signs at least 3:1. See TestContrast.
+// 4.5:1, bars, signs and nodes that are down at least 3:1. See TestContrast.
 
 // The background of a selected row.
 const (
@@ -19,7 +19,7 @@ var darkLooks = [stylesEnd]lipgloss.Style{
 	Term1: ink("#8ecae6"), Term2: ink("#ffb703"), Term3: ink("#c792ea"), Term4: ink("#80ed99"), Term5: ink("#ff8fab"), Term6: ink("#d4d4aa"),
 	Box1: on("#e8ecf1", "#1d3f52"), Box2: on("#e8ecf1", "#5f4a17"), Box3: on("#e8ecf1", "#44305f"),
 	Box4: on("#e8ecf1", "#2c6b43"), Box5: on("#e8ecf1", "#5c2036"), Box6: on("#e8ecf1", "#5f5f2e"),
-	Same: on("#9ca7b6", "#232c38"),
+	Same: on("#9ca7b6", "#232c38"), Down: ink("#7d8794"),
 }
 
 var lightLooks = [stylesEnd]lipgloss.Style{
@@ -30,11 +30,11 @@ var lightLooks = [stylesEnd]lipgloss.Style{
 	Term1: ink("#1f6f99"), Term2: ink("#8f6200"), Term3: ink("#7b3fa0"), Term4: ink("#197a47"), Term5: ink("#a81e55"), Term6: ink("#5c5c2e"),
 	Box1: on("#1a1f26", "#aed6ec"), Box2: on("#1a1f26", "#fde0a0"), Box3: on("#1a1f26", "#cdb4e4"),
 	Box4: on("#1a1f26", "#d3f0d2"), Box5: on("#1a1f26", "#f2a9ba"), Box6: on("#1a1f26", "#f0efcf"),
-	Same: on("#525c69", "#eceff3"),
+	Same: on("#525c69", "#eceff3"), Down: ink("#7d8794"),
 }
 
 var plainLooks = [stylesEnd]lipgloss.Style{
-	Line: plain.Faint(true), Pale: plain.Faint(true), Past: plain.Reverse(true), Found: plain.Underline(true),
+	Line: plain.Faint(true), Pale: plain.Faint(true), Down: plain.Faint(true), Past: plain.Reverse(true), Found: plain.Underline(true),
 }
 
 var plain = lipgloss.NewStyle()

@@ -25,6 +25,11 @@ const (
 	Back    = '◀' // the head of a message to the left
 	Edge    = '│' // the moment on the screen, in the rows below it
 
+	// Election timers.
+	TimerBar = '▉' // the time until it fires
+	Perhaps  = '░' // the node campaigns somewhere in here
+	Contact  = '♥' // the age of the last contact
+
 	Led   = '━' // somebody led; also the line of committed entries
 	Fork  = '┬' // this branch began here
 	Child = '└' // a branch that began in the one above it
@@ -46,12 +51,16 @@ const (
 // Levels are the heights of a cell in a chart, in eighths. CPUBar is not among them, because in ASCII it does not look low.
 var Levels = [...]rune{'▁', '▁', '▃', '▄', '▅', '▆', '▇', '█'}
 
+// TimerEnds are the last cell of a TimerBar, from one to seven eighths.
+var TimerEnds = [...]rune{'▏', '▎', '▍', '▌', '▋', '▊', TimerBar}
+
 // ASCII has the signs for terminals and fonts that only know ASCII.
 var ASCII = map[rune]byte{
 	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Now: 'O', Cursor: '>', Changed: '^',
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
 	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Child: '`',
+	TimerBar: '#', Perhaps: '?', Contact: '+', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
 	'▃': '-', '▄': '=', '▅': '=', '▇': '#',
 	'…': '~', '→': '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',
 }

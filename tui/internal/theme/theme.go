@@ -19,8 +19,8 @@ const (
 	Net                       // messages
 	Bad                       // the signs for failures, never whole sentences
 	Good                      // the sign for success
-	Chart                     // the columns of a chart over time
-	Spike                     // those that are much higher than usual
+	Chart                     // the columns of a chart over time; a timer
+	Spike                     // those that are much higher than usual; a timer that ends in an election
 	Past                      // the chip that says that you are looking at the past
 	Found                     // a hit of a search
 	Keyword                   // of Go, in the source
@@ -38,6 +38,7 @@ const (
 	Box5
 	Box6
 	Same // entries that are the same on all nodes, as one cell
+	Down // a node that is down, and its log
 	stylesEnd
 
 	// Strong is for the headline, the current instant, names of nodes, and keys.

@@ -24,7 +24,11 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, index uint64, s
 		signs.Committed = true
 		c.Rune(lay.x(at+1)-1, y, theme.Strong, theme.Committed)
 	}
-	n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
+	x := n.drawDoing(c, lay.doing, y, lay.doingW, lay.role == 0)
+	p.axis.draw(c, x, y, lay.doing+lay.doingW, n)
+	if entries.IsDown(n.State) && !here {
+		c.Repaint(lay.term, y, lay.same-lay.term, theme.Down)
+	}
 	if !here {
 		return
 	}
@@ -45,6 +49,8 @@ func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
 	c.Text(1, y, name, n.Short)
 	if n.State.Role == catalog.Leader {
 		c.Rune(lay.star, y, theme.Strong, theme.Leader)
+	} else if entries.IsDown(n.State) {
+		c.Rune(lay.star, y, theme.Bad, theme.Failed)
 	}
 	if lay.role > 0 {
 		style := theme.Soft
@@ -86,12 +92,16 @@ func (p *Pane) drawHeader(c grid.Canvas, signs *entries.Signs) {
 		c.Rune(lay.x(lay.last+1), 0, theme.Soft, grid.Ellipsis)
 	}
 	x, end := lay.doing, lay.doing+lay.doingW
+	timers := p.axis.drawn && !signs.Conflict && !signs.Removed // these need the room more
 	for _, l := range [...]struct {
 		is    bool
 		style grid.Style
 		sign  rune
 		text  string
 	}{
+		{timers, theme.Chart, theme.TimerBar, "timer"},
+		{timers && p.axis.ranges, theme.Spike, theme.Perhaps, "may campaign"},
+		{timers && p.axis.contacts, theme.Soft, theme.Contact, "last contact"},
 		{signs.Committed, theme.Strong, theme.Committed, "committed"},
 		{signs.Conflict, theme.Bad, theme.Conflict, "conflict"},
 		{signs.Removed, theme.Bad, theme.Removed, "removed"},

@@ -25,7 +25,8 @@ const (
 	widthRoles = 100 // there is room for roles
 	widthLong  = 160 // and for long contents
 	doingWMin  = 27
-	cellsStep  = 2 // the number of cells grows in steps, so that the text after them rarely moves
+	timersW    = 44 // in its place, if all followers show their timers
+	cellsStep  = 2  // the number of cells grows in steps, so that the text after them rarely moves
 
 	contentsMax  = 12 // for entries whose contents need it, like those of a client
 	contentsFrom = 8  // how many of the newest entries decide that
@@ -51,7 +52,7 @@ func (p *Pane) arrangeRoles(w int) layout {
 }
 
 // arrange computes the layout, and loads the entries that have a cell.
-func (p *Pane) arrange(w int, at cursor) {
+func (p *Pane) arrange(w int, at cursor, heartbeats bool) {
 	l, lay := &p.logs, p.arrangeRoles(w)
 	contents := len("config")
 	if w >= widthRoles {
@@ -63,6 +64,9 @@ func (p *Pane) arrange(w int, at cursor) {
 	contents = l.ContentsW(l.Last, contentsFrom, contents, contentsMax)
 	lay.cellW = max(l.CellW(contents), entries.Digits(l.Last)+2)
 	room := w - lay.cells - min(doingWMin, w/3)
+	if heartbeats {
+		room = w - lay.cells - min(timersW, w*3/5)
+	}
 	p.window(&lay, room, at.index)
 	lay.doing += 2
 	lay.doingW = w - lay.doing

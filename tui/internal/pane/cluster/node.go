@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/explain/compare"
 	"raftscope/internal/explain/narrate"
+	"raftscope/sm"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -16,6 +17,10 @@ type node struct {
 	*compare.Node
 	doing string // empty: nothing
 	held  bool   // the user holds or delays what it is doing
+
+	tally   tally
+	timer   pane.Timer // zero: none
+	silence sm.Time    // since its last contact; negative: unknown
 }
 
 // read reads the nodes.
@@ -29,6 +34,7 @@ func (p *Pane) read(s *pane.Scene) {
 		} else if n.State.Unseen {
 			n.doing = narrate.Doing(s.View, n.Name).Text
 		}
+		n.readTimer(s)
 		p.nodes = append(p.nodes, n)
 	}
 }
@@ -36,6 +42,7 @@ func (p *Pane) read(s *pane.Scene) {
 // read reads what a node is doing, without what Fault says.
 func (n *node) read(s *pane.Scene) {
 	v := s.View
+	n.tally = tallyOf(s, n.Name)
 	is := narrate.Doing(v, n.Name)
 	m := v.Of(is.Machine)
 	if !m.Known() && v.CutOff(n.Name) {
@@ -83,8 +90,9 @@ func (p *Pane) choose(rows int, at string) {
 	slices.Sort(p.shown)
 }
 
-// drawDoing draws what the user did to a node and what it is doing. Only the first text may be cut.
-func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) {
+// drawDoing draws what the user did to a node and what it is doing. Only the first text may be cut. It returns the
+// column for what follows.
+func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) int {
 	first, end := x, x+w
 	draw := func(sign rune, style grid.Style, text string, is grid.Style) {
 		need := grid.Width(text)
@@ -107,9 +115,15 @@ func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) {
 	if r := n.Truncated; r.First > 0 {
 		draw(theme.Removed, theme.Bad, "removed "+r.Text(), theme.Ink)
 	}
+	if after := n.tally.draw(c, x, y, end, n.Name); after > x {
+		if x = after; n.doing == narrate.Campaigning {
+			return x
+		}
+	}
 	if n.held {
 		draw(theme.Fault, theme.Ink, n.doing, theme.Strong)
 	} else {
 		draw(0, 0, n.doing, theme.Soft)
 	}
+	return x
 }

@@ -16,6 +16,7 @@ type Pane struct {
 	nodes []node
 	shown []int // nodes with a row
 	lay   layout
+	axis  timerAxis
 }
 
 // New returns the pane. The cursor is on the first node.
@@ -35,7 +36,8 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.read(s)
 	at := p.at(s)
 	p.choose(h-1, at.node)
-	p.arrange(w, at)
+	p.arrange(w, at, s.Heartbeats)
+	p.axis = newTimerAxis(s, p.nodes, p.lay.doingW)
 	var signs entries.Signs
 	for y, i := range p.shown {
 		p.drawRow(c, y+1, &p.nodes[i], focused && p.nodes[i].Name == at.node, at.index, &signs)

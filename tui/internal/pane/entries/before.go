@@ -13,15 +13,18 @@ func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *compare.Node, to uint64
 	if text == "" {
 		return
 	}
-	if len(text) > w-1 {
+	if grid.Width(text) > w-1 {
 		text = short
 	}
-	if len(text) > w-1 && n.Last() < to { // a number that is cut would be wrong
+	if grid.Width(text) > w-1 && n.Last() < to { // a number that is cut would be wrong
 		text = "less"
 	}
 	style := theme.Soft
 	if n.Committed >= min(n.Last(), to) {
 		style = theme.Same
+	}
+	if IsDown(n.State) {
+		style = theme.Down
 	}
 	c.Fill(x, y, w-1, style, ' ')
 	drawWord(c, x, y, w-1, style, text)
@@ -29,7 +32,7 @@ func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *compare.Node, to uint64
 
 // drawWord draws a word in a cell of w columns, with a blank before it if there is room.
 func drawWord(c grid.Canvas, x, y, w int, s grid.Style, word string) {
-	if len(word) < w {
+	if grid.Width(word) < w {
 		x, w = x+1, w-1
 	}
 	c.Cut(x, y, w, s, word)

@@ -69,13 +69,17 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 	if index <= n.Committed && !picked {
 		style = theme.Box(term)
 	}
+	bold := grid.Strong
+	if IsDown(n.State) && !picked {
+		style, bold = theme.Down, 0
+	}
 	style = look(style, picked)
 	c.Fill(0, 0, end, style, ' ')
 	if at := c.Rune(0, 0, style, sign); sign == theme.Removed {
 		c.Mark(at-1, 0, 1, look(theme.Bad, picked))
 	}
 	if at := c.Rune(1+l.TermW-Digits(term), 0, style, 't'); term > 0 {
-		Number(c, at, 0, style|grid.Strong, term)
+		Number(c, at, 0, style|bold, term)
 	} else {
 		c.Text(at, 0, style, replay.TermText(term))
 	}
@@ -88,6 +92,11 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *compare.Node, index uint64, p
 		signs.Conflict = true
 		c.Rune(at, 0, look(theme.Bad, picked), theme.Conflict)
 	}
+}
+
+// IsDown reports whether a node has crashed or was shut down.
+func IsDown(n replay.NodeState) bool {
+	return !n.Unseen && (n.Role == catalog.Crashed || n.Role == catalog.Stopped)
 }
 
 // look adds the marks of the selected cell. Without colors, selected text is only bold, and so is every term.

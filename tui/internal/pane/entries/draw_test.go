@@ -114,7 +114,7 @@ func TestNoRoom(t *testing.T) {
 
 // Both views say that the number in a cell is a term.
 func TestTermIsExplained(t *testing.T) {
-	s := sceneAt(t, run(t, "truncation"), "entry n3:2/6 stored")
+	s := sceneAt(t, run(t, "truncation"), "entry n3:2/3 committed")
 	for w, legend := range map[int]string{80: "t = term", 120: "t2 x="} {
 		if got := drawn(s, w, 20); !strings.Contains(got, legend) || !strings.Contains(got, "in an entry means term") {
 			t.Errorf("%d columns do not explain the term:\n%s", w, got)

@@ -14,6 +14,8 @@ const (
 	pitchMax  = 42
 	wordsMin  = 18 // for the words next to the last lane
 	lanesMax  = 20
+
+	pitchNarrow = 14 // with shorter words, if all nodes then fit
 )
 
 // lane is the column of a node.
@@ -25,9 +27,12 @@ type lane struct {
 // lanes returns the nodes that fit into w columns, in the cluster's order. If not all fit, it takes those that the
 // user cares about, and fills up with the others from the one that the user has scrolled to. Nodes that get no messages
 // come last.
-func lanes(s *pane.Scene, w, scrolled int) (fit []lane) {
+func lanes(s *pane.Scene, w, scrolled int) []lane {
 	names := s.View.Roster()
 	room := max(1, min(len(names), lanesMax, 1+(w-timeWidth-wordsMin)/pitchMin))
+	if narrow := (w - timeWidth + 1) / max(1, len(names)); room < len(names) && len(names) <= lanesMax && narrow >= pitchNarrow {
+		return spread(names, narrow)
+	}
 	show := names
 	if room < len(names) {
 		show = wanted(s, names)
@@ -46,7 +51,11 @@ func lanes(s *pane.Scene, w, scrolled int) (fit []lane) {
 	if len(show) > 1 {
 		pitch = min(pitch, (w-timeWidth-wordsMin)/(len(show)-1))
 	}
-	for i, name := range show {
+	return spread(show, pitch)
+}
+
+func spread(nodes []string, pitch int) (fit []lane) {
+	for i, name := range nodes {
 		fit = append(fit, lane{name, timeWidth + i*pitch})
 	}
 	return fit

@@ -117,6 +117,9 @@ func (p *Pane) layout(s *pane.Scene) *picture {
 	for i := range seq.Notes {
 		seq.Notes[i].Text = grid.Clean(s.Alias.In(seq.Notes[i].Text))
 	}
+	if len(fit) > 1 && fit[1].x-fit[0].x < pitchMin {
+		abbreviate(seq)
+	}
 	p.picture = newPicture(seq, fit, s.View.Now())
 	p.from = is
 	return p.picture
