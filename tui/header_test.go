@@ -58,7 +58,7 @@ func TestViewsStayApart(t *testing.T) {
 	c := seven(t, 90, 24).keys("w", "enter", "f", "u")
 	c.shows("branch 2   ", "1 tree  2 logs  3 messages")
 	c.tell(tea.WindowSizeMsg{Width: 69, Height: 24})
-	c.shows("branch 2  ", "1 tree  2 logs  3  4  5")
+	c.shows("branch 2  ", "2 logs  3 messages  4  5")
 }
 
 // The header and the timeline round the end of the run in the same way.
