@@ -47,6 +47,7 @@ func TestElectionsBeginWhereTheyWereDrawn(t *testing.T) {
 		"crash n1", "cut n1 | n2 n3 n4 n5", "crash n1 ; crash n2 ; crash n3", "stop n1", "freeze n1", "drop message n1>n2", "cut n2>n1 ; advance 3s ; crash n1",
 		"timeouts n2 x1.5 ; crash n1", "crash n1 ; crash n2 ; restart n2", "cut n1 | n2 ; advance 300ms ; heal ; advance 500ms ; crash n1",
 		"crash n2 ; advance 3s ; restart n2 ; advance 600ms ; crash n1",
+		"crash n1 ; crash n2 ; crash n3 ; advance 3s ; reload ElectionTimeout=1500ms", "crash n1 ; advance 100ms ; reload HeartbeatTimeout=500ms",
 	}
 	options := []string{"", "quiet=off", "HeartbeatTimeout=600ms ElectionTimeout=800ms net=1ms..30ms"}
 	for i := range len(faults) * len(options) {

@@ -66,6 +66,9 @@ func TimerOf(v replay.View, n replay.NodeState) Timer {
 	first := timeout(run.At(max(life.BornEvent()+1, run.AtTime(t.since-1).Events()))) // a longer timeout does not restart the timer
 	t.Campaigns = Bounds{t.since + min(first, t.Timeout), max(t.since, setupEnd(v, n.Name)) + 2*t.Timeout}
 	if t.Candidate {
+		if first != t.Timeout { // raft may have kept the old timer, or restarted it at the change
+			t.Campaigns.Hi = max(t.Campaigns.Hi+2*(first-t.Timeout), v.Now()+2*t.Timeout)
+		}
 		return t
 	}
 	if t.Contact = lastContact(v, n); t.Contact.Lo > 0 {

@@ -29,7 +29,7 @@ func (d *demo) testCockpit(t *testing.T, r run) {
 	// A write is on the disks of three processes.
 	write, copies := acrossThree(t, r)
 	c.do("goto end")
-	c.await(`n1 +shut down`, `n2 +shut down`, `n3 +shut down`)
+	c.await(`n1 ✗ shut down`, `n2 ✗ shut down`, `n3 ✗ shut down`)
 	c.do("view tree")
 	c.do("root " + write.name)
 	c.await(`client +ok`, write.name)
