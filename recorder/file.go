@@ -7,7 +7,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -54,6 +53,7 @@ type FileOptions struct {
 type File struct {
 	//lint:ignore U1000 package wire calls its method
 	runEnd
+	attached
 	opt FileOptions
 
 	mu      sync.Mutex
@@ -72,6 +72,9 @@ type File struct {
 
 // runEnd lets a File embed the end of its run without an exported field.
 type runEnd = wire.RunEnd
+
+// attached does the same for the frames that are not part of the run.
+type attached = wire.Attachments
 
 // output is the part of os.File that File uses.
 type output interface {
@@ -129,6 +132,7 @@ func newFile(file output, opt FileOptions) (*File, error) {
 	f := &File{opt: opt, file: file}
 	f.enc = NewPackingEncoder(frameWriter{f})
 	f.enc.plain = opt.Plain
+	wire.OnAttach(f, f.attach)
 	h := opt.Header
 	if h.Start.IsZero() {
 		h.Start = time.Now().UTC()
@@ -332,8 +336,8 @@ func (f *File) finish() error {
 	if err := f.enc.Flush(); err != nil {
 		return err
 	}
-	f.sum.Index, f.sum.Frames, f.sum.End = f.size, uint64(len(f.index)), wire.EndOf(f)
-	tail, err := f.footer()
+	f.sum.End = wire.EndOf(f)
+	tail, err := wire.Footer(f.start, f.index, f.sum)
 	if err != nil {
 		return err
 	}
@@ -354,24 +358,7 @@ func (f *File) sync() error {
 	return nil
 }
 
-// footer returns the index frames and the end frame.
-func (f *File) footer() ([]byte, error) {
-	var tail []byte
-	var packer wire.Packer
-	offset := f.start
-	for part := range slices.Chunk(f.index, wire.IndexEntriesMax) {
-		frame, err := wire.AppendIndex(nil, offset, part)
-		if err != nil {
-			return nil, err
-		}
-		for _, e := range part {
-			offset += int64(e.Length)
-		}
-		packed, err := packer.Pack(frame)
-		if err != nil {
-			return nil, err
-		}
-		tail = append(tail, packed...)
-	}
-	return wire.AppendEnd(tail, f.sum), nil
+// attach writes a frame that is not part of the run, after the events so far.
+func (f *File) attach(frame []byte) error {
+	return f.with(func() error { return cmp.Or(f.enc.Flush(), f.enc.writeFrame(frame, "notes")) })
 }

@@ -18,6 +18,9 @@ type Options struct {
 	Header  recorder.Header  // a zero Start means now
 	Payload recorder.Payload // which part of the users' data to keep
 	Force   bool             // replace an existing file
+
+	Investigation Investigation // may be zero
+	Original      *File         // the recording that the events come from, or nil. The copy has its digest
 }
 
 // Write saves all events up to a view as a closed recording, which only its owner can read. The
@@ -37,13 +40,13 @@ func write(ctx context.Context, path string, v replay.View, opt Options) error {
 		if err != nil {
 			return err
 		}
-		return errors.Join(fill(ctx, rec, v), rec.Close())
+		return errors.Join(fill(ctx, rec, v, opt.Investigation), End(rec, v, opt))
 	})
 }
 
 // Begin creates a new recording with the kinds of a run. A Writer adds the events. It ignores Options.Force.
 func Begin(path string, run *replay.Timeline, opt Options) (*recorder.File, error) {
-	rec, err := recorder.Create(path, recorder.FileOptions{Header: opt.Header, Payload: opt.Payload})
+	rec, err := recorder.Create(path, recorder.FileOptions{Header: opt.Header, Payload: opt.Payload, Copy: opt.Original != nil})
 	if err != nil {
 		return nil, err
 	}
@@ -51,16 +54,28 @@ func Begin(path string, run *replay.Timeline, opt Options) (*recorder.File, erro
 }
 
 // fill writes all events. If the recorder itself fails, only Close returns that error.
-func fill(ctx context.Context, rec *recorder.File, v replay.View) error {
+func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investigation) error {
 	w := NewWriter(rec)
 	for events := range v.Batches() {
 		if err := ctx.Err(); err != nil || w.Take(events) != nil {
 			return err
 		}
 	}
-	w.Take(v.Ending()) // the file keeps its error
-	wire.SetEnd(rec, v.Now())
-	return nil
+	if !work.Main().Recording { // its digest must not change
+		w.Take(v.Ending()) // the file keeps its error
+	}
+	if len(work.Branches) == 0 {
+		return nil
+	}
+	return work.Attach(rec)
+}
+
+// End closes a recording from Begin that has all events up to a view.
+func End(rec *recorder.File, v replay.View, opt Options) error {
+	if wire.SetEnd(rec, v.Now()); opt.Original != nil {
+		return rec.CloseAs(opt.Original.endingOf(v))
+	}
+	return rec.Close()
 }
 
 func kindsOf(t *replay.Timeline) []sm.KindSpec {

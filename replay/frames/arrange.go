@@ -38,8 +38,11 @@ func (f *File) lastEnd() int64 {
 
 // add adds a frame to the list. It ignores frames of unknown kinds.
 func (f *File) add(info frameInfo) {
-	if info.Kind == wire.FrameKinds {
+	switch info.Kind {
+	case wire.FrameKinds:
 		f.kinds = append(f.kinds, info)
+	case wire.FrameInvestigation, wire.FrameJournal:
+		wire.ListAttachment(f, info.offset)
 	}
 	if info.Kind != wire.FrameEvents {
 		return

@@ -30,6 +30,7 @@ type File struct {
 
 // contents is what a File knows about its frames.
 type contents struct {
+	attached
 	kinds    []frameInfo
 	events   []frameInfo  // by sequence number, without overlaps
 	walked   bool         // the list comes from the frames themselves, not from the index
@@ -97,6 +98,9 @@ func (f *File) Digest() (sm.Digest, bool) { return f.summary.Digest, f.complete 
 
 // runEnd lets a File embed the end of its run without an exported field. Read it with wire.EndOf.
 type runEnd = wire.RunEnd
+
+// attached does the same for the frames that are not part of the run.
+type attached = wire.Attachments
 
 // Size returns the size of the file in bytes, when it was opened or last followed.
 func (f *File) Size() int64 { return f.size }

@@ -47,6 +47,9 @@ const (
 	FrameIndex  FrameKind = 4
 	FrameEnd    FrameKind = 5
 	FrameCalls  FrameKind = 6 // in a server's recording, see package calls
+
+	FrameInvestigation FrameKind = 7 // notes, branches and breakpoints, see package save
+	FrameJournal       FrameKind = 8 // the commands of another branch
 )
 
 // Compression says how a payload is compressed.

@@ -3,6 +3,7 @@ package wire
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"raftscope/sm"
 )
@@ -167,4 +168,26 @@ func ParseEnd(payload []byte) (Summary, error) {
 func ParseTrailer(b []byte) (int, bool) {
 	n := binary.LittleEndian.Uint32(b)
 	return int(n), string(b[4:TrailerLen]) == endMagic && n >= FrameHeaderLen+endFieldsLen+TrailerLen && n <= EndMax
+}
+
+// Footer returns the index frames and the end frame of a recording whose first frame is at offset. It sets s.Index and s.Frames.
+func Footer(offset int64, index []IndexEntry, s Summary) ([]byte, error) {
+	var tail []byte
+	var packer Packer
+	for part := range slices.Chunk(index, IndexEntriesMax) {
+		frame, err := AppendIndex(nil, offset, part)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range part {
+			offset += int64(e.Length)
+		}
+		packed, err := packer.Pack(frame)
+		if err != nil {
+			return nil, err
+		}
+		tail = append(tail, packed...)
+	}
+	s.Index, s.Frames = offset, uint64(len(index))
+	return AppendEnd(tail, s), nil
 }

@@ -1,0 +1,154 @@
+package save
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftscope/internal/base/wire"
+	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/grammar/notes"
+	"raftscope/recorder"
+	"raftscope/replay"
+	"raftscope/sm"
+)
+
+const (
+	// BranchesMax is how many branches a cockpit can have. Each one keeps all its events in memory.
+	BranchesMax = 99
+
+	investigationVersion  = 1
+	investigationBytesMax = 4 << 20
+	journalBytesMax       = 256 << 20 // of all branches
+)
+
+// Investigation is what a user has in the cockpit: branches, notes, breakpoints, the view and the moment. A file has the events
+// of one branch, and a journal for each of the others. The zero value means that a file has only events.
+type Investigation struct {
+	Recorded int      `json:"recorded"` // the branch whose events the file has
+	Current  int      `json:"current"`  // the branch on the screen
+	View     int      `json:"view"`
+	Branches []Branch `json:"branches"` // by number
+}
+
+// Branch is one run of an investigation, and where the user is in it.
+type Branch struct {
+	Number    int          `json:"number"`
+	Parent    int          `json:"parent,omitempty"`
+	Fork      notes.Moment `json:"fork,omitzero"`
+	Undone    bool         `json:"undone,omitempty"`    // it began with an undo
+	Recording bool         `json:"recording,omitempty"` // it had no cluster, so its breakpoints are not among its commands
+	End       notes.Moment `json:"end"`
+
+	Cursor   *notes.Moment `json:"cursor,omitempty"` // nil: at the end
+	Subject  sm.ID         `json:"subject,omitempty"`
+	Selected sm.ID         `json:"selected,omitempty"`
+	Node     string        `json:"node,omitempty"` // the selected one
+
+	Notes   notes.List     `json:"notes,omitempty"`
+	Expects []notes.Note   `json:"expects,omitempty"` // their texts are conditions
+	Breaks  []breaks.State `json:"breaks,omitempty"`
+
+	Run     replay.View `json:"-"` // its newest moment; zero in a file that was just read
+	Journal []byte      `json:"-"` // its commands; nil for the recorded branch
+}
+
+// InvestigationOf returns the investigation of a single run.
+func InvestigationOf(run replay.View) Investigation {
+	return Investigation{Recorded: 1, Current: 1, Branches: []Branch{{Number: 1, End: notes.MomentOf(run), Run: run}}}
+}
+
+// Main returns the recorded branch, or the zero Branch.
+func (v Investigation) Main() Branch { return v.branch(v.Recorded) }
+
+func (v Investigation) branch(number int) Branch {
+	if i := slices.IndexFunc(v.Branches, func(b Branch) bool { return b.Number == number }); i >= 0 {
+		return v.Branches[i]
+	}
+	return Branch{}
+}
+
+// Only returns the investigation of one branch, which becomes the first one.
+func (v Investigation) Only(number int) Investigation {
+	b := v.branch(number)
+	b.Number, b.Parent, b.Fork, b.Undone, b.Journal = 1, 0, notes.Moment{}, false, nil
+	return Investigation{Recorded: 1, Current: 1, View: v.View, Branches: []Branch{b}}
+}
+
+// Redacted returns what a recording with a limited payload may store. Commands and conditions can contain keys and values.
+func (v Investigation) Redacted() Investigation {
+	v = v.Only(v.Recorded)
+	v.Branches[0].Breaks, v.Branches[0].Expects = nil, nil
+	return v
+}
+
+// Attach appends the investigation and its journals to a recording.
+func (v Investigation) Attach(rec *recorder.File) error {
+	total := 0
+	for _, b := range v.Branches {
+		if total += len(b.Journal); total > journalBytesMax {
+			return errLongJournals
+		}
+		for part := range slices.Chunk(b.Journal, wire.PayloadMax) {
+			frame, _ := wire.NewFrame(wire.FrameJournal, b.Number, part) // it fits
+			if err := wire.Attach(rec, frame); err != nil {
+				return err
+			}
+		}
+	}
+	frame, err := v.Frame()
+	if err != nil {
+		return err
+	}
+	return wire.Attach(rec, frame)
+}
+
+var errLongJournals = fmt.Errorf("the commands of the branches take more than %d MiB", journalBytesMax>>20)
+
+// Frame returns the frame with everything except the journals. It supersedes the earlier ones in a file.
+func (v Investigation) Frame() ([]byte, error) {
+	payload, _ := json.Marshal(v) // only numbers and strings
+	if len(payload) > investigationBytesMax {
+		return nil, errLargeInvestigation
+	}
+	return wire.NewFrame(wire.FrameInvestigation, investigationVersion, payload)
+}
+
+var errLargeInvestigation = fmt.Errorf("the notes and breakpoints of all branches take more than %d MiB", investigationBytesMax>>20)
+
+// parseInvestigation reads the payload of a frame. Its moments and machines can still be any numbers.
+func parseInvestigation(version uint32, payload []byte) (Investigation, error) {
+	var stored struct {
+		Investigation
+		Branches [BranchesMax]Branch `json:"branches"` // a slice could take a hundred times the size of its JSON
+	}
+	switch {
+	case version != investigationVersion:
+		return Investigation{}, errors.New("they need a newer raftscope")
+	case len(payload) > investigationBytesMax:
+		return Investigation{}, errLargeInvestigation
+	case json.Unmarshal(payload, &stored) != nil:
+		return Investigation{}, errDamagedAttachment
+	}
+	v, last := stored.Investigation, 0
+	for _, b := range stored.Branches {
+		if b.Number == 0 {
+			break
+		}
+		if b.Number <= last || b.Parent >= b.Number || len(b.Breaks) > breaks.Max {
+			return Investigation{}, errDamagedAttachment
+		}
+		var err error
+		if b.Notes, err = notes.Clean(b.Notes); err != nil {
+			return Investigation{}, err
+		}
+		v.Branches, last = append(v.Branches, b), b.Number
+	}
+	if v.Main().Number == 0 {
+		return Investigation{}, errDamagedAttachment
+	}
+	return v, nil
+}
+
+var errDamagedAttachment = errors.New("they are damaged")
