@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/narrate/headlines"
+	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -24,6 +25,7 @@ type Source struct {
 	Versions map[string]string // of the programs and libraries in the run
 	Copies   []string          // the raft.db files that the nodes started with: "n1 with alpha.db"
 	Commands []string          // the lines of a scenario that gives the same run, as package grammar prints them; nil if there is none
+	Notes    notes.List
 }
 
 // Page returns a page about a machine: what became of it and why, what kind of run it is from, where the time went,
@@ -49,8 +51,23 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	for _, rule := range latency.Legend(v, b.String()) {
 		paragraph(&b, prose(human.Capital(rule)))
 	}
+	listNotes(&b, v, src.Notes)
 	again(&b, m, src)
 	return b.String()
+}
+
+// listNotes writes the user's notes. It escapes them word by word, because prose would cut a long one.
+func listNotes(b *strings.Builder, v replay.View, all notes.List) {
+	if len(all) > 0 {
+		b.WriteString("\n**Notes:**\n\n")
+	}
+	for _, n := range all {
+		b.WriteString("- " + n.Clock(v.Timeline()) + ":")
+		for word := range strings.FieldsSeq(n.Text) {
+			b.WriteString(" " + prose(word))
+		}
+		b.WriteString("\n")
+	}
 }
 
 func paragraph(b *strings.Builder, text string) {

@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/incidents"
+	"raftscope/internal/grammar/notes"
 	"raftscope/recorder"
 	"raftscope/replay"
 )
@@ -21,6 +22,7 @@ type Source struct {
 	Header   recorder.Header
 	Copies   []string // the raft.db files that the nodes started with: "n1 with alpha.db"
 	Warnings []string // what is missing from the recording
+	Notes    notes.List
 }
 
 // Page is a run as it is shown.
@@ -40,6 +42,7 @@ type content struct {
 	Versions    []pair
 	Overview    *lanes
 	Findings    []finding
+	Notes       []pair // by time
 	First       *first
 	Story       story
 	Messages    picture
@@ -81,6 +84,9 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 	}
 	c := &p.content
 	b.describe(c, n, src)
+	for _, note := range src.Notes {
+		c.Notes = append(c.Notes, pair{b.moment(note.At), note.Text})
+	}
 	c.Findings = b.findings(n)
 	c.Headline, c.First, c.Story = b.headline(n, c.Findings), b.first(n), b.story(n)
 	c.Overview = b.overview(c.Story.Lines, n.Of(incidents.SlowWrites))

@@ -7,12 +7,13 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/notes"
 )
 
-// Line returns the line for a journal. It runs the journal, because a run does not say which commands
+// Line returns the line for a journal, with the notes up to its moment. It runs the journal, because a run does not say which commands
 // were interrupted. It fails like engine.Resume. It also fails if the commands read files, or if the run
 // is too long for a line.
-func Line(ctx context.Context, j *engine.Journal, opt engine.SessionOptions) (string, error) {
+func Line(ctx context.Context, j *engine.Journal, opt engine.SessionOptions, noted ...notes.Note) (string, error) {
 	past := j.Past()
 	if files := j.Files(); len(files) > 0 {
 		return "", fmt.Errorf("the run reads the file %s, which does not fit into a line. Send the recording instead", human.Clip(files[0], 200))
@@ -24,7 +25,7 @@ func Line(ctx context.Context, j *engine.Journal, opt engine.SessionOptions) (st
 	if err != nil {
 		return "", err
 	}
-	s := &Story{Cluster: j.Cluster}
+	s := &Story{Cluster: j.Cluster, Notes: notes.List(noted).Until(notes.MomentOf(past))}
 	for i, line := range j.Lines {
 		var at cut
 		if errors.Is(results[i], engine.ErrInterrupted) {

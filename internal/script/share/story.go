@@ -1,6 +1,7 @@
 package share
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
@@ -10,12 +11,14 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/notes"
 	"raftscope/sm"
 )
 
 // Story is what a line contains: the way to a moment of a run.
 type Story struct {
 	Cluster grammar.Cluster
+	Notes   notes.List
 
 	commands []command
 	events   int    // at that moment
@@ -54,6 +57,10 @@ func (s *Story) add(cmd grammar.Command, at cut) {
 func (s *Story) text() string {
 	var b strings.Builder
 	b.WriteString(s.Cluster.String())
+	if len(s.Notes) > 0 {
+		list, _ := json.Marshal(s.Notes) // only numbers and strings
+		b.WriteString(notesComment + string(list))
+	}
 	for _, c := range s.commands {
 		b.WriteByte('\n')
 		if c.times > 1 {
@@ -72,6 +79,9 @@ func (s *Story) text() string {
 	}
 	return b.String()
 }
+
+// notesComment follows the cluster, and precedes the notes as JSON. Earlier releases skip it.
+const notesComment = " # notes "
 
 // These comments follow commands that had another meaning in earlier releases, whose lines do not say so.
 const (
@@ -112,6 +122,14 @@ func Parse(word string) (*Story, error) {
 		return nil, fmt.Errorf("the shared line begins with the command %q, expected a cluster that this version knows", human.Clip(first, 60))
 	}
 	s := &Story{Cluster: cluster, events: int(p.events), digest: p.digest}
+	if _, list, ok := strings.Cut(first, notesComment); ok {
+		if json.Unmarshal([]byte(list), &s.Notes) != nil {
+			return nil, errDamaged
+		}
+		if s.Notes, err = notes.Clean(s.Notes); err != nil {
+			return nil, err
+		}
+	}
 	parser := grammar.Parser{Nodes: cluster.NodeNames(), Kinds: grammar.Kinds(), Recorded: true}
 	all, written := 0, int64(0)
 	for line := range strings.Lines(rest) {
