@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/explain/diff"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/grammar/recorded"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -33,6 +34,7 @@ type branch struct {
 	unseen   stretch // the events whose commands ran elsewhere, so that refusals may lack some
 	marks    []Mark  // what the user expects
 	newMarks int     // how many of the last ones are in no file
+	notes    notes.List
 	walks    []*walk.Walk
 	local    breakpoints
 	clients  clients
@@ -62,7 +64,10 @@ func (p *perMoment[T]) of(v replay.View, work func(replay.View) T) T {
 }
 
 // end returns its newest moment.
-func (b *branch) end() replay.View { return b.run.View().Later(b.last.At) }
+func (b *branch) end() replay.View {
+	v := b.run.View()
+	return v.Later(max(v.Now(), b.last.At))
+}
 
 // empty reports whether a branch is only a moment of its parent, so that nothing is lost without it.
 func (b *branch) empty() bool { return b.parent != nil && b.run.Events() == b.shared }
@@ -76,6 +81,7 @@ func (b *branch) sprout(number int, run *replay.Timeline, c Controller) *branch 
 	}
 	next.unseen = stretch{min(b.unseen.from, n), min(b.unseen.to, n)}
 	next.began = next.end().Now()
+	next.notes = b.notes.Until(notes.MomentOf(next.end()))
 	next.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })
 	next.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > next.began })
 	if w := b.scenario(); w != nil {

@@ -204,13 +204,12 @@ func TestDropBranches(t *testing.T) {
 func TestQuitWithThreeBranches(t *testing.T) {
 	t.Chdir(t.TempDir())
 	c := threeBranches(t, 80, 24)
-	c.command("save run-7-3.rsc")
-	c.keys("q").shows("2 branches are not saved", "run-7-1.rsc, run-7-1-2.rsc")
+	c.keys("q").shows("3 branches are not saved", "save it as run-7.rsc")
 	files, _ := filepath.Glob("*")
 	if c.keys("s"); c.quit {
 		files, _ = filepath.Glob("*")
 	}
-	if want := []string{"run-7-1-2.rsc", "run-7-1-3.rsc", "run-7-1.rsc", "run-7-3.rsc"}; !slices.Equal(files, want) {
+	if want := []string{"run-7.rsc"}; !slices.Equal(files, want) {
 		t.Errorf("the files are %q, expected %q", files, want)
 	}
 }

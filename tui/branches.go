@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/diff"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/replay"
 	"raftscope/tui/internal/command"
@@ -20,10 +21,9 @@ type branches struct {
 	brancher Brancher  // nil: the user cannot act in the past
 	saves    bool      // a run can be saved
 	forked   *branch   // the one that was started for the running command, or nil
-}
 
-// branchesMax is how many there can be. Each one keeps all its events in memory.
-const branchesMax = 99
+	savedNotes notes.List // as the last file has them
+}
 
 var errNoBranches = errors.New("this run cannot continue from an earlier moment")
 
@@ -110,7 +110,7 @@ func (bs *branches) canFork(here *branch, at replay.View) error {
 		return errWallPast
 	case bs.brancher == nil:
 		return errNoBranches
-	case len(bs.all) >= branchesMax && !here.empty():
+	case len(bs.all) >= save.BranchesMax && !here.empty():
 		return fmt.Errorf("there are %d branches already. Press | to drop one", len(bs.all))
 	}
 	return bs.brancher.Check(at)
@@ -182,7 +182,7 @@ func (bs *branches) rows(here *branch, name string, running bool) (rows []dialog
 		for _, b := range bs.children(below) {
 			rows = append(rows, dialog.Branch{
 				Number: b.number, Depth: depth, Began: human.Rounded(b.began, 3), With: b.beganWith(name), Writes: b.writes.of(b.end(), diff.Writes),
-				Until: human.Rounded(b.end().Now(), 3), Here: b == here, Unsaved: slices.Contains(unsaved, b) || b.newMarks > 0,
+				Until: human.Rounded(b.end().Now(), 3), Here: b == here, Unsaved: slices.Contains(unsaved, b) || b.newMarks > 0 || len(b.notes.Without(bs.savedNotes...)) > 0,
 			})
 			add(b, depth+1)
 		}
@@ -202,6 +202,16 @@ func (bs *branches) unsaved(here *branch, running bool) []*branch {
 		}
 		return b.run.Events() > b.savedAt && !b.empty() || b == here && running
 	})
+}
+
+// notesUnsaved reports whether the user has changed notes that no file will have.
+func (bs *branches) notesUnsaved() bool {
+	all, recorded := bs.allNotes(), bs.those(func(b *branch) bool { return b.last.recorded() })
+	added := all.Without(bs.savedNotes...)
+	for _, b := range recorded { // its recording gets them when it is closed
+		added = added.Without(b.notes...)
+	}
+	return bs.saves && (len(added) > 0 || len(recorded) == 0 && len(all) != len(bs.savedNotes))
 }
 
 // withUnusedName changes the file of a command so that it replaces none.

@@ -28,6 +28,14 @@ func (m moment) view(t *replay.Timeline) replay.View {
 	return t.At(m.events).Later(m.later)
 }
 
+// momentAt returns the moment of a view in the past.
+func momentAt(v replay.View) moment {
+	if v.Now() > v.Timeline().At(v.Events()).Now() {
+		return moment{events: v.Events(), later: v.Now()}
+	}
+	return moment{events: v.Events()}
+}
+
 // cursor is where the user is in a run. Its methods work out trips from there, and change nothing.
 type cursor struct {
 	run    *replay.Timeline

@@ -3,6 +3,7 @@ package tui
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -66,6 +67,11 @@ func (m *Model) quit() tea.Cmd {
 		unsaved = slices.DeleteFunc(unsaved, (*branch).onlyWatched)
 	}
 	switch {
+	case len(unsaved) == 0 && m.branches.notesUnsaved():
+		unsaved, about = m.branches.all, "Your notes are not saved."
+		if m.controller == nil {
+			name = "notes.rsc"
+		}
 	case len(unsaved) == 0:
 		unsaved = m.branches.those(func(b *branch) bool { return b.newMarks > 0 && m.src.Story != nil })
 		name, about = "story"+storyEnd, "Only a scenario keeps what you have marked."
@@ -78,7 +84,13 @@ func (m *Model) quit() tea.Cmd {
 	}
 	if m.quits = len(unsaved) == 0; !m.quits {
 		m.pace.on = false
-		d := dialog.NewQuit(m.branches.withUnusedName(command.Save{File: name, All: len(unsaved) > 1 || unsaved[0] != m.branch}), about)
+		story := strings.HasSuffix(name, storyEnd)
+		oneBranchEach := story || m.src.Redacted || m.walk().IsLesson() // homework is checked by the events of a file
+		c := m.branches.withUnusedName(command.Save{File: name, All: oneBranchEach && (len(unsaved) > 1 || unsaved[0] != m.branch)})
+		if !story && m.src.File != "" && m.controller == nil && len(m.branches.all) == 1 {
+			c.File = m.src.File
+		}
+		d := dialog.NewQuit(c, about)
 		if m.src.FromFiles {
 			d = d.Returning()
 		}
@@ -134,7 +146,7 @@ func (m *Model) completion() complete.Scope {
 // clusterVerbs returns the commands that need a live cluster.
 func clusterVerbs() (out []string) {
 	for _, v := range grammar.Verbs() {
-		if class := grammar.ClassOf(v.Name); !class.Passive() || class == grammar.NoteClass { // a note is an event
+		if !grammar.ClassOf(v.Name).Passive() {
 			out = append(out, v.Name)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/save"
 	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
 )
@@ -25,7 +26,7 @@ func TestQuitAtOnce(t *testing.T) {
 func TestQuitWhileSaving(t *testing.T) {
 	for keys, quits := range map[string]bool{"q": true, "s q": false} {
 		s, goOn := startSession(t, "cluster seed=7", "run until leader"), make(chan bool)
-		c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, replay.View, string, bool) error {
+		c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, save.Investigation, string, bool) error {
 			<-goOn
 			return nil
 		}}, Options{}, 80, 24)
@@ -45,7 +46,7 @@ func TestQuitWhileSaving(t *testing.T) {
 // If saving fails, the cockpit stays open, and the run counts as unsaved.
 func TestSaveFails(t *testing.T) {
 	s := startSession(t, "cluster seed=7", "run until leader")
-	c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, replay.View, string, bool) error {
+	c := newCockpit(t, Source{Timeline: s.Timeline(), Controller: session{s}, Save: func(context.Context, save.Investigation, string, bool) error {
 		return errors.New("save run-7.rsc: no space left on device")
 	}}, Options{}, 80, 24)
 	c.keys("s", "q", "s").shows("no space left")
@@ -61,7 +62,7 @@ func TestRecordingStopped(t *testing.T) {
 		r := stateOnly{Report{Recording: "run.rsc", Unrecorded: test.why}}
 		c := newCockpit(t, Source{
 			Timeline: s.Timeline(), Controller: r,
-			Save: func(context.Context, replay.View, string, bool) error { return nil },
+			Save: func(context.Context, save.Investigation, string, bool) error { return nil },
 		}, Options{}, 120, 36)
 		c.m.savedAt = 0
 		c.shows(test.shows)

@@ -60,6 +60,13 @@ const (
 	verbSuspend     keys.Verb = "suspend"
 )
 
+// Verbs for notes.
+const (
+	verbNote         keys.Verb = "note"
+	verbNextNote     keys.Verb = "next note"
+	verbPreviousNote keys.Verb = "previous note"
+)
+
 // timeKeys run the cluster, or move through the past.
 var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbStep, Keys: []string{"s"}, Short: "step", Help: "step to the next change. In the past, only the view moves"},
@@ -76,6 +83,9 @@ var timeKeys = keys.Map{Name: "time", Bindings: []keys.Binding{
 	{Verb: verbNotableBack, Keys: []string{"E"}, Help: "go to the previous event that matters"},
 	{Verb: verbChanged, Keys: []string{"<"}, Short: "last change", Help: "go back to the last change of what is selected"},
 	{Verb: verbGoTo, Keys: []string{"t"}, Help: "go to a time (1.5s, on real servers 16:39:53) or an event (412)"},
+	{Verb: verbNote, Keys: []string{"M"}, Help: "put a note on this moment. :notes lists, edits and deletes them"},
+	{Verb: verbNextNote, Keys: []string{")"}, Help: "go to the next note"},
+	{Verb: verbPreviousNote, Keys: []string{"("}, Help: "go to the previous note"},
 	{Verb: verbHome, Keys: []string{"home"}, Help: "go to the beginning of the run"},
 	{Verb: verbEnd, Keys: []string{"end"}, Short: "present", Help: "return to the present, or go to the end of the recording"},
 }}

@@ -22,7 +22,7 @@ func (m *Model) line(text string) tea.Cmd {
 	if m.message.fail(err) {
 		return nil
 	}
-	return m.carryOut(m.followWatch(all), m.atNow(), nil)
+	return m.carryOut(m.followWatch(command.WithBookmarks(all)), m.atNow(), nil)
 }
 
 // carryOut runs commands in order and, if all succeed, calls then, which may be nil. If now is set,
@@ -159,6 +159,8 @@ func (m *Model) slow(c command.Command, then func() tea.Cmd) (cmd tea.Cmd, handl
 		return m.quit(), true
 	case command.Save:
 		return m.save(c, then), true
+	case command.Notes:
+		return notebook{m}.command(c, then), true
 	case command.Share:
 		return m.share(c, then), true
 	case command.Debug:
@@ -229,6 +231,8 @@ func (m *Model) ask(c grammar.Command, v replay.View) (handled, ok bool) {
 	case grammar.Cluster:
 		m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead()))
 		return true, false
+	case command.Bookmark:
+		return true, notebook{m}.add(c.Text, v)
 	case grammar.Expect:
 		holds, saw := history.Expect(v, c.Cond)
 		if !holds {

@@ -44,6 +44,8 @@ func (m *Model) onLoaded(msg loadedMsg) tea.Cmd {
 		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}
 	m.scene.Touch()
+	investigation{m}.restoreRest()
+	investigation{m}.keep() // before the keys change it
 	if !m.queue.opening {
 		return nil
 	}
@@ -72,7 +74,7 @@ func (m *Model) findOpening() {
 		if t.pick != 0 {
 			m.pick(t.pick)
 		}
-		if !m.message.bad {
+		if !m.message.bad && m.src.Notice == "" {
 			m.message.say(t.say)
 		}
 	case m.loading.Done: // the most important finding can be the last one

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
@@ -224,7 +224,7 @@ func TestNoDeadDialogKey(t *testing.T) {
 				if !slices.ContainsFunc(openings[name], func(press []string) bool {
 					src := c.m.src
 					if src.Save != nil {
-						src.Save = func(context.Context, replay.View, string, bool) error { return nil }
+						src.Save = func(context.Context, save.Investigation, string, bool) error { return nil }
 					}
 					at := newCockpit(t, src, Options{Theme: "dark"}, 100, 20)
 					at.m.entered.Add("run until idle")
@@ -262,7 +262,7 @@ var lines = []string{
 	"snapshot n1", "restore from=n1", "cut n1 | n2 n3", "heal", "crash n1", "restart n1", "stop n1", "restart n1", "freeze n1", "thaw n1",
 	"crash n2", "address n2 n2", "recover n2", "forge n2 empty", "start n2", "timeouts n2 x2", "reload TrailingLogs=5", "disk n2 full", "disk n2 heal", "crash n2", "disk-queue n2 append 1", "crash n2", "start n2",
 	"hold append n1", "clear 1", "release append@last", "drop append-rpc n1>n2", "delay disk n1 by=1ms", "fail append n1 with=EIO", "reorder append-rpc n1>n2",
-	"duplicate append-rpc n1>n2", "corrupt fsm n1 count=1", "clear all", "truncate plan", "expect leader n1", "note hello", "print nodes",
+	"duplicate append-rpc n1>n2", "corrupt fsm n1 count=1", "clear all", "truncate plan", "expect leader n1", "note hello", "notes", "notes 1", "print nodes",
 }
 
 // In every mode, each command either works or fails with a useful error.

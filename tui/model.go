@@ -52,6 +52,7 @@ type Model struct {
 	placed   moment // the moment of a recording that the cockpit chose, and not the user
 
 	overshoot bool // the user has only pressed space since the last page of a plan
+	restoring bool // a part of src.Saved waits for the events of the recording
 }
 
 // New returns the cockpit for a source. When ctx ends, its background work stops.
@@ -97,6 +98,10 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	}
 	m.look()
 	m.display.enter(regionSubject)
+	if m.live() {
+		m.local.sync(m.last.Breaks, m.scene.View)
+		m.showBreaks()
+	}
 	m.message.say(src.Notice)
 	switch {
 	case m.last.Dead != nil:
@@ -107,6 +112,9 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	default:
 		m.savedAt = m.run.Events() // the user has done nothing yet that needs saving
 	}
+	investigation{m}.restoreBranches()
+	m.look()
+	investigation{m}.keep()
 	return m
 }
 
@@ -130,7 +138,7 @@ func (m *Model) look() {
 	m.findOpening()
 	s.Last = t.View()
 	s.View = m.moment.view(t)
-	s.Refused, s.Fork = m.refusals, replay.View{}
+	s.Refused, s.Notes, s.Fork = m.refusals, m.notes, replay.View{}
 	if m.parent != nil {
 		s.Fork = t.At(m.shared).Later(m.began)
 	}

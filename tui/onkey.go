@@ -89,7 +89,9 @@ func (m *Model) act(a pane.Action) tea.Cmd {
 		return tea.SetClipboard(text)
 	case pane.Quit:
 		if a.Save == "" {
-			m.quits = true
+			if m.quits = true; m.src.Keeper != nil {
+				m.src.Keeper.Discard()
+			}
 			return nil
 		}
 		return m.save(command.Save{File: a.Save, All: a.All}, m.quit) // which looks again, because waiting commands may have run

@@ -10,6 +10,8 @@ import (
 	"raftscope/internal/base/source"
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/grammar"
+	"raftscope/internal/grammar/notes"
+	"raftscope/internal/save"
 	"raftscope/internal/script/lesson"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -34,6 +36,16 @@ type Source struct {
 	// Resumed is the recording that the cluster continues from one of its moments, or nil. It is the first branch.
 	Resumed *replay.Timeline
 
+	// Saved is the investigation in the file, or zero. Its recorded branch is Resumed, or else Timeline. The other branches come
+	// back if they have their Run, and Clusters has their controllers by number. Return also restores the view and the moments.
+	Saved    save.Investigation
+	Clusters map[int]Controller
+	Return   bool
+
+	Keeper   Keeper // may be nil
+	File     string // the path of the recording if notes can be saved into it, or empty
+	Redacted bool   // files lack what the clients wrote, so each has only one branch
+
 	Notice  string // the first message; may be empty
 	Name    string // of the recording or the scenario, for the header
 	Seed    uint64
@@ -53,12 +65,12 @@ type Source struct {
 	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.
 	QuitIfEmpty bool
 
-	// Save writes a run as a recording. Story writes it as a scenario, and returns the marks that
+	// Save writes an investigation as a recording. Story writes a run as a scenario, and returns the marks that
 	// it had to leave out. Without force, both fail with fs.ErrExist if the file exists.
-	Save  func(ctx context.Context, run replay.View, path string, force bool) error
+	Save  func(ctx context.Context, work save.Investigation, path string, force bool) error
 	Story func(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error)
 	// Share returns the command line that opens a moment of a run. All three may be nil.
-	Share func(ctx context.Context, at replay.View) (string, error)
+	Share func(ctx context.Context, at replay.View, noted ...notes.Note) (string, error)
 
 	// AppCommand draws a command for the key w. It is required if the user can act in a run with an app.
 	AppCommand func(at replay.View, seed uint64) ([]byte, error)

@@ -14,8 +14,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
-	"raftscope/replay"
 	"raftscope/tui/internal/command"
 	"raftscope/tui/internal/dialog"
 )
@@ -26,21 +26,25 @@ const storyEnd = ".txt"
 // saving is a branch on its way into a file.
 type saving struct {
 	branch *branch
-	run    replay.View // later events are not in the file
+	work   save.Investigation // its recorded branch is this one; later events are not in the file
 	marks  []Mark
 	path   string
 	story  bool   // the file gets a scenario
 	left   []Mark // that the scenario lacks
 }
 
-// save writes the current branch or all of them in the background.
+// save writes the investigation into one file, or each branch into its own, in the background.
 func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 	return m.whenIdle(func() tea.Cmd {
-		story := strings.HasSuffix(c.File, storyEnd)
+		story, work := strings.HasSuffix(c.File, storyEnd), investigation{m}.snapshot()
 		var all []saving
 		for _, b := range m.branches.all {
-			switch s := (saving{branch: b, run: b.end(), marks: slices.Clone(b.marks), path: c.File, story: story}); {
-			case b.controller == nil && !story && !(m.display.derived() && m.src.Load == nil):
+			s := saving{branch: b, work: work, marks: slices.Clone(b.marks), path: c.File, story: story}
+			if c.All || story || m.src.Redacted {
+				s.work = work.Only(b.number)
+			}
+			switch hasFile := b.controller == nil && len(b.notes) == 0 && !story; {
+			case c.All && hasFile && len(m.branches.all) > 1:
 			case c.All:
 				s.path = save.OfBranch(c.File, b.number)
 				fallthrough
@@ -48,12 +52,12 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 				all = append(all, s)
 			}
 		}
-		if len(all) == 0 && m.display.derived() {
-			m.message.fail(fmt.Errorf("%s: this is already a recording", c))
+		switch {
+		case m.src.Save == nil:
+			m.message.fail(fmt.Errorf("%s: this run cannot be saved", c))
 			return nil
-		}
-		if len(all) == 0 || m.src.Save == nil {
-			m.message.fail(fmt.Errorf("%s: this is already a recording. To save it as a scenario, end the name in %s", c, storyEnd))
+		case !m.loading.Done && !m.src.Follow && m.controller == nil && !story:
+			m.message.fail(fmt.Errorf("%s: the recording is still loading. Try again when it is complete", c))
 			return nil
 		}
 		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
@@ -64,7 +68,8 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 				}
 			}
 			return func(bool) (func() tea.Cmd, error) {
-				text, incomplete := saved(all, c)
+				m.branches.markSaved(all)
+				text, incomplete := saved(all, c, m.src.Redacted)
 				m.message.say(text)
 				return then, cmp.Or(err, incomplete)
 			}
@@ -75,9 +80,9 @@ func (m *Model) save(c command.Save, then func() tea.Cmd) tea.Cmd {
 // write writes one file. It runs in the background.
 func (s *saving) write(ctx context.Context, to *Source, c command.Save) (err error) {
 	if s.story {
-		s.left, err = to.Story(ctx, s.run, s.marks, s.path, c.Force)
+		s.left, err = to.Story(ctx, s.work.Main().Run, s.marks, s.path, c.Force)
 	} else {
-		err = to.Save(ctx, s.run, s.path, c.Force)
+		err = to.Save(ctx, s.work, s.path, c.Force)
 	}
 	if c.Force = true; errors.Is(err, fs.ErrExist) {
 		return errExists(s.path, c)
@@ -90,15 +95,37 @@ func errExists(path string, force command.Command) error {
 	return fmt.Errorf("%s already exists. To overwrite it, type: %s", path, force)
 }
 
-// saved notes that branches are in files, and returns what to say. It fails if marks are missing there.
-func saved(all []saving, c command.Save) (text string, err error) {
+// markSaved remembers what is in some new files.
+func (bs *branches) markSaved(all []saving) {
+	var written notes.List
+	for _, s := range all {
+		for _, in := range s.work.Branches {
+			for _, b := range bs.those(func(b *branch) bool { return b.run == in.Run.Timeline() }) {
+				b.savedAt = in.Run.Events()
+			}
+			written = written.With(in.Notes...)
+		}
+		if s.story {
+			s.branch.newMarks = min(s.branch.newMarks, len(s.branch.marks)-len(s.marks))
+		} else {
+			bs.savedNotes = written
+		}
+	}
+}
+
+// HowToOpen returns the advice that precedes the name of a saved file. redacted is Source.Redacted.
+func HowToOpen(work save.Investigation, redacted bool) string {
+	if main := work.Main(); redacted || main.Run.Timeline().WallClock() || main.Recording && len(work.Branches) == 1 {
+		return "To open it, type: raftscope replay "
+	}
+	return "To continue it, type: raftscope resume "
+}
+
+// saved returns what to say about new files. It fails if marks are missing there.
+func saved(all []saving, c command.Save, redacted bool) (text string, err error) {
 	var paths []string
 	var left []Mark
 	for _, s := range all {
-		s.branch.savedAt = s.run.Events()
-		if s.story {
-			s.branch.newMarks = min(s.branch.newMarks, len(s.branch.marks)-len(s.marks))
-		}
 		paths, left = append(paths, s.path), append(left, s.left...)
 	}
 	switch c.Force = true; {
@@ -114,7 +141,7 @@ func saved(all []saving, c command.Save) (text string, err error) {
 	case all[0].story:
 		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", human.Count(len(all[0].marks), "expectation"), paths[0])
 	default:
-		text = "saved. To open it, type: raftscope replay " + paths[0]
+		text = "saved. " + HowToOpen(all[0].work, redacted) + paths[0]
 	}
 	return text, err
 }
@@ -141,11 +168,15 @@ func (m *Model) share(c command.Share, then func() tea.Cmd) tea.Cmd {
 			m.message.fail(errors.New("share: there is no run here"))
 			return nil
 		}
-		at := m.scene.View
+		at, noted := m.scene.View, m.notes
+		about := "copied, and printed when you quit. It opens " + human.Rounded(at.Now(), 3)
+		if later := len(noted) - len(noted.Until(notes.MomentOf(at))); later > 0 {
+			about = "copied. It ends at " + human.Rounded(at.Now(), 3) + ", so it lacks " + human.Count(later, "later note")
+		}
 		return m.do(job{cmd: c, task: func(ctx context.Context) finish {
-			line, err := m.src.Share(ctx, at)
+			line, err := m.src.Share(ctx, at, noted...)
 			return followedBy(err, func() tea.Cmd {
-				m.display.dialogs.open(dialog.NewLine("share", "copied, and printed when you quit. It opens "+human.Rounded(at.Now(), 3), line))
+				m.display.dialogs.open(dialog.NewLine("share", about, line))
 				return tea.Batch(tea.SetClipboard(line), then())
 			})
 		}})

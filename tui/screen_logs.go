@@ -69,7 +69,7 @@ func (s logsScreen) do(v keys.Verb) tea.Cmd {
 // are about the whole cluster, so they would never hold.
 func worksOnLogs(c command.Command) bool {
 	switch c := c.(type) {
-	case command.Quit, command.Draw, command.Find, grammar.Step, grammar.Advance:
+	case command.Quit, command.Draw, command.Find, command.Bookmark, command.Notes, grammar.Step, grammar.Advance:
 		return true
 	case command.Save:
 		return !strings.HasSuffix(c.File, storyEnd)

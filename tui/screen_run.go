@@ -182,6 +182,8 @@ func (s runScreen) openDialog(v keys.Verb) bool {
 		s.prompt("")
 	case verbSearch:
 		s.openSearch()
+	case verbNote:
+		s.prompt("note ")
 	case verbGoTo:
 		s.prompt("goto ")
 	case verbHelp:

@@ -14,7 +14,6 @@ import (
 	"raftscope/internal/script/lesson"
 	"raftscope/internal/testing/golden"
 	"raftscope/recorder"
-	"raftscope/replay"
 	"raftscope/replay/load"
 )
 
@@ -162,7 +161,7 @@ func recordedTruncation(t testing.TB) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "truncation.rsc")
 	src := liveSource(t, "cluster seed=7", "run until leader", "write leader set x 1 wait", "truncate", "run until idle")
-	if err := src.Save(t.Context(), src.Timeline.View(), path, false); err != nil {
+	if err := src.Save(t.Context(), save.InvestigationOf(src.Timeline.View()), path, false); err != nil {
 		t.Fatal(err)
 	}
 	return path
@@ -200,6 +199,6 @@ func replayCockpit(t testing.TB, path string, opt Options, w, h int) *cockpit {
 }
 
 // saver saves a run as the command line does.
-func saver(ctx context.Context, run replay.View, path string, force bool) error {
-	return save.Write(ctx, path, run, save.Options{Header: recorder.Header{Seed: 7, Versions: engine.Versions()}, Force: force})
+func saver(ctx context.Context, work save.Investigation, path string, force bool) error {
+	return save.Write(ctx, path, work.Main().Run, save.Options{Investigation: work, Header: recorder.Header{Seed: 7, Versions: engine.Versions()}, Force: force})
 }

@@ -16,6 +16,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/engine"
+	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -53,9 +54,9 @@ func TestSoakLive(t *testing.T) {
 
 // savingIn keeps the files that random keys save in one directory.
 func savingIn(dir string, src Source) Source {
-	if save := src.Save; save != nil {
-		src.Save = func(ctx context.Context, run replay.View, path string, force bool) error {
-			return save(ctx, run, filepath.Join(dir, filepath.Base(path)), force)
+	if write := src.Save; write != nil {
+		src.Save = func(ctx context.Context, work save.Investigation, path string, force bool) error {
+			return write(ctx, work, filepath.Join(dir, filepath.Base(path)), force)
 		}
 	}
 	return src

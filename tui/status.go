@@ -3,6 +3,7 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"raftscope/internal/base/human"
 	"raftscope/tui/internal/walk"
 )
 
@@ -46,6 +47,9 @@ func (m *Model) status() status {
 	}
 	if st.doing == "" && m.search.on {
 		st.doing = "searching, esc stops"
+	}
+	if st.message.text == "" {
+		st.message.text = human.Clip(notesAt(m.notes, m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
 	}
 	st.unsaved = m.walk().IsLesson() && len(m.branches.unsaved(m.branch, m.queue.commanding())) > 0
 	return st

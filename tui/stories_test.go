@@ -192,7 +192,7 @@ func TestStorySaveAndOpen(t *testing.T) {
 	t.Chdir(t.TempDir()) // a long path would wrap or cut the messages
 	path := "run.rsc"
 	c.command("save " + path)
-	c.shows("To open it, type: raftscope replay")
+	c.shows("To continue it, type: raftscope resume")
 	c.command("save " + path)
 	c.shows("already exists")
 	c.command("save " + path + " force")

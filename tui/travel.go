@@ -63,6 +63,10 @@ func (m *Model) travel(v keys.Verb) (cmd tea.Cmd, ok bool) {
 		m.jumpToNotable(1)
 	case verbNotableBack:
 		m.jumpToNotable(-1)
+	case verbNextNote:
+		notebook{m}.hop(1)
+	case verbPreviousNote:
+		notebook{m}.hop(-1)
 	case verbChanged:
 		m.selectedChanged()
 	case verbHome:
@@ -226,7 +230,9 @@ func (m *Model) place(p command.Place) bool {
 	t, c := m.run, m.cursor()
 	switch p.Form {
 	case command.AtTime:
-		m.take(c.toTime(p.Time))
+		if m.take(c.toTime(p.Time)); p.Time > m.scene.Last.Now() {
+			m.message.say(c.edge(true))
+		}
 	case command.AtDayTime:
 		day := c.toDayTime(p.Day)
 		if m.take(day); day.moves && m.display.derived() {

@@ -80,6 +80,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.display.frame.stale = stale
 		return m, nil
 	}
+	investigation{m}.restoreRest()
 	m.look()
 	if !m.queue.busy { // a plan may have hidden the task until now
 		cmd = tea.Batch(cmd, m.checkGoal())
@@ -89,6 +90,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		cmd = tea.Batch(cmd, m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
 	m.prepare()
+	investigation{m}.keep()
 	if m.quits {
 		return m, tea.Quit
 	}

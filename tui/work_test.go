@@ -10,8 +10,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/grammar"
+	"raftscope/internal/save"
 	"raftscope/internal/script/lesson"
-	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -52,7 +52,7 @@ func gatedCockpit(t *testing.T, scenario string, first ...string) (*cockpit, *ga
 	}
 	s := startSession(t, "cluster seed=7", first...)
 	g := &gated{session: session{s}, began: make(chan string, 100), open: make(chan bool, 100), fail: map[string]error{}}
-	src := Source{Timeline: s.Timeline(), Controller: g, Seed: 7, Save: func(context.Context, replay.View, string, bool) error { return nil }}
+	src := Source{Timeline: s.Timeline(), Controller: g, Seed: 7, Save: func(context.Context, save.Investigation, string, bool) error { return nil }}
 	if scenario != "" {
 		f, err := grammar.ParseFile("story", strings.NewReader(scenario))
 		if err != nil {

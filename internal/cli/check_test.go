@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/cli/live"
 	"raftscope/internal/grammar"
+	"raftscope/internal/save"
 	"raftscope/internal/testing/race"
 	"raftscope/replay/rules"
 	"raftscope/sm"
@@ -211,7 +212,7 @@ func TestCockpitRecordsLastViolation(t *testing.T) {
 		}
 	}
 	run := session.Timeline().View()
-	if err := errors.Join(all.Save(t.Context(), run, saved, false), all.Close()); err != nil || run.Ending() == nil {
+	if err := errors.Join(all.Save(t.Context(), save.InvestigationOf(run), saved, false), all.Close()); err != nil || run.Ending() == nil {
 		t.Fatalf("%v, and the ending is %v", err, run.Ending())
 	}
 	for _, path := range []string{recorded, saved} {

@@ -59,11 +59,15 @@ type cockpit struct {
 const hungAfter = 5 * time.Second
 
 // show shows a source until the user quits, ctx ends or the terminal is closed. It always
-// leaves the terminal usable.
-func (p *cockpit) show(ctx context.Context, src tui.Source) error {
+// leaves the terminal usable. files is nil if there is nothing to save.
+func (p *cockpit) show(ctx context.Context, src tui.Source, files *live.Saver) error {
+	if files != nil {
+		src.Save, src.Keeper, src.Redacted = files.Save, files.Keeper(), files.Redacts()
+		defer files.ListSaved(p.s.out)
+	}
 	var stats bytes.Buffer // standard error is redirected while the cockpit is open
 	defer stats.WriteTo(p.s.err)
-	return p.term.guarded(p.pool, func(release func()) error { return p.run(ctx, src, &stats, release) })
+	return p.term.guarded(files, func(release func()) error { return p.run(ctx, src, &stats, release) })
 }
 
 // run is show without the care for crashes.
@@ -74,6 +78,9 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	opt := tui.Options{Theme: p.flags.theme, ASCII: p.flags.ascii, In: p.term.in, Out: p.term.out, History: userfile.State("history"), Settings: userfile.Config("settings")}
 	if src.Controller != nil {
 		src.Notice = cmp.Or(src.Notice, p.s.shortfall())
+		if isNew := src.Lesson == nil && len(src.Saved.Branches) == 0; isNew && p.term.watched {
+			src.Notice = sentences(src.Notice, keptNotice())
+		}
 	}
 	if p.flags.stats {
 		opt.Stats = stats
@@ -102,6 +109,17 @@ func (p *cockpit) run(parent context.Context, src tui.Source, stats io.Writer, r
 	return err
 }
 
+// sentences joins the messages that are not empty.
+func sentences(all ...string) (text string) {
+	for _, next := range all {
+		if text != "" && next != "" {
+			text, next = human.Sentence(text)+" ", human.Capital(next)
+		}
+		text += next
+	}
+	return text
+}
+
 // liveRun is a cluster to show in the cockpit.
 type liveRun struct {
 	cluster   grammar.Cluster
@@ -113,11 +131,12 @@ type liveRun struct {
 	record    recordFlags
 	reach     *reach // of a resumed recording
 	fromFiles bool   // see tui.Source
-	notice    string // the first message, unless start returns one
+	notice    string // the first message, before that of start
 
 	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
 	resumed *replay.Timeline // the recording that it continues from the middle, or nil
+	saved   restoration
 }
 
 // base is the folder for relative paths in its commands.
@@ -137,15 +156,20 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	if err != nil {
 		return err
 	}
+	others := run.saved.startBranches(ctx, all, p.s.err) // first, so that they do not end the session's process
 	l, err := all.Adopt(session)
 	if err != nil {
 		return err
 	}
-	if err := p.prepare(ctx, l, run.first); err != nil {
+	if run.resumed == nil {
+		run.saved.setBreaks(ctx, l)
+	}
+	if err := cmp.Or(p.prepare(ctx, l, run.first), ctx.Err()); err != nil {
 		return err
 	}
 	return p.showBranches(ctx, all, tui.Source{
-		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: notice, FromFiles: run.fromFiles,
+		Timeline: session.Timeline(), Controller: l, Resumed: run.resumed, Notice: sentences(append(run.saved.problems, run.notice, notice)...), FromFiles: run.fromFiles,
+		Saved: run.saved.Investigation, Clusters: others, Return: run.resumed == nil,
 		Name: run.name, Seed: run.cluster.Seed, Cluster: run.cluster, Lesson: run.lesson, Bug: run.bug, Course: run.course,
 	})
 }
@@ -175,18 +199,17 @@ func (r liveRun) begin(ctx context.Context, opt engine.SessionOptions) (s *engin
 	if err == nil && r.cluster.Wall {
 		return s, datadir.Describe(filepath.Dir(s.Status().Dir)), nil
 	}
-	return s, r.notice, err
+	return s, "", err
 }
 
 // showBranches shows a source in which the user can start branches and save them.
 func (p *cockpit) showBranches(ctx context.Context, all *live.Pool, src tui.Source) error {
 	src.Debug = all.Debug
-	src.Brancher, src.Save, src.Story, src.Share = all, all.Save, all.Story, all.Share
+	src.Brancher, src.Story, src.Share = all, all.Story, all.Share
 	src.Target, src.AppCommand = all, live.AppCommand
 	p.pool = all
-	err := p.show(ctx, src)
+	err := p.show(ctx, src, &all.Saver)
 	p.pool = nil
-	all.ListSaved(p.s.out)
 	if dead := all.Death(); dead != nil && err == nil {
 		err = fmt.Errorf("%w: %s", engine.ErrDied, dead.Reason) // the message in the cockpit is gone
 	}

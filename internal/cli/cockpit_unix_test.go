@@ -16,6 +16,7 @@ import (
 	"raftscope"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/grammar"
+	"raftscope/internal/save"
 	"raftscope/sm"
 	"raftscope/tui"
 )
@@ -190,7 +191,7 @@ func TestReplay(t *testing.T) {
 	var digest int
 	status, errs := shown(t, func(ctx context.Context, src tui.Source, _ tui.Options) error {
 		digest = src.Timeline.Events()
-		return src.Save(ctx, src.Timeline.View(), saved, false)
+		return src.Save(ctx, save.InvestigationOf(src.Timeline.View()), saved, false)
 	}, "--seed", "3")
 	if status != 0 || errs != "" {
 		t.Fatalf("status %d, errors %q", status, errs)

@@ -16,37 +16,36 @@ import (
 	"raftscope/tui"
 )
 
-// crashFiles is the path, without an extension, of what remains of a crash. Usually, nothing does.
-type crashFiles string
-
-func (c crashFiles) run() string     { return string(c) + ".rsc" }
-func (c crashFiles) details() string { return string(c) + ".txt" }
+// crashFiles are the paths of what remains of a crash.
+type crashFiles struct{ Details, Run string }
 
 // newCrashFiles creates the file for the details, in the user's folder for state or else in the temporary one.
 func newCrashFiles() (c crashFiles, details *os.File, err error) {
 	name := fmt.Sprintf("crash-%s-%d", time.Now().Format("20060102-150405"), os.Getpid())
 	for _, path := range []string{userfile.State(name), filepath.Join(os.TempDir(), "raftscope-"+name)} {
-		if c = crashFiles(path); path == "" || os.MkdirAll(filepath.Dir(path), 0o700) != nil {
+		if c.Details = path + ".txt"; path == "" || os.MkdirAll(filepath.Dir(path), 0o700) != nil {
 			continue
 		}
-		if details, err = os.OpenFile(c.details(), os.O_WRONLY|os.O_APPEND|os.O_CREATE|os.O_EXCL, 0o600); err == nil {
+		if details, err = os.OpenFile(c.Details, os.O_WRONLY|os.O_APPEND|os.O_CREATE|os.O_EXCL, 0o600); err == nil {
 			return c, details, nil
 		}
 	}
-	return "", nil, errors.New("there is no folder for the files of a crash")
+	return c, nil, errors.New("there is no folder for the files of a crash")
 }
 
 // report returns the line that says what has happened, and where the run is.
 func (c crashFiles) report() string {
 	line := "killed"
-	if details, _ := os.ReadFile(c.details()); len(details) > 0 {
-		line = fmt.Sprintf("crashed%s. The details are in %s", crashReason(string(details)), human.ShellWord(c.details()))
+	if details, _ := os.ReadFile(c.Details); len(details) > 0 {
+		line = fmt.Sprintf("crashed%s. The details are in %s", crashReason(string(details)), human.ShellWord(c.Details))
 	} else {
-		os.Remove(c.details())
+		os.Remove(c.Details)
 	}
-	live.RestoreBackup(c.run())
-	if _, err := os.Stat(c.run()); err == nil {
-		line += human.Advice(". To open the run, type: raftscope replay ") + human.ShellWord(c.run())
+	if c.Run != "" {
+		live.RestoreBackup(c.Run)
+	}
+	if hint := keptHint(c.Run); hint != "" {
+		line += ". " + hint
 	}
 	return line
 }
@@ -61,9 +60,9 @@ func crashReason(details string) string {
 	return ""
 }
 
-// guarded shows a screen. If raftscope crashes meanwhile, the terminal works again, the run is on disk, and one line
-// says where. run may be nil. show must call release before it exits the program.
-func (t *terminal) guarded(run *live.Pool, show func(release func()) error) (err error) {
+// guarded shows a screen, and keeps its run. If raftscope crashes meanwhile, the terminal works again, and one line says how to
+// continue. run may be nil. show must call release before it exits the program.
+func (t *terminal) guarded(run *live.Saver, show func(release func()) error) (err error) {
 	if !t.watched {
 		return show(func() {})
 	}
@@ -71,18 +70,20 @@ func (t *terminal) guarded(run *live.Pool, show func(release func()) error) (err
 	if err != nil {
 		return show(func() {}) // that is better than no screen
 	}
-	dismiss, stopBackup := startWatchdog(t, files, details), func(bool) {}
+	stopAutosave := func(live.Exit) {}
 	if run != nil {
-		stopBackup = run.Backup(files.run())
+		if slot, err := keptRuns().NewSlot(); err == nil { // else not even the details could be created
+			files.Run, stopAutosave = slot.Path, run.Autosave(slot)
+		}
 	}
+	dismiss := startWatchdog(t, files, details)
 	var once sync.Once
-	end := func(crashed bool) {
+	end := func(exit live.Exit) {
 		once.Do(func() {
-			stopBackup(crashed)
+			stopAutosave(exit)
 			dismiss()
-			if details.Close(); !crashed {
-				os.Remove(files.details())
-				os.Remove(files.run())
+			if details.Close(); exit != live.Crashed {
+				os.Remove(files.Details)
 			}
 		})
 	}
@@ -91,13 +92,19 @@ func (t *terminal) guarded(run *live.Pool, show func(release func()) error) (err
 			t.rescue()
 			err = fmt.Errorf("%w\npanic: %v\n%s", tui.ErrPanic, reason, debug.Stack())
 		}
-		crashed := errors.Is(err, tui.ErrPanic)
-		if crashed {
+		switch {
+		case err == nil:
+			end(live.Quit)
+		case errors.Is(err, tui.ErrPanic):
 			fmt.Fprintln(details, err)
-		}
-		if end(crashed); crashed {
+			end(live.Crashed)
 			err = errors.New(files.report())
+		default:
+			end(live.Interrupted)
+			if hint := keptHint(files.Run); hint != "" {
+				fmt.Fprintln(t.out, hint)
+			}
 		}
 	}()
-	return show(func() { end(false) })
+	return show(func() { end(live.Interrupted) })
 }

@@ -16,7 +16,8 @@ import (
 // crashFiles returns the files that the program keeps for a crash.
 func (p *program) crashFiles(extension string) []string {
 	files, _ := filepath.Glob(filepath.Join(p.state, "raftscope", "crash-*"+extension))
-	return files
+	runs, _ := filepath.Glob(filepath.Join(p.state, "raftscope", "runs", "*"+extension))
+	return append(files, runs...)
 }
 
 // modes returns the settings of the program's terminal.
@@ -62,7 +63,7 @@ func TestCrash(t *testing.T) {
 			if len(run) != 1 || len(details) != 1 {
 				t.Fatalf("the files are %q and %q", run, details)
 			}
-			p.await(says + ". The details are in " + human.ShellWord(details[0]) + ". To open the run, type: raftscope replay " + human.ShellWord(run[0]))
+			p.await(says + ". The details are in " + human.ShellWord(details[0]) + ". The run is kept. To continue it, type: raftscope resume")
 			if out := p.out.String(); strings.Contains(out, "goroutine") || !strings.Contains(out, strings.TrimSpace(sane)) {
 				t.Error("the screen is not restored, or shows the stacks")
 			}
@@ -74,9 +75,8 @@ func TestCrash(t *testing.T) {
 	}
 }
 
-func TestNoCrashLeavesNoFiles(t *testing.T) {
+func TestUntouchedCockpitLeavesNoFiles(t *testing.T) {
 	p := startProgram(t, "ready")
-	until(t, "there is a copy", func() bool { return len(p.crashFiles(".rsc")) == 1 })
 	p.typed("quit")
 	p.ended(statusOK)
 	if left := p.crashFiles(""); len(left) > 0 {

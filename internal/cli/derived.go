@@ -25,9 +25,7 @@ func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
 	files := &live.Saver{Header: recorder.Header{
 		Start: time.Now().UTC(), Versions: map[string]string{"raftscope": engine.Versions()["raftscope"], sourceKey: sourceLogs},
 	}}
-	src.Save = files.Save
-	defer files.ListSaved(p.s.out)
-	return p.show(ctx, src)
+	return p.show(ctx, src, files)
 }
 
 // errDerived: server logs cannot answer a question.

@@ -39,7 +39,7 @@ func pageSource(r *recording) html.Source {
 	for _, path := range r.in.paths {
 		files = append(files, titleOf([]string{path}))
 	}
-	src := html.Source{Name: r.in.title(), Files: shellWords(files), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons()}
+	src := html.Source{Name: r.in.title(), Files: shellWords(files), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
 	}

@@ -114,7 +114,7 @@ func (p *cockpit) showCourse(ctx context.Context, all *lesson.Course) error {
 	for at := 0; ; {
 		progress, problem := readProgress()
 		list := tui.NewCourseList(all, progress, problem, at)
-		err := p.show(ctx, tui.Source{Timeline: replay.NewTimeline(), Name: "learn", Cover: list})
+		err := p.show(ctx, tui.Source{Timeline: replay.NewTimeline(), Name: "learn", Cover: list}, nil)
 		chosen, from, ok := list.Chosen()
 		if err != nil || !ok {
 			return err

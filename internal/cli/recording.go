@@ -16,6 +16,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/grammar/notes"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -33,6 +34,12 @@ type recording struct {
 	progress load.Progress // says what is missing
 	view     replay.View   // at the event or time asked for
 	warn     io.Writer
+}
+
+// notes returns the notes in the file.
+func (r *recording) notes() notes.List {
+	_, saved := r.in.saved(r.warn)
+	return saved.Main().Notes
 }
 
 // readFlags are the flags of a command that asks about one moment of a recording.

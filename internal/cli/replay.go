@@ -4,11 +4,18 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"io"
+	"slices"
 	"sync"
 
 	"github.com/spf13/cobra"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/cli/live"
+	"raftscope/internal/save"
+	"raftscope/recorder"
+	"raftscope/replay/load"
 	"raftscope/tui"
 )
 
@@ -53,31 +60,44 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, paths []string,
 		return err
 	}
 	p := &cockpit{s: s, term: term, flags: look}
-	return cleanly(c, s, func() error { return p.showRecording(c.Context(), in, follow) })
+	return cleanly(c, s, func() error { return p.showRecording(c.Context(), in, tui.Source{Follow: follow}) })
 }
 
 // showRecording shows a recording until the user quits. The cockpit opens before all of it
-// is read.
-func (p *cockpit) showRecording(ctx context.Context, in *runFiles, follow bool) (err error) {
-	l, err := in.loader(follow, nil)
+// is read. src has the first message, and says where it opens.
+func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Source) (err error) {
+	l, err := in.loader(src.Follow, nil)
 	if err != nil {
 		return err
 	}
+	closeFile := sync.OnceValue(l.Close)
 	wanted, stop := context.WithCancel(ctx)
 	var reading sync.Mutex // held while the loader runs
 	read := func(shown context.Context) error {
 		reading.Lock()
 		defer reading.Unlock()
+		defer closeFile() // Windows cannot save notes into an open file
 		defer context.AfterFunc(shown, stop)()
 		return in.explain(l.Run(wanted), l.Timeline())
 	}
 	outside := &unasked{recording: l.Timeline(), reach: newReach(in.paths[0])}
 	all := live.NewPool(live.Options{Seed: l.Header().Seed, Origin: live.Origin(l.Header()), Refuse: outside.refuse})
 	defer p.closeBranches(all, &err)
-	err = p.showBranches(ctx, all, tui.Source{
-		Timeline: l.Timeline(), Name: in.title(), Seed: l.Header().Seed, Load: read, Loading: l.Progress, Follow: follow,
-		QuitIfEmpty: in.servers != nil,
-	})
+	file, saved := in.saved(io.Discard)
+	all.Opened = live.Opened{
+		Run: l.Timeline(), File: file, Inputs: slices.Concat(in.servers, in.traces), Header: func() recorder.Header { return copyHeader(l) },
+	}
+	if len(saved.Branches) > 0 {
+		src.Saved = saved.Only(saved.Recorded) // the others would have to run
+	}
+	if file != nil {
+		if src.Notice = sentences(src.Notice, savedNotice(file)); file.CanAnnotate() == nil && !isKept(file.Path) {
+			src.File = file.Path
+		}
+	}
+	src.Timeline, src.Name, src.Seed = l.Timeline(), in.title(), l.Header().Seed
+	src.Load, src.Loading, src.QuitIfEmpty = read, l.Progress, in.servers != nil
+	err = p.showBranches(ctx, all, src)
 	stop()
 	reading.Lock()
 	defer reading.Unlock()
@@ -85,7 +105,33 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, follow bool) 
 	if failed := l.Progress().Err; err == nil && !errors.Is(failed, context.Canceled) {
 		err = in.explain(failed, l.Timeline())
 	}
-	return errors.Join(err, l.Close())
+	return errors.Join(err, closeFile())
+}
+
+// copyHeader returns the header for a copy of what a loader reads.
+func copyHeader(l *load.Loader) recorder.Header {
+	switch h, j := l.Header(), l.Timeline().Join(); {
+	case h.Versions != nil:
+		return h
+	case j != nil:
+		return joinedHeader(j)
+	}
+	return recorder.Header{Versions: map[string]string{"dqlite": "trace"}}
+}
+
+// savedNotice says what a recording has besides its events, or returns "".
+func savedNotice(file *save.File) string {
+	var all []string
+	if file.Unreadable != nil {
+		all = append(all, human.OneLine(file.Unreadable))
+	}
+	if n := len(file.Investigation.Main().Notes); n > 0 {
+		all = append(all, "this recording has "+human.Count(n, "note")+". Press ) for the next one, or type :notes")
+	}
+	if n := len(file.Investigation.Branches); n > 1 {
+		all = append(all, fmt.Sprintf("to get all its %d branches, type: raftscope resume %s", n, human.ShellWord(file.Path)))
+	}
+	return sentences(all...)
 }
 
 // completeRecording completes the name of one recording.

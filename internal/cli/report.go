@@ -59,7 +59,7 @@ func newReport(s streams) *cobra.Command {
 			}
 			src := report.Source{
 				File: r.in.names(), Picture: (&url.URL{Path: picture}).String(), Versions: r.header.Versions,
-				Copies: copiedFiles(r.timeline), Commands: commandsOf(r, s.err),
+				Copies: copiedFiles(r.timeline), Commands: commandsOf(r, s.err), Notes: r.notes(),
 			}
 			if _, err := io.WriteString(s.out, report.Page(r.view, root, src)); err != nil {
 				return err

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/live"
+	"raftscope/tui"
 )
 
 func newResume(s streams) *cobra.Command {
@@ -20,16 +22,27 @@ func newResume(s streams) *cobra.Command {
 	var record recordFlags
 	var at string
 	c := &cobra.Command{
-		Use:   "resume [flags] FILE",
-		Short: "Continue a recording live, from its end or from any moment",
-		Long: "Continue a recording in the cockpit, with a live cluster.\n\n" +
+		Use:   "resume [flags] [FILE]",
+		Short: "Continue your last run or a recording, live, from any moment",
+		Long: "Continue a recording in the cockpit, with a live cluster. Its branches,\n" +
+			"breakpoints and notes come back, and so do the view and the moment.\n\n" +
+			fmt.Sprintf("Without FILE, continue the newest run. raftscope keeps the last %d unsaved runs,\n"+
+				"within %d MiB, even if the terminal closes or the program is killed.\n\n", live.KeptMax, live.KeptBytesMax>>20) +
 			"raftscope runs the recorded commands again, and checks that they give the same\n" +
 			"events. With --at, the recording is branch 1 and the live cluster is branch 2, so\n" +
 			"you can compare them. The FILE does not change.",
-		Example: "  raftscope resume run.rsc\n" +
+		Example: "  raftscope resume\n" +
+			"  raftscope resume run.rsc\n" +
 			"  raftscope resume run.rsc --at 1.5s --record other.rsc",
-		Args: arguments(1, -1, "one FILE"),
-		RunE: func(c *cobra.Command, args []string) error {
+		Args: cobra.ArbitraryArgs,
+		RunE: func(c *cobra.Command, args []string) (err error) {
+			notice := ""
+			if len(args) == 0 {
+				args = []string{""}
+				if args[0], notice, err = newestKept(s.err); err != nil {
+					return err
+				}
+			}
 			if err := cmp.Or(look.check(), record.check(c.Flags()), record.checkReads(args[0])); err != nil {
 				return &usageError{c.CommandPath(), err}
 			}
@@ -38,18 +51,23 @@ func newResume(s streams) *cobra.Command {
 					return err
 				}
 				run, err := resumed(c.Context(), args[0], at, s.err)
-				if err != nil {
-					return err
+				term, noTerminal := s.terminal("raftscope events FILE")
+				if noTerminal != nil {
+					return cmp.Or(err, noTerminal)
 				}
-				term, err := s.terminal("raftscope events FILE")
-				if err != nil {
-					return err
+				p := &cockpit{s: s, term: term, flags: look}
+				if err == nil {
+					err = s.allow(c.Context(), term, run.reach)
 				}
-				if err := s.allow(c.Context(), term, run.reach); err != nil {
-					return err
+				if run.record, run.notice = record, notice; err == nil {
+					err = p.showLive(c.Context(), run)
 				}
-				run.record = record
-				return (&cockpit{s: s, term: term, flags: look}).showLive(c.Context(), run)
+				wantsItBack := isKept(args[0]) && at == "" && record.Path == "" && c.Context().Err() == nil
+				if why, ok := errors.AsType[notLive](err); ok && wantsItBack {
+					notice = sentences(notice, "it cannot continue live: "+human.Clip(human.OneLine(why), 100))
+					return p.showRecording(c.Context(), &runFiles{paths: args}, tui.Source{Return: true, Notice: notice})
+				}
+				return err
 			})
 		},
 		ValidArgsFunction: completeRecording,
@@ -60,26 +78,44 @@ func newResume(s streams) *cobra.Command {
 	return c
 }
 
+// notLive is why a recording that opens cannot continue live.
+type notLive struct{ error }
+
+func (e notLive) Unwrap() error { return e.error }
+
 // resumed returns the run that continues a recording.
 func resumed(ctx context.Context, path, at string, warn io.Writer) (liveRun, error) {
 	r, err := readRecording(ctx, []string{path}, readFlags{at: at}, warn)
 	if err != nil {
 		return liveRun{}, err
 	}
+	file, saved := r.in.saved(warn)
+	if end := saved.Main().End; at == "" && !r.progress.Complete && end.Seq == r.view.Seq() { // a killed cockpit has left no end frame
+		r.view = r.view.Later(max(end.At, r.view.Now()))
+	}
 	from := live.Origin(r.header)
 	j, err := from.Journal(r.view)
 	if err != nil {
-		return liveRun{}, fmt.Errorf("%s: %w", path, err)
+		return liveRun{}, fmt.Errorf("%s: %w", path, notLive{err})
 	}
 	run := liveRun{cluster: j.Cluster, name: filepath.Base(path), reach: newReach(path)}
 	run.reach.addRecorded(ctx, r.timeline.View(), 0)
 	if j.Past().Events() < r.timeline.Events() {
 		run.resumed = r.timeline
 	}
+	switch {
+	case len(saved.Branches) == 0:
+	case at != "":
+		run.saved.Investigation = saved.Only(saved.Recorded)
+		run.saved.Branches[0].Cursor = nil
+	default:
+		run.saved.Investigation = saved
+		run.saved.readJournals(ctx, file, run.reach)
+	}
 	run.start = func(ctx context.Context, opt engine.SessionOptions) (s *engine.Session, notice string, err error) {
 		defer sayIfSlow(warn, "running the commands of "+human.Clean(path)+" again")()
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
-			return nil, "", fmt.Errorf("%s: %w", path, from.Explain(err))
+			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.Explain(err)})
 		}
 		if excuse := from.Excuse(); excuse != "" {
 			notice = excuse + ". Its commands still give the same events"

@@ -10,6 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/live"
+	"raftscope/internal/save"
 	"raftscope/internal/script/share"
 )
 
@@ -36,7 +37,7 @@ func newShare(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				line, err := live.Origin(r.header).Share(c.Context(), r.view)
+				line, err := live.Origin(r.header).Share(c.Context(), r.view, r.notes()...)
 				if err != nil {
 					return fmt.Errorf("%s: %w", r.in, err)
 				}
@@ -60,7 +61,8 @@ func shared(line string, w io.Writer) (liveRun, error) {
 	if err != nil {
 		return liveRun{}, err
 	}
-	return liveRun{cluster: story.Cluster, name: "shared line", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
+	saved := save.Investigation{Recorded: 1, Current: 1, Branches: []save.Branch{{Number: 1, Notes: story.Notes}}}
+	return liveRun{cluster: story.Cluster, saved: restoration{Investigation: saved}, name: "shared line", start: func(ctx context.Context, opt engine.SessionOptions) (*engine.Session, string, error) {
 		all := append([]string{story.Cluster.String()}, story.Commands()...)
 		fmt.Fprintln(w, "The line runs these commands:")
 		for _, text := range all[:min(len(all), commandsShown)] {

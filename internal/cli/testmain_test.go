@@ -18,6 +18,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
+	"raftscope/internal/save"
 	"raftscope/internal/testing/tier"
 	"raftscope/tui"
 )
@@ -57,6 +58,7 @@ func scripted(ctx context.Context, src tui.Source, o tui.Options) error {
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+	src.Keeper.Keep(save.InvestigationOf(src.Timeline.View()))
 	fmt.Fprintf(o.Out, "\x1b[?1049h\x1b[?25lready at %d, %d events\r\n", src.Timeline.Now(), src.Timeline.Events())
 	lines := make(chan string)
 	go func() {
@@ -95,7 +97,7 @@ func scripted(ctx context.Context, src tui.Source, o tui.Options) error {
 
 func scriptedLine(ctx context.Context, src tui.Source, o tui.Options, line string) {
 	if path, ok := strings.CutPrefix(line, "save "); ok {
-		fmt.Fprintf(o.Out, "saved: %v\r\n", src.Save(ctx, src.Timeline.View(), path, false))
+		fmt.Fprintf(o.Out, "saved: %v\r\n", src.Save(ctx, save.InvestigationOf(src.Timeline.View()), path, false))
 		return
 	}
 	cmds, err := grammar.ParseLine(1, line)

@@ -83,7 +83,7 @@ var verbs = sync.OnceValue(func() []Verb {
 		{"elect", "elect NODE [wait]", "make a node start an election now", func(r *Reader) Command { return Elect{r.At, r.Node(), r.wait()} }},
 		{"expect", "expect CONDITION", "fail the run if the condition does not hold now", readExpect},
 		{"print", "print NODE | MACHINE | data NODE | tree MACHINE | logs | nodes | settings | digest | events | outcomes [failed] | history | log | held | rules | breaks | goroutines NODE | stack MACHINE | raft NODE [OPTION ...]", "print the cluster's present state or its history", (*Reader).print},
-		{noteVerb, "note TEXT", "add the rest of the line to the run's events", nil},
+		{noteVerb, "note TEXT", "put the rest of the line on this moment: a bookmark at the prompt, an event in a scenario", nil},
 	}...)
 })
 

@@ -9,6 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/script/share"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -85,12 +86,12 @@ func (o Origin) Explain(err error) error {
 }
 
 // Share returns the command line that opens a moment of a run.
-func (o Origin) Share(ctx context.Context, at replay.View) (string, error) {
+func (o Origin) Share(ctx context.Context, at replay.View, noted ...notes.Note) (string, error) {
 	j, err := o.Journal(at)
 	if err != nil {
 		return "", err
 	}
-	line, err := share.Line(ctx, j, engine.SessionOptions{})
+	line, err := share.Line(ctx, j, engine.SessionOptions{}, noted...)
 	if why := o.Excuse(); why != "" && errors.Is(err, engine.ErrDiverged) {
 		return "", fmt.Errorf("%w here, because %s. Send the recording instead", engine.ErrDiverged, why)
 	}

@@ -1,5 +1,5 @@
 // Package live runs the clusters behind a cockpit. A [Pool] has one session for each branch, and every command of the user passes
-// it. It limits the number of processes, records each branch, keeps a backup for a crash, and saves and shares runs.
+// it. It limits the number of processes, records each branch, keeps the last runs, and saves and shares runs.
 //
 // A pool's life is [NewPool], [Pool.Adopt] unless the cockpit shows a recording, [Pool.Close] and [Pool.Settle].
 package live
@@ -16,6 +16,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/save"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/tui"
@@ -88,7 +89,7 @@ func (p *Pool) add(s *engine.Session, record *recording) (tui.Controller, error)
 	}
 	p.mu.Unlock()
 	if closed {
-		return nil, errors.Join(context.Canceled, c.end(), record.close(s.Timeline().View()))
+		return nil, errors.Join(context.Canceled, c.end(), record.close(s.Timeline().View(), save.Investigation{}))
 	}
 	p.use(c)
 	return c, nil
@@ -158,16 +159,26 @@ func (p *Pool) Drop(dropped tui.Controller) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if i := slices.IndexFunc(p.all, func(c *cluster) bool { return tui.Controller(c) == dropped }); i >= 0 {
-		p.stop(p.all[i])
+		p.stop(p.all[i], save.Investigation{})
 		p.all = slices.Delete(p.all, i, i+1)
 	}
 }
 
-// stop ends a cluster and its recording in the background. If its folder stays, the next run removes it.
-func (p *Pool) stop(c *cluster) {
+// stop ends a cluster and its recording in the background, and adds an investigation to that.
+// If its folder stays, the next run removes it.
+func (p *Pool) stop(c *cluster, work save.Investigation) {
 	p.stopping.Go(func() {
 		c.end()
-		err := c.record.close(c.session.Load().Timeline().View())
+		run := c.session.Load().Timeline()
+		var attached save.Investigation
+		if i := slices.IndexFunc(work.Branches, func(b save.Branch) bool { return b.Run.Timeline() == run }); i >= 0 && c.record.name() != "" {
+			work.Recorded = work.Branches[i].Number
+			if c.record.branch > 0 { // only the file that the user has named brings back all branches
+				work = work.Only(work.Recorded)
+			}
+			attached = p.options(work).Investigation
+		}
+		err := c.record.close(run.View(), attached)
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.broken = cmp.Or(p.broken, err)
@@ -175,16 +186,6 @@ func (p *Pool) stop(c *cluster) {
 			p.recorded = append(p.recorded, r)
 		}
 	})
-}
-
-// newest returns the run of the cluster that was used last, or nil.
-func (p *Pool) newest() *replay.Timeline {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if len(p.all) == 0 {
-		return nil
-	}
-	return p.all[len(p.all)-1].session.Load().Timeline()
 }
 
 // Death returns how the cluster that was used last has died, or nil.
@@ -199,9 +200,10 @@ func (p *Pool) Death() *tui.Death {
 
 // Close stops all clusters and closes their recordings. It returns why the first incomplete one ended early.
 func (p *Pool) Close() error {
+	work, _ := p.work.newest()
 	p.mu.Lock()
 	for _, c := range p.all {
-		p.stop(c)
+		p.stop(c, work)
 	}
 	p.all, p.closed = nil, true
 	p.mu.Unlock()

@@ -155,14 +155,17 @@ func (r *recording) broken() (why error, isNew bool) {
 }
 
 // close adds the ending of a run whose session is closed, and closes the recording. It returns the error that stopped it, if any.
-func (r *recording) close(run replay.View) (err error) {
+func (r *recording) close(run replay.View, work save.Investigation) (err error) {
 	if r == nil {
 		return nil
 	}
 	if r.file != nil {
 		r.file.Take(run.Ending()) // the file keeps its error
 		wire.SetEnd(r.file, run.Now())
-		err = r.file.Close()
+		if len(work.Branches) > 0 {
+			err = work.Attach(r.file.File)
+		}
+		err = cmp.Or(err, r.file.Close())
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -11,6 +11,8 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/files/atomicwrite"
 	"raftscope/internal/base/human"
+	"raftscope/internal/cli/input"
+	"raftscope/internal/grammar/notes"
 	"raftscope/internal/save"
 	"raftscope/internal/script/scenario"
 	"raftscope/recorder"
@@ -21,21 +23,78 @@ import (
 // Saver writes the recordings that the user asks for in the cockpit. That of a Pool also lists scenarios and shared lines.
 type Saver struct {
 	Header  recorder.Header
+	Opened  Opened
 	payload recorder.Payload
+	work    work
 
 	busy sync.Mutex // held while it works
 	says []string   // how to open each file
 }
 
-// Save writes a run as a recording.
-func (s *Saver) Save(ctx context.Context, run replay.View, path string, force bool) error {
+// Opened is the recording that a cockpit shows. It is zero if there is none.
+type Opened struct {
+	Run    *replay.Timeline
+	File   *save.File             // nil for traces and the recordings of servers
+	Inputs []string               // their files
+	Header func() recorder.Header // for a copy
+}
+
+// Save writes an investigation as a recording. If that is the opened one, it only changes the notes in it.
+func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, force bool) error {
 	s.busy.Lock()
 	defer s.busy.Unlock()
-	err := save.Write(ctx, path, run, save.Options{Header: s.Header, Payload: s.payload, Force: force})
-	if err == nil {
-		s.saved(human.Advice("Saved. To open the recording, type: raftscope replay ") + human.ShellWord(path))
+	if input.Overwrites(path, s.Opened.Inputs...) {
+		return fmt.Errorf("save %s: raftscope never changes a server's recording or a trace. To save a copy, type :save with another name", path)
 	}
-	return err
+	main := work.Main()
+	if file := s.origin(main).Original; file != nil && len(work.Branches) == 1 && file.Is(path) {
+		if err := file.Annotate(ctx, s.allowed(work)); err != nil {
+			return fmt.Errorf("save %s: %w. To save a copy, type :save with another name", path, err)
+		}
+	} else {
+		opt := s.options(work)
+		opt.Force = force
+		if err := save.Write(ctx, path, main.Run, opt); err != nil {
+			return err
+		}
+	}
+	s.saved(human.Advice("Saved. "+tui.HowToOpen(work, s.Redacts())) + human.ShellWord(path))
+	return nil
+}
+
+// Redacts reports whether its files lack some of what the clients wrote.
+func (s *Saver) Redacts() bool {
+	return s.payload != recorder.Payload{} || s.Opened.File != nil && s.Opened.File.Header.Payload != ""
+}
+
+// allowed returns the part of an investigation that its files may have.
+func (s *Saver) allowed(work save.Investigation) save.Investigation {
+	if s.Redacts() {
+		return work.Redacted()
+	}
+	return work
+}
+
+// origin returns the options for a file with the events of a branch.
+func (s *Saver) origin(b save.Branch) save.Options {
+	if b.Run.Timeline() == s.Opened.Run {
+		return save.Options{Header: s.Opened.Header(), Original: s.Opened.File}
+	}
+	return save.Options{Header: s.Header, Payload: s.payload}
+}
+
+// options returns the options for a file with an investigation. It reads all events of the other branches.
+func (s *Saver) options(work save.Investigation) save.Options {
+	work = s.allowed(work)
+	work.Branches = slices.Clone(work.Branches)
+	for i, b := range work.Branches {
+		if b.Number != work.Recorded {
+			work.Branches[i].Journal = journalText(b.Run)
+		}
+	}
+	opt := s.origin(work.Main())
+	opt.Investigation = work
+	return opt
 }
 
 // Story writes a run as a scenario. It returns the marks that it has left out.
@@ -61,10 +120,10 @@ func (p *Pool) Story(ctx context.Context, run replay.View, marks []tui.Mark, pat
 }
 
 // Share returns the line that opens a moment. Not every terminal has a clipboard, so ListSaved repeats it.
-func (p *Pool) Share(ctx context.Context, at replay.View) (string, error) {
+func (p *Pool) Share(ctx context.Context, at replay.View, noted ...notes.Note) (string, error) {
 	p.busy.Lock()
 	defer p.busy.Unlock()
-	line, err := p.opt.Origin.Share(ctx, at)
+	line, err := p.opt.Origin.Share(ctx, at, noted...)
 	if err != nil {
 		return "", plainError(fmt.Errorf("share: %w", err))
 	}

@@ -48,6 +48,7 @@ var signs = []struct {
 		{theme.Net, "a message in flight, to the left", []rune{theme.Back, theme.Shaft, theme.Shaft}},
 		{theme.Chart, "in the live view: a figure over the last 30 s", theme.Levels[2:]},
 		{theme.Strong, "in the timeline: this branch began here", []rune{theme.Fork}},
+		{theme.Strong, "a note. Press ( or ) to go there", []rune{theme.Note}},
 		{theme.Ink, "in the list of branches: it began in the branch above", []rune{theme.Child}},
 		{theme.Soft, "waiting in this state. In the timeline: nobody leads", []rune{theme.Waiting, theme.Waiting, theme.Waiting}},
 	}},

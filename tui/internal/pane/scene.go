@@ -5,6 +5,7 @@ import (
 	"raftscope/internal/explain/finding"
 	"raftscope/internal/explain/traffic"
 	"raftscope/internal/grammar/breaks"
+	"raftscope/internal/grammar/notes"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/tui/internal/peek"
@@ -43,6 +44,8 @@ type Scene struct {
 	Last replay.View // the newest event
 	Mode Mode
 	Fork replay.View // where this branch began; zero if it is the first one
+
+	Notes notes.List // of this branch; they do not change Version
 
 	Unmoved bool // the cockpit chose this moment of a recording, so summaries cover all of it
 

@@ -32,6 +32,7 @@ const (
 
 	Led   = '━' // somebody led; also the line of committed entries
 	Fork  = '┬' // this branch began here
+	Note  = '¶' // the user has put a note here
 	Child = '└' // a branch that began in the one above it
 
 	// Lanes and arrows of the messages view.
@@ -59,7 +60,7 @@ var ASCII = map[rune]byte{
 	Leader: '*', Committed: '|', Removed: 'x', Done: 'v', Failed: 'X', Fault: '@', Now: 'O', Cursor: '>', Changed: '^',
 	DiskBar: '#', CPUBar: '%', NextBar: '_', Waiting: '.', Shaft: '-', Head: '>', Back: '<', Edge: '|', Led: '=',
 	LeaderLane: '*', CandidateLane: ':', DiskLane: '#', Asks: '>', Answers: '<',
-	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Child: '`',
+	DownRight: '.', DownLeft: '.', IntoRight: '`', IntoLeft: '\'', Crossing: '+', Fork: 'T', Note: 'P', Child: '`',
 	TimerBar: '#', Perhaps: '?', Contact: '+', '▏': '-', '▎': '-', '▍': '-', '▌': '=', '▋': '=', '▊': '=',
 	'▃': '-', '▄': '=', '▅': '=', '▇': '#',
 	'…': '~', '→': '>', '–': '-', '−': '-', 'µ': 'u', '’': '\'',

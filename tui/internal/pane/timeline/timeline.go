@@ -60,6 +60,11 @@ func (p *Timeline) draw(c grid.Canvas, s *pane.Scene, left, width int, start, en
 	if s.Fork.Timeline() != nil { // just before the first thing that happened in the branch
 		line.Rune(max(0, p.scale.Column(s.Fork)-1), 0, theme.Strong, theme.Fork)
 	}
+	for _, n := range s.Notes {
+		if n.Seq <= s.Last.Seq() { // else it is not loaded yet
+			line.Rune(p.scale.Column(n.In(s.Last)), 0, theme.Strong, theme.Note)
+		}
+	}
 	line.Rune(now, 0, theme.Strong, theme.Now)
 	drawNames(line, cells, now, s.Alias)
 }

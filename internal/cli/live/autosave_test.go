@@ -9,7 +9,7 @@ import (
 
 	"raftscope/engine"
 	"raftscope/internal/grammar"
-	"raftscope/replay"
+	"raftscope/internal/save"
 	"raftscope/replay/load"
 )
 
@@ -31,21 +31,19 @@ func hasNote(t *testing.T, path, note string) bool {
 	return false
 }
 
-func TestBackupFollowsTheBranch(t *testing.T) {
-	var newest *replay.Timeline
-	b := &backup{path: filepath.Join(t.TempDir(), "run.rsc"), newest: func() *replay.Timeline { return newest }}
+func TestAutosaveFollowsTheBranch(t *testing.T) {
+	b := &autosave{path: filepath.Join(t.TempDir(), "run.rsc"), from: &Saver{}, bytesMax: KeptBytesMax}
 	for _, branch := range []string{"first", "second"} {
 		s, err := engine.Start(grammar.Recorded("cluster nodes=1").(grammar.Cluster), engine.SessionOptions{})
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer s.Close()
-		newest = s.Timeline()
 		for _, note := range []string{branch + " begins", branch + " continues"} {
 			if err := s.Do(grammar.Note{Text: note}); err != nil {
 				t.Fatal(err)
 			}
-			if b.update(t.Context()); !hasNote(t, b.path, note) {
+			if b.update(t.Context(), save.InvestigationOf(s.Timeline().View())); !hasNote(t, b.path, note) {
 				t.Errorf("the copy lacks %q", note)
 			}
 		}
@@ -63,9 +61,9 @@ type interruption struct {
 
 func (i interruption) Err() error { return i.err() }
 
-func TestBackupWhileTheBranchChanges(t *testing.T) {
+func TestAutosaveWhileTheBranchChanges(t *testing.T) {
 	dir, crashed := t.TempDir(), t.TempDir()
-	b := &backup{path: filepath.Join(dir, "run.rsc")}
+	b := &autosave{path: filepath.Join(dir, "run.rsc"), from: &Saver{}, bytesMax: KeptBytesMax}
 	change := func(note string, meanwhile func() error) {
 		s, err := engine.Start(grammar.Recorded("cluster nodes=1").(grammar.Cluster), engine.SessionOptions{})
 		if err != nil {
@@ -75,8 +73,7 @@ func TestBackupWhileTheBranchChanges(t *testing.T) {
 		if err := s.Do(grammar.Note{Text: note}); err != nil {
 			t.Fatal(err)
 		}
-		b.newest = s.Timeline
-		b.update(interruption{t.Context(), meanwhile})
+		b.update(interruption{t.Context(), meanwhile}, save.InvestigationOf(s.Timeline().View()))
 	}
 	change("first", func() error {
 		if _, err := os.Stat(b.path); err != nil {

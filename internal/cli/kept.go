@@ -1,0 +1,66 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"raftscope/internal/base/files/userfile"
+	"raftscope/internal/base/human"
+	"raftscope/internal/cli/live"
+)
+
+func keptRuns() live.Kept { return live.Kept(userfile.State("runs")) }
+
+func isKept(path string) bool { return live.Kept(filepath.Dir(absolute(path))) == keptRuns() }
+
+const keptTime = "Jan 2 15:04"
+
+// keptNotice mentions the newest unsaved run that the user has not heard of, or returns "".
+func keptNotice() string {
+	runs, _ := keptRuns().Runs()
+	for _, r := range runs {
+		if r.Announce() {
+			return fmt.Sprintf("your run of %s is kept. To continue it, quit and type: %s", r.Ended.Format(keptTime), resumeLine(r.Path))
+		}
+	}
+	return ""
+}
+
+// resumeLine returns the shortest command line that opens a kept run.
+func resumeLine(path string) string {
+	if runs, _ := keptRuns().Runs(); len(runs) > 0 && runs[0].Path == path {
+		return "raftscope resume"
+	}
+	return "raftscope resume " + human.ShellWord(path)
+}
+
+// keptHint returns the sentence that says how to open a cockpit's run, or "" if there is none.
+func keptHint(path string) string {
+	if _, err := os.Stat(path); err != nil {
+		return ""
+	}
+	return human.Advice("The run is kept. To continue it, type: " + resumeLine(path))
+}
+
+// newestKept returns the file for resume without an argument, and the cockpit's first message. It lists the older runs on w.
+func newestKept(w io.Writer) (path, notice string, err error) {
+	runs, open := keptRuns().Runs()
+	switch {
+	case len(runs) == 0 && open > 0:
+		return "", "", errors.New("the last run is still open in another cockpit. To continue a recording, type: raftscope resume FILE")
+	case len(runs) == 0:
+		return "", "", errors.New("no run is kept. To continue a recording, type: raftscope resume FILE")
+	}
+	runs[0].Announce()
+	for _, r := range runs[1:] {
+		advise(w, "For the older run of %s, type: raftscope resume %s\n", r.Ended.Format(keptTime), human.ShellWord(r.Path))
+	}
+	notice = "this is your run of " + runs[0].Ended.Format(keptTime)
+	if open > 0 {
+		notice += ", not the one that is still open in another cockpit"
+	}
+	return runs[0].Path, notice + ". To give it a name, type :save FILE", nil
+}

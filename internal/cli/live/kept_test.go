@@ -1,0 +1,53 @@
+package live
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+)
+
+func TestKeptRuns(t *testing.T) {
+	k, clock := Kept(t.TempDir()), time.Now()
+	begin := func(size int64) *Slot {
+		s, err := k.NewSlot()
+		if err != nil {
+			t.Fatal(err)
+		}
+		clock = clock.Add(time.Minute)
+		os.WriteFile(s.Path, nil, 0o600)
+		os.Truncate(s.Path, size)
+		os.Chtimes(s.Path, clock, clock)
+		return s
+	}
+	expect := func(when string, want ...int64) {
+		t.Helper()
+		var sizes []int64
+		runs, open := k.Runs()
+		for _, r := range runs {
+			sizes = append(sizes, r.size)
+		}
+		if !slices.Equal(sizes, want) || open != 1 {
+			t.Errorf("%s: got the sizes %v and %d open, want %v and 1", when, sizes, open, want)
+		}
+	}
+	own := filepath.Join(string(k), "mine.rsc")
+	os.WriteFile(own, []byte("x"), 0o600)
+	defer begin(99).release(discarded)
+	for size := range int64(7) {
+		begin(1 + size).release(Interrupted)
+	}
+	expect("after hang-ups", 7, 6, 5, 4, 3)
+	begin(8).release(Quit)
+	begin(9).release(Quit)
+	begin(10).release(discarded)
+	expect("after quitting", 9, 7, 6, 5, 4, 3)
+	if runs, _ := k.Runs(); runs[0].Announce() || !runs[1].Announce() || runs[1].Announce() {
+		t.Error("want one announcement, and only of an unsaved run")
+	}
+	begin(KeptBytesMax - 7).release(Interrupted)
+	if expect("after a large run", KeptBytesMax-7, 7); !exists(own) {
+		t.Error("the user's own file is gone")
+	}
+}
