@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"cmp"
 	"time"
 
 	"raftscope/internal/grammar/recorded"
@@ -37,5 +36,8 @@ func HeartbeatInterval(v replay.View, leader string) sm.Time {
 	if leader == "" || !r.Known() {
 		return 0
 	}
-	return cmp.Or(TimeoutsOf(v, leader).Heartbeat/10, sm.Time(r.Number(catalog.AttrHeartbeatEvery))) // the attribute misses a reload
+	if now := TimeoutsOf(v, leader).Heartbeat; now != TimeoutsOf(v.Timeline().At(r.BornEvent()), leader).Heartbeat {
+		return now / 10 // the attribute is from before a reload
+	}
+	return sm.Time(r.Number(catalog.AttrHeartbeatEvery))
 }

@@ -46,7 +46,7 @@ func TestNobodyCanVote(t *testing.T) {
 
 func TestWhatASnapshotKeeps(t *testing.T) {
 	v := scenariotest.Lines(t, "cluster\n"+settled+"write n2 set x 1 wait ; snapshot n2 wait").View()
-	const want = "The newest stay for followers that are behind. TrailingLogs says how many."
+	const want = "TrailingLogs=10240 says how many entries stay in the log. Only a follower that is further behind needs the snapshot."
 	if got := headlines.Explain(v, v.Newest(catalog.Snapshot, "n2").Machine); !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want it to end with %q", got, want)
 	}
