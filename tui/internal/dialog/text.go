@@ -5,23 +5,29 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"
 )
 
-// Text shows a long text. You can scroll and copy it.
+// Text shows a long text. You can scroll, filter and copy it.
 type Text struct {
 	title string
 	about string // follows the title
 	line  string // a text of one line that is broken to fit the screen; may be empty
-	lines []string
-	width int // of the longest line
+	all   []string
+	lines []string // those that the filter leaves
+	width int      // of the longest line
 	top   int
 	left  int
 	shown int  // visible lines when it was last drawn
 	cut   bool // some of the text did not fit then
+
+	filter prompt.Line
+	typing bool // keys go to the filter
 }
 
 // textKeys are the keys of Text.
@@ -34,6 +40,7 @@ var textKeys = keys.Map{Name: "text", Bindings: []keys.Binding{
 	{Verb: pane.Fold, Keys: []string{"h", "left"}, Help: "to the left"},
 	{Verb: pane.Top, Keys: []string{"g", "home"}, Help: "to the beginning"},
 	{Verb: pane.Bottom, Keys: []string{"G", "end"}, Help: "to the end"},
+	{Verb: "filter", Keys: []string{"/"}, Short: "filter", Help: "show only the first line and those that contain a text"},
 	{Verb: "copy", Keys: []string{"y"}, Short: "copy", Help: "copy the whole text"},
 	{Verb: "close", Keys: []string{"esc", "q", "enter", "ctrl+c"}, Short: "close", Help: "close"},
 }}
@@ -50,6 +57,7 @@ func NewText(title, text string) *Text {
 		d.lines = append(d.lines, line)
 		d.width = max(d.width, grid.Width(line))
 	}
+	d.all = d.lines
 	return d
 }
 
@@ -64,7 +72,11 @@ func NewLine(title, about, line string) *Text {
 const sideways = 8
 
 // Key implements Dialog.
-func (d *Text) Key(key, _ string) Result {
+func (d *Text) Key(key, text string) Result {
+	if d.typing {
+		d.editFilter(key, text)
+		return Result{}
+	}
 	switch textKeys.Verb(key) {
 	case pane.Down:
 		d.top++
@@ -85,6 +97,8 @@ func (d *Text) Key(key, _ string) Result {
 		d.top, d.left = 0, 0
 	case pane.Bottom:
 		d.top = len(d.lines)
+	case "filter":
+		d.typing = d.line == ""
 	case "copy":
 		return Result{Action: pane.Copy{Text: cmp.Or(d.line, strings.Join(d.lines, "\n"))}}
 	case "close":
@@ -93,8 +107,40 @@ func (d *Text) Key(key, _ string) Result {
 	return Result{}
 }
 
-// Paste implements Dialog; nothing can be typed here.
-func (d *Text) Paste(string) Result { return Result{} }
+// Paste implements Dialog.
+func (d *Text) Paste(text string) Result {
+	if d.typing {
+		d.editFilter("", text)
+	}
+	return Result{}
+}
+
+// filterKeys are the keys of a Text while the user types its filter.
+var filterKeys = keys.Map{Name: textKeys.Name, Bindings: []keys.Binding{
+	{Verb: searchKeep, Keys: []string{"enter", "ctrl+j"}, Short: "keep the filter", Help: "keep the filter"},
+	{Verb: searchBack, Keys: []string{"esc", "ctrl+c", "ctrl+g"}, Short: "all lines", Help: "show all lines again"},
+}}
+
+// editFilter handles a key or a text for the filter. The first line always stays, because it names the columns.
+func (d *Text) editFilter(key, text string) {
+	switch verb := filterKeys.Verb(key); {
+	case verb == searchKeep:
+		d.typing = false
+	case verb == searchBack:
+		d.typing, d.filter = false, prompt.Line{}
+	case text != "":
+		d.filter.Insert(text)
+	default:
+		edit(&d.filter, key)
+	}
+	want := strings.ToLower(d.filter.Text())
+	d.top, d.lines = 0, []string{d.all[0]}
+	for _, line := range d.all[1:] {
+		if strings.Contains(strings.ToLower(line), want) {
+			d.lines = append(d.lines, line)
+		}
+	}
+}
 
 // Click implements Dialog.
 func (d *Text) Click(int, int) Result { return Result{} }
@@ -107,6 +153,9 @@ func (d *Text) Wheel(lines int) Result {
 
 // Keys implements Dialog.
 func (d *Text) Keys() *keys.Map {
+	if d.typing {
+		return &filterKeys
+	}
 	if d.cut {
 		return &longTextKeys
 	}
@@ -121,7 +170,11 @@ func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
 			d.lines = append(d.lines, string(part))
 		}
 	}
-	in, area := band(c, d.title, d.about, len(d.lines))
+	about := d.about
+	if d.typing || d.filter.Text() != "" {
+		about = "/" + grid.Clean(d.filter.Text()) + "  " + human.Count(len(d.lines)-1, "line")
+	}
+	in, area := band(c, d.title, about, max(len(d.lines), len(d.all)))
 	w := area.W - indent
 	d.shown, d.cut = area.H, len(d.lines) > area.H || d.width > w
 	d.top = max(0, min(d.top, len(d.lines)-area.H))
