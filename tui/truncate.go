@@ -27,7 +27,7 @@ func (s runScreen) offerTruncation() {
 // stageTruncation asks the cluster for a plan, and shows a page for each step. It calls then on the first one.
 func (m *Model) stageTruncation(goal grammar.Truncate, then func() tea.Cmd) tea.Cmd {
 	m.pace.on = false // the plan is for this moment
-	c, before := goal, m.run.Events()
+	c, before := distinct(goal), m.run.Events()
 	c.Plan = true
 	return m.do(job{cmd: c, after: func(Report) tea.Cmd {
 		t := m.run
@@ -42,6 +42,13 @@ func (m *Model) stageTruncation(goal grammar.Truncate, then func() tea.Cmd) tea.
 	}})
 }
 
+// distinct returns a goal whose lost writes can be told apart, if they are few enough to get a row each.
+func distinct(goal grammar.Truncate) grammar.Truncate {
+	const few = 9
+	goal.Distinct = goal.Distinct || goal.Entries > 1 && goal.Entries <= few
+	return goal
+}
+
 // finishPlan runs the remaining pages of a plan without playing them.
 func (m *Model) finishPlan() tea.Cmd {
 	w := m.walk()
@@ -53,6 +60,9 @@ func (m *Model) truncate(goal grammar.Truncate, then func(Report) tea.Cmd) tea.C
 	scripted, before := m.walk().Busy(), m.run.Events() // a page must do the same as a run of its scenario
 	if m.pace.on = false; !scripted && m.scene.Last.RunningClients() > 0 {
 		goal.Entries = max(1, goal.Entries) // else the plan waits for equal logs
+	}
+	if !scripted {
+		goal = distinct(goal)
 	}
 	return m.do(job{cmd: goal, after: func(r Report) tea.Cmd {
 		removal := walk.RemovalOf(m.scene.Last, goal, before)

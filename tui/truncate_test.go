@@ -27,7 +27,7 @@ func TestTruncationsEndOnOneScreen(t *testing.T) {
 		typed := begin()
 		before := typed.m.run.Events()
 		typed.keys(":", "truncate entries=3", "enter")
-		typed.shows("n1 removed its entries 4–6 and stored", "3 writes of", "removes entries 4–6", "entry 4 no-op", "disk write")
+		typed.shows("n1 removed its entries 4–6 and stored", "demo=4", "removes entries 4–6", "entry 4 no-op", "disk write")
 		if write := typed.m.scene.View.Newest(catalog.Append, "n1"); write.Open() {
 			t.Errorf("%s: the new entry is not on disk:\n%s", cluster, typed.screen())
 		}

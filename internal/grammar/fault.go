@@ -130,11 +130,14 @@ type Thaw struct {
 // carries it out.
 type Truncate struct {
 	Pos
-	Node    string // empty: the node with the shortest plan
-	From    uint64 // first index to truncate; 0: the first possible one
-	Entries int    // the fewest entries to truncate, up to EntriesMax; 0: any number
-	Plan    bool   // only show the plan
+	Node     string // empty: the node with the shortest plan
+	From     uint64 // first index to truncate; 0: the first possible one
+	Entries  int    // the fewest entries to truncate, up to EntriesMax; 0: any number
+	Distinct bool   // each lost write has another value
+	Plan     bool   // only show the plan
 }
+
+const distinctWord = "distinct"
 
 // Limits of faults.
 const (
@@ -212,7 +215,7 @@ func (c Truncate) String() string {
 	all = appendIf(all, c.Node != "", c.Node)
 	all = appendIf(all, c.From != 0, fromPrefix+strconv.FormatUint(c.From, 10))
 	all = appendIf(all, c.Entries != 0, entriesPrefix+strconv.Itoa(c.Entries))
-	return strings.Join(appendIf(all, c.Plan, planWord), " ")
+	return strings.Join(appendIf(appendIf(all, c.Distinct, distinctWord), c.Plan, planWord), " ")
 }
 
 // String returns the command as text.

@@ -75,7 +75,7 @@ func (r *Reader) prefixedIndex(prefix, what string) uint64 {
 	return r.number(v, what+",", 1, IndexMax)
 }
 
-// truncate reads [NODE] [from=INDEX] [entries=N] [plan].
+// truncate reads [NODE] [from=INDEX] [entries=N [distinct]] [plan].
 func (r *Reader) truncate() Command {
 	c := Truncate{Pos: r.At}
 	end := func() {
@@ -94,6 +94,7 @@ func (r *Reader) truncate() Command {
 			r.Offer(r.Peek(), words.Choice{Text: entriesPrefix, Doc: many})
 			r.Also(entriesPrefix + "N")
 		}
+		c.Distinct = c.Entries > 0 && r.Word(distinctWord, "give each write another value")
 		c.Plan = r.Word(planWord, "only show the plan")
 	}
 	if end(); c.From == 0 && c.Entries == 0 && !c.Plan && !r.Done() {

@@ -57,7 +57,7 @@ var verbs = sync.OnceValue(func() []Verb {
 	return append(all, []Verb{
 		{"release", "release MACHINE | all", "let held operations continue", (*Reader).release},
 		{"clear", "clear N | all", "delete a fault rule, or all, and release what it holds", (*Reader).clear},
-		{"truncate", "truncate [NODE] [from=INDEX] [entries=N] [plan]", "make a node truncate its log, by a plan of other commands", (*Reader).truncate},
+		{"truncate", "truncate [NODE] [from=INDEX] [entries=N [distinct]] [plan]", "make a node truncate its log, by a plan of other commands", (*Reader).truncate},
 		{"freeze", "freeze NODE [fully]", "hold a node's messages, disk and state machine", readFreeze},
 		{"thaw", "thaw NODE", "end a freeze", func(r *Reader) Command { return Thaw{r.At, r.Node()} }},
 		{"snapshot", "snapshot leader|NODE [wait]", "make a node take a snapshot", func(r *Reader) Command { return Snapshot{r.At, r.target(), r.wait()} }},

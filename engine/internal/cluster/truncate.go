@@ -84,6 +84,9 @@ func (w *World) plan(cmd grammar.Truncate) (plan.Plan, error) {
 		View: w.Timeline().View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen,
 		PreVote: !w.cfg.Raft.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
+	if cmd.Distinct {
+		p.Distinguish()
+	}
 	random := w.stream(fmt.Sprint("plan ", int64(w.Now())))
 	for i, line := range p.Commands {
 		if _, writes := line.(grammar.Write); writes && err == nil {

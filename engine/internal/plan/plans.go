@@ -3,6 +3,7 @@ package plan
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
 	"raftscope/internal/grammar"
 	"raftscope/replay/cond"
@@ -57,6 +58,23 @@ func lost(node string, n uint64) grammar.Write {
 		w.Times = int(n)
 	}
 	return w
+}
+
+// Distinguish replaces the equal writes that the plan loses with ones that have values of their own.
+func (pl *Plan) Distinguish() {
+	var all []grammar.Command
+	for _, c := range pl.Commands {
+		w, writes := c.(grammar.Write)
+		if !writes || w.Wait {
+			all = append(all, c)
+			continue
+		}
+		for i := range max(1, w.Times) {
+			w.Times, w.Args = 0, []string{strconv.Itoa(2 + i)}
+			all = append(all, w)
+		}
+	}
+	pl.Commands = all
 }
 
 // stored waits until the node has all entries that it will truncate.

@@ -189,7 +189,7 @@ func (l *Logs) changes() (h narrate.Headline, ok bool) {
 	for i := range l.Nodes {
 		if n := &l.Nodes[i]; n.Truncated.First > 0 {
 			h.Text = n.Name + " removed its " + span(n.Truncated).String() + "."
-			if n.Span.Last >= n.Truncated.First {
+			if n.Span.Last >= n.Truncated.First && n.Span.Stored < n.Truncated.First {
 				h.More = "It is writing " + l.Best().Name + "'s " + span{n.Truncated.First, n.Span.Last}.String() + " instead."
 			}
 			return h, true

@@ -70,6 +70,14 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	}
 }
 
+// Recall shows the entries that a node's newest truncation removed, even if its disk has new ones by now.
+func (l *Logs) Recall(truncation replay.MachineView) {
+	first, last, ok := truncation.Range()
+	if n := l.Find(truncation.Node()); n != nil && ok && first > 0 && truncation.StateName() == catalog.Done {
+		n.Truncated, l.Last = catalog.Range{First: first, Last: last}, max(l.Last, min(last, indexMax))
+	}
+}
+
 // linksMax is the largest number of nodes for which single cut links are shown.
 const linksMax = 32
 

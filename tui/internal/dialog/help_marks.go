@@ -86,7 +86,7 @@ func signBlocks() (all []helpBlock) {
 	return append(all, helpBlock{head: "numbers and colors", entries: []helpEntry{
 		{"t2 x=0", theme.Term2, "an entry: its term, and what it changes. Each term has a color"},
 		{"t2 x=0", theme.Box(2), "a committed entry"},
-		{"+6", theme.Soft, "in the tree: six more rows are folded below this one. Press right to see them"},
+		{"[+6]", theme.Soft, "in the tree: six more rows are folded below this one. Press right to see them"},
 		{"n3:2/5", theme.Ink, "the name of an entry: on n3, of term 2, at index 5"},
 		{"PAST", theme.Past, "you are looking at the past. Press end to return to the present. In virtual time, acting here starts a branch"},
 		{`"\x1b"`, theme.Ink, "special characters are shown as escapes, in quotes"},

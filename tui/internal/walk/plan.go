@@ -22,6 +22,9 @@ func OfPlan(t *replay.Timeline, goal grammar.Truncate, plan catalog.Plan) *Walk 
 		}
 		for _, c := range commands {
 			words := planWords(c, max(1, goal.Entries))
+			if n := len(w.pages); n > 0 && w.pages[n-1].addWrite(c) {
+				continue
+			}
 			if n := len(w.pages); n > 0 && (words == "" || isTransfer(w.pages[n-1])) { // it belongs to the step before
 				last := &w.pages[n-1]
 				last.Commands = append(last.Commands, c)
@@ -33,6 +36,19 @@ func OfPlan(t *replay.Timeline, goal grammar.Truncate, plan catalog.Plan) *Walk 
 		}
 	}
 	return w
+}
+
+// addWrite adds a write to a page that only has writes so far, and reports whether it has.
+func (p *page) addWrite(c grammar.Command) bool {
+	first, began := p.Commands[0].(grammar.Write)
+	if _, writes := c.(grammar.Write); !writes || !began || first.Wait {
+		return false
+	}
+	p.Commands = append(p.Commands, c)
+	p.Text[1] = "The command is: " + first.String() + " ; " + human.Pick(len(p.Commands)-1, "", "… ; ") + c.String()
+	first.Times = len(p.Commands)
+	p.Text[0] = planWords(first, first.Times)
+	return true
 }
 
 func isTransfer(p page) bool {

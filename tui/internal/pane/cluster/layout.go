@@ -52,7 +52,7 @@ func (p *Pane) arrangeRoles(w int) layout {
 }
 
 // arrange computes the layout, and loads the entries that have a cell.
-func (p *Pane) arrange(w int, at cursor, heartbeats bool) {
+func (p *Pane) arrange(w int, at cursor, subject uint64, heartbeats bool) {
 	l, lay := &p.logs, p.arrangeRoles(w)
 	contents := len("config")
 	if w >= widthRoles {
@@ -67,7 +67,7 @@ func (p *Pane) arrange(w int, at cursor, heartbeats bool) {
 	if heartbeats {
 		room = w - lay.cells - min(timersW, w*3/5)
 	}
-	p.window(&lay, room, at.index)
+	p.window(&lay, room, at.index, subject)
 	lay.doing += 2
 	lay.doingW = w - lay.doing
 	for _, i := range p.shown {
@@ -76,8 +76,8 @@ func (p *Pane) arrange(w int, at cursor, heartbeats bool) {
 	p.lay = lay
 }
 
-// window chooses the entries that have a cell: the newest ones, or those around the selected one.
-func (p *Pane) window(lay *layout, room int, selected uint64) {
+// window chooses the entries that have a cell: the newest ones, or those around the selected one or the subject's.
+func (p *Pane) window(lay *layout, room int, selected, subject uint64) {
 	l := &p.logs
 	lay.same, lay.doing = lay.cells, lay.cells
 	n := uint64(max(0, room/lay.cellW))
@@ -91,6 +91,9 @@ func (p *Pane) window(lay *layout, room int, selected uint64) {
 		n = uint64(max(1, (room-lay.sameW)/lay.cellW))
 	}
 	lay.first, lay.last = max(least, l.Last-min(l.Last, n)+1), l.Last
+	if selected == 0 && subject >= least {
+		selected = subject
+	}
 	if selected > 0 && selected < lay.first {
 		lay.first, lay.last = selected, selected+n-1
 	}

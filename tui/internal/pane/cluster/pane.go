@@ -36,7 +36,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.read(s)
 	at := p.at(s)
 	p.choose(h-1, at.node)
-	p.arrange(w, at, s.Heartbeats)
+	p.arrange(w, at, entries.OfSubject(s), s.Heartbeats)
 	p.axis = newTimerAxis(s, p.nodes, p.lay.doingW)
 	var signs entries.Signs
 	for y, i := range p.shown {

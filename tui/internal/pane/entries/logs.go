@@ -12,6 +12,8 @@ type Logs struct {
 	compare.Logs
 	TermW int // columns that the number of a term needs
 
+	Recalls bool // while a truncation is the subject, the entries that it removed stay
+
 	recent []*replay.Machine // see ContentsW
 }
 
@@ -22,6 +24,9 @@ func (l *Logs) Read(s *pane.Scene) {
 		l.Nodes[i].Role, l.Nodes[i].Fault = grid.Clean(l.Nodes[i].Role), grid.Clean(l.Nodes[i].Fault)
 	}
 	l.TermW = Digits(l.Term)
+	if m := truncationOf(s); l.Recalls && m.Known() {
+		l.Recall(m)
+	}
 }
 
 // Digits returns how many columns a number needs.

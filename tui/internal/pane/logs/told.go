@@ -3,8 +3,6 @@ package logs
 import (
 	"strings"
 
-	"raftscope/internal/base/human"
-	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
@@ -40,9 +38,9 @@ func (p *View) drawTold(c grid.Canvas, s *pane.Scene, y int, index uint64) (anyT
 		if !e.Known() || w-x < toldLeast {
 			break
 		}
-		at, end, told := x, min(w, x+width-2), told(s.View, e)
+		at, end, told := x, min(w, x+width-2), entries.Told(s.View, e)
 		contents := entries.Contents(e.Machine, width)
-		if contents == "" && told == "" { // a forged entry
+		if told == "" && (contents == "" || !short) { // there is nothing to add to its cell
 			continue
 		}
 		anyTold = anyTold || told != ""
@@ -88,24 +86,4 @@ func (p *View) different(index uint64) (all [4]replay.MachineView) {
 		add(was)
 	}
 	return all
-}
-
-// told returns what the client was told whose write is in an entry. It returns "" if there is no
-// such client.
-func told(v replay.View, e replay.MachineView) string {
-	exec := v.Writer(e.Machine)
-	if !exec.Known() {
-		return ""
-	}
-	switch o := v.Outcome(exec.Machine); o.Told {
-	case "":
-		if exec.Interrupted() {
-			return narrate.NotRecorded
-		}
-		return "no answer yet"
-	case catalog.ToldOK:
-		return o.Told
-	default:
-		return "error, " + grid.Clean(human.Clip(catalog.ShortError(o.Told), 100))
-	}
 }

@@ -26,7 +26,7 @@ type View struct {
 }
 
 // New returns the view. It shows the newest entries until the user moves.
-func New() *View { return &View{} }
+func New() *View { return &View{logs: entries.Logs{Recalls: true}} }
 
 // Draw implements pane.Pane.
 func (p *View) Draw(c grid.Canvas, s *pane.Scene, focused bool) {

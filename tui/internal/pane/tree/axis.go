@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/theme"
 )
@@ -56,11 +57,38 @@ func newAxis(v replay.View, rows []row, w int) axis {
 			end = max(end, min(rows[i].Born()+took, most))
 		}
 	}
-	length := round(max(end-from, axisMin), tenths)
+	length := round(max(end-from, axisMin, withReasons(v, rows, end, w)), tenths)
 	if motion == replay.Running { // it grows at every step, and its bars should not move each time
 		length = round(max(end-from, axisRunning), tenths[:3])
 	}
 	return axisOf(v, from, length, w)
+}
+
+// withReasons returns the length of an axis that has room for the reason after each bar that failed until a time.
+// A reason may take two thirds of the columns.
+func withReasons(v replay.View, rows []row, until sm.Time, w int) (length sm.Time) {
+	from := rows[0].Born()
+	for i := range rows {
+		m := rows[i].MachineView
+		if !m.Failed() && !m.Removed() {
+			continue
+		}
+		_, took := v.Motion(m)
+		_, _, why := endMark(v, m)
+		left := w - 1 - grid.Width(shortReason(m, why))
+		if isAged(m, from) {
+			left += tookWidth
+		}
+		if end := m.Born() + took; why != "" && end <= until && left > w/3 {
+			length = max(length, sm.Time(min(float64(end-from)*float64(w-1)/float64(left), float64(axisMax))))
+		}
+	}
+	return length
+}
+
+// isAged reports whether a machine is an entry that is older than the axis. Its age is no duration of the root's work.
+func isAged(m replay.MachineView, from sm.Time) bool {
+	return m.Kind().Model() == catalog.Entry && m.Born() < from
 }
 
 // axisOf returns an axis of w columns for a time.

@@ -12,6 +12,7 @@ import (
 	"raftscope/sm/catalog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/pane/entries"
 	"raftscope/tui/internal/theme"
 )
 
@@ -153,13 +154,30 @@ func endMark(v replay.View, m replay.MachineView) (mark rune, style grid.Style, 
 	case bars.Failed:
 		return theme.Failed, theme.Bad, why
 	case bars.Removed:
-		return theme.Removed, theme.Bad, ""
+		return theme.Removed, theme.Bad, answerOf(v, m)
 	case bars.Held:
 		return theme.Fault, theme.Strong, catalog.AttrHeld
 	case bars.Stored:
 		return theme.Edge, theme.Line, why
 	}
 	return theme.Done, theme.Good, ""
+}
+
+// answerOf says what the client of an entry was told, or returns "" if it has none.
+func answerOf(v replay.View, entry replay.MachineView) string {
+	told := entries.Told(v, entry)
+	if err, failed := strings.CutPrefix(told, entries.ToldError); failed || told == catalog.ToldOK {
+		return "told " + err
+	}
+	return told
+}
+
+// shortReason returns the part of a text about a machine's end that matters most.
+func shortReason(m replay.MachineView, text string) string {
+	if err, _, failed := m.Failure(); failed && !m.IsHeld() && replay.Refusal(err) != "" {
+		text = err // an error is shorter than its explanation
+	}
+	return catalog.ShortReason(grid.CleanFor(text, 2*barMax))
 }
 
 // say writes a text next to the mark in column mark: from column x on, or else before the bar, or else over the bar's end.
@@ -170,11 +188,7 @@ func (b *bar) say(mark, x int, text string) {
 	}
 	end, _ := b.c.Size()
 	text = grid.CleanFor(text, 2*end)
-	short, start := text, min(mark, b.a.column(b.m.Born()))
-	if err, _, failed := b.m.Failure(); failed && !b.m.IsHeld() && replay.Refusal(err) != "" {
-		short = grid.CleanFor(err, 2*end) // an error is shorter than its explanation
-	}
-	short = catalog.ShortReason(short)
+	short, start := shortReason(b.m, text), min(mark, b.a.column(b.m.Born()))
 	for _, text := range [...]string{text, short} {
 		if grid.Fits(text, end-x) {
 			b.c.Text(x, 0, theme.Soft, text)

@@ -117,7 +117,7 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, a *axis, y, 
 	r := &t.rows[at]
 	marked := r.Open()
 	motion, took := t.v.Motion(r.MachineView)
-	timeless := motion == replay.NeverMoved || took == 0
+	timeless := motion == replay.NeverMoved || took == 0 || isAged(r.MachineView, a.from)
 	if cols.barW > 0 {
 		if a.now >= 0 {
 			c.Rune(cols.bar+a.now, y, theme.Line, theme.Edge)
@@ -178,14 +178,13 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 	if r.InferredLink {
 		folded = narrate.InferredMark
 	}
-	if hidden(r) > 0 {
-		folded += " +" + strconv.Itoa(hidden(r))
-	}
 	l := t.labels.of(s, r.MachineView)
 	if r.Parent >= 0 && r.Kind().Model() != catalog.Meta && strings.HasSuffix(t.labels.of(s, t.rows[r.Parent].MachineView).What, l.Detail) {
 		l.Detail = "" // "entry 6", "disk write entry 6"
 	}
 	from, end := cols.label+cols.indent*min(r.Depth, depthShown), cols.bar-1-grid.Width(fault)-len(folded)
+	sign := foldSign(hidden(r), end-from-grid.Width(l.What))
+	folded, end = folded+sign, end-len(sign)
 	x := c.Cut(from, y, end-from, theme.Ink, keepReceiver(l.What, end-from))
 	room, detail := end-x-1, grid.Width(l.Detail)
 	if isEntry := r.Kind().Model() == catalog.Entry; detail > 0 && (detail <= room || isEntry && room >= detailMin) {
@@ -194,13 +193,18 @@ func (t *Tree) drawLabel(c grid.Canvas, s *pane.Scene, cols columns, y int, r *r
 	if !s.Found.Empty() && s.Found.Machine(r.MachineView) {
 		c.Mark(from, y, x-from, theme.Found|grid.Underline)
 	}
-	x = c.Text(c.Text(x, y, theme.Strong, fault), y, theme.Soft, folded)
-	noun := " rows"
-	if hidden(r) == 1 {
-		noun = " row"
-	}
-	if hidden(r) > 0 && x+len(noun) < cols.bar { // the label matters more
-		c.Text(x, y, theme.Soft, noun)
+	c.Text(c.Text(x, y, theme.Strong, fault), y, theme.Soft, folded)
+}
+
+// foldSign returns the sign for folded rows. It only has its brackets if they fit into the room after the label.
+func foldSign(rows, room int) string {
+	switch n := strconv.Itoa(rows); {
+	case rows == 0:
+		return ""
+	case len(" [+]")+len(n) > room:
+		return " +" + n
+	default:
+		return " [+" + n + "]"
 	}
 }
 

@@ -1,0 +1,32 @@
+package entries
+
+import (
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+	"raftscope/replay"
+	"raftscope/sm/catalog"
+	"raftscope/tui/internal/grid"
+)
+
+// ToldError is what Told puts before an error.
+const ToldError = "error, "
+
+// Told returns what the client was told whose write is in an entry. It returns "" if there is no
+// such client.
+func Told(v replay.View, e replay.MachineView) string {
+	exec := v.Writer(e.Machine)
+	if !exec.Known() {
+		return ""
+	}
+	switch o := v.Outcome(exec.Machine); o.Told {
+	case "":
+		if exec.Interrupted() {
+			return narrate.NotRecorded
+		}
+		return "no answer yet"
+	case catalog.ToldOK:
+		return o.Told
+	default:
+		return ToldError + grid.Clean(human.Clip(catalog.ShortError(o.Told), 100))
+	}
+}
